@@ -151,6 +151,11 @@ impl Node {
         self.timer.map(|entry| (self.timer_since, entry.due))
     }
 
+    /// A time of its own clock in the world's time.
+    pub fn in_world(&self, local: Mono) -> Mono {
+        self.clock.due(local)
+    }
+
     /// What its disk has to do.
     pub fn disk_work(&self) -> DiskWork {
         let io = self.running.server().map(|running| &running.io);

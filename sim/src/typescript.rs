@@ -17,11 +17,11 @@ use crate::formats::messages::{
 };
 use crate::names::Host;
 use crate::reel::{
-    Arg, Beat, CallFrame, ClaimFrame, ClientFrame, ClientState, DiskFrame, Family, Field, Filled,
-    Flight, FlightEnd, FlightId, Frame, How, LearnerFrame, Mark, MembersFrame, PaxosFrame,
-    PaxosState, ServerFrame, ServerState, SessionFrame, Slot, SlotState, TallyVote, Tile,
-    TileState, TimerFrame, Told, Tray, TrayOf, TreeFrame, ViolationFrame, WatchFrame, WatchOf, Way,
-    ZnodeFrame, ZnodeKind,
+    Arg, Beat, CallFrame, ClaimFrame, ClientFrame, ClientState, DiskFrame, Family, FaultsFrame,
+    Field, Filled, Flight, FlightEnd, FlightId, Frame, How, LearnerFrame, Mark, MembersFrame,
+    PaxosFrame, PaxosState, ServerFrame, ServerState, SessionFrame, Slot, SlotState, TallyVote,
+    Tile, TileState, TimerFrame, Told, Tray, TrayOf, TreeFrame, ViolationFrame, WatchFrame,
+    WatchOf, Way, ZnodeFrame, ZnodeKind,
 };
 use crate::script::{ForReader, Milestone};
 
@@ -62,6 +62,7 @@ pub fn types() -> String {
     file.add::<Vote>();
     file.add::<Frame>();
     file.add::<Mark>();
+    file.add::<FaultsFrame>();
     file.add::<Way>();
     file.add::<ViolationFrame>();
     file.add::<ServerFrame>();

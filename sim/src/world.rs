@@ -129,6 +129,11 @@ impl World {
         &self.given
     }
 
+    /// What is wrong with its servers on purpose.
+    pub fn bugs(&self) -> BugSet {
+        self.bugs
+    }
+
     /// The time.
     pub fn now(&self) -> Mono {
         self.now

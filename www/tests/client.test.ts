@@ -19,7 +19,7 @@ function openPort() {
   return { client, watcher, sent, close, answer, receive: (message: FromWorker) => receive(message), fail: (why: string) => fail(why) };
 }
 
-const view = { now_us: 0, branch: 0, position: 0, length: 0, servers: [], branches: [] };
+const view = { now_us: 0, branch: 0, position: 0, length: 0, servers: [], branches: [], bugs: [] };
 const good = (id: number): Answer => ({ v: 1, id, ok: true, view, frames: [] });
 
 describe("the client", () => {

@@ -30,9 +30,9 @@ const now = (id: string, from: string, to: string, progress: number, more: Parti
 };
 
 const picture = (flights: FlightNow[], cuts: Way[] = []): Picture => ({
-  cursor: { branch: 0, position: 0, fraction: 0 }, at_us: 0, servers: [], clients: [], cuts, flights, moment: null, broken: [], fresh: new Map(), before: new Map(), cutsBefore: null,
+  cursor: { branch: 0, position: 0, fraction: 0 }, at_us: 0, servers: [], clients: [], cuts, faults: null, flights, moment: null, broken: [], fresh: new Map(), before: new Map(), cutsBefore: null,
   frame: {
-    position: 0, at_us: 0, step: null, told: [], noise: false, mark: null, servers: [], trees: [], clients: [], filled: [], cuts: null, sent: [], ended: [], held: null, broken: [],
+    position: 0, at_us: 0, step: null, told: [], noise: false, mark: null, servers: [], trees: [], clients: [], filled: [], faults: null, cuts: null, sent: [], ended: [], held: null, broken: [],
   },
 });
 

@@ -24,7 +24,8 @@ const PROFILE: &str = "wasm";
 const TARGET_DIR: &str = "target/wasm";
 /// Where the page imports it from.
 const PAGE_FOLDER: &str = "www/src/core/wasm";
-/// How long the tests in Chromium may take, and what starts it: their own limits are for small pages on idle machines.
+/// How long the tests in Chromium may take, and what starts it: their own limits are for small
+/// pages on idle machines.
 const TEST_SECONDS: &str = "300";
 /// A linker for WebAssembly that is new enough for Debian's second compiler.
 const DEBIAN_LINKER: &str = "/usr/bin/wasm-ld-19";

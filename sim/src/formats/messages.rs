@@ -193,6 +193,8 @@ pub struct View {
     pub servers: Vec<ServerShort>,
     /// All branches, by number.
     pub branches: Vec<BranchView>,
+    /// The known bugs that its servers have.
+    pub bugs: Vec<&'static str>,
 }
 
 /// A branch in short.

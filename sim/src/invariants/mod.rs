@@ -287,6 +287,11 @@ impl Checker {
         history.map_or(0, |history| self.facts.histories.len(history).saturating_sub(1))
     }
 
+    /// Whose votes count, by the configuration in force.
+    pub fn quorums(&self) -> &Quorums {
+        &self.facts.quorums
+    }
+
     /// Whether one of these could lead, if nobody else comes.
     pub fn can_lead(&self, up: &[ServerId]) -> bool {
         self.facts.can_lead(up.iter().copied())

@@ -9,6 +9,7 @@ mod run;
 
 use zablab_core::types::{Mono, ServerId};
 
+use crate::bugs::Bug;
 use crate::formats::messages::{
     Answer, BranchView, Done, Envelope, ExportForm, More, Parent, Problem, ProblemKind, Request,
     ServerShort, Short, Source, Steps, View,
@@ -174,6 +175,7 @@ fn view(run: &Run) -> View {
         length: timeline.len(timeline.branch()) as u64,
         servers: world.nodes().map(server).collect(),
         branches: (0..timeline.branches().len()).map(branch).collect(),
+        bugs: world.bugs().iter().map(Bug::name).collect(),
     }
 }
 

@@ -5,6 +5,7 @@ use zablab_core::trace::Role;
 use zablab_core::types::ServerId;
 
 use super::beat::Told;
+use super::faults::{self, FaultsFrame};
 use super::frame::{
     ClientFrame, Filled, Flight, FlightEnd, FlightId, Frame, How, Tile, ViolationFrame, Way,
 };
@@ -31,6 +32,7 @@ pub struct Camera {
     disks: SortedMap<ServerId, Vec<Tile>>,
     clients: SortedMap<ClientId, ClientFrame>,
     trees: Trees,
+    faults: FaultsFrame,
     cuts: Vec<Way>,
     held: Vec<FlightId>,
     committed: usize,
@@ -48,6 +50,7 @@ impl Camera {
             disks: SortedMap::new(),
             clients: SortedMap::new(),
             trees: SortedMap::new(),
+            faults: faults::of(world),
             cuts: cuts(world),
             held: held(world),
             committed: world.checker().committed(),
@@ -83,6 +86,7 @@ impl Camera {
             trees: stored::all(world, &mut SortedMap::new()),
             clients: self.clients.values().cloned().collect(),
             filled: Vec::new(),
+            faults: Some(self.faults.clone()),
             cuts: Some(self.cuts.clone()),
             sent: under_way(world),
             ended: Vec::new(),
@@ -103,6 +107,7 @@ impl Camera {
         let held = changed(&mut self.held, held(world));
         let committed = world.checker().committed();
         let grew = committed > std::mem::replace(&mut self.committed, committed);
+        let faults = faults::changed(world, step, grew, &mut self.faults);
         let broken = broken(world, self.broken);
         self.broken += broken.len();
         let (sent, ended) = flights(world, events);
@@ -123,6 +128,7 @@ impl Camera {
             trees: stored::changes(world, &mut self.trees),
             clients,
             filled,
+            faults,
             cuts,
             sent,
             ended,

@@ -9,6 +9,7 @@ use zablab_core::types::{ElectionEpoch, Epoch, Epochs, Mono, ServerId, SessionId
 use zablab_core::wire::election::{PeerState, Vote};
 
 use super::beat::Told;
+use super::faults::FaultsFrame;
 use super::stored::TreeFrame;
 use crate::names::{Host, LaneId};
 
@@ -36,6 +37,8 @@ pub struct Frame {
     pub clients: Vec<ClientFrame>,
     /// Quorums that were completed by it.
     pub filled: Vec<Filled>,
+    /// What is wrong, and what the ensemble can do without, if that changed.
+    pub faults: Option<FaultsFrame>,
     /// All cut ways, if they changed.
     pub cuts: Option<Vec<Way>>,
     /// Messages that went under way.
@@ -317,6 +320,8 @@ pub struct SessionFrame {
     pub timeout_ms: i32,
     /// Its ephemeral znodes.
     pub ephemerals: u64,
+    /// When it expires if nobody hears from its client; null unless this server decides that.
+    pub expires_us: Option<Mono>,
 }
 
 /// A timer.

@@ -11,6 +11,7 @@
 mod beat;
 mod camera;
 mod client;
+mod faults;
 mod frame;
 mod log;
 mod marks;
@@ -24,6 +25,7 @@ pub(crate) mod words;
 
 pub use beat::{Arg, Beat, Told};
 pub use camera::Camera;
+pub use faults::FaultsFrame;
 pub use frame::{
     CallFrame, ClaimFrame, ClientFrame, ClientState, DiskFrame, Family, Field, Filled, Flight,
     FlightEnd, FlightId, Frame, How, LearnerFrame, Mark, MembersFrame, PaxosFrame, PaxosState,

@@ -1,7 +1,7 @@
 //! A server as a frame shows it: its view, its disk and the newest entries of its log.
 
 use zablab_core::config::PeerRole;
-use zablab_core::types::{ServerId, Zxid};
+use zablab_core::types::{Mono, ServerId, Zxid};
 use zablab_core::view::{ServerView, TallyView};
 
 use super::frame::{
@@ -81,6 +81,7 @@ fn state(world: &World, node: &Node, view: ServerView) -> ServerState {
         id: session.id,
         timeout_ms: session.timeout_ms,
         ephemerals: session.ephemerals,
+        expires_us: session.expires_at_ms.map(|ms| node.in_world(Mono(ms * 1000))),
     };
     ServerState {
         role: view.role,

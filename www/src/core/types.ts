@@ -129,6 +129,10 @@ clients: Array<ClientFrame>,
  */
 filled: Array<Filled>, 
 /**
+ * What the ensemble can do without, if that changed.
+ */
+faults: FaultsFrame | null, 
+/**
  * All cut ways, if they changed.
  */
 cuts: Array<Way> | null, 
@@ -153,6 +157,23 @@ broken: Array<ViolationFrame>, };
  * What a step was, for marks on the time axis.
  */
 export type Mark = "elected" | "established" | "committed" | "crashed" | "started" | "cut" | "healed" | "watch" | "expired" | "truncated" | "halted" | "broken";
+
+/**
+ * How many of the servers whose votes count an ensemble can do without.
+ */
+export type FaultsFrame = { 
+/**
+ * Those that are stopped or paused.
+ */
+away: Array<Sid>, 
+/**
+ * Whichever so many are away, the others are a quorum.
+ */
+tolerated: number, 
+/**
+ * Each of these could go, too, and a quorum would stay.
+ */
+spare: Array<Sid>, };
 
 /**
  * A direction between two hosts.
@@ -435,7 +456,11 @@ timeout_ms: number,
 /**
  * Its ephemeral znodes.
  */
-ephemerals: number, };
+ephemerals: number, 
+/**
+ * When it expires if nobody hears from its client; null unless this server decides that.
+ */
+expires_us: Micros | null, };
 
 /**
  * A timer.
@@ -878,7 +903,11 @@ servers: Array<ServerShort>,
 /**
  * All branches, by number.
  */
-branches: Array<BranchView>, };
+branches: Array<BranchView>, 
+/**
+ * The known bugs that its servers have.
+ */
+bugs: Array<string>, };
 
 /**
  * A server in short.

@@ -10,13 +10,16 @@ import type { Language } from "./language";
 import type broken from "./messages/en/broken.json";
 import type diagram from "./messages/en/diagram.json";
 import type explain from "./messages/en/explain.json";
+import type faults from "./messages/en/faults.json";
 import type first from "./messages/en/first.json";
+import type inspector from "./messages/en/inspector.json";
 import type lesson from "./messages/en/lesson.json";
 import type narration from "./messages/en/narration.json";
 import type panes from "./messages/en/panes.json";
 import type paxos from "./messages/en/paxos.json";
 import type pieces from "./messages/en/pieces.json";
 import type protocol from "./messages/en/protocol.json";
+import type runs from "./messages/en/runs.json";
 import type stage from "./messages/en/stage.json";
 import type stored from "./messages/en/stored.json";
 import type ui from "./messages/en/ui.json";
@@ -24,7 +27,7 @@ import type ui from "./messages/en/ui.json";
 type Catalogues = {
   ui: typeof ui; narration: typeof narration; protocol: typeof protocol; stage: typeof stage;
   pieces: typeof pieces; panes: typeof panes; paxos: typeof paxos; explain: typeof explain; first: typeof first; stored: typeof stored;
-  broken: typeof broken; diagram: typeof diagram; lesson: typeof lesson;
+  broken: typeof broken; diagram: typeof diagram; lesson: typeof lesson; faults: typeof faults; inspector: typeof inspector; runs: typeof runs;
 };
 export type Bundle = keyof Catalogues;
 /** Every key of every bundle; no two bundles share one. */

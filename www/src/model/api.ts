@@ -77,6 +77,8 @@ export interface LabApi {
   readonly course: { record: BranchRecord; story: Story } | null;
   /** The same of another branch, and up to which step it is like the present one; null if it cannot be had. */
   beside(id: number): Promise<{ record: BranchRecord; fork: number } | null>;
+  /** The known bugs that the servers of this run have. */
+  readonly bugs: readonly string[];
   /** All branches, in the order of their beginnings. */
   readonly lanes: Lane[];
   /** Marks and folds of what the reader has seen of this branch. */

@@ -124,6 +124,10 @@ export class Lab implements LabApi {
   get problem() { return this.#problem; }
   get picture(): Picture | null { return this.#picture; }
   get cursor() { return this.#cursor; }
+  get bugs() {
+    void this.#version;
+    return this.#run.bugs;
+  }
   get lanes() { return this.#lanes; }
   get marks() { return this.#marks; }
   get folds() { return this.#folds; }

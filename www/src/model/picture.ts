@@ -2,7 +2,7 @@
 //
 // Not here: where things stand on the stage, what they look like, and how the cursor moves.
 import type {
-  ClientFrame, Flight, Frame, ServerFrame, ViolationFrame, Way,
+  ClientFrame, Flight, Frame, ServerFrame, FaultsFrame, ViolationFrame, Way,
 } from "../core/types";
 import { FRESH_CUTS, freshLog, freshRole } from "./fresh";
 import type { BranchRecord, Hold, Life, Moment } from "./record";
@@ -28,6 +28,8 @@ export type Picture = {
   servers: ServerFrame[];
   clients: ClientFrame[];
   cuts: Way[];
+  /** Who is away, and how many the ensemble can do without. */
+  faults: FaultsFrame | null;
   /** In the order in which they were sent; quiet ones only if they are shown. */
   flights: FlightNow[];
   /** What was told last, and when. */
@@ -123,7 +125,7 @@ export function pictureAt(record: BranchRecord, cursor: Cursor, drawn: Drawn): P
   };
 }
 
-type State = Pick<Picture, "servers" | "clients" | "cuts">;
+type State = Pick<Picture, "servers" | "clients" | "cuts" | "faults">;
 /** Between two steps it is the same object: what depends only on it is not worked out again for each frame. */
 const states = new WeakMap<Frame, State>();
 
@@ -136,6 +138,7 @@ function stateAt(record: BranchRecord, frame: Frame): State {
       servers: record.sids.flatMap((sid) => there(record.server(sid, position))).map((server) => complete(server, frame)),
       clients: record.clientHosts.flatMap((host) => there(record.client(host, position))),
       cuts: record.cuts(position),
+      faults: record.faults(position),
     };
     states.set(frame, state);
   }

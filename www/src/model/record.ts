@@ -5,7 +5,7 @@
 // end or is cut back there. Not here: what is drawn between two positions (picture.ts), and how
 // long that takes (story.ts).
 import type {
-  ClientFrame, Flight, FlightId, Frame, Mark, ServerFrame, Told, ViolationFrame, Way,
+  ClientFrame, Flight, FlightId, Frame, Mark, ServerFrame, FaultsFrame, Told, ViolationFrame, Way,
 } from "../core/types";
 import { lastNotAfter, Story } from "./story";
 
@@ -106,6 +106,7 @@ export class BranchRecord {
   #logs = new Map<number, Track<unknown>>();
   #clients = new Map<string, Track<ClientFrame>>();
   #cuts = new Track<Way[]>();
+  #faults = new Track<FaultsFrame>();
   /** Moments of the story, and those with the noise between them. */
   #told = new Track<Moment>();
   #heard = new Track<Moment>();
@@ -158,6 +159,11 @@ export class BranchRecord {
 
   cuts(position: number): Way[] {
     return this.#cuts.at(position) ?? NOTHING;
+  }
+
+  /** Who is away, and how many the ensemble can do without; null until it is known. */
+  faults(position: number): FaultsFrame | null {
+    return this.#faults.at(position) ?? null;
   }
 
   /** When the cuts last became others; -1 for never. */
@@ -279,6 +285,7 @@ export class BranchRecord {
     child.#logs = forkAll(this.#logs, position);
     child.#clients = forkAll(this.#clients, position);
     child.#cuts = this.#cuts.fork(position);
+    child.#faults = this.#faults.fork(position);
     child.#told = this.#told.fork(position);
     child.#heard = this.#heard.fork(position);
     child.#notifications = forkAll(this.#notifications, position);
@@ -314,6 +321,7 @@ export class BranchRecord {
     }
     const held = this.#held.length > 0;
     if (frame.cuts) this.#cut(frame.cuts, position);
+    if (frame.faults) this.#faults.push(position, frame.faults);
     const beats = this.#addFlights(frame);
     const { at_us, told, noise } = frame;
     if (told.length > 0) {
@@ -419,7 +427,7 @@ export class BranchRecord {
   #tracks(): Track<unknown>[] {
     return [
       ...this.#servers.values(), ...this.#roles.values(), ...this.#logs.values(),
-      ...this.#clients.values(), ...this.#notifications.values(), this.#cuts, this.#told, this.#heard, this.#broken,
+      ...this.#clients.values(), ...this.#notifications.values(), this.#cuts, this.#faults, this.#told, this.#heard, this.#broken,
     ];
   }
 }

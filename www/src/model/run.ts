@@ -35,6 +35,7 @@ export class Run {
   #core: { branch: number; position: number } | null = null;
   /** Branches at whose end the core has nothing to do. */
   #finished = new Set<number>();
+  #bugs: readonly string[] = [];
   /** So many steps of the first branch are a way that was prepared. */
   #way = 0;
   #last: Promise<unknown> = Promise.resolve();
@@ -45,6 +46,11 @@ export class Run {
 
   get branches(): Branches {
     return this.#branches;
+  }
+
+  /** The known bugs that the servers of this run have. */
+  get bugs(): readonly string[] {
+    return this.#bugs;
   }
 
   /** True if the core has nothing more to do at the end of a branch. */
@@ -67,6 +73,7 @@ export class Run {
       replace(present && position > FRAMES_AT_ONCE && !way ? recordOf(present) : null);
       const record = branches.begin(branch, first ? [first] : [], "zlab" in from);
       this.#branches = branches;
+      this.#bugs = done.view.bugs;
       while (record.length <= position) await this.#catchUp(branch, record, position);
       this.#finished.clear();
       this.#way = way ? done.view.length : 0;

@@ -86,7 +86,7 @@ export class TinyCore {
     }));
     return {
       now_us: this.#frame(this.branch, this.position).at_us, branch: this.branch,
-      position: this.position, length: this.length(this.branch), servers: [], branches,
+      position: this.position, length: this.length(this.branch), servers: [], branches, bugs: [],
     };
   }
 

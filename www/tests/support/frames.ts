@@ -6,7 +6,7 @@ export const ELECTION = (recorded as unknown as { frames: Frame[] }).frames;
 
 export function frame(position: number, at_us: number, more: Partial<Frame> = {}): Frame {
   return {
-    position, at_us, step: null, told: [], noise: false, mark: null, servers: [], trees: [], clients: [], filled: [], cuts: null,
+    position, at_us, step: null, told: [], noise: false, mark: null, servers: [], trees: [], clients: [], filled: [], faults: null, cuts: null,
     sent: [], ended: [], held: null, broken: [], ...more,
   };
 }
