@@ -8,8 +8,10 @@
 <script lang="ts">
   import type { ViolationFrame } from "../core/types";
   import { isKey, t } from "../i18n/t.svelte";
+  import type { LabApi } from "../model/api";
+  import type { Show } from "./tabs";
 
-  let { broken }: { broken: readonly ViolationFrame[] } = $props();
+  let { broken }: { broken: readonly ViolationFrame[]; lab?: LabApi; onshow?: Show } = $props();
 
   const sentence = (id: string): string => {
     const key = `broken.${id}`;

@@ -4,19 +4,19 @@
   import type { LabApi } from "../model/api";
   import { PANES } from "../panes";
   import { bringIntoView } from "./in-view";
-  import { type Tab, TABS } from "./tabs";
+  import { type Show, type Tab, TABS } from "./tabs";
 
   let { lab, tab = $bindable(), phone, height = $bindable() }: {
-    lab: LabApi; tab: Tab; phone: boolean;
+    lab: LabApi; tab: Tab; phone: boolean; onshow?: Show;
     /** Of the sheet: 0 only its tabs, 1 half, 2 full. */
     height: number;
   } = $props();
 
   const isPaxos = $derived(lab.picture?.servers.some(({ paxos }) => paxos) ?? false);
   /** Paxos has neither votes nor logs, and no clients. */
-  const OF_PAXOS: readonly Tab[] = ["story", "server", "message"];
-  const tabs: readonly Tab[] = $derived(isPaxos ? OF_PAXOS : TABS);
-  const shown = $derived(tabs.includes(tab) ? tab : "server");
+  const OF_PAXOS: readonly (keyof typeof PANES)[] = ["story", "server", "message"];
+  const tabs = $derived(isPaxos ? OF_PAXOS : TABS.filter((one): one is keyof typeof PANES => one in PANES));
+  const shown = $derived(tabs.find((one) => one === tab) ?? "server");
   const Pane = $derived(PANES[shown]);
 
   let pane: HTMLElement;
@@ -64,7 +64,7 @@
     onclick={() => { if (!pulled) height = (height + 1) % 3; }}
   ><span></span></button>
 {/if}
-<div class="tabs" class:few={tabs.length < TABS.length} role="tablist" aria-label={t("tab.title")} tabindex="-1" onkeydown={walk} bind:this={row}>
+<div class="tabs" class:few={isPaxos} role="tablist" aria-label={t("tab.title")} tabindex="-1" onkeydown={walk} bind:this={row}>
   {#each tabs as name (name)}
     <button
       id="tab-{name}"
