@@ -1,8 +1,8 @@
 //! Everything that may happen by itself, in the order of its due time.
 //!
 //! The order is that of [`crate::chooser::Fifo`]: due time, then kind (disks before messages before
-//! timers), then sender, then receiver. Faults and clients' acts are not here: they may happen at
-//! any moment, and only a chooser or a user knows when.
+//! timers), then sender, then receiver. Clients' acts, and faults that were not planned, are not
+//! here: they may happen at any moment, and only a chooser or a user knows when.
 
 use zablab_core::sorted::SortedSet;
 use zablab_core::types::{Mono, ServerId};
@@ -46,6 +46,7 @@ pub enum Auto {
     Tick { host: Host },
     CompleteIo { server: ServerId },
     CompleteSnapshot { server: ServerId },
+    Planned,
 }
 
 impl Entry {
@@ -68,6 +69,7 @@ impl Entry {
             Auto::Tick { host } => Step::Tick { host },
             Auto::CompleteIo { server } => Step::CompleteIo { server },
             Auto::CompleteSnapshot { server } => Step::CompleteSnapshot { server },
+            Auto::Planned => Step::Planned,
         }
     }
 }

@@ -147,6 +147,18 @@ impl Disk {
         lost
     }
 
+    /// What a crash keeps that comes in the middle of the last write under way; `None` without one.
+    pub fn tearing(&self) -> Option<Keep> {
+        let last = self.under_way.iter().rposition(|op| matches!(op, FileOp::WriteAt(..)))?;
+        let mut then = self.clone();
+        then.under_way.truncate(last + 1);
+        then.complete().ok()?;
+        let Some(Change::Write(_, _, bytes)) = then.unsynced.pop_back() else { return None };
+        let data = then.unsynced.iter().filter(|change| change.is_data()).count() as u32;
+        let names = then.unsynced.len() as u32 - data;
+        Some(Keep { reached: last as u32 + 1, data, torn: bytes.len() as u32 / 2, names })
+    }
+
     /// Everything goes.
     pub fn wipe(&mut self) {
         let before = std::mem::replace(self, Disk { room: self.room, ..Disk::default() });

@@ -204,6 +204,55 @@ pub enum Fault {
         /// Its number on that lane.
         seq: u64,
     },
+    /// From now on chance adds up to so much to the time of a message from one host to another.
+    Jitter {
+        /// The sender.
+        from: Host,
+        /// The receiver.
+        to: Host,
+        /// The most, in microseconds.
+        jitter_us: u64,
+    },
+    /// From now on a share of the packets from one host to another is lost. A connection sends
+    /// them again, so there it only costs time.
+    Lossy {
+        /// The sender.
+        from: Host,
+        /// The receiver.
+        to: Host,
+        /// How many of a hundred.
+        percent: u32,
+    },
+    /// A message arrives at another time. A connection keeps its order.
+    Retime {
+        /// Where it travels.
+        lane: LaneId,
+        /// Its number on that lane.
+        seq: u64,
+        /// How long from now, in microseconds.
+        in_us: u32,
+    },
+    /// From now on the clock of a server's timers runs fast or slow.
+    DriftClock {
+        /// Which server.
+        server: ServerId,
+        /// By how many millionths it is faster than the world's.
+        ppm: i32,
+    },
+    /// A client stands still for longer than its session lasts, and then goes on.
+    Oversleep {
+        /// Which client.
+        client: ClientId,
+    },
+    /// Servers crash, stand still and are cut off at random, each for a while.
+    Trouble {
+        /// Of all that is drawn.
+        seed: u32,
+        /// The mean time from one fault to the next, and of each, in microseconds.
+        every_us: u64,
+        /// How many faults at most; 0 calls off those that have not begun.
+        times: u32,
+    },
 }
 
 /// A set of servers, as a configuration names them.

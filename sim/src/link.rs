@@ -14,6 +14,7 @@
 //! Beside them travel datagrams: see `datagrams`. Not here: who listens, and what a message means.
 
 mod datagrams;
+mod ways;
 
 use std::collections::VecDeque;
 use std::hash::{Hash, Hasher};
@@ -30,6 +31,7 @@ use crate::names::{Host, LaneId, LinkId, Side};
 use datagrams::{Datagrams, Place};
 
 pub use datagrams::{Datagram, Posted};
+pub use ways::Quality;
 
 /// Bytes that an operating system takes for one direction of a connection before it makes the
 /// sender wait: about what Linux grants for sending and receiving together.
@@ -176,12 +178,11 @@ pub struct Net {
     links: SortedMap<LinkId, Link>,
     ends: SortedMap<(Host, ConnId), LaneId>,
     cuts: SortedMap<(Host, Host), Mono>,
-    delays: SortedMap<(Host, Host), u64>,
+    ways: SortedMap<(Host, Host), Quality>,
     /// Hosts that take nothing from their connections and send nothing.
     asleep: SortedSet<Host>,
     next_link: u64,
-    delay_us: u64,
-    jitter_us: u64,
+    usual: Quality,
     give_up_us: u64,
     prng: Prng,
     drained: VecDeque<Drained>,
@@ -197,11 +198,14 @@ impl Net {
             links: SortedMap::new(),
             ends: SortedMap::new(),
             cuts: SortedMap::new(),
-            delays: SortedMap::new(),
+            ways: SortedMap::new(),
             asleep: SortedSet::new(),
             next_link: 1,
-            delay_us: timing.delay_us,
-            jitter_us: timing.jitter_us,
+            usual: Quality {
+                delay_us: timing.delay_us,
+                jitter_us: timing.jitter_us,
+                loss_percent: 0,
+            },
             give_up_us: timing.give_up_ms * 1000,
             prng: Prng::new(seed),
             drained: VecDeque::new(),
@@ -388,7 +392,14 @@ impl Net {
             Fault::Reset { link } => self.reset(now, link),
             Fault::Hold { lane, seq } => self.hold(lane, seq),
             Fault::Release { lane } => self.release(lane),
-            Fault::Delay { from, to, delay_us } => _ = self.delays.insert((from, to), delay_us),
+            Fault::Delay { from, to, delay_us } => self.quality_mut(from, to).delay_us = delay_us,
+            Fault::Jitter { from, to, jitter_us } => {
+                self.quality_mut(from, to).jitter_us = jitter_us
+            }
+            Fault::Lossy { from, to, percent } => self.quality_mut(from, to).loss_percent = percent,
+            Fault::Retime { lane, seq, in_us } => {
+                self.retime(lane, seq, Mono(now.0 + u64::from(in_us)))
+            }
             _ => self.inject_on_datagrams(now, fault),
         }
     }
@@ -452,7 +463,7 @@ impl Net {
     /// Nothing is cut, held or slow any more.
     fn heal_all(&mut self) {
         self.cuts.clear();
-        self.delays.clear();
+        self.ways.clear();
         self.heal_datagrams();
         for (id, link) in &mut self.links {
             for to in [Side::Opener, Side::Acceptor] {
@@ -572,15 +583,14 @@ impl Net {
     /// Puts an item on a lane, unless its receiver has closed its end: the item's number there, and
     /// to whom it goes.
     fn put(&mut self, now: Mono, lane: LaneId, cargo: Cargo) -> Option<(u64, Host)> {
-        let jitter_us = self.draw(self.jitter_us);
+        let delay_us = self.draw_delay(lane) + self.draw_retransmissions(lane);
         let link = self.links.get_mut(&lane.link)?;
         if link.is_closed(lane.to) {
             return None;
         }
-        let way = (link.end(lane.to.other()).host, link.end(lane.to).host);
-        let delay_us = self.delays.get(&way).copied().unwrap_or(self.delay_us);
+        let receiver = link.end(lane.to).host;
         let target = link.lane_mut(lane.to);
-        let due = Mono(now.0 + delay_us + jitter_us).max(target.last_due);
+        let due = Mono(now.0 + delay_us).max(target.last_due);
         let seq = target.next_seq;
         target.next_seq += 1;
         target.last_due = due;
@@ -598,7 +608,7 @@ impl Net {
             let word = link.drain(lane.to);
             self.tell_drained(word);
         }
-        Some((seq, way.1))
+        Some((seq, receiver))
     }
 
     /// Closes one end: what is under way to it is lost.

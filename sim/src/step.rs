@@ -43,6 +43,8 @@ pub enum Step {
         /// Whose disk.
         server: ServerId,
     },
+    /// The next of the faults that were planned before happens, such as random trouble.
+    Planned,
     /// A client is asked to do something.
     Act {
         /// Which client.

@@ -8,6 +8,7 @@ mod clients;
 mod datagrams;
 mod frozen;
 mod paxos;
+mod plan;
 mod servers;
 
 use std::hash::{Hash, Hasher};
@@ -48,6 +49,7 @@ pub struct World {
     clients: SortedMap<ClientId, Client>,
     net: Net,
     agenda: Agenda,
+    plan: plan::Plan,
     checker: Checker,
     /// When something last kept servers from working together.
     disturbed: Mono,
@@ -98,6 +100,7 @@ impl World {
             clients: SortedMap::new(),
             net: Net::new(&given.timing, given.seed),
             agenda: Agenda::default(),
+            plan: plan::Plan::default(),
             checker: Checker::new(given.quorums(), Limits::of(&given.timing))
                 .with_election(given.timing.election)
                 .with_sync_quorum(given.timing.sync_quorum)
@@ -253,7 +256,8 @@ impl World {
             | Step::GiveUp { .. }
             | Step::Tick { .. }
             | Step::CompleteIo { .. }
-            | Step::CompleteSnapshot { .. } => match self.entry(step) {
+            | Step::CompleteSnapshot { .. }
+            | Step::Planned => match self.entry(step) {
                 Some(entry) => self.now = self.now.max(entry.due),
                 None => return self.take_events(),
             },
@@ -272,6 +276,7 @@ impl World {
             Step::Tick { host: Host::Client(id) } => self.tick_client(*id),
             Step::CompleteIo { server } => self.complete_io(*server),
             Step::CompleteSnapshot { server } => self.complete_snapshot(*server),
+            Step::Planned => self.follow_plan(),
             // Who stands still hears nothing.
             Step::Act { .. } | Step::Ask { .. } if !self.can(step) => {}
             Step::Act { client, op } => self.act(*client, op),
@@ -294,7 +299,13 @@ impl World {
     /// the chooser lets it wait. What stays, a cut or a slow disk, is looked at once a tick.
     fn notice_disturbance(&mut self, step: &Step) {
         match step {
-            Step::Fault(Fault::Delay { delay_us, .. }) => self.slow_ways |= *delay_us > CALM_US,
+            Step::Fault(
+                Fault::Delay { delay_us: us, .. } | Fault::Jitter { jitter_us: us, .. },
+            ) => self.slow_ways |= *us > CALM_US,
+            Step::Fault(Fault::Retime { in_us, .. }) => {
+                self.slow_ways |= u64::from(*in_us) > CALM_US
+            }
+            Step::Fault(Fault::Lossy { percent, .. }) => self.slow_ways |= *percent > 0,
             Step::Fault(Fault::HealAll) => self.slow_ways = false,
             _ => {}
         }
@@ -302,7 +313,7 @@ impl World {
         if overdue || self.net.has_sleepers() {
             self.late = self.now;
         }
-        if matches!(step, Step::Fault(_)) || self.late == self.now {
+        if matches!(step, Step::Fault(_) | Step::Planned) || self.late == self.now {
             self.disturbed = self.now;
         }
         if self.now < self.next_look {
@@ -329,7 +340,8 @@ impl World {
             Step::Fault(
                 Fault::Hold { lane: on, seq }
                 | Fault::Lose { lane: on, seq }
-                | Fault::Duplicate { lane: on, seq },
+                | Fault::Duplicate { lane: on, seq }
+                | Fault::Retime { lane: on, seq, .. },
             ) => lane(on).is_some_and(|(link, to)| link.in_flight(to).any(|item| item.seq == seq)),
             Step::Fault(Fault::Release { lane: on }) => {
                 lane(on).is_some_and(|(link, to)| link.holds_anything(to))
@@ -342,7 +354,8 @@ impl World {
             | Step::GiveUp { .. }
             | Step::Tick { .. }
             | Step::CompleteIo { .. }
-            | Step::CompleteSnapshot { .. } => self.entry(step).is_some(),
+            | Step::CompleteSnapshot { .. }
+            | Step::Planned => self.entry(step).is_some(),
         }
     }
 
@@ -372,7 +385,7 @@ impl World {
             }
         }
         self.net.hash(&mut hasher);
-        self.agenda.hash(&mut hasher);
+        (&self.agenda, &self.plan).hash(&mut hasher);
         hasher.finish()
     }
 
@@ -387,6 +400,7 @@ impl World {
             Step::Tick { host: Host::Client(id) } => self.clients.get(id)?.timer,
             Step::CompleteIo { server } => self.nodes.get(server)?.io_done,
             Step::CompleteSnapshot { server } => self.nodes.get(server)?.snapshot_done,
+            Step::Planned => self.plan.entry,
             Step::Act { .. } | Step::Fault(_) | Step::Wait { .. } | Step::Ask { .. } => None,
         };
         entry.filter(|entry| entry.step() == *step)
@@ -470,6 +484,16 @@ impl World {
                 if let Some(node) = self.nodes.get_mut(&server) {
                     node.clock.jump(by_ms);
                 }
+            }
+            Fault::DriftClock { server, ppm } => {
+                if let Some(node) = self.nodes.get_mut(&server) {
+                    node.clock.drift(self.now, ppm);
+                    self.touch(Host::Server(server));
+                }
+            }
+            Fault::Oversleep { client } => self.oversleep(client),
+            Fault::Trouble { seed, every_us, times } => {
+                self.plan_trouble(seed.into(), every_us, times)
             }
             _ => {
                 self.net.inject(self.now, fault);

@@ -1,5 +1,7 @@
 //! The lab: requests one after the other, as a page makes them.
 
+mod faults;
+
 use zablab_core::types::Mono;
 use zablab_sim::formats::messages::{
     Answer, Done, Envelope, ExportForm, More, Problem, ProblemKind, Request, Source, Steps,

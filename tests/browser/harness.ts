@@ -50,6 +50,8 @@ export type Reader = {
   keeps?: boolean;
   /** What follows the page's address, such as `#/lab`. */
   route?: string;
+  /** What is done to the page before it is opened. */
+  prepare?: (page: Page) => Promise<void>;
 };
 
 /** One opened page, and what went wrong in it. */
@@ -109,6 +111,7 @@ const visit = async (browser: Browser, url: string, reader: Reader, test: Test):
   // What went wrong in the page is likelier the cause of a failure than its consequence.
   test.onTestFailed(() => { for (const fault of faults) console.error(fault); });
   test.onTestFinished(() => context.close());
+  await reader.prepare?.(page);
   await page.goto(url + route);
   await page.locator("#app > *").first().waitFor();
   const close = async (): Promise<void> => {

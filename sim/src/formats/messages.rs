@@ -620,12 +620,13 @@ mod tests {
         ];
         assert_eq!(texts, expected);
         let branches = vec![BranchView { parent: None, length: 2, step: None }];
-        let servers = Vec::new();
-        let view = View { now_us: Mono(5), branch: 0, position: 1, length: 2, servers, branches };
+        let (servers, bugs) = (Vec::new(), vec!["M02"]);
+        let view =
+            View { now_us: Mono(5), branch: 0, position: 1, length: 2, servers, branches, bugs };
         let done = Done { view, frames: Vec::new(), more: More::Server(None) };
         let branches = r#"[{"parent":null,"length":2,"step":null}]"#;
         let view = format!(
-            r#"{{"now_us":5,"branch":0,"position":1,"length":2,"servers":[],"branches":{branches}}}"#
+            r#"{{"now_us":5,"branch":0,"position":1,"length":2,"servers":[],"branches":{branches},"bugs":["M02"]}}"#
         );
         let expected =
             format!(r#"{{"v":1,"id":7,"ok":true,"view":{view},"frames":[],"server":null}}"#);

@@ -47,7 +47,7 @@ pub(super) struct Run {
 #[derive(Debug)]
 enum Recorder {
     /// A frame.
-    Camera(Camera),
+    Camera(Box<Camera>),
     /// Only the hash of the trace so far, while a file's moves are played: frames take longer than
     /// the steps.
     Hash(TraceHash),
@@ -76,7 +76,7 @@ impl Run {
         Run {
             given,
             begin,
-            recorder: Recorder::Camera(Camera::new(&world, 0, &names)),
+            recorder: Recorder::Camera(Box::new(Camera::new(&world, 0, &names))),
             timeline: Timeline::at(world),
             notes: vec![Vec::new()],
             shown: clients.len(),
@@ -351,7 +351,7 @@ impl Run {
             Some((owner, place)) => Arc::clone(&self.notes[owner.0][place].after),
             None => Arc::clone(&self.first),
         };
-        self.recorder = Recorder::Camera(self.camera_at(self.timeline.world(), position));
+        self.recorder = Recorder::Camera(Box::new(self.camera_at(self.timeline.world(), position)));
     }
 
     fn camera_at(&self, world: &World, position: usize) -> Camera {

@@ -85,6 +85,16 @@ impl Net {
         }
     }
 
+    /// The ways on which everything arrives twice.
+    pub fn doubled(&self) -> impl Iterator<Item = (Host, Host)> {
+        self.datagrams.doubled.iter().copied()
+    }
+
+    /// It may arrive at another time from now on.
+    pub(super) fn touch_datagram(&mut self, lane: LaneId, seq: u64) {
+        self.datagrams.touched.push((lane, seq));
+    }
+
     /// Whether datagrams travel there.
     pub fn is_for_datagrams(&self, lane: LaneId) -> bool {
         self.link(lane.link).is_some_and(|link| link.datagrams)
@@ -230,20 +240,19 @@ impl Net {
 
     /// Puts a datagram on its way. Later ones may overtake it; on a way that is cut it is lost.
     fn launch(&mut self, now: Mono, lane: LaneId, bytes: Bytes) {
-        let jitter_us = self.draw(self.jitter_us);
+        let (delay_us, is_lost) = (self.draw_delay(lane), self.draw_loss(lane));
         let Some(link) = self.links.get_mut(&lane.link) else { return };
         let way = (link.end(lane.to.other()).host, link.end(lane.to).host);
-        let delay_us = self.delays.get(&way).copied().unwrap_or(self.delay_us);
         let target = link.lane_mut(lane.to);
         let seq = target.next_seq;
         target.next_seq += 1;
-        let due = Mono(now.0 + delay_us + jitter_us);
+        let due = Mono(now.0 + delay_us);
         let ((from, to), len) = (way, bytes.len() as u64);
         let cargo = Cargo::Message(vec![bytes.clone()]);
         target.items.push_back(Item { seq, sent: now, due, cargo });
         target.places.insert(seq, Place::default());
         self.datagrams.touched.push((lane, seq));
-        let lost = self.is_cut(from, to).then_some(bytes);
+        let lost = (is_lost || self.is_cut(from, to)).then_some(bytes);
         if lost.is_some() {
             self.drop_datagram(lane, seq);
         }

@@ -39,7 +39,10 @@ impl Bench {
         match entry.what {
             Auto::Deliver { lane, .. } => self.net.arrive(lane)?.1,
             Auto::GiveUp { lane } => self.net.give_up(self.now, lane),
-            Auto::Tick { .. } | Auto::CompleteIo { .. } | Auto::CompleteSnapshot { .. } => None,
+            Auto::Tick { .. }
+            | Auto::CompleteIo { .. }
+            | Auto::CompleteSnapshot { .. }
+            | Auto::Planned => None,
         }
     }
 

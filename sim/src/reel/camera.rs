@@ -107,7 +107,7 @@ impl Camera {
         let held = changed(&mut self.held, held(world));
         let committed = world.checker().committed();
         let grew = committed > std::mem::replace(&mut self.committed, committed);
-        let faults = faults::changed(world, step, grew, &mut self.faults);
+        let faults = faults::changed(world, step, &mut self.faults);
         let broken = broken(world, self.broken);
         self.broken += broken.len();
         let (sent, ended) = flights(world, events);

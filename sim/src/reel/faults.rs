@@ -1,6 +1,7 @@
-//! How many servers an ensemble can do without, and which ones.
+//! What is wrong with an ensemble, and how much of that it can bear.
 
 use serde::Serialize;
+use zablab_core::config::ElectionAlg;
 use zablab_core::policy::Policy;
 use zablab_core::quorum::Quorums;
 use zablab_core::types::ServerId;
@@ -9,66 +10,125 @@ use crate::names::Host;
 use crate::step::Step;
 use crate::world::World;
 
-/// How many of the servers whose votes count an ensemble can do without.
+/// The faults that last.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 pub struct FaultsFrame {
-    /// Those that are stopped or paused.
+    /// Whose votes count; in Paxos, the acceptors.
+    pub voters: Vec<ServerId>,
+    /// The voters that are down, paused, or cut off from the server that reaches most of them.
     pub away: Vec<ServerId>,
     /// Whichever so many are away, the others are a quorum.
     pub tolerated: u32,
-    /// Each of these could go, too, and a quorum would stay.
-    pub spare: Vec<ServerId>,
+    /// Whether those that are not away are a quorum.
+    pub quorum: bool,
+    /// Whether random trouble is still to come.
+    pub trouble: bool,
+    /// Whether votes, or the messages of Paxos, are datagrams.
+    pub datagrams: bool,
+    /// What else is not as it should be; cuts and holds are in the frame itself.
+    #[cfg_attr(feature = "ts", ts(inline))]
+    pub lasting: Vec<Lasting>,
 }
 
-/// What has become of `shown` by a step, if it is something else. With a transaction that is
-/// `committed`, others may have votes that count.
-pub(super) fn changed(
-    world: &World,
-    step: &Step,
-    committed: bool,
-    shown: &mut FaultsFrame,
-) -> Option<FaultsFrame> {
-    let may_differ = committed || matches!(step, Step::Fault(_)) || away(world) != shown.away;
+/// What an act has left of a server, or of a way.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
+pub struct Lasting {
+    /// Its name in the table of acts.
+    pub act: &'static str,
+    /// The server, or where the way begins.
+    pub host: Host,
+    /// Where the way ends.
+    pub to: Option<Host>,
+    /// The act's number, if it has one; a time is in microseconds.
+    pub value: i64,
+    /// That number when nothing is wrong.
+    pub usual: i64,
+}
+
+/// What has become of `shown` by a step, if it is something else.
+pub(super) fn changed(world: &World, step: &Step, shown: &mut FaultsFrame) -> Option<FaultsFrame> {
+    let has_stopped = |host: &Host| matches!(host, Host::Server(sid) if !runs(world, *sid));
+    let may_differ = matches!(step, Step::Fault(_) | Step::Planned)
+        || !world.checker().quorums().voters().eq(shown.voters.iter().copied())
+        || world.changed().iter().any(has_stopped)
+        || shown.trouble != world.awaits_trouble();
     let now = may_differ.then(|| of(world)).filter(|now| now != shown)?;
     shown.clone_from(&now);
     Some(now)
 }
 
-/// Those whose votes count, and that are stopped or paused.
-fn away(world: &World) -> Vec<ServerId> {
-    let is_away = |sid: &ServerId| {
-        let is_up = world.node(*sid).is_some_and(|node| node.is_up());
-        !is_up || world.net().is_asleep(Host::Server(*sid))
-    };
-    quorums(world).voters().filter(is_away).collect()
-}
-
-/// What is left while these are away.
 pub(super) fn of(world: &World) -> FaultsFrame {
-    let away = away(world);
-    let quorums = quorums(world);
+    let is_paxos = world.given().acceptors().next().is_some();
+    let acceptors = is_paxos.then(|| Quorums::majority(world.given().acceptors()));
+    let quorums = acceptors.as_ref().unwrap_or(world.checker().quorums());
     let voters: Vec<ServerId> = quorums.voters().collect();
-    let is_quorum_without = |gone: &dyn Fn(usize) -> bool| {
-        let left = voters.iter().enumerate().filter(|(place, _)| !gone(*place));
-        quorums.is_quorum(&Policy::CORRECT, left.map(|(_, sid)| *sid))
+    // A set of voters is a number whose bits are its members; there are nine at most.
+    let members = |set: u32| {
+        (0..).zip(&voters).filter(move |(bit, _)| set >> bit & 1 == 1).map(|(_, sid)| *sid)
     };
-    // Each set of voters is a number, whose bits are its members; there are nine at most.
-    let sets = 0..1_u32 << voters.len();
-    let fatal = sets.filter(|set| !is_quorum_without(&|place| set >> place & 1 == 1));
-    let fewest = fatal.map(u32::count_ones).min().unwrap_or(0);
-    let is_spare = |sid: &ServerId| {
-        !away.contains(sid)
-            && is_quorum_without(&|place| voters[place] == *sid || away.contains(&voters[place]))
-    };
-    let spare = voters.iter().copied().filter(is_spare).collect();
-    FaultsFrame { away, tolerated: fewest.saturating_sub(1), spare }
+    let is_fatal = |set: u32| !quorums.is_quorum(&Policy::CORRECT, members(!set));
+    let all = (1 << voters.len()) - 1;
+    let mut away: u32 = all;
+    for (sid, given) in &world.given().servers {
+        let may_lead =
+            given.paxos.as_ref().map_or(voters.contains(sid), |paxos| paxos.roles.proposer);
+        let missed = (0..).zip(&voters).filter(|(_, voter)| !talk(world, *sid, **voter));
+        let missed: u32 = missed.map(|(bit, _)| 1 << bit).sum();
+        if may_lead
+            && (is_fatal(missed), missed.count_ones()) <= (is_fatal(away), away.count_ones())
+        {
+            away = missed;
+        }
+    }
+    let fewest_fatal = (0..=all).filter(|set| is_fatal(*set)).map(u32::count_ones).min();
+    FaultsFrame {
+        away: members(away).collect(),
+        tolerated: fewest_fatal.unwrap_or(0).saturating_sub(1),
+        quorum: !is_fatal(away),
+        trouble: world.awaits_trouble(),
+        datagrams: is_paxos || world.given().timing.election != ElectionAlg::Fast,
+        lasting: lasting(world),
+        voters,
+    }
 }
 
-/// Of the servers, or of the acceptors of Paxos.
-fn quorums(world: &World) -> Quorums {
-    match world.given().acceptors().next() {
-        Some(_) => Quorums::majority(world.given().acceptors()),
-        None => world.checker().quorums().clone(),
+fn runs(world: &World, sid: ServerId) -> bool {
+    world.node(sid).is_some_and(|node| node.is_up()) && !world.net().is_asleep(Host::Server(sid))
+}
+
+/// Whether both run, and each hears the other.
+fn talk(world: &World, one: ServerId, other: ServerId) -> bool {
+    let (net, a, b) = (world.net(), Host::Server(one), Host::Server(other));
+    runs(world, one) && runs(world, other) && !net.is_cut(a, b) && !net.is_cut(b, a)
+}
+
+fn lasting(world: &World) -> Vec<Lasting> {
+    let (net, timing) = (world.net(), &world.given().timing);
+    let mut all = Vec::new();
+    let mut note = |act, host, to, value: i64, usual: i64| {
+        if value != usual {
+            all.push(Lasting { act, host, to, value, usual });
+        }
+    };
+    for (sid, node) in world.nodes() {
+        let host = Host::Server(sid);
+        note("Pause", host, None, net.is_asleep(host).into(), 0);
+        note("SlowDisk", host, None, node.sync_us as i64, timing.sync_us as i64);
+        note("FillDisk", host, None, node.disk.is_limited().into(), 0);
+        note("CopyDisk", host, None, node.copy.is_some().into(), 0);
+        note("JumpClock", host, None, node.clock.ahead_ms(timing.wall).saturating_mul(1000), 0);
+        note("DriftClock", host, None, node.clock.ppm().into(), 0);
     }
+    let usual = net.usual_quality();
+    for (from, to, way) in net.changed_ways() {
+        note("Delay", from, Some(to), way.delay_us as i64, usual.delay_us as i64);
+        note("Jitter", from, Some(to), way.jitter_us as i64, usual.jitter_us as i64);
+        note("Lossy", from, Some(to), way.loss_percent.into(), 0);
+    }
+    for (from, to) in net.doubled() {
+        note("Double", from, Some(to), 1, 0);
+    }
+    all
 }

@@ -26,6 +26,8 @@ pub(crate) fn exact(step: &Step) -> Option<Exact> {
         Step::Fault(Fault::Release { lane }) => Exact::Release { lane },
         Step::Fault(Fault::Reset { link }) => Exact::Reset { link },
         Step::Fault(Fault::Duplicate { lane, seq }) => Exact::Duplicate { lane, seq },
+        Step::Fault(Fault::Retime { lane, seq, in_us }) => Exact::Retime { lane, seq, in_us },
+        Step::Planned => Exact::Planned,
         Step::Act { .. } | Step::Fault(_) | Step::Wait { .. } | Step::Ask { .. } => return None,
     })
 }

@@ -4,6 +4,7 @@
 
 use std::sync::Arc;
 
+use zablab_core::process::PortKind;
 use zablab_core::sorted::SortedMap;
 use zablab_core::types::ServerId;
 
@@ -16,6 +17,7 @@ use super::failure::{Failure, check_length};
 use super::predicate::servers_of;
 use super::rules::{MessageRules, Rule, lanes};
 use crate::fault::{Fault, Named};
+use crate::link::Link;
 use crate::names::{ClientId, Host, LaneId};
 use crate::op::ClientOp;
 use crate::step::Step;
@@ -140,13 +142,28 @@ impl Acting<'_> {
             }
             Deed::Reset(one, other) => {
                 let ends = (self.host(one)?, self.host(other)?);
-                let between = self.actor.world().net().links().filter(|(_, link)| {
+                self.reset(&|link| {
                     let (opener, acceptor) = (link.opener.host, link.acceptor.host);
                     (opener, acceptor) == ends || (acceptor, opener) == ends
                 });
-                let between: Vec<_> = between.map(|(id, _)| id).collect();
-                between.into_iter().for_each(|link| self.fault(Fault::Reset { link }));
             }
+            Deed::ResetQuorum => self.reset(&|link| link.port == PortKind::Quorum),
+            Deed::Tear(at) => return self.tear(at),
+            Deed::Client(who, fault) => self.fault(fault(self.client(&who.to_string())?)),
+        }
+        Ok(())
+    }
+
+    fn reset(&mut self, those: &dyn Fn(&Link) -> bool) {
+        let links = self.actor.world().net().links().filter(|(_, link)| those(link));
+        let links: Vec<_> = links.map(|(id, _)| id).collect();
+        links.into_iter().for_each(|link| self.fault(Fault::Reset { link }));
+    }
+
+    fn tear(&mut self, at: &Sids) -> Result<(), Failure> {
+        for server in self.servers(at)? {
+            let keep = self.actor.world().node(server).and_then(|node| node.disk().tearing());
+            self.fault(Fault::Crash { server, keep: keep.ok_or(Failure::NoWrite)? });
         }
         Ok(())
     }

@@ -12,7 +12,10 @@ use zablab_core::sorted::SortedMap;
 use zablab_core::types::{ElectionEpoch, ServerId, Tag};
 
 use super::FLIPPED_BYTE;
-use super::args::{Duration, HostName, Jump, MessageKind, Pair, Quoted, ServerWay, Sids, Way};
+use super::args::{
+    ClientName, Duration, HostName, Jump, MessageKind, Pair, Percent, Ppm, Quoted, ServerWay, Sids,
+    Times, Way, Within,
+};
 use super::client_act::ClientAct;
 use super::client_ops;
 use super::error::ParseError;
@@ -49,6 +52,23 @@ pub(super) enum Deed<'a> {
     Release(Option<&'a Way>),
     /// All connections between two hosts are reset.
     Reset(&'a HostName, &'a HostName),
+    /// All connections between a leader and its learners are reset.
+    ResetQuorum,
+    /// Servers crash in the middle of what they write.
+    Tear(&'a Sids),
+    /// A fault that hits a client.
+    Client(&'a ClientName, fn(ClientId) -> Fault),
+}
+
+/// A row of the table, for who offers its act: the page makes a form of it.
+#[derive(Clone, Copy, Debug)]
+pub struct Form {
+    /// Its variant of [`Act`].
+    pub name: &'static str,
+    /// The word that its line begins with.
+    pub word: &'static str,
+    /// Of each argument: the word before it, if any, its name and its type.
+    pub args: &'static [[&'static str; 3]],
 }
 
 /// What happens to messages of a kind.
@@ -103,6 +123,13 @@ macro_rules! acts {
 
         /// The words that acts begin with, those of two rows twice.
         const WORDS: &[&str] = &[$($word),*];
+
+        /// All rows.
+        pub const FORMS: &[Form] = &[$(Form {
+            name: stringify!($variant),
+            word: $word,
+            args: &[$([concat!($($key)?), stringify!($arg), stringify!($type)]),*],
+        }),*];
 
         /// The acts that the fuzzer draws, each with the most weight that it may get.
         pub(crate) const DRAWN: &[(&str, u64)] = &[$($(($name, $most),)?)*];
@@ -198,6 +225,9 @@ acts! { lot names
     "crash" Crash(at: Sids, "keep" keep: Keep = Keep::NOTHING)
         { Deed::Each(at, Box::new(|server| Fault::Crash { server, keep: *keep })) }
         is Fault::Crash { server, keep } => (Sids::one(server), keep);
+    /// Machines stop in the middle of a write, of which half reaches the disk.
+    "tear" Tear(at: Sids)
+        { Deed::Tear(at) };
     /// Disks are lost.
     "wipe" Wipe(at: Sids)
         { Deed::Each(at, Box::new(|server| Fault::WipeDisk { server })) }
@@ -224,6 +254,14 @@ acts! { lot names
         drawn "slow-way" 3 (lot.way()?, lot.delay())
         { Deed::Way(way, Box::new(|from, to| Fault::Delay { from, to, delay_us: by.0 })) }
         is Fault::Delay { from, to, delay_us } => (way(from, to, names), Duration(delay_us));
+    /// Chance adds up to so much to the time of each message of this direction from now on.
+    "jitter" Jitter(way: Way, most: Duration)
+        { Deed::Way(way, Box::new(|from, to| Fault::Jitter { from, to, jitter_us: most.0 })) }
+        is Fault::Jitter { from, to, jitter_us } => (way(from, to, names), Duration(jitter_us));
+    /// So many of a hundred packets of this direction are lost from now on.
+    "lossy" Lossy(way: Way, lost: Percent)
+        { Deed::Way(way, Box::new(|from, to| Fault::Lossy { from, to, percent: lost.0 as u32 })) }
+        is Fault::Lossy { from, to, percent } => (way(from, to, names), Within(percent as i32));
     /// Such messages wait from now on.
     "hold" Hold(way: Way, kind: MessageKind)
         { Deed::Messages(Handling::Hold, way, kind) };
@@ -324,6 +362,30 @@ acts! { lot names
         drawn "jump-clock" 1 (Sids::one(lot.server), lot.jump())
         { Deed::Each(at, Box::new(|server| Fault::JumpWallClock { server, by_ms: by.ms() })) }
         is Fault::JumpWallClock { server, by_ms } => (Sids::one(server), Jump::of_ms(by_ms));
+    /// The clocks of timers run so many millionths fast from now on.
+    "drift-clock" DriftClock(at: Sids, fast: Ppm)
+        { Deed::Each(at, Box::new(|server| Fault::DriftClock { server, ppm: fast.0 })) }
+        is Fault::DriftClock { server, ppm } => (Sids::one(server), Within(ppm));
+    /// A client stands still for longer than its session lasts, and then goes on.
+    "oversleep" Oversleep(who: ClientName)
+        { Deed::Client(who, |client| Fault::Oversleep { client }) }
+        is Fault::Oversleep { client }
+            => (ClientName(HostName::Client(client_name(client, names))));
+    /// Every leader loses its learners, so that all servers elect again.
+    "elect" Elect()
+        { Deed::ResetQuorum };
+    /// No more random trouble begins.
+    "calm" Calm()
+        { Deed::One(Fault::Trouble { seed: 0, every_us: 0, times: 0 }, Vec::new()) }
+        is Fault::Trouble { times: 0, .. } => ();
+    /// Servers crash, stand still and are cut off at random, each for a while.
+    "trouble" Trouble("seed" seed: u32, "every" every: Duration, "times" times: Times)
+        { Deed::One(
+            Fault::Trouble { seed: *seed, every_us: every.0, times: times.0 as u32 },
+            Vec::new(),
+        ) }
+        is Fault::Trouble { seed, every_us, times }
+            => (seed, Duration(every_us), Within(times as i32));
     /// Time passes, but not past what is due next.
     "wait" Wait(by: Duration)
         { Deed::Wait(by.0) };

@@ -5,6 +5,7 @@ use std::fmt::{self, Display, Formatter, Write as _};
 
 use zablab_core::types::{ServerId, Zxid};
 
+use crate::clock::PPM_MAX;
 use crate::fault::{Keep, Stored};
 use crate::paxos;
 
@@ -70,6 +71,33 @@ pub struct Jump {
     pub back: bool,
     /// How far.
     pub by: Duration,
+}
+
+/// A number from `MIN` to `MAX`.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Within<const MIN: i32, const MAX: i32>(pub i32);
+
+/// A share of packets; a way that loses all of them is cut.
+pub type Percent = Within<0, 99>;
+/// By how many millionths a clock is fast.
+pub type Ppm = Within<{ -PPM_MAX }, PPM_MAX>;
+/// How many faults are drawn at once.
+pub type Times = Within<1, 100>;
+
+/// A client, by its name.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct ClientName(pub HostName);
+
+impl<const MIN: i32, const MAX: i32> Display for Within<MIN, MAX> {
+    fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
+        self.0.fmt(f)
+    }
+}
+
+impl Display for ClientName {
+    fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
+        self.0.fmt(f)
+    }
 }
 
 impl Sids {

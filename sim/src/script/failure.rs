@@ -26,6 +26,9 @@ pub enum Failure {
     /// There is no message to deliver.
     #[error("no such message is in front on its way")]
     NoMessage,
+    /// There is no write to tear.
+    #[error("its disk is not writing")]
+    NoWrite,
     /// A predicate is not true.
     #[error("not true{}", listed(.values))]
     NotTrue {

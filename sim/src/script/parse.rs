@@ -8,6 +8,7 @@ use zablab_core::quorum::GroupId;
 use zablab_core::sorted::SortedSet;
 use zablab_core::types::Epoch;
 
+use crate::clock::PPM_MAX;
 use crate::paxos::{OF_A_LETTER_MAX, number_of};
 
 use super::acts::{self, Act};
@@ -21,9 +22,6 @@ use super::parse_client::client_act;
 use super::parse_predicate::{literal, pattern, predicate, term};
 use super::phrases::{repeat, sid, sids, sids_colon, text, zxid};
 use super::{HEADER, LINES_MAX, REPEAT_MAX, SCRIPT_LEN_MAX, SERVERS_MAX};
-
-/// The most that a clock may be wrong, in millionths.
-const PPM_MAX: i128 = 100_000;
 
 /// Reads a whole script.
 ///
@@ -296,7 +294,7 @@ fn given_at(what: &str, tokens: &mut Tokens) -> Result<Given, ParseError> {
         }
         "clock-ppm" => {
             let at = sids_colon(tokens)?;
-            let ppm = tokens.number("millionths", -PPM_MAX, PPM_MAX)?;
+            let ppm = tokens.number("millionths", (-PPM_MAX).into(), PPM_MAX.into())?;
             Ok(Given::ClockPpm(at, i32::try_from(ppm).expect("within the limits just checked")))
         }
         "accepted-epoch" => {

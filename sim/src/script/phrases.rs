@@ -5,7 +5,9 @@ use std::fmt::Display;
 
 use zablab_core::types::{Epoch, ServerId, Zxid};
 
-use super::args::{Duration, HostName, Jump, MessageKind, Pair, ServerWay, Sids, Way};
+use super::args::{
+    ClientName, Duration, HostName, Jump, MessageKind, Pair, ServerWay, Sids, Way, Within,
+};
 use super::error::ParseError;
 use super::lex::{Token, Tokens};
 use super::vocabulary::{ELECTION_DATAGRAMS, PACKETS, PAXOS_MESSAGES, same_word};
@@ -81,6 +83,25 @@ impl Arg for u64 {
     fn read(tokens: &mut Tokens) -> Result<u64, ParseError> {
         let number = tokens.number("a number", 0, i128::from(u64::MAX))?;
         Ok(u64::try_from(number).expect("within the limits just checked"))
+    }
+}
+
+impl<const MIN: i32, const MAX: i32> Arg for Within<MIN, MAX> {
+    fn read(tokens: &mut Tokens) -> Result<Self, ParseError> {
+        Ok(Within(tokens.number("a number", MIN.into(), MAX.into())? as i32))
+    }
+}
+
+impl Arg for ClientName {
+    fn read(tokens: &mut Tokens) -> Result<ClientName, ParseError> {
+        match host(tokens)? {
+            HostName::Server(_) => tokens.error_before("a client's name"),
+            client @ HostName::Client(_) => Ok(ClientName(client)),
+        }
+    }
+
+    fn hosts(&self) -> Vec<&HostName> {
+        vec![&self.0]
     }
 }
 

@@ -129,7 +129,7 @@ clients: Array<ClientFrame>,
  */
 filled: Array<Filled>, 
 /**
- * What the ensemble can do without, if that changed.
+ * What is wrong, and what the ensemble can do without, if that changed.
  */
 faults: FaultsFrame | null, 
 /**
@@ -159,11 +159,15 @@ broken: Array<ViolationFrame>, };
 export type Mark = "elected" | "established" | "committed" | "crashed" | "started" | "cut" | "healed" | "watch" | "expired" | "truncated" | "halted" | "broken";
 
 /**
- * How many of the servers whose votes count an ensemble can do without.
+ * The faults that last.
  */
 export type FaultsFrame = { 
 /**
- * Those that are stopped or paused.
+ * Whose votes count; in Paxos, the acceptors.
+ */
+voters: Array<Sid>, 
+/**
+ * The voters that are down, paused, or cut off from the server that reaches most of them.
  */
 away: Array<Sid>, 
 /**
@@ -171,9 +175,41 @@ away: Array<Sid>,
  */
 tolerated: number, 
 /**
- * Each of these could go, too, and a quorum would stay.
+ * Whether those that are not away are a quorum.
  */
-spare: Array<Sid>, };
+quorum: boolean, 
+/**
+ * Whether random trouble is still to come.
+ */
+trouble: boolean, 
+/**
+ * Whether votes, or the messages of Paxos, are datagrams.
+ */
+datagrams: boolean, 
+/**
+ * What else is not as it should be; cuts and holds are in the frame itself.
+ */
+lasting: Array<{ 
+/**
+ * Its name in the table of acts.
+ */
+act: string, 
+/**
+ * The server, or where the way begins.
+ */
+host: Host, 
+/**
+ * Where the way ends.
+ */
+to: Host | null, 
+/**
+ * The act's number, if it has one; a time is in microseconds.
+ */
+value: number, 
+/**
+ * That number when nothing is wrong.
+ */
+usual: number, }>, };
 
 /**
  * A direction between two hosts.

@@ -39,8 +39,8 @@ export type MarkAt = { story: number; position: number; mark: Mark; frame: Frame
 /** Which steps a step button skips: only those of one server, or all up to a chapter mark. */
 export type StepBy = { server?: number; chapter?: boolean };
 
-/** What time stands still for: a message that is chosen, or held, a question, or something that covers the page. */
-export type Wait = "message" | "held" | "question" | "page";
+/** What time stands still for: a message that is chosen, or held, a fault that is chosen, a question, or something that covers the page. */
+export type Wait = "message" | "held" | "fault" | "question" | "page";
 
 /**
  * What was refused; `link`: an address that leads to no run; `trace`: one whose run goes otherwise with this core; `told`:

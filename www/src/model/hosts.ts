@@ -1,5 +1,5 @@
 // How the core names those who talk: `s2` is server 2, everyone else is a client; and what they are called.
-import type { Host, ServerFrame } from "../core/types";
+import type { ClientFrame, Host, ServerFrame } from "../core/types";
 
 export const serverHost = (sid: number): Host => `s${sid}`;
 
@@ -12,6 +12,12 @@ export const called = (host: Host, servers: readonly ServerFrame[]): string =>
 
 /** How a line of a script names a server or a Paxos process. */
 export const scriptName = ({ sid, paxos }: ServerFrame): string => paxos?.name ?? String(sid);
+
+/** How it names any host. */
+export const scriptHost = (host: Host, { servers, clients }: { servers: ServerFrame[]; clients: ClientFrame[] }): string => {
+  const server = servers.find(({ sid }) => serverHost(sid) === host);
+  return server ? scriptName(server) : clients.find((client) => client.host === host)?.name ?? host.replace(/^s/, "");
+};
 
 /** Whether a server, or a Paxos process, runs. */
 export const isUp = ({ up, paxos }: ServerFrame): boolean => up !== null || (paxos?.up ?? null) !== null;

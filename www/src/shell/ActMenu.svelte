@@ -13,7 +13,7 @@
 
   const acts = $derived.by(() => {
     const { picture } = lab;
-    return picture ? actsFor(target, picture).map((act) => possible(act, target, picture)) : [];
+    return picture ? [...actsFor(target, picture), "more" as const].map((act) => possible(act, target, picture)) : [];
   });
   const before = document.activeElement;
 
@@ -81,5 +81,12 @@
   .act-menu {
     position: fixed;
     z-index: 30;
+    max-width: min(20rem, calc(100vw - 16px));
+    max-height: calc(100dvh - 16px);
+    overflow: auto;
+  }
+
+  .act-menu :global(svg) {
+    flex: none;
   }
 </style>

@@ -2,7 +2,7 @@
   // The bar of faults under the stage.
   import { t } from "../i18n/t.svelte";
   import type { LabApi } from "../model/api";
-  import { type ActId, ACT_ICONS, hasTarget, nameOf, possible, type Tool, TOOLS } from "./acts";
+  import { type ActId, ACT_ICONS, hasTarget, isHarmed, nameOf, possible, type Tool, TOOLS } from "./acts";
   import Icon from "./Icon.svelte";
   import type { Palette } from "./palette.svelte";
 
@@ -11,7 +11,7 @@
   /** What an act would be done to at once, by name; of a cut, its first end. */
   const targetOf = (act: ActId): string => {
     const { picture, selection } = lab;
-    if (!picture || !selection) return "";
+    if (!picture || !selection || act === "wall") return "";
     if (act === "cut" && selection.kind === "server" && palette.tool !== "cut" && picture.servers.length > 1) {
       return nameOf(selection, picture);
     }
@@ -21,11 +21,14 @@
   const hindrance = (tool: Tool): string | null => {
     const { picture, selection, playing } = lab;
     // While it plays, the next message comes soon.
-    const soon = playing && !["crash", "start", "cut", "release"].includes(tool);
+    const soon = playing && !["crash", "start", "cut", "wall", "release"].includes(tool);
     if (!picture || soon || hasTarget(tool, picture) || "doing" in possible(tool, selection, picture)) return null;
     return t(`none.${tool}`);
   };
-  const anyCut = $derived(lab.picture !== null && (lab.picture.cuts.length > 0 || hasTarget("release", lab.picture)));
+  const anyCut = $derived(lab.picture !== null && isHarmed(lab.picture));
+  const faults = $derived(lab.picture?.faults);
+  const writes = $derived(!lab.picture?.servers.some(({ paxos }) => paxos));
+  const more = $derived(TOOLS.length + (writes ? 2 : 1));
   const take = (tool: Tool): void => {
     if (hindrance(tool) === null) palette.take(tool);
   };
@@ -75,22 +78,53 @@
   >
     <Icon name="heal" size={16} />{t("act.healAll")}
   </button>
-  {#if !lab.picture?.servers.some(({ paxos }) => paxos)}
+  {#if writes}
     <button class="button" data-act="write" tabindex={stop === TOOLS.length + 1 ? 0 : -1} title={t("act.write.what")} onclick={onwrite}>
       <Icon name="write" size={16} />{t("act.write")}
     </button>
   {/if}
+  <button class="button" data-act="more" tabindex={stop >= more ? 0 : -1} aria-haspopup="dialog" title={t("act.more.what")} onclick={() => palette.take("more")}>
+    <Icon name="more" size={16} />{t("faults.more")}
+  </button>
+  {#if faults}
+    <p class="bears" class:lost={!faults.quorum} title={t("faults.bears.what")}>
+      <b>{t("faults.away", { count: faults.away.length })}</b>
+      {faults.quorum ? t("faults.tolerated", { count: faults.tolerated }) : t("faults.noQuorum")}
+    </p>
+  {/if}
 </div>
+{#if palette.showsAll}
+  {#await import("../faults") then { FaultsDialog }}<FaultsDialog {lab} {palette} />{/await}
+{/if}
 
 <style>
   .faults {
     display: flex;
-    gap: 8px;
+    gap: 6px;
     padding: 4px 4px 6px;
   }
 
   .faults .button {
     position: relative;
+    gap: 4px;
+    padding-inline: 7px;
+  }
+
+  /* As wide as its longest words, so that no button moves. */
+  .bears {
+    display: grid;
+    flex: none;
+    align-content: center;
+    width: 4.5rem;
+    margin-inline-start: auto;
+    font-size: var(--t-12);
+    line-height: 1.3;
+    text-align: end;
+    white-space: nowrap;
+  }
+
+  .lost {
+    color: var(--danger);
   }
 
   /* On the edge, so that it covers no word and no button moves when one selects something. */
@@ -106,7 +140,7 @@
   }
 
   /* All of them are always to be seen: where they do not fit beside each other, the words go under the signs. */
-  @container (width < 61em) {
+  @container (width < 66em) {
     .faults {
       gap: 6px;
       padding-top: 9px;
@@ -128,8 +162,8 @@
     }
   }
 
-  @container (width < 36em) {
-    /* Five, and below them four with longer words. */
+  @container (width < 44em) {
+    /* Six, and below them five and the count. */
     .faults {
       flex-wrap: wrap;
       gap: 12px 6px;
@@ -138,7 +172,11 @@
 
     .faults .button {
       flex: 1 0 auto;
-      min-width: 17%;
+      min-width: 44px;
+    }
+
+    .faults .button:nth-child(-n + 6) {
+      min-width: 14%;
     }
   }
 </style>

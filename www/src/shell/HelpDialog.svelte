@@ -86,8 +86,8 @@
 
   .columns {
     display: grid;
-    grid-template-columns: repeat(auto-fit, minmax(min(20rem, 100%), 1fr));
-    gap: 0 32px;
+    grid-template-columns: repeat(auto-fit, minmax(min(16rem, 100%), 1fr));
+    gap: 0 24px;
     margin: 14px 0 12px;
   }
 

@@ -11,7 +11,7 @@
 
   let { lab, palette }: { lab: LabApi; palette: Palette } = $props();
 
-  const takesMessage = $derived(palette.tool !== null && !["crash", "start", "cut", "connect"].includes(palette.tool));
+  const takesMessage = $derived(palette.tool !== null && !["crash", "start", "cut", "wall", "connect"].includes(palette.tool));
   /** Nothing runs away from who is choosing. */
   const chooses = $derived(takesMessage && lab.picture?.flights.some(({ lost }) => !lost) === true);
   $effect(() => {
@@ -38,7 +38,7 @@
   });
 
   const hint = $derived.by(() => {
-    if (palette.useless !== null) return t(`none.${palette.useless}`);
+    if (palette.useless !== null) return t(palette.useless);
     if (palette.tool === null) {
       if (lab.waitsFor("held")) return t("stage.waits.held", { count: stood?.seconds ?? 0 });
       return lab.waitsFor("message") ? t("stage.waits.chosen") : "";
@@ -47,25 +47,26 @@
       const client = lab.picture?.clients.find(({ host }) => host === palette.client)?.name ?? "";
       return t(hasKeys() ? "aim.connect.keys" : "aim.connect", { client: client.toUpperCase() });
     }
-    if (palette.tool === "cut") {
-      return palette.first === null ? t("aim.cut") : t("aim.cut.second", { first: called(serverHost(palette.first), lab.picture?.servers ?? []) });
-    }
+    const first = palette.marked.map((sid) => called(serverHost(sid), lab.picture?.servers ?? []));
+    if (palette.tool === "cut" || palette.tool === "wall") return t(first.length > 0 ? `aim.${palette.tool}.second` : `aim.${palette.tool}`, { first });
     if (!takesMessage) return t(hasKeys() ? "aim.server.keys" : "aim.server");
     const aim = t(hasKeys() ? "aim.message.keys" : "aim.message");
     return lab.waitsFor("message") ? t("stage.waits", { aim }) : aim;
   });
 
-  // The first end of a cut is marked on the stage until one has chosen the other.
+  // The first side of a cut or a wall is marked on the stage until that is made.
   $effect(() => {
-    const { first } = palette;
-    const piece = first === null ? null : document.querySelector(`[data-host="${serverHost(first)}"]`);
-    piece?.setAttribute("data-first", "");
-    return () => piece?.removeAttribute("data-first");
+    const pieces = palette.marked.map((sid) => document.querySelector(`[data-host="${serverHost(sid)}"]`));
+    for (const piece of pieces) piece?.setAttribute("data-first", "");
+    return () => { for (const piece of pieces) piece?.removeAttribute("data-first"); };
   });
 </script>
 
 <div class="hint">
   <span role="status">{hint}</span>
+  {#if palette.tool === "wall" && palette.marked.length > 0}
+    <button data-build onclick={() => palette.build()}>{t("aim.wall.build")}{#if hasKeys()}<kbd>Enter</kbd>{/if}</button>
+  {/if}
   {#if palette.tool !== null}
     <button onclick={() => palette.leave()}>{t("aim.leave")}{#if hasKeys()}<kbd>Esc</kbd>{/if}</button>
   {:else if hint && (lab.waitsFor("held") || lab.waitsFor("message"))}

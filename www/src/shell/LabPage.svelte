@@ -208,7 +208,7 @@
     diagram: () => { diagram = diagram ? "" : "one"; },
     help: () => { asked = "help"; },
     share: () => { asked = "share"; },
-    repeat: () => narration?.repeat(),
+    repeat: (text?: string) => narration?.repeat(text),
     leave: () => {
       menu = null;
       // What had the focus goes away with the drawer.
@@ -247,7 +247,7 @@
         </div>
       {:else if lab.picture}
         <Stage
-          picture={lab.picture} selection={lab.selection} onselect={select} onmenu={openMenu}
+          picture={lab.picture} selection={lab.selection} onselect={select} onmenu={openMenu} ondrag={(what) => palette?.dragged(what)}
           reduced={settings.reduced} {focus} corner={drawer && !embedded ? open ? 56 : 124 : 0}
         />
       {:else}

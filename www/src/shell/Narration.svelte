@@ -4,6 +4,7 @@
   import { t } from "../i18n/t.svelte";
   import type { LabApi } from "../model/api";
   import { tellOnce } from "./silence";
+  import { swiping } from "./touch";
 
   let { lab, text }: { lab: LabApi; text: string } = $props();
 
@@ -15,6 +16,8 @@
 
   let said = $state("");
   let last = 0;
+  let room = $state.raw(new DOMRectReadOnly());
+  let needed = $state(0);
 
   $effect(() => {
     const next = text;
@@ -26,16 +29,19 @@
     return () => clearTimeout(timer);
   });
 
-  /** Reads the last sentence out again. */
-  export const repeat = (): void => {
-    const now = text;
+  /** Reads the last sentence out again, or another text. */
+  export const repeat = (now = text): void => {
     said = "";
     setTimeout(() => { said = now; }, 50);
   };
 </script>
 
-<p class="narration" data-at={lab.picture?.moment?.position}>
-  <span>
+<!-- svelte-ignore a11y_no_noninteractive_tabindex (what scrolls must be reached by keys) -->
+<p
+  class="narration" tabindex={needed > room.height + 1 ? 0 : undefined} bind:contentRect={room} data-at={lab.picture?.moment?.position}
+  {@attach swiping((onwards) => (onwards ? lab.stepForward() : lab.stepBack()))}
+>
+  <span bind:clientHeight={needed}>
     {text}
     {#if leapt !== null}
       <small class="leapt">
@@ -57,6 +63,7 @@
     min-height: 0;
     padding: 6px 6px 0;
     overflow: auto;
+    touch-action: pan-y pinch-zoom;
     font-size: 1.0625rem;
     font-weight: 600;
     line-height: 1.4;

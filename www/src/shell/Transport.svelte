@@ -5,6 +5,7 @@
   import type { LabApi } from "../model/api";
   import Icon from "./Icon.svelte";
   import Scrubber from "./Scrubber.svelte";
+  import { pressing } from "./touch";
 
   let { lab, diagram = $bindable() }: { lab: LabApi; diagram: View } = $props();
 
@@ -23,7 +24,7 @@
     <button class="button turn edge" aria-label={t("time.start")} onclick={() => lab.toStart()}>
       <Icon name="start" />
     </button>
-    <button class="button turn" aria-label={t("time.back")} onclick={() => lab.stepBack()}>
+    <button class="button turn" aria-label={t("time.back")} title={t("time.back.what")} {@attach pressing((chapter) => lab.stepBack({ chapter }))}>
       <Icon name="back" />
     </button>
     <button
@@ -33,7 +34,7 @@
     >
       <Icon name={lab.playing ? "pause" : "play"} size={20} />
     </button>
-    <button class="button turn" aria-label={t("time.forward")} onclick={() => lab.stepForward()}>
+    <button class="button turn" aria-label={t("time.forward")} title={t("time.forward.what")} {@attach pressing((chapter) => lab.stepForward({ chapter }))}>
       <Icon name="forward" />
     </button>
     <button class="button turn edge" aria-label={t("time.end")} onclick={() => lab.toEnd()}>

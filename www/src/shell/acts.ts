@@ -1,29 +1,34 @@
 // What can be done to what is selected, as the picture shows it, and how it is said to the core.
 // Pure. Whether the core then does it is the core's affair; a refusal comes back in words.
-import type { ClientFrame, ServerFrame } from "../core/types";
-import { called, isUp, scriptName, serverHost } from "../model/hosts";
+import type { ClientFrame, Flight, ServerFrame } from "../core/types";
+import { called, isUp, scriptHost, scriptName, serverHost } from "../model/hosts";
 import type { FlightNow, Picture, Selection } from "../model/picture";
 import type { IconName } from "./icons";
 
-/** A line of a script and perhaps one that follows it, exactly one step, or something of the page: the form in which a
-    client asks, or a tool that waits for its second target. */
-export type Doing = { line: string; then?: string } | { step: string } | { form: Form } | { tool: ActId };
+/** A line of a script and perhaps one that follows it, exactly one step, another arrival of a message, or something of the
+    page: the form in which a client asks, a tool that waits for its second target, or all faults to choose from. */
+export type Doing =
+  | { line: string; then?: string } | { step: string } | { move: Move; id: string } | { form: Form } | { tool: ActId } | { all: true };
+
+/** Before or behind its neighbour on the way to the same receiver, somewhat later, or to a share of its way. */
+export type Move = "ahead" | "behind" | "later" | number;
 
 /** What is asked for in a form: of a client, of a process of Paxos. */
 export type Form = "create" | "get" | "propose" | "prepare";
 
 export const ACTS = [
-  "crash", "keep", "start", "wipe", "isolate", "cut", "cutTo", "cutFrom", "double", "heal", "healAll",
-  "hold", "release", "drop", "deliver",
-  "write", "read", "connect", "elsewhere", "disconnect", "pause", "resume", "close",
-  "propose", "prepare", "accept",
+  "crash", "keep", "start", "wipe", "isolate", "wall", "cut", "cutTo", "cutFrom", "double", "heal", "healAll",
+  "hold", "release", "drop", "deliver", "duplicate", "later", "ahead", "behind",
+  "write", "read", "connect", "elsewhere", "disconnect", "pause", "resume", "expire", "close",
+  "propose", "prepare", "accept", "more",
 ] as const;
 export type ActId = (typeof ACTS)[number];
 
 /** Why an act cannot be done now: the end of a message's key. */
 export type Hindrance =
   | "isDown" | "isUp" | "isCut" | "notCut" | "isHeld" | "notHeld" | "isLost" | "noServer" | "noMessage" | "noLink"
-  | "noClient" | "isAlone" | "notConnected" | "notRunning" | "noSession" | "hasSession" | "notReady";
+  | "noClient" | "isAlone" | "notConnected" | "notRunning" | "noSession" | "hasSession" | "notReady"
+  | "noDatagram" | "notFirst" | "noOther" | "waits";
 
 export type Possible = { act: ActId; doing: Doing } | { act: ActId; why: Hindrance };
 
@@ -32,6 +37,7 @@ export const ACT_ICONS: { readonly [A in ActId]: IconName } = {
   cutFrom: "cut", double: "forward", heal: "heal", healAll: "heal", hold: "hold", release: "release", drop: "drop", deliver: "deliver",
   write: "write", read: "list", connect: "heal", elsewhere: "restart", disconnect: "cut", pause: "hold", resume: "release", close: "end",
   propose: "write", prepare: "flag", accept: "tick",
+  wall: "wall", duplicate: "copy", later: "slow", ahead: "undo", behind: "redo", expire: "clock", more: "more",
 };
 
 type Kind = NonNullable<Selection>["kind"];
@@ -40,14 +46,15 @@ const NEEDS: { readonly [A in ActId]: readonly [Kind, ...Kind[]] } = {
   crash: ["server", "client"], keep: ["server"], start: ["server"], wipe: ["server"], isolate: ["server"],
   cut: ["way"], cutTo: ["way"], cutFrom: ["way"], double: ["way"], heal: ["way"], healAll: ["way"],
   hold: ["flight"], release: ["flight"], drop: ["flight"], deliver: ["flight"],
+  duplicate: ["flight"], later: ["flight"], ahead: ["flight"], behind: ["flight"],
   write: ["client"], read: ["client", "server"], connect: ["client"], elsewhere: ["client"], disconnect: ["client"],
-  pause: ["client"], resume: ["client"], close: ["client"],
-  propose: ["server"], prepare: ["server"], accept: ["server"],
+  pause: ["client", "server"], resume: ["client", "server"], expire: ["client"], close: ["client"],
+  propose: ["server"], prepare: ["server"], accept: ["server"], wall: ["server"], more: ["server"],
 };
 
 const MISSING = { server: "noServer", client: "noClient", flight: "noMessage", way: "noLink" } as const;
 /** A client is asked for something more often than it is harmed. */
-const CLIENT_ORDER: readonly ActId[] = ["write", "read", "connect", "elsewhere", "disconnect", "pause", "resume", "close", "crash"];
+const CLIENT_ORDER: readonly ActId[] = ["write", "read", "connect", "elsewhere", "disconnect", "pause", "resume", "expire", "close", "crash"];
 
 /** What all servers have in common. */
 const SERVER_ORDER: readonly ActId[] = ["crash", "keep", "isolate", "start", "wipe"];
@@ -61,11 +68,13 @@ export const actsFor = (selection: Selection, picture: Picture | null = null): A
     return CLIENT_ORDER.filter((act) => paused === undefined || act !== (paused ? "pause" : "resume"));
   }
   if (selection.kind === "server") {
-    const paxos = picture?.servers.find(({ sid }) => sid === selection.sid)?.paxos;
-    return [...(paxos?.proposer ? PROPOSER : []), ...(paxos?.acceptor ? ["read" as const] : []), ...SERVER_ORDER];
+    const server = picture?.servers.find(({ sid }) => sid === selection.sid);
+    const paxos = server?.paxos;
+    const stands: ActId[] = picture && server ? [lasts("Pause", server, picture) ? "resume" : "pause"] : [];
+    return [...(paxos?.proposer ? PROPOSER : []), ...(paxos?.acceptor ? ["read" as const] : []), ...SERVER_ORDER, ...stands];
   }
-  // Only datagrams show that they came twice, and only Paxos is played with them here. One wall may stand for many links.
-  const hasDatagrams = picture?.servers.some(({ paxos }) => paxos) ?? false;
+  // Only datagrams show that they came twice. One wall may stand for many links.
+  const hasDatagrams = picture?.faults?.datagrams ?? false;
   const acts = ACTS.filter((act) => NEEDS[act].includes(selection.kind)
     && (act !== "double" || hasDatagrams) && (act !== "healAll" || picture !== null));
   // A script cuts servers from each other both ways at once, and clients one way at a time.
@@ -78,7 +87,7 @@ export const actsFor = (selection: Selection, picture: Picture | null = null): A
 };
 
 /** The acts of the bar under the stage. */
-export const TOOLS = ["crash", "start", "cut", "hold", "release", "drop", "deliver"] as const;
+export const TOOLS = ["crash", "start", "cut", "wall", "hold", "release", "drop", "deliver"] as const;
 export type Tool = (typeof TOOLS)[number];
 export const isTool = (act: ActId): act is Tool => (TOOLS as readonly ActId[]).includes(act);
 
@@ -87,11 +96,27 @@ export const hasTarget = (tool: Tool, { servers, flights }: Picture): boolean =>
   switch (tool) {
     case "crash": return servers.some(isUp);
     case "start": return !servers.every(isUp);
-    case "cut": return servers.length > 1;
+    case "cut":
+    case "wall": return servers.length > 1;
     case "release": return flights.some(({ held }) => held);
     default: return flights.some(({ lost }) => !lost);
   }
 };
+
+/** Whether "heal all" has anything to mend. */
+export const isHarmed = (picture: Picture): boolean =>
+  picture.cuts.length > 0 || hasTarget("release", picture) || picture.faults?.lasting.some(({ to }) => to !== null) === true;
+
+/** Whether an act of the core's table still has its effect on a server. */
+export const lasts = (act: "Pause" | "FillDisk" | "CopyDisk", { sid }: ServerFrame, { faults }: Picture): boolean =>
+  faults?.lasting.some((one) => one.act === act && one.host === serverHost(sid)) === true;
+
+const isDatagram = ({ family }: Flight, { faults, servers }: Picture): boolean =>
+  faults?.datagrams === true && (family === "election" || servers.some(({ paxos }) => paxos));
+
+/** Whether two messages to one receiver can change places: a connection keeps its order. */
+export const mayPass = (one: Flight, other: Flight, picture: Picture): boolean =>
+  one.id !== other.id && one.to === other.to && (one.lane !== other.lane || isDatagram(one, picture));
 
 /** What the words of an act may name: the two ends of a link. */
 export const endsOf = (selection: Selection, { servers }: Pick<Picture, "servers"> = { servers: [] }): { a: string; b: string } =>
@@ -111,6 +136,8 @@ export const nameOf = (selection: NonNullable<Selection>, { servers, flights }: 
 export const possible = (act: ActId, selection: Selection, picture: Picture): Possible => {
   const no = (why: Hindrance): Possible => ({ act, why });
   const yes = (doing: Doing): Possible => ({ act, doing });
+  if (act === "more") return yes({ all: true });
+  if (act === "wall") return picture.servers.length > 1 ? yes({ tool: act }) : no("isAlone");
   if (!selection || !NEEDS[act].includes(selection.kind)) return no(MISSING[NEEDS[act][0]]);
   switch (selection.kind) {
     case "server": {
@@ -120,7 +147,7 @@ export const possible = (act: ActId, selection: Selection, picture: Picture): Po
     }
     case "flight": {
       const now = picture.flights.find(({ flight }) => flight.id === selection.id);
-      return now ? toMessage(act, now, no, yes) : no("noMessage");
+      return now ? toMessage(act, now, picture, no, yes) : no("noMessage");
     }
     case "client": {
       const client = picture.clients.find(({ host }) => host === selection.host);
@@ -134,12 +161,23 @@ export const possible = (act: ActId, selection: Selection, picture: Picture): Po
 type No = (why: Hindrance) => Possible;
 type Yes = (doing: Doing) => Possible;
 
-const toMessage = (act: ActId, now: FlightNow, no: No, yes: Yes): Possible => {
+const toMessage = (act: ActId, now: FlightNow, picture: Picture, no: No, yes: Yes): Possible => {
   const { id, lane } = now.flight;
   if (now.lost) return no("isLost");
   if (act === "hold") return now.held ? no("isHeld") : yes({ step: `hold ${id}` });
   if (act === "release") return now.held ? yes({ step: `release ${lane}` }) : no("notHeld");
-  return yes({ step: `${act === "drop" ? "lose" : "deliver"} ${id}` });
+  if (act === "drop") return yes({ step: `lose ${id}` });
+  if (act === "duplicate") return isDatagram(now.flight, picture) ? yes({ step: `duplicate ${id}` }) : no("noDatagram");
+  const isPaused = picture.clients.some(({ host, paused }) => paused && host === now.flight.to)
+    || picture.servers.some((server) => serverHost(server.sid) === now.flight.to && lasts("Pause", server, picture));
+  if (now.held || now.cut || isPaused) return no("waits");
+  if (act === "later") return yes({ move: act, id });
+  const alive = picture.flights.filter(({ lost }) => !lost).map(({ flight }) => flight);
+  if (act === "ahead" || act === "behind") {
+    return alive.some((other) => mayPass(now.flight, other, picture)) ? yes({ move: act, id }) : no("noOther");
+  }
+  const isFirst = isDatagram(now.flight, picture) || alive.find((other) => other.lane === lane)?.id === id;
+  return isFirst ? yes({ step: `deliver ${id}` }) : no("notFirst");
 };
 
 const toServer = (act: ActId, server: ServerFrame, no: No, yes: Yes): Possible => {
@@ -152,6 +190,9 @@ const toServer = (act: ActId, server: ServerFrame, no: No, yes: Yes): Possible =
     case "start":
     case "wipe":
       return runs ? no("isUp") : yes({ line: `${act} ${name}` });
+    case "pause":
+    case "resume":
+      return runs ? yes({ line: `${act} ${name}` }) : no("isDown");
     case "propose":
     case "prepare":
       return runs ? yes({ form: act }) : no("isDown");
@@ -186,6 +227,7 @@ const toClient = (act: ActId, client: ClientFrame, picture: Picture, no: No, yes
       return yes(state === "Connected" ? { line: `${name}: disconnect`, then } : { line: then });
     }
     case "disconnect": return state === "Connected" ? yes({ line: `${name}: disconnect` }) : no("notConnected");
+    case "expire": return hasSession(client) ? yes({ line: `oversleep ${name}` }) : no("noSession");
     case "close": return hasSession(client) ? yes({ line: `${name}: close` }) : no("noSession");
     // Whether it stands still already is not told: saying it twice changes nothing.
     default: return server !== null || session !== null ? yes({ line: `${name}: ${act}` }) : no("notRunning");
@@ -207,10 +249,7 @@ const toLink = (
 ): Possible => {
   const isCut = (from: string, to: string): boolean =>
     picture.cuts.some((way) => way.from === from && way.to === to);
-  const name = (host: string): string => {
-    const server = picture.servers.find(({ sid }) => serverHost(sid) === host);
-    return server ? scriptName(server) : number(host);
-  };
+  const name = (host: string): string => scriptHost(host, picture);
   const there = isCut(a, b);
   const back = isCut(b, a);
   switch (act) {
@@ -228,6 +267,3 @@ const toLink = (
       return there && back ? no("isCut") : yes({ line: `cut ${name(a)} from ${name(b)}` });
   }
 };
-
-/** A server's number; a client's name stays as it is. */
-const number = (host: string): string => (host.startsWith("s") ? host.slice(1) : host);

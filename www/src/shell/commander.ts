@@ -1,7 +1,7 @@
 // Carries commands out that came by a key. What a key means is in keys.ts.
 import { tick } from "svelte";
 
-import type { LabApi } from "../model/api";
+import type { LabApi, StepBy } from "../model/api";
 import { serverHost } from "../model/hosts";
 import type { Selection } from "../model/picture";
 import { type ActId, type Form, possible } from "./acts";
@@ -20,13 +20,20 @@ export type PageActs = {
   diagram: () => void;
   help: () => void;
   share: () => void;
-  repeat: () => void;
+  repeat: (text?: string) => void;
   leave: () => void;
 };
 
 const SPEEDS = [0.25, 0.5, 1, 2, 4];
 /** PageUp and PageDown go this share of the axis. */
 const PAGE = 0.01;
+
+/** The key of a button that may not be there. */
+const press = (button: string): void => document.querySelector<HTMLElement>(button)?.click();
+
+/** What the pieces say of themselves, one after the other, and what is wrong with them. */
+const stateWords = (): string => [...document.querySelectorAll(".stage [data-host], .stage [data-lasting], .bears")]
+  .map((piece) => piece.getAttribute("aria-label") ?? piece.textContent).join(". ");
 
 export class Commander {
   readonly #lab: LabApi;
@@ -48,6 +55,8 @@ export class Commander {
       case "back": return void lab.stepBack();
       case "nextMark": return void lab.stepForward({ chapter: true });
       case "lastMark": return void lab.stepBack({ chapter: true });
+      case "nextOwn": return void lab.stepForward(this.#own());
+      case "lastOwn": return void lab.stepBack(this.#own());
       case "start": return lab.toStart();
       case "end": return lab.toEnd();
       case "pageForward": return lab.seekStory(lab.storyNow + lab.duration * PAGE);
@@ -58,9 +67,20 @@ export class Commander {
       case "restart": return this.#restart();
       case "cut": return this.#cut();
       case "healAll": return this.#palette.healAll();
-      case "drop": return this.#palette.take("drop");
       case "hold": return this.#palette.take(this.#held() ? "release" : "hold");
-      case "deliver": return this.#palette.take("deliver");
+      case "drop":
+      case "deliver":
+      case "duplicate":
+      case "ahead":
+      case "behind":
+      case "wall":
+      case "more":
+        return this.#palette.take(command);
+      case "rename": return press("[data-rename]");
+      case "nextPart": return press(".lesson [data-on], .lesson [data-back], .lesson [data-next]");
+      case "lastPart": return press(".lesson .parts li:has(+ li [aria-current]) button");
+      case "find": return void this.#find();
+      case "state": return page.repeat(stateWords());
       case "write": return page.write();
       case "nextBranch": return this.#branch(1);
       case "lastBranch": return this.#branch(-1);
@@ -73,6 +93,8 @@ export class Commander {
       case "log":
       case "tree":
       case "clients":
+      case "sessions":
+      case "checks":
         page.showTab(command);
         return void this.#toPane();
       case "diagram": return page.diagram();
@@ -89,6 +111,23 @@ export class Commander {
     await import("./Inspector.svelte");
     await tick();
     document.getElementById("pane")?.focus();
+  }
+
+  /** Only the steps of the server that is selected. */
+  #own(): StepBy {
+    const { selection } = this.#lab;
+    return selection?.kind === "server" ? { server: selection.sid } : {};
+  }
+
+  /** The search is a part of the diagram. */
+  async #find(): Promise<void> {
+    if (!document.querySelector(".diagram")) this.#page.diagram();
+    await (await import("../diagram")).spaceTime;
+    // By then the page, which has waited for the same, shows it.
+    await new Promise((then) => setTimeout(then));
+    press(".diagram .finder[aria-expanded=false]");
+    await tick();
+    document.querySelector<HTMLElement>("[data-find]")?.focus();
   }
 
   /** A link that is selected is cut, or healed if it is cut. */

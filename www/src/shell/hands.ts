@@ -36,6 +36,10 @@ export const handsFor = (lab: LabApi, page: PageActs): Hands => {
     palette,
     press: (event, letters) => {
       if (leavesField(event)) return;
+      if (palette.tool === "wall" && endsWall(event)) {
+        event.preventDefault();
+        return palette.build();
+      }
       const command = isForOthers(event) ? null : meant(pressed(event), letters);
       if (!command) return;
       event.preventDefault();
@@ -43,6 +47,10 @@ export const handsFor = (lab: LabApi, page: PageActs): Hands => {
     },
   };
 };
+
+/** Enter builds the wall, unless it presses something, such as a server that is not marked yet. */
+const endsWall = ({ key, target }: KeyboardEvent): boolean =>
+  key === "Enter" && !(target instanceof Element && target.closest("button:not([data-first]), a, input, select, dialog"));
 
 /** Escape ends typing, so that letters are keys again; what is open stays so. */
 const leavesField = (event: KeyboardEvent): boolean => {

@@ -5,6 +5,7 @@ export const COMMANDS = [
   "slower", "faster", "select", "restart", "cut", "healAll", "drop", "hold", "deliver", "write",
   "nextBranch", "lastBranch", "undo", "redo", "story", "server", "message", "votes", "log", "tree", "clients",
   "diagram", "repeat", "copy", "help", "menu", "leave",
+  "nextOwn", "lastOwn", "wall", "duplicate", "ahead", "behind", "more", "rename", "sessions", "checks", "state", "find", "nextPart", "lastPart",
 ] as const;
 export type Command = (typeof COMMANDS)[number];
 
@@ -30,6 +31,8 @@ const LETTERS: { readonly [key: string]: Command } = {
   x: "restart", c: "cut", f: "healAll", d: "drop", h: "hold", a: "deliver", w: "write",
   "[": "lastBranch", "]": "nextBranch", e: "story", i: "server", m: "message", v: "votes", l: "log", t: "tree",
   o: "clients", s: "diagram", r: "repeat", y: "copy", "?": "help",
+  ">": "nextOwn", "<": "lastOwn", p: "wall", u: "duplicate", "{": "ahead", "}": "behind", F: "more", b: "rename",
+  S: "sessions", k: "checks", g: "diagram", R: "state", "/": "find", n: "nextPart", N: "lastPart",
 };
 
 /** What is meant by a key, if anything. */
@@ -59,6 +62,8 @@ export const HELP = {
     { keys: [",", "←"], command: "back" },
     { keys: ["Shift+→"], command: "nextMark" },
     { keys: ["Shift+←"], command: "lastMark" },
+    { keys: [">"], command: "nextOwn" },
+    { keys: ["<"], command: "lastOwn" },
     { keys: ["Home"], command: "start" },
     { keys: ["End"], command: "end" },
     { keys: ["PageDown"], command: "pageBack" },
@@ -67,19 +72,27 @@ export const HELP = {
     { keys: ["="], command: "faster" },
     { keys: ["["], command: "lastBranch" },
     { keys: ["]"], command: "nextBranch" },
+    { keys: ["b"], command: "rename" },
     { keys: ["Ctrl+Z"], command: "undo" },
     { keys: ["Shift+Ctrl+Z"], command: "redo" },
+    { keys: ["n"], command: "nextPart" },
+    { keys: ["Shift+N"], command: "lastPart" },
   ],
   stage: [
     { keys: ["1", "…", "9"], command: "select" },
     { keys: ["Enter"], command: "menu" },
     { keys: ["x"], command: "restart" },
     { keys: ["c"], command: "cut" },
+    { keys: ["p"], command: "wall" },
     { keys: ["f"], command: "healAll" },
     { keys: ["h"], command: "hold" },
     { keys: ["d"], command: "drop" },
     { keys: ["a"], command: "deliver" },
+    { keys: ["u"], command: "duplicate" },
+    { keys: ["{"], command: "ahead" },
+    { keys: ["}"], command: "behind" },
     { keys: ["w"], command: "write" },
+    { keys: ["Shift+F"], command: "more" },
   ],
   page: [
     { keys: ["e"], command: "story" },
@@ -89,13 +102,17 @@ export const HELP = {
     { keys: ["l"], command: "log" },
     { keys: ["t"], command: "tree" },
     { keys: ["o"], command: "clients" },
-    { keys: ["s"], command: "diagram" },
+    { keys: ["Shift+S"], command: "sessions" },
+    { keys: ["k"], command: "checks" },
+    { keys: ["s", "g"], command: "diagram" },
+    { keys: ["/"], command: "find" },
     { keys: ["r"], command: "repeat" },
+    { keys: ["Shift+R"], command: "state" },
     { keys: ["y"], command: "copy" },
     { keys: ["?"], command: "help" },
     { keys: ["Esc"], command: "leave" },
   ],
 } as const satisfies { readonly [group: string]: readonly KeyHelp[] };
 
-/** The groups in two columns, each to be read downwards. */
-export const HELP_COLUMNS = [["time"], ["stage", "page"]] as const;
+/** The groups in columns, each to be read downwards. */
+export const HELP_COLUMNS = [["time"], ["stage"], ["page"]] as const;

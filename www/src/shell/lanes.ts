@@ -8,14 +8,14 @@ import type { ActId } from "./acts";
 export type Began = { act: ActId | "healAll" | null; what: string };
 
 /** What happens without anybody's act: the run only goes on otherwise than before. */
-const BY_ITSELF = /^$|^(give-up|tick|complete-io|complete-snapshot) /;
-/** The name of a connection, of one of its ways, or of a message there. */
-const INNER = /^\d+([ao](\.\d+)?)?$/;
+const BY_ITSELF = /^$|^(give-up|tick|complete-io|complete-snapshot|planned) /;
+/** A step that names a connection, one of its ways, or a message there. */
+const INNER = /^reset \d+$|^\S+ \d+[ao]\b/;
 
 export const isByItself = (step: string): boolean => BY_ITSELF.test(step);
 
 const MESSAGE: { readonly [verb: string]: ActId } = {
-  hold: "hold", lose: "drop", deliver: "deliver", release: "release",
+  hold: "hold", lose: "drop", deliver: "deliver", release: "release", duplicate: "duplicate",
 };
 
 /** What a client does without naming anything else. */
@@ -31,11 +31,13 @@ export const began = (step: string, message: Flight | null, name: (host: string)
   if (verb === "heal" && rest.length === 0) return { act: "healAll", what: "" };
   if (verb === "cut" || verb === "heal" || verb === "double") return { act: verb, what: ends(rest.join(" "), name) };
   if (verb === "crash" && rest.slice(1).join(" ") === "keep all") return { act: "keep", what: hosts(rest[0], name) };
-  if (verb === "crash" || verb === "start" || verb === "wipe") return { act: verb, what: hosts(rest[0], name) };
+  if (verb === "crash" || verb === "start" || verb === "wipe" || verb === "pause" || verb === "resume") {
+    return { act: verb, what: hosts(rest[0], name) };
+  }
   const own = verb.endsWith(":") && rest.length === 1 ? CLIENT[rest[0] ?? ""] : undefined;
   if (own) return { act: own, what: hostName(verb.slice(0, -1)) };
   if (verb.endsWith(":")) return { act: null, what: [hostName(verb.slice(0, -1)), ...rest.slice(0, 2)].join(" ") };
-  return { act: null, what: [verb, ...rest.filter((word) => !INNER.test(word))].join(" ") };
+  return { act: null, what: INNER.test(step) ? verb : step };
 };
 
 const messageWords = ({ letters, zxid, from, to }: Flight, act: ActId, name: (host: string) => string): string => {

@@ -11,6 +11,7 @@
   import { estimate, measureWith, type Measure } from "../pieces/text";
   import Board, { type DrawnGroove } from "./Board.svelte";
   import ClientPiece from "./ClientPiece.svelte";
+  import type { Dragged } from "./drag";
   import { drawnFlights, LANE, usedLinks, type Drawn } from "./flights";
   import { around } from "./geometry";
   import { layout as layOut, SMALL_BOARD, type BoardInput } from "./layout";
@@ -21,13 +22,14 @@
   import ServerPiece from "./ServerPiece.svelte";
   import { steady } from "./steady";
 
-  let { picture, selection, onselect, onmenu, focus, reduced, corner }: {
+  let { picture, selection, onselect, onmenu, ondrag, focus, reduced, corner }: {
     picture: Picture;
     selection: Selection;
     /** False if a tool took it, and it is not selected. */
     onselect: (selection: Selection) => boolean;
     /** A menu for this was asked for, at a place of the window. */
     onmenu?: (selection: NonNullable<Selection>, x: number, y: number) => void;
+    ondrag?: (dragged: Dragged) => void;
     /** The hosts that the sentence speaks of; nothing or an empty set is all of them. */
     focus?: ReadonlySet<Host> | undefined;
     reduced: boolean;
@@ -265,6 +267,7 @@
       {#if chosenNote}<Marks marks={[chosenNote]} />{/if}
     </svg>
 
+    {#if reach && root && ondrag}<reach.Overlay {root} {board} {unit} {drawn} {picture} {ondrag} />{/if}
     {#if Explain && root}<Explain {root} {unit} {drawn} {picture} {selection} />{/if}
     {#if tally && counted}<p class="hidden">{tally.trayWords(counted.sid, counted.tray).name}</p>{/if}
     {#each servers as server (server.sid)}
@@ -301,7 +304,7 @@
   .stage {
     position: relative; width: 100%; height: 100%; overflow: hidden; background-color: var(--board);
     background-image: radial-gradient(circle, var(--hair) 1.2px, transparent 1.6px); background-size: 26px 26px;
-    font-family: var(--font); font-variant-numeric: tabular-nums;
+    font-family: var(--font); font-variant-numeric: tabular-nums; user-select: none;
   }
   svg { position: absolute; inset: 0; display: block; width: 100%; height: 100%; pointer-events: none; }
   .spot {

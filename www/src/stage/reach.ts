@@ -17,6 +17,8 @@ import { ballotPlace } from "./message-glyphs";
 import { trackBetween, type Wall } from "./links";
 import type { Layout } from "./placed";
 
+export { default as Overlay } from "./Overlay.svelte";
+
 const WALL = 16;
 const WAY = 12;
 const BALLOT = 18;

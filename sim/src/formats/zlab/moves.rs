@@ -37,6 +37,8 @@ pub enum Exact {
     Release { lane: LaneId },
     Reset { link: LinkId },
     Duplicate { lane: LaneId, seq: u64 },
+    Retime { lane: LaneId, seq: u64, in_us: u32 },
+    Planned,
 }
 
 impl Exact {
@@ -53,6 +55,8 @@ impl Exact {
             Exact::Release { lane } => Step::Fault(Fault::Release { lane }),
             Exact::Reset { link } => Step::Fault(Fault::Reset { link }),
             Exact::Duplicate { lane, seq } => Step::Fault(Fault::Duplicate { lane, seq }),
+            Exact::Retime { lane, seq, in_us } => Step::Fault(Fault::Retime { lane, seq, in_us }),
+            Exact::Planned => Step::Planned,
         }
     }
 
@@ -64,6 +68,12 @@ impl Exact {
             "hold" => message(object).map(|(lane, seq)| Exact::Hold { lane, seq }),
             "lose" => message(object).map(|(lane, seq)| Exact::Lose { lane, seq }),
             "duplicate" => message(object).map(|(lane, seq)| Exact::Duplicate { lane, seq }),
+            "retime" => {
+                let (name, in_us) = object.split_once(' ')?;
+                let (lane, seq) = message(name)?;
+                Some(Exact::Retime { lane, seq, in_us: in_us.parse().ok()? })
+            }
+            "planned" => (object == "fault").then_some(Exact::Planned),
             "give-up" => lane(object).map(|lane| Exact::GiveUp { lane }),
             "release" => lane(object).map(|lane| Exact::Release { lane }),
             "tick" => Host::try_from(object.to_owned()).ok().map(|host| Exact::Tick { host }),
@@ -102,6 +112,10 @@ impl fmt::Display for Exact {
             Exact::Release { lane: on } => write!(f, "release {}", lane(on)),
             Exact::Reset { link } => write!(f, "reset {}", link.0),
             Exact::Duplicate { lane: on, seq } => write!(f, "duplicate {}.{seq}", lane(on)),
+            Exact::Retime { lane: on, seq, in_us } => {
+                write!(f, "retime {}.{seq} {in_us}", lane(on))
+            }
+            Exact::Planned => f.write_str("planned fault"),
         }
     }
 }

@@ -16,6 +16,7 @@ function returned(line: TraceLine, tale: Tale): Sentence {
 
 function fault(line: TraceLine, tale: Tale): Sentence {
   const { fault: name, fields } = faultOf(line);
+  if (name === "Trouble" && fields["times"] === 0) return { key: "event.FaultInjected.Trouble.ends" };
   return { key: `event.FaultInjected.${name}`, args: faultArgs(fields, tale) };
 }
 
@@ -24,10 +25,11 @@ function faultArgs(fields: Fields, tale: Tale): ToldArgs {
   for (const [name, value] of Object.entries(fields)) {
     if (["server", "says", "a", "b", "from", "to", "host"].includes(name)) args[name] = tale.host(value);
     else if (name === "client") args[name] = tale.host(typeof value === "number" ? `c${value}` : value);
-    else if (name === "sync_us" || name === "delay_us") args["ms"] = String((numberOf(value) ?? 0) / 1000);
+    else if (name.endsWith("_us")) args["ms"] = String((numberOf(value) ?? 0) / 1000);
     else if (name === "by_ms") args["ms"] = textOf(value);
     else if (name === "lane") args["lane"] = textOf(value);
-    else if (name === "left") args["left"] = textOf(value);
+    else if (["left", "percent", "times"].includes(name)) args[name] = textOf(value);
+    else if (name === "ppm") args["percent"] = String(100 + (numberOf(value) ?? 0) / 10_000);
     else if (name === "of") args["what"] = storedWords(value, tale);
   }
   if ("lane" in fields && "seq" in fields) args["message"] = messageName(fields, "seq", tale);

@@ -1,0 +1,172 @@
+//! Faults as the page does them: what each leads to, what the frames say of it, and that a link
+//! keeps it.
+
+use zablab_sim::reel::FaultsFrame;
+use zablab_sim::script::acts::FORMS;
+
+use super::*;
+
+const PAXOS: &str = "zablab script 1\ngiven paxos acceptors 3\ngiven paxos proposers 1\n";
+
+fn faults(done: &Done) -> FaultsFrame {
+    done.frames.iter().rev().find_map(|frame| frame.faults.clone()).expect("they have changed")
+}
+
+/// Nothing broke, and the link of the run opens as the same run.
+fn assert_sound(lab: &mut Lab) {
+    let link = export(lab, ExportForm::Zlab);
+    let opened = ask(&mut Lab::new(), Request::Open(Source::Zlab(link)));
+    assert!(matches!(opened.more, More::Value(true)));
+    assert_eq!(opened.frames.iter().find_map(|frame| frame.broken.first()), None);
+}
+
+#[test]
+fn the_acts_of_the_page_are_fresh() {
+    let mut fresh = String::from(
+        "// The table of sim/src/script/acts.rs: the word of each act, and of each argument the word before it, its name\n\
+         // and its type. To make it anew:\n\
+         //   REWRITE=1 cargo test --profile ci --workspace --test lab acts_of_the_page\n\
+         export const FORMS = {\n",
+    );
+    for form in FORMS {
+        fresh += &format!("  {}: {{ word: {:?}, args: {:?} }},\n", form.name, form.word, form.args);
+    }
+    fresh += "} as const;\n";
+    let path = concat!(env!("CARGO_MANIFEST_DIR"), "/../www/src/core/acts.ts");
+    if std::env::var_os("REWRITE").is_some() {
+        std::fs::write(path, &fresh).expect("the file can be written");
+    }
+    assert_eq!(std::fs::read_to_string(path).unwrap_or_default(), fresh, "run with REWRITE=1");
+}
+
+#[test]
+fn the_manual_has_every_act() {
+    let path = concat!(env!("CARGO_MANIFEST_DIR"), "/../docs/formats.md");
+    let manual = std::fs::read_to_string(path).expect("it is there");
+    for form in FORMS {
+        let end = if form.args.is_empty() { '`' } else { ' ' };
+        assert!(manual.contains(&format!("`{}{end}", form.word)), "{}", form.name);
+    }
+}
+
+#[test]
+fn who_is_down_paused_or_cut_off_is_away() {
+    let mut lab = lab_of("zablab script 1\ngiven servers 6\ngiven observers 6\n");
+    let mut after = |line| {
+        let FaultsFrame { away, tolerated, quorum, .. } = faults(&act(&mut lab, line));
+        (away.iter().map(|sid| sid.0).collect::<Vec<_>>(), tolerated, quorum)
+    };
+    assert_eq!(after("start 1..5"), (vec![], 2, true));
+    assert_eq!(after("pause 1"), (vec![1], 2, true));
+    assert_eq!(after("cut 5 from 1..4"), (vec![1, 5], 2, true));
+    assert_eq!(after("crash 2"), (vec![1, 2, 5], 2, false));
+    assert_eq!(after("heal"), (vec![1, 2], 2, true));
+}
+
+#[test]
+fn loss_costs_a_connection_time_and_datagrams_their_lives() {
+    let mut lab = led(SCRIPT);
+    assert_eq!(faults(&act(&mut lab, "lossy 1->3 50")).lasting[0].value, 50);
+    act(&mut lab, "c1: set /a \"y\" times 5");
+    run_for(&mut lab, 150);
+    assert!(is(&mut lab, "version(3,/a) < 5"));
+    assert_eq!(faults(&act(&mut lab, "lossy 1->3 0")).lasting, []);
+    run_for(&mut lab, 7000);
+    assert!(is(&mut lab, "version(3,/a) == 5"));
+    assert_sound(&mut lab);
+
+    let mut lab = lab_of(PAXOS);
+    act(&mut lab, "lossy P1->A1 99");
+    act(&mut lab, "P1: propose \"x\"");
+    run_for(&mut lab, 5000);
+    assert!(is(&mut lab, "chosen() == \"x\" and promised(A1) == none"));
+    assert_sound(&mut lab);
+}
+
+#[test]
+fn jitter_lets_datagrams_arrive_later_but_not_too_late() {
+    let mut lab = lab_of(PAXOS);
+    act(&mut lab, "jitter P1->A1 1s");
+    act(&mut lab, "P1: prepare \"x\"");
+    run_for(&mut lab, 15);
+    assert!(is(&mut lab, "promised(A1) == none and promised(A2) == 1"));
+    run_for(&mut lab, 1020);
+    assert!(is(&mut lab, "promised(A1) == 1"));
+    assert_sound(&mut lab);
+}
+
+#[test]
+fn a_message_that_comes_at_another_time_keeps_its_place_on_a_connection() {
+    for (moved, in_us, expected) in [(1, 2000, [2, 2, 10]), (1, 30_000, [10, 30, 30])] {
+        let mut lab = led(SCRIPT);
+        let asked = act(&mut lab, "c1: get /a times 3");
+        let sent: Vec<_> = asked.frames.iter().flat_map(|frame| &frame.sent).collect();
+        let name = serde_json::to_string(&sent[moved].id).expect("it is text");
+        act(&mut lab, &format!("step retime {} {in_us}", name.trim_matches('"')));
+        let frames = run_for(&mut lab, 100).frames;
+        let ms = sent.iter().filter_map(|flight| {
+            let end = frames.iter().find(|frame| frame.ended.iter().any(|end| end.id == flight.id));
+            end.map(|frame| (frame.at_us.0 - asked.view.now_us.0) / 1000)
+        });
+        assert_eq!(ms.collect::<Vec<_>>(), expected);
+        assert_sound(&mut lab);
+    }
+}
+
+#[test]
+fn a_torn_record_is_not_there_after_a_restart() {
+    let mut lab = led(SCRIPT);
+    let idle = try_ask(&mut lab, Request::Act { line: "tear 3".into(), at_us: None });
+    assert_eq!(idle.expect_err("nothing is written").message, "its disk is not writing");
+    act(&mut lab, "slow-disk 3 1s");
+    act(&mut lab, "c1: create /b");
+    run_for(&mut lab, 25);
+    assert!(is(&mut lab, "last_logged(3) == (1,3)"));
+    act(&mut lab, "tear 3");
+    act(&mut lab, "start 3");
+    assert!(is(&mut lab, "last_logged(3) == (1,2)"));
+    assert!(export(&mut lab, ExportForm::Jsonl).contains("\"notes\":[\""), "the start found it");
+    assert_sound(&mut lab);
+}
+
+#[test]
+fn who_oversleeps_finds_its_session_expired() {
+    let mut lab = led(SCRIPT);
+    act(&mut lab, "c1: create /e ephemeral");
+    run_for(&mut lab, 200);
+    act(&mut lab, "oversleep c1");
+    run_for(&mut lab, 60_000);
+    assert!(is(&mut lab, "state(c1) == EXPIRED and not exists(3,/e)"));
+    assert_sound(&mut lab);
+}
+
+#[test]
+fn an_election_can_be_asked_for_whatever_the_clocks_do() {
+    let mut lab = led(SCRIPT);
+    assert_eq!(faults(&act(&mut lab, "drift-clock 3 -100000")).lasting[0].value, -100_000);
+    act(&mut lab, "elect");
+    run_for(&mut lab, 30_000);
+    assert!(is(&mut lab, "epoch(1) == 2 and epoch(2) == 2 and epoch(3) == 2"));
+    assert_sound(&mut lab);
+}
+
+#[test]
+fn random_trouble_follows_its_seed_and_ends() {
+    let trace = |seed: u32| {
+        let mut lab = led(SCRIPT);
+        assert!(faults(&act(&mut lab, &format!("trouble seed {seed} every 10s times 6"))).trouble);
+        let after = faults(&run_for(&mut lab, 160_000));
+        assert!(!after.trouble && after.away.is_empty(), "{after:?}");
+        assert!(is(&mut lab, "trees_equal(1,2,3)"));
+        assert_sound(&mut lab);
+        export(&mut lab, ExportForm::Jsonl)
+    };
+    let first = trace(0);
+    assert!(first == trace(0) && (1..5).all(|seed| trace(seed) != first));
+
+    let mut lab = led(SCRIPT);
+    act(&mut lab, "trouble seed 1 every 10s times 6");
+    assert!(!faults(&act(&mut lab, "calm")).trouble);
+    assert!(run_for(&mut lab, 30_000).frames.iter().all(|frame| frame.faults.is_none()));
+    assert_sound(&mut lab);
+}

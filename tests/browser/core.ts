@@ -1,0 +1,47 @@
+// Asks the core of an open page, in the words of scripts, and brings its run to where a test begins.
+import type { Page } from "playwright-core";
+import { expect } from "vitest";
+
+import "./reader";
+
+/** Waits until a predicate is true at the cursor. */
+export const holds = (page: Page, predicate: string): Promise<void> => expect.poll(
+  () => page.evaluate((predicate) => window.zablab.lab.check(predicate, window.zablab.lab.cursor), predicate),
+  { message: predicate },
+).toBe(true);
+
+/** Steps on until it is. */
+export const reach = (page: Page, predicate: string): Promise<void> => page.evaluate(async (predicate) => {
+  const { lab } = window.zablab;
+  for (let steps = 0; steps < 400; steps += 1) {
+    if (await lab.check(predicate, lab.cursor)) return;
+    if (lab.problem || !await lab.stepForward()) break;
+  }
+  throw new Error(`not reached: ${predicate} ${lab.problem?.message ?? ""}`);
+}, predicate);
+
+/** Opens what these lines of a script lead to, paused at their end. */
+export const prepare = (page: Page, ...lines: string[]): Promise<void> => page.evaluate(async (script) => {
+  const { lab } = window.zablab;
+  if (!await lab.openPlayed(`${script}\nwait 1us\n`)) throw new Error(lab.problem?.message);
+  for (let position = 0; lab.frameAt(position)?.step !== "wait 1us";) {
+    if (lab.frameAt(position + 1)) lab.seekPosition(position += 1);
+    else await lab.stepForward();
+  }
+}, ["zablab script 1", ...lines].join("\n"));
+
+/** S3 leads, and C1 has a session at S1. */
+export const SERVING = ["start all", "run until epoch(1) == 1 and epoch(2) == 1 within 5s", "c1: connect 1,2,3", "run for 100ms"];
+/** Then its write is on S3's way to both followers. */
+export const PROPOSING = [...SERVING, "c1: create /a", "run until last_logged(3) == (1,2) within 1s"];
+
+/** Does something, and waits until the core has taken the act. */
+export async function acting(page: Page, act: () => Promise<unknown>): Promise<void> {
+  const deeds = (): Promise<number> => page.evaluate(() => window.zablab.lab.deeds);
+  const before = await deeds();
+  await act();
+  await page.waitForFunction((before) => window.zablab.lab.deeds > before && window.zablab.lab.acted, before, { polling: 20 });
+}
+
+/** The last step, as the core writes it. */
+export const lastStep = (page: Page): Promise<string | null | undefined> => page.evaluate(() => window.zablab.lab.picture?.frame.step);
