@@ -37,10 +37,9 @@ export const PROPOSING = [...SERVING, "c1: create /a", "run until last_logged(3)
 
 /** Does something, and waits until the core has taken the act. */
 export async function acting(page: Page, act: () => Promise<unknown>): Promise<void> {
-  const deeds = (): Promise<number> => page.evaluate(() => window.zablab.lab.deeds);
-  const before = await deeds();
+  const before = await page.evaluateHandle(() => window.zablab.lab.cursor);
   await act();
-  await page.waitForFunction((before) => window.zablab.lab.deeds > before && window.zablab.lab.acted, before, { polling: 20 });
+  await page.waitForFunction((before) => window.zablab.lab.cursor !== before && window.zablab.lab.acted, before, { polling: 20 });
 }
 
 /** The last step, as the core writes it. */

@@ -8,7 +8,7 @@ export type ActName = keyof typeof FORMS;
 /** Time passes by itself here. */
 export type Offered = Exclude<ActName, "Wait">;
 
-export const GROUPS = ["processes", "links", "messages", "disks", "clocks", "ensemble"] as const;
+export const GROUPS = ["processes", "links", "messages", "ensemble", "disks", "clocks"] as const;
 
 /** What must be true of each server that an act names first. */
 export type Condition = "up" | "down" | "running" | "paused" | "writing" | "full" | "copied";

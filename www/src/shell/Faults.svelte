@@ -64,7 +64,7 @@
       title={why ?? t(`act.${act}.what`)}
       onclick={() => take(act)}
     >
-      <Icon name={ACT_ICONS[act]} size={16} />{t(`act.${act}`)}
+      <Icon name={ACT_ICONS[act]} size={16} />{t(act === "deliver" ? "faults.deliver" : `act.${act}`)}
       {#if target}<b class="target">{target}</b>{/if}
     </button>
   {/each}
@@ -166,8 +166,8 @@
     /* Six, and below them five and the count. */
     .faults {
       flex-wrap: wrap;
-      gap: 12px 6px;
-      padding: 6px 10px 8px;
+      gap: 12px 4px;
+      padding: 6px 8px 8px;
     }
 
     .faults .button {

@@ -119,7 +119,8 @@
   }
 
   td:first-child {
-    width: 7.75rem;
+    width: 1%;
+    padding-inline-end: 10px;
     white-space: nowrap;
   }
 

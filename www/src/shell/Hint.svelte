@@ -90,9 +90,13 @@
     margin-bottom: 2px;
   }
 
-  :global(.stage [data-first]) {
-    outline: 3px dashed var(--danger);
-    outline-offset: 4px;
+  /* Around the ring of the focus, which it may have, too. */
+  :global(.stage [data-first]::before) {
+    content: "";
+    position: absolute;
+    inset: -10px;
+    border: 3px dashed var(--danger);
+    border-radius: inherit;
   }
 
   button {
