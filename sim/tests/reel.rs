@@ -338,6 +338,7 @@ fn lessons() -> BTreeMap<String, String> {
     let folders = files(&root).filter(|path| path.is_dir());
     let scripts = folders.flat_map(|folder| files(&folder).collect::<Vec<_>>());
     let scripts = scripts.filter(|path| path.extension().is_some_and(|end| end == "txt"));
+    let scripts = scripts.filter(|path| !path.ends_with("practice.txt"));
     let named = scripts.map(|path| {
         let name = path.strip_prefix(&root).expect("it is below").display().to_string();
         (name, std::fs::read_to_string(&path).expect("a text"))

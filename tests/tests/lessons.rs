@@ -7,7 +7,7 @@
 //! What a script without a bug breaks, it breaks by a fault that the model does not bear.
 //!
 //! With `REWRITE=1` the output blocks of the scripts are written anew, and what the page opens of
-//! lessons with words; read the diff.
+//! lessons with words; read the diff. With `LESSON=ID` only the scripts of that folder are played.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
@@ -32,8 +32,14 @@ fn scripts() -> Vec<PathBuf> {
     let mut found: Vec<PathBuf> =
         entries(&root).iter().flat_map(|folder| entries(folder)).collect();
     found.retain(|path| path.extension().is_some_and(|extension| extension == "txt"));
+    // It has gaps, which the page fills; the page's tests play it.
+    found.retain(|path| !path.ends_with("practice.txt"));
     found.sort();
     assert!(found.iter().any(|path| path.ends_with("el-1/script.txt")), "no scripts: {found:?}");
+    if let Some(id) = std::env::var_os("LESSON") {
+        found.retain(|path| path.parent().is_some_and(|folder| folder.ends_with(&id)));
+        assert!(!found.is_empty(), "no script in {}", root.join(id).display());
+    }
     found
 }
 
@@ -71,7 +77,7 @@ fn share(text: &str, played: &Played) -> Result<(), String> {
 /// The page need not play scripts for it.
 fn prepare(path: &Path, text: &str, played: &Played, check: bool) -> Result<(), String> {
     let file = path.with_file_name("run.json");
-    if !path.with_file_name("en.md").exists() {
+    if !path.ends_with("script.txt") || !path.with_file_name("en.md").exists() {
         return Ok(());
     }
     let script = script::parse(text).map_err(|error| error.to_string())?;

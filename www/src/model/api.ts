@@ -117,12 +117,14 @@ export interface LabApi {
   open(script: string, acts?: readonly string[]): Promise<boolean>;
   /** Begins a run from a link (`#/lab/z1.…`). */
   openLink(link: string): Promise<boolean>;
-  /** Begins with what a script does, at its start. What lies ahead is as for `openWay`. */
-  openPlayed(script: string): Promise<boolean>;
+  /** Begins with what a script does, at its start or a later position. What lies ahead is as for `openWay`. */
+  openPlayed(script: string, from?: number): Promise<boolean>;
   /** Begins a run whose way is known, at a position of it. What lies ahead is not shown until one is there, and stays whatever one does. */
   openWay(link: string, from: number): Promise<boolean>;
   /** Goes on from here on a branch of its own, without what was prepared. */
   leaveWay(): Promise<boolean>;
+  /** How many steps were prepared. */
+  readonly way: number;
   /** Grows with every run that is opened. */
   readonly runs: number;
   /** What a `predict` line of a script comes to from a moment on; null if it cannot be said. The run does not change. */

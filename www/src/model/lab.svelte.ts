@@ -228,7 +228,7 @@ export class Lab implements LabApi {
     return well;
   }
 
-  openPlayed(script: string): Promise<boolean> { return this.#open({ played: script }); }
+  openPlayed(script: string, from = 0): Promise<boolean> { return this.#open({ played: script, from }); }
   openWay(link: string, from: number): Promise<boolean> { return this.#open({ way: link, from }); }
   leaveWay(): Promise<boolean> {
     return this.#doing(async () => {
@@ -237,6 +237,7 @@ export class Lab implements LabApi {
     });
   }
 
+  get way() { return this.#run.way; }
   get runs() { return this.#runs; }
 
   async predict(line: string, place: Position): Promise<string | null> {

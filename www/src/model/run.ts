@@ -22,10 +22,11 @@ const FRAMES_AT_ONCE = 2_000;
  * `way`: a run that somebody has prepared to be gone along from a position; the reader has seen none of it yet. `played`: a
  * script as such a way.
  */
-export type Opening = { script: string } | { zlab: string } | { way: string; from: number } | { played: string };
+export type Opening = { script: string } | { zlab: string } | { way: string; from: number } | { played: string; from: number };
 
 const requestOf = (from: Opening): Source => {
   if ("way" in from) return { link: from.way };
+  if ("played" in from) return { played: from.played };
   return "zlab" in from ? { link: from.zlab } : from;
 };
 
@@ -48,6 +49,10 @@ export class Run {
     return this.#branches;
   }
 
+  get way(): number {
+    return this.#way;
+  }
+
   /** The known bugs that the servers of this run have. */
   get bugs(): readonly string[] {
     return this.#bugs;
@@ -67,7 +72,8 @@ export class Run {
       const done = await this.#ask({ do: "open", ...requestOf(from) });
       const way = "way" in from || "played" in from;
       const branches = new Branches();
-      const { branch, position } = done.view;
+      const { branch } = done.view;
+      const position = "played" in from ? Math.min(from.from, done.view.length) : done.view.position;
       branches.update(done.view.branches);
       const [first, present] = done.frames;
       replace(present && position > FRAMES_AT_ONCE && !way ? recordOf(present) : null);
