@@ -1,259 +1,203 @@
 <script lang="ts">
-  // The card of a lesson: what is said at this moment, a question or a task, and how far one is.
+  // The card of a lesson: what is said at this moment, a question or a task, and the way on.
   import { tick, untrack } from "svelte";
 
   import { currentLanguage, t } from "../i18n/t.svelte";
   import type { LabApi } from "../model/api";
   import Icon from "../shell/Icon.svelte";
+  import type { Tab } from "../shell/tabs";
   import type { OpenLesson } from ".";
-  import { finish } from "./progress";
-  import { answerOf } from "./text";
+  import { LESSONS, numberOf } from "./catalogue";
+  import LessonHead from "./LessonHead.svelte";
+  import { fill, newSeed } from "./practice";
+  import { visit } from "./progress";
+  import { answerOf, sectionOf } from "./text";
+  import Words from "./Words.svelte";
 
-  let { lab, open, onclose }: { lab: LabApi; open: OpenLesson; onclose: () => void } = $props();
-  const { id, lesson, words, next } = $derived(open);
+  let { lab, open, onclose, ontab, onshow }: {
+    lab: LabApi; open: OpenLesson; onclose: () => void;
+    /** Where there is an inspector: to choose the tab of a new part, and to bring it into sight. */
+    ontab?: (tab: Tab | null) => void; onshow?: (tab: Tab) => void;
+  } = $props();
+  const { id, lesson, words } = $derived(open);
+  const { part, phase, practice, isLeft } = $derived(lesson);
+  const next = $derived(LESSONS[numberOf(id)]);
 
   const text = $derived(words[currentLanguage()]);
-  const about = (name: string | undefined) => text.sections.find((section) => section.name === name);
-  const section = $derived(about(lesson.part?.name));
-  const answers = $derived((section?.items ?? []).map(answerOf));
-  const over = $derived(lesson.over && about(lesson.over.name));
-  const isLast = $derived(lesson.at === lesson.parts.length - 1);
-  const left = $derived(lesson.isLeft(lab));
-  const held = $derived(lab.waitsFor("question"));
-  /** True while he has to do something himself: on a phone he needs the place for it. */
-  const acts = $derived(lesson.part?.is === "task" && !over);
+  const section = $derived(sectionOf(text, part?.name ?? ""));
+  const directions = $derived(sectionOf(words.en, part?.name ?? ""));
+  const filled = (words = ""): string => (practice ? fill(words, practice.drawn) : words);
+  const items = $derived(section?.items.map((item) => filled(item)) ?? []);
+  const wordsOf = (key: string | null): string => items.map(answerOf).find((one) => one.key === key)?.words ?? "";
 
-  /** What was said to a question, and what is right. */
-  const verdict = $derived.by(() => {
-    const { over: part } = lesson;
-    if (!part || !over) return "";
-    if (part.is === "task") return t(lesson.done === "done" ? "lesson.done" : "lesson.shown");
-    const wordsOf = (key: string | undefined): string => over.items.map(answerOf).find((one) => one.key === key)?.words ?? "";
-    const [said, right] = [lesson.said(part.name), lesson.answer(part.name)];
-    if (right === undefined) return "";
-    if (said === undefined) return t("lesson.answer", { right: wordsOf(right) });
-    return said === right ? t("lesson.right", { right: wordsOf(right) })
-      : t("lesson.other", { right: wordsOf(right), said: wordsOf(said) });
-  });
+  const isTold = $derived(phase === "why" || phase === "after");
+  const isOver = $derived(practice ? isTold : part?.name === "end");
+  const plays = $derived(!isOver && (phase === "plays" || phase === "after"));
+  const asks = $derived(part?.is === "question" && !isTold);
+  const acts = $derived(part?.is === "task" && phase === "reads");
+  const isRight = $derived(lesson.solved || (lesson.said !== null && lesson.said === lesson.answer));
+  const verdict = $derived(part?.is === "task" ? t(isRight ? "lesson.done" : "lesson.shown")
+    : t(isRight ? "lesson.right" : "lesson.answer", { right: wordsOf(lesson.answer) }));
 
-  let card: HTMLElement;
+  let card = $state.raw<HTMLElement>();
+  let body: HTMLElement;
   $effect(() => {
-    void lab.picture;
-    untrack(() => lesson.see(lab));
+    void [lab.picture, lab.playing, lesson.moving];
+    untrack(() => lesson.see());
   });
-  $effect(() => { if (isLast) finish(id); });
+  // The address is that of the part: to be sent to somebody, and for a reload.
+  $effect(() => {
+    if (!part) return;
+    visit(id, part.name);
+    if (window.location.hash.startsWith("#/learn") || !ontab) return;
+    const query = /\?.*/.exec(window.location.hash)?.[0] ?? "";
+    window.history.replaceState(null, "", `#/lesson/${id}/${part.name}${practice ? `/${practice.seed}` : ""}${query}`);
+  });
+  $effect(() => {
+    void [directions, lab.runs];
+    untrack(() => {
+      lab.select(directions?.sid ? { kind: "server", sid: directions.sid } : null);
+      ontab?.(directions?.tab ?? null);
+    });
+  });
+  $effect(() => {
+    void [part, isTold];
+    body.scrollTop = acts && lesson.hints > 0 ? body.scrollHeight : 0;
+  });
   // What had the focus goes away with what it was for.
-  $effect(() => {
-    void [lesson.at, lesson.over, lesson.gone, left];
-    const wasInside = untrack(() => card.contains(document.activeElement));
-    if (wasInside) void tick().then(() => { if (!card.contains(document.activeElement)) card.focus(); });
+  $effect.pre(() => {
+    void [part, phase, isLeft];
+    const hasFocus = (): boolean => untrack(() => card?.contains(document.activeElement) === true && !document.activeElement?.matches(":disabled"));
+    if (hasFocus()) void tick().then(() => { if (!hasFocus()) card?.querySelector<HTMLElement>(".on")?.focus(); });
   });
 </script>
 
-<div class="place">
-  <section class="lesson" class:first={!acts} class:acting={acts} class:held aria-label={text.title} tabindex="-1" bind:this={card}>
-    <button class="button quiet close" aria-label={t("lesson.close")} title={t("lesson.close")} onclick={onclose}>
-      <Icon name="close" size={16} />
-    </button>
-    <p class="title">{text.title}</p>
-    <ol class="parts" aria-label={t("lesson.parts")}>
-      {#each lesson.parts as part, at (part.name)}
-        <li>
-          <button
-            aria-label={t("lesson.part", { at: at + 1, all: lesson.parts.length })}
-            aria-current={at === lesson.at ? "step" : undefined} disabled={at > lesson.at}
-            onclick={() => void lesson.goTo(lab, at)}
-          ></button>
-        </li>
-      {/each}
-    </ol>
+<section
+  class="lesson" aria-label={text.title} bind:this={card}
+  data-part={part?.name} data-doing={acts ? "acts" : plays || isLeft ? "watches" : "reads"} data-moving={lesson.moving || undefined}
+>
+  <LessonHead {id} title={text.title} {lesson} {onclose} />
+  <!-- svelte-ignore a11y_no_noninteractive_tabindex (what scrolls must be reached by keys) -->
+  <div class="body" tabindex="0" bind:this={body}>
     <div class="said" role="status">
-      {#if left}
-        <p>{t("lesson.left")}</p>
-      {:else if over}
-        <h2>{verdict}</h2>
-        <p>{over.why}</p>
+      {#if isLeft}
+        <p class="box">{t("lesson.left")}</p>
+      {:else if isTold}
+        <div class="box" class:right={isRight}>
+          {#if lesson.said !== null && !isRight}<p class="muted"><Words text={t("lesson.said", { said: wordsOf(lesson.said) })} /></p>{/if}
+          <h2>{#if isRight}<Icon name="tick" />{/if}<span><Words text={verdict} /></span></h2>
+        </div>
+        <p><Words text={filled(section?.why)} /></p>
       {:else}
-        <p>{section?.say ?? ""}</p>
-        {#if lesson.part?.is === "task"}
-          {#each section?.items.slice(0, lesson.hints) ?? [] as hint (hint)}<p class="hint">{hint}</p>{/each}
-        {/if}
+        {#if lesson.at === 0}<p class="about muted"><Words text={text.about} /></p>{/if}
+        <p class:asked={asks && lesson.said !== null}><Words text={filled(section?.say)} /></p>
+        {#if acts}{#each items.slice(0, lesson.hints) as hint (hint)}<p class="hint"><Words text={hint} /></p>{/each}{/if}
       {/if}
     </div>
-    {#if left}
-      <div class="acts"><button class="button primary" data-back onclick={() => void lesson.back(lab)}>{t("lesson.back")}</button></div>
-    {:else if !over && lesson.part?.is === "question"}
-      <div class="acts answers" role="group" aria-label={t("lesson.answers")}>
-        {#each answers as { key, words: what } (key)}
-          <button
-            class="button" data-answer={key} aria-pressed={lesson.said(lesson.part.name) === key} disabled={lesson.gone}
-            onclick={() => void lesson.say(lab, key)}
-          >{what}</button>
+    {#if asks && !isLeft}
+      <div class="answers" role="group" aria-label={t("lesson.answers")}>
+        {#each items.map(answerOf) as { key, words: what } (key)}
+          <button class="button" data-answer={key} aria-pressed={lesson.said === key} disabled={lesson.said !== null} onclick={() => lesson.say(key)}>
+            <span><Words text={what} /></span>
+          </button>
         {/each}
       </div>
-    {:else if !over && lesson.part?.is === "task"}
-      <div class="acts">
-        {#if lesson.hints < (section?.items.length ?? 0)}
-          <button class="button" data-hint onclick={() => lesson.hint()}>{t("lesson.hint")}</button>
-        {:else}
-          <button class="button" data-show onclick={() => void lesson.show(lab)}>{t("lesson.show")}</button>
-        {/if}
-      </div>
-    {:else if isLast && !over}
-      <div class="acts">
-        {#if next}<a class="button primary" data-next href="#/lesson/{next}">{t("lesson.next")}</a>{/if}
-        <button class="button" onclick={onclose}>{t("lesson.free")}</button>
-      </div>
-    {:else if over || !lesson.gone}
-      <div class="acts"><button class="button primary" data-on onclick={() => lesson.goOn(lab)}>{t("lesson.on")}</button></div>
     {/if}
-  </section>
-</div>
+    {#if isOver && !practice && ontab}
+      {#await import("../reference/MoreToWatch.svelte") then { default: MoreToWatch }}<MoreToWatch lesson={id} />{/await}
+    {/if}
+  </div>
+  <div class="ways">
+    {#if acts && !isLeft}
+      {@const hasHint = lesson.hints < items.length}
+      <div class="row">
+        <button class="button" data-hint={hasHint || undefined} data-show={!hasHint || undefined} onclick={() => (hasHint ? lesson.hint() : lesson.show())}>
+          {t(hasHint ? "lesson.hint" : "lesson.show")}
+        </button>
+        <button class="button" data-anew onclick={() => void lesson.resume()}>{t("lesson.anew")}</button>
+      </div>
+    {:else if isOver}
+      <div class="row">
+        <button class="button" class:primary={!practice} class:on={!practice} data-practise onclick={() => void lesson.practise(newSeed())}>
+          <Icon name="dice" size={16} />{t(practice ? "lesson.again" : "lesson.practise")}
+        </button>
+      </div>
+    {/if}
+    <button class="button last" data-last aria-label={t("lesson.last")} aria-disabled={lesson.at === 0 && phase === "reads"} onclick={() => void lesson.goBack()}>
+      <Icon name="back" size={16} /><span>{t("lesson.last")}</span>
+    </button>
+    {#if onshow && directions?.tab && !acts && !isOver}
+      {@const { tab } = directions}
+      <button class="button tab" data-tab onclick={() => onshow(tab)}><Icon name="list" size={16} />{t(`tab.${tab}`)}</button>
+    {/if}
+    {#if isLeft}
+      <button class="button primary on" data-back onclick={() => void lesson.resume()}>{t("lesson.back")}</button>
+    {:else if isOver}
+      <a class="button on" class:primary={practice} data-next href={next ? `#/lesson/${next}` : "#/learn"}>
+        {t(next ? "lesson.next" : "lesson.all")}<Icon name="forward" size={16} />
+      </a>
+    {:else}
+      {@const isNext = !plays && !asks && !acts}
+      <button class="button on" class:primary={isNext} data-on={isNext || undefined} data-skip={!isNext || undefined} onclick={() => lesson.goOn()}>
+        {t(isNext ? "lesson.on" : plays ? "lesson.ahead" : "lesson.skip")}<Icon name={plays ? "end" : "forward"} size={16} />
+      </button>
+    {/if}
+  </div>
+</section>
 
 <style>
-  .place {
-    flex: none;
-    container-type: inline-size;
-  }
+  .lesson { display: flex; flex-direction: column; gap: 14px; height: 100%; min-height: 0; }
+  :global(.embed) .lesson { padding: 10px 14px; }
 
-  :global(.middle) > .place {
-    margin-bottom: 6px;
-  }
-
-  :global(.inspector) > .place {
-    padding: 12px;
-    border-top: 1px solid var(--hair);
-  }
-
-  .lesson {
-    position: relative;
-    display: grid;
-    gap: 10px;
-    padding: 12px 16px 16px;
-    border: 1.5px solid var(--hair);
-    border-radius: var(--r-l);
-    background: var(--raised);
-  }
-
-  /* It is the reader's turn. */
-  .held {
-    border-color: var(--text);
-  }
-
-  .close {
-    position: absolute;
-    inset: 2px 2px auto auto;
-  }
-
-  .title {
-    padding-inline-end: 32px;
-    color: var(--muted);
-    font-size: var(--t-14);
-    font-weight: 600;
-  }
-
-  h2 {
-    margin-bottom: 2px;
-    font-size: var(--t-16);
-    font-weight: 700;
-    line-height: 1.4;
-  }
-
-  .said p {
-    font-size: var(--t-16);
-    line-height: 1.5;
-  }
-
-  .said .hint {
-    margin-top: 8px;
-    padding-inline-start: 10px;
-    border-inline-start: 3px solid var(--line);
-  }
-
-  .acts {
+  /* A shade at the lower edge says that there is more. */
+  .body {
     display: flex;
-    flex-wrap: wrap;
-    gap: 10px;
+    flex: 1;
+    flex-direction: column;
+    gap: inherit;
+    min-height: 0;
+    margin: -5px;
+    padding: 5px;
+    background:
+      linear-gradient(transparent, var(--surface) 40%) bottom / 100% 24px no-repeat local,
+      linear-gradient(transparent, var(--shadow2)) bottom / 100% 12px no-repeat var(--surface);
+    overflow-y: auto;
   }
 
-  .answers {
-    display: grid;
+  .said { display: grid; gap: inherit; }
+  .box, .answers { padding: 12px; border: 1.5px solid var(--hair); border-radius: var(--r-l); background: var(--raised); }
+  .right { border-color: var(--ok); }
+  h2 { display: flex; gap: 6px; font-size: inherit; font-weight: 700; text-wrap: pretty; }
+  h2 :global(svg) { flex: none; height: 1lh; color: var(--ok); }
+  .hint { padding-inline-start: 10px; border-inline-start: 3px solid var(--line); }
+  .answers { display: grid; gap: 9px; }
+  .answers .button { justify-content: start; gap: 10px; min-height: 44px; padding-block: 6px; font-weight: 500; line-height: 1.35; text-align: start; white-space: normal; }
+  .answers .button::before { flex: none; width: 16px; height: 16px; border: 1.5px solid var(--line); border-radius: 50%; content: ""; }
+  .answers .button[aria-pressed="true"]::before { border: 5px solid var(--text); }
+  .answers :disabled { cursor: default; }
+  .ways, .row { display: flex; flex-wrap: wrap; gap: 12px 8px; }
+  .ways .button { min-height: 44px; text-decoration: none; }
+  a:not(.primary) { color: inherit; }
+  .row { width: 100%; }
+  .row > *, .on { flex: 1; }
+
+  @media (width >= 80em) {
+    .tab { display: none; }
   }
 
-  .answers .button {
-    height: auto;
-    min-height: 40px;
-    padding-block: 8px;
-    justify-content: start;
-    text-align: start;
-    white-space: normal;
+  @media (width < 80em) {
+    .last span { display: none; }
   }
 
-  a {
-    color: inherit;
-    text-decoration: none;
-  }
-
-  .parts {
-    display: flex;
-    flex-wrap: wrap;
-    gap: 0;
-    margin: -6px 0 -4px -6px;
-    padding: 0;
-    list-style: none;
-  }
-
-  .parts button {
-    display: grid;
-    place-content: center;
-    width: 24px;
-    height: 24px;
-    padding: 0;
-    border: 0;
-    background: none;
-    cursor: pointer;
-  }
-
-  .parts button::before {
-    width: 10px;
-    height: 10px;
-    border: 1.5px solid var(--muted);
-    border-radius: 50%;
-    background: var(--muted);
-    content: "";
-  }
-
-  .parts button:disabled {
-    cursor: default;
-  }
-
-  .parts button:disabled::before {
-    background: none;
-  }
-
-  .parts [aria-current]::before {
-    border-color: var(--text);
-    outline: 2px solid var(--text);
-    outline-offset: 2px;
-    background: var(--text);
-  }
-
-  @media (width < 45em) {
-    /* What one acts with needs the place of what is told. */
-    :global(.middle:has(> .place > .acting) > .telling) {
-      height: 4.5rem;
-      overflow: hidden;
-    }
-
-    :global(.middle:has(> .place > .acting) > .hands) {
-      min-height: 116px;
-    }
-
-    .lesson {
-      gap: 8px;
-      padding-block: 8px 12px;
-      border-width: 1.5px 0;
-      border-radius: 0;
-    }
+  @media (width < 45em), (height < 32.5em) {
+    .lesson { gap: 8px; font-size: 0.9375rem; line-height: 1.4; }
+    .lesson:lang(zh) { line-height: 1.55; }
+    .box { padding: 6px 10px; border-radius: var(--r-m); }
+    .answers { gap: 7px; padding: 0; border: 0; background: none; }
+    .answers .button { padding-block: 2px; }
+    .about, .asked, .answers :disabled[aria-pressed="false"] { display: none; }
+    .row { display: contents; }
+    .last { order: -1; }
+    .ways .button { padding-inline: 8px; }
   }
 </style>

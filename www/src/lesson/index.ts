@@ -1,31 +1,48 @@
 // A lesson, for the page to put where it has room.
 import { loadBundles, t } from "../i18n/t.svelte";
 import type { LabApi } from "../model/api";
-import { isLesson, type LessonId, LESSONS, type LessonWords, runOf, wordsOf } from "./catalogue";
-import { Lesson, partsOf } from "./lesson.svelte";
+import { isLesson, type LessonId, LESSONS, type LessonWords, practiceFileOf, runOf, wordsOf } from "./catalogue";
+import { Lesson } from "./lesson.svelte";
 import LessonCard from "./LessonCard.svelte";
+import { partsOf, PRACTICE } from "./parts";
+import { newSeed } from "./practice";
+import { note } from "./progress";
+import { sectionOf } from "./text";
 
 export type OpenLesson = {
   Card: typeof LessonCard;
   id: LessonId;
   lesson: Lesson;
   words: LessonWords;
-  /** The one after it; null for the last. */
-  next: LessonId | null;
   /** Which of the lab's runs it is about. */
-  run: number;
+  readonly run: number;
 };
 
-/** Opens the lesson of an address; null if there is none, or its run does not open. */
+/** Opens `#/lesson/ID`, `#/lesson/ID/PART` or `#/lesson/ID/practice/SEED`, paused. With null, the lab has the reason. */
 export const openLesson = async (lab: LabApi, address: string): Promise<OpenLesson | null> => {
-  const id = address.replace(/^#\/lesson\//, "");
-  if (!isLesson(id)) return null;
-  const [{ link, milestones, steps }, words] = await Promise.all([runOf(id), wordsOf(id), loadBundles("lesson")]);
+  const [id = "", ...rest] = address.split("/").slice(2);
+  const bundle = loadBundles("lesson");
+  if (!isLesson(id)) {
+    await bundle;
+    lab.refuse(t("lesson.unknown", { id, all: LESSONS }));
+    return null;
+  }
+  const [{ link, milestones, steps }, words, practice] = await Promise.all([runOf(id), wordsOf(id), practiceFileOf(id), bundle]);
   const parts = partsOf(milestones, steps, words.en);
-  if (!(await lab.openWay(link, parts[0]?.position ?? 0))) return null;
-  const lesson = new Lesson(parts, () => t("lesson.own"));
-  const run = lab.runs;
-  lab.setQuestion((next) => lab.runs === run && lesson.holds(lab, next));
-  const next = LESSONS[LESSONS.indexOf(id) + 1] ?? null;
-  return { Card: LessonCard, id, lesson, words, next, run };
+  const lesson = new Lesson(lab, {
+    link, parts, practice,
+    skips: (name) => sectionOf(words.en, name)?.skips === true,
+    own: () => t("lesson.own"),
+    onresult: (part, well, said) => note(id, part, well, said),
+  });
+  const name = rest.join("/");
+  const names = parts.map((part) => part.name);
+  const drawn = /^practice(?:\/(\d{1,9}))?$/.exec(name);
+  if (drawn) await lesson.practise(drawn[1] ? Number(drawn[1]) : newSeed());
+  else await lesson.goTo(Math.max(0, names.indexOf(name)));
+  if (lesson.run !== lab.runs) return null;
+  lab.pause();
+  if (name && !drawn && !names.includes(name)) lab.refuse(t("lesson.noPart", { name, all: [...names, PRACTICE] }));
+  lab.setQuestion((next) => lab.runs === lesson.run && lesson.holds(next));
+  return { Card: LessonCard, id, lesson, words, get run() { return lesson.run; } };
 };

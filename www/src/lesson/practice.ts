@@ -58,3 +58,6 @@ export const practiceOf = (file: string, seed: number): Practice => {
   const asked = `${lines.join("\n")}\n`;
   return { drawn, asked, shown: `${asked}run until ${until}\n`, line };
 };
+
+/** A seed that is short enough to be read out in a class. */
+export const newSeed = (): number => 1 + Math.floor(Math.random() * 9999);

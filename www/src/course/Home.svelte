@@ -1,0 +1,95 @@
+<!-- The map of the course: what one will be able to answer, how long it takes, and how far one is. -->
+<script lang="ts">
+  import { currentLanguage, t } from "../i18n/t.svelte";
+  import { cardOf, CHAPTERS, type LessonId, LESSONS, numberOf } from "../lesson/catalogue";
+  import LessonList from "../lesson/LessonList.svelte";
+  import { finished, nextPlace } from "../lesson/progress";
+  import { ballot } from "../pieces/ballot";
+  import { client } from "../pieces/client";
+  import Piece from "../pieces/Piece.svelte";
+  import { server } from "../pieces/server";
+  import { claim } from "../pieces/claim";
+  import { token } from "../pieces/token";
+  import Icon from "../shell/Icon.svelte";
+
+  let { reduced }: { reduced: boolean } = $props();
+
+  const EMBLEMS = {
+    basics: server({ sid: 3, role: "Leading", r: 20 }),
+    elections: ballot(3),
+    recovery: token({ family: "sync", letters: "DF", lettersInside: true }),
+    clients: client({ name: "C1" }),
+    recipes: { marks: claim(true), box: { x: -16, y: -16, width: 32, height: 32 } },
+    theory: token({ family: "paxos1", letters: "1a", lettersInside: true }),
+  };
+  const done = finished();
+  const next = nextPlace();
+  const minutesOf = (lessons: readonly LessonId[]): number => lessons.reduce((sum, id) => sum + cardOf(id).minutes, 0);
+  const wide = window.matchMedia("(width >= 60em)");
+  let isWide = $state(wide.matches);
+</script>
+
+<svelte:window onresize={() => { isWide = wide.matches; }} />
+
+<div class="hero">
+  <div>
+    <h1>{t("course.claim")}</h1>
+    <p class="muted">{t("course.about")}</p>
+    <div class="doors">
+      <a class="button primary" data-continue href={next?.address ?? "#/learn/answers"}>
+        {#if next}
+          <b><Icon name="play" size={16} />{t(next.address === `#/lesson/${LESSONS[0]}` ? "course.begin" : "course.continue", { number: numberOf(next.id) })}</b>
+          {cardOf(next.id).title[currentLanguage()]}
+        {:else}
+          <b><Icon name="tick" size={16} />{t("course.complete")}</b>{t("answers.own")}
+        {/if}
+      </a>
+      <a class="button" href="#/lab"><b><Icon name="cut" size={16} />{t("course.lab")}</b>{t("course.lab.about")}</a>
+    </div>
+  </div>
+  {#if isWide}{#await import("./Election.svelte") then { default: Election }}<Election {reduced} />{/await}{/if}
+</div>
+
+<div class="heading">
+  <h2>{t("course.map")}</h2>
+  <p class="muted">{t("course.length", { count: LESSONS.length, minutes: minutesOf(LESSONS) })} · {t("course.progress", { done: done.length })}</p>
+</div>
+<div class="map">
+  {#each CHAPTERS as { name, lessons } (name)}
+    {@const piece = EMBLEMS[name]}
+    <section class:here={lessons.some((id) => id === next?.id)}>
+      <header>
+        <span class="emblem"><Piece {piece} scale={46 / Math.max(piece.box.width, piece.box.height)} /></span>
+        <div>
+          <h3>{t(`chapter.${name}`)}</h3>
+          <p class="muted">{t("course.length", { count: lessons.length, minutes: minutesOf(lessons) })}</p>
+        </div>
+      </header>
+      <LessonList {lessons} />
+    </section>
+  {/each}
+</div>
+
+<style>
+  .hero { display: grid; align-items: center; gap: 40px; margin-bottom: 24px; }
+  h1 { font-size: clamp(1.75rem, 3vw, 2.625rem); font-weight: 800; letter-spacing: -0.02em; line-height: 1.18; text-wrap: balance; }
+  h1:lang(zh) { letter-spacing: 0; line-height: 1.3; word-break: keep-all; overflow-wrap: anywhere; }
+  .hero p { margin-block: 14px 22px; font-size: var(--t-18); }
+  .doors { display: flex; flex-wrap: wrap; gap: 14px; }
+  .doors a { flex: 1 1 11rem; flex-direction: column; align-items: start; justify-content: start; padding: 16px; border-radius: var(--r-l); font-weight: 400; text-decoration: none; white-space: normal; }
+  .doors a:not(.primary) { color: inherit; }
+  .doors .primary { flex-basis: 17rem; }
+  b { display: flex; align-items: center; gap: 8px; font-size: var(--t-18); }
+  .heading { display: flex; flex-wrap: wrap; align-items: baseline; gap: 0 14px; margin-bottom: 14px; font-size: var(--t-14); }
+  h2 { font-size: var(--t-20); }
+  .map { display: grid; grid-template-columns: repeat(auto-fill, minmax(min(20rem, 100%), 1fr)); gap: 24px; }
+  section { padding: 14px 8px 8px; border: 1.5px solid var(--hair); border-radius: var(--r-l); background: var(--surface); box-shadow: 0 var(--lip-m) 0 var(--hair); }
+  .here { border-color: var(--text); box-shadow: 0 var(--lip-m) 0 var(--text); }
+  header { display: flex; align-items: center; gap: 12px; padding: 0 8px 8px; font-size: var(--t-14); }
+  h3 { font-size: var(--t-18); }
+  .emblem { display: grid; place-content: center; width: 3.5rem; height: 3.5rem; border-radius: var(--r-m); background: var(--groove); }
+
+  @media (width >= 60em) {
+    .hero { grid-template-columns: 1fr 1fr; min-height: 23.25rem; margin-bottom: 4px; }
+  }
+</style>

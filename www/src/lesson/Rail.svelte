@@ -1,0 +1,48 @@
+<!-- The place of a lesson or a scenario in the lab: beside the stage, and on a phone below it. -->
+<script lang="ts">
+  import type { LabApi } from "../model/api";
+  import type { Tab } from "../shell/tabs";
+  import type { Guide } from "../shell/visit";
+
+  let { lab, open, onclose, ontab, onshow }: {
+    lab: LabApi; open: Guide; onclose: () => void; ontab: (tab: Tab | null) => void; onshow: (tab: Tab) => void;
+  } = $props();
+</script>
+
+<div class="guide">
+  {#if "lesson" in open}
+    <open.Card {lab} {open} {onclose} {ontab} {onshow} />
+  {:else}
+    <open.Card {lab} {open} {onclose} {onshow} />
+  {/if}
+</div>
+
+<style>
+  .guide { background: var(--surface); overflow-y: auto; }
+
+  @media (width >= 45em) {
+    :global(.middle):has(> .guide) { --rail: clamp(18.5rem, 23vw, 24rem); position: relative; padding-inline-start: calc(var(--rail) + 12px) !important; }
+    .guide { position: absolute; inset: 0 auto 0 0; width: var(--rail); padding: 18px 20px; border-inline-end: 1px solid var(--hair); }
+  }
+
+  /* There is no room for three: the drawer lies over the stage. */
+  @media (45em <= width < 64em) {
+    :global(.middle):has(> .guide) { margin-inline-end: 0 !important; }
+  }
+
+  /* The stage keeps its size. Below it is what one needs now: the words, or time, or the acts. */
+  @media (width < 45em) {
+    .guide { flex: 1 1 0; order: 1; min-height: 8.5rem; padding: 8px 14px 10px; border-top: 1px solid var(--hair); }
+
+    :global {
+      #app .middle:has(> .guide) > .board { flex: 0 1 36dvh; min-height: 8rem; }
+      #app .middle:has(> .guide) > .telling { height: 5.5rem; }
+      #app .middle:has([data-doing="acts"]) > .telling { height: 4.25rem; overflow: hidden; }
+      #app .middle:has(> .guide):not(:has([data-doing="acts"])) > .hands,
+      #app .app:has([data-doing="reads"]) :is(.telling, .foot),
+      #app .app:has(.guide):has(> [data-sheet="1"]) :is(.telling, .lesson .head),
+      #app [data-doing="acts"] .head { display: none; }
+      #app .guide:has([data-doing="reads"]) { min-height: 32dvh; }
+    }
+  }
+</style>
