@@ -28,6 +28,10 @@ export const prepare = (page: Page, ...lines: string[]): Promise<void> => page.e
     if (lab.frameAt(position + 1)) lab.seekPosition(position += 1);
     else await lab.stepForward();
   }
+  // Where a message is drawn depends on when it arrives, which the core finds out by running ahead.
+  const { position } = lab.cursor;
+  await lab.stepForward();
+  lab.seekPosition(position);
 }, ["zablab script 1", ...lines].join("\n"));
 
 /** S3 leads, and C1 has a session at S1. */

@@ -59,10 +59,10 @@ const STORIES: { [what: string]: { start: string[]; cases: Case[] } } = {
     ["Start", {}, "start 1", "last_logged(1) == (1,1)"],
   ] },
   "datagrams": { start: ["given election-alg 1", "start all"], cases: [
+    ["Forge", { leader: "1" }, /^forge 1->2 vote 1 \(9,9\)/, "count(NotificationReceived vote=(1,(9,9))) >= 1"],
     ["Duplicate", {}, /^duplicate/],
     ["Deliver", {}, /^deliver/],
     ["Double", {}, "double 1->2"],
-    ["Forge", { leader: "1" }, /^forge 1->2 vote 1 \(9,9\)/, "vote(2) == (1,(9,9))"],
   ] },
 };
 

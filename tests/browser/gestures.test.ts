@@ -72,6 +72,7 @@ test("every key does what the help says", async () => {
   };
 
   // Time.
+  await press("End");
   const end = await position(page);
   await press("Home");
   await holds(page, "steps() == 0");
@@ -121,7 +122,8 @@ test("every key does what the help says", async () => {
     await press(key);
     await holds(page, `role(5) == ${role}`);
   }
-  for (const [key, branch] of [["]", 1], ["[", 0]] as const) {
+  const own = (await state(page)).branch;
+  for (const [key, branch] of [["]", own + 1], ["[", own]] as const) {
     await press(key);
     await expect.poll(async () => (await state(page)).branch).toBe(branch);
   }
@@ -130,7 +132,7 @@ test("every key does what the help says", async () => {
   await press("b");
   await page.locator("input:focus").fill("mine");
   await press("Enter");
-  await expect.poll(() => page.evaluate(() => window.zablab.lab.lanes[0]?.name)).toBe("mine");
+  await expect.poll(() => page.evaluate(() => window.zablab.lab.lanes.find(({ current }) => current)?.name)).toBe("mine");
 
   // The page.
   for (const [key, tab] of Object.entries({ e: "story", i: "server", m: "message", v: "votes", l: "log", t: "tree", o: "clients", S: "sessions", k: "checks" })) {

@@ -92,7 +92,7 @@ describe("acts", () => {
     expect(connecting("c1", 2, [1, 2, 3])).toBe("c1: connect 2,3,1");
   });
 
-  test("every act belongs to a kind of thing, only a crash and a read to two, and nothing selected has none", () => {
+  test("every act belongs to a kind of thing, except those for the whole stage, and a few to two, and nothing selected has none", () => {
     const kinds = [
       { kind: "server", sid: 1 }, { kind: "flight", id: "1a.0" }, { kind: "way", a: "s1", b: "s2" },
       { kind: "client", host: "c0" },
@@ -100,8 +100,9 @@ describe("acts", () => {
     const process = { name: "A1", acceptor: true, proposer: true, learner: true, up: null };
     const [first] = frame.servers;
     if (!first) throw new Error("the fixture has no server");
-    const peers = picture({ servers: [{ ...first, sid: 1, up: null, paxos: process }] });
-    expect(kinds.flatMap((kind) => actsFor(kind, peers)).sort()).toEqual([...ACTS, "crash", "read"].sort());
+    const faults = { voters: [1], away: [], tolerated: 0, quorum: true, trouble: false, datagrams: true, lasting: [] };
+    const peers = picture({ servers: [{ ...first, sid: 1, up: null, paxos: process }], faults });
+    expect(kinds.flatMap((kind) => actsFor(kind, peers)).sort()).toEqual([...ACTS, "crash", "read", "pause"].filter((act) => act !== "wall" && act !== "more").sort());
     expect(possible("crash", { kind: "server", sid: 1 }, peers)).toHaveProperty("why", "isDown");
     expect(possible("start", { kind: "server", sid: 1 }, peers)).toHaveProperty("doing", { line: "start A1" });
     expect(actsFor(null)).toEqual([]);
@@ -148,7 +149,9 @@ describe("a branch is called by what began it", () => {
     ["c1: create /first \"hello there\"", null, null, "C1 create /first"],
     ["c1: disconnect", null, "disconnect", "C1"],
     ["reset 13", null, null, "reset"],
-    ["duplicate 9o.9", null, null, "duplicate"],
+    ["duplicate 9o.9", null, "duplicate", ""],
+    ["retime 9o.9 100", null, null, "retime"],
+    ["slow-disk 2 500ms", null, null, "slow-disk 2 500ms"],
   ] as const)("%s", (step, what, act, words) => {
     expect(began(step, what)).toEqual({ act, what: words });
   });
