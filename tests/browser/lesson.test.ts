@@ -1,9 +1,9 @@
-// A lesson from its address to its end, by keys alone, and as a phone shows it.
+// A lesson from its address to its end, by keys alone, from the accessibility tree alone, and as a phone shows it.
 import { afterAll, beforeAll, expect, test } from "vitest";
 
-import { axeFindings, launch, sideways, SIZES, waitFor } from "./harness";
+import { launch, sideways, SIZES, waitFor } from "./harness";
 import type { Lab } from "./harness";
-import { state } from "./reader";
+import { skim, state } from "./reader";
 
 let lab: Lab;
 beforeAll(async () => {
@@ -12,49 +12,92 @@ beforeAll(async () => {
 afterAll(() => lab.close());
 
 test("by keys alone one answers, does what is asked, and finds the next lesson", async () => {
-  const { page, close } = await lab.open({ route: "#/lesson/el-1" });
+  const { page, close } = await lab.open({ route: "#/lesson/el-1", calm: true });
   const card = page.locator(".lesson");
-  await card.waitFor();
-  await page.evaluate(() => window.zablab.lab.setSpeed(4));
-  const held = (): Promise<void> => waitFor(page, () => window.zablab.lab.waitsFor("question"));
-  const press = async (what: string): Promise<void> => {
-    await held();
-    await page.locator(what).focus();
-    await page.keyboard.press("Enter");
+  await waitFor(page, () => window.zablab?.lab.waitsFor("question") && document.querySelector(".lesson") && document.querySelector(".time"));
+  /** Goes on step by step until the card has this. */
+  const stepTo = async (what: string): Promise<void> => {
+    for (let n = 0; n < 300 && await card.locator(what).count() === 0; n += 1) await page.keyboard.press(".");
+    await card.locator(what).waitFor();
   };
-  await press("[data-on]");
+  const press = async (what: string): Promise<void> => {
+    await stepTo(what);
+    const hasFocus = () => page.evaluate((wanted) => document.activeElement?.matches(wanted), what);
+    for (let n = 0; n < 120 && !await hasFocus(); n += 1) await page.keyboard.press("Tab");
+    expect(await hasFocus(), what).toBe(true);
+    await page.keyboard.press("Enter");
+    if (what.includes("answer")) await card.locator(`${what}:enabled`).waitFor({ state: "detached" });
+  };
   // Space lets time go on, too.
-  await held();
   await page.keyboard.press("Space");
-  await press("[data-answer=wins]");
-  await page.locator(".lesson h2").waitFor();
-  expect(await card.innerText()).toContain("You were right: The leader");
-  expect(await axeFindings(page, { within: ".lesson" })).toEqual([]);
+  await card.locator("[data-on]").waitFor({ state: "detached" });
   await press("[data-on]");
-  await page.locator(".lesson h2").waitFor({ state: "detached" });
+  await stepTo("[data-answer=wins]");
+  expect((await state(page)).servers[1]?.role).toBe("Looking");
+  await press("[data-answer=wins]");
+  await stepTo("h2");
+  expect(await card.innerText()).toContain("You were right: The leader");
+  await press("[data-on]");
   await press("[data-on]");
   await press("[data-answer=takes-over]");
-  await page.locator(".lesson h2").waitFor();
+  await stepTo("h2");
   expect(await card.innerText()).toContain("You said: Yes, its number is the largest");
   await press("[data-on]");
 
-  await page.locator("[data-hint]").waitFor();
+  await stepTo("[data-hint]");
+  await waitFor(page, () => window.zablab.lab.cursor.branch > 0);
+  // No step has done the task for the reader.
+  expect((await state(page)).servers[1]?.role).toBe("Leading");
   await page.keyboard.press("2");
-  await page.locator('.faults [data-act="crash"]').focus();
-  await page.keyboard.press("Enter");
-  await page.locator(".lesson h2", { hasText: "You did it" }).waitFor({ timeout: 60_000 });
+  await page.keyboard.press("x");
+  await waitFor(page, () => !window.zablab.lab.picture?.servers[1]?.up);
+  await stepTo("h2:has-text('You did it')");
   expect((await state(page)).servers[2]?.role).toBe("Leading");
-  await page.locator("[data-on]").focus();
-  await page.keyboard.press("Enter");
-  await page.locator("[data-next]").focus();
-  await page.keyboard.press("Enter");
-  await page.locator(".lesson .title", { hasText: "When is a write safe?" }).waitFor();
+  await press("[data-on]");
+  await press("[data-next]");
+  await card.getByText("When is a write safe?").waitFor();
   await close();
-}, 240_000);
+});
+
+test("roles and names are enough to find a lesson, to follow it, and to do its task", async () => {
+  const { page, close } = await lab.open({ calm: true, greeted: true });
+  await skim(page);
+  const button = (name: string | RegExp) => page.getByRole("button", { name, exact: true });
+  await page.getByRole("combobox", { name: "Speed" }).selectOption({ label: "4×" });
+  await button("New run").press("Enter");
+  await page.getByRole("dialog", { name: "New run" }).getByRole("link", { name: "Who becomes the leader?" }).press("Enter");
+  const card = page.getByRole("region", { name: "Who becomes the leader?" });
+  /** What is in a status is read out by itself. */
+  const hear = (words: string) => expect.poll(() => card.getByRole("status").ariaSnapshot()).toContain(words);
+  const answer = async (words: string, name: string): Promise<void> => {
+    await hear(words);
+    await button(name).press("Enter");
+  };
+  await answer("No server runs yet", "Go on");
+  await answer("Next, S2 starts", "Go on");
+  await hear("What will S2 become?");
+  expect((await card.getByRole("group").ariaSnapshot()).split("\n")).toEqual([
+    '- group "Your answer":', '  - button "The leader"', '  - button "A follower"', '  - button "Neither, it goes on looking"',
+  ]);
+  await button("The leader").press("Enter");
+  await answer("You were right: The leader", "Go on");
+  await answer("Next, S3 starts", "Go on");
+  await answer("Will S3 take over?", "No, it follows S2");
+  await answer("You were right: No", "Go on");
+  await answer("make S3 the leader", "A hint");
+  await hear("As long as S2 leads, nobody votes");
+  await button(/^Server 2, leading/i).press("Enter");
+  await button("Crash").first().press("Enter");
+  await answer("You did it", "Go on");
+  await button(/^Server 3, leading/i).waitFor();
+  await card.getByRole("link", { name: "Next lesson" }).waitFor();
+  await close();
+});
 
 test("on a phone all of a question and of a task is in sight", async () => {
-  const { page, close } = await lab.open({ route: "#/lesson/zb-3", size: SIZES.phone, language: "zh-CN", theme: "dark" });
+  const { page, close } = await lab.open({ route: "#/lesson/zb-3", size: SIZES.phone, language: "zh-CN", theme: "dark", calm: true });
   await page.locator(".lesson").waitFor();
+  await skim(page);
   await page.evaluate(() => window.zablab.lab.setSpeed(4));
   const seen = async (what: string): Promise<void> => {
     await page.locator(what).first().waitFor({ timeout: 60_000 });

@@ -6,6 +6,7 @@
   import { Settings } from "./shell/settings.svelte";
 
   const settings = new Settings();
+  const embedded = new URLSearchParams(window.location.search).has("embed");
   const first = routeOf(window.location.hash);
   let route = $state.raw(first);
   /** What is to be opened; each time it is asked for it is another object. */
@@ -30,6 +31,10 @@
 {/if}
 {#if seen}
   <div hidden={route.name !== "lab"}>
-    <LabPage {settings} {visit} shown={route.name === "lab"} />
+    {#if embedded}
+      {#await import("./embed/EmbedPage.svelte") then { default: EmbedPage }}<EmbedPage {settings} {visit} />{/await}
+    {:else}
+      <LabPage {settings} {visit} shown={route.name === "lab"} />
+    {/if}
   </div>
 {/if}

@@ -3,16 +3,17 @@
   import { t } from "../i18n/t.svelte";
   import { tellIn } from "../i18n/tell";
   import type { LabApi } from "../model/api";
-  import type { Moment } from "../model/record";
+  import type { Difference } from "../model/compare";
   import { timeText } from "../panes/words";
 
-  let { lab, moment, ongo }: { lab: LabApi; moment: Moment | null; ongo: (position: number) => void } = $props();
+  let { lab, moment, ongo }: { lab: LabApi; moment: Difference | null; ongo: (position: number) => void } = $props();
 </script>
 
 {#if moment && lab.picture}
-  <button onclick={() => ongo(moment.position)}>
+  <button class="difference" onclick={() => ongo(moment.position)}>
     <b>{t("diagram.only", { time: timeText(moment.at_us) })}</b>
     {tellIn(lab.picture, moment.told).text}
+    {#if moment.breaks.length > 0}<strong>{t("diagram.breaks", { invariants: moment.breaks })}</strong>{/if}
   </button>
 {:else}
   <p class="muted">{t("diagram.same")}</p>
@@ -21,6 +22,7 @@
 <style>
   button, p { display: block; width: 100%; min-height: 2.9rem; padding: 1px 10px 5px; font-size: var(--t-14); line-height: 1.4; text-align: start; }
   button { border: 0; background: none; cursor: pointer; }
+  strong { color: var(--danger); }
   button:hover { text-decoration: underline; text-underline-offset: 3px; }
   button:focus-visible { outline-offset: -3px; }
 </style>

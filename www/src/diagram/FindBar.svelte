@@ -30,7 +30,7 @@
 
 <search class="find" class:open>
   <input
-    class="input" type="search" placeholder={t("diagram.find")} aria-label={t("diagram.find")} bind:value={find.words}
+    class="input" type="search" data-find placeholder={t("diagram.find")} aria-label={t("diagram.find")} bind:value={find.words}
     onkeydown={(event) => { if (event.key === "Enter" && !event.isComposing) go(event.shiftKey ? -1 : 1); }}
   />
   {#if find.words.trim() !== ""}

@@ -1,4 +1,4 @@
-<!-- The space-time diagram: one branch over time, or two beside each other. -->
+<!-- The space-time diagram: one branch over time, or two branches or runs beside each other. -->
 <script lang="ts">
   import { t } from "../i18n/t.svelte";
   import type { FlightId } from "../core/types";
@@ -36,8 +36,9 @@
     zoomBy(by);
   };
 
-  const views = $derived<Shown[]>(lab.lanes.length > 1 ? ["one", "table", "compare"] : ["one", "table"]);
+  const views = $derived<Shown[]>(lab.lanes.length > 1 ? ["one", "table", "compare", "twin"] : ["one", "table", "twin"]);
   const shown = $derived(views.find((one) => one === view) ?? "one");
+  const comparing = $derived(shown === "compare" || shown === "twin");
 
   const chosen = $derived(new Chosen(lab));
   /** On a phone one asks for it. */
@@ -67,14 +68,14 @@
 </script>
 
 <!-- svelte-ignore a11y_no_noninteractive_element_interactions (its buttons take the keys) -->
-<section onkeydown={press} class="diagram" class:comparing={shown === "compare"} aria-label={t("diagram.title")}>
+<section onkeydown={press} class="diagram" class:comparing aria-label={t("diagram.title")}>
   <div class="tools">
     <div class="segment" role="group" aria-label={t("diagram.title")}>
       {#each views as one (one)}
-        <button aria-pressed={shown === one} onclick={() => { view = one; }}>{t(`diagram.view.${one}`)}</button>
+        <button data-view={one} aria-pressed={shown === one} onclick={() => { view = one; }}>{t(`diagram.view.${one}`)}</button>
       {/each}
     </div>
-    {#if shown !== "compare"}
+    {#if !comparing}
       <button class="button finder" aria-label={t("diagram.find")} aria-expanded={finds} onclick={() => { finds = !finds; }}><Icon name="find" size={16} /></button>
       <FindBar {lab} {find} {at} open={finds} ongo={goTo} />
     {/if}
@@ -85,6 +86,8 @@
   </div>
   {#if shown === "compare"}
     <Compare {lab} {row} {scale} onzoom={zoomBy} {onselect} onchoose={choose} />
+  {:else if shown === "twin"}
+    {#await import("./TwoRuns.svelte") then { default: TwoRuns }}<TwoRuns {lab} {row} {scale} onzoom={zoomBy} {onselect} onchoose={choose} />{/await}
   {:else}
     <OrderLine {lab} {chosen} />
     {#if shown === "table"}<Table {lab} {chosen} {find} onchoose={choose} />{:else}

@@ -19,7 +19,11 @@ export type OpenLesson = {
 /** Opens the lesson of an address; null if there is none, or its run does not open. */
 export const openLesson = async (lab: LabApi, address: string): Promise<OpenLesson | null> => {
   const id = address.replace(/^#\/lesson\//, "");
-  if (!isLesson(id)) return null;
+  if (!isLesson(id)) {
+    await loadBundles("lesson");
+    lab.refuse(t("lesson.unknown", { id, all: [...LESSONS] }));
+    return null;
+  }
   const [{ link, milestones, steps }, words] = await Promise.all([runOf(id), wordsOf(id), loadBundles("lesson")]);
   const parts = partsOf(milestones, steps, words.en);
   if (!(await lab.openWay(link, parts[0]?.position ?? 0))) return null;

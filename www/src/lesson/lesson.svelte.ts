@@ -39,6 +39,7 @@ export class Lesson {
   /** True once that was told of the present question. */
   #told = false;
   #freeing: Promise<void> | null = null;
+  #answered = $state.raw<{ question: string; said: string; answer: string } | null>(null);
   #hints = $state(0);
   #done = $state.raw<"done" | "shown" | null>(null);
   #checked = -1;
@@ -57,6 +58,8 @@ export class Lesson {
   get hints(): number { return this.#hints; }
   /** How the task came to its end. */
   get done(): "done" | "shown" | null { return this.#done; }
+  /** What was said last, and what the core says to that question. */
+  get answered() { return this.#answered; }
   said(name: string): string | undefined { return this.#said.get(name); }
   answer(name: string): string | undefined { return this.#answers.get(name); }
 
@@ -82,7 +85,11 @@ export class Lesson {
   see(lab: LabApi): void {
     const { branch, position } = lab.cursor;
     this.#free(lab);
-    if (branch === WAY && this.#gone) this.#reach(lab, position - (lab.atEnd ? 0 : 1));
+    if (branch === WAY && this.#gone && this.#reach(lab, position - (lab.atEnd ? 0 : 1))) {
+      // Who goes by steps is one too far by now: that would give the answer away, or do the task.
+      const { part } = this;
+      if (part && part.is !== "mark" && part !== this.#over && position > part.position) lab.seekPosition(part.position);
+    }
     if (this.part?.is === "task" && this.#done === null && branch !== WAY) void this.#check(lab, this.part.predicate);
   }
 
@@ -99,6 +106,7 @@ export class Lesson {
     if (part?.is !== "question" || this.#gone) return;
     this.#said = new Map(this.#said).set(part.name, key);
     await this.#ask(lab, part);
+    this.#answered = { question: part.name, said: key, answer: this.answer(part.name) ?? "" };
     this.goOn(lab);
   }
 

@@ -1,7 +1,7 @@
 // What components see of the lab: its state and its acts. The class behind it is `Lab` in
 // lab.svelte.ts; every member here is reactive there. Components know this file and picture.ts,
 // never the worker.
-import type { Flight, Frame, Host, Mark, Problem } from "../core/types";
+import type { Flight, Frame, Host, Mark, Problem, Request } from "../core/types";
 import type { Cursor, Picture, Selection } from "./picture";
 import type { Arrival, BranchRecord, Moment } from "./record";
 import type { Position } from "./run";
@@ -55,6 +55,8 @@ export interface LabApi {
   readonly status: Status;
   /** Why it is "failed". */
   readonly failure: string | null;
+  /** If the core failed in the middle of a run: the requests that make this run again. Else null. */
+  readonly journal: readonly Request[] | null;
   readonly loading: Loading;
   /** True while the worker has been busy with one request for more than 150 ms. */
   readonly working: boolean;
@@ -146,6 +148,8 @@ export interface LabApi {
   seekStory(ms: number): void;
   /** To this position of the present branch. */
   seekPosition(position: number): void;
+  /** Has the present branch go on to a position; the cursor stays. False if it ends before, or that is too far. */
+  reach(position: number): Promise<boolean>;
   toStart(): void;
   /** To the end of what the reader has seen. */
   toEnd(): void;

@@ -1,7 +1,7 @@
 // Two branches beside each other: one axis of time for both, and what happened in only one of them.
 //
 // The same simulated time has the same place on both, from the fork on too. Not here: how it looks (diagram/).
-import type { Told } from "../core/types";
+import type { Frame, Told } from "../core/types";
 import type { BranchRecord, Moment } from "./record";
 import { lastNotAfter, type Place, Story } from "./story";
 
@@ -75,11 +75,27 @@ export function placeOn(times: Times, story: Story, { position, fraction }: Plac
   return next === null ? from : from + fraction * (times.at(next) - from);
 }
 
+/** A moment, and the invariants that break at it. */
+export type Difference = Moment & { breaks: string[] };
+
 /**
- * The first moment after the fork that is told of one branch, and not at the same time of the other. Null if there is none,
- * or if the other one is not known up to there.
+ * The first moment after the fork that is told of one branch, or breaks an invariant there, and not at the same time in the
+ * other. Null if there is none, or if the other one is not known up to there.
  */
-export function onlyIn(one: BranchRecord, other: BranchRecord, fork: number, noise: boolean): Moment | null {
+export function onlyIn(one: BranchRecord, other: BranchRecord, fork: number, noise: boolean): Difference | null {
+  const told = toldOnlyIn(one, other, fork, noise);
+  const theirs = new Set(breaksOf(other).map(({ at_us }) => at_us));
+  const broke = breaksOf(one).find(({ position, at_us }) => position > fork && !theirs.has(at_us) && isKnown(other, at_us));
+  if (!broke || (told && told.position < broke.position)) return told && { ...told, breaks: [] };
+  return { position: broke.position, at_us: broke.at_us, told: broke.told, breaks: broke.broken.map(({ invariant }) => invariant) };
+}
+
+const breaksOf = (record: BranchRecord): Frame[] =>
+  record.marks().flatMap(({ mark, position }) => (mark === "broken" ? record.frame(position) ?? [] : []));
+
+const isKnown = (record: BranchRecord, at_us: number): boolean => record.closed || (record.frame(record.length - 1)?.at_us ?? 0) > at_us;
+
+function toldOnlyIn(one: BranchRecord, other: BranchRecord, fork: number, noise: boolean): Moment | null {
   const after = ({ position }: Moment): boolean => position > fork;
   const theirs = other.momentsBetween(fork, other.length - 1, noise).filter(after);
   let at = 0;
@@ -88,8 +104,7 @@ export function onlyIn(one: BranchRecord, other: BranchRecord, fork: number, noi
     let same = false;
     for (let index = at; theirs[index]?.at_us === moment.at_us; index += 1) same ||= isSame(moment.told, theirs[index]?.told ?? []);
     if (same) continue;
-    const known = other.closed || (other.frame(other.length - 1)?.at_us ?? 0) > moment.at_us;
-    return known ? moment : null;
+    return isKnown(other, moment.at_us) ? moment : null;
   }
   return null;
 }

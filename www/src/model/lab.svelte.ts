@@ -59,6 +59,9 @@ export class Lab implements LabApi {
   #left = $state.raw<string | null>(null);
   /** Whether the present run has more than what a new one begins with. */
   #isWork = false;
+  /** A lesson says itself where time stands still on its way. */
+  #isLesson = false;
+  #hasStarted = false;
 
   readonly #client: Client;
   readonly #run: Run;
@@ -111,7 +114,10 @@ export class Lab implements LabApi {
   constructor(port: Port = startWorker()) {
     this.#client = new Client(port, {
       loading: (loaded, total) => { this.#loading = { loaded, total }; },
-      ready: () => { this.#status = "ready"; },
+      ready: () => {
+        this.#hasStarted = true;
+        this.#status = "ready";
+      },
       failed: (message) => this.#fail(message),
     });
     this.#run = new Run(this.#client);
@@ -119,6 +125,7 @@ export class Lab implements LabApi {
 
   get status() { return this.#status; }
   get failure() { return this.#failure; }
+  get journal() { return this.#status === "failed" && this.#hasStarted && this.#opened ? this.#run.journal : null; }
   get loading() { return this.#loading; }
   get working() { return this.#working; }
   get problem() { return this.#problem; }
@@ -336,6 +343,13 @@ export class Lab implements LabApi {
     this.#move({ branch: this.#cursor.branch, position: to, fraction: 0 });
   }
 
+  async reach(position: number): Promise<boolean> {
+    for (let tries = 0; tries < STEP_CHUNKS_MAX && !this.frameAt(position); tries += 1) {
+      if (!await this.#more()) break;
+    }
+    return this.frameAt(position) !== undefined;
+  }
+
   toStart(): void { this.seekPosition(0); }
 
   toEnd(): void {
@@ -439,12 +453,11 @@ export class Lab implements LabApi {
       let cursor = begin;
       if (left !== null) this.#left = left;
       this.#isWork = "zlab" in from;
+      this.#isLesson = "way" in from;
       this.#opened = true;
       if (!same) unread = { kind: "trace", message: "" };
       this.#history = new History();
       this.#places.clear();
-      this.#deeds += 1;
-      this.#runs += 1;
       this.#selection = null;
       try {
         for (const line of acts) cursor = await this.#run.act(cursor, { line });
@@ -452,6 +465,8 @@ export class Lab implements LabApi {
       } finally {
         this.#showRun();
         this.#move(cursor);
+        this.#deeds += 1;
+        this.#runs += 1;
         this.#read(true);
       }
     }, () => unread).finally(() => { this.#showRun(); });
@@ -488,6 +503,7 @@ export class Lab implements LabApi {
       this.#move(after);
       this.#after = after;
       this.#read();
+      if (this.#freezes(before.position)) return;
       // Who acts wants to see what comes of it; only who paused does not.
       if (this.#resting || this.waiting) this.play();
     });
@@ -576,11 +592,21 @@ export class Lab implements LabApi {
     // Steps of one moment are drawn at one place.
     const isThere = next !== null && after.story >= story.at(next);
     if (isThere || after.story !== before.story) this.#move({ branch, ...story.place(after.story) });
+    if (this.#freezes(position)) return false;
     if (next !== null && this.#cursor.position === next) this.#read();
     this.#playing = after.playing;
     this.#resting = !after.playing;
     this.#fetch();
     return after.playing;
+  }
+
+  /** Stops playing if an invariant broke on the way from a position to the cursor. */
+  #freezes(from: number): boolean {
+    const { branch, position } = this.#cursor;
+    const record = this.#record;
+    if ((this.#isLesson && branch === 0) || record?.broken(position).length === record?.broken(from).length) return false;
+    this.pause();
+    return true;
   }
 
   /** The picture stands for as long as it takes to read what is told at the cursor, if that is new. */

@@ -10,13 +10,15 @@ import { AHEAD_US, CHUNK_STEPS } from "./player";
 import { BranchRecord } from "./record";
 import type { Place } from "./story";
 
-/** Something the reader does: a line of a script, or exactly one step. */
 /** A moment of a branch. */
 export type Position = { branch: number; position: number };
 
+/** Something the reader does: a line of a script, or exactly one step. */
 export type Doing = { line: string } | { step: string };
 /** More in one answer take longer each: they are all in memory several times. */
 const FRAMES_AT_ONCE = 2_000;
+/** The other requests only look. */
+const CHANGES: readonly Request["do"][] = ["open", "advance", "step", "act", "seek"];
 
 /**
  * `way`: a run that somebody has prepared to be gone along from a position; the reader has seen none of it yet. `played`: a
@@ -38,6 +40,7 @@ export class Run {
   #bugs: readonly string[] = [];
   /** So many steps of the first branch are a way that was prepared. */
   #way = 0;
+  #journal: Request[] = [];
   #last: Promise<unknown> = Promise.resolve();
 
   constructor(client: Client) {
@@ -51,6 +54,11 @@ export class Run {
   /** The known bugs that the servers of this run have. */
   get bugs(): readonly string[] {
     return this.#bugs;
+  }
+
+  /** All requests that have made the run what it is. */
+  get journal(): readonly Request[] {
+    return this.#journal;
   }
 
   /** True if the core has nothing more to do at the end of a branch. */
@@ -266,7 +274,9 @@ export class Run {
   async #ask(request: Request): Promise<Done> {
     const done = await this.#client.ask(request);
     this.#core = { branch: done.view.branch, position: done.view.position };
-    if (request.do !== "open") this.#branches.update(done.view.branches);
+    if (request.do === "open") this.#journal = [];
+    else this.#branches.update(done.view.branches);
+    if (CHANGES.includes(request.do)) this.#journal.push(request);
     return done;
   }
 

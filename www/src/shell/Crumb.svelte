@@ -23,7 +23,7 @@
   const servers = $derived(lab.picture?.servers ?? []);
 </script>
 
-{#if path.length > 1}
+{#if lab.lanes.length > 1}
   <nav class="crumb" aria-label={t("lane.path")}>
     <ol>
       {#each shown as lane, i (lane.id)}
@@ -39,6 +39,7 @@
       {/each}
     </ol>
   </nav>
+  {#await import("./Rename.svelte") then { default: Rename }}<Rename {lab} />{/await}
 {/if}
 
 <style>

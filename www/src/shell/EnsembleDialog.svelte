@@ -10,8 +10,10 @@
   import Doors from "./first/Doors.svelte";
   import OpenRun from "./first/OpenRun.svelte";
   import { show } from "./first/prepared";
+  import Icon from "./Icon.svelte";
+  import { actsOf, DEFAULT, scriptOf } from "./presets";
 
-  let { lab, opens = false, onclose, onchoose, onopened }: {
+  let { lab, opens = false, onclose, onchoose, onopened, oncompare }: {
     lab: LabApi;
     /** Begins with what somebody has kept. */
     opens?: boolean;
@@ -19,6 +21,7 @@
     onchoose: (script: string, acts: string[]) => Promise<void>;
     /** Another run is open by now. */
     onopened: () => void;
+    oncompare: () => void;
   } = $props();
 
   let inside: HTMLElement;
@@ -30,13 +33,28 @@
     inside.querySelector<HTMLElement>(to ? "[name=link]" : "[data-door=open]")?.focus();
   };
   onMount(() => { if (opens) void turn(true); });
+
+  let bugs = $state(false);
+  const leaveBugs = async (): Promise<void> => {
+    bugs = false;
+    await tick();
+    inside.querySelector<HTMLElement>("[data-door=bugs]")?.focus();
+  };
+  const begin = (script: string, acts: string[]): Promise<void> => {
+    onclose();
+    return onchoose(script, acts);
+  };
 </script>
 
-<Dialog title={t(opens ? "first.door.open" : "ensemble.title")} {onclose}>
+<Dialog title={t(opens ? "first.door.open" : bugs ? "bugs.title" : "ensemble.title")} wide={bugs} {onclose}>
   <div bind:this={inside}>
     {#if opens}
       <OpenRun {lab} {onopened} onback={() => void turn(false)} />
       {#if lab.problem}<p class="refused" role="alert">{lab.problem.message}</p>{/if}
+    {:else if bugs}
+      {#await import("../bugs/BugList.svelte") then { default: BugList }}
+        <BugList onwatch={onopened} onplay={begin} onback={leaveBugs} />
+      {/await}
     {:else}
       <h3>{t("lesson.title")}</h3>
       <LessonList onchoose={onopened} />
@@ -45,6 +63,13 @@
         onshow={(what) => { onclose(); void show(lab, what, onchoose); }}
         onopen={() => void turn(true)}
       />
+      <h3 class="own">{t("runs.otherwise")}</h3>
+      <div class="otherwise">
+        <button class="button bugs" data-door="bugs" onclick={() => { bugs = true; }}>{t("bugs.title")}<Icon name="forward" size={14} /></button>
+        <button class="button" data-door="electors" onclick={() => void begin(scriptOf(DEFAULT), actsOf(DEFAULT)).then(oncompare)}>
+          <Icon name="compare" size={16} />{t("twin.door")}
+        </button>
+      </div>
       <h3 class="own">{t("ensemble.own")}</h3>
       <EnsembleForm {lab} onchoose={(script, acts) => void onchoose(script, acts)} />
     {/if}
@@ -61,6 +86,20 @@
     margin-top: 20px;
     padding-top: 16px;
     border-top: 1px solid var(--hair);
+  }
+
+  .otherwise {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 8px;
+  }
+
+  .otherwise .button {
+    white-space: normal;
+  }
+
+  .bugs {
+    color: var(--danger);
   }
 
   .refused {

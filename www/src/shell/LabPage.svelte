@@ -20,8 +20,9 @@
   import type { Narration } from "./narrator";
   import { actsOf, DEFAULT, scriptOf } from "./presets";
   import type { Settings } from "./settings.svelte";
-  import type { Tab } from "./tabs";
+  import type { Show, Tab } from "./tabs";
   import TopBar, { type Asked } from "./TopBar.svelte";
+  import { openAddress } from "./visit";
 
   let { settings, visit, shown }: {
     settings: Settings;
@@ -35,10 +36,6 @@
   const lab = new Lab(firstRun ? ahead(core, firstRun) : core);
   // What tests and a curious reader's console may look at.
   Object.defineProperty(window, "zablab", { value: { lab }, configurable: true });
-
-  /** A part of somebody else's page: the stage, its words and its time, and the way to all the rest. */
-  const embedded = new URLSearchParams(window.location.search).has("embed");
-  const whole = window.location.pathname + window.location.hash;
 
   let width = $state.raw(window.innerWidth);
   // As in the style sheets: what fits depends on the size of the reader's text.
@@ -78,6 +75,7 @@
 
   const onclose = (): void => { asked = null; };
   const toRuns = (): void => { asked = "ensemble"; };
+  const oncompare = (): void => { diagram = "twin"; };
   const onopened = (): void => {
     greeted();
     onclose();
@@ -100,22 +98,23 @@
     isFirst = false;
     if (before !== null && await lab.openLink(before)) {
       if (!settings.reduced) lab.play();
-    } else if (isLesson) {
-      begun += 1;
-      first = null;
-      await words;
-      lesson = await (await import("../lesson")).openLesson(lab, to);
-      if (lesson) return lab.play();
-      if (!lab.picture) await begin(scriptOf(DEFAULT), actsOf(DEFAULT));
     } else if (to === null) {
       await begin(scriptOf(DEFAULT), actsOf(DEFAULT));
-      const greeting = firstRun && !embedded ? await (await import("./first")).greet() : null;
+      const greeting = firstRun ? await (await import("./first")).greet() : null;
       await words;
       if (begun === 1) first = greeting;
     } else {
+      begun += 1;
       first = null;
+      if (isLesson) await words;
+      const opened = await openAddress(lab, to);
+      if (typeof opened === "object") {
+        lesson = opened;
+        return lab.play();
+      }
+      if (opened && to.startsWith("#/bug/") && !settings.reduced) lab.play();
       // A damaged link opens the first run, beside what is wrong with it.
-      if (!(await lab.openLink(to) || lab.picture)) await begin(scriptOf(DEFAULT), actsOf(DEFAULT));
+      if (!lab.picture) await begin(scriptOf(DEFAULT), actsOf(DEFAULT));
     }
     await words;
     // Else the first question decides what time waits for.
@@ -154,20 +153,31 @@
   // While it plays, sentences follow each other too fast for the light to follow them.
   const focus = $derived(!lab.playing && told ? new Set(told.hosts) : undefined);
   const broken = $derived(lab.picture?.broken ?? []);
+  // Who is sent a run that is broken looks for the cause. On a phone the diagram would hide what broke.
+  $effect(() => {
+    void lab.runs;
+    untrack(() => { if (broken.length > 0 && !phone) diagram ||= "one"; });
+  });
 
   const TAB_OF = { server: "server", client: "clients", flight: "message", way: "server" } as const;
+  /** Tabs that stay when such a thing is selected. */
+  const ABOUT: { [T in Tab]?: string } = { votes: "server", log: "server", checks: "flight", sessions: "client" };
   /** False if a tool took it. */
   const select = (selection: Selection): boolean => {
     if (palette?.aim(selection)) return false;
     lab.select(selection);
-    const keeps = selection?.kind === "server" && (tab === "votes" || tab === "log");
-    if (selection && !keeps) tab = TAB_OF[selection.kind];
+    if (selection && ABOUT[tab] !== selection.kind) tab = TAB_OF[selection.kind];
     return true;
   };
   const showTab = (to: Tab): void => {
     tab = to;
     open = true;
     sheet = Math.max(sheet, 1);
+  };
+  const onshow: Show = (what) => {
+    if (what !== "diagram") return showTab(what);
+    diagram = "one";
+    sheet = 0;
   };
   /** To where a request is written; to the choice of a client as long as there is one to be made. */
   const write = async (form?: Form): Promise<void> => {
@@ -233,13 +243,18 @@
 
 <svelte:window bind:innerWidth={width} onkeydown={(event) => { if (shown) hands?.press(event, settings.letters); }} />
 
-<div class="app" class:wide={!phone && !drawer && !embedded} class:embedded>
-  <div class="bar" hidden={embedded}><TopBar {settings} onask={(what) => { asked = what; }}>{#if hands}<hands.Crumb {lab} />{/if}</TopBar></div>
+<div class="app" class:wide={!phone && !drawer}>
+  <div class="bar"><TopBar {settings} onask={(what) => { asked = what; }}>{#if hands}<hands.Crumb {lab} />{/if}</TopBar></div>
 
   <main class="middle">
     <h1 class="aside">{t("page.heading")}</h1>
+    {#if lab.bugs.length > 0}
+      {#await import("../bugs/BugBar.svelte") then { default: BugBar }}<BugBar bugs={lab.bugs} {oncompare} />{/await}
+    {/if}
     <div class="board" class:broken={broken.length > 0} data-tool={palette?.tool}>
-      {#if lab.status === "failed"}
+      {#if lab.journal}
+        {#await import("./Stopped.svelte") then { default: Stopped }}<Stopped {lab} />{/await}
+      {:else if lab.status === "failed"}
         <div class="blank" role="alert">
           <h2>{t("load.failed")}</h2>
           <p>{lab.failure}</p>
@@ -248,7 +263,7 @@
       {:else if lab.picture}
         <Stage
           picture={lab.picture} selection={lab.selection} onselect={select} onmenu={openMenu} ondrag={(what) => palette?.dragged(what)}
-          reduced={settings.reduced} {focus} corner={drawer && !embedded ? open ? 56 : 124 : 0}
+          reduced={settings.reduced} {focus} corner={drawer ? open ? 56 : 124 : 0}
         />
       {:else}
         <div class="blank" role="status">
@@ -256,9 +271,9 @@
         </div>
       {/if}
       {#if broken.length > 0}
-        {#await import("./Broken.svelte") then { default: Broken }}<Broken {broken} />{/await}
+        {#await import("./Broken.svelte") then { default: Broken }}<Broken {broken} {lab} {onshow} />{/await}
       {/if}
-      {#if drawer && !embedded}
+      {#if drawer}
         <button
           class="button details" aria-expanded={open} aria-label={t("drawer.details")}
           onclick={() => { open = !open; }}
@@ -274,32 +289,31 @@
       {#if narrator}<narrator.Narration {lab} text={told?.text ?? ""} bind:this={narration} />{/if}
       {#if hands}<hands.Hint {lab} palette={hands.palette} />{/if}
     </div>
-    {#if phone || drawer || embedded}{@render greeting()}{/if}
-    <div class="hands" hidden={embedded}>
+    {#if phone || drawer}{@render greeting()}{/if}
+    <div class="hands">
       {#if hands}<hands.Faults {lab} palette={hands.palette} onwrite={() => page.write()} />{/if}
     </div>
-    {#if embedded}<a class="whole" href={whole} target="_blank" rel="noopener">{t("embed.whole")}</a>{/if}
     {#if diagram}
       {#await import("../diagram").then(({ spaceTime }) => spaceTime) then SpaceTime}<SpaceTime {lab} row={phone ? 54 : 34} bind:view={diagram} onselect={select} />{/await}
     {/if}
   </main>
 
-  {#if !embedded && (!drawer || open)}
+  {#if !drawer || open}
     <aside class="inspector" class:drawer data-sheet={phone ? sheet : undefined} aria-label={t("tab.title")}>
       {#await import("./Inspector.svelte") then { default: Inspector }}
-        <Inspector {lab} {phone} bind:tab bind:height={sheet} />
+        <Inspector {lab} {phone} {onshow} bind:tab bind:height={sheet} />
       {/await}
       {#if !phone && !drawer}{@render greeting()}{/if}
     </aside>
   {/if}
 
-  <div class="foot">{#if hands}<hands.Transport {lab} bind:diagram />{#if lab.status === "ready" && !embedded}<hands.Keep {lab} /><hands.Drop {lab} {onopened} />{/if}{/if}</div>
+  <div class="foot">{#if hands}<hands.Transport {lab} bind:diagram />{#if lab.status === "ready"}<hands.Keep {lab} /><hands.Drop {lab} {onopened} />{/if}{/if}</div>
 </div>
 
 {#if menu || asked}
   {#await import("./Over.svelte") then { default: Over }}
     <Over
-      {lab} {settings} {menu} {asked} onbegin={begin} onruns={toRuns} {onclose}
+      {lab} {settings} {menu} {asked} onbegin={begin} onruns={toRuns} {onclose} {oncompare}
       {onopened} onleave={() => { menu = null; }} ondo={(what) => void palette?.do(what)}
     />
   {/await}
@@ -318,15 +332,8 @@
     grid-template-columns: minmax(0, 1fr) 21.75rem;
   }
 
-  .app.embedded {
-    grid-template-rows: 0 minmax(0, 1fr) auto;
-  }
-
-  .whole {
-    align-self: end;
-    padding: 2px 6px;
-    font-size: var(--t-12);
-    font-weight: 600;
+  .app.wide:has(:global([data-widened])) {
+    grid-template-columns: minmax(0, 1fr) min(58rem, 58vw);
   }
 
   .bar,

@@ -8,7 +8,7 @@
   import type { Settings } from "./settings.svelte";
   import type { Asked } from "./TopBar.svelte";
 
-  let { lab, settings, menu, asked, onbegin, onruns, onclose, onopened, onleave, ondo }: {
+  let { lab, settings, menu, asked, onbegin, onruns, onclose, onopened, oncompare, onleave, ondo }: {
     lab: Lab;
     settings: Settings;
     menu: { target: NonNullable<Selection>; x: number; y: number } | null;
@@ -18,6 +18,8 @@
     onclose: () => void;
     /** Another run is open by now. */
     onopened: () => void;
+    /** Another run is to be shown beside this one. */
+    oncompare: () => void;
     /** The menu is left. */
     onleave: () => void;
     ondo: (what: Possible) => void;
@@ -28,7 +30,7 @@
   {#key menu}<ActMenu {lab} target={menu.target} x={menu.x} y={menu.y} onclose={onleave} {ondo} />{/key}
 {/if}
 {#if asked === "ensemble" || asked === "open"}
-  <EnsembleDialog {lab} opens={asked === "open"} {onclose} onchoose={onbegin} {onopened} />
+  <EnsembleDialog {lab} opens={asked === "open"} {onclose} onchoose={onbegin} {onopened} {oncompare} />
 {:else if asked === "share"}
   <ShareDialog {lab} {onclose} />
 {:else if asked === "settings"}

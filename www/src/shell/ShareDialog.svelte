@@ -6,7 +6,7 @@
   import type { LabApi } from "../model/api";
   import Dialog from "./Dialog.svelte";
   import { fileOf } from "./first/opened";
-  import { embedOf, linkTo, save } from "./share";
+  import { embedOf, isLocal, linkTo, save } from "./share";
 
   let { lab, onclose }: { lab: LabApi; onclose: () => void } = $props();
 
@@ -18,8 +18,9 @@
   const END = 8;
   /** Mail and chat programs cut longer ones off. */
   const LONG = 8000;
+  const hasDiagram = document.querySelector(".diagram .strip") !== null;
   const link = $derived(run && linkTo(run));
-  const embed = $derived(link && embedOf(link, t("page.title")));
+  const embed = $derived(link && embedOf(link, t("page.title"), currentLanguage()));
   const size = $derived(new Intl.NumberFormat(currentLanguage(), { style: "unit", unit: "kilobyte", maximumFractionDigits: 1 })
     .format(link.length / 1000));
 
@@ -46,10 +47,10 @@
     const file = await exported(form);
     if (file) save(file.name, file.text, file.type);
   };
-  const picture = async (form: "png" | "svg"): Promise<void> => {
+  const picture = async (what: "moment" | "diagram", form: "png" | "svg"): Promise<void> => {
     const { pictureFile } = await import("./export");
-    const file = await pictureFile(lab, form);
-    if (file) save(`moment.${form}`, file);
+    const file = await pictureFile(lab, what, form);
+    if (file) save(`${what}.${form}`, file);
   };
   const story = async (): Promise<void> => {
     const { toldSoFar } = await import("./export");
@@ -81,11 +82,19 @@
       <button class="button" onclick={() => copy("embed")}>{t("share.embed.copy")}</button>
       <span role="status">{copied === "embed" ? t("share.copied") : ""}</span>
     </div>
-    <div class="row">
-      <h3>{t("share.picture")}</h3>
-      <button class="button" data-save="png" onclick={() => picture("png")}>{t("share.png")}</button>
-      <button class="button" data-save="svg" onclick={() => picture("svg")}>{t("share.svg")}</button>
+    {#if isLocal(window.location.hostname)}<p class="muted">{t("share.local")}</p>{/if}
+    <div class="row" role="group" aria-labelledby="share-moment">
+      <h3 id="share-moment">{t("share.picture")}</h3>
+      <button class="button" data-save="png" onclick={() => picture("moment", "png")}>{t("share.png")}</button>
+      <button class="button" data-save="svg" onclick={() => picture("moment", "svg")}>{t("share.svg")}</button>
     </div>
+    {#if hasDiagram}
+      <div class="row" role="group" aria-labelledby="share-diagram">
+        <h3 id="share-diagram">{t("share.diagram")}</h3>
+        <button class="button" data-save="diagram-png" onclick={() => picture("diagram", "png")}>{t("share.png")}</button>
+        <button class="button" data-save="diagram-svg" onclick={() => picture("diagram", "svg")}>{t("share.svg")}</button>
+      </div>
+    {/if}
     <div class="row">
       <h3>{t("share.files")}</h3>
       <button class="button" data-save="zlab" aria-disabled={!run} onclick={() => { if (run) save("run.zlab", fileOf(run)); }}>

@@ -2,7 +2,7 @@
 // the card of the first minute.
 import { loadBundles } from "../i18n/t.svelte";
 
-await loadBundles("first", "lesson");
+await loadBundles("first", "lesson", "runs");
 
 export { default as EnsembleDialog } from "./EnsembleDialog.svelte";
 export { default as HelpDialog } from "./HelpDialog.svelte";

@@ -7,11 +7,14 @@ export const linkTo = (link: string): string => {
 };
 
 /** What shows a run's link inside another page, to be pasted there. */
-export const embedOf = (link: string, title: string): string => {
+export const embedOf = (link: string, title: string, language: string): string => {
   const address = new URL(link);
-  address.search = "?embed";
-  return `<iframe src="${address.href}" title="${title}" width="960" height="600" style="border:0" loading="lazy"></iframe>`;
+  address.search = `?embed&lang=${language}`;
+  return `<iframe src="${address.href.replaceAll("&", "&amp;")}" title="${title}" width="800" height="450" style="border:0;max-width:100%" loading="lazy"></iframe>`;
 };
+
+/** True for a host that is another one on every computer. */
+export const isLocal = (host: string): boolean => /^(localhost|127(\.\d+){3}|\[::1\])$/.test(host);
 
 /** Hands a file to the browser, which asks the reader or keeps it. */
 export const save = (name: string, content: BlobPart, type = ""): void => {

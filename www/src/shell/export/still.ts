@@ -1,11 +1,11 @@
-// The stage as it is drawn now, as a picture that stands alone: colours and fonts are written into it, and under it is what
+// What is drawn now, as a picture that stands alone: colours and fonts are written into it, and under it is what
 // the moment tells. Any program that draws SVG can open it, so it has no style sheet and no colour that only browsers know.
 import { measureWith } from "../../pieces/text";
 import { escaped, inksOf } from "./inks";
 import { linesOf } from "./lines";
 
 export type Still = { svg: string; width: number; height: number };
-export type Caption = { sentence: string; time: string; language: string };
+export type Caption = { warning: string; sentence: string; time: string; language: string };
 
 const EDGE = 20;
 /** Above and below the words. */
@@ -17,38 +17,50 @@ const DOTS = 26;
 /** A picture for a slide is looked at from afar, on a large wall. */
 const PNG_SCALE = 2;
 
-/** The stage and its caption; null as long as there is no stage. */
-export function stillOf(stage: Element, { sentence, time, language }: Caption): Still | null {
+/** The elements that draw the stage; null as long as there is none. */
+export function stageOf(stage: Element): Still | null {
   const layers = [...stage.querySelectorAll(":scope > svg, :scope > canvas")];
   const board = layers.find((layer) => layer instanceof SVGSVGElement)?.viewBox.baseVal;
   if (!board) return null;
-  const { width } = board;
-  const { fontFamily } = getComputedStyle(stage);
+  const { width, height } = board;
+  const inks = inksOf(stage);
+  const svg = [
+    `<defs><pattern id="dots" width="${DOTS}" height="${DOTS}" patternUnits="userSpaceOnUse">`,
+    `<circle cx="${DOTS / 2}" cy="${DOTS / 2}" r="1.4"${inks.fill("hair")}/></pattern></defs>`,
+    `<rect width="${width}" height="${height}"${inks.fill("board")}/>`,
+    `<rect width="${width}" height="${height}" fill="url(#dots)"/>`,
+    ...layers.map((layer) => layer instanceof HTMLCanvasElement
+      ? many(layer, width, height) : [...layer.children].map((child) => inks.written(child)).join("")),
+  ].join("");
+  return { svg, width, height };
+}
+
+/** A whole file: the drawing of an element, under its warning if it has one, and above its caption. */
+export function stillOf(element: Element, drawing: Still, { warning, sentence, time, language }: Caption): Still {
+  const { width } = drawing;
+  const { fontFamily } = getComputedStyle(element);
   // Only browsers know the first one. The next ones would be Chinese fonts, which others would take for all words.
   const fonts = fontFamily.replace("system-ui", 'system-ui, Arial, "DejaVu Sans"');
-  const inks = inksOf(stage);
-  const lines = linesOf(sentence, width - 2 * EDGE, measureWith(fontFamily), SENTENCE.size, SENTENCE.weight);
-  const caption = 2 * GAP + lines.length * SENTENCE.line + TIME.line;
-  const height = board.height + caption;
+  const inks = inksOf(element);
+  const wrapped = (text: string): string[] => linesOf(text, width - 2 * EDGE, measureWith(fontFamily), SENTENCE.size, SENTENCE.weight);
+  const [warned, told] = [wrapped(warning), wrapped(sentence)];
+  const top = warning ? GAP + warned.length * SENTENCE.line : 0;
+  const bottom = top + drawing.height;
+  const height = bottom + 2 * GAP + told.length * SENTENCE.line + TIME.line;
   const ground = (y: number, high: number, ink: string): string => `<rect y="${y}" width="${width}" height="${high}"${inks.fill(ink)}/>`;
-  const told = lines.map((line, index) => {
-    const y = board.height + GAP + (index + 0.7) * SENTENCE.line;
-    return `<text x="${EDGE}" y="${y}" font-size="${SENTENCE.size}" font-weight="${SENTENCE.weight}"${inks.fill("text")}>${escaped(line)}</text>`;
-  });
+  const written = (lines: string[], y: number, { size, line, weight }: typeof TIME, ink: string): string[] => lines.map((text, index) =>
+    `<text x="${EDGE}" y="${y + (index + 0.7) * line}" font-size="${size}" font-weight="${weight}"${inks.fill(ink)}>${escaped(text)}</text>`);
   const svg = [
     `<svg xmlns="http://www.w3.org/2000/svg" xmlns:xlink="http://www.w3.org/1999/xlink" width="${width}" height="${height}"`,
     ` viewBox="0 0 ${width} ${height}" xml:lang="${language}" font-family="${escaped(fonts)}" font-variant="tabular-nums">`,
-    `<title>${escaped(sentence || "Zablab")}</title>`,
-    `<defs><pattern id="dots" width="${DOTS}" height="${DOTS}" patternUnits="userSpaceOnUse">`,
-    `<circle cx="${DOTS / 2}" cy="${DOTS / 2}" r="1.4"${inks.fill("hair")}/></pattern></defs>`,
-    ground(0, board.height, "board"),
-    `<rect width="${width}" height="${board.height}" fill="url(#dots)"/>`,
-    ...layers.map((layer) => layer instanceof HTMLCanvasElement
-      ? many(layer, width, board.height) : [...layer.children].map((child) => inks.written(child)).join("")),
-    ground(board.height, caption, "surface"),
-    ground(board.height, 1, "hair"),
-    ...told,
-    `<text x="${EDGE}" y="${height - GAP - 0.3 * TIME.line}" font-size="${TIME.size}" font-weight="${TIME.weight}"${inks.fill("muted")}>${escaped(time)}</text>`,
+    `<title>${escaped(`${warning} ${sentence}`.trim() || "Zablab")}</title>`,
+    `<g transform="translate(0 ${top})">${drawing.svg}</g>`,
+    warning && ground(0, top, "danger"),
+    ...written(warned, GAP / 2, SENTENCE, "surface"),
+    ground(bottom, height - bottom, "surface"),
+    ground(bottom, 1, "hair"),
+    ...written(told, bottom + GAP, SENTENCE, "text"),
+    ...written([time], height - GAP - TIME.line, TIME, "muted"),
     "</svg>",
   ].join("");
   return { svg, width, height };

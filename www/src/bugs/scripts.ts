@@ -1,0 +1,24 @@
+// The scripts of lessons/ that show what a known bug does.
+import { loadBundles, t } from "../i18n/t.svelte";
+import type { LabApi } from "../model/api";
+import { type Bug, bugCalled } from "./catalogue";
+
+const SCRIPTS = Object.values(import.meta.glob<string>([
+  "../../../lessons/bg-*/script*.txt",
+  "../../../lessons/{px-6,px-8}/script.txt",
+  "../../../lessons/{av-4,el-9,fa-10}/script-b.txt",
+  "../../../lessons/fa-1/script-c.txt",
+], { query: "?raw", import: "default", eager: true }));
+
+export const scriptOfBug = (bug: Bug): string | undefined => SCRIPTS.find((script) => new RegExp(`^given bug ${bug}\\b`, "m").test(script));
+
+/** Opens the script of an address such as `#/bug/M02`, at its start. If it does not, the lab has the reason. */
+export async function openBug(lab: LabApi, address: string): Promise<boolean> {
+  const name = address.replace(/^#\/bug\//, "");
+  const bug = bugCalled(name);
+  const script = bug && scriptOfBug(bug);
+  if (script) return lab.openPlayed(script);
+  await loadBundles("runs");
+  lab.refuse(t(bug ? "bugs.noScript" : "bugs.unknown", { bug: bug ?? name }));
+  return false;
+}

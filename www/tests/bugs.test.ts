@@ -1,0 +1,65 @@
+// Known bugs in the page: the same as the simulator's, each with a run, and time stops where one breaks an invariant.
+import { readdir, readFile } from "node:fs/promises";
+import { afterEach, beforeAll, expect, test, vi } from "vitest";
+
+import { ALL_BUGS, freeRun } from "../src/bugs/catalogue";
+import { openBug, scriptOfBug } from "../src/bugs/scripts";
+import en from "../src/i18n/messages/en/runs.json";
+import zh from "../src/i18n/messages/zh-CN/runs.json";
+import { Lab } from "../src/model/lab.svelte";
+import { spareCore } from "../src/model/spare";
+import { loadCore, realPort } from "./support/real";
+
+beforeAll(loadCore);
+afterEach(() => vi.unstubAllGlobals());
+
+const ROOT = new URL("../../", import.meta.url);
+const read = (path: string): Promise<string> => readFile(new URL(path, ROOT), "utf8");
+
+test("the page has the bugs of the simulator, and a sentence for each in both languages", async () => {
+  const known = [...(await read("sim/src/bugs.rs")).matchAll(/^ {4}M\w+ "(\w+)",$/gm)].map(([, name]) => name);
+  expect(ALL_BUGS).toEqual(known);
+  for (const words of [en, zh]) expect(Object.keys(words).filter((key) => key.startsWith("bug."))).toEqual(known.map((bug) => `bug.${bug}`));
+});
+
+test("each bug that has a script can be watched", async () => {
+  const files = (await readdir(new URL("lessons", ROOT), { recursive: true })).filter((file) => file.endsWith(".txt"));
+  const scripts = await Promise.all(files.map((file) => read(`lessons/${file}`)));
+  const shown = new Set(scripts.flatMap((script) => /^given bug (\w+)/m.exec(script)?.[1] ?? []));
+  expect(ALL_BUGS.filter(scriptOfBug)).toEqual([...shown].sort());
+});
+
+test("each bug can be played freely", async () => {
+  const core = spareCore(realPort());
+  for (const bug of ALL_BUGS) {
+    const { script, acts } = freeRun(bug);
+    expect((await core.ask({ do: "open", played: `${script}${acts.join("\n")}\n` })).view.bugs).toEqual([bug]);
+  }
+});
+
+test("an address without a script says why", async () => {
+  const lab = new Lab(realPort());
+  expect([await openBug(lab, "#/bug/M99"), lab.problem?.message]).toEqual([false, expect.stringContaining("No known bug is called “M99”")]);
+  expect([await openBug(lab, "#/bug/m42"), lab.problem?.message]).toEqual([false, expect.stringContaining("No script shows M42")]);
+});
+
+test("playing stops at each step that breaks an invariant, and goes on from there", async () => {
+  const frames: ((now: number) => void)[] = [];
+  vi.stubGlobal("requestAnimationFrame", (frame: (now: number) => void) => frames.push(frame));
+  vi.stubGlobal("cancelAnimationFrame", () => { frames.length = 0; });
+  const lab = new Lab(realPort());
+  await openBug(lab, "#/bug/M02");
+  lab.setSpeed(4);
+  let now = 0;
+  for (const invariant of ["L2", "Z10", "Z11"]) {
+    lab.play();
+    while (lab.playing) {
+      now += 100;
+      for (const frame of frames.splice(0)) frame(now);
+      await new Promise(setImmediate);
+    }
+    expect(lab.frameAt(lab.cursor.position)?.broken).toMatchObject([{ invariant }]);
+    expect([lab.cursor.fraction, lab.resting]).toEqual([0, false]);
+  }
+  lab.dispose();
+});

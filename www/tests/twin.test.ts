@@ -1,0 +1,98 @@
+// A second core: for a run on the same schedule, and for a run whose own core has failed.
+import { beforeAll, expect, test } from "vitest";
+
+import { ALL_BUGS, type Bug, UNSEEN } from "../src/bugs/catalogue";
+import { scriptOfBug } from "../src/bugs/scripts";
+import { onlyIn } from "../src/model/compare";
+import { Lab } from "../src/model/lab.svelte";
+import type { BranchRecord } from "../src/model/record";
+import { scheduleOf, varied, type Variant } from "../src/model/schedule";
+import { rescue, spareCore } from "../src/model/spare";
+import { Twin } from "../src/model/twin";
+import { actsOf, DEFAULT, scriptOf } from "../src/shell/presets";
+import { loadCore, realPort } from "./support/real";
+
+beforeAll(loadCore);
+
+const twinOf = async (lab: Lab, variant?: Variant): Promise<Twin> => {
+  const { given, chosen } = await scheduleOf((await lab.exportAs("zlab"))!.text, lab.cursor.branch);
+  const twin = await Twin.open(spareCore(realPort()), { given: variant ? varied(given, variant) : given, chosen });
+  await twin.follow(lab.course!.record);
+  return twin;
+};
+const stepsOf = (record: BranchRecord): string[] =>
+  Array.from({ length: record.length }, (_, position) => `${record.frame(position)?.at_us} ${record.frame(position)?.step}`);
+const brokenIn = (record: BranchRecord): string[] => record.broken(record.length).map(({ invariant }) => invariant);
+
+const watched = async (bug: Bug): Promise<Lab> => {
+  const lab = new Lab(realPort());
+  expect(await lab.openPlayed(scriptOfBug(bug)!)).toBe(true);
+  await lab.beside(0);
+  await lab.reach(lab.course!.record.length);
+  return lab;
+};
+
+/** On a branch: a vote overtakes the others, one is held and let go, and later the leader crashes between two steps. */
+const handled = async (port = realPort()): Promise<Lab> => {
+  const lab = new Lab(port);
+  await lab.open(scriptOf(DEFAULT), actsOf(DEFAULT));
+  const votes = () => lab.picture!.flights.map(({ flight }) => flight).filter(({ kind }) => kind === "NOTIFICATION");
+  while (votes().length < 3) await lab.stepForward();
+  await lab.stepForward();
+  lab.stepBack();
+  const [first, ...others] = votes();
+  for (const step of [`hold ${first!.id}`, `deliver ${others.at(-1)!.id}`]) expect(await lab.step(step)).toBe(true);
+  await lab.stepForward();
+  expect(await lab.step(`release ${first!.lane}`)).toBe(true);
+  while (!lab.marks.some(({ mark }) => mark === "committed")) await lab.stepForward();
+  lab.seekStory(lab.storyNow - 100);
+  expect(await lab.act("crash 3")).toBe(true);
+  return lab;
+};
+
+test("with the same start it is the same run, also as that goes on", async () => {
+  const lab = await handled();
+  const twin = await twinOf(lab);
+  const { record } = lab.course!;
+  expect(await lab.reach(record.length + 50)).toBe(true);
+  await twin.follow(record);
+  expect(stepsOf(twin.record)).toEqual(stepsOf(record));
+  expect([lab.cursor.branch, twin.missed]).toEqual([2, []]);
+});
+
+test("with another elector a crash comes at the same time, and what has no message is counted", async () => {
+  const lab = await handled();
+  const twin = await twinOf(lab, "election-alg 0");
+  const crashes = (record: BranchRecord) => stepsOf(record).filter((step) => step.includes("crash 3"));
+  expect(crashes(twin.record)).toEqual([crashes(lab.course!.record)[0]]);
+  expect(twin.record.lives.some(({ flight }) => flight.kind === "POLL")).toBe(true);
+  expect(twin.missed).toHaveLength(3);
+});
+
+// Two scripts wait for minutes in vain, and take as long here as twenty others.
+const WATCHED = ALL_BUGS.filter((bug) => scriptOfBug(bug) && (process.env["WHOLE"] || !["M22", "M43"].includes(bug)));
+
+test.each(WATCHED)("the schedule of %s breaks what the list says, and nothing without the bug", async (bug) => {
+  const lab = await watched(bug);
+  const { record } = lab.course!;
+  expect(brokenIn(record).length === 0).toBe(bug in UNSEEN);
+  expect(stepsOf((await twinOf(lab)).record).slice(0, record.length)).toEqual(stepsOf(record));
+  const correct = (await twinOf(lab, "correct")).record;
+  expect(brokenIn(correct)).toEqual([]);
+  if (UNSEEN[bug] !== "afterwards") expect(onlyIn(record, correct, 0, false) ?? onlyIn(correct, record, 0, false)).not.toBeNull();
+});
+
+test("a run whose core fails is made again, with its branches and its moment", async () => {
+  const port = realPort();
+  let fail = (_: string): void => undefined;
+  const lab = await handled({ ...port, listen(received, failed) {
+    port.listen(received, failed);
+    received({ is: "ready" });
+    fail = failed;
+  } });
+  expect(lab.journal).toBeNull();
+  fail("unreachable");
+  const again = new Lab(realPort());
+  expect(await again.openLink(await rescue(lab.journal!, lab.cursor, spareCore(realPort())))).toBe(true);
+  expect([again.problem, again.cursor, again.lanes.length, again.picture?.servers]).toEqual([null, lab.cursor, 3, lab.picture?.servers]);
+});
