@@ -13,6 +13,8 @@ import { atOnce, compressed, firstRun, plainImports, policy } from "./tools/plug
 const CHUNKS = [
   { name: "early", test: /\/src\/(early|shell\/route|i18n\/(files|language))\.ts$/, priority: 1 },
   { name: "lab", tags: ["$initial" as const] },
+  // A lesson is one file.
+  { name: (id: string) => /\/lessons\/([\w-]+)\/(run\.json|practice\.txt|en\.md|zh-CN\.md)/.exec(id)?.[1]?.concat("-lesson") ?? null },
 ];
 
 // Every address is relative: the folder that comes out works from any sub-path.

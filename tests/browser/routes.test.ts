@@ -46,10 +46,13 @@ const ROUTES: { name: string; route: string; go?: (page: Page) => Promise<void>;
   { name: "embed", route: "?embed#/bug/M02", go: goOn, shows: "[role=alert]", sizes: FRAMES },
   { name: "two-runs", route: "#/bug/M02", go: click("[data-twin]"), shows: ".difference" },
   { name: "diagram", route: "#/lab", go: click(".lane.diagram"), shows: ".strip" },
-  { name: "lesson", route: "#/lesson/el-1", shows: ".lesson.held" },
+  { name: "lesson", route: "#/lesson/el-1", shows: ".lesson [data-on]" },
   { name: "embed-lesson", route: "?embed&lesson=el-1&step=3", shows: "[data-answer]", sizes: FRAMES },
   { name: "bugs", route: "#/lab", go: click(".top .new", "[data-door=bugs]"), shows: "[data-bug]" },
   { name: "pieces", route: "#/pieces", shows: ".entry" },
+  { name: "practice", route: "#/lesson/zb-3/practice/1", shows: "[data-answer]" },
+  { name: "answers", route: "#/learn/answers", shows: "textarea" },
+  { name: "course", route: "#/learn", shows: ".map" },
 ];
 
 const CASES = ROUTES.flatMap((route, index) => WIDTHS.flatMap((width) => [...LANGUAGES, "longer" as const].flatMap((language) => {

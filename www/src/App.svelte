@@ -28,6 +28,10 @@
   {#await import("./pieces/PiecesPage.svelte") then { default: PiecesPage }}
     <PiecesPage />
   {/await}
+{:else if route.name === "learn"}
+  {#await import("./course/CoursePage.svelte") then { default: CoursePage }}
+    <CoursePage {settings} path={route.path} />
+  {/await}
 {/if}
 {#if seen}
   <div hidden={route.name !== "lab"}>

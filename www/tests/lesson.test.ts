@@ -1,130 +1,154 @@
-// Lessons, gone through as readers do: the core has the answers, and says whether a task is done.
-import { afterEach, beforeAll, beforeEach, expect, test, vi } from "vitest";
+// The lessons as they are written, and the player: the core has the answers, and says whether a task is done.
+import { afterEach, beforeAll, beforeEach, describe, expect, test, vi } from "vitest";
 
-import { LANGUAGES } from "../src/i18n/language";
-import { LESSONS, type LessonId, runOf, wordsOf } from "../src/lesson/catalogue";
-import { Lesson, partsOf } from "../src/lesson/lesson.svelte";
-import { answerOf } from "../src/lesson/text";
+import { codeOf, missesOf, type Sheet, sheetsIn } from "../src/course/code";
+import { setLanguage } from "../src/i18n/t.svelte";
+import { openLesson } from "../src/lesson";
+import { cardOf, LESSONS } from "../src/lesson/catalogue";
+import { fill, practiceOf } from "../src/lesson/practice";
+import { forget, nextPlace, results, resultText, visit } from "../src/lesson/progress";
+import { textOf } from "../src/lesson/text";
 import { Lab } from "../src/model/lab.svelte";
+import { proofOf, SEEDS } from "../tools/proof";
 import { loadCore, realPort } from "./support/real";
 
 beforeAll(loadCore);
 
-/** Animation frames by hand. */
-let frames: ((now: number) => void)[] = [];
-let now = 0;
-beforeEach(() => {
-  vi.stubGlobal("requestAnimationFrame", (frame: (now: number) => void) => frames.push(frame));
-  vi.stubGlobal("cancelAnimationFrame", () => { frames = []; });
+test("every folder with words is in the course", () => {
+  const folders = Object.keys(import.meta.glob("../../lessons/*/en.md")).map((path) => path.split("/").at(-2));
+  expect(folders.sort()).toEqual([...LESSONS].sort());
 });
-afterEach(() => vi.unstubAllGlobals());
 
-const begun = async (id: LessonId): Promise<{ lab: Lab; lesson: Lesson; until: (holds: () => boolean) => Promise<void> }> => {
-  const [{ link, milestones, steps }, words] = [await runOf(id), await wordsOf(id)];
-  const lesson = new Lesson(partsOf(milestones, steps, words.en));
-  const lab = new Lab(realPort());
-  expect(await lab.openWay(link, lesson.part?.position ?? 0)).toBe(true);
-  lab.setQuestion((next) => lesson.holds(lab, next));
-  lab.setSpeed(4);
-  lab.play();
-  const until = async (holds: () => boolean): Promise<void> => {
-    for (let n = 0; n < 1_500 && !holds(); n += 1) {
-      now += 100;
-      for (const frame of frames.splice(0)) frame(now);
-      await new Promise((done) => { setTimeout(done, 0); });
-      lesson.see(lab);
-    }
-    expect(holds(), `${id}: part ${lesson.part?.name} at ${lab.cursor.position}`).toBe(true);
+test.each(LESSONS)("%s has a prediction, a goal and practice in both languages, within 8 minutes", async (id) => {
+  const { faults, card } = await proofOf(id, SEEDS);
+  expect(faults).toEqual([]);
+  const { minutes, ...words } = cardOf(id);
+  expect(card, `npm run lesson -- ${id}`).toMatchObject(words);
+  // Another word in a told sentence may tip the rounding.
+  expect(Math.abs(card.minutes - minutes), `npm run lesson -- ${id}`).toBeLessThanOrEqual(1);
+}, 120_000);
+
+describe("the files of a lesson", () => {
+  const ASKS = "predict practice up({a}) after up({b}) within 1s as true=yes false=no";
+
+  test("draw the same for a seed, and in time all that they allow", () => {
+    const file = `# draw n: 2 3\n# draw a b: 1..{n}\n${ASKS}\n`;
+    expect(practiceOf(file, 7)).toEqual(practiceOf(file, 7));
+    const draws = new Set(Array.from({ length: 99 }, (_, seed) => [...practiceOf(file, seed).drawn.values()].join("")));
+    expect([...draws].sort()).toEqual(["212", "221", "312", "313", "321", "323", "331", "332"]);
+    expect(fill("{a+1} {a-b} {c} multi { x }", new Map([["a", "5"], ["b", "2"], ["c", "set"]]))).toBe("6 3 set multi { x }");
+  });
+
+  test("are refused with the place that is wrong", () => {
+    expect(() => practiceOf(`# draw a b: 1\n${ASKS}`, 1)).toThrow("no value is left for b");
+    expect(() => practiceOf(`# draw a: 1\n${ASKS}`, 1)).toThrow("{b}: expected a name that is drawn");
+    expect(() => practiceOf("start all", 1)).toThrow('"start all": expected "predict practice');
+    expect(() => textOf("## q1\n@tab logs")).toThrow('"@tab logs" under "## q1"');
+  });
+});
+
+describe("the player", () => {
+  /** Animation frames by hand. */
+  let frames: ((now: number) => void)[] = [];
+  let now = 0;
+  beforeEach(async () => {
+    frames = [];
+    vi.stubGlobal("requestAnimationFrame", (frame: (now: number) => void) => frames.push(frame));
+    vi.stubGlobal("cancelAnimationFrame", () => { frames = []; });
+    forget();
+    await setLanguage("en");
+  });
+  afterEach(() => vi.unstubAllGlobals());
+
+  const begun = async (address: string) => {
+    const lab = new Lab(realPort());
+    const open = await openLesson(lab, `#/lesson/${address}`);
+    if (!open) throw new Error(lab.problem?.message);
+    const { lesson } = open;
+    lab.setSpeed(4);
+    lab.play();
+    /** Plays until time stands still, and says where. */
+    const stop = async (): Promise<string> => {
+      do {
+        now += 100;
+        for (const frame of frames.splice(0)) frame(now);
+        await new Promise(setImmediate);
+        lesson.see();
+      } while (lesson.moving || lab.playing);
+      return `${lesson.part?.name} ${lesson.phase}`;
+    };
+    await stop();
+    return { lab, lesson, stop };
   };
-  return { lab, lesson, until };
-};
 
-test.each(LESSONS)("%s has words for all that its script asks, in every language", async (id) => {
-  const [{ milestones, steps }, words] = [await runOf(id), await wordsOf(id)];
-  const names = LANGUAGES.map((language) => words[language].sections.map(({ name }) => name));
-  expect(names[1]).toEqual(names[0]);
-  for (const language of LANGUAGES) {
-    const text = words[language];
-    expect(text.title).not.toBe("");
-    expect(text.about).not.toBe("");
-    const parts = partsOf(milestones, steps, text);
-    expect(parts.map(({ name }) => name)).toEqual(names[0]);
-    expect(parts.at(-1)?.name).toBe("end");
-    for (const milestone of milestones) {
-      const section = text.sections.find(({ name }) => name === milestone.name);
-      if (milestone.is === "mark") continue;
-      expect(section?.why, `${milestone.name} in ${language}`).toBeTruthy();
-      if (milestone.is === "task") expect(section?.items.length).toBeGreaterThan(0);
-      else expect(section?.items.map((item) => answerOf(item).key)).toEqual(milestone.answers);
+  test.each(LESSONS)("stands still at each part of %s, and at each why", async (id) => {
+    const { lab, lesson, stop } = await begun(id);
+    for (const part of lesson.parts) {
+      expect([await stop(), lesson.isLeft]).toEqual([`${part.name} reads`, false]);
+      if (part.name === "end") break;
+      expect(lab.cursor.position).toBe(part.position);
+      if (part.is === "question") lesson.say("anything");
+      if (part.is === "task") lesson.show();
+      if (part.is !== "mark") expect(await stop()).toBe(`${part.name} why`);
+      // The transport's button does what the card's does.
+      lab.play();
+      if (lab.atEnd) lesson.goOn();
     }
-    for (const { say } of text.sections) expect(say).not.toBe("");
-  }
+  });
+
+  test("goes back and on at once, and the first answer counts", async () => {
+    const { lab, lesson, stop } = await begun("el-1/q2");
+    for (const said of ["takes-over", "follows"]) {
+      lesson.say(said);
+      lesson.goOn();
+      expect([lesson.phase, lesson.answer]).toEqual(["why", "follows"]);
+      await stop();
+      expect(lab.picture?.servers[2]?.up?.role).toBe("Following");
+      void lesson.goBack();
+      expect([lesson.phase, lesson.said]).toEqual(["reads", null]);
+      await stop();
+      expect(lab.picture?.servers[2]?.up?.role).toBe("Looking");
+    }
+    expect(results().map(resultText)).toEqual(["el-1:q:q2:0:1:takes-over"]);
+  });
+
+  test("leaves a task to the reader, who may spoil it and start over", async () => {
+    const { lab, lesson, stop } = await begun("el-1/g1");
+    for (let steps = 0; steps < 5; steps += 1) await lab.stepForward();
+    expect([await stop(), lab.picture?.servers[1]?.up?.role]).toEqual(["g1 reads", "Leading"]);
+    await lab.act("crash 3");
+    await lesson.resume();
+    await lab.act("crash 2");
+    expect([await stop(), lesson.solved, lab.picture?.servers[2]?.up?.role]).toEqual(["g1 why", true, "Leading"]);
+    expect(results().map(resultText)).toEqual(["el-1:t:g1:1:1:"]);
+  });
+
+  test("counts each practice, and finds back from it to the lesson's run", async () => {
+    const { lab, lesson, stop } = await begun("el-1/practice/5");
+    lesson.say(lesson.answer ?? "");
+    expect(await stop()).toBe("practice why");
+    await lesson.practise(6);
+    lesson.say("anything");
+    await stop();
+    expect(results().map(resultText)).toEqual(["el-1:p:practice:1:2:"]);
+    await lesson.goBack();
+    expect([lesson.part?.name, lab.way, lesson.run]).toEqual(["end", lesson.part?.position, lab.runs]);
+  });
+
+  test("says which parts there are, and remembers where to go on", async () => {
+    expect((await begun("el-1/q9")).lab.problem?.message).toMatch(/no part “q9”.* q1, /);
+    visit("el-1", "q1");
+    expect(nextPlace()?.address).toBe("#/lesson/el-1/q1");
+    visit("el-1", "end");
+    expect(nextPlace()?.address).toBe("#/lesson/zb-3");
+  });
 });
 
-test.each(LESSONS)("%s stands still at each part, and the core answers what it asks", async (id) => {
-  const { lab, lesson, until } = await begun(id);
-  const right = { "el-1": { q1: "wins", q2: "follows" }, "zb-3": { q1: "no" }, "bg-1": { q1: "s1" } }[id];
-  const seen: string[] = [];
-  for (;;) {
-    // Time waits for everything but one's own doing.
-    const isFree = (): boolean => (lesson.part?.is === "task" && lesson.done === null) || lesson.part?.name === "end";
-    await until(() => lab.waitsFor("question") || (lesson.over === null && isFree()));
-    const { part, over } = lesson;
-    if (over) {
-      if (over.is === "question") expect(lesson.answer(over.name)).toBe(Object.entries(right).find(([name]) => name === over.name)?.[1]);
-      lesson.goOn(lab);
-      continue;
-    }
-    seen.push(part?.name ?? "");
-    if (part?.name === "end") break;
-    if (part?.is === "question") await lesson.say(lab, "wins");
-    else if (part?.is === "task") await lesson.show(lab);
-    else lesson.goOn(lab);
-  }
-  expect(seen).toEqual(lesson.parts.map(({ name }) => name));
-});
-
-test("who leaves the way finds back to it, and a task is done in one's own way", async () => {
-  const { lab, lesson, until } = await begun("el-1");
-  const to = async (name: string): Promise<void> => {
-    while (lesson.part?.name !== name || lesson.over) {
-      await until(() => lab.waitsFor("question") || (lesson.part?.name === name && !lesson.over));
-      if (lesson.part?.name === name && !lesson.over) break;
-      lesson.goOn(lab);
-    }
-  };
-  await to("late");
-  const { position } = lab.cursor;
-  await lab.act("crash 1");
-  lesson.see(lab);
-  expect([lab.cursor.branch, lesson.isLeft(lab)]).toEqual([1, true]);
-  await lesson.back(lab);
-  expect([lab.cursor.branch, lab.cursor.position, lesson.isLeft(lab), lesson.part?.name]).toEqual([0, position, false, "late"]);
-
-  await to("g1");
-  // What the script would do next is not done for him, and what he does is no way out of the lesson.
-  await until(() => lab.cursor.branch === 2 && lab.cursor.position > 300);
-  expect([lesson.part?.name, lesson.done, lab.picture?.servers[1]?.up?.role]).toEqual(["g1", null, "Leading"]);
-  await lab.act("crash 2");
-  expect(lesson.isLeft(lab)).toBe(false);
-  await until(() => lesson.done === "done");
-  expect([lesson.over?.name, lab.picture?.servers[2]?.up?.role]).toEqual(["g1", "Leading"]);
-  lesson.goOn(lab);
-  expect([lesson.part?.name, lesson.over]).toEqual(["end", null]);
-});
-
-test("the way that the script would go counts as one's own, too", async () => {
-  const { lab, lesson, until } = await begun("zb-3");
-  while (lesson.part?.name !== "g1" || lesson.over) {
-    await until(() => lab.waitsFor("question") || (lesson.part?.name === "g1" && !lesson.over));
-    if (lesson.part?.name !== "g1" || lesson.over) lesson.goOn(lab);
-  }
-  await until(() => lab.cursor.branch === 1);
-  await lab.act("crash 2");
-  const { position } = lab.cursor;
-  await until(() => lab.cursor.position > position);
-  await lab.act('c: set /a "1"');
-  await until(() => lesson.done === "done");
-  const over = (): string | undefined => lesson.over?.name;
-  expect(over()).toBe("g1");
+test("answer codes are found in a mail, and a damaged one is named by its line", () => {
+  const sheet = (name: string, said: string): Sheet =>
+    ({ name, finished: ["el-1"], results: [{ lesson: "el-1", kind: "question", part: "q2", well: said ? 0 : 1, tries: 1, said }] });
+  const [li, ada] = [sheet("李明", "takes-over"), sheet("Ada L.", "")];
+  const mail = `Mine: ${codeOf(li).replace(/.{30}/, "$&\n")} Thanks.\n${codeOf(ada).slice(0, -9)}\n${codeOf(ada)}, ${codeOf(ada)}`;
+  expect(sheetsIn(mail)).toEqual({ sheets: [li, ada], damaged: [3] });
+  expect(missesOf([li, ada])).toEqual([{ lesson: "el-1", part: "q2", said: "takes-over", count: 1, of: 2 }]);
 });

@@ -11,7 +11,7 @@ const refuse = (why) => {
   console.error(`${why}\nusage: npm run lesson -- [--zh] [--quiet] [--seeds N] ID…`);
   process.exit(2);
 };
-const options = { zh: { type: "boolean" }, quiet: { type: "boolean" }, seeds: { type: "string", default: "12" } };
+const options = { zh: { type: "boolean" }, quiet: { type: "boolean" }, seeds: { type: "string" } };
 const { values, positionals: ids } = (() => {
   try {
     return parseArgs({ options, allowPositionals: true });
@@ -20,17 +20,17 @@ const { values, positionals: ids } = (() => {
   }
 })();
 if (ids.length === 0) refuse("no lesson is named");
-if (!/^\d+$/.test(values.seeds)) refuse(`--seeds ${values.seeds}: expected a number`);
+if (!/^\d+$/.test(values.seeds ?? "0")) refuse(`--seeds ${values.seeds}: expected a number`);
 for (const id of ids) if (!existsSync(here(`../../lessons/${id}/run.json`))) refuse(`there is no lessons/${id}/run.json`);
 
 const vite = await createServer({
   configFile: false, root: here(".."), plugins: [svelte({ configFile: false, prebundleSvelteLibraries: false })], logLevel: "error",
   server: { middlewareMode: true, ws: false, watch: null }, ssr: { external: ["svelte"] }, optimizeDeps: { noDiscovery: true },
 });
-const { loadCore, proofOf } = await vite.ssrLoadModule(here("proof.ts"));
+const { loadCore, proofOf, SEEDS } = await vite.ssrLoadModule(here("proof.ts"));
 await loadCore();
 for (const id of ids) {
-  const { readings, spread, card, faults } = await proofOf(id, Number(values.seeds));
+  const { readings, spread, card, faults } = await proofOf(id, Number(values.seeds ?? SEEDS));
   if (!values.quiet) {
     console.log(readings.get(values.zh ? "zh-CN" : "en").join("\n"));
     for (const [right, draws] of spread) console.log(`${right} is right for: ${[...new Set(draws)].join(" | ")}`);

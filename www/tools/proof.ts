@@ -17,6 +17,8 @@ import { realPort } from "../tests/support/real";
 
 export { loadCore } from "../tests/support/real";
 
+/** With how many seeds a practice is tried. */
+export const SEEDS = 12;
 const MINUTES_MAX = 8;
 /** What a reader is given to think about a question, and to find out how a task is done. */
 const QUESTION_MS = 10_000;
@@ -44,6 +46,7 @@ class Reading {
   async lesson({ link, milestones, steps }: Prepared, text: LessonText, english: LessonText): Promise<void> {
     const parts = partsOf(milestones, steps, english);
     if (!(await this.#lab.openWay(link, 0))) throw this.#refused("run.json");
+    if (this.#lab.problem) this.faults.push("the module plays run.json otherwise than the native core did");
     this.#read("#", `${text.title} ${text.about}`);
     for (const [at, part] of parts.entries()) {
       const section = sectionOf(text, part.name);
@@ -158,7 +161,8 @@ export type Proof = {
 export async function proofOf(id: string, seeds: number): Promise<Proof> {
   const run = JSON.parse(await fileOf(id, "run.json")) as Prepared;
   const english = textOf(await fileOf(id, "en.md"));
-  const proof: Proof = { readings: new Map(), spread: new Map(), card: { minutes: 0, title: {}, about: {} }, faults: [] };
+  const card = { minutes: 0, title: { "en": "", "zh-CN": "" }, about: { "en": "", "zh-CN": "" } };
+  const proof: Proof = { readings: new Map(), spread: new Map(), card, faults: [] };
   const lab = new Lab(realPort());
   const attempt = (task: () => Promise<void>): Promise<unknown> => task().catch((error: Error) => proof.faults.push(error.message));
   await loadBundles("narration");

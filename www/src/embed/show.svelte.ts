@@ -78,7 +78,7 @@ export class Show {
     const { lab } = this;
     const opened = await (to === null ? lab.open(scriptOf(DEFAULT), actsOf(DEFAULT)) : openAddress(lab, to));
     if (!opened) return;
-    this.lesson = opened === true ? null : opened;
+    this.lesson = opened !== true && "lesson" in opened ? opened : null;
     if (!this.#options.rail) lab.setQuestion(() => false);
     if (step !== null) await this.#go(step);
     this.address = to ?? "#/lab";
@@ -91,7 +91,7 @@ export class Show {
     const lesson = this.lesson?.lesson;
     if (!lesson) return this.#seek(step);
     if (!lesson.parts[step - 1]) return this.lab.refuse(t("embed.noPart", { step, all: lesson.parts.length }));
-    await lesson.goTo(this.lab, step - 1);
+    await lesson.goTo(step - 1);
     this.lab.pause();
   }
 

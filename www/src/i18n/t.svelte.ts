@@ -8,6 +8,7 @@ import { type Catalogue, fetchMessages, rememberLanguage, wantedLanguage } from 
 import { type Args, format } from "./format";
 import type { Language } from "./language";
 import type broken from "./messages/en/broken.json";
+import type course from "./messages/en/course.json";
 import type diagram from "./messages/en/diagram.json";
 import type explain from "./messages/en/explain.json";
 import type faults from "./messages/en/faults.json";
@@ -28,6 +29,7 @@ type Catalogues = {
   ui: typeof ui; narration: typeof narration; protocol: typeof protocol; stage: typeof stage;
   pieces: typeof pieces; panes: typeof panes; paxos: typeof paxos; explain: typeof explain; first: typeof first; stored: typeof stored;
   broken: typeof broken; diagram: typeof diagram; lesson: typeof lesson; faults: typeof faults; inspector: typeof inspector; runs: typeof runs;
+  course: typeof course;
 };
 export type Bundle = keyof Catalogues;
 /** Every key of every bundle; no two bundles share one. */

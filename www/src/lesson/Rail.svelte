@@ -19,6 +19,8 @@
 
 <style>
   .guide { background: var(--surface); overflow-y: auto; }
+  /* What to do next, the card says alone. */
+  :global(.middle:has([data-doing="reads"]) .narration small:not(.leapt)) { display: none; }
 
   @media (width >= 45em) {
     :global(.middle):has(> .guide) { --rail: clamp(18.5rem, 23vw, 24rem); position: relative; padding-inline-start: calc(var(--rail) + 12px) !important; }

@@ -220,6 +220,8 @@ export class Lesson {
       if (!this.#task) return this.#ask();
       // What the script does next must not do it for the reader.
       await lab.leaveWay();
+      // Where nothing happens by itself, only an act begins a branch.
+      if (lab.cursor.branch === WAY) await lab.act("wait 1us");
       lab.nameBranch(lab.cursor.branch, this.#plan.own());
     });
   }

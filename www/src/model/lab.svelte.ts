@@ -454,7 +454,7 @@ export class Lab implements LabApi {
       let cursor = begin;
       if (left !== null) this.#left = left;
       this.#isWork = "zlab" in from;
-      this.#isLesson = "way" in from;
+      this.#isLesson = "way" in from || ("played" in from && from.from > 0);
       this.#opened = true;
       if (!same) unread = { kind: "trace", message: "" };
       this.#history = new History();

@@ -6,7 +6,6 @@
   import { startWorker } from "../core/client";
   import { firstRun, isNewVisit } from "../early";
   import { t } from "../i18n/t.svelte";
-  import type { OpenLesson } from "../lesson";
   import { Lab } from "../model/lab.svelte";
   import { serverHost } from "../model/hosts";
   import type { Picture, Selection } from "../model/picture";
@@ -22,7 +21,7 @@
   import type { Settings } from "./settings.svelte";
   import type { Show, Tab } from "./tabs";
   import TopBar, { type Asked } from "./TopBar.svelte";
-  import { openAddress } from "./visit";
+  import { type Guide, openAddress } from "./visit";
 
   let { settings, visit, shown }: {
     settings: Settings;
@@ -64,7 +63,7 @@
   /** Only about the run that a first visit begins with. */
   let first = $state.raw<First | null>(null);
   const greeted = (): void => { first = null; };
-  let lesson = $state.raw<OpenLesson | null>(null);
+  let lesson = $state.raw<Guide | null>(null);
   const leaveLesson = (): void => {
     lesson = null;
     lab.setQuestion(() => false);
@@ -94,7 +93,7 @@
   let isFirst = true;
   const enter = async (to: string | null): Promise<void> => {
     const isLesson = to?.startsWith("#/lesson/") === true;
-    const before = isFirst && !isNewVisit && !isLesson ? (await import("./kept")).kept() : null;
+    const before = isFirst && !isNewVisit && !isLesson && !to?.startsWith("#/scenario/") ? (await import("./kept")).kept() : null;
     isFirst = false;
     if (before !== null && await lab.openLink(before)) {
       if (!settings.reduced) lab.play();
@@ -110,7 +109,7 @@
       const opened = await openAddress(lab, to);
       if (typeof opened === "object") {
         lesson = opened;
-        return lab.play();
+        if (isLesson) return lab.play();
       }
       if (opened && to.startsWith("#/bug/") && !settings.reduced) lab.play();
       // A damaged link opens the first run, beside what is wrong with it.
@@ -156,7 +155,7 @@
   // Who is sent a run that is broken looks for the cause. On a phone the diagram would hide what broke.
   $effect(() => {
     void lab.runs;
-    untrack(() => { if (broken.length > 0 && !phone) diagram ||= "one"; });
+    untrack(() => { if (broken.length > 0 && !phone && !visit.link?.startsWith("#/lesson/")) diagram ||= "one"; });
   });
 
   const TAB_OF = { server: "server", client: "clients", flight: "message", way: "server" } as const;
@@ -231,9 +230,7 @@
 </script>
 
 {#snippet greeting()}
-  {#if lesson?.run === lab.runs}
-    <lesson.Card {lab} open={lesson} onclose={leaveLesson} />
-  {:else if first}
+  {#if first}
     <first.Card
       {lab} minute={first.minute} covered={phone && sheet > 0} onuncover={() => { sheet = 0; }}
       onbegin={begin} onbuild={toRuns} onclose={greeted}
@@ -248,6 +245,11 @@
 
   <main class="middle">
     <h1 class="aside">{t("page.heading")}</h1>
+    {#if lesson?.run === lab.runs}
+      {#await import("../lesson/Rail.svelte") then { default: Rail }}
+        <Rail {lab} open={lesson} onclose={leaveLesson} {onshow} ontab={(to) => { tab = to ?? tab; sheet = 0; }} />
+      {/await}
+    {/if}
     {#if lab.bugs.length > 0}
       {#await import("../bugs/BugBar.svelte") then { default: BugBar }}<BugBar bugs={lab.bugs} {oncompare} />{/await}
     {/if}

@@ -10,7 +10,8 @@
   import { FIRST_ICONS } from "./first-icons";
   import type { Settings } from "./settings.svelte";
 
-  let { settings, onask, children }: { settings: Settings; onask: (what: Asked) => void; children: Snippet } = $props();
+  // Without `onask` it is above a page that has no run.
+  let { settings, onask, children }: { settings: Settings; onask?: (what: Asked) => void; children: Snippet } = $props();
 
   const SHORT = { "en": "EN", "zh-CN": "中文" } as const;
 </script>
@@ -23,20 +24,25 @@
     </svg>
     Zablab
   </a>
-  <button class="button new" aria-label={t("top.ensemble")} onclick={() => onask("ensemble")}>
-    <Drawing path={FIRST_ICONS.plus} />
-    <span class="word">{t("top.ensemble")}</span>
-  </button>
-  <button class="button open" onclick={() => onask("open")}>
-    <Drawing path={FIRST_ICONS.open} />
-    {t("top.open")}
-  </button>
+  {#if onask}
+    <a class="button learn" href="#/learn">{t("top.course")}</a>
+    <button class="button new" aria-label={t("top.ensemble")} onclick={() => onask("ensemble")}>
+      <Drawing path={FIRST_ICONS.plus} />
+      <span class="word">{t("top.ensemble")}</span>
+    </button>
+    <button class="button open" onclick={() => onask("open")}>
+      <Drawing path={FIRST_ICONS.open} />
+      {t("top.open")}
+    </button>
+  {/if}
   {@render children()}
   <div class="right">
-    <button class="button share" onclick={() => onask("share")} aria-label={t("top.share")}>
-      <Drawing path={FIRST_ICONS.share} />
-      <span class="word">{t("top.share")}</span>
-    </button>
+    {#if onask}
+      <button class="button share" onclick={() => onask("share")} aria-label={t("top.share")}>
+        <Drawing path={FIRST_ICONS.share} />
+        <span class="word">{t("top.share")}</span>
+      </button>
+    {/if}
     <div class="segment" role="group" aria-label={t("top.language")}>
       {#each LANGUAGES as language (language)}
         <button
@@ -55,12 +61,14 @@
     >
       <Drawing path={FIRST_ICONS.theme} />
     </button>
-    <button class="button settings" aria-label={t("top.settings")} onclick={() => onask("settings")}>
-      <Drawing path={FIRST_ICONS.settings} />
-    </button>
-    <button class="button help" aria-label={t("top.help")} onclick={() => onask("help")}>
-      <Drawing path={FIRST_ICONS.help} />
-    </button>
+    {#if onask}
+      <button class="button settings" aria-label={t("top.settings")} onclick={() => onask("settings")}>
+        <Drawing path={FIRST_ICONS.settings} />
+      </button>
+      <button class="button help" aria-label={t("top.help")} onclick={() => onask("help")}>
+        <Drawing path={FIRST_ICONS.help} />
+      </button>
+    {/if}
   </div>
 </header>
 
@@ -82,6 +90,12 @@
     color: var(--text);
     font-size: var(--t-18);
     font-weight: 800;
+    text-decoration: none;
+  }
+
+  .learn {
+    flex: none;
+    color: inherit;
     text-decoration: none;
   }
 
@@ -148,18 +162,18 @@
     }
   }
 
-  /* The settings have it too. */
-  @media (width < 24.375em) {
-    .theme {
+  /* The settings have the theme too. */
+  @media (width < 30em) {
+    .top:has(.learn) :is(.brand, .theme) {
       display: none;
     }
   }
 
-  @media (width < 21.875em) {
+  @media (width < 24em) {
     .segment button,
     .button {
-      min-width: 38px;
-      padding: 0 4px;
+      min-width: 36px;
+      padding: 0 3px;
     }
   }
 </style>

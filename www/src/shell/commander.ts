@@ -77,8 +77,8 @@ export class Commander {
       case "more":
         return this.#palette.take(command);
       case "rename": return press("[data-rename]");
-      case "nextPart": return press(".lesson [data-on], .lesson [data-back], .lesson [data-next]");
-      case "lastPart": return press(".lesson .parts li:has(+ li [aria-current]) button");
+      case "nextPart": return press(".lesson .on");
+      case "lastPart": return press(".lesson [data-last]");
       case "find": return void this.#find();
       case "state": return page.repeat(stateWords());
       case "write": return page.write();

@@ -98,7 +98,7 @@
         <h2>{question}</h2>
         <p>
           {t(held ? "first.held" : minute.late ? "first.late" : "first.how")}
-          {#if !held && !minute.late}<a href="#/lesson/el-1">{t("first.door.lesson")}</a>{/if}
+          {#if !held && !minute.late}<a href="#/learn">{t("first.door.lesson")}</a>{/if}
         </p>
       {:else if minute.stage === "known"}
         <h2>{answer}</h2>

@@ -15,7 +15,7 @@
 
 <div class="room">
   <div class="doors">
-    {#if onbuild}<a class="button primary" data-door="lesson" href="#/lesson/el-1">{t("first.door.lesson")}</a>{/if}
+    {#if onbuild}<a class="button primary" data-door="lesson" href="#/learn">{t("first.door.lesson")}</a>{/if}
     {#each Object.keys(PREPARED) as PreparedName[] as what (what)}
       <button type="button" class="button" data-door={what} onclick={() => onshow(what)}>
         <Icon name="play" size={16} />{t(`first.door.${what}`)}
