@@ -8,17 +8,21 @@ use std::borrow::Cow;
 use std::io::{self, Read};
 use std::path::{Component, Path, PathBuf};
 
+use axum::Extension;
 use axum::body::Body;
 use axum::http::header::{
     ACCEPT_ENCODING, CACHE_CONTROL, CONTENT_ENCODING, CONTENT_SECURITY_POLICY, CONTENT_TYPE,
     HeaderName, REFERRER_POLICY, VARY, X_CONTENT_TYPE_OPTIONS,
 };
-use axum::http::{HeaderMap, HeaderValue, StatusCode};
+use axum::http::{HeaderMap, HeaderValue, StatusCode, Uri};
 use axum::response::{IntoResponse, Response};
 use flate2::read::GzDecoder;
 
 /// What the page may load, as the page says it itself, and who may frame it.
 const POLICY: &str = concat!(include_str!("../../../www/csp.txt"), "; frame-ancestors 'self'");
+/// An embed may be framed by anybody, also by slides in a file, which no `frame-ancestors` can
+/// name. It shows a simulation, and neither reads nor changes anything of the real servers.
+const EMBED_POLICY: &str = include_str!("../../../www/csp.txt");
 /// Where an installed page is, seen from the folder of the program.
 const INSTALLED: &str = "../share/zablab/page";
 /// The build names these files after their content.
@@ -99,6 +103,10 @@ impl Page {
     }
 }
 
+/// Marks an answer as a file of the page: without a page, `/` is the list of the real servers.
+#[derive(Clone)]
+struct OfPage;
+
 type Form = (Cow<'static, [u8]>, Option<&'static str>);
 
 /// The file that a path of a URL means, in a form that the client takes.
@@ -115,7 +123,7 @@ pub async fn answer(page: &Page, url_path: &str, client: &HeaderMap) -> Response
     let about =
         [(CONTENT_TYPE, content_type(&name)), (CACHE_CONTROL, cache), (VARY, "accept-encoding")];
     let coding = coding.map(|coding| [(CONTENT_ENCODING, coding)]);
-    (about, coding, bytes).into_response()
+    (about, coding, Extension(OfPage), bytes).into_response()
 }
 
 /// True if the client says that it takes a coding. Its order of preference does not matter here:
@@ -137,9 +145,10 @@ fn with_ending(name: &Path, ending: &str) -> PathBuf {
 
 /// What every answer of this server says, whatever it is: a browser may only do what the page
 /// needs with it.
-pub async fn guard(mut response: Response) -> Response {
+pub async fn guard(asked: Uri, mut response: Response) -> Response {
+    let may_be_framed = is_embed(&asked) && response.extensions().get::<OfPage>().is_some();
     let guards: [(HeaderName, &'static str); 3] = [
-        (CONTENT_SECURITY_POLICY, POLICY),
+        (CONTENT_SECURITY_POLICY, if may_be_framed { EMBED_POLICY } else { POLICY }),
         (X_CONTENT_TYPE_OPTIONS, "nosniff"),
         (REFERRER_POLICY, "no-referrer"),
     ];
@@ -147,6 +156,13 @@ pub async fn guard(mut response: Response) -> Response {
         response.headers_mut().insert(name, HeaderValue::from_static(value));
     }
     response
+}
+
+/// True for the page with the parameter `embed` (`docs/embedding.md`).
+fn is_embed(asked: &Uri) -> bool {
+    let mut parameters = asked.query().unwrap_or_default().split('&');
+    matches!(asked.path(), "/" | "/index.html")
+        && parameters.any(|one| one == "embed" || one.starts_with("embed="))
 }
 
 fn failed(error: &io::Error) -> StatusCode {
@@ -329,7 +345,7 @@ mod tests {
 
     #[tokio::test]
     async fn every_answer_says_what_a_browser_may_do() {
-        let response = guard(StatusCode::NOT_FOUND.into_response()).await;
+        let response = guard(Uri::from_static("/"), StatusCode::NOT_FOUND.into_response()).await;
         let policy = response.headers()[CONTENT_SECURITY_POLICY].to_str().expect("it is text");
         let rules: Vec<&str> = policy.split("; ").collect();
         for rule in [
@@ -343,6 +359,26 @@ mod tests {
         }
         assert!(!policy.contains("unsafe-inline") && !policy.contains("'unsafe-eval'"));
         assert_eq!(response.headers()[X_CONTENT_TYPE_OPTIONS], "nosniff");
+    }
+
+    #[tokio::test]
+    async fn only_an_embed_may_be_framed_by_others() {
+        let dir = folder();
+        let page = Page::Folder(dir.path().join("page"));
+        for (url, policy) in [
+            ("/?embed", EMBED_POLICY),
+            ("/index.html?lang=en&embed=1", EMBED_POLICY),
+            ("/?embedded", POLICY),
+            ("/?lang=embed", POLICY),
+            ("/servers?embed", POLICY),
+        ] {
+            let file = answer(&page, "/", &HeaderMap::new()).await;
+            let response = guard(Uri::from_static(url), file).await;
+            assert_eq!(response.headers()[CONTENT_SECURITY_POLICY], policy, "{url}");
+        }
+        let list = guard(Uri::from_static("/?embed"), StatusCode::OK.into_response()).await;
+        assert_eq!(list.headers()[CONTENT_SECURITY_POLICY], POLICY);
+        assert!(!EMBED_POLICY.contains("frame-ancestors"));
     }
 
     #[test]

@@ -62,6 +62,9 @@ pub(crate) struct Options {
     /// It is made shorter before, unless zoo.cfg changes in it.
     #[arg(long, value_name = "FOLDER", default_value = ".", value_parser = folder)]
     out: PathBuf,
+    /// Where the lab is, for the address that opens what failed. It is printed, not visited.
+    #[arg(long, value_name = "URL", default_value = "http://127.0.0.1:8080/", value_parser = page)]
+    page: String,
     /// Print the result as JSON.
     #[arg(long)]
     json: bool,
@@ -77,6 +80,14 @@ pub(crate) struct Options {
 fn folder(path: &str) -> Result<PathBuf, String> {
     let path = PathBuf::from(path);
     if path.is_dir() { Ok(path) } else { Err("there is no such folder".to_owned()) }
+}
+
+/// The address of the lab, without what was open in it when it was copied.
+fn page(url: &str) -> Result<String, String> {
+    if !url.starts_with("http://") && !url.starts_with("https://") {
+        return Err("it must begin with http:// or https://".to_owned());
+    }
+    Ok(url.split_once('#').map_or(url, |(page, _)| page).to_owned())
 }
 
 impl Options {
@@ -232,6 +243,8 @@ struct Found<'a> {
     report: &'a Report,
     short: Shrunk,
     file: PathBuf,
+    /// Opens it in the lab, at its last step.
+    address: String,
 }
 
 impl Found<'_> {
@@ -243,15 +256,17 @@ impl Found<'_> {
         let short = fuzz::shrink(report).ok_or("it did not fail")?;
         let name = format!("zablab-{}-{}.zlab", failure.name(), report.plan.seed);
         let file = options.out.join(name);
-        write(&file, &short.schedule)?;
-        Ok(Found { report, short, file })
+        let link = write(&file, &short.schedule)?;
+        Ok(Found { report, short, file, address: format!("{}{link}", options.page) })
     }
 }
 
-fn write(path: &Path, schedule: &Schedule) -> Result<(), String> {
+/// Writes the file, and gives the same as a link.
+fn write(path: &Path, schedule: &Schedule) -> Result<String, String> {
     let run = schedule.file().map_err(|error| error.to_string())?;
     let bytes = zlab::encode(&run).map_err(|error| error.to_string())?;
-    fs::write(path, bytes).map_err(|error| format!("{}: {error}", path.display()))
+    fs::write(path, bytes).map_err(|error| format!("{}: {error}", path.display()))?;
+    zlab::to_link(&run).map_err(|error| error.to_string())
 }
 
 struct Summary<'a> {
@@ -288,6 +303,7 @@ impl Summary<'_> {
             healing => format!(", the last {healing} of them to mend everything"),
         };
         println!("\n{length} steps of {before}{healing}: {}", found.file.display());
+        println!("open it in the lab: {}", found.address);
     }
 
     fn json(&self) -> String {
@@ -297,14 +313,15 @@ impl Summary<'_> {
         let violation = self.found.map_or("null".to_owned(), |found| {
             format!(
                 "{{\"invariant\":\"{}\",\"seed\":{},\"steps\":{},\"healing\":{},\
-                 \"file\":\"{}\",\"what\":\"{}\",\"before\":{}}}",
+                 \"file\":\"{}\",\"what\":\"{}\",\"before\":{},\"address\":\"{}\"}}",
                 found.short.failure.name(),
                 found.report.plan.seed,
                 found.short.schedule.steps.len(),
                 found.short.healing,
                 escaped(&found.file.display().to_string()),
                 escaped(&found.short.failure.to_string()),
-                found.report.schedule.steps.len()
+                found.report.schedule.steps.len(),
+                escaped(&found.address)
             )
         });
         format!(
