@@ -20,7 +20,7 @@
 {/if}
 
 <style>
-  button, p { display: block; width: 100%; min-height: 2.9rem; padding: 1px 10px 5px; font-size: var(--t-14); line-height: 1.4; text-align: start; }
+  button, p { display: block; width: 100%; padding: 1px 10px 5px; font-size: var(--t-14); line-height: 1.4; text-align: start; }
   button { border: 0; background: none; cursor: pointer; }
   strong { color: var(--danger); }
   button:hover { text-decoration: underline; text-underline-offset: 3px; }

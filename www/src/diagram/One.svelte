@@ -28,6 +28,13 @@
   const rows = $derived(rowsOf(course ? hostsOf(course.record).filter((host) => find.keeps(host)) : [], row));
   const height = $derived(rows.size * row + 8);
   const before = $derived(Math.round(width * NOW) / scale);
+  /** What is sent in a step that breaks an invariant is drawn to its end: it is what one looks for. */
+  const seen = $derived.by(() => {
+    const { position } = lab.cursor;
+    if (!course || !lab.frameAt(position)?.broken.length) return lab.duration;
+    const sent = course.record.around(position).filter((life) => life.sent === position);
+    return Math.max(lab.duration, ...sent.map(({ end }) => course.times.at(end ?? position)));
+  });
   /** As long as nothing is chosen, what is looked for is clear. */
   const clear = $derived.by(() => {
     if (chosen.clear || find.words.trim() === "") return chosen.clear;
@@ -49,7 +56,7 @@
   <div class="one">
     <Names {lab} {rows} {height} {onselect} />
     <Strip
-      {course} {rows} {height} {scale} left={lab.storyNow - before} bind:width seen={lab.duration} now={lab.storyNow} heartbeats={lab.showHeartbeats}
+      {course} {rows} {height} {scale} left={lab.storyNow - before} bind:width {seen} now={lab.storyNow} heartbeats={lab.showHeartbeats}
       chosen={chosen.first?.flight.id ?? null} clear={clear} shows={(flight) => find.shows(flight)} order={chosen.order} folds={lab.folds}
       {onzoom} onmove={(left) => move(left + before)} onpick={pick}
     />

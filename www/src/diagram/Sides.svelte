@@ -93,7 +93,7 @@
 <style>
   .both { display: grid; grid-template-columns: repeat(auto-fit, minmax(min(26rem, 100%), 1fr)); gap: 1px; background: var(--line); }
   /* The lines of both are level, whichever has more to say above them. */
-  .part { display: grid; grid-template: auto 1fr auto / minmax(0, 1fr); align-items: start; background: var(--board); }
+  .part { display: grid; grid-template: auto minmax(2.9rem, 1fr) auto / minmax(0, 1fr); align-items: start; background: var(--board); }
   header { display: flex; flex-wrap: wrap; align-items: center; gap: 2px 8px; min-height: 34px; padding: 4px 10px 0; }
   header > :global(h2) { font-size: var(--t-14); font-weight: 700; overflow-wrap: anywhere; }
   .chip { flex: none; padding-block: 0; }

@@ -20,6 +20,8 @@
   /** Pixels of a sign with its air. */
   const APART = 22;
   const ABOVE = 9;
+  /** The message that is sent in the same step stays readable. */
+  const BEFORE = 16;
 
   const signs = $derived(
     signsOf(course.record, course.times, from, to, APART / scale).filter(({ host, mark }) => rows.has(host) && (far || mark !== "committed")),
@@ -29,7 +31,7 @@
 {#each signs as { mark, host, story } (`${host} ${story} ${mark}`)}
   <g
     class="sign" class:grave={mark === "broken" || mark === "crashed" || mark === "halted"} data-story={story}
-    transform="translate({(story - from) * scale} {(rows.get(host) ?? 0) - (far ? 0 : ABOVE)})"
+    transform="translate({(story - from) * scale - (far ? 0 : BEFORE)} {(rows.get(host) ?? 0) - (far ? 0 : ABOVE)})"
   >
     <circle r="8" /><path transform="translate(-6 -6) scale(0.6)" d={MARKS[mark]} />
   </g>

@@ -27,6 +27,9 @@
     onchoose: (arrow: Arrow) => void;
   } = $props();
 
+  /** So much is drawn after the first difference, in story milliseconds, to see what comes of it. */
+  const AFTER_MS = 1_200;
+
   const electorOf = (given: readonly string[]): Election => ELECTIONS.find((one) => given.includes(`election-alg ${one}`)) ?? DEFAULT.election;
   const bugsOf = (given: readonly string[]): string[] => given.flatMap((line) => /^bug (.+)/.exec(line)?.[1] ?? []);
 
@@ -89,7 +92,7 @@
     const until = Math.max(seen, shown ? course.times.at(shown.position) : 0);
     const broken = course.record.broken(course.times.place(until).position).map(({ invariant }) => invariant);
     const name = isElector ? t(`ensemble.election.${electorOf(start)}`) : protocol;
-    return { name, here: index === 0, course, seen: until, first: shown, broken: [...new Set(broken)], isWrong: bugs.length > 0 };
+    return { name, here: index === 0, course, seen: Math.max(until, fork === null ? 0 : fork + AFTER_MS), first: shown, broken: [...new Set(broken)], isWrong: bugs.length > 0 };
   }));
   const missed = $derived((other?.known?.missed ?? []).filter((at_us) => at_us <= (lab.frameAt(last)?.at_us ?? 0)));
 

@@ -121,7 +121,7 @@
 
   .below { display: grid; flex: none; grid-template-columns: minmax(0, 1fr) auto; gap: 2px 12px; padding: 2px 16px 12px; border-top: 1px solid var(--hair); background: var(--surface); }
   .telling { display: flex; flex-direction: column; height: 3.25rem; }
-  .telling :global(p.narration) { padding: 4px 0 0; }
+  .telling :global(p.narration) { padding: 4px 0 0; font-size: clamp(var(--t-14), 1.8vw, var(--t-16)); }
   .ways { display: grid; align-content: start; justify-items: end; padding-top: 2px; }
 
   .ways > * {

@@ -88,6 +88,8 @@ export class Lab implements LabApi {
   #before = $state.raw<Picture | null>(null);
   /** One run is opened after the other: each is complete before the next one takes its place. */
   #opening: Promise<unknown> = Promise.resolve();
+  /** The last act, undo or redo, until it is done. */
+  #turn: Promise<boolean> | null = null;
 
   readonly #branch = $derived(this.#cursor.branch);
   readonly #picture = $derived.by(() => this.#draw());
@@ -378,7 +380,7 @@ export class Lab implements LabApi {
   step(text: string): Promise<boolean> { return this.#act({ step: text }); }
 
   undo(): Promise<boolean> {
-    return this.#doing(async () => {
+    return this.#inTurn(async () => {
       const deed = this.#history.back;
       if (!deed) return;
       // An act at the end of its branch leaves no branch without it: one begins where it was done.
@@ -392,7 +394,7 @@ export class Lab implements LabApi {
   }
 
   redo(): Promise<boolean> {
-    return this.#doing(async () => {
+    return this.#inTurn(async () => {
       const deed = this.#history.forth;
       if (!deed) return;
       await this.#run.show(deed.after.branch);
@@ -492,7 +494,7 @@ export class Lab implements LabApi {
   }
 
   #act(doing: Doing): Promise<boolean> {
-    return this.#doing(async () => {
+    return this.#inTurn(async () => {
       const before = this.#cursor;
       this.#run.branches.see(before.branch, before);
       const after = await this.#run.act(before, doing, this.#story?.time(before));
@@ -507,6 +509,16 @@ export class Lab implements LabApi {
       // Who acts wants to see what comes of it; only who paused does not.
       if (this.#resting || this.waiting) this.play();
     });
+  }
+
+  /** Each act, undo and redo begins where the one before it has led, however quickly it is asked for. */
+  #inTurn(task: () => Promise<void>): Promise<boolean> {
+    const before = this.#turn;
+    const turn = this.#doing(before ? () => before.then(task) : task).finally(() => {
+      if (this.#turn === turn) this.#turn = null;
+    });
+    this.#turn = turn;
+    return turn;
   }
 
   /**

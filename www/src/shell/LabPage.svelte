@@ -602,6 +602,26 @@
     }
   }
 
+  /* What broke and the diagram both need room. The stage keeps enough to be read; its pieces have the acts in their menus. */
+  @media (width >= 45em) and (32.5em <= height < 62em) {
+    .middle:has(> :global(.diagram)) > .broken {
+      min-height: min(15.5rem, 33dvh);
+    }
+
+    .middle:has(> :global(.diagram)) > .broken ~ .telling {
+      height: auto;
+      min-height: 3.4rem;
+    }
+
+    .middle:has(> :global(.diagram)) > .broken ~ .hands {
+      min-height: 0;
+    }
+
+    .middle:has(> :global(.diagram)) > .broken ~ .hands > :global(.faults) {
+      display: none;
+    }
+  }
+
   /* A phone on its side. */
   @media (width >= 45em) and (height < 32.5em) {
     .app {
