@@ -20,6 +20,7 @@ import type panes from "./messages/en/panes.json";
 import type paxos from "./messages/en/paxos.json";
 import type pieces from "./messages/en/pieces.json";
 import type protocol from "./messages/en/protocol.json";
+import type reference from "./messages/en/reference.json";
 import type runs from "./messages/en/runs.json";
 import type stage from "./messages/en/stage.json";
 import type stored from "./messages/en/stored.json";
@@ -30,6 +31,7 @@ type Catalogues = {
   pieces: typeof pieces; panes: typeof panes; paxos: typeof paxos; explain: typeof explain; first: typeof first; stored: typeof stored;
   broken: typeof broken; diagram: typeof diagram; lesson: typeof lesson; faults: typeof faults; inspector: typeof inspector; runs: typeof runs;
   course: typeof course;
+  reference: typeof reference;
 };
 export type Bundle = keyof Catalogues;
 /** Every key of every bundle; no two bundles share one. */

@@ -19,6 +19,8 @@
 
 <style>
   .guide { background: var(--surface); overflow-y: auto; }
+  /* The count of faults would answer some questions. */
+  :global(.middle:has([data-answer]:enabled) .bears) { visibility: hidden; }
   /* What to do next, the card says alone. */
   :global(.middle:has([data-doing="reads"]) .narration small:not(.leapt)) { display: none; }
 
