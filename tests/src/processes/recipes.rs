@@ -30,6 +30,23 @@ fn curator_s_recipes_work() {
     assert!(printed.contains("all recipes"), "{printed}");
 }
 
+/// The lines that the course shows, while sessions expire and answers are lost.
+#[test]
+fn the_course_s_lines_of_kazoo_bear_failures() {
+    let ensemble = Ensemble::start(3);
+    let printed = kazoo("production.py", &[&ensemble.all_hosts()], FOR);
+    assert!(printed.contains("6 failures borne"), "{printed}");
+}
+
+#[test]
+fn the_course_s_lines_of_curator_bear_failures() {
+    let ensemble = Ensemble::start(3);
+    let mut java = tools::curator();
+    java.arg(tools::root().join("tests/process/Production.java")).arg(ensemble.all_hosts());
+    let printed = tools::finish(java, "", FOR);
+    assert!(printed.contains("6 failures borne"), "{printed}");
+}
+
 /// The client library in C, by its command line.
 #[test]
 fn the_client_in_c_does_everything() {

@@ -1,0 +1,56 @@
+// The pages beside the course, as a reader uses them.
+import { afterAll, beforeAll, expect, test } from "vitest";
+
+import { axeFindings, type Lab, LANGUAGES, launch, sideways, SIZES } from "./harness";
+
+let lab: Lab;
+beforeAll(async () => {
+  lab = await launch();
+});
+afterAll(() => lab.close());
+
+test("the index leads to a packet on its way, and on to another scenario", async () => {
+  const { page, close } = await lab.open({ route: "#/learn/index", calm: true });
+  await page.getByRole("searchbox").fill("trunc");
+  await page.getByRole("link", { name: "TRUNC", exact: true }).click();
+  await page.locator("#pane", { hasText: "TRUNC" }).waitFor();
+  expect(await page.locator(".scenario h2").allTextContents()).toEqual(["TRUNC", "What if a follower is ahead of its leader?"]);
+  expect(await axeFindings(page, { within: ".scenario" })).toEqual([]);
+  await page.locator(".scenario summary").click();
+  await page.locator('.scenario [href$="/sy-1"]').click();
+  await page.locator(".scenario h2", { hasText: "missed two writes" }).waitFor();
+  await close();
+});
+
+test("the teacher's line of HTML shows the chosen part of a lesson", async () => {
+  const { page, close } = await lab.open({ route: "#/learn/teach", calm: true });
+  const embed = page.locator("[data-part=embed]");
+  await embed.locator("select").first().selectOption("el-1");
+  await embed.locator("select").last().selectOption({ index: 2 });
+  const words = (await embed.locator("option:checked").last().textContent() ?? "").slice(3, 30);
+  const [, address = ""] = /src="([^"]+)"/.exec(await embed.locator("pre").first().innerText()) ?? [];
+  expect(address).toContain("?embed&amp;lang=en#/lesson/el-1/");
+  await page.goto(address.replace("&amp;", "&"));
+  await page.locator(".lesson", { hasText: words }).waitFor();
+  await close();
+});
+
+test("each page fits a phone, and the glossary finds a word in the other language", async () => {
+  const { page, close } = await lab.open({ route: "#/learn/index", language: "zh-CN", theme: "dark", size: SIZES.phone, calm: true });
+  for (const name of ["scenarios", "index", "recipes", "teach", "handout", "glossary"]) {
+    await page.locator(`nav [href="#/learn/${name}"]`).click();
+    await page.locator(`[data-page=${name}] :is(.ref-row, figure)`).first().waitFor();
+    expect(await sideways(page, "pre, nav"), name).toEqual([]);
+    if (name === "recipes" || process.env["WHOLE"]) expect(await axeFindings(page), name).toEqual([]);
+  }
+  await page.getByRole("searchbox").fill("Herd");
+  expect(await page.locator(".ref dt").allTextContents()).toEqual([expect.stringContaining("惊群")]);
+  await close();
+});
+
+test.each(LANGUAGES)("the handout is two pages on either paper in %s", async (language) => {
+  const { page, close } = await lab.open({ route: "#/learn/handout", language, calm: true });
+  await page.locator("article li").first().waitFor();
+  for (const format of ["A4", "Letter"]) expect((await page.pdf({ format })).toString("latin1").match(/\/Type \/Page\b/g), format).toHaveLength(2);
+  await close();
+});

@@ -1,0 +1,13 @@
+<!-- A link to a lesson or to a part of it: its number, and with `titled` its question. -->
+<script lang="ts">
+  import { currentLanguage, t } from "../i18n/t.svelte";
+  import { cardOf, type LessonId, numberOf } from "../lesson/catalogue";
+
+  let { id, part, titled = false }: { id: LessonId; part?: string; titled?: boolean } = $props();
+
+  const title = $derived(cardOf(id).title[currentLanguage()]);
+</script>
+
+<a href="#/lesson/{id}{part ? `/${part}` : ''}" title={titled ? undefined : title} style:white-space={titled ? undefined : "nowrap"}>
+  {t("ref.lesson", { number: numberOf(id) })}{titled ? ` · ${title}` : ""}
+</a>

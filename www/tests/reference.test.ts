@@ -1,0 +1,124 @@
+// What goes with the course: every script has its place and its words, and every link leads to its moment.
+import { readdir, readFile } from "node:fs/promises";
+import { beforeAll, expect, test } from "vitest";
+
+import protocol from "../src/i18n/messages/en/protocol.json";
+import { cardOf, isLesson, LESSONS } from "../src/lesson/catalogue";
+import { Lab } from "../src/model/lab.svelte";
+import { addressOf, ENTRIES, wordsOfEntry } from "../src/reference/entries";
+import { openScenario } from "../src/reference/open";
+import { LIBRARIES, linesOf, SHOWN } from "../src/reference/recipes";
+import { fileOf, hasBug, isCrowd, SCENARIOS } from "../src/reference/scenarios";
+import { marksOf, scriptOf } from "../src/reference/scripts";
+import { allLessons, curesOf, ORDERS } from "../src/reference/teaching";
+import { TEXTS, textsOf } from "../src/reference/texts";
+import { loadCore, realPort } from "./support/real";
+
+let lab: Lab;
+beforeAll(async () => {
+  await loadCore();
+  lab = new Lab(realPort());
+});
+
+const ROOT = new URL("../../", import.meta.url);
+const IDS = SCENARIOS.map(({ id }) => id);
+const keysOf = async (name: (typeof TEXTS)[number]): Promise<string[]> => (await textsOf(name)).map(({ key }) => key);
+
+test("each script of lessons/ is a lesson, or a scenario of one with its words", async () => {
+  const files = (await readdir(new URL("lessons", ROOT), { recursive: true })).filter((file) => /script.*\.txt$/.test(file));
+  const placed = [...LESSONS.map((id) => `lessons/${id}/script.txt`), ...IDS.map(fileOf)];
+  expect(placed.sort()).toEqual(files.map((file) => `lessons/${file}`).sort());
+  expect(await keysOf("scenarios")).toEqual(IDS);
+});
+
+test.each(SCENARIOS)("scenario $id of lesson $lesson has a question, its mark, and a warning if it has a bug", async ({ id, mark }) => {
+  const script = await scriptOf(id);
+  const text = (await textsOf("scenarios")).find(({ key }) => key === id);
+  expect([text?.en.title.at(-1), text?.["zh-CN"].title.at(-1)]).toEqual(["?", "？"]);
+  expect(marksOf(script)).toContain(mark ?? "start");
+  expect(hasBug(id)).toBe(/^given bug/m.test(script));
+});
+
+// The tests of wasm/ play them all; with frames it takes much longer.
+test.runIf(process.env["WHOLE"]).each(IDS.filter((id) => !isCrowd(id)))("scenario %s opens before its end", async (id) => {
+  expect(await openScenario(lab, `#/scenario/${id}`), lab.problem?.message).not.toBeNull();
+  expect(lab.cursor.position).toBeLessThan(lab.way);
+});
+
+test.each(TEXTS)("the texts of %s are whole, and name the same zxids in both languages", async (name) => {
+  for (const { key, en, "zh-CN": zh } of await textsOf(name)) {
+    for (const words of [en, zh]) expect(words.paragraphs, key).toHaveLength(name === "recipes" ? 4 : 1);
+    const [english = "", chinese = ""] = [en, zh].map(({ title, paragraphs }) => title + paragraphs.join(""));
+    expect(new Set(chinese.match(/e\d+·\d+/g)), key).toEqual(new Set(english.match(/e\d+·\d+/g)));
+    expect(chinese, key).not.toMatch(/\p{sc=Han}[,;:!?.]|\p{sc=Han} \w|\w \p{sc=Han}/u);
+  }
+});
+
+test("a scenario opens after its start-up, or at a mark", async () => {
+  await openScenario(lab, "#/scenario/dm-4");
+  expect(await lab.check("state(c2) == CONNECTED and pending(c1) == 0 and oks(c1) == 0", lab.cursor)).toBe(true);
+  await openScenario(lab, "#/scenario/dm-4/second");
+  expect(await lab.check('data(2, /a) == "one" and pending(c2) == 0', lab.cursor)).toBe(true);
+  await openScenario(lab, "#/scenario/dm-4/start");
+  expect(lab.cursor.position).toBe(0);
+});
+
+test.each([
+  ["zb-99", "No scenario is called “zb-99”"],
+  ["dm-4/third", "no moment “third”. It has start, read, and second."],
+  ["dm-4/packet.SNAP", "no moment “packet.SNAP”"],
+  ["rc-6", "zablab-sim run lessons/rc-6/script.txt"],
+])("the address %s says why it does not open, and leaves the run alone", async (address, why) => {
+  const { runs } = lab;
+  expect(await openScenario(lab, `#/scenario/${address}`)).toBeNull();
+  expect([lab.problem?.message, lab.runs]).toEqual([expect.stringContaining(why), runs]);
+});
+
+test.each(ENTRIES)("the index finds $key in $scenario", async (entry) => {
+  lab.showHeartbeats = false;
+  expect((await openScenario(lab, addressOf(entry)))?.entry, lab.problem?.message).toBe(entry);
+  expect(Object.values(wordsOfEntry(entry))).not.toContain("");
+  const { picture, selection } = lab;
+  expect([picture?.broken, lab.bugs]).toEqual([[], []]);
+  expect(picture && entry.find(picture.frame)).toEqual(selection);
+  if (selection?.kind === "flight") expect(picture?.flights.map(({ flight }) => flight.id)).toContain(selection.id);
+});
+
+test("the index has each packet that the lab has words for, and each field of a Stat", async () => {
+  const packets = Object.keys(protocol).filter((key) => /^packet\.(?!UNKNOWN|other|session)/.test(key));
+  const stat = /pub struct Stat \{[^}]*/.exec(await readFile(new URL("core/src/wire/records.rs", ROOT), "utf8"))?.[0] ?? "";
+  const fields = [...stat.matchAll(/pub (\w+):/g)].map(([, name]) => `field.${name}`);
+  expect(fields).toHaveLength(11);
+  const known = ENTRIES.map(({ key }) => key);
+  const keyOf = (name: string): string => name.replace(" ", "-").replace(/_(.)/, (_, letter: string) => letter.toUpperCase());
+  expect([...packets, ...fields].map(keyOf).filter((key) => !known.includes(key))).toEqual([]);
+});
+
+test("each recipe has its lines in both programs", async () => {
+  const recipes = await keysOf("recipes");
+  expect(Object.keys(SHOWN)).toEqual(recipes);
+  for (const { program } of LIBRARIES) {
+    expect([...program.matchAll(/shown: ([a-z]+)$/gm)].map(([, name]) => name)).toEqual(recipes);
+    for (const recipe of recipes) expect(linesOf(program, recipe)).not.toMatch(/shown:|assert |must\(/);
+  }
+  expect(linesOf("x\n  // shown: a\n  if\n    then\n  // end\ny", "a")).toBe("if\n  then");
+});
+
+test("words, questions, exercises and recipes lead to lessons and scenarios that exist", async () => {
+  expect((await keysOf("glossary")).filter((key) => !isLesson(key.split("/")[0] ?? ""))).toEqual([]);
+  expect(await keysOf("discussion")).toEqual(LESSONS);
+  expect(IDS).toEqual(expect.arrayContaining([...await keysOf("exercises"), ...Object.values(SHOWN).map(({ scenario }) => scenario)]));
+});
+
+const MISCONCEPTIONS = await textsOf("misconceptions");
+
+test.each(MISCONCEPTIONS.map(({ key, en }) => [key, en.title]))("a lesson cures misconception %s: %s", async (key) => {
+  expect(curesOf(await allLessons(), Number(key))).not.toEqual([]);
+});
+
+test("the running orders take 45 and 90 minutes, and give each lesson its time", () => {
+  expect(ORDERS.map(({ minutes }) => minutes)).toEqual([45, 90]);
+  for (const { from, to, lesson } of ORDERS.flatMap(({ steps }) => steps)) {
+    if (lesson) expect(to - from, lesson).toBeGreaterThanOrEqual(cardOf(lesson).minutes);
+  }
+});
