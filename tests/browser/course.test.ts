@@ -79,6 +79,7 @@ const goThrough = async (page: Page, id: string, look: (name: string) => Promise
   let card = await press(page, null);
   let [hasWandered, tasks] = [false, 0];
   for (;;) {
+    if (card.part === "end") await page.waitForFunction(() => document.querySelector(".lesson a[href^='#/scenario/']"), null, { polling: 20 });
     await look(card.part);
     if (card.asks && !hasWandered) {
       hasWandered = await page.evaluate((id) => window.zablab.lab.act(id.startsWith("paxos") ? "cut A1 from A2" : "cut 1 from 2"), id);

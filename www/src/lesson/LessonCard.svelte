@@ -2,8 +2,10 @@
   // The card of a lesson: what is said at this moment, a question or a task, and the way on.
   import { tick, untrack } from "svelte";
 
+  import type { Host } from "../core/types";
   import { currentLanguage, t } from "../i18n/t.svelte";
   import type { LabApi } from "../model/api";
+  import { called, serverHost } from "../model/hosts";
   import Icon from "../shell/Icon.svelte";
   import type { Tab } from "../shell/tabs";
   import type { OpenLesson } from ".";
@@ -14,10 +16,12 @@
   import { answerOf, sectionOf } from "./text";
   import Words from "./Words.svelte";
 
-  let { lab, open, onclose, ontab, onshow }: {
+  let { lab, open, onclose, ontab, onshow, onlight }: {
     lab: LabApi; open: OpenLesson; onclose: () => void;
     /** Where there is an inspector: to choose the tab of a new part, and to bring it into sight. */
     ontab?: (tab: Tab | null) => void; onshow?: (tab: Tab) => void;
+    /** Hears of whom the words speak while they are read; null at other times. */
+    onlight?: (hosts: ReadonlySet<Host> | null) => void;
   } = $props();
   const { id, lesson, words } = $derived(open);
   const { part, phase, practice, isLeft } = $derived(lesson);
@@ -61,6 +65,16 @@
     });
   });
   $effect(() => {
+    if (plays || acts || isLeft || lesson.moving) return;
+    const names = new Set(filled(isTold ? section?.why : section?.say).match(/\w+/g));
+    const { servers = [], clients = [] } = untrack(() => lab.picture) ?? {};
+    onlight?.(new Set([
+      ...servers.map(({ sid }) => serverHost(sid)).filter((host) => names.has(called(host, servers))),
+      ...clients.filter(({ name }) => names.has(name.toUpperCase())).map(({ host }) => host),
+    ]));
+    return () => onlight?.(null);
+  });
+  $effect(() => {
     void [part, isTold];
     body.scrollTop = acts && lesson.hints > 0 ? body.scrollHeight : 0;
   });
@@ -79,6 +93,7 @@
   <LessonHead {id} title={text.title} {lesson} {onclose} />
   <!-- svelte-ignore a11y_no_noninteractive_tabindex (what scrolls must be reached by keys) -->
   <div class="body" tabindex="0" bind:this={body}>
+    {#if isTold && !isLeft}<p class="before muted"><Words text={filled(section?.say)} /></p>{/if}
     <div class="said" role="status">
       {#if isLeft}
         <p class="box">{t("lesson.left")}</p>
@@ -180,6 +195,12 @@
   a:not(.primary) { color: inherit; }
   .row { width: 100%; }
   .row > *, .on { flex: 1; }
+
+  .before { font-size: var(--t-14); }
+
+  @media (width < 45em), (height < 54em) {
+    .before { display: none; }
+  }
 
   @media (width >= 80em) {
     .tab { display: none; }

@@ -1,17 +1,19 @@
 <!-- The place of a lesson or a scenario in the lab: beside the stage, and on a phone below it. -->
 <script lang="ts">
+  import type { Host } from "../core/types";
   import type { LabApi } from "../model/api";
   import type { Tab } from "../shell/tabs";
   import type { Guide } from "../shell/visit";
 
-  let { lab, open, onclose, ontab, onshow }: {
+  let { lab, open, onclose, ontab, onshow, onlight }: {
     lab: LabApi; open: Guide; onclose: () => void; ontab: (tab: Tab | null) => void; onshow: (tab: Tab) => void;
+    onlight: (hosts: ReadonlySet<Host> | null) => void;
   } = $props();
 </script>
 
 <div class="guide">
   {#if "lesson" in open}
-    <open.Card {lab} {open} {onclose} {ontab} {onshow} />
+    <open.Card {lab} {open} {onclose} {ontab} {onshow} {onlight} />
   {:else}
     <open.Card {lab} {open} {onclose} {onshow} />
   {/if}
@@ -39,13 +41,15 @@
     .guide { flex: 1 1 0; order: 1; min-height: 8.5rem; padding: 8px 14px 10px; border-top: 1px solid var(--hair); }
 
     :global {
-      #app .middle:has(> .guide) > .board { flex: 0 1 36dvh; min-height: 8rem; }
+      #app .middle:has(> .guide) > .board { flex: 0 1 38dvh; min-height: 8rem; }
       #app .middle:has(> .guide) > .telling { height: 5.5rem; }
       #app .middle:has([data-doing="acts"]) > .telling { height: 4.25rem; overflow: hidden; }
       #app .middle:has(> .guide):not(:has([data-doing="acts"])) > .hands,
       #app .app:has([data-doing="reads"]) :is(.telling, .foot),
       #app .app:has(.guide):has(> [data-sheet="1"]) :is(.telling, .lesson .head),
+      #app .app:has(.lesson) .lanes,
       #app [data-doing="acts"] .head { display: none; }
+      #app .app:has(> [data-sheet="0"]) .guide:has([data-doing="acts"]) { min-height: 20dvh; }
       #app .guide:has([data-doing="reads"]) { min-height: 32dvh; }
     }
   }

@@ -64,6 +64,8 @@
   let first = $state.raw<First | null>(null);
   const greeted = (): void => { first = null; };
   let lesson = $state.raw<Guide | null>(null);
+  /** Of whom its words speak. */
+  let lit = $state.raw<ReadonlySet<string> | null>(null);
   const leaveLesson = (): void => {
     lesson = null;
     lab.setQuestion(() => false);
@@ -150,7 +152,7 @@
   const textOf = (picture: Picture): string => tellOf(picture)?.text ?? "";
   const told = $derived(lab.picture ? tellOf(lab.picture) : null);
   // While it plays, sentences follow each other too fast for the light to follow them.
-  const focus = $derived(!lab.playing && told ? new Set(told.hosts) : undefined);
+  const focus = $derived(!lab.playing && told ? lit ?? new Set(told.hosts) : undefined);
   const broken = $derived(lab.picture?.broken ?? []);
   // Who is sent a run that is broken looks for the cause. On a phone the diagram would hide what broke.
   $effect(() => {
@@ -247,7 +249,10 @@
     <h1 class="aside">{t("page.heading")}</h1>
     {#if lesson?.run === lab.runs}
       {#await import("../lesson/Rail.svelte") then { default: Rail }}
-        <Rail {lab} open={lesson} onclose={leaveLesson} {onshow} ontab={(to) => { tab = to ?? tab; sheet = 0; }} />
+        <Rail
+          {lab} open={lesson} onclose={leaveLesson} {onshow}
+          ontab={(to) => { tab = to ?? tab; sheet = 0; }} onlight={(hosts) => { lit = hosts; }}
+        />
       {/await}
     {/if}
     {#if lab.bugs.length > 0}
