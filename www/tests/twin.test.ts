@@ -52,6 +52,9 @@ const handled = async (port = realPort()): Promise<Lab> => {
 
 test("with the same start it is the same run, also as that goes on", async () => {
   const lab = await handled();
+  while (lab.picture!.flights.every(({ lost }) => lost)) await lab.stepForward();
+  expect(await lab.step(`retime ${lab.picture!.flights.find(({ lost }) => !lost)!.flight.id} 70000`)).toBe(true);
+  expect(await lab.act("trouble seed 1 every 1s times 3")).toBe(true);
   const twin = await twinOf(lab);
   const { record } = lab.course!;
   expect(await lab.reach(record.length + 50)).toBe(true);
@@ -95,4 +98,16 @@ test("a run whose core fails is made again, with its branches and its moment", a
   const again = new Lab(realPort());
   expect(await again.openLink(await rescue(lab.journal!, lab.cursor, spareCore(realPort())))).toBe(true);
   expect([again.problem, again.cursor, again.lanes.length, again.picture?.servers]).toEqual([null, lab.cursor, 3, lab.picture?.servers]);
+});
+
+/** What `zablab-sim fuzz --bug M02` has found: no step of it is the chooser's. */
+const FOUND = "#/lab/z1.WkxBQgEAAAHljY5RbsMgEET_OcVcoBYLJqSH6CFgs7WpXIjAzkdPX0ttLTXkI1-rmX2ama8QlxBRtwxSXKpADzRoNaWbZDSpN6kN9tByAfmTI9LOeT9qp0fvxr__R0k55eng4zbhTZtfxUuSvDYwgQ3YgkewA5_AXsUaMs-qraGu-5Sfa_YrV1xk2QMqTNiX_XdK54SBOoY6xnTMnWO7Ltt12aOLy-d1kVVeUrkfbcsjiLok80xS71jFW22lQoPOag5thvjRRS8kZxde47tX3w";
+
+test("a counterexample differs from the correct protocol only where it breaks", async () => {
+  const lab = new Lab(realPort());
+  await lab.openLink(FOUND);
+  const { record } = lab.course!;
+  const same = await twinOf(lab);
+  expect(stepsOf(same.record)).toEqual(stepsOf(record));
+  expect(onlyIn(record, (await twinOf(lab, "correct")).record, 0, false)).toMatchObject({ position: lab.cursor.position, breaks: ["L2"] });
 });

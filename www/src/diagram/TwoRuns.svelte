@@ -73,9 +73,12 @@
     const [mine, theirs, noise] = [lab.course, other?.known?.record, lab.showHeartbeats];
     if (!mine || !theirs) return null;
     const { times } = alongside([mine, { record: theirs, story: theirs.story(noise) }], 0);
+    // Electors count their own vote differently at the start, which says nothing of how they elect.
+    let from = 0;
+    while (isElector && mine.record.frame(from + 1)?.at_us === 0 && theirs.frame(from + 1)?.at_us === 0) from += 1;
     return [
-      { course: { record: mine.record, times: times[0] }, first: onlyIn(mine.record, theirs, 0, noise) },
-      { course: { record: theirs, times: times[1] }, first: onlyIn(theirs, mine.record, 0, noise) },
+      { course: { record: mine.record, times: times[0] }, first: onlyIn(mine.record, theirs, from, noise) },
+      { course: { record: theirs, times: times[1] }, first: onlyIn(theirs, mine.record, from, noise) },
     ] as const;
   });
   const last = $derived(lab.lanes.find(({ current }) => current)?.seen ?? 0);
@@ -92,7 +95,12 @@
     const until = Math.max(seen, shown ? course.times.at(shown.position) : 0);
     const broken = course.record.broken(course.times.place(until).position).map(({ invariant }) => invariant);
     const name = isElector ? t(`ensemble.election.${electorOf(start)}`) : protocol;
-    return { name, here: index === 0, course, seen: Math.max(until, fork === null ? 0 : fork + AFTER_MS), first: shown, broken: [...new Set(broken)], isWrong: bugs.length > 0 };
+    const elected = course.record.marks(course.times.place(until).position).findLast(({ mark }) => mark === "elected");
+    const elected_us = elected && course.record.frame(elected.position)?.at_us;
+    return {
+      name, here: index === 0, course, seen: Math.max(until, fork === null ? 0 : fork + AFTER_MS), first: shown,
+      broken: [...new Set(broken)], isWrong: bugs.length > 0, elected_us,
+    };
   }));
   const missed = $derived((other?.known?.missed ?? []).filter((at_us) => at_us <= (lab.frameAt(last)?.at_us ?? 0)));
 
@@ -122,10 +130,11 @@
   <p class="instead" role="alert">{t("twin.refused", { message: other.refused })}</p>
 {:else if both}
   <Sides {lab} {sides} {fork} {row} {scale} {onzoom} {onselect} onpick={pick}>
-    {#snippet head({ name, broken, isWrong })}
+    {#snippet head({ name, broken, isWrong, elected_us })}
       <h2 class:wrong={isWrong}>{name}</h2>
       {#if broken.length > 0}<span class="chip wrong">{t("twin.breaks", { invariants: broken })}</span>
-      {:else if !isElector}<span class="chip">{t("twin.holds")}</span>{/if}
+      {:else if !isElector}<span class="chip">{t("twin.holds")}</span>
+      {:else}<span class="chip">{elected_us === undefined ? t("twin.looking") : t("twin.elected", { time: timeText(elected_us) })}</span>{/if}
     {/snippet}
   </Sides>
   {#if missed.length > 0}<p class="missed muted">{t("twin.missed", { count: missed.length, time: timeText(missed[0] ?? 0) })}</p>{/if}

@@ -4,8 +4,9 @@ import type { Lane } from "../model/api";
 import { serverHost } from "../model/hosts";
 import type { BranchRecord } from "../model/record";
 
-/** All who have a line: servers in order, then clients. */
-export const hostsOf = (record: BranchRecord): Host[] => [...record.sids.map(serverHost), ...record.clientHosts];
+/** All who have a line: servers in order, then the clients that ever do anything. A counterexample names many others. */
+export const hostsOf = (record: BranchRecord): Host[] =>
+  [...record.sids.map(serverHost), ...record.clientHosts.filter((host) => record.client(host, 0) !== record.client(host, record.length))];
 
 /** The height of each host's line, in the order in which they are given. */
 export const rowsOf = (hosts: readonly Host[], row: number): Map<Host, number> =>

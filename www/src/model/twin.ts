@@ -7,9 +7,9 @@ import { BranchRecord, type Life } from "./record";
 import type { Schedule } from "./schedule";
 
 /** Steps that the chooser takes, unless somebody is quicker. */
-const BY_ITSELF = /^(deliver|give-up|tick|complete-io|complete-snapshot) /;
+const BY_ITSELF = /^(deliver|give-up|tick|complete-io|complete-snapshot|planned) /;
 /** A step that names a connection, one of its lanes, or a message there. These have other numbers in another run. */
-const AIMED = /^(deliver|give-up|hold|lose|release|reset|duplicate) (\d+)([ao])?(\.\d+)?$/;
+const AIMED = /^(deliver|give-up|hold|lose|release|reset|duplicate|retime) (\d+)([ao])?(\.\d+)?( \d+)?$/;
 const STEPS_AT_ONCE = 2_000;
 
 export class Twin {
@@ -96,15 +96,16 @@ export class Twin {
 
   /** The same step for the message of the same kind between the same hosts, or for its connection; null if there is none. */
   #aimed(step: string, position: number, branch: BranchRecord): string | null {
-    const [, verb, link, end = "", seq = ""] = AIMED.exec(step) ?? [];
+    const [, verb, link, end = "", seq = "", rest = ""] = AIMED.exec(step) ?? [];
     const nameOf = ({ flight }: Life): string => (seq ? flight.id : end ? flight.lane : flight.lane.slice(0, -1));
     const meant = branch.lives.findLast((life) => life.sent < position && nameOf(life) === `${link}${end}${seq}`)?.flight;
-    if (!meant) return null;
+    // No frame shows how a connection opens or closes. That has the same number as long as both runs keep in step.
+    if (!meant) return this.record.frame(this.record.length - 1)?.step === branch.frame(position - 1)?.step ? `step ${step}` : null;
     const known = seq ? this.record.around(this.record.length - 1).filter((life) => life.end === null) : this.record.lives;
     const alike = known.filter(({ flight }) => flight.from === meant.from && flight.to === meant.to && flight.kind === meant.kind);
     // The oldest message, but the newest connection.
     const own = alike.find(({ flight }) => flight.id === meant.id) ?? alike.at(seq ? 0 : -1);
-    return own ? `step ${verb} ${nameOf(own)}` : null;
+    return own ? `step ${verb} ${nameOf(own)}${rest}` : null;
   }
 
   /** False if it is refused. */

@@ -608,6 +608,7 @@
       min-height: min(15.5rem, 33dvh);
     }
 
+    .middle:has(> :global(.comparing)) > .telling,
     .middle:has(> :global(.diagram)) > .broken ~ .telling {
       height: auto;
       min-height: 3.4rem;
