@@ -5,6 +5,7 @@ import { beforeAll, expect, test } from "vitest";
 import protocol from "../src/i18n/messages/en/protocol.json";
 import { cardOf, isLesson, LESSONS } from "../src/lesson/catalogue";
 import { Lab } from "../src/model/lab.svelte";
+import { spareCore } from "../src/model/spare";
 import { addressOf, ENTRIES, wordsOfEntry } from "../src/reference/entries";
 import { openScenario } from "../src/reference/open";
 import { LIBRARIES, linesOf, SHOWN } from "../src/reference/recipes";
@@ -22,6 +23,7 @@ beforeAll(async () => {
 
 const ROOT = new URL("../../", import.meta.url);
 const IDS = SCENARIOS.map(({ id }) => id);
+const open = (address: string) => openScenario(lab, address, () => spareCore(realPort()));
 const keysOf = async (name: (typeof TEXTS)[number]): Promise<string[]> => (await textsOf(name)).map(({ key }) => key);
 
 test("each script of lessons/ is a lesson, or a scenario of one with its words", async () => {
@@ -39,9 +41,9 @@ test.each(SCENARIOS)("scenario $id of lesson $lesson has a question, its mark, a
   expect(hasBug(id)).toBe(/^given bug/m.test(script));
 });
 
-// The tests of wasm/ play them all; with frames it takes much longer.
+// It takes long, so it is done with `WHOLE=1`. scenarios.test.ts always plays them.
 test.runIf(process.env["WHOLE"]).each(IDS.filter((id) => !isCrowd(id)))("scenario %s opens before its end", async (id) => {
-  expect(await openScenario(lab, `#/scenario/${id}`), lab.problem?.message).not.toBeNull();
+  expect(await open(`#/scenario/${id}`), lab.problem?.message).not.toBeNull();
   expect(lab.cursor.position).toBeLessThan(lab.way);
 });
 
@@ -55,11 +57,11 @@ test.each(TEXTS)("the texts of %s are whole, and name the same zxids in both lan
 });
 
 test("a scenario opens after its start-up, or at a mark", async () => {
-  await openScenario(lab, "#/scenario/dm-4");
+  await open("#/scenario/dm-4");
   expect(await lab.check("state(c2) == CONNECTED and pending(c1) == 0 and oks(c1) == 0", lab.cursor)).toBe(true);
-  await openScenario(lab, "#/scenario/dm-4/second");
+  await open("#/scenario/dm-4/second");
   expect(await lab.check('data(2, /a) == "one" and pending(c2) == 0', lab.cursor)).toBe(true);
-  await openScenario(lab, "#/scenario/dm-4/start");
+  await open("#/scenario/dm-4/start");
   expect(lab.cursor.position).toBe(0);
 });
 
@@ -70,13 +72,14 @@ test.each([
   ["rc-6", "zablab-sim run lessons/rc-6/script.txt"],
 ])("the address %s says why it does not open, and leaves the run alone", async (address, why) => {
   const { runs } = lab;
-  expect(await openScenario(lab, `#/scenario/${address}`)).toBeNull();
+  expect(await open(`#/scenario/${address}`)).toBeNull();
   expect([lab.problem?.message, lab.runs]).toEqual([expect.stringContaining(why), runs]);
 });
 
 test.each(ENTRIES)("the index finds $key in $scenario", async (entry) => {
-  lab.showHeartbeats = false;
-  expect((await openScenario(lab, addressOf(entry)))?.entry, lab.problem?.message).toBe(entry);
+  const opened = await open(addressOf(entry));
+  expect(opened?.entry, lab.problem?.message).toBe(entry);
+  lab.showHeartbeats = opened?.quiet === true;
   expect(Object.values(wordsOfEntry(entry))).not.toContain("");
   const { picture, selection } = lab;
   expect([picture?.broken, lab.bugs]).toEqual([[], []]);

@@ -46,4 +46,9 @@
 <style>
   .choice { position: sticky; z-index: 1; top: 0; margin-block: -8px; padding-block: 8px; background: var(--bg); }
   p { margin-bottom: 12px; }
+
+  /* No line of the programs is cut off. */
+  @media (width >= 60em) {
+    section .ref-two { grid-template-columns: 1fr minmax(35rem, 1fr); }
+  }
 </style>

@@ -21,6 +21,14 @@
     const tab = entry?.tab;
     if (tab) untrack(() => onshow?.(tab));
   });
+  $effect(() => {
+    if (!open.quiet) return undefined;
+    return untrack(() => {
+      const before = lab.showHeartbeats;
+      lab.showHeartbeats = true;
+      return () => { lab.showHeartbeats = before; };
+    });
+  });
 </script>
 
 <section class="scenario" aria-label={title}>
@@ -56,5 +64,7 @@
   @media (width < 45em) {
     section { gap: 6px; font-size: var(--t-14); }
     h2 { font-size: var(--t-16); }
+    /* The same button is right below. */
+    section .primary { display: none; }
   }
 </style>
