@@ -29,8 +29,11 @@ const SHARE_MAX = 0.85;
 const fileOf = (id: string, name: string): Promise<string> => readFile(new URL(`../../lessons/${id}/${name}`, import.meta.url), "utf8");
 const keysOf = (section: Section | undefined): string[] => section?.items.map((item) => answerOf(item).key) ?? [];
 const clock = (ms: number): string => new Date(ms).toISOString().slice(14, 19);
-const pictureOf = (record: BranchRecord, position: number): Picture =>
-  pictureAt(record, { branch: WAY, position, fraction: 0 }, { heartbeats: false, reducedMotion: false, movesSince: null, stood: 0 });
+const pictureOf = (record: BranchRecord, position: number): Picture => {
+  const picture = pictureAt(record, { branch: WAY, position, fraction: 0 }, { heartbeats: false, reducedMotion: false, movesSince: null, stood: 0 });
+  if (!picture) throw new Error(`the run has no step ${position}`);
+  return picture;
+};
 
 /** One reading, in one language. */
 class Reading {
