@@ -2,6 +2,7 @@
 import type { Flight, Host, Mark } from "../core/types";
 import type { Times } from "./compare";
 import type { BranchRecord } from "./record";
+import { sentBetween } from "./span";
 
 /** How many messages each host sent in each of the stretches of `step` story milliseconds from `from` on. */
 export function densityOf(
@@ -11,8 +12,7 @@ export function densityOf(
   const begin = times.place(Math.max(0, from)).position;
   const sent = new Map<Host, number[]>();
   let stretch = 0;
-  for (const life of record.lives) {
-    if (life.sent < begin) continue;
+  for (const life of sentBetween(record, begin, ends.at(-1) ?? begin)) {
     while (stretch < count && life.sent >= (ends[stretch] ?? Infinity)) stretch += 1;
     if (stretch === count) break;
     if (!shows(life.flight)) continue;
@@ -30,7 +30,7 @@ export type Sign = { mark: Mark; host: Host; story: number };
 /** The marks between two story times; of those of a host that lie within `apart` of each other only the gravest. */
 export function signsOf(record: BranchRecord, times: Times, from: number, to: number, apart: number): Sign[] {
   const kept = new Map<string, Sign>();
-  for (const { position, mark } of record.marks()) {
+  for (const { position, mark } of record.marksBetween(times.place(Math.max(0, from)).position, times.place(to).position)) {
     const rank = SIGNS.indexOf(mark);
     const host = record.frame(position)?.told.findLast((one) => one.host !== undefined)?.host;
     if (rank < 0 || host === undefined) continue;

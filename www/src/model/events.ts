@@ -1,6 +1,7 @@
 // What the space-time diagram shows, as a list: every message, and whatever else is told of a host's step.
 import type { Frame, Host } from "../core/types";
 import type { BranchRecord, Life } from "./record";
+import { lastNotAfterBy } from "./story";
 
 /** The sending of a message, or, without one, a step of which something is told; and whose it is. */
 export type Event = { position: number; host: Host | null; life: Life | null };
@@ -37,13 +38,4 @@ function stepsOf(record: BranchRecord, heartbeats: boolean): number[] {
 const arrives = (frame: Frame | undefined): boolean => frame?.ended.some(({ how }) => how === "delivered") === true;
 
 /** The last event at or before a step; -1 if there is none. */
-export function eventAt(events: readonly Event[], position: number): number {
-  let low = 0;
-  let high = events.length;
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if ((events[middle]?.position ?? Infinity) <= position) low = middle + 1;
-    else high = middle;
-  }
-  return low - 1;
-}
+export const eventAt = (events: readonly Event[], position: number): number => lastNotAfterBy(events, position, (event) => event.position);

@@ -127,21 +127,19 @@ export function pictureAt(record: BranchRecord, cursor: Cursor, drawn: Drawn): P
 
 type State = Pick<Picture, "servers" | "clients" | "cuts" | "faults">;
 /** Between two steps it is the same object: what depends only on it is not worked out again for each frame. */
-const states = new WeakMap<Frame, State>();
+const states = new WeakMap<BranchRecord, { frame: Frame; state: State }>();
 
 function stateAt(record: BranchRecord, frame: Frame): State {
-  let state = states.get(frame);
-  if (!state) {
-    const { position } = frame;
-    const there = <T>(one: T | undefined): T[] => (one === undefined ? [] : [one]);
-    state = {
-      servers: record.sids.flatMap((sid) => there(record.server(sid, position))).map((server) => complete(server, frame)),
-      clients: record.clientHosts.flatMap((host) => there(record.client(host, position))),
-      cuts: record.cuts(position),
-      faults: record.faults(position),
-    };
-    states.set(frame, state);
-  }
+  const last = states.get(record);
+  if (last?.frame === frame) return last.state;
+  const { position } = frame;
+  const state = {
+    servers: record.sids.flatMap((sid) => record.server(sid, position) ?? []).map((server) => complete(server, frame)),
+    clients: record.clientHosts.flatMap((host) => record.client(host, position) ?? []),
+    cuts: record.cuts(position),
+    faults: record.faults(position),
+  };
+  states.set(record, { frame, state });
   return state;
 }
 

@@ -7,6 +7,7 @@
 import type {
   ClientFrame, Flight, FlightId, Frame, Mark, ServerFrame, FaultsFrame, Told, ViolationFrame, Way,
 } from "../core/types";
+import { shareParts } from "./shared";
 import { lastNotAfter, Story } from "./story";
 
 /** A frame that does not follow the last one. */
@@ -77,17 +78,14 @@ export type Life = {
   /** How long it would have travelled, in story time, when its end was taken from it by an act. */
   readonly expected: number | null;
 };
-export type Hold = { from: number; to: number | null };
+export type Hold = { readonly from: number; readonly to: number | null };
 
 /** A notification of the election that arrived, and what is told of that step. */
 export type Arrival = { position: number; at_us: number; flight: Flight; told: readonly Told[] };
 /** What is told of a step, and which one it is. */
 export type Moment = { position: number; at_us: number; told: readonly Told[] };
 
-type OpenLife = {
-  flight: Flight; sent: number; end: number | null; lost: boolean; holds: Hold[]; cuts: Hold[];
-  expected: number | null;
-};
+type OpenLife = { -readonly [Key in keyof Life]: Life[Key] };
 
 /** The messages that a step concerns which is told of: they are gone when it is read later. */
 const concerned = new WeakMap<readonly Told[], readonly Flight[]>();
@@ -116,8 +114,8 @@ export class BranchRecord {
   #open = new Map<FlightId, OpenLife>();
   /** For every block of positions the messages that are under way, or are lost, somewhere in it. */
   #blocks: OpenLife[][] = [];
-  #held: readonly FlightId[] = [];
-  #marks: { position: number; mark: Mark }[] = [];
+  #held = new Track<readonly FlightId[]>();
+  #marks = new Track<{ position: number; mark: Mark }>();
   #closed = false;
   #plain = new Story();
   #beating = new Story();
@@ -193,9 +191,12 @@ export class BranchRecord {
 
   /** The marks up to a position, in order. */
   marks(until = Infinity): readonly { position: number; mark: Mark }[] {
-    let count = this.#marks.length;
-    while (count > 0 && (this.#marks[count - 1]?.position ?? 0) > until) count -= 1;
-    return this.#marks.slice(0, count);
+    return this.#marks.newest(until, Infinity);
+  }
+
+  /** The marks between two positions, beginning with the last one up to the first of them. */
+  marksBetween(from: number, to: number): { position: number; mark: Mark }[] {
+    return this.#marks.between(from, to).map(({ state }) => state);
   }
 
   /** All messages, in the order of sending. */
@@ -270,8 +271,6 @@ export class BranchRecord {
     this.#blocks[block] = (this.#blocks[block] ?? []).filter((life) => life.sent <= position);
     this.#frames.length = position + 1;
     for (const track of this.#tracks()) track.cut(position);
-    this.#marks = this.#marks.filter((mark) => mark.position <= position);
-    this.#held = this.#heldAt(position);
     this.#plain.cut(position);
     this.#beating.cut(position);
   }
@@ -290,15 +289,15 @@ export class BranchRecord {
     child.#heard = this.#heard.fork(position);
     child.#notifications = forkAll(this.#notifications, position);
     child.#broken = this.#broken.fork(position);
-    child.#marks = this.#marks.filter((mark) => mark.position <= position);
+    child.#marks = this.#marks.fork(position);
     child.#plain = this.#plain.fork(position);
     child.#beating = this.#beating.fork(position);
-    child.#held = this.#heldAt(position);
+    child.#held = this.#held.fork(position);
     // Messages under way at the fork may end otherwise over there.
     const own = new Map<OpenLife, OpenLife>();
     for (const life of this.#blocks[Math.floor(position / BLOCK)] ?? []) {
       if (life.sent > position || (life.end !== null && life.end <= position)) continue;
-      const copy = { ...life, holds: life.holds.map((one) => ({ ...one })), cuts: life.cuts.map((one) => ({ ...one })) };
+      const copy = { ...life };
       reopen(copy, position, this.#plain, child.#open);
       own.set(life, copy);
     }
@@ -313,22 +312,23 @@ export class BranchRecord {
   #add(frame: Frame, lead: { plain: number; beating: number } | null): void {
     this.#closed = false;
     const position = frame.position;
+    shareParts(frame);
     this.#frames.push(frame);
     if (position % BLOCK === 0) this.#blocks.push(this.#carried(position));
     for (const server of frame.servers) this.#addServer(server, position);
     for (const client of frame.clients) {
       trackOf(this.#clients, client.host).push(position, client);
     }
-    const held = this.#held.length > 0;
+    const held = (this.#held.at(position) ?? NOTHING).length > 0;
     if (frame.cuts) this.#cut(frame.cuts, position);
     if (frame.faults) this.#faults.push(position, frame.faults);
     const beats = this.#addFlights(frame);
     const { at_us, told, noise } = frame;
     if (told.length > 0) {
-      this.#heard.push(position, { position, at_us, told });
-      if (!noise) this.#told.push(position, { position, at_us, told });
+      this.#heard.push(position, frame);
+      if (!noise) this.#told.push(position, frame);
     }
-    if (frame.mark) this.#marks.push({ position, mark: frame.mark });
+    if (frame.mark) this.#marks.push(position, { position, mark: frame.mark });
     if (frame.broken.length > 0) {
       this.#broken.push(position, [...this.broken(position), ...frame.broken]);
     }
@@ -358,9 +358,9 @@ export class BranchRecord {
     const about: Flight[] = [];
     for (const flight of frame.sent) {
       const life: OpenLife = {
-        flight, sent: position, end: null, lost: false, holds: [], cuts: [], expected: null,
+        flight, sent: position, end: null, lost: false, holds: NOTHING, cuts: NOTHING, expected: null,
       };
-      if (isCut(flight, this.cuts(position))) life.cuts.push({ from: position, to: null });
+      if (isCut(flight, this.cuts(position))) life.cuts = begun(life.cuts, position);
       beats ||= flight.quiet;
       this.#lives.push(life);
       this.#open.set(flight.id, life);
@@ -380,32 +380,33 @@ export class BranchRecord {
       }
     }
     if (frame.held) about.push(...this.#hold(frame.held, position));
-    if (frame.told.length > 0 && about.length > 0) concerned.set(frame.told, about);
+    if (frame.told.length > 0 && about.length > 0) {
+      // The same may be told of another step, and of other messages.
+      frame.told = [...frame.told];
+      concerned.set(frame.told, about);
+    }
     return beats;
   }
 
   #cut(cuts: Way[], position: number): void {
     this.#cuts.push(position, cuts);
     for (const life of this.#open.values()) {
-      const last = life.cuts.at(-1);
-      const open = last?.to === null;
-      const cut = isCut(life.flight, cuts);
-      if (cut && !open) life.cuts.push({ from: position, to: null });
-      else if (!cut && open) last.to = position;
+      const open = life.cuts.at(-1)?.to === null;
+      if (isCut(life.flight, cuts) !== open) life.cuts = (open ? ended : begun)(life.cuts, position);
     }
   }
 
   /** The messages that are held from now on. */
   #hold(held: readonly FlightId[], position: number): Flight[] {
     const now = new Set(held);
-    const before = new Set(this.#held);
+    const before = new Set(this.#held.at(position));
     const fresh = held.flatMap((id) => (before.has(id) ? [] : this.#open.get(id) ?? []));
-    for (const life of fresh) life.holds.push({ from: position, to: null });
+    for (const life of fresh) life.holds = begun(life.holds, position);
     for (const id of before) {
-      const hold = now.has(id) ? undefined : this.#open.get(id)?.holds.at(-1);
-      if (hold) hold.to = position;
+      const life = this.#open.get(id);
+      if (life && !now.has(id)) life.holds = ended(life.holds, position);
     }
-    this.#held = held;
+    this.#held.push(position, held);
     return fresh.map(({ flight }) => flight);
   }
 
@@ -416,18 +417,11 @@ export class BranchRecord {
     return [...lost, ...this.#open.values()].sort((a, b) => a.sent - b.sent);
   }
 
-  #heldAt(position: number): readonly FlightId[] {
-    for (let at = position; at >= 0; at -= 1) {
-      const held = this.#frames[at]?.held;
-      if (held) return held;
-    }
-    return [];
-  }
-
   #tracks(): Track<unknown>[] {
     return [
       ...this.#servers.values(), ...this.#roles.values(), ...this.#logs.values(),
       ...this.#clients.values(), ...this.#notifications.values(), this.#cuts, this.#faults, this.#told, this.#heard, this.#broken,
+      this.#held, this.#marks,
     ];
   }
 }
@@ -467,10 +461,12 @@ function reopen(
   open.set(life.flight.id, life);
 }
 
+const begun = (all: readonly Hold[], from: number): Hold[] => [...all, { from, to: null }];
+const ended = (all: readonly Hold[], position: number): Hold[] => all.map(({ from, to }) => ({ from, to: to ?? position }));
+
 /** What had begun by then; what ended later has not ended. */
 function upTo(all: readonly Hold[], position: number): Hold[] {
-  const begun = all.filter(({ from }) => from <= position);
-  return begun.map(({ from, to }) => ({ from, to: to !== null && to > position ? null : to }));
+  return all.filter(({ from }) => from <= position).map(({ from, to }) => ({ from, to: to !== null && to > position ? null : to }));
 }
 
 const isCut = ({ from, to }: Flight, cuts: readonly Way[]): boolean =>

@@ -5,7 +5,7 @@ import type { Flight, Host } from "../core/types";
 import type { Times } from "./compare";
 import { serverHost } from "./hosts";
 import type { BranchRecord, Life } from "./record";
-import { gapMs } from "./story";
+import { gapMs, lastNotAfterBy } from "./story";
 
 /** A part of a host's line in which its role stays the same. */
 export type Band = { role: string; from: number; to: number };
@@ -51,8 +51,16 @@ export function spanOf(record: BranchRecord, story: Times, from: number, to: num
 }
 
 /** The messages that were under way somewhere between two positions, in the order of sending. */
-const underWay = ({ lives }: BranchRecord, from: number, to: number): Life[] =>
-  lives.filter(({ sent, end }) => sent <= to && (end === null || end >= from));
+const underWay = (record: BranchRecord, from: number, to: number): Life[] => [
+  ...record.around(from).filter(({ sent, end }) => sent < from && (end === null || end >= from)),
+  ...sentBetween(record, from, to),
+];
+
+/** The messages that were sent from one position up to another. */
+export function sentBetween({ lives }: BranchRecord, from: number, to: number): Life[] {
+  const upTo = (position: number): number => lastNotAfterBy(lives, position, ({ sent }) => sent) + 1;
+  return lives.slice(upTo(from - 1), upTo(to));
+}
 
 function arrowOf({ flight, sent, end, lost, holds, expected }: Life, story: Times): Arrow {
   const from = story.at(sent);

@@ -39,12 +39,15 @@ export type Place = { position: number; fraction: number };
 export type Fold = { story: number; from_us: number; length_us: number; until: number };
 
 /** The index of the last element that is not greater; -1 if all are. */
-export function lastNotAfter(sorted: readonly number[], value: number): number {
+export const lastNotAfter = (sorted: readonly number[], value: number): number => lastNotAfterBy(sorted, value, Number);
+
+/** The same among things that are sorted by a key. */
+export function lastNotAfterBy<T>(sorted: readonly T[], value: number, key: (one: T) => number): number {
   let low = 0;
   let high = sorted.length;
   while (low < high) {
     const middle = (low + high) >>> 1;
-    if ((sorted[middle] ?? Infinity) <= value) low = middle + 1;
+    if (key(sorted[middle] as T) <= value) low = middle + 1;
     else high = middle;
   }
   return low - 1;
