@@ -248,7 +248,8 @@ impl Timeline {
         if self.checkpoints.contains_key(&key) {
             return;
         }
-        if self.checkpoints.len() == CHECKPOINTS_MAX {
+        // Many branches may have theirs at one position, so that one round removes none.
+        while self.checkpoints.len() >= CHECKPOINTS_MAX {
             self.spacing *= 2;
             let spacing = self.spacing;
             self.checkpoints.retain(|(_, at), _| at.is_multiple_of(spacing));

@@ -5,6 +5,7 @@
 #![forbid(unsafe_code)]
 
 mod apt;
+mod arrange;
 mod binary;
 mod install;
 mod limits;

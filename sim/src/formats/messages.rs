@@ -148,8 +148,7 @@ pub struct Answer {
 }
 
 /// A request was carried out.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
-#[serde(into = "DoneForm")]
+#[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Done {
     /// The run as it is now.
     pub view: View,
@@ -415,7 +414,7 @@ impl Answer {
 impl Serialize for Answer {
     fn serialize<S: Serializer>(&self, out: S) -> Result<S::Ok, S::Error> {
         let (ok, done, error) = match &self.result {
-            Ok(done) => (true, Some(done), None),
+            Ok(done) => (true, Some(done.into()), None),
             Err(problem) => (false, None, Some(problem)),
         };
         Form { v: VERSION, id: self.id, body: Outcome { ok, done, error } }.serialize(out)
@@ -468,7 +467,7 @@ struct Form<I, B> {
 struct Outcome<'a> {
     ok: bool,
     #[serde(flatten)]
-    done: Option<&'a Done>,
+    done: Option<DoneForm<'a>>,
     #[serde(skip_serializing_if = "Option::is_none")]
     error: Option<&'a Problem>,
 }
@@ -477,42 +476,39 @@ struct Outcome<'a> {
 #[derive(Serialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 #[cfg_attr(feature = "ts", ts(rename = "Done"))]
-pub(crate) struct DoneForm {
-    view: View,
-    frames: Vec<Frame>,
+pub(crate) struct DoneForm<'a> {
+    view: &'a View,
+    frames: &'a [Frame],
     #[serde(skip_serializing_if = "Option::is_none", serialize_with = "safe")]
     #[cfg_attr(feature = "ts", ts(optional, type = "unknown"))]
-    server: Option<Option<Box<ServerView>>>,
+    server: Option<Option<&'a ServerView>>,
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "ts", ts(optional))]
-    answer: Option<String>,
+    answer: Option<&'a str>,
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "ts", ts(optional))]
     value: Option<bool>,
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "ts", ts(optional))]
-    data: Option<String>,
+    data: Option<&'a str>,
 }
 
-impl From<Done> for DoneForm {
-    fn from(done: Done) -> DoneForm {
+impl<'a> From<&'a Done> for DoneForm<'a> {
+    fn from(done: &'a Done) -> DoneForm<'a> {
         let Done { view, frames, more } = done;
         let form = DoneForm { view, frames, server: None, answer: None, value: None, data: None };
         match more {
             More::Nothing => form,
-            More::Server(server) => DoneForm { server: Some(server), ..form },
+            More::Server(server) => DoneForm { server: Some(server.as_deref()), ..form },
             More::Answer(answer) => DoneForm { answer: Some(answer), ..form },
-            More::Value(value) => DoneForm { value: Some(value), ..form },
+            More::Value(value) => DoneForm { value: Some(*value), ..form },
             More::Data(data) => DoneForm { data: Some(data), ..form },
         }
     }
 }
 
 /// A view without the numbers that JavaScript does not have.
-fn safe<S: Serializer>(
-    server: &Option<Option<Box<ServerView>>>,
-    out: S,
-) -> Result<S::Ok, S::Error> {
+fn safe<S: Serializer>(server: &Option<Option<&ServerView>>, out: S) -> Result<S::Ok, S::Error> {
     let mut value = serde_json::to_value(server).map_err(serde::ser::Error::custom)?;
     drop_wide(&mut value);
     value.serialize(out)

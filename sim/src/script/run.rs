@@ -73,7 +73,7 @@ pub struct Played {
 /// The first line that does not come true. With `check_output` false, output blocks are not
 /// compared.
 pub fn play(script: &Script, check_output: bool) -> Result<Played, Box<RunError>> {
-    play_with(script, check_output, false)
+    play_with(script, check_output, None)
 }
 
 /// The same with the fingerprints of the run: each takes as long as the world is large.
@@ -84,19 +84,19 @@ pub fn play_with_fingerprints(
     script: &Script,
     check_output: bool,
 ) -> Result<Played, Box<RunError>> {
-    play_with(script, check_output, true)
+    play_with(script, check_output, Some(World::fingerprint))
 }
 
 fn play_with(
     script: &Script,
     check_output: bool,
-    fingerprints: bool,
+    fingerprint: Option<fn(&World) -> u64>,
 ) -> Result<Played, Box<RunError>> {
     let at = |line, failure, events| Box::new(RunError { line, failure, events });
     let start = Start::of(script).map_err(|(line, error)| at(line, error.into(), Vec::new()))?;
     let mut player = Player::new(start).map_err(|failure| at(1, failure, Vec::new()))?;
-    player.fingerprints =
-        fingerprints.then(|| SortedMap::from([(0, player.timeline.world().fingerprint())]));
+    player.fingerprint = fingerprint;
+    player.keep_fingerprint();
     let mut last = 1;
     for line in &script.lines {
         last = line.number;
@@ -216,8 +216,10 @@ pub(crate) struct Player {
     events: Vec<TraceEvent>,
     rows: Vec<Row>,
     marks: SortedMap<String, usize>,
-    /// The fingerprints by the position, if they are kept.
-    fingerprints: Option<SortedMap<usize, u64>>,
+    /// What takes fingerprints, if they are kept. A program that keeps none, as the page's module,
+    /// has no code to hash a world.
+    fingerprint: Option<fn(&World) -> u64>,
+    fingerprints: SortedMap<usize, u64>,
     moves: Vec<Move>,
     outputs: SortedMap<u32, Vec<String>>,
     milestones: Vec<Milestone>,
@@ -258,7 +260,8 @@ impl Player {
         let seed = start.given.seed;
         let timeline = Timeline::new(start.given, start.bugs)?;
         Ok(Player {
-            fingerprints: None,
+            fingerprint: None,
+            fingerprints: SortedMap::new(),
             timeline,
             clients: start.clients,
             rules: MessageRules::default(),
@@ -300,7 +303,8 @@ impl Player {
             events: Vec::new(),
             rows,
             marks: SortedMap::from([("start".to_owned(), 0)]),
-            fingerprints: None,
+            fingerprint: None,
+            fingerprints: SortedMap::new(),
             moves: Vec::new(),
             outputs: SortedMap::new(),
             milestones: Vec::new(),
@@ -310,17 +314,21 @@ impl Player {
         }
     }
 
+    fn keep_fingerprint(&mut self) {
+        let position = self.timeline.position();
+        if let Some(fingerprint) = self.fingerprint
+            && (position <= EVERY_FINGERPRINT || position.is_multiple_of(FINGERPRINT_STRIDE))
+        {
+            self.fingerprints.insert(position, fingerprint(self.timeline.world()));
+        }
+    }
+
     /// Takes a step, and those that the rules for messages want after it.
     pub(super) fn apply(&mut self, step: &Step) {
         let mut steps = vec![step.clone()];
         while let Some(step) = steps.pop() {
             let events = self.timeline.apply(&step);
-            let position = self.timeline.position();
-            if let Some(fingerprints) = &mut self.fingerprints
-                && (position <= EVERY_FINGERPRINT || position.is_multiple_of(FINGERPRINT_STRIDE))
-            {
-                fingerprints.insert(position, self.timeline.world().fingerprint());
-            }
+            self.keep_fingerprint();
             steps.extend(self.rules.after(self.timeline.world(), &events));
             self.rows.extend(events.iter().map(Row::of));
             self.events.extend(events);
@@ -460,7 +468,6 @@ impl Player {
     /// The run so far.
     pub(super) fn finish(self) -> Played {
         let Player { timeline, fingerprints, events, moves, outputs, milestones, .. } = self;
-        let fingerprints = fingerprints.unwrap_or_default();
         Played { timeline, fingerprints, events, moves, outputs, milestones }
     }
 
