@@ -77,10 +77,12 @@ export type Lab = {
   close: () => Promise<void>;
 };
 
+export const startBrowser = (): Promise<Browser> => chromium.launch({ executablePath: CHROMIUM, args: FLAGS });
+
 /** Starts a browser and a server for the page, at the root of its host or below `path`. */
 export const launch = async (path = "/", folder = DIST): Promise<Lab> => {
   const server = await serve(folder, path);
-  const browser = await chromium.launch({ executablePath: CHROMIUM, args: FLAGS });
+  const browser = await startBrowser();
   return {
     url: server.url,
     open: (reader = {}, test = { onTestFailed, onTestFinished }) => visit(browser, server.url, reader, test),
@@ -156,7 +158,7 @@ declare global {
 }
 
 /** Runs in the page before anything of its own. */
-const countFrames = (): void => {
+export const countFrames = (): void => {
   window.framesAsked = 0;
   const ask = window.requestAnimationFrame.bind(window);
   window.requestAnimationFrame = (callback) => {

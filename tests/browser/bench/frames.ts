@@ -1,93 +1,72 @@
-// What a frame of the stage costs the main thread: 7 servers, hundreds of messages on their way.
-// Run by hand on a quiet machine: `cd www && npm run bench`. It prints; it holds nobody to a time.
-import type { Page } from "playwright-core";
-import { test } from "vitest";
+// What a frame of the stage costs with hundreds of messages on their way.
+import { pausedTab, type Tab } from "./tab";
+import type { Row } from "./table";
 
-import { launch } from "../harness";
-import { opened } from "../reader";
+const WATCH_MS = 3_000;
 
-const CLIENTS = ["c1", "c2", "c3"];
-/** Writes that each client has under way at once. */
-const WRITES = 70;
-/** Enough to see the writes on their way to the leader, and then its proposals to everyone. */
-const WINDOWS = 12;
-const WINDOW_MS = 1500;
-
-const SCRIPT = `zablab script 1
-given servers 7
-given delay 900ms
-given clients ${CLIENTS.join(" ")}
-`;
-
-/** Plays until the ensemble stands and its clients are connected, then gives them work. */
-const load = async (page: Page): Promise<void> => {
-  const acts = ["start all", ...CLIENTS.map((client, i) => `${client}: connect ${i + 1} timeout 30s`)];
-  await page.evaluate(async ({ script, begin }) => {
-    const { lab } = window.zablab;
-    lab.pause();
-    await lab.open(script, begin);
-    lab.setSpeed(4);
-    lab.play();
-  }, { script: SCRIPT, begin: acts });
-  await page.waitForFunction(
-    () => window.zablab.lab.picture?.clients.every((client) => client.state === "Connected"),
-    undefined,
-    { timeout: 120_000 },
-  );
-  await page.evaluate(async ({ clients, writes }) => {
-    const { lab } = window.zablab;
-    for (const client of clients) await lab.act(`${client}: create /${client} times ${writes}`);
-    lab.setSpeed(1);
-    lab.play();
-  }, { clients: CLIENTS, writes: WRITES });
-};
-
-type Window_ = { frames: number; least: number; most: number };
-
-/** Counts frames for a while, and the messages that they showed. */
-const watch = (page: Page): Promise<Window_> =>
-  page.evaluate(
-    (ms) =>
-      new Promise<Window_>((done) => {
-        const end = performance.now() + ms;
-        const seen = { frames: 0, least: Infinity, most: 0 };
-        const frame = (): void => {
-          const flights = window.zablab.lab.picture?.flights.length ?? 0;
-          seen.frames += 1;
-          seen.least = Math.min(seen.least, flights);
-          seen.most = Math.max(seen.most, flights);
-          if (performance.now() < end) requestAnimationFrame(frame);
-          else done(seen);
-        };
-        requestAnimationFrame(frame);
-      }),
-    WINDOW_MS,
-  );
-
-test("frames", async () => {
-  const lab = await launch();
-  const { page } = await lab.open({ calm: true, greeted: true });
-  await opened(page);
-  // Only now: one who wants less motion has the run wait at its start.
-  await page.emulateMedia({ reducedMotion: "no-preference" });
-  await load(page);
-
-  const devtools = await page.context().newCDPSession(page);
-  // The time of the thread, not of the clock: others may use the machine.
-  await devtools.send("Performance.enable", { timeDomain: "threadTicks" });
-  const spent = async (): Promise<Record<string, number>> => {
-    const { metrics } = await devtools.send("Performance.getMetrics");
-    return Object.fromEntries(metrics.map(({ name, value }) => [name, value]));
+/** Gives clients so much work that this many messages are under way between the servers; the step from which on they are. */
+const crowd = (tab: Tab, servers: number, messages: number): Promise<number> => tab.page.evaluate(async ({ servers, messages }) => {
+  const { lab } = window.zablab;
+  const clients = ["c1", "c2", "c3"];
+  const until = async (holds: () => boolean | undefined): Promise<void> => {
+    while (!holds()) if (!await lab.stepForward() || lab.cursor.position > 20_000) throw new Error("the stage does not fill");
   };
-  console.log("messages   frames  main thread a frame, of it script");
-  for (let i = 0; i < WINDOWS; i += 1) {
-    const before = await spent();
-    const { frames, least, most } = await watch(page);
-    const after = await spent();
-    const ms = (name: string): string =>
-      ((1000 * ((after[name] ?? 0) - (before[name] ?? 0))) / frames).toFixed(1).padStart(6);
-    const shown = `${least}-${most}`.padEnd(8);
-    console.log(`${shown} ${String(frames).padStart(8)} ${ms("TaskDuration")} ms ${ms("ScriptDuration")} ms`);
-  }
-  await lab.close();
-}, 300_000);
+  await lab.open(
+    `zablab script 1\ngiven servers ${servers}\ngiven delay 150ms\ngiven jitter 40ms\n`,
+    ["start all", ...clients.map((client, index) => `${client}: connect ${index + 1} timeout 30s`)],
+  );
+  await until(() => lab.picture?.clients.every(({ state }) => state === "Connected"));
+  const writes = Math.ceil((1.1 * messages) / (servers - 1) / clients.length);
+  for (const client of clients) await lab.act(`${client}: create /${client} sequential times ${writes}`);
+  await until(() => (lab.picture?.flights.length ?? 0) >= messages);
+  // While one reads a sentence nothing moves, and a frame costs nothing.
+  lab.setReading(() => 0);
+  return lab.cursor.position;
+}, { servers, messages });
+
+/** Plays from there for a while, and again whenever there are fewer messages. */
+async function watch(tab: Tab, from: number, messages: number): Promise<{ fps: number; ms: number }> {
+  let count = 0;
+  const cost = await tab.cost(async () => {
+    count = await tab.page.evaluate(async ({ from, messages, ms }) => {
+      const { lab } = window.zablab;
+      lab.seekPosition(from);
+      lab.play();
+      let count = 0;
+      for (const end = performance.now() + ms; performance.now() < end; count += 1) {
+        await new Promise(requestAnimationFrame);
+        if (!lab.playing) throw new Error("it does not play");
+        if ((lab.picture?.flights.length ?? 0) < messages) lab.seekPosition(from);
+      }
+      lab.pause();
+      return count;
+    }, { from, messages, ms: WATCH_MS });
+  });
+  return { fps: (1000 * count) / WATCH_MS, ms: cost / count };
+}
+
+async function measure(servers: number, messages: number, { slower = 1, deviceScaleFactor = 1 } = {}): Promise<{ fps: number; ms: number }> {
+  const tab = await pausedTab({ deviceScaleFactor });
+  const from = await crowd(tab, servers, messages);
+  // The first time, code is loaded and compiled.
+  await watch(tab, from, messages);
+  await tab.slowDown(slower);
+  const seen = await watch(tab, from, messages);
+  await tab.close();
+  return seen;
+}
+
+export async function frames(): Promise<Row[]> {
+  const plain = await measure(7, 200);
+  const slow = await measure(7, 200, { slower: 4 });
+  const dense = await measure(7, 200, { deviceScaleFactor: 2 });
+  const full = await measure(9, 1_000);
+  return [
+    { measure: "7 servers, 200 messages", figure: plain.fps, unit: "fps" },
+    { measure: "7 servers, 200 messages: a frame", figure: plain.ms, unit: "ms", most: 8 },
+    { measure: "7 servers, 200 messages: processor 4 times slower", figure: slow.fps, unit: "fps", least: 45 },
+    { measure: "7 servers, 200 messages: scale 2", figure: dense.fps, unit: "fps", least: 30 },
+    { measure: "9 servers, 1,000 messages", figure: full.fps, unit: "fps", least: 45 },
+    { measure: "9 servers, 1,000 messages: a frame", figure: full.ms, unit: "ms" },
+  ];
+}

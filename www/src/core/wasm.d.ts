@@ -2,7 +2,7 @@
 declare module "*/zablab_wasm.js" {
   import type { Answer } from "./types";
 
-  export default function init(from: { module_or_path: Response }): Promise<unknown>;
+  export default function init(from: { module_or_path: Response }): Promise<{ memory: WebAssembly.Memory }>;
 
   /** What a panic said; after one nothing else can be asked. */
   export function lastPanic(): string | undefined;

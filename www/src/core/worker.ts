@@ -32,7 +32,9 @@ const words = (error: unknown) => error instanceof Error ? error.message : Strin
 
 const core = fetchModule()
   .then((response) => init({ module_or_path: response }))
-  .then(() => {
+  .then(({ memory }) => {
+    // For whoever measures it.
+    Object.assign(self, { memory });
     const made = new Core();
     post({ is: "ready" });
     return made;

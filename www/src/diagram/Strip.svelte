@@ -147,7 +147,7 @@
   <svg {width} height={height + 22} aria-hidden="true">
     <defs>
       <!-- What comes later is not known yet. -->
-      <clipPath id="{id}-seen"><rect x="-9" y="0" width={Math.max(0, (seen - left) * scale) + 9} height={height + 22} /></clipPath>
+      <clipPath id="{id}-seen"><rect x="-9" y="0" width={Math.min(width, Math.max(0, (seen - left) * scale)) + 9} height={height + 22} /></clipPath>
     </defs>
     <g transform="translate({shift} 0)">
       {#each labels as { story, at_us } (story)}
@@ -159,6 +159,8 @@
         <text class="when" x={xOf(story) - 8} y={height + 15}>{t("time.seconds", { seconds: Math.round(length_us / 1_000_000) })}</text>
       {/each}
     </g>
+    {#if fork !== null}<path class="from" d="M{Math.round((fork - left) * scale)} 0V{height}" />{/if}
+    <path class="now" class:echo d="M{Math.round((now - left) * scale)} 0V{height}" />
     <g clip-path="url(#{id}-seen)">
       <g transform="translate({shift} 0)">
         {#if marked}<path class="marked" d="M{xOf(marked.story)} 0V{height}" />{/if}
@@ -192,8 +194,6 @@
         <Signs {course} {rows} {from} {to} {scale} {far} />
       </g>
     </g>
-    {#if fork !== null}<path class="from" d="M{Math.round((fork - left) * scale)} 0V{height}" />{/if}
-    <path class="now" class:echo d="M{Math.round((now - left) * scale)} 0V{height}" />
   </svg>
 </div>
 

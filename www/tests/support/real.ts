@@ -9,9 +9,8 @@ export const loadCore = async (): Promise<void> => {
   await init({ module_or_path: await readFile(new URL("../../src/core/wasm/zablab_wasm_bg.wasm", import.meta.url)) });
 };
 
-/** A new core that answers at once. */
-export function realPort(): Port {
-  const core = new Core();
+/** A core, by default a new one, that answers at once. */
+export function realPort(core = new Core()): Port {
   let receive: (message: FromWorker) => void = () => undefined;
   return {
     send: (request) => queueMicrotask(() => receive({ is: "answer", answer: core.handle(request) })),

@@ -1,0 +1,31 @@
+// Measures the built page against its budgets, and prints one table: `npm run bench` in www/, or `npm run bench -- -t seek`
+// for one part. It wants a quiet machine, and fails only if it cannot measure. The method is in docs/verification.md.
+import { afterAll, describe, test } from "vitest";
+
+import { core } from "./core";
+import { frames } from "./frames";
+import { idle, input } from "./input";
+import { load, size } from "./load";
+import { diagram, link, type Long, memory, openLong, seek } from "./long";
+import { RUNS } from "./runs";
+import { type Row, table } from "./table";
+
+const rows: Row[] = [];
+afterAll(() => { console.log(`\n${table(rows)}`); });
+
+for (const [name, measure] of Object.entries({ size, load, frames, core, input, idle })) {
+  test(name, async () => { rows.push(...await measure()); });
+}
+
+for (const [run, moves] of Object.entries(RUNS)) {
+  describe(run, () => {
+    let long: Long | undefined;
+    afterAll(() => long?.tab.close());
+    for (const [name, measure] of Object.entries({ link, memory, seek, diagram })) {
+      test(name, async () => {
+        long ??= await openLong(moves);
+        rows.push(...(await measure(long)).map((row) => ({ ...row, measure: `${run} run: ${row.measure}` })));
+      });
+    }
+  });
+}

@@ -1,0 +1,52 @@
+// What a first visit has to load, and how long it waits on a slow network with a slow processor.
+import { spawnSync } from "node:child_process";
+
+import { DIST } from "../harness";
+import { slowHost } from "./slow-host";
+import { newTab } from "./tab";
+import type { Row } from "./table";
+
+/** So long after the page is ready, shifts of its layout still count. */
+const SETTLE_MS = 2_000;
+
+/** What `npm run size` says; of the parts that are loaded later only the largest. */
+export function size(): Row[] {
+  const { stdout, stderr } = spawnSync(process.execPath, [`${DIST}/../tools/size.js`], { encoding: "utf8" });
+  const rows = [...stdout.matchAll(/^(.+?) +([\d.]+) kB (\w+) +of +([\d.]+)/gm)]
+    .map(([, what, figure, how, most]) => ({ measure: `${what}, ${how}`, figure: Number(figure), unit: "kB", most: Number(most) }));
+  const later = rows.filter(({ measure }) => measure.startsWith("later:")).sort((a, b) => b.figure - a.figure);
+  if (!later[0]) throw new Error(`no sizes: ${stdout}${stderr}`);
+  return [...rows.filter((row) => !later.includes(row)), { ...later[0], measure: "largest script that is loaded later, gzip" }];
+}
+
+/** Seconds until something is painted and until a button is there; and the sum of all shifts. */
+async function visit(route: string, button: string): Promise<{ paint: number; ready: number; shift: number }> {
+  const tab = await newTab({}, await slowHost());
+  await tab.slowDown(4);
+  await tab.go(route);
+  const found = await tab.page.waitForFunction((button) => document.querySelector(button) && performance.now(), button, { polling: 20 });
+  const ready = Number(await found.jsonValue()) / 1000;
+  await tab.page.waitForTimeout(SETTLE_MS);
+  const seen = await tab.page.evaluate(() => {
+    const observer = new PerformanceObserver(() => undefined);
+    observer.observe({ type: "layout-shift", buffered: true });
+    return {
+      paint: (performance.getEntriesByName("first-contentful-paint")[0]?.startTime ?? NaN) / 1000,
+      shift: observer.takeRecords().reduce((sum, entry) => sum + Number(Reflect.get(entry, "value")), 0),
+    };
+  });
+  await tab.close();
+  return { ...seen, ready };
+}
+
+export async function load(): Promise<Row[]> {
+  const lab = await visit("", "button[data-host=s1]");
+  const lesson = await visit("#/lesson/el-1", ".lesson button");
+  return [
+    { measure: "slow visit: first contentful paint", figure: Math.max(lab.paint, lesson.paint), unit: "s", most: 1 },
+    { measure: "slow visit: the first run is there", figure: lab.ready, unit: "s", most: 2.5 },
+    { measure: "slow visit: a lesson is there", figure: lesson.ready, unit: "s", most: 2.5 },
+    { measure: "slow visit: layout shift, first run", figure: lab.shift, unit: "", most: 0.02 },
+    { measure: "slow visit: layout shift, lesson", figure: lesson.shift, unit: "", most: 0.02 },
+  ];
+}

@@ -1,0 +1,96 @@
+// A page with a long run: opening its link, its memory, seeking in it, and its space-time diagram.
+import { waitFor } from "../harness";
+import { linkOf, STEPS } from "./runs";
+import { newTab, type Tab } from "./tab";
+import { quantile, type Row } from "./table";
+
+const MB = 1e6;
+const SEEKS = 60;
+/** Frames that are drawn at each zoom, and the story time from one to the next: it plays at four times the speed. */
+const DRAWS = 40;
+const DRAW_MS = 4_000 / 60;
+
+/** With the milliseconds from the navigation to its moment, and to all its steps. */
+export type Long = { tab: Tab; shown: number; whole: number };
+
+export async function openLong(run: string): Promise<Long> {
+  const link = await linkOf(run);
+  const tab = await newTab();
+  const { page } = tab;
+  await tab.go(link);
+  const shown = await page.waitForFunction(() => document.querySelector("[data-host=s1]") && performance.now(), undefined, { polling: 20 });
+  const whole = await page.waitForFunction((steps) => window.zablab.lab.cursor.position === steps && performance.now(), STEPS, { polling: 100 });
+  // The page writes the run down for a reload, which takes time and memory, too.
+  await waitFor(page, () => window.sessionStorage.getItem("zablab.run"));
+  return { tab, shown: Number(await shown.jsonValue()), whole: Number(await whole.jsonValue()) };
+}
+
+export const link = ({ shown, whole }: Long): Row[] => [
+  { measure: "its link shows the moment", figure: shown / 1000, unit: "s", most: 3 },
+  { measure: "all steps are there", figure: whole / 1000, unit: "s" },
+];
+
+export async function memory({ tab }: Long): Promise<Row[]> {
+  await tab.devtools.send("HeapProfiler.collectGarbage");
+  const { usedSize, embedderHeapUsedSize, backingStorageSize } = await tab.devtools.send("Runtime.getHeapUsage");
+  const module = await tab.page.workers()[0]?.evaluate(() => (Reflect.get(self, "memory") as WebAssembly.Memory).buffer.byteLength) ?? NaN;
+  return [
+    { measure: "memory of page and module", figure: (usedSize + embedderHeapUsedSize + backingStorageSize + module) / MB, unit: "MB", most: 150 },
+    { measure: "memory of the module alone", figure: module / MB, unit: "MB" },
+    { measure: "memory of the whole process", figure: await tab.resident() / MB, unit: "MB" },
+  ];
+}
+
+/** Steps all over the run, each far from the one before. */
+const scattered = (index: number): number => Math.floor((((index + 1) * 0.618034) % 1) * STEPS);
+const goTo = (tab: Tab, position: number): Promise<void> => tab.page.evaluate((to) => window.zablab.lab.seekPosition(to), position);
+
+export async function seek({ tab }: Long): Promise<Row[]> {
+  const costs = [];
+  for (let index = 0; index < SEEKS; index += 1) costs.push(await tab.cost(() => goTo(tab, scattered(index))));
+  return [
+    { measure: "seek, p95", figure: quantile(costs, 0.95), unit: "ms", most: 100 },
+    { measure: "seek, worst", figure: quantile(costs, 1), unit: "ms", most: 250 },
+  ];
+}
+
+/** What each frame of the whole page costs while time passes in the middle of the run. */
+async function draws(tab: Tab): Promise<number[]> {
+  await goTo(tab, STEPS / 2);
+  await tab.painted();
+  const costs = [];
+  for (let index = 0; index < DRAWS; index += 1) {
+    costs.push(await tab.cost(() => tab.page.evaluate((ms) => window.zablab.lab.seekStory(window.zablab.lab.storyNow + ms), DRAW_MS)));
+  }
+  return costs;
+}
+
+export async function diagram({ tab }: Long): Promise<Row[]> {
+  const { page } = tab;
+  // The first time, code is compiled.
+  await draws(tab);
+  const without = await draws(tab);
+  const open = await tab.cost(async () => {
+    await page.keyboard.press("s");
+    await waitFor(page, () => document.querySelector(".strip .tick"));
+  });
+  /** False if it goes no further. */
+  const zoom = (end: "first" | "last"): Promise<boolean> => page.evaluate((end) => {
+    const button = document.querySelector<HTMLElement>(`.diagram .zoom button:${end}-child`);
+    if (!button) throw new Error("the diagram has no zoom");
+    const can = button.ariaDisabled !== "true";
+    button.click();
+    return can;
+  }, end);
+  while (await zoom("last")) await tab.painted();
+  const [moving, anew]: [number[], number[]] = [[], []];
+  do {
+    moving.push(quantile((await draws(tab)).map((cost, index) => cost - (without[index] ?? NaN)), 0.95));
+    anew.push(await tab.cost(() => goTo(tab, scattered(anew.length))));
+  } while (await zoom("first"));
+  return [
+    { measure: "diagram, first open", figure: open, unit: "ms", most: 200 },
+    { measure: "diagram, a frame, p95 at the worst zoom", figure: Math.max(...moving), unit: "ms", most: 6 },
+    { measure: "diagram, seek at the worst zoom", figure: Math.max(...anew), unit: "ms", most: 250 },
+  ];
+}

@@ -1,0 +1,48 @@
+// The long runs that are measured, and the core in Node that makes links of them.
+import { deflateRawSync } from "node:zlib";
+
+import type { Answer, Done, Request } from "../../../www/src/core/types";
+import { Core } from "../../../www/src/core/wasm/zablab_wasm.js";
+import { loadCore } from "../../../www/tests/support/real";
+
+export const STEPS = 100_000;
+const ROUNDS = 500;
+
+/** Two writes and a read; now and then a server crashes, and comes back in the next round. */
+const round = (number: number): string => [
+  ...(number % 25 === 10 ? [`crash ${5 - (Math.floor(number / 25) % 5)}`] : []),
+  ...(number % 25 === 11 ? ["start all"] : []),
+  `c1: create /n${number % 50}`, `c2: set /n${number % 50} "${number}"`, `c3: get /n${number % 50} watch`, `auto ${STEPS / ROUNDS}`,
+].join("\n");
+
+export const RUNS = {
+  quiet: `given servers 3\nbranch\nstart all\nc1: connect 1,2,3\nauto ${STEPS}\n`,
+  busy: [
+    "given servers 5", "branch", "start all", "c1: connect 1,2,3", "c2: connect 2,3,4", "c3: connect 3,4,5",
+    ...Array.from({ length: ROUNDS }, (_, number) => round(number)), "",
+  ].join("\n"),
+};
+
+export function ask(core: Core, request: Request): Done {
+  const answer = core.handle({ v: 1, id: 1, ...request }) as Answer;
+  if (!answer.ok) throw new Error(answer.error.message);
+  return answer;
+}
+
+export async function newCore(): Promise<Core> {
+  await loadCore();
+  return new Core();
+}
+
+/** The link to step `STEPS` of a run (docs/formats.md, section 2). The core adds the hash. */
+export async function linkOf(run: string): Promise<string> {
+  const content = Buffer.from(`zablab run 1\ncore 0.1.0\n${run}cursor 0 0\nhash ${"0".repeat(16)}\n`);
+  const head = Buffer.from("ZLAB\x01\0\0\0\0");
+  head.writeUInt32BE(content.length, 5);
+  const core = await newCore();
+  ask(core, { do: "open", link: `#/lab/z1.${Buffer.concat([head, deflateRawSync(content)]).toString("base64url")}` });
+  ask(core, { do: "seek", branch: 0, position: STEPS, forget: true });
+  const { data = "" } = ask(core, { do: "export", as: "zlab" });
+  core.free();
+  return data;
+}

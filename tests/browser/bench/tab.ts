@@ -1,0 +1,64 @@
+// The page in a browser of its own, with the instruments of the debugger.
+import { readFile } from "node:fs/promises";
+
+import type { BrowserContextOptions } from "playwright-core";
+
+import { DIST, SIZES, startBrowser } from "../harness";
+import { type FileServer, serve } from "../server";
+
+const PATIENCE_MS = 300_000;
+
+export type Tab = Awaited<ReturnType<typeof newTab>>;
+
+/** Nothing is loaded yet. */
+export async function newTab(options: BrowserContextOptions = {}, host?: FileServer) {
+  const server = host ?? await serve(DIST, "/");
+  const browser = await startBrowser();
+  const page = await browser.newPage({ viewport: SIZES.desktop, locale: "en", ...options });
+  page.setDefaultTimeout(PATIENCE_MS);
+  // Else all files would be loaded once more in the middle of a measurement.
+  await page.addInitScript(() => { Reflect.deleteProperty(Navigator.prototype, "serviceWorker"); });
+  const devtools = await page.context().newCDPSession(page);
+  await devtools.send("Performance.enable", { timeDomain: "threadTicks" });
+  const metric = async (wanted: string): Promise<number> =>
+    (await devtools.send("Performance.getMetrics")).metrics.find(({ name }) => name === wanted)?.value ?? NaN;
+  const painted = (): Promise<void> =>
+    page.evaluate(() => new Promise<void>((done) => { requestAnimationFrame(() => setTimeout(done)); }));
+
+  return {
+    page, devtools, metric, painted,
+    go: (route = "") => page.goto(server.url + route, { waitUntil: "commit" }),
+    slowDown: (rate: number) => devtools.send("Emulation.setCPUThrottlingRate", { rate }),
+
+    /** Milliseconds that the main thread works for something, until it is painted. Others may use the machine meanwhile. */
+    async cost(work: () => Promise<unknown>): Promise<number> {
+      const before = await metric("TaskDuration");
+      await work();
+      await painted();
+      return 1000 * (await metric("TaskDuration") - before);
+    },
+
+    /** Bytes that the processes of the page, with its worker, have to themselves. Linux only. */
+    async resident(): Promise<number> {
+      const { processInfo } = await (await browser.newBrowserCDPSession()).send("SystemInfo.getProcessInfo");
+      const states = await Promise.all(processInfo.filter(({ type }) => type === "renderer").map(({ id }) => readFile(`/proc/${id}/status`, "utf8").catch(() => "")));
+      return 1024 * Math.max(...states.map((state) => Number(/RssAnon:\s*(\d+)/.exec(state)?.[1] ?? 0)));
+    },
+
+    async close(): Promise<void> {
+      await browser.close();
+      await server.close();
+    },
+  };
+}
+
+/** The lab as one finds it who has been there before, paused. */
+export async function pausedTab(options: BrowserContextOptions = {}): Promise<Tab> {
+  const tab = await newTab(options);
+  await tab.page.addInitScript(() => window.localStorage.setItem("zablab.first", "closed"));
+  await tab.go();
+  await tab.page.locator("#pane").waitFor();
+  await tab.page.waitForFunction(() => window.zablab.lab.status === "ready" && window.zablab.lab.playing);
+  await tab.page.evaluate(() => window.zablab.lab.pause());
+  return tab;
+}

@@ -1,0 +1,120 @@
+// However one comes to a moment, it is the one that was seen first: by stepping back, by scrubbing, by playing again from the
+// start, or by a link in another core. `ZABLAB_RUNS` says in how many random runs, and `ZABLAB_SEED` from which seed on.
+import { createHash } from "node:crypto";
+
+import { beforeAll, expect, test } from "vitest";
+
+import type { Done, Request } from "../src/core/types";
+import { Core } from "../src/core/wasm/zablab_wasm.js";
+import { Lab } from "../src/model/lab.svelte";
+import type { Cursor } from "../src/model/picture";
+import { loadCore, realPort } from "./support/real";
+import { begin, Dice, wander } from "./support/wander";
+
+beforeAll(loadCore);
+
+const RUNS = Number(process.env["ZABLAB_RUNS"] ?? 20);
+const SEED = Number(process.env["ZABLAB_SEED"] ?? 1);
+const MOMENTS = 10;
+
+/** A page with a core of its own. */
+class Page {
+  readonly core = new Core();
+  readonly lab = new Lab(realPort(this.core));
+
+  constructor(heartbeats: boolean) {
+    this.lab.showHeartbeats = heartbeats;
+  }
+
+  /** What the page shows, and the hash of all that the core tells of its servers there. */
+  async look() {
+    const { lab } = this;
+    await idle();
+    // Any question takes the core to the cursor, from the nearest copy of the world.
+    await lab.check("1 == 1", lab.cursor);
+    const { now_us, position, servers } = this.#ask({ do: "view" }).view;
+    expect(position).toBe(lab.cursor.position);
+    const state = JSON.stringify([now_us, servers.map(({ sid }) => this.#ask({ do: "view", server: sid }).server)]);
+    if (!lab.picture) throw new Error("nothing is open");
+    return { hash: createHash("sha256").update(state).digest("hex"), picture: structuredClone(lab.picture) };
+  }
+
+  async close(): Promise<void> {
+    await idle();
+    this.lab.dispose();
+    this.core.free();
+  }
+
+  #ask(request: Request): Done {
+    return this.core.handle({ v: 1, id: 0, ...request }) as Done;
+  }
+}
+
+/** The core has run ahead as far as it is going to. */
+const idle = (): Promise<void> => new Promise((done) => { setImmediate(done); });
+
+type Sight = Awaited<ReturnType<Page["look"]>>;
+
+/**
+ * Without what depends on story time: how far messages have come, and what is still fading. An act is drawn when the reader
+ * did it, and changes when the messages arrive that are under way; a link knows only simulated time.
+ */
+const untimed = ({ hash, picture }: Sight) => ({
+  hash, ...picture, cursor: picture.cursor.position, fresh: null,
+  flights: picture.flights.filter(({ lost }) => !lost).map((flight) => ({ ...flight, progress: null })),
+});
+
+const WAYS: Record<string, (lab: Lab, to: Cursor, dice: Dice) => Promise<void> | void> = {
+  "step back"(lab, { position }) {
+    lab.toEnd();
+    while (lab.cursor.position > position || lab.cursor.fraction > 0) lab.stepBack();
+  },
+  scrub(lab, to, dice) {
+    lab.seekStory(dice.share() * lab.duration);
+    lab.seekStory(lab.course?.story.of(to) ?? 0);
+  },
+  async replay(lab, { position }) {
+    lab.toStart();
+    while (lab.cursor.position < position) expect(await lab.stepForward()).toBe(true);
+  },
+};
+
+test.each(Array.from({ length: RUNS }, (_, index) => SEED + index))("every way leads to the same moments of run %i", async (seed) => {
+  const dice = new Dice(seed);
+  const heartbeats = dice.below(4) === 0;
+  const page = new Page(heartbeats);
+  const { lab } = page;
+  expect(await begin(lab, dice)).toBe(true);
+  const seen: Sight[] = [];
+  while (seen.length < MOMENTS) {
+    for (let steps = 1 + dice.below(16); steps > 0; steps -= 1) await lab.stepForward();
+    seen.push(await page.look());
+    await wander(lab, dice);
+  }
+
+  for (const first of seen) {
+    const { cursor } = first.picture;
+    const where = `step ${cursor.position} of branch ${cursor.branch}`;
+    let again: Sight | undefined;
+    for (const [way, go] of Object.entries(WAYS)) {
+      // From somewhere else, for the core, too.
+      await lab.switchBranch(dice.one(lab.lanes).id);
+      lab.seekStory(dice.share() * lab.duration);
+      await page.look();
+      await lab.switchBranch(cursor.branch);
+      await go(lab, cursor, dice);
+      const now = await page.look();
+      if (again) expect(now, `${way} to ${where}`).toEqual(again);
+      else expect(untimed(now), `${way} to ${where}`).toEqual(untimed(first));
+      again = now;
+    }
+
+    const other = new Page(heartbeats);
+    expect(await other.lab.openLink((await lab.exportAs("zlab"))?.text ?? ""), `link to ${where}`).toBe(true);
+    // It would say so if the hash of the whole trace were another one.
+    expect(other.lab.problem, `link to ${where}`).toBeNull();
+    expect(untimed(await other.look()), `link to ${where}`).toEqual(untimed(first));
+    await other.close();
+  }
+  await page.close();
+});

@@ -1,0 +1,71 @@
+// A reader who does things at random: plays, scrubs, breaks and mends, undoes, and changes branches. A seed decides it all.
+import type { Lab } from "../../src/model/lab.svelte";
+import { PAXOS_DEFAULT, PAXOS_PRESETS, paxosActs, paxosScript } from "../../src/shell/paxos-presets";
+import { actsOf, DEFAULT, scriptOf } from "../../src/shell/presets";
+
+export class Dice {
+  #state: number;
+
+  constructor(seed: number) {
+    this.#state = Math.imul(seed, 0x9e3779b1);
+  }
+
+  /** From 0 to below 1. */
+  share(): number {
+    this.#state = (Math.imul(this.#state, 1664525) + 1013904223) >>> 0;
+    return this.#state / 2 ** 32;
+  }
+
+  below(count: number): number {
+    return Math.floor(this.share() * count);
+  }
+
+  one<T>(all: readonly T[]): T {
+    const one = all[this.below(all.length)];
+    if (one === undefined) throw new Error("nothing to choose from");
+    return one;
+  }
+}
+
+/** Opens an ensemble, or now and then Paxos. */
+export function begin(lab: Lab, dice: Dice): Promise<boolean> {
+  const seed = dice.below(1000);
+  const timing = dice.one(["", "", "given jitter 8ms\n", "given chooser random\n"]);
+  if (dice.below(8) === 0) {
+    const choice = { ...PAXOS_DEFAULT, seed, preset: dice.one(PAXOS_PRESETS) };
+    return lab.open(paxosScript(choice) + timing, paxosActs(choice));
+  }
+  const choice = {
+    ...DEFAULT, seed, servers: dice.one([3, 3, 4, 5]), observer: dice.below(4) === 0, clients: 2, election: dice.one([0, 1, 2, 3, 3, 3, 3, 3] as const),
+  };
+  return lab.open(scriptOf(choice) + timing, actsOf(choice));
+}
+
+/** Does one thing. The core may refuse it, as it refuses a reader. */
+export async function wander(lab: Lab, dice: Dice): Promise<void> {
+  const inThePast = (): Promise<boolean> => {
+    lab.seekStory(lab.duration * (1 - dice.share() ** 3));
+    return act(lab, dice);
+  };
+  const here = (): Promise<boolean> => act(lab, dice);
+  await dice.one([here, here, here, inThePast, inThePast, () => lab.undo(), () => lab.switchBranch(dice.one(lab.lanes).id)])();
+}
+
+function act(lab: Lab, dice: Dice): Promise<boolean> {
+  const { servers = [], clients = [], flights = [] } = lab.picture ?? {};
+  if (flights.length > 0 && dice.below(3) === 0) {
+    const { flight, held } = dice.one(flights);
+    return lab.step(held ? `release ${flight.lane}` : `${dice.one(["hold", "lose", "deliver"])} ${flight.id}`);
+  }
+  const names = servers.map(({ sid, paxos }) => paxos?.name ?? String(sid));
+  const a = dice.one(names);
+  const b = dice.one(names.filter((name) => name !== a));
+  const faults = [
+    `crash ${a}`, `crash ${a} keep all`, "start all", "start all", `cut ${a} from ${b}`, `cut ${a}->${b}`, "heal", "heal", `delay ${a}->${b} 300ms`,
+    `slow-disk ${a} 200ms`, `fail-disk ${a}`, `pause ${a}`, "resume all",
+  ];
+  if (clients.length === 0) return lab.act(dice.one([dice.one(faults), `P${1 + dice.below(2)}: propose "v${dice.below(9)}"`]));
+  const rules = [`hold ${a}->${b} PROPOSAL`, `lose ${a}->${b} ACK`, "release"];
+  const asks = ["create /a", "create /e ephemeral", "create /s sequential times 3", "set /a \"x\"", "exists /a watch", "delete /a", "lock /l", "crash", `connect ${a}`];
+  return lab.act(dice.one([dice.one([...faults, ...rules]), `${dice.one(clients).name}: ${dice.one(asks)}`]));
+}
