@@ -4,7 +4,7 @@ import { svelte } from "@sveltejs/vite-plugin-svelte";
 import { defineConfig } from "vitest/config";
 
 import { offline } from "./tools/offline.ts";
-import { atOnce, compressed, firstRun, plainImports, policy } from "./tools/plugins.ts";
+import { atOnce, compressed, firstRun, noHydration, plainImports, policy } from "./tools/plugins.ts";
 
 /**
  * What is needed at once is two files: the early script, which runs while the other is on its way, and
@@ -18,7 +18,7 @@ const CHUNKS = [
 // Every address is relative: the folder that comes out works from any sub-path.
 export default defineConfig({
   base: "./",
-  plugins: [svelte(), policy, firstRun, atOnce, plainImports, offline, compressed],
+  plugins: [svelte(), policy, firstRun, atOnce, plainImports, noHydration, offline, compressed],
   worker: { format: "es" },
   build: {
     target: "es2022",
@@ -29,8 +29,13 @@ export default defineConfig({
     // later would bring a list of what it needs.
     modulePreload: false,
     cssCodeSplit: false,
-    // That compressing takes half of the time is no fault.
-    rolldownOptions: { output: { codeSplitting: { groups: CHUNKS } }, checks: { bundlerTimings: false, pluginTimings: false } },
+    rolldownOptions: {
+      output: { codeSplitting: { groups: CHUNKS } },
+      // Else all of Svelte that any part uses is in the first script, as its index imports it.
+      treeshake: { moduleSideEffects: [{ test: /svelte\/src\/internal\/client\//, sideEffects: false }] },
+      // That compressing takes half of the time is no fault.
+      checks: { bundlerTimings: false, pluginTimings: false },
+    },
   },
   test: { include: ["tests/**/*.test.ts"], environment: "node", testTimeout: 30_000 },
 });

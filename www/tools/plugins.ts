@@ -73,6 +73,19 @@ export const plainImports: Plugin = {
   load: (id) => (id === PRELOADER ? "export const __vitePreload = (load) => load();" : undefined),
 };
 
+/**
+ * The page is never rendered on a server. The bundler does not see that Svelte's flag for this stays false, and keeps all
+ * the code that takes over such a page.
+ */
+export const noHydration: Plugin = {
+  name: "no-hydration",
+  apply: "build",
+  transform: {
+    filter: { id: /svelte\/src\/internal\/client\/dom\/hydration\.js$/ },
+    handler: (code) => code.replace("export let hydrating = false", "export const hydrating = false").replace("hydrating = value;", ""),
+  },
+};
+
 const small = {
   br: (bytes: Buffer) => promisify(brotliCompress)(bytes, {
     params: { [constants.BROTLI_PARAM_QUALITY]: 11, [constants.BROTLI_PARAM_SIZE_HINT]: bytes.length },
