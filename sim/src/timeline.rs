@@ -15,7 +15,7 @@ use crate::trace::TraceEvent;
 use crate::world::World;
 
 /// The most copies of the world that a timeline keeps; at this number every second one goes.
-pub const CHECKPOINTS_MAX: usize = 48;
+pub const CHECKPOINTS_MAX: usize = 32;
 /// Steps between two copies at first.
 const SPACING_MIN: usize = 64;
 

@@ -8,6 +8,7 @@
   import type { Times } from "../model/compare";
   import type { BranchRecord, Life } from "../model/record";
   import { type Arrow, spanOf } from "../model/span";
+  import { lastNotAfterBy } from "../model/story";
   import { timeText } from "../panes/words";
   import { band } from "../pieces/band";
   import { familyOf } from "../pieces/datagrams";
@@ -55,6 +56,7 @@
 
   /** So much more than fits is drawn at once, in pixels: in between everything only moves. */
   const AHEAD = 400;
+  const STRIDES = 32;
   /** Times that are written are so far apart. */
   const APART = 92;
   /** At fewer pixels of a story millisecond arrows would hide each other. */
@@ -64,7 +66,6 @@
   const TOKEN = 9;
   /** A pointer that moves less is still. */
   const STILL = 4;
-  const id = $props.id();
 
   const far = $derived(scale < FAR);
   /** In whole strides, so that the same stretch stays drawn while time goes on. */
@@ -84,12 +85,15 @@
     const way = alike.get(wayOf(arrow));
     return way?.top === arrow ? way.under : 0;
   };
-  const xOf = (story: number): number => (story - from) * scale;
+  /** What places are counted from. It seldom changes, so a stride leaves the arrows alone that were there. */
+  const origin = $derived(Math.floor(left / (STRIDES * stride)) * STRIDES * stride);
+  const xOf = (story: number): number => (story - origin) * scale;
   const yOf = (host: Host): number => rows.get(host) ?? 0;
-  const shift = $derived((from - left) * scale);
+  const shift = $derived(Math.round((origin - left) * scale));
 
   /** Of moments at the same time the last one; none that was not seen. */
-  const told = $derived((span?.moments ?? []).filter(({ story, at_us }, index, all) => story <= seen && all[index + 1]?.at_us !== at_us));
+  const known = $derived(lastNotAfterBy(span?.moments ?? [], seen, ({ story }) => story));
+  const told = $derived((span?.moments ?? []).filter(({ at_us }, index, all) => index <= known && all[index + 1]?.at_us !== at_us));
   const isFree = ({ story }: { story: number }): boolean => !marked || Math.abs(story - marked.story) * scale > APART;
   const labels = $derived([...(marked ? [marked] : []), ...spread(told, ({ story }) => story * scale, APART).filter(isFree)]);
   const silences = $derived(far ? [] : folds.filter(({ story }) => story > from && story < to));
@@ -145,11 +149,7 @@
   onpointerdown={grab} onpointermove={drag} onpointerup={drop} onpointercancel={() => { held = null; }} onwheel={roll}
 >
   <svg {width} height={height + 22} aria-hidden="true">
-    <defs>
-      <!-- What comes later is not known yet. -->
-      <clipPath id="{id}-seen"><rect x="-9" y="0" width={Math.min(width, Math.max(0, (seen - left) * scale)) + 9} height={height + 22} /></clipPath>
-    </defs>
-    <g transform="translate({shift} 0)">
+    <g class="moving" transform="translate({shift} 0)">
       {#each labels as { story, at_us } (story)}
         <path class="tick" d="M{xOf(story)} 0V{height}" />
         <text class="when" class:pointed={story === marked?.story} x={xOf(story)} y={height + 15} text-anchor="middle">{timeText(at_us)}</text>
@@ -161,8 +161,9 @@
     </g>
     {#if fork !== null}<path class="from" d="M{Math.round((fork - left) * scale)} 0V{height}" />{/if}
     <path class="now" class:echo d="M{Math.round((now - left) * scale)} 0V{height}" />
-    <g clip-path="url(#{id}-seen)">
-      <g transform="translate({shift} 0)">
+    <!-- What comes later is not known yet. -->
+    <svg width={Math.round(Math.min(width, Math.max(0, (seen - left) * scale)))} height={height + 22}>
+      <g class="moving" transform="translate({shift} 0)">
         {#if marked}<path class="marked" d="M{xOf(marked.story)} 0V{height}" />{/if}
         {#each span?.lines ?? [] as { host, bands } (host)}
           {#if rows.has(host)}
@@ -171,10 +172,16 @@
             {/each}
           {/if}
         {/each}
-        {#if far}<Density {course} {rows} {from} {to} {scale} shows={(flight) => (heartbeats || !flight.quiet) && shows(flight)} />{/if}
+        {#if far}
+          <g transform="translate({xOf(from)} 0)">
+            <Density {course} {rows} {from} {to} {scale} shows={(flight) => (heartbeats || !flight.quiet) && shows(flight)} />
+          </g>
+        {/if}
         {#if news}<path class="news" d={news} />{/if}
         {#each arrows as arrow (arrow.flight.id)}
-          {@const { flight, lost, held } = arrow}
+          {@const flight = arrow.flight}
+          {@const lost = arrow.lost}
+          {@const held = arrow.held}
           {@const x = xOf(arrow.from)}
           {@const y = yOf(flight.from)}
           {@const end = tip(arrow)}
@@ -191,9 +198,9 @@
             </g>
           </g>
         {/each}
-        <Signs {course} {rows} {from} {to} {scale} {far} />
+        <g transform="translate({xOf(from)} 0)"><Signs {course} {rows} {from} {to} {scale} {far} /></g>
       </g>
-    </g>
+    </svg>
   </svg>
 </div>
 
@@ -201,6 +208,8 @@
   .strip { min-width: 0; overflow: hidden; touch-action: pan-y; cursor: grab; user-select: none; }
   .strip:active { cursor: grabbing; }
   svg { display: block; font-family: var(--font); font-variant-numeric: tabular-nums; }
+  /* A layer of its own: it is moved, and not painted again. */
+  .moving { will-change: transform; }
   .tick { stroke: var(--hair); }
   .when { fill: var(--muted); font-size: 12px; }
   .pointed { fill: var(--text); font-weight: 700; }

@@ -191,18 +191,18 @@ function piled(all: Drawn[]): Drawn[] {
     if (there) there.push(one);
     else lanes.set(key, [one]);
   }
-  const hidden = new Set<string>();
+  const hidden = new Set<Drawn>();
   for (const list of lanes.values()) {
     if (list.length <= PILE_OVER) continue;
     for (const top of list) {
-      if (hidden.has(top.id)) continue;
-      const heap = list.filter((one) => one !== top && !hidden.has(one.id) && !one.selected && distance(one, top) < PILE_REACH);
+      if (hidden.has(top)) continue;
+      const heap = list.filter((one) => (one.x - top.x) ** 2 + (one.y - top.y) ** 2 < PILE_REACH ** 2 && one !== top && !one.selected && !hidden.has(one));
       if (heap.length < PILE_OVER) continue;
       top.under = heap.length;
-      for (const one of heap) hidden.add(one.id);
+      for (const one of heap) hidden.add(one);
     }
   }
-  return hidden.size ? all.filter((one) => !hidden.has(one.id)) : all;
+  return hidden.size ? all.filter((one) => !hidden.has(one)) : all;
 }
 
 /** The message nearest to a point, if one is near enough. */

@@ -62,7 +62,8 @@ function act(lab: Lab, dice: Dice): Promise<boolean> {
   const b = dice.one(names.filter((name) => name !== a));
   const faults = [
     `crash ${a}`, `crash ${a} keep all`, "start all", "start all", `cut ${a} from ${b}`, `cut ${a}->${b}`, "heal", "heal", `delay ${a}->${b} 300ms`,
-    `slow-disk ${a} 200ms`, `fail-disk ${a}`, `pause ${a}`, "resume all",
+    `slow-disk ${a} 200ms`, `fail-disk ${a}`, `pause ${a}`, "resume all", `jitter ${a}->${b} 50ms`, `lossy ${a}->${b} 30`, `tear ${a}`,
+    `drift-clock ${a} 50000`, "elect", `trouble seed ${dice.below(99)} every 2s times 3`,
   ];
   if (clients.length === 0) return lab.act(dice.one([dice.one(faults), `P${1 + dice.below(2)}: propose "v${dice.below(9)}"`]));
   const rules = [`hold ${a}->${b} PROPOSAL`, `lose ${a}->${b} ACK`, "release"];
