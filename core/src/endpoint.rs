@@ -18,7 +18,7 @@ use crate::streams::Streams;
 use crate::trace::Role;
 use crate::tree::Database;
 use crate::types::{ConnId, ElectionEpoch, Mono, Now, Path, ServerId, SessionId, Zxid};
-use crate::view::{ClientTimes, ServerView, Stats};
+use crate::view::{Alarm, ClientTimes, ServerView, Stats};
 
 /// A server.
 #[derive(Clone, Debug, Hash)]
@@ -133,6 +133,11 @@ impl Endpoint {
     /// Whether it answers clients.
     pub fn is_serving(&self) -> bool {
         self.server.clients.is_serving()
+    }
+
+    /// The timers that are set, by its own clock.
+    pub fn timers(&self) -> Vec<(Alarm, Mono)> {
+        self.peer.timers(&self.server)
     }
 
     /// Whether its next timer brings it on by itself.

@@ -148,6 +148,31 @@ pub enum Awaited {
     },
 }
 
+/// What a server does when one of its timers fires.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
+pub enum Alarm {
+    /// It ends the election: a quorum agrees, and no better vote has come.
+    Decide,
+    /// It stops waiting for votes, and tries again.
+    Canvass,
+    /// It repeats a datagram that nobody acknowledged, or gives that up.
+    Resend,
+    /// It calls its leader again.
+    Redial,
+    /// It gives up a leader that it could not join.
+    Join,
+    /// It gives up a leader that has fallen silent.
+    Silence,
+    /// A leader looks after its learners and its quorum.
+    HalfTick,
+    /// It ends the sessions, containers and znodes whose time is over.
+    Expire,
+    /// It begins to serve reads without a leader.
+    ReadOnly,
+}
+
 /// A learner, as its leader sees it.
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]

@@ -9,19 +9,21 @@ use ts_rs::{Config, TS};
 use zablab_core::paxos::{Ballot, Proposal, Stage};
 use zablab_core::trace::{Phase, Role};
 use zablab_core::types::{Epoch, Epochs, Mono, ServerId, SessionId, Zxid};
+use zablab_core::view::Alarm;
 use zablab_core::wire::election::{PeerState, Vote};
 
 use crate::formats::messages::{
     BranchView, DoneForm, ExportForm, Parent, Problem, ProblemKind, Request, ServerShort, Short,
     Source, Steps, View,
 };
+use crate::invariants::Invariant;
 use crate::names::Host;
 use crate::reel::{
     Arg, Beat, CallFrame, ClaimFrame, ClientFrame, ClientState, DiskFrame, Family, FaultsFrame,
     Field, Filled, Flight, FlightEnd, FlightId, Frame, How, LearnerFrame, Mark, MembersFrame,
-    PaxosFrame, PaxosState, ServerFrame, ServerState, SessionFrame, Slot, SlotState, TallyVote,
-    Tile, TileState, TimerFrame, Told, Tray, TrayOf, TreeFrame, ViolationFrame, WatchFrame,
-    WatchOf, Way, ZnodeFrame, ZnodeKind,
+    PaxosFrame, PaxosState, ServerFrame, ServerState, SessionFrame, Slot, SlotState, SyncFrame,
+    TallyVote, Tile, TileState, TimerFrame, Told, Tray, TrayOf, TreeFrame, ViolationFrame,
+    WatchFrame, WatchOf, Way, Witness, ZnodeFrame, ZnodeKind,
 };
 use crate::script::{ForReader, Milestone};
 
@@ -65,6 +67,9 @@ pub fn types() -> String {
     file.add::<FaultsFrame>();
     file.add::<Way>();
     file.add::<ViolationFrame>();
+    file.add::<Witness>();
+    file.add::<SyncFrame>();
+    file.add::<Alarm>();
     file.add::<ServerFrame>();
     file.add::<PaxosFrame>();
     file.add::<PaxosState>();
@@ -117,7 +122,17 @@ pub fn types() -> String {
     file.add::<ProblemKind>();
     file.add::<Milestone>();
     file.add::<ForReader>();
-    file.text + TAIL
+    file.text + TAIL + &invariants()
+}
+
+/// The list of the invariants, which is the same in every run.
+fn invariants() -> String {
+    let row = |one: &Invariant| format!("  {one}: {},\n", !one.is_checked_at_end());
+    let rows: String = Invariant::ALL.iter().map(row).collect();
+    format!(
+        "\n/** All invariants: true if checked after each step, false if when a run is over. */\n\
+         export const INVARIANTS = {{\n{rows}}} as const;\n"
+    )
 }
 
 /// Simulated time.

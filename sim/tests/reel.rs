@@ -550,3 +550,52 @@ fn each_reason_for_the_whole_state_has_its_own_words() {
         assert_eq!(told.map(|beat| &*beat.tells).collect::<Vec<_>>(), [code]);
     }
 }
+
+#[test]
+fn a_break_names_the_message_that_left_too_early() {
+    let lessons = lessons();
+    for (lesson, early, asked, has_record) in [
+        ("bg-2/script.txt", "ACK", Some("NEWLEADER"), true),
+        ("bg-13/script.txt", "LEADERINFO", None, false),
+        ("fa-1/script-c.txt", "ACK", Some("PROPOSAL"), true),
+    ] {
+        let filmed = film(&lessons[lesson]);
+        let frame = filmed.frames.iter().find(|frame| !frame.broken.is_empty()).expect("a break");
+        let broken = &frame.broken[0];
+        let named: Vec<_> = broken.witnesses.iter().map(|one| (one.is, &*one.kind)).collect();
+        assert_eq!(named[0], ("early", early), "{lesson}");
+        assert_eq!(named.get(1).copied(), asked.map(|kind| ("asked", kind)), "{lesson}");
+        let zxid = broken.witnesses[0].zxid;
+        assert!(frame.sent.iter().any(|sent| sent.kind == early && sent.zxid == zxid), "{lesson}");
+        assert_eq!(broken.record.is_some(), has_record, "{lesson}");
+    }
+}
+
+#[test]
+fn the_earliest_timer_of_a_server_is_the_one_that_fires() {
+    let mut seen = BTreeSet::new();
+    for frame in [ELECTION, FIVE].into_iter().flat_map(|text| film(text).frames) {
+        for up in frame.servers.iter().filter_map(|server| server.up.as_ref()) {
+            let earliest = up.timers.iter().map(|(_, due)| *due).min();
+            assert_eq!(earliest, up.timer.map(|timer| timer.due_us), "step {}", frame.position);
+            seen.extend(up.timers.iter().map(|(alarm, _)| format!("{alarm:?}")));
+        }
+    }
+    for alarm in ["Canvass", "Decide", "Join", "Silence", "HalfTick", "Expire"] {
+        assert!(seen.contains(alarm), "{alarm} is not among {seen:?}");
+    }
+}
+
+#[test]
+fn a_session_expires_when_its_frame_says_so_also_under_a_leader_that_began_late() {
+    let filmed = film(
+        "zablab script 1\ngiven servers 3\nstart 1\nrun for 700ms\nstart 2\n\
+         run until leads(2) within 20s\nc: connect 2 timeout 4s\n\
+         run until state(c) == CONNECTED within 5s\nc: crash\nrun for 20s\n",
+    );
+    let end = filmed.frames.iter().position(|frame| frame.mark == Some(Mark::Expired));
+    let (before, after) = filmed.frames.split_at(end.expect("it expires"));
+    let states = before.iter().flat_map(|frame| &frame.servers).filter_map(|one| one.up.as_ref());
+    let mut said = states.flat_map(|up| &up.sessions).filter_map(|session| session.expires_us);
+    assert_eq!(said.next_back(), Some(after[0].at_us));
+}

@@ -10,9 +10,9 @@ use crate::server::Server;
 use crate::sorted::SortedMap;
 use crate::trace::{Phase, Role};
 use crate::txn::LogRecord;
-use crate::types::{ServerId, Zxid};
+use crate::types::{Mono, ServerId, Zxid};
 use crate::view::{
-    Awaited, AwaitedView, LearnerView, ProposalView, ServerView, SessionView, TallyView,
+    Alarm, Awaited, AwaitedView, LearnerView, ProposalView, ServerView, SessionView, TallyView,
 };
 use crate::zab::leader::broadcast::Broadcast;
 
@@ -110,6 +110,31 @@ impl Peer {
             | RoleState::Standalone(_)
             | RoleState::Halted => false,
         }
+    }
+
+    /// The timers that are set, in no order; the earliest is its deadline.
+    pub fn timers(&self, server: &Server) -> Vec<(Alarm, Mono)> {
+        let mut timers = Vec::new();
+        let mut set = |alarm, due: Option<Mono>| timers.extend(due.map(|due| (alarm, due)));
+        match &self.role {
+            RoleState::Looking(election) => {
+                let alarm = if election.is_deciding() { Alarm::Decide } else { Alarm::Canvass };
+                set(alarm, Some(election.deadline()));
+            }
+            RoleState::Leading(leader) => {
+                set(Alarm::HalfTick, Some(leader.next_half_tick()));
+                set(Alarm::Expire, leader.expiry());
+            }
+            RoleState::Learning(learner) => {
+                set(learner.alarm(&server.config), Some(learner.deadline(&server.config)));
+            }
+            RoleState::Standalone(standalone) => set(Alarm::Expire, standalone.deadline()),
+            RoleState::New | RoleState::Settling { .. } | RoleState::Halted => {}
+        }
+        set(Alarm::Resend, self.carrier.deadline());
+        set(Alarm::ReadOnly, self.read_only_at);
+        set(Alarm::Expire, server.clients.deadline());
+        timers
     }
 
     /// The last transaction that it knows to be committed while it serves.

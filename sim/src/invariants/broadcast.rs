@@ -128,7 +128,7 @@ impl Broadcast {
         let last = facts.histories.last(facts.server(id).issued().history);
         if !zxid.follows(last) {
             let why = format!("server {id} logged {zxid:?} directly after {last:?}");
-            report.broken(Invariant::Z15, [id], why);
+            report.broken_over(Invariant::Z15, &[id], *zxid, why);
         }
     }
 
@@ -145,7 +145,7 @@ impl Broadcast {
         match conflict {
             Conflict::Content => {
                 let why = format!("server {id} logged {zxid:?} with other bytes than first seen");
-                report.broken(Invariant::Z14, [id], why);
+                report.broken_over(Invariant::Z14, &[id], zxid, why);
             }
             Conflict::Before { first } => {
                 let before = facts.histories.last(facts.histories.parent(history));
@@ -153,7 +153,7 @@ impl Broadcast {
                     "server {id} logged {zxid:?} after {before:?}, \
                      but in another log it comes after {first:?}"
                 );
-                report.broken(Invariant::Z13, [id], why);
+                report.broken_over(Invariant::Z13, &[id], zxid, why);
             }
         }
     }
@@ -243,7 +243,7 @@ fn leader_complete(facts: &Facts, id: ServerId, epoch: Epoch, report: &mut Repor
             "leader {id} of epoch {epoch} was established with a history that has the committed \
              order only up to {shared:?}, after {all:?} was committed"
         );
-        report.broken(Invariant::Z11, [id], why);
+        report.broken_over(Invariant::Z11, &[id], all, why);
     }
 }
 
@@ -299,7 +299,7 @@ fn answers_from_adopted(facts: &Facts, id: ServerId, report: &mut Report) {
             "server {id} answered a client from a tree that ends with {have:?} before it applied \
              the history up to {need:?} with which epoch {epoch} of leader {leader} began"
         );
-        report.broken(Invariant::Z16, [id, leader], why);
+        report.broken_over(Invariant::Z16, &[id, leader], need, why);
     }
 }
 
@@ -315,14 +315,14 @@ fn delivered(facts: &Facts, id: ServerId, history: History, report: &mut Report)
             "server {id} delivered {zxid:?} before any leader committed it \
              (the committed order ends with {last:?})"
         );
-        report.broken(Invariant::Z4, [id], why);
+        report.broken_over(Invariant::Z4, &[id], zxid, why);
     } else {
         let shared = facts.histories.last(facts.committed_part(history));
         let why = format!(
             "server {id} delivered {zxid:?} in a history that leaves the committed order after \
              {shared:?}, when {last:?} was already committed"
         );
-        report.broken(Invariant::Z3, [id], why);
+        report.broken_over(Invariant::Z3, &[id], zxid, why);
     }
 }
 
@@ -341,6 +341,6 @@ fn committed_held(facts: &Facts, id: ServerId, report: &mut Report) {
         let why = format!(
             "{last:?} was committed, but of {voters} voters only {holding:?} have it on disk"
         );
-        report.broken(Invariant::Z10, [id], why);
+        report.broken_over(Invariant::Z10, &[id], last, why);
     }
 }

@@ -145,7 +145,7 @@ impl Clients {
                 "the write {zxid:?} of call {call} was answered OK, \
                  but no leader committed it (the committed order ends with {last:?})"
             );
-            report.broken(Invariant::K6, [], why);
+            report.broken_over(Invariant::K6, &[], zxid, why);
             return;
         };
         let len = facts.histories.len(history);
@@ -296,7 +296,7 @@ impl Clients {
                 "the write {told:?} of call {call} was answered OK, but leader {id} of \
                  epoch {epoch} begins without it (its history ends with {last:?})"
             );
-            report.broken(Invariant::K6, [id], why);
+            report.broken_over(Invariant::K6, &[id], told, why);
         }
     }
 }

@@ -57,7 +57,7 @@ fn quiet_log(facts: &Facts, id: ServerId, report: &mut Report) {
             "server {id} began an election while its last role was still writing its log up to \
              {last:?}"
         );
-        report.broken(Invariant::L9, [id], why);
+        report.broken_over(Invariant::L9, &[id], last, why);
     }
 }
 
@@ -130,24 +130,24 @@ fn adopted_durable(
 ) {
     let disk = facts.server(id).durable;
     let histories = &facts.histories;
+    let initial = leader.and_then(|leader| facts.initial(leader, epoch));
+    let lacking = initial.filter(|initial| !histories.is_prefix(*initial, disk.history));
+    let lacking = lacking.map(|initial| histories.last(initial));
     if disk.epochs.current < epoch {
         let have = disk.epochs.current;
         let why = format!(
             "server {id} acknowledged NEWLEADER of epoch {epoch} to {to} \
              before its currentEpoch was durable (its disk says {have})"
         );
-        report.broken(Invariant::L2, [id], why);
+        report.add(Invariant::L2, &[id], lacking, why);
     }
-    let Some(initial) = leader.and_then(|leader| facts.initial(leader, epoch)) else {
-        return;
-    };
-    if !histories.is_prefix(initial, disk.history) {
-        let (need, have) = (histories.last(initial), histories.last(disk.history));
+    if let Some(need) = lacking {
+        let have = histories.last(disk.history);
         let why = format!(
             "server {id} acknowledged NEWLEADER of epoch {epoch} to {to} before the epoch's \
              history up to {need:?} was durable (its disk ends with {have:?})"
         );
-        report.broken(Invariant::L2, [id], why);
+        report.broken_over(Invariant::L2, &[id], need, why);
     }
 }
 
@@ -231,7 +231,7 @@ fn last_zxid_true(facts: &Facts, id: ServerId, zxid: Zxid, report: &mut Report) 
             "server {id} reported {zxid:?} as its last transaction in ACKEPOCH, \
              but its log ends with {disk:?}"
         );
-        report.broken(Invariant::L8, [id], why);
+        report.broken_over(Invariant::L8, &[id], disk, why);
     }
 }
 
@@ -248,7 +248,7 @@ fn own_vote(facts: &Facts, id: ServerId, vote: Vote, report: &mut Report) {
             "server {id} voted for itself with {zxid:?} in epoch {epoch}, \
              but its disk has {last:?} in epoch {current}"
         );
-        report.broken(Invariant::L8, [id], why);
+        report.broken_over(Invariant::L8, &[id], last, why);
     }
 }
 
@@ -320,6 +320,6 @@ fn history_of_epoch(
             "server {id} wrote currentEpoch {epoch} before the epoch's history up to {need:?} \
              was durable (its disk ends with {have:?})"
         );
-        report.broken(Invariant::L3, [id, following.leader], why);
+        report.broken_over(Invariant::L3, &[id, following.leader], need, why);
     }
 }

@@ -37,7 +37,7 @@ use std::hash::{Hash, Hasher};
 
 use zablab_core::client::CallId;
 use zablab_core::config::{ElectionAlg, Membership};
-use zablab_core::paxos::{Durable, Value};
+use zablab_core::paxos::{Ballot, Durable, Value};
 use zablab_core::quorum::Quorums;
 use zablab_core::storage::{Recovered, Write};
 use zablab_core::trace::Event;
@@ -51,6 +51,7 @@ use broadcast::Broadcast;
 use clients::Clients;
 use election::Elections;
 use facts::Facts;
+use histories::History;
 use liveness::Liveness;
 use streams::Streams;
 use trees::Trees;
@@ -81,6 +82,11 @@ macro_rules! invariants {
             /// True if it demands that something happens in time.
             pub fn is_about_time(self) -> bool {
                 matches!(self, Invariant::E5 | Invariant::E6)
+            }
+
+            /// True if it is checked only when a run is over, from all that clients were told.
+            pub fn is_checked_at_end(self) -> bool {
+                matches!(self, Invariant::K3 | Invariant::K10 | Invariant::K12 | Invariant::W4)
             }
 
             /// What it demands, in one sentence.
@@ -160,6 +166,10 @@ pub struct Violation {
     pub servers: Vec<ServerId>,
     /// What happened, in one sentence that names the two things that do not go together.
     pub explanation: String,
+    /// The event that showed it, and whose it was; `None` if a disk, a client or time did.
+    pub shown_by: Option<Box<(ServerId, Event)>>,
+    /// The transaction that is missing or out of place, where the event does not name it.
+    pub record: Option<Zxid>,
 }
 
 impl fmt::Display for Violation {
@@ -182,9 +192,31 @@ impl Report {
         servers: [ServerId; N],
         explanation: String,
     ) {
+        self.add(invariant, &servers, None, explanation);
+    }
+
+    /// The same, for a rule that knows which transaction is missing or out of place.
+    fn broken_over(&mut self, invariant: Invariant, servers: &[ServerId], zxid: Zxid, why: String) {
+        self.add(invariant, servers, Some(zxid), why);
+    }
+
+    fn add(
+        &mut self,
+        invariant: Invariant,
+        servers: &[ServerId],
+        record: Option<Zxid>,
+        explanation: String,
+    ) {
         if self.found.iter().all(|violation| violation.invariant != invariant) {
-            let servers = servers.to_vec();
-            self.found.push(Violation { invariant, step: self.step, servers, explanation });
+            let (step, servers, shown_by) = (self.step, servers.to_vec(), None);
+            self.found.push(Violation { invariant, step, servers, explanation, shown_by, record });
+        }
+    }
+
+    /// This event showed all that was found after the first `known` violations.
+    fn shown_by(&mut self, known: usize, server: ServerId, event: &Event) {
+        for violation in &mut self.found[known..] {
+            violation.shown_by = Some(Box::new((server, event.clone())));
         }
     }
 }
@@ -253,6 +285,11 @@ impl Checker {
         self.paxos.chosen()
     }
 
+    /// The numbers that a majority of Paxos acceptors has accepted, in the order of that.
+    pub fn chosen_ballots(&self) -> impl ExactSizeIterator<Item = Ballot> {
+        self.paxos.chosen_ballots()
+    }
+
     /// What was broken so far, in order: for each invariant its first violation.
     pub fn violations(&self) -> &[Violation] {
         &self.report.found
@@ -285,6 +322,19 @@ impl Checker {
     pub fn before(&self, server: ServerId, zxid: Zxid) -> usize {
         let history = self.facts.knows(server).then(|| self.facts.logged(server, zxid)).flatten();
         history.map_or(0, |history| self.facts.histories.len(history).saturating_sub(1))
+    }
+
+    /// The first transaction from this zxid on that a server's disk has made durable.
+    pub fn durable_from(&self, server: ServerId, zxid: Zxid) -> Option<Zxid> {
+        let histories = &self.facts.histories;
+        let mut history =
+            self.facts.knows(server).then(|| self.facts.server(server).durable.history)?;
+        let mut first = None;
+        while history != History::EMPTY && histories.last(history) >= zxid {
+            first = Some(histories.last(history));
+            history = histories.parent(history);
+        }
+        first
     }
 
     /// Whose votes count, by the configuration in force.
@@ -396,6 +446,7 @@ impl Checker {
     /// The next trace event of a server.
     pub fn on_event(&mut self, server: ServerId, event: &Event) {
         self.facts.enter(server);
+        let known = self.report.found.len();
         local::event(&self.facts, server, event, &mut self.report);
         self.broadcast.before_event(&self.facts, server, event, &mut self.report);
         self.clients.before_event(&self.facts, server, event, &mut self.report);
@@ -404,6 +455,7 @@ impl Checker {
         self.liveness.event(&self.facts, server, event, &mut self.report);
         self.facts.event(server, event);
         self.broadcast.after_event(&self.facts, server, event, &mut self.report);
+        self.report.shown_by(known, server, event);
     }
 
     /// A Paxos process starts with what its disk holds.
@@ -423,7 +475,9 @@ impl Checker {
 
     /// The next trace event of a Paxos process.
     pub fn on_paxos_event(&mut self, process: ServerId, event: &Event) {
+        let known = self.report.found.len();
         self.paxos.event(process, event, &mut self.report);
+        self.report.shown_by(known, process, event);
     }
 
     /// The state of a server that has just applied something or begun to serve.

@@ -51,6 +51,10 @@ impl Paxos {
         self.chosen.first().map(|proposal| &proposal.value)
     }
 
+    pub(super) fn chosen_ballots(&self) -> impl ExactSizeIterator<Item = Ballot> {
+        self.chosen.iter().map(|proposal| proposal.ballot)
+    }
+
     /// A process starts with what its disk holds. What it holds at the very first start counts as
     /// proposed and accepted before.
     pub(super) fn start(&mut self, id: ServerId, state: &Durable, report: &mut Report) {

@@ -1,20 +1,20 @@
 //! Looks at a world after every step and says what is different.
 
+use zablab_core::paxos::Ballot;
 use zablab_core::sorted::{SortedMap, SortedSet};
 use zablab_core::trace::Role;
 use zablab_core::types::ServerId;
 
 use super::beat::Told;
 use super::faults::{self, FaultsFrame};
-use super::frame::{
-    ClientFrame, Filled, Flight, FlightEnd, FlightId, Frame, How, Tile, ViolationFrame, Way,
-};
+use super::frame::{ClientFrame, Filled, Flight, FlightEnd, FlightId, Frame, How, Tile, Way};
 use super::frame::{ServerFrame, TileState};
 use super::message::{describe, describe_datagram};
 use super::scene::{Before, Scene};
 use super::stored::{self, Trees};
+use super::witness::{self, ViolationFrame};
 use super::words::step_words;
-use super::{client, log, marks, scene, server, story};
+use super::{client, log, marks, scene, server, story, sync};
 use crate::link::{Cargo, Link};
 use crate::names::{ClientId, Host, LaneId, Side};
 use crate::script::acts::Names;
@@ -37,6 +37,7 @@ pub struct Camera {
     held: Vec<FlightId>,
     committed: usize,
     broken: usize,
+    chosen: usize,
 }
 
 impl Camera {
@@ -55,6 +56,7 @@ impl Camera {
             held: held(world),
             committed: world.checker().committed(),
             broken: world.violations().len(),
+            chosen: world.checker().chosen_ballots().len(),
         };
         for (sid, node) in world.nodes() {
             if !node.is_up() {
@@ -92,6 +94,8 @@ impl Camera {
             ended: Vec::new(),
             held: Some(self.held.clone()),
             broken: broken(world, 0),
+            syncs: None,
+            chosen: chosen(world, 0),
         }
     }
 
@@ -110,6 +114,8 @@ impl Camera {
         let faults = faults::changed(world, step, &mut self.faults);
         let broken = broken(world, self.broken);
         self.broken += broken.len();
+        let chosen = chosen(world, self.chosen);
+        self.chosen += chosen.as_ref().map_or(0, Vec::len);
         let (sent, ended) = flights(world, events);
         let before = self.before(world);
         let connected = scene::connected(&self.clients);
@@ -134,6 +140,8 @@ impl Camera {
             ended,
             held,
             broken,
+            syncs: sync::chosen(events, &self.servers),
+            chosen,
         }
     }
 
@@ -257,12 +265,12 @@ fn under_way(world: &World) -> Vec<Flight> {
 }
 
 fn broken(world: &World, known: usize) -> Vec<ViolationFrame> {
-    let fresh = world.violations().iter().skip(known);
-    let broken = fresh.map(|violation| ViolationFrame {
-        invariant: violation.invariant.id().to_owned(),
-        message: violation.explanation.clone(),
-    });
-    broken.collect()
+    world.violations().iter().skip(known).map(witness::of).collect()
+}
+
+fn chosen(world: &World, known: usize) -> Option<Vec<Ballot>> {
+    let all = world.checker().chosen_ballots();
+    (all.len() > known).then(|| all.skip(known).collect())
 }
 
 /// The messages that went under way in a step and those that ended. What did both in one step was

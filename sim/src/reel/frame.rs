@@ -6,11 +6,14 @@ use serde::Serialize;
 use zablab_core::paxos::{Ballot, Proposal, Reading, Stage};
 use zablab_core::trace::{Phase, Role};
 use zablab_core::types::{ElectionEpoch, Epoch, Epochs, Mono, ServerId, SessionId, Zxid};
+use zablab_core::view::Alarm;
 use zablab_core::wire::election::{PeerState, Vote};
 
 use super::beat::Told;
 use super::faults::FaultsFrame;
 use super::stored::TreeFrame;
+use super::sync::SyncFrame;
+use super::witness::ViolationFrame;
 use crate::names::{Host, LaneId};
 
 /// What one step changed. Frame 0 is the start and has everything.
@@ -49,6 +52,14 @@ pub struct Frame {
     pub held: Option<Vec<FlightId>>,
     /// Invariants that this step broke.
     pub broken: Vec<ViolationFrame>,
+    /// How leaders chose in this step to bring learners up to date.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "ts", ts(optional))]
+    pub syncs: Option<Vec<SyncFrame>>,
+    /// The Paxos numbers that a majority has accepted with this step, though nobody may know.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "ts", ts(optional))]
+    pub chosen: Option<Vec<Ballot>>,
 }
 
 /// What a step was, for marks on the time axis.
@@ -81,16 +92,6 @@ pub struct Way {
     pub to: Host,
 }
 
-/// An invariant that was broken.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
-#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
-pub struct ViolationFrame {
-    /// Its id, such as `Z10`.
-    pub invariant: String,
-    /// What does not go together, in words.
-    pub message: String,
-}
-
 /// A server.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
@@ -107,6 +108,10 @@ pub struct ServerFrame {
     pub log: Vec<Tile>,
     /// How many older entries are not in `log`.
     pub earlier: u64,
+    /// The first record that was durable and can no longer be read from its disk.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "ts", ts(optional))]
+    pub damaged: Option<Zxid>,
     /// Set if it is no server but a Paxos process; then `up` is null.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "ts", ts(optional))]
@@ -193,6 +198,8 @@ pub struct ServerState {
     pub sessions: Vec<SessionFrame>,
     pub nodes: u64,
     pub watches: u64,
+    /// All its timers, in no order: what each does, and when.
+    pub timers: Vec<(Alarm, Mono)>,
     /// The next timer: when it was set and when it fires, in microseconds.
     pub timer: Option<TimerFrame>,
 }

@@ -105,6 +105,25 @@ pub(super) fn of_stopped(
     with_base(world, sid, node.disk(), tiles)
 }
 
+/// The first record that a disk has made durable and that cannot be read any more.
+pub(super) fn damaged(world: &World, sid: ServerId, disk: &Disk) -> Option<Zxid> {
+    if world.checker().vouches_for(sid) {
+        return None;
+    }
+    let unreadable = disk.files().filter_map(|file| {
+        let mut from = file.log_start()?;
+        let mut scan = Scan::open(in_memory(disk.read(file)?)).ok()??;
+        loop {
+            match scan.next_record() {
+                Ok(Next::Record(record)) => from = Zxid(record.zxid.0 + 1),
+                Ok(Next::End) => return None,
+                Ok(Next::Torn(_)) | Err(_) => return Some(from),
+            }
+        }
+    });
+    world.checker().durable_from(sid, unreadable.min()?)
+}
+
 fn on_disk(world: &World, sid: ServerId, zxid: Zxid) -> TileState {
     match world.checker().is_committed(sid, zxid) {
         true => TileState::Acked,

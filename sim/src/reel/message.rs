@@ -223,8 +223,7 @@ fn packet(parts: &[Bytes], to: Side) -> Option<Described> {
         return Some(Described::new(Family::Sync, "SN", "SNAPSHOT"));
     };
     let (family, letters) = packet_letters(&packet);
-    let mut described =
-        Described::new(family, letters, format!("{:?}", packet.kind).to_ascii_uppercase());
+    let mut described = Described::new(family, letters, packet_name(packet.kind));
     // The leader is who accepted the connection.
     let by_leader = to == Side::Opener;
     described.reply = match packet.kind {
@@ -241,6 +240,11 @@ fn packet(parts: &[Bytes], to: Side) -> Option<Described> {
         Some(data) => packet_data(described, packet.kind, by_leader, data.clone()),
         None => described,
     })
+}
+
+/// What a packet between servers is called: `ACKEPOCH`.
+pub(super) fn packet_name(kind: PacketKind) -> String {
+    format!("{kind:?}").to_ascii_uppercase()
 }
 
 fn packet_letters(packet: &QuorumPacket) -> (Family, &'static str) {

@@ -20,7 +20,9 @@ mod scene;
 mod server;
 mod stored;
 mod story;
+mod sync;
 mod tray;
+mod witness;
 pub(crate) mod words;
 
 pub use beat::{Arg, Beat, Told};
@@ -30,9 +32,11 @@ pub use frame::{
     CallFrame, ClaimFrame, ClientFrame, ClientState, DiskFrame, Family, Field, Filled, Flight,
     FlightEnd, FlightId, Frame, How, LearnerFrame, Mark, MembersFrame, PaxosFrame, PaxosState,
     ServerFrame, ServerState, SessionFrame, Slot, SlotState, TallyVote, Tile, TileState,
-    TimerFrame, Tray, TrayOf, ViolationFrame, WatchFrame, WatchOf, Way,
+    TimerFrame, Tray, TrayOf, WatchFrame, WatchOf, Way,
 };
 pub use stored::{DATA_MAX, TreeFrame, ZNODES_MAX, ZnodeFrame, ZnodeKind};
+pub use sync::SyncFrame;
+pub use witness::{ViolationFrame, Witness};
 pub use words::step_words;
 
 /// Log entries of a server that a frame shows.

@@ -1,12 +1,13 @@
 //! A server as a frame shows it: its view, its disk and the newest entries of its log.
 
 use zablab_core::config::PeerRole;
+use zablab_core::endpoint::Endpoint;
 use zablab_core::types::{Mono, ServerId, Zxid};
 use zablab_core::view::{ServerView, TallyView};
 
 use super::frame::{
     DiskFrame, LearnerFrame, MembersFrame, PaxosFrame, PaxosState, ServerFrame, ServerState,
-    SessionFrame, TallyVote, Tile, TimerFrame,
+    SessionFrame, TallyVote, Tile, TileState, TimerFrame,
 };
 use super::{log, tray};
 use crate::node::{DiskWork, Node};
@@ -16,10 +17,15 @@ use crate::world::World;
 /// A server now. `read` is what [`log::read_disk`] found if it is down.
 pub(super) fn of(world: &World, sid: ServerId, node: &Node, read: &[Tile]) -> ServerFrame {
     let view = world.view(sid);
-    let (log, earlier) = match &view {
+    let (mut log, earlier) = match &view {
         Some(view) => log::of_running(world, sid, node, view.last_durable),
         None => log::of_stopped(world, sid, node, read),
     };
+    let damaged = log::damaged(world, sid, node.disk());
+    if damaged.is_some() {
+        // It reads like a torn one, but no crash did that.
+        log.pop_if(|tile| tile.state == TileState::Torn);
+    }
     let disk = match node.disk_work() {
         DiskWork::Nothing => DiskFrame::Idle,
         DiskWork::UnderWay => DiskFrame::Writing,
@@ -29,7 +35,7 @@ pub(super) fn of(world: &World, sid: ServerId, node: &Node, read: &[Tile]) -> Se
     let observer = world.given().servers[&sid].role == PeerRole::Observer;
     let up = view.map(|view| state(world, node, view));
     let paxos = paxos(world, sid, node);
-    ServerFrame { sid, observer, up, disk, log, earlier, paxos }
+    ServerFrame { sid, observer, up, disk, log, earlier, damaged, paxos }
 }
 
 fn paxos(world: &World, sid: ServerId, node: &Node) -> Option<PaxosFrame> {
@@ -83,6 +89,10 @@ fn state(world: &World, node: &Node, view: ServerView) -> ServerState {
         ephemerals: session.ephemerals,
         expires_us: session.expires_at_ms.map(|ms| node.in_world(Mono(ms * 1000))),
     };
+    let mut timers = node.process().map(Endpoint::timers).unwrap_or_default();
+    for (_, due) in &mut timers {
+        *due = node.in_world(*due);
+    }
     ServerState {
         role: view.role,
         phase: view.phase,
@@ -106,6 +116,7 @@ fn state(world: &World, node: &Node, view: ServerView) -> ServerState {
         sessions: view.sessions.into_iter().map(session).collect(),
         nodes: view.node_count,
         watches: view.watch_count,
+        timers,
         timer: node.timer().map(|(since_us, due_us)| TimerFrame { since_us, due_us }),
     }
 }

@@ -151,7 +151,15 @@ held: Array<FlightId> | null,
 /**
  * Invariants that this step broke.
  */
-broken: Array<ViolationFrame>, };
+broken: Array<ViolationFrame>, 
+/**
+ * How leaders chose in this step to bring learners up to date.
+ */
+syncs?: Array<SyncFrame>, 
+/**
+ * The Paxos numbers that a majority has accepted with this step, though nobody may know.
+ */
+chosen?: Array<Ballot>, };
 
 /**
  * What a step was, for marks on the time axis.
@@ -235,7 +243,83 @@ invariant: string,
 /**
  * What does not go together, in words.
  */
-message: string, };
+message: string, 
+/**
+ * The servers concerned; the first one is where it showed.
+ */
+servers: Array<Sid>, 
+/**
+ * The messages concerned, the most telling one first.
+ */
+witnesses: Array<Witness>, 
+/**
+ * The transaction concerned, if there is one.
+ */
+record: Zxid | null, };
+
+/**
+ * A message that has to do with a break. What is null here may be anything.
+ */
+export type Witness = { 
+/**
+ * `early`: the breaking step sent it before what it says was true. `wrong`: that step should
+ * not have sent it. `asked`: the last such one that had arrived, which that step answers.
+ */
+is: "early" | "wrong" | "asked", 
+/**
+ * The packet's name, as in a flight.
+ */
+kind: string, 
+/**
+ * The sender.
+ */
+from: Sid, 
+/**
+ * The receiver.
+ */
+to: Sid | null, 
+/**
+ * What it is about.
+ */
+zxid: Zxid | null, };
+
+/**
+ * A leader's choice of DIFF, TRUNC or SNAP.
+ */
+export type SyncFrame = { 
+/**
+ * Who chose.
+ */
+leader: Sid, 
+/**
+ * For whom.
+ */
+learner: Sid, 
+/**
+ * What it chose, and why.
+ */
+why: `diff.${'same' | 'window' | 'log'}` | `trunc.${'ahead' | 'other'}` | `snap.${'empty' | 'unknown' | 'uncut' | 'old' | 'other'}`, 
+/**
+ * The learner's last transaction.
+ */
+last: Zxid, 
+/**
+ * Where the leader's window began.
+ */
+oldest: Zxid, 
+/**
+ * The last transaction to come (DIFF, SNAP), or the last that stays (TRUNC).
+ */
+to: Zxid, 
+/**
+ * How many transactions are sent at once.
+ */
+entries: number, };
+
+/**
+ * What a server does when one of its timers fires.
+ */
+export type Alarm = "Decide" | "Canvass" | "Resend" | "Redial" | "Join" | "Silence" | "HalfTick" | "Expire" | "ReadOnly";
 
 /**
  * A server.
@@ -265,6 +349,10 @@ log: Array<Tile>,
  * How many older entries are not in `log`.
  */
 earlier: number, 
+/**
+ * The first record that was durable and can no longer be read from its disk.
+ */
+damaged?: Zxid, 
 /**
  * Set if it is no server but a Paxos process; then `up` is null.
  */
@@ -359,6 +447,10 @@ tally: Array<TallyVote>,
  * What it waits for a quorum of, if anything: the tray in the middle of the ring.
  */
 tray: Tray | null, learners: Array<LearnerFrame>, sessions: Array<SessionFrame>, nodes: number, watches: number, 
+/**
+ * All its timers, in no order: what each does, and when.
+ */
+timers: Array<[Alarm, Micros]>, 
 /**
  * The next timer: when it was set and when it fires, in microseconds.
  */
@@ -1083,3 +1175,54 @@ export type TraceLine = {
 export type Answer =
   | ({ v: 1; id: number; ok: true } & Done)
   | { v: 1; id: number | null; ok: false; error: Problem };
+
+/** All invariants: true if checked after each step, false if when a run is over. */
+export const INVARIANTS = {
+  Z1: true,
+  Z2: true,
+  Z3: true,
+  Z4: true,
+  Z8: true,
+  Z10: true,
+  Z11: true,
+  Z13: true,
+  Z14: true,
+  Z15: true,
+  Z16: true,
+  Z17: true,
+  L1: true,
+  L2: true,
+  L3: true,
+  L4: true,
+  L5: true,
+  L6: true,
+  L7: true,
+  L8: true,
+  L9: true,
+  E2: true,
+  E3: true,
+  E5: true,
+  E6: true,
+  K1: true,
+  K2: true,
+  K3: false,
+  K4: true,
+  K5: true,
+  K6: true,
+  K7: true,
+  K8: true,
+  K9: true,
+  K10: false,
+  K11: true,
+  K12: false,
+  Q1: true,
+  W1: true,
+  W2: true,
+  W3: true,
+  W4: false,
+  X1: true,
+  X2: true,
+  X3: true,
+  X4: true,
+  X5: true,
+} as const;

@@ -3,7 +3,8 @@
   import { t } from "../i18n/t.svelte";
   import type { LabApi } from "../model/api";
   import type { Selection } from "../model/picture";
-  import { ACT_ICONS, type ActId, endsOf, type Possible, possible } from "../shell/acts";
+  import { ACT_ICONS, type ActId, endsOf, type Move, type Possible, possible } from "../shell/acts";
+  import { moving } from "../shell/arrival";
   import Icon from "../shell/Icon.svelte";
 
   let { lab, acts, primary, of = lab.selection }: {
@@ -20,7 +21,14 @@
     if (!("doing" in what)) return;
     const { doing } = what;
     if ("step" in doing) await lab.step(doing.step);
+    else if ("move" in doing) await move(doing.id, doing.move);
     else if ("line" in doing && await lab.act(doing.line) && doing.then !== undefined) await lab.act(doing.then);
+  }
+
+  async function move(id: string, how: Move): Promise<void> {
+    const step = lab.picture && lab.course && moving(id, how, lab.picture, lab.course.record);
+    if (step) await lab.step(step);
+    else lab.refuse(t(`none.${how === "ahead" || how === "behind" ? how : "arrival"}`));
   }
 </script>
 

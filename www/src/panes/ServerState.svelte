@@ -8,7 +8,7 @@
 
   let { server, up, now }: { server: ServerFrame; up: ServerState; now: number } = $props();
   const none = $derived(t("pane.none"));
-  const left = $derived(up.timer === null ? null : spanText(Math.max(0, up.timer.due_us - now)));
+  const timers = $derived(up.timers.toSorted(([, a], [, b]) => a - b));
 </script>
 
 <div class="pane-section">
@@ -27,6 +27,17 @@
     <dd>{t("pane.server.epochsValue", { accepted: String(up.epochs.accepted), current: String(up.epochs.current) })}</dd>
   </dl>
 </div>
+
+{#if timers.length > 0}
+  <div class="pane-section">
+    <h3>{t("timers.title")}<small>{t("timers.order")}</small></h3>
+    <dl class="pane-pairs">
+      {#each timers as [alarm, due_us], i (i)}
+        <dt>{t("pane.server.timerIn", { time: spanText(Math.max(0, due_us - now)) })}</dt><dd>{t(`timers.${alarm}`)}</dd>
+      {/each}
+    </dl>
+  </div>
+{/if}
 
 {#if up.members}
   <div class="pane-section">
@@ -80,7 +91,6 @@
 <div class="pane-section">
   <h3>{t("pane.server.more")}</h3>
   <dl class="pane-pairs">
-    <dt>{t("pane.server.timer")}</dt><dd>{left === null ? none : t("pane.server.timerIn", { time: left })}</dd>
     <dt>{t("pane.server.nodes")}</dt><dd>{up.nodes}</dd>
     <dt>{t("pane.server.watches")}</dt><dd>{up.watches}</dd>
     <dt>{t("pane.server.sessions")}</dt>

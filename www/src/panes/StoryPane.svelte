@@ -3,6 +3,7 @@
   import { t } from "../i18n/t.svelte";
   import { tellIn } from "../i18n/tell";
   import type { LabApi } from "../model/api";
+  import { goTo } from "./go";
   import "./panes.css";
   import { timeText } from "./words";
 
@@ -19,11 +20,6 @@
     const buttons = [...(event.currentTarget as HTMLElement).querySelectorAll("button")];
     buttons[buttons.findIndex((one) => one === document.activeElement) + step]?.focus();
   };
-
-  const goTo = (position: number): void => {
-    lab.pause();
-    lab.seekPosition(position);
-  };
 </script>
 
 <section class="pane-body" aria-label={t("pane.story")}>
@@ -35,7 +31,7 @@
     <ol onkeydown={walk}>
       {#each moments as { position, at_us, told }, index (position)}
         <li class:now={index === 0}>
-          <button type="button" tabindex={index === Math.min(stop, moments.length - 1) ? 0 : -1} onfocus={() => { stop = index; }} onclick={() => goTo(position)}>
+          <button type="button" tabindex={index === Math.min(stop, moments.length - 1) ? 0 : -1} onfocus={() => { stop = index; }} onclick={() => goTo(lab, position)}>
             <span class="when">{timeText(at_us)}</span>
             <span>{lab.picture ? tellIn(lab.picture, told).text : ""}</span>
           </button>

@@ -3,10 +3,12 @@
   import type { ZnodeFrame } from "../core/types";
   import { t } from "../i18n/t.svelte";
   import type { LabApi } from "../model/api";
+  import Bell from "./Bell.svelte";
   import "./panes.css";
   import { isOwn, treesAt, znodeRows } from "./trees";
   import Uncommitted from "./Uncommitted.svelte";
-  import { serverName } from "./words";
+  import { wakesAt, watchTable } from "./watches";
+  import { nameIn, serverName, timeText } from "./words";
   import ZnodeDetails from "./ZnodeDetails.svelte";
 
   let { lab }: { lab: LabApi } = $props();
@@ -24,6 +26,12 @@
     picture?.frame.trees.flatMap(({ sid, znodes }) => znodes.map(({ path }) => `${sid} ${path}`)) ?? [],
   ));
   const cut = $derived(picture?.servers.find(({ sid, up }) => up && up.nodes > (trees.get(sid)?.size ?? Infinity)));
+  const clients = $derived(picture?.clients ?? []);
+  const watched = $derived(watchTable(clients));
+  const position = $derived(lab.cursor.position);
+  const wakes = $derived(wakesAt(lab, position));
+  /** More watchers than these are counted, not named. */
+  const NAMED = 3;
 
   const textOf = ({ data }: ZnodeFrame): string => (data === "" ? "\"\"" : data ?? t("stored.noData"));
   /** So many characters at the end are always shown: the last digits of a sequential znode say who is first. */
@@ -46,6 +54,7 @@
         </thead>
         <tbody>
           {#each shown as { path, name, depth, cells } (path)}
+            {@const wake = wakes.find((one) => one.path === path)}
             <tr class:chosen={path === chosen}>
               <th scope="row">
                 <button
@@ -53,6 +62,13 @@
                   style:padding-inline-start="{4 + 10 * Math.min(depth - 1, 6)}px"
                   onclick={() => { chosen = path === chosen ? null : path; }}
                 ><span>{depth === 1 ? "/" : ""}{name.slice(0, -END)}</span><span>{name.slice(-END)}</span></button>
+                {#each watched.filter((one) => one.path === path) as { kind, hosts } (kind)}
+                  <small class="bell" title={t(`stage.watch.${kind}`)}>
+                    <Bell /><span class="aside">{t(`stage.watch.${kind}`)}</span>
+                    {hosts.length > NAMED ? `×${hosts.length}` : hosts.map((host) => nameIn(picture, host)).join(" ")}
+                  </small>
+                {/each}
+                {#if wake}<small class="bell muted"><Bell fired /> {t("watches.fired", { time: timeText(wake.at_us) })}</small>{/if}
               </th>
               {#each cells as znode, i (sids[i])}
                 <td class:fresh={fresh.has(`${sids[i]} ${path}`)}>
@@ -87,6 +103,7 @@
   td { min-width: 56px; max-width: 108px; padding: 4px 8px 4px 5px; border-inline-start: 3px solid transparent; }
   td span { display: block; overflow: hidden; text-overflow: ellipsis; white-space: nowrap; }
   td small { color: var(--muted); font-size: var(--t-12); }
+  .bell { display: block; padding: 0 4px 4px; font-size: var(--t-12); font-weight: 500; white-space: nowrap; }
   td.fresh { border-inline-start-color: var(--ok); background: var(--spot); }
   .chosen > * { background: var(--sel); }
   button {

@@ -3,13 +3,13 @@
   import type { ServerFrame, ServerState } from "../core/types";
   import { t } from "../i18n/t.svelte";
   import Piece from "../pieces/Piece.svelte";
-  import { voteCell, voteTable } from "./votes";
+  import { type Cast, voteCell, voteTable } from "./votes";
   import { serverName } from "./words";
 
-  let { owner, up, servers, small = false }: {
-    owner: number; up: ServerState; servers: readonly ServerFrame[]; small?: boolean;
+  let { owner, up, servers, cast, small = false }: {
+    owner: number; up: ServerState; servers: readonly ServerFrame[]; cast?: readonly Cast[] | undefined; small?: boolean;
   } = $props();
-  const table = $derived(voteTable(up, servers));
+  const table = $derived(voteTable(up, servers, cast));
   let width = $state(0);
   /** What the words at both ends of a row leave, shared by the voters. */
   const size = $derived.by(() => {

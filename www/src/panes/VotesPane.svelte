@@ -9,6 +9,8 @@
   import TrayCount from "./TrayCount.svelte";
   import TraySlots from "./TraySlots.svelte";
   import VoteGrid from "./VoteGrid.svelte";
+  import { ledgersAt } from "./votes";
+  import Waiting from "./Waiting.svelte";
   import { serverName, wideText } from "./words";
 
   let { lab }: { lab: LabApi } = $props();
@@ -21,12 +23,19 @@
   });
   const server = $derived(servers.find((one) => one.sid === sid) ?? null);
   const up = $derived(server?.up ?? null);
+  const position = $derived(lab.cursor.position);
+  const ledgers = $derived(ledgersAt(lab, position));
 
   const showAll = (): void => {
     kept = null;
     lab.select(null);
   };
 </script>
+
+{#snippet waiting(sid: number)}
+  {@const wait = ledgers[sid]?.wait}
+  {#if wait}<Waiting server={serverName(sid)} {wait} now={lab.picture?.at_us ?? 0} />{/if}
+{/snippet}
 
 <section class="pane-body" aria-label={t("pane.votes")}>
   <div class="pane-row">
@@ -49,6 +58,7 @@
           <VoteGrid owner={one.sid} up={one.up} {servers} small />
         {/if}
         {#if one.up?.tray?.of === "votes"}<TrayCount tray={one.up.tray} />{/if}
+        {@render waiting(one.sid)}
         {#if one.up && one.up.tally.length === 0}<p class="muted">{t("pane.votes.notVoting")}</p>{/if}
       </div>
     {/each}
@@ -62,11 +72,12 @@
         <p class="pane-empty">{t(up.role === "Standalone" ? "pane.votes.alone" : "pane.votes.over", { server: serverName(server.sid) })}</p>
       {/if}
     {:else}
-      <VoteGrid owner={server.sid} {up} {servers} />
+      <VoteGrid owner={server.sid} {up} {servers} cast={ledgers[server.sid]?.cast} />
     {/if}
     {#if up?.tray}
       {#if up.tray.of === "votes"}<TrayCount tray={up.tray} />{:else}<TraySlots tray={up.tray} />{/if}
     {/if}
+    {@render waiting(server.sid)}
     {#if up}<Notifications {lab} sid={server.sid} />{/if}
   {/if}
 </section>

@@ -1,7 +1,9 @@
 // The logs of all servers as one table: a row for each server, a column for each zxid that any of them has. Layout
 // only: where a tile stands. What a tile is, which are committed and what a leader keeps says the core.
-import type { ServerFrame, Sid, Tile } from "../core/types";
+import type { Flight, ServerFrame, Sid, SyncFrame, Tile } from "../core/types";
+import { serverHost } from "../model/hosts";
 import { zxidWords } from "../pieces/epoch";
+import { soFar } from "./so-far";
 import { serverName } from "./words";
 
 export type Band = { epoch: number; span: number };
@@ -25,10 +27,10 @@ const reading = new Intl.Collator("en", { numeric: true });
 /** `lost` is what servers had and cut off: it keeps its place until they have something else there. */
 export function logTable(servers: readonly ServerFrame[], lost: ReadonlyMap<Sid, readonly Tile[]> = new Map()): LogTable {
   const epochs = new Map<string, number>();
-  for (const log of [...servers.map((one) => one.log), ...lost.values()]) for (const { zxid } of log) epochs.set(zxidWords(zxid), zxid.epoch);
+  for (const log of [...servers.map(logOf), ...lost.values()]) for (const { zxid } of log) epochs.set(zxidWords(zxid), zxid.epoch);
   const columns = [...epochs.keys()].sort(reading.compare);
   const rows = servers.map((server): LogRow => {
-    const own = new Map([...(lost.get(server.sid) ?? []), ...server.log].map((one) => [zxidWords(one.zxid), one]));
+    const own = new Map([...(lost.get(server.sid) ?? []), ...logOf(server)].map((one) => [zxidWords(one.zxid), one]));
     return { server, tiles: columns.map((column) => own.get(column) ?? null) };
   });
   const bands: Band[] = [];
@@ -45,6 +47,32 @@ export function logTable(servers: readonly ServerFrame[], lost: ReadonlyMap<Sid,
     earlier: servers.some((server) => server.earlier > 0),
   };
 }
+
+/** A server that is down has only what can be read from its disk; the record at which that ends keeps its place. */
+const logOf = ({ up, log, damaged }: ServerFrame): readonly Tile[] =>
+  (damaged && !up ? [...log, { zxid: damaged, op: "", path: null, state: "disk" }] : log);
+
+export const isDamaged = ({ damaged }: ServerFrame, { zxid }: Tile): boolean => damaged !== undefined && zxidWords(damaged) === zxidWords(zxid);
+
+/** The act that damages what a tile stands for, or why there is none. */
+export function damageOf(server: ServerFrame, { zxid, state }: Tile): { line: string } | { why: "absent" | "already" } {
+  if (state === "memory" || state === "truncated" || state === "torn") return { why: "absent" };
+  if (server.damaged && state !== "snapshot") return { why: "already" };
+  return { line: `flip-byte ${server.sid} ${state === "snapshot" ? "snapshot" : "record"} (${zxid.epoch},${zxid.counter})` };
+}
+
+/** True if this message brings the record of a column to a server. */
+export const brings = ({ kind, to, zxid }: Flight, sid: Sid, column: string): boolean =>
+  (kind === "PROPOSAL" || kind === "INFORM") && to === serverHost(sid) && zxid !== null && zxidWords(zxid) === column;
+
+export const isSyncing = ({ up }: ServerFrame): boolean => up?.phase === "Synchronization" && up.role !== "Leading";
+
+/** The last choice of DIFF, TRUNC or SNAP for each learner, newest first. Between two empty logs there is nothing to explain. */
+export const syncsAt = soFar<readonly (SyncFrame & { position: number })[]>([], (before, { syncs = [], position }) =>
+  syncs.reduce((all, sync) => {
+    const others = all.filter(({ learner }) => learner !== sync.learner);
+    return sync.why === "diff.same" && sync.last.counter === 0 ? others : [{ ...sync, position }, ...others];
+  }, before));
 
 /** True for a place without an entry that the snapshot after it stands for. */
 export function isInSnapshot(tiles: readonly (Tile | null)[], column: number): boolean {

@@ -1,5 +1,7 @@
 // How the panes write what the core says: hosts, times, rounds, packets. Text only; nothing is worked out.
 import type { Hex, Host, Sid, Zxid } from "../core/types";
+import { called } from "../model/hosts";
+import type { Picture } from "../model/picture";
 import { zxidWords } from "../pieces/epoch";
 
 /** What packets that are about no transaction have for an epoch. */
@@ -12,6 +14,10 @@ export const zxidText = (zxid: Zxid | null): string | null =>
 /** `S3`, `C1`. */
 export const hostName = (host: Host): string => host.toUpperCase();
 export const serverName = (sid: Sid): string => `S${sid}`;
+
+/** A client or a Paxos process by the name that its script gives it. */
+export const nameIn = (picture: Pick<Picture, "servers" | "clients"> | null, host: Host): string =>
+  picture?.clients.find((one) => one.host === host)?.name.toUpperCase() ?? called(host, picture?.servers ?? []);
 
 /** A server's number if there is one: whoever votes for nobody says so with a number below 0. */
 export const sidText = (sid: Sid | null): string | null => (sid === null || sid < 0 ? null : serverName(sid));

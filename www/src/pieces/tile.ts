@@ -28,6 +28,18 @@ export function tile(entry: Pick<Tile, "zxid" | "op" | "state">, size: TileSize 
   return { marks: marksOf(entry, size), box: { x: -1, y: -1, width: width + 10, height: height + 14 } };
 }
 
+/** A record that cannot be read from the disk any more: a crack goes through it. */
+export function damagedTile(entry: Pick<Tile, "zxid" | "op" | "state">, size: TileSize): Piece {
+  const { width, height, corner } = SIZES[size];
+  const crack = `M${width - 5} 1 l-5 ${height * 0.3} l5 ${height * 0.2} l-8 ${height * 0.2} L${width - 10} ${height}`;
+  const marks: Mark[] = [
+    { d: box(0, 0, width, height, corner), fill: "surface", stroke: "danger", width: 2.2 },
+    { d: crack, stroke: "danger", width: 2.2, join: "round" },
+    ...words(entry, size, "danger", 8),
+  ];
+  return { ...tile(entry, size), marks };
+}
+
 function marksOf(entry: Pick<Tile, "zxid" | "op" | "state">, size: TileSize): Mark[] {
   const { width, height, corner } = SIZES[size];
   const look = epochLook(entry.zxid.epoch);

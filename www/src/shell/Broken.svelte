@@ -1,69 +1,52 @@
-<!-- Which promises this run has broken. The witnesses are in the words of the core, for who looks for the cause. -->
-<script module lang="ts">
-  import { loadBundles } from "../i18n/t.svelte";
-
-  await loadBundles("broken");
-</script>
-
+<!-- The promise that this run broke last, with its witnesses. All others are in the tab of the checks. -->
 <script lang="ts">
   import type { ViolationFrame } from "../core/types";
-  import { isKey, t } from "../i18n/t.svelte";
+  import { t } from "../i18n/t.svelte";
   import type { LabApi } from "../model/api";
+  import CopyBreak from "../panes/CopyBreak.svelte";
+  import { sentence } from "../panes/invariants";
+  import { breaksOf } from "../panes/witnesses";
+  import Witnesses from "../panes/Witnesses.svelte";
   import type { Show } from "./tabs";
 
-  let { broken }: { broken: readonly ViolationFrame[]; lab?: LabApi; onshow?: Show } = $props();
+  let { broken, lab, onshow }: { broken: readonly ViolationFrame[]; lab: LabApi; onshow: Show } = $props();
+  const breaks = $derived(breaksOf(lab).slice(0, broken.length));
+  /** Of several in one step the first: the others follow from it. */
+  const last = $derived(breaks.find(({ position }) => position === breaks.at(-1)?.position));
+  const id = $derived((last?.violation ?? broken.at(-1))?.invariant ?? "");
 
-  const sentence = (id: string): string => {
-    const key = `broken.${id}`;
-    return isKey(key) ? t(key) : "";
-  };
+  /** A witness may lie before the break, where this banner is not: the tab keeps them in sight. */
+  function ongo(): void {
+    onshow("checks");
+    onshow("diagram");
+  }
 </script>
 
-<div class="broken" role="alert">
-  <b>{t("broken.title")}</b>
-  <ul>
-    {#each broken as { invariant, message } (invariant)}
-      <li>
-        <details>
-          <summary><span class="id" lang="en">{invariant}</span> {sentence(invariant)}</summary>
-          <p lang="en">{message}</p>
-        </details>
-      </li>
-    {/each}
-  </ul>
+<div class="broken">
+  <p role="alert"><b>{t("checks.is", { id })}</b> {sentence(id)}</p>
+  {#if last}
+    {#key last}
+      <Witnesses {lab} of={last} brief {ongo} />
+      <div class="acts">
+        <CopyBreak {lab} position={last.position} />
+        <button type="button" class="button" onclick={() => onshow("checks")}>{t("checks.open", { count: broken.length })}</button>
+      </div>
+    {/key}
+  {/if}
 </div>
 
 <style>
   .broken {
-    max-height: 10rem;
-    padding: 6px 14px 8px;
-    border-top: 2px solid var(--danger);
-    background: var(--surface);
-    font-size: var(--t-14);
-    overflow-y: auto;
+    display: flex; flex-wrap: wrap; align-items: center; gap: 6px 12px; max-height: 10rem; padding: 6px 14px 10px;
+    border-top: 2px solid var(--danger); background: var(--surface); font-size: var(--t-14); overflow-y: auto;
   }
+  p { flex: 1 0 100%; line-height: 1.4; }
+  b { margin-inline-end: 4px; color: var(--danger); }
+  .acts { display: flex; flex-wrap: wrap; gap: 6px; margin-inline-start: auto; }
+  @media (pointer: fine) { .acts :global(.button) { min-height: 28px; } }
 
-  b {
-    color: var(--danger);
-  }
-
-  ul {
-    margin: 0;
-    padding: 0;
-    list-style: none;
-  }
-
-  summary {
-    min-height: 24px;
-    cursor: pointer;
-  }
-
-  .id {
-    font-weight: 700;
-  }
-
-  p {
-    padding-inline-start: 1.1rem;
-    color: var(--muted);
+  /* The stage needs the place: one witness, and the rest is in the sheet. */
+  @media (width < 45em) {
+    .broken :global(li + li), .acts { display: none; }
   }
 </style>

@@ -6,18 +6,19 @@
   import { bringIntoView } from "./in-view";
   import { type Show, type Tab, TABS } from "./tabs";
 
-  let { lab, tab = $bindable(), phone, height = $bindable() }: {
-    lab: LabApi; tab: Tab; phone: boolean; onshow?: Show;
+  let { lab, tab = $bindable(), phone, onshow, height = $bindable() }: {
+    lab: LabApi; tab: Tab; phone: boolean; onshow: Show;
     /** Of the sheet: 0 only its tabs, 1 half, 2 full. */
     height: number;
   } = $props();
 
   const isPaxos = $derived(lab.picture?.servers.some(({ paxos }) => paxos) ?? false);
-  /** Paxos has neither votes nor logs, and no clients. */
-  const OF_PAXOS: readonly (keyof typeof PANES)[] = ["story", "server", "message"];
-  const tabs = $derived(isPaxos ? OF_PAXOS : TABS.filter((one): one is keyof typeof PANES => one in PANES));
-  const shown = $derived(tabs.find((one) => one === tab) ?? "server");
-  const Pane = $derived(PANES[shown]);
+  /** Paxos has no logs and no clients, and ballots in the place of votes. */
+  const OF_PAXOS: readonly Tab[] = ["story", "server", "message", "votes", "checks"];
+  const tabs: readonly Tab[] = $derived(isPaxos ? OF_PAXOS : TABS);
+  const shown = $derived(tabs.includes(tab) ? tab : "server");
+  const paneOf = (name: Tab) => (isPaxos && name === "votes" ? "ballots" : name);
+  const broken = $derived(lab.picture?.broken.length ?? 0);
 
   let pane: HTMLElement;
   let row: HTMLElement;
@@ -25,7 +26,7 @@
   $effect(() => {
     void shown;
     pane.scrollTop = 0;
-    bringIntoView(row, "[aria-selected=true]");
+    bringIntoView(row, "[aria-selected=true]", 40);
   });
 
   /** A grip that is pulled this far goes to the next height there; one that is only touched goes round. */
@@ -64,7 +65,7 @@
     onclick={() => { if (!pulled) height = (height + 1) % 3; }}
   ><span></span></button>
 {/if}
-<div class="tabs" class:few={isPaxos} role="tablist" aria-label={t("tab.title")} tabindex="-1" onkeydown={walk} bind:this={row}>
+<div class="tabs" class:region={phone} class:few={isPaxos} role="tablist" aria-label={t("tab.title")} tabindex="-1" onkeydown={walk} bind:this={row}>
   {#each tabs as name (name)}
     <button
       id="tab-{name}"
@@ -73,7 +74,7 @@
       aria-controls="pane"
       tabindex={shown === name ? 0 : -1}
       onclick={() => { tab = name; if (phone && height === 0) height = 1; }}
-    >{t(isPaxos && name === "server" ? "tab.process" : `tab.${name}`)}</button>
+    >{t(isPaxos && name === "server" ? "tab.process" : `tab.${paneOf(name)}`)}{#if name === "checks" && broken > 0}<b>{broken}</b>{/if}</button>
   {/each}
 </div>
 <!-- Who has sent something wants to see on the stage what comes of it: nothing may lie over it. -->
@@ -82,52 +83,80 @@
   bind:this={pane} id="pane" class="pane" role="tabpanel" aria-labelledby="tab-{shown}" tabindex="0" hidden={phone && height === 0}
   onsubmit={() => { if (phone && height === 2) height = 0; }}
 >
-  <Pane {lab} />
+  {#await PANES[paneOf(shown)]() then { default: Pane }}<Pane {lab} {onshow} />{/await}
 </div>
 
 <style>
+  /* Two rows: the protocol, and what is built on it. One where there is room. */
   .tabs {
     display: flex;
     flex: none;
-    justify-content: space-between;
-    padding: 0 8px;
-    overflow-x: auto;
-    scrollbar-width: none;
-    border-bottom: 1px solid var(--hair);
-  }
-
-  .few {
-    justify-content: flex-start;
-    gap: 14px;
+    flex-wrap: wrap;
+    gap: 2px;
+    margin: 10px 12px 0;
+    padding: 3px;
+    border-radius: 11px;
+    background: var(--groove);
   }
 
   .tabs button {
-    min-height: 46px;
-    padding: 0 2px;
+    flex: 1 0 3.5rem;
+    min-height: 30px;
+    padding: 0 4px;
     border: 0;
-    border-bottom: 3px solid transparent;
-    margin-bottom: -1px;
+    border-radius: 8px;
     background: none;
-    color: var(--muted);
-    font-size: 0.75rem;
+    font-size: var(--t-12);
     font-weight: 600;
     white-space: nowrap;
     cursor: pointer;
   }
 
+  .tabs button:hover {
+    background: var(--raised);
+  }
+
   .tabs button[aria-selected="true"] {
-    border-color: var(--text);
-    color: var(--text);
+    background: var(--ink-btn);
+    color: var(--ink-btn-text);
+  }
+
+  .tabs b {
+    margin-inline-start: 4px;
+    padding: 0 5px;
+    border-radius: 8px;
+    background: var(--danger);
+    color: var(--surface);
+  }
+
+  /* A sheet has the height for one row. Half a tab at its edge says that there are more. */
+  .region {
+    flex-wrap: nowrap;
+    gap: 0;
+    margin: 0 8px;
+    overflow-x: auto;
+    scrollbar-width: none;
+  }
+
+  .region:not(.few) button {
+    flex-basis: calc(100% / 5.5);
+  }
+
+  @media (pointer: coarse) {
+    .tabs button {
+      min-height: 44px;
+    }
   }
 
   .tabs button:focus-visible {
-    outline-offset: -3px;
+    outline-offset: 0;
   }
 
   .pane {
     flex: 1;
     min-height: 0;
     padding: 16px 18px 20px;
+    position: relative;
     overflow: auto;
     scroll-padding-block: 12px;
   }
@@ -136,13 +165,9 @@
     outline-offset: -3px;
   }
 
-  @media (width < 23.125em) {
-    .tabs {
-      padding: 0 6px;
-    }
-
-    .tabs button {
-      padding: 0 3px;
+  @media (forced-colors: active) {
+    .tabs button[aria-selected="true"] {
+      border: 2px solid;
     }
   }
 

@@ -287,9 +287,17 @@ impl Leader {
 
     /// The next moment at which [`Leader::on_timer`] has something to do.
     pub fn deadline(&self) -> Mono {
-        let expiry = self.broadcast().and_then(|broadcast| broadcast.pipeline.deadline());
-        let expiry = expiry.map(|expiry| expiry.max(self.ends_from));
-        expiry.map_or(self.next_half_tick, |expiry| expiry.min(self.next_half_tick))
+        self.expiry().map_or(self.next_half_tick, |expiry| expiry.min(self.next_half_tick))
+    }
+
+    /// When it looks after its learners next.
+    pub fn next_half_tick(&self) -> Mono {
+        self.next_half_tick
+    }
+
+    /// When the next session may expire, or the next znode be reaped.
+    pub fn expiry(&self) -> Option<Mono> {
+        Some(self.broadcast()?.pipeline.deadline()?.max(self.ends_from))
     }
 
     /// A half tick or an expiry has come.

@@ -18,6 +18,7 @@ use crate::server::Turn;
 use crate::trace::{Event, Leave, Phase};
 use crate::tree::Database;
 use crate::types::{ConnId, Mono, ServerId, SessionId, Ticket, Zxid};
+use crate::view::Alarm;
 use crate::wire::quorum::{PacketKind, QuorumPacket, RevalidateReply, RevalidateRequest};
 use crate::zab::packet;
 use adoption::Adoption;
@@ -227,6 +228,18 @@ impl Learner {
                 let silence = self.last_heard.plus_ms(config.sync_limit_ms());
                 broadcast.expiry().map_or(silence, |expiry| expiry.min(silence))
             }
+        }
+    }
+
+    /// What it does at its deadline.
+    pub fn alarm(&self, config: &Config) -> Alarm {
+        match &self.phase {
+            LearnerPhase::Broadcast(phase) if phase.expiry() == Some(self.deadline(config)) => {
+                Alarm::Expire
+            }
+            LearnerPhase::Broadcast(_) => Alarm::Silence,
+            _ if self.is_redialing() => Alarm::Redial,
+            _ => Alarm::Join,
         }
     }
 

@@ -9,6 +9,7 @@ use crate::names::Host;
 use crate::reel::beat::{Arg, Beat};
 use crate::reel::frame::{Tray, TrayOf};
 use crate::reel::scene::Scene;
+use crate::reel::sync::why_whole;
 
 pub(super) fn telling(scene: &Scene<'_>, sid: ServerId, event: &Event) -> Telling {
     let host = Host::Server(sid);
@@ -57,24 +58,11 @@ pub(super) fn telling(scene: &Scene<'_>, sid: ServerId, event: &Event) -> Tellin
         Event::SyncChosen { mode: SyncMode::Diff, entries: 0, .. } => Telling::Aside,
         Event::SyncChosen { learner, peer_last: last, mode: SyncMode::Snap, to, .. } => {
             let beat = |tells| Beat::new(tells, host).server("learner", *learner);
-            let why = why_whole(scene, sid, *last, *to);
+            let up = scene.servers.get(&sid).and_then(|frame| frame.up.as_ref());
+            let why = up.and_then(|up| why_whole(*last, up.min_committed_log, *to));
             why.map_or(Telling::Plain, |tells| beat(tells).zxid("last", *last).into())
         }
         _ => Telling::Plain,
-    }
-}
-
-/// Why a learner gets the whole state: the leader's recent transactions say it, as they did to the
-/// leader.
-fn why_whole(scene: &Scene<'_>, sid: ServerId, last: Zxid, to: Zxid) -> Option<&'static str> {
-    let oldest = scene.servers.get(&sid)?.up.as_ref()?.min_committed_log;
-    match last {
-        Zxid::ZERO => Some("snap.empty"),
-        // `(e,0)` is no record: nobody can say what is before it.
-        _ if last.counter() == 0 => None,
-        _ if last > to => Some("snap.uncut"),
-        _ if last < oldest => Some("snap.old"),
-        _ => Some("snap.other"),
     }
 }
 

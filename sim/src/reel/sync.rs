@@ -1,0 +1,74 @@
+//! How a leader brings a learner up to date, and why in that way.
+
+use serde::Serialize;
+use zablab_core::sorted::SortedMap;
+use zablab_core::trace::{Event, SyncMode};
+use zablab_core::types::{ServerId, Zxid};
+
+use super::frame::ServerFrame;
+use crate::names::Host;
+use crate::trace::{TraceEvent, What};
+
+/// A leader's choice of DIFF, TRUNC or SNAP.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
+pub struct SyncFrame {
+    /// Who chose.
+    pub leader: ServerId,
+    /// For whom.
+    pub learner: ServerId,
+    /// What it chose, and why.
+    #[cfg_attr(
+        feature = "ts",
+        ts(type = "`diff.${'same' | 'window' | 'log'}` | `trunc.${'ahead' | 'other'}` \
+                   | `snap.${'empty' | 'unknown' | 'uncut' | 'old' | 'other'}`")
+    )]
+    pub why: &'static str,
+    /// The learner's last transaction.
+    pub last: Zxid,
+    /// Where the leader's window began.
+    pub oldest: Zxid,
+    /// The last transaction to come (DIFF, SNAP), or the last that stays (TRUNC).
+    pub to: Zxid,
+    /// How many transactions are sent at once.
+    pub entries: u32,
+}
+
+/// The choices that a step made; `None` if it made none.
+pub(super) fn chosen(
+    events: &[TraceEvent],
+    servers: &SortedMap<ServerId, ServerFrame>,
+) -> Option<Vec<SyncFrame>> {
+    let mut all = Vec::new();
+    for event in events {
+        if let What::Core(Event::SyncChosen { learner, peer_last, mode, to, entries }) = event.what
+            && let Some(Host::Server(leader)) = event.host
+            && let Some(up) = servers.get(&leader).and_then(|frame| frame.up.as_ref())
+        {
+            let (last, oldest) = (peer_last, up.min_committed_log);
+            let why = match mode {
+                SyncMode::Diff if last == to => "diff.same",
+                SyncMode::Diff if last < oldest => "diff.log",
+                SyncMode::Diff => "diff.window",
+                SyncMode::Trunc if entries == 0 => "trunc.ahead",
+                SyncMode::Trunc => "trunc.other",
+                SyncMode::Snap => why_whole(last, oldest, to).unwrap_or("snap.unknown"),
+            };
+            all.push(SyncFrame { leader, learner, why, last, oldest, to, entries });
+        }
+    }
+    (!all.is_empty()).then_some(all)
+}
+
+/// Why a learner gets the whole state: the leader's recent transactions say it, as they did to the
+/// leader.
+pub(super) fn why_whole(last: Zxid, oldest: Zxid, to: Zxid) -> Option<&'static str> {
+    match last {
+        Zxid::ZERO => Some("snap.empty"),
+        // `(e,0)` is no record: nobody can say what is before it.
+        _ if last.counter() == 0 => None,
+        _ if last > to => Some("snap.uncut"),
+        _ if last < oldest => Some("snap.old"),
+        _ => Some("snap.other"),
+    }
+}

@@ -1,0 +1,114 @@
+//! What shows that an invariant was broken: the messages and the record concerned.
+//!
+//! A camera has no past, so a message is named by what it is: the last such one up to the break.
+
+use serde::Serialize;
+use zablab_core::trace::Event;
+use zablab_core::types::{ServerId, Zxid};
+use zablab_core::wire::quorum::PacketKind;
+
+use super::message::packet_name;
+use crate::invariants::{Invariant, Violation};
+
+/// An invariant that was broken.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
+pub struct ViolationFrame {
+    /// Its id, such as `Z10`.
+    pub invariant: String,
+    /// What does not go together, in words.
+    pub message: String,
+    /// The servers concerned; the first one is where it showed.
+    pub servers: Vec<ServerId>,
+    /// The messages concerned, the most telling one first.
+    pub witnesses: Vec<Witness>,
+    /// The transaction concerned, if there is one.
+    pub record: Option<Zxid>,
+}
+
+/// A message that has to do with a break. What is null here may be anything.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
+pub struct Witness {
+    /// `early`: the breaking step sent it before what it says was true. `wrong`: that step should
+    /// not have sent it. `asked`: the last such one that had arrived, which that step answers.
+    #[cfg_attr(feature = "ts", ts(type = "\"early\" | \"wrong\" | \"asked\""))]
+    pub is: &'static str,
+    /// The packet's name, as in a flight.
+    pub kind: String,
+    /// The sender.
+    pub from: ServerId,
+    /// The receiver.
+    pub to: Option<ServerId>,
+    /// What it is about.
+    pub zxid: Option<Zxid>,
+}
+
+/// A violation as a frame shows it.
+pub(super) fn of(violation: &Violation) -> ViolationFrame {
+    let (witnesses, subject) = match violation.shown_by.as_deref() {
+        Some((sid, event)) => (messages(violation.invariant, *sid, event), subject(event)),
+        None => (Vec::new(), None),
+    };
+    ViolationFrame {
+        invariant: violation.invariant.id().to_owned(),
+        message: violation.explanation.clone(),
+        servers: violation.servers.clone(),
+        witnesses,
+        // `(e,0)` is no record.
+        record: violation.record.or(subject).filter(|zxid| zxid.counter() != 0),
+    }
+}
+
+fn messages(invariant: Invariant, sid: ServerId, event: &Event) -> Vec<Witness> {
+    use Invariant::{L1, L2, L4, L5, L8};
+    let is = if matches!(invariant, L1 | L2 | L4 | L5) { "early" } else { "wrong" };
+    let sent = |kind: &str, to, zxid| Witness { is, kind: kind.to_owned(), from: sid, to, zxid };
+    let one = match *event {
+        Event::PacketSent { to, kind, zxid } => {
+            let mut both = vec![sent(&packet_name(kind), Some(to), Some(zxid))];
+            if let Some((kind, zxid)) = answered(kind, zxid) {
+                let kind = packet_name(kind);
+                both.push(Witness { is: "asked", kind, from: to, to: Some(sid), zxid });
+            }
+            return both;
+        }
+        Event::Committed { zxid } if invariant == L5 => sent("COMMIT", None, Some(zxid)),
+        Event::VoteChanged { vote, .. } if invariant == L8 => {
+            sent("NOTIFICATION", None, Some(vote.zxid))
+        }
+        Event::BallotBegun { .. } => sent("PREPARE", None, None),
+        Event::PromiseGiven { to, .. } => {
+            Witness { is: "early", ..sent("PROMISE", Some(to), None) }
+        }
+        Event::ValueProposed { .. } => sent("ACCEPT", None, None),
+        _ => return Vec::new(),
+    };
+    vec![one]
+}
+
+/// To which packet this one is the answer.
+fn answered(kind: PacketKind, zxid: Zxid) -> Option<(PacketKind, Option<Zxid>)> {
+    match kind {
+        PacketKind::AckEpoch => Some((PacketKind::LeaderInfo, None)),
+        PacketKind::Ack if zxid.counter() == 0 => Some((PacketKind::NewLeader, Some(zxid))),
+        PacketKind::Ack => Some((PacketKind::Proposal, Some(zxid))),
+        _ => None,
+    }
+}
+
+/// The transaction that an event is about.
+fn subject(event: &Event) -> Option<Zxid> {
+    match *event {
+        Event::PacketSent {
+            kind: PacketKind::Ack | PacketKind::Proposal | PacketKind::Commit | PacketKind::Inform,
+            zxid,
+            ..
+        }
+        | Event::Proposed { zxid, .. }
+        | Event::Acked { zxid, .. }
+        | Event::Committed { zxid }
+        | Event::Applied { zxid, .. } => Some(zxid),
+        _ => None,
+    }
+}
