@@ -1,5 +1,8 @@
 <!-- What was told up to the cursor, newest first, each with its time: a click goes there. -->
 <script lang="ts">
+  import { untrack } from "svelte";
+
+  import type { Told } from "../core/types";
   import { t } from "../i18n/t.svelte";
   import { tellIn } from "../i18n/tell";
   import type { LabApi } from "../model/api";
@@ -10,6 +13,11 @@
   let { lab }: { lab: LabApi } = $props();
   const NEWEST = 60;
   const moments = $derived(lab.picture ? lab.moments(NEWEST).reverse() : []);
+  /** The picture is another one sixty times a second; what was told stays. */
+  const textOf = (told: readonly Told[]): string => {
+    const picture = untrack(() => lab.picture);
+    return picture ? tellIn(picture, told).text : "";
+  };
 
   /** The list is one stop for Tab; the arrows go from one to the next. */
   let stop = $state(0);
@@ -33,7 +41,7 @@
         <li class:now={index === 0}>
           <button type="button" tabindex={index === Math.min(stop, moments.length - 1) ? 0 : -1} onfocus={() => { stop = index; }} onclick={() => goTo(lab, position)}>
             <span class="when">{timeText(at_us)}</span>
-            <span>{lab.picture ? tellIn(lab.picture, told).text : ""}</span>
+            <span>{textOf(told)}</span>
           </button>
         </li>
       {/each}
@@ -44,12 +52,13 @@
 <style>
   h2 small { margin-inline-start: 8px; color: var(--muted); font-size: var(--t-12); font-weight: 500; }
   ol { margin: 0; padding: 0; list-style: none; font-size: var(--t-14); line-height: 1.5; }
-  li { border-top: 1px solid var(--hair); }
+  li { border-top: 1px solid var(--hair); content-visibility: auto; contain-intrinsic-size: auto 3.5rem; }
   li:first-child { border-top: 0; }
   button {
     display: grid; grid-template-columns: minmax(4.75rem, max-content) minmax(0, 1fr); gap: 8px; width: 100%; padding: 8px 0; border: 0;
     background: none; color: inherit; font: inherit; text-align: start; cursor: pointer; overflow-wrap: anywhere;
   }
+  button:focus-visible { outline-offset: -3px; }
   button:hover { background: var(--hover, transparent); text-decoration: underline; text-underline-offset: 3px; }
   .when { color: var(--muted); font-weight: 400; white-space: nowrap; }
   .now { font-weight: 600; }
