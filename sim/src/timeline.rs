@@ -15,7 +15,7 @@ use crate::trace::TraceEvent;
 use crate::world::World;
 
 /// The most copies of the world that a timeline keeps; at this number every second one goes.
-pub const CHECKPOINTS_MAX: usize = 48;
+pub const CHECKPOINTS_MAX: usize = 32;
 /// Steps between two copies at first.
 const SPACING_MIN: usize = 64;
 
@@ -248,7 +248,8 @@ impl Timeline {
         if self.checkpoints.contains_key(&key) {
             return;
         }
-        if self.checkpoints.len() == CHECKPOINTS_MAX {
+        // Many branches may have theirs at one position, so that one round removes none.
+        while self.checkpoints.len() >= CHECKPOINTS_MAX {
             self.spacing *= 2;
             let spacing = self.spacing;
             self.checkpoints.retain(|(_, at), _| at.is_multiple_of(spacing));
