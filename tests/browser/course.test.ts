@@ -82,7 +82,11 @@ const goThrough = async (page: Page, id: string, look: (name: string) => Promise
     if (card.part === "end") await page.waitForFunction(() => document.querySelector(".lesson a[href^='#/scenario/']"), null, { polling: 20 });
     await look(card.part);
     if (card.asks && !hasWandered) {
-      hasWandered = await page.evaluate((id) => window.zablab.lab.act(id.startsWith("paxos") ? "cut A1 from A2" : "cut 1 from 2"), id);
+      hasWandered = await page.evaluate(() => {
+        const { lab } = window.zablab;
+        const server = lab.picture?.servers.find(({ up, paxos }) => up ?? paxos?.up);
+        return lab.act(`crash ${server?.paxos?.name ?? server?.sid}`);
+      });
       expect(await press(page, "[data-back]")).toEqual(card);
     }
     if (card.asks) {

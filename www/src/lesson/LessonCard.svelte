@@ -19,7 +19,7 @@
   let { lab, open, onclose, ontab, onshow, onlight }: {
     lab: LabApi; open: OpenLesson; onclose: () => void;
     /** Where there is an inspector: to choose the tab of a new part, and to bring it into sight. */
-    ontab?: (tab: Tab | null) => void; onshow?: (tab: Tab) => void;
+    ontab?: (tab: Tab) => void; onshow?: (tab: Tab) => void;
     /** Hears of whom the words speak while they are read; null at other times. */
     onlight?: (hosts: ReadonlySet<Host> | null) => void;
   } = $props();
@@ -29,7 +29,8 @@
 
   const text = $derived(words[currentLanguage()]);
   const section = $derived(sectionOf(text, part?.name ?? ""));
-  const directions = $derived(sectionOf(words.en, part?.name ?? ""));
+  /** A tab stays until a section names another. */
+  const directions = $derived(words.en.sections.slice(0, lesson.at + (practice ? 2 : 1)).findLast(({ tab }) => tab));
   const filled = (words = ""): string => (practice ? fill(words, practice.drawn) : words);
   const items = $derived(section?.items.map((item) => filled(item)) ?? []);
   const wordsOf = (key: string | null): string => items.map(answerOf).find((one) => one.key === key)?.words ?? "";
@@ -58,10 +59,11 @@
     window.history.replaceState(null, "", `#/lesson/${id}/${part.name}${practice ? `/${practice.seed}` : ""}${query}`);
   });
   $effect(() => {
-    void [directions, lab.runs];
+    void [part, lab.runs];
     untrack(() => {
-      lab.select(directions?.sid ? { kind: "server", sid: directions.sid } : null);
-      ontab?.(directions?.tab ?? null);
+      const server = lab.picture?.servers.find(({ sid }) => sid === directions?.sid);
+      lab.select(server ? { kind: "server", sid: server.sid } : null);
+      ontab?.(directions?.tab ?? "story");
     });
   });
   $effect(() => {

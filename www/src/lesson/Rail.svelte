@@ -6,7 +6,7 @@
   import type { Guide } from "../shell/visit";
 
   let { lab, open, onclose, ontab, onshow, onlight }: {
-    lab: LabApi; open: Guide; onclose: () => void; ontab: (tab: Tab | null) => void; onshow: (tab: Tab) => void;
+    lab: LabApi; open: Guide; onclose: () => void; ontab: (tab: Tab) => void; onshow: (tab: Tab) => void;
     onlight: (hosts: ReadonlySet<Host> | null) => void;
   } = $props();
 </script>
@@ -20,6 +20,7 @@
 </div>
 
 <style>
+  .guide:has(:global(.lesson)) { display: grid; grid-template: minmax(0, 1fr) / minmax(0, 1fr); }
   .guide { background: var(--surface); overflow-y: auto; }
   /* The count of faults would answer some questions. */
   :global(.middle:has([data-answer]:enabled) .bears) { visibility: hidden; }
@@ -47,10 +48,12 @@
       #app .middle:has(> .guide):not(:has([data-doing="acts"])) > .hands,
       #app .app:has([data-doing="reads"]) :is(.telling, .foot),
       #app .app:has(.guide):has(> [data-sheet="1"]) :is(.telling, .lesson .head),
-      #app .app:has(.lesson) .lanes,
+      #app .app:has(.lesson) .scrubber .under,
+      #app .middle:has(.lesson) .board > .broken > :not(p),
+      #app .middle:has([data-doing="acts"]) .board > .broken,
       #app [data-doing="acts"] .head { display: none; }
-      #app .app:has(> [data-sheet="0"]) .guide:has([data-doing="acts"]) { min-height: 20dvh; }
-      #app .guide:has([data-doing="reads"]) { min-height: 32dvh; }
+      #app .app:has(> [data-sheet="0"]) .guide:has([data-doing="acts"]) { flex: 1 0 auto; max-height: 24dvh; }
+      #app .guide:has([data-doing="reads"]) { flex: 1 0 auto; max-height: calc(100% - 11rem); }
     }
   }
 </style>

@@ -21,7 +21,7 @@ export type OpenLesson = {
 /** Opens `#/lesson/ID`, `#/lesson/ID/PART` or `#/lesson/ID/practice/SEED`, paused. With null, the lab has the reason. */
 export const openLesson = async (lab: LabApi, address: string): Promise<OpenLesson | null> => {
   const [id = "", ...rest] = address.split("/").slice(2);
-  const bundle = loadBundles("lesson");
+  const bundle = loadBundles("lesson", "inspector");
   if (!isLesson(id)) {
     await bundle;
     lab.refuse(t("lesson.unknown", { id, all: LESSONS }));

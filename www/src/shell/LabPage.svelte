@@ -251,7 +251,7 @@
       {#await import("../lesson/Rail.svelte") then { default: Rail }}
         <Rail
           {lab} open={lesson} onclose={leaveLesson} {onshow}
-          ontab={(to) => { tab = to ?? tab; sheet = 0; }} onlight={(hosts) => { lit = hosts; }}
+          ontab={(to) => { tab = to; sheet = 0; }} onlight={(hosts) => { lit = hosts; }}
         />
       {/await}
     {/if}
