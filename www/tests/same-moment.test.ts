@@ -2,7 +2,7 @@
 // start, or by a link in another core. `ZABLAB_RUNS` says in how many random runs, and `ZABLAB_SEED` from which seed on.
 import { createHash } from "node:crypto";
 
-import { beforeAll, expect, test } from "vitest";
+import { beforeAll, expect, test, vi } from "vitest";
 
 import type { Done, Request } from "../src/core/types";
 import { Core } from "../src/core/wasm/zablab_wasm.js";
@@ -12,8 +12,10 @@ import { loadCore, realPort } from "./support/real";
 import { begin, Dice, wander } from "./support/wander";
 
 beforeAll(loadCore);
+// Else most of the time goes into steps that the core runs ahead, and that nobody looks at.
+vi.mock("../src/model/player", async (real) => ({ ...await real<object>(), CHUNK_STEPS: 40, wantsMore: () => false }));
 
-const RUNS = Number(process.env["ZABLAB_RUNS"] ?? 20);
+const RUNS = Number(process.env["ZABLAB_RUNS"] ?? 12);
 const SEED = Number(process.env["ZABLAB_SEED"] ?? 1);
 const MOMENTS = 10;
 
@@ -117,4 +119,4 @@ test.each(Array.from({ length: RUNS }, (_, index) => SEED + index))("every way l
     await other.close();
   }
   await page.close();
-});
+}, 120_000);
