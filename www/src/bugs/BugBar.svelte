@@ -55,7 +55,7 @@
   b { margin-inline-start: 6px; }
   .button { flex: none; min-height: 28px; margin-block: 3px; box-shadow: none; outline-offset: -2px; }
 
-  :global(.embed) .bugs { margin: 0; border-width: 0 0 2px; border-radius: 0; }
+  :global(.embed) .bugs { margin: 0; border-width: 0 0 2px; border-radius: 0; font-size: var(--t-12); }
 
   @media (width < 45em) {
     .bugs { gap: 8px; margin: 0; border-width: 2px 0; border-radius: 0; font-size: var(--t-12); }

@@ -25,4 +25,8 @@
   strong { color: var(--danger); }
   button:hover { text-decoration: underline; text-underline-offset: 3px; }
   button:focus-visible { outline-offset: -3px; }
+
+  @media (width < 45em) {
+    button, p { font-size: var(--t-12); }
+  }
 </style>

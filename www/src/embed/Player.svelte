@@ -152,6 +152,9 @@
   }
 
   @media (width < 45em) and (height < 25em) {
+    .rail { --t-16: var(--t-12); --t-14: var(--t-12); }
+    .rail :global(:is(.title, .parts)) { display: none; }
+    .rail :global(.said) { padding-inline-end: 24px; }
     .telling { height: 3.25rem; }
     .telling :global(p.narration) { font-size: var(--t-12); line-height: 1.3; }
   }

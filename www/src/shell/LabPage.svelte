@@ -301,7 +301,7 @@
       {#if hands}<hands.Faults {lab} palette={hands.palette} onwrite={() => page.write()} />{/if}
     </div>
     {#if diagram}
-      {#await import("../diagram").then(({ spaceTime }) => spaceTime) then SpaceTime}<SpaceTime {lab} row={phone ? 54 : 34} bind:view={diagram} onselect={select} />{/await}
+      {#await import("../diagram").then(({ spaceTime }) => spaceTime) then SpaceTime}<SpaceTime {lab} row={phone ? 48 : 34} bind:view={diagram} onselect={select} />{/await}
     {/if}
   </main>
 
@@ -483,9 +483,15 @@
       min-height: 116px;
     }
 
-    /* Two branches need the place of the acts. */
-    .middle:has(> :global(.diagram.comparing)) > .hands {
+    /* Two branches need the place of the acts, and have sentences of their own. */
+    .middle:has(> :global(.diagram.comparing)) > .hands,
+    .middle:has(> :global(.diagram.comparing)) :global(.narration) {
       display: none;
+    }
+
+    .app .middle:has(> :global(.diagram.comparing)) > .telling {
+      height: auto;
+      padding: 0;
     }
 
     /* The card of the first minute has its own acts, and lies where the others are. So the stage keeps its size,
