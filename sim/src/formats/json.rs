@@ -113,6 +113,12 @@ impl TraceHash {
         self.0.write(b"\n");
     }
 
+    /// With these events added.
+    pub fn with(mut self, events: &[TraceEvent]) -> TraceHash {
+        events.iter().for_each(|event| self.add(event));
+        self
+    }
+
     /// The hash of what was added so far.
     pub fn value(&self) -> u64 {
         self.0.finish()
@@ -124,6 +130,11 @@ impl io::Write for TraceHash {
     fn write(&mut self, piece: &[u8]) -> io::Result<usize> {
         self.0.write(piece);
         Ok(piece.len())
+    }
+
+    fn write_all(&mut self, piece: &[u8]) -> io::Result<()> {
+        self.0.write(piece);
+        Ok(())
     }
 
     fn flush(&mut self) -> io::Result<()> {

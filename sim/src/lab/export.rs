@@ -2,7 +2,7 @@
 
 use super::cannot;
 use super::run::Run;
-use crate::formats::json::{self, TraceHash};
+use crate::formats::json;
 use crate::formats::messages::Problem;
 use crate::formats::zlab::{self, Branch, Move, Place};
 use crate::reel::words;
@@ -22,8 +22,6 @@ pub(super) fn link(run: &Run) -> Result<String, Problem> {
         let from = branch.parent.map(|(of, at)| place(run, of, at));
         branches.push(Branch { from, moves });
     }
-    let mut hash = TraceHash::default();
-    run.events().iter().for_each(|event| hash.add(event));
     let file = zlab::Run {
         core: env!("CARGO_PKG_VERSION").to_owned(),
         given: given(run),
@@ -32,7 +30,7 @@ pub(super) fn link(run: &Run) -> Result<String, Problem> {
         select: None,
         tab: None,
         lesson: None,
-        hash: hash.value(),
+        hash: run.hash().value(),
     };
     Ok(zlab::to_link(&file)?)
 }

@@ -2,7 +2,6 @@
 
 use super::run::Run;
 use super::{Made, cannot};
-use crate::formats::json::TraceHash;
 use crate::formats::messages::{More, Problem, ProblemKind};
 use crate::formats::zlab::{self, Move, Place};
 use crate::script::ast::{Command, Given, Line, Script};
@@ -32,9 +31,8 @@ pub(super) fn played(text: &str) -> Result<(Run, Made), Problem> {
     of_file(&zlab::Run { cursor: Place { branch: 0, position: 0 }, ..whole }, false)
 }
 
-/// Where a unit of a branch ends: after how many steps from the beginning of the run, and the hash
-/// of the trace up to there.
-type End = (usize, TraceHash);
+/// Where a unit of a branch ends: after how many steps from the beginning of the run.
+type End = usize;
 
 /// A run with all its branches, at its cursor; with all frames up to there, or with the first one
 /// and one that shows everything at the cursor, which takes no time however long the run is.
@@ -53,20 +51,17 @@ fn of_file(file: &zlab::Run, whole: bool) -> Result<(Run, Made), Problem> {
     });
     let script = Script { lines: given.chain(acts).map(command).collect() };
     let mut run = begin(&script, file.given.clone())?;
-    let mut hash = TraceHash::default();
-    run.begin.iter().for_each(|event| hash.add(event));
-    let start = (0, hash);
     // Of each branch the place where it begins, and the end of each of its units.
     let mut ends: Vec<Vec<End>> = Vec::new();
     for branch in &file.branches {
-        let from = branch.from.map_or(start, |from| end_of(&ends, from).unwrap_or(start));
+        let from = branch.from.and_then(|from| end_of(&ends, from)).unwrap_or(0);
         if let Some(place) = branch.from {
-            run.jump(BranchId(place.branch), from.0);
+            run.jump(BranchId(place.branch), from);
             run.fork();
         }
         ends.push(play(&mut run, from, &branch.moves)?);
     }
-    let (at, hash) = end_of(&ends, file.cursor).unwrap_or(start);
+    let at = end_of(&ends, file.cursor).unwrap_or(0);
     run.jump(BranchId(file.cursor.branch), at);
     let mut frames = vec![run.frame_0()];
     if whole {
@@ -74,7 +69,8 @@ fn of_file(file: &zlab::Run, whole: bool) -> Result<(Run, Made), Problem> {
     } else if at > 0 {
         frames.push(run.frame_here());
     }
-    Ok((run, Made { frames, more: More::Value(hash.value() == file.hash) }))
+    let more = More::Value(run.hash().value() == file.hash);
+    Ok((run, Made { frames, more }))
 }
 
 fn begin(script: &Script, given: Vec<Given>) -> Result<Run, Problem> {
@@ -95,23 +91,23 @@ fn begin(script: &Script, given: Vec<Given>) -> Result<Run, Problem> {
 /// Plays moves from the present position, where the branch begins; gives that and the ends of all
 /// their units.
 fn play(run: &mut Run, from: End, moves: &[Move]) -> Result<Vec<End>, Problem> {
-    run.hash_from(from.1);
+    run.look_away();
     let mut ends = vec![from];
     for step in moves {
         match step {
             Move::Auto(steps) => {
                 for _ in 0..*steps {
                     run.choose()?;
-                    ends.push((run.timeline.position(), run.hash()));
+                    ends.push(run.timeline.position());
                 }
             }
             Move::Act(act) => {
-                run.act(act, None)?;
-                ends.push((run.timeline.position(), run.hash()));
+                run.play_act(act)?;
+                ends.push(run.timeline.position());
             }
             Move::Step(exact) => {
                 run.play_step(&exact.step())?;
-                ends.push((run.timeline.position(), run.hash()));
+                ends.push(run.timeline.position());
             }
         }
     }

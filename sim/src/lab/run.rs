@@ -38,19 +38,10 @@ pub(super) struct Run {
     /// The driver before the first step, and the one at the present position.
     first: Arc<Driver>,
     driver: Arc<Driver>,
-    recorder: Recorder,
+    /// None while a file's moves are played: frames take longer than the steps.
+    camera: Option<Camera>,
     /// What clients were asked for on all branches.
     demand: Demand,
-}
-
-/// What is made of each step.
-#[derive(Debug)]
-enum Recorder {
-    /// A frame.
-    Camera(Box<Camera>),
-    /// Only the hash of the trace so far, while a file's moves are played: frames take longer than
-    /// the steps.
-    Hash(TraceHash),
 }
 
 /// How a step came to be.
@@ -60,6 +51,8 @@ pub(super) struct Note {
     pub(super) auto: bool,
     /// What drives the run after it.
     after: Arc<Driver>,
+    /// Of the trace up to its end, so that a link is made without playing the run again.
+    hash: TraceHash,
 }
 
 impl Run {
@@ -76,7 +69,7 @@ impl Run {
         Run {
             given,
             begin,
-            recorder: Recorder::Camera(Box::new(Camera::new(&world, 0, &names))),
+            camera: Some(Camera::new(&world, 0, &names)),
             timeline: Timeline::at(world),
             notes: vec![Vec::new()],
             shown: clients.len(),
@@ -172,7 +165,7 @@ impl Run {
         self.room()?;
         self.demand = demand;
         for (name, id) in fresh {
-            if let Recorder::Camera(camera) = &mut self.recorder {
+            if let Some(camera) = &mut self.camera {
                 camera.name(id, &name);
             }
             self.clients.insert(name, id);
@@ -238,16 +231,16 @@ impl Run {
         Player::ahead(world, self.clients.clone(), Driver::clone(&self.driver), rows)
     }
 
-    /// Makes no frames until the next [`Run::jump`], but goes on with this hash of the trace.
-    pub(super) fn hash_from(&mut self, hash: TraceHash) {
-        self.recorder = Recorder::Hash(hash);
+    /// Makes no frames until the next [`Run::jump`].
+    pub(super) fn look_away(&mut self) {
+        self.camera = None;
     }
 
-    /// The hash of the trace so far, while it is made.
+    /// The hash of the trace up to the present position.
     pub(super) fn hash(&self) -> TraceHash {
-        match &self.recorder {
-            Recorder::Camera(_) => TraceHash::default(),
-            Recorder::Hash(hash) => *hash,
+        match self.owner(self.timeline.branch(), self.timeline.position()) {
+            Some((owner, place)) => self.notes[owner.0][place].hash,
+            None => TraceHash::default().with(&self.begin),
         }
     }
 
@@ -278,6 +271,16 @@ impl Run {
         self.take(step, false, &mut Made::only(More::Nothing))
     }
 
+    /// Acts without a trial, whose copy of the world takes as long as dozens of steps. The start
+    /// must know the clients, and a run is of no use after a failure.
+    pub(super) fn play_act(&mut self, act: &Act) -> Result<(), Problem> {
+        self.demand.add(act).map_err(|excess| cannot(excess.to_string()))?;
+        self.room()?;
+        carry_out(self, act)?;
+        self.keep_driver();
+        Ok(())
+    }
+
     /// For each step of a branch from the beginning of the run, whether the chooser picked it.
     pub(super) fn autos(&self, branch: BranchId) -> impl Iterator<Item = bool> {
         (0..self.timeline.len(branch)).map(move |place| {
@@ -288,6 +291,12 @@ impl Run {
 
     fn take(&mut self, step: &Step, auto: bool, made: &mut Made) -> Result<(), Problem> {
         self.room()?;
+        self.follow(step, auto, made);
+        Ok(())
+    }
+
+    /// Takes a step, and those that the rules for messages want after it.
+    fn follow(&mut self, step: &Step, auto: bool, made: &mut Made) {
         let mut steps = vec![(step.clone(), auto)];
         while let Some((step, auto)) = steps.pop() {
             let events = self.apply(&step, auto, made);
@@ -299,17 +308,17 @@ impl Run {
             }
             steps.extend(wanted.into_iter().map(|step| (step, false)));
         }
-        Ok(())
     }
 
     /// Takes one step and nothing more.
     fn apply(&mut self, step: &Step, auto: bool, made: &mut Made) -> Vec<TraceEvent> {
         let branches = self.timeline.branches().len();
+        let before = self.hash();
         let events = self.timeline.apply(step);
         if self.timeline.branches().len() > branches {
             self.notes.push(Vec::new());
         }
-        let note = Note { auto, after: Arc::clone(&self.driver) };
+        let note = Note { auto, after: Arc::clone(&self.driver), hash: before.with(&events) };
         let branch = self.timeline.branch();
         let start = self.start(branch);
         let place = self.timeline.position() - 1;
@@ -321,11 +330,8 @@ impl Run {
                 None => notes.push(note),
             }
         }
-        match &mut self.recorder {
-            Recorder::Camera(camera) => {
-                made.frames.push(camera.look(self.timeline.world(), step, &events));
-            }
-            Recorder::Hash(hash) => events.iter().for_each(|event| hash.add(event)),
+        if let Some(camera) = &mut self.camera {
+            made.frames.push(camera.look(self.timeline.world(), step, &events));
         }
         events
     }
@@ -351,7 +357,7 @@ impl Run {
             Some((owner, place)) => Arc::clone(&self.notes[owner.0][place].after),
             None => Arc::clone(&self.first),
         };
-        self.recorder = Recorder::Camera(Box::new(self.camera_at(self.timeline.world(), position)));
+        self.camera = Some(self.camera_at(self.timeline.world(), position));
     }
 
     fn camera_at(&self, world: &World, position: usize) -> Camera {
@@ -405,6 +411,24 @@ impl Run {
             fresh.push((name.to_owned(), ClientId(number as u32)));
         }
         Ok(fresh)
+    }
+}
+
+impl Actor for Run {
+    fn world(&self) -> &World {
+        self.timeline.world()
+    }
+
+    fn clients(&self) -> &SortedMap<String, ClientId> {
+        &self.clients
+    }
+
+    fn rules(&mut self) -> &mut MessageRules {
+        &mut Arc::make_mut(&mut self.driver).rules
+    }
+
+    fn apply(&mut self, step: &Step) {
+        self.follow(step, false, &mut Made::only(More::Nothing));
     }
 }
 
