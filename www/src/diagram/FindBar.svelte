@@ -21,7 +21,7 @@
   const families = $derived([...new Set((lab.course?.record.lives ?? []).filter(({ flight }) => lab.showHeartbeats || !flight.quiet).map(({ flight }) => flight.family))]);
   const hosts = $derived(lab.course ? hostsOf(lab.course.record) : []);
   const name = (host: string): string => called(host, lab.picture?.servers ?? []);
-  const rank = $derived(find.matches.indexOf(at) + 1);
+  const rank = $derived(find.matches.length > 0 ? find.matches.indexOf(at) + 1 : 0);
   const go = (by: 1 | -1): void => {
     const to = find.next(at, by);
     if (to !== null) ongo(to);
