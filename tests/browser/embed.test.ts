@@ -75,12 +75,12 @@ test("it loads when it is seen, and talks with the page whose origin it was give
   expect(requests.filter((url) => /worker|\.wasm/.test(url))).toEqual([]);
   await page.locator("iframe").scrollIntoViewIfNeeded();
   await hears({ is: "ready", bugs: [] });
-  await hears({ is: "step", lesson: "el-1", step: 3, steps: 7 });
+  await hears({ is: "step", lesson: "el-1", step: 3, steps: 8 });
   expect(await frame.locator("html").getAttribute("data-theme")).toBe("dark");
   await frame.getByRole("button", { name: "A follower" }).click();
   await hears({ is: "answered", question: "q1", said: "follows", answer: "wins" });
   await send(page, { do: "goto", step: 9 });
-  await hears({ is: "error", message: "This lesson has no part 9, only 1 to 7." });
+  await hears({ is: "error", message: "This lesson has no part 9, only 1 to 8." });
   await send(page, { zablab: 2, do: "play" });
   await hears({ is: "error", message: "version 2; this page knows 1" });
 

@@ -39,6 +39,7 @@ test("by keys alone one answers, does what is asked, and finds the next lesson",
   expect(await card.innerText()).toContain("You were right: The leader");
   await press("[data-on]");
   await press("[data-on]");
+  await press("[data-on]");
   await press("[data-answer=takes-over]");
   await stepTo("h2");
   expect(await card.innerText()).toContain("You said: Yes, its number is the largest");
@@ -73,16 +74,18 @@ test("roles and names are enough to find a lesson, to follow it, and to do its t
     await hear(words);
     await button(name).press("Enter");
   };
-  await answer("No server runs yet", "Go on");
+  await answer("S1 starts alone", "Go on");
   await answer("Next, S2 starts", "Go on");
   await hear("What will S2 become?");
   expect((await card.getByRole("group").ariaSnapshot()).split("\n")).toEqual([
-    '- group "Your answer":', '  - button "The leader"', '  - button "A follower"', '  - button "Neither, it goes on looking"',
+    '- group "Your answer":', '  - button "The leader"', '  - button "A follower of S1, which was first"',
+    '  - button "Neither, it waits for the vote of S3"',
   ]);
   await button("The leader").press("Enter");
   await answer("You were right: The leader", "Go on");
+  await answer("S2 is elected", "Go on");
   await answer("Next, S3 starts", "Go on");
-  await answer("Will S3 take over?", "No, it follows S2");
+  await answer("Will it take over?", "No, it follows S2");
   await answer("You were right: No", "Go on");
   await answer("make S3 the leader", "A hint");
   await hear("As long as S2 leads, nobody votes");
@@ -95,7 +98,7 @@ test("roles and names are enough to find a lesson, to follow it, and to do its t
 });
 
 test("on a phone all of a question and of a task is in sight", async () => {
-  const { page, close } = await lab.open({ route: "#/lesson/zb-3", size: SIZES.phone, language: "zh-CN", theme: "dark", calm: true });
+  const { page, close } = await lab.open({ route: "#/lesson/zb-3/q2", size: SIZES.phone, language: "zh-CN", theme: "dark", calm: true });
   await page.locator(".lesson").waitFor();
   await skim(page);
   await page.evaluate(() => window.zablab.lab.setSpeed(4));
@@ -110,10 +113,10 @@ test("on a phone all of a question and of a task is in sight", async () => {
     }));
     expect(hidden).toEqual([]);
   };
+  await seen("[data-answer]");
+  await page.locator("[data-answer=own]").tap();
   await seen("[data-on]");
   await page.locator("[data-on]").tap();
-  await seen("[data-answer]");
-  await page.locator("[data-answer=no]").tap();
   await seen("[data-on]");
   await page.locator("[data-on]").tap();
   await seen("[data-hint]");
