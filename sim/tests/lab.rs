@@ -327,3 +327,13 @@ fn a_script_is_played_to_its_end_and_seen_from_its_beginning() {
     // The run before it stays.
     assert_eq!(ask(&mut lab, Request::View { server: None }).view.length, end);
 }
+
+#[test]
+fn a_multi_that_fails_is_told_as_a_failure() {
+    let mut lab = led(SCRIPT);
+    act(&mut lab, "c1: multi { check /a version 9; set /a \"y\" }");
+    let frames = run_for(&mut lab, 200).frames;
+    let last = frames.iter().rev().find(|frame| !frame.noise && !frame.told.is_empty());
+    let told = serde_json::to_string(&last.expect("it is answered").told).expect("it is data");
+    assert!(told.contains("client.multi.failed") && told.contains("BADVERSION"), "{told}");
+}

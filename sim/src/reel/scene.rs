@@ -75,7 +75,13 @@ impl Scene<'_> {
             Event::PacketSent { to, kind, .. } if *kind == packet => Some(Host::Server(*to)),
             _ => None,
         });
-        sent.collect()
+        let mut hosts = Vec::new();
+        for host in sent {
+            if !hosts.contains(&host) {
+                hosts.push(host);
+            }
+        }
+        hosts
     }
 
     /// The servers that one cannot reach, and that cannot reach it.

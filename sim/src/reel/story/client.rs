@@ -44,6 +44,12 @@ pub(super) fn telling(scene: &Scene<'_>, id: ClientId, what: &What) -> Telling {
                 let beat = Beat::new("client.value", host).text("value", value);
                 beat.text("path", path_of(scene, id, *call).unwrap_or_default().to_owned()).into()
             }
+            Ok(Response::Multi(_)) if outcome.code() != 0 => {
+                let error = call_of(scene, id, *call).and_then(|call| call.result.clone());
+                Beat::new("client.multi.failed", host)
+                    .text("error", error.unwrap_or_default())
+                    .into()
+            }
             // All is asked, and it is not there yet.
             Ok(_) if scene.clients.get(&id).is_some_and(|client| client.pending.is_empty()) => {
                 match unmet(scene, id) {
@@ -100,8 +106,11 @@ fn wish_text(verb: &str, path: &str) -> String {
 }
 
 fn path_of<'a>(scene: &'a Scene<'_>, id: ClientId, call: CallId) -> Option<&'a str> {
+    call_of(scene, id, call)?.path.as_deref()
+}
+
+fn call_of<'a>(scene: &'a Scene<'_>, id: ClientId, call: CallId) -> Option<&'a CallFrame> {
     let client = scene.clients.get(&id)?;
     let is_it = |one: &&CallFrame| one.call == call.0.to_string();
-    let call = client.pending.iter().chain(&client.done).find(is_it)?;
-    call.path.as_deref()
+    client.pending.iter().chain(&client.done).find(is_it)
 }

@@ -43,7 +43,10 @@ fn own(scene: &Scene<'_>, sid: ServerId, vote: &Vote) -> Telling {
         return Beat::new("vote.none", host).into();
     }
     match scene.tray(sid, TrayOf::Votes) {
-        Some(tray) if vote.leader == sid => Beat::new("vote.own", host).count(tray).into(),
+        // The oldest election counts even this vote only when a poll is answered.
+        Some(tray) if vote.leader == sid && tray.have > 0 => {
+            Beat::new("vote.own", host).count(tray).into()
+        }
         _ => Telling::Plain,
     }
 }
@@ -92,6 +95,15 @@ fn received(
             _ => Telling::Aside,
         },
         Verdict::Ignored => Telling::Aside,
+        Verdict::JoinedRound
+            if vote.leader.is_named()
+                && vote.leader != sid
+                && let Some(now) = scene.vote(sid)
+                && now.leader.is_named() =>
+        {
+            let tells = if now.leader == sid { "vote.joined.own" } else { "vote.joined" };
+            Telling::both(about(tells), counted(scene, sid))
+        }
         Verdict::JoinedRound | Verdict::Noted | Verdict::OlderRound | Verdict::NotVoter => {
             Telling::Plain
         }

@@ -167,6 +167,8 @@ fn of_server(scene: &Scene<'_>, sid: ServerId, event: &Event) -> Telling {
         | Event::RoleChanged { .. }
         | Event::PhaseEntered { .. }
         | Event::PacketSent { .. } => Telling::Silent,
+        // No vain attempt: this is what keeps a client from going back in time.
+        Event::ClientRefused { why, .. } if why.ends_with("a later zxid") => Telling::Plain,
         Event::LogRead { .. }
         | Event::NotificationAcked { .. }
         | Event::SessionAttached { .. }
