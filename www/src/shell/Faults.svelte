@@ -115,7 +115,7 @@
     display: grid;
     flex: none;
     align-content: center;
-    width: 4.5rem;
+    min-width: 4.5rem;
     margin-inline-start: auto;
     font-size: var(--t-12);
     line-height: 1.3;
