@@ -31,13 +31,13 @@ pub struct FaultsFrame {
     pub lasting: Vec<Lasting>,
 }
 
-/// What an act has left of a server, or of a way.
+/// What an act has left of a host, or of a way.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 pub struct Lasting {
     /// Its name in the table of acts.
     pub act: &'static str,
-    /// The server, or where the way begins.
+    /// The host, or where the way begins.
     pub host: Host,
     /// Where the way ends.
     pub to: Option<Host>,
@@ -120,6 +120,9 @@ fn lasting(world: &World) -> Vec<Lasting> {
         note("CopyDisk", host, None, node.copy.is_some().into(), 0);
         note("JumpClock", host, None, node.clock.ahead_ms(timing.wall).saturating_mul(1000), 0);
         note("DriftClock", host, None, node.clock.ppm().into(), 0);
+    }
+    for host in world.clients().map(|(id, _)| Host::Client(id)) {
+        note("Pause", host, None, net.is_asleep(host).into(), 0);
     }
     let usual = net.usual_quality();
     for (from, to, way) in net.changed_ways() {

@@ -1,6 +1,7 @@
-<!-- On the board, a sign for each fault that lasts: at the edge of its server, or beside the beginning of its way. -->
+<!-- On the board, a sign for each fault that lasts: at the edge of its piece, or beside the beginning of its way. -->
 <script lang="ts">
   import type { FaultsFrame, ServerFrame } from "../core/types";
+  import { sidOf } from "../model/hosts";
   import { along, type Point } from "../pieces/board";
   import { fix } from "../pieces/marks";
   import { ICONS } from "../shell/icons";
@@ -24,6 +25,7 @@
     const at = standing(board, one.host);
     if (!at) return null;
     if (at.half) return { x: at.x - at.half.x + r + beside, y: at.y - at.half.y - r / 2 };
+    if (sidOf(one.host) === null) return { x: at.x - 2 * r, y: at.y + r };
     // From the lower left upwards: the disk has the lower right, and a crown the top.
     const angle = 0.7 * Math.PI + beside / board.r;
     return { x: at.x + board.r * Math.cos(angle), y: at.y + board.r * Math.sin(angle) };

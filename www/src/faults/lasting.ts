@@ -2,7 +2,7 @@
 import { FORMS } from "../core/acts";
 import type { FaultsFrame } from "../core/types";
 import { t } from "../i18n/t.svelte";
-import { called, scriptHost } from "../model/hosts";
+import { called, scriptHost, sidOf } from "../model/hosts";
 import type { Picture } from "../model/picture";
 
 type Lasting = FaultsFrame["lasting"][number];
@@ -24,7 +24,7 @@ export const wordsOf = ({ act, host, to, value }: Shown, { servers }: Pick<Pictu
 export function mending({ act, host, to, value, usual }: Shown, picture: Picture): string {
   const where = [host, ...(to === null ? [] : [to])].map((end) => scriptHost(end, picture)).join("->");
   switch (act) {
-    case "Pause": return `resume ${where}`;
+    case "Pause": return sidOf(host) === null ? `${where}: resume` : `resume ${where}`;
     case "FillDisk": return `free-disk ${where}`;
     case "Double": return "heal";
     case "JumpClock": return `jump-clock ${where} ${value > 0 ? "back " : ""}${Math.min(Math.abs(value), HOUR_US)}us`;

@@ -75,11 +75,13 @@ export const INDEX = {
     packets("se-1", "connect", "connectResponse"), packets("se-2", "ping"), packets("dm-1", "close"),
     packets("dm-3", "create", "set", "delete"), packets("dm-6", "multi"), packets("wa-4", "get", "exists", "children"),
     packets("zb-4", "sync", "reply"), packets("wa-2", "watch event"), packets("wa-5", "setWatches"),
+    packets("wa-2-b", "addWatch", "removeWatches"),
     packets("dm-7", "auth", "getAcl", "setAcl"), packets("sy-6-b", "reconfig"),
   ].flat(),
   paxos: [packets("px-1", "PREPARE", "PROMISE", "ACCEPT", "ACCEPTED"), packets("px-3", "NACK"), packets("px-4", "READ", "STATE")].flat(),
   servers: [
     roles("el-6", "LOOKING", "FOLLOWING", "LEADING"), roles("sy-6-b/start", "OBSERVING"), roles("av-8", "SETTLING"), roles("fa-6", "DOWN"),
+    roles("se-1-b/start", "STANDALONE"),
     entries("state", "server", told("halted.sync"))("fa-5", "HALTED"),
     entries("state", "server", server(({ up }) => up?.read_only === true))("av-3-b", "read-only"),
     phases("zb-2", "ELECTION", "DISCOVERY", "SYNCHRONIZATION", "BROADCAST"),

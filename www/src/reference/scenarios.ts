@@ -3,7 +3,7 @@ import type { LessonId } from "../lesson/catalogue";
 
 /** `av-4-b` is lessons/av-4/script-b.txt. After a slash stands the mark at which it opens; else it opens after its start-up. */
 const PLACES: { readonly [L in LessonId]: readonly string[] } = {
-  "ensemble": ["av-2", "av-9", "av-9-b/first"],
+  "ensemble": ["av-2", "av-9", "av-9-b/first", "se-1-b"],
   "el-1": ["el-5", "el-5-b/crash", "el-6", "el-6-b", "el-7", "el-7-b", "el-7-c", "fa-9/wrong"],
   "zb-3": ["pk-1/write", "av-8/slow", "av-8-b/slow"],
   "newest-wins": [
@@ -34,7 +34,7 @@ const PLACES: { readonly [L in LessonId]: readonly string[] } = {
     "se-1/start", "se-2", "se-3/touch", "se-4/silent", "av-10/stop", "fa-11/jump", "bg-25/start", "bg-28/close",
     "bg-36/join", "bg-37/crash", "bg-51",
   ],
-  "watches": ["wa-1", "wa-2", "wa-3/change", "wa-4", "wa-5/away", "rc-1", "bg-38/write", "bg-39/away"],
+  "watches": ["wa-1", "wa-2", "wa-2-b", "wa-3/change", "wa-4", "wa-5/away", "rc-1", "bg-38/write", "bg-39/away"],
   "lost-answer": ["rc-7-c/lost", "se-5/move"],
   "locks": ["rc-6-b", "rc-6", "rc-7-e", "rc-7", "rc-7-b", "rc-7-d"],
   "fencing": ["rc-3-b/sleep"],

@@ -35,9 +35,11 @@ function wishes({ middle, width, height, r, rx, ry, servers }: Layout, scale: nu
   const count = servers.length === 1 ? 3 : servers.length;
   const angles = Array.from({ length: count }, (_, i) => (servers[0]?.angle ?? 0) + ((i + 0.5) * 2 * Math.PI) / count);
   const aside = (angle: number): number => Math.round(Math.abs(Math.sin(angle)) * 100);
+  // A single server has no ring: its clients take that room, so that their messages have a way to go.
+  const [across, down] = servers.length === 1 ? [width / 5, height / 4] : [rx, ry];
   return angles.sort((a, b) => aside(b) - aside(a)).map((angle) => ({
-    x: Math.max(RIM * scale, Math.min(width - RIM * scale, middle.x + (rx + r + 62) * Math.sin(angle))),
-    y: Math.max(RIM * scale, Math.min(height - RIM * scale, middle.y - (ry + r + 14) * Math.cos(angle))),
+    x: Math.max(RIM * scale, Math.min(width - RIM * scale, middle.x + (across + r + 62) * Math.sin(angle))),
+    y: Math.max(RIM * scale, Math.min(height - RIM * scale, middle.y - (down + r + 14) * Math.cos(angle))),
   }));
 }
 
