@@ -621,6 +621,11 @@
       min-height: min(15.5rem, 33dvh);
     }
 
+    /* The drawer says what broke. */
+    .app:has(> .drawer :global(.break)) .board.broken {
+      min-height: 160px;
+    }
+
     .middle:has(> :global(.comparing)) > .telling,
     .middle:has(> :global(.diagram)) > .broken ~ .telling {
       height: auto;
