@@ -5,7 +5,6 @@
 #![forbid(unsafe_code)]
 
 mod apt;
-mod arrange;
 mod binary;
 mod install;
 mod limits;

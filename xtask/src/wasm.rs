@@ -8,7 +8,6 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use crate::apt::apt;
-use crate::arrange::arranged;
 use crate::shell::{Result, cargo, output, root, run, succeeds};
 
 /// What a page runs: no operating system.
@@ -69,15 +68,7 @@ fn bind(module: &Path) -> Result {
     let mut bind = Command::new(tools()?.join("wasm-bindgen"));
     bind.args(["--target", "web", "--remove-name-section", "--remove-producers-section"]);
     bind.arg("--out-dir").arg(root().join(PAGE_FOLDER));
-    run(bind.arg(module))?;
-    let file = root().join(PAGE_FOLDER).join(format!("{}_bg.wasm", PACKAGE.replace('-', "_")));
-    let failed = |error| format!("{}: {error}", file.display());
-    match arranged(&fs::read(&file).map_err(failed)?) {
-        Ok(smaller) => fs::write(&file, smaller).map_err(failed)?,
-        // A newer compiler may use what is not known here. The module works as it is.
-        Err(why) => println!("the module stays larger than it need be: {why}"),
-    }
-    Ok(())
+    run(bind.arg(module))
 }
 
 /// The tests of the package that run as WebAssembly: in Node, and in Chromium those that say so.
