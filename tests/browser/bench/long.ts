@@ -1,6 +1,6 @@
 // A page with a long run: opening its link, its memory, seeking in it, and its space-time diagram.
 import { waitFor } from "../harness";
-import { linkOf, STEPS } from "./runs";
+import { linkOf, type Run, STEPS } from "./runs";
 import { newTab, type Tab } from "./tab";
 import { quantile, type Row } from "./table";
 
@@ -13,8 +13,8 @@ const DRAW_MS = 4_000 / 60;
 /** With the milliseconds from the navigation to its moment, and to all its steps. */
 export type Long = { tab: Tab; shown: number; whole: number };
 
-export async function openLong(run: string): Promise<Long> {
-  const link = await linkOf(run);
+export async function openLong(run: Run): Promise<Long> {
+  const link = await linkOf(run, STEPS);
   const tab = await newTab();
   const { page } = tab;
   await tab.go(link);

@@ -6,22 +6,25 @@ import { Core } from "../../../www/src/core/wasm/zablab_wasm.js";
 import { loadCore } from "../../../www/tests/support/real";
 
 export const STEPS = 100_000;
-const ROUNDS = 500;
+const ROUND_STEPS = 200;
 
 /** Two writes and a read; now and then a server crashes, and comes back in the next round. */
 const round = (number: number): string => [
   ...(number % 25 === 10 ? [`crash ${5 - (Math.floor(number / 25) % 5)}`] : []),
   ...(number % 25 === 11 ? ["start all"] : []),
-  `c1: create /n${number % 50}`, `c2: set /n${number % 50} "${number}"`, `c3: get /n${number % 50} watch`, `auto ${STEPS / ROUNDS}`,
+  `c1: create /n${number % 50}`, `c2: set /n${number % 50} "${number}"`, `c3: get /n${number % 50} watch`, `auto ${ROUND_STEPS}`,
 ].join("\n");
 
+/** The start and the moves of a run with at least so many steps. */
+export type Run = (steps: number) => string[];
+
 export const RUNS = {
-  quiet: `given servers 3\nbranch\nstart all\nc1: connect 1,2,3\nauto ${STEPS}\n`,
-  busy: [
+  quiet: (steps) => ["given servers 3", "branch", "start all", "c1: connect 1,2,3", `auto ${steps}`],
+  busy: (steps) => [
     "given servers 5", "branch", "start all", "c1: connect 1,2,3", "c2: connect 2,3,4", "c3: connect 3,4,5",
-    ...Array.from({ length: ROUNDS }, (_, number) => round(number)), "",
-  ].join("\n"),
-};
+    ...Array.from({ length: steps / ROUND_STEPS }, (_, number) => round(number)),
+  ],
+} satisfies Record<string, Run>;
 
 export function ask(core: Core, request: Request): Done {
   const answer = core.handle({ v: 1, id: 1, ...request }) as Answer;
@@ -34,14 +37,14 @@ export async function newCore(): Promise<Core> {
   return new Core();
 }
 
-/** The link to step `STEPS` of a run (docs/formats.md, section 2). The core adds the hash. */
-export async function linkOf(run: string): Promise<string> {
-  const content = Buffer.from(`zablab run 1\ncore 0.1.0\n${run}cursor 0 0\nhash ${"0".repeat(16)}\n`);
+/** The link to the end of a run of so many steps (docs/formats.md, section 2). The core adds the hash. */
+export async function linkOf(run: Run, steps: number): Promise<string> {
+  const content = Buffer.from(`zablab run 1\ncore 0.1.0\n${run(steps).join("\n")}\ncursor 0 0\nhash ${"0".repeat(16)}\n`);
   const head = Buffer.from("ZLAB\x01\0\0\0\0");
   head.writeUInt32BE(content.length, 5);
   const core = await newCore();
   ask(core, { do: "open", link: `#/lab/z1.${Buffer.concat([head, deflateRawSync(content)]).toString("base64url")}` });
-  ask(core, { do: "seek", branch: 0, position: STEPS, forget: true });
+  ask(core, { do: "seek", branch: 0, position: steps, forget: true });
   const { data = "" } = ask(core, { do: "export", as: "zlab" });
   core.free();
   return data;
