@@ -16,7 +16,7 @@ beforeAll(loadCore);
 vi.mock("../src/model/player", async (real) => ({ ...await real<object>(), CHUNK_STEPS: 40, wantsMore: () => false }));
 
 const RUNS = Number(process.env["ZABLAB_RUNS"] ?? 12);
-const SEED = Number(process.env["ZABLAB_SEED"] ?? 1);
+const SEED = Number(process.env["ZABLAB_SEED"] ?? 40);
 const MOMENTS = 10;
 
 /** A page with a core of its own. */

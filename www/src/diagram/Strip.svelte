@@ -217,7 +217,7 @@
   .now { stroke: var(--text); stroke-width: 2.5; pointer-events: none; }
   .echo { stroke-width: 1.5; stroke-dasharray: 5 4; }
   .from { stroke: var(--muted); stroke-width: 1.5; stroke-dasharray: 1 4; stroke-linecap: round; }
-  .marked { stroke: var(--sel); stroke-width: 22; }
+  .marked { stroke: var(--link); stroke-width: 22; opacity: 0.12; }
   .news { fill: none; stroke: var(--ring); stroke-width: 12; stroke-linejoin: round; stroke-linecap: round; opacity: 0.4; }
   .arrow { cursor: pointer; }
   .reach { stroke: transparent; stroke-width: 12; }

@@ -413,8 +413,7 @@ export class BranchRecord {
   /** What a new block begins with: the messages under way, and those that were lost just before. */
   #carried(position: number): OpenLife[] {
     const before = this.#blocks[this.#blocks.length - 1] ?? [];
-    const lost = before.filter((life) => life.lost && (life.end ?? 0) >= position - BLOCK);
-    return [...lost, ...this.#open.values()].sort((a, b) => a.sent - b.sent);
+    return before.filter(({ end, lost }) => end === null || (lost && end >= position - BLOCK));
   }
 
   #tracks(): Track<unknown>[] {
