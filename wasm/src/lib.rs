@@ -11,6 +11,7 @@ use js_sys::JSON;
 use wasm_bindgen::prelude::{JsError, JsValue, wasm_bindgen};
 use zablab_sim::formats::messages::{Answer, Envelope, MessageError};
 use zablab_sim::lab::Lab;
+use zablab_sim::script;
 
 thread_local! {
     /// What a panic said. After one only this can still be asked for.
@@ -60,6 +61,18 @@ impl Core {
 #[wasm_bindgen(js_name = lastPanic)]
 pub fn last_panic() -> Option<String> {
     LAST_PANIC.with_borrow(Clone::clone)
+}
+
+/// The hash of the trace that a script has with a random chooser of this seed, in hex digits. It is
+/// the same on every machine.
+///
+/// # Errors
+/// The script cannot be read, or does not come true.
+#[wasm_bindgen(js_name = traceHash)]
+pub fn trace_hash(script: &str, seed: u64) -> Result<String, JsError> {
+    let script = script::parse(script)?;
+    let hash = script::trace_hash(&script, seed)?;
+    Ok(format!("{hash:016x}"))
 }
 
 fn read(request: JsValue) -> Result<Envelope, MessageError> {

@@ -3,7 +3,7 @@
 use js_sys::{JSON, Reflect};
 use wasm_bindgen::JsValue;
 use wasm_bindgen_test::wasm_bindgen_test;
-use zablab_wasm::Core;
+use zablab_wasm::{Core, trace_hash};
 
 fn ask(core: &mut Core, request: &str) -> JsValue {
     let request = JSON::parse(request).expect("the test's request is JSON");
@@ -82,4 +82,5 @@ fn what_is_no_request_is_answered() {
         .handle(JsValue::UNDEFINED)
         .unwrap_or_else(|_| panic!("it is answered"));
     assert_eq!(get(&none, "ok"), JsValue::FALSE);
+    assert!(trace_hash("nonsense", 1).is_err());
 }
