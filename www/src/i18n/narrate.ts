@@ -25,7 +25,8 @@ export const isBeat = (told: Told): told is Beat => !("event" in told);
 /** Everything that is told of a step, one sentence after the other. */
 export function narrateAll(told: readonly Told[], words: Words, context: Context = {}): Narration {
   const parts = told.map((one) => isBeat(one) ? narrateBeat(one, words, context) : narrate(one, words, context));
-  const text = parts.map((part) => part.text);
+  // Several requests that end alike in one step are told once.
+  const text = [...new Set(parts.map((part) => part.text))];
   return {
     text: text.length === 0 ? "" : text.reduce((first, then) => words.t("word.then", { first, then })),
     hosts: [...new Set(parts.flatMap((part) => part.hosts))],

@@ -21,22 +21,25 @@
   let reached = $state(0);
   let opened = $state.raw<{ all: MarkAt[]; x: number; y: number } | null>(null);
 
-  type Group = { top: MarkAt; all: MarkAt[] };
+  type Group = { top: MarkAt; at: number; all: MarkAt[] };
   const groups = $derived.by((): Group[] => {
     const made: Group[] = [];
     const gap = APART / Math.max(APART, width - 24);
     const rank = ({ mark, position }: MarkAt): number => RANK.indexOf(mark) + (position > known ? RANK.length : 0);
     for (const one of [...lab.marks].sort((a, b) => rank(a) - rank(b))) {
-      const near = made.find(({ top }) => Math.abs(share(top.story) - share(one.story)) < gap);
+      const at = share(one.story);
+      const near = made.find((group) => Math.abs(group.at - at) < gap);
       if (near) near.all.push(one);
-      else made.push({ top: one, all: [one] });
+      else made.push({ top: one, at, all: [one] });
     }
     for (const { all } of made) all.sort((a, b) => a.position - b.position);
     return made.sort((a, b) => a.top.position - b.top.position);
   });
 
+  // The same from one step to the next, though the picture is another one each frame.
+  const servers = $derived(lab.picture?.servers ?? []);
+  const clients = $derived(lab.picture?.clients ?? []);
   const nameOf = (mark: MarkAt): string => {
-    const { servers = [], clients = [] } = lab.picture ?? {};
     const host = (one: string): string => clients.find((client) => client.host === one)?.name.toUpperCase() ?? called(one, servers);
     return t("stage.mark.at", { what: markName(mark, host), time: timeText(mark.frame?.at_us ?? 0) });
   };
