@@ -86,7 +86,8 @@ describe("the player", () => {
     for (const part of lesson.parts) {
       expect([await stop(), lesson.isLeft]).toEqual([`${part.name} reads`, false]);
       if (part.name === "end") break;
-      expect(lab.cursor.position).toBe(part.position);
+      // Where nothing happens by itself, the branch of a task begins with a step that does nothing.
+      expect(lab.cursor.position - (lab.picture?.frame.step === "wait 1us" ? 1 : 0)).toBe(part.position);
       if (part.is === "question") lesson.say("anything");
       if (part.is === "task") lesson.show();
       if (part.is !== "mark") expect(await stop()).toBe(`${part.name} why`);

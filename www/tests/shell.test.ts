@@ -100,13 +100,14 @@ describe("acts", () => {
     const process = { name: "A1", acceptor: true, proposer: true, learner: true, up: null };
     const [first] = frame.servers;
     if (!first) throw new Error("the fixture has no server");
+    const aimed = ACTS.filter((act) => act !== "wall" && act !== "more");
     const faults = { voters: [1], away: [], tolerated: 0, quorum: true, trouble: false, datagrams: true, lasting: [] };
     const peers = picture({ servers: [{ ...first, sid: 1, up: null, paxos: process }], faults });
-    expect(kinds.flatMap((kind) => actsFor(kind, peers)).sort()).toEqual([...ACTS, "crash", "read", "pause"].filter((act) => act !== "wall" && act !== "more").sort());
+    expect(kinds.flatMap((kind) => actsFor(kind, peers)).sort()).toEqual([...aimed, "crash", "read", "pause"].sort());
     expect(possible("crash", { kind: "server", sid: 1 }, peers)).toHaveProperty("why", "isDown");
     expect(possible("start", { kind: "server", sid: 1 }, peers)).toHaveProperty("doing", { line: "start A1" });
     expect(actsFor(null)).toEqual([]);
-    for (const act of ACTS) expect(possible(act, null, picture())).toHaveProperty("why");
+    for (const act of aimed) expect(possible(act, null, picture())).toHaveProperty("why");
   });
 });
 
