@@ -600,3 +600,25 @@ fn a_session_expires_when_its_frame_says_so_also_under_a_leader_that_began_late(
     let mut said = states.flat_map(|up| &up.sessions).filter_map(|session| session.expires_us);
     assert_eq!(said.next_back(), Some(after[0].at_us));
 }
+
+#[test]
+fn a_standalone_server_with_a_persistent_watch_breaks_nothing() {
+    let filmed = film(
+        "zablab script 1\ngiven standalone\nstart 0\nc: connect 0\nc: add-watch /a\n\
+         c: create /a\nc: delete /a\nrun until count(ClientNotified) == 2 within 5s\n",
+    );
+    assert_eq!(filmed.world.violations(), []);
+    assert_eq!(filmed.world.checker().committed(), 3);
+}
+
+#[test]
+fn a_tray_has_the_voters_of_the_configuration_in_force() {
+    let filmed = film(
+        "zablab script 1\ngiven servers 5\ngiven observers 4,5\ngiven reconfig on\n\
+         given skip-acl on\nstart all\nrun for 3s\nc: connect 3 timeout 40s\n\
+         c: reconfig joining 4,5\nrun for 10s\nc: create /a\nrun until oks(c) == 2 within 9s\n",
+    );
+    let mut filled = filmed.frames.iter().flat_map(|frame| &frame.filled);
+    let tray = &filled.next_back().expect("a write").tray;
+    assert_eq!((tray.have, tray.need, tray.slots.len()), (3, 3, 5));
+}

@@ -517,6 +517,11 @@ impl Facts {
             Event::Committed { zxid } => self.commit(id, *zxid),
             Event::Applied { zxid, .. } => {
                 if let Some(history) = self.logged(id, *zxid) {
+                    // The quorum of a standalone server is its own disk.
+                    let Server { alone, durable, .. } = self.server(id);
+                    if *alone && self.histories.is_prefix(history, durable.history) {
+                        self.commit(id, *zxid);
+                    }
                     let server = self.server_mut(id);
                     server.tree = history;
                     if server.serving {

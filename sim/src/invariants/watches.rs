@@ -50,6 +50,8 @@ struct Seen {
     event: Option<Zxid>,
     /// The watches that have not fired.
     set: SortedMap<CallId, Set>,
+    /// The calls that asked for a persistent watch, which no event uses up.
+    lasting: Vec<CallId>,
 }
 
 /// A watch that has not fired.
@@ -94,6 +96,8 @@ impl Watches {
     pub(super) fn called(&mut self, client: ClientId, call: CallId, request: &Request) {
         if let Some(look) = Look::of(request) {
             self.open.insert(call, (client, look));
+        } else if matches!(request, Request::AddWatch { .. }) {
+            self.clients.entry(client).or_default().lasting.push(call);
         }
     }
 
@@ -170,7 +174,7 @@ impl Watches {
             report.broken(Invariant::W2, [], why);
         }
         seen.event = zxid.or(seen.event);
-        for call in watchers {
+        for call in watchers.iter().filter(|call| !seen.lasting.contains(call)) {
             let number = call.0;
             let Some(set) = seen.set.remove(call) else {
                 let why = format!(

@@ -75,7 +75,8 @@ fn state(world: &World, node: &Node, view: ServerView) -> ServerState {
     let counted = |counted| {
         move |TallyView { voter, state, vote }: TallyView| TallyVote { voter, state, vote, counted }
     };
-    let tray = tray::of(world, &view);
+    let members = members(world, node);
+    let tray = tray::of(world, &view, members.as_ref());
     let tally = view.tally.into_iter().map(counted(true));
     let tally = tally.chain(view.out_of_election.into_iter().map(counted(false)));
     let learner = |learner: zablab_core::view::LearnerView| LearnerFrame {
@@ -99,7 +100,7 @@ fn state(world: &World, node: &Node, view: ServerView) -> ServerState {
         leader: view.leader,
         serving: view.serving,
         read_only: view.read_only,
-        members: members(world, node),
+        members,
         epochs: view.epochs,
         round: view.round,
         // An observer votes for nobody.

@@ -6,12 +6,12 @@ use zablab_core::trace::Role;
 use zablab_core::types::ServerId;
 use zablab_core::view::{Awaited, ServerView};
 
-use super::frame::{Slot, SlotState, Tray, TrayOf};
+use super::frame::{MembersFrame, Slot, SlotState, Tray, TrayOf};
 use crate::names::Host;
 use crate::world::World;
 
-/// What this server waits for, if anything.
-pub(super) fn of(world: &World, view: &ServerView) -> Option<Tray> {
+/// What this server waits for, if anything; `members` if they can change.
+pub(super) fn of(world: &World, view: &ServerView, members: Option<&MembersFrame>) -> Option<Tray> {
     let awaited = view.awaited.as_ref()?;
     let state = |sid: ServerId| {
         if awaited.counted.contains(&sid) {
@@ -26,8 +26,8 @@ pub(super) fn of(world: &World, view: &ServerView) -> Option<Tray> {
             SlotState::Open
         }
     };
-    let voters = world.given().voters();
-    let slots: Vec<Slot> = voters.map(|sid| Slot { sid, state: state(sid) }).collect();
+    let voters = members.map_or_else(|| world.given().voters().collect(), |now| now.voters.clone());
+    let slots: Vec<Slot> = voters.into_iter().map(|sid| Slot { sid, state: state(sid) }).collect();
     let have = slots.iter().filter(|slot| slot.state == SlotState::In).count() as u32;
     let tray = |of| {
         let (candidate, epoch, zxid) = (None, None, None);
