@@ -62,7 +62,7 @@ test("a break names the message that was sent too early, shows it in the diagram
   const { position } = await state(page);
   await page.locator("#tab-story").click();
   await page.locator(".board").getByRole("button", { name: "Sent too early ACK e2·0 S1 → S3" }).click();
-  await page.locator(".diagram").waitFor();
+  await page.locator("section.diagram").waitFor();
   await said(page, "in memory (S1)");
   expect(await selected(page)).toBe("ACK");
   await picture(page, "inspector-witness");

@@ -1,5 +1,7 @@
 <!-- The promise that this run broke last, with its witnesses. All others are in the tab of the checks. -->
 <script lang="ts">
+  import { tick } from "svelte";
+
   import type { ViolationFrame } from "../core/types";
   import { t } from "../i18n/t.svelte";
   import type { LabApi } from "../model/api";
@@ -15,10 +17,11 @@
   const last = $derived(breaks.find(({ position }) => position === breaks.at(-1)?.position));
   const id = $derived((last?.violation ?? broken.at(-1))?.invariant ?? "");
 
-  /** A witness may lie before the break, where this banner is not: the tab keeps them in sight. */
+  /** A witness may lie before the break, where this banner is not: the tab keeps them in sight, and takes the focus. */
   function ongo(): void {
     onshow("checks");
     onshow("diagram");
+    void import("./Inspector.svelte").then(tick).then(() => document.getElementById("tab-checks")?.focus());
   }
 </script>
 
@@ -44,6 +47,9 @@
   b { margin-inline-end: 4px; color: var(--danger); }
   .acts { display: flex; flex-wrap: wrap; gap: 6px; margin-inline-start: auto; }
   @media (pointer: fine) { .acts :global(.button) { min-height: 28px; } }
+
+  /* Beside a drawer that says the same there is no room for both. */
+  :global(.app:has(.drawer .break)) .broken { display: none; }
 
   /* The stage needs the place: one witness, and the rest is in the sheet. */
   @media (width < 45em) {
