@@ -12,8 +12,6 @@ use zablab_core::wire::election::{PeerState, Vote};
 use super::beat::Told;
 use super::faults::FaultsFrame;
 use super::stored::TreeFrame;
-use super::sync::SyncFrame;
-use super::witness::ViolationFrame;
 use crate::names::{Host, LaneId};
 
 /// What one step changed. Frame 0 is the start and has everything.
@@ -90,6 +88,65 @@ pub struct Way {
     pub from: Host,
     /// The receiver.
     pub to: Host,
+}
+
+/// An invariant that was broken.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
+pub struct ViolationFrame {
+    /// Its id, such as `Z10`.
+    pub invariant: String,
+    /// What does not go together, in words.
+    pub message: String,
+    /// The servers concerned; the first one is where it showed.
+    pub servers: Vec<ServerId>,
+    /// The messages concerned, the most telling one first.
+    pub witnesses: Vec<Witness>,
+    /// The transaction concerned, if there is one.
+    pub record: Option<Zxid>,
+}
+
+/// A message that has to do with a break. What is null here may be anything.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
+pub struct Witness {
+    /// `early`: the breaking step sent it before what it says was true. `wrong`: that step should
+    /// not have sent it. `asked`: the last such one that had arrived, which that step answers.
+    #[cfg_attr(feature = "ts", ts(type = "\"early\" | \"wrong\" | \"asked\""))]
+    pub is: &'static str,
+    /// The packet's name, as in a flight.
+    pub kind: String,
+    /// The sender.
+    pub from: ServerId,
+    /// The receiver.
+    pub to: Option<ServerId>,
+    /// What it is about.
+    pub zxid: Option<Zxid>,
+}
+
+/// A leader's choice of DIFF, TRUNC or SNAP.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
+pub struct SyncFrame {
+    /// Who chose.
+    pub leader: ServerId,
+    /// For whom.
+    pub learner: ServerId,
+    /// What it chose, and why.
+    #[cfg_attr(
+        feature = "ts",
+        ts(type = "`diff.${'same' | 'window' | 'log'}` | `trunc.${'ahead' | 'other'}` \
+                   | `snap.${'empty' | 'unknown' | 'uncut' | 'old' | 'other'}`")
+    )]
+    pub why: &'static str,
+    /// The learner's last transaction.
+    pub last: Zxid,
+    /// Where the leader's window began.
+    pub oldest: Zxid,
+    /// The last transaction to come (DIFF, SNAP), or the last that stays (TRUNC).
+    pub to: Zxid,
+    /// How many transactions are sent at once.
+    pub entries: u32,
 }
 
 /// A server.

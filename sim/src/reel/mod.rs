@@ -31,12 +31,10 @@ pub use faults::FaultsFrame;
 pub use frame::{
     CallFrame, ClaimFrame, ClientFrame, ClientState, DiskFrame, Family, Field, Filled, Flight,
     FlightEnd, FlightId, Frame, How, LearnerFrame, Mark, MembersFrame, PaxosFrame, PaxosState,
-    ServerFrame, ServerState, SessionFrame, Slot, SlotState, TallyVote, Tile, TileState,
-    TimerFrame, Tray, TrayOf, WatchFrame, WatchOf, Way,
+    ServerFrame, ServerState, SessionFrame, Slot, SlotState, SyncFrame, TallyVote, Tile, TileState,
+    TimerFrame, Tray, TrayOf, ViolationFrame, WatchFrame, WatchOf, Way, Witness,
 };
 pub use stored::{DATA_MAX, TreeFrame, ZNODES_MAX, ZnodeFrame, ZnodeKind};
-pub use sync::SyncFrame;
-pub use witness::{ViolationFrame, Witness};
 pub use words::step_words;
 
 /// Log entries of a server that a frame shows.

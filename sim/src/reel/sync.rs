@@ -1,38 +1,12 @@
 //! How a leader brings a learner up to date, and why in that way.
 
-use serde::Serialize;
 use zablab_core::sorted::SortedMap;
 use zablab_core::trace::{Event, SyncMode};
 use zablab_core::types::{ServerId, Zxid};
 
-use super::frame::ServerFrame;
+use super::frame::{ServerFrame, SyncFrame};
 use crate::names::Host;
 use crate::trace::{TraceEvent, What};
-
-/// A leader's choice of DIFF, TRUNC or SNAP.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
-#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
-pub struct SyncFrame {
-    /// Who chose.
-    pub leader: ServerId,
-    /// For whom.
-    pub learner: ServerId,
-    /// What it chose, and why.
-    #[cfg_attr(
-        feature = "ts",
-        ts(type = "`diff.${'same' | 'window' | 'log'}` | `trunc.${'ahead' | 'other'}` \
-                   | `snap.${'empty' | 'unknown' | 'uncut' | 'old' | 'other'}`")
-    )]
-    pub why: &'static str,
-    /// The learner's last transaction.
-    pub last: Zxid,
-    /// Where the leader's window began.
-    pub oldest: Zxid,
-    /// The last transaction to come (DIFF, SNAP), or the last that stays (TRUNC).
-    pub to: Zxid,
-    /// How many transactions are sent at once.
-    pub entries: u32,
-}
 
 /// The choices that a step made; `None` if it made none.
 pub(super) fn chosen(

@@ -2,47 +2,13 @@
 //!
 //! A camera has no past, so a message is named by what it is: the last such one up to the break.
 
-use serde::Serialize;
 use zablab_core::trace::Event;
 use zablab_core::types::{ServerId, Zxid};
 use zablab_core::wire::quorum::PacketKind;
 
+use super::frame::{ViolationFrame, Witness};
 use super::message::packet_name;
 use crate::invariants::{Invariant, Violation};
-
-/// An invariant that was broken.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
-#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
-pub struct ViolationFrame {
-    /// Its id, such as `Z10`.
-    pub invariant: String,
-    /// What does not go together, in words.
-    pub message: String,
-    /// The servers concerned; the first one is where it showed.
-    pub servers: Vec<ServerId>,
-    /// The messages concerned, the most telling one first.
-    pub witnesses: Vec<Witness>,
-    /// The transaction concerned, if there is one.
-    pub record: Option<Zxid>,
-}
-
-/// A message that has to do with a break. What is null here may be anything.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
-#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
-pub struct Witness {
-    /// `early`: the breaking step sent it before what it says was true. `wrong`: that step should
-    /// not have sent it. `asked`: the last such one that had arrived, which that step answers.
-    #[cfg_attr(feature = "ts", ts(type = "\"early\" | \"wrong\" | \"asked\""))]
-    pub is: &'static str,
-    /// The packet's name, as in a flight.
-    pub kind: String,
-    /// The sender.
-    pub from: ServerId,
-    /// The receiver.
-    pub to: Option<ServerId>,
-    /// What it is about.
-    pub zxid: Option<Zxid>,
-}
 
 /// A violation as a frame shows it.
 pub(super) fn of(violation: &Violation) -> ViolationFrame {

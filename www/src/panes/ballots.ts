@@ -18,7 +18,7 @@ export type BallotRow = {
 };
 
 /** In the order in which they were begun. */
-export const ballotsAt = soFar<readonly BallotRow[]>([], (before, frame) => {
+export const ballotsAt = soFar([], (before: readonly BallotRow[], frame) => {
   let rows = before;
   const note = (ballot: Ballot, news: Partial<BallotRow>, host?: Host, answer?: Answers): void => {
     const index = rows.findLastIndex((row) => row.ballot.round === ballot.round && row.ballot.proposer === ballot.proposer);

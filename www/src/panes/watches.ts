@@ -24,7 +24,7 @@ export type Wake = { path: string; change: (typeof CHANGES)[number]; zxid: strin
 const WAKES_MAX = 20;
 
 /** The newest changes that woke somebody, newest first. */
-export const wakesAt = soFar<readonly Wake[]>([], (before, frame) => eventsOf(frame).reduce((wakes, line) => {
+export const wakesAt = soFar([], (before: readonly Wake[], frame) => eventsOf(frame).reduce((wakes, line) => {
   const change = CHANGES.find((one) => one === line["kind"]);
   const { host } = line;
   if (line.event !== "ClientNotified" || !change || !host) return wakes;
