@@ -4,24 +4,12 @@
   import { cardOf, CHAPTERS, type LessonId, LESSONS, numberOf } from "../lesson/catalogue";
   import LessonList from "../lesson/LessonList.svelte";
   import { finished, nextPlace } from "../lesson/progress";
-  import { ballot } from "../pieces/ballot";
-  import { client } from "../pieces/client";
+  import { EMBLEMS } from "../pieces/emblems";
   import Piece from "../pieces/Piece.svelte";
-  import { server } from "../pieces/server";
-  import { claim } from "../pieces/claim";
-  import { token } from "../pieces/token";
   import Icon from "../shell/Icon.svelte";
 
   let { reduced }: { reduced: boolean } = $props();
 
-  const EMBLEMS = {
-    basics: server({ sid: 3, role: "Leading", r: 20 }),
-    elections: ballot(3),
-    recovery: token({ family: "sync", letters: "DF", lettersInside: true }),
-    clients: client({ name: "C1" }),
-    recipes: { marks: claim(true), box: { x: -16, y: -16, width: 32, height: 32 } },
-    theory: token({ family: "paxos1", letters: "1a", lettersInside: true }),
-  };
   const done = finished();
   const next = nextPlace();
   const minutesOf = (lessons: readonly LessonId[]): number => lessons.reduce((sum, id) => sum + cardOf(id).minutes, 0);

@@ -599,7 +599,7 @@ export class Lab implements LabApi {
       this.wait("question", true);
       return false;
     }
-    const done = next === null && (this.#run.finished(branch) || allSilent(story, this.#silentSince));
+    const done = next === null && (this.#run.finished(branch) || this.#isSilent(story));
     const before = { playing: true, speed: this.#speed, story: story.of(this.#cursor) };
     const after = advance(before, dt_ms, next === null ? story.end.story : story.at(next), done);
     // Steps of one moment are drawn at one place.
@@ -611,6 +611,11 @@ export class Lab implements LabApi {
     this.#resting = !after.playing;
     this.#fetch();
     return after.playing;
+  }
+
+  /** Whether nothing has been told for long, and no trouble is still to come. */
+  #isSilent(story: Story): boolean {
+    return allSilent(story, this.#silentSince) && !this.#record?.faults(story.end.position)?.trouble;
   }
 
   /** Stops playing if an invariant broke on the way from a position to the cursor. */
@@ -640,7 +645,8 @@ export class Lab implements LabApi {
     const story = this.#story;
     if (this.#fetching || this.#acting > 0 || !story || this.#status === "failed") return;
     const { branch, position } = this.#cursor;
-    if (this.#run.finished(branch)) return;
+    // Else a quick core would always be ahead, and playing would never come to rest.
+    if (this.#run.finished(branch) || (this.#playing && this.#isSilent(story))) return;
     if (!wantsMore(story, position, this.#now(), this.#speed)) return;
     void this.#more();
   }
