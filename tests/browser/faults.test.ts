@@ -124,7 +124,11 @@ test("what lasts is counted, seen and mended, and what cannot be done says why",
   expect(await axeFindings(page, { within: "dialog" })).toEqual([]);
   await page.keyboard.press("Escape");
 
-  for (let left = lasting.length; left > 0; left -= 1) {
+  await page.locator("dialog").waitFor({ state: "detached" });
+  for (const key of ["2", "Enter"]) await page.keyboard.press(key);
+  await acting(page, () => page.locator(".act-menu [data-mend=SlowDisk]").tap());
+  expect(await lastStep(page)).toBe("slow-disk 2 1ms");
+  for (let left = lasting.length - 1; left > 0; left -= 1) {
     await page.locator("dialog").waitFor({ state: "detached" });
     await page.keyboard.press("F");
     await acting(page, () => page.locator("[data-mend]").first().press("Enter"));

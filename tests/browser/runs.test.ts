@@ -50,7 +50,7 @@ test("a bug is chosen, marked on all that leaves the page, and compared with the
   await page.keyboard.press("Escape");
 
   await page.getByRole("button", { name: "Put it on the stage" }).click();
-  await correct.getByText("you are here").waitFor();
+  await correct.getByText("on the stage", { exact: true }).waitFor();
   expect(await mark.count()).toBe(0);
   await close();
 });

@@ -94,7 +94,8 @@
   /** Of moments at the same time the last one; none that was not seen. */
   const known = $derived(lastNotAfterBy(span?.moments ?? [], seen, ({ story }) => story));
   const told = $derived((span?.moments ?? []).filter(({ at_us }, index, all) => index <= known && all[index + 1]?.at_us !== at_us));
-  const isFree = ({ story }: { story: number }): boolean => !marked || Math.abs(story - marked.story) * scale > APART;
+  const isFree = ({ story, at_us }: { story: number; at_us: number }): boolean =>
+    !marked || (at_us !== marked.at_us && Math.abs(story - marked.story) * scale > APART);
   const labels = $derived([...(marked ? [marked] : []), ...spread(told, ({ story }) => story * scale, APART).filter(isFree)]);
   const silences = $derived(far ? [] : folds.filter(({ story }) => story > from && story < to));
   const isFaint = ({ flight }: Arrow): boolean => clear !== null && flight.id !== chosen && !clear.has(flight.id);
@@ -161,12 +162,15 @@
     </g>
     {#if fork !== null}<path class="from" d="M{Math.round((fork - left) * scale)} 0V{height}" />{/if}
     <path class="now" class:echo d="M{Math.round((now - left) * scale)} 0V{height}" />
-    <!-- What comes later is not known yet. -->
-    <svg width={Math.round(Math.min(width, Math.max(0, (seen - left) * scale)))} height={height + 22}>
+    <!-- What comes later is not known yet; a message that has just left is seen whole. -->
+    <svg width={Math.round(Math.min(width, Math.max(0, (seen - left) * scale + TOKEN + 2)))} height={height + 22}>
       <g class="moving" transform="translate({shift} 0)">
         {#if marked}<path class="marked" d="M{xOf(marked.story)} 0V{height}" />{/if}
-        {#each span?.lines ?? [] as { host, bands } (host)}
+        {#each span?.lines ?? [] as { host, bands, writes } (host)}
           {#if rows.has(host)}
+            {#each writes as one, index (index)}
+              <rect class="write" x={xOf(one.from)} y={yOf(host) - 11} width={(one.to - one.from) * scale} height="22" rx="3" />
+            {/each}
             {#each bands as one (one.from)}
               <g transform="translate({xOf(one.from)} {yOf(host)})"><Marks marks={[band(one.role, (one.to - one.from) * scale)]} /></g>
             {/each}
@@ -211,6 +215,7 @@
   /* A layer of its own: it is moved, and not painted again. */
   .moving { will-change: transform; }
   .tick { stroke: var(--hair); }
+  .write { fill: var(--groove); stroke: var(--line); }
   .when { fill: var(--muted); font-size: 12px; }
   .pointed { fill: var(--text); font-weight: 700; }
   .fold { fill: none; stroke: var(--muted); stroke-width: 1.5; }

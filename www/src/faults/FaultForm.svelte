@@ -14,7 +14,8 @@
   const fields = $state(untrack(() => fieldsOf(act, picture, selection)));
   const wrong = $derived(mistake(fields));
 
-  const labelOf = ({ value, label }: Choice): string => {
+  const labelOf = ({ value, label, leads }: Choice): string => {
+    if (leads) return t("choice.leader", { server: label ?? value });
     const key = `choice.${value}`;
     return label ?? (isKey(key) ? t(key) : value);
   };
@@ -40,10 +41,11 @@
     {#if field.is === "servers"}
       <fieldset name={field.name}>
         <legend>{t(`arg.${field.name}`)}</legend>
-        {#each field.choices as { value, label } (value)}
+        {#each field.choices as choice (choice.value)}
+          {@const { value } = choice}
           <label class="tick">
             <input type="checkbox" {value} checked={field.value.includes(value)} onchange={({ currentTarget }) => tick(field, value, currentTarget.checked)} />
-            {label}
+            {labelOf(choice)}
           </label>
         {/each}
       </fieldset>

@@ -10,7 +10,7 @@ import { type Condition, type Offered, OFFERS, type Premise } from "./offers";
 type Arg = (typeof FORMS)[Offered]["args"][number];
 
 /** `value` is how a script says it. Without a `label` the catalogue has words for it. */
-export type Choice = { value: string; label?: string };
+export type Choice = { value: string; label?: string; leads?: boolean };
 export type Unit = "ms" | "s" | "percent";
 
 export type Field = { key: string; name: Arg[1] } & (
@@ -76,7 +76,8 @@ function aimedAt(selection: Selection, picture: Picture): string[] {
 /** The fields as they are at first: aimed at what is selected, as far as that fits. */
 export function fieldsOf(act: Offered, picture: Picture, selection: Selection): Field[] {
   const aimed = aimedAt(selection, picture);
-  const asChoice = (server: ServerFrame): Choice => ({ value: scriptName(server), label: called(serverHost(server.sid), picture.servers) });
+  const asChoice = (server: ServerFrame): Choice =>
+    ({ value: scriptName(server), label: called(serverHost(server.sid), picture.servers), leads: server.up?.role === "Leading" });
   const servers = picture.servers.map(asChoice);
   const clients = (only = picture.clients): Choice[] => only.map(({ name }) => ({ value: name, label: name.toUpperCase() }));
   const taken: string[] = [];

@@ -4,4 +4,5 @@ import { loadBundles } from "../i18n/t.svelte";
 await loadBundles("faults");
 
 export { default as FaultsDialog } from "./FaultsDialog.svelte";
+export { default as Mending } from "./Mending.svelte";
 export { default as Signs } from "./Signs.svelte";

@@ -9,7 +9,8 @@ import { gapMs, lastNotAfterBy } from "./story";
 
 /** A part of a host's line in which its role stays the same. */
 export type Band = { role: string; from: number; to: number };
-export type Line = { host: Host; bands: Band[] };
+/** `writes`: from when its disk is given something until that is durable, or lost. */
+export type Line = { host: Host; bands: Band[]; writes: { from: number; to: number }[] };
 export type Arrow = {
   flight: Flight;
   /** The step with which it was sent. */
@@ -39,15 +40,32 @@ export function spanOf(record: BranchRecord, story: Times, from: number, to: num
       const next = roles[index + 1];
       return { role: state, from: Math.max(from, story.at(position)), to: next ? story.at(next.position) : to };
     });
-    return { host: serverHost(sid), bands };
+    return { host: serverHost(sid), bands, writes: far ? [] : writesOf(record, story, sid, first, last, to) };
   });
-  const clients = record.clientHosts.map((host): Line => ({ host, bands: [{ role: NO_ROLE, from: Math.max(0, from), to }] }));
+  const clients = record.clientHosts.map((host): Line => ({ host, bands: [{ role: NO_ROLE, from: Math.max(0, from), to }], writes: [] }));
   const seen = far ? [] : underWay(record, first, last).filter(({ flight }) => heartbeats || !flight.quiet);
   return {
     lines: [...servers, ...clients],
     arrows: seen.map((life) => arrowOf(life, story)),
     moments: record.momentsBetween(first, last, heartbeats).map(({ position, at_us }) => ({ story: story.at(position), at_us })),
   };
+}
+
+/** Between two positions; one that is not over by then lasts to `end`. */
+function writesOf(record: BranchRecord, story: Times, sid: number, first: number, last: number, end: number): Line["writes"] {
+  const writes = [];
+  let open: { from: number; to: number } | null = null;
+  for (let position = first; position <= last; position += 1) {
+    const isWriting = record.server(sid, position)?.disk === "writing";
+    if (isWriting && !open) {
+      open = { from: story.at(position), to: end };
+      writes.push(open);
+    } else if (!isWriting && open) {
+      open.to = story.at(position);
+      open = null;
+    }
+  }
+  return writes;
 }
 
 /** The messages that were under way somewhere between two positions, in the order of sending. */

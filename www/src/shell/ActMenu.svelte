@@ -27,11 +27,18 @@
     ondo(what);
   };
   /** Shown whole, wherever it was asked for. */
-  const placed = (menu: HTMLElement): void => {
+  const placed = (menu: HTMLElement): (() => void) => {
+    place(menu);
+    menu.querySelector<HTMLElement>("button")?.focus();
+    // What mends a fault comes later.
+    const sizes = new ResizeObserver(() => place(menu));
+    sizes.observe(menu);
+    return () => sizes.disconnect();
+  };
+  const place = (menu: HTMLElement): void => {
     const { width, height } = menu.getBoundingClientRect();
     menu.style.left = `${Math.max(8, Math.min(x, window.innerWidth - width - 8))}px`;
     menu.style.top = `${Math.max(8, Math.min(y, window.innerHeight - height - 8))}px`;
-    menu.querySelector<HTMLElement>("button")?.focus();
   };
   const walk = (event: KeyboardEvent): void => {
     event.stopPropagation();
@@ -61,6 +68,11 @@
   onkeydown={walk}
   {@attach placed}
 >
+  {#if lab.picture?.faults?.lasting.length}
+    {#await import("../faults") then { Mending }}
+      <Mending picture={lab.picture} {target} ondo={(line) => choose({ act: "heal", doing: { line } })} />
+    {/await}
+  {/if}
   {#each acts as what (what.act)}
     <button
       role="menuitem"
@@ -81,6 +93,7 @@
   .act-menu {
     position: fixed;
     z-index: 30;
+    width: max-content;
     max-width: min(20rem, calc(100vw - 16px));
     max-height: calc(100dvh - 16px);
     overflow: auto;

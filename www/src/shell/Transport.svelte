@@ -17,6 +17,11 @@
   const at_us = $derived(lab.picture?.at_us ?? 0);
   const seconds = $derived(numbers.format(at_us / 1_000_000));
   const lane = $derived(lab.lanes.find(({ current }) => current));
+  /** Who is at the end already wants to get on. */
+  const toEnd = (): void => {
+    if (lab.storyNow < lab.duration) lab.toEnd();
+    else void lab.stepForward({ chapter: true });
+  };
 </script>
 
 <section class="time" aria-label={t("time.title")}>
@@ -37,7 +42,7 @@
     <button class="button turn" aria-label={t("time.forward")} title={t("time.forward.what")} {@attach pressing((chapter) => lab.stepForward({ chapter }))}>
       <Icon name="forward" />
     </button>
-    <button class="button turn edge" aria-label={t("time.end")} onclick={() => lab.toEnd()}>
+    <button class="button turn edge" aria-label={t("time.end")} title={t("time.end.what")} onclick={toEnd}>
       <Icon name="end" />
     </button>
   </div>
