@@ -89,7 +89,7 @@ test.each([["phone", SIZES.phone], ["tablet", SIZES.tablet]] as const)("on a %s 
   const buttons = page.locator(".faults .button");
   const edge = width === "tablet" ? (await page.locator(".inspector").boundingBox())?.x ?? 0 : size.width;
   await buttons.first().waitFor();
-  expect(await buttons.count()).toBe(9);
+  expect(await buttons.count()).toBe(11);
   for (const box of await buttons.evaluateAll((all) => all.map((one) => [one.getBoundingClientRect().right, one.scrollWidth - one.clientWidth]))) {
     expect(box[0]).toBeLessThanOrEqual(edge);
     expect(box[1]).toBe(0);

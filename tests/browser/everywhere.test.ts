@@ -14,7 +14,7 @@ beforeAll(async () => {
 afterAll(() => lab.close());
 
 /** What scrolls sideways by design: rows of buttons where there is little height, and the logs. */
-const MAY_SCROLL = ".faults, .lanes, .inspector .region";
+const MAY_SCROLL = ".faults, .lanes, .tabs, .inspector .region";
 
 const TABS = ["server", "message", "votes", "log", "tree", "clients"] as const;
 

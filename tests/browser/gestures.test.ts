@@ -129,12 +129,14 @@ test("every key does what the help says", async () => {
   }
   await act("5", "x");
   await holds(page, "role(5) != DOWN");
+  await page.locator("[data-rename]").waitFor();
   await press("b");
   await page.locator("input:focus").fill("mine");
   await press("Enter");
   await expect.poll(() => page.evaluate(() => window.zablab.lab.lanes.find(({ current }) => current)?.name)).toBe("mine");
 
   // The page.
+  await page.locator("dialog").waitFor({ state: "detached" });
   for (const [key, tab] of Object.entries({ e: "story", i: "server", m: "message", v: "votes", l: "log", t: "tree", o: "clients", S: "sessions", k: "checks" })) {
     await press(key);
     await page.locator(`#tab-${tab}[aria-selected=true]`).waitFor();

@@ -83,3 +83,14 @@ test("labels keep their distance, and none depends on what else is there", () =>
   kept.slice(1).forEach((x, index) => expect(x - (kept[index] ?? 0)).toBeGreaterThanOrEqual(60));
   expect(spread(places.slice(0, 100), (x) => x, 60)).toEqual(kept.filter((x) => x < 1700));
 });
+
+test.each([["", false], ["given bug M32\n", true]])("an ACK leaves inside the write to its disk only with a bug: %j", async (bug, isEarly) => {
+  const lab = new Lab(realPort());
+  await lab.open(scriptOf(DEFAULT) + bug, actsOf(DEFAULT));
+  while (!lab.marks.some(({ mark }) => mark === "committed")) await lab.stepForward();
+  const { lines, arrows } = spanOf(lab.course!.record, lab.course!.story, 0, lab.duration, false);
+  const ack = arrows.findLast(({ flight }) => flight.kind === "ACK" && flight.from === "s1");
+  const write = lines[0]?.writes.at(-1);
+  expect(write?.to).toBeGreaterThan(write?.from ?? Infinity);
+  expect(ack?.from).toBe(isEarly ? write?.from : write?.to);
+});

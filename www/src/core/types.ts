@@ -203,7 +203,7 @@ lasting: Array<{
  */
 act: string, 
 /**
- * The server, or where the way begins.
+ * The host, or where the way begins.
  */
 host: Host, 
 /**

@@ -125,6 +125,14 @@
     margin-inline-start: auto;
   }
 
+  /* The dialog of a new run leads there, too. */
+  @media (width < 58em) {
+    .word,
+    .open {
+      display: none;
+    }
+  }
+
   @media (width < 45em) {
     .top {
       gap: 4px;
@@ -133,12 +141,6 @@
 
     .right {
       gap: 4px;
-    }
-
-    /* The dialog of a new run leads there, too. */
-    .word,
-    .open {
-      display: none;
     }
 
     .segment {
