@@ -189,9 +189,12 @@ const walk = async (language: Language, width: string, size: Size): Promise<stri
 };
 
 describe.each(Object.entries(SIZES))("on a %s", (width, size) => {
-  test("nothing is wrong anywhere, in either language", async () => {
+  test("nothing is wrong anywhere", async () => {
+    // Each width in both languages takes twice as long, and is done with `WHOLE=1`. English has the longer words.
+    const isWhole = process.env["WHOLE"] ?? process.env["PICTURES"];
+    const languages: Language[] = isWhole ? LANGUAGES : [width === "tablet" ? "zh-CN" : "en"];
     // Side by side: they wait for each other's drawing less than for their own.
-    const wrong = await Promise.all(LANGUAGES.map((language) => walk(language, width, size)));
+    const wrong = await Promise.all(languages.map((language) => walk(language, width, size)));
     expect(wrong.flat().join("\n\n")).toBe("");
   }, 400_000);
 });

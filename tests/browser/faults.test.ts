@@ -58,8 +58,10 @@ const STORIES: { [what: string]: { start: string[]; cases: Case[] } } = {
     ["RestoreDisk", {}, "restore-disk 1"],
     ["Start", {}, "start 1", "last_logged(1) == (1,1)"],
   ] },
-  "datagrams": { start: ["given election-alg 1", "start all"], cases: [
+  "a forged vote": { start: ["given election-alg 1", "start 1,2"], cases: [
     ["Forge", { leader: "1" }, /^forge 1->2 vote 1 \(9,9\)/, "count(NotificationReceived vote=(1,(9,9))) >= 1"],
+  ] },
+  "datagrams": { start: ["given election-alg 1", "start all"], cases: [
     ["Duplicate", {}, /^duplicate/],
     ["Deliver", {}, /^deliver/],
     ["Double", {}, "double 1->2"],
@@ -94,7 +96,7 @@ test("each act that is offered becomes the step that was meant", async () => {
     await prepare(page, ...start);
     for (const one of cases) {
       const [act, , step, leadsTo] = one;
-      await acting(page, () => fill(page, one));
+      await acting(page, () => fill(page, one)).catch((cause: unknown) => { throw new Error(`${act} was not done`, { cause }); });
       await page.locator("dialog").waitFor({ state: "detached" });
       expect(await lastStep(page), act).toMatch(step);
       expect(await page.locator(".narration").innerText(), act).not.toMatch(/[{}]|event\./);

@@ -90,7 +90,7 @@ test("roles and names are enough to find a lesson, to follow it, and to do its t
   await answer("make S3 the leader", "A hint");
   await hear("As long as S2 leads, nobody votes");
   await button(/^Server 2, leading/i).press("Enter");
-  await button("Crash").first().press("Enter");
+  await button("Crash S2").press("Enter");
   await answer("You did it", "Go on");
   await button(/^Server 3, leading/i).waitFor();
   await card.getByRole("link", { name: "Next lesson" }).waitFor();

@@ -42,11 +42,11 @@ test("trees side by side, the value of a read, and the holder of a lock", async 
     await forward();
     const now = (await cells("/color")).map((cell) => cell.replace(/\s+/g, " ").trim());
     if (now.length > 0) seen.add(now.join(" | "));
-    if (now.length > 0 && now.every((cell) => cell === "red v0")) break;
+    if (now.length > 0 && now.every((cell) => cell === "red ver. 0")) break;
   }
   // The leader has it first.
-  expect([...seen][0]).toBe("– | – | red v0");
-  expect([...seen].at(-1)).toBe("red v0 | red v0 | red v0");
+  expect([...seen][0]).toBe("– | – | red ver. 0");
+  expect([...seen].at(-1)).toBe("red ver. 0 | red ver. 0 | red ver. 0");
   await page.getByRole("button", { name: "/color", exact: true }).click();
   await page.getByText("persistent: stays until it is deleted").waitFor();
 

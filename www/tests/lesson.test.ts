@@ -124,6 +124,15 @@ describe("the player", () => {
     expect(results().map(resultText)).toEqual(["el-1:t:g1:1:1:"]);
   });
 
+  test("hurries to the moment in which a task is done, and does not do it for the reader", async () => {
+    const { lab, lesson } = await begun("el-1/g1");
+    await lesson.hurry();
+    expect([lesson.part?.name, lesson.solved]).toEqual(["g1", false]);
+    await lab.act("crash 2");
+    await lesson.hurry();
+    expect([lesson.solved, lab.playing, lab.picture?.frame.mark]).toEqual([true, false, "established"]);
+  });
+
   test("counts each practice, and finds back from it to the lesson's run", async () => {
     const { lab, lesson, stop } = await begun("el-1/practice/5");
     lesson.say(lesson.answer ?? "");

@@ -1,11 +1,14 @@
 <!-- The space-time diagram: one branch over time, or two branches or runs beside each other. -->
 <script lang="ts">
+  import { tick } from "svelte";
+
   import { t } from "../i18n/t.svelte";
   import type { FlightId } from "../core/types";
   import type { LabApi } from "../model/api";
   import { eventAt } from "../model/events";
   import type { Selection } from "../model/picture";
   import Icon from "../shell/Icon.svelte";
+  import { asked } from "./asked.svelte";
   import { Chosen } from "./chosen.svelte";
   import Compare from "./Compare.svelte";
   import { Find } from "./find.svelte";
@@ -43,6 +46,13 @@
   const chosen = $derived(new Chosen(lab));
   /** On a phone one asks for it. */
   let finds = $state(false);
+  $effect(() => {
+    if (!asked.search) return;
+    asked.search = false;
+    finds = true;
+    if (view !== "table") view = "one";
+    void tick().then(() => document.querySelector<HTMLElement>("[data-find]")?.focus());
+  });
   const find = $derived(new Find(lab));
   /** The place of what is chosen among the events, or of the present moment. */
   const at = $derived.by(() => {

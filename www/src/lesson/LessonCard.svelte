@@ -44,6 +44,18 @@
   const verdict = $derived(part?.is === "task" ? t(isRight ? "lesson.done" : "lesson.shown")
     : t(isRight ? "lesson.right" : "lesson.answer", { right: wordsOf(lesson.answer) }));
 
+  /** A click so soon after the button has become "Skip" was meant for what it said before. */
+  const UNSEEN_MS = 700;
+  const hurries = $derived(plays || (acts && lab.playing));
+  const skips = $derived((asks || acts) && !hurries);
+  let skipsSince = 0;
+  $effect(() => { if (skips) skipsSince = performance.now(); });
+  const goOn = ({ detail }: MouseEvent): void => {
+    if (skips && detail > 0 && performance.now() - skipsSince < UNSEEN_MS) return;
+    if (acts && hurries) void lesson.hurry();
+    else lesson.goOn();
+  };
+
   let card = $state.raw<HTMLElement>();
   let body: HTMLElement;
   $effect(() => {
@@ -155,8 +167,8 @@
       </a>
     {:else}
       {@const isNext = !plays && !asks && !acts}
-      <button class="button on" class:primary={isNext} data-on={isNext || undefined} data-skip={!isNext || undefined} onclick={() => lesson.goOn()}>
-        {t(isNext ? "lesson.on" : plays ? "lesson.ahead" : "lesson.skip")}<Icon name={plays ? "end" : "forward"} size={16} />
+      <button class="button on" class:primary={isNext} data-on={isNext || undefined} data-skip={!isNext || undefined} onclick={goOn}>
+        {t(isNext ? "lesson.on" : hurries ? "lesson.ahead" : "lesson.skip")}<Icon name={hurries ? "end" : "forward"} size={16} />
       </button>
     {/if}
   </div>

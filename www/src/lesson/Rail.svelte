@@ -28,7 +28,7 @@
   :global(.middle:has([data-doing="reads"]) .narration small:not(.leapt)) { display: none; }
 
   @media (width >= 45em) {
-    :global(.middle):has(> .guide) { --rail: clamp(18.5rem, 23vw, 24rem); position: relative; padding-inline-start: calc(var(--rail) + 12px) !important; }
+    :global(.middle):has(> .guide) { --rail: clamp(18.5rem, 24.2vw, 24rem); position: relative; padding-inline-start: calc(var(--rail) + 12px) !important; }
     .guide { position: absolute; inset: 0 auto 0 0; width: var(--rail); padding: 18px 20px; border-inline-end: 1px solid var(--hair); }
   }
 

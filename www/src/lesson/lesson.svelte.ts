@@ -23,6 +23,10 @@ export type Plan = {
   onresult: (part: Question | Task, well: boolean, said: string | null) => void;
 };
 
+/** How far a task is hurried at once: longer than the timeouts of the lessons, and more moments than an election has. */
+const HURRY_US = 45_000_000;
+const HURRY_STEPS = 200;
+
 export class Lesson {
   readonly parts: readonly Part[];
   readonly #lab: LabApi;
@@ -128,6 +132,22 @@ export class Lesson {
     if (!this.#stands) return this.#reach();
     this.#turn();
     if (!this.#stands) void this.#seek();
+  }
+
+  /** Runs through what the reader has set going, until the task is done or its time is over. */
+  async hurry(): Promise<void> {
+    const [lab, task, { deeds }] = [this.#lab, this.#task, this.#lab];
+    if (!task) return;
+    const end = (lab.picture?.at_us ?? 0) + HURRY_US;
+    const isLeftAlone = (): boolean => this.#task === task && lab.deeds === deeds && !this.moving;
+    for (let steps = 0; steps < HURRY_STEPS && (lab.picture?.at_us ?? end) < end; steps += 1) {
+      if (await lab.check(task.predicate, lab.cursor) || !isLeftAlone() || !await lab.stepForward()) break;
+    }
+    if (!isLeftAlone()) return;
+    // The next act lets it go on.
+    lab.play();
+    lab.wait("question", true);
+    await this.#check(task);
   }
 
   /** To the words before these. */

@@ -92,6 +92,7 @@
               <Piece piece={serverPiece({ sid: server.sid, role, r: 24 })} box={FACE} scale={wide ? 0.8 : 0.66} label={serverName(server.sid)} />
               <small class:aside={!wide}><Role {role} />{#if server.up}<br />{t(`stage.phase.${server.up.phase}`)}{/if}</small>
             </button>
+            {#if server.up}<small class="current" title="currentEpoch">{t("pane.log.epoch", { epoch: String(server.up.epochs.current) })}</small>{/if}
           </th>
           {#if table.earlier}
             <td class="earlier">{#if server.earlier > 0}{t("pane.log.earlierCount", { count: server.earlier })}{/if}</td>
@@ -158,4 +159,5 @@
   th small { margin-inline: 6px; color: var(--muted); font-weight: 400; font-size: var(--t-12); }
   td.earlier { padding-inline-end: 8px; color: var(--muted); font-size: var(--t-12); line-height: 1.3; white-space: nowrap; }
   @media (pointer: coarse) { th button { min-width: 44px; min-height: 44px; } }
+  .current { display: block; color: var(--muted); font-size: var(--t-12); font-weight: 500; line-height: 1.2; text-align: start; white-space: nowrap; }
 </style>

@@ -65,7 +65,7 @@
                 {#each watched.filter((one) => one.path === path) as { kind, hosts } (kind)}
                   <small class="bell" title={t(`stage.watch.${kind}`)}>
                     <Bell /><span class="aside">{t(`stage.watch.${kind}`)}</span>
-                    {hosts.length > NAMED ? `×${hosts.length}` : hosts.map((host) => nameIn(picture, host)).join(" ")}
+                    {hosts.length > NAMED ? `×${hosts.length}` : t("stored.wakes", { who: hosts.map((host) => nameIn(picture, host)).join(" ") })}
                   </small>
                 {/each}
                 {#if wake}<small class="bell muted"><Bell fired /> {t("watches.fired", { time: timeText(wake.at_us) })}</small>{/if}
@@ -74,7 +74,7 @@
                 <td class:fresh={fresh.has(`${sids[i]} ${path}`)}>
                   {#if znode}
                     <span class:muted={!znode.data} title={textOf(znode)}>{textOf(znode)}</span>
-                    <small>v{znode.version}</small>
+                    <small>{t("stored.version.short", { version: String(znode.version) })}</small>
                   {:else}
                     <span class="muted" aria-label={t("stored.absent")}>–</span>
                   {/if}
@@ -102,7 +102,7 @@
   tbody th, td { border-top: 1px solid var(--hair); text-align: start; vertical-align: middle; }
   td { min-width: 56px; max-width: 108px; padding: 4px 8px 4px 5px; border-inline-start: 3px solid transparent; }
   td span { display: block; overflow: hidden; text-overflow: ellipsis; white-space: nowrap; }
-  td small { color: var(--muted); font-size: var(--t-12); }
+  td small { white-space: nowrap; color: var(--muted); font-size: var(--t-12); }
   .bell { display: block; padding: 0 4px 4px; font-size: var(--t-12); font-weight: 500; white-space: nowrap; }
   td.fresh { border-inline-start-color: var(--ok); background: var(--spot); }
   .chosen > * { background: var(--sel); }

@@ -162,7 +162,7 @@
     }
   }
 
-  @container (width < 44em) {
+  @container (width < 41em) {
     /* Six, and below them five and the count. */
     .faults {
       flex-wrap: wrap;

@@ -175,6 +175,8 @@
     open = true;
     sheet = Math.max(sheet, 1);
   };
+  // Nothing hides that a task is done.
+  $effect(() => { if (lesson && "lesson" in lesson && lesson.lesson.solved) sheet = 0; });
   const onshow: Show = (what) => {
     if (what !== "diagram") return showTab(what);
     diagram = "one";

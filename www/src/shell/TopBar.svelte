@@ -133,6 +133,13 @@
     }
   }
 
+  /* The name of a branch needs that room. */
+  @media (width < 75em) {
+    .top:has(:global(.crumb)) :is(.word, .open) {
+      display: none;
+    }
+  }
+
   @media (width < 45em) {
     .top {
       gap: 4px;
@@ -168,6 +175,17 @@
   @media (width < 30em) {
     .top:has(.learn) :is(.brand, .theme) {
       display: none;
+    }
+
+    .right {
+      flex: 0 1 auto;
+      min-width: 0;
+    }
+
+    .right > .button {
+      flex: 0 1 44px;
+      min-width: 32px;
+      padding: 0;
     }
   }
 

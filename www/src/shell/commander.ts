@@ -1,6 +1,7 @@
 // Carries commands out that came by a key. What a key means is in keys.ts.
 import { tick } from "svelte";
 
+import { asked } from "../diagram/asked.svelte";
 import type { LabApi, StepBy } from "../model/api";
 import { serverHost } from "../model/hosts";
 import type { Selection } from "../model/picture";
@@ -79,7 +80,7 @@ export class Commander {
       case "rename": return press("[data-rename]");
       case "nextPart": return press(".lesson .on");
       case "lastPart": return press(".lesson [data-last]");
-      case "find": return void this.#find();
+      case "find": return this.#find();
       case "state": return page.repeat(stateWords());
       case "write": return page.write();
       case "nextBranch": return this.#branch(1);
@@ -120,14 +121,9 @@ export class Commander {
   }
 
   /** The search is a part of the diagram. */
-  async #find(): Promise<void> {
+  #find(): void {
+    asked.search = true;
     if (!document.querySelector(".diagram")) this.#page.diagram();
-    await (await import("../diagram")).spaceTime;
-    // By then the page, which has waited for the same, shows it.
-    await new Promise((then) => setTimeout(then));
-    press(".diagram .finder[aria-expanded=false]");
-    await tick();
-    document.querySelector<HTMLElement>("[data-find]")?.focus();
   }
 
   /** A link that is selected is cut, or healed if it is cut. */
