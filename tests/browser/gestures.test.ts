@@ -155,7 +155,7 @@ test("every key does what the help says", async () => {
     await page.locator(what).waitFor({ state: "detached" });
   }
   await press("g");
-  await page.locator(".diagram").waitFor({ state: "detached" });
+  await page.locator("section.diagram").waitFor({ state: "detached" });
 
   // A lesson.
   await page.goto(`${lab.url}#/lesson/el-1`);

@@ -134,7 +134,9 @@ const watch = (context: BrowserContext, page: Page): Pick<Visit, "requests" | "f
   const answered = new Set<string>();
   context.on("requestfailed", (request) => {
     const read = request.url().endsWith(".wasm") && answered.has(request.url());
-    if (read && request.failure()?.errorText === "net::ERR_ABORTED") return;
+    // It asks for the icon again whenever the address changes, and gives up the request before.
+    const isIcon = request.url().endsWith("/icon.svg");
+    if ((read || isIcon) && request.failure()?.errorText === "net::ERR_ABORTED") return;
     faults.push(`${request.url()}: ${request.failure()?.errorText ?? "failed"}`);
   });
   context.on("response", (response) => {

@@ -123,7 +123,7 @@ export class Commander {
   /** The search is a part of the diagram. */
   #find(): void {
     asked.search = true;
-    if (!document.querySelector(".diagram")) this.#page.diagram();
+    if (!document.querySelector("section.diagram")) this.#page.diagram();
   }
 
   /** A link that is selected is cut, or healed if it is cut. */
