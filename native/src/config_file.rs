@@ -10,7 +10,7 @@ use std::path::{Path, PathBuf};
 use zablab_core::config::{Dynamic, Ensemble, ServerConfig, dynamic};
 
 use crate::failure::Failure;
-use crate::storage;
+use crate::{storage, text};
 
 /// Ends the name of the copy of a `zoo.cfg` that had the servers itself.
 const BACKUP_SUFFIX: &str = ".bak";
@@ -21,7 +21,7 @@ const BACKUP_SUFFIX: &str = ".bak";
 /// # Errors
 /// One line that names the file.
 pub fn load(path: &Path) -> Result<ServerConfig, Failure> {
-    let zoo_cfg = fs::read_to_string(path).map_err(|error| refused(path, error))?;
+    let zoo_cfg = text::read(path).map_err(|error| refused(path, error))?;
     let data_dir = ServerConfig::data_dir_of(&zoo_cfg).map_err(|error| refused(path, error))?;
     let myid = read_if_there(&Path::new(&data_dir).join("myid"))?;
     let named = dynamic::path_in(&zoo_cfg).map_err(|error| refused(path, error))?;
@@ -30,7 +30,7 @@ pub fn load(path: &Path) -> Result<ServerConfig, Failure> {
     let mut config = config.map_err(|error| refused(path, error))?;
     if let Some((jaas_path, _)) = config.jaas.clone() {
         let jaas_path = Path::new(&jaas_path);
-        let jaas = fs::read_to_string(jaas_path).map_err(|error| refused(jaas_path, error))?;
+        let jaas = text::read(jaas_path).map_err(|error| refused(jaas_path, error))?;
         config.add_users(&jaas).map_err(|error| refused(jaas_path, error))?;
     }
     // The server may be started from anywhere again.
@@ -48,7 +48,7 @@ pub fn back_up(config: &ServerConfig) -> Result<(), Failure> {
         return Ok(());
     }
     let path = Path::new(&config.membership.file);
-    let zoo_cfg = fs::read_to_string(path).map_err(|error| refused(path, error))?;
+    let zoo_cfg = text::read(path).map_err(|error| refused(path, error))?;
     let named = dynamic::path_in(&zoo_cfg).map_err(|error| refused(path, error))?;
     if named.is_none() {
         let backup = beside(path, BACKUP_SUFFIX);
@@ -66,7 +66,7 @@ fn dynamic_files(zoo_cfg: &Path, named: Option<&str>) -> Result<Option<Dynamic>,
     let current = match named {
         Some(name) => {
             let path = Path::new(name);
-            let text = fs::read_to_string(path).map_err(|error| refused(path, error))?;
+            let text = text::read(path).map_err(|error| refused(path, error))?;
             let read = dynamic::parse(&text, dynamic::version_of(name));
             Some(read.map_err(|error| refused(path, error))?)
         }
@@ -91,7 +91,7 @@ fn beside(path: &Path, suffix: &str) -> PathBuf {
 }
 
 fn read_if_there(path: &Path) -> Result<Option<String>, Failure> {
-    match fs::read_to_string(path) {
+    match text::read(path) {
         Ok(text) => Ok(Some(text)),
         Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(None),
         Err(error) => Err(refused(path, error)),

@@ -20,6 +20,7 @@ mod shell;
 mod storage;
 #[cfg(test)]
 mod testing;
+mod text;
 
 use std::process::ExitCode;
 

@@ -76,6 +76,11 @@ impl Keys {
         self.warnings.push(warning);
     }
 
+    /// A warning that begins with where the property stands, and its key.
+    pub(super) fn warn_of(&mut self, property: &Property, what: &str) {
+        self.warn(format!("line {}: {} {what}", property.line, property.key));
+    }
+
     pub(super) fn take(&mut self, key: &str) -> Option<Property> {
         self.properties.remove(key)
     }

@@ -1,7 +1,5 @@
 //! How logs and snapshots are written, and the keys of `zoo.cfg` that say so.
 
-use alloc::format;
-
 use super::ConfigError;
 use super::keys::Keys;
 use crate::limits;
@@ -73,11 +71,7 @@ impl Keys {
             "snappy" => Some(Packing::Snappy),
             "" | "checked" => None,
             _ => {
-                let (line, value) = (property.line, property.value);
-                self.warn(format!(
-                    "line {line}: snapshot.compression.method={value} is neither gz nor snappy: \
-                     snapshots are not packed"
-                ));
+                self.warn_of(&property, "is neither gz nor snappy: snapshots are not packed");
                 None
             }
         }
