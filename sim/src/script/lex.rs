@@ -29,6 +29,8 @@ pub(super) struct Tokens {
     end: u32,
     /// The variables that `all` and `any` have bound here, innermost last.
     pub(super) scope: Vec<String>,
+    /// The marks that `since` has named so far, each with its column.
+    pub(super) since: Vec<(u32, String)>,
 }
 
 /// Longer signs come before their beginnings.
@@ -60,7 +62,14 @@ impl Tokens {
                 .map_err(|(expected, found)| ParseError::new(line, column, expected, found))?;
             tokens.push((column, token));
         }
-        Ok(Tokens { line, tokens, at: 0, end: at as u32 + 1, scope: Vec::new() })
+        Ok(Tokens { line, tokens, at: 0, end: at as u32 + 1, scope: Vec::new(), since: Vec::new() })
+    }
+
+    /// The name of a mark; whether there is one, only the whole script tells.
+    pub(super) fn mark(&mut self) -> Result<String, ParseError> {
+        let name = self.word("a mark's name")?;
+        self.since.push((self.tokens[self.at - 1].0, name.clone()));
+        Ok(name)
     }
 
     /// True if nothing is left.

@@ -14,6 +14,7 @@ mod demand;
 mod error;
 pub mod events;
 mod failure;
+mod field_words;
 pub mod given;
 mod lex;
 mod lot;

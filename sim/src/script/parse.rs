@@ -1,6 +1,6 @@
 //! Reads a script. Every error says line, column and what was expected.
 //!
-//! Not here: whether the servers and marks that a script names exist (see `run`).
+//! Not here: whether the servers that a script names exist (see `run`).
 
 use zablab_core::config::{CrossEpoch, ElectionAlg};
 use zablab_core::paxos::{Ask, Ballot, Proposal};
@@ -57,6 +57,9 @@ pub fn parse(text: &str) -> Result<Script, ParseError> {
             continue;
         }
         let command = command(&mut tokens)?;
+        if let Some((column, name)) = tokens.since.iter().find(|(_, name)| !marks.contains(name)) {
+            return Err(ParseError::new(number, *column, "an earlier mark", format!("\"{name}\"")));
+        }
         check_place(number, &command, &script, &mut marks)?;
         if let Command::Act(act) = &command {
             let more = |excess: Excess| ParseError::new(number, 1, excess.to_string(), "more");

@@ -6,6 +6,7 @@ use super::DEPTH_MAX;
 use super::ast::{Call, Comparison, FieldTest, Pattern, Predicate, ServerArg, Sids, Term};
 use super::error::ParseError;
 use super::events::fields_of;
+use super::field_words::words_of;
 use super::lex::{Token, Tokens};
 use super::phrases::{sid, sids, zxid};
 use super::vocabulary::{ClientFn, Kind, NodeFn, PaxosFn, ServerFn, same_word};
@@ -89,15 +90,15 @@ pub(super) fn pattern(tokens: &mut Tokens) -> Result<Pattern, ParseError> {
             break;
         }
         if tokens.take_word("since") {
-            since = Some(tokens.word("a mark's name")?);
+            since = Some(tokens.mark()?);
             break;
         }
-        fields.push(field_test(tokens, known)?);
+        fields.push(field_test(tokens, &event, known)?);
     }
     Ok(Pattern { event, fields, since })
 }
 
-fn field_test(tokens: &mut Tokens, known: &[&str]) -> Result<FieldTest, ParseError> {
+fn field_test(tokens: &mut Tokens, event: &str, known: &[&str]) -> Result<FieldTest, ParseError> {
     let mut field = tokens.word("a field's name")?;
     if field != "server" && !known.contains(&field.as_str()) {
         return tokens.error_before(format!("one of server {}", known.join(" ")));
@@ -116,19 +117,34 @@ fn field_test(tokens: &mut Tokens, known: &[&str]) -> Result<FieldTest, ParseErr
     if !equal && !tokens.take_sign("!=") {
         return tokens.error("\"=\" or \"!=\"");
     }
-    let mut values = vec![field_value(tokens)?];
+    let words = words_of(event, &field);
+    let mut values = vec![field_value(tokens, words)?];
     while tokens.take_sign("|") {
-        values.push(field_value(tokens)?);
+        values.push(field_value(tokens, words)?);
     }
     Ok(FieldTest { field, equal, values })
 }
 
-fn field_value(tokens: &mut Tokens) -> Result<Term, ParseError> {
-    match tokens.peek() {
-        Some(Token::Word(word)) if word == "none" || tokens.scope.contains(word) => {
-            Ok(term(tokens)?.0)
+fn field_value(
+    tokens: &mut Tokens,
+    words: Option<&'static [&'static str]>,
+) -> Result<Term, ParseError> {
+    if let Some(Token::Word(word)) = tokens.peek()
+        && (word == "none" || tokens.scope.contains(word))
+    {
+        return Ok(term(tokens)?.0);
+    }
+    let at_value = tokens.clone();
+    let value = literal(tokens)?;
+    match (&value, words) {
+        (Term::Word(_), Some([])) => at_value.error("a number or a pair"),
+        (_, None | Some([])) => Ok(value),
+        (Term::Word(word) | Term::Str(word), Some(words))
+            if words.iter().any(|known| same_word(known, word)) =>
+        {
+            Ok(value)
         }
-        _ => literal(tokens),
+        (_, Some(words)) => at_value.error(Kind::Word(words).describe()),
     }
 }
 

@@ -136,11 +136,11 @@ const ACTS: &[&str] = &[
 
 const CHECKS: &[&str] = &[
     "step 12",
+    "mark late",
     "run until leads(2) within 5s",
     "run until event PacketSent kind=PROPOSAL|ACK server!=1 zxid.epoch=3 since late times 2 \
      within 1s",
     "run for 10ms",
-    "mark late",
     "expect role(1) == LEADING and (epoch(2) == 2 or not up(3)) and vote(3) == (3,9)",
     "expect all(s in 1..3: applied(s) == (1,4) and count(VoteChanged server=s) == 1)",
     "expect any(s in up: vote(s) != (3,(1,9)))",
@@ -216,6 +216,14 @@ fn errors_say_line_column_and_what_was_expected() {
         ("hold 1->2 PROPOSE", 2, 11, "NOTIFICATION"),
         ("given log 1: (1,4)..(1,2)", 2, 21, "a later zxid"),
         ("start 1\ngiven servers 3", 3, 1, "given lines before"),
+        ("expect count(PacketSent kind=ACK|PROPOSLA) == 0", 2, 34, "one of REQUEST"),
+        ("expect count(PacketSent kind=2) == 0", 2, 30, "one of REQUEST"),
+        ("expect count(ClientReturned result!=NONOED) == 0", 2, 37, "one of OK"),
+        ("expect count(RoleLeft why=TooSlow) == 0", 2, 27, "one of LeaderUnreachable"),
+        ("expect count(NotificationSent state=Loking) == 0", 2, 37, "one of Looking"),
+        ("expect count(Replied error=NONODE) == 0", 2, 28, "a number"),
+        ("expect count(Elected since nosuch) == 0", 2, 28, "an earlier mark"),
+        ("run until event Elected since a within 1s\nmark a", 2, 31, "an earlier mark"),
         ("mark a\nmark a", 3, 6, "a new name"),
         ("\n----\n", 3, 1, "a command before"),
         ("step 1 ~", 2, 8, "a word"),

@@ -78,6 +78,10 @@ pub const RESULTS: &[&str] = &[
     "REQUESTTIMEOUT",
     "THROTTLEDOP",
     "QUOTAEXCEEDED",
+    "NEWCONFIGNOQUORUM",
+    "RECONFIGINPROGRESS",
+    "RECONFIGDISABLED",
+    "SESSIONCLOSEDREQUIRESASLAUTH",
 ];
 
 /// The packets between servers, by their names in ZooKeeper.
