@@ -58,6 +58,12 @@ impl Endpoint {
         self.server.clients.set_nonce_key(key);
     }
 
+    /// Who has changed what through this server.
+    #[cfg(feature = "audit")]
+    pub fn audit(&mut self) -> &mut crate::request::audit::Audit {
+        &mut self.server.clients.audit
+    }
+
     /// Begins with this election round instead of 0, as if it had voted before. Only before
     /// [`Input::Start`].
     pub fn preset_round(&mut self, round: ElectionEpoch) {

@@ -1,13 +1,19 @@
-//! Reading `zoo.cfg`, the dynamic files beside it, `myid` and the users of SASL; what they mean is
-//! the core's.
+//! Reading `zoo.cfg`, the dynamic files and Java's options beside it, `myid` and the users of SASL;
+//! what they mean is the core's.
+
+mod java_options;
+mod shell_words;
 
 use std::ffi::OsString;
 use std::fmt::Display;
 use std::fs;
 use std::io::{self, Write};
+use std::net::{IpAddr, ToSocketAddrs};
 use std::path::{Path, PathBuf};
 
-use zablab_core::config::{Dynamic, Ensemble, ServerConfig, dynamic};
+use zablab_core::config::{
+    ConfigError, Dynamic, Ensemble, HostPort, Refusal, ServerConfig, Sources, dynamic,
+};
 
 use crate::failure::Failure;
 use crate::{storage, text};
@@ -19,15 +25,24 @@ const BACKUP_SUFFIX: &str = ".bak";
 /// is one.
 ///
 /// # Errors
-/// One line that names the file.
+/// A line that names the file, and one for each warning up to there.
 pub fn load(path: &Path) -> Result<ServerConfig, Failure> {
     let zoo_cfg = text::read(path).map_err(|error| refused(path, error))?;
-    let data_dir = ServerConfig::data_dir_of(&zoo_cfg).map_err(|error| refused(path, error))?;
-    let myid = read_if_there(&Path::new(&data_dir).join("myid"))?;
+    // Why there is none is told below, with the warnings that explain it.
+    let myid = match ServerConfig::data_dir_of(&zoo_cfg) {
+        Ok(data_dir) => read_if_there(&Path::new(&data_dir).join("myid"))?,
+        Err(_) => None,
+    };
     let named = dynamic::path_in(&zoo_cfg).map_err(|error| refused(path, error))?;
-    let files = dynamic_files(path, named.as_deref())?;
-    let config = ServerConfig::parse_dynamic(&zoo_cfg, myid.as_deref(), files);
-    let mut config = config.map_err(|error| refused(path, error))?;
+    let dynamic = dynamic_files(path, named.as_deref())?;
+    let (options, warnings) = java_options::beside(path);
+    let (zoo_cfg, myid, options) = (&*zoo_cfg, myid.as_deref(), &*options);
+    let sources = Sources { zoo_cfg, myid, dynamic, options, addresses: Vec::new() };
+    let mut config = read_resolving(sources).map_err(|mut refusal| {
+        refusal.warnings.extend_from_slice(&warnings);
+        refused(path, refusal)
+    })?;
+    config.warnings.extend(warnings);
     if let Some((jaas_path, _)) = config.jaas.clone() {
         let jaas_path = Path::new(&jaas_path);
         let jaas = text::read(jaas_path).map_err(|error| refused(jaas_path, error))?;
@@ -39,6 +54,22 @@ pub fn load(path: &Path) -> Result<ServerConfig, Failure> {
     Ok(config)
 }
 
+/// Names are looked up only if two of them have to be one host.
+fn read_resolving(mut sources: Sources) -> Result<ServerConfig, Refusal> {
+    ServerConfig::read(&sources).or_else(|refusal| match &*refusal.error {
+        ConfigError::TwoClientAddresses { fixed, entry, .. } if fixed.port == entry.port => {
+            sources.addresses = addresses(fixed).chain(addresses(entry)).collect();
+            ServerConfig::read(&sources)
+        }
+        _ => Err(refusal),
+    })
+}
+
+fn addresses(of: &HostPort) -> impl Iterator<Item = (String, IpAddr)> {
+    let found = (of.host.as_str(), of.port).to_socket_addrs().into_iter().flatten();
+    found.map(|address| (of.host.clone(), address.ip()))
+}
+
 /// Keeps a copy of a `zoo.cfg` that has the servers itself, before a reconfiguration changes it.
 ///
 /// # Errors
@@ -48,13 +79,13 @@ pub fn back_up(config: &ServerConfig) -> Result<(), Failure> {
         return Ok(());
     }
     let path = Path::new(&config.membership.file);
-    let zoo_cfg = text::read(path).map_err(|error| refused(path, error))?;
-    let named = dynamic::path_in(&zoo_cfg).map_err(|error| refused(path, error))?;
+    let zoo_cfg = fs::read(path).map_err(|error| refused(path, error))?;
+    let named = dynamic::path_in(&text::decode(&zoo_cfg)).map_err(|error| refused(path, error))?;
     if named.is_none() {
         let backup = beside(path, BACKUP_SUFFIX);
         let tmp = beside(&backup, ".tmp");
         let written = storage::create_like(&tmp, path)
-            .and_then(|mut file| file.write_all(zoo_cfg.as_bytes()).and_then(|()| file.sync_all()))
+            .and_then(|mut file| file.write_all(&zoo_cfg).and_then(|()| file.sync_all()))
             .and_then(|()| fs::rename(&tmp, &backup));
         written.map_err(|error| refused(&backup, error))?;
     }
@@ -68,7 +99,7 @@ fn dynamic_files(zoo_cfg: &Path, named: Option<&str>) -> Result<Option<Dynamic>,
             let path = Path::new(name);
             let text = text::read(path).map_err(|error| refused(path, error))?;
             let read = dynamic::parse(&text, dynamic::version_of(name));
-            Some(read.map_err(|error| refused(path, error))?)
+            Some(read.map_err(|error| refused(path, Refusal::from(error)))?)
         }
         None => None,
     };

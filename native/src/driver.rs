@@ -26,6 +26,7 @@ use crate::admin::four_letter::{self, Answer, Word};
 use crate::admin::{Counters, Status};
 use crate::inbox::{Event, Events, Inbox};
 use crate::journal::Journal;
+use crate::logging::AuditLog;
 use crate::net::{self, Acceptor, Around, Callers, Connection, Door, Flushed};
 use crate::storage::{Job, LogThread};
 
@@ -34,6 +35,7 @@ pub struct Driver {
     endpoint: Endpoint,
     out: Out<Effect>,
     journal: Journal,
+    audit: Option<AuditLog>,
     clock: Clock,
     now: Now,
     config: Arc<ServerConfig>,
@@ -100,6 +102,7 @@ impl Driver {
             // wants to read them pays for them; milestones come anyway.
             out: Out::new(tracing::enabled!(Level::DEBUG)),
             journal: Journal::default(),
+            audit: None,
             now: clock.now(),
             clock,
             callers,
@@ -128,6 +131,13 @@ impl Driver {
     #[must_use]
     pub fn announcing(self) -> Driver {
         Driver { announces: true, ..self }
+    }
+
+    /// Writes who changes what to this log, if there is one.
+    #[must_use]
+    pub fn auditing(mut self, audit: Option<AuditLog>) -> Driver {
+        self.endpoint.audit().is_on = audit.is_some();
+        Driver { audit, ..self }
     }
 
     /// Runs the server until somebody stops it or it cannot go on. What was handed to the log is
@@ -410,6 +420,9 @@ impl Driver {
         if !self.jobs.is_empty() {
             self.log.queue(std::mem::take(&mut self.jobs));
         }
+        if let Some(audit) = &mut self.audit {
+            audit.write(self.endpoint.audit().take());
+        }
         self.flush();
     }
 
@@ -441,6 +454,9 @@ impl Driver {
         self.listeners.clear();
         self.connections.clear();
         self.log.finish();
+        if let Some(audit) = self.audit {
+            audit.finish(self.endpoint.audit());
+        }
         ended
     }
 }

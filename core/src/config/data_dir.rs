@@ -2,6 +2,7 @@
 //! files go. Source: Java's `DatadirCleanupManager`, `FileTxnSnapLog`.
 
 use alloc::format;
+use alloc::string::String;
 
 use super::ConfigError;
 use super::keys::Keys;
@@ -30,6 +31,14 @@ impl Keys {
             keep: keep.max(SNAPSHOTS_KEPT_MIN),
             interval_hours: u32::try_from(hours).ok().filter(|hours| *hours > 0),
         })
+    }
+
+    pub(super) fn data_log_dir(&mut self) -> Option<String> {
+        let property = self.take("dataLogDir")?;
+        if property.value.is_empty() {
+            self.warn_of(&property, "is empty: logs are in the folder where the server is started");
+        }
+        Some(property.value)
     }
 
     pub(super) fn creates_dirs(&mut self) -> Result<bool, ConfigError> {

@@ -82,23 +82,20 @@ pub fn text(ensemble: &Ensemble, with_version: bool) -> String {
 /// # Errors
 /// A text that is not of the properties form.
 pub fn point_to(
-    zoo_cfg: &str,
+    zoo_cfg: &[u8],
     path: &str,
     me: ServerId,
     ensemble: &Ensemble,
-) -> Result<String, ConfigError> {
+) -> Result<Vec<u8>, ConfigError> {
     let has_client = ensemble.servers.get(&me).is_some_and(|entry| entry.client.is_some());
     let goes = |key: &str| {
         let is_client = key == "clientPort" || key == "clientPortAddress";
         is_dynamic(key) || key == DYNAMIC_KEY || key == "peerType" || (has_client && is_client)
     };
     let mut rest = properties::without(zoo_cfg, goes)?;
-    if !rest.is_empty() && !rest.ends_with('\n') {
-        rest.push('\n');
-    }
     // A backslash escapes in this form.
     let path = path.replace('\\', "\\\\");
-    rest.push_str(&format!("{DYNAMIC_KEY}={path}\n"));
+    rest.extend_from_slice(format!("{DYNAMIC_KEY}={path}\n").as_bytes());
     Ok(rest)
 }
 
@@ -138,11 +135,25 @@ mod tests {
         let ensemble = parse(TEXT, 5).expect("it is well formed");
         let before = "# mine\ntickTime=2000\nserver.1=a:1:2\nserver.2=\\\n  b:1:2\n\
                       clientPort=3\ndynamicConfigFile=old\npeerType=observer\ndataDir=/d";
-        let after = point_to(before, "/etc/z.dynamic.5", ServerId(1), &ensemble);
+        let after = point_to(before.as_bytes(), "/etc/z.dynamic.5", ServerId(1), &ensemble);
         let expected = "# mine\ntickTime=2000\ndataDir=/d\ndynamicConfigFile=/etc/z.dynamic.5\n";
-        assert_eq!(after.as_deref(), Ok(expected));
+        assert_eq!(after.as_deref(), Ok(expected.as_bytes()));
         assert_eq!(path_in(expected), Ok(Some("/etc/z.dynamic.5".into())));
-        let stranger = point_to("clientPort=3\n", "d", ServerId(7), &ensemble);
-        assert_eq!(stranger.as_deref(), Ok("clientPort=3\ndynamicConfigFile=d\n"));
+        let stranger = point_to(b"clientPort=3\n", "d", ServerId(7), &ensemble);
+        assert_eq!(stranger.as_deref(), Ok(&b"clientPort=3\ndynamicConfigFile=d\n"[..]));
+    }
+
+    #[test]
+    fn the_static_file_keeps_its_code_page_and_the_ends_of_its_lines() {
+        let cases: [(&[u8], &[u8]); 4] = [
+            (b"# \xd0\xc4\x95\\\nserver.1=a:1:2\nx=\xf6\n", b"# \xd0\xc4\x95\\\nx=\xf6\n"),
+            (b"x=1\r\nserver.1=\\\r\n a:1:2\r\n\r\ny=2\r\n", b"x=1\r\n\r\ny=2\r\n"),
+            (b"server.1=a:1:2\r# c\rserver.2=b:1:2\rx=1\r", b"# c\rx=1\r\n"),
+            (b"x=1\\", b"x=1\\\n\n"),
+        ];
+        for (before, kept) in cases {
+            let after = point_to(before, "d", ServerId(1), &Ensemble::default());
+            assert_eq!(after, Ok([kept, b"dynamicConfigFile=d\n"].concat()));
+        }
     }
 }

@@ -1,52 +1,20 @@
-//! The properties of a `zoo.cfg`, taken one by one by whoever knows their meaning. What is left in
-//! the end is warned about.
+//! The properties of a `zoo.cfg` and the `-D` options beside it, taken one by one by whoever knows
+//! their meaning. What is left in the end gets the answer of the [`table`].
+//!
+//! Not here: how numbers and switches are read (see [`super::values`]).
 
 use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
-use core::ops::RangeInclusive;
 
-use super::ConfigError;
-use super::properties::{self, Property};
+use super::proofs::JAAS_FILE;
+use super::properties::{self, NO_LINE, Origin, Property};
+use super::table::{self, Answer, Form, PREFIX, Place, Row};
+use super::{ConfigError, JavaOption, slips};
 use crate::sorted::SortedMap;
 
-/// The keys that are Java system properties, which a file may also write with `zookeeper.` before.
-const SYSTEM_PROPERTIES: [&str; 30] = [
-    "4lw.commands.whitelist",
-    "DigestAuthenticationProvider.enabled",
-    "DigestAuthenticationProvider.superDigest",
-    "X509AuthenticationProvider.superUser",
-    "admin.enableServer",
-    "allowSaslFailedClients",
-    "client.portUnification",
-    "commitLogCount",
-    "datadir.autocreate",
-    "db.autocreate",
-    "emulate353TTLNodes",
-    "enforce.auth.enabled",
-    "enforce.auth.schemes",
-    "enforceQuota",
-    "extendedTypesEnabled",
-    "nio.sessionlessCnxnTimeout",
-    "preAllocSize",
-    "readonlymode.enabled",
-    "sasl.serverconfig",
-    "sessionRequireClientSASLAuth",
-    "skipACL",
-    "snapCount",
-    "snapSizeLimitInKb",
-    "snapshot.compression.method",
-    "snapshot.trust.empty",
-    "snapshotSizeFactor",
-    "superUser",
-    "znode.container.checkIntervalMs",
-    "znode.container.maxNeverUsedIntervalMs",
-    "znode.container.maxPerMinute",
-];
-/// Groups of such keys.
-const SYSTEM_PREFIXES: [&str; 3] = ["authProvider.", "ssl.", "superUser."];
-
 /// The properties not yet taken, and the warnings so far.
+#[derive(Clone)]
 pub(super) struct Keys {
     pub(super) properties: SortedMap<String, Property>,
     warnings: Vec<String>,
@@ -54,22 +22,107 @@ pub(super) struct Keys {
 
 impl Keys {
     pub(super) fn parse(text: &str) -> Result<Keys, ConfigError> {
+        Keys::with_options(text, &[])
+    }
+
+    /// Of a line and an option for one key, the one counts that counts in ZooKeeper: the line, if
+    /// ZooKeeper reads it.
+    pub(super) fn with_options(text: &str, options: &[JavaOption]) -> Result<Keys, ConfigError> {
         let mut keys = Keys { properties: SortedMap::new(), warnings: Vec::new() };
-        for mut property in properties::parse(text)? {
-            if let Some(plain) = property.key.strip_prefix("zookeeper.")
-                && (SYSTEM_PROPERTIES.contains(&plain)
-                    || SYSTEM_PREFIXES.iter().any(|prefix| plain.starts_with(prefix)))
-            {
-                property.key = plain.to_string();
-            }
-            let Property { ref key, line, .. } = property;
-            let key = key.clone();
-            if let Some(earlier) = keys.properties.insert(key, property) {
-                let Property { key, line: earlier, .. } = earlier;
-                keys.warn(format!("line {line}: {key} replaces that of line {earlier}"));
-            }
+        let mut passed_over = Vec::new();
+        for option in options {
+            passed_over.extend(keys.add_option(option));
+        }
+        for property in properties::parse(text)? {
+            keys.add_line(property);
+        }
+        for (property, why) in passed_over {
+            keys.pass_over(&property, why)?;
         }
         Ok(keys)
+    }
+
+    fn add_line(&mut self, mut property: Property) {
+        let plain = property.key.strip_prefix(PREFIX);
+        let plain = plain.filter(|key| table::find(key).is_some_and(|it| it.place != Place::File));
+        let key = plain.unwrap_or(&property.key).to_string();
+        let Some(row) = table::find(&key) else { return self.warn_of_unknown(&property) };
+        let is_read_by_java = plain.is_none() && row.place != Place::Bare;
+        if let (false, Answer::Served(_), Some(option)) =
+            (is_read_by_java, row.answer, row.option(&key))
+        {
+            if self.properties.get(&key).is_some_and(|other| other.line == NO_LINE) {
+                return self.warn_of(&property, &format!("gives way to -D{option}"));
+            }
+            // Whoever names a JAAS file here follows the manual.
+            if key != JAAS_FILE {
+                let what = format!("counts here; ZooKeeper ignores this line and needs -D{option}");
+                self.warn_of(&property, &what);
+            }
+        }
+        property.key = key;
+        self.mind_slips(&mut property, row);
+        if let Some(earlier) = self.properties.insert(property.key.clone(), property.clone()) {
+            self.warn_of(&property, &format!("replaces that of {}", Origin(earlier.line)));
+        }
+    }
+
+    /// An option for a known key that cannot count comes back, with the reason.
+    fn add_option(&mut self, option: &JavaOption) -> Option<(Property, &'static str)> {
+        let key = option.name.strip_prefix(PREFIX).unwrap_or(&option.name);
+        let value = option.value.clone().unwrap_or_else(|| String::from("?"));
+        let property = Property { key: key.to_string(), value, line: NO_LINE };
+        let Some(row) = table::find(key) else {
+            // All others are for the JVM and its libraries.
+            if option.name.starts_with(PREFIX) || table::meant_by(key).is_some() {
+                self.warn_of_unknown(&property);
+            }
+            return None;
+        };
+        let is_served = matches!(row.answer, Answer::Served(_));
+        let is_misnamed = row.option(key).as_ref() != Some(&option.name);
+        let why = match row.place {
+            _ if !is_served => None,
+            Place::File => Some("as in ZooKeeper it counts only in zoo.cfg"),
+            Place::Both if is_misnamed => Some("as in ZooKeeper it needs \"zookeeper.\" in front"),
+            Place::Bare if is_misnamed => Some("as in ZooKeeper it has no \"zookeeper.\" in front"),
+            _ if option.value.is_none() => {
+                Some("only running the script would tell its value; write it into zoo.cfg")
+            }
+            Place::Both | Place::Bare => None,
+        };
+        if let Some(why) = why {
+            return Some((property, why));
+        }
+        self.properties.insert(property.key.clone(), property);
+        None
+    }
+
+    fn pass_over(&mut self, option: &Property, why: &'static str) -> Result<(), ConfigError> {
+        let protects = table::find(&option.key).is_some_and(|row| row.form == Form::Guard);
+        if protects && !option.is("false") && !self.properties.contains_key(&option.key) {
+            return Err(option.unsupported(why));
+        }
+        self.warn_of(option, &format!("is ignored: {why}"));
+        Ok(())
+    }
+
+    /// A text stays as it is written: ZooKeeper may have its data in a folder of that very name.
+    fn mind_slips(&mut self, property: &mut Property, row: &Row) {
+        if row.form == Form::Text {
+            if let Some(slip) = slips::in_text(&property.value) {
+                self.warn_of(property, &format!("is taken as it is written: {slip}"));
+            }
+        } else if let Some(value) = slips::before_comment(&property.value) {
+            property.value = value.to_string();
+            let what = "has a comment behind it, which ZooKeeper would take as part of the value";
+            self.warn_of(property, what);
+        }
+    }
+
+    fn warn_of_unknown(&mut self, property: &Property) {
+        let hint = slips::in_key(&property.key).map_or(String::new(), |slip| format!(": {slip}"));
+        self.warn_of(property, &format!("is not known here and is ignored{hint}"));
     }
 
     pub(super) fn warn(&mut self, warning: String) {
@@ -78,53 +131,41 @@ impl Keys {
 
     /// A warning that begins with where the property stands, and its key.
     pub(super) fn warn_of(&mut self, property: &Property, what: &str) {
-        self.warn(format!("line {}: {} {what}", property.line, property.key));
+        self.warn(format!("{}: {} {what}", Origin(property.line), property.key.escape_debug()));
     }
 
     pub(super) fn take(&mut self, key: &str) -> Option<Property> {
+        debug_assert!(table::find(key).is_some(), "{key} needs a row in the table");
         self.properties.remove(key)
     }
 
     pub(super) fn required(&mut self, key: &'static str) -> Result<String, ConfigError> {
-        let given = self.take(key).filter(|property| !property.value.is_empty());
-        given.map(|property| property.value).ok_or(ConfigError::Missing { key })
+        let property = self.take(key).ok_or(ConfigError::Missing { key })?;
+        if property.value.is_empty() { Err(property.bad("a value")) } else { Ok(property.value) }
     }
 
-    pub(super) fn integer(
-        &mut self,
-        key: &str,
-        range: RangeInclusive<i64>,
-    ) -> Result<Option<i64>, ConfigError> {
-        let Some(property) = self.take(key) else { return Ok(None) };
-        let number: i64 = property.value.parse().map_err(|_| property.bad("a whole number"))?;
-        if range.contains(&number) {
-            Ok(Some(number))
-        } else if number < *range.start() {
-            Err(property.bad("a greater number"))
-        } else {
-            Err(property.bad("a smaller number"))
+    /// Gives everything that nobody took the answer of its row.
+    pub(super) fn answer_the_rest(&mut self) -> Result<(), ConfigError> {
+        let mut rest: Vec<Property> = core::mem::take(&mut self.properties).into_values().collect();
+        rest.sort_by_key(|property| property.line);
+        for property in rest {
+            let Some(row) = table::find(&property.key) else { continue };
+            match row.answer {
+                Answer::Harmless => {}
+                Answer::Ignored(done) | Answer::Refused(done)
+                    if property.is(done) || property.value.is_empty() => {}
+                Answer::Ignored(_) => self.warn_of(&property, &format!("is ignored: {}", row.text)),
+                Answer::Refused(_) => return Err(property.unsupported(row.text)),
+                Answer::Served(_) => self.warn_of(&property, "has no effect with the other keys"),
+            }
         }
+        Ok(())
     }
 
-    pub(super) fn boolean(&mut self, key: &str, default: bool) -> Result<bool, ConfigError> {
-        let Some(property) = self.take(key) else { return Ok(default) };
-        if property.value.eq_ignore_ascii_case("true") {
-            Ok(true)
-        } else if property.value.eq_ignore_ascii_case("false") {
-            Ok(false)
-        } else {
-            Err(property.bad("true or false"))
-        }
-    }
-
-    /// Everything that nobody took is not known here.
-    pub(super) fn into_warnings(mut self) -> Vec<String> {
-        let mut unknown: Vec<(u32, String)> =
-            self.properties.into_iter().map(|(key, property)| (property.line, key)).collect();
-        unknown.sort_unstable();
-        for (line, key) in unknown {
-            self.warnings.push(format!("line {line}: {key} is not known here and is ignored"));
-        }
+    pub(super) fn into_warnings(self) -> Vec<String> {
         self.warnings
     }
 }
+
+#[cfg(test)]
+mod tests;

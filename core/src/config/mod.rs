@@ -4,7 +4,9 @@
 //! the dynamic configuration ([`dynamic`]), where it is one.
 //! Source: Java's `QuorumPeerConfig`, `QuorumMaj` and `QuorumPeer.QuorumServer`.
 
+mod client_port;
 mod data_dir;
+mod digest_alg;
 pub mod dynamic;
 mod ensemble;
 mod jaas;
@@ -12,21 +14,28 @@ mod keys;
 mod membership;
 mod proofs;
 mod properties;
+mod slips;
+mod sources;
 mod storage;
+mod table;
 mod tls;
 mod traffic;
+mod values;
 mod zoo_cfg;
 
 pub use data_dir::Purging;
+pub use digest_alg::DigestAlg;
 pub use ensemble::BadEntry;
 pub use jaas::Password;
 pub use membership::Membership;
+pub use sources::{JavaOption, Refusal, Sources};
 pub use storage::{FilesConfig, Packing};
 pub use tls::{ClientAuth, PlainPort, Tls, TlsVersion};
 
 use alloc::string::String;
 use alloc::vec::Vec;
 
+use self::properties::Origin;
 use crate::limits;
 use crate::quorum::GroupId;
 use crate::sorted::{SortedMap, SortedSet};
@@ -150,6 +159,8 @@ pub struct Rules {
     pub enforce_quota: bool,
     /// Whether there is no scheme `digest` (`DigestAuthenticationProvider.enabled=false`).
     pub without_digest: bool,
+    /// The hash of that scheme.
+    pub digest_alg: DigestAlg,
     /// Whether access lists may name identities of SASL (`authProvider.N`).
     pub names_sasl: bool,
     /// Whether they may name subjects of certificates (`authProvider.N`, or TLS is served).
@@ -334,6 +345,8 @@ pub struct ServerConfig {
     pub tls: Option<Tls>,
     /// The four-letter words that are answered.
     pub four_letter_whitelist: Whitelist,
+    /// Whether an audit log is written (`audit.enable`).
+    pub audits: bool,
     /// What is allowed but probably not meant, one sentence each.
     pub warnings: Vec<String>,
 }
@@ -383,7 +396,7 @@ pub enum ConfigError {
         key: &'static str,
     },
     /// A value that its key cannot have.
-    #[error("line {line}: {key}={value}: expected {expected}")]
+    #[error("{}: {key}={value}: expected {expected}", Origin(*line))]
     BadValue {
         /// The key as written.
         key: String,
@@ -395,7 +408,7 @@ pub enum ConfigError {
         expected: &'static str,
     },
     /// The same where no number stands that the key could have.
-    #[error("line {line}: {key}={value}: expected {expected}")]
+    #[error("{}: {key}={value}: expected {expected}", Origin(*line))]
     NoNumber {
         /// The key as written.
         key: String,
@@ -407,7 +420,7 @@ pub enum ConfigError {
         expected: &'static str,
     },
     /// Something that this server cannot do, and that would be wrong to ignore.
-    #[error("line {line}: {key}={value}: {what}")]
+    #[error("{}: {key}={value}: {what}", Origin(*line))]
     Unsupported {
         /// The key as written.
         key: String,

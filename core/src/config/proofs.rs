@@ -3,6 +3,7 @@
 //! Source: Java's `ProviderRegistry`, `AuthenticationHelper`, `ZooKeeperSaslServer`.
 
 use alloc::string::String;
+use alloc::vec::Vec;
 
 use super::keys::Keys;
 use super::{ConfigError, Proofs};
@@ -25,6 +26,27 @@ impl Keys {
         self.properties.len() < before
     }
 
+    /// The providers that are left when SASL's and that of certificates are taken.
+    fn other_providers(&mut self) {
+        self.provider(".auth.DigestAuthenticationProvider");
+        self.provider(".auth.IPAuthenticationProvider");
+        let others = self.properties.values().filter(|it| it.key.starts_with("authProvider."));
+        for property in others.cloned().collect::<Vec<_>>() {
+            self.take(&property.key);
+            let what = "is ignored: Java classes are not loaded, so its scheme lets nobody in";
+            self.warn_of(&property, what);
+        }
+    }
+
+    /// As in Java, only one word switches access lists off.
+    pub(super) fn skips_acl(&mut self) -> bool {
+        let Some(property) = self.take("skipACL") else { return false };
+        if property.value != "yes" && !property.is("no") && !property.is("false") {
+            self.warn_of(&property, "has no effect: as in ZooKeeper, only \"yes\" has one");
+        }
+        property.value == "yes"
+    }
+
     /// The JAAS file, and the section of servers in it.
     pub(super) fn jaas(&mut self) -> Option<(String, String)> {
         let section = self.take("sasl.serverconfig").map(|property| property.value);
@@ -33,6 +55,7 @@ impl Keys {
     }
 
     pub(super) fn proofs(&mut self) -> Result<Proofs, ConfigError> {
+        self.other_providers();
         let mut required_schemes = SortedSet::new();
         let schemes = self.take("enforce.auth.schemes");
         if self.boolean("enforce.auth.enabled", false)? {

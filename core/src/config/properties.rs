@@ -5,15 +5,32 @@
 
 use alloc::string::String;
 use alloc::vec::Vec;
+use core::fmt;
 
 use super::ConfigError;
 
 /// One `key=value`, trimmed and unescaped.
+#[derive(Clone)]
 pub(super) struct Property {
     pub(super) key: String,
     pub(super) value: String,
-    /// Where it begins, counted from 1.
+    /// Where it begins, counted from 1, or [`NO_LINE`].
     pub(super) line: u32,
+}
+
+/// The line of a property that was given as an option of Java.
+pub(super) const NO_LINE: u32 = 0;
+
+/// A line, as messages name it.
+pub(super) struct Origin(pub(super) u32);
+
+impl fmt::Display for Origin {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self.0 {
+            NO_LINE => f.write_str("option -D"),
+            line => write!(f, "line {line}"),
+        }
+    }
 }
 
 /// All properties of `text`, in its order; a key may come more than once.
@@ -36,26 +53,34 @@ pub(super) fn parse(text: &str) -> Result<Vec<Property>, ConfigError> {
     Ok(properties)
 }
 
-/// The text without the properties whose key `goes`; everything else stays as it was written.
-pub(super) fn without(text: &str, goes: impl Fn(&str) -> bool) -> Result<String, ConfigError> {
-    let mut left = String::with_capacity(text.len());
-    let mut lines = (1u32..).zip(text.split_inclusive('\n'));
-    while let Some((line, first)) = lines.next() {
-        let mut whole = String::from(first);
-        let plain = first.trim_start_matches(is_blank);
-        if plain.trim().is_empty() || plain.starts_with(['#', '!']) {
-            left.push_str(&whole);
-            continue;
+/// The text without the properties whose key `goes`. All else stays byte for byte, so the text may
+/// be in any code page.
+pub(super) fn without(text: &[u8], goes: impl Fn(&str) -> bool) -> Result<Vec<u8>, ConfigError> {
+    let mut left = Vec::with_capacity(text.len());
+    let (mut stays, mut continues) = (true, false);
+    let (mut rest, mut line) = (text, 1);
+    while !rest.is_empty() {
+        let end = rest.iter().position(|byte| matches!(byte, b'\n' | b'\r'));
+        let len =
+            end.map_or(rest.len(), |at| at + 1 + usize::from(rest[at..].starts_with(b"\r\n")));
+        let plain = String::from_utf8_lossy(&rest[..end.unwrap_or(len)]);
+        let plain = plain.trim_start_matches(is_blank);
+        let is_comment = !continues && plain.starts_with(['#', '!']);
+        if !continues {
+            stays = is_comment || !goes(&property(plain, line)?.key);
         }
-        while ends_with_continuation(whole.trim_end_matches(['\n', '\r']))
-            && let Some((_, next)) = lines.next()
-        {
-            whole.push_str(next);
+        continues = !is_comment && ends_with_continuation(plain);
+        if stays {
+            left.extend_from_slice(&rest[..len]);
         }
-        let logical = plain.trim_end_matches(['\n', '\r', '\\']);
-        if !goes(&property(logical, line)?.key) {
-            left.push_str(&whole);
-        }
+        (rest, line) = (&rest[len..], line + 1);
+    }
+    // What is written behind it must begin a line, and continue none.
+    if left.last().is_some_and(|last| *last != b'\n') {
+        left.push(b'\n');
+    }
+    if stays && continues {
+        left.push(b'\n');
     }
     Ok(left)
 }

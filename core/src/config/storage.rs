@@ -54,10 +54,10 @@ impl Packing {
 
 impl Keys {
     pub(super) fn files(&mut self) -> Result<FilesConfig, ConfigError> {
-        let preallocate = self.integer("preAllocSize", 1..=PREALLOCATE_KIB_MAX)?;
+        let preallocate = self.integer("preAllocSize", i64::MIN..=PREALLOCATE_KIB_MAX)?;
         Ok(FilesConfig {
             preallocate: preallocate
-                .map_or(limits::LOG_PREALLOCATE, |kib| kib.unsigned_abs() << 10),
+                .map_or(limits::LOG_PREALLOCATE, |kib| kib.max(0).unsigned_abs() << 10),
             packing: self.packing(),
             trusts_logs: self.boolean("snapshot.trust.empty", false)?,
         })
@@ -75,6 +75,15 @@ impl Keys {
                 None
             }
         }
+    }
+
+    /// As in Java, fewer than two are two: the random number is drawn from half of it.
+    pub(super) fn snap_count(&mut self) -> Result<u64, ConfigError> {
+        let given = self.integer("snapCount", i64::MIN..=i64::MAX)?;
+        if given.is_some_and(|count| count < 2) {
+            self.warn("snapCount is at least 2".into());
+        }
+        Ok(given.map_or(limits::SNAP_COUNT, |count| count.max(2).unsigned_abs()))
     }
 
     /// As in Java, a number that is not above 0 is no limit.
@@ -103,8 +112,8 @@ mod tests {
         assert_eq!(usual.files, FilesConfig::default());
         assert_eq!(usual.core.snap_bytes, Some(4 << 30));
         let given = parse(
-            "zookeeper.preAllocSize=100\nsnapshot.compression.method=GZ\n\
-             zookeeper.snapshot.trust.empty=true\nsnapSizeLimitInKb=8",
+            "preAllocSize=100\nsnapshot.compression.method=GZ\n\
+             snapshot.trust.empty=true\nsnapSizeLimitInKb=8",
         );
         let packing = Some(Packing::Gzip);
         let files = FilesConfig { preallocate: 102_400, packing, trusts_logs: true };

@@ -1,20 +1,22 @@
 //! `zoo.cfg` and `myid` to a validated [`ServerConfig`].
 //!
-//! Keys that this server does not know are warned about and ignored, except those whose neglect
-//! would change who makes a quorum. Source: Java's `QuorumPeerConfig.parseProperties`.
+//! What becomes of keys that are not served is in [`super::table`].
+//! Source: Java's `QuorumPeerConfig.parseProperties`.
 
+use alloc::boxed::Box;
 use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 
-use super::ensemble::{ANY_ADDRESS, parse_port, parse_role, parse_sid};
+use super::client_port::agreed_client_addr;
+use super::ensemble::{parse_role, parse_sid};
 use super::jaas;
 use super::keys::Keys;
 use super::proofs::{JAAS_FILE, SASL_PROVIDER, X509_PROVIDER};
 use super::properties::Property;
 use super::{
     Config, ConfigError, CrossEpoch, Dynamic, ElectionAlg, Ensemble, HostPort, Membership,
-    PeerRole, PlainPort, Reaping, Rules, ServerConfig, ServerEntry, SessionRules, Whitelist,
+    PeerRole, PlainPort, Reaping, Refusal, Rules, ServerConfig, ServerEntry, SessionRules, Sources,
     dynamic,
 };
 use crate::limits;
@@ -28,9 +30,6 @@ const TICK_TIME_MS_MAX: i64 = i32::MAX as i64 / 20;
 const TICKS_MAX: i64 = i32::MAX as i64;
 /// The greatest `snapshotSizeFactor`.
 const LOG_DIFF_FACTOR_MAX: f64 = 1000.0;
-/// What is told of `emulate353TTLNodes`, which asks for nothing else.
-const EMULATION: &str =
-    "emulate353TTLNodes: times to live as ZooKeeper 3.5.3 stored them are not read";
 /// The longest times of `znode.container`, in ms: a year.
 const REAPING_MS_MAX: i64 = 365 * 24 * 3_600_000;
 /// The most transactions kept in memory that may be asked for.
@@ -44,30 +43,35 @@ impl ServerConfig {
     /// # Errors
     /// The first thing that is wrong, with its key, value and line where there is one.
     pub fn parse(zoo_cfg: &str, myid: Option<&str>) -> Result<ServerConfig, ConfigError> {
-        ServerConfig::parse_dynamic(zoo_cfg, myid, None)
+        let sources = Sources { zoo_cfg, myid, ..Sources::default() };
+        ServerConfig::read(&sources).map_err(|refusal| *refusal.error)
     }
 
-    /// The same with the dynamic configuration, for a `zoo.cfg` that names its file.
+    /// The same with all that may stand beside a `zoo.cfg`.
     ///
     /// # Errors
-    /// As [`ServerConfig::parse`]; also if both say who is in the ensemble.
-    pub fn parse_dynamic(
-        zoo_cfg: &str,
-        myid: Option<&str>,
-        dynamic: Option<Dynamic>,
-    ) -> Result<ServerConfig, ConfigError> {
-        let mut keys = Keys::parse(zoo_cfg)?;
+    /// As [`ServerConfig::parse`]; also if two files say who is in the ensemble.
+    pub fn read(sources: &Sources) -> Result<ServerConfig, Refusal> {
+        let mut keys = Keys::with_options(sources.zoo_cfg, sources.options)?;
+        let config = ServerConfig::of_keys(&mut keys, sources);
+        let config = config.and_then(|config| keys.answer_the_rest().map(|()| config));
+        let warnings = keys.into_warnings();
+        match config {
+            Ok(config) => Ok(ServerConfig { warnings, ..config }),
+            Err(error) => Err(Refusal { error: Box::new(error), warnings }),
+        }
+    }
+
+    fn of_keys(keys: &mut Keys, sources: &Sources) -> Result<ServerConfig, ConfigError> {
         let data_dir = keys.required("dataDir")?;
-        let data_log_dir = keys.take("dataLogDir").map_or(data_dir.clone(), |dir| dir.value);
+        let data_log_dir = keys.data_log_dir().unwrap_or_else(|| data_dir.clone());
         let files = keys.files()?;
-        let mut four_letter_whitelist = keys.whitelist();
         let silence_max_ms = keys.silence_max_ms()?;
         let rules = keys.rules()?;
         let plain_client = keys.port_and_address("clientPort", "clientPortAddress")?;
         keys.boolean("admin.enableServer", true)?;
         keys.check_election_alg()?;
-        keys.check_ttl_owners()?;
-        let place = keys.place(myid, &data_dir, rules, dynamic)?;
+        let place = keys.place(sources.myid, &data_dir, rules, sources.dynamic.clone())?;
         let Place { me, ensemble, next, own, client: entry_client } = place;
         let tls = keys.tls(plain_client.is_some() || entry_client.is_some())?;
         let secure_client = tls.as_ref().and_then(|tls| tls.addr.clone());
@@ -75,7 +79,7 @@ impl ServerConfig {
             Some(PlainPort::None) => secure_client,
             Some(PlainPort::Plain | PlainPort::Unified) | None => plain_client,
         };
-        let client_addr = agreed_client_addr(me, fixed_client, entry_client)?;
+        let client_addr = agreed_client_addr(me, fixed_client, entry_client, &sources.addresses)?;
         let mut core = keys.core(rules, ensemble.is_some())?;
         let membership = Membership {
             me,
@@ -98,12 +102,7 @@ impl ServerConfig {
                 "no authProvider is SASLAuthenticationProvider: access lists cannot name users of SASL",
             ));
         }
-        if let (Whitelist::Words(words), true) =
-            (&mut four_letter_whitelist, core.sessions.read_only_mode)
-        {
-            // Clients that look for a server that writes ask for it.
-            words.insert("isro".to_string());
-        }
+        let four_letter_whitelist = keys.whitelist(core.sessions.read_only_mode);
         Ok(ServerConfig {
             membership,
             core,
@@ -116,7 +115,8 @@ impl ServerConfig {
             jaas,
             tls,
             four_letter_whitelist,
-            warnings: keys.into_warnings(),
+            audits: keys.boolean("audit.enable", false)?,
+            warnings: Vec::new(),
         })
     }
 
@@ -151,50 +151,15 @@ struct Place {
 }
 
 impl Keys {
-    fn whitelist(&mut self) -> Whitelist {
-        let given = self.take("4lw.commands.whitelist");
-        let words = given.as_ref().map_or("srvr", |property| property.value.as_str());
-        let mut words = words.split(',').map(str::trim).filter(|word| !word.is_empty());
-        if words.clone().any(|word| word == "*") {
-            Whitelist::All
-        } else {
-            Whitelist::Words(words.by_ref().map(String::from).collect())
-        }
-    }
-
-    /// `address:port`, if the file has a port.
-    pub(super) fn port_and_address(
-        &mut self,
-        key: &'static str,
-        address_key: &str,
-    ) -> Result<Option<HostPort>, ConfigError> {
-        let address = self.take(address_key).map(|property| property.value);
-        let Some(property) = self.take(key) else {
-            return if address.is_some() { Err(ConfigError::Missing { key }) } else { Ok(None) };
-        };
-        let port = parse_port(&property.value).ok_or_else(|| property.bad("1 to 65535"))?;
-        let host = address.unwrap_or_else(|| ANY_ADDRESS.to_string());
-        let bare = host.strip_prefix('[').and_then(|host| host.strip_suffix(']'));
-        Ok(Some(HostPort { host: bare.unwrap_or(&host).to_string(), port }))
-    }
-
     /// LeaderElection and its like are only simulated.
     fn check_election_alg(&mut self) -> Result<(), ConfigError> {
         match self.take("electionAlg") {
-            Some(property) if property.value != "3" => Err(property.unsupported(
+            Some(property) if property.value.parse() != Ok(3) => Err(property.unsupported(
                 "only 3 is served, as in ZooKeeper since 3.6; a lab script with \"given election-alg\" \
                  shows the others",
             )),
             Some(_) | None => Ok(()),
         }
-    }
-
-    /// Znodes with a time to live have the owners of ZooKeeper 3.5.4 and later, in no other form.
-    fn check_ttl_owners(&mut self) -> Result<(), ConfigError> {
-        if self.boolean("emulate353TTLNodes", false)? {
-            self.warn(EMULATION.to_string());
-        }
-        Ok(())
     }
 
     /// The ensemble with this server's place in it; standalone with at most one participant.
@@ -266,8 +231,8 @@ impl Keys {
         let Some(text) = myid else {
             return Err(ConfigError::MyIdMissing { data_dir: data_dir.to_string() });
         };
-        let first_line = text.lines().next().unwrap_or("").trim();
-        let Some(me) = parse_sid(first_line) else {
+        let first_line = text.trim().split(['\n', '\r']).next().unwrap_or("").trim();
+        let Some(me) = parse_sid(first_line.strip_prefix('+').unwrap_or(first_line)) else {
             return Err(ConfigError::BadMyId { text: first_line.to_string() });
         };
         if !(1..=255).contains(&me.0) {
@@ -309,7 +274,6 @@ impl Keys {
             return Err(ConfigError::SessionTimeouts { min_ms: min, max_ms: max });
         }
         let max_client_cnxns = self.integer("maxClientCnxns", i64::MIN..=i64::from(u32::MAX))?;
-        let snap_count = self.integer("snapCount", 2..=i64::MAX)?;
         let commit_log_count = self.integer("commitLogCount", 1..=COMMIT_LOG_COUNT_MAX)?;
         let autocreate = self.boolean("db.autocreate", true)?;
         let log_diff_percent = self.log_diff_percent()?;
@@ -325,7 +289,7 @@ impl Keys {
             // As in Java, a number below 0 is no limit either.
             max_client_cnxns: max_client_cnxns
                 .map_or(limits::CLIENT_CONNECTIONS_PER_ADDRESS, |n| narrow(n.max(0))),
-            snap_count: snap_count.map_or(limits::SNAP_COUNT, i64::unsigned_abs),
+            snap_count: self.snap_count()?,
             snap_bytes: self.snap_bytes()?,
             commit_log_count: commit_log_count.map_or(limits::COMMITTED_LOG_LEN, narrow),
             autocreate,
@@ -347,20 +311,22 @@ impl Keys {
         let Some(property) = self.take("snapshotSizeFactor") else {
             return Ok(limits::LOG_DIFF_PERCENT);
         };
-        match property.value.parse::<f64>() {
+        match property.value.trim_end_matches(['d', 'D', 'f', 'F']).parse::<f64>() {
             Ok(factor) if factor <= LOG_DIFF_FACTOR_MAX => Ok((factor.max(0.0) * 100.0) as u32),
-            Ok(_) | Err(_) => Err(property.bad("a number up to 1000")),
+            Ok(_) | Err(_) => {
+                self.fall_back(&property, "a number up to 1000").map(|()| limits::LOG_DIFF_PERCENT)
+            }
         }
     }
 
     fn rules(&mut self) -> Result<Rules, ConfigError> {
         Ok(Rules {
             without_digest: !self.boolean("DigestAuthenticationProvider.enabled", true)?,
+            digest_alg: self.digest_alg()?,
             names_sasl: self.provider(SASL_PROVIDER),
             names_x509: self.provider(X509_PROVIDER),
             extended_types: self.boolean("extendedTypesEnabled", false)?,
-            // As in Java, only this word switches them off.
-            skip_acl: self.take("skipACL").is_some_and(|property| property.value == "yes"),
+            skip_acl: self.skips_acl(),
             enforce_quota: self.boolean("enforceQuota", false)?,
             reconfig: self.boolean("reconfigEnabled", false)?,
             lone_voter: !self.boolean("standaloneEnabled", true)?,
@@ -409,8 +375,9 @@ impl Keys {
 
     /// A number of ticks that only an ensemble needs; 0 if a standalone server has none.
     fn ticks(&mut self, key: &'static str, needed: bool) -> Result<u32, ConfigError> {
-        match self.integer(key, 1..=TICKS_MAX)? {
-            Some(ticks) => Ok(narrow(ticks)),
+        let least = if needed { 1 } else { i64::MIN };
+        match self.integer(key, least..=TICKS_MAX)? {
+            Some(ticks) => Ok(narrow(ticks.max(0))),
             None if needed => Err(ConfigError::Missing { key }),
             None => Ok(0),
         }
@@ -440,26 +407,6 @@ impl Property {
     }
 }
 
-/// The server's line wins, but only where the file says nothing else.
-fn agreed_client_addr(
-    me: ServerId,
-    fixed: Option<HostPort>,
-    entry: Option<HostPort>,
-) -> Result<HostPort, ConfigError> {
-    match (fixed, entry) {
-        (None, None) => Err(ConfigError::Missing { key: "clientPort" }),
-        (Some(addr), None) | (None, Some(addr)) => Ok(addr),
-        (Some(fixed), Some(entry)) => {
-            let any_host = fixed.host == ANY_ADDRESS && fixed.port == entry.port;
-            if any_host || fixed == entry {
-                Ok(entry)
-            } else {
-                Err(ConfigError::TwoClientAddresses { me, fixed, entry })
-            }
-        }
-    }
-}
-
 /// For numbers whose range was checked.
 fn narrow<T: TryFrom<i64>>(number: i64) -> T {
     T::try_from(number).ok().expect("the range of this key fits its type")
@@ -468,6 +415,7 @@ fn narrow<T: TryFrom<i64>>(number: i64) -> T {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::config::Whitelist;
     use proptest::prelude::*;
 
     const SERVERS: &str = "server.1=a:1:2\nserver.2=b:1:2\nserver.3=c:1:2;[::1]:2183\n";
@@ -537,7 +485,7 @@ mod tests {
         let config = parse(text, None);
         assert_eq!(config.data_log_dir, "/l");
         assert!(config.four_letter_whitelist.allows("mntr"));
-        assert!(!config.four_letter_whitelist.allows("srvr"));
+        assert!(config.four_letter_whitelist.allows("srvr"), "status needs it");
         assert_eq!(config.membership.client_addr.host, "::1");
         assert_eq!(config.core.max_client_cnxns, 0);
         assert_eq!(config.core.cross_epoch, CrossEpoch::Snap);
@@ -594,8 +542,8 @@ mod tests {
     fn warnings_name_the_line() {
         let config = parse(&quorum("unheard.of=1\ninitLimit=11\n"), Some("1"));
         let expected = [
-            "line 9: initLimit replaces that of line 3",
             "line 8: unheard.of is not known here and is ignored",
+            "line 9: initLimit replaces that of line 3",
         ];
         assert_eq!(config.warnings, expected);
         let config = parse(&quorum("server.4=d:1:2\npeerType=observer"), Some("4"));
@@ -604,23 +552,24 @@ mod tests {
             "4 participants tolerate no more failures than 3",
         ];
         assert_eq!(config.warnings, expected);
-        let old = "dataDir=/d\nclientPort=1\nzookeeper.emulate353TTLNodes=true";
-        assert_eq!(parse(old, None).warnings, [EMULATION]);
     }
 
     #[test]
     fn errors_name_key_value_and_line() {
-        let cases: [(String, Option<&str>, &str); 17] = [
+        let cases: [(String, Option<&str>, &str); 16] = [
             ("clientPort=1".into(), None, "dataDir is missing"),
             ("dataDir=/d".into(), None, "clientPort is missing"),
-            ("dataDir=/d\nclientPort=0".into(), None, "line 2: clientPort=0: expected 1 to 65535"),
+            (
+                "dataDir=/d\nclientPort=-1".into(),
+                None,
+                "line 2: clientPort=-1: expected 0 to 65535",
+            ),
             (quorum("tickTime=x"), Some("1"), "line 8: tickTime=x: expected a whole number"),
             (quorum("tickTime=0"), Some("1"), "line 8: tickTime=0: expected a greater number"),
-            (quorum("snapCount=1"), Some("1"), "line 8: snapCount=1: expected a greater number"),
             (
-                quorum("admin.enableServer=yes"),
+                quorum("reconfigEnabled=yes"),
                 Some("1"),
-                "line 8: admin.enableServer=yes: expected true or false",
+                "line 8: reconfigEnabled=yes: expected true or false",
             ),
             (
                 quorum("peerType=boss"),

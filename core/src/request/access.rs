@@ -19,7 +19,7 @@ use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 
 use super::distinguished::is_distinguished_name;
-use crate::config::Rules;
+use crate::config::{DigestAlg, Rules};
 use crate::limits::AUTH_LISTS_BYTES_MAX;
 use crate::tree::acl::{ADMIN, READ};
 use crate::tree::{AclKey, DataTree, Znode};
@@ -125,7 +125,7 @@ pub fn identities(
         "ip" => Some(Vec::new()), // it has its address already
         "digest" if !rules.without_digest => {
             let secret = String::from_utf8_lossy(request.auth.as_deref()?);
-            let id = digest_id(&secret);
+            let id = digest_id_by(rules.digest_alg, &secret);
             let is_super = super_digest == Some(&*id);
             let mut proved = Vec::from([Id { scheme: String::from("digest"), id }]);
             if is_super {
@@ -139,7 +139,11 @@ pub fn identities(
 
 /// `user:password` as access lists name it: `user:` and the base64 of the SHA-1 of the whole.
 pub fn digest_id(secret: &str) -> String {
-    let hash = sha1_smol::Sha1::from(secret.as_bytes()).digest().bytes();
+    digest_id_by(DigestAlg::default(), secret)
+}
+
+fn digest_id_by(alg: DigestAlg, secret: &str) -> String {
+    let hash = alg.digest(secret.as_bytes());
     format!("{}:{}", digest_user(secret), STANDARD.encode(hash))
 }
 
@@ -256,6 +260,33 @@ mod tests {
         assert_eq!(digest_id("bob:secret"), "bob:fyVmFCwVbTJYrznoSu1koqYEYF0=");
         assert_eq!(digest_id("super:admin"), "super:xQJmxLMiHGwaqBvst5y6rkB6HQs=");
         assert!(digest_id("bob").starts_with("bob:") && digest_id("").starts_with(':'));
+    }
+
+    /// The beginnings of the hashes are from Python's `hashlib`.
+    #[test]
+    fn the_configuration_chooses_the_hash() {
+        let hashes = [
+            ("sha-1", "fyVmFCwVbTJY"),
+            ("MD5", "pasriMfeJxH/"),
+            ("SHA-224", "5/BxB7nGacUX"),
+            ("SHA-256", "huAluaVu3uER"),
+            ("SHA-384", "sK3FknlHR28F"),
+            ("SHA-512", "MON49O1q1UU4"),
+            ("SHA-512/224", "yTt2wxbXBJcy"),
+            ("SHA-512/256", "Og/IurIw/Gdz"),
+            ("SHA3-224", "RWLJ9PCRZyjM"),
+            ("SHA3-256", "ukO6WgYOvbjG"),
+            ("SHA3-384", "lez47SW3dbfk"),
+            ("SHA3-512", "WISyoZv7veYA"),
+        ];
+        let request = AuthRequest { scheme: "digest".into(), auth: Some("bob:secret".into()) };
+        for (alg, hash) in hashes {
+            let key = "DigestAuthenticationProvider.digestAlg";
+            let text = format!("dataDir=/d\nclientPort=1\n{key}={alg}");
+            let config = crate::config::ServerConfig::parse(&text, None).expect("it is known");
+            let proved = identities(&request, None, config.core.rules).expect("any password does");
+            assert!(proved[0].id.starts_with(&format!("bob:{hash}")), "{alg}: {proved:?}");
+        }
     }
 
     #[test]

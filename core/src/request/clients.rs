@@ -119,6 +119,8 @@ pub struct Clients {
     held_up: bool,
     /// The last session id given out, none before the first.
     last_session: Option<SessionId>,
+    #[cfg(feature = "audit")]
+    pub(crate) audit: super::audit::Audit,
 }
 
 /// What clients get here.
@@ -216,6 +218,8 @@ impl Clients {
             outstanding_bytes: 0,
             held_up: false,
             last_session: None,
+            #[cfg(feature = "audit")]
+            audit: super::audit::Audit::default(),
         }
     }
 
@@ -232,6 +236,8 @@ impl Clients {
     /// The role ends: every client is cut off, and finds another server or comes back.
     pub fn stop_serving(&mut self, out: &mut Out<Effect>) {
         self.service = Service::None;
+        #[cfg(feature = "audit")]
+        self.audit.give_up();
         self.by_session.clear();
         self.local.clear();
         self.attaching.clear();
@@ -323,6 +329,8 @@ impl Clients {
 
     /// A transaction was applied: watches fire, then whoever asked for it is answered.
     pub fn on_applied(&mut self, scene: &mut Scene, header: &TxnHeader, applied: &Applied) {
+        #[cfg(feature = "audit")]
+        self.audit.on_applied(header, applied);
         if scene.rules.events_first {
             self.fire_watches(scene, header.zxid, applied);
         }
@@ -444,7 +452,10 @@ impl Clients {
         if let (On::Commit | On::Sync(_), Some(op)) = (&on, OpCode::from_wire(op)) {
             let (auth, origin) = (connection.auth.clone(), Origin::ClientOf(self.me));
             size += auth.iter().map(Id::encoded_len).sum::<usize>() as u64;
-            upstream.push(Upstream::Submit(Request { session, cxid: xid, op, body, auth, origin }));
+            let request = Request { session, cxid: xid, op, body, auth, origin };
+            #[cfg(feature = "audit")]
+            self.audit.on_submitted(&request);
+            upstream.push(Upstream::Submit(request));
         }
         self.enqueue(conn, Waiting { xid, op, since: scene.now.mono, size, on });
         self.answer_reads(scene, conn);

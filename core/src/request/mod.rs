@@ -5,6 +5,8 @@
 //! [`sasl`] who somebody is, [`sessions`] decides who is alive.
 
 pub mod access;
+#[cfg(feature = "audit")]
+pub mod audit;
 pub mod clients;
 pub mod distinguished;
 pub mod pipeline;

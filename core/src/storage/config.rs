@@ -35,11 +35,10 @@ pub(super) fn in_force_ops(
 ) -> Result<(), String> {
     let unreadable = |why: &dyn ToString| why.to_string();
     let before = read_whole(&FileId::config(""), read).map_err(|error| unreadable(&error))?;
-    let before = core::str::from_utf8(&before).map_err(|error| unreadable(&error))?;
     let ConfigInForce { ensemble, me, file } = config;
     let suffix = dynamic::suffix(ensemble.version);
     let path = alloc::format!("{file}{suffix}");
-    let after = dynamic::point_to(before, &path, *me, ensemble);
+    let after = dynamic::point_to(&before, &path, *me, ensemble);
     let after = after.map_err(|error| unreadable(&error))?;
     replace(&suffix, Bytes::from(dynamic::text(ensemble, false)), ops);
     replace("", Bytes::from(after), ops);

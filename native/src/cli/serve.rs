@@ -22,6 +22,7 @@ use crate::descriptors;
 use crate::driver::{Driver, Ended};
 use crate::failure::Failure;
 use crate::inbox::{Event, Inbox, inbox};
+use crate::logging::AuditLog;
 use crate::net::{Acceptor, Callers};
 use crate::storage::{self, DataLock, Disk, LogThread, VERSION_FOLDER};
 
@@ -58,6 +59,9 @@ pub fn serve(args: &ServeArgs) -> Result<(), Failure> {
         config.core.autocreate = true;
     }
 
+    if config.membership.ensemble.is_none() {
+        storage::remove_empty_epochs(&mut disk).map_err(Failure::data)?;
+    }
     config_file::back_up(&config)?;
     let counters = Arc::new(Counters::new());
     let files_config = config.files;
@@ -67,6 +71,8 @@ pub fn serve(args: &ServeArgs) -> Result<(), Failure> {
     let mut endpoint =
         Endpoint::new(config.membership.clone(), config.core.clone(), recovery.recovered, random());
     endpoint.set_nonce_key(secret()?);
+
+    let audit = config.audits.then(|| AuditLog::begin(&config.data_dir)).transpose()?;
 
     let (inbox, events) = inbox();
     let files = recovery.files;
@@ -85,6 +91,7 @@ pub fn serve(args: &ServeArgs) -> Result<(), Failure> {
     let callers = Callers::new(descriptors::raise_limit());
     let driver = Driver::new(endpoint, config, callers, counters, handle, (inbox, events), log);
     let driver = if args.announce { driver.announcing() } else { driver };
+    let driver = driver.auditing(audit);
     let core_thread = thread::Builder::new().name("core".into()).spawn(move || driver.run());
     let ended = core_thread.map_err(Failure::general)?.join();
     runtime.shutdown_background();

@@ -24,6 +24,7 @@ pub struct LogFile {
     /// Its length, as far as this process knows.
     length: u64,
     length_max: u64,
+    older_max: u32,
 }
 
 impl LogFile {
@@ -38,12 +39,18 @@ impl LogFile {
     fn bounded(path: &Path, length_max: u64) -> io::Result<LogFile> {
         let file = append_to(path)?;
         let length = file.metadata()?.len();
-        Ok(LogFile { path: path.to_owned(), file, length, length_max })
+        Ok(LogFile { path: path.to_owned(), file, length, length_max, older_max: OLDER_MAX })
+    }
+
+    /// The same with so many older ones beside it.
+    #[must_use]
+    pub fn keeping(self, older_max: u32) -> LogFile {
+        LogFile { older_max, ..self }
     }
 
     /// Begins a new file; the present one becomes `NAME.1`, that one `NAME.2`, the last one goes.
     fn rotate(&mut self) -> io::Result<()> {
-        for number in (1..OLDER_MAX).rev() {
+        for number in (1..self.older_max).rev() {
             rename_if_there(&self.older(number), &self.older(number + 1))?;
         }
         rename_if_there(&self.path, &self.older(1))?;

@@ -3,16 +3,18 @@
 //!
 //! Not here: which events of the core have a line (see [`crate::journal`]).
 
+mod audit;
 mod file;
 mod flood;
 
 use std::io::{self, IsTerminal};
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::sync::Mutex;
 
 use tracing::level_filters::LevelFilter;
 use tracing_subscriber::fmt::writer::BoxMakeWriter;
 
+pub use self::audit::AuditLog;
 use self::file::LogFile;
 use self::flood::Flood;
 
@@ -33,4 +35,10 @@ pub fn begin(level: LevelFilter, path: Option<&Path>) -> io::Result<()> {
         .with_writer(writer)
         .init();
     Ok(())
+}
+
+/// Where the logs of a server with this `dataDir` are.
+pub fn folder(data_dir: &str) -> PathBuf {
+    let folder = std::env::var_os("ZOO_LOG_DIR").filter(|folder| !folder.is_empty());
+    folder.map_or(PathBuf::from(data_dir), PathBuf::from)
 }

@@ -24,7 +24,8 @@ use std::time::{Duration, Instant};
 
 use tracing::info;
 use zablab_core::config::FilesConfig;
-use zablab_core::storage::{Recovery, recover};
+use zablab_core::storage::epoch::{ACCEPTED_EPOCH, CURRENT_EPOCH};
+use zablab_core::storage::{FileId, FileOp, Folder, Recovery, recover};
 
 /// A sync that takes longer than this is worth a line (`fsync.warningthresholdms`).
 const SYNC_WARN: Duration = Duration::from_millis(1000);
@@ -39,6 +40,19 @@ pub enum OpenError {
     /// What is there must not be started on.
     #[error("{0}")]
     Recover(#[from] zablab_core::storage::RecoverError),
+}
+
+/// Removes epoch files that a full disk has left empty. Only for a standalone server, which has
+/// promised nothing in them.
+pub fn remove_empty_epochs(disk: &mut Disk) -> Result<(), DiskError> {
+    for name in [ACCEPTED_EPOCH, CURRENT_EPOCH] {
+        let file = FileId { folder: Folder::Data, name: name.into() };
+        if disk.path(&file).metadata().is_ok_and(|found| found.len() == 0) {
+            info!("{name} is empty and is removed: a standalone server needs none");
+            disk.run([FileOp::Remove(file)])?;
+        }
+    }
+    Ok(())
 }
 
 /// Reads the disk as a start does, and repairs what a crash has left. All that is then known is

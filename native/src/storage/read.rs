@@ -1,15 +1,16 @@
 //! Reads files for the core, a part at a time, and unpacks what is packed.
 
-use std::fs::File;
+use std::fs::{self, File};
 use std::io::{self, ErrorKind, Read};
 use std::os::unix::fs::FileExt;
 
 use bytes::Bytes;
 use zablab_core::config::Packing;
-use zablab_core::storage::{FileId, ReadError};
+use zablab_core::storage::{FileId, Folder, ReadError};
 
 use super::Disk;
 use super::packing::unpack;
+use crate::text;
 
 /// Reads files of a disk; the last one stays open for the next part of it.
 pub struct Reader<'a> {
@@ -41,6 +42,12 @@ impl Reader<'_> {
     }
 
     fn part(&mut self, file: &FileId, at: u64, len: usize) -> io::Result<Bytes> {
+        if file.folder == Folder::Config {
+            // The core edits `zoo.cfg` line by line, whichever editor has saved it.
+            let whole = text::ascii_compatible(&fs::read(self.disk.path(file))?);
+            let before = usize::try_from(at).unwrap_or(usize::MAX);
+            return Ok(whole.into_iter().skip(before).take(len).collect());
+        }
         let is_ahead = |source: &Source| match source {
             Source::Plain(_) => true,
             Source::Packed(_, taken) => *taken <= at,

@@ -6,6 +6,7 @@
 
 mod certificates;
 mod clients;
+mod configuration;
 mod control;
 mod crashes;
 mod crowds;

@@ -1,0 +1,79 @@
+//! The hash with which the scheme `digest` names a password.
+//!
+//! Source: Java's `DigestAuthenticationProvider`, and the standard names of `MessageDigest`.
+
+use alloc::vec::Vec;
+use core::hash::{Hash, Hasher};
+
+use sha2::Digest;
+
+use super::ConfigError;
+use super::keys::Keys;
+
+/// A name without its hyphen, and the function. They are no variants of an enum, so that a program
+/// that reads no `zoo.cfg`, as the page's module, contains none of them.
+type Named = (&'static str, fn(&[u8]) -> Vec<u8>);
+
+const OTHERS: &[Named] = &[
+    ("MD5", hash::<md5::Md5>),
+    ("SHA224", hash::<sha2::Sha224>),
+    ("SHA256", hash::<sha2::Sha256>),
+    ("SHA384", hash::<sha2::Sha384>),
+    ("SHA512", hash::<sha2::Sha512>),
+    ("SHA512/224", hash::<sha2::Sha512_224>),
+    ("SHA512/256", hash::<sha2::Sha512_256>),
+    ("SHA3224", hash::<sha3::Sha3_224>),
+    ("SHA3256", hash::<sha3::Sha3_256>),
+    ("SHA3384", hash::<sha3::Sha3_384>),
+    ("SHA3512", hash::<sha3::Sha3_512>),
+];
+
+fn hash<D: Digest>(bytes: &[u8]) -> Vec<u8> {
+    D::digest(bytes).to_vec()
+}
+
+/// A hash function (`DigestAuthenticationProvider.digestAlg`); SHA-1 by default.
+#[derive(Clone, Copy, Eq, Debug, Default)]
+pub struct DigestAlg(Option<&'static Named>);
+
+impl DigestAlg {
+    /// The hash of these bytes.
+    pub fn digest(self, bytes: &[u8]) -> Vec<u8> {
+        match self.0 {
+            Some((_, hash)) => hash(bytes),
+            None => sha1_smol::Sha1::from(bytes).digest().bytes().to_vec(),
+        }
+    }
+
+    fn name(self) -> Option<&'static str> {
+        self.0.map(|(name, _)| *name)
+    }
+}
+
+impl PartialEq for DigestAlg {
+    fn eq(&self, other: &DigestAlg) -> bool {
+        self.name() == other.name()
+    }
+}
+
+impl Hash for DigestAlg {
+    fn hash<H: Hasher>(&self, state: &mut H) {
+        if let Some(name) = self.name() {
+            name.hash(state);
+        }
+    }
+}
+
+impl Keys {
+    pub(super) fn digest_alg(&mut self) -> Result<DigestAlg, ConfigError> {
+        let Some(property) = self.take("DigestAuthenticationProvider.digestAlg") else {
+            return Ok(DigestAlg::default());
+        };
+        let given = property.value.to_ascii_uppercase().replace('-', "");
+        match OTHERS.iter().find(|(name, _)| *name == given) {
+            Some(named) => Ok(DigestAlg(Some(named))),
+            None if given == "SHA" || given == "SHA1" => Ok(DigestAlg::default()),
+            None => Err(property.bad("SHA1, MD5, or one of SHA-2 and SHA-3, such as SHA-256")),
+        }
+    }
+}

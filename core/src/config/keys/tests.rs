@@ -1,0 +1,118 @@
+//! Files and options as people write them: the result of the clean file, or a sentence.
+
+use crate::config::{JavaOption, ServerConfig, Sources};
+
+/// These lines in front of those that a server needs, and options as `name=value`, or as `name`
+/// where the value is not known.
+fn read(lines: &str, options: &[&str]) -> Result<ServerConfig, String> {
+    let option = |text: &&str| match text.split_once('=') {
+        Some((name, value)) => JavaOption { name: name.into(), value: Some(value.into()) },
+        None => JavaOption { name: (*text).into(), value: None },
+    };
+    let options: Vec<JavaOption> = options.iter().map(option).collect();
+    let zoo_cfg = format!("{lines}\ndataDir=/d\nserver.1=a:1:2;3");
+    let sources = Sources { zoo_cfg: &zoo_cfg, options: &options, ..Sources::default() };
+    ServerConfig::read(&sources).map_err(|refusal| refusal.to_string())
+}
+
+/// An empty `warning` stands for none.
+#[track_caller]
+fn assert_means(lines: &str, options: &[&str], clean: &str, warning: &str) {
+    let (found, clean) = (read(lines, options).expect(lines), read(clean, &[]).expect(clean));
+    let said = found.warnings.join("\n");
+    assert!(said.contains(warning) && said.is_empty() == warning.is_empty(), "{lines}: {said}");
+    assert_eq!(ServerConfig { warnings: clean.warnings.clone(), ..found }, clean, "{lines}");
+}
+
+#[test]
+fn numbers_and_switches_are_read_as_java_does() {
+    let cases = [
+        ("snapCount=0x3e8", "snapCount=1000", ""),
+        ("snapCount=#3E8", "snapCount=1000", ""),
+        ("snapCount=+1000", "snapCount=1000", ""),
+        ("snapCount=01750", "snapCount=1000", "line 1: snapCount is 1000: a leading 0"),
+        ("tickTime=0500\npreAllocSize=010", "tickTime=500\npreAllocSize=10", ""),
+        ("snapSizeLimitInKb=-0x1", "snapSizeLimitInKb=0", ""),
+        ("jute.maxbuffer=0x400000", "jute.maxbuffer=4194304", "needs -Djute.maxbuffer"),
+        ("jute.maxbuffer=4M", "", "keeps its default: expected a whole number, not \"4M\""),
+        ("snapCount=0x-5", "", "keeps its default"),
+        ("snapCount=1", "snapCount=2", "snapCount is at least 2"),
+        ("commitLogCount=0", "", "line 1: commitLogCount keeps its default"),
+        ("preAllocSize=-1", "preAllocSize=0", ""),
+        ("snapshotSizeFactor=0.5d", "snapshotSizeFactor=0.5", ""),
+        ("initLimit=0\nsyncLimit=0", "", ""),
+        ("clientPort=0", "", "line 1: clientPort is 0"),
+        ("clientPort=+3\nclientPortAddress=::", "", ""),
+        ("enforceQuota=True", "enforceQuota=true", ""),
+        ("enforceQuota=yes", "", "line 1: enforceQuota is false"),
+        ("db.autocreate=", "db.autocreate=false", "is false"),
+        ("enforce.auth.enabled=no", "", "is false"),
+        ("skipACL=true", "", "only \"yes\""),
+    ];
+    for (lines, clean, warning) in cases {
+        assert_means(lines, &[], clean, warning);
+    }
+}
+
+#[test]
+fn slips_are_named_with_their_line() {
+    let comment = "has a comment behind it";
+    let cases = [
+        ("tickTime=500\t# in ms # !", "tickTime=500", comment),
+        ("4lw.commands.whitelist=ruok // all", "4lw.commands.whitelist=ruok", comment),
+        ("skipACL=yes # for now", "", "a comment needs a line of its own"),
+        ("ticktime=500", "", "letter case counts; is tickTime meant?"),
+        ("tickTiem=500", "", "line 1: tickTiem is not known here and is ignored: is tickTime"),
+        ("Server.2=b:1:2", "", "is server.N meant?"),
+        ("zookeeper.tickTime=500", "", "is tickTime meant?"),
+        ("tickTime＝500", "", "it has the character U+FF1D"),
+        ("zookeeper.skipACL=yes", "skipACL=yes", "ZooKeeper ignores this line"),
+        ("authProvider.1=org.example.Ldap", "", "its scheme lets nobody in"),
+    ];
+    for (lines, clean, warning) in cases {
+        assert_means(lines, &[], clean, warning);
+    }
+    for folder in ["/l # logs", "/l#logs", "\"/l\"", "${HOME}/l", "~/l", "/l;", ""] {
+        let config = read(&format!("dataLogDir={folder}"), &[]).expect("ZooKeeper takes it");
+        assert_eq!(config.data_log_dir, folder, "its data may be there");
+        assert!(config.warnings[0].starts_with("line 1: dataLogDir is "), "{folder}");
+    }
+}
+
+#[test]
+fn an_error_comes_with_its_cause() {
+    let cases = [
+        ("clientport=3\nclientPortAddress=a", "missing\n  warning: line 1: clientport is not"),
+        ("tickTime=500#ms", "(a comment needs a line of its own)"),
+        ("clientPort=\"3\"", "(quotes are part of a value)"),
+        ("tickTime=５００", "(it has a character that is not ASCII)"),
+        ("sessionRequireClientSASLAuth=yes", "expected true or false"),
+        ("DigestAuthenticationProvider.digestAlg=RipeMD160", "expected SHA1"),
+    ];
+    for (lines, expected) in cases {
+        let said = read(lines, &[]).expect_err(lines);
+        assert!(said.contains(expected), "{said}");
+    }
+}
+
+#[test]
+fn options_count_where_they_do_in_zookeeper() {
+    let cases: [(&str, &[&str], &str, &str); 10] = [
+        ("", &["zookeeper.snapCount=5", "zookeeper.snapCount=7"], "snapCount=7", ""),
+        ("", &["jute.maxbuffer=0x10", "file.encoding=UTF-8"], "jute.maxbuffer=16", ""),
+        ("snapCount=5", &["zookeeper.snapCount=7"], "snapCount=5", "replaces that of option"),
+        ("jute.maxbuffer=5", &["jute.maxbuffer=7"], "jute.maxbuffer=7", "gives way"),
+        ("", &["zookeeper.tickTime=7"], "", "only in zoo.cfg"),
+        ("", &["skipACL=yes"], "", "needs \"zookeeper.\" in front"),
+        ("", &["zookeeper.jute.maxbuffer=7"], "", "has no \"zookeeper.\" in front"),
+        ("", &["zookeeper.snapCount"], "", "write it into zoo.cfg"),
+        ("", &["zookeeper.forceSync=no"], "", "option -D: forceSync is ignored: every write"),
+        ("", &["zookeeper.skipAcl=yes"], "", "is skipACL meant?"),
+    ];
+    for (lines, options, clean, warning) in cases {
+        assert_means(lines, options, clean, warning);
+    }
+    for protection in ["zookeeper.sslQuorum=true", "zookeeper.enforce.auth.enabled"] {
+        assert!(read("", &[protection]).expect_err(protection).starts_with("option -D: "));
+    }
+}

@@ -1,0 +1,54 @@
+//! What people write into a `zoo.cfg` as they would into a script, and the sentence for each.
+
+use alloc::format;
+use alloc::string::String;
+
+use super::{ConfigError, table};
+
+const COMMENT: &str = "a comment needs a line of its own";
+
+/// The value before a comment, if there is one behind it.
+pub(super) fn before_comment(value: &str) -> Option<&str> {
+    let marks = value.match_indices('#').chain(value.match_indices("//"));
+    let before = marks.map(|(at, _)| &value[..at]);
+    before.filter(|before| before.ends_with(char::is_whitespace)).min().map(str::trim_end)
+}
+
+/// Why a path or a name is probably not the one that was meant.
+pub(super) fn in_text(value: &str) -> Option<&'static str> {
+    if before_comment(value).is_some() || (value.starts_with('/') && value.contains('#')) {
+        Some(COMMENT)
+    } else if value.starts_with(['"', '\'', '“', '‘']) {
+        Some("quotes are part of a value")
+    } else if value.starts_with(['$', '~']) || value.contains("${") || value.contains("{{") {
+        Some("variables and ~ are not replaced")
+    } else if value.ends_with([';', ',']) {
+        Some("the sign at its end is part of a value")
+    } else if value.contains(|c: char| c.is_control() || matches!(c, '\u{200b}' | '\u{feff}')) {
+        Some("it has an invisible character, perhaps made by a backslash")
+    } else {
+        None
+    }
+}
+
+/// Why a key is not known, if that can be told.
+pub(super) fn in_key(key: &str) -> Option<String> {
+    if let Some(foreign) = key.chars().find(|c| !c.is_ascii_graphic()) {
+        return Some(format!("it has the character U+{:04X}", u32::from(foreign)));
+    }
+    let meant = table::meant_by(key)?;
+    let case = if meant.eq_ignore_ascii_case(key) { "letter case counts; " } else { "" };
+    Some(format!("{case}is {meant} meant?"))
+}
+
+impl ConfigError {
+    /// What probably made the value wrong, where the value itself does not make that plain.
+    pub(super) fn slip(&self) -> Option<&'static str> {
+        let (ConfigError::BadValue { value, .. } | ConfigError::NoNumber { value, .. }) = self
+        else {
+            return None;
+        };
+        let foreign = (!value.is_ascii()).then_some("it has a character that is not ASCII");
+        value.contains('#').then_some(COMMENT).or(in_text(value)).or(foreign)
+    }
+}

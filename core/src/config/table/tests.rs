@@ -1,0 +1,118 @@
+//! The table says what the server does, and the manual says what the table says.
+
+use std::fmt::Write;
+use std::{env, fs};
+
+use super::*;
+use crate::config::{ConfigError, ServerConfig};
+
+const PAGE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../docs/configuration.md");
+/// What follows this line of the page is made here.
+const MARKER: &str = "<!-- The rest is made from core/src/config/table/rows.rs. -->\n";
+
+/// A server with everything switched on that other keys depend on.
+const EVERYTHING: &str = "dataDir=/d\nclientPort=1\ninitLimit=5\nsyncLimit=2\n\
+    server.1=a:1:2\nserver.2=b:1:2\nserver.3=c:1:2\n\
+    secureClientPort=2\nssl.keyStore.location=/k.pem\nssl.trustStore.location=/t.pem\n\
+    ssl.clientHostnameVerification=true\njava.security.auth.login.config=/j\n\
+    enforce.auth.enabled=true\nenforce.auth.schemes=digest\n";
+/// Each served key makes a difference with one of these.
+const VALUES: [&str; 6] = ["true", "false", "7", "yes", "gz", "x.SASLAuthenticationProvider"];
+
+/// The configuration with one more line, and apart from it the warnings.
+fn with(line: &str) -> Result<(ServerConfig, Vec<String>), ConfigError> {
+    let mut config = ServerConfig::parse(&format!("{EVERYTHING}{line}"), Some("1"))?;
+    let warnings = std::mem::take(&mut config.warnings);
+    Ok((config, warnings))
+}
+
+/// Every key with its row; one member stands for a family.
+fn keys() -> impl Iterator<Item = (String, &'static Row)> {
+    let member = |known| stem(known).map_or(String::from(known), |stem| format!("{stem}1"));
+    all().flat_map(move |row| row.keys().map(move |known| (member(known), row)))
+}
+
+#[test]
+fn no_row_hides_another() {
+    for (key, row) in keys() {
+        assert_eq!(find(&key).map(|found| found.keys), Some(row.keys), "{key}");
+    }
+}
+
+#[test]
+fn a_key_makes_a_difference_if_and_only_if_it_is_called_served() {
+    let (usual, warnings) = with("").expect("it is accepted");
+    assert_eq!(warnings, [""; 0]);
+    let is_wrong = |(key, row): &(String, &Row)| {
+        let differs = |value| with(&format!("{key}={value}")).map_or(true, |it| it.0 != usual);
+        let is_read = matches!(row.answer, Answer::Served(_) | Answer::Refused(_));
+        VALUES.into_iter().any(differs) != is_read
+    };
+    assert_eq!(keys().filter(is_wrong).map(|(key, _)| key).collect::<Vec<_>>(), [""; 0]);
+}
+
+#[test]
+fn a_key_that_is_not_served_gets_the_answer_of_its_row() {
+    for (key, row) in keys() {
+        let said = |value| with(&format!("{key}={value}")).map(|(_, said)| said.join("\n"));
+        let quiet = match row.answer {
+            Answer::Served(_) => continue,
+            Answer::Harmless => "7",
+            Answer::Ignored(done) => {
+                let expected = format!("{key} is ignored: {}", row.text);
+                assert!(said("7").is_ok_and(|said| said.ends_with(&expected)), "{key}");
+                done
+            }
+            Answer::Refused(done) => {
+                assert!(said("true").is_err_and(|it| it.to_string().ends_with(row.text)), "{key}");
+                done
+            }
+        };
+        assert_eq!(said(quiet).as_deref(), Ok(""), "{key}");
+    }
+}
+
+fn head(answer: Answer) -> &'static str {
+    match answer {
+        Answer::Served(_) => "| Key | Meaning | Default | `-D` |\n| --- | --- | --- | --- |",
+        Answer::Harmless => "These are accepted without a warning.\n\n| Key | Why |\n| --- | --- |",
+        Answer::Ignored(_) => {
+            "The server starts, and its log says what it does instead.\n\n\
+             | Key | Instead | No warning with |\n| --- | --- | --- |"
+        }
+        Answer::Refused(_) => {
+            "These ask for a protection that is not there, so the server does not start.\n\n\
+             | Key | Why | Accepted with |\n| --- | --- | --- |"
+        }
+    }
+}
+
+fn line(row: &Row) -> String {
+    let keys: Vec<String> = row.keys().map(|key| format!("`{key}`")).collect();
+    let rest = match (row.answer, row.place) {
+        (Answer::Served(default), Place::File) => format!(" {default} | |"),
+        (Answer::Served(default), Place::Both) => format!(" {default} | yes |"),
+        (Answer::Served(default), Place::Bare) => format!(" {default} | bare |"),
+        (Answer::Harmless, _) => String::new(),
+        (Answer::Ignored("") | Answer::Refused(""), _) => String::from(" |"),
+        (Answer::Ignored(done) | Answer::Refused(done), _) => format!(" `{done}` |"),
+    };
+    format!("| {} | {} |{rest}\n", keys.join(", "), row.text.replace('|', "\\|"))
+}
+
+#[test]
+fn the_manual_has_the_table_of_keys() {
+    let page = fs::read_to_string(PAGE).expect("the manual is there");
+    let (prose, _) = page.split_once(MARKER).expect("it has the marker");
+    let mut fresh = format!("{prose}{MARKER}");
+    for (title, rows) in rows::SECTIONS {
+        let first = head(rows[0].answer);
+        assert!(rows.iter().all(|row| head(row.answer) == first), "{title} has one answer");
+        let _infallible = writeln!(fresh, "\n## {title}\n\n{first}");
+        fresh.extend(rows.iter().map(line));
+    }
+    if env::var_os("REWRITE").is_some() {
+        return fs::write(PAGE, fresh).expect("the manual can be written");
+    }
+    assert!(page == fresh, "docs/configuration.md is not fresh: run this test with REWRITE=1");
+}

@@ -1,0 +1,101 @@
+//! Numbers and switches as Java reads them.
+//!
+//! ZooKeeper does not start with a wrong value of a key of `zoo.cfg` proper, but passes over that
+//! of a system property. So does this server, with a warning.
+//! Source: Java's `Integer.getInteger`, `Integer.decode` and `Boolean.getBoolean`.
+
+use alloc::format;
+use core::ops::RangeInclusive;
+
+use super::ConfigError;
+use super::keys::Keys;
+use super::properties::Property;
+use super::table::{self, Form, Place};
+
+/// System properties that ZooKeeper reads with `parseInt`, for which a leading 0 means nothing.
+const NEVER_OCTAL: [&str; 4] = [
+    "admin.rateLimiterIntervalInMS",
+    "commitLogCount",
+    "multiAddress.reachabilityCheckTimeoutMs",
+    "preAllocSize",
+];
+/// Words that nobody writes to switch something on.
+const OFF: [&str; 4] = ["", "0", "no", "off"];
+
+impl Keys {
+    pub(super) fn integer(
+        &mut self,
+        key: &str,
+        range: RangeInclusive<i64>,
+    ) -> Result<Option<i64>, ConfigError> {
+        let Some(property) = self.take(key) else { return Ok(None) };
+        let number = match is_system_property(key) {
+            true => decode(&property.value, !NEVER_OCTAL.contains(&key)),
+            false => property.value.parse().ok(),
+        };
+        let expected = match number {
+            None => "a whole number",
+            Some(number) if number < *range.start() => "a greater number",
+            Some(number) if number > *range.end() => "a smaller number",
+            Some(number) => {
+                if property.value.parse().is_ok_and(|decimal: i64| decimal != number) {
+                    self.warn_of(&property, &format!("is {number}: a leading 0 means octal"));
+                }
+                return Ok(Some(number));
+            }
+        };
+        self.fall_back(&property, expected).map(|()| None)
+    }
+
+    pub(super) fn boolean(&mut self, key: &str, default: bool) -> Result<bool, ConfigError> {
+        let Some(property) = self.take(key) else { return Ok(default) };
+        if property.is("true") || property.is("false") {
+            return Ok(property.is("true"));
+        }
+        let protects = table::find(key).is_some_and(|row| row.form == Form::Guard);
+        if !is_system_property(key) || (protects && !OFF.iter().any(|off| property.is(off))) {
+            return Err(property.bad("true or false"));
+        }
+        let value = &property.value;
+        self.warn_of(&property, &format!("is false: as in ZooKeeper, {value:?} is not true"));
+        Ok(false)
+    }
+
+    /// For a wrong value: a warning that the default counts, or the error.
+    pub(super) fn fall_back(
+        &mut self,
+        property: &Property,
+        expected: &'static str,
+    ) -> Result<(), ConfigError> {
+        if !is_system_property(&property.key) {
+            return Err(property.bad(expected));
+        }
+        let value = &property.value;
+        self.warn_of(property, &format!("keeps its default: expected {expected}, not {value:?}"));
+        Ok(())
+    }
+}
+
+impl Property {
+    /// Whether the value is this word, in any case.
+    pub(super) fn is(&self, word: &str) -> bool {
+        self.value.eq_ignore_ascii_case(word)
+    }
+}
+
+fn is_system_property(key: &str) -> bool {
+    table::find(key).is_some_and(|row| row.place != Place::File)
+}
+
+fn decode(text: &str, knows_octal: bool) -> Option<i64> {
+    let unsigned = text.strip_prefix(['-', '+']).unwrap_or(text);
+    let sign = &text[..text.len() - unsigned.len()];
+    let is_octal = unsigned.starts_with('0') && !unsigned.contains(['8', '9']);
+    let (digits, radix) = match ["0x", "0X", "#"].iter().find_map(|it| unsigned.strip_prefix(it)) {
+        Some(digits) => (digits, 16),
+        None if knows_octal && is_octal => (unsigned, 8),
+        None => (unsigned, 10),
+    };
+    let number = i64::from_str_radix(&format!("{sign}{digits}"), radix).ok();
+    number.filter(|_| !digits.starts_with(['-', '+']))
+}

@@ -1,0 +1,250 @@
+//! Who has changed what through this server: the records of ZooKeeper's audit log.
+//!
+//! A write is recorded when it is applied, also if its client has gone by then. Not here: times
+//! and the file, which are the driver's. Source: Java's `AuditHelper`, `AuditEvent`.
+
+use alloc::collections::{BTreeMap, VecDeque};
+use alloc::string::{String, ToString};
+use alloc::vec::Vec;
+use core::{fmt, mem};
+
+use super::Request;
+use super::access::client_info;
+use crate::client::acl_text;
+use crate::tree::apply::Applied;
+use crate::txn::TxnHeader;
+use crate::types::{Path, SessionId};
+use crate::wire::client::{
+    self, CreateMode, CreateRequest, CreateTtlRequest, MultiOp, MultiResult, OpCode, Response,
+};
+
+/// The writes of this server's clients that are under way, and the records not yet taken.
+#[derive(Clone, Debug, Hash, Default)]
+pub struct Audit {
+    /// Whether anything is recorded.
+    pub is_on: bool,
+    submitted: BTreeMap<SessionId, VecDeque<Request>>,
+    records: Vec<Record>,
+}
+
+/// One line of the audit log.
+#[derive(Clone, Debug, Hash, Default)]
+pub struct Record {
+    /// The names of all identities of the client; `None` for what the server does by itself.
+    pub user: Option<String>,
+    session: Option<SessionId>,
+    ip: Option<String>,
+    operation: &'static str,
+    znode: Option<Path>,
+    znode_type: Option<&'static str>,
+    acl: Option<String>,
+    outcome: Outcome,
+}
+
+/// How an operation ended.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Hash, Default)]
+pub enum Outcome {
+    /// It was done.
+    Success,
+    /// It changed nothing.
+    Failure,
+    /// It was begun, and this server does not learn its end.
+    #[default]
+    Invoked,
+}
+
+impl Audit {
+    /// The records since the last call.
+    pub fn take(&mut self) -> Vec<Record> {
+        mem::take(&mut self.records)
+    }
+
+    /// The role ends: what is under way may be committed without this server.
+    pub fn give_up(&mut self) {
+        let lost = mem::take(&mut self.submitted).into_values().flatten();
+        self.records.extend(lost.flat_map(|request| records(&request, Outcome::Invoked)));
+    }
+
+    pub(super) fn on_submitted(&mut self, request: &Request) {
+        if self.is_on && operation(request.op).is_some() {
+            self.submitted.entry(request.session).or_default().push_back(request.clone());
+        }
+    }
+
+    pub(super) fn on_applied(&mut self, header: &TxnHeader, applied: &Applied) {
+        if !self.is_on || applied.op == OpCode::CreateSession {
+            return;
+        }
+        if applied.op == OpCode::CloseSession {
+            return self.on_session_closed(header.session, applied);
+        }
+        let Some(request) = self.take_submitted(header) else { return };
+        let is_error = |part: &MultiResult| matches!(part, MultiResult::Error(_));
+        let has_failed = applied.error != 0
+            || matches!(&applied.result, Response::Multi(parts) if parts.iter().any(is_error));
+        let outcome = if has_failed { Outcome::Failure } else { Outcome::Success };
+        let mut records = records(&request, outcome);
+        // The name of a sequential znode is known only now.
+        for (record, change) in records.iter_mut().zip(&applied.changes) {
+            record.znode = Some(change.path.clone());
+        }
+        self.records.append(&mut records);
+    }
+
+    fn take_submitted(&mut self, header: &TxnHeader) -> Option<Request> {
+        let queue = self.submitted.get_mut(&header.session)?;
+        let request = queue.remove(queue.iter().position(|it| it.cxid == header.cxid)?);
+        if queue.is_empty() {
+            self.submitted.remove(&header.session);
+        }
+        request
+    }
+
+    fn on_session_closed(&mut self, session: SessionId, applied: &Applied) {
+        self.records.extend(applied.changes.iter().map(|change| Record {
+            session: Some(session),
+            znode: Some(change.path.clone()),
+            ..Record::of_server("ephemeralZNodeDeletionOnSessionCloseOrExpire", Outcome::Success)
+        }));
+        let too_late = self.submitted.remove(&session).unwrap_or_default();
+        self.records.extend(too_late.iter().flat_map(|it| records(it, Outcome::Failure)));
+    }
+}
+
+/// One record; for a multi that has not failed, one for each part that changes something.
+fn records(request: &Request, outcome: Outcome) -> Vec<Record> {
+    let whole = Record::of_client(request, outcome);
+    let Ok(asked) = client::Request::decode(request.op.to_wire(), request.body.clone()) else {
+        return Vec::from([whole]);
+    };
+    let mut whole = Record { znode: asked.path().cloned(), ..whole };
+    match &asked {
+        client::Request::Multi(parts) if outcome != Outcome::Failure => {
+            return parts.iter().filter_map(|part| whole.of_part(part)).collect();
+        }
+        client::Request::Create(create)
+        | client::Request::Create2(create)
+        | client::Request::CreateContainer(create)
+        | client::Request::CreateTtl(CreateTtlRequest { create, .. }) => {
+            whole.znode_type = znode_type(create);
+        }
+        client::Request::SetAcl(set) => {
+            // As in Java, nothing stands between two entries.
+            whole.acl = Some(set.acl.chunks(1).map(acl_text).collect());
+        }
+        _ => {}
+    }
+    Vec::from([whole])
+}
+
+fn operation(op: OpCode) -> Option<&'static str> {
+    Some(match op {
+        OpCode::Create | OpCode::Create2 | OpCode::CreateContainer | OpCode::CreateTtl => "create",
+        OpCode::Delete => "delete",
+        OpCode::SetData => "setData",
+        OpCode::SetAcl => "setAcl",
+        OpCode::Multi => "multiOperation",
+        OpCode::Reconfig => "reconfig",
+        _ => return None,
+    })
+}
+
+fn znode_type(create: &CreateRequest) -> Option<&'static str> {
+    Some(match CreateMode::from_wire(create.flags)? {
+        CreateMode::Persistent => "persistent",
+        CreateMode::Ephemeral => "ephemeral",
+        CreateMode::PersistentSequential => "persistent_sequential",
+        CreateMode::EphemeralSequential => "ephemeral_sequential",
+        CreateMode::Container => "container",
+        CreateMode::PersistentWithTtl => "persistent_with_ttl",
+        CreateMode::PersistentSequentialWithTtl => "persistent_sequential_with_ttl",
+    })
+}
+
+impl Record {
+    /// Of something that the server does by itself.
+    pub fn of_server(operation: &'static str, outcome: Outcome) -> Record {
+        Record { operation, outcome, ..Record::default() }
+    }
+
+    fn of_client(request: &Request, outcome: Outcome) -> Record {
+        let named = request.auth.iter().filter(|id| id.scheme != "super");
+        let users = named.map(|id| client_info(id).user).filter(|user| !user.trim().is_empty());
+        Record {
+            session: Some(request.session),
+            user: Some(users.collect::<Vec<_>>().join(",")),
+            ip: request.auth.iter().find(|id| id.scheme == "ip").map(|id| id.id.clone()),
+            operation: operation(request.op).unwrap_or_default(),
+            outcome,
+            ..Record::default()
+        }
+    }
+
+    fn of_part(&self, part: &MultiOp) -> Option<Record> {
+        let znode_type = match part {
+            MultiOp::Create(create)
+            | MultiOp::Create2(create)
+            | MultiOp::CreateContainer(create)
+            | MultiOp::CreateTtl(CreateTtlRequest { create, .. }) => znode_type(create),
+            MultiOp::Delete(_) | MultiOp::SetData(_) | MultiOp::Check(_) => None,
+        };
+        let (operation, znode) = (operation(part.op())?, Some(part.path().clone()));
+        Some(Record { operation, znode, znode_type, ..self.clone() })
+    }
+}
+
+impl fmt::Display for Record {
+    /// `key=value` with tabs between. Unlike in Java, no client can forge a field or a line.
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let session = self.session.map(|session| session.to_string());
+        let fields = [
+            ("session", session.as_deref()),
+            ("user", self.user.as_deref()),
+            ("ip", self.ip.as_deref()),
+            ("operation", Some(self.operation)),
+            ("znode", self.znode.as_deref()),
+            ("znode_type", self.znode_type),
+            ("acl", self.acl.as_deref()),
+        ];
+        for (key, value) in fields {
+            if let Some(value) = value {
+                write!(f, "{key}={}\t", value.replace(char::is_control, "\u{fffd}"))?;
+            }
+        }
+        f.write_str(match self.outcome {
+            Outcome::Success => "result=success",
+            Outcome::Failure => "result=failure",
+            Outcome::Invoked => "result=invoked",
+        })
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::request::Origin;
+    use crate::txn::Id;
+    use crate::types::{ServerId, Xid};
+    use crate::wire::client::DeleteRequest;
+
+    #[test]
+    fn a_write_whose_end_is_not_known_has_one_line_whatever_its_user_is_called() {
+        let delete = client::Request::Delete(DeleteRequest { path: "/a".into(), version: -1 });
+        let id = |scheme: &str, id: &str| Id { scheme: scheme.into(), id: id.into() };
+        let mut audit = Audit { is_on: true, ..Audit::default() };
+        audit.on_submitted(&Request {
+            session: SessionId(0x1f),
+            cxid: Xid(1),
+            op: delete.op(),
+            body: delete.encode(),
+            auth: vec![id("digest", "a\tb\n:hash"), id("super", ""), id("ip", "::1")],
+            origin: Origin::ClientOf(ServerId(1)),
+        });
+        assert!(audit.take().is_empty());
+        audit.give_up();
+        let lines: Vec<String> = audit.take().iter().map(Record::to_string).collect();
+        let expected = "session=0x1f\tuser=a\u{fffd}b\u{fffd},::1\tip=::1\toperation=delete\t\
+                        znode=/a\tresult=invoked";
+        assert_eq!(lines, [expected]);
+    }
+}

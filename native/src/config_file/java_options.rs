@@ -1,0 +1,195 @@
+//! The `-D` options that ZooKeeper's scripts would give to Java: from the environment, and from the
+//! shell scripts beside `zoo.cfg`.
+//!
+//! These scripts are read and never run, since `status` or `dump` may be given anybody's folder.
+//! Source: ZooKeeper's `bin/zkEnv.sh` and `bin/zkServer.sh`; Debian's `conf/environment`.
+
+use std::collections::BTreeMap;
+use std::env;
+use std::io::ErrorKind;
+use std::path::{self, Path};
+
+use zablab_core::config::JavaOption;
+
+use super::shell_words::{Token, UNKNOWN, Words, is_of_name};
+use crate::text;
+
+/// In the order in which they are run.
+const SCRIPTS: [&str; 3] = ["environment", "zookeeper-env.sh", "java.env"];
+/// Debian's variable. In the environment it may be meant for any other Java program.
+const DEBIAN_FLAGS: &str = "JAVA_OPTS";
+/// In the order in which Java gets them.
+const FLAGS: [&str; 3] = [DEBIAN_FLAGS, "SERVER_JVMFLAGS", "JVMFLAGS"];
+/// The longest value of a variable, in bytes; Linux hands no longer one to a program.
+const VALUE_MAX: usize = 128 << 10;
+
+/// The options for this `zoo.cfg`, and warnings of what could not be read.
+pub fn beside(zoo_cfg: &Path) -> (Vec<JavaOption>, Vec<String>) {
+    let zoo_cfg = path::absolute(zoo_cfg).unwrap_or_else(|_| zoo_cfg.to_owned());
+    let folder = zoo_cfg.parent().unwrap_or(&zoo_cfg);
+    let mut shell = Shell::default();
+    for (name, value) in env::vars_os().filter(|(name, _)| name != DEBIAN_FLAGS) {
+        shell.variables.insert(name.display().to_string(), value.display().to_string());
+    }
+    shell.variables.insert("ZOOCFGDIR".into(), folder.display().to_string());
+    let mut warnings = Vec::new();
+    for path in SCRIPTS.map(|name| folder.join(name)) {
+        let unread = match text::read(&path) {
+            Ok(script) => shell.read(&script),
+            Err(error) if error.kind() == ErrorKind::NotFound => continue,
+            Err(error) => vec![format!("its -D options are ignored: {error}")],
+        };
+        warnings.extend(unread.iter().map(|what| format!("{}: {what}", path.display())));
+    }
+    (shell.options(), warnings)
+}
+
+/// What the assignments so far have left.
+#[derive(Debug, Default)]
+struct Shell {
+    variables: BTreeMap<String, String>,
+}
+
+impl Shell {
+    /// Makes the assignments of a script, and tells what else in it may set options.
+    fn read(&mut self, script: &str) -> Vec<String> {
+        let script = script.replace("\r\n", "\n").replace('\r', "\n");
+        let mut words = Words::new(&script);
+        let mut unread = Vec::new();
+        let (mut depth, mut is_chained, mut is_argument) = (0_u32, false, false);
+        while let Some(token) = words.next(&|name| self.get(name)) {
+            match token {
+                Token::End => (is_chained, is_argument) = (false, false),
+                Token::Condition => (is_chained, is_argument) = (true, false),
+                Token::Word(word) => match word.as_str() {
+                    "{" => (depth, is_argument) = (depth + 1, false),
+                    _ if is_argument => unread.extend(stray_option(&word)),
+                    "if" | "case" | "for" | "while" | "until" => depth += 1,
+                    "fi" | "esac" | "done" | "}" => depth = depth.saturating_sub(1),
+                    "" | "then" | "else" | "do" | "export" | "declare" | "readonly" | "-x" => {}
+                    "." | "source" | "eval" | "unset" => {
+                        unread.push(format!("\"{word}\" is not run, so it changes no -D option"));
+                        is_argument = true;
+                    }
+                    _ if self.assign(&word, depth == 0 && !is_chained) => {}
+                    _ => {
+                        unread.extend(stray_option(&word));
+                        is_argument = true;
+                    }
+                },
+            }
+        }
+        unread.extend(FLAGS.into_iter().filter(|name| self.has_gap(name)).map(|name| {
+            format!("a part of {name} comes from a command or an unset variable, and is ignored")
+        }));
+        unread
+    }
+
+    /// Whether the word is an assignment.
+    fn assign(&mut self, word: &str, is_certain: bool) -> bool {
+        let Some((left, value)) = word.split_once('=') else { return false };
+        let name = left.strip_suffix('+').unwrap_or(left);
+        if name.is_empty() || !name.chars().all(is_of_name) {
+            return false;
+        }
+        let old = self.get(name).unwrap_or_default();
+        let new = if name == left { value.to_owned() } else { format!("{old}{value}") };
+        let new = match new.len() {
+            VALUE_MAX.. => String::from(UNKNOWN),
+            _ if is_certain => new,
+            _ => either(&old, &new),
+        };
+        self.variables.insert(name.to_owned(), new);
+        true
+    }
+
+    fn get(&self, name: &str) -> Option<String> {
+        self.variables.get(name).cloned().or_else(|| FLAGS.contains(&name).then(String::new))
+    }
+
+    fn has_gap(&self, name: &str) -> bool {
+        let flags = self.get(name).unwrap_or_default();
+        flags.split_whitespace().any(|word| word.starts_with(UNKNOWN))
+    }
+
+    /// As in `zkServer.sh`, the flags are split at blanks, whatever quotes they hold.
+    fn options(&self) -> Vec<JavaOption> {
+        let flags = FLAGS.iter().filter_map(|name| self.variables.get(*name));
+        let words = flags.flat_map(|flags| flags.split_whitespace());
+        words.filter_map(option).collect()
+    }
+}
+
+fn option(word: &str) -> Option<JavaOption> {
+    let option = word.strip_prefix("-D")?;
+    let (name, value) = option.split_once('=').unwrap_or((option, ""));
+    let value = (!option.contains(UNKNOWN)).then(|| value.to_owned());
+    Some(JavaOption { name: name.replace(UNKNOWN, ""), value })
+}
+
+/// As behind an assignment whose quotes were forgotten.
+fn stray_option(word: &str) -> Option<String> {
+    let name = word.split_whitespace().find_map(option)?.name;
+    Some(format!("-D{name} is in no assignment, and is ignored"))
+}
+
+/// One of two values: the words that only one of them has are not known.
+fn either(old: &str, new: &str) -> String {
+    let has = |value: &str, word: &str| value.split_whitespace().any(|other| other == word);
+    let added = new.split_whitespace().filter(|word| !has(old, word));
+    let marked = old.split_whitespace().chain(added).map(|word| {
+        if has(old, word) && has(new, word) { word.to_owned() } else { format!("{word}{UNKNOWN}") }
+    });
+    marked.collect::<Vec<_>>().join(" ")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// The options, with `?` for a value that is not known, and the warnings.
+    fn read(script: &str) -> (String, Vec<String>) {
+        let mut shell = Shell::default();
+        let unread = shell.read(script);
+        let text = |it: &JavaOption| format!("{}={}", it.name, it.value.as_deref().unwrap_or("?"));
+        (shell.options().iter().map(text).collect::<Vec<_>>().join(" "), unread)
+    }
+
+    #[test]
+    fn assignments_give_what_a_shell_would() {
+        let cases = [
+            ("export JVMFLAGS=\"-Xmx1g -Da=1 $JVMFLAGS\" # -Db=2, isn't it", "a=1"),
+            ("JVMFLAGS=-Da=2; SERVER_JVMFLAGS='-Da=$x -Db'", "a=$x b= a=2"),
+            ("JVMFLAGS=\"-Da=1 \\\r\n  -Db=x#y=\r\n -Dc=*\"\r\n", "a=1 b=x#y= c=*"),
+            ("D=/etc\nJVMFLAGS=-Da=${D}/j\nJVMFLAGS+=\" -Db=${N:-7}\\$\"", "a=/etc/j b=7$"),
+            ("JVMFLAGS=-Da=1\nJVMFLAGS=-Db=2\n#JVMFLAGS=-Dc=3\nexport JVMFLAGS", "b=2"),
+            ("CLIENT_JVMFLAGS=-Da=1\necho JVMFLAGS=-Db=2", ""),
+        ];
+        for (script, options) in cases {
+            assert_eq!(read(script), (options.into(), vec![]), "{script}");
+        }
+    }
+
+    #[test]
+    fn what_only_running_would_tell_is_not_guessed() {
+        let cases = [
+            ("JVMFLAGS=\"-Da=$(cat \"$(pwd)/x\") -Db=`id -u` -Dc=$N -Dd=1\"", "a=? b=? c=? d=1"),
+            ("JVMFLAGS=-Da=1\nif [ -f x ]; then JVMFLAGS+=' -Db=2'; fi", "a=1 b=?"),
+            ("[ -f x ] &&\n JVMFLAGS=-Da=1\nJVMFLAGS+=' -Db=2'", "a=? b=2"),
+            ("case $H in a|b) V=1;; esac\nf() { W=1; }\nJVMFLAGS=\"-Da=$V -Db=$W\"", "a=? b=?"),
+        ];
+        for (script, options) in cases {
+            assert_eq!(read(script).0, options, "{script}");
+        }
+        let doubling = format!("JVMFLAGS=x\n{}", "JVMFLAGS+=$JVMFLAGS\n".repeat(99));
+        let named = [
+            (". /etc/default/zookeeper", "\".\" is not run"),
+            ("JVMFLAGS=-Xmx1g -Da=1", "-Da is in no assignment"),
+            ("JVMFLAGS=$(cat flags)", "a part of JVMFLAGS"),
+            (&doubling, "a part of JVMFLAGS"),
+        ];
+        for (script, warning) in named {
+            assert!(read(script).1[0].starts_with(warning), "{script}");
+        }
+    }
+}

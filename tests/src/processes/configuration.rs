@@ -1,0 +1,128 @@
+//! A server on the files that operators have: as their editors saved them, with Java's options
+//! beside them.
+
+use std::fs;
+use std::process::Command;
+use std::time::Duration;
+
+use super::clients::kazoo;
+use super::control::Standalone;
+use super::ensemble::{Ensemble, SERVING_FOR};
+use super::tools::{finish, four_letter, mode, run_to_failure, wait_for, zablab};
+
+const FOR: Duration = Duration::from_secs(60);
+
+fn ask(port: u16, commands: &str) -> String {
+    let mut cli = Command::new(zablab());
+    cli.args(["cli", "--server", &format!("127.0.0.1:{port}")]);
+    finish(cli, commands, FOR)
+}
+
+fn utf_16(text: &str) -> Vec<u8> {
+    format!("\u{feff}{text}").encode_utf16().flat_map(u16::to_le_bytes).collect()
+}
+
+#[test]
+fn files_in_any_encoding_lose_nothing_in_a_reconfiguration() {
+    let (gbk, comment) = (&b"# \xd0\xc4\xcc\xf8\n"[..], "# 心跳\r\n");
+    let mut ensemble = Ensemble::configured(3, "");
+    let mut saved = Vec::new();
+    for id in ensemble.ids() {
+        ensemble.kill(id);
+        let folder = ensemble.server_folder(id);
+        let text = fs::read_to_string(folder.join("zoo.cfg")).expect("up wrote it");
+        let text = text + "reconfigEnabled=true\nskipACL=yes\n";
+        let (bytes, kept) = match id {
+            1 => ([gbk, text.as_bytes()].concat(), gbk),
+            2 => (utf_16(&format!("{comment}{text}")), comment.as_bytes()),
+            _ => (format!("\u{feff}{comment}{text}").into_bytes(), comment.as_bytes()),
+        };
+        fs::write(folder.join("zoo.cfg"), &bytes).expect("it can be written");
+        fs::write(folder.join("data/myid"), utf_16(&format!("{id}\r\n"))).expect("so can this");
+        saved.push((id, folder, bytes, kept));
+    }
+    ensemble.ids().for_each(|id| ensemble.spawn(id));
+    let change = format!("reconfig -add {}\n", ensemble.member(4, "observer"));
+    assert!(ask(ensemble.port(ensemble.leader()), &change).contains("server.4="));
+    for (id, folder, bytes, kept) in saved {
+        let read = |name| fs::read(folder.join(name)).expect("it is there");
+        let is_new = |text: &Vec<u8>| String::from_utf8_lossy(text).contains("dynamicConfigFile=");
+        let new = wait_for(SERVING_FOR, || Some(read("zoo.cfg")).filter(is_new));
+        assert!(new.expect("it is written anew").starts_with(kept), "server {id}");
+        assert_eq!(read("zoo.cfg.bak"), bytes);
+        ensemble.kill(id);
+        ensemble.serve(id);
+    }
+}
+
+#[test]
+fn options_of_java_come_from_the_environment_and_from_java_env() {
+    let server = Standalone::new("");
+    let script = "export JVMFLAGS=\"$JVMFLAGS -Xmx1g \\\n \
+                  -Dzookeeper.DigestAuthenticationProvider.digestAlg=SHA-256\"\n";
+    fs::write(server.folder.path().join("java.env"), script).expect("the folder takes files");
+    let mut start = Command::new(zablab());
+    start.arg("start").arg(server.config());
+    start.env("SERVER_JVMFLAGS", "-Dzookeeper.4lw.commands.whitelist=ruok");
+    start.env("JVMFLAGS", "-Dzookeeper.extendedTypesEnabled=true");
+    finish(start, "", FOR);
+    assert_eq!(four_letter(server.port, "ruok").as_deref(), Some("imok"));
+    assert!(mode(server.port).is_some(), "srvr needs no place in the list");
+    let commands = "addauth digest bob:secret\ncreate -t 60000 /a x auth::cdrwa\ngetAcl /a\n";
+    let said = ask(server.port, commands);
+    assert!(said.contains("bob:huAluaVu3uER4LIpielGv9Qqk5x3YVDr6I2R/mXf2wE="), "{said}");
+}
+
+#[test]
+fn two_names_of_one_host_agree_and_a_refusal_has_its_warnings() {
+    let server = Standalone::new("");
+    let text = fs::read_to_string(server.config()).expect("it is there");
+    let write = |text: String| fs::write(server.config(), text).expect("it can be written");
+    let refusal = |text| {
+        write(text);
+        run_to_failure(Command::new(zablab()).arg("serve").arg(server.config()), FOR)
+    };
+    let said = refusal(text.replace("dataDir", "datadir"));
+    assert!(said.contains("dataDir is missing\n  warning: line 2: datadir "), "{said}");
+    let by_name = text.replace("127.0.0.1", "localhost");
+    let with_line = |host| format!("{by_name}server.1=localhost:1:2;{host}:{}\n", server.port);
+    assert!(refusal(with_line("127.0.0.2")).contains("clientPort says localhost"));
+    write(with_line("127.0.0.1"));
+    server.expect("start", 0);
+}
+
+#[test]
+fn a_standalone_server_needs_nothing_that_only_an_ensemble_does() {
+    let server = Standalone::new("initLimit=0\nsyncLimit=0\n");
+    let folder = server.folder.path().join("data/version-2");
+    fs::create_dir(&folder).expect("it is new");
+    fs::write(folder.join("acceptedEpoch"), "").expect("the folder takes files");
+    server.expect("start", 0);
+    assert!(ask(server.port, "create /a 1\nget /a\n").ends_with("1\n"));
+}
+
+#[test]
+fn the_audit_log_says_who_changed_what() {
+    let server = Standalone::new("audit.enable=true\n");
+    server.expect("start", 0);
+    kazoo("audit.py", &[&format!("127.0.0.1:{}", server.port)], FOR);
+    server.expect("stop", 0);
+    let log = fs::read_to_string(server.folder.path().join("data/zookeeper_audit.log"));
+    let log = log.expect("it is beside the server's own");
+    let expected = [
+        "serverStart result=success",
+        "create znode=/a znode_type=persistent result=success",
+        "setData znode=/a result=success",
+        "create znode=/a/e0000000000 znode_type=ephemeral_sequential result=success",
+        "create znode=/b znode_type=persistent result=success",
+        "delete znode=/b result=success",
+        "multiOperation result=failure",
+        "setAcl znode=/a acl=world:anyone:r result=success",
+        "setData znode=/a result=failure",
+        "ephemeralZNodeDeletionOnSessionCloseOrExpire znode=/a/e0000000000 result=success",
+        "serverStop result=invoked",
+    ];
+    let what = log.lines().filter_map(|line| Some(line.split_once("\toperation=")?.1));
+    assert_eq!(what.collect::<Vec<_>>(), expected.map(|line| line.replace(' ', "\t")));
+    assert_eq!(log.matches("\tuser=bob,127.0.0.1\tip=127.0.0.1\t").count(), 8, "{log}");
+}
