@@ -20,6 +20,7 @@ pub mod policy;
 pub mod prng;
 pub mod process;
 pub mod quorum;
+pub mod quorum_auth;
 mod recent;
 pub mod recipes;
 pub mod request;

@@ -26,6 +26,7 @@ const RULES: Rules = Rules {
     names_x509: true,
     reconfig: false,
     lone_voter: false,
+    multi_address: false,
 };
 
 fn vector(name: &str) -> PathBuf {

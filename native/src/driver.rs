@@ -7,14 +7,13 @@
 use std::collections::{BTreeMap, HashMap};
 use std::io::{self, Write};
 use std::sync::Arc;
-use std::sync::atomic::AtomicU64;
 use std::time::{Duration, Instant, SystemTime, UNIX_EPOCH};
 
 use bytes::Bytes;
 use tokio::runtime::Handle;
 use tokio::task::{AbortHandle, JoinSet};
 use tracing::{Level, warn};
-use zablab_core::config::{HostPort, PlainPort, ServerConfig, Tls};
+use zablab_core::config::{HostPort, ServerConfig};
 use zablab_core::endpoint::Endpoint;
 use zablab_core::process::{Effect, Input, Out, PortKind, Process};
 use zablab_core::storage::snapshot::encode_snap_stream;
@@ -27,7 +26,7 @@ use crate::admin::{Counters, Status};
 use crate::inbox::{Event, Events, Inbox};
 use crate::journal::Journal;
 use crate::logging::AuditLog;
-use crate::net::{self, Acceptor, Around, Callers, Connection, Door, Flushed};
+use crate::net::{Around, Connection, Flushed, Network};
 use crate::storage::{Job, LogThread};
 
 /// What the core thread is made of.
@@ -57,11 +56,7 @@ pub struct Driver {
     closed_ports: usize,
     /// Whether a line is still to be printed once all are open.
     announces: bool,
-    /// Whom there is room for.
-    callers: Arc<Callers>,
-    /// How clients are served with TLS.
-    secure: Option<(Tls, Arc<Acceptor>)>,
-    conn_names: Arc<AtomicU64>,
+    network: Network,
     leading_since: Option<Mono>,
     /// What `stmk` has set; nothing is traced by it.
     trace_mask: i64,
@@ -87,8 +82,8 @@ impl Driver {
     /// Everything in its place; nothing happens before [`Driver::run`].
     pub fn new(
         endpoint: Endpoint,
-        (config, acceptor): (Arc<ServerConfig>, Option<Acceptor>),
-        callers: Arc<Callers>,
+        config: Arc<ServerConfig>,
+        network: Network,
         counters: Arc<Counters>,
         runtime: Handle,
         queue: (Inbox, Events),
@@ -105,8 +100,7 @@ impl Driver {
             audit: None,
             now: clock.now(),
             clock,
-            callers,
-            secure: config.tls.clone().zip(acceptor.map(Arc::new)),
+            network,
             config,
             counters,
             runtime,
@@ -120,7 +114,6 @@ impl Driver {
             listeners: BTreeMap::new(),
             closed_ports: 0,
             announces: false,
-            conn_names: Arc::new(AtomicU64::new(1)),
             leading_since: None,
             trace_mask: four_letter::TRACE_MASK,
             ended: None,
@@ -296,7 +289,8 @@ impl Driver {
             Effect::PauseReads { conn } => self.set_reading(conn, false),
             Effect::ResumeReads { conn } => self.set_reading(conn, true),
             Effect::Connect { conn, port, addr } => {
-                let task = net::connect(conn, port, addr, self.inbox.clone());
+                let call = self.network.call(port, addr, self.endpoint.membership());
+                let task = call.run(conn, self.inbox.clone());
                 let opening = self.runtime.spawn(task).abort_handle();
                 self.connections.insert(conn, Slot::Opening(opening));
             }
@@ -313,29 +307,11 @@ impl Driver {
         }
     }
 
-    /// Opens a port; for clients, with TLS as the configuration has it, or both with and without.
     fn listen(&mut self, port: PortKind, addr: HostPort) {
-        let mut doors = Vec::new();
-        match (port, &self.secure) {
-            (PortKind::Client, Some((tls, acceptor))) => {
-                let acceptor = || Arc::clone(acceptor);
-                match tls.plain {
-                    PlainPort::None => {}
-                    PlainPort::Plain => doors.push((addr, Door::Plain)),
-                    PlainPort::Unified => doors.push((addr, Door::Either(acceptor()))),
-                }
-                doors.extend(tls.addr.clone().map(|addr| (addr, Door::Secure(acceptor()))));
-            }
-            (PortKind::Client | PortKind::Quorum | PortKind::Election, _) => {
-                doors.push((addr, Door::Plain));
-            }
-        }
         let mut tasks = JoinSet::new();
-        self.closed_ports += doors.len();
-        for (addr, door) in doors {
-            let (callers, names) = (Arc::clone(&self.callers), Arc::clone(&self.conn_names));
-            let accepts = net::listen(port, addr, door, callers, names, self.inbox.clone());
-            tasks.spawn_on(accepts, &self.runtime);
+        for listener in self.network.listeners(port, addr, self.endpoint.membership()) {
+            self.closed_ports += 1;
+            tasks.spawn_on(listener.run(self.inbox.clone()), &self.runtime);
         }
         self.listeners.insert(port, tasks);
     }

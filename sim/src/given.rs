@@ -313,6 +313,7 @@ pub fn entry_of(sid: ServerId, role: PeerRole) -> ServerEntry {
     ServerEntry {
         quorum: address(sid, PortKind::Quorum),
         election: address(sid, PortKind::Election),
+        more: Vec::new(),
         role,
         client: Some(address(sid, PortKind::Client)),
     }

@@ -1,7 +1,6 @@
 //! Server entries and the text of an ensemble, as it stands in `/zookeeper/config`, in
 //! notifications and in NEWLEADER.
 //!
-//! Not here: several addresses for one server, which are refused.
 //! Source: Java's `QuorumPeer.QuorumServer`, `QuorumMaj` and `QuorumHierarchical`.
 
 use alloc::string::{String, ToString};
@@ -91,6 +90,11 @@ impl Ensemble {
         self.servers.get(&sid).is_some_and(|entry| entry.role == PeerRole::Participant)
     }
 
+    /// The first server that has several addresses.
+    pub fn with_several_addresses(&self) -> Option<ServerId> {
+        self.servers.iter().find(|(_, entry)| !entry.more.is_empty()).map(|(sid, _)| *sid)
+    }
+
     /// Takes the property if it belongs to an ensemble, and says whether it did.
     pub(super) fn insert_property(&mut self, property: &Property) -> Result<bool, ConfigError> {
         if let Some(number) = property.key.strip_prefix("group.") {
@@ -103,9 +107,6 @@ impl Ensemble {
         }
         let Some(number) = property.key.strip_prefix("server.") else { return Ok(false) };
         let sid = parse_sid(number).ok_or_else(|| property.no_number(SID_FORM))?;
-        if property.value.contains('|') {
-            return Err(property.unsupported("several addresses for one server"));
-        }
         let entry = ServerEntry::parse(&property.value).map_err(|bad| match bad {
             BadEntry::Form => property.bad(ENTRY_FORM),
             BadEntry::Number => property.no_number(ENTRY_FORM),
@@ -117,13 +118,13 @@ impl Ensemble {
         Ok(true)
     }
 
-    /// Every voter in one group, and nobody else; some weight at all.
+    /// Every voter in one group; some weight at all. Who does not vote counts for nothing; as in
+    /// Java, a group may name him only if he is given a weight.
     pub(super) fn check_hierarchy(&self) -> Result<(), ConfigError> {
         let Some(Hierarchy { groups, weights }) = &self.hierarchy else { return Ok(()) };
-        let named = groups.keys().map(|sid| ("group", *sid));
-        let mut named = named.chain(weights.keys().map(|sid| ("weight", *sid)));
-        if let Some((key, sid)) = named.find(|(_, sid)| !self.is_voter(*sid)) {
-            return Err(ConfigError::NoVoter { key, sid });
+        let is_stray = |sid: &&ServerId| !self.is_voter(**sid) && !weights.contains_key(*sid);
+        if let Some(&sid) = groups.keys().find(is_stray) {
+            return Err(ConfigError::NoVoter { sid });
         }
         if let Some(sid) = self.voters().find(|sid| !groups.contains_key(sid)) {
             return Err(ConfigError::NotInGroup { sid });
@@ -185,7 +186,11 @@ impl fmt::Display for ServerEntry {
             PeerRole::Participant => "participant",
             PeerRole::Observer => "observer",
         };
-        write!(f, "{}:{}:{role}", self.quorum, self.election.port)?;
+        write!(f, "{}:{}", self.quorum, self.election.port)?;
+        for (quorum, election) in &self.more {
+            write!(f, "|{}:{}", quorum, election.port)?;
+        }
+        write!(f, ":{role}")?;
         match &self.client {
             Some(client) => write!(f, ";{client}"),
             None => Ok(()),
@@ -256,21 +261,51 @@ impl ServerEntry {
             [server, client] => (server, Some(parse_client(client)?)),
             _ => return Err(BadEntry::Form),
         };
-        let (host, quorum, election, role) = match parts(server)?[..] {
-            [host, quorum, election] => (host, quorum, election, PeerRole::Participant),
-            [host, quorum, election, role] => {
-                let role = parse_role(role.trim()).ok_or(BadEntry::Form)?;
-                (host, quorum, election, role)
-            }
-            _ => return Err(BadEntry::Form),
-        };
-        let (quorum, election) = (host_port(host, quorum)?, host_port(host, election)?);
-        if quorum == election {
-            Err(BadEntry::Form)
-        } else {
-            Ok(ServerEntry { quorum, election, role, client })
+        let mut all: Vec<(HostPort, HostPort)> = Vec::new();
+        let mut role = None;
+        for address in split(server, '|') {
+            let ports = parse_address(address, &mut role)?;
+            // By host, as Java writes them: a line is the same one when it comes back from there.
+            let place = all.iter().take_while(|(other, _)| other.host <= ports.0.host).count();
+            all.insert(place, ports);
         }
+        if all.is_empty() {
+            return Err(BadEntry::Form);
+        }
+        let (quorum, election) = all.remove(0);
+        let role = role.unwrap_or(PeerRole::Participant);
+        Ok(ServerEntry { quorum, election, more: all, role, client })
     }
+
+    /// Its quorum port at each of its addresses.
+    pub fn quorum_addrs(&self) -> impl Iterator<Item = &HostPort> {
+        core::iter::once(&self.quorum).chain(self.more.iter().map(|(quorum, _)| quorum))
+    }
+
+    /// Its election port at each of its addresses.
+    pub fn election_addrs(&self) -> impl Iterator<Item = &HostPort> {
+        core::iter::once(&self.election).chain(self.more.iter().map(|(_, election)| election))
+    }
+}
+
+/// `host:port:port[:role]`. All addresses of a server that name a role name the same one.
+fn parse_address(
+    text: &str,
+    role: &mut Option<PeerRole>,
+) -> Result<(HostPort, HostPort), BadEntry> {
+    let (host, quorum, election) = match parts(text)?[..] {
+        [host, quorum, election] => (host, quorum, election),
+        [host, quorum, election, word] => {
+            let named = parse_role(word.trim()).ok_or(BadEntry::Form)?;
+            if *role.get_or_insert(named) != named {
+                return Err(BadEntry::Form);
+            }
+            (host, quorum, election)
+        }
+        _ => return Err(BadEntry::Form),
+    };
+    let (quorum, election) = (host_port(host, quorum)?, host_port(host, election)?);
+    if quorum == election { Err(BadEntry::Form) } else { Ok((quorum, election)) }
 }
 
 fn parse_client(text: &str) -> Result<HostPort, BadEntry> {
@@ -380,6 +415,9 @@ mod tests {
             "[::1:1:2",
             "::1:1:2",
             "a b:1:2",
+            "|",
+            "a:1:2|b",
+            "a:1:2:observer|b:1:2:participant",
         ];
         for entry in entries {
             let text = format!("# first\nserver.1={entry}");
@@ -405,9 +443,21 @@ mod tests {
     }
 
     #[test]
-    fn several_addresses_are_refused() {
-        let error = Ensemble::parse("server.1=a:1:2|b:1:2").expect_err("not supported");
-        assert!(matches!(error, ConfigError::Unsupported { line: 1, .. }));
+    fn several_addresses_are_written_as_java_does() {
+        let ensemble = Ensemble::parse("server.1=b:3:4:observer|[::1]:5:6|a:1:2;7");
+        let ensemble = ensemble.expect("it is well formed");
+        let text = "server.1=[::1]:5:6|a:1:2|b:3:4:observer;0.0.0.0:7\nversion=0";
+        assert_eq!(ensemble.to_text(), text);
+        assert_eq!(Ensemble::parse(text), Ok(ensemble));
+    }
+
+    #[test]
+    fn the_weight_of_who_does_not_vote_counts_for_nothing() {
+        let servers = "server.1=h:1:2\nserver.2=h:1:2\nserver.3=h:1:2:observer\n";
+        let quorums = |lines| Ensemble::parse(&format!("{servers}{lines}")).expect(lines).quorums();
+        for lines in ["group.1=1:2\nweight.3=5\nweight.9=1", "group.1=1:2:3\nweight.3=0"] {
+            assert_eq!(quorums(lines), quorums("group.1=1:2"), "{lines}");
+        }
     }
 
     #[test]
@@ -445,7 +495,6 @@ mod tests {
         assert_eq!(refused("group.1=1"), "server.2 votes and is in no group");
         let no_voter = "which is not a voter of this ensemble";
         assert_eq!(refused("group.1=1:2:3"), format!("group names 3, {no_voter}"));
-        assert_eq!(refused("group.1=1:2\nweight.9=1"), format!("weight names 9, {no_voter}"));
         assert_eq!(refused("group.1=1:2\nweight.1=0\nweight.2=0"), "every voter has weight 0");
         for line in ["group.1=1:2\ngroup.2=2", "group.1=", "group.x=1:2", "weight.1=-1"] {
             assert!(refused(line).contains("expected"), "{line}");
@@ -474,7 +523,7 @@ mod tests {
             (any_host_port(), 1u16..).prop_filter("two ports", |(at, port)| at.port != *port);
         (ports, role, client).prop_map(|((quorum, port), role, client)| {
             let election = HostPort { host: quorum.host.clone(), port };
-            ServerEntry { quorum, election, role, client }
+            ServerEntry { quorum, election, more: Vec::new(), role, client }
         })
     }
 

@@ -1,4 +1,5 @@
-//! The users of a JAAS file: what `DigestLoginModule` of a section lists as `user_NAME`.
+//! The credentials in a JAAS file: the users that `DigestLoginModule` of a section lists as
+//! `user_NAME`, and the `username` and `password` of who calls.
 //!
 //! Only that login module is known; a section that asks for another one, such as Kerberos, is
 //! refused. Source: Java's `ConfigFile` (the format), ZooKeeper's `DigestLoginModule`.
@@ -36,6 +37,15 @@ impl fmt::Debug for Password {
     }
 }
 
+/// As whom somebody calls.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Login {
+    /// The user.
+    pub username: String,
+    /// His password.
+    pub password: Password,
+}
+
 /// A word of the file, or one of its signs.
 #[derive(Clone, PartialEq, Eq, Debug)]
 enum Token {
@@ -54,15 +64,35 @@ struct Tokens<'a> {
 /// # Errors
 /// Where the text is no JAAS file, or the section is missing or asks for another login module.
 pub fn users(text: &str, section: &str) -> Result<SortedMap<String, Password>, ConfigError> {
+    let user = |(name, value): (String, String)| {
+        Some((String::from(name.strip_prefix(USER)?), Password(value)))
+    };
+    Ok(options(text, section)?.into_iter().filter_map(user).collect())
+}
+
+/// As whom a section logs in.
+///
+/// # Errors
+/// As [`users`], and where it lacks the name or the password.
+pub fn login(text: &str, section: &str) -> Result<Login, ConfigError> {
+    let options = options(text, section)?;
+    let get = |option: &'static str| {
+        let missing = || ConfigError::NoOption { section: String::from(section), option };
+        options.get(option).cloned().ok_or_else(missing)
+    };
+    Ok(Login { username: get("username")?, password: Password(get("password")?) })
+}
+
+fn options(text: &str, section: &str) -> Result<SortedMap<String, String>, ConfigError> {
     let mut tokens = Tokens { rest: text, line: 1 };
     let mut found = None;
     while let Some(token) = tokens.next()? {
         let Token::Word(name) = token else { return Err(tokens.wrong("the name of a section")) };
         tokens.sign('{')?;
-        let users = login_modules(&mut tokens, name == section)?;
+        let options = login_modules(&mut tokens, name == section)?;
         tokens.sign(';')?;
         if name == section {
-            found = Some(users);
+            found = Some(options);
         }
     }
     found.ok_or_else(|| ConfigError::NoSection { section: String::from(section) })
@@ -72,11 +102,11 @@ pub fn users(text: &str, section: &str) -> Result<SortedMap<String, Password>, C
 fn login_modules(
     tokens: &mut Tokens<'_>,
     counts: bool,
-) -> Result<SortedMap<String, Password>, ConfigError> {
-    let mut users = SortedMap::new();
+) -> Result<SortedMap<String, String>, ConfigError> {
+    let mut options = SortedMap::new();
     loop {
         let module = match tokens.next()? {
-            Some(Token::Sign('}')) => return Ok(users),
+            Some(Token::Sign('}')) => return Ok(options),
             Some(Token::Word(module)) => module,
             _ => return Err(tokens.wrong("a login module or }")),
         };
@@ -97,11 +127,7 @@ fn login_modules(
             let Some(Token::Word(value)) = tokens.next()? else {
                 return Err(tokens.wrong("the value of an option"));
             };
-            if let Some(user) = name.strip_prefix(USER)
-                && counts
-            {
-                users.insert(String::from(user), Password(value));
-            }
+            options.insert(name, value);
         }
     }
 }

@@ -14,7 +14,9 @@ mod keys;
 mod membership;
 mod proofs;
 mod properties;
+mod quorum_auth;
 mod slips;
+mod sockets;
 mod sources;
 mod storage;
 mod table;
@@ -26,11 +28,13 @@ mod zoo_cfg;
 pub use data_dir::Purging;
 pub use digest_alg::DigestAlg;
 pub use ensemble::BadEntry;
-pub use jaas::Password;
+pub use jaas::{Login, Password};
 pub use membership::Membership;
+pub use quorum_auth::QuorumAuth;
+pub use sockets::{BIND_RETRY_S, LISTEN_BACKLOG, Sockets};
 pub use sources::{JavaOption, Refusal, Sources};
 pub use storage::{FilesConfig, Packing};
-pub use tls::{ClientAuth, PlainPort, Tls, TlsVersion};
+pub use tls::{ClientAuth, PlainPort, QuorumTls, Side, Store, Tls, TlsContext, TlsVersion};
 
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -67,6 +71,8 @@ pub struct ServerEntry {
     pub quorum: HostPort,
     /// Where everybody listens to notifications.
     pub election: HostPort,
+    /// The same two at its other addresses, if it is in several networks.
+    pub more: Vec<(HostPort, HostPort)>,
     /// Whether it votes.
     pub role: PeerRole,
     /// Its client port, if the line names it.
@@ -169,6 +175,8 @@ pub struct Rules {
     pub reconfig: bool,
     /// Whether it may be changed to one with a single voter (`standaloneEnabled=false`).
     pub lone_voter: bool,
+    /// Whether a server may have several addresses (`multiAddress.enabled`).
+    pub multi_address: bool,
 }
 
 /// Which sessions a server serves that only it knows. The whole ensemble must agree.
@@ -343,6 +351,12 @@ pub struct ServerConfig {
     pub jaas: Option<(String, String)>,
     /// How clients are served with TLS, if they are.
     pub tls: Option<Tls>,
+    /// How servers speak TLS with each other, if they do.
+    pub quorum_tls: Option<QuorumTls>,
+    /// How servers prove by SASL who they are, if they do.
+    pub quorum_auth: Option<QuorumAuth>,
+    /// How ports are opened and other servers are called.
+    pub sockets: Sockets,
     /// The four-letter words that are answered.
     pub four_letter_whitelist: Whitelist,
     /// Whether an audit log is written (`audit.enable`).
@@ -445,6 +459,28 @@ pub enum ConfigError {
         /// The section.
         section: String,
     },
+    /// A section of a JAAS file without the credentials that it is for.
+    #[error("the section {section} of the JAAS file has no {option}")]
+    NoOption {
+        /// The section.
+        section: String,
+        /// What is missing.
+        option: &'static str,
+    },
+    /// A switch that is on without what it rests on.
+    #[error("{switch}=true needs {needs}")]
+    Needs {
+        /// Its key.
+        switch: &'static str,
+        /// What is missing.
+        needs: &'static str,
+    },
+    /// A server in several networks, without the switch for that.
+    #[error("server.{sid} has several addresses, which needs multiAddress.enabled=true")]
+    SeveralAddresses {
+        /// The server.
+        sid: ServerId,
+    },
     /// More servers than a configuration may have.
     #[error("more than {max} servers")]
     TooManyServers {
@@ -476,11 +512,9 @@ pub enum ConfigError {
     /// No voter weighs anything, so nobody could ever lead.
     #[error("every voter has weight 0")]
     NoWeight,
-    /// A group or a weight names a server that has no vote.
-    #[error("{key} names {sid}, which is not a voter of this ensemble")]
+    /// A group names a server that has neither a vote nor a weight.
+    #[error("group names {sid}, which is not a voter of this ensemble")]
     NoVoter {
-        /// `group` or `weight`.
-        key: &'static str,
         /// The server.
         sid: ServerId,
     },

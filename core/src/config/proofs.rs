@@ -2,11 +2,12 @@
 //!
 //! Source: Java's `ProviderRegistry`, `AuthenticationHelper`, `ZooKeeperSaslServer`.
 
+use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
 use super::keys::Keys;
-use super::{ConfigError, Proofs};
+use super::{ConfigError, Proofs, ServerConfig, jaas};
 use crate::sorted::SortedSet;
 
 /// The key of the JAAS file, in Java a system property.
@@ -15,6 +16,36 @@ pub(super) const JAAS_FILE: &str = "java.security.auth.login.config";
 pub(super) const SASL_PROVIDER: &str = ".SASLAuthenticationProvider";
 /// The class of an `authProvider.N` that brings certificates; a secure port brings it as well.
 pub(super) const X509_PROVIDER: &str = ".X509AuthenticationProvider";
+
+impl ServerConfig {
+    /// Takes the credentials of SASL, for clients and between servers, from the text of the file
+    /// that [`ServerConfig::jaas`] names.
+    ///
+    /// # Errors
+    /// Where it is no JAAS file, or a section that is needed is missing or asks for another login
+    /// module.
+    pub fn add_users(&mut self, text: &str) -> Result<(), ConfigError> {
+        let Some((_, section)) = &self.jaas else { return Ok(()) };
+        if let Some(auth) = &mut self.quorum_auth {
+            auth.add_credentials(text)?;
+        }
+        let is_owed = self.core.proofs.required_schemes.contains("sasl");
+        match jaas::users(text, section) {
+            Ok(users) => self.core.proofs.sasl_users = Some(users),
+            Err(ConfigError::NoSection { .. }) if !is_owed && self.quorum_auth.is_some() => {}
+            Err(error @ ConfigError::NoSection { .. }) if !is_owed => {
+                self.warnings.push(format!("{error}: no client can prove who it is by SASL"));
+            }
+            Err(error) => return Err(error),
+        }
+        if self.core.proofs.sasl_users.is_some() && !self.core.rules.names_sasl {
+            self.warnings.push(String::from(
+                "no authProvider is SASLAuthenticationProvider: access lists cannot name users of SASL",
+            ));
+        }
+        Ok(())
+    }
+}
 
 impl Keys {
     /// Whether an `authProvider.N` is of this class.

@@ -1,37 +1,25 @@
-//! The keys of TLS: where it is served, with which certificate, and which clients are believed.
+//! The keys of TLS: where it is spoken, with which certificate, and who is believed.
 //!
 //! Here keys become values; the files that they name are the driver's, and so is TLS itself. What
-//! would be unsafe to ignore (revocation, TLS between servers) is refused.
-//! Source: Java's `X509Util`, `ClientX509Util`, `KeyStoreFileType`, `SSLContextAndOptions`.
+//! would be unsafe to ignore, such as revocation, is refused.
+//! Source: Java's `X509Util`, `ClientX509Util`, `QuorumX509Util`, `SSLContextAndOptions`.
 
 use alloc::borrow::ToOwned;
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
+use super::jaas::Password;
 use super::keys::Keys;
 use super::properties::Property;
 use super::{ConfigError, HostPort};
 use crate::sorted::SortedSet;
 
-/// All keys that this module takes begin so, but for the ports.
-const PREFIX: &str = "ssl.";
-/// How stores of Java's own formats become one that is read here.
-const CONVERT_JKS: &str = "JKS is not read; convert it to PEM with \"keytool -importkeystore \
-    -srckeystore STORE.jks -destkeystore STORE.p12 -deststoretype PKCS12\" and then \
-    \"openssl pkcs12 -in STORE.p12 -nodes -out STORE.pem\"";
-const CONVERT_PKCS12: &str = "PKCS12 is not read; convert it to PEM with \
-    \"openssl pkcs12 -in STORE.p12 -nodes -out STORE.pem\"";
-const CONVERT_BCFKS: &str = "BCFKS is not read; convert it to PKCS12 with keytool, and that to PEM \
-    with \"openssl pkcs12 -in STORE.p12 -nodes -out STORE.pem\"";
-/// Switches that are refused if they are on.
-const REFUSED: [(&str, &str); 5] = [
-    ("ssl.crl", "revoked certificates are not looked up"),
-    ("ssl.ocsp", "revoked certificates are not looked up"),
-    ("ssl.allowReverseDnsLookup", "clients are not looked up by name"),
-    ("sslQuorum", "connections between servers are never encrypted"),
-    ("portUnification", "connections between servers are never encrypted"),
-];
+const CONVERT_BCFKS: &str =
+    "BCFKS is not read; convert it with \"keytool -importkeystore -deststoretype PKCS12\"";
+/// Versions that Java knows, and that are too old to be spoken.
+const OLD_VERSIONS: [&str; 4] = ["SSLv2Hello", "SSLv3", "TLSv1", "TLSv1.1"];
+const ALL_VERSIONS: [TlsVersion; 2] = [TlsVersion::V1_2, TlsVersion::V1_3];
 
 /// How clients are served with TLS.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -40,25 +28,72 @@ pub struct Tls {
     pub addr: Option<HostPort>,
     /// What the other client port takes.
     pub plain: PlainPort,
-    /// The PEM file with the server's certificate, those between it and its root, and its key
-    /// (`ssl.keyStore.location`).
-    pub key_store: String,
-    /// Which clients are let in.
+    /// What `ssl.*` says.
+    pub context: TlsContext,
+}
+
+/// How servers speak TLS with each other, on the quorum port and on the election port.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct QuorumTls {
+    /// Whether this server calls others with it (`sslQuorum`).
+    pub calls: bool,
+    /// Whether its ports take plain text as well (`portUnification`).
+    pub is_unified: bool,
+    /// What `ssl.quorum.*` says.
+    pub context: TlsContext,
+}
+
+/// With whom TLS is spoken. Both sides have the same keys, behind a prefix of their own.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Side {
+    /// With clients.
+    Client,
+    /// With other servers.
+    Quorum,
+}
+
+/// All that a handshake depends on.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct TlsContext {
+    /// Whose keys these are.
+    pub side: Side,
+    /// The server's key, its certificate, and those between that and its root (`keyStore`).
+    pub key_store: Store,
+    /// The certificates that are trusted (`trustStore`).
+    pub trust_store: Option<Store>,
+    /// Which callers are let in.
     pub client_auth: ClientAuth,
-    /// Whether a client's certificate must name the address that it comes from
-    /// (`ssl.clientHostnameVerification`).
-    pub checks_address: bool,
-    /// The versions that are spoken, never empty (`ssl.enabledProtocols`).
+    /// Whether the certificate of who is called must name its host (`hostnameVerification`).
+    pub checks_servers: bool,
+    /// The same for that of a caller (`clientHostnameVerification`).
+    pub checks_clients: bool,
+    /// Whether the name that DNS has for an address counts for both (`allowReverseDnsLookup`).
+    pub reverse_lookup: bool,
+    /// The versions that are spoken, never empty (`enabledProtocols`).
     pub versions: SortedSet<TlsVersion>,
     /// The only cipher suites to use, by their names in Java; all that are known unless given
-    /// (`ssl.ciphersuites`).
+    /// (`ciphersuites`).
     pub cipher_suites: Option<Vec<String>>,
+    /// Whether stores are read again when they change (`client.certReload`,
+    /// `sslQuorumReloadCertFiles`).
+    pub reloads: bool,
+}
+
+/// A file of certificates and keys: PEM, JKS or PKCS12, as its content tells.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Store {
+    /// Its path (`location`).
+    pub location: String,
+    /// What opens it; empty unless given (`password`).
+    pub password: Password,
+    /// The file with the password that counts instead (`passwordPath`).
+    pub password_path: Option<String>,
 }
 
 /// What the port without `secure` in its name takes.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum PlainPort {
-    /// There is none: [`super::Config::client_addr`] is the secure one.
+    /// There is none: [`super::Membership::client_addr`] is the secure one.
     None,
     /// Only plain text.
     Plain,
@@ -66,21 +101,15 @@ pub enum PlainPort {
     Unified,
 }
 
-/// What a client's certificate is for (`ssl.clientAuth`).
-#[derive(Clone, PartialEq, Eq, Debug)]
+/// What a caller's certificate is for (`clientAuth`).
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum ClientAuth {
     /// It is not asked for.
     None,
     /// It is asked for; who has none is let in as nobody.
-    Want {
-        /// The PEM file with the roots that are trusted (`ssl.trustStore.location`).
-        trust_store: String,
-    },
+    Want,
     /// Who has none is turned away.
-    Need {
-        /// The PEM file with the roots that are trusted (`ssl.trustStore.location`).
-        trust_store: String,
-    },
+    Need,
 }
 
 /// A version that is spoken; older ones are not.
@@ -92,219 +121,197 @@ pub enum TlsVersion {
     V1_3,
 }
 
+impl Side {
+    /// The whole name of one of its keys.
+    pub fn key(self, name: &str) -> String {
+        format!("{}{name}", self.either("ssl.", "ssl.quorum."))
+    }
+
+    fn either(self, of_client: &'static str, of_quorum: &'static str) -> &'static str {
+        match self {
+            Side::Client => of_client,
+            Side::Quorum => of_quorum,
+        }
+    }
+
+    fn reload_key(self) -> &'static str {
+        self.either("client.certReload", "sslQuorumReloadCertFiles")
+    }
+
+    fn owns(self, key: &str) -> bool {
+        let side = if key.starts_with("ssl.quorum.") { Side::Quorum } else { Side::Client };
+        key == self.reload_key() || (key.starts_with("ssl.") && side == self)
+    }
+}
+
+impl TlsContext {
+    /// The trust store, for who needs one.
+    ///
+    /// # Errors
+    /// None is named.
+    pub fn trusted(&self) -> Result<&Store, ConfigError> {
+        let key = self.side.either("ssl.trustStore.location", "ssl.quorum.trustStore.location");
+        self.trust_store.as_ref().ok_or(ConfigError::Missing { key })
+    }
+}
+
+impl Store {
+    /// One without a password.
+    pub fn at(location: String) -> Store {
+        Store { location, password: Password::new(""), password_path: None }
+    }
+}
+
 impl Keys {
-    /// Everything about TLS; `plain` says whether there is a client port without it.
+    /// TLS towards clients; `plain` says whether there is a client port without it.
     pub(super) fn tls(&mut self, plain: bool) -> Result<Option<Tls>, ConfigError> {
         let addr = self.port_and_address("secureClientPort", "secureClientPortAddress")?;
         let unified = self.boolean("client.portUnification", false)?;
-        self.refuse_switches()?;
         if addr.is_none() && !unified {
-            // Nobody speaks TLS, so nothing of it is read: these keys may be meant for tools.
-            self.properties.retain(|key, _| !key.starts_with(PREFIX));
+            self.without_tls(Side::Client);
             return Ok(None);
         }
-        let client_auth = self.client_auth()?;
-        let key_store = self.store("ssl.keyStore")?;
-        let key_store = key_store.ok_or(ConfigError::Missing { key: "ssl.keyStore.location" })?;
-        let (checks, checks_clients) = (
-            self.boolean("ssl.hostnameVerification", true)?,
-            self.boolean("ssl.clientHostnameVerification", false)?,
-        );
+        let context = self.tls_context(Side::Client)?;
+        if context.client_auth != ClientAuth::None {
+            context.trusted()?;
+        }
         if let Some(provider) = self.take("ssl.authProvider")
             && provider.value != "x509"
         {
             return Err(provider.unsupported("certificates name identities of x509 and no others"));
         }
-        Ok(Some(Tls {
-            addr,
-            plain: match (plain, unified) {
-                (false, _) => PlainPort::None,
-                (true, false) => PlainPort::Plain,
-                (true, true) => PlainPort::Unified,
-            },
-            key_store,
-            client_auth,
-            checks_address: checks && checks_clients,
-            versions: self.tls_versions()?,
-            cipher_suites: self
-                .take("ssl.ciphersuites")
+        let plain = match (plain, unified) {
+            (false, _) => PlainPort::None,
+            (true, false) => PlainPort::Plain,
+            (true, true) => PlainPort::Unified,
+        };
+        Ok(Some(Tls { addr, plain, context }))
+    }
+
+    /// TLS between servers, if there are others.
+    pub(super) fn quorum_tls(
+        &mut self,
+        has_ensemble: bool,
+    ) -> Result<Option<QuorumTls>, ConfigError> {
+        let calls = self.boolean("sslQuorum", false)?;
+        let is_unified = self.boolean("portUnification", false)?;
+        if !(has_ensemble && (calls || is_unified)) {
+            self.without_tls(Side::Quorum);
+            return Ok(None);
+        }
+        let context = self.tls_context(Side::Quorum)?;
+        context.trusted()?;
+        if is_unified {
+            self.warn("portUnification=true: servers without a certificate are let in too".into());
+        }
+        Ok(Some(QuorumTls { calls, is_unified, context }))
+    }
+
+    /// Nobody speaks TLS there, so nothing of it is read: these keys may be meant for tools.
+    fn without_tls(&mut self, side: Side) {
+        self.properties.retain(|key, _| !side.owns(key));
+    }
+
+    /// What the keys of one side say.
+    pub(super) fn tls_context(&mut self, side: Side) -> Result<TlsContext, ConfigError> {
+        self.refuse_missing_checks(side)?;
+        let is_quorum = side == Side::Quorum;
+        let checks_servers = self.boolean(&side.key("hostnameVerification"), true)?;
+        let checks_clients = self.boolean(&side.key("clientHostnameVerification"), is_quorum)?;
+        let key = side.either("ssl.keyStore.location", "ssl.quorum.keyStore.location");
+        let suites = self.filled(&side.key("ciphersuites"));
+        Ok(TlsContext {
+            side,
+            key_store: self.store(&side.key("keyStore"))?.ok_or(ConfigError::Missing { key })?,
+            trust_store: self.store(&side.key("trustStore"))?,
+            client_auth: self.client_auth(side)?,
+            checks_servers,
+            checks_clients: checks_servers && checks_clients,
+            reverse_lookup: self.boolean(&side.key("allowReverseDnsLookup"), is_quorum)?,
+            versions: self.tls_versions(side)?,
+            cipher_suites: suites
                 .map(|given| given.value.split(',').map(|name| name.trim().to_owned()).collect()),
+            reloads: self.boolean(side.reload_key(), false)?,
+        })
+    }
+
+    /// Templates write these keys with an empty value to say nothing.
+    fn filled(&mut self, key: &str) -> Option<Property> {
+        self.take(key).filter(|given| !given.value.is_empty())
+    }
+
+    fn refuse_missing_checks(&mut self, side: Side) -> Result<(), ConfigError> {
+        for name in ["crl", "ocsp"] {
+            if let Some(given) = self.filled(&side.key(name))
+                && !given.value.eq_ignore_ascii_case("false")
+            {
+                return Err(given.unsupported("revoked certificates are not looked up"));
+            }
+        }
+        match self.filled(&side.key("context.supplier.class")) {
+            Some(class) => Err(class.unsupported("no Java class can decide who is trusted")),
+            None => Ok(()),
+        }
+    }
+
+    fn client_auth(&mut self, side: Side) -> Result<ClientAuth, ConfigError> {
+        let Some(given) = self.filled(&side.key("clientAuth")) else { return Ok(ClientAuth::Need) };
+        match given.value.to_ascii_lowercase().as_str() {
+            "none" => Ok(ClientAuth::None),
+            "want" => Ok(ClientAuth::Want),
+            "need" => Ok(ClientAuth::Need),
+            _ => Err(given.bad("need, want or none")),
+        }
+    }
+
+    /// Its type decides nothing: keytool writes PKCS12 into files named `.jks`, and Java reads each
+    /// of the two as the other.
+    fn store(&mut self, name: &str) -> Result<Option<Store>, ConfigError> {
+        let [location, kind, password, path] = ["location", "type", "password", "passwordPath"]
+            .map(|what| self.filled(&format!("{name}.{what}")));
+        let Some(location) = location else { return Ok(None) };
+        match kind {
+            Some(kind) => match kind.value.to_ascii_lowercase().as_str() {
+                "pem" | "jks" | "pkcs12" | "p12" => {}
+                "bcfks" => return Err(kind.unsupported(CONVERT_BCFKS)),
+                _ => return Err(kind.bad("PEM, JKS or PKCS12")),
+            },
+            None if location.value.ends_with(".bcfks") => {
+                return Err(location.unsupported(CONVERT_BCFKS));
+            }
+            None => {}
+        }
+        Ok(Some(Store {
+            location: location.value,
+            password: Password::new(password.as_ref().map_or("", |given| &given.value)),
+            password_path: path.map(|given| given.value),
         }))
     }
 
-    fn refuse_switches(&mut self) -> Result<(), ConfigError> {
-        for (key, why) in REFUSED {
-            if let Some(property) = self.take(key)
-                && !property.value.eq_ignore_ascii_case("false")
-            {
-                return Err(property.unsupported(why));
+    fn tls_versions(&mut self, side: Side) -> Result<SortedSet<TlsVersion>, ConfigError> {
+        let enabled = self.filled(&side.key("enabledProtocols"));
+        let Some(given) = enabled.or(self.filled(&side.key("protocol"))) else {
+            return Ok(SortedSet::from(ALL_VERSIONS));
+        };
+        let wrong = || given.bad("TLSv1.2, TLSv1.3 or both");
+        let mut versions = SortedSet::new();
+        for name in given.value.split(',').map(str::trim).filter(|name| !name.is_empty()) {
+            let is = |known: &str| name.eq_ignore_ascii_case(known);
+            if is("TLSv1.2") {
+                versions.insert(TlsVersion::V1_2);
+            } else if is("TLSv1.3") {
+                versions.insert(TlsVersion::V1_3);
+            } else if is("TLS") || is("SSL") {
+                versions.extend(ALL_VERSIONS);
+            } else if OLD_VERSIONS.into_iter().any(is) {
+                self.warn_of(&given, &format!("names {name}, which is too old and is left out"));
+            } else {
+                return Err(wrong());
             }
         }
-        Ok(())
-    }
-
-    fn client_auth(&mut self) -> Result<ClientAuth, ConfigError> {
-        let given = self.take("ssl.clientAuth").filter(|given| !given.value.is_empty());
-        let word = given.as_ref().map_or("need", |given| given.value.as_str());
-        let word = word.to_ascii_lowercase();
-        let trust_store = self.store("ssl.trustStore")?;
-        let trusted = || trust_store.ok_or(ConfigError::Missing { key: "ssl.trustStore.location" });
-        match (word.as_str(), given) {
-            ("none", _) => Ok(ClientAuth::None),
-            ("want", _) => Ok(ClientAuth::Want { trust_store: trusted()? }),
-            (_, Some(given)) if word != "need" => Err(given.bad("need, want or none")),
-            _ => Ok(ClientAuth::Need { trust_store: trusted()? }),
-        }
-    }
-
-    /// The file of a store, if it is of the one type that is read.
-    fn store(&mut self, name: &str) -> Result<Option<String>, ConfigError> {
-        let key = |what: &str| format!("{name}.{what}");
-        let (location, kind) = (self.take(&key("location")), self.take(&key("type")));
-        for what in ["password", "passwordPath"] {
-            if let Some(Property { key, line, .. }) = self.take(&key(what)) {
-                self.warn(format!(
-                    "line {line}: {key} is not used: PEM is read without a password"
-                ));
-            }
-        }
-        let Some(location) = location.filter(|location| !location.value.is_empty()) else {
-            return Ok(None);
-        };
-        let kind = kind.filter(|kind| !kind.value.is_empty());
-        let (by, word) = match &kind {
-            Some(kind) => (kind, kind.value.to_ascii_lowercase()),
-            None => {
-                let ending = location.value.rsplit_once('.').map_or("", |(_, ending)| ending);
-                (&location, ending.to_owned())
-            }
-        };
-        match word.as_str() {
-            "pem" => Ok(Some(location.value)),
-            "jks" => Err(by.unsupported(CONVERT_JKS)),
-            "p12" | "pkcs12" => Err(by.unsupported(CONVERT_PKCS12)),
-            "bcfks" => Err(by.unsupported(CONVERT_BCFKS)),
-            _ if kind.is_some() => Err(by.bad("PEM")),
-            _ => Err(by.bad("a name that ends in .pem, or the type PEM")),
-        }
-    }
-
-    /// Java speaks the newest version alone unless it is told others; here it is both.
-    fn tls_versions(&mut self) -> Result<SortedSet<TlsVersion>, ConfigError> {
-        let (enabled, only) = (self.take("ssl.enabledProtocols"), self.take("ssl.protocol"));
-        let Some(given) = enabled.or(only) else {
-            return Ok(SortedSet::from([TlsVersion::V1_2, TlsVersion::V1_3]));
-        };
-        let version = |name: &str| match name.trim() {
-            "TLSv1.2" => Ok(TlsVersion::V1_2),
-            "TLSv1.3" => Ok(TlsVersion::V1_3),
-            _ => Err(given.bad("TLSv1.2, TLSv1.3 or both")),
-        };
-        given.value.split(',').map(version).collect()
+        if versions.is_empty() { Err(wrong()) } else { Ok(versions) }
     }
 }
 
 #[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::config::ServerConfig;
-
-    const SECURE: &str = "dataDir=/d\nsecureClientPort=2281\nssl.keyStore.location=/k.pem\n\
-        ssl.trustStore.location=/t.pem\n";
-
-    fn parse(text: &str) -> Result<ServerConfig, String> {
-        ServerConfig::parse(text, None).map_err(|error| error.to_string())
-    }
-
-    fn tls(text: &str) -> Tls {
-        parse(text).expect("the text is accepted").tls.expect("TLS is asked for")
-    }
-
-    #[test]
-    fn a_secure_port_alone_is_where_clients_connect() {
-        let config = parse(SECURE).expect("no other port is needed");
-        assert_eq!(config.membership.client_addr.to_string(), "0.0.0.0:2281");
-        assert!(config.core.rules.names_x509);
-        assert_eq!(config.warnings, Vec::<String>::new());
-        let tls = config.tls.expect("it is asked for");
-        let need = ClientAuth::Need { trust_store: String::from("/t.pem") };
-        assert_eq!((tls.plain, tls.client_auth), (PlainPort::None, need));
-        assert_eq!((tls.key_store.as_str(), tls.checks_address), ("/k.pem", false));
-        assert_eq!(tls.versions.len(), 2);
-    }
-
-    #[test]
-    fn the_keys_are_those_of_java() {
-        let text = "dataDir=/d\nclientPort=1\nsecureClientPort=2\nsecureClientPortAddress=[::1]\n\
-            zookeeper.ssl.keyStore.location=/k\nssl.keyStore.type=pem\nssl.clientAuth=WANT\n\
-            ssl.trustStore.location=/t\nssl.trustStore.type=PEM\nssl.trustStore.password=x\n\
-            zookeeper.client.portUnification=true\nssl.clientHostnameVerification=true\n\
-            ssl.enabledProtocols=TLSv1.3\nssl.ciphersuites=A, B\nssl.authProvider=x509\n\
-            ssl.crl=false\nsslQuorum=false\n\
-            zookeeper.X509AuthenticationProvider.superUser=CN=boss\n";
-        let config = parse(text).expect("all of it is known");
-        let warning =
-            "line 10: ssl.trustStore.password is not used: PEM is read without a password";
-        assert_eq!(config.warnings, [warning]);
-        assert_eq!(config.core.proofs.x509_super.as_deref(), Some("CN=boss"));
-        let tls = config.tls.expect("it is asked for");
-        assert_eq!(tls.addr.map(|addr| addr.to_string()).as_deref(), Some("[::1]:2"));
-        assert_eq!((tls.plain, tls.checks_address), (PlainPort::Unified, true));
-        assert_eq!(tls.client_auth, ClientAuth::Want { trust_store: String::from("/t") });
-        assert_eq!(tls.versions, SortedSet::from([TlsVersion::V1_3]));
-        assert_eq!(tls.cipher_suites, Some(vec![String::from("A"), String::from("B")]));
-        let open = format!("{SECURE}clientPort=1\nssl.clientAuth=none\nssl.protocol=TLSv1.2\n");
-        let open = tls_of_none(&open);
-        assert_eq!((open.client_auth, open.plain), (ClientAuth::None, PlainPort::Plain));
-        assert_eq!(open.versions, SortedSet::from([TlsVersion::V1_2]));
-        let unused = parse("dataDir=/d\nclientPort=1\nssl.keyStore.location=/k.jks\n");
-        let unused = unused.expect("nobody reads it");
-        assert_eq!((unused.tls, unused.warnings), (None, Vec::new()));
-        assert!(!unused.core.rules.names_x509);
-    }
-
-    fn tls_of_none(text: &str) -> Tls {
-        tls(&text.replace("ssl.trustStore.location=/t.pem\n", ""))
-    }
-
-    #[test]
-    fn what_cannot_be_kept_is_refused() {
-        let cases = [
-            ("ssl.crl=true", "line 5: ssl.crl=true: revoked certificates are not looked up"),
-            (
-                "sslQuorum=true",
-                "line 5: sslQuorum=true: connections between servers are never encrypted",
-            ),
-            ("ssl.clientAuth=maybe", "line 5: ssl.clientAuth=maybe: expected need, want or none"),
-            ("ssl.keyStore.type=zip", "line 5: ssl.keyStore.type=zip: expected PEM"),
-            (
-                "ssl.enabledProtocols=SSLv3",
-                "line 5: ssl.enabledProtocols=SSLv3: expected TLSv1.2, TLSv1.3 or both",
-            ),
-            (
-                "ssl.authProvider=own",
-                "line 5: ssl.authProvider=own: certificates name identities of x509 and no others",
-            ),
-            ("secureClientPort=0", "line 5: secureClientPort=0: expected 1 to 65535"),
-        ];
-        for (line, expected) in cases {
-            assert_eq!(parse(&format!("{SECURE}{line}\n")).expect_err(line), expected);
-        }
-        let jks = parse(&SECURE.replace("/k.pem", "/k.jks")).expect_err("it is JKS");
-        assert_eq!(jks, format!("line 3: ssl.keyStore.location=/k.jks: {CONVERT_JKS}"));
-        let p12 =
-            parse(&format!("{SECURE}ssl.trustStore.type=PKCS12\n")).expect_err("it is PKCS12");
-        assert_eq!(p12, format!("line 5: ssl.trustStore.type=PKCS12: {CONVERT_PKCS12}"));
-        let no_ending = parse(&SECURE.replace("/k.pem", "/keys")).expect_err("what is it?");
-        assert_eq!(
-            no_ending,
-            "line 3: ssl.keyStore.location=/keys: expected a name that ends in .pem, or the type PEM"
-        );
-        for key in ["ssl.keyStore.location", "ssl.trustStore.location"] {
-            let without = SECURE.replace(key, "unknown");
-            assert_eq!(parse(&without).expect_err(key), format!("{key} is missing"));
-        }
-        let address = "dataDir=/d\nclientPort=1\nsecureClientPortAddress=::1\n";
-        assert_eq!(parse(address).expect_err("no port"), "secureClientPort is missing");
-    }
-}
+mod tests;

@@ -10,10 +10,10 @@ use alloc::vec::Vec;
 
 use super::client_port::agreed_client_addr;
 use super::ensemble::{parse_role, parse_sid};
-use super::jaas;
 use super::keys::Keys;
 use super::proofs::{JAAS_FILE, SASL_PROVIDER, X509_PROVIDER};
 use super::properties::Property;
+use super::sockets::check_addresses;
 use super::{
     Config, ConfigError, CrossEpoch, Dynamic, ElectionAlg, Ensemble, HostPort, Membership,
     PeerRole, PlainPort, Reaping, Refusal, Rules, ServerConfig, ServerEntry, SessionRules, Sources,
@@ -97,11 +97,8 @@ impl ServerConfig {
         if jaas.is_none() && core.proofs.required_schemes.contains("sasl") {
             keys.warn(format!("{JAAS_FILE} is missing: no client can prove who it is by SASL"));
         }
-        if jaas.is_some() && !core.rules.names_sasl {
-            keys.warn(String::from(
-                "no authProvider is SASLAuthenticationProvider: access lists cannot name users of SASL",
-            ));
-        }
+        let has_ensemble = membership.ensemble.is_some();
+        check_addresses(&membership, rules)?;
         let four_letter_whitelist = keys.whitelist(core.sessions.read_only_mode);
         Ok(ServerConfig {
             membership,
@@ -112,23 +109,15 @@ impl ServerConfig {
             creates_dirs: keys.creates_dirs()?,
             purging: keys.purging()?,
             silence_max_ms,
+            quorum_auth: keys.quorum_auth(has_ensemble, jaas.is_some())?,
             jaas,
             tls,
+            quorum_tls: keys.quorum_tls(has_ensemble)?,
+            sockets: keys.sockets()?,
             four_letter_whitelist,
             audits: keys.boolean("audit.enable", false)?,
             warnings: Vec::new(),
         })
-    }
-
-    /// Takes the users of SASL from the text of the file that [`ServerConfig::jaas`] names.
-    ///
-    /// # Errors
-    /// Where it is no JAAS file, or its section is missing or asks for another login module.
-    pub fn add_users(&mut self, text: &str) -> Result<(), ConfigError> {
-        if let Some((_, section)) = &self.jaas {
-            self.core.proofs.sasl_users = Some(jaas::users(text, section)?);
-        }
-        Ok(())
     }
 
     /// The `dataDir` of a `zoo.cfg`, which says where `myid` is.
@@ -330,6 +319,7 @@ impl Keys {
             enforce_quota: self.boolean("enforceQuota", false)?,
             reconfig: self.boolean("reconfigEnabled", false)?,
             lone_voter: !self.boolean("standaloneEnabled", true)?,
+            multi_address: self.boolean("multiAddress.enabled", false)?,
         })
     }
 

@@ -8,7 +8,7 @@
 use alloc::vec;
 use bytes::Bytes;
 
-use crate::config::{Ensemble, HostPort};
+use crate::config::{Ensemble, HostPort, ServerEntry};
 use crate::limits::SERVERS_MAX;
 use crate::process::{Effect, Out, PortKind};
 use crate::sorted::SortedMap;
@@ -19,7 +19,7 @@ use crate::wire::election::InitialMessage;
 #[derive(Clone, Debug, Hash)]
 pub struct Mesh {
     me: ServerId,
-    my_address: HostPort,
+    greeting: Bytes,
     links: SortedMap<ServerId, Link>,
     /// The versions of the configuration in force and of the next one, as it knows them.
     knows: (u64, Option<u64>),
@@ -59,13 +59,14 @@ impl Mesh {
     /// No connection yet.
     pub fn new(
         me: ServerId,
-        my_address: HostPort,
+        own: &ServerEntry,
         current: &Ensemble,
         next: Option<&Ensemble>,
     ) -> Mesh {
         let others = others(me, current, next).into_iter();
         let links = others.map(|(sid, address)| (sid, Link::new(address.clone()))).collect();
-        Mesh { me, my_address, links, knows: versions(current, next) }
+        let greeting = InitialMessage::of(me, own).encode();
+        Mesh { me, greeting, links, knows: versions(current, next) }
     }
 
     /// The versions of the configurations that it knows.
@@ -77,14 +78,14 @@ impl Mesh {
     /// are cut off, and so are those whose address is another one.
     pub fn reconfigure(
         &mut self,
-        my_address: HostPort,
+        own: &ServerEntry,
         current: &Ensemble,
         next: Option<&Ensemble>,
         next_conn: &mut u64,
         out: &mut Out<Effect>,
     ) {
         self.knows = versions(current, next);
-        self.my_address = my_address;
+        self.greeting = InitialMessage::of(self.me, own).encode();
         let addresses = others(self.me, current, next);
         self.links.retain(|sid, link| {
             let stays = addresses.get(sid).is_some_and(|address| **address == link.address);
@@ -133,8 +134,7 @@ impl Mesh {
             out.push(Effect::Disconnect { conn });
             return;
         };
-        let greeting = InitialMessage::V1 { sid: self.me, address: self.my_address.clone() };
-        let greeting = greeting.encode();
+        let greeting = self.greeting.clone();
         let length = greeting.len() as u64;
         out.push(Effect::Send { conn, parts: vec![greeting] });
         if *sid > self.me {

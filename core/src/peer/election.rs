@@ -45,10 +45,7 @@ impl Carrier {
         let Membership { me, ensemble, next, own, .. } = membership;
         let (Some(ensemble), Some(own)) = (ensemble, own) else { return Carrier::Nothing };
         match config.election {
-            ElectionAlg::Fast => {
-                let address = own.election.clone();
-                Carrier::Mesh(Mesh::new(*me, address, ensemble, next.as_ref()))
-            }
+            ElectionAlg::Fast => Carrier::Mesh(Mesh::new(*me, own, ensemble, next.as_ref())),
             ElectionAlg::Pushing { challenge } => Carrier::Courier(Courier::new(challenge)),
             ElectionAlg::Polling => Carrier::Polls,
         }
@@ -450,7 +447,7 @@ impl Peer {
             && turn.config.rules.reconfig
             && mesh.knows() != (current.version, next.as_ref().map(|next| next.version))
         {
-            mesh.reconfigure(own.election.clone(), current, next.as_ref(), turn.opened, turn.out);
+            mesh.reconfigure(own, current, next.as_ref(), turn.opened, turn.out);
         }
     }
 

@@ -49,6 +49,9 @@ pub fn next_ensemble(
         Some(members) => all_anew(members, rules)?,
         None => changed(current, request)?,
     };
+    if !rules.multi_address && ensemble.with_several_addresses().is_some() {
+        return Err(ErrorCode::BadArguments);
+    }
     ensemble.version = zxid.0;
     let voters = ensemble.voters().count();
     if voters < if rules.lone_voter { 1 } else { 2 } {
@@ -70,7 +73,7 @@ fn all_anew(members: &str, rules: Rules) -> Result<Ensemble, ErrorCode> {
     let ensemble = dynamic::parse_members(&text).map_err(|error| match error {
         ConfigError::NoNumber { .. }
         | ConfigError::BadEscape { .. }
-        | ConfigError::NoVoter { key: "group", .. } => ErrorCode::MarshallingError,
+        | ConfigError::NoVoter { .. } => ErrorCode::MarshallingError,
         _ => ErrorCode::BadArguments,
     })?;
     let voters = ensemble.voters().count();
@@ -163,6 +166,7 @@ mod tests {
     const ON: Rules = Rules {
         reconfig: true,
         lone_voter: false,
+        multi_address: false,
         extended_types: false,
         skip_acl: false,
         enforce_quota: false,

@@ -4,6 +4,10 @@
 //! response to the same challenge. The challenge is Java's, to the byte.
 //! Source: RFC 2831; Java's `DigestMD5Server` with `SaslServerCallbackHandler`.
 
+mod client;
+
+pub use client::Response;
+
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -15,13 +19,19 @@ use md5::{Digest, Md5};
 
 use crate::config::Password;
 use crate::sorted::SortedMap;
+use crate::wire::quorum_auth::TOKEN_LEN_MAX;
 
-/// The realm, and the host in the client's `digest-uri`: what Java's servers and clients say.
-const REALM: &str = "zk-sasl-md5";
-/// The client's `digest-uri`.
-const URI: &str = "zookeeper/zk-sasl-md5";
-/// The longest response that is looked at, in bytes (RFC 2831, section 2.1.2).
-const RESPONSE_LEN_MAX: usize = 4096;
+/// What Java's servers and clients say on the client port.
+const CLIENTS: Service = Service { realm: "zk-sasl-md5", uri: "zookeeper/zk-sasl-md5" };
+
+/// What a proof is for. One for another service is worth nothing.
+#[derive(Clone, Copy, Debug)]
+pub struct Service {
+    /// The realm.
+    pub realm: &'static str,
+    /// The client's `digest-uri`.
+    pub uri: &'static str,
+}
 
 /// Why a client's token is refused.
 #[derive(Clone, PartialEq, Eq, Debug, thiserror::Error)]
@@ -85,16 +95,30 @@ impl Exchange {
         token: &[u8],
         nonce: impl FnOnce() -> String,
     ) -> Result<Step, SaslError> {
+        self.take_for(&CLIENTS, users, token, nonce)
+    }
+
+    /// The same for any service.
+    ///
+    /// # Errors
+    /// As [`Exchange::take`].
+    pub fn take_for(
+        &mut self,
+        service: &Service,
+        users: &SortedMap<String, Password>,
+        token: &[u8],
+        nonce: impl FnOnce() -> String,
+    ) -> Result<Step, SaslError> {
         match core::mem::replace(self, Exchange::Over) {
             Exchange::New if !token.is_empty() => Err(SaslError::InitialResponse),
             Exchange::New => {
-                let nonce = nonce();
+                let (realm, nonce) = (service.realm, nonce());
                 let token =
-                    format!("realm=\"{REALM}\",nonce=\"{nonce}\",charset=utf-8,algorithm=md5-sess");
+                    format!("realm=\"{realm}\",nonce=\"{nonce}\",charset=utf-8,algorithm=md5-sess");
                 *self = Exchange::Challenged { nonce };
                 Ok(Step { token, user: None })
             }
-            Exchange::Challenged { nonce } => judge(users, &nonce, token),
+            Exchange::Challenged { nonce } => judge(service, users, &nonce, token),
             Exchange::Over => Err(SaslError::Over),
         }
     }
@@ -108,6 +132,7 @@ pub fn nonce_of(secret: &[u8; 32], number: u64) -> String {
 }
 
 fn judge(
+    service: &Service,
     users: &SortedMap<String, Password>,
     nonce: &str,
     token: &[u8],
@@ -127,14 +152,14 @@ fn judge(
         Some(charset) if charset == b"utf-8" => true,
         Some(_) => return Err(SaslError::Directive { directive: "charset" }),
     };
-    is("realm", REALM)?;
+    is("realm", service.realm)?;
     is("nonce", nonce)?;
     is("nc", "00000001")?; // each challenge is answered once
     if given.contains_key("qop") {
         is("qop", "auth")?;
     }
     let uri = get("digest-uri")?;
-    if !uri.eq_ignore_ascii_case(URI.as_bytes()) {
+    if !uri.eq_ignore_ascii_case(service.uri.as_bytes()) {
         return Err(SaslError::Directive { directive: "digest-uri" });
     }
     let username = text(get("username")?, utf8)?;
@@ -145,7 +170,7 @@ fn judge(
     let password = users.get(&username).ok_or(SaslError::Refused)?;
     let proof = Proof {
         username: &username,
-        realm: REALM,
+        realm: service.realm,
         password: password.reveal(),
         nonce,
         cnonce: get("cnonce")?,
@@ -227,7 +252,7 @@ fn is_same(one: &[u8], other: &[u8]) -> bool {
 
 /// `name=value`, `name="value"`, with commas between: no name twice.
 fn directives(token: &[u8]) -> Result<SortedMap<String, Vec<u8>>, SaslError> {
-    if token.len() > RESPONSE_LEN_MAX {
+    if token.len() > TOKEN_LEN_MAX {
         return Err(SaslError::Syntax);
     }
     let mut found = SortedMap::new();
@@ -279,6 +304,8 @@ mod tests {
     use super::*;
     use proptest::prelude::*;
 
+    const REALM: &str = CLIENTS.realm;
+    const URI: &str = CLIENTS.uri;
     const NONCE: &str = "OA6MG9tEQGm2hh";
 
     fn users() -> SortedMap<String, Password> {

@@ -317,7 +317,7 @@ impl Turn<'_> {
             self.push(Effect::Unlisten { port: PortKind::Client });
             self.push(Effect::Listen { port: PortKind::Client, addr: client.clone() });
         }
-        if entry.election != own.election {
+        if entry.election != own.election || entry.more != own.more {
             self.push(Effect::Unlisten { port: PortKind::Election });
             let addr = entry.election.clone();
             self.push(Effect::Listen { port: PortKind::Election, addr });

@@ -9,7 +9,7 @@ use bytes::Bytes;
 
 use super::frame::{FrameBuffer, FrameError};
 use super::jute::{JuteError, Reader, Writer};
-use crate::config::HostPort;
+use crate::config::{HostPort, ServerEntry};
 use crate::limits::{ELECTION_ADDR_MAX, NOTIFICATION_MAX};
 use crate::types::{ElectionEpoch, Epoch, ServerId, Zxid};
 
@@ -131,6 +131,18 @@ impl InitialMessage {
     pub const VERSION_1: i64 = -65536;
     /// Version of the greeting with several addresses.
     pub const VERSION_2: i64 = -65535;
+
+    /// That of the server with this line. Servers before 3.6 understand it if it has one address.
+    pub fn of(sid: ServerId, entry: &ServerEntry) -> InitialMessage {
+        if entry.more.is_empty() {
+            return InitialMessage::V1 { sid, address: entry.election.clone() };
+        }
+        let mut addresses = Vec::new();
+        for address in entry.election_addrs() {
+            addresses.push(address.clone());
+        }
+        InitialMessage::V2 { sid, addresses }
+    }
 
     /// Who it is.
     pub fn sid(&self) -> ServerId {

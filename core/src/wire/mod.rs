@@ -45,6 +45,7 @@ mod four_letter;
 pub mod frame;
 pub mod jute;
 pub mod quorum;
+pub mod quorum_auth;
 pub mod records;
 pub mod txn;
 

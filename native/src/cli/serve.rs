@@ -23,7 +23,7 @@ use crate::driver::{Driver, Ended};
 use crate::failure::Failure;
 use crate::inbox::{Event, Inbox, inbox};
 use crate::logging::AuditLog;
-use crate::net::{Acceptor, Callers};
+use crate::net::Network;
 use crate::storage::{self, DataLock, Disk, LogThread, VERSION_FOLDER};
 
 /// Of `dataDir`: a new ensemble begins here, with `db.autocreate=false` too.
@@ -44,8 +44,8 @@ pub fn serve(args: &ServeArgs) -> Result<(), Failure> {
     for warning in &config.warnings {
         warn!("{warning}");
     }
-    let acceptor = config.tls.as_ref().map(Acceptor::load).transpose();
-    let acceptor = acceptor.map_err(|error| config_file::refused(&args.config, error))?;
+    let network = Network::load(&config, descriptors::raise_limit());
+    let network = network.map_err(|error| config_file::refused(&args.config, error))?;
     let (data_dir, log_dir) = (Path::new(&config.data_dir), Path::new(&config.data_log_dir));
     if !config.creates_dirs {
         demand(data_dir)?;
@@ -87,9 +87,8 @@ pub fn serve(args: &ServeArgs) -> Result<(), Failure> {
         stop_with_parent(inbox.clone());
     }
     let handle = runtime.handle().clone();
-    let config = (Arc::new(config), acceptor);
-    let callers = Callers::new(descriptors::raise_limit());
-    let driver = Driver::new(endpoint, config, callers, counters, handle, (inbox, events), log);
+    let config = Arc::new(config);
+    let driver = Driver::new(endpoint, config, network, counters, handle, (inbox, events), log);
     let driver = if args.announce { driver.announcing() } else { driver };
     let driver = driver.auditing(audit);
     let core_thread = thread::Builder::new().name("core".into()).spawn(move || driver.run());

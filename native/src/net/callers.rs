@@ -11,7 +11,7 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
-use tokio::sync::Notify;
+use tokio::sync::{Notify, OwnedSemaphorePermit};
 use tokio::time::{Instant, sleep_until};
 use zablab_core::process::PortKind;
 
@@ -64,6 +64,8 @@ pub struct Place {
     number: u64,
     leaves: Arc<Notify>,
     is_known: AtomicBool,
+    /// That of a port with a limit of its own.
+    permit: Option<OwnedSemaphorePermit>,
 }
 
 impl Callers {
@@ -82,7 +84,7 @@ impl Callers {
     pub fn admit(self: &Arc<Self>, port: PortKind, address: IpAddr) -> Option<Place> {
         let (number, leaves) = self.hall(port).admit(address, Instant::now())?;
         let (callers, is_known) = (Arc::clone(self), AtomicBool::new(false));
-        Some(Place { callers, port, address, number, leaves, is_known })
+        Some(Place { callers, port, address, number, leaves, is_known, permit: None })
     }
 
     fn hall(&self, port: PortKind) -> MutexGuard<'_, Hall> {
@@ -143,6 +145,12 @@ impl Hall {
 }
 
 impl Place {
+    /// The same, and this permit is free again with it.
+    pub fn with(mut self, permit: Option<OwnedSemaphorePermit>) -> Place {
+        self.permit = permit;
+        self
+    }
+
     /// The core knows who he is: he may stay.
     pub fn set_known(&self) {
         let mut hall = self.callers.hall(self.port);

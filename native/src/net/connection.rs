@@ -22,6 +22,7 @@ use zablab_core::limits::{CLIENT_QUEUE_BYTES_MAX, LEARNER_QUEUE_BYTES_MAX};
 use zablab_core::process::{Input, PortKind};
 use zablab_core::types::ConnId;
 
+use super::stream::Prelude;
 use super::{FLUSH_FOR, GREETING_FOR, LINGER_FOR, PATIENCE, READ_CHUNK_MAX, Stream};
 use crate::admin::Counters;
 use crate::inbox::{Event, Inbox};
@@ -55,6 +56,8 @@ pub struct Connection {
     progress: Arc<Progress>,
     pending: VecDeque<Bytes>,
     queued: u64,
+    /// Whether the next message is the greeting that a handshake has sent already.
+    has_greeted: bool,
 }
 
 /// What a flush came to.
@@ -117,10 +120,11 @@ impl Connection {
         around: Around<'_>,
         conn: ConnId,
         port: PortKind,
-        stream: Stream,
+        mut stream: Stream,
         remote: SocketAddr,
     ) -> Connection {
         let Around { runtime, inbox, counters, silence_max } = around;
+        let Prelude { received, has_greeted } = stream.take_prelude();
         let stream = Arc::new(stream);
         let progress = Arc::new(Progress::default());
         let (reading, may_read) = watch::channel(true);
@@ -146,12 +150,13 @@ impl Connection {
             remote,
             stream,
             reading,
-            reader: runtime.spawn(reader.run(counted)),
+            reader: runtime.spawn(reader.run(received, counted)),
             writer: Some(runtime.spawn(writer.run())),
             backlog,
             progress,
             pending: VecDeque::new(),
             queued: 0,
+            has_greeted,
         }
     }
 
@@ -168,6 +173,9 @@ impl Connection {
     /// Queues a message for the next [`Connection::flush`].
     pub fn send(&mut self, parts: Vec<Bytes>) {
         self.queued += parts.iter().map(|part| part.len() as u64).sum::<u64>();
+        if std::mem::take(&mut self.has_greeted) {
+            return self.progress.drained.store(self.queued, Ordering::Relaxed);
+        }
         self.pending.extend(parts.into_iter().filter(|part| !part.is_empty()));
     }
 
@@ -265,7 +273,10 @@ struct Reader {
 }
 
 impl Reader {
-    async fn run(mut self, counters: Option<Arc<Counters>>) {
+    async fn run(mut self, received: Bytes, counters: Option<Arc<Counters>>) {
+        if !received.is_empty() {
+            self.inbox.chunk(self.conn, received).await;
+        }
         if let Err(error) = self.read_all(counters).await {
             debug!("connection {} ended: {error}", self.conn);
         }

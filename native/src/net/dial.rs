@@ -2,33 +2,89 @@
 
 use std::io;
 use std::net::SocketAddr;
+use std::sync::Arc;
 use std::time::Duration;
 
+use socket2::SockRef;
 use tokio::net::TcpStream;
+use tokio::task::JoinSet;
 use tokio::time::timeout;
-use tracing::debug;
-use zablab_core::config::HostPort;
+use tracing::{debug, warn};
+use zablab_core::config::{HostPort, Login};
 use zablab_core::limits::ELECTION_CONNECT_MS;
 use zablab_core::process::{Input, PortKind};
 use zablab_core::types::ConnId;
+use zablab_core::wire::election::InitialMessage;
 
-use super::resolve;
+use super::{Connector, HANDSHAKE_FOR, Stream, resolve, sasl};
 use crate::inbox::{Event, Inbox};
 
-/// Opens a connection; the core hears [`Event::Up`] or [`Input::ConnDown`].
-pub async fn connect(conn: ConnId, port: PortKind, addr: HostPort, inbox: Inbox) {
-    let limit = Duration::from_millis(ELECTION_CONNECT_MS);
-    let opened = match timeout(limit, open(&addr)).await {
-        Ok(opened) => opened,
-        Err(_) => Err(io::ErrorKind::TimedOut.into()),
-    };
-    match opened {
-        Ok((stream, remote)) => {
-            inbox.tell(Event::Up { conn, port, stream: stream.into(), remote });
+/// A call that is to be made.
+#[derive(Debug)]
+pub struct Call {
+    pub(super) port: PortKind,
+    /// All of one server.
+    pub(super) addrs: Vec<HostPort>,
+    /// How long one of them is waited for before the next one is called as well.
+    pub(super) head_start: Duration,
+    pub(super) keep_alive: bool,
+    pub(super) connector: Option<Arc<Connector>>,
+    pub(super) login: Option<Login>,
+    /// What the core says first on this port, which has to come before a login.
+    pub(super) greeting: Option<InitialMessage>,
+}
+
+/// The address that took a call, the socket, and its other side.
+type Answer = (HostPort, TcpStream, SocketAddr);
+
+impl Call {
+    /// Opens a connection; the core hears [`Event::Up`] or [`Input::ConnDown`].
+    pub async fn run(self, conn: ConnId, inbox: Inbox) {
+        let port = self.port;
+        if let Some((addr, socket, remote)) = self.first_answer().await {
+            match self.shake_hands(socket, &addr.host).await {
+                Ok(stream) => return inbox.tell(Event::Up { conn, port, stream, remote }),
+                Err(error) => warn!("the handshake with {addr} ({port:?} port) failed: {error}"),
+            }
         }
+        inbox.tell(Event::Input(Input::ConnDown { conn }));
+    }
+
+    /// A network that is down often swallows a call instead of refusing it, so no address has to
+    /// wait until those before it have failed.
+    async fn first_answer(&self) -> Option<Answer> {
+        let mut calls = JoinSet::new();
+        for addr in &self.addrs {
+            calls.spawn(ring(addr.clone(), self.port));
+            if let Ok(Some(Ok(Some(answer)))) = timeout(self.head_start, calls.join_next()).await {
+                return Some(answer);
+            }
+        }
+        loop {
+            if let Ok(Some(answer)) = calls.join_next().await? {
+                return Some(answer);
+            }
+        }
+    }
+
+    async fn shake_hands(&self, socket: TcpStream, host: &str) -> io::Result<Stream> {
+        SockRef::from(&socket).set_keepalive(self.keep_alive)?;
+        let stream = match &self.connector {
+            Some(connector) => connector.secure(socket, host).await?,
+            None => socket.into(),
+        };
+        let Some(login) = &self.login else { return Ok(stream) };
+        timeout(HANDSHAKE_FOR, sasl::prove(stream, login, self.greeting.as_ref())).await?
+    }
+}
+
+async fn ring(addr: HostPort, port: PortKind) -> Option<Answer> {
+    let opened = timeout(Duration::from_millis(ELECTION_CONNECT_MS), open(&addr)).await;
+    match opened.unwrap_or_else(|elapsed| Err(elapsed.into())) {
+        Ok((socket, remote)) => Some((addr, socket, remote)),
         Err(error) => {
             debug!("cannot connect to {addr} ({port:?} port): {error}");
-            inbox.tell(Event::Input(Input::ConnDown { conn }));
+            None
         }
     }
 }

@@ -4,112 +4,185 @@ use std::io;
 use std::net::{Ipv4Addr, Ipv6Addr, SocketAddr};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
+use std::time::Duration;
 
-use socket2::{Domain, Protocol, Socket, Type};
-use tokio::net::TcpListener;
+use socket2::{Domain, Protocol, SockRef, Socket, Type};
+use tokio::net::{TcpListener, TcpStream};
+use tokio::sync::Semaphore;
+use tokio::task::JoinSet;
 use tokio::time::{Instant, sleep};
 use tracing::{info, warn};
-use zablab_core::config::HostPort;
+use zablab_core::config::{BIND_RETRY_S, HostPort, QuorumAuth};
 use zablab_core::process::PortKind;
 use zablab_core::types::ConnId;
 
-use super::tls::HANDSHAKE_FOR;
 use super::{
-    ACCEPT_PAUSE, BIND_RETRY_FOR, BIND_RETRY_PAUSE, Callers, Door, LISTEN_BACKLOG, Stream, resolve,
+    ACCEPT_PAUSE, BIND_RETRY_PAUSE, Callers, Door, HANDSHAKE_FOR, Place, Stream, resolve, sasl,
 };
 use crate::inbox::{Event, Inbox};
 
-/// Accepts on `addr` until the task is aborted. `callers` says whom there is room for, and `names`
-/// gives each connection the next number once it is through the door.
-///
-/// A port that stays in use is fatal to the server: [`Event::Fatal`] names it.
-pub async fn listen(
-    port: PortKind,
-    addr: HostPort,
-    door: Door,
-    callers: Arc<Callers>,
-    names: Arc<AtomicU64>,
-    inbox: Inbox,
-) {
-    let listener = match bind_with_patience(&addr).await {
-        Ok(listener) => listener,
-        Err(error) => {
-            inbox.tell(Event::Fatal(format!("cannot listen on {addr} ({port:?} port): {error}")));
-            return;
+/// A port that is to be opened.
+#[derive(Debug)]
+pub struct Listener {
+    pub(super) port: PortKind,
+    /// One of them is enough: the network of another one may be down.
+    pub(super) addrs: Vec<HostPort>,
+    /// For how many seconds they are tried; `None` for ever.
+    pub(super) retry_s: Option<u32>,
+    pub(super) backlog: i32,
+    pub(super) keep_alive: bool,
+    /// A permit for each connection, if this port has a limit of its own.
+    pub(super) limit: Option<Arc<Semaphore>>,
+    pub(super) door: Door,
+    pub(super) auth: Option<Arc<QuorumAuth>>,
+    /// Whom there is room for in the whole process.
+    pub(super) callers: Arc<Callers>,
+    /// The number of the next connection that is let in.
+    pub(super) names: Arc<AtomicU64>,
+}
+
+impl Listener {
+    /// Accepts until the task is aborted.
+    ///
+    /// A port that stays closed is fatal to the server: [`Event::Fatal`] names it.
+    pub async fn run(self, inbox: Inbox) {
+        let began = Instant::now();
+        let has_tried_for = |seconds: u32| began.elapsed() >= Duration::from_secs(seconds.into());
+        let (mut closed, mut open) = (self.addrs.clone(), JoinSet::new());
+        let listener = Arc::new(self);
+        let mut has_warned = false;
+        while let Err(why) = listener.open(&mut closed, &mut open, &inbox).await {
+            if open.is_empty() && listener.retry_s.is_some_and(has_tried_for) {
+                return inbox.tell(Event::Fatal(why));
+            }
+            if has_tried_for(BIND_RETRY_S) && !std::mem::replace(&mut has_warned, true) {
+                warn!("{why}; it is tried again");
+            }
+            sleep(BIND_RETRY_PAUSE).await;
         }
-    };
-    let with = if matches!(door, Door::Plain) { "" } else { " with TLS" };
-    info!("listening on {addr} ({port:?} port{with})");
-    inbox.tell(Event::Listening);
-    loop {
-        match listener.accept().await {
-            Ok((stream, remote)) => {
-                if let Err(error) = stream.set_nodelay(true) {
-                    warn!("connection from {remote} ended at once: {error}");
-                    continue;
+        open.join_all().await;
+    }
+
+    /// Tries each address that is still closed, and says why the last one stays so.
+    async fn open(
+        self: &Arc<Self>,
+        closed: &mut Vec<HostPort>,
+        open: &mut JoinSet<()>,
+        inbox: &Inbox,
+    ) -> Result<(), String> {
+        let (port, mut outcome) = (self.port, Ok(()));
+        for addr in std::mem::take(closed) {
+            match bind(&addr, self.backlog).await {
+                Ok(socket) => {
+                    info!("listening on {addr} ({port:?} port{})", self.protection());
+                    if open.is_empty() {
+                        inbox.tell(Event::Listening);
+                    }
+                    open.spawn(Arc::clone(self).accept(socket, addr, inbox.clone()));
                 }
-                let remote = SocketAddr::new(remote.ip().to_canonical(), remote.port());
-                let Some(place) = callers.admit(port, remote.ip()) else {
-                    info!("connection from {remote} is refused: there is no descriptor for it");
-                    continue;
-                };
-                let (names, inbox) = (Arc::clone(&names), inbox.clone());
-                let tell = move |stream: Stream| {
-                    let conn = ConnId(names.fetch_add(1, Ordering::Relaxed));
-                    inbox.tell(Event::Up { conn, port, stream, remote });
-                };
-                if let Door::Plain = door {
-                    tell(Stream::from(stream).at(place));
-                    continue;
+                Err(error) => {
+                    outcome = Err(format!("cannot listen on {addr} ({port:?} port): {error}"));
+                    closed.push(addr);
                 }
-                let door = door.clone();
-                tokio::spawn(async move {
-                    let let_in = tokio::select! {
-                        biased;
-                        let_in = door.let_in(stream, remote.ip()) => let_in,
-                        () = place.is_over(Instant::now() + HANDSHAKE_FOR) => {
-                            Err(io::Error::new(io::ErrorKind::TimedOut, "no handshake in time"))
-                        }
-                    };
-                    match let_in {
-                        Ok(stream) => tell(stream.at(place)),
+            }
+        }
+        outcome
+    }
+
+    fn protection(&self) -> &'static str {
+        match (&self.door, &self.auth) {
+            (Door::Plain, None) => "",
+            (Door::Plain, Some(_)) => " with SASL",
+            (Door::Secure(_) | Door::Either(_), None) => " with TLS",
+            (Door::Secure(_) | Door::Either(_), Some(_)) => " with TLS and SASL",
+        }
+    }
+
+    async fn accept(self: Arc<Self>, listener: TcpListener, addr: HostPort, inbox: Inbox) {
+        loop {
+            match listener.accept().await {
+                Ok((socket, remote)) => {
+                    let remote = SocketAddr::new(remote.ip().to_canonical(), remote.port());
+                    match self.admit(&socket, remote) {
+                        Ok(place) => self.receive(socket, remote, place, &inbox),
                         Err(error) => info!("connection from {remote} is refused: {error}"),
                     }
-                });
-            }
-            Err(error) => {
-                warn!("cannot accept on {addr}: {error}");
-                sleep(ACCEPT_PAUSE).await;
+                }
+                Err(error) => {
+                    warn!("cannot accept on {addr}: {error}");
+                    sleep(ACCEPT_PAUSE).await;
+                }
             }
         }
     }
-}
 
-async fn bind_with_patience(addr: &HostPort) -> io::Result<TcpListener> {
-    let give_up = Instant::now() + BIND_RETRY_FOR;
-    loop {
-        match bind(addr).await {
-            Ok(listener) => return Ok(listener),
-            Err(error) if Instant::now() >= give_up => return Err(error),
-            Err(_) => sleep(BIND_RETRY_PAUSE).await,
+    fn admit(&self, socket: &TcpStream, remote: SocketAddr) -> io::Result<Place> {
+        socket.set_nodelay(true)?;
+        SockRef::from(socket).set_keepalive(self.keep_alive)?;
+        let permit = self.limit.clone().map(Semaphore::try_acquire_owned).transpose();
+        let permit = permit.map_err(|_| io::Error::other("the port has reached maxCnxns"))?;
+        let place = self.callers.admit(self.port, remote.ip());
+        Ok(place.ok_or_else(|| io::Error::other("there is no descriptor for it"))?.with(permit))
+    }
+
+    /// Hands a caller to the core, after the handshakes that this port asks for.
+    fn receive(self: &Arc<Self>, socket: TcpStream, remote: SocketAddr, place: Place, to: &Inbox) {
+        if let (Door::Plain, None) = (&self.door, &self.auth) {
+            return to.tell(self.up(Stream::from(socket).at(place), remote));
         }
+        let (listener, inbox) = (Arc::clone(self), to.clone());
+        tokio::spawn(async move {
+            let let_in = tokio::select! {
+                biased;
+                let_in = listener.shake_hands(socket, remote) => let_in,
+                () = place.is_over(Instant::now() + HANDSHAKE_FOR) => {
+                    Err(io::Error::new(io::ErrorKind::TimedOut, "no handshake in time"))
+                }
+            };
+            match let_in {
+                Ok(stream) => inbox.tell(listener.up(stream.at(place), remote)),
+                Err(error) => {
+                    info!(
+                        "connection from {remote} is refused: {error} ({:?} port)",
+                        listener.port
+                    );
+                }
+            }
+        });
+    }
+
+    async fn shake_hands(&self, socket: TcpStream, remote: SocketAddr) -> io::Result<Stream> {
+        let stream = self.door.let_in(socket, remote.ip()).await?;
+        match &self.auth {
+            Some(auth) => sasl::examine(stream, auth, self.port).await,
+            None => Ok(stream),
+        }
+    }
+
+    fn up(&self, stream: Stream, remote: SocketAddr) -> Event {
+        let conn = ConnId(self.names.fetch_add(1, Ordering::Relaxed));
+        Event::Up { conn, port: self.port, stream, remote }
     }
 }
 
-async fn bind(addr: &HostPort) -> io::Result<TcpListener> {
+/// Opens a port, on which so many connections may wait to be accepted.
+///
+/// # Errors
+/// What the system says of the last address of its host.
+pub async fn bind(addr: &HostPort, backlog: i32) -> io::Result<TcpListener> {
     let wildcard = SocketAddr::from((Ipv4Addr::UNSPECIFIED, addr.port));
     let addresses = resolve(addr).await?;
     if addresses.contains(&wildcard) {
         // Java listens on IPv6 as well when it is told 0.0.0.0; a host without IPv6 refuses.
         let both = SocketAddr::from((Ipv6Addr::UNSPECIFIED, addr.port));
-        return match bind_one(both) {
-            Err(error) if error.kind() != io::ErrorKind::AddrInUse => bind_one(wildcard),
+        return match bind_one(both, backlog) {
+            Err(error) if error.kind() != io::ErrorKind::AddrInUse => bind_one(wildcard, backlog),
             bound => bound,
         };
     }
     let mut last = io::ErrorKind::AddrNotAvailable.into();
     for address in addresses {
-        match bind_one(address) {
+        match bind_one(address, backlog) {
             Ok(listener) => return Ok(listener),
             Err(error) => last = error,
         }
@@ -117,7 +190,7 @@ async fn bind(addr: &HostPort) -> io::Result<TcpListener> {
     Err(last)
 }
 
-fn bind_one(address: SocketAddr) -> io::Result<TcpListener> {
+fn bind_one(address: SocketAddr, backlog: i32) -> io::Result<TcpListener> {
     let socket = Socket::new(Domain::for_address(address), Type::STREAM, Some(Protocol::TCP))?;
     if address.is_ipv6() {
         socket.set_only_v6(false)?;
@@ -125,6 +198,6 @@ fn bind_one(address: SocketAddr) -> io::Result<TcpListener> {
     socket.set_reuse_address(true)?;
     socket.set_nonblocking(true)?;
     socket.bind(&address.into())?;
-    socket.listen(LISTEN_BACKLOG)?;
+    socket.listen(backlog)?;
     TcpListener::from_std(socket.into())
 }

@@ -8,16 +8,22 @@ mod callers;
 mod connection;
 mod dial;
 mod listener;
+mod network;
+mod sasl;
 mod stream;
 mod subject;
 mod tls;
 
 pub use callers::{Callers, Place};
 pub use connection::{Around, Connection, Flushed};
-pub use dial::{connect, open};
-pub use listener::listen;
+pub use dial::open;
+#[allow(unused_imports)]
+pub use listener::bind;
+pub use network::Network;
 pub use stream::Stream;
+#[allow(unused_imports)]
 pub use tls::{Acceptor, ClientFiles, Connector, Door};
+pub use zablab_core::config::LISTEN_BACKLOG;
 
 use std::io;
 use std::net::SocketAddr;
@@ -28,12 +34,13 @@ use zablab_core::config::HostPort;
 
 /// The largest chunk that is read at once, in bytes.
 pub const READ_CHUNK_MAX: usize = 128 * 1024;
-/// How long a port in use is tried again before the server gives up.
-const BIND_RETRY_FOR: Duration = Duration::from_secs(3);
 /// Pause between two tries to bind.
 const BIND_RETRY_PAUSE: Duration = Duration::from_millis(200);
-/// Connections that may wait to be accepted.
-pub const LISTEN_BACKLOG: i32 = 1024;
+/// How long either side may take for a handshake, as in netty.
+///
+/// Operators see (clients, s): A handshake of TLS, or of SASL between servers. The connection is
+/// closed.
+const HANDSHAKE_FOR: Duration = Duration::from_secs(10);
 /// Pause after a failed accept: the usual cause, no free descriptor, does not go away at once.
 const ACCEPT_PAUSE: Duration = Duration::from_millis(100);
 /// How long a caller on a port for servers may say nothing before it has said who it is.

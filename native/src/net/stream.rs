@@ -27,6 +27,16 @@ pub struct Stream {
     tls: Option<Box<Secured>>,
     /// That of a caller. It is given back after the socket is closed.
     place: Option<Place>,
+    prelude: Prelude,
+}
+
+/// What of the core's own conversation has passed during a handshake of SASL.
+#[derive(Debug, Default)]
+pub struct Prelude {
+    /// The first bytes of the other side.
+    pub received: Bytes,
+    /// Whether the core's first message, its greeting, has been sent.
+    pub has_greeted: bool,
 }
 
 #[derive(Debug)]
@@ -40,7 +50,7 @@ impl Stream {
     pub fn secured(socket: TcpStream, session: impl Into<Session>) -> Stream {
         let session = Mutex::new(session.into());
         let tls = Some(Box::new(Secured { session, subject: None }));
-        Stream { socket, tls, place: None }
+        Stream { tls, ..socket.into() }
     }
 
     /// The handshake of TLS.
@@ -49,10 +59,7 @@ impl Stream {
     /// The socket's, or why there is no session; the other side is told by an alert.
     pub async fn shake_hands(&self) -> io::Result<()> {
         loop {
-            while !self.is_flushed() {
-                self.socket.writable().await?;
-                is_done(self.try_write(&mut VecDeque::new()))?;
-            }
+            self.send(VecDeque::new()).await?;
             if self.session().is_none_or(|session| !session.is_handshaking()) {
                 return Ok(());
             }
@@ -70,15 +77,15 @@ impl Stream {
         }
     }
 
-    /// The certificate that the client has shown, its own first of all those of its chain.
+    /// The certificate that the other side has shown, its own first of all those of its chain.
     pub fn certificate(&self) -> Option<CertificateDer<'static>> {
         Some(self.session()?.peer_certificates()?.first()?.clone().into_owned())
     }
 
     /// The same, of this client.
-    pub fn of(mut self, subject: Option<String>) -> Stream {
+    pub fn of(mut self, subject: String) -> Stream {
         if let Some(tls) = &mut self.tls {
-            tls.subject = subject;
+            tls.subject = Some(subject);
         }
         self
     }
@@ -86,6 +93,16 @@ impl Stream {
     /// The same, with a caller's place.
     pub fn at(self, place: Place) -> Stream {
         Stream { place: Some(place), ..self }
+    }
+
+    /// The same, after this.
+    pub fn after(self, prelude: Prelude) -> Stream {
+        Stream { prelude, ..self }
+    }
+
+    /// What has passed already, for who takes the connection over.
+    pub fn take_prelude(&mut self) -> Prelude {
+        std::mem::take(&mut self.prelude)
     }
 
     /// The place of a caller; none of a connection that this side has opened.
@@ -142,11 +159,8 @@ impl Stream {
             match session.read_tls(&mut &*self) {
                 Ok(0) => return Ok(buffer.len() - before),
                 Ok(_) => {}
-                Err(error)
-                    if error.kind() == io::ErrorKind::WouldBlock && buffer.len() > before =>
-                {
-                    return Ok(buffer.len() - before);
-                }
+                // What came before a reset counts; the next read sees the end.
+                Err(_) if buffer.len() > before => return Ok(buffer.len() - before),
                 Err(error) => return Err(error),
             }
             let processed = session.process_new_packets();
@@ -157,6 +171,36 @@ impl Stream {
             }
             processed.map_err(|error| io::Error::new(io::ErrorKind::InvalidData, error))?;
         }
+    }
+
+    /// Waits for bytes and reads as many as have room in the buffer; 0 is the end.
+    ///
+    /// # Errors
+    /// The socket's, or what is wrong with the TLS.
+    pub async fn read(&self, buffer: &mut BytesMut) -> io::Result<usize> {
+        loop {
+            self.readable().await?;
+            match self.try_read_buf(buffer) {
+                Err(error) if error.kind() == io::ErrorKind::WouldBlock => {}
+                read => return read,
+            }
+        }
+    }
+
+    /// Waits until the system has all of it.
+    ///
+    /// # Errors
+    /// The socket's.
+    pub async fn write_all(&self, bytes: Bytes) -> io::Result<()> {
+        if bytes.is_empty() { Ok(()) } else { self.send([bytes].into()).await }
+    }
+
+    async fn send(&self, mut pieces: VecDeque<Bytes>) -> io::Result<()> {
+        while !pieces.is_empty() || !self.is_flushed() {
+            self.writable().await?;
+            is_done(self.try_write(&mut pieces))?;
+        }
+        Ok(())
     }
 
     /// Reads what nobody wants any more, encrypted or not, until the other side closes.
@@ -213,10 +257,7 @@ impl Stream {
         if let Some(mut session) = self.session() {
             session.send_close_notify();
         }
-        while !self.is_flushed() {
-            self.writable().await?;
-            is_done(self.try_write(&mut VecDeque::new()))?;
-        }
+        self.send(VecDeque::new()).await?;
         SockRef::from(&self.socket).shutdown(Shutdown::Write)
     }
 
@@ -229,7 +270,7 @@ impl Stream {
 
 impl From<TcpStream> for Stream {
     fn from(socket: TcpStream) -> Stream {
-        Stream { socket, tls: None, place: None }
+        Stream { socket, tls: None, place: None, prelude: Prelude::default() }
     }
 }
 

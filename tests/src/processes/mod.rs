@@ -17,6 +17,7 @@ mod failover;
 mod membership;
 mod netty;
 mod operator;
+mod peers;
 mod proofs;
 mod recipes;
 mod released;

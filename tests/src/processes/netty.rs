@@ -5,6 +5,7 @@ use std::io::{BufReader, Write};
 use std::process::Stdio;
 use std::time::Duration;
 
+use super::certificates::Certificates;
 use super::ensemble::{Ensemble, lines_of};
 use super::tools::{self, Client};
 
@@ -12,8 +13,28 @@ const FOR: Duration = Duration::from_secs(120);
 
 #[test]
 fn a_session_over_netty_outlives_the_leader() {
-    let mut ensemble = Ensemble::start(3);
+    outlive_the_leader(Ensemble::start(3), &[]);
+}
+
+/// Only who has shown a certificate is served, and the servers speak TLS with each other too.
+#[test]
+fn a_session_with_a_certificate_outlives_the_leader() {
+    let certificates = Certificates::new();
+    certificates.add("server");
+    certificates.add("bob");
+    let stores = certificates.server_lines();
+    let lines = format!(
+        "{stores}{}sslQuorum=true\nclient.portUnification=true\n\
+         enforce.auth.enabled=true\nenforce.auth.schemes=x509\n",
+        stores.replace("ssl.", "ssl.quorum.")
+    );
+    let own = stores.replace("server.pem", "bob.pem") + "client.secure=true";
+    outlive_the_leader(Ensemble::configured(3, &lines), &own.lines().collect::<Vec<_>>());
+}
+
+fn outlive_the_leader(mut ensemble: Ensemble, properties: &[&str]) {
     let mut java = tools::java_with_netty();
+    java.args(properties.iter().map(|property| format!("-Dzookeeper.{property}")));
     java.arg("-Dzookeeper.clientCnxnSocket=org.apache.zookeeper.ClientCnxnSocketNetty");
     java.arg(tools::root().join("tests/process/Netty.java")).arg(ensemble.all_hosts());
     java.stdin(Stdio::piped()).stdout(Stdio::piped());

@@ -7,7 +7,7 @@ use std::time::Duration;
 use super::certificates::Certificates;
 use super::clients::{kazoo, zk_cli_as};
 use super::ensemble::Ensemble;
-use super::tools::{Folder, four_letter, free_ports, run_to_failure, zablab};
+use super::tools::{Folder, four_letter, free_ports, root, run_to_failure, wait_for, zablab};
 
 const FOR: Duration = Duration::from_secs(120);
 const SUPER: &str = "X509AuthenticationProvider.superUser=CN=boss,O=Zablab\n";
@@ -106,7 +106,27 @@ fn a_server_without_its_certificate_does_not_start() {
     assert!(said.contains("server.crt: there is no private key in it"), "{said}");
     let said = start(&certificates.server_lines().replace("root.crt", "no.crt"));
     assert!(said.contains("no.crt: No such file or directory"), "{said}");
-    let lines = certificates.server_lines().replace("server.pem", "server.jks");
-    let said = start(&lines.replace("keyStore.type=PEM", "keyStore.type=JKS"));
-    assert!(said.contains("JKS is not read; convert it to PEM with \"keytool"), "{said}");
+    let jks = root().join("tests/vectors/stores/java8.jks");
+    let said = start(&format!("ssl.keyStore.location={}\nssl.clientAuth=none\n", jks.display()));
+    assert!(said.contains("java8.jks: the password is wrong or missing"), "{said}");
+}
+
+/// Both stores are replaced by those of another root while the server runs.
+#[test]
+fn renewed_certificates_are_used_without_a_restart() {
+    let (old, new) = (everybody(), everybody());
+    let lines = old.server_lines() + "client.portUnification=true\nclient.certReload=true\n";
+    let ensemble = Ensemble::configured(1, &lines);
+    let is_served = |certificates: &Certificates| {
+        let mut client = Command::new(zablab());
+        client.current_dir(certificates.path()).args(["cli", "--server", &ensemble.all_hosts()]);
+        client.args(["--tls", "--ca", "root.crt", "--cert", "bob.pem", "ls", "/"]);
+        client.output().expect("the binary starts").status.success()
+    };
+    assert!(is_served(&old));
+    for name in ["server.pem", "root.crt"] {
+        fs::copy(new.path().join(name), old.path().join(name)).expect("the folder takes files");
+    }
+    wait_for(FOR, || is_served(&new).then_some(())).expect("the new ones count");
+    assert!(!is_served(&old), "its root is not trusted any more");
 }

@@ -13,7 +13,7 @@ const PLANS: [(&str, &str); 2] = [
         "core/src",
         "limits sorted prng types json policy txn quorum config wire recent tree storage \
          paxos::proposal trace process client election view request server standalone zab peer \
-         streams endpoint paxos recipes",
+         streams endpoint quorum_auth paxos recipes",
     ),
     (
         "sim/src",

@@ -1,23 +1,28 @@
-//! TLS towards servers: whom a client trusts, and how it proves who it is.
+//! TLS for who calls, a client or a server: whom it trusts, and how it proves who it is.
 
-use std::fs;
 use std::io;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use rustls::crypto::ring;
 use rustls::pki_types::ServerName;
-use rustls::{ClientConfig, ClientConnection, RootCertStore};
+use rustls::sign::CertifiedKey;
+use rustls::{ClientConfig, ClientConnection, ConfigBuilder, WantsVerifier};
 use tokio::net::TcpStream;
 use tokio::time::timeout;
+use zablab_core::config::{Store, TlsContext};
 
-use super::super::Stream;
-use super::{HANDSHAKE_FOR, certificates, private_key};
+use super::host::HostCheck;
+use super::reload::Current;
+use super::trust::Trust;
+use super::{context, store};
+use crate::net::HANDSHAKE_FOR;
+use crate::net::stream::Stream;
 
 /// The PEM files of a client.
 #[derive(Clone, Debug)]
 pub struct ClientFiles {
-    /// The certificates that are trusted to sign those of servers.
+    /// The certificates of servers, or those that are trusted to sign them.
     pub ca: PathBuf,
     /// The client's own certificate, for servers that ask for one, and those that signed it.
     pub cert: Option<PathBuf>,
@@ -28,11 +33,12 @@ pub struct ClientFiles {
 /// Makes secure connections of those that were opened.
 #[derive(Debug)]
 pub struct Connector {
-    config: Arc<ClientConfig>,
+    config: Current<ClientConfig>,
+    host_check: HostCheck,
 }
 
 impl Connector {
-    /// Reads the files.
+    /// That of a client.
     ///
     /// # Errors
     /// One line that names the file.
@@ -40,40 +46,65 @@ impl Connector {
         let builder = ClientConfig::builder_with_provider(Arc::new(ring::default_provider()));
         let builder = builder.with_safe_default_protocol_versions();
         let builder = builder.map_err(|error| error.to_string())?;
-        let mut roots = RootCertStore::empty();
-        for certificate in of_file(&files.ca, certificates)? {
-            let added = roots.add(certificate);
-            added.map_err(|error| format!("{}: {error}", files.ca.display()))?;
-        }
-        let builder = builder.with_root_certificates(roots);
-        let config = match &files.cert {
-            None => builder.with_no_client_auth(),
-            Some(cert) => {
-                let chain = of_file(cert, certificates)?;
-                let key = of_file(files.key.as_ref().unwrap_or(cert), private_key)?;
-                let config = builder.with_client_auth_cert(chain, key);
-                config.map_err(|error| format!("{}: {error}", cert.display()))?
+        let trust = of_file(&files.ca, |ca| Trust::new(store::certificates(ca)?))?;
+        let identity = match (&files.cert, &files.key) {
+            (None, _) => None,
+            (Some(both), None) => Some(of_file(both, store::identity)?),
+            (Some(cert), Some(key)) => {
+                let chain = of_file(cert, store::certificates)?;
+                Some(of_file(key, |key| store::identity_with(chain, key))?)
             }
         };
-        Ok(Connector { config: Arc::new(config) })
+        let config = Current::fixed(client_config(builder, trust, identity));
+        Ok(Connector { config, host_check: HostCheck::AsCalled })
     }
 
-    /// The handshake with the server at the other end, whose certificate has to be for this host.
+    /// That of a server for the others.
+    ///
+    /// # Errors
+    /// One line that names the file, or the key.
+    pub fn to_peers(tls: &TlsContext) -> Result<Connector, String> {
+        let config = Current::load(tls, |tls| {
+            let builder = context::builder(tls, ClientConfig::builder_with_provider)?;
+            Ok(client_config(builder, context::trust(tls)?, Some(context::identity(tls)?)))
+        })?;
+        Ok(Connector { config, host_check: HostCheck::of_servers(tls) })
+    }
+
+    /// The handshake with the server at the other end, which was called by this name or address.
     ///
     /// # Errors
     /// The socket's, or why there is no session.
     pub async fn secure(&self, socket: TcpStream, host: &str) -> io::Result<Stream> {
-        let name = ServerName::try_from(host.to_owned()).map_err(io::Error::other)?;
-        let session = ClientConnection::new(Arc::clone(&self.config), name);
+        let address = socket.peer_addr()?.ip().to_canonical();
+        // Only for SNI, which cannot say every name that a resolver takes.
+        let name = ServerName::try_from(host.to_owned()).unwrap_or(address.into());
+        let session = ClientConnection::new(self.config.get(), name);
         let stream = Stream::secured(socket, session.map_err(io::Error::other)?);
-        let shaken = timeout(HANDSHAKE_FOR, stream.shake_hands()).await;
-        shaken.unwrap_or_else(|_| Err(io::ErrorKind::TimedOut.into()))?;
+        let handshake = async {
+            stream.shake_hands().await?;
+            let certificate = stream.certificate().ok_or(io::ErrorKind::PermissionDenied)?;
+            self.host_check.verify(&certificate, host, address).await
+        };
+        timeout(HANDSHAKE_FOR, handshake).await??;
         Ok(stream)
     }
 }
 
-fn of_file<T>(path: &Path, read: impl Fn(&[u8]) -> Result<T, String>) -> Result<T, String> {
-    let of_path = |error: String| format!("{}: {error}", path.display());
-    let pem = fs::read(path).map_err(|error| of_path(error.to_string()))?;
-    read(&pem).map_err(of_path)
+/// [`Trust`] looks at no names: [`Connector::secure`] does, before anything is sent.
+fn client_config(
+    builder: ConfigBuilder<ClientConfig, WantsVerifier>,
+    trust: Trust,
+    identity: Option<CertifiedKey>,
+) -> ClientConfig {
+    let builder = builder.dangerous().with_custom_certificate_verifier(Arc::new(trust));
+    match identity {
+        Some(identity) => builder.with_client_cert_resolver(context::shown(identity)),
+        None => builder.with_no_client_auth(),
+    }
+}
+
+fn of_file<T>(path: &Path, read: impl FnOnce(&Store) -> Result<T, String>) -> Result<T, String> {
+    let store = Store::at(path.display().to_string());
+    read(&store).map_err(|error| format!("{}: {error}", store.location))
 }

@@ -1,21 +1,30 @@
-use std::io::{Read, Write};
-use std::net::{Ipv4Addr, TcpStream as StdStream};
+use std::fs;
+use std::io::{self, Read, Write};
+use std::net::{IpAddr, Ipv4Addr, TcpStream as StdStream};
 use std::path::PathBuf;
+use std::sync::Arc;
 use std::thread;
+use std::time::Duration;
 
 use bytes::Bytes;
 use rcgen::{BasicConstraints, CertificateParams, DnType, IsCa, Issuer, KeyPair};
-use rustls::{ClientConfig, ClientConnection, StreamOwned};
-use tokio::net::TcpListener;
+use rustls::crypto::ring;
+use rustls::pki_types::pem::PemObject;
+use rustls::pki_types::{CertificateDer, PrivateKeyDer, ServerName};
+use rustls::sign::CertifiedKey;
+use rustls::{ClientConfig, ClientConnection, RootCertStore, StreamOwned};
+use tokio::net::{TcpListener, TcpStream};
 use tokio::runtime::Handle;
-use zablab_core::config::PlainPort;
+use zablab_core::config::{ClientAuth, Password, Side, Store, TlsContext, TlsVersion};
 use zablab_core::process::{Input, PortKind};
 use zablab_core::types::ConnId;
 
+use super::context::known;
+use super::reload::Watcher;
 use super::*;
 use crate::admin::Counters;
 use crate::inbox::{Event, Events, inbox};
-use crate::net::{Around, Connection};
+use crate::net::{Around, Connection, Stream};
 use crate::testing::TempDir;
 
 /// Who signs the others' certificates.
@@ -45,24 +54,17 @@ impl Authority {
         signed.pem() + &key.serialize_pem()
     }
 
-    fn file(&self, name: &str, content: &str) -> String {
+    fn file(&self, name: &str, content: &str) -> Store {
         let path: PathBuf = self.folder.path().join(name);
         fs::write(&path, content).expect("the folder takes files");
-        path.to_str().expect("its name is text").into()
+        Store::at(path.display().to_string())
     }
 
     /// The configuration of a server with its own certificate.
-    fn server(&self) -> Tls {
+    fn server(&self) -> TlsContext {
         let trust_store = self.file("roots.pem", &self.pem);
-        Tls {
-            addr: None,
-            plain: PlainPort::Unified,
-            key_store: self.file("server.pem", &self.identity("server", "127.0.0.1")),
-            client_auth: ClientAuth::Need { trust_store },
-            checks_address: false,
-            versions: [TlsVersion::V1_2, TlsVersion::V1_3].into(),
-            cipher_suites: None,
-        }
+        let key_store = self.file("server.pem", &self.identity("server", "127.0.0.1"));
+        with_stores(key_store, trust_store)
     }
 
     /// A client's side with this certificate.
@@ -77,11 +79,26 @@ impl Authority {
         match identity {
             None => builder.with_no_client_auth(),
             Some(pem) => {
-                let chain = certificates(pem.as_bytes()).expect("certificates");
-                let key = private_key(pem.as_bytes()).expect("a key");
+                let chain = CertificateDer::pem_slice_iter(pem.as_bytes()).flatten().collect();
+                let key = PrivateKeyDer::from_pem_slice(pem.as_bytes()).expect("a key");
                 builder.with_client_auth_cert(chain, key).expect("they belong together")
             }
         }
+    }
+}
+
+fn with_stores(key_store: Store, trust_store: Store) -> TlsContext {
+    TlsContext {
+        side: Side::Client,
+        key_store,
+        trust_store: Some(trust_store),
+        client_auth: ClientAuth::Need,
+        checks_servers: false,
+        checks_clients: false,
+        reverse_lookup: false,
+        versions: [TlsVersion::V1_2, TlsVersion::V1_3].into(),
+        cipher_suites: None,
+        reloads: false,
     }
 }
 
@@ -103,7 +120,7 @@ fn speak(config: ClientConfig, socket: StdStream) -> StreamOwned<ClientConnectio
     StreamOwned::new(session, socket)
 }
 
-fn door(tls: &Tls) -> Door {
+fn door(tls: &TlsContext) -> Door {
     Door::Secure(Arc::new(Acceptor::load(tls).expect("its files are right")))
 }
 
@@ -182,10 +199,9 @@ fn outcome(config: ClientConfig) -> impl FnOnce(StdStream) -> Result<(), String>
 async fn only_who_is_trusted_is_let_in() {
     let (authority, stranger) = (Authority::new(), Authority::new());
     let need = authority.server();
-    let roots = authority.file("roots.pem", &authority.pem);
-    let want = Tls { client_auth: ClientAuth::Want { trust_store: roots }, ..need.clone() };
-    let none = Tls { client_auth: ClientAuth::None, ..need.clone() };
-    let address = Tls { checks_address: true, ..need.clone() };
+    let want = TlsContext { client_auth: ClientAuth::Want, ..need.clone() };
+    let none = TlsContext { client_auth: ClientAuth::None, ..need.clone() };
+    let address = TlsContext { checks_clients: true, ..need.clone() };
     let foreign = stranger.identity("bob", "127.0.0.1");
     let here = authority.identity("bob", "127.0.0.1");
     let elsewhere = authority.identity("bob", "10.0.0.1");
@@ -242,11 +258,11 @@ async fn the_first_byte_tells_what_it_is() {
 fn what_is_wrong_with_a_file_is_said() {
     let authority = Authority::new();
     let good = authority.server();
-    let error = |tls: &Tls| Acceptor::load(tls).expect_err("something is wrong");
+    let error = |tls: &TlsContext| Acceptor::load(tls).expect_err("something is wrong");
     let with_keys = |content: &str| {
         let key_store = authority.file("bad.pem", content);
-        let said = error(&Tls { key_store: key_store.clone(), ..good.clone() });
-        let prefix = format!("ssl.keyStore.location={key_store}: ");
+        let said = error(&TlsContext { key_store: key_store.clone(), ..good.clone() });
+        let prefix = format!("ssl.keyStore.location={}: ", key_store.location);
         said.strip_prefix(&prefix).unwrap_or_else(|| panic!("{said}")).to_owned()
     };
     assert_eq!(with_keys("nothing"), "there is no certificate in it");
@@ -255,23 +271,146 @@ fn what_is_wrong_with_a_file_is_said() {
     assert!(with_keys(certificate).starts_with("there is no private key in it"));
     assert_eq!(with_keys(key), "there is no certificate in it");
     let encrypted = certificate.to_owned() + &key.replace("PRIVATE", "ENCRYPTED PRIVATE");
-    assert!(with_keys(&encrypted).contains("openssl pkey -in"));
+    assert!(with_keys(&encrypted).contains("openssl pkcs8"));
     let other = authority.identity("other", "127.0.0.1");
     let (_, other_key) = other.split_at(other.find("-----BEGIN PRIVATE").expect("a key"));
     let both = certificate.to_owned() + other_key;
     assert_eq!(with_keys(&both), "the private key is not that of the first certificate");
     let cut = certificate.replace("-----END", "");
     assert!(with_keys(&cut).starts_with("this is not PEM"), "{}", with_keys(&cut));
-    let missing = Tls { key_store: "/nowhere/k.pem".into(), ..good.clone() };
+    let missing = TlsContext { key_store: Store::at("/nowhere/k.pem".into()), ..good.clone() };
     assert!(error(&missing).starts_with("ssl.keyStore.location=/nowhere/k.pem: No such file"));
-    let trust_store = String::from("/nowhere/t.pem");
-    let missing = Tls { client_auth: ClientAuth::Want { trust_store }, ..good.clone() };
+    let trust_store = Some(Store::at("/nowhere/t.pem".into()));
+    let missing = TlsContext { trust_store, ..good.clone() };
     assert!(error(&missing).starts_with("ssl.trustStore.location=/nowhere/t.pem: No such file"));
-    let suites = Tls { cipher_suites: Some(vec!["TLS_RSA_WITH_RC4".into()]), ..good.clone() };
+    let suites =
+        TlsContext { cipher_suites: Some(vec!["TLS_RSA_WITH_RC4".into()]), ..good.clone() };
     let said = error(&suites);
     assert!(said.starts_with("ssl.ciphersuites: none of them is known; TLS_AES_"), "{said}");
     let one = Some(vec![String::from("TLS_AES_128_GCM_SHA256")]);
-    Acceptor::load(&Tls { cipher_suites: one.clone(), ..good.clone() }).expect("it is known");
-    let old = Tls { cipher_suites: one, versions: [TlsVersion::V1_2].into(), ..good };
+    Acceptor::load(&TlsContext { cipher_suites: one.clone(), ..good.clone() })
+        .expect("it is known");
+    let old = TlsContext { cipher_suites: one, versions: [TlsVersion::V1_2].into(), ..good };
     assert!(error(&old).starts_with("ssl.enabledProtocols with ssl.ciphersuites: "));
+}
+
+fn vector(name: &str) -> Store {
+    let location = format!("{}/../tests/vectors/stores/{name}", env!("CARGO_MANIFEST_DIR"));
+    Store { password: Password::new("secret"), ..Store::at(location) }
+}
+
+/// One server calls another by this name: as whom it is let in, or all that either side objects.
+async fn call(from: &TlsContext, to: &TlsContext, host: &str) -> Result<String, String> {
+    let listener = TcpListener::bind("127.0.0.1:0").await.expect("a free port");
+    let addr = listener.local_addr().expect("it is bound");
+    let calling = TcpStream::connect(addr).await.expect("it listens");
+    let (called, remote) = listener.accept().await.expect("it was called");
+    let (connector, door) = (Connector::to_peers(from).expect("its files are right"), door(to));
+    match tokio::join!(connector.secure(calling, host), door.let_in(called, remote.ip())) {
+        (Ok(_), Ok(stream)) => Ok(stream.subject().expect("it is asked for").to_owned()),
+        (calling, called) => Err(format!("{:?} {:?}", calling.err(), called.err())),
+    }
+}
+
+#[track_caller]
+fn assert_refused(outcome: Result<String, String>, why: &str) {
+    let said = outcome.expect_err(why);
+    assert!(said.contains(why), "{said}");
+}
+
+#[tokio::test]
+async fn a_certificate_of_version_1_needs_the_signature_of_a_root() {
+    for version in [TlsVersion::V1_2, TlsVersion::V1_3] {
+        let trusting = |root| TlsContext {
+            versions: [version].into(),
+            ..with_stores(vector("version-1.pem"), vector(root))
+        };
+        let right = trusting("root.pem");
+        assert_eq!(call(&right, &right, "localhost").await.as_deref(), Ok("CN=localhost"));
+        for (root, why) in [("other-root.pem", "BadSignature"), ("java8.jks", "UnknownIssuer")] {
+            assert_refused(call(&right, &trusting(root), "localhost").await, why);
+            assert_refused(call(&trusting(root), &right, "localhost").await, why);
+        }
+    }
+}
+
+#[tokio::test]
+async fn a_certificate_in_the_trust_store_stands_for_itself() {
+    let mut authority = Authority::new();
+    let mut own = |is_ca, last_year| {
+        let (key, mut params) = (KeyPair::generate().expect("a key"), CertificateParams::default());
+        (params.is_ca, params.not_after) = (is_ca, rcgen::date_time_ymd(last_year, 1, 1));
+        let pem = params.self_signed(&key).expect("it signs itself").pem() + &key.serialize_pem();
+        authority.issuer = Issuer::new(params, key);
+        let store = authority.file("own.pem", &pem);
+        let signed = authority.file("boss.pem", &authority.identity("boss", "127.0.0.1"));
+        (with_stores(store.clone(), store.clone()), with_stores(signed, store))
+    };
+    let (root, signed) = own(IsCa::Ca(BasicConstraints::Unconstrained), 4000);
+    call(&root, &root, "localhost").await.expect("as `openssl req -x509` makes them");
+    call(&signed, &root, "localhost").await.expect("an authority signs others");
+    let (leaf, signed) = own(IsCa::NoCa, 4000);
+    call(&leaf, &leaf, "localhost").await.expect("as keytool makes them");
+    assert_refused(call(&signed, &leaf, "localhost").await, "UnknownIssuer");
+    let (old, _) = own(IsCa::NoCa, 2000);
+    assert_refused(call(&old, &old, "localhost").await, "Expired");
+}
+
+#[tokio::test]
+async fn a_certificate_without_its_key_proves_nothing() {
+    let authority = Authority::new();
+    let tls = authority.server();
+    for version in [TlsVersion::V1_2, TlsVersion::V1_3] {
+        let chain = context::identity(&tls).expect("its file is right").cert;
+        let key = store::identity(&vector("version-1.pem")).expect("its file is right").key;
+        let mut config = authority.client(None, version);
+        config.client_auth_cert_resolver = context::shown(CertifiedKey::new(chain, key));
+        let (refused, _caller) = let_in(&door(&tls), outcome(config)).await;
+        let said = refused.expect_err("the key is another one").to_string();
+        assert!(said.ends_with("BadSignature"), "{said}");
+    }
+}
+
+#[tokio::test]
+async fn servers_have_certificates_of_their_hosts() {
+    let checking = |tls| TlsContext {
+        side: Side::Quorum,
+        checks_servers: true,
+        checks_clients: true,
+        reverse_lookup: true,
+        ..tls
+    };
+    // It has a common name and no other.
+    let named = checking(with_stores(vector("java8.jks"), vector("java8.jks")));
+    call(&named, &named, "localhost").await.expect("it is called by that name");
+    call(&named, &named, "127.0.0.1").await.expect("that is the name of its address");
+    let why = "ssl.quorum.hostnameVerification: not a certificate of";
+    assert_refused(call(&named, &named, "other").await, why);
+    let no_lookup = TlsContext { reverse_lookup: false, ..named.clone() };
+    assert_refused(call(&no_lookup, &named, "127.0.0.1").await, why);
+    let of_caller = "ssl.quorum.clientHostnameVerification: not a certificate of 127.0.0.1";
+    assert_refused(call(&named, &no_lookup, "localhost").await, of_caller);
+    let authority = Authority::new();
+    let by_address = checking(authority.server());
+    call(&by_address, &by_address, "other").await.expect("the name has led to its address");
+    // Beside other names the common one does not count.
+    let key_store = authority.file("far.pem", &authority.identity("localhost", "10.0.0.1"));
+    let far = TlsContext { key_store, ..by_address.clone() };
+    assert_refused(call(&by_address, &far, "localhost").await, why);
+}
+
+#[test]
+fn a_store_that_changes_is_taken_once_it_is_whole() {
+    let authority = Authority::new();
+    let watched = Watcher::new(&authority.server(), context::identity);
+    let (mut watcher, current) = watched.expect("its files are right");
+    let (first, renewed) = (current.get(), authority.identity("renewed", "127.0.0.1"));
+    watcher.look();
+    authority.file("server.pem", &renewed[..renewed.len() / 2]);
+    watcher.look();
+    assert!(Arc::ptr_eq(&current.get(), &first));
+    authority.file("server.pem", &renewed);
+    watcher.look();
+    let expected = CertificateDer::from_pem_slice(renewed.as_bytes()).expect("it is PEM");
+    assert_eq!(current.get().cert, [expected]);
 }

@@ -1,0 +1,137 @@
+//! The keys by which servers prove to each other who they are, and their credentials.
+//!
+//! Source: Java's `QuorumAuth`, `QuorumPeerConfig.parseProperties`.
+
+use alloc::string::String;
+
+use super::ConfigError;
+use super::jaas::{self, Login, Password};
+use super::keys::Keys;
+use crate::sorted::SortedMap;
+
+const ENABLED: &str = "quorum.auth.enableSasl";
+const LEARNER_REQUIRES: &str = "quorum.auth.learnerRequireSasl";
+const SERVER_REQUIRES: &str = "quorum.auth.serverRequireSasl";
+
+/// SASL between servers (`quorum.auth.enableSasl`). The learner is whoever calls, on either port.
+///
+/// The credentials come with [`super::ServerConfig::add_users`].
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct QuorumAuth {
+    /// Whether a caller who proves nothing is turned away (`quorum.auth.serverRequireSasl`).
+    pub is_required: bool,
+    /// As whom others may call.
+    pub users: SortedMap<String, Password>,
+    /// As whom this server calls, if it proves that (`quorum.auth.learnerRequireSasl`).
+    pub login: Option<Login>,
+    server_section: String,
+    learner_section: Option<String>,
+}
+
+impl QuorumAuth {
+    /// Takes the credentials from the text of the JAAS file.
+    pub(super) fn add_credentials(&mut self, text: &str) -> Result<(), ConfigError> {
+        self.users = jaas::users(text, &self.server_section)?;
+        if self.users.is_empty() {
+            let section = self.server_section.clone();
+            return Err(ConfigError::NoOption { section, option: "user_NAME" });
+        }
+        let section = self.learner_section.as_ref();
+        self.login = section.map(|section| jaas::login(text, section)).transpose()?;
+        Ok(())
+    }
+}
+
+impl Keys {
+    /// A standalone server has no port that these keys could protect.
+    pub(super) fn quorum_auth(
+        &mut self,
+        has_ensemble: bool,
+        has_jaas: bool,
+    ) -> Result<Option<QuorumAuth>, ConfigError> {
+        let is_enabled = self.boolean(ENABLED, false)?;
+        let proves = self.boolean(LEARNER_REQUIRES, false)?;
+        let is_required = self.boolean(SERVER_REQUIRES, false)?;
+        let mut section = |key, usual: &str| self.take(key).map_or(usual.into(), |it| it.value);
+        let server_section = section("quorum.auth.server.saslLoginContext", "QuorumServer");
+        let learner_section = section("quorum.auth.learner.saslLoginContext", "QuorumLearner");
+        if !has_ensemble {
+            return Ok(None);
+        }
+        // Each step of the change-over rests on the one before it.
+        let steps = [
+            (is_required && !proves, SERVER_REQUIRES, "quorum.auth.learnerRequireSasl=true"),
+            (proves && !is_enabled, LEARNER_REQUIRES, "quorum.auth.enableSasl=true"),
+            (is_enabled && !has_jaas, ENABLED, "a JAAS file in java.security.auth.login.config"),
+        ];
+        if let Some((_, switch, needs)) = steps.into_iter().find(|(lacks, ..)| *lacks) {
+            return Err(ConfigError::Needs { switch, needs });
+        }
+        Ok(is_enabled.then(|| QuorumAuth {
+            is_required,
+            users: SortedMap::new(),
+            login: None,
+            server_section,
+            learner_section: proves.then_some(learner_section),
+        }))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::config::ServerConfig;
+
+    const ALL: &str = "java.security.auth.login.config=/j\nquorum.auth.enableSasl=true\n\
+        quorum.auth.learnerRequireSasl=true\nquorum.auth.serverRequireSasl=true\n";
+    const JAAS: &str = "QuorumServer { x.DigestLoginModule required user_zk=secret; };\n\
+        QuorumLearner { x.DigestLoginModule required username=zk password=secret; };";
+
+    fn load(lines: &str, jaas: &str) -> Result<ServerConfig, ConfigError> {
+        let text = "dataDir=/d\nclientPort=1\ninitLimit=1\nsyncLimit=1\n\
+            server.1=a:2:3\nserver.2=b:2:3\nserver.3=c:2:3\n";
+        let mut config = ServerConfig::parse(&format!("{text}{lines}"), Some("1"))?;
+        config.add_users(jaas).map(|()| config)
+    }
+
+    #[test]
+    fn a_file_for_servers_needs_no_section_for_clients() {
+        let config = load(ALL, JAAS).expect("all is there");
+        assert_eq!((config.core.proofs.sasl_users, config.warnings), (None, Vec::new()));
+        let auth = config.quorum_auth.expect("it is on");
+        let login = Login { username: "zk".into(), password: Password::new("secret") };
+        assert_eq!(auth.users.get("zk"), Some(&login.password));
+        assert_eq!((auth.is_required, auth.login), (true, Some(login)));
+        let empty = load("java.security.auth.login.config=/j\n", "").expect("as in Java");
+        assert!(empty.warnings[0].starts_with("there is no section Server"));
+    }
+
+    #[test]
+    fn the_first_step_proves_nothing_yet() {
+        let config = load(&ALL.replace("RequireSasl=true", "RequireSasl=false"), JAAS);
+        let auth = config.expect("it is a step").quorum_auth.expect("it is on");
+        assert_eq!((auth.is_required, auth.login), (false, None));
+    }
+
+    #[test]
+    fn a_protection_that_cannot_be_given_stops_the_start() {
+        let refused = |lines: &str, jaas: &str| load(lines, jaas).expect_err(lines).to_string();
+        for line in ALL.lines().take(3) {
+            let said = refused(&ALL.replace(line, ""), JAAS);
+            let (_, needed) = said.split_once("=true needs ").expect(&said);
+            assert!(needed.contains(line.trim_end_matches("=/j")), "{said}");
+        }
+        for (from, to, expected) in [
+            ("QuorumServer", "Other", "there is no section QuorumServer in the JAAS file"),
+            ("user_zk", "zk", "the section QuorumServer of the JAAS file has no user_NAME"),
+            ("password", "word", "the section QuorumLearner of the JAAS file has no password"),
+            ("Digest", "Krb5", "the JAAS file, line 1: expected a DigestLoginModule"),
+        ] {
+            assert_eq!(refused(ALL, &JAAS.replace(from, to)), expected);
+        }
+        let named = format!("{ALL}quorum.auth.learner.saslLoginContext=Mine\n");
+        assert_eq!(refused(&named, JAAS), "there is no section Mine in the JAAS file");
+        let clients = format!("{ALL}sessionRequireClientSASLAuth=true\n");
+        assert_eq!(refused(&clients, JAAS), "there is no section Server in the JAAS file");
+    }
+}

@@ -1,0 +1,121 @@
+use super::*;
+use crate::config::ServerConfig;
+
+const SECURE: &str = "dataDir=/d\nsecureClientPort=2281\nssl.keyStore.location=/k.pem\n\
+    ssl.trustStore.location=/t.pem\n";
+const ENSEMBLE: &str = "dataDir=/d\nclientPort=1\ninitLimit=1\nsyncLimit=1\n\
+    server.1=a:2:3\nserver.2=b:2:3\nserver.3=c:2:3\n\
+    ssl.quorum.keyStore.location=/k.jks\nssl.quorum.trustStore.location=/t.jks\n";
+
+fn parse(text: &str) -> Result<ServerConfig, String> {
+    ServerConfig::parse(text, Some("1")).map_err(|error| error.to_string())
+}
+
+fn context(text: &str) -> TlsContext {
+    parse(text).expect("the text is accepted").tls.expect("TLS is asked for").context
+}
+
+#[test]
+fn a_secure_port_alone_is_where_clients_connect() {
+    let config = parse(SECURE).expect("no other port is needed");
+    assert_eq!(config.membership.client_addr.to_string(), "0.0.0.0:2281");
+    assert!(config.core.rules.names_x509);
+    assert_eq!(config.warnings, Vec::<String>::new());
+    let Tls { plain, context, .. } = config.tls.expect("it is asked for");
+    assert_eq!((plain, context.client_auth), (PlainPort::None, ClientAuth::Need));
+    assert_eq!(context.key_store, Store::at("/k.pem".into()));
+    assert!(!context.checks_clients && !context.reverse_lookup && !context.reloads);
+    assert_eq!(context.versions.len(), 2);
+}
+
+#[test]
+fn the_keys_are_those_of_java() {
+    let text = "dataDir=/d\nclientPort=1\nsecureClientPort=2\nsecureClientPortAddress=[::1]\n\
+        ssl.keyStore.location=/k\nssl.keyStore.type=jks\nssl.keyStore.passwordPath=/p\n\
+        ssl.trustStore.location=/t\nssl.trustStore.type=PKCS12\nssl.trustStore.password=x\n\
+        client.portUnification=true\nssl.clientHostnameVerification=true\nssl.clientAuth=WANT\n\
+        ssl.enabledProtocols=TLSv1.3\nssl.ciphersuites=A, B\nssl.authProvider=x509\n\
+        ssl.crl=false\nsslQuorum=false\nclient.certReload=true\nssl.allowReverseDnsLookup=true\n\
+        X509AuthenticationProvider.superUser=CN=boss\n";
+    let config = parse(text).expect("all of it is known");
+    assert_eq!(config.warnings, Vec::<String>::new());
+    assert_eq!(config.core.proofs.x509_super.as_deref(), Some("CN=boss"));
+    let context = TlsContext {
+        side: Side::Client,
+        key_store: Store { password_path: Some("/p".into()), ..Store::at("/k".into()) },
+        trust_store: Some(Store { password: Password::new("x"), ..Store::at("/t".into()) }),
+        client_auth: ClientAuth::Want,
+        checks_servers: true,
+        checks_clients: true,
+        reverse_lookup: true,
+        versions: SortedSet::from([TlsVersion::V1_3]),
+        cipher_suites: Some(vec!["A".into(), "B".into()]),
+        reloads: true,
+    };
+    let addr = HostPort::parse("[::1]:2");
+    assert_eq!(config.tls, Some(Tls { addr, plain: PlainPort::Unified, context }));
+}
+
+#[test]
+fn what_nobody_needs_is_not_asked_for() {
+    let open = SECURE.replace("ssl.trustStore.location=/t.pem", "ssl.clientAuth=none");
+    assert_eq!(context(&open).client_auth, ClientAuth::None);
+    let unused = parse(&format!("{ENSEMBLE}ssl.keyStore.location=/k.bcfks\n"));
+    let unused = unused.expect("nobody reads it");
+    assert_eq!((unused.tls, unused.quorum_tls, unused.warnings), (None, None, Vec::new()));
+    assert!(!unused.core.rules.names_x509);
+    let alone = parse("dataDir=/d\nclientPort=1\nsslQuorum=true\n").expect("it has no such port");
+    assert_eq!(alone.quorum_tls, None);
+}
+
+#[test]
+fn versions_are_named_as_in_java() {
+    let versions = |line: &str| context(&format!("{SECURE}{line}")).versions;
+    assert_eq!(versions("ssl.protocol=TLS"), SortedSet::from(ALL_VERSIONS));
+    assert_eq!(versions("ssl.protocol=TLSv1.2"), SortedSet::from([TlsVersion::V1_2]));
+    let old = "ssl.enabledProtocols=TLSv1.2,TLSv1.1";
+    assert_eq!(versions(old), SortedSet::from([TlsVersion::V1_2]));
+    let warning = "line 5: ssl.enabledProtocols names TLSv1.1, which is too old and is left out";
+    assert_eq!(parse(&format!("{SECURE}{old}")).expect(old).warnings, [warning]);
+}
+
+#[test]
+fn servers_check_each_other_unless_told_not_to() {
+    let tls = |lines: &str| {
+        parse(&format!("{ENSEMBLE}{lines}")).expect(lines).quorum_tls.expect("it is asked for")
+    };
+    let QuorumTls { calls, is_unified, context } = tls("sslQuorum=true");
+    assert_eq!((calls, is_unified, context.client_auth), (true, false, ClientAuth::Need));
+    assert!(context.checks_servers && context.checks_clients && context.reverse_lookup);
+    let QuorumTls { calls, is_unified, context } = tls("portUnification=true\n\
+        sslQuorumReloadCertFiles=true\nssl.quorum.hostnameVerification=false");
+    assert_eq!((calls, is_unified, context.reloads), (false, true, true));
+    assert!(!context.checks_servers && !context.checks_clients);
+}
+
+#[test]
+fn what_cannot_be_kept_is_refused() {
+    for (line, why) in [
+        ("ssl.crl=true", "revoked certificates are not looked up"),
+        ("ssl.context.supplier.class=Own", "no Java class can decide who is trusted"),
+        ("ssl.clientAuth=maybe", "expected need, want or none"),
+        ("ssl.keyStore.type=zip", "expected PEM, JKS or PKCS12"),
+        ("ssl.keyStore.type=BCFKS", CONVERT_BCFKS),
+        ("ssl.enabledProtocols=SSLv3", "expected TLSv1.2, TLSv1.3 or both"),
+        ("ssl.authProvider=own", "certificates name identities of x509 and no others"),
+    ] {
+        let said = parse(&format!("{SECURE}{line}\n")).expect_err(line);
+        assert_eq!(said, format!("line 5: {line}: {why}"));
+    }
+    let between = format!("{ENSEMBLE}sslQuorum=true\n");
+    for (side, text) in [(Side::Client, SECURE), (Side::Quorum, &between)] {
+        for key in ["keyStore.location", "trustStore.location"].map(|name| side.key(name)) {
+            let without = text.replace(&key, "#");
+            assert_eq!(parse(&without).expect_err(&key), format!("{key} is missing"));
+        }
+    }
+    let said = parse(&format!("{between}ssl.quorum.ocsp=true")).expect_err("nobody is asked");
+    assert!(said.ends_with("revoked certificates are not looked up"), "{said}");
+    let address = "dataDir=/d\nclientPort=1\nsecureClientPortAddress=::1\n";
+    assert_eq!(parse(address).expect_err("no port"), "secureClientPort is missing");
+}

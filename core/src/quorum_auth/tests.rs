@@ -1,0 +1,106 @@
+use proptest::prelude::*;
+
+use super::*;
+use crate::types::ServerId;
+
+type Outcome = Result<Option<Bytes>, AuthError>;
+
+const USER: &str = "z\"k\\愛";
+const GREETING: InitialMessage = InitialMessage::Sid { sid: ServerId(2) };
+
+fn users() -> SortedMap<String, Password> {
+    [(USER.into(), Password::new("größe"))].into()
+}
+
+fn login(username: &str, password: &str) -> Login {
+    Login { username: username.into(), password: Password::new(password) }
+}
+
+/// Gives one side all that is under way, a byte at a time; its answer is under way then.
+fn deliver(side: &mut impl Handshake, wire: &mut Vec<Bytes>) -> Outcome {
+    let bytes = core::mem::take(wire).concat();
+    bytes.into_iter().try_fold(None, |_, byte| side.take(Bytes::from(vec![byte]), wire))
+}
+
+/// What an exchange comes to for who is called, and for who calls.
+fn exchange(login: &Login, port: PortKind, is_required: bool) -> (Outcome, Outcome) {
+    let (users, mut wire) = (users(), Vec::new());
+    let greeting = (port == PortKind::Election).then_some(GREETING);
+    let mut learner = AuthLearner::begin(login, greeting.as_ref(), "c".into(), &mut wire);
+    let mut server = AuthServer::new(&users, is_required, port, "n".into());
+    assert_eq!(deliver(&mut server, &mut wire), Ok(None));
+    assert_eq!(server.if_silent(), None, "who has begun has to finish");
+    assert_eq!(deliver(&mut learner, &mut wire), Ok(None));
+    (deliver(&mut server, &mut wire), deliver(&mut learner, &mut wire))
+}
+
+#[test]
+fn who_knows_the_password_is_let_in_with_his_greeting() {
+    for (port, rest) in [(PortKind::Election, GREETING.encode()), (PortKind::Quorum, Bytes::new())]
+    {
+        let outcomes = exchange(&login(USER, "größe"), port, true);
+        assert_eq!(outcomes, (Ok(Some(rest)), Ok(Some(Bytes::new()))));
+    }
+}
+
+#[test]
+fn a_wrong_proof_is_refused_also_where_none_is_owed() {
+    for login in [login(USER, "wrong"), login("eve", "größe")] {
+        for is_required in [true, false] {
+            let outcomes = exchange(&login, PortKind::Quorum, is_required);
+            assert_eq!(outcomes, (Err(SaslError::Refused.into()), Err(AuthError::Refused)));
+        }
+    }
+}
+
+#[test]
+fn who_proves_nothing_is_let_in_only_during_the_change_over() {
+    let (users, next) = (users(), Bytes::from_static(b"\0\0\0\x28"));
+    let all = Bytes::from([GREETING.encode(), next.clone()].concat());
+    let refused = Err(AuthPacketError::NoMagic.into());
+    for (is_required, expected) in [(true, refused), (false, Ok(Some(all)))] {
+        let mut server = AuthServer::new(&users, is_required, PortKind::Election, "n".into());
+        let mut out = Vec::new();
+        assert_eq!(server.take(GREETING.encode(), &mut out), Ok(None));
+        assert_eq!(server.if_silent(), (!is_required).then(|| GREETING.encode()));
+        assert_eq!(server.take(next.clone(), &mut out), expected);
+        assert!(out.is_empty());
+    }
+}
+
+#[test]
+fn who_is_called_has_to_know_the_password_too() {
+    let (users, login, mut wire) = (users(), login(USER, "größe"), Vec::new());
+    let welcome = || vec![packet(AuthStatus::Success, format!("rspauth={:032}", 0))];
+    let mut hasty = AuthLearner::begin(&login, None, "c".into(), &mut Vec::new());
+    assert_eq!(deliver(&mut hasty, &mut welcome()), Err(AuthError::OutOfTurn));
+    let mut learner = AuthLearner::begin(&login, None, "c".into(), &mut wire);
+    let mut server = AuthServer::new(&users, true, PortKind::Quorum, "n".into());
+    assert_eq!(deliver(&mut server, &mut wire), Ok(None));
+    assert_eq!(deliver(&mut learner, &mut wire), Ok(None));
+    let wrong = SaslError::Directive { directive: "rspauth" };
+    assert_eq!(deliver(&mut learner, &mut welcome()), Err(wrong.into()));
+}
+
+#[test]
+fn a_long_token_is_not_waited_for() {
+    let users = users();
+    let mut server = AuthServer::new(&users, true, PortKind::Quorum, "n".into());
+    let head = packet(AuthStatus::InProgress, "x".repeat(4097)).slice(..16);
+    assert_eq!(server.take(head, &mut Vec::new()), Err(AuthPacketError::BadLength(4097).into()));
+}
+
+proptest! {
+    #[test]
+    fn no_other_bytes_get_through(kept in 0..=32usize, noise: Vec<u8>) {
+        let (users, login) = (users(), login(USER, "größe"));
+        let begun = packet(AuthStatus::InProgress, String::new()).repeat(2);
+        let bytes = Bytes::from([&begun[..kept], &noise].concat());
+        let mut server = AuthServer::new(&users, true, PortKind::Quorum, "n".into());
+        let mut learner = AuthLearner::begin(&login, None, "c".into(), &mut Vec::new());
+        for side in [&mut server as &mut dyn Handshake, &mut learner] {
+            prop_assert!(!matches!(side.take(bytes.clone(), &mut Vec::new()), Ok(Some(_))));
+            prop_assert_eq!(side.if_silent(), None);
+        }
+    }
+}

@@ -1,0 +1,75 @@
+//! DIGEST-MD5 as a client, which a server is when it calls another one.
+//!
+//! Source: RFC 2831, sections 2.1.2 and 2.1.3.
+
+use alloc::format;
+use alloc::string::String;
+
+use super::{Proof, SaslError, Service, directives, is_same, text};
+use crate::config::Login;
+
+/// What a challenge is answered with.
+#[derive(Clone, Debug)]
+pub struct Response {
+    /// The client's token.
+    pub token: String,
+    /// What only a server that knows the password can say next.
+    rspauth: String,
+}
+
+impl Response {
+    /// The response to a challenge. `cnonce` is one that nobody can know before.
+    ///
+    /// # Errors
+    /// It is no challenge of this service.
+    pub fn to(
+        challenge: &[u8],
+        service: &Service,
+        login: &Login,
+        cnonce: &str,
+    ) -> Result<Response, SaslError> {
+        let Service { realm, uri } = *service;
+        let given = directives(challenge)?;
+        for (directive, value) in
+            [("realm", realm), ("charset", "utf-8"), ("algorithm", "md5-sess")]
+        {
+            if given.get(directive).is_none_or(|given| given != value.as_bytes()) {
+                return Err(SaslError::Directive { directive });
+            }
+        }
+        let nonce = given.get("nonce").ok_or(SaslError::Directive { directive: "nonce" })?;
+        let nonce = text(nonce, true)?;
+        let proof = Proof {
+            username: &login.username,
+            realm,
+            password: login.password.reveal(),
+            nonce: &nonce,
+            cnonce: cnonce.as_bytes(),
+            uri: uri.as_bytes(),
+            authzid: None,
+            utf8: true,
+        };
+        let [username, nonce, cnonce] = [proof.username, proof.nonce, cnonce].map(escaped);
+        let token = format!(
+            "charset=utf-8,username=\"{username}\",realm=\"{realm}\",nonce=\"{nonce}\",\
+             nc=00000001,cnonce=\"{cnonce}\",digest-uri=\"{uri}\",response={},qop=auth",
+            proof.response("AUTHENTICATE")
+        );
+        Ok(Response { token, rspauth: proof.response("") })
+    }
+
+    /// Takes the server's last token.
+    ///
+    /// # Errors
+    /// It does not prove that the server knows the password.
+    pub fn check(&self, token: &[u8]) -> Result<(), SaslError> {
+        match directives(token)?.get("rspauth") {
+            Some(given) if is_same(given, self.rspauth.as_bytes()) => Ok(()),
+            Some(_) | None => Err(SaslError::Directive { directive: "rspauth" }),
+        }
+    }
+}
+
+fn escaped(text: &str) -> String {
+    text.replace('\\', "\\\\").replace('"', "\\\"")
+}

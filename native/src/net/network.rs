@@ -1,0 +1,143 @@
+//! The ports of one server and its calls to others, as its configuration has them.
+
+use std::net::Ipv4Addr;
+use std::sync::Arc;
+use std::sync::atomic::AtomicU64;
+use std::time::Duration;
+
+use tokio::sync::Semaphore;
+use zablab_core::config::{
+    BIND_RETRY_S, HostPort, LISTEN_BACKLOG, Membership, PlainPort, QuorumAuth, ServerConfig,
+    ServerEntry, Sockets, Tls,
+};
+use zablab_core::process::PortKind;
+use zablab_core::wire::election::InitialMessage;
+
+use super::callers::Callers;
+use super::dial::Call;
+use super::listener::Listener;
+use super::tls::{Acceptor, Connector, Door};
+
+/// All that is needed to listen and to call.
+#[derive(Debug)]
+pub struct Network {
+    sockets: Sockets,
+    client_tls: Option<(Tls, Arc<Acceptor>)>,
+    /// That of both ports for servers.
+    peer_door: Door,
+    connector: Option<Arc<Connector>>,
+    auth: Option<Arc<QuorumAuth>>,
+    callers: Arc<Callers>,
+    names: Arc<AtomicU64>,
+}
+
+impl Network {
+    /// Reads the stores that the configuration names, for a process with so many descriptors.
+    ///
+    /// # Errors
+    /// One line that names the file, or the key.
+    pub fn load(config: &ServerConfig, descriptors: usize) -> Result<Network, String> {
+        let acceptor = |context| Acceptor::load(context).map(Arc::new);
+        let client_tls = match &config.tls {
+            Some(tls) => Some((tls.clone(), acceptor(&tls.context)?)),
+            None => None,
+        };
+        let peer_door = match &config.quorum_tls {
+            Some(tls) if tls.is_unified => Door::Either(acceptor(&tls.context)?),
+            Some(tls) => Door::Secure(acceptor(&tls.context)?),
+            None => Door::Plain,
+        };
+        let calling = config.quorum_tls.as_ref().filter(|tls| tls.calls);
+        let connector = calling.map(|tls| Connector::to_peers(&tls.context)).transpose()?;
+        Ok(Network {
+            sockets: config.sockets,
+            client_tls,
+            peer_door,
+            connector: connector.map(Arc::new),
+            auth: config.quorum_auth.clone().map(Arc::new),
+            callers: Callers::new(descriptors),
+            names: Arc::new(AtomicU64::new(1)),
+        })
+    }
+
+    /// What listens when the core asks for this port: for clients, there may be one with TLS and
+    /// one without.
+    pub fn listeners(&self, port: PortKind, addr: HostPort, members: &Membership) -> Vec<Listener> {
+        if port != PortKind::Client {
+            return vec![self.for_servers(port, all_addrs(members.own.iter(), addr))];
+        }
+        let Some((tls, acceptor)) = &self.client_tls else {
+            return vec![self.for_clients(addr, Door::Plain)];
+        };
+        let plain = match tls.plain {
+            PlainPort::None => None,
+            PlainPort::Plain => Some((addr, Door::Plain)),
+            PlainPort::Unified => Some((addr, Door::Either(Arc::clone(acceptor)))),
+        };
+        let secure = tls.addr.clone().map(|addr| (addr, Door::Secure(Arc::clone(acceptor))));
+        plain.into_iter().chain(secure).map(|(addr, door)| self.for_clients(addr, door)).collect()
+    }
+
+    /// How the server at this address is called.
+    pub fn call(&self, port: PortKind, addr: HostPort, members: &Membership) -> Call {
+        let ensembles = members.ensemble.iter().chain(&members.next);
+        let greeter = members.own.as_ref().filter(|_| port == PortKind::Election);
+        Call {
+            port,
+            addrs: all_addrs(ensembles.flat_map(|ensemble| ensemble.servers.values()), addr),
+            head_start: Duration::from_millis(self.sockets.head_start_ms.into()),
+            keep_alive: self.sockets.server_keep_alive,
+            connector: self.connector.clone(),
+            login: self.auth.as_ref().and_then(|auth| auth.login.clone()),
+            greeting: greeter.map(|own| InitialMessage::of(members.me, own)),
+        }
+    }
+
+    fn for_clients(&self, addr: HostPort, door: Door) -> Listener {
+        Listener {
+            port: PortKind::Client,
+            addrs: vec![addr],
+            retry_s: Some(BIND_RETRY_S),
+            backlog: self.sockets.client_backlog,
+            keep_alive: self.sockets.client_keep_alive,
+            limit: self.sockets.max_cnxns.map(|max| Arc::new(Semaphore::new(max as usize))),
+            door,
+            auth: None,
+            callers: Arc::clone(&self.callers),
+            names: Arc::clone(&self.names),
+        }
+    }
+
+    fn for_servers(&self, port: PortKind, mut addrs: Vec<HostPort>) -> Listener {
+        if self.sockets.listens_on_all {
+            for addr in &mut addrs {
+                addr.host = Ipv4Addr::UNSPECIFIED.to_string();
+            }
+            addrs.sort_by_key(|addr| addr.port);
+        }
+        addrs.dedup();
+        Listener {
+            port,
+            addrs,
+            retry_s: match port {
+                PortKind::Election => self.sockets.election_bind_retry_s,
+                PortKind::Quorum | PortKind::Client => Some(BIND_RETRY_S),
+            },
+            backlog: LISTEN_BACKLOG,
+            keep_alive: self.sockets.server_keep_alive,
+            limit: None,
+            door: self.peer_door.clone(),
+            auth: self.auth.clone(),
+            callers: Arc::clone(&self.callers),
+            names: Arc::clone(&self.names),
+        }
+    }
+}
+
+/// The core names a port by one address; these are all that its server has for it.
+fn all_addrs<'a>(entries: impl Iterator<Item = &'a ServerEntry>, addr: HostPort) -> Vec<HostPort> {
+    let mut ports = entries.flat_map(|entry| -> [Vec<HostPort>; 2] {
+        [entry.quorum_addrs().cloned().collect(), entry.election_addrs().cloned().collect()]
+    });
+    ports.find(|addrs| addrs.contains(&addr)).unwrap_or_else(|| vec![addr])
+}

@@ -1,0 +1,78 @@
+//! Runs the core's exchange of SASL between two servers on a connection.
+
+use std::fmt::Display;
+use std::io;
+use std::time::Duration;
+
+use base64::Engine;
+use base64::engine::general_purpose::STANDARD;
+use bytes::{Bytes, BytesMut};
+use rustls::crypto::ring;
+use tokio::time::timeout;
+use zablab_core::config::{Login, QuorumAuth};
+use zablab_core::process::PortKind;
+use zablab_core::quorum_auth::{AuthLearner, AuthServer, BEGINS_WITHIN_MS, Handshake};
+use zablab_core::wire::election::InitialMessage;
+
+use super::stream::{Prelude, Stream};
+
+/// The usual packet fits.
+const READ_CHUNK: usize = 1024;
+
+/// Lets a caller prove who it is, however long it takes.
+pub async fn examine(stream: Stream, auth: &QuorumAuth, port: PortKind) -> io::Result<Stream> {
+    let server = AuthServer::new(&auth.users, auth.is_required, port, nonce()?);
+    let received = run(&stream, server).await?;
+    Ok(stream.after(Prelude { received, has_greeted: false }))
+}
+
+/// Proves who calls, however long it takes.
+pub async fn prove(
+    stream: Stream,
+    login: &Login,
+    greeting: Option<&InitialMessage>,
+) -> io::Result<Stream> {
+    let mut out = Vec::new();
+    let learner = AuthLearner::begin(login, greeting, nonce()?, &mut out);
+    stream.write_all(out.concat().into()).await?;
+    let received = run(&stream, learner).await?;
+    Ok(stream.after(Prelude { received, has_greeted: greeting.is_some() }))
+}
+
+async fn run(stream: &Stream, mut handshake: impl Handshake) -> io::Result<Bytes> {
+    let patience = Duration::from_millis(BEGINS_WITHIN_MS);
+    loop {
+        let chunk = match handshake.if_silent() {
+            None => next_chunk(stream).await?,
+            Some(received) => match timeout(patience, next_chunk(stream)).await {
+                Ok(Ok(chunk)) => chunk,
+                Ok(Err(_)) | Err(_) => return Ok(received),
+            },
+        };
+        let mut out = Vec::new();
+        let outcome = handshake.take(chunk, &mut out);
+        stream.write_all(out.concat().into()).await?;
+        if let Some(received) = outcome.map_err(refusal)? {
+            return Ok(received);
+        }
+    }
+}
+
+async fn next_chunk(stream: &Stream) -> io::Result<Bytes> {
+    let mut buffer = BytesMut::with_capacity(READ_CHUNK);
+    match stream.read(&mut buffer).await? {
+        0 => Err(refusal("it hangs up before SASL is done")),
+        _ => Ok(buffer.freeze()),
+    }
+}
+
+fn refusal(why: impl Display) -> io::Error {
+    io::Error::new(io::ErrorKind::PermissionDenied, format!("quorum.auth: {why}"))
+}
+
+fn nonce() -> io::Result<String> {
+    let mut bytes = [0; 30];
+    let filled = ring::default_provider().secure_random.fill(&mut bytes);
+    filled.map_err(|_| io::Error::other("the system has no randomness"))?;
+    Ok(STANDARD.encode(bytes))
+}

@@ -1,0 +1,106 @@
+//! TLS for who is called: which callers are let in, and whom their certificates name.
+
+use std::io;
+use std::net::IpAddr;
+use std::sync::Arc;
+
+use rustls::pki_types::CertificateDer;
+use rustls::{ServerConfig, ServerConnection};
+use tokio::net::TcpStream;
+use zablab_core::config::{ClientAuth, Side, TlsContext};
+
+use super::context;
+use super::host::HostCheck;
+use super::reload::Current;
+use crate::net::stream::Stream;
+use crate::net::subject::rfc2253;
+
+/// The first byte of a handshake: the record type (RFC 8446, section 5.1). Nothing that a client or
+/// a server says first in plain text begins with it.
+const HANDSHAKE_RECORD: u8 = 22;
+
+/// Makes secure connections of those that were accepted.
+#[derive(Debug)]
+pub struct Acceptor {
+    config: Current<ServerConfig>,
+    host_check: HostCheck,
+}
+
+/// What a port lets in.
+#[derive(Clone, Debug)]
+pub enum Door {
+    /// Plain text, at once.
+    Plain,
+    /// TLS.
+    Secure(Arc<Acceptor>),
+    /// Both, by the first byte.
+    Either(Arc<Acceptor>),
+}
+
+impl Door {
+    /// Does what is needed before the core hears of a connection, however long it takes.
+    ///
+    /// # Errors
+    /// Why it is none.
+    pub async fn let_in(&self, socket: TcpStream, address: IpAddr) -> io::Result<Stream> {
+        match self {
+            Door::Plain => Ok(socket.into()),
+            Door::Secure(acceptor) => acceptor.secure(socket, address).await,
+            Door::Either(acceptor) => acceptor.either(socket, address).await,
+        }
+    }
+}
+
+impl Acceptor {
+    /// Reads the files that the configuration names.
+    ///
+    /// # Errors
+    /// One line that names the file, or the key.
+    pub fn load(tls: &TlsContext) -> Result<Acceptor, String> {
+        let config = Current::load(tls, server_config)?;
+        Ok(Acceptor { config, host_check: HostCheck::of_clients(tls) })
+    }
+
+    async fn either(&self, socket: TcpStream, address: IpAddr) -> io::Result<Stream> {
+        let mut first = [0];
+        match socket.peek(&mut first).await? {
+            0 => Err(io::ErrorKind::UnexpectedEof.into()),
+            _ if first == [HANDSHAKE_RECORD] => self.secure(socket, address).await,
+            _ => Ok(socket.into()),
+        }
+    }
+
+    async fn secure(&self, socket: TcpStream, address: IpAddr) -> io::Result<Stream> {
+        let session = ServerConnection::new(self.config.get()).map_err(io::Error::other)?;
+        let stream = Stream::secured(socket, session);
+        stream.shake_hands().await?;
+        // The handshake has shown that it is to be trusted, and the caller's own.
+        let Some(certificate) = stream.certificate() else { return Ok(stream) };
+        self.host_check.verify(&certificate, &address.to_string(), address).await?;
+        let no_name = || io::Error::other("the certificate's subject is no name");
+        Ok(stream.of(subject(&certificate).ok_or_else(no_name)?))
+    }
+}
+
+/// It is read as an anchor because only these may be of version 1.
+fn subject(certificate: &CertificateDer<'_>) -> Option<String> {
+    rfc2253(&webpki::anchor_from_trusted_cert(certificate).ok()?.subject)
+}
+
+fn server_config(tls: &TlsContext) -> Result<ServerConfig, String> {
+    let builder = context::builder(tls, ServerConfig::builder_with_provider)?;
+    let builder = match tls.client_auth {
+        ClientAuth::None => builder.with_no_client_auth(),
+        ClientAuth::Want => {
+            builder.with_client_cert_verifier(Arc::new(context::trust(tls)?.or_nobody()))
+        }
+        ClientAuth::Need => builder.with_client_cert_verifier(Arc::new(context::trust(tls)?)),
+    };
+    let mut config = builder.with_cert_resolver(context::shown(context::identity(tls)?));
+    if tls.side == Side::Quorum {
+        // Who asks to be called back greets and closes at once. A ticket that he does not read
+        // would reset the connection, and the greeting could be lost.
+        config.send_tls13_tickets = 0;
+    }
+    Ok(config)
+}

@@ -1,0 +1,51 @@
+//! PEM, as it is after editors, YAML and `cat` have had it.
+
+use pkcs8::EncryptedPrivateKeyInfoRef;
+use rustls::pki_types::pem::PemObject;
+use rustls::pki_types::{CertificateDer, PrivateKeyDer};
+
+use super::{Chain, Entries, KeyEntry, NO_KEY, WRONG_PASSWORD};
+
+const BEGIN: &str = "-----BEGIN";
+/// The header of a key that OpenSSL has encrypted in its own way, from before PKCS #8.
+const OLD_ENCRYPTION: &str = "Proc-Type: 4,ENCRYPTED";
+const CONVERT: &str = "its private key is encrypted in a way that is not read; convert it with \
+    \"openssl pkcs8 -topk8 -v2 aes256 -in KEY.pem -out NEW.pem\"";
+
+/// The password is asked for only if a key is encrypted.
+pub(super) fn read(
+    text: &str,
+    password: impl FnOnce() -> Result<String, String>,
+) -> Result<Entries, String> {
+    if text.contains(OLD_ENCRYPTION) {
+        return Err(CONVERT.into());
+    }
+    let text = tidied(text);
+    let chain: Result<Chain, _> = CertificateDer::pem_slice_iter(text.as_bytes()).collect();
+    let chain = chain.map_err(|error| format!("this is not PEM: {error}"))?;
+    let key =
+        PrivateKeyDer::from_pem_slice(text.as_bytes()).or_else(|_| decrypted(&text, password));
+    Ok(Entries {
+        trusted: chain.clone(),
+        keys: vec![KeyEntry { alias: String::new(), chain, key }],
+    })
+}
+
+/// Without blanks around lines, and with each section on a new line.
+fn tidied(text: &str) -> String {
+    let text = text.replace('\u{feff}', "").replace(BEGIN, &format!("\n{BEGIN}"));
+    text.split(['\r', '\n']).flat_map(|line| [line.trim(), "\n"]).collect()
+}
+
+fn decrypted(
+    text: &str,
+    password: impl FnOnce() -> Result<String, String>,
+) -> Result<PrivateKeyDer<'static>, String> {
+    // rustls decodes only sections whose label it knows.
+    let relabelled = text.replace("ENCRYPTED PRIVATE KEY", "PRIVATE KEY");
+    let section = PrivateKeyDer::from_pem_slice(relabelled.as_bytes()).map_err(|_| NO_KEY)?;
+    let encrypted = EncryptedPrivateKeyInfoRef::try_from(section.secret_der()).ok();
+    let encrypted = encrypted.filter(|it| it.encryption_algorithm.pbes2().is_some());
+    let key = encrypted.ok_or(CONVERT)?.decrypt(password()?).map_err(|_| WRONG_PASSWORD)?;
+    Ok(PrivateKeyDer::Pkcs8(key.as_bytes().to_vec().into()))
+}

@@ -1,0 +1,107 @@
+//! Stores as their makers write them; `make.sh` beside them has the commands.
+
+use zablab_core::config::Password;
+
+use super::*;
+use crate::testing::TempDir;
+
+fn vector(name: &str, password: &str) -> Store {
+    let location = format!("{}/../tests/vectors/stores/{name}", env!("CARGO_MANIFEST_DIR"));
+    Store { password: Password::new(password), ..Store::at(location) }
+}
+
+fn bytes(name: &str) -> Vec<u8> {
+    fs::read(vector(name, "").location).expect(name)
+}
+
+fn file(folder: &TempDir, content: &[u8]) -> String {
+    let path = folder.path().join("file");
+    fs::write(&path, content).expect("the folder takes files");
+    path.display().to_string()
+}
+
+#[test]
+fn key_stores_open_with_their_password_and_no_other() {
+    for (name, password, chain_len) in [
+        ("java8.jks", "secret", 1),
+        ("java8.p12", "secret", 1),
+        ("java17.jks", "größe密碼", 1),
+        ("java17.p12", "secret", 1),
+        ("java17-pkcs12.jks", "secret", 1),
+        ("openssl.p12", "secret", 2),
+        ("openssl-legacy.p12", "secret", 2),
+        ("openssl-open.p12", "", 2),
+        ("aes.pem", "secret", 1),
+        ("des3.pem", "secret", 1),
+    ] {
+        let chain = identity(&vector(name, password)).expect(name).cert;
+        assert_eq!(chain.len(), chain_len, "{name}");
+        assert_eq!(certificates(&vector(name, password)).expect(name), chain[..1], "{name}");
+        assert_eq!(identity(&vector(name, "wrong")).expect_err(name), WRONG_PASSWORD, "{name}");
+    }
+}
+
+#[test]
+fn trust_stores_have_their_root_and_no_key() {
+    let root = certificates(&vector("root.pem", "")).expect("it is PEM");
+    for name in ["java8-trust.jks", "java17-trust.p12", "openssl-trust.p12", "root.pem"] {
+        assert_eq!(certificates(&vector(name, "secret")).expect(name), root);
+        assert_eq!(identity(&vector(name, "secret")).expect_err(name), NO_KEY);
+    }
+}
+
+#[test]
+fn a_key_that_cannot_be_used_says_why() {
+    let why = |name| identity(&vector(name, "secret")).expect_err(name);
+    assert_eq!(why("java8-dsa.jks"), UNKNOWN_KEY);
+    assert_eq!(why("java8-keypass.jks"), "the key \"zk\" has another password than the store");
+    assert!(why("pbes1.pem").contains("openssl pkcs8 -topk8"));
+    let other = certificates(&vector("root.pem", "")).expect("it is PEM");
+    identity_with(other, &vector("java8.p12", "secret")).expect_err("it is another's key");
+}
+
+#[test]
+fn a_file_with_the_password_counts_instead() {
+    let folder = TempDir::new();
+    let with = |name, path| identity(&Store { password_path: Some(path), ..vector(name, "wrong") });
+    for content in ["secret", "secret\n", "\u{feff}secret\r\n"] {
+        with("java8.jks", file(&folder, content.as_bytes())).expect(content);
+    }
+    let said = with("java8.jks", "/nowhere".into()).expect_err("it is not there");
+    assert!(said.starts_with("its passwordPath /nowhere: No such file"), "{said}");
+    with("version-1.pem", "/nowhere".into()).expect("it needs none");
+}
+
+#[test]
+fn pem_is_read_as_editors_save_it() {
+    let (folder, text) = (TempDir::new(), text::decode(&bytes("version-1.pem")));
+    let clean = identity(&vector("version-1.pem", "")).expect("it is PEM").cert;
+    let variants: [Vec<u8>; 6] = [
+        format!("\u{feff}{}", text.replace('\n', "\r\n")).into(),
+        format!("\u{feff}{text}").encode_utf16().flat_map(u16::to_le_bytes).collect(),
+        text.replace('\n', "\r").into(),
+        text.replace('\n', " \n\t  ").into(),
+        text.replace("-\n-", "-\u{feff}-").trim_end().into(),
+        [b"# \xd6\xa4\xca\xe9\n", text.as_bytes()].concat(),
+    ];
+    for (number, variant) in variants.iter().enumerate() {
+        let read = identity(&Store::at(file(&folder, variant)));
+        assert_eq!(read.map(|identity| identity.cert).as_ref(), Ok(&clean), "{number}");
+    }
+}
+
+#[test]
+fn a_damaged_store_is_refused() {
+    let folder = TempDir::new();
+    for (name, step) in [("java8.jks", 1), ("openssl.p12", 53)] {
+        let whole = bytes(name);
+        for at in (0..whole.len()).step_by(step) {
+            let mut changed = whole.clone();
+            changed[at] ^= 0xff;
+            for damaged in [&changed, &whole[..at]] {
+                let store = Store { location: file(&folder, damaged), ..vector(name, "secret") };
+                assert!(identity(&store).is_err(), "{name} at {at}");
+            }
+        }
+    }
+}
