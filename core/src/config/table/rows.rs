@@ -207,10 +207,11 @@ pub(super) const SECTIONS: &[(&str, &[Row])] = sections! {
             "File with the server's private key, its certificate and those between it and its \
              root. Required with TLS.";
         Both Text "ssl.trustStore.location ssl.quorum.trustStore.location" Served("")
-            "File with the certificates that are trusted.";
+            "File with the certificates that are trusted. Required, except for clients with \
+             `ssl.clientAuth=none`.";
         Both Word "ssl.keyStore.type ssl.quorum.keyStore.type ssl.trustStore.type \
-             ssl.quorum.trustStore.type" Served("by content")
-            "`PEM`, `JKS` or `PKCS12`. `BCFKS` is refused.";
+             ssl.quorum.trustStore.type" Served("")
+            "`PEM`, `JKS` or `PKCS12`; the content of the file decides. `BCFKS` is refused.";
         Both Text "ssl.keyStore.password ssl.quorum.keyStore.password ssl.trustStore.password \
              ssl.quorum.trustStore.password" Served("none")
             "Password of the store.";
@@ -229,7 +230,8 @@ pub(super) const SECTIONS: &[(&str, &[Row])] = sections! {
             "Accept a certificate with the name of that address, too.";
         Both Word "ssl.enabledProtocols ssl.quorum.enabledProtocols ssl.protocol \
              ssl.quorum.protocol" Served("both")
-            "`TLSv1.2`, `TLSv1.3`, or both with a comma.";
+            "`TLSv1.2`, `TLSv1.3`, or both with a comma; `TLS` means both. Older versions are left \
+             out, with a warning.";
         Both Word "ssl.ciphersuites ssl.quorum.ciphersuites" Served("all")
             "The cipher suites to use, by their names in Java, with commas between them.";
         Both Word "ssl.authProvider" Served("`x509`")
@@ -251,7 +253,7 @@ pub(super) const SECTIONS: &[(&str, &[Row])] = sections! {
         Both Word "admin.portUnification" Served("`false`")
             "Accept HTTP and HTTPS.";
         Both Guard "admin.needClientAuth" Served("`false`")
-            "Require a client certificate with HTTPS.";
+            "Accept only HTTPS with a client certificate.";
         Both Word "admin.snapshot.enabled" Served("`false`")
             "Allow the command `snapshot`.";
         Both Word "admin.rateLimiterIntervalInMS" Served("300000")
@@ -268,16 +270,14 @@ pub(super) const SECTIONS: &[(&str, &[Row])] = sections! {
         Both Guard "ssl.crl ssl.quorum.crl ssl.ocsp ssl.quorum.ocsp" Refused("false")
             "revoked certificates are not looked up";
         Both Word "ssl.context.supplier.class ssl.quorum.context.supplier.class" Refused("")
-            "Java classes are not loaded; name a key store and a trust store";
+            "no Java class can decide who is trusted";
     }
     "Ignored" {
         Both Word "forceSync" Ignored("yes")
             "every write is synced before it is acknowledged";
         Both Word "leaderServes" Ignored("yes")
             "the leader serves clients, too";
-        File Word "syncEnabled" Ignored("true")
-            "observers write logs and snapshots, too";
-        Both Word "observer.syncEnabled" Ignored("true")
+        Both Word "syncEnabled observer.syncEnabled" Ignored("true")
             "observers write logs and snapshots, too";
         File Word "observerMasterPort" Ignored("0")
             "followers serve no observers; these connect to the leader, so remove the key on \
@@ -356,7 +356,7 @@ pub(super) const SECTIONS: &[(&str, &[Row])] = sections! {
         Both Word "admin.restore.enabled" Ignored("false")
             "the AdminServer restores nothing; restore from files";
         File Text "metricsProvider.httpsPort metricsProvider.ssl.*" Ignored("")
-            "metrics are not served with TLS";
+            "metrics are not served with TLS, so their port stays closed";
         Both Word "messageTracker.Enabled" Ignored("false")
             "the last packets between servers are not kept; --log debug shows all";
         Both Word "pathStats.enabled" Ignored("false")

@@ -15,7 +15,10 @@ const EVERYTHING: &str = "dataDir=/d\nclientPort=1\ninitLimit=5\nsyncLimit=2\n\
     server.1=a:1:2\nserver.2=b:1:2\nserver.3=c:1:2\n\
     secureClientPort=2\nssl.keyStore.location=/k.pem\nssl.trustStore.location=/t.pem\n\
     ssl.clientHostnameVerification=true\njava.security.auth.login.config=/j\n\
-    enforce.auth.enabled=true\nenforce.auth.schemes=digest\n";
+    enforce.auth.enabled=true\nenforce.auth.schemes=digest\nsslQuorum=true\n\
+    ssl.quorum.keyStore.location=/k.pem\nssl.quorum.trustStore.location=/t.pem\n\
+    quorum.auth.enableSasl=true\nquorum.auth.learnerRequireSasl=true\nadmin.enableServer=true\n\
+    metricsProvider.className=org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider\n";
 /// Each served key makes a difference with one of these.
 const VALUES: [&str; 6] = ["true", "false", "7", "yes", "gz", "x.SASLAuthenticationProvider"];
 
@@ -26,10 +29,12 @@ fn with(line: &str) -> Result<(ServerConfig, Vec<String>), ConfigError> {
     Ok((config, warnings))
 }
 
-/// Every key with its row; one member stands for a family.
+/// Every key with its row; one member stands for a family. TLS for metrics is left out: it is not
+/// served and yet makes a difference, as it keeps their port closed.
 fn keys() -> impl Iterator<Item = (String, &'static Row)> {
     let member = |known| stem(known).map_or(String::from(known), |stem| format!("{stem}1"));
-    all().flat_map(move |row| row.keys().map(move |known| (member(known), row)))
+    let rows = all().filter(|row| !row.keys.starts_with("metricsProvider.httpsPort"));
+    rows.flat_map(move |row| row.keys().map(move |known| (member(known), row)))
 }
 
 #[test]
@@ -81,7 +86,8 @@ fn head(answer: Answer) -> &'static str {
              | Key | Instead | No warning with |\n| --- | --- | --- |"
         }
         Answer::Refused(_) => {
-            "These ask for a protection that is not there, so the server does not start.\n\n\
+            "These ask for a protection that is not there. If their side speaks TLS, the server \
+             does not start.\n\n\
              | Key | Why | Accepted with |\n| --- | --- | --- |"
         }
     }
