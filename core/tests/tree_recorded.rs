@@ -26,6 +26,7 @@ const RULES: Rules = Rules {
     names_x509: true,
     reconfig: false,
     lone_voter: false,
+    digest_alg: zablab_core::config::DigestAlg::SHA1,
     multi_address: false,
 };
 

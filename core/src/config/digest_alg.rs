@@ -37,6 +37,9 @@ fn hash<D: Digest>(bytes: &[u8]) -> Vec<u8> {
 pub struct DigestAlg(Option<&'static Named>);
 
 impl DigestAlg {
+    /// The only one before ZooKeeper 3.7.
+    pub const SHA1: DigestAlg = DigestAlg(None);
+
     /// The hash of these bytes.
     pub fn digest(self, bytes: &[u8]) -> Vec<u8> {
         match self.0 {
@@ -67,12 +70,12 @@ impl Hash for DigestAlg {
 impl Keys {
     pub(super) fn digest_alg(&mut self) -> Result<DigestAlg, ConfigError> {
         let Some(property) = self.take("DigestAuthenticationProvider.digestAlg") else {
-            return Ok(DigestAlg::default());
+            return Ok(DigestAlg::SHA1);
         };
         let given = property.value.to_ascii_uppercase().replace('-', "");
         match OTHERS.iter().find(|(name, _)| *name == given) {
             Some(named) => Ok(DigestAlg(Some(named))),
-            None if given == "SHA" || given == "SHA1" => Ok(DigestAlg::default()),
+            None if given == "SHA" || given == "SHA1" => Ok(DigestAlg::SHA1),
             None => Err(property.bad("SHA1, MD5, or one of SHA-2 and SHA-3, such as SHA-256")),
         }
     }

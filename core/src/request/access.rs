@@ -139,7 +139,7 @@ pub fn identities(
 
 /// `user:password` as access lists name it: `user:` and the base64 of the SHA-1 of the whole.
 pub fn digest_id(secret: &str) -> String {
-    digest_id_by(DigestAlg::default(), secret)
+    digest_id_by(DigestAlg::SHA1, secret)
 }
 
 fn digest_id_by(alg: DigestAlg, secret: &str) -> String {

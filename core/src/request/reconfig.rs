@@ -166,6 +166,7 @@ mod tests {
     const ON: Rules = Rules {
         reconfig: true,
         lone_voter: false,
+        digest_alg: crate::config::DigestAlg::SHA1,
         multi_address: false,
         extended_types: false,
         skip_acl: false,
