@@ -53,8 +53,11 @@ enum Command {
     Cli(ClientArgs),
 }
 
+const ZK_CLI_OPTIONS: [&str; 4] = ["-server", "-timeout", "-r", "-waitforconnection"];
+
 const CLIENT_HELP: &str = "\
-The commands are those of zkCli.sh; `zablab cli help` lists them.
+The commands are those of zkCli.sh; `zablab cli help` lists them. Its options -server, -timeout,
+-r and -waitforconnection may stand right before the command.
 
 Without a command, a prompt is shown at a terminal; otherwise each line of standard input is a
 command, and a command that fails does not keep the next ones from running.
@@ -179,7 +182,29 @@ pub fn run(cli: Cli) -> Result<(), Failure> {
     }
 }
 
-fn talk(args: ClientArgs) -> Result<(), Failure> {
+impl ClientArgs {
+    /// Takes the options of `zkCli.sh`, which have one dash, from the front of the command.
+    fn take_zk_cli_options(&mut self) -> Result<(), String> {
+        let mut words = std::mem::take(&mut self.command).into_iter().peekable();
+        while let Some(option) = words.next_if(|word| ZK_CLI_OPTIONS.contains(&word.as_str())) {
+            match option.as_str() {
+                "-server" => self.server = words.next().ok_or("-server needs host:port")?,
+                "-timeout" => {
+                    let ms = words.next().and_then(|ms| ms.parse::<i32>().ok());
+                    let ms = ms.filter(|ms| *ms > 0).ok_or("-timeout needs a number of ms")?;
+                    self.timeout = ms.unsigned_abs();
+                }
+                "-r" => self.read_only = true,
+                _ => self.wait_for_connection = true,
+            }
+        }
+        self.command = words.collect();
+        Ok(())
+    }
+}
+
+fn talk(mut args: ClientArgs) -> Result<(), Failure> {
+    args.take_zk_cli_options().map_err(Failure::config)?;
     // Without --tls there is no --ca.
     let files = args.ca.map(|ca| ClientFiles { ca, cert: args.cert, key: args.key });
     let connector = files.as_ref().map(Connector::load).transpose().map_err(Failure::config)?;

@@ -10,7 +10,7 @@ use super::trouble::Trouble;
 use super::watching::Watching;
 use super::words::{Arguments, sort};
 use super::write::Change;
-use super::{quota, read, reconfig, watching, write};
+use super::{older, quota, read, reconfig, watching, write};
 
 /// A command, with what it was given.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -71,19 +71,22 @@ pub fn all() -> Vec<&'static Spec> {
 }
 
 impl Command {
-    /// Reads the words of a line.
+    /// Reads the words of a line. `remark` is told if they have an older form.
     ///
     /// # Errors
     /// [`Trouble::Usage`].
-    pub fn parse(words: &[String]) -> Result<Command, Trouble> {
+    pub fn parse(words: &[String], remark: impl FnOnce(&str)) -> Result<Command, Trouble> {
         let [name, rest @ ..] = words else {
             return Err(Trouble::Usage("No command entered".into()));
         };
         let all = all();
-        let spec = all.iter().find(|spec| spec.name == name);
+        let spec = all.iter().find(|spec| spec.name == older::name_today(name));
         let unknown = || Trouble::Usage(format!("Command not found {name}"));
         let spec = spec.ok_or_else(unknown)?;
-        let arguments = sort(rest, spec.flags).map_err(Trouble::Usage)?;
+        let mut arguments = sort(rest, spec.flags).map_err(Trouble::Usage)?;
+        if let Some(text) = older::bring_up_to_date(name, spec, &mut arguments) {
+            remark(&text);
+        }
         if !spec.words.contains(&arguments.words.len()) {
             return Err(spec.misused());
         }
@@ -152,7 +155,7 @@ mod tests {
     use super::*;
 
     fn parse(line: &str) -> Result<Command, Trouble> {
-        Command::parse(&split(line).expect("its quotes end"))
+        Command::parse(&split(line).expect("its quotes end"), |_| {})
     }
 
     fn refused(line: &str) -> String {
@@ -168,10 +171,10 @@ mod tests {
                 .chain((0..*spec.words.start()).map(|_| "/a".to_owned()))
                 .collect();
             // Some want an option or a number too; what counts is that somebody reads them.
-            let _ = Command::parse(&words);
+            let _ = Command::parse(&words, |_| {});
             assert!(spec.help().starts_with(&spec.line()), "{}", spec.name);
             let too_many = [words, vec!["/b".to_owned(); 8]].concat();
-            assert!(Command::parse(&too_many).is_err(), "{}", spec.name);
+            assert!(Command::parse(&too_many, |_| {}).is_err(), "{}", spec.name);
         }
         let names: Vec<&str> = all().iter().map(|spec| spec.name).collect();
         let mut once = names.clone();
@@ -188,6 +191,28 @@ mod tests {
         assert_eq!(parse("redo 4"), Ok(Command::Own(Own::Redo(4))));
         assert_eq!(parse("printwatches off"), Ok(Command::Own(Own::PrintWatches(Some(false)))));
         assert_eq!(parse("connect"), Ok(Command::Own(Own::Connect(None))));
+    }
+
+    #[test]
+    fn older_forms_mean_what_they_meant() {
+        for (older, today) in [
+            ("get /a watch", "get -w /a"),
+            ("ls / true", "ls -w /"),
+            ("stat /a 1", "stat -w /a"),
+            ("ls2 /a watch", "ls -s -w /a"),
+            ("rmr /a", "deleteall /a"),
+            ("delete /a 0", "delete -v 0 /a"),
+            ("set /a x 7", "set -v 7 /a x"),
+            ("setAcl /a world:anyone:r 2", "setAcl -v 2 /a world:anyone:r"),
+        ] {
+            let (words, mut said) = (split(older).expect("it has no quotes"), String::new());
+            let command = Command::parse(&words, |remark| said.push_str(remark));
+            assert_eq!(command.expect(older), parse(today).expect(today));
+            assert!(said.contains("has been deprecated"), "{older}: {said}");
+        }
+        for line in ["get /a /b", "delete /a /b", "delete -v 1 /a 2", "ls / watch more"] {
+            refused(line);
+        }
     }
 
     #[test]

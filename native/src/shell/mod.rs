@@ -8,6 +8,7 @@ mod calls;
 mod command;
 mod complete;
 mod connection;
+mod older;
 mod prompt;
 mod quota;
 mod read;
@@ -211,7 +212,7 @@ impl Shell {
     }
 
     async fn execute(&mut self, words: &[String]) -> Ended {
-        let mut command = match Command::parse(words) {
+        let mut command = match Command::parse(words, |text| self.screen.remark(text)) {
             Ok(command) => command,
             Err(trouble) => return self.failed(&trouble),
         };
@@ -268,7 +269,7 @@ impl Shell {
         let out_of_range = || Trouble::Usage("Command index out of range".into());
         let line = self.history[..present].get(number).cloned().ok_or_else(out_of_range)?;
         let words = words::split(&line).map_err(Trouble::Usage)?;
-        let command = Command::parse(&words)?;
+        let command = Command::parse(&words, |text| self.screen.remark(text))?;
         if matches!(command, Command::Own(Own::Redo(_))) {
             return Err(Trouble::Usage("No redoing redos".into()));
         }

@@ -148,6 +148,11 @@ pub fn sort(words: &[String], known: &[Flag]) -> Result<Arguments, String> {
 }
 
 impl Arguments {
+    /// Adds an option.
+    pub fn add(&mut self, name: &'static str, value: String) {
+        self.flags.push((name, value));
+    }
+
     /// Whether this option is there.
     pub fn has(&self, name: &str) -> bool {
         self.value(name).is_some()
