@@ -121,6 +121,11 @@ impl Endpoint {
         };
     }
 
+    /// How many syncs of learners wait here for a commit.
+    pub fn pending_syncs(&self) -> usize {
+        self.peer.pending_syncs()
+    }
+
     /// Its decisions.
     pub fn policy(&self) -> &Policy {
         &self.server.policy

@@ -18,11 +18,10 @@ use zablab_core::endpoint::Endpoint;
 use zablab_core::process::{Effect, Input, Out, PortKind, Process};
 use zablab_core::storage::snapshot::encode_snap_stream;
 use zablab_core::storage::{FileId, log_after};
-use zablab_core::trace::{self, Role};
 use zablab_core::types::{ConnId, Mono, Now, WallMs};
 
-use crate::admin::four_letter::{self, Answer, Word};
-use crate::admin::{Counters, Status};
+use crate::admin::four_letter::{self, Answer};
+use crate::admin::{Counters, Question, Reporter, Sockets, Status};
 use crate::inbox::{Event, Events, Inbox};
 use crate::journal::Journal;
 use crate::logging::AuditLog;
@@ -54,12 +53,12 @@ pub struct Driver {
     listeners: BTreeMap<PortKind, JoinSet<()>>,
     /// How many of the ports that were to be opened are not open yet.
     closed_ports: usize,
+    /// Whether all of them have been open.
+    has_listened: bool,
     /// Whether a line is still to be printed once all are open.
     announces: bool,
     network: Network,
-    leading_since: Option<Mono>,
-    /// What `stmk` has set; nothing is traced by it.
-    trace_mask: i64,
+    reporter: Reporter,
     ended: Option<Ended>,
 }
 
@@ -75,7 +74,7 @@ pub enum Ended {
 /// A connection in the driver's table: what is not in it any more, the core does not hear of.
 enum Slot {
     Opening(AbortHandle),
-    Open { connection: Box<Connection>, dirty: bool, reported: u64 },
+    Open { connection: Box<Connection>, dirty: bool, reported: u64, is_secure: bool },
 }
 
 impl Driver {
@@ -101,6 +100,7 @@ impl Driver {
             now: clock.now(),
             clock,
             network,
+            reporter: Reporter::new(Arc::clone(&config), Arc::clone(&counters)),
             config,
             counters,
             runtime,
@@ -113,9 +113,8 @@ impl Driver {
             own_inputs: Vec::new(),
             listeners: BTreeMap::new(),
             closed_ports: 0,
+            has_listened: false,
             announces: false,
-            leading_since: None,
-            trace_mask: four_letter::TRACE_MASK,
             ended: None,
         }
     }
@@ -189,20 +188,24 @@ impl Driver {
                     silence_max: Duration::from_millis(self.config.silence_max_ms),
                 };
                 let subject = stream.subject().map(String::from);
+                let is_secure = stream.is_secure();
                 let started = Connection::start(around, conn, port, stream, remote);
                 let connection = Box::new(started);
-                let slot = Slot::Open { connection, dirty: false, reported: 0 };
+                let slot = Slot::Open { connection, dirty: false, reported: 0, is_secure };
                 self.connections.insert(conn, slot);
                 let remote = remote.to_string();
                 self.handle(Input::ConnUp { conn, port, remote, subject });
             }
             Event::Listening => {
                 self.closed_ports = self.closed_ports.saturating_sub(1);
-                if self.closed_ports == 0 && std::mem::take(&mut self.announces) {
+                self.has_listened |= self.closed_ports == 0;
+                if self.has_listened && std::mem::take(&mut self.announces) {
                     // Who was to read it may have gone.
                     let _ = writeln!(io::stdout(), "listening");
                 }
             }
+            // Who asked may have gone.
+            Event::Asked(question, reply) => drop(reply.send(self.status(question))),
             Event::Fatal(why) => self.end(Ended::Failed(why)),
             Event::Stop => self.end(Ended::Stopped),
         }
@@ -244,9 +247,7 @@ impl Driver {
         }
         self.out.effects = effects;
         for event in self.out.events.drain(..) {
-            if let trace::Event::RoleChanged { role, .. } = &event {
-                self.leading_since = (*role == Role::Leading).then_some(self.now.mono);
-            }
+            self.reporter.note(self.now.mono, &event);
             self.journal.record(self.now.mono, &event);
         }
     }
@@ -351,13 +352,7 @@ impl Driver {
             }
             Answer::Nothing => return connection.close(&self.runtime),
         };
-        match word {
-            Word::Crst if self.endpoint.is_serving() => self.endpoint.reset_client_times(),
-            Word::Srst if self.endpoint.is_serving() => self.endpoint.reset_stats(),
-            Word::Stmk => self.trace_mask = argument,
-            _ => {}
-        }
-        let status = self.status(word);
+        let status = self.status(word.question(argument));
         let runtime = self.runtime.clone();
         self.runtime.spawn_blocking(move || {
             let asker = connection.remote().to_string();
@@ -366,27 +361,12 @@ impl Driver {
         });
     }
 
-    /// What this word is about.
-    fn status(&self, word: Word) -> Status {
-        let view = self.endpoint.view();
-        let is_about = |words: &[Word]| words.contains(&word);
-        let times = is_about(&[Word::Cons, Word::Dump]).then(|| self.endpoint.client_times());
-        let watches =
-            is_about(&[Word::Wchs, Word::Wchc, Word::Wchp]).then(|| self.endpoint.data_watches());
-        let database = is_about(&[Word::Dump]).then(|| self.endpoint.database().clone());
-        Status {
-            times: times.unwrap_or_default(),
-            watches: watches.unwrap_or_default(),
-            database,
-            trace_mask: self.trace_mask,
-            wall: self.now.wall,
-            view,
-            membership: self.endpoint.membership().clone(),
-            config: Arc::clone(&self.config),
-            counters: Arc::clone(&self.counters),
-            uptime_ms: self.now.mono.as_ms(),
-            leader_uptime_ms: self.leading_since.map(|since| self.now.mono.as_ms() - since.as_ms()),
-        }
+    fn status(&mut self, question: Question) -> Status {
+        let secure = self.connections.iter().filter_map(|(conn, slot)| {
+            matches!(slot, Slot::Open { is_secure: true, .. }).then_some(*conn)
+        });
+        let sockets = Sockets { listens: self.has_listened, secure: secure.collect() };
+        self.reporter.answer(question, &mut self.endpoint, self.now, sockets)
     }
 
     /// Hands the batch's writes to the log and sends what it has for others. How far that came the

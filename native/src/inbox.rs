@@ -13,10 +13,11 @@ use std::sync::mpsc::{self, RecvTimeoutError};
 use std::time::Duration;
 
 use bytes::Bytes;
-use tokio::sync::Semaphore;
+use tokio::sync::{Semaphore, oneshot};
 use zablab_core::process::{Input, PortKind};
 use zablab_core::types::ConnId;
 
+use crate::admin::{Question, Status};
 use crate::net::Stream;
 
 /// Chunks of bytes that may wait for the core. With chunks of up to
@@ -43,6 +44,8 @@ pub enum Event {
     },
     /// A port that was to be opened is open.
     Listening,
+    /// Somebody wants a report.
+    Asked(Question, oneshot::Sender<Status>),
     /// The server cannot go on, in one line.
     Fatal(String),
     /// Somebody asked the server to end.
@@ -74,6 +77,13 @@ impl Inbox {
     /// Tells at once. Once the core thread has ended nobody listens, and that is fine.
     pub fn tell(&self, event: Event) {
         let _ = self.events.send(event);
+    }
+
+    /// Asks for a report; none comes once the core thread has ended.
+    pub fn ask(&self, question: Question) -> oneshot::Receiver<Status> {
+        let (reply, answer) = oneshot::channel();
+        self.tell(Event::Asked(question, reply));
+        answer
     }
 
     /// Hands over bytes of a connection as soon as there is room.

@@ -4,6 +4,7 @@
 //! the dynamic configuration ([`dynamic`]), where it is one.
 //! Source: Java's `QuorumPeerConfig`, `QuorumMaj` and `QuorumPeer.QuorumServer`.
 
+mod admin;
 mod client_port;
 mod data_dir;
 mod digest_alg;
@@ -25,6 +26,7 @@ mod traffic;
 mod values;
 mod zoo_cfg;
 
+pub use admin::{AdminServer, Https, Monitoring};
 pub use data_dir::Purging;
 pub use digest_alg::DigestAlg;
 pub use ensemble::BadEntry;
@@ -359,6 +361,8 @@ pub struct ServerConfig {
     pub sockets: Sockets,
     /// The four-letter words that are answered.
     pub four_letter_whitelist: Whitelist,
+    /// The AdminServer and the metrics.
+    pub monitoring: Monitoring,
     /// Whether an audit log is written (`audit.enable`).
     pub audits: bool,
     /// What is allowed but probably not meant, one sentence each.

@@ -69,7 +69,6 @@ impl ServerConfig {
         let silence_max_ms = keys.silence_max_ms()?;
         let rules = keys.rules()?;
         let plain_client = keys.port_and_address("clientPort", "clientPortAddress")?;
-        keys.boolean("admin.enableServer", true)?;
         keys.check_election_alg()?;
         let place = keys.place(sources.myid, &data_dir, rules, sources.dynamic.clone())?;
         let Place { me, ensemble, next, own, client: entry_client } = place;
@@ -101,6 +100,7 @@ impl ServerConfig {
         check_addresses(&membership, rules)?;
         let four_letter_whitelist = keys.whitelist(core.sessions.read_only_mode);
         Ok(ServerConfig {
+            monitoring: keys.monitoring(&membership, tls.as_ref()),
             membership,
             core,
             data_dir,

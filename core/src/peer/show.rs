@@ -150,6 +150,12 @@ impl Peer {
         }
     }
 
+    /// How many syncs of learners wait for a commit, if it leads.
+    pub fn pending_syncs(&self) -> usize {
+        let RoleState::Leading(leader) = &self.role else { return 0 };
+        leader.broadcast().map_or(0, Broadcast::pending_syncs)
+    }
+
     fn ballots(&self) -> (Vec<TallyView>, Vec<TallyView>) {
         let RoleState::Looking(election) = &self.role else { return (Vec::new(), Vec::new()) };
         (tally(&election.received()), tally(&election.out_of_election()))

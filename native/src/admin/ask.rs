@@ -10,7 +10,7 @@ use tokio::time::timeout;
 use zablab_core::config::HostPort;
 
 /// How long an answer may take.
-const ANSWER_FOR: Duration = Duration::from_secs(5);
+pub const ANSWER_FOR: Duration = Duration::from_secs(5);
 /// The longest answer that is read, in bytes; more than any of these words has.
 const ANSWER_MAX: u64 = 1 << 20;
 

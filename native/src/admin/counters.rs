@@ -3,8 +3,11 @@
 //! Atomics, because several threads count and any may read; nothing is decided by them, so no
 //! order between them is needed.
 
+use std::fmt;
 use std::sync::atomic::{AtomicI64, AtomicU64, Ordering::Relaxed};
 use std::time::Duration;
+
+use serde_json::Value;
 
 /// All counters of a process.
 #[derive(Debug)]
@@ -14,17 +17,19 @@ pub struct Counters {
     /// Bytes of all messages sent to clients, without their length fields.
     pub response_bytes: AtomicU64,
     /// Size of the last message to a client; -1 before the first.
-    pub response_last: AtomicI64,
+    response_last: AtomicI64,
     /// Size of the smallest; -1 before the first.
-    pub response_min: AtomicI64,
+    response_min: AtomicI64,
     /// Size of the largest; -1 before the first.
-    pub response_max: AtomicI64,
+    response_max: AtomicI64,
     /// Syncs of a batch of log writes.
     pub fsync: Summary,
     /// Snapshots written in the background.
     pub snapshot: Summary,
     /// Recoveries from the disk: at the start, and when a role ends.
     pub db_init: Summary,
+    /// Elections, until this server knew its leader.
+    pub election: Summary,
 }
 
 /// Durations in ms: enough for Java's "simple" summaries.
@@ -35,6 +40,23 @@ pub struct Summary {
     min_ms: AtomicU64,
     max_ms: AtomicU64,
 }
+
+/// What a [`Summary`] has counted; zeros before the first.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Durations {
+    /// How many.
+    pub count: u64,
+    /// Their sum.
+    pub sum_ms: u64,
+    /// The shortest.
+    pub min_ms: u64,
+    /// The longest.
+    pub max_ms: u64,
+}
+
+/// A number with up to four places after the point and at least one, as Java shows means.
+#[derive(Clone, Copy, PartialEq, Debug)]
+pub struct Mean(f64);
 
 /// The length field in front of each message to a client.
 const LENGTH_FIELD: usize = 4;
@@ -51,6 +73,19 @@ impl Counters {
             fsync: Summary::new(),
             snapshot: Summary::new(),
             db_init: Summary::new(),
+            election: Summary::new(),
+        }
+    }
+
+    /// Of the last, the smallest and the largest message to a client.
+    pub fn response_sizes(&self) -> [i64; 3] {
+        [&self.response_last, &self.response_min, &self.response_max].map(|size| size.load(Relaxed))
+    }
+
+    /// Forgets them.
+    pub fn reset_response_sizes(&self) {
+        for size in [&self.response_last, &self.response_min, &self.response_max] {
+            size.store(-1, Relaxed);
         }
     }
 
@@ -92,10 +127,36 @@ impl Summary {
         self.max_ms.fetch_max(ms, Relaxed);
     }
 
-    /// How many, their sum, the shortest and the longest; zeros before the first.
-    pub fn read(&self) -> (u64, u64, u64, u64) {
+    /// All so far.
+    pub fn read(&self) -> Durations {
         let count = self.count.load(Relaxed);
         let min_ms = if count == 0 { 0 } else { self.min_ms.load(Relaxed) };
-        (count, self.sum_ms.load(Relaxed), min_ms, self.max_ms.load(Relaxed))
+        Durations {
+            count,
+            sum_ms: self.sum_ms.load(Relaxed),
+            min_ms,
+            max_ms: self.max_ms.load(Relaxed),
+        }
+    }
+}
+
+impl Mean {
+    /// `sum / count`, rounded half up; 0 without a count.
+    pub fn of(sum: u64, count: u64) -> Mean {
+        let (sum, count) = (u128::from(sum), u128::from(count));
+        let ten_thousandths = (sum * 10_000 + count / 2).checked_div(count).unwrap_or(0);
+        Mean(ten_thousandths as f64 / 10_000.0)
+    }
+}
+
+impl From<Mean> for Value {
+    fn from(mean: Mean) -> Value {
+        mean.0.into()
+    }
+}
+
+impl fmt::Display for Mean {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        Value::from(*self).fmt(f)
     }
 }

@@ -12,16 +12,20 @@ use std::sync::mpsc::{self, RecvTimeoutError};
 use std::thread::{self, sleep};
 use std::time::{Duration, Instant};
 
+use rustix::io::Errno;
+use rustix::process::{Pid, Signal, kill_process};
+use tokio::runtime::Runtime;
 use tracing::level_filters::LevelFilter;
-use zablab_core::config::{PlainPort, ServerConfig};
+use zablab_core::config::ServerConfig;
 
-use crate::admin::ask;
-use crate::admin::four_letter::BRAND;
-use crate::config_file;
+use crate::admin::version::BRAND;
+use crate::admin::{ask, local};
+use crate::config_file::{self, refused};
 use crate::failure::Failure;
-use crate::storage;
+use crate::{logging, storage, text};
 
 const PID_FILE: &str = "zookeeper_server.pid";
+const NOT_RUNNING: &str = "Error contacting service. It is probably not running.";
 const LOG_FILE: &str = "zablab.log";
 /// How long `start` waits for the server to open its ports. One that still reads its data then is
 /// trusted to come up.
@@ -43,7 +47,7 @@ pub fn start(config_path: &Path, log: LevelFilter) -> Result<(), Failure> {
         println!("already running as process {pid}.");
         return Err(Failure::said());
     }
-    let log_path = log_file(&config);
+    let log_path = logging::folder(&config.data_dir).join(LOG_FILE);
     match spawn(config_path, &config, &log_path, log).and_then(|server| see_up(server, data_dir)) {
         Ok(()) => {
             println!("STARTED");
@@ -61,9 +65,8 @@ pub fn start(config_path: &Path, log: LevelFilter) -> Result<(), Failure> {
 /// # Errors
 /// Only if the process cannot be signalled; nothing to stop is no error.
 pub fn stop(config_path: &Path) -> Result<(), Failure> {
-    let config = load(config_path)?;
+    let data_dir = &data_dir(config_path)?;
     say("Stopping zookeeper ... ")?;
-    let data_dir = Path::new(&config.data_dir);
     let pid_path = data_dir.join(PID_FILE);
     let Ok(pid) = fs::read_to_string(&pid_path) else {
         println!("no zookeeper to stop (could not find file {})", pid_path.display());
@@ -78,9 +81,9 @@ pub fn stop(config_path: &Path) -> Result<(), Failure> {
         running().is_none()
     };
     if let Some(pid) = running() {
-        signal(pid, "TERM").map_err(Failure::general)?;
+        signal(pid, Signal::TERM).map_err(Failure::general)?;
         if !ends() {
-            signal(pid, "KILL").map_err(Failure::general)?;
+            signal(pid, Signal::KILL).map_err(Failure::general)?;
             if !ends() {
                 println!("FAILED TO STOP");
                 return Err(Failure::general(format!("process {pid} does not end")));
@@ -105,25 +108,41 @@ pub fn stop(config_path: &Path) -> Result<(), Failure> {
 /// # Errors
 /// Those of both.
 pub fn restart(config_path: &Path, log: LevelFilter) -> Result<(), Failure> {
+    // A server that could not start again is better left running.
+    config_file::load(config_path)?;
     stop(config_path)?;
     start(config_path, log)
 }
 
-/// Prints the mode of the server that answers on the client port.
+/// Prints the mode of the server.
 ///
 /// # Errors
 /// It serves nobody.
 pub fn status(config_path: &Path) -> Result<(), Failure> {
-    let config = load(config_path)?;
-    let addr = ask::reachable(&config.membership.client_addr);
-    let (host, port) = (&addr.host, addr.port);
-    let is_secure = config.tls.as_ref().is_some_and(|tls| tls.plain == PlainPort::None);
-    println!("Client port found: {port}. Client address: {host}. Client SSL: {is_secure}.");
-    if is_secure {
-        return Err(Failure::general("status asks in plain text: give the server a clientPort"));
-    }
+    let data_dir = &data_dir(config_path)?;
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build();
     let runtime = runtime.map_err(Failure::general)?;
+    let ask_holder = |pid| runtime.block_on(local::ask(data_dir, pid));
+    let Some(report) = storage::holder(data_dir).and_then(ask_holder) else {
+        return status_by_port(&config_file::load(config_path)?, &runtime);
+    };
+    println!("{report}");
+    if ask::mode_in(&report).is_none() {
+        println!("{NOT_RUNNING}");
+        return Err(Failure::general("the server runs but serves no clients; its log says why"));
+    }
+    Ok(())
+}
+
+/// For a server that does not tell us itself: ZooKeeper's own, or that of another user.
+fn status_by_port(config: &ServerConfig, runtime: &Runtime) -> Result<(), Failure> {
+    let addr = ask::reachable(&config.membership.client_addr);
+    let port = addr.port;
+    println!("{}", local::port_line(config, &addr));
+    if local::is_tls_only(config) {
+        let why = "no server of this user runs on the data, and the client port takes only TLS";
+        return Err(Failure::general(why));
+    }
     let answer = runtime.block_on(ask::ask(&addr, "srvr")).unwrap_or_default();
     // One of ours holds its data directory while it runs; of ZooKeeper's own nobody can tell.
     let data_dir = Path::new(&config.data_dir);
@@ -132,7 +151,7 @@ pub fn status(config_path: &Path) -> Result<(), Failure> {
         println!("Mode: {mode}");
         return Ok(());
     }
-    println!("Error contacting service. It is probably not running.");
+    println!("{NOT_RUNNING}");
     if is_another {
         let data_dir = data_dir.display();
         let why = format!("the server on port {port} is another one: nobody uses {data_dir}");
@@ -146,15 +165,19 @@ fn load(config_path: &Path) -> Result<ServerConfig, Failure> {
     config_file::load(config_path)
 }
 
+/// All that is needed to find a server that runs. The rest of its files may be such that it could
+/// not start again, as after a reconfiguration has removed it.
+fn data_dir(config_path: &Path) -> Result<PathBuf, Failure> {
+    eprintln!("Using config: {}", config_path.display());
+    let zoo_cfg = text::read(config_path).map_err(|error| refused(config_path, error))?;
+    let data_dir = ServerConfig::data_dir_of(&zoo_cfg);
+    data_dir.map(PathBuf::from).map_err(|error| refused(config_path, error))
+}
+
 /// Without a line's end, so it must be pushed out.
 fn say(words: &str) -> Result<(), Failure> {
     print!("{words}");
     io::stdout().flush().map_err(Failure::general)
-}
-
-fn log_file(config: &ServerConfig) -> PathBuf {
-    let folder = std::env::var_os("ZOO_LOG_DIR").filter(|folder| !folder.is_empty());
-    folder.map_or(PathBuf::from(&config.data_dir), PathBuf::from).join(LOG_FILE)
 }
 
 /// The server in a process group of its own, so that the terminal's signals do not reach it.
@@ -203,12 +226,11 @@ fn see_up(mut server: Child, data_dir: &Path) -> io::Result<()> {
     })
 }
 
-/// By the shell's own `kill`: the standard library cannot signal a process that it did not start.
-fn signal(pid: u32, name: &str) -> Result<(), String> {
-    let command = format!("kill -{name} {pid}");
-    match Command::new("/bin/sh").args(["-c", &command]).status() {
-        Ok(status) if status.success() => Ok(()),
-        Ok(status) => Err(format!("{command}: {status}")),
-        Err(error) => Err(format!("{command}: {error}")),
+fn signal(pid: u32, signal: Signal) -> Result<(), String> {
+    let process = i32::try_from(pid).ok().and_then(Pid::from_raw);
+    match kill_process(process.ok_or_else(|| format!("{pid} is no process"))?, signal) {
+        // It may just have ended by itself.
+        Ok(()) | Err(Errno::SRCH) => Ok(()),
+        Err(error) => Err(format!("cannot signal process {pid}: {error}")),
     }
 }

@@ -15,8 +15,8 @@ use zablab_core::config::HostPort;
 use zablab_core::endpoint::Endpoint;
 
 use super::ServeArgs;
-use crate::admin::four_letter::VERSION;
-use crate::admin::{Counters, ask};
+use crate::admin::version::VERSION;
+use crate::admin::{Counters, ask, local, ports};
 use crate::config_file;
 use crate::descriptors;
 use crate::driver::{Driver, Ended};
@@ -86,6 +86,8 @@ pub fn serve(args: &ServeArgs) -> Result<(), Failure> {
     if args.exit_with_parent {
         stop_with_parent(inbox.clone());
     }
+    runtime.spawn(local::serve(data_dir.to_owned(), inbox.clone()));
+    runtime.block_on(ports::open(&config.monitoring, &inbox));
     let handle = runtime.handle().clone();
     let config = Arc::new(config);
     let driver = Driver::new(endpoint, config, network, counters, handle, (inbox, events), log);

@@ -17,13 +17,10 @@ mod tls;
 pub use callers::{Callers, Place};
 pub use connection::{Around, Connection, Flushed};
 pub use dial::open;
-#[allow(unused_imports)]
 pub use listener::bind;
 pub use network::Network;
 pub use stream::Stream;
-#[allow(unused_imports)]
 pub use tls::{Acceptor, ClientFiles, Connector, Door};
-pub use zablab_core::config::LISTEN_BACKLOG;
 
 use std::io;
 use std::net::SocketAddr;

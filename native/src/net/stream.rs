@@ -115,6 +115,11 @@ impl Stream {
         self.tls.as_ref()?.subject.as_deref()
     }
 
+    /// Whether it speaks TLS.
+    pub fn is_secure(&self) -> bool {
+        self.tls.is_some()
+    }
+
     /// Waits until a read is worth trying.
     ///
     /// # Errors

@@ -37,7 +37,7 @@ use self::prompt::{Prompt, Typed};
 use self::screen::Screen;
 pub use self::screen::harmless;
 use self::trouble::Trouble;
-use crate::admin::four_letter::VERSION;
+use crate::admin::version::VERSION;
 use crate::net::Connector;
 
 /// How long a prompt waits for the first connection before it says that there is none.

@@ -402,6 +402,11 @@ impl Broadcast {
         turn.activate(config);
     }
 
+    /// How many syncs of learners wait.
+    pub fn pending_syncs(&self) -> usize {
+        self.learner_syncs.len()
+    }
+
     /// Applies what is committed and durable here, and answers the syncs that waited for it.
     fn apply_committed(&mut self, turn: &mut Turn, learners: &Learners) {
         learners.set_window(turn.store);

@@ -1,15 +1,13 @@
 //! The words that list clients, sessions, ephemeral znodes and watches.
 
-use std::collections::BTreeMap;
 use std::fmt::{self, Write};
 
 use zablab_core::config::ServerConfig;
 use zablab_core::trace::Role;
-use zablab_core::types::{Path, SessionId, WallMs};
+use zablab_core::types::{SessionId, WallMs};
 use zablab_core::view::{ClientTimes, ClientView};
-use zablab_core::wire::client::OpCode;
 
-use crate::admin::Status;
+use crate::admin::status::{Status, grouped, operation};
 use crate::shell::time::date;
 
 /// `cons`.
@@ -18,7 +16,7 @@ pub fn connections(text: &mut String, status: &Status, asker: &str) -> fmt::Resu
         let ClientView { remote, outstanding, received, sent, .. } = client;
         write!(text, " /{remote}[1](queued={outstanding},recved={received},sent={sent}")?;
         if let Some(session) = client.session {
-            connected(text, client, session, &times_of(status, client))?;
+            connected(text, client, session, &status.details.times_of(client))?;
         }
         writeln!(text, ")")?;
     }
@@ -45,43 +43,6 @@ fn connected(
     write!(text, ",minlat={min},avglat={mean},maxlat={max}")
 }
 
-fn times_of(status: &Status, client: &ClientView) -> ClientTimes {
-    let found = status.times.iter().find(|(conn, _)| *conn == client.conn);
-    found.map(|(_, times)| *times).unwrap_or_default()
-}
-
-/// What Java's `FinalRequestProcessor` calls an operation.
-fn operation(op: Option<i32>) -> &'static str {
-    let Some(op) = op.and_then(OpCode::from_wire) else { return "NA" };
-    match op {
-        OpCode::Ping => "PING",
-        OpCode::CreateSession => "SESS",
-        OpCode::Multi => "MULT",
-        OpCode::MultiRead => "MLTR",
-        OpCode::Create | OpCode::Create2 | OpCode::CreateTtl | OpCode::CreateContainer => "CREA",
-        OpCode::Delete | OpCode::DeleteContainer => "DELE",
-        OpCode::SetData => "SETD",
-        OpCode::Reconfig => "RECO",
-        OpCode::SetAcl => "SETA",
-        OpCode::CloseSession => "CLOS",
-        OpCode::Sync => "SYNC",
-        OpCode::Check => "CHEC",
-        OpCode::Exists => "EXIS",
-        OpCode::GetData => "GETD",
-        OpCode::SetWatches => "SETW",
-        OpCode::SetWatches2 => "STW2",
-        OpCode::AddWatch => "ADDW",
-        OpCode::GetAcl => "GETA",
-        OpCode::GetChildren | OpCode::GetChildren2 => "GETC",
-        OpCode::GetAllChildrenNumber => "GETACN",
-        OpCode::CheckWatches => "CHKW",
-        OpCode::RemoveWatches => "REMW",
-        OpCode::WhoAmI => "HOMI",
-        OpCode::GetEphemerals => "GETE",
-        _ => "NA",
-    }
-}
-
 /// `dump`.
 pub fn dump(text: &mut String, status: &Status) -> fmt::Result {
     writeln!(text, "SessionTracker dump:")?;
@@ -96,10 +57,7 @@ pub fn dump(text: &mut String, status: &Status) -> fmt::Result {
         }
     }
     writeln!(text, "ephemeral nodes dump:")?;
-    let mut owned: BTreeMap<SessionId, Vec<&Path>> = BTreeMap::new();
-    for (session, path) in status.database.iter().flat_map(|it| it.tree.ephemerals()) {
-        owned.entry(session).or_default().push(path);
-    }
+    let owned = status.details.ephemerals();
     writeln!(text, "Sessions with Ephemerals ({}):", owned.len())?;
     for (session, paths) in owned {
         writeln!(text, "{session}:")?;
@@ -121,7 +79,7 @@ pub fn dump(text: &mut String, status: &Status) -> fmt::Result {
 fn silent_until_ms(status: &Status, client: &ClientView) -> u64 {
     let ServerConfig { silence_max_ms: step, .. } = *status.config;
     let timeout_ms = client.session.map_or(step, |_| client.timeout_ms.unsigned_abs().into());
-    let until = times_of(status, client).last_reply_ms + timeout_ms;
+    let until = status.details.times_of(client).last_reply_ms + timeout_ms;
     (until / step + 1) * step
 }
 
@@ -132,12 +90,8 @@ fn buckets(
     status: &Status,
     ends: impl Iterator<Item = (u64, String)>,
 ) -> fmt::Result {
-    let mut sets: BTreeMap<u64, Vec<String>> = BTreeMap::new();
-    let mut count = 0;
-    for (at_ms, one) in ends {
-        sets.entry(at_ms).or_default().push(one);
-        count += 1;
-    }
+    let sets = grouped(ends);
+    let count: usize = sets.values().map(Vec::len).sum();
     writeln!(text, "{what} Sets ({})/({count}):", sets.len())?;
     for (at_ms, set) in sets {
         let from_now = at_ms as i64 - status.uptime_ms as i64;
@@ -149,28 +103,16 @@ fn buckets(
     Ok(())
 }
 
-fn by_session(status: &Status) -> BTreeMap<SessionId, Vec<&Path>> {
-    let mut paths: BTreeMap<SessionId, Vec<&Path>> = BTreeMap::new();
-    for (path, sessions) in &status.watches {
-        for session in sessions {
-            paths.entry(*session).or_default().push(path);
-        }
-    }
-    paths
-}
-
-/// `wchs`. As in Java, the watches of children are left out of these words.
+/// `wchs`.
 pub fn watches_summed_up(text: &mut String, status: &Status) -> fmt::Result {
-    let connections = by_session(status).len();
-    let paths = status.watches.len();
-    let total: usize = status.watches.iter().map(|(_, sessions)| sessions.len()).sum();
+    let (connections, paths, total) = status.details.watch_summary();
     writeln!(text, "{connections} connections watching {paths} paths")?;
     writeln!(text, "Total watches:{total}")
 }
 
 /// `wchc`.
 pub fn watches_by_session(text: &mut String, status: &Status) -> fmt::Result {
-    for (session, paths) in by_session(status) {
+    for (session, paths) in status.details.watches_by_session() {
         writeln!(text, "{session}")?;
         for path in paths {
             writeln!(text, "\t{path}")?;
@@ -181,7 +123,7 @@ pub fn watches_by_session(text: &mut String, status: &Status) -> fmt::Result {
 
 /// `wchp`.
 pub fn watches_by_path(text: &mut String, status: &Status) -> fmt::Result {
-    for (path, sessions) in &status.watches {
+    for (path, sessions) in &status.details.watches {
         writeln!(text, "{path}")?;
         for session in sessions {
             writeln!(text, "\t{session}")?;

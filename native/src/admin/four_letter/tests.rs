@@ -4,14 +4,16 @@ use std::time::Duration;
 
 use zablab_core::config::ServerConfig;
 use zablab_core::sorted::SortedSet;
+use zablab_core::trace::{Phase, Role};
 use zablab_core::tree::Database;
 use zablab_core::types::{
     ConnId, ElectionEpoch, Epoch, Epochs, ServerId, SessionId, WallMs, Xid, Zxid,
 };
-use zablab_core::view::{ClientTimes, ClientView, LearnerView, ServerView, SessionView};
+use zablab_core::view::{ClientTimes, ClientView, LearnerView, ServerView, SessionView, Stats};
 
 use super::*;
-use crate::admin::Counters;
+use crate::admin::counters::{Counters, Mean};
+use crate::admin::status::Details;
 
 const ENSEMBLE: &str = "tickTime=2000\ninitLimit=10\nsyncLimit=5\ndataDir=/nowhere/data\n\
     clientPort=2182\nserver.1=a:2888:3888\nserver.2=b:2889:3889\nserver.3=c:2890:3890:observer\n";
@@ -113,20 +115,27 @@ fn status(zoo_cfg: &str, view: ServerView) -> Status {
         uptime_ms: 44_395,
         leader_uptime_ms,
         wall: WallMs(1_795_382_361_395),
-        times: vec![(ConnId(7), times)],
-        watches: vec![watch("/a", &[1, 2]), watch("/b", &[1])],
-        database: Some(Database::genesis()),
-        trace_mask: TRACE_MASK,
+        details: Details {
+            times: [(ConnId(7), times)].into(),
+            watches: vec![watch("/a", &[1, 2]), watch("/b", &[1])],
+            database: Some(Database::genesis()),
+            digests: vec![(Zxid(0x80), -5)],
+        },
+        trace_mask: 306,
+        pending_syncs: 4,
+        listens: true,
+        secure: BTreeSet::new(),
     }
 }
 
 #[test]
 fn srvr_of_a_leader() {
     let text = render(Word::Srvr, &status(ENSEMBLE, view(Role::Leading)), "127.0.0.1:1");
+    let version = full_version();
     let expected = format!(
-        "Zookeeper version: {VERSION}, built on {BUILT}\nLatency min/avg/max: 4/41.8571/98\n\
+        "Zookeeper version: {version}\nLatency min/avg/max: 4/41.8571/98\n\
          Received: 12\nSent: 13\n\
-         Connections: 2\nOutstanding: 2\nZxid: 0x100000007\nMode: leader\nNode count: 9\n\
+         Connections: 2\nOutstanding: 2\nZxid: 0x100000007\nMode: leader\nNode count: 10\n\
          Proposal sizes last/min/max: 36/36/323\n"
     );
     assert_eq!(text, expected);
@@ -138,7 +147,7 @@ fn stat_lists_the_clients_and_the_asker() {
     let expected = "Clients:\n /127.0.0.1:57502[1](queued=2,recved=5,sent=3)\n \
         /127.0.0.1:9[0](queued=0,recved=1,sent=0)\n\nLatency min/avg/max: ";
     assert!(text.contains(expected), "{text}");
-    assert!(text.ends_with("Mode: standalone\nNode count: 9\n"), "{text}");
+    assert!(text.ends_with("Mode: standalone\nNode count: 10\n"), "{text}");
 }
 
 #[test]
@@ -154,7 +163,7 @@ fn mntr_has_only_keys_of_java() {
     let mut keys = BTreeSet::new();
     for line in text.lines() {
         let (key, value) = line.split_once('\t').expect("a key, a tab, a value");
-        assert!(java_keys.contains(key), "Java has no {key}");
+        assert!(java_keys.contains(key) || key == "zk_followers", "Java has no {key}");
         assert!(keys.insert(key), "{key} comes twice");
         assert!(!value.is_empty(), "{key} has no value");
     }
@@ -166,6 +175,8 @@ fn mntr_has_only_keys_of_java() {
         "zk_num_alive_connections\t2",
         "zk_synced_followers\t1",
         "zk_synced_observers\t1",
+        "zk_synced_non_voting_followers\t0",
+        "zk_pending_syncs\t4",
         "zk_leader_uptime\t43767",
         "zk_last_client_response_size\t338",
         "zk_min_client_response_size\t16",
@@ -206,7 +217,7 @@ fn while_not_serving_only_isro_has_an_answer_of_its_own() {
     looking.serving = false;
     let looking = status(ENSEMBLE, looking);
     for word in [Word::Srvr, Word::Stat, Word::Mntr, Word::Conf] {
-        assert_eq!(render(word, &looking, "127.0.0.1:1"), NOT_SERVING, "{word:?}");
+        assert_eq!(render(word, &looking, "127.0.0.1:1"), format!("{NOT_SERVING}\n"), "{word:?}");
     }
     assert_eq!(render(Word::Isro, &looking, "127.0.0.1:1"), "null");
     let mut reading = view(Role::Looking);
@@ -232,10 +243,11 @@ fn only_words_on_the_list_are_answered() {
 
 #[test]
 fn means_look_as_java_shows_them() {
-    let shown = |sum, count| Decimal::ratio(sum, count).to_string();
+    let shown = |sum, count| Mean::of(sum, count).to_string();
     assert_eq!(shown(0, 0), "0.0");
     assert_eq!(shown(293, 7), "41.8571");
     assert_eq!(shown(58, 5), "11.6");
+    assert_eq!(shown(1, 10_000), "0.0001");
     assert_eq!(shown(2, 3), "0.6667");
     assert_eq!(shown(1152, 1), "1152.0");
 }
@@ -256,6 +268,7 @@ fn the_words_that_list_are_javas() {
     assert_eq!(rendered(Word::Wchc), "0x1\n\t/a\n\t/b\n0x2\n\t/a\n\n");
     assert_eq!(rendered(Word::Wchp), "/a\n\t0x1\n\t0x2\n/b\n\t0x1\n\n");
     assert_eq!(rendered(Word::Gtmk), "306");
+    assert_eq!(rendered(Word::Hash), "80: -5\n");
     let dump = rendered(Word::Dump);
     let lines: Vec<&str> = dump.lines().collect();
     assert_eq!(lines[..2], ["SessionTracker dump:", "Session Sets (1)/(1):"]);

@@ -2,33 +2,36 @@
 //! `<NA>`, as Java says of what it does not know.
 
 use std::env;
-use std::fmt::{self, Write};
 use std::fs;
 
-use super::{BUILT, VERSION};
+use super::version::full_version;
 
 const UNKNOWN: &str = "<NA>";
 
-pub fn write(text: &mut String) -> fmt::Result {
-    writeln!(text, "Environment:")?;
-    writeln!(text, "zookeeper.version={VERSION}, built on {BUILT}")?;
-    writeln!(text, "host.name={}", file("/proc/sys/kernel/hostname"))?;
-    for of_java in ["version", "vendor", "home", "class.path", "library.path"] {
-        writeln!(text, "java.{of_java}={UNKNOWN}")?;
-    }
-    writeln!(text, "java.io.tmpdir={}", env::temp_dir().display())?;
-    writeln!(text, "java.compiler={UNKNOWN}")?;
-    writeln!(text, "os.name={}", file("/proc/sys/kernel/ostype"))?;
-    writeln!(text, "os.arch={}", architecture())?;
-    writeln!(text, "os.version={}", file("/proc/sys/kernel/osrelease"))?;
-    writeln!(text, "user.name={}", variable("USER"))?;
-    writeln!(text, "user.home={}", variable("HOME"))?;
+/// Keys and values, in Java's order.
+pub fn list() -> Vec<(&'static str, String)> {
     let folder = env::current_dir().map(|folder| folder.display().to_string());
-    writeln!(text, "user.dir={}", folder.unwrap_or_else(|_| UNKNOWN.into()))?;
     let memory = fs::read_to_string("/proc/meminfo").unwrap_or_default();
-    writeln!(text, "os.memory.free={}", megabytes(&memory, "MemAvailable:"))?;
-    writeln!(text, "os.memory.max={}", megabytes(&memory, "MemTotal:"))?;
-    writeln!(text, "os.memory.total={}", megabytes(&memory, "MemTotal:"))
+    vec![
+        ("zookeeper.version", full_version()),
+        ("host.name", file("/proc/sys/kernel/hostname")),
+        ("java.version", UNKNOWN.into()),
+        ("java.vendor", UNKNOWN.into()),
+        ("java.home", UNKNOWN.into()),
+        ("java.class.path", UNKNOWN.into()),
+        ("java.library.path", UNKNOWN.into()),
+        ("java.io.tmpdir", env::temp_dir().display().to_string()),
+        ("java.compiler", UNKNOWN.into()),
+        ("os.name", file("/proc/sys/kernel/ostype")),
+        ("os.arch", architecture().into()),
+        ("os.version", file("/proc/sys/kernel/osrelease")),
+        ("user.name", variable("USER")),
+        ("user.home", variable("HOME")),
+        ("user.dir", folder.unwrap_or_else(|_| UNKNOWN.into())),
+        ("os.memory.free", megabytes(&memory, "MemAvailable:")),
+        ("os.memory.max", megabytes(&memory, "MemTotal:")),
+        ("os.memory.total", megabytes(&memory, "MemTotal:")),
+    ]
 }
 
 /// As Java calls it.
@@ -68,14 +71,11 @@ mod tests {
 
     #[test]
     fn the_lines_are_those_of_java() {
-        let mut text = String::new();
-        write(&mut text).expect("a String takes any text");
-        let keys: Vec<&str> =
-            text.lines().skip(1).filter_map(|line| Some(line.split_once('=')?.0)).collect();
+        let (keys, values): (Vec<&str>, Vec<String>) = list().into_iter().unzip();
         let expected = "zookeeper.version host.name java.version java.vendor java.home \
             java.class.path java.library.path java.io.tmpdir java.compiler os.name os.arch \
             os.version user.name user.home user.dir os.memory.free os.memory.max os.memory.total";
         assert_eq!(keys, expected.split(' ').collect::<Vec<&str>>());
-        assert!(text.starts_with("Environment:\nzookeeper.version=3.9."));
+        assert!(values[0].starts_with("3.9."));
     }
 }

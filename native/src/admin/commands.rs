@@ -1,0 +1,148 @@
+//! The AdminServer: which commands there are, and how one is answered.
+//!
+//! As in ZooKeeper, most errors come with status 200, in the field `error`. Source: Java's
+//! `Commands` and `JettyAdminServer`, and answers of 3.8.0.
+
+mod clients;
+mod ensemble;
+mod layout;
+mod server;
+mod snapshot;
+
+use axum::http::StatusCode;
+use axum::http::header::CONTENT_TYPE;
+use axum::response::{Html, IntoResponse, Response};
+use serde_json::{Value, json};
+use zablab_core::config::AdminServer;
+
+use self::Action::{Always, Refused, Serving};
+use self::snapshot::Snapshots;
+use super::status::Question::{self, State};
+use super::status::{NOT_SERVING, Status};
+use super::web::{Call, Site};
+use crate::inbox::Inbox;
+
+/// What a command does.
+#[derive(Clone, Copy)]
+enum Action {
+    /// It reports, whatever the server does.
+    Always(fn(&Status) -> Value),
+    /// It reports while clients are served.
+    Serving(Question, fn(&Status) -> Value),
+    SetTraceMask,
+    Snapshot,
+    /// Nothing, for this reason.
+    Refused(&'static str),
+}
+
+/// The commands of ZooKeeper 3.9, each with all its names.
+const COMMANDS: [(&[&str], Action); 28] = [
+    (&["configuration", "conf", "config"], Serving(State, server::configuration)),
+    (&["connection_stat_reset", "crst"], Serving(Question::ResetClients, nothing)),
+    (&["connections", "cons"], Serving(Question::Clients, clients::connections)),
+    (&["dirs"], Serving(State, server::directories)),
+    (&["dump"], Serving(Question::Database, clients::sessions)),
+    (&["environment", "env", "envi"], Always(server::environment)),
+    (&["get_trace_mask", "gtmk"], Always(server::trace_mask)),
+    (&["hash"], Serving(Question::Digests, server::digests)),
+    (&["initial_configuration", "icfg"], Refused("zoo.cfg is not shown: it may hold passwords")),
+    (&["is_read_only", "isro"], Serving(State, server::read_only)),
+    (&["last_snapshot", "lsnp"], Serving(State, server::last_snapshot)),
+    (&["leader", "lead"], Serving(State, ensemble::leader)),
+    (&["monitor", "mntr"], Always(server::monitor)),
+    (&["observer_connection_stat_reset", "orst"], Refused("Nothing is counted for each observer")),
+    (&["observers", "obsr"], Serving(State, ensemble::observers)),
+    (&["restore", "rest"], Refused("Stop the servers and restore their data directories instead")),
+    (&["ruok"], Serving(State, nothing)),
+    (&["server_stats", "srvr"], Serving(State, server::stats)),
+    (&["set_trace_mask", "stmk"], Action::SetTraceMask),
+    (&["snapshot", "snap"], Action::Snapshot),
+    (&["stat_reset", "srst"], Serving(Question::ResetStats, nothing)),
+    (&["stats", "stat"], Serving(State, clients::stats)),
+    (&["system_properties", "sysp"], Refused("There is no Java machine; see environment")),
+    (&["voting_view"], Serving(State, ensemble::voting_view)),
+    (&["watch_summary", "wchs"], Serving(Question::Watches, clients::watch_summary)),
+    (&["watches", "wchc"], Serving(Question::Watches, clients::watches)),
+    (&["watches_by_path", "wchp"], Serving(Question::Watches, clients::watches_by_path)),
+    (&["zabstate"], Always(ensemble::zab_state)),
+];
+
+/// Why a command was not done.
+#[derive(Debug)]
+struct Refusal(StatusCode, String);
+
+/// The commands of one server.
+#[derive(Debug)]
+pub struct Commands {
+    url: String,
+    snapshots: Snapshots,
+    inbox: Inbox,
+}
+
+impl Site for Commands {
+    fn answer(&self, call: &Call) -> Response {
+        let name = match call.head.uri.path().strip_prefix(&self.url) {
+            Some("" | "/") => return Html(self.links()).into_response(),
+            rest => rest.and_then(|rest| rest.strip_prefix('/')),
+        };
+        let Some(name) = name else { return StatusCode::NOT_FOUND.into_response() };
+        let done = match COMMANDS.iter().find(|(names, _)| names.contains(&name)) {
+            Some((names, action)) => self.run(names[0], *action, call),
+            None => Err(Refusal(StatusCode::OK, format!("Unknown command: {name}"))),
+        };
+        done.unwrap_or_else(|Refusal(code, why)| respond(code, name, json!({ "error": why })))
+    }
+}
+
+impl Commands {
+    /// Those of the server with this inbox.
+    pub fn new(config: &AdminServer, inbox: Inbox) -> Commands {
+        Commands { url: config.command_url.clone(), snapshots: Snapshots::new(config), inbox }
+    }
+
+    fn links(&self) -> String {
+        let served = COMMANDS.iter().filter(|(_, action)| !matches!(action, Refused(_)));
+        let link = |name| format!("<a href=\"{}/{name}\">{name}</a>\n<br/>\n", self.url);
+        served.map(|(names, _)| link(names[0])).collect()
+    }
+
+    fn run(&self, name: &str, action: Action, call: &Call) -> Result<Response, Refusal> {
+        let fields = match action {
+            Always(report) => report(&self.ask(State)?),
+            Serving(question, report) => match self.ask(question)? {
+                status if status.serves() => report(&status),
+                _ => return Err(Refusal(StatusCode::OK, NOT_SERVING.into())),
+            },
+            Action::SetTraceMask => match trace_mask(call) {
+                Ok(mask) => server::trace_mask(&self.ask(Question::SetTraceMask(mask))?),
+                Err(why) => json!({ "error": why }),
+            },
+            Action::Snapshot => return self.snapshots.send(call, self.ask(Question::Database)?),
+            Refused(why) => return Err(Refusal(StatusCode::NOT_IMPLEMENTED, why.into())),
+        };
+        Ok(respond(StatusCode::OK, name, fields))
+    }
+
+    fn ask(&self, question: Question) -> Result<Status, Refusal> {
+        let stopped = |_| Refusal(StatusCode::SERVICE_UNAVAILABLE, NOT_SERVING.into());
+        self.inbox.ask(question).blocking_recv().map_err(stopped)
+    }
+}
+
+fn nothing(_: &Status) -> Value {
+    json!({})
+}
+
+fn trace_mask(call: &Call) -> Result<i64, String> {
+    let wanted = "setTraceMask requires long traceMask argument";
+    let given = call.parameter("traceMask").ok_or(wanted)?;
+    given.parse().map_err(|_| format!("{wanted}, got {given}"))
+}
+
+fn respond(code: StatusCode, command: &str, mut fields: Value) -> Response {
+    fields["command"] = command.into();
+    if fields.get("error").is_none() {
+        fields["error"] = Value::Null;
+    }
+    (code, [(CONTENT_TYPE, "application/json")], layout::text(&fields)).into_response()
+}

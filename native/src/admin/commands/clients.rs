@@ -1,0 +1,90 @@
+//! The commands that list clients, sessions, ephemeral znodes and watches.
+
+use std::collections::BTreeMap;
+
+use serde_json::{Value, json};
+use zablab_core::types::{Path, SessionId};
+use zablab_core::view::{ClientTimes, ClientView};
+
+use super::server;
+use crate::admin::status::{Status, grouped, operation};
+
+/// Java's `SelectionKey.OP_READ`: the connection is one that requests are read from.
+const READS: u8 = 1;
+
+pub fn connections(status: &Status) -> Value {
+    with_connections(json!({}), status, |client| in_full(client, &status.details.times_of(client)))
+}
+
+pub fn stats(status: &Status) -> Value {
+    with_connections(server::stats(status), status, in_brief)
+}
+
+fn with_connections(
+    mut fields: Value,
+    status: &Status,
+    describe: impl Fn(&ClientView) -> Value,
+) -> Value {
+    for (key, is_secure) in [("connections", false), ("secure_connections", true)] {
+        let clients = status.view.clients.iter();
+        let clients = clients.filter(|client| status.secure.contains(&client.conn) == is_secure);
+        fields[key] = clients.map(&describe).collect();
+    }
+    fields
+}
+
+fn in_brief(client: &ClientView) -> Value {
+    json!({
+        "remote_socket_address": client.remote,
+        "interest_ops": READS,
+        "outstanding_requests": client.outstanding,
+        "packets_received": client.received,
+        "packets_sent": client.sent,
+    })
+}
+
+fn in_full(client: &ClientView, times: &ClientTimes) -> Value {
+    let mut fields = in_brief(client);
+    fields["session_id"] = client.session.map_or(0, |session| session.0).into();
+    fields["session_timeout"] = client.timeout_ms.into();
+    fields["established"] = times.established.0.into();
+    fields["last_operation"] = operation(times.last_op).into();
+    fields["last_cxid"] = times.last_cxid.map_or(-1, |cxid| cxid.0).into();
+    fields["last_zxid"] = client.last_zxid.to_wire().into();
+    fields["last_response_time"] = times.last_reply_ms.into();
+    fields["last_latency"] = (times.last_us / 1000).into();
+    fields["min_latency"] = (times.min_us / 1000).into();
+    fields["avg_latency"] = (times.total_us.checked_div(times.replies).unwrap_or(0) / 1000).into();
+    fields["max_latency"] = (times.max_us / 1000).into();
+    fields
+}
+
+pub fn sessions(status: &Status) -> Value {
+    let sessions = status.view.sessions.iter();
+    let ends = sessions.filter_map(|session| Some((session.expires_at_ms?, session.id.0)));
+    json!({
+        "expiry_time_to_session_ids": grouped(ends),
+        "session_id_to_ephemeral_paths": by_session(&status.details.ephemerals()),
+    })
+}
+
+pub fn watch_summary(status: &Status) -> Value {
+    let (connections, paths, total) = status.details.watch_summary();
+    json!({ "num_connections": connections, "num_paths": paths, "num_total_watches": total })
+}
+
+pub fn watches(status: &Status) -> Value {
+    json!({ "session_id_to_watched_paths": by_session(&status.details.watches_by_session()) })
+}
+
+pub fn watches_by_path(status: &Status) -> Value {
+    let ids = |sessions: &[SessionId]| sessions.iter().map(|id| id.0).collect::<Value>();
+    let watches = status.details.watches.iter();
+    let paths: Value = watches.map(|(path, sessions)| (path.to_string(), ids(sessions))).collect();
+    json!({ "path_to_session_ids": paths })
+}
+
+fn by_session(paths: &BTreeMap<SessionId, Vec<&Path>>) -> Value {
+    let texts = |paths: &[&Path]| paths.iter().map(ToString::to_string).collect::<Value>();
+    paths.iter().map(|(session, paths)| (session.0.to_string(), texts(paths))).collect()
+}

@@ -1,0 +1,74 @@
+//! The commands about the ensemble, by the configuration in force.
+
+use serde_json::{Value, json};
+use zablab_core::config::{HostPort, PeerRole, ServerEntry};
+
+use crate::admin::Status;
+
+pub fn leader(status: &Status) -> Value {
+    let (Some(ensemble), Some(leader)) = (&status.membership.ensemble, status.view.leader) else {
+        return json!({ "error": "server is not initialized" });
+    };
+    let host = ensemble.servers.get(&leader).map_or("", |entry| &entry.quorum.host);
+    json!({ "is_leader": status.leads(), "leader_id": leader.0, "leader_ip": host })
+}
+
+pub fn observers(status: &Status) -> Value {
+    let observers = status.synced(PeerRole::Observer);
+    let observers: Vec<Value> = observers.map(|it| json!({ "sid": it.sid.0 })).collect();
+    json!({ "synced_observers": observers.len(), "observers": observers })
+}
+
+pub fn voting_view(status: &Status) -> Value {
+    let servers = status.membership.ensemble.iter().flat_map(|ensemble| ensemble.servers.iter());
+    let voters = servers.filter(|(sid, _)| status.votes(**sid));
+    let voters: Value = voters.map(|(sid, entry)| (sid.to_string(), voter(entry))).collect();
+    json!({ "current_config": voters })
+}
+
+fn voter(entry: &ServerEntry) -> Value {
+    let (quorum, election) = addresses(entry);
+    json!({
+        "server_addresses": texts(&quorum),
+        "election_addresses": texts(&election),
+        "client_address": entry.client.as_ref().map(HostPort::to_string).unwrap_or_default(),
+        "learner_type": "participant",
+    })
+}
+
+pub fn zab_state(status: &Status) -> Value {
+    let membership = &status.membership;
+    let Some(own) = &membership.own else { return json!({ "voting": false, "zabstate": "" }) };
+    let (quorum, election) = addresses(own);
+    let zxid = status.view.last_processed;
+    json!({
+        "myid": membership.me.0,
+        "is_leader": status.leads(),
+        "quorum_address": port(&quorum),
+        "election_address": port(&election),
+        "client_address": membership.client_addr.to_string(),
+        "voting": status.votes(membership.me),
+        "last_zxid": zxid.to_string(),
+        "zab_epoch": zxid.epoch().0,
+        "zab_counter": zxid.counter(),
+        "zabstate": status.phase(),
+    })
+}
+
+/// Those of the quorum port, and those of the election port.
+fn addresses(entry: &ServerEntry) -> (Vec<&HostPort>, Vec<&HostPort>) {
+    (entry.quorum_addrs().collect(), entry.election_addrs().collect())
+}
+
+fn port(addresses: &[&HostPort]) -> Value {
+    json!({
+        "one": addresses.first().map(ToString::to_string),
+        "all_addresses": texts(addresses),
+        "all_host_strings": addresses.iter().map(|addr| addr.host.as_str()).collect::<Value>(),
+        "all_ports": addresses.iter().map(|addr| addr.port).collect::<Value>(),
+    })
+}
+
+fn texts(addresses: &[&HostPort]) -> Value {
+    addresses.iter().map(ToString::to_string).collect()
+}

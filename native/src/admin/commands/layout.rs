@@ -1,0 +1,40 @@
+//! JSON with the blanks and lines of ZooKeeper's: health checks search it for `"error" : null`.
+
+use serde_json::Value;
+
+/// The text of a value.
+pub fn text(value: &Value) -> String {
+    indented(value, "")
+}
+
+fn indented(value: &Value, indent: &str) -> String {
+    match value {
+        Value::Array(items) if items.is_empty() => "[ ]".into(),
+        Value::Object(fields) if fields.is_empty() => "{ }".into(),
+        Value::Array(items) => {
+            let items: Vec<String> = items.iter().map(|item| indented(item, indent)).collect();
+            format!("[ {} ]", items.join(", "))
+        }
+        Value::Object(fields) => {
+            let inner = format!("{indent}  ");
+            let line = |(key, value): (&String, &Value)| {
+                format!("{inner}{} : {}", Value::from(key.as_str()), indented(value, &inner))
+            };
+            let lines: Vec<String> = fields.iter().map(line).collect();
+            format!("{{\n{}\n{indent}}}", lines.join(",\n"))
+        }
+        plain => plain.to_string(),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use serde_json::json;
+
+    #[test]
+    fn objects_take_lines_and_lists_do_not() {
+        let value = json!({ "/\"": [1, { "a": [] }], "b": {} });
+        let expected = "{\n  \"/\\\"\" : [ 1, {\n    \"a\" : [ ]\n  } ],\n  \"b\" : { }\n}";
+        assert_eq!(super::text(&value), expected);
+    }
+}

@@ -1,0 +1,160 @@
+//! Every measured value under ZooKeeper's name: the one list behind `mntr`, the AdminServer's
+//! `monitor` and Prometheus.
+//!
+//! A metric of Java's whose value would have to be invented is left out. Source: Java's
+//! `ServerMetrics`, and `registerMetrics` of `ZooKeeperServer` and `LeaderZooKeeperServer`.
+
+use std::fs;
+use std::sync::atomic::Ordering::Relaxed;
+
+use rustix::process::{Resource, getrlimit};
+use serde_json::Value;
+use zablab_core::config::PeerRole;
+use zablab_core::trace::Role;
+
+use super::counters::{Durations, Mean};
+use super::status::Status;
+use super::version::full_version;
+
+/// A value, of one of the kinds that Prometheus tells apart.
+#[derive(Clone, PartialEq, Debug)]
+pub enum Metric {
+    /// No number.
+    Text(String),
+    /// A number that may go up and down.
+    Gauge(Value),
+    /// One that only grows.
+    Counter(u64),
+    /// How long something took, each time.
+    Summary(Durations),
+}
+
+type Named = Vec<(&'static str, Metric)>;
+
+/// All that this server has in its role, the version first. `askers` are connections on the client
+/// port that the core does not count.
+pub fn measure(status: &Status, askers: usize) -> Named {
+    let mut all = identity(status);
+    all.extend(clients(status, askers));
+    all.extend(tree(status));
+    all.extend(process(status));
+    if status.leads() {
+        all.extend(leader(status));
+    }
+    all.extend(work(status));
+    all
+}
+
+/// The same as keys and values, five for a summary.
+pub fn flat(status: &Status, askers: usize) -> Vec<(String, Value)> {
+    let mut pairs = Vec::new();
+    for (name, metric) in measure(status, askers) {
+        match metric {
+            Metric::Text(text) => pairs.push((name.to_owned(), text.into())),
+            Metric::Gauge(number) => pairs.push((name.to_owned(), number)),
+            Metric::Counter(count) => pairs.push((name.to_owned(), count.into())),
+            Metric::Summary(Durations { count, sum_ms, min_ms, max_ms }) => {
+                pairs.push((format!("avg_{name}"), Mean::of(sum_ms, count).into()));
+                let parts = [("min", min_ms), ("max", max_ms), ("cnt", count), ("sum", sum_ms)];
+                pairs.extend(parts.map(|(part, number)| (format!("{part}_{name}"), number.into())));
+            }
+        }
+    }
+    pairs
+}
+
+fn gauge(name: &'static str, number: impl Into<Value>) -> (&'static str, Metric) {
+    (name, Metric::Gauge(number.into()))
+}
+
+fn identity(status: &Status) -> Named {
+    let mut named = vec![
+        ("version", Metric::Text(full_version())),
+        ("server_state", Metric::Text(status.mode().into())),
+    ];
+    if let Some(ensemble) = &status.membership.ensemble {
+        let state = match status.view.role {
+            Role::Leading => "leading",
+            Role::Following => "following",
+            Role::Observing => "observing",
+            Role::Settling | Role::Looking | Role::Standalone | Role::Halted => "looking",
+        };
+        named.push(("peer_state", Metric::Text(format!("{state} - {}", status.phase()))));
+        named.push(gauge("quorum_size", ensemble.voters().count()));
+    }
+    named
+}
+
+fn clients(status: &Status, askers: usize) -> Named {
+    let (view, counters) = (&status.view, &status.counters);
+    let (min_latency, avg_latency, max_latency) = status.latency();
+    let [last_size, min_size, max_size] = counters.response_sizes();
+    vec![
+        gauge("avg_latency", avg_latency),
+        gauge("min_latency", min_latency),
+        gauge("max_latency", max_latency),
+        gauge("packets_received", view.stats.packets_received),
+        gauge("packets_sent", view.stats.packets_sent),
+        gauge("num_alive_connections", view.clients.len() + askers),
+        gauge("outstanding_requests", status.outstanding()),
+        gauge("last_client_response_size", last_size),
+        gauge("min_client_response_size", min_size),
+        gauge("max_client_response_size", max_size),
+        ("bytes_received_count", Metric::Counter(counters.bytes_received.load(Relaxed))),
+        ("response_bytes", Metric::Counter(counters.response_bytes.load(Relaxed))),
+    ]
+}
+
+fn tree(status: &Status) -> Named {
+    let view = &status.view;
+    vec![
+        gauge("znode_count", status.node_count()),
+        gauge("watch_count", view.watch_count),
+        gauge("ephemerals_count", view.ephemeral_count),
+        gauge("approximate_data_size", view.data_size),
+        gauge("global_sessions", view.sessions.len()),
+        gauge("local_sessions", view.local_sessions),
+    ]
+}
+
+fn process(status: &Status) -> Named {
+    let mut named = vec![gauge("uptime", status.uptime_ms)];
+    let open = fs::read_dir("/proc/self/fd").ok().map(Iterator::count);
+    named.extend(open.map(|open| gauge("open_file_descriptor_count", open)));
+    let max = getrlimit(Resource::Nofile).current;
+    named.extend(max.map(|max| gauge("max_file_descriptor_count", max)));
+    named
+}
+
+fn leader(status: &Status) -> Named {
+    let (view, stats) = (&status.view, &status.view.stats);
+    let followers = || status.synced(PeerRole::Participant);
+    let non_voting = followers().filter(|follower| !status.votes(follower.sid));
+    let mut named = vec![
+        gauge("learners", view.learners.len()),
+        // Its older name, by which Telegraf's manual still lists it.
+        gauge("followers", view.learners.len()),
+        gauge("synced_followers", followers().count()),
+        gauge("synced_non_voting_followers", non_voting.count()),
+        gauge("synced_observers", status.synced(PeerRole::Observer).count()),
+        gauge("pending_syncs", status.pending_syncs),
+        gauge("last_proposal_size", stats.proposal_size_last),
+        gauge("min_proposal_size", stats.proposal_size_min),
+        gauge("max_proposal_size", stats.proposal_size_max),
+    ];
+    named.extend(status.leader_uptime_ms.map(|ms| gauge("leader_uptime", ms)));
+    named
+}
+
+fn work(status: &Status) -> Named {
+    let (stats, counters) = (&status.view.stats, &status.counters);
+    vec![
+        ("looking_count", Metric::Counter(stats.elections)),
+        ("diff_count", Metric::Counter(stats.syncs_diff)),
+        ("snap_count", Metric::Counter(stats.syncs_snap)),
+        ("election_time", Metric::Summary(counters.election.read())),
+        ("fsynctime", Metric::Summary(counters.fsync.read())),
+        ("snapshottime", Metric::Summary(counters.snapshot.read())),
+        ("dbinittime", Metric::Summary(counters.db_init.read())),
+    ]
+}

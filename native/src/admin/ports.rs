@@ -1,0 +1,61 @@
+//! Opens the ports of the AdminServer and of the metrics.
+//!
+//! Clients need neither, so one that cannot be opened as it was asked for stays closed with a
+//! warning, and the server goes on.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use tracing::{info, warn};
+use zablab_core::config::{AdminServer, HostPort, Https, LISTEN_BACKLOG, Monitoring};
+
+use super::commands::Commands;
+use super::prometheus::Exporter;
+use super::web::WebServer;
+use crate::inbox::Inbox;
+use crate::net::{self, Acceptor, Door};
+
+/// Longer than the usual pause between two scrapes, which then share a connection.
+///
+/// Operators see (monitoring, s): A connection to the metrics without an answer. It is closed.
+const METRICS_IDLE: Duration = Duration::from_secs(90);
+
+/// Opens what the configuration asks for; tasks serve it from then on.
+pub async fn open(monitoring: &Monitoring, inbox: &Inbox) {
+    match &monitoring.admin_server {
+        Some(admin) => open_admin_server(admin, inbox).await,
+        None => info!("there is no AdminServer (see admin.enableServer)"),
+    }
+    if let Some(addr) = &monitoring.metrics {
+        let server = WebServer::new(Box::new(Exporter(inbox.clone())), Door::Plain, METRICS_IDLE);
+        listen("metrics", addr, server).await;
+    }
+}
+
+async fn open_admin_server(admin: &AdminServer, inbox: &Inbox) {
+    let door = match admin.https.as_ref().map_or(Ok(Door::Plain), door) {
+        Ok(door) => door,
+        Err(error) => return warn!("the port of the AdminServer stays closed: {error}"),
+    };
+    let commands = Box::new(Commands::new(admin, inbox.clone()));
+    let idle = Duration::from_millis(admin.idle_timeout_ms);
+    listen("AdminServer", &admin.addr, WebServer::new(commands, door, idle)).await;
+}
+
+fn door(https: &Https) -> Result<Door, String> {
+    let acceptor = Arc::new(Acceptor::load(&https.context)?);
+    Ok(if https.is_forced { Door::Secure(acceptor) } else { Door::Either(acceptor) })
+}
+
+async fn listen(what: &str, addr: &HostPort, server: Arc<WebServer>) {
+    match net::bind(addr, LISTEN_BACKLOG).await {
+        Ok(listener) => {
+            let port = listener.local_addr().map_or(addr.port, |bound| bound.port());
+            info!("listening on {} ({what})", HostPort { port, ..addr.clone() });
+            tokio::spawn(server.serve(listener));
+        }
+        Err(error) => {
+            warn!("the port of the {what} stays closed: cannot listen on {addr}: {error}");
+        }
+    }
+}

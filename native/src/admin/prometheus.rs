@@ -1,0 +1,45 @@
+//! `/metrics`, in the text format of Prometheus. As with Java's `PrometheusMetricsProvider`, names
+//! have no prefix, and a counter's has no suffix.
+
+use axum::http::StatusCode;
+use axum::http::header::CONTENT_TYPE;
+use axum::response::{IntoResponse, Response};
+
+use super::counters::Durations;
+use super::metrics::{Metric, measure};
+use super::status::{Question, Status};
+use super::web::{Call, Site};
+use crate::inbox::Inbox;
+
+const TEXT_FORMAT: &str = "text/plain; version=0.0.4; charset=utf-8";
+
+/// The metrics of the server with this inbox.
+#[derive(Debug)]
+pub struct Exporter(pub Inbox);
+
+impl Site for Exporter {
+    fn answer(&self, call: &Call) -> Response {
+        if call.head.uri.path() != "/metrics" {
+            return StatusCode::NOT_FOUND.into_response();
+        }
+        match self.0.ask(Question::State).blocking_recv() {
+            Ok(status) => ([(CONTENT_TYPE, TEXT_FORMAT)], exposition(&status)).into_response(),
+            Err(_) => StatusCode::SERVICE_UNAVAILABLE.into_response(),
+        }
+    }
+}
+
+fn exposition(status: &Status) -> String {
+    let family = |(name, metric)| {
+        let (kind, samples) = match metric {
+            Metric::Text(_) => return None,
+            Metric::Gauge(number) => ("gauge", format!("{name} {number}")),
+            Metric::Counter(count) => ("counter", format!("{name} {count}")),
+            Metric::Summary(Durations { count, sum_ms, .. }) => {
+                ("summary", format!("{name}_count {count}\n{name}_sum {sum_ms}"))
+            }
+        };
+        Some(format!("# HELP {name} {name}\n# TYPE {name} {kind}\n{samples}\n"))
+    };
+    measure(status, 0).into_iter().filter_map(family).collect()
+}

@@ -1,0 +1,112 @@
+//! The core thread's part of every report: it copies out what was asked for, and no more.
+
+use std::collections::BTreeSet;
+use std::sync::Arc;
+use std::time::Duration;
+
+use zablab_core::config::ServerConfig;
+use zablab_core::endpoint::Endpoint;
+use zablab_core::process::Process;
+use zablab_core::trace::{Event, Role};
+use zablab_core::types::{ConnId, Mono, Now, Zxid};
+
+use super::counters::Counters;
+use super::status::{Details, Question, Status};
+
+/// Java's mask at first; nothing is traced by it here.
+const TRACE_MASK: i64 = 306;
+/// Every server lists the digests of the same zxids, the multiples of this, as Java's `DataTree`.
+const DIGEST_INTERVAL: u64 = 128;
+
+/// Makes a [`Status`], and keeps what only reports need.
+#[derive(Debug)]
+pub struct Reporter {
+    config: Arc<ServerConfig>,
+    counters: Arc<Counters>,
+    /// The role, and when it began.
+    role: (Role, Mono),
+    trace_mask: i64,
+}
+
+/// What the driver knows and the core does not.
+#[derive(Debug)]
+pub struct Sockets {
+    /// Whether the ports of its start have been opened.
+    pub listens: bool,
+    /// The connections with TLS.
+    pub secure: BTreeSet<ConnId>,
+}
+
+impl Reporter {
+    /// For a server that has not started yet.
+    pub fn new(config: Arc<ServerConfig>, counters: Arc<Counters>) -> Reporter {
+        Reporter { config, counters, role: (Role::Settling, Mono(0)), trace_mask: TRACE_MASK }
+    }
+
+    /// Times the roles.
+    pub fn note(&mut self, now: Mono, event: &Event) {
+        let Event::RoleChanged { role, .. } = *event else { return };
+        let (before, since) = self.role;
+        if role == before {
+            return;
+        }
+        let is_decided = matches!(role, Role::Leading | Role::Following | Role::Observing);
+        if before == Role::Looking && is_decided {
+            self.counters.election.add(Duration::from_micros(now.0 - since.0));
+        }
+        self.role = (role, now);
+    }
+
+    /// Does what is asked, and gives the state after it.
+    pub fn answer(
+        &mut self,
+        question: Question,
+        endpoint: &mut Endpoint,
+        now: Now,
+        sockets: Sockets,
+    ) -> Status {
+        let mut details = Details::default();
+        match question {
+            Question::State => {}
+            Question::Clients => details.times = endpoint.client_times().into_iter().collect(),
+            Question::Database => {
+                details.times = endpoint.client_times().into_iter().collect();
+                details.database = Some(endpoint.database().clone());
+            }
+            Question::Watches => details.watches = endpoint.data_watches(),
+            Question::Digests => details.digests = digests(endpoint),
+            Question::ResetClients | Question::ResetStats if !serves(endpoint) => {}
+            Question::ResetClients => endpoint.reset_client_times(),
+            Question::ResetStats => {
+                endpoint.reset_stats();
+                self.counters.reset_response_sizes();
+            }
+            Question::SetTraceMask(mask) => self.trace_mask = mask,
+        }
+        let (role, since) = self.role;
+        Status {
+            view: endpoint.view(),
+            membership: endpoint.membership().clone(),
+            pending_syncs: endpoint.pending_syncs(),
+            config: Arc::clone(&self.config),
+            counters: Arc::clone(&self.counters),
+            uptime_ms: now.mono.as_ms(),
+            leader_uptime_ms: (role == Role::Leading).then(|| now.mono.as_ms() - since.as_ms()),
+            wall: now.wall,
+            trace_mask: self.trace_mask,
+            listens: sockets.listens,
+            secure: sockets.secure,
+            details,
+        }
+    }
+}
+
+fn serves(endpoint: &Endpoint) -> bool {
+    endpoint.is_serving() || endpoint.view().read_only
+}
+
+fn digests(endpoint: &Endpoint) -> Vec<(Zxid, i64)> {
+    let applied = endpoint.history().applied().iter();
+    let listed = applied.filter(|record| record.zxid().0.is_multiple_of(DIGEST_INTERVAL));
+    listed.filter_map(|record| Some((record.zxid(), record.digest?.cast_signed()))).collect()
+}
