@@ -12,6 +12,7 @@ use std::sync::Arc;
 use clap::{Args, Parser, Subcommand};
 use tracing::level_filters::LevelFilter;
 
+use crate::bench;
 use crate::dump;
 use crate::failure::Failure;
 use crate::net::{ClientFiles, Connector};
@@ -51,6 +52,9 @@ enum Command {
     /// Talk to servers as a client: one command, the lines of standard input, or a prompt.
     #[command(after_help = CLIENT_HELP)]
     Cli(ClientArgs),
+    /// Measure any ZooKeeper-compatible servers: throughput, latency, fail-over.
+    #[command(after_help = bench::HELP)]
+    Bench(bench::BenchArgs),
 }
 
 const ZK_CLI_OPTIONS: [&str; 4] = ["-server", "-timeout", "-r", "-waitforconnection"];
@@ -179,6 +183,7 @@ pub fn run(cli: Cli) -> Result<(), Failure> {
         Command::Purge(args) => purge::purge(&args),
         Command::Dump(args) => dump::dump(&args),
         Command::Cli(args) => talk(args),
+        Command::Bench(args) => bench::bench(&args),
     }
 }
 

@@ -4,6 +4,7 @@
 //! acknowledged is lost when processes are killed. Protocol episodes are scripts of the simulator.
 //! Run by `cargo xtask test`, one at a time; Java, Python and kazoo must be there.
 
+mod bench;
 mod certificates;
 mod clients;
 mod configuration;

@@ -1,0 +1,328 @@
+//! One connection with a session: requests leave in batches, and replies must keep their order.
+//!
+//! The core's `client::Session` is not used: it chooses its server and hides a lost connection,
+//! and its pauses between attempts would be measured as the servers' outage.
+
+use std::future::poll_fn;
+use std::io;
+use std::pin::{Pin, pin};
+use std::task::{Context, Poll};
+use std::time::Duration;
+
+use bytes::{Buf, Bytes, BytesMut};
+use tokio::io::{AsyncReadExt, AsyncWrite};
+use tokio::net::TcpStream;
+use tokio::time::{Instant, Sleep, sleep, timeout};
+use zablab_core::config::HostPort;
+use zablab_core::limits::JUTE_MAX_BUFFER_PEER;
+use zablab_core::types::{SessionId, Xid, Zxid};
+use zablab_core::wire::client::{
+    ConnectRequest, ConnectResponse, ErrorCode, OpCode, PASSWORD_LEN, ReplyHeader, Request,
+    Response, WatcherEvent, XID_EVENT, XID_PING, encode_request,
+};
+use zablab_core::wire::frame::FrameBuffer;
+
+use crate::net;
+
+/// How many times in a session timeout a connection is looked after.
+const BEATS: u32 = 12;
+/// Beats of silence before a ping: a third of the timeout, as with ZooKeeper's client.
+const PING_BEATS: u32 = BEATS / 3;
+/// Beats of silence before the server is given up.
+const SILENT_BEATS_MAX: u32 = 2 * PING_BEATS;
+/// Room for one read, and the bytes that are worth one write.
+const BATCH: usize = 64 << 10;
+
+/// What went wrong.
+#[derive(Debug, thiserror::Error)]
+pub enum Error {
+    /// The connection has ended, or never began.
+    #[error("{0}: {1}")]
+    Lost(HostPort, io::Error),
+    /// A reply has this error code.
+    #[error("{:?} failed: {}", .0, code_name(*.1))]
+    Refused(OpCode, i32),
+    /// The server has done what none may do.
+    #[error("{0}: {1}")]
+    Wrong(HostPort, String),
+    /// The server does not know the session any more.
+    #[error("a session has expired")]
+    Expired,
+}
+
+impl Error {
+    /// Whether the server has said that there is no such znode.
+    pub fn is_no_node(&self) -> bool {
+        matches!(self, Error::Refused(_, code) if *code == ErrorCode::NoNode.to_wire())
+    }
+}
+
+fn code_name(code: i32) -> String {
+    ErrorCode::from_wire(code).map_or_else(|| format!("error {code}"), |code| format!("{code:?}"))
+}
+
+/// What asks for a new session.
+pub fn new_session(timeout_ms: i32) -> ConnectRequest {
+    ConnectRequest {
+        protocol_version: 0,
+        last_zxid_seen: Zxid::ZERO,
+        timeout_ms,
+        session: SessionId(0),
+        password: Some(Bytes::from_static(&[0; PASSWORD_LEN])),
+        read_only: Some(false),
+    }
+}
+
+/// A connection to one server.
+pub struct Connection {
+    server: HostPort,
+    socket: TcpStream,
+    /// What resumes the session on another connection.
+    pub session: ConnectRequest,
+    unsent: BytesMut,
+    room: BytesMut,
+    frames: FrameBuffer,
+    sent: Xid,
+    answered: Xid,
+    /// One timer for all requests: one for each would cost more than the request.
+    beat: Pin<Box<Sleep>>,
+    silent_beats: u32,
+}
+
+impl Connection {
+    /// Opens or resumes a session.
+    pub async fn open(
+        server: &HostPort,
+        session: ConnectRequest,
+        patience: Duration,
+    ) -> Result<Connection, Error> {
+        let lost = |error| Error::Lost(server.clone(), error);
+        let opening = async {
+            let connection = Connection {
+                server: server.clone(),
+                socket: net::open(server).await.map_err(lost)?.0,
+                unsent: session.encode().into(),
+                session,
+                room: BytesMut::new(),
+                frames: FrameBuffer::default(),
+                sent: Xid(0),
+                answered: Xid(0),
+                beat: Box::pin(sleep(patience)),
+                silent_beats: 0,
+            };
+            connection.shake_hands().await
+        };
+        timeout(patience, opening).await.map_err(|_| lost(io::ErrorKind::TimedOut.into()))?
+    }
+
+    async fn shake_hands(mut self) -> Result<Connection, Error> {
+        let hint = "no session; the server may lack a leader, want TLS, or be at maxClientCnxns";
+        let granted = loop {
+            self.exchange().await.map_err(|_| self.lost(hung_up(hint)))?;
+            if let Some(frame) = self.frame()? {
+                break ConnectResponse::decode(frame).map_err(|error| self.wrong(error))?;
+            }
+        };
+        let ConnectResponse { timeout_ms: timeout_ms @ 1.., session, password, .. } = granted
+        else {
+            return Err(Error::Expired);
+        };
+        self.session = ConnectRequest { timeout_ms, session, password, ..self.session };
+        self.wind_up();
+        Ok(self)
+    }
+
+    /// Queues a request for the next [`Connection::exchange`].
+    pub fn send(&mut self, request: &Request) {
+        self.sent = after(self.sent);
+        self.unsent.extend_from_slice(&encode_request(self.sent, request));
+    }
+
+    /// Whether enough is queued for one write.
+    pub fn is_full(&self) -> bool {
+        self.unsent.len() >= BATCH
+    }
+
+    /// Writes what is queued, until bytes come or a full queue has room again. It may be cancelled.
+    pub async fn exchange(&mut self) -> Result<(), Error> {
+        poll_fn(|context| self.poll_exchange(context)).await.map_err(|error| self.lost(error))
+    }
+
+    fn poll_exchange(&mut self, context: &mut Context<'_>) -> Poll<io::Result<()>> {
+        while self.beat.as_mut().poll(context).is_ready() {
+            self.keep_alive()?;
+        }
+        let was_full = self.is_full();
+        while !self.unsent.is_empty()
+            && let Poll::Ready(n) = Pin::new(&mut self.socket).poll_write(context, &self.unsent)?
+        {
+            self.unsent.advance(n);
+        }
+        self.room.reserve(BATCH);
+        let read = pin!(self.socket.read_buf(&mut self.room)).poll(context)?;
+        match read {
+            Poll::Ready(0) => Err(hung_up("the server has closed the connection"))?,
+            Poll::Ready(_) => {
+                self.silent_beats = 0;
+                self.frames.push(self.room.split().freeze());
+            }
+            Poll::Pending if was_full && !self.is_full() => {}
+            Poll::Pending => return Poll::Pending,
+        }
+        Poll::Ready(Ok(()))
+    }
+
+    fn keep_alive(&mut self) -> io::Result<()> {
+        self.wind_up();
+        self.silent_beats += 1;
+        match self.silent_beats {
+            PING_BEATS => self.unsent.extend_from_slice(&encode_request(XID_PING, &Request::Ping)),
+            SILENT_BEATS_MAX.. => return Err(io::ErrorKind::TimedOut.into()),
+            _ => {}
+        }
+        Ok(())
+    }
+
+    fn wind_up(&mut self) {
+        let timeout = Duration::from_millis(self.session.timeout_ms.unsigned_abs().into());
+        self.beat.as_mut().reset(Instant::now() + timeout / BEATS);
+    }
+
+    /// The reply to the oldest request, which was an `op`, if it has come.
+    pub fn reply(&mut self, op: OpCode) -> Result<Option<Response>, Error> {
+        let Some((header, body)) = self.message(after(self.answered))? else { return Ok(None) };
+        self.answered = header.xid;
+        if header.err != ErrorCode::Ok.to_wire() {
+            return Err(Error::Refused(op, header.err));
+        }
+        if header.zxid < self.session.last_zxid_seen {
+            return Err(self.wrong("the zxid of a reply goes back"));
+        }
+        self.session.last_zxid_seen = header.zxid;
+        Response::decode(op, body).map(Some).map_err(|error| self.wrong(error))
+    }
+
+    /// One request and its reply, while no other is under way.
+    pub async fn call(&mut self, request: &Request) -> Result<Response, Error> {
+        self.send(request);
+        loop {
+            self.exchange().await?;
+            if let Some(response) = self.reply(request.op())? {
+                return Ok(response);
+            }
+        }
+    }
+
+    /// Waits for the event of a watch, while no request is under way.
+    pub async fn event(&mut self) -> Result<WatcherEvent, Error> {
+        loop {
+            if let Some((_, body)) = self.message(XID_EVENT)? {
+                return WatcherEvent::decode(body).map_err(|error| self.wrong(error));
+            }
+            self.exchange().await?;
+        }
+    }
+
+    /// Ends the session.
+    pub async fn close(mut self) -> Result<(), Error> {
+        match self.call(&Request::CloseSession).await {
+            // A server may hang up before its reply has left.
+            Ok(_) | Err(Error::Lost(..)) => Ok(()),
+            Err(error) => Err(error),
+        }
+    }
+
+    /// Blames the server.
+    pub fn wrong(&self, what: impl ToString) -> Error {
+        Error::Wrong(self.server.clone(), what.to_string())
+    }
+
+    fn lost(&self, why: io::Error) -> Error {
+        Error::Lost(self.server.clone(), why)
+    }
+
+    fn message(&mut self, due: Xid) -> Result<Option<(ReplyHeader, Bytes)>, Error> {
+        while let Some(frame) = self.frame()? {
+            let (header, body) = ReplyHeader::decode(frame).map_err(|error| self.wrong(error))?;
+            match header.xid {
+                xid if xid == due => return Ok(Some((header, body))),
+                XID_PING => {}
+                XID_EVENT => return Err(self.wrong("an event comes without a watch")),
+                _ => return Err(self.wrong("a reply is out of order")),
+            }
+        }
+        Ok(None)
+    }
+
+    fn frame(&mut self) -> Result<Option<Bytes>, Error> {
+        self.frames.next_frame(JUTE_MAX_BUFFER_PEER).map_err(|error| self.wrong(error))
+    }
+}
+
+fn hung_up(text: &str) -> io::Error {
+    io::Error::new(io::ErrorKind::UnexpectedEof, text)
+}
+
+/// Negative numbers have meanings of their own.
+fn after(xid: Xid) -> Xid {
+    Xid(xid.0.checked_add(1).unwrap_or(1))
+}
+
+#[cfg(test)]
+mod tests {
+    use tokio::io::AsyncWriteExt;
+    use tokio::net::TcpListener;
+    use zablab_core::wire::client::encode_reply;
+
+    use super::*;
+
+    /// The error of the second request to a server that answers the first one well, at zxid 5.
+    async fn error_of(second: Bytes) -> String {
+        let listener = TcpListener::bind("127.0.0.1:0").await.expect("a port is free");
+        let port = listener.local_addr().expect("it is bound").port();
+        tokio::spawn(async move {
+            let (mut socket, _) = listener.accept().await?;
+            let granted = ConnectResponse {
+                protocol_version: 0,
+                timeout_ms: 60_000,
+                session: SessionId(1),
+                password: None,
+                read_only: None,
+            };
+            for reply in [granted.encode(), number(1, 5), second] {
+                let length = socket.read_u32().await?;
+                socket.read_exact(&mut vec![0; length as usize]).await?;
+                socket.write_all(&reply).await?;
+            }
+            io::Result::Ok(())
+        });
+        let server = HostPort { host: "127.0.0.1".into(), port };
+        let opened = Connection::open(&server, new_session(1), Duration::from_secs(60)).await;
+        let mut connection = opened.expect("it is granted");
+        let request = Request::GetAllChildrenNumber { path: "/".into() };
+        assert_eq!(connection.call(&request).await.ok(), Some(Response::Number(7)));
+        connection.call(&request).await.expect_err("it is no good").to_string()
+    }
+
+    fn number(xid: i32, zxid: u64) -> Bytes {
+        encode_reply(Xid(xid), Zxid(zxid), 0, &Response::Number(7))
+    }
+
+    #[tokio::test]
+    async fn bad_replies_are_named() {
+        let empty = |code| encode_reply(Xid(2), Zxid(5), code, &Response::Empty);
+        for (reply, named) in [
+            (number(3, 5), "out of order"),
+            (number(2, 4), "goes back"),
+            (number(-1, 5), "without a watch"),
+            (empty(0), "does not parse"),
+            (empty(-102), "failed: NoAuth"),
+            (empty(-999), "failed: error -999"),
+            (Bytes::from_static(b"HTTP"), "frame of"),
+            (Bytes::new(), "has closed"),
+        ] {
+            let error = error_of(reply).await;
+            assert!(error.contains(named), "{error}");
+        }
+    }
+}

@@ -1,0 +1,168 @@
+//! Writing while the leader ends: how long no write succeeds, and whether one is lost.
+
+use std::collections::BTreeSet;
+use std::io;
+use std::sync::{Arc, OnceLock};
+use std::time::{Duration, Instant};
+
+use tokio::process::Command;
+use tokio::time::sleep;
+use zablab_core::types::Epoch;
+
+use super::args::Failover;
+use super::connection::{Connection, Error};
+use super::pool::{CHORE_DEPTH, Client, Next, Pool};
+use super::report::Report;
+use super::run::{Run, show};
+use super::znodes::Op;
+
+/// A create that was acknowledged.
+struct Ack {
+    znode: u64,
+    at: Instant,
+    epoch: Epoch,
+}
+
+/// What one writer has seen.
+#[derive(Default)]
+struct History {
+    acks: Vec<Ack>,
+    lost_connections: u64,
+    /// Whether its last write, which was sent after the end, has succeeded.
+    has_recovered: bool,
+}
+
+pub async fn failover(run: &Arc<Run>, args: &Failover, report: &mut Report) {
+    let end = Arc::new(OnceLock::new());
+    let mut pool = Pool::open(run).await;
+    // No leader is ended for a run whose writes fail anyway.
+    pool.create(1, 1).await;
+    if run.meter().error_count() > 0 {
+        return pool.close().await;
+    }
+    let writers = pool.clients.into_iter().map(|Client { run, connection, .. }| {
+        let (end, mut history) = (end.clone(), History::default());
+        async move {
+            let written = write(&run, connection, &end, &mut history).await;
+            written.unwrap_or_else(|error| run.count_error(error));
+            Ok(history)
+        }
+    });
+    let course = async {
+        sleep(args.before).await;
+        if !run.is_stopped() {
+            end_leader(run, args).await;
+        }
+        end.get_or_init(|| Instant::now() + args.duration);
+        std::future::pending().await
+    };
+    let start = Instant::now();
+    let histories = tokio::select! {
+        histories = run.measure(report, run.all(writers)) => histories,
+        never = course => never,
+    };
+    summarize(start, &histories, report);
+    verify(run, &histories, report).await;
+}
+
+async fn end_leader(run: &Run, args: &Failover) {
+    let Some(command) = &args.command else {
+        return show(&format!("End the leader within {:?}.\n", args.duration));
+    };
+    // Standard output is the report's.
+    match Command::new("sh").args(["-c", command]).stdout(io::stderr()).status().await {
+        Ok(status) if status.success() => {}
+        Ok(status) => run.fail(format!("--command failed: {status}")),
+        Err(error) => run.fail(format!("--command cannot be run: {error}")),
+    }
+}
+
+/// Creates one znode after the other, and takes its session to any server that serves.
+async fn write(
+    run: &Run,
+    mut connection: Connection,
+    end: &OnceLock<Instant>,
+    history: &mut History,
+) -> Result<(), Error> {
+    // A write is timed from its first attempt.
+    let mut since = Instant::now();
+    while !history.has_recovered && !run.is_stopped() {
+        let znode = run.znodes.fresh();
+        match connection.call(&run.znodes.request(Op::Create, znode)).await {
+            Ok(_) => {
+                let (at, epoch) = (Instant::now(), connection.session.last_zxid_seen.epoch());
+                history.acks.push(Ack { znode, at, epoch });
+                history.has_recovered = end.get().is_some_and(|end| since >= *end);
+                run.meter().latencies.record(at - since);
+                since = at;
+            }
+            Err(Error::Lost(server, why)) if since.elapsed() < run.servers.timeout() => {
+                history.lost_connections += 1;
+                connection = run.servers.resume(connection.session, &server, why).await?;
+            }
+            Err(error) => return Err(error),
+        }
+    }
+    connection.close().await
+}
+
+fn summarize(start: Instant, histories: &[History], report: &mut Report) {
+    let acks = || histories.iter().flat_map(|history| &history.acks);
+    // An outage that is not over has no length yet.
+    if histories.iter().any(|history| history.has_recovered) {
+        let outage = longest_gap(acks().map(|ack| ack.at).chain([start]).collect());
+        report.rounded("outage_ms", outage.as_secs_f64() * 1e3, 1);
+    }
+    let epochs: BTreeSet<_> = acks().map(|ack| ack.epoch).collect();
+    let lost_connections: u64 = histories.iter().map(|history| history.lost_connections).sum();
+    report.add("new_epochs", epochs.len().saturating_sub(1));
+    report.add("lost_connections", lost_connections);
+    if epochs.len() == 1 && lost_connections == 0 {
+        show("No connection was lost and no epoch began: has the leader ended?\n");
+    }
+}
+
+fn longest_gap(mut times: Vec<Instant>) -> Duration {
+    times.sort_unstable();
+    times.windows(2).map(|pair| pair[1] - pair[0]).max().unwrap_or_default()
+}
+
+/// Asks each server that serves for every acknowledged znode.
+async fn verify(run: &Arc<Run>, histories: &[History], report: &mut Report) {
+    run.meter().begin("verifying");
+    let mut missed = Vec::new();
+    for server in 0..run.servers.addresses.len() {
+        // The old leader may stay away.
+        let Ok(connection) = run.servers.open(server).await else { continue };
+        match count_missing(Client::new(run.clone(), connection), histories).await {
+            Ok(count) => missed.push(count),
+            Err(error) => run.count_error(error),
+        }
+    }
+    report.add("verified_servers", missed.len());
+    match missed.into_iter().max() {
+        Some(lost) => report.add("lost_writes", lost),
+        None => run.count_error("no server could be asked for the acknowledged writes"),
+    }
+}
+
+async fn count_missing(client: Client, histories: &[History]) -> Result<u64, Error> {
+    let mut acks = histories.iter().flat_map(|history| &history.acks);
+    let gets = |now| acks.next().map_or(Next::Done, |ack| Next::Send(Op::Get, ack.znode, now));
+    let client = client.sync().await?.drive(CHORE_DEPTH, gets).await?;
+    client.connection.close().await?;
+    Ok(client.missed)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn an_outage_is_a_time_in_which_no_writer_succeeds() {
+        let start = Instant::now();
+        let times = [[0, 10, 500], [5, 20, 320]].concat().into_iter();
+        let times = times.map(|ms| start + Duration::from_millis(ms)).collect();
+        assert_eq!(longest_gap(times), Duration::from_millis(300));
+    }
+}

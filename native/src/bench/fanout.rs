@@ -1,0 +1,73 @@
+//! One change of a znode, told to many watchers.
+
+use std::sync::Arc;
+use std::time::{Duration, Instant};
+
+use tokio::time::{sleep, timeout};
+use zablab_core::wire::client::{EventType, Request, WatcherEvent};
+
+use super::connection::{Connection, Error};
+use super::meter::Latencies;
+use super::pool::{Client, Pool};
+use super::report::Report;
+use super::run::Run;
+use super::znodes::Op;
+
+/// The znode that all watch.
+const WATCHED: u64 = 0;
+/// Lets the tasks of the watchers begin to wait before the clock starts.
+const SETTLE: Duration = Duration::from_millis(2);
+
+pub async fn fanout(run: &Arc<Run>, rounds: u32, report: &mut Report) -> Result<(), Error> {
+    report.add("rounds", rounds);
+    let mut writer = run.servers.open(0).await?;
+    writer.call(&run.znodes.request(Op::Create, WATCHED)).await?;
+    let mut pool = Pool::open(run).await;
+    pool.sync().await;
+    let mut last = Latencies::new();
+    let all_rounds = async {
+        for _ in (0..rounds).take_while(|_| !run.is_stopped()) {
+            last.record(round(run, &mut writer, &mut pool).await?);
+        }
+        writer.close().await
+    };
+    let ended = run.measure(report, all_rounds).await;
+    report.percentiles("last_watcher_ms", &last);
+    pool.close().await;
+    ended
+}
+
+/// Gives the time from sending the change until the last watcher has heard of it.
+async fn round(run: &Run, writer: &mut Connection, pool: &mut Pool) -> Result<Duration, Error> {
+    pool.each(|_, client| watch(client)).await;
+    let hearing = async { Ok(run.all(pool.clients.drain(..).map(hear)).await) };
+    let changing = async {
+        sleep(SETTLE).await;
+        let sent = Instant::now();
+        writer.call(&run.znodes.request(Op::Set, WATCHED)).await.map(|_| sent)
+    };
+    let (heard, sent) = tokio::try_join!(biased; hearing, changing)?;
+    let mut last = Duration::ZERO;
+    for (client, when) in heard {
+        run.meter().latencies.record(when - sent);
+        last = last.max(when - sent);
+        pool.clients.push(client);
+    }
+    Ok(last)
+}
+
+async fn watch(mut client: Client) -> Result<Client, Error> {
+    let path = client.run.znodes.path(WATCHED);
+    client.connection.call(&Request::Exists { path, watch: true }).await?;
+    Ok(client)
+}
+
+async fn hear(mut client: Client) -> Result<(Client, Instant), Error> {
+    let due = WatcherEvent::new(EventType::NodeDataChanged, client.run.znodes.path(WATCHED));
+    let event = timeout(client.run.servers.timeout(), client.connection.event()).await;
+    match event.ok().transpose()? {
+        Some(event) if event == due => Ok((client, Instant::now())),
+        Some(_) => Err(client.connection.wrong("a watcher gets another event than is due")),
+        None => Err(client.connection.wrong("a watcher gets no event")),
+    }
+}

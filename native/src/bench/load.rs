@@ -1,0 +1,128 @@
+//! Streams of requests: in a closed loop, at a fixed rate, or to build a tree.
+
+use std::sync::Arc;
+use std::thread;
+use std::time::{Duration, Instant};
+
+use tokio::sync::Notify;
+use zablab_core::prng::Prng;
+
+use super::args::{Access, Pace, Tree};
+use super::pool::{Next, Pool};
+use super::report::Report;
+use super::run::Run;
+use super::znodes::Op;
+
+/// Which requests are sent.
+#[derive(Clone, Copy)]
+enum Mix {
+    Creates,
+    Access { znodes: u64, reads_percent: u64 },
+}
+
+impl Mix {
+    fn draw(self, run: &Run, prng: &mut Prng, due: Instant) -> Next {
+        match self {
+            Mix::Creates => Next::Send(Op::Create, run.znodes.fresh(), due),
+            Mix::Access { znodes, reads_percent } => {
+                let op = if prng.below(100) < reads_percent { Op::Get } else { Op::Set };
+                Next::Send(op, prng.below(znodes), due)
+            }
+        }
+    }
+}
+
+/// Gets and sets; `reads` is in percent.
+pub async fn access(run: &Arc<Run>, args: &Access, reads: u8, report: &mut Report) {
+    report.add("znodes", args.znodes);
+    report.add("reads_percent", reads);
+    let (mut pool, znodes) = (Pool::open(run).await, args.znodes.into());
+    pool.create(znodes, args.pace.depth).await;
+    pool.sync().await;
+    load(pool, Mix::Access { znodes, reads_percent: reads.into() }, &args.pace, report).await;
+}
+
+pub async fn create(run: &Arc<Run>, pace: &Pace, report: &mut Report) {
+    load(Pool::open(run).await, Mix::Creates, pace, report).await;
+}
+
+pub async fn tree(run: &Arc<Run>, args: &Tree, report: &mut Report) {
+    report.add("znodes", args.znodes);
+    report.add("children", if args.flat { args.znodes } else { args.children });
+    report.add("depth", args.depth);
+    let mut pool = Pool::open(run).await;
+    run.measure(report, pool.create(args.znodes.into(), args.depth)).await;
+    pool.sync().await;
+    run.meter().begin("reading");
+    pool.sweep(Op::Get, 0..args.znodes.into(), args.depth).await;
+    if !run.is_stopped() {
+        report.rounded("reads_per_second", run.meter().per_second(), 0);
+    }
+    pool.close().await;
+}
+
+async fn load(mut pool: Pool, mix: Mix, pace: &Pace, report: &mut Report) {
+    report.add("depth", pace.depth);
+    if let Some(rate) = pace.rate {
+        report.add("rate", rate);
+    }
+    let run = pool.run.clone();
+    run.meter().begin("warming up");
+    send_for(pace.warmup, &mut pool, mix, pace).await;
+    run.measure(report, send_for(pace.duration, &mut pool, mix, pace)).await;
+    pool.close().await;
+}
+
+/// Sends all that is due within this time, however late: to leave out the rest would hide the
+/// requests that have waited longest.
+async fn send_for(time: Duration, pool: &mut Pool, mix: Mix, pace: &Pace) {
+    let (start, clients) = (Instant::now(), pool.clients.len() as u64);
+    let end = start + time;
+    let schedule = pace.rate.map(|rate| Schedule { start, end, rate });
+    if let Some(schedule) = schedule {
+        let alarms: Vec<_> = pool.clients.iter().map(|client| client.alarm.clone()).collect();
+        let run = pool.run.clone();
+        thread::spawn(move || schedule.ring(&alarms, &run));
+    }
+    pool.each(|place, client| {
+        let (run, mut turn) = (client.run.clone(), place as u64);
+        let mut prng = Prng::new(turn);
+        client.drive(pace.depth, move |now| match schedule.map_or(now, |it| it.due(turn)) {
+            due if run.is_stopped() || due.min(now) >= end => Next::Done,
+            due if due > now => Next::Wait,
+            due => {
+                turn += clients;
+                mix.draw(&run, &mut prng, due)
+            }
+        })
+    })
+    .await;
+}
+
+/// Requests at even intervals, which the clients send in turn.
+#[derive(Clone, Copy)]
+struct Schedule {
+    start: Instant,
+    end: Instant,
+    rate: u32,
+}
+
+impl Schedule {
+    fn due(self, turn: u64) -> Instant {
+        self.start + Duration::from_secs(turn) / self.rate
+    }
+
+    /// Wakes each client at its turn, and all at the end. This takes a thread, because tokio's
+    /// timers are up to a millisecond late, which would count as the server's latency.
+    fn ring(self, alarms: &[Arc<Notify>], run: &Run) {
+        for (turn, alarm) in (0..).zip(alarms.iter().cycle()) {
+            let due = self.due(turn).min(self.end);
+            thread::sleep(due.saturating_duration_since(Instant::now()));
+            if due == self.end || run.is_stopped() {
+                break;
+            }
+            alarm.notify_one();
+        }
+        alarms.iter().for_each(|alarm| alarm.notify_one());
+    }
+}

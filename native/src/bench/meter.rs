@@ -1,0 +1,65 @@
+//! What all connections count together: latencies of the current phase, and errors.
+
+use std::collections::BTreeMap;
+use std::time::{Duration, Instant};
+
+use hdrhistogram::Histogram;
+
+/// Times, to three significant digits.
+pub struct Latencies(Histogram<u64>);
+
+impl Latencies {
+    pub fn new() -> Latencies {
+        Latencies(Histogram::new(3).expect("up to five digits are possible"))
+    }
+
+    pub fn record(&mut self, time: Duration) {
+        self.0.record(time.as_micros() as u64).expect("the histogram grows as needed");
+    }
+
+    pub fn count(&self) -> u64 {
+        self.0.len()
+    }
+
+    /// A percentile in ms; none of nothing.
+    pub fn ms(&self, percentile: f64) -> Option<f64> {
+        (!self.0.is_empty()).then(|| self.0.value_at_percentile(percentile) as f64 / 1e3)
+    }
+}
+
+/// The counts of a run.
+pub struct Meter {
+    phase: &'static str,
+    pub start: Instant,
+    /// Of the operations that have succeeded in this phase.
+    pub latencies: Latencies,
+    /// How often each has happened in all phases.
+    pub errors: BTreeMap<String, u64>,
+}
+
+impl Meter {
+    pub fn new() -> Meter {
+        let (start, latencies) = (Instant::now(), Latencies::new());
+        Meter { phase: "preparing", start, latencies, errors: BTreeMap::new() }
+    }
+
+    pub fn begin(&mut self, phase: &'static str) {
+        (self.phase, self.latencies, self.start) = (phase, Latencies::new(), Instant::now());
+    }
+
+    pub fn error_count(&self) -> u64 {
+        self.errors.values().sum()
+    }
+
+    pub fn per_second(&self) -> f64 {
+        self.latencies.count() as f64 / self.start.elapsed().as_secs_f64()
+    }
+
+    /// The line of progress.
+    pub fn progress(&self) -> String {
+        let (seconds, done) = (self.start.elapsed().as_secs_f64(), self.latencies.count());
+        let p99 = self.latencies.ms(99.0).map_or(String::new(), |ms| format!(", p99 {ms:.2} ms"));
+        let (phase, rate, errors) = (self.phase, self.per_second(), self.error_count());
+        format!("{phase} {seconds:.0} s: {done} done, {rate:.0}/s{p99}, {errors} errors")
+    }
+}

@@ -1,0 +1,196 @@
+//! `zablab bench`: measures any server that speaks ZooKeeper's client protocol.
+//!
+//! Here is the course of a run: its own znode is made, a workload runs, what it made is removed.
+//! The workloads are in `load`, `sessions`, `fanout` and `failover`.
+
+mod args;
+mod connection;
+mod failover;
+mod fanout;
+mod load;
+mod meter;
+mod pool;
+mod report;
+mod run;
+mod servers;
+mod sessions;
+mod usage;
+mod znodes;
+
+pub use args::{BenchArgs, HELP};
+
+use std::collections::BTreeSet;
+use std::io::{self, IsTerminal, Write};
+use std::sync::Arc;
+use std::time::Duration;
+
+use tokio::signal::unix::{SignalKind, signal};
+use tokio::sync::mpsc::{UnboundedReceiver, unbounded_channel};
+use tokio::time::sleep;
+use tracing::subscriber::{NoSubscriber, with_default};
+use zablab_core::client::ConnectString;
+use zablab_core::types::Path;
+use zablab_core::wire::client::{CreateMode, Response};
+
+use crate::descriptors;
+use crate::failure::Failure;
+use args::Workload;
+use connection::{Connection, Error};
+use pool::{CHORE_DEPTH, Client, Next};
+use report::Report;
+use run::{Run, show};
+use servers::Servers;
+use usage::Usage;
+use znodes::{Op, Znodes};
+
+/// The exit code if no server gives a session, as that of `zablab cli`.
+const NO_SERVER: u8 = 3;
+/// The exit code that shells give after Ctrl-C.
+const INTERRUPTED: u8 = 130;
+const PROGRESS_PAUSE: Duration = Duration::from_millis(250);
+
+/// Runs the command.
+///
+/// # Errors
+/// If the run could not begin, had errors, or was interrupted.
+pub fn bench(args: &BenchArgs) -> Result<(), Failure> {
+    // What it logs is meant for a server's log.
+    with_default(NoSubscriber::new(), descriptors::raise_limit);
+    let mut runtime = tokio::runtime::Builder::new_multi_thread();
+    let runtime = runtime.worker_threads(args.threads.into()).enable_all().build();
+    runtime.map_err(Failure::general)?.block_on(conduct(args))
+}
+
+async fn conduct(args: &BenchArgs) -> Result<(), Failure> {
+    let (run, mut signals) = prepare(args).await?;
+    let mut report = Report::default();
+    let is_interrupted = attend(&run, &mut signals, work(&run, args, &mut report)).await?;
+    if is_interrupted {
+        report.add("interrupted", true);
+    }
+    report.errors(&run.meter().errors);
+    let text = if args.json { report.json() } else { report.table() };
+    let printed = io::stdout().write_all(text.as_bytes());
+    printed.map_err(|error| Failure::general(format!("cannot print the report: {error}")))?;
+    match run.meter().error_count() {
+        0 if is_interrupted => Err(Failure { code: INTERRUPTED, message: String::new() }),
+        0 => Ok(()),
+        _ => Err(Failure::general("there were errors; the figures do not count")),
+    }
+}
+
+async fn prepare(args: &BenchArgs) -> Result<(Arc<Run>, UnboundedReceiver<()>), Failure> {
+    let hosts = ConnectString::parse(&args.server);
+    let hosts = hosts.map_err(|error| Failure::config(format!("--server: {error}")))?;
+    let pids = Vec::from_iter(BTreeSet::from_iter(args.pids.iter().copied()));
+    if let Some(pid) = pids.iter().find(|pid| Usage::of(&[**pid]).is_none()) {
+        return Err(Failure::config(format!("--pids: /proc has no running process {pid}")));
+    }
+    let servers = Servers { addresses: hosts.servers, timeout_ms: args.timeout };
+    let found = servers.any(Duration::ZERO).await;
+    let connection =
+        found.map_err(|error| Failure { code: NO_SERVER, message: error.to_string() })?;
+    // Until here a signal may just end the process.
+    let signals = signals().map_err(Failure::general)?;
+    let parent = hosts.chroot.path();
+    let root = create_root(connection, parent).await;
+    let root =
+        root.map_err(|why| Failure::general(format!("cannot work below {parent}: {why}")))?;
+    let children = match &args.workload {
+        Workload::Tree(tree) if !tree.flat => Some(tree.children),
+        _ => None,
+    };
+    let znodes = Znodes::new(root, children, args.size);
+    Ok((Arc::new(Run::new(servers, znodes, args.connections as usize, pids)), signals))
+}
+
+fn signals() -> io::Result<UnboundedReceiver<()>> {
+    let (sender, signals) = unbounded_channel();
+    for kind in [SignalKind::interrupt(), SignalKind::terminate()] {
+        let (mut signal, sender) = (signal(kind)?, sender.clone());
+        tokio::spawn(
+            async move { while signal.recv().await.is_some() && sender.send(()).is_ok() {} },
+        );
+    }
+    Ok(signals)
+}
+
+/// A sequential znode is new, so nothing below it is somebody else's.
+async fn create_root(mut connection: Connection, parent: &str) -> Result<Path, Error> {
+    let name = format!("{}/zablab-bench-", parent.trim_end_matches('/'));
+    let request = znodes::create(name.as_str().into(), None, CreateMode::PersistentSequential);
+    let root = connection.call(&request).await.and_then(|response| match response {
+        Response::Create { path } if path.starts_with(&name) => Ok(path),
+        _ => Err(connection.wrong("a create returns another path")),
+    });
+    // Whatever becomes of the session, the caller must learn of the znode.
+    let _ = connection.close().await;
+    root
+}
+
+/// Shows progress and takes signals until `work` is done; says whether one came.
+async fn attend(
+    run: &Run,
+    signals: &mut UnboundedReceiver<()>,
+    work: impl Future<Output = ()>,
+) -> Result<bool, Failure> {
+    let (mut work, mut is_interrupted) = (std::pin::pin!(work), false);
+    loop {
+        tokio::select! {
+            () = &mut work => break,
+            () = sleep(PROGRESS_PAUSE), if io::stderr().is_terminal() => {
+                // A slow terminal must not hold the meter.
+                let line = run.meter().progress();
+                show(&line);
+            }
+            _ = signals.recv() => {
+                if std::mem::replace(&mut is_interrupted, true) {
+                    show("");
+                    let message = format!("{} is left on the servers", run.znodes.root);
+                    return Err(Failure { code: INTERRUPTED, message });
+                }
+                show("Finishing; interrupt again to quit at once.\n");
+                run.stop();
+            }
+        }
+    }
+    show("");
+    Ok(is_interrupted)
+}
+
+async fn work(run: &Arc<Run>, args: &BenchArgs, report: &mut Report) {
+    report.add("workload", args.workload.name());
+    report.add("servers", run.servers.addresses.len());
+    report.add("connections", args.connections);
+    report.add("size", args.size);
+    match &args.workload {
+        Workload::Get(access) => load::access(run, access, 100, report).await,
+        Workload::Set(access) => load::access(run, access, 0, report).await,
+        Workload::Mixed { access, reads } => load::access(run, access, *reads, report).await,
+        Workload::Create(pace) => load::create(run, pace, report).await,
+        Workload::Tree(tree) => load::tree(run, tree, report).await,
+        Workload::Sessions { count, hold } => sessions::sessions(run, *count, *hold, report).await,
+        Workload::Fanout { rounds } => {
+            fanout::fanout(run, *rounds, report).await.unwrap_or_else(|error| run.fail(error));
+        }
+        Workload::Failover(course) => failover::failover(run, course, report).await,
+    }
+    if args.keep {
+        report.add("kept", &*run.znodes.root);
+    } else if let Err(error) = remove(run).await {
+        run.count_error(format!("{} is left on the servers: {error}", run.znodes.root));
+    }
+}
+
+/// Deletes the znodes of the run, children first, through any server that serves.
+async fn remove(run: &Arc<Run>) -> Result<(), Error> {
+    run.meter().begin("removing");
+    let connection = run.servers.any(run.servers.timeout()).await?;
+    // One session's writes keep their order, and children have higher numbers than their parents.
+    let mut all = (0..run.znodes.count()).rev();
+    let deletes = |now| all.next().map_or(Next::Done, |znode| Next::Send(Op::Delete, znode, now));
+    let mut client = Client::new(run.clone(), connection).drive(CHORE_DEPTH, deletes).await?;
+    let deleted = client.connection.call(&znodes::delete(run.znodes.root.clone())).await;
+    client.connection.close().await.unwrap_or_else(|error| run.count_error(error));
+    deleted.map(drop).or_else(|error| if error.is_no_node() { Ok(()) } else { Err(error) })
+}

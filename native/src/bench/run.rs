@@ -1,0 +1,109 @@
+//! What all tasks of a run share, and the measuring of a phase.
+
+use std::io::{self, IsTerminal, Write};
+use std::sync::atomic::{AtomicBool, Ordering::Relaxed};
+use std::sync::{Mutex, MutexGuard, PoisonError};
+
+use tokio::task::JoinSet;
+
+use super::connection::Error;
+use super::meter::Meter;
+use super::report::Report;
+use super::servers::Servers;
+use super::usage::Usage;
+use super::znodes::Znodes;
+
+/// One run of one workload.
+pub struct Run {
+    pub servers: Servers,
+    pub znodes: Znodes,
+    pub connections: usize,
+    pids: Vec<u32>,
+    meter: Mutex<Meter>,
+    stopped: AtomicBool,
+}
+
+impl Run {
+    pub fn new(servers: Servers, znodes: Znodes, connections: usize, pids: Vec<u32>) -> Run {
+        let meter = Mutex::new(Meter::new());
+        Run { servers, znodes, connections, pids, meter, stopped: false.into() }
+    }
+
+    pub fn meter(&self) -> MutexGuard<'_, Meter> {
+        self.meter.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    pub fn count_error(&self, error: impl ToString) {
+        *self.meter().errors.entry(error.to_string()).or_default() += 1;
+    }
+
+    /// Counts an error after which the load would be another one than the report names.
+    pub fn fail(&self, error: impl ToString) {
+        self.count_error(error);
+        self.stop();
+    }
+
+    /// Ends the load. Tasks still wait for their replies, so that no create follows the removal.
+    pub fn stop(&self) {
+        self.stopped.store(true, Relaxed);
+    }
+
+    pub fn is_stopped(&self) -> bool {
+        self.stopped.load(Relaxed)
+    }
+
+    /// Runs tasks at once, and gives the results of those that succeed.
+    pub async fn all<T: Send + 'static>(
+        &self,
+        tasks: impl Iterator<Item: Future<Output = Result<T, Error>> + Send + 'static>,
+    ) -> Vec<T> {
+        let (mut tasks, mut results) = (tasks.collect::<JoinSet<_>>(), Vec::new());
+        while let Some(ended) = tasks.join_next().await {
+            match ended.expect("no task panics or is cancelled") {
+                Ok(result) => results.push(result),
+                Err(error) => self.fail(error),
+            }
+        }
+        results
+    }
+
+    /// Reports the operations of `work`, and what they have cost.
+    pub async fn measure<T>(&self, report: &mut Report, work: impl Future<Output = T>) -> T {
+        let usage = || (Usage::of(&[std::process::id()]), Usage::of(&self.pids));
+        let (own_before, servers_before) = usage();
+        self.meter().begin("measuring");
+        let result = work.await;
+        let meter = self.meter();
+        let (seconds, count) = (meter.start.elapsed().as_secs_f64(), meter.latencies.count());
+        let (own, servers) = usage();
+        report.add("ops", count);
+        if count == 0 {
+            return result;
+        }
+        report.rounded("seconds", seconds, 3);
+        report.rounded("ops_per_second", count as f64 / seconds, 0);
+        report.percentiles("latency_ms", &meter.latencies);
+        if let Some((now, before)) = own.zip(own_before)
+            && let Some(cpu_us) = now.cpu_us_since(before)
+        {
+            report.rounded("client_cpu_us_per_op", cpu_us / count as f64, 2);
+            report.rounded("client_cores", cpu_us / 1e6 / seconds, 2);
+        }
+        if let Some((now, before)) = servers.zip(servers_before).filter(|_| !self.pids.is_empty()) {
+            if let Some(cpu_us) = now.cpu_us_since(before) {
+                report.rounded("server_cpu_us_per_op", cpu_us / count as f64, 2);
+            }
+            let growth = now.resident_bytes - before.resident_bytes;
+            report.rounded("server_rss_mib", now.resident_bytes / f64::from(1 << 20), 1);
+            report.rounded("server_rss_bytes_per_op", growth / count as f64, 1);
+        }
+        result
+    }
+}
+
+/// Writes to standard error, in the place of the line of progress.
+pub fn show(text: &str) {
+    let erase = if io::stderr().is_terminal() { "\r\x1b[K" } else { "" };
+    // The znodes must be removed even if the terminal has gone.
+    let _ = write!(io::stderr(), "{erase}{text}");
+}

@@ -1,0 +1,82 @@
+//! The servers that are measured, and how to get a session from them.
+
+use std::io;
+use std::io::ErrorKind::{BrokenPipe, ConnectionReset, UnexpectedEof};
+use std::time::{Duration, Instant};
+
+use tokio::time::sleep;
+use zablab_core::config::HostPort;
+use zablab_core::wire::client::ConnectRequest;
+
+use super::connection::{Connection, Error, new_session};
+
+/// The pause before a server is tried again; an outage may seem so much longer than it is.
+const RETRY_PAUSE: Duration = Duration::from_millis(10);
+
+/// At least one server.
+pub struct Servers {
+    pub addresses: Vec<HostPort>,
+    pub timeout_ms: i32,
+}
+
+impl Servers {
+    pub fn timeout(&self) -> Duration {
+        Duration::from_millis(self.timeout_ms.unsigned_abs().into())
+    }
+
+    /// A new session with the `n`th server, counting round and round.
+    pub async fn open(&self, n: usize) -> Result<Connection, Error> {
+        self.connect(n, new_session(self.timeout_ms)).await
+    }
+
+    /// A new session with any server that gives one within this time; each is tried at least once.
+    pub async fn any(&self, patience: Duration) -> Result<Connection, Error> {
+        self.find(0, new_session(self.timeout_ms), patience).await
+    }
+
+    /// Resumes a session whose connection to `server` has ended for this reason. A server that
+    /// hangs up is alive, and is asked again for a while: if all went on to a silent leader, their
+    /// wait for it would be taken for the outage.
+    pub async fn resume(
+        &self,
+        session: ConnectRequest,
+        server: &HostPort,
+        mut why: io::Error,
+    ) -> Result<Connection, Error> {
+        let own = self.addresses.iter().position(|address| address == server).unwrap_or(0);
+        let end = Instant::now() + self.timeout() / 3;
+        while matches!(why.kind(), UnexpectedEof | ConnectionReset | BrokenPipe)
+            && Instant::now() < end
+        {
+            sleep(RETRY_PAUSE).await;
+            match self.connect(own, session.clone()).await {
+                Err(Error::Lost(_, again)) => why = again,
+                opened => return opened,
+            }
+        }
+        self.find(own + 1, session, self.timeout()).await
+    }
+
+    async fn find(
+        &self,
+        first: usize,
+        session: ConnectRequest,
+        patience: Duration,
+    ) -> Result<Connection, Error> {
+        let (start, mut tried) = (Instant::now(), 0);
+        loop {
+            let opened = self.connect(first + tried, session.clone()).await;
+            tried += 1;
+            match opened {
+                Err(Error::Lost(..)) if tried % self.addresses.len() != 0 => {}
+                Err(Error::Lost(..)) if start.elapsed() < patience => sleep(RETRY_PAUSE).await,
+                opened => return opened,
+            }
+        }
+    }
+
+    async fn connect(&self, n: usize, session: ConnectRequest) -> Result<Connection, Error> {
+        let count = self.addresses.len();
+        Connection::open(&self.addresses[n % count], session, self.timeout() / count as u32).await
+    }
+}

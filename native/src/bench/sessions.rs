@@ -1,0 +1,42 @@
+//! New sessions, each on a new connection.
+
+use std::sync::Arc;
+use std::time::Instant;
+
+use super::connection::{Connection, Error};
+use super::pool::Pool;
+use super::report::Report;
+use super::run::Run;
+
+pub async fn sessions(run: &Arc<Run>, count: u32, hold: bool, report: &mut Report) {
+    report.add("hold", hold);
+    let share = |first| (first..count as usize).step_by(run.connections);
+    let callers = (0..run.connections).map(|first| open(run.clone(), share(first), hold));
+    let held = run.measure(report, run.all(callers)).await;
+    let mut pool = Pool::of(run, held.into_iter().flatten());
+    // Each must still answer.
+    pool.sync().await;
+    pool.close().await;
+}
+
+/// Opens one after the other, and gives those that are held.
+async fn open(
+    run: Arc<Run>,
+    numbers: impl Iterator<Item = usize>,
+    hold: bool,
+) -> Result<Vec<Connection>, Error> {
+    let mut held = Vec::new();
+    for n in numbers.take_while(|_| !run.is_stopped()) {
+        let start = Instant::now();
+        let connection = match run.servers.open(n).await {
+            Ok(connection) => connection,
+            Err(error) => {
+                run.fail(error);
+                break;
+            }
+        };
+        run.meter().latencies.record(start.elapsed());
+        if hold { held.push(connection) } else { connection.close().await? }
+    }
+    Ok(held)
+}

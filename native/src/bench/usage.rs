@@ -1,0 +1,56 @@
+//! CPU time and memory of processes, as Linux has them in `/proc`; see proc(5).
+
+use std::fs;
+
+/// The unit of times there: `USER_HZ` is 100, whatever the kernel's own clock is.
+const TICK_US: f64 = 10_000.0;
+
+/// What processes have used so far.
+#[derive(Clone, Copy, Default)]
+pub struct Usage {
+    /// In user and system mode, by all threads.
+    cpu_us: f64,
+    pub resident_bytes: f64,
+}
+
+impl Usage {
+    /// Of all these together; none if one does not run, since a part would be taken for the whole.
+    pub fn of(pids: &[u32]) -> Option<Usage> {
+        pids.iter().try_fold(Usage::default(), |sum, pid| {
+            let read = |name| fs::read(format!("/proc/{pid}/{name}")).ok();
+            let text = |name| Some(String::from_utf8_lossy(&read(name)?).into_owned());
+            Some(Usage {
+                cpu_us: sum.cpu_us + cpu_us(&text("stat")?)?,
+                resident_bytes: sum.resident_bytes + resident_bytes(&text("status")?)?,
+            })
+        })
+    }
+
+    /// None if it was too little to be counted.
+    pub fn cpu_us_since(self, before: Usage) -> Option<f64> {
+        Some(self.cpu_us - before.cpu_us).filter(|time| *time > 0.0)
+    }
+}
+
+/// Fields 14 and 15. The second is the name in parentheses, which may contain anything.
+fn cpu_us(stat: &str) -> Option<f64> {
+    let times = stat.rsplit_once(')')?.1.split_whitespace().skip(11).take(2);
+    times.map(|ticks| Some(ticks.parse::<f64>().ok()? * TICK_US)).sum()
+}
+
+fn resident_bytes(status: &str) -> Option<f64> {
+    let line = status.lines().find_map(|line| line.strip_prefix("VmRSS:"))?;
+    Some(line.strip_suffix("kB")?.trim().parse::<f64>().ok()? * 1024.0)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn times_and_memory_are_read() {
+        assert_eq!(cpu_us("7 (a) b) S 1 7 7 0 -1 4194304 99 0 0 0 120 30 5 6 20"), Some(1.5e6));
+        assert_eq!(resident_bytes("VmHWM:\t 9 kB\nVmRSS:\t    2 kB\n"), Some(2048.0));
+        assert_eq!(resident_bytes("State:\tZ (zombie)\n"), None);
+    }
+}

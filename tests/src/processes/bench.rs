@@ -1,0 +1,110 @@
+//! `zablab bench` against real servers: what it counts, finds and leaves. Nothing here is timed.
+
+use std::fs;
+use std::process::{Child, Command, Stdio};
+
+use serde_json::{Value, json};
+
+use super::ensemble::{Ensemble, SERVING_FOR};
+use super::tools::{finish, free_ports, wait_for, zablab};
+
+fn start(hosts: &str, words: &str, more: &[&str]) -> Child {
+    let mut bench = Command::new(zablab());
+    bench.args(["bench", "--json", "--connections", "3", "--server", hosts]);
+    bench.args(words.split(' ')).args(more).stdout(Stdio::piped()).stderr(Stdio::piped());
+    bench.spawn().expect("the binary starts")
+}
+
+/// The report of a run that must end with this code; without one, what it says instead.
+fn ended(bench: Child, code: i32) -> Value {
+    let output = bench.wait_with_output().expect("it is our child");
+    assert_eq!(output.status.code(), Some(code), "{output:?}");
+    let said = String::from_utf8_lossy(&output.stderr);
+    serde_json::from_slice(&output.stdout).unwrap_or_else(|_| said.into())
+}
+
+fn cli(hosts: &str, line: &str) -> String {
+    let mut cli = Command::new(zablab());
+    cli.args(["cli", "--server", hosts]).args(line.split(' '));
+    finish(cli, "", SERVING_FOR).trim().to_owned()
+}
+
+fn pid(ensemble: &Ensemble, id: u16) -> String {
+    let lock = fs::read_to_string(ensemble.server_folder(id).join("data/zablab.lock"));
+    lock.expect("a running server has it").trim().to_owned()
+}
+
+#[test]
+fn every_workload_counts_right_and_leaves_nothing() {
+    let ensemble = Ensemble::start(3);
+    let (hosts, leader) = (ensemble.all_hosts(), pid(&ensemble, ensemble.leader()));
+    for (words, ops) in [
+        ("get --warmup 0 --duration 0.1 --znodes 5 --size 200000", None),
+        ("create --warmup 0.05 --duration 0.05 --threads 2", None),
+        ("mixed --warmup 0.05 --duration 0.1 --znodes 5 --rate 1000", Some(100)),
+        ("set --warmup 0 --duration 0.0001 --znodes 5 --rate 1000000 --depth 2", Some(100)),
+        ("tree --znodes 100 --children 3 --size 0", Some(100)),
+        ("sessions --count 10", Some(10)),
+        ("sessions --count 10 --hold", Some(10)),
+        ("fanout --rounds 4", Some(12)),
+    ] {
+        let report = ended(start(&hosts, words, &["--pids", &leader]), 0);
+        if let Some(ops) = ops {
+            assert_eq!(report["ops"], ops, "{report}");
+            assert!(report["server_rss_mib"].as_f64() > Some(1.0), "{report}");
+            assert!(report["latency_ms"]["p99.9"].as_f64() > Some(0.0), "{report}");
+        }
+    }
+    // Three writers reach znode 4 only after an acknowledgement in the old epoch.
+    cli(&hosts, "create /f");
+    let look = format!("{:?} cli --server {hosts} stat /f/zablab-bench-0000000000/4", zablab());
+    let kill = format!("until {look}; do sleep 0.05; done; kill -9 {leader}");
+    let words = "failover --before 0 --duration 0.1 --command";
+    let report = ended(start(&format!("{hosts}/f"), words, &[&kill]), 0);
+    assert_eq!([&report["lost_writes"], &report["verified_servers"]], [0, 2], "{report}");
+    assert!(report["new_epochs"].as_u64() > Some(0) && report["outage_ms"].is_f64(), "{report}");
+    cli(&hosts, "delete /f");
+    assert_eq!(cli(&hosts, "ls /"), "[zookeeper]");
+}
+
+#[test]
+fn it_finds_a_lost_write_and_removes_only_its_own_znodes() {
+    let ensemble = Ensemble::start(1);
+    let hosts = ensemble.all_hosts();
+    cli(&hosts, "create /app");
+    let app = format!("{hosts}/app");
+
+    let lose = format!("{:?} cli --server {app} delete /zablab-bench-0000000000/1", zablab());
+    let lose = format!("until {lose}; do sleep 0.05; done");
+    let report = ended(start(&app, "failover --before 0 --duration 0.05 --command", &[&lose]), 1);
+    assert_eq!(report["lost_writes"], 1);
+    assert_eq!(report["errors"], json!({"GetData failed: NoNode": 1}));
+
+    let report = ended(start(&app, "tree --znodes 3 --flat --keep", &[]), 0);
+    let kept = report["kept"].as_str().expect("it is named");
+    assert_eq!(cli(&hosts, &format!("ls {kept}")), "[0, 1, 2]");
+
+    let count = || cli(&hosts, "getAllChildrenNumber /app").parse::<u32>().expect("a number");
+    let bench = start(&app, "create --warmup 0 --duration 100 --rate 1000", &[]);
+    wait_for(SERVING_FOR, || (count() > 10).then_some(())).expect("it creates");
+    let mut interrupt = Command::new("sh");
+    interrupt.args(["-c", &format!("kill -INT {}", bench.id())]);
+    finish(interrupt, "", SERVING_FOR);
+    assert_eq!(ended(bench, 130)["interrupted"], true);
+
+    let nobody = format!("127.0.0.1:{}", free_ports(1));
+    for (hosts, words, code, said) in [
+        (&app, "set --size 2000000", 1, hosts.as_str()),
+        (&app, "failover --size 2000000", 1, hosts.as_str()),
+        (&app, "sessions --count 70 --hold", 1, "maxClientCnxns"),
+        (&app, "failover --before 0 --command false", 1, "--command failed"),
+        (&format!("{app}/none"), "get", 1, "below /app/none: Create failed: NoNode"),
+        (&app, "get --duration nan", 2, "not a number of seconds"),
+        (&app, "get --pids 0", 2, "no running process 0"),
+        (&nobody, "get", 3, "refused"),
+    ] {
+        let output = ended(start(hosts, words, &[]), code).to_string();
+        assert!(output.contains(said), "{words}: {output}");
+    }
+    assert_eq!(count(), 4);
+}
