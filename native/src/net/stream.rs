@@ -19,6 +19,7 @@ use super::Place;
 
 /// Pieces that one system call takes; Linux takes 1024 at most.
 const PIECES_MAX: usize = 256;
+const HANGS_UP: &str = "it hangs up during the handshake of TLS";
 
 /// A connection's two streams of bytes.
 #[derive(Debug)]
@@ -66,13 +67,13 @@ impl Stream {
             self.socket.readable().await?;
             let Some(mut session) = self.session() else { return Ok(()) };
             match session.read_tls(&mut &*self) {
-                Ok(0) => return Err(io::ErrorKind::UnexpectedEof.into()),
+                Ok(0) => return Err(io::Error::new(io::ErrorKind::UnexpectedEof, HANGS_UP)),
                 read => is_done(read)?,
             }
             if let Err(error) = session.process_new_packets() {
                 // The alert; if it does not go at once, the other side just sees the end.
                 let _ = session.write_tls(&mut &*self);
-                return Err(io::Error::new(io::ErrorKind::InvalidData, error));
+                return Err(failed_handshake(error));
             }
         }
     }
@@ -298,6 +299,15 @@ impl Write for &Stream {
 
     fn flush(&mut self) -> io::Result<()> {
         Ok(())
+    }
+}
+
+fn failed_handshake(error: rustls::Error) -> io::Error {
+    match error {
+        rustls::Error::InvalidMessage(rustls::InvalidMessage::InvalidContentType) => {
+            io::Error::new(io::ErrorKind::InvalidData, "it does not speak TLS")
+        }
+        error => io::Error::new(io::ErrorKind::InvalidData, error),
     }
 }
 

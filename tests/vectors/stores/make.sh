@@ -39,3 +39,7 @@ trust="-importcert -noprompt -alias root -file root.pem -storepass secret"
 "$java17" $new -keyalg EC $secret -keystore java17.p12
 "$java17" $new -keyalg EC -storepass größe密碼 -keypass größe密碼 -storetype JKS -keystore java17.jks
 "$java17" $trust -keystore java17-trust.p12
+for store in java8.jks java17.p12; do
+    "$java17" -exportcert -alias zk -storepass secret -keystore $store |
+        "$java8" -importcert -noprompt -alias $store -storepass secret -keystore members.jks
+done

@@ -23,6 +23,8 @@ use crate::text;
 
 const NO_CERTIFICATE: &str = "there is no certificate in it";
 const NO_KEY: &str = "there is no private key in it";
+const ONLY_KEYS: &str =
+    "it has a key and no trusted certificate; add one with \"keytool -importcert\"";
 /// A checksum cannot tell the two apart.
 const WRONG_PASSWORD: &str = "the password is wrong or missing, or the file is damaged";
 const UNKNOWN_KEY: &str = "its private key is none of RSA with 2048 to 4096 bits, ECDSA on P-256 \
@@ -35,7 +37,7 @@ type Chain = Vec<CertificateDer<'static>>;
 /// What a file holds.
 #[derive(Default)]
 struct Entries {
-    /// What counts in a trust store: as in Java, of the chain of a key only its own certificate.
+    /// What counts in a trust store: as in ZooKeeper, no chain of a key in JKS or PKCS12.
     trusted: Chain,
     keys: Vec<KeyEntry>,
 }
@@ -49,8 +51,13 @@ struct KeyEntry {
 
 /// The certificates of a trust store.
 pub fn certificates(store: &Store) -> Result<Chain, String> {
-    let trusted = read(store)?.trusted;
-    if trusted.is_empty() { Err(NO_CERTIFICATE.into()) } else { Ok(trusted) }
+    match read(store)? {
+        Entries { trusted, .. } if !trusted.is_empty() => Ok(trusted),
+        Entries { keys, .. } if keys.iter().any(|key| !key.chain.is_empty()) => {
+            Err(ONLY_KEYS.into())
+        }
+        Entries { .. } => Err(NO_CERTIFICATE.into()),
+    }
 }
 
 /// The key of a key store, with its chain.

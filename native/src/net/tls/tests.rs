@@ -248,7 +248,7 @@ async fn the_first_byte_tells_what_it_is() {
     caller.join().expect("no panic").ok();
     let (refused, _caller) = let_in(&door(&tls), plain).await;
     let error = refused.expect_err("only TLS comes through").to_string();
-    assert!(error.contains("corrupt message"), "{error}");
+    assert_eq!(error, "it does not speak TLS");
     let (gone, caller) = let_in(&either, drop).await;
     assert_eq!(gone.expect_err("nothing came").kind(), io::ErrorKind::UnexpectedEof);
     caller.join().expect("no panic");
@@ -327,7 +327,7 @@ async fn a_certificate_of_version_1_needs_the_signature_of_a_root() {
         };
         let right = trusting("root.pem");
         assert_eq!(call(&right, &right, "localhost").await.as_deref(), Ok("CN=localhost"));
-        for (root, why) in [("other-root.pem", "BadSignature"), ("java8.jks", "UnknownIssuer")] {
+        for (root, why) in [("other-root.pem", "BadSignature"), ("members.jks", "UnknownIssuer")] {
             assert_refused(call(&right, &trusting(root), "localhost").await, why);
             assert_refused(call(&trusting(root), &right, "localhost").await, why);
         }
@@ -381,7 +381,7 @@ async fn servers_have_certificates_of_their_hosts() {
         ..tls
     };
     // It has a common name and no other.
-    let named = checking(with_stores(vector("java8.jks"), vector("java8.jks")));
+    let named = checking(with_stores(vector("java8.jks"), vector("members.jks")));
     call(&named, &named, "localhost").await.expect("it is called by that name");
     call(&named, &named, "127.0.0.1").await.expect("that is the name of its address");
     let why = "ssl.quorum.hostnameVerification: not a certificate of";

@@ -30,7 +30,7 @@ fn stores(key_store: &str, trust_store: &str) -> String {
 
 /// As in ZooKeeper's guide: JKS, signed by itself, and the host is its common name.
 fn tls() -> String {
-    stores("java8.jks", "java8.jks") + &TLS_STEPS.concat()
+    stores("java8.jks", "members.jks") + &TLS_STEPS.concat()
 }
 
 fn sasl(trio: &Trio) -> String {
@@ -58,7 +58,7 @@ fn live_together(trio: &mut Trio, lines: &str) {
 fn change_over(java: &[u16]) {
     for steps in [TLS_STEPS, SASL_STEPS] {
         let mut trio = Trio::new(java);
-        let mut lines = stores("java17.p12", "java17.p12") + &trio.jaas("secret");
+        let mut lines = stores("java17.p12", "members.jks") + &trio.jaas("secret");
         trio.start(&lines);
         for step in steps {
             lines += step;

@@ -41,7 +41,6 @@ fn entries(mut content: &[u8], password: &[u8]) -> Result<Entries, KeyStoreError
                     Ok(key) => Ok(PrivateKeyDer::Pkcs8(key.into())),
                     Err(_) => Err(format!("the key {alias:?} has another password than the store")),
                 };
-                entries.trusted.extend(chain.first().cloned());
                 entries.keys.push(KeyEntry { alias, chain, key });
             }
         }

@@ -25,7 +25,6 @@ pub(super) fn read(bytes: &[u8], password: &str) -> Result<Entries, String> {
             KeyStoreEntry::PrivateKeyChain(entry) => {
                 let chain: Chain = entry.certs().iter().map(der).collect();
                 let key = Ok(PrivateKeyDer::Pkcs8(entry.key().as_der().to_vec().into()));
-                entries.trusted.extend(chain.first().cloned());
                 entries.keys.push(KeyEntry { alias: alias.clone(), chain, key });
             }
             KeyStoreEntry::Secret(_) => {}

@@ -36,7 +36,6 @@ fn key_stores_open_with_their_password_and_no_other() {
     ] {
         let chain = identity(&vector(name, password)).expect(name).cert;
         assert_eq!(chain.len(), chain_len, "{name}");
-        assert_eq!(certificates(&vector(name, password)).expect(name), chain[..1], "{name}");
         assert_eq!(identity(&vector(name, "wrong")).expect_err(name), WRONG_PASSWORD, "{name}");
     }
 }
@@ -47,6 +46,9 @@ fn trust_stores_have_their_root_and_no_key() {
     for name in ["java8-trust.jks", "java17-trust.p12", "openssl-trust.p12", "root.pem"] {
         assert_eq!(certificates(&vector(name, "secret")).expect(name), root);
         assert_eq!(identity(&vector(name, "secret")).expect_err(name), NO_KEY);
+    }
+    for name in ["java8.jks", "openssl.p12"] {
+        assert_eq!(certificates(&vector(name, "secret")).expect_err(name), ONLY_KEYS);
     }
 }
 
