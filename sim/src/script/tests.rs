@@ -138,7 +138,7 @@ const CHECKS: &[&str] = &[
     "step 12",
     "mark late",
     "run until leads(2) within 5s",
-    "run until event PacketSent kind=PROPOSAL|ACK server!=1 zxid.epoch=3 since late times 2 \
+    "run until event PacketSent kind=PROPOSAL|ACK server!=1 zxid.epoch=3 since start times 2 \
      within 1s",
     "run for 10ms",
     "expect role(1) == LEADING and (epoch(2) == 2 or not up(3)) and vote(3) == (3,9)",
