@@ -27,6 +27,7 @@ use crate::journal::Journal;
 use crate::logging::AuditLog;
 use crate::net::{Around, Connection, Flushed, Network};
 use crate::storage::{Job, LogThread};
+use crate::systemd;
 
 /// What the core thread is made of.
 pub struct Driver {
@@ -55,7 +56,7 @@ pub struct Driver {
     closed_ports: usize,
     /// Whether all of them have been open.
     has_listened: bool,
-    /// Whether a line is still to be printed once all are open.
+    /// Whether a line is printed once all are open.
     announces: bool,
     network: Network,
     reporter: Reporter,
@@ -196,18 +197,25 @@ impl Driver {
                 let remote = remote.to_string();
                 self.handle(Input::ConnUp { conn, port, remote, subject });
             }
-            Event::Listening => {
-                self.closed_ports = self.closed_ports.saturating_sub(1);
-                self.has_listened |= self.closed_ports == 0;
-                if self.has_listened && std::mem::take(&mut self.announces) {
-                    // Who was to read it may have gone.
-                    let _ = writeln!(io::stdout(), "listening");
-                }
-            }
+            Event::Listening => self.port_opened(),
             // Who asked may have gone.
             Event::Asked(question, reply) => drop(reply.send(self.status(question))),
             Event::Fatal(why) => self.end(Ended::Failed(why)),
             Event::Stop => self.end(Ended::Stopped),
+        }
+    }
+
+    /// With the last port of its start, the server has started.
+    fn port_opened(&mut self) {
+        self.closed_ports = self.closed_ports.saturating_sub(1);
+        if self.closed_ports > 0 || self.has_listened {
+            return;
+        }
+        self.has_listened = true;
+        systemd::notify_ready();
+        if self.announces {
+            // Who was to read it may have gone.
+            let _ = writeln!(io::stdout(), "listening");
         }
     }
 

@@ -19,6 +19,7 @@ mod logging;
 mod net;
 mod shell;
 mod storage;
+mod systemd;
 #[cfg(test)]
 mod testing;
 mod text;

@@ -1,5 +1,6 @@
 //! Building a program of this workspace, and finding it.
 
+use std::path::PathBuf;
 use std::process::Command;
 
 use crate::shell::{Result, cargo, run_lines};
@@ -14,8 +15,19 @@ pub fn build(name: &str) -> Result<String> {
 /// Profile and packages are those of the tests: with other ones, cargo would compile shared
 /// dependencies again.
 pub fn build_with(mut build: Command, name: &str) -> Result<String> {
-    let mut executable = None;
     build.args(["build", "--locked", "--profile", "ci", "--workspace", "--bin", name]);
+    built_by(build, name)
+}
+
+/// Builds the server as it is released, with these features.
+pub fn release(features: &str) -> Result<PathBuf> {
+    let mut build = cargo();
+    build.args(["build", "--locked", "--release", "--package", "zablab", "--features", features]);
+    built_by(build, "zablab").map(PathBuf::from)
+}
+
+fn built_by(mut build: Command, name: &str) -> Result<String> {
+    let mut executable = None;
     build.arg("--message-format=json-render-diagnostics");
     run_lines(&mut build, |message| executable = executable_of(message).or(executable.take()))?;
     executable.ok_or_else(|| format!("cargo did not say where {name} is"))

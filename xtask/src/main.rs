@@ -1,5 +1,5 @@
-//! The commands of this repository: `cargo xtask up`, `page`, `limits`, `test`, `soak`, `size` and
-//! `tidy`.
+//! The commands of this repository: `cargo xtask up`, `page`, `package`, `limits`, `test`, `soak`,
+//! `size` and `tidy`.
 //!
 //! No dependencies, so that the first command of a fresh clone compiles only what it runs.
 #![forbid(unsafe_code)]
@@ -8,6 +8,7 @@ mod apt;
 mod binary;
 mod install;
 mod limits;
+mod package;
 mod page;
 mod purity;
 mod shell;
@@ -24,6 +25,8 @@ usage: cargo xtask <command>
 
   up [...]   build server and page, and run `zablab up` with these arguments
   page       build the page: a static folder that any web server can host
+  package    build a tarball and a Debian package; `--no-page` leaves the page out, and
+             `--binary FILE` packs a program that is built already
   limits     write docs/limits.md, the limits that the sources mark for operators
   size       compare the page that was built with its budgets
   soak [...] run real servers under load and faults; `--help` lists the options
@@ -37,6 +40,7 @@ fn main() -> ExitCode {
     let result = match (command.as_deref(), rest.is_empty()) {
         (Some("up"), _) => up::up(&rest),
         (Some("soak"), _) => soak::soak(&rest),
+        (Some("package"), _) => package::package(&rest),
         (Some("page"), true) => page::page(),
         (Some("size"), true) => page::size(),
         (Some("limits"), true) => limits::limits(),
