@@ -47,15 +47,19 @@ fn java() -> Result {
     apt(&["default-jre-headless", "zookeeper"], "Java with ZooKeeper's client")
 }
 
-/// Apache Curator with a Java compiler, and the client library in C with its command line.
+/// Apache Curator with a Java compiler, the client library in C with its command line, and curl.
 fn other_clients() -> Result {
-    let files =
-        ["/usr/bin/javac", "/usr/share/java/curator-recipes.jar", "/usr/lib/zookeeper/bin/cli_mt"];
+    let files = [
+        "/usr/bin/javac",
+        "/usr/share/java/curator-recipes.jar",
+        "/usr/lib/zookeeper/bin/cli_mt",
+        "/usr/bin/curl",
+    ];
     if files.iter().all(|file| Path::new(file).exists()) {
         return Ok(());
     }
-    let packages = ["default-jdk-headless", "libcurator-recipes-java", "zookeeper-bin"];
-    apt(&packages, "Curator or the client in C")
+    let packages = ["default-jdk-headless", "libcurator-recipes-java", "zookeeper-bin", "curl"];
+    apt(&packages, "Curator, curl or the client in C")
 }
 
 /// A client in Rust, which is not in the workspace.

@@ -1,11 +1,13 @@
 //! The commands around a server, and the four-letter words.
 
 use std::fs;
+use std::os::unix::net::UnixDatagram;
 use std::path::PathBuf;
 use std::process::{Command, Output};
 
-use super::ensemble::Ensemble;
-use super::tools::{Folder, four_letter, free_ports, zablab};
+use super::certificates::Certificates;
+use super::ensemble::{Ensemble, SERVING_FOR};
+use super::tools::{Folder, finish, four_letter, free_ports, wait_for, zablab};
 
 /// A standalone server in the background, as `zablab start` leaves it.
 pub struct Standalone {
@@ -43,6 +45,13 @@ impl Standalone {
     fn run(&self, command: &str) -> Output {
         let output = Command::new(zablab()).arg(command).arg(self.config()).output();
         output.expect("the binary starts")
+    }
+
+    /// Gives these lines to `zablab cli`, and returns what it printed.
+    pub fn cli(&self, commands: &str) -> String {
+        let mut cli = Command::new(zablab());
+        cli.args(["cli", "--server", &format!("127.0.0.1:{}", self.port)]);
+        finish(cli, commands, SERVING_FOR)
     }
 
     /// Runs a command and demands its exit code; gives what it printed.
@@ -156,4 +165,51 @@ fn status_names_each_servers_role() {
         let mode = if id == leader { "Mode: leader\n" } else { "Mode: follower\n" };
         assert!(String::from_utf8_lossy(&output.stdout).ends_with(mode), "{output:?}");
     }
+}
+
+#[test]
+fn status_and_stop_find_a_server_whatever_its_file_says_by_now() {
+    let certificates = Certificates::new();
+    certificates.add("server");
+    let server = Standalone::new(&certificates.server_lines());
+    let text = fs::read_to_string(server.config()).expect("it is there");
+    let write = |text: String| fs::write(server.config(), text).expect("it can be written");
+    write(text.replace("clientPort", "secureClientPort"));
+    server.expect("start", 0);
+    write(text + "tickTime=soon\n");
+    server.expect("restart", 2);
+    assert!(server.expect("status", 0).ends_with("Client SSL: true.\nMode: standalone\n"));
+    assert_eq!(server.expect("stop", 0), "Stopping zookeeper ... STOPPED\n");
+}
+
+#[test]
+fn a_server_that_a_reconfiguration_has_removed_tells_of_itself() {
+    let ensemble = Ensemble::configured(3, "reconfigEnabled=true\nskipACL=yes\n");
+    let (leader, gone) = (ensemble.leader(), ensemble.follower());
+    let mut cli = Command::new(zablab());
+    cli.args(["cli", "--server", &ensemble.hosts([leader])]);
+    finish(cli, &format!("reconfig -remove {gone}\n"), SERVING_FOR);
+    let knows =
+        |conf: &String| conf.contains("server.") && !conf.contains(&format!("server.{gone}="));
+    let conf = wait_for(SERVING_FOR, || four_letter(ensemble.port(gone), "conf").filter(knows));
+    assert!(conf.expect("it follows on").contains("quorumPort="));
+    let mut status = Command::new(zablab());
+    status.arg("status").arg(ensemble.server_folder(gone).join("zoo.cfg"));
+    assert!(finish(status, "", SERVING_FOR).contains("Mode: follower\n"));
+    assert_eq!(ensemble.metric(leader, "zk_quorum_size"), 2);
+    assert_eq!(ensemble.metric(leader, "zk_synced_non_voting_followers"), 1);
+}
+
+#[test]
+fn systemd_is_told_that_the_server_has_started() {
+    let server = Standalone::new("");
+    let path = server.folder.path().join("notify");
+    let systemd = UnixDatagram::bind(&path).expect("the folder takes sockets");
+    systemd.set_read_timeout(Some(SERVING_FOR)).expect("it is a socket");
+    let mut start = Command::new(zablab());
+    start.arg("start").arg(server.config()).env("NOTIFY_SOCKET", path);
+    finish(start, "", SERVING_FOR);
+    let mut message = [0; 16];
+    let length = systemd.recv(&mut message).expect("it is told");
+    assert_eq!(&message[..length], b"READY=1");
 }

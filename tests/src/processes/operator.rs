@@ -7,7 +7,7 @@ use std::process::Command;
 use std::time::Duration;
 
 use super::control::Standalone;
-use super::tools::{Folder, finish, wait_for, zablab};
+use super::tools::{Folder, wait_for, zablab};
 
 const FOR: Duration = Duration::from_secs(60);
 
@@ -17,12 +17,6 @@ fn run(command: &str, arguments: &[&Path], options: &[&str]) -> (Option<i32>, St
     let output = zablab.arg(command).args(arguments).args(options).output();
     let output = output.expect("the binary starts");
     (output.status.code(), String::from_utf8_lossy(&output.stdout).into_owned())
-}
-
-fn ask(server: &Standalone, commands: &str) -> String {
-    let mut cli = Command::new(zablab());
-    cli.args(["cli", "--server", &format!("127.0.0.1:{}", server.port)]);
-    finish(cli, commands, FOR)
 }
 
 fn files(data: &Path, prefix: &str) -> Vec<PathBuf> {
@@ -43,7 +37,7 @@ fn old_snapshots_and_logs_go_and_the_rest_is_enough() {
     server.expect("start", 0);
     let data = server.folder.path().join("data");
     let creates: String = (0..300).map(|n| format!("create /n{n} {n}\n")).collect();
-    ask(&server, &creates);
+    server.cli(&creates);
     let many = wait_for(FOR, || Some(files(&data, "snapshot.")).filter(|files| files.len() > 8));
     let many = many.expect("there is one for at most twenty transactions").len();
     let (code, printed) = run("purge", &[&server.config()], &["--dry-run"]);
@@ -56,14 +50,14 @@ fn old_snapshots_and_logs_go_and_the_rest_is_enough() {
     assert_eq!(run("purge", &[&data], &["--keep", "2"]).0, Some(2));
 
     let more: String = (300..400).map(|n| format!("create /n{n} {n}\n")).collect();
-    ask(&server, &more);
+    server.cli(&more);
     let text = fs::read_to_string(server.config()).expect("it is there");
     fs::write(server.config(), text + "autopurge.purgeInterval=1\n").expect("it can be written");
     server.expect("restart", 0);
     wait_for(FOR, || (files(&data, "snapshot.").len() == 3).then_some(())).expect("three stay");
     let (code, printed) = run("dump", &[&data], &["--check"]);
     assert_eq!(code, Some(0), "{printed}");
-    assert!(ask(&server, "get /n0\nget /n399\n").ends_with("0\n399\n"));
+    assert!(server.cli("get /n0\nget /n399\n").ends_with("0\n399\n"));
 }
 
 #[test]
@@ -73,7 +67,7 @@ fn what_was_can_be_looked_up_and_a_damaged_directory_is_copied() {
     let server = Standalone::new("preAllocSize=64\n");
     server.expect("start", 0);
     let data = server.folder.path().join("data");
-    ask(&server, "create /a one\nset /a two\ndelete /a\ncreate /a three\ncreate /b four\n");
+    server.cli("create /a one\nset /a two\ndelete /a\ncreate /a three\ncreate /b four\n");
     server.expect("stop", 0);
 
     let (code, history) = run("dump", &[&data], &["--path", "/a"]);
@@ -113,5 +107,5 @@ fn what_was_can_be_looked_up_and_a_damaged_directory_is_copied() {
     let text = text.replace(data.to_str().expect("it is text"), target);
     fs::write(server.config(), text).expect("it can be written");
     server.expect("start", 0);
-    assert!(ask(&server, "get /a\n").ends_with("three\n"));
+    assert!(server.cli("get /a\n").ends_with("three\n"));
 }

@@ -73,7 +73,7 @@ pub fn zk_cli() -> Command {
 }
 
 /// What a server of ZooKeeper needs besides it, as Debian has it.
-const SERVER_JARS: [&str; 11] = [
+const SERVER_JARS: [&str; 18] = [
     "zookeeper.jar",
     "zookeeper-jute.jar",
     "slf4j-api.jar",
@@ -85,6 +85,13 @@ const SERVER_JARS: [&str; 11] = [
     "jetty9-util.jar",
     "jetty9-server.jar",
     "jetty9-servlet.jar",
+    "jetty9-http.jar",
+    "jetty9-io.jar",
+    "jetty9-security.jar",
+    "servlet-api.jar",
+    "jackson-core.jar",
+    "jackson-databind.jar",
+    "jackson-annotations.jar",
 ];
 
 /// ZooKeeper's own server with these properties; its `zoo.cfg` is to be added.

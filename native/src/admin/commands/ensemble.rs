@@ -2,6 +2,7 @@
 
 use serde_json::{Value, json};
 use zablab_core::config::{HostPort, PeerRole, ServerEntry};
+use zablab_core::types::ServerId;
 
 use crate::admin::Status;
 
@@ -22,16 +23,18 @@ pub fn observers(status: &Status) -> Value {
 pub fn voting_view(status: &Status) -> Value {
     let servers = status.membership.ensemble.iter().flat_map(|ensemble| ensemble.servers.iter());
     let voters = servers.filter(|(sid, _)| status.votes(**sid));
-    let voters: Value = voters.map(|(sid, entry)| (sid.to_string(), voter(entry))).collect();
+    let voters: Value =
+        voters.map(|(sid, entry)| (sid.to_string(), voter(status, *sid, entry))).collect();
     json!({ "current_config": voters })
 }
 
-fn voter(entry: &ServerEntry) -> Value {
+fn voter(status: &Status, sid: ServerId, entry: &ServerEntry) -> Value {
+    let own = (sid == status.membership.me).then_some(&status.membership.client_addr);
     let (quorum, election) = addresses(entry);
     json!({
         "server_addresses": texts(&quorum),
         "election_addresses": texts(&election),
-        "client_address": entry.client.as_ref().map(HostPort::to_string).unwrap_or_default(),
+        "client_address": own.or(entry.client.as_ref()).map(HostPort::to_string).unwrap_or_default(),
         "learner_type": "participant",
     })
 }

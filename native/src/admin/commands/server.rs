@@ -5,6 +5,7 @@ use std::os::unix::fs::MetadataExt;
 
 use serde_json::{Value, json};
 use zablab_core::storage::{FileId, Folder};
+use zablab_core::wire::txn::DIGEST_VERSION;
 
 use crate::admin::version::full_version;
 use crate::admin::{Status, environment, metrics};
@@ -40,7 +41,9 @@ pub fn trace_mask(status: &Status) -> Value {
 
 pub fn digests(status: &Status) -> Value {
     let digests = status.details.digests.iter();
-    let digests = digests.map(|(zxid, digest)| json!({ "zxid": zxid.to_wire(), "digest": digest }));
+    let digests = digests.map(|(zxid, digest)| {
+json!({ "zxid": zxid.to_wire(), "digest": digest, "digest_version": DIGEST_VERSION })
+});
     json!({ "digests": digests.collect::<Value>() })
 }
 

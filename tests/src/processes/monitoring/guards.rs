@@ -1,0 +1,111 @@
+//! Whom the AdminServer turns away, and that clients are served whatever becomes of it.
+
+use std::fs;
+use std::net::{TcpListener, TcpStream};
+
+use super::http::{PROMETHEUS, curl, url};
+use crate::processes::certificates::Certificates;
+use crate::processes::control::Standalone;
+use crate::processes::tools::{Folder, free_ports};
+
+/// A running server, and the port of its AdminServer.
+fn started(lines: &str) -> (Standalone, u16) {
+    let port = free_ports(1);
+    let server =
+        Standalone::new(&format!("admin.enableServer=true\nadmin.serverPort={port}\n{lines}"));
+    server.expect("start", 0);
+    (server, port)
+}
+
+#[test]
+fn a_port_that_cannot_be_served_stays_closed_and_the_server_runs() {
+    let other = TcpListener::bind("127.0.0.1:0").expect("there is a free port");
+    let taken = other.local_addr().expect("it is bound").port();
+    for lines in [
+        &format!("admin.serverPort={taken}\n{PROMETHEUS}metricsProvider.httpPort={taken}\n"),
+        "admin.forceHttps=true\nssl.quorum.keyStore.location=/nowhere.pem\n",
+        "admin.needClientAuth=true\n",
+    ] {
+        let (server, port) = started(lines);
+        server.expect("status", 0);
+        assert!(TcpStream::connect(("127.0.0.1", port)).is_err(), "{lines}");
+        let log = fs::read_to_string(server.folder.path().join("data/zablab.log"));
+        assert!(log.expect("start makes it").contains("AdminServer stays closed"), "{lines}");
+    }
+}
+
+#[test]
+fn https_and_certificates_are_demanded_as_configured() {
+    let (ours, foreign) = (Certificates::new(), Certificates::new());
+    ours.add("server");
+    foreign.add("server");
+    let file = |of: &Certificates, name| of.path().join(name).display().to_string();
+    let (root, known, unknown) =
+        (file(&ours, "root.crt"), file(&ours, "server.pem"), file(&foreign, "server.pem"));
+    let stores = ours.server_lines().replace("ssl.", "ssl.quorum.");
+    for (lines, expected) in [
+        ("admin.portUnification=true\n", [200, 200, 200, 200]),
+        ("admin.forceHttps=true\n", [0, 200, 200, 200]),
+        ("admin.forceHttps=true\nadmin.needClientAuth=true\n", [0, 0, 0, 200]),
+        ("admin.portUnification=true\nadmin.needClientAuth=true\n", [0, 0, 0, 200]),
+    ] {
+        let (_server, port) = started(&format!("{lines}{stores}"));
+        let plain = url(port, "ruok");
+        let secure = plain.replace("http:", "https:");
+        let answers = [
+            curl(&plain, &[]),
+            curl(&secure, &["--cacert", &root]),
+            curl(&secure, &["--cacert", &root, "--cert", &unknown]),
+            curl(&secure, &["--cacert", &root, "--cert", &known]),
+        ];
+        assert_eq!(answers.map(|(status, _)| status), expected, "{lines}");
+    }
+}
+
+#[test]
+fn only_the_owner_of_the_root_gets_a_snapshot_and_a_server_starts_on_it() {
+    let (server, port) = started("admin.snapshot.enabled=true\n");
+    let large = "x".repeat(500_000);
+    server.cli(&format!(
+        "create /a {large}\naddauth digest root:secret\nsetAcl / auth::cdrwa,world:anyone:cdrw\n"
+    ));
+    let folder = Folder::new();
+    let file = folder.path().join("download").display().to_string();
+    let download = |auth: &str| {
+        let header = format!("Authorization:{auth}");
+        curl(&url(port, "snapshot"), &["-H", &header, "-o", &file, "-D", "-"])
+    };
+    let strangers = ["", "digest", "x509", "super", "ip", "digest root:wrong"];
+    assert_eq!(strangers.map(|auth| download(auth).0), [401, 401, 401, 401, 403, 403]);
+    let (status, head) = download("digest root:secret");
+    assert_eq!(status, 200);
+    let zxid = head.lines().find_map(|line| line.strip_prefix("last_zxid: 0x")).expect(&head);
+    let restored = Standalone::new("");
+    let data = restored.folder.path().join("data/version-2");
+    fs::create_dir(&data).expect("the folder takes folders");
+    fs::copy(&file, data.join(format!("snapshot.{zxid}"))).expect("the folder takes files");
+    restored.expect("start", 0);
+    assert!(restored.cli("get /a\n").contains(&large));
+    assert_eq!(download("digest root:secret").0, 429);
+}
+
+#[test]
+fn who_must_prove_himself_as_a_client_gets_no_snapshot_without() {
+    let (_server, port) = started("admin.snapshot.enabled=true\nsessionRequireClientSASLAuth=true");
+    assert_eq!(curl(&url(port, "snapshot"), &["-H", "Authorization: digest a:b"]).0, 401);
+}
+
+#[test]
+fn what_is_not_served_is_refused_and_a_silent_crowd_keeps_nobody_out() {
+    let (_server, port) = started("");
+    let call = |_| TcpStream::connect(("127.0.0.1", port)).expect("it listens");
+    let _crowd: Vec<TcpStream> = (0..100).map(call).collect();
+    let status = |name, options: &[&str]| curl(&url(port, name), options).0;
+    assert_eq!(status("snapshot", &["-H", "Authorization: ip"]), 503);
+    assert_eq!(status("restore", &["-d", "bytes"]), 501);
+    assert_eq!(status("initial_configuration", &[]), 501);
+    assert_eq!(status("ruok", &["-X", "TRACE"]), 405);
+    let long = format!("Long: {}", "x".repeat(100_000));
+    assert_eq!(status("ruok", &["-H", &long, "-H", &long]), 431);
+    assert_eq!(status("ruok", &[]), 200);
+}

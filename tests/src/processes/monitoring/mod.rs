@@ -1,0 +1,6 @@
+//! What monitoring asks of a server: four-letter words, the AdminServer and the metrics.
+
+mod agents;
+mod guards;
+mod http;
+mod like_java;
