@@ -19,7 +19,7 @@ pub fn read(path: &Path) -> io::Result<String> {
     fs::read(path).map(|bytes| decode(&bytes))
 }
 
-/// The text of these bytes. Each line is judged alone, as several editors may have written one file.
+/// The text of these bytes. Each line is judged alone: several editors may have written one file.
 pub fn decode(bytes: &[u8]) -> String {
     let mut text = String::with_capacity(bytes.len());
     for line in lines(&ascii_compatible(bytes)) {

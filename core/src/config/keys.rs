@@ -7,9 +7,8 @@ use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 
-use super::proofs::JAAS_FILE;
 use super::properties::{self, NO_LINE, Origin, Property};
-use super::table::{self, Answer, Form, PREFIX, Place, Row};
+use super::table::{self, Answer, Form, JAAS_FILE, PREFIX, Place, Row};
 use super::{ConfigError, JavaOption, slips};
 use crate::sorted::SortedMap;
 

@@ -7,11 +7,10 @@ use alloc::string::String;
 use alloc::vec::Vec;
 
 use super::keys::Keys;
+use super::table::JAAS_FILE;
 use super::{ConfigError, Proofs, ServerConfig, jaas};
 use crate::sorted::SortedSet;
 
-/// The key of the JAAS file, in Java a system property.
-pub(super) const JAAS_FILE: &str = "java.security.auth.login.config";
 /// The class of an `authProvider.N` that brings SASL.
 pub(super) const SASL_PROVIDER: &str = ".SASLAuthenticationProvider";
 /// The class of an `authProvider.N` that brings certificates; a secure port brings it as well.

@@ -12,6 +12,8 @@ use alloc::string::String;
 
 /// What most of ZooKeeper's system properties begin with.
 pub(super) const PREFIX: &str = "zookeeper.";
+/// The key of the JAAS file.
+pub(super) const JAAS_FILE: &str = "java.security.auth.login.config";
 
 /// Keys that have one answer.
 #[derive(Debug)]
@@ -30,7 +32,7 @@ pub(super) struct Row {
 pub(super) enum Place {
     /// In `zoo.cfg` alone, where a wrong value stops the start.
     File,
-    /// There, or as `-Dzookeeper.KEY`. It is a system property, whose wrong values Java passes over.
+    /// There, or as `-Dzookeeper.KEY`: a system property, whose wrong values Java passes over.
     Both,
     /// As `-DKEY` alone.
     Bare,

@@ -11,9 +11,10 @@ use alloc::vec::Vec;
 use super::client_port::agreed_client_addr;
 use super::ensemble::{parse_role, parse_sid};
 use super::keys::Keys;
-use super::proofs::{JAAS_FILE, SASL_PROVIDER, X509_PROVIDER};
+use super::proofs::{SASL_PROVIDER, X509_PROVIDER};
 use super::properties::Property;
 use super::sockets::check_addresses;
+use super::table::JAAS_FILE;
 use super::{
     Config, ConfigError, CrossEpoch, Dynamic, ElectionAlg, Ensemble, HostPort, Membership,
     PeerRole, PlainPort, Reaping, Refusal, Rules, ServerConfig, ServerEntry, SessionRules, Sources,
