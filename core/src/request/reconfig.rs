@@ -130,8 +130,8 @@ fn number(text: &str) -> Result<ServerId, ErrorCode> {
 /// address of a machine, nor a machine to itself.
 fn overlap(one: &ServerEntry, other: &ServerEntry) -> bool {
     fn all(entry: &ServerEntry) -> impl Iterator<Item = &HostPort> {
-        let all = [Some(&entry.quorum), Some(&entry.election), entry.client.as_ref()];
-        all.into_iter().flatten().filter(|at| match at.host.parse::<IpAddr>() {
+        let all = entry.quorum_addrs().chain(entry.election_addrs()).chain(&entry.client);
+        all.filter(|at| match at.host.parse::<IpAddr>() {
             Ok(address) => !address.is_unspecified() && !address.is_loopback(),
             Err(_) => !at.host.eq_ignore_ascii_case("localhost"),
         })
@@ -204,6 +204,19 @@ mod tests {
             "server.1=a:1:2:participant;0.0.0.0:3\nserver.4=d:1:2:participant;0.0.0.0:3\n\
              version=100000007"
         );
+    }
+
+    #[test]
+    fn several_addresses_need_their_switch_and_are_nobody_elses() {
+        let (current, synced) = (current(), [1, 2, 3].map(ServerId));
+        let joins = |line, multi_address| {
+            let members = EnsembleNow { current: &current, next: None, synced: &synced };
+            let rules = Rules { multi_address, ..ON };
+            next_ensemble(&asked(line, ""), Zxid(0x1_0000_0007), rules, Some(members)).map(drop)
+        };
+        assert_eq!(joins("server.4=d:1:2|e:1:2;3", true), Ok(()));
+        assert_eq!(joins("server.4=d:1:2|e:1:2;3", false), Err(ErrorCode::BadArguments));
+        assert_eq!(joins("server.4=a:7:8|c:1:9;3", true), Err(ErrorCode::BadArguments));
     }
 
     #[test]
