@@ -48,7 +48,8 @@ impl Standalone {
         if self.pipeline.is_used_up() {
             return Err(Leave::CounterUsedUp);
         }
-        let record = self.pipeline.prepare(turn.now, request, None, turn.out);
+        let applied = turn.store.database();
+        let record = self.pipeline.prepare(turn.now, request, applied, None, turn.out);
         let (zxid, op) = (record.zxid(), record.txn.op().to_wire());
         let (session, cxid) = (record.header.session, record.header.cxid);
         turn.event(|| Event::Proposed { zxid, op, session, cxid });
@@ -78,7 +79,7 @@ impl Standalone {
             turn.milestone(Event::SessionExpired { session });
             self.submit(turn, &Request::expiry(session))?;
         }
-        while let Some(request) = self.pipeline.take_reaped(turn.now) {
+        while let Some(request) = self.pipeline.take_reaped(turn.now, turn.store.database()) {
             self.submit(turn, &request)?;
         }
         Ok(())

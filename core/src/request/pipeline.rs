@@ -26,6 +26,7 @@ use crate::wire::txn;
 /// Where requests become transactions, in order.
 #[derive(Clone, Debug, Hash)]
 pub struct Pipeline {
+    /// Its znodes can be read only inside [`Pipeline::on_top_of`].
     prepared: Database,
     last_proposed: Zxid,
     rules: Rules,
@@ -43,12 +44,13 @@ pub struct Pipeline {
 impl Pipeline {
     /// Begins after `last`, on a tree that holds everything up to it.
     pub fn new(
-        database: Database,
+        mut database: Database,
         last: Zxid,
         sessions: SessionTracker,
         rules: Rules,
         reaper: Reaper,
     ) -> Pipeline {
+        database.tree.lift();
         Pipeline {
             prepared: database,
             last_proposed: last,
@@ -92,8 +94,9 @@ impl Pipeline {
 
     /// The end of the next znode whose time is over. To be asked, and submitted, until there is
     /// none.
-    pub fn take_reaped(&mut self, now: Now) -> Option<Request> {
-        self.reaper.take_due(now, &self.prepared.tree).map(Request::reaping)
+    pub fn take_reaped(&mut self, now: Now, applied: &Database) -> Option<Request> {
+        let due = self.on_top_of(applied, |it| it.reaper.take_due(now, &it.prepared.tree));
+        due.map(Request::reaping)
     }
 
     /// Makes the transaction of a request of an ensemble with these `members`; a failed one takes a
@@ -102,20 +105,32 @@ impl Pipeline {
         &mut self,
         now: Now,
         request: &Request,
+        applied: &Database,
         members: Option<EnsembleNow<'_>>,
         out: &mut Out<Effect>,
     ) -> LogRecord {
         let zxid = Zxid(self.last_proposed.0 + 1);
         let header =
             TxnHeader { session: request.session, cxid: request.cxid, zxid, time: now.wall };
-        let mut over = Vec::new();
-        let txn = self
-            .decide(now, request, &header, members, &mut over)
-            .unwrap_or_else(|code| Txn::Error(code.to_wire()));
-        for exceeded in over {
-            out.milestone(Event::QuotaExceeded(exceeded));
-        }
-        self.record(header, txn)
+        self.on_top_of(applied, |pipeline| {
+            let mut over = Vec::new();
+            let txn = pipeline
+                .decide(now, request, &header, members, &mut over)
+                .unwrap_or_else(|code| Txn::Error(code.to_wire()));
+            for exceeded in over {
+                out.milestone(Event::QuotaExceeded(exceeded));
+            }
+            pipeline.record(header, txn)
+        })
+    }
+
+    /// Works on the prepared tree, which has only the znodes that differ from the `applied` ones.
+    fn on_top_of<T>(&mut self, applied: &Database, work: impl FnOnce(&mut Pipeline) -> T) -> T {
+        let next = Zxid(self.last_proposed.0 + 1);
+        self.prepared.tree.lay_over(&applied.tree, applied.last_zxid, next);
+        let done = work(self);
+        self.prepared.tree.lift();
+        done
     }
 
     /// A transaction of no session that changes nothing: whoever gets a quorum for it leads. Not
@@ -250,10 +265,11 @@ mod tests {
         let sessions = SessionTracker::new(2000, [(SESSION, 4000)].into_iter(), NOW.mono);
         let last = Zxid::new(Epoch(1), 1);
         let reaper = Reaper::new(crate::config::Reaping::default(), Mono(0));
-        let pipeline =
-            Pipeline::new(with_long_ephemerals(), last, sessions, Rules::default(), reaper);
+        let applied = with_long_ephemerals();
+        let pipeline = Pipeline::new(applied.clone(), last, sessions, Rules::default(), reaper);
         let mut pipeline = pipeline.with_policy(policy);
-        let record = pipeline.prepare(NOW, &Request::expiry(SESSION), None, &mut Out::new(false));
+        let record =
+            pipeline.prepare(NOW, &Request::expiry(SESSION), &applied, None, &mut Out::new(false));
         let (kind, zxid) = (PacketKind::Proposal, record.zxid());
         let packet = QuorumPacket { kind, zxid, data: Some(record.encoded), auth: None };
         let mut stream = FrameBuffer::default();

@@ -36,7 +36,7 @@ impl Reaper {
 
     /// When something may be due; never while the tree has none of these znodes.
     pub fn deadline(&self, tree: &DataTree) -> Option<Mono> {
-        tree.reapable_after("").next().map(|_| self.next)
+        tree.has_reapable().then_some(self.next)
     }
 
     /// The next znode to delete, if it is time. There is at most one at a time.

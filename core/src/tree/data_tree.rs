@@ -11,6 +11,7 @@ use bytes::Bytes;
 use super::acl::{AclCache, AclKey, READ, world_anyone};
 use super::key::{NodeKey, PathKey};
 use super::load::LoadError;
+use super::overlay::Overlay;
 use super::page_map::{PageMap, SearchKey};
 use super::path::{self, limited_by, stored};
 use super::znode::{Owner, Znode};
@@ -19,7 +20,7 @@ use crate::types::{Path, SessionId, WallMs, Zxid};
 /// The znodes of one moment. A clone is cheap.
 #[derive(Clone, Debug, Default)]
 pub struct DataTree {
-    nodes: PageMap<NodeKey, Node>,
+    nodes: Overlay<NodeKey, Node>,
     ephemerals: PageMap<(SessionId, Path), ()>,
     /// Containers, and znodes with a time to live.
     reapable: PageMap<Path, ()>,
@@ -45,6 +46,18 @@ impl DataTree {
         }
         tree.add_config();
         tree
+    }
+
+    /// For a clone of `other` that runs ahead of it: takes the znodes that it has not changed from
+    /// there, until [`DataTree::lift`]. `other` has the transactions up to `applied`, and this tree
+    /// gets `next`.
+    pub(crate) fn lay_over(&mut self, other: &DataTree, applied: Zxid, next: Zxid) {
+        self.nodes.lay_over(&other.nodes, applied, next);
+    }
+
+    /// Keeps only the znodes that were changed while it lay over another tree.
+    pub(crate) fn lift(&mut self) {
+        self.nodes.lift();
     }
 
     /// The znode at `path`; the root is `/` or the empty string.
@@ -82,7 +95,7 @@ impl DataTree {
 
     /// All znodes, every parent before its children. The root's path is the empty string.
     pub fn walk(&self) -> impl Iterator<Item = (&Path, &Znode)> {
-        self.nodes.iter().map(|(key, node)| (key.path(), &node.znode))
+        self.nodes.iter_from(&PathKey::ROOT).map(|(key, node)| (key.path(), &node.znode))
     }
 
     /// How many znodes there are, the root counted once.
@@ -110,6 +123,11 @@ impl DataTree {
     /// How many ephemerals there are.
     pub fn ephemeral_count(&self) -> u64 {
         self.ephemerals.len() as u64
+    }
+
+    /// Whether there is a container, or a znode with a time to live.
+    pub fn has_reapable(&self) -> bool {
+        !self.reapable.is_empty()
     }
 
     /// The containers and the znodes with a time to live whose paths are greater, in order.
@@ -153,7 +171,7 @@ impl DataTree {
         if path::split(&path).is_some_and(|(parent, _)| self.get(parent).is_none()) {
             return Err(LoadError::NoParent { path });
         }
-        if self.nodes.contains_key(&key) {
+        if self.nodes.get(&key).is_some() {
             return Err(LoadError::Duplicate { path });
         }
         if !AclCache::is_loadable(znode.acl) {
@@ -345,8 +363,7 @@ impl DataTree {
         let node = Node { prefix_crc: prefix_crc(&path, znode.data.as_deref()), znode };
         self.digest = self.digest.wrapping_add(node.digest(&path));
         self.data_size += size(&path, &node.znode);
-        let before = self.nodes.insert(NodeKey::of(path), node);
-        assert!(before.is_none(), "the caller found the place free");
+        self.nodes.insert(NodeKey::of(path), node);
     }
 
     /// Takes a znode out of its place; gives the bytes of its data.

@@ -8,6 +8,7 @@ pub mod apply;
 pub mod data_tree;
 mod key;
 mod load;
+mod overlay;
 pub mod page_map;
 pub mod path;
 pub mod quota;

@@ -18,6 +18,8 @@ const PAGE_MAX: usize = 64;
 /// A page with fewer entries is joined with a neighbour. A quarter, not a half, so that a page
 /// that was just split is not joined again by the next remove.
 const PAGE_MIN: usize = PAGE_MAX / 4;
+/// A leaf gets room for so many more entries at a time. Doubling would leave half of it empty.
+const LEAF_GROWTH: usize = 8;
 
 /// What a map can be searched with: anything ordered like its keys.
 pub trait SearchKey<K> {
@@ -202,6 +204,9 @@ impl<K: Clone, V: Clone> Page<K, V> {
             Page::Leaf(entries) => match search(entries, &key) {
                 Ok(at) => return (Some(mem::replace(&mut entries[at].1, value)), None),
                 Err(at) => {
+                    if entries.len() == entries.capacity() {
+                        entries.reserve_exact(LEAF_GROWTH);
+                    }
                     entries.insert(at, (key, value));
                     at
                 }
@@ -225,7 +230,11 @@ impl<K: Clone, V: Clone> Page<K, V> {
             return None;
         }
         Some(Arc::new(match self {
-            Page::Leaf(entries) => Page::Leaf(entries.split_off(cut)),
+            Page::Leaf(entries) => {
+                // What stays moves, too: an allocator need not give back the end of a block.
+                let left = entries.drain(..cut).collect();
+                Page::Leaf(mem::replace(entries, left))
+            }
             Page::Branch(children) => Page::Branch(children.split_off(cut)),
         }))
     }

@@ -64,11 +64,11 @@ impl Broadcast {
         turn.succeed(epoch, Some(own));
         turn.milestone(Event::Established { epoch });
         turn.milestone(Event::PhaseEntered { phase: Phase::Broadcast });
-        let mut broadcast = Broadcast::new(turn, epoch);
+        let mut hands_over = None;
         if let Some(config) = turn.members.next().cloned() {
             // What an earlier leader began is finished (ZOOKEEPER-1324).
             if !leads_by(turn, &config) {
-                broadcast.hands_over = Some(HandOver { after: Zxid::new(epoch, 0), to: None });
+                hands_over = Some(HandOver { after: Zxid::new(epoch, 0), to: None });
             }
             turn.activate(config);
         }
@@ -77,10 +77,11 @@ impl Broadcast {
         for (conn, handler) in learners.by.iter().filter(|(_, handler)| handler.is_ready()) {
             turn.send(*conn, handler.sid, &packet::up_to_date());
         }
-        broadcast
+        // Last: from here on only transactions may change the tree below the prepared one.
+        Broadcast::new(turn, epoch, hands_over)
     }
 
-    fn new(turn: &Turn, epoch: Epoch) -> Broadcast {
+    fn new(turn: &Turn, epoch: Epoch, hands_over: Option<HandOver>) -> Broadcast {
         let (database, config) = (turn.store.database(), turn.config);
         let renews = turn.policy.renews_sessions;
         let granted = |timeout_ms: i32| if renews { timeout_ms } else { 0 };
@@ -101,7 +102,7 @@ impl Broadcast {
             own_acks: VecDeque::new(),
             learner_syncs: VecDeque::new(),
             own_syncs: WaitingSyncs::default(),
-            hands_over: None,
+            hands_over,
         }
     }
 
@@ -178,7 +179,8 @@ impl Broadcast {
         };
         let (current, next) = (turn.members.ensemble(), turn.members.next());
         let members = Some(EnsembleNow { current, next, synced: &synced });
-        let record = self.pipeline.prepare(turn.now, request, members, turn.out);
+        let applied = turn.store.database();
+        let record = self.pipeline.prepare(turn.now, request, applied, members, turn.out);
         self.propose(turn, learners, record);
         Ok(())
     }
@@ -240,7 +242,7 @@ impl Broadcast {
             turn.milestone(Event::SessionExpired { session });
             self.submit(turn, learners, &Request::expiry(session), None)?;
         }
-        while let Some(request) = self.pipeline.take_reaped(turn.now) {
+        while let Some(request) = self.pipeline.take_reaped(turn.now, turn.store.database()) {
             self.submit(turn, learners, &request, None)?;
         }
         Ok(())
