@@ -6,7 +6,7 @@
 
 use alloc::vec::Vec;
 
-use adler2::Adler32;
+use simd_adler32::Adler32;
 
 use super::names::{FileId, Folder, Kind};
 use super::ops::FileOp;
@@ -93,7 +93,7 @@ fn oldest_kept(
 
 /// Tells by its bytes alone whether a snapshot is as it was written: its last seal is over all that
 /// is before it. It takes the bytes of the file in pieces, and keeps none.
-#[derive(Clone, Debug)]
+#[derive(Clone)]
 pub struct SealCheck {
     sum: Adler32,
     /// The last bytes so far, which may be the seal.
@@ -111,13 +111,13 @@ impl SealCheck {
     pub fn push(&mut self, piece: &[u8]) {
         self.last.extend_from_slice(piece);
         let before = self.last.len().saturating_sub(SEAL_LEN);
-        self.sum.write_slice(&self.last[..before]);
+        self.sum.write(&self.last[..before]);
         self.last.drain(..before);
     }
 
     /// Whether the last bytes are the seal of all others.
     pub fn is_sealed(&self) -> bool {
-        self.last == super::snapshot::encode_seal(self.sum.checksum())
+        self.last == super::snapshot::encode_seal(self.sum.finish())
     }
 }
 

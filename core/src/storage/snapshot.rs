@@ -5,7 +5,7 @@
 //! operations (see [`super::files`]), compression (a driver unpacks).
 //! Source: `FileSnap`, `SnapStream`, `SerializeUtils`, `DataTree.serialize`.
 
-use adler2::Adler32;
+use simd_adler32::Adler32;
 use alloc::vec::Vec;
 use bytes::Bytes;
 
@@ -37,7 +37,7 @@ pub fn encode_body(state: &Database) -> impl Iterator<Item = Bytes> + '_ {
     let mut head = Some(encode_head(state));
     let mut znodes = Some(state.tree.walk());
     core::iter::from_fn(move || {
-        let mut out = head.take().unwrap_or_default();
+        let mut out = head.take().unwrap_or_else(|| Writer::with_capacity(2 * PIECE_LEN));
         let mut written = 0;
         let walk = znodes.as_mut()?;
         while written < PIECE_LEN {
@@ -69,7 +69,7 @@ pub fn encode_file(state: &Database) -> impl Iterator<Item = Bytes> + '_ {
             return sum.take().map(|sum| encode_trailer(state, sum));
         };
         if let Some(sum) = &mut sum {
-            sum.write_slice(&piece);
+            sum.write(&piece);
         }
         Some(piece)
     })
@@ -163,7 +163,7 @@ pub fn decode_file(
         return Err(SnapshotError::Header);
     }
     let mut sum = Adler32::new();
-    sum.write_slice(&start[..HEADER.len()]);
+    sum.write(&start[..HEADER.len()]);
     let mut at = HEADER.len() as u64;
     let mut body = Body::new(at);
     let state = loop {
@@ -174,7 +174,7 @@ pub fn decode_file(
         let mut rest = part.clone();
         let state = body.push(&mut rest)?;
         let taken = part.len() - rest.len();
-        sum.write_slice(&part[..taken]);
+        sum.write(&part[..taken]);
         at += taken as u64;
         if let Some(state) = state {
             break state;
@@ -478,8 +478,8 @@ impl Seals {
     fn part_ends(&mut self, end: usize) -> Result<(), SnapshotError> {
         let cut_off = SnapshotError::CutOff { offset: self.offset(self.trailer.len()) };
         let part = self.trailer.get(self.at..end).ok_or(cut_off.clone())?;
-        self.sum.write_slice(part);
-        let computed = self.sum.checksum();
+        self.sum.write(part);
+        let computed = self.sum.finish();
         let written = self.trailer[end..].first_chunk::<8>().ok_or(cut_off.clone())?;
         let written = u64::from_be_bytes(*written);
         let offset = self.offset(end);
@@ -491,7 +491,7 @@ impl Seals {
         if seal != encode_seal(computed) {
             return Err(SnapshotError::Seal { offset });
         }
-        self.sum.write_slice(seal);
+        self.sum.write(seal);
         self.at = end + SEAL_LEN;
         Ok(())
     }
@@ -589,9 +589,9 @@ fn encode_trailer(state: &Database, mut sum: Adler32) -> Bytes {
     let mut out = Writer::default();
     for part in [Writer::default(), digest, last_zxid] {
         let part = part.finish();
-        sum.write_slice(&part);
-        let seal = encode_seal(sum.checksum());
-        sum.write_slice(&seal);
+        sum.write(&part);
+        let seal = encode_seal(sum.finish());
+        sum.write(&seal);
         out.raw(&part);
         out.raw(&seal);
     }

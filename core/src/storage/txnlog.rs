@@ -5,7 +5,7 @@
 //! transaction mean (see [`crate::wire::txn`]), and which files there are (see [`super::files`]).
 //! Source: `FileTxnLog`, `FileHeader`.
 
-use adler2::Adler32;
+use simd_adler32::Adler32;
 use alloc::vec::Vec;
 use bytes::Bytes;
 
@@ -40,11 +40,16 @@ pub fn encode_header() -> Bytes {
 pub fn encode_record(txn: &[u8]) -> Bytes {
     let length = i32::try_from(txn.len()).expect("the writer refuses records of 2 GiB");
     let mut out = Vec::with_capacity(RECORD_HEAD + txn.len() + 1);
-    out.extend_from_slice(&u64::from(adler2::adler32_slice(txn)).to_be_bytes());
+    out.extend_from_slice(&checksum_of(txn).to_be_bytes());
     out.extend_from_slice(&length.to_be_bytes());
     out.extend_from_slice(txn);
     out.push(TERMINATOR);
     Bytes::from(out)
+}
+
+/// Adler-32, in the eight bytes that a record has for it.
+fn checksum_of(txn: &[u8]) -> u64 {
+    u64::from(simd_adler32::adler32(&txn))
 }
 
 /// One whole record with a right checksum.
@@ -266,7 +271,7 @@ impl<R: FnMut(u64, usize) -> Result<Bytes, ReadError>> Scan<R> {
         }
         let start = self.file.from(at, RECORD_HEAD + txn_len)?;
         let txn = start.slice(RECORD_HEAD..start.len().min(RECORD_HEAD + txn_len));
-        let computed = u64::from(adler2::adler32_slice(&txn));
+        let computed = checksum_of(&txn);
         Ok(if computed == written { Ok(txn) } else { Err(Damage::Checksum { written, computed }) })
     }
 
@@ -278,11 +283,11 @@ impl<R: FnMut(u64, usize) -> Result<Bytes, ReadError>> Scan<R> {
                 break;
             }
             let part = part.slice(..part.len().min(len));
-            sum.write_slice(&part);
+            sum.write(&part);
             at += part.len() as u64;
             len -= part.len();
         }
-        Ok(u64::from(sum.checksum()))
+        Ok(u64::from(sum.finish()))
     }
 
     /// Where behind `offset` a whole record of a later transaction begins, if one does.
@@ -319,7 +324,7 @@ impl<R: FnMut(u64, usize) -> Result<Bytes, ReadError>> Scan<R> {
         }
         if let Some(byte) = txn.get(txn_len) {
             let is_whole = *byte == TERMINATOR;
-            return Ok(is_whole && u64::from(adler2::adler32_slice(&txn[..txn_len])) == written);
+            return Ok(is_whole && checksum_of(&txn[..txn_len]) == written);
         }
         let begin = at + RECORD_HEAD as u64;
         let is_whole = self.file.byte(begin + txn_len as u64)? == Some(TERMINATOR);
