@@ -73,6 +73,8 @@ pub enum Mark {
     Started,
     Cut,
     Healed,
+    /// Any other fault.
+    Disturbed,
     Watch,
     Expired,
     Truncated,

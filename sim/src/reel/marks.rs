@@ -21,6 +21,16 @@ fn event_mark(event: &TraceEvent) -> Option<Mark> {
         What::Stopped { .. } | What::StartRefused { .. } => Mark::Halted,
         What::FaultInjected(Fault::Cut { .. } | Fault::CutOneWay { .. }) => Mark::Cut,
         What::FaultInjected(Fault::Heal { .. } | Fault::HealAll) => Mark::Healed,
+        // These have marks of their own, or end a fault.
+        What::FaultInjected(
+            Fault::Crash { .. }
+            | Fault::Start { .. }
+            | Fault::Resume { .. }
+            | Fault::Release { .. }
+            | Fault::FreeDisk { .. }
+            | Fault::CopyDisk { .. },
+        ) => return None,
+        What::FaultInjected(_) => Mark::Disturbed,
         What::ClientNotified { .. } => Mark::Watch,
         What::ClientExpired => Mark::Expired,
         // Everybody elects; the mark is where the leader does.
@@ -37,17 +47,18 @@ fn event_mark(event: &TraceEvent) -> Option<Mark> {
 /// Which mark stands for a step that is several.
 fn weight(mark: Mark) -> u8 {
     match mark {
-        Mark::Broken => 11,
-        Mark::Halted => 10,
-        Mark::Crashed => 9,
-        Mark::Established => 8,
-        Mark::Elected => 7,
-        Mark::Expired => 6,
-        Mark::Truncated => 5,
-        Mark::Watch => 4,
-        Mark::Committed => 3,
-        Mark::Started => 2,
-        Mark::Cut => 1,
-        Mark::Healed => 0,
+        Mark::Broken => 12,
+        Mark::Halted => 11,
+        Mark::Crashed => 10,
+        Mark::Established => 9,
+        Mark::Elected => 8,
+        Mark::Expired => 7,
+        Mark::Truncated => 6,
+        Mark::Watch => 5,
+        Mark::Committed => 4,
+        Mark::Started => 3,
+        Mark::Cut => 2,
+        Mark::Healed => 1,
+        Mark::Disturbed => 0,
     }
 }

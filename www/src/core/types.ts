@@ -164,7 +164,7 @@ chosen?: Array<Ballot>, };
 /**
  * What a step was, for marks on the time axis.
  */
-export type Mark = "elected" | "established" | "committed" | "crashed" | "started" | "cut" | "healed" | "watch" | "expired" | "truncated" | "halted" | "broken";
+export type Mark = "elected" | "established" | "committed" | "crashed" | "started" | "cut" | "healed" | "disturbed" | "watch" | "expired" | "truncated" | "halted" | "broken";
 
 /**
  * The faults that last.

@@ -102,7 +102,8 @@ export const VOTES: readonly Own[] = [
 
 /** In the order in which a run has them. */
 export const AXIS: readonly AxisMark[] = [
-  "started", "elected", "established", "committed", "watch", "crashed", "truncated", "cut", "healed", "expired", "halted", "broken",
+  "started", "elected", "established", "committed", "watch", "crashed", "truncated", "cut", "healed", "disturbed", "expired",
+  "halted", "broken",
 ];
 const track = (y: number): Mark => ({ d: box(0, y, 76, 14, 7), fill: "groove" });
 const axisBox: Box = { x: 0, y: 0, width: 76, height: 36 };

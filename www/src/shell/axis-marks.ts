@@ -4,7 +4,9 @@ import type { Arg, Frame, Mark, Told, TraceLine } from "../core/types";
 import { faultOf, zxidText } from "../i18n/fields";
 import { isBeat } from "../i18n/narrate";
 import { t } from "../i18n/t.svelte";
+import { tell } from "../i18n/tell";
 import type { MarkAt } from "../model/api";
+import { messagesOf } from "../model/record";
 import { ICONS } from "./icons";
 
 export const MARKS: { readonly [M in Mark]: string } = {
@@ -15,6 +17,8 @@ export const MARKS: { readonly [M in Mark]: string } = {
   crashed: ICONS.crash,
   cut: ICONS.cut,
   healed: ICONS.heal,
+  // A flash of lightning.
+  disturbed: "M11.500 2.500 4.500 11h5l-1 6.500 7-8.500h-5Z",
   // The lines of a log, the last one struck off.
   truncated: "M3 4.500h14M3 9.500h14M3 15h4M11 13l4 4M15 13l-4 4",
   watch: ICONS.bell,
@@ -27,11 +31,12 @@ export const MARKS: { readonly [M in Mark]: string } = {
 
 /** Which of several marks at one place is shown, first the gravest. */
 export const RANK: readonly Mark[] = [
-  "broken", "halted", "elected", "crashed", "cut", "truncated", "expired", "healed", "started", "established", "watch", "committed",
+  "broken", "halted", "elected", "crashed", "cut", "disturbed", "truncated", "expired", "healed", "started", "established",
+  "watch", "committed",
 ];
 
 /** What the reader does, and what he looks for first: these are seen wherever they are, also if several lie on one place. */
-const ALWAYS: ReadonlySet<Mark> = new Set(["broken", "halted", "elected", "crashed", "cut", "healed", "started"]);
+const ALWAYS: ReadonlySet<Mark> = new Set(["broken", "halted", "elected", "crashed", "cut", "disturbed", "healed", "started"]);
 
 /** The signs of some marks that lie on one place, in order and each once; `top` is the gravest. */
 export const signsOf = (all: readonly Mark[], top: Mark): Mark[] => {
@@ -44,6 +49,11 @@ type Name = (host: string) => string;
 /** What a mark is called: "S3 is elected leader". */
 export function markName({ mark, frame }: Pick<MarkAt, "mark" | "frame">, name: Name): string {
   const told = frame?.told ?? [];
+  if (mark === "disturbed") {
+    const message = (id: string) => messagesOf(told).find((flight) => flight.id === id);
+    // Its time follows, so the sentence does not end here.
+    return tell(told.slice(0, 1), { name, message }).text.replace(/[.。]$/, "");
+  }
   const host = told.findLast((one) => one.host !== undefined)?.host;
   const ends = endsOf(told, name);
   if (mark === "healed" && !ends) return t("stage.mark.healedAll");
