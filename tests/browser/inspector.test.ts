@@ -116,7 +116,7 @@ test("by keys, messages are held and dropped, and a record is damaged", async ()
 test("a session's bar runs out by the leader's timer, and the bells fire", async () => {
   const { page, close } = await visit();
   await show(page, "tree");
-  await page.getByRole("rowheader", { name: /master data watch BOB CAT/ }).waitFor();
+  await page.getByRole("rowheader", { name: /master data watch wakes BOB.* CAT/ }).waitFor();
   await page.getByRole("rowheader", { name: /config fired at/ }).waitFor();
   await page.locator("button[data-host=s3]").click();
   await said(page, "Ends sessions and znodes");

@@ -77,9 +77,13 @@ test("it works without a network after one visit, and takes a new version whole"
     await alone.close();
     await fresh.close();
     await again.close();
-    const later = await visit(context, lab.url);
-    await expect.poll(() => kept(later)).toBe(1);
-    expect(await versionOf(later)).toBe("new");
+    // A window that opens before the browser has seen the others go keeps the old one in use.
+    await expect.poll(async () => {
+      const later = await visit(context, lab.url);
+      const found = [await kept(later), await versionOf(later)];
+      await later.close();
+      return found;
+    }, { interval: 2000, timeout: 90_000 }).toEqual([1, "new"]);
     await context.close();
   } finally {
     await lab.close();

@@ -42,7 +42,7 @@ describe("a sentence of every kind that the lessons tell", () => {
       else {
         expect(text, which).toMatch(/\p{sc=Han}/u);
         // Paths and quoted values are the reader's own; sessions are numbers.
-        const words = text.replace(/\/[a-z]+|“[^”]*”|0x[0-9a-f]+/gu, "").replace(KEPT, "");
+        const words = text.replace(/\/[\w-]+|“[^”]*”|0x[0-9a-f]+/gu, "").replace(KEPT, "");
         expect(words, which).not.toMatch(/[a-z]{3,}/);
       }
     }

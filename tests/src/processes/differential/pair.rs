@@ -3,7 +3,7 @@
 //! Of what is allowed to differ only the zxid of an event can be met here; it is not compared.
 
 use zablab_core::tree::acl::{ALL, world_anyone};
-use zablab_core::types::Path;
+use zablab_core::types::{Path, Xid};
 use zablab_core::wire::client::{CreateMode, CreateRequest, Request, Response};
 
 use super::sockets::{Program, Sockets};
@@ -87,10 +87,22 @@ impl Pair {
     /// # Panics
     /// Unless both tell the same within some seconds.
     pub fn hear(&mut self, client: usize) -> Vec<Item> {
+        self.hear_after(client, &[])
+    }
+
+    /// The same after a request of client 0 that a timer acts upon. Each server's timer may come
+    /// before the next answer or behind it, so only the events are compared.
+    pub fn cause(&mut self, request: Request, listener: usize) -> Vec<Item> {
+        self.xid += 1;
+        let ask = Ask::Request(request);
+        self.hear_after(listener, &[(ask.xid(self.xid), ask)])
+    }
+
+    fn hear_after(&mut self, client: usize, asks: &[(Xid, Ask)]) -> Vec<Item> {
         const PAUSE_MS: u64 = 50;
         const PAUSES: u32 = 200;
         let told = self.talks.each_mut().map(|talk| {
-            let mut told = Vec::new();
+            let mut told = talk.round(0, asks, false).swap_remove(client);
             for _ in 0..PAUSES {
                 talk.settle(client, &mut told);
                 if told.iter().any(|item| matches!(item, Item::Event { .. })) {

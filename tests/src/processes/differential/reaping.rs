@@ -19,7 +19,7 @@ fn containers_and_znodes_with_a_time_to_live_go_alike() {
         pair.ask(1, Request::Exists { path: path.into(), watch: true })
     };
     let delete = |pair: &mut Pair, path: &str| {
-        pair.ask(0, Request::Delete(DeleteRequest { path: path.into(), version: -1 }))
+        pair.cause(Request::Delete(DeleteRequest { path: path.into(), version: -1 }), 1)
     };
     // One that never had a child, one that has one, one that had one, one inside another.
     for container in ["/fresh", "/full", "/empty", "/outer", "/outer/inner"] {
@@ -32,12 +32,10 @@ fn containers_and_znodes_with_a_time_to_live_go_alike() {
         exists(&mut pair, container).expect("it was made");
     }
     pair.pass(3 * INTERVAL_MS);
-    delete(&mut pair, "/empty/child").expect("it was made");
-    assert_eq!(deleted(&pair.hear(1)), ["/empty"]);
+    assert_eq!(deleted(&delete(&mut pair, "/empty/child")), ["/empty"]);
     exists(&mut pair, "/outer").expect("it was made");
-    delete(&mut pair, "/outer/inner/child").expect("it was made");
     // The inner one first, then what is empty without it.
-    assert_eq!(deleted(&pair.hear(1)), ["/outer"]);
+    assert_eq!(deleted(&delete(&mut pair, "/outer/inner/child")), ["/outer"]);
     pair.ask(1, Request::GetChildren2 { path: path("/"), watch: false })
         .expect("the root is there");
 
@@ -64,8 +62,7 @@ fn containers_and_znodes_with_a_time_to_live_go_alike() {
     exists(&mut pair, "/touched").expect("it has a new beginning");
     pair.pass(2000);
     assert_eq!(deleted(&pair.hear(1)), ["/touched"]);
-    delete(&mut pair, "/parent/child").expect("it was made");
-    assert_eq!(deleted(&pair.hear(1)), ["/parent"]);
+    assert_eq!(deleted(&delete(&mut pair, "/parent/child")), ["/parent"]);
     let made = with_ttl(&mut pair, "/s-", 300, CreateMode::PersistentSequentialWithTtl);
     exists(&mut pair, &made).expect("it was made");
     assert_eq!(deleted(&pair.hear(1)), [&*made]);
