@@ -5,9 +5,9 @@
 //! operations (see [`super::files`]), compression (a driver unpacks).
 //! Source: `FileSnap`, `SnapStream`, `SerializeUtils`, `DataTree.serialize`.
 
-use simd_adler32::Adler32;
 use alloc::vec::Vec;
 use bytes::Bytes;
+use simd_adler32::Adler32;
 
 use super::read::{ReadError, Window};
 use crate::limits::{JUTE_MAX_BUFFER_PEER, READ_LEN};

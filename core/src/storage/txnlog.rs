@@ -5,9 +5,9 @@
 //! transaction mean (see [`crate::wire::txn`]), and which files there are (see [`super::files`]).
 //! Source: `FileTxnLog`, `FileHeader`.
 
-use simd_adler32::Adler32;
 use alloc::vec::Vec;
 use bytes::Bytes;
+use simd_adler32::Adler32;
 
 use super::read::{ReadError, Window, is_zero};
 use crate::limits::READ_LEN;
