@@ -130,7 +130,7 @@ mod tests {
     use crate::testing::TempDir;
 
     fn parse(line: &str) -> Result<Reconfig, String> {
-        match Command::parse(&split(line).expect("its quotes end")) {
+        match Command::parse(&split(line).expect("its quotes end"), |_| {}) {
             Ok(Command::Reconfig(reconfig)) => Ok(reconfig),
             Ok(other) => panic!("{line}: {other:?}"),
             Err(trouble) => Err(trouble.to_string()),

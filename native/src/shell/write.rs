@@ -336,7 +336,7 @@ mod tests {
 
     fn parse(line: &str) -> Result<Command, String> {
         let words = split(line).expect("its quotes end");
-        Command::parse(&words).map_err(|trouble| trouble.to_string())
+        Command::parse(&words, |_| {}).map_err(|trouble| trouble.to_string())
     }
 
     fn created(line: &str) -> (CreateRequest, i64) {
