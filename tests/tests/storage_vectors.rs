@@ -508,6 +508,18 @@ fn an_error_that_repeats_a_zxid_is_passed_over() {
 }
 
 #[test]
+fn transactions_that_were_logged_twice_count_once() {
+    let mut folders = Folders::standalone();
+    let want = folders.state();
+    let last = folders.last_record("log.1d");
+    let end = usize::try_from(last.offset).unwrap() + 12 + last.txn.len() + 1;
+    let log = folders.get_mut("log.1d");
+    log.truncate(end);
+    log.extend_from_within(16..);
+    assert_eq!(folders.state(), want);
+}
+
+#[test]
 fn a_missing_log_is_a_gap() {
     let mut folders = Folders::standalone();
     folders.remove("snapshot.1c");

@@ -31,10 +31,10 @@ use crate::request::sessions::SessionTracker;
 use crate::request::{Origin, Request};
 use crate::sorted::SortedMap;
 use crate::trace::Event;
-use crate::tree::Database;
 use crate::tree::acl::READ;
 use crate::tree::apply::Applied;
 use crate::tree::watch::{Fired, Watch, WatchTable};
+use crate::tree::{Database, PageMap};
 use crate::txn::{Id, TxnHeader};
 use crate::types::{ConnId, Mono, Now, ServerId, SessionId, Xid, Zxid};
 use crate::view::{ClientTimes, ClientView, Stats};
@@ -104,9 +104,9 @@ pub struct Clients {
     nonces: u64,
     service: Service,
     connections: BTreeMap<ConnId, Connection>,
-    by_session: BTreeMap<SessionId, ConnId>,
+    by_session: PageMap<SessionId, ConnId>,
     /// Connections whose session is being created or asked about.
-    attaching: BTreeMap<SessionId, ConnId>,
+    attaching: PageMap<SessionId, ConnId>,
     /// How many REVALIDATEs of a session the leader has not answered.
     revalidating: SortedMap<SessionId, u32>,
     /// The sessions that only this server has.
@@ -209,8 +209,8 @@ impl Clients {
             nonces: 0,
             service: Service::None,
             connections: BTreeMap::new(),
-            by_session: BTreeMap::new(),
-            attaching: BTreeMap::new(),
+            by_session: PageMap::new(),
+            attaching: PageMap::new(),
             revalidating: SortedMap::new(),
             local: SessionTracker::new(config.tick_time_ms, iter::empty(), Mono(0)),
             watches: WatchTable::default(),

@@ -5,10 +5,10 @@
 //! that sessions that end together are looked at together.
 //! Source: ZooKeeper's `SessionTrackerImpl`, `ExpiryQueue`.
 
-use alloc::collections::{BTreeMap, BTreeSet};
 use alloc::vec::Vec;
 
 use crate::sorted::SortedMap;
+use crate::tree::PageMap;
 use crate::types::{Mono, ServerId, SessionId};
 use crate::wire::client::ErrorCode;
 use crate::wire::quorum::RevalidateRequest;
@@ -20,9 +20,9 @@ pub struct SessionTracker {
     /// How much later than said sessions end, in ms: how old what is known of their last sign of
     /// life may be.
     grace_ms: u64,
-    sessions: BTreeMap<SessionId, Tracked>,
+    sessions: PageMap<SessionId, Tracked>,
     /// Sessions by the moment, in ms since the start, at which they expire.
-    buckets: SortedMap<u64, BTreeSet<SessionId>>,
+    buckets: SortedMap<u64, PageMap<SessionId, ()>>,
 }
 
 #[derive(Clone, Debug, Hash)]
@@ -55,7 +55,7 @@ impl SessionTracker {
         let mut tracker = SessionTracker {
             tick_ms: u64::from(tick_ms.max(1)),
             grace_ms,
-            sessions: BTreeMap::new(),
+            sessions: PageMap::new(),
             buckets: SortedMap::new(),
         };
         for (session, timeout_ms) in known {
@@ -70,7 +70,7 @@ impl SessionTracker {
         let bucket = self.bucket(timeout_ms, now);
         let tracked = Tracked { timeout_ms, bucket, owner: None, closing: false };
         self.sessions.insert(session, tracked);
-        self.buckets.entry(bucket).or_default().insert(session);
+        self.buckets.entry(bucket).or_default().insert(session, ());
     }
 
     /// Its client was heard of. `timeout_ms` replaces the old one.
@@ -87,7 +87,7 @@ impl SessionTracker {
         }
         tracked.bucket = bucket;
         self.leave_bucket(session, old);
-        self.buckets.entry(bucket).or_default().insert(session);
+        self.buckets.entry(bucket).or_default().insert(session, ());
     }
 
     /// As [`SessionTracker::touch`], with the timeout it has.
@@ -176,7 +176,7 @@ impl SessionTracker {
         while self.deadline().is_some_and(|first| first <= now)
             && let Some((_, due)) = self.buckets.pop_first()
         {
-            expired.extend(due);
+            expired.extend(due.iter().map(|(session, ())| *session));
         }
         for session in &expired {
             if let Some(tracked) = self.sessions.get_mut(session) {

@@ -188,6 +188,9 @@ pub(super) fn load(
     replay.end()
 }
 
+/// How many transactions later a record is still known if it comes again.
+const REPEATED_MAX: usize = 100_000;
+
 /// A replay under way.
 pub(super) struct Replay {
     loaded: Loaded,
@@ -198,6 +201,8 @@ pub(super) struct Replay {
     digest: Option<(Zxid, u64)>,
     /// Damaged snapshots newer than `base`, until their transaction is replayed.
     lost: Vec<(Zxid, FileId, SnapshotError)>,
+    /// Counter and CRC-32 of the last records that were applied.
+    replayed: Vec<u64>,
 }
 
 impl Replay {
@@ -221,7 +226,8 @@ impl Replay {
                         used: [file.clone()].into(),
                     };
                     lost.retain(|(zxid, _, _)| zxid > base);
-                    let mut replay = Replay { loaded, base: *base, through, digest, lost };
+                    let mut replay =
+                        Replay { loaded, base: *base, through, digest, lost, replayed: Vec::new() };
                     replay.compare_digest();
                     return Ok(replay);
                 }
@@ -247,7 +253,14 @@ impl Replay {
             cuts: Vec::new(),
             used: Vec::new(),
         };
-        Replay { loaded, base: Zxid::ZERO, through: None, digest: None, lost: Vec::new() }
+        Replay {
+            loaded,
+            base: Zxid::ZERO,
+            through: None,
+            digest: None,
+            lost: Vec::new(),
+            replayed: Vec::new(),
+        }
     }
 
     /// Replays one log.
@@ -292,6 +305,15 @@ impl Replay {
             return Ok(());
         }
         let Record { zxid, offset, txn } = record;
+        let sum = u64::from(zxid.counter()) << 32 | u64::from(crc32fast::hash(&txn));
+        // ZooKeeper 3.8.0 may log transactions twice when it catches up with its leader.
+        if zxid <= last && self.replayed.contains(&sum) {
+            return Ok(());
+        }
+        if self.replayed.len() == 2 * REPEATED_MAX {
+            self.replayed.drain(..REPEATED_MAX);
+        }
+        self.replayed.push(sum);
         if !zxid.follows(last) {
             return Err(RecoverError::Gap { file: file.clone(), offset, last, zxid });
         }
@@ -307,7 +329,7 @@ impl Replay {
     }
 
     pub(super) fn end(self) -> Result<Loaded, RecoverError> {
-        let Replay { mut loaded, base: _, through, digest: _, lost } = self;
+        let Replay { mut loaded, through, lost, .. } = self;
         let last = loaded.database.last_zxid;
         if let Some(after) = through.filter(|after| *after != last) {
             return Err(RecoverError::NotFound { after, last });

@@ -66,6 +66,11 @@ impl<K, V> PageMap<K, V> {
         self.len == 0
     }
 
+    /// Takes all entries out.
+    pub fn clear(&mut self) {
+        *self = PageMap::new();
+    }
+
     /// The value of `key`.
     pub fn get<Q: SearchKey<K> + ?Sized>(&self, key: &Q) -> Option<&V> {
         self.get_key_value(key).map(|(_, value)| value)
