@@ -3,20 +3,15 @@
 //! It takes inputs in batches. Effects are dispatched right after the input that caused them, but
 //! what they send on one connection goes out with one write, and what they hand to the log goes in
 //! one piece, when the batch is done. It never waits for a client or a disk.
-//!
-//! Between two batches the same thread reads the sockets of its connections: to wake another
-//! thread costs more than most requests do.
 
 use std::collections::{BTreeMap, HashMap};
 use std::io::{self, Write};
-use std::pin::{Pin, pin};
 use std::sync::Arc;
-use std::time::{Duration, SystemTime, UNIX_EPOCH};
+use std::time::{Duration, Instant, SystemTime, UNIX_EPOCH};
 
 use bytes::Bytes;
-use tokio::runtime::{Builder, Handle};
-use tokio::task::{AbortHandle, JoinSet, yield_now};
-use tokio::time::{Instant, Sleep, sleep};
+use tokio::runtime::Handle;
+use tokio::task::{AbortHandle, JoinSet};
 use tracing::{Level, warn};
 use zablab_core::config::{HostPort, ServerConfig};
 use zablab_core::endpoint::Endpoint;
@@ -44,7 +39,6 @@ pub struct Driver {
     now: Now,
     config: Arc<ServerConfig>,
     counters: Arc<Counters>,
-    /// For ports, handshakes and reports, beside this thread.
     runtime: Handle,
     inbox: Inbox,
     events: Events,
@@ -54,6 +48,8 @@ pub struct Driver {
     connections: HashMap<ConnId, Slot>,
     /// With something to flush.
     dirty: Vec<ConnId>,
+    /// Inputs that flushing gave, for the next batch.
+    own_inputs: Vec<Input>,
     /// The tasks that accept; they end when they are dropped.
     listeners: BTreeMap<PortKind, JoinSet<()>>,
     /// How many of the ports that were to be opened are not open yet.
@@ -115,6 +111,7 @@ impl Driver {
             jobs: Vec::new(),
             connections: HashMap::new(),
             dirty: Vec::new(),
+            own_inputs: Vec::new(),
             listeners: BTreeMap::new(),
             closed_ports: 0,
             has_listened: false,
@@ -138,30 +135,23 @@ impl Driver {
 
     /// Runs the server until somebody stops it or it cannot go on. What was handed to the log is
     /// durable when this returns.
-    pub fn run(self) -> Ended {
-        let runtime = match Builder::new_current_thread().enable_all().build() {
-            Ok(runtime) => runtime,
-            Err(error) => return Ended::Failed(error.to_string()),
-        };
-        // As a task, which others wake without a system call.
-        let ended = runtime.block_on(runtime.spawn(self.serve()));
-        runtime.shutdown_background();
-        ended.expect("a panic has aborted the process")
-    }
-
-    async fn serve(mut self) -> Ended {
+    pub fn run(mut self) -> Ended {
         let mut batch = Vec::new();
-        let mut timer = pin!(sleep(Duration::ZERO));
         self.handle(Input::Start);
         loop {
             self.finish_batch();
             if let Some(ended) = self.ended.take() {
                 return self.shut_down(ended);
             }
-            self.wait(timer.as_mut(), &mut batch).await;
+            self.events.wait(self.patience(), &mut batch);
             self.now = self.clock.now();
             for event in batch.drain(..) {
                 self.take(event);
+            }
+            for input in std::mem::take(&mut self.own_inputs) {
+                if self.is_news(&input) {
+                    self.handle(input);
+                }
             }
             if self.endpoint.deadline().is_some_and(|deadline| deadline <= self.now.mono) {
                 self.handle(Input::Tick);
@@ -169,25 +159,14 @@ impl Driver {
         }
     }
 
-    /// Waits until there is something to do.
-    async fn wait(&mut self, mut timer: Pin<&mut Sleep>, batch: &mut Vec<Event>) {
-        let deadline = self.endpoint.deadline().map(|deadline| self.clock.instant(deadline));
-        let is_due = deadline.is_some_and(|deadline| deadline <= Instant::now());
-        if is_due || !self.dirty.is_empty() || !self.jobs.is_empty() {
-            // The sockets come first: everybody gets a turn, and nobody who has spoken times out.
-            yield_now().await;
-            if self.events.is_empty() {
-                return;
-            }
+    /// How long nothing needs to be done.
+    fn patience(&self) -> Option<Duration> {
+        if !self.own_inputs.is_empty() {
+            return Some(Duration::ZERO);
         }
-        if let Some(deadline) = deadline.filter(|deadline| *deadline != timer.deadline()) {
-            timer.as_mut().reset(deadline);
-        }
-        tokio::select! {
-            biased;
-            () = self.events.wait(batch) => {}
-            () = timer, if deadline.is_some() => {}
-        }
+        let deadline = self.endpoint.deadline()?;
+        let now = self.clock.now().mono;
+        Some(Duration::from_micros(deadline.0.saturating_sub(now.0)))
     }
 
     fn take(&mut self, event: Event) {
@@ -203,11 +182,8 @@ impl Driver {
                     // The core has given it up meanwhile.
                     return;
                 }
-                let Ok(stream) = stream.moved_here() else {
-                    return self.take(Event::Input(Input::ConnDown { conn }));
-                };
                 let around = Around {
-                    runtime: &Handle::current(),
+                    runtime: &self.runtime,
                     inbox: &self.inbox,
                     counters: &self.counters,
                     silence_max: Duration::from_millis(self.config.silence_max_ms),
@@ -401,8 +377,9 @@ impl Driver {
         self.reporter.answer(question, &mut self.endpoint, self.now, sockets)
     }
 
-    /// Hands the batch's writes to the log and sends what it has for others. Who is answered more at
-    /// once than there is room for goes on with the next batch, when everybody else has had a turn.
+    /// Hands the batch's writes to the log and sends what it has for others. How far that came the
+    /// core hears with the next batch: who is answered more at once than there is room for goes on
+    /// then, when everybody else has had a turn.
     fn finish_batch(&mut self) {
         if !self.jobs.is_empty() {
             self.log.queue(std::mem::take(&mut self.jobs));
@@ -410,28 +387,27 @@ impl Driver {
         if let Some(audit) = &mut self.audit {
             audit.write(self.endpoint.audit().take());
         }
-        let dirty = std::mem::take(&mut self.dirty);
-        let news: Vec<Input> = dirty.into_iter().filter_map(|conn| self.flush(conn)).collect();
-        for input in news {
-            self.take(Event::Input(input));
-        }
+        self.flush();
     }
 
-    /// Writes to a connection; gives what the core is to hear of that.
-    fn flush(&mut self, conn: ConnId) -> Option<Input> {
-        let Slot::Open { connection, dirty, .. } = self.connections.get_mut(&conn)? else {
-            return None;
-        };
-        *dirty = false;
-        match connection.flush() {
-            Flushed::All(through) => Some(Input::Drained { conn, through }),
-            Flushed::Rest => None,
-            Flushed::Gone => Some(Input::ConnDown { conn }),
-            Flushed::TooSlow => {
-                warn!("{} reads too slowly, its connection is closed", connection.remote());
-                Some(Input::ConnDown { conn })
+    fn flush(&mut self) {
+        let mut conns = std::mem::take(&mut self.dirty);
+        for conn in conns.drain(..) {
+            let Some(Slot::Open { connection, dirty, .. }) = self.connections.get_mut(&conn) else {
+                continue;
+            };
+            *dirty = false;
+            match connection.flush() {
+                Flushed::All(through) => self.own_inputs.push(Input::Drained { conn, through }),
+                Flushed::Rest => {}
+                Flushed::Gone => self.own_inputs.push(Input::ConnDown { conn }),
+                Flushed::TooSlow => {
+                    warn!("{} reads too slowly, its connection is closed", connection.remote());
+                    self.own_inputs.push(Input::ConnDown { conn });
+                }
             }
         }
+        self.dirty = conns;
     }
 
     fn end(&mut self, ended: Ended) {
@@ -455,10 +431,6 @@ struct Clock {
 }
 
 impl Clock {
-    fn instant(&self, at: Mono) -> Instant {
-        self.started + Duration::from_micros(at.0)
-    }
-
     fn now(&self) -> Now {
         let mono = u64::try_from(self.started.elapsed().as_micros()).unwrap_or(u64::MAX);
         // A clock before 1970 is shown as 1970; it only stamps znodes.

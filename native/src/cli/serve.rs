@@ -30,7 +30,7 @@ use crate::storage::{self, DataLock, Disk, LogThread, VERSION_FOLDER};
 const INITIALIZE: &str = "initialize";
 /// The system's randomness.
 const RANDOMNESS: &str = "/dev/urandom";
-/// Threads that accept, dial and shake hands; a connection that stands is the core thread's.
+/// Threads that wait for sockets; the work itself is the core thread's.
 const SOCKET_THREADS: usize = 2;
 
 /// Runs until a signal comes, or the server cannot go on.

@@ -104,7 +104,7 @@ struct Progress {
 /// What all connections of a server have in common.
 #[derive(Clone, Copy, Debug)]
 pub struct Around<'a> {
-    /// Where their tasks run: a runtime of one thread.
+    /// Where their tasks run.
     pub runtime: &'a Handle,
     /// Where they report.
     pub inbox: &'a Inbox,
@@ -310,9 +310,6 @@ impl Reader {
                 Err(error) if error.kind() == io::ErrorKind::WouldBlock => continue,
                 Err(error) => return Err(error),
             };
-            if n < room {
-                self.stream.expect_no_more();
-            }
             silent_until = unknown_until.min(Instant::now() + self.silence_max);
             // A buffer that came back full says that more is waiting: a SNAP, or a long pipeline.
             chunk_size = if n == room { READ_CHUNK_MAX.min(chunk_size * 2) } else { READ_CHUNK };
@@ -445,14 +442,17 @@ mod tests {
         Pair { ours, theirs, events }
     }
 
-    /// The next input that the connection's tasks give.
-    async fn next(mut events: Events) -> (Input, Events) {
-        let mut batch = Vec::new();
-        events.wait(&mut batch).await;
-        match batch.pop() {
-            Some(Event::Input(input)) if batch.is_empty() => (input, events),
-            other => panic!("{other:?} after {batch:?}"),
-        }
+    /// The next input that the connection's tasks give; waits off the runtime.
+    async fn next(events: Events) -> (Input, Events) {
+        let wait = move || {
+            let mut batch = Vec::new();
+            events.wait(None, &mut batch);
+            match batch.pop() {
+                Some(Event::Input(input)) if batch.is_empty() => (input, events),
+                other => panic!("{other:?} after {batch:?}"),
+            }
+        };
+        tokio::task::spawn_blocking(wait).await.expect("it waits without a panic")
     }
 
     #[tokio::test]
@@ -500,7 +500,9 @@ mod tests {
         for _ in 0..100 {
             tokio::task::yield_now().await;
         }
-        assert!(events.is_empty());
+        let mut batch = Vec::new();
+        events.wait(Some(std::time::Duration::ZERO), &mut batch);
+        assert!(batch.is_empty(), "{batch:?}");
         ours.set_reading(true);
         let (input, _) = next(events).await;
         assert!(matches!(input, Input::Bytes { chunk, .. } if chunk == "later"));
@@ -508,7 +510,7 @@ mod tests {
 
     #[tokio::test]
     async fn more_than_the_system_takes_is_sent_in_order_and_then_closed() {
-        let Pair { mut ours, mut theirs, mut events } = pair().await;
+        let Pair { mut ours, mut theirs, events } = pair().await;
         let large = Bytes::from(vec![b'x'; 8 << 20]);
         ours.send(vec![Bytes::from_static(b"first"), large.clone()]);
         assert_eq!(ours.flush(), Flushed::Rest);
@@ -524,7 +526,7 @@ mod tests {
         assert!(all.starts_with(b"firstx"));
         assert!(all.ends_with(b"xmadelast"));
         let mut reports = Vec::new();
-        events.wait(&mut reports).await;
+        events.wait(None, &mut reports);
         let whole = |event: &Event| {
             matches!(event, Event::Input(Input::SnapshotSent { conn: CONN, whole: true }))
         };

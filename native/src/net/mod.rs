@@ -1,8 +1,8 @@
 //! Sockets: ports that accept, connections that are opened, and what flows on them.
 //!
 //! No protocol here. Bytes go to the core as they come, cut anywhere; what the core sends is
-//! already framed. A connection's tasks run on the core thread, which also writes to the socket
-//! itself as long as the system takes the bytes without waiting.
+//! already framed. Tasks of the tokio runtime wait for sockets; the core thread writes to a socket
+//! itself as long as the system takes the bytes without waiting, which saves a hop to a task.
 
 mod callers;
 mod connection;

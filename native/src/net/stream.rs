@@ -13,7 +13,6 @@ use bytes::{Buf, Bytes, BytesMut};
 use rustls::Connection as Session;
 use rustls::pki_types::CertificateDer;
 use socket2::SockRef;
-use tokio::io::Interest;
 use tokio::net::TcpStream;
 
 use super::Place;
@@ -120,24 +119,6 @@ impl Stream {
     /// Whether it speaks TLS.
     pub fn is_secure(&self) -> bool {
         self.tls.is_some()
-    }
-
-    /// The same, watched by the runtime of this thread from now on.
-    ///
-    /// # Errors
-    /// The system has no room to watch it.
-    pub fn moved_here(self) -> io::Result<Stream> {
-        Ok(Stream { socket: TcpStream::from_std(self.socket.into_std()?)?, ..self })
-    }
-
-    /// The last read left room in its buffer, so one more would find nothing. Only on the thread
-    /// that watches the socket: else news that came since that read could be forgotten.
-    pub fn expect_no_more(&self) {
-        if self.tls.is_none() {
-            let _ = self
-                .socket
-                .try_io::<()>(Interest::READABLE, || Err(io::ErrorKind::WouldBlock.into()));
-        }
     }
 
     /// Waits until a read is worth trying.

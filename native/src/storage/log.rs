@@ -287,9 +287,9 @@ mod tests {
         Job::Write { ticket: Ticket(n), write: Write::Append { zxid, record } }
     }
 
-    async fn next_input(events: &mut Events) -> Input {
+    fn next_input(events: &Events) -> Input {
         let mut batch = Vec::new();
-        events.wait(&mut batch).await;
+        events.wait(None, &mut batch);
         assert_eq!(batch.len(), 1, "{batch:?}");
         match batch.pop() {
             Some(Event::Input(input)) => input,
@@ -297,13 +297,13 @@ mod tests {
         }
     }
 
-    #[tokio::test]
-    async fn a_batch_is_answered_once_and_is_there_after_a_restart() {
+    #[test]
+    fn a_batch_is_answered_once_and_is_there_after_a_restart() {
         let dir = TempDir::new();
-        let (log, mut events, _) = start(&dir);
+        let (log, events, _) = start(&dir);
         log.queue((1..=2500).map(append).collect());
         for through in [1000, 2000, 2500] {
-            match next_input(&mut events).await {
+            match next_input(&events) {
                 Input::Persisted { through: Ticket(have) } => assert_eq!(have, through),
                 other => panic!("{other:?}"),
             }
@@ -315,15 +315,15 @@ mod tests {
         log.finish();
     }
 
-    #[tokio::test]
-    async fn a_reload_comes_after_all_writes_before_it() {
+    #[test]
+    fn a_reload_comes_after_all_writes_before_it() {
         let dir = TempDir::new();
-        let (log, mut events, _) = start(&dir);
+        let (log, events, _) = start(&dir);
         let accept = Write::SetAcceptedEpoch(Epoch(3));
         let accept = Job::Write { ticket: Ticket(2), write: accept };
         log.queue(vec![append(1), accept, Job::Reload { ticket: Ticket(3) }]);
-        assert!(matches!(next_input(&mut events).await, Input::Persisted { through: Ticket(2) }));
-        match next_input(&mut events).await {
+        assert!(matches!(next_input(&events), Input::Persisted { through: Ticket(2) }));
+        match next_input(&events) {
             Input::Reloaded { ticket: Ticket(3), recovered } => {
                 assert_eq!(recovered.database.last_zxid, Zxid(1));
                 assert_eq!(recovered.epochs.accepted, Epoch(3));
@@ -333,17 +333,17 @@ mod tests {
         log.finish();
     }
 
-    #[tokio::test]
-    async fn a_snapshot_is_taken_beside_the_log_and_a_cut_waits_for_it() {
+    #[test]
+    fn a_snapshot_is_taken_beside_the_log_and_a_cut_waits_for_it() {
         let dir = TempDir::new();
-        let (log, mut events, mut state) = start(&dir);
+        let (log, events, mut state) = start(&dir);
         state.last_zxid = Zxid(1);
         let cut = Write::Truncate { after: Zxid(1) };
         log.queue(vec![append(1), Job::Snapshot { state }, append(2)]);
         log.queue(vec![Job::Write { ticket: Ticket(3), write: cut }]);
         let mut snapshot_done = false;
         loop {
-            match next_input(&mut events).await {
+            match next_input(&events) {
                 Input::SnapshotDone { zxid: Zxid(1) } => snapshot_done = true,
                 Input::Persisted { through: Ticket(3) } => break,
                 Input::Persisted { .. } => {}
@@ -357,14 +357,14 @@ mod tests {
         log.finish();
     }
 
-    #[tokio::test]
-    async fn a_failure_is_the_last_answer() {
+    #[test]
+    fn a_failure_is_the_last_answer() {
         let dir = TempDir::new();
-        let (log, mut events, _) = start(&dir);
+        let (log, events, _) = start(&dir);
         std::fs::remove_dir_all(dir.path().join("version-2")).expect("it is there");
         log.queue(vec![append(1), append(2)]);
         log.queue(vec![append(3)]);
-        match next_input(&mut events).await {
+        match next_input(&events) {
             Input::PersistFailed { ticket: Ticket(1), error } => {
                 assert!(error.starts_with("cannot create "), "{error}");
             }
@@ -372,7 +372,7 @@ mod tests {
         }
         log.finish();
         let mut batch = Vec::new();
-        events.wait(&mut batch).await;
+        events.wait(None, &mut batch);
         assert!(matches!(batch[..], [Event::Stop]), "{batch:?}");
     }
 }

@@ -124,21 +124,24 @@ fn door(tls: &TlsContext) -> Door {
     Door::Secure(Arc::new(Acceptor::load(tls).expect("its files are right")))
 }
 
-/// All bytes that come in, until as many are there.
-async fn received(mut events: Events, count: usize) -> (Vec<u8>, Events) {
-    let mut all = Vec::new();
-    while all.len() < count {
-        let mut batch = Vec::new();
-        events.wait(&mut batch).await;
-        for event in batch {
-            match event {
-                Event::Input(Input::Bytes { chunk, .. }) => all.extend_from_slice(&chunk),
-                Event::Input(Input::Drained { .. }) => {}
-                other => panic!("{other:?} after {} bytes", all.len()),
+/// All bytes that come in, until as many are there; waits off the runtime.
+async fn received(events: Events, count: usize) -> (Vec<u8>, Events) {
+    let wait = move || {
+        let mut all = Vec::new();
+        while all.len() < count {
+            let mut batch = Vec::new();
+            events.wait(None, &mut batch);
+            for event in batch {
+                match event {
+                    Event::Input(Input::Bytes { chunk, .. }) => all.extend_from_slice(&chunk),
+                    Event::Input(Input::Drained { .. }) => {}
+                    other => panic!("{other:?} after {} bytes", all.len()),
+                }
             }
         }
-    }
-    (all, events)
+        (all, events)
+    };
+    tokio::task::spawn_blocking(wait).await.expect("it waits without a panic")
 }
 
 #[tokio::test]
