@@ -45,8 +45,8 @@ pub(super) const SECTIONS: &[(&str, &[Row])] = sections! {
             "How long a client may be silent before it has a session, in ms.";
         Both Word "4lw.commands.whitelist" Served("`srvr`")
             "Four-letter words that are answered, with commas between them; `*` for all: `ruok \
-             srvr stat mntr conf isro envi cons dump wchs wchc wchp dirs crst srst gtmk stmk`. \
-             `srvr` is always answered.";
+             srvr stat mntr conf isro envi cons dump wchs wchc wchp dirs crst srst gtmk \
+             stmk hash`. `srvr` is always answered.";
         Bare Word "readonlymode.enabled" Served("`false`")
             "Serve reads while there is no leader, to clients that accept it; they can also begin \
              sessions then. Allows the word `isro`.";
