@@ -17,6 +17,9 @@ vi.mock("../src/model/player", async (real) => ({ ...await real<object>(), CHUNK
 
 const RUNS = Number(process.env["ZABLAB_RUNS"] ?? 12);
 const SEED = Number(process.env["ZABLAB_SEED"] ?? 40);
+/** In this run the reader takes a step by hand that the random chooser had taken before. */
+const TAKEN_TWICE = 61;
+const SEEDS = [...new Set([...Array.from({ length: RUNS }, (_, index) => SEED + index), TAKEN_TWICE])];
 const MOMENTS = 10;
 
 /** A page with a core of its own. */
@@ -81,7 +84,7 @@ const WAYS: Record<string, (lab: Lab, to: Cursor, dice: Dice) => Promise<void> |
   },
 };
 
-test.each(Array.from({ length: RUNS }, (_, index) => SEED + index))("every way leads to the same moments of run %i", async (seed) => {
+test.each(SEEDS)("every way leads to the same moments of run %i", async (seed) => {
   const dice = new Dice(seed);
   const heartbeats = dice.below(4) === 0;
   const page = new Page(heartbeats);

@@ -318,17 +318,18 @@ impl Run {
         if self.timeline.branches().len() > branches {
             self.notes.push(Vec::new());
         }
-        let note = Note { auto, after: Arc::clone(&self.driver), hash: before.with(&events) };
         let branch = self.timeline.branch();
-        let start = self.start(branch);
-        let place = self.timeline.position() - 1;
-        if place >= start {
-            let notes = &mut self.notes[branch.0];
-            match notes.get_mut(place - start) {
-                // The same step again.
-                Some(known) => known.after = note.after,
-                None => notes.push(note),
+        let (owner, place) =
+            self.owner(branch, self.timeline.position()).expect("a step was taken");
+        if let Some(known) = self.notes[owner.0].get(place) {
+            // The same step again. Whoever picked it now, a link has the chooser as it was then.
+            Arc::make_mut(&mut self.driver).picker = known.after.picker.clone();
+            if owner == branch {
+                self.keep_driver();
             }
+        } else {
+            let after = Arc::clone(&self.driver);
+            self.notes[owner.0].push(Note { auto, after, hash: before.with(&events) });
         }
         if let Some(camera) = &mut self.camera {
             made.frames.push(camera.look(self.timeline.world(), step, &events));
