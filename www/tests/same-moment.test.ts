@@ -123,3 +123,16 @@ test.each(SEEDS)("every way leads to the same moments of run %i", async (seed) =
   }
   await page.close();
 }, 120_000);
+
+test("a link that is asked for while another run opens is one of that run", async () => {
+  const page = new Page(false);
+  const { lab } = page;
+  await lab.open("zablab script 1\ngiven servers 3\n", ["start 1", "start 2"]);
+  for (let steps = 0; steps < 10; steps += 1) await lab.stepForward();
+  const opening = lab.open("zablab script 1\ngiven servers 5\n");
+  const early = await lab.exportAs("zlab");
+  expect([await opening, lab.problem]).toEqual([true, null]);
+  expect(early?.text).toMatch(/z1\./);
+  expect(early).toEqual(await lab.exportAs("zlab"));
+  await page.close();
+});

@@ -101,7 +101,7 @@
   textarea { padding: 8px 10px; color: inherit; resize: vertical; }
   table { width: 100%; border-collapse: collapse; font-size: var(--t-14); }
   th, td { padding: 6px 6px 6px 0; border-bottom: 1px solid var(--hair); text-align: start; }
-  thead { color: var(--muted); font-size: var(--t-12); }
+  thead th { color: var(--muted); font-weight: 400; font-size: var(--t-12); }
   tbody th { overflow-wrap: anywhere; }
   [role="alert"] { color: var(--danger); }
   .acts { display: flex; flex-wrap: wrap; justify-content: space-between; gap: 10px; }

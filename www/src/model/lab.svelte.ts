@@ -408,6 +408,8 @@ export class Lab implements LabApi {
   async exportAs(form: "zlab" | "script" | "jsonl"): Promise<Export | null> {
     let file: Export | null = null;
     await this.#doing(async () => {
+      // Until then the cursor is that of the run before.
+      await this.#opening;
       file = { ...FILES[form], text: await this.#run.exportAs(this.#cursor, form) };
     }, () => this.#problem);
     return file;

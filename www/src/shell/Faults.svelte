@@ -142,7 +142,8 @@
   /* All of them are always to be seen: where they do not fit beside each other, the words go under the signs. */
   @container (width < 66em) {
     .faults {
-      gap: 6px;
+      flex-wrap: wrap;
+      gap: 6px 4px;
       padding-top: 9px;
     }
 
@@ -165,7 +166,6 @@
   @container (width < 41em) {
     /* Six, and below them five and the count. */
     .faults {
-      flex-wrap: wrap;
       gap: 12px 4px;
       padding: 6px 8px 8px;
     }
