@@ -9,6 +9,7 @@ extern crate alloc;
 
 pub mod client;
 pub mod config;
+mod conn_map;
 pub mod election;
 pub mod endpoint;
 #[cfg(feature = "serde")]

@@ -20,6 +20,7 @@ use crate::storage::{LogPart, LogWanted, Recovered, Write};
 use crate::trace::Event;
 use crate::tree::Database;
 use crate::types::{ConnId, Mono, Now, ServerId, Ticket, Zxid};
+use crate::wire::message::Message;
 
 /// A deterministic state machine: the same inputs give the same effects, everywhere.
 pub trait Process: Clone {
@@ -221,8 +222,8 @@ pub enum Effect {
     Send {
         /// On which connection.
         conn: ConnId,
-        /// The message, in a few shared pieces.
-        parts: Parts,
+        /// The message.
+        message: Message,
     },
     /// Send a datagram to a server's election address. Only elections before FastLeaderElection
     /// do, which no `zoo.cfg` can choose.
@@ -290,6 +291,3 @@ pub enum Effect {
         why: String,
     },
 }
-
-/// One message in at most a few pieces, so that a large value is never copied.
-pub type Parts = Vec<Bytes>;

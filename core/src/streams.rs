@@ -4,11 +4,11 @@
 //! that cannot be understood end their connection, never the server. Not here: any decision.
 
 use alloc::boxed::Box;
-use alloc::collections::BTreeMap;
 use alloc::format;
 use alloc::string::String;
 use bytes::Bytes;
 
+use crate::conn_map::ConnMap;
 use crate::limits::INTRODUCTION_MAX;
 use crate::peer::Peer;
 use crate::process::{Effect, Out, PortKind};
@@ -26,7 +26,7 @@ use crate::wire::{SET_TRACE_MASK, four_letter_word};
 /// The streams of all connections of a server.
 #[derive(Clone, Debug, Default, Hash)]
 pub(crate) struct Streams {
-    connections: BTreeMap<ConnId, Stream>,
+    connections: ConnMap<Stream>,
     /// Callers that have not said who they are.
     unknown: SortedSet<ConnId>,
 }
@@ -119,7 +119,8 @@ impl Streams {
     /// Takes everything whole off the stream, unless the connection is held up. A handler may end
     /// it in between.
     fn read_on(&mut self, peer: &mut Peer, turn: &mut Turn, conn: ConnId) {
-        while !peer.is_held_up(turn, conn) {
+        let is_client = matches!(self.connections.get(&conn), Some(Stream::Client { .. }));
+        while !(is_client && peer.is_held_up(turn, conn)) {
             let Some(stream) = self.connections.get_mut(&conn) else { return };
             let seen = turn.out.effects.len();
             let length_max = match stream {

@@ -3,9 +3,9 @@
 //! Their bytes are in [`crate::wire::txn`]; how they change the tree in [`crate::tree::apply`].
 //! Source: `zookeeper.jute`, module `org.apache.zookeeper.txn`.
 
-use alloc::string::String;
 use alloc::vec::Vec;
 use bytes::Bytes;
+use smol_str::SmolStr;
 
 use crate::types::{Path, SessionId, WallMs, Xid, Zxid};
 
@@ -117,14 +117,15 @@ pub struct Acl {
     pub id: Id,
 }
 
-/// An identity in a scheme, such as `world:anyone` or `ip:127.0.0.1`.
+/// An identity in a scheme, such as `world:anyone` or `ip:127.0.0.1`. Every write carries some, so
+/// short ones need no memory of their own.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Id {
     /// How it is proved.
-    pub scheme: String,
+    pub scheme: SmolStr,
     /// Who it is.
-    pub id: String,
+    pub id: SmolStr,
 }
 
 /// A transaction with the bytes that the log holds and a PROPOSAL carries: header, transaction,

@@ -276,10 +276,10 @@ fn hung_up(effects: &[Effect]) -> Vec<ConnId> {
 fn packets(effects: &[Effect], to: ConnId) -> Vec<QuorumPacket> {
     let mut buffer = FrameBuffer::default();
     for effect in effects {
-        if let Effect::Send { conn, parts } = effect
+        if let Effect::Send { conn, message } = effect
             && *conn == to
         {
-            parts.iter().for_each(|part| buffer.push(part.clone()));
+            buffer.push(message.clone().into_bytes());
         }
     }
     let next = || QuorumPacket::decode(&mut buffer).expect("a packet");
@@ -658,7 +658,7 @@ fn a_long_history_travels_in_parts_and_new_transactions_in_their_turn() {
     let (mut sent, mut through, mut parts) = (Vec::new(), 0, 0);
     while sent.last().is_none_or(|packet: &QuorumPacket| packet.kind != PacketKind::NewLeader) {
         let bytes = |effect: &Effect| match effect {
-            Effect::Send { conn: to, parts } if *to == conn => parts.iter().map(Bytes::len).sum(),
+            Effect::Send { conn: to, message } if *to == conn => message.size(),
             _ => 0,
         };
         let waiting: usize = effects.iter().map(bytes).sum();

@@ -106,7 +106,7 @@ fn connect_request(session: SessionId, password: Option<Bytes>) -> ConnectReques
 }
 
 fn create(path: &str) -> Request {
-    let id = Id { scheme: String::from("world"), id: String::from("anyone") };
+    let id = Id { scheme: "world".into(), id: "anyone".into() };
     let acl = vec![Acl { perms: 31, id }];
     Request::Create(CreateRequest { path: path.into(), data: None, acl, flags: 0 })
 }
@@ -118,7 +118,7 @@ fn exists(path: &str) -> Request {
 /// The frames sent on one connection.
 fn replies(effects: &[Effect], to: ConnId) -> Vec<Bytes> {
     let sent = effects.iter().filter_map(|effect| match effect {
-        Effect::Send { conn, parts } if *conn == to => Some(Bytes::from(parts.concat())),
+        Effect::Send { conn, message } if *conn == to => Some(message.clone().into_bytes()),
         _ => None,
     });
     sent.collect()

@@ -151,7 +151,7 @@ fn check_sums(database: &Database) {
     for (key, list) in tree.acls().iter() {
         copy.acls_mut().load(key, list.to_vec()).expect("keys differ");
     }
-    for (path, znode) in tree.walk() {
+    for (ref path, znode) in tree.walk() {
         let children: Vec<&str> = tree.children(path).collect();
         assert_eq!(children.len(), znode.children as usize, "{path}");
         assert!(children.is_sorted());

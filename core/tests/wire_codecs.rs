@@ -47,7 +47,7 @@ fn path() -> impl Strategy<Value = Path> {
 }
 
 fn id() -> impl Strategy<Value = Id> {
-    (".{0,8}", ".{0,16}").prop_map(|(scheme, id)| Id { scheme, id })
+    (".{0,8}", ".{0,16}").prop_map(|(scheme, id)| Id { scheme: scheme.into(), id: id.into() })
 }
 
 fn acl() -> impl Strategy<Value = Vec<Acl>> {
@@ -213,7 +213,7 @@ fn read_result() -> impl Strategy<Value = ReadResult> {
 }
 
 fn client_info() -> impl Strategy<Value = ClientInfo> {
-    id().prop_map(|Id { scheme, id: user }| ClientInfo { scheme, user })
+    id().prop_map(|Id { scheme, id: user }| ClientInfo { scheme: scheme.into(), user: user.into() })
 }
 
 /// A response, and an operation that it answers.
@@ -431,7 +431,7 @@ proptest! {
         let stream: Vec<u8> = packets.iter().flat_map(QuorumPacket::encode).collect();
         prop_assert_eq!(take_all(&stream, step, QuorumPacket::decode), packets.clone());
         for packet in packets {
-            prop_assert_eq!(packet.encode_parts().concat(), packet.encode());
+            prop_assert_eq!(packet.to_message().size(), packet.encode().len());
         }
     }
 

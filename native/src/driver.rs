@@ -3,15 +3,21 @@
 //! It takes inputs in batches. Effects are dispatched right after the input that caused them, but
 //! what they send on one connection goes out with one write, and what they hand to the log goes in
 //! one piece, when the batch is done. It never waits for a client or a disk.
+//!
+//! Between two batches the same thread reads the sockets of its connections: to wake another
+//! thread costs more than most requests do.
 
-use std::collections::{BTreeMap, HashMap};
+use std::collections::BTreeMap;
 use std::io::{self, Write};
+use std::pin::{Pin, pin};
 use std::sync::Arc;
-use std::time::{Duration, Instant, SystemTime, UNIX_EPOCH};
+use std::time::{Duration, SystemTime, UNIX_EPOCH};
 
 use bytes::Bytes;
-use tokio::runtime::Handle;
-use tokio::task::{AbortHandle, JoinSet};
+use rustc_hash::FxHashMap;
+use tokio::runtime::Builder;
+use tokio::task::{AbortHandle, JoinSet, spawn_blocking, yield_now};
+use tokio::time::{Instant, Sleep, sleep};
 use tracing::{Level, warn};
 use zablab_core::config::{HostPort, ServerConfig};
 use zablab_core::endpoint::Endpoint;
@@ -19,6 +25,7 @@ use zablab_core::process::{Effect, Input, Out, PortKind, Process};
 use zablab_core::storage::snapshot::encode_snap_stream;
 use zablab_core::storage::{FileId, log_after};
 use zablab_core::types::{ConnId, Mono, Now, WallMs};
+use zablab_core::wire::message::Message;
 
 use crate::admin::four_letter::{self, Answer};
 use crate::admin::{Counters, Question, Reporter, Sockets, Status};
@@ -28,6 +35,9 @@ use crate::logging::AuditLog;
 use crate::net::{Around, Connection, Flushed, Network};
 use crate::storage::{Job, LogThread};
 use crate::systemd;
+
+/// A batch ends early with so many writes, so that the disk works while the next ones are made.
+const JOBS_MAX: usize = 128;
 
 /// What the core thread is made of.
 pub struct Driver {
@@ -39,17 +49,14 @@ pub struct Driver {
     now: Now,
     config: Arc<ServerConfig>,
     counters: Arc<Counters>,
-    runtime: Handle,
     inbox: Inbox,
     events: Events,
     log: LogThread,
     /// For the log, since the batch began.
     jobs: Vec<Job>,
-    connections: HashMap<ConnId, Slot>,
+    connections: FxHashMap<ConnId, Slot>,
     /// With something to flush.
     dirty: Vec<ConnId>,
-    /// Inputs that flushing gave, for the next batch.
-    own_inputs: Vec<Input>,
     /// The tasks that accept; they end when they are dropped.
     listeners: BTreeMap<PortKind, JoinSet<()>>,
     /// How many of the ports that were to be opened are not open yet.
@@ -85,7 +92,6 @@ impl Driver {
         config: Arc<ServerConfig>,
         network: Network,
         counters: Arc<Counters>,
-        runtime: Handle,
         queue: (Inbox, Events),
         log: LogThread,
     ) -> Driver {
@@ -104,14 +110,12 @@ impl Driver {
             reporter: Reporter::new(Arc::clone(&config), Arc::clone(&counters)),
             config,
             counters,
-            runtime,
             inbox,
             events,
             log,
             jobs: Vec::new(),
-            connections: HashMap::new(),
+            connections: FxHashMap::default(),
             dirty: Vec::new(),
-            own_inputs: Vec::new(),
             listeners: BTreeMap::new(),
             closed_ports: 0,
             has_listened: false,
@@ -135,22 +139,32 @@ impl Driver {
 
     /// Runs the server until somebody stops it or it cannot go on. What was handed to the log is
     /// durable when this returns.
-    pub fn run(mut self) -> Ended {
+    pub fn run(self) -> Ended {
+        let runtime = match Builder::new_current_thread().enable_all().build() {
+            Ok(runtime) => runtime,
+            Err(error) => return Ended::Failed(error.to_string()),
+        };
+        // As a task, which others wake without a system call.
+        let ended = runtime.block_on(runtime.spawn(self.serve()));
+        runtime.shutdown_background();
+        ended.expect("a panic has aborted the process")
+    }
+
+    async fn serve(mut self) -> Ended {
         let mut batch = Vec::new();
+        let mut timer = pin!(sleep(Duration::ZERO));
         self.handle(Input::Start);
         loop {
             self.finish_batch();
             if let Some(ended) = self.ended.take() {
                 return self.shut_down(ended);
             }
-            self.events.wait(self.patience(), &mut batch);
+            self.wait(timer.as_mut(), &mut batch).await;
             self.now = self.clock.now();
             for event in batch.drain(..) {
                 self.take(event);
-            }
-            for input in std::mem::take(&mut self.own_inputs) {
-                if self.is_news(&input) {
-                    self.handle(input);
+                if self.jobs.len() >= JOBS_MAX {
+                    self.finish_batch();
                 }
             }
             if self.endpoint.deadline().is_some_and(|deadline| deadline <= self.now.mono) {
@@ -159,14 +173,25 @@ impl Driver {
         }
     }
 
-    /// How long nothing needs to be done.
-    fn patience(&self) -> Option<Duration> {
-        if !self.own_inputs.is_empty() {
-            return Some(Duration::ZERO);
+    /// Waits until there is something to do.
+    async fn wait(&mut self, mut timer: Pin<&mut Sleep>, batch: &mut Vec<Event>) {
+        let deadline = self.endpoint.deadline().map(|deadline| self.clock.instant(deadline));
+        let is_due = deadline.is_some_and(|deadline| deadline <= Instant::now());
+        if is_due || !self.dirty.is_empty() || !self.jobs.is_empty() {
+            // The sockets come first: everybody gets a turn, and nobody who has spoken times out.
+            yield_now().await;
+            if self.events.is_empty() {
+                return;
+            }
         }
-        let deadline = self.endpoint.deadline()?;
-        let now = self.clock.now().mono;
-        Some(Duration::from_micros(deadline.0.saturating_sub(now.0)))
+        if let Some(deadline) = deadline.filter(|deadline| *deadline != timer.deadline()) {
+            timer.as_mut().reset(deadline);
+        }
+        tokio::select! {
+            biased;
+            () = self.events.wait(batch) => {}
+            () = timer, if deadline.is_some() => {}
+        }
     }
 
     fn take(&mut self, event: Event) {
@@ -183,7 +208,6 @@ impl Driver {
                     return;
                 }
                 let around = Around {
-                    runtime: &self.runtime,
                     inbox: &self.inbox,
                     counters: &self.counters,
                     silence_max: Duration::from_millis(self.config.silence_max_ms),
@@ -262,7 +286,7 @@ impl Driver {
 
     fn run_effect(&mut self, effect: Effect) {
         match effect {
-            Effect::Send { conn, parts } => self.send(conn, parts),
+            Effect::Send { conn, message } => self.send(conn, message),
             Effect::Persist { ticket, write } => self.jobs.push(Job::Write { ticket, write }),
             Effect::Reload { ticket } => self.jobs.push(Job::Reload { ticket }),
             Effect::Snapshot { state } => self.jobs.push(Job::Snapshot { state: *state }),
@@ -280,7 +304,7 @@ impl Driver {
             }
             Effect::ReadLog { conn, wanted } => {
                 let (disk, inbox) = (self.log.reader(), self.inbox.clone());
-                self.runtime.spawn_blocking(move || {
+                spawn_blocking(move || {
                     let files = disk.list().unwrap_or_default();
                     let mut reader = disk.reader();
                     let mut read = |file: &FileId, at, len| reader.read(file, at, len);
@@ -300,11 +324,11 @@ impl Driver {
             Effect::Connect { conn, port, addr } => {
                 let call = self.network.call(port, addr, self.endpoint.membership());
                 let task = call.run(conn, self.inbox.clone());
-                let opening = self.runtime.spawn(task).abort_handle();
+                let opening = tokio::spawn(task).abort_handle();
                 self.connections.insert(conn, Slot::Opening(opening));
             }
             Effect::Disconnect { conn } => match self.connections.remove(&conn) {
-                Some(Slot::Open { connection, .. }) => connection.close(&self.runtime),
+                Some(Slot::Open { connection, .. }) => connection.close(),
                 Some(Slot::Opening(task)) => task.abort(),
                 None => {}
             },
@@ -320,20 +344,20 @@ impl Driver {
         let mut tasks = JoinSet::new();
         for listener in self.network.listeners(port, addr, self.endpoint.membership()) {
             self.closed_ports += 1;
-            tasks.spawn_on(listener.run(self.inbox.clone()), &self.runtime);
+            tasks.spawn(listener.run(self.inbox.clone()));
         }
         self.listeners.insert(port, tasks);
     }
 
-    fn send(&mut self, conn: ConnId, parts: Vec<Bytes>) {
+    fn send(&mut self, conn: ConnId, message: Message) {
         let Some(Slot::Open { connection, dirty, .. }) = self.connections.get_mut(&conn) else {
             // It ended by itself; the core hears of that soon.
             return;
         };
         if connection.port() == PortKind::Client {
-            self.counters.responded(parts.iter().map(Bytes::len).sum());
+            self.counters.responded(message.size());
         }
-        connection.send(parts);
+        connection.send(message);
         if !*dirty {
             *dirty = true;
             self.dirty.push(conn);
@@ -355,17 +379,16 @@ impl Driver {
         let word = match four_letter::answer(word, &self.config.four_letter_whitelist) {
             Answer::Ask(word) => word,
             Answer::Text(text) => {
-                connection.send(vec![text.into()]);
-                return connection.close(&self.runtime);
+                connection.send(Bytes::from(text));
+                return connection.close();
             }
-            Answer::Nothing => return connection.close(&self.runtime),
+            Answer::Nothing => return connection.close(),
         };
         let status = self.status(word.question(argument));
-        let runtime = self.runtime.clone();
-        self.runtime.spawn_blocking(move || {
+        spawn_blocking(move || {
             let asker = connection.remote().to_string();
-            connection.send(vec![four_letter::render(word, &status, &asker).into()]);
-            connection.close(&runtime);
+            connection.send(Bytes::from(four_letter::render(word, &status, &asker)));
+            connection.close();
         });
     }
 
@@ -377,9 +400,8 @@ impl Driver {
         self.reporter.answer(question, &mut self.endpoint, self.now, sockets)
     }
 
-    /// Hands the batch's writes to the log and sends what it has for others. How far that came the
-    /// core hears with the next batch: who is answered more at once than there is room for goes on
-    /// then, when everybody else has had a turn.
+    /// Hands the batch's writes to the log and sends what it has for others. Who is answered more
+    /// than there is room for goes on with the next batch, when everybody else has had a turn.
     fn finish_batch(&mut self) {
         if !self.jobs.is_empty() {
             self.log.queue(std::mem::take(&mut self.jobs));
@@ -387,27 +409,28 @@ impl Driver {
         if let Some(audit) = &mut self.audit {
             audit.write(self.endpoint.audit().take());
         }
-        self.flush();
+        let dirty = std::mem::take(&mut self.dirty);
+        let news: Vec<Input> = dirty.into_iter().filter_map(|conn| self.flush(conn)).collect();
+        for input in news {
+            self.take(Event::Input(input));
+        }
     }
 
-    fn flush(&mut self) {
-        let mut conns = std::mem::take(&mut self.dirty);
-        for conn in conns.drain(..) {
-            let Some(Slot::Open { connection, dirty, .. }) = self.connections.get_mut(&conn) else {
-                continue;
-            };
-            *dirty = false;
-            match connection.flush() {
-                Flushed::All(through) => self.own_inputs.push(Input::Drained { conn, through }),
-                Flushed::Rest => {}
-                Flushed::Gone => self.own_inputs.push(Input::ConnDown { conn }),
-                Flushed::TooSlow => {
-                    warn!("{} reads too slowly, its connection is closed", connection.remote());
-                    self.own_inputs.push(Input::ConnDown { conn });
-                }
+    /// Writes to a connection; gives what the core is to hear of that.
+    fn flush(&mut self, conn: ConnId) -> Option<Input> {
+        let Slot::Open { connection, dirty, .. } = self.connections.get_mut(&conn)? else {
+            return None;
+        };
+        *dirty = false;
+        match connection.flush() {
+            Flushed::All(through) => Some(Input::Drained { conn, through }),
+            Flushed::Rest => None,
+            Flushed::Gone => Some(Input::ConnDown { conn }),
+            Flushed::TooSlow => {
+                warn!("{} reads too slowly, its connection is closed", connection.remote());
+                Some(Input::ConnDown { conn })
             }
         }
-        self.dirty = conns;
     }
 
     fn end(&mut self, ended: Ended) {
@@ -431,6 +454,10 @@ struct Clock {
 }
 
 impl Clock {
+    fn instant(&self, at: Mono) -> Instant {
+        self.started + Duration::from_micros(at.0)
+    }
+
     fn now(&self) -> Now {
         let mono = u64::try_from(self.started.elapsed().as_micros()).unwrap_or(u64::MAX);
         // A clock before 1970 is shown as 1970; it only stamps znodes.

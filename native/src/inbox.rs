@@ -3,17 +3,12 @@
 //! Bytes of connections wait for room, so that a busy core slows its clients down instead of
 //! filling the memory. Everything else (a connection came or went, the disk answered) is let in at
 //! once: there is at most a handful of it for each connection and each batch of writes.
-//!
-//! A standard channel and a semaphore instead of tokio's bounded channel: the core thread waits
-//! with a timeout and without a runtime, its readers wait without a thread.
 
 use std::net::SocketAddr;
 use std::sync::Arc;
-use std::sync::mpsc::{self, RecvTimeoutError};
-use std::time::Duration;
 
 use bytes::Bytes;
-use tokio::sync::{Semaphore, oneshot};
+use tokio::sync::{Semaphore, mpsc, oneshot};
 use zablab_core::process::{Input, PortKind};
 use zablab_core::types::ConnId;
 
@@ -55,20 +50,20 @@ pub enum Event {
 /// The end that everybody holds.
 #[derive(Clone, Debug)]
 pub struct Inbox {
-    events: mpsc::Sender<Event>,
+    events: mpsc::UnboundedSender<Event>,
     room: Arc<Semaphore>,
 }
 
 /// The end that only the core thread holds.
 #[derive(Debug)]
 pub struct Events {
-    events: mpsc::Receiver<Event>,
+    events: mpsc::UnboundedReceiver<Event>,
     room: Arc<Semaphore>,
 }
 
 /// A new queue.
 pub fn inbox() -> (Inbox, Events) {
-    let (sender, receiver) = mpsc::channel();
+    let (sender, receiver) = mpsc::unbounded_channel();
     let room = Arc::new(Semaphore::new(CHUNKS_MAX));
     (Inbox { events: sender, room: Arc::clone(&room) }, Events { events: receiver, room })
 }
@@ -97,23 +92,19 @@ impl Inbox {
 }
 
 impl Events {
-    /// Waits for the first event, at most `timeout`, and adds all that are there to `batch`.
-    pub fn wait(&self, timeout: Option<Duration>, batch: &mut Vec<Event>) {
-        let first = match timeout {
-            Some(timeout) => self.events.recv_timeout(timeout),
-            None => self.events.recv().map_err(|_| RecvTimeoutError::Disconnected),
-        };
-        match first {
-            Ok(event) => batch.push(event),
-            Err(RecvTimeoutError::Timeout) => return,
-            Err(RecvTimeoutError::Disconnected) => {
-                batch.push(Event::Stop);
-                return;
-            }
+    /// Waits for the first event, and puts all that are there into an empty `batch`. Nothing is
+    /// lost if the wait is given up.
+    pub async fn wait(&mut self, batch: &mut Vec<Event>) {
+        if self.events.recv_many(batch, BATCH_MAX).await == 0 {
+            batch.push(Event::Stop);
         }
-        batch.extend(self.events.try_iter().take(BATCH_MAX - 1));
         let chunks = batch.iter().filter(|event| event.is_chunk()).count();
         self.room.add_permits(chunks);
+    }
+
+    /// Whether nothing is there.
+    pub fn is_empty(&self) -> bool {
+        self.events.is_empty()
     }
 }
 
@@ -130,7 +121,7 @@ mod tests {
     #[test]
     fn a_full_queue_holds_back_bytes_but_not_the_rest() {
         let runtime = tokio::runtime::Builder::new_current_thread().build().expect("a runtime");
-        let (inbox, events) = inbox();
+        let (inbox, mut events) = inbox();
         runtime.block_on(async {
             for _ in 0..CHUNKS_MAX {
                 inbox.chunk(ConnId(1), Bytes::from_static(b"x")).await;
@@ -143,7 +134,7 @@ mod tests {
             }
             inbox.tell(Event::Stop);
             let mut batch = Vec::new();
-            events.wait(None, &mut batch);
+            events.wait(&mut batch).await;
             assert_eq!(batch.len(), BATCH_MAX);
             one_more.await;
         });
@@ -153,12 +144,12 @@ mod tests {
         assert!(matches!(rest[rest.len() - 2], Event::Stop));
     }
 
-    #[test]
-    fn nobody_left_means_stop() {
-        let (inbox, events) = inbox();
+    #[tokio::test]
+    async fn nobody_left_means_stop() {
+        let (inbox, mut events) = inbox();
         drop(inbox);
         let mut batch = Vec::new();
-        events.wait(None, &mut batch);
+        events.wait(&mut batch).await;
         assert!(matches!(batch[..], [Event::Stop]));
     }
 }

@@ -19,8 +19,9 @@ mod ways;
 use std::collections::VecDeque;
 use std::hash::{Hash, Hasher};
 
+use bytes::Bytes;
 use zablab_core::prng::Prng;
-use zablab_core::process::{Parts, PortKind};
+use zablab_core::process::PortKind;
 use zablab_core::sorted::{SortedMap, SortedSet};
 use zablab_core::types::{ConnId, Mono};
 
@@ -32,6 +33,9 @@ use datagrams::{Datagrams, Place};
 
 pub use datagrams::{Datagram, Posted};
 pub use ways::Quality;
+
+/// One message; the body of a SNAP has several pieces.
+pub type Parts = Vec<Bytes>;
 
 /// Bytes that an operating system takes for one direction of a connection before it makes the
 /// sender wait: about what Linux grants for sending and receiving together.

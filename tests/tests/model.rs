@@ -68,8 +68,8 @@ impl Core {
             for effect in out.effects {
                 match effect {
                     Effect::Persist { ticket, .. } => durable = Some(ticket),
-                    Effect::Send { conn, parts } => {
-                        let mut frame = Bytes::from(parts.concat());
+                    Effect::Send { conn, message } => {
+                        let mut frame = message.into_bytes();
                         *self.sent.entry(conn).or_default() += frame.len() as u64;
                         drained.insert(conn);
                         frame.advance(4);

@@ -189,7 +189,7 @@ fn snapshots_decode_to_what_was_printed() {
         let lines = printed(&format!("{vector}/expected-decode.txt"), &format!("{name} "));
         let mut want: Vec<&String> = lines.iter().filter(|l| l.starts_with("  node ")).collect();
         let mut have: Vec<String> =
-            decoded.state.tree.walk().map(|(path, znode)| znode_line(path, znode)).collect();
+            decoded.state.tree.walk().map(|(path, znode)| znode_line(&path, znode)).collect();
         want.sort();
         have.sort();
         assert_eq!(have.iter().collect::<Vec<_>>(), want);

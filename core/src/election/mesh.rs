@@ -5,7 +5,6 @@
 //! connection stands again, the last message is sent again.
 //! Source: ZooKeeper's `QuorumCnxManager`. Not here: what the votes mean.
 
-use alloc::vec;
 use bytes::Bytes;
 
 use crate::config::{Ensemble, HostPort, ServerEntry};
@@ -136,7 +135,7 @@ impl Mesh {
         };
         let greeting = self.greeting.clone();
         let length = greeting.len() as u64;
-        out.push(Effect::Send { conn, parts: vec![greeting] });
+        out.push(Effect::Send { conn, message: greeting.into() });
         if *sid > self.me {
             // The greater number's connection is the one that is kept: it calls back.
             link.wire = Wire::Down;
@@ -317,7 +316,7 @@ impl Link {
         {
             *sent += message.len() as u64;
             self.last_sent = Some(message.clone());
-            out.push(Effect::Send { conn: *conn, parts: vec![message] });
+            out.push(Effect::Send { conn: *conn, message: message.into() });
         }
     }
 }

@@ -73,7 +73,7 @@ impl Access<'_> {
         let mut list = tree.acls().shown(znode.acl).ok_or(ErrorCode::SystemError)?;
         if self.check(tree, znode, ADMIN).is_err() {
             for acl in list.iter_mut().filter(|acl| acl.id.scheme == "digest") {
-                acl.id.id = format!("{}:x", digest_user(&acl.id.id));
+                acl.id.id = format!("{}:x", digest_user(&acl.id.id)).into();
             }
         }
         Ok(list)
@@ -105,11 +105,11 @@ pub fn first_identities(
     let mut first = Vec::new();
     if let Some(subject) = subject {
         if x509_super == Some(&*subject) {
-            first.push(Id { scheme: String::from("super"), id: subject.clone() });
+            first.push(Id { scheme: "super".into(), id: subject.clone().into() });
         }
-        first.push(Id { scheme: String::from("x509"), id: subject });
+        first.push(Id { scheme: "x509".into(), id: subject.into() });
     }
-    first.push(Id { scheme: String::from("ip"), id: String::from(address) });
+    first.push(Id { scheme: "ip".into(), id: address.into() });
     first
 }
 
@@ -127,9 +127,9 @@ pub fn identities(
             let secret = String::from_utf8_lossy(request.auth.as_deref()?);
             let id = digest_id_by(rules.digest_alg, &secret);
             let is_super = super_digest == Some(&*id);
-            let mut proved = Vec::from([Id { scheme: String::from("digest"), id }]);
+            let mut proved = Vec::from([Id { scheme: "digest".into(), id: id.into() }]);
             if is_super {
-                proved.push(Id { scheme: String::from("super"), id: String::new() });
+                proved.push(Id { scheme: "super".into(), id: "".into() });
             }
             Some(proved)
         }
@@ -154,7 +154,7 @@ fn digest_user(id: &str) -> &str {
 /// Who somebody is, without what proves it. The super user has no name of his own.
 pub fn client_info(id: &Id) -> ClientInfo {
     let user = if id.scheme == "digest" { digest_user(&id.id) } else { &id.id };
-    ClientInfo { scheme: id.scheme.clone(), user: String::from(user) }
+    ClientInfo { scheme: id.scheme.clone().into(), user: String::from(user) }
 }
 
 /// The list to store: without duplicates, and with the connection's identities for `auth`.
@@ -166,7 +166,7 @@ pub fn fix_up_acl(list: &[Acl], auth: &[Id], rules: Rules) -> Result<Vec<Acl>, E
     let mut seen = BTreeSet::new();
     let mut fixed = Vec::with_capacity(list.len());
     let mut room = AUTH_LISTS_BYTES_MAX;
-    for acl in list.iter().filter(|acl| seen.insert(*acl)) {
+    for acl in list.iter().filter(|acl| list.len() == 1 || seen.insert(*acl)) {
         match acl.id.scheme.as_str() {
             "auth" => {
                 let mine = auth.iter().filter(|id| is_proof(&id.scheme, rules));

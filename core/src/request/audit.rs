@@ -173,7 +173,7 @@ impl Record {
         Record {
             session: Some(request.session),
             user: Some(users.collect::<Vec<_>>().join(",")),
-            ip: request.auth.iter().find(|id| id.scheme == "ip").map(|id| id.id.clone()),
+            ip: request.auth.iter().find(|id| id.scheme == "ip").map(|id| id.id.as_str().into()),
             operation: operation(request.op).unwrap_or_default(),
             outcome,
             ..Record::default()

@@ -13,9 +13,9 @@ mod local;
 mod pace;
 mod prove;
 
-use alloc::collections::{BTreeMap, VecDeque};
+use alloc::collections::VecDeque;
 use alloc::string::String;
-use alloc::vec;
+use alloc::sync::Arc;
 use alloc::vec::Vec;
 use bytes::Bytes;
 use core::iter;
@@ -23,6 +23,7 @@ use core::iter;
 use self::handshake::refuse;
 use self::pace::Pace;
 use crate::config::{Config, Membership, Proofs, Rules, SessionRules};
+use crate::conn_map::ConnMap;
 use crate::process::{Effect, Out};
 use crate::request::access::{Access, first_identities};
 use crate::request::read::{Read, ReadContext, expected_len, read, work_of};
@@ -40,9 +41,10 @@ use crate::types::{ConnId, Mono, Now, ServerId, SessionId, Xid, Zxid};
 use crate::view::{ClientTimes, ClientView, Stats};
 use crate::wire::client::{
     self, AddWatchMode, ErrorCode, OpCode, RequestError, RequestHeader, Response, encode_event,
-    encode_reply,
+    reply_message,
 };
 use crate::wire::client::{WatcherEvent, WatcherType, XID_PING};
+use crate::wire::message::Message;
 use crate::wire::quorum::RevalidateRequest;
 
 /// What stands where a reply or an event has no zxid: -1.
@@ -103,7 +105,9 @@ pub struct Clients {
     nonce_key: [u8; 32],
     nonces: u64,
     service: Service,
-    connections: BTreeMap<ConnId, Connection>,
+    connections: ConnMap<Connection>,
+    /// How many of them come from each address.
+    by_address: PageMap<Arc<str>, u32>,
     by_session: PageMap<SessionId, ConnId>,
     /// Connections whose session is being created or asked about.
     attaching: PageMap<SessionId, ConnId>,
@@ -208,7 +212,8 @@ impl Clients {
             nonce_key: [0; 32],
             nonces: 0,
             service: Service::None,
-            connections: BTreeMap::new(),
+            connections: ConnMap::default(),
+            by_address: PageMap::new(),
             by_session: PageMap::new(),
             attaching: PageMap::new(),
             revalidating: SortedMap::new(),
@@ -246,7 +251,8 @@ impl Clients {
         self.outstanding = 0;
         self.outstanding_bytes = 0;
         self.held_up = false;
-        for conn in core::mem::take(&mut self.connections).into_keys() {
+        self.by_address.clear();
+        for (&conn, _) in core::mem::take(&mut self.connections).iter() {
             out.push(Effect::Disconnect { conn });
         }
     }
@@ -275,11 +281,12 @@ impl Clients {
         out: &mut Out<Effect>,
     ) {
         let address = host_of(&remote);
-        let same = self.connections.values().filter(|other| host_of(&other.remote) == address);
-        if self.max_per_address > 0 && same.count() >= self.max_per_address as usize {
+        let same = self.by_address.get(address).copied().unwrap_or(0);
+        if self.max_per_address > 0 && same >= self.max_per_address {
             refuse(conn, "too many connections from this address", out);
             return;
         }
+        self.by_address.insert(address.into(), same + 1);
         let auth = first_identities(address, subject, self.proofs.x509_super.as_deref());
         let connection = Connection {
             remote,
@@ -300,6 +307,11 @@ impl Clients {
     /// A connection ended; its session lives on until it times out.
     pub fn on_down(&mut self, conn: ConnId, out: &mut Out<Effect>) {
         let Some(connection) = self.connections.remove(&conn) else { return };
+        let address = host_of(&connection.remote);
+        match self.by_address.get_mut(address) {
+            Some(same @ 2..) => *same -= 1,
+            _ => _ = self.by_address.remove(address),
+        }
         self.forget_waiting(&connection, out);
         let (map, offer) = match connection.attachment {
             Attachment::New => return,
@@ -386,7 +398,8 @@ impl Clients {
     ) -> Vec<Upstream> {
         let session = offer.session;
         let is_local = self.local.is_alive(session);
-        let mut upstream = Vec::from_iter(self.touch(scene.now.mono, offer));
+        let mut upstream = Vec::with_capacity(2);
+        upstream.extend(self.touch(scene.now.mono, offer));
         let Ok((RequestHeader { xid, op }, body)) = RequestHeader::decode(frame) else {
             self.disconnect(conn, scene.out);
             return upstream;
@@ -398,7 +411,7 @@ impl Clients {
         let decoded = match client::Request::decode(op, body.clone()) {
             Err(RequestError::Unimplemented { .. }) if OpCode::from_wire(op).is_none() => {
                 let code = ErrorCode::Unimplemented.to_wire();
-                let reply = encode_reply(xid, NO_ZXID, code, &Response::Empty);
+                let reply = reply_message(xid, NO_ZXID, code, &Response::Empty);
                 self.send(scene, conn, reply);
                 self.disconnect(conn, scene.out);
                 return upstream;
@@ -416,8 +429,8 @@ impl Clients {
         if is_local && decoded.as_ref().is_ok_and(local::asks_for_ephemeral) {
             upstream.push(self.upgrade(scene, offer));
         }
-        let path = decoded.as_ref().ok().and_then(|request| request.path().cloned());
-        scene.out.event(|| Event::Requested { session, xid, op, path });
+        let path = || decoded.as_ref().ok().and_then(|request| request.path().cloned());
+        scene.out.event(|| Event::Requested { session, xid, op, path: path() });
         if op == OpCode::Auth.to_wire() {
             match &decoded {
                 Ok(client::Request::Auth(auth)) => self.on_auth(scene, conn, xid, auth),
@@ -469,17 +482,23 @@ impl Clients {
 
     fn fire_watches(&mut self, scene: &mut Scene, zxid: Zxid, applied: &Applied) {
         for change in &applied.changes {
-            for Fired { conn, kind, path, acl } in self.watches.fire(change) {
-                // A watch tells only what its connection may read (since 3.9.2).
-                let list = acl.as_deref().unwrap_or_default();
-                if self.access(conn).check_list(list, READ).is_err() {
-                    continue;
-                }
+            for same in self.watches.fire(change).chunk_by(|a, b| a.kind == b.kind) {
+                self.tell_watchers(scene, zxid, same);
+            }
+        }
+    }
+
+    /// Sends one event to all its watchers.
+    fn tell_watchers(&mut self, scene: &mut Scene, zxid: Zxid, watchers: &[Fired]) {
+        let [Fired { kind, path, acl, .. }, ..] = watchers else { return };
+        let event = WatcherEvent::new(*kind, path.clone());
+        let (kind, frame) = (event.kind, encode_event(zxid, &event));
+        for &Fired { conn, .. } in watchers {
+            // A watch tells only what its connection may read (since 3.9.2).
+            if self.access(conn).check_list(acl.as_deref().unwrap_or_default(), READ).is_ok() {
                 let session = self.session_of(conn);
-                let event = WatcherEvent::new(kind, path.clone());
-                let kind = event.kind;
-                scene.out.event(|| Event::WatchFired { session, kind, path, zxid });
-                self.send(scene, conn, encode_event(zxid, &event));
+                scene.out.event(|| Event::WatchFired { session, kind, path: path.clone(), zxid });
+                self.send(scene, conn, frame.clone());
             }
         }
     }
@@ -610,15 +629,16 @@ impl Clients {
             connection.last_xid = xid;
             connection.last_zxid = zxid;
         }
-        self.send(scene, conn, encode_reply(xid, zxid, error, &body));
+        self.send(scene, conn, reply_message(xid, zxid, error, &body));
     }
 
-    fn send(&mut self, scene: &mut Scene, conn: ConnId, frame: Bytes) {
+    fn send(&mut self, scene: &mut Scene, conn: ConnId, message: impl Into<Message>) {
+        let message = message.into();
         if let Some(connection) = self.connections.get_mut(&conn) {
             connection.sent += 1;
-            connection.pace.on_sent(frame.len());
+            connection.pace.on_sent(message.size());
             scene.stats.packets_sent += 1;
-            scene.out.push(Effect::Send { conn, parts: vec![frame] });
+            scene.out.push(Effect::Send { conn, message });
         }
     }
 

@@ -44,6 +44,17 @@ impl History {
         &self.pending
     }
 
+    /// How many of those are not after `zxid`.
+    pub fn count_through(&self, zxid: Zxid) -> usize {
+        let Some(first) = self.pending.front().filter(|it| it.zxid() <= zxid) else { return 0 };
+        // Within an epoch the zxids are counted through, so there is nothing to search.
+        let at = (zxid.0 - first.zxid().0) as usize;
+        match self.pending.get(at) {
+            Some(record) if record.zxid() == zxid => at + 1,
+            _ => self.pending.partition_point(|record| record.zxid() <= zxid),
+        }
+    }
+
     /// A transaction was handed to the log.
     pub fn push(&mut self, record: LogRecord) {
         self.pending.push_back(record);

@@ -124,7 +124,7 @@ impl Files {
         ops: &mut Vec<FileOp>,
     ) -> Result<(), WriteError> {
         match write {
-            Write::Append { zxid, record } => self.append(*zxid, record, ops),
+            Write::Append { zxid, record } => self.append(&[(*zxid, record.clone())], ops),
             Write::Truncate { after } => self.truncate(*after, read, ops),
             Write::SetAcceptedEpoch(accepted) => {
                 self.set_epochs(Epochs { accepted: *accepted, ..self.epochs }, None, ops)
@@ -184,23 +184,31 @@ impl Files {
         self.epochs
     }
 
-    fn append(
+    /// As [`Files::plan`] for several appends, with one write for all of them.
+    ///
+    /// # Errors
+    /// As [`Files::plan`].
+    pub fn append(
         &mut self,
-        zxid: Zxid,
-        record: &Bytes,
+        records: &[(Zxid, Bytes)],
         ops: &mut Vec<FileOp>,
     ) -> Result<(), WriteError> {
-        if zxid <= self.last_zxid {
-            return Err(WriteError::OutOfOrder { last: self.last_zxid, zxid });
-        }
-        if i32::try_from(record.len()).is_err() {
-            return Err(WriteError::RecordTooLong { zxid, length: record.len() });
+        let Some(&(first, _)) = records.first() else { return Ok(()) };
+        let mut last = self.last_zxid;
+        for &(zxid, ref record) in records {
+            if zxid <= last {
+                return Err(WriteError::OutOfOrder { last, zxid });
+            }
+            if i32::try_from(record.len()).is_err() {
+                return Err(WriteError::RecordTooLong { zxid, length: record.len() });
+            }
+            last = zxid;
         }
         let mut writer = match self.writer.take() {
             Some(writer) => writer,
-            None => self.create_log(zxid, ops),
+            None => self.create_log(first, ops),
         };
-        let framed = txnlog::encode_record(record);
+        let framed = txnlog::encode_records(records.iter().map(|(_, record)| &record[..]));
         let end = writer.end + framed.len() as u64;
         let preallocate = self.config.preallocate;
         if preallocate > 0 && end + PREALLOCATE_MARGIN >= writer.allocated {
@@ -212,7 +220,7 @@ impl Files {
         writer.end = end;
         self.unsynced = Some(writer.file.clone());
         self.writer = Some(writer);
-        self.last_zxid = zxid;
+        self.last_zxid = last;
         Ok(())
     }
 

@@ -35,7 +35,7 @@ pub(super) const SEAL_LEN: usize = 8 + 5;
 /// The body of a SNAP: sessions, access lists, znodes, `/`. Comes in pieces.
 pub fn encode_body(state: &Database) -> impl Iterator<Item = Bytes> + '_ {
     let mut head = Some(encode_head(state));
-    let mut znodes = Some(state.tree.walk());
+    let mut znodes = Some(state.tree.entries());
     core::iter::from_fn(move || {
         let mut out = head.take().unwrap_or_else(|| Writer::with_capacity(2 * PIECE_LEN));
         let mut written = 0;
@@ -46,8 +46,11 @@ pub fn encode_body(state: &Database) -> impl Iterator<Item = Bytes> + '_ {
                 znodes = None;
                 break;
             };
-            write_znode(path, znode, &mut out);
-            written += path.len() + znode.data_len() + ZNODE_TAIL_LEN;
+            let path_len = path.parts().map(str::len).iter().sum();
+            out.length(path_len);
+            path.parts().iter().for_each(|part| out.raw(part.as_bytes()));
+            write_znode(znode, &mut out);
+            written += path_len + znode.data_len() + ZNODE_TAIL_LEN;
         }
         Some(out.finish())
     })
@@ -533,8 +536,8 @@ fn encode_head(state: &Database) -> Writer {
     out
 }
 
-fn write_znode(path: &str, znode: &Znode, out: &mut Writer) {
-    out.ustring(path);
+/// The rest of a znode behind its path.
+fn write_znode(znode: &Znode, out: &mut Writer) {
     out.buffer(znode.data.as_deref());
     out.long(znode.acl.0);
     out.long(znode.czxid.to_wire());

@@ -38,12 +38,19 @@ pub fn encode_header() -> Bytes {
 /// # Panics
 /// If `txn` is 2 GiB or longer; [`super::Files`] refuses such a one before.
 pub fn encode_record(txn: &[u8]) -> Bytes {
-    let length = i32::try_from(txn.len()).expect("the writer refuses records of 2 GiB");
-    let mut out = Vec::with_capacity(RECORD_HEAD + txn.len() + 1);
-    out.extend_from_slice(&checksum_of(txn).to_be_bytes());
-    out.extend_from_slice(&length.to_be_bytes());
-    out.extend_from_slice(txn);
-    out.push(TERMINATOR);
+    encode_records([txn].into_iter())
+}
+
+/// The same for several, one behind the other.
+pub(super) fn encode_records<'a>(txns: impl Iterator<Item = &'a [u8]> + Clone) -> Bytes {
+    let mut out = Vec::with_capacity(txns.clone().map(|txn| RECORD_HEAD + txn.len() + 1).sum());
+    for txn in txns {
+        let length = i32::try_from(txn.len()).expect("the writer refuses records of 2 GiB");
+        out.extend_from_slice(&checksum_of(txn).to_be_bytes());
+        out.extend_from_slice(&length.to_be_bytes());
+        out.extend_from_slice(txn);
+        out.push(TERMINATOR);
+    }
     Bytes::from(out)
 }
 

@@ -211,12 +211,12 @@ impl Database {
         version: i32,
         changes: &mut Vec<Change>,
     ) -> Result<Response, i32> {
-        let found = self.tree.set_data(path, data.map(compact), |znode| {
+        self.tree.set_data(path, data.map(compact), |znode| {
             znode.version = version;
             znode.mzxid = header.zxid;
             znode.mtime = header.time;
         });
-        let znode = self.tree.get(path).filter(|_| found).ok_or(ErrorCode::NoNode.to_wire())?;
+        let znode = self.tree.get(path).ok_or(ErrorCode::NoNode.to_wire())?;
         let (stat, acl) = (znode.stat(), self.tree.acls().shared(znode.acl));
         let (kind, path) = (ChangeKind::DataChanged, path.clone());
         changes.push(Change { kind, path, acl, parent_acl: None });

@@ -2,25 +2,26 @@
 //!
 //! A znode's key is its parent's path and its name, so the children of a znode are a range of the
 //! map and no set. Not here: what a transaction does ([`super::apply`]), any check of a request.
-//! Source: Java's `DataTree`, `NodeHashMapImpl`, `DigestCalculator`.
+//! Source: Java's `DataTree`, `NodeHashMapImpl`.
 
 use core::cmp::Ordering;
 
 use bytes::Bytes;
 
 use super::acl::{AclCache, AclKey, READ, world_anyone};
-use super::key::{NodeKey, PathKey};
 use super::load::LoadError;
+use super::node::Node;
 use super::overlay::Overlay;
 use super::page_map::{PageMap, SearchKey};
 use super::path::{self, limited_by, stored};
+use super::path_map::PathKey;
 use super::znode::{Owner, Znode};
 use crate::types::{Path, SessionId, WallMs, Zxid};
 
 /// The znodes of one moment. A clone is cheap.
 #[derive(Clone, Debug, Default)]
 pub struct DataTree {
-    nodes: Overlay<NodeKey, Node>,
+    nodes: Overlay<Node>,
     ephemerals: PageMap<(SessionId, Path), ()>,
     /// Containers, and znodes with a time to live.
     reapable: PageMap<Path, ()>,
@@ -62,16 +63,15 @@ impl DataTree {
 
     /// The znode at `path`; the root is `/` or the empty string.
     pub fn get(&self, path: &str) -> Option<&Znode> {
-        self.nodes.get(&PathKey::of(path)?).map(|node| &node.znode)
+        self.nodes.get(PathKey::of(path)?).map(|node| &node.znode)
     }
 
     /// Names of the children of `path` in order; none if there is no such znode.
     pub fn children<'a>(&'a self, path: &'a str) -> impl Iterator<Item = &'a str> {
         let parent = stored(path);
-        let first = PathKey::before_children_of(parent);
-        let below = self.nodes.iter_from(&first).map(|(key, _)| key);
-        let children = below.take_while(move |key| key.parent() == parent);
-        children.map(NodeKey::name).filter(|name| !name.is_empty()) // the root is beside them
+        let below = self.nodes.iter_from(parent).map(|(key, _)| key);
+        let children = below.take_while(move |key| key.parent == parent);
+        children.filter(|key| !key.is_root()).map(|key| key.name)
     }
 
     /// How many znodes there are below `path`, at any depth; for the root it is all but the root.
@@ -84,18 +84,23 @@ impl DataTree {
     pub(super) fn below(&self, path: &str) -> impl Iterator<Item = &Znode> {
         let parent = alloc::string::String::from(stored(path));
         let inside = join(&parent, "");
-        let children = self.nodes.iter_from(&PathKey::before_children_of(&parent));
-        let children = children.take_while(move |(key, _)| key.parent() == parent);
-        let deeper = self.nodes.iter_from(&PathKey::before_children_of(&inside));
-        let deeper = deeper.take_while(move |(key, _)| key.parent().starts_with(&*inside));
+        let children = self.nodes.iter_from(&parent);
+        let children = children.take_while(move |(key, _)| key.parent == parent);
+        let deeper = self.nodes.iter_from(&inside);
+        let deeper = deeper.take_while(move |(key, _)| key.parent.starts_with(&*inside));
         // The root is beside its children.
-        let all = children.filter(|(key, _)| !key.name().is_empty()).chain(deeper);
+        let all = children.filter(|(key, _)| !key.is_root()).chain(deeper);
         all.map(|(_, node)| &node.znode)
     }
 
     /// All znodes, every parent before its children. The root's path is the empty string.
-    pub fn walk(&self) -> impl Iterator<Item = (&Path, &Znode)> {
-        self.nodes.iter_from(&PathKey::ROOT).map(|(key, node)| (key.path(), &node.znode))
+    pub fn walk(&self) -> impl Iterator<Item = (Path, &Znode)> {
+        self.entries().map(|(key, znode)| (key.to_path(), znode))
+    }
+
+    /// As [`DataTree::walk`], without putting the paths together.
+    pub fn entries(&self) -> impl Iterator<Item = (PathKey<'_>, &Znode)> {
+        self.nodes.iter_from("").map(|(key, node)| (key, &node.znode))
     }
 
     /// How many znodes there are, the root counted once.
@@ -168,17 +173,20 @@ impl DataTree {
     pub fn insert_loaded(&mut self, path: Path, znode: Znode) -> Result<(), LoadError> {
         let path = if &*path == path::ROOT { "".into() } else { path };
         let Some(key) = PathKey::of(&path) else { return Err(LoadError::BadPath { path }) };
-        if path::split(&path).is_some_and(|(parent, _)| self.get(parent).is_none()) {
-            return Err(LoadError::NoParent { path });
-        }
-        if self.nodes.get(&key).is_some() {
+        if self.nodes.get(key).is_some() {
             return Err(LoadError::Duplicate { path });
         }
         if !AclCache::is_loadable(znode.acl) {
             return Err(LoadError::AclKey { key: znode.acl.0 });
         }
+        if !key.is_root() {
+            let Some(parent) = self.node_mut(key.parent) else {
+                return Err(LoadError::NoParent { path });
+            };
+            parent.znode.children += 1;
+        }
         self.acls.acquire_key(znode.acl);
-        self.add(path, Znode { children: 0, ..znode });
+        self.put(&path, Znode { children: 0, ..znode });
         Ok(())
     }
 
@@ -228,7 +236,7 @@ impl DataTree {
         is_counted.then(|| {
             let acl = self.acls.acquire(acl);
             let bytes = znode.data_len() as i64;
-            self.put(path.clone(), Znode { acl, ..znode });
+            self.put(path, Znode { acl, ..znode });
             self.count_if_quota(path);
             self.account(path, 1, bytes);
             acl
@@ -244,8 +252,7 @@ impl DataTree {
         if self.get(path).is_none() {
             return false;
         }
-        let parent = PathKey::of(parent).expect("what a path is split into is a path");
-        let above = self.nodes.get_mut(&parent).expect("every znode but the root has a parent");
+        let above = self.node_mut(parent).expect("every znode but the root has a parent");
         above.znode.children -= 1;
         let mut doomed = alloc::vec![Path::from(path)];
         while let Some(path) = doomed.pop() {
@@ -258,45 +265,43 @@ impl DataTree {
 
     /// Changes the stat of a znode. False if there is none.
     pub(super) fn change(&mut self, path: &str, change: impl FnOnce(&mut Znode)) -> bool {
-        let Some(key) = PathKey::of(path) else { return false };
-        let Some(node) = self.nodes.get_mut(&key) else { return false };
-        let before = node.digest(stored(path));
+        let Some(node) = self.node_mut(path) else { return false };
+        let before = node.digest();
         change(&mut node.znode);
-        self.digest = self.digest.wrapping_sub(before).wrapping_add(node.digest(stored(path)));
+        let after = node.renew_digest(path);
+        self.digest = self.digest.wrapping_sub(before).wrapping_add(after);
         true
     }
 
-    /// Changes the data, and the stat, of a znode. False if there is none.
+    /// Changes the data, and the stat, of a znode, if there is one.
     pub(super) fn set_data(
         &mut self,
         path: &str,
         data: Option<Bytes>,
         change: impl FnOnce(&mut Znode),
-    ) -> bool {
-        let Some(before) = self.get(path).map(Znode::data_len) else { return false };
-        let after = data.as_ref().map_or(0, Bytes::len);
-        let found = self.write_data(path, data, change);
-        self.count_if_quota(path);
-        self.account(path, 0, after as i64 - before as i64);
-        found
+    ) {
+        if let Some(grown) = self.write_data(path, data, change) {
+            self.count_if_quota(path);
+            self.account(path, 0, grown);
+        }
     }
 
-    /// As [`DataTree::set_data`], for what no quota counts.
+    /// As [`DataTree::set_data`], for what no quota counts. Says by how many bytes the znode grew.
     pub(super) fn write_data(
         &mut self,
         path: &str,
         data: Option<Bytes>,
         change: impl FnOnce(&mut Znode),
-    ) -> bool {
-        let Some(key) = PathKey::of(path) else { return false };
-        let Some(node) = self.nodes.get_mut(&key) else { return false };
-        let before = (node.digest(stored(path)), node.znode.data_len() as u64);
-        node.prefix_crc = prefix_crc(stored(path), data.as_deref());
-        node.znode.data = data;
+    ) -> Option<i64> {
+        let node = self.node_mut(path)?;
+        let before = node.digest();
+        let grown = data.as_ref().map_or(0, Bytes::len) as i64 - node.znode.data_len() as i64;
+        node.set_data(path, data);
         change(&mut node.znode);
-        self.data_size = self.data_size - before.1 + node.znode.data_len() as u64;
-        self.digest = self.digest.wrapping_sub(before.0).wrapping_add(node.digest(stored(path)));
-        true
+        let after = node.renew_digest(path);
+        self.data_size = self.data_size.wrapping_add_signed(grown);
+        self.digest = self.digest.wrapping_sub(before).wrapping_add(after);
+        Some(grown)
     }
 
     /// Gives a znode another access list, and changes its stat. False if there is none.
@@ -333,21 +338,17 @@ impl DataTree {
 
     fn add_config(&mut self) {
         let acl = self.acls.acquire(&[world_anyone(READ)]);
+        self.change(path::ZOOKEEPER, |parent| parent.children += 1);
         // Java sets its list with the version -1.
-        self.add(path::CONFIG.into(), Znode { aversion: -1, ..built_in(acl) });
+        self.put(&path::CONFIG.into(), Znode { aversion: -1, ..built_in(acl) });
     }
 
-    fn add(&mut self, path: Path, znode: Znode) {
-        if let Some((parent, _)) = path::split(&path) {
-            let parent = PathKey::of(parent).expect("what a path is split into is a path");
-            let above = self.nodes.get_mut(&parent).expect("the caller found the parent");
-            above.znode.children += 1;
-        }
-        self.put(path, znode);
+    fn node_mut(&mut self, path: &str) -> Option<&mut Node> {
+        self.nodes.get_mut(PathKey::of(path)?)
     }
 
     /// Puts a znode that its parent counts already in its place.
-    fn put(&mut self, path: Path, znode: Znode) {
+    fn put(&mut self, path: &Path, znode: Znode) {
         match znode.owner() {
             Owner::Session(session) => {
                 self.ephemerals.insert((session, path.clone()), ());
@@ -357,19 +358,19 @@ impl DataTree {
             }
             Owner::Persistent => {}
         }
-        if let Some(subtree) = limited_by(&path) {
+        if let Some(subtree) = limited_by(path) {
             self.limited.insert(subtree.into(), ());
         }
-        let node = Node { prefix_crc: prefix_crc(&path, znode.data.as_deref()), znode };
-        self.digest = self.digest.wrapping_add(node.digest(&path));
-        self.data_size += size(&path, &node.znode);
-        self.nodes.insert(NodeKey::of(path), node);
+        let node = Node::new(path, znode);
+        self.digest = self.digest.wrapping_add(node.digest());
+        self.data_size += size(path, &node.znode);
+        self.nodes.insert(PathKey::of(path).expect("a znode may have this path"), node);
     }
 
     /// Takes a znode out of its place; gives the bytes of its data.
     fn take(&mut self, path: &str) -> usize {
         let key = PathKey::of(path).expect("a znode has this path");
-        let Some(node) = self.nodes.remove(&key) else { return 0 };
+        let Some(node) = self.nodes.remove(key) else { return 0 };
         match node.znode.owner() {
             Owner::Session(session) => {
                 self.ephemerals.remove(&EphemeralKey { session, path });
@@ -383,7 +384,7 @@ impl DataTree {
             self.limited.remove(subtree);
         }
         self.acls.release(node.znode.acl);
-        self.digest = self.digest.wrapping_sub(node.digest(path));
+        self.digest = self.digest.wrapping_sub(node.digest());
         self.data_size -= size(path, &node.znode);
         node.znode.data_len()
     }
@@ -397,7 +398,7 @@ impl PartialEq for DataTree {
                 && *a == Znode { acl: a.acl, ..b.clone() }
         };
         self.node_count() == other.node_count()
-            && self.walk().zip(other.walk()).all(|(a, b)| a.0 == b.0 && same(a.1, b.1))
+            && self.entries().zip(other.entries()).all(|(a, b)| a.0 == b.0 && same(a.1, b.1))
     }
 }
 
@@ -413,44 +414,6 @@ fn join(parent: &str, name: &str) -> Path {
 
 fn size(path: &str, znode: &Znode) -> u64 {
     (path::shown(path).len() + znode.data_len()) as u64
-}
-
-/// A znode with the CRC-32 of its path and data, from which its digest goes on. So a create
-/// reads the parent's stat only, however large the parent's data is.
-#[derive(Clone, Debug)]
-struct Node {
-    znode: Znode,
-    prefix_crc: u32,
-}
-
-impl Node {
-    /// What the znode adds to the tree's digest (version 2).
-    fn digest(&self, path: &str) -> u64 {
-        if path.starts_with("/zookeeper/") {
-            return 0;
-        }
-        let Znode { czxid, mzxid, pzxid, ctime, mtime, .. } = self.znode;
-        let mut stat = [0; 60];
-        let longs = [czxid.to_wire(), mzxid.to_wire(), pzxid.to_wire(), ctime.0, mtime.0];
-        for (at, long) in longs.into_iter().enumerate() {
-            stat[at * 8..][..8].copy_from_slice(&long.to_be_bytes());
-        }
-        let ints = [self.znode.version, self.znode.cversion, self.znode.aversion];
-        for (at, int) in ints.into_iter().enumerate() {
-            stat[40 + at * 4..][..4].copy_from_slice(&int.to_be_bytes());
-        }
-        stat[52..].copy_from_slice(&self.znode.ephemeral_owner.to_be_bytes());
-        let mut crc = crc32fast::Hasher::new_with_initial(self.prefix_crc);
-        crc.update(&stat);
-        u64::from(crc.finalize())
-    }
-}
-
-fn prefix_crc(path: &str, data: Option<&[u8]>) -> u32 {
-    let mut crc = crc32fast::Hasher::new();
-    crc.update(path.as_bytes());
-    crc.update(data.unwrap_or_default());
-    crc.finalize()
 }
 
 /// A session's path to search with.
@@ -479,7 +442,7 @@ mod tests {
         assert_eq!(tree.digest(), 0x51c6_d660);
         assert_eq!(tree.node_count(), 4);
         assert_eq!(tree.data_size(), 44);
-        let paths: Vec<&str> = tree.walk().map(|(path, _)| &**path).collect();
+        let paths: Vec<String> = tree.walk().map(|(path, _)| path.to_string()).collect();
         assert_eq!(paths, ["", "/zookeeper", "/zookeeper/config", "/zookeeper/quota"]);
         let root = tree.get("/").expect("the root").stat();
         assert_eq!((root.cversion, root.num_children), (-1, 1));

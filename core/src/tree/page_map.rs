@@ -18,7 +18,7 @@ const PAGE_MAX: usize = 64;
 /// A page with fewer entries is joined with a neighbour. A quarter, not a half, so that a page
 /// that was just split is not joined again by the next remove.
 const PAGE_MIN: usize = PAGE_MAX / 4;
-/// A leaf gets room for so many more entries at a time. Doubling would leave half of it empty.
+/// A leaf gets room for at most so many more entries at a time: doubling would leave half empty.
 const LEAF_GROWTH: usize = 8;
 
 /// What a map can be searched with: anything ordered like its keys.
@@ -210,7 +210,7 @@ impl<K: Clone, V: Clone> Page<K, V> {
                 Ok(at) => return (Some(mem::replace(&mut entries[at].1, value)), None),
                 Err(at) => {
                     if entries.len() == entries.capacity() {
-                        entries.reserve_exact(LEAF_GROWTH);
+                        entries.reserve_exact(LEAF_GROWTH.min(entries.len()));
                     }
                     entries.insert(at, (key, value));
                     at

@@ -24,8 +24,8 @@ pub fn is_valid(path: &str) -> bool {
         return true;
     }
     let Some(relative) = path.strip_prefix('/') else { return false };
-    relative.split('/').all(|name| !matches!(name, "" | "." | ".."))
-        && !path.chars().any(is_refused)
+    let mut names = relative.as_bytes().split(|byte| *byte == b'/');
+    names.all(|name| !matches!(name, b"" | b"." | b"..")) && !path.chars().any(is_refused)
 }
 
 /// True for the four built-in znodes, which cannot be deleted.
@@ -41,7 +41,8 @@ pub fn split(path: &str) -> Option<(&str, &str)> {
     if !path.starts_with('/') {
         return None;
     }
-    let (parent, name) = path.rsplit_once('/')?;
+    let slash = path.bytes().rposition(|byte| byte == b'/')?;
+    let (parent, name) = (&path[..slash], &path[slash + 1..]);
     (!name.is_empty() && !parent.ends_with('/')).then_some((parent, name))
 }
 

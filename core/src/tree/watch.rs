@@ -96,10 +96,11 @@ impl Watchers {
         found.map_or(Kinds::NONE, |at| self.as_slice()[at].1)
     }
 
-    /// Adds a watcher, or changes its kinds.
+    /// Adds a watcher, changes its kinds, or removes it with its last one.
     fn set(&mut self, conn: ConnId, kinds: Kinds) {
         let mut many = self.take();
         match many.binary_search_by_key(&conn, |(watcher, _)| *watcher) {
+            Ok(at) if kinds == Kinds::NONE => _ = many.remove(at),
             Ok(at) => many[at].1 = kinds,
             Err(at) => many.insert(at, (conn, kinds)),
         }
@@ -110,6 +111,7 @@ impl Watchers {
     fn lose(&mut self, kinds: Kinds) {
         let mut many = self.take();
         many.iter_mut().for_each(|(_, has)| *has = has.without(kinds));
+        many.retain(|(_, has)| *has != Kinds::NONE);
         self.put(many);
     }
 
@@ -120,8 +122,7 @@ impl Watchers {
         }
     }
 
-    fn put(&mut self, mut many: Vec<(ConnId, Kinds)>) {
-        many.retain(|(_, has)| *has != Kinds::NONE);
+    fn put(&mut self, many: Vec<(ConnId, Kinds)>) {
         *self = match many[..] {
             [one] => Watchers::One(one),
             _ => Watchers::Many(Box::new(many)),
@@ -201,6 +202,9 @@ impl WatchTable {
     /// znode's own, then its parent's, each in the order of connections. A connection hears of a
     /// change of a znode once, however many of its watches see it.
     pub fn fire(&mut self, change: &Change) -> Vec<Fired> {
+        if self.by_path.is_empty() {
+            return Vec::new();
+        }
         let (path, mut fired) = (&change.path, Vec::new());
         let (own, parent_is_told) = match change.kind {
             ChangeKind::Created => (EventType::NodeCreated, true),

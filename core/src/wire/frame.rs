@@ -5,7 +5,7 @@
 //! no more than its length. Not here: what frames mean.
 
 use alloc::vec::Vec;
-use bytes::Bytes;
+use bytes::{Buf, Bytes};
 use core::hash::{Hash, Hasher};
 
 /// Why a connection's bytes are no frames. The connection is useless from there on.
@@ -89,7 +89,8 @@ impl FrameBuffer {
             return Ok(None);
         }
         let mut frame = self.take(4 + frame_len);
-        Ok(Some(frame.split_off(4)))
+        frame.advance(4);
+        Ok(Some(frame))
     }
 }
 

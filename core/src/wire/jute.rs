@@ -7,7 +7,10 @@
 
 use alloc::sync::Arc;
 use alloc::vec::Vec;
-use bytes::Bytes;
+use bytes::{Buf, Bytes};
+
+use super::message::Message;
+use crate::limits::SHARED_MIN;
 
 /// Why bytes are not the record they should be. Offsets count from the record's first byte.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Hash, thiserror::Error)]
@@ -82,10 +85,9 @@ impl Reader {
     }
 
     /// All bytes that are left.
-    pub fn rest(&mut self) -> Bytes {
-        let rest = self.bytes.slice(self.offset..);
-        self.offset = self.bytes.len();
-        rest
+    pub fn rest(mut self) -> Bytes {
+        self.bytes.advance(self.offset);
+        self.bytes
     }
 
     /// One byte; as in Java, any but 0 is true.
@@ -207,18 +209,18 @@ impl Reader {
 /// Writes fields one after the other.
 #[derive(Clone, Debug, Default)]
 pub struct Writer {
-    out: Vec<u8>,
+    out: Message,
 }
 
 impl Writer {
     /// An empty one with room for `capacity` bytes.
     pub fn with_capacity(capacity: usize) -> Writer {
-        Writer { out: Vec::with_capacity(capacity) }
+        Writer { out: Message { own: Vec::with_capacity(capacity), shared: None } }
     }
 
     /// One byte, 0 or 1.
     pub fn boolean(&mut self, value: bool) {
-        self.out.push(u8::from(value));
+        self.out.own.push(u8::from(value));
     }
 
     /// A signed number in 4 bytes.
@@ -242,6 +244,22 @@ impl Writer {
         }
     }
 
+    /// A buffer that is not copied if it is the first large one.
+    pub fn shared_buffer(&mut self, value: Option<&Bytes>) {
+        match value {
+            Some(value) if value.len() >= SHARED_MIN && self.out.shared.is_none() => {
+                self.length(value.len());
+                self.out.shared = Some((self.out.own.len(), value.clone()));
+            }
+            _ => self.buffer(value.map(Bytes::as_ref)),
+        }
+    }
+
+    /// For how many bytes of such a buffer a writer needs room.
+    pub fn room_for(value: Option<&Bytes>) -> usize {
+        value.map(Bytes::len).filter(|len| *len < SHARED_MIN).unwrap_or(0)
+    }
+
     /// A text that is there.
     pub fn ustring(&mut self, value: &str) {
         self.buffer(Some(value.as_bytes()));
@@ -257,23 +275,36 @@ impl Writer {
 
     /// Bytes as they are, without a length.
     pub fn raw(&mut self, bytes: &[u8]) {
-        self.out.extend_from_slice(bytes);
+        self.out.own.extend_from_slice(bytes);
     }
 
     /// What was written.
     pub fn finish(self) -> Bytes {
-        Bytes::from(self.out)
+        self.out.into_bytes()
+    }
+
+    /// The same, to be sent.
+    pub fn into_message(self) -> Message {
+        self.out
     }
 
     /// What was written behind its length, as one frame.
     ///
     /// # Panics
     /// If the writer was not made by [`Writer::frame`].
-    pub fn finish_frame(mut self) -> Bytes {
-        let length = self.out.len().checked_sub(4).expect("a frame begins with its length");
+    pub fn finish_frame(self) -> Bytes {
+        self.into_frame().into_bytes()
+    }
+
+    /// The same, to be sent.
+    ///
+    /// # Panics
+    /// If the writer was not made by [`Writer::frame`].
+    pub fn into_frame(mut self) -> Message {
+        let length = self.out.size().checked_sub(4).expect("a frame begins with its length");
         let length = i32::try_from(length).expect("no frame is near 2 GiB long");
-        self.out[..4].copy_from_slice(&length.to_be_bytes());
-        self.finish()
+        self.out.own[..4].copy_from_slice(&length.to_be_bytes());
+        self.out
     }
 
     /// An empty frame with room for `capacity` bytes; ended by [`Writer::finish_frame`].

@@ -44,6 +44,7 @@ pub mod election;
 mod four_letter;
 pub mod frame;
 pub mod jute;
+pub mod message;
 pub mod quorum;
 pub mod quorum_auth;
 pub mod records;

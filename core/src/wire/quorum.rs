@@ -4,13 +4,13 @@
 //! body of a snapshot (see [`crate::storage::snapshot`]). Not here: which packet is due when.
 //! Source: `zookeeper.jute`, module `org.apache.zookeeper.server.quorum`; `Leader`, `Learner`.
 
-use alloc::vec;
 use alloc::vec::Vec;
 use bytes::Bytes;
 
 use super::frame::FrameBuffer;
 use super::jute::{JuteError, Reader, Writer};
-use crate::limits::{AUTH_IDS_MAX, JUTE_MAX_BUFFER_PEER, PIECE_MIN, QUORUM_PACKET_MAX};
+use super::message::Message;
+use crate::limits::{AUTH_IDS_MAX, JUTE_MAX_BUFFER_PEER, QUORUM_PACKET_MAX};
 use crate::txn::Id;
 use crate::types::{Epoch, ServerId, SessionId, Xid, Zxid};
 
@@ -139,26 +139,21 @@ impl QuorumPacket {
 
     /// Its bytes.
     pub fn encode(&self) -> Bytes {
-        let data_len = self.data.as_ref().map_or(0, Bytes::len);
-        let mut out = Writer::with_capacity(32 + data_len);
-        self.write_head(&mut out);
-        if let Some(data) = &self.data {
-            out.raw(data);
-        }
-        self.write_auth(&mut out);
-        out.finish()
+        self.to_message().into_bytes()
     }
 
-    /// Its bytes, in pieces if there is much data, which they then share instead of copying it.
-    pub fn encode_parts(&self) -> Vec<Bytes> {
-        let Some(data) = self.data.as_ref().filter(|data| data.len() >= PIECE_MIN) else {
-            return vec![self.encode()];
-        };
-        let mut head = Writer::with_capacity(16);
-        self.write_head(&mut head);
-        let mut tail = Writer::with_capacity(4);
-        self.write_auth(&mut tail);
-        vec![head.finish(), data.clone(), tail.finish()]
+    /// The same, to be sent.
+    pub fn to_message(&self) -> Message {
+        let ids: usize = self.auth.iter().flatten().map(Id::encoded_len).sum();
+        let mut out = Writer::with_capacity(20 + Writer::room_for(self.data.as_ref()) + ids);
+        out.int(self.kind.to_wire());
+        out.long(self.zxid.to_wire());
+        out.shared_buffer(self.data.as_ref());
+        match &self.auth {
+            Some(ids) => out.vector(ids, |out, id| id.write(out)),
+            None => out.int(-1),
+        }
+        out.into_message()
     }
 
     /// Takes the next packet off; `None` until all of it is there.
@@ -187,23 +182,6 @@ impl QuorumPacket {
             data: input.buffer()?,
             auth: input.vector(Id::LEN_MIN, Id::read)?,
         }))
-    }
-
-    /// All before the bytes of the data.
-    fn write_head(&self, out: &mut Writer) {
-        out.int(self.kind.to_wire());
-        out.long(self.zxid.to_wire());
-        match &self.data {
-            Some(data) => out.length(data.len()),
-            None => out.int(-1),
-        }
-    }
-
-    fn write_auth(&self, out: &mut Writer) {
-        match &self.auth {
-            Some(ids) => out.vector(ids, |out, id| id.write(out)),
-            None => out.int(-1),
-        }
     }
 }
 
@@ -489,16 +467,17 @@ mod tests {
     }
 
     #[test]
-    fn parts_share_much_data_and_copy_little() {
-        let parts_of = |data: &Bytes| {
+    fn messages_share_much_data_and_copy_little() {
+        let shared_of = |data: &Bytes| {
             let packet = QuorumPacket::new(PacketKind::Proposal, Zxid(1), Some(data.clone()));
-            let parts = packet.encode_parts();
-            assert_eq!(parts.concat(), packet.encode());
-            parts
+            let (message, mut buffer) = (packet.to_message(), FrameBuffer::default());
+            buffer.push(message.clone().into_bytes());
+            assert_eq!(QuorumPacket::decode(&mut buffer), Ok(Some(packet)));
+            message.parts().1.map(|shared| shared.as_ptr())
         };
-        let much = Bytes::from_static(&[7; PIECE_MIN]);
-        assert_eq!(parts_of(&much)[1].as_ptr(), much.as_ptr());
-        assert_eq!(parts_of(&much.slice(1..)).len(), 1);
+        let much = Bytes::from_static(&[7; crate::limits::SHARED_MIN]);
+        assert_eq!(shared_of(&much), Some(much.as_ptr()));
+        assert_eq!(shared_of(&much.slice(1..)), None);
     }
 
     #[test]

@@ -2,7 +2,6 @@
 //!
 //! Source: `zookeeper.jute`, module `org.apache.zookeeper.data`.
 
-use alloc::string::String;
 use alloc::vec::Vec;
 
 use super::jute::{JuteError, Reader, Writer};
@@ -99,8 +98,8 @@ impl Id {
     pub fn read(input: &mut Reader) -> Result<Id, JuteError> {
         // Both may be null: an identity without a scheme is one of no scheme, which access lists
         // refuse, and kazoo sends null for an empty name, as in its `CREATOR_ALL_ACL`.
-        let scheme = input.ustring()?.map(String::from).unwrap_or_default();
-        Ok(Id { scheme, id: input.ustring()?.map(String::from).unwrap_or_default() })
+        let scheme = input.ustring()?.unwrap_or_default().into();
+        Ok(Id { scheme, id: input.ustring()?.unwrap_or_default().into() })
     }
 }
 

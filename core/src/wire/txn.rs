@@ -48,7 +48,13 @@ pub enum TxnError {
 /// # Panics
 /// If a multi holds a part that none may hold.
 pub fn encode(header: &TxnHeader, txn: &Txn, digest: Option<u64>) -> Bytes {
-    let mut out = Writer::with_capacity(192);
+    let room = match txn {
+        Txn::SetData { path, data, .. } | Txn::Create(CreateTxn { path, data, .. }) => {
+            path.len() + data.as_ref().map_or(0, Bytes::len)
+        }
+        _ => 0,
+    };
+    let mut out = Writer::with_capacity(96 + room);
     out.long(header.session.0);
     out.int(header.cxid.0);
     out.long(header.zxid.to_wire());

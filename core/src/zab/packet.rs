@@ -18,9 +18,9 @@ impl Turn<'_> {
     pub(super) fn send(&mut self, conn: ConnId, to: ServerId, packet: &QuorumPacket) -> u64 {
         let (kind, zxid) = (packet.kind, packet.zxid);
         self.event(|| Event::PacketSent { to, kind, zxid });
-        let parts = packet.encode_parts();
-        let bytes = parts.iter().map(|part| part.len() as u64).sum();
-        self.push(Effect::Send { conn, parts });
+        let message = packet.to_message();
+        let bytes = message.size() as u64;
+        self.push(Effect::Send { conn, message });
         bytes
     }
 }

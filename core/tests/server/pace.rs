@@ -147,7 +147,7 @@ fn many_identities_make_no_endless_transaction() {
         assert_eq!(prove(&mut server, format!("{number}{}", "x".repeat(1000))), 0);
     }
     let Request::Create(one) = create("/a") else { unreachable!("it is a create") };
-    let mine = |perms| Acl { perms, id: Id { scheme: "auth".into(), id: String::new() } };
+    let mine = |perms| Acl { perms, id: Id { scheme: "auth".into(), id: "".into() } };
     let long = CreateRequest { acl: (1..1000).map(mine).collect(), ..one.clone() };
     let short = |number| CreateRequest {
         path: format!("/{number}").into(),

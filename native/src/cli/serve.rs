@@ -30,8 +30,8 @@ use crate::storage::{self, DataLock, Disk, LogThread, VERSION_FOLDER};
 const INITIALIZE: &str = "initialize";
 /// The system's randomness.
 const RANDOMNESS: &str = "/dev/urandom";
-/// Threads that wait for sockets; the work itself is the core thread's.
-const SOCKET_THREADS: usize = 2;
+/// Threads for callers' handshakes and for HTTP, which would hold up the core thread.
+const SIDE_THREADS: usize = 2;
 
 /// Runs until a signal comes, or the server cannot go on.
 ///
@@ -44,7 +44,8 @@ pub fn serve(args: &ServeArgs) -> Result<(), Failure> {
     for warning in &config.warnings {
         warn!("{warning}");
     }
-    let network = Network::load(&config, descriptors::raise_limit());
+    let runtime = runtime()?;
+    let network = Network::load(&config, descriptors::raise_limit(), runtime.handle().clone());
     let network = network.map_err(|error| config_file::refused(&args.config, error))?;
     let (data_dir, log_dir) = (Path::new(&config.data_dir), Path::new(&config.data_log_dir));
     if !config.creates_dirs {
@@ -81,16 +82,14 @@ pub fn serve(args: &ServeArgs) -> Result<(), Failure> {
         storage::purge_every(interval, disk.another(), config.purging.keep);
     }
     let log = LogThread::start(disk, files, files_config, inbox.clone(), Arc::clone(&counters));
-    let runtime = runtime()?;
     stop_on_signal(&runtime, inbox.clone())?;
     if args.exit_with_parent {
         stop_with_parent(inbox.clone());
     }
     runtime.spawn(local::serve(data_dir.to_owned(), inbox.clone()));
     runtime.block_on(ports::open(&config.monitoring, &inbox));
-    let handle = runtime.handle().clone();
     let config = Arc::new(config);
-    let driver = Driver::new(endpoint, config, network, counters, handle, (inbox, events), log);
+    let driver = Driver::new(endpoint, config, network, counters, (inbox, events), log);
     let driver = if args.announce { driver.announcing() } else { driver };
     let driver = driver.auditing(audit);
     let core_thread = thread::Builder::new().name("core".into()).spawn(move || driver.run());
@@ -151,7 +150,7 @@ fn lock_both(
 
 fn runtime() -> Result<Runtime, Failure> {
     let mut builder = Builder::new_multi_thread();
-    builder.worker_threads(SOCKET_THREADS).thread_name("socket").enable_all();
+    builder.worker_threads(SIDE_THREADS).thread_name("side").enable_all();
     builder.build().map_err(Failure::general)
 }
 

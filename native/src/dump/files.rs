@@ -115,8 +115,8 @@ pub fn content(state: &zablab_core::tree::Database, sheet: &mut Sheet) -> Result
         )?;
     }
     for (path, znode) in state.tree.walk() {
-        let json = || Value::Object(znode_json(path, znode, state));
-        sheet.put(|| znode_text(path, znode, state), json)?;
+        let json = || Value::Object(znode_json(&path, znode, state));
+        sheet.put(|| znode_text(&path, znode, state), json)?;
     }
     Ok(())
 }

@@ -8,7 +8,7 @@ use std::time::Duration;
 use socket2::SockRef;
 use tokio::net::TcpStream;
 use tokio::task::JoinSet;
-use tokio::time::timeout;
+use tokio::time::{sleep, timeout};
 use tracing::{debug, warn};
 use zablab_core::config::{HostPort, Login};
 use zablab_core::limits::ELECTION_CONNECT_MS;
@@ -18,6 +18,10 @@ use zablab_core::wire::election::InitialMessage;
 
 use super::{Connector, HANDSHAKE_FOR, Stream, resolve, sasl};
 use crate::inbox::{Event, Inbox};
+
+/// Leader and followers end an election at the same moment, so a call often comes just before the
+/// port is open. It is repeated after these pauses, in ms, before the core hears of the refusal.
+const QUORUM_PAUSES_MS: [u64; 4] = [1, 2, 4, 8];
 
 /// A call that is to be made.
 #[derive(Debug)]
@@ -79,12 +83,24 @@ impl Call {
 }
 
 async fn ring(addr: HostPort, port: PortKind) -> Option<Answer> {
-    let opened = timeout(Duration::from_millis(ELECTION_CONNECT_MS), open(&addr)).await;
+    let opened = timeout(Duration::from_millis(ELECTION_CONNECT_MS), open_soon(&addr, port)).await;
     match opened.unwrap_or_else(|elapsed| Err(elapsed.into())) {
         Ok((socket, remote)) => Some((addr, socket, remote)),
         Err(error) => {
             debug!("cannot connect to {addr} ({port:?} port): {error}");
             None
+        }
+    }
+}
+
+async fn open_soon(addr: &HostPort, port: PortKind) -> io::Result<(TcpStream, SocketAddr)> {
+    let mut pauses = QUORUM_PAUSES_MS.into_iter().filter(|_| port == PortKind::Quorum);
+    loop {
+        match (open(addr).await, pauses.next()) {
+            (Err(error), Some(ms)) if error.kind() == io::ErrorKind::ConnectionRefused => {
+                sleep(Duration::from_millis(ms)).await;
+            }
+            (opened, _) => return opened,
         }
     }
 }

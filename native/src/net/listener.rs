@@ -8,6 +8,7 @@ use std::time::Duration;
 
 use socket2::{Domain, Protocol, SockRef, Socket, Type};
 use tokio::net::{TcpListener, TcpStream};
+use tokio::runtime::Handle;
 use tokio::sync::Semaphore;
 use tokio::task::JoinSet;
 use tokio::time::{Instant, sleep};
@@ -39,6 +40,8 @@ pub struct Listener {
     pub(super) callers: Arc<Callers>,
     /// The number of the next connection that is let in.
     pub(super) names: Arc<AtomicU64>,
+    /// Where callers shake hands.
+    pub(super) handshakes: Handle,
 }
 
 impl Listener {
@@ -131,7 +134,7 @@ impl Listener {
             return to.tell(self.up(Stream::from(socket).at(place), remote));
         }
         let (listener, inbox) = (Arc::clone(self), to.clone());
-        tokio::spawn(async move {
+        self.handshakes.spawn(async move {
             let let_in = tokio::select! {
                 biased;
                 let_in = listener.shake_hands(socket, remote) => let_in,

@@ -1,18 +1,21 @@
 //! Sockets: ports that accept, connections that are opened, and what flows on them.
 //!
 //! No protocol here. Bytes go to the core as they come, cut anywhere; what the core sends is
-//! already framed. Tasks of the tokio runtime wait for sockets; the core thread writes to a socket
-//! itself as long as the system takes the bytes without waiting, which saves a hop to a task.
+//! already framed. A connection's tasks run on the core thread, which also writes to the socket
+//! itself as long as the system takes the bytes without waiting.
 
 mod callers;
 mod connection;
 mod dial;
 mod listener;
 mod network;
+mod outbox;
+mod reader;
 mod sasl;
 mod stream;
 mod subject;
 mod tls;
+mod writer;
 
 pub use callers::{Callers, Place};
 pub use connection::{Around, Connection, Flushed};

@@ -5,6 +5,7 @@ use std::sync::Arc;
 use std::sync::atomic::AtomicU64;
 use std::time::Duration;
 
+use tokio::runtime::Handle;
 use tokio::sync::Semaphore;
 use zablab_core::config::{
     BIND_RETRY_S, HostPort, LISTEN_BACKLOG, Membership, PlainPort, QuorumAuth, ServerConfig,
@@ -29,6 +30,7 @@ pub struct Network {
     auth: Option<Arc<QuorumAuth>>,
     callers: Arc<Callers>,
     names: Arc<AtomicU64>,
+    handshakes: Handle,
 }
 
 impl Network {
@@ -36,7 +38,11 @@ impl Network {
     ///
     /// # Errors
     /// One line that names the file, or the key.
-    pub fn load(config: &ServerConfig, descriptors: usize) -> Result<Network, String> {
+    pub fn load(
+        config: &ServerConfig,
+        descriptors: usize,
+        handshakes: Handle,
+    ) -> Result<Network, String> {
         let acceptor = |context| Acceptor::load(context).map(Arc::new);
         let client_tls = match &config.tls {
             Some(tls) => Some((tls.clone(), acceptor(&tls.context)?)),
@@ -57,6 +63,7 @@ impl Network {
             auth: config.quorum_auth.clone().map(Arc::new),
             callers: Callers::new(descriptors),
             names: Arc::new(AtomicU64::new(1)),
+            handshakes,
         })
     }
 
@@ -105,6 +112,7 @@ impl Network {
             auth: None,
             callers: Arc::clone(&self.callers),
             names: Arc::clone(&self.names),
+            handshakes: self.handshakes.clone(),
         }
     }
 
@@ -130,6 +138,7 @@ impl Network {
             auth: self.auth.clone(),
             callers: Arc::clone(&self.callers),
             names: Arc::clone(&self.names),
+            handshakes: self.handshakes.clone(),
         }
     }
 }

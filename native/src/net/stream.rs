@@ -13,12 +13,13 @@ use bytes::{Buf, Bytes, BytesMut};
 use rustls::Connection as Session;
 use rustls::pki_types::CertificateDer;
 use socket2::SockRef;
+use tokio::io::Interest;
 use tokio::net::TcpStream;
 
 use super::Place;
 
-/// Pieces that one system call takes; Linux takes 1024 at most.
-const PIECES_MAX: usize = 256;
+/// Pieces that one system call takes at most.
+const PIECES_MAX: usize = 1024;
 const HANGS_UP: &str = "it hangs up during the handshake of TLS";
 
 /// A connection's two streams of bytes.
@@ -121,6 +122,16 @@ impl Stream {
         self.tls.is_some()
     }
 
+    /// The last read left room in its buffer, so one more would find nothing. Only on the thread
+    /// that watches the socket: else news that came since that read could be forgotten.
+    pub fn expect_no_more(&self) {
+        if self.tls.is_none() {
+            let _ = self
+                .socket
+                .try_io::<()>(Interest::READABLE, || Err(io::ErrorKind::WouldBlock.into()));
+        }
+    }
+
     /// Waits until a read is worth trying.
     ///
     /// # Errors
@@ -220,6 +231,8 @@ impl Stream {
                 Ok(0) => return Ok(()),
                 read => is_done(read)?,
             }
+            // A socket that is always ready would keep the thread for itself.
+            tokio::task::coop::consume_budget().await;
         }
     }
 
@@ -229,8 +242,7 @@ impl Stream {
     /// `WouldBlock` if none of it goes; else the socket's.
     pub fn try_write(&self, pieces: &mut VecDeque<Bytes>) -> io::Result<u64> {
         let Some(mut session) = self.session() else {
-            let (slices, count) = slices(pieces);
-            let written = self.socket.try_write_vectored(&slices[..count])?;
+            let written = self.socket.try_write_vectored(&slices(pieces))?;
             return taken_out(pieces, written);
         };
         let mut taken = 0;
@@ -244,8 +256,7 @@ impl Stream {
             if pieces.is_empty() {
                 return Ok(taken);
             }
-            let (slices, count) = slices(pieces);
-            let written = session.writer().write_vectored(&slices[..count])?;
+            let written = session.writer().write_vectored(&slices(pieces))?;
             taken += taken_out(pieces, written)?;
         }
     }
@@ -329,15 +340,9 @@ fn flush(session: &mut Session, mut stream: &Stream) -> io::Result<()> {
     Ok(())
 }
 
-/// The first pieces of the queue, and how many they are.
-fn slices(pieces: &VecDeque<Bytes>) -> ([IoSlice<'_>; PIECES_MAX], usize) {
-    let mut slices = [IoSlice::new(&[]); PIECES_MAX];
-    let mut count = 0;
-    for (slice, piece) in slices.iter_mut().zip(pieces) {
-        *slice = IoSlice::new(piece);
-        count += 1;
-    }
-    (slices, count)
+/// The first pieces of the queue.
+fn slices(pieces: &VecDeque<Bytes>) -> Vec<IoSlice<'_>> {
+    pieces.iter().take(PIECES_MAX).map(|piece| IoSlice::new(piece)).collect()
 }
 
 fn taken_out(pieces: &mut VecDeque<Bytes>, written: usize) -> io::Result<u64> {

@@ -228,7 +228,7 @@ pub fn data_json(data: Option<&[u8]>) -> (Value, &'static str) {
 pub fn acl_json(list: &[Acl]) -> Value {
     let entry = |acl: &Acl| {
         let (scheme, id) = (&acl.id.scheme, &acl.id.id);
-        json!({ "scheme": scheme, "id": id, "perms": letters(acl) })
+        json!({ "scheme": scheme.as_str(), "id": id.as_str(), "perms": letters(acl) })
     };
     list.iter().map(entry).collect()
 }

@@ -18,10 +18,6 @@ use super::{SYNC_WARN, create_like};
 pub const VERSION_FOLDER: &str = "version-2";
 /// The file in `dataDir` for [`Disk::keep_apart`].
 const FILES_LOCK: &str = "zablab.files.lock";
-/// A write of at least this many bytes goes out as it is; smaller ones are joined first.
-const JOIN_BELOW: usize = 64 * 1024;
-/// Joined writes go out when they reach this many bytes.
-const JOINED_MAX: usize = 1024 * 1024;
 
 /// An operation of the file system failed.
 #[derive(Debug, thiserror::Error)]
@@ -45,15 +41,6 @@ pub struct Disk {
     open: Option<(FileId, File)>,
     /// A packed file that is being written, from its creation to its sync.
     packer: Option<(FileId, Packer)>,
-    joined: Joined,
-}
-
-/// Writes that follow each other in one file, not yet made.
-#[derive(Debug, Default)]
-struct Joined {
-    file: Option<FileId>,
-    offset: u64,
-    bytes: Vec<u8>,
 }
 
 impl Disk {
@@ -84,7 +71,6 @@ impl Disk {
             config: self.config.clone(),
             open: None,
             packer: None,
-            joined: Joined::default(),
         }
     }
 
@@ -105,22 +91,12 @@ impl Disk {
         Ok(files)
     }
 
-    /// Runs the operations, each to its end before the next; writes that follow each other in a
-    /// file are made at once.
+    /// Runs the operations, each to its end before the next.
     ///
     /// # Errors
     /// The first operation that failed; those after it were not tried.
     pub fn run(&mut self, ops: impl IntoIterator<Item = FileOp>) -> Result<(), DiskError> {
-        for op in ops {
-            match op {
-                FileOp::WriteAt(file, offset, bytes) => self.join(file, offset, &bytes)?,
-                other => {
-                    self.write_joined()?;
-                    self.run_one(other)?;
-                }
-            }
-        }
-        self.write_joined()
+        ops.into_iter().try_for_each(|op| self.run_one(op))
     }
 
     /// The same without a look at whether they are there.
@@ -131,34 +107,7 @@ impl Disk {
             config: data_dir.join(STATIC_FILE),
             open: None,
             packer: None,
-            joined: Joined::default(),
         }
-    }
-
-    fn join(&mut self, file: FileId, offset: u64, bytes: &[u8]) -> Result<(), DiskError> {
-        let joined = &self.joined;
-        let end = joined.offset + joined.bytes.len() as u64;
-        let follows = joined.file.as_ref() == Some(&file) && end == offset;
-        let large = bytes.len() >= JOIN_BELOW;
-        if !follows || large || joined.bytes.len() >= JOINED_MAX {
-            self.write_joined()?;
-            self.joined.offset = offset;
-        }
-        if large {
-            return self.write(&file, offset, bytes);
-        }
-        self.joined.file = Some(file);
-        self.joined.bytes.extend_from_slice(bytes);
-        Ok(())
-    }
-
-    fn write_joined(&mut self) -> Result<(), DiskError> {
-        let Some(file) = self.joined.file.take() else { return Ok(()) };
-        let mut bytes = std::mem::take(&mut self.joined.bytes);
-        let written = self.write(&file, self.joined.offset, &bytes);
-        bytes.clear();
-        self.joined.bytes = bytes;
-        written
     }
 
     fn write(&mut self, file: &FileId, offset: u64, bytes: &[u8]) -> Result<(), DiskError> {
@@ -197,16 +146,10 @@ impl Disk {
             FileOp::Sync(file) => {
                 let path = self.path(&file);
                 if let Some((_, packer)) = self.packer.take_if(|(id, _)| *id == file) {
-                    let written = packer.finish().map_err(failed("write", path.clone()))?;
+                    let written = packer.finish().map_err(failed("write", path))?;
                     self.open = Some((file.clone(), written));
                 }
-                let began = Instant::now();
-                self.open(&file)?.sync_data().map_err(failed("sync", path))?;
-                let took = began.elapsed();
-                if took > SYNC_WARN {
-                    warn!("syncing {file} took {} ms", took.as_millis());
-                }
-                Ok(())
+                self.sync_so_far(&file)
             }
             FileOp::Rename(file, name) => {
                 self.open = None;
@@ -228,6 +171,17 @@ impl Disk {
                 File::open(&path).and_then(|dir| dir.sync_all()).map_err(failed("sync", path))
             }
         }
+    }
+
+    /// Makes durable what the system has of a file; unlike [`FileOp::Sync`] it ends no packed one.
+    pub(super) fn sync_so_far(&mut self, file: &FileId) -> Result<(), DiskError> {
+        let (path, began) = (self.path(file), Instant::now());
+        self.open(file)?.sync_data().map_err(failed("sync", path))?;
+        let took = began.elapsed();
+        if took > SYNC_WARN {
+            warn!("syncing {file} took {} ms", took.as_millis());
+        }
+        Ok(())
     }
 
     /// The file, for writing; it is kept open for the next operation.
@@ -327,7 +281,7 @@ mod tests {
     fn operations_do_what_they_say() {
         let dir = TempDir::new();
         let mut disk = disk(&dir);
-        let large = Bytes::from(vec![b'x'; JOIN_BELOW]);
+        let large = Bytes::from(vec![b'x'; 64 << 10]);
         let write = |offset, bytes: &Bytes| FileOp::WriteAt(log("log.1"), offset, bytes.clone());
         let small = Bytes::from_static(b"abc");
         let ops = [
@@ -361,7 +315,7 @@ mod tests {
     fn a_packed_file_reads_as_what_was_written() {
         let dir = TempDir::new();
         let mut disk = disk(&dir);
-        let large = Bytes::from(vec![b'x'; 2 * JOIN_BELOW]);
+        let large = Bytes::from(vec![b'x'; 128 << 10]);
         for suffix in ["gz", "snappy"] {
             let snapshot = |name: &str| FileId {
                 folder: Folder::Data,
@@ -383,6 +337,21 @@ mod tests {
             assert_eq!(rest, large[2..]);
             assert_eq!(reader.read(&snapshot(""), 0, 1), Ok(Bytes::from_static(b"a")));
         }
+    }
+
+    #[test]
+    fn holes_read_as_zeros_and_hide_nothing() {
+        let dir = TempDir::new();
+        let (mut disk, file) = (disk(&dir), log("log.1"));
+        let ops = [
+            FileOp::Create(file.clone()),
+            FileOp::SetLen(file.clone(), 16 << 20),
+            FileOp::WriteAt(file.clone(), 4 << 20, Bytes::from_static(b"x")),
+        ];
+        disk.run(ops).expect("all of it can be done");
+        let mut reader = disk.reader();
+        assert_eq!(reader.read(&file, (4 << 20) - 1, 3), Ok(Bytes::from_static(b"\0x\0")));
+        assert_eq!(reader.read(&file, (16 << 20) - 2, 9), Ok(Bytes::from_static(b"\0\0")));
     }
 
     #[test]

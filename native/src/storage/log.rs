@@ -11,10 +11,11 @@ use std::sync::mpsc::{self, Receiver, Sender};
 use std::thread::{self, JoinHandle};
 use std::time::Instant;
 
+use bytes::Bytes;
 use tracing::warn;
 use zablab_core::config::FilesConfig;
 use zablab_core::process::Input;
-use zablab_core::storage::{FileId, FileOp, Files, Write, install_ops};
+use zablab_core::storage::{FileId, Files, Write, install_ops};
 use zablab_core::types::{Ticket, Zxid};
 
 use super::snapshot::SnapshotThread;
@@ -25,9 +26,11 @@ use crate::inbox::{Event, Inbox};
 /// Writes that share one sync at most, so that an answer is never far away (Java's
 /// `zookeeper.maxBatchSize`).
 const BATCH_MAX: usize = 1000;
-/// For the same reason, and because a batch is in memory twice: no more writes join one that has so
-/// many bytes.
+/// For the same reason no more writes join a batch that has so many bytes.
 const BATCH_BYTES_MAX: usize = 16 << 20;
+/// Records are handed to the system once they have so many bytes, while the processor's cache still
+/// has them.
+const WRITE_LEN: usize = 128 << 10;
 
 /// The core thread's end.
 #[derive(Debug)]
@@ -106,6 +109,10 @@ struct Failed {
     error: String,
 }
 
+fn failed<E: ToString>(ticket: Ticket) -> impl FnOnce(E) -> Failed {
+    move |error| Failed { ticket, error: error.to_string() }
+}
+
 impl Log {
     fn run(mut self) {
         if let Err(Failed { ticket, error }) = self.work() {
@@ -153,47 +160,54 @@ impl Log {
 
     /// This write and those queued behind it: one sync, one answer.
     fn write_batch(&mut self, ticket: Ticket, write: Write) -> Result<(), Failed> {
-        let mut ops = Vec::new();
         let mut next = Some((ticket, write));
         let mut through = ticket;
-        let (mut count, mut bytes) = (0, 0);
-        while let Some((ticket, write)) = next {
-            through = ticket;
+        let mut records = Vec::new();
+        let (mut count, mut bytes, mut written) = (0, 0, 0);
+        while let Some((own, write)) = next {
+            through = own;
             count += 1;
-            if let Write::Append { record, .. } = &write {
+            if let Write::Append { zxid, record } = write {
                 bytes += record.len();
+                records.push((zxid, record));
+            } else {
+                self.append(ticket, &mut records)?;
+                self.write(own, &write)?;
             }
-            self.plan(ticket, &write, &mut ops)?;
+            if bytes >= written + WRITE_LEN {
+                self.append(ticket, &mut records)?;
+                written = bytes;
+            }
             let has_room = count < BATCH_MAX && bytes < BATCH_BYTES_MAX;
             next = if has_room { self.next_write() } else { None };
         }
-        let failed = |error: DiskError| Failed { ticket, error: error.to_string() };
-        self.disk.run(ops.drain(..)).map_err(failed)?;
+        self.append(ticket, &mut records)?;
+        let mut ops = Vec::new();
         self.files.sync(&mut ops);
         let began = Instant::now();
-        self.disk.run(ops).map_err(failed)?;
+        self.disk.run(ops).map_err(failed(ticket))?;
         self.apart = None;
         self.counters.fsync.add(began.elapsed());
         self.inbox.tell(Event::Input(Input::Persisted { through }));
         Ok(())
     }
 
-    fn plan(&mut self, ticket: Ticket, write: &Write, ops: &mut Vec<FileOp>) -> Result<(), Failed> {
-        let failed = |error: DiskError| Failed { ticket, error: error.to_string() };
-        match write {
-            // These two read files or take them away, so everything before them must be done.
-            Write::Truncate { .. } | Write::InstallSnapshot { .. } => {
-                self.disk.run(ops.drain(..)).map_err(failed)?;
-                self.wait_for_snapshots();
-                self.see_what_was_purged().map_err(failed)?;
-            }
-            Write::SetNextConfig(_) | Write::SetConfig(_) => {
-                self.disk.run(ops.drain(..)).map_err(failed)?;
-            }
-            Write::Append { .. } | Write::SetAcceptedEpoch(_) | Write::SetCurrentEpoch(..) => {}
+    /// Takes the records out, and writes them to the log.
+    fn append(&mut self, ticket: Ticket, records: &mut Vec<(Zxid, Bytes)>) -> Result<(), Failed> {
+        let mut ops = Vec::new();
+        self.files.append(records, &mut ops).map_err(failed(ticket))?;
+        records.clear();
+        self.disk.run(ops).map_err(failed(ticket))
+    }
+
+    fn write(&mut self, ticket: Ticket, write: &Write) -> Result<(), Failed> {
+        // These two take files away.
+        if let Write::Truncate { .. } | Write::InstallSnapshot { .. } = write {
+            self.wait_for_snapshots();
+            self.see_what_was_purged().map_err(failed(ticket))?;
         }
         if let Write::InstallSnapshot { state } = write {
-            self.disk.run(install_ops(state, self.config.packing)).map_err(failed)?;
+            self.disk.run(install_ops(state, self.config.packing)).map_err(failed(ticket))?;
         }
         if let Write::Truncate { after } = write
             && !self.files.reaches_back_to(*after)
@@ -203,8 +217,10 @@ impl Log {
         }
         let mut reader = self.disk.reader();
         let mut read = |file: &FileId, at, len| reader.read(file, at, len);
-        let planned = self.files.plan(write, &mut read, ops);
-        planned.map_err(|error| Failed { ticket, error: error.to_string() })
+        let mut ops = Vec::new();
+        self.files.plan(write, &mut read, &mut ops).map_err(failed(ticket))?;
+        drop(reader);
+        self.disk.run(ops).map_err(failed(ticket))
     }
 
     /// Notes which old files have gone, and sees to it that for now no others go.
@@ -219,8 +235,7 @@ impl Log {
     fn reload(&mut self, ticket: Ticket) -> Result<(), Failed> {
         self.wait_for_snapshots();
         let began = Instant::now();
-        let recovery = open(&mut self.disk, self.config)
-            .map_err(|error| Failed { ticket, error: error.to_string() })?;
+        let recovery = open(&mut self.disk, self.config).map_err(failed(ticket))?;
         self.counters.db_init.add(began.elapsed());
         self.files = recovery.files;
         let recovered = recovery.recovered;
@@ -287,9 +302,9 @@ mod tests {
         Job::Write { ticket: Ticket(n), write: Write::Append { zxid, record } }
     }
 
-    fn next_input(events: &Events) -> Input {
+    async fn next_input(events: &mut Events) -> Input {
         let mut batch = Vec::new();
-        events.wait(None, &mut batch);
+        events.wait(&mut batch).await;
         assert_eq!(batch.len(), 1, "{batch:?}");
         match batch.pop() {
             Some(Event::Input(input)) => input,
@@ -297,13 +312,13 @@ mod tests {
         }
     }
 
-    #[test]
-    fn a_batch_is_answered_once_and_is_there_after_a_restart() {
+    #[tokio::test]
+    async fn a_batch_is_answered_once_and_is_there_after_a_restart() {
         let dir = TempDir::new();
-        let (log, events, _) = start(&dir);
+        let (log, mut events, _) = start(&dir);
         log.queue((1..=2500).map(append).collect());
         for through in [1000, 2000, 2500] {
-            match next_input(&events) {
+            match next_input(&mut events).await {
                 Input::Persisted { through: Ticket(have) } => assert_eq!(have, through),
                 other => panic!("{other:?}"),
             }
@@ -315,15 +330,15 @@ mod tests {
         log.finish();
     }
 
-    #[test]
-    fn a_reload_comes_after_all_writes_before_it() {
+    #[tokio::test]
+    async fn a_reload_comes_after_all_writes_before_it() {
         let dir = TempDir::new();
-        let (log, events, _) = start(&dir);
+        let (log, mut events, _) = start(&dir);
         let accept = Write::SetAcceptedEpoch(Epoch(3));
         let accept = Job::Write { ticket: Ticket(2), write: accept };
         log.queue(vec![append(1), accept, Job::Reload { ticket: Ticket(3) }]);
-        assert!(matches!(next_input(&events), Input::Persisted { through: Ticket(2) }));
-        match next_input(&events) {
+        assert!(matches!(next_input(&mut events).await, Input::Persisted { through: Ticket(2) }));
+        match next_input(&mut events).await {
             Input::Reloaded { ticket: Ticket(3), recovered } => {
                 assert_eq!(recovered.database.last_zxid, Zxid(1));
                 assert_eq!(recovered.epochs.accepted, Epoch(3));
@@ -333,17 +348,17 @@ mod tests {
         log.finish();
     }
 
-    #[test]
-    fn a_snapshot_is_taken_beside_the_log_and_a_cut_waits_for_it() {
+    #[tokio::test]
+    async fn a_snapshot_is_taken_beside_the_log_and_a_cut_waits_for_it() {
         let dir = TempDir::new();
-        let (log, events, mut state) = start(&dir);
+        let (log, mut events, mut state) = start(&dir);
         state.last_zxid = Zxid(1);
         let cut = Write::Truncate { after: Zxid(1) };
         log.queue(vec![append(1), Job::Snapshot { state }, append(2)]);
         log.queue(vec![Job::Write { ticket: Ticket(3), write: cut }]);
         let mut snapshot_done = false;
         loop {
-            match next_input(&events) {
+            match next_input(&mut events).await {
                 Input::SnapshotDone { zxid: Zxid(1) } => snapshot_done = true,
                 Input::Persisted { through: Ticket(3) } => break,
                 Input::Persisted { .. } => {}
@@ -357,14 +372,14 @@ mod tests {
         log.finish();
     }
 
-    #[test]
-    fn a_failure_is_the_last_answer() {
+    #[tokio::test]
+    async fn a_failure_is_the_last_answer() {
         let dir = TempDir::new();
-        let (log, events, _) = start(&dir);
+        let (log, mut events, _) = start(&dir);
         std::fs::remove_dir_all(dir.path().join("version-2")).expect("it is there");
         log.queue(vec![append(1), append(2)]);
         log.queue(vec![append(3)]);
-        match next_input(&events) {
+        match next_input(&mut events).await {
             Input::PersistFailed { ticket: Ticket(1), error } => {
                 assert!(error.starts_with("cannot create "), "{error}");
             }
@@ -372,7 +387,7 @@ mod tests {
         }
         log.finish();
         let mut batch = Vec::new();
-        events.wait(None, &mut batch);
+        events.wait(&mut batch).await;
         assert!(matches!(batch[..], [Event::Stop]), "{batch:?}");
     }
 }

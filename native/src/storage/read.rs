@@ -66,8 +66,10 @@ impl Reader<'_> {
             Source::Plain(opened) => {
                 let left = opened.metadata()?.len().saturating_sub(at);
                 part.resize(usize::try_from(left).map_or(len, |left| left.min(len)), 0);
-                let read = read_at(opened, &mut part, at)?;
-                part.truncate(read);
+                if !is_hole_from(opened, at) {
+                    let read = read_at(opened, &mut part, at)?;
+                    part.truncate(read);
+                }
             }
             Source::Packed(stream, taken) => {
                 io::copy(&mut stream.take(at - *taken), &mut io::sink())?;
@@ -77,6 +79,18 @@ impl Reader<'_> {
         }
         Ok(Bytes::from(part))
     }
+}
+
+/// Whether nothing was ever written from there on, as in the preallocated end of a log. To read
+/// those zeros would take most of the time of a start.
+#[cfg(target_os = "linux")]
+fn is_hole_from(file: &File, at: u64) -> bool {
+    rustix::fs::seek(file, rustix::fs::SeekFrom::Data(at)) == Err(rustix::io::Errno::NXIO)
+}
+
+#[cfg(not(target_os = "linux"))]
+fn is_hole_from(_: &File, _: u64) -> bool {
+    false
 }
 
 /// Fills the buffer as far as the file reaches.

@@ -10,11 +10,15 @@ use std::time::Instant;
 
 use tracing::{info, warn};
 use zablab_core::config::Packing;
-use zablab_core::storage::snapshot_ops;
+use zablab_core::storage::{FileOp, snapshot_ops};
 use zablab_core::tree::Database;
 
-use super::{Disk, Job};
+use super::{Disk, DiskError, Job};
 use crate::admin::Counters;
+
+/// A snapshot is synced in parts of this size: a sync of the log may have to wait for all that the
+/// disk was given before.
+const UNSYNCED_MAX: usize = 512 << 10;
 
 /// The log thread's end.
 #[derive(Debug)]
@@ -35,8 +39,7 @@ impl SnapshotThread {
             for state in queue {
                 let zxid = state.last_zxid;
                 let began = Instant::now();
-                let result =
-                    disk.run(snapshot_ops(&state, packing)).map_err(|error| error.to_string());
+                let result = write(&mut disk, &state, packing).map_err(|error| error.to_string());
                 match &result {
                     Ok(()) => {
                         counters.snapshot.add(began.elapsed());
@@ -58,5 +61,50 @@ impl SnapshotThread {
     /// Queues a state to be written.
     pub fn queue(&self, state: Database) {
         let _ = self.states.send(state);
+    }
+}
+
+fn write(disk: &mut Disk, state: &Database, packing: Option<Packing>) -> Result<(), DiskError> {
+    let mut unsynced = 0;
+    for op in snapshot_ops(state, packing) {
+        if let FileOp::WriteAt(file, _, piece) = &op {
+            if unsynced >= UNSYNCED_MAX {
+                disk.sync_so_far(file)?;
+                unsynced = 0;
+            }
+            unsynced += piece.len();
+        }
+        disk.run([op])?;
+    }
+    Ok(())
+}
+
+#[cfg(test)]
+mod tests {
+    use zablab_core::storage::snapshot::decode_file;
+    use zablab_core::storage::{FileId, Folder};
+    use zablab_core::tree::{AclKey, Znode};
+    use zablab_core::types::{WallMs, Zxid};
+
+    use super::*;
+    use crate::testing::TempDir;
+
+    #[test]
+    fn a_snapshot_that_is_synced_in_parts_is_whole() {
+        let mut state = Database::genesis();
+        for path in ["/a", "/b", "/c"] {
+            let data = Some(vec![7; UNSYNCED_MAX].into());
+            let znode = Znode::new(data, AclKey::OPEN, Zxid::ZERO, WallMs(0), 0);
+            state.tree.insert_loaded(path.into(), znode).expect("the root is there");
+        }
+        let dir = TempDir::new();
+        let mut disk = Disk::new(dir.path(), dir.path()).expect("the folder takes files");
+        for name in ["snapshot.0", "snapshot.0.gz", "snapshot.0.snappy"] {
+            write(&mut disk, &state, Packing::of(name)).expect("there is room");
+            let (file, mut reader) =
+                (FileId { folder: Folder::Data, name: name.into() }, disk.reader());
+            let read = decode_file(|at, len| reader.read(&file, at, len)).expect("it is whole");
+            assert!(read.state == state, "{name}");
+        }
     }
 }

@@ -226,7 +226,7 @@ fn made(call: &Call) -> Option<&Path> {
 }
 
 fn create(path: Path, data: Bytes, mode: CreateMode) -> Request {
-    let anyone = Id { scheme: "world".to_owned(), id: "anyone".to_owned() };
+    let anyone = Id { scheme: "world".into(), id: "anyone".into() };
     let acl = vec![Acl { perms: 31, id: anyone }];
     Request::Create(CreateRequest { path, data: Some(data), acl, flags: mode.to_wire() })
 }

@@ -68,7 +68,7 @@ struct Caller<'a> {
 
 impl Caller<'_> {
     fn new(id: ClientId, calls: &[Call]) -> Caller<'_> {
-        let address = Id { scheme: "ip".to_owned(), id: client_address(id) };
+        let address = Id { scheme: "ip".into(), id: client_address(id).into() };
         Caller { address, calls, credentials: calls.iter().filter_map(proved).collect() }
     }
 

@@ -1,11 +1,11 @@
 //! What is stored: the znodes that a step changed, server by server.
 
 use serde::Serialize;
-use zablab_core::sorted::SortedMap;
+use zablab_core::sorted::{SortedMap, SortedSet};
 use zablab_core::tree::data_tree::DataTree;
-use zablab_core::tree::path;
 use zablab_core::tree::znode::{Owner, Znode};
-use zablab_core::types::{Path, ServerId, SessionId, Zxid};
+use zablab_core::tree::{PathKey, path};
+use zablab_core::types::{ServerId, SessionId, Zxid};
 
 use crate::names::Host;
 use crate::world::World;
@@ -102,18 +102,27 @@ fn look(world: &World, sid: ServerId, trees: &mut Trees) -> Option<TreeFrame> {
 }
 
 fn compare(sid: ServerId, before: Option<&DataTree>, now: Option<&DataTree>) -> TreeFrame {
-    let (before, now) = (shown(before), shown(now));
-    let changed = now.iter().filter(|(path, znode)| before.get(*path) != Some(*znode));
-    let gone = before.keys().filter(|path| !now.contains_key(*path));
+    let (mut changed, mut gone) = (SortedMap::new(), SortedSet::new());
+    // Both are in the same order.
+    let mut before = shown(before).peekable();
+    for (key, znode) in shown(now) {
+        while let Some((lost, _)) = before.next_if(|(old, _)| *old < key) {
+            gone.insert(lost.to_path());
+        }
+        if before.next_if(|(old, _)| *old == key).is_none_or(|(_, old)| old != znode) {
+            changed.insert(key.to_path(), znode);
+        }
+    }
+    gone.extend(before.map(|(lost, _)| lost.to_path()));
     TreeFrame {
         sid,
-        znodes: changed.map(|(path, znode)| frame(path, znode)).collect(),
-        gone: gone.map(|path| path::shown(path).to_owned()).collect(),
+        znodes: changed.iter().map(|(path, znode)| frame(path, znode)).collect(),
+        gone: gone.iter().map(|path| path::shown(path).to_owned()).collect(),
     }
 }
 
-fn shown(tree: Option<&DataTree>) -> SortedMap<&Path, &Znode> {
-    tree.map(|tree| tree.walk().take(ZNODES_MAX).collect()).unwrap_or_default()
+fn shown(tree: Option<&DataTree>) -> impl Iterator<Item = (PathKey<'_>, &Znode)> {
+    tree.into_iter().flat_map(DataTree::entries).take(ZNODES_MAX)
 }
 
 fn frame(path: &str, znode: &Znode) -> ZnodeFrame {

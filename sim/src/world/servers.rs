@@ -120,7 +120,7 @@ impl World {
                 self.net.open(self.now, host, conn, Host::Server(to), port);
             }
             Effect::Disconnect { conn } => self.net.close(self.now, host, conn),
-            Effect::Send { conn, parts } => self.send(host, conn, parts),
+            Effect::Send { conn, message } => self.send(host, conn, vec![message.into_bytes()]),
             Effect::Datagram { to, bytes } => self.post(sid, to, bytes),
             Effect::SendSnapshot { conn, state } => {
                 let parts = snapshot::encode_snap_stream(&state).collect();

@@ -51,9 +51,9 @@ impl World {
             ("ip", _) => Some(Vec::new()),
             ("digest", Some(secret)) => {
                 let id = digest_id(&secret);
-                let boss = Id { scheme: "super".into(), id: String::new() };
+                let boss = Id { scheme: "super".into(), id: "".into() };
                 let boss = (id == self.super_digest).then_some(boss);
-                let mut proved = vec![Id { scheme: "digest".into(), id }];
+                let mut proved = vec![Id { scheme: "digest".into(), id: id.into() }];
                 proved.extend(boss);
                 Some(proved)
             }
@@ -101,7 +101,7 @@ impl World {
         let mut list = self.node(path)?.acl.clone();
         if self.check(client, path, ADMIN).is_err() {
             for acl in list.iter_mut().filter(|acl| acl.id.scheme == "digest") {
-                acl.id.id = format!("{}:x", user_of(&acl.id.id));
+                acl.id.id = format!("{}:x", user_of(&acl.id.id)).into();
             }
         }
         Ok(list)
@@ -110,7 +110,7 @@ impl World {
     pub(super) fn who(&self, client: ClientId) -> Vec<ClientInfo> {
         let info = |id: &Id| {
             let user = if id.scheme == "digest" { user_of(&id.id) } else { &id.id };
-            ClientInfo { scheme: id.scheme.clone(), user: user.to_owned() }
+            ClientInfo { scheme: id.scheme.clone().into(), user: user.to_owned() }
         };
         self.auth(client).iter().map(info).collect()
     }

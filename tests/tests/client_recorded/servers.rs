@@ -147,7 +147,7 @@ impl Servers {
                     self.queue.push_back((other, Input::ConnDown { conn }));
                 }
             }
-            Effect::Send { conn, parts } => self.deliver((me, conn), parts.concat().into()),
+            Effect::Send { conn, message } => self.deliver((me, conn), message.into_bytes()),
             Effect::SendSnapshot { conn, state } => {
                 for piece in encode_snap_stream(&state) {
                     self.deliver((me, conn), piece);

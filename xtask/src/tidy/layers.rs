@@ -11,7 +11,7 @@ use crate::shell::Result;
 const PLANS: [(&str, &str); 2] = [
     (
         "core/src",
-        "limits sorted prng types json policy txn quorum config wire recent tree storage \
+        "limits sorted prng types json policy txn quorum config wire recent tree conn_map storage \
          paxos::proposal trace process client election view request server standalone zab peer \
          streams endpoint quorum_auth paxos recipes",
     ),

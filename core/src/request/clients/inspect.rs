@@ -23,10 +23,10 @@ impl Clients {
 
     /// Counts each connection's frames and times anew.
     pub fn reset_times(&mut self) {
-        for connection in self.connections.values_mut() {
+        self.connections.change_all(|_, connection| {
             (connection.received, connection.sent) = (0, 0);
             let established = connection.times.established;
             connection.times = ClientTimes { established, ..ClientTimes::default() };
-        }
+        });
     }
 }

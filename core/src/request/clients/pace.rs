@@ -180,9 +180,7 @@ impl Clients {
             return;
         }
         self.held_up = false;
-        for (conn, connection) in &mut self.connections {
-            resume_one(*conn, connection, out);
-        }
+        self.connections.change_all(|conn, connection| resume_one(conn, connection, out));
     }
 
     fn is_above(&self, part: u64) -> bool {

@@ -16,7 +16,7 @@ use crate::trace::Event;
 use crate::txn::Id;
 use crate::types::{ConnId, Xid, Zxid};
 use crate::wire::client::{
-    self, ErrorCode, OpCode, Response, decode_sasl_token, encode_reply, encode_sasl_reply,
+    self, ErrorCode, OpCode, Response, decode_sasl_token, encode_sasl_reply, reply_message,
 };
 
 impl Clients {
@@ -54,7 +54,7 @@ impl Clients {
         };
         let (session, op, error) = (self.session_of(conn), OpCode::Auth.to_wire(), code.to_wire());
         scene.out.event(|| Event::Replied { session, xid, op, zxid: Zxid::ZERO, error });
-        self.send(scene, conn, encode_reply(xid, Zxid::ZERO, error, &Response::Empty));
+        self.send(scene, conn, reply_message(xid, Zxid::ZERO, error, &Response::Empty));
         if code != ErrorCode::Ok {
             self.disconnect(conn, scene.out);
         }
@@ -91,10 +91,10 @@ impl Clients {
         if let Some(user) = step.user {
             let is_super = self.proofs.sasl_supers.contains(&user);
             let known = &mut connection.auth;
-            let proved = Id { scheme: String::from("sasl"), id: user };
+            let proved = Id { scheme: "sasl".into(), id: user.into() };
             known.insert(known.len() - 1, proved); // the address stays last
             if is_super {
-                let proved = Id { scheme: String::from("super"), id: String::new() };
+                let proved = Id { scheme: "super".into(), id: "".into() };
                 known.insert(known.len() - 1, proved);
             }
         }
@@ -110,7 +110,7 @@ impl Clients {
     pub(super) fn owes_proof(&self, conn: ConnId) -> bool {
         let required = &self.proofs.required_schemes;
         let auth = self.connections.get(&conn).map_or(&[][..], |connection| &connection.auth);
-        !required.is_empty() && auth.iter().all(|id| !required.contains(&id.scheme))
+        !required.is_empty() && auth.iter().all(|id| !required.contains(id.scheme.as_str()))
     }
 
     /// The answer to such a client.
@@ -118,7 +118,7 @@ impl Clients {
         let (session, error) =
             (self.session_of(conn), ErrorCode::SessionClosedRequireSaslAuth.to_wire());
         scene.out.event(|| Event::Replied { session, xid, op, zxid: Zxid::ZERO, error });
-        self.send(scene, conn, encode_reply(xid, Zxid::ZERO, error, &Response::Empty));
+        self.send(scene, conn, reply_message(xid, Zxid::ZERO, error, &Response::Empty));
         self.disconnect(conn, scene.out);
     }
 }

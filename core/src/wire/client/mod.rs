@@ -17,6 +17,7 @@ pub use codes::{AddWatchMode, CreateMode, ErrorCode, EventType, OpCode, WatcherT
 pub use connect::{ConnectRequest, ConnectResponse};
 pub use multi::{MultiOp, MultiResult, ReadOp, ReadResult};
 pub use password::{PASSWORD_LEN, session_password};
+pub(crate) use reply::reply_message;
 pub use reply::{
     ClientInfo, ReplyHeader, Response, ResponseError, WatcherEvent, encode_event, encode_reply,
 };

@@ -14,6 +14,7 @@ use crate::limits::{JUTE_MAX_BUFFER_MAX, JUTE_MAX_BUFFER_PEER};
 use crate::txn::{Acl, Id};
 use crate::types::{Path, Xid, Zxid};
 use crate::wire::jute::{JuteError, Reader, Writer};
+use crate::wire::message::Message;
 use crate::wire::records::Stat;
 
 /// What every reply but the connect response begins with.
@@ -138,11 +139,16 @@ pub struct WatcherEvent {
 /// # Panics
 /// If an error comes with a body: none has one.
 pub fn encode_reply(xid: Xid, zxid: Zxid, err: i32, body: &Response) -> Bytes {
+    reply_message(xid, zxid, err, body).into_bytes()
+}
+
+/// The same, to be sent.
+pub(crate) fn reply_message(xid: Xid, zxid: Zxid, err: i32, body: &Response) -> Message {
     assert!(err == ErrorCode::Ok.to_wire() || *body == Response::Empty);
     let mut out = Writer::frame(16 + body.len_hint());
     ReplyHeader { xid, zxid, err }.write(&mut out);
     body.write(&mut out);
-    out.finish_frame()
+    out.into_frame()
 }
 
 /// One watch event's frame, length and header included; `zxid` is the change's (since 3.9).
@@ -252,7 +258,7 @@ impl Response {
             }
             Response::Stat(stat) => stat.write(out),
             Response::Data { data, stat } => {
-                out.buffer(data.as_deref());
+                out.shared_buffer(data.as_ref());
                 stat.write(out);
             }
             Response::Acl { acl, stat } => {
@@ -280,7 +286,7 @@ impl Response {
     /// About how many bytes it takes, so that one allocation does for a large one.
     fn len_hint(&self) -> usize {
         match self {
-            Response::Data { data, .. } => data.as_ref().map_or(0, Bytes::len) + 4 + Stat::LEN,
+            Response::Data { data, .. } => Writer::room_for(data.as_ref()) + 4 + Stat::LEN,
             Response::Children(children)
             | Response::Paths(children)
             | Response::Children2 { children, .. } => {
@@ -306,7 +312,7 @@ impl Response {
 impl ClientInfo {
     fn read(input: &mut Reader) -> Result<ClientInfo, JuteError> {
         let Id { scheme, id: user } = Id::read(input)?;
-        Ok(ClientInfo { scheme, user })
+        Ok(ClientInfo { scheme: scheme.into(), user: user.into() })
     }
 }
 

@@ -260,7 +260,7 @@ impl Broadcast {
         let packet = packet::proposal(&record);
         turn.see_config_of(&record);
         let ticket = turn.append(record);
-        let parts = packet.encode_parts();
+        let message = packet.to_message();
         for (conn, handler) in &mut learners.by {
             let is_late = !turn.policy.proposes_to_all_asked && !handler.is_ready();
             if !handler.is_forwarded() || is_late || handler.role == PeerRole::Observer {
@@ -269,7 +269,7 @@ impl Broadcast {
             let to = handler.sid;
             handler.unacked.get_or_insert((zxid, turn.now.mono));
             turn.event(|| Event::PacketSent { to, kind: packet.kind, zxid });
-            turn.push(Effect::Send { conn: *conn, parts: parts.clone() });
+            turn.push(Effect::Send { conn: *conn, message: message.clone() });
         }
         if turn.policy.own_ack_waits_for_sync {
             self.own_acks.push_back((ticket, zxid));
@@ -349,11 +349,10 @@ impl Broadcast {
             return false;
         }
         let before = self.last_committed;
-        let mut committed = Vec::new();
-        let mut config = None;
-        let pending = turn.store.pending();
-        let open = pending.partition_point(|record| record.zxid() <= self.last_committed);
-        for record in pending.range(open..) {
+        let (mut is_any, mut is_config) = (false, false);
+        let mut next = turn.store.history().count_through(before);
+        while !is_config && let Some(record) = turn.store.pending().get(next) {
+            next += 1;
             if record.zxid() != zxid && !turn.policy.commits_in_order {
                 continue;
             }
@@ -363,19 +362,11 @@ impl Broadcast {
                 break;
             }
             self.last_committed = zxid;
-            committed.push((zxid, record.encoded.clone()));
-            config = brought_by(record).filter(|_| turn.config.rules.reconfig);
-            if config.is_some() {
-                break;
-            }
-        }
-        turn.must(self.last_committed >= before, || {
-            format!("{} is committed behind {before}", self.last_committed)
-        });
-        let (is_any, is_config) = (!committed.is_empty(), config.is_some());
-        let last = committed.last().map(|(zxid, _)| *zxid);
-        for (zxid, encoded) in committed {
-            match config.take_if(|_| last == Some(zxid)) {
+            let encoded = record.encoded.clone();
+            let config = brought_by(record).filter(|_| turn.config.rules.reconfig);
+            (is_any, is_config) = (true, config.is_some());
+            turn.must(zxid > before, || format!("{zxid} is committed behind {before}"));
+            match config {
                 Some(config) => self.put_in_force(turn, learners, zxid, encoded, config),
                 None => announce_commit(turn, learners, zxid, encoded, None),
             }

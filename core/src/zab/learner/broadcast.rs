@@ -91,9 +91,8 @@ impl Broadcast {
         role: PeerRole,
         Commit { zxid, designated }: Commit,
     ) -> Result<(), Leave> {
-        let pending = turn.store.pending();
-        let next = pending.partition_point(|record| record.zxid() <= self.committed);
-        let record = pending.get(next).filter(|record| record.zxid() == zxid);
+        let next = turn.store.history().count_through(self.committed);
+        let record = turn.store.pending().get(next).filter(|record| record.zxid() == zxid);
         let record = record.ok_or(Leave::ProtocolError)?;
         let config = designated.map(|_| brought_by(record).ok_or(Leave::ProtocolError));
         let config = config.transpose()?;

@@ -102,7 +102,7 @@ fn authenticate(header: &[u8], call: &Call, config: &Config) -> Option<Vec<Id>> 
         auth.extend(identities(&request, config.super_digest.as_deref(), config.rules)?);
     }
     let required = &config.proofs.required_schemes;
-    let counts = |id: &Id| id.scheme == "super" || required.contains(&id.scheme);
+    let counts = |id: &Id| id.scheme == "super" || required.contains(id.scheme.as_str());
     (required.is_empty() || auth.iter().any(counts)).then_some(auth)
 }
 

@@ -14,7 +14,6 @@ use rustls::pki_types::{CertificateDer, PrivateKeyDer, ServerName};
 use rustls::sign::CertifiedKey;
 use rustls::{ClientConfig, ClientConnection, RootCertStore, StreamOwned};
 use tokio::net::{TcpListener, TcpStream};
-use tokio::runtime::Handle;
 use zablab_core::config::{ClientAuth, Password, Side, Store, TlsContext, TlsVersion};
 use zablab_core::process::{Input, PortKind};
 use zablab_core::types::ConnId;
@@ -124,24 +123,21 @@ fn door(tls: &TlsContext) -> Door {
     Door::Secure(Arc::new(Acceptor::load(tls).expect("its files are right")))
 }
 
-/// All bytes that come in, until as many are there; waits off the runtime.
-async fn received(events: Events, count: usize) -> (Vec<u8>, Events) {
-    let wait = move || {
-        let mut all = Vec::new();
-        while all.len() < count {
-            let mut batch = Vec::new();
-            events.wait(None, &mut batch);
-            for event in batch {
-                match event {
-                    Event::Input(Input::Bytes { chunk, .. }) => all.extend_from_slice(&chunk),
-                    Event::Input(Input::Drained { .. }) => {}
-                    other => panic!("{other:?} after {} bytes", all.len()),
-                }
+/// All bytes that come in, until as many are there.
+async fn received(mut events: Events, count: usize) -> (Vec<u8>, Events) {
+    let mut all = Vec::new();
+    while all.len() < count {
+        let mut batch = Vec::new();
+        events.wait(&mut batch).await;
+        for event in batch {
+            match event {
+                Event::Input(Input::Bytes { chunk, .. }) => all.extend_from_slice(&chunk),
+                Event::Input(Input::Drained { .. }) => {}
+                other => panic!("{other:?} after {} bytes", all.len()),
             }
         }
-        (all, events)
-    };
-    tokio::task::spawn_blocking(wait).await.expect("it waits without a panic")
+    }
+    (all, events)
 }
 
 #[tokio::test]
@@ -164,19 +160,20 @@ async fn much_goes_both_ways_with_either_version() {
         let stream = stream.expect("its certificate is right");
         assert_eq!(stream.subject(), Some("CN=bob,O=Zablab\\, Inc."));
         let ((inbox, events), counters) = (inbox(), Arc::new(Counters::new()));
-        let (runtime, remote) = (Handle::current(), "127.0.0.1:1".parse().expect("an address"));
+        let remote = "127.0.0.1:1".parse().expect("an address");
         let (conn, port) = (ConnId(1), PortKind::Client);
         let silence_max = Duration::from_secs(10);
-        let around = Around { runtime: &runtime, inbox: &inbox, counters: &counters, silence_max };
+        let around = Around { inbox: &inbox, counters: &counters, silence_max };
         let mut ours = Connection::start(around, conn, port, stream, remote);
         let (all, events) = received(events, MUCH).await;
         assert!(all.len() == MUCH && all.iter().all(|byte| *byte == b'c'));
-        ours.send(vec![Bytes::from_static(b"first"), Bytes::from(vec![b's'; MUCH])]);
+        ours.send(Bytes::from_static(b"first"));
+        ours.send(Bytes::from(vec![b's'; MUCH]));
         // Whether that is taken at once is up to the system.
         ours.flush();
-        ours.send(vec![Bytes::from_static(b"last")]);
+        ours.send(Bytes::from_static(b"last"));
         ours.flush();
-        ours.close(&runtime);
+        ours.close();
         let all = tokio::task::spawn_blocking(|| caller.join()).await.expect("it waits");
         let all = all.expect("the caller is content");
         assert_eq!(all.len(), 5 + MUCH + 4);

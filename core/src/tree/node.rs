@@ -1,0 +1,68 @@
+//! A znode with its share of the tree's digest.
+//!
+//! Source: Java's `DigestCalculator`, version 2.
+
+use bytes::Bytes;
+use crc32fast::Hasher;
+
+use super::path::stored;
+use super::znode::Znode;
+
+/// What the tree keeps of a znode. Whoever changes its stat or data renews the digest.
+#[derive(Clone, Debug)]
+pub(super) struct Node {
+    pub(super) znode: Znode,
+    /// The CRC-32 of path and data, from which the digest goes on. So a create reads the parent's
+    /// stat only, however large the parent's data is.
+    prefix_crc: u32,
+    digest: u32,
+}
+
+impl Node {
+    pub(super) fn new(path: &str, znode: Znode) -> Node {
+        let mut node = Node { prefix_crc: prefix_crc(path, &znode), digest: 0, znode };
+        node.renew_digest(path);
+        node
+    }
+
+    pub(super) fn set_data(&mut self, path: &str, data: Option<Bytes>) {
+        self.znode.data = data;
+        self.prefix_crc = prefix_crc(path, &self.znode);
+    }
+
+    /// What the znode adds to the tree's digest.
+    pub(super) fn digest(&self) -> u64 {
+        u64::from(self.digest)
+    }
+
+    /// The same after a change.
+    pub(super) fn renew_digest(&mut self, path: &str) -> u64 {
+        if !path.starts_with("/zookeeper/") {
+            let mut crc = Hasher::new_with_initial(self.prefix_crc);
+            crc.update(&stat_bytes(&self.znode));
+            self.digest = crc.finalize();
+        }
+        self.digest()
+    }
+}
+
+fn prefix_crc(path: &str, znode: &Znode) -> u32 {
+    let mut crc = Hasher::new();
+    crc.update(stored(path).as_bytes());
+    crc.update(znode.data.as_deref().unwrap_or_default());
+    crc.finalize()
+}
+
+fn stat_bytes(znode: &Znode) -> [u8; 60] {
+    let Znode { czxid, mzxid, pzxid, ctime, mtime, .. } = znode;
+    let mut stat = [0; 60];
+    let longs = [czxid.to_wire(), mzxid.to_wire(), pzxid.to_wire(), ctime.0, mtime.0];
+    for (at, long) in longs.into_iter().enumerate() {
+        stat[at * 8..][..8].copy_from_slice(&long.to_be_bytes());
+    }
+    for (at, int) in [znode.version, znode.cversion, znode.aversion].into_iter().enumerate() {
+        stat[40 + at * 4..][..4].copy_from_slice(&int.to_be_bytes());
+    }
+    stat[52..].copy_from_slice(&znode.ephemeral_owner.to_be_bytes());
+    stat
+}

@@ -1,0 +1,98 @@
+//! The task that reads a connection, and hands its bytes to the core.
+
+use std::cell::RefCell;
+use std::future::pending;
+use std::io;
+use std::sync::Arc;
+use std::time::Duration;
+
+use bytes::{Bytes, BytesMut};
+use tokio::sync::watch;
+use tokio::time::Instant;
+use tracing::debug;
+use zablab_core::process::Input;
+use zablab_core::types::ConnId;
+
+use super::{PATIENCE, READ_CHUNK_MAX, Stream};
+use crate::admin::Counters;
+use crate::inbox::{Event, Inbox};
+
+thread_local! {
+    /// All readers take turns with it, so that an idle connection holds no buffer.
+    static BUFFER: RefCell<BytesMut> = RefCell::default();
+}
+
+pub struct Reader {
+    pub conn: ConnId,
+    pub stream: Arc<Stream>,
+    pub may_read: watch::Receiver<bool>,
+    pub inbox: Inbox,
+    /// How long a caller may be silent until the core knows who it is.
+    pub silence_max: Duration,
+}
+
+impl Reader {
+    pub async fn run(mut self, received: Bytes, counters: Option<Arc<Counters>>) {
+        if !received.is_empty() {
+            self.inbox.chunk(self.conn, received).await;
+        }
+        if let Err(error) = self.read_all(counters).await {
+            debug!("connection {} ended: {error}", self.conn);
+        }
+        self.inbox.tell(Event::Input(Input::ConnDown { conn: self.conn }));
+    }
+
+    async fn read_all(&mut self, counters: Option<Arc<Counters>>) -> io::Result<()> {
+        let is_client = counters.is_some();
+        let unknown_until = Instant::now() + self.silence_max * PATIENCE;
+        let mut silent_until = Instant::now() + self.silence_max;
+        loop {
+            let Ok(_) = self.may_read.wait_for(|may_read| *may_read).await else {
+                return Ok(());
+            };
+            tokio::select! {
+                biased;
+                ready = self.stream.readable() => ready?,
+                _ = self.may_read.changed() => continue,
+                () = is_over(&self.stream, silent_until) => {
+                    return Err(io::ErrorKind::TimedOut.into());
+                }
+            }
+            let chunk = match BUFFER.with_borrow_mut(|buffer| self.read(buffer)) {
+                Ok(chunk) if chunk.is_empty() => return Ok(()),
+                Err(error) if error.kind() == io::ErrorKind::WouldBlock => continue,
+                chunk => chunk?,
+            };
+            silent_until = unknown_until.min(Instant::now() + self.silence_max);
+            if let Some(counters) = &counters {
+                counters.received(chunk.len());
+            }
+            let is_full = chunk.len() >= READ_CHUNK_MAX;
+            self.inbox.chunk(self.conn, chunk).await;
+            if is_full && is_client {
+                // Before more is read, the core may say that this is enough for now.
+                tokio::task::yield_now().await;
+            }
+        }
+    }
+
+    /// What is there, in little more memory than it needs: the core may keep it for long.
+    fn read(&self, buffer: &mut BytesMut) -> io::Result<Bytes> {
+        buffer.clear();
+        buffer.reserve(READ_CHUNK_MAX);
+        let len = self.stream.try_read_buf(buffer)?;
+        if len < buffer.capacity() {
+            self.stream.expect_no_more();
+        }
+        let is_little = len < READ_CHUNK_MAX / 2;
+        Ok(if is_little { Bytes::copy_from_slice(buffer) } else { std::mem::take(buffer).freeze() })
+    }
+}
+
+/// Waits until a caller has to go because nobody knows him, see [`super::Place::is_over`].
+async fn is_over(stream: &Stream, at: Instant) {
+    match stream.place() {
+        Some(place) => place.is_over(at).await,
+        None => pending().await,
+    }
+}
