@@ -19,6 +19,14 @@ pub fn build_with(mut build: Command, name: &str) -> Result<String> {
     built_by(build, name)
 }
 
+/// Builds the server alone, which is soonest: the core then lacks all that only the simulator and
+/// the page need.
+pub fn server() -> Result<String> {
+    let mut build = cargo();
+    build.args(["build", "--locked", "--profile", "ci", "--package", "zablab"]);
+    built_by(build, "zablab")
+}
+
 /// Builds the server as it is released, with these features.
 pub fn release(features: &str) -> Result<PathBuf> {
     let mut build = cargo();

@@ -1,49 +1,122 @@
 //! JKS, which keytool writes by default up to Java 8.
 //!
-//! The crate's decoder is used and not its `KeyStore`, which takes only passwords in ISO 8859-1 and
-//! believes the lengths in a file before it has seen the checksum.
+//! It is read here because the crate for it panics on some files.
+//! Source: OpenJDK's `JavaKeyStore` and `sun.security.provider.KeyProtector`.
 
-use jks::common::WHITENER_MESSAGE;
-use jks::decoder::Decoder;
-use jks::{Entry, KeyStoreError, keyprotector};
-use rustls::pki_types::PrivateKeyDer;
+use pkcs8::der::Decode;
+use pkcs8::der::asn1::AnyRef;
+use rustls::pki_types::{CertificateDer, PrivateKeyDer};
+use sha1_smol::{DIGEST_LENGTH, Sha1};
 
-use super::{Chain, Entries, KeyEntry, WRONG_PASSWORD};
+use super::{Entries, KeyEntry, WRONG_PASSWORD};
 
-/// Of SHA-1, at the end of the file.
-const CHECKSUM_LEN: usize = 20;
+/// What stands between password and content in the checksum.
+const WHITENER: &[u8] = b"Mighty Aphrodite";
+const PRIVATE_KEY: usize = 1;
+const TRUSTED_CERTIFICATE: usize = 2;
 
 pub(super) fn read(bytes: &[u8], password: &str) -> Result<Entries, String> {
     let password: Vec<u8> = password.encode_utf16().flat_map(u16::to_be_bytes).collect();
-    let (content, mut checksum) = bytes.split_at(bytes.len().saturating_sub(CHECKSUM_LEN));
-    let mut decoder = Decoder::new(&mut checksum);
-    for part in [&password, WHITENER_MESSAGE, content] {
-        decoder.update_digest(part);
+    let (content, checksum) = bytes.split_last_chunk().ok_or(WRONG_PASSWORD)?;
+    if sha1(&[&password, WHITENER, content]) != *checksum {
+        return Err(WRONG_PASSWORD.into());
     }
-    decoder.verify_digest().map_err(|_| WRONG_PASSWORD)?;
-    entries(content, &password).map_err(|error| format!("it cannot be read as JKS: {error}"))
+    let mut rest = Fields(content);
+    rest.entries(&password).ok_or_else(|| {
+        format!(
+            "it cannot be read as JKS: a wrong field near byte {}",
+            content.len() - rest.0.len()
+        )
+    })
 }
 
-fn entries(mut content: &[u8], password: &[u8]) -> Result<Entries, KeyStoreError> {
-    let mut decoder = Decoder::new(&mut content);
-    let (_magic, version, count) = (decoder.read_u32()?, decoder.read_u32()?, decoder.read_u32()?);
-    let mut entries = Entries::default();
-    for _ in 0..count {
-        match decoder.read_entry(version)? {
-            (_, Entry::TrustedCertificate(entry)) => {
-                entries.trusted.push(entry.certificate.content.into());
-            }
-            (alias, Entry::PrivateKey(entry)) => {
-                let chain = entry.certificate_chain.into_iter();
-                let chain: Chain = chain.map(|certificate| certificate.content.into()).collect();
-                let key = match keyprotector::decrypt(&entry.private_key, password, <[u8]>::to_vec)
-                {
-                    Ok(key) => Ok(PrivateKeyDer::Pkcs8(key.into())),
-                    Err(_) => Err(format!("the key {alias:?} has another password than the store")),
-                };
-                entries.keys.push(KeyEntry { alias, chain, key });
+/// What is left of the file.
+struct Fields<'a>(&'a [u8]);
+
+impl<'a> Fields<'a> {
+    fn entries(&mut self, password: &[u8]) -> Option<Entries> {
+        let _magic = self.number(4)?;
+        let version = self.number(4).filter(|version| matches!(version, 1 | 2))?;
+        let mut entries = Entries::default();
+        for _ in 0..self.number(4)? {
+            let (tag, alias, _date) = (self.number(4)?, self.sized(2)?, self.0.split_off(..8)?);
+            match tag {
+                TRUSTED_CERTIFICATE => entries.trusted.push(self.certificate(version)?),
+                PRIVATE_KEY => {
+                    let alias = String::from_utf8_lossy(alias).into_owned();
+                    let key = decrypt(self.sized(4)?, password)
+                        .ok_or(format!("the key {alias:?} has another password than the store"));
+                    let chain = (0..self.number(4)?).map(|_| self.certificate(version));
+                    entries.keys.push(KeyEntry {
+                        alias,
+                        chain: chain.collect::<Option<_>>()?,
+                        key,
+                    });
+                }
+                _ => return None,
             }
         }
+        Some(entries)
     }
-    Ok(entries)
+
+    fn certificate(&mut self, version: usize) -> Option<CertificateDer<'static>> {
+        if version == 2 {
+            let _type = self.sized(2)?;
+        }
+        Some(self.sized(4)?.to_vec().into())
+    }
+
+    /// Bytes behind their length, which takes `width` bytes.
+    fn sized(&mut self, width: usize) -> Option<&'a [u8]> {
+        let len = self.number(width)?;
+        self.0.split_off(..len)
+    }
+
+    fn number(&mut self, width: usize) -> Option<usize> {
+        let bytes = self.0.split_off(..width)?;
+        Some(bytes.iter().fold(0, |number, byte| number << 8 | usize::from(*byte)))
+    }
+}
+
+/// A key is stored as a salt, the key under a chain of hashes that begins there, and a checksum.
+fn decrypt(stored: &[u8], password: &[u8]) -> Option<PrivateKeyDer<'static>> {
+    let [_algorithm, protected] = Vec::<AnyRef>::from_der(stored).ok()?[..] else { return None };
+    let (salt, rest) = protected.value().split_first_chunk()?;
+    let (encrypted, checksum) = rest.split_last_chunk()?;
+    let hashes = std::iter::successors(Some(*salt), |last| Some(sha1(&[password, last])));
+    let key: Vec<u8> = encrypted.iter().zip(hashes.skip(1).flatten()).map(|(a, b)| a ^ b).collect();
+    (sha1(&[password, &key]) == *checksum).then(|| PrivateKeyDer::Pkcs8(key.into()))
+}
+
+fn sha1(parts: &[&[u8]]) -> [u8; DIGEST_LENGTH] {
+    let mut hash = Sha1::new();
+    parts.iter().for_each(|part| hash.update(part));
+    hash.digest().bytes()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    const STORE: &[u8] = include_bytes!("../../../../../tests/vectors/stores/java8.jks");
+
+    /// The key in a store of this content and a right checksum.
+    fn key_of(content: &[u8]) -> Result<Option<PrivateKeyDer<'static>>, String> {
+        let checksum = sha1(&[b"\0s\0e\0c\0r\0e\0t", WHITENER, content]);
+        let mut entries = read(&[content, &checksum].concat(), "secret")?;
+        entries.keys.pop().map(|entry| entry.key).transpose()
+    }
+
+    #[test]
+    fn damage_under_a_right_checksum_gives_an_error_or_the_same_key() {
+        let content = &STORE[..STORE.len() - DIGEST_LENGTH];
+        let key = key_of(content).expect("it is whole").expect("it has a key");
+        for at in 0..content.len() {
+            let said = key_of(&content[..at]).expect_err("it ends too early");
+            assert!(said.starts_with("it cannot be read as JKS"), "{said}");
+            let mut changed = content.to_vec();
+            changed[at] ^= 0xff;
+            assert!(key_of(&changed).ok().flatten().is_none_or(|found| found == key), "{at}");
+        }
+    }
 }
