@@ -10,10 +10,10 @@ use zablab_core::types::ServerId;
 pub struct ClientId(pub u32);
 
 /// Who owns one end of a connection. Servers come before clients.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Hash, Serialize, Deserialize)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Hash, Deserialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 #[cfg_attr(feature = "ts", ts(type = "string"))]
-#[serde(into = "String", try_from = "String")]
+#[serde(try_from = "String")]
 pub enum Host {
     /// A server.
     Server(ServerId),
@@ -54,8 +54,8 @@ impl Side {
 }
 
 /// One direction of a connection: the way to one of its ends.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Hash, Serialize, Deserialize)]
-#[serde(into = "String", try_from = "String")]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Hash, Deserialize)]
+#[serde(try_from = "String")]
 pub struct LaneId {
     /// Which connection.
     pub link: LinkId,

@@ -2,15 +2,19 @@
 //!
 //! Not here: which numbers become strings (see [`zablab_core::json`]).
 
-use std::hash::Hasher;
-use std::io;
+mod decimal;
+mod writer;
 
-use serde::{Deserialize, Serialize};
+use std::hash::Hasher;
+
+use serde::{Deserialize, Serialize, Serializer};
 use zablab_core::types::{Mono, ServerId};
 
 use crate::fingerprint::Fnv;
 use crate::names::{ClientId, Host, LaneId, LinkId, Side};
 use crate::trace::{TraceEvent, What};
+use decimal::Decimal;
+pub(super) use writer::to_text;
 
 /// The version in every line.
 const VERSION: u8 = 1;
@@ -55,12 +59,17 @@ fn form(event: &TraceEvent) -> Form<&What> {
 
 /// One event as a line, without its LF.
 pub fn encode(event: &TraceEvent) -> String {
-    serde_json::to_string(&form(event)).expect("every part of an event has a JSON form")
+    to_text(&form(event))
 }
 
 /// One event as a JSON value, for those who look at its fields by name.
 pub fn value(event: &TraceEvent) -> serde_json::Value {
-    serde_json::to_value(form(event)).expect("every part of an event has a JSON form")
+    to_value(&form(event))
+}
+
+/// By way of its text: `serde_json::to_value` would put each `Serialize` into the page once more.
+pub(super) fn to_value(value: &impl Serialize) -> serde_json::Value {
+    serde_json::from_str(&to_text(value)).expect("the writer writes JSON")
 }
 
 /// As [`value`], but a number that JavaScript does not have is null: that is only the leader of a
@@ -108,8 +117,7 @@ pub struct TraceHash(Fnv);
 impl TraceHash {
     /// Adds an event.
     pub fn add(&mut self, event: &TraceEvent) {
-        let written = serde_json::to_writer(&mut *self, &form(event));
-        written.expect("every part of an event has a JSON form");
+        writer::to_hash(&form(event), &mut self.0);
         self.0.write(b"\n");
     }
 
@@ -125,23 +133,6 @@ impl TraceHash {
     }
 }
 
-/// What is written to it is hashed at once: most files are read for their hash alone.
-impl io::Write for TraceHash {
-    fn write(&mut self, piece: &[u8]) -> io::Result<usize> {
-        self.0.write(piece);
-        Ok(piece.len())
-    }
-
-    fn write_all(&mut self, piece: &[u8]) -> io::Result<()> {
-        self.0.write(piece);
-        Ok(())
-    }
-
-    fn flush(&mut self) -> io::Result<()> {
-        Ok(())
-    }
-}
-
 /// A name that stands for no host or lane.
 #[derive(Clone, PartialEq, Eq, Debug, thiserror::Error)]
 #[error("{name:?} is not of the form {form}")]
@@ -150,9 +141,13 @@ pub struct BadName {
     form: &'static str,
 }
 
-impl From<Host> for String {
-    fn from(host: Host) -> String {
-        host.to_string()
+impl Serialize for Host {
+    fn serialize<S: Serializer>(&self, out: S) -> Result<S::Ok, S::Error> {
+        let (letter, number) = match self {
+            Host::Server(sid) => (b's', sid.0),
+            Host::Client(id) => (b'c', id.0.into()),
+        };
+        out.serialize_str(Decimal::new().prepend_signed(number).prepend(letter).as_str())
     }
 }
 
@@ -168,13 +163,25 @@ impl TryFrom<String> for Host {
     }
 }
 
+fn lane_name(lane: LaneId) -> Decimal {
+    let end = match lane.to {
+        Side::Acceptor => b'a',
+        Side::Opener => b'o',
+    };
+    let mut name = Decimal::new();
+    name.prepend(end).prepend_unsigned(lane.link.0);
+    name
+}
+
+impl Serialize for LaneId {
+    fn serialize<S: Serializer>(&self, out: S) -> Result<S::Ok, S::Error> {
+        out.serialize_str(lane_name(*self).as_str())
+    }
+}
+
 impl From<LaneId> for String {
     fn from(lane: LaneId) -> String {
-        let end = match lane.to {
-            Side::Acceptor => 'a',
-            Side::Opener => 'o',
-        };
-        format!("{}{end}", lane.link.0)
+        lane_name(lane).as_str().to_owned()
     }
 }
 

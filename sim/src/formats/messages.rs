@@ -4,17 +4,18 @@
 //! Not here: carrying
 //! requests out, and reading the lines of a script in them (see [`crate::script`]).
 
-use serde::{Deserialize, Serialize, Serializer};
+mod read;
+
+use serde::{Serialize, Serializer};
 use zablab_core::trace::{Phase, Role};
 use zablab_core::types::{ElectionEpoch, Epochs, Mono, ServerId, Zxid};
 use zablab_core::view::ServerView;
 use zablab_core::wire::election::Vote;
 
-use super::SAFE_INTEGER_MAX;
-use super::json::drop_wide;
+use super::json::{drop_wide, to_text, to_value};
 use super::zlab::Exact;
 use crate::reel::Frame;
-use crate::script::{ParseError, STEPS_MAX};
+use crate::script::ParseError;
 
 /// The version that is written and read.
 pub const VERSION: u64 = 1;
@@ -31,7 +32,7 @@ pub struct Envelope {
 }
 
 /// What the page asks for.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 #[serde(tag = "do", rename_all = "lowercase")]
 pub enum Request {
@@ -100,7 +101,7 @@ pub enum Request {
 }
 
 /// From what a run is opened.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 #[serde(rename_all = "lowercase")]
 pub enum Source {
@@ -115,7 +116,7 @@ pub enum Source {
 }
 
 /// Which steps are taken.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 #[serde(rename_all = "lowercase")]
 pub enum Steps {
@@ -126,7 +127,7 @@ pub enum Steps {
 }
 
 /// In which form a run is written.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 #[serde(rename_all = "lowercase")]
 pub enum ExportForm {
@@ -293,10 +294,10 @@ pub enum MessageError {
         id: Option<u64>,
     },
     /// It is no JSON, or not of this form.
-    #[error("{source}")]
+    #[error("{why}")]
     Syntax {
         /// Where and why.
-        source: serde_json::Error,
+        why: String,
         /// Its number, if it has one.
         id: Option<u64>,
     },
@@ -318,7 +319,7 @@ impl Envelope {
     /// It as JSON text.
     pub fn encode(&self) -> String {
         let form = Form { v: VERSION, id: self.id, body: &self.ask };
-        serde_json::to_string(&form).expect("every request has a JSON form")
+        to_text(&form)
     }
 
     /// Reads a request and checks its limits, but not the lines of a script in it.
@@ -329,65 +330,18 @@ impl Envelope {
         if text.len() > REQUEST_LEN_MAX {
             return Err(MessageError::TooLong { len: text.len() });
         }
-        let id = head(text)?.id;
-        let Form { v: _, id, body: ask } = parse::<Form<u64, Request>>(text, id)?;
-        Envelope { id, ask }.check()
+        match serde_json::from_str(text) {
+            Ok(value) => Envelope::of_value(&value),
+            Err(error) => Err(MessageError::Syntax { why: error.to_string(), id: None }),
+        }
     }
 
     /// Reads a request that is an object already, and checks its limits as [`Envelope::decode`].
     ///
     /// # Errors
     /// [`MessageError`]; [`Answer::unread`] makes the answer of it.
-    pub fn of_value(value: serde_json::Value) -> Result<Envelope, MessageError> {
-        let id = head_of(&value)?.id;
-        let read = serde_json::from_value::<Form<u64, Request>>(value);
-        let Form { v: _, id, body: ask } =
-            read.map_err(|source| MessageError::Syntax { source, id })?;
-        Envelope { id, ask }.check()
-    }
-
-    fn check(self) -> Result<Envelope, MessageError> {
-        let Envelope { id, ask } = self;
-        at_most("id", id, SAFE_INTEGER_MAX, None)?;
-        let safe = SAFE_INTEGER_MAX;
-        let text = match &ask {
-            Request::Open(
-                Source::Script(text)
-                | Source::Played(text)
-                | Source::Zlab(text)
-                | Source::Link(text),
-            ) => text,
-            Request::Act { line, .. } | Request::Predict { line } => line,
-            Request::Check { predicate } => predicate,
-            _ => "",
-        };
-        if text.len() > REQUEST_LEN_MAX {
-            return Err(MessageError::TooLong { len: text.len() });
-        }
-        let numbers: &[(&str, u64, u64)] = match &ask {
-            Request::Advance { until_us, max_steps } => {
-                &[("until_us", until_us.0, safe), ("max_steps", *max_steps, STEPS_MAX)]
-            }
-            Request::Step(Steps::Count(count)) => &[("count", *count, STEPS_MAX)],
-            Request::Seek { branch, position, forget: _ } => {
-                &[("branch", *branch, safe), ("position", *position, safe)]
-            }
-            Request::Frames { branch, from, to } => {
-                &[("branch", *branch, safe), ("from", *from, safe), ("to", *to, safe)]
-            }
-            Request::Act { at_us: Some(at_us), .. } => &[("at_us", at_us.0, safe)],
-            Request::Open(_)
-            | Request::Step(Steps::Step(_))
-            | Request::Act { .. }
-            | Request::View { .. }
-            | Request::Predict { .. }
-            | Request::Check { .. }
-            | Request::Export { .. } => &[],
-        };
-        for (field, value, max) in numbers {
-            at_most(field, *value, *max, Some(id))?;
-        }
-        Ok(Envelope { id, ask })
+    pub fn of_value(value: &serde_json::Value) -> Result<Envelope, MessageError> {
+        read::envelope(value)
     }
 }
 
@@ -407,7 +361,7 @@ impl Answer {
 
     /// It as JSON text.
     pub fn encode(&self) -> String {
-        serde_json::to_string(self).expect("every answer has a JSON form")
+        to_text(self)
     }
 }
 
@@ -448,14 +402,7 @@ impl From<&ParseError> for Problem {
     }
 }
 
-/// What is read first, of any version.
-#[derive(Deserialize)]
-struct Head {
-    v: u64,
-    id: Option<u64>,
-}
-
-#[derive(Serialize, Deserialize)]
+#[derive(Serialize)]
 struct Form<I, B> {
     v: u64,
     id: I,
@@ -509,7 +456,7 @@ impl<'a> From<&'a Done> for DoneForm<'a> {
 
 /// A view without the numbers that JavaScript does not have.
 fn safe<S: Serializer>(server: &Option<Option<&ServerView>>, out: S) -> Result<S::Ok, S::Error> {
-    let mut value = serde_json::to_value(server).map_err(serde::ser::Error::custom)?;
+    let mut value = to_value(server);
     drop_wide(&mut value);
     value.serialize(out)
 }
@@ -518,37 +465,14 @@ fn is_false(flag: &bool) -> bool {
     !flag
 }
 
-fn head(text: &str) -> Result<Head, MessageError> {
-    checked(parse::<Head>(text, None)?)
-}
-
-fn head_of(value: &serde_json::Value) -> Result<Head, MessageError> {
-    let read = Head::deserialize(value);
-    checked(read.map_err(|source| MessageError::Syntax { source, id: None })?)
-}
-
-fn checked(head: Head) -> Result<Head, MessageError> {
-    let id = head.id.filter(|id| *id <= SAFE_INTEGER_MAX);
-    if head.v != VERSION {
-        return Err(MessageError::Version { version: head.v, id });
-    }
-    Ok(Head { id, ..head })
-}
-
-fn parse<'a, T: Deserialize<'a>>(text: &'a str, id: Option<u64>) -> Result<T, MessageError> {
-    serde_json::from_str(text).map_err(|source| MessageError::Syntax { source, id })
-}
-
-fn at_most(field: &'static str, value: u64, max: u64, id: Option<u64>) -> Result<(), MessageError> {
-    if value <= max { Ok(()) } else { Err(MessageError::TooGreat { field, value, max, id }) }
-}
-
 #[cfg(test)]
 mod tests {
     use proptest::prelude::*;
 
     use super::*;
+    use crate::formats::SAFE_INTEGER_MAX;
     use crate::names::{LaneId, LinkId, Side};
+    use crate::script::STEPS_MAX;
 
     fn requests() -> Vec<Request> {
         let lane = LaneId { link: LinkId(12), to: Side::Acceptor };
@@ -584,7 +508,8 @@ mod tests {
             let again = Envelope::decode(&text).unwrap_or_else(|error| panic!("{error}: {text}"));
             assert_eq!(again, request, "{text}");
             let value = serde_json::from_str(&text).expect("it is JSON");
-            let again = Envelope::of_value(value).unwrap_or_else(|error| panic!("{error}: {text}"));
+            let again =
+                Envelope::of_value(&value).unwrap_or_else(|error| panic!("{error}: {text}"));
             assert_eq!(again, request, "{text}");
         }
     }
@@ -644,6 +569,11 @@ mod tests {
             r#""do":"fly""#,
             r#""do":"seek","branch":-1,"position":0"#,
             r#""do":"step","step":"deliver 12x.7""#,
+            r#""do":"step","count":1.5"#,
+            r#""do":"seek","branch":0,"position":0,"forget":1"#,
+            r#""do":"view","server":"3""#,
+            r#""do":"export","as":"pdf""#,
+            r#""do":"act","line":7"#,
             r#""do":"open""#,
             r#""do":"open","script":"","zlab":"""#,
         ] {

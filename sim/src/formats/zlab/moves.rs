@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use serde::{Deserialize, Serialize};
+use serde::Serialize;
 use zablab_core::types::ServerId;
 
 use crate::fault::Fault;
@@ -23,8 +23,8 @@ pub enum Move {
 }
 
 /// A step that names what it acts on, and that no act of a script can name.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
-#[serde(into = "String", try_from = "String")]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
+#[serde(into = "String")]
 #[allow(missing_docs, reason = "the variants are those of Step and Fault")]
 pub enum Exact {
     Deliver { lane: LaneId, seq: u64 },

@@ -1,0 +1,338 @@
+//! Writes the same JSON as `serde_json`, as text or into a hash.
+//!
+//! It is one type for both, and cannot fail. So the page's module has each `Serialize` once, and
+//! without paths for errors.
+
+use std::fmt::Display;
+use std::hash::Hasher;
+
+use serde::ser::{self, Serialize, Serializer};
+
+use super::decimal::Decimal;
+use crate::fingerprint::Fnv;
+
+/// A value as JSON.
+pub(in crate::formats) fn to_text(value: &impl Serialize) -> String {
+    let mut text = Vec::new();
+    let Ok(()) = value.serialize(&mut Writer::new(Sink::Text(&mut text)));
+    String::from_utf8(text).expect("texts are only cut at ASCII characters")
+}
+
+/// Feeds that text to a hash.
+pub(super) fn to_hash(value: &impl Serialize, hash: &mut Fnv) {
+    let Ok(()) = value.serialize(&mut Writer::new(Sink::Hash(hash)));
+}
+
+enum Sink<'a> {
+    Text(&'a mut Vec<u8>),
+    Hash(&'a mut Fnv),
+}
+
+struct Writer<'a> {
+    sink: Sink<'a>,
+    /// The innermost array or object has nothing yet.
+    is_empty: bool,
+    /// The key of a map is being written: a number needs quotes.
+    is_key: bool,
+}
+
+/// A type without a JSON form is a mistake in the program.
+#[derive(Debug, thiserror::Error)]
+enum Never {}
+
+impl ser::Error for Never {
+    fn custom<T: Display>(why: T) -> Never {
+        panic!("no JSON form: {why}")
+    }
+}
+
+type Written<T = ()> = Result<T, Never>;
+
+impl Writer<'_> {
+    fn new(sink: Sink<'_>) -> Writer<'_> {
+        Writer { sink, is_empty: true, is_key: false }
+    }
+
+    fn put(&mut self, bytes: &[u8]) {
+        match &mut self.sink {
+            Sink::Text(text) => text.extend_from_slice(bytes),
+            Sink::Hash(hash) => hash.write(bytes),
+        }
+    }
+
+    fn sign(&mut self, sign: u8) {
+        match &mut self.sink {
+            Sink::Text(text) => text.push(sign),
+            Sink::Hash(hash) => hash.write_u8(sign),
+        }
+    }
+
+    fn quoted(&mut self, plain: &[u8]) {
+        self.sign(b'"');
+        self.put(plain);
+        self.sign(b'"');
+    }
+
+    fn escaped(&mut self, byte: u8) {
+        match byte {
+            b'"' | b'\\' => self.put(&[b'\\', byte]),
+            0x08 => self.put(b"\\b"),
+            b'\t' => self.put(b"\\t"),
+            b'\n' => self.put(b"\\n"),
+            0x0c => self.put(b"\\f"),
+            b'\r' => self.put(b"\\r"),
+            _ => self.put(format!("\\u{byte:04x}").as_bytes()),
+        }
+    }
+
+    fn literal(&mut self, plain: &[u8]) -> Written {
+        match self.is_key {
+            true => self.quoted(plain),
+            false => self.put(plain),
+        }
+        Ok(())
+    }
+
+    fn open(&mut self, bracket: u8) -> &mut Self {
+        self.sign(bracket);
+        self.is_empty = true;
+        self
+    }
+
+    fn item(&mut self) -> &mut Self {
+        if !self.is_empty {
+            self.sign(b',');
+        }
+        self.is_empty = false;
+        self
+    }
+
+    /// Names of fields and variants have nothing to escape.
+    fn field(&mut self, name: &str) -> &mut Self {
+        self.item().quoted(name.as_bytes());
+        self.sign(b':');
+        self
+    }
+
+    fn close(&mut self, brackets: &[u8]) -> Written {
+        self.put(brackets);
+        self.is_empty = false;
+        Ok(())
+    }
+}
+
+macro_rules! widened {
+    ($wide:ident: $($method:ident($narrow:ty)),*) => {$(
+        fn $method(self, number: $narrow) -> Written {
+            self.$wide(number.into())
+        }
+    )*};
+}
+
+impl Serializer for &mut Writer<'_> {
+    type Ok = ();
+    type Error = Never;
+    type SerializeSeq = Self;
+    type SerializeTuple = Self;
+    type SerializeTupleStruct = Self;
+    type SerializeTupleVariant = Self;
+    type SerializeMap = Self;
+    type SerializeStruct = Self;
+    type SerializeStructVariant = Self;
+
+    widened!(serialize_i64: serialize_i8(i8), serialize_i16(i16), serialize_i32(i32));
+    widened!(serialize_u64: serialize_u8(u8), serialize_u16(u16), serialize_u32(u32));
+    widened!(serialize_f64: serialize_f32(f32));
+
+    fn serialize_i64(self, number: i64) -> Written {
+        self.literal(Decimal::new().prepend_signed(number).as_bytes())
+    }
+
+    fn serialize_u64(self, number: u64) -> Written {
+        self.literal(Decimal::new().prepend_unsigned(number).as_bytes())
+    }
+
+    fn serialize_f64(self, _: f64) -> Written {
+        unreachable!("a run has only whole numbers")
+    }
+
+    fn serialize_bool(self, is: bool) -> Written {
+        self.literal(if is { b"true" } else { b"false" })
+    }
+
+    fn serialize_char(self, letter: char) -> Written {
+        self.serialize_str(letter.encode_utf8(&mut [0; 4]))
+    }
+
+    fn serialize_str(self, text: &str) -> Written {
+        self.sign(b'"');
+        let mut rest = text.as_bytes();
+        while let Some(at) = rest.iter().position(|byte| matches!(byte, ..b' ' | b'"' | b'\\')) {
+            self.put(&rest[..at]);
+            self.escaped(rest[at]);
+            rest = &rest[at + 1..];
+        }
+        self.put(rest);
+        self.sign(b'"');
+        Ok(())
+    }
+
+    fn serialize_bytes(self, bytes: &[u8]) -> Written {
+        self.collect_seq(bytes)
+    }
+
+    fn serialize_none(self) -> Written {
+        self.serialize_unit()
+    }
+
+    fn serialize_some<T: Serialize + ?Sized>(self, value: &T) -> Written {
+        value.serialize(self)
+    }
+
+    fn serialize_unit(self) -> Written {
+        self.literal(b"null")
+    }
+
+    fn serialize_unit_struct(self, _: &str) -> Written {
+        self.serialize_unit()
+    }
+
+    #[inline(always)]
+    fn serialize_unit_variant(self, _: &str, _: u32, variant: &str) -> Written {
+        self.quoted(variant.as_bytes());
+        Ok(())
+    }
+
+    fn serialize_newtype_struct<T: Serialize + ?Sized>(self, _: &str, value: &T) -> Written {
+        value.serialize(self)
+    }
+
+    fn serialize_newtype_variant<T: Serialize + ?Sized>(
+        self,
+        _: &str,
+        _: u32,
+        variant: &str,
+        value: &T,
+    ) -> Written {
+        value.serialize(self.open(b'{').field(variant))?;
+        self.close(b"}")
+    }
+
+    fn serialize_seq(self, _: Option<usize>) -> Written<Self> {
+        Ok(self.open(b'['))
+    }
+
+    fn serialize_tuple(self, _: usize) -> Written<Self> {
+        Ok(self.open(b'['))
+    }
+
+    fn serialize_tuple_struct(self, _: &str, _: usize) -> Written<Self> {
+        Ok(self.open(b'['))
+    }
+
+    fn serialize_tuple_variant(self, _: &str, _: u32, variant: &str, _: usize) -> Written<Self> {
+        Ok(self.open(b'{').field(variant).open(b'['))
+    }
+
+    fn serialize_map(self, _: Option<usize>) -> Written<Self> {
+        Ok(self.open(b'{'))
+    }
+
+    fn serialize_struct(self, _: &str, _: usize) -> Written<Self> {
+        Ok(self.open(b'{'))
+    }
+
+    fn serialize_struct_variant(self, _: &str, _: u32, variant: &str, _: usize) -> Written<Self> {
+        Ok(self.open(b'{').field(variant).open(b'{'))
+    }
+}
+
+/// One of serde's kinds of arrays and objects: what comes before each part, and after the last.
+macro_rules! compound {
+    ($kind:ident::$add:ident, $before:ident($($name:ident)?), $end:literal) => {
+        impl ser::$kind for &mut Writer<'_> {
+            type Ok = ();
+            type Error = Never;
+
+            fn $add<T: Serialize + ?Sized>(&mut self, $($name: &str,)? value: &T) -> Written {
+                value.serialize(self.$before($($name)?))
+            }
+
+            fn end(self) -> Written {
+                self.close($end)
+            }
+        }
+    };
+}
+
+compound!(SerializeSeq::serialize_element, item(), b"]");
+compound!(SerializeTuple::serialize_element, item(), b"]");
+compound!(SerializeTupleStruct::serialize_field, item(), b"]");
+compound!(SerializeTupleVariant::serialize_field, item(), b"]}");
+compound!(SerializeStruct::serialize_field, field(name), b"}");
+compound!(SerializeStructVariant::serialize_field, field(name), b"}}");
+
+impl ser::SerializeMap for &mut Writer<'_> {
+    type Ok = ();
+    type Error = Never;
+
+    fn serialize_key<T: Serialize + ?Sized>(&mut self, key: &T) -> Written {
+        self.is_key = true;
+        key.serialize(self.item())?;
+        self.is_key = false;
+        self.sign(b':');
+        Ok(())
+    }
+
+    fn serialize_value<T: Serialize + ?Sized>(&mut self, value: &T) -> Written {
+        value.serialize(&mut **self)
+    }
+
+    fn end(self) -> Written {
+        self.close(b"}")
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use std::collections::BTreeMap;
+
+    use bytes::Bytes;
+    use proptest::prelude::*;
+
+    use super::*;
+
+    #[derive(serde::Serialize)]
+    enum Variant {
+        Unit,
+        Newtype(Pair),
+        Tuple(i64, u64),
+        Struct { bytes: Bytes, nothing: () },
+    }
+
+    #[derive(serde::Serialize)]
+    struct Pair(char, Option<bool>);
+
+    proptest! {
+        #[test]
+        fn text_and_hash_are_those_of_serde_json(
+            text in "[\\x00-\\x7f猫🐍]{0,40}",
+            map in prop::collection::vec((any::<i64>(), prop::collection::vec(any::<u32>(), 0..3)), 0..3),
+            (letter, flag) in any::<(char, Option<bool>)>(),
+        ) {
+            let variants = [
+                Variant::Unit,
+                Variant::Newtype(Pair(letter, flag)),
+                Variant::Tuple(i64::MIN, u64::MAX),
+                Variant::Struct { bytes: text.clone().into(), nothing: () },
+            ];
+            let value = (BTreeMap::from_iter(map), BTreeMap::from([(&text, 0)]), variants);
+            let expected = serde_json::to_string(&value).expect("it has a JSON form");
+            prop_assert_eq!(&to_text(&value), &expected);
+            let (mut hash, mut of_text) = (Fnv::default(), Fnv::default());
+            to_hash(&value, &mut hash);
+            of_text.write(expected.as_bytes());
+            prop_assert_eq!(hash, of_text);
+        }
+    }
+}
