@@ -14,6 +14,7 @@ use zablab_core::tree::Database;
 use zablab_core::types::{ServerId, SessionId, Xid, Zxid};
 use zablab_core::wire::client::{CreateMode, OpCode, Request, Response};
 
+use super::backlog::Backlog;
 use super::facts::Facts;
 use super::histories::History;
 use super::{Invariant, Report};
@@ -27,7 +28,7 @@ const NUMBER_LEN: usize = 10;
 #[derive(Clone, Debug, Default)]
 pub(super) struct Clients {
     /// Calls without an answer.
-    open: SortedMap<CallId, Open>,
+    open: Backlog<CallId, Open>,
     /// The last transaction of the committed order that a client was told is done.
     told: Option<(CallId, History)>,
     /// The greatest zxid of a write that was answered OK, and its call.
@@ -37,7 +38,7 @@ pub(super) struct Clients {
     /// Whether a sync proves that its leader leads.
     sync_quorum: bool,
     /// Whose request became which proposal, until it is committed.
-    proposed: SortedMap<Zxid, (SessionId, Xid)>,
+    proposed: Backlog<Zxid, (SessionId, Xid)>,
     /// The last request of each session that was committed.
     done: SortedMap<SessionId, (Xid, Zxid)>,
     /// Sessions that only one server had, and that have ended.

@@ -10,6 +10,7 @@ use zablab_core::sorted::{SortedMap, SortedSet};
 use zablab_core::trace::{Event, Leave, Refusal};
 use zablab_core::types::{Mono, ServerId, SessionId, Xid};
 
+use super::backlog::Backlog;
 use super::facts::Facts;
 use super::{Invariant, Report};
 use crate::given::Timing;
@@ -74,7 +75,7 @@ pub(super) struct Liveness {
     /// When a leader last heard of a session by a client of its own.
     touched: SortedMap<(ServerId, SessionId), Mono>,
     /// When each server heard of what a client asks and waits for.
-    asked: SortedMap<(ServerId, SessionId, Xid), Mono>,
+    asked: SortedMap<(ServerId, SessionId), Backlog<Xid, Mono>>,
     /// When the last request of each session that was answered had come, and to which server.
     answered: SortedMap<SessionId, (Mono, ServerId)>,
     /// When something last kept servers from talking to each other.
@@ -139,10 +140,11 @@ impl Liveness {
         self.local_session(id, event, report);
         match event {
             Event::Requested { session, xid, .. } => {
-                self.asked.insert((id, *session, *xid), self.now);
+                self.asked.entry((id, *session)).or_default().insert(*xid, self.now);
             }
             Event::Replied { session, xid, .. } => {
-                if let Some(at) = self.asked.remove(&(id, *session, *xid)) {
+                let asked = self.asked.get_mut(&(id, *session));
+                if let Some(at) = asked.and_then(|asked| asked.remove(xid)) {
                     let last = self.answered.entry(*session).or_insert((at, id));
                     *last = (*last).max((at, id));
                 }

@@ -17,6 +17,7 @@
 //! 2011; the TLA+ specifications kept with Apache ZooKeeper.
 
 mod access;
+mod backlog;
 mod broadcast;
 mod clients;
 mod election;

@@ -1,0 +1,61 @@
+//! A map for what is under way: keys mostly come in rising order, and the oldest goes first.
+
+use std::collections::VecDeque;
+
+/// Unlike a sorted vector, it neither searches nor moves the others when its first entry goes.
+#[derive(Clone, Debug, Hash)]
+pub(super) struct Backlog<K, V>(VecDeque<(K, V)>);
+
+impl<K, V> Default for Backlog<K, V> {
+    fn default() -> Self {
+        Backlog(VecDeque::new())
+    }
+}
+
+impl<K: Ord, V> Backlog<K, V> {
+    pub(super) fn insert(&mut self, key: K, value: V) {
+        match self.find(&key) {
+            Ok(at) => self.0[at].1 = value,
+            Err(at) => self.0.insert(at, (key, value)),
+        }
+    }
+
+    pub(super) fn remove(&mut self, key: &K) -> Option<V> {
+        self.0.remove(self.find(key).ok()?).map(|(_, value)| value)
+    }
+
+    fn find(&self, key: &K) -> Result<usize, usize> {
+        match (self.0.front(), self.0.back()) {
+            (Some((first, _)), _) if first == key => Ok(0),
+            (_, Some((last, _))) if last < key => Err(self.0.len()),
+            _ => self.0.binary_search_by(|(other, _)| other.cmp(key)),
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use std::collections::BTreeMap;
+
+    use proptest::prelude::*;
+
+    use super::*;
+
+    proptest! {
+        #[test]
+        fn it_is_a_map_in_any_order(
+            changes in prop::collection::vec((0..12_u8, any::<Option<u8>>()), 0..60),
+        ) {
+            let (mut backlog, mut model) = (Backlog::default(), BTreeMap::new());
+            for (key, value) in changes {
+                if let Some(value) = value {
+                    backlog.insert(key, value);
+                    model.insert(key, value);
+                } else {
+                    prop_assert_eq!(backlog.remove(&key), model.remove(&key));
+                }
+            }
+            prop_assert_eq!(backlog.0, Vec::from_iter(model));
+        }
+    }
+}
