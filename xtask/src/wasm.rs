@@ -58,8 +58,10 @@ pub fn build_beside_tools() -> Result {
 }
 
 fn module() -> Result<PathBuf> {
-    let mut build = Toolchain::find()?.cargo("build");
-    run(build.args(["--quiet", "--lib"]))?;
+    let mut build = Toolchain::find()?.cargo("rustc");
+    // Optimizing across crates makes it a quarter faster. In the profile, it would be done for each
+    // program of the tests, too.
+    run(build.args(["--quiet", "--lib", "--crate-type", "cdylib", "--", "-Clto=fat"]))?;
     let file_name = format!("{}.wasm", PACKAGE.replace('-', "_"));
     Ok(root().join(TARGET_DIR).join(TARGET).join(PROFILE).join(file_name))
 }
@@ -115,6 +117,8 @@ impl Toolchain {
         let mut cargo = cargo();
         cargo.args([command, "--locked", "--package", PACKAGE, "--profile", PROFILE]);
         cargo.args(["--target", TARGET, "--target-dir", TARGET_DIR]);
+        // What `-Clto` reads; for the tests as well, so that both share their dependencies.
+        cargo.env("CARGO_ENCODED_RUSTFLAGS", "-Cembed-bitcode=yes");
         if let Toolchain::Debian { linker } = self {
             cargo.env("RUSTC", DEBIAN_RUSTC).env("RUSTC_BOOTSTRAP", "1").arg(BUILD_STD);
             cargo.env("CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_LINKER", linker);

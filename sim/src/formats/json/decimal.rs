@@ -34,6 +34,7 @@ impl Decimal {
         if number < 0 { self.prepend(b'-') } else { self }
     }
 
+    #[inline(always)]
     pub(super) fn as_bytes(&self) -> &[u8] {
         &self.bytes[self.start..]
     }

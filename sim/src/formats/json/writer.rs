@@ -53,17 +53,19 @@ impl Writer<'_> {
         Writer { sink, is_empty: true, is_key: false }
     }
 
+    #[inline(always)]
     fn put(&mut self, bytes: &[u8]) {
         match &mut self.sink {
             Sink::Text(text) => text.extend_from_slice(bytes),
-            Sink::Hash(hash) => hash.write(bytes),
+            Sink::Hash(hash) => Fnv::write(hash, bytes),
         }
     }
 
+    #[inline(always)]
     fn sign(&mut self, sign: u8) {
         match &mut self.sink {
             Sink::Text(text) => text.push(sign),
-            Sink::Hash(hash) => hash.write_u8(sign),
+            Sink::Hash(hash) => Fnv::write_u8(hash, sign),
         }
     }
 
@@ -197,7 +199,6 @@ impl Serializer for &mut Writer<'_> {
         self.serialize_unit()
     }
 
-    #[inline(always)]
     fn serialize_unit_variant(self, _: &str, _: u32, variant: &str) -> Written {
         self.quoted(variant.as_bytes());
         Ok(())
