@@ -34,7 +34,8 @@ pub fn release(features: &str) -> Result<PathBuf> {
     built_by(build, "zablab").map(PathBuf::from)
 }
 
-fn built_by(mut build: Command, name: &str) -> Result<String> {
+/// Runs a cargo that builds one program, and says where that is.
+pub fn built_by(mut build: Command, name: &str) -> Result<String> {
     let mut executable = None;
     build.arg("--message-format=json-render-diagnostics");
     run_lines(&mut build, |message| executable = executable_of(message).or(executable.take()))?;

@@ -1,10 +1,11 @@
 //! The commands of this repository: `cargo xtask up`, `page`, `package`, `limits`, `test`, `soak`,
-//! `size` and `tidy`.
+//! `bench`, `size` and `tidy`.
 //!
 //! No dependencies, so that the first command of a fresh clone compiles only what it runs.
 #![forbid(unsafe_code)]
 
 mod apt;
+mod bench;
 mod binary;
 mod install;
 mod limits;
@@ -28,6 +29,7 @@ usage: cargo xtask <command>
   package    build a tarball and a Debian package; `--no-page` leaves the page out, and
              `--binary FILE` packs a program that is built already
   limits     write docs/limits.md, the limits that the sources mark for operators
+  bench      count the instructions of the core's hot functions; `--time` times them
   size       compare the page that was built with its budgets
   soak [...] run real servers under load and faults; `--help` lists the options
   test       install what is missing, then check and test everything
@@ -39,6 +41,7 @@ fn main() -> ExitCode {
     let rest: Vec<String> = arguments.collect();
     let result = match (command.as_deref(), rest.is_empty()) {
         (Some("up"), _) => up::up(&rest),
+        (Some("bench"), _) => bench::bench(&rest),
         (Some("soak"), _) => soak::soak(&rest),
         (Some("package"), _) => package::package(&rest),
         (Some("page"), true) => page::page(),

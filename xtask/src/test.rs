@@ -9,7 +9,7 @@ use std::thread::JoinHandle;
 use std::time::{Duration, Instant};
 
 use crate::shell::{Result, cargo, run, run_lines};
-use crate::{binary, install, page, tidy, wasm};
+use crate::{bench, binary, install, page, tidy, wasm};
 
 /// The tests of the binary itself, a layer of their own.
 const PROCESS_TESTS: &str = "processes::";
@@ -90,6 +90,7 @@ pub fn test() -> Result {
     let processes = is_built.then(|| Beside::begin_tests("process", tests(&one_by_one)));
     let has_module = building.end(&mut report);
     let has_page = has_module && build_page(&mut report);
+    report.check("benches", Budget::Build, bench::lint);
     if let Some(processes) = processes {
         processes.end(&mut report);
     }
@@ -158,7 +159,7 @@ fn linting_cargo() -> Command {
     cargo
 }
 
-/// Compiles and lints everything; benches, too, which are run by hand.
+/// Compiles and lints everything but what needs Criterion.
 fn build() -> Command {
     let mut build = linting_cargo();
     build.args(["build", "--quiet", "--locked", "--profile", "ci", "--workspace", "--all-targets"]);

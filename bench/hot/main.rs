@@ -1,0 +1,191 @@
+//! The core's hot functions: `cargo xtask bench`, see `docs/bench.md`.
+
+mod servers;
+
+use std::hint::black_box;
+
+use bytes::Bytes;
+use criterion::{BatchSize, Criterion};
+use mimalloc::MiMalloc;
+use zablab_core::storage::{in_memory, snapshot};
+use zablab_core::tree::Database;
+use zablab_core::tree::acl::{self, world_anyone};
+use zablab_core::txn::{CreateKind, CreateTxn, LogRecord, Txn, TxnHeader};
+use zablab_core::types::{Epoch, Path, SessionId, WallMs, Xid, Zxid};
+use zablab_core::wire::client::{CreateMode, CreateRequest, Request, SetDataRequest};
+use zablab_core::wire::txn;
+
+use servers::Servers;
+
+/// As the server has it.
+#[global_allocator]
+static ALLOCATOR: MiMalloc = MiMalloc;
+
+/// Operations of an iteration; `cargo xtask bench` divides by the same number.
+const BATCH: u32 = 1000;
+/// Znodes that are there before, all with one parent.
+const ZNODES: u32 = 10 * BATCH;
+
+fn main() {
+    let mut criterion = Criterion::default().sample_size(20).configure_from_args();
+    requests(&mut criterion, "standalone/get", 1, get);
+    requests(&mut criterion, "standalone/set", 1, set);
+    requests(&mut criterion, "standalone/create", 1, |n| {
+        create(ZNODES + n)
+    });
+    requests(&mut criterion, "ensemble/set", 3, set);
+    transactions(&mut criterion);
+    snapshots(&mut criterion);
+    criterion.final_summary();
+}
+
+/// Measures `work`, each time on what `prepare` has made anew.
+fn bench<S, R>(
+    criterion: &mut Criterion,
+    name: &str,
+    prepare: impl Fn() -> S,
+    work: impl Fn(&mut S) -> R,
+) {
+    criterion.bench_function(name, |bencher| {
+        bencher.iter_batched_ref(
+            &prepare,
+            |state| measured(state, &work),
+            BatchSize::PerIteration,
+        );
+    });
+}
+
+/// Instructions are counted inside the function of this name.
+#[inline(never)]
+fn measured<S, R>(state: &mut S, work: &impl Fn(&mut S) -> R) -> R {
+    black_box(work(state))
+}
+
+fn requests(criterion: &mut Criterion, name: &str, count: usize, request: fn(u32) -> Request) {
+    let prepare = || {
+        let mut servers = Servers::start(count);
+        let creates = servers.encode((0..ZNODES).map(create));
+        servers.serve(&creates);
+        (servers.encode((0..BATCH).map(request)), servers)
+    };
+    bench(criterion, name, prepare, |(frames, servers)| {
+        servers.serve(frames)
+    });
+}
+
+fn transactions(criterion: &mut Criterion) {
+    let creates = || records(ZNODES, BATCH, created);
+    let sets = || {
+        records(ZNODES, BATCH, |n| Txn::SetData {
+            path: path(n - ZNODES),
+            data: data(),
+            version: 1,
+            reconfig: false,
+        })
+    };
+    bench(
+        criterion,
+        "tree/create",
+        || (tree(ZNODES), creates()),
+        |(tree, log)| apply(tree, log),
+    );
+    bench(
+        criterion,
+        "tree/set",
+        || (tree(ZNODES), sets()),
+        |(tree, log)| apply(tree, log),
+    );
+    bench(criterion, "txn/encode", creates, |log| {
+        for record in log {
+            black_box(txn::encode(&record.header, &record.txn, record.digest));
+        }
+    });
+    bench(criterion, "txn/decode", creates, |log| {
+        for record in log {
+            black_box(txn::decode(record.encoded.clone()).expect("it was encoded here"));
+        }
+    });
+}
+
+fn snapshots(criterion: &mut Criterion) {
+    let encode = |tree: &mut Database| snapshot::encode_file(tree).collect::<Vec<_>>();
+    bench(criterion, "snapshot/encode", || tree(BATCH), encode);
+    let file = || Bytes::from(encode(&mut tree(BATCH)).concat());
+    bench(criterion, "snapshot/load", file, |file| {
+        snapshot::decode_file(in_memory(file.clone())).expect("it was encoded here")
+    });
+}
+
+/// Neighbours in number are far apart in the tree.
+fn path(n: u32) -> Path {
+    Path::from(format!("/n{:08x}", n.reverse_bits()))
+}
+
+fn data() -> Option<Bytes> {
+    Some(vec![7; 128].into())
+}
+
+fn get(n: u32) -> Request {
+    Request::GetData {
+        path: path(n),
+        watch: false,
+    }
+}
+
+fn set(n: u32) -> Request {
+    Request::SetData(SetDataRequest {
+        path: path(n),
+        data: data(),
+        version: -1,
+    })
+}
+
+fn create(n: u32) -> Request {
+    let (acl, flags) = (
+        vec![world_anyone(acl::ALL)],
+        CreateMode::Persistent.to_wire(),
+    );
+    Request::Create(CreateRequest {
+        path: path(n),
+        data: data(),
+        acl,
+        flags,
+    })
+}
+
+fn created(n: u32) -> Txn {
+    Txn::Create(CreateTxn {
+        path: path(n),
+        data: data(),
+        acl: vec![world_anyone(acl::ALL)],
+        kind: CreateKind::Create,
+        ephemeral: false,
+        parent_cversion: n.cast_signed() + 1,
+    })
+}
+
+fn records(first: u32, count: u32, make: fn(u32) -> Txn) -> Vec<LogRecord> {
+    let record = |n| {
+        let zxid = Zxid::new(Epoch(1), n + 1);
+        let header = TxnHeader {
+            session: SessionId(1),
+            cxid: Xid(1),
+            zxid,
+            time: WallMs(1),
+        };
+        txn::record(header, make(n), Some(0))
+    };
+    (first..first + count).map(record).collect()
+}
+
+fn tree(znodes: u32) -> Database {
+    let mut tree = Database::genesis();
+    apply(&mut tree, &records(0, znodes, created));
+    tree
+}
+
+fn apply(tree: &mut Database, log: &[LogRecord]) {
+    for record in log {
+        assert_eq!(tree.apply(&record.header, &record.txn).error, 0);
+    }
+}
