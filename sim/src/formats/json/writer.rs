@@ -12,7 +12,7 @@ use super::decimal::Decimal;
 use crate::fingerprint::Fnv;
 
 /// A value as JSON.
-pub(in crate::formats) fn to_text(value: &impl Serialize) -> String {
+pub(crate) fn to_text(value: &impl Serialize) -> String {
     let mut text = Vec::new();
     let Ok(()) = value.serialize(&mut Writer::new(Sink::Text(&mut text)));
     String::from_utf8(text).expect("texts are only cut at ASCII characters")
@@ -299,6 +299,7 @@ mod tests {
     use std::collections::BTreeMap;
 
     use bytes::Bytes;
+    use proptest::collection::vec;
     use proptest::prelude::*;
 
     use super::*;
@@ -318,7 +319,7 @@ mod tests {
         #[test]
         fn text_and_hash_are_those_of_serde_json(
             text in "[\\x00-\\x7f猫🐍]{0,40}",
-            map in prop::collection::vec((any::<i64>(), prop::collection::vec(any::<u32>(), 0..3)), 0..3),
+            map in vec((any::<i64>(), vec(any::<u32>(), 0..3)), 0..3),
             (letter, flag) in any::<(char, Option<bool>)>(),
         ) {
             let variants = [
