@@ -7,10 +7,10 @@
 use std::cell::RefCell;
 use std::panic::PanicHookInfo;
 
-use js_sys::{JSON, Object};
-use serde_json::{Map, Value};
+use js_sys::JSON;
+use serde::Deserialize;
 use wasm_bindgen::prelude::{JsError, JsValue, wasm_bindgen};
-use zablab_sim::formats::messages::{Answer, Envelope};
+use zablab_sim::formats::messages::{Answer, Envelope, MessageError};
 use zablab_sim::lab::Lab;
 use zablab_sim::script;
 
@@ -47,7 +47,7 @@ impl Core {
     /// The same, with the answer as JSON. A text is made in a third of the time that its objects
     /// take, and goes to another thread without being taken apart and put together again.
     pub fn answer(&mut self, request: JsValue) -> String {
-        let answer = match Envelope::of_value(&fields(&request)) {
+        let answer = match read(request) {
             Ok(request) => self.lab.answer(request),
             Err(error) => Answer::unread(&error),
         };
@@ -73,33 +73,13 @@ pub fn trace_hash(script: &str, seed: u64) -> Result<String, JsError> {
     Ok(format!("{hash:016x}"))
 }
 
-/// The fields of a request; none if it is no object.
-fn fields(request: &JsValue) -> Value {
-    let mut fields = Map::new();
-    if let Some(object) = Object::try_from(request) {
-        for (name, value) in Object::keys(object)
-            .iter()
-            .zip(Object::values(object).iter())
-        {
-            fields.insert(name.as_string().unwrap_or_default(), field(&value));
-        }
-    }
-    Value::Object(fields)
-}
-
-fn field(value: &JsValue) -> Value {
-    if let Some(text) = value.as_string() {
-        Value::String(text)
-    } else if let Some(flag) = value.as_bool() {
-        Value::Bool(flag)
-    } else if let Some(whole) = value.as_f64().filter(|number| number.fract() == 0.0) {
-        Value::from(whole as i64)
-    } else if value.is_null_or_undefined() {
-        Value::Null
-    } else {
-        // No field takes anything else, so it only matters that it is refused.
-        Value::Object(Map::new())
-    }
+fn read(request: JsValue) -> Result<Envelope, MessageError> {
+    let value = serde_json::Value::deserialize(serde_wasm_bindgen::Deserializer::from(request))
+        .map_err(|error| MessageError::Syntax {
+            why: error.to_string(),
+            id: None,
+        })?;
+    Envelope::of_value(&value)
 }
 
 fn note_panic(info: &PanicHookInfo<'_>) {

@@ -7,7 +7,7 @@ use crate::apt::apt;
 use crate::binary::built_by;
 use crate::shell::{Result, cargo, output, run, succeeds};
 
-/// Operations of an iteration, as in `bench/benches/hot/main.rs`.
+/// Operations of an iteration, as in `tests/bench/benches/hot/main.rs`.
 const BATCH: u64 = 1000;
 
 /// Counts the instructions of all benches, or of those with a word in their names. After `--time`,

@@ -13,7 +13,7 @@ const ALLOWED: &[(&str, &str, &[&str])] = &[
     ("zablab", "native", &["zablab-core"]),
     ("zablab-wasm", "wasm", &["zablab-core", "zablab-sim"]),
     ("zablab-tests", "tests", &["zablab-core", "zablab-sim"]),
-    ("zablab-bench", "bench", &["zablab-core"]),
+    ("zablab-bench", "tests/bench", &["zablab-core"]),
     ("xtask", "xtask", &[]),
 ];
 

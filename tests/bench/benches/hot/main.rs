@@ -30,9 +30,7 @@ fn main() {
     let mut criterion = Criterion::default().sample_size(20).configure_from_args();
     requests(&mut criterion, "standalone/get", 1, get);
     requests(&mut criterion, "standalone/set", 1, set);
-    requests(&mut criterion, "standalone/create", 1, |n| {
-        create(ZNODES + n)
-    });
+    requests(&mut criterion, "standalone/create", 1, |n| create(ZNODES + n));
     requests(&mut criterion, "ensemble/set", 3, set);
     transactions(&mut criterion);
     snapshots(&mut criterion);
@@ -47,11 +45,7 @@ fn bench<S, R>(
     work: impl Fn(&mut S) -> R,
 ) {
     criterion.bench_function(name, |bencher| {
-        bencher.iter_batched_ref(
-            &prepare,
-            |state| measured(state, &work),
-            BatchSize::PerIteration,
-        );
+        bencher.iter_batched_ref(&prepare, |state| measured(state, &work), BatchSize::PerIteration);
     });
 }
 
@@ -68,9 +62,7 @@ fn requests(criterion: &mut Criterion, name: &str, count: usize, request: fn(u32
         servers.serve(&creates);
         (servers.encode((0..BATCH).map(request)), servers)
     };
-    bench(criterion, name, prepare, |(frames, servers)| {
-        servers.serve(frames)
-    });
+    bench(criterion, name, prepare, |(frames, servers)| servers.serve(frames));
 }
 
 fn transactions(criterion: &mut Criterion) {
@@ -83,18 +75,8 @@ fn transactions(criterion: &mut Criterion) {
             reconfig: false,
         })
     };
-    bench(
-        criterion,
-        "tree/create",
-        || (tree(ZNODES), creates()),
-        |(tree, log)| apply(tree, log),
-    );
-    bench(
-        criterion,
-        "tree/set",
-        || (tree(ZNODES), sets()),
-        |(tree, log)| apply(tree, log),
-    );
+    bench(criterion, "tree/create", || (tree(ZNODES), creates()), |(tree, log)| apply(tree, log));
+    bench(criterion, "tree/set", || (tree(ZNODES), sets()), |(tree, log)| apply(tree, log));
     bench(criterion, "txn/encode", creates, |log| {
         for record in log {
             black_box(txn::encode(&record.header, &record.txn, record.digest));
@@ -126,31 +108,16 @@ fn data() -> Option<Bytes> {
 }
 
 fn get(n: u32) -> Request {
-    Request::GetData {
-        path: path(n),
-        watch: false,
-    }
+    Request::GetData { path: path(n), watch: false }
 }
 
 fn set(n: u32) -> Request {
-    Request::SetData(SetDataRequest {
-        path: path(n),
-        data: data(),
-        version: -1,
-    })
+    Request::SetData(SetDataRequest { path: path(n), data: data(), version: -1 })
 }
 
 fn create(n: u32) -> Request {
-    let (acl, flags) = (
-        vec![world_anyone(acl::ALL)],
-        CreateMode::Persistent.to_wire(),
-    );
-    Request::Create(CreateRequest {
-        path: path(n),
-        data: data(),
-        acl,
-        flags,
-    })
+    let (acl, flags) = (vec![world_anyone(acl::ALL)], CreateMode::Persistent.to_wire());
+    Request::Create(CreateRequest { path: path(n), data: data(), acl, flags })
 }
 
 fn created(n: u32) -> Txn {
@@ -167,12 +134,7 @@ fn created(n: u32) -> Txn {
 fn records(first: u32, count: u32, make: fn(u32) -> Txn) -> Vec<LogRecord> {
     let record = |n| {
         let zxid = Zxid::new(Epoch(1), n + 1);
-        let header = TxnHeader {
-            session: SessionId(1),
-            cxid: Xid(1),
-            zxid,
-            time: WallMs(1),
-        };
+        let header = TxnHeader { session: SessionId(1), cxid: Xid(1), zxid, time: WallMs(1) };
         txn::record(header, make(n), Some(0))
     };
     (first..first + count).map(record).collect()

@@ -44,10 +44,7 @@ impl Servers {
     pub fn start(count: usize) -> Servers {
         let mut servers = Servers {
             endpoints: (0..count).map(|place| endpoint(place, count)).collect(),
-            now: Now {
-                mono: Mono(0),
-                wall: WallMs(1_000_000),
-            },
+            now: Now { mono: Mono(0), wall: WallMs(1_000_000) },
             inputs: (0..count).map(|place| (place, Input::Start)).collect(),
             ways: Vec::new(),
             out: Out::new(false),
@@ -57,14 +54,9 @@ impl Servers {
         };
         servers.settle();
         while !servers.endpoints.iter().all(Endpoint::is_serving) {
-            assert!(
-                servers.now.mono.as_ms() < 60_000,
-                "no leader within a minute"
-            );
+            assert!(servers.now.mono.as_ms() < 60_000, "no leader within a minute");
             servers.now.mono = servers.now.mono.plus_ms(100);
-            servers
-                .inputs
-                .extend((0..count).map(|place| (place, Input::Tick)));
+            servers.inputs.extend((0..count).map(|place| (place, Input::Tick)));
             servers.settle();
         }
         servers.connect_client();
@@ -89,10 +81,7 @@ impl Servers {
     }
 
     fn connect_client(&mut self) {
-        let leader = self
-            .endpoints
-            .iter()
-            .position(|server| server.role() != Role::Following);
+        let leader = self.endpoints.iter().position(|server| server.role() != Role::Following);
         self.leader = leader.expect("one of them leads");
         self.open((self.leader, CLIENT), None, PortKind::Client);
         let request = ConnectRequest {
@@ -107,13 +96,7 @@ impl Servers {
     }
 
     fn ask(&mut self, chunk: Bytes) -> Bytes {
-        self.inputs.push_back((
-            self.leader,
-            Input::Bytes {
-                conn: CLIENT,
-                chunk,
-            },
-        ));
+        self.inputs.push_back((self.leader, Input::Bytes { conn: CLIENT, chunk }));
         self.settle();
         self.reply.take().expect("every request is answered")
     }
@@ -122,9 +105,7 @@ impl Servers {
         let mut out = std::mem::replace(&mut self.out, Out::new(false));
         while let Some((place, input)) = self.inputs.pop_front() {
             self.endpoints[place].handle(self.now, input, &mut out);
-            out.effects
-                .drain(..)
-                .for_each(|effect| self.run(place, effect));
+            out.effects.drain(..).for_each(|effect| self.run(place, effect));
         }
         self.out = out;
     }
@@ -133,8 +114,7 @@ impl Servers {
         match effect {
             Effect::Send { conn, message } => self.send((place, conn), message.into_bytes()),
             Effect::Persist { ticket, .. } => {
-                self.inputs
-                    .push_back((place, Input::Persisted { through: ticket }));
+                self.inputs.push_back((place, Input::Persisted { through: ticket }));
             }
             Effect::Connect { conn, port, addr } => {
                 let callee = (0..self.endpoints.len()).find(|other| addr.host == host(*other));
@@ -158,28 +138,14 @@ impl Servers {
     fn open(&mut self, from: End, to: Option<End>, port: PortKind) {
         self.ways.push(Way { from, to, sent: 0 });
         let (conn, remote) = (from.1, "127.0.0.1:50000".into());
-        self.inputs.push_back((
-            from.0,
-            Input::ConnUp {
-                conn,
-                port,
-                remote,
-                subject: None,
-            },
-        ));
+        self.inputs.push_back((from.0, Input::ConnUp { conn, port, remote, subject: None }));
     }
 
     fn send(&mut self, from: End, chunk: Bytes) {
         let way = self.way(from);
         way.sent += chunk.len() as u64;
         let (to, through) = (way.to, way.sent);
-        self.inputs.push_back((
-            from.0,
-            Input::Drained {
-                conn: from.1,
-                through,
-            },
-        ));
+        self.inputs.push_back((from.0, Input::Drained { conn: from.1, through }));
         match to {
             Some((place, conn)) => self.inputs.push_back((place, Input::Bytes { conn, chunk })),
             None => self.reply = Some(chunk),
@@ -187,10 +153,7 @@ impl Servers {
     }
 
     fn way(&mut self, from: End) -> &mut Way {
-        self.ways
-            .iter_mut()
-            .rfind(|way| way.from == from)
-            .expect("it was opened")
+        self.ways.iter_mut().rfind(|way| way.from == from).expect("it was opened")
     }
 }
 
@@ -204,10 +167,5 @@ fn endpoint(place: usize, count: usize) -> Endpoint {
         zoo_cfg.extend((0..count).map(|at| format!("server.{}={}:2888:3888\n", at + 1, host(at))));
     }
     let config = ServerConfig::parse(&zoo_cfg, Some(&(place + 1).to_string())).expect("a zoo.cfg");
-    Endpoint::new(
-        config.membership,
-        config.core,
-        Recovered::of_snapshot(Database::genesis()),
-        1,
-    )
+    Endpoint::new(config.membership, config.core, Recovered::of_snapshot(Database::genesis()), 1)
 }
