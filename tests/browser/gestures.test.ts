@@ -107,6 +107,8 @@ test("every key does what the help says", async () => {
   await act("2", "ArrowDown", "d");
   await reach(page, "role(2) == LOOKING");
   await prepare(page, "given paxos peers 3", 'A1: prepare "x"', "run for 5ms");
+  // The pieces of Paxos are loaded with its first run; until then, no piece can take the focus.
+  await page.locator("[data-host=s2].mat").waitFor();
   await act("2", "ArrowDown", "u");
   expect((await state(page)).flights.filter(({ to }) => to === "s2")).toHaveLength(2);
 

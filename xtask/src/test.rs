@@ -139,8 +139,10 @@ fn test_page(report: &mut Report, has_page: bool) {
         }
     };
     if has_page {
-        let embedded = ["--features", "zablab/page", "--bin", "zablab", "page::"];
-        report.tests("embedded", &mut tests(&embedded));
+        let mut embedded = tests(&["--features", "zablab/page", "--bin", "zablab", "page::"]);
+        // The whole program is compiled once more for these few.
+        embedded.args(["--config", "profile.ci.package.zablab.opt-level=0"]);
+        report.tests("embedded", &mut embedded);
         report.check("size", Budget::Tests, page::size);
         report.tests("browser", page::npm().args(["run", "--silent", "test:browser"]));
     }
