@@ -11,7 +11,8 @@ import type { TestContext } from "vitest";
 
 import { serve } from "./server";
 
-const CHROMIUM = process.env["CHROMIUM"] ?? "/usr/bin/chromium";
+/** The same engine without a browser's own windows, which would take a fifth of the processor time. */
+const CHROMIUM = process.env["CHROMIUM"] ?? "/usr/bin/chromium-headless-shell";
 /** Longer than anything here takes on a busy machine. */
 const PATIENCE_MS = 30_000;
 const FLAGS = [

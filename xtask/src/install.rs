@@ -90,7 +90,8 @@ fn browser() -> Result {
     if [page::CHROMIUM, wasm::CHROMEDRIVER, font].iter().all(|file| Path::new(file).exists()) {
         return Ok(());
     }
-    apt(&["chromium", "chromium-driver", "fonts-noto-cjk"], "Chromium with a Chinese font")
+    let packages = ["chromium", "chromium-driver", "chromium-headless-shell", "fonts-noto-cjk"];
+    apt(&packages, "Chromium with a Chinese font")
 }
 
 fn make_venv(venv: &Path) -> bool {

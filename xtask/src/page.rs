@@ -7,7 +7,7 @@ use crate::shell::{Result, output, root, run, succeeds};
 use crate::wasm;
 
 /// The browser of the tests.
-pub const CHROMIUM: &str = "/usr/bin/chromium";
+pub const CHROMIUM: &str = "/usr/bin/chromium-headless-shell";
 /// The oldest Node that the page's tools run on.
 const NODE_MIN: (u32, u32) = (20, 19);
 
