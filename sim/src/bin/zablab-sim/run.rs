@@ -22,7 +22,8 @@ pub(crate) struct Options {
     /// Print the run as a link.
     #[arg(long)]
     link: bool,
-    /// Scripts, folders with scripts in them and below, or `.zlab` files.
+    /// Scripts, directories that are searched for scripts, or `.zlab` files. The practice templates
+    /// of lessons are skipped.
     #[arg(required = true, value_name = "PATH")]
     paths: Vec<PathBuf>,
 }
@@ -35,10 +36,17 @@ pub(crate) fn main(options: &Options) -> Result<ExitCode, String> {
     let mut failed = false;
     let mut paths = Vec::new();
     for path in &options.paths {
+        if is_template(path) {
+            eprintln!("{}: skipped: a practice template, which the lab fills in", path.display());
+            continue;
+        }
         match scripts(path) {
             found if found.is_empty() => return Err(format!("{}: no script", path.display())),
             found => paths.extend(found),
         }
+    }
+    if paths.is_empty() {
+        return Err("no script to play".to_owned());
     }
     for path in paths {
         let is_zlab = path.extension().is_some_and(|extension| extension == "zlab");
@@ -58,8 +66,16 @@ fn scripts(path: &Path) -> Vec<PathBuf> {
     let Ok(entries) = fs::read_dir(path) else { return vec![path.to_owned()] };
     let mut paths: Vec<PathBuf> = entries.filter_map(|entry| Some(entry.ok()?.path())).collect();
     paths.retain(|path| path.is_dir() || path.extension().is_some_and(|it| it == "txt"));
+    paths.retain(|path| !is_template(path));
     paths.sort();
     paths.iter().flat_map(|path| scripts(path)).collect()
+}
+
+/// Whether the file is a lesson's `practice.txt`, whose `# draw` lines define placeholders. It only
+/// becomes a script once the lab has filled them in (`docs/lessons.md`).
+fn is_template(path: &Path) -> bool {
+    let draws = |text: String| text.lines().any(|line| line.starts_with("# draw "));
+    path.ends_with("practice.txt") && fs::read_to_string(path).is_ok_and(draws)
 }
 
 fn play(path: &Path, options: &Options) -> Result<String, String> {

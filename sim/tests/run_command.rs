@@ -1,0 +1,51 @@
+//! Which files `zablab-sim run` plays, and its exit codes.
+
+use std::path::Path;
+use std::process::Command;
+
+/// The exit code and the standard error of `zablab-sim run`, started in the repository's root.
+fn run(paths: &[&str]) -> (Option<i32>, String) {
+    let output = Command::new(env!("CARGO_BIN_EXE_zablab-sim"))
+        .current_dir(Path::new(env!("CARGO_MANIFEST_DIR")).join(".."))
+        .arg("run")
+        .args(paths)
+        .output()
+        .expect("the simulator starts");
+    (output.status.code(), String::from_utf8_lossy(&output.stderr).into_owned())
+}
+
+#[test]
+fn lesson_directories_play_without_their_practice_templates() {
+    for directory in ["lessons/el-1", "lessons"] {
+        let (code, output) = run(&[directory]);
+        assert_eq!(code, Some(0), "{output}");
+        assert!(output.contains("lessons/el-1/script.txt: "), "{output}");
+        assert!(!output.contains("practice.txt"), "{output}");
+    }
+}
+
+#[test]
+fn a_template_among_named_scripts_is_reported_and_skipped() {
+    let (code, output) = run(&["lessons/el-1/practice.txt", "lessons/el-1/script.txt"]);
+    assert_eq!(code, Some(0), "{output}");
+    assert!(output.contains("lessons/el-1/practice.txt: skipped"), "{output}");
+    assert!(output.contains("ms simulated"), "{output}");
+}
+
+#[test]
+fn a_template_alone_is_a_usage_error() {
+    let (code, output) = run(&["lessons/el-1/practice.txt"]);
+    assert_eq!(code, Some(2), "{output}");
+    assert!(output.contains("a practice template"), "{output}");
+}
+
+#[test]
+fn an_ordinary_script_named_practice_is_played() {
+    let directory = Path::new(env!("CARGO_TARGET_TMPDIR")).join("run-command");
+    std::fs::create_dir_all(&directory).expect("the directory is created");
+    let script = "zablab script 1\ngiven servers 3\nstart all\n";
+    std::fs::write(directory.join("practice.txt"), script).expect("the script is written");
+    let (code, output) = run(&[&directory.to_string_lossy()]);
+    assert_eq!(code, Some(0), "{output}");
+    assert!(output.contains("practice.txt: 3 steps"), "{output}");
+}
