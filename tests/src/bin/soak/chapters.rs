@@ -5,7 +5,7 @@ use std::io;
 use std::path::PathBuf;
 use std::process::{Command, Stdio};
 use std::sync::Arc;
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use zablab_core::prng::Prng;
 
@@ -25,8 +25,8 @@ const CHAPTER: Duration = Duration::from_secs(40);
 /// The ensemble grows and shrinks behind each of so many chapters.
 const CHAPTERS_TO_GROWTH: u64 = 4;
 const READERS: u64 = 4;
-/// Snapshots are to be frequent, and a sync to prove that its leader leads.
-const LINES: &str = "sync.quorum=on\nsnapCount=5000\n";
+/// Snapshots are to be frequent.
+const LINES: &str = "snapCount=5000\n";
 /// How long the sessions of a crowd live on.
 const CROWD_GONE: Duration = Duration::from_secs(8);
 
@@ -35,34 +35,37 @@ const CROWD_GONE: Duration = Duration::from_secs(8);
 /// # Errors
 /// A server cannot be started, or its files not be written.
 pub fn run(options: &Options, report: &Arc<Report>) -> io::Result<()> {
-    let mut servers = Servers::new(options, growth::NUMBERS, LINES)?;
+    // ZooKeeper has neither `sync.quorum` nor a safe way to grow by rolling restarts.
+    let is_mixed = !options.zookeeper.is_empty();
+    let mut servers = if is_mixed {
+        Servers::new(options, options.servers, LINES)?
+    } else {
+        Servers::new(options, growth::NUMBERS, &format!("sync.quorum=on\n{LINES}"))?
+    };
     let network = servers.connect()?;
     let mut members: Vec<u16> = (1..=options.servers).collect();
     // Its number is drawn among all: it may leave, and come back.
-    let small = SmallDisk::mount(servers.folder(1).join("data"), report);
+    let small_id = members.iter().copied().find(|id| servers.is_zablab(*id));
+    let small = small_id.and_then(|id| SmallDisk::mount(servers.folder(id).join("data"), report));
     for id in &members {
         servers.configure(*id, &members)?;
         servers.start(*id)?;
     }
     wait_until_whole(&mut servers, report);
-    let common = Arc::new(Common::new(Arc::clone(report)));
+    let common = Arc::new(Common::new(Arc::clone(report), options));
     let (addresses, seed) = (servers.addresses(), options.seed);
     let writers = Writers::start(&common, &addresses, options.clients, seed);
     let readers = Readers::start(&common, &addresses, (READERS, options.clients), seed);
-    let kinds =
-        [Kind::Kill, Kind::Pause, Kind::Cut, Kind::CutOneWay, Kind::PowerFailure, Kind::FullDisk];
-    let kinds = if small.is_some() { &kinds[..] } else { &kinds[..5] };
-    let mut trouble = Trouble::new(Faults::new(seed, kinds), network, small.as_ref().map(|_| 1));
+    let mut kinds = vec![Kind::Kill, Kind::Pause, Kind::Cut, Kind::CutOneWay, Kind::Wipe];
+    kinds.extend(small_id.map(|_| Kind::PowerFailure));
+    kinds.extend(small.as_ref().map(|_| Kind::FullDisk));
+    let mut trouble = Trouble::new(Faults::new(seed, &kinds), network, small_id);
     let mut prng = Prng::new(seed);
     let mut usage = Usage::default();
     let end = report.elapsed() + Duration::from_secs(60 * options.minutes);
     for chapter in 1.. {
         let crowd = crowd::come(report, &in_use(&servers), prng.next_u64());
-        let until = Instant::now() + CHAPTER;
-        while Instant::now() < until {
-            trouble.go_on(&mut servers, report)?;
-            std::thread::sleep(Duration::from_millis(10));
-        }
+        trouble.run_for(CHAPTER, &mut servers, report, || common.last_write())?;
         trouble.mend(&mut servers, report)?;
         if crowd.join().is_err() {
             report.wrong("a crowd panicked".to_owned());
@@ -75,7 +78,7 @@ pub fn run(options: &Options, report: &Arc<Report>) -> io::Result<()> {
         if report.elapsed() >= end {
             break;
         }
-        if chapter % CHAPTERS_TO_GROWTH == 0 {
+        if !is_mixed && chapter % CHAPTERS_TO_GROWTH == 0 {
             let steps = growth::round(&mut prng, &mut members);
             growth::play(&steps, &mut servers, &common)?;
         }
@@ -84,6 +87,7 @@ pub fn run(options: &Options, report: &Arc<Report>) -> io::Result<()> {
     readers.finish(&common);
     trees::compare(report, &servers.healthy_addresses(), Some(&must_be));
     usage.judge(report);
+    report.say(format!("longest outage with a quorum: {:.1?}", trouble.longest_outage()));
     Ok(())
 }
 

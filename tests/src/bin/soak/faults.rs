@@ -6,10 +6,12 @@ use std::time::{Duration, Instant};
 
 use zablab_core::prng::Prng;
 
-use crate::network::Network;
+use crate::availability::{Availability, OUTAGE_MAX, Verdict};
+use crate::expulsions::Expulsions;
+use crate::network::{ClosedLink, Network};
 use crate::power::{self, log_end};
 use crate::report::Report;
-use crate::servers::Servers;
+use crate::servers::{Mode, Servers};
 
 /// How long a follower goes on writing before its power fails.
 const LAST_WRITES: Duration = Duration::from_millis(150);
@@ -31,6 +33,8 @@ pub enum Kind {
     PowerFailure,
     /// Nothing more fits on its disk.
     FullDisk,
+    /// A follower is killed and restarts with an empty disk.
+    Wipe,
 }
 
 impl Kind {
@@ -41,10 +45,11 @@ impl Kind {
         match self {
             Kind::Kill => "kills",
             Kind::Pause => "pauses",
-            Kind::Cut => "cuts",
-            Kind::CutOneWay => "one-way cuts",
+            Kind::Cut => "partitions",
+            Kind::CutOneWay => "one-way partitions",
             Kind::PowerFailure => "power failures",
             Kind::FullDisk => "full disks",
+            Kind::Wipe => "wiped followers",
         }
     }
 }
@@ -98,6 +103,13 @@ pub struct Trouble {
     network: Network,
     /// The server whose disk is small enough to be filled.
     small_disk: Option<u16>,
+    /// Restarted servers that do not answer yet, and so are not part of a connected quorum.
+    starting: Vec<u16>,
+    /// A wiped server that has not synchronized yet. It still counts as failed: a quorum that
+    /// includes it may lack acknowledged writes.
+    wiped: Option<u16>,
+    availability: Availability,
+    expulsions: Expulsions,
 }
 
 impl Trouble {
@@ -105,7 +117,96 @@ impl Trouble {
     pub fn new(mut faults: Faults, network: Network, small_disk: Option<u16>) -> Trouble {
         let first = faults.draw();
         let next = (Instant::now() + first.after, first);
-        Trouble { faults, next, open: Vec::new(), network, small_disk }
+        Trouble {
+            faults,
+            next,
+            open: Vec::new(),
+            network,
+            small_disk,
+            starting: Vec::new(),
+            wiped: None,
+            availability: Availability::new(Instant::now()),
+            expulsions: Expulsions::default(),
+        }
+    }
+
+    /// Injects faults for `duration` under write load, and checks that the ensemble stays
+    /// available and expels no healthy learner. `last_write` tells when a write was last
+    /// acknowledged.
+    ///
+    /// # Errors
+    /// As [`Trouble::go_on`].
+    pub fn run_for(
+        &mut self,
+        duration: Duration,
+        servers: &mut Servers,
+        report: &Report,
+        last_write: impl Fn() -> Instant,
+    ) -> io::Result<()> {
+        let until = Instant::now() + duration;
+        // Since the last call, the writers were paused and servers may have been restarted.
+        self.availability.restart(Instant::now());
+        self.network.take_closed();
+        loop {
+            self.check_expulsions(servers, report);
+            if !self.is_quorum_connected(servers) {
+                self.availability.restart(Instant::now());
+            }
+            match self.availability.check(Instant::now(), last_write()) {
+                Verdict::Available if Instant::now() >= until => return Ok(()),
+                Verdict::Available => self.go_on(servers, report)?,
+                Verdict::Stalled => {}
+                Verdict::Unavailable => {
+                    let faults: Vec<_> = self.open.iter().map(|(_, id, f)| (id, f.kind)).collect();
+                    let limit = OUTAGE_MAX.as_secs();
+                    report.wrong(format!("no write for {limit} s with a quorum, in {faults:?}"));
+                    return Ok(());
+                }
+            }
+            std::thread::sleep(Duration::from_millis(10));
+        }
+    }
+
+    /// The longest time that a connected quorum went without acknowledging a write.
+    pub fn longest_outage(&self) -> Duration {
+        self.availability.longest()
+    }
+
+    fn is_quorum_connected(&mut self, servers: &Servers) -> bool {
+        self.starting.retain(|id| !servers.responds(*id));
+        let mut connected = self.unaffected(servers);
+        let size = connected.len() + self.failed().count();
+        connected.retain(|id| !self.starting.contains(id));
+        2 * connected.len() > size
+    }
+
+    fn check_expulsions(&mut self, servers: &Servers, report: &Report) {
+        let now = Instant::now();
+        for (_, id, _) in &self.open {
+            self.expulsions.mark_faulty(*id, now);
+        }
+        for link in self.expulsions.suspects(self.network.take_closed(), now) {
+            let ClosedLink { learner, leader, epoch, opened, closed } = link;
+            if servers.mode(leader) == Some(Mode::Leader(epoch)) {
+                report.wrong(format!(
+                    "healthy server {learner} lost leader {leader} of epoch {epoch} {:.1?} ago, \
+                     {:.1?} after connecting",
+                    now - closed,
+                    closed - opened
+                ));
+            }
+        }
+    }
+
+    /// The servers that count against the number of tolerated failures.
+    fn failed(&self) -> impl Iterator<Item = u16> {
+        self.open.iter().map(|(_, id, _)| *id).chain(self.wiped)
+    }
+
+    fn unaffected(&self, servers: &Servers) -> Vec<u16> {
+        let mut healthy = servers.healthy();
+        healthy.retain(|id| self.failed().all(|failed| failed != *id));
+        healthy
     }
 
     /// Does what is due. Less than half of the servers are in trouble at any time, so that the
@@ -123,23 +224,33 @@ impl Trouble {
         }
         let next = self.faults.draw();
         self.next = (now + next.after, next);
-        let is_hit = |id: &u16| self.open.iter().any(|(_, hit, _)| hit == id);
-        let mut healthy = servers.healthy();
-        healthy.retain(|id| !is_hit(id));
-        if 2 * (self.open.len() + 1) >= healthy.len() + self.open.len() {
+        self.wiped.take_if(|id| servers.mode(*id).is_some());
+        let (healthy, failed) = (self.unaffected(servers), self.failed().count());
+        if 2 * (failed + 1) >= healthy.len() + failed {
             return Ok(());
         }
         let leader = servers.leader();
+        let mut followers = healthy.clone();
+        followers.retain(|id| Some(*id) != leader);
         let victim = match (fault.kind, fault.victim) {
             (Kind::FullDisk, _) => self.small_disk,
-            // A leader's own word counts before it leaves the machine.
-            (Kind::PowerFailure, _) => healthy.iter().copied().find(|id| Some(*id) != leader),
+            // A leader's own word counts before it leaves the machine. ZooKeeper refuses to start
+            // on some torn records.
+            (Kind::PowerFailure, _) => followers.into_iter().find(|id| servers.is_zablab(*id)),
+            // Only when all servers are up to date is it certain that no other copy is needed.
+            (Kind::Wipe, place) => {
+                let all_serve = failed == 0 && healthy.iter().all(|id| servers.mode(*id).is_some());
+                all_serve.then(|| followers[place.unwrap_or(0) as usize % followers.len()])
+            }
             (_, Some(place)) => Some(healthy[place as usize % healthy.len()]),
             (_, None) => leader,
         };
         let Some(id) = victim.filter(|id| healthy.contains(id)) else { return Ok(()) };
         report.count(fault.kind.name());
+        let role = if Some(id) == leader { "leader" } else { "server" };
+        report.say(format!("{:?} of {role} {id} for {:?}", fault.kind, fault.lasts));
         self.begin(servers, id, fault, report)?;
+        self.availability.restart(Instant::now());
         self.open.push((Instant::now() + fault.lasts, id, fault));
         Ok(())
     }
@@ -150,7 +261,11 @@ impl Trouble {
     /// As [`Trouble::go_on`].
     pub fn mend(&mut self, servers: &mut Servers, report: &Report) -> io::Result<()> {
         self.look_for_ended(servers, report);
-        self.end(servers, |_| true)
+        self.end(servers, |_| true)?;
+        // The caller waits until all servers serve, and may then remove some from the ensemble.
+        self.starting.clear();
+        self.wiped = None;
+        Ok(())
     }
 
     fn begin(
@@ -162,6 +277,10 @@ impl Trouble {
     ) -> io::Result<()> {
         match fault.kind {
             Kind::Kill => servers.kill(id),
+            Kind::Wipe => {
+                servers.kill(id);
+                servers.replace_disk(id, fault.seed.is_multiple_of(2))?;
+            }
             Kind::Pause => servers.pause(id, true),
             Kind::Cut => self.network.isolate(id, (true, true)),
             Kind::CutOneWay => self.network.isolate(id, one_way(fault)),
@@ -192,18 +311,27 @@ impl Trouble {
         for (until, id, fault) in std::mem::take(&mut self.open) {
             match fault.kind {
                 _ if !is_over(until) => self.open.push((until, id, fault)),
-                Kind::Kill | Kind::PowerFailure => servers.start(id)?,
+                Kind::Kill | Kind::PowerFailure => self.restart(servers, id)?,
+                Kind::Wipe => {
+                    self.restart(servers, id)?;
+                    self.wiped = Some(id);
+                }
                 Kind::Pause => servers.pause(id, false),
                 Kind::Cut | Kind::CutOneWay => self.network.isolate(id, (false, false)),
                 Kind::FullDisk => {
                     fs::remove_file(servers.folder(id).join(FILLER))?;
                     // It has ended, or is about to, unless it had nothing to write.
                     servers.kill(id);
-                    servers.start(id)?;
+                    self.restart(servers, id)?;
                 }
             }
         }
         Ok(())
+    }
+
+    fn restart(&mut self, servers: &mut Servers, id: u16) -> io::Result<()> {
+        self.starting.push(id);
+        servers.start(id)
     }
 
     /// Only a full disk may end a server.

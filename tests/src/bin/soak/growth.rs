@@ -109,7 +109,7 @@ pub fn run(options: &Options, report: &Arc<Report>) -> io::Result<()> {
         servers.start(id)?;
     }
     wait_until_whole(&mut servers, report);
-    let common = Arc::new(Common::new(Arc::clone(report)));
+    let common = Arc::new(Common::new(Arc::clone(report), options));
     let writers = Writers::start(&common, &servers.addresses(), WRITERS, options.seed);
     let (mut prng, mut members) = (Prng::new(options.seed), vec![1, 2, 3]);
     for _ in 0..options.rounds {

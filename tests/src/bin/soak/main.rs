@@ -4,10 +4,12 @@
 //! must come of each request, and every difference is told as it is found.
 #![forbid(unsafe_code)]
 
+mod availability;
 mod bare;
 mod chapters;
 mod client;
 mod crowd;
+mod expulsions;
 mod faults;
 mod growth;
 mod leaders;
@@ -22,6 +24,7 @@ mod silent;
 mod trees;
 mod usage;
 mod writers;
+mod zookeeper;
 
 use std::fs;
 use std::process::ExitCode;

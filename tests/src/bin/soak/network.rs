@@ -8,13 +8,22 @@ use std::io::{self, Read, Write};
 use std::net::{Ipv4Addr, Shutdown, SocketAddr, TcpListener, TcpStream};
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Arc, Condvar, Mutex};
-use std::time::Duration;
+use std::time::{Duration, Instant};
+
+use bytes::Bytes;
+use zablab_core::config::HostPort;
+use zablab_core::wire::election::InitialMessage;
+use zablab_core::wire::frame::FrameBuffer;
+use zablab_core::wire::quorum::{PacketKind, QuorumPacket};
 
 use crate::client::is_timeout;
 use crate::report::locked;
 
 /// How long a proxy waits for a server of this machine.
 const CONNECT_FOR: Duration = Duration::from_secs(1);
+/// A leader opens its quorum port only after the election, and a learner retries a refused
+/// connection 5 times, 100 ms apart. A proxy cannot refuse, so it retries for the learner.
+const QUORUM_RETRIES: (u32, Duration) = (25, Duration::from_millis(20));
 /// How often a pump looks whether its connection is still wanted.
 const READ_FOR: Duration = Duration::from_secs(1);
 
@@ -22,6 +31,33 @@ const READ_FOR: Duration = Duration::from_secs(1);
 #[derive(Clone, Default)]
 pub struct Network {
     ways: Arc<BTreeMap<(u16, u16), Arc<Way>>>,
+    /// The proxy port through which the first server reaches the second one's election port.
+    election_ports: Arc<Mutex<BTreeMap<(u16, u16), u16>>>,
+    closed: Arc<Mutex<Vec<ClosedLink>>>,
+}
+
+/// The two ports between servers.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Port {
+    /// Learners connect to the leader.
+    Quorum,
+    /// Servers exchange votes.
+    Election,
+}
+
+/// A learner's connection that closed after the leader had answered with LEADERINFO.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct ClosedLink {
+    /// The server that connected.
+    pub learner: u16,
+    /// The server that accepted.
+    pub leader: u16,
+    /// The epoch in LEADERINFO.
+    pub epoch: u32,
+    /// When the learner connected.
+    pub opened: Instant,
+    /// When the proxy passed the close on.
+    pub closed: Instant,
 }
 
 /// What passes in one direction between two servers.
@@ -38,26 +74,63 @@ impl Network {
     pub fn new(servers: &[u16]) -> Network {
         let pairs = servers.iter().flat_map(|from| servers.iter().map(move |to| (*from, *to)));
         let ways = pairs.filter(|(from, to)| from != to).map(|way| (way, Arc::default()));
-        Network { ways: Arc::new(ways.collect()) }
+        Network { ways: Arc::new(ways.collect()), ..Network::default() }
     }
 
     /// Opens a port where `from` finds what listens for it at `to`, another server's address.
     ///
     /// # Errors
     /// There is no free port.
-    pub fn open(&self, from: u16, to: u16, address: SocketAddr) -> io::Result<u16> {
+    pub fn open(&self, from: u16, to: u16, kind: Port, address: SocketAddr) -> io::Result<u16> {
         let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, 0))?;
         let port = listener.local_addr()?.port();
-        let there = Arc::clone(&self.ways[&(from, to)]);
-        let back = Arc::clone(&self.ways[&(to, from)]);
+        if kind == Port::Election {
+            locked(&self.election_ports).insert((from, to), port);
+        }
+        let network = self.clone();
         // It ends with the program, as the servers do.
         std::thread::spawn(move || {
-            for caller in listener.incoming().flatten() {
-                let (there, back) = (Arc::clone(&there), Arc::clone(&back));
-                std::thread::spawn(move || connect(caller, address, &there, &back));
+            for source in listener.incoming().flatten() {
+                let network = network.clone();
+                std::thread::spawn(move || network.relay(source, (from, to), kind, address));
             }
         });
         Ok(port)
+    }
+
+    /// The learner connections that have closed since the last call.
+    pub fn take_closed(&self) -> Vec<ClosedLink> {
+        std::mem::take(&mut locked(&self.closed))
+    }
+
+    /// Relays an accepted connection to `address` until either side closes it.
+    fn relay(&self, source: TcpStream, (from, to): (u16, u16), kind: Port, address: SocketAddr) {
+        let opened = Instant::now();
+        let (there, back) = (Arc::clone(&self.ways[&(from, to)]), &self.ways[&(to, from)]);
+        let resets = [&there, back].map(|way| way.resets.load(Ordering::SeqCst));
+        // The TCP handshake needs both directions.
+        if !there.pass(resets[0]) || !back.pass(resets[1]) {
+            return;
+        }
+        let Some(target) = connect(address, kind) else { return };
+        let (Ok(reader), Ok(writer)) = (source.try_clone(), target.try_clone()) else { return };
+        let return_port = locked(&self.election_ports)[&(to, from)];
+        std::thread::spawn(move || {
+            pump(reader, writer, &there, resets[0], |first| match kind {
+                Port::Election => with_return_port(first, return_port),
+                Port::Quorum => first,
+            });
+        });
+        let mut epoch = None;
+        pump(target, source, back, resets[1], |first| {
+            epoch = leader_epoch(&first).filter(|_| kind == Port::Quorum);
+            first
+        });
+        if let Some(epoch) = epoch {
+            let closed = Instant::now();
+            let link = ClosedLink { learner: from, leader: to, epoch, opened, closed };
+            locked(&self.closed).push(link);
+        }
     }
 
     /// Stops all ways to a server, those from it, or both; what is not stopped goes on.
@@ -93,22 +166,47 @@ impl Way {
     }
 }
 
-/// Joins a caller with the server that it calls, for as long as both want it.
-fn connect(caller: TcpStream, address: SocketAddr, there: &Arc<Way>, back: &Arc<Way>) {
-    let resets = [there, back].map(|way| way.resets.load(Ordering::SeqCst));
-    // The answer to a call goes the other way.
-    if !there.pass(resets[0]) || !back.pass(resets[1]) {
-        return;
+fn connect(address: SocketAddr, kind: Port) -> Option<TcpStream> {
+    let (retries, pause) = QUORUM_RETRIES;
+    for _ in 0..retries {
+        match TcpStream::connect_timeout(&address, CONNECT_FOR) {
+            Err(_) if kind == Port::Quorum => std::thread::sleep(pause),
+            result => return result.ok(),
+        }
     }
-    let Ok(called) = TcpStream::connect_timeout(&address, CONNECT_FOR) else { return };
-    let (Ok(from_caller), Ok(to_called)) = (caller.try_clone(), called.try_clone()) else { return };
-    let way = Arc::clone(there);
-    std::thread::spawn(move || pump(from_caller, to_called, &way, resets[0]));
-    pump(called, caller, back, resets[1]);
+    None
 }
 
-/// Carries bytes one way until either end closes, or the connection is reset.
-fn pump(mut from: TcpStream, mut to: TcpStream, way: &Way, resets: u64) {
+/// Replaces the sender's address in the first message on an election port. ZooKeeper connects back
+/// to that address, which would bypass the proxies. Other bytes, such as TLS, pass unchanged.
+fn with_return_port(first: Bytes, port: u16) -> Bytes {
+    let mut buffer = FrameBuffer::default();
+    buffer.push(first.clone());
+    let Ok(Some(InitialMessage::V1 { sid, address })) = InitialMessage::decode(&mut buffer) else {
+        return first;
+    };
+    let message = InitialMessage::V1 { sid, address: HostPort { port, ..address } };
+    [&message.encode()[..], buffer.peek()].concat().into()
+}
+
+/// The epoch that a leader announces, if these bytes start with LEADERINFO.
+fn leader_epoch(first: &Bytes) -> Option<u32> {
+    let mut buffer = FrameBuffer::default();
+    buffer.push(first.clone());
+    let packet = QuorumPacket::decode(&mut buffer).ok()??;
+    (packet.kind == PacketKind::LeaderInfo).then(|| packet.zxid.epoch().0)
+}
+
+/// Carries bytes one way until either end closes, or the connection is reset. The first chunk
+/// passes through `on_first`.
+fn pump(
+    mut from: TcpStream,
+    mut to: TcpStream,
+    way: &Way,
+    resets: u64,
+    on_first: impl FnOnce(Bytes) -> Bytes,
+) {
+    let mut on_first = Some(on_first);
     let mut buffer = vec![0; 64 * 1024];
     let _ = to.set_nodelay(true);
     let _ = from.set_read_timeout(Some(READ_FOR));
@@ -122,7 +220,9 @@ fn pump(mut from: TcpStream, mut to: TcpStream, way: &Way, resets: u64) {
                 break;
             }
         };
-        if !way.pass(resets) || to.write_all(&buffer[..len]).is_err() {
+        let chunk = &buffer[..len];
+        let first = on_first.take_if(|_| len > 0).map(|edit| edit(Bytes::copy_from_slice(chunk)));
+        if !way.pass(resets) || to.write_all(first.as_deref().unwrap_or(chunk)).is_err() {
             break;
         }
     }

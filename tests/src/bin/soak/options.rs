@@ -1,7 +1,11 @@
 //! The command line.
 
+use std::collections::BTreeMap;
 use std::path::PathBuf;
 use std::str::FromStr;
+use std::time::Duration;
+
+use crate::zookeeper::ZooKeeper;
 
 /// What is played.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -35,22 +39,33 @@ pub struct Options {
     pub folder: PathBuf,
     /// More lines for each `zoo.cfg`.
     pub lines: String,
+    /// The servers that run Apache ZooKeeper instead of Zablab.
+    pub zookeeper: BTreeMap<u16, ZooKeeper>,
+    /// How long each client waits between two requests.
+    pub interval: Duration,
 }
 
 /// What is printed for a wrong command line, and for `--help`.
 pub const USAGE: &str = "\
 usage: cargo xtask soak [--plan faults] [--servers 3|5|7] [--minutes N] [--clients N] [--seed N]
+                        [--zookeeper IDS[=PATH]]...
        cargo xtask soak --plan growth|sessions [--rounds N] [--seed N]
 
 Real servers on this machine under load. What is done to them follows from --seed (default 1).
 
-faults    kills, pauses, cuts, power failures, full disks (as root), crowds of clients, and growth,
-          for --minutes (default 10), with --servers (default 3) and --clients (default 8)
+faults    kills, pauses, partitions, wiped followers, power failures, full disks (as root), bursts
+          of clients, and growth, for --minutes (default 10), with --servers (default 3) and
+          --clients (default 8)
 growth    from 3 to 5 and 7 servers and back, by new lists in zoo.cfg, --rounds times (default 1)
 sessions  --rounds clients (default 200) of 5 servers that fall silent among kills and pauses
 
-More options: --line KEY=VALUE for each zoo.cfg, --folder PATH for the servers' files, --binary PATH
-for another server than this one.
+--zookeeper 2,3 runs Apache ZooKeeper as servers 2 and 3. PATH is an unpacked binary release, a
+directory of jars, or a script that takes a zoo.cfg and execs a server; the default is the class
+path in ZK_JARS, or Debian's package. Repeat the option to mix versions. A mixed ensemble does not
+grow, and only its Zablab servers get power failures and full disks.
+
+More options: --interval MS between a client's requests (default 0), --line KEY=VALUE for each
+zoo.cfg, --folder PATH for the servers' files, --binary PATH for another build of Zablab.
 Exit code: 0 nothing was wrong, 1 something was, 2 wrong usage.";
 
 impl Options {
@@ -70,6 +85,8 @@ impl Options {
             rounds: 0,
             folder,
             lines: String::new(),
+            zookeeper: BTreeMap::new(),
+            interval: Duration::ZERO,
         };
         while let Some(option) = arguments.next() {
             let value = arguments.next().ok_or_else(|| format!("{option} needs a value"))?;
@@ -81,6 +98,11 @@ impl Options {
                 "--seed" => options.seed = number(&option, &value)?,
                 "--rounds" => options.rounds = number(&option, &value)?,
                 "--line" => options.lines += &format!("{value}\n"),
+                "--interval" => options.interval = Duration::from_millis(number(&option, &value)?),
+                "--zookeeper" => {
+                    let (ids, zookeeper) = ZooKeeper::parse(&value)?;
+                    options.zookeeper.extend(ids.into_iter().map(|id| (id, zookeeper.clone())));
+                }
                 "--folder" => options.folder = value.into(),
                 "--binary" => options.binary = value.into(),
                 _ => return Err(format!("unknown option {option}")),
@@ -88,6 +110,13 @@ impl Options {
         }
         if options.binary.as_os_str().is_empty() {
             return Err("--binary is missing".to_owned());
+        }
+        if !options.zookeeper.is_empty() && options.plan != Plan::Faults {
+            return Err("--zookeeper requires --plan faults".to_owned());
+        }
+        let count = options.servers;
+        if let Some(id) = options.zookeeper.keys().find(|id| !(1..=count).contains(id)) {
+            return Err(format!("--zookeeper: expected a server id from 1 to {count}, found {id}"));
         }
         if options.rounds == 0 {
             options.rounds = match options.plan {
@@ -119,4 +148,35 @@ fn servers(count: &str) -> Result<u16, String> {
 
 fn number<T: FromStr>(option: &str, value: &str) -> Result<T, String> {
     value.parse().map_err(|_| format!("{option} needs a whole number, not {value}"))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn parse(arguments: &str) -> Result<Options, String> {
+        Options::parse(format!("--binary zablab {arguments}").split(' ').map(str::to_owned))
+    }
+
+    #[test]
+    fn zookeeper_takes_any_servers() {
+        let options = parse("--zookeeper 1,5=/ --zookeeper 2=Cargo.toml --servers 5");
+        let zookeeper = options.expect("valid options").zookeeper;
+        assert_eq!(zookeeper.keys().collect::<Vec<_>>(), [&1, &2, &5]);
+        assert!(matches!(&zookeeper[&5], ZooKeeper::ClassPath(jars) if jars.contains("/lib/*")));
+        assert!(matches!(&zookeeper[&2], ZooKeeper::Launcher(path) if path.is_absolute()));
+    }
+
+    #[test]
+    fn invalid_zookeeper_options_name_the_cause() {
+        for (arguments, cause) in [
+            ("--zookeeper 4=/", "from 1 to 3, found 4"),
+            ("--zookeeper one=/", "invalid server id 'one'"),
+            ("--zookeeper 1=missing", "cannot find ZooKeeper at missing"),
+            ("--zookeeper 1=/ --plan growth", "requires --plan faults"),
+        ] {
+            let error = parse(arguments).expect_err(arguments);
+            assert!(error.contains(cause), "{error}");
+        }
+    }
 }

@@ -37,6 +37,7 @@ impl Readers {
                 Reader { common, client, writers, prng, sessions: 0, seen: Zxid::ZERO };
             std::thread::spawn(move || {
                 while !reader.common.is_over() {
+                    reader.client.rest(reader.common.interval);
                     reader.look();
                 }
                 reader.client.close();
@@ -72,7 +73,7 @@ impl Reader {
         if self.prng.below(4) == 0 {
             let latest = self.common.latest();
             let synced = self.ask(Request::Sync { path: folder.clone() });
-            if synced.is_some() && self.seen < latest {
+            if synced.is_some() && self.common.has_quorum_sync && self.seen < latest {
                 let what = format!("a sync ended at {}, not at {latest}", self.seen);
                 self.common.report.wrong(what);
             }

@@ -10,21 +10,29 @@ use std::path::{Path, PathBuf};
 use std::process::{Child, ChildStdin, Command, Stdio};
 use std::time::{Duration, Instant};
 
-use crate::network::Network;
+use crate::network::{Network, Port};
 use crate::options::Options;
+use crate::zookeeper::ZooKeeper;
 
 /// `tickTime`: short, so that an election is soon over.
 pub const TICK: Duration = Duration::from_millis(500);
+/// `syncLimit`, in ticks.
+pub const SYNC_LIMIT: u32 = 5;
+/// `initLimit`, in ticks. A fault during synchronization costs this much, so it is well below
+/// the longest outage that a run allows.
+const INIT_LIMIT: u32 = 10;
 /// Below the range from which systems take the ports of outgoing connections.
 const PORTS: std::ops::Range<u16> = 12_000..30_000;
 /// How long a running server may take to answer a word.
 const WORD_FOR: Duration = Duration::from_millis(300);
 /// How long a server that was asked to end may take.
 const END_FOR: Duration = Duration::from_secs(10);
+const NO_AUTOCREATE: &str = "db.autocreate=false\n";
 
 /// All servers that a run may have, by number.
 pub struct Servers {
     binary: PathBuf,
+    zookeeper: BTreeMap<u16, ZooKeeper>,
     folder: PathBuf,
     /// Lines that every `zoo.cfg` has.
     lines: String,
@@ -64,7 +72,7 @@ impl Servers {
     /// # Errors
     /// There are no free ports, or the folder cannot be made.
     pub fn new(options: &Options, count: u16, lines: &str) -> io::Result<Servers> {
-        let Options { binary, folder, lines: more, .. } = options.clone();
+        let Options { binary, zookeeper, folder, lines: more, .. } = options.clone();
         // Far from those of another run that began at the same moment.
         let first = usize::from((std::process::id() as u16).wrapping_mul(101) % 12_000);
         let mut free = PORTS.skip(first).filter(|port| {
@@ -79,7 +87,8 @@ impl Servers {
         }
         fs::create_dir_all(&folder)?;
         let (ways, running) = (BTreeMap::new(), BTreeMap::new());
-        Ok(Servers { binary, folder, lines: format!("{lines}{more}"), ports, ways, running })
+        let lines = format!("{lines}{more}");
+        Ok(Servers { binary, zookeeper, folder, lines, ports, ways, running })
     }
 
     /// Puts a network between them, whose ways can be stopped.
@@ -91,10 +100,12 @@ impl Servers {
         let network = Network::new(&ids);
         for (from, to) in ids.iter().flat_map(|from| ids.iter().map(move |to| (*from, *to))) {
             if from != to {
-                let open = |port| network.open(from, to, (Ipv4Addr::LOCALHOST, port).into());
+                let open =
+                    |kind, port| network.open(from, to, kind, (Ipv4Addr::LOCALHOST, port).into());
                 let Ports { client, quorum, election } = self.ports[&to];
-                let way = Ports { client, quorum: open(quorum)?, election: open(election)? };
-                self.ways.insert((from, to), way);
+                let quorum = open(Port::Quorum, quorum)?;
+                let election = open(Port::Election, election)?;
+                self.ways.insert((from, to), Ports { client, quorum, election });
             }
         }
         Ok(network)
@@ -120,9 +131,15 @@ impl Servers {
         self.running.keys().copied().collect()
     }
 
-    /// The processes of those that run.
-    pub fn pids(&self) -> Vec<u32> {
-        self.running.values().map(|process| process.child.id()).collect()
+    /// Whether this server runs Zablab rather than ZooKeeper.
+    pub fn is_zablab(&self, id: u16) -> bool {
+        !self.zookeeper.contains_key(&id)
+    }
+
+    /// The process ids of the running Zablab servers.
+    pub fn zablab_pids(&self) -> Vec<u32> {
+        let zablab = self.running.iter().filter(|(id, _)| self.is_zablab(**id));
+        zablab.map(|(_, process)| process.child.id()).collect()
     }
 
     /// Those that run and are not paused.
@@ -141,9 +158,9 @@ impl Servers {
         fs::create_dir_all(&data)?;
         fs::write(data.join("myid"), format!("{id}\n"))?;
         let mut text = format!(
-            "tickTime={}\ninitLimit=20\nsyncLimit=5\ndataDir={}\nclientPort={}\n\
-             clientPortAddress=127.0.0.1\n4lw.commands.whitelist=*\nadmin.enableServer=false\n\
-             maxClientCnxns=0\n{}",
+            "tickTime={}\ninitLimit={INIT_LIMIT}\nsyncLimit={SYNC_LIMIT}\ndataDir={}\n\
+             clientPort={}\nclientPortAddress=127.0.0.1\n4lw.commands.whitelist=*\n\
+             admin.enableServer=false\nmaxClientCnxns=0\n{}",
             TICK.as_millis(),
             data.display(),
             self.ports[&id].client,
@@ -165,13 +182,19 @@ impl Servers {
     pub fn start(&mut self, id: u16) -> io::Result<()> {
         let folder = self.folder(id);
         let log = OpenOptions::new().create(true).append(true).open(folder.join("server.log"))?;
-        let mut serve = Command::new(&self.binary);
-        serve.args(["serve", "--exit-with-parent"]).arg(folder.join("zoo.cfg"));
+        let mut serve = self.zookeeper.get(&id).map_or_else(|| self.zablab(), ZooKeeper::command);
+        serve.arg(folder.join("zoo.cfg"));
         serve.stdin(Stdio::piped()).stdout(log.try_clone()?).stderr(log);
         let mut child = serve.spawn()?;
         let process = Process { _stdin: child.stdin.take(), child, paused: false };
         self.running.insert(id, process);
         Ok(())
+    }
+
+    fn zablab(&self) -> Command {
+        let mut serve = Command::new(&self.binary);
+        serve.args(["serve", "--exit-with-parent"]);
+        serve
     }
 
     /// `kill -9`.
@@ -215,6 +238,28 @@ impl Servers {
         Ok(())
     }
 
+    /// Replaces the disk of a stopped server: its logs, snapshots and epochs are gone. Without
+    /// `autocreate`, the server knows that it has lost its data and does not vote.
+    ///
+    /// # Errors
+    /// Its files cannot be changed.
+    pub fn replace_disk(&self, id: u16, autocreate: bool) -> io::Result<()> {
+        fs::remove_dir_all(self.folder(id).join("data/version-2"))?;
+        let path = self.folder(id).join("zoo.cfg");
+        let text = fs::read_to_string(&path)?.replace(NO_AUTOCREATE, "");
+        fs::write(path, text + if autocreate { "" } else { NO_AUTOCREATE })
+    }
+
+    /// Whether the process has started up far enough to answer on its client port.
+    pub fn responds(&self, id: u16) -> bool {
+        word(self.address(id), "ruok").is_some_and(|answer| answer == "imok")
+    }
+
+    /// The role of this server; `None` while it does not serve.
+    pub fn mode(&self, id: u16) -> Option<Mode> {
+        mode(self.address(id), &self.folder(id))
+    }
+
     /// Those that ended by themselves, with the last line of each; they do not count as running
     /// any more.
     pub fn ended(&mut self) -> Vec<(u16, String)> {
@@ -238,8 +283,7 @@ impl Servers {
 
     /// The healthy server that leads, if there is one at the moment.
     pub fn leader(&self) -> Option<u16> {
-        let leads =
-            |id: &u16| matches!(mode(self.address(*id), &self.folder(*id)), Some(Mode::Leader(_)));
+        let leads = |id: &u16| matches!(self.mode(*id), Some(Mode::Leader(_)));
         self.healthy().into_iter().find(leads)
     }
 
@@ -248,7 +292,7 @@ impl Servers {
         let give_up = Instant::now() + limit;
         let is_whole = || {
             let mut leaders = 0;
-            self.running.keys().all(|id| match mode(self.address(*id), &self.folder(*id)) {
+            self.running.keys().all(|id| match self.mode(*id) {
                 Some(Mode::Leader(_)) => {
                     leaders += 1;
                     true

@@ -32,10 +32,10 @@ pub struct Usage {
 impl Usage {
     /// Looks at all servers.
     pub fn look(&mut self, servers: &Servers, report: &Report) {
-        let all = servers.pids().into_iter().filter_map(needs_of);
+        let all = servers.zablab_pids().into_iter().filter_map(needs_of);
         let most = all.fold(Needs::default(), most);
         let Needs { memory, files } = most;
-        report.say(format!("a server needs up to {} MiB and {files} files", memory >> 10));
+        report.say(format!("a Zablab server needs up to {} MiB and {files} files", memory >> 10));
         self.chapters.push(most);
     }
 

@@ -2,14 +2,14 @@
 //!
 //! Nobody else writes there, so every answer is foreseen: a missing znode, one that is there
 //! already or one of another version is a write that was lost, or done twice. A write without an
-//! answer is looked for with a sync behind it, which needs a quorum (`sync.quorum`).
+//! answer is looked for after a barrier that needs a quorum.
 
 use std::collections::BTreeMap;
 use std::net::SocketAddr;
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
-use std::sync::{Arc, RwLock};
+use std::sync::{Arc, Mutex, RwLock};
 use std::thread::JoinHandle;
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
 use zablab_core::client::CallError;
 use zablab_core::prng::Prng;
@@ -20,7 +20,8 @@ use zablab_core::wire::client::{
 };
 
 use crate::client::{Answer, Client};
-use crate::report::Report;
+use crate::options::Options;
+use crate::report::{Report, locked};
 
 /// Below it are the folders of all writers.
 pub const FOLDER: &str = "/soak";
@@ -35,6 +36,12 @@ const VALUE_MAX: u64 = 2000;
 pub struct Common {
     /// Where what happens is told.
     pub report: Arc<Report>,
+    /// Whether `sync` needs a quorum. A deposed ZooKeeper leader may answer one by itself.
+    pub has_quorum_sync: bool,
+    /// How long each client waits between two requests.
+    pub interval: Duration,
+    /// When a write was last acknowledged.
+    last_write: Mutex<Instant>,
     /// The greatest zxid of a write that any client was told of.
     acknowledged: AtomicU64,
     /// Taken for writing while nobody may write.
@@ -45,9 +52,21 @@ pub struct Common {
 
 impl Common {
     /// Before the first write.
-    pub fn new(report: Arc<Report>) -> Common {
-        let (acknowledged, over) = (AtomicU64::new(0), AtomicBool::new(false));
-        Common { report, acknowledged, quiet: RwLock::new(()), over }
+    pub fn new(report: Arc<Report>, options: &Options) -> Common {
+        Common {
+            report,
+            has_quorum_sync: options.zookeeper.is_empty(),
+            interval: options.interval,
+            last_write: Mutex::new(Instant::now()),
+            acknowledged: AtomicU64::new(0),
+            quiet: RwLock::new(()),
+            over: AtomicBool::new(false),
+        }
+    }
+
+    /// When a write was last acknowledged.
+    pub fn last_write(&self) -> Instant {
+        *locked(&self.last_write)
     }
 
     /// Whether all clients are to end.
@@ -74,6 +93,7 @@ impl Common {
             self.report.wrong(what);
         }
         self.acknowledged.fetch_max(zxid.0, Ordering::SeqCst);
+        *locked(&self.last_write) = Instant::now();
         self.report.count("acknowledged writes");
     }
 }
@@ -145,6 +165,7 @@ impl Writer {
         }
         while !self.common.is_over() {
             let common = Arc::clone(&self.common);
+            self.client.rest(common.interval);
             let _noise = common.quiet.read();
             let change = self.draw();
             self.write(change);
@@ -240,13 +261,23 @@ impl Writer {
         }
     }
 
+    /// A request after which this session sees every acknowledged write.
+    fn barrier(&self) -> Request {
+        let path = self.folder.as_str().into();
+        if self.common.has_quorum_sync {
+            Request::Sync { path }
+        } else {
+            Request::SetData(SetDataRequest { path, data: None, version: -1 })
+        }
+    }
+
     /// The version that a znode has behind all that was asked for; `None` if there is none.
     fn look(&mut self, number: u64) -> Option<i32> {
         let path: Path = format!("{}/{number}", self.folder).into();
         let no_node = ErrorCode::NoNode.to_wire();
         loop {
             let (latest, sessions) = (self.common.latest(), self.client.sessions());
-            if self.client.ask(Request::Sync { path: path.clone() }).result.is_err() {
+            if self.client.ask(self.barrier()).result.is_err() {
                 continue;
             }
             let read = self.client.ask(Request::Exists { path: path.clone(), watch: false });
@@ -259,7 +290,7 @@ impl Writer {
                 continue;
             }
             if read.zxid < latest {
-                let what = format!("a read behind a sync saw {}, not {latest}", read.zxid);
+                let what = format!("a read after a barrier saw {}, not {latest}", read.zxid);
                 self.common.report.wrong(what);
             }
             return version;
