@@ -261,7 +261,7 @@ impl Drop for Ensemble {
 }
 
 /// Number and process in a line like `server 1: leader     pid 4711    127.0.0.1:2181 …`.
-fn server_line(line: &str) -> Option<(u16, u32)> {
+pub fn server_line(line: &str) -> Option<(u16, u32)> {
     let (id, rest) = line.strip_prefix("server ")?.split_once(": ")?;
     let (_, rest) = rest.split_once(" pid ")?;
     Some((id.parse().ok()?, rest.split_whitespace().next()?.parse().ok()?))
@@ -280,7 +280,7 @@ pub fn lines_of(reader: impl BufRead + Send + 'static) -> Receiver<String> {
 }
 
 /// The standard library signals only children, and those only with KILL.
-fn signal(name: &str, pid: u32) {
+pub fn signal(name: &str, pid: u32) {
     let status = Command::new("/bin/sh").args(["-c", &format!("kill -{name} {pid}")]).status();
     assert!(status.is_ok_and(|status| status.success()), "process {pid} cannot be signalled");
 }

@@ -22,6 +22,7 @@ mod netty;
 mod operator;
 mod peers;
 mod proofs;
+mod readme;
 mod recipes;
 mod released;
 mod sessions;

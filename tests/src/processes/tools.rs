@@ -23,25 +23,28 @@ pub fn root() -> PathBuf {
 /// The server's binary, built in the profile of this test program, so that it is never stale.
 pub fn zablab() -> &'static Path {
     static BINARY: OnceLock<PathBuf> = OnceLock::new();
-    BINARY.get_or_init(|| {
-        let this = std::env::current_exe().expect("the system knows this program");
-        let folder = this.ancestors().nth(2).expect("cargo puts tests into <profile>/deps");
-        let name = folder.file_name().expect("it is named after the profile").to_string_lossy();
-        let profile = if name == "debug" { "dev" } else { &name };
-        let mut build = Command::new(std::env::var_os("CARGO").unwrap_or("cargo".into()));
-        build.args(["build", "--quiet", "--workspace", "--bin", "zablab", "--profile", profile]);
-        let target = folder.parent().expect("profiles are inside the target folder");
-        build.arg("--target-dir").arg(target).current_dir(root());
-        // What cargo says to this test program, `ring` would take for news and be built again.
-        for (name, _) in std::env::vars_os() {
-            let name = name.to_string_lossy();
-            if name.starts_with("CARGO_MANIFEST_") || name.starts_with("CARGO_PKG_") {
-                build.env_remove(&*name);
-            }
+    BINARY.get_or_init(|| build(&["--workspace", "--bin", "zablab"]).join("zablab"))
+}
+
+/// Builds the selected targets in the profile of this test binary, and returns their directory.
+pub fn build(selection: &[&str]) -> PathBuf {
+    let this = std::env::current_exe().expect("the system knows this program");
+    let folder = this.ancestors().nth(2).expect("cargo puts tests into <profile>/deps");
+    let name = folder.file_name().expect("it is named after the profile").to_string_lossy();
+    let profile = if name == "debug" { "dev" } else { &name };
+    let mut build = Command::new(std::env::var_os("CARGO").unwrap_or("cargo".into()));
+    build.args(["build", "--quiet", "--profile", profile]).args(selection);
+    let target = folder.parent().expect("profiles are inside the target folder");
+    build.arg("--target-dir").arg(target).current_dir(root());
+    // What cargo says to this test program, `ring` would take for news and be built again.
+    for (name, _) in std::env::vars_os() {
+        let name = name.to_string_lossy();
+        if name.starts_with("CARGO_MANIFEST_") || name.starts_with("CARGO_PKG_") {
+            build.env_remove(&*name);
         }
-        assert!(build.status().is_ok_and(|status| status.success()), "zablab does not build");
-        folder.join("zablab")
-    })
+    }
+    assert!(build.status().is_ok_and(|status| status.success()), "cannot build {selection:?}");
+    folder.to_owned()
 }
 
 /// ZooKeeper's own command line.
@@ -140,6 +143,16 @@ pub fn curator() -> Command {
 /// # Panics
 /// If there is none.
 pub fn python(script: &str) -> Command {
+    let mut command = kazoo_python();
+    command.arg(root().join("tests/process").join(script));
+    command
+}
+
+/// A Python interpreter that has kazoo.
+///
+/// # Panics
+/// If there is none.
+pub fn kazoo_python() -> Command {
     let own = root().join("target/venv/bin/python");
     let python = std::env::var_os("KAZOO_PYTHON").map_or(own, PathBuf::from);
     assert!(
@@ -148,9 +161,7 @@ pub fn python(script: &str) -> Command {
          target/venv/bin/pip install kazoo==2.11.0 pure-sasl==0.6.2",
         python.display()
     );
-    let mut command = Command::new(python);
-    command.arg(root().join("tests/process").join(script));
-    command
+    Command::new(python)
 }
 
 /// The program in `tests/process/tokio_client`.

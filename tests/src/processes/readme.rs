@@ -1,0 +1,202 @@
+//! Runs the commands and the Python code of the README, in order, as a reader would.
+//!
+//! They run in an empty directory that links to `lessons` and `target`. Only ports, process ids and
+//! the paths of third-party tools are replaced.
+
+use std::collections::BTreeMap;
+use std::fs;
+use std::io::BufReader;
+use std::os::unix::fs::symlink;
+use std::process::{Child, Command, Stdio};
+use std::time::Duration;
+
+use super::ensemble::{SERVING_FOR, lines_of, server_line, signal};
+use super::tools::{
+    Folder, build, finish, four_letter, free_ports, kazoo_python, mode, root, wait_for, zablab,
+    zk_cli,
+};
+
+const COMMAND_FOR: Duration = Duration::from_secs(300);
+/// The client ports and process ids of servers 1 to 3 in the README's sample output.
+const SAMPLE: [(&str, &str); 3] = [("2181", "4101"), ("2182", "4102"), ("2183", "4103")];
+/// The README's placeholder for a configuration of the reader's own.
+const OWN_CONFIG: &str = "path/to/zoo.cfg";
+
+/// Something that the README tells the reader to type.
+#[derive(PartialEq, Debug)]
+enum Step {
+    /// A line that starts with `$`, and the lines typed into that command.
+    Shell {
+        command: String,
+        input: String,
+    },
+    Python(String),
+}
+
+fn steps(readme: &str) -> Vec<Step> {
+    let text = fs::read_to_string(root().join(readme)).expect("the README exists");
+    let mut steps = Vec::new();
+    for block in text.split("```").skip(1).step_by(2) {
+        match block.split_once('\n').expect("a block has lines") {
+            ("python", code) => steps.push(Step::Python(code.to_owned())),
+            ("console", lines) => {
+                for command in format!("\n{lines}").split("\n$ ").skip(1) {
+                    let (command, input) = command.split_once('\n').unwrap_or((command, ""));
+                    steps.push(Step::Shell { command: command.into(), input: input.into() });
+                }
+            }
+            ("text", _) => {}
+            (language, _) => panic!("{readme}: cannot run a block of type '{language}'"),
+        }
+    }
+    steps
+}
+
+/// A foreground command that the reader leaves running in its own terminal.
+struct Terminal(Child);
+
+impl Drop for Terminal {
+    fn drop(&mut self) {
+        signal("TERM", self.0.id());
+        let _ = self.0.wait();
+    }
+}
+
+/// The reader's machine. Fields are dropped in order, so servers stop before their files go.
+struct Reader {
+    terminals: Vec<Terminal>,
+    /// The ports of servers 1 to 3, then the HTTP port and the port in [`OWN_CONFIG`].
+    first_port: u16,
+    /// Actual process ids by those in the sample output.
+    pids: BTreeMap<&'static str, u32>,
+    /// All Python code so far. Later blocks use the client of the first one.
+    python: String,
+    directory: Folder,
+}
+
+impl Reader {
+    fn new() -> Reader {
+        let (directory, first_port) = (Folder::new(), free_ports(5));
+        let path = directory.path();
+        for name in ["target", "path/to"] {
+            fs::create_dir_all(path.join(name)).expect("the directory is writable");
+        }
+        symlink(root().join("lessons"), path.join("lessons")).expect("a new link");
+        let binaries = zablab().parent().expect("the binary is in a directory");
+        symlink(binaries, path.join("target/ci")).expect("a new link");
+        let config = format!(
+            "tickTime=2000\ndataDir={}\nclientPort={}\nclientPortAddress=127.0.0.1\n",
+            path.join("own-data").display(),
+            first_port + 4
+        );
+        fs::write(path.join(OWN_CONFIG), config).expect("the directory is writable");
+        let (terminals, pids) = (Vec::new(), BTreeMap::new());
+        Reader { terminals, first_port, pids, python: String::new(), directory }
+    }
+
+    fn with_ports(&self, text: &str) -> String {
+        (self.first_port..).zip(SAMPLE).fold(text.to_owned(), |text, (port, (sample, _))| {
+            text.replace(&format!(":{sample}"), &format!(":{port}"))
+        })
+    }
+
+    fn shell(&self, line: &str) -> Command {
+        let mut shell = Command::new("sh");
+        shell.args(["-c", line]).current_dir(self.directory.path());
+        shell
+    }
+
+    fn run_python(&mut self, code: &str) {
+        self.python += &self.with_ports(code);
+        finish(kazoo_python(), &format!("{}zk.stop()\n", self.python), COMMAND_FOR);
+    }
+
+    fn run_shell(&mut self, line: &str, input: &str) {
+        // The default port may belong to a server that this test did not start.
+        let explicit = line.replacen(" cli ", " cli --server 127.0.0.1:2181 ", 1);
+        let line = self.with_ports(if line.contains("--server") { line } else { &explicit });
+        let words: Vec<&str> = line.split(' ').collect();
+        match words[..] {
+            // This test is part of it.
+            ["cargo", "xtask", "test"] => {}
+            ["cargo", "xtask", "up"] => self.up(),
+            ["cargo", "build", "--profile", "ci", ref selection @ ..] => _ = build(selection),
+            ["kill", "-9", sample] => {
+                signal("KILL", self.pids[sample]);
+                let server = SAMPLE.iter().position(|(_, pid)| *pid == sample).expect("a server");
+                let port = self.first_port + server as u16;
+                let is_gone = || four_letter(port, "srvr").is_none().then_some(());
+                wait_for(SERVING_FOR, is_gone).expect("a killed server does not answer");
+            }
+            [program, ref arguments @ ..] if program.ends_with("/zkCli.sh") => {
+                let mut cli = zk_cli();
+                cli.args(arguments);
+                let printed = finish(cli, input, COMMAND_FOR);
+                assert!(printed.contains("type:NodeDataChanged"), "{printed}");
+            }
+            [_, "serve", config] => self.serve(&line, config),
+            [_, "fuzz", .., "--bug", _] | [_, "replay", _] => {
+                // Exit code 1 means that an invariant was violated, which these are to show.
+                let printed = finish(self.shell(&format!("{line}; [ $? = 1 ]")), "", COMMAND_FOR);
+                assert!(printed.contains(" at step "), "{line}: {printed}");
+            }
+            _ => _ = finish(self.shell(&line), input, COMMAND_FOR),
+        }
+    }
+
+    /// `cargo xtask up` builds the server and the page, and then becomes `zablab up`. The other
+    /// layers of `cargo xtask test` do both builds.
+    fn up(&mut self) {
+        let (port, http) = (self.first_port, self.first_port + 3);
+        let line = format!("exec target/ci/zablab up --client-port {port} --http {http}");
+        let mut up = self.shell(&line).stdout(Stdio::piped()).spawn().expect("sh starts");
+        let lines = lines_of(BufReader::new(up.stdout.take().expect("stdout is piped")));
+        self.terminals.push(Terminal(up));
+        loop {
+            let line = lines.recv_timeout(SERVING_FOR).expect("up becomes ready");
+            if let Some((id, pid)) = server_line(&line) {
+                self.pids.insert(SAMPLE[usize::from(id) - 1].1, pid);
+            } else if line == format!("ready http://127.0.0.1:{http}/") {
+                return;
+            }
+        }
+    }
+
+    fn serve(&mut self, line: &str, config: &str) {
+        let mut serve = self.shell(&format!("exec {line}"));
+        let terminal = Terminal(serve.stderr(Stdio::null()).spawn().expect("sh starts"));
+        let text = fs::read_to_string(self.directory.path().join(config)).expect("it exists");
+        let port = text.lines().find_map(|line| line.strip_prefix("clientPort=")?.parse().ok());
+        let port = port.expect("the configuration has a clientPort");
+        wait_for(SERVING_FOR, || mode(port)).unwrap_or_else(|| panic!("{line} does not serve"));
+        // The reader ends this one with Ctrl-C before trying `start` on the same file.
+        if config != OWN_CONFIG {
+            self.terminals.push(terminal);
+        }
+    }
+}
+
+impl Drop for Reader {
+    fn drop(&mut self) {
+        // A failure between `start` and `stop` would leave a daemon behind.
+        let _ = self.shell(&format!("target/ci/zablab stop {OWN_CONFIG}")).output();
+    }
+}
+
+#[test]
+fn every_command_of_the_readme_works() {
+    let steps = steps("README.md");
+    assert!(steps.len() >= 20, "the README's code blocks were not found: {steps:?}");
+    let mut reader = Reader::new();
+    for step in steps {
+        match step {
+            Step::Shell { command, input } => reader.run_shell(&command, &input),
+            Step::Python(code) => reader.run_python(&code),
+        }
+    }
+}
+
+#[test]
+fn the_chinese_readme_has_the_same_commands() {
+    assert_eq!(steps("README.zh-CN.md"), steps("README.md"));
+}
