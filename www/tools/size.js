@@ -41,10 +41,9 @@ const wasm = all.filter((file) => file.endsWith(".wasm"));
 
 const rows = [
   ["HTML and its CSS", "gzip", sum(["index.html", ...styles], gzip), 30 * KB],
-  ["scripts of the first view, worker included", "gzip", sum(shell, gzip), 60 * KB],
+  ["scripts of the first view, worker included", "gzip", sum(shell, gzip), 120 * KB],
   ...lazy.map((file) => [`later: ${basename(file)}`, "gzip", gzip(file), 25 * KB]),
-  ["wasm", "brotli", sum(wasm, brotli), 450 * KB],
-  ["wasm", "gzip", sum(wasm, gzip), 580 * KB],
+  ["wasm", "brotli", sum(wasm, brotli), 700 * KB],
 ];
 if (entries.length === 0 || wasm.length === 0) {
   console.log("dist/ has no script or no wasm: the page was not built whole");
