@@ -7,7 +7,7 @@ use alloc::format;
 use alloc::vec::Vec;
 use core::hash::{Hash, Hasher};
 
-use crate::config::{Config, Membership};
+use crate::config::{Config, Membership, Whitelist};
 use crate::peer::Peer;
 use crate::policy::Policy;
 use crate::process::{Effect, Input, Out, Process};
@@ -56,6 +56,12 @@ impl Endpoint {
     /// [`Input::Start`]. Without it they can be foretold, which only a simulation may bear.
     pub fn set_nonce_key(&mut self, key: [u8; 32]) {
         self.server.clients.set_nonce_key(key);
+    }
+
+    /// Tells the server which four-letter words its driver executes. A word that is refused is
+    /// passed on at once, without waiting for its argument.
+    pub fn set_whitelist(&mut self, whitelist: &Whitelist) {
+        self.streams.refuses_trace_mask = !whitelist.allows("stmk");
     }
 
     /// Who has changed what through this server.

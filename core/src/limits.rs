@@ -95,6 +95,15 @@ pub const ELECTION_CONNECT_MS: u64 = 5_000;
 pub const LEARNER_RETRY_MS: u64 = 100;
 /// A learner's attempts to reach its leader (Java's `connectToLeader`).
 pub const LEARNER_CONNECT_TRIES: u32 = 5;
+/// The delay before synchronizing again with a server that violated the protocol, in ms. It doubles
+/// with each further violation.
+pub const BACKOFF_MIN_MS: u64 = 250;
+/// The longest such delay, in ms.
+pub const BACKOFF_MAX_MS: u64 = 4_000;
+/// After this time without a violation, in ms, the delay starts at its minimum again.
+pub const BACKOFF_RESET_MS: u64 = 60_000;
+/// Failed synchronizations with one leader after which a learner asks for a snapshot.
+pub const FAILED_SYNCS_MAX: u32 = 2;
 /// How long a client may say nothing at first, in ms (Java's `nio.sessionlessCnxnTimeout`).
 ///
 /// Operators see (clients, ms): Silence of a client before its session exists

@@ -14,13 +14,13 @@ use crate::peer::Peer;
 use crate::process::{Effect, Out, PortKind};
 use crate::server::Turn;
 use crate::sorted::SortedSet;
-use crate::storage::snapshot::BodyDecoder;
+use crate::storage::snapshot::{BodyDecoder, SnapshotError};
 use crate::trace::Event;
 use crate::tree::Database;
 use crate::types::ConnId;
-use crate::wire::election::{InitialMessage, Notification};
+use crate::wire::election::{ElectionError, InitialMessage, Notification};
 use crate::wire::frame::{FrameBuffer, FrameError};
-use crate::wire::quorum::{PacketKind, QuorumPacket};
+use crate::wire::quorum::{PacketKind, QuorumError, QuorumPacket};
 use crate::wire::{SET_TRACE_MASK, four_letter_word};
 
 /// The streams of all connections of a server.
@@ -29,6 +29,8 @@ pub(crate) struct Streams {
     connections: ConnMap<Stream>,
     /// Callers that have not said who they are.
     unknown: SortedSet<ConnId>,
+    /// Whether `stmk` is not in the whitelist, so that its argument is not waited for.
+    pub(crate) refuses_trace_mask: bool,
 }
 
 /// One connection's stream, and how it is cut.
@@ -53,8 +55,12 @@ enum Next {
     Notification(Notification),
     Packet(QuorumPacket),
     Snapshot(Database),
-    /// They break the protocol.
-    Broken,
+    /// A notification that cannot be decoded was skipped.
+    BadNotification(ElectionError),
+    /// A packet of this unknown type is next.
+    UnknownPacket(i32),
+    /// They cannot be decoded, for this reason, which contains no client data.
+    Broken(String),
     /// A client's frame is longer than may be.
     TooLong(FrameError),
 }
@@ -128,7 +134,7 @@ impl Streams {
                 Stream::Client { .. } if self.unknown.contains(&conn) => INTRODUCTION_MAX,
                 Stream::Client { .. } | Stream::Election { .. } => turn.config.jute_max_buffer,
             };
-            match stream.next(length_max) {
+            match stream.next(length_max, self.refuses_trace_mask) {
                 Next::Nothing => return,
                 Next::Word(word, argument) => {
                     self.forget(conn);
@@ -140,7 +146,23 @@ impl Streams {
                 Next::Notification(heard) => peer.on_notification(turn, conn, &heard),
                 Next::Packet(packet) => peer.on_quorum_packet(turn, conn, &packet),
                 Next::Snapshot(database) => peer.on_snapshot(turn, conn, database),
-                Next::Broken => return self.hang_up(peer, turn, conn),
+                Next::BadNotification(error) => {
+                    peer.on_election_error(turn, conn, &format!("{error}"), false);
+                }
+                Next::UnknownPacket(kind) => {
+                    let what = describe_next(stream.buffer(), kind);
+                    let Some(from) = peer.established_peer(conn) else {
+                        return self.reject(peer, turn, conn, &what);
+                    };
+                    match QuorumPacket::skip(stream.buffer(), length_max) {
+                        Ok(true) => turn.report_ignored(from, peer.phase(), &what),
+                        Ok(false) => return,
+                        Err(error) => {
+                            return self.reject(peer, turn, conn, &format!("{what}: {error}"));
+                        }
+                    }
+                }
+                Next::Broken(what) => return self.reject(peer, turn, conn, &what),
                 Next::TooLong(error) => {
                     let limit = match self.unknown.contains(&conn) {
                         true => "before there is a session",
@@ -159,6 +181,20 @@ impl Streams {
         let waits = |stream: &mut Stream| !stream.buffer().is_empty();
         if self.connections.get_mut(&conn).is_some_and(waits) {
             peer.pause(turn, conn);
+        }
+    }
+
+    /// Closes a connection to another server whose bytes cannot be decoded.
+    fn reject(&mut self, peer: &mut Peer, turn: &mut Turn, conn: ConnId, what: &str) {
+        let seen = turn.out.effects.len();
+        match self.connections.get(&conn) {
+            Some(Stream::Quorum { .. }) => peer.on_quorum_error(turn, conn, what),
+            _ => peer.on_election_error(turn, conn, what, true),
+        }
+        // A learner that leaves its role closes the connection itself.
+        self.forget_disconnected(seen, turn.out);
+        if self.connections.get(&conn).is_some() {
+            self.hang_up(peer, turn, conn);
         }
     }
 
@@ -202,16 +238,24 @@ impl Stream {
         }
     }
 
-    fn next(&mut self, length_max: usize) -> Next {
+    fn next(&mut self, length_max: usize, refuses_trace_mask: bool) -> Next {
         match self {
-            Stream::Client { buffer, spoke } => next_of_client(buffer, spoke, length_max),
+            Stream::Client { buffer, spoke } => {
+                next_of_client(buffer, spoke, length_max, refuses_trace_mask)
+            }
             Stream::Election { buffer, greeted: greeted @ false } => {
                 let greeting = InitialMessage::decode(buffer);
                 *greeted = matches!(greeting, Ok(Some(_)));
-                to_next(greeting, Next::Greeting)
+                to_next(greeting, Next::Greeting, |error| {
+                    // The text of an address comes from an unauthenticated connection.
+                    Next::Broken(format!("{error}").chars().take(100).collect())
+                })
             }
             Stream::Election { buffer, greeted: true } => {
-                to_next(Notification::decode(buffer), Next::Notification)
+                to_next(Notification::decode(buffer), Next::Notification, |error| match error {
+                    ElectionError::Frame(_) => Next::Broken(format!("{error}")),
+                    error => Next::BadNotification(error),
+                })
             }
             Stream::Quorum { buffer, snapshot: snapshot @ None } => {
                 let packet = QuorumPacket::decode_within(buffer, length_max);
@@ -220,7 +264,15 @@ impl Stream {
                 {
                     *snapshot = Some(Box::default());
                 }
-                to_next(packet, Next::Packet)
+                to_next(packet, Next::Packet, |error| {
+                    match (error, QuorumPacket::peek_header(buffer)) {
+                        (QuorumError::UnknownKind { kind }, _) => Next::UnknownPacket(kind),
+                        (_, Some((kind, _))) => {
+                            Next::Broken(format!("{}: {error}", describe_next(buffer, kind)))
+                        }
+                        (_, None) => Next::Broken(format!("{error}")),
+                    }
+                })
             }
             Stream::Quorum { buffer, snapshot: snapshot @ Some(_) } => {
                 let Some(decoder) = snapshot else { return Next::Nothing };
@@ -230,17 +282,30 @@ impl Stream {
                 if matches!(database, Ok(Some(_))) {
                     *snapshot = None;
                 }
-                to_next(database, Next::Snapshot)
+                to_next(database, Next::Snapshot, |error| {
+                    Next::Broken(match error {
+                        // Its text names a znode.
+                        SnapshotError::Tree { offset, .. } => {
+                            format!("a snapshot with an invalid tree at byte {offset}")
+                        }
+                        error => format!("an invalid snapshot: {error}"),
+                    })
+                })
             }
         }
     }
 }
 
-fn next_of_client(buffer: &mut FrameBuffer, spoke: &mut bool, frame_max: usize) -> Next {
+fn next_of_client(
+    buffer: &mut FrameBuffer,
+    spoke: &mut bool,
+    frame_max: usize,
+    refuses_trace_mask: bool,
+) -> Next {
     if !*spoke {
         let Some(word) = buffer.peek().first_chunk::<4>() else { return Next::Nothing };
         let word = *word;
-        if &word == SET_TRACE_MASK {
+        if &word == SET_TRACE_MASK && !refuses_trace_mask {
             let Some(mask) = buffer.peek()[4..].first_chunk::<8>() else { return Next::Nothing };
             let mask = i64::from_be_bytes(*mask);
             *spoke = true;
@@ -257,10 +322,22 @@ fn next_of_client(buffer: &mut FrameBuffer, spoke: &mut bool, frame_max: usize) 
     }
 }
 
-fn to_next<T, E>(decoded: Result<Option<T>, E>, make: impl FnOnce(T) -> Next) -> Next {
+/// Describes the packet of type `kind` at the front of `buffer`, for the log.
+fn describe_next(buffer: &FrameBuffer, kind: i32) -> String {
+    match QuorumPacket::peek_header(buffer) {
+        Some((_, zxid)) => format!("a packet of type {kind} with zxid {zxid}"),
+        None => format!("a packet of type {kind}"),
+    }
+}
+
+fn to_next<T, E>(
+    decoded: Result<Option<T>, E>,
+    make: impl FnOnce(T) -> Next,
+    fail: impl FnOnce(E) -> Next,
+) -> Next {
     match decoded {
         Ok(Some(value)) => make(value),
         Ok(None) => Next::Nothing,
-        Err(_) => Next::Broken,
+        Err(error) => fail(error),
     }
 }

@@ -91,6 +91,9 @@ pub enum Event {
     PacketSent { to: ServerId, kind: PacketKind, zxid: Zxid },
     /// A packet came in on the quorum port.
     PacketReceived { from: ServerId, kind: PacketKind, zxid: Zxid },
+    /// Another server sent something that the protocol does not allow. `why` names the packet and
+    /// the consequence, and contains no client data.
+    UnexpectedPacket { from: ServerId, phase: Phase, why: String },
     // Broadcast.
     /// A request asks for more than the limits of a subtree, with `enforceQuota`; it is refused if
     /// the limit is a hard one.

@@ -6,13 +6,14 @@ use tracing::{debug, error, info, warn};
 use zablab_core::trace::Event;
 use zablab_core::types::Mono;
 
-/// How long equal warnings of a quota are only counted, in ms.
+/// How long equal warnings are only counted, in ms.
 const REPEATED_AFTER_MS: u64 = 100;
 
 /// Where lines go, and what is held back.
 #[derive(Debug, Default)]
 pub struct Journal {
     quotas: Repeats,
+    packets: Repeats,
 }
 
 impl Journal {
@@ -21,6 +22,16 @@ impl Journal {
         match event {
             Event::QuotaExceeded(over) => {
                 for line in self.quotas.lines(now, over.to_string()) {
+                    warn!("{line}");
+                }
+            }
+            Event::UnexpectedPacket { from, phase, why } => {
+                let from = match from.is_named() {
+                    true => format!("server {from}"),
+                    false => String::from("an unidentified peer"),
+                };
+                let warning = format!("unexpected packet from {from} in phase {phase:?}: {why}");
+                for line in self.packets.lines(now, warning) {
                     warn!("{line}");
                 }
             }

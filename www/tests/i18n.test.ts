@@ -175,6 +175,7 @@ const EVENTS: TraceLine[] = [
   at("Applied", { zxid, op: 1, session: "0x1f", error: 0 }),
   at("Applied", { zxid, op: 2, session: "0x1f", error: -101 }),
   ...[true, false].map((renewed) => at("SessionAttached", { session: "0x1f", conn: "0x1", timeout_ms: 10_000, renewed })),
+  at("UnexpectedPacket", { from: 1, phase: "Broadcast", why: "a packet of type 99; ignored" }),
   at("ClientRefused", { conn: "0x1", why: "not serving" }), at("SessionExpired", { session: "0x1f" }),
   ...["ReadOnlyBegan", "ReadOnlyEnded"].map((event) => at(event, {})),
   ...["LocalSessionBegun", "LocalSessionUpgraded"].map((event) => at(event, { session: "0x1f", timeout_ms: 10_000 })),

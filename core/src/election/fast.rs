@@ -161,6 +161,8 @@ impl FastElection {
             return Verdict::NotVoter;
         }
         match ballot.state {
+            // A ZooKeeper server that has lost its data votes with the zxid -1 (ZOOKEEPER-261).
+            PeerState::Looking if ballot.vote.zxid.to_wire() < 0 => Verdict::Ignored,
             PeerState::Looking => self.judge_looking(policy, now, from, ballot, asks, out),
             PeerState::Following | PeerState::Leading => {
                 self.judge_established(policy, from, ballot, asks)

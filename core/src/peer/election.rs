@@ -107,13 +107,26 @@ impl Peer {
         }
     }
 
+    /// Reports bytes on an election connection that cannot be decoded.
+    pub fn on_election_error(&self, turn: &mut Turn, conn: ConnId, what: &str, is_fatal: bool) {
+        let Carrier::Mesh(mesh) = &self.carrier else { return };
+        let from = mesh.peer_of(conn).unwrap_or(ServerId::NOBODY);
+        match is_fatal {
+            true => turn.report_protocol_error(from, Phase::Election, what, false),
+            false => turn.report_ignored(from, Phase::Election, what),
+        }
+    }
+
     /// A notification came in.
     pub fn on_notification(&mut self, turn: &mut Turn, conn: ConnId, heard: &Notification) {
         let Carrier::Mesh(mesh) = &self.carrier else { return };
         let Some(from) = mesh.peer_of(conn) else { return };
         self.learn_configs(turn, heard);
         self.hear_config(turn, from, &heard.config);
-        let ballot = Ballot { state: heard.state, vote: heard.vote };
+        // ZooKeeper reports the round -1 under a designated leader (`QuorumPeer.updateVote`).
+        let round = heard.vote.election_epoch.0.cast_signed().max(0).cast_unsigned();
+        let vote = Vote { election_epoch: ElectionEpoch(round), ..heard.vote };
+        let ballot = Ballot { state: heard.state, vote };
         self.on_ballot(turn, from, ballot);
         let is_voter = turn.members.quorums().is_voter(from);
         let both_look = ballot.state == PeerState::Looking && self.state() == PeerState::Looking;
@@ -178,7 +191,7 @@ impl Peer {
             return self.take_appointed(turn, leader);
         }
         turn.stats.elections += 1;
-        self.round.0 += 1;
+        self.round.0 = self.round.0.saturating_add(1);
         self.enter_looking(turn);
         if let Carrier::Mesh(mesh) = &mut self.carrier {
             for (sid, entry) in turn.members.former().flat_map(|former| &former.servers) {

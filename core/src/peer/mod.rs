@@ -397,7 +397,29 @@ impl Peer {
         }
     }
 
-    /// The other side broke the protocol or the connection ended.
+    /// The server on this connection, if the handshake is far enough along that packets of unknown
+    /// types are skipped, as ZooKeeper does.
+    pub fn established_peer(&self, conn: ConnId) -> Option<ServerId> {
+        match &self.role {
+            RoleState::Leading(leader) => leader.ready_learner(conn),
+            RoleState::Learning(learner) if learner.is_on(conn) => {
+                (learner.phase() != Phase::Discovery).then(|| learner.leader())
+            }
+            _ => None,
+        }
+    }
+
+    /// Bytes came in that cannot be decoded. The caller closes the connection.
+    pub fn on_quorum_error(&mut self, turn: &mut Turn, conn: ConnId, what: &str) {
+        if let RoleState::Leading(leader) = &self.role {
+            leader.report(turn, conn, what);
+        } else if let Some(learner) = self.learner_on(conn) {
+            let why = learner.reject(turn, what);
+            self.leave(turn, why);
+        }
+    }
+
+    /// The connection ended.
     pub fn on_quorum_down(&mut self, turn: &mut Turn, conn: ConnId) {
         match &mut self.role {
             RoleState::Leading(leader) => leader.on_lost(turn, conn),

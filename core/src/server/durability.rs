@@ -70,6 +70,11 @@ impl Durability {
     /// Takes it that the disk holds the history up to there, whatever was asked of it.
     pub fn find(&mut self, zxid: Zxid) {
         (self.last_logged, self.last_durable) = (zxid, zxid);
+        for (_, change) in &mut self.under_way {
+            if let Change::Log(end) = change {
+                *end = zxid;
+            }
+        }
     }
 
     /// The ticket of the last write.

@@ -1,8 +1,9 @@
 //! What one role leaves to the next.
 
+use super::backoff::Backoff;
 use crate::sorted::SortedMap;
 use crate::tree::PageMap;
-use crate::types::{Mono, ServerId, SessionId, Zxid};
+use crate::types::{Epoch, Mono, ServerId, SessionId, Zxid};
 
 /// Sessions whose clients gave a sign of life, with their timeouts in ms.
 pub type Signs = PageMap<SessionId, i32>;
@@ -33,6 +34,10 @@ pub struct Handover {
     /// The last transaction of each learner that this server, leading, told to cut its log: a
     /// leadership that waits for such a learner alone ends before it is back.
     pub told_to_cut: SortedMap<ServerId, Zxid>,
+    /// The servers with which synchronization is delayed after a protocol error.
+    pub(crate) backoff: Backoff,
+    /// The epoch with whose leader this server last failed to synchronize, and how often in a row.
+    pub(crate) failed_syncs: (Epoch, u32),
     /// Signs of life of clients that this server, following, may not have told its leader.
     pub untold: Untold,
     /// The zxid counter with which this server first leads; only a simulation sets it.

@@ -5,6 +5,7 @@
 //! [`Turn`], which carries all of them, the time, and the way out. Not here: any decision of the
 //! election or of Zab.
 
+mod backoff;
 pub mod durability;
 pub mod handover;
 pub mod history;
@@ -13,6 +14,7 @@ pub mod store;
 pub mod strangers;
 
 use alloc::boxed::Box;
+use alloc::format;
 use alloc::string::String;
 
 use crate::config::{Config, Membership};
@@ -23,10 +25,10 @@ use crate::request::clients::{ClientRules, Clients, Scene};
 use crate::request::sessions::SessionTracker;
 use crate::request::syncs::WaitingSyncs;
 use crate::storage::{Recovered, Write};
-use crate::trace::Event;
+use crate::trace::{Event, Phase};
 use crate::tree::Database;
 use crate::txn::LogRecord;
-use crate::types::{ConnId, Epoch, Now, Ticket, Zxid};
+use crate::types::{ConnId, Epoch, Now, ServerId, Ticket, Zxid};
 use crate::view::Stats;
 use crate::wire::election::Vote;
 use crate::wire::quorum::RevalidateReply;
@@ -169,6 +171,40 @@ impl Turn<'_> {
     /// Stops at what must never be, before anything leaves that follows from it.
     pub fn must(&mut self, holds: bool, else_what: impl FnOnce() -> String) {
         self.store.must(holds, else_what);
+    }
+}
+
+/// Protocol errors of other servers.
+impl Turn<'_> {
+    /// Whether this is a simulated server with a known bug. It neither tolerates irregular packets
+    /// nor backs off, so that the invariants see the bug's consequences.
+    pub(crate) fn plays_known_bug(&self) -> bool {
+        !self.policy.checks_itself
+    }
+
+    /// Reports a packet that is skipped.
+    pub(crate) fn report_ignored(&mut self, from: ServerId, phase: Phase, what: &str) {
+        self.milestone(Event::UnexpectedPacket { from, phase, why: format!("{what}; ignored") });
+    }
+
+    /// Reports a packet that ends its connection. With `backs_off`, also delays the next
+    /// synchronization with the sender.
+    pub(crate) fn report_protocol_error(
+        &mut self,
+        from: ServerId,
+        phase: Phase,
+        what: &str,
+        backs_off: bool,
+    ) {
+        if self.plays_known_bug() {
+            return;
+        }
+        let mut why = format!("{what}; closing the connection");
+        if backs_off {
+            let ms = self.handover.backoff.record(from, self.now.mono, self.config);
+            why = format!("{why} and backing off for {ms} ms");
+        }
+        self.milestone(Event::UnexpectedPacket { from, phase, why });
     }
 }
 

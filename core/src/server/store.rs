@@ -203,6 +203,9 @@ impl Store {
         if recovered.oldest > written {
             // The snapshots have been purged from which the history could have been cut there.
             self.disk.find(found);
+        } else if found < written && written.counter() == 0 {
+            // `(e,0)` is not a record: the log ends at the last transaction before it.
+            self.disk.find(found);
         } else {
             self.must(found == written, || {
                 format!("the disk holds a history up to {found} and not to {written}")

@@ -390,7 +390,7 @@ impl Body {
     fn take_znode(&mut self, input: &mut Reader) -> Result<bool, SnapshotError> {
         let offset = self.offset;
         let field = |error| SnapshotError::Field { offset, error };
-        let path = input.text().map_err(field)?;
+        let path = input.java_text().map_err(field)?;
         if &*path == END {
             return Ok(true);
         }

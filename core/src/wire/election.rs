@@ -310,6 +310,9 @@ impl Notification {
     }
 
     /// Reads one in any format; the length decides which.
+    ///
+    /// ZooKeeper sends the epoch -1 when it has no data, and after a reconfiguration has
+    /// designated a leader. It is read as 0.
     fn decode_payload(frame: Bytes) -> Result<Notification, ElectionError> {
         let frame_len = frame.len();
         let mut input = Reader::new(frame, NOTIFICATION_MAX);
@@ -318,8 +321,8 @@ impl Notification {
         let leader = ServerId(input.long()?);
         let zxid = Zxid::from_wire(input.long()?);
         let election_epoch = ElectionEpoch(input.long()? as u64);
-        let peer_epoch =
-            if frame_len < 36 { zxid.epoch() } else { peer_epoch(leader, input.long()?)? };
+        let epoch = if frame_len < 36 { zxid.to_wire() >> 32 } else { input.long()? };
+        let peer_epoch = peer_epoch(leader, epoch)?;
         let version = if frame_len < 44 { 0 } else { input.int()? };
         let config = if version > 1 { input.buffer()?.unwrap_or_default() } else { Bytes::new() };
         // Whatever else may be behind it is none of this format.
@@ -331,7 +334,7 @@ impl Notification {
 
 /// Nobody has no epoch: whatever stands there is 0, as in [`Vote::for_nobody`].
 fn peer_epoch(leader: ServerId, epoch: i64) -> Result<Epoch, ElectionError> {
-    if leader == Vote::NOBODY {
+    if leader == Vote::NOBODY || epoch < 0 {
         return Ok(Epoch(0));
     }
     let number = u32::try_from(epoch).map_err(|_| ElectionError::BadEpoch { epoch })?;

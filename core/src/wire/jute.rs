@@ -2,9 +2,11 @@
 //!
 //! Records hold no tags and no lengths of their own, so reading one needs its definition; those
 //! are where the records are. Not here: framing (see [`crate::wire::frame`]).
-//! Source: `org.apache.jute.BinaryInputArchive` and `BinaryOutputArchive`. Unlike Java, text that
-//! is not UTF-8 is an error instead of being replaced.
+//! Source: `org.apache.jute.BinaryInputArchive` and `BinaryOutputArchive`. Text that is not UTF-8 is
+//! an error, except for [`Reader::java_string`].
 
+use alloc::borrow::Cow;
+use alloc::string::String;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 use bytes::{Buf, Bytes};
@@ -145,6 +147,28 @@ impl Reader {
         self.ustring()?.map(Arc::from).ok_or(JuteError::Null { offset })
     }
 
+    /// A string as ZooKeeper writes it. It encodes each half of a surrogate pair separately; such a
+    /// pair is joined. Other invalid UTF-8 becomes U+FFFD, as in Java.
+    ///
+    /// # Errors
+    /// `Short` or `UnreasonableLength`.
+    pub fn java_string(&mut self) -> Result<Option<Cow<'_, str>>, JuteError> {
+        let Some(length) = self.length()? else { return Ok(None) };
+        let start = self.advance(length)?;
+        let bytes = &self.bytes[start..start + length];
+        let valid = core::str::from_utf8(bytes);
+        Ok(Some(valid.map_or_else(|_| Cow::Owned(join_surrogates(bytes)), Cow::Borrowed)))
+    }
+
+    /// A [`Reader::java_string`] that must not be null: a path in a transaction or snapshot.
+    ///
+    /// # Errors
+    /// `Short`, `UnreasonableLength` or `Null`.
+    pub fn java_text(&mut self) -> Result<Arc<str>, JuteError> {
+        let offset = self.offset;
+        self.java_string()?.map(Arc::from).ok_or(JuteError::Null { offset })
+    }
+
     /// A vector whose elements take at least `element_min` bytes each; null is `None`. Room is
     /// set aside only for as many elements as the bytes left can hold.
     ///
@@ -204,6 +228,29 @@ impl Reader {
         self.offset += need;
         Ok(offset)
     }
+}
+
+/// Decodes UTF-8 in which surrogates may be encoded as three bytes each.
+fn join_surrogates(mut bytes: &[u8]) -> String {
+    let surrogate = |bytes: &[u8]| match *bytes {
+        [0xed, high @ 0xa0..=0xbf, low @ 0x80..=0xbf, ..] => {
+            Some(0xd000 | u16::from(high & 0x3f) << 6 | u16::from(low & 0x3f))
+        }
+        _ => None,
+    };
+    let mut units = Vec::with_capacity(bytes.len());
+    while let Some(chunk) = bytes.utf8_chunks().next() {
+        units.extend(chunk.valid().encode_utf16());
+        bytes = &bytes[chunk.valid().len()..];
+        if let Some(unit) = surrogate(bytes) {
+            units.push(unit);
+            bytes = &bytes[3..];
+        } else if !bytes.is_empty() {
+            units.push(0xfffd);
+            bytes = &bytes[chunk.invalid().len()..];
+        }
+    }
+    String::from_utf16_lossy(&units)
 }
 
 /// Writes fields one after the other.

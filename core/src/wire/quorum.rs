@@ -10,7 +10,7 @@ use bytes::Bytes;
 use super::frame::FrameBuffer;
 use super::jute::{JuteError, Reader, Writer};
 use super::message::Message;
-use crate::limits::{AUTH_IDS_MAX, JUTE_MAX_BUFFER_PEER, QUORUM_PACKET_MAX};
+use crate::limits::{JUTE_MAX_BUFFER_PEER, QUORUM_PACKET_MAX};
 use crate::txn::Id;
 use crate::types::{Epoch, ServerId, SessionId, Xid, Zxid};
 
@@ -172,10 +172,11 @@ impl QuorumPacket {
         buffer: &mut FrameBuffer,
         max: usize,
     ) -> Result<Option<QuorumPacket>, QuorumError> {
+        let Some(kind) = int_at(buffer.peek(), 0) else { return Ok(None) };
+        let kind = PacketKind::from_wire(kind).ok_or(QuorumError::UnknownKind { kind })?;
         let Some(length) = packet_len(buffer.peek(), max)? else { return Ok(None) };
         let mut input = Reader::new(buffer.take(length), JUTE_MAX_BUFFER_PEER);
-        let kind = input.int()?;
-        let kind = PacketKind::from_wire(kind).ok_or(QuorumError::UnknownKind { kind })?;
+        input.int()?;
         Ok(Some(QuorumPacket {
             kind,
             zxid: Zxid::from_wire(input.long()?),
@@ -183,15 +184,25 @@ impl QuorumPacket {
             auth: input.vector(Id::LEN_MIN, Id::read)?,
         }))
     }
+
+    /// Discards the next packet, whatever its type. Returns false until all of it is there.
+    ///
+    /// # Errors
+    /// [`QuorumError`]; the connection is useless from there on.
+    pub fn skip(buffer: &mut FrameBuffer, max: usize) -> Result<bool, QuorumError> {
+        Ok(packet_len(buffer.peek(), max)?.map(|length| buffer.take(length)).is_some())
+    }
+
+    /// The type and zxid of the next packet, before it is decoded.
+    pub fn peek_header(buffer: &FrameBuffer) -> Option<(i32, Zxid)> {
+        let zxid = buffer.peek().get(4..)?.first_chunk::<8>()?;
+        Some((int_at(buffer.peek(), 0)?, Zxid(u64::from_be_bytes(*zxid))))
+    }
 }
 
 /// The length of the packet at the start of `bytes`; `None` until it is certain. Looks only at
 /// lengths, so that asking again for each chunk of a large packet costs little.
 fn packet_len(bytes: &[u8], max: usize) -> Result<Option<usize>, QuorumError> {
-    let Some(kind) = int_at(bytes, 0) else { return Ok(None) };
-    if PacketKind::from_wire(kind).is_none() {
-        return Err(QuorumError::UnknownKind { kind });
-    }
     let field_end = |start| match field_end(bytes, start)? {
         Some(end) if end > max => Err(QuorumError::TooLong { length: end, max }),
         end => Ok(end),
@@ -199,12 +210,14 @@ fn packet_len(bytes: &[u8], max: usize) -> Result<Option<usize>, QuorumError> {
     let Some(mut end) = field_end(12)? else { return Ok(None) };
     let Some(count) = int_at(bytes, end) else { return Ok(None) };
     end += 4;
-    let unreasonable = QuorumError::UnreasonableIds { count, max: AUTH_IDS_MAX };
+    // ZooKeeper does not limit the identities of a client, so only the packet's size does.
+    let ids_max = max / Id::LEN_MIN;
+    let unreasonable = QuorumError::UnreasonableIds { count, max: ids_max };
     let count = match count {
         -1 => 0,
         n => usize::try_from(n).map_err(|_| unreasonable)?,
     };
-    if count > AUTH_IDS_MAX {
+    if count > ids_max {
         return Err(unreasonable);
     }
     for _ in 0..2 * count {
@@ -497,7 +510,7 @@ mod tests {
         let mut crowd = good.to_vec();
         crowd[16] = 0x7f;
         let ids = QuorumPacket::decode(&mut buffer(&crowd));
-        assert!(matches!(ids, Err(QuorumError::UnreasonableIds { max: AUTH_IDS_MAX, .. })));
+        assert!(matches!(ids, Err(QuorumError::UnreasonableIds { count: 0x7fff_ffff, .. })));
     }
 
     #[test]

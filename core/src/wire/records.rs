@@ -94,12 +94,12 @@ impl Id {
     /// Takes one off.
     ///
     /// # Errors
-    /// Those of [`Reader::text`].
+    /// Those of [`Reader::java_string`].
     pub fn read(input: &mut Reader) -> Result<Id, JuteError> {
         // Both may be null: an identity without a scheme is one of no scheme, which access lists
         // refuse, and kazoo sends null for an empty name, as in its `CREATOR_ALL_ACL`.
-        let scheme = input.ustring()?.unwrap_or_default().into();
-        Ok(Id { scheme, id: input.ustring()?.unwrap_or_default().into() })
+        let scheme = input.java_string()?.as_deref().unwrap_or_default().into();
+        Ok(Id { scheme, id: input.java_string()?.as_deref().unwrap_or_default().into() })
     }
 }
 
@@ -121,7 +121,7 @@ impl Acl {
     /// Takes one off.
     ///
     /// # Errors
-    /// Those of [`Reader::text`].
+    /// Those of [`Reader::java_string`].
     pub fn read(input: &mut Reader) -> Result<Acl, JuteError> {
         Ok(Acl { perms: input.int()?, id: Id::read(input)? })
     }
@@ -134,7 +134,7 @@ impl Acl {
     /// Takes a list off. A null list is an empty one: ZooKeeper treats both alike.
     ///
     /// # Errors
-    /// Those of [`Reader::vector`] and [`Reader::text`].
+    /// Those of [`Reader::vector`] and [`Reader::java_string`].
     pub fn read_list(input: &mut Reader) -> Result<Vec<Acl>, JuteError> {
         Ok(input.vector(Acl::LEN_MIN, Acl::read)?.unwrap_or_default())
     }

@@ -1,5 +1,9 @@
 //! The packets of the quorum port, by name, and the one place where they leave.
 
+use alloc::format;
+use alloc::string::String;
+use alloc::vec::Vec;
+
 use bytes::Bytes;
 
 use crate::config::Ensemble;
@@ -25,6 +29,13 @@ impl Turn<'_> {
     }
 }
 
+/// Type, zxid and size of a packet, for the log.
+pub fn describe(packet: &QuorumPacket) -> String {
+    let kind = format!("{:?}", packet.kind).to_ascii_uppercase();
+    let len = packet.data.as_ref().map_or(0, Bytes::len);
+    format!("{kind} with zxid {} and {len} bytes of data", packet.zxid)
+}
+
 fn bare(kind: PacketKind, zxid: Zxid) -> QuorumPacket {
     QuorumPacket { kind, zxid, data: None, auth: None }
 }
@@ -34,8 +45,20 @@ fn with_data(kind: PacketKind, zxid: Zxid, data: Bytes) -> QuorumPacket {
 }
 
 /// FOLLOWERINFO or OBSERVERINFO: who this learner is and what it promised.
+///
+/// The list of identities, which ZooKeeper leaves null and never reads here, is empty: see
+/// [`accepts_early_commits`].
 pub fn learner_info(kind: PacketKind, accepted: Epoch, info: &LearnerInfo) -> QuorumPacket {
-    with_data(kind, Zxid::new(accepted, 0), info.encode())
+    QuorumPacket {
+        auth: Some(Vec::new()),
+        ..with_data(kind, Zxid::new(accepted, 0), info.encode())
+    }
+}
+
+/// Whether the sender of this FOLLOWERINFO is known to accept, before UPTODATE, the COMMIT of a
+/// proposal that preceded NEWLEADER. ZooKeeper 3.8.0 drops the connection (ZOOKEEPER-4394).
+pub fn accepts_early_commits(learner_info: &QuorumPacket) -> bool {
+    learner_info.auth.is_some()
 }
 
 /// LEADERINFO: the epoch of this leadership.

@@ -31,8 +31,8 @@ pub(super) struct Newcomer {
     pub(super) conn: ConnId,
     pub(super) sid: ServerId,
     pub(super) votes: bool,
-    /// Its acceptedEpoch.
-    pub(super) accepted: Epoch,
+    /// Its acceptedEpoch; `None` (-1) from a ZooKeeper server that has lost its data.
+    pub(super) accepted: Option<Epoch>,
 }
 
 impl Newcomer {
@@ -87,9 +87,9 @@ impl Learners {
             (_, Some(role)) if !turn.config.rules.reconfig => role,
             (_, Some(_) | None) => PeerRole::Participant,
         };
+        handler.accepts_early_commits = packet::accepts_early_commits(packet);
         handler.progress = Progress::Doubted { accepted: zxid.epoch(), since: turn.now.mono };
-        let is_claimed = self.other_of(conn, info.sid).is_some();
-        Ok(if is_claimed { None } else { self.believe(conn) })
+        Ok(if self.may_admit(turn, conn, info.sid) { self.believe(conn) } else { None })
     }
 
     /// ACKEPOCH.
@@ -103,22 +103,29 @@ impl Learners {
         let ack = ack.filter(|_| handler.progress == Progress::Informed);
         let current = ack.ok_or(Refusal::ProtocolError)?.current_epoch;
         let last = packet.zxid;
+        // A learner without a database cannot vouch for the leader's history (ZOOKEEPER-261).
+        let current = current.filter(|_| last != QuorumPacket::NO_ZXID);
         handler.progress = Progress::Promised { last };
         Ok(Promise { sid: handler.sid, votes: handler.votes(), last, current })
     }
 
-    /// A doubted learner whose name nobody else has any more is believed.
-    pub(super) fn believe_next(&mut self) -> Option<Newcomer> {
-        let is_alone =
-            |(conn, sid, _): &(ConnId, ServerId, Mono)| self.other_of(*conn, *sid).is_none();
-        let next = self.doubted().find(is_alone).map(|(conn, ..)| conn);
-        self.believe(next?)
+    /// Admits the next learner that no longer has to wait.
+    pub(super) fn believe_next(&mut self, turn: &Turn) -> Option<Newcomer> {
+        let next = self.doubted().find(|(conn, sid, _)| self.may_admit(turn, *conn, *sid));
+        self.believe(next?.0)
+    }
+
+    /// Whether the server has neither another connection nor a backoff to wait for.
+    fn may_admit(&self, turn: &Turn, conn: ConnId, sid: ServerId) -> bool {
+        self.other_of(conn, sid).is_none()
+            && turn.handover.backoff.until(sid, turn.now.mono).is_none()
     }
 
     fn believe(&mut self, conn: ConnId) -> Option<Newcomer> {
         let handler = self.by.get_mut(&conn)?;
         let Progress::Doubted { accepted, .. } = handler.progress else { return None };
         handler.progress = Progress::Informed;
+        let accepted = Some(accepted).filter(|accepted| *accepted <= Epoch::MAX);
         Some(Newcomer { conn, sid: handler.sid, votes: handler.votes(), accepted })
     }
 

@@ -108,6 +108,10 @@ impl Learners {
             // It comes back with the same log: it could not cut it.
             plan = whole_tree(applied, records);
         }
+        if records[plan.from..].iter().any(|record| record.zxid().counter() == 0) {
+            // A standalone server wrote it. ZooKeeper's followers cannot commit such a proposal.
+            plan = whole_tree(applied, records);
+        }
         let entries = u32::try_from(records.len() - plan.from).unwrap_or(u32::MAX);
         let (mode, to) = (plan.mode, plan.to);
         turn.milestone(Event::SyncChosen { learner: sid, peer_last, mode, to, entries });
@@ -147,7 +151,7 @@ impl Learners {
         conn: ConnId,
         records: &[LogRecord],
     ) {
-        let Some(handler) = self.by.get(&conn) else { return };
+        let Some(handler) = self.by.get_mut(&conn) else { return };
         let (sid, votes) = (handler.sid, handler.role == PeerRole::Participant);
         for record in records {
             turn.send(conn, sid, &packet::proposal(record));
@@ -161,7 +165,11 @@ impl Learners {
             // The open proposals are beyond the committed history. It acknowledges them, again if
             // it had them before.
             let open = turn.store.pending().iter().filter(|it| it.zxid() > target.committed);
-            for proposal in open.map(packet::proposal).collect::<Vec<_>>() {
+            let open: Vec<_> = open.map(packet::proposal).collect();
+            if !open.is_empty() && !handler.accepts_early_commits {
+                handler.deferred_commits = Some(Vec::new());
+            }
+            for proposal in open {
                 turn.send(conn, sid, &proposal);
             }
         }

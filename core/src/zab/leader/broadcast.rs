@@ -222,7 +222,7 @@ impl Broadcast {
 
     /// The answer to a ping carries the sessions whose clients were heard of since the last one.
     pub(super) fn on_ping(&mut self, turn: &Turn, packet: &QuorumPacket) -> Result<(), Refusal> {
-        let signs = packet.require_data().and_then(PingData::decode);
+        let signs = PingData::decode(packet.data.clone().unwrap_or_default());
         for (session, timeout_ms) in signs.map_err(|_| Refusal::ProtocolError)?.touched {
             self.pipeline.sessions.touch(session, timeout_ms, turn.now.mono);
         }
@@ -301,25 +301,41 @@ impl Broadcast {
         packet: &QuorumPacket,
     ) -> Result<(), Refusal> {
         let (zxid, learner) = (packet.zxid, learners.get(conn)?);
-        if zxid.counter() == 0 {
-            return match learner.progress {
-                Progress::Ready => Ok(()),
-                Progress::Synchronizing if zxid == Zxid::new(self.epoch, 0) => {
-                    learner.progress = Progress::Ready;
-                    turn.send(conn, learner.sid, &packet::up_to_date());
-                    Ok(())
-                }
-                _ => Err(Refusal::ProtocolError),
-            };
-        }
-        let is_possible = zxid.epoch() == self.epoch
-            && zxid <= self.last_proposed()
-            && zxid > learner.last_acked
-            && learner.is_ready();
-        if !is_possible {
+        if !learner.is_forwarded() || zxid > self.last_proposed() {
             return Err(Refusal::ProtocolError);
         }
-        learner.last_acked = zxid;
+        if zxid == Zxid::new(self.epoch, 0) {
+            if learner.is_ready() {
+                return Ok(());
+            }
+            learner.progress = Progress::Ready;
+            turn.send(conn, learner.sid, &packet::up_to_date());
+            for commit in learner.deferred_commits.take().into_iter().flatten() {
+                turn.send(conn, learner.sid, &commit);
+            }
+            // syncLimit applies from now on: the synchronization may have taken longer than that.
+            if let Some((_, since)) = &mut learner.unacked {
+                *since = turn.now.mono;
+            }
+            if learner.last_acked == Zxid::ZERO {
+                return Ok(());
+            }
+        } else {
+            let is_new = zxid > learner.last_acked && !learner.acks_earlier_epoch(zxid, self.epoch);
+            if turn.plays_known_bug() && !(is_new && learner.is_ready()) {
+                return Err(Refusal::ProtocolError);
+            }
+            if !is_new {
+                return Ok(());
+            }
+            learner.last_acked = zxid;
+            if !learner.is_ready() {
+                // It is counted with the ACK of NEWLEADER: until the learner's currentEpoch is
+                // durable, an election could still discard the transaction.
+                return Ok(());
+            }
+        }
+        let zxid = learner.last_acked;
         if learner.unacked.is_some_and(|(oldest, _)| zxid >= oldest) {
             let more = zxid < self.last_proposed();
             learner.unacked = more.then(|| (Zxid(zxid.0 + 1), turn.now.mono));
@@ -344,7 +360,7 @@ impl Broadcast {
 /// Commits.
 impl Broadcast {
     /// Commits what a quorum has, up to the next configuration. Returns whether it was one.
-    fn commit_counted(&mut self, turn: &mut Turn, learners: &Learners, zxid: Zxid) -> bool {
+    fn commit_counted(&mut self, turn: &mut Turn, learners: &mut Learners, zxid: Zxid) -> bool {
         if self.hands_over.is_some() {
             return false;
         }
@@ -382,7 +398,7 @@ impl Broadcast {
     fn put_in_force(
         &mut self,
         turn: &mut Turn,
-        learners: &Learners,
+        learners: &mut Learners,
         zxid: Zxid,
         encoded: Bytes,
         config: Ensemble,
@@ -424,7 +440,7 @@ impl Broadcast {
 
 fn announce_commit(
     turn: &mut Turn,
-    learners: &Learners,
+    learners: &mut Learners,
     zxid: Zxid,
     encoded: Bytes,
     designated: Option<ServerId>,
@@ -438,14 +454,17 @@ fn announce_commit(
         }
         None => (packet::commit(zxid), packet::inform(zxid, encoded)),
     };
-    for (conn, handler) in &learners.by {
+    for (conn, handler) in &mut learners.by {
         let is_late = !turn.policy.commits_to_all_asked && !handler.is_ready();
         if handler.is_forwarded() && !is_late {
             let packet = match handler.role {
                 PeerRole::Participant => &to_voters,
                 PeerRole::Observer => &to_observers,
             };
-            turn.send(*conn, handler.sid, packet);
+            match &mut handler.deferred_commits {
+                Some(deferred) => deferred.push(packet.clone()),
+                None => _ = turn.send(*conn, handler.sid, packet),
+            }
         }
     }
 }

@@ -51,8 +51,8 @@ impl Discovery {
     pub(super) fn welcome(&mut self, turn: &mut Turn, learner: &Newcomer) {
         match &mut self.step {
             Step::Offers(offers) => {
-                if learner.votes {
-                    offers.insert(learner.sid, learner.accepted);
+                if let Some(accepted) = learner.accepted.filter(|_| learner.votes) {
+                    offers.insert(learner.sid, accepted);
                 }
             }
             Step::Writing { .. } => {}

@@ -42,6 +42,10 @@ pub(super) struct Handler {
     pub(super) last_acked: Zxid,
     /// The oldest proposal without an ACK, and since when it is waited for.
     pub(super) unacked: Option<(Zxid, Mono)>,
+    /// See [`packet::accepts_early_commits`].
+    pub(super) accepts_early_commits: bool,
+    /// The commits that are held back until UPTODATE, if this learner needs that.
+    pub(super) deferred_commits: Option<Vec<QuorumPacket>>,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Hash)]
@@ -49,7 +53,7 @@ pub(super) enum Progress {
     /// Connected; FOLLOWERINFO or OBSERVERINFO is to come.
     Connected,
     /// It said that it is somebody who has a connection. It waits until that one ends, or is
-    /// refused when something comes from there.
+    /// refused when something comes from there. A learner also waits here during a backoff.
     Doubted { accepted: Epoch, since: Mono },
     /// It said who it is; ACKEPOCH is to come.
     Informed,
@@ -116,6 +120,12 @@ impl Handler {
         self.role == PeerRole::Participant
     }
 
+    /// Whether this ACK is for a transaction from before `epoch`. ZooKeeper up to 3.8.6 and 3.9.2
+    /// acknowledges every transaction of a DIFF, before or after its ACK of NEWLEADER.
+    pub(super) fn acks_earlier_epoch(&self, zxid: Zxid, epoch: Epoch) -> bool {
+        self.is_forwarded() && zxid.epoch() < epoch
+    }
+
     pub(super) fn is_believed(&self) -> bool {
         !matches!(self.progress, Progress::Connected | Progress::Doubted { .. })
     }
@@ -133,6 +143,8 @@ impl Learners {
             last_said: now,
             last_acked: Zxid::ZERO,
             unacked: None,
+            accepts_early_commits: false,
+            deferred_commits: None,
         };
         self.by.insert(conn, handler);
     }
@@ -173,8 +185,12 @@ impl Learners {
     /// How long the next packet of a learner may be. Before it has acknowledged NEWLEADER it says
     /// who it is and what it has, and may still be anybody.
     pub(super) fn packet_max(&self, conn: ConnId) -> usize {
-        let is_ready = self.by.get(&conn).is_some_and(Handler::is_ready);
-        if is_ready { QUORUM_PACKET_MAX } else { INTRODUCTION_MAX }
+        if self.ready_on(conn).is_some() { QUORUM_PACKET_MAX } else { INTRODUCTION_MAX }
+    }
+
+    /// The learner on this connection, if it has acknowledged NEWLEADER.
+    pub(super) fn ready_on(&self, conn: ConnId) -> Option<ServerId> {
+        self.by.get(&conn).filter(|handler| handler.is_ready()).map(|handler| handler.sid)
     }
 
     /// Whether nobody has said yet whose connection this is.

@@ -27,6 +27,7 @@ use crate::trace::{Leave, Phase, Refusal};
 use crate::types::{ConnId, Mono, ServerId, Zxid};
 use crate::view::{Awaited, LearnerView};
 use crate::wire::quorum::{PacketKind, QuorumPacket};
+use crate::zab::packet;
 use admission::Newcomer;
 use broadcast::Broadcast;
 use discovery::Discovery;
@@ -200,10 +201,27 @@ impl Leader {
         }
         match self.take(turn, conn, packet) {
             Ok(()) => {}
+            Err(Ends::Connection(Refusal::ProtocolError)) => {
+                self.report(turn, conn, &packet::describe(packet));
+                self.learners.refuse(turn, conn, Refusal::ProtocolError);
+            }
             Err(Ends::Connection(why)) => self.learners.refuse(turn, conn, why),
             Err(Ends::Leadership(why)) => return Err(why),
         }
         self.hand_over(turn)
+    }
+
+    /// Reports that a learner violated the protocol. Only one that was being synchronized, or had
+    /// been, is delayed: a single packet in a server's name must not keep that server out.
+    pub fn report(&self, turn: &mut Turn, conn: ConnId, what: &str) {
+        if let Some(handler) = self.learners.by.get(&conn) {
+            turn.report_protocol_error(handler.sid, self.phase(), what, handler.is_forwarded());
+        }
+    }
+
+    /// The learner on this connection, if it has acknowledged NEWLEADER.
+    pub fn ready_learner(&self, conn: ConnId) -> Option<ServerId> {
+        self.learners.ready_on(conn)
     }
 
     /// How long the next packet of a learner may be.
@@ -259,7 +277,7 @@ impl Leader {
 
     /// Connections ended: who says that it is a server which had one may be that server.
     fn welcome_who_is_left(&mut self, turn: &mut Turn) {
-        while let Some(learner) = self.learners.believe_next() {
+        while let Some(learner) = self.learners.believe_next(turn) {
             self.welcome(turn, &learner);
         }
     }

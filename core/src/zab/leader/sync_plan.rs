@@ -11,6 +11,7 @@ use crate::config::CrossEpoch;
 use crate::trace::SyncMode;
 use crate::txn::LogRecord;
 use crate::types::Zxid;
+use crate::wire::quorum::QuorumPacket;
 use alloc::vec::Vec;
 
 /// The decision for one learner.
@@ -42,6 +43,10 @@ pub struct SyncRules {
 pub fn plan(peer: Zxid, applied: Zxid, records: &[LogRecord], rules: SyncRules) -> SyncPlan {
     let last = records.last().map_or(applied, LogRecord::zxid);
     let none = records.len();
+    if peer == QuorumPacket::NO_ZXID {
+        // The learner has no database at all, or asks for a snapshot.
+        return whole_tree(applied, records);
+    }
     if peer == last {
         return SyncPlan { mode: SyncMode::Diff, to: last, from: none };
     }

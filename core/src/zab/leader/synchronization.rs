@@ -58,7 +58,10 @@ impl Synchronization {
         packet: &QuorumPacket,
     ) -> Result<(), Ends> {
         let learner = learners.get(conn)?;
-        if packet.zxid != Zxid::new(self.epoch, 0) || learner.progress != Progress::Synchronizing {
+        if learner.acks_earlier_epoch(packet.zxid, self.epoch) && !turn.plays_known_bug() {
+            return Ok(());
+        }
+        if packet.zxid != Zxid::new(self.epoch, 0) || !learner.is_forwarded() {
             return Err(Refusal::ProtocolError.into());
         }
         learner.progress = Progress::Ready;

@@ -130,12 +130,17 @@ impl Broadcast {
         leader.send(turn, &request.to_packet());
     }
 
+    /// Whether a sync request waits for the leader's answer.
+    pub(super) fn awaits_sync(&self) -> bool {
+        !self.syncs.is_empty()
+    }
+
     /// SYNC: the leader answered the oldest sync.
-    pub(super) fn on_sync_answer(&mut self, turn: &mut Turn) -> Result<(), Leave> {
-        let (session, cxid) = self.syncs.pop_front().ok_or(Leave::ProtocolError)?;
-        self.answered_syncs.push(self.committed, session, cxid);
-        self.apply_committed(turn);
-        Ok(())
+    pub(super) fn on_sync_answer(&mut self, turn: &mut Turn) {
+        if let Some((session, cxid)) = self.syncs.pop_front() {
+            self.answered_syncs.push(self.committed, session, cxid);
+            self.apply_committed(turn);
+        }
     }
 
     /// When a session may expire that it keeps track of itself.

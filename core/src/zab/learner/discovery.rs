@@ -26,8 +26,12 @@ pub(super) enum Discovery {
 }
 
 impl Discovery {
-    /// Calls the leader.
+    /// Connects to the leader, after a delay if it violated the protocol recently.
     pub(super) fn begin(turn: &mut Turn, leader: &mut Link) -> Discovery {
+        if let Some(retry_at) = turn.handover.backoff.until(leader.sid, turn.now.mono) {
+            let until = retry_at.plus_ms(turn.config.init_limit_ms());
+            return Discovery::Connecting { tries: 0, retry_at: Some(retry_at), until };
+        }
         let until = turn.now.mono.plus_ms(turn.config.init_limit_ms());
         let retry_at = connect(turn, leader, 1);
         Discovery::Connecting { tries: 1, retry_at, until }
@@ -112,6 +116,9 @@ impl Discovery {
     ) -> Result<Option<Synchronization>, Leave> {
         let Discovery::Introduced { .. } = self else { return Err(Leave::ProtocolError) };
         let (epoch, accepted) = (packet.zxid.epoch(), turn.store.epochs().accepted);
+        if epoch > Epoch::MAX {
+            return Err(Leave::ProtocolError);
+        }
         if epoch < accepted && turn.policy.keeps_promises {
             return Err(Leave::OldEpoch);
         }

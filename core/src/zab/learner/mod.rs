@@ -6,10 +6,12 @@
 mod adoption;
 mod broadcast;
 mod discovery;
+mod duplicates;
 mod news;
-mod repeated;
 mod signs;
 mod synchronization;
+
+use alloc::format;
 
 use crate::config::{Config, PeerRole};
 use crate::process::Effect;
@@ -24,8 +26,8 @@ use crate::zab::packet;
 use adoption::Adoption;
 use broadcast::Broadcast;
 use discovery::Discovery;
+use duplicates::Duplicates;
 use news::{Acks, News};
-use repeated::Repeated;
 use signs::SignsOfLife;
 use synchronization::Synchronization;
 
@@ -40,7 +42,7 @@ pub struct Learner {
     last_heard: Mono,
     acks: Acks,
     signs: SignsOfLife,
-    repeated: Repeated,
+    duplicates: Duplicates,
 }
 
 /// How far the learner has come.
@@ -77,8 +79,8 @@ impl Learner {
         let signs = SignsOfLife::begin(turn);
         let mut leader = Link { sid: leader, conn: ConnId(0) };
         let phase = LearnerPhase::Discovery(Discovery::begin(turn, &mut leader));
-        let (acks, repeated) = (Acks::default(), Repeated::default());
-        Learner { phase, leader, role, last_heard: turn.now.mono, acks, signs, repeated }
+        let (acks, duplicates) = (Acks::default(), Duplicates::default());
+        Learner { phase, leader, role, last_heard: turn.now.mono, acks, signs, duplicates }
     }
 
     /// Ends the role.
@@ -100,12 +102,16 @@ impl Learner {
             }
             (Synchronization(phase), Kind::Diff | Kind::Trunc | Kind::Snap) => {
                 phase.on_header(turn, packet)?;
+                if !turn.plays_known_bug() {
+                    self.duplicates.start_from(phase.last(), packet.kind == Kind::Snap);
+                }
             }
             (Synchronization(phase), Kind::NewLeader) => {
                 self.phase = Adoption(phase.adopt(turn, leader, acks, packet)?);
             }
             (Adoption(phase), Kind::UpToDate) => {
                 self.phase = Broadcast(phase.finish(turn, leader, role, acks, &mut self.signs)?);
+                turn.handover.failed_syncs = Default::default();
             }
             (Synchronization(phase), kind) if News::is_in(kind) => {
                 phase.on_news(turn, leader, News::read(packet)?)?;
@@ -122,7 +128,12 @@ impl Learner {
                 let reply = packet.require_data().and_then(RevalidateReply::decode);
                 turn.on_revalidated(&reply.map_err(|_| Leave::ProtocolError)?);
             }
-            (Broadcast(phase), Kind::Sync) => phase.on_sync_answer(turn)?,
+            (Broadcast(phase), Kind::Sync) if phase.awaits_sync() => phase.on_sync_answer(turn),
+            // These carry no history, and ZooKeeper's learners ignore them too.
+            (Synchronization(_) | Adoption(_), Kind::Revalidate | Kind::Sync)
+            | (Broadcast(_), Kind::Sync | Kind::UpToDate) => {
+                turn.report_ignored(leader.sid, self.phase(), &packet::describe(packet));
+            }
             _ => return Err(Leave::ProtocolError),
         }
         Ok(())
@@ -174,20 +185,44 @@ impl Learner {
     pub fn on_packet(&mut self, turn: &mut Turn, packet: &QuorumPacket) -> Result<(), Leave> {
         let (from, kind, zxid) = (self.leader.sid, packet.kind, packet.zxid);
         turn.event(|| Event::PacketReceived { from, kind, zxid });
-        let last_held = self.last_held(turn);
-        if self.repeated.passes_over(packet, last_held) {
-            if let (PacketKind::Proposal, LearnerPhase::Broadcast(_)) = (kind, &self.phase) {
-                // Its leader counts ACKs for this one alone.
-                self.acks.give(turn, self.leader, turn.store.issued(), zxid);
-            }
-            return Ok(());
-        }
         if let LearnerPhase::Synchronization(synchronization) = &mut self.phase
             && synchronization.puts_off(packet)
         {
             return Ok(());
         }
-        self.take(turn, packet)
+        self.process(turn, packet)
+    }
+
+    /// Skips a duplicate, or hands the packet to the current phase and reports a protocol error.
+    fn process(&mut self, turn: &mut Turn, packet: &QuorumPacket) -> Result<(), Leave> {
+        let last_held = self.last_held(turn);
+        if self.duplicates.skips(packet, last_held) {
+            if let (PacketKind::Proposal, LearnerPhase::Broadcast(_)) = (packet.kind, &self.phase)
+                && packet.zxid <= last_held
+            {
+                // ZooKeeper's leader expects an ACK for every proposal.
+                self.acks.give(turn, self.leader, turn.store.issued(), packet.zxid);
+            }
+            return Ok(());
+        }
+        match self.take(turn, packet) {
+            Err(Leave::ProtocolError) => {
+                let what = packet::describe(packet);
+                Err(self.reject(turn, &format!("{what}, local history ends at {last_held}")))
+            }
+            Err(Leave::CannotCut) => {
+                count_failed_sync(turn);
+                Err(Leave::CannotCut)
+            }
+            outcome => outcome,
+        }
+    }
+
+    /// Reports that the leader violated the protocol, and returns why the role ends.
+    pub fn reject(&self, turn: &mut Turn, what: &str) -> Leave {
+        turn.report_protocol_error(self.leader.sid, self.phase(), what, true);
+        count_failed_sync(turn);
+        Leave::ProtocolError
     }
 
     /// The last transaction that it has, in its log or aside.
@@ -204,13 +239,24 @@ impl Learner {
     /// # Errors
     /// It was not asked for.
     pub fn on_snapshot(&mut self, turn: &mut Turn, database: Database) -> Result<(), Leave> {
-        match &mut self.phase {
+        let outcome = match &mut self.phase {
             LearnerPhase::Synchronization(phase) => phase.on_snapshot(turn, database),
             LearnerPhase::Discovery(_) | LearnerPhase::Adoption(_) | LearnerPhase::Broadcast(_) => {
                 Err(Leave::ProtocolError)
             }
-        }
+        };
+        outcome.map_err(|_| self.reject(turn, "a snapshot"))
     }
+}
+
+/// Counts a failed attempt to follow the leader of the accepted epoch.
+fn count_failed_sync(turn: &mut Turn) {
+    if turn.plays_known_bug() {
+        return;
+    }
+    let (epoch, (counted, count)) = (turn.store.epochs().accepted, turn.handover.failed_syncs);
+    let count = if counted == epoch { count.saturating_add(1) } else { 1 };
+    turn.handover.failed_syncs = (epoch, count);
 }
 
 /// Time, and the disk.
@@ -288,8 +334,9 @@ impl Learner {
     /// Why the role ends.
     pub fn on_reloaded(&mut self, turn: &mut Turn, ticket: Ticket) -> Result<(), Leave> {
         if let LearnerPhase::Synchronization(synchronization) = &mut self.phase {
-            for packet in synchronization.on_reloaded(turn, ticket)? {
-                self.take(turn, &packet)?;
+            let deferred = synchronization.on_reloaded(turn, ticket);
+            for packet in deferred.inspect_err(|_| count_failed_sync(turn))? {
+                self.process(turn, &packet)?;
             }
         }
         Ok(())

@@ -13,7 +13,7 @@ use super::Link;
 use super::adoption::Adoption;
 use super::news::{Acks, News, check_next};
 use crate::config::Ensemble;
-use crate::limits::HISTORY_PARTS_MAX;
+use crate::limits::{FAILED_SYNCS_MAX, HISTORY_PARTS_MAX};
 use crate::process::Effect;
 use crate::server::Turn;
 use crate::storage::Write;
@@ -29,6 +29,8 @@ use crate::zab::packet;
 pub(super) struct Synchronization {
     epoch: Epoch,
     mode: Option<SyncMode>,
+    /// Whether ACKEPOCH reported no history, so that only SNAP may follow.
+    wants_snapshot: bool,
     /// The last transaction that is held, here or aside.
     last: Zxid,
     /// The tree that came by SNAP.
@@ -48,6 +50,9 @@ pub(super) struct Synchronization {
 impl Synchronization {
     /// ACKEPOCH: this is where the own history ends. `current` is the own currentEpoch, unless the
     /// leader's epoch was accepted before.
+    ///
+    /// A ZooKeeper leader repeats a DIFF or TRUNC that this server cannot apply. After several
+    /// failures the zxid -1 makes it send a snapshot; such an ACKEPOCH counts for no quorum.
     pub(super) fn begin(
         turn: &mut Turn,
         leader: Link,
@@ -55,11 +60,16 @@ impl Synchronization {
         current: Option<Epoch>,
     ) -> Synchronization {
         let last = turn.store.last_logged();
-        leader.send(turn, &packet::ack_epoch(current, last));
+        let (failed_in, failures) = turn.handover.failed_syncs;
+        let wants_snapshot =
+            current.is_none() && failed_in == epoch && failures >= FAILED_SYNCS_MAX;
+        let reported = if wants_snapshot { QuorumPacket::NO_ZXID } else { last };
+        leader.send(turn, &packet::ack_epoch(current, reported));
         turn.milestone(Event::PhaseEntered { phase: Phase::Synchronization });
         Synchronization {
             epoch,
             mode: None,
+            wants_snapshot,
             last,
             incoming: None,
             snapshot_zxid: Zxid::ZERO,
@@ -99,7 +109,14 @@ impl Synchronization {
         if mode == SyncMode::Diff && !turn.policy.counts_what_is_logged {
             turn.store.claim(packet.zxid);
         }
-        if self.mode.replace(mode).is_some() {
+        let is_possible = match mode {
+            SyncMode::Snap => packet.zxid.epoch() <= self.epoch,
+            SyncMode::Diff => !self.wants_snapshot,
+            SyncMode::Trunc => {
+                !self.wants_snapshot && (packet.zxid <= self.last || turn.plays_known_bug())
+            }
+        };
+        if self.mode.replace(mode).is_some() || !is_possible {
             return Err(Leave::ProtocolError);
         }
         match mode {
@@ -169,6 +186,9 @@ impl Synchronization {
         leader: Link,
         news: News,
     ) -> Result<(), Leave> {
+        if self.mode.is_none() {
+            return Err(Leave::ProtocolError);
+        }
         if let Some(record) = news.proposed {
             check_next(&mut self.last, &record)?;
             self.proposed.push_back(record);

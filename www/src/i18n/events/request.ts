@@ -42,6 +42,7 @@ export const REQUESTS: { readonly [event: string]: Teller } = {
     args: { session: textOf(line["session"]), timeout: numberOf(line["timeout_ms"]) ?? 0 },
   }),
   ClientRefused: why,
+  UnexpectedPacket: why,
   ReadOnlyBegan: plain(),
   ReadOnlyEnded: plain(),
   LocalSessionBegun: plain((line) => ({ session: textOf(line["session"]) })),

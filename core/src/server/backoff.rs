@@ -1,0 +1,41 @@
+//! Delays the next synchronization with a server that violated the protocol.
+//!
+//! The cause usually persists, and each attempt may transfer a whole snapshot.
+
+use crate::config::Config;
+use crate::limits::{BACKOFF_MAX_MS, BACKOFF_MIN_MS, BACKOFF_RESET_MS, SERVERS_MAX};
+use crate::sorted::SortedMap;
+use crate::types::{Mono, ServerId};
+
+/// The recent protocol errors of other servers.
+#[derive(Clone, Debug, Default, Hash)]
+pub struct Backoff {
+    delays: SortedMap<ServerId, Delay>,
+}
+
+#[derive(Clone, Copy, Debug, Hash)]
+struct Delay {
+    ms: u64,
+    until: Mono,
+}
+
+impl Backoff {
+    /// Records a protocol error of `sid` and returns the delay in ms, which doubles each time.
+    pub fn record(&mut self, sid: ServerId, now: Mono, config: &Config) -> u64 {
+        self.delays.retain(|_, delay| now < delay.until.plus_ms(BACKOFF_RESET_MS));
+        let previous = self.delays.get(&sid).map(|delay| delay.ms);
+        if previous.is_none() && self.delays.len() >= SERVERS_MAX {
+            return 0;
+        }
+        // The other side waits for at most initLimit.
+        let max = BACKOFF_MAX_MS.min(config.init_limit_ms() / 2);
+        let ms = previous.map_or(BACKOFF_MIN_MS, |ms| 2 * ms).min(max);
+        self.delays.insert(sid, Delay { ms, until: now.plus_ms(ms) });
+        ms
+    }
+
+    /// When the delay for `sid` ends, if it has not ended yet.
+    pub fn until(&self, sid: ServerId, now: Mono) -> Option<Mono> {
+        self.delays.get(&sid).map(|delay| delay.until).filter(|until| now < *until)
+    }
+}
