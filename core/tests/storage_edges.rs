@@ -151,7 +151,7 @@ fn epochs_never_fall_and_keep_their_order() {
 }
 
 #[test]
-fn a_cut_where_nothing_is_stops_the_server() {
+fn a_truncation_before_the_oldest_snapshot_stops_the_server() {
     let mut disk = genesis();
     disk.insert(id("log.1"), log(&[Zxid(1), Zxid(2), Zxid(3)]));
     let cut = |disk: &Disk, after| {
@@ -160,9 +160,6 @@ fn a_cut_where_nothing_is_stops_the_server() {
             other => panic!("{other}"),
         })
     };
-    // The log does not hold it.
-    let (after, last) = (Zxid(4), Zxid(3));
-    assert_eq!(cut(&disk, after).unwrap_err(), RecoverError::NotFound { after, last });
     // What is left has no snapshot to begin with.
     let state = Database { last_zxid: Zxid(2), ..Database::genesis() };
     disk.remove(&id("snapshot.0"));

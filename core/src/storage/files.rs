@@ -14,11 +14,12 @@ use alloc::vec::Vec;
 use bytes::Bytes;
 
 use super::epoch::{self, ACCEPTED_EPOCH, CURRENT_EPOCH};
+use super::error::RecoverError;
 use super::listing::Listing;
 use super::names::{FileId, Folder};
 use super::ops::{FileOp, epoch_ops, rename_tmp};
 use super::read::ReadFile;
-use super::replay::{RecoverError, load};
+use super::replay::{Limit, load};
 use super::{Write, config, txnlog};
 use crate::config::{Ensemble, FilesConfig};
 use crate::tree::Database;
@@ -62,7 +63,7 @@ pub enum WriteError {
         /// What reading it gave.
         why: String,
     },
-    /// The history cannot be cut there (ZOOKEEPER-3701): the transaction is not in it, or what
+    /// The history cannot be cut there (ZOOKEEPER-3701): no snapshot is old enough, or what
     /// would remain is damaged.
     #[error("cannot truncate after {after}: {why}")]
     Truncate {
@@ -266,8 +267,10 @@ impl Files {
         ops: &mut Vec<FileOp>,
     ) -> Result<(), WriteError> {
         // Reading all that will remain proves that a start will succeed on it.
-        let loaded = load(&self.listing, Some(after), read)
+        let loaded = load(&self.listing, Limit::AtMost(after), None, read)
             .map_err(|why| WriteError::Truncate { after, why })?;
+        // The marker names a transaction that exists, so that a start can insist on finding it.
+        let after = loaded.database.last_zxid;
         self.sync(ops);
         ops.push(FileOp::Create(FileId::truncating(after)));
         ops.push(FileOp::SyncFolder(Folder::Data));

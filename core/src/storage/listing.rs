@@ -32,7 +32,9 @@ impl Listing {
         ops.push(FileOp::SyncFolder(Folder::Data));
         remove_if(&mut self.logs, |zxid| zxid > after, ops);
         ops.push(FileOp::SyncFolder(Folder::Log));
-        self.cut(cuts, ops);
+        let remains = |file: &FileId| file.log_start().is_some_and(|first| first <= after);
+        let cuts: Vec<_> = cuts.iter().filter(|(file, _)| remains(file)).cloned().collect();
+        self.cut(&cuts, ops);
         ops.push(FileOp::Remove(FileId::truncating(after)));
         ops.push(FileOp::SyncFolder(Folder::Data));
     }

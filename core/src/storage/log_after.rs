@@ -63,7 +63,10 @@ pub fn log_after(files: &[FileId], wanted: &LogWanted, read: &mut ReadFile<'_>) 
     };
     let (mut part, mut last, mut size): (Option<LogPart>, _, _) = (None, None, 0);
     for (log, file) in &logs[first..] {
-        let Some(mut scan) = Scan::open(|at, len| read(file, at, len)).ok()? else { continue };
+        let Some(mut scan) = Scan::open(|at, len| read(file, at, len)).ok()? else {
+            // Only the newest log can still be waiting for its header.
+            return part.filter(|_| logs.last() == Some(&(*log, *file)));
+        };
         if let Some(place) = place.filter(|place| place.log == *log) {
             scan.go_to(place.offset);
         }

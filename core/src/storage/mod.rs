@@ -8,7 +8,9 @@
 //! Formats: Apache ZooKeeper's own, see `docs/formats.md`.
 
 pub(crate) mod config;
+mod digests;
 pub mod epoch;
+mod error;
 pub mod files;
 mod listing;
 mod log_after;
@@ -32,14 +34,15 @@ use crate::tree::Database;
 use crate::txn::LogRecord;
 use crate::types::{Epoch, Epochs, ServerId, Zxid};
 
+pub use digests::DigestCheck;
+pub use error::RecoverError;
 pub use files::{Files, WriteError};
 pub use log_after::{LogPart, LogPlace, LogWanted, log_after};
 pub use names::{FileId, Folder};
 pub use ops::{FileOp, install_ops, snapshot_ops};
 pub use purge::Purge;
 pub use read::{ReadError, ReadFile, in_memory, part_of};
-pub use recover::{Recovery, recover};
-pub use replay::RecoverError;
+pub use recover::{Recovery, Verified, recover, recover_verified};
 
 /// One durable change. Writes are made in the order of their tickets.
 #[derive(Clone, Debug)]
@@ -54,7 +57,8 @@ pub enum Write {
     /// Everything after this transaction goes: log records and snapshots (TRUNC). Nothing happens
     /// if the snapshots from which that could be done have been purged; the reload behind it tells.
     Truncate {
-        /// The last one that stays.
+        /// The last one that stays. If no record has this zxid, such as `(epoch, 0)`, the history
+        /// ends with the last record before it.
         after: Zxid,
     },
     /// A promise: `acceptedEpoch`.

@@ -69,6 +69,28 @@ impl FileId {
         }
     }
 
+    /// Whether recovery reads or removes a file of this name.
+    pub fn is_data_file(&self) -> bool {
+        Kind::of(&self.name) != Kind::Other
+    }
+
+    /// The zxid of the snapshot that replaced this file, if it is a `replaced.*` file.
+    pub fn replaced_by(&self) -> Option<Zxid> {
+        let (zxid, old_name) = self.name.strip_prefix(REPLACED_PREFIX)?.split_once('.')?;
+        parse_hex(zxid).filter(|_| matches!(Kind::of(old_name), Kind::Log(_) | Kind::Snapshot(_)))
+    }
+
+    /// What ZooKeeper takes this file for, if it has an unknown suffix such as `log.5.bak`.
+    pub(super) fn without_suffix(&self) -> Option<Kind> {
+        let (at, _) = self.name.match_indices('.').nth(1)?;
+        (!self.is_data_file()).then(|| Kind::of(&self.name[..at]))
+    }
+
+    /// Whether ZooKeeper gives this name to a file that it has not finished writing.
+    pub(super) fn has_tmp_suffix(&self) -> bool {
+        self.name.ends_with(TMP_SUFFIX)
+    }
+
     /// `zoo.cfg`, or a file whose name is that and `suffix`. The driver knows the real name.
     pub fn config(suffix: &str) -> FileId {
         FileId { folder: Folder::Config, name: format!("{STATIC_FILE}{suffix}") }

@@ -6,9 +6,9 @@
 use alloc::vec::Vec;
 use bytes::Bytes;
 
+use super::error::RecoverError;
 use super::names::{FileId, Kind};
 use super::read::ReadFile;
-use super::replay::RecoverError;
 use super::snapshot::{self, Snapshot, SnapshotError};
 use super::txnlog::{Next, Record, Scan};
 use crate::tree::Database;
@@ -87,7 +87,12 @@ impl Past {
         for (_, file) in &logs[from.unwrap_or(0)..] {
             let failed = |error| RecoverError::of_log(file, error);
             let scan = Scan::open(|at, len| read(file, at, len)).map_err(failed)?;
-            let Some(mut scan) = scan else { continue };
+            let Some(mut scan) = scan else {
+                if logs.last().is_some_and(|(_, newest)| newest == file) {
+                    break;
+                }
+                return Err(RecoverError::BlankLog { file: file.clone() });
+            };
             while let Next::Record(record) = scan.next_record().map_err(failed)? {
                 if record.zxid > through {
                     return Ok(());

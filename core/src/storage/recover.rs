@@ -6,16 +6,18 @@
 //! from corruption, gaps are refused, a snapshot is needed even if it is empty (ZOOKEEPER-2325).
 
 use alloc::format;
+use alloc::string::String;
 use alloc::vec::Vec;
 
 use super::Recovered;
 use super::epoch::{self, ACCEPTED_EPOCH, CURRENT_EPOCH};
+use super::error::RecoverError;
 use super::files::Files;
 use super::listing::Listing;
 use super::names::{FileId, Folder, Kind};
 use super::ops::{FileOp, epoch_ops, snapshot_ops};
 use super::read::{ReadFile, read_whole};
-use super::replay::{Loaded, RecoverError, Replay, load};
+use super::replay::{Limit, Loaded, Replay, load};
 use super::txnlog::{Next, Scan, ScanError};
 use crate::config::{FilesConfig, Packing};
 use crate::sorted::SortedSet;
@@ -33,6 +35,17 @@ pub struct Recovery {
     pub repairs: Vec<FileOp>,
 }
 
+/// The result of [`recover_verified`].
+#[derive(Clone, Debug)]
+#[non_exhaustive]
+pub struct Verified {
+    /// The state to start with.
+    pub recovery: Recovery,
+    /// Signs of missing transactions that a crash can also leave. They do not stop the start, but
+    /// the operator must see them.
+    pub warnings: Vec<String>,
+}
+
 /// Reads the disk as a start does. `files` are all files of both folders; those that are not
 /// ours are passed over. No background snapshot may be under way.
 ///
@@ -43,18 +56,51 @@ pub fn recover(
     read: &mut ReadFile<'_>,
     config: FilesConfig,
 ) -> Result<Recovery, RecoverError> {
+    recover_with(files, read, config, false).map(|verified| verified.recovery)
+}
+
+/// As [`recover`], for a real directory, whose files an operator can remove, rename or overwrite.
+/// It also refuses misnamed files, and gaps that only digests or file names reveal.
+///
+/// The driver must sync the header of a new log before it extends the file, because a zeroed
+/// header counts as damage here.
+///
+/// # Errors
+/// [`RecoverError`]: the server must not start.
+pub fn recover_verified(
+    files: &[FileId],
+    read: &mut ReadFile<'_>,
+    config: FilesConfig,
+) -> Result<Verified, RecoverError> {
+    recover_with(files, read, config, true)
+}
+
+fn recover_with(
+    files: &[FileId],
+    read: &mut ReadFile<'_>,
+    config: FilesConfig,
+    verify: bool,
+) -> Result<Verified, RecoverError> {
     let mut found = Found::sort(files)?;
     let accepted = read_epoch(found.accepted.as_ref(), read)?;
     let current = read_epoch(found.current.as_ref(), read)?;
     let led_by = found.current.as_ref().and_then(|file| read_whole(file, read).ok());
     let led_by = led_by.map(|text| epoch::led_by(&text)).unwrap_or_default();
-    let loaded = match found.marker {
-        Some(Marker::Truncating(after)) => load(&found.listing, Some(after), read)?,
-        Some(Marker::Syncing(zxid)) => load(&found.installed(zxid)?, None, read)?,
+    // A pending synchronization has raised acceptedEpoch, and may append records of any epoch.
+    let synced_before = current.filter(|_| accepted == current);
+    let mut loaded = match found.marker {
+        Some(Marker::Truncating(after)) => load(&found.listing, Limit::Exactly(after), None, read)?,
+        Some(Marker::Syncing(zxid)) => load(&found.installed(zxid)?, Limit::None, None, read)?,
         None if found.listing.snapshots.is_empty() => found.load_logs(config, read)?,
-        None => load(&found.listing, None, read)?,
+        None => load(&found.listing, Limit::None, synced_before, read)?,
     };
     let last = loaded.database.last_zxid;
+    if verify && found.marker.is_none() {
+        check_names(files, &found.listing, &loaded)?;
+        if let Some(error) = loaded.objection.take() {
+            return Err(error);
+        }
+    }
     let epochs = check_epochs(accepted, current, last)?;
     let mut notes = loaded.notes.clone();
     let mut repairs = Vec::new();
@@ -76,7 +122,32 @@ pub fn recover(
     let files = Files::new(config, found.listing, epochs, last);
     let recent = loaded.recent.records().iter().cloned().collect();
     let recovered = Recovered { database: loaded.database, epochs, led_by, recent, oldest, notes };
-    Ok(Recovery { recovered, files, repairs })
+    Ok(Verified { recovery: Recovery { recovered, files, repairs }, warnings: loaded.warnings })
+}
+
+/// Refuses a file that the replay ignored although it may hold newer transactions.
+fn check_names(files: &[FileId], listing: &Listing, loaded: &Loaded) -> Result<(), RecoverError> {
+    let oldest_read = loaded.used.iter().find_map(FileId::log_start).unwrap_or(Zxid::ZERO);
+    let logs_at = |zxid: Zxid| listing.logs.iter().filter(move |(first, _)| *first == zxid);
+    for file in files {
+        let why = match (file.log_start(), file.without_suffix()) {
+            (Some(first), _) if first >= oldest_read => logs_at(first)
+                .find(|(_, other)| other != file)
+                .map(|(_, other)| format!("has the same zxid in its name as {other}")),
+            (_, Some(Kind::Log(first))) if first >= oldest_read => {
+                logs_at(first).next().is_none().then(|| "is a log with an unknown suffix".into())
+            }
+            (_, Some(Kind::Snapshot(zxid))) if !file.has_tmp_suffix() => {
+                let is_ahead = zxid > loaded.database.last_zxid;
+                is_ahead.then(|| "is a snapshot with an unknown suffix".into())
+            }
+            _ => None,
+        };
+        if let Some(why) = why {
+            return Err(RecoverError::Misnamed { file: file.clone(), why });
+        }
+    }
+    Ok(())
 }
 
 /// A change that was interrupted.
@@ -179,9 +250,7 @@ impl Found {
             Some(_) => "there is no snapshot: all of the history is read from the logs",
             None => "the disk is empty: a new history begins",
         });
-        for (_, file) in &self.listing.logs {
-            replay.log(file, read)?;
-        }
+        replay.logs(&self.listing, read)?;
         replay.end()
     }
 

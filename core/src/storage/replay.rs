@@ -8,151 +8,18 @@ use alloc::string::String;
 use alloc::vec::Vec;
 use bytes::Bytes;
 
-use super::epoch::EpochError;
+use super::digests::DigestCheck;
+use super::error::RecoverError;
 use super::listing::Listing;
 use super::names::FileId;
-use super::read::{ReadError, ReadFile};
+use super::read::ReadFile;
 use super::snapshot::{self, Snapshot, SnapshotError};
-use super::txnlog::{Corrupt, Next, Record, Scan, ScanError};
+use super::txnlog::{Corrupt, Damage, HEADER_LEN, Next, Record, Scan, ScanError, UnsyncedTail};
 use crate::limits::COMMITTED_LOG_LEN;
 use crate::recent::Recent;
 use crate::tree::Database;
-use crate::types::{Epoch, Epochs, Zxid};
-use crate::wire::txn::{self, TxnError};
-
-/// Why a server must not start on this disk.
-#[derive(Clone, PartialEq, Eq, Debug, thiserror::Error)]
-#[non_exhaustive]
-pub enum RecoverError {
-    /// A log is in the snapshots' folder or a snapshot in the logs': the folders were mixed up.
-    #[error("{file} is in the wrong one of the two folders")]
-    Misplaced {
-        /// The file.
-        file: FileId,
-    },
-    /// A file could not be read.
-    #[error("cannot read {file}: {error}")]
-    Read {
-        /// The file.
-        file: FileId,
-        /// Why.
-        error: ReadError,
-    },
-    /// An epoch file is damaged.
-    #[error("{file}: {error}")]
-    BadEpoch {
-        /// The file.
-        file: FileId,
-        /// What it holds.
-        error: EpochError,
-    },
-    /// Two changes were interrupted; one alone can be.
-    #[error("both {first} and {second} are there")]
-    TwoMarkers {
-        /// One marker.
-        first: FileId,
-        /// The other.
-        second: FileId,
-    },
-    /// There is something, but no snapshot to begin with (ZOOKEEPER-2325).
-    #[error(
-        "no snapshot to begin with, but there is {file}. Something is broken, unless this is \
-             the folder of a ZooKeeper before 3.5.3 that has never written one: then set \
-             snapshot.trust.empty=true"
-    )]
-    NoSnapshot {
-        /// What there is: a log with transactions or an epoch file.
-        file: FileId,
-    },
-    /// An installation was interrupted, and its snapshot is gone.
-    #[error("there is {marker}, but not the snapshot that it announces")]
-    NotInstalled {
-        /// What tells of the installation.
-        marker: FileId,
-    },
-    /// No snapshot is whole.
-    #[error("no snapshot is whole; the newest, {file}: {error}")]
-    NoValidSnapshot {
-        /// The newest.
-        file: FileId,
-        /// What is wrong with it.
-        error: SnapshotError,
-    },
-    /// A snapshot is damaged, and the log does not hold what it held.
-    #[error("{file} is damaged, and the log ends at {last} without what it held: {error}")]
-    SnapshotLost {
-        /// The file.
-        file: FileId,
-        /// What is wrong with it.
-        error: SnapshotError,
-        /// How far the rest reaches.
-        last: Zxid,
-    },
-    /// A log is damaged in a way that no interrupted write explains.
-    #[error("{file} is corrupt {corrupt}")]
-    CorruptLog {
-        /// The file.
-        file: FileId,
-        /// Where, and what is wrong.
-        corrupt: Corrupt,
-    },
-    /// A record is whole, but is no transaction.
-    #[error("{file}, record {zxid} at byte {offset}: {error}")]
-    BadTxn {
-        /// In which log.
-        file: FileId,
-        /// Where it begins, in bytes.
-        offset: u64,
-        /// The transaction.
-        zxid: Zxid,
-        /// What is wrong.
-        error: TxnError,
-    },
-    /// Transactions are missing, or in the wrong order.
-    #[error("{file}, byte {offset}: {zxid} does not follow {last}")]
-    Gap {
-        /// In which log.
-        file: FileId,
-        /// Where the record begins, in bytes.
-        offset: u64,
-        /// The transaction before it.
-        last: Zxid,
-        /// Which it is.
-        zxid: Zxid,
-    },
-    /// The history does not hold the transaction that it must end with.
-    #[error("there is no {after}, the history ends at {last}")]
-    NotFound {
-        /// Which should be the last one.
-        after: Zxid,
-        /// The last one before it.
-        last: Zxid,
-    },
-    /// The history is of a later epoch than the server ever promised.
-    #[error("the last transaction is {last}, but the accepted epoch is {accepted}")]
-    HistoryAhead {
-        /// The last transaction.
-        last: Zxid,
-        /// `acceptedEpoch`.
-        accepted: Epoch,
-    },
-    /// The adopted epoch is above the promised one.
-    #[error("the current epoch {} is above the accepted epoch {}", epochs.current, epochs.accepted)]
-    EpochOrder {
-        /// Both.
-        epochs: Epochs,
-    },
-}
-
-impl RecoverError {
-    pub(super) fn of_log(file: &FileId, error: ScanError) -> RecoverError {
-        let file = file.clone();
-        match error {
-            ScanError::Corrupt(corrupt) => RecoverError::CorruptLog { file, corrupt },
-            ScanError::Read(error) => RecoverError::Read { file, error },
-        }
-    }
-}
+use crate::types::{Epoch, Zxid};
+use crate::wire::txn;
 
 /// What snapshots and logs give together.
 pub(super) struct Loaded {
@@ -164,27 +31,46 @@ pub(super) struct Loaded {
     pub(super) cuts: Vec<(FileId, u64)>,
     /// The files that were read.
     pub(super) used: Vec<FileId>,
+    /// See [`super::Verified::warnings`].
+    pub(super) warnings: Vec<String>,
+    /// The first reason for which [`super::recover_verified`] refuses the files.
+    pub(super) objection: Option<RecoverError>,
 }
 
-/// Loads the newest snapshot that is whole and replays the log behind it. With `through`, what
-/// comes after that transaction is left out, and it must be the last one.
+/// Where a replay stops.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Limit {
+    /// At the end of the logs.
+    None,
+    /// At the last transaction that is not above this zxid.
+    AtMost(Zxid),
+    /// At this transaction, which must exist.
+    Exactly(Zxid),
+}
+
+impl Limit {
+    fn includes(self, zxid: Zxid) -> bool {
+        match self {
+            Limit::None => true,
+            Limit::AtMost(last) | Limit::Exactly(last) => zxid <= last,
+        }
+    }
+}
+
+/// Loads the newest intact snapshot and replays the logs after it, up to `limit`. All records of
+/// epochs below `synced_before` are known to have been synced.
 ///
 /// # Errors
 /// [`RecoverError`].
 pub(super) fn load(
     listing: &Listing,
-    through: Option<Zxid>,
+    limit: Limit,
+    synced_before: Option<Epoch>,
     read: &mut ReadFile<'_>,
 ) -> Result<Loaded, RecoverError> {
-    let within = |zxid: Zxid| through.is_none_or(|through| zxid <= through);
-    let mut replay = Replay::begin(listing, through, read)?;
-    let base = replay.base;
-    let logs: Vec<_> = listing.logs.iter().filter(|(zxid, _)| within(*zxid)).collect();
-    // The newest log whose first record may be the one after the snapshot, and all later ones.
-    let from = logs.iter().rposition(|(first, _)| first.0 <= base.0.saturating_add(1));
-    for (_, file) in &logs[from.unwrap_or(0)..] {
-        replay.log(file, read)?;
-    }
+    let mut replay = Replay::begin(listing, limit, read)?;
+    replay.synced_before = synced_before;
+    replay.logs(listing, read)?;
     replay.end()
 }
 
@@ -196,39 +82,64 @@ pub(super) struct Replay {
     loaded: Loaded,
     /// The zxid of the snapshot's name; the log is replayed from there.
     base: Zxid,
-    through: Option<Zxid>,
-    /// What the tree's digest must be once this transaction is applied.
-    digest: Option<(Zxid, u64)>,
+    limit: Limit,
+    synced_before: Option<Epoch>,
+    digests: DigestCheck,
+    /// The latest log that the replay has applied a record from, and the transaction before it.
+    entered: Option<(FileId, Zxid)>,
     /// Damaged snapshots newer than `base`, until their transaction is replayed.
     lost: Vec<(Zxid, FileId, SnapshotError)>,
     /// Counter and CRC-32 of the last records that were applied.
     replayed: Vec<u64>,
 }
 
+/// A log, and its place among the others.
+#[derive(Clone, Copy)]
+struct Log<'a> {
+    file: &'a FileId,
+    /// The zxid in its name.
+    first: Zxid,
+    /// The zxid in the name of the next log.
+    next: Option<Zxid>,
+}
+
 impl Replay {
+    fn new(database: Database, digest: Option<(Zxid, u64)>, notes: Vec<String>) -> Replay {
+        Replay {
+            base: database.last_zxid,
+            limit: Limit::None,
+            synced_before: None,
+            digests: DigestCheck::new(&database, digest),
+            entered: None,
+            lost: Vec::new(),
+            replayed: Vec::new(),
+            loaded: Loaded {
+                database,
+                recent: Recent::new(COMMITTED_LOG_LEN),
+                notes,
+                cuts: Vec::new(),
+                used: Vec::new(),
+                warnings: Vec::new(),
+                objection: None,
+            },
+        }
+    }
+
     fn begin(
         listing: &Listing,
-        through: Option<Zxid>,
+        limit: Limit,
         read: &mut ReadFile<'_>,
     ) -> Result<Replay, RecoverError> {
         let mut lost = Vec::new();
         let mut notes = Vec::new();
-        let newest_first = listing.snapshots.iter().rev();
-        for (base, file) in newest_first.filter(|(zxid, _)| through.is_none_or(|t| *zxid <= t)) {
+        for (base, file) in listing.snapshots.iter().rev().filter(|(zxid, _)| limit.includes(*zxid))
+        {
             match snapshot::decode_file(|at, len| read(file, at, len)) {
                 Ok(Snapshot { mut state, digest }) => {
                     state.last_zxid = *base;
-                    let loaded = Loaded {
-                        database: state,
-                        recent: Recent::new(COMMITTED_LOG_LEN),
-                        notes,
-                        cuts: Vec::new(),
-                        used: [file.clone()].into(),
-                    };
                     lost.retain(|(zxid, _, _)| zxid > base);
-                    let mut replay =
-                        Replay { loaded, base: *base, through, digest, lost, replayed: Vec::new() };
-                    replay.compare_digest();
+                    let mut replay = Replay { limit, lost, ..Replay::new(state, digest, notes) };
+                    replay.loaded.used.push(file.clone());
                     return Ok(replay);
                 }
                 Err(error) => {
@@ -237,66 +148,156 @@ impl Replay {
                 }
             }
         }
-        match (lost.into_iter().next(), through) {
+        match (lost.into_iter().next(), limit) {
             (Some((_, file, error)), _) => Err(RecoverError::NoValidSnapshot { file, error }),
-            (None, Some(after)) => Err(RecoverError::NotFound { after, last: Zxid::ZERO }),
-            (None, None) => unreachable!("the caller has a snapshot"),
+            (None, Limit::AtMost(after) | Limit::Exactly(after)) => {
+                Err(RecoverError::NotFound { after, last: Zxid::ZERO })
+            }
+            (None, Limit::None) => unreachable!("the caller has a snapshot"),
         }
     }
 
     /// Begins with an empty tree.
     pub(super) fn from_nothing(note: &str) -> Replay {
-        let loaded = Loaded {
-            database: Database::genesis(),
-            recent: Recent::new(COMMITTED_LOG_LEN),
-            notes: [note.into()].into(),
-            cuts: Vec::new(),
-            used: Vec::new(),
+        Replay::new(Database::genesis(), None, [note.into()].into())
+    }
+
+    /// Replays the newest log that can hold the record after the snapshot, and all later ones.
+    pub(super) fn logs(
+        &mut self,
+        listing: &Listing,
+        read: &mut ReadFile<'_>,
+    ) -> Result<(), RecoverError> {
+        let logs: Vec<_> = listing.logs.iter().filter(|log| self.limit.includes(log.0)).collect();
+        let from = logs.iter().rposition(|(first, _)| first.0 <= self.base.0.saturating_add(1));
+        for (at, (first, file)) in logs.iter().enumerate().skip(from.unwrap_or(0)) {
+            let next = logs.get(at + 1).map(|(next, _)| *next);
+            self.log(Log { file, first: *first, next }, read)?;
+        }
+        Ok(())
+    }
+
+    fn log(&mut self, log: Log<'_>, read: &mut ReadFile<'_>) -> Result<(), RecoverError> {
+        let file = log.file;
+        let failed = |error| RecoverError::of_log(file, error);
+        let opened = Scan::open(|at, len| read(file, at, len));
+        let mut scan = match opened {
+            Ok(Some(scan)) => scan,
+            Ok(None) => return self.log_without_header(log, None, read),
+            Err(ScanError::Corrupt(corrupt)) => {
+                return self.log_without_header(log, Some(corrupt), read);
+            }
+            Err(error) => return Err(failed(error)),
         };
-        Replay {
-            loaded,
-            base: Zxid::ZERO,
-            through: None,
-            digest: None,
-            lost: Vec::new(),
-            replayed: Vec::new(),
+        self.loaded.used.push(file.clone());
+        let mut last_read = None;
+        let end = loop {
+            let end = scan.offset();
+            match scan.next_record() {
+                Ok(Next::Record(record)) if !self.limit.includes(record.zxid) => break end,
+                Ok(Next::Record(record)) => {
+                    if last_read.replace(record.zxid).is_none() && record.zxid != log.first {
+                        let why = format!("starts with transaction {}", record.zxid);
+                        self.object(RecoverError::Misnamed { file: file.clone(), why });
+                    }
+                    self.record(file, record)?;
+                }
+                Ok(Next::End) if end == HEADER_LEN || self.limit != Limit::None => break end,
+                Ok(Next::End) => return Ok(()),
+                Ok(Next::Torn(damage)) => {
+                    self.note_torn(file, end, damage);
+                    break end;
+                }
+                Err(ScanError::Corrupt(corrupt)) => {
+                    let tail = scan.unsynced_tail(corrupt).map_err(|error| failed(error.into()))?;
+                    self.discard(log, last_read, corrupt, tail)?;
+                    break end;
+                }
+                Err(error) => return Err(failed(error)),
+            }
+        };
+        if last_read.is_none() {
+            self.check_log_without_records(log);
+        }
+        self.loaded.cuts.push((file.clone(), end));
+        Ok(())
+    }
+
+    /// Only the newest log can have been interrupted before its header was durable.
+    fn log_without_header(
+        &mut self,
+        log: Log<'_>,
+        corrupt: Option<Corrupt>,
+        read: &mut ReadFile<'_>,
+    ) -> Result<(), RecoverError> {
+        let file = log.file;
+        let failed = |error| RecoverError::of_log(file, error);
+        let blank = RecoverError::BlankLog { file: file.clone() };
+        if let Some(corrupt) = corrupt {
+            let scan = Scan::behind_header(|at, len| read(file, at, len));
+            let tail = scan.unsynced_tail(corrupt).map_err(|error| failed(error.into()))?;
+            self.discard(log, None, corrupt, tail)?;
+        }
+        if log.next.is_some() {
+            return Err(blank);
+        }
+        let after_header = read(file, HEADER_LEN, 1).map_err(|error| failed(error.into()))?;
+        if !after_header.is_empty() || log.first <= self.base {
+            self.object(blank);
+        }
+        self.check_log_without_records(log);
+        self.loaded.cuts.push((file.clone(), 0));
+        Ok(())
+    }
+
+    /// Checks what the name of a log without a record says about the history.
+    fn check_log_without_records(&mut self, log: Log<'_>) {
+        let (file, last) = (log.file.clone(), self.loaded.database.last_zxid);
+        if log.first > last && !log.first.follows(last) {
+            self.object(RecoverError::Unreached { file, zxid: log.first, last });
         }
     }
 
-    /// Replays one log.
-    pub(super) fn log(
+    /// Accepts the loss of a log from `corrupt` on, unless something proves that it was synced.
+    fn discard(
         &mut self,
-        file: &FileId,
-        read: &mut ReadFile<'_>,
+        log: Log<'_>,
+        last_read: Option<Zxid>,
+        corrupt: Corrupt,
+        tail: Option<UnsyncedTail>,
     ) -> Result<(), RecoverError> {
-        let failed = |error| RecoverError::of_log(file, error);
-        let scan = Scan::open(|at, len| read(file, at, len)).map_err(failed)?;
-        let Some(mut scan) = scan else {
-            self.loaded.cuts.push((file.clone(), 0));
-            return Ok(());
+        let (file, last) = (log.file, self.loaded.database.last_zxid);
+        let in_snapshot = last_read.map_or(log.first <= self.base, |zxid| zxid < self.base);
+        // ZooKeeper leaves such a tail in place, and its next log repeats the lost zxids.
+        let is_end = log.next.is_none_or(|next| next.0 == last.0.wrapping_add(1));
+        let is_synced = |(first, _): (Zxid, Zxid)| Some(first.epoch()) < self.synced_before;
+        let tail = tail.filter(|tail| !tail.zxids.is_some_and(is_synced));
+        let Some(tail) = tail.filter(|_| self.limit == Limit::None && is_end && !in_snapshot)
+        else {
+            return Err(RecoverError::CorruptLog { file: file.clone(), corrupt });
         };
-        let first = scan.offset();
-        self.loaded.used.push(file.clone());
-        loop {
-            let end = scan.offset();
-            let cut = match scan.next_record().map_err(failed)? {
-                Next::Record(record) if self.through.is_some_and(|t| record.zxid > t) => true,
-                Next::Record(record) => {
-                    self.record(file, record)?;
-                    continue;
-                }
-                Next::End => end == first || self.through.is_some(),
-                Next::Torn(damage) => {
-                    let note = format!("{file} was not written to its end ({damage})");
-                    self.loaded.notes.push(format!("{note}; cut at byte {end}"));
-                    true
-                }
-            };
-            if cut {
-                self.loaded.cuts.push((file.clone(), end));
-            }
-            return Ok(());
+        self.note_torn(file, corrupt.offset, corrupt.damage);
+        if log.next.is_none() {
+            let rest = tail.zxids.map_or(String::new(), |(_, zxid)| {
+                format!(", including {} complete records up to {zxid}", tail.records)
+            });
+            self.loaded.warnings.push(format!(
+                "{file} has a zeroed sector in the record at byte {}: everything after {last} is \
+                 discarded{rest}. After a power failure none of it was acknowledged; otherwise the \
+                 disk has lost data",
+                corrupt.offset
+            ));
         }
+        Ok(())
+    }
+
+    fn note_torn(&mut self, file: &FileId, end: u64, damage: Damage) {
+        let note = format!("{file} was not written to its end ({damage}); cut at byte {end}");
+        self.loaded.notes.push(note);
+    }
+
+    fn object(&mut self, error: RecoverError) {
+        self.loaded.objection.get_or_insert(error);
     }
 
     fn record(&mut self, file: &FileId, record: Record) -> Result<(), RecoverError> {
@@ -320,41 +321,58 @@ impl Replay {
         // Copied, so that a record never keeps the memory of its whole log.
         let record = txn::decode(Bytes::copy_from_slice(&txn))
             .map_err(|error| RecoverError::BadTxn { file: file.clone(), offset, zxid, error })?;
+        if self.entered.as_ref().is_none_or(|(entered, _)| entered != file) {
+            self.entered = Some((file.clone(), last));
+            self.digests.start_log(last, zxid);
+        }
         self.loaded.database.apply(&record.header, &record.txn);
         assert_eq!(self.loaded.database.last_zxid, zxid);
         self.lost.retain(|(lost, _, _)| *lost != zxid);
-        self.compare_digest();
+        if self.digests.reveals_gap(&self.loaded.database, &record)
+            && let Some((file, last)) = self.entered.clone()
+        {
+            self.object(RecoverError::DigestGap { file, last, zxid });
+        }
         self.loaded.recent.push(record);
         Ok(())
     }
 
     pub(super) fn end(self) -> Result<Loaded, RecoverError> {
-        let Replay { mut loaded, through, lost, .. } = self;
+        let Replay { mut loaded, limit, lost, digests, .. } = self;
         let last = loaded.database.last_zxid;
-        if let Some(after) = through.filter(|after| *after != last) {
+        if let Limit::Exactly(after) = limit
+            && after != last
+        {
             return Err(RecoverError::NotFound { after, last });
         }
-        // The zxid of a NEWLEADER proposal is in no log, so such a snapshot proves nothing.
-        if let Some((_, file, error)) = lost.into_iter().find(|(zxid, _, _)| zxid.counter() != 0) {
-            return Err(RecoverError::SnapshotLost { file, error, last });
+        for (zxid, file, error) in lost {
+            // The zxid of a NEWLEADER proposal is in no log, so such a snapshot proves nothing.
+            if zxid.counter() != 0 {
+                return Err(RecoverError::SnapshotLost { file, error, last });
+            }
+            if zxid > last {
+                let warning = format!("{file} is damaged and may hold transactions after {last}");
+                loaded.warnings.push(warning);
+            }
         }
-        let written = loaded.recent.records().back().and_then(|record| record.digest);
-        let computed = loaded.database.tree.digest();
-        if written.is_some_and(|written| written != computed) {
+        if let Some((zxid, file)) = digests.unreached().zip(loaded.used.first()) {
+            let error = RecoverError::Unreached { file: file.clone(), zxid, last };
+            // A ZooKeeper follower can apply a transaction before logging it, and gets it from the
+            // leader again. Epoch 0 is that of a standalone server.
+            if zxid.epoch() == Epoch(0) {
+                loaded.objection.get_or_insert(error);
+            } else {
+                loaded.warnings.push(format!("{error}"));
+            }
+        }
+        // As in ZooKeeper this does not stop the start: the digest itself may be wrong.
+        if let Some(since) = digests.differs_since() {
             loaded.notes.push(format!("the tree's digest at {last} is not that of the log"));
+            loaded.warnings.push(format!(
+                "the digests have not matched the tree since {since}: a transaction is missing, or \
+                 this server has diverged from its leader"
+            ));
         }
         Ok(loaded)
-    }
-
-    /// As in Java a wrong digest is reported and nothing more: it may be the digest that is wrong.
-    fn compare_digest(&mut self) {
-        let database = &self.loaded.database;
-        let Some((_, digest)) = self.digest.take_if(|(zxid, _)| *zxid <= database.last_zxid) else {
-            return;
-        };
-        if digest != database.tree.digest() {
-            let zxid = database.last_zxid;
-            self.loaded.notes.push(format!("the tree's digest at {zxid} is not the snapshot's"));
-        }
     }
 }

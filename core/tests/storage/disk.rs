@@ -3,9 +3,10 @@
 //! A file's content and its names are durable apart from each other, as on a real file system.
 //! Not here: files that fail, bits that flip.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use bytes::Bytes;
+use zablab_core::storage::txnlog::SECTOR_LEN;
 use zablab_core::storage::{FileId, FileOp, Folder, ReadError, part_of};
 
 use super::rng::Rng;
@@ -18,7 +19,7 @@ pub enum Crash {
     /// The power fails: of the unsynced operations of each file and each folder a prefix stays,
     /// and of the write after it a part.
     Power,
-    /// The same, but of a folder's operations any subset stays.
+    /// The same, but any subset of a folder's operations and of the unsynced sectors stays.
     PowerAnyOrder,
 }
 
@@ -56,6 +57,21 @@ pub struct Disk {
 }
 
 impl Change {
+    /// A sector is written as a whole, so it keeps a write only with the earlier ones in it.
+    fn apply_some_sectors(&self, content: &mut Vec<u8>, lost: &mut BTreeSet<usize>, rng: &mut Rng) {
+        let Change::Write(at, bytes) = self else { return self.apply(content) };
+        let (len, end) = (SECTOR_LEN as usize, at + bytes.len());
+        for sector in at / len..end.div_ceil(len) {
+            if rng.below(3) == 0 {
+                lost.insert(sector);
+            }
+            let (from, to) = ((sector * len).max(*at), ((sector + 1) * len).min(end));
+            if !lost.contains(&sector) {
+                Change::Write(from, bytes.slice(from - at..to - at)).apply(content);
+            }
+        }
+    }
+
     fn apply(&self, content: &mut Vec<u8>) {
         match self {
             Change::Write(at, bytes) => {
@@ -161,6 +177,11 @@ impl Disk {
             return;
         }
         for Inode { durable, pending } in &mut self.inodes {
+            if crash == Crash::PowerAnyOrder {
+                let lost = &mut BTreeSet::new();
+                pending.drain(..).for_each(|change| change.apply_some_sectors(durable, lost, rng));
+                continue;
+            }
             let kept = rng.below(pending.len() + 1);
             let mut changes = pending.drain(..);
             changes.by_ref().take(kept).for_each(|change| change.apply(durable));

@@ -5,6 +5,8 @@
 //! transaction mean (see [`crate::wire::txn`]), and which files there are (see [`super::files`]).
 //! Source: `FileTxnLog`, `FileHeader`.
 
+mod tail;
+
 use alloc::vec::Vec;
 use bytes::Bytes;
 use simd_adler32::Adler32;
@@ -13,6 +15,15 @@ use super::read::{ReadError, Window, is_zero};
 use crate::limits::READ_LEN;
 use crate::types::Zxid;
 
+pub use tail::UnsyncedTail;
+
+/// The unit that a disk writes completely or not at all, in bytes. A page is a multiple of it.
+pub const SECTOR_LEN: u64 = 512;
+/// The most records that a driver may write between two syncs (the default of ZooKeeper's
+/// `maxBatchSize`). Recovery treats damage further from the end of the log as corruption.
+pub const BATCH_MAX: usize = 1000;
+/// No record joins a batch whose transactions already have this many bytes.
+pub const BATCH_BYTES_MAX: usize = 16 << 20;
 /// The length in bytes of a log's header.
 pub const HEADER_LEN: u64 = 16;
 /// The type of a transaction that is only an error, at the end of its `TxnHeader`.
@@ -116,7 +127,8 @@ pub enum Damage {
     },
 }
 
-/// Damage that no interrupted write explains. The server must not start on such a log.
+/// Damage other than an incomplete last record. The server must not start on such a log, unless
+/// [`Scan::unsynced_tail`] explains it.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Hash, thiserror::Error)]
 #[error("at byte {offset}: {damage}")]
 pub struct Corrupt {
@@ -227,11 +239,10 @@ impl<R: FnMut(u64, usize) -> Result<Bytes, ReadError>> Scan<R> {
     /// So a wrong terminator, a zero length or a missing rest is a torn tail as long as no whole
     /// record follows (a client could write the bytes of a record into a value; the price of
     /// that is a refusal, never a lost record). A wrong checksum under a right terminator is
-    /// always corruption, as in Java: the terminator is written last.
+    /// reported as corruption, as in Java.
     ///
     /// # Errors
-    /// [`Corrupt`] if the record is damaged in a way that no interrupted write explains; or the
-    /// file cannot be read.
+    /// [`Corrupt`] if the record is damaged in any other way; or the file cannot be read.
     pub fn next_record(&mut self) -> Result<Next, ScanError> {
         let offset = self.offset;
         match self.parse()? {

@@ -1,0 +1,66 @@
+//! Compares the digests in snapshots and logs with the tree during a replay.
+//!
+//! Within an epoch the zxids show a missing transaction. At the end of an epoch only the digest of
+//! the next transaction does. Source: `DataTree.compareDigest`, `compareSnapshotDigests`.
+
+use crate::tree::Database;
+use crate::txn::LogRecord;
+use crate::types::Zxid;
+
+/// The state of the comparison.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct DigestCheck {
+    /// The digest of a fuzzy snapshot, until the replay reaches its zxid.
+    pending: Option<(Zxid, u64)>,
+    /// Since which transaction every digest has differed.
+    differs_since: Option<Zxid>,
+    /// Whether a log has started a new epoch since the last digest.
+    after_epoch_change: bool,
+}
+
+impl DigestCheck {
+    /// Starts at a snapshot, with the digest in its file.
+    pub fn new(snapshot: &Database, digest: Option<(Zxid, u64)>) -> DigestCheck {
+        // A new leader's snapshot has the digest of an earlier zxid, which ZooKeeper ignores.
+        let pending = digest.filter(|(zxid, _)| *zxid >= snapshot.last_zxid);
+        let mut check = DigestCheck { pending, differs_since: None, after_epoch_change: false };
+        check.compare_snapshot(snapshot);
+        check
+    }
+
+    /// Call before applying the first record that is replayed from a log file.
+    pub fn start_log(&mut self, last: Zxid, first: Zxid) {
+        self.after_epoch_change |= first.0 != last.0.wrapping_add(1);
+    }
+
+    /// Compares after `record` was applied. Returns true if the digests agreed until a log started
+    /// a new epoch and now differ: the end of the previous epoch is missing.
+    pub fn reveals_gap(&mut self, database: &Database, record: &LogRecord) -> bool {
+        self.compare_snapshot(database);
+        let Some(digest) = record.digest.filter(|_| self.pending.is_none()) else { return false };
+        let agreed = self.differs_since.is_none();
+        self.compare(database, digest);
+        core::mem::take(&mut self.after_epoch_change) && agreed && self.differs_since.is_some()
+    }
+
+    /// The transaction since which every digest has differed from the tree.
+    pub fn differs_since(&self) -> Option<Zxid> {
+        self.differs_since
+    }
+
+    /// The last transaction in a fuzzy snapshot, if the replay has not reached it.
+    pub fn unreached(&self) -> Option<Zxid> {
+        self.pending.map(|(zxid, _)| zxid)
+    }
+
+    fn compare_snapshot(&mut self, database: &Database) {
+        if let Some((_, digest)) = self.pending.take_if(|(zxid, _)| *zxid <= database.last_zxid) {
+            self.compare(database, digest);
+        }
+    }
+
+    fn compare(&mut self, database: &Database, digest: u64) {
+        let since = self.differs_since.unwrap_or(database.last_zxid);
+        self.differs_since = (digest != database.tree.digest()).then_some(since);
+    }
+}

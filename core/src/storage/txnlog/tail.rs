@@ -1,0 +1,135 @@
+//! Tells a batch that a power failure interrupted from damage to synced records.
+//!
+//! Until a sync returns, the sectors of a batch reach the disk in any order, and a sector that
+//! never arrived reads as zeros. Complete records can therefore follow an incomplete one. This file
+//! judges the bytes of one log; replay adds what the other files prove.
+
+use bytes::Bytes;
+
+use super::{
+    BATCH_BYTES_MAX, BATCH_MAX, Corrupt, Damage, Next, RECORD_HEAD, SECTOR_LEN, Scan, ScanError,
+    split_head, txn_len,
+};
+use crate::storage::read::{ReadError, is_zero};
+use crate::types::Zxid;
+
+/// The modulus of both halves of Adler-32.
+const ADLER_MODULUS: u64 = 65_521;
+/// The bytes at the start of every record that are zero: the high half of its checksum field.
+const LEADING_ZEROS: u64 = 4;
+
+/// The complete records that follow a lost sector.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct UnsyncedTail {
+    /// How many there are.
+    pub records: usize,
+    /// The zxids of the first and the last one.
+    pub zxids: Option<(Zxid, Zxid)>,
+}
+
+impl<R: FnMut(u64, usize) -> Result<Bytes, ReadError>> Scan<R> {
+    /// Checks whether sectors lost from the last batch explain `corrupt`, which the scan has just
+    /// reported. They do if the record overlaps a zeroed sector and the rest of the log fits into
+    /// one batch. Consumes the scan.
+    ///
+    /// # Errors
+    /// The file cannot be read.
+    pub fn unsynced_tail(mut self, corrupt: Corrupt) -> Result<Option<UnsyncedTail>, ReadError> {
+        if !self.is_lost_sector(corrupt)? {
+            return Ok(None);
+        }
+        let before = self.last;
+        let mut tail = UnsyncedTail { records: 0, zxids: None };
+        while self.pass_damage()? {
+            loop {
+                let record = match self.next_record() {
+                    Ok(Next::Record(record)) => record,
+                    Ok(Next::End | Next::Torn(_)) | Err(ScanError::Corrupt(_)) => break,
+                    Err(ScanError::Read(error)) => return Err(error),
+                };
+                tail.records += 1;
+                let first = tail.zxids.map_or(record.zxid, |(first, _)| first);
+                tail.zxids = Some((first, record.zxid));
+                // The counters also include the records that were lost.
+                let same_epoch = before != Zxid::ZERO && record.zxid.epoch() == before.epoch();
+                let distance = if same_epoch { record.zxid.0.saturating_sub(before.0) } else { 0 };
+                // A batch ends with the record that reaches the limit in bytes.
+                let span = BATCH_BYTES_MAX + BATCH_MAX * (RECORD_HEAD + 1);
+                if tail.records >= BATCH_MAX
+                    || distance > BATCH_MAX as u64
+                    || record.offset - corrupt.offset > span as u64
+                {
+                    return Ok(None);
+                }
+            }
+        }
+        Ok(Some(tail))
+    }
+
+    fn is_lost_sector(&mut self, Corrupt { offset, damage }: Corrupt) -> Result<bool, ReadError> {
+        let txn_at = offset + RECORD_HEAD as u64;
+        if self.has_zeroed_sector(offset, offset, txn_at)? {
+            return Ok(true);
+        }
+        let start = self.file.from(offset, RECORD_HEAD)?;
+        let len = start.first_chunk().and_then(|head| txn_len(split_head(*head).1));
+        let Some(len) = len else { return Ok(false) };
+        let end = txn_at + len as u64;
+        match damage {
+            // A damaged length can point past the following records, into preallocated zeros.
+            Damage::Terminator { .. } => Ok(self.has_zeroed_sector(offset, end, end + 1)?
+                && self.next_whole_record()?.is_none_or(|next| next > end)),
+            // A znode's data can contain a sector of zeros that was never lost.
+            Damage::Checksum { written, computed } => Ok(self
+                .has_zeroed_sector(offset, txn_at, end)?
+                && !self.is_one_changed_byte(offset, len as u64, written, computed)?),
+            Damage::Header | Damage::CutOff { .. } | Damage::Length { .. } => Ok(false),
+        }
+    }
+
+    /// Whether a sector that overlaps `from..to` is zero. Bytes before `record` do not count,
+    /// because an earlier write may have put them there.
+    fn has_zeroed_sector(&mut self, record: u64, from: u64, to: u64) -> Result<bool, ReadError> {
+        for sector in from / SECTOR_LEN..to.div_ceil(SECTOR_LEN) {
+            let (start, end) = ((sector * SECTOR_LEN).max(record), (sector + 1) * SECTOR_LEN);
+            let len = (end - start) as usize;
+            let bytes = self.file.from(start, len)?;
+            if end > record + LEADING_ZEROS && is_zero(&bytes[..len.min(bytes.len())]) {
+                return Ok(true);
+            }
+        }
+        Ok(false)
+    }
+
+    /// Whether one changed byte outside the zeroed sectors explains a wrong checksum. A byte that
+    /// grows by `d` adds `d` to the low half of Adler-32, and `d` times its distance from the end
+    /// to the high half.
+    fn is_one_changed_byte(
+        &mut self,
+        record: u64,
+        len: u64,
+        written: u64,
+        computed: u64,
+    ) -> Result<bool, ReadError> {
+        let changed = (written ^ computed).to_be_bytes().into_iter().filter(|byte| *byte != 0);
+        if changed.count() == 1 {
+            return Ok(true);
+        }
+        let difference = |shift: u32| {
+            let half = |sum: u64| (sum >> shift & 0xffff) % ADLER_MODULUS;
+            (half(computed) + ADLER_MODULUS - half(written)) % ADLER_MODULUS
+        };
+        let (low, high) = (difference(0), difference(16));
+        if low == 0 || low.min(ADLER_MODULUS - low) > u64::from(u8::MAX) {
+            return Ok(false);
+        }
+        let end = record + RECORD_HEAD as u64 + len;
+        for distance in (1..=len).filter(|distance| low * distance % ADLER_MODULUS == high) {
+            let at = end - distance;
+            if !self.has_zeroed_sector(record, at, at + 1)? {
+                return Ok(true);
+            }
+        }
+        Ok(false)
+    }
+}

@@ -1,0 +1,234 @@
+//! Recovery tells an interrupted batch from damage, and refuses files that lack transactions.
+#![allow(clippy::unwrap_used, reason = "in a test it is a failure like any other")]
+
+use std::collections::BTreeMap;
+
+use bytes::Bytes;
+use zablab_core::config::FilesConfig;
+use zablab_core::storage::txnlog::{encode_header, encode_record};
+use zablab_core::storage::{
+    FileId, FileOp, Folder, ReadError, RecoverError, Verified, Write, part_of, recover,
+    recover_verified, snapshot,
+};
+use zablab_core::tree::Database;
+use zablab_core::txn::{CreateKind, CreateTxn, Txn, TxnHeader};
+use zablab_core::types::{Epoch, SessionId, WallMs, Xid, Zxid};
+use zablab_core::wire::txn;
+
+/// A data directory, and the state that its transactions lead to.
+#[derive(Clone)]
+struct Dir {
+    files: BTreeMap<String, Vec<u8>>,
+    state: Database,
+}
+
+fn id(name: &str) -> FileId {
+    FileId { folder: Folder::of(name), name: name.into() }
+}
+
+fn z(epoch: u32, counter: u32) -> Zxid {
+    Zxid::new(Epoch(epoch), counter)
+}
+
+impl Dir {
+    fn new() -> Dir {
+        Dir { files: BTreeMap::new(), state: Database::genesis() }.snapshot()
+    }
+
+    fn snapshot(self) -> Dir {
+        let name = format!("snapshot.{:x}", self.state.last_zxid.0);
+        let bytes: Vec<u8> = snapshot::encode_file(&self.state).flatten().collect();
+        self.with(&name, &bytes)
+    }
+
+    fn with(mut self, name: &str, bytes: &[u8]) -> Dir {
+        self.files.insert(name.into(), bytes.into());
+        self
+    }
+
+    fn without(mut self, name: &str) -> Dir {
+        self.files.remove(name).unwrap();
+        self
+    }
+
+    fn renamed(self, from: &str, to: &str) -> Dir {
+        let bytes = self.files[from].clone();
+        self.without(from).with(to, &bytes)
+    }
+
+    fn edited(mut self, name: &str, edit: impl FnOnce(&mut Vec<u8>)) -> Dir {
+        edit(self.files.get_mut(name).unwrap());
+        self
+    }
+
+    /// Adds a preallocated log of `count` transactions, each of which creates a znode.
+    fn log(mut self, first: Zxid, count: u64, data: &[u8]) -> Dir {
+        let mut log = encode_header().to_vec();
+        for zxid in (first.0..first.0 + count).map(Zxid) {
+            let header = TxnHeader { session: SessionId(1), cxid: Xid(1), zxid, time: WallMs(1) };
+            let txn = Txn::Create(CreateTxn {
+                path: format!("/{:016x}", zxid.0).into(),
+                data: Some(Bytes::copy_from_slice(data)),
+                acl: Vec::new(),
+                kind: CreateKind::Create,
+                ephemeral: false,
+                parent_cversion: self.state.tree.node_count() as i32,
+            });
+            self.state.apply(&header, &txn);
+            log.extend(encode_record(&txn::encode(&header, &txn, Some(self.state.tree.digest()))));
+        }
+        log.resize(log.len() + 8192, 0);
+        self.with(&format!("log.{:x}", first.0), &log)
+    }
+
+    fn list(&self) -> Vec<FileId> {
+        self.files.keys().map(|name| id(name)).collect()
+    }
+
+    fn reader(&self) -> impl FnMut(&FileId, u64, usize) -> Result<Bytes, ReadError> {
+        |file, at, len| Ok(part_of(&self.files[&file.name].clone().into(), at, len))
+    }
+
+    fn recover(&self) -> Result<Verified, RecoverError> {
+        recover_verified(&self.list(), &mut self.reader(), FilesConfig::default())
+    }
+
+    fn last_zxid(&self) -> Zxid {
+        self.recover().unwrap().recovery.recovered.database.last_zxid
+    }
+
+    #[track_caller]
+    fn assert_refused(&self, name: &str) {
+        let error = self.recover().map(|_| ()).unwrap_err().to_string();
+        assert!(error.contains(name), "{error}");
+    }
+}
+
+/// The length of a record whose znode has 100 bytes of data.
+fn record_len() -> usize {
+    Dir::new().log(Zxid(1), 1, &[7; 100]).files["log.1"].len() - 8192 - 16
+}
+
+fn lose_page(log: &mut [u8]) {
+    log[4096..8192].fill(0);
+}
+
+#[test]
+fn a_lost_sector_in_the_last_batch_ends_the_log() {
+    let dir = Dir::new().log(Zxid(1), 100, &[7; 100]);
+    for at in (512..16 + 99 * record_len()).step_by(512) {
+        let torn = dir.clone().edited("log.1", |log| log[at..at + 512].fill(0));
+        let Verified { recovery, warnings, .. } = torn.recover().unwrap();
+        let kept = (at - 16) / record_len();
+        assert_eq!(recovery.recovered.database.last_zxid, Zxid(kept as u64));
+        let end = (16 + kept * record_len()) as u64;
+        let truncation = [FileOp::SetLen(id("log.1"), end), FileOp::Sync(id("log.1"))];
+        assert!(recovery.repairs.ends_with(&truncation));
+        assert!(at > 90 * record_len() || warnings[0].contains("up to 0x64"), "{warnings:?}");
+    }
+}
+
+#[test]
+fn zeros_that_are_not_a_sector_are_damage() {
+    let dir = Dir::new().log(Zxid(1), 100, &[7; 100]);
+    dir.edited("log.1", |log| log[4100..4700].fill(0)).assert_refused("log.1");
+}
+
+#[test]
+fn a_changed_byte_is_damage_even_if_the_data_has_zeroed_sectors() {
+    let dir = Dir::new().log(Zxid(1), 3, &[0; 2000]);
+    for at in (16..120).chain([700, 1500, 2090]) {
+        dir.clone().edited("log.1", |log| log[at] ^= 0x20).assert_refused("log.1");
+    }
+}
+
+#[test]
+fn a_zeroed_page_is_damage_if_it_was_provably_synced() {
+    let log = |first, count| Dir::new().log(first, count, &[7; 100]);
+    let lost = |dir: Dir, name| dir.edited(name, |log| lose_page(log));
+    lost(log(Zxid(1), 1100), "log.1").assert_refused("log.1");
+    lost(log(Zxid(1), 100).log(Zxid(101), 1, b""), "log.1").assert_refused("log.1");
+    lost(log(Zxid(1), 100).snapshot(), "log.1").assert_refused("log.1");
+    let name = "log.100000001";
+    lost(log(z(1, 1), 100).log(z(2, 1), 0, b""), name).assert_refused(name);
+    let next_epoch = log(z(1, 1), 100).with("acceptedEpoch", b"2");
+    lost(next_epoch.clone().with("currentEpoch", b"2"), name).assert_refused(name);
+    assert!(lost(next_epoch.with("currentEpoch", b"1"), name).recover().is_ok());
+}
+
+#[test]
+fn zookeeper_may_have_continued_after_a_lost_page() {
+    let kept = ((4096 - 16) / record_len()) as u64;
+    let mut torn = Dir::new().log(Zxid(1), 100, &[7; 100]).files.remove("log.1").unwrap();
+    lose_page(&mut torn);
+    let dir = Dir::new().log(Zxid(1), kept, &[7; 100]).log(Zxid(kept + 1), 2, b"");
+    let dir = dir.with("log.1", &torn);
+    assert_eq!((dir.last_zxid(), dir.recover().unwrap().warnings), (Zxid(kept + 2), Vec::new()));
+}
+
+#[test]
+fn a_zeroed_header_is_damage_unless_the_driver_does_not_sync_it() {
+    let dir = Dir::new().log(Zxid(1), 2, b"").log(Zxid(3), 100, &[7; 100]);
+    for len in [512, dir.files["log.3"].len()] {
+        let dir = dir.clone().edited("log.3", |log| log[..len].fill(0));
+        dir.assert_refused("log.3");
+        let recovery = recover(&dir.list(), &mut dir.reader(), FilesConfig::default()).unwrap();
+        assert_eq!(recovery.recovered.database.last_zxid, Zxid(2));
+        assert!(recovery.repairs.contains(&FileOp::Remove(id("log.3"))));
+    }
+    assert_eq!(dir.with("log.3", b"").last_zxid(), Zxid(2));
+}
+
+#[test]
+fn a_lost_log_at_the_end_of_an_epoch_is_refused() {
+    let dir = Dir::new().log(z(1, 1), 2, b"").log(z(2, 1), 2, b"").log(z(3, 1), 2, b"");
+    assert_eq!((dir.last_zxid(), dir.recover().unwrap().warnings), (z(3, 2), Vec::new()));
+    let middle = "log.200000001";
+    dir.clone().without("log.100000001").assert_refused(middle);
+    dir.clone().without(middle).assert_refused("log.300000001");
+    dir.clone().with(middle, b"").assert_refused(middle);
+    dir.clone().edited(middle, |log| log.fill(0)).assert_refused(middle);
+    for len in [16, 60, 150] {
+        dir.clone().edited(middle, |log| log.truncate(len)).assert_refused("log.300000001");
+    }
+}
+
+#[test]
+fn the_name_of_an_empty_log_reveals_a_gap() {
+    let dir = Dir::new().log(Zxid(1), 2, b"").log(Zxid(3), 2, b"").log(Zxid(5), 0, b"");
+    assert_eq!(dir.last_zxid(), Zxid(4));
+    dir.without("log.3").assert_refused("log.5");
+}
+
+#[test]
+fn a_fuzzy_snapshot_needs_the_log_up_to_its_digest() {
+    let dir = Dir::new().log(Zxid(1), 2, b"").log(Zxid(3), 2, b"").snapshot();
+    let dir = dir.renamed("snapshot.4", "snapshot.2");
+    assert_eq!(dir.last_zxid(), Zxid(4));
+    dir.without("log.3").assert_refused("snapshot.2");
+}
+
+#[test]
+fn a_misnamed_file_is_refused_if_it_may_hold_newer_transactions() {
+    let dir = Dir::new().log(Zxid(1), 2, b"").log(Zxid(3), 2, b"");
+    dir.clone().renamed("log.3", "log.3.gz").assert_refused("log.3.gz");
+    dir.clone().renamed("log.3", "log.4").assert_refused("log.4");
+    dir.clone().with("log.01", &encode_header()).assert_refused("log.01");
+    dir.clone().with("snapshot.9.bak", b"?").assert_refused("snapshot.9.bak");
+    let copies = dir.with("log.3.bak", b"?").with("snapshot.2.bak", b"?");
+    assert_eq!(copies.with("snapshot.9.tmp", b"?").last_zxid(), Zxid(4));
+}
+
+#[test]
+fn truncation_ends_at_the_last_record_that_is_not_above_the_zxid() {
+    let dir = Dir::new().log(z(1, 1), 2, b"").log(z(2, 1), 2, b"");
+    for (after, last) in [(z(2, 0), z(1, 2)), (z(1, 7), z(1, 2)), (z(1, 0), Zxid::ZERO)] {
+        let (mut files, mut ops) = (dir.recover().unwrap().recovery.files, Vec::new());
+        files.plan(&Write::Truncate { after }, &mut dir.reader(), &mut ops).unwrap();
+        assert_eq!(files.last_zxid(), last);
+        assert!(ops.contains(&FileOp::Remove(id("log.200000001"))));
+        // A crash right after the marker leads to the same history.
+        let FileOp::Create(marker) = &ops[0] else { panic!("{ops:?}") };
+        assert_eq!(dir.clone().with(&marker.name, b"").last_zxid(), last);
+    }
+}
