@@ -1,6 +1,8 @@
 //! Reading `zoo.cfg`, the dynamic files and Java's options beside it, `myid` and the users of SASL;
 //! what they mean is the core's.
 
+mod data_paths;
+mod jaas_path;
 mod java_options;
 mod shell_words;
 
@@ -12,7 +14,7 @@ use std::net::{IpAddr, ToSocketAddrs};
 use std::path::{Path, PathBuf};
 
 use zablab_core::config::{
-    ConfigError, Dynamic, Ensemble, HostPort, Refusal, ServerConfig, Sources, dynamic,
+    ConfigError, Dynamic, Ensemble, HostPort, Refusal, ServerConfig, Sources, dynamic, encoding,
 };
 
 use crate::failure::Failure;
@@ -27,7 +29,9 @@ const BACKUP_SUFFIX: &str = ".bak";
 /// # Errors
 /// A line that names the file, and one for each warning up to there.
 pub fn load(path: &Path) -> Result<ServerConfig, Failure> {
-    let zoo_cfg = text::read(path).map_err(|error| refused(path, error))?;
+    let bytes = fs::read(path).map_err(|error| refused(path, error))?;
+    let zoo_cfg = text::decode(&bytes);
+    let mut warnings = check_encoding(&zoo_cfg, &bytes).map_err(|error| refused(path, error))?;
     // Why there is none is told below, with the warnings that explain it.
     let myid = match ServerConfig::data_dir_of(&zoo_cfg) {
         Ok(data_dir) => read_if_there(&Path::new(&data_dir).join("myid"))?,
@@ -35,7 +39,8 @@ pub fn load(path: &Path) -> Result<ServerConfig, Failure> {
     };
     let named = dynamic::path_in(&zoo_cfg).map_err(|error| refused(path, error))?;
     let dynamic = dynamic_files(path, named.as_deref())?;
-    let (options, warnings) = java_options::beside(path);
+    let (options, script_warnings) = java_options::beside(path);
+    warnings.extend(script_warnings);
     let (zoo_cfg, myid, options) = (&*zoo_cfg, myid.as_deref(), &*options);
     let sources = Sources { zoo_cfg, myid, dynamic, options, addresses: Vec::new() };
     let mut config = read_resolving(sources).map_err(|mut refusal| {
@@ -44,7 +49,8 @@ pub fn load(path: &Path) -> Result<ServerConfig, Failure> {
     })?;
     config.warnings.extend(warnings);
     if let Some((jaas_path, _)) = config.jaas.clone() {
-        let jaas_path = Path::new(&jaas_path);
+        let jaas_path = jaas_path::resolve(&jaas_path, options);
+        let jaas_path = &jaas_path.map_err(|error| refused(path, error))?;
         let jaas = text::read(jaas_path).map_err(|error| refused(jaas_path, error))?;
         config.add_users(&jaas).map_err(|error| refused(jaas_path, error))?;
     }
@@ -52,6 +58,20 @@ pub fn load(path: &Path) -> Result<ServerConfig, Failure> {
     let absolute = fs::canonicalize(path).map_err(|error| refused(path, error))?;
     config.membership.file = absolute.to_string_lossy().into_owned();
     Ok(config)
+}
+
+/// Returns a warning for each line that ZooKeeper decodes differently.
+fn check_encoding(zoo_cfg: &str, bytes: &[u8]) -> Result<Vec<String>, String> {
+    // ZooKeeper cannot read such a file at all.
+    if text::is_wide(bytes) {
+        return Ok(Vec::new());
+    }
+    let comparison = encoding::compare(zoo_cfg, bytes).map_err(|error| error.to_string())?;
+    let mut warnings = comparison.warnings;
+    for directory in &comparison.directories {
+        warnings.extend(data_paths::check(directory)?);
+    }
+    Ok(warnings)
 }
 
 /// Names are looked up only if two of them have to be one host.
@@ -133,3 +153,6 @@ fn read_if_there(path: &Path) -> Result<Option<String>, Failure> {
 pub fn refused(path: &Path, error: impl Display) -> Failure {
     Failure::config(format!("{}: {error}", path.display()))
 }
+
+#[cfg(test)]
+mod tests;

@@ -42,6 +42,11 @@ pub fn ascii_compatible(bytes: &[u8]) -> Vec<u8> {
     unmarked.flatten().copied().collect()
 }
 
+/// Whether the text is in UTF-16 or UTF-32.
+pub fn is_wide(bytes: &[u8]) -> bool {
+    decode_wide(bytes).is_some()
+}
+
 fn lines(bytes: &[u8]) -> impl Iterator<Item = &[u8]> {
     bytes.split_inclusive(|byte| matches!(byte, b'\n' | b'\r'))
 }

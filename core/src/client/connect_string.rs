@@ -5,9 +5,10 @@
 
 use alloc::string::String;
 use alloc::vec::Vec;
+use core::net::Ipv6Addr;
 
 use super::chroot::Chroot;
-use crate::config::HostPort;
+use crate::config::{HostPort, host};
 use crate::limits::SERVERS_MAX;
 use crate::prng::Prng;
 
@@ -27,7 +28,7 @@ pub struct ConnectString {
 #[derive(Clone, PartialEq, Eq, Debug, thiserror::Error)]
 #[non_exhaustive]
 pub enum ConnectStringError {
-    /// A server is not of the form `host` or `host:port`, with an IPv6 address in brackets.
+    /// A server is not of the form `host` or `host:port`. An IPv6 address needs brackets or a port.
     #[error("\"{server}\" is not host or host:port")]
     Server {
         /// What stands there.
@@ -56,8 +57,13 @@ impl ConnectString {
         };
         let chroot = Chroot::new(path);
         let chroot = chroot.ok_or_else(|| ConnectStringError::Chroot { path: path.into() })?;
-        let servers = hosts.split(',').map(str::trim).map(server);
+        let entries = hosts.split(',').map(str::trim).filter(|entry| !entry.is_empty());
+        let invalid = |entry: &str| ConnectStringError::Server { server: entry.into() };
+        let servers = entries.map(|entry| server(entry).ok_or_else(|| invalid(entry)));
         let servers = servers.collect::<Result<Vec<_>, _>>()?;
+        if servers.is_empty() {
+            return Err(invalid(hosts));
+        }
         if servers.len() > SERVERS_MAX {
             return Err(ConnectStringError::TooMany);
         }
@@ -75,17 +81,24 @@ impl ConnectString {
     }
 }
 
-fn server(text: &str) -> Result<HostPort, ConnectStringError> {
-    let is_host = |host: &str| !host.is_empty() && !host.contains([':', '[', ']', ' ', '\t']);
-    let bare = match text.strip_prefix('[').and_then(|rest| rest.strip_suffix(']')) {
-        Some(address) => address.parse::<core::net::Ipv6Addr>().is_ok().then_some(address),
-        None => is_host(text).then_some(text),
+/// Without brackets the port follows the last colon, also in an IPv6 address.
+fn server(text: &str) -> Option<HostPort> {
+    let is_ipv6 = |host: &str| {
+        host.split_once('%').map_or(host, |(address, _)| address).parse::<Ipv6Addr>().is_ok()
     };
-    let named = match bare {
-        Some(host) => Some(HostPort { host: host.into(), port: CLIENT_PORT }),
-        None => HostPort::parse(text),
+    let (name, port) = match text.strip_prefix('[') {
+        Some(bracketed) => match bracketed.rsplit_once(']')? {
+            (address, "") if is_ipv6(address) => (address, ""),
+            (name, rest) => (name, rest.strip_prefix(':').filter(|port| !port.is_empty())?),
+        },
+        None => text.rsplit_once(':').unwrap_or((text, "")),
     };
-    named.ok_or_else(|| ConnectStringError::Server { server: text.into() })
+    let name = if name.is_empty() { "localhost" } else { name.trim_end() };
+    if name.contains([':', '[', ']', ' ', '\t']) && !is_ipv6(name) {
+        return None;
+    }
+    let port = if port.is_empty() { CLIENT_PORT } else { port.parse().ok()? };
+    (port > 0).then_some(HostPort { host: host::normalize(name)?, port })
 }
 
 #[cfg(test)]
@@ -106,10 +119,27 @@ mod tests {
     }
 
     #[test]
+    fn every_form_of_the_java_client_is_read() {
+        for (text, host, port) in [
+            ("::1:2182", "::1", 2182),
+            ("::1:", "::1", 2181),
+            ("fe80::1%eth0:+7", "fe80::1%eth0", 7),
+            ("[fe80::1%eth0]", "fe80::1%eth0", 2181),
+            (",a:, ,", "a", 2181),
+            (":7", "localhost", 7),
+            ("127.0.0.010:07", "127.0.0.10", 7),
+        ] {
+            assert_eq!(ConnectString::parse(text).expect(text).servers, [at(host, port)]);
+        }
+    }
+
+    #[test]
     fn what_is_wrong_is_named() {
         let server = |server: &str| Err(ConnectStringError::Server { server: server.into() });
         assert_eq!(ConnectString::parse(""), server(""));
-        assert_eq!(ConnectString::parse("a,,b"), server(""));
+        for text in [",", "::1", "[::1]:", "a:1:2", "0x7f.1:2"] {
+            assert_eq!(ConnectString::parse(text), server(text));
+        }
         assert_eq!(ConnectString::parse("a:0"), server("a:0"));
         assert_eq!(ConnectString::parse("a:x"), server("a:x"));
         assert_eq!(ConnectString::parse("[x]"), server("[x]"));

@@ -108,7 +108,11 @@ impl Keys {
 
     fn admin_server(&mut self, host: &str) -> Result<Option<AdminServer>, ConfigError> {
         let is_wanted = WANT_ADMIN_SERVER.iter().any(|key| self.properties.contains_key(*key));
-        if !self.take("admin.enableServer").map_or(is_wanted, |given| !given.is("false")) {
+        let switch = self.take("admin.enableServer");
+        if let Some(given) = switch.as_ref().filter(|it| it.is("false") && it.value != "false") {
+            self.warn_of(given, "is false here; ZooKeeper needs \"false\" in lower case");
+        }
+        if !switch.map_or(is_wanted, |given| !given.is("false")) {
             return Ok(None);
         }
         let url = self.take("admin.commandURL").map_or("commands".into(), |given| given.value);
@@ -120,7 +124,7 @@ impl Keys {
         let pause = self.integer("admin.rateLimiterIntervalInMS", 0..=MS_MAX.into())?;
         Ok(Some(AdminServer {
             addr: HostPort {
-                host: self.http_host("admin.serverAddress", host),
+                host: self.http_host("admin.serverAddress", host)?,
                 port: self.http_port("admin.serverPort", ADMIN_PORT)?,
             },
             command_url: parts.flat_map(|part| ["/", part]).collect(),
@@ -160,13 +164,13 @@ impl Keys {
             return Err(class.unsupported("metrics are not served with TLS"));
         }
         Ok(Some(HostPort {
-            host: self.http_host("metricsProvider.httpHost", host),
+            host: self.http_host("metricsProvider.httpHost", host)?,
             port: self.http_port("metricsProvider.httpPort", METRICS_PORT)?,
         }))
     }
 
-    fn http_host(&mut self, key: &str, usual: &str) -> String {
-        self.take(key).map_or(usual.into(), |given| given.value.trim_matches(['[', ']']).into())
+    fn http_host(&mut self, key: &str, usual: &str) -> Result<String, ConfigError> {
+        self.take(key).map_or(Ok(usual.into()), |given| given.host())
     }
 
     fn http_port(&mut self, key: &str, usual: u16) -> Result<u16, ConfigError> {

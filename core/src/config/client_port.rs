@@ -8,7 +8,8 @@ use core::net::IpAddr;
 
 use super::ensemble::ANY_ADDRESS;
 use super::keys::Keys;
-use super::{ConfigError, HostPort, Whitelist};
+use super::properties::{Property, java_trim};
+use super::{ConfigError, HostPort, Whitelist, host};
 use crate::sorted::SortedSet;
 use crate::types::ServerId;
 
@@ -28,16 +29,13 @@ impl Keys {
             self.warn_of(&property, "is 0, which opens no port");
             return Ok(None);
         }
-        let is_of_host = |c: char| c.is_alphanumeric() || ".-_:%[]".contains(c);
         let host = match &address {
-            None => ANY_ADDRESS,
+            None => ANY_ADDRESS.to_string(),
             // As Java's `InetAddress.getByName`.
-            Some(given) if given.value.is_empty() => "127.0.0.1",
-            Some(given) if given.value.chars().all(is_of_host) => &given.value,
-            Some(given) => return Err(given.bad("the name or address of one host")),
+            Some(given) if given.value.is_empty() => "127.0.0.1".to_string(),
+            Some(given) => given.host()?,
         };
-        let bare = host.strip_prefix('[').and_then(|host| host.strip_suffix(']'));
-        Ok(Some(HostPort { host: bare.unwrap_or(host).to_string(), port }))
+        Ok(Some(HostPort { host, port }))
     }
 
     /// Whatever the list says, `status` needs `srvr`, and clients that look for a server that
@@ -46,7 +44,7 @@ impl Keys {
         let mut words = SortedSet::from([String::from("srvr")]);
         words.extend(read_only_mode.then(|| String::from("isro")));
         if let Some(property) = self.take("4lw.commands.whitelist") {
-            for word in property.value.split(',').map(str::trim).filter(|word| !word.is_empty()) {
+            for word in property.value.split(',').map(java_trim).filter(|word| !word.is_empty()) {
                 if word == "*" {
                     return Whitelist::All;
                 }
@@ -58,6 +56,17 @@ impl Keys {
             }
         }
         Whitelist::Words(words)
+    }
+}
+
+impl Property {
+    /// The value as a host name or address, without brackets.
+    pub(super) fn host(&self) -> Result<String, ConfigError> {
+        let bare = self.value.strip_prefix('[').and_then(|host| host.strip_suffix(']'));
+        let bare = bare.unwrap_or(&self.value);
+        let is_valid = bare.chars().all(|c| c.is_alphanumeric() || ".-_:%".contains(c));
+        let host = host::normalize(bare).filter(|_| is_valid);
+        host.ok_or_else(|| self.bad("the name or address of one host"))
     }
 }
 

@@ -93,8 +93,7 @@ pub fn point_to(
         is_dynamic(key) || key == DYNAMIC_KEY || key == "peerType" || (has_client && is_client)
     };
     let mut rest = properties::without(zoo_cfg, goes)?;
-    // A backslash escapes in this form.
-    let path = path.replace('\\', "\\\\");
+    let path = properties::escape(path);
     rest.extend_from_slice(format!("{DYNAMIC_KEY}={path}\n").as_bytes());
     Ok(rest)
 }

@@ -8,7 +8,7 @@ use alloc::vec::Vec;
 use core::fmt::{self, Write};
 
 use super::properties::{self, Property};
-use super::{ConfigError, Ensemble, Hierarchy, HostPort, PeerRole, ServerEntry};
+use super::{ConfigError, Ensemble, Hierarchy, HostPort, PeerRole, ServerEntry, host};
 use crate::limits::SERVERS_MAX;
 use crate::quorum::{GroupId, Quorums, Seat};
 use crate::sorted::SortedMap;
@@ -19,6 +19,8 @@ pub(super) const ANY_ADDRESS: &str = "0.0.0.0";
 
 /// What stands behind `server.` and the like.
 const SID_FORM: &str = "a number of 0 or more as N";
+/// Of `server.1` and `server.01`, ZooKeeper takes the one that its hash table yields last.
+const ONE_SPELLING: &str = "one line for each id, but another key has the same number";
 const ENTRY_FORM: &str = "host:port:port[:participant|observer][;[address:]clientPort]";
 
 impl Ensemble {
@@ -54,7 +56,7 @@ impl Ensemble {
     /// the voters, or more than [`SERVERS_MAX`] servers. Other keys are ignored, as Java does.
     pub fn parse(text: &str) -> Result<Ensemble, ConfigError> {
         let mut ensemble = Ensemble::default();
-        for property in properties::parse(text)? {
+        for property in properties::last_of_each(properties::parse(text)?) {
             if property.key == "version" {
                 let version = u64::from_str_radix(&property.value, 16);
                 ensemble.version =
@@ -111,7 +113,9 @@ impl Ensemble {
             BadEntry::Form => property.bad(ENTRY_FORM),
             BadEntry::Number => property.no_number(ENTRY_FORM),
         })?;
-        self.servers.insert(sid, entry);
+        if self.servers.insert(sid, entry).is_some() {
+            return Err(property.bad(ONE_SPELLING));
+        }
         if self.servers.len() > SERVERS_MAX {
             return Err(ConfigError::TooManyServers { max: SERVERS_MAX });
         }
@@ -141,6 +145,9 @@ impl Hierarchy {
     /// `group.N=sid:sid:…`.
     fn insert_group(&mut self, number: &str, property: &Property) -> Result<(), ConfigError> {
         let group = parse_sid(number).ok_or_else(|| property.no_number(SID_FORM))?;
+        if self.groups.values().any(|other| other.0 == group.0) {
+            return Err(property.bad(ONE_SPELLING));
+        }
         for sid in property.value.split(':') {
             let sid = parse_sid(sid.trim());
             let sid =
@@ -157,8 +164,8 @@ impl Hierarchy {
         let sid = parse_sid(number).ok_or_else(|| property.no_number(SID_FORM))?;
         let digits = property.value.bytes().all(|b| b.is_ascii_digit());
         let weight = property.value.parse().ok().filter(|_| digits);
-        self.weights.insert(sid, weight.ok_or_else(|| property.no_number("0 to 4294967295"))?);
-        Ok(())
+        let weight = weight.ok_or_else(|| property.no_number("0 to 4294967295"))?;
+        self.weights.insert(sid, weight).map_or(Ok(()), |_| Err(property.bad(ONE_SPELLING)))
     }
 
     /// A line for each group, then one for each voter's weight, also where it is 1.
@@ -212,7 +219,8 @@ impl fmt::Display for HostPort {
 impl HostPort {
     /// Whether it is every address of a machine, and so tells no other machine where that one is.
     pub fn is_wildcard(&self) -> bool {
-        matches!(self.host.as_str(), ANY_ADDRESS | "::" | "0:0:0:0:0:0:0:0")
+        self.host == ANY_ADDRESS
+            || (self.host.contains(':') && self.host.bytes().all(|byte| b"0:".contains(&byte)))
     }
 
     /// Reads `host:port`, with an IPv6 address in brackets; `None` if it is not of that form.
@@ -341,7 +349,7 @@ fn host_port(host: &str, port: &str) -> Result<HostPort, BadEntry> {
     if port == 0 || !is_host(host) {
         return Err(BadEntry::Form);
     }
-    Ok(HostPort { host: host.to_string(), port })
+    Ok(HostPort { host: host::normalize(host).ok_or(BadEntry::Form)?, port })
 }
 
 /// Splits `host:rest` or `[address]:rest`.
@@ -502,6 +510,16 @@ mod tests {
     }
 
     #[test]
+    fn the_last_line_of_a_key_counts_and_an_id_has_one_key() {
+        let text = "server.1=old\nserver.1=h:1:2\ngroup.1=1:2\ngroup.1=1";
+        assert_eq!(Ensemble::parse(text).map(|it| it.voters().count()), Ok(1));
+        for line in ["server.01=i:1:2", "group.01=2", "weight.1=1\nweight.01=2"] {
+            let error = Ensemble::parse(&format!("{text}\n{line}")).expect_err(line);
+            assert!(error.to_string().ends_with(ONE_SPELLING), "{error}");
+        }
+    }
+
+    #[test]
     fn the_number_of_servers_is_limited() {
         let mut text = String::new();
         for sid in 0..=SERVERS_MAX {
@@ -512,7 +530,7 @@ mod tests {
     }
 
     fn any_host_port() -> impl Strategy<Value = HostPort> {
-        let host = prop_oneof!["[a-z0-9.-]{1,12}", "[0-9a-f]{0,4}::[0-9a-f]{0,4}"];
+        let host = prop_oneof!["[a-z][a-z0-9.-]{0,11}", "[0-9a-f]{0,4}::[0-9a-f]{0,4}"];
         (host, 1u16..).prop_map(|(host, port)| HostPort { host, port })
     }
 

@@ -9,7 +9,7 @@ use alloc::vec::Vec;
 
 use super::properties::{self, NO_LINE, Origin, Property};
 use super::table::{self, Answer, Form, JAAS_FILE, PREFIX, Place, Row};
-use super::{ConfigError, JavaOption, slips};
+use super::{ConfigError, JavaOption, protections, slips};
 use crate::sorted::SortedMap;
 
 /// The properties not yet taken, and the warnings so far.
@@ -17,6 +17,46 @@ use crate::sorted::SortedMap;
 pub(super) struct Keys {
     pub(super) properties: SortedMap<String, Property>,
     warnings: Vec<String>,
+}
+
+/// A line with a known key, and how it departs from what ZooKeeper reads.
+struct Spelling {
+    /// Trimmed, and without the prefix `zookeeper.`.
+    property: Property,
+    row: &'static Row,
+    deviation: Option<Deviation>,
+}
+
+/// Why ZooKeeper does not read a setting as this server could.
+enum Deviation {
+    /// It is padded with whitespace that Java keeps, such as a no-break space.
+    Whitespace,
+    /// ZooKeeper reads it from this system property, which the line does not set.
+    NeedsOption(String),
+    /// The same for the JAAS file, where the line is the documented way to name it.
+    JaasLine,
+}
+
+impl Spelling {
+    fn of(written: &Property) -> Option<Spelling> {
+        let mut property = written.trimmed();
+        let is_padded = property.key != written.key || property.value != written.value;
+        let plain = property.key.strip_prefix(PREFIX).map(String::from);
+        let plain = plain.filter(|key| table::find(key).is_some_and(|it| it.place != Place::File));
+        let is_prefixed = plain.is_some();
+        property.key = plain.unwrap_or(property.key);
+        let row = table::find(&property.key)?;
+        let deviation = match row.option(&property.key) {
+            _ if !matches!(row.answer, Answer::Served(_)) => None,
+            _ if is_padded => Some(Deviation::Whitespace),
+            Some(_) if !is_prefixed && property.key == JAAS_FILE => Some(Deviation::JaasLine),
+            Some(option) if is_prefixed || row.place == Place::Bare => {
+                Some(Deviation::NeedsOption(option))
+            }
+            _ => None,
+        };
+        Some(Spelling { property, row, deviation })
+    }
 }
 
 impl Keys {
@@ -32,8 +72,25 @@ impl Keys {
         for option in options {
             passed_over.extend(keys.add_option(option));
         }
-        for property in properties::parse(text)? {
-            keys.add_line(property);
+        // Lines that ZooKeeper reads come first: no other line may replace them.
+        let lines = properties::parse_as_java(text)?;
+        let mut nonstandard = Vec::new();
+        for written in &lines {
+            match Spelling::of(written) {
+                Some(Spelling { property, row, deviation: None }) => keys.add_line(property, row),
+                Some(Spelling { property, row, deviation: Some(deviation) }) => {
+                    nonstandard.push((property, row, deviation));
+                }
+                None => keys.add_unknown_line(&written.trimmed())?,
+            }
+        }
+        let standard = keys.properties.clone();
+        for (property, row, deviation) in nonstandard {
+            if let Some(other) = standard.get(&property.key) {
+                keys.warn_of(&property, &format!("gives way to that of {}", Origin(other.line)));
+            } else if keys.accept_deviation(&property, &deviation) {
+                keys.add_line(property, row);
+            }
         }
         for (property, why) in passed_over {
             keys.pass_over(&property, why)?;
@@ -41,36 +98,50 @@ impl Keys {
         Ok(keys)
     }
 
-    fn add_line(&mut self, mut property: Property) {
-        let plain = property.key.strip_prefix(PREFIX);
-        let plain = plain.filter(|key| table::find(key).is_some_and(|it| it.place != Place::File));
-        let key = plain.unwrap_or(&property.key).to_string();
-        let Some(row) = table::find(&key) else { return self.warn_of_unknown(&property) };
-        let is_read_by_java = plain.is_none() && row.place != Place::Bare;
-        if let (false, Answer::Served(_), Some(option)) =
-            (is_read_by_java, row.answer, row.option(&key))
-        {
-            if self.properties.get(&key).is_some_and(|other| other.line == NO_LINE) {
-                return self.warn_of(&property, &format!("gives way to -D{option}"));
-            }
-            // Whoever names a JAAS file here follows the manual.
-            if key != JAAS_FILE {
-                let what = format!("counts here; ZooKeeper ignores this line and needs -D{option}");
-                self.warn_of(&property, &what);
-            }
-        }
-        property.key = key;
+    fn add_line(&mut self, mut property: Property, row: &Row) {
         self.mind_slips(&mut property, row);
         if let Some(earlier) = self.properties.insert(property.key.clone(), property.clone()) {
             self.warn_of(&property, &format!("replaces that of {}", Origin(earlier.line)));
         }
     }
 
+    /// ZooKeeper takes any key that begins with `group` or `weight` for part of a hierarchical
+    /// quorum. Ignoring such a line would give this server other quorums.
+    fn add_unknown_line(&mut self, property: &Property) -> Result<(), ConfigError> {
+        let (name, number) = property.key.split_once('.').unwrap_or_default();
+        if (name.starts_with("group") || name.starts_with("weight"))
+            && number.parse::<i64>().is_ok()
+        {
+            return Err(property.bad("group.N or weight.N as the key"));
+        }
+        self.warn_of_unknown(property);
+        Ok(())
+    }
+
+    /// Warns of a setting that ZooKeeper does not read as written, and returns whether it counts.
+    fn accept_deviation(&mut self, property: &Property, deviation: &Deviation) -> bool {
+        let why = match deviation {
+            Deviation::JaasLine => return true,
+            Deviation::Whitespace => {
+                String::from("ZooKeeper does not trim the whitespace around it")
+            }
+            Deviation::NeedsOption(option) => {
+                format!("ZooKeeper ignores this line and needs -D{option}")
+            }
+        };
+        let value = slips::before_comment(&property.value).unwrap_or(&property.value);
+        let counts = !protections::weakens(&property.key, value);
+        let verdict =
+            if counts { "counts here;" } else { "is ignored, since it affects security:" };
+        self.warn_of(property, &format!("{verdict} {why}"));
+        counts
+    }
+
     /// An option for a known key that cannot count comes back, with the reason.
     fn add_option(&mut self, option: &JavaOption) -> Option<(Property, &'static str)> {
         let key = option.name.strip_prefix(PREFIX).unwrap_or(&option.name);
-        let value = option.value.clone().unwrap_or_else(|| String::from("?"));
-        let property = Property { key: key.to_string(), value, line: NO_LINE };
+        let value = option.value.as_deref().unwrap_or("?");
+        let property = Property { key: key.to_string(), value: value.trim().into(), line: NO_LINE };
         let Some(row) = table::find(key) else {
             // All others are for the JVM and its libraries.
             if option.name.starts_with(PREFIX) || table::meant_by(key).is_some() {
@@ -86,6 +157,8 @@ impl Keys {
             Place::Both if is_misnamed => Some("as in ZooKeeper it needs \"zookeeper.\" in front"),
             Place::Bare if is_misnamed => Some("as in ZooKeeper it has no \"zookeeper.\" in front"),
             _ if option.value.is_none() => {
+                // In Java it replaces an earlier option.
+                self.properties.remove(key);
                 Some("only running the script would tell its value; write it into zoo.cfg")
             }
             Place::Both | Place::Bare => None,
@@ -93,13 +166,20 @@ impl Keys {
         if let Some(why) = why {
             return Some((property, why));
         }
-        self.properties.insert(property.key.clone(), property);
+        if property.value == value || self.accept_deviation(&property, &Deviation::Whitespace) {
+            self.properties.insert(property.key.clone(), property);
+        } else {
+            self.properties.remove(key);
+        }
         None
     }
 
     fn pass_over(&mut self, option: &Property, why: &'static str) -> Result<(), ConfigError> {
-        let protects = table::find(&option.key).is_some_and(|row| row.form == Form::Guard);
-        if protects && !option.is("false") && !self.properties.contains_key(&option.key) {
+        let protects = match option.value.as_str() {
+            "?" => protections::restricts(&option.key),
+            _ => protections::is_guard(&option.key) && !option.is("false"),
+        };
+        if protects && !self.properties.contains_key(&option.key) {
             return Err(option.unsupported(why));
         }
         self.warn_of(option, &format!("is ignored: {why}"));
@@ -108,11 +188,13 @@ impl Keys {
 
     /// A text stays as it is written: ZooKeeper may have its data in a folder of that very name.
     fn mind_slips(&mut self, property: &mut Property, row: &Row) {
-        if row.form == Form::Text {
+        let uncommented = slips::before_comment(&property.value);
+        let grants = uncommented.is_some_and(|value| protections::grants(&property.key, value));
+        if row.form == Form::Text || grants {
             if let Some(slip) = slips::in_text(&property.value) {
                 self.warn_of(property, &format!("is taken as it is written: {slip}"));
             }
-        } else if let Some(value) = slips::before_comment(&property.value) {
+        } else if let Some(value) = uncommented {
             property.value = value.to_string();
             let what = "has a comment behind it, which ZooKeeper would take as part of the value";
             self.warn_of(property, what);

@@ -9,12 +9,15 @@ mod client_port;
 mod data_dir;
 mod digest_alg;
 pub mod dynamic;
+pub mod encoding;
 mod ensemble;
+pub(crate) mod host;
 mod jaas;
 mod keys;
 mod membership;
 mod proofs;
 mod properties;
+mod protections;
 mod quorum_auth;
 mod slips;
 mod sockets;
@@ -401,7 +404,7 @@ impl Whitelist {
 #[derive(Clone, PartialEq, Eq, Debug, thiserror::Error)]
 #[non_exhaustive]
 pub enum ConfigError {
-    /// A `\u` that is not followed by four hexadecimal digits of a character.
+    /// A `\u` without four hexadecimal digits, or half of a surrogate pair.
     #[error("line {line}: \\u needs four hexadecimal digits that name a character")]
     BadEscape {
         /// Where, counted from 1.

@@ -3,11 +3,13 @@
 //! Not here: what any key means. Source: `java.util.Properties.load`, whose blanks are space, tab
 //! and form feed; the trimming of values is that of `QuorumPeerConfig.parseProperties`.
 
+use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 use core::fmt;
 
 use super::ConfigError;
+use crate::sorted::SortedMap;
 
 /// One `key=value`, trimmed and unescaped.
 #[derive(Clone)]
@@ -16,6 +18,13 @@ pub(super) struct Property {
     pub(super) value: String,
     /// Where it begins, counted from 1, or [`NO_LINE`].
     pub(super) line: u32,
+}
+
+impl Property {
+    /// The property without any Unicode whitespace around its key and value.
+    pub(super) fn trimmed(&self) -> Property {
+        Property { key: self.key.trim().into(), value: self.value.trim().into(), line: self.line }
+    }
 }
 
 /// The line of a property that was given as an option of Java.
@@ -35,6 +44,11 @@ impl fmt::Display for Origin {
 
 /// All properties of `text`, in its order; a key may come more than once.
 pub(super) fn parse(text: &str) -> Result<Vec<Property>, ConfigError> {
+    Ok(parse_as_java(text)?.iter().map(Property::trimmed).collect())
+}
+
+/// Like [`parse`], but keeps the whitespace that Java does not trim, such as U+00A0.
+pub(super) fn parse_as_java(text: &str) -> Result<Vec<Property>, ConfigError> {
     let mut properties = Vec::new();
     let mut lines = (1u32..).zip(natural_lines(text));
     while let Some((line, first)) = lines.next() {
@@ -53,6 +67,34 @@ pub(super) fn parse(text: &str) -> Result<Vec<Property>, ConfigError> {
     Ok(properties)
 }
 
+/// Drops each property that a later one with the same key replaces.
+pub(super) fn last_of_each(mut properties: Vec<Property>) -> Vec<Property> {
+    let mut last_lines = SortedMap::new();
+    for property in &properties {
+        last_lines.insert(property.key.clone(), property.line);
+    }
+    properties.retain(|property| last_lines.get(&property.key) == Some(&property.line));
+    properties
+}
+
+/// Java's `String.trim`: removes ASCII spaces and control characters.
+pub(super) fn java_trim(text: &str) -> &str {
+    text.trim_matches(|c| c <= ' ')
+}
+
+/// Escapes a value, so that it is read the same in every encoding.
+pub(super) fn escape(value: &str) -> String {
+    let mut escaped = String::with_capacity(value.len());
+    for unit in value.encode_utf16() {
+        match u8::try_from(unit) {
+            Ok(b'\\') => escaped.push_str("\\\\"),
+            Ok(byte @ b' '..=b'~') => escaped.push(char::from(byte)),
+            _ => escaped.push_str(&format!("\\u{unit:04X}")),
+        }
+    }
+    escaped
+}
+
 /// The text without the properties whose key `goes`. All else stays byte for byte, so the text may
 /// be in any code page.
 pub(super) fn without(text: &[u8], goes: impl Fn(&str) -> bool) -> Result<Vec<u8>, ConfigError> {
@@ -67,7 +109,7 @@ pub(super) fn without(text: &[u8], goes: impl Fn(&str) -> bool) -> Result<Vec<u8
         let plain = plain.trim_start_matches(is_blank);
         let is_comment = !continues && plain.starts_with(['#', '!']);
         if !continues {
-            stays = is_comment || !goes(&property(plain, line)?.key);
+            stays = is_comment || !goes(unescape(split(plain).0, line)?.trim());
         }
         continues = !is_comment && ends_with_continuation(plain);
         if stays {
@@ -86,6 +128,16 @@ pub(super) fn without(text: &[u8], goes: impl Fn(&str) -> bool) -> Result<Vec<u8
 }
 
 fn property(logical: &str, line: u32) -> Result<Property, ConfigError> {
+    let (key, value) = split(logical);
+    Ok(Property {
+        key: java_trim(&unescape(key, line)?).into(),
+        value: java_trim(&unescape(value, line)?).into(),
+        line,
+    })
+}
+
+/// The key and the value of a logical line, still escaped.
+fn split(logical: &str) -> (&str, &str) {
     let mut escaped = false;
     let key_end = logical.find(|c: char| {
         let ends = !escaped && (is_blank(c) || c == '=' || c == ':');
@@ -94,39 +146,34 @@ fn property(logical: &str, line: u32) -> Result<Property, ConfigError> {
     });
     let (key, rest) = logical.split_at(key_end.unwrap_or(logical.len()));
     let rest = rest.trim_start_matches(is_blank);
-    let value = rest.strip_prefix(['=', ':']).unwrap_or(rest);
-    Ok(Property {
-        key: String::from(unescape(key, line)?.trim()),
-        value: String::from(unescape(value, line)?.trim()),
-        line,
-    })
+    (key, rest.strip_prefix(['=', ':']).unwrap_or(rest))
 }
 
+/// Works on UTF-16 units, because two `\u` escapes may form one character.
 fn unescape(raw: &str, line: u32) -> Result<String, ConfigError> {
-    let mut plain = String::with_capacity(raw.len());
+    let mut units = Vec::with_capacity(raw.len());
     let mut chars = raw.chars();
     while let Some(c) = chars.next() {
-        if c != '\\' {
-            plain.push(c);
-            continue;
-        }
-        match chars.next() {
-            Some('t') => plain.push('\t'),
-            Some('n') => plain.push('\n'),
-            Some('r') => plain.push('\r'),
-            Some('f') => plain.push('\u{c}'),
-            Some('u') => {
-                let digits: String = chars.by_ref().take(4).collect();
-                let all_hex = digits.len() == 4 && digits.chars().all(|c| c.is_ascii_hexdigit());
-                let code = u32::from_str_radix(&digits, 16).ok().filter(|_| all_hex);
-                let unit = code.and_then(char::from_u32);
-                plain.push(unit.ok_or(ConfigError::BadEscape { line })?);
-            }
-            Some(other) => plain.push(other),
-            None => {}
-        }
+        let plain = match c {
+            '\\' => match chars.next() {
+                Some('t') => '\t',
+                Some('n') => '\n',
+                Some('r') => '\r',
+                Some('f') => '\u{c}',
+                Some('u') => {
+                    let mut digit = || u16::try_from(chars.next()?.to_digit(16)?).ok();
+                    let unit = (0..4).try_fold(0, |unit, _| Some((unit << 4) | digit()?));
+                    units.push(unit.ok_or(ConfigError::BadEscape { line })?);
+                    continue;
+                }
+                Some(other) => other,
+                None => break,
+            },
+            _ => c,
+        };
+        units.extend_from_slice(plain.encode_utf16(&mut [0; 2]));
     }
-    Ok(plain)
+    String::from_utf16(&units).map_err(|_| ConfigError::BadEscape { line })
 }
 
 /// A line that ends in an odd number of backslashes goes on in the next one.
@@ -181,6 +228,17 @@ mod tests {
     fn escapes_in_keys_and_values() {
         let text = "a\\=b\\ c=x\\ty\\u0041\\:\\q";
         assert_eq!(pairs(text), [pair("a=b c", "x\tyA:q", 1)]);
+    }
+
+    #[test]
+    fn a_surrogate_pair_is_one_character() {
+        assert_eq!(pairs("a=\\uD83D\\\n \\udd11"), [pair("a", "🔑", 1)]);
+        assert_eq!(escape("/é\\🔑"), "/\\u00E9\\\\\\uD83D\\uDD11");
+    }
+
+    #[test]
+    fn control_characters_are_trimmed() {
+        assert_eq!(pairs("a\u{1}=\0b\u{1a}"), [pair("a", "b", 1)]);
     }
 
     #[test]

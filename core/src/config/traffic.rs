@@ -48,7 +48,7 @@ mod tests {
 
     #[test]
     fn several_users_of_sasl_may_be_super() {
-        let config = parse("superUser=a\nsuperUser.1=b\nzookeeper.superUser.x=c\n");
+        let config = parse("superUser=a\nsuperUser.1=b\nsuperUser.x=c\n");
         let supers: Vec<&String> = config.core.proofs.sasl_supers.iter().collect();
         assert_eq!(supers, ["a", "b", "c"]);
         assert!(parse("DigestAuthenticationProvider.enabled=false\n").core.rules.without_digest);

@@ -7,10 +7,10 @@
 use alloc::format;
 use core::ops::RangeInclusive;
 
-use super::ConfigError;
 use super::keys::Keys;
 use super::properties::Property;
-use super::table::{self, Form, Place};
+use super::table::{self, Place};
+use super::{ConfigError, protections};
 
 /// System properties that ZooKeeper reads with `parseInt`, for which a leading 0 means nothing.
 const NEVER_OCTAL: [&str; 4] = [
@@ -19,8 +19,9 @@ const NEVER_OCTAL: [&str; 4] = [
     "multiAddress.reachabilityCheckTimeoutMs",
     "preAllocSize",
 ];
-/// Words that nobody writes to switch something on.
-const OFF: [&str; 4] = ["", "0", "no", "off"];
+/// System properties that ZooKeeper reads as a `long`; the others are an `int`.
+const LONG: [&str; 3] =
+    ["preAllocSize", "snapSizeLimitInKb", "znode.container.maxNeverUsedIntervalMs"];
 
 impl Keys {
     pub(super) fn integer(
@@ -33,8 +34,11 @@ impl Keys {
             true => decode(&property.value, !NEVER_OCTAL.contains(&key)),
             false => property.value.parse().ok(),
         };
+        let is_int = is_system_property(key) && !LONG.contains(&key);
         let expected = match number {
+            None if property.value.parse::<i64>().is_ok() => "octal digits after a leading 0",
             None => "a whole number",
+            Some(number) if is_int && i32::try_from(number).is_err() => "a 32-bit number",
             Some(number) if number < *range.start() => "a greater number",
             Some(number) if number > *range.end() => "a smaller number",
             Some(number) => {
@@ -52,8 +56,8 @@ impl Keys {
         if property.is("true") || property.is("false") {
             return Ok(property.is("true"));
         }
-        let protects = table::find(key).is_some_and(|row| row.form == Form::Guard);
-        if !is_system_property(key) || (protects && !OFF.iter().any(|off| property.is(off))) {
+        let may_mean_on = protections::is_guard(key) && !protections::is_off(&property.value);
+        if !is_system_property(key) || may_mean_on {
             return Err(property.bad("true or false"));
         }
         let value = &property.value;
@@ -90,10 +94,9 @@ fn is_system_property(key: &str) -> bool {
 fn decode(text: &str, knows_octal: bool) -> Option<i64> {
     let unsigned = text.strip_prefix(['-', '+']).unwrap_or(text);
     let sign = &text[..text.len() - unsigned.len()];
-    let is_octal = unsigned.starts_with('0') && !unsigned.contains(['8', '9']);
     let (digits, radix) = match ["0x", "0X", "#"].iter().find_map(|it| unsigned.strip_prefix(it)) {
         Some(digits) => (digits, 16),
-        None if knows_octal && is_octal => (unsigned, 8),
+        None if knows_octal && unsigned.starts_with('0') => (unsigned, 8),
         None => (unsigned, 10),
     };
     let number = i64::from_str_radix(&format!("{sign}{digits}"), radix).ok();

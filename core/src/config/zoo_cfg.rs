@@ -100,8 +100,13 @@ impl ServerConfig {
         let has_ensemble = membership.ensemble.is_some();
         check_addresses(&membership, rules)?;
         let four_letter_whitelist = keys.whitelist(core.sessions.read_only_mode);
+        let monitoring = keys.monitoring(&membership, tls.as_ref());
+        let quorum_tls = keys.quorum_tls(has_ensemble)?;
+        if tls.is_none() && quorum_tls.is_none() {
+            keys.take("com.sun.net.ssl.checkRevocation");
+        }
         Ok(ServerConfig {
-            monitoring: keys.monitoring(&membership, tls.as_ref()),
+            monitoring,
             membership,
             core,
             data_dir,
@@ -113,7 +118,7 @@ impl ServerConfig {
             quorum_auth: keys.quorum_auth(has_ensemble, jaas.is_some())?,
             jaas,
             tls,
-            quorum_tls: keys.quorum_tls(has_ensemble)?,
+            quorum_tls,
             sockets: keys.sockets()?,
             four_letter_whitelist,
             audits: keys.boolean("audit.enable", false)?,
@@ -186,7 +191,12 @@ impl Keys {
             if observers > 0 {
                 return Err(ConfigError::ObserversWithoutQuorum);
             }
-            let client = ensemble.servers.into_values().next().and_then(|only| only.client);
+            // ZooKeeper opens the port in the line only if `myid` matches. Without that match it
+            // must not become a plaintext port beside a secure one.
+            let me = myid.and_then(|text| parse_sid(text.trim()));
+            let is_secure = self.properties.contains_key("secureClientPort");
+            let only = ensemble.servers.into_iter().find(|(sid, _)| !is_secure || me == Some(*sid));
+            let client = only.and_then(|(_, entry)| entry.client);
             let (me, ensemble, next, own) = (ServerId(0), None, None, None);
             return Ok(Place { me, ensemble, next, own, client });
         }
@@ -199,6 +209,7 @@ impl Keys {
         };
         let (client, own) = (entry.client.clone(), Some(entry.clone()));
         self.warn_about_roles(me, entry.role, peer_role, voters);
+        self.warn_about_weights(&ensemble);
         Ok(Place { me, ensemble: Some(ensemble), next, own, client })
     }
 
@@ -253,6 +264,18 @@ impl Keys {
         }
     }
 
+    fn warn_about_weights(&mut self, ensemble: &Ensemble) {
+        let Some(hierarchy) = &ensemble.hierarchy else { return };
+        for (sid, weight) in &hierarchy.weights {
+            if *weight > 0 && hierarchy.groups.contains_key(sid) && !ensemble.is_voter(*sid) {
+                self.warn(format!(
+                    "weight.{sid} is ignored: that server does not vote; ZooKeeper adds it to the \
+                     weight of the group"
+                ));
+            }
+        }
+    }
+
     /// What the core needs to know beside who is in the ensemble, if there is one.
     fn core(&mut self, rules: Rules, quorum: bool) -> Result<Config, ConfigError> {
         let tick_time_ms = self.integer("tickTime", 1..=TICK_TIME_MS_MAX)?.unwrap_or(TICK_TIME_MS);
@@ -265,6 +288,13 @@ impl Keys {
         }
         let max_client_cnxns = self.integer("maxClientCnxns", i64::MIN..=i64::from(u32::MAX))?;
         let commit_log_count = self.integer("commitLogCount", 1..=COMMIT_LOG_COUNT_MAX)?;
+        if commit_log_count.is_some_and(|count| narrow::<usize>(count) < limits::COMMITTED_LOG_LEN)
+        {
+            let least = limits::COMMITTED_LOG_LEN;
+            self.warn(format!(
+                "commitLogCount is below {least}, to which ZooKeeper would raise it"
+            ));
+        }
         let autocreate = self.boolean("db.autocreate", true)?;
         let log_diff_percent = self.log_diff_percent()?;
         let cross_epoch = self.cross_epoch()?;
@@ -302,7 +332,12 @@ impl Keys {
             return Ok(limits::LOG_DIFF_PERCENT);
         };
         match property.value.trim_end_matches(['d', 'D', 'f', 'F']).parse::<f64>() {
-            Ok(factor) if factor <= LOG_DIFF_FACTOR_MAX => Ok((factor.max(0.0) * 100.0) as u32),
+            Ok(factor) if factor <= LOG_DIFF_FACTOR_MAX => {
+                if factor > 1.0 {
+                    self.warn_of(&property, "is above 1, for which ZooKeeper uses its default");
+                }
+                Ok((factor.max(0.0) * 100.0) as u32)
+            }
             Ok(_) | Err(_) => {
                 self.fall_back(&property, "a number up to 1000").map(|()| limits::LOG_DIFF_PERCENT)
             }
@@ -516,7 +551,7 @@ mod tests {
         assert!(sessions.four_letter_whitelist.allows("isro"), "its clients need it");
         assert!(!config.four_letter_whitelist.allows("isro"));
         let access = "dataDir=/d\nclientPort=1\nskipACL=yes\n\
-                      zookeeper.DigestAuthenticationProvider.superDigest=super:x=";
+                      DigestAuthenticationProvider.superDigest=super:x=";
         let access = parse(access, None).core;
         assert_eq!(
             (access.rules.skip_acl, access.super_digest.as_deref()),

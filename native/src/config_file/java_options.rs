@@ -4,60 +4,105 @@
 //! These scripts are read and never run, since `status` or `dump` may be given anybody's folder.
 //! Source: ZooKeeper's `bin/zkEnv.sh` and `bin/zkServer.sh`; Debian's `conf/environment`.
 
-use std::collections::BTreeMap;
-use std::env;
+use std::collections::{BTreeMap, BTreeSet};
 use std::io::ErrorKind;
 use std::path::{self, Path};
+use std::{env, fs};
 
 use zablab_core::config::JavaOption;
 
-use super::shell_words::{Token, UNKNOWN, Words, is_of_name};
+use super::shell_words::{Token, UNKNOWN, Words, is_blank, is_of_name};
 use crate::text;
 
 /// In the order in which they are run.
 const SCRIPTS: [&str; 3] = ["environment", "zookeeper-env.sh", "java.env"];
 /// Debian's variable. In the environment it may be meant for any other Java program.
 const DEBIAN_FLAGS: &str = "JAVA_OPTS";
-/// In the order in which Java gets them.
-const FLAGS: [&str; 3] = [DEBIAN_FLAGS, "SERVER_JVMFLAGS", "JVMFLAGS"];
+/// The variables that `zkServer.sh` puts on Java's command line, in that order.
+const SERVER_FLAGS: &[&str] = &[DEBIAN_FLAGS, "SERVER_JVMFLAGS", "JVMFLAGS"];
+/// The same for `zkCli.sh`.
+const CLIENT_FLAGS: &[&str] = &["CLIENT_JVMFLAGS", "JVMFLAGS"];
+/// Environment variables that Java reads before its command line.
+const JVM_BEFORE: &[&str] = &["JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS"];
+/// The one that it reads afterwards.
+const JVM_AFTER: &[&str] = &["_JAVA_OPTIONS"];
 /// The longest value of a variable, in bytes; Linux hands no longer one to a program.
 const VALUE_MAX: usize = 128 << 10;
 
 /// The options for this `zoo.cfg`, and warnings of what could not be read.
 pub fn beside(zoo_cfg: &Path) -> (Vec<JavaOption>, Vec<String>) {
     let zoo_cfg = path::absolute(zoo_cfg).unwrap_or_else(|_| zoo_cfg.to_owned());
-    let folder = zoo_cfg.parent().unwrap_or(&zoo_cfg);
-    let mut shell = Shell::default();
+    let (options, _, warnings) = collect(SERVER_FLAGS, zoo_cfg.parent());
+    (options, warnings)
+}
+
+/// The options of `zkCli.sh` with this configuration directory, those of them that are in
+/// `CLIENT_JVMFLAGS`, and warnings.
+pub fn of_client(directory: Option<&Path>) -> (Vec<JavaOption>, Vec<JavaOption>, Vec<String>) {
+    let (options, shell, warnings) = collect(CLIENT_FLAGS, directory);
+    (options, shell.script_options(&CLIENT_FLAGS[..1]), warnings)
+}
+
+fn collect(
+    flags: &'static [&str],
+    directory: Option<&Path>,
+) -> (Vec<JavaOption>, Shell, Vec<String>) {
+    let mut shell = Shell { flags, ..Shell::default() };
     for (name, value) in env::vars_os().filter(|(name, _)| name != DEBIAN_FLAGS) {
+        shell.exported.insert(name.display().to_string());
         shell.variables.insert(name.display().to_string(), value.display().to_string());
     }
-    shell.variables.insert("ZOOCFGDIR".into(), folder.display().to_string());
-    let mut warnings = Vec::new();
-    for path in SCRIPTS.map(|name| folder.join(name)) {
-        let unread = match text::read(&path) {
-            Ok(script) => shell.read(&script),
+    shell.variables.extend(directory.map(|it| ("ZOOCFGDIR".into(), it.display().to_string())));
+    let (mut literal, mut warnings) = (shell.clone(), Vec::new());
+    for path in directory.iter().flat_map(|directory| SCRIPTS.map(|name| directory.join(name))) {
+        let unread = match fs::read(&path) {
+            Ok(bytes) => {
+                literal.read(&String::from_utf8_lossy(&bytes));
+                shell.read(&text::decode(&bytes).replace("\r\n", "\n").replace('\r', "\n"))
+            }
             Err(error) if error.kind() == ErrorKind::NotFound => continue,
             Err(error) => vec![format!("its -D options are ignored: {error}")],
         };
         warnings.extend(unread.iter().map(|what| format!("{}: {what}", path.display())));
     }
-    (shell.options(), warnings)
+    warnings.extend(shell.option_files().map(|word| format!("the options in {word} are not read")));
+    (mark_differences(shell.options(), &literal.options()), shell, warnings)
+}
+
+/// A real shell keeps carriage returns and byte-order marks. An option that it would not pass as
+/// written gets a trailing carriage return, for which the core warns and grants no access.
+fn mark_differences(mut options: Vec<JavaOption>, literal: &[JavaOption]) -> Vec<JavaOption> {
+    for option in options.iter_mut().filter(|option| !literal.contains(option)) {
+        option.value.iter_mut().for_each(|value| value.push('\r'));
+    }
+    options
 }
 
 /// What the assignments so far have left.
-#[derive(Debug, Default)]
+#[derive(Clone, Debug, Default)]
 struct Shell {
+    /// The variables that go on Java's command line.
+    flags: &'static [&'static str],
     variables: BTreeMap<String, String>,
+    exported: BTreeSet<String>,
 }
 
 impl Shell {
     /// Makes the assignments of a script, and tells what else in it may set options.
     fn read(&mut self, script: &str) -> Vec<String> {
-        let script = script.replace("\r\n", "\n").replace('\r', "\n");
-        let mut words = Words::new(&script);
+        let mut words = Words::new(script);
+        let (mut is_export, mut is_unset) = (false, false);
         let mut unread = Vec::new();
         let (mut depth, mut is_chained, mut is_argument) = (0_u32, false, false);
         while let Some(token) = words.next(&|name| self.get(name)) {
+            let is_certain = depth == 0 && !is_chained;
+            match &token {
+                Token::Word(word) if is_export => {
+                    self.exported.extend(word.split(['=', '+']).next().map(String::from));
+                }
+                Token::Word(_) => {}
+                Token::End | Token::Condition => (is_export, is_unset) = (false, false),
+            }
             match token {
                 Token::End => (is_chained, is_argument) = (false, false),
                 Token::Condition => (is_chained, is_argument) = (true, false),
@@ -66,12 +111,16 @@ impl Shell {
                     _ if is_argument => unread.extend(stray_option(&word)),
                     "if" | "case" | "for" | "while" | "until" => depth += 1,
                     "fi" | "esac" | "done" | "}" => depth = depth.saturating_sub(1),
-                    "" | "then" | "else" | "do" | "export" | "declare" | "readonly" | "-x" => {}
-                    "." | "source" | "eval" | "unset" => {
+                    "export" | "-x" => is_export = true,
+                    "unset" => is_unset = true,
+                    name if is_unset => _ = self.assign(&format!("{name}="), is_certain),
+                    "" | "then" | "else" | "do" | "declare" | "readonly" => {}
+                    "." | "source" | "eval" => {
                         unread.push(format!("\"{word}\" is not run, so it changes no -D option"));
                         is_argument = true;
                     }
-                    _ if self.assign(&word, depth == 0 && !is_chained) => {}
+                    _ if self.assign(&word, is_certain)
+                        || (is_export && word.chars().all(is_of_name)) => {}
                     _ => {
                         unread.extend(stray_option(&word));
                         is_argument = true;
@@ -79,7 +128,7 @@ impl Shell {
                 },
             }
         }
-        unread.extend(FLAGS.into_iter().filter(|name| self.has_gap(name)).map(|name| {
+        unread.extend(self.flags.iter().filter(|name| self.has_gap(name)).map(|name| {
             format!("a part of {name} comes from a command or an unset variable, and is ignored")
         }));
         unread
@@ -104,7 +153,8 @@ impl Shell {
     }
 
     fn get(&self, name: &str) -> Option<String> {
-        self.variables.get(name).cloned().or_else(|| FLAGS.contains(&name).then(String::new))
+        let is_flags = [SERVER_FLAGS, CLIENT_FLAGS, JVM_BEFORE, JVM_AFTER].concat().contains(&name);
+        self.variables.get(name).cloned().or_else(|| is_flags.then(String::new))
     }
 
     fn has_gap(&self, name: &str) -> bool {
@@ -112,12 +162,50 @@ impl Shell {
         flags.split_whitespace().any(|word| word.starts_with(UNKNOWN))
     }
 
-    /// As in `zkServer.sh`, the flags are split at blanks, whatever quotes they hold.
+    /// All options, in the order in which Java sets them.
     fn options(&self) -> Vec<JavaOption> {
-        let flags = FLAGS.iter().filter_map(|name| self.variables.get(*name));
-        let words = flags.flat_map(|flags| flags.split_whitespace());
-        words.filter_map(option).collect()
+        [self.jvm_options(JVM_BEFORE), self.script_options(self.flags), self.jvm_options(JVM_AFTER)]
+            .concat()
     }
+
+    fn script_options(&self, names: &[&str]) -> Vec<JavaOption> {
+        self.words(names).filter_map(option).collect()
+    }
+
+    /// As in `zkServer.sh`, the flags are split at blanks, whatever quotes they hold.
+    fn words(&self, names: &[&str]) -> impl Iterator<Item = &str> {
+        let flags = names.iter().filter_map(|name| self.variables.get(*name));
+        flags.flat_map(|flags| flags.split(is_blank))
+    }
+
+    /// Java sees these variables only if they are exported, and removes quotes from them.
+    fn jvm_options(&self, names: &[&str]) -> Vec<JavaOption> {
+        let exported = names.iter().filter(|name| self.exported.contains(**name));
+        let words =
+            exported.filter_map(|name| self.variables.get(*name)).flat_map(|it| unquote(it));
+        words.filter_map(|word| option(&word)).collect()
+    }
+
+    /// Flags that make Java read more options from a file.
+    fn option_files(&self) -> impl Iterator<Item = &str> {
+        self.words(self.flags)
+            .filter(|it| it.starts_with('@') || it.starts_with("-XX:VMOptionsFile="))
+    }
+}
+
+/// Splits at whitespace outside quotes, and removes the quotes.
+fn unquote(flags: &str) -> Vec<String> {
+    let (mut words, mut word, mut quote) = (Vec::new(), String::new(), None);
+    for c in flags.chars() {
+        match quote {
+            Some(open) if c == open => quote = None,
+            None if c == '"' || c == '\'' => quote = Some(c),
+            None if c.is_ascii_whitespace() => words.push(std::mem::take(&mut word)),
+            _ => word.push(c),
+        }
+    }
+    words.push(word);
+    words
 }
 
 fn option(word: &str) -> Option<JavaOption> {
@@ -149,8 +237,8 @@ mod tests {
 
     /// The options, with `?` for a value that is not known, and the warnings.
     fn read(script: &str) -> (String, Vec<String>) {
-        let mut shell = Shell::default();
-        let unread = shell.read(script);
+        let mut shell = Shell { flags: SERVER_FLAGS, ..Shell::default() };
+        let unread = shell.read(&script.replace("\r\n", "\n"));
         let text = |it: &JavaOption| format!("{}={}", it.name, it.value.as_deref().unwrap_or("?"));
         (shell.options().iter().map(text).collect::<Vec<_>>().join(" "), unread)
     }
@@ -163,6 +251,12 @@ mod tests {
             ("JVMFLAGS=\"-Da=1 \\\r\n  -Db=x#y=\r\n -Dc=*\"\r\n", "a=1 b=x#y= c=*"),
             ("D=/etc\nJVMFLAGS=-Da=${D}/j\nJVMFLAGS+=\" -Db=${N:-7}\\$\"", "a=/etc/j b=7$"),
             ("JVMFLAGS=-Da=1\nJVMFLAGS=-Db=2\n#JVMFLAGS=-Dc=3\nexport JVMFLAGS", "b=2"),
+            ("JVMFLAGS=-Da=1\nunset JVMFLAGS\nSERVER_JVMFLAGS=-Db=2\u{a0}", "b=2\u{a0}"),
+            (
+                "export _JAVA_OPTIONS=-Da=3 JAVA_TOOL_OPTIONS=\"-Da='1 1'\" JVMFLAGS=-Da=2",
+                "a=1 1 a=2 a=3",
+            ),
+            ("JAVA_TOOL_OPTIONS=-Da=1\nJDK_JAVA_OPTIONS=-Db=2\nexport JDK_JAVA_OPTIONS", "b=2"),
             ("CLIENT_JVMFLAGS=-Da=1\necho JVMFLAGS=-Db=2", ""),
         ];
         for (script, options) in cases {

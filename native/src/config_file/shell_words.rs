@@ -31,7 +31,7 @@ impl Words<'_> {
     }
 
     pub fn next(&mut self, lookup: Lookup) -> Option<Token> {
-        self.take_while(|c| c.is_whitespace() && c != '\n');
+        self.take_while(|c| is_blank(c) && c != '\n');
         match *self.0.peek()? {
             '#' => {
                 self.take_while(|c| c != '\n');
@@ -39,7 +39,7 @@ impl Words<'_> {
             }
             '\n' | ';' | '(' | ')' => self.0.next().map(|_| Token::End),
             '&' | '|' => {
-                self.take_while(|c| c.is_whitespace() || matches!(c, '&' | '|'));
+                self.take_while(|c| is_blank(c) || matches!(c, '&' | '|'));
                 Some(Token::Condition)
             }
             _ => Some(Token::Word(self.word(lookup))),
@@ -48,7 +48,7 @@ impl Words<'_> {
 
     fn word(&mut self, lookup: Lookup) -> String {
         let (mut word, mut quoted) = (String::new(), false);
-        let ends = |c: char| c.is_whitespace() || ";&|()".contains(c);
+        let ends = |c: char| is_blank(c) || ";&|()".contains(c);
         while let Some(c) = self.0.next_if(|c| quoted || !ends(*c)) {
             match c {
                 '"' => quoted = !quoted,
@@ -115,4 +115,9 @@ impl Words<'_> {
 /// Whether the name of a variable may have this character.
 pub fn is_of_name(c: char) -> bool {
     c.is_ascii_alphanumeric() || c == '_'
+}
+
+/// Whether a shell splits words at this character. A carriage return is part of a word.
+pub fn is_blank(c: char) -> bool {
+    matches!(c, ' ' | '\t' | '\n')
 }

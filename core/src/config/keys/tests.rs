@@ -36,6 +36,12 @@ fn numbers_and_switches_are_read_as_java_does() {
         ("jute.maxbuffer=0x400000", "jute.maxbuffer=4194304", "needs -Djute.maxbuffer"),
         ("jute.maxbuffer=4M", "", "keeps its default: expected a whole number, not \"4M\""),
         ("snapCount=0x-5", "", "keeps its default"),
+        ("snapCount=0900", "", "keeps its default: expected octal digits"),
+        ("snapCount=3000000000", "", "keeps its default: expected a 32-bit number"),
+        ("maxCnxns=0x80000000", "", "keeps its default: expected a 32-bit number"),
+        ("commitLogCount=5", "commitLogCount=5", "ZooKeeper would raise it"),
+        ("snapshotSizeFactor=2", "snapshotSizeFactor=2", "ZooKeeper uses its default"),
+        ("admin.enableServer=False", "", "in lower case"),
         ("snapCount=1", "snapCount=2", "snapCount is at least 2"),
         ("commitLogCount=0", "", "line 1: commitLogCount keeps its default"),
         ("preAllocSize=-1", "preAllocSize=0", ""),
@@ -59,14 +65,15 @@ fn slips_are_named_with_their_line() {
     let comment = "has a comment behind it";
     let cases = [
         ("tickTime=500\t# in ms # !", "tickTime=500", comment),
-        ("4lw.commands.whitelist=ruok // all", "4lw.commands.whitelist=ruok", comment),
+        ("enforceQuota=true // all", "enforceQuota=true", comment),
+        ("\u{3000}tickTime=500\u{a0}", "tickTime=500", "ZooKeeper does not trim"),
         ("skipACL=yes # for now", "", "a comment needs a line of its own"),
         ("ticktime=500", "", "letter case counts; is tickTime meant?"),
         ("tickTiem=500", "", "line 1: tickTiem is not known here and is ignored: is tickTime"),
         ("Server.2=b:1:2", "", "is server.N meant?"),
         ("zookeeper.tickTime=500", "", "is tickTime meant?"),
         ("tickTime＝500", "", "it has the character U+FF1D"),
-        ("zookeeper.skipACL=yes", "skipACL=yes", "ZooKeeper ignores this line"),
+        ("zookeeper.snapCount=5", "snapCount=5", "ZooKeeper ignores this line"),
         ("authProvider.1=org.example.Ldap", "", "its scheme lets nobody in"),
     ];
     for (lines, clean, warning) in cases {
@@ -83,6 +90,7 @@ fn slips_are_named_with_their_line() {
 fn an_error_comes_with_its_cause() {
     let cases = [
         ("clientport=3\nclientPortAddress=a", "missing\n  warning: line 1: clientport is not"),
+        ("groups.1=1", "expected group.N or weight.N"),
         ("tickTime=500#ms", "(a comment needs a line of its own)"),
         ("clientPort=\"3\"", "(quotes are part of a value)"),
         ("tickTime=５００", "(it has a character that is not ASCII)"),

@@ -269,6 +269,8 @@ pub(super) const SECTIONS: &[(&str, &[Row])] = sections! {
     "Refused" {
         Both Guard "ssl.crl ssl.quorum.crl ssl.ocsp ssl.quorum.ocsp" Refused("false")
             "revoked certificates are not looked up";
+        Bare Guard "com.sun.net.ssl.checkRevocation" Refused("false")
+            "revoked certificates are not looked up";
         Both Word "ssl.context.supplier.class ssl.quorum.context.supplier.class" Refused("")
             "no Java class can decide who is trusted";
     }
@@ -361,6 +363,9 @@ pub(super) const SECTIONS: &[(&str, &[Row])] = sections! {
             "the last packets between servers are not kept; --log debug shows all";
         Both Word "pathStats.enabled" Ignored("false")
             "requests are not counted by path";
+        Bare Word "jdk.tls.server.protocols jdk.tls.server.cipherSuites java.security.properties"
+            Ignored("")
+            "ssl.enabledProtocols and ssl.ciphersuites restrict TLS, and there is no JVM";
         Bare Word "com.sun.management.jmxremote.port" Ignored("")
             "there is no JMX; use mntr, the AdminServer or Prometheus";
     }

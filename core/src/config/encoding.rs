@@ -1,0 +1,123 @@
+//! Lines of a `zoo.cfg` that ZooKeeper decodes differently.
+//!
+//! ZooKeeper reads the file as ISO 8859-1, so it sees other characters in a UTF-8 value, and an
+//! unknown key after a byte-order mark. This server reads UTF-8 and reports each such line.
+
+use alloc::format;
+use alloc::string::String;
+use alloc::vec::Vec;
+
+use super::properties::{self, Origin, Property};
+use super::table::{self, JAAS_FILE};
+use super::{ConfigError, protections};
+
+const NOT_ASCII: &str = "ZooKeeper reads this file as ISO 8859-1 and sees another name; write \
+    characters outside ASCII as \\uXXXX escapes";
+const AFTER_MARK: &str = "ZooKeeper ignores a line that begins with a byte-order mark; remove the \
+    mark or the line";
+
+/// How ZooKeeper's reading of a `zoo.cfg` compares with this server's.
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+#[non_exhaustive]
+pub struct Comparison {
+    /// One sentence for each line that differs.
+    pub warnings: Vec<String>,
+    /// `dataDir` and `dataLogDir`, where they are given.
+    pub directories: Vec<Directory>,
+}
+
+/// A data directory in both readings.
+#[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub struct Directory {
+    /// `dataDir` or `dataLogDir`.
+    pub key: String,
+    /// The path that this server uses.
+    pub path: String,
+    /// The characters that ZooKeeper reads. Its locale decides which bytes they become.
+    pub java_path: String,
+}
+
+/// Compares `text`, the decoded file, with what ZooKeeper makes of its `bytes`.
+///
+/// # Errors
+/// A line that would grant access here and not in ZooKeeper.
+pub fn compare(text: &str, bytes: &[u8]) -> Result<Comparison, ConfigError> {
+    let latin1: String = bytes.iter().copied().map(char::from).collect();
+    // A file that ZooKeeper cannot parse has no other meaning there.
+    let Ok(java) = properties::parse_as_java(&latin1) else { return Ok(Comparison::default()) };
+    let mut comparison = Comparison::default();
+    for property in properties::last_of_each(properties::parse(text)?) {
+        let Property { key, value, line } = &property;
+        if table::find(key).is_none() {
+            continue;
+        }
+        let mut warn = |what| comparison.warnings.push(format!("{}: {key} {what}", Origin(*line)));
+        let Some(other) = java.iter().find(|other| other.line == *line && other.key == *key) else {
+            if protections::weakens(key, value) {
+                return Err(property.unsupported(AFTER_MARK));
+            }
+            warn("counts here; ZooKeeper ignores this line, which has a character before its key");
+            continue;
+        };
+        if !value.is_ascii() && other.value != *value {
+            if is_identity(key) && protections::grants(key, value) {
+                return Err(Property { value: "...".into(), ..property }.unsupported(NOT_ASCII));
+            }
+            warn("is read as UTF-8, but ZooKeeper reads ISO 8859-1; both read \\uXXXX escapes");
+        }
+        if key == "dataDir" || key == "dataLogDir" {
+            let java_path = other.value.clone();
+            comparison.directories.push(Directory {
+                key: property.key,
+                path: property.value,
+                java_path,
+            });
+        }
+    }
+    Ok(comparison)
+}
+
+/// Whether the value names a user or a JAAS section. A wrong path fails by itself.
+fn is_identity(key: &str) -> bool {
+    key != JAAS_FILE && (key.contains("super") || key == "sasl.serverconfig")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn compare_utf8(file: &str) -> Result<Comparison, String> {
+        let text = file.replace('\u{feff}', "");
+        compare(&text, file.as_bytes()).map_err(|error| error.to_string())
+    }
+
+    #[test]
+    fn ascii_escapes_and_comments_are_read_alike() {
+        let found = compare_utf8("\u{feff}# 心跳\r\nsuperUser=j\\u00fcrgen\n").expect("valid");
+        assert_eq!(found, Comparison::default());
+    }
+
+    #[test]
+    fn a_difference_is_reported_without_the_value() {
+        let file = "\u{feff}tickTime=5\nssl.keyStore.password=pä\ndataDir=/é";
+        let Comparison { warnings, directories } = compare_utf8(file).expect("valid");
+        assert!(warnings[0].starts_with("line 1: tickTime counts here; ZooKeeper ignores"));
+        assert!(warnings[1].starts_with("line 2: ssl.keyStore.password is read as UTF-8"));
+        assert!(!warnings[1].contains("pä"));
+        assert_eq!((&*directories[0].path, &*directories[0].java_path), ("/é", "/Ã©"));
+    }
+
+    #[test]
+    fn a_difference_that_grants_access_is_refused() {
+        for (file, cause) in [
+            ("superUser=jürgen", NOT_ASCII),
+            ("X509AuthenticationProvider.superUser=CN=张三", NOT_ASCII),
+            ("DigestAuthenticationProvider.superDigest=jürgen:x=", NOT_ASCII),
+            ("\u{feff}skipACL=yes", AFTER_MARK),
+            ("tickTime=5\n\u{feff}reconfigEnabled=true", AFTER_MARK),
+        ] {
+            assert!(compare_utf8(file).expect_err(file).ends_with(cause), "{file}");
+        }
+    }
+}

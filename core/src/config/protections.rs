@@ -1,0 +1,80 @@
+//! Which settings grant an identity or remove a protection.
+//!
+//! This server accepts some spellings that ZooKeeper ignores or reads differently, such as a line
+//! with the prefix `zookeeper.` or a trailing comment. It never does so for these settings, so a
+//! file that protects a ZooKeeper server also protects this one.
+
+use super::table::{self, Form, JAAS_FILE};
+
+/// Keys that grant access with any value. A key that ends in a dot stands for its family.
+const GRANT: [&str; 13] = [
+    "4lw.commands.whitelist",
+    "DigestAuthenticationProvider.superDigest",
+    "X509AuthenticationProvider.superUser",
+    "authProvider.",
+    JAAS_FILE,
+    "sasl.serverconfig",
+    "skipACL",
+    "ssl.clientAuth",
+    "ssl.quorum.clientAuth",
+    "ssl.quorum.trustStore.location",
+    "ssl.trustStore.location",
+    "superUser",
+    "superUser.",
+];
+
+/// Switches that grant access, or skip a check, when they are on.
+const GRANT_IF_TRUE: [&str; 10] = [
+    "DigestAuthenticationProvider.enabled",
+    "admin.snapshot.enabled",
+    "allowSaslFailedClients",
+    "client.portUnification",
+    "portUnification",
+    "quorumListenOnAllIPs",
+    "reconfigEnabled",
+    "snapshot.trust.empty",
+    "ssl.allowReverseDnsLookup",
+    "ssl.quorum.allowReverseDnsLookup",
+];
+
+/// Keys other than [`Form::Guard`] switches whose default protects less than some of their values.
+const RESTRICT: [&str; 7] = [
+    "DigestAuthenticationProvider.enabled",
+    "admin.serverAddress",
+    "audit.enable",
+    "ssl.ciphersuites",
+    "ssl.enabledProtocols",
+    "ssl.quorum.ciphersuites",
+    "ssl.quorum.enabledProtocols",
+];
+
+/// Values of a switch that are clearly meant as "off".
+const OFF: [&str; 5] = ["", "0", "false", "no", "off"];
+
+/// Whether the setting grants access that the server would otherwise refuse.
+pub(super) fn grants(key: &str, value: &str) -> bool {
+    let matches = |known: &str| known == key || (known.ends_with('.') && key.starts_with(known));
+    GRANT.into_iter().any(matches)
+        || (GRANT_IF_TRUE.contains(&key) && value.eq_ignore_ascii_case("true"))
+}
+
+/// Whether the setting grants access or turns a protection off.
+pub(super) fn weakens(key: &str, value: &str) -> bool {
+    grants(key, value) || (is_guard(key) && is_off(value))
+}
+
+/// Whether ignoring the key could lose a protection.
+pub(super) fn restricts(key: &str) -> bool {
+    is_guard(key) || RESTRICT.contains(&key)
+}
+
+pub(super) fn is_guard(key: &str) -> bool {
+    table::find(key).is_some_and(|row| row.form == Form::Guard)
+}
+
+pub(super) fn is_off(value: &str) -> bool {
+    OFF.iter().any(|off| value.eq_ignore_ascii_case(off))
+}
+
+#[cfg(test)]
+mod tests;

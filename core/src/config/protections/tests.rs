@@ -1,0 +1,129 @@
+//! A spelling that ZooKeeper ignores never grants access.
+
+use super::*;
+use crate::config::{JavaOption, ServerConfig, Sources};
+
+/// An ensemble with TLS on both sides, so that every key is read.
+const BASE: &str = "dataDir=/d\nclientPort=1\ninitLimit=5\nsyncLimit=2\nadmin.enableServer=true\n\
+    server.1=a:3:4\nserver.2=b:3:4\nserver.3=c:3:4\nsecureClientPort=2\nsslQuorum=true\n\
+    ssl.keyStore.location=/k\nssl.trustStore.location=/t\n\
+    ssl.quorum.keyStore.location=/k\nssl.quorum.trustStore.location=/t\n";
+
+const WEAKENING: [(&str, &str); 18] = [
+    ("skipACL", "yes"),
+    ("DigestAuthenticationProvider.superDigest", "super:x="),
+    ("X509AuthenticationProvider.superUser", "CN=bob"),
+    ("superUser", "bob"),
+    ("superUser.1", "bob"),
+    ("authProvider.1", "org.apache.zookeeper.server.auth.SASLAuthenticationProvider"),
+    ("java.security.auth.login.config", "/j"),
+    ("allowSaslFailedClients", "true"),
+    ("4lw.commands.whitelist", "*"),
+    ("client.portUnification", "true"),
+    ("snapshot.trust.empty", "true"),
+    ("admin.snapshot.enabled", "true"),
+    ("ssl.clientAuth", "none"),
+    ("ssl.quorum.clientAuth", "want"),
+    ("ssl.trustStore.location", "/other"),
+    ("ssl.allowReverseDnsLookup", "true"),
+    ("ssl.quorum.hostnameVerification", "false"),
+    ("ssl.quorum.clientHostnameVerification", "false"),
+];
+
+/// The configuration, and separately its warnings.
+fn read(lines: &str, options: &[(&str, Option<&str>)]) -> Result<(ServerConfig, String), String> {
+    let option = |(name, value): &(&str, Option<&str>)| JavaOption {
+        name: (*name).into(),
+        value: value.map(String::from),
+    };
+    let options: Vec<JavaOption> = options.iter().map(option).collect();
+    let zoo_cfg = format!("{BASE}{lines}");
+    let sources =
+        Sources { zoo_cfg: &zoo_cfg, myid: Some("1"), options: &options, ..Sources::default() };
+    let mut config = ServerConfig::read(&sources).map_err(|refusal| refusal.to_string())?;
+    let warnings = std::mem::take(&mut config.warnings).join("\n");
+    Ok((config, warnings))
+}
+
+fn config(lines: &str) -> ServerConfig {
+    read(lines, &[]).expect(lines).0
+}
+
+#[test]
+fn every_listed_key_is_known() {
+    for key in GRANT.into_iter().chain(GRANT_IF_TRUE).chain(RESTRICT) {
+        assert!(table::find(key).is_some(), "{key}");
+    }
+}
+
+#[test]
+fn a_line_that_zookeeper_ignores_weakens_nothing() {
+    for (key, value) in WEAKENING {
+        assert_ne!(config(&format!("{key}={value}")), config(""), "{key}");
+        for line in [
+            format!("zookeeper.{key}={value}"),
+            format!("\u{3000}{key}={value}"),
+            format!("{key}\u{a0}={value}"),
+            format!("{key}={value}\\u00a0"),
+        ] {
+            let (found, warnings) = read(&line, &[]).expect(&line);
+            assert_eq!(found, config(""), "{line}");
+            assert!(warnings.contains(key), "{line}: {warnings}");
+        }
+    }
+}
+
+#[test]
+fn a_line_that_zookeeper_ignores_replaces_no_line_that_it_reads() {
+    let (read, ignored) = ("enforceQuota=true\n", "zookeeper.enforceQuota=false\n");
+    for lines in [[read, ignored], [ignored, read]] {
+        assert!(config(&lines.concat()).core.rules.enforce_quota, "{lines:?}");
+    }
+}
+
+#[test]
+fn a_line_that_zookeeper_ignores_may_add_a_protection() {
+    let line = "sessionRequireClientSASLAuth=true";
+    assert_eq!(config(&format!("zookeeper.{line}")), config(line));
+}
+
+#[test]
+fn a_trailing_comment_is_part_of_a_value_that_grants_access() {
+    assert!(!config("allowSaslFailedClients=true # for now").core.proofs.allows_failed_sasl);
+    assert!(config("DigestAuthenticationProvider.enabled=true # yes").core.rules.without_digest);
+    let words = config("4lw.commands.whitelist=ruok, * # all").four_letter_whitelist;
+    assert!(words.allows("ruok") && !words.allows("dump"));
+    assert!(!config("4lw.commands.whitelist=*\u{a0},ruok").four_letter_whitelist.allows("dump"));
+    for line in ["reconfigEnabled=true # x", "portUnification=true # x", "ssl.clientAuth=none # x"]
+    {
+        let error = read(line, &[]).expect_err(line);
+        assert!(error.contains("a comment needs a line of its own"), "{error}");
+    }
+}
+
+#[test]
+fn an_option_that_java_reads_differently_weakens_nothing() {
+    let skip = "zookeeper.skipACL";
+    for options in [&[(skip, Some("yes\r"))][..], &[(skip, Some("yes")), (skip, None)]] {
+        assert!(!read("", options).expect("it starts").0.core.rules.skip_acl, "{options:?}");
+    }
+}
+
+#[test]
+fn a_protection_that_cannot_be_applied_stops_the_start() {
+    for option in [
+        ("zookeeper.DigestAuthenticationProvider.enabled", None),
+        ("zookeeper.admin.serverAddress", None),
+        ("com.sun.net.ssl.checkRevocation", Some("true")),
+    ] {
+        assert!(read("", &[option]).expect_err(option.0).starts_with("option -D: "));
+    }
+}
+
+#[test]
+fn a_standalone_server_opens_no_plaintext_port_that_zookeeper_keeps_closed() {
+    let text = "dataDir=/d\nsecureClientPort=2\nserver.1=a:3:4;1\n\
+                ssl.keyStore.location=/k\nssl.trustStore.location=/t";
+    let port = |myid| ServerConfig::parse(text, myid).expect("valid").membership.client_addr.port;
+    assert_eq!([Some("1"), Some("2"), None].map(port), [1, 2, 2]);
+}

@@ -1,0 +1,51 @@
+//! Detects ZooKeeper's data under another encoding of a directory's name.
+//!
+//! Java converts a path to bytes by its locale, after it has read `zoo.cfg` as ISO 8859-1. So the
+//! data of `données` is in `donnÃ©es` under a UTF-8 locale, and in `donn??es` under POSIX.
+
+use std::ffi::OsString;
+use std::fs;
+use std::os::unix::ffi::OsStringExt;
+use std::path::{Path, PathBuf};
+
+use zablab_core::config::encoding::Directory;
+
+/// Returns a warning if both this server's directory and ZooKeeper's have data.
+///
+/// # Errors
+/// Only ZooKeeper's has data, so this server would start without it.
+pub fn check(directory: &Directory) -> Result<Option<String>, String> {
+    let (key, own) = (&directory.key, Path::new(&directory.path));
+    let is_other = |path: &PathBuf| fs::canonicalize(path).ok() != fs::canonicalize(own).ok();
+    let mut candidates = encodings(&directory.java_path).into_iter();
+    let Some(other) = candidates.find(|path| has_data(path) && is_other(path)) else {
+        return Ok(None);
+    };
+    let [own_name, other_name] = [own, &other].map(Path::display);
+    let cause = format!("ZooKeeper encodes this {key} differently and has data in {other_name}");
+    match has_data(own) {
+        true => Ok(Some(format!("{cause}; this server uses the data in {own_name}"))),
+        false => Err(format!(
+            "{cause}; move that data to {own_name}, or replace {own_name} with a link to it"
+        )),
+    }
+}
+
+/// The path under a UTF-8, a POSIX and an ISO 8859-1 locale.
+fn encodings(path: &str) -> [PathBuf; 3] {
+    let narrow = |max: u8| {
+        let byte = |c: char| u8::try_from(c).ok().filter(|byte| *byte <= max).unwrap_or(b'?');
+        PathBuf::from(OsString::from_vec(path.chars().map(byte).collect()))
+    };
+    [PathBuf::from(path), narrow(0x7f), narrow(0xff)]
+}
+
+/// The directory itself proves nothing: `zkServer.sh` creates it for the pid file.
+fn has_data(directory: &Path) -> bool {
+    let entries = fs::read_dir(directory.join("version-2")).into_iter().flatten().flatten();
+    entries.map(|entry| entry.file_name()).any(|name| {
+        [&b"log."[..], b"snapshot."]
+            .iter()
+            .any(|prefix| name.as_encoded_bytes().starts_with(prefix))
+    })
+}

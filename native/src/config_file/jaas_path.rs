@@ -1,0 +1,71 @@
+//! The value of `java.security.auth.login.config`: a path or a `file:` URL, optionally after `=`.
+//!
+//! Source: Java's `sun.security.provider.ConfigFile`.
+
+use std::ffi::OsString;
+use std::os::unix::ffi::OsStringExt;
+use std::path::PathBuf;
+
+use zablab_core::config::JavaOption;
+
+/// Returns the file that `location` names. `${name}` is replaced with the option `-Dname`.
+///
+/// # Errors
+/// A placeholder has no value, or the URL does not name a local file.
+pub fn resolve(location: &str, options: &[JavaOption]) -> Result<PathBuf, String> {
+    let invalid =
+        |why: String| format!("invalid java.security.auth.login.config={location}: {why}");
+    let expanded =
+        expand(location.strip_prefix('=').unwrap_or(location), options).map_err(invalid)?;
+    match expanded.split_once(':') {
+        Some((scheme, rest)) if scheme.eq_ignore_ascii_case("file") => file_url(rest),
+        Some((scheme, rest)) if !scheme.contains('/') && rest.starts_with("//") => None,
+        _ => Some(PathBuf::from(&expanded)),
+    }
+    .ok_or_else(|| invalid("expected a path or the file: URL of a local file".into()))
+}
+
+fn expand(mut rest: &str, options: &[JavaOption]) -> Result<String, String> {
+    let mut expanded = String::new();
+    while let Some((before, after)) = rest.split_once("${")
+        && let Some((name, after)) = after.split_once('}')
+    {
+        let value = match options.iter().rfind(|option| option.name == name) {
+            Some(option) => option.value.clone(),
+            None if name == "/" => Some("/".into()),
+            None if name == "user.dir" => Some(".".into()),
+            None if name == "user.home" => std::env::var("HOME").ok(),
+            None => None,
+        };
+        expanded += before;
+        expanded += &value.ok_or_else(|| format!("the option -D{name} is not set"))?;
+        rest = after;
+    }
+    Ok(expanded + rest)
+}
+
+/// The path of a URL, given without its scheme.
+fn file_url(url: &str) -> Option<PathBuf> {
+    let url = url.split_once('#').map_or(url, |(url, _)| url);
+    let path = match url.strip_prefix("//") {
+        Some(rest) => {
+            let (host, path) = rest.split_at(rest.find('/')?);
+            (host.is_empty() || host.eq_ignore_ascii_case("localhost")).then_some(path)?
+        }
+        None => url,
+    };
+    // As in Java, a path that is not found after decoding is tried as written.
+    let decoded = percent_decode(path).filter(|decoded| decoded.exists());
+    Some(decoded.unwrap_or_else(|| path.into()))
+}
+
+fn percent_decode(path: &str) -> Option<PathBuf> {
+    let mut parts = path.split('%');
+    let mut bytes = Vec::from(parts.next()?);
+    for part in parts {
+        let (digits, rest) = part.split_at_checked(2)?;
+        bytes.push(u8::from_str_radix(digits, 16).ok()?);
+        bytes.extend(rest.bytes());
+    }
+    Some(OsString::from_vec(bytes).into())
+}

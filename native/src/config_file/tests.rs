@@ -1,0 +1,78 @@
+//! Paths in a `zoo.cfg`, against real files.
+
+use super::*;
+use crate::testing::TempDir;
+
+fn load_text(top: &Path, text: &str) -> Result<ServerConfig, String> {
+    fs::write(top.join("zoo.cfg"), format!("clientPort=1\n{text}")).expect("it is writable");
+    load(&top.join("zoo.cfg")).map_err(|failure| failure.message)
+}
+
+fn add_data(directory: &Path) {
+    fs::create_dir_all(directory.join("version-2")).expect("it is writable");
+    fs::write(directory.join("version-2/log.1"), "").expect("it is writable");
+}
+
+#[test]
+fn data_under_zookeepers_encoding_of_a_path_stops_the_start() {
+    for (key, java_name) in [("dataDir", "Ã©"), ("dataDir", "??"), ("dataLogDir", "Ã©")] {
+        let temp = TempDir::new();
+        let (top, own) = (temp.path(), temp.path().join("é"));
+        let text = format!("dataDir={}\n{key}={}", top.join("d").display(), own.display());
+        add_data(&top.join(java_name));
+        fs::create_dir(&own).expect("it is new");
+        let error = load_text(top, &text).expect_err("the tree would be empty");
+        assert!(
+            error.contains(&format!("has data in {}", top.join(java_name).display())),
+            "{error}"
+        );
+
+        add_data(&own);
+        let config = load_text(top, &text).expect("this server has its own data");
+        assert_eq!(Path::new(&config.data_log_dir), own);
+        assert!(config.warnings.iter().any(|warning| warning.contains("has data in")));
+    }
+}
+
+#[test]
+fn the_jaas_file_is_a_path_or_a_url() {
+    let temp = TempDir::new();
+    let top = temp.path();
+    let jaas =
+        "Server { org.apache.zookeeper.server.auth.DigestLoginModule required user_a=\"b\"; };";
+    fs::write(top.join("a b.conf"), jaas).expect("it is writable");
+    fs::write(top.join("java.env"), format!("JVMFLAGS=-Dtop={}", top.display()))
+        .expect("so is this");
+    let with = |location: &str| {
+        let location = location.replace("TOP", &top.display().to_string());
+        load_text(top, &format!("dataDir=/d\njava.security.auth.login.config={location}"))
+    };
+    for location in
+        ["=TOP/a b.conf", "file:TOP/a b.conf", "=FILE://localhostTOP/a%20b.conf", "${top}/a b.conf"]
+    {
+        assert!(with(location).expect(location).core.proofs.sasl_users.is_some(), "{location}");
+    }
+    for (location, cause) in [
+        ("${unset}/a", "-Dunset is not set"),
+        ("https://example.invalid/a", "a local file"),
+        ("file://example.invalid/a", "a local file"),
+    ] {
+        assert!(with(location).expect_err(location).contains(cause), "{location}");
+    }
+}
+
+#[test]
+fn a_script_that_a_shell_reads_differently_grants_no_access() {
+    let temp = TempDir::new();
+    let flags = "JVMFLAGS=\"-Dzookeeper.skipACL=yes\"";
+    for (script, skips) in [
+        (format!("{flags}\n"), true),
+        (format!("{flags}\r\n"), false),
+        (format!("\u{feff}{flags}"), false),
+    ] {
+        let script = script + "\nSERVER_JVMFLAGS=-Dzookeeper.snapCount=7\r\n";
+        fs::write(temp.path().join("java.env"), &script).expect("it is writable");
+        let core = load_text(temp.path(), "dataDir=/d").expect("it starts").core;
+        assert_eq!((core.rules.skip_acl, core.snap_count), (skips, 7), "{script:?}");
+    }
+}
