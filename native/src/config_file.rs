@@ -14,9 +14,11 @@ use std::net::{IpAddr, ToSocketAddrs};
 use std::path::{Path, PathBuf};
 
 use zablab_core::config::{
-    ConfigError, Dynamic, Ensemble, HostPort, Refusal, ServerConfig, Sources, dynamic, encoding,
+    ConfigError, DataConfig, Dynamic, Ensemble, HostPort, Refusal, ServerConfig, Sources, dynamic,
+    encoding,
 };
 
+pub use self::java_options::{Variable, script_variables};
 use crate::failure::Failure;
 use crate::{storage, text};
 
@@ -95,13 +97,9 @@ fn addresses(of: &HostPort) -> impl Iterator<Item = (String, IpAddr)> {
 /// # Errors
 /// One line that names the file.
 pub fn back_up(config: &ServerConfig) -> Result<(), Failure> {
-    if !config.core.rules.reconfig || config.membership.ensemble.is_none() {
-        return Ok(());
-    }
-    let path = Path::new(&config.membership.file);
-    let zoo_cfg = fs::read(path).map_err(|error| refused(path, error))?;
-    let named = dynamic::path_in(&text::decode(&zoo_cfg)).map_err(|error| refused(path, error))?;
-    if named.is_none() {
+    if needs_backup(config)? {
+        let path = Path::new(&config.membership.file);
+        let zoo_cfg = fs::read(path).map_err(|error| refused(path, error))?;
         let backup = beside(path, BACKUP_SUFFIX);
         let tmp = beside(&backup, ".tmp");
         let written = storage::create_like(&tmp, path)
@@ -110,6 +108,29 @@ pub fn back_up(config: &ServerConfig) -> Result<(), Failure> {
         written.map_err(|error| refused(&backup, error))?;
     }
     Ok(())
+}
+
+/// Whether [`back_up`] writes a file.
+///
+/// # Errors
+/// One line that names the file.
+pub fn needs_backup(config: &ServerConfig) -> Result<bool, Failure> {
+    if !config.core.rules.reconfig || config.membership.ensemble.is_none() {
+        return Ok(false);
+    }
+    let path = Path::new(&config.membership.file);
+    let zoo_cfg = text::read(path).map_err(|error| refused(path, error))?;
+    Ok(dynamic::path_in(&zoo_cfg).map_err(|error| refused(path, error))?.is_none())
+}
+
+/// Only the keys that locate the data.
+///
+/// # Errors
+/// One line that names the file.
+pub fn load_data_config(path: &Path) -> Result<DataConfig, Failure> {
+    let zoo_cfg = text::read(path).map_err(|error| refused(path, error))?;
+    let (options, _) = java_options::beside(path);
+    DataConfig::read(&zoo_cfg, &options).map_err(|error| refused(path, error))
 }
 
 /// What is in the file that `zoo.cfg` names, and in the one of the proposed configuration.

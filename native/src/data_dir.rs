@@ -4,9 +4,11 @@ use std::path::{Path, PathBuf};
 
 use zablab_core::config::FilesConfig;
 
-use crate::config_file;
+use crate::config_file::{self, refused};
 use crate::failure::Failure;
-use crate::storage::{Disk, VERSION_FOLDER};
+use crate::in_use::{self, Port};
+use crate::script_variables::default_pid_file;
+use crate::storage::{self, Disk, VERSION_FOLDER};
 
 /// Both folders of a server's data.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -17,8 +19,11 @@ pub struct DataDir {
     pub logs: PathBuf,
     /// What the configuration says of the files.
     pub files: FilesConfig,
-    /// How many snapshots the configuration wants to keep, if there is one.
-    pub keep: Option<usize>,
+    /// How many snapshots the configuration keeps, if there is one. Only a purge needs a valid
+    /// value.
+    pub keep: Result<Option<usize>, Failure>,
+    /// The `zoo.cfg` that names the directories, if there is one.
+    pub config: Option<PathBuf>,
 }
 
 impl DataDir {
@@ -31,15 +36,49 @@ impl DataDir {
         if path.is_dir() {
             let data = with_data(path)?;
             let logs = logs.map_or(Ok(data.clone()), with_data)?;
-            return Ok(DataDir { data, logs, files: FilesConfig::default(), keep: None });
+            let files = FilesConfig::default();
+            return Ok(DataDir { data, logs, files, keep: Ok(None), config: None });
         }
-        let config = config_file::load(path)?;
+        DataDir::configured(path)
+    }
+
+    /// The directories of a `zoo.cfg`, which need not be valid otherwise.
+    ///
+    /// # Errors
+    /// The file cannot be read, or has no `dataDir`.
+    pub fn configured(path: &Path) -> Result<DataDir, Failure> {
+        let config = config_file::load_data_config(path)?;
         Ok(DataDir {
             data: config.data_dir.into(),
             logs: config.data_log_dir.into(),
             files: config.files,
-            keep: Some(config.purging.keep),
+            keep: config.snapshots_kept.map(Some).map_err(|error| refused(path, error)),
+            config: Some(path.to_owned()),
         })
+    }
+
+    /// Fails if a process uses the data, or listens on a port of the configuration.
+    ///
+    /// # Errors
+    /// Names the process or the port.
+    pub fn require_unused(&self) -> Result<(), Failure> {
+        for dir in [&self.data, &self.logs] {
+            if let Some(pid) = storage::holder(dir) {
+                let dir = dir.display();
+                let message = format!("{dir} is in use by process {pid}; stop that process first");
+                return Err(Failure::data(message));
+            }
+        }
+        in_use::require_unused(&[&self.data, &self.logs])?;
+        in_use::refuse_unidentified_zookeeper(&default_pid_file(&self.data))?;
+        let config = self.config.as_deref().and_then(|path| config_file::load(path).ok());
+        match config.iter().flat_map(Port::all).find(Port::is_bound) {
+            Some(Port { addr, .. }) => Err(Failure::data(format!(
+                "a process listens on {addr} and may be using {}; stop that process first",
+                self.data.display()
+            ))),
+            None => Ok(()),
+        }
     }
 
     /// The files in it.
@@ -80,13 +119,15 @@ mod tests {
         assert_eq!(DataDir::named(dir.path(), None).expect_err("there is no data").code, 3);
         Disk::new(&data, &logs).expect("the folder takes folders");
         let by_config = DataDir::named(&zoo_cfg, None).expect("a zoo.cfg");
-        assert_eq!((&by_config.data, &by_config.logs, by_config.keep), (&data, &logs, Some(7)));
+        assert_eq!((&by_config.data, &by_config.logs), (&data, &logs));
+        assert_eq!(by_config.keep, Ok(Some(7)));
         for path in [data.clone(), data.join("version-2")] {
             let alone = DataDir {
                 data: data.clone(),
                 logs: data.clone(),
                 files: FilesConfig::default(),
-                keep: None,
+                keep: Ok(None),
+                config: None,
             };
             assert_eq!(DataDir::named(&path, None), Ok(alone.clone()));
             let both = DataDir { logs: logs.clone(), ..alone };

@@ -38,6 +38,8 @@ use crate::systemd;
 
 /// A batch ends early with so many writes, so that the disk works while the next ones are made.
 const JOBS_MAX: usize = 128;
+/// The line that `serve --announce` prints once all ports are open.
+pub const ANNOUNCEMENT: &str = "listening";
 
 /// What the core thread is made of.
 pub struct Driver {
@@ -239,7 +241,7 @@ impl Driver {
         systemd::notify_ready();
         if self.announces {
             // Who was to read it may have gone.
-            let _ = writeln!(io::stdout(), "listening");
+            let _ = writeln!(io::stdout(), "{ANNOUNCEMENT}");
         }
     }
 

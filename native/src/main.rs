@@ -13,10 +13,14 @@ mod descriptors;
 mod driver;
 mod dump;
 mod failure;
+mod in_use;
 mod inbox;
 mod journal;
 mod logging;
 mod net;
+mod preflight;
+mod process;
+mod script_variables;
 mod shell;
 mod storage;
 mod systemd;
@@ -24,6 +28,7 @@ mod systemd;
 mod testing;
 mod text;
 
+use std::io::{self, Write};
 use std::process::ExitCode;
 
 use clap::Parser;
@@ -48,7 +53,8 @@ fn main() -> ExitCode {
                     // Standard error may be an older log file by now.
                     tracing::error!("{}", failure.message);
                 }
-                eprintln!("zablab: {}", failure.message);
+                // On a full disk `eprintln!` would panic, and change the exit code.
+                let _ = writeln!(io::stderr(), "zablab: {}", failure.message);
             }
             ExitCode::from(failure.code)
         }

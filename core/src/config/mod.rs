@@ -6,6 +6,7 @@
 
 mod admin;
 mod client_port;
+mod data_config;
 mod data_dir;
 mod digest_alg;
 pub mod dynamic;
@@ -30,6 +31,7 @@ mod values;
 mod zoo_cfg;
 
 pub use admin::{AdminServer, Https, Monitoring};
+pub use data_config::DataConfig;
 pub use data_dir::Purging;
 pub use digest_alg::DigestAlg;
 pub use ensemble::BadEntry;

@@ -1,11 +1,29 @@
 #!/bin/sh
-# For commands and health checks that were written for the official image of ZooKeeper.
+# The commands of ZooKeeper's zkServer.sh. zablab itself reads the variables and zookeeper-env.sh.
 set -eu
-config=${2:-$ZOO_CONF_DIR/zoo.cfg}
-case "${1:-}" in
-start-foreground) exec zablab serve "$config" ;;
-start | stop | restart | status) exec zablab "$1" "$config" ;;
-version) exec zablab --version ;;
+if [ $# -gt 1 ] && [ "$1" = --config ]; then
+    ZOOCFGDIR=$2
+    shift 2
+fi
+export ZOOCFGDIR="${ZOOCFGDIR:-${ZOO_CONF_DIR:-/conf}}"
+
+command=${1:-}
+case "${2:-}" in
+"") set -- ;;
+*/*) set -- "$2" ;;
+*) set -- "$ZOOCFGDIR/$2" ;;
 esac
-echo "usage: zkServer.sh start-foreground|start|stop|restart|status|version [zoo.cfg]" >&2
-exit 2
+
+case "$command" in
+start-foreground)
+    [ -n "${ZOO_NOEXEC:-}" ] || exec zablab serve "$@"
+    zablab serve "$@"
+    ;;
+start | stop | restart | status | print-cmd) exec zablab "$command" "$@" ;;
+version) exec zablab --version ;;
+*)
+    echo "Usage: $0 [--config <conf-dir>]" \
+        "{start|start-foreground|stop|version|restart|status|print-cmd} [config-file]" >&2
+    exit 2
+    ;;
+esac

@@ -1,115 +1,104 @@
-//! `start`, `stop`, `restart` and `status`: what `zkServer.sh` does, in its words and exit codes.
+//! `start`, `stop`, `restart` and `status`, with the output and exit codes of `zkServer.sh`.
 //!
-//! Unlike the script, a process is not taken for our server because its number is in the pid
-//! file: a running server holds the lock of its data directory, and the lock names its process.
+//! Unlike the script, these commands do not trust the pid file alone, because pids are reused. A
+//! process is the server only if it also holds the lock or uses the data.
 
+use std::fmt::Display;
 use std::fs::{self, OpenOptions};
-use std::io::{self, BufRead, BufReader, Write};
+use std::io::{self, BufRead, BufReader, ErrorKind, Read, Write};
 use std::os::unix::process::CommandExt;
 use std::path::{Path, PathBuf};
 use std::process::{Child, Command, Stdio};
-use std::sync::mpsc::{self, RecvTimeoutError};
+use std::sync::mpsc;
 use std::thread::{self, sleep};
 use std::time::{Duration, Instant};
 
-use rustix::io::Errno;
-use rustix::process::{Pid, Signal, kill_process};
+use rustix::process::Signal;
 use tokio::runtime::Runtime;
 use tracing::level_filters::LevelFilter;
-use zablab_core::config::ServerConfig;
+use tracing::warn;
+use zablab_core::config::BIND_RETRY_S;
 
 use crate::admin::version::BRAND;
 use crate::admin::{ask, local};
-use crate::config_file::{self, refused};
+use crate::config_file;
+use crate::data_dir::DataDir;
+use crate::driver::ANNOUNCEMENT;
 use crate::failure::Failure;
-use crate::{logging, storage, text};
+use crate::in_use::{self, Port};
+use crate::preflight::{self, Preflight, Purpose};
+use crate::process::Process;
+use crate::script_variables::{ScriptVariables, default_pid_file};
+use crate::storage;
 
-const PID_FILE: &str = "zookeeper_server.pid";
 const NOT_RUNNING: &str = "Error contacting service. It is probably not running.";
-const LOG_FILE: &str = "zablab.log";
-/// How long `start` waits for the server to open its ports. One that still reads its data then is
-/// trusted to come up.
+/// How long `start` waits for the server to open its ports. A server that is still loading its data
+/// by then counts as started.
 const START_FOR: Duration = Duration::from_secs(30);
-/// How long `stop` waits until the process has ended before it kills, and after that.
+/// How long `stop` waits after SIGTERM, and again after SIGKILL.
 const STOP_FOR: Duration = Duration::from_secs(10);
 const PAUSE: Duration = Duration::from_millis(50);
 
 /// Starts a server in the background.
 ///
 /// # Errors
-/// It runs already, or it does not come up.
+/// A server is already running, or the new one does not start.
 pub fn start(config_path: &Path, log: LevelFilter) -> Result<(), Failure> {
-    let config = load(config_path)?;
-    say("Starting zookeeper ... ")?;
-    let data_dir = Path::new(&config.data_dir);
+    eprintln!("Using config: {}", config_path.display());
+    let config = config_file::load(config_path)?;
+    print_unterminated("Starting zookeeper ... ")?;
+    let dirs = preflight::data_dirs(&config);
     let is_served = || ask::is_served(&config.membership.client_addr);
-    if let Some(pid) = storage::lasting_holder(data_dir, is_served) {
+    if let Some(pid) = storage::lasting_holder(dirs[0], is_served) {
         println!("already running as process {pid}.");
         return Err(Failure::said());
     }
-    let log_path = logging::folder(&config.data_dir).join(LOG_FILE);
-    match spawn(config_path, &config, &log_path, log).and_then(|server| see_up(server, data_dir)) {
-        Ok(()) => {
-            println!("STARTED");
-            Ok(())
+    launch(config_path, log).map_err(|failure| {
+        match in_use::data_users(&dirs).first() {
+            Some(user) => println!("already running as {}.", user.process),
+            None => println!("FAILED TO START"),
         }
-        Err(error) => {
-            println!("FAILED TO START");
-            Err(Failure::general(format!("{error} (see {})", log_path.display())))
-        }
-    }
-}
-
-/// Stops the server that `start` started.
-///
-/// # Errors
-/// Only if the process cannot be signalled; nothing to stop is no error.
-pub fn stop(config_path: &Path) -> Result<(), Failure> {
-    let data_dir = &data_dir(config_path)?;
-    say("Stopping zookeeper ... ")?;
-    let pid_path = data_dir.join(PID_FILE);
-    let Ok(pid) = fs::read_to_string(&pid_path) else {
-        println!("no zookeeper to stop (could not find file {})", pid_path.display());
-        return Ok(());
-    };
-    let running = || storage::holder(data_dir).filter(|holder| holder.to_string() == pid.trim());
-    let ends = || {
-        let give_up = Instant::now() + STOP_FOR;
-        while running().is_some() && Instant::now() < give_up {
-            sleep(PAUSE);
-        }
-        running().is_none()
-    };
-    if let Some(pid) = running() {
-        signal(pid, Signal::TERM).map_err(Failure::general)?;
-        if !ends() {
-            signal(pid, Signal::KILL).map_err(Failure::general)?;
-            if !ends() {
-                println!("FAILED TO STOP");
-                return Err(Failure::general(format!("process {pid} does not end")));
-            }
-        }
-    }
-    fs::remove_file(&pid_path).map_err(Failure::general)?;
-    if let Some(pid) = storage::holder(data_dir) {
-        println!("FAILED TO STOP");
-        let whose = "which `zablab start` did not start";
-        return Err(Failure::general(format!(
-            "process {pid} uses {}, {whose}",
-            data_dir.display()
-        )));
-    }
-    println!("STOPPED");
+        Failure::general(failure.message)
+    })?;
+    println!("STARTED");
     Ok(())
 }
 
-/// [`stop`], then [`start`].
+/// Stops the server that the pid file names, whether it is Zablab or ZooKeeper.
 ///
 /// # Errors
-/// Those of both.
+/// A server may still be running; the pid file is kept. Nothing to stop is not an error.
+pub fn stop(config_path: &Path) -> Result<(), Failure> {
+    eprintln!("Using config: {}", config_path.display());
+    let server = Server::locate(config_path)?;
+    print_unterminated("Stopping zookeeper ... ")?;
+    let had_pid_file = server.stop().inspect_err(|_| println!("FAILED TO STOP"))?;
+    if had_pid_file {
+        println!("STOPPED");
+    } else {
+        println!("no zookeeper to stop (could not find file {})", server.pid_file.display());
+    }
+    Ok(())
+}
+
+/// [`stop`], then [`start`]. A server that could not start again is left running.
+///
+/// # Errors
+/// Those of the pre-flight checks and of both commands.
 pub fn restart(config_path: &Path, log: LevelFilter) -> Result<(), Failure> {
-    // A server that could not start again is better left running.
-    config_file::load(config_path)?;
+    let Preflight { config, .. } = preflight::check(config_path, Purpose::Start)?;
+    let server = Server::locate(config_path)?;
+    if let Some(running) =
+        in_use::read_pid_file(&server.pid_file)?.filter(|process| server.is(*process))
+    {
+        let users = in_use::data_users(&server.dirs());
+        if let Some(other) = users.iter().find(|user| user.process != running) {
+            return Err(Failure::general(other));
+        }
+        let is_own =
+            |port: &Port| port.is_bound() && running.listens_on(port.addr.port).unwrap_or(true);
+        Port::all(&config).iter().filter(|port| !is_own(port)).try_for_each(Port::check)?;
+    }
     stop(config_path)?;
     start(config_path, log)
 }
@@ -117,14 +106,14 @@ pub fn restart(config_path: &Path, log: LevelFilter) -> Result<(), Failure> {
 /// Prints the mode of the server.
 ///
 /// # Errors
-/// It serves nobody.
+/// No server serves clients, or ZooKeeper does and Zablab could not start in its place.
 pub fn status(config_path: &Path) -> Result<(), Failure> {
-    let data_dir = &data_dir(config_path)?;
-    let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build();
-    let runtime = runtime.map_err(Failure::general)?;
-    let ask_holder = |pid| runtime.block_on(local::ask(data_dir, pid));
-    let Some(report) = storage::holder(data_dir).and_then(ask_holder) else {
-        return status_by_port(&config_file::load(config_path)?, &runtime);
+    eprintln!("Using config: {}", config_path.display());
+    let dir = DataDir::configured(config_path)?;
+    let runtime = runtime()?;
+    let ask_holder = |pid| runtime.block_on(local::ask(&dir.data, pid));
+    let Some(report) = storage::holder(&dir.data).and_then(ask_holder) else {
+        return status_by_port(config_path, &dir, &runtime);
     };
     println!("{report}");
     if ask::mode_in(&report).is_none() {
@@ -134,103 +123,238 @@ pub fn status(config_path: &Path) -> Result<(), Failure> {
     Ok(())
 }
 
-/// For a server that does not tell us itself: ZooKeeper's own, or that of another user.
-fn status_by_port(config: &ServerConfig, runtime: &Runtime) -> Result<(), Failure> {
+/// Prints a shell command that runs the server in the foreground.
+///
+/// # Errors
+/// The path of this binary is unknown.
+pub fn print_command(config_path: &Path) -> Result<(), Failure> {
+    let quote = |path: &Path| format!("'{}'", path.to_string_lossy().replace('\'', r"'\''"));
+    let program = std::env::current_exe().map_err(Failure::general)?;
+    println!("{} serve {}", quote(&program), quote(config_path));
+    Ok(())
+}
+
+/// The status of a stopped server, of ZooKeeper, or of another user's server.
+fn status_by_port(config_path: &Path, dir: &DataDir, runtime: &Runtime) -> Result<(), Failure> {
+    let config = config_file::load(config_path)?;
     let addr = ask::reachable(&config.membership.client_addr);
-    let port = addr.port;
-    println!("{}", local::port_line(config, &addr));
-    if local::is_tls_only(config) {
-        let why = "no server of this user runs on the data, and the client port takes only TLS";
-        return Err(Failure::general(why));
-    }
-    let answer = runtime.block_on(ask::ask(&addr, "srvr")).unwrap_or_default();
-    // One of ours holds its data directory while it runs; of ZooKeeper's own nobody can tell.
-    let data_dir = Path::new(&config.data_dir);
-    let is_another = answer.contains(BRAND) && storage::is_free(data_dir);
-    if let Some(mode) = ask::mode_in(&answer).filter(|_| !is_another) {
+    println!("{}", local::port_line(&config, &addr));
+    let is_tls_only = local::is_tls_only(&config);
+    let answer = (!is_tls_only).then(|| runtime.block_on(ask::ask(&addr, "srvr")));
+    let answer = answer.and_then(Result::ok).unwrap_or_default();
+    let is_zablab = answer.contains(BRAND);
+    let is_other_zablab = is_zablab && storage::is_free(&dir.data);
+    let check = || preflight::check(config_path, Purpose::Report).map(drop);
+    if let Some(mode) = ask::mode_in(&answer).filter(|_| !is_other_zablab) {
         println!("Mode: {mode}");
-        return Ok(());
+        return if is_zablab { Ok(()) } else { check().map_err(could_not_start) };
     }
-    println!("{NOT_RUNNING}");
-    if is_another {
-        let data_dir = data_dir.display();
-        let why = format!("the server on port {port} is another one: nobody uses {data_dir}");
-        return Err(Failure::general(why));
+    let holder = storage::holder(&dir.data);
+    let user = match holder {
+        Some(pid) => Some(format!("{} is locked by process {pid}", dir.data.display())),
+        None => in_use::data_users(&[&dir.data, &dir.logs]).first().map(ToString::to_string),
+    };
+    let mut notes = Vec::new();
+    if is_tls_only && (user.is_some() || Port::all(&config).iter().any(Port::is_bound)) {
+        notes.push("cannot query the server: its client port accepts only TLS".to_owned());
+        notes.extend(user);
+    } else {
+        println!("{NOT_RUNNING}");
+        notes.extend(user.map(|user| format!("{user}, which serves no clients on {addr}")));
     }
-    Err(Failure::said())
+    if is_other_zablab {
+        notes.push(format!("the server on {addr} does not use {}", dir.data.display()));
+    }
+    if holder.is_none() {
+        notes.extend(check().err().map(|failure| could_not_start(failure).message));
+    }
+    Err(Failure::general(notes.join("; ")))
 }
 
-fn load(config_path: &Path) -> Result<ServerConfig, Failure> {
-    eprintln!("Using config: {}", config_path.display());
-    config_file::load(config_path)
+fn could_not_start(failure: Failure) -> Failure {
+    Failure { message: format!("Zablab would not start: {}", failure.message), ..failure }
 }
 
-/// All that is needed to find a server that runs. The rest of its files may be such that it could
-/// not start again, as after a reconfiguration has removed it.
-fn data_dir(config_path: &Path) -> Result<PathBuf, Failure> {
-    eprintln!("Using config: {}", config_path.display());
-    let zoo_cfg = text::read(config_path).map_err(|error| refused(config_path, error))?;
-    let data_dir = ServerConfig::data_dir_of(&zoo_cfg);
-    data_dir.map(PathBuf::from).map_err(|error| refused(config_path, error))
+/// What identifies a running server. The rest of its configuration may be invalid by now, as it is
+/// after a reconfiguration has removed the server.
+struct Server {
+    dir: DataDir,
+    pid_file: PathBuf,
+    /// Empty if the configuration is invalid.
+    ports: Vec<Port>,
 }
 
-/// Without a line's end, so it must be pushed out.
-fn say(words: &str) -> Result<(), Failure> {
-    print!("{words}");
+impl Server {
+    fn locate(config_path: &Path) -> Result<Server, Failure> {
+        let dir = DataDir::configured(config_path)?;
+        let named = ScriptVariables::read(config_path, &dir.data).pid_file;
+        // The server may have been started without `ZOOPIDFILE`.
+        let default = Some(default_pid_file(&dir.data));
+        let pid_file = default.filter(|file| !named.exists() && file.exists()).unwrap_or(named);
+        let ports = config_file::load(config_path).map(|config| Port::all(&config));
+        Ok(Server { dir, pid_file, ports: ports.unwrap_or_default() })
+    }
+
+    fn dirs(&self) -> [&Path; 2] {
+        [&self.dir.data, &self.dir.logs]
+    }
+
+    /// Whether the process holds the lock. The pid in the lock file is not enough: it may be that
+    /// of a container.
+    fn is_locked_by(&self, process: Process) -> bool {
+        let lock: Vec<_> = storage::lock_path(&self.dir.data).canonicalize().into_iter().collect();
+        storage::holder(&self.dir.data) == Some(process.0)
+            && process.find_written(&lock).map_or(!process.is_absent(), |file| file.is_some())
+    }
+
+    /// Whether the process is this server.
+    fn is(&self, process: Process) -> bool {
+        self.is_locked_by(process)
+            || in_use::data_users(&self.dirs()).iter().any(|user| user.process == process)
+    }
+
+    /// Returns whether there was a pid file.
+    fn stop(&self) -> Result<bool, Failure> {
+        let running = in_use::read_pid_file(&self.pid_file)?.filter(|process| self.is(*process));
+        if let Some(process) = running {
+            self.terminate(process)?;
+        }
+        if let Some(pid) = storage::holder(&self.dir.data) {
+            let dir = self.dir.data.display();
+            return Err(self.not_stopped(format!("{dir} is locked by process {pid}")));
+        }
+        if let Some(user) = in_use::data_users(&self.dirs()).first() {
+            return Err(self.not_stopped(user));
+        }
+        if running.is_none() {
+            in_use::refuse_unidentified_zookeeper(&self.pid_file)
+                .map_err(|failure| Failure::general(failure.message))?;
+            if let Some(port) = self.ports.iter().find(|port| port.is_bound())
+                && !self.is_other_zablab()
+            {
+                return Err(self.not_stopped(format!("a process listens on {}", port.addr)));
+            }
+        }
+        match fs::remove_file(&self.pid_file) {
+            Ok(()) => Ok(true),
+            Err(error) if error.kind() == ErrorKind::NotFound => Ok(false),
+            Err(error) => Err(file_error("remove", &self.pid_file, &error)),
+        }
+    }
+
+    /// A Zablab server that answers on the client port without holding the lock has other data.
+    fn is_other_zablab(&self) -> bool {
+        let (Some(port), Ok(runtime)) = (self.ports.first(), runtime()) else { return false };
+        let answer = runtime.block_on(ask::ask(&ask::reachable(&port.addr), "srvr"));
+        answer.is_ok_and(|answer| answer.contains(BRAND))
+    }
+
+    fn not_stopped(&self, evidence: impl Display) -> Failure {
+        Failure::general(format!(
+            "{evidence}; {} does not identify that process as this server, so stop it the way it was \
+             started",
+            self.pid_file.display()
+        ))
+    }
+
+    fn terminate(&self, process: Process) -> Result<(), Failure> {
+        let started = process.start_time();
+        let is_running = || match started {
+            Some(_) => process.start_time() == started,
+            None => self.is_locked_by(process),
+        };
+        // A paused process handles SIGTERM only after SIGCONT.
+        for signals in [&[Signal::TERM, Signal::CONT][..], &[Signal::KILL]] {
+            for signal in signals {
+                process.signal(*signal).map_err(Failure::general)?;
+            }
+            let deadline = Instant::now() + STOP_FOR;
+            while Instant::now() < deadline {
+                if !is_running() {
+                    return Ok(());
+                }
+                sleep(PAUSE);
+            }
+        }
+        Err(Failure::general(format!("{process} is still running after SIGKILL")))
+    }
+}
+
+fn runtime() -> Result<Runtime, Failure> {
+    tokio::runtime::Builder::new_current_thread().enable_all().build().map_err(Failure::general)
+}
+
+fn file_error(verb: &str, path: &Path, error: &io::Error) -> Failure {
+    Failure::general(format!("cannot {verb} {}: {error}", path.display()))
+}
+
+fn print_unterminated(text: &str) -> Result<(), Failure> {
+    print!("{text}");
     io::stdout().flush().map_err(Failure::general)
 }
 
-/// The server in a process group of its own, so that the terminal's signals do not reach it.
-fn spawn(
-    config_path: &Path,
-    config: &ServerConfig,
-    log_path: &Path,
-    level: LevelFilter,
-) -> io::Result<Child> {
-    if config.creates_dirs {
-        fs::create_dir_all(&config.data_dir)?;
+/// Runs the server's own checks first, so that a refused start creates no log file either.
+fn launch(config_path: &Path, level: LevelFilter) -> Result<(), Failure> {
+    let Preflight { config, variables, .. } = preflight::check(config_path, Purpose::Start)?;
+    for warning in &variables.warnings {
+        warn!("{warning}");
     }
-    // What does not go through the log, such as a panic.
-    let errors = OpenOptions::new().create(true).append(true).open(log_path)?;
-    Command::new(std::env::current_exe()?)
-        .args(["--log", &level.to_string(), "serve", "--announce", "--log-file"])
-        .args([log_path, config_path])
+    in_use::require_no_other_server(&config, &variables.pid_file)?;
+    // The server itself waits for a port that it is configured to retry for longer.
+    let ports = Port::all(&config);
+    let mut ports = ports.iter().filter(|port| port.retry_s == Some(BIND_RETRY_S));
+    ports.try_for_each(Port::require_free)?;
+    let ScriptVariables { log_file, pid_file, .. } = &variables;
+    for dir in [log_file, pid_file].into_iter().filter_map(|file| file.parent()) {
+        fs::create_dir_all(dir).map_err(|error| file_error("create", dir, &error))?;
+    }
+    let mut server = spawn(config_path, log_file, level)?;
+    await_announcement(&mut server)
+        .map_err(|reason| Failure::general(format!("{reason} (log: {})", log_file.display())))?;
+    fs::write(pid_file, server.id().to_string()).map_err(|error| {
+        // Without a pid file, `stop` could not stop it.
+        let _ = server.kill().and_then(|()| server.wait());
+        file_error("write", pid_file, &error)
+    })
+}
+
+/// Spawns the server in its own process group, out of reach of the terminal's signals.
+fn spawn(config_path: &Path, log_file: &Path, level: LevelFilter) -> Result<Child, Failure> {
+    // For output that bypasses the log, such as a panic.
+    let errors = OpenOptions::new().create(true).append(true).open(log_file);
+    let errors = errors.map_err(|error| file_error("write", log_file, &error))?;
+    let program = std::env::current_exe().map_err(Failure::general)?;
+    Command::new(&program)
+        .args(["--log", &level.to_string(), "serve", "--announce", "--announce-failure"])
+        .arg("--log-file")
+        .args([log_file, config_path])
         .stdin(Stdio::null())
         .stdout(Stdio::piped())
         .stderr(errors)
         .process_group(0)
         .spawn()
+        .map_err(|error| file_error("run", &program, &error))
 }
 
-/// Waits until the server has said itself that its ports are open, and writes down its number. That
-/// a port is open says nothing: it may be another process that has it.
-fn see_up(mut server: Child, data_dir: &Path) -> io::Result<()> {
-    let stdout = server.stdout.take().expect("a pipe was asked for");
+/// Waits until the server announces that its ports are open, or why it failed. The reason comes
+/// through a pipe, because the log may be on a full disk.
+fn await_announcement(server: &mut Child) -> Result<(), String> {
+    let mut stdout = BufReader::new(server.stdout.take().expect("stdout is piped"));
     let (sender, announced) = mpsc::channel();
     thread::spawn(move || {
-        let read = BufReader::new(stdout).read_line(&mut String::new());
-        // Nobody listens any more if it took too long.
-        let _ = sender.send(matches!(read, Ok(1..)));
+        let mut text = String::new();
+        if stdout.read_line(&mut text).is_ok() && text.trim_end() != ANNOUNCEMENT {
+            let _ = stdout.read_to_string(&mut text);
+        }
+        // The receiver is gone after a timeout.
+        let _ = sender.send(text);
     });
-    let up = match announced.recv_timeout(START_FOR) {
-        Ok(listens) => listens,
-        Err(RecvTimeoutError::Timeout) => matches!(server.try_wait(), Ok(None)),
-        Err(RecvTimeoutError::Disconnected) => false,
-    };
-    if !up {
-        return Err(io::Error::other("the server has ended"));
-    }
-    fs::write(data_dir.join(PID_FILE), server.id().to_string()).inspect_err(|_| {
-        // Without its number nobody could stop it.
-        let _ = server.kill();
-    })
-}
-
-fn signal(pid: u32, signal: Signal) -> Result<(), String> {
-    let process = i32::try_from(pid).ok().and_then(Pid::from_raw);
-    match kill_process(process.ok_or_else(|| format!("{pid} is no process"))?, signal) {
-        // It may just have ended by itself.
-        Ok(()) | Err(Errno::SRCH) => Ok(()),
-        Err(error) => Err(format!("cannot signal process {pid}: {error}")),
+    match announced.recv_timeout(START_FOR).as_deref().map(str::trim_end) {
+        Ok(ANNOUNCEMENT) | Err(_) => Ok(()),
+        Ok("") => {
+            let status = server.wait().map_err(|error| error.to_string())?;
+            Err(format!("the server exited with {status}"))
+        }
+        Ok(reason) => Err(reason.to_owned()),
     }
 }

@@ -6,6 +6,7 @@ use std::io;
 use std::path::{Path, PathBuf};
 
 use super::UpArgs;
+use crate::in_use;
 
 /// The quorum port of a server is this much above its client port.
 const QUORUM_PORTS_ABOVE: u16 = 1000;
@@ -85,11 +86,14 @@ pub fn members(args: &UpArgs) -> Result<Vec<Member>, String> {
     Ok((1..=count).map(member).collect())
 }
 
-/// Writes every server's `zoo.cfg` and `myid`; data that is there stays.
+/// Writes every server's `zoo.cfg` and `myid`, and keeps existing data.
 ///
 /// # Errors
-/// What the system said, and of which file.
+/// Another process uses a data directory, or a file cannot be written.
 pub fn write(members: &[Member]) -> Result<(), String> {
+    let dirs: Vec<PathBuf> = members.iter().map(Member::data_dir).collect();
+    let dirs: Vec<&Path> = dirs.iter().map(PathBuf::as_path).collect();
+    in_use::require_unused(&dirs).map_err(|failure| failure.message)?;
     for member in members {
         let data_dir = member.data_dir();
         let made = fs::create_dir_all(&data_dir);

@@ -6,6 +6,7 @@ mod purge;
 mod serve;
 mod up;
 
+use std::io::{self, Write};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
@@ -16,6 +17,7 @@ use crate::bench;
 use crate::dump;
 use crate::failure::Failure;
 use crate::net::{ClientFiles, Connector};
+use crate::script_variables::find_config;
 use crate::shell;
 
 /// A ZooKeeper server.
@@ -35,12 +37,14 @@ enum Command {
     Serve(ServeArgs),
     /// Start one server in the background.
     Start(ConfigArgs),
-    /// Stop the server that `start` started.
+    /// Stop the server that the pid file names.
     Stop(ConfigArgs),
     /// Stop, then start.
     Restart(ConfigArgs),
-    /// Say what the server does.
+    /// Print the mode of the server, or why it would not start.
     Status(ConfigArgs),
+    /// Print the command that runs the server in the foreground.
+    PrintCmd(ConfigArgs),
     /// Run an ensemble on this machine until it is interrupted.
     Up(UpArgs),
     /// Remove old snapshots and logs, also while the server runs.
@@ -75,25 +79,35 @@ command, 3 no server was there.";
 /// Arguments of `serve`.
 #[derive(Debug, Args)]
 pub struct ServeArgs {
-    /// The configuration, a `zoo.cfg`.
-    pub config: PathBuf,
+    #[command(flatten)]
+    pub config: ConfigArgs,
     /// End when standard input ends, so that a parent takes this server with it.
     #[arg(long)]
     pub exit_with_parent: bool,
     /// Print a line to standard output once all ports are open.
     #[arg(long)]
     pub announce: bool,
+    /// Print the reason for a failure to standard output as well, where `start` reads it.
+    #[arg(long, hide = true)]
+    pub announce_failure: bool,
     /// Write the log to this file instead of standard error. At 16 MiB it becomes FILE.1, that one
     /// FILE.2 and so on; all of them together have 64 MiB at most.
     #[arg(long, value_name = "FILE")]
     pub log_file: Option<PathBuf>,
 }
 
-/// Arguments of the commands that mean a server in the background.
+/// The argument that names a server.
 #[derive(Debug, Args)]
 pub struct ConfigArgs {
-    /// The configuration, a `zoo.cfg`.
-    pub config: PathBuf,
+    /// The configuration file. A bare name is also looked up in $ZOOCFGDIR. Default: $ZOOCFG or
+    /// zoo.cfg, in $ZOOCFGDIR.
+    pub config: Option<PathBuf>,
+}
+
+impl ConfigArgs {
+    fn path(&self) -> Result<PathBuf, Failure> {
+        find_config(self.config.as_deref())
+    }
 }
 
 /// Arguments of `up`.
@@ -174,11 +188,17 @@ impl Cli {
 /// What the user is told in one line.
 pub fn run(cli: Cli) -> Result<(), Failure> {
     match cli.command {
-        Command::Serve(args) => serve::serve(&args),
-        Command::Start(args) => control::start(&args.config, cli.log),
-        Command::Stop(args) => control::stop(&args.config),
-        Command::Restart(args) => control::restart(&args.config, cli.log),
-        Command::Status(args) => control::status(&args.config),
+        Command::Serve(args) => serve::serve(&args.config.path()?, &args).inspect_err(|failure| {
+            if args.announce_failure {
+                // `start` has exited if the server had already started.
+                let _ = writeln!(io::stdout(), "{}", failure.message);
+            }
+        }),
+        Command::Start(args) => control::start(&args.path()?, cli.log),
+        Command::Stop(args) => control::stop(&args.path()?),
+        Command::Restart(args) => control::restart(&args.path()?, cli.log),
+        Command::Status(args) => control::status(&args.path()?),
+        Command::PrintCmd(args) => control::print_command(&args.path()?),
         Command::Up(args) => up::up(&args, cli.log),
         Command::Purge(args) => purge::purge(&args),
         Command::Dump(args) => dump::dump(&args),

@@ -7,13 +7,15 @@ use zablab_core::limits::SNAPSHOTS_KEPT_MIN;
 
 use crate::data_dir::DataDir;
 use crate::failure::Failure;
-use crate::storage::PlannedPurge;
+use crate::script_variables::find_config;
+use crate::storage::{self, PlannedPurge};
 
 /// Arguments of `purge`.
 #[derive(Debug, Args)]
 pub struct PurgeArgs {
-    /// The data directories, or the configurations that name them.
-    #[arg(required = true, value_name = "ZOO.CFG|DATADIR")]
+    /// The data directories, or the configurations that name them. Default: $ZOOCFG or zoo.cfg, in
+    /// $ZOOCFGDIR.
+    #[arg(value_name = "ZOO.CFG|DATADIR")]
     pub of: Vec<PathBuf>,
     /// Where the logs are, if not in DATADIR.
     #[arg(long, value_name = "DATALOGDIR")]
@@ -35,12 +37,22 @@ pub fn purge(args: &PurgeArgs) -> Result<(), Failure> {
     if args.logs.is_some() && args.of.len() > 1 {
         return Err(Failure::config("--logs belongs to one DATADIR, and there are several"));
     }
+    if args.of.is_empty() {
+        return purge_one(&find_config(None)?, args);
+    }
     args.of.iter().try_for_each(|path| purge_one(path, args))
 }
 
 fn purge_one(path: &Path, args: &PurgeArgs) -> Result<(), Failure> {
     let dir = DataDir::named(path, args.logs.as_deref())?;
-    let keep = args.keep.map(|keep| keep as usize).or(dir.keep).unwrap_or(SNAPSHOTS_KEPT_MIN);
+    let keep = match args.keep {
+        Some(keep) => keep as usize,
+        None => dir.keep.clone()?.unwrap_or(SNAPSHOTS_KEPT_MIN),
+    };
+    // Only Zablab takes the lock that keeps a purge from overlapping with a truncation.
+    if !args.dry_run && storage::holder(&dir.data).is_none() {
+        dir.require_unused()?;
+    }
     let (mut disk, name) = (dir.disk(), dir.data.display());
     let planned = PlannedPurge::new(&disk, keep).map_err(Failure::data)?;
     let room = planned.room(&disk) as f64 / 1e6;

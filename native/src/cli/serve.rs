@@ -2,7 +2,7 @@
 
 use std::fs;
 use std::hash::{BuildHasher, Hasher, RandomState};
-use std::io::{self, Read};
+use std::io::Read;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::thread;
@@ -10,21 +10,22 @@ use std::time::{Duration, Instant};
 
 use tokio::runtime::{Builder, Runtime};
 use tokio::signal::unix::{SignalKind, signal};
-use tracing::{info, warn};
-use zablab_core::config::HostPort;
+use tracing::info;
+use zablab_core::config::{HostPort, ServerConfig};
 use zablab_core::endpoint::Endpoint;
 
 use super::ServeArgs;
 use crate::admin::version::VERSION;
 use crate::admin::{Counters, ask, local, ports};
 use crate::config_file;
-use crate::descriptors;
 use crate::driver::{Driver, Ended};
 use crate::failure::Failure;
+use crate::in_use::{self, Port};
 use crate::inbox::{Event, Inbox, inbox};
 use crate::logging::AuditLog;
-use crate::net::Network;
-use crate::storage::{self, DataLock, Disk, LogThread, VERSION_FOLDER};
+use crate::preflight::{self, Preflight, Purpose};
+use crate::process::is_same_file;
+use crate::storage::{self, DataLock, Disk, LogThread};
 
 /// Of `dataDir`: a new ensemble begins here, with `db.autocreate=false` too.
 const INITIALIZE: &str = "initialize";
@@ -37,25 +38,21 @@ const SIDE_THREADS: usize = 2;
 ///
 /// # Errors
 /// One line for the user.
-pub fn serve(args: &ServeArgs) -> Result<(), Failure> {
+pub fn serve(path: &Path, args: &ServeArgs) -> Result<(), Failure> {
     abort_on_panic();
-    let mut config = config_file::load(&args.config)?;
-    info!("zablab {VERSION} with {}", args.config.display());
-    for warning in &config.warnings {
-        warn!("{warning}");
-    }
+    info!("zablab {VERSION} with {}", path.display());
     let runtime = runtime()?;
-    let network = Network::load(&config, descriptors::raise_limit(), runtime.handle().clone());
-    let network = network.map_err(|error| config_file::refused(&args.config, error))?;
+    let Preflight { mut config, network, variables } =
+        preflight::run(path, Purpose::Serve, runtime.handle().clone())?;
+    let nonce_key = secret()?;
+    require_exclusive_use(&config, &variables.pid_file)?;
     let (data_dir, log_dir) = (Path::new(&config.data_dir), Path::new(&config.data_log_dir));
-    if !config.creates_dirs {
-        demand(data_dir)?;
-        demand(log_dir)?;
-    }
     let disk = Disk::new(data_dir, log_dir).map_err(Failure::data)?;
     let mut disk = disk.with_config(PathBuf::from(&config.membership.file));
     let _locks = lock_both(data_dir, log_dir, &config.membership.client_addr)?;
-    if take_initialize(data_dir)? {
+    let initialize = data_dir.join(INITIALIZE);
+    let is_initializing = initialize.exists();
+    if is_initializing {
         info!("{INITIALIZE} was there: without any history this server votes all the same");
         config.core.autocreate = true;
     }
@@ -63,17 +60,21 @@ pub fn serve(args: &ServeArgs) -> Result<(), Failure> {
     if config.membership.ensemble.is_none() {
         storage::remove_empty_epochs(&mut disk).map_err(Failure::data)?;
     }
-    config_file::back_up(&config)?;
     let counters = Arc::new(Counters::new());
     let files_config = config.files;
     let began = Instant::now();
     let recovery = storage::open(&mut disk, files_config).map_err(Failure::data)?;
     counters.db_init.add(began.elapsed());
+    config_file::back_up(&config)?;
+    if is_initializing {
+        let failed = |error| format!("cannot remove {}: {error}", initialize.display());
+        fs::remove_file(&initialize).map_err(failed).map_err(Failure::data)?;
+    }
     let mut endpoint =
         Endpoint::new(config.membership.clone(), config.core.clone(), recovery.recovered, random());
-    endpoint.set_nonce_key(secret()?);
+    endpoint.set_nonce_key(nonce_key);
 
-    let audit = config.audits.then(|| AuditLog::begin(&config.data_dir)).transpose()?;
+    let audit = config.audits.then(|| AuditLog::begin(&variables.log_dir)).transpose()?;
 
     let (inbox, events) = inbox();
     let files = recovery.files;
@@ -105,24 +106,17 @@ pub fn serve(args: &ServeArgs) -> Result<(), Failure> {
     }
 }
 
-/// Without `datadir.autocreate` only an operator makes directories: one that is missing is perhaps
-/// a disk that was not mounted.
-fn demand(dir: &Path) -> Result<(), Failure> {
-    let folder = dir.join(VERSION_FOLDER);
-    if folder.is_dir() {
-        return Ok(());
+/// Fails if another process has the data or one of the ports. Creates no file.
+fn require_exclusive_use(config: &ServerConfig, pid_file: &Path) -> Result<(), Failure> {
+    for dir in preflight::data_dirs(config) {
+        let is_served = || ask::is_served(&config.membership.client_addr);
+        if let Some(pid) = storage::lasting_holder(dir, is_served) {
+            let dir = dir.display();
+            return Err(Failure::data(format!("{dir} is in use by another server, process {pid}")));
+        }
     }
-    let why = "is missing, and datadir.autocreate=false forbids to make it";
-    Err(Failure::data(format!("{} {why}", folder.display())))
-}
-
-/// Removes the file that lets a server without any history vote once; whether it was there.
-fn take_initialize(data_dir: &Path) -> Result<bool, Failure> {
-    match fs::remove_file(data_dir.join(INITIALIZE)) {
-        Ok(()) => Ok(true),
-        Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(false),
-        Err(error) => Err(Failure::data(format!("cannot remove {INITIALIZE}: {error}"))),
-    }
+    in_use::require_no_other_server(config, pid_file)?;
+    Port::all(config).iter().try_for_each(Port::require_free)
 }
 
 /// A panic anywhere ends the process at once: what a half-run core would do next nobody knows,
@@ -142,7 +136,7 @@ fn lock_both(
 ) -> Result<Vec<DataLock>, Failure> {
     let take = |dir| DataLock::take(dir, || ask::is_served(client_addr)).map_err(Failure::data);
     let mut locks = vec![take(data_dir)?];
-    if log_dir != data_dir {
+    if !is_same_file(log_dir, data_dir) {
         locks.push(take(log_dir)?);
     }
     Ok(locks)

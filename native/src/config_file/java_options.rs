@@ -6,12 +6,13 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::ErrorKind;
-use std::path::{self, Path};
+use std::path::{self, Path, PathBuf};
 use std::{env, fs};
 
 use zablab_core::config::JavaOption;
 
 use super::shell_words::{Token, UNKNOWN, Words, is_blank, is_of_name};
+use crate::process::is_same_file;
 use crate::text;
 
 /// In the order in which they are run.
@@ -31,30 +32,59 @@ const VALUE_MAX: usize = 128 << 10;
 
 /// The options for this `zoo.cfg`, and warnings of what could not be read.
 pub fn beside(zoo_cfg: &Path) -> (Vec<JavaOption>, Vec<String>) {
-    let zoo_cfg = path::absolute(zoo_cfg).unwrap_or_else(|_| zoo_cfg.to_owned());
-    let (options, _, warnings) = collect(SERVER_FLAGS, zoo_cfg.parent());
+    let (options, _, warnings) = collect(SERVER_FLAGS, &script_directories(zoo_cfg));
     (options, warnings)
+}
+
+/// The value of a shell variable after the scripts.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum Variable {
+    /// Not set, or empty.
+    Unset,
+    Known(String),
+    /// Only running a script would give the value.
+    Unknown,
+}
+
+/// Looks up variables in the environment and the scripts for this `zoo.cfg`.
+pub fn script_variables(zoo_cfg: &Path) -> impl Fn(&str) -> Variable + use<> {
+    let (_, shell, _) = collect(SERVER_FLAGS, &script_directories(zoo_cfg));
+    move |name| match shell.get(name).filter(|value| !value.is_empty()) {
+        None => Variable::Unset,
+        Some(value) if value.contains(UNKNOWN) => Variable::Unknown,
+        Some(value) => Variable::Known(value),
+    }
+}
+
+/// `ZOOCFGDIR`, as in `zkEnv.sh`, and then the directory of `zoo.cfg`.
+fn script_directories(zoo_cfg: &Path) -> Vec<PathBuf> {
+    let zoo_cfg = path::absolute(zoo_cfg).unwrap_or_else(|_| zoo_cfg.to_owned());
+    let own = zoo_cfg.parent().unwrap_or(&zoo_cfg);
+    let named = env::var_os("ZOOCFGDIR").filter(|dir| !dir.is_empty()).map(PathBuf::from);
+    named.filter(|dir| !is_same_file(dir, own)).into_iter().chain([own.to_owned()]).collect()
 }
 
 /// The options of `zkCli.sh` with this configuration directory, those of them that are in
 /// `CLIENT_JVMFLAGS`, and warnings.
 pub fn of_client(directory: Option<&Path>) -> (Vec<JavaOption>, Vec<JavaOption>, Vec<String>) {
-    let (options, shell, warnings) = collect(CLIENT_FLAGS, directory);
+    let (options, shell, warnings) =
+        collect(CLIENT_FLAGS, directory.map(Path::to_owned).as_slice());
     (options, shell.script_options(&CLIENT_FLAGS[..1]), warnings)
 }
 
 fn collect(
     flags: &'static [&str],
-    directory: Option<&Path>,
+    directories: &[PathBuf],
 ) -> (Vec<JavaOption>, Shell, Vec<String>) {
     let mut shell = Shell { flags, ..Shell::default() };
     for (name, value) in env::vars_os().filter(|(name, _)| name != DEBIAN_FLAGS) {
         shell.exported.insert(name.display().to_string());
         shell.variables.insert(name.display().to_string(), value.display().to_string());
     }
-    shell.variables.extend(directory.map(|it| ("ZOOCFGDIR".into(), it.display().to_string())));
+    let first = directories.first();
+    shell.variables.extend(first.map(|it| ("ZOOCFGDIR".into(), it.display().to_string())));
     let (mut literal, mut warnings) = (shell.clone(), Vec::new());
-    for path in directory.iter().flat_map(|directory| SCRIPTS.map(|name| directory.join(name))) {
+    for path in directories.iter().flat_map(|directory| SCRIPTS.map(|name| directory.join(name))) {
         let unread = match fs::read(&path) {
             Ok(bytes) => {
                 literal.read(&String::from_utf8_lossy(&bytes));

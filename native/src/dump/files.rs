@@ -16,6 +16,7 @@ use super::describe::{header_json, header_text, txn_json, txn_text, znode_json, 
 use super::sheet::Sheet;
 use crate::data_dir::DataDir;
 use crate::failure::Failure;
+use crate::preflight::{Purpose, check};
 use crate::storage::Disk;
 
 /// Tells of all that a data directory holds; without `whole` only whether it is whole, and whether
@@ -49,6 +50,11 @@ pub fn start(
     };
     for note in &recovered.notes {
         sheet.put(|| format!("{name}: a start would say: {note}"), || json!({ "note": note }))?;
+    }
+    if let Some(Err(failure)) = dir.config.as_ref().map(|path| check(path, Purpose::Report)) {
+        let message =
+            format!("the data is usable, but the server would not start: {}", failure.message);
+        return Err(Failure { message, ..failure });
     }
     let (last, epochs) = (recovered.database.last_zxid, recovered.epochs);
     let (accepted, current) = (epochs.accepted, epochs.current);

@@ -118,6 +118,9 @@ pub fn dump(args: &DumpArgs) -> Result<(), Failure> {
 }
 
 fn of_dir(dir: &DataDir, args: &DumpArgs, sheet: &mut Sheet) -> Result<(), Failure> {
+    if args.repair_to.is_some() {
+        dir.require_unused()?;
+    }
     if let Some(pid) = storage::holder(&dir.data) {
         eprintln!("process {pid} is writing there: the newest log may end in a part of a record");
     }

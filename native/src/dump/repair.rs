@@ -36,7 +36,7 @@ pub fn dir(
 ) -> Result<(), Failure> {
     sheet.tolerate();
     let copy = new_folder(folder, &[&dir.data, &dir.logs])?;
-    let copy = DataDir { data: copy.clone(), logs: copy, ..dir.clone() };
+    let copy = DataDir { data: copy.clone(), logs: copy, config: None, ..dir.clone() };
     let disk = dir.disk();
     let files = disk.list().map_err(Failure::data)?;
     let counts = Counts::of(&files);

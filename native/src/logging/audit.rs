@@ -4,6 +4,7 @@
 
 use std::fmt::Write as _;
 use std::io::Write;
+use std::path::{Path, PathBuf};
 use std::{env, fs};
 
 use jiff::Zoned;
@@ -29,14 +30,18 @@ pub struct AuditLog {
 }
 
 impl AuditLog {
+    /// The file in this log directory.
+    pub fn path(log_dir: &Path) -> PathBuf {
+        log_dir.join(FILE)
+    }
+
     /// Opens it, and records the start.
     ///
     /// # Errors
     /// It cannot be written.
-    pub fn begin(data_dir: &str) -> Result<AuditLog, Failure> {
-        let folder = super::folder(data_dir);
-        let path = folder.join(FILE);
-        let file = fs::create_dir_all(folder).and_then(|()| LogFile::open(&path));
+    pub fn begin(log_dir: &Path) -> Result<AuditLog, Failure> {
+        let path = AuditLog::path(log_dir);
+        let file = fs::create_dir_all(log_dir).and_then(|()| LogFile::open(&path));
         let file = file.map_err(|error| {
             Failure::config(format!("audit.enable: cannot write {}: {error}", path.display()))
         })?;

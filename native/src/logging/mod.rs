@@ -8,7 +8,7 @@ mod file;
 mod flood;
 
 use std::io::{self, IsTerminal};
-use std::path::{Path, PathBuf};
+use std::path::Path;
 use std::sync::Mutex;
 
 use tracing::level_filters::LevelFilter;
@@ -30,15 +30,11 @@ pub fn begin(level: LevelFilter, path: Option<&Path>) -> io::Result<()> {
     let format = tracing_subscriber::fmt::format().with_target(false).with_ansi(ansi);
     tracing_subscriber::fmt()
         .with_ansi(ansi)
+        // It would report a full disk on standard error, and panic if that is on the same disk.
+        .log_internal_errors(false)
         .event_format(Flood::new(format))
         .with_max_level(level)
         .with_writer(writer)
         .init();
     Ok(())
-}
-
-/// Where the logs of a server with this `dataDir` are.
-pub fn folder(data_dir: &str) -> PathBuf {
-    let folder = std::env::var_os("ZOO_LOG_DIR").filter(|folder| !folder.is_empty());
-    folder.map_or(PathBuf::from(data_dir), PathBuf::from)
 }

@@ -8,7 +8,8 @@
 
 use std::fs::{File, OpenOptions, TryLockError};
 use std::io::{self, Read, Write};
-use std::path::Path;
+use std::os::unix::fs::{MetadataExt, fchown};
+use std::path::{Path, PathBuf};
 use std::thread::sleep;
 use std::time::{Duration, Instant};
 
@@ -36,16 +37,9 @@ impl DataLock {
     /// # Errors
     /// A line that says who has it, or what the system said.
     pub fn take(data_dir: &Path, is_served: impl FnOnce() -> bool) -> Result<DataLock, String> {
-        let path = data_dir.join(NAME);
+        let path = lock_path(data_dir);
         let failed = |error: io::Error| format!("cannot lock {}: {error}", path.display());
-        let mut options = OpenOptions::new();
-        let mut file = options
-            .read(true)
-            .write(true)
-            .create(true)
-            .truncate(false)
-            .open(&path)
-            .map_err(failed)?;
+        let mut file = open_or_create(data_dir).map_err(failed)?;
         let locked = patiently(data_dir, is_served, || match file.try_lock() {
             Ok(()) => Some(Ok(())),
             Err(TryLockError::WouldBlock) => None,
@@ -57,6 +51,30 @@ impl DataLock {
         })?;
         file.set_len(0).and_then(|()| write!(file, "{}", std::process::id())).map_err(failed)?;
         Ok(DataLock { _file: file })
+    }
+}
+
+/// The lock file of a directory.
+pub fn lock_path(data_dir: &Path) -> PathBuf {
+    data_dir.join(NAME)
+}
+
+/// A new lock file belongs to the directory's owner, so that a start by root does not lock out the
+/// server's own user.
+fn open_or_create(data_dir: &Path) -> io::Result<File> {
+    let mut options = OpenOptions::new();
+    options.read(true).write(true);
+    match options.clone().create_new(true).open(lock_path(data_dir)) {
+        Ok(file) => {
+            let dir = data_dir.metadata()?;
+            // Only root can change the owner, and only root needs to.
+            let _ = fchown(&file, Some(dir.uid()), Some(dir.gid()));
+            Ok(file)
+        }
+        Err(error) if error.kind() == io::ErrorKind::AlreadyExists => {
+            options.open(lock_path(data_dir))
+        }
+        Err(error) => Err(error),
     }
 }
 

@@ -16,7 +16,7 @@ mod snapshot;
 pub use access::create_like;
 pub use disk::{Disk, DiskError, VERSION_FOLDER};
 pub use job::Job;
-pub use lock::{DataLock, holder, is_free, lasting_holder};
+pub use lock::{DataLock, holder, is_free, lasting_holder, lock_path};
 pub use log::LogThread;
 pub use purge::{PlannedPurge, purge_every};
 

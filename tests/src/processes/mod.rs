@@ -21,6 +21,7 @@ mod monitoring;
 mod netty;
 mod operator;
 mod peers;
+mod preflight;
 mod proofs;
 mod readme;
 mod recipes;

@@ -1,0 +1,249 @@
+//! Detects other processes that use a server's data directories or ports.
+//!
+//! ZooKeeper takes no lock, so a free `zablab.lock` proves nothing. Three signs are checked, none
+//! of which needs an answer from the process: a data file is open for writing, a ZooKeeper command
+//! line leads to one of the directories, or a port is bound. A process on another machine, or one
+//! that a container hides, is detected only by its ports.
+
+use std::fmt;
+use std::fs;
+use std::io::{self, ErrorKind};
+use std::iter::successors;
+use std::net::{Ipv6Addr, SocketAddr, ToSocketAddrs};
+use std::path::{Path, PathBuf};
+use std::thread::sleep;
+use std::time::{Duration, Instant};
+
+use socket2::{Domain, Socket, Type};
+use tracing::warn;
+use zablab_core::config::{BIND_RETRY_S, DataConfig, HostPort, PeerRole, ServerConfig};
+use zablab_core::process::PortKind;
+
+use crate::failure::Failure;
+use crate::process::{Process, is_same_file};
+use crate::storage::VERSION_FOLDER;
+use crate::text;
+
+const MAIN_CLASSES: [&str; 2] = [
+    "org.apache.zookeeper.server.quorum.QuorumPeerMain",
+    "org.apache.zookeeper.server.ZooKeeperServerMain",
+];
+const RETRY_PAUSE: Duration = Duration::from_millis(200);
+
+/// A process that uses a data directory.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct DataUser {
+    pub process: Process,
+    /// The file that it has open for writing, or the directory that it is configured with.
+    path: PathBuf,
+}
+
+impl fmt::Display for DataUser {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let kind = if zookeeper_arguments(self.process).is_some() { "ZooKeeper " } else { "" };
+        write!(f, "{} is in use by {kind}{}", self.path.display(), self.process)
+    }
+}
+
+/// The processes that use one of these directories (`dataDir`, `dataLogDir`). Readers, such as a
+/// backup, do not count.
+pub fn data_users(dirs: &[&Path]) -> Vec<DataUser> {
+    let entries = dirs.iter().flat_map(|dir| fs::read_dir(dir.join(VERSION_FOLDER))).flatten();
+    let files: Vec<_> = entries.flatten().flat_map(|entry| entry.path().canonicalize()).collect();
+    // A wrapper script that started us may carry ZooKeeper's command line.
+    let ancestors: Vec<_> =
+        successors(Some(Process(std::process::id())), |process| process.parent()).collect();
+    let user = |process: Process| {
+        let written = process.find_written(&files).ok().flatten().cloned();
+        let path = written.or_else(|| {
+            let theirs = zookeeper_dirs(process).filter(|_| !ancestors.contains(&process))?;
+            let is_shared = |ours: &Path| theirs.iter().any(|dir| is_same_data(dir, ours));
+            dirs.iter().find(|dir| is_shared(dir)).map(PathBuf::from)
+        })?;
+        Some(DataUser { process, path })
+    };
+    Process::all().filter_map(user).collect()
+}
+
+/// Fails if a process uses one of these directories, and does not exit within a few seconds.
+///
+/// # Errors
+/// Names the process and the file.
+pub fn require_unused(dirs: &[&Path]) -> Result<(), Failure> {
+    retry(Some(BIND_RETRY_S), || match data_users(dirs).first() {
+        Some(user) => Err(Failure::data(format!("{user}; stop that process first"))),
+        None => Ok(()),
+    })
+}
+
+/// Fails if another process has the data of the server that is about to start.
+///
+/// # Errors
+/// Names the process.
+pub fn require_no_other_server(config: &ServerConfig, pid_file: &Path) -> Result<(), Failure> {
+    require_unused(&[&config.data_dir, &config.data_log_dir].map(Path::new))?;
+    refuse_unidentified_zookeeper(pid_file)
+}
+
+/// Fails if the pid file names a running ZooKeeper whose directories cannot be determined.
+///
+/// # Errors
+/// Names the process and the file.
+pub fn refuse_unidentified_zookeeper(pid_file: &Path) -> Result<(), Failure> {
+    match read_pid_file(pid_file) {
+        Ok(Some(process))
+            if zookeeper_arguments(process).is_some() && zookeeper_dirs(process).is_none() =>
+        {
+            Err(Failure::data(format!(
+                "{} names ZooKeeper {process}, whose configuration cannot be read; stop that \
+                 process, or remove the file if the process uses other data",
+                pid_file.display()
+            )))
+        }
+        Ok(_) | Err(_) => Ok(()),
+    }
+}
+
+/// The process that a pid file names; `None` if the file is missing or contains no pid.
+///
+/// # Errors
+/// The file cannot be read.
+pub fn read_pid_file(path: &Path) -> Result<Option<Process>, Failure> {
+    match text::read(path) {
+        Ok(text) => Ok(text.trim().parse().ok().map(Process)),
+        Err(error) if error.kind() == ErrorKind::NotFound => Ok(None),
+        Err(error) => Err(Failure::general(format!("cannot read {}: {error}", path.display()))),
+    }
+}
+
+fn is_same_data(a: &Path, b: &Path) -> bool {
+    is_same_file(a, b) || is_same_file(&a.join(VERSION_FOLDER), &b.join(VERSION_FOLDER))
+}
+
+/// The arguments after the main class, if the process is a ZooKeeper server.
+fn zookeeper_arguments(process: Process) -> Option<Vec<PathBuf>> {
+    let mut arguments = process.arguments();
+    let is_main = |word: &PathBuf| MAIN_CLASSES.iter().any(|class| word.as_os_str() == *class);
+    let main = arguments.iter().position(is_main)?;
+    Some(arguments.split_off(main + 1))
+}
+
+/// The directories of a ZooKeeper server. It opens no log until its first write, so an idle server
+/// and a member without a quorum are found only this way. Source: `ZooKeeperServerMain`.
+fn zookeeper_dirs(process: Process) -> Option<Vec<PathBuf>> {
+    let dirs = match &zookeeper_arguments(process)?[..] {
+        [] => return None,
+        [config] => {
+            let config = process.resolve(config).filter(|path| path.is_file())?;
+            let data = DataConfig::read(&text::read(&config).ok()?, &[]).ok()?;
+            vec![data.data_dir.into(), data.data_log_dir.into()]
+        }
+        [_port, data_dir, ..] => vec![data_dir.clone()],
+    };
+    dirs.iter().map(|dir| process.resolve(dir)).collect()
+}
+
+/// A port that a server listens on.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Port {
+    kind: PortKind,
+    pub addr: HostPort,
+    /// For how many seconds binding is retried; `None` without a limit.
+    pub retry_s: Option<u32>,
+    /// Whether the start fails if the address is not available on this machine.
+    is_required: bool,
+}
+
+impl Port {
+    /// The client, election and quorum ports of a server.
+    pub fn all(config: &ServerConfig) -> Vec<Port> {
+        let usual = Some(BIND_RETRY_S);
+        let secure = config.tls.as_ref().and_then(|tls| tls.addr.clone());
+        let client =
+            |addr| Port { kind: PortKind::Client, addr, retry_s: usual, is_required: true };
+        let clients = [config.membership.client_addr.clone()].into_iter().chain(secure);
+        let mut ports: Vec<Port> = clients.map(client).collect();
+        let Some(own) = &config.membership.own else { return ports };
+        let bound = |addr: &HostPort| match config.sockets.listens_on_all {
+            true => HostPort { host: "0.0.0.0".into(), port: addr.port },
+            false => addr.clone(),
+        };
+        let retry_s = config.sockets.election_bind_retry_s;
+        // Longer retries are for a name that resolves only once the client port answers a probe.
+        let is_required = retry_s == usual && own.election_addrs().count() == 1;
+        for addr in own.election_addrs().map(bound) {
+            ports.push(Port { kind: PortKind::Election, addr, retry_s, is_required });
+        }
+        for addr in own.quorum_addrs().filter(|_| own.role != PeerRole::Observer).map(bound) {
+            ports.push(Port { kind: PortKind::Quorum, addr, retry_s: usual, is_required: false });
+        }
+        ports
+    }
+
+    /// Whether a process listens on it.
+    pub fn is_bound(&self) -> bool {
+        probe(&self.addr).is_err_and(|error| error.kind() == ErrorKind::AddrInUse)
+    }
+
+    /// Checks once that the port would not keep the server from starting.
+    ///
+    /// # Errors
+    /// Names the port and the cause.
+    pub fn check(&self) -> Result<(), Failure> {
+        match probe(&self.addr) {
+            Err(error) if self.is_required || error.kind() == ErrorKind::AddrInUse => {
+                let Port { addr, kind, .. } = self;
+                Err(Failure::general(format!("cannot listen on {addr} ({kind:?} port): {error}")))
+            }
+            Ok(()) | Err(_) => Ok(()),
+        }
+    }
+
+    /// Repeats [`Port::check`] for as long as the server would retry binding.
+    ///
+    /// # Errors
+    /// The last result.
+    pub fn require_free(&self) -> Result<(), Failure> {
+        retry(self.retry_s, || self.check())
+    }
+}
+
+/// Binds every address of the host without listening, so that no client connects. Fails if any
+/// address is in use, or none can be bound.
+fn probe(addr: &HostPort) -> io::Result<()> {
+    let mut addresses: Vec<_> = (addr.host.as_str(), addr.port).to_socket_addrs()?.collect();
+    if addresses.iter().any(|address| address.ip().is_unspecified()) {
+        addresses.push((Ipv6Addr::UNSPECIFIED, addr.port).into());
+    }
+    let mut outcome = Err(ErrorKind::AddrNotAvailable.into());
+    for address in addresses {
+        match bind(address) {
+            Err(error) if error.kind() == ErrorKind::AddrInUse => return Err(error),
+            bound => outcome = outcome.or(bound),
+        }
+    }
+    outcome
+}
+
+fn bind(address: SocketAddr) -> io::Result<()> {
+    let socket = Socket::new(Domain::for_address(address), Type::STREAM, None)?;
+    socket.set_reuse_address(true)?;
+    socket.bind(&address.into())
+}
+
+fn retry(seconds: Option<u32>, check: impl Fn() -> Result<(), Failure>) -> Result<(), Failure> {
+    let began = Instant::now();
+    let has_passed = |seconds: u32| began.elapsed() >= Duration::from_secs(seconds.into());
+    let mut has_warned = false;
+    while let Err(failure) = check() {
+        let is_late = has_passed(BIND_RETRY_S);
+        if seconds.is_some_and(has_passed) {
+            return Err(failure);
+        }
+        if is_late && !std::mem::replace(&mut has_warned, true) {
+            warn!("{}; it is tried again", failure.message);
+        }
+        sleep(RETRY_PAUSE);
+    }
+    Ok(())
+}

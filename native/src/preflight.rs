@@ -1,0 +1,164 @@
+//! The checks before a start: everything that `serve` needs is loaded, and no file is changed.
+//!
+//! Every command that starts a server, or reports whether one would start, calls [`run`]. Not here:
+//! recovery of the data (see [`crate::storage::open`]).
+
+use std::io::{self, ErrorKind};
+use std::os::unix::fs::MetadataExt;
+use std::path::{self, Path};
+
+use rustix::fs::{Access, AtFlags, CWD, accessat};
+use rustix::process::geteuid;
+use tokio::runtime::{Builder, Handle};
+use tracing::subscriber::{NoSubscriber, with_default};
+use tracing::warn;
+use zablab_core::config::ServerConfig;
+
+use crate::config_file::{self, refused};
+use crate::descriptors;
+use crate::failure::Failure;
+use crate::logging::AuditLog;
+use crate::net::{Acceptor, Network};
+use crate::script_variables::ScriptVariables;
+use crate::storage::{self, VERSION_FOLDER};
+
+/// Why the checks are run.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Purpose {
+    /// This process becomes the server.
+    Serve,
+    /// This process starts a server in the background, with a log file and a pid file.
+    Start,
+    /// This process only reports, and its user need not be the server's.
+    Report,
+}
+
+/// What a server needs besides its data.
+#[derive(Debug)]
+pub struct Preflight {
+    /// With `myid`, the dynamic files, Java's options and the JAAS file.
+    pub config: ServerConfig,
+    /// With the key stores and trust stores.
+    pub network: Network,
+    pub variables: ScriptVariables,
+}
+
+/// Loads and checks everything. TLS handshakes of the resulting network run on `handshakes`.
+///
+/// # Errors
+/// The first reason why the server would not start.
+pub fn run(path: &Path, purpose: Purpose, handshakes: Handle) -> Result<Preflight, Failure> {
+    let mut config = config_file::load(path)?;
+    let variables = ScriptVariables::read(path, Path::new(&config.data_dir));
+    config.creates_dirs &= !variables.disables_autocreate;
+    if purpose == Purpose::Serve {
+        for warning in config.warnings.iter().chain(&variables.warnings) {
+            warn!("{warning}");
+        }
+    }
+    let descriptors = match purpose {
+        Purpose::Serve => descriptors::raise_limit(),
+        Purpose::Start | Purpose::Report => {
+            with_default(NoSubscriber::new(), descriptors::raise_limit)
+        }
+    };
+    let network = Network::load(&config, descriptors, handshakes);
+    let network = network.map_err(|error| refused(path, error))?;
+    if purpose != Purpose::Serve {
+        check_admin_server(&config);
+    }
+    if !config.creates_dirs {
+        data_dirs(&config).into_iter().try_for_each(require_initialized)?;
+    }
+    let owner = Path::new(&config.data_dir).metadata().map(|dir| dir.uid());
+    let is_other_user = owner.is_ok_and(|owner| owner != geteuid().as_raw());
+    if purpose != Purpose::Report || !is_other_user {
+        check_destinations(&config, &variables, purpose)?;
+    }
+    Ok(Preflight { config, network, variables })
+}
+
+/// [`run`] for a command that does not serve.
+///
+/// # Errors
+/// The first reason why the server would not start.
+pub fn check(path: &Path, purpose: Purpose) -> Result<Preflight, Failure> {
+    let runtime = Builder::new_current_thread().enable_all().build().map_err(Failure::general)?;
+    run(path, purpose, runtime.handle().clone())
+}
+
+/// `dataDir` and `dataLogDir`.
+pub fn data_dirs(config: &ServerConfig) -> [&Path; 2] {
+    [&config.data_dir, &config.data_log_dir].map(Path::new)
+}
+
+/// A server runs without its AdminServer, so this is a warning, as it is in `serve`.
+fn check_admin_server(config: &ServerConfig) {
+    let https = config.monitoring.admin_server.as_ref().and_then(|admin| admin.https.as_ref());
+    if let Some(Err(error)) = https.map(|https| Acceptor::load(&https.context)) {
+        warn!("the AdminServer would not start: {error}");
+    }
+}
+
+/// Without `datadir.autocreate`, a missing directory may be a disk that is not mounted.
+fn require_initialized(dir: &Path) -> Result<(), Failure> {
+    let dir = dir.join(VERSION_FOLDER);
+    if dir.is_dir() {
+        return Ok(());
+    }
+    let cause = "datadir.autocreate=false or ZOO_DATADIR_AUTOCREATE_DISABLE forbids creating it";
+    Err(Failure::data(format!("{} is missing, and {cause}", dir.display())))
+}
+
+/// Checks that the server can write everywhere it will.
+fn check_destinations(
+    config: &ServerConfig,
+    variables: &ScriptVariables,
+    purpose: Purpose,
+) -> Result<(), Failure> {
+    let unwritable = |path: &Path, error| format!("cannot write {}: {error}", path.display());
+    let dir = |path: &Path| check_dir(path).map_err(|error| unwritable(path, error));
+    let file = |path: &Path| check_file(path).map_err(|error| unwritable(path, error));
+    for data_dir in data_dirs(config) {
+        dir(&data_dir.join(VERSION_FOLDER)).map_err(Failure::data)?;
+        file(&storage::lock_path(data_dir)).map_err(Failure::data)?;
+    }
+    if config.audits {
+        let checked = file(&AuditLog::path(&variables.log_dir));
+        checked.map_err(|error| Failure::config(format!("audit.enable: {error}")))?;
+    }
+    if let Some(config_dir) = Path::new(&config.membership.file).parent()
+        && config_file::needs_backup(config)?
+    {
+        dir(config_dir).map_err(|error| Failure::config(format!("reconfigEnabled: {error}")))?;
+    }
+    if purpose == Purpose::Start {
+        file(&variables.log_file).and(file(&variables.pid_file)).map_err(Failure::general)?;
+    }
+    Ok(())
+}
+
+/// Checks that the file can be written, or created together with its directories.
+fn check_file(path: &Path) -> io::Result<()> {
+    let path = path::absolute(path)?;
+    match (access(&path, Access::WRITE_OK), path.parent()) {
+        (Err(error), Some(parent)) if error.kind() == ErrorKind::NotFound => check_dir(parent),
+        (Ok(()), _) if path.is_dir() => Err(ErrorKind::IsADirectory.into()),
+        (outcome, _) => outcome,
+    }
+}
+
+/// Checks that files can be created in the directory, which may itself have to be created.
+fn check_dir(path: &Path) -> io::Result<()> {
+    let path = path::absolute(path)?;
+    // A dangling link counts as existing: nothing can be created in its place.
+    let existing = path.ancestors().find(|dir| dir.symlink_metadata().is_ok()).unwrap_or(&path);
+    if !existing.metadata()?.is_dir() {
+        return Err(ErrorKind::NotADirectory.into());
+    }
+    access(existing, Access::WRITE_OK | Access::EXEC_OK)
+}
+
+fn access(path: &Path, access: Access) -> io::Result<()> {
+    Ok(accessat(CWD, path, access, AtFlags::EACCESS)?)
+}

@@ -1,0 +1,229 @@
+//! The checks before a start, and the commands beside another process that uses the data.
+
+use std::collections::BTreeMap;
+use std::fs::{self, File};
+use std::net::TcpListener;
+use std::path::{Path, PathBuf};
+use std::process::{Child, Command, Stdio};
+
+use super::certificates::Certificates;
+use super::control::Standalone;
+use super::tools::{free_ports, mode, root, zablab};
+
+const MAIN_CLASS: &str = "org.apache.zookeeper.server.quorum.QuorumPeerMain";
+
+/// A shell that waits for input, in the role of another process.
+struct Other(Child);
+
+impl Other {
+    fn spawn(arguments: &[&str], dir: &Path, output: Stdio) -> Other {
+        let mut shell = Command::new("/bin/sh");
+        shell.args(["-c", "read line"]).args(arguments).current_dir(dir);
+        Other(shell.stdin(Stdio::piped()).stdout(output).spawn().expect("the shell starts"))
+    }
+
+    fn is_running(&mut self) -> bool {
+        self.0.try_wait().expect("it is our child").is_none()
+    }
+}
+
+impl Drop for Other {
+    fn drop(&mut self) {
+        let _ = self.0.kill().and_then(|()| self.0.wait());
+    }
+}
+
+/// The exit code and all output.
+fn outcome(command: &mut Command) -> (i32, String) {
+    let output = command.stdin(Stdio::null()).output().expect("the program starts");
+    let text = String::from_utf8_lossy(&[output.stdout, output.stderr].concat()).into_owned();
+    (output.status.code().expect("it exits"), text)
+}
+
+fn run(server: &Standalone, command: &str, options: &[&str]) -> (i32, String) {
+    let mut zablab = Command::new(zablab());
+    outcome(zablab.arg(command).arg(server.config()).args(options).current_dir(dir(server)))
+}
+
+#[track_caller]
+fn assert_outcome((code, text): (i32, String), expected_code: i32, expected_text: &str) {
+    assert!(code == expected_code && text.contains(expected_text), "exit code {code}: {text}");
+}
+
+fn dir(server: &Standalone) -> &Path {
+    server.folder.path()
+}
+
+fn write(server: &Standalone, name: &str, text: &str) -> PathBuf {
+    let path = dir(server).join(name);
+    fs::create_dir_all(path.parent().expect("it has a parent")).expect("it is writable");
+    fs::write(&path, text).expect("it is writable");
+    path
+}
+
+fn append_config(server: &Standalone, lines: &str) {
+    let text = fs::read_to_string(server.config()).expect("it exists");
+    write(server, "zoo.cfg", &(text + lines));
+}
+
+fn contents(dir: &Path) -> BTreeMap<PathBuf, Vec<u8>> {
+    let mut files = BTreeMap::new();
+    for path in fs::read_dir(dir).expect("a directory").flatten().map(|entry| entry.path()) {
+        if path.is_dir() {
+            files.extend(contents(&path));
+        }
+        files.insert(path.clone(), fs::read(path).unwrap_or_default());
+    }
+    files
+}
+
+/// Runs the commands concurrently, because each waits a few seconds before it gives up.
+fn assert_refused(server: &Standalone, commands: &[(&str, &[&str], i32)], reason: &str) {
+    let before = contents(dir(server));
+    std::thread::scope(|scope| {
+        for (command, options, code) in commands {
+            scope.spawn(move || assert_outcome(run(server, command, options), *code, reason));
+        }
+    });
+    assert_eq!(contents(dir(server)), before);
+}
+
+const ALL_COMMANDS: [(&str, &[&str], i32); 7] = [
+    ("serve", &["--exit-with-parent"], 3),
+    ("start", &[], 1),
+    ("restart", &[], 1),
+    ("stop", &[], 1),
+    ("status", &[], 1),
+    ("purge", &[], 3),
+    ("dump", &["--repair-to", "copy"], 3),
+];
+
+#[test]
+fn no_command_touches_a_log_that_another_process_writes() {
+    let server = Standalone::new("");
+    append_config(&server, &format!("dataLogDir={}/logs\n", dir(&server).display()));
+    let log = File::options().append(true).open(write(&server, "logs/version-2/log.1", "ZK"));
+    let writer = Other::spawn(&[], dir(&server), log.expect("it exists").into());
+    assert_refused(
+        &server,
+        &ALL_COMMANDS,
+        &format!("log.1 is in use by process {}", writer.0.id()),
+    );
+}
+
+#[test]
+fn an_idle_zookeeper_on_other_ports_is_found_and_stopped() {
+    let server = Standalone::new("");
+    write(&server, "other.cfg", "dataDir=elsewhere\ndataLogDir=data\nclientPort=1\n");
+    let mut zookeeper = Other::spawn(&[MAIN_CLASS, "other.cfg"], dir(&server), Stdio::null());
+    let pid = zookeeper.0.id().to_string();
+    assert_refused(&server, &ALL_COMMANDS, &format!("in use by ZooKeeper process {pid}"));
+    let pid_file = write(&server, "data/zookeeper_server.pid", &pid);
+    assert_outcome(run(&server, "stop", &[]), 0, "STOPPED");
+    assert!(!zookeeper.is_running() && !pid_file.exists());
+}
+
+#[test]
+fn a_bound_port_is_found_before_any_file_changes() {
+    let server = Standalone::new("initLimit=5\nsyncLimit=5\nreconfigEnabled=true\n");
+    let port = free_ports(3);
+    let line = |n| format!("server.{}=127.0.0.1:{}:{}\n", n + 1, port + n + 1000, port + n + 2000);
+    append_config(&server, &[0, 1, 2].map(line).concat());
+    write(&server, "data/myid", "1");
+    write(&server, "data/initialize", "");
+    let _election = TcpListener::bind(("127.0.0.1", port + 2000)).expect("it is free");
+    let commands = ALL_COMMANDS.map(|(command, options, code)| {
+        (command, options, if command == "serve" { 1 } else { code })
+    });
+    let commands: Vec<_> = commands.into_iter().filter(|(name, ..)| *name != "status").collect();
+    assert_refused(&server, &commands, &format!("127.0.0.1:{}", port + 2000));
+}
+
+#[test]
+fn a_reused_pid_and_a_reader_do_not_count() {
+    let server = Standalone::new("");
+    write(&server, "other.cfg", "dataDir=elsewhere\n");
+    let mut other = Other::spawn(&[MAIN_CLASS, "other.cfg"], dir(&server), Stdio::null());
+    let _reader = File::open(write(&server, "data/version-2/notes", "")).expect("it exists");
+    for command in ["stop", "restart"] {
+        write(&server, "data/zookeeper_server.pid", &other.0.id().to_string());
+        server.expect(command, 0);
+    }
+    assert!(other.is_running());
+}
+
+#[test]
+fn every_check_loads_what_serve_loads() {
+    let certificates = Certificates::new();
+    certificates.add("server");
+    let secure = format!("secureClientPort={}\nsecureClientPortAddress=127.0.0.1\n", free_ports(1));
+    let server = Standalone::new(&(certificates.server_lines() + &secure));
+    server.expect("start", 0);
+    let valid = fs::read_to_string(server.config()).expect("it exists");
+    let taken = TcpListener::bind("127.0.0.1:0").expect("a port is free");
+    let taken = taken.local_addr().map(|addr| (addr.port(), taken)).expect("it is bound");
+    let file = write(&server, "file", "");
+    for (line, code, reason) in [
+        (format!("secureClientPort={}\n", taken.0), 1, "cannot listen on"),
+        (format!("dataLogDir={}/logs\n", file.display()), 3, "cannot write"),
+        (format!("ssl.keyStore.location={}.pem\n", file.display()), 2, "file.pem"),
+    ] {
+        write(&server, "zoo.cfg", &(valid.clone() + &line));
+        assert_outcome(run(&server, "restart", &[]), code, reason);
+        assert!(mode(server.port).is_some(), "{line}");
+    }
+    server.expect("stop", 0);
+    assert_outcome(run(&server, "start", &[]), 1, "file.pem");
+    assert_outcome(run(&server, "status", &[]), 1, "file.pem");
+    assert_outcome(run(&server, "dump", &["--check"]), 2, "file.pem");
+}
+
+#[test]
+fn commands_ignore_keys_that_they_do_not_need() {
+    let server = Standalone::new("");
+    server.expect("start", 0);
+    append_config(&server, "tickTime=soon\nautopurge.snapRetainCount=many\n");
+    assert_outcome(run(&server, "purge", &[]), 2, "snapRetainCount");
+    assert_outcome(run(&server, "purge", &["--keep", "3"]), 0, "nothing to remove");
+    server.expect("stop", 0);
+    assert_outcome(run(&server, "dump", &[]), 0, "");
+}
+
+#[test]
+fn start_prints_why_the_server_failed() {
+    let server = Standalone::new("");
+    write(&server, "data/version-2/snapshot.5", "not a snapshot");
+    let initialize = write(&server, "data/initialize", "");
+    assert_outcome(run(&server, "start", &[]), 1, "snapshot");
+    assert!(initialize.exists());
+}
+
+#[test]
+fn the_options_and_variables_of_the_scripts_are_honored() {
+    let server = Standalone::new("audit.enable=true\n");
+    let conf = dir(&server).join("conf");
+    let script = |name: &str, arguments: &[&str], variables: &[(&str, &str)]| {
+        let programs = zablab().parent().expect("it is in a directory").display();
+        let mut script = Command::new(root().join("native/packaging/container").join(name));
+        script.env("PATH", format!("{programs}:/usr/bin:/bin")).envs(variables.iter().copied());
+        outcome(script.arg("--config").arg(&conf).args(arguments))
+    };
+    let variables = "ZOOCFG=a.cfg\nZOO_LOG_DIR=$ZOOCFGDIR/logs\nZOOPIDFILE=$ZOOCFGDIR/run/pid\n";
+    write(&server, "conf/zookeeper-env.sh", variables);
+    fs::copy(server.config(), conf.join("a.cfg")).expect("it is writable");
+    let no_autocreate = [("ZOO_DATADIR_AUTOCREATE_DISABLE", "1")];
+    assert_outcome(script("zkServer.sh", &["start"], &no_autocreate), 1, "version-2 is missing");
+    assert_outcome(script("zkServer.sh", &["print-cmd"], &[]), 0, "conf/a.cfg'\n");
+    let started = script("zkServer.sh", &["start"], &[("ZOO_LOG_FILE", "a.log")]);
+    let exist =
+        ["logs/a.log", "logs/zookeeper_audit.log", "run/pid"].map(|it| conf.join(it).exists());
+    let status = script("zkServer.sh", &["status", "a.cfg"], &[]);
+    let purged = script("zkCleanup.sh", &["-n", "3"], &[]);
+    // The scripts in the configuration directory also apply to a file elsewhere.
+    let stopped = script("zkServer.sh", &["stop", &server.config().to_string_lossy()], &[]);
+    assert_outcome(started, 0, "STARTED");
+    assert_eq!(exist, [true; 3]);
+    assert_outcome(status, 0, "Mode: standalone");
+    assert_outcome(purged, 0, "nothing to remove");
+    assert_outcome(stopped, 0, "STOPPED");
+}
