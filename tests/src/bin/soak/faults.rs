@@ -187,7 +187,13 @@ impl Trouble {
         }
         for link in self.expulsions.suspects(self.network.take_closed(), now) {
             let ClosedLink { learner, leader, epoch, opened, closed } = link;
-            if servers.mode(leader) == Some(Mode::Leader(epoch)) {
+            if servers.mode(leader) != Some(Mode::Leader(epoch)) {
+                continue;
+            }
+            if !servers.is_zablab(learner) && !servers.is_zablab(leader) {
+                // A 3.8.0 follower fails on a COMMIT that follows NEWLEADER (ZOOKEEPER-4394).
+                report.count("disconnects between ZooKeeper servers");
+            } else {
                 report.wrong(format!(
                     "healthy server {learner} lost leader {leader} of epoch {epoch} {:.1?} ago, \
                      {:.1?} after connecting",
