@@ -52,8 +52,11 @@ impl Endpoint {
         Endpoint { peer: Peer::new(&server), server, streams: Streams::default() }
     }
 
-    /// What the nonces of SASL are made with: 32 bytes of real randomness. Only before
-    /// [`Input::Start`]. Without it they can be foretold, which only a simulation may bear.
+    /// Enables SASL for clients. `key` is the secret from which nonces are derived: 32 bytes from
+    /// the operating system's random number generator, fresh for every start, because a repeated
+    /// key lets a recorded login be replayed.
+    ///
+    /// Without a key, or with an all-zero key, every SASL login fails.
     pub fn set_nonce_key(&mut self, key: [u8; 32]) {
         self.server.clients.set_nonce_key(key);
     }

@@ -37,3 +37,8 @@ pub mod types;
 pub mod view;
 pub mod wire;
 pub mod zab;
+
+/// Compiles the example in the README.
+#[cfg(doctest)]
+#[doc = include_str!("../README.md")]
+struct Readme;

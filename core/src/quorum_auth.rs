@@ -12,7 +12,7 @@ use bytes::Bytes;
 
 use crate::config::{Login, Password};
 use crate::process::PortKind;
-use crate::request::sasl::{Exchange, Response, SaslError, Service};
+use crate::request::sasl::{Exchange, Response, SaslError, Service, describe_user};
 use crate::sorted::SortedMap;
 use crate::wire::election::{ElectionError, InitialMessage};
 use crate::wire::frame::FrameBuffer;
@@ -57,6 +57,11 @@ pub trait Handshake {
     /// The bytes for the endpoint, if the other side is let in should it hang up now or say nothing
     /// for [`BEGINS_WITHIN_MS`].
     fn if_silent(&self) -> Option<Bytes> {
+        None
+    }
+
+    /// After a failed login, the user that the peer claimed to be, escaped for the log.
+    fn refused_user(&self) -> Option<&str> {
         None
     }
 }
@@ -119,6 +124,7 @@ pub struct AuthServer<'a> {
     /// Held back until the caller is let in.
     greeting: Option<Bytes>,
     exchange: Exchange,
+    refused_user: Option<String>,
 }
 
 impl<'a> AuthServer<'a> {
@@ -130,7 +136,8 @@ impl<'a> AuthServer<'a> {
         nonce: String,
     ) -> AuthServer<'a> {
         let (buffer, exchange) = (FrameBuffer::default(), Exchange::New);
-        AuthServer { users, is_required, port, nonce, buffer, greeting: None, exchange }
+        let (greeting, refused_user) = (None, None);
+        AuthServer { users, is_required, port, nonce, buffer, greeting, exchange, refused_user }
     }
 
     /// Who has begun a proof has to finish it.
@@ -146,7 +153,10 @@ impl<'a> AuthServer<'a> {
     /// Whether the caller has proved who it is by this token.
     fn answer(&mut self, token: &[u8], out: &mut Vec<Bytes>) -> Result<bool, SaslError> {
         let step = self.exchange.take_for(&SERVICE, self.users, token, || self.nonce.clone());
-        let step = step.inspect_err(|_| out.push(packet(AuthStatus::Error, String::new())))?;
+        let step = step.inspect_err(|_| {
+            self.refused_user = describe_user(self.users, token);
+            out.push(packet(AuthStatus::Error, String::new()));
+        })?;
         let is_proved = step.user.is_some();
         let status = if is_proved { AuthStatus::Success } else { AuthStatus::InProgress };
         out.push(packet(status, step.token));
@@ -176,6 +186,10 @@ impl Handshake for AuthServer<'_> {
 
     fn if_silent(&self) -> Option<Bytes> {
         self.greeting.clone().filter(|_| !self.owes_proof() && self.buffer.is_empty())
+    }
+
+    fn refused_user(&self) -> Option<&str> {
+        self.refused_user.as_deref()
     }
 }
 

@@ -1,5 +1,7 @@
 //! A standalone server at its boundary: bytes of a client in, effects out.
 
+#[path = "server/auth.rs"]
+mod auth;
 #[path = "server/pace.rs"]
 mod pace;
 
@@ -36,6 +38,16 @@ impl Server {
     }
 
     fn with(proofs: Proofs, jute_max_buffer: usize) -> Server {
+        Server::with_config(Config {
+            jute_max_buffer,
+            rules: Rules { extended_types: true, ..Rules::default() },
+            super_digest: Some(String::from("super:xQJmxLMiHGwaqBvst5y6rkB6HQs=")),
+            proofs,
+            ..Config::default()
+        })
+    }
+
+    fn with_config(config: Config) -> Server {
         let membership = Membership {
             me: ServerId(0),
             ensemble: None,
@@ -43,13 +55,6 @@ impl Server {
             own: None,
             file: String::from("zoo.cfg"),
             client_addr: HostPort { host: String::from("127.0.0.1"), port: 2181 },
-        };
-        let config = Config {
-            jute_max_buffer,
-            rules: Rules { extended_types: true, ..Rules::default() },
-            super_digest: Some(String::from("super:xQJmxLMiHGwaqBvst5y6rkB6HQs=")),
-            proofs,
-            ..Config::default()
         };
         let recovered = Recovered::of_snapshot(Database::genesis());
         let endpoint = Endpoint::new(membership, config, recovered, 1);
@@ -400,7 +405,7 @@ fn a_client_may_send_as_much_as_jute_maxbuffer_says() {
 }
 
 /// A client that connects again is told what it missed, of data, of what was made, and of
-/// children: before the reply, of no transaction, and whatever the lists say.
+/// children: before the reply, of no transaction, and only of znodes that it may read.
 #[test]
 fn missed_changes_are_told_before_the_watches_are_confirmed() {
     for again in [false, true] {
@@ -419,7 +424,7 @@ fn missed_changes_are_told_before_the_watches_are_confirmed() {
             relative_zxid: Zxid(1),
             data_watches: paths(["/secret", "/gone", "/zookeeper"]),
             exist_watches: paths(["/gone", "/a", "/secret"]),
-            child_watches: paths(["/gone", "/a", "/zookeeper"]),
+            child_watches: ["/gone", "/a", "/secret", "/zookeeper"].map(Into::into).to_vec(),
         };
         let (persistent_watches, recursive_watches) = (paths(["/a", "/a", "/gone"]), Vec::new());
         let request = match again {
@@ -440,10 +445,8 @@ fn missed_changes_are_told_before_the_watches_are_confirmed() {
             (event.kind, event.path.to_string())
         });
         let expected = [
-            (3, "/secret"), // data
-            (2, "/gone"),
-            (1, "/a"), // exist
-            (1, "/secret"),
+            (2, "/gone"), // data
+            (1, "/a"),    // exist
             (2, "/gone"), // child
             (4, "/a"),
         ];
@@ -458,18 +461,20 @@ fn missed_changes_are_told_before_the_watches_are_confirmed() {
 }
 
 /// The exchange that pure-sasl and Java's client have with this nonce, from an independent hash.
-const NONCE: &str = "Hj/ff77ExpkfPVTpGg649mGsr/A=";
-const GOOD: &str = "eafeb674eecf5de0e33695541d9ca676";
-const PROOF: &str = "rspauth=bc6144b7e54f4e0ac55a58aa3cec14e7";
+const NONCE: &str = "SwWQiqtueSNdXKqerKTB/4XhoEk=";
+const GOOD: &str = "468a378d73f8eef77873845c5855c0a6";
+const PROOF: &str = "rspauth=711e1ac55d80f23309d19c897ef010ac";
 
 fn with_bob(required: bool) -> Server {
     let users = [(String::from("bob"), Password::new("bobsecret"))].into();
     let required = required.then(|| String::from("sasl"));
-    Server::with_proofs(Proofs {
+    let mut server = Server::with_proofs(Proofs {
         sasl_users: Some(users),
         required_schemes: required.into_iter().collect(),
         ..Proofs::default()
-    })
+    });
+    server.endpoint.set_nonce_key([7; 32]);
+    server
 }
 
 fn sasl_request(xid: i32, token: &str) -> Bytes {
@@ -521,7 +526,7 @@ fn a_wrong_proof_ends_the_connection() {
         let mut server = with_bob(required);
         server.connect();
         server.bytes(CLIENT, sasl_request(1, ""));
-        let refused = server.bytes(CLIENT, sasl_request(2, &response(&GOOD.replace('a', "b"))));
+        let refused = server.bytes(CLIENT, sasl_request(2, &response(&"0".repeat(32))));
         assert_eq!(sasl_token(&refused, 2, error), [0xff; 4][..], "a null token");
         assert!(is_hung_up(&refused, CLIENT));
     }

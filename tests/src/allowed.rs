@@ -36,8 +36,8 @@ pub const ALLOWED: [Allowed; 12] = [
     },
     Allowed {
         name: "event withheld",
-        why: "since 3.9.2 who may not read a znode is told nothing of it, but of what it missed",
-        source: "ZOOKEEPER-4799; NIOServerCnxn#process",
+        why: "watch events need READ since 3.9.2, and those of setWatches since 3.9.6",
+        source: "ZOOKEEPER-4799; CVE-2026-59739; NIOServerCnxn#process",
         covers: |expected, our, their| {
             expected.withheld && our.is_none() && their.is_some_and(|item| is_told(expected, item))
         },

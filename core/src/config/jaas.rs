@@ -1,18 +1,27 @@
-//! The credentials in a JAAS file: the users that `DigestLoginModule` of a section lists as
-//! `user_NAME`, and the `username` and `password` of who calls.
+//! The credentials in a JAAS file: the `user_NAME` options of a server's section, and the
+//! `username` and `password` of a learner's section.
 //!
-//! Only that login module is known; a section that asks for another one, such as Kerberos, is
-//! refused. Source: Java's `ConfigFile` (the format), ZooKeeper's `DigestLoginModule`.
+//! Login modules are not run. A section in use may name only modules that are known to leave the
+//! mechanism at DIGEST-MD5; Kerberos and custom modules are refused.
+//! Source: Java's `ConfigFile` and `PropertyExpander`; ZooKeeper's `ServerCnxnFactory`,
+//! `SaslQuorumServerCallbackHandler` and `DigestLoginModule`.
+
+mod syntax;
 
 use alloc::string::String;
 use core::fmt;
 
+use self::syntax::{Module, Sections, Value};
 use super::ConfigError;
 use crate::sorted::SortedMap;
 
-/// The login module whose users are known.
-const MODULE: &str = "DigestLoginModule";
-/// What the name of a user's option begins with.
+/// The only module whose users ZooKeeper accepts between servers.
+const DIGEST_MODULE: &str = "org.apache.zookeeper.server.auth.DigestLoginModule";
+/// Modules that only hold credentials. The package is not compared, because it may be shaded.
+const PASSWORD_MODULES: [&str; 3] = ["DigestLoginModule", "PlainLoginModule", "ScramLoginModule"];
+/// Prefixes of the properties that the JVM defines itself, such as `user.home`.
+const JVM_PROPERTIES: [&str; 6] = ["file.", "java.", "line.", "os.", "path.", "user."];
+/// The prefix of an option that defines a user.
 const USER: &str = "user_";
 
 /// A password. It is not shown.
@@ -46,219 +55,135 @@ pub struct Login {
     pub password: Password,
 }
 
-/// A word of the file, or one of its signs.
-#[derive(Clone, PartialEq, Eq, Debug)]
-enum Token {
-    Word(String),
-    Sign(char),
+/// The settings outside a JAAS file that affect its credentials.
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+pub struct JaasSettings {
+    /// The system properties that `${name}` can refer to. Any of them may be a secret.
+    pub(super) properties: SortedMap<String, Password>,
+    /// Replaces the password of the client user `super`, if the file has that user.
+    pub(super) super_password: Option<Password>,
 }
 
-/// The text, and where in it.
-struct Tokens<'a> {
-    rest: &'a str,
-    line: u32,
+/// A parsed JAAS file.
+pub(super) struct JaasFile<'a> {
+    sections: Sections,
+    settings: &'a JaasSettings,
 }
 
-/// The users of a section.
-///
-/// # Errors
-/// Where the text is no JAAS file, or the section is missing or asks for another login module.
-pub fn users(text: &str, section: &str) -> Result<SortedMap<String, Password>, ConfigError> {
-    let user = |(name, value): (String, String)| {
-        Some((String::from(name.strip_prefix(USER)?), Password(value)))
-    };
-    Ok(options(text, section)?.into_iter().filter_map(user).collect())
-}
+impl<'a> JaasFile<'a> {
+    /// As in Java, an error in any section invalidates the file, even if the section is unused.
+    pub(super) fn parse(text: &str, settings: &'a JaasSettings) -> Result<Self, ConfigError> {
+        let sections = syntax::parse(text)?;
+        let modules = sections.values().flatten();
+        for (_, value) in modules.flat_map(|module| &module.options) {
+            // Java knows these values; they are needed here only in a credential.
+            let is_of_jvm = |name: &str| JVM_PROPERTIES.iter().any(|it| name.starts_with(it));
+            expand(value, |name| settings.property(name).or(is_of_jvm(name).then_some("?")))?;
+        }
+        Ok(JaasFile { sections, settings })
+    }
 
-/// As whom a section logs in.
-///
-/// # Errors
-/// As [`users`], and where it lacks the name or the password.
-pub fn login(text: &str, section: &str) -> Result<Login, ConfigError> {
-    let options = options(text, section)?;
-    let get = |option: &'static str| {
-        let missing = || ConfigError::NoOption { section: String::from(section), option };
-        options.get(option).cloned().ok_or_else(missing)
-    };
-    Ok(Login { username: get("username")?, password: Password(get("password")?) })
-}
+    /// The users that clients can log in as.
+    pub(super) fn client_users(
+        &self,
+        section: &str,
+    ) -> Result<SortedMap<String, Password>, ConfigError> {
+        let mut users = self.users(self.modules(section)?)?;
+        if let (Some(password), Some(new)) = (users.get_mut("super"), &self.settings.super_password)
+        {
+            password.clone_from(new);
+        }
+        Ok(users)
+    }
 
-fn options(text: &str, section: &str) -> Result<SortedMap<String, String>, ConfigError> {
-    let mut tokens = Tokens { rest: text, line: 1 };
-    let mut found = None;
-    while let Some(token) = tokens.next()? {
-        let Token::Word(name) = token else { return Err(tokens.wrong("the name of a section")) };
-        tokens.sign('{')?;
-        let options = login_modules(&mut tokens, name == section)?;
-        tokens.sign(';')?;
-        if name == section {
-            found = Some(options);
+    /// The users that other servers can log in as.
+    pub(super) fn quorum_users(
+        &self,
+        section: &str,
+    ) -> Result<SortedMap<String, Password>, ConfigError> {
+        let modules = self.modules(section)?;
+        match modules.iter().find(|module| module.class != DIGEST_MODULE) {
+            Some(other) => Err(ConfigError::Jaas { line: other.line, expected: DIGEST_MODULE }),
+            None => self.users(modules),
         }
     }
-    found.ok_or_else(|| ConfigError::NoSection { section: String::from(section) })
-}
 
-/// What is in the braces. Of other sections only the form counts.
-fn login_modules(
-    tokens: &mut Tokens<'_>,
-    counts: bool,
-) -> Result<SortedMap<String, String>, ConfigError> {
-    let mut options = SortedMap::new();
-    loop {
-        let module = match tokens.next()? {
-            Some(Token::Sign('}')) => return Ok(options),
-            Some(Token::Word(module)) => module,
-            _ => return Err(tokens.wrong("a login module or }")),
+    /// The credentials of the section's first module that has a `username`.
+    pub(super) fn login(&self, section: &str) -> Result<Login, ConfigError> {
+        let modules = self.modules(section)?;
+        let module = modules.iter().find(|module| module.option("username").is_some());
+        let get = |option: &'static str| match module.and_then(|module| module.option(option)) {
+            Some(value) => self.credential(value),
+            None => Err(ConfigError::NoOption { section: String::from(section), option }),
         };
-        let is_known = module.rsplit('.').next() == Some(MODULE);
-        if counts && !is_known {
-            return Err(tokens.wrong("a DigestLoginModule"));
-        }
-        let Some(Token::Word(_)) = tokens.next()? else {
-            return Err(tokens.wrong("required, requisite, sufficient or optional"));
-        };
-        loop {
-            let name = match tokens.next()? {
-                Some(Token::Sign(';')) => break,
-                Some(Token::Word(name)) => name,
-                _ => return Err(tokens.wrong("an option or ;")),
-            };
-            tokens.sign('=')?;
-            let Some(Token::Word(value)) = tokens.next()? else {
-                return Err(tokens.wrong("the value of an option"));
-            };
-            options.insert(name, value);
-        }
-    }
-}
-
-impl Tokens<'_> {
-    fn wrong(&self, expected: &'static str) -> ConfigError {
-        ConfigError::Jaas { line: self.line, expected }
+        Ok(Login { username: get("username")?, password: Password(get("password")?) })
     }
 
-    fn sign(&mut self, sign: char) -> Result<(), ConfigError> {
-        let expected = match sign {
-            '{' => "{",
-            '=' => "=",
-            _ => ";",
-        };
-        match self.next()? {
-            Some(Token::Sign(found)) if found == sign => Ok(()),
-            _ => Err(self.wrong(expected)),
-        }
-    }
-
-    fn advance(&mut self, bytes: usize) {
-        let (passed, rest) = self.rest.split_at(bytes);
-        self.line += passed.matches('\n').count() as u32;
-        self.rest = rest;
-    }
-
-    /// Over blanks, and comments from `//` or `#` to the end of the line or in `/* */`.
-    fn skip(&mut self) -> Result<(), ConfigError> {
-        loop {
-            let blanks = self.rest.len() - self.rest.trim_start().len();
-            self.advance(blanks);
-            if self.rest.starts_with("//") || self.rest.starts_with('#') {
-                self.advance(self.rest.find('\n').unwrap_or(self.rest.len()));
-            } else if self.rest.starts_with("/*") {
-                let end = self.rest.find("*/").ok_or_else(|| self.wrong("*/"))?;
-                self.advance(end + 2);
-            } else {
-                return Ok(());
+    /// As in Java, an empty section counts as missing.
+    fn modules(&self, section: &str) -> Result<&[Module], ConfigError> {
+        let modules = self.sections.get(section).filter(|modules| !modules.is_empty());
+        let modules = modules.ok_or_else(|| ConfigError::NoSection { section: section.into() })?;
+        for Module { class, line, .. } in modules {
+            if !class.rsplit('.').next().is_some_and(|name| PASSWORD_MODULES.contains(&name)) {
+                return Err(ConfigError::Jaas { line: *line, expected: "a DigestLoginModule" });
             }
         }
+        Ok(modules)
     }
 
-    fn next(&mut self) -> Result<Option<Token>, ConfigError> {
-        self.skip()?;
-        let Some(first) = self.rest.chars().next() else { return Ok(None) };
-        if matches!(first, '{' | '}' | ';' | '=') {
-            self.advance(1);
-            return Ok(Some(Token::Sign(first)));
-        }
-        if first == '"' {
-            return self.quoted().map(Some);
-        }
-        let ends = |letter: char| letter.is_whitespace() || "{};=\"".contains(letter);
-        let end = self.rest.find(ends).unwrap_or(self.rest.len());
-        let word = String::from(&self.rest[..end]);
-        self.advance(end);
-        Ok(Some(Token::Word(word)))
-    }
-
-    fn quoted(&mut self) -> Result<Token, ConfigError> {
-        let mut word = String::new();
-        let mut letters = self.rest.char_indices().skip(1);
-        while let Some((at, letter)) = letters.next() {
-            match letter {
-                '"' => {
-                    self.advance(at + 1);
-                    return Ok(Token::Word(word));
-                }
-                '\n' => break,
-                '\\' => match letters.next() {
-                    Some((_, 'n')) => word.push('\n'),
-                    Some((_, 't')) => word.push('\t'),
-                    Some((_, escaped)) => word.push(escaped),
-                    None => break,
-                },
-                _ => word.push(letter),
+    /// The last definition of a user wins.
+    fn users(&self, modules: &[Module]) -> Result<SortedMap<String, Password>, ConfigError> {
+        let mut users = SortedMap::new();
+        for (name, value) in modules.iter().flat_map(|module| &module.options) {
+            if let Some(user) = name.strip_prefix(USER) {
+                users.insert(String::from(user), Password(self.credential(value)?));
             }
         }
-        Err(self.wrong("the end of a quoted word"))
+        Ok(users)
     }
+
+    fn credential(&self, value: &Value) -> Result<String, ConfigError> {
+        let text = expand(value, |name| self.settings.property(name))?;
+        // Decoding replaces invalid bytes with this character, which would weaken a password.
+        if text.contains(char::REPLACEMENT_CHARACTER) {
+            return Err(ConfigError::Jaas { line: value.line, expected: "a value in UTF-8" });
+        }
+        Ok(text)
+    }
+}
+
+impl JaasSettings {
+    fn property(&self, name: &str) -> Option<&str> {
+        if name == "/" { Some("/") } else { self.properties.get(name).map(Password::reveal) }
+    }
+}
+
+/// Replaces each `${name}`. As in Java, `${{...}}` and an unclosed `${` stay as they are.
+fn expand<'a>(
+    value: &Value,
+    property: impl Fn(&str) -> Option<&'a str>,
+) -> Result<String, ConfigError> {
+    let line = value.line;
+    let (mut expanded, mut rest) = (String::new(), value.text.as_str());
+    while let Some((before, after)) = rest.split_once("${") {
+        let is_literal = after.starts_with('{');
+        let Some((name, tail)) = after.split_once(if is_literal { "}}" } else { "}" }) else {
+            break;
+        };
+        if is_literal {
+            expanded.push_str(&rest[..rest.len() - tail.len()]);
+        } else {
+            let undefined = || ConfigError::JaasProperty { line, name: String::from(name) };
+            expanded.extend([before, property(name).ok_or_else(undefined)?]);
+        }
+        rest = tail;
+    }
+    expanded.push_str(rest);
+    if expanded.is_empty() && !value.text.is_empty() {
+        return Err(ConfigError::Jaas { line, expected: "${...} to expand to a non-empty value" });
+    }
+    Ok(expanded)
 }
 
 #[cfg(test)]
-mod tests {
-    use super::*;
-    use alloc::string::ToString;
-    use proptest::prelude::*;
-
-    const FILE: &str = "// users of the servers\n\
-        Server {\n  org.apache.zookeeper.server.auth.DigestLoginModule required\n\
-        \x20 user_super=\"adminsecret\" # the one\n  user_bob=\"bob \\\"secret\";\n};\n\
-        /* ours */ Client {\n  com.sun.security.auth.module.Krb5LoginModule required\n\
-        \x20 useKeyTab=true;\n};\n";
-
-    #[test]
-    fn a_section_lists_its_users() {
-        let users = users(FILE, "Server").expect("it is a JAAS file");
-        let shown: alloc::vec::Vec<_> =
-            users.iter().map(|(user, password)| (user.as_str(), password.reveal())).collect();
-        assert_eq!(shown, [("bob", "bob \"secret"), ("super", "adminsecret")]);
-        assert!(!alloc::format!("{users:?}").contains("secret"));
-    }
-
-    #[test]
-    fn what_is_wrong_is_named() {
-        for (text, section, expected) in [
-            (FILE, "Other", "there is no section Other in the JAAS file"),
-            (FILE, "Client", "the JAAS file, line 8: expected a DigestLoginModule"),
-            ("Server", "Server", "the JAAS file, line 1: expected {"),
-            (
-                "Server {\nx.DigestLoginModule required\nuser_a=\"b",
-                "Server",
-                "the JAAS file, line 3: expected the end of a quoted word",
-            ),
-            (
-                "Server { x.DigestLoginModule required user_a=b; }",
-                "Server",
-                "the JAAS file, line 1: expected ;",
-            ),
-            ("/* never ends", "Server", "the JAAS file, line 1: expected */"),
-        ] {
-            let error = users(text, section).expect_err(text);
-            assert_eq!(error.to_string(), expected, "{text}");
-        }
-    }
-
-    proptest! {
-        #[test]
-        fn no_text_panics(text in "([A-Za-z_.]{1,8}|[{};=\"\\\\#/* \n]){0,40}") {
-            let _ = users(&text, "Server");
-        }
-    }
-}
+mod tests;

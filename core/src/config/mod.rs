@@ -35,7 +35,7 @@ pub use data_config::DataConfig;
 pub use data_dir::Purging;
 pub use digest_alg::DigestAlg;
 pub use ensemble::BadEntry;
-pub use jaas::{Login, Password};
+pub use jaas::{JaasSettings, Login, Password};
 pub use membership::Membership;
 pub use quorum_auth::QuorumAuth;
 pub use sockets::{BIND_RETRY_S, LISTEN_BACKLOG, Sockets};
@@ -157,6 +157,9 @@ pub struct Config {
     pub super_digest: Option<String>,
     /// How clients prove who they are beside passwords of the scheme `digest`.
     pub proofs: Proofs,
+    /// The names that `addauth ensemble` accepts (`ensembleAuthName`); an empty set accepts any.
+    /// `None` if no `authProvider.N` adds that scheme.
+    pub ensemble_names: Option<SortedSet<String>>,
     /// How containers and znodes whose time is over are deleted.
     pub reaping: Reaping,
 }
@@ -302,6 +305,7 @@ impl Default for Config {
             sessions: SessionRules::default(),
             super_digest: None,
             proofs: Proofs::default(),
+            ensemble_names: None,
             reaping: Reaping::default(),
         }
     }
@@ -356,6 +360,8 @@ pub struct ServerConfig {
     pub silence_max_ms: u64,
     /// The JAAS file with the users of SASL, and its section; see [`ServerConfig::add_users`].
     pub jaas: Option<(String, String)>,
+    /// The settings that [`ServerConfig::add_users`] applies to that file.
+    pub jaas_settings: JaasSettings,
     /// How clients are served with TLS, if they are.
     pub tls: Option<Tls>,
     /// How servers speak TLS with each other, if they do.
@@ -461,6 +467,17 @@ pub enum ConfigError {
         line: u32,
         /// What would have been accepted.
         expected: &'static str,
+    },
+    /// A `${name}` in a JAAS file whose value is not known.
+    #[error(
+        "the JAAS file, line {line}: cannot expand ${{{}}}: set it with a -D option, and only there",
+        name.escape_debug()
+    )]
+    JaasProperty {
+        /// Where, counted from 1.
+        line: u32,
+        /// The name of the property.
+        name: String,
     },
     /// A JAAS file without the section of servers.
     #[error("there is no section {section} in the JAAS file")]

@@ -6,30 +6,37 @@ use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
+use super::jaas::{JaasFile, JaasSettings, Password};
 use super::keys::Keys;
-use super::table::JAAS_FILE;
-use super::{ConfigError, Proofs, ServerConfig, jaas};
-use crate::sorted::SortedSet;
+use super::table::{JAAS_FILE, PREFIX};
+use super::{ConfigError, JavaOption, Proofs, ServerConfig, Sources, properties};
+use crate::sorted::{SortedMap, SortedSet};
 
 /// The class of an `authProvider.N` that brings SASL.
 pub(super) const SASL_PROVIDER: &str = ".SASLAuthenticationProvider";
 /// The class of an `authProvider.N` that brings certificates; a secure port brings it as well.
 pub(super) const X509_PROVIDER: &str = ".X509AuthenticationProvider";
+/// The class of an `authProvider.N` that adds the scheme `ensemble`.
+const ENSEMBLE_PROVIDER: &str = ".EnsembleAuthenticationProvider";
+/// The schemes of ZooKeeper's own providers.
+const SCHEMES: [&str; 5] = ["digest", "ensemble", "ip", "sasl", "x509"];
+const SUPER_PASSWORD: &str = "SASLAuthenticationProvider.superPassword";
 
 impl ServerConfig {
     /// Takes the credentials of SASL, for clients and between servers, from the text of the file
     /// that [`ServerConfig::jaas`] names.
     ///
     /// # Errors
-    /// Where it is no JAAS file, or a section that is needed is missing or asks for another login
-    /// module.
+    /// A syntax error, an undefined `${name}`, or a needed section that is missing or names an
+    /// unsupported login module.
     pub fn add_users(&mut self, text: &str) -> Result<(), ConfigError> {
         let Some((_, section)) = &self.jaas else { return Ok(()) };
+        let file = JaasFile::parse(text, &self.jaas_settings)?;
         if let Some(auth) = &mut self.quorum_auth {
-            auth.add_credentials(text)?;
+            auth.add_credentials(&file)?;
         }
         let is_owed = self.core.proofs.required_schemes.contains("sasl");
-        match jaas::users(text, section) {
+        match file.client_users(section) {
             Ok(users) => self.core.proofs.sasl_users = Some(users),
             Err(ConfigError::NoSection { .. }) if !is_owed && self.quorum_auth.is_some() => {}
             Err(error @ ConfigError::NoSection { .. }) if !is_owed => {
@@ -56,16 +63,18 @@ impl Keys {
         self.properties.len() < before
     }
 
-    /// The providers that are left when SASL's and that of certificates are taken.
-    fn other_providers(&mut self) {
+    /// Warns of the providers that are not built in, and returns whether there are any.
+    fn custom_providers(&mut self) -> bool {
         self.provider(".auth.DigestAuthenticationProvider");
         self.provider(".auth.IPAuthenticationProvider");
         let others = self.properties.values().filter(|it| it.key.starts_with("authProvider."));
-        for property in others.cloned().collect::<Vec<_>>() {
+        let others: Vec<_> = others.cloned().collect();
+        for property in &others {
             self.take(&property.key);
             let what = "is ignored: Java classes are not loaded, so its scheme lets nobody in";
-            self.warn_of(&property, what);
+            self.warn_of(property, what);
         }
+        !others.is_empty()
     }
 
     /// As in Java, only one word switches access lists off.
@@ -84,17 +93,67 @@ impl Keys {
         Some((file, section.unwrap_or_else(|| String::from("Server"))))
     }
 
-    pub(super) fn proofs(&mut self) -> Result<Proofs, ConfigError> {
-        self.other_providers();
-        let mut required_schemes = SortedSet::new();
+    /// The system properties that Java would have when it reads the JAAS file.
+    pub(super) fn jaas_settings(
+        &mut self,
+        sources: &Sources,
+        has_jaas: bool,
+    ) -> Result<JaasSettings, ConfigError> {
+        let mut properties = SortedMap::new();
+        for JavaOption { name, value } in sources.options.iter().filter(|_| has_jaas) {
+            match value {
+                Some(value) => properties.insert(name.clone(), Password::new(value)),
+                None => properties.remove(name),
+            };
+        }
+        // In ZooKeeper a line can override the option with this prefix. Lines are not expanded
+        // here, so such a name counts as undefined.
+        for line in properties::parse(sources.zoo_cfg)? {
+            properties.remove(&format!("{PREFIX}{}", line.key));
+        }
+        // Ignoring an unusable value would leave the password that it replaces valid.
+        let is_set = sources.options.iter().any(|it| it.name == [PREFIX, SUPER_PASSWORD].concat());
+        let super_password = self.take(SUPER_PASSWORD).map(|it| Password::new(&it.value));
+        if super_password.as_ref().map_or(is_set, |password| password.reveal().is_empty()) {
+            return Err(ConfigError::Missing {
+                key: "the value of SASLAuthenticationProvider.superPassword",
+            });
+        }
+        Ok(JaasSettings { properties, super_password })
+    }
+
+    /// Must be called before [`Keys::proofs`], which takes all remaining providers.
+    pub(super) fn ensemble_names(&mut self) -> Option<SortedSet<String>> {
+        self.provider(ENSEMBLE_PROVIDER).then(|| {
+            let names = self.take("ensembleAuthName");
+            names.iter().flat_map(|it| it.value.split(',')).map(|it| it.trim().into()).collect()
+        })
+    }
+
+    fn required_schemes(&mut self) -> Result<SortedSet<String>, ConfigError> {
+        let has_custom_providers = self.custom_providers();
         let schemes = self.take("enforce.auth.schemes");
-        if self.boolean("enforce.auth.enabled", false)? {
-            let schemes = schemes.ok_or(ConfigError::Missing { key: "enforce.auth.schemes" })?;
-            required_schemes.extend(schemes.value.split(',').map(|scheme| scheme.trim().into()));
-        }
+        let is_enforced = self.boolean("enforce.auth.enabled", false)?;
         if self.boolean("sessionRequireClientSASLAuth", false)? {
-            required_schemes.insert(String::from("sasl"));
+            if let Some(schemes) = schemes.filter(|it| is_enforced && it.value != "sasl") {
+                self.warn_of(&schemes, "is ignored: sessionRequireClientSASLAuth admits only SASL");
+            }
+            return Ok([String::from("sasl")].into_iter().collect());
         }
+        if !is_enforced {
+            return Ok(SortedSet::new());
+        }
+        let schemes = schemes.ok_or(ConfigError::Missing { key: "enforce.auth.schemes" })?;
+        let names = schemes.value.trim_end_matches(',').split(',').map(str::trim);
+        let may_be_custom = |name: &str| has_custom_providers && !["", "super"].contains(&name);
+        if !names.clone().all(|name| SCHEMES.contains(&name) || may_be_custom(name)) {
+            return Err(schemes.bad("a list of digest, ensemble, ip, sasl or x509"));
+        }
+        Ok(names.map(String::from).collect())
+    }
+
+    pub(super) fn proofs(&mut self) -> Result<Proofs, ConfigError> {
+        let required_schemes = self.required_schemes()?;
         Ok(Proofs {
             sasl_users: None,
             sasl_supers: self.sasl_supers(),
@@ -121,5 +180,34 @@ impl Keys {
     pub(super) fn super_digest(&mut self) -> Option<String> {
         let digest = self.take("DigestAuthenticationProvider.superDigest");
         digest.map(|property| property.value).filter(|digest| !digest.is_empty())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn required(lines: &str) -> Option<String> {
+        let text = format!("dataDir=/d\nclientPort=1\nenforce.auth.enabled=true\n{lines}");
+        let schemes = ServerConfig::parse(&text, None).ok()?.core.proofs.required_schemes;
+        Some(schemes.iter().cloned().collect::<Vec<_>>().join(" "))
+    }
+
+    #[test]
+    fn requiring_sasl_overrides_the_enforced_schemes() {
+        for schemes in ["", "enforce.auth.schemes=digest", "enforce.auth.schemes=ip"] {
+            let lines = format!("sessionRequireClientSASLAuth=true\n{schemes}");
+            assert_eq!(required(&lines).as_deref(), Some("sasl"), "{schemes}");
+        }
+    }
+
+    #[test]
+    fn a_scheme_without_a_provider_stops_the_start() {
+        let schemes = |list: &str| required(&format!("enforce.auth.schemes={list}"));
+        assert_eq!(schemes("x509, digest,").as_deref(), Some("digest x509"));
+        assert_eq!(schemes("ip,key\nauthProvider.1=x.Key").as_deref(), Some("ip key"));
+        for list in ["", ",", "digest,sals", "SASL", "world", "super\nauthProvider.1=x.Key"] {
+            assert_eq!(schemes(list), None, "{list}");
+        }
     }
 }

@@ -5,7 +5,7 @@
 use alloc::string::String;
 
 use super::ConfigError;
-use super::jaas::{self, Login, Password};
+use super::jaas::{JaasFile, Login, Password};
 use super::keys::Keys;
 use crate::sorted::SortedMap;
 
@@ -29,15 +29,15 @@ pub struct QuorumAuth {
 }
 
 impl QuorumAuth {
-    /// Takes the credentials from the text of the JAAS file.
-    pub(super) fn add_credentials(&mut self, text: &str) -> Result<(), ConfigError> {
-        self.users = jaas::users(text, &self.server_section)?;
+    /// Takes the credentials from the JAAS file.
+    pub(super) fn add_credentials(&mut self, file: &JaasFile<'_>) -> Result<(), ConfigError> {
+        self.users = file.quorum_users(&self.server_section)?;
         if self.users.is_empty() {
             let section = self.server_section.clone();
             return Err(ConfigError::NoOption { section, option: "user_NAME" });
         }
         let section = self.learner_section.as_ref();
-        self.login = section.map(|section| jaas::login(text, section)).transpose()?;
+        self.login = section.map(|section| file.login(section)).transpose()?;
         Ok(())
     }
 }
@@ -84,7 +84,8 @@ mod tests {
 
     const ALL: &str = "java.security.auth.login.config=/j\nquorum.auth.enableSasl=true\n\
         quorum.auth.learnerRequireSasl=true\nquorum.auth.serverRequireSasl=true\n";
-    const JAAS: &str = "QuorumServer { x.DigestLoginModule required user_zk=secret; };\n\
+    const JAAS: &str = "QuorumServer { \
+        org.apache.zookeeper.server.auth.DigestLoginModule required user_zk=secret; };\n\
         QuorumLearner { x.DigestLoginModule required username=zk password=secret; };";
 
     fn load(lines: &str, jaas: &str) -> Result<ServerConfig, ConfigError> {
@@ -128,6 +129,10 @@ mod tests {
             ("Digest", "Krb5", "the JAAS file, line 1: expected a DigestLoginModule"),
         ] {
             assert_eq!(refused(ALL, &JAAS.replace(from, to)), expected);
+        }
+        let expected = "line 1: expected org.apache.zookeeper.server.auth.DigestLoginModule";
+        for (from, to) in [("org.apache", "com.example"), ("Digest", "Plain")] {
+            assert!(refused(ALL, &JAAS.replace(from, to)).ends_with(expected), "{to}");
         }
         let named = format!("{ALL}quorum.auth.learner.saslLoginContext=Mine\n");
         assert_eq!(refused(&named, JAAS), "there is no section Mine in the JAAS file");

@@ -116,6 +116,7 @@ impl ServerConfig {
             purging: keys.purging()?,
             silence_max_ms,
             quorum_auth: keys.quorum_auth(has_ensemble, jaas.is_some())?,
+            jaas_settings: keys.jaas_settings(sources, jaas.is_some())?,
             jaas,
             tls,
             quorum_tls,
@@ -321,6 +322,7 @@ impl Keys {
             rules,
             sessions: self.session_rules()?,
             super_digest: self.super_digest(),
+            ensemble_names: self.ensemble_names(),
             proofs: self.proofs()?,
             reaping: self.reaping()?,
         })
@@ -530,12 +532,12 @@ mod tests {
         let sasl = "dataDir=/d\nclientPort=1\njava.security.auth.login.config=/e/jaas.conf\n\
                     sessionRequireClientSASLAuth=true\nsuperUser=boss\n\
                     authProvider.1=org.apache.zookeeper.server.auth.SASLAuthenticationProvider\n\
-                    enforce.auth.enabled=true\nenforce.auth.schemes=x509, digest";
+                    enforce.auth.enabled=true\nenforce.auth.schemes=sasl";
         let mut sasl = parse(sasl, None);
         assert_eq!(sasl.warnings, Vec::<String>::new());
         assert_eq!(sasl.jaas, Some(("/e/jaas.conf".into(), "Server".into())));
         let required: Vec<&String> = sasl.core.proofs.required_schemes.iter().collect();
-        assert_eq!(required, ["digest", "sasl", "x509"]);
+        assert_eq!(required, ["sasl"]);
         let users = "Server { x.DigestLoginModule required user_boss=secret; };";
         sasl.add_users(users).expect("it is a JAAS file");
         assert_eq!(sasl.core.proofs.sasl_users.map(|users| users.len()), Some(1));

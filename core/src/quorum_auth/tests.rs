@@ -83,6 +83,28 @@ fn who_is_called_has_to_know_the_password_too() {
 }
 
 #[test]
+fn a_failed_login_names_the_user() {
+    let (users, login, mut wire) = (users(), login("eve\n", "größe"), Vec::new());
+    let mut learner = AuthLearner::begin(&login, None, "c".into(), &mut wire);
+    let mut server = AuthServer::new(&users, true, PortKind::Quorum, "n".into());
+    assert_eq!(deliver(&mut server, &mut wire), Ok(None));
+    assert_eq!(deliver(&mut learner, &mut wire), Ok(None));
+    assert_eq!(deliver(&mut server, &mut wire), Err(SaslError::Refused.into()));
+    assert_eq!(server.refused_user(), Some(r#"unknown user "eve\n""#));
+}
+
+#[test]
+fn a_learner_refuses_a_challenge_that_requires_a_security_layer() {
+    let login = login(USER, "größe");
+    let mut learner = AuthLearner::begin(&login, None, "c".into(), &mut Vec::new());
+    let challenge =
+        "realm=zk-quorum-sasl-md5,nonce=n,charset=utf-8,algorithm=md5-sess,qop=auth-conf";
+    let outcome =
+        deliver(&mut learner, &mut vec![packet(AuthStatus::InProgress, challenge.into())]);
+    assert_eq!(outcome, Err(SaslError::Directive { directive: "qop" }.into()));
+}
+
+#[test]
 fn a_long_token_is_not_waited_for() {
     let users = users();
     let mut server = AuthServer::new(&users, true, PortKind::Quorum, "n".into());

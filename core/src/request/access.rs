@@ -19,6 +19,7 @@ use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 
 use super::distinguished::is_distinguished_name;
+use super::sasl::is_principal;
 use crate::config::{DigestAlg, Rules};
 use crate::limits::AUTH_LISTS_BYTES_MAX;
 use crate::tree::acl::{ADMIN, READ};
@@ -200,32 +201,52 @@ fn is_valid_id(scheme: &str, id: &str, rules: Rules) -> bool {
     match scheme {
         "world" => id == "anyone",
         "ip" => network(id).is_some(),
-        "digest" if !rules.without_digest => {
-            id.split_once(':').is_some_and(|(_, hash)| !hash.is_empty() && !hash.contains(':'))
-        }
+        // Java's `String.split` drops trailing empty fields.
+        "digest" => !rules.without_digest && id.trim_end_matches(':').split(':').count() == 2,
         "sasl" => rules.names_sasl && is_principal(id),
         "x509" => rules.names_x509 && is_distinguished_name(id),
         _ => false,
     }
 }
 
-/// Whether a name could be one of Kerberos, with or without instance and realm, as Java demands of
-/// all that SASL proves. A name without realm may be anything, the empty one included.
-fn is_principal(id: &str) -> bool {
-    id.split_once('@')
-        .is_none_or(|(name, realm)| name.matches('/').count() <= 1 && !realm.contains(['/', '@']))
+/// Parses `address[/bits]`. Without a prefix length, the whole address must match.
+fn network(id: &str) -> Option<(IpAddr, u32)> {
+    let (address, bits) = id.split_once('/').map_or((id, None), |(ip, bits)| (ip, Some(bits)));
+    let (address, bits_max) = match address.contains(':') {
+        true => (IpAddr::from(parse_ipv6(address)?), 128),
+        false => (IpAddr::from(parse_ipv4(address)?), 32),
+    };
+    let bits = bits.map_or(Some(bits_max), parse_decimal)?;
+    (bits <= bits_max).then_some((address, bits))
 }
 
-/// An address, and how many of its bits count: all of them unless a number follows.
-fn network(id: &str) -> Option<(IpAddr, u32)> {
-    let (address, bits) = match id.split_once('/') {
-        Some((address, bits)) => (address, Some(bits)),
-        None => (id, None),
+/// As Java's `Integer.parseInt`: a sign is allowed, and leading zeros do not mean octal.
+fn parse_decimal<T: TryFrom<i32>>(text: &str) -> Option<T> {
+    T::try_from(text.parse().ok()?).ok()
+}
+
+fn parse_ipv4(text: &str) -> Option<[u8; 4]> {
+    text.split('.').map(parse_decimal).collect::<Option<Vec<u8>>>()?.try_into().ok()
+}
+
+/// ZooKeeper accepts hexadecimal groups only: no embedded IPv4 address and no zone.
+fn parse_ipv6(text: &str) -> Option<[u16; 8]> {
+    let group = |group: &str| {
+        let number = i32::from_str_radix(group, 16).ok().filter(|_| group.len() <= 4)?;
+        Some(number as u16)
     };
-    let address: IpAddr = address.parse().ok()?;
-    let bits_max = if address.is_ipv4() { 32 } else { 128 };
-    let bits = bits.map_or(Some(bits_max), |bits| bits.parse().ok())?;
-    (bits <= bits_max).then_some((address, bits))
+    let groups = |text: &str| match text {
+        "" => Some(Vec::new()),
+        _ => text.split(':').map(group).collect::<Option<Vec<u16>>>(),
+    };
+    let Some((head, tail)) = text.split_once("::") else { return groups(text)?.try_into().ok() };
+    let (mut all, tail) = (groups(head)?, groups(tail)?);
+    if all.len() + tail.len() >= 8 {
+        return None;
+    }
+    all.resize(8 - tail.len(), 0);
+    all.extend(tail);
+    all.try_into().ok()
 }
 
 /// Whether an address is in a network. An IPv4 address is never in one of IPv6.
@@ -384,6 +405,30 @@ mod tests {
         ] {
             assert_eq!(is_within(address, network), expected, "{address} in {network}");
         }
+    }
+
+    #[test]
+    fn ip_and_digest_ids_are_parsed_as_in_zookeeper() {
+        let is_valid = |scheme, id| is_valid_id(scheme, id, Rules::default());
+        for (id, address) in [
+            ("010.001.002.003", "10.1.2.3"),
+            ("+10.-0.0.0000/+008", "10.1.2.3"),
+            ("1.1.1.1/-0", "10.1.2.3"),
+            ("0:0:0:0:0:0:0:0001", "::1"),
+            ("1:2:3:4:5:6:7::", "1:2:3:4:5:6:7:0"),
+            ("FE80::-1", "fe80::ffff"),
+        ] {
+            assert!(is_valid("ip", id) && is_within(address, id), "{id}");
+        }
+        assert!(!is_within("8.1.2.3", "010.1.2.3"), "a leading zero is not octal");
+        let ipv4 = ["", "1.2.3", "1.2.3.4.", "1.2.3.256", "1.2.3.-1", " 1.2.3.4", "0x1.2.3.4"];
+        let ipv6 = ["::ffff:1.2.3.4", ":::", "1::2::3", "::00001", "1:2:3:4::5:6:7:8", "::1%1"];
+        let prefixes = ["1.2.3.4/", "1.2.3.4/33", "1.2.3.4/-1", "1.2.3.4/8/8", "::/129"];
+        for id in [&ipv4[..], &ipv6, &prefixes].concat() {
+            assert!(!is_valid("ip", id), "{id}");
+        }
+        assert!(["a:b", ":b", "a:b::"].into_iter().all(|id| is_valid("digest", id)));
+        assert!(!["a", "a:", ":", "a::b", "a:b:c"].into_iter().any(|id| is_valid("digest", id)));
     }
 
     #[test]

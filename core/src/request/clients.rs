@@ -22,6 +22,7 @@ use core::iter;
 
 use self::handshake::refuse;
 use self::pace::Pace;
+use self::prove::Nonces;
 use crate::config::{Config, Membership, Proofs, Rules, SessionRules};
 use crate::conn_map::ConnMap;
 use crate::process::{Effect, Out};
@@ -30,7 +31,7 @@ use crate::request::read::{Read, ReadContext, expected_len, read, work_of};
 use crate::request::sasl::Exchange;
 use crate::request::sessions::SessionTracker;
 use crate::request::{Origin, Request};
-use crate::sorted::SortedMap;
+use crate::sorted::{SortedMap, SortedSet};
 use crate::trace::Event;
 use crate::tree::acl::READ;
 use crate::tree::apply::Applied;
@@ -101,9 +102,9 @@ pub struct Clients {
     sessions: SessionRules,
     super_digest: Option<String>,
     proofs: Proofs,
-    /// Makes nonces that nobody can know before.
-    nonce_key: [u8; 32],
-    nonces: u64,
+    ensemble_names: Option<SortedSet<String>>,
+    /// `None` until the driver supplies a key; SASL logins fail without one.
+    nonces: Option<Nonces>,
     service: Service,
     connections: ConnMap<Connection>,
     /// How many of them come from each address.
@@ -209,8 +210,8 @@ impl Clients {
             },
             super_digest: config.super_digest.clone(),
             proofs: config.proofs.clone(),
-            nonce_key: [0; 32],
-            nonces: 0,
+            ensemble_names: config.ensemble_names.clone(),
+            nonces: None,
             service: Service::None,
             connections: ConnMap::default(),
             by_address: PageMap::new(),
@@ -408,6 +409,10 @@ impl Clients {
             self.on_sasl(scene, conn, xid, body);
             return upstream;
         }
+        if op != OpCode::Auth.to_wire() && self.lacks_required_identity(conn) {
+            self.refuse_unauthenticated(scene, conn, xid, op);
+            return upstream;
+        }
         let decoded = match client::Request::decode(op, body.clone()) {
             Err(RequestError::Unimplemented { .. }) if OpCode::from_wire(op).is_none() => {
                 let code = ErrorCode::Unimplemented.to_wire();
@@ -434,12 +439,8 @@ impl Clients {
         if op == OpCode::Auth.to_wire() {
             match &decoded {
                 Ok(client::Request::Auth(auth)) => self.on_auth(scene, conn, xid, auth),
-                Ok(_) | Err(_) => self.disconnect(conn, scene.out),
+                Ok(_) | Err(_) => self.refuse_malformed(conn, "addauth", scene.out),
             }
-            return upstream;
-        }
-        if self.owes_proof(conn) {
-            self.turn_out_unproved(scene, conn, xid, op);
             return upstream;
         }
         let on = match (&decoded, OpCode::from_wire(op)) {
@@ -595,11 +596,15 @@ impl Clients {
             }
             _ => return None,
         };
+        let tree = &scene.database.tree;
         for (kind, path) in missed {
-            // They are of no one change, so they carry no zxid. Unlike events of changes, they are
-            // told whatever the list says: Java's `DataTree.setWatches` hands no list to the check
-            // (3.9.5). A client that has no right to read learns that there was a change, not what.
-            self.send(scene, conn, encode_event(NO_ZXID, &WatcherEvent::new(kind, path)));
+            // Missed events need READ like any other (CVE-2026-59739). A deleted znode has no ACL,
+            // and `exists` reports its absence to every client.
+            let may_read = |znode| self.access(conn).check(tree, znode, READ).is_ok();
+            if tree.get(&path).is_none_or(may_read) {
+                // The event may stand for several transactions, so it carries no zxid.
+                self.send(scene, conn, encode_event(NO_ZXID, &WatcherEvent::new(kind, path)));
+            }
         }
         Some(Ok(Response::Empty))
     }

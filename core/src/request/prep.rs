@@ -379,5 +379,17 @@ fn next_version(current: i32, expected: i32) -> Result<i32, ErrorCode> {
     if expected != -1 && expected != current {
         return Err(ErrorCode::BadVersion);
     }
-    Ok(current.wrapping_add(1))
+    // A version of -1 would make the next conditional write unconditional (ZOOKEEPER-4743).
+    Ok(if current == -2 { 0 } else { current.wrapping_add(1) })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_version_wraps_around_but_skips_minus_one() {
+        let next = [0, i32::MAX, -3, -2, -1].map(|version| next_version(version, version));
+        assert_eq!(next, [1, i32::MIN, -2, 0, 0].map(Ok));
+    }
 }

@@ -5,6 +5,7 @@
 //! Source: RFC 2831; Java's `DigestMD5Server` with `SaslServerCallbackHandler`.
 
 mod client;
+mod directives;
 
 pub use client::Response;
 
@@ -17,12 +18,15 @@ use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use md5::{Digest, Md5};
 
+use self::directives::Directives;
 use crate::config::Password;
 use crate::sorted::SortedMap;
-use crate::wire::quorum_auth::TOKEN_LEN_MAX;
 
 /// What Java's servers and clients say on the client port.
 const CLIENTS: Service = Service { realm: "zk-sasl-md5", uri: "zookeeper/zk-sasl-md5" };
+
+/// Characters of a peer's text that a log message quotes.
+const QUOTED_CHARS_MAX: usize = 64;
 
 /// What a proof is for. One for another service is worth nothing.
 #[derive(Clone, Copy, Debug)]
@@ -40,6 +44,9 @@ pub enum SaslError {
     /// The server has no users.
     #[error("this server has no SASL users")]
     Disabled,
+    /// The driver has not supplied a nonce key, so a challenge would be predictable.
+    #[error("no nonce key is set; call Endpoint::set_nonce_key with random bytes")]
+    NoNonceKey,
     /// The exchange does not begin with an empty token.
     #[error("the exchange does not begin with an empty token")]
     InitialResponse,
@@ -118,7 +125,7 @@ impl Exchange {
                 *self = Exchange::Challenged { nonce };
                 Ok(Step { token, user: None })
             }
-            Exchange::Challenged { nonce } => judge(service, users, &nonce, token),
+            Exchange::Challenged { nonce } => verify_response(service, users, &nonce, token),
             Exchange::Over => Err(SaslError::Over),
         }
     }
@@ -131,57 +138,63 @@ pub fn nonce_of(secret: &[u8; 32], number: u64) -> String {
     STANDARD.encode(hash.digest().bytes())
 }
 
-fn judge(
+/// Quotes a peer's text for a log message: escaped, and truncated if it is long.
+pub(crate) fn quote(text: &str) -> String {
+    let shown: String = text.chars().take(QUOTED_CHARS_MAX).collect();
+    let ellipsis = if shown.len() < text.len() { "..." } else { "" };
+    format!("\"{}\"{ellipsis}", shown.escape_debug())
+}
+
+/// Names the user that a response claims to be from, for the log message about a failed login.
+pub(crate) fn describe_user(users: &SortedMap<String, Password>, token: &[u8]) -> Option<String> {
+    let directives = Directives::parse(token).ok()?;
+    let name = String::from_utf8_lossy(directives.get("username")?);
+    let kind = if users.contains_key(&*name) { "user" } else { "unknown user" };
+    Some(format!("{kind} {}", quote(&name)))
+}
+
+/// Whether Java's `KerberosName` accepts the name: `name[/instance]@realm`, or any text without
+/// `@`. ZooKeeper requires this of every SASL identity of a client.
+pub(super) fn is_principal(name: &str) -> bool {
+    name.split_once('@')
+        .is_none_or(|(name, realm)| name.matches('/').count() <= 1 && !realm.contains(['/', '@']))
+}
+
+fn verify_response(
     service: &Service,
     users: &SortedMap<String, Password>,
     nonce: &str,
     token: &[u8],
 ) -> Result<Step, SaslError> {
-    let given = directives(token)?;
-    let get = |directive: &'static str| {
-        let found = given.get(directive).map(Vec::as_slice);
-        found.ok_or(SaslError::Directive { directive })
-    };
-    let is = |directive: &'static str, expected: &str| match get(directive)? == expected.as_bytes()
-    {
-        true => Ok(()),
-        false => Err(SaslError::Directive { directive }),
-    };
-    let utf8 = match given.get("charset") {
-        None => false,
-        Some(charset) if charset == b"utf-8" => true,
-        Some(_) => return Err(SaslError::Directive { directive: "charset" }),
-    };
-    is("realm", service.realm)?;
-    is("nonce", nonce)?;
-    is("nc", "00000001")?; // each challenge is answered once
-    if given.contains_key("qop") {
-        is("qop", "auth")?;
+    let given = Directives::parse(token)?;
+    given.check_optional("charset", |charset| charset == "utf-8")?;
+    given.check("realm", |realm| realm == service.realm)?;
+    given.check("nonce", |echoed| echoed == nonce)?;
+    given.check("nc", |count| count == "00000001")?; // each challenge is answered once
+    // Java looks for the count under this name.
+    given.check_optional("nonce-count", |count| i32::from_str_radix(count, 16) == Ok(1))?;
+    given.check_optional("qop", |qop| qop == "auth")?;
+    given.check_optional("maxbuf", |size| size.parse::<i32>().is_ok())?;
+    given.check("digest-uri", |uri| uri.eq_ignore_ascii_case(service.uri))?;
+    // As in Java, the name is UTF-8 whether or not the response has a charset directive.
+    let username = given.text("username")?;
+    if service.uri == CLIENTS.uri {
+        given.check("username", is_principal)?;
     }
-    let uri = get("digest-uri")?;
-    if !uri.eq_ignore_ascii_case(service.uri.as_bytes()) {
-        return Err(SaslError::Directive { directive: "digest-uri" });
-    }
-    let username = text(get("username")?, utf8)?;
-    // Who speaks for somebody else is nobody here.
-    if given.get("authzid").is_some_and(|other| other != username.as_bytes()) {
-        return Err(SaslError::Directive { directive: "authzid" });
-    }
-    let password = users.get(&username).ok_or(SaslError::Refused)?;
+    given.check_optional("authzid", |authzid| authzid == username)?;
     let proof = Proof {
-        username: &username,
+        username,
         realm: service.realm,
-        password: password.reveal(),
+        password: users.get(username).ok_or(SaslError::Refused)?.reveal(),
         nonce,
-        cnonce: get("cnonce")?,
-        uri,
-        authzid: given.get("authzid").map(Vec::as_slice),
-        utf8,
+        cnonce: given.required("cnonce")?,
+        uri: given.required("digest-uri")?,
+        authzid: given.get("authzid"),
     };
-    if !is_same(get("response")?, proof.response("AUTHENTICATE").as_bytes()) {
+    if !is_same(given.required("response")?, proof.response("AUTHENTICATE").as_bytes()) {
         return Err(SaslError::Refused);
     }
-    Ok(Step { token: format!("rspauth={}", proof.response("")), user: Some(username) })
+    Ok(Step { token: format!("rspauth={}", proof.response("")), user: Some(username.into()) })
 }
 
 /// What both sides know, and hash.
@@ -193,15 +206,13 @@ struct Proof<'a> {
     cnonce: &'a [u8],
     uri: &'a [u8],
     authzid: Option<&'a [u8]>,
-    utf8: bool,
 }
 
 impl Proof<'_> {
     /// The `response` directive, or without a method the `rspauth` (RFC 2831, sections 2.1.2.1 and
     /// 2.1.3).
     fn response(&self, method: &str) -> String {
-        let hashed = |text| encoded(text, self.utf8);
-        let secret = join(&[&hashed(self.username), &hashed(self.realm), &hashed(self.password)]);
+        let secret = [self.username, self.realm, self.password].map(encoded).join(&b':');
         let mut a1 = Vec::from(&Md5::digest(secret)[..]);
         for part in [Some(self.nonce.as_bytes()), Some(self.cnonce), self.authzid] {
             let Some(part) = part else { continue };
@@ -226,77 +237,15 @@ fn hex(bytes: &[u8]) -> String {
     text
 }
 
-/// The bytes of a name or password that are hashed: ISO 8859-1 if it can say it, else UTF-8.
-fn encoded(text: &str, utf8: bool) -> Vec<u8> {
-    let latin: Option<Vec<u8>> =
-        text.chars().map(|letter| u8::try_from(u32::from(letter)).ok()).collect();
-    match latin {
-        Some(latin) => latin,
-        None if utf8 => Vec::from(text),
-        None => Vec::new(), // no client without UTF-8 can have said it
-    }
-}
-
-fn text(bytes: &[u8], utf8: bool) -> Result<String, SaslError> {
-    if utf8 {
-        let text = core::str::from_utf8(bytes).map_err(|_| SaslError::Syntax)?;
-        return Ok(String::from(text));
-    }
-    Ok(bytes.iter().map(|byte| char::from(*byte)).collect())
+/// The bytes of a name or password that are hashed: ISO 8859-1 if possible, otherwise UTF-8.
+fn encoded(text: &str) -> Vec<u8> {
+    let latin: Option<Vec<u8>> = text.chars().map(|letter| u8::try_from(letter).ok()).collect();
+    latin.unwrap_or_else(|| Vec::from(text))
 }
 
 /// Compares without telling by the time it takes where the difference is.
 fn is_same(one: &[u8], other: &[u8]) -> bool {
     one.len() == other.len() && one.iter().zip(other).fold(0, |sum, (a, b)| sum | (a ^ b)) == 0
-}
-
-/// `name=value`, `name="value"`, with commas between: no name twice.
-fn directives(token: &[u8]) -> Result<SortedMap<String, Vec<u8>>, SaslError> {
-    if token.len() > TOKEN_LEN_MAX {
-        return Err(SaslError::Syntax);
-    }
-    let mut found = SortedMap::new();
-    let mut rest = token.trim_ascii();
-    while !rest.is_empty() {
-        let equals = rest.iter().position(|byte| *byte == b'=').ok_or(SaslError::Syntax)?;
-        let name = core::str::from_utf8(rest[..equals].trim_ascii());
-        let name = name.map_err(|_| SaslError::Syntax)?;
-        let (value, behind) = value(rest[equals + 1..].trim_ascii_start())?;
-        if name.is_empty() || found.insert(String::from(name), value).is_some() {
-            return Err(SaslError::Syntax);
-        }
-        rest = behind.trim_ascii_start();
-        if let [b',', next @ ..] = rest {
-            rest = next.trim_ascii_start();
-        } else if !rest.is_empty() {
-            return Err(SaslError::Syntax);
-        }
-    }
-    Ok(found)
-}
-
-/// A value, and what is behind it.
-fn value(text: &[u8]) -> Result<(Vec<u8>, &[u8]), SaslError> {
-    let [b'"', quoted @ ..] = text else {
-        let end = text.iter().position(|byte| *byte == b',').unwrap_or(text.len());
-        return Ok((Vec::from(text[..end].trim_ascii_end()), &text[end..]));
-    };
-    let mut value = Vec::new();
-    let mut bytes = quoted;
-    loop {
-        match bytes {
-            [b'"', behind @ ..] => return Ok((value, behind)),
-            [b'\\', escaped, behind @ ..] => {
-                value.push(*escaped);
-                bytes = behind;
-            }
-            [byte, behind @ ..] => {
-                value.push(*byte);
-                bytes = behind;
-            }
-            [] => return Err(SaslError::Syntax),
-        }
-    }
 }
 
 #[cfg(test)]
@@ -322,10 +271,10 @@ mod tests {
         exchange
     }
 
-    fn proof<'a>(username: &'a str, password: &'a str, utf8: bool) -> Proof<'a> {
+    fn proof<'a>(username: &'a str, password: &'a str) -> Proof<'a> {
         let (cnonce, uri) = (&b"OA6MHXh6VqTrRk"[..], URI.as_bytes());
         let authzid = None;
-        Proof { username, realm: REALM, password, nonce: NONCE, cnonce, uri, authzid, utf8 }
+        Proof { username, realm: REALM, password, nonce: NONCE, cnonce, uri, authzid }
     }
 
     fn token(proof: &Proof<'_>) -> String {
@@ -348,7 +297,6 @@ mod tests {
             cnonce: b"OA6MHXh6VqTrRk",
             uri: b"imap/elwood.innosoft.com",
             authzid: None,
-            utf8: true,
         };
         assert_eq!(imap.response("AUTHENTICATE"), "d388dad90d4bbd760a152321f2143af7");
         assert_eq!(imap.response(""), "ea40f60335c427b5527b84dbabcdfffd");
@@ -362,7 +310,7 @@ mod tests {
     fn who_knows_the_password_is_told_so() {
         for (username, password) in [("bob", "bobsecret"), ("jürgen", "größe"), ("愛", "密碼")]
         {
-            let proof = proof(username, password, true);
+            let proof = proof(username, password);
             let mut exchange = challenged();
             let step = exchange.take(&users(), token(&proof).as_bytes(), String::new);
             let expected = format!("rspauth={}", proof.response(""));
@@ -379,9 +327,9 @@ mod tests {
             assert_eq!(exchange.take(&users(), b"", String::new), Err(SaslError::Over), "{token}");
             error.expect_err(token)
         };
-        let good = token(&proof("bob", "bobsecret", true));
-        assert_eq!(refuse(&token(&proof("bob", "wrong", true))), SaslError::Refused);
-        assert_eq!(refuse(&token(&proof("eve", "bobsecret", true))), SaslError::Refused);
+        let good = token(&proof("bob", "bobsecret"));
+        assert_eq!(refuse(&token(&proof("bob", "wrong"))), SaslError::Refused);
+        assert_eq!(refuse(&token(&proof("eve", "bobsecret"))), SaslError::Refused);
         for (from, to, directive) in [
             ("nc=00000001", "nc=00000002", "nc"),
             (NONCE, "another", "nonce"),
@@ -392,16 +340,59 @@ mod tests {
             ("charset=utf-8", "charset=utf-7", "charset"),
             ("response=", "answer=", "response"),
             ("cnonce=", "mynonce=", "cnonce"),
+            ("qop=auth", "QOP=auth-conf", "qop"),
+            ("qop=auth", "AuthzId=eve", "authzid"),
+            ("qop=auth", "nonce-count=2", "nonce-count"),
+            ("maxbuf=65536", "maxbuf=many", "maxbuf"),
+            ("\"bob\"", "\"a@b@c\"", "username"),
         ] {
             assert_eq!(refuse(&good.replace(from, to)), SaslError::Directive { directive }, "{to}");
         }
         for broken in ["username=\"bob", "username", "=x", "a=1,a=2", "a=\"1\"b", "\u{0}"] {
             assert_eq!(refuse(broken), SaslError::Syntax, "{broken:?}");
         }
+        for more in [",USERNAME=\"eve\"", ",a b=1", ",a,b=1", ",a=", ",a=1 2", "\u{c}b"] {
+            let token = good.replace(",qop=auth", ",qop=\"auth\"") + more;
+            assert_eq!(refuse(&token), SaslError::Syntax, "{more:?}");
+        }
         assert_eq!(refuse(""), SaslError::Directive { directive: "realm" });
         let mut eager = Exchange::default();
         let first = eager.take(&users(), good.as_bytes(), String::new);
         assert_eq!(first, Err(SaslError::InitialResponse));
+    }
+
+    #[test]
+    fn omitting_the_charset_does_not_change_the_password() {
+        let users = [(String::from("bob"), Password::new("secret-€"))].into();
+        let login = |password| {
+            let token = token(&proof("bob", password)).replace("charset=utf-8,", "");
+            challenged().take(&users, token.as_bytes(), String::new).map(|step| step.user)
+        };
+        assert_eq!(login(""), Err(SaslError::Refused));
+        assert_eq!(login("secret-?"), Err(SaslError::Refused));
+        assert_eq!(login("secret-€"), Ok(Some("bob".into())));
+    }
+
+    #[test]
+    fn a_user_name_in_latin_1_is_refused() {
+        let token = encoded(&token(&proof("jürgen", "größe")).replace("charset=utf-8,", ""));
+        let error = challenged().take(&users(), &token, String::new);
+        assert_eq!(error, Err(SaslError::Directive { directive: "username" }));
+    }
+
+    #[test]
+    fn directive_names_ignore_case_and_empty_list_elements_are_skipped() {
+        let token = token(&proof("bob", "bobsecret")).replace(",username=", ", ,\r\n UserName = ");
+        let step = challenged().take(&users(), token.as_bytes(), String::new);
+        assert_eq!(step.map(|step| step.user), Ok(Some("bob".into())));
+    }
+
+    #[test]
+    fn user_names_are_escaped_and_truncated_for_the_log() {
+        let describe = |name: &str| describe_user(&users(), token(&proof(name, "")).as_bytes());
+        assert_eq!(describe("bob").as_deref(), Some("user \"bob\""));
+        assert_eq!(describe("a\n\u{1b}").as_deref(), Some(r#"unknown user "a\n\u{1b}""#));
+        assert_eq!(quote(&"x".repeat(65)), format!("\"{}\"...", "x".repeat(64)));
     }
 
     #[test]
@@ -419,7 +410,7 @@ mod tests {
 
         #[test]
         fn no_directives_panic(token in "([a-z-]{1,8}=(\"?[a-z\\\\,]{0,8}\"?)[, ]{0,2}){0,6}") {
-            let _ = directives(token.as_bytes());
+            let _ = Directives::parse(token.as_bytes());
         }
     }
 }

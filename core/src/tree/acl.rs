@@ -67,7 +67,9 @@ impl AclCache {
 
     /// As [`AclCache::get`], shared, for what outlives the znode.
     pub(super) fn shared(&self, key: AclKey) -> Option<Arc<[Acl]>> {
-        self.lists.get(&key).map(|entry| entry.list.clone())
+        // A missing ACL denies access, as it does for reads.
+        let deny_all = || (key != AclKey::OPEN).then(|| Arc::from([world_anyone(0)]));
+        self.lists.get(&key).map(|entry| entry.list.clone()).or_else(deny_all)
     }
 
     /// The list that clients are shown: for [`AclKey::OPEN`] it is `world:anyone` with all

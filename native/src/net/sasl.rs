@@ -51,8 +51,14 @@ async fn run(stream: &Stream, mut handshake: impl Handshake) -> io::Result<Bytes
         };
         let mut out = Vec::new();
         let outcome = handshake.take(chunk, &mut out);
-        stream.write_all(out.concat().into()).await?;
-        if let Some(received) = outcome.map_err(refusal)? {
+        let written = stream.write_all(out.concat().into()).await;
+        // A refused peer may have closed the connection already; the refusal is the error to log.
+        let outcome = outcome.map_err(|error| match handshake.refused_user() {
+            Some(user) => refusal(format!("{error} ({user})")),
+            None => refusal(error),
+        })?;
+        written?;
+        if let Some(received) = outcome {
             return Ok(received);
         }
     }

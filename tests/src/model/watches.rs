@@ -99,9 +99,9 @@ impl World {
             }
         }
         for (kind, path) in missed {
-            // Nobody asks whether the client may read it.
+            let withheld = self.check(client, named(path), READ) == Err(ErrorCode::NoAuth);
             let path = path.to_string();
-            told.push(Told { client, kind, path, zxid: NO_ZXID, withheld: false });
+            told.push(Told { client, kind, path, zxid: NO_ZXID, withheld });
         }
     }
 

@@ -159,16 +159,20 @@ pub(super) const SECTIONS: &[(&str, &[Row])] = sections! {
         Both Text "superUser superUser.N" Served("none")
             "Super users of SASL.";
         Bare Text "java.security.auth.login.config" Served("no SASL")
-            "JAAS file with the users of SASL DIGEST-MD5. Its login module must be \
-             `DigestLoginModule`.";
+            "[JAAS file](security.md#the-jaas-file) with the users of SASL DIGEST-MD5.";
+        Both Text "SASLAuthenticationProvider.superPassword" Served("none")
+            "Replaces the password of the client user `super`, if the JAAS file has that user.";
         Both Word "sasl.serverconfig" Served("`Server`")
-            "Section of that file for clients.";
+            "Section of the JAAS file for clients.";
         Both Word "authProvider.N" Served("")
             "A class that ends in `.SASLAuthenticationProvider` or `.X509AuthenticationProvider` \
              allows access lists with that scheme. TLS allows `x509` by itself. Classes of your \
              own are not loaded, with a warning.";
+        Both Text "ensembleAuthName" Served("any name")
+            "Comma-separated names that `addauth ensemble` accepts. Needs an `authProvider.N` that \
+             ends in `.EnsembleAuthenticationProvider`.";
         Both Guard "sessionRequireClientSASLAuth" Served("`false`")
-            "Refuse clients without SASL.";
+            "Refuse clients without SASL. Overrides `enforce.auth.*`.";
         Both Word "allowSaslFailedClients" Served("`false`")
             "Let clients continue without an identity after SASL has failed.";
         Both Guard "enforce.auth.enabled" Served("`false`")
@@ -336,12 +340,8 @@ pub(super) const SECTIONS: &[(&str, &[Row])] = sections! {
             "the form of snapshots cannot be chosen";
         Both Word "emulate353TTLNodes" Ignored("false")
             "times to live as ZooKeeper 3.5.3 stored them are not read";
-        Both Text "ensembleAuthName" Ignored("")
-            "there is no scheme ensemble, so a client that names any ensemble is refused";
         Both Word "requireClientAuthScheme" Ignored("")
             "as in ZooKeeper it keeps nobody out; sessionRequireClientSASLAuth=true does";
-        Both Text "SASLAuthenticationProvider.superPassword" Ignored("")
-            "the user super needs a password in the JAAS file";
         Both Text "letAnySaslUserDoX" Ignored("")
             "an access list that names this user lets no other user in";
         Both Word "IPAuthenticationProvider.usexforwardedfor" Ignored("false")

@@ -15,6 +15,7 @@ const EVERYTHING: &str = "dataDir=/d\nclientPort=1\ninitLimit=5\nsyncLimit=2\n\
     server.1=a:1:2\nserver.2=b:1:2\nserver.3=c:1:2\n\
     secureClientPort=2\nssl.keyStore.location=/k.pem\nssl.trustStore.location=/t.pem\n\
     ssl.clientHostnameVerification=true\njava.security.auth.login.config=/j\n\
+    authProvider.0=x.EnsembleAuthenticationProvider\n\
     enforce.auth.enabled=true\nenforce.auth.schemes=digest\nsslQuorum=true\n\
     ssl.quorum.keyStore.location=/k.pem\nssl.quorum.trustStore.location=/t.pem\n\
     quorum.auth.enableSasl=true\nquorum.auth.learnerRequireSasl=true\nadmin.enableServer=true\n\

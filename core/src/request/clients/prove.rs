@@ -1,83 +1,120 @@
-//! A client proves who it is: by a password, or by SASL.
+//! Client authentication: `addauth`, SASL, and the schemes that every client must have.
 //!
-//! Both are answered at once, before what was asked earlier: they hold for all that is asked
-//! later. Wrong proofs end the connection.
-//! Source: Java's `ZooKeeperServer.processPacket`, `processSasl`, `AuthenticationHelper`.
+//! Both kinds of request are answered at once, ahead of earlier requests. A failure is recorded as
+//! a milestone with the client's address and the reason, and closes the connection.
+//! Source: Java's `ZooKeeperServer.processPacket`, `processSasl`, `AuthenticationHelper`,
+//! `EnsembleAuthenticationProvider`.
 
-use alloc::string::String;
+use alloc::format;
+use alloc::string::{String, ToString};
+use alloc::vec::Vec;
+use core::fmt;
 
 use bytes::Bytes;
 
 use super::{Clients, Scene};
 use crate::limits::{AUTH_BYTES_MAX, AUTH_IDS_MAX};
+use crate::process::{Effect, Out};
 use crate::request::access::identities;
-use crate::request::sasl::{SaslError, nonce_of};
+use crate::request::sasl::{SaslError, describe_user, nonce_of, quote};
 use crate::trace::Event;
 use crate::txn::Id;
 use crate::types::{ConnId, Xid, Zxid};
 use crate::wire::client::{
-    self, ErrorCode, OpCode, Response, decode_sasl_token, encode_sasl_reply, reply_message,
+    AuthRequest, ErrorCode, OpCode, Response, decode_sasl_token, encode_sasl_reply, reply_message,
 };
 
+/// Generates SASL nonces from a secret key and a counter.
+#[derive(Clone, Hash)]
+pub(super) struct Nonces {
+    key: [u8; 32],
+    count: u64,
+}
+
+impl Nonces {
+    fn generate(&mut self) -> String {
+        self.count += 1;
+        nonce_of(&self.key, self.count)
+    }
+}
+
+impl fmt::Debug for Nonces {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.debug_struct("Nonces").field("count", &self.count).finish_non_exhaustive()
+    }
+}
+
 impl Clients {
-    /// What nonces are made with. Only before clients come, and only from real randomness: who
-    /// knows it can prepare answers to challenges that are still to come.
+    /// Sets the secret from which SASL nonces are derived. An all-zero key counts as no key.
     pub fn set_nonce_key(&mut self, key: [u8; 32]) {
-        self.nonce_key = key;
+        let count = self.nonces.as_ref().map_or(0, |nonces| nonces.count);
+        self.nonces = (key != [0; 32]).then_some(Nonces { key, count });
     }
 
-    /// Credentials of some scheme.
+    /// Handles `addauth`.
     pub(super) fn on_auth(
         &mut self,
         scene: &mut Scene,
         conn: ConnId,
         xid: Xid,
-        request: &client::AuthRequest,
+        request: &AuthRequest,
     ) {
-        let proved = identities(request, self.super_digest.as_deref(), self.rules);
-        let Some(connection) = self.connections.get_mut(&conn) else { return };
-        let known = &mut connection.auth;
-        let fits = |proved: &[Id]| {
-            let len = known.iter().chain(proved).map(Id::encoded_len).sum::<usize>();
-            known.len() + proved.len() <= AUTH_IDS_MAX && len <= AUTH_BYTES_MAX
-        };
-        let code = match proved {
-            Some(proved) if fits(&proved) => {
-                for id in proved {
-                    if !known.contains(&id) {
-                        known.insert(known.len() - 1, id); // the address stays last
-                    }
-                }
-                ErrorCode::Ok
+        let mut code = ErrorCode::Ok;
+        if let (Some(names), "ensemble") = (&self.ensemble_names, request.scheme.as_str()) {
+            let name = String::from_utf8_lossy(request.auth.as_deref().unwrap_or_default());
+            if !name.is_empty() && !names.is_empty() && !names.contains(&*name) {
+                // No reply: AuthFailed would end the client, which should try another server.
+                let reason = format!("ensemble {} is not in ensembleAuthName", quote(&name));
+                self.record_failure(conn, "addauth", &reason, scene.out);
+                return self.disconnect(conn, scene.out);
             }
-            Some(_) | None => ErrorCode::AuthFailed,
-        };
-        let (session, op, error) = (self.session_of(conn), OpCode::Auth.to_wire(), code.to_wire());
-        scene.out.event(|| Event::Replied { session, xid, op, zxid: Zxid::ZERO, error });
-        self.send(scene, conn, reply_message(xid, Zxid::ZERO, error, &Response::Empty));
-        if code != ErrorCode::Ok {
-            self.disconnect(conn, scene.out);
+        } else if let Err(reason) = self.add_identities(conn, request) {
+            let reason = format!("scheme {}: {reason}", quote(&request.scheme));
+            self.record_failure(conn, "addauth", &reason, scene.out);
+            code = ErrorCode::AuthFailed;
         }
+        self.answer_at_once(scene, conn, xid, OpCode::Auth.to_wire(), code);
     }
 
-    /// A token of SASL.
+    fn add_identities(&mut self, conn: ConnId, request: &AuthRequest) -> Result<(), &'static str> {
+        let known = &mut self.connections.get_mut(&conn).ok_or("the connection is closed")?.auth;
+        let added = identities(request, self.super_digest.as_deref(), self.rules);
+        let mut added = match (added, request.scheme.as_str()) {
+            (Some(added), _) => added,
+            // The TLS handshake has already added the certificate's identity.
+            (None, "x509") if known.iter().any(|id| id.scheme == "x509") => Vec::new(),
+            (None, "x509") => return Err("the client presented no certificate"),
+            (None, "digest") if !self.rules.without_digest => return Err("no credentials"),
+            (None, "sasl") => return Err("this scheme needs a SASL exchange"),
+            (None, _) => return Err("no such authentication provider"),
+        };
+        added.retain(|id| !known.contains(id));
+        let len = known.iter().chain(&added).map(Id::encoded_len).sum::<usize>();
+        if known.len() + added.len() > AUTH_IDS_MAX || len > AUTH_BYTES_MAX {
+            return Err("the connection's identities exceed the limit");
+        }
+        for id in added {
+            known.insert(known.len() - 1, id); // the address stays last
+        }
+        Ok(())
+    }
+
+    /// Handles a SASL token.
     pub(super) fn on_sasl(&mut self, scene: &mut Scene, conn: ConnId, xid: Xid, body: Bytes) {
         let (session, op) = (self.session_of(conn), OpCode::Sasl.to_wire());
         scene.out.event(|| Event::Requested { session, xid, op, path: None });
-        let Ok(token) = decode_sasl_token(body) else { return self.disconnect(conn, scene.out) };
-        let (answer, error) = match self.take_token(conn, &token) {
-            Ok(answer) => (Some(answer), ErrorCode::Ok),
-            // As Java without a login: an answer, but no token.
-            Err(SaslError::Disabled) => (None, ErrorCode::Ok),
-            Err(_) if self.must_prove("sasl") => (None, ErrorCode::SessionClosedRequireSaslAuth),
-            Err(_) if self.proofs.allows_failed_sasl => (None, ErrorCode::Ok),
-            Err(_) => (None, ErrorCode::AuthFailed),
+        let Ok(token) = decode_sasl_token(body) else {
+            return self.refuse_malformed(conn, "SASL", scene.out);
         };
-        let code = error.to_wire();
-        scene.out.event(|| Event::Replied { session, xid, op, zxid: Zxid::ZERO, error: code });
+        let (answer, code) = match self.take_token(conn, &token) {
+            Ok(answer) => (Some(answer), ErrorCode::Ok),
+            Err(error) => (None, self.on_sasl_failure(conn, &token, &error, scene.out)),
+        };
+        let error = code.to_wire();
+        scene.out.event(|| Event::Replied { session, xid, op, zxid: Zxid::ZERO, error });
         let answer = answer.as_deref().map(str::as_bytes);
-        self.send(scene, conn, encode_sasl_reply(xid, code, answer));
-        if error != ErrorCode::Ok {
+        self.send(scene, conn, encode_sasl_reply(xid, error, answer));
+        if code != ErrorCode::Ok {
             self.disconnect(conn, scene.out);
         }
     }
@@ -85,40 +122,96 @@ impl Clients {
     fn take_token(&mut self, conn: ConnId, token: &[u8]) -> Result<String, SaslError> {
         let Some(connection) = self.connections.get_mut(&conn) else { return Err(SaslError::Over) };
         let users = self.proofs.sasl_users.as_ref().ok_or(SaslError::Disabled)?;
-        self.nonces += 1;
-        let (key, number) = (&self.nonce_key, self.nonces);
-        let step = connection.sasl.take(users, token, || nonce_of(key, number))?;
+        let nonces = self.nonces.as_mut().ok_or(SaslError::NoNonceKey)?;
+        let step = connection.sasl.take(users, token, || nonces.generate())?;
         if let Some(user) = step.user {
-            let is_super = self.proofs.sasl_supers.contains(&user);
+            let is_super = !user.is_empty() && self.proofs.sasl_supers.contains(&user);
             let known = &mut connection.auth;
-            let proved = Id { scheme: "sasl".into(), id: user.into() };
-            known.insert(known.len() - 1, proved); // the address stays last
+            // The address stays last.
+            known.insert(known.len() - 1, Id { scheme: "sasl".into(), id: user.into() });
             if is_super {
-                let proved = Id { scheme: "super".into(), id: "".into() };
-                known.insert(known.len() - 1, proved);
+                known.insert(known.len() - 1, Id { scheme: "super".into(), id: "".into() });
             }
         }
         Ok(step.token)
     }
 
-    /// Whether each client owes a proof of this scheme.
-    fn must_prove(&self, scheme: &str) -> bool {
-        self.proofs.required_schemes.contains(scheme)
+    /// Records the failure and returns the code of the reply; `Ok` keeps the connection open.
+    fn on_sasl_failure(
+        &self,
+        conn: ConnId,
+        token: &[u8],
+        error: &SaslError,
+        out: &mut Out<Effect>,
+    ) -> ErrorCode {
+        let code = match error {
+            // As ZooKeeper without a JAAS section: a reply without a token.
+            SaslError::Disabled => ErrorCode::Ok,
+            _ if self.proofs.required_schemes.contains("sasl") => {
+                ErrorCode::SessionClosedRequireSaslAuth
+            }
+            _ if self.proofs.allows_failed_sasl => ErrorCode::Ok,
+            _ => ErrorCode::AuthFailed,
+        };
+        let user = self.proofs.sasl_users.as_ref().and_then(|users| describe_user(users, token));
+        let mut reason = user.map_or_else(|| error.to_string(), |user| format!("{error} ({user})"));
+        if code == ErrorCode::Ok {
+            reason.push_str("; the connection stays open without this identity");
+        }
+        self.record_failure(conn, "SASL", &reason, out);
+        code
     }
 
-    /// Whether a client asks for something before it has proved who it is, as it must.
-    pub(super) fn owes_proof(&self, conn: ConnId) -> bool {
+    /// Whether authentication is enforced and the connection has none of the required schemes.
+    pub(super) fn lacks_required_identity(&self, conn: ConnId) -> bool {
         let required = &self.proofs.required_schemes;
-        let auth = self.connections.get(&conn).map_or(&[][..], |connection| &connection.auth);
-        !required.is_empty() && auth.iter().all(|id| !required.contains(id.scheme.as_str()))
+        let is_required = |id: &Id| required.contains(id.scheme.as_str());
+        !required.is_empty() && !self.access(conn).auth.iter().any(is_required)
     }
 
-    /// The answer to such a client.
-    pub(super) fn turn_out_unproved(&mut self, scene: &mut Scene, conn: ConnId, xid: Xid, op: i32) {
-        let (session, error) =
-            (self.session_of(conn), ErrorCode::SessionClosedRequireSaslAuth.to_wire());
+    /// Refuses a request of a connection that [`Clients::lacks_required_identity`].
+    pub(super) fn refuse_unauthenticated(
+        &mut self,
+        scene: &mut Scene,
+        conn: ConnId,
+        xid: Xid,
+        op: i32,
+    ) {
+        let session = self.session_of(conn);
+        scene.out.event(|| Event::Requested { session, xid, op, path: None });
+        let schemes: Vec<&str> = self.proofs.required_schemes.iter().map(String::as_str).collect();
+        let reason = format!("authentication with scheme {} is required", schemes.join(" or "));
+        self.record_failure(conn, "request", &reason, scene.out);
+        self.answer_at_once(scene, conn, xid, op, ErrorCode::SessionClosedRequireSaslAuth);
+    }
+
+    /// Closes the connection of an authentication request that cannot be decoded.
+    pub(super) fn refuse_malformed(&mut self, conn: ConnId, what: &str, out: &mut Out<Effect>) {
+        self.record_failure(conn, what, "malformed request", out);
+        self.disconnect(conn, out);
+    }
+
+    /// Replies ahead of queued requests, and closes the connection unless `code` is `Ok`.
+    fn answer_at_once(
+        &mut self,
+        scene: &mut Scene,
+        conn: ConnId,
+        xid: Xid,
+        op: i32,
+        code: ErrorCode,
+    ) {
+        let (session, error) = (self.session_of(conn), code.to_wire());
         scene.out.event(|| Event::Replied { session, xid, op, zxid: Zxid::ZERO, error });
         self.send(scene, conn, reply_message(xid, Zxid::ZERO, error, &Response::Empty));
-        self.disconnect(conn, scene.out);
+        if code != ErrorCode::Ok {
+            self.disconnect(conn, scene.out);
+        }
+    }
+
+    /// `reason` must contain no secret, and text from the client only through [`quote`].
+    fn record_failure(&self, conn: ConnId, what: &str, reason: &str, out: &mut Out<Effect>) {
+        let Some(connection) = self.connections.get(&conn) else { return };
+        let why = format!("{what} from {} failed: {reason}", connection.remote);
+        out.milestone(Event::ClientRefused { conn, why });
     }
 }

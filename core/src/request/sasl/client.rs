@@ -5,7 +5,8 @@
 use alloc::format;
 use alloc::string::String;
 
-use super::{Proof, SaslError, Service, directives, is_same, text};
+use super::directives::Directives;
+use super::{Proof, SaslError, Service, is_same};
 use crate::config::Login;
 
 /// What a challenge is answered with.
@@ -29,25 +30,20 @@ impl Response {
         cnonce: &str,
     ) -> Result<Response, SaslError> {
         let Service { realm, uri } = *service;
-        let given = directives(challenge)?;
-        for (directive, value) in
-            [("realm", realm), ("charset", "utf-8"), ("algorithm", "md5-sess")]
-        {
-            if given.get(directive).is_none_or(|given| given != value.as_bytes()) {
-                return Err(SaslError::Directive { directive });
-            }
-        }
-        let nonce = given.get("nonce").ok_or(SaslError::Directive { directive: "nonce" })?;
-        let nonce = text(nonce, true)?;
+        let given = Directives::parse(challenge)?;
+        given.check("realm", |offered| offered == realm)?;
+        given.check("charset", |charset| charset == "utf-8")?;
+        given.check("algorithm", |algorithm| algorithm == "md5-sess")?;
+        given.check_optional("qop", |list| list.split(',').any(|qop| qop.trim() == "auth"))?;
+        given.check_optional("maxbuf", |size| size.parse::<i32>().is_ok())?;
         let proof = Proof {
             username: &login.username,
             realm,
             password: login.password.reveal(),
-            nonce: &nonce,
+            nonce: given.text("nonce")?,
             cnonce: cnonce.as_bytes(),
             uri: uri.as_bytes(),
             authzid: None,
-            utf8: true,
         };
         let [username, nonce, cnonce] = [proof.username, proof.nonce, cnonce].map(escaped);
         let token = format!(
@@ -63,7 +59,7 @@ impl Response {
     /// # Errors
     /// It does not prove that the server knows the password.
     pub fn check(&self, token: &[u8]) -> Result<(), SaslError> {
-        match directives(token)?.get("rspauth") {
+        match Directives::parse(token)?.get("rspauth") {
             Some(given) if is_same(given, self.rspauth.as_bytes()) => Ok(()),
             Some(_) | None => Err(SaslError::Directive { directive: "rspauth" }),
         }
