@@ -11,7 +11,7 @@ use axum::response::{IntoResponse, Response};
 use bytes::Bytes;
 use futures_util::stream;
 use tokio::sync::mpsc;
-use tracing::info;
+use tracing::{info, warn};
 use zablab_core::config::{AdminServer, Config};
 use zablab_core::request::access::{Access, first_identities, identities};
 use zablab_core::storage::snapshot::encode_file;
@@ -73,37 +73,60 @@ fn refuse<T>(code: StatusCode, why: &str) -> Result<T, Refusal> {
 }
 
 fn authorize(call: &Call, config: &Config, tree: &DataTree) -> Result<(), Refusal> {
-    let Some(header) = call.head.headers.get(AUTHORIZATION) else {
-        return refuse(StatusCode::UNAUTHORIZED, "Auth info is missing for the command");
+    let deny = |code, message, reason: &str| {
+        warn!("snapshot request from {} failed authorization: {reason}", call.from);
+        refuse(code, message)
     };
-    let Some(auth) = authenticate(header.as_bytes(), call, config) else {
-        return refuse(StatusCode::UNAUTHORIZED, "Not authenticated");
+    let Some(header) = call.head.headers.get(AUTHORIZATION) else {
+        let message = "Auth info is missing for the command";
+        return deny(StatusCode::UNAUTHORIZED, message, "no Authorization header");
+    };
+    let x509_super = config.proofs.x509_super.as_deref();
+    let peer = first_identities(&call.from.to_string(), call.subject.clone(), x509_super);
+    let auth = match authenticate(header.as_bytes(), &peer, config) {
+        Ok(auth) => auth,
+        Err(reason) => return deny(StatusCode::UNAUTHORIZED, "Not authenticated", reason),
     };
     let access = Access { auth: &auth, rules: config.rules };
     let may = |perm| tree.get(ROOT).is_some_and(|root| access.check(tree, root, perm).is_ok());
     if [READ, WRITE, CREATE, DELETE, ADMIN].into_iter().all(may) {
         Ok(())
     } else {
-        refuse(StatusCode::FORBIDDEN, "Not authorized")
+        deny(StatusCode::FORBIDDEN, "Not authorized", "the ACL of / does not grant all permissions")
     }
 }
 
-/// Who the caller is by `digest USER:PASSWORD`, `x509` or `ip`. But for the super user, nobody is
-/// let in whom the client port would turn away.
-fn authenticate(header: &[u8], call: &Call, config: &Config) -> Option<Vec<Id>> {
-    let header = str::from_utf8(header).ok()?;
+/// The identities for the header `digest USER:PASSWORD`, `x509` or `ip`. `peer` has those of the
+/// connection; as in ZooKeeper, only the scheme that the header names counts.
+///
+/// Except for the super user, a client that the client port would refuse is refused here too.
+fn authenticate(header: &[u8], peer: &[Id], config: &Config) -> Result<Vec<Id>, &'static str> {
+    let header = str::from_utf8(header).map_err(|_| "the header is not UTF-8")?;
     let (scheme, secret) = header.split_once(' ').unzip();
-    let scheme = scheme.unwrap_or(header);
-    let x509_super = config.proofs.x509_super.as_deref();
-    let mut auth = first_identities(&call.from.to_string(), call.subject.clone(), x509_super);
-    if !auth.iter().any(|id| id.scheme == scheme) {
-        let secret = secret.map(|secret| Bytes::copy_from_slice(secret.as_bytes()));
-        let request = AuthRequest { scheme: scheme.to_owned(), auth: secret };
-        auth.extend(identities(&request, config.super_digest.as_deref(), config.rules)?);
+    if secret.is_some_and(|secret| secret.contains(' ')) {
+        return Err("the header has more than two words");
+    }
+    let (address, certificate) = peer.iter().cloned().partition(|id| id.scheme == "ip");
+    let auth: Vec<Id> = match scheme.unwrap_or(header) {
+        "ip" => address,
+        "x509" if config.rules.names_x509 => certificate,
+        scheme => {
+            let secret = secret.map(|secret| Bytes::copy_from_slice(secret.as_bytes()));
+            let request = AuthRequest { scheme: scheme.to_owned(), auth: secret };
+            identities(&request, config.super_digest.as_deref(), config.rules).unwrap_or_default()
+        }
+    };
+    if auth.is_empty() {
+        return Err("unknown scheme, or no credentials for it");
     }
     let required = &config.proofs.required_schemes;
-    let counts = |id: &Id| id.scheme == "super" || required.contains(id.scheme.as_str());
-    (required.is_empty() || auth.iter().any(counts)).then_some(auth)
+    let is_super = auth.iter().any(|id| id.scheme == "super");
+    let is_required = |id: &Id| required.contains(id.scheme.as_str());
+    if required.is_empty() || is_super || auth.iter().chain(peer).any(is_required) {
+        Ok(auth)
+    } else {
+        Err("another authentication scheme is required")
+    }
 }
 
 /// The file is encoded twice, first for its size, so that it is never in memory as a whole.
@@ -121,4 +144,27 @@ fn download(database: Database) -> Response {
     });
     let body = Body::from_stream(stream::poll_fn(move |context| pieces.poll_recv(context)));
     (headers, body).into_response()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_the_scheme_in_the_header_counts() {
+        let peer = first_identities("10.0.0.1", Some("CN=boss".into()), Some("CN=boss"));
+        let schemes = |header: &str, names_x509| {
+            let mut config = Config::default();
+            config.rules.names_x509 = names_x509;
+            let auth = authenticate(header.as_bytes(), &peer, &config).ok()?;
+            Some(auth.iter().map(|id| id.scheme.as_str()).collect::<Vec<_>>().join(" "))
+        };
+        assert_eq!(schemes("digest a:b", true).as_deref(), Some("digest"));
+        assert_eq!(schemes("ip", true).as_deref(), Some("ip"));
+        assert_eq!(schemes("x509", true).as_deref(), Some("super x509"));
+        assert_eq!(schemes("x509", false), None);
+        for header in ["super", "digest", "digest a:b c", "ip a b", "world anyone", ""] {
+            assert_eq!(schemes(header, true), None, "{header}");
+        }
+    }
 }
