@@ -3,11 +3,14 @@
 //! Atomics, because several threads count and any may read; nothing is decided by them, so no
 //! order between them is needed.
 
+use std::collections::BTreeMap;
 use std::fmt;
 use std::sync::atomic::{AtomicI64, AtomicU64, Ordering::Relaxed};
+use std::sync::{Mutex, PoisonError};
 use std::time::Duration;
 
 use serde_json::Value;
+use zablab_core::tree::OverQuota;
 
 /// All counters of a process.
 #[derive(Debug)]
@@ -30,6 +33,8 @@ pub struct Counters {
     pub db_init: Summary,
     /// Elections, until this server knew its leader.
     pub election: Summary,
+    /// Writes that a hard quota refused, by the first component of the path.
+    quota_errors: Mutex<BTreeMap<String, u64>>,
 }
 
 /// Durations in ms: enough for Java's "simple" summaries.
@@ -74,7 +79,21 @@ impl Counters {
             snapshot: Summary::new(),
             db_init: Summary::new(),
             election: Summary::new(),
+            quota_errors: Mutex::default(),
         }
+    }
+
+    /// Counts a write that exceeded a quota, if the limit is a hard one.
+    pub fn count_quota_error(&self, over: &OverQuota) {
+        if let (true, Some(namespace)) = (over.hard, over.path.split('/').nth(1)) {
+            let mut errors = self.quota_errors.lock().unwrap_or_else(PoisonError::into_inner);
+            *errors.entry(namespace.to_owned()).or_default() += 1;
+        }
+    }
+
+    /// The number of writes that a hard quota refused, by top-level znode.
+    pub fn quota_errors(&self) -> BTreeMap<String, u64> {
+        self.quota_errors.lock().unwrap_or_else(PoisonError::into_inner).clone()
     }
 
     /// Of the last, the smallest and the largest message to a client.

@@ -4,6 +4,7 @@
 //! A metric of Java's whose value would have to be invented is left out. Source: Java's
 //! `ServerMetrics`, and `registerMetrics` of `ZooKeeperServer` and `LeaderZooKeeperServer`.
 
+use std::collections::BTreeMap;
 use std::fs;
 use std::sync::atomic::Ordering::Relaxed;
 
@@ -25,6 +26,8 @@ pub enum Metric {
     Gauge(Value),
     /// One that only grows.
     Counter(u64),
+    /// A counter for each key. Keys are text from clients.
+    CounterSet(BTreeMap<String, u64>),
     /// How long something took, each time.
     Summary(Durations),
 }
@@ -53,6 +56,10 @@ pub fn flat(status: &Status, askers: usize) -> Vec<(String, Value)> {
             Metric::Text(text) => pairs.push((name.to_owned(), text.into())),
             Metric::Gauge(number) => pairs.push((name.to_owned(), number)),
             Metric::Counter(count) => pairs.push((name.to_owned(), count.into())),
+            Metric::CounterSet(counts) => {
+                let pair = |(key, count): (String, u64)| (format!("{key}_{name}"), count.into());
+                pairs.extend(counts.into_iter().map(pair));
+            }
             Metric::Summary(Durations { count, sum_ms, min_ms, max_ms }) => {
                 pairs.push((format!("avg_{name}"), Mean::of(sum_ms, count).into()));
                 let parts = [("min", min_ms), ("max", max_ms), ("cnt", count), ("sum", sum_ms)];
@@ -152,6 +159,7 @@ fn work(status: &Status) -> Named {
         ("looking_count", Metric::Counter(stats.elections)),
         ("diff_count", Metric::Counter(stats.syncs_diff)),
         ("snap_count", Metric::Counter(stats.syncs_snap)),
+        ("quota_exceeded_error_per_namespace", Metric::CounterSet(counters.quota_errors())),
         ("election_time", Metric::Summary(counters.election.read())),
         ("fsynctime", Metric::Summary(counters.fsync.read())),
         ("snapshottime", Metric::Summary(counters.snapshot.read())),

@@ -29,12 +29,20 @@ impl Site for Exporter {
     }
 }
 
-fn exposition(status: &Status) -> String {
+pub(super) fn exposition(status: &Status) -> String {
     let family = |(name, metric)| {
         let (kind, samples) = match metric {
             Metric::Text(_) => return None,
             Metric::Gauge(number) => ("gauge", format!("{name} {number}")),
             Metric::Counter(count) => ("counter", format!("{name} {count}")),
+            Metric::CounterSet(counts) if counts.is_empty() => return None,
+            Metric::CounterSet(counts) => {
+                let sample = |(key, count): (String, u64)| {
+                    let key = key.replace('\\', "\\\\").replace('"', "\\\"").replace('\n', "\\n");
+                    format!("{name}{{key=\"{key}\"}} {count}")
+                };
+                ("counter", counts.into_iter().map(sample).collect::<Vec<_>>().join("\n"))
+            }
             Metric::Summary(Durations { count, sum_ms, .. }) => {
                 ("summary", format!("{name}_count {count}\n{name}_sum {sum_ms}"))
             }

@@ -45,6 +45,9 @@ impl Reporter {
 
     /// Times the roles.
     pub fn note(&mut self, now: Mono, event: &Event) {
+        if let Event::QuotaExceeded(over) = event {
+            self.counters.count_quota_error(over);
+        }
         let Event::RoleChanged { role, .. } = *event else { return };
         let (before, since) = self.role;
         if role == before {

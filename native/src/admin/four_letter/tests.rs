@@ -190,6 +190,22 @@ fn mntr_has_only_keys_of_java() {
 }
 
 #[test]
+fn writes_that_a_hard_quota_refuses_are_counted_by_namespace() {
+    use zablab_core::tree::{Counted, OverQuota};
+    let status = status(STANDALONE, view(Role::Standalone));
+    for (path, hard) in [("/app", true), ("/app/a", true), ("/soft", false), ("/\"\\", true)] {
+        let over = OverQuota { path: path.into(), of: Counted::Count, used: 2, limit: 1, hard };
+        status.counters.count_quota_error(&over);
+    }
+    let name = "quota_exceeded_error_per_namespace";
+    let mut pairs = crate::admin::metrics::flat(&status, 0);
+    pairs.retain(|(key, _)| key.ends_with(name));
+    assert_eq!(pairs, [(format!("\"\\_{name}"), 1.into()), (format!("app_{name}"), 2.into())]);
+    let samples = format!("{name}{{key=\"\\\"\\\\\"}} 1\n{name}{{key=\"app\"}} 2\n");
+    assert!(crate::admin::prometheus::exposition(&status).contains(&samples));
+}
+
+#[test]
 fn a_standalone_server_has_no_peer_state() {
     let text = render(Word::Mntr, &status(STANDALONE, view(Role::Standalone)), "127.0.0.1:1");
     assert!(text.contains("zk_server_state\tstandalone\n"), "{text}");
