@@ -198,6 +198,11 @@ pub const SNAP_BYTES: u64 = 4 << 30;
 /// (`autopurge.snapRetainCount`). A smaller value counts as
 /// this one.
 pub const SNAPSHOTS_KEPT_MIN: usize = 3;
+/// How many histories that a leader's snapshot has replaced stay on disk.
+///
+/// Operators see (disks): Replaced histories (`replaced.*`) that stay on disk. The oldest one is
+/// removed.
+pub const REPLACED_KEPT: usize = 2;
 /// The pause between two searches for znodes to reap, in ms (`znode.container.checkIntervalMs`).
 ///
 /// Operators see (servers, ms): The pause between two searches for empty containers and znodes

@@ -209,6 +209,14 @@ fn a_fuzzy_snapshot_needs_the_log_up_to_its_digest() {
 }
 
 #[test]
+fn a_series_of_snapshots_without_logs_gives_a_warning() {
+    let warnings = |dir: &Dir| dir.recover().unwrap().warnings.len();
+    let one = Dir::new().log(Zxid(1), 2, b"").snapshot().without("log.1");
+    assert_eq!(warnings(&one), 0);
+    assert_eq!(warnings(&one.log(Zxid(3), 2, b"").snapshot().without("log.3")), 1);
+}
+
+#[test]
 fn a_misnamed_file_is_refused_if_it_may_hold_newer_transactions() {
     let dir = Dir::new().log(Zxid(1), 2, b"").log(Zxid(3), 2, b"");
     dir.clone().renamed("log.3", "log.3.gz").assert_refused("log.3.gz");

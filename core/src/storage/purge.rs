@@ -11,6 +11,7 @@ use simd_adler32::Adler32;
 use super::names::{FileId, Folder, Kind};
 use super::ops::FileOp;
 use super::snapshot::SEAL_LEN;
+use crate::limits::REPLACED_KEPT;
 use crate::types::Zxid;
 
 /// What may go, of everything the oldest first.
@@ -71,6 +72,17 @@ impl Purge {
         let snapshots = snapshots.chain([FileOp::SyncFolder(Folder::Data)]);
         snapshots.chain(logs).chain([FileOp::SyncFolder(Folder::Log)])
     }
+}
+
+/// The `replaced.*` files beyond the [`REPLACED_KEPT`] histories with the highest zxids. The
+/// history that `just_installed` replaced always stays.
+pub fn excess_replaced(files: &[FileId], just_installed: Option<Zxid>) -> Vec<FileId> {
+    let mut histories: Vec<Zxid> = files.iter().filter_map(FileId::replaced_by).collect();
+    histories.sort_unstable_by_key(|zxid| (Some(*zxid) == just_installed, *zxid));
+    histories.dedup();
+    histories.truncate(histories.len().saturating_sub(REPLACED_KEPT));
+    let is_excess = |file: &&FileId| file.replaced_by().is_some_and(|by| histories.contains(&by));
+    files.iter().filter(is_excess).cloned().collect()
 }
 
 /// The `keep`-th newest whole snapshot. Two files of one state, plain and packed, are one.
@@ -185,6 +197,17 @@ mod tests {
         assert_eq!(purged(others, 1, ""), "snapshot.0");
         assert_eq!(purged("", 1, ""), "");
         assert_eq!(purged("log.1 log.2", 1, ""), "");
+    }
+
+    #[test]
+    fn only_the_newest_replaced_histories_stay() {
+        let all = files(
+            "replaced.2.log.1 replaced.2.snapshot.0 replaced.9.snapshot.2 replaced.10.snapshot.9 \
+             replaced.1.notes snapshot.10",
+        );
+        assert_eq!(excess_replaced(&all, None), all[..2]);
+        assert_eq!(excess_replaced(&all, Some(Zxid(2))), all[2..3]);
+        assert_eq!(excess_replaced(&all[2..], None), []);
     }
 
     #[test]

@@ -101,6 +101,14 @@ fn recover_with(
             return Err(error);
         }
     }
+    // A snapshot from a leader or a backup needs no log, but a series of snapshots had logs.
+    let taken = found.listing.snapshots.iter().filter(|(zxid, _)| zxid.counter() != 0);
+    if found.marker.is_none() && found.listing.logs.is_empty() && taken.count() > 1 {
+        loaded.warnings.push(format!(
+            "there are several snapshots but no log, so any transactions after {last} are \
+             missing; check dataLogDir"
+        ));
+    }
     let epochs = check_epochs(accepted, current, last)?;
     let mut notes = loaded.notes.clone();
     let mut repairs = Vec::new();

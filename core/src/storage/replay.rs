@@ -206,6 +206,12 @@ impl Replay {
                 Ok(Next::End) => return Ok(()),
                 Ok(Next::Torn(damage)) => {
                     self.note_torn(file, end, damage);
+                    if log.next.is_none() && !damage.is_zero_fill() {
+                        self.loaded.warnings.push(format!(
+                            "{file} ends in a damaged record at byte {end} ({damage}), which is \
+                             discarded; the file may have been truncated or changed"
+                        ));
+                    }
                     break end;
                 }
                 Err(ScanError::Corrupt(corrupt)) => {

@@ -8,7 +8,7 @@ use zablab_core::limits::SNAPSHOTS_KEPT_MIN;
 use crate::data_dir::DataDir;
 use crate::failure::Failure;
 use crate::script_variables::find_config;
-use crate::storage::{self, PlannedPurge};
+use crate::storage::{self, PlannedPurge, replaced_summary};
 
 /// Arguments of `purge`.
 #[derive(Debug, Args)]
@@ -57,17 +57,21 @@ fn purge_one(path: &Path, args: &PurgeArgs) -> Result<(), Failure> {
     let planned = PlannedPurge::new(&disk, keep).map_err(Failure::data)?;
     let room = planned.room(&disk) as f64 / 1e6;
     let (verb, gone) = match args.dry_run {
-        true => ("would be removed", planned.purge),
+        true => ("would be removed", planned),
         false => ("removed", planned.carry_out(&mut disk).map_err(Failure::data)?),
     };
-    for file in gone.snapshots.iter().chain(&gone.logs) {
+    for file in gone.files() {
         println!("{}", disk.path(file).display());
     }
-    let count = gone.snapshots.len() + gone.logs.len();
-    match gone.oldest {
+    if let Some(summary) = replaced_summary(&disk, &disk.list().map_err(Failure::data)?) {
+        println!("{name}: {summary}");
+    }
+    let count = gone.files().count();
+    match gone.purge.oldest {
         Some(oldest) if count > 0 => println!(
             "{name}: {count} files, {room:.1} MB, {verb}; {keep} snapshots stay, from {oldest} on"
         ),
+        None if count > 0 => println!("{name}: {count} files, {room:.1} MB, {verb}"),
         Some(_) => println!("{name}: nothing to remove"),
         None => println!("{name}: nothing to remove, there are fewer than {keep} whole snapshots"),
     }

@@ -57,13 +57,12 @@ pub fn serve(path: &Path, args: &ServeArgs) -> Result<(), Failure> {
         config.core.autocreate = true;
     }
 
-    if config.membership.ensemble.is_none() {
-        storage::remove_empty_epochs(&mut disk).map_err(Failure::data)?;
-    }
     let counters = Arc::new(Counters::new());
     let files_config = config.files;
     let began = Instant::now();
-    let recovery = storage::open(&mut disk, files_config).map_err(Failure::data)?;
+    let open =
+        if config.membership.ensemble.is_some() { storage::open } else { storage::open_standalone };
+    let recovery = open(&mut disk, files_config).map_err(Failure::data)?;
     counters.db_init.add(began.elapsed());
     config_file::back_up(&config)?;
     if is_initializing {

@@ -1,8 +1,6 @@
 //! Transactions and znodes in words, and as JSON. Names of transactions and the order of the fields
 //! are those of ZooKeeper's `TxnLogToolkit`.
 
-use std::fmt::Write;
-
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use jiff::Timestamp;
@@ -120,21 +118,19 @@ pub fn txn_json(txn: &Txn) -> Map<String, Value> {
 }
 
 /// A znode with its stat and access list, over several lines.
-pub fn znode_text(path: &str, znode: &Znode, database: &Database) -> String {
-    let mut text = format!("{}\n", shown(path));
+pub fn znode_lines(path: &str, znode: &Znode, database: &Database) -> Vec<String> {
     let mut stat = String::new();
     push_stat(&mut stat, Some(&znode.stat()));
-    for line in stat.lines() {
-        // A String takes any text.
-        let _ = writeln!(text, "  {line}");
+    let mut lines = vec![shown(path).to_string()];
+    lines.extend(stat.lines().map(|line| format!("  {line}")));
+    match znode.owner() {
+        Owner::Persistent | Owner::Session(_) => {}
+        Owner::Container => lines.push("  container".into()),
+        Owner::Ttl(ms) => lines.push(format!("  ttl = {ms} ms")),
     }
-    let kind = match znode.owner() {
-        Owner::Persistent | Owner::Session(_) => String::new(),
-        Owner::Container => "  container\n".into(),
-        Owner::Ttl(ms) => format!("  ttl = {ms} ms\n"),
-    };
-    let (acl, data) = (acl_text(&list(znode, database)), data_text(znode.data.as_deref()));
-    text + &kind + &format!("  acl = {acl}\n  data = {data}")
+    lines.push(format!("  acl = {}", acl_text(&list(znode, database))));
+    lines.push(format!("  data = {}", data_text(znode.data.as_deref())));
+    lines
 }
 
 /// The same for programs.

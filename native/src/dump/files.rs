@@ -6,18 +6,19 @@ use bytes::Bytes;
 use serde_json::{Value, json};
 use zablab_core::storage::past::{logs, snapshots};
 use zablab_core::storage::snapshot::{self, Snapshot};
-use zablab_core::storage::txnlog::{Corrupt, Next, Record, Scan, ScanError};
-use zablab_core::storage::{FileId, ReadError, recover};
+use zablab_core::storage::txnlog::{Corrupt, HEADER_LEN, Next, Record, Scan, ScanError};
+use zablab_core::storage::{FileId, ReadError, Verified};
 use zablab_core::types::Zxid;
 use zablab_core::wire::txn;
 
 use super::Kind;
-use super::describe::{header_json, header_text, txn_json, txn_text, znode_json, znode_text};
+use super::describe::{header_json, header_text, txn_json, txn_text, znode_json, znode_lines};
 use super::sheet::Sheet;
+use crate::config_file;
 use crate::data_dir::DataDir;
 use crate::failure::Failure;
 use crate::preflight::{Purpose, check};
-use crate::storage::Disk;
+use crate::storage::{Disk, inspect, replaced_summary};
 
 /// Tells of all that a data directory holds; without `whole` only whether it is whole, and whether
 /// a server starts on it.
@@ -27,8 +28,18 @@ pub fn dir(dir: &DataDir, whole: bool, sheet: &mut Sheet) -> Result<(), Failure>
     for (_, file) in snapshots(&files) {
         self::file(&disk, &file, Kind::Snapshot, false, sheet)?;
     }
-    for (_, file) in logs(&files) {
-        self::file(&disk, &file, Kind::Log, whole, sheet)?;
+    let mut previous: Option<Zxid> = None;
+    for (first, file) in logs(&files) {
+        // Whether the server needs the transactions in between is for `start` to say.
+        if let Some(last) = previous.filter(|last| !whole && first > *last && !first.follows(*last))
+        {
+            let note = format!("no log has the transactions between {last} and {first}");
+            sheet.put(|| note.clone(), || json!({ "note": note }))?;
+        }
+        previous = log(&disk, &file, whole, sheet)?.last();
+    }
+    if let Some(note) = replaced_summary(&disk, &files).filter(|_| !whole) {
+        sheet.put(|| note.clone(), || json!({ "note": note }))?;
     }
     if whole { Ok(()) } else { start(dir, &disk, &files, sheet) }
 }
@@ -40,16 +51,20 @@ pub fn start(
     files: &[FileId],
     sheet: &mut Sheet,
 ) -> Result<(), Failure> {
-    let (mut reader, name) = (disk.reader(), dir.data.display().to_string());
-    let mut read = |file: &FileId, at, len| reader.read(file, at, len);
-    let recovered = match recover(files, &mut read, dir.files) {
-        Ok(recovery) => recovery.recovered,
+    let name = dir.data.display().to_string();
+    let config = dir.config.as_deref().and_then(|path| config_file::load(path).ok());
+    let standalone = config.is_some_and(|config| config.membership.ensemble.is_none());
+    let (recovered, warnings) = match inspect(disk, files, dir.files, standalone) {
+        Ok(Verified { recovery, warnings, .. }) => (recovery.recovered, warnings),
         Err(error) => {
             return sheet.damage(&name, None, &format_args!("no server starts here: {error}"));
         }
     };
     for note in &recovered.notes {
         sheet.put(|| format!("{name}: a start would say: {note}"), || json!({ "note": note }))?;
+    }
+    for warning in &warnings {
+        sheet.damage(&name, None, warning)?;
     }
     if let Some(Err(failure)) = dir.config.as_ref().map(|path| check(path, Purpose::Report)) {
         let message =
@@ -58,11 +73,12 @@ pub fn start(
     }
     let (last, epochs) = (recovered.database.last_zxid, recovered.epochs);
     let (accepted, current) = (epochs.accepted, epochs.current);
-    let text = || {
-        format!(
-            "{name}: a server starts, with {last}, accepted epoch {accepted}, current {current}"
-        )
+    let verdict = match warnings.is_empty() {
+        true => "a server starts,",
+        false => "transactions may be missing; a start would continue",
     };
+    let text =
+        || format!("{name}: {verdict} with {last}, accepted epoch {accepted}, current {current}");
     sheet.put(text, || {
         let epochs = json!({ "accepted": accepted.0, "current": current.0 });
         json!({ "dir": name, "starts": true, "zxid": last.to_string(), "epochs": epochs })
@@ -78,7 +94,11 @@ pub fn file(
     sheet: &mut Sheet,
 ) -> Result<(), Failure> {
     match kind {
-        Kind::Log => log(disk, file, whole, sheet),
+        Kind::Log => match log(disk, file, whole, sheet)?.incomplete {
+            // Only the other files of a directory could show that this is harmless.
+            Some((offset, why)) => sheet.damage(&file.name, Some(offset), &why),
+            None => Ok(()),
+        },
         Kind::Snapshot => snapshot(disk, file, whole, sheet),
     }
 }
@@ -122,7 +142,7 @@ pub fn content(state: &zablab_core::tree::Database, sheet: &mut Sheet) -> Result
     }
     for (path, znode) in state.tree.walk() {
         let json = || Value::Object(znode_json(&path, znode, state));
-        sheet.put(|| znode_text(&path, znode, state), json)?;
+        sheet.put_lines(|| znode_lines(&path, znode, state), json)?;
     }
     Ok(())
 }
@@ -133,21 +153,39 @@ struct Summary {
     first: Option<Zxid>,
     last: Zxid,
     count: u64,
+    /// Where transactions seem to be missing, and why.
+    incomplete: Option<(u64, String)>,
 }
 
-fn log(disk: &Disk, file: &FileId, whole: bool, sheet: &mut Sheet) -> Result<(), Failure> {
-    let Some(mut scan) = open(disk, file, sheet)? else {
-        return sheet.put(
-            || format!("{file}: nothing was written to it"),
-            || json!({ "file": file.name, "kind": "log", "count": 0 }),
-        );
-    };
+impl Summary {
+    fn last(&self) -> Option<Zxid> {
+        self.first.map(|_| self.last)
+    }
+}
+
+fn log(disk: &Disk, file: &FileId, whole: bool, sheet: &mut Sheet) -> Result<Summary, Failure> {
     let mut summary = Summary::default();
+    let Some(mut scan) = open(disk, file, sheet)? else {
+        if is_zeroed(disk, file) {
+            sheet.damage(&file.name, Some(0), &ZEROED)?;
+        } else {
+            sheet.put(
+                || format!("{file}: empty"),
+                || json!({ "file": file.name, "kind": "log", "count": 0 }),
+            )?;
+        }
+        return Ok(summary);
+    };
     let end = loop {
         match scan.next_record() {
             Ok(Next::Record(record)) => {
-                summary.first.get_or_insert(record.zxid);
-                summary.last = record.zxid;
+                let (zxid, before) = (record.zxid, summary.last());
+                if let Some(last) = before.filter(|last| zxid > *last && !zxid.follows(*last)) {
+                    let why = format!("{zxid} does not follow {last}");
+                    summary.incomplete.get_or_insert((record.offset, why));
+                }
+                summary.first.get_or_insert(zxid);
+                summary.last = summary.last.max(zxid);
                 summary.count += 1;
                 self::record(file, &record, whole, sheet)?;
             }
@@ -160,6 +198,9 @@ fn log(disk: &Disk, file: &FileId, whole: bool, sheet: &mut Sheet) -> Result<(),
                     || format!("{file}, byte {end}: {torn}"),
                     || json!({ "file": file.name, "offset": end, "torn": damage.to_string() }),
                 )?;
+                if !damage.is_zero_fill() {
+                    summary.incomplete.get_or_insert((end, TRUNCATED.into()));
+                }
                 break end;
             }
             Err(ScanError::Read(error)) => return Err(unreadable(disk, file, &error)),
@@ -172,9 +213,9 @@ fn log(disk: &Disk, file: &FileId, whole: bool, sheet: &mut Sheet) -> Result<(),
         }
     };
     if whole {
-        return Ok(());
+        return Ok(summary);
     }
-    let Summary { first, last, count } = summary;
+    let Summary { first, last, count, .. } = summary;
     let length = fs::metadata(disk.path(file)).map_or(end, |found| found.len());
     let text = || match first {
         Some(first) => {
@@ -188,7 +229,18 @@ fn log(disk: &Disk, file: &FileId, whole: bool, sheet: &mut Sheet) -> Result<(),
             "first": first.map(|first| first.to_string()),
             "last": first.map(|_| last.to_string()),
         })
-    })
+    })?;
+    Ok(summary)
+}
+
+/// What is wrong with a log for which [`is_zeroed`] holds.
+pub const ZEROED: &str = "the log contains only zeros";
+/// What is wrong with a log whose last record is damaged, but not by an interrupted write.
+pub const TRUNCATED: &str = "the file may have been truncated or changed";
+
+/// Whether a log without a header is longer than an interrupted creation leaves it.
+pub fn is_zeroed(disk: &Disk, file: &FileId) -> bool {
+    fs::metadata(disk.path(file)).is_ok_and(|found| found.len() > HEADER_LEN)
 }
 
 /// Reads a file a part at a time.

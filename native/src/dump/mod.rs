@@ -38,8 +38,9 @@ byte, and does not end the output.
 With --json each of these is an object in a line of its own; zxids and sessions are texts in hex,
 and data that is not UTF-8 is in base64, as \"encoding\" says.
 
-Exit codes: 0 done, and nothing is damaged; 1 something is damaged, or the znode was not there; 2
-the arguments cannot be used; 3 a file cannot be read or written.";
+Exit codes: 0 done, and nothing is damaged or missing; 1 something is damaged, a transaction may be
+missing (also from a copy), or the znode was not there; 2 the arguments cannot be used; 3 a file
+cannot be read or written.";
 
 /// Arguments of `dump`.
 #[derive(Debug, Args)]
@@ -97,7 +98,7 @@ pub fn dump(args: &DumpArgs) -> Result<(), Failure> {
     {
         return Err(Failure::config(format!("{path:?} is no path of a znode")));
     }
-    let mut sheet = Sheet::new(args.json);
+    let mut sheet = Sheet::new(args.json, args.check || args.repair_to.is_some());
     for path in &args.of {
         match name(path, args.logs.as_deref())? {
             Named::File(disk, file, kind) => {
@@ -139,11 +140,14 @@ fn name(path: &Path, logs: Option<&Path>) -> Result<Named, Failure> {
         return DataDir::named(path, logs).map(Named::Dir);
     }
     let unreadable = |error| Failure::data(format!("{}: {error}", path.display()));
+    let name = path.file_name().unwrap_or_default().to_string_lossy().into_owned();
+    let id = FileId { folder: Folder::of(&name), name };
+    if id.is_data_file() && path.exists() && !path.is_file() {
+        return Err(Failure::data(format!("{}: not a regular file", path.display())));
+    }
     let mut magic = [0; 4];
     let opened = File::open(path).and_then(|mut file| file.read(&mut magic));
     opened.map_err(unreadable)?;
-    let name = path.file_name().unwrap_or_default().to_string_lossy().into_owned();
-    let id = FileId { folder: Folder::of(&name), name };
     let kind = match &magic {
         b"ZKLG" => Kind::Log,
         b"ZKSN" => Kind::Snapshot,

@@ -3,25 +3,29 @@
 //! It holds the newest whole snapshot and every transaction behind it up to the first that is lost:
 //! a history with a hole in it would be another one. What is left out is told.
 
-use std::fs::{self, File};
+use std::fs::{self, File, Permissions};
+use std::io;
+use std::os::unix::fs::{MetadataExt, PermissionsExt};
 use std::path::{Path, PathBuf};
 
 use serde_json::json;
 use zablab_core::storage::epoch::{self, ACCEPTED_EPOCH, CURRENT_EPOCH};
-use zablab_core::storage::past::{Counts, Past, final_name, logs, snapshots};
+use zablab_core::storage::past::{Counts, final_name, logs, snapshots};
 use zablab_core::storage::txnlog::{
     Corrupt, HEADER_LEN, Next, Record, ScanError, encode_header, encode_record,
 };
-use zablab_core::storage::{FileId, FileOp, Folder};
+use zablab_core::storage::{DigestCheck, FileId, FileOp, Folder, RecoverError, snapshot};
+use zablab_core::tree::Database;
+use zablab_core::txn::LogRecord;
 use zablab_core::types::{Epoch, Zxid};
 use zablab_core::wire::txn;
 
 use super::Kind;
-use super::files::{open, start, unreadable};
+use super::files::{TRUNCATED, ZEROED, is_zeroed, open, start, unreadable};
 use super::sheet::Sheet;
 use crate::data_dir::DataDir;
 use crate::failure::Failure;
-use crate::storage::Disk;
+use crate::storage::{Disk, copy_owner, create_dirs, create_new, inspect};
 
 /// More than the longest epoch file: a number, and a configuration of as many servers as may be.
 const EPOCH_FILE_MAX: usize = 1 << 20;
@@ -40,20 +44,31 @@ pub fn dir(
     let disk = dir.disk();
     let files = disk.list().map_err(Failure::data)?;
     let counts = Counts::of(&files);
-    let (zxid, snapshot) = base(&disk, &files, &counts, sheet)?;
-    let target = Disk::new(&copy.data, &copy.logs).map_err(Failure::data)?;
-    let named =
-        target.path(&FileId { folder: Folder::Data, name: final_name(&snapshot.name).into() });
-    let copied =
-        fs::copy(disk.path(&snapshot), &named).and_then(|_| File::open(&named)?.sync_all());
-    copied.map_err(|error| Failure::data(format!("{}: {error}", named.display())))?;
-    let mut history = History::new(target, Some(zxid), keeps_changed);
+    let (snapshot, state, digests) = base(&disk, &files, &counts, sheet)?;
+    let zxid = state.last_zxid;
+    create_like(&copy.data, &dir.data)?;
+    let mut target = Disk::new(&copy.data, &copy.logs).map_err(Failure::data)?;
+    let named = FileId { folder: Folder::Data, name: final_name(&snapshot.name).into() };
+    copy_file(&disk.path(&snapshot), &target.path(&named))?;
+    target.run([FileOp::SyncFolder(Folder::Data)]).map_err(Failure::data)?;
+    let mut history = History::new(target, Some((state, digests)), keeps_changed);
     if !matches!(counts, Counts::Snapshot(..)) {
         let logs = logs(&files);
-        let from = logs.iter().rposition(|(first, _)| first.0 <= zxid.0.saturating_add(1));
-        for (_, file) in &logs[from.unwrap_or(0)..] {
+        let firsts = logs.iter().map(|(first, _)| *first);
+        let from = firsts.filter(|first| first.0 <= zxid.0.saturating_add(1)).max();
+        for (_, file) in logs.iter().filter(|(first, _)| Some(*first) >= from) {
             history.copy(&disk, file, counts.limit(), sheet)?;
         }
+        history.check_other_files(&files, &snapshot, counts.limit());
+    }
+    // These errors concern files that the copy ignores.
+    if let Err(
+        error @ (RecoverError::Misnamed { .. }
+        | RecoverError::NotInstalled { .. }
+        | RecoverError::NotFound { .. }),
+    ) = inspect(&disk, &files, dir.files, false)
+    {
+        history.doubt.get_or_insert(error.to_string());
     }
     history.tell(sheet)?;
     let greatest = logs(&files).last().map_or(zxid, |(first, _)| zxid.max(*first));
@@ -61,8 +76,7 @@ pub fn dir(
     epochs(&disk, &mut history.disk, &files, last.epoch(), sheet)?;
     let myid = dir.data.join("myid");
     if myid.exists() {
-        let copied = fs::copy(&myid, copy.data.join("myid"));
-        copied.map_err(|error| Failure::data(format!("{}: {error}", myid.display())))?;
+        copy_file(&myid, &copy.data.join("myid"))?;
     }
     sheet.judge();
     let target = copy.disk();
@@ -85,10 +99,36 @@ pub fn file(
     sheet.tolerate();
     let source = disk.path(file);
     let copy = new_folder(folder, &[source.parent().unwrap_or(Path::new("."))])?;
-    fs::create_dir_all(&copy).map_err(Failure::data)?;
+    create_like(&copy, &source.with_file_name("."))?;
     let mut history = History::new(Disk::of_folder(&copy), None, keeps_changed);
     history.copy(disk, file, Zxid(u64::MAX), sheet)?;
     history.tell(sheet)
+}
+
+/// Creates the directory of the copy with the owner and mode of the original's. The files in it
+/// take their owner from there.
+fn create_like(copy: &Path, original: &Path) -> Result<(), Failure> {
+    let create = || {
+        let is_new = !copy.exists();
+        create_dirs(copy)?;
+        if is_new {
+            let mode = fs::metadata(original)?.mode() & 0o777 | 0o700;
+            fs::set_permissions(copy, Permissions::from_mode(mode))?;
+        }
+        File::open(copy).map(|opened| copy_owner(&opened, original))
+    };
+    create().map_err(|error| Failure::data(format!("cannot create {}: {error}", copy.display())))
+}
+
+fn copy_file(from: &Path, to: &Path) -> Result<(), Failure> {
+    let copy = || {
+        let (mut original, mut created) = (File::open(from)?, create_new(to)?);
+        created.set_permissions(original.metadata()?.permissions())?;
+        io::copy(&mut original, &mut created)?;
+        created.sync_all()
+    };
+    let (from, to) = (from.display(), to.display());
+    copy().map_err(|error| Failure::data(format!("cannot copy {from} to {to}: {error}")))
 }
 
 /// Where the copy goes: a folder that is new, or empty, and not within what is read.
@@ -115,17 +155,20 @@ fn base(
     files: &[FileId],
     counts: &Counts,
     sheet: &mut Sheet,
-) -> Result<(Zxid, FileId), Failure> {
+) -> Result<(FileId, Database, DigestCheck), Failure> {
     let candidates = match counts {
         Counts::Snapshot(zxid, file) => vec![(*zxid, file.clone())],
         Counts::All | Counts::Through(_) => snapshots(files),
     };
     let mut reader = disk.reader();
-    let mut read = |file: &FileId, at, len| reader.read(file, at, len);
     let within = candidates.into_iter().rev().filter(|(zxid, _)| *zxid <= counts.limit());
     for (zxid, file) in within {
-        match Past::of_snapshot(zxid, &file, &mut read) {
-            Ok(_) => return Ok((zxid, file)),
+        match snapshot::decode_file(|at, len| reader.read(&file, at, len)) {
+            Ok(snapshot) => {
+                let state = Database { last_zxid: zxid, ..snapshot.state };
+                let digests = DigestCheck::new(&state, snapshot.digest);
+                return Ok((file, state, digests));
+            }
             Err(error) => sheet.damage(&file.name, None, &format_args!("left out: {error}"))?,
         }
     }
@@ -146,11 +189,20 @@ struct History {
     lost_last: Zxid,
     /// Where the first of them is, and why it is none for the copy.
     hole: Option<(FileId, u64, String)>,
+    /// The tree after `last`, unless a single log is copied.
+    tree: Option<(Database, DigestCheck)>,
+    /// Damage that may hide transactions after `last`, until a record shows that it does not.
+    damage: Option<String>,
+    /// A log of no bytes, which is damage if another log follows.
+    empty_log: Option<FileId>,
+    /// Why transactions may be missing that `lost` does not count.
+    doubt: Option<String>,
 }
 
 impl History {
-    /// One that goes on behind this transaction, or begins anywhere.
-    fn new(disk: Disk, last: Option<Zxid>, keeps_changed: bool) -> History {
+    /// One that continues a snapshot, or begins anywhere.
+    fn new(disk: Disk, tree: Option<(Database, DigestCheck)>, keeps_changed: bool) -> History {
+        let last = tree.as_ref().map(|(state, _)| state.last_zxid);
         History {
             disk,
             log: None,
@@ -160,6 +212,10 @@ impl History {
             lost: 0,
             lost_last: Zxid::ZERO,
             hole: None,
+            tree,
+            damage: None,
+            empty_log: None,
+            doubt: None,
         }
     }
 
@@ -171,16 +227,34 @@ impl History {
         through: Zxid,
         sheet: &mut Sheet,
     ) -> Result<(), Failure> {
-        let Some(mut scan) = open(source, file, sheet)? else { return Ok(()) };
+        let Some(mut scan) = open(source, file, sheet)? else {
+            // An empty file is harmless only as the start of the next log.
+            if is_zeroed(source, file) {
+                self.damage = Some(format!("{file}: {ZEROED}"));
+            } else if file.log_start() <= Some(self.last) {
+                self.damage = Some(format!("{file} is empty"));
+            } else {
+                self.empty_log = Some(file.clone());
+            }
+            return Ok(());
+        };
+        if let Some(empty) = self.empty_log.take() {
+            self.damage = Some(format!("{empty} is empty"));
+        }
         self.log = None;
         loop {
             match scan.next_record() {
                 Ok(Next::Record(record)) if record.zxid > through => break,
                 Ok(Next::Record(record)) => self.take(file, &record)?,
+                Ok(Next::Torn(damage)) if !damage.is_zero_fill() => {
+                    self.damage = Some(format!("{file}, byte {}: {TRUNCATED}", scan.offset()));
+                    break;
+                }
                 Ok(Next::End | Next::Torn(_)) => break,
                 Err(ScanError::Read(error)) => return Err(unreadable(source, file, &error)),
                 Err(ScanError::Corrupt(Corrupt { offset, damage })) => {
                     sheet.damage(&file.name, Some(offset), &damage)?;
+                    self.damage = Some(format!("{file}, byte {offset}: {damage}"));
                     let unreadable = |error| unreadable(source, file, &error);
                     let changed = match self.keeps_changed {
                         true => scan.take_changed().map_err(unreadable)?,
@@ -199,6 +273,15 @@ impl History {
     }
 
     fn take(&mut self, file: &FileId, record: &Record) -> Result<(), Failure> {
+        // Damage before the start of a new epoch may hide the end of the previous one.
+        let damage = self.damage.take();
+        let skips = match self.begins {
+            true => record.offset > HEADER_LEN,
+            false => record.zxid.0 > self.last.0.saturating_add(1),
+        };
+        if skips && self.doubt.is_none() {
+            self.doubt = damage;
+        }
         if record.zxid <= self.last || record.is_repeated_error(self.last) {
             return Ok(());
         }
@@ -207,7 +290,10 @@ impl History {
             _ if !self.begins && !record.zxid.follows(self.last) => {
                 Some(format!("{} does not follow {}", record.zxid, self.last))
             }
-            Ok(_) => return self.write(record),
+            Ok(decoded) if self.apply(&decoded) => return self.write(record),
+            Ok(_) => {
+                Some(format!("the digest shows that transactions after {} are missing", self.last))
+            }
             Err(error) => Some(error.to_string()),
         };
         if let Some(why) = why {
@@ -216,6 +302,31 @@ impl History {
         self.lost += 1;
         self.lost_last = record.zxid;
         Ok(())
+    }
+
+    /// Applies a transaction to the tree. Returns false if its digest reveals a gap before it.
+    fn apply(&mut self, record: &LogRecord) -> bool {
+        let Some((state, digests)) = &mut self.tree else { return true };
+        if self.log.is_none() {
+            digests.start_log(state.last_zxid, record.zxid());
+        }
+        state.apply(&record.header, &record.txn);
+        !digests.reveals_gap(state, record)
+    }
+
+    /// Looks for evidence that the original history went further than the copy.
+    fn check_other_files(&mut self, files: &[FileId], base: &FileId, limit: Zxid) {
+        let last = self.last;
+        let logs = logs(files).into_iter().filter(|(first, _)| !first.follows(last));
+        let digests = self.tree.as_ref().map(|(_, digests)| *digests);
+        let fuzzy = digests.and_then(|digests| Some((digests.unreached()?, base.clone())));
+        let named = snapshots(files).into_iter().chain(logs).chain(fuzzy);
+        let beyond = named.filter(|(zxid, _)| last < *zxid && *zxid <= limit).max();
+        let beyond =
+            beyond.map(|(zxid, file)| format!("{file} shows that the history reached {zxid}"));
+        let since = digests.and_then(|digests| digests.differs_since());
+        let differs = since.map(|since| format!("the digests do not match the tree since {since}"));
+        self.doubt = beyond.or(self.doubt.take()).or(differs);
     }
 
     fn write(&mut self, record: &Record) -> Result<(), Failure> {
@@ -238,17 +349,32 @@ impl History {
 
     fn tell(&self, sheet: &mut Sheet) -> Result<(), Failure> {
         let last = self.last;
+        let doubt = self.doubt.as_ref().or(self.damage.as_ref());
+        if self.hole.is_some() || doubt.is_some() {
+            sheet.fails();
+        }
         let Some((file, offset, why)) = &self.hole else {
+            if let Some(why) = doubt {
+                return sheet.put(
+                    || {
+                        format!(
+                            "the copy ends with {last}, and transactions may be missing ({why})"
+                        )
+                    },
+                    || json!({ "leftOut": null, "last": last.to_string(), "why": why }),
+                );
+            }
             return sheet.put(
                 || format!("no transaction was left out; the last one is {last}"),
                 || json!({ "leftOut": 0, "last": last.to_string() }),
             );
         };
         let (lost, lost_last) = (self.lost, self.lost_last);
+        let more = doubt.map_or(String::new(), |why| format!("; more may be missing ({why})"));
         let text = || {
             format!(
                 "the copy ends with {last}: {lost} transactions behind it, up to {lost_last}, were \
-                 left out ({file}, byte {offset}: {why})"
+                 left out ({file}, byte {offset}: {why}){more}"
             )
         };
         sheet.put(text, || {
@@ -293,4 +419,66 @@ fn epochs(
         target.run(ops).map_err(Failure::data)?;
     }
     Ok(())
+}
+
+#[cfg(test)]
+mod tests {
+    use zablab_core::txn::{CreateKind, CreateTxn, Txn, TxnHeader};
+    use zablab_core::types::{SessionId, WallMs, Xid};
+
+    use super::*;
+    use crate::dump::files;
+    use crate::testing::TempDir;
+
+    /// Exit codes of `--check` and `--repair-to` after `change` to three logs of one epoch each.
+    fn exit_codes(change: impl FnOnce(&Path)) -> [u8; 2] {
+        let temp = TempDir::new();
+        let data = temp.path().join("data/version-2");
+        let write = |name: &str, bytes: &[u8]| fs::write(data.join(name), bytes);
+        fs::create_dir_all(&data).expect("the directory is writable");
+        let mut state = Database::genesis();
+        let snapshot: Vec<u8> = snapshot::encode_file(&state).flatten().collect();
+        write("snapshot.0", &snapshot).expect("the directory is writable");
+        for epoch in 1..=3 {
+            let zxid = Zxid::new(Epoch(epoch), 1);
+            let header = TxnHeader { session: SessionId(1), cxid: Xid(1), zxid, time: WallMs(1) };
+            let create = Txn::Create(CreateTxn {
+                path: format!("/{epoch}").into(),
+                data: None,
+                acl: Vec::new(),
+                kind: CreateKind::Create,
+                ephemeral: false,
+                parent_cversion: epoch as i32,
+            });
+            state.apply(&header, &create);
+            let record = encode_record(&txn::encode(&header, &create, Some(state.tree.digest())));
+            let log = [encode_header(), record].concat();
+            write(&format!("log.{:x}", zxid.0), &log).expect("the directory is writable");
+        }
+        change(&data);
+        let original = DataDir::named(&data, None).expect("it is a data directory");
+        let (mut check, mut repair) = (Sheet::new(true, true), Sheet::new(true, true));
+        files::dir(&original, false, &mut check).expect("the files are readable");
+        dir(&original, &temp.path().join("copy"), false, &mut repair).expect("there is a snapshot");
+        [check, repair].map(|sheet| sheet.end().map_or_else(|failure| failure.code, |()| 0))
+    }
+
+    #[test]
+    fn neither_command_succeeds_when_a_transaction_is_missing() {
+        let (middle, newest) = ("log.200000001", "log.300000001");
+        let overwritten = |name: &str, bytes: &[u8]| {
+            exit_codes(|data| fs::write(data.join(name), bytes).expect("it is writable"))
+        };
+        assert_eq!(exit_codes(|_| {}), [0, 0]);
+        assert_eq!(overwritten("snapshot.200000001", b"damaged"), [1, 0], "the logs have it all");
+        assert_eq!(overwritten("snapshot.300000002", b"damaged"), [1, 1]);
+        assert_eq!(overwritten(middle, b""), [1, 1]);
+        assert_eq!(overwritten(newest, &[0; 4096]), [1, 1]);
+        assert_eq!(overwritten(newest, &[&encode_header()[..], &[1; 7]].concat()), [1, 1]);
+        assert_eq!(overwritten("log.400000001.gz", b"compressed"), [1, 1]);
+        assert_eq!(
+            exit_codes(|data| fs::remove_file(data.join(middle)).expect("it exists")),
+            [1, 1]
+        );
+    }
 }

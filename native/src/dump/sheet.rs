@@ -1,31 +1,35 @@
 //! Where everything that is found goes: lines for people, or an object in each line for programs.
 
 use std::fmt::Display;
-use std::io::{self, BufWriter, IsTerminal, Stdout, Write};
+use std::io::{self, BufWriter, Stdout, Write};
 
 use serde_json::{Value, json};
 
 use crate::failure::Failure;
-use crate::shell::harmless;
 
 /// Standard output, and whether the exit code is to say that something was wrong.
 pub struct Sheet {
     json: bool,
     out: BufWriter<Stdout>,
-    is_terminal: bool,
+    /// Whether the exit code is a verdict, which a closed pipe must not cut short.
+    is_verdict: bool,
     fails: bool,
     tolerates: bool,
 }
 
 impl Sheet {
     /// An empty one.
-    pub fn new(json: bool) -> Sheet {
-        let out = io::stdout();
-        let is_terminal = out.is_terminal();
-        Sheet { json, out: BufWriter::new(out), is_terminal, fails: false, tolerates: false }
+    pub fn new(json: bool, is_verdict: bool) -> Sheet {
+        Sheet {
+            json,
+            out: BufWriter::new(io::stdout()),
+            is_verdict,
+            fails: false,
+            tolerates: false,
+        }
     }
 
-    /// Tells one thing, in either form.
+    /// Prints one line, in either form.
     ///
     /// # Errors
     /// Nobody reads any more, or the output cannot be written.
@@ -34,12 +38,21 @@ impl Sheet {
         text: impl FnOnce() -> String,
         json: impl FnOnce() -> Value,
     ) -> Result<(), Failure> {
-        let written = match self.json {
-            true => writeln!(self.out, "{}", json()),
-            false if self.is_terminal => writeln!(self.out, "{}", harmless(&text())),
-            false => writeln!(self.out, "{}", text()),
-        };
-        written.map_err(unwritten)
+        self.put_lines(|| vec![text()], json)
+    }
+
+    /// Prints several lines of text, or one line of JSON.
+    ///
+    /// # Errors
+    /// As [`Sheet::put`].
+    pub fn put_lines(
+        &mut self,
+        text: impl FnOnce() -> Vec<String>,
+        json: impl FnOnce() -> Value,
+    ) -> Result<(), Failure> {
+        let lines = if self.json { vec![json().to_string()] } else { text() };
+        let written = lines.iter().try_for_each(|line| writeln!(self.out, "{}", escape(line)));
+        self.check(written)
     }
 
     /// Tells what is wrong with a file, and where. It is an error, so people are told on standard
@@ -56,14 +69,15 @@ impl Sheet {
         self.fails |= !self.tolerates;
         if self.json {
             let damage = json!({ "file": file, "offset": offset, "damage": why.to_string() });
-            return writeln!(self.out, "{damage}").map_err(unwritten);
+            return self.put(String::new, || damage);
         }
-        self.out.flush().map_err(unwritten)?;
-        match offset {
-            Some(offset) => eprintln!("{file}, byte {offset}: {why}"),
-            None => eprintln!("{file}: {why}"),
-        }
-        Ok(())
+        self.flush()?;
+        let line = match offset {
+            Some(offset) => format!("{file}, byte {offset}: {why}"),
+            None => format!("{file}: {why}"),
+        };
+        let written = writeln!(io::stderr(), "{}", escape(&line));
+        self.check(written)
     }
 
     /// From now on damage is no failure: it is being repaired.
@@ -86,15 +100,52 @@ impl Sheet {
     /// # Errors
     /// Something was damaged or not there: it has been told, and the exit code says so, too.
     pub fn end(mut self) -> Result<(), Failure> {
-        self.out.flush().map_err(unwritten)?;
+        self.flush()?;
         if self.fails { Err(Failure { code: 1, message: String::new() }) } else { Ok(()) }
+    }
+
+    fn flush(&mut self) -> Result<(), Failure> {
+        let flushed = self.out.flush();
+        self.check(flushed)
+    }
+
+    fn check(&self, written: io::Result<()>) -> Result<(), Failure> {
+        let Err(error) = written else { return Ok(()) };
+        match error.kind() {
+            io::ErrorKind::BrokenPipe if self.is_verdict => Ok(()),
+            // Such as `head`, which has what it wanted.
+            io::ErrorKind::BrokenPipe => {
+                Err(Failure { code: self.fails.into(), message: String::new() })
+            }
+            _ => Err(Failure { code: 3, message: format!("cannot write the output: {error}") }),
+        }
     }
 }
 
-fn unwritten(error: io::Error) -> Failure {
-    match error.kind() {
-        // Such as `head`, which has what it wanted.
-        io::ErrorKind::BrokenPipe => Failure { code: 0, message: String::new() },
-        _ => Failure { code: 3, message: format!("cannot write the output: {error}") },
+/// Replaces the characters that end a line, control a terminal or reorder text with escapes that
+/// are also valid in JSON. Paths and ACL ids come from clients.
+fn escape(line: &str) -> String {
+    let mut escaped = String::with_capacity(line.len());
+    for c in line.chars() {
+        let is_layout = matches!(c, '\u{61c}' | '\u{200e}' | '\u{200f}' | '\u{2028}'..='\u{202e}' | '\u{2066}'..='\u{2069}');
+        if c.is_control() || is_layout {
+            escaped += &format!("\\u{:04x}", u32::from(c));
+        } else {
+            escaped.push(c);
+        }
+    }
+    escaped
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn client_text_stays_on_its_line() {
+        assert_eq!(escape("é\n\x1b[2J\u{85}\u{2028}"), r"é\u000a\u001b[2J\u0085\u2028");
+        let value = json!({ "id": "a\n\u{9b}\u{202e}" });
+        let parsed = serde_json::from_str::<Value>(&escape(&value.to_string()));
+        assert_eq!(parsed.expect("the escapes are valid JSON"), value);
     }
 }

@@ -7,7 +7,7 @@ use zablab_core::tree::{Database, Znode};
 use zablab_core::txn::LogRecord;
 use zablab_core::types::Zxid;
 
-use super::describe::{data_text, header_json, header_text, znode_json, znode_text};
+use super::describe::{data_text, header_json, header_text, znode_json, znode_lines};
 use super::files::content;
 use super::sheet::Sheet;
 use crate::data_dir::DataDir;
@@ -23,8 +23,8 @@ pub fn state(dir: &DataDir, path: &str, at: Zxid, sheet: &mut Sheet) -> Result<(
         sheet.fails();
         return Ok(());
     };
-    sheet.put(
-        || znode_text(path, znode, &state),
+    sheet.put_lines(
+        || znode_lines(path, znode, &state),
         || {
             let mut object = znode_json(path, znode, &state);
             object.insert("at".into(), json!(last.to_string()));

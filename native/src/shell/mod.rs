@@ -35,7 +35,6 @@ use self::complete::Completion;
 use self::connection::{Connection, Target};
 use self::prompt::{Prompt, Typed};
 use self::screen::Screen;
-pub use self::screen::harmless;
 use self::trouble::Trouble;
 use crate::admin::version::VERSION;
 use crate::net::Connector;

@@ -2,7 +2,7 @@
 
 use std::fs::{self, File, OpenOptions};
 use std::io;
-use std::os::unix::fs::FileExt;
+use std::os::unix::fs::{FileExt, MetadataExt};
 use std::path::{Path, PathBuf};
 use std::time::Instant;
 
@@ -11,6 +11,7 @@ use zablab_core::config::Packing;
 use zablab_core::config::dynamic::STATIC_FILE;
 use zablab_core::storage::{FileId, FileOp, Folder};
 
+use super::owner::{create_dirs, create_new};
 use super::packing::Packer;
 use super::{SYNC_WARN, create_like};
 
@@ -51,10 +52,26 @@ impl Disk {
     /// [`DiskError`].
     pub fn new(data_dir: &Path, data_log_dir: &Path) -> Result<Disk, DiskError> {
         let disk = Disk::at(data_dir, data_log_dir);
+        disk.require_log_dir()?;
         for dir in [&disk.data, &disk.log] {
-            fs::create_dir_all(dir).map_err(failed("create the directory", dir.clone()))?;
+            create_dirs(dir).map_err(failed("create the directory", dir.clone()))?;
         }
         Ok(disk)
+    }
+
+    /// Refuses snapshots that a server has used before if their log directory has disappeared, as
+    /// with a volume that is not mounted. The server would lose all writes since the last snapshot.
+    fn require_log_dir(&self) -> Result<(), DiskError> {
+        if self.log.exists() || !self.data.with_file_name(FILES_LOCK).exists() {
+            return Ok(());
+        }
+        let files = Disk::of_folder(&self.data).list().unwrap_or_default();
+        if !files.iter().any(|file| file.snapshot_end().is_some()) {
+            return Ok(());
+        }
+        let why = "dataDir has snapshots, whose logs belong there; mount or move the logs, or \
+                   create the directory to start without them";
+        Err(failed("find", self.log.clone())(io::Error::other(why)))
     }
 
     /// The same with the configuration in this file, and in those beside it.
@@ -77,7 +94,7 @@ impl Disk {
     /// The files of both folders.
     ///
     /// # Errors
-    /// A folder cannot be read.
+    /// A directory cannot be read, or the name of a data file does not lead to a regular file.
     pub fn list(&self) -> Result<Vec<FileId>, DiskError> {
         let mut files = Vec::new();
         for name in names(&self.data)? {
@@ -116,7 +133,12 @@ impl Disk {
             // It only grows, as snapshots do.
             return packer.write(bytes).map_err(failed("write", path));
         }
-        self.open(file)?.write_all_at(bytes, offset).map_err(failed("write", path))
+        self.open(file)?.write_all_at(bytes, offset).map_err(failed("write", path))?;
+        // `recover_verified` relies on this to tell a zeroed log from an interrupted creation.
+        if offset == 0 && file.log_start().is_some() {
+            self.sync_so_far(file)?;
+        }
+        Ok(())
     }
 
     fn run_one(&mut self, op: FileOp) -> Result<(), DiskError> {
@@ -126,7 +148,10 @@ impl Disk {
                 let path = self.path(&file);
                 let created = match file.folder {
                     Folder::Config => create_like(&path, &self.config),
-                    Folder::Data | Folder::Log => File::create(&path),
+                    // A log that recovery did not see must never be overwritten.
+                    Folder::Log => create_new(&path),
+                    // A temporary file; if it is a link, its target stays untouched.
+                    Folder::Data => remove(&path).and_then(|()| create_new(&path)),
                 };
                 let created = created.map_err(failed("create", path.clone()))?;
                 match Packing::of(&file.name) {
@@ -160,11 +185,9 @@ impl Disk {
             FileOp::Remove(file) => {
                 self.open = None;
                 let path = self.path(&file);
-                match fs::remove_file(&path) {
-                    // A repair may meet a file that the crash had already removed.
-                    Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(()),
-                    removed => removed.map_err(failed("remove", path)),
-                }
+                // Closes a compressed file that was not finished, to free its space.
+                self.packer.take_if(|(id, _)| *id == file);
+                remove(&path).map_err(failed("remove", path))
             }
             FileOp::SyncFolder(folder) => {
                 let path = self.folder(folder).to_path_buf();
@@ -176,7 +199,12 @@ impl Disk {
     /// Makes durable what the system has of a file; unlike [`FileOp::Sync`] it ends no packed one.
     pub(super) fn sync_so_far(&mut self, file: &FileId) -> Result<(), DiskError> {
         let (path, began) = (self.path(file), Instant::now());
-        self.open(file)?.sync_data().map_err(failed("sync", path))?;
+        let synced = match &self.open {
+            Some((id, opened)) if id == file => opened.sync_data(),
+            // Recovery syncs what it has read, which may be read-only.
+            Some(_) | None => File::open(&path).and_then(|opened| opened.sync_data()),
+        };
+        synced.map_err(failed("sync", path))?;
         let took = began.elapsed();
         if took > SYNC_WARN {
             warn!("syncing {file} took {} ms", took.as_millis());
@@ -208,9 +236,21 @@ impl Disk {
     /// The lock cannot be had.
     pub fn keep_apart(&self) -> Result<File, DiskError> {
         let path = self.data.with_file_name(FILES_LOCK);
-        let opened = OpenOptions::new().create(true).append(true).open(&path);
+        let opened = match create_new(&path) {
+            // Only NFS needs write access for a lock, so another user's file is usable too.
+            Err(error) if error.kind() == io::ErrorKind::AlreadyExists => {
+                OpenOptions::new().append(true).open(&path).or_else(|_| File::open(&path))
+            }
+            created => created,
+        };
         let locked = opened.and_then(|file| file.lock().map(|()| file));
         locked.map_err(failed("lock", path))
+    }
+
+    /// The space that these files occupy, in bytes. Logs are longer than their blocks.
+    pub fn space<'a>(&self, files: impl IntoIterator<Item = &'a FileId>) -> u64 {
+        let found = files.into_iter().filter_map(|file| self.path(file).symlink_metadata().ok());
+        found.map(|found| found.blocks() * 512).sum()
     }
 
     /// Where it is.
@@ -247,14 +287,41 @@ fn names(folder: &Path) -> Result<Vec<String>, DiskError> {
     let mut names = Vec::new();
     for entry in fs::read_dir(folder).map_err(unreadable)? {
         let entry = entry.map_err(unreadable)?;
-        let is_file = entry.file_type().map_err(unreadable)?.is_file();
         // A name that is not UTF-8 is not one of ours.
-        if let (true, Ok(name)) = (is_file, entry.file_name().into_string()) {
-            names.push(name);
+        let Ok(name) = entry.file_name().into_string() else { continue };
+        let file = FileId { folder: Folder::of(&name), name };
+        let is_file = entry.file_type().map_err(unreadable)?.is_file();
+        match if is_file { Ok(()) } else { require_regular_file(&entry.path()) } {
+            Ok(()) => names.push(file.name),
+            // A purge may have removed a link meanwhile.
+            Err(error) if file.is_data_file() && entry.path().symlink_metadata().is_ok() => {
+                return Err(failed("read", entry.path())(error));
+            }
+            Err(_) => {}
         }
     }
     names.sort();
     Ok(names)
+}
+
+/// Follows links. Opening anything else could block, as a FIFO does.
+pub(super) fn require_regular_file(path: &Path) -> io::Result<()> {
+    match (fs::metadata(path), fs::read_link(path)) {
+        (Ok(found), _) if found.is_file() => Ok(()),
+        (Ok(_), _) => Err(io::Error::other("not a regular file")),
+        (Err(error), Ok(target)) => {
+            Err(io::Error::other(format!("broken link to {}: {error}", target.display())))
+        }
+        (Err(error), Err(_)) => Err(error),
+    }
+}
+
+/// A repair may meet a file that the crash had already removed.
+fn remove(path: &Path) -> io::Result<()> {
+    match fs::remove_file(path) {
+        Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(()),
+        removed => removed,
+    }
 }
 
 fn failed(what: &'static str, path: PathBuf) -> impl FnOnce(io::Error) -> DiskError {

@@ -15,19 +15,16 @@ use bytes::Bytes;
 use tracing::warn;
 use zablab_core::config::FilesConfig;
 use zablab_core::process::Input;
+use zablab_core::storage::txnlog::{BATCH_BYTES_MAX, BATCH_MAX};
 use zablab_core::storage::{FileId, Files, Write, install_ops};
 use zablab_core::types::{Ticket, Zxid};
 
+use super::purge::limit_replaced;
 use super::snapshot::SnapshotThread;
 use super::{Disk, DiskError, Job, open};
 use crate::admin::Counters;
 use crate::inbox::{Event, Inbox};
 
-/// Writes that share one sync at most, so that an answer is never far away (Java's
-/// `zookeeper.maxBatchSize`).
-const BATCH_MAX: usize = 1000;
-/// For the same reason no more writes join a batch that has so many bytes.
-const BATCH_BYTES_MAX: usize = 16 << 20;
 /// Records are handed to the system once they have so many bytes, while the processor's cache still
 /// has them.
 const WRITE_LEN: usize = 128 << 10;
@@ -220,7 +217,13 @@ impl Log {
         let mut ops = Vec::new();
         self.files.plan(write, &mut read, &mut ops).map_err(failed(ticket))?;
         drop(reader);
-        self.disk.run(ops).map_err(failed(ticket))
+        self.disk.run(ops).map_err(failed(ticket))?;
+        if let Write::InstallSnapshot { state } = write
+            && let Err(error) = limit_replaced(&mut self.disk, state.last_zxid)
+        {
+            warn!("cannot remove old replaced.* files: {error}");
+        }
+        Ok(())
     }
 
     /// Notes which old files have gone, and sees to it that for now no others go.
@@ -370,6 +373,24 @@ mod tests {
         let (log, _, database) = start(&dir);
         assert_eq!(database.last_zxid, Zxid(1));
         log.finish();
+    }
+
+    #[tokio::test]
+    async fn replaced_histories_are_bounded_without_a_purge() {
+        let dir = TempDir::new();
+        let (log, _events, genesis) = start(&dir);
+        let disk = log.reader();
+        for n in 1..=5 {
+            let state = Box::new(Database { last_zxid: Zxid(n), ..genesis.clone() });
+            log.queue(vec![Job::Write {
+                ticket: Ticket(n),
+                write: Write::InstallSnapshot { state },
+            }]);
+        }
+        log.finish();
+        let names = disk.list().expect("it is readable").into_iter().map(|file| file.name);
+        let kept = ["replaced.4.snapshot.3", "replaced.5.snapshot.4", "snapshot.5"];
+        assert_eq!(names.collect::<Vec<_>>(), kept);
     }
 
     #[tokio::test]

@@ -5,16 +5,16 @@
 //! thread looks at what is left when it needs to know.
 
 use std::collections::BTreeMap;
-use std::fs;
-use std::os::unix::fs::MetadataExt;
 use std::thread;
 use std::time::Duration;
 
 use tracing::{info, warn};
 use zablab_core::limits::READ_LEN;
-use zablab_core::storage::purge::SealCheck;
-use zablab_core::storage::{FileId, Purge};
+use zablab_core::storage::purge::{SealCheck, excess_replaced};
+use zablab_core::storage::{FileId, FileOp, Purge};
+use zablab_core::types::Zxid;
 
+use super::recovery::replaced_summary;
 use super::{Disk, DiskError};
 
 /// A purge that was decided on.
@@ -22,6 +22,8 @@ use super::{Disk, DiskError};
 pub struct PlannedPurge {
     /// What is to go.
     pub purge: Purge,
+    /// The `replaced.*` files that are to go.
+    pub replaced: Vec<FileId>,
     /// How many snapshots stay.
     keep: usize,
     /// The snapshots that were read, and whether they are whole.
@@ -42,33 +44,52 @@ impl PlannedPurge {
                 *seen.entry(file.clone()).or_insert_with(|| is_whole(disk, file))
             });
         }
-        Ok(PlannedPurge { purge, keep, seen })
+        Ok(PlannedPurge { purge, replaced: excess_replaced(&files, None), keep, seen })
+    }
+
+    /// All files that are to go.
+    pub fn files(&self) -> impl Iterator<Item = &FileId> {
+        self.purge.snapshots.iter().chain(&self.purge.logs).chain(&self.replaced)
     }
 
     /// The room that it makes, in bytes.
     pub fn room(&self, disk: &Disk) -> u64 {
-        let files = self.purge.snapshots.iter().chain(&self.purge.logs);
-        // Logs are longer than the blocks that they take.
-        let of_file = |file| fs::metadata(disk.path(file)).map_or(0, |found| found.blocks() * 512);
-        files.map(of_file).sum()
+        disk.space(self.files())
     }
 
     /// Removes the files, and gives what has gone.
     ///
     /// # Errors
     /// The first operation that failed. What is left is a data directory all the same.
-    pub fn carry_out(self, disk: &mut Disk) -> Result<Purge, DiskError> {
-        if self.purge.is_empty() {
-            return Ok(self.purge);
+    pub fn carry_out(mut self, disk: &mut Disk) -> Result<PlannedPurge, DiskError> {
+        if self.files().next().is_none() {
+            return Ok(self);
         }
         // To read snapshots took time, for which the server was not to wait. What has come since is
         // not counted.
         let _apart = disk.keep_apart()?;
-        let mut is_whole = |file: &FileId| self.seen.get(file).copied().unwrap_or(false);
-        let purge = Purge::plan(&disk.list()?, self.keep, &mut is_whole);
-        disk.run(purge.ops())?;
-        Ok(purge)
+        let files = disk.list()?;
+        if !self.purge.is_empty() {
+            let mut is_whole = |file: &FileId| self.seen.get(file).copied().unwrap_or(false);
+            self.purge = Purge::plan(&files, self.keep, &mut is_whole);
+        }
+        self.replaced = excess_replaced(&files, None);
+        disk.run(self.replaced.iter().cloned().map(FileOp::Remove).chain(self.purge.ops()))?;
+        Ok(self)
     }
+}
+
+/// Removes the oldest `replaced.*` files after the snapshot of `installed` has added new ones.
+pub(super) fn limit_replaced(disk: &mut Disk, installed: Zxid) -> Result<(), DiskError> {
+    let excess = excess_replaced(&disk.list()?, Some(installed));
+    if !excess.is_empty() {
+        info!("removing {} old replaced.* files", excess.len());
+        disk.run(excess.into_iter().map(FileOp::Remove))?;
+    }
+    if let Some(summary) = replaced_summary(disk, &disk.list()?) {
+        info!("{summary}");
+    }
+    Ok(())
 }
 
 /// From now on old files are removed, at once and then each time `interval` has passed. The thread
@@ -78,11 +99,13 @@ pub fn purge_every(interval: Duration, mut disk: Disk, keep: usize) {
         loop {
             let planned = PlannedPurge::new(&disk, keep);
             match planned.and_then(|planned| planned.carry_out(&mut disk)) {
-                Ok(gone) if gone.is_empty() => {}
-                Ok(gone) => {
-                    let (snapshots, logs) = (gone.snapshots.len(), gone.logs.len());
-                    info!("removed {snapshots} old snapshots and {logs} logs");
-                }
+                Ok(gone) if gone.files().next().is_none() => {}
+                Ok(PlannedPurge { purge, replaced, .. }) => info!(
+                    "removed {} old snapshots and {} logs, and {} replaced.* files",
+                    purge.snapshots.len(),
+                    purge.logs.len(),
+                    replaced.len()
+                ),
                 Err(error) => warn!("old files stay: {error}"),
             }
             thread::sleep(interval);
@@ -137,7 +160,7 @@ mod tests {
         assert!(planned.room(&disk) > 0);
         assert_eq!(names(&disk).len(), 5, "a plan removes nothing");
         let gone = planned.carry_out(&mut disk).expect("a folder");
-        assert_eq!(gone.snapshots.len(), 1);
+        assert_eq!(gone.purge.snapshots.len(), 1);
         assert_eq!(names(&disk), ["snapshot.2", "snapshot.3", "snapshot.4", "snapshot.5"]);
         assert!(PlannedPurge::new(&disk, 3).expect("a folder").purge.is_empty());
         std::fs::remove_file(&newest).expect("it is there");

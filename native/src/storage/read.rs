@@ -9,6 +9,7 @@ use zablab_core::config::Packing;
 use zablab_core::storage::{FileId, Folder, ReadError};
 
 use super::Disk;
+use super::disk::require_regular_file;
 use super::packing::unpack;
 use crate::text;
 
@@ -53,6 +54,7 @@ impl Reader<'_> {
             Source::Packed(_, taken) => *taken <= at,
         };
         if self.open.as_ref().is_none_or(|(id, source)| id != file || !is_ahead(source)) {
+            require_regular_file(&self.disk.path(file))?;
             let opened = File::open(self.disk.path(file))?;
             let source = match Packing::of(&file.name) {
                 Some(packing) => Source::Packed(unpack(opened, packing)?, 0),

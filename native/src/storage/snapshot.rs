@@ -64,9 +64,29 @@ impl SnapshotThread {
     }
 }
 
+/// Writes a snapshot. After a failure it removes the temporary file, whose space the log needs.
 fn write(disk: &mut Disk, state: &Database, packing: Option<Packing>) -> Result<(), DiskError> {
+    let mut temporary = None;
+    let ops = snapshot_ops(state, packing).inspect(|op| {
+        if let FileOp::Create(file) = op {
+            temporary = Some(file.clone());
+        }
+    });
+    let written = run_synced_in_parts(disk, ops);
+    if written.is_err()
+        && let Err(error) = disk.run(temporary.map(FileOp::Remove))
+    {
+        warn!("{error}");
+    }
+    written
+}
+
+fn run_synced_in_parts(
+    disk: &mut Disk,
+    ops: impl Iterator<Item = FileOp>,
+) -> Result<(), DiskError> {
     let mut unsynced = 0;
-    for op in snapshot_ops(state, packing) {
+    for op in ops {
         if let FileOp::WriteAt(file, _, piece) = &op {
             if unsynced >= UNSYNCED_MAX {
                 disk.sync_so_far(file)?;
@@ -88,6 +108,16 @@ mod tests {
 
     use super::*;
     use crate::testing::TempDir;
+
+    #[test]
+    fn a_failed_snapshot_leaves_no_temporary_file() {
+        let dir = TempDir::new();
+        let mut disk = Disk::new(dir.path(), dir.path()).expect("the directory is writable");
+        let obstacle = dir.path().join("version-2/snapshot.0");
+        std::fs::create_dir(&obstacle).expect("the directory is writable");
+        write(&mut disk, &Database::genesis(), None).expect_err("the name is taken");
+        assert!(!obstacle.with_file_name("tmp.snapshot.0").exists());
+    }
 
     #[test]
     fn a_snapshot_that_is_synced_in_parts_is_whole() {

@@ -101,7 +101,7 @@ fn what_was_can_be_looked_up_and_a_damaged_directory_is_copied() {
     let copy = copies.path().join("copy");
     let target = copy.to_str().expect("it is text");
     let (code, told) = run("dump", &[&data], &["--repair-to", target]);
-    assert_eq!(code, Some(0), "{told}");
+    assert_eq!((code, told.contains("were left out")), (Some(1), true), "{told}");
     assert_eq!(fs::read(&log).expect("it is there"), bytes, "the original stays as it is");
     let text = fs::read_to_string(server.config()).expect("it is there");
     let text = text.replace(data.to_str().expect("it is text"), target);

@@ -127,6 +127,13 @@ pub enum Damage {
     },
 }
 
+impl Damage {
+    /// Whether the record ends in zeros, as after an interrupted write to a preallocated log.
+    pub fn is_zero_fill(self) -> bool {
+        matches!(self, Damage::Terminator { byte: 0 } | Damage::Length { length: 0 })
+    }
+}
+
 /// Damage other than an incomplete last record. The server must not start on such a log, unless
 /// [`Scan::unsynced_tail`] explains it.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Hash, thiserror::Error)]

@@ -1,0 +1,189 @@
+//! Runs the core's recovery on the real directories. No file changes until it has succeeded.
+
+use std::time::Instant;
+
+use tracing::{info, warn};
+use zablab_core::config::FilesConfig;
+use zablab_core::storage::epoch::{ACCEPTED_EPOCH, CURRENT_EPOCH};
+use zablab_core::storage::{FileId, FileOp, RecoverError, Recovery, Verified, recover_verified};
+
+use super::disk::{Disk, DiskError};
+
+/// Why the data directory cannot be used.
+#[derive(Debug, thiserror::Error)]
+#[non_exhaustive]
+pub enum OpenError {
+    /// An operation of the file system failed.
+    #[error(transparent)]
+    Disk(#[from] DiskError),
+    /// What is there must not be started on.
+    #[error("{0}")]
+    Recover(#[from] RecoverError),
+}
+
+/// Reads `files` as a start does, without changing any.
+///
+/// A standalone server has promised nothing in its epoch files, so it drops those that a full disk
+/// has left empty.
+///
+/// # Errors
+/// Why the server must not start.
+pub fn inspect(
+    disk: &Disk,
+    files: &[FileId],
+    config: FilesConfig,
+    standalone: bool,
+) -> Result<Verified, RecoverError> {
+    let (dropped, files): (Vec<_>, Vec<_>) = files.iter().cloned().partition(|file| {
+        let is_epoch = [ACCEPTED_EPOCH, CURRENT_EPOCH].contains(&&*file.name);
+        standalone && is_epoch && disk.path(file).metadata().is_ok_and(|found| found.len() == 0)
+    });
+    let mut reader = disk.reader();
+    let mut read = |file: &FileId, at, len| reader.read(file, at, len);
+    let mut verified = recover_verified(&files, &mut read, config)?;
+    let Recovery { recovered, repairs, .. } = &mut verified.recovery;
+    for file in dropped {
+        recovered
+            .notes
+            .push(format!("{file} is empty and is removed: a standalone server needs none"));
+        repairs.insert(0, FileOp::Remove(file));
+    }
+    Ok(verified)
+}
+
+/// Reads the disk as a start does, and repairs what a crash has left. All that is then known is
+/// durable.
+///
+/// # Errors
+/// [`OpenError`].
+pub fn open(disk: &mut Disk, config: FilesConfig) -> Result<Recovery, OpenError> {
+    open_as(disk, config, false)
+}
+
+/// As [`open`], for a standalone server; see [`inspect`].
+///
+/// # Errors
+/// [`OpenError`].
+pub fn open_standalone(disk: &mut Disk, config: FilesConfig) -> Result<Recovery, OpenError> {
+    open_as(disk, config, true)
+}
+
+fn open_as(disk: &mut Disk, config: FilesConfig, standalone: bool) -> Result<Recovery, OpenError> {
+    let began = Instant::now();
+    let _apart = disk.keep_apart()?;
+    let files = disk.list()?;
+    let Verified { recovery, warnings, .. } = inspect(disk, &files, config, standalone)?;
+    for note in recovery.recovered.notes.iter().chain(&replaced_summary(disk, &files)) {
+        info!("recovery: {note}");
+    }
+    for warning in warnings {
+        warn!("recovery: {warning}");
+    }
+    for op in &recovery.repairs {
+        if let FileOp::Remove(file) = op {
+            info!("recovery: removing {file}");
+        }
+    }
+    disk.run(recovery.repairs.iter().cloned())?;
+    info!(
+        "recovered up to {} in {} ms",
+        recovery.recovered.database.last_zxid,
+        began.elapsed().as_millis()
+    );
+    Ok(recovery)
+}
+
+/// A line about the `replaced.*` files among `files`, if there are any.
+pub fn replaced_summary(disk: &Disk, files: &[FileId]) -> Option<String> {
+    let replaced: Vec<_> = files.iter().filter(|file| file.replaced_by().is_some()).collect();
+    let (count, megabytes) = (replaced.len(), disk.space(replaced) as f64 / 1e6);
+    (count > 0).then(|| {
+        format!("{count} replaced.* files use {megabytes:.1} MB; the server does not need them")
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use std::fs;
+    use std::os::unix::fs::symlink;
+    use std::path::PathBuf;
+
+    use zablab_core::storage::Folder;
+    use zablab_core::storage::txnlog::{encode_header, encode_record};
+    use zablab_core::txn::{Txn, TxnHeader};
+    use zablab_core::types::{SessionId, WallMs, Xid, Zxid};
+    use zablab_core::wire::txn;
+
+    use super::*;
+    use crate::testing::TempDir;
+
+    /// A directory after its first start, and the path of its first log, which does not exist.
+    fn started(dir: &TempDir) -> (Disk, PathBuf) {
+        let mut disk = Disk::new(dir.path(), dir.path()).expect("the directory is writable");
+        open(&mut disk, FilesConfig::default()).expect("the directory is empty");
+        (disk, dir.path().join("version-2/log.1"))
+    }
+
+    fn refusal(disk: &mut Disk) -> String {
+        open_standalone(disk, FilesConfig::default()).expect_err("a file is unusable").to_string()
+    }
+
+    #[test]
+    fn a_linked_log_is_read_and_never_overwritten() {
+        let dir = TempDir::new();
+        let ((mut disk, log), moved) = (started(&dir), dir.path().join("moved"));
+        let header =
+            TxnHeader { session: SessionId(1), cxid: Xid(0), zxid: Zxid(1), time: WallMs(0) };
+        let record = txn::encode(&header, &Txn::CreateSession { timeout_ms: 4000 }, None);
+        let bytes = [encode_header(), encode_record(&record)].concat();
+        fs::write(&moved, &bytes).expect("the directory is writable");
+        symlink(&moved, log).expect("the directory is writable");
+        let recovery = open(&mut disk, FilesConfig::default()).expect("the link leads to a log");
+        assert_eq!(recovery.recovered.database.last_zxid, Zxid(1));
+        let create = FileOp::Create(FileId { folder: Folder::Log, name: "log.1".into() });
+        disk.run([create]).expect_err("the name exists");
+        assert_eq!(fs::read(moved).expect("it exists"), bytes);
+    }
+
+    #[test]
+    fn a_name_that_leads_to_no_regular_file_stops_the_start() {
+        let dir = TempDir::new();
+        let (mut disk, log) = started(&dir);
+        for name in ["log.1", "snapshot.5", CURRENT_EPOCH] {
+            let path = log.with_file_name(name);
+            for target in ["missing", ".", "/dev/null"] {
+                symlink(target, &path).expect("the directory is writable");
+                assert!(refusal(&mut disk).contains(name), "{name} -> {target}");
+                fs::remove_file(&path).expect("it exists");
+            }
+        }
+        fs::create_dir(log.with_file_name("lost+found")).expect("the directory is writable");
+        open(&mut disk, FilesConfig::default()).expect("other names are ignored");
+    }
+
+    #[test]
+    fn a_log_directory_that_has_disappeared_is_not_created_again() {
+        let dir = TempDir::new();
+        let logs = dir.path().join("logs");
+        let mut disk = Disk::new(dir.path(), &logs).expect("the directory is writable");
+        open(&mut disk, FilesConfig::default()).expect("the directory is empty");
+        fs::remove_dir_all(&logs).expect("it exists");
+        let error = Disk::new(dir.path(), &logs).expect_err("the logs are missing");
+        assert_eq!((error.path, logs.exists()), (logs.join("version-2"), false));
+    }
+
+    #[test]
+    fn a_refused_start_removes_nothing() {
+        let dir = TempDir::new();
+        let (mut disk, log) = started(&dir);
+        for (name, len) in [("log.1", 4096), (CURRENT_EPOCH, 0), ("tmp.snapshot.1", 1)] {
+            fs::write(log.with_file_name(name), vec![0; len]).expect("the directory is writable");
+        }
+        let before = disk.list().expect("it is readable");
+        assert!(refusal(&mut disk).contains("log.1"));
+        assert_eq!(disk.list().expect("it is readable"), before);
+        fs::remove_file(log).expect("it exists");
+        open_standalone(&mut disk, FilesConfig::default()).expect("the rest is harmless");
+        assert_eq!(disk.list().expect("it is readable").len(), 1);
+    }
+}
