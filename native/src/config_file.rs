@@ -1,6 +1,7 @@
 //! Reading `zoo.cfg`, the dynamic files and Java's options beside it, `myid` and the users of SASL;
 //! what they mean is the core's.
 
+pub mod client;
 mod data_paths;
 mod jaas_path;
 mod java_options;
@@ -53,12 +54,8 @@ pub fn load(path: &Path) -> Result<ServerConfig, Failure> {
     if let Some((jaas_path, _)) = config.jaas.clone() {
         let jaas_path = jaas_path::resolve(&jaas_path, options);
         let jaas_path = &jaas_path.map_err(|error| refused(path, error))?;
-        let jaas = fs::read(jaas_path).map_err(|error| refused(jaas_path, error))?;
-        // Java reads this file as UTF-8 only; the core refuses a password with invalid bytes.
-        let jaas = text::ascii_compatible(&jaas);
-        config
-            .add_users(&String::from_utf8_lossy(&jaas))
-            .map_err(|error| refused(jaas_path, error))?;
+        let jaas = text::read_utf8(jaas_path).map_err(|error| refused(jaas_path, error))?;
+        config.add_users(&jaas).map_err(|error| refused(jaas_path, error))?;
     }
     // The server may be started from anywhere again.
     let absolute = fs::canonicalize(path).map_err(|error| refused(path, error))?;

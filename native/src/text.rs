@@ -19,6 +19,14 @@ pub fn read(path: &Path) -> io::Result<String> {
     fs::read(path).map(|bytes| decode(&bytes))
 }
 
+/// Like [`read`], for a JAAS file: Java reads it as UTF-8, so an invalid byte becomes U+FFFD.
+///
+/// # Errors
+/// It cannot be read.
+pub fn read_utf8(path: &Path) -> io::Result<String> {
+    fs::read(path).map(|bytes| String::from_utf8_lossy(&ascii_compatible(&bytes)).into_owned())
+}
+
 /// The text of these bytes. Each line is judged alone: several editors may have written one file.
 pub fn decode(bytes: &[u8]) -> String {
     let mut text = String::with_capacity(bytes.len());

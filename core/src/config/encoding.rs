@@ -11,7 +11,7 @@ use super::properties::{self, Origin, Property};
 use super::table::{self, JAAS_FILE};
 use super::{ConfigError, protections};
 
-const NOT_ASCII: &str = "ZooKeeper reads this file as ISO 8859-1 and sees another name; write \
+const NOT_ASCII: &str = "ZooKeeper reads this file as ISO 8859-1 and sees another value; write \
     characters outside ASCII as \\uXXXX escapes";
 const AFTER_MARK: &str = "ZooKeeper ignores a line that begins with a byte-order mark; remove the \
     mark or the line";
@@ -78,7 +78,7 @@ pub fn compare(text: &str, bytes: &[u8]) -> Result<Comparison, ConfigError> {
     Ok(comparison)
 }
 
-/// Whether the value names a user or a JAAS section. A wrong path fails by itself.
+/// Whether the value is a credential or names a JAAS section. A wrong path fails by itself.
 fn is_identity(key: &str) -> bool {
     key != JAAS_FILE && (key.contains("super") || key == "sasl.serverconfig")
 }

@@ -5,6 +5,7 @@
 //! Source: Java's `QuorumPeerConfig`, `QuorumMaj` and `QuorumPeer.QuorumServer`.
 
 mod admin;
+mod client;
 mod client_port;
 mod data_config;
 mod data_dir;
@@ -31,6 +32,7 @@ mod values;
 mod zoo_cfg;
 
 pub use admin::{AdminServer, Https, Monitoring};
+pub use client::{ClientConfig, ClientTls};
 pub use data_config::DataConfig;
 pub use data_dir::Purging;
 pub use digest_alg::DigestAlg;

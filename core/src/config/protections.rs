@@ -7,12 +7,14 @@
 use super::table::{self, Form, JAAS_FILE};
 
 /// Keys that grant access with any value. A key that ends in a dot stands for its family.
-const GRANT: [&str; 13] = [
+const GRANT: [&str; 15] = [
     "4lw.commands.whitelist",
     "DigestAuthenticationProvider.superDigest",
+    "SASLAuthenticationProvider.superPassword",
     "X509AuthenticationProvider.superUser",
     "authProvider.",
     JAAS_FILE,
+    "letAnySaslUserDoX",
     "sasl.serverconfig",
     "skipACL",
     "ssl.clientAuth",

@@ -14,6 +14,7 @@ use clap::{Args, Parser, Subcommand};
 use tracing::level_filters::LevelFilter;
 
 use crate::bench;
+use crate::config_file;
 use crate::dump;
 use crate::failure::Failure;
 use crate::net::{ClientFiles, Connector};
@@ -61,11 +62,15 @@ enum Command {
     Bench(bench::BenchArgs),
 }
 
-const ZK_CLI_OPTIONS: [&str; 4] = ["-server", "-timeout", "-r", "-waitforconnection"];
+const ZK_CLI_OPTIONS: [&str; 5] =
+    ["-server", "-timeout", "-r", "-waitforconnection", "-client-configuration"];
 
 const CLIENT_HELP: &str = "\
 The commands are those of zkCli.sh; `zablab cli help` lists them. Its options -server, -timeout,
--r and -waitforconnection may stand right before the command.
+-r, -waitforconnection and -client-configuration may stand right before the command.
+
+As for zkCli.sh, -D options in CLIENT_JVMFLAGS and JVMFLAGS turn on TLS (zookeeper.client.secure,
+zookeeper.ssl.*) and SASL DIGEST-MD5 (java.security.auth.login.config).
 
 Without a command, a prompt is shown at a terminal; otherwise each line of standard input is a
 command, and a command that fails does not keep the next ones from running.
@@ -167,6 +172,12 @@ pub struct ClientArgs {
     /// tried.
     #[arg(long)]
     pub wait_for_connection: bool,
+    /// A properties file of the Java client, with zookeeper.client.secure and zookeeper.ssl.*.
+    #[arg(long, value_name = "FILE")]
+    pub client_configuration: Option<PathBuf>,
+    /// The directory of zookeeper-env.sh and java.env. Default: $ZOOCFGDIR.
+    #[arg(long, value_name = "DIR")]
+    pub config: Option<PathBuf>,
     /// A command of zkCli.sh.
     #[arg(trailing_var_arg = true, allow_hyphen_values = true)]
     pub command: Vec<String>,
@@ -219,6 +230,10 @@ impl ClientArgs {
                     let ms = ms.filter(|ms| *ms > 0).ok_or("-timeout needs a number of ms")?;
                     self.timeout = ms.unsigned_abs();
                 }
+                "-client-configuration" => {
+                    let file = words.next().ok_or("-client-configuration needs a file")?;
+                    self.client_configuration = Some(file.into());
+                }
                 "-r" => self.read_only = true,
                 _ => self.wait_for_connection = true,
             }
@@ -232,7 +247,17 @@ fn talk(mut args: ClientArgs) -> Result<(), Failure> {
     args.take_zk_cli_options().map_err(Failure::config)?;
     // Without --tls there is no --ca.
     let files = args.ca.map(|ca| ClientFiles { ca, cert: args.cert, key: args.key });
-    let connector = files.as_ref().map(Connector::load).transpose().map_err(Failure::config)?;
+    let security = config_file::client::load(
+        args.config,
+        args.client_configuration.as_deref(),
+        files.is_some(),
+    );
+    let security = security.map_err(Failure::config)?;
+    let connector = files
+        .as_ref()
+        .map(Connector::load)
+        .or_else(|| security.tls.as_ref().map(Connector::from_properties));
+    let connector = connector.transpose().map_err(Failure::config)?;
     let setup = shell::Setup {
         server: args.server,
         timeout_ms: args.timeout,
@@ -240,6 +265,7 @@ fn talk(mut args: ClientArgs) -> Result<(), Failure> {
         patient: args.wait_for_connection,
         json: args.json,
         tls: connector.map(Arc::new),
+        login: security.login.map(Arc::new),
         words: args.command,
     };
     match shell::run(setup).map_err(Failure::config)? {

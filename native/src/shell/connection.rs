@@ -18,11 +18,12 @@ use tracing::{debug, warn};
 use zablab_core::client::{
     CallError, CallId, ConnectString, Effect, Input, Session, SessionState, Settings, WatchView,
 };
-use zablab_core::config::HostPort;
+use zablab_core::config::{HostPort, Login};
 use zablab_core::process::{Out, Process};
 use zablab_core::types::{ConnId, Mono, Now, Path, WallMs, Zxid};
 use zablab_core::wire::client::{EventType, Request, Response, WatcherType};
 
+use super::handshake::{self, HandshakeError};
 use crate::net::{Connector, Stream, open};
 
 /// Bytes that are read at once.
@@ -45,6 +46,8 @@ pub struct Target {
     pub patient: bool,
     /// How connections are made secure, if they are.
     pub tls: Option<Arc<Connector>>,
+    /// The SASL credentials that each connection logs in with.
+    pub login: Option<Arc<Login>>,
 }
 
 /// What happens without being asked for.
@@ -108,6 +111,8 @@ impl Connection {
             session: Session::new(settings, seed).below(hosts.chroot),
             servers: hosts.servers,
             tls: target.tls,
+            login: target.login,
+            causes: BTreeMap::new(),
             wait: target.patient.then(|| Duration::from_millis(target.timeout_ms.into())),
             began: Instant::now(),
             links: BTreeMap::new(),
@@ -202,6 +207,8 @@ enum Happened {
     Up,
     Bytes(Bytes),
     Down,
+    /// The connection ended before it had a session.
+    Failed(HostPort, HandshakeError),
 }
 
 type Happenings = mpsc::UnboundedSender<(ConnId, Happened)>;
@@ -221,6 +228,9 @@ struct Driver {
     session: Session,
     servers: Vec<HostPort>,
     tls: Option<Arc<Connector>>,
+    login: Option<Arc<Login>>,
+    /// Why the last attempt failed, by server. Printed when a call gives up.
+    causes: BTreeMap<String, String>,
     /// How long calls wait for a server, if they do.
     wait: Option<Duration>,
     began: Instant,
@@ -296,6 +306,10 @@ impl Driver {
         if answer.is_closed() {
             return;
         }
+        if *self.state.borrow() == SessionState::AuthFailed {
+            let _ = answer.send(Err(CallError::AuthFailed));
+            return;
+        }
         self.last_call += 1;
         let name = CallId(self.last_call);
         self.calls.insert(name, answer);
@@ -318,8 +332,24 @@ impl Driver {
                 self.unlink(conn);
                 Input::ConnDown { conn }
             }
+            Happened::Failed(addr, HandshakeError::Io(error)) => {
+                debug!("{addr}: {error}");
+                self.causes.insert(addr.to_string(), error.to_string());
+                return self.hear(conn, Happened::Down);
+            }
+            Happened::Failed(addr, error @ HandshakeError::Sasl(_)) => {
+                warn!("{addr}: {error}");
+                return self.fail_login();
+            }
         };
         self.input(input);
+    }
+
+    /// Ends the session for good: it must not continue without its identity.
+    fn fail_login(&mut self) {
+        self.links.clear();
+        self.session.handle(self.now(), Input::Close, &mut Out::new(false));
+        self.effect(Effect::StateChanged { state: SessionState::AuthFailed });
     }
 
     fn unlink(&mut self, conn: ConnId) {
@@ -342,7 +372,7 @@ impl Driver {
             Effect::Connect { conn, server } => {
                 let addr = self.servers[server].clone();
                 let (tls, happened) = (self.tls.clone(), self.happened.clone());
-                self.links.insert(conn, Link::start(conn, addr, tls, happened));
+                self.links.insert(conn, Link::start(conn, addr, tls, self.login.clone(), happened));
             }
             Effect::Disconnect { conn } => self.unlink(conn),
             Effect::Send { conn, frame } => {
@@ -363,6 +393,7 @@ impl Driver {
                 (self.notify)(Notice::State(state));
                 self.state.send_replace(state);
                 if state != SessionState::Connecting {
+                    self.causes.clear();
                     for Held { call, answer, .. } in std::mem::take(&mut self.held) {
                         self.submit(call, answer);
                     }
@@ -377,6 +408,9 @@ impl Driver {
         let keep = |held: Held| {
             let over = held.until.map_or(held.tried_at <= failures, |until| until <= now);
             if over {
+                for (addr, cause) in std::mem::take(&mut self.causes) {
+                    warn!("{addr}: {cause}");
+                }
                 let _ = held.answer.send(Err(CallError::ConnectionLoss));
                 return None;
             }
@@ -398,19 +432,17 @@ impl Link {
         conn: ConnId,
         addr: HostPort,
         tls: Option<Arc<Connector>>,
+        login: Option<Arc<Login>>,
         happened: Happenings,
     ) -> Link {
         let (frames, queue) = mpsc::unbounded_channel();
         let task = tokio::spawn(async move {
-            match talk(conn, &addr, tls.as_deref(), queue, &happened).await {
-                Ok(()) => {}
-                // What is wrong with a certificate does not get better by another try.
-                Err(error) if error.kind() == io::ErrorKind::InvalidData => {
-                    warn!("{addr}: TLS: {error}");
-                }
-                Err(error) => debug!("{addr}: {error}"),
-            }
-            let _ = happened.send((conn, Happened::Down));
+            let end =
+                match talk(conn, &addr, tls.as_deref(), login.as_deref(), queue, &happened).await {
+                    Ok(()) => Happened::Down,
+                    Err(error) => Happened::Failed(addr, error),
+                };
+            let _ = happened.send((conn, end));
         });
         Link { frames, task }
     }
@@ -426,19 +458,42 @@ async fn talk(
     conn: ConnId,
     addr: &HostPort,
     tls: Option<&Connector>,
-    queue: mpsc::UnboundedReceiver<Bytes>,
+    login: Option<&Login>,
+    mut queue: mpsc::UnboundedReceiver<Bytes>,
     happened: &Happenings,
-) -> io::Result<()> {
+) -> Result<(), HandshakeError> {
     let (socket, _) = open(addr).await?;
     let stream = match tls {
         None => socket.into(),
-        Some(connector) => connector.secure(socket, &addr.host).await?,
+        Some(connector) => connector.secure(socket, &addr.host).await.map_err(explain_tls)?,
     };
     let _ = happened.send((conn, Happened::Up));
-    tokio::select! {
+    let Some(request) = queue.recv().await else { return Ok(()) };
+    // The search for a read-write server sends a four-letter word instead of a connect request.
+    if request == "isro" {
+        stream.write_all(request).await?;
+    } else {
+        let response = handshake::run(&stream, request, login).await?;
+        let _ = happened.send((conn, Happened::Bytes(response)));
+    }
+    let ended = tokio::select! {
         read = read(conn, &stream, happened) => read,
         written = write(&stream, queue) => written,
+    };
+    if let Err(error) = ended {
+        debug!("{addr}: {error}");
     }
+    Ok(())
+}
+
+fn explain_tls(error: io::Error) -> io::Error {
+    let hint = match error.kind() {
+        io::ErrorKind::UnexpectedEof | io::ErrorKind::ConnectionReset => {
+            "; this may not be a TLS port"
+        }
+        _ => "",
+    };
+    io::Error::new(error.kind(), format!("TLS: {error}{hint}"))
 }
 
 async fn read(conn: ConnId, stream: &Stream, happened: &Happenings) -> io::Result<()> {

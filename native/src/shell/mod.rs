@@ -8,6 +8,7 @@ mod calls;
 mod command;
 mod complete;
 mod connection;
+mod handshake;
 mod older;
 mod prompt;
 mod quota;
@@ -28,6 +29,7 @@ use std::time::Duration;
 use tokio::signal;
 use tokio::time::{sleep, timeout};
 use zablab_core::client::{ConnectString, SessionState};
+use zablab_core::config::Login;
 
 use self::answer::Answer;
 use self::command::{Command, Own};
@@ -61,6 +63,8 @@ pub struct Setup {
     pub json: bool,
     /// How connections are made secure, if they are.
     pub tls: Option<Arc<Connector>>,
+    /// The SASL credentials, if there are any.
+    pub login: Option<Arc<Login>>,
     /// One command; none for a prompt, or for the lines of standard input.
     pub words: Vec<String>,
 }
@@ -329,6 +333,6 @@ impl Shell {
 fn open(setup: &Setup, hosts: ConnectString, screen: &Arc<Screen>) -> Connection {
     let Setup { timeout_ms, read_only, patient, .. } = *setup;
     let (screen, tls) = (Arc::clone(screen), setup.tls.clone());
-    let target = Target { hosts, timeout_ms, read_only, patient, tls };
+    let target = Target { hosts, timeout_ms, read_only, patient, tls, login: setup.login.clone() };
     Connection::open(target, move |notice| screen.notice(&notice))
 }

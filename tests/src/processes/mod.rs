@@ -6,6 +6,7 @@
 
 mod bench;
 mod certificates;
+mod client_security;
 mod clients;
 mod configuration;
 mod container;

@@ -12,7 +12,7 @@ use super::tools::{Folder, four_letter, free_ports, root, run_to_failure, wait_f
 const FOR: Duration = Duration::from_secs(120);
 const SUPER: &str = "X509AuthenticationProvider.superUser=CN=boss,O=Zablab\n";
 
-fn everybody() -> Certificates {
+pub fn everybody() -> Certificates {
     let certificates = Certificates::new();
     for name in ["server", "bob", "boss"] {
         certificates.add(name);

@@ -10,7 +10,7 @@ use rustls::sign::CertifiedKey;
 use rustls::{ClientConfig, ClientConnection, ConfigBuilder, WantsVerifier};
 use tokio::net::TcpStream;
 use tokio::time::timeout;
-use zablab_core::config::{Store, TlsContext};
+use zablab_core::config::{ClientTls, Store, TlsContext};
 
 use super::host::HostCheck;
 use super::reload::Current;
@@ -57,6 +57,20 @@ impl Connector {
         };
         let config = Current::fixed(client_config(builder, trust, identity));
         Ok(Connector { config, host_check: HostCheck::AsCalled })
+    }
+
+    /// Creates a client's connector from the `zookeeper.ssl.*` properties.
+    ///
+    /// # Errors
+    /// One line that names the file, or the key.
+    pub fn from_properties(tls: &ClientTls) -> Result<Connector, String> {
+        let identity = tls.has_key_store.then(|| context::identity(&tls.context)).transpose()?;
+        let builder = context::builder(&tls.context, ClientConfig::builder_with_provider)?;
+        let config = client_config(builder, context::trust(&tls.context)?, identity);
+        Ok(Connector {
+            config: Current::fixed(config),
+            host_check: HostCheck::of_servers(&tls.context),
+        })
     }
 
     /// That of a server for the others.

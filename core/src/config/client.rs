@@ -1,0 +1,200 @@
+//! The properties of the Java client that ask for TLS or SASL: `-D` options, and the file of
+//! `-client-configuration`.
+//!
+//! A request for either that cannot be honored is an error, also where Java would go on without.
+//! Source: Java's `ZKClientConfig` and `ZooKeeperSaslClient`.
+
+use alloc::string::String;
+use alloc::vec::Vec;
+
+use super::jaas::{JaasFile, JaasSettings};
+use super::keys::Keys;
+use super::properties::{self, NO_LINE, Property};
+use super::table::{JAAS_FILE, PREFIX};
+use super::{ConfigError, JavaOption, Login, Password, Side, TlsContext, protections};
+
+const SECURE: &str = "client.secure";
+const KEY_STORE: &str = "ssl.keyStore.location";
+const TRUST_STORE: &str = "ssl.trustStore.location";
+/// Stands for the value of an option that depends on a command or a condition.
+const UNKNOWN: &str = "(unknown)";
+/// Kafka's name for [`SECURE`], which ZooKeeper's client does not read.
+const KAFKA_SECURE: &str = "ssl.client.enable";
+/// Properties that change the behavior of the Java client, and not of this one.
+const IGNORED: [&str; 2] = ["request.timeout", "disableAutoWatchReset"];
+
+/// How a client protects its connections.
+#[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub struct ClientConfig {
+    /// Set by `zookeeper.client.secure=true`.
+    pub tls: Option<ClientTls>,
+    /// The location of the JAAS file, if one is given.
+    pub jaas_file: Option<String>,
+    /// False with `zookeeper.sasl.client=false`.
+    pub allows_sasl: bool,
+    /// The section of the JAAS file, if `zookeeper.sasl.clientconfig` names one.
+    pub section: Option<String>,
+    /// One sentence for each property that has no effect.
+    pub warnings: Vec<String>,
+    jaas_settings: JaasSettings,
+}
+
+/// The TLS settings of a client.
+#[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub struct ClientTls {
+    /// The values of `zookeeper.ssl.*`.
+    pub context: TlsContext,
+    /// Whether the client has a certificate. If not, the context's key store must not be read.
+    pub has_key_store: bool,
+}
+
+impl ClientConfig {
+    /// Reads the options, and then the text of the file, which overrides them. With `has_tls` the
+    /// caller has its own TLS settings, and the properties for TLS are not read.
+    ///
+    /// # Errors
+    /// A property is invalid, or asks for TLS or SASL in a way that would have no effect.
+    pub fn read(
+        options: &[JavaOption],
+        file: &str,
+        has_tls: bool,
+    ) -> Result<ClientConfig, ConfigError> {
+        let mut keys = Keys::parse("")?;
+        let mut jaas_settings = JaasSettings::default();
+        for JavaOption { name, value } in options {
+            let text = value.as_deref().unwrap_or(UNKNOWN);
+            let property =
+                Property { key: name.clone(), value: text.into(), line: NO_LINE }.trimmed();
+            if value.is_some() {
+                jaas_settings.properties.insert(name.clone(), Password::new(&property.value));
+            }
+            keys.add_client_property(property)?;
+        }
+        for property in properties::parse(file)? {
+            keys.add_client_property(property)?;
+        }
+        keys.refuse_unknown(|key| key == SECURE || key == "sasl.client")?;
+        let allows_sasl = keys.client_switch("sasl.client", true)?;
+        keys.refuse_unknown(|key| allows_sasl && (key == JAAS_FILE || key == "sasl.clientconfig"))?;
+        let is_secure = keys.client_switch(SECURE, false)?;
+        let tls = if is_secure && !has_tls { Some(keys.client_tls()?) } else { None };
+        if let Some(store) = keys.take(TRUST_STORE).filter(|_| !is_secure && !has_tls) {
+            keys.warn_of(&store, "has no effect: TLS needs zookeeper.client.secure=true");
+        }
+        Ok(ClientConfig {
+            tls,
+            jaas_file: keys.take(JAAS_FILE).map(|property| property.value),
+            allows_sasl,
+            section: keys.take("sasl.clientconfig").map(|property| property.value),
+            warnings: keys.into_warnings(),
+            jaas_settings,
+        })
+    }
+
+    /// Returns the credentials in the text of the JAAS file.
+    ///
+    /// # Errors
+    /// The file is invalid, or its section is missing or is not for DIGEST-MD5.
+    pub fn login(&self, jaas: &str) -> Result<Login, ConfigError> {
+        let section = self.section.as_deref().unwrap_or("Client");
+        JaasFile::parse(jaas, &self.jaas_settings)?.login(section)
+    }
+}
+
+fn is_for_security(key: &str) -> bool {
+    key == SECURE || key == JAAS_FILE || key.starts_with("sasl.client") || key.starts_with("ssl.")
+}
+
+impl Keys {
+    fn add_client_property(&mut self, property: Property) -> Result<(), ConfigError> {
+        let key = property.key.strip_prefix(PREFIX).unwrap_or(&property.key);
+        let is_read_by_java = (key == property.key) == (key == JAAS_FILE);
+        let asks_for_tls = [SECURE, KAFKA_SECURE].iter().any(|it| key.eq_ignore_ascii_case(it))
+            && !protections::is_off(&property.value);
+        if asks_for_tls && !(is_read_by_java && key == SECURE) {
+            return Err(property.bad("zookeeper.client.secure as the key that turns TLS on"));
+        }
+        if is_read_by_java && IGNORED.contains(&key) {
+            self.warn_of(&property, "is ignored by this client");
+        } else if is_read_by_java {
+            self.properties.insert(key.into(), property);
+        } else if key == JAAS_FILE {
+            return Err(property.bad("the key without \"zookeeper.\" in front"));
+        } else if is_for_security(key) {
+            self.warn_of(&property, "is ignored: as in Java it needs \"zookeeper.\" in front");
+        }
+        Ok(())
+    }
+
+    fn refuse_unknown(&self, is_needed: impl Fn(&str) -> bool) -> Result<(), ConfigError> {
+        match self.properties.iter().find(|(key, it)| it.value == UNKNOWN && is_needed(key)) {
+            Some((_, it)) => Err(it.unsupported("only running the script would tell its value")),
+            None => Ok(()),
+        }
+    }
+
+    /// Java takes any word but `true` for false, which would turn a protection off.
+    fn client_switch(&mut self, key: &str, default: bool) -> Result<bool, ConfigError> {
+        match self.take(key) {
+            None => Ok(default),
+            Some(property) if property.is("true") => Ok(true),
+            Some(property) if protections::is_off(&property.value) => Ok(false),
+            Some(property) => Err(property.bad("true or false")),
+        }
+    }
+
+    fn client_tls(&mut self) -> Result<ClientTls, ConfigError> {
+        self.refuse_unknown(|key| key.starts_with("ssl.") && !key.starts_with("ssl.quorum."))?;
+        let given = |key: &str| self.properties.get(key).filter(|it| !it.value.is_empty()).cloned();
+        let missing = ConfigError::Missing { key: "zookeeper.ssl.trustStore.location" };
+        let (trust_store, has_key_store) =
+            (given(TRUST_STORE).ok_or(missing)?, given(KEY_STORE).is_some());
+        if !has_key_store {
+            // A context always names a key store.
+            self.properties.insert(KEY_STORE.into(), trust_store);
+        }
+        Ok(ClientTls { context: self.tls_context(Side::Client)?, has_key_store })
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn read(flags: &str, file: &str) -> Result<ClientConfig, String> {
+        let option = |flag: &str| match flag.split_once('=') {
+            Some((name, value)) => JavaOption { name: name.into(), value: Some(value.into()) },
+            None => JavaOption { name: flag.into(), value: None },
+        };
+        let options: Vec<JavaOption> = flags.split_whitespace().map(option).collect();
+        ClientConfig::read(&options, file, false).map_err(|error| error.to_string())
+    }
+
+    #[test]
+    fn the_file_overrides_the_options() {
+        let flags = "zookeeper.client.secure=TRUE zookeeper.ssl.trustStore.location=/a";
+        let config = read(flags, "zookeeper.ssl.trustStore.location=/b").expect("valid");
+        let tls = config.tls.expect("TLS is on");
+        assert_eq!(tls.context.trust_store.map(|store| store.location).as_deref(), Some("/b"));
+        assert!(!tls.has_key_store);
+        let plain = read(flags, "zookeeper.client.secure=false").expect("valid");
+        assert_eq!((plain.tls, plain.warnings.len()), (None, 1));
+    }
+
+    #[test]
+    fn a_request_that_would_have_no_effect_is_an_error() {
+        for (flags, file, cause) in [
+            ("zookeeper.client.secure=true", "", "trustStore.location is missing"),
+            ("zookeeper.client.secure=yes", "", "expected true or false"),
+            ("zookeeper.client.secure", "", "only running the script"),
+            ("", "client.secure=true", "expected zookeeper.client.secure"),
+            ("", "zookeeper.ssl.client.enable=true", "expected zookeeper.client.secure"),
+            ("zookeeper.sasl.client=yes", "", "expected true or false"),
+        ] {
+            let error = read(flags, file).expect_err(cause);
+            assert!(error.contains(cause), "{error}");
+        }
+    }
+}
