@@ -1,7 +1,7 @@
 //! A server without an ensemble: its own disk is the quorum.
 //!
 //! Source: ZooKeeper's `ZooKeeperServer` in standalone mode. It counts on in the epoch of its
-//! last transaction; a fresh one in epoch 0.
+//! last transaction; a fresh one in epoch 0. When the counter overflows, it carries into the epoch.
 
 use crate::request::Request;
 use crate::request::pipeline::Pipeline;
@@ -9,8 +9,9 @@ use crate::request::reaper::Reaper;
 use crate::request::sessions::SessionTracker;
 use crate::request::syncs::WaitingSyncs;
 use crate::server::Turn;
+use crate::storage::Write;
 use crate::trace::{Event, Leave};
-use crate::types::Mono;
+use crate::types::{Epoch, Mono, Zxid};
 use crate::wire::client::OpCode;
 
 /// A server in the role STANDALONE.
@@ -19,6 +20,8 @@ pub struct Standalone {
     /// Where requests become transactions.
     pub pipeline: Pipeline,
     syncs: WaitingSyncs,
+    /// The zxid at which the counter overflowed, until it is durable and `currentEpoch` is raised.
+    overflow: Option<Zxid>,
 }
 
 impl Standalone {
@@ -31,13 +34,13 @@ impl Standalone {
         let last = database.last_zxid;
         let pipeline = Pipeline::new(database.clone(), last, sessions, config.rules, reaper);
         turn.clients.start_serving();
-        Standalone { pipeline, syncs: WaitingSyncs::default() }
+        Standalone { pipeline, syncs: WaitingSyncs::default(), overflow: None }
     }
 
     /// Takes a client's request.
     ///
     /// # Errors
-    /// The zxid counter is used up.
+    /// The zxids of all epochs are used up.
     pub fn submit(&mut self, turn: &mut Turn, request: &Request) -> Result<(), Leave> {
         if request.op == OpCode::Sync {
             let behind = self.pipeline.last_proposed();
@@ -45,7 +48,7 @@ impl Standalone {
             self.apply_durable(turn);
             return Ok(());
         }
-        if self.pipeline.is_used_up() {
+        if self.pipeline.last_proposed() >= Zxid::new(Epoch::MAX, u32::MAX) {
             return Err(Leave::CounterUsedUp);
         }
         let applied = turn.store.database();
@@ -54,6 +57,13 @@ impl Standalone {
         let (session, cxid) = (record.header.session, record.header.cxid);
         turn.event(|| Event::Proposed { zxid, op, session, cxid });
         turn.count_proposal(record.encoded.len());
+        if zxid.counter() == 0 {
+            // Recovery, and ZooKeeper in an ensemble, refuse a log that is ahead of these files.
+            if turn.store.epochs().accepted < zxid.epoch() {
+                turn.persist(Write::SetAcceptedEpoch(zxid.epoch()));
+            }
+            self.overflow = Some(zxid);
+        }
         turn.append(record);
         Ok(())
     }
@@ -61,6 +71,11 @@ impl Standalone {
     /// Applies what is durable, and answers the syncs that waited for it.
     pub fn apply_durable(&mut self, turn: &mut Turn) {
         let durable = turn.store.last_durable();
+        if let Some(zxid) = self.overflow.take_if(|zxid| *zxid <= durable)
+            && turn.store.epochs().current < zxid.epoch()
+        {
+            turn.adopt_epoch(zxid.epoch(), None);
+        }
         turn.apply_through(durable, Some(&mut self.pipeline.sessions), &mut self.syncs);
         turn.maybe_snapshot();
     }
@@ -73,7 +88,7 @@ impl Standalone {
     /// Closes the sessions whose time is over, and deletes such znodes.
     ///
     /// # Errors
-    /// The zxid counter is used up.
+    /// The zxids of all epochs are used up.
     pub fn on_timer(&mut self, turn: &mut Turn) -> Result<(), Leave> {
         for session in self.pipeline.sessions.expire(turn.now.mono) {
             turn.milestone(Event::SessionExpired { session });

@@ -12,7 +12,8 @@ pub type Path = Arc<str>;
 /// A transaction id: the epoch in the high 32 bits, a counter in the low 32 bits.
 ///
 /// Compared as an unsigned pair, never as a signed difference. `(e, 0)` names no transaction: it
-/// is the id of the NEWLEADER proposal of epoch `e`. A standalone server counts in epoch 0.
+/// is the id of the NEWLEADER proposal of epoch `e`. The exception is a standalone server, which
+/// starts in epoch 0 and counts through `(e, 0)` when the counter overflows.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Default)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
@@ -44,12 +45,11 @@ impl Zxid {
         self.0 as u32
     }
 
-    /// True if `self` may directly follow `before` in a history: the next counter of the same
-    /// epoch, or the first transaction of a later epoch (ZOOKEEPER-4925).
+    /// True if `self` may directly follow `before` in a history: the next zxid, or the first
+    /// transaction of a later epoch (ZOOKEEPER-4925).
     pub fn follows(self, before: Zxid) -> bool {
-        let same_epoch = self.epoch() == before.epoch();
-        let next = before.counter().checked_add(1) == Some(self.counter());
-        (same_epoch && next) || (self.epoch() > before.epoch() && self.counter() == 1)
+        before.0.checked_add(1) == Some(self.0)
+            || (self.epoch() > before.epoch() && self.counter() == 1)
     }
 
     /// As the signed 64-bit number of the wire.

@@ -1,13 +1,20 @@
 //! One server of three at its boundary: bytes of its peers in, effects out. What it writes is
 //! durable at once, unless its disk stands still.
 
+#[path = "ensemble/protocol_errors.rs"]
+mod protocol_errors;
+#[path = "ensemble/zookeeper_peers.rs"]
+mod zookeeper_peers;
+#[path = "ensemble/zxid_overflow.rs"]
+mod zxid_overflow;
+
 use bytes::Bytes;
 use zablab_core::config::{HostPort, PeerRole, ServerConfig};
 use zablab_core::endpoint::Endpoint;
 use zablab_core::process::{Effect, Input, Out, PortKind, Process};
 use zablab_core::storage::txnlog::{encode_header, encode_record};
 use zablab_core::storage::{FileId, Folder, LogPart, LogWanted, Recovered, log_after, part_of};
-use zablab_core::trace::Role;
+use zablab_core::trace::{Event, Role};
 use zablab_core::tree::Database;
 use zablab_core::txn::{CreateKind, CreateTxn, LogRecord, Txn, TxnHeader};
 use zablab_core::types::{
@@ -41,6 +48,8 @@ struct Server {
     disk_stands_still: bool,
     /// The last write that is not durable.
     written: Option<Ticket>,
+    /// The milestones so far.
+    events: Vec<Event>,
 }
 
 impl Server {
@@ -57,7 +66,14 @@ impl Server {
         let config = ServerConfig::parse(zoo_cfg, Some(&me.to_string())).expect("a zoo.cfg");
         let endpoint = Endpoint::new(config.membership, config.core, recovered, 1);
         let now = Now { mono: Mono(0), wall: WallMs(1_000_000) };
-        let mut server = Server { endpoint, now, last: 0, disk_stands_still: false, written: None };
+        let mut server = Server {
+            endpoint,
+            now,
+            last: 0,
+            disk_stands_still: false,
+            written: None,
+            events: Vec::new(),
+        };
         let effects = server.give(Input::Start);
         (server, effects)
     }
@@ -185,6 +201,7 @@ impl Server {
                 inputs.extend(self.written.take().map(|through| Input::Persisted { through }));
             }
             effects.extend(out.effects);
+            self.events.extend(out.events);
         }
         effects
     }

@@ -418,6 +418,7 @@ proptest! {
         let record = txn::decode(encoded.clone())?;
         prop_assert_eq!(&record, &txn::record(header, txn.clone(), digest));
         prop_assert_eq!(&record.encoded, &encoded);
+        prop_assert_eq!(txn::encoded_len(&txn), txn::encode(&header, &txn, Some(0)).len());
         // What a later version adds behind the digest is kept.
         if digest.is_some() && txn != (Txn::CloseSession { paths: None }) {
             let extended = Bytes::from([&encoded[..], &unknown[..]].concat());

@@ -443,6 +443,7 @@ impl Clients {
             }
             return upstream;
         }
+        let is_malformed = decoded.is_err();
         let on = match (&decoded, OpCode::from_wire(op)) {
             (Ok(client::Request::Sync { path }), _) => {
                 On::Sync(Response::Sync { path: path.clone() })
@@ -469,7 +470,12 @@ impl Clients {
             let request = Request { session, cxid: xid, op, body, auth, origin };
             #[cfg(feature = "audit")]
             self.audit.on_submitted(&request);
-            upstream.push(Upstream::Submit(request));
+            // A ZooKeeper 3.9 leader gives a write that it cannot parse the previous zxid, and then
+            // commits nothing more. A truncated multi fails in the same way with a new zxid.
+            upstream.push(Upstream::Submit(match is_malformed {
+                true => Request { op: OpCode::Multi, body: Bytes::new(), ..request },
+                false => request,
+            }));
         }
         self.enqueue(conn, Waiting { xid, op, since: scene.now.mono, size, on });
         self.answer_reads(scene, conn);

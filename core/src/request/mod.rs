@@ -79,13 +79,14 @@ impl Request {
         }
     }
 
-    /// From a REQUEST of the learner `sid`; `None` if it is not one.
+    /// From a REQUEST of the learner `sid`; `None` if it is not one. An unknown operation becomes
+    /// [`OpCode::Error`], which fails with `Unimplemented`.
     pub fn from_packet(packet: &QuorumPacket, sid: ServerId) -> Option<Request> {
         let data = packet.require_data().and_then(RequestData::decode).ok()?;
         Some(Request {
             session: data.session,
             cxid: data.cxid,
-            op: OpCode::from_wire(data.op)?,
+            op: OpCode::from_wire(data.op).unwrap_or(OpCode::Error),
             body: data.body,
             auth: packet.auth.clone().unwrap_or_default(),
             origin: Origin::ClientOf(sid),

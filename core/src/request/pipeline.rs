@@ -37,6 +37,8 @@ pub struct Pipeline {
     pub sessions: SessionTracker,
     /// How many bytes of paths a closeSession lists.
     closing_list_max: usize,
+    /// The `jute.maxbuffer` that ZooKeeper followers are assumed to have.
+    jute_max_buffer: Option<usize>,
     /// The number of the next sequential name, if it is not its parent's; only a bug counts so.
     next_number: Option<i32>,
 }
@@ -59,6 +61,7 @@ impl Pipeline {
             reaper,
             sessions,
             closing_list_max: CLOSING_LIST_MAX,
+            jute_max_buffer: None,
             next_number: None,
         }
     }
@@ -66,6 +69,12 @@ impl Pipeline {
     /// The same for a leader `me` of servers that have sessions of their own.
     pub fn with_local_sessions(mut self, me: ServerId) -> Pipeline {
         self.local_sessions = Some(me);
+        self
+    }
+
+    /// Limits transactions to what a ZooKeeper follower with this `jute.maxbuffer` can read.
+    pub fn with_jute_max_buffer(mut self, jute_max_buffer: usize) -> Pipeline {
+        self.jute_max_buffer = Some(jute_max_buffer);
         self
     }
 
@@ -145,7 +154,8 @@ impl Pipeline {
         self.last_proposed = header.zxid;
         self.prepared.apply(&header, &txn);
         let digest = match txn {
-            Txn::Error(_) => None,
+            // ZooKeeper would parse a digest as the missing list of paths.
+            Txn::Error(_) | Txn::CloseSession { paths: None } => None,
             Txn::CreateSession { .. }
             | Txn::CloseSession { .. }
             | Txn::Create(_)
@@ -187,10 +197,19 @@ impl Pipeline {
         let (header, auth, rules) = (*header, &request.auth[..], self.rules);
         let context = PrepContext { header, auth, rules, is_local, members };
         let mut txn = prep(&decoded, &context, &self.prepared, over);
+        // ZooKeeper reads up to twice `jute.maxbuffer` from its leader, and then disconnects. A
+        // request above this server's setting shows that the followers have a higher one.
+        let is_too_long = self
+            .jute_max_buffer
+            .is_some_and(|max| txn::encoded_len(&txn) > 2 * max.max(request.body.len()).max(1024));
+        if is_too_long && matches!(txn, Txn::Create(_) | Txn::SetAcl { .. } | Txn::Multi(_)) {
+            // Only the expansion of the scheme `auth` grows a request that much.
+            return Err(ErrorCode::InvalidAcl);
+        }
         if let Txn::CloseSession { paths } = &mut txn {
             // Without a list each server takes the ephemerals from its own tree, as before 3.6.
             let len = |paths: &Vec<Path>| paths.iter().map(|path| path.len()).sum::<usize>();
-            paths.take_if(|paths| len(paths) > self.closing_list_max);
+            paths.take_if(|paths| is_too_long || len(paths) > self.closing_list_max);
         }
         if let Txn::CreateSession { timeout_ms } = txn {
             // Now, not when it is applied: a follower may apply it first, and its client's next

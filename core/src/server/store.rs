@@ -200,11 +200,9 @@ impl Store {
     /// Takes what the disk holds now.
     pub fn on_reloaded(&mut self, recovered: Recovered) {
         let (found, written) = (recovered.database.last_zxid, self.last_logged());
-        if recovered.oldest > written {
-            // The snapshots have been purged from which the history could have been cut there.
-            self.disk.find(found);
-        } else if found < written && written.counter() == 0 {
-            // `(e,0)` is not a record: the log ends at the last transaction before it.
+        if recovered.oldest > written || found < written {
+            // The snapshots needed to truncate there have been purged, or the log has no such
+            // record. The learner decides whether it can continue.
             self.disk.find(found);
         } else {
             self.must(found == written, || {

@@ -16,6 +16,8 @@ use crate::types::{Path, SessionId, WallMs, Xid, Zxid};
 
 /// The version of the digest's algorithm; digests of other versions are not compared.
 pub const DIGEST_VERSION: i32 = 2;
+/// A header with the type, in bytes.
+const HEADER_LEN: usize = 32;
 /// A digest with its version, in bytes.
 const DIGEST_LEN: usize = 12;
 
@@ -66,6 +68,35 @@ pub fn encode(header: &TxnHeader, txn: &Txn, digest: Option<u64>) -> Bytes {
         out.long(digest as i64);
     }
     out.finish()
+}
+
+/// The length of [`encode`]'s result with a digest, without encoding anything.
+pub fn encoded_len(txn: &Txn) -> usize {
+    HEADER_LEN + body_len(txn) + DIGEST_LEN
+}
+
+fn body_len(txn: &Txn) -> usize {
+    let buffer = |data: &Option<Bytes>| 4 + data.as_ref().map_or(0, Bytes::len);
+    match txn {
+        Txn::CreateSession { .. } | Txn::Error(_) => 4,
+        Txn::CloseSession { paths: None } => 0,
+        Txn::CloseSession { paths: Some(paths) } => {
+            4 + paths.iter().map(|path| 4 + path.len()).sum::<usize>()
+        }
+        Txn::Create(CreateTxn { path, data, acl, kind, .. }) => {
+            let rest = match kind {
+                CreateKind::Create | CreateKind::Create2 => 1 + 4,
+                CreateKind::Container => 4,
+                CreateKind::Ttl(_) => 4 + 8,
+            };
+            4 + path.len() + buffer(data) + 4 + Acl::list_len(acl) + rest
+        }
+        Txn::Delete { path, .. } => 4 + path.len(),
+        Txn::SetData { path, data, .. } => 4 + path.len() + buffer(data) + 4,
+        Txn::SetAcl { path, acl, .. } => 4 + path.len() + 4 + Acl::list_len(acl) + 4,
+        Txn::Check { path, .. } => 4 + path.len() + 4,
+        Txn::Multi(parts) => 4 + parts.iter().map(|part| 8 + body_len(part)).sum::<usize>(),
+    }
 }
 
 /// Encodes a transaction and keeps its bytes with it.
@@ -305,7 +336,6 @@ mod tests {
 
     const HEADER: TxnHeader =
         TxnHeader { session: SessionId(5), cxid: Xid(6), zxid: Zxid(7), time: WallMs(8) };
-    const HEADER_LEN: usize = 32;
 
     fn create(parent_cversion: i32) -> CreateTxn {
         CreateTxn {

@@ -47,7 +47,7 @@ fn with_data(kind: PacketKind, zxid: Zxid, data: Bytes) -> QuorumPacket {
 /// FOLLOWERINFO or OBSERVERINFO: who this learner is and what it promised.
 ///
 /// The list of identities, which ZooKeeper leaves null and never reads here, is empty: see
-/// [`accepts_early_commits`].
+/// [`is_from_zookeeper`].
 pub fn learner_info(kind: PacketKind, accepted: Epoch, info: &LearnerInfo) -> QuorumPacket {
     QuorumPacket {
         auth: Some(Vec::new()),
@@ -55,10 +55,11 @@ pub fn learner_info(kind: PacketKind, accepted: Epoch, info: &LearnerInfo) -> Qu
     }
 }
 
-/// Whether the sender of this FOLLOWERINFO is known to accept, before UPTODATE, the COMMIT of a
-/// proposal that preceded NEWLEADER. ZooKeeper 3.8.0 drops the connection (ZOOKEEPER-4394).
-pub fn accepts_early_commits(learner_info: &QuorumPacket) -> bool {
-    learner_info.auth.is_some()
+/// Whether this FOLLOWERINFO or OBSERVERINFO may come from ZooKeeper. Its followers ignore INFORM,
+/// and 3.8.0 drops the connection if a proposal that preceded NEWLEADER is committed before
+/// UPTODATE (ZOOKEEPER-4394).
+pub fn is_from_zookeeper(learner_info: &QuorumPacket) -> bool {
+    learner_info.auth.is_none()
 }
 
 /// LEADERINFO: the epoch of this leadership.

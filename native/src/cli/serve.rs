@@ -73,6 +73,7 @@ pub fn serve(path: &Path, args: &ServeArgs) -> Result<(), Failure> {
         Endpoint::new(config.membership.clone(), config.core.clone(), recovery.recovered, random());
     endpoint.set_nonce_key(nonce_key);
 
+    endpoint.set_whitelist(&config.four_letter_whitelist);
     let audit = config.audits.then(|| AuditLog::begin(&variables.log_dir)).transpose()?;
 
     let (inbox, events) = inbox();

@@ -126,7 +126,7 @@ impl Broadcast {
     ) {
         let Write::Append { zxid, .. } = write else { return };
         let last = facts.histories.last(facts.server(id).issued().history);
-        if !zxid.follows(last) {
+        if !zxid.follows(last) || zxid.counter() == 0 {
             let why = format!("server {id} logged {zxid:?} directly after {last:?}");
             report.broken_over(Invariant::Z15, &[id], *zxid, why);
         }

@@ -87,7 +87,8 @@ impl Learners {
             (_, Some(role)) if !turn.config.rules.reconfig => role,
             (_, Some(_) | None) => PeerRole::Participant,
         };
-        handler.accepts_early_commits = packet::accepts_early_commits(packet);
+        handler.is_zookeeper_follower =
+            kind == PacketKind::FollowerInfo && packet::is_from_zookeeper(packet);
         handler.progress = Progress::Doubted { accepted: zxid.epoch(), since: turn.now.mono };
         Ok(if self.may_admit(turn, conn, info.sid) { self.believe(conn) } else { None })
     }

@@ -11,7 +11,6 @@ use alloc::vec::Vec;
 
 use super::learners::{Learners, Progress, Target};
 use super::sync_plan::{SyncRules, plan, whole_tree, with_older};
-use crate::config::PeerRole;
 use crate::limits::LOG_DIFF_BYTES_MIN;
 use crate::process::Effect;
 use crate::server::Turn;
@@ -108,7 +107,8 @@ impl Learners {
             // It comes back with the same log: it could not cut it.
             plan = whole_tree(applied, records);
         }
-        if records[plan.from..].iter().any(|record| record.zxid().counter() == 0) {
+        let overflows = |record: &LogRecord| record.zxid().counter() == 0;
+        if records[plan.from..].iter().any(overflows) && !turn.plays_known_bug() {
             // A standalone server wrote it. ZooKeeper's followers cannot commit such a proposal.
             plan = whole_tree(applied, records);
         }
@@ -152,7 +152,7 @@ impl Learners {
         records: &[LogRecord],
     ) {
         let Some(handler) = self.by.get_mut(&conn) else { return };
-        let (sid, votes) = (handler.sid, handler.role == PeerRole::Participant);
+        let sid = handler.sid;
         for record in records {
             turn.send(conn, sid, &packet::proposal(record));
             turn.send(conn, sid, &packet::commit(record.zxid()));
@@ -161,12 +161,12 @@ impl Learners {
             self.late.push_back((turn.store.issued(), conn));
             return;
         }
-        if target.established && votes {
+        if target.established && handler.gets_proposals() {
             // The open proposals are beyond the committed history. It acknowledges them, again if
             // it had them before.
             let open = turn.store.pending().iter().filter(|it| it.zxid() > target.committed);
             let open: Vec<_> = open.map(packet::proposal).collect();
-            if !open.is_empty() && !handler.accepts_early_commits {
+            if !open.is_empty() && handler.is_zookeeper_follower {
                 handler.deferred_commits = Some(Vec::new());
             }
             for proposal in open {

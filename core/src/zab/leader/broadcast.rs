@@ -12,7 +12,7 @@ use bytes::Bytes;
 
 use super::Ends;
 use super::learners::{Learners, Progress, Target};
-use crate::config::{Ensemble, PeerRole};
+use crate::config::Ensemble;
 use crate::process::Effect;
 use crate::request::Request;
 use crate::request::pipeline::Pipeline;
@@ -92,6 +92,9 @@ impl Broadcast {
         let reaper = Reaper::new(config.reaping, now);
         let mut pipeline = Pipeline::new(database.clone(), first, sessions, config.rules, reaper)
             .with_policy(turn.policy);
+        if !turn.plays_known_bug() {
+            pipeline = pipeline.with_jute_max_buffer(config.jute_max_buffer);
+        }
         if config.sessions.local {
             pipeline = pipeline.with_local_sessions(turn.members.me());
         }
@@ -263,7 +266,7 @@ impl Broadcast {
         let message = packet.to_message();
         for (conn, handler) in &mut learners.by {
             let is_late = !turn.policy.proposes_to_all_asked && !handler.is_ready();
-            if !handler.is_forwarded() || is_late || handler.role == PeerRole::Observer {
+            if !handler.is_forwarded() || is_late || !handler.gets_proposals() {
                 continue;
             }
             let to = handler.sid;
@@ -457,10 +460,7 @@ fn announce_commit(
     for (conn, handler) in &mut learners.by {
         let is_late = !turn.policy.commits_to_all_asked && !handler.is_ready();
         if handler.is_forwarded() && !is_late {
-            let packet = match handler.role {
-                PeerRole::Participant => &to_voters,
-                PeerRole::Observer => &to_observers,
-            };
+            let packet = if handler.gets_proposals() { &to_voters } else { &to_observers };
             match &mut handler.deferred_commits {
                 Some(deferred) => deferred.push(packet.clone()),
                 None => _ = turn.send(*conn, handler.sid, packet),

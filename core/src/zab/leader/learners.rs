@@ -42,8 +42,8 @@ pub(super) struct Handler {
     pub(super) last_acked: Zxid,
     /// The oldest proposal without an ACK, and since when it is waited for.
     pub(super) unacked: Option<(Zxid, Mono)>,
-    /// See [`packet::accepts_early_commits`].
-    pub(super) accepts_early_commits: bool,
+    /// Whether it introduced itself as a follower and [may be ZooKeeper](packet::is_from_zookeeper).
+    pub(super) is_zookeeper_follower: bool,
     /// The commits that are held back until UPTODATE, if this learner needs that.
     pub(super) deferred_commits: Option<Vec<QuorumPacket>>,
 }
@@ -120,6 +120,12 @@ impl Handler {
         self.role == PeerRole::Participant
     }
 
+    /// Whether it gets PROPOSAL and COMMIT instead of INFORM. A ZooKeeper follower needs them even
+    /// if this server's configuration lists it as an observer.
+    pub(super) fn gets_proposals(&self) -> bool {
+        self.votes() || self.is_zookeeper_follower
+    }
+
     /// Whether this ACK is for a transaction from before `epoch`. ZooKeeper up to 3.8.6 and 3.9.2
     /// acknowledges every transaction of a DIFF, before or after its ACK of NEWLEADER.
     pub(super) fn acks_earlier_epoch(&self, zxid: Zxid, epoch: Epoch) -> bool {
@@ -143,7 +149,7 @@ impl Learners {
             last_said: now,
             last_acked: Zxid::ZERO,
             unacked: None,
-            accepts_early_commits: false,
+            is_zookeeper_follower: false,
             deferred_commits: None,
         };
         self.by.insert(conn, handler);

@@ -82,7 +82,8 @@ pub(super) fn check_next(last: &mut Zxid, record: &LogRecord) -> Result<(), Leav
 
 /// Logs what follows the log, as an observer does with what is already committed.
 pub(super) fn log(turn: &mut Turn, record: LogRecord) -> Result<Ticket, Leave> {
-    if !record.zxid().follows(turn.store.last_logged()) {
+    // Only a standalone server overflows the counter; a leader never does.
+    if !record.zxid().follows(turn.store.last_logged()) || record.zxid().counter() == 0 {
         return Err(Leave::ProtocolError);
     }
     turn.count_proposal(record.encoded.len());

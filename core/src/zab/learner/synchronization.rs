@@ -154,6 +154,11 @@ impl Synchronization {
             return Err(Leave::CannotCut);
         }
         let after = turn.store.database().last_zxid;
+        // ZooKeeper's leader names `(e,0)` for the last transaction before its epoch. Any other
+        // zxid that the log lacks is a transaction that this server would miss.
+        if after < self.last && self.last.counter() != 0 {
+            return Err(Leave::CannotCut);
+        }
         turn.milestone(Event::Truncated { after });
         Ok(core::mem::take(&mut self.put_off))
     }
