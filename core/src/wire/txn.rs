@@ -99,6 +99,27 @@ fn body_len(txn: &Txn) -> usize {
     }
 }
 
+/// If `encoded` is a multi with `create2` parts, the same bytes with `create` as their type.
+///
+/// Both types have the same record and effect. ZooKeeper before 3.8.2 silently stops applying a
+/// multi at a `create2` part (ZOOKEEPER-4026).
+pub fn without_create2_parts(encoded: &Bytes) -> Option<Bytes> {
+    if *encoded.get(HEADER_LEN - 4..HEADER_LEN)? != OpCode::Multi.to_wire().to_be_bytes() {
+        return None;
+    }
+    let mut input = Reader::new(encoded.slice(HEADER_LEN..), JUTE_MAX_BUFFER_PEER);
+    let mut patched = None;
+    for _ in 0..input.int().ok()? {
+        let at = HEADER_LEN + input.offset();
+        if input.int().ok()? == OpCode::Create2.to_wire() {
+            let bytes = patched.get_or_insert_with(|| encoded.to_vec());
+            bytes[at..at + 4].copy_from_slice(&OpCode::Create.to_wire().to_be_bytes());
+        }
+        input.buffer().ok()?;
+    }
+    patched.map(Bytes::from)
+}
+
 /// Encodes a transaction and keeps its bytes with it.
 ///
 /// # Panics

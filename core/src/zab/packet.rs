@@ -16,6 +16,7 @@ use crate::wire::quorum::{
     AckEpoch, LeaderInfo, LearnerInfo, PROTOCOL_VERSION, PacketKind, PingData, QuorumPacket,
     RevalidateReply, RevalidateRequest,
 };
+use crate::wire::txn;
 
 impl Turn<'_> {
     /// Sends a packet and records that it left. Returns how many bytes it has.
@@ -60,6 +61,15 @@ pub fn learner_info(kind: PacketKind, accepted: Epoch, info: &LearnerInfo) -> Qu
 /// UPTODATE (ZOOKEEPER-4394).
 pub fn is_from_zookeeper(learner_info: &QuorumPacket) -> bool {
     learner_info.auth.is_none()
+}
+
+/// The form of a packet that every ZooKeeper version applies correctly, if it differs.
+pub fn for_zookeeper(packet: &QuorumPacket) -> Option<QuorumPacket> {
+    if !matches!(packet.kind, PacketKind::Proposal | PacketKind::Inform) {
+        return None;
+    }
+    let data = txn::without_create2_parts(packet.data.as_ref()?)?;
+    Some(with_data(packet.kind, packet.zxid, data))
 }
 
 /// LEADERINFO: the epoch of this leadership.

@@ -2,7 +2,7 @@
 
 use zablab_core::storage::snapshot::encode_snap_stream;
 use zablab_core::txn::{Acl, Id};
-use zablab_core::wire::client::{CreateRequest, ErrorCode, OpCode};
+use zablab_core::wire::client::{CreateRequest, ErrorCode, MultiOp, OpCode};
 use zablab_core::wire::quorum::RequestData;
 
 use super::*;
@@ -250,6 +250,31 @@ fn no_proposal_is_longer_than_a_zookeeper_follower_reads() {
     }
     let record = forward(&mut server, conn, OpCode::CloseSession.to_wire(), Bytes::new(), vec![]);
     assert_eq!((record.txn, record.digest), (Txn::CloseSession { paths: None }, None));
+}
+
+/// ZOOKEEPER-4026.
+#[test]
+fn create2_in_a_multi_reaches_zookeeper_as_create() {
+    let (mut server, conn) = leader_with_session();
+    let parts = ["/a", "/b"].map(|path| match create(path, "world", "anyone", 0) {
+        Request::Create(create) => MultiOp::Create2(create),
+        other => panic!("{other:?}"),
+    });
+    let body = Request::Multi(parts.into()).encode();
+    let sent = forward(&mut server, conn, OpCode::Multi.to_wire(), body, Vec::new());
+    let logged = server.endpoint.history().pending()[1].clone();
+    let ops = |record: &LogRecord| match &record.txn {
+        Txn::Multi(parts) => parts.iter().map(Txn::op).collect::<Vec<_>>(),
+        other => panic!("{other:?}"),
+    };
+    assert_eq!((ops(&logged), ops(&sent)), (vec![OpCode::Create2; 2], vec![OpCode::Create; 2]));
+    assert_eq!(sent.digest, logged.digest);
+
+    ack(&mut server, conn, sent.zxid());
+    let late = server.accept(PortKind::Quorum);
+    server.packet(late, PacketKind::FollowerInfo, Zxid::ZERO, info(1));
+    let diff = packets(&server.promise_from(late, FIRST), late);
+    assert_eq!(diff[1].data, Some(sent.encoded));
 }
 
 #[test]

@@ -87,8 +87,10 @@ impl Learners {
             (_, Some(role)) if !turn.config.rules.reconfig => role,
             (_, Some(_) | None) => PeerRole::Participant,
         };
-        handler.is_zookeeper_follower =
-            kind == PacketKind::FollowerInfo && packet::is_from_zookeeper(packet);
+        handler.zookeeper_role = packet::is_from_zookeeper(packet).then_some(match kind {
+            PacketKind::ObserverInfo => PeerRole::Observer,
+            _ => PeerRole::Participant,
+        });
         handler.progress = Progress::Doubted { accepted: zxid.epoch(), since: turn.now.mono };
         Ok(if self.may_admit(turn, conn, info.sid) { self.believe(conn) } else { None })
     }

@@ -152,10 +152,9 @@ impl Learners {
         records: &[LogRecord],
     ) {
         let Some(handler) = self.by.get_mut(&conn) else { return };
-        let sid = handler.sid;
         for record in records {
-            turn.send(conn, sid, &packet::proposal(record));
-            turn.send(conn, sid, &packet::commit(record.zxid()));
+            handler.send(turn, conn, &packet::proposal(record));
+            handler.send(turn, conn, &packet::commit(record.zxid()));
         }
         if !turn.policy.registers_with_reading {
             self.late.push_back((turn.store.issued(), conn));
@@ -166,11 +165,11 @@ impl Learners {
             // it had them before.
             let open = turn.store.pending().iter().filter(|it| it.zxid() > target.committed);
             let open: Vec<_> = open.map(packet::proposal).collect();
-            if !open.is_empty() && handler.is_zookeeper_follower {
+            if !open.is_empty() && handler.zookeeper_role.is_some() {
                 handler.deferred_commits = Some(Vec::new());
             }
             for proposal in open {
-                turn.send(conn, sid, &proposal);
+                handler.send(turn, conn, &proposal);
             }
         }
         self.register(turn, target, conn);

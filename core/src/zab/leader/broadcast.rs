@@ -272,7 +272,9 @@ impl Broadcast {
             let to = handler.sid;
             handler.unacked.get_or_insert((zxid, turn.now.mono));
             turn.event(|| Event::PacketSent { to, kind: packet.kind, zxid });
-            turn.push(Effect::Send { conn: *conn, message: message.clone() });
+            let adapted = handler.adapt(&packet);
+            let message = adapted.map_or_else(|| message.clone(), |packet| packet.to_message());
+            turn.push(Effect::Send { conn: *conn, message });
         }
         if turn.policy.own_ack_waits_for_sync {
             self.own_acks.push_back((ticket, zxid));
@@ -463,7 +465,7 @@ fn announce_commit(
             let packet = if handler.gets_proposals() { &to_voters } else { &to_observers };
             match &mut handler.deferred_commits {
                 Some(deferred) => deferred.push(packet.clone()),
-                None => _ = turn.send(*conn, handler.sid, packet),
+                None => _ = handler.send(turn, *conn, packet),
             }
         }
     }

@@ -111,7 +111,6 @@ impl Learners {
     ) {
         let Some(handler) = self.by.get(&conn) else { return };
         let Progress::CatchingUp(mut catch_up) = handler.progress else { return };
-        let sid = handler.sid;
         let new = part.map(|part| &part.records[1..]).unwrap_or_default();
         let new = &new[..new.partition_point(|record| record.zxid() <= target.committed)];
         let (Some(last), Some(part)) = (new.last(), part) else {
@@ -121,7 +120,7 @@ impl Learners {
         };
         for record in new {
             for packet in [packet::proposal(record), packet::commit(record.zxid())] {
-                catch_up.sent += turn.send(conn, sid, &packet);
+                catch_up.sent += handler.send(turn, conn, &packet);
             }
         }
         catch_up.last = last.zxid();

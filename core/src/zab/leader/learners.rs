@@ -42,8 +42,8 @@ pub(super) struct Handler {
     pub(super) last_acked: Zxid,
     /// The oldest proposal without an ACK, and since when it is waited for.
     pub(super) unacked: Option<(Zxid, Mono)>,
-    /// Whether it introduced itself as a follower and [may be ZooKeeper](packet::is_from_zookeeper).
-    pub(super) is_zookeeper_follower: bool,
+    /// The role that it claims, if it [may be ZooKeeper](packet::is_from_zookeeper).
+    pub(super) zookeeper_role: Option<PeerRole>,
     /// The commits that are held back until UPTODATE, if this learner needs that.
     pub(super) deferred_commits: Option<Vec<QuorumPacket>>,
 }
@@ -123,7 +123,17 @@ impl Handler {
     /// Whether it gets PROPOSAL and COMMIT instead of INFORM. A ZooKeeper follower needs them even
     /// if this server's configuration lists it as an observer.
     pub(super) fn gets_proposals(&self) -> bool {
-        self.votes() || self.is_zookeeper_follower
+        self.votes() || self.zookeeper_role == Some(PeerRole::Participant)
+    }
+
+    /// The packet to send to this learner in place of `packet`, if it needs another form.
+    pub(super) fn adapt(&self, packet: &QuorumPacket) -> Option<QuorumPacket> {
+        self.zookeeper_role.and_then(|_| packet::for_zookeeper(packet))
+    }
+
+    /// Sends a packet that may carry a transaction. Returns its size in bytes.
+    pub(super) fn send(&self, turn: &mut Turn, conn: ConnId, packet: &QuorumPacket) -> u64 {
+        turn.send(conn, self.sid, self.adapt(packet).as_ref().unwrap_or(packet))
     }
 
     /// Whether this ACK is for a transaction from before `epoch`. ZooKeeper up to 3.8.6 and 3.9.2
@@ -149,7 +159,7 @@ impl Learners {
             last_said: now,
             last_acked: Zxid::ZERO,
             unacked: None,
-            is_zookeeper_follower: false,
+            zookeeper_role: None,
             deferred_commits: None,
         };
         self.by.insert(conn, handler);
