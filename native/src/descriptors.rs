@@ -1,10 +1,152 @@
-//! How many descriptors this process may have.
+//! The limit on file descriptors, and how a server divides it.
+//!
+//! A log write that finds no free descriptor ends the server. So everything else has a fixed
+//! share, and clients get what remains.
+
+use std::fs;
+use std::sync::{Mutex, MutexGuard, PoisonError};
 
 use rustix::process::{Resource, Rlimit, getrlimit, setrlimit};
+use tracing::subscriber::{NoSubscriber, with_default};
 use tracing::{info, warn};
+use zablab_core::config::{ServerConfig, ServerEntry};
 
 /// What systems give at least if they name no limit.
 const UNNAMED: u64 = 10_240;
+const RAISE_IT: &str = "raise it with `ulimit -n` or LimitNOFILE";
+/// Assumed to be open where the system does not list the descriptors.
+const ASSUMED_OPEN: usize = 32;
+/// Opened later and for good: the core thread's runtime, two locks, the audit log, and the socket
+/// for `zablab status` with one connection.
+const FIXED: usize = 9;
+/// The transaction log while it rolls, a snapshot, directories that are synced or listed, a purge,
+/// the rotation of the server's own log, a key store that is reloaded, and [`lock_inspection`].
+const FOR_FILES_MIN: usize = 11;
+/// Leaves room for servers that a reconfiguration adds.
+///
+/// Operators see (servers): File descriptors that are kept for files, or an eighth of those that
+/// the system allows. Connections are refused, and the server goes on.
+const FOR_FILES_MAX: usize = 256;
+/// Incoming connections of servers at most, or an eighth of the limit.
+const FOR_SERVERS_MAX: usize = 1024;
+/// A socket for each address family, and an accepted connection that is not yet counted.
+const PER_PORT: usize = 3;
+/// A server that cannot have this many client connections does not start.
+const FOR_CLIENTS_MIN: usize = 4;
+/// Monitoring needs few connections.
+///
+/// Operators see (monitoring): Connections to the AdminServer, to the metrics, and to the page of
+/// `zablab up`, or one for every 32 file descriptors. The oldest is closed.
+pub const HTTP_CONNECTIONS_MAX: usize = 32;
+
+/// The descriptors for incoming connections.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Budget {
+    /// On the client ports.
+    pub for_clients: usize,
+    /// On the quorum port and the election port.
+    pub for_servers: usize,
+}
+
+impl Budget {
+    /// Divides what is left of `limit` beside the descriptors that are open now.
+    ///
+    /// # Errors
+    /// The limit is too low for this configuration.
+    pub fn new(config: &ServerConfig, limit: usize) -> Result<Budget, String> {
+        let membership = &config.membership;
+        let ensembles = membership.ensemble.iter().chain(&membership.next);
+        let own_ports =
+            |own: &ServerEntry| own.quorum_addrs().count() + own.election_addrs().count();
+        let needs = Needs {
+            open: count_open(limit),
+            ports: 1
+                + usize::from(config.tls.is_some())
+                + membership.own.as_ref().map_or(0, own_ports),
+            http_ports: usize::from(config.monitoring.admin_server.is_some())
+                + usize::from(config.monitoring.metrics.is_some()),
+            servers: ensembles.map(|ensemble| ensemble.servers.len()).max().unwrap_or(0),
+        };
+        needs.divide(limit).ok_or_else(|| {
+            let enough = (limit..).find(|&more| needs.divide(more).is_some()).unwrap_or(limit);
+            format!(
+                "the limit of {limit} open files is too low: {} descriptors are already open, and \
+                 this configuration needs a limit of at least {enough}; {RAISE_IT}",
+                needs.open
+            )
+        })
+    }
+}
+
+/// What the shares depend on.
+#[derive(Clone, Copy, Debug)]
+struct Needs {
+    /// Descriptors that are open already, including inherited ones.
+    open: usize,
+    /// Client, quorum and election ports.
+    ports: usize,
+    http_ports: usize,
+    /// The size of the ensemble; 0 for a standalone server.
+    servers: usize,
+}
+
+impl Needs {
+    fn divide(self, limit: usize) -> Option<Budget> {
+        let eighth = limit.saturating_sub(self.open) / 8;
+        let for_files = eighth.clamp(FOR_FILES_MIN, FOR_FILES_MAX);
+        // Each other server connects to both ports; the rest is for reconnections.
+        let for_servers = match self.servers {
+            0 => 0,
+            servers => eighth.min(FOR_SERVERS_MAX).max(2 * servers + 1),
+        };
+        // For each other server an election connection, and a log reader or a quorum connection.
+        let outgoing = 2 * self.servers.saturating_sub(1);
+        let listening = self.ports * PER_PORT;
+        let http = self.http_ports * (PER_PORT + http_connections_within(limit));
+        let reserved = self.open + FIXED + for_files + for_servers + outgoing + listening + http;
+        let for_clients = limit.checked_sub(reserved).filter(|left| *left >= FOR_CLIENTS_MIN)?;
+        Some(Budget { for_clients, for_servers })
+    }
+}
+
+/// Checks that the runtime can be created, which comes before [`Budget::new`] and panics otherwise.
+///
+/// # Errors
+/// Too few descriptors are left for any configuration.
+pub fn require_minimum() -> Result<(), String> {
+    let limit = with_default(NoSubscriber::new(), raise_limit);
+    if limit >= count_open(limit) + FIXED + FOR_FILES_MIN {
+        return Ok(());
+    }
+    Err(format!("the limit of {limit} open files is too low; {RAISE_IT}"))
+}
+
+/// How many connections one HTTP port may have.
+pub fn http_connections() -> usize {
+    let limit = getrlimit(Resource::Nofile).current.unwrap_or(UNNAMED);
+    http_connections_within(usize::try_from(limit).unwrap_or(usize::MAX))
+}
+
+fn http_connections_within(limit: usize) -> usize {
+    (limit / 32).clamp(2, HTTP_CONNECTIONS_MAX)
+}
+
+/// Held while a monitoring command has a file or directory open. Any number of such commands can
+/// run at once, and they share one descriptor.
+pub fn lock_inspection() -> MutexGuard<'static, ()> {
+    static INSPECTION: Mutex<()> = Mutex::new(());
+    INSPECTION.lock().unwrap_or_else(PoisonError::into_inner)
+}
+
+/// Counts the open descriptors that take up a number below the limit.
+fn count_open(limit: usize) -> usize {
+    let Ok(entries) = fs::read_dir("/proc/self/fd").or_else(|_| fs::read_dir("/dev/fd")) else {
+        return ASSUMED_OPEN.min(limit);
+    };
+    let numbers = entries.flatten().filter_map(|entry| entry.file_name().to_str()?.parse().ok());
+    // One of them is the directory that is being listed.
+    numbers.filter(|number: &usize| *number < limit).count().saturating_sub(1)
+}
 
 /// Raises the limit as far as the system allows without asking, as Java does, and says what it is:
 /// the usual one is made for programs with few connections.
@@ -21,4 +163,27 @@ pub fn raise_limit() -> usize {
     let limit = if is_raised { wanted } else { current.unwrap_or(wanted) };
     info!("open files, connections included: at most {limit}");
     usize::try_from(limit).unwrap_or(usize::MAX)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    const STANDALONE: Needs = Needs { open: 9, ports: 1, http_ports: 1, servers: 0 };
+    const TRIO: Needs = Needs { open: 9, ports: 3, http_ports: 1, servers: 3 };
+
+    #[test]
+    fn clients_get_what_is_left() {
+        assert_eq!(STANDALONE.divide(64), Some(Budget { for_clients: 27, for_servers: 0 }));
+        assert_eq!(TRIO.divide(64), Some(Budget { for_clients: 10, for_servers: 7 }));
+        assert_eq!(TRIO.divide(65_536), Some(Budget { for_clients: 64_190, for_servers: 1024 }));
+        let inherited = Needs { open: 29, ..STANDALONE };
+        assert_eq!(inherited.divide(64), Some(Budget { for_clients: 7, for_servers: 0 }));
+    }
+
+    #[test]
+    fn a_limit_without_room_for_clients_is_refused() {
+        assert_eq!(STANDALONE.divide(40), None);
+        assert_eq!(Needs { open: 1000, ..STANDALONE }.divide(1024), None);
+    }
 }

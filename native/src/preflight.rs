@@ -18,7 +18,7 @@ use crate::config_file::{self, refused};
 use crate::descriptors;
 use crate::failure::Failure;
 use crate::logging::AuditLog;
-use crate::net::{Acceptor, Network};
+use crate::net::{self, Acceptor, Network};
 use crate::script_variables::ScriptVariables;
 use crate::storage::{self, VERSION_FOLDER};
 
@@ -67,6 +67,9 @@ pub fn run(path: &Path, purpose: Purpose, handshakes: Handle) -> Result<Prefligh
     if purpose != Purpose::Serve {
         check_admin_server(&config);
     }
+    if purpose == Purpose::Report {
+        require_valid_certificates(path, &config)?;
+    }
     if !config.creates_dirs {
         data_dirs(&config).into_iter().try_for_each(require_initialized)?;
     }
@@ -85,6 +88,16 @@ pub fn run(path: &Path, purpose: Purpose, handshakes: Handle) -> Result<Prefligh
 pub fn check(path: &Path, purpose: Purpose) -> Result<Preflight, Failure> {
     let runtime = Builder::new_current_thread().enable_all().build().map_err(Failure::general)?;
     run(path, purpose, runtime.handle().clone())
+}
+
+/// A server starts with an expired certificate and warns. Checks before a stop must fail instead.
+///
+/// # Errors
+/// A certificate that handshakes depend on is outside its validity period.
+pub fn require_valid_certificates(path: &Path, config: &ServerConfig) -> Result<(), Failure> {
+    let client = config.tls.iter().map(|tls| &tls.context);
+    let mut contexts = client.chain(config.quorum_tls.iter().map(|tls| &tls.context));
+    contexts.try_for_each(net::require_valid_dates).map_err(|error| refused(path, error))
 }
 
 /// `dataDir` and `dataLogDir`.

@@ -3,18 +3,27 @@
 //! Not here yet: the live stream of events.
 
 use std::fmt::Write;
+use std::net::{Ipv4Addr, Ipv6Addr};
 use std::path::PathBuf;
-use std::sync::Arc;
+use std::time::Duration;
 
-use axum::Router;
-use axum::http::{HeaderMap, Uri};
-use axum::response::Html;
-use axum::routing::get;
-use tokio::net::TcpListener;
+use axum::http::header::{ALLOW, HOST};
+use axum::http::request::Parts;
+use axum::http::uri::Authority;
+use axum::http::{Method, StatusCode};
+use axum::response::{Html, IntoResponse, Response};
+use tokio::runtime::Handle;
 use zablab_core::config::HostPort;
 
 use super::ask;
 use super::page::{self, Page};
+use super::web::{Call, Site, WebServer};
+use crate::descriptors::HTTP_CONNECTIONS_MAX;
+use crate::net::{BoundPort, Door};
+
+/// How long a connection may go without a response: the default of the AdminServer.
+const IDLE: Duration = Duration::from_secs(30);
+const FOREIGN_HOST: &str = "invalid Host header: use localhost or an IP address in the URL\n";
 
 /// A server of the list.
 #[derive(Clone, Debug)]
@@ -30,22 +39,61 @@ pub struct ServerLink {
 }
 
 /// Serves the page, if there is one, and the list at `/servers`, until the process ends.
-pub async fn serve(listener: TcpListener, page: Option<Page>, servers: Arc<Vec<ServerLink>>) {
-    let list = get(move || {
-        let servers = Arc::clone(&servers);
-        async move { Html(server_list(&servers).await) }
-    });
-    let router = Router::new().route("/servers", list.clone());
-    let router = match page {
-        Some(page) => router.fallback(get(move |uri: Uri, client: HeaderMap| async move {
-            page::answer(&page, uri.path(), &client).await
-        })),
-        None => router.route("/", list),
-    };
-    let router = router.layer(axum::middleware::map_response(page::guard));
-    if let Err(error) = axum::serve(listener, router).await {
-        tracing::error!("the page is gone: {error}");
+pub async fn serve(port: BoundPort, page: Option<Page>, servers: Vec<ServerLink>) {
+    let site = LocalEnsemble { page, servers, runtime: Handle::current() };
+    WebServer::new(Box::new(site), Door::Plain, IDLE).serve(port).await;
+}
+
+struct LocalEnsemble {
+    page: Option<Page>,
+    servers: Vec<ServerLink>,
+    runtime: Handle,
+}
+
+impl Site for LocalEnsemble {
+    fn answer(&self, call: &Call) -> Response {
+        let head = &call.head;
+        self.runtime.block_on(async { page::guard(head.uri.clone(), self.route(head).await).await })
     }
+
+    /// The list waits for a paused server, which must not delay the page.
+    fn concurrency(&self) -> usize {
+        HTTP_CONNECTIONS_MAX
+    }
+}
+
+impl LocalEnsemble {
+    async fn route(&self, head: &Parts) -> Response {
+        if !has_allowed_host(head) {
+            return (StatusCode::FORBIDDEN, FOREIGN_HOST).into_response();
+        }
+        if ![Method::GET, Method::HEAD].contains(&head.method) {
+            return (StatusCode::METHOD_NOT_ALLOWED, [(ALLOW, "GET,HEAD")]).into_response();
+        }
+        match (head.uri.path(), &self.page) {
+            ("/servers", _) | ("/", None) => Html(server_list(&self.servers).await).into_response(),
+            (path, Some(page)) => page::answer(page, path, &head.headers).await,
+            (_, None) => StatusCode::NOT_FOUND.into_response(),
+        }
+    }
+}
+
+/// Prevents DNS rebinding, which needs a name that another party can resolve to this machine.
+/// The port is not checked, because it may be forwarded. Browsers always send the header.
+fn has_allowed_host(head: &Parts) -> bool {
+    let mut headers = head.headers.get_all(HOST).iter();
+    head.uri.authority().is_none_or(is_allowed)
+        && headers.all(|host| Authority::try_from(host.as_bytes()).is_ok_and(|it| is_allowed(&it)))
+}
+
+fn is_allowed(authority: &Authority) -> bool {
+    let host = authority.host().to_ascii_lowercase();
+    let name = host.strip_suffix('.').unwrap_or(&host);
+    let in_brackets = host.strip_prefix('[').and_then(|rest| rest.strip_suffix(']'));
+    let is_address = host.parse::<Ipv4Addr>().is_ok()
+        || in_brackets.is_some_and(|address| address.parse::<Ipv6Addr>().is_ok());
+    let is_localhost = name == "localhost" || name.ends_with(".localhost");
+    (is_address || is_localhost) && !authority.as_str().contains('@')
 }
 
 async fn server_list(servers: &[ServerLink]) -> String {
@@ -69,4 +117,55 @@ async fn server_list(servers: &[ServerLink]) -> String {
 
 fn escaped(text: &str) -> String {
     text.replace('&', "&amp;").replace('<', "&lt;")
+}
+
+#[cfg(test)]
+mod tests {
+    use tokio::io::{AsyncReadExt, AsyncWriteExt};
+    use tokio::net::TcpStream;
+
+    use super::*;
+    use crate::net;
+
+    async fn start() -> u16 {
+        let any_port = HostPort { host: "127.0.0.1".into(), port: 0 };
+        let port = net::bind(&any_port, 128).await.expect("a free port");
+        let number = port.number();
+        tokio::spawn(serve(port, None, Vec::new()));
+        number
+    }
+
+    async fn status(port: u16, target: &str, host: &str) -> String {
+        let mut stream = TcpStream::connect(("127.0.0.1", port)).await.expect("it listens");
+        let request = format!("GET {target} HTTP/1.1\r\nHost: {host}\r\nConnection: close\r\n\r\n");
+        stream.write_all(request.as_bytes()).await.expect("it is open");
+        let mut response = String::new();
+        stream.read_to_string(&mut response).await.expect("a response");
+        response.split(' ').nth(1).expect("a status line").to_owned()
+    }
+
+    #[tokio::test]
+    async fn only_localhost_and_addresses_are_served() {
+        let port = start().await;
+        for host in ["localhost", "LOCALHOST.:1", "a.localhost", "127.0.0.1:9000", "[::1]:80"] {
+            assert_eq!(status(port, "/servers", host).await, "200", "{host}");
+        }
+        for host in ["a.example", "localhost.example", "127.0.0.1.example:80", "a@localhost", ""] {
+            for target in ["/", "/servers", "/missing"] {
+                assert_eq!(status(port, target, host).await, "403", "{host} {target}");
+            }
+        }
+        assert_eq!(status(port, "http://a.example/servers", "localhost").await, "403");
+        assert_eq!(status(port, "/", "localhost\r\nHost: a.example").await, "403");
+    }
+
+    #[tokio::test]
+    async fn the_oldest_silent_connection_makes_room() {
+        let (port, mut silent) = (start().await, Vec::new());
+        for _ in 0..HTTP_CONNECTIONS_MAX {
+            silent.push(TcpStream::connect(("127.0.0.1", port)).await.expect("it listens"));
+        }
+        assert_eq!(status(port, "/servers", "localhost").await, "200");
+        assert_eq!(silent[0].read(&mut [0]).await.expect("it is closed"), 0);
+    }
 }

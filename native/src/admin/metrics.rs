@@ -126,6 +126,7 @@ fn tree(status: &Status) -> Named {
 
 fn process(status: &Status) -> Named {
     let mut named = vec![gauge("uptime", status.uptime_ms)];
+    let _inspection = crate::descriptors::lock_inspection();
     let open = fs::read_dir("/proc/self/fd").ok().map(Iterator::count);
     named.extend(open.map(|open| gauge("open_file_descriptor_count", open)));
     let max = getrlimit(Resource::Nofile).current;

@@ -167,9 +167,10 @@ fn is_embed(asked: &Uri) -> bool {
 
 fn failed(error: &io::Error) -> StatusCode {
     match error.kind() {
-        io::ErrorKind::NotFound | io::ErrorKind::IsADirectory | io::ErrorKind::NotADirectory => {
-            StatusCode::NOT_FOUND
-        }
+        io::ErrorKind::NotFound
+        | io::ErrorKind::IsADirectory
+        | io::ErrorKind::NotADirectory
+        | io::ErrorKind::InvalidFilename => StatusCode::NOT_FOUND,
         _ => StatusCode::INTERNAL_SERVER_ERROR,
     }
 }
@@ -327,6 +328,7 @@ mod tests {
             "/%2e%2e/secret",
             "/..\\secret",
             "//etc/passwd",
+            &format!("/{}", "a".repeat(5000)),
         ] {
             let (status, _, _, body) = get(&page, url).await;
             assert_eq!((status, body), (404, Vec::new()), "{url}");

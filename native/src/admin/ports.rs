@@ -50,8 +50,8 @@ fn door(https: &Https) -> Result<Door, String> {
 async fn listen(what: &str, addr: &HostPort, server: Arc<WebServer>) {
     match net::bind(addr, LISTEN_BACKLOG).await {
         Ok(listener) => {
-            let port = listener.local_addr().map_or(addr.port, |bound| bound.port());
-            info!("listening on {} ({what})", HostPort { port, ..addr.clone() });
+            let addr = HostPort { port: listener.number(), ..addr.clone() };
+            info!("listening on {addr} ({what}), bound to {listener}");
             tokio::spawn(server.serve(listener));
         }
         Err(error) => {

@@ -158,6 +158,7 @@ impl Status {
 
     /// Bytes of all files in each of them; what cannot be read counts as nothing.
     pub fn folder_sizes(&self) -> [u64; 2] {
+        let _inspection = crate::descriptors::lock_inspection();
         self.folders().map(|folder| {
             let entries = fs::read_dir(folder).into_iter().flatten().flatten();
             entries.filter_map(|entry| entry.metadata().ok()).map(|file| file.len()).sum()

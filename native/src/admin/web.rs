@@ -16,19 +16,15 @@ use hyper::server::conn::http1;
 use hyper::service::service_fn;
 use hyper_util::rt::TokioIo;
 use tokio::io::{AsyncReadExt, AsyncWriteExt, DuplexStream};
-use tokio::net::{TcpListener, TcpStream};
+use tokio::net::TcpStream;
 use tokio::sync::Semaphore;
 use tokio::task::{JoinHandle, spawn_blocking};
 use tokio::time::{sleep, timeout};
 use tracing::{debug, warn};
 
-use crate::net::{Door, Stream};
+use crate::descriptors;
+use crate::net::{BoundPort, Door, Stream};
 
-/// Few, since they take descriptors from those that are kept for files.
-///
-/// Operators see (monitoring): Connections to the AdminServer, and to the metrics. The oldest is
-/// closed.
-const CONNECTIONS_MAX: usize = 32;
 /// Each takes a thread, and some of the core thread's time.
 ///
 /// Operators see (monitoring): Answers that one of these ports makes at a time. Other requests
@@ -48,6 +44,11 @@ const LINGER_FOR: Duration = Duration::from_secs(1);
 pub trait Site: Send + Sync {
     /// Answers, on a thread that may wait.
     fn answer(&self, call: &Call) -> Response;
+
+    /// How many requests are answered at a time.
+    fn concurrency(&self) -> usize {
+        ANSWERS_MAX
+    }
 }
 
 /// A request, and who makes it.
@@ -80,11 +81,13 @@ pub struct WebServer {
 impl WebServer {
     /// One that closes a connection on which nothing could be sent for `idle`.
     pub fn new(site: Box<dyn Site>, door: Door, idle: Duration) -> Arc<WebServer> {
-        Arc::new(WebServer { site, door, idle, turns: Arc::new(Semaphore::new(ANSWERS_MAX)) })
+        let turns = Arc::new(Semaphore::new(site.concurrency()));
+        Arc::new(WebServer { site, door, idle, turns })
     }
 
     /// Accepts until the process ends.
-    pub async fn serve(self: Arc<Self>, listener: TcpListener) {
+    pub async fn serve(self: Arc<Self>, mut listener: BoundPort) {
+        let connections_max = descriptors::http_connections();
         let mut open: VecDeque<JoinHandle<()>> = VecDeque::new();
         loop {
             let (socket, remote) = match listener.accept().await {
@@ -96,7 +99,7 @@ impl WebServer {
                 }
             };
             open.retain(|task| !task.is_finished());
-            if open.len() == CONNECTIONS_MAX
+            if open.len() == connections_max
                 && let Some(oldest) = open.pop_front()
             {
                 oldest.abort();
@@ -105,8 +108,12 @@ impl WebServer {
             }
             let talk = Arc::clone(&self).talk(socket, remote.ip().to_canonical());
             open.push_back(tokio::spawn(async move {
-                if let Err(error) = talk.await {
-                    debug!("HTTP with {remote} ended: {error}");
+                match talk.await {
+                    Err(error) if error.kind() == io::ErrorKind::PermissionDenied => {
+                        warn!("HTTPS connection from {remote} is refused: {error}");
+                    }
+                    Err(error) => debug!("HTTP with {remote} ended: {error}"),
+                    Ok(()) => {}
                 }
             }));
         }

@@ -87,6 +87,7 @@ pub fn stop(config_path: &Path) -> Result<(), Failure> {
 /// Those of the pre-flight checks and of both commands.
 pub fn restart(config_path: &Path, log: LevelFilter) -> Result<(), Failure> {
     let Preflight { config, .. } = preflight::check(config_path, Purpose::Start)?;
+    preflight::require_valid_certificates(config_path, &config)?;
     let server = Server::locate(config_path)?;
     if let Some(running) =
         in_use::read_pid_file(&server.pid_file)?.filter(|process| server.is(*process))

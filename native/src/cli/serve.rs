@@ -41,6 +41,7 @@ const SIDE_THREADS: usize = 2;
 pub fn serve(path: &Path, args: &ServeArgs) -> Result<(), Failure> {
     abort_on_panic();
     info!("zablab {VERSION} with {}", path.display());
+    crate::descriptors::require_minimum().map_err(Failure::config)?;
     let runtime = runtime()?;
     let Preflight { mut config, network, variables } =
         preflight::run(path, Purpose::Serve, runtime.handle().clone())?;

@@ -14,13 +14,13 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
 use tokio::io::{AsyncBufReadExt, BufReader};
-use tokio::net::TcpListener;
 use tokio::process::{Child, ChildStdin, Command};
 use tokio::signal::unix::{Signal, SignalKind, signal};
 use tokio::sync::mpsc;
 use tokio::time::{Instant, sleep, timeout};
 use tracing::level_filters::LevelFilter;
-use zablab_core::config::HostPort;
+use tracing::subscriber::{NoSubscriber, with_default};
+use zablab_core::config::{HostPort, LISTEN_BACKLOG};
 
 use super::UpArgs;
 use super::layout::{self, HOST, Member};
@@ -28,7 +28,8 @@ use crate::admin::ask;
 use crate::admin::http::{self, ServerLink};
 use crate::admin::page::{self, Page};
 use crate::failure::Failure;
-use crate::storage;
+use crate::net::{self, BoundPort};
+use crate::{descriptors, storage};
 
 /// How long the servers may take until all of them serve.
 const SERVING_FOR: Duration = Duration::from_secs(60);
@@ -49,6 +50,8 @@ pub fn up(args: &UpArgs, log: LevelFilter) -> Result<(), Failure> {
             return Err(Failure::data(format!("process {pid} already runs on {folder}")));
         }
     }
+    // Its log line is meant for the log of a server.
+    with_default(NoSubscriber::new(), descriptors::raise_limit);
     let runtime = tokio::runtime::Runtime::new().map_err(Failure::general)?;
     let result = runtime.block_on(run(args, members, log));
     runtime.shutdown_background();
@@ -79,15 +82,15 @@ async fn serve_until_empty(
     servers: &mut Servers,
     members: &[Member],
     page: Option<Page>,
-    listener: TcpListener,
+    listener: BoundPort,
 ) -> Result<(), Failure> {
     servers.wait_until_serving().await?;
     let links = servers.links(members);
     if page.is_none() {
         say(format_args!("no page, only a list of the servers: {}", page::WHY_NONE));
     }
-    let port = listener.local_addr().map_err(Failure::general)?.port();
-    tokio::spawn(http::serve(listener, page, Arc::new(links)));
+    let port = listener.number();
+    tokio::spawn(http::serve(listener, page, links));
     say(format_args!("ready http://{HOST}:{port}/"));
     loop {
         let Some(Ended { id, pid, status }) = servers.ended.recv().await else {
@@ -234,8 +237,8 @@ fn say(line: fmt::Arguments<'_>) {
 }
 
 /// Takes the port, to say in one clear line if somebody else has it.
-async fn bind(port: u16, purpose: &str) -> Result<TcpListener, Failure> {
-    let bound = TcpListener::bind((HOST, port)).await;
+async fn bind(port: u16, purpose: &str) -> Result<BoundPort, Failure> {
+    let bound = net::bind(&HostPort { host: HOST.into(), port }, LISTEN_BACKLOG).await;
     bound.map_err(|error| {
         Failure::general(format!("{HOST}:{port}, {purpose}, cannot be used: {error}"))
     })

@@ -1,8 +1,7 @@
-//! Who may be connected: there are only so many descriptors, and the log needs some of them.
+//! Limits incoming connections to their share of the file descriptors.
 //!
-//! Without a free one a write fails, which ends the server. So clients may take most of them,
-//! other servers some, and the rest is kept for files. Who calls is unknown until the core knows
-//! who he is. Unknown callers keep nobody out: where there is no room, one of them goes.
+//! A connection is unknown until the core has identified its peer. Unknown connections keep no
+//! other connection out: when a limit is reached, one of them is evicted.
 
 use std::collections::{BTreeMap, HashMap};
 use std::future::pending;
@@ -15,14 +14,8 @@ use tokio::sync::{Notify, OwnedSemaphorePermit};
 use tokio::time::{Instant, sleep_until};
 use zablab_core::process::PortKind;
 
-/// Descriptors for files at most, of eight: logs and snapshots, ports, the parts of the log that
-/// learners need.
-///
-/// Operators see (servers): File descriptors that are kept for files, or an eighth of those that
-/// the system allows. Connections are refused, and the server goes on.
-const FOR_FILES_MAX: usize = 256;
-/// Descriptors for other servers at most, of eight: each has two connections.
-const FOR_SERVERS_MAX: usize = 1024;
+/// Evicted connections that may still be open at most, or an eighth of the limit.
+const EVICTED_MAX: usize = 64;
 /// Unknown callers on all ports for clients, or for servers: each costs some memory.
 ///
 /// Operators see (clients): Callers who have not said who they are. The oldest of the address with
@@ -36,6 +29,8 @@ const STAY_MIN: Duration = Duration::from_secs(1);
 pub struct Callers {
     clients: Mutex<Hall>,
     servers: Mutex<Hall>,
+    /// Notified when an evicted connection has been closed.
+    evicted_closed: Notify,
 }
 
 /// Those on one kind of port.
@@ -47,6 +42,9 @@ struct Hall {
     unknown: HashMap<IpAddr, BTreeMap<u64, Unknown>>,
     unknown_count: usize,
     last_number: u64,
+    /// Evicted connections whose sockets are still open.
+    evicted: usize,
+    evicted_max: usize,
 }
 
 #[derive(Debug)]
@@ -69,15 +67,25 @@ pub struct Place {
 }
 
 impl Callers {
-    /// Nobody yet, for a process with so many descriptors.
-    pub fn new(descriptors: usize) -> Arc<Callers> {
-        let for_files = FOR_FILES_MAX.min(descriptors / 8);
-        let for_servers = FOR_SERVERS_MAX.min(descriptors / 8);
-        let for_clients = descriptors - for_files - for_servers;
+    /// Creates the limits from the number of descriptors for each kind of connection.
+    pub fn new(for_clients: usize, for_servers: usize) -> Arc<Callers> {
         Arc::new(Callers {
             clients: Mutex::new(Hall::new(for_clients)),
             servers: Mutex::new(Hall::new(for_servers)),
+            evicted_closed: Notify::new(),
         })
+    }
+
+    /// Waits until another eviction stays within the limit. An evicted connection holds its
+    /// descriptor until its task has run, and a flood is accepted faster than that.
+    pub async fn wait_for_evictions(&self, port: PortKind) {
+        loop {
+            let closed = self.evicted_closed.notified();
+            if self.hall(port).can_evict() {
+                return;
+            }
+            closed.await;
+        }
     }
 
     /// Takes a place for who has just called, if need be that of somebody unknown.
@@ -98,15 +106,28 @@ impl Callers {
 }
 
 impl Hall {
-    fn new(places: usize) -> Hall {
-        let unknown = HashMap::new();
-        Hall { places, known: 0, unknown, unknown_count: 0, last_number: 0 }
+    fn new(descriptors: usize) -> Hall {
+        let evicted_max = (descriptors / 8).clamp(1, EVICTED_MAX);
+        let (places, unknown) = (descriptors.saturating_sub(evicted_max), HashMap::new());
+        Hall {
+            places,
+            known: 0,
+            unknown,
+            unknown_count: 0,
+            last_number: 0,
+            evicted: 0,
+            evicted_max,
+        }
+    }
+
+    fn can_evict(&self) -> bool {
+        self.evicted < self.evicted_max
     }
 
     fn admit(&mut self, address: IpAddr, now: Instant) -> Option<(u64, Arc<Notify>)> {
         let taken = self.known + self.unknown_count;
         let is_full = taken >= self.places || self.unknown_count >= UNKNOWN_MAX;
-        if is_full && !self.make_room(address, now) {
+        if is_full && !(self.can_evict() && self.make_room(address, now)) {
             return None;
         }
         self.last_number += 1;
@@ -129,6 +150,7 @@ impl Hall {
             return false;
         }
         first.leaves.notify_one();
+        self.evicted += 1;
         self.forget(address, number)
     }
 
@@ -184,9 +206,9 @@ impl Drop for Place {
         let mut hall = self.callers.hall(self.port);
         if self.is_known() {
             hall.known -= 1;
-        } else {
-            // Who was sent away has left already.
-            hall.forget(self.address, self.number);
+        } else if !hall.forget(self.address, self.number) {
+            hall.evicted -= 1;
+            self.callers.evicted_closed.notify_waiters();
         }
     }
 }
@@ -194,6 +216,8 @@ impl Drop for Place {
 #[cfg(test)]
 mod tests {
     use std::net::Ipv4Addr;
+
+    use futures_util::FutureExt;
 
     use super::*;
 
@@ -219,7 +243,7 @@ mod tests {
 
     #[tokio::test]
     async fn unknown_callers_make_room_and_who_is_known_stays() {
-        let callers = Callers::new(16); // 2 for files, 2 for servers
+        let callers = Callers::new(13, 2); // One of each is for an evicted connection.
         let known = crowd(&callers, 1, 4);
         known.iter().for_each(Place::set_known);
         let silent = crowd(&callers, 2, 100);
@@ -235,9 +259,22 @@ mod tests {
         assert_eq!(crowd(&callers, 4, 100).len(), 7);
     }
 
+    #[tokio::test]
+    async fn evicted_connections_count_until_they_are_closed() {
+        let callers = Callers::new(8, 0);
+        let mut open = crowd(&callers, 1, 100);
+        open.extend((2..100).filter_map(|last| callers.admit(PORT, address(last))));
+        assert_eq!(open.len(), 8);
+        let mut waiting = std::pin::pin!(callers.wait_for_evictions(PORT));
+        assert!(waiting.as_mut().now_or_never().is_none());
+        drop(open.remove(0));
+        waiting.await;
+        assert!(callers.admit(PORT, address(100)).is_some());
+    }
+
     #[test]
     fn a_crowd_of_one_address_goes_one_after_the_other() {
-        let (mut hall, now) = (Hall::new(3), Instant::now());
+        let (mut hall, now) = (Hall::new(4), Instant::now());
         let mut admit = |last, now| hall.admit(address(last), now).map(|(number, _)| number);
         assert_eq!([1, 1, 1, 1].map(|last| admit(last, now)), [Some(1), Some(2), Some(3), None]);
         assert_eq!(admit(1, now + STAY_MIN), Some(4), "the first one had his time");

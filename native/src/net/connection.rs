@@ -14,14 +14,14 @@ use std::time::Duration;
 use bytes::Bytes;
 use tokio::sync::{mpsc, watch};
 use tokio::task::JoinHandle;
-use tokio::time::timeout;
+use tokio::time::{Instant, timeout};
 use zablab_core::limits::{CLIENT_QUEUE_BYTES_MAX, LEARNER_QUEUE_BYTES_MAX};
 use zablab_core::process::PortKind;
 use zablab_core::types::ConnId;
 use zablab_core::wire::message::Message;
 
 use super::outbox::Outbox;
-use super::reader::Reader;
+use super::reader::{Reader, is_over};
 use super::stream::Prelude;
 use super::writer::{Item, Maker, Progress, Writer};
 use super::{FLUSH_FOR, GREETING_FOR, Stream};
@@ -184,10 +184,13 @@ impl Connection {
         self.hand_over(Item::Close);
         self.reader.abort();
         if let Some((mut writer, _)) = self.writer.take() {
+            let stream = Arc::clone(&self.stream);
             tokio::spawn(async move {
-                if timeout(FLUSH_FOR, &mut writer).await.is_err() {
-                    writer.abort();
+                tokio::select! {
+                    _ = timeout(FLUSH_FOR, &mut writer) => {}
+                    () = is_over(&stream, Instant::now() + FLUSH_FOR) => {}
                 }
+                writer.abort();
             });
         }
     }
@@ -256,7 +259,7 @@ mod tests {
         let (inbox, events) = inbox();
         let counters = Arc::new(Counters::new());
         let port = PortKind::Client;
-        let place = Callers::new(100).admit(port, remote.ip()).expect("he is the first one");
+        let place = Callers::new(100, 0).admit(port, remote.ip()).expect("he is the first one");
         let stream = Stream::from(stream).at(place);
         let around = Around { inbox: &inbox, counters: &counters, silence_max };
         let ours = Connection::start(around, CONN, port, stream, remote);

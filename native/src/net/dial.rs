@@ -16,12 +16,15 @@ use zablab_core::process::{Input, PortKind};
 use zablab_core::types::ConnId;
 use zablab_core::wire::election::InitialMessage;
 
-use super::{Connector, HANDSHAKE_FOR, Stream, resolve, sasl};
+use super::port::resolve;
+use super::{Connector, HANDSHAKE_FOR, Stream, sasl};
 use crate::inbox::{Event, Inbox};
 
 /// Leader and followers end an election at the same moment, so a call often comes just before the
 /// port is open. It is repeated after these pauses, in ms, before the core hears of the refusal.
 const QUORUM_PAUSES_MS: [u64; 4] = [1, 2, 4, 8];
+/// How long one address of a name is tried alone before the next one is tried too (RFC 8305).
+const NEXT_ADDRESS_AFTER: Duration = Duration::from_millis(250);
 
 /// A call that is to be made.
 #[derive(Debug)]
@@ -105,24 +108,34 @@ async fn open_soon(addr: &HostPort, port: PortKind) -> io::Result<(TcpStream, So
     }
 }
 
-/// A connection to the first address that takes one.
+/// Connects to the first address of a host that accepts, starting with IPv4.
 ///
 /// # Errors
-/// What the system says of the last address.
+/// The error of the attempt that failed first.
 pub async fn open(addr: &HostPort) -> io::Result<(TcpStream, SocketAddr)> {
-    let mut last = io::ErrorKind::NotFound.into();
-    for address in resolve(addr).await? {
-        match TcpStream::connect(address).await {
-            // A port of the ephemeral range with no listener can be connected to itself.
-            Ok(stream) if stream.local_addr()? == address => {
-                last = io::ErrorKind::ConnectionRefused.into();
-            }
-            Ok(stream) => {
-                stream.set_nodelay(true)?;
-                return Ok((stream, address));
-            }
-            Err(error) => last = error,
+    let mut addresses = resolve(addr).await?.into_iter();
+    let (mut attempts, mut first_error) = (JoinSet::new(), None);
+    loop {
+        if let Some(address) = addresses.next() {
+            attempts.spawn(connect(address));
+        }
+        tokio::select! {
+            finished = attempts.join_next() => match finished.transpose()? {
+                Some(Ok(connected)) => return Ok(connected),
+                Some(Err(error)) => first_error = first_error.or(Some(error)),
+                None => return Err(first_error.unwrap_or_else(|| io::ErrorKind::NotFound.into())),
+            },
+            () = sleep(NEXT_ADDRESS_AFTER), if addresses.len() > 0 => {}
         }
     }
-    Err(last)
+}
+
+async fn connect(address: SocketAddr) -> io::Result<(TcpStream, SocketAddr)> {
+    let stream = TcpStream::connect(address).await?;
+    // A port of the ephemeral range with no listener can be connected to itself.
+    if stream.local_addr()? == address {
+        return Err(io::ErrorKind::ConnectionRefused.into());
+    }
+    stream.set_nodelay(true)?;
+    Ok((stream, address))
 }

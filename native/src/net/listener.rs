@@ -1,13 +1,13 @@
 //! A port that accepts connections.
 
 use std::io;
-use std::net::{Ipv4Addr, Ipv6Addr, SocketAddr};
+use std::net::SocketAddr;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::Duration;
 
-use socket2::{Domain, Protocol, SockRef, Socket, Type};
-use tokio::net::{TcpListener, TcpStream};
+use socket2::SockRef;
+use tokio::net::TcpStream;
 use tokio::runtime::Handle;
 use tokio::sync::Semaphore;
 use tokio::task::JoinSet;
@@ -18,7 +18,8 @@ use zablab_core::process::PortKind;
 use zablab_core::types::ConnId;
 
 use super::{
-    ACCEPT_PAUSE, BIND_RETRY_PAUSE, Callers, Door, HANDSHAKE_FOR, Place, Stream, resolve, sasl,
+    ACCEPT_PAUSE, BIND_RETRY_PAUSE, BoundPort, Callers, Door, HANDSHAKE_FOR, Place, Stream, bind,
+    sasl,
 };
 use crate::inbox::{Event, Inbox};
 
@@ -77,7 +78,8 @@ impl Listener {
         for addr in std::mem::take(closed) {
             match bind(&addr, self.backlog).await {
                 Ok(socket) => {
-                    info!("listening on {addr} ({port:?} port{})", self.protection());
+                    let protection = self.protection();
+                    info!("listening on {addr} ({port:?} port{protection}), bound to {socket}");
                     if open.is_empty() {
                         inbox.tell(Event::Listening);
                     }
@@ -101,11 +103,12 @@ impl Listener {
         }
     }
 
-    async fn accept(self: Arc<Self>, listener: TcpListener, addr: HostPort, inbox: Inbox) {
+    async fn accept(self: Arc<Self>, mut listener: BoundPort, addr: HostPort, inbox: Inbox) {
         loop {
             match listener.accept().await {
                 Ok((socket, remote)) => {
                     let remote = SocketAddr::new(remote.ip().to_canonical(), remote.port());
+                    self.callers.wait_for_evictions(self.port).await;
                     match self.admit(&socket, remote) {
                         Ok(place) => self.receive(socket, remote, place, &inbox),
                         Err(error) => info!("connection from {remote} is refused: {error}"),
@@ -125,7 +128,8 @@ impl Listener {
         let permit = self.limit.clone().map(Semaphore::try_acquire_owned).transpose();
         let permit = permit.map_err(|_| io::Error::other("the port has reached maxCnxns"))?;
         let place = self.callers.admit(self.port, remote.ip());
-        Ok(place.ok_or_else(|| io::Error::other("there is no descriptor for it"))?.with(permit))
+        let full = || io::Error::other("no file descriptor is left for it (see ulimit -n)");
+        Ok(place.ok_or_else(full)?.with(permit))
     }
 
     /// Hands a caller to the core, after the handshakes that this port asks for.
@@ -145,10 +149,14 @@ impl Listener {
             match let_in {
                 Ok(stream) => inbox.tell(listener.up(stream.at(place), remote)),
                 Err(error) => {
-                    info!(
-                        "connection from {remote} is refused: {error} ({:?} port)",
-                        listener.port
-                    );
+                    let port = listener.port;
+                    let line =
+                        format!("connection from {remote} is refused: {error} ({port:?} port)");
+                    if error.kind() == io::ErrorKind::PermissionDenied {
+                        warn!("{line}");
+                    } else {
+                        info!("{line}");
+                    }
                 }
             }
         });
@@ -166,41 +174,4 @@ impl Listener {
         let conn = ConnId(self.names.fetch_add(1, Ordering::Relaxed));
         Event::Up { conn, port: self.port, stream, remote }
     }
-}
-
-/// Opens a port, on which so many connections may wait to be accepted.
-///
-/// # Errors
-/// What the system says of the last address of its host.
-pub async fn bind(addr: &HostPort, backlog: i32) -> io::Result<TcpListener> {
-    let wildcard = SocketAddr::from((Ipv4Addr::UNSPECIFIED, addr.port));
-    let addresses = resolve(addr).await?;
-    if addresses.contains(&wildcard) {
-        // Java listens on IPv6 as well when it is told 0.0.0.0; a host without IPv6 refuses.
-        let both = SocketAddr::from((Ipv6Addr::UNSPECIFIED, addr.port));
-        return match bind_one(both, backlog) {
-            Err(error) if error.kind() != io::ErrorKind::AddrInUse => bind_one(wildcard, backlog),
-            bound => bound,
-        };
-    }
-    let mut last = io::ErrorKind::AddrNotAvailable.into();
-    for address in addresses {
-        match bind_one(address, backlog) {
-            Ok(listener) => return Ok(listener),
-            Err(error) => last = error,
-        }
-    }
-    Err(last)
-}
-
-fn bind_one(address: SocketAddr, backlog: i32) -> io::Result<TcpListener> {
-    let socket = Socket::new(Domain::for_address(address), Type::STREAM, Some(Protocol::TCP))?;
-    if address.is_ipv6() {
-        socket.set_only_v6(false)?;
-    }
-    socket.set_reuse_address(true)?;
-    socket.set_nonblocking(true)?;
-    socket.bind(&address.into())?;
-    socket.listen(backlog)?;
-    TcpListener::from_std(socket.into())
 }

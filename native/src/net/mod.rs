@@ -10,27 +10,24 @@ mod dial;
 mod listener;
 mod network;
 mod outbox;
+mod port;
 mod reader;
 mod sasl;
 mod stream;
 mod subject;
 mod tls;
+mod tls_error;
 mod writer;
 
 pub use callers::{Callers, Place};
 pub use connection::{Around, Connection, Flushed};
 pub use dial::open;
-pub use listener::bind;
 pub use network::Network;
+pub use port::{BoundPort, bind};
 pub use stream::Stream;
-pub use tls::{Acceptor, ClientFiles, Connector, Door};
+pub use tls::{Acceptor, ClientFiles, Connector, Door, require_valid_dates};
 
-use std::io;
-use std::net::SocketAddr;
 use std::time::Duration;
-
-use tokio::net::lookup_host;
-use zablab_core::config::HostPort;
 
 /// The largest chunk that is read at once, in bytes.
 pub const READ_CHUNK_MAX: usize = 128 * 1024;
@@ -56,12 +53,3 @@ const FLUSH_FOR: Duration = Duration::from_secs(5);
 /// Closing a socket with unread bytes makes the system reset it, and the other side may then lose
 /// the last reply.
 const LINGER_FOR: Duration = Duration::from_secs(1);
-
-/// All addresses of a host, as the system resolves it.
-async fn resolve(addr: &HostPort) -> io::Result<Vec<SocketAddr>> {
-    let found: Vec<SocketAddr> = lookup_host((addr.host.as_str(), addr.port)).await?.collect();
-    if found.is_empty() {
-        return Err(io::Error::new(io::ErrorKind::NotFound, "the name has no address"));
-    }
-    Ok(found)
-}

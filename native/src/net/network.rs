@@ -18,6 +18,7 @@ use super::callers::Callers;
 use super::dial::Call;
 use super::listener::Listener;
 use super::tls::{Acceptor, Connector, Door};
+use crate::descriptors::Budget;
 
 /// All that is needed to listen and to call.
 #[derive(Debug)]
@@ -43,6 +44,7 @@ impl Network {
         descriptors: usize,
         handshakes: Handle,
     ) -> Result<Network, String> {
+        let budget = Budget::new(config, descriptors)?;
         let acceptor = |context| Acceptor::load(context).map(Arc::new);
         let client_tls = match &config.tls {
             Some(tls) => Some((tls.clone(), acceptor(&tls.context)?)),
@@ -61,7 +63,7 @@ impl Network {
             peer_door,
             connector: connector.map(Arc::new),
             auth: config.quorum_auth.clone().map(Arc::new),
-            callers: Callers::new(descriptors),
+            callers: Callers::new(budget.for_clients, budget.for_servers),
             names: Arc::new(AtomicU64::new(1)),
             handshakes,
         })

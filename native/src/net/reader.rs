@@ -90,7 +90,7 @@ impl Reader {
 }
 
 /// Waits until a caller has to go because nobody knows him, see [`super::Place::is_over`].
-async fn is_over(stream: &Stream, at: Instant) {
+pub async fn is_over(stream: &Stream, at: Instant) {
     match stream.place() {
         Some(place) => place.is_over(at).await,
         None => pending().await,

@@ -17,6 +17,7 @@ use tokio::io::Interest;
 use tokio::net::TcpStream;
 
 use super::Place;
+use super::tls_error::to_io_error;
 
 /// Pieces that one system call takes at most.
 const PIECES_MAX: usize = 1024;
@@ -74,7 +75,7 @@ impl Stream {
             if let Err(error) = session.process_new_packets() {
                 // The alert; if it does not go at once, the other side just sees the end.
                 let _ = session.write_tls(&mut &*self);
-                return Err(failed_handshake(error));
+                return Err(to_io_error(error));
             }
         }
     }
@@ -186,7 +187,7 @@ impl Stream {
                 // it does not go now, it goes before the next write.
                 let _ = session.write_tls(&mut &*self);
             }
-            processed.map_err(|error| io::Error::new(io::ErrorKind::InvalidData, error))?;
+            processed.map_err(to_io_error)?;
         }
     }
 
@@ -310,15 +311,6 @@ impl Write for &Stream {
 
     fn flush(&mut self) -> io::Result<()> {
         Ok(())
-    }
-}
-
-fn failed_handshake(error: rustls::Error) -> io::Error {
-    match error {
-        rustls::Error::InvalidMessage(rustls::InvalidMessage::InvalidContentType) => {
-            io::Error::new(io::ErrorKind::InvalidData, "it does not speak TLS")
-        }
-        error => io::Error::new(io::ErrorKind::InvalidData, error),
     }
 }
 

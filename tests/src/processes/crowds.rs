@@ -1,5 +1,6 @@
 //! More connections than a server has descriptors.
 
+use std::io::{Read, Write};
 use std::net::TcpStream;
 use std::process::{Command, Stdio};
 use std::time::Duration;
@@ -30,4 +31,42 @@ fn a_silent_crowd_keeps_nobody_out_and_ends_no_server() {
         client.args(["create", path]);
         assert_eq!(tools::finish(client, "", FOR), format!("Created {path}\n"));
     }
+}
+
+/// Runs `serve` with this limit on open files, of which seven are inherited.
+fn serve_with_limit(ensemble: &Ensemble, limit: u32) -> Command {
+    let inherited = "3<&0 4<&0 5<&0 6<&0 7<&0 8<&0 9<&0";
+    let script = format!("exec {inherited}; ulimit -n {limit}; exec \"$0\" serve \"$1\"");
+    let mut shell = Command::new("/bin/sh");
+    shell.args(["-c", &script]).arg(tools::zablab()).arg(ensemble.server_folder(1).join("zoo.cfg"));
+    shell
+}
+
+/// Opens a session, which is a write; `None` if the server refuses the connection.
+fn open_session(port: u16) -> Option<TcpStream> {
+    let mut request = [0; 48];
+    // The frame's length, the session timeout in ms, and the length of the password.
+    for (at, value) in [(0, 44_u32), (16, 40_000), (28, 16)] {
+        request[at..at + 4].copy_from_slice(&value.to_be_bytes());
+    }
+    let mut stream = TcpStream::connect(("127.0.0.1", port)).expect("the server runs");
+    stream.set_read_timeout(Some(FOR)).expect("a timeout");
+    stream.write_all(&request).and_then(|()| stream.read_exact(&mut [0; 40])).ok()?;
+    Some(stream)
+}
+
+#[test]
+fn sessions_leave_descriptors_for_the_log_under_a_low_limit() {
+    let mut ensemble = Ensemble::configured(1, "maxClientCnxns=0\nsnapCount=2\n");
+    ensemble.kill(1);
+    let refusal = tools::run_to_failure(&mut serve_with_limit(&ensemble, 32), FOR);
+    assert!(refusal.contains("the limit of 32 open files is too low"), "{refusal}");
+    let mut shell = serve_with_limit(&ensemble, 64);
+    let (_server, ..) = Client::start(shell.stdin(Stdio::null()).stderr(Stdio::null()));
+    tools::wait_for(SERVING_FOR, || mode(ensemble.port(1))).expect("it serves");
+    let sessions: Vec<TcpStream> =
+        (0..100).filter_map(|_| open_session(ensemble.port(1))).collect();
+    assert!((10..40).contains(&sessions.len()), "{} sessions", sessions.len());
+    drop(sessions);
+    tools::wait_for(SERVING_FOR, || open_session(ensemble.port(1))).expect("it still writes");
 }

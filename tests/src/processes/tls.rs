@@ -82,7 +82,7 @@ fn the_own_client_speaks_tls() {
     let (code, said) = ask(&stranger, &bob, &["ls", "/"]);
     assert_eq!(code, Some(3), "{said}");
     // The other root has the same name and another key.
-    assert!(said.contains("invalid peer certificate: BadSignature"), "{said}");
+    assert!(said.contains("invalid peer certificate: bad signature"), "{said}");
     let (code, said) = ask(&certificates, &["--cert".into(), file("bob.crt")], &["ls", "/"]);
     assert_eq!(code, Some(2), "{said}");
     assert!(said.contains("bob.crt: there is no private key in it"), "{said}");

@@ -19,11 +19,23 @@ encrypt() { cat own.crt && openssl pkcs8 -topk8 -in own.key -passout pass:secret
 encrypt -v2 aes256 >aes.pem
 encrypt -v2 des3 >des3.pem
 encrypt -v1 PBE-SHA1-3DES >pbes1.pem
+legacy="-provider legacy -provider default"
+encrypt $legacy -v1 PBE-SHA1-RC2-128 >pbe-sha1-rc2.pem
+encrypt $legacy -v1 PBE-SHA1-RC4-128 >pbe-sha1-rc4.pem
+encrypt $legacy -v1 PBE-MD5-DES >pbe-md5-des.pem
+openssl x509 -in root.pem -addtrust clientAuth -out trusted-root.pem
 pack() { openssl pkcs12 -export -in own.crt -inkey own.key -certfile root.pem "$@"; }
 pack -passout pass:secret -out openssl.p12
 pack -passout pass:secret -legacy -out openssl-legacy.p12
 pack -passout pass: -out openssl-open.p12
 openssl pkcs12 -export -nokeys -in root.pem -passout pass:secret -out openssl-trust.p12
+
+# Algorithms that only Java verifies.
+openssl req -x509 $curve -subj /CN=root -days 36500 -keyout root.key -out ecdsa-sha512-root.pem
+openssl req -x509 $curve -subj /CN=localhost -days 36500 -CA ecdsa-sha512-root.pem -CAkey root.key \
+    -sha512 -keyout - >ecdsa-sha512.pem
+openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-521 -nodes -subj /CN=p521 -days 36500 \
+    -keyout root.key -out p521-root.pem
 rm root.key own.key own.crt
 
 # Certificates that have signed themselves, as in ZooKeeper's guide.

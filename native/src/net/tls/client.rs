@@ -4,6 +4,7 @@ use std::io;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
+use rustls::client::Resumption;
 use rustls::crypto::ring;
 use rustls::pki_types::ServerName;
 use rustls::sign::CertifiedKey;
@@ -15,7 +16,7 @@ use zablab_core::config::{ClientTls, Store, TlsContext};
 use super::host::HostCheck;
 use super::reload::Current;
 use super::trust::Trust;
-use super::{context, store};
+use super::{checks, context, store};
 use crate::net::HANDSHAKE_FOR;
 use crate::net::stream::Stream;
 
@@ -80,6 +81,7 @@ impl Connector {
     pub fn to_peers(tls: &TlsContext) -> Result<Connector, String> {
         let config = Current::load(tls, |tls| {
             let builder = context::builder(tls, ClientConfig::builder_with_provider)?;
+            checks::check_own_certificate(tls)?;
             Ok(client_config(builder, context::trust(tls)?, Some(context::identity(tls)?)))
         })?;
         Ok(Connector { config, host_check: HostCheck::of_servers(tls) })
@@ -100,7 +102,11 @@ impl Connector {
             let certificate = stream.certificate().ok_or(io::ErrorKind::PermissionDenied)?;
             self.host_check.verify(&certificate, host, address).await
         };
-        timeout(HANDSHAKE_FOR, handshake).await??;
+        // Callers report `InvalidData` as a failure of TLS, which a retry does not fix.
+        timeout(HANDSHAKE_FOR, handshake).await?.map_err(|error| match error.kind() {
+            io::ErrorKind::PermissionDenied => io::Error::new(io::ErrorKind::InvalidData, error),
+            _ => error,
+        })?;
         Ok(stream)
     }
 }
@@ -112,10 +118,13 @@ fn client_config(
     identity: Option<CertifiedKey>,
 ) -> ClientConfig {
     let builder = builder.dangerous().with_custom_certificate_verifier(Arc::new(trust));
-    match identity {
+    let mut config = match identity {
         Some(identity) => builder.with_client_cert_resolver(context::shown(identity)),
         None => builder.with_no_client_auth(),
-    }
+    };
+    // A resumed session would skip the validation of the certificate.
+    config.resumption = Resumption::disabled();
+    config
 }
 
 fn of_file<T>(path: &Path, read: impl FnOnce(&Store) -> Result<T, String>) -> Result<T, String> {

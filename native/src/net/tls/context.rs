@@ -30,7 +30,8 @@ pub fn builder<S: ConfigSide>(
 
 /// What the key store holds.
 pub fn identity(tls: &TlsContext) -> Result<CertifiedKey, String> {
-    store::identity(&tls.key_store).map_err(|error| of(tls, "keyStore", &tls.key_store, &error))
+    store::identity(&tls.key_store)
+        .map_err(|error| store_error(tls, "keyStore", &tls.key_store, &error))
 }
 
 /// An identity that is shown to everybody.
@@ -42,10 +43,11 @@ pub fn shown(identity: CertifiedKey) -> Arc<SingleCertAndKey> {
 pub fn trust(tls: &TlsContext) -> Result<Trust, String> {
     let store = tls.trusted().map_err(|error| error.to_string())?;
     let trust = store::certificates(store).and_then(Trust::new);
-    trust.map_err(|error| of(tls, "trustStore", store, &error))
+    trust.map_err(|error| store_error(tls, "trustStore", store, &error))
 }
 
-fn of(tls: &TlsContext, name: &str, store: &Store, error: &str) -> String {
+/// Prefixes a message with the key and the file of a store.
+pub fn store_error(tls: &TlsContext, name: &str, store: &Store, error: &str) -> String {
     format!("{}.location={}: {error}", tls.side.key(name), store.location)
 }
 
@@ -61,9 +63,6 @@ pub fn known(version: &TlsVersion) -> &'static SupportedProtocolVersion {
 fn provider(names: Option<&[String]>) -> Result<CryptoProvider, String> {
     let mut provider = ring::default_provider();
     if let Some(names) = names {
-        let java_name = |suite: &SupportedCipherSuite| {
-            format!("{:?}", suite.suite()).replacen("TLS13_", "TLS_", 1)
-        };
         let all: Vec<String> = provider.cipher_suites.iter().map(java_name).collect();
         if !names.iter().any(|name| all.contains(name)) {
             return Err(format!("none of them is known; {}", all.join(", ")));
@@ -71,4 +70,51 @@ fn provider(names: Option<&[String]>) -> Result<CryptoProvider, String> {
         provider.cipher_suites.retain(|suite| names.contains(&java_name(suite)));
     }
     Ok(provider)
+}
+
+fn java_name(suite: &SupportedCipherSuite) -> String {
+    format!("{:?}", suite.suite()).replacen("TLS13_", "TLS_", 1)
+}
+
+/// The configured suites that are left out.
+fn unsupported_suites(tls: &TlsContext) -> Vec<&str> {
+    let supported: Vec<String> = ring::ALL_CIPHER_SUITES.iter().map(java_name).collect();
+    let named = tls.cipher_suites.iter().flatten();
+    named.filter(|name| !name.is_empty() && !supported.contains(name)).map(String::as_str).collect()
+}
+
+/// The enabled versions for which no configured suite works with this key.
+fn versions_without_suite(tls: &TlsContext, identity: &CertifiedKey) -> Vec<TlsVersion> {
+    let suites = provider(tls.cipher_suites.as_deref()).map(|it| it.cipher_suites);
+    let (suites, algorithm) = (suites.unwrap_or_default(), identity.key.algorithm());
+    let has_suite = |version: &TlsVersion| {
+        let mut of_version = suites.iter().filter(|suite| suite.version() == known(version));
+        of_version.any(|suite| suite.usable_for_signature_algorithm(algorithm))
+    };
+    tls.versions.iter().copied().filter(|version| !has_suite(version)).collect()
+}
+
+/// Checks that a server with this key can complete a handshake with the configured suites.
+pub fn check_suites(tls: &TlsContext, identity: &CertifiedKey) -> Result<(), String> {
+    if versions_without_suite(tls, identity).len() < tls.versions.len() {
+        return Ok(());
+    }
+    let (key, unsupported) = (tls.side.key("ciphersuites"), unsupported_suites(tls).join(", "));
+    let error = format!("{key}: no supported suite fits the key in {}", tls.key_store.location);
+    Err(if unsupported.is_empty() { error } else { format!("{error}; unsupported: {unsupported}") })
+}
+
+/// Warnings about suites that are left out, and about the versions that are lost with them.
+pub fn suite_warnings(tls: &TlsContext) -> Vec<String> {
+    let (key, unsupported) = (tls.side.key("ciphersuites"), unsupported_suites(tls).join(", "));
+    if unsupported.is_empty() {
+        return Vec::new();
+    }
+    let mut warnings = vec![format!("{key}: unsupported suites are ignored: {unsupported}")];
+    let lost = identity(tls).map(|it| versions_without_suite(tls, &it)).unwrap_or_default();
+    warnings.extend(lost.into_iter().map(|version| {
+        let name = if version == TlsVersion::V1_2 { "TLSv1.2" } else { "TLSv1.3" };
+        format!("{key}: no remaining suite fits the key with {name}, so that version is unusable")
+    }));
+    warnings
 }

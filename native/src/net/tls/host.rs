@@ -11,6 +11,9 @@ use rustls::pki_types::CertificateDer;
 use x509_parser::extensions::GeneralName;
 use zablab_core::config::TlsContext;
 
+use super::certificate::{Certificate, printable};
+use super::names::{describe, ip_address};
+
 /// What a certificate has to name.
 #[derive(Debug)]
 pub enum HostCheck {
@@ -50,7 +53,9 @@ impl HostCheck {
         host: &str,
         address: IpAddr,
     ) -> io::Result<()> {
-        let is_of = |host: &str| names(certificate).iter().any(|name| matches(name, host));
+        let certificate =
+            Certificate::parse(certificate).map_err(|_| io::ErrorKind::InvalidData)?;
+        let is_of = |host: &str| is_certificate_of(&certificate, host);
         let (asker, known_as) = match self {
             HostCheck::None => return Ok(()),
             _ if is_of(host) => return Ok(()),
@@ -67,8 +72,11 @@ impl HostCheck {
             return Ok(());
         }
         let or = known_as.map(|other| format!(" or {other}")).unwrap_or_default();
-        let why =
-            format!("{asker}: not a certificate of {host}{or}, but of {:?}", names(certificate));
+        let mut names: Vec<String> = host_names(&certificate).map(describe).collect();
+        if names.is_empty() {
+            names.push(format!("CN={}", printable(certificate.common_name().unwrap_or_default())));
+        }
+        let why = format!("{asker}: not a certificate of {host}{or}, but of {}", names.join(", "));
         Err(io::Error::new(io::ErrorKind::PermissionDenied, why))
     }
 }
@@ -80,29 +88,31 @@ fn name_of(address: IpAddr) -> Option<String> {
     leads_back.then_some(name)
 }
 
-/// The hosts that a certificate is for; none if it cannot be read.
-fn names(certificate: &[u8]) -> Vec<String> {
-    let Ok((_, parsed)) = x509_parser::parse_x509_certificate(certificate) else { return vec![] };
-    let Ok(alternative) = parsed.subject_alternative_name() else { return vec![] };
-    let given = alternative.iter().flat_map(|extension| &extension.value.general_names);
-    let mut hosts: Vec<String> = given.filter_map(host_of).collect();
-    if hosts.is_empty() {
-        let common = parsed.subject().iter_common_name().last();
-        hosts.extend(common.and_then(|name| name.as_str().ok()).map(String::from));
-    }
-    hosts
+/// The alternative names that name a host.
+fn host_names<'c, 'a>(
+    certificate: &'c Certificate<'a>,
+) -> impl Iterator<Item = &'c GeneralName<'a>> {
+    certificate.alternative_names().iter().filter(|name| {
+        matches!(
+            name,
+            GeneralName::DNSName(_) | GeneralName::IPAddress(_) | GeneralName::Invalid(..)
+        )
+    })
 }
 
-fn host_of(name: &GeneralName<'_>) -> Option<String> {
-    match *name {
-        GeneralName::DNSName(name) => Some(name.to_owned()),
-        GeneralName::IPAddress(bytes) => {
-            let v4 = <[u8; 4]>::try_from(bytes).map(IpAddr::from);
-            let address = v4.or_else(|_| <[u8; 16]>::try_from(bytes).map(IpAddr::from));
-            address.ok().map(|address| address.to_string())
-        }
-        _ => None,
+/// An address matches only an alternative name of the type `iPAddress`, and a host name only one of
+/// the type `dNSName`. The common name counts if there is neither.
+fn is_certificate_of(certificate: &Certificate<'_>, host: &str) -> bool {
+    if host_names(certificate).next().is_none() {
+        return certificate.common_name().is_some_and(|name| matches(name, host));
     }
+    host_names(certificate).any(|name| match (name, host.parse::<IpAddr>()) {
+        (GeneralName::DNSName(name), Err(_)) => matches(name, host),
+        (GeneralName::IPAddress(octets), Ok(address)) => {
+            ip_address(octets).is_some_and(|named| named.to_canonical() == address.to_canonical())
+        }
+        _ => false,
+    })
 }
 
 /// A star stands for one label or a part of one, and never for a part of an address.

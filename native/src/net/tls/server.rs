@@ -4,16 +4,16 @@ use std::io;
 use std::net::IpAddr;
 use std::sync::Arc;
 
-use rustls::pki_types::CertificateDer;
+use rustls::server::NoServerSessionStorage;
 use rustls::{ServerConfig, ServerConnection};
 use tokio::net::TcpStream;
-use zablab_core::config::{ClientAuth, Side, TlsContext};
+use zablab_core::config::{ClientAuth, TlsContext};
 
-use super::context;
+use super::certificate::Certificate;
 use super::host::HostCheck;
 use super::reload::Current;
+use super::{checks, context};
 use crate::net::stream::Stream;
-use crate::net::subject::rfc2253;
 
 /// The first byte of a handshake: the record type (RFC 8446, section 5.1). Nothing that a client or
 /// a server says first in plain text begins with it.
@@ -78,13 +78,9 @@ impl Acceptor {
         let Some(certificate) = stream.certificate() else { return Ok(stream) };
         self.host_check.verify(&certificate, &address.to_string(), address).await?;
         let no_name = || io::Error::other("the certificate's subject is no name");
-        Ok(stream.of(subject(&certificate).ok_or_else(no_name)?))
+        let subject = Certificate::parse(&certificate).ok().and_then(|it| it.subject_text());
+        Ok(stream.of(subject.ok_or_else(no_name)?))
     }
-}
-
-/// It is read as an anchor because only these may be of version 1.
-fn subject(certificate: &CertificateDer<'_>) -> Option<String> {
-    rfc2253(&webpki::anchor_from_trusted_cert(certificate).ok()?.subject)
 }
 
 fn server_config(tls: &TlsContext) -> Result<ServerConfig, String> {
@@ -96,11 +92,14 @@ fn server_config(tls: &TlsContext) -> Result<ServerConfig, String> {
         }
         ClientAuth::Need => builder.with_client_cert_verifier(Arc::new(context::trust(tls)?)),
     };
-    let mut config = builder.with_cert_resolver(context::shown(context::identity(tls)?));
-    if tls.side == Side::Quorum {
-        // Who asks to be called back greets and closes at once. A ticket that he does not read
-        // would reset the connection, and the greeting could be lost.
-        config.send_tls13_tickets = 0;
-    }
+    let identity = context::identity(tls)?;
+    context::check_suites(tls, &identity)?;
+    let mut config = builder.with_cert_resolver(context::shown(identity));
+    // A resumed session would skip the validation of a certificate that has expired since. Also,
+    // a server that asks to be called back closes at once, and an unread ticket would reset its
+    // connection before the greeting is read.
+    config.session_storage = Arc::new(NoServerSessionStorage {});
+    config.send_tls13_tickets = 0;
+    checks::warn_of_problems(tls);
     Ok(config)
 }

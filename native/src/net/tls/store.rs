@@ -3,6 +3,7 @@
 //! An error says what is wrong with the file; who asks knows which file it is.
 
 mod jks;
+mod pbe;
 mod pem;
 mod pkcs12;
 
@@ -18,7 +19,7 @@ use sec1::EcPrivateKey;
 use tracing::warn;
 use zablab_core::config::Store;
 
-use super::trust::public_key;
+use super::certificate::Certificate;
 use crate::text;
 
 const NO_CERTIFICATE: &str = "there is no certificate in it";
@@ -82,8 +83,8 @@ fn first_key(store: &Store) -> Result<KeyEntry, String> {
 
 /// rustls would do this itself, but not for a certificate of version 1.
 fn certified(KeyEntry { chain, key, .. }: KeyEntry) -> Result<CertifiedKey, String> {
-    let own = public_key(chain.first().ok_or(NO_CERTIFICATE)?);
-    let own = own.map_err(|_| "its first certificate cannot be read")?;
+    let own = Certificate::parse(chain.first().ok_or(NO_CERTIFICATE)?);
+    let own = own.map_err(|_| "its first certificate cannot be read")?.key();
     let key = key.map(|key| with_public_point(&key, &own).unwrap_or(key))?;
     let key = ring::sign::any_supported_type(&key).map_err(|_| UNKNOWN_KEY)?;
     if key.public_key().is_some_and(|public| public != own) {

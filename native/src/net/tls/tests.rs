@@ -10,7 +10,7 @@ use bytes::Bytes;
 use rcgen::{BasicConstraints, CertificateParams, DnType, IsCa, Issuer, KeyPair};
 use rustls::crypto::ring;
 use rustls::pki_types::pem::PemObject;
-use rustls::pki_types::{CertificateDer, PrivateKeyDer, ServerName};
+use rustls::pki_types::{CertificateDer, PrivateKeyDer, ServerName, UnixTime};
 use rustls::sign::CertifiedKey;
 use rustls::{ClientConfig, ClientConnection, RootCertStore, StreamOwned};
 use tokio::net::{TcpListener, TcpStream};
@@ -324,7 +324,8 @@ async fn a_certificate_of_version_1_needs_the_signature_of_a_root() {
         };
         let right = trusting("root.pem");
         assert_eq!(call(&right, &right, "localhost").await.as_deref(), Ok("CN=localhost"));
-        for (root, why) in [("other-root.pem", "BadSignature"), ("members.jks", "UnknownIssuer")] {
+        for (root, why) in [("other-root.pem", "bad signature"), ("members.jks", "unknown issuer")]
+        {
             assert_refused(call(&right, &trusting(root), "localhost").await, why);
             assert_refused(call(&trusting(root), &right, "localhost").await, why);
         }
@@ -348,9 +349,9 @@ async fn a_certificate_in_the_trust_store_stands_for_itself() {
     call(&signed, &root, "localhost").await.expect("an authority signs others");
     let (leaf, signed) = own(IsCa::NoCa, 4000);
     call(&leaf, &leaf, "localhost").await.expect("as keytool makes them");
-    assert_refused(call(&signed, &leaf, "localhost").await, "UnknownIssuer");
+    assert_refused(call(&signed, &leaf, "localhost").await, "unknown issuer");
     let (old, _) = own(IsCa::NoCa, 2000);
-    assert_refused(call(&old, &old, "localhost").await, "Expired");
+    assert_refused(call(&old, &old, "localhost").await, "it expired on 2000-01-01T00:00:00Z");
 }
 
 #[tokio::test]
@@ -364,7 +365,7 @@ async fn a_certificate_without_its_key_proves_nothing() {
         config.client_auth_cert_resolver = context::shown(CertifiedKey::new(chain, key));
         let (refused, _caller) = let_in(&door(&tls), outcome(config)).await;
         let said = refused.expect_err("the key is another one").to_string();
-        assert!(said.ends_with("BadSignature"), "{said}");
+        assert!(said.contains("bad signature"), "{said}");
     }
 }
 
@@ -394,6 +395,88 @@ async fn servers_have_certificates_of_their_hosts() {
     let key_store = authority.file("far.pem", &authority.identity("localhost", "10.0.0.1"));
     let far = TlsContext { key_store, ..by_address.clone() };
     assert_refused(call(&by_address, &far, "localhost").await, why);
+}
+
+#[tokio::test]
+async fn an_address_does_not_match_a_dns_name() {
+    let authority = Authority::new();
+    let tls = TlsContext { checks_servers: true, ..authority.server() };
+    let (key, mut params) = (KeyPair::generate().expect("a key"), CertificateParams::default());
+    params.subject_alt_names =
+        vec![rcgen::SanType::DnsName("127.0.0.1".try_into().expect("ASCII"))];
+    let pem = params.signed_by(&key, &authority.issuer).expect("it signs").pem();
+    let key_store = authority.file("dns.pem", &(pem + &key.serialize_pem()));
+    let refused = call(&tls, &TlsContext { key_store, ..tls.clone() }, "127.0.0.1").await;
+    assert_refused(refused, "not a certificate of 127.0.0.1, but of DNS:127.0.0.1");
+}
+
+#[tokio::test]
+async fn sessions_are_not_resumed() {
+    let authority = Authority::new();
+    let door = door(&authority.server());
+    for version in [TlsVersion::V1_2, TlsVersion::V1_3] {
+        let config = authority.client(Some(&authority.identity("bob", "10.0.0.1")), version);
+        for _ in 0..2 {
+            // Clones share the session cache.
+            let config = config.clone();
+            let (stream, client) = let_in(&door, move |socket| {
+                let mut stream = speak(config, socket);
+                stream.read_exact(&mut [0]).expect("the server sends a byte");
+                stream.conn.handshake_kind()
+            })
+            .await;
+            let stream = stream.expect("it is trusted");
+            stream.write_all(Bytes::from_static(b"x")).await.expect("it is open");
+            assert_eq!(client.join().expect("no panic"), Some(rustls::HandshakeKind::Full));
+        }
+    }
+}
+
+#[test]
+fn unsupported_suites_are_reported() {
+    const CBC: &str = "TLS_ECDHE_ECDSA_WITH_AES_256_CBC_SHA384";
+    let authority = Authority::new();
+    let with = |suite: &str| TlsContext {
+        cipher_suites: Some(vec![suite.into(), CBC.into()]),
+        ..authority.server()
+    };
+    let error = Acceptor::load(&with("TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256")).expect_err("no RSA");
+    assert!(error.starts_with("ssl.ciphersuites: no supported suite fits the key"), "{error}");
+    let warnings = checks::warnings(&with("TLS_AES_128_GCM_SHA256"), UnixTime::now());
+    assert!(warnings[0].ends_with(CBC) && warnings[1].contains("TLSv1.2"), "{warnings:?}");
+}
+
+#[test]
+fn expiry_is_reported_with_file_subject_and_date() {
+    let authority = Authority::new();
+    let (key, mut params) = (KeyPair::generate().expect("a key"), CertificateParams::default());
+    params.not_after = rcgen::date_time_ymd(2000, 1, 1);
+    let pem = params.self_signed(&key).expect("it signs itself").pem() + &key.serialize_pem();
+    let store = authority.file("own.pem", &pem);
+    let tls = with_stores(store.clone(), store.clone());
+    let problems = |days: i64| {
+        let now = Duration::from_secs((946_684_800 + days * 86_400).cast_unsigned());
+        let problems = checks::date_problems(&tls, UnixTime::since_unix_epoch(now));
+        problems.into_iter().map(|it| (it.message, it.is_fatal)).collect::<Vec<_>>()
+    };
+    let expected = |verb: &str, is_fatal| {
+        let what = format!("\"CN=rcgen self signed cert\" {verb} on 2000-01-01T00:00:00Z");
+        let line = |key| format!("ssl.{key}.location={}: the certificate {what}", store.location);
+        ["keyStore", "trustStore"].map(|key| (line(key), is_fatal))
+    };
+    assert_eq!(problems(-31), []);
+    assert_eq!(problems(-29), expected("expires", false));
+    assert_eq!(problems(1), expected("expired", true));
+}
+
+#[test]
+fn unsupported_algorithms_in_the_own_stores_stop_the_start() {
+    let sha512 = with_stores(vector("ecdsa-sha512.pem"), vector("ecdsa-sha512-root.pem"));
+    let error = Connector::to_peers(&sha512).expect_err("no other server would accept it");
+    assert!(error.contains("signature algorithm ecdsa-with-SHA512 is not supported"), "{error}");
+    let p521 = with_stores(vector("version-1.pem"), vector("p521-root.pem"));
+    let error = Acceptor::load(&p521).expect_err("no client would be accepted");
+    assert!(error.contains("\"CN=p521\": its key is not supported"), "{error}");
 }
 
 #[test]

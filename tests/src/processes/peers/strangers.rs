@@ -68,8 +68,8 @@ fn sasl_keeps_out_who_has_no_password() {
 fn tls_keeps_out_who_has_no_certificate() {
     let mut trio = Trio::new(&[]);
     assert_eq!(are_open(&mut trio, &tls()), [false, false]);
-    let untrusted = (tls() + &stores("openssl.p12", "members.jks"), "UnknownIssuer");
-    let distrusting = (tls() + &stores("java8.jks", "root.pem"), "UnknownCA");
+    let untrusted = (tls() + &stores("openssl.p12", "members.jks"), "unknown issuer");
+    let distrusting = (tls() + &stores("java8.jks", "root.pem"), "unknown CA");
     assert_kept_out(&mut trio, [untrusted, distrusting]);
     trio.serve(1, &tls());
 }

@@ -1,16 +1,20 @@
 //! PEM, as it is after editors, YAML and `cat` have had it.
 
 use pkcs8::EncryptedPrivateKeyInfoRef;
+use pkcs8::der::{Reader, SliceReader};
 use rustls::pki_types::pem::PemObject;
 use rustls::pki_types::{CertificateDer, PrivateKeyDer};
 
+use super::pbe::EncryptedKey;
 use super::{Chain, Entries, KeyEntry, NO_KEY, WRONG_PASSWORD};
 
 const BEGIN: &str = "-----BEGIN";
 /// The header of a key that OpenSSL has encrypted in its own way, from before PKCS #8.
 const OLD_ENCRYPTION: &str = "Proc-Type: 4,ENCRYPTED";
 const CONVERT: &str = "its private key is encrypted in a way that is not read; convert it with \
-    \"openssl pkcs8 -topk8 -v2 aes256 -in KEY.pem -out NEW.pem\"";
+    \"openssl pkcs8 -topk8 -v1 PBE-SHA1-3DES -in KEY.pem -out NEW.pem\", which ZooKeeper reads too";
+/// Other labels of a certificate that ZooKeeper reads.
+const OTHER_LABELS: [&str; 2] = ["TRUSTED CERTIFICATE-", "X509 CERTIFICATE-"];
 
 /// The password is asked for only if a key is encrypted.
 pub(super) fn read(
@@ -20,8 +24,10 @@ pub(super) fn read(
     if text.contains(OLD_ENCRYPTION) {
         return Err(CONVERT.into());
     }
-    let text = tidied(text);
-    let chain: Result<Chain, _> = CertificateDer::pem_slice_iter(text.as_bytes()).collect();
+    let relabel = |text: String, label| text.replace(label, "CERTIFICATE-");
+    let text = OTHER_LABELS.into_iter().fold(tidied(text), relabel);
+    let sections = CertificateDer::pem_slice_iter(text.as_bytes());
+    let chain: Result<Chain, _> = sections.map(|it| it.map(without_trust_settings)).collect();
     let chain = chain.map_err(|error| format!("this is not PEM: {error}"))?;
     let key =
         PrivateKeyDer::from_pem_slice(text.as_bytes()).or_else(|_| decrypted(&text, password));
@@ -29,6 +35,12 @@ pub(super) fn read(
         trusted: chain.clone(),
         keys: vec![KeyEntry { alias: String::new(), chain, key }],
     })
+}
+
+/// OpenSSL appends its trust settings to a `TRUSTED CERTIFICATE`. Java ignores them.
+fn without_trust_settings(section: CertificateDer<'static>) -> CertificateDer<'static> {
+    let first = SliceReader::new(&section).and_then(|mut it| it.tlv_bytes().map(<[u8]>::to_vec));
+    first.map_or(section, CertificateDer::from)
 }
 
 /// Without blanks around lines, and with each section on a new line.
@@ -44,6 +56,10 @@ fn decrypted(
     // rustls decodes only sections whose label it knows.
     let relabelled = text.replace("ENCRYPTED PRIVATE KEY", "PRIVATE KEY");
     let section = PrivateKeyDer::from_pem_slice(relabelled.as_bytes()).map_err(|_| NO_KEY)?;
+    if let Some(encrypted) = EncryptedKey::parse(section.secret_der()) {
+        let key = encrypted.decrypt(&password()?).ok_or(WRONG_PASSWORD)?;
+        return Ok(PrivateKeyDer::Pkcs8(key.into()));
+    }
     let encrypted = EncryptedPrivateKeyInfoRef::try_from(section.secret_der()).ok();
     let encrypted = encrypted.filter(|it| it.encryption_algorithm.pbes2().is_some());
     let key = encrypted.ok_or(CONVERT)?.decrypt(password()?).map_err(|_| WRONG_PASSWORD)?;

@@ -53,11 +53,25 @@ fn trust_stores_have_their_root_and_no_key() {
 }
 
 #[test]
+fn pem_keys_with_the_encryption_that_zookeeper_reads_are_read() {
+    for name in ["pbes1.pem", "pbe-sha1-rc2.pem", "pbe-md5-des.pem"] {
+        identity(&vector(name, "secret")).expect(name);
+        assert_eq!(identity(&vector(name, "wrong")).expect_err(name), WRONG_PASSWORD);
+    }
+}
+
+#[test]
+fn a_trusted_certificate_of_openssl_is_read() {
+    let read = |name| certificates(&vector(name, "")).expect(name);
+    assert_eq!(read("trusted-root.pem"), read("root.pem"));
+}
+
+#[test]
 fn a_key_that_cannot_be_used_says_why() {
     let why = |name| identity(&vector(name, "secret")).expect_err(name);
     assert_eq!(why("java8-dsa.jks"), UNKNOWN_KEY);
     assert_eq!(why("java8-keypass.jks"), "the key \"zk\" has another password than the store");
-    assert!(why("pbes1.pem").contains("openssl pkcs8 -topk8"));
+    assert!(why("pbe-sha1-rc4.pem").contains("openssl pkcs8 -topk8"));
     let other = certificates(&vector("root.pem", "")).expect("it is PEM");
     identity_with(other, &vector("java8.p12", "secret")).expect_err("it is another's key");
 }

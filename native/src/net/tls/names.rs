@@ -1,0 +1,186 @@
+//! Comparison of distinguished names, and name constraints.
+//!
+//! Source: RFC 5280, sections 4.2.1.10 and 7.1; the JDK's `NameConstraintsExtension`.
+
+use std::mem::discriminant;
+use std::net::IpAddr;
+
+use pkcs8::der::asn1::AnyRef;
+use pkcs8::der::{Decode, Reader, SliceReader};
+use rustls::CertificateError;
+use x509_parser::asn1_rs::Tag;
+use x509_parser::extensions::{GeneralName, GeneralSubtree, NameConstraints, ParsedExtension};
+use x509_parser::x509::{AttributeTypeAndValue, X509Name};
+
+use super::certificate::{Certificate, printable};
+
+/// Whether two names are equal, ignoring case, repeated spaces and the string type.
+pub fn is_same_name(a: &X509Name<'_>, b: &X509Name<'_>) -> bool {
+    a.as_raw() == b.as_raw() || canonical(a) == canonical(b)
+}
+
+/// The attributes of each relative name.
+fn canonical(name: &X509Name<'_>) -> Vec<Vec<(Vec<u8>, Vec<u8>)>> {
+    let attribute = |attribute: &AttributeTypeAndValue<'_>| {
+        let is_text =
+            [Tag::PrintableString, Tag::Utf8String].contains(&attribute.attr_value().tag());
+        let value = match attribute.as_str() {
+            Ok(text) if is_text => {
+                let words: Vec<&str> = text.split(' ').filter(|word| !word.is_empty()).collect();
+                words.join(" ").to_uppercase().to_lowercase().into_bytes()
+            }
+            _ => attribute.as_slice().to_vec(),
+        };
+        (attribute.attr_type().as_bytes().to_vec(), value)
+    };
+    let sorted = |mut attributes: Vec<_>| {
+        attributes.sort();
+        attributes
+    };
+    name.iter().map(|part| sorted(part.iter().map(attribute).collect())).collect()
+}
+
+/// Checks the certificates `below` an issuer, leaf first, against its name constraints.
+///
+/// With `with_common_name`, a common name that looks like a host stands in for a missing
+/// alternative name of its type, as in Java.
+pub fn check_name_constraints(
+    issuer: &Certificate<'_>,
+    below: &[&Certificate<'_>],
+    with_common_name: bool,
+) -> Result<(), CertificateError> {
+    let Some(constraints) = constraints_of(issuer)? else { return Ok(()) };
+    let constrained = below.iter().enumerate().filter(|(at, it)| *at == 0 || !it.is_self_issued());
+    for (_, certificate) in constrained {
+        let mut names = certificate.alternative_names().to_vec();
+        if names.is_empty() {
+            let addresses = certificate.subject().iter_email().filter_map(|it| it.as_str().ok());
+            names.extend(addresses.map(GeneralName::RFC822Name));
+        }
+        let common = certificate.common_name().filter(|_| with_common_name);
+        let address = common.and_then(|name| name.parse().ok()).map(octets);
+        let host = match &address {
+            Some(octets) => Some(GeneralName::IPAddress(octets)),
+            None => common.filter(|name| is_host_name(name)).map(GeneralName::DNSName),
+        };
+        let host = host.filter(|host| !names.iter().any(|name| is_same_type(name, host)));
+        let subject = certificate.subject();
+        let subject = subject.iter().next().map(|_| GeneralName::DirectoryName(subject.clone()));
+        let mut all = names.iter().chain(&host).chain(&subject);
+        if let Some(name) = all.find(|name| !is_allowed(name, constraints)) {
+            let (name, issuer) = (describe(name), issuer.name());
+            let reason = format!("{name} violates the name constraints of {issuer}");
+            return Err(certificate.refusal(reason));
+        }
+    }
+    Ok(())
+}
+
+/// x509-parser skips a list of subtrees that it cannot parse, and their minimum and maximum.
+fn constraints_of<'c, 'a>(
+    issuer: &'c Certificate<'a>,
+) -> Result<Option<&'c NameConstraints<'a>>, CertificateError> {
+    let mut extensions = issuer.extensions().iter();
+    let Some(extension) = extensions.find(|it| it.oid.as_bytes() == [0x55, 29, 30]) else {
+        return Ok(None);
+    };
+    if let ParsedExtension::NameConstraints(parsed) = extension.parsed_extension() {
+        let lists = parsed.permitted_subtrees.iter().chain(&parsed.excluded_subtrees);
+        if count_subtree_fields(extension.value) == Some(lists.flatten().count()) {
+            return Ok(Some(parsed));
+        }
+    }
+    Err(issuer.refusal("its name constraints are malformed or have a minimum or maximum"))
+}
+
+fn count_subtree_fields(extension: &[u8]) -> Option<usize> {
+    let mut level = vec![AnyRef::from_der(extension).ok()?];
+    // From the extension to its lists, to their subtrees, to their fields.
+    for _ in 0..3 {
+        for parent in std::mem::take(&mut level) {
+            let mut reader = SliceReader::new(parent.value()).ok()?;
+            while !reader.is_finished() {
+                level.push(reader.decode().ok()?);
+            }
+        }
+    }
+    Some(level.len())
+}
+
+fn is_allowed(name: &GeneralName<'_>, constraints: &NameConstraints<'_>) -> bool {
+    let compare = |subtrees: &Option<Vec<GeneralSubtree<'_>>>, is_exclusion| -> Vec<_> {
+        let bases = subtrees.iter().flatten().map(|subtree| &subtree.base);
+        let of_type = bases.filter(|base| is_same_type(name, base));
+        of_type.map(|base| is_within(name, base, is_exclusion)).collect()
+    };
+    let permitted = compare(&constraints.permitted_subtrees, false);
+    let excluded = compare(&constraints.excluded_subtrees, true);
+    !matches!(name, GeneralName::Invalid(..))
+        && (permitted.is_empty() || permitted.contains(&Some(true)))
+        && excluded.iter().all(|is_within| *is_within == Some(false))
+}
+
+fn is_same_type<'a>(a: &GeneralName<'a>, b: &GeneralName<'a>) -> bool {
+    discriminant(a) == discriminant(b) || matches!(b, GeneralName::Invalid(..))
+}
+
+/// Whether a name is in the subtree of `base`; `None` if the two cannot be compared.
+fn is_within(name: &GeneralName<'_>, base: &GeneralName<'_>, is_exclusion: bool) -> Option<bool> {
+    match (name, base) {
+        (GeneralName::DNSName(name), GeneralName::DNSName(base)) => {
+            let [name, base] = [name, base].map(|it| it.trim_end_matches('.').to_ascii_lowercase());
+            let covers_base = name.split_once('*').is_some_and(|(_, rest)| base.ends_with(rest));
+            let is_below = name == base || name.ends_with(&format!(".{base}"));
+            let is_in_domain = (base.is_empty() || base.starts_with('.')) && name.ends_with(&base);
+            Some(is_below || is_in_domain || (is_exclusion && covers_base))
+        }
+        (GeneralName::RFC822Name(name), GeneralName::RFC822Name(base)) => {
+            let [name, base] = [name, base].map(|it| it.to_ascii_lowercase());
+            let (_, host) = name.rsplit_once('@')?;
+            Some(name == base || host == base || (base.starts_with('.') && host.ends_with(&base)))
+        }
+        (GeneralName::IPAddress(address), GeneralName::IPAddress(base)) => {
+            let (network, mask) = base.split_at(base.len() / 2);
+            let mut bytes = address.iter().zip(network).zip(mask);
+            Some(address.len() == network.len() && bytes.all(|((a, n), m)| a & m == n & m))
+        }
+        (GeneralName::DirectoryName(name), GeneralName::DirectoryName(base)) => {
+            // Java also normalizes Unicode, so it may find a match where this comparison does not.
+            let mut attributes = name.iter_attributes().chain(base.iter_attributes());
+            let is_exact = attributes.all(|it| it.as_str().is_ok_and(str::is_ascii));
+            (is_exact || !is_exclusion).then(|| canonical(name).starts_with(&canonical(base)))
+        }
+        _ => None,
+    }
+}
+
+fn is_host_name(name: &str) -> bool {
+    !name.is_empty() && name.chars().all(|c| c.is_ascii_alphanumeric() || "-.*".contains(c))
+}
+
+fn octets(address: IpAddr) -> Vec<u8> {
+    match address {
+        IpAddr::V4(address) => address.octets().into(),
+        IpAddr::V6(address) => address.octets().into(),
+    }
+}
+
+/// The address in an alternative name of the type `iPAddress`.
+pub fn ip_address(octets: &[u8]) -> Option<IpAddr> {
+    let v4 = <[u8; 4]>::try_from(octets).map(IpAddr::from);
+    v4.or_else(|_| <[u8; 16]>::try_from(octets).map(IpAddr::from)).ok()
+}
+
+/// A name in the notation of OpenSSL, for a message.
+pub fn describe(name: &GeneralName<'_>) -> String {
+    match name {
+        GeneralName::DNSName(name) => format!("DNS:{}", printable(name)),
+        GeneralName::RFC822Name(name) => format!("email:{}", printable(name)),
+        GeneralName::URI(name) => format!("URI:{}", printable(name)),
+        GeneralName::IPAddress(octets) => {
+            ip_address(octets).map_or("an invalid IP address".into(), |it| format!("IP:{it}"))
+        }
+        GeneralName::DirectoryName(_) => "its distinguished name".into(),
+        _ => "an alternative name".into(),
+    }
+}

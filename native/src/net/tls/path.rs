@@ -1,0 +1,188 @@
+//! Builds and validates the certification path from a peer's certificate to a trust anchor.
+//!
+//! The rules are Java's. Those of the web, which webpki implements, ignore key usage and refuse
+//! certificates that are common with private authorities, such as a leaf with `CA:TRUE`.
+//! Source: RFC 5280, section 6; the JDK's `PKIXValidator`, `ConstraintsChecker`, `PolicyChecker`.
+
+use rustls::CertificateError;
+use rustls::pki_types::UnixTime;
+use x509_parser::extensions::{ParsedExtension, PolicyInformation};
+use x509_parser::x509::X509Version;
+
+use super::certificate::{Certificate, Role};
+use super::names::{check_name_constraints, is_same_name};
+
+/// The default of Java's `jdk.tls.maxCertificateChainLength`.
+const CHAIN_LENGTH_MAX: usize = 10;
+/// Bounds the work for a chain whose certificates have all signed each other.
+const SIGNATURE_CHECKS_MAX: usize = 100;
+/// The policy `anyPolicy`, 2.5.29.32.0.
+const ANY_POLICY: &[u8] = &[0x55, 29, 32, 0];
+
+/// Checks that `leaf` has a valid path to one of `anchors`, and may be used in `role`.
+pub fn validate<'a>(
+    leaf: &Certificate<'a>,
+    intermediates: &[Certificate<'a>],
+    anchors: &[Certificate<'a>],
+    now: UnixTime,
+    role: Role,
+) -> Result<(), CertificateError> {
+    if intermediates.len() >= CHAIN_LENGTH_MAX {
+        return Err(leaf.refusal(format!("its chain has over {CHAIN_LENGTH_MAX} certificates")));
+    }
+    let mut search = Search {
+        intermediates,
+        anchors,
+        now,
+        checks_left: SIGNATURE_CHECKS_MAX,
+        error: CertificateError::UnknownIssuer,
+    };
+    if !search.extend(&[leaf]) {
+        return Err(search.error);
+    }
+    leaf.check_usage(role)
+}
+
+/// A depth-first search for a valid path.
+struct Search<'s, 'a> {
+    intermediates: &'s [Certificate<'a>],
+    anchors: &'s [Certificate<'a>],
+    now: UnixTime,
+    checks_left: usize,
+    /// The most informative reason so far.
+    error: CertificateError,
+}
+
+impl<'s, 'a> Search<'s, 'a> {
+    /// Whether `path`, which begins with the leaf, can be completed.
+    fn extend(&mut self, path: &[&'s Certificate<'a>]) -> bool {
+        let Some(&last) = path.last() else { return false };
+        for anchor in self.anchors {
+            if self.has_signed(anchor, last) {
+                match check_anchor(anchor, last).and_then(|()| check_path(path, anchor, self.now)) {
+                    Ok(()) => return true,
+                    Err(error) => self.note(error),
+                }
+            }
+        }
+        self.intermediates.iter().any(|issuer| {
+            !path.iter().any(|used| std::ptr::eq(*used, issuer))
+                && self.has_signed(issuer, last)
+                && self.extend(&[path, &[issuer]].concat())
+        })
+    }
+
+    fn has_signed(&mut self, issuer: &Certificate<'_>, issued: &Certificate<'_>) -> bool {
+        if self.checks_left == 0 || !is_same_name(issuer.subject(), issued.issuer()) {
+            return false;
+        }
+        self.checks_left -= 1;
+        issued.check_signed_by(issuer).map_err(|error| self.note(error)).is_ok()
+    }
+
+    /// A bad signature often only means that another authority has the same name.
+    fn note(&mut self, error: CertificateError) {
+        if matches!(self.error, CertificateError::UnknownIssuer | CertificateError::BadSignature) {
+            self.error = error;
+        }
+    }
+}
+
+/// Checks that the anchor may sign, and is the certificate that `issued` names as its authority.
+fn check_anchor(
+    anchor: &Certificate<'_>,
+    issued: &Certificate<'_>,
+) -> Result<(), CertificateError> {
+    anchor.check_may_sign()?;
+    let key_id = anchor.parsed_extensions().find_map(|extension| match extension {
+        ParsedExtension::SubjectKeyIdentifier(id) => Some(id),
+        _ => None,
+    });
+    for extension in issued.parsed_extensions() {
+        let ParsedExtension::AuthorityKeyIdentifier(named) = extension else { continue };
+        let is_other_key = named.key_identifier.as_ref().zip(key_id).is_some_and(|(a, b)| a != b);
+        let is_other_serial = anchor.version() == X509Version::V3
+            && named.authority_cert_serial.is_some_and(|serial| serial != anchor.raw_serial());
+        if is_other_key || is_other_serial {
+            let reason = format!("its authority key identifier does not match {}", anchor.name());
+            return Err(issued.refusal(reason));
+        }
+    }
+    Ok(())
+}
+
+/// Checks a path whose signatures are valid. It begins with the leaf and excludes the anchor.
+fn check_path(
+    path: &[&Certificate<'_>],
+    anchor: &Certificate<'_>,
+    now: UnixTime,
+) -> Result<(), CertificateError> {
+    path.iter().try_for_each(|certificate| certificate.check_form())?;
+    for (index, issuer) in path.iter().enumerate().skip(1) {
+        issuer.check_issuer_validity(now)?;
+        let constraints = issuer.basic_constraints().ok().flatten().filter(|it| it.value.ca);
+        let constraints = constraints.ok_or_else(|| issuer.refusal("this issuer lacks CA:TRUE"))?;
+        issuer.check_may_sign()?;
+        let below = path[1..index].iter().filter(|it| !it.is_self_issued()).count();
+        if constraints.value.path_len_constraint.is_some_and(|max| below > max as usize) {
+            return Err(issuer.refusal("the chain exceeds the path length that this issuer allows"));
+        }
+        check_name_constraints(issuer, &path[..index], true)?;
+    }
+    // Java ignores the constraints of an anchor. They are enforced here, but as on the web, so that
+    // a client whose common name is a user name remains valid.
+    check_name_constraints(anchor, path, false)?;
+    check_policies(path)
+}
+
+/// Policies matter only where a certificate requires an explicit one. In place of RFC 5280's policy
+/// tree, such a path needs a policy that all its certificates list, which is stricter.
+fn check_policies(path: &[&Certificate<'_>]) -> Result<(), CertificateError> {
+    let (mut requires_policy, mut has_mappings) = (None, false);
+    for (depth, certificate) in path.iter().enumerate() {
+        for extension in certificate.extensions() {
+            match extension.parsed_extension() {
+                ParsedExtension::CertificatePolicies(policies)
+                    if extension.critical
+                        && policies.iter().any(|it| it.policy_qualifiers.is_some()) =>
+                {
+                    return Err(certificate.refusal("its critical policies have qualifiers"));
+                }
+                ParsedExtension::PolicyMappings(list) if depth > 0 => {
+                    has_mappings = true;
+                    let pairs = list.mappings.iter();
+                    let mut ids =
+                        pairs.flat_map(|it| [&it.issuer_domain_policy, &it.subject_domain_policy]);
+                    if ids.any(|id| id.as_bytes() == ANY_POLICY) {
+                        return Err(certificate.refusal("it maps anyPolicy"));
+                    }
+                }
+                ParsedExtension::PolicyConstraints(constraints)
+                    if constraints.require_explicit_policy.is_some_and(|n| n as usize <= depth) =>
+                {
+                    requires_policy = Some(certificate);
+                }
+                _ => {}
+            }
+        }
+    }
+    let Some(requiring) = requires_policy else { return Ok(()) };
+    let is_common = |policy: &PolicyInformation<'_>| {
+        let id = policy.policy_id.as_bytes();
+        let lists =
+            |it: &&Certificate<'_>| policies(it).iter().any(|p| p.policy_id.as_bytes() == id);
+        id != ANY_POLICY && path.iter().all(lists)
+    };
+    if !has_mappings && policies(requiring).iter().any(is_common) {
+        return Ok(());
+    }
+    Err(requiring.unsupported("it requires a policy that every certificate of the chain lists"))
+}
+
+fn policies<'c, 'a>(certificate: &'c Certificate<'a>) -> &'c [PolicyInformation<'a>] {
+    let listed = certificate.parsed_extensions().find_map(|extension| match extension {
+        ParsedExtension::CertificatePolicies(policies) => Some(&policies[..]),
+        _ => None,
+    });
+    listed.unwrap_or_default()
+}

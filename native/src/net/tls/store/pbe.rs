@@ -1,0 +1,70 @@
+//! PKCS #8 keys that are encrypted with the schemes from before PBES2, which ZooKeeper reads.
+//!
+//! Source: RFC 7292, appendices B and C; RFC 8018, sections 5.1 and 6.1.
+
+use cbc::cipher::block_padding::Pkcs7;
+use cbc::cipher::{BlockCipherDecrypt, BlockModeDecrypt, KeyInit, KeyIvInit};
+use md5::{Digest, Md5};
+use pkcs8::der::Decode;
+use pkcs8::der::asn1::{AnyRef, OctetStringRef};
+use pkcs8::{AlgorithmIdentifierRef, PrivateKeyInfoRef};
+use pkcs12::kdf::{Pkcs12KeyType, derive_key_utf8};
+use pkcs12::pbe_params::Pkcs12PbeParams;
+
+#[derive(Clone, Copy)]
+enum Scheme {
+    Sha1TripleDes,
+    /// With a key of this many bytes.
+    Sha1Rc2(usize),
+    Md5Des,
+}
+
+/// An encrypted private key.
+pub struct EncryptedKey<'a> {
+    scheme: Scheme,
+    parameters: Pkcs12PbeParams,
+    ciphertext: &'a [u8],
+}
+
+impl<'a> EncryptedKey<'a> {
+    /// Parses an `EncryptedPrivateKeyInfo`; `None` if it uses another scheme.
+    pub fn parse(der: &'a [u8]) -> Option<EncryptedKey<'a>> {
+        let [algorithm, data] = Vec::<AnyRef<'a>>::from_der(der).ok()?.try_into().ok()?;
+        let algorithm: AlgorithmIdentifierRef<'a> = algorithm.decode_as().ok()?;
+        let scheme = match algorithm.oid.to_string().as_str() {
+            "1.2.840.113549.1.12.1.3" => Scheme::Sha1TripleDes,
+            "1.2.840.113549.1.12.1.5" => Scheme::Sha1Rc2(16),
+            "1.2.840.113549.1.12.1.6" => Scheme::Sha1Rc2(5),
+            "1.2.840.113549.1.5.3" => Scheme::Md5Des,
+            _ => return None,
+        };
+        let parameters = algorithm.parameters?.decode_as().ok()?;
+        let ciphertext = data.decode_as::<&OctetStringRef>().ok()?.as_bytes();
+        Some(EncryptedKey { scheme, parameters, ciphertext })
+    }
+
+    /// The key in PKCS #8; `None` if the password is wrong.
+    pub fn decrypt(&self, password: &str) -> Option<Vec<u8>> {
+        let (salt, rounds) = (self.parameters.salt.as_bytes(), self.parameters.iterations);
+        let derive =
+            |what, len| derive_key_utf8::<sha1::Sha1>(password, salt, what, rounds, len).ok();
+        let key = |len| derive(Pkcs12KeyType::EncryptionKey, len);
+        let iv = || derive(Pkcs12KeyType::Iv, 8);
+        let plain = match self.scheme {
+            Scheme::Sha1TripleDes => self.cbc::<des::TdesEde3>(&key(24)?, &iv()?),
+            Scheme::Sha1Rc2(len) => self.cbc::<rc2::Rc2>(&key(len)?, &iv()?),
+            Scheme::Md5Des => {
+                let first = Md5::digest([password.as_bytes(), salt].concat());
+                let derived = (1..rounds).fold(first, |hash, _| Md5::digest(hash));
+                self.cbc::<des::Des>(&derived[..8], &derived[8..])
+            }
+        };
+        // With a wrong password the padding is valid once in 256 times.
+        plain.filter(|plain| PrivateKeyInfoRef::from_der(plain).is_ok())
+    }
+
+    fn cbc<C: KeyInit + BlockCipherDecrypt>(&self, key: &[u8], iv: &[u8]) -> Option<Vec<u8>> {
+        let cipher = cbc::Decryptor::<C>::new_from_slices(key, iv).ok()?;
+        cipher.decrypt_padded_vec::<Pkcs7>(self.ciphertext).ok()
+    }
+}

@@ -1,0 +1,99 @@
+//! Describes the errors of rustls, which displays many of them as Rust debug output.
+
+use std::{fmt, io};
+
+use jiff::Timestamp;
+use rustls::pki_types::UnixTime;
+use rustls::{AlertDescription, CertificateError, Error, InvalidMessage, PeerIncompatible};
+
+/// Converts an error of TLS. The kind is `PermissionDenied` if the peer's certificate is refused.
+pub fn to_io_error(error: Error) -> io::Error {
+    let kind = match error {
+        Error::InvalidCertificate(_) | Error::NoCertificatesPresented => {
+            io::ErrorKind::PermissionDenied
+        }
+        _ => io::ErrorKind::InvalidData,
+    };
+    io::Error::new(kind, describe(&error))
+}
+
+fn describe(error: &Error) -> String {
+    match error {
+        Error::InvalidCertificate(reason) => {
+            format!("invalid peer certificate: {}", describe_certificate_error(reason))
+        }
+        Error::InvalidMessage(InvalidMessage::InvalidContentType) => "it does not speak TLS".into(),
+        Error::InvalidMessage(what) => format!("invalid TLS message: {}", words(what)),
+        Error::AlertReceived(AlertDescription::UnknownCA) => {
+            "the peer does not trust the issuer of our certificate (TLS alert: unknown CA)".into()
+        }
+        Error::AlertReceived(alert) => format!("the peer sent the TLS alert: {}", words(alert)),
+        Error::PeerIncompatible(
+            PeerIncompatible::Tls12NotOffered
+            | PeerIncompatible::Tls12NotOfferedOrEnabled
+            | PeerIncompatible::SupportedVersionsExtensionRequired
+            | PeerIncompatible::ServerDoesNotSupportTls12Or13
+            | PeerIncompatible::ServerTlsVersionIsDisabledByOurConfig,
+        ) => "the peer supports none of the enabled TLS protocol versions".into(),
+        Error::PeerIncompatible(what) => format!("the peer is incompatible: {}", words(what)),
+        Error::PeerMisbehaved(what) => format!("the peer violated TLS: {}", words(what)),
+        Error::InappropriateMessage { .. } | Error::InappropriateHandshakeMessage { .. } => {
+            "the peer sent an unexpected TLS message".into()
+        }
+        error => error.to_string(),
+    }
+}
+
+/// Why a certificate is refused.
+pub fn describe_certificate_error(error: &CertificateError) -> String {
+    match error {
+        CertificateError::UnknownIssuer => {
+            "unknown issuer: its chain leads to no certificate authority in the trust store".into()
+        }
+        CertificateError::BadSignature => "bad signature: it was made with another key".into(),
+        CertificateError::BadEncoding => "it is not a well-formed X.509 certificate".into(),
+        CertificateError::ExpiredContext { not_after, .. } => {
+            format!("it expired on {}", date_of(*not_after))
+        }
+        CertificateError::NotValidYetContext { not_before, .. } => {
+            format!("it is not valid before {}", date_of(*not_before))
+        }
+        CertificateError::Other(reason) => reason.to_string(),
+        error => words(error),
+    }
+}
+
+fn date_of(time: UnixTime) -> String {
+    date(time.as_secs().cast_signed())
+}
+
+/// Formats seconds since 1970 as a date and time in UTC.
+pub fn date(seconds: i64) -> String {
+    Timestamp::from_second(seconds).unwrap_or(Timestamp::MAX).to_string()
+}
+
+/// The name of an enum variant as lowercase words, without its fields.
+fn words(variant: &impl fmt::Debug) -> String {
+    let (mut words, mut after_uppercase) = (String::new(), true);
+    for letter in format!("{variant:?}").chars().take_while(char::is_ascii_alphanumeric) {
+        if letter.is_ascii_uppercase() && !after_uppercase {
+            words.push(' ');
+        }
+        after_uppercase = letter.is_ascii_uppercase();
+        words.push(letter.to_ascii_lowercase());
+    }
+    words
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn errors_are_described_in_words() {
+        let suites = Error::PeerIncompatible(PeerIncompatible::NoCipherSuitesInCommon);
+        assert_eq!(describe(&suites), "the peer is incompatible: no cipher suites in common");
+        let alert = Error::AlertReceived(AlertDescription::CertificateExpired);
+        assert_eq!(describe(&alert), "the peer sent the TLS alert: certificate expired");
+    }
+}
