@@ -21,7 +21,7 @@ use zablab_core::process::PortKind;
 
 use crate::failure::Failure;
 use crate::process::{Process, is_same_file};
-use crate::storage::VERSION_FOLDER;
+use crate::storage::{VERSION_FOLDER, lock_path};
 use crate::text;
 
 const MAIN_CLASSES: [&str; 2] = [
@@ -49,7 +49,9 @@ impl fmt::Display for DataUser {
 /// backup, do not count.
 pub fn data_users(dirs: &[&Path]) -> Vec<DataUser> {
     let entries = dirs.iter().flat_map(|dir| fs::read_dir(dir.join(VERSION_FOLDER))).flatten();
-    let files: Vec<_> = entries.flatten().flat_map(|entry| entry.path().canonicalize()).collect();
+    let locks = dirs.iter().map(|dir| lock_path(dir));
+    let files = entries.flatten().map(|entry| entry.path()).chain(locks);
+    let files: Vec<_> = files.flat_map(fs::canonicalize).collect();
     // A wrapper script that started us may carry ZooKeeper's command line.
     let ancestors: Vec<_> =
         successors(Some(Process(std::process::id())), |process| process.parent()).collect();
