@@ -118,6 +118,15 @@ pub fn read_pid_file(path: &Path) -> Result<Option<Process>, Failure> {
     }
 }
 
+/// Whether a ZooKeeper that is known to use other directories listens on the port.
+pub fn is_other_zookeeper(port: u16, dirs: &[&Path]) -> bool {
+    let listens = |process: &Process| {
+        zookeeper_dirs(*process).is_some() && process.listens_on(port).unwrap_or(false)
+    };
+    let uses_dirs = |process| data_users(dirs).iter().any(|user| user.process == process);
+    Process::all().find(listens).is_some_and(|process| !uses_dirs(process))
+}
+
 fn is_same_data(a: &Path, b: &Path) -> bool {
     is_same_file(a, b) || is_same_file(&a.join(VERSION_FOLDER), &b.join(VERSION_FOLDER))
 }

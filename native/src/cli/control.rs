@@ -144,9 +144,12 @@ fn status_by_port(config_path: &Path, dir: &DataDir, runtime: &Runtime) -> Resul
     let answer = (!is_tls_only).then(|| runtime.block_on(ask::ask(&addr, "srvr")));
     let answer = answer.and_then(Result::ok).unwrap_or_default();
     let is_zablab = answer.contains(BRAND);
-    let is_other_zablab = is_zablab && storage::is_free(&dir.data);
+    let is_other = match is_zablab {
+        true => storage::is_free(&dir.data),
+        false => in_use::is_other_zookeeper(addr.port, &[&dir.data, &dir.logs]),
+    };
     let check = || preflight::check(config_path, Purpose::Report).map(drop);
-    if let Some(mode) = ask::mode_in(&answer).filter(|_| !is_other_zablab) {
+    if let Some(mode) = ask::mode_in(&answer).filter(|_| !is_other) {
         println!("Mode: {mode}");
         return if is_zablab { Ok(()) } else { check().map_err(could_not_start) };
     }
@@ -163,11 +166,15 @@ fn status_by_port(config_path: &Path, dir: &DataDir, runtime: &Runtime) -> Resul
         println!("{NOT_RUNNING}");
         notes.extend(user.map(|user| format!("{user}, which serves no clients on {addr}")));
     }
-    if is_other_zablab {
+    if is_other {
         notes.push(format!("the server on {addr} does not use {}", dir.data.display()));
     }
     if holder.is_none() {
-        notes.extend(check().err().map(|failure| could_not_start(failure).message));
+        let ports = Port::all(&config);
+        let check_ports = |()| ports.iter().filter(|it| !it.is_bound()).try_for_each(Port::check);
+        notes.extend(
+            check().and_then(check_ports).err().map(|failure| could_not_start(failure).message),
+        );
     }
     Err(Failure::general(notes.join("; ")))
 }
@@ -232,6 +239,7 @@ impl Server {
                 .map_err(|failure| Failure::general(failure.message))?;
             if let Some(port) = self.ports.iter().find(|port| port.is_bound())
                 && !self.is_other_zablab()
+                && !in_use::is_other_zookeeper(port.addr.port, &self.dirs())
             {
                 return Err(self.not_stopped(format!("a process listens on {}", port.addr)));
             }
