@@ -20,7 +20,7 @@ use crate::failure::Failure;
 use crate::logging::AuditLog;
 use crate::net::{self, Acceptor, Network};
 use crate::script_variables::ScriptVariables;
-use crate::storage::{self, VERSION_FOLDER};
+use crate::storage::{self, Disk, VERSION_FOLDER};
 
 /// Why the checks are run.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -73,7 +73,13 @@ pub fn run(path: &Path, purpose: Purpose, handshakes: Handle) -> Result<Prefligh
     if !config.creates_dirs {
         data_dirs(&config).into_iter().try_for_each(require_initialized)?;
     }
-    let owner = Path::new(&config.data_dir).metadata().map(|dir| dir.uid());
+    let [data_dir, log_dir] = data_dirs(&config);
+    let has_files = [data_dir, log_dir].iter().all(|dir| dir.join(VERSION_FOLDER).is_dir());
+    if purpose == Purpose::Start && has_files {
+        // Finds an unreadable directory or a broken link before `restart` stops the server.
+        Disk::at(data_dir, log_dir).list().map_err(Failure::data)?;
+    }
+    let owner = data_dir.metadata().map(|dir| dir.uid());
     let is_other_user = owner.is_ok_and(|owner| owner != geteuid().as_raw());
     if purpose != Purpose::Report || !is_other_user {
         check_destinations(&config, &variables, purpose)?;

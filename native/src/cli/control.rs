@@ -4,7 +4,7 @@
 //! process is the server only if it also holds the lock or uses the data.
 
 use std::fmt::Display;
-use std::fs::{self, OpenOptions};
+use std::fs;
 use std::io::{self, BufRead, BufReader, ErrorKind, Read, Write};
 use std::os::unix::process::CommandExt;
 use std::path::{Path, PathBuf};
@@ -29,7 +29,7 @@ use crate::in_use::{self, Port};
 use crate::preflight::{self, Preflight, Purpose};
 use crate::process::Process;
 use crate::script_variables::{ScriptVariables, default_pid_file};
-use crate::storage;
+use crate::{logging, storage};
 
 const NOT_RUNNING: &str = "Error contacting service. It is probably not running.";
 /// How long `start` waits for the server to open its ports. A server that is still loading its data
@@ -141,13 +141,12 @@ fn status_by_port(config_path: &Path, dir: &DataDir, runtime: &Runtime) -> Resul
     let addr = ask::reachable(&config.membership.client_addr);
     println!("{}", local::port_line(&config, &addr));
     let is_tls_only = local::is_tls_only(&config);
-    let answer = (!is_tls_only).then(|| runtime.block_on(ask::ask(&addr, "srvr")));
+    let is_other_zookeeper = in_use::is_other_zookeeper(addr.port, &[&dir.data, &dir.logs]);
+    let can_ask = !is_tls_only && !is_other_zookeeper;
+    let answer = can_ask.then(|| runtime.block_on(ask::ask(&addr, "srvr")));
     let answer = answer.and_then(Result::ok).unwrap_or_default();
     let is_zablab = answer.contains(BRAND);
-    let is_other = match is_zablab {
-        true => storage::is_free(&dir.data),
-        false => in_use::is_other_zookeeper(addr.port, &[&dir.data, &dir.logs]),
-    };
+    let is_other = is_other_zookeeper || (is_zablab && storage::is_free(&dir.data));
     let check = || preflight::check(config_path, Purpose::Report).map(drop);
     if let Some(mode) = ask::mode_in(&answer).filter(|_| !is_other) {
         println!("Mode: {mode}");
@@ -238,8 +237,8 @@ impl Server {
             in_use::refuse_unidentified_zookeeper(&self.pid_file)
                 .map_err(|failure| Failure::general(failure.message))?;
             if let Some(port) = self.ports.iter().find(|port| port.is_bound())
-                && !self.is_other_zablab()
                 && !in_use::is_other_zookeeper(port.addr.port, &self.dirs())
+                && !self.is_other_zablab()
             {
                 return Err(self.not_stopped(format!("a process listens on {}", port.addr)));
             }
@@ -315,11 +314,14 @@ fn launch(config_path: &Path, level: LevelFilter) -> Result<(), Failure> {
     ports.try_for_each(Port::require_free)?;
     let ScriptVariables { log_file, pid_file, .. } = &variables;
     for dir in [log_file, pid_file].into_iter().filter_map(|file| file.parent()) {
-        fs::create_dir_all(dir).map_err(|error| file_error("create", dir, &error))?;
+        let created = storage::create_dirs(&Path::new(".").join(dir));
+        created.map_err(|error| file_error("create", dir, &error))?;
     }
     let mut server = spawn(config_path, log_file, level)?;
     await_announcement(&mut server)
         .map_err(|reason| Failure::general(format!("{reason} (log: {})", log_file.display())))?;
+    // Gives a new file to the owner of the directory. An error recurs below.
+    let _ = storage::create_new(pid_file);
     fs::write(pid_file, server.id().to_string()).map_err(|error| {
         // Without a pid file, `stop` could not stop it.
         let _ = server.kill().and_then(|()| server.wait());
@@ -330,7 +332,7 @@ fn launch(config_path: &Path, level: LevelFilter) -> Result<(), Failure> {
 /// Spawns the server in its own process group, out of reach of the terminal's signals.
 fn spawn(config_path: &Path, log_file: &Path, level: LevelFilter) -> Result<Child, Failure> {
     // For output that bypasses the log, such as a panic.
-    let errors = OpenOptions::new().create(true).append(true).open(log_file);
+    let errors = logging::append_to(log_file);
     let errors = errors.map_err(|error| file_error("write", log_file, &error))?;
     let program = std::env::current_exe().map_err(Failure::general)?;
     Command::new(&program)

@@ -2,10 +2,10 @@
 //!
 //! Unlike the server's own log it has no levels, and no line is left out when many come.
 
+use std::env;
 use std::fmt::Write as _;
 use std::io::Write;
 use std::path::{Path, PathBuf};
-use std::{env, fs};
 
 use jiff::Zoned;
 use tracing::{error, info};
@@ -13,6 +13,7 @@ use zablab_core::request::audit::{Audit, Outcome, Record};
 
 use super::file::LogFile;
 use crate::failure::Failure;
+use crate::storage;
 
 const FILE: &str = "zookeeper_audit.log";
 /// How many older files stay, as many as in ZooKeeper.
@@ -41,7 +42,7 @@ impl AuditLog {
     /// It cannot be written.
     pub fn begin(log_dir: &Path) -> Result<AuditLog, Failure> {
         let path = AuditLog::path(log_dir);
-        let file = fs::create_dir_all(log_dir).and_then(|()| LogFile::open(&path));
+        let file = storage::create_dirs(log_dir).and_then(|()| LogFile::open(&path));
         let file = file.map_err(|error| {
             Failure::config(format!("audit.enable: cannot write {}: {error}", path.display()))
         })?;

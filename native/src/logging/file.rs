@@ -8,6 +8,8 @@ use std::fs::{self, File, OpenOptions};
 use std::io::{self, Write};
 use std::path::{Path, PathBuf};
 
+use crate::storage;
+
 /// The length at which a log file becomes the first of the older ones, in bytes.
 ///
 /// Operators see (disks, bytes): The server's own log, `zablab.log`. It becomes `zablab.log.1`, and
@@ -86,7 +88,13 @@ impl Write for LogFile {
     }
 }
 
-fn append_to(path: &Path) -> io::Result<File> {
+/// Opens a log for appending. A new file belongs to the owner of its directory.
+///
+/// # Errors
+/// It cannot be written.
+pub fn append_to(path: &Path) -> io::Result<File> {
+    // Usually the file exists; any other error recurs below.
+    let _ = storage::create_new(path);
     OpenOptions::new().create(true).append(true).open(path)
 }
 

@@ -16,6 +16,7 @@ use tracing_subscriber::fmt::writer::BoxMakeWriter;
 
 pub use self::audit::AuditLog;
 use self::file::LogFile;
+pub use self::file::append_to;
 use self::flood::Flood;
 
 /// From now on lines of this level and graver ones go to the file, or to standard error.

@@ -8,12 +8,13 @@
 
 use std::fs::{File, OpenOptions, TryLockError};
 use std::io::{self, Read, Write};
-use std::os::unix::fs::{MetadataExt, fchown};
 use std::path::{Path, PathBuf};
 use std::thread::sleep;
 use std::time::{Duration, Instant};
 
 use tracing::info;
+
+use super::owner::create_new;
 
 /// The file in `dataDir`.
 const NAME: &str = "zablab.lock";
@@ -62,19 +63,12 @@ pub fn lock_path(data_dir: &Path) -> PathBuf {
 /// A new lock file belongs to the directory's owner, so that a start by root does not lock out the
 /// server's own user.
 fn open_or_create(data_dir: &Path) -> io::Result<File> {
-    let mut options = OpenOptions::new();
-    options.read(true).write(true);
-    match options.clone().create_new(true).open(lock_path(data_dir)) {
-        Ok(file) => {
-            let dir = data_dir.metadata()?;
-            // Only root can change the owner, and only root needs to.
-            let _ = fchown(&file, Some(dir.uid()), Some(dir.gid()));
-            Ok(file)
-        }
+    let path = lock_path(data_dir);
+    match create_new(&path) {
         Err(error) if error.kind() == io::ErrorKind::AlreadyExists => {
-            options.open(lock_path(data_dir))
+            OpenOptions::new().write(true).open(path)
         }
-        Err(error) => Err(error),
+        created => created,
     }
 }
 

@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 use std::fs::{self, File};
 use std::net::TcpListener;
+use std::os::fd::OwnedFd;
 use std::path::{Path, PathBuf};
 use std::process::{Child, Command, Stdio};
 
@@ -149,6 +150,17 @@ fn a_reused_pid_and_a_reader_do_not_count() {
         write(&server, "data/zookeeper_server.pid", &other.0.id().to_string());
         server.expect(command, 0);
     }
+    assert!(other.is_running());
+}
+
+#[test]
+fn a_zookeeper_with_other_data_on_the_port_is_not_this_server() {
+    let server = Standalone::new("");
+    write(&server, "other.cfg", "dataDir=elsewhere\n");
+    let port = OwnedFd::from(TcpListener::bind(("127.0.0.1", server.port)).expect("it is free"));
+    let mut other = Other::spawn(&[MAIN_CLASS, "other.cfg"], dir(&server), port.into());
+    assert_outcome(run(&server, "stop", &[]), 0, "no zookeeper to stop");
+    assert_outcome(run(&server, "status", &[]), 1, "does not use");
     assert!(other.is_running());
 }
 
