@@ -76,3 +76,17 @@ fn a_script_that_a_shell_reads_differently_grants_no_access() {
         assert_eq!((core.rules.skip_acl, core.snap_count), (skips, 7), "{script:?}");
     }
 }
+
+#[test]
+fn a_jaas_password_must_be_utf_8() {
+    let temp = TempDir::new();
+    let jaas = temp.path().join("jaas.conf");
+    let text = format!("dataDir=/d\njava.security.auth.login.config={}", jaas.display());
+    let with = |password: &[u8]| {
+        let head = b"// caf\xe9\nServer { x.DigestLoginModule required user_a=";
+        fs::write(&jaas, [head, password, b"; };"].concat()).expect("it is writable");
+        load_text(temp.path(), &text)
+    };
+    assert!(with("café".as_bytes()).is_ok());
+    assert!(with(b"caf\xe9").is_err_and(|error| error.ends_with("expected a value in UTF-8")));
+}

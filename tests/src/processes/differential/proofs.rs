@@ -50,7 +50,7 @@ fn proofs_by_sasl_are_judged_alike() {
     fs::write(&jaas, JAAS).expect("the folder takes files");
     let login = format!("java.security.auth.login.config={}", jaas.display());
     let provider = "authProvider.1=org.apache.zookeeper.server.auth.SASLAuthenticationProvider";
-    let boss = "zookeeper.superUser=boss";
+    let boss = "superUser=boss";
     let mut pair = Pair::start(&[SELDOM_REAPED, &login, provider, boss], 2);
 
     let bobs = Acl { perms: 31, id: Id { scheme: "sasl".into(), id: "bob".into() } };
