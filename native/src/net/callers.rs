@@ -3,6 +3,7 @@
 //! A connection is unknown until the core has identified its peer. Unknown connections keep no
 //! other connection out: when a limit is reached, one of them is evicted.
 
+use std::cmp::Reverse;
 use std::collections::{BTreeMap, HashMap};
 use std::future::pending;
 use std::net::IpAddr;
@@ -45,6 +46,9 @@ struct Hall {
     /// Evicted connections whose sockets are still open.
     evicted: usize,
     evicted_max: usize,
+    /// Whether an address without unknown connections is always admitted. Servers have few places,
+    /// and a flood from many addresses must not keep them from an election.
+    favors_new_addresses: bool,
 }
 
 #[derive(Debug)]
@@ -71,7 +75,7 @@ impl Callers {
     pub fn new(for_clients: usize, for_servers: usize) -> Arc<Callers> {
         Arc::new(Callers {
             clients: Mutex::new(Hall::new(for_clients)),
-            servers: Mutex::new(Hall::new(for_servers)),
+            servers: Mutex::new(Hall { favors_new_addresses: true, ..Hall::new(for_servers) }),
             evicted_closed: Notify::new(),
         })
     }
@@ -117,6 +121,7 @@ impl Hall {
             last_number: 0,
             evicted: 0,
             evicted_max,
+            favors_new_addresses: false,
         }
     }
 
@@ -142,11 +147,15 @@ impl Hall {
     /// the newcomer is of such an address himself, that one has had some time before.
     fn make_room(&mut self, newcomer: IpAddr, now: Instant) -> bool {
         let of_newcomer = self.unknown.get(&newcomer).map_or(0, BTreeMap::len);
-        let crowd = self.unknown.iter().max_by_key(|(_, callers)| callers.len());
+        let crowd = self
+            .unknown
+            .iter()
+            .max_by_key(|(_, callers)| (callers.len(), Reverse(callers.keys().next())));
         let Some((&address, callers)) = crowd else { return false };
         let Some((&number, first)) = callers.first_key_value() else { return false };
         let is_larger = callers.len() > of_newcomer + 1;
-        if !is_larger && now < first.since + STAY_MIN {
+        let is_favored = self.favors_new_addresses && of_newcomer == 0;
+        if !is_larger && !is_favored && now < first.since + STAY_MIN {
             return false;
         }
         first.leaves.notify_one();
@@ -270,6 +279,14 @@ mod tests {
         drop(open.remove(0));
         waiting.await;
         assert!(callers.admit(PORT, address(100)).is_some());
+    }
+
+    #[tokio::test]
+    async fn a_flood_from_many_addresses_does_not_keep_a_server_out() {
+        let callers = Callers::new(0, 5);
+        let admit = |last| callers.admit(PortKind::Quorum, address(last)).expect("a place");
+        let places = [1, 2, 3, 4, 5].map(admit);
+        assert!(is_sent_away(&places[0]).await && !is_sent_away(&places[4]).await);
     }
 
     #[test]
