@@ -78,6 +78,16 @@ impl Quorums {
         self.voters.iter().copied()
     }
 
+    /// The voters of the active configuration with their seats.
+    pub fn seats(&self) -> impl Iterator<Item = (ServerId, Seat)> + '_ {
+        self.seats.iter().map(|(sid, seat)| (*sid, *seat))
+    }
+
+    /// The other configurations that need a quorum: the next one and the former ones.
+    pub fn joined(&self) -> impl Iterator<Item = &Quorums> {
+        self.next.as_deref().into_iter().chain(&self.former)
+    }
+
     /// True if it votes in one of them.
     pub fn is_voter(&self, sid: ServerId) -> bool {
         self.voters.contains(&sid)

@@ -1,15 +1,15 @@
 //! K12: what an access list allows is done, what it does not allow is refused.
 //!
 //! Judged when the run is over, over all calls of all clients: a list is known by its znode and
-//! the transaction that set it. The verdicts are those of the core's own rules on the lists as
-//! clients asked for them; what is examined here is whether every server, after restarts and
-//! snapshots too, goes by the list that was set last. Znodes that somebody may have changed
-//! without being told (a lost connection, a multi, the end of a session) are left out.
+//! the transaction that set it. Every server, after restarts and snapshots too, must apply the list
+//! that was set last. The verdict comes from `oracle`; the core only computes digests and expands
+//! the scheme `auth`. Znodes that somebody may have changed without being told (a lost connection,
+//! a multi, the end of a session) are left out.
 //! Source: ZOOKEEPER-3306 and 4689.
 
 use zablab_core::client::CallError;
 use zablab_core::config::Rules;
-use zablab_core::request::access::{Access, fix_up_acl, identities};
+use zablab_core::request::access::{fix_up_acl, identities};
 use zablab_core::sorted::{SortedMap, SortedSet};
 use zablab_core::tree::acl::{ADMIN, CREATE, DELETE, READ, WRITE};
 use zablab_core::tree::path;
@@ -17,7 +17,7 @@ use zablab_core::txn::{Acl, Id};
 use zablab_core::types::{Path, Zxid};
 use zablab_core::wire::client::{CreateMode, ErrorCode, MultiOp, Request, Response};
 
-use super::{Invariant, Report};
+use super::{Invariant, Report, oracle};
 use crate::client::Call;
 use crate::given::client_address;
 use crate::names::ClientId;
@@ -136,7 +136,7 @@ impl Caller<'_> {
         let Some(list) = lists.at(path, before) else { return };
         let who = self.identities(call);
         let auth = if is_done { &who.perhaps } else { &who.had };
-        let allows = Access { auth, rules: Rules::default() }.check_list(list, perms).is_ok();
+        let allows = oracle::is_permitted(list, auth, perms);
         if allows != is_done {
             let (number, verdict) = (call.id.0, if is_done { "done" } else { "refused" });
             let says = if allows { "allows" } else { "does not allow" };

@@ -13,7 +13,7 @@ use zablab_core::wire::quorum::PacketKind;
 
 use super::facts::{Change, Facts, Tenure};
 use super::histories::{Conflict, History};
-use super::{Invariant, Report};
+use super::{Invariant, Report, oracle};
 
 /// Who led which epoch.
 #[derive(Clone, Debug, Default, Hash)]
@@ -126,7 +126,7 @@ impl Broadcast {
     ) {
         let Write::Append { zxid, .. } = write else { return };
         let last = facts.histories.last(facts.server(id).issued().history);
-        if !zxid.follows(last) || zxid.counter() == 0 {
+        if !oracle::is_successor(*zxid, last) {
             let why = format!("server {id} logged {zxid:?} directly after {last:?}");
             report.broken_over(Invariant::Z15, &[id], *zxid, why);
         }

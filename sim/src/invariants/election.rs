@@ -8,8 +8,6 @@
 //! Source: ZOOKEEPER-1732, 1805.
 
 use zablab_core::config::ElectionAlg;
-use zablab_core::election::vote_order::supersedes;
-use zablab_core::policy::Policy;
 use zablab_core::quorum::Quorums;
 use zablab_core::sorted::SortedMap;
 use zablab_core::trace::{Event, Reason};
@@ -17,7 +15,7 @@ use zablab_core::types::ServerId;
 use zablab_core::wire::election::{PeerState, Vote};
 
 use super::facts::Facts;
-use super::{Invariant, Report};
+use super::{Invariant, Report, oracle};
 
 /// The elections under way.
 #[derive(Clone, Debug, Default, Hash)]
@@ -101,9 +99,8 @@ impl Election {
         let leading = who(&|(state, _)| *state == PeerState::Leading);
         let confirmed = leader == id || leading.contains(&leader);
         // Also by the configuration of the leader, if the own file says something else.
-        let is_quorum = |of| {
-            facts.quorums_of(of).is_quorum_in_force(&Policy::CORRECT, following.iter().copied())
-        };
+        let is_quorum =
+            |of| oracle::is_active_quorum(facts.quorums_of(of), following.iter().copied());
         let why = if !is_quorum(id) && !is_quorum(leader) {
             format!("server {id} decided for {leader} without a quorum of votes for it")
         } else if !confirmed {
@@ -151,7 +148,7 @@ fn only_better(
     report: &mut Report,
 ) {
     let same_round = before.election_epoch == vote.election_epoch;
-    let worse = supersedes(|sid| quorums.is_electable(sid), &vote, &before).is_none();
+    let worse = !oracle::is_better_vote(quorums, &vote, &before);
     if same_round && worse && !matches!(reason, Reason::OwnVote | Reason::Round) {
         let (from, to) = (before.leader, vote.leader);
         let why = format!("server {id} changed its vote from {from} to {to}, which is no better");

@@ -7,7 +7,6 @@ use std::collections::VecDeque;
 use std::hash::{Hash, Hasher};
 
 use zablab_core::config::{ElectionAlg, Ensemble, Membership};
-use zablab_core::policy::Policy;
 use zablab_core::quorum::Quorums;
 use zablab_core::sorted::SortedMap;
 use zablab_core::storage::{Recovered, Write};
@@ -16,6 +15,7 @@ use zablab_core::types::{Epoch, Epochs, ServerId, Ticket, Zxid};
 use zablab_core::wire::quorum::PacketKind;
 
 use super::histories::{Conflict, Histories, History, hash_of};
+use super::oracle;
 
 /// What a disk holds, as far as the protocol is concerned.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
@@ -194,7 +194,7 @@ impl Facts {
 
     /// True if these, each named once, are a quorum of the configuration in force.
     pub(super) fn is_quorum(&self, servers: impl Iterator<Item = ServerId> + Clone) -> bool {
-        self.quorums.is_quorum(&Policy::CORRECT, servers)
+        oracle::is_quorum(&self.quorums, servers)
     }
 
     /// Whom this server counts: by the configuration in force there, and the next one if it has
@@ -211,7 +211,7 @@ impl Facts {
         server: ServerId,
         servers: impl Iterator<Item = ServerId> + Clone,
     ) -> bool {
-        self.quorums_of(server).is_quorum(&Policy::CORRECT, servers)
+        oracle::is_quorum(self.quorums_of(server), servers)
     }
 
     /// Whether these are a quorum of the configuration in force, and all that each of them counts.

@@ -221,7 +221,7 @@ impl Histories {
             Some(history) if self.node(history).content == Some(content) => history,
             // In one epoch nothing can be between them. Behind an earlier one there may be records
             // that recovery did not keep.
-            _ if zxid.epoch() == oldest.epoch() && zxid.follows(oldest) => {
+            _ if zxid.epoch() == oldest.epoch() && super::oracle::is_successor(zxid, oldest) => {
                 let snapshot = self.of_snapshot(oldest);
                 self.append(snapshot, zxid, content).0
             }

@@ -11,7 +11,8 @@
 //! time), `clients`, `reads` and `access` (K: what clients were told), `watches` (W: of what they
 //! were told without asking), `trees` (Z16: what histories do). All read the same `facts`; a
 //! rule that needs more keeps it in its own file. `paxos` (X) has facts and hooks of its own, as
-//! its processes are no servers. Deliberately not here: what depends on wall time.
+//! its processes are no servers. `oracle` has the checker's own vote order, quorum rule and ACL
+//! check. Deliberately not here: what depends on wall time.
 //!
 //! Source: Junqueira, Reed, Serafini
 //! 2011; the TLA+ specifications kept with Apache ZooKeeper.
@@ -25,6 +26,7 @@ mod facts;
 mod histories;
 mod liveness;
 mod local;
+mod oracle;
 mod paxos;
 mod reads;
 mod streams;

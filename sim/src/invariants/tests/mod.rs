@@ -3,6 +3,7 @@
 mod access;
 mod broadcast;
 mod clients;
+mod election;
 mod local;
 mod paxos;
 mod reads;

@@ -1,0 +1,28 @@
+//! E2: votes that get worse within a round.
+
+use super::*;
+
+/// The invariants that break when server 1 changes its vote. A vote is (leader, epoch, zxid).
+fn broken_by_change(from: (i64, u32, Zxid), to: (i64, u32, Zxid)) -> Vec<Invariant> {
+    let mut run = Run::new();
+    let round = ElectionEpoch(1);
+    run.event(1, Event::ElectionStarted { round });
+    for (leader, epoch, zxid) in [from, to] {
+        let (leader, peer_epoch) = (ServerId(leader), Epoch(epoch));
+        let vote = Vote { leader, zxid, election_epoch: round, peer_epoch };
+        run.event(1, Event::VoteChanged { vote, reason: Reason::Zxid });
+    }
+    run.checker.violations().iter().map(|violation| violation.invariant).collect()
+}
+
+#[test]
+fn e2_a_vote_changes_only_to_a_better_one() {
+    for (worse, better) in [
+        ((3, 1, z(1, 9)), (2, 2, z(1, 5))),
+        ((3, 1, z(1, 5)), (2, 1, z(1, 9))),
+        ((2, 1, z(1, 5)), (3, 1, z(1, 5))),
+    ] {
+        assert_eq!(broken_by_change(worse, better), []);
+        assert_eq!(broken_by_change(better, worse), [Invariant::E2]);
+    }
+}
