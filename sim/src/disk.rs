@@ -2,8 +2,11 @@
 //!
 //! Operations are carried out in order. What they change is durable only after a sync of the file
 //! (its content) or of the folder (names). A crash keeps, as chosen by [`Keep`], a prefix of the
-//! unsynced changes of contents (the next one may be torn) and a prefix of those of names.
+//! unsynced changes of contents (the next one may be torn) and a prefix of those of names. A
+//! power failure during a sync can also lose any subset of the dirty sectors (see `sectors`).
 //! Not here: what the files mean (`zablab_core::storage`), and when a sync ends ([`crate::node`]).
+
+mod sectors;
 
 use std::collections::VecDeque;
 use std::sync::Arc;

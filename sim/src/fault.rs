@@ -11,7 +11,7 @@ use crate::names::{ClientId, Host, LaneId, LinkId};
 /// What may break, or be mended. The exact meaning of each is a row of the fault model.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Hash, Serialize, Deserialize)]
 pub enum Fault {
-    /// A server's machine stops: volatile state goes, its peers see a reset.
+    /// A server's process is killed: volatile state is lost, and its connections close at once.
     Crash {
         /// Which server.
         server: ServerId,
@@ -252,6 +252,30 @@ pub enum Fault {
         every_us: u64,
         /// How many faults at most; 0 calls off those that have not begun.
         times: u32,
+    },
+    /// A server's machine loses its power. Its connections stay silent until their peers time out,
+    /// or until the machine has restarted and resets them.
+    PowerOff {
+        /// Which server.
+        server: ServerId,
+        /// Which of the unsynced writes survive on its disk.
+        keep: Keep,
+    },
+    /// A power failure during a sync, which loses some dirty sectors and keeps the others. See
+    /// [`crate::disk::Disk::lose_sectors`].
+    LoseSectors {
+        /// Which server.
+        server: ServerId,
+        /// One bit for each dirty sector, set if the sector is lost.
+        mask: u32,
+        /// How many syncs of the current batch complete first.
+        syncs: u32,
+    },
+    /// A server's reads of its transaction log do not return until [`Fault::HealAll`]. Its writes
+    /// continue, so the result of a read is out of date when it arrives.
+    HoldReads {
+        /// Which server.
+        server: ServerId,
     },
 }
 

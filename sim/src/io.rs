@@ -36,6 +36,8 @@ pub(crate) struct Io {
     busy: Option<Busy>,
     /// What the reading of a part of the log found; the log goes on meanwhile.
     found: Option<LogPart>,
+    /// Results of log reads that the server has not received yet, oldest first.
+    pub(crate) held_reads: VecDeque<(ConnId, Option<LogPart>)>,
     snapshot: Option<Zxid>,
     snapshot_wanted: Option<Database>,
     /// Whether cuts are synced, and logs that a reload reads; only a bug leaves it out.
@@ -134,6 +136,7 @@ impl Io {
             queue: VecDeque::new(),
             busy: None,
             found: None,
+            held_reads: VecDeque::new(),
             snapshot: None,
             snapshot_wanted: None,
             syncs_cuts: !bugs.has(Bug::M47),
@@ -315,6 +318,7 @@ impl Hash for Io {
         self.busy.hash(hasher);
         let found = self.found.as_ref().and_then(|part| part.records.last());
         found.map(LogRecord::zxid).hash(hasher);
+        self.held_reads.iter().for_each(|(conn, _)| conn.hash(hasher));
         self.snapshot.hash(hasher);
         self.snapshot_wanted.as_ref().map(|state| state.last_zxid).hash(hasher);
         for job in &self.queue {

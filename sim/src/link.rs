@@ -7,6 +7,7 @@
 //!   healed, so until then the connection is half open.
 //! * A crash or [`crate::Fault::Reset`] closes ends; the other side learns it by an item that
 //!   travels like a message. Whoever has closed an end hears nothing more of it.
+//! * A power failure closes nothing: see `power`.
 //! * A host that is asleep takes nothing and learns nothing; it hears all of it when it wakes up.
 //! * The sender's operating system takes [`SOCKET_BUFFER`] bytes that are under way at once
 //!   (`Drained`), also on a cut lane; more only as they arrive.
@@ -14,6 +15,7 @@
 //! Beside them travel datagrams: see `datagrams`. Not here: who listens, and what a message means.
 
 mod datagrams;
+mod power;
 mod ways;
 
 use std::collections::VecDeque;
@@ -61,7 +63,7 @@ pub struct Link {
 pub struct End {
     /// Whose it is.
     pub host: Host,
-    /// What its owner calls it; `None` until it is accepted.
+    /// What its owner calls it; `None` until it is accepted, and after a power failure.
     pub conn: Option<ConnId>,
     /// What its owner may do with it.
     pub state: EndState,
@@ -185,6 +187,8 @@ pub struct Net {
     ways: SortedMap<(Host, Host), Quality>,
     /// Hosts that take nothing from their connections and send nothing.
     asleep: SortedSet<Host>,
+    /// Hosts without power, and since when.
+    powerless: SortedMap<Host, Mono>,
     next_link: u64,
     usual: Quality,
     give_up_us: u64,
@@ -204,6 +208,7 @@ impl Net {
             cuts: SortedMap::new(),
             ways: SortedMap::new(),
             asleep: SortedSet::new(),
+            powerless: SortedMap::new(),
             next_link: 1,
             usual: Quality {
                 delay_us: timing.delay_us,
@@ -483,12 +488,7 @@ impl Net {
             true => self.asleep.insert(host),
             false => self.asleep.remove(&host),
         };
-        for (id, link) in &self.links {
-            if link.opener.host == host || link.acceptor.host == host {
-                self.touched.push(LaneId { link: *id, to: Side::Opener });
-                self.touched.push(LaneId { link: *id, to: Side::Acceptor });
-            }
-        }
+        self.touch_lanes_of(host);
         self.touch_datagrams_to(host);
     }
 
@@ -562,6 +562,7 @@ impl Net {
             None => (first.due, Auto::Deliver { lane, seq: first.seq }),
             Some(Obstacle::Waiting) => return None,
             Some(Obstacle::Cut(_)) if link.is_closed(lane.to.other()) => return None,
+            Some(Obstacle::Cut(_)) if link.is_forgotten(lane.to.other()) => return None,
             Some(Obstacle::Cut(_)) if self.asleep.contains(&from) => return None,
             Some(Obstacle::Cut(since)) => {
                 (Mono(since.max(first.sent).0 + self.give_up_us), Auto::GiveUp { lane })
@@ -573,7 +574,7 @@ impl Net {
     fn obstacle(&self, link: &Link, to: Side) -> Option<Obstacle> {
         let lane = link.lane(to);
         let way = (link.end(to.other()).host, link.end(to).host);
-        if let Some(since) = self.cuts.get(&way) {
+        if let Some(since) = self.cuts.get(&way).or_else(|| self.powerless.get(&way.1)) {
             return Some(Obstacle::Cut(*since));
         }
         let held = match (lane.held, lane.items.front()) {

@@ -27,6 +27,8 @@ pub struct Node {
     pub(crate) sync_us: u64,
     /// True if the next sync fails.
     pub(crate) sync_fails: bool,
+    /// True while reads of the transaction log do not return.
+    pub(crate) holds_reads: bool,
     /// A copy of the disk, if one was made.
     pub(crate) copy: Option<Disk>,
     /// How often it was started.
@@ -97,6 +99,7 @@ impl Node {
             disk,
             sync_us: given.timing.sync_us,
             sync_fails: false,
+            holds_reads: false,
             copy: None,
             starts: 0,
             timer: None,

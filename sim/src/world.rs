@@ -320,8 +320,9 @@ impl World {
             return;
         }
         self.next_look = self.now.plus_ms(u64::from(self.given.timing.tick_time_ms));
-        let is_slow =
-            |node: &Node| node.sync_us > CALM_US || node.sync_fails || node.disk.is_limited();
+        let is_slow = |node: &Node| {
+            node.sync_us > CALM_US || node.sync_fails || node.holds_reads || node.disk.is_limited()
+        };
         let slow = self.slow_ways || self.nodes.values().any(is_slow);
         let is_obstructed = self.net.is_obstructed();
         if is_obstructed || self.slow_ways {
@@ -367,7 +368,7 @@ impl World {
         self.bugs.hash(&mut hasher);
         for (sid, node) in &self.nodes {
             (sid, node.clock, &node.disk, node.sync_us, node.sync_fails).hash(&mut hasher);
-            (&node.copy, node.membership.me).hash(&mut hasher);
+            (&node.copy, node.membership.me, node.holds_reads).hash(&mut hasher);
             (node.starts, node.is_up()).hash(&mut hasher);
             if let Some(running) = node.running.server() {
                 running.process.fingerprint(&mut hasher);
@@ -411,6 +412,7 @@ impl World {
             return self.receive(lane, seq, datagram);
         }
         let Some((seq, arrival)) = self.net.arrive(lane) else { return };
+        self.net.reset_if_forgotten(self.now, lane);
         self.tell(lane, seq, arrival);
     }
 
@@ -449,6 +451,21 @@ impl World {
         self.record(None, What::FaultInjected(fault));
         match fault {
             Fault::Crash { server, keep } => self.crash(server, keep),
+            Fault::PowerOff { server, keep } => {
+                self.power_off(server);
+                self.crash(server, keep);
+            }
+            Fault::LoseSectors { server, mask, syncs } => self.lose_sectors(server, mask, syncs),
+            Fault::HoldReads { server } => {
+                if let Some(node) = self.nodes.get_mut(&server) {
+                    node.holds_reads = true;
+                }
+            }
+            Fault::HealAll => {
+                self.net.inject(self.now, fault);
+                self.tell_posted();
+                self.release_reads();
+            }
             Fault::Start { server } => self.start(server),
             Fault::WipeDisk { server } => self.wipe_disk(server),
             Fault::SlowDisk { server, sync_us } => {

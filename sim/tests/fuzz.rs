@@ -23,6 +23,17 @@ fn schedules_of_a_correct_ensemble_hold() {
 }
 
 #[test]
+fn power_failures_leave_holes_in_logs_and_are_survived() {
+    let faults = Faults::NONE.with(Kind::LoseSectors).with(Kind::PowerOff);
+    let has_hole = |seed| {
+        let report = fuzz::run(Plan { faults, ..plan(3, seed) });
+        assert_eq!(report.failure, None, "seed {seed}");
+        report.coverage.of(Kind::LogHole) > 0
+    };
+    assert_eq!((1..=200).filter(|seed| has_hole(*seed)).take(3).count(), 3);
+}
+
+#[test]
 fn a_schedule_can_be_played_again() {
     let (report, again) = (fuzz::run(plan(3, 4)), fuzz::run(plan(3, 4)));
     assert_eq!(report.schedule, again.schedule);

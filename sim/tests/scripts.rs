@@ -128,3 +128,33 @@ fn a_log_is_not_read_for_what_the_window_would_have() {
 fn a_session_closed_while_away_leaves_nothing_behind() {
     play(include_str!("scripts/closed-while-away.txt"));
 }
+
+#[test]
+fn acks_of_a_lost_connection_do_not_count() {
+    play(include_str!("scripts/acks-of-a-lost-connection.txt"));
+}
+
+#[test]
+fn an_epoch_that_was_accepted_before_is_no_promise() {
+    play(include_str!("scripts/repeated-promise.txt"));
+}
+
+#[test]
+fn a_server_refuses_a_client_that_has_seen_a_later_zxid() {
+    play(include_str!("scripts/client-ahead-of-server.txt"));
+}
+
+#[test]
+fn a_diff_has_no_gap_between_the_log_and_the_window() {
+    play(include_str!("scripts/window-passes-log-read.txt"));
+}
+
+#[test]
+fn a_power_failure_closes_no_connection() {
+    play(include_str!("scripts/power-failure.txt"));
+}
+
+#[test]
+fn servers_start_with_holes_in_their_last_unsynced_batch() {
+    play(include_str!("scripts/lost-sectors.txt"));
+}

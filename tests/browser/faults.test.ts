@@ -30,6 +30,11 @@ const STORIES: { [what: string]: { start: string[]; cases: Case[] } } = {
     ["Trouble", { seed: "7", every: "2000" }, "trouble seed 7 every 2s times 5"],
     ["Calm", {}, "calm"],
   ] },
+  "power failures": { start: PROPOSING, cases: [
+    ["LoseSectors", {}, "lose-sectors 3 1", "role(3) == DOWN"],
+    ["HoldReads", {}, "hold-reads 1"],
+    ["PowerOff", {}, "power-off 1", "role(1) == DOWN"],
+  ] },
   "links and messages": { start: PROPOSING, cases: [
     ["Hold", { from: "3", to: "1", kind: "PROPOSAL" }, /^hold/],
     ["Hold", { from: "3", to: "2" }, /^hold/],

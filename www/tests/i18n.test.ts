@@ -186,7 +186,8 @@ const EVENTS: TraceLine[] = [
   at("Replied", { session: "0x1f", xid: 1, op: 77, zxid, error: -999 }),
   ...[1, 2, 3, 4, 9].map((kind) => at("WatchFired", { session: "0x1f", kind, path: "/a", zxid })),
   at("Halted", { why: "the zxid counter of this epoch is used up" }),
-  ...["Crash", "Start", "WipeDisk", "FailDisk"].map((name) => line("FaultInjected", { [name]: { server: 2 } })),
+  ...["Crash", "PowerOff", "LoseSectors", "HoldReads", "Start", "WipeDisk", "FailDisk"]
+    .map((name) => line("FaultInjected", { [name]: { server: 2 } })),
   line("FaultInjected", { SlowDisk: { server: 2, sync_us: 5_000 } }),
   line("FaultInjected", { Cut: { a: "s1", b: "s2" } }), line("FaultInjected", { Heal: { a: "s1", b: "s2" } }),
   line("FaultInjected", { CutOneWay: { from: "s1", to: "s2" } }), line("FaultInjected", { HealAll: null }),

@@ -5,15 +5,19 @@ use std::str::FromStr;
 
 use zablab_core::config::PeerRole;
 use zablab_core::sorted::{SortedMap, SortedSet};
+use zablab_core::storage::in_memory;
+use zablab_core::storage::txnlog::{Next, Scan};
 use zablab_core::trace::{Event, Leave, Refusal, SyncMode};
 use zablab_core::types::{ServerId, SessionId, Zxid};
 use zablab_core::wire::quorum::PacketKind;
 
 use super::Failure;
+use crate::disk::Disk;
 use crate::fault::Fault;
 use crate::given::Given;
 use crate::names::Host;
-use crate::script::acts::{Act, DRAWN, Names};
+use crate::node::Node;
+use crate::script::acts::DRAWN;
 use crate::trace::{TraceEvent, What};
 use crate::world::World;
 
@@ -68,6 +72,7 @@ kinds! {
         Observer "observer",
         LostWrite "lost unsynced write",
         Reconfig "reconfiguration",
+        LogHole "hole before a whole record",
     }
     faults {
         Crash "crash",
@@ -84,6 +89,8 @@ kinds! {
         SkewClock "skew-clock",
         DropClient "drop-client",
         ZooCfg "zoo-cfg",
+        PowerOff "power-off",
+        LoseSectors "lose-sectors",
     }
 }
 
@@ -192,7 +199,8 @@ impl Coverage {
     }
 
     /// Counts what these events tell.
-    pub(super) fn count(&mut self, events: &[TraceEvent]) {
+    pub(super) fn count(&mut self, world: &World, events: &[TraceEvent]) {
+        let mut cause = Kind::Crash;
         for event in events {
             let server = match event.host {
                 Some(Host::Server(sid)) => Some(sid),
@@ -209,11 +217,19 @@ impl Coverage {
                     self.returning.extend(again);
                 }
                 What::Crashed { lost, .. } => {
-                    self.add_one(Kind::Crash);
+                    self.add_one(cause);
                     if *lost > 0 {
                         self.add_one(Kind::LostWrite);
                     }
+                    // A flipped byte must not pass for a hole.
+                    let intact = server.filter(|sid| world.checker().vouches_for(*sid));
+                    let disk = intact.and_then(|sid| world.node(sid)).map(Node::disk);
+                    if cause == Kind::LoseSectors && disk.is_some_and(has_log_hole) {
+                        self.add_one(Kind::LogHole);
+                    }
                 }
+                What::FaultInjected(Fault::PowerOff { .. }) => cause = Kind::PowerOff,
+                What::FaultInjected(Fault::LoseSectors { .. }) => cause = Kind::LoseSectors,
                 What::DiskFailed { .. } => self.add_one(Kind::FailDisk),
                 What::FaultInjected(fault) => {
                     if let Some(kind) = kind_of(*fault) {
@@ -266,15 +282,26 @@ impl Coverage {
         }
     }
 
-    fn add_one(&mut self, kind: Kind) {
+    pub(super) fn add_one(&mut self, kind: Kind) {
         *self.counts.entry(kind).or_default() += 1;
     }
+}
+
+/// Whether a transaction log on this disk has a whole record behind bytes that are none.
+fn has_log_hole(disk: &Disk) -> bool {
+    let logs = disk.files().filter(|file| file.log_start().is_some());
+    logs.filter_map(|file| disk.read(file)).any(|content| {
+        let mut scan = Scan::behind_header(in_memory(content));
+        while let Ok(Next::Record(_)) = scan.next_record() {}
+        scan.pass_damage() == Ok(true)
+    })
 }
 
 /// A sync that takes longer, in µs, is slow; others only undo that.
 const SLOW_SYNC_US: u64 = 10_000;
 
-/// As what a fault counts. A crash and a failed sync count when they happen; what mends, never.
+/// As what a fault counts. A crash and a failed sync count when they happen, and the acts of
+/// [`DRAWN`] when they are drawn. The end of a fault does not count.
 fn kind_of(fault: Fault) -> Option<Kind> {
     match fault {
         Fault::Cut { .. } => Some(Kind::Cut),
@@ -288,7 +315,7 @@ fn kind_of(fault: Fault) -> Option<Kind> {
         Fault::WipeDisk { .. } => Some(Kind::WipeDisk),
         Fault::DropClient { .. } => Some(Kind::DropClient),
         Fault::ZooCfg { .. } => Some(Kind::ZooCfg),
-        _ => Act::of_fault(fault, &Names::new())?.drawn_as().map(Kind::Drawn),
+        _ => None,
     }
 }
 

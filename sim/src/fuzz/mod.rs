@@ -154,7 +154,7 @@ impl Play {
     fn take(&mut self, step: Step) -> Result<(), Failure> {
         let events = self.world.apply(&step);
         self.steps.push(step);
-        self.coverage.count(&events);
+        self.coverage.count(&self.world, &events);
         schedule::failure_of(&self.world)
             .or_else(|| coverage::unexplained_end(&self.world, &events))
             .map_or(Ok(()), Err)
@@ -186,7 +186,8 @@ impl Run {
             self.play.take(step)?;
         }
         while self.play.world.steps() < self.swarm.window_steps {
-            let fault = self.swarm.next_fault(&mut self.prng, &self.play.world);
+            let Play { world, coverage, .. } = &mut self.play;
+            let fault = self.swarm.next_fault(&mut self.prng, world, coverage);
             let step = match fault.map(Step::Fault) {
                 Some(fault) => Some(fault),
                 None => match self.load.next_act(&mut self.prng, &self.play.world) {

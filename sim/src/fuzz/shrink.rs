@@ -211,6 +211,8 @@ impl Deed {
                 Step::Fault(Fault::Cut { a, b }) => *a == host || *b == host,
                 Step::Fault(
                     Fault::Crash { server, .. }
+                    | Fault::PowerOff { server, .. }
+                    | Fault::LoseSectors { server, .. }
                     | Fault::Start { server }
                     | Fault::SlowDisk { server, .. }
                     | Fault::FailDisk { server },

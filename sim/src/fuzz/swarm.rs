@@ -10,13 +10,13 @@ use zablab_core::trace::{Phase, Role};
 use zablab_core::types::{Epoch, ServerId};
 
 use super::Plan;
-use super::coverage::Kind;
+use super::coverage::{Coverage, Kind};
 use super::growth::Growth;
 use super::whom::{observers, sleepers, startable};
 use crate::bugs::Bug;
 use crate::fault::{Fault, Keep, Stored};
 use crate::link::Link;
-use crate::names::{Host, LaneId, LinkId, Side};
+use crate::names::{ClientId, Host, LaneId, LinkId, Side};
 use crate::script::acts::{Act, DRAWN};
 use crate::script::ast::{Given, Sids};
 use crate::script::{Lot, faults_of};
@@ -27,6 +27,9 @@ use crate::world::World;
 enum Drawn {
     Crash,
     CrashAll,
+    PowerOff,
+    PowerOffAll,
+    LoseSectors,
     Start,
     Cut,
     Isolate,
@@ -50,10 +53,13 @@ enum Drawn {
 
 /// Each with the most weight that it may get, and the fault that it is, beside those of [`DRAWN`].
 /// What mends is never switched off.
-const KINDS: [(Drawn, u64, Option<Kind>); 19] = [
+const KINDS: [(Drawn, u64, Option<Kind>); 22] = [
     (Drawn::Crash, 12, Some(Kind::Crash)),
     (Drawn::CrashAll, 1, Some(Kind::Crash)),
-    (Drawn::Start, 24, None),
+    (Drawn::PowerOff, 6, Some(Kind::PowerOff)),
+    (Drawn::PowerOffAll, 1, Some(Kind::PowerOff)),
+    (Drawn::LoseSectors, 2, Some(Kind::LoseSectors)),
+    (Drawn::Start, 36, None),
     (Drawn::Cut, 4, Some(Kind::Cut)),
     (Drawn::Isolate, 4, Some(Kind::Cut)),
     (Drawn::Partition, 2, Some(Kind::Cut)),
@@ -84,6 +90,8 @@ const ROOM_MAX: u64 = 2000;
 const BEHIND_LEN: u32 = 12;
 /// While a log is being cut, its disk fails in one step of so many.
 const CUT_FAILS_ONE_IN: u64 = 40;
+/// While a server writes several sectors of its log, its power fails in one step of so many.
+const HOLE_ONE_IN: u64 = 60;
 
 /// The character of one run.
 #[derive(Clone, Debug)]
@@ -218,7 +226,12 @@ impl Swarm {
     }
 
     /// The next fault, if it is time for one.
-    pub(super) fn next_fault(&mut self, prng: &mut Prng, world: &World) -> Option<Fault> {
+    pub(super) fn next_fault(
+        &mut self,
+        prng: &mut Prng,
+        world: &World,
+        coverage: &mut Coverage,
+    ) -> Option<Fault> {
         if let Some(fault) = self.rest.pop() {
             return Some(fault);
         }
@@ -231,6 +244,11 @@ impl Swarm {
         {
             return Some(Fault::FailDisk { server });
         }
+        if let Some(server) = self.writing_sectors(world)
+            && prng.below(HOLE_ONE_IN) == 0
+        {
+            return Some(lose_sectors(prng, server));
+        }
         if !world.agenda().is_empty() && prng.below(self.fault_one_in) > 0 {
             return None;
         }
@@ -241,15 +259,31 @@ impl Swarm {
             found
         });
         let (kind, _) = *drawn?;
-        self.make(kind, prng, world)
+        let fault = self.make(kind, prng, world)?;
+        if let Drawn::Act(name) = kind {
+            coverage.add_one(Kind::Drawn(name));
+        }
+        Some(fault)
+    }
+
+    /// Whether this kind of fault is switched on.
+    fn draws(&self, kind: Drawn) -> bool {
+        self.weights.iter().any(|(drawn, _)| *drawn == kind)
+    }
+
+    /// A server that is writing several sectors of its log, if sectors may be lost. Records are
+    /// small, so a power failure at a random moment would hardly ever leave a hole.
+    fn writing_sectors(&self, world: &World) -> Option<ServerId> {
+        self.draws(Drawn::LoseSectors).then_some(())?;
+        let writing = world.nodes().find(|(_, node)| node.disk().is_writing_several_log_sectors());
+        writing.map(|(server, _)| server)
     }
 
     /// A server whose log is being cut, if disks may fail: that is rare and soon over.
     fn cutting(&self, world: &World) -> Option<ServerId> {
-        let fails = |(drawn, weight): &(Drawn, u64)| *drawn == Drawn::FailDisk && *weight > 0;
         let mut cutting = world.nodes().filter(|(_, node)| node.is_cutting());
         let (server, _) = cutting.next()?;
-        self.weights.iter().any(fails).then_some(server)
+        self.draws(Drawn::FailDisk).then_some(server)
     }
 
     /// Whom a fault hits.
@@ -281,6 +315,20 @@ impl Swarm {
                 let crash = |server| Fault::Crash { server, keep: keep(prng, world, server) };
                 self.rest = servers.into_iter().map(crash).collect();
                 self.rest.pop()
+            }
+            Drawn::PowerOff => Some(Fault::PowerOff { server, keep: keep(prng, world, server) }),
+            Drawn::PowerOffAll => {
+                let loses_sectors = self.draws(Drawn::LoseSectors);
+                let power_off = |server| match loses_sectors {
+                    true => lose_sectors(prng, server),
+                    false => Fault::PowerOff { server, keep: keep(prng, world, server) },
+                };
+                self.rest = servers.into_iter().map(power_off).collect();
+                self.rest.pop()
+            }
+            Drawn::LoseSectors => {
+                let writing = world.nodes().find(|(_, node)| node.disk().under_way() > 0);
+                writing.map(|(server, _)| lose_sectors(prng, server))
             }
             Drawn::Start => {
                 let down: Vec<ServerId> = startable(world).collect();
@@ -356,7 +404,10 @@ impl Swarm {
                 Some(Fault::Crash { server, keep: Keep::ALL })
             }
             Drawn::Act(name) => {
-                let act = Act::draw(name, &mut Lot { server, other, prng })?;
+                let clients = world.clients().filter(|(_, client)| !client.needs_session());
+                let clients: Vec<ClientId> = clients.map(|(id, _)| id).collect();
+                let client = clients.get(prng.below(clients.len().max(1) as u64) as usize).copied();
+                let act = Act::draw(name, &mut Lot { server, other, client, prng })?;
                 self.rest = faults_of(&act, world).ok()?;
                 self.rest.pop()
             }
@@ -382,6 +433,14 @@ fn keep(prng: &mut Prng, world: &World, server: ServerId) -> Keep {
     }
 }
 
+/// A power failure during a sync, usually the first of its batch. It loses the first dirty sector,
+/// or a random subset of them.
+fn lose_sectors(prng: &mut Prng, server: ServerId) -> Fault {
+    let mask = if prng.below(2) == 0 { 1 } else { prng.next_u64() as u32 };
+    let syncs = [0, 0, 0, 1, 1, 2][prng.below(6) as usize];
+    Fault::LoseSectors { server, mask, syncs }
+}
+
 fn some_link<'w>(prng: &mut Prng, world: &'w World) -> Option<(LinkId, &'w Link)> {
     let count = world.net().links().count() as u64;
     world.net().links().nth(prng.below(count.max(1)) as usize)
@@ -393,4 +452,63 @@ fn some_message(prng: &mut Prng, world: &World) -> Option<(LaneId, u64)> {
     let to = [Side::Opener, Side::Acceptor][prng.below(2) as usize];
     let seq = net.in_flight(to).last()?.seq;
     Some((LaneId { link, to }, seq))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::script::acts::{DRAWN_AS, FORMS};
+
+    /// The rows of the action table that `Swarm::make` draws, because they depend on the world.
+    const DRAWN_HERE: [(&str, Drawn); 18] = [
+        ("Start", Drawn::Start),
+        ("Crash", Drawn::Crash),
+        ("PowerOff", Drawn::PowerOff),
+        ("LoseSectors", Drawn::LoseSectors),
+        ("Wipe", Drawn::WipeObserver),
+        ("Cut", Drawn::Cut),
+        ("HealAll", Drawn::HealAll),
+        ("Heal", Drawn::HealOne),
+        ("Hold", Drawn::Hold),
+        ("Lose", Drawn::Lose),
+        ("Reset", Drawn::Reset),
+        ("SlowDisk", Drawn::SlowDisk),
+        ("FailDisk", Drawn::FailDisk),
+        ("FillDisk", Drawn::FillDisk),
+        ("FreeDisk", Drawn::FreeDisk),
+        ("FlipByte", Drawn::FlipByte),
+        ("Pause", Drawn::Pause),
+        ("Resume", Drawn::Resume),
+    ];
+
+    /// The other rows without `drawn`, each with the reason.
+    const EXCLUDED: [(&str, &str); 12] = [
+        ("ZooCfg", "only safe in a certain order, in which `Growth` draws it"),
+        ("Release", "`heal` releases held messages"),
+        ("ReleaseAll", "`heal` releases held messages"),
+        ("Deliver", "the chooser delivers messages out of turn"),
+        ("Wait", "time passes with the chooser's steps"),
+        ("Trouble", "consists of crashes, pauses and cuts, which are drawn"),
+        ("Calm", "only ends `trouble`"),
+        ("Duplicate", "affects datagrams only; fuzzed ensembles use TCP"),
+        ("Forge", "a Byzantine fault, and affects datagrams only"),
+        ("Myid", "a misconfiguration: an ensemble need not survive duplicate server ids"),
+        ("RestoreDisk", "revokes promises and acknowledgements, which Zab relies on"),
+        ("CopyDisk", "has no effect without `restore-disk`"),
+    ];
+
+    #[test]
+    fn every_action_is_drawn_or_excluded_with_a_reason() {
+        let has_weight = |kind| KINDS.iter().any(|(drawn, most, _)| *drawn == kind && *most > 0);
+        for (form, drawn_as) in FORMS.iter().zip(DRAWN_AS) {
+            let ways = [
+                DRAWN.iter().any(|(name, most)| name == drawn_as && *most > 0),
+                DRAWN_HERE.iter().any(|(name, kind)| *name == form.name && has_weight(*kind)),
+                EXCLUDED.iter().any(|(name, _)| *name == form.name),
+            ];
+            let count = ways.into_iter().filter(|way| *way).count();
+            assert_eq!(count, 1, "{} must be either drawn or excluded", form.name);
+        }
+        assert_eq!(DRAWN.len() + DRAWN_HERE.len() + EXCLUDED.len(), FORMS.len(), "a stale entry");
+    }
 }

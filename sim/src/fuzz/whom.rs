@@ -35,8 +35,9 @@ fn is_to_come(world: &World, sid: ServerId, node: &Node) -> bool {
         && node.membership().ensemble == given.membership(sid).ensemble
 }
 
-/// The servers that stand still.
+/// The servers and clients that are paused.
 pub(super) fn sleepers(world: &World) -> impl Iterator<Item = Host> + '_ {
     let servers = world.nodes().map(|(sid, _)| Host::Server(sid));
-    servers.filter(|host| world.net().is_asleep(*host))
+    let clients = world.clients().map(|(id, _)| Host::Client(id));
+    servers.chain(clients).filter(|host| world.net().is_asleep(*host))
 }

@@ -117,6 +117,7 @@ fn lasting(world: &World) -> Vec<Lasting> {
         note("Pause", host, None, net.is_asleep(host).into(), 0);
         note("SlowDisk", host, None, node.sync_us as i64, timing.sync_us as i64);
         note("FillDisk", host, None, node.disk.is_limited().into(), 0);
+        note("HoldReads", host, None, node.holds_reads.into(), 0);
         note("CopyDisk", host, None, node.copy.is_some().into(), 0);
         note("JumpClock", host, None, node.clock.ahead_ms(timing.wall).saturating_mul(1000), 0);
         note("DriftClock", host, None, node.clock.ppm().into(), 0);

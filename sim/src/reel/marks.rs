@@ -24,6 +24,8 @@ fn event_mark(event: &TraceEvent) -> Option<Mark> {
         // These have marks of their own, or end a fault.
         What::FaultInjected(
             Fault::Crash { .. }
+            | Fault::PowerOff { .. }
+            | Fault::LoseSectors { .. }
             | Fault::Start { .. }
             | Fault::Resume { .. }
             | Fault::Release { .. }

@@ -40,9 +40,11 @@ pub(crate) fn carry_out(actor: &mut dyn Actor, act: &Act) -> Result<(), Failure>
     Acting { actor }.act(act)
 }
 
-/// The faults that an act comes to in this world, without carrying them out.
+/// The faults that an act comes to in this world, without carrying them out. Clients are named by
+/// their numbers, as in `c1`.
 pub(crate) fn faults_of(act: &Act, world: &World) -> Result<Vec<Fault>, Failure> {
-    let (clients, rules) = (SortedMap::new(), MessageRules::default());
+    let clients = world.clients().map(|(id, _)| (Host::Client(id).to_string(), id)).collect();
+    let rules = MessageRules::default();
     let mut plan = Planning { world, clients, rules, faults: Vec::new() };
     carry_out(&mut plan, act)?;
     Ok(plan.faults)

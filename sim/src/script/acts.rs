@@ -134,6 +134,10 @@ macro_rules! acts {
         /// The acts that the fuzzer draws, each with the most weight that it may get.
         pub(crate) const DRAWN: &[(&str, u64)] = &[$($(($name, $most),)?)*];
 
+        /// The name in [`DRAWN`] of each row of [`FORMS`], or an empty one.
+        #[cfg(test)]
+        pub(crate) const DRAWN_AS: &[&str] = &[$(concat!($($name)?)),*];
+
         impl Act {
             /// Reads what follows the word; `None` if no act begins with it.
             pub(super) fn read(
@@ -193,14 +197,6 @@ macro_rules! acts {
                 }
             }
 
-            /// Its name in [`DRAWN`].
-            pub(crate) fn drawn_as(&self) -> Option<&'static str> {
-                match self {
-                    $($(Act::$variant(..) => Some($name),)?)*
-                    _ => None,
-                }
-            }
-
             /// The act that is this one fault, if a script can say it.
             pub(crate) fn of_fault(fault: Fault, $names: &Names) -> Option<Act> {
                 let client = |client, op| Act::Client { client: client_name(client, $names), op };
@@ -221,13 +217,25 @@ acts! { lot names
     "start" Start(at: Sids)
         { Deed::Each(at, Box::new(|server| Fault::Start { server })) }
         is Fault::Start { server } => (Sids::one(server));
-    /// Machines stop, and some of the writes without a sync survive.
+    /// Processes are killed, their connections close, and some of the unsynced writes survive.
     "crash" Crash(at: Sids, "keep" keep: Keep = Keep::NOTHING)
         { Deed::Each(at, Box::new(|server| Fault::Crash { server, keep: *keep })) }
         is Fault::Crash { server, keep } => (Sids::one(server), keep);
-    /// Machines stop in the middle of a write, of which half reaches the disk.
+    /// Servers crash in the middle of a write, of which half reaches the disk.
     "tear" Tear(at: Sids)
+        drawn "tear" 6 (Sids::one(lot.server))
         { Deed::Tear(at) };
+    /// Machines lose their power: their connections stay silent.
+    "power-off" PowerOff(at: Sids, "keep" keep: Keep = Keep::NOTHING)
+        { Deed::Each(at, Box::new(|server| Fault::PowerOff { server, keep: *keep })) }
+        is Fault::PowerOff { server, keep } => (Sids::one(server), keep);
+    /// Machines lose their power during a sync, and with it the dirty sectors of this bit mask.
+    "lose-sectors" LoseSectors(at: Sids, mask: u32, "after" syncs: u32 = 0)
+        { Deed::Each(
+            at,
+            Box::new(|server| Fault::LoseSectors { server, mask: *mask, syncs: *syncs }),
+        ) }
+        is Fault::LoseSectors { server, mask, syncs } => (Sids::one(server), mask, syncs);
     /// Disks are lost.
     "wipe" Wipe(at: Sids)
         { Deed::Each(at, Box::new(|server| Fault::WipeDisk { server })) }
@@ -256,10 +264,12 @@ acts! { lot names
         is Fault::Delay { from, to, delay_us } => (way(from, to, names), Duration(delay_us));
     /// Chance adds up to so much to the time of each message of this direction from now on.
     "jitter" Jitter(way: Way, most: Duration)
+        drawn "jitter" 2 (lot.way()?, lot.delay())
         { Deed::Way(way, Box::new(|from, to| Fault::Jitter { from, to, jitter_us: most.0 })) }
         is Fault::Jitter { from, to, jitter_us } => (way(from, to, names), Duration(jitter_us));
     /// So many of a hundred packets of this direction are lost from now on.
     "lossy" Lossy(way: Way, lost: Percent)
+        drawn "lossy" 2 (lot.way()?, lot.loss())
         { Deed::Way(way, Box::new(|from, to| Fault::Lossy { from, to, percent: lost.0 as u32 })) }
         is Fault::Lossy { from, to, percent } => (way(from, to, names), Within(percent as i32));
     /// Such messages wait from now on.
@@ -316,6 +326,11 @@ acts! { lot names
     "slow-disk" SlowDisk(at: Sids, sync: Duration)
         { Deed::Each(at, Box::new(|server| Fault::SlowDisk { server, sync_us: sync.0 })) }
         is Fault::SlowDisk { server, sync_us } => (Sids::one(server), Duration(sync_us));
+    /// Reads of the transaction log do not return until all is healed.
+    "hold-reads" HoldReads(at: Sids)
+        drawn "hold-reads" 2 (Sids::one(lot.server))
+        { Deed::Each(at, Box::new(|server| Fault::HoldReads { server })) }
+        is Fault::HoldReads { server } => (Sids::one(server));
     /// The next sync fails.
     "fail-disk" FailDisk(at: Sids)
         { Deed::Each(at, Box::new(|server| Fault::FailDisk { server })) }
@@ -364,15 +379,18 @@ acts! { lot names
         is Fault::JumpWallClock { server, by_ms } => (Sids::one(server), Jump::of_ms(by_ms));
     /// The clocks of timers run so many millionths fast from now on.
     "drift-clock" DriftClock(at: Sids, fast: Ppm)
+        drawn "drift-clock" 1 (Sids::one(lot.server), lot.drift())
         { Deed::Each(at, Box::new(|server| Fault::DriftClock { server, ppm: fast.0 })) }
         is Fault::DriftClock { server, ppm } => (Sids::one(server), Within(ppm));
     /// A client stands still for longer than its session lasts, and then goes on.
     "oversleep" Oversleep(who: ClientName)
+        drawn "oversleep" 1 (lot.client()?)
         { Deed::Client(who, |client| Fault::Oversleep { client }) }
         is Fault::Oversleep { client }
             => (ClientName(HostName::Client(client_name(client, names))));
     /// Every leader loses its learners, so that all servers elect again.
     "elect" Elect()
+        drawn "elect" 1 ()
         { Deed::ResetQuorum };
     /// No more random trouble begins.
     "calm" Calm()

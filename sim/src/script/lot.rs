@@ -3,7 +3,9 @@
 use zablab_core::prng::Prng;
 use zablab_core::types::ServerId;
 
-use super::args::{Duration, HostName, Jump, Way};
+use super::args::{ClientName, Duration, HostName, Jump, Percent, Ppm, Way, Within};
+use crate::clock::PPM_MAX;
+use crate::names::{ClientId, Host};
 
 /// The longest jump of a wall clock, in ms: one hour.
 const JUMP_MAX_MS: u64 = 3_600_000;
@@ -13,6 +15,8 @@ pub(crate) struct Lot<'a> {
     pub(crate) server: ServerId,
     /// Perhaps the same.
     pub(crate) other: ServerId,
+    /// A client that has a session, if there is one.
+    pub(crate) client: Option<ClientId>,
     pub(crate) prng: &'a mut Prng,
 }
 
@@ -25,6 +29,18 @@ impl Lot<'_> {
 
     pub(super) fn delay(&mut self) -> Duration {
         Duration([100, 50_000, 500_000][self.prng.below(3) as usize])
+    }
+
+    pub(super) fn loss(&mut self) -> Percent {
+        Within([2, 20, 60][self.prng.below(3) as usize])
+    }
+
+    pub(super) fn drift(&mut self) -> Ppm {
+        Within(self.prng.below(2 * PPM_MAX as u64 + 1) as i32 - PPM_MAX)
+    }
+
+    pub(super) fn client(&self) -> Option<ClientName> {
+        self.client.map(|id| ClientName(HostName::Client(Host::Client(id).to_string())))
     }
 
     pub(super) fn jump(&mut self) -> Jump {

@@ -197,8 +197,23 @@ impl World {
             },
             Some(Busy::ReadLog(part)) => {
                 let found = running.io.finish_read();
+                if node.holds_reads {
+                    running.io.held_reads.push_back((part.conn, found));
+                    return self.touch(Host::Server(sid));
+                }
                 self.input(sid, Input::LogRead { conn: part.conn, part: found });
             }
+        }
+    }
+
+    /// Log reads return again; each server receives the held results when it next settles.
+    pub(super) fn release_reads(&mut self) {
+        let holding = self.nodes().filter(|(_, node)| node.holds_reads).map(|(sid, _)| sid);
+        for sid in holding.collect::<Vec<_>>() {
+            if let Some(node) = self.nodes.get_mut(&sid) {
+                node.holds_reads = false;
+            }
+            self.touch(Host::Server(sid));
         }
     }
 
@@ -304,6 +319,11 @@ impl World {
                 self.touch(Host::Server(sid));
                 return;
             }
+            if !node.holds_reads
+                && let Some((conn, part)) = running.io.held_reads.pop_front()
+            {
+                return self.input(sid, Input::LogRead { conn, part });
+            }
             if let Err(refused) = running.io.begin(&mut node.disk) {
                 self.refuse(sid, refused.ticket, refused.why.to_string());
                 return;
@@ -356,6 +376,7 @@ impl World {
 impl World {
     pub(super) fn start(&mut self, sid: ServerId) {
         let host = Host::Server(sid);
+        self.net.power_on(host);
         if self.is_paxos(sid) {
             return self.start_paxos(sid);
         }
@@ -406,7 +427,25 @@ impl World {
         self.input(sid, Input::Start);
     }
 
-    /// The machine stops.
+    /// The machine goes silent on the network, whether its process runs or not.
+    pub(super) fn power_off(&mut self, sid: ServerId) {
+        if self.nodes.contains_key(&sid) {
+            self.net.power_off(self.now, Host::Server(sid));
+        }
+    }
+
+    /// The power fails during a sync.
+    pub(super) fn lose_sectors(&mut self, sid: ServerId, mask: u32, syncs: u32) {
+        self.power_off(sid);
+        let Some(node) = self.nodes.get_mut(&sid).filter(|node| node.is_up()) else { return };
+        let lost = node.disk.lose_sectors(mask, syncs);
+        // Nothing unsynced is left, so no prefix of it is kept.
+        let keep = Keep::NOTHING;
+        self.go_down(sid, keep);
+        self.record(Some(Host::Server(sid)), What::Crashed { keep, lost });
+    }
+
+    /// The process ends at once.
     pub(super) fn crash(&mut self, sid: ServerId, keep: Keep) {
         if let Some(lost) = self.go_down(sid, keep) {
             self.record(Some(Host::Server(sid)), What::Crashed { keep, lost });

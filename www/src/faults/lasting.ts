@@ -8,7 +8,9 @@ import type { Picture } from "../model/picture";
 type Lasting = FaultsFrame["lasting"][number];
 
 /** What is shown, each with what its number is divided by. A backup is no fault. */
-const SCALES = { Pause: 1, SlowDisk: 1e3, FillDisk: 1, JumpClock: 1e6, DriftClock: 1e4, Delay: 1e3, Jitter: 1e3, Lossy: 1, Double: 1 };
+const SCALES = {
+  Pause: 1, SlowDisk: 1e3, HoldReads: 1, FillDisk: 1, JumpClock: 1e6, DriftClock: 1e4, Delay: 1e3, Jitter: 1e3, Lossy: 1, Double: 1,
+};
 /** The longest time that a script can name. */
 const HOUR_US = 3_600_000_000;
 
@@ -26,6 +28,7 @@ export function mending({ act, host, to, value, usual }: Shown, picture: Picture
   switch (act) {
     case "Pause": return sidOf(host) === null ? `${where}: resume` : `resume ${where}`;
     case "FillDisk": return `free-disk ${where}`;
+    case "HoldReads":
     case "Double": return "heal";
     case "JumpClock": return `jump-clock ${where} ${value > 0 ? "back " : ""}${Math.min(Math.abs(value), HOUR_US)}us`;
     case "DriftClock":

@@ -29,6 +29,7 @@ export type Offer = {
 export const OFFERS: { readonly [A in Offered]: Offer } = {
   Crash: { group: "processes", icon: "crash", server: "up" },
   Tear: { group: "processes", icon: "crash", server: "writing" },
+  PowerOff: { group: "processes", icon: "crash", server: "up" },
   Start: { group: "processes", icon: "restart", server: "down" },
   Pause: { group: "processes", icon: "hold", server: "running" },
   Resume: { group: "processes", icon: "release", server: "paused" },
@@ -50,6 +51,8 @@ export const OFFERS: { readonly [A in Offered]: Offer } = {
   Double: { group: "messages", icon: "copy", needs: ["datagrams"] },
   Forge: { group: "messages", icon: "write", needs: ["zookeeper", "datagrams"] },
   SlowDisk: { group: "disks", icon: "slow", first: { sync: 500 } },
+  HoldReads: { group: "disks", icon: "hold", needs: ["zookeeper", "peers"] },
+  LoseSectors: { group: "disks", icon: "crash", server: "writing", first: { mask: 1, syncs: 0 } },
   FailDisk: { group: "disks", icon: "crash" },
   FillDisk: { group: "disks", icon: "disk", first: { left: 0 } },
   FreeDisk: { group: "disks", icon: "disk", server: "full" },

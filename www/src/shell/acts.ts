@@ -105,7 +105,8 @@ export const hasTarget = (tool: Tool, { servers, flights }: Picture): boolean =>
 
 /** Whether "heal all" has anything to mend. */
 export const isHarmed = (picture: Picture): boolean =>
-  picture.cuts.length > 0 || hasTarget("release", picture) || picture.faults?.lasting.some(({ to }) => to !== null) === true;
+  picture.cuts.length > 0 || hasTarget("release", picture)
+  || picture.faults?.lasting.some(({ act, to }) => to !== null || act === "HoldReads") === true;
 
 /** Whether an act of the core's table still has its effect on a server. */
 export const lasts = (act: "Pause" | "FillDisk" | "CopyDisk", { sid }: ServerFrame, { faults }: Picture): boolean =>

@@ -1,0 +1,163 @@
+//! A power failure during a sync. The operating system writes dirty sectors in any order, so any
+//! subset of them may be lost, including sectors in front of others that reached the disk.
+
+use std::collections::VecDeque;
+use std::ops::Range;
+
+use bytes::Bytes;
+use zablab_core::sorted::SortedSet;
+use zablab_core::storage::FileOp;
+
+use super::{Change, Disk, Inode, changes_something};
+use crate::fault::Keep;
+
+/// The unit that a disk writes atomically, in bytes. A page of the cache consists of several.
+const SECTOR_LEN: u64 = 512;
+
+impl Disk {
+    /// The power fails during a file sync, after `syncs` earlier ones of the current batch have
+    /// completed; the same applies to the snapshot that is being written. Returns how many changes
+    /// were lost, wholly or in part.
+    ///
+    /// Bit `i % 32` of `mask` says whether dirty sector `i` is lost, counted by file and offset. A
+    /// lost sector keeps its old content, or reads as zeros if it had none. Names and lengths
+    /// survive.
+    pub fn lose_sectors(&mut self, mask: u32, syncs: u32) -> u32 {
+        let queues = [std::mem::take(&mut self.under_way), std::mem::take(&mut self.background)];
+        let unreached: u32 = queues.into_iter().map(|ops| self.run_until_sync(ops, syncs)).sum();
+        let dirty: SortedSet<(Inode, u64)> = self.unsynced.iter().flat_map(sectors_of).collect();
+        let numbered = (0..u32::BITS).cycle().zip(dirty);
+        let lost: SortedSet<(Inode, u64)> =
+            numbered.filter(|(bit, _)| mask >> bit & 1 == 1).map(|(_, sector)| sector).collect();
+        let is_hit = |change: &&Change| sectors_of(change).any(|sector| lost.contains(&sector));
+        let damaged = self.unsynced.iter().filter(is_hit).count() as u32;
+        let before = self.contents.clone();
+        self.crash(Keep::ALL);
+        for (inode, sector) in lost {
+            let (Some(old), Some(content)) = (before.get(&inode), self.contents.get_mut(&inode))
+            else {
+                continue;
+            };
+            let start = sector * SECTOR_LEN;
+            let len = content.len.saturating_sub(start).min(SECTOR_LEN) as usize;
+            let old = old.read();
+            let mut bytes: Vec<u8> = old.iter().skip(start as usize).take(len).copied().collect();
+            bytes.resize(len, 0);
+            content.write(start, &Bytes::from(bytes));
+        }
+        unreached + damaged
+    }
+
+    /// Whether the current batch writes to several sectors of a transaction log, so that a power
+    /// failure could leave a hole.
+    pub(crate) fn is_writing_several_log_sectors(&self) -> bool {
+        let mut sectors = self.under_way.iter().flat_map(|op| match op {
+            FileOp::WriteAt(file, at, bytes) if file.log_start().is_some() => span(*at, bytes),
+            _ => 0..0,
+        });
+        sectors.next().is_some_and(|first| sectors.any(|sector| sector != first))
+    }
+
+    /// Carries out the operations in front of file sync number `syncs`, counted from 0. Returns how
+    /// many changes were not reached.
+    fn run_until_sync(&mut self, mut ops: VecDeque<FileOp>, mut syncs: u32) -> u32 {
+        while let Some(op) = ops.pop_front() {
+            if matches!(op, FileOp::Sync(_)) {
+                let Some(left) = syncs.checked_sub(1) else { break };
+                syncs = left;
+            }
+            if self.carry_out(op).is_err() {
+                break;
+            }
+        }
+        ops.into_iter().filter(changes_something).count() as u32
+    }
+}
+
+/// The sectors that a change makes dirty.
+fn sectors_of(change: &Change) -> impl Iterator<Item = (Inode, u64)> + use<> {
+    let write = match change {
+        Change::Write(inode, at, bytes) => Some((*inode, span(*at, bytes))),
+        Change::SetLen(..) | Change::Link(..) | Change::Rename(..) | Change::Unlink(_) => None,
+    };
+    write.into_iter().flat_map(|(inode, sectors)| sectors.map(move |sector| (inode, sector)))
+}
+
+/// The numbers of the sectors that a write at this offset touches.
+fn span(at: u64, bytes: &Bytes) -> Range<u64> {
+    match bytes.len() as u64 {
+        0 => 0..0,
+        len => at / SECTOR_LEN..(at + len).div_ceil(SECTOR_LEN),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use zablab_core::storage::{FileId, Folder};
+
+    use super::*;
+
+    fn file(name: &str) -> FileId {
+        FileId { folder: Folder::Log, name: name.into() }
+    }
+
+    fn write(name: &str, at: u64, byte: u8, len: usize) -> FileOp {
+        FileOp::WriteAt(file(name), at, Bytes::from(vec![byte; len]))
+    }
+
+    /// The content of a file as runs of equal bytes.
+    fn runs(disk: &Disk, name: &str) -> Vec<(u8, usize)> {
+        let content = disk.read(&file(name)).expect("the file exists");
+        content.chunk_by(|a, b| a == b).map(|run| (run[0], run.len())).collect()
+    }
+
+    /// A disk whose file `a` has 600 durable bytes of value 1.
+    fn disk() -> Disk {
+        let mut disk = Disk::default();
+        disk.begin([FileOp::Create(file("a")), write("a", 0, 1, 600)]);
+        disk.begin([FileOp::Sync(file("a")), FileOp::SyncFolder(Folder::Log)]);
+        assert_eq!(disk.complete(), Ok(()));
+        disk
+    }
+
+    #[test]
+    fn any_appended_sector_can_be_lost_while_later_ones_survive() {
+        for (mask, expected) in [
+            (0b001, vec![(1, 600), (0, 424), (2, 576)]),
+            (0b010, vec![(1, 600), (2, 424), (0, 512), (2, 64)]),
+            (0b101, vec![(1, 600), (0, 424), (2, 512), (0, 64)]),
+        ] {
+            let mut disk = disk();
+            disk.begin([write("a", 600, 2, 1000), FileOp::Sync(file("a"))]);
+            assert_eq!(disk.lose_sectors(mask, 0), 1);
+            assert_eq!(runs(&disk, "a"), expected, "mask {mask:#b}");
+        }
+    }
+
+    #[test]
+    fn an_overwritten_sector_keeps_its_old_content() {
+        let mut disk = disk();
+        disk.begin([write("a", 0, 2, 600), FileOp::Sync(file("a"))]);
+        disk.lose_sectors(0b01, 0);
+        assert_eq!(runs(&disk, "a"), [(1, 512), (2, 88)]);
+    }
+
+    #[test]
+    fn sectors_of_a_completed_sync_are_never_lost() {
+        let mut disk = disk();
+        disk.begin([write("a", 600, 2, 10), FileOp::Sync(file("a"))]);
+        disk.begin([write("a", 610, 3, 10), FileOp::Sync(file("a")), write("a", 620, 4, 10)]);
+        assert_eq!(disk.lose_sectors(u32::MAX, 1), 2);
+        assert_eq!(runs(&disk, "a"), [(1, 600), (2, 10), (0, 10)]);
+    }
+
+    #[test]
+    fn a_background_file_loses_sectors_too() {
+        let mut disk = disk();
+        disk.begin([write("a", 600, 2, 10), FileOp::Sync(file("a"))]);
+        disk.begin_background([FileOp::Create(file("b")), write("b", 0, 3, 600)]);
+        disk.lose_sectors(0b010, 0);
+        assert_eq!(runs(&disk, "a"), [(1, 600), (2, 10)]);
+        assert_eq!(runs(&disk, "b"), [(0, 512), (3, 88)]);
+    }
+}

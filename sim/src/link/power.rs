@@ -1,0 +1,69 @@
+//! Hosts without power. Unlike a killed process, whose operating system closes its sockets, such a
+//! host tells its peers nothing.
+//!
+//! Everything that is sent to it stalls as on a cut lane, connection attempts included, until the
+//! sender gives up. Once the host has restarted, it answers data on a connection that it no longer
+//! knows with a reset. A peer that sends nothing keeps its half-open connection.
+
+use zablab_core::types::Mono;
+
+use super::{EndState, Link, Net};
+use crate::names::{Host, LaneId, Side};
+
+impl Net {
+    /// A host loses its power, and forgets its connections without closing them.
+    pub fn power_off(&mut self, now: Mono, host: Host) {
+        self.powerless.entry(host).or_insert(now);
+        for conn in self.conns_of(host) {
+            let Some(own) = self.ends.remove(&(host, conn)) else { continue };
+            let Some(link) = self.links.get_mut(&own.link) else { continue };
+            link.end_mut(own.to).conn = None;
+            link.end_mut(own.to).state = EndState::Open;
+            link.lane_mut(own.to).paused = false;
+            let other = own.to.other();
+            if link.is_closed(other) || link.is_forgotten(other) {
+                self.close_end(own);
+                self.close_end(LaneId { link: own.link, to: other });
+            }
+        }
+        self.touch_lanes_of(host);
+    }
+
+    /// A host has power again.
+    pub fn power_on(&mut self, host: Host) {
+        if self.powerless.remove(&host).is_some() {
+            self.touch_lanes_of(host);
+        }
+    }
+
+    /// Whether a host is without power.
+    pub fn is_powerless(&self, host: Host) -> bool {
+        self.powerless.contains_key(&host)
+    }
+
+    /// Answers with a reset if data has arrived at an end that its host has forgotten.
+    pub fn reset_if_forgotten(&mut self, now: Mono, lane: LaneId) {
+        if self.links.get(&lane.link).is_some_and(|link| link.is_forgotten(lane.to)) {
+            let back = LaneId { link: lane.link, to: lane.to.other() };
+            self.put(now, back, super::Cargo::Closed);
+            self.close_end(lane);
+        }
+    }
+
+    pub(super) fn touch_lanes_of(&mut self, host: Host) {
+        for (id, link) in &self.links {
+            if link.opener.host == host || link.acceptor.host == host {
+                self.touched.push(LaneId { link: *id, to: Side::Opener });
+                self.touched.push(LaneId { link: *id, to: Side::Acceptor });
+            }
+        }
+    }
+}
+
+impl Link {
+    /// Whether this end was lost in a power failure, and its peer has not been told yet.
+    pub(super) fn is_forgotten(&self, side: Side) -> bool {
+        let end = self.end(side);
+        !self.datagrams && end.state == EndState::Open && end.conn.is_none()
+    }
+}
