@@ -6,7 +6,10 @@ use std::collections::VecDeque;
 
 use bytes::Bytes;
 use zablab_core::config::FilesConfig;
-use zablab_core::storage::{FileOp, Files, Recovery, Write, install_ops, recover, snapshot_ops};
+use zablab_core::storage::{
+    FileId, FileOp, Files, RecoverError, Recovery, Write, install_ops, recover, recover_verified,
+    snapshot_ops,
+};
 use zablab_core::tree::Database;
 use zablab_core::txn::{CreateKind, CreateTxn, Txn, TxnHeader};
 use zablab_core::types::{Epoch, Epochs, SessionId, WallMs, Xid, Zxid};
@@ -146,6 +149,10 @@ impl Server {
         let Recovery { recovered, files, repairs } = recovery.unwrap_or_else(|error| {
             panic!("{error}\n{:?}", disk.list());
         });
+        // This disk does not sync the header of a new log; no other crash may look like damage.
+        let read = &mut |file: &FileId, at, len| disk.read(file, at, len);
+        let refusal = recover_verified(&disk.list(), read, self.config).err();
+        assert!(matches!(refusal, None | Some(RecoverError::BlankLog { .. })), "{refusal:?}");
         let found = self.states.iter().rposition(|s| s.is(&recovered.database, recovered.epochs));
         let Some(found) = found else {
             panic!(
