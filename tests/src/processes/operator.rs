@@ -55,6 +55,8 @@ fn old_snapshots_and_logs_go_and_the_rest_is_enough() {
     fs::write(server.config(), text + "autopurge.purgeInterval=1\n").expect("it can be written");
     server.expect("restart", 0);
     wait_for(FOR, || (files(&data, "snapshot.").len() == 3).then_some(())).expect("three stay");
+    // Autopurge removes the logs after the snapshots; this command waits for its lock.
+    assert_eq!(run("purge", &[&data], &[]).0, Some(0));
     let (code, printed) = run("dump", &[&data], &["--check"]);
     assert_eq!(code, Some(0), "{printed}");
     assert!(server.cli("get /n0\nget /n399\n").ends_with("0\n399\n"));
