@@ -291,3 +291,13 @@ pub enum SyncMode {
     /// It gets the whole tree.
     Snap,
 }
+
+/// Precedes the reason in the text of an [`Event::ClientRefused`] for a failed login.
+pub(crate) const LOGIN_FAILED: &str = " failed: ";
+
+impl Event {
+    /// Whether a client was refused because it did not authenticate.
+    pub fn is_failed_login(&self) -> bool {
+        matches!(self, Event::ClientRefused { why, .. } if why.contains(LOGIN_FAILED))
+    }
+}

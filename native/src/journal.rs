@@ -104,6 +104,10 @@ fn write(event: &Event) {
         Event::ConfigSeen { version } => info!("configuration {version} was proposed"),
         Event::ConfigActivated { version } => info!("configuration {version} is in force"),
         Event::LeaderDesignated { leader } => info!("server {leader} is designated to lead"),
+        // A separate call has its own rate limit, so other refusals cannot suppress these lines.
+        Event::ClientRefused { conn, why } if event.is_failed_login() => {
+            warn!("client connection {conn} is refused: {why}");
+        }
         Event::ClientRefused { conn, why } => info!("client connection {conn} is refused: {why}"),
         Event::ReadOnlyBegan => warn!("no leader: serving reads to read-only clients"),
         Event::ReadOnlyEnded => info!("read-only clients are cut off"),

@@ -12,7 +12,7 @@ use core::net::IpAddr;
 use super::ensemble::ANY_ADDRESS;
 use super::keys::Keys;
 use super::tls::Side;
-use super::{ClientAuth, ConfigError, HostPort, Membership, Tls, TlsContext};
+use super::{ClientAuth, ConfigError, HostPort, Membership, Store, Tls, TlsContext};
 
 const ADMIN_PORT: u16 = 8080;
 const METRICS_PORT: u16 = 7000;
@@ -73,17 +73,25 @@ pub struct Https {
     pub is_forced: bool,
     /// With the stores of `ssl.quorum.*`, as in Java.
     pub context: TlsContext,
+    /// `ssl.trustStore`, which must also trust a certificate for it to be an `x509` identity.
+    pub x509_trust_store: Option<Store>,
 }
 
 impl Keys {
     /// Both ports. It must come before `ssl.quorum.*` is taken.
-    pub(super) fn monitoring(&mut self, membership: &Membership, tls: Option<&Tls>) -> Monitoring {
+    pub(super) fn monitoring(
+        &mut self,
+        membership: &Membership,
+        tls: Option<&Tls>,
+        x509_trust_store: Option<Store>,
+    ) -> Monitoring {
         let (clients, own_ports) = (&membership.client_addr, &own_ports(membership, tls));
         // A server that is kept to its machine stays so.
         let is_local = clients.host == "localhost"
             || clients.host.parse::<IpAddr>().is_ok_and(|address| address.is_loopback());
         let host = if is_local { &clients.host } else { ANY_ADDRESS };
-        let (admin_server, metrics) = (self.admin_server(host), self.metrics(host));
+        let (admin_server, metrics) =
+            (self.admin_server(host, x509_trust_store), self.metrics(host));
         Monitoring {
             admin_server: self.or_closed("AdminServer", admin_server, |it| &it.addr, own_ports),
             metrics: self.or_closed("metrics", metrics, |addr| addr, own_ports),
@@ -106,7 +114,11 @@ impl Keys {
         None
     }
 
-    fn admin_server(&mut self, host: &str) -> Result<Option<AdminServer>, ConfigError> {
+    fn admin_server(
+        &mut self,
+        host: &str,
+        x509_trust_store: Option<Store>,
+    ) -> Result<Option<AdminServer>, ConfigError> {
         let is_wanted = WANT_ADMIN_SERVER.iter().any(|key| self.properties.contains_key(*key));
         let switch = self.take("admin.enableServer");
         if let Some(given) = switch.as_ref().filter(|it| it.is("false") && it.value != "false") {
@@ -131,11 +143,11 @@ impl Keys {
             idle_timeout_ms,
             gives_snapshots: self.boolean("admin.snapshot.enabled", false)?,
             snapshot_pause_ms: pause.map_or(SNAPSHOT_PAUSE_MS, i64::unsigned_abs),
-            https: self.https()?,
+            https: self.https(x509_trust_store)?,
         }))
     }
 
-    fn https(&mut self) -> Result<Option<Https>, ConfigError> {
+    fn https(&mut self, x509_trust_store: Option<Store>) -> Result<Option<Https>, ConfigError> {
         let needs_certificate = self.boolean("admin.needClientAuth", false)?;
         // Plain HTTP would be a way around the certificate.
         let is_forced = self.boolean("admin.forceHttps", false)? || needs_certificate;
@@ -146,7 +158,7 @@ impl Keys {
         let mut context = self.clone().tls_context(Side::Quorum)?;
         context.client_auth = if needs_certificate { ClientAuth::Need } else { ClientAuth::None };
         context.checks_clients = false;
-        Ok(Some(Https { is_forced, context }))
+        Ok(Some(Https { is_forced, context, x509_trust_store }))
     }
 
     fn metrics(&mut self, host: &str) -> Result<Option<HostPort>, ConfigError> {

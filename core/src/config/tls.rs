@@ -188,6 +188,14 @@ impl Keys {
         Ok(Some(Tls { addr, plain, context }))
     }
 
+    /// `ssl.trustStore`, even without client TLS; `None` if its settings are not supported. Takes
+    /// no key, and must be called before [`Keys::tls`].
+    pub(super) fn x509_trust_store(&self) -> Option<Store> {
+        let mut keys = self.clone();
+        keys.refuse_missing_checks(Side::Client).ok()?;
+        keys.store("ssl.trustStore").ok()?
+    }
+
     /// TLS between servers, if there are others.
     pub(super) fn quorum_tls(
         &mut self,

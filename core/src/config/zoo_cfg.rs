@@ -73,6 +73,7 @@ impl ServerConfig {
         keys.check_election_alg()?;
         let place = keys.place(sources.myid, &data_dir, rules, sources.dynamic.clone())?;
         let Place { me, ensemble, next, own, client: entry_client } = place;
+        let x509_trust_store = keys.x509_trust_store();
         let tls = keys.tls(plain_client.is_some() || entry_client.is_some())?;
         let secure_client = tls.as_ref().and_then(|tls| tls.addr.clone());
         let fixed_client = match tls.as_ref().map(|tls| tls.plain) {
@@ -100,7 +101,7 @@ impl ServerConfig {
         let has_ensemble = membership.ensemble.is_some();
         check_addresses(&membership, rules)?;
         let four_letter_whitelist = keys.whitelist(core.sessions.read_only_mode);
-        let monitoring = keys.monitoring(&membership, tls.as_ref());
+        let monitoring = keys.monitoring(&membership, tls.as_ref(), x509_trust_store);
         let quorum_tls = keys.quorum_tls(has_ensemble)?;
         if tls.is_none() && quorum_tls.is_none() {
             keys.take("com.sun.net.ssl.checkRevocation");

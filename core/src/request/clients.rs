@@ -142,7 +142,7 @@ enum Service {
 #[derive(Clone, Debug, Hash)]
 struct Connection {
     remote: String,
-    /// Whom the connection has proved to be; last its address, which is only seen.
+    /// The identities in the order of authentication, followed by the address. None is removed.
     auth: Vec<Id>,
     sasl: Exchange,
     attachment: Attachment,
@@ -182,6 +182,8 @@ struct Waiting {
     since: Mono,
     /// About how many bytes it holds, or will hold as soon as it is answered.
     size: u64,
+    /// How many identities the connection had when it arrived.
+    identity_count: usize,
     on: On,
 }
 
@@ -477,7 +479,8 @@ impl Clients {
                 false => request,
             }));
         }
-        self.enqueue(conn, Waiting { xid, op, since: scene.now.mono, size, on });
+        let (since, identity_count) = (scene.now.mono, connection.auth.len());
+        self.enqueue(conn, Waiting { xid, op, since, size, identity_count, on });
         self.answer_reads(scene, conn);
         upstream
     }
@@ -527,7 +530,9 @@ impl Clients {
                 connection.pace.on_work(work_of(request, scene.database));
             }
             let response = match request {
-                Ok(request) => self.read(scene, conn, request).map_err(ErrorCode::to_wire),
+                Ok(request) => self
+                    .read(scene, conn, request, waiting.identity_count)
+                    .map_err(ErrorCode::to_wire),
                 Err(code) => Err(code.to_wire()),
             };
             let closes = matches!(request, Ok(client::Request::CloseSession));
@@ -545,6 +550,7 @@ impl Clients {
         scene: &mut Scene,
         conn: ConnId,
         request: &client::Request,
+        identity_count: usize,
     ) -> Result<Response, ErrorCode> {
         if let Some(answer) = self.set_or_ask_watches(scene, conn, request) {
             return answer;
@@ -553,8 +559,8 @@ impl Clients {
             return Ok(Response::Empty);
         }
         let session = self.session_of(conn);
-        let Access { auth, rules } = self.access(conn);
-        let context = ReadContext { session, auth, rules };
+        let auth = self.earlier_identities(conn, identity_count);
+        let context = ReadContext { session, auth: &auth, rules: self.rules };
         let Read { result, watches } = read(request, &context, scene.database);
         for watch in watches {
             self.watches.add(watch, conn);

@@ -178,9 +178,8 @@ fn verify_response(
     given.check("digest-uri", |uri| uri.eq_ignore_ascii_case(service.uri))?;
     // As in Java, the name is UTF-8 whether or not the response has a charset directive.
     let username = given.text("username")?;
-    if service.uri == CLIENTS.uri {
-        given.check("username", is_principal)?;
-    }
+    let is_client = service.uri == CLIENTS.uri;
+    given.check("username", |name| !name.is_empty() && (!is_client || is_principal(name)))?;
     given.check_optional("authzid", |authzid| authzid == username)?;
     let proof = Proof {
         username,
@@ -371,6 +370,13 @@ mod tests {
         assert_eq!(login(""), Err(SaslError::Refused));
         assert_eq!(login("secret-?"), Err(SaslError::Refused));
         assert_eq!(login("secret-€"), Ok(Some("bob".into())));
+    }
+
+    #[test]
+    fn an_empty_user_name_is_refused_even_if_it_is_defined() {
+        let users = [(String::new(), Password::new("secret"))].into();
+        let error = challenged().take(&users, token(&proof("", "secret")).as_bytes(), String::new);
+        assert_eq!(error, Err(SaslError::Directive { directive: "username" }));
     }
 
     #[test]

@@ -132,3 +132,41 @@ fn addauth_ensemble_closes_the_connection_for_another_name() {
     let expected = refused(None, "addauth", "ensemble \"green\" is not in ensembleAuthName");
     assert_eq!(send(&mut server, addauth("ensemble", "green")), expected);
 }
+
+#[test]
+fn addauth_does_not_apply_to_a_read_that_arrived_before_it() {
+    let mut server = connected("", None);
+    let id = Id { scheme: "digest".into(), id: "bob:fyVmFCwVbTJYrznoSu1koqYEYF0=".into() };
+    let acl = vec![Acl { perms: 31, id }];
+    let write = Request::Create(CreateRequest { path: "/a".into(), data: None, acl, flags: 0 });
+    let frames = [
+        encode_request(Xid(1), &write),
+        encode_request(Xid(2), &exists("/a")),
+        addauth("digest", "bob:secret"),
+        encode_request(Xid(3), &exists("/a")),
+        addauth("digest", "eve:secret"),
+    ];
+    let written = server.bytes(CLIENT, frames.concat().into());
+    let answers = replies(&server.sync_disk(&written), CLIENT);
+    let codes: Vec<i32> = answers.iter().map(|frame| header(frame).err).collect();
+    assert_eq!(codes, [0, ErrorCode::NoAuth.to_wire(), 0]);
+}
+
+#[test]
+fn a_wrong_session_password_is_a_failed_login_and_other_refusals_are_not() {
+    let refusals = |request: ConnectRequest| {
+        let (mut server, mut out) = (Server::start(), Out::new(false));
+        let remote = String::from("10.0.0.5:41234");
+        server.give(Input::ConnUp { conn: CLIENT, port: PortKind::Client, remote, subject: None });
+        let input = Input::Bytes { conn: CLIENT, chunk: request.encode() };
+        server.endpoint.handle(server.now, input, &mut out);
+        assert!(is_hung_up(&out.effects, CLIENT));
+        out.events
+    };
+    let wrong = connect_request(SessionId(7), Some(Bytes::from_static(&[1; 16])));
+    let events = refusals(wrong.clone());
+    let why = String::from("resuming session 0x7 from 10.0.0.5:41234 failed: wrong password");
+    assert_eq!(events, [Event::ClientRefused { conn: CLIENT, why }]);
+    assert!(events[0].is_failed_login());
+    assert!(!refusals(ConnectRequest { last_zxid_seen: Zxid(9), ..wrong })[0].is_failed_login());
+}

@@ -15,6 +15,7 @@ use hyper::body::Incoming;
 use hyper::server::conn::http1;
 use hyper::service::service_fn;
 use hyper_util::rt::TokioIo;
+use rustls::pki_types::CertificateDer;
 use tokio::io::{AsyncReadExt, AsyncWriteExt, DuplexStream};
 use tokio::net::TcpStream;
 use tokio::sync::Semaphore;
@@ -60,6 +61,8 @@ pub struct Call {
     pub from: IpAddr,
     /// Whom the caller's certificate names, if it has shown one.
     pub subject: Option<String>,
+    /// That certificate, followed by its intermediates.
+    pub chain: Vec<CertificateDer<'static>>,
 }
 
 impl Call {
@@ -123,8 +126,8 @@ impl WebServer {
         socket.set_nodelay(true)?;
         let stream = timeout(self.idle, self.door.let_in(socket, from)).await??;
         let service = service_fn(|request: Request<Incoming>| {
-            let subject = stream.subject().map(String::from);
-            Arc::clone(&self).answer(Call { head: request.into_parts().0, from, subject })
+            let (subject, chain) = (stream.subject().map(String::from), stream.chain());
+            Arc::clone(&self).answer(Call { head: request.into_parts().0, from, subject, chain })
         });
         let (ours, hypers) = tokio::io::duplex(BUFFER);
         let mut builder = http1::Builder::new();

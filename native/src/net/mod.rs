@@ -25,7 +25,7 @@ pub use dial::open;
 pub use network::Network;
 pub use port::{BoundPort, bind};
 pub use stream::Stream;
-pub use tls::{Acceptor, ClientFiles, Connector, Door, require_valid_dates};
+pub use tls::{Acceptor, ClientFiles, Connector, Door, require_valid_dates, verify_client_chain};
 
 use std::time::Duration;
 

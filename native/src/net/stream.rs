@@ -85,6 +85,11 @@ impl Stream {
         Some(self.session()?.peer_certificates()?.first()?.clone().into_owned())
     }
 
+    /// The certificate chain that the peer has presented; empty if there is none.
+    pub fn chain(&self) -> Vec<CertificateDer<'static>> {
+        self.session().and_then(|it| it.peer_certificates().map(Vec::from)).unwrap_or_default()
+    }
+
     /// The same, of this client.
     pub fn of(mut self, subject: String) -> Stream {
         if let Some(tls) = &mut self.tls {

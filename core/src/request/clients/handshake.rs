@@ -4,6 +4,7 @@
 //! lives; of the sessions that only this server has, it knows itself (see [`super::local`]).
 //! Source: Java's `ZooKeeperServer.processConnectRequest`, `ReadOnlyZooKeeperServer`.
 
+use alloc::format;
 use alloc::string::String;
 use alloc::vec;
 use alloc::vec::Vec;
@@ -68,7 +69,10 @@ impl Clients {
         let offer = Offer { session: request.session, timeout_ms, knows_read_only };
         let password = request.password.unwrap_or_default();
         if password[..] != session_password(offer.session) {
-            self.turn_away(scene, conn, knows_read_only, "wrong password");
+            let what = format!("resuming session {}", offer.session);
+            self.record_failure(conn, &what, "wrong password", scene.out);
+            self.send_expired(scene, conn, knows_read_only);
+            self.disconnect(conn, scene.out);
             return Vec::new();
         }
         self.resume_session(scene, conn, offer)
@@ -169,8 +173,13 @@ impl Clients {
         self.resume(conn, scene.out);
     }
 
-    /// The answer to a session that is over or not this client's: no session, then the end.
+    /// Tells the client that its session has expired, and closes the connection.
     fn turn_away(&mut self, scene: &mut Scene, conn: ConnId, knows_read_only: bool, why: &str) {
+        self.send_expired(scene, conn, knows_read_only);
+        self.turn_out(conn, why, scene.out);
+    }
+
+    fn send_expired(&mut self, scene: &mut Scene, conn: ConnId, knows_read_only: bool) {
         let response = ConnectResponse {
             protocol_version: 0,
             timeout_ms: 0,
@@ -179,7 +188,6 @@ impl Clients {
             read_only: knows_read_only.then_some(false),
         };
         self.send(scene, conn, response.encode());
-        self.turn_out(conn, why, scene.out);
     }
 
     fn turn_out(&mut self, conn: ConnId, why: &str, out: &mut Out<Effect>) -> Vec<Upstream> {

@@ -5,6 +5,7 @@
 //! Source: Java's `ZooKeeperServer.processPacket`, `processSasl`, `AuthenticationHelper`,
 //! `EnsembleAuthenticationProvider`.
 
+use alloc::borrow::Cow;
 use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
@@ -17,7 +18,7 @@ use crate::limits::{AUTH_BYTES_MAX, AUTH_IDS_MAX};
 use crate::process::{Effect, Out};
 use crate::request::access::identities;
 use crate::request::sasl::{SaslError, describe_user, nonce_of, quote};
-use crate::trace::Event;
+use crate::trace::{Event, LOGIN_FAILED};
 use crate::txn::Id;
 use crate::types::{ConnId, Xid, Zxid};
 use crate::wire::client::{
@@ -125,7 +126,7 @@ impl Clients {
         let nonces = self.nonces.as_mut().ok_or(SaslError::NoNonceKey)?;
         let step = connection.sasl.take(users, token, || nonces.generate())?;
         if let Some(user) = step.user {
-            let is_super = !user.is_empty() && self.proofs.sasl_supers.contains(&user);
+            let is_super = self.proofs.sasl_supers.contains(&user);
             let known = &mut connection.auth;
             // The address stays last.
             known.insert(known.len() - 1, Id { scheme: "sasl".into(), id: user.into() });
@@ -160,6 +161,17 @@ impl Clients {
         }
         self.record_failure(conn, "SASL", &reason, out);
         code
+    }
+
+    /// The identities that the connection had when they numbered `count`. Authentication overtakes
+    /// queued requests, but does not apply to them.
+    pub(super) fn earlier_identities(&self, conn: ConnId, count: usize) -> Cow<'_, [Id]> {
+        match self.access(conn).auth {
+            [added @ .., address] if added.len() >= count => {
+                added.iter().take(count.saturating_sub(1)).chain([address]).cloned().collect()
+            }
+            all => Cow::Borrowed(all),
+        }
     }
 
     /// Whether authentication is enforced and the connection has none of the required schemes.
@@ -209,9 +221,15 @@ impl Clients {
     }
 
     /// `reason` must contain no secret, and text from the client only through [`quote`].
-    fn record_failure(&self, conn: ConnId, what: &str, reason: &str, out: &mut Out<Effect>) {
+    pub(super) fn record_failure(
+        &self,
+        conn: ConnId,
+        what: &str,
+        reason: &str,
+        out: &mut Out<Effect>,
+    ) {
         let Some(connection) = self.connections.get(&conn) else { return };
-        let why = format!("{what} from {} failed: {reason}", connection.remote);
+        let why = format!("{what} from {}{LOGIN_FAILED}{reason}", connection.remote);
         out.milestone(Event::ClientRefused { conn, why });
     }
 }

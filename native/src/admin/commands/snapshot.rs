@@ -12,7 +12,7 @@ use bytes::Bytes;
 use futures_util::stream;
 use tokio::sync::mpsc;
 use tracing::{info, warn};
-use zablab_core::config::{AdminServer, Config};
+use zablab_core::config::{AdminServer, Config, Store};
 use zablab_core::request::access::{Access, first_identities, identities};
 use zablab_core::storage::snapshot::encode_file;
 use zablab_core::tree::acl::{ADMIN, CREATE, DELETE, READ, WRITE};
@@ -24,11 +24,13 @@ use zablab_core::wire::client::AuthRequest;
 use super::Refusal;
 use crate::admin::status::{NOT_SERVING, Status};
 use crate::admin::web::Call;
+use crate::net::verify_client_chain;
 
 /// Gives out snapshots, with a pause between two.
 #[derive(Debug)]
 pub struct Snapshots {
     is_enabled: bool,
+    x509_trust_store: Option<Store>,
     pause: Duration,
     last: Mutex<Option<Instant>>,
 }
@@ -36,7 +38,13 @@ pub struct Snapshots {
 impl Snapshots {
     pub fn new(config: &AdminServer) -> Snapshots {
         let pause = Duration::from_millis(config.snapshot_pause_ms);
-        Snapshots { is_enabled: config.gives_snapshots, pause, last: Mutex::new(None) }
+        let x509_trust_store = config.https.as_ref().and_then(|it| it.x509_trust_store.clone());
+        Snapshots {
+            is_enabled: config.gives_snapshots,
+            x509_trust_store,
+            pause,
+            last: Mutex::new(None),
+        }
     }
 
     /// No refusal has status 200, so that no script keeps one as its backup.
@@ -48,7 +56,7 @@ impl Snapshots {
         let Some(database) = status.details.database.filter(|_| status.view.serving) else {
             return refuse(StatusCode::SERVICE_UNAVAILABLE, NOT_SERVING);
         };
-        authorize(call, &status.config.core, &database.tree)?;
+        authorize(call, &status.config.core, self.x509_trust_store.as_ref(), &database.tree)?;
         if call.parameter("streaming").is_some_and(|word| !word.eq_ignore_ascii_case("true")) {
             return refuse(StatusCode::NOT_IMPLEMENTED, "A snapshot is only sent, not stored");
         }
@@ -72,7 +80,12 @@ fn refuse<T>(code: StatusCode, why: &str) -> Result<T, Refusal> {
     Err(Refusal(code, why.into()))
 }
 
-fn authorize(call: &Call, config: &Config, tree: &DataTree) -> Result<(), Refusal> {
+fn authorize(
+    call: &Call,
+    config: &Config,
+    x509_trust_store: Option<&Store>,
+    tree: &DataTree,
+) -> Result<(), Refusal> {
     let deny = |code, message, reason: &str| {
         warn!("snapshot request from {} failed authorization: {reason}", call.from);
         refuse(code, message)
@@ -82,10 +95,15 @@ fn authorize(call: &Call, config: &Config, tree: &DataTree) -> Result<(), Refusa
         return deny(StatusCode::UNAUTHORIZED, message, "no Authorization header");
     };
     let x509_super = config.proofs.x509_super.as_deref();
-    let peer = first_identities(&call.from.to_string(), call.subject.clone(), x509_super);
+    let distrust = call.subject.as_ref().and_then(|_| verify(call, x509_trust_store).err());
+    let subject = call.subject.clone().filter(|_| distrust.is_none());
+    let peer = first_identities(&call.from.to_string(), subject, x509_super);
     let auth = match authenticate(header.as_bytes(), &peer, config) {
         Ok(auth) => auth,
-        Err(reason) => return deny(StatusCode::UNAUTHORIZED, "Not authenticated", reason),
+        Err(reason) => {
+            let reason = distrust.map_or(reason.into(), |why| format!("{reason} ({why})"));
+            return deny(StatusCode::UNAUTHORIZED, "Not authenticated", &reason);
+        }
     };
     let access = Access { auth: &auth, rules: config.rules };
     let may = |perm| tree.get(ROOT).is_some_and(|root| access.check(tree, root, perm).is_ok());
@@ -94,6 +112,13 @@ fn authorize(call: &Call, config: &Config, tree: &DataTree) -> Result<(), Refusa
     } else {
         deny(StatusCode::FORBIDDEN, "Not authorized", "the ACL of / does not grant all permissions")
     }
+}
+
+/// The handshake used `ssl.quorum.trustStore`, but only `ssl.trustStore` vouches for identities.
+fn verify(call: &Call, trust_store: Option<&Store>) -> Result<(), String> {
+    let store = trust_store.ok_or("x509 needs ssl.trustStore, with supported settings")?;
+    verify_client_chain(&call.chain, store)
+        .map_err(|error| format!("ssl.trustStore.location={}: {error}", store.location))
 }
 
 /// The identities for the header `digest USER:PASSWORD`, `x509` or `ip`. `peer` has those of the

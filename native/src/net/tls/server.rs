@@ -4,16 +4,19 @@ use std::io;
 use std::net::IpAddr;
 use std::sync::Arc;
 
+use rustls::pki_types::{CertificateDer, UnixTime};
 use rustls::server::NoServerSessionStorage;
 use rustls::{ServerConfig, ServerConnection};
 use tokio::net::TcpStream;
-use zablab_core::config::{ClientAuth, TlsContext};
+use zablab_core::config::{ClientAuth, Store, TlsContext};
 
-use super::certificate::Certificate;
+use super::certificate::{Certificate, Role};
 use super::host::HostCheck;
 use super::reload::Current;
-use super::{checks, context};
+use super::trust::Trust;
+use super::{checks, context, store};
 use crate::net::stream::Stream;
+use crate::net::tls_error::describe_certificate_error;
 
 /// The first byte of a handshake: the record type (RFC 8446, section 5.1). Nothing that a client or
 /// a server says first in plain text begins with it.
@@ -81,6 +84,17 @@ impl Acceptor {
         let subject = Certificate::parse(&certificate).ok().and_then(|it| it.subject_text());
         Ok(stream.of(subject.ok_or_else(no_name)?))
     }
+}
+
+/// Checks a client's chain against another trust store than that of its handshake.
+///
+/// # Errors
+/// The store cannot be read, or does not trust the chain.
+pub fn verify_client_chain(chain: &[CertificateDer<'_>], trusted: &Store) -> Result<(), String> {
+    let (leaf, intermediates) = chain.split_first().ok_or("there is no certificate")?;
+    let trust = store::certificates(trusted).and_then(Trust::new)?;
+    let outcome = trust.validate(leaf, intermediates, UnixTime::now(), Role::Client);
+    outcome.map_err(|error| describe_certificate_error(&error))
 }
 
 fn server_config(tls: &TlsContext) -> Result<ServerConfig, String> {

@@ -90,6 +90,29 @@ fn only_the_owner_of_the_root_gets_a_snapshot_and_a_server_starts_on_it() {
 }
 
 #[test]
+fn an_x509_identity_needs_the_trust_store_of_clients() {
+    let (servers, clients) = (Certificates::new(), Certificates::new());
+    servers.add("server");
+    let file = |of: &Certificates, name| of.path().join(name).display().to_string();
+    let (root, identity) = (file(&servers, "root.crt"), file(&servers, "server.pem"));
+    let common = servers.server_lines().replace("ssl.", "ssl.quorum.")
+        + "admin.snapshot.enabled=true\nadmin.forceHttps=true\nadmin.needClientAuth=true\n\
+           authProvider.1=org.apache.zookeeper.server.auth.X509AuthenticationProvider\n";
+    let trusting = |of| format!("ssl.trustStore.location={}\n", file(of, "root.crt"));
+    for (lines, expected) in [
+        (String::new(), 401),
+        (trusting(&clients), 401),
+        (trusting(&servers) + "ssl.crl=true\n", 401),
+        (trusting(&servers), 200),
+    ] {
+        let (_server, port) = started(&format!("{common}{lines}"));
+        let url = url(port, "snapshot").replace("http:", "https:");
+        let options = ["--cacert", &root, "--cert", &identity, "-I", "-H", "Authorization: x509"];
+        assert_eq!(curl(&url, &options).0, expected, "{lines}");
+    }
+}
+
+#[test]
 fn who_must_prove_himself_as_a_client_gets_no_snapshot_without() {
     let (_server, port) = started("admin.snapshot.enabled=true\nsessionRequireClientSASLAuth=true");
     assert_eq!(curl(&url(port, "snapshot"), &["-H", "Authorization: digest a:b"]).0, 401);
