@@ -2,8 +2,8 @@
 //!
 //! Records hold no tags and no lengths of their own, so reading one needs its definition; those
 //! are where the records are. Not here: framing (see [`crate::wire::frame`]).
-//! Source: `org.apache.jute.BinaryInputArchive` and `BinaryOutputArchive`. Text that is not UTF-8 is
-//! an error, except for [`Reader::java_string`].
+//! Source: `org.apache.jute.BinaryInputArchive` and `BinaryOutputArchive`. Text that is not UTF-8
+//! is an error, except for [`Reader::java_string`].
 
 use alloc::borrow::Cow;
 use alloc::string::String;
