@@ -7,8 +7,9 @@ use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
+use super::keys::REQUIRE_SASL;
 use super::properties::{self, Origin, Property};
-use super::table::{self, JAAS_FILE};
+use super::table::{self, JAAS_FILE, Place};
 use super::{ConfigError, protections};
 
 const NOT_ASCII: &str = "ZooKeeper reads this file as ISO 8859-1 and sees another value; write \
@@ -54,7 +55,7 @@ pub fn compare(text: &str, bytes: &[u8]) -> Result<Comparison, ConfigError> {
         }
         let mut warn = |what| comparison.warnings.push(format!("{}: {key} {what}", Origin(*line)));
         let Some(other) = java.iter().find(|other| other.line == *line && other.key == *key) else {
-            if protections::weakens(key, value) {
+            if weakens_after_mark(&property, &java) {
                 return Err(property.unsupported(AFTER_MARK));
             }
             warn("counts here; ZooKeeper ignores this line, which has a character before its key");
@@ -76,6 +77,27 @@ pub fn compare(text: &str, bytes: &[u8]) -> Result<Comparison, ConfigError> {
         }
     }
     Ok(comparison)
+}
+
+/// Whether a line that is missing from `java`, ZooKeeper's reading, may remove a protection.
+fn weakens_after_mark(property: &Property, java: &[Property]) -> bool {
+    let Property { key, value, .. } = property;
+    let in_java = |key: &str| java.iter().rfind(|other| other.key == key);
+    let replaces = in_java(key).is_some_and(|other| other.value != *value);
+    let restricts =
+        protections::restricts(key) || key == "enforce.auth.schemes" || key.ends_with("Address");
+    if replaces {
+        return restricts || protections::grants(key, value);
+    }
+    if key == REQUIRE_SASL && in_java("enforce.auth.schemes").is_some_and(|it| it.value != "sasl") {
+        return true;
+    }
+    // The protections of this place are off by default, and no option can turn them on.
+    match table::find(key).is_some_and(|row| row.place == Place::File) {
+        _ if protections::is_feature(key) => false,
+        true => protections::grants(key, value),
+        false => protections::weakens(key, value),
+    }
 }
 
 /// Whether the value is a credential or names a JAAS section. A wrong path fails by itself.
@@ -109,13 +131,31 @@ mod tests {
     }
 
     #[test]
+    fn a_byte_order_mark_before_an_ordinary_line_is_a_warning() {
+        for line in [
+            "4lw.commands.whitelist=ruok",
+            "java.security.auth.login.config=/j",
+            "reconfigEnabled=true",
+            "skipACL=no",
+            "ssl.clientAuth=need",
+            "sslQuorum=false",
+        ] {
+            assert_eq!(compare_utf8(&format!("\u{feff}{line}")).expect(line).warnings.len(), 1);
+        }
+    }
+
+    #[test]
     fn a_difference_that_grants_access_is_refused() {
         for (file, cause) in [
             ("superUser=jürgen", NOT_ASCII),
             ("X509AuthenticationProvider.superUser=CN=张三", NOT_ASCII),
             ("DigestAuthenticationProvider.superDigest=jürgen:x=", NOT_ASCII),
             ("\u{feff}skipACL=yes", AFTER_MARK),
-            ("tickTime=5\n\u{feff}reconfigEnabled=true", AFTER_MARK),
+            ("reconfigEnabled=false\n\u{feff}reconfigEnabled=true", AFTER_MARK),
+            ("enforce.auth.schemes=sasl\n\u{feff}enforce.auth.schemes=digest", AFTER_MARK),
+            ("clientPortAddress=::1\n\u{feff}clientPortAddress=::", AFTER_MARK),
+            ("sslQuorum=true\n\u{feff}sslQuorum=false", AFTER_MARK),
+            ("\u{feff}sessionRequireClientSASLAuth=true\nenforce.auth.schemes=x509", AFTER_MARK),
         ] {
             assert!(compare_utf8(file).expect_err(file).ends_with(cause), "{file}");
         }

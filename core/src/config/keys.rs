@@ -12,6 +12,8 @@ use super::table::{self, Answer, Form, JAAS_FILE, PREFIX, Place, Row};
 use super::{ConfigError, JavaOption, protections, slips};
 use crate::sorted::SortedMap;
 
+pub(super) const REQUIRE_SASL: &str = "sessionRequireClientSASLAuth";
+
 /// The properties not yet taken, and the warnings so far.
 #[derive(Clone)]
 pub(super) struct Keys {
@@ -31,6 +33,10 @@ struct Spelling {
 enum Deviation {
     /// It is padded with whitespace that Java keeps, such as a no-break space.
     Whitespace,
+    /// The option is at the end of a line of a script with CRLF line ends.
+    CarriageReturn,
+    /// The option is in a script, but a shell would not pass it to Java.
+    NotPassed,
     /// ZooKeeper reads it from this system property, which the line does not set.
     NeedsOption(String),
     /// The same for the JAAS file, where the line is the documented way to name it.
@@ -95,7 +101,34 @@ impl Keys {
         for (property, why) in passed_over {
             keys.pass_over(&property, why)?;
         }
+        keys.check_required_sasl(&lines, options)?;
         Ok(keys)
+    }
+
+    /// Required SASL replaces `enforce.auth.schemes`, so it needs a spelling that ZooKeeper reads.
+    fn check_required_sasl(
+        &self,
+        lines: &[Property],
+        options: &[JavaOption],
+    ) -> Result<(), ConfigError> {
+        let if_true = |key: &str| self.properties.get(key).filter(|it| it.is("true"));
+        let schemes = self.properties.get("enforce.auth.schemes");
+        let refuses_sasl = if_true("enforce.auth.enabled").is_some()
+            && schemes.is_some_and(|it| !it.value.split(',').any(|name| name.trim() == "sasl"));
+        let line = lines.iter().rfind(|it| it.key == REQUIRE_SASL).map(|it| &it.value);
+        let option = options.iter().rfind(|it| it.name.strip_prefix(PREFIX) == Some(REQUIRE_SASL));
+        let in_java = line.or_else(|| option?.value.as_ref());
+        match if_true(REQUIRE_SASL) {
+            Some(it)
+                if refuses_sasl && !in_java.is_some_and(|it| it.eq_ignore_ascii_case("true")) =>
+            {
+                Err(it.unsupported(
+                    "ZooKeeper does not read this as written, and it would replace \
+                     enforce.auth.schemes; remove one of the two",
+                ))
+            }
+            _ => Ok(()),
+        }
     }
 
     fn add_line(&mut self, mut property: Property, row: &Row) {
@@ -125,12 +158,27 @@ impl Keys {
             Deviation::Whitespace => {
                 String::from("ZooKeeper does not trim the whitespace around it")
             }
+            Deviation::CarriageReturn => {
+                String::from("a shell adds a carriage return to it; save the script with LF")
+            }
+            Deviation::NotPassed => String::from(
+                "zkServer.sh would not pass it to Java; check the script's encoding and location, \
+                 its quotes, and the name of the variable",
+            ),
             Deviation::NeedsOption(option) => {
                 format!("ZooKeeper ignores this line and needs -D{option}")
             }
         };
         let value = slips::before_comment(&property.value).unwrap_or(&property.value);
-        let counts = !protections::weakens(&property.key, value);
+        let key = &property.key;
+        let counts = match deviation {
+            Deviation::CarriageReturn | Deviation::NotPassed if protections::is_feature(key) => {
+                true
+            }
+            // In Java any value but `true` turns a protection off.
+            Deviation::CarriageReturn => !protections::grants(key, value),
+            _ => !protections::weakens(key, value),
+        };
         let verdict =
             if counts { "counts here;" } else { "is ignored, since it affects security:" };
         self.warn_of(property, &format!("{verdict} {why}"));
@@ -166,7 +214,13 @@ impl Keys {
         if let Some(why) = why {
             return Some((property, why));
         }
-        if property.value == value || self.accept_deviation(&property, &Deviation::Whitespace) {
+        let deviation = match value.strip_prefix(&property.value) {
+            Some("") => None,
+            Some("\r") => Some(Deviation::CarriageReturn),
+            Some("\n") => Some(Deviation::NotPassed),
+            _ => Some(Deviation::Whitespace),
+        };
+        if deviation.is_none_or(|deviation| self.accept_deviation(&property, &deviation)) {
             self.properties.insert(property.key.clone(), property);
         } else {
             self.properties.remove(key);
@@ -189,7 +243,9 @@ impl Keys {
     /// A text stays as it is written: ZooKeeper may have its data in a folder of that very name.
     fn mind_slips(&mut self, property: &mut Property, row: &Row) {
         let uncommented = slips::before_comment(&property.value);
-        let grants = uncommented.is_some_and(|value| protections::grants(&property.key, value));
+        // ZooKeeper does not start with a comment after a switch that only `zoo.cfg` can set.
+        let grants = row.place != Place::File
+            && uncommented.is_some_and(|value| protections::grants(&property.key, value));
         if row.form == Form::Text || grants {
             if let Some(slip) = slips::in_text(&property.value) {
                 self.warn_of(property, &format!("is taken as it is written: {slip}"));

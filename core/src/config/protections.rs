@@ -7,7 +7,7 @@
 use super::table::{self, Form, JAAS_FILE};
 
 /// Keys that grant access with any value. A key that ends in a dot stands for its family.
-const GRANT: [&str; 15] = [
+const GRANT: [&str; 12] = [
     "4lw.commands.whitelist",
     "DigestAuthenticationProvider.superDigest",
     "SASLAuthenticationProvider.superPassword",
@@ -16,9 +16,6 @@ const GRANT: [&str; 15] = [
     JAAS_FILE,
     "letAnySaslUserDoX",
     "sasl.serverconfig",
-    "skipACL",
-    "ssl.clientAuth",
-    "ssl.quorum.clientAuth",
     "ssl.quorum.trustStore.location",
     "ssl.trustStore.location",
     "superUser",
@@ -50,14 +47,38 @@ const RESTRICT: [&str; 7] = [
     "ssl.quorum.enabledProtocols",
 ];
 
+/// Granting keys that set up a feature, and neither name a super user nor skip a check.
+const FEATURES: [&str; 7] = [
+    "4lw.commands.whitelist",
+    "authProvider.",
+    JAAS_FILE,
+    "reconfigEnabled",
+    "sasl.serverconfig",
+    "ssl.quorum.trustStore.location",
+    "ssl.trustStore.location",
+];
+
 /// Values of a switch that are clearly meant as "off".
 const OFF: [&str; 5] = ["", "0", "false", "no", "off"];
 
 /// Whether the setting grants access that the server would otherwise refuse.
 pub(super) fn grants(key: &str, value: &str) -> bool {
-    let matches = |known: &str| known == key || (known.ends_with('.') && key.starts_with(known));
-    GRANT.into_iter().any(matches)
-        || (GRANT_IF_TRUE.contains(&key) && value.eq_ignore_ascii_case("true"))
+    match key {
+        "skipACL" => !is_off(value),
+        "ssl.clientAuth" | "ssl.quorum.clientAuth" => !value.eq_ignore_ascii_case("need"),
+        _ if GRANT_IF_TRUE.contains(&key) => value.eq_ignore_ascii_case("true"),
+        _ => is_listed(&GRANT, key),
+    }
+}
+
+/// Whether the key counts however an editor has saved its file: with CRLF, a byte-order mark or
+/// in UTF-16.
+pub(super) fn is_feature(key: &str) -> bool {
+    is_listed(&FEATURES, key)
+}
+
+fn is_listed(list: &[&str], key: &str) -> bool {
+    list.iter().any(|known| *known == key || (known.ends_with('.') && key.starts_with(known)))
 }
 
 /// Whether the setting grants access or turns a protection off.

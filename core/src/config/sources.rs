@@ -29,6 +29,7 @@ pub struct JavaOption {
     /// Without `-D`.
     pub name: String,
     /// `None` if only running a script would tell it, or whether the option is given at all.
+    /// A final line feed marks an option that is in a script, but that a shell would not pass.
     pub value: Option<String>,
 }
 

@@ -83,11 +83,17 @@ fn collect(
     }
     let first = directories.first();
     shell.variables.extend(first.map(|it| ("ZOOCFGDIR".into(), it.display().to_string())));
-    let (mut literal, mut warnings) = (shell.clone(), Vec::new());
+    let (mut literal, mut warnings) = (Shell { is_literal: true, ..shell.clone() }, Vec::new());
+    let mut debian_flags = String::new();
     for path in directories.iter().flat_map(|directory| SCRIPTS.map(|name| directory.join(name))) {
         let unread = match fs::read(&path) {
             Ok(bytes) => {
-                literal.read(&String::from_utf8_lossy(&bytes));
+                if path.parent() == first.map(PathBuf::as_path) {
+                    literal.read(&String::from_utf8_lossy(&bytes));
+                }
+                if path.ends_with(SCRIPTS[0]) {
+                    debian_flags = literal.get(DEBIAN_FLAGS).unwrap_or_default();
+                }
                 shell.read(&text::decode(&bytes).replace("\r\n", "\n").replace('\r', "\n"))
             }
             Err(error) if error.kind() == ErrorKind::NotFound => continue,
@@ -95,15 +101,21 @@ fn collect(
         };
         warnings.extend(unread.iter().map(|what| format!("{}: {what}", path.display())));
     }
+    // Only Debian's start-up script passes this variable, and it reads only `environment`.
+    literal.variables.insert(DEBIAN_FLAGS.into(), debian_flags);
     warnings.extend(shell.option_files().map(|word| format!("the options in {word} are not read")));
     (mark_differences(shell.options(), &literal.options()), shell, warnings)
 }
 
 /// A real shell keeps carriage returns and byte-order marks. An option that it would not pass as
-/// written gets a trailing carriage return, for which the core warns and grants no access.
+/// written ends in its carriage return, or else in a line feed; see [`JavaOption::value`].
 fn mark_differences(mut options: Vec<JavaOption>, literal: &[JavaOption]) -> Vec<JavaOption> {
     for option in options.iter_mut().filter(|option| !literal.contains(option)) {
-        option.value.iter_mut().for_each(|value| value.push('\r'));
+        let Some(value) = option.value.take() else { continue };
+        option.value = Some(format!("{value}\r"));
+        if !literal.contains(option) {
+            option.value = Some(format!("{value}\n"));
+        }
     }
     options
 }
@@ -113,6 +125,8 @@ fn mark_differences(mut options: Vec<JavaOption>, literal: &[JavaOption]) -> Vec
 struct Shell {
     /// The variables that go on Java's command line.
     flags: &'static [&'static str],
+    /// Whether to skip the assignments that a real shell may discard or not reach.
+    is_literal: bool,
     variables: BTreeMap<String, String>,
     exported: BTreeSet<String>,
 }
@@ -124,37 +138,60 @@ impl Shell {
         let (mut is_export, mut is_unset) = (false, false);
         let mut unread = Vec::new();
         let (mut depth, mut is_chained, mut is_argument) = (0_u32, false, false);
+        let (mut subshells, mut is_in_function) = (0_u32, false);
+        // The values that the assignments of the current command have replaced.
+        let mut replaced = Vec::new();
         while let Some(token) = words.next(&|name| self.get(name)) {
-            let is_certain = depth == 0 && !is_chained;
+            let is_certain = depth == 0 && !is_chained && !(self.is_literal && subshells > 0);
             match &token {
                 Token::Word(word) if is_export => {
                     self.exported.extend(word.split(['=', '+']).next().map(String::from));
                 }
                 Token::Word(_) => {}
-                Token::End | Token::Condition => (is_export, is_unset) = (false, false),
+                _ => {
+                    (is_export, is_unset) = (false, false);
+                    replaced.clear();
+                }
             }
             match token {
                 Token::End => (is_chained, is_argument) = (false, false),
+                Token::Open => (subshells, is_chained, is_argument) = (subshells + 1, false, false),
+                Token::Close => {
+                    (subshells, is_chained, is_argument) =
+                        (subshells.saturating_sub(1), false, false);
+                }
+                Token::Function => (is_in_function, is_argument) = (true, false),
                 Token::Condition => (is_chained, is_argument) = (true, false),
                 Token::Word(word) => match word.as_str() {
                     "{" => (depth, is_argument) = (depth + 1, false),
                     _ if is_argument => unread.extend(stray_option(&word)),
                     "if" | "case" | "for" | "while" | "until" => depth += 1,
-                    "fi" | "esac" | "done" | "}" => depth = depth.saturating_sub(1),
+                    "fi" | "esac" | "done" | "}" => {
+                        depth = depth.saturating_sub(1);
+                        is_in_function &= depth > 0;
+                    }
+                    "function" => (is_in_function, is_argument) = (true, true),
+                    "return" if self.is_literal && !is_in_function => break,
                     "export" | "-x" => is_export = true,
                     "unset" => is_unset = true,
                     name if is_unset => _ = self.assign(&format!("{name}="), is_certain),
-                    "" | "then" | "else" | "do" | "declare" | "readonly" => {}
+                    "" | "then" | "else" | "do" | "declare" | "readonly" | "typeset" => {}
                     "." | "source" | "eval" => {
                         unread.push(format!("\"{word}\" is not run, so it changes no -D option"));
                         is_argument = true;
                     }
-                    _ if self.assign(&word, is_certain)
-                        || (is_export && word.chars().all(is_of_name)) => {}
-                    _ => {
-                        unread.extend(stray_option(&word));
-                        is_argument = true;
-                    }
+                    _ if is_export && word.chars().all(is_of_name) => {}
+                    _ => match self.assign(&word, is_certain) {
+                        Some(old) => replaced.push(old),
+                        None => {
+                            // Assignments before a command apply to that command only.
+                            if self.is_literal && !is_export {
+                                self.variables.extend(replaced.drain(..).rev());
+                            }
+                            unread.extend(stray_option(&word));
+                            is_argument = true;
+                        }
+                    },
                 },
             }
         }
@@ -164,12 +201,12 @@ impl Shell {
         unread
     }
 
-    /// Whether the word is an assignment.
-    fn assign(&mut self, word: &str, is_certain: bool) -> bool {
-        let Some((left, value)) = word.split_once('=') else { return false };
+    /// Returns the variable and its old value, if the word is an assignment.
+    fn assign(&mut self, word: &str, is_certain: bool) -> Option<(String, String)> {
+        let (left, value) = word.split_once('=')?;
         let name = left.strip_suffix('+').unwrap_or(left);
         if name.is_empty() || !name.chars().all(is_of_name) {
-            return false;
+            return None;
         }
         let old = self.get(name).unwrap_or_default();
         let new = if name == left { value.to_owned() } else { format!("{old}{value}") };
@@ -179,7 +216,7 @@ impl Shell {
             _ => either(&old, &new),
         };
         self.variables.insert(name.to_owned(), new);
-        true
+        Some((name.to_owned(), old))
     }
 
     fn get(&self, name: &str) -> Option<String> {
@@ -287,6 +324,8 @@ mod tests {
                 "a=1 1 a=2 a=3",
             ),
             ("JAVA_TOOL_OPTIONS=-Da=1\nJDK_JAVA_OPTIONS=-Db=2\nexport JDK_JAVA_OPTIONS", "b=2"),
+            ("cat <<-'E' >f\nJVMFLAGS=-Da=1 isn't\n\tE\ntypeset JVMFLAGS+=' -Db=2'", "b=2"),
+            (": <<E\nJVMFLAGS=-Da=1\nE\ncat <<<x\nJVMFLAGS+=' -Db=2'", "b=2"),
             ("CLIENT_JVMFLAGS=-Da=1\necho JVMFLAGS=-Db=2", ""),
         ];
         for (script, options) in cases {
@@ -309,6 +348,7 @@ mod tests {
         let named = [
             (". /etc/default/zookeeper", "\".\" is not run"),
             ("JVMFLAGS=-Xmx1g -Da=1", "-Da is in no assignment"),
+            (": ${JVMFLAGS:=-Da=1}", "-Da is in no assignment"),
             ("JVMFLAGS=$(cat flags)", "a part of JVMFLAGS"),
             (&doubling, "a part of JVMFLAGS"),
         ];

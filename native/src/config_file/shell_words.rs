@@ -13,7 +13,11 @@ pub const UNKNOWN: char = '\0';
 pub type Lookup<'a> = &'a dyn Fn(&str) -> Option<String>;
 
 /// What is left of a script.
-pub struct Words<'a>(Peekable<Chars<'a>>);
+pub struct Words<'a> {
+    chars: Peekable<Chars<'a>>,
+    /// The delimiters of the here-documents that begin after the current line.
+    delimiters: Vec<String>,
+}
 
 /// One piece of a script.
 #[derive(Debug)]
@@ -21,23 +25,57 @@ pub enum Token {
     Word(String),
     /// `&&`, `||` or the like: whether the next command counts depends on this one.
     Condition,
+    /// The `(` of a subshell.
+    Open,
+    /// The `)` of a subshell or of a pattern.
+    Close,
+    /// The `()` after the name of a function.
+    Function,
     /// The end of a command.
     End,
 }
 
 impl Words<'_> {
     pub fn new(script: &str) -> Words<'_> {
-        Words(script.chars().peekable())
+        Words { chars: script.chars().peekable(), delimiters: Vec::new() }
     }
 
     pub fn next(&mut self, lookup: Lookup) -> Option<Token> {
         self.take_while(|c| is_blank(c) && c != '\n');
-        match *self.0.peek()? {
+        match *self.chars.peek()? {
             '#' => {
                 self.take_while(|c| c != '\n');
                 Some(Token::End)
             }
-            '\n' | ';' | '(' | ')' => self.0.next().map(|_| Token::End),
+            '\n' => {
+                self.chars.next();
+                for delimiter in std::mem::take(&mut self.delimiters) {
+                    while self.chars.peek().is_some()
+                        && self.up_to('\n').trim_start_matches('\t') != delimiter
+                    {
+                    }
+                }
+                Some(Token::End)
+            }
+            ';' => self.chars.next().map(|_| Token::End),
+            '(' => {
+                self.chars.next();
+                Some(self.chars.next_if_eq(&')').map_or(Token::Open, |_| Token::Function))
+            }
+            ')' => self.chars.next().map(|_| Token::Close),
+            '<' => {
+                if self.take_while(|c| c == '<') == "<<" {
+                    self.chars.next_if_eq(&'-');
+                    self.take_while(|c| c == ' ' || c == '\t');
+                    let delimiter = self.word(lookup);
+                    // Without such a line it is a shift, as in `((1 << n))`.
+                    let rest: String = self.chars.clone().collect();
+                    if rest.split('\n').any(|line| line.trim_start_matches('\t') == delimiter) {
+                        self.delimiters.push(delimiter);
+                    }
+                }
+                Some(Token::Word(String::from('<')))
+            }
             '&' | '|' => {
                 self.take_while(|c| is_blank(c) || matches!(c, '&' | '|'));
                 Some(Token::Condition)
@@ -48,12 +86,12 @@ impl Words<'_> {
 
     fn word(&mut self, lookup: Lookup) -> String {
         let (mut word, mut quoted) = (String::new(), false);
-        let ends = |c: char| is_blank(c) || ";&|()".contains(c);
-        while let Some(c) = self.0.next_if(|c| quoted || !ends(*c)) {
+        let ends = |c: char| is_blank(c) || ";&|()<".contains(c);
+        while let Some(c) = self.chars.next_if(|c| quoted || !ends(*c)) {
             match c {
                 '"' => quoted = !quoted,
                 '\'' if !quoted => word += &self.up_to('\''),
-                '\\' => match self.0.next() {
+                '\\' => match self.chars.next() {
                     Some('\n') | None => {}
                     Some(next) if quoted && !"\"\\$`".contains(next) => word.extend([c, next]),
                     Some(next) => word.push(next),
@@ -71,7 +109,7 @@ impl Words<'_> {
 
     /// What stands for that which follows a `$`.
     fn expansion(&mut self, lookup: Lookup) -> String {
-        let value = match self.0.next_if(|c| matches!(c, '(' | '{')) {
+        let value = match self.chars.next_if(|c| matches!(c, '(' | '{')) {
             Some('{') => {
                 let inner = self.enclosed('{', '}');
                 match inner.split_once(":-") {
@@ -79,7 +117,12 @@ impl Words<'_> {
                         let value = lookup(name).filter(|value| !value.is_empty());
                         value.or_else(|| Some(default.replace('"', "").replace(['$', '`'], "\0")))
                     }
-                    None => lookup(&inner),
+                    // The options of `${name:=default}` stay visible, with unknown values.
+                    None => lookup(&inner).or_else(|| {
+                        let (_, default) = inner.split_once(":=")?;
+                        let words = default.split_whitespace().map(|it| it.replace('"', "") + "\0");
+                        Some(words.fold(String::from(UNKNOWN), |all, word| all + " " + &word))
+                    }),
                 }
             }
             Some(_) => {
@@ -100,15 +143,15 @@ impl Words<'_> {
             depth += i64::from(*c == open) - i64::from(*c == close);
             depth > 0
         };
-        self.0.by_ref().take_while(is_inside).collect()
+        self.chars.by_ref().take_while(is_inside).collect()
     }
 
     fn up_to(&mut self, end: char) -> String {
-        self.0.by_ref().take_while(|c| *c != end).collect()
+        self.chars.by_ref().take_while(|c| *c != end).collect()
     }
 
     fn take_while(&mut self, fits: impl Fn(char) -> bool) -> String {
-        from_fn(|| self.0.next_if(|c| fits(*c))).collect()
+        from_fn(|| self.chars.next_if(|c| fits(*c))).collect()
     }
 }
 

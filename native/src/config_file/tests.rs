@@ -78,6 +78,47 @@ fn a_script_that_a_shell_reads_differently_grants_no_access() {
 }
 
 #[test]
+fn an_assignment_that_a_shell_discards_grants_no_access() {
+    let temp = TempDir::new();
+    for (script, skips) in [
+        ("JVMFLAGS=SKIP -Xmx1g", false),
+        ("(JVMFLAGS=SKIP)", false),
+        ("[ -f x ] && return\nJVMFLAGS=SKIP", false),
+        (": <<'OFF'\nJVMFLAGS=SKIP\nOFF", false),
+        ("JAVA_OPTS=SKIP", false),
+        ("JAVA_OPTS=SKIP\nJVMFLAGS=$JAVA_OPTS", true),
+        ("f() { return; }\n(cd /)\nA=1 JVMFLAGS=SKIP\necho", true),
+    ] {
+        let text = script.replace("SKIP", "-Dzookeeper.skipACL=yes");
+        fs::write(temp.path().join("java.env"), text).expect("it is writable");
+        let core = load_text(temp.path(), "dataDir=/d").expect("it starts").core;
+        assert_eq!(core.rules.skip_acl, skips, "{script}");
+    }
+}
+
+#[test]
+fn a_script_sets_up_sasl_and_four_letter_words_however_it_is_saved() {
+    let temp = TempDir::new();
+    let jaas = temp.path().join("jaas.conf");
+    fs::write(&jaas, "Server { x.DigestLoginModule required user_a=b; };").expect("it is writable");
+    let script = format!(
+        "JVMFLAGS=-Djava.security.auth.login.config={}\n\
+         SERVER_JVMFLAGS=-Dzookeeper.4lw.commands.whitelist=ruok\n",
+        jaas.display()
+    );
+    for bytes in [
+        script.replace('\n', "\r\n").into_bytes(),
+        format!("\u{feff}{script}").into_bytes(),
+        script.encode_utf16().flat_map(u16::to_le_bytes).collect(),
+    ] {
+        fs::write(temp.path().join("java.env"), bytes).expect("it is writable");
+        let config = load_text(temp.path(), "dataDir=/d").expect("it starts");
+        assert!(config.core.proofs.sasl_users.is_some(), "{:?}", config.warnings);
+        assert!(config.four_letter_whitelist.allows("ruok"), "{:?}", config.warnings);
+    }
+}
+
+#[test]
 fn a_jaas_password_must_be_utf_8() {
     let temp = TempDir::new();
     let jaas = temp.path().join("jaas.conf");

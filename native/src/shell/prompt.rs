@@ -80,7 +80,7 @@ impl Prompt {
         Prompt::start(|_| {
             let mut line = Vec::new();
             match io::stdin().lock().read_until(b'\n', &mut line) {
-                Ok(1..) => Typed::Line(String::from_utf8_lossy(&line).trim_end().to_owned()),
+                Ok(1..) => Typed::Line(String::from_utf8_lossy(&line).trim_ascii_end().to_owned()),
                 Ok(0) | Err(_) => Typed::End,
             }
         })

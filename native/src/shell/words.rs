@@ -46,36 +46,41 @@ pub struct LastWord {
     pub is_first: bool,
 }
 
+/// As in Java, whitespace outside ASCII is part of a path or of data.
+fn is_space(c: char) -> bool {
+    c.is_ascii() && c.is_whitespace()
+}
+
 /// Splits a line into words.
 ///
 /// # Errors
 /// A quote has no end.
 pub fn split(line: &str) -> Result<Vec<String>, String> {
     let mut words = Vec::new();
-    let mut rest = line.trim_start();
+    let mut rest = line.trim_start_matches(is_space);
     while let Some(first) = rest.chars().next() {
         let (word, after) = if matches!(first, '"' | '\'') {
             let quoted = rest[1..].split_once(first);
             quoted.ok_or_else(|| format!("The quote {first} has no end"))?
         } else {
-            rest.split_at(rest.find(char::is_whitespace).unwrap_or(rest.len()))
+            rest.split_at(rest.find(is_space).unwrap_or(rest.len()))
         };
         words.push(word.to_owned());
-        rest = after.trim_start();
+        rest = after.trim_start_matches(is_space);
     }
     Ok(words)
 }
 
 /// The word that is being typed at the end of a line; an empty one after a space.
 pub fn last_word(line: &str) -> LastWord {
-    let mut start = line.len() - line.trim_start().len();
+    let mut start = line.len() - line.trim_start_matches(is_space).len();
     let mut is_first = true;
     loop {
         let rest = &line[start..];
         let quote = rest.chars().next().filter(|first| matches!(first, '"' | '\''));
         let end = match quote {
             Some(quote) => rest[1..].find(quote).map(|at| at + 2),
-            None => rest.find(char::is_whitespace),
+            None => rest.find(is_space),
         };
         let Some(end) = end else {
             let text = rest[usize::from(quote.is_some())..].to_owned();
@@ -85,7 +90,7 @@ pub fn last_word(line: &str) -> LastWord {
         if after.is_empty() {
             return LastWord { start: line.len(), text: String::new(), is_first: false };
         }
-        start = line.len() - after.trim_start().len();
+        start = line.len() - after.trim_start_matches(is_space).len();
         is_first = false;
     }
 }
@@ -190,6 +195,7 @@ mod tests {
         assert_eq!(words("set /a 'it \"is\"'"), ["set", "/a", "it \"is\""]);
         assert_eq!(words("set /a it's"), ["set", "/a", "it's"]);
         assert_eq!(words("a\"b c\"d"), ["a\"b", "c\"d"]);
+        assert_eq!(words("create /a\u{3000}b \u{a0}"), ["create", "/a\u{3000}b", "\u{a0}"]);
         assert_eq!(words("'a''b'"), ["a", "b"]);
         assert_eq!(words(" \t"), [] as [&str; 0]);
         assert_eq!(split("set /a \"x"), Err("The quote \" has no end".into()));

@@ -51,7 +51,7 @@ fn config(lines: &str) -> ServerConfig {
 
 #[test]
 fn every_listed_key_is_known() {
-    for key in GRANT.into_iter().chain(GRANT_IF_TRUE).chain(RESTRICT) {
+    for key in GRANT.into_iter().chain(GRANT_IF_TRUE).chain(RESTRICT).chain(FEATURES) {
         assert!(table::find(key).is_some(), "{key}");
     }
 }
@@ -94,11 +94,35 @@ fn a_trailing_comment_is_part_of_a_value_that_grants_access() {
     let words = config("4lw.commands.whitelist=ruok, * # all").four_letter_whitelist;
     assert!(words.allows("ruok") && !words.allows("dump"));
     assert!(!config("4lw.commands.whitelist=*\u{a0},ruok").four_letter_whitelist.allows("dump"));
-    for line in ["reconfigEnabled=true # x", "portUnification=true # x", "ssl.clientAuth=none # x"]
-    {
-        let error = read(line, &[]).expect_err(line);
-        assert!(error.contains("a comment needs a line of its own"), "{error}");
+    let error = read("ssl.clientAuth=none # x", &[]).expect_err("it is no known value");
+    assert!(error.contains("a comment needs a line of its own"), "{error}");
+}
+
+#[test]
+fn a_trailing_comment_is_removed_where_zookeeper_protects_no_more() {
+    for line in ["reconfigEnabled=true", "quorumListenOnAllIPs=true", "ssl.clientAuth=need"] {
+        assert_eq!(config(&format!("{line} # x")), config(line), "{line}");
     }
+}
+
+#[test]
+fn required_sasl_that_zookeeper_does_not_read_replaces_no_scheme() {
+    let enforce = "enforce.auth.enabled=true\nenforce.auth.schemes=x509\n";
+    let line = "sessionRequireClientSASLAuth=true";
+    assert!(read(&format!("{enforce}{line}"), &[]).is_ok());
+    assert!(read(enforce, &[("zookeeper.sessionRequireClientSASLAuth", Some("true"))]).is_ok());
+    for line in [format!("zookeeper.{line}"), format!("{line} # x")] {
+        let error = read(&format!("{enforce}{line}"), &[]).expect_err(&line);
+        assert!(error.contains("would replace enforce.auth.schemes"), "{error}");
+    }
+}
+
+#[test]
+fn a_carriage_return_keeps_an_option_that_java_reads_alike() {
+    let name = "zookeeper.ssl.hostnameVerification";
+    let with = |value| read("", &[(name, Some(value))]).expect("it starts").0;
+    assert_eq!(with("false\r"), with("false"));
+    assert_eq!(with("false\n"), with("true"));
 }
 
 #[test]
