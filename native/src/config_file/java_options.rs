@@ -94,7 +94,7 @@ fn collect(
                 if path.ends_with(SCRIPTS[0]) {
                     debian_flags = literal.get(DEBIAN_FLAGS).unwrap_or_default();
                 }
-                shell.read(&text::decode(&bytes).replace("\r\n", "\n").replace('\r', "\n"))
+                shell.read(&as_intended(&bytes))
             }
             Err(error) if error.kind() == ErrorKind::NotFound => continue,
             Err(error) => vec![format!("its -D options are ignored: {error}")],
@@ -105,6 +105,19 @@ fn collect(
     literal.variables.insert(DEBIAN_FLAGS.into(), debian_flags);
     warnings.extend(shell.option_files().map(|word| format!("the options in {word} are not read")));
     (mark_differences(shell.options(), &literal.options()), shell, warnings)
+}
+
+/// The script with LF line ends, and with a space for other whitespace, such as a no-break space,
+/// before an option or a variable's name.
+fn as_intended(script: &[u8]) -> String {
+    let text = text::decode(script).replace("\r\n", "\n").replace('\r', "\n");
+    let plain = text.char_indices().map(|(at, c)| {
+        let (before, after) = (&text[..at], &text[at + c.len_utf8()..]);
+        let separates =
+            || after.starts_with("-D") || before.ends_with("export") || before.ends_with(is_blank);
+        if c.is_whitespace() && !c.is_ascii() && separates() { ' ' } else { c }
+    });
+    plain.collect()
 }
 
 /// A real shell keeps carriage returns and byte-order marks. An option that it would not pass as

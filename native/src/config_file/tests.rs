@@ -109,6 +109,7 @@ fn a_script_sets_up_sasl_and_four_letter_words_however_it_is_saved() {
     for bytes in [
         script.replace('\n', "\r\n").into_bytes(),
         format!("\u{feff}{script}").into_bytes(),
+        format!("export\u{a0}{}", script.replace("=-D", "='-Xmx1g\u{a0}-D'")).into_bytes(),
         script.encode_utf16().flat_map(u16::to_le_bytes).collect(),
     ] {
         fs::write(temp.path().join("java.env"), bytes).expect("it is writable");
