@@ -48,6 +48,8 @@ pub struct ClientTls {
     pub context: TlsContext,
     /// Whether the client has a certificate. If not, the context's key store must not be read.
     pub has_key_store: bool,
+    /// Whether the server's host name is verified by the JDK's rules (`zookeeper.fips-mode`).
+    pub is_fips_mode: bool,
 }
 
 impl ClientConfig {
@@ -155,7 +157,8 @@ impl Keys {
             // A context always names a key store.
             self.properties.insert(KEY_STORE.into(), trust_store);
         }
-        Ok(ClientTls { context: self.tls_context(Side::Client)?, has_key_store })
+        let is_fips_mode = self.client_switch("fips-mode", true)?;
+        Ok(ClientTls { context: self.tls_context(Side::Client)?, has_key_store, is_fips_mode })
     }
 }
 

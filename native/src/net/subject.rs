@@ -41,12 +41,16 @@ pub fn rfc2253(mut subject: &[u8]) -> Option<String> {
     Some(names.join(","))
 }
 
+/// The keyword of an attribute type, given the DER content of its identifier.
+pub fn keyword(id: &[u8]) -> Option<&'static str> {
+    WORDS.iter().find(|(known, _)| *known == id).map(|(_, word)| *word)
+}
+
 /// `type=value`.
 fn attribute(mut pair: &[u8]) -> Option<String> {
     let id = Value::take_of(&mut pair, OBJECT_IDENTIFIER)?.content;
     let value = Value::take(&mut pair)?;
-    let word = WORDS.iter().find(|(known, _)| *known == id).map(|(_, word)| *word);
-    match word {
+    match keyword(id) {
         Some(word) if TEXT.contains(&value.tag) => {
             Some(format!("{word}={}", escaped(&String::from_utf8_lossy(value.content))))
         }

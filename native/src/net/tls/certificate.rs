@@ -12,11 +12,13 @@ use pkcs8::der::asn1::AnyRef;
 use rustls::pki_types::{SignatureVerificationAlgorithm, SubjectPublicKeyInfoDer, UnixTime};
 use rustls::{CertificateError, OtherError};
 use webpki::{ALL_VERIFICATION_ALGS, RawPublicKeyEntity};
+use x509_parser::asn1_rs::Tag;
 use x509_parser::certificate::X509Certificate;
 use x509_parser::extensions::{GeneralName, ParsedExtension, X509Extension};
 use x509_parser::objects::{oid_registry, oid2sn};
+use x509_parser::oid_registry::OID_X509_COMMON_NAME;
 use x509_parser::public_key::PublicKey;
-use x509_parser::x509::X509Version;
+use x509_parser::x509::{AttributeTypeAndValue, X509Version};
 
 use crate::net::subject::rfc2253;
 use crate::net::tls_error::date;
@@ -126,8 +128,9 @@ impl<'a> Certificate<'a> {
     }
 
     /// The most specific common name of the subject.
-    pub fn common_name(&self) -> Option<&str> {
-        self.subject().iter_common_name().last()?.as_str().ok()
+    pub fn common_name(&self) -> Option<String> {
+        let is_common = |it: &&AttributeTypeAndValue<'_>| *it.attr_type() == OID_X509_COMMON_NAME;
+        text(self.subject().iter().filter_map(|part| part.iter().find(is_common)).last()?)
     }
 
     /// Whether subject and issuer are the same name.
@@ -185,7 +188,8 @@ impl<'a> Certificate<'a> {
             return Err(self.refusal("only a certificate of version 3 can have extensions"));
         }
         let names = self.subject_alternative_name().ok().flatten();
-        let has_critical_names = names.is_some_and(|it| it.critical);
+        let has_critical_names =
+            names.is_some_and(|it| it.critical && !it.value.general_names.is_empty());
         if self.subject().iter().next().is_none() && !has_critical_names {
             return Err(self.refusal("an empty subject needs a critical subjectAltName"));
         }
@@ -281,6 +285,19 @@ impl<'a> Certificate<'a> {
             algorithms.iter().any(|by| key.verify_signature(*by, message, signature).is_ok());
         if holds { Ok(()) } else { Err(CertificateError::BadSignature) }
     }
+}
+
+/// The value of an attribute of any string type. Characters outside the Basic Multilingual Plane
+/// are not decoded from a `BMPString`.
+pub fn text(attribute: &AttributeTypeAndValue<'_>) -> Option<String> {
+    let width = match attribute.attr_value().tag() {
+        Tag::T61String | Tag::GeneralString => 1,
+        Tag::BmpString => 2,
+        Tag::UniversalString => 4,
+        _ => return attribute.as_str().ok().map(String::from),
+    };
+    let code = |bytes: &[u8]| bytes.iter().fold(0, |code, byte| code << 8 | u32::from(*byte));
+    attribute.as_slice().chunks(width).map(|bytes| char::from_u32(code(bytes))).collect()
 }
 
 /// Escapes control characters, so that a name cannot forge a line of the log.

@@ -68,10 +68,12 @@ impl Connector {
         let identity = tls.has_key_store.then(|| context::identity(&tls.context)).transpose()?;
         let builder = context::builder(&tls.context, ClientConfig::builder_with_provider)?;
         let config = client_config(builder, context::trust(&tls.context)?, identity);
-        Ok(Connector {
-            config: Current::fixed(config),
-            host_check: HostCheck::of_servers(&tls.context),
-        })
+        let host_check = if tls.is_fips_mode && tls.context.checks_servers {
+            HostCheck::Https
+        } else {
+            HostCheck::of_servers(&tls.context)
+        };
+        Ok(Connector { config: Current::fixed(config), host_check })
     }
 
     /// That of a server for the others.

@@ -2,7 +2,7 @@
 //!
 //! This comes after the handshake and not in it, because it may have to ask DNS. Unlike on the web,
 //! the common name counts where there is no other: ZooKeeper's own guide makes such certificates.
-//! Source: Java's `ZKTrustManager`, `ZKHostnameVerifier`; RFC 2818, section 3.1.
+//! Source: Java's `ZKTrustManager`, `ZKHostnameVerifier`, `HostnameChecker`; RFC 2818, section 3.1.
 
 use std::io;
 use std::net::{IpAddr, ToSocketAddrs};
@@ -21,6 +21,8 @@ pub enum HostCheck {
     None,
     /// The host as it was called.
     AsCalled,
+    /// The same by the JDK's rules for HTTPS, which ZooKeeper's client applies in FIPS mode.
+    Https,
     /// That or its address, as in ZooKeeper.
     ByKey {
         /// The key that asks for it.
@@ -55,11 +57,15 @@ impl HostCheck {
     ) -> io::Result<()> {
         let certificate =
             Certificate::parse(certificate).map_err(|_| io::ErrorKind::InvalidData)?;
-        let is_of = |host: &str| is_certificate_of(&certificate, host);
+        let is_of = |host: &str| match self {
+            HostCheck::Https => is_https_certificate_of(&certificate, host),
+            _ => is_certificate_of(&certificate, host),
+        };
         let (asker, known_as) = match self {
             HostCheck::None => return Ok(()),
             _ if is_of(host) => return Ok(()),
             HostCheck::AsCalled => ("invalid peer certificate", None),
+            HostCheck::Https => ("ssl.hostnameVerification with fips-mode=true", None),
             HostCheck::ByKey { key, .. } if host.parse::<IpAddr>().is_err() => {
                 (key.as_str(), Some(address.to_string()))
             }
@@ -74,7 +80,7 @@ impl HostCheck {
         let or = known_as.map(|other| format!(" or {other}")).unwrap_or_default();
         let mut names: Vec<String> = host_names(&certificate).map(describe).collect();
         if names.is_empty() {
-            names.push(format!("CN={}", printable(certificate.common_name().unwrap_or_default())));
+            names.push(format!("CN={}", printable(&certificate.common_name().unwrap_or_default())));
         }
         let why = format!("{asker}: not a certificate of {host}{or}, but of {}", names.join(", "));
         Err(io::Error::new(io::ErrorKind::PermissionDenied, why))
@@ -104,7 +110,7 @@ fn host_names<'c, 'a>(
 /// the type `dNSName`. The common name counts if there is neither.
 fn is_certificate_of(certificate: &Certificate<'_>, host: &str) -> bool {
     if host_names(certificate).next().is_none() {
-        return certificate.common_name().is_some_and(|name| matches(name, host));
+        return certificate.common_name().is_some_and(|name| matches(&name, host));
     }
     host_names(certificate).any(|name| match (name, host.parse::<IpAddr>()) {
         (GeneralName::DNSName(name), Err(_)) => matches(name, host),
@@ -113,6 +119,24 @@ fn is_certificate_of(certificate: &Certificate<'_>, host: &str) -> bool {
         }
         _ => false,
     })
+}
+
+/// The common name never matches an address, and counts for a host name if there is no `dNSName`.
+/// A star must be in the first of several labels.
+fn is_https_certificate_of(certificate: &Certificate<'_>, host: &str) -> bool {
+    if host.parse::<IpAddr>().is_ok() {
+        return host_names(certificate).next().is_some() && is_certificate_of(certificate, host);
+    }
+    let is_match = |name: &str| {
+        let has_stray_star = name.split_once('.').map_or(name, |(_, rest)| rest).contains('*');
+        !has_stray_star && !name.ends_with('.') && matches(name, host)
+    };
+    let mut names =
+        host_names(certificate).filter(|it| !matches!(it, GeneralName::IPAddress(_))).peekable();
+    if names.peek().is_none() {
+        return certificate.common_name().is_some_and(|name| is_match(&name));
+    }
+    names.any(|it| matches!(it, GeneralName::DNSName(name) if is_match(name)))
 }
 
 /// A star stands for one label or a part of one, and never for a part of an address.

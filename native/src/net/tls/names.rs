@@ -12,26 +12,33 @@ use x509_parser::asn1_rs::Tag;
 use x509_parser::extensions::{GeneralName, GeneralSubtree, NameConstraints, ParsedExtension};
 use x509_parser::x509::{AttributeTypeAndValue, X509Name};
 
-use super::certificate::{Certificate, printable};
+use super::certificate::{Certificate, printable, text};
+use crate::net::subject::keyword;
 
-/// Whether two names are equal, ignoring case, repeated spaces and the string type.
+/// An attribute's type, the string type if that matters, and the value.
+type Attribute = (Vec<u8>, Option<u32>, Vec<u8>);
+
+/// Whether two names are equal. In the common attributes, case, repeated spaces and the choice
+/// between `PrintableString` and `UTF8String` do not matter.
 pub fn is_same_name(a: &X509Name<'_>, b: &X509Name<'_>) -> bool {
-    a.as_raw() == b.as_raw() || canonical(a) == canonical(b)
+    // Counting is much cheaper than normalizing, and the peer chooses the length of its names.
+    a.as_raw() == b.as_raw()
+        || (a.iter_attributes().count() == b.iter_attributes().count()
+            && canonical(a, false) == canonical(b, false))
 }
 
-/// The attributes of each relative name.
-fn canonical(name: &X509Name<'_>) -> Vec<Vec<(Vec<u8>, Vec<u8>)>> {
+/// The attributes of each relative name. With `is_loose`, every text is normalized.
+fn canonical(name: &X509Name<'_>, is_loose: bool) -> Vec<Vec<Attribute>> {
     let attribute = |attribute: &AttributeTypeAndValue<'_>| {
-        let is_text =
-            [Tag::PrintableString, Tag::Utf8String].contains(&attribute.attr_value().tag());
-        let value = match attribute.as_str() {
-            Ok(text) if is_text => {
+        let (id, tag) = (attribute.attr_type().as_bytes(), attribute.attr_value().tag());
+        let is_text = [Tag::PrintableString, Tag::Utf8String].contains(&tag);
+        match attribute.as_str() {
+            Ok(text) if is_loose || (is_text && keyword(id).is_some()) => {
                 let words: Vec<&str> = text.split(' ').filter(|word| !word.is_empty()).collect();
-                words.join(" ").to_uppercase().to_lowercase().into_bytes()
+                (id.to_vec(), None, words.join(" ").to_uppercase().to_lowercase().into_bytes())
             }
-            _ => attribute.as_slice().to_vec(),
-        };
-        (attribute.attr_type().as_bytes().to_vec(), value)
+            _ => (id.to_vec(), Some(tag.0), attribute.as_slice().to_vec()),
+        }
     };
     let sorted = |mut attributes: Vec<_>| {
         attributes.sort();
@@ -52,12 +59,13 @@ pub fn check_name_constraints(
     let Some(constraints) = constraints_of(issuer)? else { return Ok(()) };
     let constrained = below.iter().enumerate().filter(|(at, it)| *at == 0 || !it.is_self_issued());
     for (_, certificate) in constrained {
+        let emails: Vec<String> = certificate.subject().iter_email().filter_map(text).collect();
         let mut names = certificate.alternative_names().to_vec();
         if names.is_empty() {
-            let addresses = certificate.subject().iter_email().filter_map(|it| it.as_str().ok());
-            names.extend(addresses.map(GeneralName::RFC822Name));
+            names.extend(emails.iter().map(|email| GeneralName::RFC822Name(email)));
         }
-        let common = certificate.common_name().filter(|_| with_common_name);
+        let common = certificate.common_name();
+        let common = common.as_deref().filter(|_| with_common_name);
         let address = common.and_then(|name| name.parse().ok()).map(octets);
         let host = match &address {
             Some(octets) => Some(GeneralName::IPAddress(octets)),
@@ -141,14 +149,18 @@ fn is_within(name: &GeneralName<'_>, base: &GeneralName<'_>, is_exclusion: bool)
         }
         (GeneralName::IPAddress(address), GeneralName::IPAddress(base)) => {
             let (network, mask) = base.split_at(base.len() / 2);
+            // As in Java, a network with host bits, such as 10.0.0.1/8, permits nothing.
+            let is_inside =
+                |((a, n), m): ((&u8, &u8), &u8)| a & m == if is_exclusion { n & m } else { *n };
             let mut bytes = address.iter().zip(network).zip(mask);
-            Some(address.len() == network.len() && bytes.all(|((a, n), m)| a & m == n & m))
+            Some(address.len() == network.len() && bytes.all(is_inside))
         }
         (GeneralName::DirectoryName(name), GeneralName::DirectoryName(base)) => {
             // Java also normalizes Unicode, so it may find a match where this comparison does not.
             let mut attributes = name.iter_attributes().chain(base.iter_attributes());
             let is_exact = attributes.all(|it| it.as_str().is_ok_and(str::is_ascii));
-            (is_exact || !is_exclusion).then(|| canonical(name).starts_with(&canonical(base)))
+            let [name, base] = [name, base].map(|it| canonical(it, is_exclusion));
+            (is_exact || !is_exclusion).then(|| name.starts_with(&base))
         }
         _ => None,
     }

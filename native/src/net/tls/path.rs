@@ -118,7 +118,8 @@ fn check_path(
     now: UnixTime,
 ) -> Result<(), CertificateError> {
     path.iter().try_for_each(|certificate| certificate.check_form())?;
-    for (index, issuer) in path.iter().enumerate().skip(1) {
+    // From the anchor down, so that only a real authority can cause the work of name constraints.
+    for (index, issuer) in path.iter().enumerate().skip(1).rev() {
         issuer.check_issuer_validity(now)?;
         let constraints = issuer.basic_constraints().ok().flatten().filter(|it| it.value.ca);
         let constraints = constraints.ok_or_else(|| issuer.refusal("this issuer lacks CA:TRUE"))?;

@@ -494,3 +494,44 @@ fn a_store_that_changes_is_taken_once_it_is_whole() {
     let expected = CertificateDer::from_pem_slice(renewed.as_bytes()).expect("it is PEM");
     assert_eq!(current.get().cert, [expected]);
 }
+
+#[tokio::test]
+async fn a_client_verifies_the_host_according_to_fips_mode() {
+    let authority = Authority::new();
+    // The common name, an alternative name, the host, and the outcome with and without FIPS mode.
+    for (common, alternative, host, expected) in [
+        ("server", Some("127.0.0.1"), "127.0.0.1", [true, true]),
+        ("server", Some("127.0.0.1"), "zk1.example", [false, true]),
+        ("server", Some("*.example"), "zk1.example", [true, true]),
+        ("server", Some("zk1.*"), "zk1.example", [false, true]),
+        ("*", None, "zk1", [false, true]),
+        ("127.0.0.1", None, "127.0.0.1", [false, true]),
+        ("zk1.example", Some("127.0.0.2"), "zk1.example", [true, false]),
+        ("zk1.example", Some("zk2.example"), "zk1.example", [false, false]),
+    ] {
+        let names = Vec::from_iter(alternative.map(String::from));
+        let mut params = CertificateParams::new(names).expect("a name");
+        params.distinguished_name.push(DnType::CommonName, common);
+        let key = KeyPair::generate().expect("a key");
+        let pem = params.signed_by(&key, &authority.issuer).expect("it signs").pem();
+        let key_store = authority.file("named.pem", &(pem + &key.serialize_pem()));
+        let door =
+            door(&TlsContext { key_store, client_auth: ClientAuth::None, ..authority.server() });
+        let roots = authority.file("roots.pem", &authority.pem).location;
+        for (mode, expected) in ["", "zookeeper.fips-mode=false"].into_iter().zip(expected) {
+            let file = format!(
+                "zookeeper.client.secure=true\nzookeeper.ssl.trustStore.location={roots}\n{mode}"
+            );
+            let config = zablab_core::config::ClientConfig::read(&[], &file, false).expect("valid");
+            let connector = Connector::from_properties(&config.tls.expect("TLS is on"));
+            let connector = connector.expect("the store is valid");
+            let listener = TcpListener::bind("127.0.0.1:0").await.expect("a free port");
+            let address = listener.local_addr().expect("it is bound");
+            let client = TcpStream::connect(address).await.expect("it listens");
+            let (server, remote) = listener.accept().await.expect("a connection");
+            let (outcome, _) =
+                tokio::join!(connector.secure(client, host), door.let_in(server, remote.ip()));
+            assert_eq!(outcome.is_ok(), expected, "{common} {alternative:?} for {host} {mode}");
+        }
+    }
+}

@@ -2,7 +2,7 @@
 
 use rcgen::{
     BasicConstraints, CertificateParams, CidrSubnet, CustomExtension, DistinguishedName, DnType,
-    ExtendedKeyUsagePurpose, GeneralSubtree, IsCa, Issuer, KeyPair, KeyUsagePurpose,
+    DnValue, ExtendedKeyUsagePurpose, GeneralSubtree, IsCa, Issuer, KeyPair, KeyUsagePurpose,
     NameConstraints,
 };
 use rustls::pki_types::{CertificateDer, UnixTime};
@@ -154,6 +154,11 @@ fn name_constraints_are_enforced() {
     let dns = |base: &str| vec![GeneralSubtree::DnsName(base.into())];
     let network = || vec![GeneralSubtree::IpAddress(CidrSubnet::from_v4_prefix([10, 0, 0, 0], 8))];
     let directory = |common| vec![GeneralSubtree::DirectoryName(name(common))];
+    let with_host_bits =
+        vec![GeneralSubtree::IpAddress(CidrSubnet::V4([10, 0, 0, 1], [255, 0, 0, 0]))];
+    let with_common_name = |value| leaf(|it| it.distinguished_name.push(DnType::CommonName, value));
+    let teletex = |text: &str| DnValue::TeletexString(text.try_into().expect("ASCII"));
+    let bmp = |text: &str| DnValue::BmpString(text.try_into().expect("ASCII"));
     for (permitted, excluded, params, is_allowed) in [
         (dns("org"), vec![], named("a.ORG"), true),
         (dns("org"), vec![], named("aorg"), false),
@@ -161,6 +166,11 @@ fn name_constraints_are_enforced() {
         (dns("org"), vec![], leaf(|_| {}), false),
         (vec![], dns("a.org"), named("*.org"), false),
         (vec![], dns("a.org"), named("b.org"), true),
+        (dns("org"), vec![], with_common_name(teletex("a.example")), false),
+        (dns("org"), vec![], with_common_name(bmp("a.example")), false),
+        (dns("org"), vec![], with_common_name(bmp("a.org")), true),
+        (with_host_bits, vec![], named("10.1.2.3"), false),
+        (directory("a"), vec![], with_common_name(teletex("a")), false),
         (network(), vec![], named("10.1.2.3"), true),
         (network(), vec![], named("11.1.2.3"), false),
         (directory("ZK1.example"), vec![], leaf(|_| {}), true),
@@ -182,4 +192,13 @@ fn a_required_policy_is_enforced() {
     };
     check(vec![root(), requiring(), leaf(|it| add(it, POLICIES, ONE_POLICY, false))], None);
     check(vec![root(), requiring(), leaf(|_| {})], Some("requires a policy"));
+}
+
+#[test]
+fn the_constraints_of_a_forged_authority_are_not_evaluated() {
+    let permitted_subtrees = vec![GeneralSubtree::DnsName("org".into())];
+    let constraints = NameConstraints { permitted_subtrees, excluded_subtrees: vec![] };
+    let forged = ca("forged", |it| it.name_constraints = Some(constraints));
+    let user = ca("user", |it| it.is_ca = IsCa::ExplicitNoCa);
+    check(vec![root(), user, forged, leaf(|_| {})], Some("lacks CA:TRUE"));
 }
