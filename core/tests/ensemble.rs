@@ -1,6 +1,8 @@
 //! One server of three at its boundary: bytes of its peers in, effects out. What it writes is
 //! durable at once, unless its disk stands still.
 
+#[path = "ensemble/fuzzy_snapshots.rs"]
+mod fuzzy_snapshots;
 #[path = "ensemble/protocol_errors.rs"]
 mod protocol_errors;
 #[path = "ensemble/zookeeper_peers.rs"]

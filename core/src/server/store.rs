@@ -22,6 +22,7 @@ use crate::trace::Event;
 use crate::tree::{Applied, Database};
 use crate::txn::{LogRecord, Txn, TxnHeader};
 use crate::types::{Epoch, Epochs, Ticket, Zxid};
+use crate::wire::txn::without_create2_parts;
 
 /// Disk, history and tree.
 #[derive(Clone, Debug, Hash)]
@@ -180,7 +181,10 @@ impl Store {
         self.must(zxid.follows(last), || {
             format!("transaction {zxid} is logged behind {last}, which leaves a gap")
         });
-        let write = Write::Append { zxid, record: record.encoded.clone() };
+        // ZooKeeper 3.8.0 must be able to replay the log.
+        let portable = without_create2_parts(&record.encoded);
+        let write =
+            Write::Append { zxid, record: portable.unwrap_or_else(|| record.encoded.clone()) };
         let ticket = self.persist(write, out);
         out.event(|| Event::Appended { zxid, ticket });
         self.history.push(record);

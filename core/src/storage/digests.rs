@@ -3,7 +3,7 @@
 //! Within an epoch the zxids show a missing transaction. At the end of an epoch only the digest of
 //! the next transaction does. Source: `DataTree.compareDigest`, `compareSnapshotDigests`.
 
-use crate::tree::Database;
+use crate::tree::{Database, Znode};
 use crate::txn::LogRecord;
 use crate::types::Zxid;
 
@@ -40,7 +40,12 @@ impl DigestCheck {
         let Some(digest) = record.digest.filter(|_| self.pending.is_none()) else { return false };
         let agreed = self.differs_since.is_none();
         self.compare(database, digest);
-        core::mem::take(&mut self.after_epoch_change) && agreed && self.differs_since.is_some()
+        // A snapshot from a ZooKeeper leader may contain later transactions without saying so.
+        let is_later = |znode: &Znode| znode.mzxid.max(znode.pzxid) > record.zxid();
+        core::mem::take(&mut self.after_epoch_change)
+            && agreed
+            && self.differs_since.is_some()
+            && !database.tree.entries().any(|(_, znode)| is_later(znode))
     }
 
     /// The transaction since which every digest has differed from the tree.

@@ -47,8 +47,8 @@ pub struct LogPart {
 }
 
 /// Reads a part of the log. `None` if the log does not hold the first record, holds more than the
-/// limit behind it, has a gap, or cannot be read: then it says nothing about a learner that ends
-/// there.
+/// limit behind it, has a gap or a counter overflow, or cannot be read: then it says nothing about
+/// a learner that ends there.
 pub fn log_after(files: &[FileId], wanted: &LogWanted, read: &mut ReadFile<'_>) -> Option<LogPart> {
     let LogWanted { from, place, len, limit } = *wanted;
     let mut logs: Vec<(Zxid, &FileId)> = files
@@ -77,7 +77,8 @@ pub fn log_after(files: &[FileId], wanted: &LogWanted, read: &mut ReadFile<'_>) 
             let is_next = match last {
                 None if record.zxid < from => continue,
                 None => record.zxid == from,
-                Some(last) => record.zxid.follows(last),
+                // ZooKeeper's followers cannot commit the `(e,0)` of a standalone server.
+                Some(last) => record.zxid.follows(last) && record.zxid.counter() != 0,
             };
             let is_full = size >= len && part.as_ref().is_some_and(|part| part.records.len() > 1);
             size += record.txn.len() as u64;

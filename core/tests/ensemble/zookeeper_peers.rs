@@ -1,5 +1,6 @@
 //! What ZooKeeper 3.8 and 3.9 send as leader, follower or voter, and what they can receive.
 
+use zablab_core::storage::Write;
 use zablab_core::storage::snapshot::encode_snap_stream;
 use zablab_core::txn::{Acl, Id};
 use zablab_core::wire::client::{CreateRequest, ErrorCode, MultiOp, OpCode};
@@ -275,6 +276,23 @@ fn create2_in_a_multi_reaches_zookeeper_as_create() {
     server.packet(late, PacketKind::FollowerInfo, Zxid::ZERO, info(1));
     let diff = packets(&server.promise_from(late, FIRST), late);
     assert_eq!(diff[1].data, Some(sent.encoded));
+}
+
+/// ZooKeeper 3.8.0 replays this log after a move back.
+#[test]
+fn create2_in_a_multi_is_logged_as_create() {
+    let (mut server, conn) = leader_with_session();
+    let Request::Create(part) = create("/a", "world", "anyone", 0) else { panic!() };
+    let (op, body) =
+        (OpCode::Multi.to_wire(), Request::Multi(vec![MultiOp::Create2(part)]).encode());
+    let data = RequestData { session: SESSION, cxid: Xid(1), op, body }.encode();
+    let effects = server.packet(conn, PacketKind::Request, NO_ZXID, Some(data));
+    let logged = effects.iter().find_map(|effect| match effect {
+        Effect::Persist { write: Write::Append { record, .. }, .. } => Some(record.clone()),
+        _ => None,
+    });
+    let logged = txn::decode(logged.expect("a write")).expect("a transaction").txn;
+    assert!(matches!(&logged, Txn::Multi(parts) if parts[0].op() == OpCode::Create), "{logged:?}");
 }
 
 #[test]

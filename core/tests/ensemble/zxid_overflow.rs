@@ -67,3 +67,16 @@ fn a_follower_accepts_the_overflow_in_a_diff() {
     server.packet(conn, PacketKind::UpToDate, QuorumPacket::NO_ZXID, None);
     assert_eq!(server.endpoint.database().last_zxid, BEGIN);
 }
+
+#[test]
+fn the_log_gives_no_diff_across_the_overflow() {
+    let record = |zxid| {
+        let header = TxnHeader { session: SessionId(7), cxid: Xid(0), zxid, time: WallMs(1) };
+        txn::record(header, Txn::CreateSession { timeout_ms: 4000 }, None)
+    };
+    let zxids = [Zxid(0xffff_fffe), Zxid(0xffff_ffff), BEGIN, FIRST];
+    let log = Long { records: zxids.map(record).into(), database: Database::genesis() };
+    let first_part = |from| log.read(&LogWanted { from, place: None, len: 1, limit: Some(1000) });
+    assert_eq!(first_part(zxids[0]), None);
+    assert_eq!(first_part(BEGIN).map(|part| part.records.len()), Some(2));
+}

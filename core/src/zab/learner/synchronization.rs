@@ -279,7 +279,11 @@ impl Synchronization {
         if !turn.policy.history_precedes_epoch {
             turn.adopt_epoch(epoch, config.clone());
         }
-        if let Some(state) = self.incoming.take() {
+        if let Some(mut state) = self.incoming.take() {
+            if let Some(exact) = complete_if_fuzzy(&state, &self.committed) {
+                state = exact;
+                self.committed.clear();
+            }
             let zxid = state.last_zxid;
             turn.install(state);
             turn.milestone(Event::SnapshotInstalled { zxid });
@@ -305,6 +309,19 @@ impl Synchronization {
         adoption.acknowledge(turn, leader);
         Ok(adoption)
     }
+}
+
+/// The snapshot with the transactions that followed it, if their digests show that it is fuzzy.
+///
+/// A ZooKeeper leader keeps committing while it serializes its tree, and sends all those commits
+/// before NEWLEADER. Stored as it came, the snapshot would claim to be the exact state at its zxid.
+fn complete_if_fuzzy(snapshot: &Database, committed: &[LogRecord]) -> Option<Database> {
+    let (mut state, mut is_fuzzy) = (snapshot.clone(), false);
+    for record in committed {
+        state.apply(&record.header, &record.txn);
+        is_fuzzy |= record.digest.is_some_and(|digest| digest != state.tree.digest());
+    }
+    is_fuzzy.then_some(state)
 }
 
 /// The configuration in NEWLEADER. Servers before 3.5 send none.
