@@ -219,18 +219,22 @@ impl Port {
     }
 }
 
-/// Binds every address of the host without listening, so that no client connects. Fails if any
-/// address is in use, or none can be bound.
+/// Binds without listening, so that no client connects. Fails if [`crate::net::bind`] would.
 fn probe(addr: &HostPort) -> io::Result<()> {
-    let mut addresses: Vec<_> = (addr.host.as_str(), addr.port).to_socket_addrs()?.collect();
-    if addresses.iter().any(|address| address.ip().is_unspecified()) {
-        addresses.push((Ipv6Addr::UNSPECIFIED, addr.port).into());
+    probe_resolved((addr.host.as_str(), addr.port).to_socket_addrs()?.collect())
+}
+
+/// The first local address decides, IPv4 before IPv6. A wildcard needs both families.
+fn probe_resolved(mut addresses: Vec<SocketAddr>) -> io::Result<()> {
+    addresses.sort_by_key(SocketAddr::is_ipv6);
+    if let Some(wildcard) = addresses.iter().find(|address| address.ip().is_unspecified()) {
+        addresses.insert(0, (Ipv6Addr::UNSPECIFIED, wildcard.port()).into());
     }
     let mut outcome = Err(ErrorKind::AddrNotAvailable.into());
     for address in addresses {
-        match bind(address) {
-            Err(error) if error.kind() == ErrorKind::AddrInUse => return Err(error),
-            bound => outcome = outcome.or(bound),
+        outcome = bind(address);
+        if outcome.as_ref().err().is_none_or(|error| error.kind() == ErrorKind::AddrInUse) {
+            break;
         }
     }
     outcome
@@ -238,6 +242,9 @@ fn probe(addr: &HostPort) -> io::Result<()> {
 
 fn bind(address: SocketAddr) -> io::Result<()> {
     let socket = Socket::new(Domain::for_address(address), Type::STREAM, None)?;
+    if address.is_ipv6() {
+        socket.set_only_v6(false)?;
+    }
     socket.set_reuse_address(true)?;
     socket.bind(&address.into())
 }
@@ -257,4 +264,22 @@ fn retry(seconds: Option<u32>, check: impl Fn() -> Result<(), Failure>) -> Resul
         sleep(RETRY_PAUSE);
     }
     Ok(())
+}
+
+#[cfg(test)]
+mod tests {
+    use std::net::TcpListener;
+
+    use super::*;
+
+    #[test]
+    fn only_the_address_that_the_listener_prefers_must_be_free() {
+        let other = TcpListener::bind("127.0.0.1:0").expect("a port is free");
+        let taken = other.local_addr().expect("it is bound");
+        let free = SocketAddr::new(taken.ip(), 0);
+        assert!(probe_resolved(vec![free, taken]).is_ok());
+        let ipv6_first = vec![(Ipv6Addr::LOCALHOST, 0).into(), taken, free];
+        let error = probe_resolved(ipv6_first).expect_err("the first IPv4 address is taken");
+        assert_eq!(error.kind(), ErrorKind::AddrInUse);
+    }
 }

@@ -74,15 +74,13 @@ pub fn run(path: &Path, purpose: Purpose, handshakes: Handle) -> Result<Prefligh
         data_dirs(&config).into_iter().try_for_each(require_initialized)?;
     }
     let [data_dir, log_dir] = data_dirs(&config);
-    let has_files = [data_dir, log_dir].iter().all(|dir| dir.join(VERSION_FOLDER).is_dir());
-    if purpose == Purpose::Start && has_files {
-        // Finds an unreadable directory or a broken link before `restart` stops the server.
-        Disk::at(data_dir, log_dir).list().map_err(Failure::data)?;
-    }
     let owner = data_dir.metadata().map(|dir| dir.uid());
     let is_other_user = owner.is_ok_and(|owner| owner != geteuid().as_raw());
     if purpose != Purpose::Report || !is_other_user {
         check_destinations(&config, &variables, purpose)?;
+    }
+    if purpose == Purpose::Start {
+        Disk::at(data_dir, log_dir).list_before_start().map_err(Failure::data)?;
     }
     Ok(Preflight { config, network, variables })
 }
@@ -104,6 +102,16 @@ pub fn require_valid_certificates(path: &Path, config: &ServerConfig) -> Result<
     let client = config.tls.iter().map(|tls| &tls.context);
     let mut contexts = client.chain(config.quorum_tls.iter().map(|tls| &tls.context));
     contexts.try_for_each(net::require_valid_dates).map_err(|error| refused(path, error))
+}
+
+/// Replays the data as a start would. A running server may have the only intact copy in memory.
+///
+/// # Errors
+/// Why recovery would refuse the data.
+pub fn require_recoverable(config: &ServerConfig) -> Result<(), Failure> {
+    let [data_dir, log_dir] = data_dirs(config);
+    let (disk, standalone) = (Disk::at(data_dir, log_dir), config.membership.ensemble.is_none());
+    storage::inspect_live(&disk, config.files, standalone).map(drop).map_err(Failure::data)
 }
 
 /// `dataDir` and `dataLogDir`.

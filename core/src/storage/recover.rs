@@ -97,7 +97,10 @@ fn recover_with(
     let last = loaded.database.last_zxid;
     if verify && found.marker.is_none() {
         check_names(files, &found.listing, &loaded)?;
-        if let Some(error) = loaded.objection.take() {
+        // A snapshot of an epoch that the server has not adopted was never acknowledged.
+        let is_adopted = |epoch: Epoch| current.is_none_or(|current| current >= epoch);
+        let lost = loaded.unconfirmed.drain(..).find(|(epoch, _)| is_adopted(*epoch));
+        if let Some(error) = lost.map(|(_, error)| error).or(loaded.objection.take()) {
             return Err(error);
         }
     }

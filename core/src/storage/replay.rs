@@ -35,6 +35,8 @@ pub(super) struct Loaded {
     pub(super) warnings: Vec<String>,
     /// The first reason for which [`super::recover_verified`] refuses the files.
     pub(super) objection: Option<RecoverError>,
+    /// Damaged snapshots of the start of an epoch, whose content the logs may lack.
+    pub(super) unconfirmed: Vec<(Epoch, RecoverError)>,
 }
 
 /// Where a replay stops.
@@ -121,6 +123,7 @@ impl Replay {
                 used: Vec::new(),
                 warnings: Vec::new(),
                 objection: None,
+                unconfirmed: Vec::new(),
             },
         }
     }
@@ -202,7 +205,11 @@ impl Replay {
                     }
                     self.record(file, record)?;
                 }
-                Ok(Next::End) if end == HEADER_LEN || self.limit != Limit::None => break end,
+                Ok(Next::End) if end == HEADER_LEN => {
+                    self.warn_if_newest_is_empty(log);
+                    break end;
+                }
+                Ok(Next::End) if self.limit != Limit::None => break end,
                 Ok(Next::End) => return Ok(()),
                 Ok(Next::Torn(damage)) => {
                     self.note_torn(file, end, damage);
@@ -252,8 +259,19 @@ impl Replay {
             self.object(blank);
         }
         self.check_log_without_records(log);
+        self.warn_if_newest_is_empty(log);
         self.loaded.cuts.push((file.clone(), 0));
         Ok(())
+    }
+
+    fn warn_if_newest_is_empty(&mut self, log: Log<'_>) {
+        if log.next.is_none() {
+            self.loaded.warnings.push(format!(
+                "{} has no transaction: either the server failed while creating it, or the \
+                 transactions from {} on are missing",
+                log.file, log.first
+            ));
+        }
     }
 
     /// Checks what the name of a log without a record says about the history.
@@ -333,7 +351,9 @@ impl Replay {
         }
         self.loaded.database.apply(&record.header, &record.txn);
         assert_eq!(self.loaded.database.last_zxid, zxid);
-        self.lost.retain(|(lost, _, _)| *lost != zxid);
+        // The zxid of a NEWLEADER proposal is in no log, so a later digest must stand in for it.
+        let is_checked = |lost: Zxid| lost.counter() == 0 && lost < zxid && record.digest.is_some();
+        self.lost.retain(|(lost, _, _)| *lost != zxid && !is_checked(*lost));
         if self.digests.reveals_gap(&self.loaded.database, &record)
             && let Some((file, last)) = self.entered.clone()
         {
@@ -352,14 +372,12 @@ impl Replay {
             return Err(RecoverError::NotFound { after, last });
         }
         for (zxid, file, error) in lost {
-            // The zxid of a NEWLEADER proposal is in no log, so such a snapshot proves nothing.
             if zxid.counter() != 0 {
                 return Err(RecoverError::SnapshotLost { file, error, last });
             }
-            if zxid > last {
-                let warning = format!("{file} is damaged and may hold transactions after {last}");
-                loaded.warnings.push(warning);
-            }
+            loaded.warnings.push(format!("{file} is damaged, and the logs may lack what it held"));
+            let error = RecoverError::SnapshotLost { file, error, last };
+            loaded.unconfirmed.push((zxid.epoch(), error));
         }
         if let Some((zxid, file)) = digests.unreached().zip(loaded.used.first()) {
             let error = RecoverError::Unreached { file: file.clone(), zxid, last };

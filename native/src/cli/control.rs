@@ -99,6 +99,7 @@ pub fn restart(config_path: &Path, log: LevelFilter) -> Result<(), Failure> {
         let is_own =
             |port: &Port| port.is_bound() && running.listens_on(port.addr.port).unwrap_or(true);
         Port::all(&config).iter().filter(|port| !is_own(port)).try_for_each(Port::check)?;
+        preflight::require_recoverable(&config)?;
     }
     stop(config_path)?;
     start(config_path, log)

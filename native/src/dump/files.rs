@@ -1,6 +1,7 @@
 //! Whole logs, snapshots and data directories: what is in them, and whether they are whole.
 
 use std::fs;
+use std::io::ErrorKind;
 
 use bytes::Bytes;
 use serde_json::{Value, json};
@@ -18,7 +19,7 @@ use crate::config_file;
 use crate::data_dir::DataDir;
 use crate::failure::Failure;
 use crate::preflight::{Purpose, check};
-use crate::storage::{Disk, inspect, replaced_summary};
+use crate::storage::{Disk, inspect_live, replaced_summary};
 
 /// Tells of all that a data directory holds; without `whole` only whether it is whole, and whether
 /// a server starts on it.
@@ -36,25 +37,33 @@ pub fn dir(dir: &DataDir, whole: bool, sheet: &mut Sheet) -> Result<(), Failure>
             let note = format!("no log has the transactions between {last} and {first}");
             sheet.put(|| note.clone(), || json!({ "note": note }))?;
         }
-        previous = log(&disk, &file, whole, sheet)?.last();
+        previous = match log(&disk, &file, whole, sheet) {
+            Err(_) if is_removed(&disk, &file) => note_removed(&file, sheet).map(|()| None)?,
+            summary => summary?.last(),
+        };
     }
     if let Some(note) = replaced_summary(&disk, &files).filter(|_| !whole) {
         sheet.put(|| note.clone(), || json!({ "note": note }))?;
     }
-    if whole { Ok(()) } else { start(dir, &disk, &files, sheet) }
+    if whole { Ok(()) } else { start(dir, sheet) }
+}
+
+/// Whether a listed file has disappeared since, as in a purge by a running server.
+fn is_removed(disk: &Disk, file: &FileId) -> bool {
+    disk.path(file).symlink_metadata().is_err_and(|error| error.kind() == ErrorKind::NotFound)
+}
+
+fn note_removed(file: &FileId, sheet: &mut Sheet) -> Result<(), Failure> {
+    let note = format!("{file} was removed after the directory was listed");
+    sheet.put(|| note.clone(), || json!({ "note": note }))
 }
 
 /// Tells whether a server starts: it would read the files in just this way.
-pub fn start(
-    dir: &DataDir,
-    disk: &Disk,
-    files: &[FileId],
-    sheet: &mut Sheet,
-) -> Result<(), Failure> {
+pub fn start(dir: &DataDir, sheet: &mut Sheet) -> Result<(), Failure> {
     let name = dir.data.display().to_string();
     let config = dir.config.as_deref().and_then(|path| config_file::load(path).ok());
     let standalone = config.is_some_and(|config| config.membership.ensemble.is_none());
-    let (recovered, warnings) = match inspect(disk, files, dir.files, standalone) {
+    let (recovered, warnings) = match inspect_live(&dir.disk(), dir.files, standalone) {
         Ok(Verified { recovery, warnings, .. }) => (recovery.recovered, warnings),
         Err(error) => {
             return sheet.damage(&name, None, &format_args!("no server starts here: {error}"));
@@ -108,6 +117,7 @@ fn snapshot(disk: &Disk, file: &FileId, whole: bool, sheet: &mut Sheet) -> Resul
     let Snapshot { state, digest } =
         match snapshot::decode_file(|at, len| reader.read(file, at, len)) {
             Ok(snapshot) => snapshot,
+            Err(_) if is_removed(disk, file) => return note_removed(file, sheet),
             Err(error) => return sheet.damage(&file.name, None, &error),
         };
     let (znodes, sessions) = (state.tree.node_count(), state.sessions.len());
@@ -205,6 +215,14 @@ fn log(disk: &Disk, file: &FileId, whole: bool, sheet: &mut Sheet) -> Result<Sum
             }
             Err(ScanError::Read(error)) => return Err(unreadable(disk, file, &error)),
             Err(ScanError::Corrupt(Corrupt { offset, damage })) => {
+                // A running server may have been writing the record while it was read.
+                let mut again = Scan::behind_header(parts(disk, file));
+                again.go_to(offset);
+                if let Ok(Next::Record(_)) = again.next_record() {
+                    again.go_to(offset);
+                    scan = again;
+                    continue;
+                }
                 sheet.damage(&file.name, Some(offset), &damage)?;
                 if !scan.pass_damage().map_err(|error| unreadable(disk, file, &error))? {
                     break offset;
@@ -240,7 +258,9 @@ pub const TRUNCATED: &str = "the file may have been truncated or changed";
 
 /// Whether a log without a header is longer than an interrupted creation leaves it.
 pub fn is_zeroed(disk: &Disk, file: &FileId) -> bool {
+    // A running server may have written the header since it was read.
     fs::metadata(disk.path(file)).is_ok_and(|found| found.len() > HEADER_LEN)
+        && !matches!(Scan::open(parts(disk, file)), Ok(Some(_)))
 }
 
 /// Reads a file a part at a time.

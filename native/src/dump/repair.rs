@@ -61,15 +61,7 @@ pub fn dir(
         }
         history.check_other_files(&files, &snapshot, counts.limit());
     }
-    // These errors concern files that the copy ignores.
-    if let Err(
-        error @ (RecoverError::Misnamed { .. }
-        | RecoverError::NotInstalled { .. }
-        | RecoverError::NotFound { .. }),
-    ) = inspect(&disk, &files, dir.files, false)
-    {
-        history.doubt.get_or_insert(error.to_string());
-    }
+    history.doubt = history.doubt.take().or_else(|| doubt_of_recovery(dir, &files));
     history.tell(sheet)?;
     let greatest = logs(&files).last().map_or(zxid, |(first, _)| zxid.max(*first));
     let last = history.last.max(history.lost_last).max(greatest);
@@ -79,9 +71,24 @@ pub fn dir(
         copy_file(&myid, &copy.data.join("myid"))?;
     }
     sheet.judge();
-    let target = copy.disk();
-    let files = target.list().map_err(Failure::data)?;
-    start(&copy, &target, &files, sheet)
+    start(&copy, sheet)
+}
+
+/// What a start concludes from missing files and from those that the copy ignores.
+fn doubt_of_recovery(dir: &DataDir, files: &[FileId]) -> Option<String> {
+    // A damaged epoch file would end the inspection before it has seen the history.
+    let is_history = |file: &&FileId| ![ACCEPTED_EPOCH, CURRENT_EPOCH].contains(&&*file.name);
+    let files: Vec<_> = files.iter().filter(is_history).cloned().collect();
+    match inspect(&dir.disk(), &files, dir.files, false) {
+        Ok(verified) => verified.warnings.into_iter().next(),
+        Err(
+            error @ (RecoverError::Misnamed { .. }
+            | RecoverError::NotInstalled { .. }
+            | RecoverError::NotFound { .. }
+            | RecoverError::SnapshotLost { .. }),
+        ) => Some(error.to_string()),
+        Err(_) => None,
+    }
 }
 
 /// Copies one log.
@@ -432,6 +439,10 @@ mod tests {
 
     /// Exit codes of `--check` and `--repair-to` after `change` to three logs of one epoch each.
     fn exit_codes(change: impl FnOnce(&Path)) -> [u8; 2] {
+        exit_codes_with(true, change)
+    }
+
+    fn exit_codes_with(has_digests: bool, change: impl FnOnce(&Path)) -> [u8; 2] {
         let temp = TempDir::new();
         let data = temp.path().join("data/version-2");
         let write = |name: &str, bytes: &[u8]| fs::write(data.join(name), bytes);
@@ -451,7 +462,8 @@ mod tests {
                 parent_cversion: epoch as i32,
             });
             state.apply(&header, &create);
-            let record = encode_record(&txn::encode(&header, &create, Some(state.tree.digest())));
+            let digest = has_digests.then(|| state.tree.digest());
+            let record = encode_record(&txn::encode(&header, &create, digest));
             let log = [encode_header(), record].concat();
             write(&format!("log.{:x}", zxid.0), &log).expect("the directory is writable");
         }
@@ -480,5 +492,36 @@ mod tests {
             exit_codes(|data| fs::remove_file(data.join(middle)).expect("it exists")),
             [1, 1]
         );
+    }
+
+    #[test]
+    fn neither_command_succeeds_with_an_emptied_log_or_without_logs() {
+        let write = |data: &Path, name: &str, bytes: &[u8]| {
+            fs::write(data.join(name), bytes).expect("it is writable");
+        };
+        for rest in [&[][..], &encode_header()] {
+            assert_eq!(exit_codes(|data| write(data, "log.300000001", rest)), [1, 1]);
+        }
+        let without_logs = exit_codes(|data| {
+            let snapshot = fs::read(data.join("snapshot.0")).expect("it exists");
+            for epoch in 1..=3 {
+                fs::remove_file(data.join(format!("log.{epoch}00000001"))).expect("it exists");
+                write(data, &format!("snapshot.{epoch}00000001"), &snapshot);
+            }
+        });
+        assert_eq!(without_logs, [1, 1]);
+    }
+
+    #[test]
+    fn a_repair_fails_if_nothing_shows_that_the_logs_cover_a_damaged_snapshot() {
+        let codes = |has_digests, name: &str| {
+            exit_codes_with(has_digests, |data| {
+                fs::write(data.join(name), "damaged").expect("it is writable");
+                fs::write(data.join(CURRENT_EPOCH), "damaged").expect("it is writable");
+            })
+        };
+        assert_eq!(codes(false, "snapshot.100000009"), [1, 1]);
+        assert_eq!(codes(false, "snapshot.200000000"), [1, 1]);
+        assert_eq!(codes(true, "snapshot.200000000"), [1, 0]);
     }
 }

@@ -96,6 +96,22 @@ impl Disk {
     /// # Errors
     /// A directory cannot be read, or the name of a data file does not lead to a regular file.
     pub fn list(&self) -> Result<Vec<FileId>, DiskError> {
+        self.list_with(names)
+    }
+
+    /// The files that a start would find, without creating the directories that it would.
+    ///
+    /// # Errors
+    /// As [`Disk::list`], or the log directory has disappeared.
+    pub fn list_before_start(&self) -> Result<Vec<FileId>, DiskError> {
+        self.require_log_dir()?;
+        self.list_with(|dir| if dir.exists() { names(dir) } else { Ok(Vec::new()) })
+    }
+
+    fn list_with(
+        &self,
+        names: impl Fn(&Path) -> Result<Vec<String>, DiskError>,
+    ) -> Result<Vec<FileId>, DiskError> {
         let mut files = Vec::new();
         for name in names(&self.data)? {
             let folder = if self.data == self.log { Folder::of(&name) } else { Folder::Data };

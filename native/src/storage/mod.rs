@@ -22,7 +22,7 @@ pub use lock::{DataLock, holder, is_free, lasting_holder, lock_path};
 pub use log::LogThread;
 pub use owner::{copy_owner, create_dirs, create_new};
 pub use purge::{PlannedPurge, purge_every};
-pub use recovery::{inspect, open, open_standalone, replaced_summary};
+pub use recovery::{inspect, inspect_live, open, open_standalone, replaced_summary};
 
 use std::time::Duration;
 

@@ -1,6 +1,7 @@
 //! Runs the core's recovery on the real directories. No file changes until it has succeeded.
 
-use std::time::Instant;
+use std::thread::sleep;
+use std::time::{Duration, Instant};
 
 use tracing::{info, warn};
 use zablab_core::config::FilesConfig;
@@ -8,6 +9,11 @@ use zablab_core::storage::epoch::{ACCEPTED_EPOCH, CURRENT_EPOCH};
 use zablab_core::storage::{FileId, FileOp, RecoverError, Recovery, Verified, recover_verified};
 
 use super::disk::{Disk, DiskError};
+
+/// How often [`inspect_live`] reads files that keep changing.
+const LIVE_ATTEMPTS: usize = 5;
+/// The pause between two attempts, in which a server can finish creating a log.
+const LIVE_PAUSE: Duration = Duration::from_millis(300);
 
 /// Why the data directory cannot be used.
 #[derive(Debug, thiserror::Error)]
@@ -49,6 +55,31 @@ pub fn inspect(
         repairs.insert(0, FileOp::Remove(file));
     }
     Ok(verified)
+}
+
+/// As [`inspect`], beside a server that may be writing and purging. A failure or a warning
+/// counts once it repeats.
+///
+/// # Errors
+/// Why the server would not start.
+pub fn inspect_live(
+    disk: &Disk,
+    config: FilesConfig,
+    standalone: bool,
+) -> Result<Verified, OpenError> {
+    let mut seen = Vec::new();
+    loop {
+        let outcome = inspect(disk, &disk.list_before_start()?, config, standalone);
+        let problem = match &outcome {
+            Ok(verified) => verified.warnings.first().cloned(),
+            Err(error) => Some(error.to_string()),
+        };
+        match problem.filter(|problem| !seen.contains(problem) && seen.len() + 1 < LIVE_ATTEMPTS) {
+            Some(problem) => seen.push(problem),
+            None => return Ok(outcome?),
+        }
+        sleep(LIVE_PAUSE);
+    }
 }
 
 /// Reads the disk as a start does, and repairs what a crash has left. All that is then known is
@@ -170,6 +201,20 @@ mod tests {
         fs::remove_dir_all(&logs).expect("it exists");
         let error = Disk::new(dir.path(), &logs).expect_err("the logs are missing");
         assert_eq!((error.path, logs.exists()), (logs.join("version-2"), false));
+    }
+
+    #[test]
+    fn a_damaged_snapshot_of_an_adopted_epoch_stops_the_start() {
+        let dir = TempDir::new();
+        let (mut disk, log) = started(&dir);
+        let write = |name, text| fs::write(log.with_file_name(name), text).expect("it is writable");
+        write("snapshot.200000000", "damaged");
+        assert!(refusal(&mut disk).contains("snapshot.200000000"));
+        write(ACCEPTED_EPOCH, "2");
+        write(CURRENT_EPOCH, "2");
+        assert!(refusal(&mut disk).contains("snapshot.200000000"));
+        write(CURRENT_EPOCH, "1");
+        open(&mut disk, FilesConfig::default()).expect("the synchronization was interrupted");
     }
 
     #[test]

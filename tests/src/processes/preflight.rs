@@ -191,6 +191,19 @@ fn every_check_loads_what_serve_loads() {
 }
 
 #[test]
+fn restart_leaves_a_server_running_whose_data_cannot_be_recovered() {
+    let server = Standalone::new("");
+    server.expect("start", 0);
+    server.cli("create /a\n");
+    let snapshot = write(&server, "data/version-2/snapshot.99", "not a snapshot");
+    assert_outcome(run(&server, "restart", &[]), 3, "snapshot.99");
+    fs::remove_file(snapshot).expect("it exists");
+    append_config(&server, &format!("dataLogDir={}/logs\n", dir(&server).display()));
+    assert_outcome(run(&server, "restart", &[]), 3, "logs/version-2");
+    assert!(mode(server.port).is_some());
+}
+
+#[test]
 fn commands_ignore_keys_that_they_do_not_need() {
     let server = Standalone::new("");
     server.expect("start", 0);
