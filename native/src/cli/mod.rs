@@ -78,8 +78,8 @@ command, and a command that fails does not keep the next ones from running.
 With --json each command prints one object in a line: {\"result\": ...} or {\"error\": ...}; watches
 print {\"event\": ...}. Data that is not UTF-8 is given in base64, and \"encoding\" says so.
 
-Exit codes, of the last command: 0 done, 1 the server said no, 2 the arguments are not those of a
-command, 3 no server was there.";
+The exit code is that of the last command other than quit: 0 success, 1 the server refused it,
+2 invalid arguments, 3 no connection.";
 
 /// Arguments of `serve`.
 #[derive(Debug, Args)]

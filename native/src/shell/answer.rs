@@ -110,7 +110,7 @@ impl Answer {
                 told.iter().for_each(|kind| text.push_str(&watched(kind, Some(path), None)));
             }
             Answer::Reconfigured(config, stat) => {
-                push(&mut text, &format!("Committed new config:\n{config}"));
+                push(&mut text, &format!("Committed new configuration:\n{config}"));
                 push_stat(&mut text, stat.as_ref());
             }
             Answer::Identities(infos) => {

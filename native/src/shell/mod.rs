@@ -160,10 +160,11 @@ impl Shell {
                 Typed::Line(line) if line.trim().is_empty() => {}
                 Typed::Line(line) => {
                     let ended = self.line(line).await;
-                    code = ended.code;
+                    // As in `zkCli.sh`, `quit` keeps the exit code of the command before it.
                     if ended.quits {
                         break;
                     }
+                    code = ended.code;
                 }
             }
         }

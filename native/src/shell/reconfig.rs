@@ -12,6 +12,7 @@ use super::connection::Connection;
 use super::spec::{Spec, spec};
 use super::trouble::Trouble;
 use super::words::{Arguments, Flag};
+use crate::text;
 
 /// The version that stands for any.
 const ANY_VERSION: i64 = -1;
@@ -114,11 +115,11 @@ impl Reconfig {
 
 /// The members that a dynamic configuration file names, as a request has them.
 async fn members_in(path: &str) -> Result<String, Trouble> {
-    let read = tokio::fs::read_to_string(path).await;
-    let text =
+    let read = tokio::fs::read(path).await;
+    let bytes =
         read.map_err(|error| Trouble::Failed(format!("Error processing {path}: {error}")))?;
     let wrong = |error| Trouble::Failed(format!("Error processing {path}: {error}"));
-    let ensemble = parse_members(&text).map_err(wrong)?;
+    let ensemble = parse_members(&text::decode(&bytes)).map_err(wrong)?;
     Ok(ensemble.to_text())
 }
 
@@ -162,7 +163,7 @@ mod tests {
         let dir = TempDir::new();
         let path = dir.path().join("members");
         let path = path.to_str().expect("it is text");
-        std::fs::write(path, "# two\nserver.2=b:1:2;3\nserver.1=a:1:2;3\n")
+        std::fs::write(path, b"# gr\xf6\xdfer\nserver.2=b:1:2;3\nserver.1=a:1:2;3\n")
             .expect("it is writable");
         let members = members_in(path).await.expect("it is well formed");
         assert!(

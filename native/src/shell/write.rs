@@ -1,7 +1,7 @@
 //! Commands that change znodes: `create`, `set`, `delete`, `deleteall`, `setAcl`; and `addauth`.
 
-use base64::Engine;
-use base64::engine::general_purpose::STANDARD;
+use base64::engine::{DecodePaddingMode, GeneralPurpose, GeneralPurposeConfig};
+use base64::{Engine, alphabet};
 use bytes::Bytes;
 use zablab_core::client::parse_acl;
 use zablab_core::tree::Owner;
@@ -27,6 +27,13 @@ pub const ANY_VERSION: i32 = -1;
 const OPEN: &str = "world:anyone:cdrwa";
 /// How many znodes `deleteall` removes at once.
 const BATCH: usize = 1000;
+/// Like Java's `Base64.getDecoder`, it needs no padding and ignores unused bits.
+const BASE64: GeneralPurpose = GeneralPurpose::new(
+    &alphabet::STANDARD,
+    GeneralPurposeConfig::new()
+        .with_decode_padding_mode(DecodePaddingMode::Indifferent)
+        .with_decode_allow_trailing_bits(true),
+);
 
 /// A command that changes something.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -148,7 +155,7 @@ pub fn parse(spec: &Spec, arguments: &Arguments) -> Result<Option<Change>, Troub
                 false => Bytes::copy_from_slice(text.as_bytes()),
                 true => {
                     let wrong = |_| Trouble::Usage(format!("{text} is not base64"));
-                    STANDARD.decode(text).map_err(wrong)?.into()
+                    BASE64.decode(text).map_err(wrong)?.into()
                 }
             };
             Change::Set { path: path(), data, version: version()?, stat: arguments.has("s") }
@@ -343,6 +350,13 @@ mod tests {
         match parse(line) {
             Ok(Command::Change(Change::Create { create, ttl_ms, .. })) => (create, ttl_ms),
             other => panic!("{line}: {other:?}"),
+        }
+    }
+
+    #[test]
+    fn base64_is_decoded_as_in_java() {
+        for data in ["YQ==", "YQ", "YR=="] {
+            assert_eq!(parse(&format!("set -b /a {data}")), parse("set /a a"), "{data}");
         }
     }
 

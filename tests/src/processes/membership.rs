@@ -43,7 +43,7 @@ fn members_join_change_their_role_and_leave_under_load() {
     cli.args(["cli", "--server", &ensemble.all_hosts(), "reconfig", "-remove", &gone.to_string()]);
     let config = finish(cli, "", FOR);
     let (said, config) = config.split_once('\n').expect("it prints several lines");
-    assert_eq!(said, "Committed new config:");
+    assert_eq!(said, "Committed new configuration:");
     assert!(!config.contains(&format!("server.{gone}=")), "{config}");
     ensemble.kill(gone);
     writer.until_acknowledged(NUMBERS / 2);

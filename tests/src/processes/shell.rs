@@ -338,6 +338,11 @@ fn one_command_ends_with_a_code() {
     assert_eq!(code("no host", &["ls", "/"]).0, 2);
     let nobody = format!("127.0.0.1:{}", free_ports(1));
     assert_eq!(code(&nobody, &["ls", "/"]), (3, String::new()));
+
+    let mut client = Client::start(&hosts);
+    client.expect("get /a", &["NONODE"]);
+    writeln!(client.stdin, "quit").expect("the client reads");
+    assert_eq!(client.end(), 1, "quit keeps the code of the failed command");
 }
 
 /// At a terminal: the prompt, Tab, an event while one types, Ctrl-C and Ctrl-D.
