@@ -12,8 +12,8 @@ use super::properties::Property;
 use super::table::{self, Place};
 use super::{ConfigError, protections};
 
-/// System properties that ZooKeeper reads with `parseInt`, for which a leading 0 means nothing.
-const NEVER_OCTAL: [&str; 4] = [
+/// System properties that ZooKeeper reads with `parseInt`, so never as octal or hexadecimal.
+const DECIMAL: [&str; 4] = [
     "admin.rateLimiterIntervalInMS",
     "commitLogCount",
     "multiAddress.reachabilityCheckTimeoutMs",
@@ -31,7 +31,7 @@ impl Keys {
     ) -> Result<Option<i64>, ConfigError> {
         let Some(property) = self.take(key) else { return Ok(None) };
         let number = match is_system_property(key) {
-            true => decode(&property.value, !NEVER_OCTAL.contains(&key)),
+            true => decode(&property.value, !DECIMAL.contains(&key)),
             false => property.value.parse().ok(),
         };
         let is_int = is_system_property(key) && !LONG.contains(&key);
@@ -42,8 +42,13 @@ impl Keys {
             Some(number) if number < *range.start() => "a greater number",
             Some(number) if number > *range.end() => "a smaller number",
             Some(number) => {
-                if property.value.parse().is_ok_and(|decimal: i64| decimal != number) {
-                    self.warn_of(&property, &format!("is {number}: a leading 0 means octal"));
+                let remark = match property.value.parse::<i64>() {
+                    Ok(decimal) if decimal != number => Some("a leading 0 means octal"),
+                    Err(_) if DECIMAL.contains(&key) => Some("ZooKeeper needs it in decimal"),
+                    Ok(_) | Err(_) => None,
+                };
+                if let Some(remark) = remark {
+                    self.warn_of(&property, &format!("is {number}: {remark}"));
                 }
                 return Ok(Some(number));
             }

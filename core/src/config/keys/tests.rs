@@ -32,6 +32,7 @@ fn numbers_and_switches_are_read_as_java_does() {
         ("snapCount=+1000", "snapCount=1000", ""),
         ("snapCount=01750", "snapCount=1000", "line 1: snapCount is 1000: a leading 0"),
         ("tickTime=0500\npreAllocSize=010", "tickTime=500\npreAllocSize=10", ""),
+        ("commitLogCount=0x400", "commitLogCount=1024", "is 1024: ZooKeeper needs it in decimal"),
         ("snapSizeLimitInKb=-0x1", "snapSizeLimitInKb=0", ""),
         ("jute.maxbuffer=0x400000", "jute.maxbuffer=4194304", "needs -Djute.maxbuffer"),
         ("jute.maxbuffer=4M", "", "keeps its default: expected a whole number, not \"4M\""),
