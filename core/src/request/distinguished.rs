@@ -95,12 +95,25 @@ fn after_value(value: &str) -> Option<&str> {
     let is_right = match (is_hex, is_quoted) {
         (true, _) => {
             let even = !digits.is_empty() && digits.len().is_multiple_of(2);
-            even && digits.bytes().all(|digit| digit.is_ascii_hexdigit())
+            even && digits.bytes().all(|digit| digit.is_ascii_hexdigit()) && is_one_value(digits)
         }
         (_, true) => closed,
         (false, false) => true,
     };
     is_right.then_some(&value[end..])
+}
+
+/// Whether hexadecimal digits encode a tag, a definite length and that many bytes (X.690).
+fn is_one_value(digits: &str) -> bool {
+    let number =
+        |from: usize, to: usize| usize::from_str_radix(digits.get(2 * from..2 * to)?, 16).ok();
+    let (Some(tag), Some(first)) = (number(0, 1), number(1, 2)) else { return false };
+    let (header, length) = match first {
+        0..=0x7f => (2, Some(first)),
+        0x81..=0x84 => (2 + first - 0x80, number(2, 2 + first - 0x80)),
+        _ => return false,
+    };
+    tag & 0x1f != 0x1f && length.is_some_and(|length| digits.len() / 2 - header == length)
 }
 
 #[cfg(test)]
@@ -124,6 +137,8 @@ mod tests {
             "CN=\"a,b\"",
             "CN=a\\,b",
             "1.2.3=#0401ff",
+            "CN=#0400",
+            "CN=#04820001ff",
             "CN=a=b",
             "CN=a:b",
             "CN = a",
@@ -163,6 +178,13 @@ mod tests {
             "CN=\\zz",
             "CN=\"a\"b",
             "CN=#123",
+            "CN=#04",
+            "CN=#0402ff",
+            "CN=#0401ffff",
+            "CN=#1f0100",
+            "CN=#0480",
+            "CN=#0481",
+            "CN=#04850000000001ff",
             "\u{e9}\u{e9}=x",
             "CN=\\",
             ",",

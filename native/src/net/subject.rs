@@ -49,7 +49,7 @@ pub fn keyword(id: &[u8]) -> Option<&'static str> {
 /// `type=value`.
 fn attribute(mut pair: &[u8]) -> Option<String> {
     let id = Value::take_of(&mut pair, OBJECT_IDENTIFIER)?.content;
-    let value = Value::take(&mut pair)?;
+    let value = Value::take(&mut pair).filter(|_| pair.is_empty())?;
     match keyword(id) {
         Some(word) if TEXT.contains(&value.tag) => {
             Some(format!("{word}={}", escaped(&String::from_utf8_lossy(value.content))))
@@ -205,5 +205,11 @@ mod tests {
         }
         assert_eq!(rfc2253(&der(SEQUENCE, &[&pair(CN, 0x0c, "bob")])), None);
         assert_eq!(rfc2253(&[SET, 0x84, 0, 0, 0, 0]), None);
+    }
+
+    #[test]
+    fn an_attribute_with_two_values_is_refused() {
+        let (id, value) = (der(OBJECT_IDENTIFIER, &[CN]), der(0x0c, &[b"bob"]));
+        assert_eq!(rfc2253(&der(SET, &[&der(SEQUENCE, &[&id, &value, &value])])), None);
     }
 }

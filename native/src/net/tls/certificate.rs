@@ -193,6 +193,9 @@ impl<'a> Certificate<'a> {
         if self.subject().iter().next().is_none() && !has_critical_names {
             return Err(self.refusal("an empty subject needs a critical subjectAltName"));
         }
+        if self.issuer().iter().next().is_none() {
+            return Err(self.refusal("its issuer is empty"));
+        }
         if self.signature_algorithm != self.tbs_certificate.signature {
             return Err(self.refusal("it names two different signature algorithms"));
         }

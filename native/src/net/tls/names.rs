@@ -49,12 +49,12 @@ fn canonical(name: &X509Name<'_>, is_loose: bool) -> Vec<Vec<Attribute>> {
 
 /// Checks the certificates `below` an issuer, leaf first, against its name constraints.
 ///
-/// With `with_common_name`, a common name that looks like a host stands in for a missing
-/// alternative name of its type, as in Java.
+/// With `as_java`, a common name that looks like a host stands in for a missing alternative name of
+/// its type, an empty DNS name permits nothing, and a trailing dot is compared.
 pub fn check_name_constraints(
     issuer: &Certificate<'_>,
     below: &[&Certificate<'_>],
-    with_common_name: bool,
+    as_java: bool,
 ) -> Result<(), CertificateError> {
     let Some(constraints) = constraints_of(issuer)? else { return Ok(()) };
     let constrained = below.iter().enumerate().filter(|(at, it)| *at == 0 || !it.is_self_issued());
@@ -65,7 +65,7 @@ pub fn check_name_constraints(
             names.extend(emails.iter().map(|email| GeneralName::RFC822Name(email)));
         }
         let common = certificate.common_name();
-        let common = common.as_deref().filter(|_| with_common_name);
+        let common = common.as_deref().filter(|_| as_java);
         let address = common.and_then(|name| name.parse().ok()).map(octets);
         let host = match &address {
             Some(octets) => Some(GeneralName::IPAddress(octets)),
@@ -75,7 +75,7 @@ pub fn check_name_constraints(
         let subject = certificate.subject();
         let subject = subject.iter().next().map(|_| GeneralName::DirectoryName(subject.clone()));
         let mut all = names.iter().chain(&host).chain(&subject);
-        if let Some(name) = all.find(|name| !is_allowed(name, constraints)) {
+        if let Some(name) = all.find(|name| !is_allowed(name, constraints, as_java)) {
             let (name, issuer) = (describe(name), issuer.name());
             let reason = format!("{name} violates the name constraints of {issuer}");
             return Err(certificate.refusal(reason));
@@ -115,11 +115,11 @@ fn count_subtree_fields(extension: &[u8]) -> Option<usize> {
     Some(level.len())
 }
 
-fn is_allowed(name: &GeneralName<'_>, constraints: &NameConstraints<'_>) -> bool {
+fn is_allowed(name: &GeneralName<'_>, constraints: &NameConstraints<'_>, as_java: bool) -> bool {
     let compare = |subtrees: &Option<Vec<GeneralSubtree<'_>>>, is_exclusion| -> Vec<_> {
         let bases = subtrees.iter().flatten().map(|subtree| &subtree.base);
         let of_type = bases.filter(|base| is_same_type(name, base));
-        of_type.map(|base| is_within(name, base, is_exclusion)).collect()
+        of_type.map(|base| is_within(name, base, is_exclusion, as_java)).collect()
     };
     let permitted = compare(&constraints.permitted_subtrees, false);
     let excluded = compare(&constraints.excluded_subtrees, true);
@@ -133,8 +133,20 @@ fn is_same_type<'a>(a: &GeneralName<'a>, b: &GeneralName<'a>) -> bool {
 }
 
 /// Whether a name is in the subtree of `base`; `None` if the two cannot be compared.
-fn is_within(name: &GeneralName<'_>, base: &GeneralName<'_>, is_exclusion: bool) -> Option<bool> {
+fn is_within(
+    name: &GeneralName<'_>,
+    base: &GeneralName<'_>,
+    is_exclusion: bool,
+    as_java: bool,
+) -> Option<bool> {
     match (name, base) {
+        (GeneralName::DNSName(name), GeneralName::DNSName(base))
+            if as_java
+                && !is_exclusion
+                && (base.is_empty() || name.ends_with('.') != base.ends_with('.')) =>
+        {
+            Some(false)
+        }
         (GeneralName::DNSName(name), GeneralName::DNSName(base)) => {
             let [name, base] = [name, base].map(|it| it.trim_end_matches('.').to_ascii_lowercase());
             let covers_base = name.split_once('*').is_some_and(|(_, rest)| base.ends_with(rest));

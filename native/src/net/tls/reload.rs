@@ -30,9 +30,11 @@ impl<T: Send + Sync + 'static> Current<T> {
 
     /// Loads it now and, if the configuration says so, whenever a file has changed.
     pub fn load(tls: &TlsContext, load: Load<T>) -> Result<Current<T>, String> {
-        if !tls.reloads {
-            return load(tls).map(Current::fixed);
-        }
+        if tls.reloads { Current::watch(tls, load) } else { load(tls).map(Current::fixed) }
+    }
+
+    /// Loads it now and whenever a file has changed.
+    pub fn watch(tls: &TlsContext, load: Load<T>) -> Result<Current<T>, String> {
         let (mut watcher, current) = Watcher::new(tls, load)?;
         let watch = move || {
             while !watcher.latest.is_closed() {
@@ -77,7 +79,12 @@ impl<T> Watcher<T> {
         match (self.load)(&self.tls) {
             Ok(loaded) => {
                 self.latest.send_replace(Arc::new(loaded));
-                info!("the stores of {} have changed and were read again", self.tls.side.key("*"));
+                let effect = if self.tls.reloads {
+                    " and were read again"
+                } else {
+                    "; without client.certReload, only removals from the trust store apply"
+                };
+                info!("the stores of {} have changed{effect}", self.tls.side.key("*"));
             }
             Err(error) => warn!("{error}; the certificates from before stay in use"),
         }

@@ -8,7 +8,7 @@ use rustls::pki_types::{CertificateDer, UnixTime};
 use rustls::server::NoServerSessionStorage;
 use rustls::{ServerConfig, ServerConnection};
 use tokio::net::TcpStream;
-use zablab_core::config::{ClientAuth, Store, TlsContext};
+use zablab_core::config::{ClientAuth, Side, Store, TlsContext};
 
 use super::certificate::{Certificate, Role};
 use super::host::HostCheck;
@@ -26,6 +26,9 @@ const HANDSHAKE_RECORD: u8 = 22;
 #[derive(Debug)]
 pub struct Acceptor {
     config: Current<ServerConfig>,
+    /// The trust store as it is on disk now, if `config` is not reloaded. ZooKeeper 3.9 reads it
+    /// for every client, so a certificate that is removed from it is refused without a restart.
+    latest_trust: Option<Current<Trust>>,
     host_check: HostCheck,
 }
 
@@ -61,7 +64,10 @@ impl Acceptor {
     /// One line that names the file, or the key.
     pub fn load(tls: &TlsContext) -> Result<Acceptor, String> {
         let config = Current::load(tls, server_config)?;
-        Ok(Acceptor { config, host_check: HostCheck::of_clients(tls) })
+        let is_watched =
+            tls.side == Side::Client && !tls.reloads && tls.client_auth != ClientAuth::None;
+        let latest_trust = is_watched.then(|| Current::watch(tls, context::trust)).transpose()?;
+        Ok(Acceptor { config, latest_trust, host_check: HostCheck::of_clients(tls) })
     }
 
     async fn either(&self, socket: TcpStream, address: IpAddr) -> io::Result<Stream> {
@@ -79,6 +85,13 @@ impl Acceptor {
         stream.shake_hands().await?;
         // The handshake has shown that it is to be trusted, and the caller's own.
         let Some(certificate) = stream.certificate() else { return Ok(stream) };
+        if let Some(trust) = &self.latest_trust {
+            verify_chain(&stream.chain(), &trust.get()).map_err(|reason| {
+                let reason =
+                    format!("the current ssl.trustStore refuses its certificate: {reason}");
+                io::Error::new(io::ErrorKind::PermissionDenied, reason)
+            })?;
+        }
         self.host_check.verify(&certificate, &address.to_string(), address).await?;
         let no_name = || io::Error::other("the certificate's subject is no name");
         let subject = Certificate::parse(&certificate).ok().and_then(|it| it.subject_text());
@@ -91,8 +104,11 @@ impl Acceptor {
 /// # Errors
 /// The store cannot be read, or does not trust the chain.
 pub fn verify_client_chain(chain: &[CertificateDer<'_>], trusted: &Store) -> Result<(), String> {
+    verify_chain(chain, &store::certificates(trusted).and_then(Trust::new)?)
+}
+
+fn verify_chain(chain: &[CertificateDer<'_>], trust: &Trust) -> Result<(), String> {
     let (leaf, intermediates) = chain.split_first().ok_or("there is no certificate")?;
-    let trust = store::certificates(trusted).and_then(Trust::new)?;
     let outcome = trust.validate(leaf, intermediates, UnixTime::now(), Role::Client);
     outcome.map_err(|error| describe_certificate_error(&error))
 }

@@ -496,6 +496,27 @@ fn a_store_that_changes_is_taken_once_it_is_whole() {
 }
 
 #[tokio::test]
+async fn without_reloading_only_removals_from_the_trust_store_apply() {
+    let [kept, removed, added] = [(); 3].map(|()| Authority::new());
+    let tls = kept.server();
+    kept.file("roots.pem", &format!("{}{}", kept.pem, removed.pem));
+    let door = door(&tls);
+    let is_accepted = async |issuer: &Authority| {
+        let config = kept.client(Some(&issuer.identity("bob", "10.0.0.1")), TlsVersion::V1_3);
+        let_in(&door, outcome(config)).await.0.is_ok()
+    };
+    assert!(is_accepted(&removed).await);
+    kept.file("roots.pem", &format!("{}{}", kept.pem, added.pem));
+    let removal = async {
+        while is_accepted(&removed).await || !is_accepted(&kept).await {
+            tokio::time::sleep(Duration::from_millis(50)).await;
+        }
+    };
+    tokio::time::timeout(Duration::from_secs(30), removal).await.expect("the removal applies");
+    assert!(!is_accepted(&added).await);
+}
+
+#[tokio::test]
 async fn a_client_verifies_the_host_according_to_fips_mode() {
     let authority = Authority::new();
     // The common name, an alternative name, the host, and the outcome with and without FIPS mode.

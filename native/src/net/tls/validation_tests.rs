@@ -113,6 +113,11 @@ fn malformed_leaves_are_refused() {
     check(vec![root(), twice], Some("duplicate extension"));
     let unnamed = leaf(|it| it.distinguished_name = DistinguishedName::new());
     check(vec![root(), unnamed], Some("empty subject"));
+    let unnamed_ca = ca("", |it| {
+        it.distinguished_name = DistinguishedName::new();
+        add(it, &[2, 5, 29, 17], &[0x30, 3, 0x82, 1, b'a'], true);
+    });
+    check(vec![root(), unnamed_ca, leaf(|_| {})], Some("its issuer is empty"));
     let other_key = leaf(|it| add(it, &[2, 5, 29, 35], &[0x30, 3, 0x80, 1, 7], false));
     check(vec![root(), other_key], Some("authority key identifier"));
 }
@@ -162,6 +167,11 @@ fn name_constraints_are_enforced() {
     for (permitted, excluded, params, is_allowed) in [
         (dns("org"), vec![], named("a.ORG"), true),
         (dns("org"), vec![], named("aorg"), false),
+        (dns("org"), vec![], named("a.org."), false),
+        (dns("org."), vec![], named("a.org"), false),
+        (dns(""), vec![], named("a.org"), false),
+        (vec![], dns("a.org"), named("a.org."), false),
+        (vec![], dns(""), named("a.org"), false),
         (dns("example"), vec![], leaf(|_| {}), true),
         (dns("org"), vec![], leaf(|_| {}), false),
         (vec![], dns("a.org"), named("*.org"), false),
@@ -180,6 +190,7 @@ fn name_constraints_are_enforced() {
         check(vec![root(), constrained(permitted, excluded), params], refusal);
     }
     check(vec![constrained(dns("org"), vec![]), named("a.example")], Some("DNS:a.example"));
+    check(vec![constrained(dns(""), vec![]), named("a.example")], None);
 }
 
 #[test]
