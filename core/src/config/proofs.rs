@@ -13,11 +13,13 @@ use super::{ConfigError, JavaOption, Proofs, ServerConfig, Sources, properties};
 use crate::sorted::{SortedMap, SortedSet};
 
 /// The class of an `authProvider.N` that brings SASL.
-pub(super) const SASL_PROVIDER: &str = ".SASLAuthenticationProvider";
+pub(super) const SASL_PROVIDER: &str = "SASLAuthenticationProvider";
 /// The class of an `authProvider.N` that brings certificates; a secure port brings it as well.
-pub(super) const X509_PROVIDER: &str = ".X509AuthenticationProvider";
+pub(super) const X509_PROVIDER: &str = "X509AuthenticationProvider";
 /// The class of an `authProvider.N` that adds the scheme `ensemble`.
-const ENSEMBLE_PROVIDER: &str = ".EnsembleAuthenticationProvider";
+const ENSEMBLE_PROVIDER: &str = "EnsembleAuthenticationProvider";
+/// How the package of ZooKeeper's own providers ends; shading changes its beginning.
+const PROVIDER_PACKAGE: &str = ".zookeeper.server.auth.";
 /// The schemes of ZooKeeper's own providers.
 const SCHEMES: [&str; 5] = ["digest", "ensemble", "ip", "sasl", "x509"];
 const SUPER_PASSWORD: &str = "SASLAuthenticationProvider.superPassword";
@@ -54,19 +56,20 @@ impl ServerConfig {
 }
 
 impl Keys {
-    /// Whether an `authProvider.N` is of this class.
+    /// Whether an `authProvider.N` is this class of ZooKeeper.
     pub(super) fn provider(&mut self, class: &str) -> bool {
+        let class = [PROVIDER_PACKAGE, class].concat();
         let before = self.properties.len();
         self.properties.retain(|key, property| {
-            !(key.starts_with("authProvider.") && property.value.ends_with(class))
+            !(key.starts_with("authProvider.") && property.value.ends_with(&class))
         });
         self.properties.len() < before
     }
 
     /// Warns of the providers that are not built in, and returns whether there are any.
     fn custom_providers(&mut self) -> bool {
-        self.provider(".auth.DigestAuthenticationProvider");
-        self.provider(".auth.IPAuthenticationProvider");
+        self.provider("DigestAuthenticationProvider");
+        self.provider("IPAuthenticationProvider");
         let others = self.properties.values().filter(|it| it.key.starts_with("authProvider."));
         let others: Vec<_> = others.cloned().collect();
         for property in &others {
@@ -198,6 +201,22 @@ mod tests {
         for schemes in ["", "enforce.auth.schemes=digest", "enforce.auth.schemes=ip"] {
             let lines = format!("sessionRequireClientSASLAuth=true\n{schemes}");
             assert_eq!(required(&lines).as_deref(), Some("sasl"), "{schemes}");
+        }
+    }
+
+    #[test]
+    fn a_provider_from_another_package_is_not_the_built_in_one() {
+        for (package, is_built_in) in [
+            ("org.apache.zookeeper.server.auth", true),
+            ("shaded.org.apache.zookeeper.server.auth", true),
+            ("org.apache.zookeeper.server", false),
+            ("com.example.auth", false),
+        ] {
+            let line = format!("authProvider.1={package}.SASLAuthenticationProvider");
+            let config = ServerConfig::parse(&format!("dataDir=/d\nclientPort=1\n{line}"), None);
+            let config = config.expect("it is accepted");
+            assert_eq!(config.core.rules.names_sasl, is_built_in, "{package}");
+            assert_eq!(config.warnings.is_empty(), is_built_in, "{package}");
         }
     }
 

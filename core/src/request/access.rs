@@ -255,6 +255,8 @@ fn is_within(address: &str, of: &str) -> bool {
         return false;
     };
     match (address, network) {
+        // Such an address is unique only with its zone, which ZooKeeper's ACLs cannot match.
+        (IpAddr::V6(address), _) if address.is_unicast_link_local() => false,
         (IpAddr::V4(address), IpAddr::V4(network)) => {
             let mask = u32::MAX.checked_shl(32 - bits).unwrap_or(0);
             (address.to_bits() ^ network.to_bits()) & mask == 0
@@ -398,7 +400,9 @@ mod tests {
             ("10.1.2.3", "10.1.2.2/31", true),
             ("::1", "::/127", true),
             ("::1", "::2/127", false),
-            ("fe80::1", "::/0", true),
+            ("fd00::1", "::/0", true),
+            ("fe80::1", "::/0", false),
+            ("fe80::1%2", "fe80::1", false),
             ("10.1.2.3", "::/0", false),
             ("::1", "0.0.0.0/0", false),
             ("host", "0.0.0.0/0", false),
@@ -416,7 +420,7 @@ mod tests {
             ("1.1.1.1/-0", "10.1.2.3"),
             ("0:0:0:0:0:0:0:0001", "::1"),
             ("1:2:3:4:5:6:7::", "1:2:3:4:5:6:7:0"),
-            ("FE80::-1", "fe80::ffff"),
+            ("FD00::-1", "fd00::ffff"),
         ] {
             assert!(is_valid("ip", id) && is_within(address, id), "{id}");
         }

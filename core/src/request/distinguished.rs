@@ -40,7 +40,7 @@ pub fn is_distinguished_name(name: &str) -> bool {
     loop {
         let Some((attribute, value)) = rest.split_once('=') else { return false };
         let Some(after) = after_value(value.trim_start_matches([' ', '\n'])) else { return false };
-        if !is_type(attribute.trim()) {
+        if !is_type(attribute.trim_matches(|c| c <= ' ')) {
             return false;
         }
         match after {
@@ -56,10 +56,13 @@ fn is_type(name: &str) -> bool {
         _ if WORDS.iter().any(|word| word.eq_ignore_ascii_case(name)) => return true,
         _ => name,
     };
-    let mut parts = name.split('.').map(|part| part.parse::<u32>().ok());
-    matches!(parts.next(), Some(Some(0..=2)))
-        && matches!(parts.next(), Some(Some(_)))
-        && parts.all(|part| part.is_some())
+    let is_number = |arc: &str| !arc.is_empty() && arc.bytes().all(|byte| byte.is_ascii_digit());
+    let mut arcs = name.split('.').map(str::parse::<u8>);
+    name.split('.').all(is_number)
+        && matches!(
+            (arcs.next(), arcs.next()),
+            (Some(Ok(0 | 1)), Some(Ok(0..40))) | (Some(Ok(2)), Some(_))
+        )
 }
 
 /// What follows a value: nothing, or a separator and more; `None` if it is no value.
@@ -81,7 +84,7 @@ fn after_value(value: &str) -> Option<&str> {
             '"' if is_quoted => closed = true,
             '\\' => {
                 let (_, escaped) = chars.next()?;
-                if !ESCAPABLE.contains(escaped) {
+                if !ESCAPABLE.contains(escaped) || (is_quoted && escaped == ' ') {
                     let (_, low) = chars.next()?;
                     (escaped.is_ascii_hexdigit() && low.is_ascii_hexdigit()).then_some(())?;
                 }
@@ -90,8 +93,7 @@ fn after_value(value: &str) -> Option<&str> {
             _ => {}
         }
     }
-    let text = &value[start..end];
-    let digits = text.trim_end_matches([' ', '\n']);
+    let digits = &value[start..end];
     let is_right = match (is_hex, is_quoted) {
         (true, _) => {
             let even = !digits.is_empty() && digits.len().is_multiple_of(2);
@@ -132,6 +134,7 @@ mod tests {
             "CN=a+O=b",
             "1.2.3=b",
             "OID.1.2.3=b",
+            "2.25.329800735698586629295641978511506172918=b",
             "cn=b",
             "EMAILADDRESS=a@b",
             "CN=\"a,b\"",
@@ -172,6 +175,13 @@ mod tests {
             "CN=#zz",
             "1=x",
             "3.2.3=b",
+            "1.40=b",
+            "+1.2=b",
+            "\u{a0}O=b",
+            "CN=\"a\\ b\"",
+            "CN=#41",
+            "CN=#0c0261",
+            "CN=#0c0161 ",
             "CN=a>b",
             "CN=a\"b",
             "CN=\\4",

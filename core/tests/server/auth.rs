@@ -123,7 +123,7 @@ fn addauth_x509_succeeds_with_a_certificate_and_adds_no_identity() {
 
 #[test]
 fn addauth_ensemble_closes_the_connection_for_another_name() {
-    let provider = "authProvider.1=x.EnsembleAuthenticationProvider";
+    let provider = "authProvider.1=org.apache.zookeeper.server.auth.EnsembleAuthenticationProvider";
     assert_eq!(send(&mut connected(provider, None), addauth("ensemble", "green")), accepted());
     let mut server = connected(&format!("{provider}\nensembleAuthName=red, blue"), None);
     for name in ["red", "blue", ""] {

@@ -106,8 +106,9 @@ impl Listener {
     async fn accept(self: Arc<Self>, mut listener: BoundPort, addr: HostPort, inbox: Inbox) {
         loop {
             match listener.accept().await {
-                Ok((socket, remote)) => {
-                    let remote = SocketAddr::new(remote.ip().to_canonical(), remote.port());
+                Ok((socket, mut remote)) => {
+                    // This keeps the zone, so a ZooKeeper leader checks `ip` ACLs as we do.
+                    remote.set_ip(remote.ip().to_canonical());
                     self.callers.wait_for_evictions(self.port).await;
                     match self.admit(&socket, remote) {
                         Ok(place) => self.receive(socket, remote, place, &inbox),

@@ -112,8 +112,10 @@ impl Parser<'_> {
                 let end = comment.find("*/").ok_or_else(|| self.error("*/"))?;
                 self.advance(end + "/**/".len());
             } else if self.rest.starts_with('/') {
-                // In Java a single slash also starts a line comment.
-                self.advance(self.rest.find(['\r', '\n']).unwrap_or(self.rest.len()));
+                // In Java a single slash also starts a line comment. It consumes the next character
+                // even if that is a line end, and then extends over the following line.
+                let end = self.rest.match_indices(['\r', '\n']).find(|(at, _)| *at > 1);
+                self.advance(end.map_or(self.rest.len(), |(at, _)| at));
             } else if self.rest.starts_with('#') {
                 return Err(self.error("// to start a comment, not #"));
             } else {

@@ -32,6 +32,8 @@ fn comments_escapes_and_words_are_read_as_in_java() {
         ("required /*/ user_old=\"x\" /*/ user_a=b/**/", "a=b"),
         ("required / user_old=\"x\"\n user_a=b", "a=b"),
         ("required // comment\r user_a=b", "a=b"),
+        ("required /* comment *//\n user_old=x\n user_a=b", "a=b"),
+        ("required /\r\n user_a=b //\n user_c=d", "a=b c=d"),
         ("OPTIONAL user_a=\"//b/*\" \"user_c@d\"=é$_*-.1", "a=//b/* c@d=é$_*-.1"),
         (r#"required user_a="\101\60\477\0\8\u0041""#, "a=A0'7\08u0041"),
         (r#"required user_a="\a\b\f\n\r\t\v\\\"""#, "a=\u{7}\u{8}\u{c}\n\r\t\u{b}\\\""),

@@ -165,12 +165,12 @@ pub(super) const SECTIONS: &[(&str, &[Row])] = sections! {
         Both Word "sasl.serverconfig" Served("`Server`")
             "Section of the JAAS file for clients.";
         Both Word "authProvider.N" Served("")
-            "A class that ends in `.SASLAuthenticationProvider` or `.X509AuthenticationProvider` \
+            "ZooKeeper's `SASLAuthenticationProvider` or `X509AuthenticationProvider` \
              allows access lists with that scheme. TLS allows `x509` by itself. Classes of your \
              own are not loaded, with a warning.";
         Both Text "ensembleAuthName" Served("any name")
             "Comma-separated names that `addauth ensemble` accepts. Needs an `authProvider.N` that \
-             ends in `.EnsembleAuthenticationProvider`.";
+             names `EnsembleAuthenticationProvider`.";
         Both Guard "sessionRequireClientSASLAuth" Served("`false`")
             "Refuse clients without SASL. Overrides `enforce.auth.*`.";
         Both Word "allowSaslFailedClients" Served("`false`")

@@ -15,13 +15,20 @@ const EVERYTHING: &str = "dataDir=/d\nclientPort=1\ninitLimit=5\nsyncLimit=2\n\
     server.1=a:1:2\nserver.2=b:1:2\nserver.3=c:1:2\n\
     secureClientPort=2\nssl.keyStore.location=/k.pem\nssl.trustStore.location=/t.pem\n\
     ssl.clientHostnameVerification=true\njava.security.auth.login.config=/j\n\
-    authProvider.0=x.EnsembleAuthenticationProvider\n\
+    authProvider.0=org.apache.zookeeper.server.auth.EnsembleAuthenticationProvider\n\
     enforce.auth.enabled=true\nenforce.auth.schemes=digest\nsslQuorum=true\n\
     ssl.quorum.keyStore.location=/k.pem\nssl.quorum.trustStore.location=/t.pem\n\
     quorum.auth.enableSasl=true\nquorum.auth.learnerRequireSasl=true\nadmin.enableServer=true\n\
     metricsProvider.className=org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider\n";
 /// Each served key makes a difference with one of these.
-const VALUES: [&str; 6] = ["true", "false", "7", "yes", "gz", "x.SASLAuthenticationProvider"];
+const VALUES: [&str; 6] = [
+    "true",
+    "false",
+    "7",
+    "yes",
+    "gz",
+    "org.apache.zookeeper.server.auth.SASLAuthenticationProvider",
+];
 
 /// The configuration with one more line, and apart from it the warnings.
 fn with(line: &str) -> Result<(ServerConfig, Vec<String>), ConfigError> {
