@@ -46,6 +46,13 @@ pub fn trust(tls: &TlsContext) -> Result<Trust, String> {
     trust.map_err(|error| store_error(tls, "trustStore", store, &error))
 }
 
+/// The same, or `None` if the store can be read but has no usable certificate.
+pub fn remaining_trust(tls: &TlsContext) -> Result<Option<Trust>, String> {
+    let store = tls.trusted().map_err(|error| error.to_string())?;
+    let trust = store::certificates_or_none(store).map(|it| Trust::new(it).ok());
+    trust.map_err(|error| store_error(tls, "trustStore", store, &error))
+}
+
 /// Prefixes a message with the key and the file of a store.
 pub fn store_error(tls: &TlsContext, name: &str, store: &Store, error: &str) -> String {
     format!("{}.location={}: {error}", tls.side.key(name), store.location)

@@ -28,7 +28,7 @@ pub struct Acceptor {
     config: Current<ServerConfig>,
     /// The trust store as it is on disk now, if `config` is not reloaded. ZooKeeper 3.9 reads it
     /// for every client, so a certificate that is removed from it is refused without a restart.
-    latest_trust: Option<Current<Trust>>,
+    latest_trust: Option<Current<Option<Trust>>>,
     host_check: HostCheck,
 }
 
@@ -66,7 +66,8 @@ impl Acceptor {
         let config = Current::load(tls, server_config)?;
         let is_watched =
             tls.side == Side::Client && !tls.reloads && tls.client_auth != ClientAuth::None;
-        let latest_trust = is_watched.then(|| Current::watch(tls, context::trust)).transpose()?;
+        let latest_trust =
+            is_watched.then(|| Current::watch(tls, context::remaining_trust)).transpose()?;
         Ok(Acceptor { config, latest_trust, host_check: HostCheck::of_clients(tls) })
     }
 
@@ -86,7 +87,11 @@ impl Acceptor {
         // The handshake has shown that it is to be trusted, and the caller's own.
         let Some(certificate) = stream.certificate() else { return Ok(stream) };
         if let Some(trust) = &self.latest_trust {
-            verify_chain(&stream.chain(), &trust.get()).map_err(|reason| {
+            let outcome = match &*trust.get() {
+                Some(trust) => verify_chain(&stream.chain(), trust),
+                None => Err("the store has no usable certificate".into()),
+            };
+            outcome.map_err(|reason| {
                 let reason =
                     format!("the current ssl.trustStore refuses its certificate: {reason}");
                 io::Error::new(io::ErrorKind::PermissionDenied, reason)

@@ -61,6 +61,11 @@ pub fn certificates(store: &Store) -> Result<Chain, String> {
     }
 }
 
+/// The same, but a store without certificates is no error.
+pub fn certificates_or_none(store: &Store) -> Result<Chain, String> {
+    read(store).map(|entries| entries.trusted)
+}
+
 /// The key of a key store, with its chain.
 pub fn identity(store: &Store) -> Result<CertifiedKey, String> {
     certified(first_key(store)?)

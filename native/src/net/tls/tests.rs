@@ -514,6 +514,13 @@ async fn without_reloading_only_removals_from_the_trust_store_apply() {
     };
     tokio::time::timeout(Duration::from_secs(30), removal).await.expect("the removal applies");
     assert!(!is_accepted(&added).await);
+    kept.file("roots.pem", "");
+    let removal = async {
+        while is_accepted(&kept).await {
+            tokio::time::sleep(Duration::from_millis(50)).await;
+        }
+    };
+    tokio::time::timeout(Duration::from_secs(30), removal).await.expect("the last removal applies");
 }
 
 #[tokio::test]

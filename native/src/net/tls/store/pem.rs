@@ -9,6 +9,7 @@ use super::pbe::EncryptedKey;
 use super::{Chain, Entries, KeyEntry, NO_KEY, WRONG_PASSWORD};
 
 const BEGIN: &str = "-----BEGIN";
+const END: &str = "-----END";
 /// The header of a key that OpenSSL has encrypted in its own way, from before PKCS #8.
 const OLD_ENCRYPTION: &str = "Proc-Type: 4,ENCRYPTED";
 const CONVERT: &str = "its private key is encrypted in a way that is not read; convert it with \
@@ -43,9 +44,13 @@ fn without_trust_settings(section: CertificateDer<'static>) -> CertificateDer<'s
     first.map_or(section, CertificateDer::from)
 }
 
-/// Without blanks around lines, and with each section on a new line.
+/// Without blanks around lines, and with each section on a new line. As in ZooKeeper, a section
+/// that is commented out is skipped.
 fn tidied(text: &str) -> String {
-    let text = text.replace('\u{feff}', "").replace(BEGIN, &format!("\n{BEGIN}"));
+    let text = text.replace('\u{feff}', "");
+    let is_comment = |section: &str| section.split_once(END).is_some_and(|it| it.0.contains('#'));
+    let sections = text.split(BEGIN).skip(1).filter(|section| !is_comment(section));
+    let text: String = sections.flat_map(|section| ["\n", BEGIN, section]).collect();
     text.split(['\r', '\n']).flat_map(|line| [line.trim(), "\n"]).collect()
 }
 

@@ -67,6 +67,17 @@ fn a_trusted_certificate_of_openssl_is_read() {
 }
 
 #[test]
+fn a_certificate_that_is_commented_out_is_skipped() {
+    let folder = TempDir::new();
+    let [kept, other] = ["root.pem", "p521-root.pem"].map(|name| text::decode(&bytes(name)));
+    let removed: String = other.lines().flat_map(|line| ["# ", line, "\n"]).collect();
+    for content in [format!("{removed}{kept}"), format!("# a root\n{kept}{removed}")] {
+        let read = certificates(&Store::at(file(&folder, content.as_bytes())));
+        assert_eq!(read, certificates(&vector("root.pem", "")));
+    }
+}
+
+#[test]
 fn a_key_that_cannot_be_used_says_why() {
     let why = |name| identity(&vector(name, "secret")).expect_err(name);
     assert_eq!(why("java8-dsa.jks"), UNKNOWN_KEY);
