@@ -8,6 +8,7 @@ use alloc::vec::Vec;
 
 use super::jaas::{JaasFile, JaasSettings, Password};
 use super::keys::Keys;
+use super::properties::java_trim;
 use super::table::{JAAS_FILE, PREFIX};
 use super::{ConfigError, JavaOption, Proofs, ServerConfig, Sources, properties};
 use crate::sorted::{SortedMap, SortedSet};
@@ -129,7 +130,7 @@ impl Keys {
     pub(super) fn ensemble_names(&mut self) -> Option<SortedSet<String>> {
         self.provider(ENSEMBLE_PROVIDER).then(|| {
             let names = self.take("ensembleAuthName");
-            names.iter().flat_map(|it| it.value.split(',')).map(|it| it.trim().into()).collect()
+            names.iter().flat_map(|it| it.value.split(',')).map(|it| java_trim(it).into()).collect()
         })
     }
 
@@ -147,7 +148,7 @@ impl Keys {
             return Ok(SortedSet::new());
         }
         let schemes = schemes.ok_or(ConfigError::Missing { key: "enforce.auth.schemes" })?;
-        let names = schemes.value.trim_end_matches(',').split(',').map(str::trim);
+        let names = schemes.value.trim_end_matches(',').split(',').map(java_trim);
         let may_be_custom = |name: &str| has_custom_providers && !["", "super"].contains(&name);
         if !names.clone().all(|name| SCHEMES.contains(&name) || may_be_custom(name)) {
             return Err(schemes.bad("a list of digest, ensemble, ip, sasl or x509"));
@@ -228,5 +229,6 @@ mod tests {
         for list in ["", ",", "digest,sals", "SASL", "world", "super\nauthProvider.1=x.Key"] {
             assert_eq!(schemes(list), None, "{list}");
         }
+        assert_eq!(schemes("digest,\\u00a0ip"), None, "Java does not trim a no-break space");
     }
 }

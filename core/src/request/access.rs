@@ -125,7 +125,7 @@ pub fn identities(
     match request.scheme.as_str() {
         "ip" => Some(Vec::new()), // it has its address already
         "digest" if !rules.without_digest => {
-            let secret = String::from_utf8_lossy(request.auth.as_deref()?);
+            let secret = decode_as_java(request.auth.as_deref()?);
             let id = digest_id_by(rules.digest_alg, &secret);
             let is_super = super_digest == Some(&*id);
             let mut proved = Vec::from([Id { scheme: "digest".into(), id: id.into() }]);
@@ -136,6 +136,20 @@ pub fn identities(
         }
         _ => None,
     }
+}
+
+/// Decodes UTF-8 with U+FFFD for invalid bytes. Unlike Rust, Java replaces an encoded surrogate,
+/// complete or not, by a single one, which changes the digest of a binary password.
+fn decode_as_java(mut bytes: &[u8]) -> String {
+    let mut text = String::new();
+    while let Some(at) = bytes.windows(2).position(|pair| matches!(pair, [0xED, 0xA0..=0xBF])) {
+        text.push_str(&String::from_utf8_lossy(&bytes[..at]));
+        text.push(char::REPLACEMENT_CHARACTER);
+        let is_complete = matches!(bytes.get(at + 2), Some(0x80..=0xBF));
+        bytes = &bytes[at + 2 + usize::from(is_complete)..];
+    }
+    text.push_str(&String::from_utf8_lossy(bytes));
+    text
 }
 
 /// `user:password` as access lists name it: `user:` and the base64 of the SHA-1 of the whole.
@@ -283,6 +297,22 @@ mod tests {
         assert_eq!(digest_id("bob:secret"), "bob:fyVmFCwVbTJYrznoSu1koqYEYF0=");
         assert_eq!(digest_id("super:admin"), "super:xQJmxLMiHGwaqBvst5y6rkB6HQs=");
         assert!(digest_id("bob").starts_with("bob:") && digest_id("").starts_with(':'));
+    }
+
+    /// The IDs are those that ZooKeeper 3.9.5 stores for the scheme `auth`.
+    #[test]
+    fn binary_passwords_have_the_same_digest_as_in_zookeeper() {
+        for (secret, expected) in [
+            (&b"u:\xff\xe0\x80\xf0\x90\x80a\xf4\x90"[..], "u:Pk+oDvcTnn7MW07ybweC1n1mZWY="),
+            (b"u:\xed\xa0\x80", "u:NP+S9gihaPOxs49p+sWDO0/R0ac="),
+            (b"u:\xed\xa0", "u:NP+S9gihaPOxs49p+sWDO0/R0ac="),
+            (b"u:\xed\xbfa", "u:xh4YkaHpYY7ckqMwEG7YYo8xutQ="),
+            (b"u:\xe2\xed\xa0\x80\x80\xed\x9f\xbf", "u:IL2onG4y99tNBR+q44gIOE02e3Y="),
+        ] {
+            let request = AuthRequest { scheme: "digest".into(), auth: Some(secret.into()) };
+            let found = identities(&request, None, Rules::default());
+            assert_eq!(found, Some(vec![id("digest", expected)]), "{secret:x?}");
+        }
     }
 
     /// The beginnings of the hashes are from Python's `hashlib`.
