@@ -240,3 +240,41 @@ fn truncation_ends_at_the_last_record_that_is_not_above_the_zxid() {
         assert_eq!(dir.clone().with(&marker.name, b"").last_zxid(), last);
     }
 }
+
+#[test]
+fn the_snapshot_of_zookeepers_zxid_minus_one_is_not_the_newest() {
+    let dir = Dir::new().renamed("snapshot.0", "snapshot.ffffffffffffffff");
+    assert_eq!(dir.last_zxid(), Zxid::ZERO);
+    let dir = dir.snapshot().log(Zxid(1), 3, b"");
+    assert_eq!(dir.last_zxid(), Zxid(3));
+    dir.without("snapshot.0").assert_refused("log.1");
+}
+
+#[test]
+fn a_wiped_zookeeper_that_waited_for_a_leader_starts_empty() {
+    let wiped = Dir::new().without("snapshot.0").with("currentEpoch", b"-1");
+    for (text, accepted) in [("-1", Epoch(0)), ("4", Epoch(4))] {
+        let dir = wiped.clone().with("acceptedEpoch", text.as_bytes());
+        let recovery = dir.recover().unwrap().recovery;
+        let epochs = recovery.recovered.epochs;
+        assert_eq!((epochs.accepted, epochs.current), (accepted, Epoch(0)));
+        let rewrite = FileOp::Rename(id("currentEpoch.tmp"), "currentEpoch".into());
+        assert!(recovery.repairs.contains(&rewrite));
+        dir.log(z(1, 1), 1, b"").assert_refused("log.100000001");
+    }
+}
+
+#[test]
+fn a_snapshot_that_zookeeper_did_not_finish_after_a_trunc_is_set_aside() {
+    let history = Dir::new().log(z(1, 1), 4, b"").with("acceptedEpoch", b"2");
+    for name in ["snapshot.200000000", "snapshot.200000003"] {
+        let dir = history.clone().with(name, b"ZKSN").with("currentEpoch", b"1");
+        let Verified { recovery, warnings, .. } = dir.recover().unwrap();
+        assert_eq!(recovery.recovered.database.last_zxid, z(1, 4));
+        assert!(warnings[0].contains(name));
+        // Under its name it would stop the first start after the next synchronization.
+        let aside = FileOp::Rename(id(name), format!("replaced.100000004.{name}"));
+        assert!(recovery.repairs.contains(&aside));
+        dir.with("currentEpoch", b"2").assert_refused(name);
+    }
+}

@@ -193,10 +193,11 @@ impl Kind {
     }
 }
 
-/// A number as it stands in names: hexadecimal digits only.
+/// A number as it stands in names: hexadecimal digits only, and not negative as a Java `long`.
+/// With `db.autocreate=false` ZooKeeper saves an empty tree as `snapshot.ffffffffffffffff` (-1).
 fn parse_hex(digits: &str) -> Option<Zxid> {
     if !digits.bytes().all(|byte| byte.is_ascii_hexdigit()) {
         return None;
     }
-    u64::from_str_radix(digits, 16).ok().map(Zxid)
+    i64::from_str_radix(digits, 16).ok().map(Zxid::from_wire)
 }

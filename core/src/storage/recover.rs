@@ -18,10 +18,14 @@ use super::names::{FileId, Folder, Kind};
 use super::ops::{FileOp, epoch_ops, snapshot_ops};
 use super::read::{ReadFile, read_whole};
 use super::replay::{Limit, Loaded, Replay, load};
+use super::snapshot;
 use super::txnlog::{Next, Scan, ScanError};
 use crate::config::{FilesConfig, Packing};
 use crate::sorted::SortedSet;
 use crate::types::{Epoch, Epochs, Zxid};
+
+/// The text of both epoch files of a ZooKeeper without a history, with `db.autocreate=false`.
+const NO_EPOCH: &[u8] = b"-1";
 
 /// A start's result.
 #[derive(Clone, Debug)]
@@ -82,8 +86,13 @@ fn recover_with(
     verify: bool,
 ) -> Result<Verified, RecoverError> {
     let mut found = Found::sort(files)?;
-    let accepted = read_epoch(found.accepted.as_ref(), read)?;
-    let current = read_epoch(found.current.as_ref(), read)?;
+    let stored_accepted = read_epoch(found.accepted.as_ref(), read)?;
+    let stored_current = read_epoch(found.current.as_ref(), read)?;
+    let (accepted, current) = (stored_accepted.epoch(), stored_current.epoch());
+    let abandoned = match current.zip(accepted).filter(|_| verify && found.marker.is_none()) {
+        Some((current, accepted)) => found.take_abandoned(Epochs { accepted, current }, read),
+        None => Vec::new(),
+    };
     let led_by = found.current.as_ref().and_then(|file| read_whole(file, read).ok());
     let led_by = led_by.map(|text| epoch::led_by(&text)).unwrap_or_default();
     // A pending synchronization has raised acceptedEpoch, and may append records of any epoch.
@@ -91,16 +100,15 @@ fn recover_with(
     let mut loaded = match found.marker {
         Some(Marker::Truncating(after)) => load(&found.listing, Limit::Exactly(after), None, read)?,
         Some(Marker::Syncing(zxid)) => load(&found.installed(zxid)?, Limit::None, None, read)?,
-        None if found.listing.snapshots.is_empty() => found.load_logs(config, read)?,
+        None if found.listing.snapshots.is_empty() => {
+            found.load_logs(config, stored_current == Stored::NoEpoch, read)?
+        }
         None => load(&found.listing, Limit::None, synced_before, read)?,
     };
     let last = loaded.database.last_zxid;
     if verify && found.marker.is_none() {
         check_names(files, &found.listing, &loaded)?;
-        // A snapshot of an epoch that the server has not adopted was never acknowledged.
-        let is_adopted = |epoch: Epoch| current.is_none_or(|current| current >= epoch);
-        let lost = loaded.unconfirmed.drain(..).find(|(epoch, _)| is_adopted(*epoch));
-        if let Some(error) = lost.map(|(_, error)| error).or(loaded.objection.take()) {
+        if let Some(error) = loaded.objection.take() {
             return Err(error);
         }
     }
@@ -115,14 +123,22 @@ fn recover_with(
     let epochs = check_epochs(accepted, current, last)?;
     let mut notes = loaded.notes.clone();
     let mut repairs = Vec::new();
+    for file in abandoned {
+        loaded.warnings.push(format!(
+            "{file} is damaged and is set aside: its epoch was not adopted, so it belongs to an \
+             interrupted synchronization"
+        ));
+        let name = file.replaced_name(last);
+        repairs.push(FileOp::Rename(file, name));
+    }
     found.repair(&loaded, config.packing, &mut repairs);
     // Written even where a missing file means the same: the next change of the history must not
     // make an epoch fall that was shown once.
     for (name, epoch, stored) in [
-        (ACCEPTED_EPOCH, epochs.accepted, accepted.unwrap_or_default()),
-        (CURRENT_EPOCH, epochs.current, current.unwrap_or_default()),
+        (ACCEPTED_EPOCH, epochs.accepted, stored_accepted),
+        (CURRENT_EPOCH, epochs.current, stored_current),
     ] {
-        if epoch != stored {
+        if stored == Stored::NoEpoch || epoch != stored.epoch().unwrap_or_default() {
             notes.push(format!("{name} set to {epoch}, the epoch of transaction {last}"));
             // Who leads the later epoch, and by what, was not learned.
             let led_by = if name == CURRENT_EPOCH { &led_by[..] } else { &[] };
@@ -216,6 +232,20 @@ impl Found {
         Ok(())
     }
 
+    /// Takes the damaged snapshots of an epoch that was accepted but not adopted out of the
+    /// listing. After a TRUNC, ZooKeeper writes the leader's transactions only to a snapshot, under
+    /// its final name, and acknowledges them after it has raised `currentEpoch`.
+    fn take_abandoned(&mut self, epochs: Epochs, read: &mut ReadFile<'_>) -> Vec<FileId> {
+        let is_pending =
+            |zxid: &Zxid| epochs.current < zxid.epoch() && zxid.epoch() <= epochs.accepted;
+        // The oldest one stays, because without it there is nothing to start from.
+        let pending = self.listing.snapshots.iter().skip(1).filter(|(zxid, _)| is_pending(zxid));
+        let mut damaged: Vec<_> = pending.map(|(_, file)| file.clone()).collect();
+        damaged.retain(|file| snapshot::decode_file(|at, len| read(file, at, len)).is_err());
+        self.listing.snapshots.retain(|(_, file)| !damaged.contains(file));
+        damaged
+    }
+
     /// What an interrupted installation leaves in the end: its snapshot alone, under whichever
     /// of its names it has.
     fn installed(&self, zxid: Zxid) -> Result<Listing, RecoverError> {
@@ -234,10 +264,12 @@ impl Found {
     }
 
     /// Without a snapshot: the first start, where nothing is there, or only what an interrupted
-    /// first start left; or logs that hold everything, if they are said to.
+    /// first start left; or logs that hold everything, if they are said to. With
+    /// `never_synced`, `currentEpoch` itself says that the epoch files stand for no history.
     fn load_logs(
         &self,
         config: FilesConfig,
+        never_synced: bool,
         read: &mut ReadFile<'_>,
     ) -> Result<Loaded, RecoverError> {
         let mut holding = None;
@@ -253,7 +285,8 @@ impl Found {
                 }
             }
         }
-        let found = holding.or(self.accepted.as_ref()).or(self.current.as_ref());
+        let epoch = self.accepted.as_ref().or(self.current.as_ref());
+        let found = holding.or(epoch.filter(|_| !never_synced));
         if let Some(file) = found.filter(|_| !config.trusts_logs) {
             return Err(RecoverError::NoSnapshot { file: file.clone() });
         }
@@ -312,15 +345,34 @@ impl Marker {
     }
 }
 
-fn read_epoch(
-    file: Option<&FileId>,
-    read: &mut ReadFile<'_>,
-) -> Result<Option<Epoch>, RecoverError> {
-    let Some(file) = file else { return Ok(None) };
+/// What an epoch file says.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Stored {
+    Missing,
+    /// See [`NO_EPOCH`]; it counts as 0.
+    NoEpoch,
+    Epoch(Epoch),
+}
+
+impl Stored {
+    fn epoch(self) -> Option<Epoch> {
+        match self {
+            Stored::Missing => None,
+            Stored::NoEpoch => Some(Epoch(0)),
+            Stored::Epoch(epoch) => Some(epoch),
+        }
+    }
+}
+
+fn read_epoch(file: Option<&FileId>, read: &mut ReadFile<'_>) -> Result<Stored, RecoverError> {
+    let Some(file) = file else { return Ok(Stored::Missing) };
     let text = read_whole(file, read);
     let text = text.map_err(|error| RecoverError::Read { file: file.clone(), error })?;
+    if text == NO_EPOCH {
+        return Ok(Stored::NoEpoch);
+    }
     let epoch = epoch::decode(&text);
-    epoch.map(Some).map_err(|error| RecoverError::BadEpoch { file: file.clone(), error })
+    epoch.map(Stored::Epoch).map_err(|error| RecoverError::BadEpoch { file: file.clone(), error })
 }
 
 /// Both epochs. A file that is missing counts as the last transaction's epoch.

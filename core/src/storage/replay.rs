@@ -33,10 +33,8 @@ pub(super) struct Loaded {
     pub(super) used: Vec<FileId>,
     /// See [`super::Verified::warnings`].
     pub(super) warnings: Vec<String>,
-    /// The first reason for which [`super::recover_verified`] refuses the files.
+    /// A reason for which [`super::recover_verified`] refuses the files.
     pub(super) objection: Option<RecoverError>,
-    /// Damaged snapshots of the start of an epoch, whose content the logs may lack.
-    pub(super) unconfirmed: Vec<(Epoch, RecoverError)>,
 }
 
 /// Where a replay stops.
@@ -123,7 +121,6 @@ impl Replay {
                 used: Vec::new(),
                 warnings: Vec::new(),
                 objection: None,
-                unconfirmed: Vec::new(),
             },
         }
     }
@@ -375,9 +372,7 @@ impl Replay {
             if zxid.counter() != 0 {
                 return Err(RecoverError::SnapshotLost { file, error, last });
             }
-            loaded.warnings.push(format!("{file} is damaged, and the logs may lack what it held"));
-            let error = RecoverError::SnapshotLost { file, error, last };
-            loaded.unconfirmed.push((zxid.epoch(), error));
+            loaded.objection = Some(RecoverError::SnapshotLost { file, error, last });
         }
         if let Some((zxid, file)) = digests.unreached().zip(loaded.used.first()) {
             let error = RecoverError::Unreached { file: file.clone(), zxid, last };

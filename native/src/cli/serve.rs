@@ -27,7 +27,8 @@ use crate::preflight::{self, Preflight, Purpose};
 use crate::process::is_same_file;
 use crate::storage::{self, DataLock, Disk, LogThread};
 
-/// Of `dataDir`: a new ensemble begins here, with `db.autocreate=false` too.
+/// Lets a new ensemble form with `db.autocreate=false`. `zkServer-initialize.sh` creates it in
+/// `dataDir`, and ZooKeeper looks for it in `dataLogDir`.
 const INITIALIZE: &str = "initialize";
 /// The system's randomness.
 const RANDOMNESS: &str = "/dev/urandom";
@@ -51,9 +52,8 @@ pub fn serve(path: &Path, args: &ServeArgs) -> Result<(), Failure> {
     let disk = Disk::new(data_dir, log_dir).map_err(Failure::data)?;
     let mut disk = disk.with_config(PathBuf::from(&config.membership.file));
     let _locks = lock_both(data_dir, log_dir, &config.membership.client_addr)?;
-    let initialize = data_dir.join(INITIALIZE);
-    let is_initializing = initialize.exists();
-    if is_initializing {
+    let initialize = [data_dir, log_dir].map(|dir| dir.join(INITIALIZE));
+    if initialize.iter().any(|file| file.exists()) {
         info!("{INITIALIZE} was there: without any history this server votes all the same");
         config.core.autocreate = true;
     }
@@ -66,9 +66,9 @@ pub fn serve(path: &Path, args: &ServeArgs) -> Result<(), Failure> {
     let recovery = open(&mut disk, files_config).map_err(Failure::data)?;
     counters.db_init.add(began.elapsed());
     config_file::back_up(&config)?;
-    if is_initializing {
-        let failed = |error| format!("cannot remove {}: {error}", initialize.display());
-        fs::remove_file(&initialize).map_err(failed).map_err(Failure::data)?;
+    for file in initialize.iter().filter(|file| file.exists()) {
+        let failed = |error| format!("cannot remove {}: {error}", file.display());
+        fs::remove_file(file).map_err(failed).map_err(Failure::data)?;
     }
     let mut endpoint =
         Endpoint::new(config.membership.clone(), config.core.clone(), recovery.recovered, random());
