@@ -5,6 +5,8 @@
 mod fuzzy_snapshots;
 #[path = "ensemble/protocol_errors.rs"]
 mod protocol_errors;
+#[path = "ensemble/received_configs.rs"]
+mod received_configs;
 #[path = "ensemble/zookeeper_peers.rs"]
 mod zookeeper_peers;
 #[path = "ensemble/zxid_overflow.rs"]

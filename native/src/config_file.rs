@@ -147,7 +147,7 @@ fn dynamic_files(zoo_cfg: &Path, named: Option<&str>) -> Result<Option<Dynamic>,
     };
     let path = beside(zoo_cfg, dynamic::NEXT_SUFFIX);
     let next = match read_if_there(&path)? {
-        Some(text) => Some(Ensemble::parse(&text).map_err(|error| refused(&path, error))?),
+        Some(text) => Some(Ensemble::parse_received(&text).map_err(|error| refused(&path, error))?),
         None => None,
     };
     let version = current.as_ref().map_or(0, |current| current.version);

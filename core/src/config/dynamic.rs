@@ -51,7 +51,9 @@ pub fn parse(text: &str, version: u64) -> Result<Ensemble, ConfigError> {
     if let Some(Property { key, line, .. }) = properties::parse(text)?.into_iter().find(foreign) {
         return Err(ConfigError::NotDynamic { key, line });
     }
-    Ok(Ensemble { version, ..Ensemble::parse(text)? })
+    // Only a server writes a file with a version.
+    let ensemble = if version > 0 { Ensemble::parse_received(text) } else { Ensemble::parse(text) };
+    Ok(Ensemble { version, ..ensemble? })
 }
 
 /// Reads the members that a request names; a version in it counts for nothing.

@@ -23,6 +23,8 @@ const SID_FORM: &str = "a number of 0 or more as N";
 const ONE_SPELLING: &str = "one line for each id, but another key has the same number";
 const ENTRY_FORM: &str = "host:port:port[:participant|observer][;[address:]clientPort]";
 
+type ParseEntry = fn(&str) -> Result<ServerEntry, BadEntry>;
+
 impl Ensemble {
     /// The line of a server here, or else in the one that is proposed: who acknowledged that one
     /// may be needed for a quorum of it.
@@ -55,6 +57,18 @@ impl Ensemble {
     /// A line that is no server entry, a version that is not hexadecimal, groups that do not fit
     /// the voters, or more than [`SERVERS_MAX`] servers. Other keys are ignored, as Java does.
     pub fn parse(text: &str) -> Result<Ensemble, ConfigError> {
+        Ensemble::parse_with(text, ServerEntry::parse)
+    }
+
+    /// Reads a configuration that came from another server. ZooKeeper allows port 0 in it.
+    ///
+    /// # Errors
+    /// Otherwise as [`Ensemble::parse`].
+    pub fn parse_received(text: &str) -> Result<Ensemble, ConfigError> {
+        Ensemble::parse_with(text, ServerEntry::parse_any_port)
+    }
+
+    fn parse_with(text: &str, parse_entry: ParseEntry) -> Result<Ensemble, ConfigError> {
         let mut ensemble = Ensemble::default();
         for property in properties::last_of_each(properties::parse(text)?) {
             if property.key == "version" {
@@ -62,7 +76,7 @@ impl Ensemble {
                 ensemble.version =
                     version.map_err(|_| property.no_number("a hexadecimal number"))?;
             } else {
-                ensemble.insert_property(&property)?;
+                ensemble.insert_with(&property, parse_entry)?;
             }
         }
         ensemble.check_hierarchy()?;
@@ -99,6 +113,14 @@ impl Ensemble {
 
     /// Takes the property if it belongs to an ensemble, and says whether it did.
     pub(super) fn insert_property(&mut self, property: &Property) -> Result<bool, ConfigError> {
+        self.insert_with(property, ServerEntry::parse)
+    }
+
+    fn insert_with(
+        &mut self,
+        property: &Property,
+        parse_entry: ParseEntry,
+    ) -> Result<bool, ConfigError> {
         if let Some(number) = property.key.strip_prefix("group.") {
             let hierarchy = self.hierarchy.get_or_insert_default();
             return hierarchy.insert_group(number, property).map(|()| true);
@@ -109,7 +131,7 @@ impl Ensemble {
         }
         let Some(number) = property.key.strip_prefix("server.") else { return Ok(false) };
         let sid = parse_sid(number).ok_or_else(|| property.no_number(SID_FORM))?;
-        let entry = ServerEntry::parse(&property.value).map_err(|bad| match bad {
+        let entry = parse_entry(&property.value).map_err(|bad| match bad {
             BadEntry::Form => property.bad(ENTRY_FORM),
             BadEntry::Number => property.no_number(ENTRY_FORM),
         })?;
@@ -263,6 +285,14 @@ impl ServerEntry {
     /// # Errors
     /// What is not of that form, and ports that are one.
     pub fn parse(text: &str) -> Result<ServerEntry, BadEntry> {
+        let entry = ServerEntry::parse_any_port(text)?;
+        // ZooKeeper accepts port 0, and then listens where nobody finds it.
+        let addresses = entry.quorum_addrs().chain(entry.election_addrs()).chain(&entry.client);
+        let has_port_0 = addresses.map(|address| address.port).min() == Some(0);
+        if has_port_0 { Err(BadEntry::Form) } else { Ok(entry) }
+    }
+
+    fn parse_any_port(text: &str) -> Result<ServerEntry, BadEntry> {
         let (server, client) = match split(text, ';')[..] {
             [] => return Err(BadEntry::Number),
             [server] => (server, None),
@@ -345,8 +375,7 @@ fn split(text: &str, at: char) -> Vec<&str> {
 fn host_port(host: &str, port: &str) -> Result<HostPort, BadEntry> {
     let port: i32 = port.parse().map_err(|_| BadEntry::Form)?;
     let port = u16::try_from(port).map_err(|_| BadEntry::Number)?;
-    // Java takes these, and then nobody gets there.
-    if port == 0 || !is_host(host) {
+    if !is_host(host) {
         return Err(BadEntry::Form);
     }
     Ok(HostPort { host: host::normalize(host).ok_or(BadEntry::Form)?, port })

@@ -511,6 +511,6 @@ fn counts(turn: &Turn, config: &[u8]) -> bool {
 }
 
 fn parsed(config: &[u8]) -> Option<Ensemble> {
-    let config = Ensemble::parse(core::str::from_utf8(config).ok()?).ok()?;
+    let config = Ensemble::parse_received(core::str::from_utf8(config).ok()?).ok()?;
     Some(config).filter(|config| !config.servers.is_empty())
 }

@@ -45,7 +45,7 @@ pub struct Members {
 pub fn brought_by(record: &LogRecord) -> Option<Ensemble> {
     let Txn::SetData { data, reconfig: true, .. } = &record.txn else { return None };
     let text = core::str::from_utf8(data.as_deref()?).ok()?;
-    Ensemble::parse(text).ok()
+    Ensemble::parse_received(text).ok()
 }
 
 impl Members {

@@ -45,7 +45,7 @@ pub fn encode_led(epoch: Epoch, led_by: &[Ensemble]) -> Bytes {
 pub fn led_by(file: &[u8]) -> Vec<Ensemble> {
     let text = core::str::from_utf8(file).unwrap_or_default();
     let texts = text.split_once('\n').map_or("", |(_, texts)| texts).split("\n\n");
-    let known = texts.filter_map(|text| Ensemble::parse(text).ok());
+    let known = texts.filter_map(|text| Ensemble::parse_received(text).ok());
     known.filter(|ensemble| !ensemble.servers.is_empty()).collect()
 }
 

@@ -207,7 +207,12 @@ impl Learner {
         }
         match self.take(turn, packet) {
             Err(Leave::ProtocolError) => {
-                let what = packet::describe(packet);
+                let mut what = packet::describe(packet);
+                if packet.kind == PacketKind::NewLeader
+                    && let Err(error) = synchronization::config_of(packet)
+                {
+                    what = format!("{what} (unsupported configuration: {error})");
+                }
                 Err(self.reject(turn, &format!("{what}, local history ends at {last_held}")))
             }
             Err(Leave::CannotCut) => {

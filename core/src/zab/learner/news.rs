@@ -4,8 +4,9 @@ use alloc::collections::VecDeque;
 
 use super::Link;
 use crate::server::Turn;
+use crate::server::members::brought_by;
 use crate::trace::Leave;
-use crate::txn::LogRecord;
+use crate::txn::{LogRecord, Txn};
 use crate::types::{ServerId, Ticket, Zxid};
 use crate::wire::quorum::{PacketKind, QuorumPacket};
 use crate::wire::txn;
@@ -104,6 +105,11 @@ impl Acks {
         leader: Link,
         record: LogRecord,
     ) -> Result<(), Leave> {
+        // An ACK promises that this server counts by the proposed configuration too.
+        let is_reconfig = matches!(record.txn, Txn::SetData { reconfig: true, .. });
+        if is_reconfig && turn.config.rules.reconfig && brought_by(&record).is_none() {
+            return Err(Leave::ProtocolError);
+        }
         turn.see_config_of(&record);
         let zxid = record.zxid();
         let ticket = log(turn, record)?;

@@ -7,12 +7,13 @@
 //! NEWLEADER (ZOOKEEPER-3642). Source: `Learner.syncWithLeader`.
 
 use alloc::collections::VecDeque;
+use alloc::string::String;
 use alloc::vec::Vec;
 
 use super::Link;
 use super::adoption::Adoption;
 use super::news::{Acks, News, check_next};
-use crate::config::Ensemble;
+use crate::config::{ConfigError, Ensemble};
 use crate::limits::{FAILED_SYNCS_MAX, HISTORY_PARTS_MAX};
 use crate::process::Effect;
 use crate::server::Turn;
@@ -271,7 +272,12 @@ impl Synchronization {
         if packet.zxid != Zxid::new(epoch, 0) || !is_complete {
             return Err(Leave::ProtocolError);
         }
-        let config = config_of(packet);
+        let config = match config_of(packet) {
+            Ok(config) => config,
+            // With its old configuration this server would count the wrong quorums.
+            Err(_) if turn.config.rules.reconfig => return Err(Leave::ProtocolError),
+            Err(_) => None,
+        };
         if let Some(config) = &config {
             // What was seen before and is not in this history will never be in force.
             turn.see_config(config.clone());
@@ -325,7 +331,7 @@ fn complete_if_fuzzy(snapshot: &Database, committed: &[LogRecord]) -> Option<Dat
 }
 
 /// The configuration in NEWLEADER. Servers before 3.5 send none.
-fn config_of(packet: &QuorumPacket) -> Option<Ensemble> {
-    let text = core::str::from_utf8(packet.data.as_deref()?).ok()?;
-    Ensemble::parse(text).ok().filter(|ensemble| !ensemble.servers.is_empty())
+pub(super) fn config_of(packet: &QuorumPacket) -> Result<Option<Ensemble>, ConfigError> {
+    let text = String::from_utf8_lossy(packet.data.as_deref().unwrap_or_default());
+    Ok(Some(Ensemble::parse_received(&text)?).filter(|ensemble| !ensemble.servers.is_empty()))
 }
