@@ -1,7 +1,9 @@
-//! A ZooKeeper leader proposes configurations that a Zablab leader refuses.
+//! Configurations that ZooKeeper servers propose and receive.
 
 use zablab_core::config::dynamic;
 use zablab_core::storage::Write;
+use zablab_core::wire::client::ReconfigRequest;
+use zablab_core::wire::quorum::RequestData;
 
 use super::*;
 
@@ -62,4 +64,28 @@ fn an_unreadable_configuration_is_never_acknowledged() {
     let effects = server.packet(conn, PacketKind::NewLeader, BEGIN, Some(config_with(line)));
     assert_eq!((kinds(&effects, conn), hung_up(&effects)), (vec![], vec![conn]));
     assert!(format!("{:?}", server.events).contains("server.-4"), "{:?}", server.events);
+}
+
+/// ZooKeeper takes the configuration in NEWLEADER as its last seen one, even if that is older.
+#[test]
+fn an_open_reconfig_reaches_a_zookeeper_follower_after_newleader() {
+    use PacketKind::{Commit, CommitAndActivate, Diff, NewLeader, Proposal, UpToDate};
+    let mut server = Server::leading_with(&format!("{ZOO_CFG}reconfigEnabled=true\nskipACL=yes\n"));
+    let follower = server.bring_up(2);
+    server.packet(follower, PacketKind::Ack, BEGIN, None);
+    let joining = Some("server.4=four:2888:3888:observer;2181".into());
+    let reconfig = ReconfigRequest { joining, leaving: None, new_members: None, from_config: -1 };
+    for request in [Request::CreateSession { timeout_ms: 10_000 }, Request::Reconfig(reconfig)] {
+        let (op, body) = (request.op().to_wire(), request.encode());
+        let data = RequestData { session: SessionId(7), cxid: Xid(1), op, body }.encode();
+        server.packet(follower, PacketKind::Request, QuorumPacket::NO_ZXID, Some(data));
+    }
+
+    let conn = server.accept(PortKind::Quorum);
+    server.packet(conn, PacketKind::FollowerInfo, Zxid::ZERO, info(1));
+    assert_eq!(kinds(&server.promise(conn), conn), [Diff, Proposal, NewLeader, Proposal]);
+    let effects = server.packet(follower, PacketKind::Ack, Zxid::new(Epoch(1), 2), None);
+    assert_eq!(kinds(&effects, conn), []);
+    let effects = server.packet(conn, PacketKind::Ack, BEGIN, None);
+    assert_eq!(kinds(&effects, conn), [UpToDate, Commit, CommitAndActivate]);
 }

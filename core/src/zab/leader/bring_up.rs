@@ -19,6 +19,7 @@ use crate::trace::{Event, SyncMode};
 use crate::tree::Database;
 use crate::txn::LogRecord;
 use crate::types::{ConnId, Zxid};
+use crate::wire::client::OpCode;
 use crate::zab::packet;
 
 impl Learners {
@@ -160,26 +161,35 @@ impl Learners {
             self.late.push_back((turn.store.issued(), conn));
             return;
         }
+        let mut after_new_leader = Vec::new();
         if target.established && handler.gets_proposals() {
             // The open proposals are beyond the committed history. It acknowledges them, again if
             // it had them before.
             let open = turn.store.pending().iter().filter(|it| it.zxid() > target.committed);
-            let open: Vec<_> = open.map(packet::proposal).collect();
+            let reconfig = open.clone().position(|it| it.txn.op() == OpCode::Reconfig);
+            let mut open: Vec<_> = open.map(packet::proposal).collect();
             if !open.is_empty() && handler.zookeeper_role.is_some() {
                 handler.deferred_commits = Some(Vec::new());
+                // At NEWLEADER, ZooKeeper would forget the proposed configuration, and still
+                // acknowledge it.
+                after_new_leader = open.split_off(reconfig.unwrap_or(open.len()));
             }
             for proposal in open {
                 handler.send(turn, conn, &proposal);
             }
         }
         self.register(turn, target, conn);
+        let Some(handler) = self.by.get(&conn) else { return };
+        for proposal in after_new_leader {
+            handler.send(turn, conn, &proposal);
+        }
     }
 
     /// From here on the learner gets everything new; NEWLEADER closes what it got before.
     fn register(&mut self, turn: &mut Turn, target: &Target, conn: ConnId) {
         let Some(handler) = self.by.get_mut(&conn) else { return };
         handler.progress = Progress::Synchronizing;
-        // A configuration that is only proposed comes behind it, as a proposal (unlike Java, where
+        // A configuration that is only proposed is sent only as a proposal (unlike Java, where
         // UPTODATE would put it in force before it is committed).
         let members = &turn.members;
         let config = if target.established { members.ensemble() } else { members.last_seen() };
