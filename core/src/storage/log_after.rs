@@ -61,6 +61,13 @@ pub fn log_after(files: &[FileId], wanted: &LogWanted, read: &mut ReadFile<'_>) 
         Some(place) => logs.iter().position(|(start, _)| *start == place.log)?,
         None => logs.iter().rposition(|(start, _)| *start <= from)?,
     };
+    // ZooKeeper keeps its old logs when it synchronizes into a snapshot. If the next record starts
+    // an epoch, only the name of that snapshot shows that the logs lack transactions.
+    let snapshots: Vec<Zxid> = files.iter().filter_map(FileId::snapshot_end).collect();
+    let is_gap = |last: Zxid, next: Zxid| {
+        let is_between = |zxid: &Zxid| last < *zxid && *zxid < next;
+        !next.follows(last) || (next.epoch() != last.epoch() && snapshots.iter().any(is_between))
+    };
     let (mut part, mut last, mut size): (Option<LogPart>, _, _) = (None, None, 0);
     for (log, file) in &logs[first..] {
         let Some(mut scan) = Scan::open(|at, len| read(file, at, len)).ok()? else {
@@ -78,7 +85,7 @@ pub fn log_after(files: &[FileId], wanted: &LogWanted, read: &mut ReadFile<'_>) 
                 None if record.zxid < from => continue,
                 None => record.zxid == from,
                 // ZooKeeper's followers cannot commit the `(e,0)` of a standalone server.
-                Some(last) => record.zxid.follows(last) && record.zxid.counter() != 0,
+                Some(last) => !is_gap(last, record.zxid) && record.zxid.counter() != 0,
             };
             let is_full = size >= len && part.as_ref().is_some_and(|part| part.records.len() > 1);
             size += record.txn.len() as u64;
@@ -173,6 +180,19 @@ mod tests {
         let one = record(z(1, 2)).len() as u64;
         assert_eq!(read(&disk, z(1, 2), 2 * one), None, "three records are longer");
         assert_eq!(read(&disk, z(1, 3), 2 * one), Some([z(1, 3), z(2, 1)].into()));
+    }
+
+    #[test]
+    fn a_snapshot_between_two_records_is_a_gap() {
+        let history = logs(&[&[z(1, 1), z(1, 2)], &[z(3, 1)]]);
+        for (snapshot, is_gap) in
+            [(z(1, 2), false), (z(1, 9), true), (z(2, 5), true), (z(3, 0), true), (z(3, 1), false)]
+        {
+            let mut disk = history.clone();
+            disk.insert(FileId::snapshot(snapshot, None), Vec::new());
+            assert_eq!(read(&disk, z(1, 1), 1000).is_none(), is_gap, "{snapshot}");
+            assert_eq!(read(&disk, z(3, 1), 1000), Some([z(3, 1)].into()));
+        }
     }
 
     #[test]
