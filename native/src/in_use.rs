@@ -10,10 +10,12 @@ use std::fs;
 use std::io::{self, ErrorKind};
 use std::iter::successors;
 use std::net::{Ipv6Addr, SocketAddr, ToSocketAddrs};
+use std::os::unix::fs::MetadataExt;
 use std::path::{Path, PathBuf};
 use std::thread::sleep;
 use std::time::{Duration, Instant};
 
+use rustix::process::geteuid;
 use socket2::{Domain, Socket, Type};
 use tracing::warn;
 use zablab_core::config::{BIND_RETRY_S, DataConfig, HostPort, PeerRole, ServerConfig};
@@ -74,8 +76,29 @@ pub fn data_users(dirs: &[&Path]) -> Vec<DataUser> {
 pub fn require_unused(dirs: &[&Path]) -> Result<(), Failure> {
     retry(Some(BIND_RETRY_S), || match data_users(dirs).first() {
         Some(user) => Err(Failure::data(format!("{user}; stop that process first"))),
-        None => Ok(()),
+        None => dirs.iter().try_for_each(|dir| refuse_zookeeper_of_owner(dir)),
     })
+}
+
+/// Fails if the data belongs to another user, who runs a ZooKeeper with unknown directories. Its
+/// open files and its working directory are hidden, and its configuration may be private.
+fn refuse_zookeeper_of_owner(dir: &Path) -> Result<(), Failure> {
+    let owner = dir.join(VERSION_FOLDER).metadata().ok().map(|found| found.uid());
+    let Some(owner) = owner.filter(|owner| *owner != geteuid().as_raw()) else { return Ok(()) };
+    let is_suspect = |process: &Process| is_unidentified(*process) && process.user() == Some(owner);
+    match Process::all().find(is_suspect) {
+        Some(process) => Err(Failure::data(format!(
+            "{} belongs to the user of ZooKeeper {process}, whose configuration cannot be read; \
+             stop that process, or run this command as that user",
+            dir.display()
+        ))),
+        None => Ok(()),
+    }
+}
+
+/// Whether the process is a ZooKeeper server whose directories cannot be determined.
+fn is_unidentified(process: Process) -> bool {
+    zookeeper_arguments(process).is_some() && zookeeper_dirs(process).is_none()
 }
 
 /// Fails if another process has the data of the server that is about to start.
@@ -93,15 +116,11 @@ pub fn require_no_other_server(config: &ServerConfig, pid_file: &Path) -> Result
 /// Names the process and the file.
 pub fn refuse_unidentified_zookeeper(pid_file: &Path) -> Result<(), Failure> {
     match read_pid_file(pid_file) {
-        Ok(Some(process))
-            if zookeeper_arguments(process).is_some() && zookeeper_dirs(process).is_none() =>
-        {
-            Err(Failure::data(format!(
-                "{} names ZooKeeper {process}, whose configuration cannot be read; stop that \
+        Ok(Some(process)) if is_unidentified(process) => Err(Failure::data(format!(
+            "{} names ZooKeeper {process}, whose configuration cannot be read; stop that \
                  process, or remove the file if the process uses other data",
-                pid_file.display()
-            )))
-        }
+            pid_file.display()
+        ))),
         Ok(_) | Err(_) => Ok(()),
     }
 }

@@ -53,6 +53,13 @@ impl Process {
         self.stat()?.get(STAT_PARENT)?.parse().ok().map(Process)
     }
 
+    /// The id of the user that the process runs as.
+    pub fn user(self) -> Option<u32> {
+        let status = fs::read_to_string(self.entry("status")).ok()?;
+        let ids = status.lines().find_map(|line| line.strip_prefix("Uid:"))?;
+        ids.split_whitespace().nth(1)?.parse().ok()
+    }
+
     /// The command line.
     pub fn arguments(self) -> Vec<PathBuf> {
         let line = fs::read(self.entry("cmdline")).unwrap_or_default();
