@@ -224,6 +224,19 @@ fn start_prints_why_the_server_failed() {
 }
 
 #[test]
+fn initialize_counts_in_either_directory() {
+    for name in ["data/initialize", "logs/initialize"] {
+        let server = Standalone::new("db.autocreate=false\n");
+        append_config(&server, &format!("dataLogDir={}/logs\n", dir(&server).display()));
+        let initialize = write(&server, name, "");
+        server.expect("start", 0);
+        let log = fs::read_to_string(dir(&server).join("data/zablab.log")).expect("it exists");
+        assert!(log.contains("initialize was there") && !initialize.exists(), "{name}: {log}");
+        server.expect("stop", 0);
+    }
+}
+
+#[test]
 fn the_options_and_variables_of_the_scripts_are_honored() {
     let server = Standalone::new("audit.enable=true\n");
     let conf = dir(&server).join("conf");
