@@ -37,7 +37,7 @@ impl Core {
     fn start() -> Core {
         let zoo_cfg = "dataDir=/data\nclientPort=2181\ntickTime=200\nmaxSessionTimeout=600000\n\
              maxClientCnxns=0\nextendedTypesEnabled=true\n\
-             znode.container.checkIntervalMs=31536000000\n\
+             znode.container.checkIntervalMs=2000000000\n\
              DigestAuthenticationProvider.superDigest=super:xQJmxLMiHGwaqBvst5y6rkB6HQs=\n";
         let config = ServerConfig::parse(zoo_cfg, None).expect("it is one");
         let recovered = Recovered::of_snapshot(Database::genesis());

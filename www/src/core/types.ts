@@ -31,7 +31,8 @@ export type Epoch = number;
  * A transaction id: the epoch in the high 32 bits, a counter in the low 32 bits.
  *
  * Compared as an unsigned pair, never as a signed difference. `(e, 0)` names no transaction: it
- * is the id of the NEWLEADER proposal of epoch `e`. A standalone server counts in epoch 0.
+ * is the id of the NEWLEADER proposal of epoch `e`. The exception is a standalone server, which
+ * starts in epoch 0 and counts through `(e, 0)` when the counter overflows.
  */
 export type Zxid = { epoch: number; counter: number };
 

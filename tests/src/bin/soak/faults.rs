@@ -147,12 +147,19 @@ impl Trouble {
         // Since the last call, the writers were paused and servers may have been restarted.
         self.availability.restart(Instant::now());
         self.network.take_closed();
+        let mut stalled_since = None;
         loop {
             self.check_expulsions(servers, report);
             if !self.is_quorum_connected(servers) {
                 self.availability.restart(Instant::now());
             }
-            match self.availability.check(Instant::now(), last_write()) {
+            let verdict = self.availability.check(Instant::now(), last_write());
+            if verdict == Verdict::Stalled {
+                stalled_since.get_or_insert_with(&last_write);
+            } else if let Some(since) = stalled_since.take() {
+                report.say(format!("no write was acknowledged for {:.1?}", since.elapsed()));
+            }
+            match verdict {
                 Verdict::Available if Instant::now() >= until => return Ok(()),
                 Verdict::Available => self.go_on(servers, report)?,
                 Verdict::Stalled => {}

@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 use std::io::{self, Read, Write};
 use std::net::{Ipv4Addr, Shutdown, SocketAddr, TcpListener, TcpStream};
 use std::sync::atomic::{AtomicU64, Ordering};
-use std::sync::{Arc, Condvar, Mutex};
+use std::sync::{Arc, Condvar, Mutex, mpsc};
 use std::time::{Duration, Instant};
 
 use bytes::Bytes;
@@ -45,7 +45,7 @@ pub enum Port {
     Election,
 }
 
-/// A learner's connection that closed after the leader had answered with LEADERINFO.
+/// A follower's connection that closed after the leader had answered with LEADERINFO.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct ClosedLink {
     /// The server that connected.
@@ -115,18 +115,23 @@ impl Network {
         let Some(target) = connect(address, kind) else { return };
         let (Ok(reader), Ok(writer)) = (source.try_clone(), target.try_clone()) else { return };
         let return_port = locked(&self.election_ports)[&(to, from)];
+        let (hello_sender, hello) = mpsc::channel();
         std::thread::spawn(move || {
             pump(reader, writer, &there, resets[0], |first| match kind {
                 Port::Election => with_return_port(first, return_port),
-                Port::Quorum => first,
+                Port::Quorum => {
+                    let _ = hello_sender.send(epoch_in(&first, PacketKind::FollowerInfo));
+                    first
+                }
             });
         });
         let mut epoch = None;
         pump(target, source, back, resets[1], |first| {
-            epoch = leader_epoch(&first).filter(|_| kind == Port::Quorum);
+            epoch = epoch_in(&first, PacketKind::LeaderInfo);
             first
         });
-        if let Some(epoch) = epoch {
+        // A wiped Zablab server first synchronizes as an observer, and then reconnects on purpose.
+        if let (Ok(Some(_)), Some(epoch)) = (hello.try_recv(), epoch) {
             let closed = Instant::now();
             let link = ClosedLink { learner: from, leader: to, epoch, opened, closed };
             locked(&self.closed).push(link);
@@ -189,12 +194,12 @@ fn with_return_port(first: Bytes, port: u16) -> Bytes {
     [&message.encode()[..], buffer.peek()].concat().into()
 }
 
-/// The epoch that a leader announces, if these bytes start with LEADERINFO.
-fn leader_epoch(first: &Bytes) -> Option<u32> {
+/// The epoch in the packet that these bytes start with, if it is of this `kind`.
+fn epoch_in(first: &Bytes, kind: PacketKind) -> Option<u32> {
     let mut buffer = FrameBuffer::default();
     buffer.push(first.clone());
     let packet = QuorumPacket::decode(&mut buffer).ok()??;
-    (packet.kind == PacketKind::LeaderInfo).then(|| packet.zxid.epoch().0)
+    (packet.kind == kind).then(|| packet.zxid.epoch().0)
 }
 
 /// Carries bytes one way until either end closes, or the connection is reset. The first chunk
