@@ -40,7 +40,7 @@ impl Standalone {
     /// Takes a client's request.
     ///
     /// # Errors
-    /// The zxids of all epochs are used up.
+    /// The zxids of all epochs are exhausted.
     pub fn submit(&mut self, turn: &mut Turn, request: &Request) -> Result<(), Leave> {
         if request.op == OpCode::Sync {
             let behind = self.pipeline.last_proposed();
@@ -88,7 +88,7 @@ impl Standalone {
     /// Closes the sessions whose time is over, and deletes such znodes.
     ///
     /// # Errors
-    /// The zxids of all epochs are used up.
+    /// The zxids of all epochs are exhausted.
     pub fn on_timer(&mut self, turn: &mut Turn) -> Result<(), Leave> {
         for session in self.pipeline.sessions.expire(turn.now.mono) {
             turn.milestone(Event::SessionExpired { session });

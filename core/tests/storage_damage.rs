@@ -1,4 +1,4 @@
-//! Recovery tells an interrupted batch from damage, and refuses files that lack transactions.
+//! Recovery distinguishes an interrupted batch from damage, and refuses incomplete histories.
 #![allow(clippy::unwrap_used, reason = "in a test it is a failure like any other")]
 
 use std::collections::BTreeMap;

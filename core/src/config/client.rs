@@ -1,7 +1,7 @@
 //! The properties of the Java client that ask for TLS or SASL: `-D` options, and the file of
 //! `-client-configuration`.
 //!
-//! A request for either that cannot be honored is an error, also where Java would go on without.
+//! A request for either that cannot be honored is an error, even where Java would continue.
 //! Source: Java's `ZKClientConfig` and `ZooKeeperSaslClient`.
 
 use alloc::string::String;

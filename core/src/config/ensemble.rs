@@ -286,7 +286,7 @@ impl ServerEntry {
     /// What is not of that form, and ports that are one.
     pub fn parse(text: &str) -> Result<ServerEntry, BadEntry> {
         let entry = ServerEntry::parse_any_port(text)?;
-        // ZooKeeper accepts port 0, and then listens where nobody finds it.
+        // ZooKeeper accepts port 0, and then listens on a port that its peers do not know.
         let addresses = entry.quorum_addrs().chain(entry.election_addrs()).chain(&entry.client);
         let has_port_0 = addresses.map(|address| address.port).min() == Some(0);
         if has_port_0 { Err(BadEntry::Form) } else { Ok(entry) }

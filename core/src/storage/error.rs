@@ -55,7 +55,7 @@ pub enum RecoverError {
     /// An installation was interrupted, and its snapshot is gone.
     #[error("there is {marker}, but not the snapshot that it announces")]
     NotInstalled {
-        /// What tells of the installation.
+        /// The file that shows the installation.
         marker: FileId,
     },
     /// No snapshot is whole.
@@ -84,7 +84,7 @@ pub enum RecoverError {
         /// Where, and what is wrong.
         corrupt: Corrupt,
     },
-    /// A record is whole, but is no transaction.
+    /// A record is complete, but cannot be decoded as a transaction.
     #[error("{file}, record {zxid} at byte {offset}: {error}")]
     BadTxn {
         /// In which log.

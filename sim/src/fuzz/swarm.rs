@@ -90,7 +90,7 @@ const ROOM_MAX: u64 = 2000;
 const BEHIND_LEN: u32 = 12;
 /// While a log is being cut, its disk fails in one step of so many.
 const CUT_FAILS_ONE_IN: u64 = 40;
-/// While a server writes several sectors of its log, its power fails in one step of so many.
+/// A server that is writing several log sectors loses power with probability 1/N per step.
 const HOLE_ONE_IN: u64 = 60;
 
 /// The character of one run.

@@ -1,4 +1,4 @@
-//! Tells a batch that a power failure interrupted from damage to synced records.
+//! Distinguishes a batch that a power failure interrupted from damage to synced records.
 //!
 //! Until a sync returns, the sectors of a batch reach the disk in any order, and a sector that
 //! never arrived reads as zeros. Complete records can therefore follow an incomplete one. This file

@@ -61,7 +61,7 @@ pub fn certificates(store: &Store) -> Result<Chain, String> {
     }
 }
 
-/// The same, but a store without certificates is no error.
+/// Reads a trust store that may have no certificates.
 pub fn certificates_or_none(store: &Store) -> Result<Chain, String> {
     read(store).map(|entries| entries.trusted)
 }

@@ -11,7 +11,7 @@ const HOLD_AFTER: Duration = Duration::from_secs(2);
 /// What the fault injector has to do next.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Verdict {
-    /// Go on injecting faults.
+    /// Continue injecting faults.
     Available,
     /// Leave the ensemble as it is until writes resume.
     Stalled,
