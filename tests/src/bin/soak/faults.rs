@@ -325,6 +325,7 @@ impl Trouble {
 
     fn end(&mut self, servers: &mut Servers, is_over: impl Fn(Instant) -> bool) -> io::Result<()> {
         for (until, id, fault) in std::mem::take(&mut self.open) {
+            self.expulsions.mark_faulty(id, Instant::now());
             match fault.kind {
                 _ if !is_over(until) => self.open.push((until, id, fault)),
                 Kind::Kill | Kind::PowerFailure => self.restart(servers, id)?,
