@@ -4,9 +4,6 @@ use std::time::{Duration, Instant};
 
 /// The longest time that a connected quorum may go without acknowledging a write.
 pub const OUTAGE_MAX: Duration = Duration::from_secs(10);
-/// The limit while a server can send but not receive. In Fast Leader Election such a server can win
-/// the vote of each other server in turn, and each then waits for it until `initLimit`.
-pub const ONE_WAY_OUTAGE_MAX: Duration = Duration::from_secs(20);
 /// After this long without a write, faults neither begin nor end. Otherwise the end of a fault
 /// would rescue an ensemble that cannot recover by itself.
 const HOLD_AFTER: Duration = Duration::from_secs(2);
@@ -18,7 +15,7 @@ pub enum Verdict {
     Available,
     /// Leave the ensemble as it is until writes resume.
     Stalled,
-    /// Report an outage longer than the limit.
+    /// Report an outage longer than [`OUTAGE_MAX`].
     Unavailable,
 }
 
@@ -42,10 +39,10 @@ impl Availability {
     }
 
     /// Judges the time since `last_write` was acknowledged.
-    pub fn check(&mut self, now: Instant, last_write: Instant, limit: Duration) -> Verdict {
+    pub fn check(&mut self, now: Instant, last_write: Instant) -> Verdict {
         let outage = now.saturating_duration_since(self.since.max(last_write));
         self.longest = self.longest.max(outage);
-        if outage > limit {
+        if outage > OUTAGE_MAX {
             self.restart(now);
             Verdict::Unavailable
         } else if outage > HOLD_AFTER {
@@ -70,12 +67,12 @@ mod tests {
         let start = Instant::now();
         let at = |seconds| start + Duration::from_secs(seconds);
         let mut availability = Availability::new(start);
-        assert_eq!(availability.check(at(6), at(5), OUTAGE_MAX), Verdict::Available);
-        assert_eq!(availability.check(at(8), at(5), OUTAGE_MAX), Verdict::Stalled);
+        assert_eq!(availability.check(at(6), at(5)), Verdict::Available);
+        assert_eq!(availability.check(at(8), at(5)), Verdict::Stalled);
         availability.restart(at(9));
-        assert_eq!(availability.check(at(19), at(5), OUTAGE_MAX), Verdict::Stalled);
-        assert_eq!(availability.check(at(20), at(5), OUTAGE_MAX), Verdict::Unavailable);
-        assert_eq!(availability.check(at(21), at(5), OUTAGE_MAX), Verdict::Available);
+        assert_eq!(availability.check(at(19), at(5)), Verdict::Stalled);
+        assert_eq!(availability.check(at(20), at(5)), Verdict::Unavailable);
+        assert_eq!(availability.check(at(21), at(5)), Verdict::Available);
         assert_eq!(availability.longest(), Duration::from_secs(11));
     }
 }

@@ -6,7 +6,7 @@ use std::time::{Duration, Instant};
 
 use zablab_core::prng::Prng;
 
-use crate::availability::{Availability, ONE_WAY_OUTAGE_MAX, OUTAGE_MAX, Verdict};
+use crate::availability::{Availability, OUTAGE_MAX, Verdict};
 use crate::expulsions::Expulsions;
 use crate::network::{ClosedLink, Network};
 use crate::power::{self, log_end};
@@ -153,10 +153,7 @@ impl Trouble {
             if !self.is_quorum_connected(servers) {
                 self.availability.restart(Instant::now());
             }
-            let only_sends = |fault: Fault| fault.kind == Kind::CutOneWay && one_way(fault).0;
-            let is_one_way = self.open.iter().any(|(.., fault)| only_sends(*fault));
-            let limit = if is_one_way { ONE_WAY_OUTAGE_MAX } else { OUTAGE_MAX };
-            let verdict = self.availability.check(Instant::now(), last_write(), limit);
+            let verdict = self.availability.check(Instant::now(), last_write());
             if verdict == Verdict::Stalled {
                 stalled_since.get_or_insert_with(&last_write);
             } else if let Some(since) = stalled_since.take() {
@@ -168,7 +165,7 @@ impl Trouble {
                 Verdict::Stalled => {}
                 Verdict::Unavailable => {
                     let faults: Vec<_> = self.open.iter().map(|(_, id, f)| (id, f.kind)).collect();
-                    let limit = limit.as_secs();
+                    let limit = OUTAGE_MAX.as_secs();
                     report.wrong(format!("no write for {limit} s with a quorum, in {faults:?}"));
                     return Ok(());
                 }

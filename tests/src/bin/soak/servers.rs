@@ -18,7 +18,8 @@ use crate::zookeeper::ZooKeeper;
 pub const TICK: Duration = Duration::from_millis(500);
 /// `syncLimit`, in ticks.
 pub const SYNC_LIMIT: u32 = 5;
-/// `initLimit`, in ticks. A fault during synchronization costs this much, so it is well below
+/// `initLimit`, in ticks. A leader that can send but not receive is dropped after `syncLimit`, wins
+/// the next election, and is dropped again after `initLimit`. The sum of both must stay well below
 /// the longest outage that a run allows.
 const INIT_LIMIT: u32 = 8;
 /// Below the range from which systems take the ports of outgoing connections.
