@@ -77,7 +77,8 @@ pub(super) const SECTIONS: &[(&str, &[Row])] = sections! {
             "Create missing folders. With `false` the server does not start without them.";
         Both Word "db.autocreate" Served("`true`")
             "Let a voter with an empty data directory vote. With `false` it first gets the data \
-             from a leader, unless `dataDir` has a file `initialize`, which the start removes.";
+             from a leader, unless `dataDir` or `dataLogDir` has a file `initialize`, which the \
+             start removes.";
         Both Word "snapCount" Served("100000")
             "Transactions between two snapshots, at least 2; the exact number is random, from half \
              of it to all of it.";
