@@ -21,8 +21,12 @@ impl Net {
             link.end_mut(own.to).state = EndState::Open;
             link.lane_mut(own.to).paused = false;
             let other = own.to.other();
-            if link.is_closed(other) || link.is_forgotten(other) {
+            let (is_closed, is_forgotten) = (link.is_closed(other), link.is_forgotten(other));
+            if is_closed || is_forgotten {
                 self.close_end(own);
+            }
+            // A closed end is left alone: after a restart, its host may have reused the id.
+            if is_forgotten {
                 self.close_end(LaneId { link: own.link, to: other });
             }
         }

@@ -251,3 +251,13 @@ fn a_doubled_way_delivers_every_datagram_twice_until_all_is_healed() {
     post(&mut bench, "healed");
     assert_eq!(drain(&mut bench), ["healed"]);
 }
+
+#[test]
+fn a_power_failure_spares_a_connection_that_reuses_the_id_of_a_closed_one() {
+    let mut bench = Bench::connected();
+    // A closes, restarts, and opens a connection with the same id before B has noticed.
+    bench.net.close(bench.now, A, CALL);
+    bench.net.open(bench.now, A, CALL, B, PortKind::Election);
+    bench.net.power_off(bench.now, B);
+    assert_eq!(bench.net.conns_of(A), [CALL]);
+}
