@@ -1,8 +1,8 @@
-//! Everything that may happen by itself, in the order of its due time.
+//! The event queue: all scheduled steps, ordered by due time.
 //!
-//! The order is that of [`crate::chooser::Fifo`]: due time, then kind (disks before messages before
-//! timers), then sender, then receiver. Clients' acts, and faults that were not planned, are not
-//! here: they may happen at any moment, and only a chooser or a user knows when.
+//! [`crate::scheduler::Fifo`] runs entries in this order: by due time, then kind (disk IO,
+//! messages, timers), then sender, then receiver. Client operations and unplanned faults are not
+//! queued, because the scheduler or the user can inject them at any time.
 
 use zablab_core::sorted::SortedSet;
 use zablab_core::types::{Mono, ServerId};
@@ -11,25 +11,25 @@ use crate::names::{Host, LaneId};
 
 use crate::step::Step;
 
-/// One entry. Compared field by field, in this order.
+/// An entry in the event queue. Entries are ordered by their fields, in declaration order.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Hash)]
 pub struct Entry {
-    /// When it happens if nothing is chosen before it.
+    /// The simulated time at which the step is due.
     pub due: Mono,
-    /// What comes first among equal times.
+    /// Breaks ties between entries with the same due time.
     pub rank: Rank,
-    /// Who sent it, or whose it is.
+    /// The sender of the message, or the owner of the timer or disk.
     pub from: Host,
-    /// Who receives it, or whose it is.
+    /// The receiver of the message, or the owner of the timer or disk.
     pub to: Host,
-    /// What happens.
+    /// The step to run.
     pub what: Auto,
 }
 
-/// Which kind comes first among equal times.
+/// The order of entries that have the same due time.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Hash)]
 pub enum Rank {
-    /// A disk finishes.
+    /// A disk operation completes.
     Io,
     /// A message arrives.
     Message,
@@ -37,7 +37,7 @@ pub enum Rank {
     Timer,
 }
 
-/// A step that happens by itself; see [`Step`].
+/// The subset of [`Step`] that the simulator schedules itself.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Hash)]
 #[allow(missing_docs)]
 pub enum Auto {
@@ -50,18 +50,18 @@ pub enum Auto {
 }
 
 impl Entry {
-    /// The timer of a host.
+    /// Creates an entry for a host's timer.
     pub(crate) fn timer(due: Mono, host: Host) -> Entry {
         Entry { due, rank: Rank::Timer, from: host, to: host, what: Auto::Tick { host } }
     }
 
-    /// Something that a server's disk finishes.
+    /// Creates an entry for the completion of a server's disk IO.
     pub(crate) fn io(due: Mono, server: ServerId, what: Auto) -> Entry {
         let host = Host::Server(server);
         Entry { due, rank: Rank::Io, from: host, to: host, what }
     }
 
-    /// It as a step.
+    /// Returns the step that runs this entry.
     pub fn step(&self) -> Step {
         match self.what {
             Auto::Deliver { lane, seq } => Step::Deliver { lane, seq },
@@ -74,45 +74,45 @@ impl Entry {
     }
 }
 
-/// The entries, in order.
+/// The scheduled steps, ordered by due time.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Hash)]
 pub struct Agenda {
     entries: SortedSet<Entry>,
 }
 
 impl Agenda {
-    /// Puts `new` in the place of what `slot` says is on the agenda.
+    /// Replaces the queued entry that `slot` holds with `new`, and updates `slot`.
     pub(crate) fn replace(&mut self, slot: &mut Option<Entry>, new: Option<Entry>) {
         if *slot == new {
             return;
         }
         if let Some(old) = slot {
             let was_there = self.entries.remove(old);
-            debug_assert!(was_there, "a slot says what is on the agenda");
+            debug_assert!(was_there, "the slot's entry is missing from the event queue");
         }
         if let Some(new) = new {
             let fresh = self.entries.insert(new);
-            debug_assert!(fresh, "an entry is on the agenda once");
+            debug_assert!(fresh, "duplicate entry in the event queue");
         }
         *slot = new;
     }
 
-    /// All entries, the first to happen first.
+    /// Iterates over the entries, earliest first.
     pub fn iter(&self) -> impl Iterator<Item = &Entry> {
         self.entries.iter()
     }
 
-    /// The entry that happens first.
+    /// Returns the earliest entry.
     pub fn first(&self) -> Option<&Entry> {
         self.entries.first()
     }
 
-    /// How many things may happen.
+    /// Returns the number of entries.
     pub fn len(&self) -> usize {
         self.entries.len()
     }
 
-    /// True if nothing may happen by itself.
+    /// Returns true if no step is scheduled.
     pub fn is_empty(&self) -> bool {
         self.entries.is_empty()
     }

@@ -1,8 +1,8 @@
-//! Known bugs, to teach what they break and to prove that it is seen.
+//! Injectable bugs, used for teaching and to verify that the invariant checker detects them.
 //!
-//! Most are another decision of the server ([`BugSet::policy`]); those of M10, M12, M15, M17, M26
-//! and M47 are what the simulated disk does, or what becomes of its failures ([`crate::io`]). What
-//! any disk or link may do is no bug but a fault ([`crate::Fault`]).
+//! Most bugs change a decision in the server ([`BugSet::policy`]). M10, M12, M15, M17, M26 and M47
+//! change the simulated disk or the handling of its errors ([`crate::io`]). Failures that any real
+//! disk or network can have are modeled as faults instead ([`crate::Fault`]).
 
 use std::fmt;
 use std::str::FromStr;
@@ -13,17 +13,17 @@ use zablab_core::policy::Policy;
 
 macro_rules! bugs {
     ($($(#[$text:meta])* $bug:ident $name:literal,)*) => {
-        /// A bug that can be switched on.
+        /// A bug that can be injected.
         #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Hash)]
         pub enum Bug {
             $($(#[$text])* $bug,)*
         }
 
         impl Bug {
-            /// Every bug that there is.
+            /// All injectable bugs.
             pub const ALL: &'static [Bug] = &[$(Bug::$bug),*];
 
-            /// Its number.
+            /// Returns the bug's id, such as `M01`.
             pub fn name(self) -> &'static str {
                 match self {
                     $(Bug::$bug => $name,)*
@@ -34,114 +34,130 @@ macro_rules! bugs {
 }
 
 bugs! {
-    /// M01 `follower.epoch_before_log` (ZOOKEEPER-4643): currentEpoch before the history it claims.
+    /// M01 `follower.epoch_before_log` (ZOOKEEPER-4643): currentEpoch is persisted before the
+    /// synchronized transactions.
     M01 "M01",
     /// M02 `follower.ack_newleader_before_fsync` (ZOOKEEPER-3911, 4646).
     M02 "M02",
     /// M03 `follower.apply_uncommitted_drop_queue` (ZOOKEEPER-4394): all proposals before NEWLEADER
-    /// are taken for committed.
+    /// are treated as committed.
     M03 "M03",
     /// M04 `follower.ack_proposal_before_newleader_ack` (ZOOKEEPER-4685).
     M04 "M04",
-    /// M05 `shutdown.leave_log_writer` (ZOOKEEPER-4712, 4541): the last role's writes go on.
+    /// M05 `shutdown.leave_log_writer` (ZOOKEEPER-4712, 4541): log writes of the previous role
+    /// continue after it ends.
     M05 "M05",
-    /// M06 `db.retain_without_fastforward` (ZOOKEEPER-2845): the tree stays behind the log.
+    /// M06 `db.retain_without_fastforward` (ZOOKEEPER-2845): the data tree lags behind the log.
     M06 "M06",
-    /// M07 `sync.set_lastzxid_to_diff_end` (ZOOKEEPER-2355): a DIFF counts before it has come.
+    /// M07 `sync.set_lastzxid_to_diff_end` (ZOOKEEPER-2355): the last zxid is advanced before the
+    /// DIFF's transactions arrive.
     M07 "M07",
-    /// M08 `sync.keep_partial_snap` (ZOOKEEPER-3642): a SNAP counts in memory before NEWLEADER.
+    /// M08 `sync.keep_partial_snap` (ZOOKEEPER-3642): a SNAP replaces the in-memory state before
+    /// NEWLEADER.
     M08 "M08",
-    /// M09 `sync.newleader_before_snapshot_end` (ZOOKEEPER-3104): a tree under a later zxid.
+    /// M09 `sync.newleader_before_snapshot_end` (ZOOKEEPER-3104): a snapshot is labeled with a
+    /// later zxid than it contains.
     M09 "M09",
-    /// M10 `truncate.ignore_error` (ZOOKEEPER-3701): the log is not cut, and nobody notices.
+    /// M10 `truncate.ignore_error` (ZOOKEEPER-3701): a failed log truncation is ignored.
     M10 "M10",
-    /// M11 `sync.numeric_range_only` (ZOOKEEPER-1154): between the ends is taken for inside.
+    /// M11 `sync.numeric_range_only` (ZOOKEEPER-1154): any zxid within the range of the
+    /// `committedLog` is assumed to be in it.
     M11 "M11",
-    /// M12 `sync.snap_keeps_old_log` (ZOOKEEPER-2832): a snapshot on top of an old log.
+    /// M12 `sync.snap_keeps_old_log` (ZOOKEEPER-2832): the old log is kept after a SNAP.
     M12 "M12",
     /// M13 `leader.accepted_epoch_late` (ZOOKEEPER-1291).
     M13 "M13",
-    /// M14 `follower.epoch_at_uptodate` (ZOOKEEPER-1282): currentEpoch after ACK NEWLEADER.
+    /// M14 `follower.epoch_at_uptodate` (ZOOKEEPER-1282): currentEpoch is persisted after NEWLEADER
+    /// is acknowledged.
     M14 "M14",
-    /// M15 `epoch.memory_before_file` (ZOOKEEPER-2307): a failed write of an epoch is survived.
+    /// M15 `epoch.memory_before_file` (ZOOKEEPER-2307): a failed write of an epoch file is ignored.
     M15 "M15",
-    /// M16 `db.commit_skips_committedlog` (ZOOKEEPER-4925): a hole in the window for DIFF.
+    /// M16 `db.commit_skips_committedlog` (ZOOKEEPER-4925): the `committedLog` has a gap.
     M16 "M16",
-    /// M17 `disk.survive_fsync_error` (ZOOKEEPER-4882): a failed sync of the log is survived.
+    /// M17 `disk.survive_fsync_error` (ZOOKEEPER-4882): a failed fsync of the log is ignored.
     M17 "M17",
-    /// M18 `broadcast.use_acked_set` (TLA+ issue 1): proposals only to who acknowledged NEWLEADER.
+    /// M18 `broadcast.use_acked_set` (TLA+ issue 1): proposals are sent only to learners that have
+    /// acknowledged NEWLEADER.
     M18 "M18",
-    /// M18c TLA+ issue 3: commits only to who acknowledged NEWLEADER.
+    /// M18c (TLA+ issue 3): commits are sent only to learners that have acknowledged NEWLEADER.
     M18c "M18c",
-    /// M19 `zxid.rollover_ignored` (ZOOKEEPER-1277): the counter runs into the epoch.
+    /// M19 `zxid.rollover_ignored` (ZOOKEEPER-1277): the zxid counter overflows into the epoch.
     M19 "M19",
-    /// M20 `leader.early_lastzxid` (ZOOKEEPER-790): the new epoch counts as history at once.
+    /// M20 `leader.early_lastzxid` (ZOOKEEPER-790): the leader advances its last zxid to the new
+    /// epoch too early.
     M20 "M20",
-    /// M21 `sync.forward_not_atomic` (ZOOKEEPER-962): a learner is registered after it was read to.
+    /// M21 `sync.forward_not_atomic` (ZOOKEEPER-962): reading a learner's history and registering
+    /// it for forwarding are not atomic.
     M21 "M21",
     /// M22 `fle.compare_full_vote_out_of_election` (ZOOKEEPER-1732, 1805, 1818).
     M22 "M22",
-    /// M23 `fle.no_checkleader`: whom followers name is followed, though it says nothing itself.
+    /// M23 `fle.no_checkleader`: a server follows the leader that followers report, without
+    /// confirmation from that leader.
     M23 "M23",
-    /// M24 `fle.no_finalize_wait`: the first quorum decides. Breaks nothing by itself.
+    /// M24 `fle.no_finalize_wait`: the first quorum ends the election. Violates no invariant by
+    /// itself.
     M24 "M24",
-    /// M24b `leader.skip_summary_check`: a learner with a more recent history is led all the same.
+    /// M24b `leader.skip_summary_check`: the leader accepts a learner with a more recent history.
     M24b "M24b",
-    /// M25 `snapshot.lastzxid_before_session` (ZOOKEEPER-3144): a snapshot without its session.
+    /// M25 `snapshot.lastzxid_before_session` (ZOOKEEPER-3144): a snapshot omits a session that its
+    /// zxid covers.
     M25 "M25",
-    /// M26 `recover.trust_missing_snapshot` (ZOOKEEPER-2325): the log on top of an empty tree.
+    /// M26 `recover.trust_missing_snapshot` (ZOOKEEPER-2325): if the snapshot is missing, the log
+    /// is replayed onto an empty tree.
     M26 "M26",
-    /// M27 `client.header_zxid_of_request` (ZOOKEEPER-1412): clients learn too little of the time.
+    /// M27 `client.header_zxid_of_request` (ZOOKEEPER-1412): reply headers carry a stale zxid.
     M27 "M27",
-    /// M28 `readonly.writes_log` (ZOOKEEPER-3526): a transaction without a leader.
+    /// M28 `readonly.writes_log` (ZOOKEEPER-3526): a read-only server logs a transaction.
     M28 "M28",
-    /// M29 `leader.count_observer_ack`: observers are counted.
+    /// M29 `leader.count_observer_ack`: observers count towards the quorum.
     M29 "M29",
-    /// M30 `quorum.half`: half of the voters are taken for a quorum.
+    /// M30 `quorum.half`: exactly half of the voters count as a quorum.
     M30 "M30",
     /// M31 `leader.commit_out_of_order`.
     M31 "M31",
-    /// M32 `follower.ack_on_receive`: an ACK does not wait for the disk.
+    /// M32 `follower.ack_on_receive`: a follower sends its ACK before the fsync.
     M32 "M32",
-    /// M33 `leader.count_own_ack_before_fsync`: nor does the leader's own.
+    /// M33 `leader.count_own_ack_before_fsync`: the leader counts its own ACK before the fsync.
     M33 "M33",
-    /// M34 `follower.accept_older_epoch`: a promise is not kept.
+    /// M34 `follower.accept_older_epoch`: a follower accepts an epoch below its acceptedEpoch.
     M34 "M34",
     /// M35 `sync.read_from_deposed_leader_ok`: a leader without a quorum does not step down.
     M35 "M35",
-    /// M36 `session.expire_locally`: followers give sessions up.
+    /// M36 `session.expire_locally`: followers expire sessions themselves.
     M36 "M36",
     /// M37 `session.reset_not_on_leader_change`: sessions expire because of an election.
     M37 "M37",
-    /// M38 `watch.after_reply`: a client sees a change before it is told of it.
+    /// M38 `watch.after_reply`: a client sees a change before its watch notification.
     M38 "M38",
-    /// M39 `watch.lost_on_reconnect`: what happened while a client was away is not told.
+    /// M39 `watch.lost_on_reconnect`: watches do not fire for changes made while the client was
+    /// disconnected.
     M39 "M39",
-    /// M40 `seq.counter_local`: each leader numbers sequential names from 0.
+    /// M40 `seq.counter_local`: each leader restarts the counter for sequential znodes at 0.
     M40 "M40",
-    /// M41 `acl.refcount_after_snap` (ZOOKEEPER-3306): access lists are forgotten that are in use.
+    /// M41 `acl.refcount_after_snap` (ZOOKEEPER-3306): ACLs that are still in use are purged.
     M41 "M41",
-    /// M42 `closesession.too_big` (ZOOKEEPER-4306): a packet that nobody can read.
+    /// M42 `closesession.too_big` (ZOOKEEPER-4306): a closeSession transaction exceeds the maximum
+    /// packet size.
     M42 "M42",
-    /// M43 `acceptor.thread_dies_silently` (ZOOKEEPER-4203): the leader accepts no learner more.
+    /// M43 `acceptor.thread_dies_silently` (ZOOKEEPER-4203): the leader stops accepting learners.
     M43 "M43",
-    /// M44 `paxos.value_only_read`: a read compares values and not numbers.
+    /// M44 `paxos.value_only_read`: a read compares values instead of ballot numbers.
     M44 "M44",
     /// M45 `paxos.promise_not_durable`: a promise is written but not synced.
     M45 "M45",
-    /// M46 `paxos.number_reuse`: a proposer forgets its last number in a restart.
+    /// M46 `paxos.number_reuse`: a proposer reuses ballot numbers after a restart.
     M46 "M46",
-    /// M47 `truncate.no_fsync`: a cut comes back.
+    /// M47 `truncate.no_fsync`: a log truncation is not synced, so a crash can undo it.
     M47 "M47",
-    /// M48: every vote that comes in begins the wait of an election anew, as in ZooKeeper 3.9.
+    /// M48: every incoming vote resets the election's notification timeout, as in ZooKeeper 3.9.
     M48 "M48",
-    /// M49: a change of the ensemble needs a quorum of the new configuration only.
+    /// M49: a reconfiguration requires a quorum of the new configuration only.
     M49 "M49",
-    /// M50: servers that the own file does not name are turned away.
+    /// M50: a server rejects peers that are not in its own configuration file.
     M50 "M50",
-    /// M51: the leader hears of clients with the next ping only.
+    /// M51: followers report session touches to the leader only with the next ping.
     M51 "M51",
-    /// M52: a server that stood still answers as if no time had passed.
+    /// M52: a server that resumes from a pause serves requests before checking its timeouts.
     M52 "M52",
 }
 
@@ -151,11 +167,11 @@ impl fmt::Display for Bug {
     }
 }
 
-/// There is no bug of this name.
+/// The error returned when parsing an unknown bug id.
 #[derive(Clone, PartialEq, Eq, Debug, thiserror::Error)]
-#[error("no bug is called {name:?}; there are {}", names())]
+#[error("unknown bug {name:?}; expected one of {}", names())]
 pub struct NoSuchBug {
-    /// The name.
+    /// The unknown id.
     pub name: String,
 }
 
@@ -178,23 +194,23 @@ impl FromStr for Bug {
 pub struct BugSet(u64);
 
 impl BugSet {
-    /// This set and one more bug.
+    /// Returns this set with `bug` added.
     #[must_use]
     pub fn with(self, bug: Bug) -> BugSet {
         BugSet(self.0 | 1 << bug as u32)
     }
 
-    /// True if the bug is in the set.
+    /// Returns true if the set contains `bug`.
     pub fn has(self, bug: Bug) -> bool {
         self.0 >> bug as u32 & 1 == 1
     }
 
-    /// Its bugs, in the order of their numbers.
+    /// Iterates over the bugs in the set, ordered by id.
     pub fn iter(self) -> impl Iterator<Item = Bug> {
         Bug::ALL.iter().copied().filter(move |bug| self.has(*bug))
     }
 
-    /// What servers with these bugs decide.
+    /// Returns the server behavior flags that inject these bugs.
     pub fn policy(self) -> Policy {
         let has = |bug| self.has(bug);
         Policy {
@@ -247,7 +263,7 @@ impl BugSet {
         }
     }
 
-    /// What Paxos processes with these bugs decide.
+    /// Returns the Paxos behavior flags that inject these bugs.
     pub fn paxos(self) -> PaxosRules {
         PaxosRules {
             majority_is_more_than_half: !self.has(Bug::M30),

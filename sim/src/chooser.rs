@@ -1,4 +1,4 @@
-//! Who decides what happens next. The only nondeterminism of a run is here.
+//! Schedulers, which choose the next step. They are the only source of nondeterminism in a run.
 
 use std::collections::VecDeque;
 
@@ -9,11 +9,11 @@ use crate::step::Step;
 
 /// Picks the next step.
 pub trait Chooser {
-    /// The next step, or `None` to stop.
+    /// Returns the next step, or `None` to stop.
     fn choose(&mut self, agenda: &Agenda) -> Option<Step>;
 }
 
-/// Takes what is due first: the order of a quiet network.
+/// Always runs the earliest entry of the event queue, as on a network without faults.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct Fifo;
 
@@ -23,19 +23,19 @@ impl Chooser for Fifo {
     }
 }
 
-/// Mostly takes what is due first, and now and then lets something else overtake it. How often and
-/// how far is drawn from the seed, so that runs differ in kind and not only in detail.
+/// Usually runs the earliest entry, and occasionally a later one. The frequency and distance of the
+/// reordering depend on the seed, so that runs differ in character and not only in detail.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Random {
     prng: Prng,
-    /// One step in this many overtakes.
+    /// A step is reordered with probability 1/N.
     one_in: u64,
-    /// By at most this many places.
+    /// A reordered step is chosen from the first N entries.
     reach: u64,
 }
 
 impl Random {
-    /// The chooser of this seed.
+    /// Creates a scheduler from a seed.
     pub fn new(seed: u64) -> Random {
         let mut prng = Prng::new(seed);
         let one_in = [2, 5, 20, 100][prng.below(4) as usize];
@@ -54,14 +54,14 @@ impl Chooser for Random {
     }
 }
 
-/// Plays a list of steps.
+/// Replays a list of steps.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Recorded {
     steps: VecDeque<Step>,
 }
 
 impl Recorded {
-    /// Plays these steps, and then stops.
+    /// Creates a scheduler that replays `steps` and then stops.
     pub fn new(steps: impl IntoIterator<Item = Step>) -> Recorded {
         Recorded { steps: steps.into_iter().collect() }
     }
@@ -73,14 +73,14 @@ impl Chooser for Recorded {
     }
 }
 
-/// Takes what somebody pointed at, and stops when nobody did.
+/// Runs the step that the caller selected, and stops if none is selected.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Manual {
     next: Option<Step>,
 }
 
 impl Manual {
-    /// The next step is to be this one.
+    /// Selects the next step.
     pub fn point_at(&mut self, step: Step) {
         self.next = Some(step);
     }

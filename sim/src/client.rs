@@ -1,7 +1,6 @@
-//! A virtual client: the core's client session, the connections that it wants, and its history.
+//! A simulated client: a client session from the core, its connections and its request history.
 //!
-//! Not here: the session's own logic (`zablab_core::client`), and whether a history is right
-//! ([`crate::invariants`]).
+//! The session logic is in `zablab_core::client`. Histories are verified in [`crate::invariants`].
 
 use std::collections::VecDeque;
 use std::sync::Arc;
@@ -17,7 +16,7 @@ use zablab_core::wire::client::{ErrorCode, MultiResult, Request, Response};
 use crate::agenda::Entry;
 use crate::names::ClientId;
 
-/// How a request ended.
+/// The result of a request.
 #[derive(Clone, PartialEq, Eq, Debug, Hash, Serialize, Deserialize)]
 pub struct Outcome {
     /// The zxid in the reply's header; `None` if there was no reply.
@@ -27,7 +26,7 @@ pub struct Outcome {
 }
 
 impl Outcome {
-    /// The error's number on the wire, 0 for OK.
+    /// Returns the wire error code, or 0 for OK.
     pub fn code(&self) -> i32 {
         match &self.result {
             // A multi fails as a whole, with the error of one of its parts.
@@ -43,107 +42,107 @@ impl Outcome {
             Err(CallError::SessionExpired) => ErrorCode::SessionExpired.to_wire(),
             Err(CallError::BadPath) => ErrorCode::BadArguments.to_wire(),
             Err(CallError::AuthFailed) => ErrorCode::AuthFailed.to_wire(),
-            // Everything else means that nobody knows; also what newer cores may add.
+            // Any other error, including future variants, means that the outcome is unknown.
             Err(_) => ErrorCode::ConnectionLoss.to_wire(),
         }
     }
 }
 
-/// One request from its call to its return.
+/// One request, from invocation to response.
 #[derive(Clone, PartialEq, Eq, Debug, Hash)]
 pub struct Call {
-    /// Its number, counted over all clients.
+    /// The call id, unique across all clients.
     pub id: CallId,
-    /// In which of its client's sessions, counted from 1.
+    /// The 1-based index of the client's session in which the call was made.
     pub session: u32,
-    /// What was asked for.
+    /// The request.
     pub request: Request,
-    /// Whether the server that answered it had no leader.
+    /// Whether a server in read-only mode answered the call.
     pub read_only: bool,
-    /// When it was asked for.
+    /// The invocation time.
     pub called: Mono,
-    /// When it ended, and how.
+    /// The response time and the result.
     pub returned: Option<(Mono, Outcome)>,
 }
 
-/// What a client asked for by a recipe, as long as it waits for it or holds it.
+/// A recipe resource, such as a lock, that a client holds or is waiting for.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Hash)]
 pub struct Claim {
-    /// What it asked for.
+    /// The requested recipe operation.
     pub verb: Verb,
-    /// True once it holds it.
+    /// True once the client has acquired the resource.
     pub held: bool,
 }
 
-/// A virtual client. It comes into being with its first act.
+/// A simulated client, created by its first operation.
 #[derive(Clone, Debug, Default)]
 pub struct Client {
-    /// The session, while the client's process runs and has one.
+    /// The current session, if the client process is running and has one.
     pub(crate) session: Option<Session>,
-    /// The servers that the session's indices stand for.
+    /// The server ids that the session's server indices map to.
     pub(crate) servers: Vec<ServerId>,
-    /// What it is doing with several requests, while there is a session.
+    /// The recipes in progress in the current session.
     pub(crate) recipes: Option<Recipes>,
     claims: SortedMap<Key, Claim>,
-    /// How many sessions it has begun.
+    /// The number of sessions that the client has started.
     begun: u32,
-    /// The index that stands for the first server.
+    /// The session's server index that maps to the first entry of `servers`.
     first: Option<usize>,
-    /// True while the client stays away.
+    /// True while the client is deliberately disconnected.
     pub(crate) away: bool,
-    /// The connection that the session wants while the client stays away.
+    /// The connection attempt that is deferred while the client is deliberately disconnected.
     pub(crate) wanted: Option<ConnId>,
-    /// Its timer on the agenda.
+    /// The client's timer in the event queue.
     pub(crate) timer: Option<Entry>,
     history: Arc<Vec<Call>>,
-    /// The places in `history` of the calls without an answer, in order.
+    /// The indices in `history` of the pending calls, in order.
     open: VecDeque<usize>,
 }
 
 impl Client {
-    /// Its session's state; `None` before the first `Connect` and after its process ended.
+    /// Returns the session state, or `None` before the first `Connect` and after the client exits.
     pub fn state(&self) -> Option<SessionState> {
         self.session.as_ref().map(Session::state)
     }
 
-    /// The session, while there is one.
+    /// Returns the current session, if any.
     pub fn session(&self) -> Option<&Session> {
         self.session.as_ref()
     }
 
-    /// The server at this index of [`SessionState::Connected`].
+    /// Maps the server index in [`SessionState::Connected`] to a server id.
     pub fn server(&self, index: usize) -> Option<ServerId> {
         let count = self.servers.len().max(1);
         let turned = index + count - self.first.unwrap_or(0) % count;
         self.servers.get(turned % count).copied()
     }
 
-    /// Every request so far, in the order of their calls.
+    /// Returns all calls so far, in invocation order.
     pub fn history(&self) -> &[Call] {
         &self.history
     }
 
-    /// The requests that have not ended, in the order of their calls.
+    /// Iterates over the pending calls, in invocation order.
     pub fn open_calls(&self) -> impl Iterator<Item = &Call> {
         self.open.iter().filter_map(|place| self.history.get(*place))
     }
 
-    /// How many requests have not ended.
+    /// Returns the number of pending calls.
     pub fn pending(&self) -> usize {
         self.open.len()
     }
 
-    /// What it waits for or holds by a recipe, with the paths.
+    /// Iterates over the recipe resources that the client holds or waits for, with their paths.
     pub fn claims(&self) -> impl Iterator<Item = (&Path, Claim)> {
         self.claims.iter().map(|(key, claim)| (key.path(), *claim))
     }
 
-    /// It asks for something by a recipe.
+    /// Records that the client has requested a recipe resource.
     pub(crate) fn wishes(&mut self, wish: &Wish) {
         self.claims.entry(wish.key()).or_insert(Claim { verb: wish.verb, held: false });
     }
 
-    /// It hears of that.
+    /// Updates the client's claims from a recipe notification.
     pub(crate) fn told(&mut self, key: &Key, notice: &Notice) {
         match notice {
             Notice::Held { .. } => {
@@ -151,14 +150,14 @@ impl Client {
                     claim.held = true;
                 }
             }
-            // It has it no longer, or was only told something.
+            // The resource was released or lost, or the notification is only informational.
             _ => {
                 self.claims.remove(key);
             }
         }
     }
 
-    /// True if a `Connect` would begin a new session.
+    /// Returns true if a `Connect` would start a new session.
     pub(crate) fn needs_session(&self) -> bool {
         match self.state() {
             None
@@ -171,12 +170,12 @@ impl Client {
         }
     }
 
-    /// True if it ever had a session.
+    /// Returns true if the client has ever had a session.
     pub(crate) fn has_begun(&self) -> bool {
         !self.servers.is_empty()
     }
 
-    /// A session with these servers: a new one, or one that they have already.
+    /// Starts a new session with `servers`, or resumes the existing session `resumed`.
     pub(crate) fn begin(
         &mut self,
         id: ClientId,
@@ -186,7 +185,7 @@ impl Client {
         resumed: Option<SessionId>,
     ) {
         self.begun += 1;
-        // Different in each session: its znodes are not those of the last one.
+        // The id differs per session, so that recipes do not mistake older znodes for their own.
         self.recipes = Some(Recipes::new(u64::from(id.0) << 32 | u64::from(self.begun)));
         let settings = Settings { server_count: servers.len(), timeout_ms, read_only };
         self.session = Some(match resumed {
@@ -197,14 +196,15 @@ impl Client {
         self.first = None;
     }
 
-    /// The server that the session means. The session draws the index that it tries first; that
-    /// one stands for the first server, so that a script knows which it is.
+    /// Maps the server index that the session is connecting to onto a server id. The session picks
+    /// its first index at random; that index maps to the first server, so that scripts can predict
+    /// it.
     pub(crate) fn dialled(&mut self, index: usize) -> Option<ServerId> {
         self.first.get_or_insert(index);
         self.server(index)
     }
 
-    /// The process ends; what it asked for stays without an answer for ever.
+    /// Terminates the client process. Its pending calls never complete.
     pub(crate) fn drop_process(&mut self) {
         self.session = None;
         self.recipes = None;
@@ -236,7 +236,8 @@ impl Client {
         (call.read_only, call.returned) = (read_only, Some((now, outcome)));
     }
 
-    /// When its timer fires; for its session never while it stays away.
+    /// Returns the client's next deadline. Session timers are suspended while it is deliberately
+    /// disconnected.
     pub(crate) fn deadline(&self) -> Option<Mono> {
         let session = self.session.as_ref().filter(|_| !self.away);
         let recipes = self.recipes.as_ref().and_then(Recipes::deadline);

@@ -1,75 +1,75 @@
-//! The clocks of one server: a monotonic one that may run fast or slow, and a wall clock that may
-//! jump. World time is the truth; a server only ever sees its own clocks.
+//! A server's clocks: a monotonic clock that can drift, and a wall clock that can jump. A server
+//! sees only its own clocks, never the simulation's global time.
 
 use zablab_core::types::{Mono, Now, WallMs};
 
 const MILLION: u128 = 1_000_000;
-/// By how many millionths a clock may be off in the fault model.
+/// The maximum clock drift in the fault model, in parts per million.
 pub const PPM_MAX: i32 = 100_000;
 
 /// The clocks of one server since its last start.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Hash)]
 pub struct Clock {
-    /// When the process was started, or the rate last changed, in world time.
+    /// The global time of the last process start or rate change.
     started: Mono,
-    /// What the monotonic clock read then.
+    /// The monotonic clock's reading at `started`.
     base: Mono,
-    /// Rate of the monotonic clock, in millionths of the world's.
+    /// The monotonic clock's rate, in millionths of the global rate.
     rate: u32,
-    /// The wall clock at world time 0, jumps included.
+    /// The wall clock's reading at global time 0, including all jumps.
     wall: WallMs,
 }
 
 impl Clock {
-    /// A clock that runs `ppm` millionths faster than the world's (slower if negative).
+    /// Creates a clock that runs `ppm` parts per million fast (slow if negative).
     ///
     /// # Panics
     /// If the rate is off by more than [`PPM_MAX`].
     pub fn new(ppm: i32, wall: WallMs) -> Clock {
-        assert!(ppm.abs() <= PPM_MAX, "a clock off by more than 10 %");
+        assert!(ppm.abs() <= PPM_MAX, "clock drift exceeds 10%");
         Clock { started: Mono(0), base: Mono(0), rate: (1_000_000 + ppm) as u32, wall }
     }
 
-    /// A new process begins to count at `now`.
+    /// Resets the monotonic clock to 0 for a process that starts at `now`.
     pub fn restart(&mut self, now: Mono) {
         self.started = now;
         self.base = Mono(0);
     }
 
-    /// From `now` on the monotonic clock has another rate, as for [`Clock::new`].
+    /// Sets the monotonic clock's drift from `now` on. See [`Clock::new`] for `ppm`.
     pub fn drift(&mut self, now: Mono, ppm: i32) {
         *self = Clock { started: now, base: self.read(now).mono, ..Clock::new(ppm, self.wall) };
     }
 
-    /// By how many millionths the monotonic clock is faster than the world's.
+    /// Returns the monotonic clock's drift in parts per million.
     pub fn ppm(&self) -> i32 {
         self.rate as i32 - 1_000_000
     }
 
-    /// How far the wall clock is ahead of one that read `wall` when the world began.
+    /// Returns how far the wall clock is ahead of a clock that read `wall` at global time 0.
     pub fn ahead_ms(&self, wall: WallMs) -> i64 {
         self.wall.0.saturating_sub(wall.0)
     }
 
-    /// The monotonic clock alone goes ahead by this many µs of the world's time, for which the
-    /// world must have run.
+    /// Advances only the monotonic clock by `us` µs of global time. The simulation must have run
+    /// for at least that long.
     pub(crate) fn skip(&mut self, us: u64) {
         self.started = Mono(self.started.0.saturating_sub(us));
     }
 
-    /// The wall clock jumps.
+    /// Shifts the wall clock by `by_ms`.
     pub fn jump(&mut self, by_ms: i64) {
         self.wall = WallMs(self.wall.0.saturating_add(by_ms));
     }
 
-    /// What the server reads at `now`.
+    /// Returns the server's clock readings at global time `now`.
     pub fn read(&self, now: Mono) -> Now {
         let elapsed_us = u128::from(now.0 - self.started.0);
         let mono = Mono(self.base.0 + (elapsed_us * u128::from(self.rate) / MILLION) as u64);
         Now { mono, wall: WallMs(self.wall.0.saturating_add(now.as_ms() as i64)) }
     }
 
-    /// The first moment of world time at which the server reads `local` or more.
+    /// Returns the earliest global time at which the monotonic clock reads at least `local`.
     pub fn due(&self, local: Mono) -> Mono {
         let counted_us = u128::from(local.0.saturating_sub(self.base.0));
         let elapsed_us = (counted_us * MILLION).div_ceil(u128::from(self.rate));
@@ -82,7 +82,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_clock_that_begins_to_drift_does_not_jump() {
+    fn changing_drift_keeps_clock_continuous() {
         let mut clock = Clock::new(0, WallMs(5));
         clock.drift(Mono(1000), -100_000);
         assert_eq!(clock.read(Mono(1000)).mono, Mono(1000));
@@ -91,7 +91,7 @@ mod tests {
     }
 
     #[test]
-    fn a_deadline_is_reached_at_its_moment_and_not_before() {
+    fn deadline_maps_to_earliest_global_time() {
         for ppm in [-100_000, -333, 0, 1, 77_777, 100_000] {
             let mut clock = Clock::new(ppm, WallMs(5));
             clock.restart(Mono(123_456));

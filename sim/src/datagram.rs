@@ -1,26 +1,25 @@
-//! What the datagrams of a world say: those of Paxos, and of the elections before
-//! FastLeaderElection.
+//! Decodes the datagrams of Paxos and of the election algorithms that predate FastLeaderElection.
 //!
-//! A world has one protocol for them, and the bytes tell which: only Paxos has a magic byte, and
-//! the others differ in length. Not here: what a process does with them.
+//! The protocol is detected from the bytes: only Paxos has a magic byte, and the election messages
+//! differ in length.
 
 use bytes::Bytes;
 use zablab_core::paxos::message::Message;
 use zablab_core::wire::datagram::{Poll, Push};
 
-/// A datagram's content.
+/// A decoded datagram.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(crate) enum Content {
-    /// Between Paxos processes.
+    /// A Paxos message.
     Paxos(Message),
-    /// Of `LeaderElection`.
+    /// A `LeaderElection` message.
     Poll(Poll),
-    /// Of `AuthFastLeaderElection`.
+    /// An `AuthFastLeaderElection` message.
     Push(Push),
 }
 
 impl Content {
-    /// Reads one; `None` if it is no protocol's.
+    /// Decodes a datagram. Returns `None` if it matches no protocol.
     pub(crate) fn decode(bytes: &Bytes) -> Option<Content> {
         let paxos = Message::decode(bytes).ok().map(Content::Paxos);
         let poll = || Poll::decode(bytes).ok().map(Content::Poll);
@@ -28,7 +27,7 @@ impl Content {
         paxos.or_else(poll).or_else(push)
     }
 
-    /// Its name, as a script writes it.
+    /// Returns the message name used in scripts.
     pub(crate) fn name(&self) -> &'static str {
         match self {
             Content::Paxos(message) => message.name(),

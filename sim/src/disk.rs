@@ -1,10 +1,12 @@
-//! A disk that can crash: files and folder entries, each with a durable state and changes on top.
+//! A simulated disk with crash semantics. Files and directory entries each have a durable state
+//! plus a list of unsynced changes.
 //!
-//! Operations are carried out in order. What they change is durable only after a sync of the file
-//! (its content) or of the folder (names). A crash keeps, as chosen by [`Keep`], a prefix of the
-//! unsynced changes of contents (the next one may be torn) and a prefix of those of names. A
-//! power failure during a sync can also lose any subset of the dirty sectors (see `sectors`).
-//! Not here: what the files mean (`zablab_core::storage`), and when a sync ends ([`crate::node`]).
+//! Operations execute in order. A change is durable only after a sync of the file (for content) or
+//! the directory (for names). A crash keeps a prefix of the unsynced content changes, possibly
+//! followed by a torn write, and a prefix of the unsynced directory changes, as chosen by
+//! [`CrashOutcome`]. A power failure during a sync can also lose any subset of the dirty sectors
+//! (see `sectors`). File formats are in `zablab_core::storage`, and sync latency is in
+//! [`crate::node`].
 
 mod sectors;
 
@@ -17,7 +19,7 @@ use zablab_core::storage::{FileId, FileOp, Folder};
 
 use crate::fault::Keep;
 
-/// One server's disk. A clone shares all contents.
+/// One server's disk. Clones share the file contents.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Hash)]
 pub struct Disk {
     contents: SortedMap<Inode, Content>,
@@ -27,20 +29,20 @@ pub struct Disk {
     under_way: VecDeque<FileOp>,
     background: VecDeque<FileOp>,
     next_inode: u32,
-    /// How many bytes still fit; `None` for any number.
+    /// The free space in bytes, or `None` if unlimited.
     room: Option<u64>,
 }
 
-/// A file cannot grow.
+/// The error returned when a write exceeds the free space.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, thiserror::Error)]
 #[error("no space left on the disk")]
 pub struct DiskFull;
 
-/// A file's identity, whatever its name.
+/// The identity of a file, independent of its name.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Hash)]
 struct Inode(u32);
 
-/// A change that was carried out but is not durable.
+/// A change that has been executed but is not yet durable.
 #[derive(Clone, PartialEq, Eq, Debug, Hash)]
 enum Change {
     Write(Inode, u64, Bytes),
@@ -51,16 +53,16 @@ enum Change {
 }
 
 impl Disk {
-    /// Hands operations to the disk. They are carried out when [`Disk::complete`] is called.
+    /// Submits operations to the disk. They execute when [`Disk::complete`] is called.
     pub fn begin(&mut self, ops: impl IntoIterator<Item = FileOp>) {
         self.under_way.extend(ops);
     }
 
-    /// Carries out all operations that were handed over.
+    /// Executes all submitted operations.
     ///
     /// # Errors
-    /// [`DiskFull`]: the first that does not fit was carried out as far as it does, and none after
-    /// it.
+    /// Returns [`DiskFull`] if an operation does not fit. That operation is executed partially, and
+    /// the remaining ones are discarded.
     pub fn complete(&mut self) -> Result<(), DiskFull> {
         while let Some(op) = self.under_way.pop_front() {
             self.carry_out(op).inspect_err(|_| self.under_way.clear())?;
@@ -68,15 +70,15 @@ impl Disk {
         Ok(())
     }
 
-    /// Hands operations to the disk that run beside the others, on files of their own.
+    /// Submits background operations, which run concurrently with the others on separate files.
     pub fn begin_background(&mut self, ops: impl IntoIterator<Item = FileOp>) {
         self.background.extend(ops);
     }
 
-    /// Carries out all background operations that were handed over.
+    /// Executes all submitted background operations.
     ///
     /// # Errors
-    /// As [`Disk::complete`].
+    /// Returns [`DiskFull`] under the same conditions as [`Disk::complete`].
     pub fn complete_background(&mut self) -> Result<(), DiskFull> {
         while let Some(op) = self.background.pop_front() {
             self.carry_out(op).inspect_err(|_| self.background.clear())?;
@@ -84,17 +86,17 @@ impl Disk {
         Ok(())
     }
 
-    /// From now on only so many bytes more fit, or any number.
+    /// Sets the free space in bytes. `None` means unlimited.
     pub fn limit(&mut self, room: Option<u64>) {
         self.room = room;
     }
 
-    /// Whether less fits than may be wanted.
+    /// Returns true if the free space is limited.
     pub fn is_limited(&self) -> bool {
         self.room.is_some()
     }
 
-    /// Changes all bits of a byte that is durable. False if the file has no such byte.
+    /// Inverts a durable byte. Returns false if the offset is beyond the durable content.
     pub fn flip(&mut self, file: &FileId, at: u64) -> bool {
         let inode = self.durable_names.get(file);
         let Some(content) = inode.and_then(|inode| self.contents.get_mut(inode)) else {
@@ -104,7 +106,7 @@ impl Disk {
         byte.inspect(|byte| content.write(at, &Bytes::copy_from_slice(&[*byte]))).is_some()
     }
 
-    /// What would be there after the machine had stopped now, without anything that is not durable.
+    /// Returns a copy of the disk that contains only the durable state.
     pub fn copy(&self) -> Disk {
         let mut copy = self.clone();
         copy.crash(Keep::NOTHING);
@@ -112,13 +114,13 @@ impl Disk {
         copy
     }
 
-    /// The first sync fails: what was handed over and not yet synced is lost, names included, as
+    /// Simulates a failed sync. All unsynced changes are lost, including directory changes, because
     /// Linux drops dirty pages after a failed `fsync`.
     pub fn fail(&mut self) {
         self.crash(Keep::NOTHING);
     }
 
-    /// The machine stops. Returns how many changes were lost.
+    /// Simulates a machine crash. Returns the number of lost changes.
     pub fn crash(&mut self, keep: Keep) -> u32 {
         for _ in 0..keep.reached {
             let first = self.under_way.pop_front().or_else(|| self.background.pop_front());
@@ -150,7 +152,8 @@ impl Disk {
         lost
     }
 
-    /// What a crash keeps that comes in the middle of the last write under way; `None` without one.
+    /// Returns the crash outcome that tears the last pending write, or `None` if no write is
+    /// pending.
     pub fn tearing(&self) -> Option<Keep> {
         let last = self.under_way.iter().rposition(|op| matches!(op, FileOp::WriteAt(..)))?;
         let mut then = self.clone();
@@ -162,11 +165,11 @@ impl Disk {
         Some(Keep { reached: last as u32 + 1, data, torn: bytes.len() as u32 / 2, names })
     }
 
-    /// Everything goes.
+    /// Erases all data files.
     pub fn wipe(&mut self) {
         let before = std::mem::replace(self, Disk { room: self.room, ..Disk::default() });
         for (file, inode) in before.durable_names {
-            // The configuration is on another one.
+            // The configuration is stored on a separate disk.
             if file.folder == Folder::Config
                 && let Some(content) = before.contents.get(&inode)
             {
@@ -178,27 +181,29 @@ impl Disk {
         }
     }
 
-    /// Bytes of all files, those included that are still to be removed.
+    /// Returns the total size of all files in bytes, including those whose removal is not yet
+    /// durable.
     pub fn size(&self) -> u64 {
         self.contents.values().map(|content| content.len).sum()
     }
 
-    /// How many operations are under way; the most that [`Keep::reached`] can count.
+    /// Returns the number of pending operations, which is the upper bound for
+    /// [`CrashOutcome::reached`].
     pub fn under_way(&self) -> usize {
         self.under_way.len() + self.background.len()
     }
 
-    /// How many changes were carried out but are not durable.
+    /// Returns the number of executed changes that are not yet durable.
     pub fn unsynced(&self) -> usize {
         self.unsynced.len()
     }
 
-    /// The files as a process sees them now.
+    /// Iterates over the files currently visible to a process.
     pub fn files(&self) -> impl Iterator<Item = &FileId> {
         self.names.keys()
     }
 
-    /// A whole file as a process sees it now: with all that was carried out, durable or not.
+    /// Reads a whole file as a process would see it, including unsynced changes.
     pub fn read(&self, file: &FileId) -> Option<Bytes> {
         let inode = self.names.get(file)?;
         let mut content = self.contents.get(inode).cloned().unwrap_or_default();
@@ -253,7 +258,7 @@ impl Disk {
         fits
     }
 
-    /// As much of an operation as there is room for, which it takes.
+    /// Truncates an operation to the free space, and deducts the space that it uses.
     fn fitting(&mut self, op: FileOp) -> (FileOp, Result<(), DiskFull>) {
         let Some(room) = self.room else { return (op, Ok(())) };
         let (file, end) = match &op {
@@ -283,11 +288,11 @@ impl Disk {
     }
 
     fn inode(&self, file: &FileId) -> Inode {
-        *self.names.get(file).expect("the core's writer only names files that it made or found")
+        *self.names.get(file).expect("the storage layer only operates on existing files")
     }
 
     fn sync(&mut self, covers: impl Fn(&Change) -> bool) {
-        // Almost always the sync covers all that is unsynced, so the list is short.
+        // A sync almost always covers all unsynced changes, so the list is short.
         for change in std::mem::take(&mut self.unsynced) {
             if covers(&change) {
                 self.make_durable(change);
@@ -324,7 +329,7 @@ impl Disk {
         }
     }
 
-    /// Drops the contents that no name leads to, now or after a crash.
+    /// Drops the inodes that have no current, durable or pending directory entry.
     fn forget_unnamed(&mut self) {
         let (names, durable) = (&self.names, &self.durable_names);
         let pending = &self.unsynced;
@@ -378,7 +383,7 @@ fn changes_something(op: &FileOp) -> bool {
     }
 }
 
-/// A file's content: pieces in order of their place, none overlapping; zeros between them.
+/// A file's content as sorted, non-overlapping extents. Gaps read as zeros.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Hash)]
 struct Content {
     pieces: Arc<Vec<(u64, Bytes)>>,
@@ -435,7 +440,7 @@ impl Content {
     }
 }
 
-/// The parts of the pieces that are in `from..to`.
+/// Returns the parts of the extents that lie in `from..to`.
 fn cut(pieces: &[(u64, Bytes)], from: u64, to: u64) -> Vec<(u64, Bytes)> {
     let mut parts = Vec::with_capacity(pieces.len() + 1);
     for (start, bytes) in pieces {
@@ -474,7 +479,7 @@ mod tests {
     }
 
     #[test]
-    fn unsynced_content_is_lost_and_synced_content_is_not() {
+    fn crash_loses_only_unsynced_content() {
         let mut disk = disk_with(vec![write("log", 3, "def"), write("log", 1, "X")]);
         assert_eq!(text(&disk, "log").as_deref(), Some("aXcdef"));
         assert_eq!(disk.crash(Keep::NOTHING), 2);
@@ -482,14 +487,14 @@ mod tests {
     }
 
     #[test]
-    fn a_prefix_survives_and_the_next_write_may_be_torn() {
+    fn crash_keeps_prefix_and_tears_next_write() {
         let mut disk = disk_with(vec![write("log", 3, "def"), write("log", 6, "ghi")]);
         disk.crash(Keep { data: 1, torn: 2, ..Keep::NOTHING });
         assert_eq!(text(&disk, "log").as_deref(), Some("abcdefgh\0"));
     }
 
     #[test]
-    fn a_name_needs_a_sync_of_its_folder() {
+    fn file_name_requires_directory_sync() {
         let ops = vec![
             FileOp::Create(file("new")),
             write("new", 0, "n"),
@@ -505,7 +510,7 @@ mod tests {
     }
 
     #[test]
-    fn a_batch_under_way_may_have_reached_its_sync() {
+    fn pending_batch_may_be_synced_before_crash() {
         let mut disk = disk_with(Vec::new());
         disk.begin([write("log", 3, "d"), FileOp::Sync(file("log")), write("log", 4, "e")]);
         let mut early = disk.clone();
@@ -516,7 +521,7 @@ mod tests {
     }
 
     #[test]
-    fn an_old_file_comes_back_if_its_removal_was_not_synced() {
+    fn crash_undoes_unsynced_removal() {
         let mut disk = disk_with(vec![FileOp::Remove(file("log"))]);
         assert_eq!(text(&disk, "log"), None);
         disk.crash(Keep::NOTHING);
@@ -524,7 +529,7 @@ mod tests {
     }
 
     #[test]
-    fn a_full_disk_takes_what_fits_and_nothing_after_it() {
+    fn full_disk_writes_partially_then_fails() {
         let mut disk = disk_with(Vec::new());
         disk.limit(Some(2));
         disk.begin([write("log", 1, "XY"), write("log", 3, "def"), FileOp::Sync(file("log"))]);
@@ -540,12 +545,12 @@ mod tests {
     }
 
     #[test]
-    fn a_byte_flips_for_good_and_a_copy_has_what_was_durable() {
+    fn flip_and_copy_use_durable_state() {
         let mut disk = disk_with(vec![write("log", 3, "d")]);
         let copy = disk.copy();
         assert_eq!(text(&copy, "log").as_deref(), Some("abc"));
         assert!(disk.flip(&file("log"), 1));
-        assert!(!disk.flip(&file("log"), 3), "it is not durable");
+        assert!(!disk.flip(&file("log"), 3), "the byte is not durable");
         disk.crash(Keep::ALL);
         let read = disk.read(&file("log"));
         assert_eq!(read.as_deref(), Some([b'a', !b'b', b'c', b'd'].as_slice()));
@@ -553,7 +558,7 @@ mod tests {
     }
 
     #[test]
-    fn lengths_cut_and_fill_with_zeros() {
+    fn set_len_truncates_and_zero_fills() {
         let ops = vec![FileOp::SetLen(file("log"), 2), FileOp::SetLen(file("log"), 4)];
         assert_eq!(text(&disk_with(ops), "log").as_deref(), Some("ab\0\0"));
     }

@@ -1,285 +1,283 @@
-//! What may break in a world, or be mended.
+//! The faults that can be injected into a simulation, and their repairs.
 //!
-//! A further fault is a variant here, its effect in [`crate::world`] or [`crate::link`], and a row
-//! of the table in [`crate::script::acts`], from which all else follows.
+//! To add a fault, add a variant here, implement it in [`crate::world`] or [`crate::link`], and add
+//! a row to the action table in [`crate::script`].
 
 use serde::{Deserialize, Serialize};
 use zablab_core::types::{ElectionEpoch, ServerId, Tag, Zxid};
 
 use crate::names::{ClientId, Host, LaneId, LinkId};
 
-/// What may break, or be mended. The exact meaning of each is a row of the fault model.
+/// A fault or a repair. The fault model documents the exact semantics of each variant.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Hash, Serialize, Deserialize)]
 pub enum Fault {
-    /// A server's process is killed: volatile state is lost, and its connections close at once.
+    /// Kills a server process. Its volatile state is lost, and its connections close immediately.
     Crash {
-        /// Which server.
+        /// The server to kill.
         server: ServerId,
-        /// Which of the writes without a sync survive on its disk.
+        /// The unsynced writes that survive the crash.
         keep: Keep,
     },
-    /// A server that is down starts from its disk.
+    /// Starts a stopped server from its disk.
     Start {
-        /// Which server.
+        /// The server to start.
         server: ServerId,
     },
-    /// A server that is down loses its whole disk.
+    /// Erases the disk of a stopped server.
     WipeDisk {
-        /// Which server.
+        /// The affected server.
         server: ServerId,
     },
-    /// From now on a sync of this server takes this long.
+    /// Sets the sync latency of a server's disk.
     SlowDisk {
-        /// Which server.
+        /// The affected server.
         server: ServerId,
-        /// How long a sync takes, in microseconds.
+        /// The sync latency in microseconds.
         sync_us: u64,
     },
-    /// The next sync of this server fails, and what it should have made durable is lost.
+    /// Fails a server's next sync, which loses the unsynced changes.
     FailDisk {
-        /// Which server.
+        /// The affected server.
         server: ServerId,
     },
-    /// From now on only so many bytes more fit on a disk: the write that needs more is carried out
-    /// as far as it fits, and fails, and so does each after it. What is removed makes no room.
+    /// Limits the free space on a server's disk. A write that exceeds it is executed partially and
+    /// fails, as do later writes. Removing files does not free space.
     FillDisk {
-        /// Which server.
+        /// The affected server.
         server: ServerId,
-        /// How many bytes fit.
+        /// The free space in bytes.
         left: u32,
     },
-    /// There is room on the disk again.
+    /// Removes the free space limit from a server's disk.
     FreeDisk {
-        /// Which server.
+        /// The affected server.
         server: ServerId,
     },
-    /// A byte that is durable changes: all its bits. Whoever reads it next finds that.
+    /// Inverts a durable byte. The corruption is detected on the next read.
     FlipByte {
-        /// Which server.
+        /// The affected server.
         server: ServerId,
-        /// In what.
+        /// The record or file to corrupt.
         of: Stored,
-        /// Which byte of it, from 0; behind its end counting begins anew.
+        /// The byte offset, modulo the length of the record or file.
         at: u32,
     },
-    /// From its next start on, a server takes itself for another one of the ensemble: its file
-    /// `myid` says so. It listens where its machine is.
+    /// Overwrites a server's `myid` file with another server's id, effective at the next start. The
+    /// server still listens on its own machine's address.
     Myid {
-        /// Which server's machine.
+        /// The server whose file is overwritten.
         server: ServerId,
-        /// What the file says.
+        /// The new content of `myid`.
         says: ServerId,
     },
-    /// From its next start on, the configuration of a server names these and no others: somebody
-    /// has written its `zoo.cfg` anew.
+    /// Rewrites the server list in a server's `zoo.cfg`, effective at the next start.
     ZooCfg {
-        /// Which server.
+        /// The affected server.
         server: ServerId,
-        /// Whom it names.
+        /// The new server list.
         names: Named,
     },
-    /// A copy of what is durable now is kept beside the disk, as a backup, in the place of an
-    /// older one.
+    /// Backs up the durable state of a server's disk, replacing any earlier backup.
     CopyDisk {
-        /// Which server.
+        /// The affected server.
         server: ServerId,
     },
-    /// The disk of a server that is down becomes what its copy is.
+    /// Restores a stopped server's disk from its backup.
     RestoreDisk {
-        /// Which server.
+        /// The affected server.
         server: ServerId,
     },
-    /// A process stands still: what arrives for it waits, and so do its timers and its disk. Its
-    /// clocks go on.
+    /// Pauses a process. Its incoming messages, timers and disk completions are deferred, but its
+    /// clocks keep running.
     Pause {
-        /// The host.
+        /// The host to pause.
         host: Host,
     },
-    /// It goes on, with all its timers late.
+    /// Resumes a paused process. Its overdue timers fire late.
     Resume {
-        /// The host.
+        /// The host to resume.
         host: Host,
     },
-    /// Nothing passes between two hosts, in either direction.
+    /// Blocks traffic between two hosts in both directions.
     Cut {
-        /// One.
+        /// The first host.
         a: Host,
-        /// The other.
+        /// The second host.
         b: Host,
     },
-    /// Nothing passes from one host to another.
+    /// Blocks traffic from one host to another.
     CutOneWay {
         /// The sender.
         from: Host,
         /// The receiver.
         to: Host,
     },
-    /// Everything passes again between two hosts.
+    /// Restores traffic between two hosts.
     Heal {
-        /// One.
+        /// The first host.
         a: Host,
-        /// The other.
+        /// The second host.
         b: Host,
     },
-    /// Everything passes again between all hosts, and nothing is held.
+    /// Restores traffic between all hosts and releases all held messages.
     HealAll,
-    /// A message and all behind it on its lane are lost, and the connection is reset: the receiver
-    /// learns it after what was sent before, the sender after one delay. A datagram is lost alone,
-    /// and nobody learns of it.
+    /// Drops a message and all later messages in the same direction, and resets the connection. The
+    /// receiver sees the reset after the earlier messages, and the sender after one network delay.
+    /// A datagram is dropped silently and affects no other message.
     Lose {
-        /// Where it travels.
+        /// The half-connection that carries the message.
         lane: LaneId,
-        /// Its number on that lane.
+        /// The message's sequence number on that half-connection.
         seq: u64,
     },
-    /// A datagram with a vote reaches a server that bears another's address, though that one never
-    /// sent it. Only the elections before FastLeaderElection read datagrams.
+    /// Injects a vote datagram with a spoofed source address. Only the election algorithms that
+    /// predate FastLeaderElection use datagrams.
     Forge {
-        /// Whose address it bears.
+        /// The server whose address is spoofed.
         from: ServerId,
-        /// Who gets it.
+        /// The receiver.
         to: ServerId,
-        /// Whom it names.
+        /// The proposed leader.
         leader: ServerId,
-        /// That one's last transaction, as it says.
+        /// The claimed last zxid of the proposed leader.
         zxid: Zxid,
-        /// Its round.
+        /// The election round.
         round: ElectionEpoch,
-        /// Its tag.
+        /// The message tag.
         tag: Tag,
-        /// The challenge that it repeats.
+        /// The challenge that the message echoes.
         challenge: Tag,
     },
-    /// A connection is reset; all that is in flight on it is lost.
+    /// Resets a connection, which loses all its in-flight messages.
     Reset {
-        /// Which connection.
+        /// The connection to reset.
         link: LinkId,
     },
-    /// A message, and so all behind it on its lane, waits until it is released. A datagram waits
-    /// alone.
+    /// Holds a message, and therefore all later messages in the same direction, until it is
+    /// released. Holding a datagram affects no other message.
     Hold {
-        /// Where it travels.
+        /// The half-connection that carries the message.
         lane: LaneId,
-        /// Its number on that lane.
+        /// The message's sequence number on that half-connection.
         seq: u64,
     },
-    /// A held lane flows again.
+    /// Releases the held messages of a half-connection.
     Release {
-        /// Which lane.
+        /// The half-connection to release.
         lane: LaneId,
     },
-    /// From now on a message from one host to another takes this long.
+    /// Sets the message delay from one host to another.
     Delay {
         /// The sender.
         from: Host,
         /// The receiver.
         to: Host,
-        /// How long, in microseconds.
+        /// The delay in microseconds.
         delay_us: u64,
     },
-    /// From now on everything from one host to another arrives twice. Only datagrams show it: the
-    /// transport of a connection drops what it has already.
+    /// Duplicates all packets from one host to another. Only datagrams are affected, because TCP
+    /// discards duplicates.
     Double {
         /// The sender.
         from: Host,
         /// The receiver.
         to: Host,
     },
-    /// A server's wall clock jumps.
+    /// Shifts a server's wall clock.
     JumpWallClock {
-        /// Which server.
+        /// The affected server.
         server: ServerId,
-        /// By how many milliseconds.
+        /// The offset in milliseconds.
         by_ms: i64,
     },
-    /// A client's process ends without closing its session.
+    /// Kills a client process without closing its session.
     DropClient {
-        /// Which client.
+        /// The client to kill.
         client: ClientId,
     },
-    /// A datagram arrives twice.
+    /// Duplicates a datagram.
     Duplicate {
-        /// Where it travels.
+        /// The half-connection that carries the datagram.
         lane: LaneId,
-        /// Its number on that lane.
+        /// The datagram's sequence number on that half-connection.
         seq: u64,
     },
-    /// From now on chance adds up to so much to the time of a message from one host to another.
+    /// Adds a random delay to each message from one host to another.
     Jitter {
         /// The sender.
         from: Host,
         /// The receiver.
         to: Host,
-        /// The most, in microseconds.
+        /// The maximum extra delay in microseconds.
         jitter_us: u64,
     },
-    /// From now on a share of the packets from one host to another is lost. A connection sends
-    /// them again, so there it only costs time.
+    /// Drops a fraction of the packets from one host to another. TCP retransmits them, so on a
+    /// connection this only adds delay.
     Lossy {
         /// The sender.
         from: Host,
         /// The receiver.
         to: Host,
-        /// How many of a hundred.
+        /// The loss rate in percent.
         percent: u32,
     },
-    /// A message arrives at another time. A connection keeps its order.
+    /// Changes a message's arrival time. A connection still delivers messages in order.
     Retime {
-        /// Where it travels.
+        /// The half-connection that carries the message.
         lane: LaneId,
-        /// Its number on that lane.
+        /// The message's sequence number on that half-connection.
         seq: u64,
-        /// How long from now, in microseconds.
+        /// The new arrival time, in microseconds from now.
         in_us: u32,
     },
-    /// From now on the clock of a server's timers runs fast or slow.
+    /// Sets the drift of a server's monotonic clock.
     DriftClock {
-        /// Which server.
+        /// The affected server.
         server: ServerId,
-        /// By how many millionths it is faster than the world's.
+        /// The drift in parts per million. Positive values make the clock run fast.
         ppm: i32,
     },
-    /// A client stands still for longer than its session lasts, and then goes on.
+    /// Pauses a client for longer than its session timeout, and then resumes it.
     Oversleep {
-        /// Which client.
+        /// The client to pause.
         client: ClientId,
     },
-    /// Servers crash, stand still and are cut off at random, each for a while.
+    /// Schedules random, temporary crashes, pauses and partitions of servers.
     Trouble {
-        /// Of all that is drawn.
+        /// The seed for the random choices.
         seed: u32,
-        /// The mean time from one fault to the next, and of each, in microseconds.
+        /// The mean interval between faults and the mean duration of a fault, in microseconds.
         every_us: u64,
-        /// How many faults at most; 0 calls off those that have not begun.
+        /// The maximum number of faults. 0 cancels the faults that have not started yet.
         times: u32,
     },
-    /// A server's machine loses its power. Its connections stay silent until their peers time out,
-    /// or until the machine has restarted and resets them.
+    /// Powers off a server's machine. Its connections stay silent until their peers time out, or
+    /// until the machine has restarted and resets them.
     PowerOff {
-        /// Which server.
+        /// The affected server.
         server: ServerId,
-        /// Which of the unsynced writes survive on its disk.
+        /// The unsynced writes that survive the power failure.
         keep: Keep,
     },
     /// A power failure during a sync, which loses some dirty sectors and keeps the others. See
     /// [`crate::disk::Disk::lose_sectors`].
     LoseSectors {
-        /// Which server.
+        /// The affected server.
         server: ServerId,
         /// One bit for each dirty sector, set if the sector is lost.
         mask: u32,
-        /// How many syncs of the current batch complete first.
+        /// The number of syncs of the current batch that complete before the failure.
         syncs: u32,
     },
-    /// A server's reads of its transaction log do not return until [`Fault::HealAll`]. Its writes
-    /// continue, so the result of a read is out of date when it arrives.
+    /// Stalls a server's transaction log reads until [`Fault::HealAll`]. Writes continue, so the
+    /// result of a read is stale when it arrives.
     HoldReads {
-        /// Which server.
+        /// The affected server.
         server: ServerId,
     },
 }
 
-/// A set of servers, as a configuration names them.
+/// A set of server ids, such as the servers listed in a configuration.
 #[derive(
     Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Default, Hash, Serialize, Deserialize,
 )]
@@ -287,20 +285,20 @@ pub enum Fault {
 pub struct Named(u64);
 
 impl Named {
-    /// Whether this server is one of them.
+    /// Returns true if the set contains `sid`.
     pub fn has(self, sid: ServerId) -> bool {
         u32::try_from(sid.0)
             .is_ok_and(|sid| self.0.checked_shr(sid).is_some_and(|rest| rest & 1 == 1))
     }
 
-    /// They, in order.
+    /// Iterates over the server ids in ascending order.
     pub fn iter(self) -> impl Iterator<Item = ServerId> {
         (0..i64::from(u64::BITS)).map(ServerId).filter(move |sid| self.has(*sid))
     }
 }
 
 impl FromIterator<ServerId> for Named {
-    /// Servers from number 64 on are left out; no script has so many.
+    /// Ignores server ids of 64 and above, which no script uses.
     fn from_iter<T: IntoIterator<Item = ServerId>>(servers: T) -> Named {
         let bit = |sid: ServerId| u32::try_from(sid.0).ok().and_then(|sid| 1_u64.checked_shl(sid));
         Named(servers.into_iter().filter_map(bit).fold(0, |set, bit| set | bit))
@@ -319,12 +317,12 @@ impl From<Named> for Vec<i64> {
     }
 }
 
-/// Something on a disk that can be damaged.
+/// A stored record or file that can be corrupted.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Hash, Serialize, Deserialize)]
 pub enum Stored {
-    /// The log record of a transaction, with its frame.
+    /// The log record of a transaction, including its framing.
     Record(Zxid),
-    /// The snapshot of this name.
+    /// The snapshot with this zxid.
     Snapshot(Zxid),
     /// The file `acceptedEpoch`.
     AcceptedEpoch,
@@ -332,25 +330,24 @@ pub enum Stored {
     CurrentEpoch,
 }
 
-/// What a crash leaves of the writes that no sync has made durable.
+/// Specifies which unsynced writes survive a crash.
 ///
-/// Writes to one file reach the disk in their order, and so do changes of one folder; a file's
-/// content and its folder entry are independent, as in POSIX.
+/// Writes to one file reach the disk in order, and so do changes to one directory. As in POSIX, a
+/// file's content and its directory entry are persisted independently.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Hash, Serialize, Deserialize)]
 pub struct Keep {
-    /// How many operations of the batch under way were carried out, syncs among them.
+    /// The number of operations of the pending batch, including syncs, that were executed.
     pub reached: u32,
-    /// How many of the unsynced changes of file contents survive, oldest first.
+    /// The number of unsynced content changes that survive, oldest first.
     pub data: u32,
-    /// How many bytes of the next change of a file content survive (a torn write); the rest of it
-    /// reads as zeros.
+    /// The number of bytes of the next write that survive (a torn write). The rest reads as zeros.
     pub torn: u32,
-    /// How many of the unsynced creations, renames and removals survive, oldest first.
+    /// The number of unsynced creations, renames and removals that survive, oldest first.
     pub names: u32,
 }
 
 impl Keep {
-    /// Everything without a sync is lost.
+    /// All unsynced changes are lost.
     pub const NOTHING: Keep = Keep { reached: 0, data: 0, torn: 0, names: 0 };
     /// Nothing is lost, as when only the process was killed.
     pub const ALL: Keep = Keep { reached: u32::MAX, data: u32::MAX, torn: 0, names: u32::MAX };

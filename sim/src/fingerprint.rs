@@ -1,13 +1,14 @@
-//! A hash that is the same on every machine and in every build: FNV-1a, 64 bits.
+//! The 64-bit FNV-1a (Fowler-Noll-Vo) hash, which is stable across machines and builds.
 //!
-//! Not for hash tables: it is no defence against chosen keys. Source: Fowler, Noll, Vo.
+//! It does not resist collision attacks, so do not use it for hash tables.
 
 use std::hash::Hasher;
 
 const OFFSET: u64 = 0xcbf2_9ce4_8422_2325;
 const PRIME: u64 = 0x0000_0100_0000_01b3;
 
-/// The hasher. Numbers are fed little-endian, `usize` as 64 bits, so that a 32-bit machine agrees.
+/// An FNV-1a hasher. Integers are hashed little-endian and `usize` as 64 bits, so that the result
+/// is platform independent.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Fnv(u64);
 

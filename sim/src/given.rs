@@ -1,7 +1,7 @@
-//! The start of a world: everything that is decided before its first step.
+//! The initial configuration of a simulation.
 //!
-//! The same [`Given`] and the same steps make the same world, on every machine. Not here: its text
-//! form (see [`crate::script`]).
+//! The same [`SimConfig`] and the same steps produce the same state on every machine. The text form
+//! is in [`crate::script`].
 
 use zablab_core::config::dynamic::STATIC_FILE;
 use zablab_core::config::{
@@ -26,57 +26,57 @@ pub const ELECTION_PORT: u16 = 3888;
 /// The client port of every simulated server.
 pub const CLIENT_PORT: u16 = 2181;
 
-/// The start of a world.
+/// The initial configuration of a simulation.
 #[derive(Clone, Debug)]
 pub struct Given {
-    /// The servers, by number.
+    /// The servers, by id.
     pub servers: SortedMap<ServerId, ServerGiven>,
-    /// True for servers that know of no others; their only number is 0.
+    /// True for a standalone server, whose id is 0.
     pub standalone: bool,
-    /// The clients that begin with a session. Others come into being when they first act.
+    /// The clients that start with a session. Other clients are created by their first operation.
     pub clients: SortedMap<ClientId, ClientGiven>,
     /// Limits and delays.
     pub timing: Timing,
-    /// Seeds all random numbers of the servers, clients and links.
+    /// The seed for all random numbers of the servers, clients and links.
     pub seed: u64,
 }
 
-/// One server at the start.
+/// The initial configuration of one server.
 #[derive(Clone, Debug)]
 pub struct ServerGiven {
-    /// Whether it votes.
+    /// Whether the server is a voter or an observer.
     pub role: PeerRole,
-    /// Its group, if quorums are hierarchical; 0 unless given.
+    /// The server's group in a hierarchical quorum. Defaults to 0.
     pub group: Option<GroupId>,
-    /// What it counts there, if it votes; 1 unless given.
+    /// The server's voting weight within its group. Defaults to 1.
     pub weight: Option<u32>,
-    /// Whether it starts by itself at the beginning.
+    /// Whether the server starts automatically.
     pub up: bool,
-    /// What its disk holds.
+    /// The initial disk contents.
     pub disk: DiskGiven,
-    /// Volatile state that its first start begins with.
+    /// The volatile state at the server's first start.
     pub preset: Preset,
-    /// How much faster (or slower) its clock runs, in millionths; at most 100,000 either way.
+    /// The clock drift in parts per million, within ±100,000.
     pub clock_ppm: i32,
-    /// True if it is in nobody's configuration but its own: it may join.
+    /// True for a joining server, which is listed only in its own configuration.
     pub joins: bool,
-    /// Set if it is no ZooKeeper server but a Paxos process.
+    /// Set if this is a Paxos process instead of a ZooKeeper server.
     pub paxos: Option<PaxosGiven>,
 }
 
-/// A client that begins with a session, which it takes up when it first connects.
+/// A client with an existing session, which it resumes on its first connection.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Hash)]
 pub struct ClientGiven {
-    /// The session; the disks hold its transaction.
+    /// The session id. The initial disks contain its createSession transaction.
     pub session: SessionId,
-    /// Its timeout in ms.
+    /// The session timeout in milliseconds.
     pub timeout_ms: i32,
 }
 
-/// What a disk holds at the start.
+/// The initial contents of a server's disk.
 #[derive(Clone, Debug, Default)]
 pub struct DiskGiven {
-    /// Both epochs.
+    /// The acceptedEpoch and currentEpoch.
     pub epochs: Epochs,
     /// A snapshot, if there is one.
     pub snapshot: Option<Database>,
@@ -84,60 +84,60 @@ pub struct DiskGiven {
     pub log: Vec<LogRecord>,
 }
 
-/// The only volatile state that a start may be given.
+/// The volatile state that can be preset for a server's first start.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Hash)]
 pub struct Preset {
-    /// The election round before its first election.
+    /// The election round before the server's first election.
     pub round: Option<ElectionEpoch>,
-    /// The zxid counter with which it first leads: its history jumps there, as if so many
-    /// transactions had been, and learners follow by SNAP.
+    /// The zxid counter when the server first leads. Its history skips ahead to this counter, so
+    /// learners synchronize by SNAP.
     pub counter: Option<u32>,
-    /// The window for DIFF, from its first transaction to its last.
+    /// The first and last zxid of the `committedLog`.
     pub commit_log: Option<(Zxid, Zxid)>,
 }
 
-/// Limits of the servers, delays of links and disks.
+/// Server settings, network delays and disk latencies.
 #[derive(Clone, PartialEq, Eq, Debug, Hash)]
 pub struct Timing {
-    /// Unit of all limits, in ms.
+    /// `tickTime` in milliseconds.
     pub tick_time_ms: u32,
-    /// Ticks to connect to a leader and be brought up to date.
+    /// `initLimit`: the ticks allowed to connect to the leader and synchronize.
     pub init_limit: u32,
-    /// Ticks of silence allowed.
+    /// `syncLimit`: the ticks allowed without a message from a peer.
     pub sync_limit: u32,
-    /// How long a message is under way, in µs.
+    /// The one-way message delay in µs.
     pub delay_us: u64,
-    /// What is added to that at most, drawn for every message, in µs.
+    /// The maximum random extra delay per message, in µs.
     pub jitter_us: u64,
-    /// How long a sync of a disk takes, in µs.
+    /// The disk sync latency in µs.
     pub sync_us: u64,
-    /// What is added to that at most, drawn for every sync, in µs.
+    /// The maximum random extra latency per sync, in µs.
     pub sync_jitter_us: u64,
-    /// How long a sender waits for a cut lane before it gives the connection up, in ms.
+    /// The time in ms after which a sender aborts a connection over a blocked link.
     pub give_up_ms: u64,
-    /// Transactions between two snapshots.
+    /// `snapCount`: the number of transactions between two snapshots.
     pub snap_count: u64,
-    /// Transactions kept in memory for DIFF.
+    /// The number of committed transactions kept in memory for DIFF.
     pub commit_log_count: usize,
-    /// Whether a voter without any history votes.
+    /// Whether a voter with an empty data directory may vote.
     pub autocreate: bool,
-    /// How large a DIFF from the log may be, in percent of the tree's data.
+    /// The maximum size of a DIFF read from the log, as a percentage of the tree's data.
     pub log_diff_percent: u32,
-    /// About how many bytes of its history a learner gets at once.
+    /// The approximate size in bytes of each chunk of history sent to a learner.
     pub history_part: u64,
-    /// What a learner gets whose history leaves the leader's inside the window.
+    /// How to synchronize a learner whose history diverges within the `committedLog`.
     pub cross_epoch: CrossEpoch,
-    /// Whether a sync needs a quorum.
+    /// Whether a `sync` request requires a quorum.
     pub sync_quorum: bool,
-    /// Which sessions are served without the ensemble.
+    /// The settings for local and read-only sessions.
     pub sessions: SessionRules,
-    /// How leaders are elected.
+    /// The leader election algorithm.
     pub election: ElectionAlg,
-    /// Whether the ensemble may be changed while it runs.
+    /// Whether dynamic reconfiguration is enabled.
     pub reconfig: bool,
-    /// Whether access lists count for nothing.
+    /// Whether ACL checks are skipped.
     pub skip_acl: bool,
-    /// Unix time at the beginning.
+    /// The Unix time at the start of the simulation.
     pub wall: WallMs,
 }
 
@@ -163,7 +163,7 @@ impl Default for Timing {
             election: ElectionAlg::Fast,
             reconfig: false,
             skip_acl: false,
-            // 2026-01-01: any fixed moment will do.
+            // 2026-01-01, an arbitrary fixed date.
             wall: WallMs(1_767_225_600_000),
         }
     }
@@ -186,7 +186,7 @@ impl Default for ServerGiven {
 }
 
 impl Given {
-    /// `servers` voters, numbered from 1, all up, with empty disks.
+    /// Creates a configuration of running voters with ids `1..=servers` and empty disks.
     pub fn of_voters(servers: u32, seed: u64) -> Given {
         let numbers = (1..=i64::from(servers)).map(ServerId);
         let server = ServerGiven { up: true, ..ServerGiven::default() };
@@ -199,12 +199,12 @@ impl Given {
         }
     }
 
-    /// Who is in the ensemble, as this server reads at every start.
+    /// Returns the ensemble membership that server `me` reads at startup.
     ///
     /// # Panics
     /// If there is no such server.
     pub fn membership(&self, me: ServerId) -> Membership {
-        assert!(self.servers.contains_key(&me), "no server {me}");
+        assert!(self.servers.contains_key(&me), "unknown server {me}");
         let mut ensemble = self.ensemble();
         let own = entry_of(me, self.servers[&me].role);
         if self.servers[&me].joins {
@@ -220,7 +220,7 @@ impl Given {
         }
     }
 
-    /// What else all servers are told.
+    /// Returns the configuration shared by all servers.
     pub fn config(&self) -> Config {
         let timing = &self.timing;
         let tick_ms = timing.tick_time_ms as i32;
@@ -246,7 +246,7 @@ impl Given {
         }
     }
 
-    /// The servers that vote.
+    /// Iterates over the voting servers.
     pub fn voters(&self) -> impl Iterator<Item = ServerId> {
         let votes = |server: &ServerGiven| {
             server.role == PeerRole::Participant && server.paxos.is_none() && !server.joins
@@ -254,7 +254,7 @@ impl Given {
         self.servers.iter().filter(move |(_, server)| votes(server)).map(|(sid, _)| *sid)
     }
 
-    /// Which of them together are a quorum.
+    /// Returns the quorum system of the voters.
     pub fn quorums(&self) -> Quorums {
         match self.voters().next() {
             Some(_) => self.ensemble().quorums(),
@@ -262,7 +262,7 @@ impl Given {
         }
     }
 
-    /// Groups and weights, if any are given.
+    /// Returns the groups and weights, if any are configured.
     fn hierarchy(&self) -> Option<Hierarchy> {
         let voters = || self.voters().map(|sid| (sid, &self.servers[&sid]));
         if voters().all(|(_, server)| server.group.is_none() && server.weight.is_none()) {
@@ -284,7 +284,7 @@ impl Given {
 }
 
 impl Given {
-    /// The Paxos processes that accept.
+    /// Iterates over the Paxos acceptors.
     pub fn acceptors(&self) -> impl Iterator<Item = ServerId> {
         self.paxos_with(|roles| roles.acceptor)
     }
@@ -296,7 +296,7 @@ impl Given {
             .map(|(sid, _)| *sid)
     }
 
-    /// What this process reads at every start, if it is one of Paxos.
+    /// Returns the startup configuration of `me`, if it is a Paxos process.
     pub(crate) fn paxos_config(&self, me: ServerId) -> Option<PaxosConfig> {
         let given = self.servers.get(&me)?.paxos.as_ref()?;
         Some(PaxosConfig {
@@ -308,7 +308,7 @@ impl Given {
     }
 }
 
-/// The line of a server in a configuration.
+/// Returns the `server.N` configuration entry for a server.
 pub fn entry_of(sid: ServerId, role: PeerRole) -> ServerEntry {
     ServerEntry {
         quorum: address(sid, PortKind::Quorum),
@@ -319,24 +319,24 @@ pub fn entry_of(sid: ServerId, role: PeerRole) -> ServerEntry {
     }
 }
 
-/// Where this server listens for this kind of connection.
+/// Returns the address on which a server listens for this kind of connection.
 pub fn address(sid: ServerId, port: PortKind) -> HostPort {
     let port = match port {
         PortKind::Client => CLIENT_PORT,
         PortKind::Quorum => QUORUM_PORT,
         PortKind::Election => ELECTION_PORT,
     };
-    // Numeric addresses, because some formats carry an IP address and not a name.
+    // Use numeric addresses, because some wire formats carry an IP address instead of a host name.
     let host = format!("10.0.{}.{}", (sid.0 >> 8) & 0xff, sid.0 & 0xff);
     HostPort { host, port }
 }
 
-/// The address that servers see of this client.
+/// Returns a client's IP address as seen by the servers.
 pub fn client_address(id: ClientId) -> String {
     format!("10.1.{}.{}", (id.0 >> 8) & 0xff, id.0 & 0xff)
 }
 
-/// The server that listens there, if the address is one of [`address`].
+/// Returns the server and port kind for an address. This is the inverse of [`address`].
 pub fn server_at(addr: &HostPort) -> Option<(ServerId, PortKind)> {
     let port = match addr.port {
         CLIENT_PORT => PortKind::Client,

@@ -1,19 +1,19 @@
-//! Every schedule within bounds, not a random one: depth first over the same worlds that scripts
-//! and the fuzzer play, with clocks frozen, each state visited once.
+//! A bounded model checker. It explores all schedules depth first, on the same [`World`] that
+//! scripts and the fuzzer use, with frozen clocks, and visits each state once.
 //!
-//! What can happen at a state is what its agenda names (a message arrives, a disk finishes, an
-//! election is decided), and within the bounds a crash, a start, or a client's write. Two states
-//! are one if their servers, disks, messages and the invariants' memory are equal.
+//! The transitions from a state are the entries of its event queue (a message arrives, disk IO
+//! completes, an election finishes) and, within the bounds, crashes, restarts and client writes.
+//! Two states are equal if their servers, disks, messages and invariant checker state are equal.
 //!
-//! Reductions, which make it smaller than everything that can happen:
-//! 1. Clocks stand still. A timer fires only if it brings its server on by itself (an election is
-//!    decided, a learner calls again); nothing times out, no heartbeat is sent, no session expires.
-//! 2. Connections are opened at once, and clients are as quick as that.
-//! 3. A write is the creation of a session by a new client, at the server that leads.
-//! 4. With [`Bounds::coarse`] an election runs to its end before anything else happens.
+//! These reductions shrink the state space:
+//! 1. Clocks are frozen. Only timers that a server needs to make progress fire (the end of an
+//!    election, a learner's reconnect). There are no timeouts, heartbeats or session expiries.
+//! 2. Connections open immediately, and client messages are delivered immediately.
+//! 3. A write is modeled as a new client creating a session on the leader.
+//! 4. With [`Bounds::coarse`], an election runs to completion as a single transition.
 //!
-//! Source of the method: explicit-state model checking (SPIN, TLC); coarsening the election is
-//! Remix's (Ouyang and others, EuroSys 2025).
+//! The method is explicit-state model checking (SPIN, TLC). Coarse-grained elections come from
+//! Remix (Ouyang et al., EuroSys 2025).
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -33,22 +33,22 @@ use crate::step::Step;
 use crate::trace::{TraceEvent, What};
 use crate::world::World;
 
-/// How far a search goes.
+/// The bounds of a search.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Bounds {
-    /// Servers, all of them voters.
+    /// The number of servers. All are voters.
     pub servers: u32,
-    /// Crashes of all servers together; a server that crashed may start again.
+    /// The maximum number of crashes across all servers. A crashed server may restart.
     pub crashes: u32,
-    /// The greatest epoch; what leads to a greater one is not followed.
+    /// The highest epoch. Transitions to a higher epoch are pruned.
     pub epochs: u32,
-    /// Writes that clients ask for.
+    /// The maximum number of client writes.
     pub writes: u32,
-    /// Whether an election runs to its end before anything else happens.
+    /// Whether an election runs to completion as a single transition.
     pub coarse: bool,
-    /// States after which the search stops.
+    /// The maximum number of states to visit.
     pub states: u64,
-    /// Which bugs are in the servers.
+    /// The bugs injected into the servers.
     pub bugs: BugSet,
 }
 
@@ -66,53 +66,53 @@ impl Default for Bounds {
     }
 }
 
-/// What a search found.
+/// The statistics and result of a search.
 #[derive(Clone, Debug, Default)]
 pub struct Search {
-    /// Distinct states.
+    /// The number of distinct states visited.
     pub states: u64,
-    /// Transitions between them.
+    /// The number of transitions taken.
     pub transitions: u64,
-    /// Transitions that led to a state which was known already.
+    /// The number of transitions that led to an already visited state.
     pub known: u64,
-    /// Transitions to an epoch beyond the bound.
+    /// The number of transitions pruned by the epoch bound.
     pub cut: u64,
-    /// The longest schedule.
+    /// The length of the longest schedule.
     pub depth: usize,
-    /// States in which nothing can happen any more.
+    /// The number of terminal states.
     pub ends: u64,
-    /// True if there was nothing left to visit.
+    /// True if the bounded state space was explored completely.
     pub whole: bool,
-    /// What went wrong first, and the schedule that leads to it.
+    /// The first failure, and the schedule that reproduces it.
     pub failure: Option<(Failure, Vec<Step>)>,
 }
 
-/// The world in which a search begins.
+/// Returns the initial state of a search.
 pub fn start(bounds: &Bounds) -> World {
     let mut given = Given::of_voters(bounds.servers, 1);
     given.timing = Timing { delay_us: 0, sync_us: 0, ..Timing::default() };
     for server in given.servers.values_mut() {
         server.up = false;
     }
-    let mut world = World::new(Arc::new(given), bounds.bugs)
-        .expect("empty disks are disks that a server may have left");
+    let mut world =
+        World::new(Arc::new(given), bounds.bugs).expect("empty disks are a valid initial state");
     world.freeze();
     world
 }
 
-/// One state on the way that is being searched.
+/// A state on the depth-first search stack.
 struct State {
     world: World,
     crashes: u32,
     writes: u32,
-    /// What is still to be tried here.
+    /// The transitions not yet explored from this state.
     choices: Vec<Step>,
-    /// The length of the schedule that led here.
+    /// The length of the schedule that led to this state.
     taken: usize,
 }
 
-/// Searches until there is nothing left, something breaks, or there were too many states;
-/// `progress` hears of every 65,536th state.
+/// Searches until the state space is exhausted, a failure is found, or the state limit is reached.
+/// Calls `progress` every 65,536 states.
 pub fn search(bounds: &Bounds, mut progress: impl FnMut(&Search)) -> Search {
     let mut search = Search::default();
     let mut seen = BTreeSet::new();
@@ -163,8 +163,8 @@ struct Walker<'a> {
 }
 
 impl Walker<'_> {
-    /// Takes steps from a state, and what follows of itself. The state that it leads to, if it is
-    /// a new one.
+    /// Applies `steps` to a state, followed by all forced steps. Returns the resulting state if it
+    /// has not been visited before.
     fn go(&mut self, from: &State, steps: &[Step]) -> Result<Option<State>, Failure> {
         self.search.transitions += 1;
         let (mut crashes, mut writes) = (from.crashes, from.writes);
@@ -196,7 +196,7 @@ impl Walker<'_> {
         Ok(Some(State { world, crashes, writes, choices, taken: self.taken.len() }))
     }
 
-    /// True if the step led beyond the bounds.
+    /// Applies one step. Returns true if it exceeded the bounds.
     fn take(&mut self, world: &mut World, step: &Step) -> Result<bool, Failure> {
         let events = world.apply_frozen(step);
         self.taken.push(step.clone());
@@ -216,7 +216,7 @@ impl Walker<'_> {
         matches!(&event.what, What::Core(Event::EpochProposed { epoch }) if *epoch > most)
     }
 
-    /// A step that is not worth a choice, see the reductions.
+    /// Returns a step that is taken without branching (see the reductions in the module docs).
     fn at_once(&self, world: &World) -> Option<Step> {
         let quick = world.agenda().iter().map(|entry| entry.step()).find(|step| match step {
             Step::Deliver { lane, .. } => {
@@ -238,7 +238,7 @@ impl Walker<'_> {
     }
 }
 
-/// What can happen at a state.
+/// Returns the enabled transitions of a state.
 fn choices(world: &World, crashes: u32, writes: u32) -> Vec<Step> {
     let mut choices = Vec::new();
     for (server, node) in world.nodes() {
@@ -268,13 +268,13 @@ fn choices(world: &World, crashes: u32, writes: u32) -> Vec<Step> {
     choices
 }
 
-/// True if a server waits only for a better vote.
+/// Returns true if a server has a quorum of votes and is only waiting for a better vote.
 fn decides(world: &World, sid: ServerId) -> bool {
     let process = world.node(sid).and_then(|node| node.process());
     process.is_some_and(|process| process.role() == Role::Looking && process.goes_on_by_timer())
 }
 
-/// True if a learner waits to call its leader again, and that one listens by now.
+/// Returns true if a learner is waiting to reconnect to its leader, and the leader is listening.
 fn redials(world: &World, sid: ServerId) -> bool {
     let process = world.node(sid).and_then(|node| node.process());
     let Some(process) = process.filter(|process| process.goes_on_by_timer()) else { return false };

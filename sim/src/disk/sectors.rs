@@ -1,5 +1,5 @@
-//! A power failure during a sync. The operating system writes dirty sectors in any order, so any
-//! subset of them may be lost, including sectors in front of others that reached the disk.
+//! Simulates a power failure during a sync. The operating system writes dirty sectors in any order,
+//! so any subset of them may be lost, even if later sectors reached the disk.
 
 use std::collections::VecDeque;
 use std::ops::Range;
@@ -11,13 +11,13 @@ use zablab_core::storage::FileOp;
 use super::{Change, Disk, Inode, changes_something};
 use crate::fault::Keep;
 
-/// The unit that a disk writes atomically, in bytes. A page of the cache consists of several.
+/// The unit that a disk writes atomically, in bytes. A page cache page spans several sectors.
 const SECTOR_LEN: u64 = 512;
 
 impl Disk {
-    /// The power fails during a file sync, after `syncs` earlier ones of the current batch have
-    /// completed; the same applies to the snapshot that is being written. Returns how many changes
-    /// were lost, wholly or in part.
+    /// Simulates a power failure during a file sync, after `syncs` earlier syncs of the current
+    /// batch have completed. The same applies to a snapshot that is being written. Returns the
+    /// number of changes that were wholly or partly lost.
     ///
     /// Bit `i % 32` of `mask` says whether dirty sector `i` is lost, counted by file and offset. A
     /// lost sector keeps its old content, or reads as zeros if it had none. Names and lengths
@@ -48,8 +48,8 @@ impl Disk {
         unreached + damaged
     }
 
-    /// Whether the current batch writes to several sectors of a transaction log, so that a power
-    /// failure could leave a hole.
+    /// Returns true if the current batch writes to several sectors of a transaction log, so that a
+    /// power failure could leave a hole.
     pub(crate) fn is_writing_several_log_sectors(&self) -> bool {
         let mut sectors = self.under_way.iter().flat_map(|op| match op {
             FileOp::WriteAt(file, at, bytes) if file.log_start().is_some() => span(*at, bytes),
@@ -58,8 +58,8 @@ impl Disk {
         sectors.next().is_some_and(|first| sectors.any(|sector| sector != first))
     }
 
-    /// Carries out the operations in front of file sync number `syncs`, counted from 0. Returns how
-    /// many changes were not reached.
+    /// Executes the operations before the file sync with 0-based index `syncs`. Returns the number
+    /// of changes that were not executed.
     fn run_until_sync(&mut self, mut ops: VecDeque<FileOp>, mut syncs: u32) -> u32 {
         while let Some(op) = ops.pop_front() {
             if matches!(op, FileOp::Sync(_)) {
@@ -74,7 +74,7 @@ impl Disk {
     }
 }
 
-/// The sectors that a change makes dirty.
+/// Returns the sectors that a change makes dirty.
 fn sectors_of(change: &Change) -> impl Iterator<Item = (Inode, u64)> + use<> {
     let write = match change {
         Change::Write(inode, at, bytes) => Some((*inode, span(*at, bytes))),
@@ -83,7 +83,7 @@ fn sectors_of(change: &Change) -> impl Iterator<Item = (Inode, u64)> + use<> {
     write.into_iter().flat_map(|(inode, sectors)| sectors.map(move |sector| (inode, sector)))
 }
 
-/// The numbers of the sectors that a write at this offset touches.
+/// Returns the range of sectors that a write at offset `at` touches.
 fn span(at: u64, bytes: &Bytes) -> Range<u64> {
     match bytes.len() as u64 {
         0 => 0..0,
@@ -105,13 +105,13 @@ mod tests {
         FileOp::WriteAt(file(name), at, Bytes::from(vec![byte; len]))
     }
 
-    /// The content of a file as runs of equal bytes.
+    /// Returns the run-length encoding of a file's content.
     fn runs(disk: &Disk, name: &str) -> Vec<(u8, usize)> {
         let content = disk.read(&file(name)).expect("the file exists");
         content.chunk_by(|a, b| a == b).map(|run| (run[0], run.len())).collect()
     }
 
-    /// A disk whose file `a` has 600 durable bytes of value 1.
+    /// Returns a disk whose file `a` has 600 durable bytes of value 1.
     fn disk() -> Disk {
         let mut disk = Disk::default();
         disk.begin([FileOp::Create(file("a")), write("a", 0, 1, 600)]);

@@ -1,5 +1,5 @@
-//! What a run of schedules has really exercised: a fuzzer that never truncates a log proves
-//! nothing about truncation.
+//! Coverage counters for the fuzzer. They show which situations were exercised: a run that never
+//! truncates a log says nothing about truncation.
 
 use std::str::FromStr;
 
@@ -24,28 +24,28 @@ use crate::world::World;
 macro_rules! kinds {
     (situations { $($name:ident $label:literal),* $(,)? }
      faults { $($fault:ident $word:literal),* $(,)? }) => {
-        /// What is counted.
+        /// A situation or fault whose occurrences are counted.
         #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Hash)]
         pub enum Kind {
             $(#[doc = $label] $name,)*
             $(#[doc = $word] $fault,)*
-            /// A fault of [`DRAWN`], by its name.
+            /// A fault from the script action table, identified by name.
             Drawn(&'static str),
         }
 
         impl Kind {
-            /// All of them.
+            /// Iterates over all coverage points.
             pub fn all() -> impl Iterator<Item = Kind> {
                 [$(Kind::$name,)*].into_iter().chain(Kind::faults())
             }
 
-            /// Those that are faults, which can be switched off.
+            /// Iterates over the coverage points that are faults, which can be disabled.
             pub fn faults() -> impl Iterator<Item = Kind> {
                 let drawn = DRAWN.iter().map(|(name, _)| Kind::Drawn(name));
                 [$(Kind::$fault,)*].into_iter().chain(drawn)
             }
 
-            /// Its name; that of a fault is one word.
+            /// Returns the display label. A fault's label contains no spaces.
             pub fn label(self) -> &'static str {
                 match self {
                     $(Kind::$name => $label,)*
@@ -94,44 +94,44 @@ kinds! {
     }
 }
 
-/// Which faults may happen in a schedule.
+/// The set of faults that are enabled in a schedule.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Hash)]
 pub struct Faults(u64);
 
 impl Faults {
-    /// Every fault there is.
+    /// All faults are enabled.
     pub const ALL: Faults = Faults(u64::MAX);
-    /// None.
+    /// No faults are enabled.
     pub const NONE: Faults = Faults(0);
 
-    /// These and one more.
+    /// Returns this set with `fault` enabled.
     #[must_use]
     pub fn with(self, fault: Kind) -> Faults {
         Faults(self.0 | bit(fault))
     }
 
-    /// These but that one.
+    /// Returns this set with `fault` disabled.
     #[must_use]
     pub fn without(self, fault: Kind) -> Faults {
         Faults(self.0 & !bit(fault))
     }
 
-    /// Whether this one may happen.
+    /// Returns true if `fault` is enabled.
     pub fn has(self, fault: Kind) -> bool {
         self.0 & bit(fault) != 0
     }
 }
 
-/// The bit of a fault; what is none has none.
+/// Returns the bit for a fault, or 0 if the coverage point is not a fault.
 fn bit(fault: Kind) -> u64 {
     Kind::faults().position(|other| other == fault).map_or(0, |place| 1 << place)
 }
 
-/// There is no fault of this name.
+/// The error returned when parsing an unknown fault name.
 #[derive(Clone, PartialEq, Eq, Debug, thiserror::Error)]
-#[error("no fault is called {name:?}; there are all, none, {}", names())]
+#[error("unknown fault {name:?}; expected one of all, none, {}", names())]
 pub struct NoSuchFault {
-    /// The name.
+    /// The unknown name.
     pub name: String,
 }
 
@@ -142,7 +142,7 @@ fn names() -> String {
 impl FromStr for Faults {
     type Err = NoSuchFault;
 
-    /// Names with commas between them; `all`, `none`.
+    /// Parses a comma-separated list of fault names, `all` or `none`.
     fn from_str(list: &str) -> Result<Faults, NoSuchFault> {
         list.split(',').try_fold(Faults::NONE, |faults, name| match name {
             "all" => Ok(Faults::ALL),
@@ -155,24 +155,24 @@ impl FromStr for Faults {
     }
 }
 
-/// How often what happened.
+/// The hit count of each coverage point.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Coverage {
     counts: SortedMap<Kind, u64>,
-    /// Who was started before: a server that is brought up to date again has rejoined.
+    /// The servers that have started at least once. Their next synchronization counts as a rejoin.
     started: SortedSet<ServerId>,
     returning: SortedSet<ServerId>,
     observers: SortedSet<ServerId>,
-    /// Where each session was last.
+    /// The server that each session was last attached to.
     homes: SortedMap<SessionId, ServerId>,
-    /// The version of the configuration that was put in force last.
+    /// The version of the most recently activated configuration.
     in_force: Zxid,
-    /// The learner that each leader has read its log for last.
+    /// For each leader, the learner for which it last read its log.
     read_for: SortedMap<ServerId, ServerId>,
 }
 
 impl Coverage {
-    /// Nothing happened yet in a run that begins so.
+    /// Creates the counters for a new run with this configuration.
     pub(super) fn of_run(given: &Given) -> Coverage {
         let mut coverage = Coverage::default();
         for (sid, server) in &given.servers {
@@ -186,7 +186,7 @@ impl Coverage {
         coverage
     }
 
-    /// How often this happened.
+    /// Returns the hit count of a coverage point.
     pub fn of(&self, kind: Kind) -> u64 {
         self.counts.get(&kind).copied().unwrap_or(0)
     }
@@ -198,7 +198,7 @@ impl Coverage {
         }
     }
 
-    /// Counts what these events tell.
+    /// Updates the counters from trace events.
     pub(super) fn count(&mut self, world: &World, events: &[TraceEvent]) {
         let mut cause = Kind::Crash;
         for event in events {
@@ -221,7 +221,7 @@ impl Coverage {
                     if *lost > 0 {
                         self.add_one(Kind::LostWrite);
                     }
-                    // A flipped byte must not pass for a hole.
+                    // Do not mistake a flipped byte for a hole.
                     let intact = server.filter(|sid| world.checker().vouches_for(*sid));
                     let disk = intact.and_then(|sid| world.node(sid)).map(Node::disk);
                     if cause == Kind::LoseSectors && disk.is_some_and(has_log_hole) {
@@ -247,7 +247,7 @@ impl Coverage {
                 self.read_for.insert(server, *learner);
             }
             Event::SyncChosen { learner, mode, entries, .. } => match mode {
-                // An empty DIFF brings nothing.
+                // An empty DIFF does not count.
                 SyncMode::Diff if *entries == 0 => {}
                 SyncMode::Diff if self.read_for.remove(&server) == Some(*learner) => {
                     self.add_one(Kind::LogDiff);
@@ -287,7 +287,7 @@ impl Coverage {
     }
 }
 
-/// Whether a transaction log on this disk has a whole record behind bytes that are none.
+/// Returns true if a transaction log on this disk has a valid record after a corrupt region.
 fn has_log_hole(disk: &Disk) -> bool {
     let logs = disk.files().filter(|file| file.log_start().is_some());
     logs.filter_map(|file| disk.read(file)).any(|content| {
@@ -297,11 +297,11 @@ fn has_log_hole(disk: &Disk) -> bool {
     })
 }
 
-/// A sync that takes longer, in µs, is slow; others only undo that.
+/// The sync latency in µs above which a disk counts as slow. Lower values are repairs.
 const SLOW_SYNC_US: u64 = 10_000;
 
-/// As what a fault counts. A crash and a failed sync count when they happen, and the acts of
-/// [`DRAWN`] when they are drawn. The end of a fault does not count.
+/// Returns the coverage point for a fault. Crashes and failed syncs are counted when they take
+/// effect, and faults from the action table when they are generated. Repairs are not counted.
 fn kind_of(fault: Fault) -> Option<Kind> {
     match fault {
         Fault::Cut { .. } => Some(Kind::Cut),
@@ -319,7 +319,8 @@ fn kind_of(fault: Fault) -> Option<Kind> {
     }
 }
 
-/// A server that ended in the last step although its disk had not failed, been damaged, or full.
+/// Returns a failure if a server stopped in the last step although its disk was not failing,
+/// corrupt or full.
 pub(crate) fn unexplained_end(world: &World, events: &[TraceEvent]) -> Option<Failure> {
     let failed = |event: &TraceEvent| matches!(event.what, What::DiskFailed { .. });
     if events.iter().any(failed) {
@@ -335,7 +336,7 @@ pub(crate) fn unexplained_end(world: &World, events: &[TraceEvent]) -> Option<Fa
     })
 }
 
-/// Its disk is full, or it was taken out of the ensemble.
+/// Returns true if the server's disk is full or the server was removed from the ensemble.
 fn is_excused(world: &World, server: ServerId) -> bool {
     world.node(server).is_some_and(|node| node.disk().is_limited() || node.is_left_out())
 }

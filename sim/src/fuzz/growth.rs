@@ -1,10 +1,9 @@
-//! An ensemble with static files that grows and shrinks, as operators do it: new servers come
-//! first, then one after the other is restarted with a new `zoo.cfg`, and each step waits until all
-//! who are up follow one leader. In between a server may be killed at any moment, one at a time.
+//! Grows and shrinks a statically configured ensemble by rolling restarts, as an operator would.
+//! New servers start first, then the others restart one by one with a new `zoo.cfg`. Each step
+//! waits until all running servers follow one leader. Meanwhile, one server at a time may crash.
 //!
-//! Deliberately not here: servers that cannot talk to each other meanwhile, or hear each other
-//! late. Majorities of two configurations need not share a server, so two leaders may come of that,
-//! as in ZooKeeper (`docs/operations.md`).
+//! Partitions and message delays are deliberately excluded. Quorums of two configurations need not
+//! intersect, so those faults can cause a split brain, as in ZooKeeper (`docs/operations.md`).
 
 use zablab_core::prng::Prng;
 use zablab_core::types::ServerId;
@@ -13,23 +12,23 @@ use super::whom;
 use crate::fault::{Fault, Keep, Named};
 use crate::world::World;
 
-/// One look in this many is meant: to see whether an ensemble is calm takes longer than a step.
+/// Stability is checked with probability 1/N per step, because the check costs more than a step.
 const LOOKS_ONE_IN: u64 = 16;
 
-/// The changes of one run that are still to come.
+/// The remaining membership changes of a run.
 #[derive(Clone, Debug)]
 pub(super) struct Growth {
-    /// How many servers there are at first.
+    /// The initial number of servers.
     first: u32,
-    /// How many each next configuration names, the next one last.
+    /// The sizes of the remaining configurations, in reverse order.
     sizes: Vec<u32>,
-    /// Whose file is to be written anew, the next one last.
+    /// The servers whose `zoo.cfg` still needs to be rewritten, in reverse order.
     todo: Vec<ServerId>,
     names: Named,
 }
 
 impl Growth {
-    /// Up to `most` servers, and back if there is time.
+    /// Generates a plan that grows the ensemble to `max_size` servers and then shrinks it again.
     pub(super) fn draw(prng: &mut Prng, most: u32) -> Growth {
         let mut steps: Vec<u32> = (3..=most).step_by(2).collect();
         if steps.len() < 2 {
@@ -43,19 +42,19 @@ impl Growth {
         Growth { first, sizes, todo: Vec::new(), names: up_to(first) }
     }
 
-    /// The servers that no configuration names at first.
+    /// Returns the id range of the servers that are not in the initial configuration.
     pub(super) fn later(&self, most: u32) -> Option<(ServerId, ServerId)> {
         let (from, to) = (i64::from(self.first) + 1, i64::from(most));
         (from <= to).then_some((ServerId(from), ServerId(to)))
     }
 
-    /// Whether this server is there at the beginning.
+    /// Returns true if the server is in the initial configuration.
     pub(super) fn begins_with(&self, sid: ServerId) -> bool {
         up_to(self.first).has(sid)
     }
 
-    /// What the operator does next, the last one first; nothing as long as something is not as it
-    /// should be.
+    /// Returns the operator's next actions in reverse order, or `None` while the ensemble is
+    /// unstable.
     pub(super) fn next(&mut self, prng: &mut Prng, world: &World) -> Option<Vec<Fault>> {
         if prng.below(LOOKS_ONE_IN) > 0 || !is_calm(world) {
             return None;
@@ -77,7 +76,7 @@ impl Growth {
         Some(acts)
     }
 
-    /// Whether one more server may be killed: nobody survives more at once.
+    /// Returns true if another server may crash without exceeding the tolerated failures.
     pub(super) fn bears_a_crash(world: &World) -> bool {
         whom::startable(world)
             .filter(|sid| world.node(*sid).is_some_and(|node| node.starts > 0))
@@ -90,8 +89,8 @@ fn up_to(size: u32) -> Named {
     (1..=i64::from(size)).map(ServerId).collect()
 }
 
-/// Who comes first is the last one: new servers, then those that stay, at last those that go; each
-/// group in any order.
+/// Returns the restart order, reversed. New servers go first, then the remaining ones, then those
+/// being removed. Each group is shuffled.
 fn order(prng: &mut Prng, before: Named, after: Named) -> Vec<ServerId> {
     let mut shuffled = |whom: Vec<ServerId>| {
         let mut whom = whom;
@@ -106,7 +105,7 @@ fn order(prng: &mut Prng, before: Named, after: Named) -> Vec<ServerId> {
     all
 }
 
-/// True if all who are up serve, with one leader, and nobody is down who should be up.
+/// Returns true if all running servers serve under one leader and no member is down.
 fn is_calm(world: &World) -> bool {
     let mut leaders = world
         .nodes()

@@ -1,7 +1,7 @@
-//! The healing phase: everything is mended, and the ensemble must come back.
+//! The healing phase: all faults are repaired, and the ensemble must recover.
 //!
-//! It decides nothing by chance: from equal worlds and loads it takes the same steps, so whatever
-//! only it can show is found again when the schedule before it has been made shorter.
+//! This phase uses no randomness: the same world and workload produce the same steps. A failure
+//! that appears only during healing is therefore reproducible while the schedule is shrunk.
 
 use zablab_core::trace::Role;
 use zablab_core::types::{Epoch, ServerId};
@@ -14,25 +14,25 @@ use crate::invariants::Limits;
 use crate::step::Step;
 use crate::world::World;
 
-/// Steps between two looks at whether all is well.
+/// The number of steps between two recovery checks.
 const LOOK_EVERY: u64 = 64;
-/// How often a leader is restarted for the sake of a stranded server; each time raises the epoch.
+/// The maximum number of leader restarts to let a stranded server rejoin. Each raises the epoch.
 const FREED_MAX: u32 = 20;
-/// How much longer it may take than the invariants E5 and E6 allow, in percent: they are to speak
-/// first, as they know more.
+/// The recovery timeout as a percentage of the limit of invariants E5 and E6. It exceeds 100 so
+/// that those invariants, which give better diagnostics, fail first.
 const PATIENCE_PERCENT: u64 = 120;
 
-/// The beginning of a healing phase.
+/// The state at the start of a healing phase.
 #[derive(Clone, Debug)]
 pub(super) struct Healing {
-    /// How many steps of the schedule come before it.
+    /// The number of schedule steps before the healing phase.
     pub(super) from: usize,
-    /// What clients have done, and will do.
+    /// The client workload.
     pub(super) load: Load,
 }
 
 impl Healing {
-    /// Plays it to its end, or until there are so many steps. The error is what went wrong first.
+    /// Runs the healing phase to completion or until `steps_max` steps. Returns the first failure.
     pub(super) fn play(&self, play: &mut Play, steps_max: usize) -> Result<(), Failure> {
         Mending { play, steps_max, load: self.load.clone(), writes_last: false }.mend()
     }
@@ -42,7 +42,7 @@ struct Mending<'a> {
     play: &'a mut Play,
     steps_max: usize,
     load: Load,
-    /// True from the moment at which one client of each server tries to write.
+    /// True once the final writes, one through each server, have begun.
     writes_last: bool,
 }
 
@@ -58,13 +58,13 @@ impl Mending<'_> {
             self.play.take(Step::Fault(Fault::SlowDisk { server, sync_us }))?;
             self.play.take(Step::Fault(Fault::FreeDisk { server }))?;
         }
-        let mut comes_back =
-            self.until("a leader that all follow", |mending| is_healed(&mending.play.world))?;
+        let mut comes_back = self
+            .until("the servers have no common leader", |mending| is_healed(&mending.play.world))?;
         self.writes_last = true;
-        let answer = "an answer to the last writes";
+        let answer = "the final writes were not acknowledged";
         comes_back = comes_back
             && self.until(answer, |mending| mending.load.is_answered(&mending.play.world))?;
-        let same = "the same state everywhere";
+        let same = "the replicas have not converged";
         if !comes_back || !self.until(same, |mending| is_healed(&mending.play.world))? {
             return Ok(());
         }
@@ -74,11 +74,11 @@ impl Mending<'_> {
         load::check_readable(&self.play.world)
     }
 
-    /// Starts what is down: at the beginning of the healing all that had crashed, later a server
-    /// that stopped because its disk had still to fail once.
+    /// Starts all stopped servers: initially the crashed ones, and later any server that a pending
+    /// disk fault has stopped.
     fn start_all(&mut self) -> Result<(), Failure> {
         for server in whom::startable(&self.play.world).collect::<Vec<_>>() {
-            // Only disks that nobody else relies on are ever damaged.
+            // Only observers' disks are corrupted, so wiping them is safe.
             if whom::observers(&self.play.world).any(|sid| sid == server)
                 && !self.play.world.checker().vouches_for(server)
             {
@@ -89,11 +89,11 @@ impl Mending<'_> {
         Ok(())
     }
 
-    /// Restarts the leader if its epoch is older than what another server has promised.
+    /// Restarts the leader if its epoch is lower than another server's acceptedEpoch.
     ///
-    /// Such a server can follow nobody until an election includes it or has raised the epoch: that
-    /// is how the protocol is (ZAB gives no liveness to a server that promised on its own), and
-    /// what an operator would do. True if it was so.
+    /// Such a server cannot follow any leader until an election includes it or raises the epoch.
+    /// Zab does not guarantee liveness in this case, and an operator would also restart the leader.
+    /// Returns true if the leader was restarted.
     fn free_stranded(&mut self) -> Result<bool, Failure> {
         let views =
             self.play.world.nodes().filter_map(|(sid, _)| Some((sid, self.play.world.view(sid)?)));
@@ -112,15 +112,16 @@ impl Mending<'_> {
         Ok(true)
     }
 
-    /// Who was taken out and crashed starts no more, also if it was to join again and is needed: an
-    /// operator has to write its configuration anew.
+    /// Returns true if recovery needs an operator. A removed server that crashes cannot restart
+    /// until its configuration is rewritten, even if it was re-added and is needed for a quorum.
     fn is_beyond_repair(&self) -> bool {
         let up = self.play.world.nodes().filter(|(_, node)| node.is_up());
         let up: Vec<ServerId> = up.map(|(sid, _)| sid).collect();
         self.play.world.given().timing.reconfig && !self.play.world.checker().can_lead(&up)
     }
 
-    /// Plays on until something is so; `false` if it cannot be.
+    /// Runs until `condition` holds. Returns `false` if recovery is impossible or the step limit is
+    /// hit.
     fn until(&mut self, missing: &str, is_so: impl Fn(&Mending) -> bool) -> Result<bool, Failure> {
         let waited_ms =
             Limits::of(&self.play.world.given().timing).calm_ms() * PATIENCE_PERCENT / 100;
@@ -130,7 +131,7 @@ impl Mending<'_> {
             if self.play.steps.len() > self.steps_max {
                 return Ok(false);
             }
-            // Who stopped because its disk had still to fail once is not to be waited for.
+            // Restart any server that a pending disk fault has stopped, instead of waiting for it.
             if restarted < FREED_MAX && whom::startable(&self.play.world).next().is_some() {
                 restarted += 1;
                 end = self.play.world.now().plus_ms(waited_ms);
@@ -163,7 +164,7 @@ impl Mending<'_> {
     }
 }
 
-/// What every server is doing, in words.
+/// Describes the state of every server, for error messages.
 fn states(world: &World) -> String {
     let state = |(sid, _)| match world.view(sid) {
         None => format!("{sid} is down"),
@@ -181,7 +182,7 @@ fn states(world: &World) -> String {
     world.nodes().map(state).collect::<Vec<_>>().join("; ")
 }
 
-/// True if there is one leader, every server serves, and all have the same state.
+/// Returns true if all servers are serving under one leader and have the same state.
 fn is_healed(world: &World) -> bool {
     let mut states = whom::members(world).map(|(sid, node)| {
         let process = node.process()?;
@@ -192,7 +193,7 @@ fn is_healed(world: &World) -> bool {
     let Some(Some((zxid, leader, state, config))) = states.next() else { return false };
     states.all(|other| {
         other.is_some_and(|(other_zxid, other_leader, other_state, other_config)| {
-            // Each shows the configuration by which it goes, which no digest counts.
+            // Each server exposes its own active configuration, which the digest excludes.
             let is_same = match other_config == config {
                 true => other_state == state,
                 false => other_state.tree.digest() == state.tree.digest(),

@@ -1,4 +1,4 @@
-//! What the clients of a random schedule do, and whether all that was acknowledged is there.
+//! The client workload of a random schedule, and the check that no acknowledged write is lost.
 
 use std::sync::Arc;
 
@@ -22,25 +22,25 @@ use crate::script::ast::Reconfig;
 use crate::step::Step;
 use crate::world::World;
 
-/// Paths that begin with this are made once and never deleted.
+/// Znodes with this prefix are created once and never deleted.
 const KEPT: &str = "/kept-";
-/// How many znodes are changed by everybody.
+/// The number of znodes that all clients modify.
 const SHARED: u64 = 3;
 
-/// Where the ensemble may change, one request in this many does that.
+/// If reconfiguration is enabled, a request is a reconfig with probability 1/N.
 const RECONFIG_ONE_IN: u64 = 12;
 
-/// The load of one run.
+/// The client workload of one run.
 #[derive(Clone, Debug)]
 pub(super) struct Load {
     clients: u32,
     servers: Vec<ServerId>,
-    /// One step in this many is an act of a client.
+    /// A step is a client operation with probability 1/N.
     act_one_in: u64,
-    /// One act in this many concerns the session and not the data.
+    /// An operation connects, disconnects or closes the session with probability 1/N.
     session_one_in: u64,
     timeout_ticks: u32,
-    /// Whether clients may end without a word.
+    /// Whether clients may exit without closing their sessions.
     drops: bool,
     next_name: u64,
 }
@@ -58,26 +58,26 @@ impl Load {
         }
     }
 
-    /// The clients' names: of those that act all the time, and behind them one for each server,
-    /// which writes when all is healed.
+    /// Returns the client names: the regular clients, followed by one client per server for the
+    /// final writes after healing.
     pub(super) fn names(&self) -> Vec<String> {
         let count = self.clients + self.servers.len() as u32;
         (1..=count).map(|number| format!("c{number}")).collect()
     }
 
-    /// The clients that write when all is healed, and where.
+    /// Returns the clients that perform the final writes, each with its server.
     fn last_clients(&self, world: &World) -> impl Iterator<Item = (ClientId, ServerId)> {
         let is_there = |sid: ServerId| whom::members(world).any(|(member, _)| member == sid);
         let all = (self.clients + 1..).map(ClientId).zip(self.servers.iter().copied());
         all.filter(move |(_, sid)| is_there(*sid))
     }
 
-    /// Every client begins a session.
+    /// Returns the steps that connect every regular client.
     pub(super) fn connect_all(&self, prng: &mut Prng, world: &World) -> Vec<Step> {
         (1..=self.clients).map(|id| self.connect(prng, world, ClientId(id))).collect()
     }
 
-    /// The next act, if it is time for one.
+    /// Randomly returns the next client operation, or `None` if this step has none.
     pub(super) fn next_act(&mut self, prng: &mut Prng, world: &World) -> Option<Step> {
         if prng.below(self.act_one_in) > 0 {
             return None;
@@ -99,8 +99,8 @@ impl Load {
         }
     }
 
-    /// One client for each server writes through it, until that has succeeded once: what each
-    /// of them does next, if it waits for nothing.
+    /// Returns the next steps of the idle final-write clients. Each client writes through its own
+    /// server and retries until one write succeeds.
     pub(super) fn last_writes(&mut self, world: &World) -> Vec<Step> {
         let mut steps = Vec::new();
         let clients: Vec<(ClientId, ServerId)> = self.last_clients(world).collect();
@@ -119,7 +119,7 @@ impl Load {
         steps
     }
 
-    /// True if the last client of every server has written.
+    /// Returns true if a final write has succeeded through every server.
     pub(super) fn is_answered(&self, world: &World) -> bool {
         self.last_clients(world).all(|(id, _)| world.client(id).is_some_and(has_written))
     }
@@ -170,7 +170,8 @@ impl Load {
         }
     }
 
-    /// One server joins or observes, one leaves, or all but one are named anew.
+    /// Generates a reconfig that adds a voter or observer, removes a server, or replaces the
+    /// membership with all servers but one.
     fn reconfig(&self, prng: &mut Prng) -> Request {
         let one = self.servers[prng.below(self.servers.len() as u64) as usize];
         let others = || self.servers.iter().copied().filter(|sid| *sid != one).collect();
@@ -199,10 +200,10 @@ fn has_written(client: &Client) -> bool {
     client.history().iter().any(|call| made(call).is_some())
 }
 
-/// Every create that was answered OK is there on every server, unless it may have gone again.
+/// Checks that every acknowledged create of a never-deleted znode is visible on every server.
 ///
 /// # Errors
-/// The first one that is missing.
+/// Returns the first missing znode.
 pub(super) fn check_readable(world: &World) -> Result<(), Failure> {
     let calls = world.clients().flat_map(|(_, client)| client.history());
     let made: SortedSet<&Path> = calls.filter_map(made).collect();
@@ -217,7 +218,7 @@ pub(super) fn check_readable(world: &World) -> Result<(), Failure> {
     Ok(())
 }
 
-/// The path that a call has made.
+/// Returns the path that a successful create call created.
 fn made(call: &Call) -> Option<&Path> {
     match &call.returned.as_ref()?.1.result {
         Ok(Response::Create { path } | Response::Create2 { path, .. }) => Some(path),

@@ -1,12 +1,12 @@
-//! Random schedules: one seed, one run of an ensemble under load and faults, and a verdict.
+//! The schedule fuzzer. Each seed determines one run of an ensemble under load and faults.
 //!
-//! A schedule has a window, in which faults happen, and a healing phase, in which everything is
-//! mended and the ensemble must come back: one leader, every server serving, every acknowledged
-//! write on every server. All invariants are checked after every step. The faults are those that
-//! a correct ensemble must survive: no synced write of a running ensemble is ever destroyed.
+//! A schedule has a fault phase and a healing phase. In the healing phase all faults are repaired
+//! and the ensemble must recover: one leader, every server serving, and every acknowledged write on
+//! every server. All invariants are checked after every step. Only faults that a correct ensemble
+//! must survive are injected, so synced data that the ensemble relies on is never destroyed.
 //!
-//! A schedule that fails is made shorter by [`shrink`]. Source of the method: swarm testing (Groce
-//! and others, 2012), TigerBeetle's simulator.
+//! [`shrink`] minimizes a failing schedule. The method follows swarm testing (Groce et al., 2012)
+//! and TigerBeetle's simulator.
 
 mod coverage;
 mod growth;
@@ -38,64 +38,64 @@ use healing::Healing;
 use load::Load;
 use swarm::Swarm;
 
-/// Which schedule to run. Equal plans give equal runs.
+/// The parameters of a fuzzer run. Equal parameters produce identical runs.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Plan {
-    /// How many servers there are, observers included.
+    /// The number of servers, including observers.
     pub servers: u32,
-    /// Decides everything else.
+    /// The seed for all random choices.
     pub seed: u64,
-    /// Which bugs are in the servers.
+    /// The bugs injected into the servers.
     pub bugs: BugSet,
-    /// Which faults may happen.
+    /// The enabled faults.
     pub faults: Faults,
 }
 
-/// What came of a schedule.
+/// The result of a fuzzer run.
 #[derive(Clone, Debug)]
 pub struct Report {
-    /// Which schedule.
+    /// The parameters of the run.
     pub plan: Plan,
-    /// How it began, and the steps that were taken, in order.
+    /// The initial configuration and the executed steps.
     pub schedule: Schedule,
-    /// How often what happened.
+    /// The coverage counters of the run.
     pub coverage: Coverage,
-    /// What went wrong first, if anything did.
+    /// The first failure, if any.
     pub failure: Option<Failure>,
-    /// The healing phase, if it came to that.
+    /// The start of the healing phase, if the run reached it.
     healing: Option<Healing>,
 }
 
-/// What may go wrong.
+/// The ways in which a run can fail.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Failure {
-    /// An invariant was broken.
+    /// An invariant was violated.
     Broken(Violation),
-    /// A server cannot go on, although no fault explains it.
+    /// A server stopped, and no injected fault explains it.
     Gone {
-        /// The server.
+        /// The server that stopped.
         server: ServerId,
-        /// Why, in words.
+        /// The reason that the server reported.
         why: String,
     },
-    /// Everything was mended, but the ensemble did not come back in time.
+    /// The ensemble did not recover in time after all faults were repaired.
     Stuck {
-        /// How long it was given, in simulated ms.
+        /// The timeout in simulated milliseconds.
         waited_ms: u64,
-        /// What was missing, in words.
+        /// A description of the unmet recovery condition.
         missing: String,
     },
     /// An acknowledged write is missing.
     Lost {
-        /// The server.
+        /// The server that lacks the znode.
         server: ServerId,
-        /// What was created.
+        /// The path of the missing znode.
         path: String,
     },
 }
 
 impl Failure {
-    /// The name of the invariant that was broken, or in a word what else is wrong.
+    /// Returns the id of the violated invariant, or a one-word name for any other failure.
     pub fn name(&self) -> &'static str {
         match self {
             Failure::Broken(violation) => violation.invariant.id(),
@@ -110,18 +110,20 @@ impl fmt::Display for Failure {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Failure::Broken(violation) => write!(f, "{violation}"),
-            Failure::Gone { server, why } => write!(f, "server {server} is gone: {why}"),
+            Failure::Gone { server, why } => {
+                write!(f, "server {server} stopped unexpectedly: {why}")
+            }
             Failure::Stuck { waited_ms, missing } => {
-                write!(f, "not healed after {waited_ms} ms: {missing}")
+                write!(f, "the ensemble did not recover within {waited_ms} ms: {missing}")
             }
             Failure::Lost { server, path } => {
-                write!(f, "the acknowledged {path} is missing on server {server}")
+                write!(f, "acknowledged znode {path} is missing on server {server}")
             }
         }
     }
 }
 
-/// Runs one schedule to its end or its first failure.
+/// Runs one schedule to completion or to its first failure.
 pub fn run(plan: Plan) -> Report {
     let (mut run, given) = Run::new(&plan);
     let mut failure = run.window().err();
@@ -142,7 +144,7 @@ struct Run {
     load: Load,
 }
 
-/// A world, and all that has happened in it so far.
+/// A world, with the steps executed so far and their coverage.
 struct Play {
     world: World,
     steps: Vec<Step>,
@@ -150,7 +152,7 @@ struct Play {
 }
 
 impl Play {
-    /// Takes a step; the error is what goes wrong in it.
+    /// Applies a step, and returns any failure that it causes.
     fn take(&mut self, step: Step) -> Result<(), Failure> {
         let events = self.world.apply(&step);
         self.steps.push(step);
@@ -162,7 +164,7 @@ impl Play {
 }
 
 impl Run {
-    /// A run that has not begun, and its start.
+    /// Creates a run, and returns it with its initial configuration.
     fn new(plan: &Plan) -> (Run, Vec<Given>) {
         let mut prng = Prng::new(plan.seed);
         let swarm = Swarm::draw(&mut prng, plan);
@@ -176,7 +178,7 @@ impl Run {
         (Run { play, prng, chooser, swarm, load }, given)
     }
 
-    /// Load and faults.
+    /// Runs the fault phase, which mixes client operations with faults.
     fn window(&mut self) -> Result<(), Failure> {
         let servers: Vec<ServerId> = self.play.world.nodes().map(|(sid, _)| sid).collect();
         for server in self.swarm.starters(&mut self.prng, &servers) {
@@ -196,7 +198,7 @@ impl Run {
                     None => self.chooser.choose(self.play.world.agenda()),
                 },
             };
-            // Nothing can happen when all are down; the next draw may start one.
+            // If all servers are down there is no step. A later iteration may start one.
             if let Some(step) = step {
                 self.play.take(step)?;
             }

@@ -1,4 +1,4 @@
-//! A schedule: a start and every step that was taken, which together are the whole run.
+//! A schedule: an initial configuration and a list of steps, which together determine a run.
 
 use zablab_core::sorted::SortedMap;
 
@@ -15,38 +15,37 @@ use crate::script::{Command, Line, Script, Start};
 use crate::step::Step;
 use crate::world::World;
 
-/// Steps to take from a start.
+/// An initial configuration and the steps to execute from it.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Schedule {
-    /// The start, as a script has it, bugs among it.
+    /// The initial configuration as `given` script lines, including injected bugs.
     pub given: Vec<Given>,
-    /// Every step.
+    /// The steps, in execution order.
     pub steps: Vec<Step>,
 }
 
-/// A schedule that no file can hold.
+/// The error returned when a step has no representation in a `.zlab` file.
 #[derive(Clone, PartialEq, Eq, Debug, thiserror::Error)]
-#[error("no line of a file can say {step}")]
+#[error("cannot represent step {step} in a .zlab file")]
 pub struct Unsayable {
-    /// The step, as the sources have it.
+    /// The step, in `Debug` format.
     pub step: String,
 }
 
 impl Schedule {
-    /// The world at its start.
+    /// Creates the initial world.
     ///
     /// # Panics
-    /// If the start makes no sense, which those of random schedules do.
+    /// Panics if the initial configuration is invalid. Generated configurations are always valid.
     pub fn world(&self) -> World {
         let command = |given: &Given| Command::Given(given.clone());
         let line = |given| Line { number: 1, command: command(given), expected: None };
         let script = Script { lines: self.given.iter().map(line).collect() };
-        let start = Start::of(&script).expect("a drawn start makes sense");
-        World::new(start.given, start.bugs)
-            .expect("its disks are disks that a server may have left")
+        let start = Start::of(&script).expect("a generated configuration is valid");
+        World::new(start.given, start.bugs).expect("the generated disks are a valid initial state")
     }
 
-    /// What goes wrong first when it is played, and after how many steps.
+    /// Replays the schedule. Returns the first failure and the number of steps up to it.
     pub fn play(&self) -> Option<(Failure, usize)> {
         let mut world = self.world();
         for (number, step) in (1..).zip(&self.steps) {
@@ -59,7 +58,8 @@ impl Schedule {
         violation.map(|violation| (Failure::Broken(violation), self.steps.len()))
     }
 
-    /// A hash of all that happens when it is played: equal if two builds behave alike.
+    /// Replays the schedule and hashes its trace. The hash is equal if two builds behave
+    /// identically.
     pub fn trace_hash(&self) -> u64 {
         let mut world = self.world();
         let mut hash = TraceHash::default();
@@ -70,10 +70,11 @@ impl Schedule {
         hash.value()
     }
 
-    /// It as a file, whose cursor is at its end. Steps that are due anyway need no line each.
+    /// Converts the schedule to a `.zlab` run with the cursor at the end. Consecutive steps in
+    /// default order are merged into one line.
     ///
     /// # Errors
-    /// The first step that cannot be written.
+    /// Returns the first step that the file format cannot represent.
     pub fn file(&self) -> Result<zlab::Run, Unsayable> {
         let names = self.names();
         let mut world = self.world();
@@ -105,7 +106,7 @@ impl Schedule {
         })
     }
 
-    /// The clients by their numbers.
+    /// Returns the client names by client id.
     fn names(&self) -> SortedMap<ClientId, String> {
         let names = self.given.iter().filter_map(|given| match given {
             Given::Clients(names) => Some(names.clone()),
@@ -115,7 +116,7 @@ impl Schedule {
     }
 }
 
-/// The first invariant that was broken so far.
+/// Returns the first invariant violation so far.
 pub(super) fn failure_of(world: &World) -> Option<Failure> {
     world.violations().first().cloned().map(Failure::Broken)
 }

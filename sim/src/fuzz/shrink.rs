@@ -1,11 +1,10 @@
-//! Makes a schedule that fails shorter: fewer steps, fewer hosts, a plainer start.
+//! Minimizes a failing schedule to fewer steps, fewer hosts and a simpler configuration.
 //!
-//! Delta debugging (Zeller and Hildebrandt, 2002) over the steps: pieces are left out, in growing
-//! fineness, as long as the same invariant is the first to break. Between recording and replay a
-//! step names a message by its way and not by its connection's number, so that it keeps its
-//! meaning when a connection before it never came to be; what is not possible is left out.
-//! What shows only when all is mended (E5, E6, stuck, lost) is looked for in a healing phase of its
-//! own behind each shorter schedule.
+//! This is delta debugging (Zeller and Hildebrandt, 2002): ever smaller chunks of steps are removed
+//! as long as the same invariant fails first. Steps identify a message by its route instead of its
+//! connection id, so they stay valid when an earlier connection is removed. Steps that become
+//! impossible are skipped. For failures that appear only after healing (E5, E6, stuck, lost), each
+//! candidate schedule is followed by its own healing phase.
 
 use zablab_core::process::PortKind;
 use zablab_core::sorted::SortedSet;
@@ -21,27 +20,27 @@ use crate::script::ast::Given;
 use crate::step::Step;
 use crate::world::World;
 
-/// Replays of one shrinking.
+/// The maximum number of replays while shrinking one schedule.
 const REPLAYS_MAX: u64 = 20_000;
-/// Steps of all its replays together: some seconds.
+/// The maximum number of steps across all replays, which takes a few seconds.
 const STEPS_MAX: u64 = 2_000_000;
-/// The same where each replay has a healing phase, which is the longer part of it.
+/// The step limit when each replay includes a healing phase, which dominates its length.
 const HEALED_STEPS_MAX: u64 = 20_000_000;
-/// Copies of the world along the schedule, from which replays begin.
+/// The number of world checkpoints along the schedule from which replays can start.
 const COPIES: usize = 32;
 
-/// A failure that was made shorter.
+/// A minimized failing schedule.
 #[derive(Clone, Debug)]
 pub struct Shrunk {
-    /// The shortest schedule found that fails in the same way, by the name of what fails.
+    /// The shortest schedule found whose failure has the same name as the original.
     pub schedule: Schedule,
-    /// How it fails.
+    /// The failure that the schedule produces.
     pub failure: Failure,
-    /// How many of its steps, the last ones, are the healing phase without which nothing shows.
+    /// The number of trailing steps that form the healing phase, if the failure needs one.
     pub healing: usize,
 }
 
-/// Makes the schedule of a run that failed shorter; `None` if it did not fail.
+/// Minimizes the schedule of a failed run. Returns `None` if the run did not fail.
 pub fn shrink(report: &Report) -> Option<Shrunk> {
     let failure = report.failure.clone()?;
     let shrinker = match relies_on_punctuality(&report.schedule) {
@@ -69,22 +68,22 @@ pub fn shrink(report: &Report) -> Option<Shrunk> {
     Some(Shrunk { schedule: Schedule { given, steps }, failure: shrinker.failure, healing })
 }
 
-/// Whether a schedule promises nothing once a message in it comes late: while servers go by
-/// different files. Leaving out a step makes others late.
+/// Returns true if the schedule is only safe with timely delivery, because servers run with
+/// different configuration files. Removing a step would delay others.
 fn relies_on_punctuality(schedule: &Schedule) -> bool {
     schedule.steps.iter().any(|step| matches!(step, Step::Fault(Fault::ZooCfg { .. })))
 }
 
-/// A step, by what it is about.
+/// A step that does not depend on connection ids or sequence numbers.
 #[derive(Clone, PartialEq, Eq, Debug)]
 enum Deed {
-    /// It names no message and no connection.
+    /// A step that refers to no message or connection.
     Plain(Step),
-    /// Something happens to a connection.
+    /// An operation on a connection.
     OnWay(Way, OnWay),
 }
 
-/// One direction between two hosts.
+/// One direction of a connection, identified by its endpoints.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 struct Way {
     opener: Host,
@@ -92,11 +91,11 @@ struct Way {
     port: PortKind,
     datagrams: bool,
     to: Side,
-    /// How many later connections of this kind there are.
+    /// The number of newer connections with the same endpoints and port.
     older: usize,
 }
 
-/// What happens on a way; a place counts the messages under way, the first is 0.
+/// An operation on a route. A position is a 0-based index into the in-flight messages.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 enum OnWay {
     Deliver { place: usize },
@@ -109,7 +108,7 @@ enum OnWay {
 }
 
 impl Way {
-    /// The way of a lane, as things are now.
+    /// Returns the current route of a half-connection.
     fn of(world: &World, lane: LaneId) -> Option<Way> {
         let link = world.net().link(lane.link)?;
         let mut way = Way {
@@ -131,7 +130,7 @@ impl Way {
             == (self.opener, self.acceptor, self.port, self.datagrams)
     }
 
-    /// The connection that is meant now: this one, or else the oldest there is.
+    /// Returns the connection that this route refers to, falling back to the oldest matching one.
     fn link<'w>(&self, world: &'w World) -> Option<(LinkId, &'w Link)> {
         let own = || world.net().links().filter(|(_, link)| self.is_of(link));
         let last = own().count().checked_sub(1)?;
@@ -144,7 +143,7 @@ impl Way {
 }
 
 impl Deed {
-    /// A step as things are before it.
+    /// Converts a step, given the state of the world before it.
     fn of(world: &World, step: &Step) -> Deed {
         let on = |lane: LaneId, what: OnWay| Some(Deed::OnWay(Way::of(world, lane)?, what));
         let place = |lane: LaneId, seq: u64| {
@@ -174,7 +173,7 @@ impl Deed {
         deed.unwrap_or_else(|| Deed::Plain(step.clone()))
     }
 
-    /// The step that it is now, if it is possible.
+    /// Resolves this to a concrete step. Returns `None` if the step is impossible in `world`.
     fn step(&self, world: &World) -> Option<Step> {
         let (way, what) = match self {
             Deed::Plain(step) => return world.can(step).then(|| step.clone()),
@@ -198,7 +197,7 @@ impl Deed {
         world.can(&step).then_some(step)
     }
 
-    /// Whether this host does it or has it done to it.
+    /// Returns true if the step involves `host`.
     fn touches(&self, host: Host) -> bool {
         match self {
             Deed::OnWay(way, _) => way.touches(host),
@@ -226,23 +225,23 @@ impl Deed {
 struct Shrinker {
     given: Vec<Given>,
     deeds: Vec<Deed>,
-    /// The same as steps.
+    /// The concrete steps that correspond to `portable_steps`.
     steps: Vec<Step>,
-    /// Copies of the world after so many of the steps, the first one at the start.
+    /// World checkpoints with their step counts. The first is the initial world.
     copies: Vec<(usize, World)>,
-    /// The healing phase that shows what fails, if it needs one, and its steps.
+    /// The healing phase, if the failure appears only during healing.
     healing: Option<Healing>,
     mended: Vec<Step>,
-    /// How many steps there are, healing included.
+    /// The total number of steps, including the healing phase.
     whole: usize,
-    /// What fails: its name stays the same.
+    /// The current failure. Its name never changes during shrinking.
     failure: Failure,
     replays: u64,
     played: u64,
 }
 
 impl Shrinker {
-    /// `None` if it does not fail again.
+    /// Creates a shrinker. Returns `None` if the failure does not reproduce.
     fn new(report: &Report, failure: &Failure) -> Option<Shrinker> {
         let schedule = &report.schedule;
         let needs_healing = match failure {
@@ -278,8 +277,8 @@ impl Shrinker {
         self.replays >= REPLAYS_MAX || self.played >= most
     }
 
-    /// Plays these deeds from this start. If the same fails, what was possible of them up to there
-    /// is the schedule from now on.
+    /// Replays a candidate from a new initial configuration. If the same failure occurs, the steps
+    /// executed up to it become the current schedule.
     fn attempt_start(&mut self, given: Vec<Given>, deeds: Vec<Deed>) -> bool {
         let world = Schedule { given: given.clone(), steps: Vec::new() }.world();
         let copies = vec![(0, world)];
@@ -292,7 +291,8 @@ impl Shrinker {
         same
     }
 
-    /// The same from the present start. So many of the first deeds are those of the schedule.
+    /// Replays a candidate from the current initial configuration. Its first `common` steps must
+    /// match the current schedule.
     fn attempt(&mut self, deeds: &[Deed], common: usize) -> bool {
         if self.is_spent() {
             return false;
@@ -322,7 +322,7 @@ impl Shrinker {
             (None, Some(healing)) => {
                 let coverage = Coverage::of_run(world.given());
                 let mut play = Play { world, steps: Vec::new(), coverage };
-                // Some bugs keep servers so busy that a healing has millions of steps.
+                // Some bugs keep servers so busy that healing would take millions of steps.
                 let failure = healing.play(&mut play, self.whole.saturating_sub(steps.len())).err();
                 mended = play.steps;
                 self.played += mended.len() as u64;
@@ -338,7 +338,7 @@ impl Shrinker {
         true
     }
 
-    /// Copies the world at some places of the schedule.
+    /// Takes world checkpoints at regular intervals along the schedule.
     fn make_copies(&mut self) {
         self.copies.truncate(1);
         let Some((_, world)) = self.copies.first() else { return };
@@ -353,8 +353,8 @@ impl Shrinker {
         }
     }
 
-    /// Leaves out pieces of this size, from the end on: what depends on a step comes after it.
-    /// True if that helped.
+    /// Tries to remove chunks of `size` steps, starting at the end because later steps depend on
+    /// earlier ones. Returns true if any chunk was removed.
     fn leave_out_pieces(&mut self, size: usize) -> bool {
         self.make_copies();
         let mut helped = false;
@@ -371,7 +371,7 @@ impl Shrinker {
         helped
     }
 
-    /// Leaves out all that clients do, then each client, then each server.
+    /// Tries to remove the steps of all clients together, and then those of each host.
     fn leave_out_hosts(&mut self) {
         let mut hosts = SortedSet::new();
         for deed in &self.deeds {
@@ -396,7 +396,7 @@ impl Shrinker {
         }
     }
 
-    /// Leaves out each kind of fault, and then each kind of what happens by itself.
+    /// Tries to remove all steps of each kind, one kind at a time.
     fn leave_out_kinds(&mut self) {
         let kinds: SortedSet<String> = self.deeds.iter().map(kind).collect();
         for name in kinds {
@@ -406,7 +406,7 @@ impl Shrinker {
         }
     }
 
-    /// Leaves out lines of the start.
+    /// Tries to remove each optional line of the initial configuration.
     fn simplify_start(&mut self) {
         let mut place = 0;
         while place < self.given.len() {
@@ -423,7 +423,7 @@ impl Shrinker {
     }
 }
 
-/// What kind of step it is, as the sources name it.
+/// Returns the variant name of a step.
 fn kind(deed: &Deed) -> String {
     let text = match deed {
         Deed::OnWay(_, what) => format!("{what:?}"),

@@ -1,7 +1,7 @@
-//! What kind of run a seed means: which faults, how often, and how fast everything is.
+//! Derives a run's fault mix, fault rates and timing from its seed (swarm testing).
 //!
-//! Each seed switches a random subset of the faults off and draws the rates of the others afresh,
-//! because a run with a little of everything rarely has enough of anything.
+//! Each seed disables a random subset of the faults and randomizes the rates of the rest, because a
+//! run with every fault enabled rarely exercises any of them deeply.
 
 use zablab_core::config::CrossEpoch;
 use zablab_core::prng::Prng;
@@ -22,7 +22,7 @@ use crate::script::ast::{Given, Sids};
 use crate::script::{Lot, faults_of};
 use crate::world::World;
 
-/// What is drawn: a fault, or several that belong together.
+/// A kind of fault that the fuzzer can generate. Some kinds expand to several faults.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 enum Drawn {
     Crash,
@@ -47,12 +47,12 @@ enum Drawn {
     Pause,
     Resume,
     WipeObserver,
-    /// One of [`DRAWN`], by its name.
+    /// A fault from the script action table, identified by name.
     Act(&'static str),
 }
 
-/// Each with the most weight that it may get, and the fault that it is, beside those of [`DRAWN`].
-/// What mends is never switched off.
+/// The fault kinds that are not in the action table, each with its maximum weight and its coverage
+/// point. Repairs have no coverage point and are never disabled.
 const KINDS: [(Drawn, u64, Option<Kind>); 22] = [
     (Drawn::Crash, 12, Some(Kind::Crash)),
     (Drawn::CrashAll, 1, Some(Kind::Crash)),
@@ -78,38 +78,38 @@ const KINDS: [(Drawn, u64, Option<Kind>); 22] = [
     (Drawn::WipeObserver, 4, Some(Kind::WipeDisk)),
 ];
 
-/// One run in this many is of an ensemble whose files are written anew.
+/// A run performs rolling membership changes with probability 1/N.
 const GROWS_ONE_IN: u64 = 6;
-/// What may happen meanwhile: a server is killed, and a connection or a disk has a bad moment.
+/// The faults allowed during a rolling restart: crashes, connection resets and slow disks.
 const BESIDE_GROWTH: [Drawn; 4] = [Drawn::Crash, Drawn::Start, Drawn::Reset, Drawn::SlowDisk];
 
-/// What still fits on a disk that is filled, in bytes at most: some transactions.
+/// The maximum free space of a filled disk in bytes, enough for a few transactions.
 const ROOM_MAX: u64 = 2000;
-/// Where the content of a log record begins, in bytes: behind its checksum and its length. A wrong
-/// length is not told from the end of a torn write.
+/// The offset of a log record's payload, after the checksum and the length. The length is never
+/// corrupted, because that is indistinguishable from a torn write.
 const BEHIND_LEN: u32 = 12;
-/// While a log is being cut, its disk fails in one step of so many.
+/// While a log is being truncated, its disk fails with probability 1/N per step.
 const CUT_FAILS_ONE_IN: u64 = 40;
 /// A server that is writing several log sectors loses power with probability 1/N per step.
 const HOLE_ONE_IN: u64 = 60;
 
-/// The character of one run.
+/// The randomized fault configuration of one run.
 #[derive(Clone, Debug)]
 pub(super) struct Swarm {
-    /// How many steps the window with faults has.
+    /// The number of steps in the fault phase.
     pub(super) window_steps: u64,
-    /// One step in this many is a fault.
+    /// A step is a fault with probability 1/N.
     fault_one_in: u64,
     weights: Vec<(Drawn, u64)>,
     total: u64,
-    /// One fault in this many hits whoever leads, and as many whoever is being synchronized.
+    /// A fault targets the leader with probability 1/N, and a synchronizing server equally often.
     aimed_one_in: u64,
     /// True if all servers start at once.
     starts_whole: bool,
     skewed: bool,
-    /// Set if the ensemble grows and shrinks by new static files.
+    /// Set if the ensemble grows and shrinks through rolling restarts.
     growth: Option<Growth>,
-    /// What is still to be injected, for faults of several parts, the last one first.
+    /// The remaining parts of a compound fault, in reverse order.
     rest: Vec<Fault>,
 }
 
@@ -133,7 +133,7 @@ impl Swarm {
         }
         let window_steps = 800 + prng.below(400 * u64::from(plan.servers));
         Swarm {
-            // Each change waits for the one before.
+            // Membership changes run sequentially, so they need more steps.
             window_steps: if growth.is_some() { 6 * window_steps } else { window_steps },
             fault_one_in: [20, 40, 80, 160][prng.below(4) as usize],
             total: weights.iter().map(|(_, weight)| weight).sum(),
@@ -146,7 +146,7 @@ impl Swarm {
         }
     }
 
-    /// How the world of this run begins, beside its clients; no server is up.
+    /// Generates the initial configuration, excluding clients. All servers are initially down.
     pub(super) fn given(&self, prng: &mut Prng, plan: &Plan) -> Vec<Given> {
         let pick = |prng: &mut Prng, values: [u64; 3]| values[prng.below(3) as usize];
         let tick_us = pick(prng, [200_000, 500_000, 2_000_000]);
@@ -169,7 +169,8 @@ impl Swarm {
         if prng.below(4) == 0 {
             given.push(Given::CrossEpoch(CrossEpoch::TruncDiff));
         }
-        // The last server; with two voters less can be survived, so mostly not of three.
+        // Make the last server an observer. This is rarer with three servers, because two voters
+        // tolerate no failure.
         let may_observe = self.growth.is_none() && plan.servers > 2;
         if prng.below(if plan.servers > 3 { 3 } else { 6 }) == 0 && may_observe {
             given.push(Given::Observers(Sids::one(ServerId(i64::from(plan.servers)))));
@@ -183,7 +184,7 @@ impl Swarm {
             if self.skewed {
                 given.push(Given::ClockPpm(Sids::one(sid), prng.below(200_001) as i32 - 100_000));
             }
-            // A server may have promised, or taken part in elections, before all others did.
+            // A server may start with a higher acceptedEpoch or election round than the others.
             if promised && prng.below(3) == 0 {
                 given.push(Given::AcceptedEpoch(Sids::one(sid), Epoch(1 + prng.below(3) as u32)));
             }
@@ -211,7 +212,7 @@ impl Swarm {
         given
     }
 
-    /// The servers that start at the beginning: all, or some of them.
+    /// Returns the servers to start initially: all of them, or a random subset.
     pub(super) fn starters(&self, prng: &mut Prng, servers: &[ServerId]) -> Vec<ServerId> {
         if let Some(growth) = &self.growth {
             return servers.iter().copied().filter(|sid| growth.begins_with(*sid)).collect();
@@ -220,12 +221,12 @@ impl Swarm {
         servers.iter().filter(starts).copied().collect()
     }
 
-    /// Whether everything happens when it is due, and not much later now and then.
+    /// Returns true if steps must run in due order, without random reordering.
     pub(super) fn is_punctual(&self) -> bool {
         self.growth.is_some()
     }
 
-    /// The next fault, if it is time for one.
+    /// Randomly returns the next fault, or `None` if this step has none.
     pub(super) fn next_fault(
         &mut self,
         prng: &mut Prng,
@@ -266,27 +267,28 @@ impl Swarm {
         Some(fault)
     }
 
-    /// Whether this kind of fault is switched on.
+    /// Returns true if this kind of fault is enabled.
     fn draws(&self, kind: Drawn) -> bool {
         self.weights.iter().any(|(drawn, _)| *drawn == kind)
     }
 
-    /// A server that is writing several sectors of its log, if sectors may be lost. Records are
-    /// small, so a power failure at a random moment would hardly ever leave a hole.
+    /// Returns a server that is writing several sectors of its log, if sector loss is enabled.
+    /// Records are small, so a power failure at a random moment would hardly ever leave a hole.
     fn writing_sectors(&self, world: &World) -> Option<ServerId> {
         self.draws(Drawn::LoseSectors).then_some(())?;
         let writing = world.nodes().find(|(_, node)| node.disk().is_writing_several_log_sectors());
         writing.map(|(server, _)| server)
     }
 
-    /// A server whose log is being cut, if disks may fail: that is rare and soon over.
+    /// Returns a server that is truncating its log, if disk failures are enabled. Truncation is too
+    /// rare and brief to be hit by chance.
     fn cutting(&self, world: &World) -> Option<ServerId> {
         let mut cutting = world.nodes().filter(|(_, node)| node.is_cutting());
         let (server, _) = cutting.next()?;
         self.draws(Drawn::FailDisk).then_some(server)
     }
 
-    /// Whom a fault hits.
+    /// Picks the server that a fault targets.
     fn target(&self, prng: &mut Prng, world: &World, servers: &[ServerId]) -> ServerId {
         let any = servers[prng.below(servers.len() as u64) as usize];
         let aimed = match prng.below(self.aimed_one_in) {
@@ -366,7 +368,7 @@ impl Swarm {
             Drawn::Lose => some_message(prng, world).map(|(lane, seq)| Fault::Lose { lane, seq }),
             Drawn::Hold => {
                 let (lane, seq) = some_message(prng, world)?;
-                // Now and then all that was held flows again.
+                // Occasionally release all held messages.
                 self.rest = vec![Fault::HealAll; usize::from(prng.below(8) == 0)];
                 Some(Fault::Hold { lane, seq })
             }
@@ -398,7 +400,7 @@ impl Swarm {
             Drawn::Pause => Some(Fault::Pause { host: a }),
             Drawn::Resume => sleepers(world).next().map(|host| Fault::Resume { host }),
             Drawn::WipeObserver => {
-                // A voter's disk holds what others rely on.
+                // Never wipe a voter, because other servers rely on its disk.
                 let server = observers(world).next()?;
                 self.rest = vec![Fault::WipeDisk { server }];
                 Some(Fault::Crash { server, keep: Keep::ALL })
@@ -415,7 +417,7 @@ impl Swarm {
     }
 }
 
-/// What a crash leaves: everything, nothing, or some prefix, now and then with a torn write.
+/// Picks which unsynced writes survive a crash: all, none, or a prefix with an optional torn write.
 fn keep(prng: &mut Prng, world: &World, server: ServerId) -> Keep {
     let Some(node) = world.node(server) else { return Keep::NOTHING };
     let reached = prng.below(node.disk().under_way() as u64 + 1) as u32;
@@ -433,8 +435,8 @@ fn keep(prng: &mut Prng, world: &World, server: ServerId) -> Keep {
     }
 }
 
-/// A power failure during a sync, usually the first of its batch. It loses the first dirty sector,
-/// or a random subset of them.
+/// Generates a power failure during a sync, usually the first of its batch. It loses the first
+/// dirty sector, or a random subset of them.
 fn lose_sectors(prng: &mut Prng, server: ServerId) -> Fault {
     let mask = if prng.below(2) == 0 { 1 } else { prng.next_u64() as u32 };
     let syncs = [0, 0, 0, 1, 1, 2][prng.below(6) as usize];
@@ -446,7 +448,7 @@ fn some_link<'w>(prng: &mut Prng, world: &'w World) -> Option<(LinkId, &'w Link)
     world.net().links().nth(prng.below(count.max(1)) as usize)
 }
 
-/// The last message under way on some lane.
+/// Returns the last in-flight message of a random half-connection.
 fn some_message(prng: &mut Prng, world: &World) -> Option<(LaneId, u64)> {
     let (link, net) = some_link(prng, world)?;
     let to = [Side::Opener, Side::Acceptor][prng.below(2) as usize];
@@ -459,7 +461,8 @@ mod tests {
     use super::*;
     use crate::script::acts::{DRAWN_AS, FORMS};
 
-    /// The rows of the action table that `Swarm::make` draws, because they depend on the world.
+    /// The rows of the action table that `Swarm::build_fault` generates, because they depend on the
+    /// state of the world.
     const DRAWN_HERE: [(&str, Drawn); 18] = [
         ("Start", Drawn::Start),
         ("Crash", Drawn::Crash),
@@ -481,14 +484,14 @@ mod tests {
         ("Resume", Drawn::Resume),
     ];
 
-    /// The other rows without `drawn`, each with the reason.
+    /// The remaining actions that the fuzzer never generates, each with the reason.
     const EXCLUDED: [(&str, &str); 12] = [
-        ("ZooCfg", "only safe in a certain order, in which `Growth` draws it"),
+        ("ZooCfg", "only safe in a certain order, which `RollingRestart` generates"),
         ("Release", "`heal` releases held messages"),
         ("ReleaseAll", "`heal` releases held messages"),
-        ("Deliver", "the chooser delivers messages out of turn"),
-        ("Wait", "time passes with the chooser's steps"),
-        ("Trouble", "consists of crashes, pauses and cuts, which are drawn"),
+        ("Deliver", "the scheduler reorders messages"),
+        ("Wait", "time passes with the scheduler's steps"),
+        ("Trouble", "consists of crashes, pauses and partitions, which are generated"),
         ("Calm", "only ends `trouble`"),
         ("Duplicate", "affects datagrams only; fuzzed ensembles use TCP"),
         ("Forge", "a Byzantine fault, and affects datagrams only"),
@@ -498,7 +501,7 @@ mod tests {
     ];
 
     #[test]
-    fn every_action_is_drawn_or_excluded_with_a_reason() {
+    fn every_action_is_generated_or_excluded() {
         let has_weight = |kind| KINDS.iter().any(|(drawn, most, _)| *drawn == kind && *most > 0);
         for (form, drawn_as) in FORMS.iter().zip(DRAWN_AS) {
             let ways = [
@@ -507,8 +510,12 @@ mod tests {
                 EXCLUDED.iter().any(|(name, _)| *name == form.name),
             ];
             let count = ways.into_iter().filter(|way| *way).count();
-            assert_eq!(count, 1, "{} must be either drawn or excluded", form.name);
+            assert_eq!(count, 1, "{} must be either generated or excluded", form.name);
         }
-        assert_eq!(DRAWN.len() + DRAWN_HERE.len() + EXCLUDED.len(), FORMS.len(), "a stale entry");
+        assert_eq!(
+            DRAWN.len() + DRAWN_HERE.len() + EXCLUDED.len(),
+            FORMS.len(),
+            "stale table entry"
+        );
     }
 }

@@ -1,4 +1,4 @@
-//! Which servers of a world something may be done to.
+//! Selects the hosts that a fault or repair can target.
 
 use zablab_core::config::PeerRole;
 use zablab_core::types::ServerId;
@@ -7,25 +7,26 @@ use crate::names::Host;
 use crate::node::Node;
 use crate::world::World;
 
-/// The servers that never vote.
+/// Returns the servers that never vote.
 pub(super) fn observers(world: &World) -> impl Iterator<Item = ServerId> + '_ {
     let may_change = world.given().timing.reconfig;
     let servers = world.given().servers.iter().filter(move |_| !may_change);
     servers.filter(|(_, server)| server.role == PeerRole::Observer).map(|(sid, _)| *sid)
 }
 
-/// The servers that are down and not for good.
+/// Returns the stopped servers that can be restarted.
 pub(super) fn startable(world: &World) -> impl Iterator<Item = ServerId> + '_ {
     members(world).filter(|(_, node)| !node.is_up()).map(|(sid, _)| sid)
 }
 
-/// The servers that the ensemble is to have again: all but those that were taken out and ended.
+/// Returns the servers that must run after healing: all except those that were removed and stopped,
+/// or that have not been added yet.
 pub(super) fn members(world: &World) -> impl Iterator<Item = (ServerId, &Node)> + '_ {
     let is_member = |sid, node: &Node| !node.is_left_out() && !is_to_come(world, sid, node);
     world.nodes().filter(move |(sid, node)| node.is_up() || is_member(*sid, node))
 }
 
-/// Whether it is to be there one day, and its file was not written yet: nobody starts it by chance.
+/// Returns true if a rolling restart has yet to add this server. It must not be started at random.
 fn is_to_come(world: &World, sid: ServerId, node: &Node) -> bool {
     let given = world.given();
     let joins = given.servers.get(&sid).is_some_and(|server| server.joins);
@@ -35,7 +36,7 @@ fn is_to_come(world: &World, sid: ServerId, node: &Node) -> bool {
         && node.membership().ensemble == given.membership(sid).ensemble
 }
 
-/// The servers and clients that are paused.
+/// Returns the paused servers and clients.
 pub(super) fn sleepers(world: &World) -> impl Iterator<Item = Host> + '_ {
     let servers = world.nodes().map(|(sid, _)| Host::Server(sid));
     let clients = world.clients().map(|(id, _)| Host::Client(id));

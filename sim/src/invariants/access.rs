@@ -1,11 +1,10 @@
-//! K12: what an access list allows is done, what it does not allow is refused.
+//! Invariant K12: a request passes the permission check exactly if the ACL permits it.
 //!
-//! Judged when the run is over, over all calls of all clients: a list is known by its znode and
-//! the transaction that set it. Every server, after restarts and snapshots too, must apply the list
-//! that was set last. The verdict comes from `oracle`; the core only computes digests and expands
-//! the scheme `auth`. Znodes that somebody may have changed without being told (a lost connection,
-//! a multi, the end of a session) are left out.
-//! Source: ZOOKEEPER-3306 and 4689.
+//! Checked at the end of the run over all client calls. An ACL is identified by its znode and the
+//! transaction that set it. Every server must enforce the latest ACL, including after restarts and
+//! snapshots. The expected result comes from `oracle`; the core only computes digests and expands
+//! the `auth` scheme. Znodes whose ACL history is uncertain (after a connection loss, a multi or a
+//! session's end) are skipped. See ZOOKEEPER-3306 and ZOOKEEPER-4689.
 
 use zablab_core::client::CallError;
 use zablab_core::config::Rules;
@@ -22,7 +21,7 @@ use crate::client::Call;
 use crate::given::client_address;
 use crate::names::ClientId;
 
-/// The lists of each znode, by the transactions that set them; `None` where it went.
+/// The ACLs of each znode, keyed by the zxid that set them. `None` marks a deletion.
 #[derive(Default)]
 struct Lists {
     of: SortedMap<Path, SortedMap<Zxid, Option<Vec<Acl>>>>,
@@ -30,7 +29,7 @@ struct Lists {
 }
 
 impl Lists {
-    /// The list of a znode in the state after this transaction, if it is known.
+    /// Returns a znode's ACL as of `zxid`, if it is known.
     fn at(&self, path: &str, zxid: Zxid) -> Option<&[Acl]> {
         if self.unknown.contains(path) {
             return None;
@@ -40,14 +39,14 @@ impl Lists {
     }
 }
 
-/// The identities of a client: those that it had for certain, and those that it may have had.
+/// The identities that a client certainly had, and those that it possibly had.
 #[derive(Clone, Default)]
 struct Identities {
     had: Vec<Id>,
     perhaps: Vec<Id>,
 }
 
-/// The run is over.
+/// Checks K12 at the end of the run.
 pub(super) fn end<'a>(clients: impl Iterator<Item = (ClientId, &'a [Call])>, report: &mut Report) {
     let clients: Vec<Caller> = clients.map(|(id, calls)| Caller::new(id, calls)).collect();
     let mut lists = Lists::default();
@@ -59,7 +58,7 @@ pub(super) fn end<'a>(clients: impl Iterator<Item = (ClientId, &'a [Call])>, rep
     }
 }
 
-/// A client, its calls, and the identities that it asked for.
+/// A client's calls and the identities that it authenticated with.
 struct Caller<'a> {
     address: Id,
     calls: &'a [Call],
@@ -72,7 +71,7 @@ impl Caller<'_> {
         Caller { address, calls, credentials: calls.iter().filter_map(proved).collect() }
     }
 
-    /// What a call tells of lists.
+    /// Records the ACL changes that a call made.
     fn learn(&self, call: &Call, lists: &mut Lists) {
         let outcome = call.returned.as_ref().map(|(_, outcome)| outcome);
         let is_done = outcome.is_some_and(|outcome| outcome.result.is_ok());
@@ -96,7 +95,7 @@ impl Caller<'_> {
                 };
                 let mode = CreateMode::from_wire(create.flags);
                 match fixed(&create.acl) {
-                    // It goes when its session does, which no call tells.
+                    // An ephemeral znode is deleted with its session, which no call records.
                     Some(list) if mode.is_some_and(|mode| !mode.is_ephemeral()) => {
                         set(made, Some(list));
                     }
@@ -121,7 +120,7 @@ impl Caller<'_> {
         }
     }
 
-    /// Whether a call was answered as the lists want it.
+    /// Checks that a call's result agrees with the ACL.
     fn judge(&self, call: &Call, lists: &Lists, report: &mut Report) {
         let Some((_, outcome)) = &call.returned else { return };
         let Some(zxid) = outcome.zxid else { return };
@@ -131,32 +130,31 @@ impl Caller<'_> {
             return;
         }
         let Some((path, perms, is_write)) = needed(&call.request) else { return };
-        // A write is judged by the state before it.
+        // A write is checked against the state before it.
         let before = if is_write { Zxid(zxid.0.saturating_sub(1)) } else { zxid };
         let Some(list) = lists.at(path, before) else { return };
         let who = self.identities(call);
         let auth = if is_done { &who.perhaps } else { &who.had };
         let allows = oracle::is_permitted(list, auth, perms);
         if allows != is_done {
-            let (number, verdict) = (call.id.0, if is_done { "done" } else { "refused" });
+            let (number, verdict) = (call.id.0, if is_done { "accepted" } else { "rejected" });
             let says = if allows { "allows" } else { "does not allow" };
-            let why = format!(
-                "call {number} was {verdict} with {zxid:?}, but the access list of {path} {says} it"
-            );
+            let why =
+                format!("call {number} was {verdict} at {zxid:?}, but the ACL of {path} {says} it");
             report.broken(Invariant::K12, [], why);
         }
     }
 
-    /// Who a client was when it made this call.
+    /// Returns the client's identities at the time of this call.
     fn identities(&self, call: &Call) -> Identities {
         let mut who = Identities::default();
         for (earlier, proved) in &self.credentials {
             if earlier.session != call.session {
                 continue;
             }
-            // Credentials overtake what waits for a connection.
+            // Auth packets overtake requests that are queued while the client is disconnected.
             let late = call.returned.as_ref().is_some_and(|(end, _)| earlier.called > *end);
-            // Those that were taken go before all requests that come after them.
+            // Accepted credentials apply to all later requests.
             let is_taken = earlier.returned.as_ref().is_some_and(|(_, done)| done.result.is_ok());
             if earlier.id < call.id && is_taken {
                 who.had.extend(proved.iter().cloned());
@@ -171,7 +169,7 @@ impl Caller<'_> {
     }
 }
 
-/// The identities that a call asks for, if it does.
+/// Returns the identities that an auth call adds, or `None` for other calls.
 fn proved(call: &Call) -> Option<(&Call, Vec<Id>)> {
     match &call.request {
         Request::Auth(auth) => Some((call, identities(auth, None, Rules::default())?)),
@@ -179,7 +177,7 @@ fn proved(call: &Call) -> Option<(&Call, Vec<Id>)> {
     }
 }
 
-/// Of which znode a request needs which permission, and whether it is a write.
+/// Returns the znode and permission that a request requires, and whether it is a write.
 fn needed(request: &Request) -> Option<(&str, i32, bool)> {
     let parent = |path| path::split(path).map(|(parent, _)| path::shown(parent));
     Some(match request {
@@ -196,7 +194,7 @@ fn needed(request: &Request) -> Option<(&str, i32, bool)> {
     })
 }
 
-/// Whether a write was certainly not done.
+/// Returns true if a write was definitely not applied.
 fn is_refusal(result: &Result<Response, CallError>) -> bool {
     !matches!(result, Ok(_) | Err(CallError::ConnectionLoss))
 }
