@@ -1,7 +1,8 @@
-//! Access lists as people write them: `scheme:id:permissions`, with commas between.
+//! The text format for ACLs: comma-separated `scheme:id:permissions` entries.
 //!
-//! The permissions are letters of `cdrwa`; the scheme ends at the first colon and the permissions
-//! begin after the last one, so an id may have colons. Source: Java's `AclParser` of `zkCli`.
+//! Permissions are letters from `cdrwa`. The scheme ends at the first colon and the permissions
+//! start after the last one, so an id may contain colons. Source: the `AclParser` of ZooKeeper's
+//! `zkCli`.
 
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -12,12 +13,12 @@ use crate::txn::{Acl, Id};
 const LETTERS: [(char, i32); 5] =
     [('c', CREATE), ('d', DELETE), ('r', READ), ('w', WRITE), ('a', ADMIN)];
 
-/// Reads a list, such as `world:anyone:r,digest:bob:fyVm…=:cdrwa`; `None` if it is none.
+/// Parses an ACL such as `world:anyone:r,digest:bob:fyVm…=:cdrwa`. Returns `None` if it is invalid.
 pub fn parse_acl(text: &str) -> Option<Vec<Acl>> {
     text.split(',').map(entry).collect()
 }
 
-/// Writes a list so that [`parse_acl`] reads the same.
+/// Formats an ACL in the syntax that [`parse_acl`] accepts.
 pub fn acl_text(list: &[Acl]) -> String {
     let mut text = String::new();
     for acl in list {
@@ -48,9 +49,9 @@ mod tests {
     use super::*;
 
     #[test]
-    fn lists_are_read_and_written() {
+    fn acl_text_round_trips() {
         let text = "world:anyone:r,digest:bob:hash=:cdrwa,ip:10.0.0.0/8:,auth::rw";
-        let list = parse_acl(text).expect("a list");
+        let list = parse_acl(text).expect("valid ACL");
         let perms: Vec<i32> = list.iter().map(|acl| acl.perms).collect();
         assert_eq!(perms, [1, 31, 0, 3]);
         assert_eq!((&*list[1].id.scheme, &*list[1].id.id), ("digest", "bob:hash="));

@@ -1,8 +1,8 @@
-//! A chroot: the znode that a session takes for the root. It also sees to it that paths are well
-//! formed, as no server gets to see those that are not.
+//! Chroot support: the znode that a session uses as its root. Also validates paths, so that
+//! malformed ones never reach a server.
 //!
-//! Paths are lengthened on their way to the server and shortened on their way back; names of
-//! children, access lists and data are no paths. Source: Java's `ZooKeeper.prependChroot` and
+//! The chroot is prepended to request paths and stripped from response paths. Child names, ACLs and
+//! data are not modified. Source: ZooKeeper's `ZooKeeper.prependChroot` and
 //! `ClientCnxn.SendThread.stripChroot`.
 
 use alloc::string::String;
@@ -14,12 +14,13 @@ use crate::wire::client::{
     CreateMode, CreateRequest, CreateTtlRequest, MultiOp, MultiResult, ReadOp, Request, Response,
 };
 
-/// Where a session's paths begin; by default at the root.
+/// The path prefix of a session. The default is `/`.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Hash)]
 pub struct Chroot(Option<Path>);
 
 impl Chroot {
-    /// The chroot at this path; `/` is none. `None` if no znode can be there.
+    /// Creates a chroot at `path`, where `/` means no chroot. Returns `None` if the path is
+    /// invalid.
     pub fn new(path: &str) -> Option<Chroot> {
         if !is_valid(path) {
             return None;
@@ -27,12 +28,12 @@ impl Chroot {
         Some(Chroot((path != ROOT).then(|| Path::from(path))))
     }
 
-    /// The path of its znode, as the servers have it.
+    /// Returns the chroot's absolute path on the server.
     pub fn path(&self) -> &str {
         self.0.as_deref().unwrap_or(ROOT)
     }
 
-    /// A path as the servers have it.
+    /// Converts a client path to a server path by prepending the chroot.
     pub(super) fn lengthen(&self, path: &mut Path) {
         let Some(root) = &self.0 else { return };
         *path = match &**path {
@@ -46,7 +47,7 @@ impl Chroot {
         };
     }
 
-    /// A path as the user has it. One that is not below the chroot stays as it is.
+    /// Strips the chroot from a server path. A path outside the chroot is left unchanged.
     pub(super) fn shorten(&self, path: &mut Path) {
         let Some(rest) = self.0.as_deref().and_then(|root| path.strip_prefix(root)) else { return };
         if rest.is_empty() || rest.starts_with('/') {
@@ -54,10 +55,10 @@ impl Chroot {
         }
     }
 
-    /// A request as the servers have it; `None` if it names what no znode can have for a path.
+    /// Prepends the chroot to all paths in a request. Returns `None` if any path is invalid.
     pub(super) fn request(&self, mut request: Request) -> Option<Request> {
         for (path, is_numbered) in paths_of(&mut request) {
-            // The number completes the name.
+            // A sequential path is validated with a sequence number appended.
             let is_well_formed = match is_numbered {
                 true => is_valid(&[path, "0"].concat()),
                 false => is_valid(path),
@@ -70,7 +71,7 @@ impl Chroot {
         Some(request)
     }
 
-    /// A response as the user has it.
+    /// Strips the chroot from all paths in a response.
     pub(super) fn response(&self, response: &mut Response) {
         if self.0.is_none() {
             return;
@@ -93,7 +94,7 @@ impl Chroot {
     }
 }
 
-/// The paths in a request, and whether the server adds a number to them.
+/// Returns each path in a request, and whether the server appends a sequence number to it.
 fn paths_of(request: &mut Request) -> Vec<(&mut Path, bool)> {
     match request {
         Request::Create(create)
@@ -118,7 +119,7 @@ fn paths_of(request: &mut Request) -> Vec<(&mut Path, bool)> {
         | Request::DeleteContainer { path } => [(path, false)].into(),
         Request::Multi(ops) => ops.iter_mut().map(path_of_write).collect(),
         Request::MultiRead(ops) => ops.iter_mut().map(path_of_read).collect(),
-        // What the session itself sends has the servers' paths already.
+        // These requests have no paths, or are internal and already use server paths.
         Request::CreateSession { .. }
         | Request::CloseSession
         | Request::WhoAmI
@@ -158,8 +159,8 @@ mod tests {
     use super::*;
 
     #[test]
-    fn paths_are_lengthened_and_shortened() {
-        let app = Chroot::new("/app").expect("a chroot");
+    fn chroot_is_prepended_and_stripped() {
+        let app = Chroot::new("/app").expect("valid chroot");
         for (user, server) in [("/", "/app"), ("/a", "/app/a"), ("/a/b", "/app/a/b")] {
             let mut path = Path::from(user);
             app.lengthen(&mut path);

@@ -1,6 +1,6 @@
-//! A connect string: the servers that a client may use, and its chroot.
+//! Parsing of connect strings, which list the servers and an optional chroot.
 //!
-//! Not here: names of hosts are not looked up. Source: Java's `ConnectStringParser` and
+//! Host names are not resolved here. Source: ZooKeeper's `ConnectStringParser` and
 //! `StaticHostProvider`.
 
 use alloc::string::String;
@@ -12,44 +12,44 @@ use crate::config::{HostPort, host};
 use crate::limits::SERVERS_MAX;
 use crate::prng::Prng;
 
-/// The port of a server that names none.
+/// The default client port.
 pub const CLIENT_PORT: u16 = 2181;
 
-/// `host:port,host:port,…/chroot`, read.
+/// A parsed connect string: `host:port,host:port,…/chroot`.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct ConnectString {
-    /// The servers, at least one, in the order in which they are tried.
+    /// The servers, in the order they are tried. Never empty.
     pub servers: Vec<HostPort>,
-    /// Where the client's paths begin.
+    /// The prefix for all of the client's paths.
     pub chroot: Chroot,
 }
 
-/// Why a text is no connect string.
+/// An error from parsing a connect string.
 #[derive(Clone, PartialEq, Eq, Debug, thiserror::Error)]
 #[non_exhaustive]
 pub enum ConnectStringError {
     /// A server is not of the form `host` or `host:port`. An IPv6 address needs brackets or a port.
     #[error("\"{server}\" is not host or host:port")]
     Server {
-        /// What stands there.
+        /// The invalid entry.
         server: String,
     },
     /// There are too many servers.
     #[error("more than {SERVERS_MAX} servers")]
     TooMany,
-    /// What follows the servers is no path of a znode.
+    /// The chroot suffix is not a valid znode path.
     #[error("\"{path}\" is not the path of a znode")]
     Chroot {
-        /// What stands there.
+        /// The invalid path.
         path: String,
     },
 }
 
 impl ConnectString {
-    /// Reads a connect string.
+    /// Parses a connect string.
     ///
     /// # Errors
-    /// [`ConnectStringError`] names the first part that is wrong.
+    /// Returns a [`ConnectStringError`] for the first invalid part.
     pub fn parse(text: &str) -> Result<ConnectString, ConnectStringError> {
         let (hosts, path) = match text.find('/') {
             Some(at) => text.split_at(at),
@@ -70,8 +70,8 @@ impl ConnectString {
         Ok(ConnectString { servers, chroot })
     }
 
-    /// Puts the servers into an order that the seed decides, so that the clients of one string
-    /// spread over all of them, and those of a server that dies spread over the others.
+    /// Shuffles the servers deterministically from `seed`, so that clients spread evenly across the
+    /// ensemble, both initially and after a server fails.
     pub fn shuffle(&mut self, seed: u64) {
         let mut prng = Prng::new(seed);
         for last in (1..self.servers.len()).rev() {
@@ -81,7 +81,8 @@ impl ConnectString {
     }
 }
 
-/// Without brackets the port follows the last colon, also in an IPv6 address.
+/// Parses one server entry. Without brackets, the port follows the last colon, even in an IPv6
+/// address.
 fn server(text: &str) -> Option<HostPort> {
     let is_ipv6 = |host: &str| {
         host.split_once('%').map_or(host, |(address, _)| address).parse::<Ipv6Addr>().is_ok()
@@ -111,15 +112,16 @@ mod tests {
     }
 
     #[test]
-    fn servers_ports_and_chroot_are_read() {
-        let read = ConnectString::parse("a:1,b , [::1]:3,[::2]/app/x").expect("a connect string");
+    fn parses_servers_ports_and_chroot() {
+        let read =
+            ConnectString::parse("a:1,b , [::1]:3,[::2]/app/x").expect("valid connect string");
         assert_eq!(read.servers, [at("a", 1), at("b", 2181), at("::1", 3), at("::2", 2181)]);
         assert_eq!(read.chroot.path(), "/app/x");
         assert_eq!(ConnectString::parse("a/").map(|read| read.chroot), Ok(Chroot::default()));
     }
 
     #[test]
-    fn every_form_of_the_java_client_is_read() {
+    fn accepts_all_java_client_formats() {
         for (text, host, port) in [
             ("::1:2182", "::1", 2182),
             ("::1:", "::1", 2181),
@@ -134,7 +136,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_wrong_is_named() {
+    fn errors_identify_the_invalid_part() {
         let server = |server: &str| Err(ConnectStringError::Server { server: server.into() });
         assert_eq!(ConnectString::parse(""), server(""));
         for text in [",", "::1", "[::1]:", "a:1:2", "0x7f.1:2"] {
@@ -153,8 +155,8 @@ mod tests {
     }
 
     #[test]
-    fn the_order_is_the_seeds() {
-        let read = ConnectString::parse("a,b,c,d,e").expect("a connect string");
+    fn shuffle_is_determined_by_seed() {
+        let read = ConnectString::parse("a,b,c,d,e").expect("valid connect string");
         let shuffled = |seed| {
             let mut read = read.clone();
             read.shuffle(seed);

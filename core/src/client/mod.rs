@@ -1,9 +1,9 @@
-//! The client's side: a session over one connection at a time, as a state machine without IO.
+//! The ZooKeeper client: a sans-IO session state machine that uses one connection at a time.
 //!
-//! It chooses the server, shakes hands, pings, reconnects with the same session, numbers requests
-//! proves who its user is, and sets watches again. The simulator's clients and the command line
-//! both are drivers of it. Not here: recipes ([`crate::recipes`]).
-//! Source: Java's `ClientCnxn`, `ZKWatchManager` and `StaticHostProvider`.
+//! The session selects a server, performs the handshake, sends pings, assigns xids, authenticates,
+//! and restores its watches after reconnecting. Both the simulator and the CLI drive it. See
+//! [`crate::recipes`] for higher-level recipes. Source: ZooKeeper's `ClientCnxn`, `ZKWatchManager`
+//! and `StaticHostProvider`.
 
 mod acl_text;
 mod chroot;
@@ -24,150 +24,151 @@ use bytes::Bytes;
 use crate::types::{ConnId, Path, SessionId, Zxid};
 use crate::wire::client::{EventType, Request, Response, WatcherType};
 
-/// A request's name, chosen by whoever submits it; also the name of the watch that it sets.
+/// A caller-chosen id for a request, which also identifies any watch that the request sets.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct CallId(pub u64);
 
-/// What may happen to a session.
+/// An input to the client session state machine.
 #[derive(Clone, PartialEq, Eq, Debug, Hash)]
 pub enum Input {
-    /// The first input: the first server is tried.
+    /// Starts connecting to the first server. Must be the first input.
     Start,
-    /// The connection asked for stands.
+    /// A requested connection has been established.
     ConnUp {
         /// The connection.
         conn: ConnId,
     },
-    /// A connection ended, or could not be opened. Never sent after [`Effect::Disconnect`].
+    /// A connection was closed or could not be opened. Never sent after [`Effect::Disconnect`].
     ConnDown {
         /// The connection.
         conn: ConnId,
     },
-    /// Bytes came in, cut anywhere.
+    /// Bytes were received. Chunks need not align with frame boundaries.
     Bytes {
-        /// On which connection.
+        /// The connection that received the bytes.
         conn: ConnId,
-        /// The next bytes of its stream.
+        /// The received bytes.
         chunk: Bytes,
     },
-    /// The deadline has come.
+    /// The session's deadline has been reached.
     Tick,
-    /// A request, answered by [`Effect::Returned`]. Requests are sent and answered in order.
+    /// Submits a request, which completes with [`Effect::Returned`]. Requests are sent and answered
+    /// in order.
     Submit {
-        /// Its name.
+        /// The id of the call.
         call: CallId,
-        /// What is asked for; none of those that the session itself makes (`CreateSession`,
+        /// The request. Must not be one that the session sends itself (`CreateSession`,
         /// `CloseSession`, `Ping`, `SetWatches`).
         request: Request,
     },
-    /// As `Submit`, with paths as the servers have them instead of below the chroot.
+    /// Submits a request whose paths are absolute server paths, bypassing the chroot.
     SubmitUnrooted {
-        /// Its name.
+        /// The id of the call.
         call: CallId,
-        /// What is asked for.
+        /// The request.
         request: Request,
     },
-    /// Forget watches without telling a server, so that the next one does not get them.
+    /// Removes watches locally, so that they are not restored after a reconnect.
     Forget {
-        /// On which znode.
+        /// The watched path.
         path: Path,
-        /// Which of them.
+        /// The type of watches to remove.
         kind: WatcherType,
     },
-    /// End the session. Requests already sent are still answered, queued ones are not sent.
+    /// Closes the session. Requests already sent are still answered; queued requests are not sent.
     Close,
 }
 
-/// What a session wants done.
+/// An action or notification that the session passes to its driver.
 #[derive(Clone, PartialEq, Eq, Debug, Hash)]
 pub enum Effect {
-    /// Open a connection; answered by `ConnUp` or `ConnDown`.
+    /// Open a connection and report the result with `ConnUp` or `ConnDown`.
     Connect {
-        /// Its name from now on.
+        /// The id of the new connection.
         conn: ConnId,
-        /// To which server, as an index below [`Settings::server_count`].
+        /// The index of the server, less than [`Settings::server_count`].
         server: usize,
     },
-    /// Close a connection; nothing more is heard of it.
+    /// Close a connection and deliver no further inputs for it.
     Disconnect {
         /// The connection.
         conn: ConnId,
     },
-    /// Send one frame, length included, or a four-letter word.
+    /// Send a length-prefixed frame or a four-letter word.
     Send {
-        /// On which connection.
+        /// The connection to send on.
         conn: ConnId,
-        /// Its bytes.
+        /// The bytes to send.
         frame: Bytes,
     },
-    /// A request is done.
+    /// A request has completed.
     Returned {
-        /// The call.
+        /// The id of the call.
         call: CallId,
-        /// The zxid in the reply's header; `None` if there was no reply.
+        /// The zxid in the reply header, or `None` if there was no reply.
         zxid: Option<Zxid>,
-        /// What came of it.
+        /// The response or error.
         result: Result<Response, CallError>,
     },
-    /// Watches fired; but for those that stay they are gone.
+    /// Watches fired. All except persistent watches have been removed.
     WatchEvent {
-        /// What happened.
+        /// The event type.
         kind: EventType,
-        /// To which znode.
+        /// The path of the affected znode.
         path: Path,
         /// The zxid of the change; `None` from servers before 3.9.
         zxid: Option<Zxid>,
-        /// The calls that set these watches, each once, in order.
+        /// The calls that set these watches, sorted and without duplicates.
         watchers: Vec<CallId>,
     },
-    /// The session is in another state now.
+    /// The session's state has changed.
     StateChanged {
-        /// Its state now.
+        /// The new state.
         state: SessionState,
     },
 }
 
-/// The state of a session, as its user sees it.
+/// The application-visible state of a session.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Hash)]
 pub enum SessionState {
-    /// No server has it at the moment; the next one is being tried.
+    /// The client is disconnected and is trying the next server.
     Connecting,
-    /// A server has it.
+    /// The client is connected to a server.
     Connected {
-        /// Its number.
+        /// The session id.
         session: SessionId,
-        /// Which server, as an index.
+        /// The index of the server.
         server: usize,
     },
-    /// A server has it that only reads; the session ends with the connection to it, and a new one
-    /// begins where writes are done too.
+    /// The client is connected to a read-only server. The session ends with this connection, and
+    /// the client creates a new one on a read-write server.
     ConnectedReadOnly {
-        /// Its number.
+        /// The session id.
         session: SessionId,
-        /// Which server, as an index.
+        /// The index of the server.
         server: usize,
     },
-    /// A server said that it has expired. For good.
+    /// A server reported that the session has expired. This state is final.
     Expired,
-    /// Its user closed it. For good.
+    /// The application closed the session. This state is final.
     Closed,
-    /// A server refused the credentials. For good.
+    /// A server rejected the credentials. This state is final.
     AuthFailed,
 }
 
-/// Why a request has no response.
+/// The reason that a request failed.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Hash, thiserror::Error)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 #[non_exhaustive]
 pub enum CallError {
-    /// The server refused it.
+    /// The server returned an error.
     #[error("the server answered with error {code}")]
     Refused {
         /// See [`crate::wire::client::ErrorCode`].
         code: i32,
     },
-    /// The connection was lost before the reply came: nobody knows whether it was done.
+    /// The connection was lost before the reply arrived, so the outcome is unknown.
     #[error("the connection was lost")]
     ConnectionLoss,
     /// The session expired before the request was sent.
@@ -176,13 +177,13 @@ pub enum CallError {
     /// The session was closed before the request was sent.
     #[error("the session is closed")]
     Closed,
-    /// A path in it is not well formed; nobody was asked.
+    /// The request contains an invalid path and was not sent.
     #[error("a path is not well formed")]
     BadPath,
     /// A server refused the session's credentials before the request was sent.
     #[error("the credentials were refused")]
     AuthFailed,
-    /// Too many requests wait; this one was not sent.
+    /// Too many requests are pending, so this one was not sent.
     #[error("more than {max} requests are waiting")]
     TooManyCalls {
         /// The limit.
@@ -190,48 +191,48 @@ pub enum CallError {
     },
 }
 
-/// A session as plain data.
+/// A snapshot of a client session's state.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct ClientSessionView {
-    /// Its state.
+    /// The connection state.
     pub state: SessionState,
-    /// Its number; 0 before the first server gave one.
+    /// The session id, or 0 until a server assigns one.
     pub session: SessionId,
-    /// Its timeout in ms: asked for, or negotiated once it has a number.
+    /// The timeout in milliseconds: the requested value at first, then the negotiated one.
     pub timeout_ms: u32,
-    /// The last zxid in a reply.
+    /// The highest zxid seen in a reply.
     pub last_zxid_seen: Zxid,
     /// Requests not sent yet.
     pub queued: Vec<CallId>,
     /// Requests sent and not answered yet.
     pub outstanding: Vec<CallId>,
-    /// The watches it has.
+    /// The registered watches.
     pub watches: Vec<WatchView>,
 }
 
-/// One watch.
+/// A watch registered by the client.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct WatchView {
-    /// The call that set it.
+    /// The call that set the watch.
     pub call: CallId,
-    /// What it watches for.
+    /// The type of watch.
     pub kind: WatchKind,
-    /// On which znode.
+    /// The watched path.
     pub path: Path,
 }
 
-/// What a watch was set by, and so which events fire it.
+/// The type of a watch, which determines the events that trigger it.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Hash)]
 pub enum WatchKind {
-    /// getData, or exists on a znode that was there.
+    /// Set by `getData`, or by `exists` on an existing znode.
     Data,
-    /// exists on a znode that was missing.
+    /// Set by `exists` on a missing znode.
     Exist,
-    /// getChildren.
+    /// Set by `getChildren`.
     Child,
-    /// addWatch: it stays, and sees what the first three see.
+    /// Set by `addWatch`. Persists after firing, and reports data, existence and child events.
     Persistent,
-    /// addWatch: it stays, and sees what happens to the znode and to all below it, but not that
-    /// children change.
+    /// Set by `addWatch`. Persists after firing, and reports events on the znode and all its
+    /// descendants, except `NodeChildrenChanged`.
     Recursive,
 }

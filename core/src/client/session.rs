@@ -1,7 +1,8 @@
-//! One session: which server, which connection, which requests.
+//! The client session state machine: server selection, connection handling and request tracking.
 //!
-//! Unlike Java, a request that was never sent is not failed when an attempt to connect fails; it
-//! waits for the next server. So [`CallError::ConnectionLoss`] always means "perhaps done".
+//! Unlike in the Java client, an unsent request does not fail when a connection attempt fails; it
+//! waits for the next server. [`CallError::ConnectionLoss`] therefore always means that the outcome
+//! is unknown.
 
 mod search;
 
@@ -27,14 +28,14 @@ use crate::wire::client::{
 };
 use crate::wire::frame::FrameBuffer;
 
-/// What a session is made from.
+/// The settings of a client session.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Hash)]
 pub struct Settings {
-    /// How many servers the driver knows; at least one.
+    /// The number of servers available to the driver. Must be at least 1.
     pub server_count: usize,
-    /// The session timeout to ask for, in ms; above 0.
+    /// The session timeout to request, in milliseconds. Must be positive.
     pub timeout_ms: u32,
-    /// Whether a server that only reads will do, while no other is found.
+    /// Whether to accept a read-only server while no read-write server is available.
     pub read_only: bool,
 }
 
@@ -47,21 +48,21 @@ pub struct Session {
     identity: Identity,
     last_zxid_seen: Zxid,
     watches: Watches,
-    /// Given by the user, and sent on each connection before anything else.
+    /// The application's credentials, which are sent first on every connection.
     credentials: Vec<Credential>,
     /// Requests not sent yet; empty while connected.
     queued: VecDeque<(CallId, Request)>,
     next_server: usize,
-    /// Servers in a row that did not take the session.
+    /// The number of consecutive failed connection attempts.
     failures: usize,
     next_conn: u64,
     last_xid: Xid,
-    /// On a server that only reads: the search for one that also writes.
+    /// The search for a read-write server, while connected to a read-only one.
     search: Option<Search>,
     phase: Phase,
 }
 
-/// What a server gave; before that, what asks for a new session.
+/// The session id, password and timeout. A zero id requests a new session.
 #[derive(Clone, PartialEq, Eq, Debug, Hash)]
 struct Identity {
     session: SessionId,
@@ -69,11 +70,11 @@ struct Identity {
     timeout_ms: u32,
 }
 
-/// What proves who the user is.
+/// Credentials added with `addAuth`.
 #[derive(Clone, Debug, Hash)]
 struct Credential {
     request: AuthRequest,
-    /// The call that gave it, until a server has answered.
+    /// The call that added the credentials, until a server has replied.
     call: Option<CallId>,
 }
 
@@ -81,17 +82,17 @@ struct Credential {
 enum Phase {
     /// Not started.
     Idle,
-    /// All servers were tried in vain.
+    /// All servers failed; waiting before the next round of attempts.
     Waiting { until: Mono },
     /// The driver is opening a connection.
     Connecting { link: Link, give_up_at: Mono },
-    /// The connect request is sent.
+    /// The connect request has been sent.
     Handshaking { link: Link, frames: FrameBuffer, give_up_at: Mono },
-    /// The server has the session.
+    /// The session is established.
     Connected(Connected),
-    /// The server said that it expired.
+    /// A server reported that the session has expired.
     Expired,
-    /// The user closed it.
+    /// The application closed the session.
     Closed,
     /// A server refused the user's credentials.
     AuthFailed,
@@ -108,31 +109,31 @@ struct Connected {
     link: Link,
     frames: FrameBuffer,
     outstanding: VecDeque<Outstanding>,
-    /// The credentials sent and not answered yet, by their places.
+    /// The indexes of the credentials that have been sent but not yet acknowledged.
     proving: VecDeque<usize>,
     last_sent: Mono,
     last_heard: Mono,
 }
 
-/// A request whose reply is awaited.
+/// A request that is awaiting its reply.
 #[derive(Clone, PartialEq, Eq, Debug, Hash)]
 struct Outstanding {
     xid: Xid,
     op: OpCode,
-    /// `None` for the session's own closeSession, which is always the last one.
+    /// `None` for the internal closeSession, which is always the last request.
     call: Option<CallId>,
-    /// What becomes of watches when it is answered.
+    /// The change to apply to the watches when the reply arrives.
     watch: Option<WatchChange>,
 }
 
-/// The server sent what no server sends; the connection is useless.
+/// The server violated the protocol, so the connection must be dropped.
 struct ProtocolError;
 
 impl Session {
-    /// A session that does not exist on any server yet. The seed chooses the first server.
+    /// Creates a session that is not yet connected. The seed selects the first server.
     ///
     /// # Panics
-    /// If there is no server or no timeout.
+    /// Panics if the server count or the timeout is zero.
     pub fn new(settings: Settings, seed: u64) -> Session {
         assert!(settings.server_count > 0);
         assert!(settings.timeout_ms > 0);
@@ -156,10 +157,10 @@ impl Session {
         }
     }
 
-    /// A session that its servers already have, with nothing read from it yet.
+    /// Creates a client that resumes an existing session, with no zxid seen yet.
     ///
     /// # Panics
-    /// If there is no server or no timeout.
+    /// Panics if the server count or the timeout is zero.
     pub fn resuming(settings: Settings, seed: u64, session: SessionId) -> Session {
         let password = Bytes::copy_from_slice(&session_password(session));
         let timeout_ms = settings.timeout_ms;
@@ -167,13 +168,13 @@ impl Session {
         Session { identity, ..Session::new(settings, seed) }
     }
 
-    /// The same with all its paths below a chroot.
+    /// Sets the chroot for all of the session's paths.
     #[must_use]
     pub fn below(self, chroot: Chroot) -> Session {
         Session { chroot, ..self }
     }
 
-    /// Its state.
+    /// Returns the session's current state.
     pub fn state(&self) -> SessionState {
         match &self.phase {
             Phase::Idle
@@ -189,7 +190,7 @@ impl Session {
 }
 
 impl Identity {
-    /// What asks for a new session.
+    /// Returns the placeholder values that request a new session.
     fn asking(settings: Settings) -> Identity {
         let password = Bytes::from_static(&[0; PASSWORD_LEN]);
         Identity { session: SessionId(0), password, timeout_ms: settings.timeout_ms }
@@ -308,7 +309,7 @@ impl Process for Session {
     }
 }
 
-/// Connections.
+/// Connection management.
 impl Session {
     fn connected_to(&self, server: usize) -> SessionState {
         let session = self.identity.session;
@@ -332,7 +333,8 @@ impl Session {
         out.push(Effect::Connect { conn: link.conn, server: link.server });
     }
 
-    /// Each server gets its part of the session timeout, so that all are tried before it ends.
+    /// Returns the deadline of a connection attempt. The session timeout is divided among the
+    /// servers so that all of them are tried before it elapses.
     fn attempt_ends_at(&self, now: Mono) -> Mono {
         let servers = self.settings.server_count as u64;
         now.plus_ms((u64::from(self.identity.timeout_ms) / servers).max(1))
@@ -369,7 +371,7 @@ impl Session {
         }
     }
 
-    /// Leaves the present server for the next one.
+    /// Drops the current connection and tries the next server.
     fn give_up(&mut self, now: Mono, out: &mut Out<Effect>) {
         if let Some(link) = self.link() {
             out.push(Effect::Disconnect { conn: link.conn });
@@ -386,7 +388,7 @@ impl Session {
         };
         if let Some(search) = self.search.take() {
             search.stop(out);
-            // Nobody else has a session of a server that only reads.
+            // A read-only server's session is local, so no other server can resume it.
             self.identity = Identity::asking(self.settings);
         }
         let closing = connected.is_closing();
@@ -403,7 +405,7 @@ impl Session {
         }
     }
 
-    /// Tries the next server, after a pause if all were tried.
+    /// Tries the next server, after a random delay if all servers have failed.
     fn try_next(&mut self, now: Mono, out: &mut Out<Effect>) {
         if self.failures >= self.settings.server_count {
             self.failures = 0;
@@ -414,7 +416,7 @@ impl Session {
         }
     }
 
-    /// The session is over for good.
+    /// Enters a final state and fails all queued calls.
     fn end(&mut self, phase: Phase, error: CallError, out: &mut Out<Effect>) {
         self.phase = phase;
         if let Some(search) = self.search.take() {
@@ -454,7 +456,7 @@ impl Session {
     }
 }
 
-/// Requests.
+/// Request submission.
 impl Session {
     fn submit(
         &mut self,
@@ -464,7 +466,7 @@ impl Session {
         chroot: &Chroot,
         out: &mut Out<Effect>,
     ) {
-        assert!(is_for_users(&request), "{:?} is the session's own", request.op());
+        assert!(is_for_users(&request), "{:?} is an internal request", request.op());
         if let Request::Auth(request) = request {
             return self.prove(now, call, request, out);
         }
@@ -503,7 +505,7 @@ impl Session {
         out.push(Effect::Returned { call, zxid: None, result: Err(refused) });
     }
 
-    /// Credentials are kept; they are answered when the first server has answered.
+    /// Stores the credentials for all future connections. The call completes on the first reply.
     fn prove(&mut self, now: Mono, call: CallId, request: AuthRequest, out: &mut Out<Effect>) {
         let error = match &self.phase {
             Phase::Expired => CallError::SessionExpired,
@@ -534,7 +536,7 @@ impl Session {
                     connected.request(now, xid, None, &Request::CloseSession, out);
                 }
             }
-            // Nobody can be told; the session expires by itself.
+            // No server is reachable, so let the session expire.
             Phase::Connecting { link, .. } | Phase::Handshaking { link, .. } => {
                 out.push(Effect::Disconnect { conn: link.conn });
                 self.end(Phase::Closed, CallError::Closed, out);
@@ -546,13 +548,13 @@ impl Session {
     }
 }
 
-/// What comes from the server.
+/// Handling of server messages.
 impl Session {
     fn read(&mut self, now: Mono, chunk: Bytes, out: &mut Out<Effect>) {
         if let Some(frames) = self.frames() {
             frames.push(chunk);
         }
-        // Ends, because every turn takes a frame off, and without a connection there is none.
+        // Terminates because each iteration consumes a frame or drops the connection.
         while let Some(frames) = self.frames() {
             let done = match frames.next_frame(JUTE_MAX_BUFFER_PEER) {
                 Ok(Some(frame)) => self.frame(now, frame, out),
@@ -605,7 +607,7 @@ impl Session {
     fn handshake_done(&mut self, now: Mono, response: ConnectResponse, out: &mut Out<Effect>) {
         let phase = core::mem::replace(&mut self.phase, Phase::Waiting { until: now });
         let Phase::Handshaking { link, frames, .. } = phase else {
-            unreachable!("the caller looked at the phase");
+            unreachable!("the caller checked the phase");
         };
         let timeout_ms = u32::try_from(response.timeout_ms).unwrap_or(0);
         if timeout_ms == 0 || response.session == SessionId(0) {
@@ -653,7 +655,7 @@ impl Session {
         Ok(())
     }
 
-    /// The server has judged the oldest credentials that it was sent.
+    /// Handles the reply to the oldest pending auth request.
     fn proved(&mut self, header: ReplyHeader, out: &mut Out<Effect>) -> Result<(), ProtocolError> {
         let Phase::Connected(connected) = &mut self.phase else { return Err(ProtocolError) };
         let conn = connected.link.conn;
@@ -687,7 +689,8 @@ impl Session {
         if awaited.xid != header.xid {
             return Err(ProtocolError);
         }
-        // Decoded before the request is taken off: if that fails, it is lost with the others.
+        // Decode before dequeuing, so that on failure the request gets ConnectionLoss like the
+        // rest.
         let result = if header.err == ErrorCode::Ok.to_wire() {
             let mut response = Response::decode(awaited.op, body).map_err(|_| ProtocolError)?;
             self.chroot.response(&mut response);
@@ -697,7 +700,7 @@ impl Session {
         };
         let link = connected.link;
         let Some(Outstanding { op, call, watch, .. }) = connected.outstanding.pop_front() else {
-            unreachable!("its front was looked at");
+            unreachable!("the queue is not empty");
         };
         let zxid = known_zxid(header.zxid);
         self.last_zxid_seen = self.last_zxid_seen.max(zxid.unwrap_or(Zxid::ZERO));
@@ -751,13 +754,13 @@ impl Connected {
     }
 }
 
-/// Numbers from 1 up, and again from 1 after the last positive one.
+/// Returns the next xid, starting at 1 and wrapping around to 1 on overflow.
 fn next_xid(last: &mut Xid) -> Xid {
     *last = Xid(last.0.checked_add(1).unwrap_or(1));
     *last
 }
 
-/// A header's zxid; servers write -1 where they have none.
+/// Returns the header's zxid, or `None` for the placeholder values -1 and 0.
 fn known_zxid(zxid: Zxid) -> Option<Zxid> {
     (zxid.to_wire() > 0).then_some(zxid)
 }

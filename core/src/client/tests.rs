@@ -1,4 +1,4 @@
-//! A session at its boundary: inputs in, effects out, with a server's bytes made by hand.
+//! Black-box tests of the client session, using hand-built server messages.
 
 use alloc::vec;
 use alloc::vec::Vec;
@@ -18,7 +18,7 @@ const NEGOTIATED_MS: u32 = 12_000;
 const SESSION: SessionId = SessionId(0x0100_0011_c8f2_0000);
 const PASSWORD: &[u8] = &[7; 16];
 
-/// A session with its clock, and the effects not looked at yet.
+/// A session under test, with a manual clock and its current connection.
 struct Rig {
     session: Session,
     now_ms: u64,
@@ -33,7 +33,7 @@ impl Rig {
         Rig { session, now_ms: 0, conn: ConnId(0), server: 0 }
     }
 
-    /// One with a session on its first server.
+    /// Creates a fixture whose session is established on the first server.
     fn connected(server_count: usize) -> Rig {
         let mut rig = Rig::new(server_count);
         let effects = rig.input(Input::Start);
@@ -61,19 +61,19 @@ impl Rig {
         self.bytes(encode_reply(Xid(xid), Zxid(zxid), err, body))
     }
 
-    /// Time passes until the deadline.
+    /// Advances the clock to the session's deadline and sends a tick.
     fn deadline(&mut self) -> Vec<Effect> {
         self.now_ms = self.session.deadline().expect("a timer is armed").as_ms();
         self.input(Input::Tick)
     }
 
-    /// The only effect is a new connection.
+    /// Asserts that the only effect is a `Connect`, and records its connection.
     fn dialed(&mut self, effects: &[Effect]) {
         let [Effect::Connect { conn, server }] = effects else { panic!("{effects:?}") };
         (self.conn, self.server) = (*conn, *server);
     }
 
-    /// The connection stands and the server gives `session`; effects after the connect request.
+    /// Completes the handshake with `session` and returns the resulting effects.
     fn take_session(&mut self, session: SessionId) -> Vec<Effect> {
         let effects = self.input(Input::ConnUp { conn: self.conn });
         assert!(matches!(effects[..], [Effect::Send { .. }]), "{effects:?}");
@@ -112,22 +112,22 @@ fn synced(path: &str) -> Response {
     Response::Sync { path: Path::from(path) }
 }
 
-/// The payload of a frame.
+/// Returns the frame without its length prefix.
 fn payload(frame: &Bytes) -> Bytes {
     let mut frame = frame.clone();
     assert_eq!(frame.get_i32() as usize, frame.len());
     frame
 }
 
-/// The requests that `effects` send, by number.
+/// Decodes the requests sent by `effects`, with their xids.
 fn sent(effects: &[Effect]) -> Vec<(i32, Request)> {
     let frames = effects.iter().filter_map(|effect| match effect {
         Effect::Send { frame, .. } => Some(payload(frame)),
         _ => None,
     });
     let decoded = frames.map(|frame| {
-        let (header, body) = RequestHeader::decode(frame).expect("it has a header");
-        (header.xid.0, Request::decode(header.op, body).expect("it has a body"))
+        let (header, body) = RequestHeader::decode(frame).expect("valid header");
+        (header.xid.0, Request::decode(header.op, body).expect("valid body"))
     });
     decoded.collect()
 }
@@ -141,7 +141,7 @@ fn changed(state: SessionState) -> Effect {
 }
 
 #[test]
-fn the_handshake_is_that_of_a_java_client() {
+fn handshake_matches_java_client() {
     let mut rig = Rig::new(1);
     let effects = rig.input(Input::Start);
     rig.dialed(&effects);
@@ -181,7 +181,7 @@ fn requests_are_sent_and_returned_in_order() {
 }
 
 #[test]
-fn silence_is_broken_by_a_ping_and_then_by_giving_up() {
+fn pings_when_idle_and_reconnects_on_timeout() {
     let mut rig = Rig::connected(2);
     let effects = rig.deadline();
     assert_eq!((rig.now_ms, sent(&effects)), (4_000, vec![(-2, Request::Ping)]));
@@ -200,7 +200,7 @@ fn silence_is_broken_by_a_ping_and_then_by_giving_up() {
 }
 
 #[test]
-fn a_lost_connection_fails_what_was_sent_and_keeps_what_was_not() {
+fn connection_loss_fails_only_sent_requests() {
     let mut rig = Rig::connected(2);
     rig.submit(1, sync("/a"));
     rig.reply(1, 9, 0, &synced("/a"));
@@ -212,7 +212,7 @@ fn a_lost_connection_fails_what_was_sent_and_keeps_what_was_not() {
 
     let effects = rig.input(Input::ConnUp { conn: rig.conn });
     let [Effect::Send { frame, .. }] = &effects[..] else { panic!("{effects:?}") };
-    let request = ConnectRequest::decode(payload(frame)).expect("it is a connect request");
+    let request = ConnectRequest::decode(payload(frame)).expect("valid connect request");
     assert_eq!((request.session, request.last_zxid_seen), (SESSION, Zxid(9)));
     assert_eq!(request.password.as_deref(), Some(PASSWORD));
     assert_eq!(request.timeout_ms, NEGOTIATED_MS as i32);
@@ -223,7 +223,7 @@ fn a_lost_connection_fails_what_was_sent_and_keeps_what_was_not() {
 }
 
 #[test]
-fn every_server_is_tried_before_a_pause() {
+fn tries_every_server_before_backing_off() {
     let mut rig = Rig::new(3);
     let effects = rig.input(Input::Start);
     rig.dialed(&effects);
@@ -247,7 +247,7 @@ fn every_server_is_tried_before_a_pause() {
 }
 
 #[test]
-fn a_refused_session_has_expired_for_good() {
+fn rejected_session_expires_permanently() {
     let mut rig = Rig::connected(1);
     let effects = rig.down();
     rig.dialed(&effects[1..]);
@@ -299,7 +299,7 @@ fn watches_fire_once_and_survive_a_reconnect() {
     };
     assert_eq!(rig.bytes(encode_event(Zxid(5), &event)), [fired]);
     assert_eq!(rig.bytes(encode_event(Zxid(6), &event)), []);
-    assert_eq!(rig.session.view().last_zxid_seen, Zxid(4), "only replies count");
+    assert_eq!(rig.session.view().last_zxid_seen, Zxid(4), "events must not advance it");
 }
 
 #[test]
@@ -316,7 +316,7 @@ fn closing_waits_for_earlier_replies() {
 }
 
 #[test]
-fn closing_without_a_server_ends_at_once() {
+fn close_while_disconnected_completes_immediately() {
     let mut rig = Rig::new(1);
     let effects = rig.input(Input::Start);
     rig.dialed(&effects);
@@ -336,7 +336,7 @@ fn closing_without_a_server_ends_at_once() {
 }
 
 #[test]
-fn a_server_that_breaks_the_protocol_is_left() {
+fn disconnects_on_protocol_violation() {
     let wrong_xid = encode_reply(Xid(9), Zxid(1), 0, &synced("/a"));
     let wrong_body = encode_reply(Xid(1), Zxid(1), 0, &Response::Empty);
     let wrong_length = Bytes::from_static(&[0xff; 4]);
@@ -350,7 +350,7 @@ fn a_server_that_breaks_the_protocol_is_left() {
 }
 
 #[test]
-fn an_old_connection_is_not_heard() {
+fn ignores_input_from_stale_connection() {
     let mut rig = Rig::connected(2);
     let old = rig.conn;
     let effects = rig.down();
@@ -362,7 +362,7 @@ fn an_old_connection_is_not_heard() {
 
 proptest! {
     #[test]
-    fn no_bytes_of_a_server_panic(
+    fn arbitrary_server_bytes_do_not_panic(
         shaken: bool,
         frames in proptest::collection::vec(
             proptest::collection::vec(prop_oneof![Just(0u8), Just(0xff), any::<u8>()], 0..60),
@@ -396,7 +396,7 @@ fn credentials(secret: &'static str) -> Request {
 }
 
 #[test]
-fn credentials_are_sent_on_each_connection_before_anything_else() {
+fn sends_credentials_first_on_each_connection() {
     let mut rig = Rig::new(1);
     let effects = rig.input(Input::Start);
     rig.dialed(&effects);
@@ -411,7 +411,7 @@ fn credentials_are_sent_on_each_connection_before_anything_else() {
     rig.reply(1, 5, 0, &Response::Data { data: None, stat: Default::default() });
     assert_eq!(sent(&rig.submit(3, credentials("eve:x"))), [(XID_AUTH.0, credentials("eve:x"))]);
 
-    // The call is answered when a server has judged them, on whichever connection.
+    // The call completes when any server replies, even on a later connection.
     let effects = rig.down();
     assert!(matches!(effects[..], [Effect::StateChanged { .. }, Effect::Connect { .. }]));
     rig.dialed(&effects[1..]);
@@ -445,9 +445,9 @@ fn refused_credentials_end_the_session() {
 }
 
 #[test]
-fn paths_are_below_the_chroot() {
+fn paths_are_relative_to_chroot() {
     let mut rig = Rig::new(1);
-    let chroot = Chroot::new("/app").expect("a chroot");
+    let chroot = Chroot::new("/app").expect("valid chroot");
     rig.session = rig.session.clone().below(chroot);
     let effects = rig.input(Input::Start);
     rig.dialed(&effects);
@@ -463,9 +463,9 @@ fn paths_are_below_the_chroot() {
 }
 
 #[test]
-fn what_is_submitted_unrooted_has_the_servers_paths() {
+fn unrooted_requests_bypass_chroot() {
     let mut rig = Rig::new(1);
-    rig.session = rig.session.clone().below(Chroot::new("/app").expect("a chroot"));
+    rig.session = rig.session.clone().below(Chroot::new("/app").expect("valid chroot"));
     let effects = rig.input(Input::Start);
     rig.dialed(&effects);
     rig.take_session(SESSION);
@@ -476,7 +476,7 @@ fn what_is_submitted_unrooted_has_the_servers_paths() {
 }
 
 #[test]
-fn forgotten_watches_are_not_set_again() {
+fn forgotten_watches_are_not_restored() {
     let mut rig = Rig::connected(1);
     for (call, path) in [(1, "/a"), (2, "/b")] {
         rig.submit(call, get(path, true));

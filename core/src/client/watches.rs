@@ -1,5 +1,5 @@
-//! The watches of a session: registered by replies, gone when they fire unless they are persistent,
-//! kept over reconnects. Their paths are those of the servers.
+//! The client's watch registry. Watches are registered when a reply arrives, removed when they fire
+//! unless persistent, and restored after a reconnect. All paths are server paths.
 //!
 //! Source: Java's `ZKWatchManager` and `ClientCnxn.primeConnection`.
 
@@ -19,19 +19,19 @@ pub(super) struct Watches {
     by_kind: SortedMap<WatchKind, SortedMap<Path, SortedSet<CallId>>>,
 }
 
-/// What becomes of watches when a request is answered.
+/// The change to the watch registry that a request causes when it is answered.
 #[derive(Clone, PartialEq, Eq, Debug, Hash)]
 pub(super) enum WatchChange {
-    /// A read set one.
+    /// Adds a one-time watch set by a read.
     Once(Path),
-    /// One is added that stays.
+    /// Adds a persistent watch.
     Stays(WatchKind, Path),
-    /// Those of some kinds are taken back.
+    /// Removes the watches of the given type.
     Gone(WatcherType, Path),
 }
 
 impl WatchChange {
-    /// What this request is to change, if it gets the right answer.
+    /// Returns the watch change that the request causes if it succeeds.
     pub(super) fn of(request: &Request) -> Option<WatchChange> {
         match request {
             Request::Exists { path, watch: true }
@@ -54,7 +54,7 @@ impl WatchChange {
 }
 
 impl Watches {
-    /// A request that was to change watches is answered.
+    /// Applies a watch change according to the reply's error code.
     pub(super) fn replied(&mut self, change: WatchChange, op: OpCode, err: i32, call: CallId) {
         let is_ok = err == ErrorCode::Ok.to_wire();
         match change {
@@ -69,7 +69,7 @@ impl Watches {
         }
     }
 
-    /// Removes all of some kinds on one znode.
+    /// Removes all watches of the given type from a path.
     pub(super) fn forget(&mut self, which: WatcherType, path: &Path) {
         for kind in kinds_of(which) {
             if let Some(paths) = self.by_kind.get_mut(kind) {
@@ -82,8 +82,8 @@ impl Watches {
         self.by_kind.entry(kind).or_default().entry(path).or_default().insert(call);
     }
 
-    /// Removes the watches that an event fires once, and gives who set those that it fires, each
-    /// once.
+    /// Returns the calls whose watches the event triggers, without duplicates, and removes the
+    /// one-time watches among them.
     pub(super) fn fire(&mut self, event: EventType, path: &Path) -> Vec<CallId> {
         let kinds: &[WatchKind] = match event {
             EventType::NodeCreated | EventType::NodeDataChanged => {
@@ -119,7 +119,7 @@ impl Watches {
         calls.into_iter().flatten().copied()
     }
 
-    /// The requests that set all of them again on a new connection, each of limited size.
+    /// Builds the size-limited `setWatches` requests that restore all watches on a new connection.
     pub(super) fn set_again(&self, relative_zxid: Zxid) -> Vec<Request> {
         let once = SetWatches {
             relative_zxid,
@@ -150,7 +150,7 @@ impl Watches {
         if size > 0 {
             batches.push(current);
         }
-        // Servers before 3.6 know only the older request.
+        // Servers before 3.6 do not support `setWatches2`.
         let request = |batch: SetWatches2| match batch.persistent_watches.is_empty()
             && batch.recursive_watches.is_empty()
         {
@@ -176,7 +176,7 @@ impl Watches {
     }
 }
 
-/// Which watch the reply to a read sets: only exists sets one on a missing znode.
+/// Returns the type of watch that a read's reply sets. Only `exists` watches a missing znode.
 fn kind_of_read(op: OpCode, err: i32) -> Option<WatchKind> {
     let found = err == ErrorCode::Ok.to_wire();
     let missing = err == ErrorCode::NoNode.to_wire();
@@ -191,7 +191,7 @@ fn kind_of_read(op: OpCode, err: i32) -> Option<WatchKind> {
     }
 }
 
-/// The kinds that a removal means, as servers of 3.9 read it.
+/// Returns the watch kinds that a `WatcherType` covers, as ZooKeeper 3.9 interprets it.
 fn kinds_of(which: WatcherType) -> &'static [WatchKind] {
     match which {
         WatcherType::Children => &[WatchKind::Child],
@@ -218,7 +218,7 @@ mod tests {
     }
 
     #[test]
-    fn an_event_calls_each_watcher_once_and_only_once() {
+    fn event_notifies_each_watcher_once() {
         let mut watches = Watches::default();
         watches.insert(WatchKind::Data, path("/a"), CallId(2));
         watches.insert(WatchKind::Child, path("/a"), CallId(2));
@@ -230,7 +230,7 @@ mod tests {
     }
 
     #[test]
-    fn each_event_fires_its_kinds() {
+    fn events_trigger_matching_watch_kinds() {
         let cases: [(EventType, &[u64]); 4] = [
             (EventType::NodeCreated, &[1, 2]),
             (EventType::NodeDataChanged, &[1, 2]),
@@ -249,7 +249,7 @@ mod tests {
     }
 
     #[test]
-    fn many_watches_are_set_again_in_several_requests() {
+    fn restores_many_watches_in_batches() {
         let mut watches = Watches::default();
         assert_eq!(watches.set_again(Zxid(7)), []);
         let count = 3 * SET_WATCHES_BYTES_MAX / 1000;
@@ -268,7 +268,7 @@ mod tests {
     }
 
     #[test]
-    fn watches_that_stay_see_what_is_below_them_and_are_set_again() {
+    fn persistent_watches_fire_repeatedly_and_are_restored() {
         let mut watches = Watches::default();
         watches.insert(WatchKind::Persistent, path("/a"), CallId(1));
         watches.insert(WatchKind::Recursive, path("/"), CallId(2));

@@ -1,8 +1,8 @@
-//! The keys of the two ports that speak HTTP: the AdminServer's and that of the metrics.
+//! Configuration of the two HTTP endpoints: the AdminServer and Prometheus metrics.
 //!
-//! Clients need neither, so none of these keys stops a server. A port that cannot be what was asked
-//! for stays closed, with a warning; it is never opened with less protection.
-//! Source: Java's `AdminServerFactory`, `JettyAdminServer` and `PrometheusMetricsProvider`.
+//! Clients need neither endpoint, so errors in these keys never prevent startup. A misconfigured
+//! port stays closed with a warning; it is never opened with weaker security than requested.
+//! Source: ZooKeeper's `AdminServerFactory`, `JettyAdminServer` and `PrometheusMetricsProvider`.
 
 use alloc::format;
 use alloc::string::{String, ToString};
@@ -16,19 +16,19 @@ use super::{ClientAuth, ConfigError, HostPort, Membership, Store, Tls, TlsContex
 
 const ADMIN_PORT: u16 = 8080;
 const METRICS_PORT: u16 = 7000;
-/// As in Java.
+/// The default idle timeout, which matches ZooKeeper's.
 ///
-/// Operators see (monitoring, ms): A connection to the AdminServer without an answer
-/// (`admin.idleTimeout`). It is closed.
+/// Operators see (monitoring, ms): Idle time of an AdminServer connection (`admin.idleTimeout`).
+/// The connection is closed.
 const IDLE_TIMEOUT_MS: u64 = 30_000;
-/// As Java's guide has it.
+/// The default snapshot rate limit, as documented in ZooKeeper's administrator's guide.
 ///
-/// Operators see (monitoring, ms): The pause between two snapshots over HTTP
-/// (`admin.rateLimiterIntervalInMS`). An earlier request is answered with 429.
+/// Operators see (monitoring, ms): Minimum interval between snapshots over HTTP
+/// (`admin.rateLimiterIntervalInMS`). An earlier request gets status 429.
 const SNAPSHOT_PAUSE_MS: u64 = 300_000;
-/// The longest of these times: Java's greatest `int`.
+/// The maximum for these durations: Java's `Integer.MAX_VALUE`.
 const MS_MAX: u32 = i32::MAX.unsigned_abs();
-/// Whoever sets one of these counts on an AdminServer.
+/// Setting any of these keys enables the AdminServer by default.
 const WANT_ADMIN_SERVER: [&str; 5] = [
     "admin.serverPort",
     "admin.serverAddress",
@@ -37,48 +37,48 @@ const WANT_ADMIN_SERVER: [&str; 5] = [
     "admin.portUnification",
 ];
 const PROMETHEUS: &str = "org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider";
-/// The package of Java's providers that have no port.
+/// The package of ZooKeeper's metrics providers that do not open a port.
 const PORTLESS: &str = "org.apache.zookeeper.metrics.impl.";
 
-/// What is served over HTTP.
+/// The configuration of the HTTP monitoring endpoints.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Monitoring {
-    /// The AdminServer, if there is one.
+    /// The AdminServer settings, if it is enabled.
     pub admin_server: Option<AdminServer>,
-    /// Where Prometheus finds the metrics, if anywhere.
+    /// The address of the Prometheus endpoint, if it is enabled.
     pub metrics: Option<HostPort>,
 }
 
-/// What `admin.*` says.
+/// The AdminServer settings (`admin.*`).
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct AdminServer {
-    /// Where it listens; port 0 is any free one.
+    /// The listen address. Port 0 selects any free port.
     pub addr: HostPort,
-    /// The path before the name of a command, without a slash at its end.
+    /// The URL path prefix for commands, without a trailing slash.
     pub command_url: String,
-    /// How long a connection may go without an answer.
+    /// The idle timeout of a connection, in milliseconds.
     pub idle_timeout_ms: u64,
-    /// How it speaks TLS, if it does.
+    /// The HTTPS settings, if HTTPS is enabled.
     pub https: Option<Https>,
-    /// Whether `snapshot` is served.
+    /// Whether the `snapshot` command is enabled.
     pub gives_snapshots: bool,
-    /// The least time between two snapshots.
+    /// The minimum interval between two `snapshot` commands, in milliseconds.
     pub snapshot_pause_ms: u64,
 }
 
-/// TLS on the AdminServer's port.
+/// The TLS settings of the AdminServer.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Https {
-    /// Whether plain HTTP is turned away.
+    /// Whether plain HTTP is rejected.
     pub is_forced: bool,
-    /// With the stores of `ssl.quorum.*`, as in Java.
+    /// The TLS context, which uses the `ssl.quorum.*` stores as in ZooKeeper.
     pub context: TlsContext,
     /// `ssl.trustStore`, which must also trust a certificate for it to be an `x509` identity.
     pub x509_trust_store: Option<Store>,
 }
 
 impl Keys {
-    /// Both ports. It must come before `ssl.quorum.*` is taken.
+    /// Reads the settings of both HTTP endpoints. Must run before `ssl.quorum.*` is consumed.
     pub(super) fn monitoring(
         &mut self,
         membership: &Membership,
@@ -86,7 +86,7 @@ impl Keys {
         x509_trust_store: Option<Store>,
     ) -> Monitoring {
         let (clients, own_ports) = (&membership.client_addr, &own_ports(membership, tls));
-        // A server that is kept to its machine stays so.
+        // If the client port is bound to loopback, default to loopback here too.
         let is_local = clients.host == "localhost"
             || clients.host.parse::<IpAddr>().is_ok_and(|address| address.is_loopback());
         let host = if is_local { &clients.host } else { ANY_ADDRESS };
@@ -149,12 +149,12 @@ impl Keys {
 
     fn https(&mut self, x509_trust_store: Option<Store>) -> Result<Option<Https>, ConfigError> {
         let needs_certificate = self.boolean("admin.needClientAuth", false)?;
-        // Plain HTTP would be a way around the certificate.
+        // Plain HTTP would bypass the client certificate check.
         let is_forced = self.boolean("admin.forceHttps", false)? || needs_certificate;
         if !self.boolean("admin.portUnification", false)? && !is_forced {
             return Ok(None);
         }
-        // From a copy: TLS between servers needs the same keys.
+        // Read from a copy, because quorum TLS needs the same keys.
         let mut context = self.clone().tls_context(Side::Quorum)?;
         context.client_auth = if needs_certificate { ClientAuth::Need } else { ClientAuth::None };
         context.checks_clients = false;
@@ -191,7 +191,7 @@ impl Keys {
     }
 }
 
-/// The ports that the server needs, and may open only later.
+/// Returns the server's client, quorum and election ports, which may not be open yet.
 fn own_ports(membership: &Membership, tls: Option<&Tls>) -> Vec<u16> {
     let own = membership.own.iter().flat_map(|own| own.quorum_addrs().chain(own.election_addrs()));
     let secure = tls.and_then(|tls| tls.addr.as_ref());
@@ -205,11 +205,11 @@ mod tests {
 
     fn parse(more: &str) -> ServerConfig {
         let text = format!("dataDir=/d\nclientPort=2181\n{more}");
-        ServerConfig::parse(&text, None).expect("none of these keys stops a server")
+        ServerConfig::parse(&text, None).expect("admin keys never prevent startup")
     }
 
     #[test]
-    fn a_port_is_opened_only_if_it_is_asked_for() {
+    fn http_ports_open_only_when_configured() {
         assert_eq!(parse("").monitoring, Monitoring::default());
         for (lines, expected) in [
             ("admin.enableServer=yes", Some("0.0.0.0:8080/commands")),
@@ -222,11 +222,11 @@ mod tests {
             assert_eq!(url.as_deref(), expected, "{lines}");
         }
         let metrics = parse(&format!("metricsProvider.className={PROMETHEUS}")).monitoring.metrics;
-        assert_eq!(metrics.expect("it is asked for").to_string(), "0.0.0.0:7000");
+        assert_eq!(metrics.expect("metrics are enabled").to_string(), "0.0.0.0:7000");
     }
 
     #[test]
-    fn what_cannot_be_served_keeps_its_port_closed() {
+    fn invalid_settings_keep_the_port_closed() {
         let metrics = |line| format!("metricsProvider.className={PROMETHEUS}\n{line}");
         for (lines, cause) in [
             ("admin.forceHttps=true", "ssl.quorum.keyStore.location"),

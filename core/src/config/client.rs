@@ -1,5 +1,5 @@
-//! The properties of the Java client that ask for TLS or SASL: `-D` options, and the file of
-//! `-client-configuration`.
+//! The Java client's TLS and SASL properties, read from `-D` options and the
+//! `-client-configuration` file.
 //!
 //! A request for either that cannot be honored is an error, even where Java would continue.
 //! Source: Java's `ZKClientConfig` and `ZooKeeperSaslClient`.
@@ -16,26 +16,26 @@ use super::{ConfigError, JavaOption, Login, Password, Side, TlsContext, protecti
 const SECURE: &str = "client.secure";
 const KEY_STORE: &str = "ssl.keyStore.location";
 const TRUST_STORE: &str = "ssl.trustStore.location";
-/// Stands for the value of an option that depends on a command or a condition.
+/// The placeholder for an option whose value depends on a shell command or condition.
 const UNKNOWN: &str = "(unknown)";
 /// Kafka's name for [`SECURE`], which ZooKeeper's client does not read.
 const KAFKA_SECURE: &str = "ssl.client.enable";
-/// Properties that change the behavior of the Java client, and not of this one.
+/// Java client properties that this client does not support.
 const IGNORED: [&str; 2] = ["request.timeout", "disableAutoWatchReset"];
 
-/// How a client protects its connections.
+/// A client's TLS and SASL configuration.
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub struct ClientConfig {
-    /// Set by `zookeeper.client.secure=true`.
+    /// The TLS settings, if `zookeeper.client.secure=true`.
     pub tls: Option<ClientTls>,
     /// The location of the JAAS file, if one is given.
     pub jaas_file: Option<String>,
-    /// False with `zookeeper.sasl.client=false`.
+    /// Whether SASL is allowed; disabled by `zookeeper.sasl.client=false`.
     pub allows_sasl: bool,
     /// The section of the JAAS file, if `zookeeper.sasl.clientconfig` names one.
     pub section: Option<String>,
-    /// One sentence for each property that has no effect.
+    /// A warning for each property that has no effect.
     pub warnings: Vec<String>,
     jaas_settings: JaasSettings,
 }
@@ -53,11 +53,11 @@ pub struct ClientTls {
 }
 
 impl ClientConfig {
-    /// Reads the options, and then the text of the file, which overrides them. With `has_tls` the
-    /// caller has its own TLS settings, and the properties for TLS are not read.
+    /// Reads the options and then the file, which overrides them. If `has_tls` is set, the caller
+    /// has its own TLS settings and the TLS properties are ignored.
     ///
     /// # Errors
-    /// A property is invalid, or asks for TLS or SASL in a way that would have no effect.
+    /// Fails if a property is invalid, or requests TLS or SASL in a way that would have no effect.
     pub fn read(
         options: &[JavaOption],
         file: &str,
@@ -95,10 +95,10 @@ impl ClientConfig {
         })
     }
 
-    /// Returns the credentials in the text of the JAAS file.
+    /// Parses a JAAS file and returns the client's credentials.
     ///
     /// # Errors
-    /// The file is invalid, or its section is missing or is not for DIGEST-MD5.
+    /// Fails if the file is invalid, or the client section is missing or not for DIGEST-MD5.
     pub fn login(&self, jaas: &str) -> Result<Login, ConfigError> {
         let section = self.section.as_deref().unwrap_or("Client");
         JaasFile::parse(jaas, &self.jaas_settings)?.login(section)
@@ -137,7 +137,8 @@ impl Keys {
         }
     }
 
-    /// Java takes any word but `true` for false, which would turn a protection off.
+    /// Parses a boolean strictly. Java treats anything but `true` as false, which could silently
+    /// disable security.
     fn client_switch(&mut self, key: &str, default: bool) -> Result<bool, ConfigError> {
         match self.take(key) {
             None => Ok(default),
@@ -154,7 +155,7 @@ impl Keys {
         let (trust_store, has_key_store) =
             (given(TRUST_STORE).ok_or(missing)?, given(KEY_STORE).is_some());
         if !has_key_store {
-            // A context always names a key store.
+            // `TlsContext` requires a key store, so use the trust store as a placeholder.
             self.properties.insert(KEY_STORE.into(), trust_store);
         }
         let is_fips_mode = self.client_switch("fips-mode", true)?;
@@ -187,7 +188,7 @@ mod tests {
     }
 
     #[test]
-    fn a_request_that_would_have_no_effect_is_an_error() {
+    fn ineffective_security_settings_are_errors() {
         for (flags, file, cause) in [
             ("zookeeper.client.secure=true", "", "trustStore.location is missing"),
             ("zookeeper.client.secure=yes", "", "expected true or false"),

@@ -1,4 +1,4 @@
-//! The keys that say where clients connect, and which four-letter words are answered there.
+//! Configuration of the client port and the four-letter word whitelist.
 //!
 //! Source: Java's `QuorumPeerConfig.setupClientPort`, `FourLetterCommands.isEnabled`.
 
@@ -14,7 +14,7 @@ use crate::sorted::SortedSet;
 use crate::types::ServerId;
 
 impl Keys {
-    /// `address:port`, if the file has a port other than 0.
+    /// Reads a port and its bind address. Returns `None` if the port is unset or 0.
     pub(super) fn port_and_address(
         &mut self,
         key: &'static str,
@@ -31,15 +31,15 @@ impl Keys {
         }
         let host = match &address {
             None => ANY_ADDRESS.to_string(),
-            // As Java's `InetAddress.getByName`.
+            // An empty host means loopback, as in Java's `InetAddress.getByName`.
             Some(given) if given.value.is_empty() => "127.0.0.1".to_string(),
             Some(given) => given.host()?,
         };
         Ok(Some(HostPort { host, port }))
     }
 
-    /// Whatever the list says, `status` needs `srvr`, and clients that look for a server that
-    /// writes need `isro`.
+    /// Reads the whitelist. Always allows `srvr`, which `status` needs, and in read-only mode
+    /// `isro`, which clients use to find a read-write server.
     pub(super) fn whitelist(&mut self, read_only_mode: bool) -> Whitelist {
         let mut words = SortedSet::from([String::from("srvr")]);
         words.extend(read_only_mode.then(|| String::from("isro")));
@@ -60,7 +60,7 @@ impl Keys {
 }
 
 impl Property {
-    /// The value as a host name or address, without brackets.
+    /// Parses the value as a host name or IP address, removing any brackets.
     pub(super) fn host(&self) -> Result<String, ConfigError> {
         let bare = self.value.strip_prefix('[').and_then(|host| host.strip_suffix(']'));
         let bare = bare.unwrap_or(&self.value);
@@ -70,7 +70,8 @@ impl Property {
     }
 }
 
-/// The server's line wins, but only where the file says nothing else.
+/// Reconciles `clientPort` with the client address in the `server.N` line. If both are set they
+/// must agree, and the `server.N` address is used.
 pub(super) fn agreed_client_addr(
     me: ServerId,
     fixed: Option<HostPort>,

@@ -5,7 +5,7 @@ use alloc::string::String;
 use super::keys::Keys;
 use super::{ConfigError, FilesConfig, JavaOption};
 
-/// Where a server's data is, and how it is read.
+/// The location and file settings of a server's data.
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub struct DataConfig {
@@ -13,17 +13,17 @@ pub struct DataConfig {
     pub data_dir: String,
     /// `dataLogDir`, or `dataDir` if it is not set.
     pub data_log_dir: String,
-    /// The defaults if one of its keys is invalid.
+    /// The log and snapshot settings, or the defaults if any of their keys is invalid.
     pub files: FilesConfig,
-    /// `autopurge.snapRetainCount`. An invalid value matters only to a purge.
+    /// `autopurge.snapRetainCount`. An invalid value is an error only when purging.
     pub snapshots_kept: Result<usize, ConfigError>,
 }
 
 impl DataConfig {
-    /// Reads these keys, and ignores errors in all others.
+    /// Reads the storage settings from a `zoo.cfg`, ignoring errors in all other keys.
     ///
     /// # Errors
-    /// The text is not a properties file, or has no `dataDir`.
+    /// Fails if the text is not a valid properties file or has no `dataDir`.
     pub fn read(zoo_cfg: &str, options: &[JavaOption]) -> Result<DataConfig, ConfigError> {
         let mut keys = Keys::with_options(zoo_cfg, options).or_else(|_| Keys::parse(zoo_cfg))?;
         let data_dir = keys.required("dataDir")?;

@@ -1,5 +1,5 @@
-//! The keys that say what becomes of the data directories: whether they are made, and which old
-//! files go. Source: Java's `DatadirCleanupManager`, `FileTxnSnapLog`.
+//! Configuration of data directory creation and autopurge. Source: ZooKeeper's
+//! `DatadirCleanupManager` and `FileTxnSnapLog`.
 
 use alloc::format;
 use alloc::string::String;
@@ -8,17 +8,18 @@ use super::ConfigError;
 use super::keys::Keys;
 use crate::limits::SNAPSHOTS_KEPT_MIN;
 
-/// What is removed of old snapshots, and of the logs that only these need.
+/// Settings for purging old snapshots and transaction logs.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Hash)]
 pub struct Purging {
-    /// How many snapshots stay (`autopurge.snapRetainCount`).
+    /// The number of snapshots to retain (`autopurge.snapRetainCount`).
     pub keep: usize,
-    /// The hours between two purges (`autopurge.purgeInterval`); `None` for never.
+    /// The hours between purges (`autopurge.purgeInterval`), or `None` if autopurge is disabled.
     pub interval_hours: Option<u32>,
 }
 
 impl Keys {
-    /// As in Java, fewer snapshots than the least are that many.
+    /// Reads the autopurge settings. As in ZooKeeper, a retain count below the minimum is raised to
+    /// it.
     pub(super) fn purging(&mut self) -> Result<Purging, ConfigError> {
         let all = i64::from(i32::MIN)..=i64::from(i32::MAX);
         let given = self.integer("autopurge.snapRetainCount", all.clone())?;
@@ -53,7 +54,7 @@ mod tests {
 
     fn parse(more: &str) -> ServerConfig {
         let text = alloc::format!("dataDir=/d\nclientPort=1\n{more}");
-        ServerConfig::parse(&text, None).expect("the text is accepted")
+        ServerConfig::parse(&text, None).expect("valid configuration")
     }
 
     #[test]
@@ -72,7 +73,7 @@ mod tests {
     }
 
     #[test]
-    fn at_least_three_snapshots_stay() {
+    fn retains_at_least_three_snapshots() {
         for few in ["2", "0", "-5"] {
             let few = parse(&alloc::format!("autopurge.snapRetainCount={few}\n"));
             assert_eq!(few.purging.keep, 3);

@@ -1,4 +1,4 @@
-//! The hash with which the scheme `digest` names a password.
+//! The password hash algorithm of the `digest` authentication scheme.
 //!
 //! Source: Java's `DigestAuthenticationProvider`, and the standard names of `MessageDigest`.
 
@@ -10,8 +10,9 @@ use sha2::Digest;
 use super::ConfigError;
 use super::keys::Keys;
 
-/// A name without its hyphen, and the function. They are no variants of an enum, so that a program
-/// that reads no `zoo.cfg`, as the page's module, contains none of them.
+/// An algorithm's name without hyphens, and its hash function. Using function pointers instead of
+/// an enum lets the linker drop them from builds that never read a `zoo.cfg`, such as the
+/// WebAssembly module.
 type Named = (&'static str, fn(&[u8]) -> Vec<u8>);
 
 const OTHERS: &[Named] = &[
@@ -37,10 +38,10 @@ fn hash<D: Digest>(bytes: &[u8]) -> Vec<u8> {
 pub struct DigestAlg(Option<&'static Named>);
 
 impl DigestAlg {
-    /// The only one before ZooKeeper 3.7.
+    /// SHA-1, the only algorithm supported before ZooKeeper 3.7.
     pub const SHA1: DigestAlg = DigestAlg(None);
 
-    /// The hash of these bytes.
+    /// Computes the hash of `bytes`.
     pub fn digest(self, bytes: &[u8]) -> Vec<u8> {
         match self.0 {
             Some((_, hash)) => hash(bytes),

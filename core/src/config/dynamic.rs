@@ -1,9 +1,9 @@
-//! The dynamic configuration: who is in the ensemble, in files of its own beside `zoo.cfg`.
+//! Dynamic configuration files, which store the ensemble membership next to `zoo.cfg`.
 //!
-//! `zoo.cfg.dynamic.<version>` is the configuration in force; `zoo.cfg` names it in the line
-//! `dynamicConfigFile`. `zoo.cfg.dynamic.next` is one that was proposed. Not here: in which order
-//! they are written (see [`crate::storage::files`]), and the reading of files.
-//! Source: Java's `QuorumPeerConfig.writeDynamicConfig`, `editStaticConfig`, `parse`.
+//! `zoo.cfg.dynamic.<version>` holds the active configuration and is referenced by
+//! `dynamicConfigFile` in `zoo.cfg`. `zoo.cfg.dynamic.next` holds a proposed configuration. See
+//! [`crate::storage::files`] for the order in which they are written. Source: ZooKeeper's
+//! `QuorumPeerConfig.writeDynamicConfig`, `editStaticConfig` and `parse`.
 
 use alloc::format;
 use alloc::string::String;
@@ -14,52 +14,52 @@ use super::{ConfigError, Ensemble};
 use crate::sorted::sort;
 use crate::types::ServerId;
 
-/// The name of the file that names the others. A driver may know it by another one.
+/// The default name of the static configuration file. A driver may use a different one.
 pub const STATIC_FILE: &str = "zoo.cfg";
-/// Ends the name of the proposed configuration.
+/// The file name suffix of the proposed configuration.
 pub const NEXT_SUFFIX: &str = ".dynamic.next";
 /// The key in `zoo.cfg` whose value is the path of the dynamic file.
 pub const DYNAMIC_KEY: &str = "dynamicConfigFile";
 
-/// What the name of the file of this version ends in, behind that of `zoo.cfg`.
+/// Returns the suffix that is appended to `zoo.cfg` to name the dynamic file of `version`.
 pub fn suffix(version: u64) -> String {
     format!(".dynamic.{version:x}")
 }
 
-/// The version in the name of a dynamic file, 0 if it has none.
+/// Returns the version in a dynamic file's name, or 0 if there is none.
 pub fn version_of(path: &str) -> u64 {
     let digits = path.rsplit_once('.').map_or("", |(_, digits)| digits);
     let all_hex = !digits.is_empty() && digits.bytes().all(|byte| byte.is_ascii_hexdigit());
     u64::from_str_radix(digits, 16).ok().filter(|_| all_hex).unwrap_or(0)
 }
 
-/// The value of `dynamicConfigFile` in a `zoo.cfg`, if it has that line.
+/// Returns the value of `dynamicConfigFile` in a `zoo.cfg`, if it is set.
 ///
 /// # Errors
-/// A text that is not of the properties form.
+/// Fails if the text is not a valid properties file.
 pub fn path_in(zoo_cfg: &str) -> Result<Option<String>, ConfigError> {
     let named = properties::parse(zoo_cfg)?.into_iter().rfind(|it| it.key == DYNAMIC_KEY);
     Ok(named.map(|property| property.value))
 }
 
-/// Reads a dynamic file, whose version is in its name.
+/// Parses a dynamic file. `version` comes from the file name.
 ///
 /// # Errors
-/// As [`Ensemble::parse`], and for any key that is none of an ensemble: a version inside, too.
+/// Fails like [`Ensemble::parse`], and on any non-membership key, including `version`.
 pub fn parse(text: &str, version: u64) -> Result<Ensemble, ConfigError> {
     let foreign = |property: &Property| !is_dynamic(&property.key);
     if let Some(Property { key, line, .. }) = properties::parse(text)?.into_iter().find(foreign) {
         return Err(ConfigError::NotDynamic { key, line });
     }
-    // Only a server writes a file with a version.
+    // Versioned files are only written by servers.
     let ensemble = if version > 0 { Ensemble::parse_received(text) } else { Ensemble::parse(text) };
     Ok(Ensemble { version, ..ensemble? })
 }
 
-/// Reads the members that a request names; a version in it counts for nothing.
+/// Parses the member list of a reconfig request, which may contain a `version` key.
 ///
 /// # Errors
-/// As [`parse`], but for the version.
+/// Fails like [`parse`], except that `version` is allowed.
 pub fn parse_members(text: &str) -> Result<Ensemble, ConfigError> {
     let foreign = |property: &Property| !is_dynamic(&property.key) && property.key != "version";
     if let Some(Property { key, line, .. }) = properties::parse(text)?.into_iter().find(foreign) {
@@ -68,8 +68,8 @@ pub fn parse_members(text: &str) -> Result<Ensemble, ConfigError> {
     Ensemble::parse(text)
 }
 
-/// The lines of a dynamic file in the order of Java's, which is that of the text; the proposed
-/// one has its version inside. No newline at the end.
+/// Serializes a dynamic file with its lines sorted as in ZooKeeper and no trailing newline. Only
+/// the file of a proposed configuration includes the version.
 pub fn text(ensemble: &Ensemble, with_version: bool) -> String {
     let whole = ensemble.to_text();
     let is_kept = |line: &&str| with_version || !line.starts_with("version=");
@@ -78,11 +78,11 @@ pub fn text(ensemble: &Ensemble, with_version: bool) -> String {
     lines.join("\n")
 }
 
-/// A `zoo.cfg` whose dynamic file is at `path`: without what is in that file, and without the
-/// client port if the line of `me` has it. Comments and all other lines stay.
+/// Rewrites a `zoo.cfg` to reference the dynamic file at `path`. Removes the membership keys, and
+/// the client port if this server's entry has one. Preserves comments and all other lines.
 ///
 /// # Errors
-/// A text that is not of the properties form.
+/// Fails if the text is not a valid properties file.
 pub fn point_to(
     zoo_cfg: &[u8],
     path: &str,
@@ -100,7 +100,7 @@ pub fn point_to(
     Ok(rest)
 }
 
-/// Whether a key says who is in the ensemble.
+/// Returns whether a key defines ensemble membership.
 pub(super) fn is_dynamic(key: &str) -> bool {
     ["server.", "group.", "weight."].iter().any(|prefix| key.starts_with(prefix))
 }
@@ -114,8 +114,8 @@ mod tests {
                         server.2=c:1:2:observer;0.0.0.0:3";
 
     #[test]
-    fn a_dynamic_file_reads_back_with_the_version_in_its_name() {
-        let ensemble = parse(TEXT, 0x1_0000_0003).expect("it is well formed");
+    fn dynamic_file_round_trips() {
+        let ensemble = parse(TEXT, 0x1_0000_0003).expect("valid configuration");
         assert_eq!(text(&ensemble, false), TEXT);
         let next = text(&ensemble, true);
         assert!(next.ends_with("\nversion=100000003"), "{next}");
@@ -126,14 +126,14 @@ mod tests {
     }
 
     #[test]
-    fn a_dynamic_file_holds_nothing_else() {
-        let error = parse("server.1=a:1:2;3\nversion=7", 7).expect_err("the name has it");
+    fn dynamic_file_rejects_other_keys() {
+        let error = parse("server.1=a:1:2;3\nversion=7", 7).expect_err("version is not allowed");
         assert_eq!(error, ConfigError::NotDynamic { key: "version".into(), line: 2 });
     }
 
     #[test]
-    fn the_static_file_loses_what_the_dynamic_one_has() {
-        let ensemble = parse(TEXT, 5).expect("it is well formed");
+    fn rewrite_removes_dynamic_keys() {
+        let ensemble = parse(TEXT, 5).expect("valid configuration");
         let before = "# mine\ntickTime=2000\nserver.1=a:1:2\nserver.2=\\\n  b:1:2\n\
                       clientPort=3\ndynamicConfigFile=old\npeerType=observer\ndataDir=/d";
         let after = point_to(before.as_bytes(), "/etc/z.dynamic.5", ServerId(1), &ensemble);
@@ -145,7 +145,7 @@ mod tests {
     }
 
     #[test]
-    fn the_static_file_keeps_its_code_page_and_the_ends_of_its_lines() {
+    fn rewrite_preserves_encoding_and_line_endings() {
         let cases: [(&[u8], &[u8]); 4] = [
             (b"# \xd0\xc4\x95\\\nserver.1=a:1:2\nx=\xf6\n", b"# \xd0\xc4\x95\\\nx=\xf6\n"),
             (b"x=1\r\nserver.1=\\\r\n a:1:2\r\n\r\ny=2\r\n", b"x=1\r\n\r\ny=2\r\n"),

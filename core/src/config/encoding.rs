@@ -1,4 +1,4 @@
-//! Lines of a `zoo.cfg` that ZooKeeper decodes differently.
+//! Detects `zoo.cfg` lines that ZooKeeper would decode differently.
 //!
 //! ZooKeeper reads the file as ISO 8859-1, so it sees other characters in a UTF-8 value, and an
 //! unknown key after a byte-order mark. This server reads UTF-8 and reports each such line.
@@ -17,17 +17,17 @@ const NOT_ASCII: &str = "ZooKeeper reads this file as ISO 8859-1 and sees anothe
 const AFTER_MARK: &str = "ZooKeeper ignores a line that begins with a byte-order mark; remove the \
     mark or the line";
 
-/// How ZooKeeper's reading of a `zoo.cfg` compares with this server's.
+/// The differences between how ZooKeeper and this server decode a `zoo.cfg`.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 #[non_exhaustive]
 pub struct Comparison {
-    /// One sentence for each line that differs.
+    /// A warning for each line that differs.
     pub warnings: Vec<String>,
-    /// `dataDir` and `dataLogDir`, where they are given.
+    /// `dataDir` and `dataLogDir`, if they are set.
     pub directories: Vec<Directory>,
 }
 
-/// A data directory in both readings.
+/// A data directory path as decoded by this server and by ZooKeeper.
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub struct Directory {
@@ -35,17 +35,17 @@ pub struct Directory {
     pub key: String,
     /// The path that this server uses.
     pub path: String,
-    /// The characters that ZooKeeper reads. Its locale decides which bytes they become.
+    /// The path as ZooKeeper decodes it. The JVM's locale determines the bytes used on disk.
     pub java_path: String,
 }
 
-/// Compares `text`, the decoded file, with what ZooKeeper makes of its `bytes`.
+/// Compares `text`, the decoded file, with ZooKeeper's decoding of the raw `bytes`.
 ///
 /// # Errors
-/// A line that would grant access here and not in ZooKeeper.
+/// Fails if a line would grant access here but not in ZooKeeper.
 pub fn compare(text: &str, bytes: &[u8]) -> Result<Comparison, ConfigError> {
     let latin1: String = bytes.iter().copied().map(char::from).collect();
-    // A file that ZooKeeper cannot parse has no other meaning there.
+    // If ZooKeeper cannot parse the file, there is nothing to compare.
     let Ok(java) = properties::parse_as_java(&latin1) else { return Ok(Comparison::default()) };
     let mut comparison = Comparison::default();
     for property in properties::last_of_each(properties::parse(text)?) {
@@ -79,7 +79,7 @@ pub fn compare(text: &str, bytes: &[u8]) -> Result<Comparison, ConfigError> {
     Ok(comparison)
 }
 
-/// Whether a line that is missing from `java`, ZooKeeper's reading, may remove a protection.
+/// Returns whether a line that ZooKeeper skips (it is missing from `java`) could weaken security.
 fn weakens_after_mark(property: &Property, java: &[Property]) -> bool {
     let Property { key, value, .. } = property;
     let in_java = |key: &str| java.iter().rfind(|other| other.key == key);
@@ -92,7 +92,7 @@ fn weakens_after_mark(property: &Property, java: &[Property]) -> bool {
     if key == REQUIRE_SASL && in_java("enforce.auth.schemes").is_some_and(|it| it.value != "sasl") {
         return true;
     }
-    // The protections of this place are off by default, and no option can turn them on.
+    // File-only security settings default to off, and no `-D` option can enable them.
     match table::find(key).is_some_and(|row| row.place == Place::File) {
         _ if protections::is_feature(key) => false,
         true => protections::grants(key, value),
@@ -100,7 +100,8 @@ fn weakens_after_mark(property: &Property, java: &[Property]) -> bool {
     }
 }
 
-/// Whether the value is a credential or names a JAAS section. A wrong path fails by itself.
+/// Returns whether the key holds a credential or a JAAS section name. Paths are excluded because a
+/// wrong path already causes an error.
 fn is_identity(key: &str) -> bool {
     key != JAAS_FILE && (key.contains("super") || key == "sasl.serverconfig")
 }
@@ -115,7 +116,7 @@ mod tests {
     }
 
     #[test]
-    fn ascii_escapes_and_comments_are_read_alike() {
+    fn escapes_and_comments_decode_identically() {
         let found = compare_utf8("\u{feff}# 心跳\r\nsuperUser=j\\u00fcrgen\n").expect("valid");
         assert_eq!(found, Comparison::default());
     }

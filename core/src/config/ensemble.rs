@@ -1,5 +1,5 @@
-//! Server entries and the text of an ensemble, as it stands in `/zookeeper/config`, in
-//! notifications and in NEWLEADER.
+//! Parsing and formatting of ensemble configurations, as used in `/zookeeper/config`, election
+//! notifications and NEWLEADER.
 //!
 //! Source: Java's `QuorumPeer.QuorumServer`, `QuorumMaj` and `QuorumHierarchical`.
 
@@ -14,20 +14,20 @@ use crate::quorum::{GroupId, Quorums, Seat};
 use crate::sorted::SortedMap;
 use crate::types::ServerId;
 
-/// The client address of an entry that names only a port: every address of the machine.
+/// The wildcard address, used when an entry specifies only a client port.
 pub(super) const ANY_ADDRESS: &str = "0.0.0.0";
 
-/// What stands behind `server.` and the like.
+/// The expected form of the suffix of `server.N`, `group.N` and `weight.N`.
 const SID_FORM: &str = "a number of 0 or more as N";
-/// Of `server.1` and `server.01`, ZooKeeper takes the one that its hash table yields last.
+/// Given both `server.1` and `server.01`, ZooKeeper's choice depends on hash table order.
 const ONE_SPELLING: &str = "one line for each id, but another key has the same number";
 const ENTRY_FORM: &str = "host:port:port[:participant|observer][;[address:]clientPort]";
 
 type ParseEntry = fn(&str) -> Result<ServerEntry, BadEntry>;
 
 impl Ensemble {
-    /// The line of a server here, or else in the one that is proposed: who acknowledged that one
-    /// may be needed for a quorum of it.
+    /// Returns a server's entry in this configuration, or else in the proposed one, whose quorum
+    /// may depend on that server.
     pub fn line_of<'a>(
         &'a self,
         next: Option<&'a Ensemble>,
@@ -36,9 +36,8 @@ impl Ensemble {
         self.servers.get(&sid).or_else(|| next?.servers.get(&sid))
     }
 
-    /// The text that all servers agree on: a line for each server in the order of their numbers,
-    /// groups and weights if there are any, then `version=` in hexadecimal, without a newline at
-    /// the end.
+    /// Returns the canonical text: the servers in id order, any groups and weights, then `version=`
+    /// in hexadecimal, with no trailing newline.
     pub fn to_text(&self) -> String {
         let mut text = String::new();
         for (sid, entry) in &self.servers {
@@ -51,19 +50,20 @@ impl Ensemble {
         text
     }
 
-    /// Reads what [`Ensemble::to_text`] or a Java server wrote. Without a version it is 0.
+    /// Parses the output of [`Ensemble::to_text`] or of a ZooKeeper server. The version defaults to
+    /// 0.
     ///
     /// # Errors
-    /// A line that is no server entry, a version that is not hexadecimal, groups that do not fit
-    /// the voters, or more than [`SERVERS_MAX`] servers. Other keys are ignored, as Java does.
+    /// Fails on an invalid server entry, a non-hexadecimal version, groups that do not match the
+    /// voters, or more than [`SERVERS_MAX`] servers. Other keys are ignored, as in ZooKeeper.
     pub fn parse(text: &str) -> Result<Ensemble, ConfigError> {
         Ensemble::parse_with(text, ServerEntry::parse)
     }
 
-    /// Reads a configuration that came from another server. ZooKeeper allows port 0 in it.
+    /// Parses a configuration received from another server, in which ZooKeeper allows port 0.
     ///
     /// # Errors
-    /// Otherwise as [`Ensemble::parse`].
+    /// See [`Ensemble::parse`].
     pub fn parse_received(text: &str) -> Result<Ensemble, ConfigError> {
         Ensemble::parse_with(text, ServerEntry::parse_any_port)
     }
@@ -83,7 +83,7 @@ impl Ensemble {
         Ok(ensemble)
     }
 
-    /// Which of them together are a quorum.
+    /// Returns the quorum verifier for this configuration.
     pub fn quorums(&self) -> Quorums {
         let Some(Hierarchy { groups, weights }) = &self.hierarchy else {
             return Quorums::majority(self.voters());
@@ -95,23 +95,23 @@ impl Ensemble {
         Quorums::new(self.voters().filter_map(seat).collect())
     }
 
-    /// The servers that vote, in order.
+    /// Returns the ids of the voting servers in ascending order.
     pub fn voters(&self) -> impl Iterator<Item = ServerId> + '_ {
         let voting = self.servers.iter().filter(|(_, entry)| entry.role == PeerRole::Participant);
         voting.map(|(sid, _)| *sid)
     }
 
-    /// True if `sid` is in the ensemble and votes.
+    /// Returns whether `sid` is a voting member of the ensemble.
     pub fn is_voter(&self, sid: ServerId) -> bool {
         self.servers.get(&sid).is_some_and(|entry| entry.role == PeerRole::Participant)
     }
 
-    /// The first server that has several addresses.
+    /// Returns the first server that has more than one address, if any.
     pub fn with_several_addresses(&self) -> Option<ServerId> {
         self.servers.iter().find(|(_, entry)| !entry.more.is_empty()).map(|(sid, _)| *sid)
     }
 
-    /// Takes the property if it belongs to an ensemble, and says whether it did.
+    /// Adds the property if it is a membership key, and returns whether it was one.
     pub(super) fn insert_property(&mut self, property: &Property) -> Result<bool, ConfigError> {
         self.insert_with(property, ServerEntry::parse)
     }
@@ -144,8 +144,8 @@ impl Ensemble {
         Ok(true)
     }
 
-    /// Every voter in one group; some weight at all. Who does not vote counts for nothing; as in
-    /// Java, a group may name him only if he is given a weight.
+    /// Checks that every voter is in a group and that some voter has a nonzero weight. As in
+    /// ZooKeeper, a group may contain a non-voter only if that server has an explicit weight.
     pub(super) fn check_hierarchy(&self) -> Result<(), ConfigError> {
         let Some(Hierarchy { groups, weights }) = &self.hierarchy else { return Ok(()) };
         let is_stray = |sid: &&ServerId| !self.is_voter(**sid) && !weights.contains_key(*sid);
@@ -164,7 +164,7 @@ impl Ensemble {
 }
 
 impl Hierarchy {
-    /// `group.N=sid:sid:…`.
+    /// Parses a `group.N=sid:sid:…` line.
     fn insert_group(&mut self, number: &str, property: &Property) -> Result<(), ConfigError> {
         let group = parse_sid(number).ok_or_else(|| property.no_number(SID_FORM))?;
         if self.groups.values().any(|other| other.0 == group.0) {
@@ -181,7 +181,7 @@ impl Hierarchy {
         Ok(())
     }
 
-    /// `weight.N=…`.
+    /// Parses a `weight.N=…` line.
     fn insert_weight(&mut self, number: &str, property: &Property) -> Result<(), ConfigError> {
         let sid = parse_sid(number).ok_or_else(|| property.no_number(SID_FORM))?;
         let digits = property.value.bytes().all(|b| b.is_ascii_digit());
@@ -190,7 +190,7 @@ impl Hierarchy {
         self.weights.insert(sid, weight).map_or(Ok(()), |_| Err(property.bad(ONE_SPELLING)))
     }
 
-    /// A line for each group, then one for each voter's weight, also where it is 1.
+    /// Writes one line per group, then one line per weight, including the default weight of 1.
     fn write(&self, text: &mut String) {
         let mut groups: SortedMap<GroupId, String> = SortedMap::new();
         for (sid, group) in &self.groups {
@@ -209,7 +209,7 @@ impl Hierarchy {
 }
 
 impl fmt::Display for ServerEntry {
-    /// The value of its `server.N` line, with its role always given.
+    /// Formats the value of a `server.N` line, always including the role.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let role = match self.role {
             PeerRole::Participant => "participant",
@@ -228,7 +228,7 @@ impl fmt::Display for ServerEntry {
 }
 
 impl fmt::Display for HostPort {
-    /// `host:port`, with an IPv6 address in brackets.
+    /// Formats `host:port`, with an IPv6 address in brackets.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         if self.host.contains(':') {
             write!(f, "[{}]:{}", self.host, self.port)
@@ -239,26 +239,26 @@ impl fmt::Display for HostPort {
 }
 
 impl HostPort {
-    /// Whether it is every address of a machine, and so tells no other machine where that one is.
+    /// Returns whether the host is a wildcard address, which other machines cannot connect to.
     pub fn is_wildcard(&self) -> bool {
         self.host == ANY_ADDRESS
             || (self.host.contains(':') && self.host.bytes().all(|byte| b"0:".contains(&byte)))
     }
 
-    /// Reads `host:port`, with an IPv6 address in brackets; `None` if it is not of that form.
+    /// Parses `host:port`, with an IPv6 address in brackets. Returns `None` if the text is invalid.
     pub fn parse(text: &str) -> Option<HostPort> {
         let (host, port) = split_host(text)?;
         Some(HostPort { host: host.to_string(), port: parse_port(port)? })
     }
 }
 
-/// A server's number: decimal digits only, as `myid` and `server.N` have it.
+/// Parses a server id as written in `myid` and `server.N`: decimal digits only.
 pub(super) fn parse_sid(text: &str) -> Option<ServerId> {
     let digits = !text.is_empty() && text.bytes().all(|b| b.is_ascii_digit());
     if digits { text.parse().ok().map(ServerId) } else { None }
 }
 
-/// The role that a word names, in any case, as Java has it.
+/// Parses a role name, ignoring case as ZooKeeper does.
 pub(super) fn parse_role(word: &str) -> Option<PeerRole> {
     if word.eq_ignore_ascii_case("participant") {
         Some(PeerRole::Participant)
@@ -269,21 +269,21 @@ pub(super) fn parse_role(word: &str) -> Option<PeerRole> {
     }
 }
 
-/// Why a text is no server entry. Who reconfigures is told by two codes.
+/// The reason that a server entry is invalid. Reconfig maps the variants to different error codes.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum BadEntry {
-    /// It is not of that form.
+    /// The entry is malformed.
     Form,
-    /// Where a port stands is a number that no port has, or there is nothing at all: Java's parser
-    /// ends with an exception that nobody expects.
+    /// A port is out of range or missing entirely, on which ZooKeeper's parser throws an unchecked
+    /// exception.
     Number,
 }
 
 impl ServerEntry {
-    /// Reads the value of a `server.N` line.
+    /// Parses the value of a `server.N` line.
     ///
     /// # Errors
-    /// What is not of that form, and ports that are one.
+    /// Fails if the entry is malformed, or its quorum and election ports are equal.
     pub fn parse(text: &str) -> Result<ServerEntry, BadEntry> {
         let entry = ServerEntry::parse_any_port(text)?;
         // ZooKeeper accepts port 0, and then listens on a port that its peers do not know.
@@ -303,7 +303,7 @@ impl ServerEntry {
         let mut role = None;
         for address in split(server, '|') {
             let ports = parse_address(address, &mut role)?;
-            // By host, as Java writes them: a line is the same one when it comes back from there.
+            // Sort by host like ZooKeeper, so that the entry survives a round trip through it.
             let place = all.iter().take_while(|(other, _)| other.host <= ports.0.host).count();
             all.insert(place, ports);
         }
@@ -315,18 +315,18 @@ impl ServerEntry {
         Ok(ServerEntry { quorum, election, more: all, role, client })
     }
 
-    /// Its quorum port at each of its addresses.
+    /// Returns all quorum addresses of the server.
     pub fn quorum_addrs(&self) -> impl Iterator<Item = &HostPort> {
         core::iter::once(&self.quorum).chain(self.more.iter().map(|(quorum, _)| quorum))
     }
 
-    /// Its election port at each of its addresses.
+    /// Returns all election addresses of the server.
     pub fn election_addrs(&self) -> impl Iterator<Item = &HostPort> {
         core::iter::once(&self.election).chain(self.more.iter().map(|(_, election)| election))
     }
 }
 
-/// `host:port:port[:role]`. All addresses of a server that name a role name the same one.
+/// Parses `host:port:port[:role]`. All addresses of a server that specify a role must agree.
 fn parse_address(
     text: &str,
     role: &mut Option<PeerRole>,
@@ -355,7 +355,7 @@ fn parse_client(text: &str) -> Result<HostPort, BadEntry> {
     }
 }
 
-/// A host and what stands behind it between colons.
+/// Splits an address at colons, keeping a bracketed host intact.
 fn parts(text: &str) -> Result<Vec<&str>, BadEntry> {
     let Some(bracketed) = text.strip_prefix('[') else { return Ok(split(text, ':')) };
     let (host, rest) = bracketed.split_once(']').ok_or(BadEntry::Form)?;
@@ -366,7 +366,7 @@ fn parts(text: &str) -> Result<Vec<&str>, BadEntry> {
     Ok(core::iter::once(host).chain(split(rest, ':')).collect())
 }
 
-/// As Java splits: what is empty at the end is left out, but of an empty text.
+/// Splits like Java's `String.split`: drops trailing empty fields, unless the text is empty.
 fn split(text: &str, at: char) -> Vec<&str> {
     let kept = text.trim_end_matches(at);
     if kept.is_empty() && !text.is_empty() { Vec::new() } else { kept.split(at).collect() }
@@ -391,12 +391,12 @@ fn split_host(text: &str) -> Option<(&str, &str)> {
     if is_host(host) { Some((host, rest)) } else { None }
 }
 
-/// One word at least.
+/// Returns whether the host is non-empty and has no whitespace or closing bracket.
 fn is_host(host: &str) -> bool {
     !host.is_empty() && !host.contains(|c: char| c.is_whitespace() || c == ']')
 }
 
-/// A port from 1 to 65535.
+/// Parses a port from 1 to 65535.
 pub(super) fn parse_port(text: &str) -> Option<u16> {
     let digits = text.bytes().all(|b| b.is_ascii_digit());
     text.parse().ok().filter(|&port| digits && port > 0)
@@ -410,12 +410,12 @@ mod tests {
     use proptest::prelude::*;
 
     #[test]
-    fn the_canonical_text_of_a_java_server_reads_and_writes_back() {
+    fn zookeeper_config_text_round_trips() {
         let text = "server.1=127.0.0.1:2888:3888:participant;0.0.0.0:2181\n\
                     server.2=[::1]:2889:3889:observer;[::]:2182\n\
                     server.10=zk-10.local:2888:3888:participant\n\
                     version=100000000";
-        let ensemble = Ensemble::parse(text).expect("it is well formed");
+        let ensemble = Ensemble::parse(text).expect("valid configuration");
         assert_eq!(ensemble.version, 1 << 32);
         assert_eq!(ensemble.voters().collect::<Vec<_>>(), [ServerId(1), ServerId(10)]);
         assert_eq!(ensemble.servers[&ServerId(2)].election.host, "::1");
@@ -423,8 +423,8 @@ mod tests {
     }
 
     #[test]
-    fn short_entries_are_filled() {
-        let ensemble = Ensemble::parse("server.1 = h:1:2;3").expect("it is well formed");
+    fn omitted_fields_get_defaults() {
+        let ensemble = Ensemble::parse("server.1 = h:1:2;3").expect("valid configuration");
         assert_eq!(ensemble.to_text(), "server.1=h:1:2:participant;0.0.0.0:3\nversion=0");
     }
 
@@ -464,7 +464,7 @@ mod tests {
     }
 
     #[test]
-    fn ports_that_are_none_are_another_mistake() {
+    fn out_of_range_ports_are_number_errors() {
         for entry in ["h:1:65536", "h:-1:2", "h:1:2;70000", ";", "h:1:2;:"] {
             let error = Ensemble::parse(&format!("server.1={entry}")).expect_err(entry);
             assert!(matches!(&error, ConfigError::NoNumber { line: 1, .. }), "{entry}: {error}");
@@ -472,7 +472,7 @@ mod tests {
     }
 
     #[test]
-    fn what_java_leaves_out_is_left_out() {
+    fn accepts_lenient_java_syntax() {
         for entry in ["h:1:2;", "h:1:+2", "h:1:2:;;", "h:1:2: PARTICIPANT"] {
             let ensemble = Ensemble::parse(&format!("server.1={entry}")).expect(entry);
             assert_eq!(ensemble.to_text(), "server.1=h:1:2:participant\nversion=0", "{entry}");
@@ -480,16 +480,16 @@ mod tests {
     }
 
     #[test]
-    fn several_addresses_are_written_as_java_does() {
+    fn multiple_addresses_are_sorted_like_zookeeper() {
         let ensemble = Ensemble::parse("server.1=b:3:4:observer|[::1]:5:6|a:1:2;7");
-        let ensemble = ensemble.expect("it is well formed");
+        let ensemble = ensemble.expect("valid configuration");
         let text = "server.1=[::1]:5:6|a:1:2|b:3:4:observer;0.0.0.0:7\nversion=0";
         assert_eq!(ensemble.to_text(), text);
         assert_eq!(Ensemble::parse(text), Ok(ensemble));
     }
 
     #[test]
-    fn the_weight_of_who_does_not_vote_counts_for_nothing() {
+    fn non_voter_weights_are_ignored() {
         let servers = "server.1=h:1:2\nserver.2=h:1:2\nserver.3=h:1:2:observer\n";
         let quorums = |lines| Ensemble::parse(&format!("{servers}{lines}")).expect(lines).quorums();
         for lines in ["group.1=1:2\nweight.3=5\nweight.9=1", "group.1=1:2:3\nweight.3=0"] {
@@ -498,10 +498,10 @@ mod tests {
     }
 
     #[test]
-    fn groups_and_weights_make_another_quorum() {
+    fn groups_and_weights_define_hierarchical_quorum() {
         let servers: String = (1..=3).map(|sid| format!("server.{sid}=h:1:2\n")).collect();
         let text = format!("weight.3=0\n{servers}group.7=2:1\ngroup.9 = 3\n");
-        let ensemble = Ensemble::parse(&text).expect("it is well formed");
+        let ensemble = Ensemble::parse(&text).expect("valid configuration");
         assert!(ensemble.to_text().ends_with(
             "participant\ngroup.7=1:2\ngroup.9=3\nweight.1=1\nweight.2=1\nweight.3=0\nversion=0"
         ));
@@ -523,7 +523,7 @@ mod tests {
     }
 
     #[test]
-    fn groups_that_do_not_fit_the_voters_are_refused() {
+    fn rejects_groups_inconsistent_with_voters() {
         let servers = "server.1=h:1:2\nserver.2=h:1:2\nserver.3=h:1:2:observer\n";
         let refused = |lines: &str| {
             Ensemble::parse(&format!("{servers}{lines}")).expect_err(lines).to_string()
@@ -539,7 +539,7 @@ mod tests {
     }
 
     #[test]
-    fn the_last_line_of_a_key_counts_and_an_id_has_one_key() {
+    fn last_line_wins_and_duplicate_ids_are_rejected() {
         let text = "server.1=old\nserver.1=h:1:2\ngroup.1=1:2\ngroup.1=1";
         assert_eq!(Ensemble::parse(text).map(|it| it.voters().count()), Ok(1));
         for line in ["server.01=i:1:2", "group.01=2", "weight.1=1\nweight.01=2"] {
@@ -567,7 +567,7 @@ mod tests {
         let role = prop_oneof![Just(PeerRole::Participant), Just(PeerRole::Observer)];
         let client = proptest::option::of(any_host_port());
         let ports =
-            (any_host_port(), 1u16..).prop_filter("two ports", |(at, port)| at.port != *port);
+            (any_host_port(), 1u16..).prop_filter("distinct ports", |(at, port)| at.port != *port);
         (ports, role, client).prop_map(|((quorum, port), role, client)| {
             let election = HostPort { host: quorum.host.clone(), port };
             ServerEntry { quorum, election, more: Vec::new(), role, client }
@@ -576,7 +576,7 @@ mod tests {
 
     proptest! {
         #[test]
-        fn every_ensemble_reads_back(
+        fn every_ensemble_round_trips(
             servers in proptest::collection::btree_map(
                 (0i64..).prop_map(ServerId), any_entry(), 0..8),
             version: u64,
@@ -587,7 +587,7 @@ mod tests {
         }
 
         #[test]
-        fn no_text_panics(text in "(server[.]|group[.]|weight[.]|version|[0-9:;=|\\[\\]a\\n\\\\]){0,40}") {
+        fn arbitrary_text_does_not_panic(text in "(server[.]|group[.]|weight[.]|version|[0-9:;=|\\[\\]a\\n\\\\]){0,40}") {
             let _ = Ensemble::parse(&text);
         }
     }

@@ -1,4 +1,4 @@
-//! Numeric IPv4 addresses as Java reads them.
+//! Parsing of numeric IPv4 addresses with Java's semantics.
 //!
 //! Java reads every part as decimal. The system's resolver reads `010` as octal and `0x10` as
 //! hexadecimal, so an address is normalized before the resolver sees it.
@@ -8,7 +8,7 @@ use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 use core::net::Ipv4Addr;
 
-/// Java takes no longer text for an IPv4 address.
+/// The maximum length of an IPv4 address that Java accepts.
 const IPV4_LEN_MAX: usize = 15;
 
 /// Returns an IPv4 address in dotted decimal form, and any other host unchanged. Returns `None` for
@@ -32,7 +32,7 @@ fn is_number(part: &str) -> bool {
     }
 }
 
-/// The last part fills all remaining bytes: `127.1` is `127.0.0.1`.
+/// Parses decimal parts. The last part fills all remaining bytes: `127.1` is `127.0.0.1`.
 fn decimal_address(parts: &[&str]) -> Option<Ipv4Addr> {
     let (last, leading) = parts.split_last()?;
     let mut octets = last.parse::<u32>().ok()?.to_be_bytes();
@@ -50,7 +50,7 @@ mod tests {
     use crate::config::ServerConfig;
 
     #[test]
-    fn every_address_in_a_file_is_decimal() {
+    fn addresses_are_parsed_as_decimal() {
         for (host, expected) in [
             ("127.000.000.010", "127.0.0.10"),
             ("127.1", "127.0.0.1"),
@@ -64,8 +64,8 @@ mod tests {
             );
             let ServerConfig { membership, monitoring, .. } =
                 ServerConfig::parse(&text, Some("1")).expect(host);
-            let own = membership.own.expect("it is in an ensemble");
-            let admin = monitoring.admin_server.expect("it is configured");
+            let own = membership.own.expect("ensemble member");
+            let admin = monitoring.admin_server.expect("AdminServer is enabled");
             assert_eq!(
                 [membership.client_addr.host, own.quorum.host, admin.addr.host],
                 [expected; 3]

@@ -24,17 +24,17 @@ const JVM_PROPERTIES: [&str; 6] = ["file.", "java.", "line.", "os.", "path.", "u
 /// The prefix of an option that defines a user.
 const USER: &str = "user_";
 
-/// A password. It is not shown.
+/// A password that is redacted in `Debug` output.
 #[derive(Clone, PartialEq, Eq, Hash)]
 pub struct Password(String);
 
 impl Password {
-    /// That one.
+    /// Wraps a secret as a password.
     pub fn new(secret: &str) -> Password {
         Password(String::from(secret))
     }
 
-    /// What it is, to compute with.
+    /// Returns the password in plaintext.
     pub fn reveal(&self) -> &str {
         &self.0
     }
@@ -46,12 +46,12 @@ impl fmt::Debug for Password {
     }
 }
 
-/// As whom somebody calls.
+/// The credentials that a client or peer logs in with.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Login {
-    /// The user.
+    /// The user name.
     pub username: String,
-    /// His password.
+    /// The user's password.
     pub password: Password,
 }
 
@@ -71,19 +71,19 @@ pub(super) struct JaasFile<'a> {
 }
 
 impl<'a> JaasFile<'a> {
-    /// As in Java, an error in any section invalidates the file, even if the section is unused.
+    /// Parses a JAAS file. As in Java, an error in any section, even an unused one, is fatal.
     pub(super) fn parse(text: &str, settings: &'a JaasSettings) -> Result<Self, ConfigError> {
         let sections = syntax::parse(text)?;
         let modules = sections.values().flatten();
         for (_, value) in modules.flat_map(|module| &module.options) {
-            // Java knows these values; they are needed here only in a credential.
+            // The JVM defines these properties; their values matter only inside credentials.
             let is_of_jvm = |name: &str| JVM_PROPERTIES.iter().any(|it| name.starts_with(it));
             expand(value, |name| settings.property(name).or(is_of_jvm(name).then_some("?")))?;
         }
         Ok(JaasFile { sections, settings })
     }
 
-    /// The users that clients can log in as.
+    /// Returns the users that clients can log in as.
     pub(super) fn client_users(
         &self,
         section: &str,
@@ -96,7 +96,7 @@ impl<'a> JaasFile<'a> {
         Ok(users)
     }
 
-    /// The users that other servers can log in as.
+    /// Returns the users that other servers can log in as.
     pub(super) fn quorum_users(
         &self,
         section: &str,
@@ -108,7 +108,7 @@ impl<'a> JaasFile<'a> {
         }
     }
 
-    /// The credentials of the section's first module that has a `username`.
+    /// Returns the credentials of the section's first module that has a `username`.
     pub(super) fn login(&self, section: &str) -> Result<Login, ConfigError> {
         let modules = self.modules(section)?;
         let module = modules.iter().find(|module| module.option("username").is_some());
@@ -119,7 +119,7 @@ impl<'a> JaasFile<'a> {
         Ok(Login { username: get("username")?, password: Password(get("password")?) })
     }
 
-    /// As in Java, an empty section counts as missing.
+    /// Returns a section's login modules. As in Java, an empty section counts as missing.
     fn modules(&self, section: &str) -> Result<&[Module], ConfigError> {
         let modules = self.sections.get(section).filter(|modules| !modules.is_empty());
         let modules = modules.ok_or_else(|| ConfigError::NoSection { section: section.into() })?;
@@ -131,7 +131,7 @@ impl<'a> JaasFile<'a> {
         Ok(modules)
     }
 
-    /// The last definition of a user wins.
+    /// Collects the `user_NAME` options. The last definition of a user wins.
     fn users(&self, modules: &[Module]) -> Result<SortedMap<String, Password>, ConfigError> {
         let mut users = SortedMap::new();
         for (name, value) in modules.iter().flat_map(|module| &module.options) {

@@ -1,7 +1,7 @@
-//! The properties of a `zoo.cfg` and the `-D` options beside it, taken one by one by whoever knows
-//! their meaning. What is left in the end gets the answer of the [`table`].
+//! Merges `zoo.cfg` lines and `-D` options into one set of properties, which the other modules
+//! consume key by key. Leftover keys are handled according to the [`table`].
 //!
-//! Not here: how numbers and switches are read (see [`super::values`]).
+//! See [`super::values`] for the parsing of numbers and booleans.
 
 use alloc::format;
 use alloc::string::{String, ToString};
@@ -14,32 +14,33 @@ use crate::sorted::SortedMap;
 
 pub(super) const REQUIRE_SASL: &str = "sessionRequireClientSASLAuth";
 
-/// The properties not yet taken, and the warnings so far.
+/// The properties that have not been consumed yet, and the accumulated warnings.
 #[derive(Clone)]
 pub(super) struct Keys {
     pub(super) properties: SortedMap<String, Property>,
     warnings: Vec<String>,
 }
 
-/// A line with a known key, and how it departs from what ZooKeeper reads.
+/// A line with a known key, and how it deviates from the syntax that ZooKeeper accepts.
 struct Spelling {
-    /// Trimmed, and without the prefix `zookeeper.`.
+    /// The property, trimmed and without the `zookeeper.` prefix.
     property: Property,
     row: &'static Row,
     deviation: Option<Deviation>,
 }
 
-/// Why ZooKeeper does not read a setting as this server could.
+/// The reason that ZooKeeper would ignore or misread a setting.
 enum Deviation {
-    /// It is padded with whitespace that Java keeps, such as a no-break space.
+    /// The setting is padded with whitespace that Java keeps, such as a no-break space.
     Whitespace,
-    /// The option is at the end of a line of a script with CRLF line ends.
+    /// The option ends a line in a script with CRLF line endings.
     CarriageReturn,
     /// The option is in a script, but a shell would not pass it to Java.
     NotPassed,
-    /// ZooKeeper reads it from this system property, which the line does not set.
+    /// ZooKeeper reads the setting from this system property, which the line does not set.
     NeedsOption(String),
-    /// The same for the JAAS file, where the line is the documented way to name it.
+    /// The line sets the JAAS file. ZooKeeper needs a `-D` option, but this server documents the
+    /// line.
     JaasLine,
 }
 
@@ -70,15 +71,15 @@ impl Keys {
         Keys::with_options(text, &[])
     }
 
-    /// Of a line and an option for one key, the one counts that counts in ZooKeeper: the line, if
-    /// ZooKeeper reads it.
+    /// Merges the file with the options. As in ZooKeeper, a line overrides an option for the same
+    /// key, provided that ZooKeeper would read the line.
     pub(super) fn with_options(text: &str, options: &[JavaOption]) -> Result<Keys, ConfigError> {
         let mut keys = Keys { properties: SortedMap::new(), warnings: Vec::new() };
         let mut passed_over = Vec::new();
         for option in options {
             passed_over.extend(keys.add_option(option));
         }
-        // Lines that ZooKeeper reads come first: no other line may replace them.
+        // Add the lines that ZooKeeper reads first, so that nonstandard lines cannot override them.
         let lines = properties::parse_as_java(text)?;
         let mut nonstandard = Vec::new();
         for written in &lines {
@@ -105,7 +106,8 @@ impl Keys {
         Ok(keys)
     }
 
-    /// Required SASL replaces `enforce.auth.schemes`, so it needs a spelling that ZooKeeper reads.
+    /// Rejects a SASL requirement that ZooKeeper would not read, if it would override
+    /// `enforce.auth.schemes`.
     fn check_required_sasl(
         &self,
         lines: &[Property],
@@ -138,8 +140,8 @@ impl Keys {
         }
     }
 
-    /// ZooKeeper takes any key that begins with `group` or `weight` for part of a hierarchical
-    /// quorum. Ignoring such a line would give this server other quorums.
+    /// Warns about an unknown key. ZooKeeper treats any key starting with `group` or `weight` as
+    /// part of a hierarchical quorum, so those are errors: ignoring them would change the quorums.
     fn add_unknown_line(&mut self, property: &Property) -> Result<(), ConfigError> {
         let (name, number) = property.key.split_once('.').unwrap_or_default();
         if (name.starts_with("group") || name.starts_with("weight"))
@@ -151,7 +153,8 @@ impl Keys {
         Ok(())
     }
 
-    /// Warns of a setting that ZooKeeper does not read as written, and returns whether it counts.
+    /// Warns about a setting that ZooKeeper would read differently, and returns whether to apply
+    /// it.
     fn accept_deviation(&mut self, property: &Property, deviation: &Deviation) -> bool {
         let why = match deviation {
             Deviation::JaasLine => return true,
@@ -175,7 +178,7 @@ impl Keys {
             Deviation::CarriageReturn | Deviation::NotPassed if protections::is_feature(key) => {
                 true
             }
-            // In Java any value but `true` turns a protection off.
+            // In Java, any value other than `true` disables a security setting.
             Deviation::CarriageReturn => !protections::grants(key, value),
             _ => !protections::weakens(key, value),
         };
@@ -185,13 +188,14 @@ impl Keys {
         counts
     }
 
-    /// An option for a known key that cannot count comes back, with the reason.
+    /// Adds a `-D` option. If its key is known but it cannot be applied, returns it with the
+    /// reason.
     fn add_option(&mut self, option: &JavaOption) -> Option<(Property, &'static str)> {
         let key = option.name.strip_prefix(PREFIX).unwrap_or(&option.name);
         let value = option.value.as_deref().unwrap_or("?");
         let property = Property { key: key.to_string(), value: value.trim().into(), line: NO_LINE };
         let Some(row) = table::find(key) else {
-            // All others are for the JVM and its libraries.
+            // Other options belong to the JVM and its libraries.
             if option.name.starts_with(PREFIX) || table::meant_by(key).is_some() {
                 self.warn_of_unknown(&property);
             }
@@ -205,7 +209,7 @@ impl Keys {
             Place::Both if is_misnamed => Some("as in ZooKeeper it needs \"zookeeper.\" in front"),
             Place::Bare if is_misnamed => Some("as in ZooKeeper it has no \"zookeeper.\" in front"),
             _ if option.value.is_none() => {
-                // In Java it replaces an earlier option.
+                // In Java, this option would override an earlier one.
                 self.properties.remove(key);
                 Some("only running the script would tell its value; write it into zoo.cfg")
             }
@@ -240,10 +244,11 @@ impl Keys {
         Ok(())
     }
 
-    /// A text stays as it is written: ZooKeeper may have its data in a folder of that very name.
+    /// Warns about likely mistakes in a value. Text values are kept verbatim, because ZooKeeper may
+    /// have stored its data in a directory with exactly that name.
     fn mind_slips(&mut self, property: &mut Property, row: &Row) {
         let uncommented = slips::before_comment(&property.value);
-        // ZooKeeper does not start with a comment after a switch that only `zoo.cfg` can set.
+        // ZooKeeper fails to start if a file-only boolean has a trailing comment.
         let grants = row.place != Place::File
             && uncommented.is_some_and(|value| protections::grants(&property.key, value));
         if row.form == Form::Text || grants {
@@ -266,7 +271,7 @@ impl Keys {
         self.warnings.push(warning);
     }
 
-    /// A warning that begins with where the property stands, and its key.
+    /// Adds a warning prefixed with the property's location and key.
     pub(super) fn warn_of(&mut self, property: &Property, what: &str) {
         self.warn(format!("{}: {} {what}", Origin(property.line), property.key.escape_debug()));
     }
@@ -281,7 +286,7 @@ impl Keys {
         if property.value.is_empty() { Err(property.bad("a value")) } else { Ok(property.value) }
     }
 
-    /// Gives everything that nobody took the answer of its row.
+    /// Ignores, warns about or rejects each unconsumed key, according to its table row.
     pub(super) fn answer_the_rest(&mut self) -> Result<(), ConfigError> {
         let mut rest: Vec<Property> = core::mem::take(&mut self.properties).into_values().collect();
         rest.sort_by_key(|property| property.line);

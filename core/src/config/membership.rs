@@ -1,4 +1,4 @@
-//! Who is in the ensemble, as one server has it.
+//! One server's view of the ensemble membership.
 
 use alloc::string::String;
 
@@ -6,28 +6,27 @@ use super::{Ensemble, HostPort, ServerEntry};
 use crate::quorum::Quorums;
 use crate::types::ServerId;
 
-/// What a server's files say of the ensemble when it starts, and what of that has changed since.
+/// The ensemble membership, loaded at startup and updated by reconfiguration.
 #[derive(Clone, PartialEq, Eq, Debug, Hash)]
 pub struct Membership {
-    /// This server's number; 0 when standalone.
+    /// This server's id, or 0 when standalone.
     pub me: ServerId,
-    /// The ensemble; `None` when standalone. This server need not be in it: it follows then, and
-    /// does not vote.
+    /// The active configuration, or `None` when standalone. A server that is not listed in it
+    /// follows the leader without voting.
     pub ensemble: Option<Ensemble>,
-    /// The ensemble that was proposed last, if it is later than the one in force
+    /// The last proposed configuration, if it is newer than the active one
     /// (`zoo.cfg.dynamic.next`).
     pub next: Option<Ensemble>,
-    /// This server's own line: its ports, whether or not the ensemble names it. `None` when
-    /// standalone.
+    /// This server's own entry, even if the ensemble no longer lists it. `None` when standalone.
     pub own: Option<ServerEntry>,
-    /// Where clients connect.
+    /// The address of the client port.
     pub client_addr: HostPort,
-    /// The path of `zoo.cfg`, to which those of the dynamic files add a suffix.
+    /// The path of `zoo.cfg`, which is also the prefix of the dynamic file paths.
     pub file: String,
 }
 
 impl Membership {
-    /// The quorums of what is in force and of what may come; empty when standalone.
+    /// Returns the joint quorums of the active and proposed configurations. Empty when standalone.
     pub fn quorums(&self) -> Quorums {
         let Some(current) = &self.ensemble else { return Quorums::default() };
         match &self.next {

@@ -1,8 +1,8 @@
 //! The configuration of one server and of its ensemble.
 //!
-//! Text in, one validated struct out; reading the files is the driver's: `zoo.cfg`, `myid`, and
-//! the dynamic configuration ([`dynamic`]), where it is one.
-//! Source: Java's `QuorumPeerConfig`, `QuorumMaj` and `QuorumPeer.QuorumServer`.
+//! Parses and validates configuration text. The driver reads the files: `zoo.cfg`, `myid` and any
+//! dynamic configuration ([`dynamic`]). Source: ZooKeeper's `QuorumPeerConfig`, `QuorumMaj` and
+//! `QuorumPeer.QuorumServer`.
 
 mod admin;
 mod client;
@@ -54,7 +54,7 @@ use crate::quorum::GroupId;
 use crate::sorted::{SortedMap, SortedSet};
 use crate::types::ServerId;
 
-/// A host, by name or address, and a port.
+/// A host name or IP address with a port.
 #[derive(Clone, PartialEq, Eq, Debug, Hash)]
 pub struct HostPort {
     /// Name, IPv4 or IPv6 address (without brackets).
@@ -67,35 +67,35 @@ pub struct HostPort {
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum PeerRole {
-    /// It votes.
+    /// A voting member.
     Participant,
-    /// It only learns.
+    /// A non-voting member.
     Observer,
 }
 
 /// One `server.N` line.
 #[derive(Clone, PartialEq, Eq, Debug, Hash)]
 pub struct ServerEntry {
-    /// Where a leader listens to learners.
+    /// The address on which the server accepts learners when it is the leader.
     pub quorum: HostPort,
-    /// Where everybody listens to notifications.
+    /// The address on which the server receives election notifications.
     pub election: HostPort,
-    /// The same two at its other addresses, if it is in several networks.
+    /// Additional pairs of quorum and election addresses, for a multi-homed server.
     pub more: Vec<(HostPort, HostPort)>,
-    /// Whether it votes.
+    /// Whether the server is a participant or an observer.
     pub role: PeerRole,
-    /// Its client port, if the line names it.
+    /// The server's client address, if the line specifies one.
     pub client: Option<HostPort>,
 }
 
-/// Who is in the ensemble, and who of it is a quorum (`QuorumVerifier`).
+/// The ensemble's members and quorum rules (ZooKeeper's `QuorumVerifier`).
 #[derive(Clone, PartialEq, Eq, Debug, Hash, Default)]
 pub struct Ensemble {
-    /// Every server, by number.
+    /// All servers, by id.
     pub servers: SortedMap<ServerId, ServerEntry>,
-    /// Groups and weights, if majorities of voters are not meant.
+    /// The groups and weights of a hierarchical quorum, or `None` for majority quorums.
     pub hierarchy: Option<Hierarchy>,
-    /// The zxid of the reconfiguration that made it, 0 for the first.
+    /// The zxid of the reconfig that created this configuration, or 0 for the initial one.
     pub version: u64,
 }
 
@@ -104,132 +104,130 @@ pub struct Ensemble {
 pub struct Hierarchy {
     /// The group of each voter.
     pub groups: SortedMap<ServerId, GroupId>,
-    /// How much a voter counts in its group; 1 unless given.
+    /// The weight of each voter within its group. Defaults to 1.
     pub weights: SortedMap<ServerId, u32>,
 }
 
-/// What a `zoo.cfg` says beside who is in the ensemble. It never changes while the server runs.
+/// The static settings from `zoo.cfg`, excluding membership. Immutable while the server runs.
 #[derive(Clone, PartialEq, Eq, Debug, Hash)]
 pub struct Config {
-    /// Unit of all other times, in ms.
+    /// The length of a tick, the basic time unit, in milliseconds.
     pub tick_time_ms: u32,
-    /// Ticks to connect to a leader and be brought up to date.
+    /// The number of ticks allowed for a learner to connect and sync with the leader.
     pub init_limit: u32,
-    /// Ticks of silence allowed.
+    /// The number of ticks without a message after which a leader or learner connection times out.
     pub sync_limit: u32,
     /// The shortest session timeout granted, in ms.
     pub min_session_timeout_ms: i32,
     /// The longest session timeout granted, in ms.
     pub max_session_timeout_ms: i32,
-    /// The largest frame of a client, in bytes (`jute.maxbuffer`).
+    /// The maximum size of a client frame, in bytes (`jute.maxbuffer`).
     pub jute_max_buffer: usize,
     /// Connections per client address, 0 for no limit.
     pub max_client_cnxns: u32,
     /// Transactions between two snapshots.
     pub snap_count: u64,
-    /// Bytes of transactions between two snapshots, if there is a limit (`snapSizeLimitInKb`).
+    /// The log size in bytes that triggers a snapshot, if any (`snapSizeLimitInKb`).
     pub snap_bytes: Option<u64>,
     /// Transactions kept in memory for DIFF.
     pub commit_log_count: usize,
-    /// Whether a voter without any history votes. False keeps one whose disk was wiped from
-    /// electing and acknowledging until a leader has brought it up to date: it may have forgotten
-    /// what a quorum relies on (`zookeeper.db.autocreate`, ZOOKEEPER-261). Only
-    /// `FastLeaderElection` heeds it.
+    /// Whether a voter with no data may vote (`zookeeper.db.autocreate`, ZOOKEEPER-261). If false,
+    /// a server with a wiped disk neither votes nor acknowledges until it has synced with a leader,
+    /// because it may have lost state that a quorum relies on. Only `FastLeaderElection` uses this
+    /// setting.
     pub autocreate: bool,
-    /// How large what a learner gets from the log may be, in percent of the tree's data, before
-    /// the whole tree is sent instead; 0 for none (`snapshotSizeFactor`, a fraction there).
+    /// The maximum size of a DIFF read from the log, as a percentage of the tree's data size, above
+    /// which a snapshot is sent instead. 0 disables DIFF from the log (`snapshotSizeFactor`, given
+    /// as a fraction).
     pub log_diff_percent: u32,
-    /// About how many bytes of its history a learner gets at once, and holds aside before it writes
-    /// them to its log; only a simulation sets it.
+    /// The approximate batch size in bytes for sending history to a learner, which buffers that
+    /// much before writing to its log. Only the simulator changes it.
     pub history_part: u64,
-    /// What a learner gets whose history leaves the leader's inside the window.
+    /// How to sync a learner whose history diverges from the leader's within the committed log.
     pub cross_epoch: CrossEpoch,
-    /// Whether a leader answers a sync only when a quorum has acknowledged something that it
-    /// proposed after it (`sync.quorum`, ours). Without it, a leader that has been replaced and
-    /// does not know it yet answers, as in Java (ZOOKEEPER-1675).
+    /// Whether the leader confirms its leadership with a quorum before answering a sync
+    /// (`sync.quorum`, a Zablab extension). Otherwise a deposed leader may still answer, as in
+    /// ZooKeeper (ZOOKEEPER-1675).
     pub sync_quorum: bool,
-    /// How leaders are elected.
+    /// The leader election algorithm.
     pub election: ElectionAlg,
-    /// What clients may do.
+    /// The feature flags for request processing.
     pub rules: Rules,
-    /// Which sessions are served without the ensemble.
+    /// The settings for local and read-only sessions.
     pub sessions: SessionRules,
-    /// The super user as access lists of the scheme `digest` would name him
-    /// (`DigestAuthenticationProvider.superDigest`); there is none unless it is given.
+    /// The super user's `digest` id, if configured (`DigestAuthenticationProvider.superDigest`).
     pub super_digest: Option<String>,
-    /// How clients prove who they are beside passwords of the scheme `digest`.
+    /// The SASL and X.509 authentication settings.
     pub proofs: Proofs,
     /// The names that `addauth ensemble` accepts (`ensembleAuthName`); an empty set accepts any.
     /// `None` if no `authProvider.N` adds that scheme.
     pub ensemble_names: Option<SortedSet<String>>,
-    /// How containers and znodes whose time is over are deleted.
+    /// The settings for deleting expired container and TTL znodes.
     pub reaping: Reaping,
 }
 
-/// What clients may do, where a `zoo.cfg` decides it. The whole ensemble must agree.
+/// Feature flags for request processing. Must be the same on all servers.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Hash, Default)]
 pub struct Rules {
-    /// Whether znodes may have a time to live (`extendedTypesEnabled`).
+    /// Whether TTL znodes are allowed (`extendedTypesEnabled`).
     pub extended_types: bool,
-    /// Whether access lists are kept but count for nothing (`skipACL`).
+    /// Whether ACLs are stored but not enforced (`skipACL`).
     pub skip_acl: bool,
-    /// Whether hard limits of quotas are kept (`enforceQuota`).
+    /// Whether hard quotas are enforced (`enforceQuota`).
     pub enforce_quota: bool,
-    /// Whether there is no scheme `digest` (`DigestAuthenticationProvider.enabled=false`).
+    /// Whether the `digest` scheme is disabled (`DigestAuthenticationProvider.enabled=false`).
     pub without_digest: bool,
-    /// The hash of that scheme.
+    /// The hash algorithm of the `digest` scheme.
     pub digest_alg: DigestAlg,
-    /// Whether access lists may name identities of SASL (`authProvider.N`).
+    /// Whether ACLs may use the `sasl` scheme (`authProvider.N`).
     pub names_sasl: bool,
-    /// Whether they may name subjects of certificates (`authProvider.N`, or TLS is served).
+    /// Whether ACLs may use the `x509` scheme (`authProvider.N`, or client TLS is enabled).
     pub names_x509: bool,
-    /// Whether the ensemble may be changed while it runs (`reconfigEnabled`).
+    /// Whether dynamic reconfiguration is enabled (`reconfigEnabled`).
     pub reconfig: bool,
-    /// Whether it may be changed to one with a single voter (`standaloneEnabled=false`).
+    /// Whether the ensemble may be reconfigured to a single voter (`standaloneEnabled=false`).
     pub lone_voter: bool,
     /// Whether a server may have several addresses (`multiAddress.enabled`).
     pub multi_address: bool,
 }
 
-/// Which sessions a server serves that only it knows. The whole ensemble must agree.
+/// Settings for local and read-only sessions. Must be the same on all servers.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Hash, Default)]
 pub struct SessionRules {
-    /// Whether a server that looks for a leader for some time serves reads meanwhile, to clients
-    /// that ask for no more (`readonlymode.enabled`).
+    /// Whether a server without a leader serves reads to clients that allow read-only mode
+    /// (`readonlymode.enabled`).
     pub read_only_mode: bool,
-    /// Whether a new session is one of its server alone (`localSessionsEnabled`); a standalone
-    /// server has none.
+    /// Whether new sessions are local (`localSessionsEnabled`). Ignored on a standalone server.
     pub local: bool,
-    /// Whether such a session becomes one of the ensemble when it makes an ephemeral znode
-    /// (`localSessionsUpgradingEnabled`), which is refused otherwise.
+    /// Whether a local session is upgraded to a global one when it creates an ephemeral znode
+    /// (`localSessionsUpgradingEnabled`). Otherwise the create fails.
     pub upgrades: bool,
 }
 
-/// How clients prove who they are by SASL or certificates, and which proof each one owes.
+/// Client authentication settings: SASL users, super users and required schemes.
 #[derive(Clone, PartialEq, Eq, Debug, Hash, Default)]
 pub struct Proofs {
-    /// The users of SASL DIGEST-MD5; `None` if there is no SASL.
+    /// The SASL DIGEST-MD5 users, or `None` if SASL is disabled.
     pub sasl_users: Option<SortedMap<String, Password>>,
-    /// The users of SASL who are super users (`superUser`, `superUser.N`).
+    /// The SASL users that are super users (`superUser`, `superUser.N`).
     pub sasl_supers: SortedSet<String>,
-    /// The subject of the certificate whose owner is the super user
-    /// (`X509AuthenticationProvider.superUser`).
+    /// The certificate subject of the super user (`X509AuthenticationProvider.superUser`).
     pub x509_super: Option<String>,
-    /// Whether a client whose SASL failed may go on as nobody (`allowSaslFailedClients`).
+    /// Whether a client may continue unauthenticated after SASL fails (`allowSaslFailedClients`).
     pub allows_failed_sasl: bool,
-    /// A client without an identity of one of these schemes is turned away, if there are any
-    /// (`enforce.auth.schemes`; `sessionRequireClientSASLAuth` means `sasl`).
+    /// If not empty, clients must authenticate with one of these schemes (`enforce.auth.schemes`;
+    /// `sessionRequireClientSASLAuth` implies `sasl`).
     pub required_schemes: SortedSet<String>,
 }
 
-/// How containers and znodes whose time is over are deleted (`znode.container.*`).
+/// Settings for deleting expired container and TTL znodes (`znode.container.*`).
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Hash)]
 pub struct Reaping {
-    /// The pause between two searches, in ms (`checkIntervalMs`).
+    /// The interval between scans, in milliseconds (`checkIntervalMs`).
     pub check_interval_ms: u64,
-    /// Deletions in one minute (`maxPerMinute`).
+    /// The maximum number of deletions per minute (`maxPerMinute`).
     pub max_per_minute: u32,
-    /// How long a container may wait for its first child, in ms; 0 for ever
+    /// The lifetime of a container that never had a child, in milliseconds, or 0 for unlimited
     /// (`maxNeverUsedIntervalMs`).
     pub max_never_used_ms: u64,
 }
@@ -244,24 +242,24 @@ impl Default for Reaping {
     }
 }
 
-/// How leaders are elected (`electionAlg`). ZooKeeper removed all but the last one in 3.6; a
-/// `zoo.cfg` cannot choose them, a simulation can.
+/// The leader election algorithm (`electionAlg`). ZooKeeper 3.6 removed all but
+/// `FastLeaderElection`; the others are available only in the simulator.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Hash, Default)]
 pub enum ElectionAlg {
-    /// 0: `LeaderElection`, by polls.
+    /// Algorithm 0: `LeaderElection`, in which servers poll each other's votes.
     Polling,
-    /// 1 and 2: `AuthFastLeaderElection`, by pushed datagrams.
+    /// Algorithms 1 and 2: `AuthFastLeaderElection`, in which servers push votes over UDP.
     Pushing {
-        /// 2: a sender must receive at its address.
+        /// Whether senders must answer a challenge to verify their address (algorithm 2).
         challenge: bool,
     },
-    /// 3: `FastLeaderElection`.
+    /// Algorithm 3: `FastLeaderElection`.
     #[default]
     Fast,
 }
 
 impl ElectionAlg {
-    /// The algorithm of this number, as `electionAlg` has it.
+    /// Returns the algorithm for an `electionAlg` value.
     pub fn of_number(number: u32) -> Option<ElectionAlg> {
         match number {
             0 => Some(ElectionAlg::Polling),
@@ -273,14 +271,14 @@ impl ElectionAlg {
     }
 }
 
-/// How a learner is brought up to date whose last transaction lies between two of the leader's
-/// and is none of them; such histories part where an epoch ends (`sync.cross_epoch`, ours).
+/// How to sync a learner whose last zxid falls between two of the leader's transactions, which
+/// happens when histories diverge at an epoch boundary (`sync.cross_epoch`, a Zablab extension).
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Hash, Default)]
 pub enum CrossEpoch {
-    /// The whole tree, as in Java.
+    /// Send a full snapshot, as ZooKeeper does.
     #[default]
     Snap,
-    /// Zab's classic rule: cut back to what is common, then send the rest.
+    /// Truncate to the common prefix and then send a DIFF, as in classic Zab.
     TruncDiff,
 }
 
@@ -314,94 +312,95 @@ impl Default for Config {
 }
 
 impl Config {
-    /// How long a learner may take to connect and be brought up to date, in ms.
+    /// Returns `initLimit` in milliseconds.
     pub fn init_limit_ms(&self) -> u64 {
         u64::from(self.tick_time_ms) * u64::from(self.init_limit)
     }
 
-    /// How long silence is allowed, in ms.
+    /// Returns `syncLimit` in milliseconds.
     pub fn sync_limit_ms(&self) -> u64 {
         u64::from(self.tick_time_ms) * u64::from(self.sync_limit)
     }
 
-    /// How long a server looks before it serves reads without a leader, in ms.
+    /// Returns how long a server looks for a leader before entering read-only mode, in
+    /// milliseconds.
     pub fn read_only_wait_ms(&self) -> u64 {
         u64::from(self.tick_time_ms).max(limits::READ_ONLY_WAIT_MS)
     }
 
-    /// How old what a leader knows of a client's last sign of life may be, in ms: so much longer it
-    /// waits before it ends a session.
+    /// Returns the maximum delay of a session touch on its way to the leader, in milliseconds. The
+    /// leader extends session timeouts by this much.
     pub fn sign_lag_ms(&self) -> u64 {
         u64::from(self.tick_time_ms / 8).max(1)
     }
 
-    /// The pause between two pings of a leader, in ms; at least 1.
+    /// Returns the interval between leader pings, in milliseconds. Always at least 1.
     pub fn half_tick_ms(&self) -> u64 {
         u64::from(self.tick_time_ms / 2).max(1)
     }
 }
 
-/// A whole `zoo.cfg` with its `myid`: what the core needs, and what only a driver does.
+/// The complete server configuration from `zoo.cfg` and `myid`, for both the core and the driver.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct ServerConfig {
-    /// Who is in the ensemble.
+    /// The ensemble membership.
     pub membership: Membership,
-    /// What else the core needs to know.
+    /// The settings used by the protocol core.
     pub core: Config,
-    /// Where snapshots and `myid` are.
+    /// The directory for snapshots and `myid`.
     pub data_dir: String,
-    /// Where logs are; `data_dir` unless given.
+    /// The directory for transaction logs. Defaults to `data_dir`.
     pub data_log_dir: String,
     /// How logs and snapshots are written.
     pub files: FilesConfig,
-    /// Whether the two are made if they are missing (`datadir.autocreate`).
+    /// Whether missing data directories are created (`datadir.autocreate`).
     pub creates_dirs: bool,
-    /// Which old snapshots and logs are removed.
+    /// The autopurge settings.
     pub purging: Purging,
-    /// How long a client may say nothing before its first byte, in ms.
+    /// How long a new client connection may stay idle before its first byte, in milliseconds.
     pub silence_max_ms: u64,
-    /// The JAAS file with the users of SASL, and its section; see [`ServerConfig::add_users`].
+    /// The path of the JAAS file and its section for client users; see [`ServerConfig::add_users`].
     pub jaas: Option<(String, String)>,
     /// The settings that [`ServerConfig::add_users`] applies to that file.
     pub jaas_settings: JaasSettings,
-    /// How clients are served with TLS, if they are.
+    /// The client TLS settings, if enabled.
     pub tls: Option<Tls>,
-    /// How servers speak TLS with each other, if they do.
+    /// The quorum TLS settings, if enabled.
     pub quorum_tls: Option<QuorumTls>,
-    /// How servers prove by SASL who they are, if they do.
+    /// The quorum SASL settings, if enabled.
     pub quorum_auth: Option<QuorumAuth>,
-    /// How ports are opened and other servers are called.
+    /// The socket options for listening and connecting.
     pub sockets: Sockets,
-    /// The four-letter words that are answered.
+    /// The enabled four-letter words.
     pub four_letter_whitelist: Whitelist,
-    /// The AdminServer and the metrics.
+    /// The AdminServer and metrics settings.
     pub monitoring: Monitoring,
     /// Whether an audit log is written (`audit.enable`).
     pub audits: bool,
-    /// What is allowed but probably not meant, one sentence each.
+    /// Warnings about settings that are valid but probably unintended.
     pub warnings: Vec<String>,
 }
 
-/// What the files beside a `zoo.cfg` say of the ensemble; see [`dynamic`].
+/// The contents of the dynamic configuration files; see [`dynamic`].
 #[derive(Clone, PartialEq, Eq, Debug, Hash)]
 pub struct Dynamic {
-    /// The configuration in force; without meaning if `zoo.cfg` itself has it.
+    /// The active configuration. Ignored if `zoo.cfg` itself lists the servers.
     pub current: Ensemble,
-    /// The one that was proposed last.
+    /// The last proposed configuration, if any.
     pub next: Option<Ensemble>,
 }
 
-/// Which four-letter words are answered (`4lw.commands.whitelist`).
+/// The enabled four-letter words (`4lw.commands.whitelist`).
 #[derive(Clone, PartialEq, Eq, Debug, Hash)]
 pub enum Whitelist {
-    /// `*`.
+    /// All commands are enabled (`*`).
     All,
-    /// Exactly these.
+    /// Only the listed commands are enabled.
     Words(SortedSet<String>),
 }
 
 impl Whitelist {
-    /// True if `word` is answered.
+    /// Returns whether the command `word` is enabled.
     pub fn allows(&self, word: &str) -> bool {
         match self {
             Whitelist::All => true,
@@ -410,64 +409,64 @@ impl Whitelist {
     }
 }
 
-/// Why a configuration is refused.
+/// An error in the configuration.
 #[derive(Clone, PartialEq, Eq, Debug, thiserror::Error)]
 #[non_exhaustive]
 pub enum ConfigError {
     /// A `\u` without four hexadecimal digits, or half of a surrogate pair.
     #[error("line {line}: \\u needs four hexadecimal digits that name a character")]
     BadEscape {
-        /// Where, counted from 1.
+        /// The 1-based line number.
         line: u32,
     },
-    /// A key that has no default.
+    /// A required key is missing.
     #[error("{key} is missing")]
     Missing {
         /// The key.
         key: &'static str,
     },
-    /// A value that its key cannot have.
+    /// A key has an invalid value.
     #[error("{}: {key}={value}: expected {expected}", Origin(*line))]
     BadValue {
         /// The key as written.
         key: String,
         /// The value as written.
         value: String,
-        /// Where, counted from 1.
+        /// The 1-based line number.
         line: u32,
-        /// What would have been accepted.
+        /// A description of the valid values.
         expected: &'static str,
     },
-    /// The same where no number stands that the key could have.
+    /// A key has an invalid or out-of-range number.
     #[error("{}: {key}={value}: expected {expected}", Origin(*line))]
     NoNumber {
         /// The key as written.
         key: String,
         /// The value as written.
         value: String,
-        /// Where, counted from 1.
+        /// The 1-based line number.
         line: u32,
-        /// What would have been accepted.
+        /// A description of the valid values.
         expected: &'static str,
     },
-    /// Something that this server cannot do, and that would be wrong to ignore.
+    /// A setting is unsupported and cannot safely be ignored.
     #[error("{}: {key}={value}: {what}", Origin(*line))]
     Unsupported {
         /// The key as written.
         key: String,
         /// The value as written.
         value: String,
-        /// Where, counted from 1.
+        /// The 1-based line number.
         line: u32,
-        /// What is not supported.
+        /// The reason that the setting is unsupported.
         what: &'static str,
     },
-    /// A text that is no JAAS file, or asks for more than is known here.
+    /// The JAAS file has a syntax error or uses an unsupported feature.
     #[error("the JAAS file, line {line}: expected {expected}")]
     Jaas {
-        /// Where, counted from 1.
+        /// The 1-based line number.
         line: u32,
-        /// What would have been accepted.
+        /// A description of the expected input.
         expected: &'static str,
     },
     /// A `${name}` in a JAAS file whose value is not known.
@@ -476,114 +475,114 @@ pub enum ConfigError {
         name.escape_debug()
     )]
     JaasProperty {
-        /// Where, counted from 1.
+        /// The 1-based line number.
         line: u32,
         /// The name of the property.
         name: String,
     },
-    /// A JAAS file without the section of servers.
+    /// The JAAS file lacks a required section.
     #[error("there is no section {section} in the JAAS file")]
     NoSection {
         /// The section.
         section: String,
     },
-    /// A section of a JAAS file without the credentials that it is for.
+    /// A section of the JAAS file lacks the required credentials.
     #[error("the section {section} of the JAAS file has no {option}")]
     NoOption {
         /// The section.
         section: String,
-        /// What is missing.
+        /// The name of the missing option.
         option: &'static str,
     },
-    /// A switch that is on without what it rests on.
+    /// A setting is enabled without its prerequisite.
     #[error("{switch}=true needs {needs}")]
     Needs {
-        /// Its key.
+        /// The key of the enabled setting.
         switch: &'static str,
-        /// What is missing.
+        /// The missing prerequisite.
         needs: &'static str,
     },
-    /// A server in several networks, without the switch for that.
+    /// A server has several addresses, but `multiAddress.enabled` is not set.
     #[error("server.{sid} has several addresses, which needs multiAddress.enabled=true")]
     SeveralAddresses {
         /// The server.
         sid: ServerId,
     },
-    /// More servers than a configuration may have.
+    /// The configuration has too many servers.
     #[error("more than {max} servers")]
     TooManyServers {
         /// The limit.
         max: usize,
     },
-    /// A dynamic configuration file with anything but servers, groups and weights.
+    /// A dynamic configuration file contains a key other than a server, group or weight.
     #[error("line {line}: {key} does not belong into a dynamic configuration file")]
     NotDynamic {
         /// The key as written.
         key: String,
-        /// Where, counted from 1.
+        /// The 1-based line number.
         line: u32,
     },
-    /// A server's line both in `zoo.cfg` and beside it.
+    /// `zoo.cfg` contains a membership key although it references a dynamic file.
     #[error("line {line}: {key} must be in the dynamic configuration file")]
     NotStatic {
         /// The key as written.
         key: String,
-        /// Where, counted from 1.
+        /// The 1-based line number.
         line: u32,
     },
-    /// Groups or weights are given, and this voter is in no group.
+    /// A voter belongs to no group in a hierarchical quorum.
     #[error("server.{sid} votes and is in no group")]
     NotInGroup {
         /// The server.
         sid: ServerId,
     },
-    /// No voter weighs anything, so nobody could ever lead.
+    /// All voters have weight 0, so no leader could be elected.
     #[error("every voter has weight 0")]
     NoWeight,
-    /// A group names a server that has neither a vote nor a weight.
+    /// A group contains a server that is not a voter and has no weight.
     #[error("group names {sid}, which is not a voter of this ensemble")]
     NoVoter {
         /// The server.
         sid: ServerId,
     },
-    /// No server votes, so nobody could ever lead.
+    /// The ensemble has no voters, so no leader could be elected.
     #[error("no server is a participant")]
     NoParticipants,
-    /// One participant makes a standalone server, and nobody can observe that.
+    /// Observers are configured, but a single participant runs standalone and cannot serve them.
     #[error("observers need at least two participants")]
     ObserversWithoutQuorum,
-    /// `minSessionTimeout` above `maxSessionTimeout`, defaults filled in.
+    /// `minSessionTimeout` exceeds `maxSessionTimeout` after defaults are applied.
     #[error("minSessionTimeout ({min_ms} ms) is above maxSessionTimeout ({max_ms} ms)")]
     SessionTimeouts {
-        /// The least, in ms.
+        /// The minimum timeout, in milliseconds.
         min_ms: i32,
-        /// The most, in ms.
+        /// The maximum timeout, in milliseconds.
         max_ms: i32,
     },
-    /// An ensemble's server without a number of its own.
+    /// An ensemble member has no `myid` file.
     #[error("the file myid is missing in {data_dir}")]
     MyIdMissing {
-        /// Where it was expected.
+        /// The directory in which the file was expected.
         data_dir: String,
     },
-    /// A `myid` that is no number.
+    /// The `myid` file does not contain a valid server id.
     #[error("myid is {text:?}: expected a number of 0 or more")]
     BadMyId {
-        /// Its first line.
+        /// The first line of the file.
         text: String,
     },
-    /// A `myid` that no `server.N` line has.
+    /// The id in `myid` has no matching `server.N` line.
     #[error("myid is {me}, but there is no line server.{me}")]
     MyIdNotListed {
-        /// The number.
+        /// The server id.
         me: ServerId,
     },
-    /// A number whose sessions would look like times to live.
+    /// The server id is so large that its session ids would be mistaken for TTL markers.
     #[error("myid is {me}: with extendedTypesEnabled it may be {max} at most")]
     ServerIdTooLarge {
-        /// The number.
+        /// The server id.
         me: ServerId,
-        /// The greatest that is allowed.
+        /// The maximum allowed id.
         max: i64,
     },
     /// Two different client addresses for this server.

@@ -1,4 +1,4 @@
-//! The keys that say how clients prove who they are.
+//! Configuration of client authentication.
 //!
 //! Source: Java's `ProviderRegistry`, `AuthenticationHelper`, `ZooKeeperSaslServer`.
 
@@ -13,25 +13,25 @@ use super::table::{JAAS_FILE, PREFIX};
 use super::{ConfigError, JavaOption, Proofs, ServerConfig, Sources, properties};
 use crate::sorted::{SortedMap, SortedSet};
 
-/// The class of an `authProvider.N` that brings SASL.
+/// The `authProvider.N` class that enables the `sasl` scheme.
 pub(super) const SASL_PROVIDER: &str = "SASLAuthenticationProvider";
-/// The class of an `authProvider.N` that brings certificates; a secure port brings it as well.
+/// The `authProvider.N` class that enables the `x509` scheme, which a secure port also enables.
 pub(super) const X509_PROVIDER: &str = "X509AuthenticationProvider";
 /// The class of an `authProvider.N` that adds the scheme `ensemble`.
 const ENSEMBLE_PROVIDER: &str = "EnsembleAuthenticationProvider";
-/// How the package of ZooKeeper's own providers ends; shading changes its beginning.
+/// The package suffix of ZooKeeper's built-in providers. Shading may change the prefix.
 const PROVIDER_PACKAGE: &str = ".zookeeper.server.auth.";
 /// The schemes of ZooKeeper's own providers.
 const SCHEMES: [&str; 5] = ["digest", "ensemble", "ip", "sasl", "x509"];
 const SUPER_PASSWORD: &str = "SASLAuthenticationProvider.superPassword";
 
 impl ServerConfig {
-    /// Takes the credentials of SASL, for clients and between servers, from the text of the file
-    /// that [`ServerConfig::jaas`] names.
+    /// Loads the client and quorum SASL credentials from the contents of the file named by
+    /// [`ServerConfig::jaas`].
     ///
     /// # Errors
-    /// A syntax error, an undefined `${name}`, or a needed section that is missing or names an
-    /// unsupported login module.
+    /// Fails on a syntax error, an undefined `${name}`, or a required section that is missing or
+    /// uses an unsupported login module.
     pub fn add_users(&mut self, text: &str) -> Result<(), ConfigError> {
         let Some((_, section)) = &self.jaas else { return Ok(()) };
         let file = JaasFile::parse(text, &self.jaas_settings)?;
@@ -57,7 +57,8 @@ impl ServerConfig {
 }
 
 impl Keys {
-    /// Whether an `authProvider.N` is this class of ZooKeeper.
+    /// Consumes any `authProvider.N` that names this ZooKeeper class, and returns whether there was
+    /// one.
     pub(super) fn provider(&mut self, class: &str) -> bool {
         let class = [PROVIDER_PACKAGE, class].concat();
         let before = self.properties.len();
@@ -67,7 +68,7 @@ impl Keys {
         self.properties.len() < before
     }
 
-    /// Warns of the providers that are not built in, and returns whether there are any.
+    /// Warns about providers that are not built in, and returns whether there are any.
     fn custom_providers(&mut self) -> bool {
         self.provider("DigestAuthenticationProvider");
         self.provider("IPAuthenticationProvider");
@@ -81,7 +82,7 @@ impl Keys {
         !others.is_empty()
     }
 
-    /// As in Java, only one word switches access lists off.
+    /// Reads `skipACL`. As in ZooKeeper, only the value `yes` disables ACL checks.
     pub(super) fn skips_acl(&mut self) -> bool {
         let Some(property) = self.take("skipACL") else { return false };
         if property.value != "yes" && !property.is("no") && !property.is("false") {
@@ -90,14 +91,14 @@ impl Keys {
         property.value == "yes"
     }
 
-    /// The JAAS file, and the section of servers in it.
+    /// Returns the path of the JAAS file and the name of its server section.
     pub(super) fn jaas(&mut self) -> Option<(String, String)> {
         let section = self.take("sasl.serverconfig").map(|property| property.value);
         let file = self.take(JAAS_FILE)?.value;
         Some((file, section.unwrap_or_else(|| String::from("Server"))))
     }
 
-    /// The system properties that Java would have when it reads the JAAS file.
+    /// Collects the system properties that Java would see when reading the JAAS file.
     pub(super) fn jaas_settings(
         &mut self,
         sources: &Sources,
@@ -115,7 +116,7 @@ impl Keys {
         for line in properties::parse(sources.zoo_cfg)? {
             properties.remove(&format!("{PREFIX}{}", line.key));
         }
-        // Ignoring an unusable value would leave the password that it replaces valid.
+        // Ignoring an unusable value would leave the old password valid.
         let is_set = sources.options.iter().any(|it| it.name == [PREFIX, SUPER_PASSWORD].concat());
         let super_password = self.take(SUPER_PASSWORD).map(|it| Password::new(&it.value));
         if super_password.as_ref().map_or(is_set, |password| password.reveal().is_empty()) {
@@ -126,7 +127,8 @@ impl Keys {
         Ok(JaasSettings { properties, super_password })
     }
 
-    /// Must be called before [`Keys::proofs`], which takes all remaining providers.
+    /// Reads `ensembleAuthName`. Must be called before [`ConfigReader::auth_config`], which
+    /// consumes all remaining providers.
     pub(super) fn ensemble_names(&mut self) -> Option<SortedSet<String>> {
         self.provider(ENSEMBLE_PROVIDER).then(|| {
             let names = self.take("ensembleAuthName");
@@ -206,7 +208,7 @@ mod tests {
     }
 
     #[test]
-    fn a_provider_from_another_package_is_not_the_built_in_one() {
+    fn provider_from_other_package_is_custom() {
         for (package, is_built_in) in [
             ("org.apache.zookeeper.server.auth", true),
             ("shaded.org.apache.zookeeper.server.auth", true),
@@ -215,14 +217,14 @@ mod tests {
         ] {
             let line = format!("authProvider.1={package}.SASLAuthenticationProvider");
             let config = ServerConfig::parse(&format!("dataDir=/d\nclientPort=1\n{line}"), None);
-            let config = config.expect("it is accepted");
+            let config = config.expect("valid configuration");
             assert_eq!(config.core.rules.names_sasl, is_built_in, "{package}");
             assert_eq!(config.warnings.is_empty(), is_built_in, "{package}");
         }
     }
 
     #[test]
-    fn a_scheme_without_a_provider_stops_the_start() {
+    fn rejects_required_scheme_without_provider() {
         let schemes = |list: &str| required(&format!("enforce.auth.schemes={list}"));
         assert_eq!(schemes("x509, digest,").as_deref(), Some("digest x509"));
         assert_eq!(schemes("ip,key\nauthProvider.1=x.Key").as_deref(), Some("ip key"));

@@ -1,7 +1,7 @@
-//! Java's properties text: `key=value` lines with comments, continuations and escapes.
+//! A parser for Java properties files: `key=value` lines with comments, continuations and escapes.
 //!
-//! Not here: what any key means. Source: `java.util.Properties.load`, whose blanks are space, tab
-//! and form feed; the trimming of values is that of `QuorumPeerConfig.parseProperties`.
+//! Source: `java.util.Properties.load`, which treats space, tab and form feed as whitespace. Values
+//! are trimmed as in `QuorumPeerConfig.parseProperties`.
 
 use alloc::format;
 use alloc::string::String;
@@ -16,21 +16,21 @@ use crate::sorted::SortedMap;
 pub(super) struct Property {
     pub(super) key: String,
     pub(super) value: String,
-    /// Where it begins, counted from 1, or [`NO_LINE`].
+    /// The 1-based line on which the property starts, or [`NO_LINE`].
     pub(super) line: u32,
 }
 
 impl Property {
-    /// The property without any Unicode whitespace around its key and value.
+    /// Returns a copy with all Unicode whitespace trimmed from the key and value.
     pub(super) fn trimmed(&self) -> Property {
         Property { key: self.key.trim().into(), value: self.value.trim().into(), line: self.line }
     }
 }
 
-/// The line of a property that was given as an option of Java.
+/// The line number of a property that came from a `-D` option.
 pub(super) const NO_LINE: u32 = 0;
 
-/// A line, as messages name it.
+/// Formats a property's location for messages.
 pub(super) struct Origin(pub(super) u32);
 
 impl fmt::Display for Origin {
@@ -42,7 +42,7 @@ impl fmt::Display for Origin {
     }
 }
 
-/// All properties of `text`, in its order; a key may come more than once.
+/// Parses all properties in file order, including duplicate keys.
 pub(super) fn parse(text: &str) -> Result<Vec<Property>, ConfigError> {
     Ok(parse_as_java(text)?.iter().map(Property::trimmed).collect())
 }
@@ -67,7 +67,7 @@ pub(super) fn parse_as_java(text: &str) -> Result<Vec<Property>, ConfigError> {
     Ok(properties)
 }
 
-/// Drops each property that a later one with the same key replaces.
+/// Keeps only the last property for each key.
 pub(super) fn last_of_each(mut properties: Vec<Property>) -> Vec<Property> {
     let mut last_lines = SortedMap::new();
     for property in &properties {
@@ -77,12 +77,12 @@ pub(super) fn last_of_each(mut properties: Vec<Property>) -> Vec<Property> {
     properties
 }
 
-/// Java's `String.trim`: removes ASCII spaces and control characters.
+/// Trims like Java's `String.trim`, removing ASCII spaces and control characters.
 pub(super) fn java_trim(text: &str) -> &str {
     text.trim_matches(|c| c <= ' ')
 }
 
-/// Escapes a value, so that it is read the same in every encoding.
+/// Escapes a value to ASCII, so that it decodes identically in every encoding.
 pub(super) fn escape(value: &str) -> String {
     let mut escaped = String::with_capacity(value.len());
     for unit in value.encode_utf16() {
@@ -95,8 +95,8 @@ pub(super) fn escape(value: &str) -> String {
     escaped
 }
 
-/// The text without the properties whose key `goes`. All else stays byte for byte, so the text may
-/// be in any code page.
+/// Removes the properties whose key satisfies `should_remove`. All other bytes are preserved, so
+/// the text may use any ASCII-compatible encoding.
 pub(super) fn without(text: &[u8], goes: impl Fn(&str) -> bool) -> Result<Vec<u8>, ConfigError> {
     let mut left = Vec::with_capacity(text.len());
     let (mut stays, mut continues) = (true, false);
@@ -117,7 +117,7 @@ pub(super) fn without(text: &[u8], goes: impl Fn(&str) -> bool) -> Result<Vec<u8
         }
         (rest, line) = (&rest[len..], line + 1);
     }
-    // What is written behind it must begin a line, and continue none.
+    // Ensure that appended text starts on a new line and is not a continuation.
     if left.last().is_some_and(|last| *last != b'\n') {
         left.push(b'\n');
     }
@@ -136,7 +136,7 @@ fn property(logical: &str, line: u32) -> Result<Property, ConfigError> {
     })
 }
 
-/// The key and the value of a logical line, still escaped.
+/// Splits a logical line into its key and value, both still escaped.
 fn split(logical: &str) -> (&str, &str) {
     let mut escaped = false;
     let key_end = logical.find(|c: char| {
@@ -149,7 +149,7 @@ fn split(logical: &str) -> (&str, &str) {
     (key, rest.strip_prefix(['=', ':']).unwrap_or(rest))
 }
 
-/// Works on UTF-16 units, because two `\u` escapes may form one character.
+/// Decodes escapes. Works on UTF-16 units, because two `\u` escapes may form one character.
 fn unescape(raw: &str, line: u32) -> Result<String, ConfigError> {
     let mut units = Vec::with_capacity(raw.len());
     let mut chars = raw.chars();
@@ -176,7 +176,7 @@ fn unescape(raw: &str, line: u32) -> Result<String, ConfigError> {
     String::from_utf16(&units).map_err(|_| ConfigError::BadEscape { line })
 }
 
-/// A line that ends in an odd number of backslashes goes on in the next one.
+/// Returns whether the line ends in an odd number of backslashes and so continues on the next.
 fn ends_with_continuation(line: &str) -> bool {
     line.bytes().rev().take_while(|&b| b == b'\\').count() % 2 == 1
 }
@@ -195,7 +195,7 @@ mod tests {
     use proptest::prelude::*;
 
     fn pairs(text: &str) -> Vec<(String, String, u32)> {
-        let properties = parse(text).expect("the text is well formed");
+        let properties = parse(text).expect("valid properties");
         properties.into_iter().map(|p| (p.key, p.value, p.line)).collect()
     }
 
@@ -218,7 +218,7 @@ mod tests {
     }
 
     #[test]
-    fn continuations_join_lines_and_count_them() {
+    fn continuations_join_lines_and_keep_line_numbers() {
         let text = "a=one,\\\n   two\\\\\nb=3\nc=end\\";
         let expected = [pair("a", "one,two\\", 1), pair("b", "3", 3), pair("c", "end", 4)];
         assert_eq!(pairs(text), expected);
@@ -242,7 +242,7 @@ mod tests {
     }
 
     #[test]
-    fn a_broken_unicode_escape_is_an_error_with_its_line() {
+    fn invalid_unicode_escape_reports_its_line() {
         for text in ["a=1\nb=\\u12", "a=1\nb=\\uzzzz", "a=1\nb=\\ud800", "a=1\nb=\\u+123"] {
             assert_eq!(parse(text).err(), Some(ConfigError::BadEscape { line: 2 }), "{text}");
         }
@@ -250,12 +250,12 @@ mod tests {
 
     proptest! {
         #[test]
-        fn no_text_panics(text in "(?s).{0,200}") {
+        fn arbitrary_text_does_not_panic(text in "(?s).{0,200}") {
             let _ = parse(&text);
         }
 
         #[test]
-        fn no_text_of_special_characters_panics(text in "[\\\\u0=: \\n\\r#a]{0,60}") {
+        fn special_characters_do_not_panic(text in "[\\\\u0=: \\n\\r#a]{0,60}") {
             let _ = parse(&text);
         }
     }

@@ -1,4 +1,4 @@
-//! Which settings grant an identity or remove a protection.
+//! Identifies the settings that grant access or weaken security.
 //!
 //! This server accepts some spellings that ZooKeeper ignores or reads differently, such as a line
 //! with the prefix `zookeeper.` or a trailing comment. It never does so for these settings, so a
@@ -6,7 +6,7 @@
 
 use super::table::{self, Form, JAAS_FILE};
 
-/// Keys that grant access with any value. A key that ends in a dot stands for its family.
+/// Keys that grant access with any value. A key that ends in a dot matches as a prefix.
 const GRANT: [&str; 12] = [
     "4lw.commands.whitelist",
     "DigestAuthenticationProvider.superDigest",
@@ -22,7 +22,7 @@ const GRANT: [&str; 12] = [
     "superUser.",
 ];
 
-/// Switches that grant access, or skip a check, when they are on.
+/// Boolean keys that grant access or skip a check when true.
 const GRANT_IF_TRUE: [&str; 10] = [
     "DigestAuthenticationProvider.enabled",
     "admin.snapshot.enabled",
@@ -36,7 +36,7 @@ const GRANT_IF_TRUE: [&str; 10] = [
     "ssl.quorum.allowReverseDnsLookup",
 ];
 
-/// Keys other than [`Form::Guard`] switches whose default protects less than some of their values.
+/// Keys, other than [`ValueKind::Guard`] booleans, that can be stricter than their default.
 const RESTRICT: [&str; 7] = [
     "DigestAuthenticationProvider.enabled",
     "admin.serverAddress",
@@ -47,7 +47,8 @@ const RESTRICT: [&str; 7] = [
     "ssl.quorum.enabledProtocols",
 ];
 
-/// Granting keys that set up a feature, and neither name a super user nor skip a check.
+/// Access-granting keys that only set up a feature, without naming a super user or skipping a
+/// check.
 const FEATURES: [&str; 7] = [
     "4lw.commands.whitelist",
     "authProvider.",
@@ -58,10 +59,10 @@ const FEATURES: [&str; 7] = [
     "ssl.trustStore.location",
 ];
 
-/// Values of a switch that are clearly meant as "off".
+/// Boolean values that clearly mean "off".
 const OFF: [&str; 5] = ["", "0", "false", "no", "off"];
 
-/// Whether the setting grants access that the server would otherwise refuse.
+/// Returns whether the setting grants access that the server would otherwise deny.
 pub(super) fn grants(key: &str, value: &str) -> bool {
     match key {
         "skipACL" => !is_off(value),
@@ -71,8 +72,8 @@ pub(super) fn grants(key: &str, value: &str) -> bool {
     }
 }
 
-/// Whether the key counts however an editor has saved its file: with CRLF, a byte-order mark or
-/// in UTF-16.
+/// Returns whether the key is applied even if its file has CRLF line endings, a byte-order mark or
+/// UTF-16 encoding.
 pub(super) fn is_feature(key: &str) -> bool {
     is_listed(&FEATURES, key)
 }
@@ -81,12 +82,12 @@ fn is_listed(list: &[&str], key: &str) -> bool {
     list.iter().any(|known| *known == key || (known.ends_with('.') && key.starts_with(known)))
 }
 
-/// Whether the setting grants access or turns a protection off.
+/// Returns whether the setting grants access or disables a security check.
 pub(super) fn weakens(key: &str, value: &str) -> bool {
     grants(key, value) || (is_guard(key) && is_off(value))
 }
 
-/// Whether ignoring the key could lose a protection.
+/// Returns whether ignoring the key could weaken security.
 pub(super) fn restricts(key: &str) -> bool {
     is_guard(key) || RESTRICT.contains(&key)
 }

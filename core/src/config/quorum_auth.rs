@@ -1,4 +1,4 @@
-//! The keys by which servers prove to each other who they are, and their credentials.
+//! Configuration of SASL authentication between servers.
 //!
 //! Source: Java's `QuorumAuth`, `QuorumPeerConfig.parseProperties`.
 
@@ -13,23 +13,25 @@ const ENABLED: &str = "quorum.auth.enableSasl";
 const LEARNER_REQUIRES: &str = "quorum.auth.learnerRequireSasl";
 const SERVER_REQUIRES: &str = "quorum.auth.serverRequireSasl";
 
-/// SASL between servers (`quorum.auth.enableSasl`). The learner is whoever calls, on either port.
+/// Quorum SASL settings (`quorum.auth.enableSasl`). "Learner" means the connecting side, on both
+/// the quorum and election ports.
 ///
-/// The credentials come with [`super::ServerConfig::add_users`].
+/// The credentials are loaded by [`super::ServerConfig::add_users`].
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct QuorumAuth {
-    /// Whether a caller who proves nothing is turned away (`quorum.auth.serverRequireSasl`).
+    /// Whether unauthenticated peers are rejected (`quorum.auth.serverRequireSasl`).
     pub is_required: bool,
-    /// As whom others may call.
+    /// The users that peers may log in as.
     pub users: SortedMap<String, Password>,
-    /// As whom this server calls, if it proves that (`quorum.auth.learnerRequireSasl`).
+    /// This server's credentials for outgoing connections, if `quorum.auth.learnerRequireSasl` is
+    /// set.
     pub login: Option<Login>,
     server_section: String,
     learner_section: Option<String>,
 }
 
 impl QuorumAuth {
-    /// Takes the credentials from the JAAS file.
+    /// Loads the credentials from the JAAS file.
     pub(super) fn add_credentials(&mut self, file: &JaasFile<'_>) -> Result<(), ConfigError> {
         self.users = file.quorum_users(&self.server_section)?;
         if self.users.is_empty() {
@@ -43,7 +45,7 @@ impl QuorumAuth {
 }
 
 impl Keys {
-    /// A standalone server has no port that these keys could protect.
+    /// Reads the quorum SASL settings. Returns `None` on a standalone server, which has no peers.
     pub(super) fn quorum_auth(
         &mut self,
         has_ensemble: bool,
@@ -58,7 +60,7 @@ impl Keys {
         if !has_ensemble {
             return Ok(None);
         }
-        // Each step of the change-over rests on the one before it.
+        // Each step of a rolling upgrade to SASL requires the previous one.
         let steps = [
             (is_required && !proves, SERVER_REQUIRES, "quorum.auth.learnerRequireSasl=true"),
             (proves && !is_enabled, LEARNER_REQUIRES, "quorum.auth.enableSasl=true"),
@@ -96,26 +98,26 @@ mod tests {
     }
 
     #[test]
-    fn a_file_for_servers_needs_no_section_for_clients() {
-        let config = load(ALL, JAAS).expect("all is there");
+    fn quorum_sasl_needs_no_client_section() {
+        let config = load(ALL, JAAS).expect("valid configuration");
         assert_eq!((config.core.proofs.sasl_users, config.warnings), (None, Vec::new()));
-        let auth = config.quorum_auth.expect("it is on");
+        let auth = config.quorum_auth.expect("SASL is on");
         let login = Login { username: "zk".into(), password: Password::new("secret") };
         assert_eq!(auth.users.get("zk"), Some(&login.password));
         assert_eq!((auth.is_required, auth.login), (true, Some(login)));
-        let empty = load("java.security.auth.login.config=/j\n", "").expect("as in Java");
+        let empty = load("java.security.auth.login.config=/j\n", "").expect("valid");
         assert!(empty.warnings[0].starts_with("there is no section Server"));
     }
 
     #[test]
-    fn the_first_step_proves_nothing_yet() {
+    fn enable_sasl_alone_does_not_authenticate() {
         let config = load(&ALL.replace("RequireSasl=true", "RequireSasl=false"), JAAS);
-        let auth = config.expect("it is a step").quorum_auth.expect("it is on");
+        let auth = config.expect("valid").quorum_auth.expect("SASL is on");
         assert_eq!((auth.is_required, auth.login), (false, None));
     }
 
     #[test]
-    fn a_protection_that_cannot_be_given_stops_the_start() {
+    fn incomplete_sasl_config_prevents_startup() {
         let refused = |lines: &str, jaas: &str| load(lines, jaas).expect_err(lines).to_string();
         for line in ALL.lines().take(3) {
             let said = refused(&ALL.replace(line, ""), JAAS);

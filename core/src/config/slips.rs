@@ -1,4 +1,4 @@
-//! What people write into a `zoo.cfg` as they would into a script, and the sentence for each.
+//! Detects common `zoo.cfg` mistakes, such as shell syntax in values, and provides hints for them.
 
 use alloc::format;
 use alloc::string::String;
@@ -7,14 +7,14 @@ use super::{ConfigError, table};
 
 const COMMENT: &str = "a comment needs a line of its own";
 
-/// The value before a comment, if there is one behind it.
+/// Returns the value without its trailing comment, or `None` if there is no comment.
 pub(super) fn before_comment(value: &str) -> Option<&str> {
     let marks = value.match_indices('#').chain(value.match_indices("//"));
     let before = marks.map(|(at, _)| &value[..at]);
     before.filter(|before| before.ends_with(char::is_whitespace)).min().map(str::trim_end)
 }
 
-/// Why a path or a name is probably not the one that was meant.
+/// Returns a hint if a path or name looks like a mistake.
 pub(super) fn in_text(value: &str) -> Option<&'static str> {
     if before_comment(value).is_some() || (value.starts_with('/') && value.contains('#')) {
         Some(COMMENT)
@@ -31,7 +31,7 @@ pub(super) fn in_text(value: &str) -> Option<&'static str> {
     }
 }
 
-/// Why a key is not known, if that can be told.
+/// Returns a hint about an unknown key, if a likely cause is found.
 pub(super) fn in_key(key: &str) -> Option<String> {
     if let Some(foreign) = key.chars().find(|c| !c.is_ascii_graphic()) {
         return Some(format!("it has the character U+{:04X}", u32::from(foreign)));
@@ -42,7 +42,7 @@ pub(super) fn in_key(key: &str) -> Option<String> {
 }
 
 impl ConfigError {
-    /// What probably made the value wrong, where the value itself does not make that plain.
+    /// Returns a hint about the likely cause of an invalid value.
     pub(super) fn slip(&self) -> Option<&'static str> {
         let (ConfigError::BadValue { value, .. } | ConfigError::NoNumber { value, .. }) = self
         else {

@@ -1,36 +1,36 @@
-//! The keys that say how ports are opened and other servers are called.
+//! Configuration of listening sockets and connections to other servers.
 //!
 //! Source: Java's `QuorumCnxManager`, `ServerCnxnFactory`, `MultipleAddresses`.
 
 use super::keys::Keys;
 use super::{ConfigError, Membership, Rules};
 
-/// Connections that may wait to be accepted, unless `clientPortListenBacklog` says otherwise.
+/// The default listen backlog (`clientPortListenBacklog`).
 pub const LISTEN_BACKLOG: i32 = 1024;
-/// For how many seconds a port is tried, unless `electionPortBindRetry` says otherwise.
+/// The default time to retry binding a port, in seconds (`electionPortBindRetry`).
 pub const BIND_RETRY_S: u32 = 3;
-/// `multiAddress.reachabilityCheckTimeoutMs` when it is not given.
+/// The default for `multiAddress.reachabilityCheckTimeoutMs`.
 const HEAD_START_MS: u32 = 1000;
 
-/// What a driver needs to know of its sockets beside their addresses.
+/// Socket options for the driver.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Sockets {
-    /// Whether the ports for servers listen on every address of the machine, whichever the own line
-    /// names (`quorumListenOnAllIPs`).
+    /// Whether the quorum and election ports bind to all interfaces instead of the configured
+    /// address (`quorumListenOnAllIPs`).
     pub listens_on_all: bool,
-    /// For how many seconds the election port is tried; `None` for ever (`electionPortBindRetry`,
-    /// which counts tries that are a second apart).
+    /// How many seconds to retry binding the election port, or `None` for no limit
+    /// (`electionPortBindRetry`, with one attempt per second).
     pub election_bind_retry_s: Option<u32>,
-    /// How long one address of a server is called alone before the next one is called too, in ms
+    /// How long to wait for one address of a peer before also trying the next, in milliseconds
     /// (`multiAddress.reachabilityCheckTimeoutMs`).
     pub head_start_ms: u32,
-    /// Connections on each client port, if there is a limit (`maxCnxns`).
+    /// The maximum number of connections per client port, if any (`maxCnxns`).
     pub max_cnxns: Option<u32>,
-    /// Clients that may wait to be accepted (`clientPortListenBacklog`).
+    /// The listen backlog of the client port (`clientPortListenBacklog`).
     pub client_backlog: i32,
-    /// Whether the system probes idle connections between servers (`tcpKeepAlive`).
+    /// Whether TCP keepalive is enabled between servers (`tcpKeepAlive`).
     pub server_keep_alive: bool,
-    /// The same for those of clients (`clientTcpKeepAlive`).
+    /// Whether TCP keepalive is enabled for clients (`clientTcpKeepAlive`).
     pub client_keep_alive: bool,
 }
 
@@ -50,14 +50,15 @@ impl Keys {
         })
     }
 
-    /// As in Java, a number below 0 asks for the default.
+    /// Reads a non-negative integer. As in ZooKeeper, a negative value selects the default.
     fn unless_negative(&mut self, key: &str) -> Result<Option<u32>, ConfigError> {
         let given = self.integer(key, i64::MIN..=i64::from(i32::MAX))?;
         Ok(given.and_then(|number| u32::try_from(number).ok()))
     }
 }
 
-/// Several addresses need their switch: a Java server without it cannot read such a line.
+/// Rejects multiple addresses unless `multiAddress.enabled` is set, because ZooKeeper cannot parse
+/// them without it.
 pub(super) fn check_addresses(membership: &Membership, rules: Rules) -> Result<(), ConfigError> {
     match membership.ensemble.as_ref().and_then(|ensemble| ensemble.with_several_addresses()) {
         Some(sid) if !rules.multi_address => Err(ConfigError::SeveralAddresses { sid }),
@@ -76,7 +77,7 @@ mod tests {
     }
 
     #[test]
-    fn each_key_has_its_value() {
+    fn reads_all_socket_keys() {
         let lines = "quorumListenOnAllIPs=true\nelectionPortBindRetry=0\nmaxCnxns=7\n\
             multiAddress.reachabilityCheckTimeoutMs=50\nclientPortListenBacklog=9\n\
             tcpKeepAlive=true\nclientTcpKeepAlive=true\n";
@@ -93,7 +94,7 @@ mod tests {
     }
 
     #[test]
-    fn a_negative_number_asks_for_the_default() {
+    fn negative_values_select_the_default() {
         let usual = sockets("");
         assert_eq!((usual.election_bind_retry_s, usual.max_cnxns), (Some(3), None));
         let lines = "electionPortBindRetry=-1\nmaxCnxns=-1\nclientPortListenBacklog=-1\n";
@@ -101,10 +102,10 @@ mod tests {
     }
 
     #[test]
-    fn several_addresses_need_their_switch() {
+    fn multiple_addresses_must_be_enabled() {
         let text = "dataDir=/d\nclientPort=1\ninitLimit=1\nsyncLimit=1\n\
             server.1=a:2:3\nserver.2=b:2:3|c:2:3\n";
-        let error = ServerConfig::parse(text, Some("1")).expect_err("it is off").to_string();
+        let error = ServerConfig::parse(text, Some("1")).expect_err("disabled").to_string();
         assert_eq!(error, "server.2 has several addresses, which needs multiAddress.enabled=true");
         ServerConfig::parse(&format!("{text}multiAddress.enabled=true"), Some("1")).expect("on");
     }

@@ -1,4 +1,4 @@
-//! What a driver has found for the start of a server, and what it is told if that will not do.
+//! The inputs to configuration loading, and the error returned when it fails.
 
 use alloc::boxed::Box;
 use alloc::string::String;
@@ -8,37 +8,38 @@ use core::net::IpAddr;
 
 use super::{ConfigError, Dynamic};
 
-/// Everything that a configuration is made from.
+/// The files and options from which a server configuration is built.
 #[derive(Clone, Debug, Default)]
 pub struct Sources<'a> {
     /// The text of `zoo.cfg`.
     pub zoo_cfg: &'a str,
-    /// That of the `myid` in its `dataDir`, if the file exists.
+    /// The contents of `myid` in `dataDir`, if the file exists.
     pub myid: Option<&'a str>,
-    /// What the dynamic files say, if there are any.
+    /// The contents of the dynamic configuration files, if any.
     pub dynamic: Option<Dynamic>,
-    /// In the order in which Java would get them: of two with one name the later one counts.
+    /// The `-D` options in command-line order. A later option overrides an earlier one.
     pub options: &'a [JavaOption],
-    /// The addresses of the hosts in [`ConfigError::TwoClientAddresses`], which may be one host.
+    /// Resolved addresses for the hosts in [`ConfigError::TwoClientAddresses`], used to check
+    /// whether they are the same machine.
     pub addresses: Vec<(String, IpAddr)>,
 }
 
-/// One `-Dname=value` that ZooKeeper's scripts would give to Java.
+/// A `-Dname=value` option that ZooKeeper's scripts would pass to Java.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct JavaOption {
-    /// Without `-D`.
+    /// The property name, without `-D`.
     pub name: String,
-    /// `None` if only running a script would tell it, or whether the option is given at all.
-    /// A final line feed marks an option that is in a script, but that a shell would not pass.
+    /// The value, or `None` if it cannot be determined without running the script. A trailing line
+    /// feed marks an option that appears in a script but that a shell would not pass.
     pub value: Option<String>,
 }
 
-/// Why a configuration is refused, with the warnings up to there: one of them is often the cause.
+/// A configuration error together with the preceding warnings, which often explain its cause.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Refusal {
-    /// The first thing that is wrong.
+    /// The first error found.
     pub error: Box<ConfigError>,
-    /// One sentence each.
+    /// The warnings collected before the error.
     pub warnings: Vec<String>,
 }
 

@@ -1,4 +1,4 @@
-//! How logs and snapshots are written, and the keys of `zoo.cfg` that say so.
+//! Configuration of transaction logs and snapshots.
 
 use super::ConfigError;
 use super::keys::Keys;
@@ -6,18 +6,18 @@ use crate::limits;
 
 /// The largest `preAllocSize`, in KiB: 1 TiB.
 const PREALLOCATE_KIB_MAX: i64 = 1 << 30;
-/// The greatest `snapSizeLimitInKb`; in bytes it still is a number.
+/// The maximum `snapSizeLimitInKb` that does not overflow when converted to bytes.
 const SNAP_KIB_MAX: i64 = i64::MAX / 1024;
 
-/// What of the writing may be configured.
+/// Settings for writing and recovering transaction logs and snapshots.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Hash)]
 pub struct FilesConfig {
-    /// A log is extended by this many bytes ahead of writing; 0 for never.
+    /// The preallocation size of log files, in bytes. 0 disables preallocation.
     pub preallocate: u64,
-    /// How snapshots are packed (`snapshot.compression.method`).
+    /// The snapshot compression method (`snapshot.compression.method`).
     pub packing: Option<Packing>,
-    /// Whether logs without any snapshot hold all of the history (`snapshot.trust.empty`), as in a
-    /// young folder of ZooKeeper before 3.5.3.
+    /// Whether to recover from logs alone when there is no snapshot (`snapshot.trust.empty`), as in
+    /// a new data directory of ZooKeeper before 3.5.3.
     pub trusts_logs: bool,
 }
 
@@ -27,23 +27,23 @@ impl Default for FilesConfig {
     }
 }
 
-/// How the bytes of a snapshot are packed, as the end of its name says. The driver packs and
-/// unpacks.
+/// A snapshot compression method, identified by the file extension. The driver does the
+/// compression.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Hash)]
 pub enum Packing {
     /// `.gz`: gzip.
     Gzip,
-    /// `.snappy`: blocks of snappy as `snappy-java` frames them.
+    /// `.snappy`: Snappy with `snappy-java` framing.
     Snappy,
 }
 
 impl Packing {
-    /// That of a file with this name.
+    /// Returns the compression method indicated by a file name.
     pub fn of(name: &str) -> Option<Packing> {
         [Packing::Gzip, Packing::Snappy].into_iter().find(|it| name.ends_with(it.suffix()))
     }
 
-    /// What names end with.
+    /// Returns the file extension, including the dot.
     pub fn suffix(self) -> &'static str {
         match self {
             Packing::Gzip => ".gz",
@@ -63,7 +63,8 @@ impl Keys {
         })
     }
 
-    /// As in Java a method that is not known is none, but that is said.
+    /// Reads the compression method. As in ZooKeeper, an unknown one disables compression, but with
+    /// a warning.
     fn packing(&mut self) -> Option<Packing> {
         let property = self.take("snapshot.compression.method")?;
         match property.value.to_ascii_lowercase().as_str() {
@@ -77,7 +78,8 @@ impl Keys {
         }
     }
 
-    /// As in Java, fewer than two are two: the random number is drawn from half of it.
+    /// Reads `snapCount`. As in ZooKeeper, the minimum is 2, because the random offset is drawn
+    /// from half of the value.
     pub(super) fn snap_count(&mut self) -> Result<u64, ConfigError> {
         let given = self.integer("snapCount", i64::MIN..=i64::MAX)?;
         if given.is_some_and(|count| count < 2) {
@@ -86,7 +88,8 @@ impl Keys {
         Ok(given.map_or(limits::SNAP_COUNT, |count| count.max(2).unsigned_abs()))
     }
 
-    /// As in Java, a number that is not above 0 is no limit.
+    /// Reads `snapSizeLimitInKb` as bytes. As in ZooKeeper, zero or a negative value means no
+    /// limit.
     pub(super) fn snap_bytes(&mut self) -> Result<Option<u64>, ConfigError> {
         let limit = self.integer("snapSizeLimitInKb", i64::MIN..=SNAP_KIB_MAX)?;
         Ok(match limit {
@@ -103,10 +106,10 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_keys_of_logs_and_snapshots_are_read() {
+    fn reads_log_and_snapshot_keys() {
         let parse = |more: &str| {
             let text = format!("dataDir=/d\nclientPort=1\n{more}");
-            ServerConfig::parse(&text, None).expect("the text is accepted")
+            ServerConfig::parse(&text, None).expect("valid configuration")
         };
         let usual = parse("");
         assert_eq!(usual.files, FilesConfig::default());

@@ -1,7 +1,7 @@
-//! The answer to every key and `-D` option of ZooKeeper 3.9: served, harmless, ignored or refused.
+//! Classifies every ZooKeeper 3.9 key and `-D` option as supported, harmless, ignored or rejected.
 //!
-//! The rows are in [`rows`], and `docs/configuration.md` is made from them. Not here: what a served
-//! key does; whoever knows that takes it from [`super::keys::Keys`].
+//! The rows are in [`rows`], from which `docs/configuration.md` is generated. Supported keys are
+//! consumed from [`super::keys::ConfigReader`] by the modules that implement them.
 
 mod rows;
 #[cfg(test)]
@@ -10,55 +10,56 @@ mod tests;
 use alloc::format;
 use alloc::string::String;
 
-/// What most of ZooKeeper's system properties begin with.
+/// The prefix of most ZooKeeper system properties.
 pub(super) const PREFIX: &str = "zookeeper.";
 /// The key of the JAAS file.
 pub(super) const JAAS_FILE: &str = "java.security.auth.login.config";
 
-/// Keys that have one answer.
+/// A group of keys that share a description and a support status.
 #[derive(Debug)]
 pub(super) struct Row {
-    /// With blanks between them. An end `.N` or `.*` stands for any end.
+    /// The space-separated keys. A trailing `.N` or `.*` matches any suffix.
     keys: &'static str,
     pub(super) place: Place,
     pub(super) form: Form,
     pub(super) answer: Answer,
-    /// What a served key means; of any other, what the server does instead.
+    /// The description of a supported key, or what the server does instead for any other key.
     pub(super) text: &'static str,
 }
 
 /// Where ZooKeeper reads a key.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum Place {
-    /// In `zoo.cfg` alone, where a wrong value stops the start.
+    /// Only in `zoo.cfg`. An invalid value prevents startup.
     File,
-    /// There, or as `-Dzookeeper.KEY`: a system property, whose wrong values Java passes over.
+    /// In `zoo.cfg` or as the system property `-Dzookeeper.KEY`. Java ignores an invalid value.
     Both,
-    /// As `-DKEY` alone.
+    /// Only as the unprefixed system property `-DKEY`.
     Bare,
 }
 
-/// What a value is.
+/// The type of a key's value, which determines how strictly it is parsed.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum Form {
-    /// Numbers, switches, addresses, known words: a `#` can only be meant to begin a comment.
+    /// A number, boolean, address or keyword, in which `#` can only be meant as a comment.
     Word,
-    /// A switch that protects: it is never taken for off if it may be meant to be on.
+    /// A security boolean. A value that might mean "on" is never treated as "off".
     Guard,
-    /// A path, a name or a password, of which every character counts.
+    /// A path, name or password, which is used verbatim.
     Text,
 }
 
-/// What the server makes of a key.
+/// How the server treats a key.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum Answer {
-    /// It has its effect; with its default, for the manual.
+    /// The key is supported. Holds the default value shown in the manual.
     Served(&'static str),
-    /// It tunes what this server does not have.
+    /// The key tunes a component that this server does not have.
     Harmless,
-    /// A warning, unless it has this value, which asks for what is done anyway.
+    /// The key causes a warning, unless it has this value, which matches the server's behavior.
     Ignored(&'static str),
-    /// No start, unless it has this value: it asks for a protection that is not there.
+    /// The key requests an unsupported security feature and prevents startup, unless it has this
+    /// value.
     Refused(&'static str),
 }
 
@@ -67,7 +68,7 @@ impl Row {
         self.keys.split_whitespace()
     }
 
-    /// The name of the system property for one of its keys, if ZooKeeper reads one.
+    /// Returns the system property name for a key of this row, if ZooKeeper reads one.
     pub(super) fn option(&self, key: &str) -> Option<String> {
         match self.place {
             Place::File => None,
@@ -81,18 +82,18 @@ fn all() -> impl Iterator<Item = &'static Row> {
     rows::SECTIONS.iter().flat_map(|(_, rows)| *rows)
 }
 
-/// What all keys of a family begin with, such as `server.` of `server.N`.
+/// Returns the prefix of a wildcard key, such as `server.` for `server.N`.
 fn stem(known: &str) -> Option<&str> {
     known.strip_suffix(['N', '*']).filter(|stem| stem.ends_with('.'))
 }
 
-/// The row of a key, which is without [`PREFIX`].
+/// Returns the row for a key given without [`PREFIX`].
 pub(super) fn find(key: &str) -> Option<&'static Row> {
     let is_it = |known| stem(known).map_or(known == key, |stem| key.starts_with(stem));
     all().find(|row| row.keys().any(is_it))
 }
 
-/// The known key that an unknown one differs from only in letter case, signs or one letter.
+/// Suggests the known key that differs from `key` only in case, punctuation or one letter.
 pub(super) fn meant_by(key: &str) -> Option<&'static str> {
     let letters = |key: &str| {
         key.chars().filter(char::is_ascii_alphabetic).collect::<String>().to_ascii_lowercase()
@@ -107,7 +108,8 @@ pub(super) fn meant_by(key: &str) -> Option<&'static str> {
     near.min().map(|(_, known)| known)
 }
 
-/// 0 for equal words, 1 if one letter is wrong, missing, too many or swapped with the next.
+/// Returns 0 for equal words, 1 for a single substitution, insertion, deletion or transposition,
+/// and `None` otherwise.
 fn slips(left: &[u8], right: &[u8]) -> Option<u8> {
     match (left, right) {
         ([], []) => Some(0),

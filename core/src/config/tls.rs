@@ -1,8 +1,8 @@
-//! The keys of TLS: where it is spoken, with which certificate, and who is believed.
+//! TLS configuration: ports, key stores, trust stores and verification.
 //!
-//! Here keys become values; the files that they name are the driver's, and so is TLS itself. What
-//! would be unsafe to ignore, such as revocation, is refused.
-//! Source: Java's `X509Util`, `ClientX509Util`, `QuorumX509Util`, `SSLContextAndOptions`.
+//! This module only parses the settings; the driver loads the files and implements TLS. Settings
+//! that would be unsafe to ignore, such as revocation checks, are rejected. Source: ZooKeeper's
+//! `X509Util`, `ClientX509Util`, `QuorumX509Util` and `SSLContextAndOptions`.
 
 use alloc::borrow::ToOwned;
 use alloc::format;
@@ -17,102 +17,102 @@ use crate::sorted::SortedSet;
 
 const CONVERT_BCFKS: &str =
     "BCFKS is not read; convert it with \"keytool -importkeystore -deststoretype PKCS12\"";
-/// Versions that Java knows, and that are too old to be spoken.
+/// Obsolete protocol versions that Java recognizes but this server does not support.
 const OLD_VERSIONS: [&str; 4] = ["SSLv2Hello", "SSLv3", "TLSv1", "TLSv1.1"];
 const ALL_VERSIONS: [TlsVersion; 2] = [TlsVersion::V1_2, TlsVersion::V1_3];
 
-/// How clients are served with TLS.
+/// The TLS settings for client connections.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Tls {
-    /// The port that takes nothing else (`secureClientPort`).
+    /// The address of the TLS-only port (`secureClientPort`).
     pub addr: Option<HostPort>,
-    /// What the other client port takes.
+    /// The protocols accepted on `clientPort`.
     pub plain: PlainPort,
-    /// What `ssl.*` says.
+    /// The `ssl.*` settings.
     pub context: TlsContext,
 }
 
-/// How servers speak TLS with each other, on the quorum port and on the election port.
+/// The TLS settings for the quorum and election ports.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct QuorumTls {
-    /// Whether this server calls others with it (`sslQuorum`).
+    /// Whether outgoing connections use TLS (`sslQuorum`).
     pub calls: bool,
-    /// Whether its ports take plain text as well (`portUnification`).
+    /// Whether the ports accept both plaintext and TLS (`portUnification`).
     pub is_unified: bool,
-    /// What `ssl.quorum.*` says.
+    /// The `ssl.quorum.*` settings.
     pub context: TlsContext,
 }
 
-/// With whom TLS is spoken. Both sides have the same keys, behind a prefix of their own.
+/// Selects client or quorum TLS. Both use the same keys with different prefixes.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Side {
-    /// With clients.
+    /// TLS between clients and servers (`ssl.*`).
     Client,
-    /// With other servers.
+    /// TLS between servers (`ssl.quorum.*`).
     Quorum,
 }
 
-/// All that a handshake depends on.
+/// The settings needed for a TLS handshake.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct TlsContext {
-    /// Whose keys these are.
+    /// Whether these are the client or the quorum settings.
     pub side: Side,
-    /// The server's key, its certificate, and those between that and its root (`keyStore`).
+    /// The server's private key and certificate chain (`keyStore`).
     pub key_store: Store,
     /// The certificates that are trusted (`trustStore`).
     pub trust_store: Option<Store>,
-    /// Which callers are let in.
+    /// Whether connecting peers must present a certificate.
     pub client_auth: ClientAuth,
-    /// Whether the certificate of who is called must name its host (`hostnameVerification`).
+    /// Whether the server's certificate must match its host name (`hostnameVerification`).
     pub checks_servers: bool,
-    /// The same for that of a caller (`clientHostnameVerification`).
+    /// Whether the client's certificate must match its address (`clientHostnameVerification`).
     pub checks_clients: bool,
-    /// Whether the name that DNS has for an address counts for both (`allowReverseDnsLookup`).
+    /// Whether host name verification may use reverse DNS (`allowReverseDnsLookup`).
     pub reverse_lookup: bool,
-    /// The versions that are spoken, never empty (`enabledProtocols`).
+    /// The enabled protocol versions (`enabledProtocols`). Never empty.
     pub versions: SortedSet<TlsVersion>,
-    /// The only cipher suites to use, by their names in Java; all that are known unless given
+    /// The enabled cipher suites by their Java names, or `None` for all supported ones
     /// (`ciphersuites`).
     pub cipher_suites: Option<Vec<String>>,
-    /// Whether stores are read again when they change (`client.certReload`,
+    /// Whether stores are reloaded when their files change (`client.certReload`,
     /// `sslQuorumReloadCertFiles`).
     pub reloads: bool,
 }
 
-/// A file of certificates and keys: PEM, JKS or PKCS12, as its content tells.
+/// A key store or trust store. The format (PEM, JKS or PKCS12) is detected from the contents.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Store {
-    /// Its path (`location`).
+    /// The path of the file (`location`).
     pub location: String,
-    /// What opens it; empty unless given (`password`).
+    /// The store's password, empty by default (`password`).
     pub password: Password,
-    /// The file with the password that counts instead (`passwordPath`).
+    /// The path of a password file, which overrides `password` (`passwordPath`).
     pub password_path: Option<String>,
 }
 
-/// What the port without `secure` in its name takes.
+/// The protocols accepted on `clientPort`.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum PlainPort {
-    /// There is none: [`super::Membership::client_addr`] is the secure one.
+    /// There is no plaintext port, and [`super::Membership::client_addr`] is the secure port.
     None,
-    /// Only plain text.
+    /// Only plaintext is accepted.
     Plain,
-    /// Plain text and TLS; the first byte tells (`client.portUnification`).
+    /// Both plaintext and TLS are accepted, detected by the first byte (`client.portUnification`).
     Unified,
 }
 
-/// What a caller's certificate is for (`clientAuth`).
+/// The policy for client certificates (`clientAuth`).
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum ClientAuth {
-    /// It is not asked for.
+    /// No certificate is requested.
     None,
-    /// It is asked for; who has none is let in as nobody.
+    /// A certificate is requested but optional.
     Want,
-    /// Who has none is turned away.
+    /// A certificate is required.
     Need,
 }
 
-/// A version that is spoken; older ones are not.
+/// A supported TLS protocol version.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub enum TlsVersion {
     /// TLS 1.2.
@@ -122,7 +122,7 @@ pub enum TlsVersion {
 }
 
 impl Side {
-    /// The whole name of one of its keys.
+    /// Returns the full configuration key for `name`, including this side's prefix.
     pub fn key(self, name: &str) -> String {
         format!("{}{name}", self.either("ssl.", "ssl.quorum."))
     }
@@ -145,10 +145,10 @@ impl Side {
 }
 
 impl TlsContext {
-    /// The trust store, for who needs one.
+    /// Returns the trust store.
     ///
     /// # Errors
-    /// None is named.
+    /// Fails if no trust store is configured.
     pub fn trusted(&self) -> Result<&Store, ConfigError> {
         let key = self.side.either("ssl.trustStore.location", "ssl.quorum.trustStore.location");
         self.trust_store.as_ref().ok_or(ConfigError::Missing { key })
@@ -156,14 +156,14 @@ impl TlsContext {
 }
 
 impl Store {
-    /// One without a password.
+    /// Creates a store without a password.
     pub fn at(location: String) -> Store {
         Store { location, password: Password::new(""), password_path: None }
     }
 }
 
 impl Keys {
-    /// TLS towards clients; `plain` says whether there is a client port without it.
+    /// Reads the client TLS settings. `plain` is whether there is also a plaintext client port.
     pub(super) fn tls(&mut self, plain: bool) -> Result<Option<Tls>, ConfigError> {
         let addr = self.port_and_address("secureClientPort", "secureClientPortAddress")?;
         let unified = self.boolean("client.portUnification", false)?;
@@ -188,15 +188,15 @@ impl Keys {
         Ok(Some(Tls { addr, plain, context }))
     }
 
-    /// `ssl.trustStore`, even without client TLS; `None` if its settings are not supported. Takes
-    /// no key, and must be called before [`Keys::tls`].
+    /// Returns `ssl.trustStore` even if client TLS is off, or `None` if its settings are
+    /// unsupported. Consumes no keys, and must be called before [`ConfigReader::tls`].
     pub(super) fn x509_trust_store(&self) -> Option<Store> {
         let mut keys = self.clone();
         keys.refuse_missing_checks(Side::Client).ok()?;
         keys.store("ssl.trustStore").ok()?
     }
 
-    /// TLS between servers, if there are others.
+    /// Reads the quorum TLS settings. Returns `None` on a standalone server.
     pub(super) fn quorum_tls(
         &mut self,
         has_ensemble: bool,
@@ -215,12 +215,13 @@ impl Keys {
         Ok(Some(QuorumTls { calls, is_unified, context }))
     }
 
-    /// Nobody speaks TLS there, so nothing of it is read: these keys may be meant for tools.
+    /// Silently discards one side's TLS keys when TLS is disabled, since they may be meant for
+    /// tools.
     fn without_tls(&mut self, side: Side) {
         self.properties.retain(|key, _| !side.owns(key));
     }
 
-    /// What the keys of one side say.
+    /// Reads the TLS context of one side.
     pub(super) fn tls_context(&mut self, side: Side) -> Result<TlsContext, ConfigError> {
         self.refuse_missing_checks(side)?;
         let is_quorum = side == Side::Quorum;
@@ -243,7 +244,7 @@ impl Keys {
         })
     }
 
-    /// Templates write these keys with an empty value to say nothing.
+    /// Consumes a key, treating an empty value as unset, as configuration templates often do.
     fn filled(&mut self, key: &str) -> Option<Property> {
         self.take(key).filter(|given| !given.value.is_empty())
     }
@@ -272,8 +273,8 @@ impl Keys {
         }
     }
 
-    /// Its type decides nothing: keytool writes PKCS12 into files named `.jks`, and Java reads each
-    /// of the two as the other.
+    /// Reads a store's settings. The type is only validated: keytool writes PKCS12 into `.jks`
+    /// files, and Java accepts either format under either type.
     fn store(&mut self, name: &str) -> Result<Option<Store>, ConfigError> {
         let [location, kind, password, path] = ["location", "type", "password", "passwordPath"]
             .map(|what| self.filled(&format!("{name}.{what}")));

@@ -1,4 +1,4 @@
-//! The keys that bound what a client may send, and how long it may send nothing.
+//! Configuration of the maximum request size and the timeout for connections without a session.
 
 use alloc::format;
 
@@ -6,11 +6,11 @@ use super::ConfigError;
 use super::keys::Keys;
 use crate::limits::{CLIENT_SILENCE_MAX_MS, JUTE_MAX_BUFFER, JUTE_MAX_BUFFER_MAX};
 
-/// The greatest `nio.sessionlessCnxnTimeout`, in ms: a day.
+/// The maximum `nio.sessionlessCnxnTimeout`: one day, in milliseconds.
 const SILENCE_MS_MAX: i64 = 24 * 3_600_000;
 
 impl Keys {
-    /// `jute.maxbuffer`, in Java a system property: what is more than can be served is cut down.
+    /// Reads `jute.maxbuffer`, capping it at the supported maximum.
     pub(super) fn jute_max_buffer(&mut self) -> Result<usize, ConfigError> {
         let given = self.integer("jute.maxbuffer", 1..=i64::from(i32::MAX))?;
         let bytes = given.map_or(JUTE_MAX_BUFFER, |bytes| bytes.unsigned_abs() as usize);
@@ -32,11 +32,11 @@ mod tests {
 
     fn parse(more: &str) -> ServerConfig {
         let text = format!("dataDir=/d\nclientPort=1\n{more}");
-        ServerConfig::parse(&text, None).expect("the text is accepted")
+        ServerConfig::parse(&text, None).expect("valid configuration")
     }
 
     #[test]
-    fn a_frame_and_a_silence_have_limits() {
+    fn reads_frame_size_and_sessionless_timeout() {
         let usual = parse("");
         assert_eq!((usual.core.jute_max_buffer, usual.silence_max_ms), (1_048_575, 10_000));
         let own = parse("jute.maxbuffer=4096\nzookeeper.nio.sessionlessCnxnTimeout=500\n");
@@ -47,7 +47,7 @@ mod tests {
     }
 
     #[test]
-    fn several_users_of_sasl_may_be_super() {
+    fn supports_multiple_sasl_super_users() {
         let config = parse("superUser=a\nsuperUser.1=b\nsuperUser.x=c\n");
         let supers: Vec<&String> = config.core.proofs.sasl_supers.iter().collect();
         assert_eq!(supers, ["a", "b", "c"]);

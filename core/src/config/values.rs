@@ -1,8 +1,8 @@
-//! Numbers and switches as Java reads them.
+//! Parsing of integers and booleans with Java's semantics.
 //!
-//! ZooKeeper does not start with a wrong value of a key of `zoo.cfg` proper, but passes over that
-//! of a system property. So does this server, with a warning.
-//! Source: Java's `Integer.getInteger`, `Integer.decode` and `Boolean.getBoolean`.
+//! ZooKeeper fails to start on an invalid value for a file-only key, but ignores an invalid system
+//! property. This server does the same, and logs a warning. Source: Java's `Integer.getInteger`,
+//! `Integer.decode` and `Boolean.getBoolean`.
 
 use alloc::format;
 use core::ops::RangeInclusive;
@@ -70,7 +70,8 @@ impl Keys {
         Ok(false)
     }
 
-    /// For a wrong value: a warning that the default counts, or the error.
+    /// Handles an invalid value: warns and keeps the default for a system property, otherwise
+    /// fails.
     pub(super) fn fall_back(
         &mut self,
         property: &Property,
@@ -86,7 +87,7 @@ impl Keys {
 }
 
 impl Property {
-    /// Whether the value is this word, in any case.
+    /// Returns whether the value equals `word`, ignoring case.
     pub(super) fn is(&self, word: &str) -> bool {
         self.value.eq_ignore_ascii_case(word)
     }

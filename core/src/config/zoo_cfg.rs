@@ -1,7 +1,7 @@
-//! `zoo.cfg` and `myid` to a validated [`ServerConfig`].
+//! Builds a validated [`ServerConfig`] from `zoo.cfg` and `myid`.
 //!
-//! What becomes of keys that are not served is in [`super::table`].
-//! Source: Java's `QuorumPeerConfig.parseProperties`.
+//! See [`super::table`] for the handling of unsupported keys. Source: ZooKeeper's
+//! `QuorumPeerConfig.parseProperties`.
 
 use alloc::boxed::Box;
 use alloc::format;
@@ -23,35 +23,35 @@ use super::{
 use crate::limits;
 use crate::types::ServerId;
 
-/// `tickTime` when it is not given, in ms.
+/// The default `tickTime`, in milliseconds.
 const TICK_TIME_MS: i64 = 3000;
-/// The longest tick: 20 of them still fit the 32 bits of a session timeout.
+/// The maximum `tickTime`, chosen so that 20 ticks fit in a 32-bit session timeout.
 const TICK_TIME_MS_MAX: i64 = i32::MAX as i64 / 20;
-/// The most ticks of `initLimit` and `syncLimit`; with the longest tick far below 64 bits of ms.
+/// The maximum `initLimit` and `syncLimit`. Cannot overflow 64 bits when converted to milliseconds.
 const TICKS_MAX: i64 = i32::MAX as i64;
-/// The greatest `snapshotSizeFactor`.
+/// The maximum `snapshotSizeFactor`.
 const LOG_DIFF_FACTOR_MAX: f64 = 1000.0;
-/// The longest times of `znode.container`, in ms: a year.
+/// The maximum for the `znode.container` intervals: one year, in milliseconds.
 const REAPING_MS_MAX: i64 = 365 * 24 * 3_600_000;
-/// The most transactions kept in memory that may be asked for.
+/// The maximum `commitLogCount`.
 const COMMIT_LOG_COUNT_MAX: i64 = 1_000_000;
 
 impl ServerConfig {
-    /// Reads the text of a `zoo.cfg` and, if the file exists, of the `myid` in its `dataDir`.
+    /// Parses the contents of `zoo.cfg` and, if it exists, the `myid` file in `dataDir`.
     ///
-    /// A driver that does not know `dataDir` yet takes it from [`ServerConfig::data_dir_of`].
+    /// Use [`ServerConfig::data_dir_of`] to locate `myid` first.
     ///
     /// # Errors
-    /// The first thing that is wrong, with its key, value and line where there is one.
+    /// Returns the first error, with its key, value and line where available.
     pub fn parse(zoo_cfg: &str, myid: Option<&str>) -> Result<ServerConfig, ConfigError> {
         let sources = Sources { zoo_cfg, myid, ..Sources::default() };
         ServerConfig::read(&sources).map_err(|refusal| *refusal.error)
     }
 
-    /// The same with all that may stand beside a `zoo.cfg`.
+    /// Builds the configuration from `zoo.cfg`, `myid`, dynamic files and `-D` options.
     ///
     /// # Errors
-    /// As [`ServerConfig::parse`]; also if two files say who is in the ensemble.
+    /// Fails like [`ServerConfig::parse`], and if both `zoo.cfg` and a dynamic file list members.
     pub fn read(sources: &Sources) -> Result<ServerConfig, Refusal> {
         let mut keys = Keys::with_options(sources.zoo_cfg, sources.options)?;
         let config = ServerConfig::of_keys(&mut keys, sources);
@@ -128,16 +128,16 @@ impl ServerConfig {
         })
     }
 
-    /// The `dataDir` of a `zoo.cfg`, which says where `myid` is.
+    /// Returns the `dataDir` of a `zoo.cfg`, which is the directory that contains `myid`.
     ///
     /// # Errors
-    /// A text that is not of the properties form, or without `dataDir`.
+    /// Fails if the text is not a valid properties file or has no `dataDir`.
     pub fn data_dir_of(zoo_cfg: &str) -> Result<String, ConfigError> {
         Keys::parse(zoo_cfg)?.required("dataDir")
     }
 }
 
-/// The place of this server in its ensemble.
+/// This server's id and entry, together with the ensemble configuration.
 struct Place {
     me: ServerId,
     ensemble: Option<Ensemble>,
@@ -148,7 +148,7 @@ struct Place {
 }
 
 impl Keys {
-    /// LeaderElection and its like are only simulated.
+    /// Rejects the legacy election algorithms, which exist only in the simulator.
     fn check_election_alg(&mut self) -> Result<(), ConfigError> {
         match self.take("electionAlg") {
             Some(property) if property.value.parse() != Ok(3) => Err(property.unsupported(
@@ -159,7 +159,8 @@ impl Keys {
         }
     }
 
-    /// The ensemble with this server's place in it; standalone with at most one participant.
+    /// Reads the ensemble and finds this server in it. With at most one participant, the server
+    /// runs standalone unless that is disabled.
     fn place(
         &mut self,
         myid: Option<&str>,
@@ -193,8 +194,8 @@ impl Keys {
             if observers > 0 {
                 return Err(ConfigError::ObserversWithoutQuorum);
             }
-            // ZooKeeper opens the port in the line only if `myid` matches. Without that match it
-            // must not become a plaintext port beside a secure one.
+            // ZooKeeper opens the entry's client port only if `myid` matches. Otherwise, do not
+            // open it as a plaintext port next to a secure one.
             let me = myid.and_then(|text| parse_sid(text.trim()));
             let is_secure = self.properties.contains_key("secureClientPort");
             let only = ensemble.servers.into_iter().find(|(sid, _)| !is_secure || me == Some(*sid));
@@ -278,7 +279,7 @@ impl Keys {
         }
     }
 
-    /// What the core needs to know beside who is in the ensemble, if there is one.
+    /// Reads the core settings. `quorum` is whether the server is part of an ensemble.
     fn core(&mut self, rules: Rules, quorum: bool) -> Result<Config, ConfigError> {
         let tick_time_ms = self.integer("tickTime", 1..=TICK_TIME_MS_MAX)?.unwrap_or(TICK_TIME_MS);
         let init_limit = self.ticks("initLimit", quorum)?;
@@ -308,7 +309,7 @@ impl Keys {
             min_session_timeout_ms: min,
             max_session_timeout_ms: max,
             jute_max_buffer: self.jute_max_buffer()?,
-            // As in Java, a number below 0 is no limit either.
+            // As in ZooKeeper, a negative value also means no limit.
             max_client_cnxns: max_client_cnxns
                 .map_or(limits::CLIENT_CONNECTIONS_PER_ADDRESS, |n| narrow(n.max(0))),
             snap_count: self.snap_count()?,
@@ -329,7 +330,7 @@ impl Keys {
         })
     }
 
-    /// A fraction; below 0 the log is never read for a learner.
+    /// Reads `snapshotSizeFactor` as a percentage. A negative value disables DIFF from the log.
     fn log_diff_percent(&mut self) -> Result<u32, ConfigError> {
         let Some(property) = self.take("snapshotSizeFactor") else {
             return Ok(limits::LOG_DIFF_PERCENT);
@@ -382,7 +383,7 @@ impl Keys {
         })
     }
 
-    /// An option of this server alone.
+    /// Reads `sync.cross_epoch`, a Zablab extension.
     fn cross_epoch(&mut self) -> Result<CrossEpoch, ConfigError> {
         let Some(property) = self.take("sync.cross_epoch") else { return Ok(CrossEpoch::Snap) };
         match property.value.as_str() {
@@ -392,7 +393,7 @@ impl Keys {
         }
     }
 
-    /// An option of this server alone.
+    /// Reads `sync.quorum`, a Zablab extension.
     fn sync_quorum(&mut self) -> Result<bool, ConfigError> {
         let Some(property) = self.take("sync.quorum") else { return Ok(false) };
         match property.value.as_str() {
@@ -402,7 +403,7 @@ impl Keys {
         }
     }
 
-    /// A number of ticks that only an ensemble needs; 0 if a standalone server has none.
+    /// Reads a tick limit that is required only in an ensemble. Defaults to 0 when standalone.
     fn ticks(&mut self, key: &'static str, needed: bool) -> Result<u32, ConfigError> {
         let least = if needed { 1 } else { i64::MIN };
         match self.integer(key, least..=TICKS_MAX)? {
@@ -412,7 +413,7 @@ impl Keys {
         }
     }
 
-    /// A session timeout in ms; -1 means the default, as in Java.
+    /// Reads a session timeout in milliseconds. As in ZooKeeper, -1 selects the default.
     fn session_timeout(&mut self, key: &str, default_ms: i64) -> Result<i32, ConfigError> {
         let given = self.integer(key, -1..=i64::from(i32::MAX))?.filter(|&ms| ms != -1);
         Ok(narrow(given.unwrap_or(default_ms)))
@@ -436,7 +437,7 @@ impl Property {
     }
 }
 
-/// For numbers whose range was checked.
+/// Converts a number whose range has already been checked.
 fn narrow<T: TryFrom<i64>>(number: i64) -> T {
     T::try_from(number).ok().expect("the range of this key fits its type")
 }
@@ -450,11 +451,11 @@ mod tests {
     const SERVERS: &str = "server.1=a:1:2\nserver.2=b:1:2\nserver.3=c:1:2;[::1]:2183\n";
 
     fn parse(text: &str, myid: Option<&str>) -> ServerConfig {
-        ServerConfig::parse(text, myid).expect("the text is accepted")
+        ServerConfig::parse(text, myid).expect("valid configuration")
     }
 
     fn error(text: &str, myid: Option<&str>) -> String {
-        ServerConfig::parse(text, myid).expect_err("the text is refused").to_string()
+        ServerConfig::parse(text, myid).expect_err("invalid configuration").to_string()
     }
 
     fn quorum(more: &str) -> String {
@@ -462,7 +463,7 @@ mod tests {
     }
 
     #[test]
-    fn the_sample_of_apache_is_a_standalone_server() {
+    fn zookeeper_sample_config_is_standalone() {
         let text = "# The number of milliseconds of each tick\ntickTime=2000\n\
                     initLimit=10\nsyncLimit=5\ndataDir=/tmp/zookeeper\nclientPort=2181\n\
                     #maxClientCnxns=60\n";
@@ -481,9 +482,9 @@ mod tests {
     }
 
     #[test]
-    fn an_ensemble_takes_its_client_address_from_either_place() {
+    fn client_address_comes_from_client_port_or_server_line() {
         let config = parse(&quorum(""), Some("1\n"));
-        let ensemble = config.membership.ensemble.as_ref().expect("three servers are an ensemble");
+        let ensemble = config.membership.ensemble.as_ref().expect("ensemble is configured");
         assert_eq!((config.membership.me, ensemble.servers.len()), (ServerId(1), 3));
         assert_eq!(config.membership.client_addr.to_string(), "0.0.0.0:2181");
 
@@ -495,7 +496,7 @@ mod tests {
     }
 
     #[test]
-    fn one_server_line_is_standalone_unless_that_is_switched_off() {
+    fn single_server_is_standalone_by_default() {
         let text = "dataDir=/d\ninitLimit=5\nsyncLimit=2\nserver.1=localhost:2888:3888;2181\n";
         let config = parse(text, Some("1"));
         assert_eq!((config.membership.me, config.membership.ensemble), (ServerId(0), None));
@@ -507,14 +508,14 @@ mod tests {
     }
 
     #[test]
-    fn the_keys_of_a_driver_are_read() {
+    fn reads_optional_keys() {
         let text = "dataDir=/d\ndataLogDir=/l\nclientPort=1\n\
                     4lw.commands.whitelist=ruok, mntr\nadmin.enableServer=false\n\
                     clientPortAddress=[::1]\nmaxClientCnxns=-1\n";
         let config = parse(text, None);
         assert_eq!(config.data_log_dir, "/l");
         assert!(config.four_letter_whitelist.allows("mntr"));
-        assert!(config.four_letter_whitelist.allows("srvr"), "status needs it");
+        assert!(config.four_letter_whitelist.allows("srvr"), "required by status");
         assert_eq!(config.membership.client_addr.host, "::1");
         assert_eq!(config.core.max_client_cnxns, 0);
         assert_eq!(config.core.cross_epoch, CrossEpoch::Snap);
@@ -540,7 +541,7 @@ mod tests {
         let required: Vec<&String> = sasl.core.proofs.required_schemes.iter().collect();
         assert_eq!(required, ["sasl"]);
         let users = "Server { x.DigestLoginModule required user_boss=secret; };";
-        sasl.add_users(users).expect("it is a JAAS file");
+        sasl.add_users(users).expect("valid JAAS file");
         assert_eq!(sasl.core.proofs.sasl_users.map(|users| users.len()), Some(1));
         let no_users = "dataDir=/d\nclientPort=1\nsessionRequireClientSASLAuth=true";
         let missing =
@@ -551,7 +552,7 @@ mod tests {
         let sessions = parse(sessions, None);
         let expected = SessionRules { read_only_mode: true, local: true, upgrades: true };
         assert_eq!(sessions.core.sessions, expected);
-        assert!(sessions.four_letter_whitelist.allows("isro"), "its clients need it");
+        assert!(sessions.four_letter_whitelist.allows("isro"), "required in read-only mode");
         assert!(!config.four_letter_whitelist.allows("isro"));
         let access = "dataDir=/d\nclientPort=1\nskipACL=yes\n\
                       DigestAuthenticationProvider.superDigest=super:x=";
@@ -643,7 +644,7 @@ mod tests {
 
     proptest! {
         #[test]
-        fn no_file_panics(
+        fn arbitrary_config_does_not_panic(
             lines in proptest::collection::vec(
                 ("(tickTime|initLimit|syncLimit|dataDir|clientPort|clientPortAddress|snapCount|\
                    preAllocSize|maxClientCnxns|commitLogCount|minSessionTimeout|peerType|\

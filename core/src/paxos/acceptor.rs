@@ -1,25 +1,25 @@
-//! What an acceptor decides: it promises and accepts nothing below what it promised.
+//! The Paxos acceptor, which rejects any ballot lower than the one it has promised.
 //!
-//! Pure decisions over the state that is about to be durable; the process waits for the disk
-//! before it tells anybody. Source: "Paxos Made Simple", section 2.2, P1a.
+//! These functions only update the state; the node persists it before sending a reply. Source:
+//! "Paxos Made Simple", section 2.2, P1a.
 
 use super::{Ballot, Durable, Proposal};
 
-/// What comes of a request.
+/// The acceptor's decision on a prepare or accept request.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum Decision {
-    /// It is granted, and the state has changed.
+    /// The request is granted and the state has changed.
     Granted,
-    /// It was granted before: the answer was lost, or the request came twice.
+    /// The request was already granted: it is a retry or a duplicate.
     Again,
-    /// A greater number was promised.
+    /// A higher ballot has been promised.
     Refused {
-        /// The number that was promised.
+        /// The promised ballot.
         promised: Ballot,
     },
 }
 
-/// A proposer asks for a promise.
+/// Handles a prepare request (phase 1).
 pub(super) fn prepare(state: &mut Durable, ballot: Ballot) -> Decision {
     match state.promised {
         Some(promised) if promised > ballot => Decision::Refused { promised },
@@ -31,7 +31,7 @@ pub(super) fn prepare(state: &mut Durable, ballot: Ballot) -> Decision {
     }
 }
 
-/// A proposer, or a reader that repairs, asks to accept.
+/// Handles an accept request (phase 2) from a proposer or a repairing reader.
 pub(super) fn accept(state: &mut Durable, proposal: &Proposal) -> Decision {
     match state.promised {
         Some(promised) if promised > proposal.ballot => Decision::Refused { promised },
@@ -58,7 +58,7 @@ mod tests {
     }
 
     #[test]
-    fn a_promise_is_kept_against_lower_numbers_only() {
+    fn promise_rejects_only_lower_ballots() {
         let mut state = Durable::default();
         assert_eq!(prepare(&mut state, ballot(2)), Decision::Granted);
         assert_eq!(prepare(&mut state, ballot(2)), Decision::Again);
@@ -72,7 +72,7 @@ mod tests {
     }
 
     #[test]
-    fn of_equal_rounds_the_greater_proposer_counts() {
+    fn proposer_id_breaks_ties() {
         let mut state = Durable::default();
         let (low, high) = (ballot(1), Ballot { proposer: ServerId(12), ..ballot(1) });
         assert_eq!(prepare(&mut state, high), Decision::Granted);

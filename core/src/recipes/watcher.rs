@@ -1,8 +1,8 @@
-//! Following a value or a list of children: configuration centre, members of a group, discovery
-//! of services.
+//! Watches a znode's value or children, for configuration management, group membership and service
+//! discovery.
 //!
-//! Each read leaves a watch, and each event leads to the next read; so what comes between may be
-//! missed, but never the newest. Source: Hunt et al. 2010, section 2.4.
+//! Each read sets a watch and each notification triggers another read, so intermediate states may
+//! be missed but the latest state never is. Source: Hunt et al. 2010, section 2.4.
 
 use alloc::collections::VecDeque;
 use alloc::string::{String, ToString};
@@ -15,18 +15,18 @@ use crate::sorted::sort;
 use crate::types::Path;
 use crate::wire::client::{Request, Response};
 
-/// What is followed.
+/// The part of a znode to watch.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Hash)]
 pub(super) enum What {
-    /// The value of a znode.
+    /// The znode's data.
     Value,
-    /// The names of its children.
+    /// The names of the znode's children.
     Names,
-    /// The values of its children.
+    /// The data of the znode's children.
     Values,
 }
 
-/// One follower.
+/// State machine of the watcher recipe.
 #[derive(Clone, Debug, Hash)]
 pub(super) struct Watcher {
     path: Path,
@@ -37,15 +37,15 @@ pub(super) struct Watcher {
 #[derive(Clone, Debug, Hash)]
 enum State {
     Idle,
-    /// What is it now?
+    /// Waiting for the reply to `getData` or `getChildren`.
     Reading,
-    /// What are the values of those that are left?
+    /// Reading the data of the remaining children.
     Collecting {
         left: VecDeque<String>,
         found: Vec<String>,
         is_stale: bool,
     },
-    /// It is missing; will it still be?
+    /// The znode was not found; waiting for the reply to `exists`, which sets a watch.
     Missing,
     Waiting,
 }
@@ -68,7 +68,7 @@ impl Watcher {
     pub(super) fn woken(&mut self, out: &mut Out) {
         match &mut self.state {
             State::Waiting => self.read(out),
-            // Told first, then read again.
+            // Report the current result first, then read again.
             State::Collecting { is_stale, .. } => *is_stale = true,
             State::Idle | State::Reading | State::Missing => {}
         }
@@ -105,7 +105,7 @@ impl Watcher {
                 found.push(text_of(data.as_ref()));
                 self.collect(left, found, is_stale, out);
             }
-            // It went meanwhile; the watch tells of it.
+            // The child was deleted in the meantime; the child watch will report that.
             (State::Collecting { left, found, is_stale }, Err(NO_NODE)) => {
                 self.collect(left, found, is_stale, out);
             }

@@ -1,13 +1,11 @@
-//! Who may do what: identities, their schemes, and the access lists that name them.
+//! Authorization: identities, authentication schemes and ACL checks.
 //!
-//! A connection carries identities: its address, which is only seen, and those that it proved.
-//! Not here: the exchange of SASL (see [`super::sasl`]), which adds an identity when it ends, and
-//! whether a certificate is to be trusted (the driver speaks TLS).
-//! A list may name identities of SASL and of certificates only where the configuration brings
-//! them; lists that do all the same, from another time, give nothing.
-//! Source: Java's `ZooKeeperServer.checkACL`, `PrepRequestProcessor.fixupACL`, `ProviderRegistry`,
-//! the providers `DigestAuthenticationProvider`, `IPAuthenticationProvider`,
-//! `SASLAuthenticationProvider` and `X509AuthenticationProvider`.
+//! Each connection has a list of identities: its IP address and those it has authenticated as. The
+//! SASL exchange is in [`super::sasl`], and the driver verifies TLS certificates. The `sasl` and
+//! `x509` schemes are valid in an ACL only if the configuration enables them; otherwise, stored
+//! entries with those schemes grant nothing. Source: ZooKeeper's `ZooKeeperServer.checkACL`,
+//! `PrepRequestProcessor.fixupACL`, `ProviderRegistry`, `DigestAuthenticationProvider`,
+//! `IPAuthenticationProvider`, `SASLAuthenticationProvider` and `X509AuthenticationProvider`.
 
 use alloc::collections::BTreeSet;
 use alloc::format;
@@ -27,33 +25,33 @@ use crate::tree::{AclKey, DataTree, Znode};
 use crate::txn::{Acl, Id};
 use crate::wire::client::{AuthRequest, ClientInfo, ErrorCode};
 
-/// Whose request or watch it is, and whether lists count.
+/// Checks ACLs against the identities of one connection.
 #[derive(Clone, Copy, Debug)]
 pub struct Access<'a> {
     /// The identities of the connection.
     pub auth: &'a [Id],
-    /// What clients may do.
+    /// The server's request processing settings.
     pub rules: Rules,
 }
 
 impl Access<'_> {
-    /// Whether the znode's list gives one of these permissions.
+    /// Checks that the znode's ACL grants at least one of `perms`.
     ///
     /// # Errors
-    /// `NoAuth`.
+    /// Returns `NoAuth` if the permission is not granted.
     pub fn check(&self, tree: &DataTree, znode: &Znode, perms: i32) -> Result<(), ErrorCode> {
         if znode.acl == AclKey::OPEN || self.rules.skip_acl {
             return Ok(());
         }
-        // A list is missing only if a log ended before it made up for a fuzzy snapshot.
+        // The ACL can be missing only if the log ended before replay repaired a fuzzy snapshot.
         let list = tree.acls().get(znode.acl).ok_or(ErrorCode::NoAuth)?;
         self.check_list(list, perms)
     }
 
-    /// Whether a list gives one of these permissions; an empty one gives all.
+    /// Checks that an ACL grants at least one of `perms`. An empty ACL grants everything.
     ///
     /// # Errors
-    /// `NoAuth`.
+    /// Returns `NoAuth` if the permission is not granted.
     pub fn check_list(&self, list: &[Acl], perms: i32) -> Result<(), ErrorCode> {
         let is_super = self.auth.iter().any(|id| id.scheme == "super");
         let gives = |acl: &Acl| acl.perms & perms != 0 && self.is(&acl.id);
@@ -64,11 +62,11 @@ impl Access<'_> {
         }
     }
 
-    /// The znode's list as this connection may see it: without the permission ADMIN it is not told
-    /// what proves an identity.
+    /// Returns the znode's ACL, with digest hashes masked unless the connection has ADMIN
+    /// permission.
     ///
     /// # Errors
-    /// `NoAuth` without READ and ADMIN.
+    /// Returns `NoAuth` if the connection has neither READ nor ADMIN permission.
     pub fn shown(&self, tree: &DataTree, znode: &Znode) -> Result<Vec<Acl>, ErrorCode> {
         self.check(tree, znode, READ | ADMIN)?;
         let mut list = tree.acls().shown(znode.acl).ok_or(ErrorCode::SystemError)?;
@@ -80,13 +78,13 @@ impl Access<'_> {
         Ok(list)
     }
 
-    /// Whether the connection is who the entry of a list names.
+    /// Returns whether one of the connection's identities matches the id of an ACL entry.
     fn is(&self, named: &Id) -> bool {
         let mut same = self.auth.iter().filter(|id| id.scheme == named.scheme);
         match named.scheme.as_str() {
             "world" => named.id == "anyone",
             "ip" => same.any(|id| is_within(&id.id, &named.id)),
-            // As in Java, where whoever proves that name by SASL is everybody there.
+            // As in ZooKeeper, the SASL user `super` matches every `sasl` entry.
             "sasl" if self.rules.names_sasl => same.any(|id| id.id == named.id || id.id == "super"),
             scheme if is_proof(scheme, self.rules) => same.any(|id| id.id == named.id),
             _ => false,
@@ -94,10 +92,10 @@ impl Access<'_> {
     }
 }
 
-/// The identities of a connection that has just come: its address last.
+/// Returns the identities of a new connection, with the IP address last.
 ///
-/// `subject` is that of the certificate that the client has shown to be its own, and `x509_super`
-/// that of the super user's.
+/// `subject` is the subject of the verified client certificate, and `x509_super` is the super
+/// user's subject.
 pub fn first_identities(
     address: &str,
     subject: Option<String>,
@@ -114,16 +112,17 @@ pub fn first_identities(
     first
 }
 
-/// The identities that credentials prove, `None` if they prove none. An address needs none.
+/// Returns the identities that the credentials authenticate, or `None` if authentication fails. The
+/// `ip` scheme needs no credentials.
 ///
-/// `super_digest` is the identity of the super user, if there is one.
+/// `super_digest` is the super user's digest id, if one is configured.
 pub fn identities(
     request: &AuthRequest,
     super_digest: Option<&str>,
     rules: Rules,
 ) -> Option<Vec<Id>> {
     match request.scheme.as_str() {
-        "ip" => Some(Vec::new()), // it has its address already
+        "ip" => Some(Vec::new()), // the connection already has its IP identity
         "digest" if !rules.without_digest => {
             let secret = decode_as_java(request.auth.as_deref()?);
             let id = digest_id_by(rules.digest_alg, &secret);
@@ -152,7 +151,7 @@ fn decode_as_java(mut bytes: &[u8]) -> String {
     text
 }
 
-/// `user:password` as access lists name it: `user:` and the base64 of the SHA-1 of the whole.
+/// Converts `user:password` to a digest ACL id: `user:base64(sha1(user:password))`.
 pub fn digest_id(secret: &str) -> String {
     digest_id_by(DigestAlg::SHA1, secret)
 }
@@ -166,17 +165,19 @@ fn digest_user(id: &str) -> &str {
     id.split(':').next().unwrap_or_default()
 }
 
-/// Who somebody is, without what proves it. The super user has no name of his own.
+/// Converts an identity to a `whoAmI` entry, omitting any password hash. The super user has an
+/// empty name.
 pub fn client_info(id: &Id) -> ClientInfo {
     let user = if id.scheme == "digest" { digest_user(&id.id) } else { &id.id };
     ClientInfo { scheme: id.scheme.clone().into(), user: String::from(user) }
 }
 
-/// The list to store: without duplicates, and with the connection's identities for `auth`.
+/// Returns the ACL to store: removes duplicates and expands `auth` entries to the connection's
+/// identities.
 ///
 /// # Errors
-/// `InvalidAcl` if nothing is left, an identity is none of its scheme, or the list is beyond all
-/// measure with the connection's identities.
+/// Returns `InvalidAcl` if the result is empty, an id is invalid for its scheme, or the expanded
+/// `auth` entries exceed the size limit.
 pub fn fix_up_acl(list: &[Acl], auth: &[Id], rules: Rules) -> Result<Vec<Acl>, ErrorCode> {
     let mut seen = BTreeSet::new();
     let mut fixed = Vec::with_capacity(list.len());
@@ -201,7 +202,7 @@ pub fn fix_up_acl(list: &[Acl], auth: &[Id], rules: Rules) -> Result<Vec<Acl>, E
     if fixed.is_empty() { Err(ErrorCode::InvalidAcl) } else { Ok(fixed) }
 }
 
-/// True for schemes whose identities somebody proved; an address is only seen.
+/// Returns whether the scheme is enabled and requires authentication, which `ip` does not.
 fn is_proof(scheme: &str, rules: Rules) -> bool {
     match scheme {
         "digest" => !rules.without_digest,
@@ -234,7 +235,7 @@ fn network(id: &str) -> Option<(IpAddr, u32)> {
     (bits <= bits_max).then_some((address, bits))
 }
 
-/// As Java's `Integer.parseInt`: a sign is allowed, and leading zeros do not mean octal.
+/// Parses like Java's `Integer.parseInt`: a sign is allowed, and leading zeros do not mean octal.
 fn parse_decimal<T: TryFrom<i32>>(text: &str) -> Option<T> {
     T::try_from(text.parse().ok()?).ok()
 }
@@ -263,13 +264,13 @@ fn parse_ipv6(text: &str) -> Option<[u16; 8]> {
     all.try_into().ok()
 }
 
-/// Whether an address is in a network. An IPv4 address is never in one of IPv6.
+/// Returns whether an address is in a network. IPv4 and IPv6 never match each other.
 fn is_within(address: &str, of: &str) -> bool {
     let (Ok(address), Some((network, bits))) = (address.parse::<IpAddr>(), network(of)) else {
         return false;
     };
     match (address, network) {
-        // Such an address is unique only with its zone, which ZooKeeper's ACLs cannot match.
+        // A link-local address is unique only with its zone, which ZooKeeper's ACLs cannot match.
         (IpAddr::V6(address), _) if address.is_unicast_link_local() => false,
         (IpAddr::V4(address), IpAddr::V4(network)) => {
             let mask = u32::MAX.checked_shl(32 - bits).unwrap_or(0);
@@ -293,7 +294,7 @@ mod tests {
     }
 
     #[test]
-    fn digests_as_java_makes_them() {
+    fn digests_match_zookeeper() {
         assert_eq!(digest_id("bob:secret"), "bob:fyVmFCwVbTJYrznoSu1koqYEYF0=");
         assert_eq!(digest_id("super:admin"), "super:xQJmxLMiHGwaqBvst5y6rkB6HQs=");
         assert!(digest_id("bob").starts_with("bob:") && digest_id("").starts_with(':'));
@@ -315,9 +316,9 @@ mod tests {
         }
     }
 
-    /// The beginnings of the hashes are from Python's `hashlib`.
+    /// The hash prefixes were computed with Python's `hashlib`.
     #[test]
-    fn the_configuration_chooses_the_hash() {
+    fn digest_algorithm_is_configurable() {
         let hashes = [
             ("sha-1", "fyVmFCwVbTJY"),
             ("MD5", "pasriMfeJxH/"),
@@ -336,14 +337,15 @@ mod tests {
         for (alg, hash) in hashes {
             let key = "DigestAuthenticationProvider.digestAlg";
             let text = format!("dataDir=/d\nclientPort=1\n{key}={alg}");
-            let config = crate::config::ServerConfig::parse(&text, None).expect("it is known");
-            let proved = identities(&request, None, config.core.rules).expect("any password does");
+            let config =
+                crate::config::ServerConfig::parse(&text, None).expect("supported algorithm");
+            let proved = identities(&request, None, config.core.rules).expect("valid credentials");
             assert!(proved[0].id.starts_with(&format!("bob:{hash}")), "{alg}: {proved:?}");
         }
     }
 
     #[test]
-    fn credentials_prove_identities() {
+    fn authenticates_valid_credentials() {
         let auth = |scheme: &str, auth: Option<&'static str>| AuthRequest {
             scheme: scheme.into(),
             auth: auth.map(|auth| Bytes::from_static(auth.as_bytes())),
@@ -359,17 +361,17 @@ mod tests {
         let admin = auth("digest", Some("super:admin"));
         assert_eq!(identities(&admin, Some(boss), on), Some(both.clone()));
         let off = Rules { without_digest: true, ..on };
-        assert_eq!(identities(&admin, Some(boss), off), None, "there is no such scheme");
-        assert_eq!(identities(&admin, None, on), Some(both[..1].to_vec()), "nobody is super");
+        assert_eq!(identities(&admin, Some(boss), off), None, "digest is disabled");
+        assert_eq!(identities(&admin, None, on), Some(both[..1].to_vec()), "no super user");
         assert_eq!(identities(&auth("ip", None), None, on), Some(vec![]));
         for (scheme, secret) in [("digest", None), ("world", Some("x")), ("super", Some("x"))] {
             assert_eq!(identities(&auth(scheme, secret), Some(boss), on), None, "{scheme}");
         }
     }
 
-    /// As Java's servers whose `ProviderRegistry` has no such provider.
+    /// Matches a ZooKeeper server whose `ProviderRegistry` lacks the provider.
     #[test]
-    fn lists_name_only_schemes_that_the_configuration_brings() {
+    fn acls_accept_only_enabled_schemes() {
         let auth = [id("digest", "bob:hash"), id("sasl", "eve"), id("x509", "CN=eve")];
         let made = |named: Id, names_sasl, names_x509| {
             let rules = Rules { names_sasl, names_x509, ..Rules::default() };
@@ -388,9 +390,9 @@ mod tests {
         assert_eq!(made(id("x509", "eve"), true, true), Err(ErrorCode::InvalidAcl));
     }
 
-    /// `name[/instance][@realm]`, and anything without a realm, as Java's `KerberosName` reads it.
+    /// Like Java's `KerberosName`, accepts `name[/instance]@realm` and any name without a realm.
     #[test]
-    fn lists_name_of_sasl_what_could_be_a_principal() {
+    fn sasl_ids_must_be_valid_principals() {
         let rules = Rules { names_sasl: true, ..Rules::default() };
         let made = |name: &str| {
             let list = [Acl { perms: READ, id: id("sasl", name) }];
@@ -408,7 +410,7 @@ mod tests {
     }
 
     #[test]
-    fn a_certificate_is_an_identity_from_the_start() {
+    fn certificate_subject_is_an_initial_identity() {
         let first = |subject: Option<&str>| {
             first_identities("::1", subject.map(String::from), Some("CN=boss"))
         };
@@ -419,7 +421,7 @@ mod tests {
     }
 
     #[test]
-    fn addresses_match_by_their_first_bits() {
+    fn addresses_match_by_prefix() {
         for (address, network, expected) in [
             ("10.1.2.3", "10.1.2.3", true),
             ("10.1.2.3", "10.1.2.4", false),
@@ -466,14 +468,14 @@ mod tests {
     }
 
     #[test]
-    fn one_entry_must_give_the_permission_to_one_of_the_identities() {
+    fn access_requires_a_matching_acl_entry() {
         let lists = |perms, named: Id| [Acl { perms, id: named }];
         let all = Rules { names_sasl: true, names_x509: true, ..Rules::default() };
         let may = |auth: &[Id], list: &[Acl], perms| {
             Access { auth, rules: all }.check_list(list, perms).is_ok()
         };
         let bob = [id("digest", "bob:h"), id("ip", "10.0.0.1")];
-        assert!(may(&[], &[], READ), "an empty list gives all");
+        assert!(may(&[], &[], READ), "an empty ACL grants all permissions");
         assert!(may(&[], &lists(READ, id("world", "anyone")), READ));
         assert!(!may(&bob, &lists(READ, id("world", "someone")), READ));
         assert!(!may(&bob, &lists(READ, id("world", "anyone")), ADMIN));
@@ -487,9 +489,9 @@ mod tests {
             assert!(!may(&[id(scheme, "CN=bob")], &lists(READ, id(scheme, "CN=eve")), READ));
             let none = Access { auth: &[id(scheme, "CN=bob")], rules: Rules::default() };
             let list = lists(READ, id(scheme, "CN=bob"));
-            assert_eq!(none.check_list(&list, READ), Err(ErrorCode::NoAuth), "nobody brings it");
+            assert_eq!(none.check_list(&list, READ), Err(ErrorCode::NoAuth), "scheme is disabled");
         }
-        assert!(!may(&bob, &lists(READ, id("sasl", "bob:h")), READ), "another scheme");
+        assert!(!may(&bob, &lists(READ, id("sasl", "bob:h")), READ), "scheme mismatch");
         assert!(may(&[id("sasl", "super")], &lists(READ, id("sasl", "bob")), READ));
         assert!(!may(&[id("sasl", "super")], &lists(READ, id("digest", "bob:h")), READ));
         let off = Rules { without_digest: true, ..all };

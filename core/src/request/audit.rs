@@ -1,7 +1,7 @@
-//! Who has changed what through this server: the records of ZooKeeper's audit log.
+//! Audit log records for the writes submitted through this server.
 //!
-//! A write is recorded when it is applied, also if its client has gone by then. Not here: times
-//! and the file, which are the driver's. Source: Java's `AuditHelper`, `AuditEvent`.
+//! A write is recorded when it is applied, even if its client has disconnected. The driver adds
+//! timestamps and writes the file. Source: ZooKeeper's `AuditHelper` and `AuditEvent`.
 
 use alloc::collections::{BTreeMap, VecDeque};
 use alloc::string::{String, ToString};
@@ -18,10 +18,10 @@ use crate::wire::client::{
     self, CreateMode, CreateRequest, CreateTtlRequest, MultiOp, MultiResult, OpCode, Response,
 };
 
-/// The writes of this server's clients that are under way, and the records not yet taken.
+/// Tracks the pending writes of this server's clients and buffers their audit records.
 #[derive(Clone, Debug, Hash, Default)]
 pub struct Audit {
-    /// Whether anything is recorded.
+    /// Whether audit logging is enabled.
     pub is_on: bool,
     submitted: BTreeMap<SessionId, VecDeque<Request>>,
     records: Vec<Record>,
@@ -30,7 +30,7 @@ pub struct Audit {
 /// One line of the audit log.
 #[derive(Clone, Debug, Hash, Default)]
 pub struct Record {
-    /// The names of all identities of the client; `None` for what the server does by itself.
+    /// The user names of the client's identities, or `None` for server-initiated operations.
     pub user: Option<String>,
     session: Option<SessionId>,
     ip: Option<String>,
@@ -41,25 +41,26 @@ pub struct Record {
     outcome: Outcome,
 }
 
-/// How an operation ended.
+/// The result of an audited operation.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Hash, Default)]
 pub enum Outcome {
-    /// It was done.
+    /// The operation succeeded.
     Success,
-    /// It changed nothing.
+    /// The operation failed and changed nothing.
     Failure,
-    /// It was begun, and this server does not learn its end.
+    /// The operation was submitted, but this server does not know its result.
     #[default]
     Invoked,
 }
 
 impl Audit {
-    /// The records since the last call.
+    /// Removes and returns the buffered records.
     pub fn take(&mut self) -> Vec<Record> {
         mem::take(&mut self.records)
     }
 
-    /// The role ends: what is under way may be committed without this server.
+    /// Records all pending writes as `Invoked` when the server leaves its role, because they may
+    /// still be committed without it.
     pub fn give_up(&mut self) {
         let lost = mem::take(&mut self.submitted).into_values().flatten();
         self.records.extend(lost.flat_map(|request| records(&request, Outcome::Invoked)));
@@ -111,7 +112,8 @@ impl Audit {
     }
 }
 
-/// One record; for a multi that has not failed, one for each part that changes something.
+/// Returns one record for the request, or one per modifying operation of a multi that has not
+/// failed.
 fn records(request: &Request, outcome: Outcome) -> Vec<Record> {
     let whole = Record::of_client(request, outcome);
     let Ok(asked) = client::Request::decode(request.op.to_wire(), request.body.clone()) else {
@@ -129,7 +131,7 @@ fn records(request: &Request, outcome: Outcome) -> Vec<Record> {
             whole.znode_type = znode_type(create);
         }
         client::Request::SetAcl(set) => {
-            // As in Java, nothing stands between two entries.
+            // As in ZooKeeper, ACL entries are concatenated without a separator.
             whole.acl = Some(set.acl.chunks(1).map(acl_text).collect());
         }
         _ => {}
@@ -162,7 +164,7 @@ fn znode_type(create: &CreateRequest) -> Option<&'static str> {
 }
 
 impl Record {
-    /// Of something that the server does by itself.
+    /// Creates a record for a server-initiated operation.
     pub fn of_server(operation: &'static str, outcome: Outcome) -> Record {
         Record { operation, outcome, ..Record::default() }
     }
@@ -194,7 +196,8 @@ impl Record {
 }
 
 impl fmt::Display for Record {
-    /// `key=value` with tabs between. Unlike in Java, no client can forge a field or a line.
+    /// Writes tab-separated `key=value` pairs. Unlike ZooKeeper, replaces control characters so
+    /// that clients cannot forge fields or lines.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let session = self.session.map(|session| session.to_string());
         let fields = [
@@ -228,7 +231,7 @@ mod tests {
     use crate::wire::client::DeleteRequest;
 
     #[test]
-    fn a_write_whose_end_is_not_known_has_one_line_whatever_its_user_is_called() {
+    fn abandoned_write_logs_one_line_with_sanitized_user() {
         let delete = client::Request::Delete(DeleteRequest { path: "/a".into(), version: -1 });
         let id = |scheme: &str, id: &str| Id { scheme: scheme.into(), id: id.into() };
         let mut audit = Audit { is_on: true, ..Audit::default() };

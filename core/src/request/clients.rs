@@ -1,11 +1,10 @@
-//! The connections of clients: sessions attach, requests queue, replies leave in order.
+//! Client connections: session attachment, request queues and ordered replies.
 //!
-//! Per connection everything is answered in the order it was asked: a read waits behind the
-//! session's earlier writes, a watch event leaves before any reply that could show its change.
-//! Source: ZooKeeper's `CommitProcessor`, `FinalRequestProcessor`, `ZooKeeperServer`. Not here:
-//! what a write does (the leader decides) and whether a session lives (the leader knows, or
-//! [`local`]). How a connection gets its session is in [`handshake`], and when it has to wait in
-//! [`pace`].
+//! Each connection receives replies in request order. A read waits for the session's earlier
+//! writes, and a watch notification is sent before any reply that could reflect its change. Source:
+//! ZooKeeper's `CommitProcessor`, `FinalRequestProcessor` and `ZooKeeperServer`. The leader
+//! validates writes and expires sessions, except those in [`local`]. See [`handshake`] for session
+//! establishment and [`backpressure`] for throttling.
 
 mod handshake;
 mod inspect;
@@ -48,46 +47,46 @@ use crate::wire::client::{WatcherEvent, WatcherType, XID_PING};
 use crate::wire::message::Message;
 use crate::wire::quorum::RevalidateRequest;
 
-/// What stands where a reply or an event has no zxid: -1.
+/// The zxid (-1) sent in replies and notifications that have no zxid.
 const NO_ZXID: Zxid = Zxid(u64::MAX);
 
-/// What every step of a client's service looks at.
+/// The server state needed to process client requests.
 pub struct Scene<'a> {
-    /// Both clocks.
+    /// The current monotonic and wall-clock time.
     pub now: Now,
-    /// The tree.
+    /// The applied database state.
     pub database: &'a Database,
-    /// What clients are told as the last zxid.
+    /// The last zxid to report to clients.
     pub last_processed: Zxid,
-    /// What is decided about clients.
+    /// Switches for injecting client-facing bugs.
     pub rules: ClientRules,
-    /// Counters.
+    /// The server's request and packet statistics.
     pub stats: &'a mut Stats,
-    /// Where effects go.
+    /// The output buffer for effects.
     pub out: &'a mut Out<Effect>,
 }
 
-/// The decisions about clients, as the policy has them: all true, but for known bugs.
+/// Client-facing correctness switches. All are true unless a bug is injected.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct ClientRules {
-    /// Whether the events of a transaction leave before the reply to it.
+    /// Whether a transaction's watch notifications are sent before its reply.
     pub events_first: bool,
-    /// Whether a client that sets its watches again is told of what it missed.
+    /// Whether `setWatches` notifies the client of changes it missed while disconnected.
     pub tells_missed: bool,
-    /// Whether headers carry the last applied transaction, and not the client's own last one.
+    /// Whether reply headers carry the last applied zxid instead of the client's own last zxid.
     pub last_applied: bool,
 }
 
-/// What a client's frame asks of the role.
+/// An action that the server's current role must take for a client.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Upstream {
-    /// A write or a sync: to the leader.
+    /// Forward a write or sync to the leader.
     Submit(Request),
-    /// A session that began elsewhere: does it live?
+    /// Ask the leader whether an existing session is still valid.
     Revalidate(RevalidateRequest),
-    /// A sign of life.
+    /// Touch the session, with its timeout in milliseconds.
     Touch(SessionId, i32),
-    /// The client closes a session that only this server has.
+    /// The client is closing a local session.
     EndLocal(SessionId),
 }
 
@@ -107,42 +106,42 @@ pub struct Clients {
     nonces: Option<Nonces>,
     service: Service,
     connections: ConnMap<Connection>,
-    /// How many of them come from each address.
+    /// The number of connections per IP address.
     by_address: PageMap<Arc<str>, u32>,
     by_session: PageMap<SessionId, ConnId>,
-    /// Connections whose session is being created or asked about.
+    /// Connections whose session is being created or revalidated.
     attaching: PageMap<SessionId, ConnId>,
-    /// How many REVALIDATEs of a session the leader has not answered.
+    /// The number of unanswered REVALIDATE requests per session.
     revalidating: SortedMap<SessionId, u32>,
-    /// The sessions that only this server has.
+    /// The local sessions, which only this server knows.
     local: SessionTracker,
     watches: WatchTable,
-    /// Requests of all connections that are not answered yet, and their sizes in sum.
+    /// The count and total size of unanswered requests across all connections.
     outstanding: usize,
     outstanding_bytes: u64,
-    /// Some connections are held up by that sum, whatever their own queues.
+    /// Whether any connection is throttled by the global limits instead of its own queue.
     held_up: bool,
-    /// The last session id given out, none before the first.
+    /// The most recently allocated session id, if any.
     last_session: Option<SessionId>,
     #[cfg(feature = "audit")]
     pub(crate) audit: super::audit::Audit,
 }
 
-/// What clients get here.
+/// The level of service that the server currently offers to clients.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Hash)]
 enum Service {
-    /// Nothing: the server has no role that serves.
+    /// The server is not serving clients.
     None,
-    /// Reads of what it has, while it looks for a leader.
+    /// The server serves reads from its local state while looking for a leader.
     ReadOnly,
-    /// Everything.
+    /// The server serves reads and writes.
     Full,
 }
 
 #[derive(Clone, Debug, Hash)]
 struct Connection {
     remote: String,
-    /// The identities in the order of authentication, followed by the address. None is removed.
+    /// The identities in authentication order, followed by the IP address. Never shrinks.
     auth: Vec<Id>,
     sasl: Exchange,
     attachment: Attachment,
@@ -155,13 +154,13 @@ struct Connection {
     times: ClientTimes,
 }
 
-/// How far a connection has become part of a session.
+/// The state of a connection's session handshake.
 #[derive(Clone, Copy, Debug, Hash)]
 enum Attachment {
     New,
-    /// Its createSession is on its way.
+    /// The createSession transaction is pending.
     Creating(Offer),
-    /// The leader is asked whether the session lives.
+    /// Waiting for the leader to revalidate the session.
     Revalidating(Offer),
     Open(Offer),
 }
@@ -174,31 +173,31 @@ struct Offer {
     knows_read_only: bool,
 }
 
-/// A request that is not answered yet.
+/// A request that has not been answered yet.
 #[derive(Clone, Debug, Hash)]
 struct Waiting {
     xid: Xid,
     op: i32,
     since: Mono,
-    /// About how many bytes it holds, or will hold as soon as it is answered.
+    /// The approximate memory used by the request and its future reply, in bytes.
     size: u64,
-    /// How many identities the connection had when it arrived.
+    /// The number of identities that the connection had when the request arrived.
     identity_count: usize,
     on: On,
 }
 
 #[derive(Clone, Debug, Hash)]
 enum On {
-    /// Its transaction.
+    /// Waiting for the request's transaction to commit.
     Commit,
-    /// The leader's answer to the sync.
+    /// Waiting for the leader's reply to the sync.
     Sync(Response),
-    /// Only those before it.
+    /// Waiting only for earlier requests on the same connection.
     Nothing(Result<client::Request, ErrorCode>),
 }
 
 impl Clients {
-    /// None yet.
+    /// Creates an empty connection table.
     pub fn new(config: &Config, membership: &Membership) -> Clients {
         Clients {
             me: membership.me,
@@ -231,17 +230,17 @@ impl Clients {
         }
     }
 
-    /// Whether sessions are served now, with writes.
+    /// Returns whether the server is serving both reads and writes.
     pub fn is_serving(&self) -> bool {
         self.service == Service::Full
     }
 
-    /// Serving begins.
+    /// Starts serving reads and writes.
     pub fn start_serving(&mut self) {
         self.service = Service::Full;
     }
 
-    /// The role ends: every client is cut off, and finds another server or comes back.
+    /// Stops serving and disconnects all clients, which then reconnect to any available server.
     pub fn stop_serving(&mut self, out: &mut Out<Effect>) {
         self.service = Service::None;
         #[cfg(feature = "audit")]
@@ -260,22 +259,22 @@ impl Clients {
         }
     }
 
-    /// Number of registered watches.
+    /// Returns the number of registered watches.
     pub fn watch_count(&self) -> u64 {
         self.watches.count()
     }
 
-    /// Requests that are not answered yet.
+    /// Returns the number of unanswered requests.
     pub fn outstanding(&self) -> u64 {
         self.outstanding as u64
     }
 
-    /// Each connection, for showing.
+    /// Returns a summary of each connection for monitoring.
     pub fn view(&self) -> Vec<ClientView> {
         self.connections.iter().map(|(conn, connection)| self.view_one(*conn, connection)).collect()
     }
 
-    /// A client connected; `subject` is that of its certificate.
+    /// Registers a new client connection. `subject` is the subject of its TLS certificate.
     pub fn on_up(
         &mut self,
         conn: ConnId,
@@ -307,7 +306,7 @@ impl Clients {
         self.connections.insert(conn, connection);
     }
 
-    /// A connection ended; its session lives on until it times out.
+    /// Removes a closed connection. Its session stays alive until it times out.
     pub fn on_down(&mut self, conn: ConnId, out: &mut Out<Effect>) {
         let Some(connection) = self.connections.remove(&conn) else { return };
         let address = host_of(&connection.remote);
@@ -329,20 +328,20 @@ impl Clients {
         self.watches.remove_conn(conn);
     }
 
-    /// A whole frame came in.
+    /// Handles a complete frame from a client.
     pub fn on_frame(&mut self, scene: &mut Scene, conn: ConnId, frame: Bytes) -> Vec<Upstream> {
         let Some(connection) = self.connections.get_mut(&conn) else { return Vec::new() };
         connection.received += 1;
         scene.stats.packets_received += 1;
         match connection.attachment {
             Attachment::New => self.on_connect(scene, conn, frame),
-            // What it sends before it knows its session waits until there is one.
+            // Frames are held back until the session is established.
             Attachment::Creating(_) | Attachment::Revalidating(_) => Vec::new(),
             Attachment::Open(offer) => self.on_request(scene, conn, offer, frame),
         }
     }
 
-    /// A transaction was applied: watches fire, then whoever asked for it is answered.
+    /// Fires the watches of an applied transaction, then replies to the requesting client.
     pub fn on_applied(&mut self, scene: &mut Scene, header: &TxnHeader, applied: &Applied) {
         #[cfg(feature = "audit")]
         self.audit.on_applied(header, applied);
@@ -362,7 +361,7 @@ impl Clients {
         }
         let Some(conn) = self.by_session.get(&header.session).copied() else { return };
         let asked = self.take_write(conn, header);
-        // That its session moved nobody is told: who asked at the old server just loses it.
+        // On SessionMoved, close the old connection without replying.
         if applied.error == ErrorCode::SessionMoved.to_wire() {
             if asked.is_some() {
                 self.disconnect(conn, scene.out);
@@ -379,7 +378,7 @@ impl Clients {
         self.answer_reads(scene, conn);
     }
 
-    /// Everything committed when the oldest sync of this session was asked for is applied.
+    /// Replies to the session's oldest sync, once all transactions committed before it are applied.
     pub fn on_synced(&mut self, scene: &mut Scene, session: SessionId, cxid: Xid) {
         let Some(conn) = self.by_session.get(&session).copied() else { return };
         let is_meant = |it: &Waiting| it.xid == cxid && matches!(it.on, On::Sync(_));
@@ -423,7 +422,7 @@ impl Clients {
                 self.disconnect(conn, scene.out);
                 return upstream;
             }
-            // What only a server may ask, and what makes sense only inside a multi.
+            // Reject server-internal operations, and `check` outside a multi.
             Ok(
                 client::Request::CreateSession { .. }
                 | client::Request::DeleteContainer { .. }
@@ -455,7 +454,7 @@ impl Clients {
                 On::Nothing(decoded)
             }
             (Ok(request), _) if request.op().is_write() => On::Commit,
-            // A write whose body does not parse takes a zxid all the same.
+            // A write with a malformed body still consumes a zxid.
             (Err(ErrorCode::MarshallingError), Some(op)) if op.is_write() => On::Commit,
             (Ok(_) | Err(_), _) => On::Nothing(decoded),
         };
@@ -472,8 +471,9 @@ impl Clients {
             let request = Request { session, cxid: xid, op, body, auth, origin };
             #[cfg(feature = "audit")]
             self.audit.on_submitted(&request);
-            // A ZooKeeper 3.9 leader gives a write that it cannot parse the previous zxid, and then
-            // commits nothing more. A truncated multi fails in the same way with a new zxid.
+            // A ZooKeeper 3.9 leader assigns the previous zxid to a write that it cannot parse, and
+            // then stops committing. Send a truncated multi, which returns the same error with a
+            // new zxid.
             upstream.push(Upstream::Submit(match is_malformed {
                 true => Request { op: OpCode::Multi, body: Bytes::new(), ..request },
                 false => request,
@@ -504,7 +504,7 @@ impl Clients {
         let event = WatcherEvent::new(*kind, path.clone());
         let (kind, frame) = (event.kind, encode_event(zxid, &event));
         for &Fired { conn, .. } in watchers {
-            // A watch tells only what its connection may read (since 3.9.2).
+            // Notify only connections that have READ permission (as in ZooKeeper 3.9.2 and later).
             if self.access(conn).check_list(acl.as_deref().unwrap_or_default(), READ).is_ok() {
                 let session = self.session_of(conn);
                 scene.out.event(|| Event::WatchFired { session, kind, path: path.clone(), zxid });
@@ -513,7 +513,7 @@ impl Clients {
         }
     }
 
-    /// Takes out who waits for this transaction first, if it was asked for here.
+    /// Dequeues the connection's oldest request if it is the write that produced this transaction.
     fn take_write(&mut self, conn: ConnId, header: &TxnHeader) -> Option<Waiting> {
         let is_meant = |it: &Waiting| it.xid == header.cxid && matches!(it.on, On::Commit);
         let waiting = self.dequeue(conn, is_meant)?;
@@ -521,7 +521,7 @@ impl Clients {
         Some(waiting)
     }
 
-    /// Answers from the tree everything that waits for no write before it.
+    /// Answers all queued reads that are not blocked by an earlier write.
     fn answer_reads(&mut self, scene: &mut Scene, conn: ConnId) {
         let is_read = |waiting: &Waiting| matches!(waiting.on, On::Nothing(_));
         while let Some(waiting) = self.dequeue(conn, is_read) {
@@ -568,7 +568,7 @@ impl Clients {
         result
     }
 
-    /// Does what concerns watches alone; none if the request is another one.
+    /// Handles a watch management request. Returns `None` for any other request.
     fn set_or_ask_watches(
         &mut self,
         scene: &mut Scene,
@@ -659,7 +659,7 @@ impl Clients {
         }
     }
 
-    /// Whose connection it is, and whether access lists count.
+    /// Returns the ACL checker for the connection's identities.
     fn access(&self, conn: ConnId) -> Access<'_> {
         let auth = self.connections.get(&conn).map_or(&[][..], |connection| &connection.auth);
         Access { auth, rules: self.rules }

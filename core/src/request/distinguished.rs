@@ -1,10 +1,9 @@
-//! Distinguished names, as access lists of the scheme `x509` name the subjects of certificates.
+//! Validation of X.500 distinguished names, which identify certificate subjects in `x509` ACLs.
 //!
-//! Only whether a text is one; who makes the text of a certificate (the driver) and who compares
-//! texts is elsewhere. Source: Java's `X500Principal(String)`, which takes the forms of RFC 1779
-//! and RFC 2253.
+//! This module checks syntax only; the driver formats certificate subjects. Source: Java's
+//! `X500Principal(String)`, which accepts the RFC 1779 and RFC 2253 formats.
 
-/// The attribute types that have a word; others are object identifiers.
+/// The attribute types that have a keyword. All others must be written as OIDs.
 const WORDS: [&str; 21] = [
     "C",
     "CN",
@@ -28,10 +27,10 @@ const WORDS: [&str; 21] = [
     "T",
     "UID",
 ];
-/// What may stand behind a backslash, beside two hexadecimal digits.
+/// The characters that may follow a backslash, in addition to a pair of hex digits.
 const ESCAPABLE: &str = ",+=<>#;\\\" \n";
 
-/// Whether a text is a distinguished name; the empty one is.
+/// Returns whether `name` is a valid distinguished name. The empty string is valid.
 pub fn is_distinguished_name(name: &str) -> bool {
     if name.is_empty() {
         return true;
@@ -65,7 +64,8 @@ fn is_type(name: &str) -> bool {
         )
 }
 
-/// What follows a value: nothing, or a separator and more; `None` if it is no value.
+/// Skips an attribute value and returns the rest, which is empty or starts with a separator.
+/// Returns `None` if the value is invalid.
 fn after_value(value: &str) -> Option<&str> {
     let is_hex = value.starts_with('#');
     let is_quoted = value.starts_with('"');
@@ -105,7 +105,7 @@ fn after_value(value: &str) -> Option<&str> {
     is_right.then_some(&value[end..])
 }
 
-/// Whether hexadecimal digits encode a tag, a definite length and that many bytes (X.690).
+/// Returns whether the hex digits encode exactly one X.690 value: tag, definite length, contents.
 fn is_one_value(digits: &str) -> bool {
     let number =
         |from: usize, to: usize| usize::from_str_radix(digits.get(2 * from..2 * to)?, 16).ok();
@@ -122,9 +122,9 @@ fn is_one_value(digits: &str) -> bool {
 mod tests {
     use super::*;
 
-    /// What `X500Principal` of Java 17 takes and refuses.
+    /// The expected results are those of Java 17's `X500Principal`.
     #[test]
-    fn names_are_those_of_java() {
+    fn validation_matches_java() {
         let names = [
             "",
             "CN=bob",

@@ -1,8 +1,8 @@
-//! Requests of clients: from the frame to the reply.
+//! Client request processing, from the incoming frame to the reply.
 //!
-//! [`clients`] keeps each connection's order, [`read`] answers from the tree, [`pipeline`] and
-//! [`prep`] and [`reconfig`] turn writes into transactions at the leader, [`access`] says who may,
-//! [`sasl`] who somebody is, [`sessions`] decides who is alive.
+//! [`clients`] orders each connection's requests and [`read`] answers reads from the tree. On the
+//! leader, [`pipeline`], [`prep`] and [`reconfig`] turn writes into transactions. [`acl`] handles
+//! authorization, [`sasl`] authentication, and [`sessions`] session expiry.
 
 pub mod access;
 #[cfg(feature = "audit")]
@@ -26,36 +26,36 @@ use crate::types::{Path, ServerId, SessionId, Xid};
 use crate::wire::client::{self, OpCode};
 use crate::wire::quorum::{PacketKind, QuorumPacket, RequestData};
 
-/// A request on its way to the leader, its body as the client sent it.
+/// A request for the leader, with its body still encoded as the client sent it.
 #[derive(Clone, PartialEq, Eq, Debug, Hash)]
 pub struct Request {
-    /// The session.
+    /// The session that issued the request.
     pub session: SessionId,
-    /// Its number in that session.
+    /// The client's xid for the request.
     pub cxid: Xid,
-    /// What is asked.
+    /// The operation code.
     pub op: OpCode,
-    /// The request record.
+    /// The encoded request body.
     pub body: Bytes,
     /// The identities of the client's connection.
     pub auth: Vec<Id>,
-    /// Who sends it.
+    /// The source of the request.
     pub origin: Origin,
 }
 
-/// Who sends a request.
+/// The source of a request.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Hash)]
 pub enum Origin {
-    /// A client, by its connection to this server.
+    /// A client connected to the given server.
     ClientOf(ServerId),
-    /// The leader itself: a session's time is over.
+    /// The leader, closing an expired session.
     Expiry,
-    /// The leader itself: a znode's time is over.
+    /// The leader, deleting an expired container or TTL znode.
     Reaper,
 }
 
 impl Request {
-    /// The end of a session whose time is over.
+    /// Creates the request that closes an expired session.
     pub fn expiry(session: SessionId) -> Request {
         Request {
             session,
@@ -67,7 +67,7 @@ impl Request {
         }
     }
 
-    /// The end of a container, or of a znode with a time to live.
+    /// Creates the request that deletes an expired container or TTL znode.
     pub fn reaping(path: Path) -> Request {
         Request {
             session: SessionId(0),
@@ -79,8 +79,8 @@ impl Request {
         }
     }
 
-    /// From a REQUEST of the learner `sid`; `None` if it is not one. An unknown operation becomes
-    /// [`OpCode::Error`], which fails with `Unimplemented`.
+    /// Decodes a REQUEST packet from learner `sid`, or returns `None` if it is malformed. An
+    /// unknown operation becomes [`OpCode::Error`], which fails with `Unimplemented`.
     pub fn from_packet(packet: &QuorumPacket, sid: ServerId) -> Option<Request> {
         let data = packet.require_data().and_then(RequestData::decode).ok()?;
         Some(Request {
@@ -93,7 +93,7 @@ impl Request {
         })
     }
 
-    /// As a REQUEST for the leader.
+    /// Encodes the request as a REQUEST packet for the leader.
     pub fn to_packet(&self) -> QuorumPacket {
         let data = RequestData {
             session: self.session,

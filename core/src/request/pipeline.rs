@@ -1,8 +1,9 @@
-//! From request to transaction: the leader's side of a write.
+//! The leader's write pipeline, which turns requests into transactions.
 //!
-//! Requests are checked against `prepared`, the tree with every proposed transaction applied,
-//! committed or not; so the next request sees the ones before it, and the digest after each is at
-//! hand. Source: ZooKeeper's `PrepRequestProcessor` (its `outstandingChanges` are our `prepared`).
+//! Requests are validated against `prepared`, the tree with all proposed transactions applied,
+//! whether committed or not. Each request therefore sees the effects of earlier ones, and the
+//! digest after each transaction is available. Source: ZooKeeper's `PrepRequestProcessor`, whose
+//! `outstandingChanges` corresponds to `prepared`.
 
 use alloc::format;
 use alloc::vec::Vec;
@@ -23,28 +24,32 @@ use crate::types::{Mono, Now, Path, ServerId, SessionId, Xid, Zxid};
 use crate::wire::client::{self, CreateMode, ErrorCode, OpCode};
 use crate::wire::txn;
 
-/// Where requests become transactions, in order.
+/// Converts write requests into transactions, in zxid order.
 #[derive(Clone, Debug, Hash)]
 pub struct Pipeline {
-    /// Its znodes can be read only inside [`Pipeline::on_top_of`].
+    /// The state including uncommitted transactions. Its znodes are readable only inside
+    /// [`Pipeline::with_overlay`].
     prepared: Database,
     last_proposed: Zxid,
     rules: Rules,
-    /// This server, if sessions may live that are not in the table, because another one has them.
+    /// This server's id if local sessions are enabled, in which case a valid session may be missing
+    /// from the tracker.
     local_sessions: Option<ServerId>,
     reaper: Reaper,
-    /// Which sessions live.
+    /// The tracker of global sessions.
     pub sessions: SessionTracker,
-    /// How many bytes of paths a closeSession lists.
+    /// The maximum total length of the paths listed in a closeSession transaction, in bytes.
     closing_list_max: usize,
     /// The `jute.maxbuffer` that ZooKeeper followers are assumed to have.
     jute_max_buffer: Option<usize>,
-    /// The number of the next sequential name, if it is not its parent's; only a bug counts so.
+    /// A leader-local sequence counter that replaces the parent's cversion. Set only by bug
+    /// injection.
     next_number: Option<i32>,
 }
 
 impl Pipeline {
-    /// Begins after `last`, on a tree that holds everything up to it.
+    /// Creates a pipeline that continues after zxid `last`. `database` must contain all
+    /// transactions up to `last`.
     pub fn new(
         mut database: Database,
         last: Zxid,
@@ -66,7 +71,7 @@ impl Pipeline {
         }
     }
 
-    /// The same for a leader `me` of servers that have sessions of their own.
+    /// Enables support for local sessions. `me` is the leader's server id.
     pub fn with_local_sessions(mut self, me: ServerId) -> Pipeline {
         self.local_sessions = Some(me);
         self
@@ -78,38 +83,38 @@ impl Pipeline {
         self
     }
 
-    /// The same with the decisions of a policy.
+    /// Applies the given bug injection settings.
     pub fn with_policy(mut self, policy: &Policy) -> Pipeline {
         self.closing_list_max = policy.closing_list_max;
         self.next_number = (!policy.numbers_by_the_tree).then_some(0);
         self
     }
 
-    /// The last transaction made.
+    /// Returns the zxid of the last proposed transaction.
     pub fn last_proposed(&self) -> Zxid {
         self.last_proposed
     }
 
-    /// Whether the epoch has no more zxids (ZOOKEEPER-1277).
+    /// Returns whether the epoch's zxid counter is exhausted (ZOOKEEPER-1277).
     pub fn is_used_up(&self) -> bool {
         self.last_proposed.counter() >= Zxid::COUNTER_MAX
     }
 
-    /// When the next session may expire, or the next znode be reaped.
+    /// Returns the earliest time at which a session, container or TTL znode may expire.
     pub fn deadline(&self) -> Option<Mono> {
         let reaping = self.reaper.deadline(&self.prepared.tree);
         self.sessions.deadline().into_iter().chain(reaping).min()
     }
 
-    /// The end of the next znode whose time is over. To be asked, and submitted, until there is
-    /// none.
+    /// Returns the delete request for the next expired container or TTL znode. Call this
+    /// repeatedly, submitting each request, until it returns `None`.
     pub fn take_reaped(&mut self, now: Now, applied: &Database) -> Option<Request> {
         let due = self.on_top_of(applied, |it| it.reaper.take_due(now, &it.prepared.tree));
         due.map(Request::reaping)
     }
 
-    /// Makes the transaction of a request of an ensemble with these `members`; a failed one takes a
-    /// zxid, too. Not to be called when the counter [is used up](Pipeline::is_used_up).
+    /// Converts a request into a transaction. A failed request also consumes a zxid. Must not be
+    /// called once the counter [is exhausted](Pipeline::is_zxid_exhausted).
     pub fn prepare(
         &mut self,
         now: Now,
@@ -133,7 +138,8 @@ impl Pipeline {
         })
     }
 
-    /// Works on the prepared tree, which has only the znodes that differ from the `applied` ones.
+    /// Runs `work` with the prepared tree, which stores only modified znodes, overlaid on
+    /// `applied`.
     fn on_top_of<T>(&mut self, applied: &Database, work: impl FnOnce(&mut Pipeline) -> T) -> T {
         let next = Zxid(self.last_proposed.0 + 1);
         self.prepared.tree.lay_over(&applied.tree, applied.last_zxid, next);
@@ -142,8 +148,8 @@ impl Pipeline {
         done
     }
 
-    /// A transaction of no session that changes nothing: whoever gets a quorum for it leads. Not
-    /// to be called when the counter [is used up](Pipeline::is_used_up).
+    /// Creates a no-op transaction, whose commit confirms that this server is still the leader.
+    /// Must not be called once the counter [is exhausted](Pipeline::is_zxid_exhausted).
     pub fn nothing(&mut self, now: Now) -> LogRecord {
         let zxid = Zxid(self.last_proposed.0 + 1);
         let header = TxnHeader { session: SessionId(0), cxid: Xid(0), zxid, time: now.wall };
@@ -182,7 +188,7 @@ impl Pipeline {
         match request.origin {
             Origin::Expiry | Origin::Reaper => {}
             Origin::ClientOf(_) if op == OpCode::CreateSession => {}
-            // No client reaps, whatever its server let through.
+            // Clients may not send deleteContainer, even if their server forwarded it.
             Origin::ClientOf(_) if op == OpCode::DeleteContainer => {
                 return Err(ErrorCode::Unimplemented);
             }
@@ -197,34 +203,34 @@ impl Pipeline {
         let (header, auth, rules) = (*header, &request.auth[..], self.rules);
         let context = PrepContext { header, auth, rules, is_local, members };
         let mut txn = prep(&decoded, &context, &self.prepared, over);
-        // ZooKeeper reads up to twice `jute.maxbuffer` from its leader, and then disconnects. A
-        // request above this server's setting shows that the followers have a higher one.
+        // A ZooKeeper follower disconnects on packets larger than twice `jute.maxbuffer`. A request
+        // larger than this server's limit implies that the followers have a higher one.
         let is_too_long = self
             .jute_max_buffer
             .is_some_and(|max| txn::encoded_len(&txn) > 2 * max.max(request.body.len()).max(1024));
         if is_too_long && matches!(txn, Txn::Create(_) | Txn::SetAcl { .. } | Txn::Multi(_)) {
-            // Only the expansion of the scheme `auth` grows a request that much.
+            // Only the expansion of `auth` ACL entries can grow a request this much.
             return Err(ErrorCode::InvalidAcl);
         }
         if let Txn::CloseSession { paths } = &mut txn {
-            // Without a list each server takes the ephemerals from its own tree, as before 3.6.
+            // Without the list, each server looks up the ephemerals in its own tree, as before 3.6.
             let len = |paths: &Vec<Path>| paths.iter().map(|path| path.len()).sum::<usize>();
             paths.take_if(|paths| is_too_long || len(paths) > self.closing_list_max);
         }
         if let Txn::CreateSession { timeout_ms } = txn {
-            // Now, not when it is applied: a follower may apply it first, and its client's next
-            // request be here before this server's own disk has the session.
+            // Track the session now, not on apply: a follower may apply it first, and the client's
+            // next request may arrive before this server has persisted the session.
             self.sessions.add(request.session, timeout_ms, now.mono);
         }
         Ok(txn)
     }
 
-    /// Whether a request comes from a session that only its server has. A session that is not in
-    /// the table is one, unless it would be this server's and came through another one: then it
-    /// was of the ensemble, and is over (ZOOKEEPER-1147).
+    /// Returns whether a request comes from a local session. An untracked session is assumed to be
+    /// local, unless this server created it and another server forwarded the request: then it is an
+    /// expired global session (ZOOKEEPER-1147).
     ///
     /// # Errors
-    /// As [`SessionTracker::check`].
+    /// See [`SessionTracker::check`].
     fn is_local(&mut self, request: &Request, server: ServerId) -> Result<bool, ErrorCode> {
         let Request { session, op, .. } = request;
         let may_be = self.local_sessions.is_some_and(|me| server == me || !session.is_made_by(me));
@@ -234,7 +240,7 @@ impl Pipeline {
         self.sessions.check(*session, server).map(|()| false)
     }
 
-    /// Gives a sequential name the next number of this leader's own; only a bug does that.
+    /// Injected bug: numbers sequential znodes from a leader-local counter.
     fn number(&mut self, request: &mut client::Request) {
         let (client::Request::Create(create) | client::Request::Create2(create)) = request else {
             return;
@@ -261,25 +267,26 @@ mod tests {
     use crate::wire::frame::FrameBuffer;
     use crate::wire::quorum::{PacketKind, QuorumPacket};
 
-    /// Policy of mutation M42.
+    /// The bug injection settings for mutation M42.
     const UNLIMITED: Policy = Policy { closing_list_max: usize::MAX, ..Policy::CORRECT };
 
     const SESSION: SessionId = SessionId(7);
     const NOW: Now = Now { mono: Mono(0), wall: WallMs(0) };
 
-    /// A tree in which a session owns znodes whose paths are longer than any packet.
+    /// Builds a tree in which one session's ephemeral paths together exceed the packet size limit.
     fn with_long_ephemerals() -> Database {
         let mut database = Database::genesis();
         database.sessions.insert(SESSION, 4000);
         for number in 0..3 {
             let path = format!("/{number}{}", "x".repeat(CLOSING_LIST_MAX * 9 / 10));
             let znode = Znode::new(None, AclKey::OPEN, Zxid(1), WallMs(0), SESSION.0);
-            database.tree.insert_loaded(path.into(), znode).expect("its parent is the root");
+            database.tree.insert_loaded(path.into(), znode).expect("the parent exists");
         }
         database
     }
 
-    /// What a follower reads of the PROPOSAL of the session's end, and the tree behind it.
+    /// Expires the session. Returns the PROPOSAL as a follower decodes it, and the number of
+    /// remaining ephemerals.
     fn end_session(policy: &Policy) -> (Option<QuorumPacket>, u64) {
         let sessions = SessionTracker::new(2000, [(SESSION, 4000)].into_iter(), NOW.mono);
         let last = Zxid::new(Epoch(1), 1);
@@ -297,16 +304,17 @@ mod tests {
         (read, pipeline.prepared.tree.ephemeral_count())
     }
 
-    /// ZOOKEEPER-4306: with the list no server of Java could read the packet, now or after a
+    /// ZOOKEEPER-4306: with the path list, no ZooKeeper server could read the packet, even after a
     /// restart, unless its `jute.maxbuffer` was raised.
     #[test]
-    fn the_end_of_a_session_fits_into_a_packet() {
+    fn close_session_txn_fits_in_a_packet() {
         let (read, left) = end_session(&crate::policy::Policy::CORRECT);
-        let read = read.expect("it can be read");
-        let record = txn::decode(read.data.expect("a PROPOSAL has a record")).expect("a record");
+        let read = read.expect("the packet is decodable");
+        let record =
+            txn::decode(read.data.expect("a PROPOSAL has a record")).expect("valid record");
         assert_eq!((record.txn, left), (Txn::CloseSession { paths: None }, 0));
         let (read, left) = end_session(&UNLIMITED);
-        let data = read.and_then(|read| read.data).expect("it can be read here");
+        let data = read.and_then(|read| read.data).expect("Zablab can decode the packet");
         assert!(data.len() > 2 * JUTE_MAX_BUFFER && left == 0, "{} bytes", data.len());
     }
 }

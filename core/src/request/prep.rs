@@ -1,10 +1,9 @@
-//! From a write request to its transaction: every check, and every result.
+//! Validates write requests and converts them into transactions.
 //!
-//! The leader checks against `prepared`, the state with all transactions under way applied, so
-//! that the transaction holds its results and replicas check nothing. A request that fails becomes
-//! a transaction too. The order of checks is ZooKeeper's, as clients' test suites see it.
-//! Not here: what an access list allows (see [`super::access`]), and who owns a session.
-//! Source: Java's `PrepRequestProcessor`.
+//! The leader validates against `prepared`, the state with all pending transactions applied. The
+//! transaction contains the results, so replicas apply it without checks. A failed request becomes
+//! an error transaction. The checks run in ZooKeeper's order, which client test suites depend on.
+//! ACL evaluation is in [`super::acl`]. Source: ZooKeeper's `PrepRequestProcessor`.
 
 use alloc::format;
 use alloc::vec::Vec;
@@ -23,33 +22,33 @@ use crate::wire::client::{
     MultiOp, ReconfigRequest, Request, SetAclRequest, SetDataRequest,
 };
 
-/// Who asks, and what the transaction will begin with.
+/// The client's identities and the transaction header for a write being prepared.
 #[derive(Clone, Copy, Debug)]
 pub struct PrepContext<'a> {
-    /// The header: session, request number, zxid and time.
+    /// The transaction header: session, cxid, zxid and time.
     pub header: TxnHeader,
     /// The identities of the connection.
     pub auth: &'a [Id],
-    /// What clients may do.
+    /// The server's request processing settings.
     pub rules: Rules,
-    /// Whether only the server that sent it has the session.
+    /// Whether the request comes from a local session.
     pub is_local: bool,
-    /// Who is in the ensemble; `None` without one.
+    /// The ensemble's membership, or `None` on a standalone server.
     pub members: Option<EnsembleNow<'a>>,
 }
 
 impl PrepContext<'_> {
-    /// Whether the connection may do it to the znode.
+    /// Checks that the connection has one of `perms` on the znode.
     fn check(&self, prepared: &Database, znode: &Znode, perms: i32) -> Result<(), ErrorCode> {
         Access { auth: self.auth, rules: self.rules }.check(&prepared.tree, znode, perms)
     }
 }
 
-/// Makes the transaction of a write request. `prepared` is the state that it will find.
+/// Converts a write request into a transaction that will be applied to the state `prepared`.
 ///
-/// What is over a quota's limit is noted in `over`, whether it is refused or not.
+/// Exceeded quotas, both soft and hard, are appended to `quota_violations`.
 ///
-/// What is no write, and a check outside a multi, becomes [`ErrorCode::Unimplemented`].
+/// Non-write requests, and `check` outside a multi, fail with [`ErrorCode::Unimplemented`].
 pub fn prep(
     request: &Request,
     context: &PrepContext<'_>,
@@ -75,7 +74,7 @@ pub fn prep(
         }
         Request::Multi(ops) => Ok(prep_multi(ops, context, prepared, over)),
         Request::Reconfig(reconfig) => prep_reconfig(reconfig, context, prepared),
-        // 3.8.0 logs a lone check in a form that no start can read.
+        // ZooKeeper 3.8.0 logs a standalone check in a form that it cannot read on restart.
         Request::Check(_)
         | Request::Exists { .. }
         | Request::GetData { .. }
@@ -102,7 +101,8 @@ fn error_txn(code: ErrorCode) -> Txn {
     Txn::Error(code.to_wire())
 }
 
-/// The ephemerals of the session are listed, those included whose create is still under way.
+/// Builds a closeSession transaction that lists the session's ephemerals, including uncommitted
+/// ones.
 fn close_session(context: &PrepContext<'_>, prepared: &Database) -> Txn {
     let ephemerals = prepared.tree.ephemerals_of(context.header.session);
     Txn::CloseSession { paths: Some(ephemerals.cloned().collect()) }
@@ -114,7 +114,7 @@ fn prep_multi(
     prepared: &Database,
     over: &mut Vec<OverQuota>,
 ) -> Txn {
-    let mut attempt = prepared.clone(); // later parts see earlier ones
+    let mut attempt = prepared.clone(); // later operations see earlier ones
     let mut parts = Vec::with_capacity(ops.len());
     let mut failed = false;
     let mut lists_len = 0;
@@ -142,7 +142,7 @@ fn prep_multi(
     Txn::Multi(parts)
 }
 
-/// By how many bytes the access list that is stored is longer than the one that was sent.
+/// Returns how many bytes longer the stored ACL is than the ACL in the request.
 fn longer_by(op: &MultiOp, part: &Txn) -> usize {
     let (MultiOp::Create(sent)
     | MultiOp::Create2(sent)
@@ -217,15 +217,15 @@ fn prep_create(
         data: request.data.clone(),
         acl,
         kind,
-        // Containers and TTL znodes have no place for it: the operation decides, not the flag.
+        // Containers and TTL znodes cannot be ephemeral: the opcode overrides the flag.
         ephemeral: mode.is_ephemeral() && matches!(kind, CreateKind::Create | CreateKind::Create2),
         parent_cversion: parent.cversion.wrapping_add(1),
     }))
 }
 
-/// The flags, if they may come with this operation.
+/// Decodes the create flags and checks that they are valid for the operation.
 ///
-/// Java lets a createTTL pass whose flags are not those of a TTL znode, and dies of it.
+/// ZooKeeper accepts a createTTL with non-TTL flags and then crashes.
 fn create_mode(flags: i32, kind: CreateKind, rules: Rules) -> Result<CreateMode, ErrorCode> {
     let mode = CreateMode::from_wire(flags).ok_or(ErrorCode::BadArguments)?;
     if (mode.is_ttl() || matches!(kind, CreateKind::Ttl(_))) && !rules.extended_types {
@@ -238,7 +238,7 @@ fn create_mode(flags: i32, kind: CreateKind, rules: Rules) -> Result<CreateMode,
     if fits { Ok(mode) } else { Err(ErrorCode::BadArguments) }
 }
 
-/// The path with the number of children ever made, ten characters with the sign.
+/// Appends the parent's cversion to the path, zero-padded to ten characters including any sign.
 fn sequential_path(path: &str, cversion: i32) -> Path {
     format!("{path}{cversion:010}").into()
 }
@@ -263,7 +263,7 @@ fn prep_delete(
     Ok(Txn::Delete { path: path.clone(), container: false })
 }
 
-/// The leader asks for it on its own, so nobody's permission is needed.
+/// Prepares a deleteContainer. The leader issues this request itself, so no ACL is checked.
 fn prep_reaping(path: &Path, prepared: &Database) -> Result<Txn, ErrorCode> {
     let znode = find(prepared, path)?;
     if znode.children > 0 {
@@ -291,7 +291,7 @@ fn prep_set_data(
     Ok(Txn::SetData { path, data, version, reconfig: false })
 }
 
-/// Java sets the version of the znode to -1 each time.
+/// Prepares a reconfig. As in ZooKeeper, the config znode's version is always set to -1.
 fn prep_reconfig(
     request: &ReconfigRequest,
     context: &PrepContext<'_>,
@@ -328,13 +328,13 @@ fn prep_check(
     check_session(context, prepared)?;
     let znode = find_valid(prepared, &request.path)?;
     context.check(prepared, znode, READ)?;
-    // Java stores the version that a change would have made.
+    // ZooKeeper stores the incremented version, although a check changes nothing.
     let version = next_version(znode.version, request.version)?;
     Ok(Txn::Check { path: request.path.clone(), version })
 }
 
-/// Whether so many more znodes and bytes fit the hard limits of the subtree they are in; what is
-/// over a limit is noted.
+/// Checks that adding `count` znodes and `bytes` bytes stays within the subtree's hard quota, and
+/// records every exceeded quota.
 fn check_quota(
     context: &PrepContext<'_>,
     prepared: &Database,
@@ -355,7 +355,7 @@ fn check_quota(
     Ok(())
 }
 
-/// A session whose end is under way changes nothing more: an ephemeral would outlive it.
+/// Rejects writes from a session that is being closed, so that no ephemeral can outlive it.
 fn check_session(context: &PrepContext<'_>, prepared: &Database) -> Result<(), ErrorCode> {
     if !context.is_local && !prepared.sessions.contains_key(&context.header.session) {
         return Err(ErrorCode::SessionExpired);
@@ -374,7 +374,7 @@ fn find_valid<'a>(prepared: &'a Database, path: &str) -> Result<&'a Znode, Error
     find(prepared, path)
 }
 
-/// The version after a change, if the expected one is the current one or -1.
+/// Returns the incremented version if `expected` is the current version or -1.
 fn next_version(current: i32, expected: i32) -> Result<i32, ErrorCode> {
     if expected != -1 && expected != current {
         return Err(ErrorCode::BadVersion);

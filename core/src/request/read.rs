@@ -1,7 +1,7 @@
-//! Reads: from the tree of this server, as it is.
+//! Serves read requests from this server's local data tree.
 //!
-//! Not here: when a read is due (behind its session's earlier writes), and what concerns watches
-//! alone. Source: Java's `FinalRequestProcessor`.
+//! Request ordering and watch management are in [`super::clients`]. Source: ZooKeeper's
+//! `FinalRequestProcessor`.
 
 use alloc::sync::Arc;
 use alloc::vec::Vec;
@@ -16,17 +16,17 @@ use crate::txn::{Acl, Id};
 use crate::types::{Path, SessionId};
 use crate::wire::client::{ErrorCode, ReadOp, ReadResult, Request, Response};
 
-/// What a name is taken to have in an answer that is not made yet, in bytes.
+/// The assumed length of a child name when estimating the size of a reply, in bytes.
 const NAME_LEN: usize = 32;
 
-/// Who reads.
+/// The session and identities of the client that issued a read.
 #[derive(Clone, Copy, Debug)]
 pub struct ReadContext<'a> {
-    /// Whose ephemerals are meant.
+    /// The client's session, used by `getEphemerals`.
     pub session: SessionId,
-    /// The identities of the connection, its address last.
+    /// The identities of the connection, with the IP address last.
     pub auth: &'a [Id],
-    /// What clients may do.
+    /// The server's request processing settings.
     pub rules: Rules,
 }
 
@@ -35,7 +35,7 @@ impl ReadContext<'_> {
         Access { auth: self.auth, rules: self.rules }
     }
 
-    /// The znode, if it is there and the connection may read it.
+    /// Returns the znode if it exists and the connection has READ permission.
     fn readable<'d>(&self, database: &'d Database, path: &str) -> Result<&'d Znode, ErrorCode> {
         let znode = find(database, path)?;
         self.access().check(&database.tree, znode, READ)?;
@@ -43,25 +43,25 @@ impl ReadContext<'_> {
     }
 }
 
-/// What a read found.
+/// The outcome of a read request.
 #[derive(Clone, PartialEq, Eq, Debug, Hash)]
 pub struct Read {
-    /// The answer.
+    /// The response or error code.
     pub result: Result<Response, ErrorCode>,
-    /// The watches to set for it.
+    /// The watches to register.
     pub watches: Vec<Watch>,
 }
 
-/// Does a read. What is none becomes [`ErrorCode::Unimplemented`].
+/// Executes a read request. Other requests fail with [`ErrorCode::Unimplemented`].
 pub fn read(request: &Request, context: &ReadContext<'_>, database: &Database) -> Read {
     match request {
-        // ZooKeeper looks for this character here, and in no other read.
+        // ZooKeeper rejects NUL characters in `exists`, but not in other reads.
         Request::Exists { path, .. } if path.contains('\0') => {
             unwatched(Err(ErrorCode::BadArguments))
         }
         Request::Exists { path, watch } => {
             let found = context.readable(database, path);
-            // Also on what is missing: that is how a client waits for a znode.
+            // `exists` also watches a missing znode, so that clients can wait for its creation.
             let watch = *watch && !matches!(found, Err(ErrorCode::NoAuth));
             Read {
                 result: found.map(|znode| Response::Stat(znode.stat())),
@@ -125,7 +125,7 @@ pub fn read(request: &Request, context: &ReadContext<'_>, database: &Database) -
     }
 }
 
-/// A read that failed sets no watch.
+/// Adds the requested watch to the result, unless the read failed.
 fn watched(result: Result<Response, ErrorCode>, watch: bool, make: impl FnOnce() -> Watch) -> Read {
     let watches = (watch && result.is_ok()).then(make).into_iter().collect();
     Read { result, watches }
@@ -135,8 +135,8 @@ fn unwatched(result: Result<Response, ErrorCode>) -> Read {
     Read { result, watches: Vec::new() }
 }
 
-/// Each part is a read of its own: one that fails does not touch the others. None sets a watch,
-/// whatever it asks for: ZooKeeper drops the flag when it reads the request.
+/// Executes a multiRead. Each operation fails independently. No watches are set, because ZooKeeper
+/// drops the watch flag when it decodes the request.
 fn read_all(ops: &[ReadOp], context: &ReadContext<'_>, database: &Database) -> Read {
     let mut results = Vec::with_capacity(ops.len());
     let mut room = ANSWER_BYTES_MAX;
@@ -170,7 +170,7 @@ fn names(database: &Database, path: &str) -> Result<Vec<Arc<str>>, ErrorCode> {
     within_answer(database.tree.children(path).map(Arc::from))
 }
 
-/// All these texts, unless they are too much for one answer.
+/// Collects the strings, or fails if they exceed the maximum reply size.
 fn within_answer(texts: impl Iterator<Item = Arc<str>>) -> Result<Vec<Arc<str>>, ErrorCode> {
     let mut room = ANSWER_BYTES_MAX;
     let counted = texts.map(|text| {
@@ -180,7 +180,7 @@ fn within_answer(texts: impl Iterator<Item = Arc<str>>) -> Result<Vec<Arc<str>>,
     counted.collect::<Option<Vec<_>>>().ok_or(ErrorCode::MarshallingError)
 }
 
-/// The prefix is a text, not a path: `/a` also finds `/ab`.
+/// Returns the session's ephemerals that match a string prefix: `/a` also matches `/ab`.
 fn ephemerals(
     database: &Database,
     session: SessionId,
@@ -191,7 +191,7 @@ fn ephemerals(
     within_answer(all.filter(|path| is_all || path.starts_with(prefix)).cloned())
 }
 
-/// What a read costs beyond the bytes of its answer, see
+/// Returns the cost of a read in addition to its reply size; see
 /// [`CLIENT_TURN_MAX`](crate::limits::CLIENT_TURN_MAX).
 pub fn work_of(request: &Request, database: &Database) -> u64 {
     let looked_at = match request {
@@ -202,7 +202,7 @@ pub fn work_of(request: &Request, database: &Database) -> u64 {
     looked_at * ZNODE_WORK
 }
 
-/// About how many bytes the answer to a read will have that has to wait, its work included.
+/// Estimates the reply size of a queued read in bytes, including its processing cost.
 pub fn expected_len(request: &Request, database: &Database) -> u64 {
     let data_len = |znode: &Znode| znode.data.as_ref().map_or(0, Bytes::len);
     let names_len = |znode: &Znode| znode.children as usize * NAME_LEN;
@@ -227,7 +227,7 @@ pub fn expected_len(request: &Request, database: &Database) -> u64 {
     }
 }
 
-/// The empty string is the root in snapshots, but no path of a request.
+/// Looks up a znode. The empty path denotes the root in snapshots, but not in requests.
 fn find<'a>(database: &'a Database, path: &str) -> Result<&'a Znode, ErrorCode> {
     let znode = if path.is_empty() { None } else { database.tree.get(path) };
     znode.ok_or(ErrorCode::NoNode)

@@ -1,45 +1,45 @@
-//! Containers and znodes with a time to live: the leader looks for those whose time is over, and
-//! deletes them, not too many at once.
+//! Finds expired container and TTL znodes, which the leader deletes at a limited rate.
 //!
-//! Whether one is due is decided by the leader's clock alone; the others apply the deletion.
-//! There may be a million of them, so a search goes through them in small parts, and what clients
-//! ask for goes between. Source: Java's `ContainerManager`.
+//! Only the leader's clock decides expiry; other servers just apply the deletions. There may be
+//! millions of candidates, so a scan runs in small batches between client requests. Source:
+//! ZooKeeper's `ContainerManager`.
 
 use crate::config::Reaping;
 use crate::limits::{REAP_LOOKS, REAP_PAUSE_MS};
 use crate::tree::{DataTree, Owner, Znode};
 use crate::types::{Mono, Now, Path, WallMs};
 
-/// What a leader, or a standalone server, keeps in mind of it.
+/// Schedules the deletion of container and TTL znodes on a leader or standalone server.
 #[derive(Clone, Debug, Hash)]
 pub struct Reaper {
     rules: Reaping,
-    /// When it begins to search, or goes on.
+    /// The time at which the next scan starts or the current scan continues.
     next: Mono,
-    /// The search under way.
+    /// The scan in progress, if any.
     search: Option<Search>,
 }
 
-/// A search through the znodes that may go, in the order of their paths.
+/// A scan over the container and TTL znodes in path order.
 #[derive(Clone, Debug, Hash)]
 struct Search {
     began: Mono,
-    /// The last one that it has looked at.
+    /// The last path that was examined.
     last: Path,
 }
 
 impl Reaper {
-    /// Searches for the first time after one interval.
+    /// Creates a reaper whose first scan starts after one check interval.
     pub fn new(rules: Reaping, now: Mono) -> Reaper {
         Reaper { rules, next: now.plus_ms(rules.check_interval_ms), search: None }
     }
 
-    /// When something may be due; never while the tree has none of these znodes.
+    /// Returns the time of the next check, or `None` if the tree has no container or TTL znodes.
     pub fn deadline(&self, tree: &DataTree) -> Option<Mono> {
         tree.has_reapable().then_some(self.next)
     }
 
-    /// The next znode to delete, if it is time. There is at most one at a time.
+    /// Returns the next znode to delete, if one is due. Returns at most one per rate limit
+    /// interval.
     pub fn take_due(&mut self, now: Now, tree: &DataTree) -> Option<Path> {
         if now.mono < self.next {
             return None;
@@ -62,7 +62,7 @@ impl Reaper {
                 self.next = now.mono.plus_ms(REAP_PAUSE_MS);
                 self.search = Some(Search { began, last: last.clone() });
             }
-            // At a fixed rate, as in Java, or later if it took longer than that.
+            // Scan at a fixed rate, as ZooKeeper does, unless this scan overran the interval.
             None => {
                 let next = began.plus_ms(self.rules.check_interval_ms);
                 self.next = next.max(now.mono.plus_ms(REAP_PAUSE_MS));
@@ -71,13 +71,13 @@ impl Reaper {
         None
     }
 
-    /// The time between two deletions.
+    /// Returns the minimum time between two deletions, in microseconds.
     fn pause_us(&self) -> u64 {
         (60_000_000 / u64::from(self.rules.max_per_minute.max(1))).max(1)
     }
 }
 
-/// Whether nobody needs the znode any more.
+/// Returns whether a container or TTL znode is eligible for deletion.
 fn is_over(znode: &Znode, now: WallMs, rules: Reaping) -> bool {
     let age_ms = now.0.saturating_sub(znode.mtime.0);
     let is_unused_for = |ms: u64| ms > 0 && i64::try_from(ms).is_ok_and(|ms| age_ms > ms);
@@ -105,7 +105,7 @@ mod tests {
     fn tree(znodes: &[(&str, Owner, i32)]) -> DataTree {
         let mut tree = DataTree::fresh();
         for (path, owner, cversion) in znodes {
-            let owner = owner.encode().expect("a valid time");
+            let owner = owner.encode().expect("valid TTL");
             let znode = Znode::new(None, AclKey::OPEN, Zxid(1), WallMs(0), owner);
             let znode = Znode { cversion: *cversion, ..znode };
             tree.insert_loaded((*path).into(), znode).expect("parents come first");
@@ -115,23 +115,23 @@ mod tests {
 
     fn taken(reaper: &mut Reaper, ms: u64, tree: &DataTree) -> Option<String> {
         let due = reaper.take_due(at(ms), tree).map(|path| path.to_string());
-        assert_eq!(reaper.take_due(at(ms), tree), None, "one at a time");
+        assert_eq!(reaper.take_due(at(ms), tree), None, "at most one deletion per interval");
         due
     }
 
-    /// All that goes until the end of the first search, and when each went.
+    /// Runs the first scan to completion and returns each deletion with its time.
     fn all_taken(rules: Reaping, tree: &DataTree) -> Vec<(u64, String)> {
         let mut reaper = Reaper::new(rules, Mono(0));
         let mut all = Vec::new();
         while all.is_empty() || reaper.search.is_some() {
-            let due_at = reaper.deadline(tree).expect("there are such znodes").0.div_ceil(1000);
+            let due_at = reaper.deadline(tree).expect("reapable znodes exist").0.div_ceil(1000);
             all.extend(taken(&mut reaper, due_at, tree).map(|path| (due_at, path)));
         }
         all
     }
 
     #[test]
-    fn only_childless_ones_whose_time_is_over_go() {
+    fn reaps_only_expired_childless_znodes() {
         let tree = tree(&[
             ("/emptied", Owner::Container, 1),
             ("/never-used", Owner::Container, 0),
@@ -146,9 +146,9 @@ mod tests {
         assert_eq!(reaper.deadline(&tree), Some(Mono(1_000_000)));
         assert_eq!(taken(&mut reaper, 999, &tree), None);
         assert_eq!(taken(&mut reaper, 1000, &tree).as_deref(), Some("/emptied"));
-        assert_eq!(reaper.deadline(&tree), Some(Mono(1_100_000)), "600 in a minute");
+        assert_eq!(reaper.deadline(&tree), Some(Mono(1_100_000)), "600 per minute");
         assert_eq!(taken(&mut reaper, 1100, &tree).as_deref(), Some("/old"));
-        assert_eq!(taken(&mut reaper, 1200, &tree).as_deref(), Some("/young"), "it is, by now");
+        assert_eq!(taken(&mut reaper, 1200, &tree).as_deref(), Some("/young"), "now expired");
         assert_eq!(taken(&mut reaper, 1300, &tree), None);
         assert_eq!(reaper.deadline(&tree), Some(Mono(2_000_000)), "a second after the last search");
         let rules = Reaping { max_never_used_ms: 1000, ..RULES };
@@ -159,22 +159,22 @@ mod tests {
     }
 
     #[test]
-    fn nothing_is_due_in_a_tree_without_such_znodes() {
+    fn no_deadline_without_reapable_znodes() {
         let tree = tree(&[("/a", Owner::Persistent, 1)]);
         assert_eq!(Reaper::new(RULES, Mono(0)).deadline(&tree), None);
     }
 
     #[test]
-    fn what_is_used_again_before_its_turn_stays() {
+    fn keeps_container_reused_during_scan() {
         let emptied = [("/a", Owner::Container, 1), ("/b", Owner::Container, 1)];
         let mut reaper = Reaper::new(RULES, Mono(0));
         assert_eq!(taken(&mut reaper, 1000, &tree(&emptied)).as_deref(), Some("/a"));
         let used = tree(&[emptied[0], emptied[1], ("/b/c", Owner::Persistent, 0)]);
         assert_eq!(taken(&mut reaper, 1100, &used), None);
-        assert_eq!(taken(&mut reaper, 2000, &used).as_deref(), Some("/a"), "it was not deleted");
+        assert_eq!(taken(&mut reaper, 2000, &used).as_deref(), Some("/a"), "still in the tree");
     }
 
-    /// So many containers, of which those with these numbers have lost their children.
+    /// Builds a tree of `count` containers; `is_emptied` selects those that once had children.
     fn containers(count: usize, is_emptied: impl Fn(usize) -> bool) -> DataTree {
         let paths: Vec<String> = (0..count).map(|number| format!("/{number:06}")).collect();
         let cversion = |number| i32::from(is_emptied(number));
@@ -183,21 +183,21 @@ mod tests {
     }
 
     #[test]
-    fn one_turn_looks_at_few_of_many() {
+    fn scans_in_bounded_batches() {
         let tree = containers(10 * REAP_LOOKS, |_| false);
         let mut reaper = Reaper::new(RULES, Mono(0));
         let mut turns = Vec::new();
         while turns.is_empty() || reaper.search.is_some() {
-            let due_at = reaper.deadline(&tree).expect("there are such znodes").as_ms();
+            let due_at = reaper.deadline(&tree).expect("reapable znodes exist").as_ms();
             assert_eq!(taken(&mut reaper, due_at, &tree), None);
             turns.push(due_at);
         }
         let expected: Vec<u64> = (0..=10).map(|turn| 1000 + turn * REAP_PAUSE_MS).collect();
-        assert_eq!(turns, expected, "ten parts, and one that finds the end");
+        assert_eq!(turns, expected, "ten full batches and a final empty one");
     }
 
     #[test]
-    fn the_limit_of_a_minute_holds_however_many_wait() {
+    fn respects_max_per_minute() {
         let tree = containers(10 * REAP_LOOKS, |number| number % 100 == 99);
         let all = all_taken(Reaping { max_per_minute: 10_000, ..RULES }, &tree);
         assert_eq!(all.len(), REAP_LOOKS / 10);

@@ -1,8 +1,8 @@
-//! A request to change the ensemble becomes the next configuration, or is refused.
+//! Validates a reconfig request and computes the resulting ensemble configuration.
 //!
-//! The order of checks and their codes are ZooKeeper's. Not here: what a configuration does once
-//! it is proposed (see [`crate::server::members`]). Source: Java's `PrepRequestProcessor`,
-//! `QuorumPeerConfig.parseDynamicConfig`, `QuorumServer.checkAddressDuplicate`.
+//! The order of the checks and their error codes match ZooKeeper. See [`crate::server::members`]
+//! for how a proposed configuration takes effect. Source: ZooKeeper's `PrepRequestProcessor`,
+//! `QuorumPeerConfig.parseDynamicConfig` and `QuorumServer.checkAddressDuplicate`.
 
 use alloc::vec::Vec;
 use bytes::Bytes;
@@ -13,22 +13,22 @@ use crate::policy::Policy;
 use crate::types::{ServerId, Zxid};
 use crate::wire::client::{ErrorCode, ReconfigRequest};
 
-/// What a leader knows of the ensemble when it is asked to change it.
+/// The leader's view of the ensemble when it receives a reconfig request.
 #[derive(Clone, Copy, Debug)]
 pub struct EnsembleNow<'a> {
-    /// The configuration in force.
+    /// The active configuration.
     pub current: &'a Ensemble,
-    /// Another one that is under way.
+    /// The proposed configuration that is not yet committed, if any.
     pub next: Option<&'a Ensemble>,
-    /// Who is connected and in sync, this server included.
+    /// The servers that are connected and in sync, including the leader.
     pub synced: &'a [ServerId],
 }
 
-/// The configuration that the request asks for, as of `zxid`. `members` is `None` without an
-/// ensemble.
+/// Returns the requested configuration, with `zxid` as its version. `members` is `None` on a
+/// standalone server.
 ///
 /// # Errors
-/// Why not; that the znode may be written is checked after this.
+/// Returns the error code for the client. The caller checks the config znode's ACL afterwards.
 pub fn next_ensemble(
     request: &ReconfigRequest,
     zxid: Zxid,
@@ -63,7 +63,7 @@ pub fn next_ensemble(
     Ok(ensemble)
 }
 
-/// The data of the znode of the configuration.
+/// Serializes the configuration as the data of `/zookeeper/config`.
 pub fn data_of(ensemble: &Ensemble) -> Bytes {
     Bytes::from(ensemble.to_text())
 }
@@ -78,7 +78,7 @@ fn all_anew(members: &str, rules: Rules) -> Result<Ensemble, ErrorCode> {
     })?;
     let voters = ensemble.voters().count();
     let has_observers = ensemble.servers.len() > voters;
-    // Java refuses these with an exception that nobody expects.
+    // ZooKeeper rejects these cases with an unhandled exception.
     let is_odd = match voters {
         0 => rules.lone_voter || has_observers,
         1 => !rules.lone_voter && has_observers,
@@ -105,7 +105,7 @@ fn changed(current: &Ensemble, request: &ReconfigRequest) -> Result<Ensemble, Er
         })?;
         let collides =
             |(other, at): (&ServerId, &ServerEntry)| *other != sid && overlap(&entry, at);
-        // Java takes a negative number, which no server can have.
+        // ZooKeeper accepts a negative server id, but no server can run with one.
         if sid.0 < 0 || entry.client.is_none() || ensemble.servers.iter().any(collides) {
             return Err(ErrorCode::BadArguments);
         }
@@ -121,13 +121,12 @@ fn items(list: &str, between: char) -> impl Iterator<Item = &str> {
     list.split(between).map(str::trim).filter(|it| !it.is_empty())
 }
 
-/// Java answers what is no number as what it cannot read.
+/// Parses a server id. ZooKeeper reports an invalid number as a marshalling error.
 fn number(text: &str) -> Result<ServerId, ErrorCode> {
     text.parse().map(ServerId).map_err(|_| ErrorCode::MarshallingError)
 }
 
-/// Whether two servers have an address in common that names one machine to all: not every
-/// address of a machine, nor a machine to itself.
+/// Returns whether two servers share an address, ignoring wildcard and loopback addresses.
 fn overlap(one: &ServerEntry, other: &ServerEntry) -> bool {
     fn all(entry: &ServerEntry) -> impl Iterator<Item = &HostPort> {
         let all = entry.quorum_addrs().chain(entry.election_addrs()).chain(&entry.client);
@@ -146,7 +145,7 @@ mod tests {
 
     fn current() -> Ensemble {
         let text = "server.1=a:1:2;3\nserver.2=b:1:2;3\nserver.3=c:1:2;3\nversion=100000000";
-        Ensemble::parse(text).expect("it is well formed")
+        Ensemble::parse(text).expect("valid configuration")
     }
 
     fn asked(joining: &str, leaving: &str) -> ReconfigRequest {
@@ -187,7 +186,7 @@ mod tests {
     #[test]
     fn servers_join_leave_and_change() {
         let request = asked("server.4=d:1:2:observer;[::]:9, server.2 = b:5:6;3", "1,");
-        let made = tried(&request).expect("it is well formed");
+        let made = tried(&request).expect("valid configuration");
         assert_eq!(
             made,
             "server.2=b:5:6:participant;0.0.0.0:3\nserver.3=c:1:2:participant;0.0.0.0:3\n\
@@ -195,10 +194,10 @@ mod tests {
         );
         for host in ["127.0.0.1", "localhost", "[::1]", "0.0.0.0"] {
             let twice = [4, 5].map(|sid| alloc::format!("server.{sid}={host}:1:2:observer;3"));
-            assert!(tried(&asked(&twice.join(","), "")).is_ok(), "{host} is another one for each");
+            assert!(tried(&asked(&twice.join(","), "")).is_ok(), "{host} may be shared");
         }
         let request = anew("server.1=a:1:2;3,server.4=d:1:2;3\nversion=5");
-        let made = tried(&request).expect("it is well formed");
+        let made = tried(&request).expect("valid configuration");
         assert_eq!(
             made,
             "server.1=a:1:2:participant;0.0.0.0:3\nserver.4=d:1:2:participant;0.0.0.0:3\n\
@@ -207,7 +206,7 @@ mod tests {
     }
 
     #[test]
-    fn several_addresses_need_their_switch_and_are_nobody_elses() {
+    fn multiple_addresses_must_be_enabled_and_unique() {
         let (current, synced) = (current(), [1, 2, 3].map(ServerId));
         let joins = |line, multi_address| {
             let members = EnsembleNow { current: &current, next: None, synced: &synced };
@@ -220,13 +219,13 @@ mod tests {
     }
 
     #[test]
-    fn each_refusal_has_its_code() {
+    fn invalid_requests_return_expected_codes() {
         let bad = Err(ErrorCode::BadArguments);
         for joining in ["server.4", "server.4=d:1", "server.4=d:1:2", "server.4=a:1:7;3"] {
             assert_eq!(tried(&asked(joining, "")), bad, "{joining}");
         }
-        assert_eq!(tried(&asked("server.-4=d:1:2;3", "")), bad, "a negative number");
-        assert_eq!(tried(&asked("", "1,2")), bad, "one voter alone");
+        assert_eq!(tried(&asked("server.-4=d:1:2;3", "")), bad, "negative server id");
+        assert_eq!(tried(&asked("", "1,2")), bad, "only one voter");
         for joining in ["server.4=d:1:70000;3", "server.4=d:1:2;-1", "server.4=;"] {
             assert_eq!(tried(&asked(joining, "")), Err(ErrorCode::MarshallingError), "{joining}");
         }
@@ -248,7 +247,7 @@ mod tests {
     }
 
     #[test]
-    fn one_at_a_time_and_only_where_it_is_allowed() {
+    fn rejects_concurrent_disabled_and_standalone_reconfig() {
         let (current, all) = (current(), [1, 2, 3].map(ServerId));
         let request = asked("", "1");
         let under_way = EnsembleNow { current: &current, next: Some(&current), synced: &all };

@@ -1,8 +1,8 @@
-//! SASL DIGEST-MD5 as a server: one challenge, one response, one proof in return.
+//! The server side of SASL DIGEST-MD5: challenge, response and `rspauth`.
 //!
-//! Only what proves who somebody is: no protection of what follows (`qop=auth`), no second
-//! response to the same challenge. The challenge is Java's, to the byte.
-//! Source: RFC 2831; Java's `DigestMD5Server` with `SaslServerCallbackHandler`.
+//! Only authentication is supported (`qop=auth`), without integrity or confidentiality protection,
+//! and each challenge can be answered once. The challenge is byte-identical to Java's. Source: RFC
+//! 2831; Java's `DigestMD5Server` with ZooKeeper's `SaslServerCallbackHandler`.
 
 mod client;
 mod directives;
@@ -22,13 +22,13 @@ use self::directives::Directives;
 use crate::config::Password;
 use crate::sorted::SortedMap;
 
-/// What Java's servers and clients say on the client port.
+/// The realm and digest URI that ZooKeeper uses on the client port.
 const CLIENTS: Service = Service { realm: "zk-sasl-md5", uri: "zookeeper/zk-sasl-md5" };
 
-/// Characters of a peer's text that a log message quotes.
+/// The maximum number of peer-supplied characters quoted in a log message.
 const QUOTED_CHARS_MAX: usize = 64;
 
-/// What a proof is for. One for another service is worth nothing.
+/// The service that a digest is bound to. A digest for one service is invalid for any other.
 #[derive(Clone, Copy, Debug)]
 pub struct Service {
     /// The realm.
@@ -37,11 +37,11 @@ pub struct Service {
     pub uri: &'static str,
 }
 
-/// Why a client's token is refused.
+/// The reason that a SASL token was rejected.
 #[derive(Clone, PartialEq, Eq, Debug, thiserror::Error)]
 #[non_exhaustive]
 pub enum SaslError {
-    /// The server has no users.
+    /// The server has no SASL users configured.
     #[error("this server has no SASL users")]
     Disabled,
     /// The driver has not supplied a nonce key, so a challenge would be predictable.
@@ -53,24 +53,24 @@ pub enum SaslError {
     /// The token is not a list of directives.
     #[error("the response is not a list of directives")]
     Syntax,
-    /// A directive is missing, given twice, or not what this exchange needs.
+    /// A directive is missing, duplicated or has an invalid value.
     #[error("{directive} is missing or wrong")]
     Directive {
         /// The directive.
         directive: &'static str,
     },
-    /// No such user, or another password.
+    /// The user is unknown or the password is wrong.
     #[error("the user or the password is wrong")]
     Refused,
-    /// The exchange is over.
+    /// The exchange has already finished.
     #[error("the exchange is over")]
     Over,
 }
 
-/// How far an exchange is.
+/// The server-side state of a SASL exchange.
 #[derive(Clone, PartialEq, Eq, Debug, Hash, Default)]
 pub enum Exchange {
-    /// Nothing was said yet.
+    /// No token has been received yet.
     #[default]
     New,
     /// The challenge was sent.
@@ -78,24 +78,24 @@ pub enum Exchange {
         /// The server's nonce.
         nonce: String,
     },
-    /// Nothing more may be said.
+    /// The exchange has finished and accepts no more tokens.
     Over,
 }
 
-/// What a token is answered with.
+/// The result of processing one client token.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Step {
     /// The server's token.
     pub token: String,
-    /// Who the client has proved to be.
+    /// The authenticated user name, once the exchange has succeeded.
     pub user: Option<String>,
 }
 
 impl Exchange {
-    /// Takes the client's next token. `nonce` is one that nobody can know before, for a challenge.
+    /// Processes the client's next token. `nonce` must return an unpredictable value.
     ///
     /// # Errors
-    /// Why the client has proved nothing; the exchange is over then.
+    /// Returns the reason that authentication failed, which ends the exchange.
     pub fn take(
         &mut self,
         users: &SortedMap<String, Password>,
@@ -105,10 +105,10 @@ impl Exchange {
         self.take_for(&CLIENTS, users, token, nonce)
     }
 
-    /// The same for any service.
+    /// Processes the client's next token for the given service.
     ///
     /// # Errors
-    /// As [`Exchange::take`].
+    /// See [`Exchange::evaluate`].
     pub fn take_for(
         &mut self,
         service: &Service,
@@ -131,7 +131,7 @@ impl Exchange {
     }
 }
 
-/// A nonce from what only this server knows and a number that it uses once.
+/// Derives a nonce from a secret key and a counter value, which must not be reused.
 pub fn nonce_of(secret: &[u8; 32], number: u64) -> String {
     let mut hash = sha1_smol::Sha1::from(secret);
     hash.update(&number.to_be_bytes());
@@ -145,7 +145,7 @@ pub(crate) fn quote(text: &str) -> String {
     format!("\"{}\"{ellipsis}", shown.escape_debug())
 }
 
-/// Names the user that a response claims to be from, for the log message about a failed login.
+/// Describes the user named in a response, for the log message about a failed login.
 pub(crate) fn describe_user(users: &SortedMap<String, Password>, token: &[u8]) -> Option<String> {
     let directives = Directives::parse(token).ok()?;
     let name = String::from_utf8_lossy(directives.get("username")?);
@@ -153,8 +153,8 @@ pub(crate) fn describe_user(users: &SortedMap<String, Password>, token: &[u8]) -
     Some(format!("{kind} {}", quote(&name)))
 }
 
-/// Whether Java's `KerberosName` accepts the name: `name[/instance]@realm`, or any text without
-/// `@`. ZooKeeper requires this of every SASL identity of a client.
+/// Returns whether Java's `KerberosName` accepts the name: `name[/instance]@realm`, or any text
+/// without `@`. ZooKeeper requires this of every client's SASL identity.
 pub(super) fn is_principal(name: &str) -> bool {
     name.split_once('@')
         .is_none_or(|(name, realm)| name.matches('/').count() <= 1 && !realm.contains(['/', '@']))
@@ -171,7 +171,7 @@ fn verify_response(
     given.check("realm", |realm| realm == service.realm)?;
     given.check("nonce", |echoed| echoed == nonce)?;
     given.check("nc", |count| count == "00000001")?; // each challenge is answered once
-    // Java looks for the count under this name.
+    // Java reads the nonce count from this directive.
     given.check_optional("nonce-count", |count| i32::from_str_radix(count, 16) == Ok(1))?;
     given.check_optional("qop", |qop| qop == "auth")?;
     given.check_optional("maxbuf", |size| size.parse::<i32>().is_ok())?;
@@ -196,7 +196,7 @@ fn verify_response(
     Ok(Step { token: format!("rspauth={}", proof.response("")), user: Some(username.into()) })
 }
 
-/// What both sides know, and hash.
+/// The inputs to the digest, which both sides know.
 struct Proof<'a> {
     username: &'a str,
     realm: &'a str,
@@ -208,8 +208,8 @@ struct Proof<'a> {
 }
 
 impl Proof<'_> {
-    /// The `response` directive, or without a method the `rspauth` (RFC 2831, sections 2.1.2.1 and
-    /// 2.1.3).
+    /// Computes the `response` directive, or `rspauth` if `method` is empty (RFC 2831, sections
+    /// 2.1.2.1 and 2.1.3).
     fn response(&self, method: &str) -> String {
         let secret = [self.username, self.realm, self.password].map(encoded).join(&b':');
         let mut a1 = Vec::from(&Md5::digest(secret)[..]);
@@ -231,18 +231,18 @@ fn join(parts: &[&[u8]]) -> Vec<u8> {
 fn hex(bytes: &[u8]) -> String {
     let mut text = String::new();
     for byte in Md5::digest(bytes) {
-        write!(text, "{byte:02x}").expect("a String takes any text");
+        write!(text, "{byte:02x}").expect("writing to a String cannot fail");
     }
     text
 }
 
-/// The bytes of a name or password that are hashed: ISO 8859-1 if possible, otherwise UTF-8.
+/// Encodes a name or password for hashing: ISO 8859-1 if possible, otherwise UTF-8.
 fn encoded(text: &str) -> Vec<u8> {
     let latin: Option<Vec<u8>> = text.chars().map(|letter| u8::try_from(letter).ok()).collect();
     latin.unwrap_or_else(|| Vec::from(text))
 }
 
-/// Compares without telling by the time it takes where the difference is.
+/// Compares two byte strings in constant time.
 fn is_same(one: &[u8], other: &[u8]) -> bool {
     one.len() == other.len() && one.iter().zip(other).fold(0, |sum, (a, b)| sum | (a ^ b)) == 0
 }
@@ -263,7 +263,7 @@ mod tests {
 
     fn challenged() -> Exchange {
         let mut exchange = Exchange::default();
-        let step = exchange.take(&users(), b"", || NONCE.into()).expect("it begins");
+        let step = exchange.take(&users(), b"", || NONCE.into()).expect("challenge");
         let expected = "realm=\"zk-sasl-md5\",nonce=\"OA6MG9tEQGm2hh\",charset=utf-8,\
                         algorithm=md5-sess";
         assert_eq!(step, Step { token: expected.into(), user: None });
@@ -287,7 +287,7 @@ mod tests {
 
     /// The two examples of RFC 2831, section 4.
     #[test]
-    fn hashes_are_those_of_the_standard() {
+    fn digests_match_rfc_examples() {
         let imap = Proof {
             username: "chris",
             realm: "elwood.innosoft.com",
@@ -306,7 +306,7 @@ mod tests {
     }
 
     #[test]
-    fn who_knows_the_password_is_told_so() {
+    fn accepts_correct_password() {
         for (username, password) in [("bob", "bobsecret"), ("jürgen", "größe"), ("愛", "密碼")]
         {
             let proof = proof(username, password);
@@ -319,7 +319,7 @@ mod tests {
     }
 
     #[test]
-    fn everything_else_proves_nothing() {
+    fn rejects_invalid_responses() {
         let refuse = |token: &str| {
             let mut exchange = challenged();
             let error = exchange.take(&users(), token.as_bytes(), String::new);
@@ -410,12 +410,12 @@ mod tests {
 
     proptest! {
         #[test]
-        fn no_token_panics(token in proptest::collection::vec(any::<u8>(), 0..80)) {
+        fn arbitrary_tokens_do_not_panic(token in proptest::collection::vec(any::<u8>(), 0..80)) {
             let _ = challenged().take(&users(), &token, String::new);
         }
 
         #[test]
-        fn no_directives_panic(token in "([a-z-]{1,8}=(\"?[a-z\\\\,]{0,8}\"?)[, ]{0,2}){0,6}") {
+        fn arbitrary_directives_do_not_panic(token in "([a-z-]{1,8}=(\"?[a-z\\\\,]{0,8}\"?)[, ]{0,2}){0,6}") {
             let _ = Directives::parse(token.as_bytes());
         }
     }

@@ -1,9 +1,8 @@
-//! Which sessions live, until when, and which server serves them: the leader's table. Each server
-//! has one as well, of the sessions that only it knows.
+//! Tracks session timeouts and owners. The leader tracks global sessions, and each server tracks
+//! its own local sessions.
 //!
-//! Expiry of the ensemble's sessions is decided by the leader alone, in buckets of one tick, so
-//! that sessions that end together are looked at together.
-//! Source: ZooKeeper's `SessionTrackerImpl`, `ExpiryQueue`.
+//! Only the leader expires global sessions. Expiry times are rounded up to buckets of one tick so
+//! that sessions expire in batches. Source: ZooKeeper's `SessionTrackerImpl` and `ExpiryQueue`.
 
 use alloc::vec::Vec;
 
@@ -13,15 +12,14 @@ use crate::types::{Mono, ServerId, SessionId};
 use crate::wire::client::ErrorCode;
 use crate::wire::quorum::RevalidateRequest;
 
-/// Sessions, as who decides on their end sees them.
+/// Tracks the expiry time and owning server of each session.
 #[derive(Clone, Debug, Hash)]
 pub struct SessionTracker {
     tick_ms: u64,
-    /// How much later than said sessions end, in ms: how old what is known of their last sign of
-    /// life may be.
+    /// Extra time added to each timeout, in milliseconds, to allow for delayed session touches.
     grace_ms: u64,
     sessions: PageMap<SessionId, Tracked>,
-    /// Sessions by the moment, in ms since the start, at which they expire.
+    /// Sessions grouped by expiry time, in milliseconds since startup.
     buckets: SortedMap<u64, PageMap<SessionId, ()>>,
 }
 
@@ -29,14 +27,15 @@ pub struct SessionTracker {
 struct Tracked {
     timeout_ms: i32,
     bucket: u64,
-    /// The server whose connection the session's requests come through.
+    /// The server that the session's client is connected to.
     owner: Option<ServerId>,
-    /// Its closeSession is under way; nothing more is accepted from it.
+    /// Whether a closeSession is pending, in which case further requests are rejected.
     closing: bool,
 }
 
 impl SessionTracker {
-    /// Every known session gets its full timeout: none expires *because* of an election.
+    /// Creates a tracker in which every known session gets its full timeout, so that an election
+    /// does not cause sessions to expire.
     pub fn new(
         tick_ms: u32,
         known: impl Iterator<Item = (SessionId, i32)>,
@@ -45,7 +44,7 @@ impl SessionTracker {
         SessionTracker::with_grace(tick_ms, 0, known, now)
     }
 
-    /// The same where others tell of the signs of life, up to `grace_ms` late.
+    /// Creates a tracker for session touches that other servers report up to `grace_ms` late.
     pub fn with_grace(
         tick_ms: u32,
         grace_ms: u64,
@@ -64,7 +63,7 @@ impl SessionTracker {
         tracker
     }
 
-    /// A session was created.
+    /// Starts tracking a new session.
     pub fn add(&mut self, session: SessionId, timeout_ms: i32, now: Mono) {
         self.remove(session);
         let bucket = self.bucket(timeout_ms, now);
@@ -73,7 +72,7 @@ impl SessionTracker {
         self.buckets.entry(bucket).or_default().insert(session, ());
     }
 
-    /// Its client was heard of. `timeout_ms` replaces the old one.
+    /// Extends a session's expiry time and sets its timeout to `timeout_ms`.
     pub fn touch(&mut self, session: SessionId, timeout_ms: i32, now: Mono) {
         let bucket = self.bucket(timeout_ms, now);
         let Some(tracked) = self.sessions.get_mut(&session) else { return };
@@ -90,49 +89,49 @@ impl SessionTracker {
         self.buckets.entry(bucket).or_default().insert(session, ());
     }
 
-    /// As [`SessionTracker::touch`], with the timeout it has.
+    /// Extends a session's expiry time using its current timeout.
     pub fn refresh(&mut self, session: SessionId, now: Mono) {
         if let Some(timeout_ms) = self.sessions.get(&session).map(|tracked| tracked.timeout_ms) {
             self.touch(session, timeout_ms, now);
         }
     }
 
-    /// A session ended.
+    /// Stops tracking a session.
     pub fn remove(&mut self, session: SessionId) {
         if let Some(tracked) = self.sessions.remove(&session) {
             self.leave_bucket(session, tracked.bucket);
         }
     }
 
-    /// All sessions are gone.
+    /// Removes all sessions.
     pub fn clear(&mut self) {
         self.sessions.clear();
         self.buckets.clear();
     }
 
-    /// Whether it exists, closing or not.
+    /// Returns whether the session is tracked, even if it is closing.
     pub fn contains(&self, session: SessionId) -> bool {
         self.sessions.contains_key(&session)
     }
 
-    /// How many there are.
+    /// Returns the number of tracked sessions.
     pub fn count(&self) -> usize {
         self.sessions.len()
     }
 
-    /// Whether it exists and is not closing.
+    /// Returns whether the session is tracked and not closing.
     pub fn is_alive(&self, session: SessionId) -> bool {
         self.sessions.get(&session).is_some_and(|tracked| !tracked.closing)
     }
 
-    /// A client re-attached through `owner`; requests by way of another server are refused.
+    /// Sets the session's owner. Requests through any other server are then rejected.
     pub fn set_owner(&mut self, session: SessionId, owner: ServerId) {
         if let Some(tracked) = self.sessions.get_mut(&session) {
             tracked.owner = Some(owner);
         }
     }
 
-    /// A client goes on with a session at the server `owner`. Returns whether it lives.
+    /// Touches a session whose client reconnected to `owner`. Returns whether the session is alive.
     pub fn take_up(&mut self, asked: &RevalidateRequest, owner: ServerId, now: Mono) -> bool {
         let is_alive = self.is_alive(asked.session);
         if is_alive {
@@ -142,10 +141,11 @@ impl SessionTracker {
         is_alive
     }
 
-    /// Whether a request of this session may come through `owner`. The first one decides.
+    /// Checks that the session may send requests through `owner`. The first request sets the owner.
     ///
     /// # Errors
-    /// `SessionExpired` if it does not live, `SessionMoved` if another server serves it.
+    /// Returns `SessionExpired` if the session is not alive, or `SessionMoved` if another server
+    /// owns it.
     pub fn check(&mut self, session: SessionId, owner: ServerId) -> Result<(), ErrorCode> {
         let tracked = self.sessions.get_mut(&session).filter(|tracked| !tracked.closing);
         let tracked = tracked.ok_or(ErrorCode::SessionExpired)?;
@@ -156,7 +156,7 @@ impl SessionTracker {
         }
     }
 
-    /// Its closeSession was proposed.
+    /// Marks a session as closing once its closeSession has been proposed.
     pub fn set_closing(&mut self, session: SessionId) {
         if let Some(tracked) = self.sessions.get_mut(&session) {
             tracked.closing = true;
@@ -165,12 +165,12 @@ impl SessionTracker {
         }
     }
 
-    /// When the next session may expire.
+    /// Returns the earliest time at which a session may expire.
     pub fn deadline(&self) -> Option<Mono> {
         self.buckets.keys().next().map(|ms| Mono(ms * 1000))
     }
 
-    /// The sessions whose time is over. They stay in the table, closing, until that is committed.
+    /// Returns the expired sessions. They remain tracked as closing until the close is committed.
     pub fn expire(&mut self, now: Mono) -> Vec<SessionId> {
         let mut expired = Vec::new();
         while self.deadline().is_some_and(|first| first <= now)
@@ -186,7 +186,7 @@ impl SessionTracker {
         expired
     }
 
-    /// When it expires, in ms since the start.
+    /// Returns the session's expiry time, in milliseconds since startup.
     pub fn expires_at_ms(&self, session: SessionId) -> Option<u64> {
         self.sessions.get(&session).filter(|tracked| !tracked.closing).map(|t| t.bucket)
     }
@@ -231,7 +231,7 @@ mod tests {
     }
 
     #[test]
-    fn who_may_hear_of_it_late_ends_a_session_later() {
+    fn grace_period_delays_expiry() {
         let known = [(S, 4000)].into_iter();
         let mut tracker = SessionTracker::with_grace(2000, 250, known, at_ms(1900));
         assert!(tracker.expire(at_ms(6000)).is_empty());
@@ -248,7 +248,7 @@ mod tests {
     }
 
     #[test]
-    fn a_closing_session_accepts_nothing() {
+    fn closing_session_rejects_requests() {
         let mut tracker = SessionTracker::new(2000, [(S, 4000)].into_iter(), at_ms(0));
         tracker.set_closing(S);
         assert_eq!(tracker.check(S, ONE), Err(ErrorCode::SessionExpired));

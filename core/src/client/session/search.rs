@@ -1,7 +1,7 @@
-//! A session on a server that only reads looks for one that also writes.
+//! Finds a read-write server while the session is connected to a read-only one.
 //!
-//! It asks one server after the other with the four-letter word `isro`, on a connection beside its
-//! own, with growing pauses. Source: Java's `ClientCnxn.SendThread.pingRwServer`.
+//! Probes each server in turn with the four-letter word `isro` on a separate connection, with
+//! exponential backoff. Source: ZooKeeper's `ClientCnxn.SendThread.pingRwServer`.
 
 use alloc::vec::Vec;
 use bytes::Bytes;
@@ -12,21 +12,22 @@ use crate::limits::{CLIENT_SEARCH_MAX_MS, CLIENT_SEARCH_MIN_MS, CLIENT_SEARCH_WA
 use crate::process::Out;
 use crate::types::{ConnId, Mono};
 
-/// The question, and the answer of a server that also writes.
+/// The probe command, and the reply of a read-write server.
 const ISRO: &[u8] = b"isro";
 const WRITES: &[u8] = b"rw";
 
-/// How far the search is.
+/// The state of the search for a read-write server.
 #[derive(Clone, Debug, Hash)]
 pub(super) struct Search {
     pause_ms: u64,
-    /// Which server is asked next, and when; or until when the one that is asked may answer.
+    /// The next server to probe. `due` is the time of that probe, or the timeout of the current
+    /// one.
     server: usize,
     due: Mono,
     probe: Option<Probe>,
 }
 
-/// A server that is being asked.
+/// An `isro` probe in progress.
 #[derive(Clone, Debug, Hash)]
 struct Probe {
     conn: ConnId,
@@ -35,7 +36,7 @@ struct Probe {
 }
 
 impl Search {
-    /// Begins with this server.
+    /// Creates a search that probes `server` first.
     pub(super) fn new(now: Mono, server: usize) -> Search {
         let pause_ms = CLIENT_SEARCH_MIN_MS;
         Search { pause_ms, server, due: now.plus_ms(pause_ms), probe: None }
@@ -49,7 +50,7 @@ impl Search {
         self.probe.as_ref().is_some_and(|probe| probe.conn == conn)
     }
 
-    /// Ends the search.
+    /// Stops the search and closes any probe connection.
     pub(super) fn stop(self, out: &mut Out<Effect>) {
         if let Some(probe) = self.probe {
             out.push(Effect::Disconnect { conn: probe.conn });
@@ -58,7 +59,7 @@ impl Search {
 }
 
 impl Session {
-    /// What a search wants of the clock: the next question, or the end of one without an answer.
+    /// Starts the next probe or times out the current one, if the deadline has passed.
     pub(super) fn search_on(&mut self, now: Mono, out: &mut Out<Effect>) {
         let Some(search) = self.search.as_mut().filter(|search| search.due <= now) else { return };
         if let Some(probe) = search.probe.take() {
@@ -73,7 +74,7 @@ impl Session {
         out.push(Effect::Connect { conn, server });
     }
 
-    /// What comes from the server that is being asked.
+    /// Handles an input from the probe connection.
     pub(super) fn on_probe(&mut self, now: Mono, input: Input, out: &mut Out<Effect>) {
         let Some(probe) = self.search.as_mut().and_then(|search| search.probe.as_mut()) else {
             return;

@@ -1,8 +1,8 @@
 //! The grammar of a JAAS file.
 //!
-//! Every file that is accepted here has the same meaning in Java. Refused although Java reads them:
-//! an unterminated string or comment, and a `/` that would silently truncate an unquoted word.
-//! Source: Java's `ConfigFile` and the way it configures `StreamTokenizer`.
+//! Every file accepted here has the same meaning in Java. Unlike Java, the parser rejects an
+//! unterminated string or comment, and a `/` that would silently truncate an unquoted word. Source:
+//! Java's `ConfigFile` and its `StreamTokenizer` settings.
 
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -19,7 +19,7 @@ pub(super) type Sections = SortedMap<String, Vec<Module>>;
 pub(super) struct Module {
     pub(super) class: String,
     pub(super) line: u32,
-    /// In the order of the file, including repeated names.
+    /// The module's options in file order, including duplicates.
     pub(super) options: Vec<(String, Value)>,
 }
 
@@ -30,7 +30,7 @@ pub(super) struct Value {
 }
 
 impl Module {
-    /// The last value of an option.
+    /// Returns the last value of an option.
     pub(super) fn option(&self, name: &str) -> Option<&Value> {
         self.options.iter().rfind(|(key, _)| key == name).map(|(_, value)| value)
     }
@@ -78,7 +78,7 @@ impl Parser<'_> {
         Ok(Module { class, line, options })
     }
 
-    /// Errors never quote the file, which holds passwords.
+    /// Creates a syntax error. Errors never quote the file, which contains passwords.
     fn error(&self, expected: &'static str) -> ConfigError {
         ConfigError::Jaas { line: self.line, expected }
     }
@@ -96,7 +96,7 @@ impl Parser<'_> {
         if self.accept(symbol)? { Ok(()) } else { Err(self.error(symbol)) }
     }
 
-    /// A line ends with LF, CR or CRLF.
+    /// Consumes `bytes` bytes and counts the line endings (LF, CR or CRLF) among them.
     fn advance(&mut self, bytes: usize) {
         let (passed, rest) = self.rest.split_at(bytes);
         let ends = passed.match_indices(['\r', '\n']);
@@ -124,7 +124,7 @@ impl Parser<'_> {
         }
     }
 
-    /// An unquoted word or a string in double quotes.
+    /// Parses an unquoted word or a double-quoted string.
     fn word(&mut self, expected: &'static str) -> Result<String, ConfigError> {
         let is_letter = |c: char| c.is_ascii_alphabetic() || "$_*".contains(c) || c >= '\u{a0}';
         match self.peek()? {

@@ -3,7 +3,7 @@ use proptest::prelude::*;
 use super::*;
 use crate::config::{JavaOption, ServerConfig, Sources};
 
-/// The users of the section `Server` as `name=password`, or the error.
+/// Loads a JAAS file and returns the `Server` section's users as `name=password`, or the error.
 fn load(jaas: &str, lines: &str, options: &[(&str, Option<&str>)]) -> Result<String, String> {
     let option = |(name, value): &(&str, Option<&str>)| JavaOption {
         name: (*name).into(),
@@ -80,7 +80,7 @@ fn an_empty_section_counts_as_missing() {
 }
 
 #[test]
-fn properties_are_expanded_or_stop_the_start() {
+fn properties_are_expanded_or_rejected() {
     let options = [
         ("p", Some("old")),
         ("p", Some("secret")),
@@ -141,7 +141,7 @@ fn a_learner_logs_in_with_the_first_module_that_has_a_user_name() {
 
 proptest! {
     #[test]
-    fn no_text_panics(text in "([A-Za-zé_.0-9]{1,4}|[${};=\"\\\\#/* \r\n]){0,40}") {
+    fn arbitrary_text_does_not_panic(text in "([A-Za-zé_.0-9]{1,4}|[${};=\"\\\\#/* \r\n]){0,40}") {
         for text in [text.clone(), section(&format!("required user_a=\"{text}\""))] {
             let _ = JaasFile::parse(&text, &JaasSettings::default());
         }

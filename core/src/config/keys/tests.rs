@@ -1,9 +1,10 @@
-//! Files and options as people write them: the result of the clean file, or a sentence.
+//! Tests that imperfect files and options either match the clean configuration or produce a
+//! warning.
 
 use crate::config::{JavaOption, ServerConfig, Sources};
 
-/// These lines in front of those that a server needs, and options as `name=value`, or as `name`
-/// where the value is not known.
+/// Reads a minimal configuration prefixed with `lines`. Each option is `name=value`, or just `name`
+/// if its value is unknown.
 fn read(lines: &str, options: &[&str]) -> Result<ServerConfig, String> {
     let option = |text: &&str| match text.split_once('=') {
         Some((name, value)) => JavaOption { name: name.into(), value: Some(value.into()) },
@@ -15,7 +16,7 @@ fn read(lines: &str, options: &[&str]) -> Result<ServerConfig, String> {
     ServerConfig::read(&sources).map_err(|refusal| refusal.to_string())
 }
 
-/// An empty `warning` stands for none.
+/// Asserts that the input is equivalent to `clean` and produces `warning` (none if empty).
 #[track_caller]
 fn assert_means(lines: &str, options: &[&str], clean: &str, warning: &str) {
     let (found, clean) = (read(lines, options).expect(lines), read(clean, &[]).expect(clean));
@@ -25,7 +26,7 @@ fn assert_means(lines: &str, options: &[&str], clean: &str, warning: &str) {
 }
 
 #[test]
-fn numbers_and_switches_are_read_as_java_does() {
+fn numbers_and_booleans_are_parsed_like_java() {
     let cases = [
         ("snapCount=0x3e8", "snapCount=1000", ""),
         ("snapCount=#3E8", "snapCount=1000", ""),
@@ -62,7 +63,7 @@ fn numbers_and_switches_are_read_as_java_does() {
 }
 
 #[test]
-fn slips_are_named_with_their_line() {
+fn common_mistakes_produce_warnings() {
     let comment = "has a comment behind it";
     let cases = [
         ("tickTime=500\t# in ms # !", "tickTime=500", comment),
@@ -81,14 +82,14 @@ fn slips_are_named_with_their_line() {
         assert_means(lines, &[], clean, warning);
     }
     for folder in ["/l # logs", "/l#logs", "\"/l\"", "${HOME}/l", "~/l", "/l;", ""] {
-        let config = read(&format!("dataLogDir={folder}"), &[]).expect("ZooKeeper takes it");
-        assert_eq!(config.data_log_dir, folder, "its data may be there");
+        let config = read(&format!("dataLogDir={folder}"), &[]).expect("accepted by ZooKeeper");
+        assert_eq!(config.data_log_dir, folder, "the path must be kept verbatim");
         assert!(config.warnings[0].starts_with("line 1: dataLogDir is "), "{folder}");
     }
 }
 
 #[test]
-fn an_error_comes_with_its_cause() {
+fn errors_include_likely_cause() {
     let cases = [
         ("clientport=3\nclientPortAddress=a", "missing\n  warning: line 1: clientport is not"),
         ("groups.1=1", "expected group.N or weight.N"),
@@ -105,7 +106,7 @@ fn an_error_comes_with_its_cause() {
 }
 
 #[test]
-fn options_count_where_they_do_in_zookeeper() {
+fn option_precedence_matches_zookeeper() {
     let cases: [(&str, &[&str], &str, &str); 10] = [
         ("", &["zookeeper.snapCount=5", "zookeeper.snapCount=7"], "snapCount=7", ""),
         ("", &["jute.maxbuffer=0x10", "file.encoding=UTF-8"], "jute.maxbuffer=16", ""),

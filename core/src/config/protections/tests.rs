@@ -1,9 +1,9 @@
-//! A spelling that ZooKeeper ignores never grants access.
+//! Tests that a setting which ZooKeeper would ignore never grants access.
 
 use super::*;
 use crate::config::{JavaOption, ServerConfig, Sources};
 
-/// An ensemble with TLS on both sides, so that every key is read.
+/// An ensemble with client and quorum TLS, so that every key is read.
 const BASE: &str = "dataDir=/d\nclientPort=1\ninitLimit=5\nsyncLimit=2\nadmin.enableServer=true\n\
     server.1=a:3:4\nserver.2=b:3:4\nserver.3=c:3:4\nsecureClientPort=2\nsslQuorum=true\n\
     ssl.keyStore.location=/k\nssl.trustStore.location=/t\n\
@@ -30,7 +30,7 @@ const WEAKENING: [(&str, &str); 18] = [
     ("ssl.quorum.clientHostnameVerification", "false"),
 ];
 
-/// The configuration, and separately its warnings.
+/// Returns the configuration and its warnings separately.
 fn read(lines: &str, options: &[(&str, Option<&str>)]) -> Result<(ServerConfig, String), String> {
     let option = |(name, value): &(&str, Option<&str>)| JavaOption {
         name: (*name).into(),
@@ -57,7 +57,7 @@ fn every_listed_key_is_known() {
 }
 
 #[test]
-fn a_line_that_zookeeper_ignores_weakens_nothing() {
+fn nonstandard_line_never_weakens_security() {
     for (key, value) in WEAKENING {
         assert_ne!(config(&format!("{key}={value}")), config(""), "{key}");
         for line in [
@@ -74,7 +74,7 @@ fn a_line_that_zookeeper_ignores_weakens_nothing() {
 }
 
 #[test]
-fn a_line_that_zookeeper_ignores_replaces_no_line_that_it_reads() {
+fn nonstandard_line_does_not_override_standard_line() {
     let (read, ignored) = ("enforceQuota=true\n", "zookeeper.enforceQuota=false\n");
     for lines in [[read, ignored], [ignored, read]] {
         assert!(config(&lines.concat()).core.rules.enforce_quota, "{lines:?}");
@@ -82,7 +82,7 @@ fn a_line_that_zookeeper_ignores_replaces_no_line_that_it_reads() {
 }
 
 #[test]
-fn a_line_that_zookeeper_ignores_may_add_a_protection() {
+fn nonstandard_line_may_tighten_security() {
     let line = "sessionRequireClientSASLAuth=true";
     assert_eq!(config(&format!("zookeeper.{line}")), config(line));
 }
@@ -94,19 +94,19 @@ fn a_trailing_comment_is_part_of_a_value_that_grants_access() {
     let words = config("4lw.commands.whitelist=ruok, * # all").four_letter_whitelist;
     assert!(words.allows("ruok") && !words.allows("dump"));
     assert!(!config("4lw.commands.whitelist=*\u{a0},ruok").four_letter_whitelist.allows("dump"));
-    let error = read("ssl.clientAuth=none # x", &[]).expect_err("it is no known value");
+    let error = read("ssl.clientAuth=none # x", &[]).expect_err("invalid value");
     assert!(error.contains("a comment needs a line of its own"), "{error}");
 }
 
 #[test]
-fn a_trailing_comment_is_removed_where_zookeeper_protects_no_more() {
+fn trailing_comment_is_stripped_when_safe() {
     for line in ["reconfigEnabled=true", "quorumListenOnAllIPs=true", "ssl.clientAuth=need"] {
         assert_eq!(config(&format!("{line} # x")), config(line), "{line}");
     }
 }
 
 #[test]
-fn required_sasl_that_zookeeper_does_not_read_replaces_no_scheme() {
+fn nonstandard_sasl_requirement_cannot_override_schemes() {
     let enforce = "enforce.auth.enabled=true\nenforce.auth.schemes=x509\n";
     let line = "sessionRequireClientSASLAuth=true";
     assert!(read(&format!("{enforce}{line}"), &[]).is_ok());
@@ -118,23 +118,23 @@ fn required_sasl_that_zookeeper_does_not_read_replaces_no_scheme() {
 }
 
 #[test]
-fn a_carriage_return_keeps_an_option_that_java_reads_alike() {
+fn carriage_return_is_accepted_when_java_agrees() {
     let name = "zookeeper.ssl.hostnameVerification";
-    let with = |value| read("", &[(name, Some(value))]).expect("it starts").0;
+    let with = |value| read("", &[(name, Some(value))]).expect("valid").0;
     assert_eq!(with("false\r"), with("false"));
     assert_eq!(with("false\n"), with("true"));
 }
 
 #[test]
-fn an_option_that_java_reads_differently_weakens_nothing() {
+fn ambiguous_option_never_weakens_security() {
     let skip = "zookeeper.skipACL";
     for options in [&[(skip, Some("yes\r"))][..], &[(skip, Some("yes")), (skip, None)]] {
-        assert!(!read("", options).expect("it starts").0.core.rules.skip_acl, "{options:?}");
+        assert!(!read("", options).expect("valid").0.core.rules.skip_acl, "{options:?}");
     }
 }
 
 #[test]
-fn a_protection_that_cannot_be_applied_stops_the_start() {
+fn unusable_security_option_prevents_startup() {
     for option in [
         ("zookeeper.DigestAuthenticationProvider.enabled", None),
         ("zookeeper.admin.serverAddress", None),
@@ -145,7 +145,7 @@ fn a_protection_that_cannot_be_applied_stops_the_start() {
 }
 
 #[test]
-fn a_standalone_server_opens_no_plaintext_port_that_zookeeper_keeps_closed() {
+fn standalone_plaintext_port_matches_zookeeper() {
     let text = "dataDir=/d\nsecureClientPort=2\nserver.1=a:3:4;1\n\
                 ssl.keyStore.location=/k\nssl.trustStore.location=/t";
     let port = |myid| ServerConfig::parse(text, myid).expect("valid").membership.client_addr.port;

@@ -1,8 +1,8 @@
-//! The rows of the table, under the headings of the manual. The first row that has a key counts.
+//! The configuration keys, grouped by the sections of the manual. The first matching row wins.
 //!
-//! Source: the administrator's guide of ZooKeeper 3.9.5 for the keys; `QuorumPeerConfig` and the
-//! readers of each system property for their places. Where the guide lists an option under a title
-//! that is not its name, both are here.
+//! Source: the ZooKeeper 3.9.5 administrator's guide for the keys; `QuorumPeerConfig` and the code
+//! that reads each system property for where they are read. If the guide lists an option under a
+//! different name, both names are included.
 
 use super::{Answer, Form, Place, Row};
 

@@ -1,4 +1,4 @@
-//! The table says what the server does, and the manual says what the table says.
+//! Checks that the key table matches the server's behavior and that the manual matches the table.
 
 use std::fmt::Write;
 use std::{env, fs};
@@ -7,10 +7,10 @@ use super::*;
 use crate::config::{ConfigError, ServerConfig};
 
 const PAGE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../docs/configuration.md");
-/// What follows this line of the page is made here.
+/// The part of the page after this line is generated.
 const MARKER: &str = "<!-- The rest is made from core/src/config/table/rows.rs. -->\n";
 
-/// A server with everything switched on that other keys depend on.
+/// A configuration that enables every feature that other keys depend on.
 const EVERYTHING: &str = "dataDir=/d\nclientPort=1\ninitLimit=5\nsyncLimit=2\n\
     server.1=a:1:2\nserver.2=b:1:2\nserver.3=c:1:2\n\
     secureClientPort=2\nssl.keyStore.location=/k.pem\nssl.trustStore.location=/t.pem\n\
@@ -20,7 +20,7 @@ const EVERYTHING: &str = "dataDir=/d\nclientPort=1\ninitLimit=5\nsyncLimit=2\n\
     ssl.quorum.keyStore.location=/k.pem\nssl.quorum.trustStore.location=/t.pem\n\
     quorum.auth.enableSasl=true\nquorum.auth.learnerRequireSasl=true\nadmin.enableServer=true\n\
     metricsProvider.className=org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider\n";
-/// Each served key makes a difference with one of these.
+/// At least one of these values changes the configuration for each supported key.
 const VALUES: [&str; 6] = [
     "true",
     "false",
@@ -30,15 +30,15 @@ const VALUES: [&str; 6] = [
     "org.apache.zookeeper.server.auth.SASLAuthenticationProvider",
 ];
 
-/// The configuration with one more line, and apart from it the warnings.
+/// Parses the base configuration plus one line, and returns the warnings separately.
 fn with(line: &str) -> Result<(ServerConfig, Vec<String>), ConfigError> {
     let mut config = ServerConfig::parse(&format!("{EVERYTHING}{line}"), Some("1"))?;
     let warnings = std::mem::take(&mut config.warnings);
     Ok((config, warnings))
 }
 
-/// Every key with its row; one member stands for a family. TLS for metrics is left out: it is not
-/// served and yet makes a difference, as it keeps their port closed.
+/// Returns every key with its row, using one example for each wildcard key. The metrics TLS keys
+/// are excluded: they are unsupported, but still have the effect of closing the metrics port.
 fn keys() -> impl Iterator<Item = (String, &'static Row)> {
     let member = |known| stem(known).map_or(String::from(known), |stem| format!("{stem}1"));
     let rows = all().filter(|row| !row.keys.starts_with("metricsProvider.httpsPort"));
@@ -46,15 +46,15 @@ fn keys() -> impl Iterator<Item = (String, &'static Row)> {
 }
 
 #[test]
-fn no_row_hides_another() {
+fn no_row_shadows_another() {
     for (key, row) in keys() {
         assert_eq!(find(&key).map(|found| found.keys), Some(row.keys), "{key}");
     }
 }
 
 #[test]
-fn a_key_makes_a_difference_if_and_only_if_it_is_called_served() {
-    let (usual, warnings) = with("").expect("it is accepted");
+fn only_supported_keys_affect_the_config() {
+    let (usual, warnings) = with("").expect("valid configuration");
     assert_eq!(warnings, [""; 0]);
     let is_wrong = |(key, row): &(String, &Row)| {
         let differs = |value| with(&format!("{key}={value}")).map_or(true, |it| it.0 != usual);
@@ -65,7 +65,7 @@ fn a_key_makes_a_difference_if_and_only_if_it_is_called_served() {
 }
 
 #[test]
-fn a_key_that_is_not_served_gets_the_answer_of_its_row() {
+fn unsupported_keys_report_their_row_text() {
     for (key, row) in keys() {
         let said = |value| with(&format!("{key}={value}")).map(|(_, said)| said.join("\n"));
         let quiet = match row.answer {
@@ -116,17 +116,17 @@ fn line(row: &Row) -> String {
 
 #[test]
 fn the_manual_has_the_table_of_keys() {
-    let page = fs::read_to_string(PAGE).expect("the manual is there");
-    let (prose, _) = page.split_once(MARKER).expect("it has the marker");
+    let page = fs::read_to_string(PAGE).expect("the manual exists");
+    let (prose, _) = page.split_once(MARKER).expect("the page contains the marker");
     let mut fresh = format!("{prose}{MARKER}");
     for (title, rows) in rows::SECTIONS {
         let first = head(rows[0].answer);
-        assert!(rows.iter().all(|row| head(row.answer) == first), "{title} has one answer");
+        assert!(rows.iter().all(|row| head(row.answer) == first), "mixed rows in {title}");
         let _infallible = writeln!(fresh, "\n## {title}\n\n{first}");
         fresh.extend(rows.iter().map(line));
     }
     if env::var_os("REWRITE").is_some() {
         return fs::write(PAGE, fresh).expect("the manual can be written");
     }
-    assert!(page == fresh, "docs/configuration.md is not fresh: run this test with REWRITE=1");
+    assert!(page == fresh, "docs/configuration.md is outdated: run this test with REWRITE=1");
 }

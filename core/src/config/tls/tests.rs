@@ -12,16 +12,16 @@ fn parse(text: &str) -> Result<ServerConfig, String> {
 }
 
 fn context(text: &str) -> TlsContext {
-    parse(text).expect("the text is accepted").tls.expect("TLS is asked for").context
+    parse(text).expect("valid configuration").tls.expect("TLS is enabled").context
 }
 
 #[test]
-fn a_secure_port_alone_is_where_clients_connect() {
+fn secure_port_alone_is_the_client_address() {
     let config = parse(SECURE).expect("no other port is needed");
     assert_eq!(config.membership.client_addr.to_string(), "0.0.0.0:2281");
     assert!(config.core.rules.names_x509);
     assert_eq!(config.warnings, Vec::<String>::new());
-    let Tls { plain, context, .. } = config.tls.expect("it is asked for");
+    let Tls { plain, context, .. } = config.tls.expect("TLS is enabled");
     assert_eq!((plain, context.client_auth), (PlainPort::None, ClientAuth::Need));
     assert_eq!(context.key_store, Store::at("/k.pem".into()));
     assert!(!context.checks_clients && !context.reverse_lookup && !context.reloads);
@@ -29,7 +29,7 @@ fn a_secure_port_alone_is_where_clients_connect() {
 }
 
 #[test]
-fn the_keys_are_those_of_java() {
+fn reads_zookeeper_tls_keys() {
     let text = "dataDir=/d\nclientPort=1\nsecureClientPort=2\nsecureClientPortAddress=[::1]\n\
         ssl.keyStore.location=/k\nssl.keyStore.type=jks\nssl.keyStore.passwordPath=/p\n\
         ssl.trustStore.location=/t\nssl.trustStore.type=PKCS12\nssl.trustStore.password=x\n\
@@ -37,7 +37,7 @@ fn the_keys_are_those_of_java() {
         ssl.enabledProtocols=TLSv1.3\nssl.ciphersuites=A, B\nssl.authProvider=x509\n\
         ssl.crl=false\nsslQuorum=false\nclient.certReload=true\nssl.allowReverseDnsLookup=true\n\
         X509AuthenticationProvider.superUser=CN=boss\n";
-    let config = parse(text).expect("all of it is known");
+    let config = parse(text).expect("valid configuration");
     assert_eq!(config.warnings, Vec::<String>::new());
     assert_eq!(config.core.proofs.x509_super.as_deref(), Some("CN=boss"));
     let context = TlsContext {
@@ -57,19 +57,19 @@ fn the_keys_are_those_of_java() {
 }
 
 #[test]
-fn what_nobody_needs_is_not_asked_for() {
+fn unused_tls_settings_are_not_required() {
     let open = SECURE.replace("ssl.trustStore.location=/t.pem", "ssl.clientAuth=none");
     assert_eq!(context(&open).client_auth, ClientAuth::None);
     let unused = parse(&format!("{ENSEMBLE}ssl.keyStore.location=/k.bcfks\n"));
-    let unused = unused.expect("nobody reads it");
+    let unused = unused.expect("unused keys are ignored");
     assert_eq!((unused.tls, unused.quorum_tls, unused.warnings), (None, None, Vec::new()));
     assert!(!unused.core.rules.names_x509);
-    let alone = parse("dataDir=/d\nclientPort=1\nsslQuorum=true\n").expect("it has no such port");
+    let alone = parse("dataDir=/d\nclientPort=1\nsslQuorum=true\n").expect("valid standalone");
     assert_eq!(alone.quorum_tls, None);
 }
 
 #[test]
-fn versions_are_named_as_in_java() {
+fn parses_java_protocol_names() {
     let versions = |line: &str| context(&format!("{SECURE}{line}")).versions;
     assert_eq!(versions("ssl.protocol=TLS"), SortedSet::from(ALL_VERSIONS));
     assert_eq!(versions("ssl.protocol=TLSv1.2"), SortedSet::from([TlsVersion::V1_2]));
@@ -80,9 +80,9 @@ fn versions_are_named_as_in_java() {
 }
 
 #[test]
-fn servers_check_each_other_unless_told_not_to() {
+fn quorum_tls_verifies_peers_by_default() {
     let tls = |lines: &str| {
-        parse(&format!("{ENSEMBLE}{lines}")).expect(lines).quorum_tls.expect("it is asked for")
+        parse(&format!("{ENSEMBLE}{lines}")).expect(lines).quorum_tls.expect("TLS is enabled")
     };
     let QuorumTls { calls, is_unified, context } = tls("sslQuorum=true");
     assert_eq!((calls, is_unified, context.client_auth), (true, false, ClientAuth::Need));
@@ -94,7 +94,7 @@ fn servers_check_each_other_unless_told_not_to() {
 }
 
 #[test]
-fn what_cannot_be_kept_is_refused() {
+fn rejects_unsupported_or_incomplete_settings() {
     for (line, why) in [
         ("ssl.crl=true", "revoked certificates are not looked up"),
         ("ssl.context.supplier.class=Own", "no Java class can decide who is trusted"),
@@ -114,7 +114,7 @@ fn what_cannot_be_kept_is_refused() {
             assert_eq!(parse(&without).expect_err(&key), format!("{key} is missing"));
         }
     }
-    let said = parse(&format!("{between}ssl.quorum.ocsp=true")).expect_err("nobody is asked");
+    let said = parse(&format!("{between}ssl.quorum.ocsp=true")).expect_err("unsupported");
     assert!(said.ends_with("revoked certificates are not looked up"), "{said}");
     let address = "dataDir=/d\nclientPort=1\nsecureClientPortAddress=::1\n";
     assert_eq!(parse(address).expect_err("no port"), "secureClientPort is missing");

@@ -1,8 +1,8 @@
-//! How a connection becomes part of a session: a new one, the client's own, or none.
+//! The client handshake, which creates a session, resumes one, or rejects the connection.
 //!
-//! A session of the ensemble begins with a transaction, and its leader says whether it still
-//! lives; of the sessions that only this server has, it knows itself (see [`super::local`]).
-//! Source: Java's `ZooKeeperServer.processConnectRequest`, `ReadOnlyZooKeeperServer`.
+//! A global session is created by a transaction and revalidated by the leader. Local sessions are
+//! handled entirely by this server (see [`super::local`]). Source: ZooKeeper's
+//! `ZooKeeperServer.processConnectRequest` and `ReadOnlyZooKeeperServer`.
 
 use alloc::format;
 use alloc::string::String;
@@ -20,11 +20,11 @@ use crate::wire::client::{self, ConnectRequest, ConnectResponse, OpCode, session
 use crate::wire::quorum::{RevalidateReply, RevalidateRequest};
 
 impl Clients {
-    /// The leader said whether a session lives.
+    /// Handles the leader's reply to a REVALIDATE request.
     ///
-    /// If the client called more than once, the answers to its earlier calls say nothing: what it
-    /// asks for must reach the leader behind the last REVALIDATE, or that would take the session
-    /// back from where the client has gone meanwhile, and let an old request through behind it.
+    /// If the client connected more than once, only the last reply counts. Its requests must reach
+    /// the leader after the last REVALIDATE. Otherwise that REVALIDATE could take session ownership
+    /// back from the client's next server and let a stale request through.
     pub fn on_revalidated(&mut self, scene: &mut Scene, reply: &RevalidateReply) {
         let Some(left) = self.revalidating.get_mut(&reply.session) else { return };
         *left -= 1;
@@ -57,7 +57,7 @@ impl Clients {
             return self.turn_out(conn, "only reads are served, and it may write", scene.out);
         }
         if request.last_zxid_seen > scene.last_processed {
-            // It has seen what this server has not: reading here would take it back in time.
+            // The client has seen a later zxid, so reads from this server would go back in time.
             return self.turn_out(conn, "the client has seen a later zxid", scene.out);
         }
         let timeout_ms = request.timeout_ms.clamp(self.min_timeout_ms, self.max_timeout_ms);
@@ -78,7 +78,7 @@ impl Clients {
         self.resume_session(scene, conn, offer)
     }
 
-    /// A new session: one of the ensemble needs a transaction, one of this server alone does not.
+    /// Starts a new session. A global session needs a transaction; a local session does not.
     fn begin(&mut self, scene: &mut Scene, conn: ConnId, offer: Offer) -> Vec<Upstream> {
         let Offer { session, timeout_ms, .. } = offer;
         if self.begins_local() {
@@ -93,7 +93,7 @@ impl Clients {
         vec![self.create_session(session, timeout_ms)]
     }
 
-    /// The client's own session, from this server or from another one.
+    /// Resumes an existing session, which may have been created on another server.
     fn resume_session(&mut self, scene: &mut Scene, conn: ConnId, offer: Offer) -> Vec<Upstream> {
         let Offer { session, timeout_ms, knows_read_only } = offer;
         if self.local.is_alive(session) {
@@ -108,8 +108,8 @@ impl Clients {
             }
             return self.turn_out(conn, "only a leader knows whether it lives", scene.out);
         }
-        // The client called before; it listens to its last call. What comes late on an older one
-        // must not follow the REVALIDATE, behind which the leader takes it for the client's next.
+        // Close the session's older connections. A delayed request on one of them must not follow
+        // the REVALIDATE, or the leader would treat it as the client's next request.
         let opened = self.by_session.get(&session).copied();
         for older in self.attaching.remove(&session).into_iter().chain(opened) {
             self.disconnect(older, scene.out);
@@ -122,7 +122,7 @@ impl Clients {
         vec![Upstream::Revalidate(RevalidateRequest { session, timeout_ms })]
     }
 
-    /// What asks the leader for a session of the ensemble.
+    /// Builds the createSession request for a global session.
     pub(super) fn create_session(&self, session: SessionId, timeout_ms: i32) -> Upstream {
         Upstream::Submit(Request {
             session,
@@ -196,7 +196,8 @@ impl Clients {
         Vec::new()
     }
 
-    /// The first id of a run comes from the clock, its top byte from this server.
+    /// Allocates a session id. The first id after startup is derived from the clock, with the
+    /// server id in the top byte.
     fn take_session(&mut self, now: Now, database: &Database) -> SessionId {
         let first = || {
             let clock = now.wall.0.cast_unsigned() << 24 >> 8 & 0x00ff_ffff_ffff_ffff;
@@ -213,7 +214,8 @@ impl Clients {
     }
 }
 
-/// 0 asks for a new session; the least number marks container znodes.
+/// Returns whether the id is reserved: 0 requests a new session, and `i64::MIN` marks container
+/// znodes.
 fn is_reserved(session: SessionId) -> bool {
     session.0 == 0 || session.0 == i64::MIN
 }

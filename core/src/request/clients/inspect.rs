@@ -1,4 +1,4 @@
-//! What operators ask of the clients here beyond the view, and what they may count anew.
+//! Connection statistics and watch listings for admin commands.
 
 use alloc::vec::Vec;
 
@@ -7,12 +7,12 @@ use crate::types::{ConnId, Path, SessionId};
 use crate::view::ClientTimes;
 
 impl Clients {
-    /// What each connection did last.
+    /// Returns the latency and last-operation statistics of each connection.
     pub fn times(&self) -> Vec<(ConnId, ClientTimes)> {
         self.connections.iter().map(|(conn, connection)| (*conn, connection.times)).collect()
     }
 
-    /// Who watches the data of which path.
+    /// Returns each path that has data watches, with the watching sessions.
     pub fn data_watches(&self) -> Vec<(Path, Vec<SessionId>)> {
         let sessions = |watchers: Vec<ConnId>| {
             watchers.into_iter().map(|conn| self.session_of(conn)).collect::<Vec<SessionId>>()
@@ -21,7 +21,7 @@ impl Clients {
         watched.map(|(path, watchers)| (path.clone(), sessions(watchers))).collect()
     }
 
-    /// Counts each connection's frames and times anew.
+    /// Resets each connection's packet counters and latency statistics.
     pub fn reset_times(&mut self) {
         self.connections.change_all(|_, connection| {
             (connection.received, connection.sent) = (0, 0);

@@ -1,10 +1,10 @@
-//! Sessions that only this server has: they begin and end here, without a transaction.
+//! Local sessions, which exist on one server only and need no transaction to create or close.
 //!
-//! In read-only mode every session is one, as there is no leader to ask; with
-//! `localSessionsEnabled` every new one is (ZOOKEEPER-1147). They own no ephemeral znodes, and are
-//! gone when the role ends that served them. One that makes an ephemeral znode may become a
-//! session of the ensemble before that, with the same number.
-//! Source: Java's `ReadOnlyZooKeeperServer`, `ReadOnlyRequestProcessor`, `LearnerSessionTracker`,
+//! All sessions are local in read-only mode, because there is no leader. With
+//! `localSessionsEnabled`, all new sessions are local (ZOOKEEPER-1147). Local sessions cannot own
+//! ephemeral znodes and end when the server leaves its role. A local session that creates an
+//! ephemeral znode can first be upgraded to a global session with the same id. Source: ZooKeeper's
+//! `ReadOnlyZooKeeperServer`, `ReadOnlyRequestProcessor`, `LearnerSessionTracker` and
 //! `QuorumZooKeeperServer.checkUpgradeSession`.
 
 use alloc::vec::Vec;
@@ -17,22 +17,22 @@ use crate::types::{ConnId, Mono, SessionId};
 use crate::wire::client::{CreateMode, CreateRequest, ErrorCode, MultiOp, OpCode, Request};
 
 impl Clients {
-    /// Reads are served from here on, and nothing else, to clients that ask for no more.
+    /// Enters read-only mode, which accepts only clients that allow a read-only server.
     pub fn start_read_only(&mut self) {
         self.service = Service::ReadOnly;
     }
 
-    /// Whether reads are served and nothing else.
+    /// Returns whether the server is in read-only mode.
     pub fn is_read_only(&self) -> bool {
         self.service == Service::ReadOnly
     }
 
-    /// When the next session that only this server has may be over.
+    /// Returns the earliest time at which a local session may expire.
     pub fn deadline(&self) -> Option<Mono> {
         self.local.deadline()
     }
 
-    /// Ends those of them whose time is over, and names them.
+    /// Expires the local sessions that have timed out and returns their ids.
     pub fn expire_local(&mut self, now: Mono, out: &mut Out<Effect>) -> Vec<SessionId> {
         let expired = self.local.expire(now);
         for session in expired.iter().copied() {
@@ -45,26 +45,27 @@ impl Clients {
         expired
     }
 
-    /// Whether a new session is one of this server alone.
+    /// Returns whether new sessions are created as local sessions.
     pub(super) fn begins_local(&self) -> bool {
         self.service == Service::ReadOnly || self.sessions.local
     }
 
-    /// How many there are.
+    /// Returns the number of local sessions.
     pub fn local_count(&self) -> usize {
         self.local.count()
     }
 
-    /// Whether a session that this server has not may be said to be over, without a leader. Its
-    /// server knew of one of the ensemble before its client did, so the number says enough if it
-    /// is ours. With local sessions each one is taken for one that its server has lost, as in Java.
+    /// Returns whether an unknown session can be declared expired without asking a leader. A server
+    /// learns of a global session before its client does, so an unknown id allocated by this server
+    /// has expired. With local sessions enabled, every unknown session counts as expired, as in
+    /// ZooKeeper.
     pub(super) fn is_over(&self, session: SessionId, database: &Database) -> bool {
         let is_lost = self.sessions.local || session.is_made_by(self.me);
         is_lost && !database.sessions.contains_key(&session)
     }
 
-    /// What is served of a request: all of it, unless only reads are, or it would give an
-    /// ephemeral znode to a session that only this server has.
+    /// Rejects writes in read-only mode, and ephemeral creates by a local session that cannot be
+    /// upgraded. Passes all other requests through.
     pub(super) fn admit(
         &self,
         op: i32,
@@ -81,7 +82,7 @@ impl Clients {
         decoded
     }
 
-    /// A session that only this server has becomes one of the ensemble.
+    /// Upgrades a local session to a global session.
     pub(super) fn upgrade(&mut self, scene: &mut Scene, offer: Offer) -> Upstream {
         let Offer { session, timeout_ms, .. } = offer;
         self.local.remove(session);
@@ -89,7 +90,7 @@ impl Clients {
         self.create_session(session, timeout_ms)
     }
 
-    /// The client closed a session of this server alone, and was answered.
+    /// Removes a local session after its closeSession request has been answered.
     pub(super) fn end_local(&mut self, scene: &mut Scene, conn: ConnId) {
         let session = self.session_of(conn);
         self.local.remove(session);
@@ -98,7 +99,7 @@ impl Clients {
     }
 }
 
-/// Whether a request makes an ephemeral znode.
+/// Returns whether the request creates an ephemeral znode.
 pub(super) fn asks_for_ephemeral(request: &Request) -> bool {
     let is_ephemeral = |create: &CreateRequest| {
         CreateMode::from_wire(create.flags).is_some_and(CreateMode::is_ephemeral)
@@ -113,8 +114,8 @@ pub(super) fn asks_for_ephemeral(request: &Request) -> bool {
     }
 }
 
-/// What a server that only reads refuses, whatever is asked of the request's body. Sync is among
-/// it: nobody can say what is committed.
+/// Returns whether a read-only server must reject the operation. This includes sync, because only a
+/// leader knows which transactions are committed.
 fn needs_leader(op: OpCode) -> bool {
     let ends_session = op == OpCode::CloseSession;
     let is_other_write = matches!(op, OpCode::Sync | OpCode::Check | OpCode::DeleteContainer);

@@ -1,10 +1,10 @@
-//! How fast clients are read: no further while much waits on their connections.
+//! Backpressure: pauses reading from client connections that have too much pending work.
 //!
-//! A client may ask for as much as it likes at once, and gets all of it; what waits here meanwhile
-//! is bounded. So its next requests are left where they are, in the end in its own socket, while
-//! it has no session yet, its requests wait for others, or its answers wait for it to read them.
-//! That also gives everybody a turn: a client is answered only so much before its system has
-//! taken it. Source: Java's `ZooKeeperServer.shouldThrottle`, `ServerCnxn.disableRecv`.
+//! A client may pipeline any number of requests, but the server's memory stays bounded. Further
+//! requests are left in the socket while the session is being established, too many requests are
+//! pending, or too many replies are unread. This also ensures fairness: each client gets a limited
+//! amount of work until the OS has accepted its replies. Source: ZooKeeper's
+//! `ZooKeeperServer.shouldThrottle` and `ServerCnxn.disableRecv`.
 
 use core::hash::{Hash, Hasher};
 
@@ -16,28 +16,28 @@ use crate::limits::{
 use crate::process::{Effect, Out};
 use crate::types::{ConnId, Mono};
 
-/// What waits on one connection beside its requests themselves.
+/// The flow control state of one connection.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Pace {
-    /// Its socket is not read for now.
+    /// Whether reading from the socket is paused.
     paused: bool,
-    /// The sizes of all its requests that wait.
+    /// The total size of the pending requests, in bytes.
     waiting: u64,
-    /// Bytes sent since the connection began, and how many of them its system has taken.
+    /// The total bytes sent on the connection, and how many of them the OS has accepted.
     sent: u64,
     drained: u64,
-    /// What was done for it since the last of them were taken, see [`CLIENT_TURN_MAX`].
+    /// The work done for the connection since its last drain; see [`CLIENT_TURN_MAX`].
     turn: u64,
 }
 
 impl Pace {
-    /// Something was sent.
+    /// Accounts for a sent message of `length` bytes.
     pub(super) fn on_sent(&mut self, length: usize) {
         self.sent += length as u64;
         self.on_work(length as u64 + MESSAGE_WORK);
     }
 
-    /// Something is done for what will be sent.
+    /// Accounts for the work of preparing a reply.
     pub(super) fn on_work(&mut self, work: u64) {
         self.turn = self.turn.saturating_add(work);
     }
@@ -47,7 +47,7 @@ impl Pace {
     }
 }
 
-/// The future depends on what is under way, not on all that ever was.
+/// Hashes only the pending amounts, because the cumulative totals do not affect behavior.
 impl Hash for Pace {
     fn hash<H: Hasher>(&self, state: &mut H) {
         (self.paused, self.waiting, self.unread(), self.turn).hash(state);
@@ -59,7 +59,8 @@ impl Connection {
         matches!(self.attachment, Attachment::Creating(_) | Attachment::Revalidating(_))
     }
 
-    /// Whether more waits than may, or than this part of it.
+    /// Returns whether the connection has reached its work budget or `1 / divisor` of a queue
+    /// limit.
     fn is_above(&self, part: u64) -> bool {
         self.waiting.len() as u64 >= CLIENT_OUTSTANDING_MAX as u64 / part
             || self.pace.waiting >= CLIENT_WAITING_BYTES_MAX / part
@@ -69,11 +70,11 @@ impl Connection {
 }
 
 impl Clients {
-    /// Whether the next frame of this connection has to wait.
+    /// Returns whether the connection's next frame must wait because of backpressure.
     pub fn is_held_up(&self, conn: ConnId) -> bool {
         let Some(connection) = self.connections.get(&conn) else { return false };
         match connection.attachment {
-            // It may be a four-letter word, which is answered whatever else is under way.
+            // The frame may be a four-letter word, which is never throttled.
             Attachment::New => false,
             Attachment::Creating(_) | Attachment::Revalidating(_) => true,
             Attachment::Open(_) => {
@@ -82,14 +83,14 @@ impl Clients {
         }
     }
 
-    /// Whether the leader decides when its session ends.
+    /// Returns whether the connection has a global session, whose expiry the leader decides.
     pub fn needs_a_leader(&self, conn: ConnId) -> bool {
         let attachment = self.connections.get(&conn).map(|connection| connection.attachment);
         matches!(attachment, Some(Attachment::Open(it)) if !self.local.is_alive(it.session))
     }
 
-    /// A frame has to wait, so no more is read behind it; with `with_all` it waits for what all
-    /// connections wait for.
+    /// Pauses reading from a connection whose frame must wait. If `global` is set, reading resumes
+    /// together with all other globally throttled connections.
     pub fn pause(&mut self, conn: ConnId, with_all: bool, out: &mut Out<Effect>) {
         self.held_up |= with_all || self.is_above(1);
         if let Some(connection) = self.connections.get_mut(&conn)
@@ -100,8 +101,9 @@ impl Clients {
         }
     }
 
-    /// The system has taken all bytes to a client up to `through`. Of one that is not read that is
-    /// the only sign of life, as its pings wait behind its requests.
+    /// Records that the OS has accepted the connection's output up to byte offset `through`. For a
+    /// paused connection this also touches the session, because its pings are stuck behind its
+    /// requests.
     pub fn on_drained(
         &mut self,
         now: Mono,
@@ -123,7 +125,7 @@ impl Clients {
         }
     }
 
-    /// A session gave a sign of life; whoever looks after it is to hear of that.
+    /// Touches a local session directly, or returns the action that touches a global session.
     pub(super) fn touch(&mut self, now: Mono, offer: Offer) -> Option<Upstream> {
         let Offer { session, timeout_ms, .. } = offer;
         if self.local.is_alive(session) {
@@ -133,7 +135,7 @@ impl Clients {
         Some(Upstream::Touch(session, timeout_ms))
     }
 
-    /// A request waits from now on.
+    /// Appends a request to the connection's queue.
     pub(super) fn enqueue(&mut self, conn: ConnId, waiting: Waiting) {
         let Some(connection) = self.connections.get_mut(&conn) else { return };
         self.outstanding += 1;
@@ -142,7 +144,7 @@ impl Clients {
         connection.waiting.push_back(waiting);
     }
 
-    /// Takes out the request that has waited longest, if it is the one that is meant.
+    /// Removes and returns the connection's oldest request if it satisfies `is_match`.
     pub(super) fn dequeue(
         &mut self,
         conn: ConnId,
@@ -156,14 +158,14 @@ impl Clients {
         Some(waiting)
     }
 
-    /// Nobody is answered any more on a connection that is gone.
+    /// Subtracts a closed connection's pending requests from the global totals.
     pub(super) fn forget_waiting(&mut self, connection: &Connection, out: &mut Out<Effect>) {
         self.outstanding -= connection.waiting.len();
         self.outstanding_bytes -= connection.pace.waiting;
         self.resume_all(out);
     }
 
-    /// Less waits on this connection: it is read again once that is half of what may.
+    /// Resumes reading from the connection once its backlog is below half of the limits.
     pub(super) fn resume(&mut self, conn: ConnId, out: &mut Out<Effect>) {
         if self.held_up {
             return self.resume_all(out);
@@ -173,8 +175,8 @@ impl Clients {
         }
     }
 
-    /// The same for all that are held up together: by what waits on all of them, or by a leader
-    /// that was silent.
+    /// Resumes the connections that were throttled by the global limits or by an unresponsive
+    /// leader, once the total backlog is below half of the limits.
     pub fn resume_all(&mut self, out: &mut Out<Effect>) {
         if !self.held_up || self.is_above(2) {
             return;

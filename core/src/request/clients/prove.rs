@@ -1,8 +1,8 @@
-//! Client authentication: `addauth`, SASL, and the schemes that every client must have.
+//! Client authentication: `addauth`, SASL, and enforcement of required schemes.
 //!
-//! Both kinds of request are answered at once, ahead of earlier requests. A failure is recorded as
-//! a milestone with the client's address and the reason, and closes the connection.
-//! Source: Java's `ZooKeeperServer.processPacket`, `processSasl`, `AuthenticationHelper`,
+//! Authentication requests are answered immediately, ahead of queued requests. A failure is logged
+//! with the client's address and the reason, and closes the connection. Source: ZooKeeper's
+//! `ZooKeeperServer.processPacket`, `processSasl`, `AuthenticationHelper` and
 //! `EnsembleAuthenticationProvider`.
 
 use alloc::borrow::Cow;
@@ -64,7 +64,7 @@ impl Clients {
         if let (Some(names), "ensemble") = (&self.ensemble_names, request.scheme.as_str()) {
             let name = String::from_utf8_lossy(request.auth.as_deref().unwrap_or_default());
             if !name.is_empty() && !names.is_empty() && !names.contains(&*name) {
-                // No reply: AuthFailed would end the client, which should try another server.
+                // Do not reply: AuthFailed is fatal to the client, which should try another server.
                 let reason = format!("ensemble {} is not in ensembleAuthName", quote(&name));
                 self.record_failure(conn, "addauth", &reason, scene.out);
                 return self.disconnect(conn, scene.out);
@@ -146,7 +146,7 @@ impl Clients {
         out: &mut Out<Effect>,
     ) -> ErrorCode {
         let code = match error {
-            // As ZooKeeper without a JAAS section: a reply without a token.
+            // Reply without a token, as ZooKeeper does when it has no JAAS section.
             SaslError::Disabled => ErrorCode::Ok,
             _ if self.proofs.required_schemes.contains("sasl") => {
                 ErrorCode::SessionClosedRequireSaslAuth
@@ -163,8 +163,8 @@ impl Clients {
         code
     }
 
-    /// The identities that the connection had when they numbered `count`. Authentication overtakes
-    /// queued requests, but does not apply to them.
+    /// Returns the connection's identities as of when it had `count` of them. Authentication
+    /// overtakes queued requests but must not apply to them.
     pub(super) fn earlier_identities(&self, conn: ConnId, count: usize) -> Cow<'_, [Id]> {
         match self.access(conn).auth {
             [added @ .., address] if added.len() >= count => {
@@ -174,14 +174,16 @@ impl Clients {
         }
     }
 
-    /// Whether authentication is enforced and the connection has none of the required schemes.
+    /// Returns whether authentication is enforced and the connection has none of the required
+    /// schemes.
     pub(super) fn lacks_required_identity(&self, conn: ConnId) -> bool {
         let required = &self.proofs.required_schemes;
         let is_required = |id: &Id| required.contains(id.scheme.as_str());
         !required.is_empty() && !self.access(conn).auth.iter().any(is_required)
     }
 
-    /// Refuses a request of a connection that [`Clients::lacks_required_identity`].
+    /// Rejects a request from an unauthenticated connection; see
+    /// [`Clients::lacks_required_identity`].
     pub(super) fn refuse_unauthenticated(
         &mut self,
         scene: &mut Scene,
@@ -220,7 +222,8 @@ impl Clients {
         }
     }
 
-    /// `reason` must contain no secret, and text from the client only through [`quote`].
+    /// Logs an authentication failure. `reason` must not contain secrets, and any client-supplied
+    /// text must be escaped with [`quote`].
     pub(super) fn record_failure(
         &self,
         conn: ConnId,

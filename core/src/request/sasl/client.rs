@@ -1,4 +1,4 @@
-//! DIGEST-MD5 as a client, which a server is when it calls another one.
+//! The client side of SASL DIGEST-MD5, used when a server connects to a peer.
 //!
 //! Source: RFC 2831, sections 2.1.2 and 2.1.3.
 
@@ -9,20 +9,20 @@ use super::directives::Directives;
 use super::{Proof, SaslError, Service, is_same};
 use crate::config::Login;
 
-/// What a challenge is answered with.
+/// The client's response to a DIGEST-MD5 challenge.
 #[derive(Clone, Debug)]
 pub struct Response {
     /// The client's token.
     pub token: String,
-    /// What only a server that knows the password can say next.
+    /// The expected `rspauth` value, which proves that the server knows the password.
     rspauth: String,
 }
 
 impl Response {
-    /// The response to a challenge. `cnonce` is one that nobody can know before.
+    /// Computes the response to a challenge. `cnonce` must be unpredictable.
     ///
     /// # Errors
-    /// It is no challenge of this service.
+    /// Fails if the challenge is malformed or is for a different service.
     pub fn to(
         challenge: &[u8],
         service: &Service,
@@ -54,10 +54,10 @@ impl Response {
         Ok(Response { token, rspauth: proof.response("") })
     }
 
-    /// Takes the server's last token.
+    /// Verifies the server's final token.
     ///
     /// # Errors
-    /// It does not prove that the server knows the password.
+    /// Fails if the token does not prove that the server knows the password.
     pub fn check(&self, token: &[u8]) -> Result<(), SaslError> {
         match Directives::parse(token)?.get("rspauth") {
             Some(given) if is_same(given, self.rspauth.as_bytes()) => Ok(()),

@@ -13,7 +13,7 @@ use crate::wire::quorum_auth::TOKEN_LEN_MAX;
 pub(super) struct Directives(SortedMap<String, Vec<u8>>);
 
 impl Directives {
-    /// Names are case-insensitive, and no name may appear twice.
+    /// Parses a token. Names are case-insensitive and must be unique.
     pub(super) fn parse(token: &[u8]) -> Result<Directives, SaslError> {
         if token.len() > TOKEN_LEN_MAX {
             return Err(SaslError::Syntax);
@@ -44,7 +44,7 @@ impl Directives {
         self.get(directive).ok_or(SaslError::Directive { directive })
     }
 
-    /// A required value in UTF-8.
+    /// Returns the value of a required directive as UTF-8.
     pub(super) fn text(&self, directive: &'static str) -> Result<&str, SaslError> {
         str::from_utf8(self.required(directive)?).map_err(|_| SaslError::Directive { directive })
     }
