@@ -5,7 +5,6 @@ use std::fs;
 use std::process::Command;
 use std::time::Duration;
 
-use super::clients::kazoo;
 use super::control::Standalone;
 use super::ensemble::{Ensemble, SERVING_FOR};
 use super::tools::{finish, four_letter, mode, run_to_failure, wait_for, zablab};
@@ -99,30 +98,4 @@ fn a_standalone_server_needs_nothing_that_only_an_ensemble_does() {
     fs::write(folder.join("acceptedEpoch"), "").expect("the folder takes files");
     server.expect("start", 0);
     assert!(ask(server.port, "create /a 1\nget /a\n").ends_with("1\n"));
-}
-
-#[test]
-fn the_audit_log_says_who_changed_what() {
-    let server = Standalone::new("audit.enable=true\n");
-    server.expect("start", 0);
-    kazoo("audit.py", &[&format!("127.0.0.1:{}", server.port)], FOR);
-    server.expect("stop", 0);
-    let log = fs::read_to_string(server.folder.path().join("data/zookeeper_audit.log"));
-    let log = log.expect("it is beside the server's own");
-    let expected = [
-        "serverStart result=success",
-        "create znode=/a znode_type=persistent result=success",
-        "setData znode=/a result=success",
-        "create znode=/a/e0000000000 znode_type=ephemeral_sequential result=success",
-        "create znode=/b znode_type=persistent result=success",
-        "delete znode=/b result=success",
-        "multiOperation result=failure",
-        "setAcl znode=/a acl=world:anyone:r result=success",
-        "setData znode=/a result=failure",
-        "ephemeralZNodeDeletionOnSessionCloseOrExpire znode=/a/e0000000000 result=success",
-        "serverStop result=invoked",
-    ];
-    let what = log.lines().filter_map(|line| Some(line.split_once("\toperation=")?.1));
-    assert_eq!(what.collect::<Vec<_>>(), expected.map(|line| line.replace(' ', "\t")));
-    assert_eq!(log.matches("\tuser=bob,127.0.0.1\tip=127.0.0.1\t").count(), 8, "{log}");
 }

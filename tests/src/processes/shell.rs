@@ -1,4 +1,4 @@
-//! The client of the binary, `zablab cli`: every command against an ensemble, beside `zkCli.sh`,
+//! The client of the binary, `zablab cli`: every command against an ensemble,
 //! and at a terminal.
 
 use std::io::{BufReader, Read, Write};
@@ -7,158 +7,11 @@ use std::sync::mpsc::Receiver;
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
-use super::clients::zk_cli;
 use super::ensemble::{Ensemble, lines_of};
-use super::tools::{Folder, finish, four_letter, free_ports, wait_for, zablab};
+use super::tools::{Folder, four_letter, free_ports, wait_for, zablab};
 
 /// How long one command may take: an election can be in its way.
 const COMMAND_FOR: Duration = Duration::from_secs(60);
-
-/// What both clients are asked. The last ones remove all that the others made, so that each finds
-/// the same. A command whose usage or options ZooKeeper changed between versions is not here.
-const COMMON: &[&str] = &[
-    "create /c one",
-    "create /c two",
-    "create /c/b \"two words\"",
-    "create -e /c/eph",
-    "create /c/eph/x",
-    "create -s /c/s- x",
-    "create -c /c/container",
-    "create -t 10000 /c/ttl x",
-    "create -e -t 10000 /c/ttl x",
-    "create /x/y z",
-    "create /bad/",
-    "create nopath",
-    "ls /c",
-    "ls -s /c",
-    "ls -R /c",
-    "ls /none",
-    "get /c",
-    "get -s /c",
-    "get '/c/b'",
-    "get /c/eph",
-    "set /c 2",
-    "set -s /c 3",
-    "set -v 7 /c 3",
-    "stat /c",
-    "stat /none",
-    "delete /c",
-    "delete -v 9 /c/b",
-    "delete /c/b",
-    "deleteall /c/none",
-    "sync /c",
-    "addauth digest bob:x",
-    "whoami",
-    "create /c/mine d auth::cdra",
-    "set /c/mine e",
-    "getAcl /c/mine",
-    "setAcl /c/mine world:anyone:cdrwa",
-    "setAcl -v 8 /c/mine world:anyone:r",
-    "setAcl -s /c/mine world:anyone:cdrwa",
-    "setAcl -R /c world:anyone:cdrwa",
-    "getAcl -s /c",
-    "setquota -n 1 /c",
-    "setquota -B 100 /c",
-    "setquota -n 5 /c/eph",
-    "setquota -n 0 /c",
-    "listquota /c",
-    "delquota -n /c",
-    "listquota /c",
-    "delquota /c",
-    "delquota /c",
-    "get -w /c",
-    "set /c 4",
-    "sync /c",
-    "ls -w /c",
-    "create /c/new",
-    "sync /c",
-    "addWatch /c",
-    "set /c/new x",
-    "sync /c",
-    "removewatches /c",
-    "sync /c",
-    "removewatches /none",
-    "config",
-    "config -s",
-    "getEphemerals",
-    "getEphemerals /none",
-    "getAllChildrenNumber /c",
-    "printwatches",
-    "printwatches off",
-    "printwatches",
-    "redo 0",
-    "redo 999",
-    "delete -z /c",
-    "deleteall /c",
-    "ls /",
-    "history",
-];
-
-#[test]
-fn what_is_printed_is_what_zk_cli_prints() {
-    let ensemble = Ensemble::start(3);
-    let theirs = zk_cli(&ensemble.all_hosts(), COMMON);
-    let mut client = Command::new(zablab());
-    client.args(["cli", "--wait-for-connection", "--server", &ensemble.all_hosts()]);
-    let ours = finish(client, &(COMMON.join("\n") + "\nquit\n"), COMMAND_FOR);
-    let (theirs, ours) = (Printed::read(&theirs), Printed::read(&ours));
-    assert_eq!(theirs.results.join("\n"), ours.results.join("\n"));
-    assert_eq!(theirs.events, ours.events);
-    assert!(ours.results.len() > 100, "most commands print something");
-    assert_eq!(ours.events.len(), 4);
-}
-
-/// What a client printed, without what differs from one session to the next.
-struct Printed {
-    results: Vec<String>,
-    /// Apart, because `zkCli.sh` prints them on a thread of their own.
-    events: Vec<String>,
-}
-
-impl Printed {
-    fn read(text: &str) -> Printed {
-        let (mut results, mut events) = (Vec::new(), Vec::new());
-        for line in text.lines() {
-            if line.starts_with("WatchedEvent") {
-                // Since 3.9 the zxid of the change is told too.
-                let event = line.split(" zxid: ").next().unwrap_or_default();
-                if !event.contains("type:None") {
-                    events.push(event.to_owned());
-                }
-            } else if !is_greeting(line) {
-                results.push(timeless(line));
-            }
-        }
-        Printed { results, events }
-    }
-}
-
-fn is_greeting(line: &str) -> bool {
-    const GREETINGS: [&str; 5] =
-        ["SLF4J: ", "Connecting to ", "Welcome to ZooKeeper!", "JLine support", "WATCHER::"];
-    line.is_empty() || GREETINGS.iter().any(|greeting| line.starts_with(greeting))
-}
-
-/// A line without the names of Java's classes, zxids, sessions and times.
-fn timeless(line: &str) -> String {
-    let line = match line.strip_prefix("org.apache.commons.cli.") {
-        Some(rest) => rest.split_once(": ").map_or(rest, |(_, message)| message),
-        None => line,
-    };
-    match line.split_once(" = ") {
-        Some((name @ ("ctime" | "mtime"), value)) => {
-            // `Sun Nov 22 21:19:21 UTC 2026`, in both.
-            let words: Vec<&str> = value.split(' ').collect();
-            assert_eq!((words.len(), words[3].len()), (6, 8), "{line}");
-            format!("{name} = some time")
-        }
-        Some((name @ ("cZxid" | "mZxid" | "pZxid"), value)) => {
-            assert!(value.starts_with("0x"), "{line}");
-            format!("{name} = some zxid")
-        }
-        _ => line.to_owned(),
-    }
-}
 
 /// A client that is asked for JSON.
 struct Client {

@@ -2,5 +2,4 @@
 
 mod agents;
 mod guards;
-mod http;
-mod like_java;
+pub mod http;

@@ -51,12 +51,12 @@ fn assert_kept_out(trio: &mut Trio, attempts: [(String, &str); 2]) {
 
 #[test]
 fn without_protection_a_number_is_enough() {
-    assert_eq!(are_open(&mut Trio::new(&[]), ""), [true, true]);
+    assert_eq!(are_open(&mut Trio::new(), ""), [true, true]);
 }
 
 #[test]
 fn sasl_keeps_out_who_has_no_password() {
-    let mut trio = Trio::new(&[]);
+    let mut trio = Trio::new();
     let lines = sasl(&trio);
     assert_eq!(are_open(&mut trio, &lines), [false, false]);
     let wrong = (lines.clone() + &trio.jaas("wrong"), "the user or the password is wrong");
@@ -66,7 +66,7 @@ fn sasl_keeps_out_who_has_no_password() {
 
 #[test]
 fn tls_keeps_out_who_has_no_certificate() {
-    let mut trio = Trio::new(&[]);
+    let mut trio = Trio::new();
     assert_eq!(are_open(&mut trio, &tls()), [false, false]);
     let untrusted = (tls() + &stores("openssl.p12", "members.jks"), "unknown issuer");
     let distrusting = (tls() + &stores("java8.jks", "root.pem"), "unknown CA");

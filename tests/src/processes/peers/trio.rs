@@ -7,17 +7,20 @@ use std::process::{Command, Stdio};
 
 use crate::processes::ensemble::SERVING_FOR;
 use crate::processes::tools::{
-    Client, Folder, finish, four_letter, free_ports, java_with_netty, mode, wait_for, zablab,
+    Client, Folder, finish, four_letter, free_ports, mode, wait_for, zablab,
 };
 
 pub const IDS: [u16; 3] = [1, 2, 3];
-const JAAS: &str = "java.security.auth.login.config";
+pub const JAAS: &str = "java.security.auth.login.config";
+
+/// Builds the command that runs a server, given its additional `zoo.cfg` lines.
+type ServerCommand = fn(&str) -> Command;
 
 /// The servers, and what was written to them.
 pub struct Trio {
     running: BTreeMap<u16, Client>,
-    /// Those that are ZooKeeper's own.
-    java: Vec<u16>,
+    /// Servers that run another implementation.
+    commands: BTreeMap<u16, ServerCommand>,
     port: u16,
     written: usize,
     folder: Folder,
@@ -25,9 +28,15 @@ pub struct Trio {
 
 impl Trio {
     /// None of them runs yet.
-    pub fn new(java: &[u16]) -> Trio {
+    pub fn new() -> Trio {
         let (running, folder) = (BTreeMap::new(), Folder::new());
-        Trio { running, java: java.to_vec(), port: free_ports(4), written: 0, folder }
+        Trio { running, commands: BTreeMap::new(), port: free_ports(4), written: 0, folder }
+    }
+
+    /// Runs server `id` with `command` instead of `zablab serve`.
+    pub fn with_command(mut self, id: u16, command: ServerCommand) -> Trio {
+        self.commands.insert(id, command);
+        self
     }
 
     /// Starts all with these lines in their `zoo.cfg`, so that 3 leads.
@@ -78,30 +87,13 @@ impl Trio {
         );
         fs::write(home.join("zoo.cfg"), text).expect("the folder takes files");
         let log = fs::File::create(home.join("log")).expect("the folder takes files");
-        let mut command = self.program(id, lines);
+        let mut command = Command::new(zablab());
+        command.arg("serve");
+        if let Some(other) = self.commands.get(&id) {
+            command = other(lines);
+        }
         command.arg(home.join("zoo.cfg")).stdin(Stdio::null()).stdout(Stdio::null()).stderr(log);
         self.running.insert(id, Client::start(&mut command).0);
-    }
-
-    fn program(&self, id: u16, lines: &str) -> Command {
-        if !self.java.contains(&id) {
-            let mut ours = Command::new(zablab());
-            ours.arg("serve");
-            return ours;
-        }
-        let mut java = java_with_netty();
-        java.args(["-Xmx256m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"]);
-        // With this mode, 3.9 has no DIGEST-MD5 and checks no names of hosts.
-        java.args(["-Dzookeeper.forceSync=no", "-Dzookeeper.fips-mode=false"]);
-        for line in lines.lines() {
-            if line.starts_with(JAAS) {
-                java.arg(format!("-D{line}"));
-            } else if line.starts_with("multiAddress.") {
-                java.arg(format!("-Dzookeeper.{line}"));
-            }
-        }
-        java.arg("org.apache.zookeeper.server.quorum.QuorumPeerMain");
-        java
     }
 
     /// Starts a server and waits until all that run serve.

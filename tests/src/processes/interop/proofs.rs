@@ -4,8 +4,8 @@ use std::fs;
 use std::time::Duration;
 
 use super::clients::kazoo;
-use super::ensemble::Ensemble;
-use super::tools::Folder;
+use crate::processes::ensemble::Ensemble;
+use crate::processes::tools::Folder;
 
 const FOR: Duration = Duration::from_secs(120);
 const JAAS: &str = "Server {\n  org.apache.zookeeper.server.auth.DigestLoginModule required\n  \

@@ -10,7 +10,8 @@ use std::time::Duration;
 
 use bytes::Bytes;
 
-use crate::processes::tools::{Folder, free_ports, java_server, mode, wait_for, zablab};
+use crate::processes::interop::commands::java_server;
+use crate::processes::tools::{Folder, free_ports, mode, wait_for, zablab};
 use crate::workload::talk::Server;
 
 /// How long a server may take to serve: Java on a machine with much else to do.

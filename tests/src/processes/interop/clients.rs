@@ -4,26 +4,27 @@ use std::path::Path;
 use std::process::Command;
 use std::time::Duration;
 
-use super::tools;
+use super::commands;
+use crate::processes::tools;
 
 const CLI_FOR: Duration = Duration::from_secs(60);
 
 /// Runs a script of `tests/process`, which fails by itself if it sees what it should not.
 pub fn kazoo(script: &str, arguments: &[&str], limit: Duration) -> String {
-    let mut command = tools::python(script);
+    let mut command = commands::python(script);
     command.args(arguments);
     tools::finish(command, "", limit)
 }
 
 /// Types commands into zkCli.sh and gives all that it prints.
 pub fn zk_cli(hosts: &str, commands: &[&str]) -> String {
-    type_into(tools::zk_cli(), hosts, commands)
+    type_into(commands::zk_cli(), hosts, commands)
 }
 
 /// The same over TLS, as whom a certificate in this folder names; see
-/// [`Certificates`](super::certificates::Certificates).
+/// [`Certificates`](crate::processes::certificates::Certificates).
 pub fn zk_cli_as(name: &str, folder: &Path, hosts: &str, commands: &[&str]) -> String {
-    let mut command = tools::zk_cli_with_netty();
+    let mut command = commands::zk_cli_with_netty();
     let folder = folder.display();
     let properties = [
         "client.secure=true".to_owned(),

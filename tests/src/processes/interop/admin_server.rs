@@ -7,9 +7,10 @@ use std::process::{ChildStdin, Command, Stdio};
 
 use serde_json::Value;
 
-use super::http::{command, curl, url};
+use super::commands::java_server;
 use crate::processes::ensemble::{Ensemble, SERVING_FOR};
-use crate::processes::tools::{Client, four_letter, free_ports, java_server, wait_for, zablab};
+use crate::processes::monitoring::http::{command, curl, url};
+use crate::processes::tools::{Client, four_letter, free_ports, wait_for, zablab};
 
 /// Commands with the same answer on both.
 const EQUAL: &str =

@@ -6,8 +6,9 @@ use std::process::Command;
 use std::time::Duration;
 
 use super::clients::kazoo;
-use super::ensemble::Ensemble;
-use super::tools;
+use super::commands;
+use crate::processes::ensemble::Ensemble;
+use crate::processes::tools;
 
 const FOR: Duration = Duration::from_secs(120);
 
@@ -24,7 +25,7 @@ fn kazoo_s_recipes_work() {
 #[test]
 fn curator_s_recipes_work() {
     let ensemble = Ensemble::start(3);
-    let mut java = tools::curator();
+    let mut java = commands::curator();
     java.arg(tools::root().join("tests/process/Curator.java")).arg(ensemble.all_hosts());
     let printed = tools::finish(java, "", FOR);
     assert!(printed.contains("all recipes"), "{printed}");
@@ -41,7 +42,7 @@ fn the_course_s_lines_of_kazoo_bear_failures() {
 #[test]
 fn the_course_s_lines_of_curator_bear_failures() {
     let ensemble = Ensemble::start(3);
-    let mut java = tools::curator();
+    let mut java = commands::curator();
     java.arg(tools::root().join("tests/process/Production.java")).arg(ensemble.all_hosts());
     let printed = tools::finish(java, "", FOR);
     assert!(printed.contains("6 failures borne"), "{printed}");

@@ -6,8 +6,9 @@ use std::process::{ChildStdin, Command};
 use std::sync::mpsc::Receiver;
 use std::time::{Duration, Instant};
 
-use super::ensemble::{Ensemble, lines_of};
-use super::tools::{self, Client};
+use super::commands;
+use crate::processes::ensemble::{Ensemble, lines_of};
+use crate::processes::tools::{self, Client};
 
 /// How long one command may take: an election can be in its way.
 const COMMAND_FOR: Duration = Duration::from_secs(60);
@@ -29,7 +30,7 @@ struct ZkCli {
 impl ZkCli {
     fn start(hosts: &str) -> ZkCli {
         let (reader, writer) = pipe().expect("the system has pipes");
-        let mut command = tools::zk_cli();
+        let mut command = commands::zk_cli();
         command.args(["-waitforconnection", "-server", hosts]);
         // One pipe, so that errors stand where they happened.
         command.stderr(writer.try_clone().expect("a pipe has many ends")).stdout(writer);

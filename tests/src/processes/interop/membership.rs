@@ -6,8 +6,8 @@ use std::time::Duration;
 
 use super::clients::kazoo;
 use super::crashes::{Writer, check_numbers};
-use super::ensemble::Ensemble;
-use super::tools::{finish, zablab};
+use crate::processes::ensemble::Ensemble;
+use crate::processes::tools::{finish, zablab};
 
 const FOR: Duration = Duration::from_secs(120);
 const NUMBERS: usize = 3000;

@@ -10,10 +10,10 @@ use std::os::unix::fs::symlink;
 use std::process::{Child, Command, Stdio};
 use std::time::Duration;
 
-use super::ensemble::{SERVING_FOR, lines_of, server_line, signal};
-use super::tools::{
-    Folder, build, finish, four_letter, free_ports, kazoo_python, mode, root, wait_for, zablab,
-    zk_cli,
+use super::commands::{kazoo_python, zk_cli};
+use crate::processes::ensemble::{SERVING_FOR, lines_of, server_line, signal};
+use crate::processes::tools::{
+    Folder, build, finish, four_letter, free_ports, mode, root, wait_for, zablab,
 };
 
 const COMMAND_FOR: Duration = Duration::from_secs(300);

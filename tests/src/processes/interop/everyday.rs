@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use super::clients::{kazoo, zk_cli};
-use super::ensemble::Ensemble;
+use crate::processes::ensemble::Ensemble;
 
 const FOR: Duration = Duration::from_secs(120);
 

@@ -6,8 +6,9 @@ use std::sync::mpsc::Receiver;
 use std::time::Duration;
 
 use super::clients::kazoo;
-use super::ensemble::{Ensemble, lines_of};
-use super::tools::{self, Client};
+use super::commands;
+use crate::processes::ensemble::{Ensemble, lines_of};
+use crate::processes::tools::Client;
 
 const NUMBERS: usize = 1000;
 const FOR: Duration = Duration::from_secs(180);
@@ -25,7 +26,7 @@ pub struct Writer {
 impl Writer {
     /// Begins to write the numbers from 1 to `count`.
     pub fn start(hosts: &str, count: usize) -> Writer {
-        let mut command = tools::python("write_numbers.py");
+        let mut command = commands::python("write_numbers.py");
         command.args([hosts, &count.to_string()]);
         let (client, _, stdout) = Client::start(command.stdout(Stdio::piped()));
         let stdout = stdout.expect("its output is piped");

@@ -4,8 +4,9 @@ use std::process::Stdio;
 use std::time::Duration;
 
 use super::clients::kazoo;
-use super::ensemble::{Ensemble, SERVING_FOR, lines_of};
-use super::tools::{self, four_letter};
+use super::commands;
+use crate::processes::ensemble::{Ensemble, SERVING_FOR, lines_of};
+use crate::processes::tools::{self, four_letter};
 
 const FOR: Duration = Duration::from_secs(120);
 
@@ -27,7 +28,7 @@ fn who_only_reads_is_served_without_a_leader() {
     assert!(text.contains("\nMode: read-only\n"), "{text}");
     kazoo("read_only.py", &["read", &hosts], FOR);
 
-    let mut reader = tools::python("read_only.py");
+    let mut reader = commands::python("read_only.py");
     reader.args(["return", &ensemble.hosts([left, killed[0]])]).stdout(Stdio::piped());
     let mut reader = reader.spawn().expect("Python starts");
     let lines = lines_of(std::io::BufReader::new(reader.stdout.take().expect("it is piped")));

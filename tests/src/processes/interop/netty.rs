@@ -5,9 +5,10 @@ use std::io::{BufReader, Write};
 use std::process::Stdio;
 use std::time::Duration;
 
-use super::certificates::Certificates;
-use super::ensemble::{Ensemble, lines_of};
-use super::tools::{self, Client};
+use super::commands;
+use crate::processes::certificates::Certificates;
+use crate::processes::ensemble::{Ensemble, lines_of};
+use crate::processes::tools::{self, Client};
 
 const FOR: Duration = Duration::from_secs(120);
 
@@ -33,7 +34,7 @@ fn a_session_with_a_certificate_outlives_the_leader() {
 }
 
 fn outlive_the_leader(mut ensemble: Ensemble, properties: &[&str]) {
-    let mut java = tools::java_with_netty();
+    let mut java = commands::java_with_netty();
     java.args(properties.iter().map(|property| format!("-Dzookeeper.{property}")));
     java.arg("-Dzookeeper.clientCnxnSocket=org.apache.zookeeper.ClientCnxnSocketNetty");
     java.arg(tools::root().join("tests/process/Netty.java")).arg(ensemble.all_hosts());

@@ -14,7 +14,8 @@ use zablab_core::wire::client::{
 };
 
 use super::sockets::{ANSWER_FOR, Program, SERVING_FOR, read_frame};
-use crate::processes::tools::{Folder, free_ports, java_server, mode, wait_for, zablab};
+use crate::processes::interop::commands::java_server;
+use crate::processes::tools::{Folder, free_ports, mode, wait_for, zablab};
 use crate::workload::talk::Item;
 
 /// The servers that run. All others that are named are nowhere.

@@ -4,8 +4,9 @@ use std::io::{BufRead, BufReader, Write};
 use std::process::Stdio;
 use std::time::Duration;
 
-use super::ensemble::Ensemble;
-use super::tools::{self, Client};
+use super::commands;
+use crate::processes::ensemble::Ensemble;
+use crate::processes::tools::Client;
 
 /// How long it may take after its last word.
 const END_FOR: Duration = Duration::from_secs(20);
@@ -14,7 +15,7 @@ const END_FOR: Duration = Duration::from_secs(20);
 #[test]
 fn the_client_in_rust_does_everything() {
     let mut ensemble = Ensemble::start(3);
-    let mut command = tools::tokio_client();
+    let mut command = commands::tokio_client();
     command.arg(ensemble.all_hosts()).stdin(Stdio::piped()).stdout(Stdio::piped());
     let (client, stdin, stdout) = Client::start(&mut command);
     let mut stdin = stdin.expect("its input is piped");

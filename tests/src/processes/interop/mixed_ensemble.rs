@@ -1,0 +1,91 @@
+//! Ensembles of Zablab and ZooKeeper servers, with quorum TLS, SASL and multiple addresses.
+
+use std::process::Command;
+
+use super::commands::java_with_netty;
+use crate::processes::peers::trio::{IDS, JAAS, Trio};
+use crate::processes::peers::{change_over, sasl, stores, tls};
+
+/// Which servers are Java's. 3 leads first, and then one of the other program.
+const MIXES: [&[u16]; 2] = [&[3], &[1, 2]];
+
+/// Returns three stopped servers, of which those in `java` are ZooKeeper.
+fn mixed(java: &[u16]) -> Trio {
+    java.iter().fold(Trio::new(), |trio, id| trio.with_command(*id, zookeeper))
+}
+
+/// Returns the command that runs a ZooKeeper server with these `zoo.cfg` lines.
+fn zookeeper(lines: &str) -> Command {
+    let mut java = java_with_netty();
+    java.args(["-Xmx256m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"]);
+    // With this mode, 3.9 has no DIGEST-MD5 and checks no names of hosts.
+    java.args(["-Dzookeeper.forceSync=no", "-Dzookeeper.fips-mode=false"]);
+    for line in lines.lines() {
+        if line.starts_with(JAAS) {
+            java.arg(format!("-D{line}"));
+        } else if line.starts_with("multiAddress.") {
+            java.arg(format!("-Dzookeeper.{line}"));
+        }
+    }
+    java.arg("org.apache.zookeeper.server.quorum.QuorumPeerMain");
+    java
+}
+
+/// An election, DIFF and SNAP; then the same under another leader, for the one before.
+fn live_together(trio: &mut Trio, lines: &str) {
+    trio.start(lines);
+    for id in [1, 3] {
+        // More than a leader keeps in memory is a SNAP.
+        for (missed, way) in [(3, "zk_diff_count"), (510, "zk_snap_count")] {
+            trio.write(id, 1);
+            trio.kill(id);
+            let leader = trio.leader();
+            let before = trio.metric(leader, way);
+            trio.write(leader, missed);
+            trio.serve(id, lines);
+            assert!(trio.metric(leader, way) > before, "{way} from {leader} to {id}");
+            trio.assert_agreed();
+        }
+    }
+}
+
+#[test]
+fn a_java_server_leads_and_follows_with_tls_and_sasl() {
+    let mut trio = mixed(&[3]);
+    let lines = tls() + &sasl(&trio);
+    live_together(&mut trio, &lines);
+}
+
+#[test]
+#[ignore = "starts Java 28 times"]
+fn each_mix_lives_with_each_protection() {
+    let signed = stores("openssl.p12", "java17-trust.p12")
+        + "sslQuorum=true\nssl.quorum.protocol=TLSv1.3\n\
+           ssl.quorum.ciphersuites=TLS_AES_128_GCM_SHA256\n";
+    for java in MIXES {
+        for (tls, has_sasl) in [(&*tls(), false), (&signed, false), ("", true), (&tls(), true)] {
+            let mut trio = mixed(java);
+            let lines = if has_sasl { sasl(&trio) + tls } else { tls.to_owned() };
+            live_together(&mut trio, &lines);
+        }
+    }
+}
+
+#[test]
+#[ignore = "starts Java 24 times"]
+fn each_mix_changes_over_by_rolling_restarts() {
+    for java in MIXES {
+        change_over(|| mixed(java));
+    }
+}
+
+#[test]
+#[ignore = "starts Java 7 times"]
+fn each_mix_lives_at_several_addresses() {
+    for java in MIXES {
+        let mut trio = mixed(java);
+        let servers = IDS.map(|id| trio.line(id, &["127.0.0.2", "127.0.0.1"])).concat();
+        let lines = servers + "multiAddress.enabled=true\n" + &sasl(&trio);
+        live_together(&mut trio, &lines);
+    }
+}

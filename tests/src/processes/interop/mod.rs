@@ -1,0 +1,23 @@
+//! Tests against ZooKeeper and third-party clients: `zkCli.sh`, Curator, kazoo, the C client and
+//! the `zookeeper-client` crate.
+//!
+//! `cargo xtask test interop` installs these programs and runs the tests.
+
+mod admin_server;
+mod audit;
+mod cli_output;
+mod clients;
+mod commands;
+mod crashes;
+mod differential;
+mod everyday;
+mod failover;
+mod membership;
+mod mixed_ensemble;
+mod netty;
+mod proofs;
+mod readme;
+mod recipes;
+mod sessions;
+mod tls;
+mod tokio_client;

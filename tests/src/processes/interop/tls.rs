@@ -1,0 +1,42 @@
+//! kazoo and `zkCli.sh` over TLS, with client certificates.
+
+use std::time::Duration;
+
+use super::clients::{kazoo, zk_cli_as};
+use crate::processes::certificates::Certificates;
+use crate::processes::ensemble::Ensemble;
+use crate::processes::tls::everybody;
+use crate::processes::tools::{four_letter, free_ports};
+
+const FOR: Duration = Duration::from_secs(120);
+const SUPER: &str = "X509AuthenticationProvider.superUser=CN=boss,O=Zablab\n";
+
+/// Three servers whose client ports take both; who somebody is goes with a write to the leader.
+#[test]
+fn kazoo_proves_by_a_certificate_who_it_is() {
+    let certificates = everybody();
+    let (stranger, folder) = (Certificates::new(), certificates.path().display().to_string());
+    stranger.add("bob");
+    let lines = certificates.server_lines() + "client.portUnification=true\n" + SUPER;
+    let ensemble = Ensemble::configured(3, &lines);
+    let stranger = stranger.path().display().to_string();
+    kazoo("tls.py", &["unified", &ensemble.all_hosts(), &folder, &stranger], FOR);
+    let plain = four_letter(ensemble.port(1), "srvr").expect("plain text is served as well");
+    assert!(plain.contains("\nMode: "), "{plain}");
+}
+
+/// A port of its own, which plain text does no harm to.
+#[test]
+fn the_secure_port_speaks_nothing_else() {
+    let certificates = everybody();
+    let secure = free_ports(1);
+    let lines = certificates.server_lines() + &format!("secureClientPort={secure}\n") + SUPER;
+    let ensemble = Ensemble::configured(1, &lines);
+    let folder = certificates.path().display().to_string();
+    let hosts = format!("127.0.0.1:{secure}");
+    kazoo("tls.py", &["secure", &hosts, &folder, &ensemble.all_hosts()], FOR);
+    let commands = ["whoami", "create /bob x auth::cdrwa", "getAcl /bob"];
+    let said = zk_cli_as("bob", certificates.path(), &hosts, &commands);
+    assert!(said.contains("x509: CN=bob,O=Zablab"), "{said}");
+    assert!(said.contains("'x509,'CN=bob%2CO=Zablab\n: cdrwa"), "{said}");
+}
