@@ -6,6 +6,7 @@ use std::collections::VecDeque;
 
 use bytes::Bytes;
 use zablab_core::config::FilesConfig;
+use zablab_core::storage::txnlog::encode_record;
 use zablab_core::storage::{
     FileId, FileOp, Files, RecoverError, Recovery, Write, install_ops, recover, recover_verified,
     snapshot_ops,
@@ -72,6 +73,23 @@ fn summary(database: &Database) -> Summary {
     (database.last_zxid, tree.digest(), tree.node_count(), sessions.collect())
 }
 
+/// Whether changing one byte of the log record at the start of `bytes` makes its checksum match.
+pub fn one_byte_repairs(bytes: &[u8]) -> bool {
+    let len = u32::from_be_bytes(bytes[8..12].try_into().unwrap()) as usize;
+    let mut txn = bytes[12..12 + len].to_vec();
+    // The low half of Adler-32 is the sum of the bytes, so it fixes the size of the change.
+    let low = |record: &[u8]| i32::from(u16::from_be_bytes([record[6], record[7]]));
+    let change = (low(bytes) - low(&encode_record(&txn)) + 65_521 + 255) % 65_521 - 255;
+    (0..len).any(|at| {
+        let found = txn[at];
+        let Ok(original) = u8::try_from(i32::from(found) + change) else { return false };
+        txn[at] = original;
+        let matches = encode_record(&txn)[..8] == bytes[..8];
+        txn[at] = found;
+        matches
+    })
+}
+
 /// The server, its disk and the reference.
 pub struct Server {
     pub disk: Disk,
@@ -85,6 +103,8 @@ pub struct Server {
     fuel: Option<(usize, Crash)>,
     /// Operations run so far.
     pub ops_run: usize,
+    /// Whether recovery refused a lost sector that looks like corruption, which ends the run.
+    is_refused: bool,
 }
 
 /// The server crashed in the middle of an act.
@@ -104,6 +124,7 @@ impl Server {
             background: None,
             fuel: None,
             ops_run: 0,
+            is_refused: false,
         }
     }
 
@@ -111,6 +132,9 @@ impl Server {
     pub fn run(&mut self, acts: &[Act]) {
         self.start();
         for act in acts {
+            if self.is_refused {
+                return;
+            }
             if let Err(Crashed(crash)) = self.act(*act) {
                 self.crash(crash);
             }
@@ -146,6 +170,13 @@ impl Server {
         let disk = self.disk.clone();
         let recovery =
             recover(&disk.list(), &mut |file, at, len| disk.read(file, at, len), self.config);
+        if let Err(RecoverError::CorruptLog { file, corrupt }) = &recovery {
+            let record = disk.read(file, corrupt.offset, usize::MAX / 2).unwrap();
+            if one_byte_repairs(&record) {
+                self.is_refused = true;
+                return Ok(());
+            }
+        }
         let Recovery { recovered, files, repairs } = recovery.unwrap_or_else(|error| {
             panic!("{error}\n{:?}", disk.list());
         });

@@ -104,6 +104,9 @@ impl<R: FnMut(u64, usize) -> Result<Bytes, ReadError>> Scan<R> {
     /// Whether one changed byte outside the zeroed sectors explains a wrong checksum. A byte that
     /// grows by `d` adds `d` to the low half of Adler-32, and `d` times its distance from the end
     /// to the high half.
+    ///
+    /// A lost sector of random data occasionally changes the checksum in the same way. The two
+    /// cases cannot be distinguished, so the server then refuses to start rather than guess.
     fn is_one_changed_byte(
         &mut self,
         record: u64,
@@ -120,13 +123,17 @@ impl<R: FnMut(u64, usize) -> Result<Bytes, ReadError>> Scan<R> {
             (half(computed) + ADLER_MODULUS - half(written)) % ADLER_MODULUS
         };
         let (low, high) = (difference(0), difference(16));
-        if low == 0 || low.min(ADLER_MODULUS - low) > u64::from(u8::MAX) {
+        let growth =
+            if low < ADLER_MODULUS / 2 { low as i64 } else { -((ADLER_MODULUS - low) as i64) };
+        if growth == 0 || growth.abs() > i64::from(u8::MAX) {
             return Ok(false);
         }
         let end = record + RECORD_HEAD as u64 + len;
         for distance in (1..=len).filter(|distance| low * distance % ADLER_MODULUS == high) {
             let at = end - distance;
-            if !self.has_zeroed_sector(record, at, at + 1)? {
+            let original = self.file.byte(at)?.map(|byte| i64::from(byte) - growth);
+            let is_byte = original.is_some_and(|original| u8::try_from(original).is_ok());
+            if is_byte && !self.has_zeroed_sector(record, at, at + 1)? {
                 return Ok(true);
             }
         }
