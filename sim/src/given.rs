@@ -129,6 +129,8 @@ pub struct Timing {
     pub cross_epoch: CrossEpoch,
     /// Whether a `sync` request requires a quorum.
     pub sync_quorum: bool,
+    /// See [`Config::recover_dropped_votes`].
+    pub recover_dropped_votes: bool,
     /// The settings for local and read-only sessions.
     pub sessions: SessionRules,
     /// The leader election algorithm.
@@ -159,6 +161,7 @@ impl Default for Timing {
             history_part: zablab_core::limits::HISTORY_PART,
             cross_epoch: CrossEpoch::Snap,
             sync_quorum: false,
+            recover_dropped_votes: false,
             sessions: SessionRules::default(),
             election: ElectionAlg::Fast,
             reconfig: false,
@@ -239,6 +242,7 @@ impl Given {
             history_part: timing.history_part,
             cross_epoch: timing.cross_epoch,
             sync_quorum: timing.sync_quorum,
+            recover_dropped_votes: timing.recover_dropped_votes,
             election: timing.election,
             rules: Rules { reconfig, skip_acl, ..Rules::default() },
             sessions: timing.sessions,

@@ -158,3 +158,8 @@ fn a_power_failure_closes_no_connection() {
 fn servers_start_with_holes_in_their_last_unsynced_batch() {
     play(include_str!("scripts/lost-sectors.txt"));
 }
+
+#[test]
+fn dropped_vote_does_not_delay_the_next_election() {
+    play(include_str!("scripts/dropped-vote.txt"));
+}

@@ -149,6 +149,10 @@ pub struct Config {
     /// (`sync.quorum`, a Zablab extension). Otherwise a deposed leader may still answer, as in
     /// ZooKeeper (ZOOKEEPER-1675).
     pub sync_quorum: bool,
+    /// Whether an election makes up at once for votes that a server dropped while it was still
+    /// leading or following. ZooKeeper waits for the sender's exponential backoff. Always on in the
+    /// real server; off in simulations that do not ask for it, so that stored runs replay.
+    pub recover_dropped_votes: bool,
     /// The leader election algorithm.
     pub election: ElectionAlg,
     /// The feature flags for request processing.
@@ -300,6 +304,7 @@ impl Default for Config {
             history_part: limits::HISTORY_PART,
             cross_epoch: CrossEpoch::default(),
             sync_quorum: false,
+            recover_dropped_votes: true,
             election: ElectionAlg::default(),
             rules: Rules::default(),
             sessions: SessionRules::default(),

@@ -320,6 +320,7 @@ impl Keys {
             history_part: limits::HISTORY_PART,
             cross_epoch,
             sync_quorum,
+            recover_dropped_votes: true,
             election: ElectionAlg::Fast,
             rules,
             sessions: self.session_rules()?,

@@ -14,7 +14,7 @@ use crate::limits::{FINALIZE_WAIT_MS, NOTIFICATION_INTERVAL_MAX_MS, NOTIFICATION
 use crate::policy::Policy;
 use crate::process::{Effect, Out};
 use crate::quorum::Quorums;
-use crate::sorted::SortedMap;
+use crate::sorted::{SortedMap, SortedSet};
 use crate::trace::{Event, Reason, Verdict};
 use crate::types::{ElectionEpoch, Mono, ServerId};
 use crate::wire::election::{PeerState, Vote};
@@ -32,6 +32,9 @@ pub struct FastElection {
     /// By what the last epochs were led.
     last: Vec<Quorums>,
     interval_ms: u64,
+    /// The peers that answered as leader or follower, and so did not count this server's vote.
+    /// `None` unless [`FastElection::set_recover_dropped_votes`] is on.
+    dropped_by: Option<SortedSet<ServerId>>,
 }
 
 impl FastElection {
@@ -52,7 +55,14 @@ impl FastElection {
             others: SortedMap::new(),
             last: Vec::new(),
             interval_ms: NOTIFICATION_INTERVAL_MIN_MS,
+            dropped_by: None,
         }
+    }
+
+    /// If on, a peer that dropped this server's vote gets it again when it enters the same round
+    /// without a better one. ZooKeeper resends the vote only after its exponential backoff.
+    pub fn set_recover_dropped_votes(&mut self, on: bool) {
+        self.dropped_by = on.then(SortedSet::new);
     }
 
     /// What was told so far.
@@ -165,6 +175,9 @@ impl FastElection {
             PeerState::Looking if ballot.vote.zxid.to_wire() < 0 => Verdict::Ignored,
             PeerState::Looking => self.judge_looking(policy, now, from, ballot, asks, out),
             PeerState::Following | PeerState::Leading => {
+                if let Some(dropped_by) = &mut self.dropped_by {
+                    dropped_by.insert(from);
+                }
                 self.judge_established(policy, from, ballot, asks)
             }
             PeerState::Observing => Verdict::Ignored,
@@ -181,6 +194,7 @@ impl FastElection {
         out: &mut Out<Effect>,
     ) -> Verdict {
         let vote = ballot.vote;
+        let was_dropped = self.dropped_by.as_mut().is_some_and(|peers| peers.remove(&from));
         let verdict = if vote.election_epoch > self.round() {
             self.join_round(vote, asks, out);
             Verdict::JoinedRound
@@ -194,6 +208,9 @@ impl FastElection {
                 self.votes.propose(vote, reason, asks, out);
                 Verdict::Adopted(reason)
             } else {
+                if was_dropped {
+                    asks.push(ElectionEffect::SendTo(from));
+                }
                 Verdict::Kept(reason)
             }
         };
@@ -378,6 +395,19 @@ mod tests {
         hear(&mut election, 3, looking(vote(3, 5, 1, 2)));
         assert_eq!(election.votes().proposal, vote(1, 5, 1, 9));
         assert_eq!(election.votes().received.len(), 1);
+    }
+
+    #[test]
+    fn resends_vote_once_to_a_peer_that_dropped_it() {
+        let following = Ballot { state: PeerState::Following, vote: vote(3, 1, 1, 2) };
+        let worse = looking(vote(1, 2, 1, 2));
+        for (on, expected) in [(true, &[ElectionEffect::SendTo(ServerId(1))][..]), (false, &[])] {
+            let mut election = start(2, 3, vote(2, 2, 1, 9));
+            election.set_recover_dropped_votes(on);
+            assert!(hear(&mut election, 1, following).is_empty());
+            assert_eq!(hear(&mut election, 1, worse), expected);
+            assert!(hear(&mut election, 1, worse).is_empty());
+        }
     }
 
     #[test]

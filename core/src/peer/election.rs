@@ -191,7 +191,7 @@ impl Peer {
             return self.take_appointed(turn, leader);
         }
         turn.stats.elections += 1;
-        self.round.0 = self.round.0.saturating_add(1);
+        self.round.0 = self.round.max(self.dropped_round).0.saturating_add(1);
         self.enter_looking(turn);
         if let Carrier::Mesh(mesh) = &mut self.carrier {
             for (sid, entry) in turn.members.former().flat_map(|former| &former.servers) {
@@ -234,6 +234,7 @@ impl Peer {
                 let mut election = FastElection::start(me, quorums, own, now, turn.out);
                 election.hear_of(turn.members.strangers().quorums());
                 election.come_from(turn.members.led_by().iter().map(Ensemble::quorums).collect());
+                election.set_recover_dropped_votes(turn.config.recover_dropped_votes);
                 Election::Fast(election)
             }
             ElectionAlg::Polling => {
@@ -280,6 +281,10 @@ impl Peer {
                 let is_answered = state == PeerState::Looking && self.carrier.connects();
                 let verdict = if is_answered { Verdict::Answered } else { Verdict::Ignored };
                 turn.event(|| Event::NotificationReceived { from, state, vote, verdict });
+                let is_voter = turn.members.quorums().is_voter(from);
+                if is_answered && is_voter && turn.config.recover_dropped_votes {
+                    self.dropped_round = self.dropped_round.max(vote.election_epoch);
+                }
                 if is_answered && let Some(vote) = *turn.vote {
                     self.notify(turn, from, vote);
                 }

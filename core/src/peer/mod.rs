@@ -38,6 +38,9 @@ pub struct Peer {
     carrier: Carrier,
     /// The election round; it outlives the elections of one process.
     pub(crate) round: ElectionEpoch,
+    /// The highest round of a LOOKING vote that was answered but not counted, because this server
+    /// had a role. The next election starts above it, which makes the sender vote again at once.
+    dropped_round: ElectionEpoch,
     /// When reads are served without a leader, if this one looks that long.
     read_only_at: Option<Mono>,
     /// Notifications that came while the last role settled.
@@ -70,6 +73,7 @@ impl Peer {
             role: RoleState::New,
             carrier: Carrier::new(&server.config, server.members.membership()),
             round: ElectionEpoch(0),
+            dropped_round: ElectionEpoch(0),
             read_only_at: None,
             waiting: VecDeque::new(),
             awake: Mono(0),

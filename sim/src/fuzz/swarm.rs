@@ -208,6 +208,11 @@ impl Swarm {
                 given.push(Given::Joining(Sids::one(ServerId(1))));
             }
         }
+        // Mostly as in the real server. Injected bugs keep the election of ZooKeeper, where they
+        // occurred.
+        if plan.bugs.iter().next().is_none() && prng.below(4) > 0 {
+            given.push(Given::RecoverDroppedVotes(true));
+        }
         given.extend(plan.bugs.iter().map(|bug| Given::Bug(bug.name().to_owned())));
         given
     }

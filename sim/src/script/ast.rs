@@ -129,6 +129,8 @@ pub enum Given {
     CrossEpoch(CrossEpoch),
     /// A sync needs a quorum.
     SyncQuorum(bool),
+    /// Whether elections make up for votes that were dropped outside an election.
+    RecoverDroppedVotes(bool),
     /// Whether reads are served without a leader.
     ReadOnlyMode(bool),
     /// Whether a new session is one of its server alone.

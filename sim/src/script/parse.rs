@@ -261,6 +261,7 @@ fn given(tokens: &mut Tokens) -> Result<Given, ParseError> {
         "skip-acl" => Ok(Given::SkipAcl(on_off(tokens)?)),
         "joining" => Ok(Given::Joining(sids(tokens)?)),
         "sync-quorum" => Ok(Given::SyncQuorum(on_off(tokens)?)),
+        "recover-dropped-votes" => Ok(Given::RecoverDroppedVotes(on_off(tokens)?)),
         "election-alg" => {
             let number = tokens.number_u32("an algorithm", 0)?;
             match ElectionAlg::of_number(number) {
@@ -341,7 +342,7 @@ fn given_at(what: &str, tokens: &mut Tokens) -> Result<Given, ParseError> {
         _ => tokens.error_before(
             "one of servers observers standalone clients seed chooser tick init-limit sync-limit \
              delay jitter sync-time sync-jitter give-up snap-count window autocreate log-diff \
-             history-part cross-epoch read-only-mode local-sessions \
+             history-part cross-epoch recover-dropped-votes read-only-mode local-sessions \
              local-sessions-upgrading sync-quorum election-alg reconfig skip-acl joining group \
              weight clock-ppm accepted-epoch current-epoch log snapshot round counter commit-log bug paxos promised accepted",
         ),

@@ -20,6 +20,7 @@ const GIVEN: &[&str] = &[
     "given log-diff 500",
     "given history-part 300",
     "given sync-quorum on",
+    "given recover-dropped-votes on",
     "given local-sessions on",
     "given local-sessions-upgrading on",
     "given read-only-mode on",
