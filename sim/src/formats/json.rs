@@ -1,6 +1,6 @@
-//! Trace events as JSON lines: `docs/formats.md`, section 4.
+//! Encodes trace events as JSON lines and hashes traces. See `docs/formats.md`.
 //!
-//! Not here: which numbers become strings (see [`zablab_core::json`]).
+//! [`zablab_core::json`] defines which integers are encoded as strings.
 
 mod decimal;
 mod writer;
@@ -16,27 +16,27 @@ use crate::trace::{TraceEvent, What};
 use decimal::Decimal;
 pub(super) use writer::to_text;
 
-/// The version in every line.
+/// The format version written in every line.
 const VERSION: u8 = 1;
-/// Bytes of a line: a client's largest value, byte by byte, and room for its keys.
+/// Maximum line length in bytes. Fits the largest znode value encoded as an array of numbers.
 pub const LINE_LEN_MAX: usize = 4 << 20;
 
-/// A line that is no trace event.
+/// An error from decoding a trace line.
 #[derive(Debug, thiserror::Error)]
 pub enum JsonError {
-    /// It is too long.
-    #[error("a line of {len} bytes; the limit is {LINE_LEN_MAX}")]
+    /// The line exceeds [`LINE_LEN_MAX`].
+    #[error("line too long: {len} bytes, the limit is {LINE_LEN_MAX}")]
     TooLong {
-        /// Its length.
+        /// The line length in bytes.
         len: usize,
     },
-    /// It is of a version that this reader does not know.
-    #[error("version {version}; this reader knows {VERSION}")]
+    /// The line has an unsupported format version.
+    #[error("unsupported version {version}, expected {VERSION}")]
     Version {
-        /// Its version.
+        /// The version found in the line.
         version: u8,
     },
-    /// It is no JSON, or not of this form.
+    /// The line is not valid JSON or does not describe a trace event.
     #[error(transparent)]
     Syntax(#[from] serde_json::Error),
 }
@@ -57,12 +57,12 @@ fn form(event: &TraceEvent) -> Form<&What> {
     Form { v: VERSION, seq: *seq, at_us: at.0, host: *host, what }
 }
 
-/// One event as a line, without its LF.
+/// Encodes an event as a JSON line, without the trailing newline.
 pub fn encode(event: &TraceEvent) -> String {
     to_text(&form(event))
 }
 
-/// One event as a JSON value, for those who look at its fields by name.
+/// Converts an event to a JSON value, so that its fields can be looked up by name.
 pub fn value(event: &TraceEvent) -> serde_json::Value {
     to_value(&form(event))
 }
@@ -72,15 +72,15 @@ pub(super) fn to_value(value: &impl Serialize) -> serde_json::Value {
     serde_json::from_str(&to_text(value)).expect("the writer writes JSON")
 }
 
-/// As [`value`], but a number that JavaScript does not have is null: that is only the leader of a
-/// vote for nobody.
+/// Converts an event to a JSON value in which integers outside JavaScript's safe range are null.
+/// The only such integer is the leader id of an empty vote.
 pub fn safe_value(event: &TraceEvent) -> serde_json::Value {
     let mut value = value(event);
     drop_wide(&mut value);
     value
 }
 
-/// Replaces every number that JavaScript does not have by null.
+/// Replaces every integer outside JavaScript's safe range with null.
 pub fn drop_wide(value: &mut serde_json::Value) {
     match value {
         serde_json::Value::Number(number) => {
@@ -95,10 +95,10 @@ pub fn drop_wide(value: &mut serde_json::Value) {
     }
 }
 
-/// Reads a line.
+/// Decodes a JSON line into a trace event.
 ///
 /// # Errors
-/// It is no line of this format and version.
+/// Fails if the line is too long, malformed, or has an unsupported version.
 pub fn decode(line: &str) -> Result<TraceEvent, JsonError> {
     if line.len() > LINE_LEN_MAX {
         return Err(JsonError::TooLong { len: line.len() });
@@ -110,32 +110,32 @@ pub fn decode(line: &str) -> Result<TraceEvent, JsonError> {
     Ok(TraceEvent { seq, at: Mono(at_us), host, what })
 }
 
-/// The hash of a trace: of its lines, each with its LF.
+/// A hash over the JSON lines of a trace, including each line's newline.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct TraceHash(Fnv);
 
 impl TraceHash {
-    /// Adds an event.
+    /// Feeds one event into the hash.
     pub fn add(&mut self, event: &TraceEvent) {
         writer::to_hash(&form(event), &mut self.0);
         self.0.write(b"\n");
     }
 
-    /// With these events added.
+    /// Returns the hash with `events` added.
     pub fn with(mut self, events: &[TraceEvent]) -> TraceHash {
         events.iter().for_each(|event| self.add(event));
         self
     }
 
-    /// The hash of what was added so far.
+    /// Returns the hash of the events added so far.
     pub fn value(&self) -> u64 {
         self.0.finish()
     }
 }
 
-/// A name that stands for no host or lane.
+/// An error from parsing the name of a host or half-connection.
 #[derive(Clone, PartialEq, Eq, Debug, thiserror::Error)]
-#[error("{name:?} is not of the form {form}")]
+#[error("invalid name {name:?}: expected a name like {form}")]
 pub struct BadName {
     name: String,
     form: &'static str,
@@ -272,7 +272,7 @@ mod tests {
     }
 
     #[test]
-    fn events_survive_their_lines() {
+    fn events_round_trip() {
         for what in examples() {
             for host in [None, Some(Host::Server(ServerId(3))), Some(Host::Client(ClientId(1)))] {
                 let event = at(host, what.clone());
@@ -285,7 +285,7 @@ mod tests {
     }
 
     #[test]
-    fn a_line_is_as_documented() {
+    fn line_matches_documented_format() {
         let zxid = Zxid::new(Epoch(1), 1);
         let packet = Event::PacketSent { to: ServerId(1), kind: PacketKind::Proposal, zxid };
         let event = at(Some(Host::Server(ServerId(3))), What::Core(packet));
@@ -295,7 +295,7 @@ mod tests {
     }
 
     #[test]
-    fn other_versions_and_nonsense_are_refused() {
+    fn rejects_unknown_version_and_malformed_lines() {
         let line = encode(&at(None, What::Stopped { why: String::new() }));
         let version = decode(&line.replace("\"v\":1", "\"v\":2"));
         assert!(matches!(version, Err(JsonError::Version { version: 2 })));
@@ -306,7 +306,7 @@ mod tests {
 
     proptest! {
         #[test]
-        fn no_line_makes_the_reader_panic(
+        fn decode_never_panics(
             line in prop_oneof![
                 ".{0,80}",
                 (0..examples().len(), 0..200usize, "[ -~]{0,3}").prop_map(|(which, place, junk)| {

@@ -1,8 +1,7 @@
-//! What the page asks the worker that holds a run, and what it answers: `docs/formats.md`,
-//! section 3.
+//! The requests that the page sends to the simulator's web worker, and the responses. See
+//! `docs/formats.md`.
 //!
-//! Not here: carrying
-//! requests out, and reading the lines of a script in them (see [`crate::script`]).
+//! [`crate::lab`] executes the requests, and [`crate::script`] parses the script lines in them.
 
 mod read;
 
@@ -17,219 +16,219 @@ use super::zlab::Exact;
 use crate::reel::Frame;
 use crate::script::ParseError;
 
-/// The version that is written and read.
+/// The protocol version.
 pub const VERSION: u64 = 1;
-/// Bytes of a request: the longest script, every character of it escaped, or the longest link.
+/// Maximum request size in bytes. Fits the longest fully escaped script or the longest link.
 pub const REQUEST_LEN_MAX: usize = 2 << 20;
 
-/// A request with its number.
+/// A request and its id.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Envelope {
-    /// The page's number for it; its answer has the same.
+    /// The request id, chosen by the page and echoed in the response.
     pub id: u64,
-    /// What shall be done.
+    /// The request itself.
     pub ask: Request,
 }
 
-/// What the page asks for.
+/// A request from the page to the simulator.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 #[serde(tag = "do", rename_all = "lowercase")]
 pub enum Request {
-    /// Begin a run.
+    /// Opens a run.
     Open(Source),
-    /// Let the chooser step.
+    /// Lets the scheduler take steps.
     Advance {
-        /// Up to this moment, in microseconds of simulated time.
+        /// The simulated time to stop at, in microseconds.
         until_us: Mono,
-        /// At most so many steps.
+        /// The maximum number of steps to take.
         max_steps: u64,
     },
-    /// Take steps.
+    /// Takes a given number of steps, or one specific step.
     Step(Steps),
-    /// Do something; in the past this begins a branch.
+    /// Performs an action. Acting at an earlier position creates a branch.
     Act {
-        /// A line of section 1.3, or a `step` of section 2.
+        /// A script action, or a `step` line of the `.zlab` format.
         line: String,
-        /// At this moment, in microseconds of simulated time, if nothing happens before it.
+        /// The simulated time to act at, in microseconds, unless another step is due earlier.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         #[cfg_attr(feature = "ts", ts(optional))]
         at_us: Option<Mono>,
     },
-    /// Go to a position.
+    /// Moves to a position on a branch.
     Seek {
-        /// Of this branch, by its number.
+        /// The branch index.
         branch: u64,
-        /// After so many steps from the beginning of the run.
+        /// The number of steps from the start of the run.
         position: u64,
-        /// The later steps of this branch go: nobody has seen them.
+        /// Whether to discard the branch's later steps, which the page has not shown yet.
         #[serde(default, skip_serializing_if = "is_false")]
         #[cfg_attr(feature = "ts", ts(optional, as = "Option<bool>"))]
         forget: bool,
     },
-    /// Show a part of a branch again, without going there.
+    /// Returns the frames of a range of a branch without changing the current position.
     Frames {
-        /// Of this branch.
+        /// The branch index.
         branch: u64,
-        /// After so many steps; the frame of this position is not part of the answer.
+        /// The start position (exclusive).
         from: u64,
-        /// Up to this position.
+        /// The end position (inclusive).
         to: u64,
     },
-    /// Look.
+    /// Returns the state at the current position.
     View {
-        /// At this server in detail, or at all of them in short.
+        /// The server to describe in detail. If absent, only the summary is returned.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         #[cfg_attr(feature = "ts", ts(optional))]
         server: Option<ServerId>,
     },
-    /// Answer a question, on a copy of the run.
+    /// Computes the answer to a lesson question on a copy of the run.
     Predict {
-        /// A `predict` line of section 1.4.
+        /// A `predict` line of a script.
         line: String,
     },
-    /// Evaluate now.
+    /// Evaluates a predicate at the current position.
     Check {
-        /// A predicate of section 1.5.
+        /// The predicate, in script syntax.
         predicate: String,
     },
-    /// Write the run.
+    /// Exports the run.
     Export {
-        /// In this form.
+        /// The export format.
         r#as: ExportForm,
     },
 }
 
-/// From what a run is opened.
+/// The source that a run is opened from.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 #[serde(rename_all = "lowercase")]
 pub enum Source {
-    /// The text of a script; the run is at its start.
+    /// A script. Only its initial state is used.
     Script(String),
-    /// The same, played to its end and seen from its start. What it expects is not checked.
+    /// A script that is run to its end and then rewound to the start. Expectations are not checked.
     Played(String),
-    /// The link of a `.zlab` file; the run is at its cursor.
+    /// A share link. The run is opened at its cursor.
     Zlab(String),
-    /// The same, but only the first frame comes: the others are asked for with `frames`.
+    /// A share link, opened without its intermediate frames. The page fetches those with `frames`.
     Link(String),
 }
 
-/// Which steps are taken.
+/// The steps to take in a `step` request.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 #[serde(rename_all = "lowercase")]
 pub enum Steps {
-    /// So many, as the chooser picks them.
+    /// This many steps, picked by the scheduler.
     Count(u64),
-    /// Exactly this one.
+    /// One specific step.
     Step(#[cfg_attr(feature = "ts", ts(type = "string"))] Exact),
 }
 
-/// In which form a run is written.
+/// The format that a run is exported in.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 #[serde(rename_all = "lowercase")]
 pub enum ExportForm {
-    /// The link of a `.zlab` file.
+    /// A share link, which encodes a `.zlab` file.
     Zlab,
-    /// A script.
+    /// A script that reproduces the run.
     Script,
-    /// Its trace as JSON lines, up to the present position.
+    /// The trace up to the current position, as JSON lines.
     Jsonl,
 }
 
-/// The answer to a request.
+/// The response to a request.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Answer {
-    /// The request's number; `None` if it could not be read.
+    /// The request id, or `None` if it could not be parsed.
     pub id: Option<u64>,
-    /// What came of it.
+    /// The result of the request.
     pub result: Result<Done, Problem>,
 }
 
-/// A request was carried out.
+/// The result of a successful request.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Done {
-    /// The run as it is now.
+    /// A summary of the run after the request.
     pub view: View,
-    /// The frames of the steps that the request took, or asked for; after `open` all up to its
-    /// position, frame 0 first. Of a link that is asked for as such only the first and one more,
-    /// which shows everything at its position.
+    /// The frames that the request produced or asked for. `open` returns all frames from 0 to the
+    /// current position; with a `link` source, it returns only frame 0 and a full frame of the
+    /// current position.
     pub frames: Vec<Frame>,
-    /// What was asked for besides.
+    /// The request-specific part of the result.
     pub more: More,
 }
 
-/// What an answer has besides the view.
+/// The request-specific part of a successful response.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum More {
-    /// Nothing.
+    /// No extra data.
     Nothing,
-    /// To `view` with a server: all about it; `None` if it is down.
+    /// For `view` with a server: its detailed state, or `None` if it is down.
     Server(Option<Box<ServerView>>),
-    /// To `predict`: the answer's name.
+    /// For `predict`: the name of the correct answer.
     Answer(String),
-    /// To `check`: whether it is true. To `open` of a link: whether its trace is the one that was
-    /// written down.
+    /// For `check`: the value of the predicate. For `open` with a link: whether the replayed trace
+    /// matches the recorded hash.
     Value(bool),
-    /// To `export`: the run's text.
+    /// For `export`: the exported text.
     Data(String),
 }
 
-/// A run in short.
+/// A summary of a run.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 pub struct View {
     /// Simulated time, in microseconds.
     pub now_us: Mono,
-    /// The present branch.
+    /// The index of the current branch.
     pub branch: u64,
-    /// How many steps the present moment is from the beginning of the run.
+    /// The current position, in steps from the start of the run.
     pub position: u64,
-    /// How many steps the end of the branch is from there.
+    /// The length of the current branch, in steps from the start of the run.
     pub length: u64,
-    /// Every server, by number.
+    /// All servers, ordered by id.
     pub servers: Vec<ServerShort>,
-    /// All branches, by number.
+    /// All branches, ordered by index.
     pub branches: Vec<BranchView>,
-    /// The known bugs that its servers have.
+    /// The names of the injected bugs.
     pub bugs: Vec<&'static str>,
 }
 
-/// A branch in short.
+/// A summary of a branch.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 pub struct BranchView {
-    /// The branch that it left, and after how many steps; null for the first.
+    /// The fork point, or null for the first branch.
     pub parent: Option<Parent>,
-    /// How many steps it has from the beginning of the run.
+    /// The length in steps from the start of the run.
     pub length: u64,
-    /// The step with which it left.
+    /// The branch's first step after the fork point, as text.
     pub step: Option<String>,
 }
 
-/// Where a branch left another one.
+/// The point at which a branch forks from its parent.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 pub struct Parent {
-    /// The branch, by its number.
+    /// The index of the parent branch.
     pub branch: u64,
-    /// After how many steps.
+    /// The position of the fork, in steps from the start of the run.
     pub at: u64,
 }
 
-/// A server in short.
+/// A summary of a server.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 pub struct ServerShort {
-    /// Its number.
+    /// The server id.
     pub sid: ServerId,
-    /// What it knows; `None` if it is down.
+    /// The server's protocol state, or `None` if it is down.
     pub up: Option<Short>,
 }
 
-/// What a server that is up knows, in short. The names are those of [`ServerView`].
+/// The protocol state of a running server: a subset of the fields of [`ServerView`].
 #[allow(missing_docs, reason = "the fields are documented in ServerView")]
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
@@ -244,88 +243,88 @@ pub struct Short {
     pub last_applied: Zxid,
 }
 
-/// Why a request was not carried out.
+/// The error returned for a failed request.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 pub struct Problem {
-    /// Whose fault it is.
+    /// The error category.
     pub kind: ProblemKind,
-    /// What happened, in words.
+    /// A human-readable description.
     pub message: String,
-    /// The line of the text that is wrong, from 1.
+    /// The line of a syntax error (1-based).
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "ts", ts(optional))]
     pub line: Option<u32>,
-    /// The character of that line, from 1.
+    /// The column of a syntax error (1-based, in characters).
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "ts", ts(optional))]
     pub column: Option<u32>,
 }
 
-/// Kinds of problems.
+/// The category of a request error.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 #[serde(rename_all = "lowercase")]
 pub enum ProblemKind {
-    /// The page's: this is no request of this version.
+    /// The request is malformed or has an unsupported version.
     Request,
-    /// The reader's: a script, line, predicate or link is wrong.
+    /// A script, action, predicate or link in the request is invalid.
     Syntax,
-    /// The run's: it cannot do this, or not now.
+    /// The request cannot be executed in the current state of the run.
     Run,
 }
 
-/// A text that is no message.
+/// An error from decoding a request.
 #[derive(Debug, thiserror::Error)]
 #[non_exhaustive]
 pub enum MessageError {
-    /// It is too long.
-    #[error("a request of {len} bytes; the limit is {REQUEST_LEN_MAX}")]
+    /// The request exceeds [`REQUEST_LEN_MAX`].
+    #[error("request too long: {len} bytes, the limit is {REQUEST_LEN_MAX}")]
     TooLong {
-        /// Its length.
+        /// The request length in bytes.
         len: usize,
     },
-    /// It is of a version that this reader does not know.
-    #[error("version {version}; this reader knows {VERSION}")]
+    /// The request has an unsupported protocol version.
+    #[error("unsupported version {version}, expected {VERSION}")]
     Version {
-        /// Its version.
+        /// The version found in the request.
         version: u64,
-        /// Its number, if it has one.
+        /// The request id, if present.
         id: Option<u64>,
     },
-    /// It is no JSON, or not of this form.
+    /// The request is not valid JSON or has missing or mistyped fields.
     #[error("{why}")]
     Syntax {
-        /// Where and why.
+        /// The parser's error message.
         why: String,
-        /// Its number, if it has one.
+        /// The request id, if present.
         id: Option<u64>,
     },
-    /// A number is too great.
+    /// A numeric field exceeds its limit.
     #[error("{field} is {value}; the limit is {max}")]
     TooGreat {
-        /// The field.
+        /// The field name.
         field: &'static str,
-        /// The number.
+        /// The value found.
         value: u64,
-        /// The limit.
+        /// The largest allowed value.
         max: u64,
-        /// The message's number, if it has a proper one.
+        /// The request id, if present and valid.
         id: Option<u64>,
     },
 }
 
 impl Envelope {
-    /// It as JSON text.
+    /// Encodes the request as JSON.
     pub fn encode(&self) -> String {
         let form = Form { v: VERSION, id: self.id, body: &self.ask };
         to_text(&form)
     }
 
-    /// Reads a request and checks its limits, but not the lines of a script in it.
+    /// Decodes a request and checks its limits. Script lines in the request are not parsed.
     ///
     /// # Errors
-    /// [`MessageError`]; [`Answer::unread`] makes the answer of it.
+    /// Returns a [`MessageError`], which [`Answer::unread`] converts to a response.
     pub fn decode(text: &str) -> Result<Envelope, MessageError> {
         if text.len() > REQUEST_LEN_MAX {
             return Err(MessageError::TooLong { len: text.len() });
@@ -336,17 +335,17 @@ impl Envelope {
         }
     }
 
-    /// Reads a request that is an object already, and checks its limits as [`Envelope::decode`].
+    /// Decodes a request from a JSON value and checks its limits, like [`Envelope::decode`].
     ///
     /// # Errors
-    /// [`MessageError`]; [`Answer::unread`] makes the answer of it.
+    /// Returns a [`MessageError`], which [`Answer::unread`] converts to a response.
     pub fn of_value(value: &serde_json::Value) -> Result<Envelope, MessageError> {
         read::envelope(value)
     }
 }
 
 impl Answer {
-    /// The answer to a request that could not be read.
+    /// Creates the error response for a request that could not be decoded.
     pub fn unread(error: &MessageError) -> Answer {
         let id = match error {
             MessageError::TooLong { .. } => None,
@@ -359,7 +358,7 @@ impl Answer {
         Answer { id, result: Err(problem) }
     }
 
-    /// It as JSON text.
+    /// Encodes the response as JSON.
     pub fn encode(&self) -> String {
         to_text(self)
     }
@@ -383,7 +382,7 @@ impl From<&ServerView> for Short {
             leader: view.leader,
             epochs: view.epochs,
             round: view.round,
-            // An observer votes for nobody.
+            // Observers have no vote to show.
             vote: view.vote.filter(|vote| vote.leader.is_named()),
             last_logged: view.last_logged,
             last_applied: view.last_applied,
@@ -419,7 +418,7 @@ struct Outcome<'a> {
     error: Option<&'a Problem>,
 }
 
-/// A [`Done`] as its keys. A key that is there and `null` is not a key that is absent.
+/// The JSON fields of a successful response. A `null` field is distinct from an absent one.
 #[derive(Serialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 #[cfg_attr(feature = "ts", ts(rename = "Done"))]
@@ -454,7 +453,7 @@ impl<'a> From<&'a Done> for DoneForm<'a> {
     }
 }
 
-/// A view without the numbers that JavaScript does not have.
+/// Serializes a server view, replacing integers outside JavaScript's safe range with null.
 fn safe<S: Serializer>(server: &Option<Option<&ServerView>>, out: S) -> Result<S::Ok, S::Error> {
     let mut value = to_value(server);
     drop_wide(&mut value);
@@ -501,13 +500,13 @@ mod tests {
     }
 
     #[test]
-    fn every_request_survives() {
+    fn requests_round_trip() {
         for ask in requests() {
             let request = Envelope { id: 7, ask };
             let text = request.encode();
             let again = Envelope::decode(&text).unwrap_or_else(|error| panic!("{error}: {text}"));
             assert_eq!(again, request, "{text}");
-            let value = serde_json::from_str(&text).expect("it is JSON");
+            let value = serde_json::from_str(&text).expect("valid JSON");
             let again =
                 Envelope::of_value(&value).unwrap_or_else(|error| panic!("{error}: {text}"));
             assert_eq!(again, request, "{text}");
@@ -515,7 +514,7 @@ mod tests {
     }
 
     #[test]
-    fn messages_are_as_documented() {
+    fn messages_match_documented_format() {
         let texts: Vec<String> = requests()
             .into_iter()
             .map(|ask| Envelope { id: 7, ask }.encode())
@@ -555,14 +554,14 @@ mod tests {
     }
 
     #[test]
-    fn what_is_no_request_is_answered() {
+    fn invalid_requests_get_error_responses() {
         let answered = |text: &str| {
-            let error = Envelope::decode(text).expect_err("no request");
+            let error = Envelope::decode(text).expect_err("the request is invalid");
             let Answer { id, result } = Answer::unread(&error);
-            (id, result.expect_err("a problem").message)
+            (id, result.expect_err("the response is an error").message)
         };
         let version = answered(r#"{"v":2,"id":7,"do":"fly"}"#);
-        assert_eq!(version, (Some(7), "version 2; this reader knows 1".into()));
+        assert_eq!(version, (Some(7), "unsupported version 2, expected 1".into()));
         let great = answered(r#"{"v":1,"id":7,"do":"step","count":2000001}"#);
         assert_eq!(great, (Some(7), "count is 2000001; the limit is 2000000".into()));
         for body in [
@@ -586,7 +585,7 @@ mod tests {
 
     proptest! {
         #[test]
-        fn no_text_makes_the_reader_panic(
+        fn decode_never_panics(
             which in 0..requests().len(),
             at in any::<prop::sample::Index>(),
             junk in prop_oneof![".{0,3}", "[0-9\",:{}]{0,3}"],

@@ -1,11 +1,10 @@
-//! What the simulator writes for others: trace events as lines, whole runs as
-//! files and links, what page and worker say to each other.
+//! The simulator's external formats: JSON trace lines, `.zlab` files and share links.
 //!
-//! Bytes and grammar: `docs/formats.md`. Scripts are a module of their own, [`crate::script`].
+//! The formats are specified in `docs/formats.md`. See [`crate::script`] for scripts.
 
 pub mod json;
 pub mod messages;
 pub mod zlab;
 
-/// The greatest number that is one in JavaScript, too.
+/// JavaScript's `Number.MAX_SAFE_INTEGER`.
 const SAFE_INTEGER_MAX: u64 = (1 << 53) - 1;

@@ -1,6 +1,6 @@
-//! One run as a file or a link: `docs/formats.md`, section 2.
+//! The `.zlab` file format, which stores one run with its branches. See `docs/formats.md`.
 //!
-//! Text in a small frame, deflated. Not here: playing it again (see [`crate::script::open`]).
+//! A file is a short header followed by deflated text. [`crate::script::open`] replays it.
 
 mod moves;
 mod text;
@@ -15,42 +15,42 @@ pub use moves::{Exact, Move, NoStep};
 use crate::script::ParseError;
 use crate::script::ast::Given;
 
-/// The first bytes of a file.
+/// The magic bytes at the start of a file.
 pub const MAGIC: [u8; 4] = *b"ZLAB";
-/// The version that is written and read.
+/// The file format version.
 pub const VERSION: u8 = 1;
-/// Bytes of a file: a long session of the page has some thousand.
+/// Maximum file size in bytes. A long lab session takes a few kilobytes.
 pub const FILE_LEN_MAX: usize = 1 << 20;
-/// Bytes of its content.
+/// Maximum size of the decompressed content in bytes.
 pub const CONTENT_LEN_MAX: usize = 8 << 20;
-/// What a link begins with.
+/// The prefix of a share link.
 pub const LINK_PREFIX: &str = "#/lab/z1.";
-/// Moves of all branches together.
+/// Maximum number of moves across all branches.
 pub const MOVES_MAX: usize = 200_000;
-/// Branches of a run.
+/// Maximum number of branches in a run.
 pub const BRANCHES_MAX: usize = 256;
-/// Steps of all `auto` moves together.
+/// Maximum number of steps across all `auto` moves.
 pub const AUTO_MAX: u64 = 2_000_000;
 
-/// Magic, version and length.
+/// Length of the header: magic, version and content length.
 const HEADER_LEN: usize = 9;
-/// How hard deflate tries: 9 saves some per cent of a link and costs milliseconds.
+/// The deflate level. Level 9 shortens links by a few percent and costs only milliseconds.
 const LEVEL: u8 = 9;
 
-/// A run that can be opened again.
+/// A recorded run that can be replayed.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Run {
-    /// The version of the core that wrote it.
+    /// The Zablab version that recorded the run.
     pub core: String,
-    /// The start.
+    /// The `given` lines that define the initial state.
     pub given: Vec<Given>,
-    /// What was done, in branches; the first one begins at the start.
+    /// The recorded branches. The first one starts at the initial state.
     pub branches: Vec<Branch>,
-    /// Where it was looked at last.
+    /// The position that was displayed when the run was saved.
     pub cursor: Place,
-    /// What was selected, in the page's own words.
+    /// The selection in the lab, in a format defined by the page.
     pub select: Option<String>,
-    /// The open tab.
+    /// The tab that was open in the lab.
     pub tab: Option<String>,
     /// The lesson that was open.
     pub lesson: Option<String>,
@@ -58,17 +58,18 @@ pub struct Run {
     pub hash: u64,
 }
 
-/// A line of moves.
+/// A sequence of moves that continues from the initial state or from an earlier branch.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Branch {
-    /// Where it leaves an earlier branch; `None` for the first one.
+    /// The fork point in an earlier branch, or `None` for the first branch.
     pub from: Option<Place>,
-    /// What was done since then.
+    /// The moves after the fork point.
     pub moves: Vec<Move>,
 }
 
 impl Branch {
-    /// How many units it has: each step of an `auto` is one, every other move is one.
+    /// Returns the length in units. Each step of an `auto` move is one unit, as is every other
+    /// move.
     pub fn units(&self) -> u64 {
         self.moves.iter().map(Move::units).sum()
     }
@@ -77,48 +78,48 @@ impl Branch {
 /// A position in a branch.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Place {
-    /// Which branch.
+    /// The branch index.
     pub branch: usize,
-    /// After how many units of its own.
+    /// The number of units since the branch's fork point.
     pub position: u64,
 }
 
-/// Bytes that are no run.
+/// An error from encoding or decoding a `.zlab` file or share link.
 #[derive(Clone, PartialEq, Eq, Debug, thiserror::Error)]
 #[non_exhaustive]
 pub enum ZlabError {
-    /// It does not begin as a file does.
+    /// The data does not start with a `.zlab` header.
     #[error("not a .zlab file")]
     NotZlab,
-    /// It is of a version that this reader does not know.
-    #[error("version {version}; this reader knows {VERSION}")]
+    /// The file has an unsupported format version.
+    #[error("unsupported .zlab version {version}, expected {VERSION}")]
     Version {
-        /// Its version.
+        /// The version found in the header.
         version: u8,
     },
-    /// It is longer than allowed.
-    #[error("{len} bytes; the limit is {max}")]
+    /// The file or its content exceeds the size limit.
+    #[error("run too large: {len} bytes, the limit is {max}")]
     TooLong {
-        /// Its length, or that of its content.
+        /// The size of the file or its content in bytes.
         len: usize,
-        /// The limit.
+        /// The limit in bytes.
         max: usize,
     },
-    /// The content does not inflate to its length, or is no text.
-    #[error("the content is damaged")]
+    /// The content does not decompress to the declared length, or is not UTF-8.
+    #[error("the compressed content is corrupt")]
     Damaged,
-    /// A link is no base64url, or does not begin as a link does.
-    #[error("not a link to a run")]
+    /// The link has the wrong prefix or is not valid base64url.
+    #[error("invalid share link")]
     NotLink,
-    /// The content breaks its grammar.
-    #[error("content: {0}")]
+    /// The content has a syntax error.
+    #[error("invalid content: {0}")]
     Content(#[from] ParseError),
 }
 
-/// A run as the bytes of a file.
+/// Encodes a run as the bytes of a `.zlab` file.
 ///
 /// # Errors
-/// [`ZlabError::TooLong`]: the run does not fit.
+/// Returns [`ZlabError::TooLong`] if the run exceeds the size limits.
 pub fn encode(run: &Run) -> Result<Vec<u8>, ZlabError> {
     let content = text::write(run);
     within(content.len(), CONTENT_LEN_MAX)?;
@@ -130,10 +131,10 @@ pub fn encode(run: &Run) -> Result<Vec<u8>, ZlabError> {
     Ok(file)
 }
 
-/// Reads a file. Lengths are checked before anything is inflated.
+/// Decodes a `.zlab` file. Sizes are checked before decompression.
 ///
 /// # Errors
-/// [`ZlabError`].
+/// Fails if the file is too large, corrupt, or has an unsupported version.
 pub fn decode(file: &[u8]) -> Result<Run, ZlabError> {
     within(file.len(), FILE_LEN_MAX)?;
     let (header, deflated) = file.split_at_checked(HEADER_LEN).ok_or(ZlabError::NotZlab)?;
@@ -154,18 +155,18 @@ pub fn decode(file: &[u8]) -> Result<Run, ZlabError> {
     Ok(text::read(&content)?)
 }
 
-/// A run as a link.
+/// Encodes a run as a share link: the `.zlab` file in base64url, after [`LINK_PREFIX`].
 ///
 /// # Errors
-/// [`ZlabError::TooLong`]: the run does not fit into a file.
+/// Returns [`ZlabError::TooLong`] if the run exceeds the size limits.
 pub fn to_link(run: &Run) -> Result<String, ZlabError> {
     Ok(format!("{LINK_PREFIX}{}", URL_SAFE_NO_PAD.encode(encode(run)?)))
 }
 
-/// Reads a link.
+/// Decodes a share link.
 ///
 /// # Errors
-/// [`ZlabError`].
+/// Fails if the link is malformed or the file in it cannot be decoded.
 pub fn from_link(link: &str) -> Result<Run, ZlabError> {
     let payload = link.strip_prefix(LINK_PREFIX).ok_or(ZlabError::NotLink)?;
     within(payload.len(), FILE_LEN_MAX / 3 * 4 + 4)?;
@@ -186,13 +187,14 @@ mod tests {
     use crate::script::{Command, parse, parse_act};
 
     fn example() -> Run {
-        let given = parse("zablab script 1\ngiven servers 5\ngiven seed 7\n").expect("it parses");
+        let given =
+            parse("zablab script 1\ngiven servers 5\ngiven seed 7\n").expect("valid script text");
         let given = given.lines.into_iter().filter_map(|line| match line.command {
             Command::Given(given) => Some(given),
             _ => None,
         });
         let lane = LaneId { link: LinkId(12), to: Side::Opener };
-        let act = |line| Move::Act(parse_act(line).expect("it parses"));
+        let act = |line| Move::Act(parse_act(line).expect("valid script text"));
         let steps = [
             Exact::Deliver { lane, seq: 3 },
             Exact::GiveUp { lane },
@@ -223,18 +225,18 @@ mod tests {
     }
 
     #[test]
-    fn a_run_survives_its_file_and_its_link() {
+    fn run_round_trips_through_file_and_link() {
         let run = example();
-        let file = encode(&run).expect("it fits");
+        let file = encode(&run).expect("the run is within the size limits");
         assert_eq!(file[..5], *b"ZLAB\x01");
         assert_eq!(decode(&file), Ok(run.clone()));
-        let link = to_link(&run).expect("it fits");
+        let link = to_link(&run).expect("the run is within the size limits");
         assert!(link.len() < 600, "{} characters", link.len());
         assert_eq!(from_link(&link), Ok(run));
     }
 
     #[test]
-    fn the_content_is_as_documented() {
+    fn content_matches_documented_format() {
         let content = text::write(&example());
         let head = "zablab run 1\ncore 0.1.0\ngiven servers 5\ngiven seed 7\nbranch\nstart 1..5\n\
                     auto 153\ncrash 3\nauto 2\nstep deliver 12o.3\nstep give-up 12o\n\
@@ -252,7 +254,7 @@ mod tests {
         bomb.extend(u32::MAX.to_be_bytes());
         let max = CONTENT_LEN_MAX;
         assert_eq!(decode(&bomb), Err(ZlabError::TooLong { len: u32::MAX as usize, max }));
-        // Inflating stops at the length that the header names.
+        // Decompression stops at the length declared in the header.
         let mut lie = MAGIC.to_vec();
         lie.push(VERSION);
         lie.extend(10_u32.to_be_bytes());
@@ -265,7 +267,7 @@ mod tests {
     }
 
     #[test]
-    fn places_must_exist() {
+    fn rejects_invalid_positions_and_headers() {
         let read = |old: &str, new: &str| text::read(&text::write(&example()).replace(old, new));
         assert!(read("", "").is_ok());
         for (old, new) in [
@@ -285,20 +287,20 @@ mod tests {
 
     proptest! {
         #[test]
-        fn no_bytes_make_the_reader_panic(
+        fn decode_never_panics(
             bytes in prop::collection::vec(any::<u8>(), 0..200),
             at in 0..400usize,
             byte in any::<u8>(),
         ) {
             let _ = decode(&bytes);
-            let mut file = encode(&example()).expect("it fits");
+            let mut file = encode(&example()).expect("the run is within the size limits");
             let at = at % file.len();
             file[at] = byte;
             let _ = decode(&file);
         }
 
         #[test]
-        fn no_text_makes_the_reader_panic(
+        fn content_parser_never_panics(
             at in 0..600usize,
             junk in "[ -~\n]{0,4}",
             cut in 0..4usize,

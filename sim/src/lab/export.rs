@@ -1,4 +1,4 @@
-//! A run as a `.zlab` link, a script, or the lines of its trace.
+//! Exports a run as a share link, a script or a JSON trace.
 
 use super::cannot;
 use super::run::Run;
@@ -12,7 +12,7 @@ use crate::script::ast::Given;
 use crate::step::Step;
 use crate::timeline::BranchId;
 
-/// The link of a file with all branches; its cursor is the present position.
+/// Returns a share link with all branches and the cursor at the current position.
 pub(super) fn link(run: &Run) -> Result<String, Problem> {
     let timeline = &run.timeline;
     let mut branches = Vec::new();
@@ -35,7 +35,7 @@ pub(super) fn link(run: &Run) -> Result<String, Problem> {
     Ok(zlab::to_link(&file)?)
 }
 
-/// The way to the present position as a script.
+/// Returns a script that reproduces the run up to the current position.
 pub(super) fn script(run: &Run) -> Result<String, Problem> {
     let timeline = &run.timeline;
     let (branch, position) = (timeline.branch(), timeline.position());
@@ -50,20 +50,20 @@ pub(super) fn script(run: &Run) -> Result<String, Problem> {
             Move::Auto(steps) => format!("step {steps}\n"),
             Move::Act(act) => format!("{act}\n"),
             Move::Step(exact) => {
-                return Err(cannot(format!("no line of a script is the step \"{exact}\"")));
+                return Err(cannot(format!("cannot express \"{exact}\" as a script action")));
             }
         };
     }
     Ok(text)
 }
 
-/// The trace up to the present position.
+/// Returns the trace up to the current position as JSON lines.
 pub(super) fn lines(run: &Run) -> String {
     let lines = run.events();
     lines.iter().fold(String::new(), |text, event| text + &json::encode(event) + "\n")
 }
 
-/// The start, with all clients named in the order of their numbers.
+/// Returns the `given` lines, including one that names all clients in id order.
 fn given(run: &Run) -> Vec<Given> {
     let names: Vec<String> = run.names().into_values().collect();
     let clients = (!names.is_empty()).then_some(Given::Clients(names));
@@ -71,7 +71,7 @@ fn given(run: &Run) -> Vec<Given> {
     clients.into_iter().chain(others.cloned()).collect()
 }
 
-/// Steps as moves; each step is one unit.
+/// Converts steps to moves, one unit per step.
 fn moves<'a>(
     run: &Run,
     steps: impl Iterator<Item = (&'a Step, bool)>,
@@ -88,12 +88,12 @@ fn moves<'a>(
         }
         let exact = words::exact(step).map(Move::Step);
         let step = exact.or_else(|| Act::of_step(step, &names).map(Move::Act));
-        moves.push(step.ok_or_else(|| cannot("the run has a step that no line can say"))?);
+        moves.push(step.ok_or_else(|| cannot("cannot export the run: a step has no text form"))?);
     }
     Ok(moves)
 }
 
-/// A position in the branch whose own steps lead to it.
+/// Converts an absolute position to a position within the branch that owns that step.
 fn place(run: &Run, branch: BranchId, position: usize) -> Place {
     let mut branch = branch;
     while position < run.start(branch)

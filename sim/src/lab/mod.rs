@@ -1,7 +1,7 @@
-//! A run that one works with: carries out what a page asks for and says what changed.
+//! The lab's back end: executes the page's requests on an interactive run.
 //!
-//! A [`Lab`] holds one run with all its branches. A request that fails changes nothing. Not here:
-//! the form of requests and answers ([`crate::formats::messages`]), and who carries them.
+//! A [`Lab`] holds one run with all its branches. A failed request leaves the run unchanged. The
+//! `messages` module defines the requests and responses; `zablab-wasm` transports them.
 
 mod export;
 mod open;
@@ -21,18 +21,18 @@ use crate::step::Step;
 use crate::timeline::BranchId;
 use run::Run;
 
-/// Clients of a run: each is one more figure on the page.
+/// Maximum number of clients in a run. The page draws each one.
 pub const CLIENTS_MAX: usize = 256;
-/// Frames of one answer: more than a page can show in one go, and some hundred MiB.
+/// Maximum number of frames in one response, which amounts to a few hundred MiB.
 pub const FRAMES_MAX: u64 = 100_000;
 
-/// A run, or none yet.
+/// The state behind the lab page: the open run, if any.
 #[derive(Debug, Default)]
 pub struct Lab {
     run: Option<Run>,
 }
 
-/// What a request made: frames, and what was asked for besides.
+/// The frames and the request-specific payload that a request produced.
 #[derive(Debug)]
 struct Made {
     frames: Vec<Frame>,
@@ -46,20 +46,20 @@ impl Made {
 }
 
 impl Lab {
-    /// Without a run.
+    /// Creates a lab with no open run.
     pub fn new() -> Lab {
         Lab::default()
     }
 
-    /// Carries a request out and answers it.
+    /// Executes a request and returns the response with the request's id.
     pub fn answer(&mut self, request: Envelope) -> Answer {
         Answer { id: Some(request.id), result: self.handle(request.ask) }
     }
 
-    /// Carries a request out.
+    /// Executes a request.
     ///
     /// # Errors
-    /// What is in the way; then nothing has changed.
+    /// Fails if the request is invalid or cannot be executed. The run is then unchanged.
     pub fn handle(&mut self, ask: Request) -> Result<Done, Problem> {
         let made = match ask {
             Request::Open(source) => {
@@ -84,13 +84,13 @@ impl Lab {
 
 fn carry_out(run: &mut Run, ask: Request) -> Result<Made, Problem> {
     match ask {
-        // The caller's business.
+        // `Lab::handle` executes `open` itself.
         Request::Open(_) => Ok(Made::only(More::Nothing)),
         Request::Advance { until_us, max_steps } => run.advance(until_us, max_steps),
         Request::Step(Steps::Count(count)) => {
             let made = run.advance(Mono(u64::MAX), count)?;
             match made.frames.is_empty() && count > 0 {
-                true => Err(cannot("nothing can happen any more")),
+                true => Err(cannot("no more steps are possible")),
                 false => Ok(made),
             }
         }
@@ -110,7 +110,7 @@ fn carry_out(run: &mut Run, ask: Request) -> Result<Made, Problem> {
             let (branch, to) = place(run, branch, to)?;
             let from = usize::try_from(from).unwrap_or(usize::MAX).min(to);
             if (to - from) as u64 > FRAMES_MAX {
-                return Err(cannot(format!("more than {FRAMES_MAX} frames")));
+                return Err(cannot(format!("cannot return more than {FRAMES_MAX} frames")));
             }
             Ok(Made { frames: run.frames(branch, from, to), ..Made::only(More::Nothing) })
         }
@@ -139,10 +139,11 @@ fn carry_out(run: &mut Run, ask: Request) -> Result<Made, Problem> {
 
 fn place(run: &Run, branch: u64, position: u64) -> Result<(BranchId, usize), Problem> {
     let id = usize::try_from(branch).ok().filter(|id| *id < run.timeline.branches().len());
-    let id = BranchId(id.ok_or_else(|| cannot(format!("there is no branch {branch}")))?);
+    let id = BranchId(id.ok_or_else(|| cannot(format!("unknown branch {branch}")))?);
     let within = usize::try_from(position).ok().filter(|at| *at <= run.timeline.len(id));
-    let position = within
-        .ok_or_else(|| cannot(format!("branch {branch} has {} steps", run.timeline.len(id))))?;
+    let position = within.ok_or_else(|| {
+        cannot(format!("branch {branch} has only {} steps", run.timeline.len(id)))
+    })?;
     Ok((id, position))
 }
 
@@ -179,7 +180,7 @@ fn view(run: &Run) -> View {
     }
 }
 
-/// The run cannot do this, or not now.
+/// Returns the error for a request that the run cannot execute in its current state.
 fn cannot(message: impl Into<String>) -> Problem {
     Problem { kind: ProblemKind::Run, message: message.into(), line: None, column: None }
 }

@@ -1,4 +1,4 @@
-//! From a script, or the link of a `.zlab` file, to a run.
+//! Opens a run from a script or a share link.
 
 use super::run::Run;
 use super::{Made, cannot};
@@ -9,7 +9,7 @@ use crate::script::{Driver, MessageRules, Picker, Start, moves_of, parse, run_of
 use crate::timeline::BranchId;
 use crate::world::World;
 
-/// A run at the start of a script.
+/// Opens a run at the initial state of a script.
 pub(super) fn script(text: &str) -> Result<(Run, Made), Problem> {
     let script = parse(text).map_err(|error| Problem::from(&error))?;
     let given = script.lines.iter().filter_map(|line| match &line.command {
@@ -21,8 +21,7 @@ pub(super) fn script(text: &str) -> Result<(Run, Made), Problem> {
     Ok((run, Made { frames, more: More::Nothing }))
 }
 
-/// The run that a script makes of its start, from its beginning to its end; one looks at the
-/// beginning.
+/// Runs a script to its end and opens the result at position 0.
 pub(super) fn played(text: &str) -> Result<(Run, Made), Problem> {
     let script = parse(text).map_err(|error| Problem::from(&error))?;
     let moves = moves_of(&script)
@@ -31,11 +30,12 @@ pub(super) fn played(text: &str) -> Result<(Run, Made), Problem> {
     of_file(&zlab::Run { cursor: Place { branch: 0, position: 0 }, ..whole }, false)
 }
 
-/// Where a unit of a branch ends: after how many steps from the beginning of the run.
+/// The position at which a unit of a branch ends, in steps from the start of the run.
 type End = usize;
 
-/// A run with all its branches, at its cursor; with all frames up to there, or with the first one
-/// and one that shows everything at the cursor, which takes no time however long the run is.
+/// Opens a share link at its cursor, with all branches. If `whole` is set, returns every frame up
+/// to the cursor; otherwise only frame 0 and a full frame at the cursor, whose cost does not depend
+/// on the length of the run.
 pub(super) fn link(link: &str, whole: bool) -> Result<(Run, Made), Problem> {
     of_file(&zlab::from_link(link)?, whole)
 }
@@ -43,7 +43,7 @@ pub(super) fn link(link: &str, whole: bool) -> Result<(Run, Made), Problem> {
 fn of_file(file: &zlab::Run, whole: bool) -> Result<(Run, Made), Problem> {
     let command = |command| Line { number: 1, command, expected: None };
     let given = file.given.iter().cloned().map(Command::Given);
-    // Clients are numbered as they appear, so the start must know of the acts.
+    // Client ids are assigned in order of appearance, so the initial state needs the actions.
     let moves = file.branches.iter().flat_map(|branch| &branch.moves);
     let acts = moves.filter_map(|step| match step {
         Move::Act(act) => Some(Command::Act(act.clone())),
@@ -51,7 +51,7 @@ fn of_file(file: &zlab::Run, whole: bool) -> Result<(Run, Made), Problem> {
     });
     let script = Script { lines: given.chain(acts).map(command).collect() };
     let mut run = begin(&script, file.given.clone())?;
-    // Of each branch the place where it begins, and the end of each of its units.
+    // For each branch: its fork position, followed by the end position of each unit.
     let mut ends: Vec<Vec<End>> = Vec::new();
     for branch in &file.branches {
         let from = branch.from.and_then(|from| end_of(&ends, from)).unwrap_or(0);
@@ -88,8 +88,8 @@ fn begin(script: &Script, given: Vec<Given>) -> Result<Run, Problem> {
     Ok(Run::new(given, world, begin, start.clients, driver))
 }
 
-/// Plays moves from the present position, where the branch begins; gives that and the ends of all
-/// their units.
+/// Replays `moves` from the current position, where the branch forks. Returns that position
+/// followed by the end position of each unit.
 fn play(run: &mut Run, from: End, moves: &[Move]) -> Result<Vec<End>, Problem> {
     run.look_away();
     let mut ends = vec![from];
@@ -114,7 +114,7 @@ fn play(run: &mut Run, from: End, moves: &[Move]) -> Result<Vec<End>, Problem> {
     Ok(ends)
 }
 
-/// Of a place past the end of its branch, the end of that.
+/// Returns the absolute position of `place`, clamped to the end of its branch.
 fn end_of(ends: &[Vec<End>], place: Place) -> Option<End> {
     let units = usize::try_from(place.position).unwrap_or(usize::MAX);
     let own = ends.get(place.branch)?;

@@ -1,7 +1,7 @@
-//! One run with its branches, and who drives each of them on.
+//! An interactive run: a branching timeline plus the scheduler state at every step.
 //!
-//! The chooser and the rules for messages have states of their own. They are kept for every step,
-//! so that going back and on again is the same run.
+//! The scheduler and the message rules are stateful. Their state is saved after every step, so that
+//! seeking back and continuing reproduces the same run.
 
 use std::sync::Arc;
 
@@ -22,41 +22,41 @@ use crate::timeline::{BranchId, Timeline};
 use crate::trace::TraceEvent;
 use crate::world::World;
 
-/// A run.
+/// A run that the page can step, rewind and branch.
 #[derive(Debug)]
 pub(super) struct Run {
-    /// The start, as a script has it.
+    /// The `given` lines that define the initial state.
     pub(super) given: Vec<Given>,
-    /// What happened before the first step.
+    /// The events emitted before the first step.
     pub(super) begin: Vec<TraceEvent>,
     pub(super) timeline: Timeline,
-    /// How each step of a branch came to be, beside [`crate::timeline::Branch::steps`].
+    /// Per-step metadata for each branch, parallel to [`crate::timeline::Branch::steps`].
     pub(super) notes: Vec<Vec<Note>>,
     clients: SortedMap<String, ClientId>,
-    /// The clients that are there from the beginning.
+    /// The number of clients that exist from the start.
     shown: usize,
-    /// The driver before the first step, and the one at the present position.
+    /// The scheduling state before the first step.
     first: Arc<Driver>,
     driver: Arc<Driver>,
-    /// None while a file's moves are played: frames take longer than the steps.
+    /// `None` while a recording is replayed, because frames cost more than the steps.
     camera: Option<Camera>,
-    /// What clients were asked for on all branches.
+    /// The total client requests across all branches.
     demand: Demand,
 }
 
-/// How a step came to be.
+/// Metadata about one step of a branch.
 #[derive(Clone, Debug)]
 pub(super) struct Note {
-    /// True if the chooser picked it.
+    /// Whether the scheduler picked the step.
     pub(super) auto: bool,
-    /// What drives the run after it.
+    /// The scheduling state after the step.
     after: Arc<Driver>,
-    /// Of the trace up to its end, so that a link is made without playing the run again.
+    /// The trace hash after the step, so that creating a link needs no replay.
     hash: TraceHash,
 }
 
 impl Run {
-    /// At its start. `world` has no events left.
+    /// Creates a run at position 0. The events of `world` must already have been taken.
     pub(super) fn new(
         given: Vec<Given>,
         world: World,
@@ -80,24 +80,24 @@ impl Run {
         }
     }
 
-    /// The clients by their numbers.
+    /// Returns the client names by id.
     pub(super) fn names(&self) -> SortedMap<ClientId, String> {
         self.clients.iter().map(|(name, id)| (*id, name.clone())).collect()
     }
 
-    /// The frame of the beginning.
+    /// Returns the frame of the initial state.
     pub(super) fn frame_0(&self) -> Frame {
         let origin = self.timeline.origin();
         self.camera_at(origin, 0).whole(origin, &self.begin)
     }
 
-    /// A frame that shows everything at the present position.
+    /// Returns a full frame of the current position.
     pub(super) fn frame_here(&self) -> Frame {
         let world = self.timeline.world();
         self.camera_at(world, self.timeline.position()).whole(world, &[])
     }
 
-    /// Lets the chooser step up to a moment.
+    /// Lets the scheduler take up to `max_steps` steps that are due by `until`.
     pub(super) fn advance(&mut self, until: Mono, max_steps: u64) -> Result<Made, Problem> {
         let mut made = Made::only(More::Nothing);
         for _ in 0..max_steps {
@@ -118,12 +118,12 @@ impl Run {
         Ok(made)
     }
 
-    /// Takes exactly this step, at this moment if nothing is due before it.
+    /// Takes one specific step, at time `at` unless another step is due earlier.
     pub(super) fn exact(&mut self, exact: Exact, at: Option<Mono>) -> Result<Made, Problem> {
         let step = exact.step();
         if !self.timeline.world().can(&step) {
-            // Not in its own words: the names of messages say nothing to a reader.
-            return Err(cannot("that is not possible now"));
+            // The error omits the step, because internal message ids mean nothing to a user.
+            return Err(cannot("this step is not possible in the current state"));
         }
         let mut made = Made::only(More::Nothing);
         if let Some(wait) = self.wait(at) {
@@ -133,14 +133,14 @@ impl Run {
         Ok(made)
     }
 
-    /// The step that lets time pass up to a moment that has not come yet.
+    /// Returns the step that advances the clock to `until`, if that time is in the future.
     fn wait(&self, until: Option<Mono>) -> Option<Step> {
         let us = until?.0.saturating_sub(self.timeline.world().now().0);
         (us > 0).then_some(Step::Wait { us })
     }
 
-    /// Acts now, or at this moment if nothing is due before it. The act is tried on a copy first:
-    /// one that fails changes nothing.
+    /// Performs an action now, or at time `at` unless another step is due earlier. The action is
+    /// tried on a copy first, so a failure leaves the run unchanged.
     pub(super) fn act(&mut self, act: &Act, at: Option<Mono>) -> Result<Made, Problem> {
         let fresh = self.fresh_clients(act)?;
         let mut demand = self.demand;
@@ -159,7 +159,7 @@ impl Run {
         let waited = trial.steps.len();
         carry_out(&mut trial, act)?;
         if trial.steps.len() == waited {
-            // Only a rule for messages to come.
+            // The action only adds a rule for future messages, so drop the wait.
             trial.steps.clear();
         }
         self.room()?;
@@ -183,7 +183,7 @@ impl Run {
         Ok(made)
     }
 
-    /// Goes to a position; with `forget` the later steps of the branch go.
+    /// Moves to a position. With `forget`, also discards the branch's later steps.
     pub(super) fn seek(
         &mut self,
         branch: BranchId,
@@ -192,7 +192,7 @@ impl Run {
     ) -> Result<Made, Problem> {
         if forget {
             if !self.timeline.forget(branch, position) {
-                return Err(cannot("another branch begins in what is to be forgotten"));
+                return Err(cannot("cannot discard steps that another branch forks from"));
             }
             let own = self.timeline.branches()[branch.0].steps.len();
             self.notes[branch.0].truncate(own);
@@ -202,7 +202,7 @@ impl Run {
         Ok(Made::only(More::Nothing))
     }
 
-    /// A part of a branch, without going there.
+    /// Returns the frames of a range of a branch without changing the current position.
     pub(super) fn frames(&self, branch: BranchId, from: usize, to: usize) -> Vec<Frame> {
         let mut frames = Vec::new();
         let mut camera = None;
@@ -215,7 +215,7 @@ impl Run {
         frames
     }
 
-    /// Everything that happened on the way to the present position.
+    /// Returns all events up to the current position.
     pub(super) fn events(&self) -> Vec<TraceEvent> {
         let mut all = self.begin.clone();
         let (branch, position) = (self.timeline.branch(), self.timeline.position());
@@ -223,7 +223,8 @@ impl Run {
         all
     }
 
-    /// A player at the present position, who may run ahead; with the events so far if they count.
+    /// Returns a script runner on a copy of the current state. The event history is loaded only if
+    /// `with_events` is set, because that replays the run.
     pub(super) fn player(&self, with_events: bool) -> Player {
         let events = if with_events { self.events() } else { Vec::new() };
         let rows = events.iter().map(Row::of).collect();
@@ -231,12 +232,12 @@ impl Run {
         Player::ahead(world, self.clients.clone(), Driver::clone(&self.driver), rows)
     }
 
-    /// Makes no frames until the next [`Run::jump`].
+    /// Stops building frames until the next [`Run::jump`].
     pub(super) fn look_away(&mut self) {
         self.camera = None;
     }
 
-    /// The hash of the trace up to the present position.
+    /// Returns the trace hash at the current position.
     pub(super) fn hash(&self) -> TraceHash {
         match self.owner(self.timeline.branch(), self.timeline.position()) {
             Some((owner, place)) => self.notes[owner.0][place].hash,
@@ -244,35 +245,35 @@ impl Run {
         }
     }
 
-    /// Goes on where a file's moves are played; see [`super::open`].
+    /// Moves to a position while replaying a recording; see [`super::open`].
     pub(super) fn jump(&mut self, branch: BranchId, position: usize) {
         self.timeline.go_to(branch, position);
         self.look_anew();
     }
 
-    /// Begins an empty branch at the present position and goes to it.
+    /// Creates an empty branch at the current position and switches to it.
     pub(super) fn fork(&mut self) {
         self.timeline.fork();
         self.notes.push(Vec::new());
     }
 
-    /// Takes the step that the chooser wants.
+    /// Takes the step that the scheduler picks.
     pub(super) fn choose(&mut self) -> Result<(), Problem> {
         let before = self.timeline.position();
         self.advance(Mono(u64::MAX), 1)?;
         match self.timeline.position() == before {
-            true => Err(cannot("nothing can happen any more")),
+            true => Err(cannot("no more steps are possible")),
             false => Ok(()),
         }
     }
 
-    /// Takes a step, which does nothing if it is not possible.
+    /// Replays a recorded step. A step that is not enabled has no effect.
     pub(super) fn play_step(&mut self, step: &Step) -> Result<(), Problem> {
         self.take(step, false, &mut Made::only(More::Nothing))
     }
 
-    /// Acts without a trial, whose copy of the world takes as long as dozens of steps. The start
-    /// must know the clients, and a run is of no use after a failure.
+    /// Replays an action without a dry run, since cloning the world costs as much as dozens of
+    /// steps. Its clients must already exist, and the run must be discarded if it fails.
     pub(super) fn play_act(&mut self, act: &Act) -> Result<(), Problem> {
         self.demand.add(act).map_err(|excess| cannot(excess.to_string()))?;
         self.room()?;
@@ -281,7 +282,8 @@ impl Run {
         Ok(())
     }
 
-    /// For each step of a branch from the beginning of the run, whether the chooser picked it.
+    /// Returns, for each step from the start to the end of `branch`, whether the scheduler picked
+    /// it.
     pub(super) fn autos(&self, branch: BranchId) -> impl Iterator<Item = bool> {
         (0..self.timeline.len(branch)).map(move |place| {
             let owner = self.owner(branch, place + 1);
@@ -295,7 +297,7 @@ impl Run {
         Ok(())
     }
 
-    /// Takes a step, and those that the rules for messages want after it.
+    /// Applies a step, followed by the steps that the message rules trigger.
     fn follow(&mut self, step: &Step, auto: bool, made: &mut Made) {
         let mut steps = vec![(step.clone(), auto)];
         while let Some((step, auto)) = steps.pop() {
@@ -310,7 +312,7 @@ impl Run {
         }
     }
 
-    /// Takes one step and nothing more.
+    /// Applies a single step, ignoring the message rules.
     fn apply(&mut self, step: &Step, auto: bool, made: &mut Made) -> Vec<TraceEvent> {
         let branches = self.timeline.branches().len();
         let before = self.hash();
@@ -322,7 +324,8 @@ impl Run {
         let (owner, place) =
             self.owner(branch, self.timeline.position()).expect("a step was taken");
         if let Some(known) = self.notes[owner.0].get(place) {
-            // The same step again. Whoever picked it now, a link has the chooser as it was then.
+            // This step was taken before. Restore the scheduler state saved then, which is the
+            // state that a share link reproduces.
             Arc::make_mut(&mut self.driver).picker = known.after.picker.clone();
             if owner == branch {
                 self.keep_driver();
@@ -343,7 +346,7 @@ impl Run {
         }
     }
 
-    /// Remembers the present driver for the present position.
+    /// Saves the current scheduling state for the current position.
     fn keep_driver(&mut self) {
         let (branch, position) = (self.timeline.branch(), self.timeline.position());
         match self.owner(branch, position) {
@@ -371,7 +374,7 @@ impl Run {
         camera
     }
 
-    /// The branch that has the last of the first `position` steps of this one, and where.
+    /// Returns the branch that owns step number `position` of `branch`, and the step's index there.
     fn owner(&self, branch: BranchId, position: usize) -> Option<(BranchId, usize)> {
         let mut branch = branch;
         let last = position.checked_sub(1)?;
@@ -381,22 +384,22 @@ impl Run {
         Some((branch, last - self.start(branch)))
     }
 
-    /// How many steps there are before a branch's own ones.
+    /// Returns the number of steps before the branch's fork point.
     pub(super) fn start(&self, branch: BranchId) -> usize {
         self.timeline.branches()[branch.0].parent.map_or(0, |(_, at)| at)
     }
 
-    /// Whether a step may be taken: it may begin a branch.
+    /// Checks that the limits allow another step, which may create a branch.
     fn room(&self) -> Result<(), Problem> {
         check_length(self.timeline.world())?;
         let at_end = self.timeline.position() == self.timeline.len(self.timeline.branch());
         if !at_end && self.timeline.branches().len() >= BRANCHES_MAX {
-            return Err(cannot(format!("more than {BRANCHES_MAX} branches")));
+            return Err(cannot(format!("cannot create more than {BRANCHES_MAX} branches")));
         }
         Ok(())
     }
 
-    /// The clients that an act names for the first time, with their numbers.
+    /// Returns the clients that an action mentions for the first time, with their new ids.
     fn fresh_clients(&self, act: &Act) -> Result<Vec<(String, ClientId)>, Problem> {
         let mut fresh: Vec<(String, ClientId)> = Vec::new();
         for name in act.clients() {
@@ -407,7 +410,7 @@ impl Run {
             }
             let number = self.clients.len() + fresh.len() + 1;
             if number > CLIENTS_MAX {
-                return Err(cannot(format!("more than {CLIENTS_MAX} clients")));
+                return Err(cannot(format!("cannot create more than {CLIENTS_MAX} clients")));
             }
             fresh.push((name.to_owned(), ClientId(number as u32)));
         }
@@ -433,7 +436,7 @@ impl Actor for Run {
     }
 }
 
-/// A copy on which an act is tried.
+/// A copy of the run's state for a dry run of an action.
 struct Trial {
     world: World,
     clients: SortedMap<String, ClientId>,

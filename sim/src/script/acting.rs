@@ -1,6 +1,6 @@
-//! Does to a world what an act comes to.
+//! Executes script actions by translating them into simulator steps.
 //!
-//! Not here: which acts there are (see `acts`), and what a step does (see [`crate::world`]).
+//! The `actions` module defines the actions, and [`crate::world`] applies the steps.
 
 use std::sync::Arc;
 
@@ -23,25 +23,25 @@ use crate::op::ClientOp;
 use crate::step::Step;
 use crate::world::World;
 
-/// Who carries acts out: whoever takes steps in a world and minds its rules for messages.
+/// A simulation that actions can be executed on: a world, its clients and its message rules.
 pub(crate) trait Actor {
-    /// The world as it is now.
+    /// Returns the current world.
     fn world(&self) -> &World;
-    /// Its clients by their names.
+    /// Returns the client ids by name.
     fn clients(&self) -> &SortedMap<String, ClientId>;
-    /// The rules for its messages.
+    /// Returns the rules for holding and dropping messages.
     fn rules(&mut self) -> &mut MessageRules;
-    /// Takes a step, and those that the rules want after it.
+    /// Applies a step, followed by the steps that the message rules trigger.
     fn apply(&mut self, step: &Step);
 }
 
-/// Carries an act out.
+/// Executes an action on `actor`.
 pub(crate) fn carry_out(actor: &mut dyn Actor, act: &Act) -> Result<(), Failure> {
     Acting { actor }.act(act)
 }
 
-/// The faults that an act comes to in this world, without carrying them out. Clients are named by
-/// their numbers, as in `c1`.
+/// Returns the faults that an action would inject, without injecting them. Clients are named by id,
+/// as in `c1`.
 pub(crate) fn faults_of(act: &Act, world: &World) -> Result<Vec<Fault>, Failure> {
     let clients = world.clients().map(|(id, _)| (Host::Client(id).to_string(), id)).collect();
     let rules = MessageRules::default();
@@ -50,7 +50,7 @@ pub(crate) fn faults_of(act: &Act, world: &World) -> Result<Vec<Fault>, Failure>
     Ok(plan.faults)
 }
 
-/// An actor that only notes what it should do.
+/// An action target that records faults instead of injecting them.
 struct Planning<'a> {
     world: &'a World,
     clients: SortedMap<String, ClientId>,
@@ -179,7 +179,7 @@ impl Acting<'_> {
         self.check(&servers).map(|()| servers)
     }
 
-    /// Whether there are these servers.
+    /// Checks that all of `servers` exist.
     fn check(&self, servers: &[ServerId]) -> Result<(), Failure> {
         match servers.iter().find(|sid| self.actor.world().node(**sid).is_none()) {
             Some(sid) => Err(Failure::Unknown { name: format!("server {sid}") }),
@@ -245,7 +245,7 @@ impl Acting<'_> {
             }
             Some((lane, seq)) => {
                 self.fault(Fault::Lose { lane, seq });
-                // What was held is gone; the news of the reset travels on.
+                // The held messages were dropped with the connection; let the reset through.
                 self.fault(Fault::Release { lane });
             }
         }
@@ -256,7 +256,7 @@ impl Acting<'_> {
         let ready = world.agenda().iter().map(|entry| entry.step()).find(|step| {
             let Step::Deliver { lane, seq } = step else { return false };
             let Some(link) = world.net().link(lane.link) else { return false };
-            // Of a connection only the first message is on the agenda.
+            // Only the first message of a connection is in the event queue.
             let ready = link.in_flight(lane.to).find(|item| item.seq == *seq);
             ready.is_some_and(|item| rule.means(link, lane.to, item))
         });

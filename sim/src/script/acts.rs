@@ -1,9 +1,9 @@
-//! What can be done to a world: a table.
+//! The table of script actions.
 //!
-//! A row says how an act is written, what it comes to, and which fault it is when it is told. All
-//! else follows from that: reading, printing, which clients it names, and with `drawn` how the
-//! fuzzer draws it. A further fault is a variant of [`Fault`] with its effect, and a row here. Not
-//! here: how a [`Deed`] is done to a world (see `acting`), and what clients do (see `client_act`).
+//! Each row gives an action's syntax, its effect, and the fault that it is printed for. Parsing,
+//! printing and random generation for the fuzzer are derived from the row. To add a fault, add a
+//! variant of [`Fault`] with its effect, and a row here. `execute_action` applies the effects, and
+//! `client_action` defines the client operations.
 
 use std::fmt::{self, Display, Formatter};
 
@@ -27,71 +27,69 @@ use crate::names::{ClientId, Host};
 use crate::paxos;
 use crate::step::Step;
 
-/// The clients of a run by their numbers.
+/// The names of a run's clients, by id.
 pub type Names = SortedMap<ClientId, String>;
 
-/// What an act comes to in a world, where sets of servers and names of clients mean somebody.
+/// The effect of an action, before its server sets and client names are resolved.
 pub(super) enum Deed<'a> {
-    /// A fault that hits each of these servers.
+    /// Injects a fault into each server of the set.
     Each(&'a Sids, Box<dyn Fn(ServerId) -> Fault + 'a>),
-    /// One that also names servers.
+    /// Injects a fault, parameterized by the second set, into each server of the first set.
     EachNaming(&'a Sids, &'a Sids, fn(ServerId, Named) -> Fault),
-    /// One between each server of the first set and each of the second.
+    /// Injects a fault between each server of the first set and each server of the second.
     Pairs(&'a Sids, &'a Sids, fn(Host, Host) -> Fault),
-    /// One in a direction.
+    /// Injects a fault into one direction of a link.
     Way(&'a Way, Box<dyn Fn(Host, Host) -> Fault + 'a>),
-    /// A single one, if there are these servers.
+    /// Injects a single fault after checking that the listed servers exist.
     One(Fault, Vec<ServerId>),
-    /// Nothing: so many microseconds pass.
+    /// Advances the clock by this many microseconds.
     Wait(u64),
-    /// Everything passes again, and no rule for messages is left.
+    /// Heals all network faults and clears the message rules.
     HealAll,
-    /// Something happens to messages of a direction.
+    /// Holds, drops, duplicates or delivers messages in one direction.
     Messages(Handling, &'a Way, &'a MessageKind),
-    /// What is held flows again, in one direction or everywhere.
+    /// Releases held messages in one direction, or in all directions.
     Release(Option<&'a Way>),
-    /// All connections between two hosts are reset.
+    /// Resets all connections between two hosts.
     Reset(&'a HostName, &'a HostName),
-    /// All connections between a leader and its learners are reset.
+    /// Resets all connections between a leader and its learners.
     ResetQuorum,
-    /// Servers crash in the middle of what they write.
+    /// Crashes servers in the middle of a disk write.
     Tear(&'a Sids),
-    /// A fault that hits a client.
+    /// Injects a fault into a client.
     Client(&'a ClientName, fn(ClientId) -> Fault),
 }
 
-/// A row of the table, for who offers its act: the page makes a form of it.
+/// The syntax of one action, from which the page builds an input form.
 #[derive(Clone, Copy, Debug)]
 pub struct Form {
-    /// Its variant of [`Act`].
+    /// The name of the [`Act`] variant.
     pub name: &'static str,
-    /// The word that its line begins with.
+    /// The keyword that starts the line.
     pub word: &'static str,
-    /// Of each argument: the word before it, if any, its name and its type.
+    /// For each argument: its preceding keyword (or an empty string), its name and its type.
     pub args: &'static [[&'static str; 3]],
 }
 
-/// What happens to messages of a kind.
+/// An operation on the messages that match a rule.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum Handling {
-    /// All wait, those under way and those to come.
+    /// Holds all matching messages, both in flight and sent later.
     Hold,
-    /// One is lost: the oldest under way, else the next that is sent.
+    /// Drops the oldest matching message in flight, or else the next one sent.
     Lose,
-    /// The oldest under way arrives twice.
+    /// Duplicates the oldest matching message in flight.
     Duplicate,
-    /// The oldest under way arrives now.
+    /// Delivers the oldest matching message in flight immediately.
     Deliver,
 }
 
-/// The table's grammar. Of a row, in this order:
-/// * its word; in brackets what must follow it, if another row has the same word;
-/// * the variant with its arguments, each perhaps behind a word of its own, and left out if it has
-///   the usual value;
-/// * `drawn`, what the fuzzer calls it, the most weight that it gets there, and the arguments that
-///   the lot decides;
-/// * what it comes to;
-/// * `is`, the fault, and the arguments with which that one is told.
+/// Generates the action type from a table. Each row contains, in order:
+/// * the keyword, with a guard in brackets if another row has the same keyword;
+/// * the variant and its arguments, each with an optional keyword and an optional default;
+/// * optionally `drawn`: the fuzzer's name for it, its maximum weight and its random arguments;
+/// * the effect;
+/// * optionally `is`: a fault pattern and the arguments that the fault is printed with.
 macro_rules! acts {
     ($lot:ident $names:ident $(
         $(#[doc = $doc:literal])+
@@ -101,45 +99,45 @@ macro_rules! acts {
         { $deed:expr }
         $(is $fault:pat => $back:tt)?;
     )*) => {
-        /// What happens at once.
+        /// A script action: a fault, a client operation or a Paxos request.
         #[derive(Clone, PartialEq, Eq, Debug)]
         pub enum Act {
             $($(#[doc = $doc])+ $variant($($type),*),)*
-            /// A client does something.
+            /// A client operation.
             Client {
-                /// Its name.
+                /// The client's name.
                 client: String,
-                /// What it does.
+                /// The operation.
                 op: ClientAct,
             },
-            /// A Paxos process is asked for something.
+            /// A request to a Paxos process.
             Paxos {
-                /// The process.
+                /// The process id.
                 at: ServerId,
-                /// What it shall do.
+                /// The request.
                 ask: Ask,
             },
         }
 
-        /// The words that acts begin with, those of two rows twice.
+        /// The keyword of each row, including duplicates.
         const WORDS: &[&str] = &[$($word),*];
 
-        /// All rows.
+        /// The syntax of every action in the table.
         pub const FORMS: &[Form] = &[$(Form {
             name: stringify!($variant),
             word: $word,
             args: &[$([concat!($($key)?), stringify!($arg), stringify!($type)]),*],
         }),*];
 
-        /// The acts that the fuzzer draws, each with the most weight that it may get.
+        /// The actions that the fuzzer generates, each with its maximum weight.
         pub(crate) const DRAWN: &[(&str, u64)] = &[$($(($name, $most),)?)*];
 
-        /// The name in [`DRAWN`] of each row of [`FORMS`], or an empty one.
+        /// The name in [`DRAWN`] for each row of [`FORMS`], or an empty string.
         #[cfg(test)]
         pub(crate) const DRAWN_AS: &[&str] = &[$(concat!($($name)?)),*];
 
         impl Act {
-            /// Reads what follows the word; `None` if no act begins with it.
+            /// Parses the arguments after `word`. Returns `None` if `word` is not an action.
             pub(super) fn read(
                 word: &str,
                 tokens: &mut Tokens,
@@ -152,7 +150,7 @@ macro_rules! acts {
                 }
             }
 
-            /// Its word; a client and a Paxos process have none.
+            /// Returns the keyword, or `None` for client operations and Paxos requests.
             fn word(&self) -> Option<&'static str> {
                 match self {
                     $(Act::$variant(..) => Some($word),)*
@@ -160,7 +158,7 @@ macro_rules! acts {
                 }
             }
 
-            /// What it comes to; `None` if somebody is asked for something.
+            /// Returns the effect, or `None` for client operations and Paxos requests.
             pub(super) fn deed(&self) -> Option<Deed<'_>> {
                 match self {
                     $(Act::$variant($($arg),*) => Some($deed),)*
@@ -188,8 +186,7 @@ macro_rules! acts {
                 }
             }
 
-            /// The act of [`DRAWN`] with this name, with what the lot decides; `None` if that
-            /// makes no sense.
+            /// Generates the [`DRAWN`] action `name` with random arguments, if it is applicable.
             pub(crate) fn draw(name: &str, $lot: &mut Lot<'_>) -> Option<Act> {
                 match name {
                     $($($name => Some(Act::$variant $draw),)?)*
@@ -197,7 +194,7 @@ macro_rules! acts {
                 }
             }
 
-            /// The act that is this one fault, if a script can say it.
+            /// Returns the action that injects exactly this fault, if there is one.
             pub(crate) fn of_fault(fault: Fault, $names: &Names) -> Option<Act> {
                 let client = |client, op| Act::Client { client: client_name(client, $names), op };
                 match fault {
@@ -213,87 +210,88 @@ macro_rules! acts {
 }
 
 acts! { lot names
-    /// Servers start from their disks.
+    /// Starts servers from the state on their disks.
     "start" Start(at: Sids)
         { Deed::Each(at, Box::new(|server| Fault::Start { server })) }
         is Fault::Start { server } => (Sids::one(server));
-    /// Processes are killed, their connections close, and some of the unsynced writes survive.
+    /// Kills server processes. Their connections close, and `keep` selects which unsynced writes
+    /// survive.
     "crash" Crash(at: Sids, "keep" keep: Keep = Keep::NOTHING)
         { Deed::Each(at, Box::new(|server| Fault::Crash { server, keep: *keep })) }
         is Fault::Crash { server, keep } => (Sids::one(server), keep);
-    /// Servers crash in the middle of a write, of which half reaches the disk.
+    /// Crashes servers in the middle of a write, so that only half of it reaches the disk.
     "tear" Tear(at: Sids)
         drawn "tear" 6 (Sids::one(lot.server))
         { Deed::Tear(at) };
-    /// Machines lose their power: their connections stay silent.
+    /// Powers machines off. Their connections go silent instead of closing.
     "power-off" PowerOff(at: Sids, "keep" keep: Keep = Keep::NOTHING)
         { Deed::Each(at, Box::new(|server| Fault::PowerOff { server, keep: *keep })) }
         is Fault::PowerOff { server, keep } => (Sids::one(server), keep);
-    /// Machines lose their power during a sync, and with it the dirty sectors of this bit mask.
+    /// Powers machines off during an fsync, losing the dirty sectors selected by the bit mask.
     "lose-sectors" LoseSectors(at: Sids, mask: u32, "after" syncs: u32 = 0)
         { Deed::Each(
             at,
             Box::new(|server| Fault::LoseSectors { server, mask: *mask, syncs: *syncs }),
         ) }
         is Fault::LoseSectors { server, mask, syncs } => (Sids::one(server), mask, syncs);
-    /// Disks are lost.
+    /// Erases the servers' disks.
     "wipe" Wipe(at: Sids)
         { Deed::Each(at, Box::new(|server| Fault::WipeDisk { server })) }
         is Fault::WipeDisk { server } => (Sids::one(server));
-    /// Nothing passes in one direction.
+    /// Blocks traffic in one direction.
     "cut" [is_way] CutOneWay(way: Way)
         drawn "cut-one-way" 4 (lot.way()?)
         { Deed::Way(way, Box::new(|from, to| Fault::CutOneWay { from, to })) }
         is Fault::CutOneWay { from, to } => (way(from, to, names));
-    /// Nothing passes between two groups.
+    /// Partitions two groups of servers from each other.
     "cut" Cut(these: Sids, "from" those: Sids)
         { Deed::Pairs(these, those, |a, b| Fault::Cut { a, b }) }
         is Fault::Cut { a: Host::Server(a), b: Host::Server(b) } => (Sids::one(a), Sids::one(b));
-    /// Undoes all cuts and holds.
+    /// Heals all partitions and releases all held messages.
     "heal" [Tokens::is_done] HealAll()
         { Deed::HealAll }
         is Fault::HealAll => ();
-    /// Undoes the cuts between two groups.
+    /// Heals the partition between two groups of servers.
     "heal" Heal(these: Sids, "from" those: Sids)
         { Deed::Pairs(these, those, |a, b| Fault::Heal { a, b }) }
         is Fault::Heal { a: Host::Server(a), b: Host::Server(b) } => (Sids::one(a), Sids::one(b));
-    /// Messages of this direction take this long from now on.
+    /// Sets the message delay in one direction.
     "delay" Delay(way: Way, by: Duration)
         drawn "slow-way" 3 (lot.way()?, lot.delay())
         { Deed::Way(way, Box::new(|from, to| Fault::Delay { from, to, delay_us: by.0 })) }
         is Fault::Delay { from, to, delay_us } => (way(from, to, names), Duration(delay_us));
-    /// Chance adds up to so much to the time of each message of this direction from now on.
+    /// Sets the maximum random delay added to each message in one direction.
     "jitter" Jitter(way: Way, most: Duration)
         drawn "jitter" 2 (lot.way()?, lot.delay())
         { Deed::Way(way, Box::new(|from, to| Fault::Jitter { from, to, jitter_us: most.0 })) }
         is Fault::Jitter { from, to, jitter_us } => (way(from, to, names), Duration(jitter_us));
-    /// So many of a hundred packets of this direction are lost from now on.
+    /// Sets the packet loss in one direction, in percent.
     "lossy" Lossy(way: Way, lost: Percent)
         drawn "lossy" 2 (lot.way()?, lot.loss())
         { Deed::Way(way, Box::new(|from, to| Fault::Lossy { from, to, percent: lost.0 as u32 })) }
         is Fault::Lossy { from, to, percent } => (way(from, to, names), Within(percent as i32));
-    /// Such messages wait from now on.
+    /// Holds matching messages until they are released.
     "hold" Hold(way: Way, kind: MessageKind)
         { Deed::Messages(Handling::Hold, way, kind) };
-    /// Ends all holds.
+    /// Releases all held messages.
     "release" [Tokens::is_done] ReleaseAll()
         { Deed::Release(None) };
-    /// Ends the holds of a direction.
+    /// Releases the held messages in one direction.
     "release" Release(way: Way)
         { Deed::Release(Some(way)) };
-    /// The next such message is lost, and its connection reset.
+    /// Drops the next matching message and resets its connection.
     "lose" Lose(way: Way, kind: MessageKind)
         { Deed::Messages(Handling::Lose, way, kind) };
-    /// The oldest such datagram under way arrives twice.
+    /// Duplicates the oldest matching datagram in flight.
     "duplicate" Duplicate(way: Way, kind: MessageKind)
         { Deed::Messages(Handling::Duplicate, way, kind) };
-    /// Everything in this direction arrives twice from now on, until all is healed.
+    /// Duplicates every datagram in one direction until the network is healed.
     "double" Double(way: Way)
         drawn "double" 3 (lot.way()?)
         { Deed::Way(way, Box::new(|from, to| Fault::Double { from, to })) }
         is Fault::Double { from, to } => (way(from, to, names));
-    /// A vote reaches a server that bears another's address: whom it names with that one's last
-    /// transaction, its round, its tag, and the challenge that it repeats.
+    /// Delivers a vote with a spoofed sender address. The arguments are the proposed leader and its
+    /// last zxid, the election round, the tag and the echoed challenge.
     "forge" Forge(
         way: ServerWay,
         "vote" leader: ServerId,
@@ -316,87 +314,87 @@ acts! { lot names
         ) }
         is Fault::Forge { from, to, leader, zxid, round, tag, challenge }
             => (ServerWay { from, to }, leader, Pair(zxid), round.0, tag.0, challenge.0);
-    /// The connections between two hosts are reset.
+    /// Resets the connections between two hosts.
     "reset" Reset(one: HostName, other: HostName)
         { Deed::Reset(one, other) };
-    /// The oldest such message of a direction arrives now.
+    /// Delivers the oldest matching message in one direction immediately.
     "deliver" Deliver(way: Way, kind: MessageKind = MessageKind::Any)
         { Deed::Messages(Handling::Deliver, way, kind) };
-    /// A sync takes this long from now on.
+    /// Sets the duration of an fsync.
     "slow-disk" SlowDisk(at: Sids, sync: Duration)
         { Deed::Each(at, Box::new(|server| Fault::SlowDisk { server, sync_us: sync.0 })) }
         is Fault::SlowDisk { server, sync_us } => (Sids::one(server), Duration(sync_us));
-    /// Reads of the transaction log do not return until all is healed.
+    /// Stalls reads of the transaction log until all faults are healed.
     "hold-reads" HoldReads(at: Sids)
         drawn "hold-reads" 2 (Sids::one(lot.server))
         { Deed::Each(at, Box::new(|server| Fault::HoldReads { server })) }
         is Fault::HoldReads { server } => (Sids::one(server));
-    /// The next sync fails.
+    /// Makes the next fsync fail.
     "fail-disk" FailDisk(at: Sids)
         { Deed::Each(at, Box::new(|server| Fault::FailDisk { server })) }
         is Fault::FailDisk { server } => (Sids::one(server));
-    /// So many bytes more fit on disks from now on.
+    /// Limits the free disk space to this many bytes.
     "fill-disk" FillDisk(at: Sids, left: u32 = 0)
         { Deed::Each(at, Box::new(|server| Fault::FillDisk { server, left: *left })) }
         is Fault::FillDisk { server, left } => (Sids::one(server), left);
-    /// There is room on disks again.
+    /// Removes the limit on free disk space.
     "free-disk" FreeDisk(at: Sids)
         { Deed::Each(at, Box::new(|server| Fault::FreeDisk { server })) }
         is Fault::FreeDisk { server } => (Sids::one(server));
-    /// A durable byte changes: of this, the one of this number, from 0.
+    /// Corrupts one byte of stored data at the given offset.
     "flip-byte" FlipByte(at: Sids, of: Stored, "at" byte: u32 = FLIPPED_BYTE)
         { Deed::Each(at, Box::new(|server| Fault::FlipByte { server, of: *of, at: *byte })) }
         is Fault::FlipByte { server, of, at } => (Sids::one(server), of, at);
-    /// What is durable is copied.
+    /// Takes a backup of the durable disk contents.
     "copy-disk" CopyDisk(at: Sids)
         { Deed::Each(at, Box::new(|server| Fault::CopyDisk { server })) }
         is Fault::CopyDisk { server } => (Sids::one(server));
-    /// Disks become what was copied.
+    /// Restores disks from their backups.
     "restore-disk" RestoreDisk(at: Sids)
         { Deed::Each(at, Box::new(|server| Fault::RestoreDisk { server })) }
         is Fault::RestoreDisk { server } => (Sids::one(server));
-    /// Processes stand still.
+    /// Pauses server processes.
     "pause" Pause(at: Sids)
         { Deed::Each(at, Box::new(|server| Fault::Pause { host: Host::Server(server) })) }
         is Fault::Pause { host: Host::Server(server) } => (Sids::one(server));
-    /// They go on.
+    /// Resumes paused server processes.
     "resume" Resume(at: Sids)
         { Deed::Each(at, Box::new(|server| Fault::Resume { host: Host::Server(server) })) }
         is Fault::Resume { host: Host::Server(server) } => (Sids::one(server));
-    /// Machines are told another number than theirs.
+    /// Gives the servers a wrong `myid`.
     "myid" Myid(at: Sids, "is" says: ServerId)
         { Deed::Each(at, Box::new(|server| Fault::Myid { server, says: *says })) }
         is Fault::Myid { server, says } => (Sids::one(server), says);
-    /// Configurations name these servers from the next start on.
+    /// Sets the server list in `zoo.cfg`, effective from the next start.
     "zoo-cfg" ZooCfg(at: Sids, "names" named: Sids)
         { Deed::EachNaming(at, named, |server, names| Fault::ZooCfg { server, names }) }
         is Fault::ZooCfg { server, names: named }
             => (Sids::one(server), Sids::List(named.iter().map(|sid| (sid, sid)).collect()));
-    /// Wall clocks jump.
+    /// Steps wall clocks forward or backward.
     "jump-clock" JumpClock(at: Sids, by: Jump)
         drawn "jump-clock" 1 (Sids::one(lot.server), lot.jump())
         { Deed::Each(at, Box::new(|server| Fault::JumpWallClock { server, by_ms: by.ms() })) }
         is Fault::JumpWallClock { server, by_ms } => (Sids::one(server), Jump::of_ms(by_ms));
-    /// The clocks of timers run so many millionths fast from now on.
+    /// Sets the drift of monotonic clocks, in parts per million.
     "drift-clock" DriftClock(at: Sids, fast: Ppm)
         drawn "drift-clock" 1 (Sids::one(lot.server), lot.drift())
         { Deed::Each(at, Box::new(|server| Fault::DriftClock { server, ppm: fast.0 })) }
         is Fault::DriftClock { server, ppm } => (Sids::one(server), Within(ppm));
-    /// A client stands still for longer than its session lasts, and then goes on.
+    /// Pauses a client for longer than its session timeout, then resumes it.
     "oversleep" Oversleep(who: ClientName)
         drawn "oversleep" 1 (lot.client()?)
         { Deed::Client(who, |client| Fault::Oversleep { client }) }
         is Fault::Oversleep { client }
             => (ClientName(HostName::Client(client_name(client, names))));
-    /// Every leader loses its learners, so that all servers elect again.
+    /// Forces a new election by resetting every leader's connections to its learners.
     "elect" Elect()
         drawn "elect" 1 ()
         { Deed::ResetQuorum };
-    /// No more random trouble begins.
+    /// Stops injecting random faults.
     "calm" Calm()
         { Deed::One(Fault::Trouble { seed: 0, every_us: 0, times: 0 }, Vec::new()) }
         is Fault::Trouble { times: 0, .. } => ();
-    /// Servers crash, stand still and are cut off at random, each for a while.
+    /// Injects random crashes, pauses and partitions, each for a limited time.
     "trouble" Trouble("seed" seed: u32, "every" every: Duration, "times" times: Times)
         { Deed::One(
             Fault::Trouble { seed: *seed, every_us: every.0, times: times.0 as u32 },
@@ -404,12 +402,12 @@ acts! { lot names
         ) }
         is Fault::Trouble { seed, every_us, times }
             => (seed, Duration(every_us), Within(times as i32));
-    /// Time passes, but not past what is due next.
+    /// Advances the clock, but not past the next scheduled step.
     "wait" Wait(by: Duration)
         { Deed::Wait(by.0) };
 }
 
-/// The words that acts begin with, for an error.
+/// Returns all action keywords, for use in error messages.
 pub(super) fn words() -> String {
     let mut words = WORDS.to_vec();
     words.dedup();
@@ -439,7 +437,7 @@ fn write_arg<T: Arg>(f: &mut Formatter<'_>, key: &[&str], arg: &T, usual: &[T]) 
 }
 
 impl Act {
-    /// The clients that it names.
+    /// Returns the names of the clients that this action mentions.
     pub(crate) fn clients(&self) -> Vec<&str> {
         if let Act::Client { client, .. } = self {
             return vec![client];
@@ -451,7 +449,7 @@ impl Act {
         clients.collect()
     }
 
-    /// The act that is this one step, if there is one.
+    /// Returns the action that produces exactly this step, if there is one.
     pub(crate) fn of_step(step: &Step, names: &Names) -> Option<Act> {
         match step {
             Step::Act { client, op } => {
@@ -498,7 +496,7 @@ fn way(from: Host, to: Host, names: &Names) -> Way {
     Way { from: name(from), to: name(to) }
 }
 
-/// What a client is called: its name, or its number if it has none.
+/// Returns the client's name, or its id (such as `c1`) if it has no name.
 pub(crate) fn client_name(id: ClientId, names: &Names) -> String {
     names.get(&id).cloned().unwrap_or_else(|| Host::Client(id).to_string())
 }

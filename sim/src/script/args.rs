@@ -1,5 +1,5 @@
-//! What the lines of a script name, as data and as it is written: servers, hosts, ways, messages,
-//! durations, zxids.
+//! The argument types of script lines and their text form: servers, hosts, directions, message
+//! kinds, durations and zxids.
 
 use std::fmt::{self, Display, Formatter, Write as _};
 
@@ -9,18 +9,18 @@ use crate::clock::PPM_MAX;
 use crate::fault::{Keep, Stored};
 use crate::paxos;
 
-/// A set of servers, by number.
+/// A set of servers.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Sids {
     /// Every server.
     All,
-    /// Those that vote.
+    /// All voting servers.
     Voters,
-    /// Those that do not.
+    /// All observers.
     Observers,
-    /// Those that run at the moment; only in predicates.
+    /// The servers that are currently running. Only valid in predicates.
     Up,
-    /// Ranges, both ends included.
+    /// Inclusive ranges of server ids.
     List(Vec<(ServerId, ServerId)>),
 }
 
@@ -42,16 +42,16 @@ pub struct Way {
     pub to: HostName,
 }
 
-/// Which messages are meant.
+/// A filter on the message type.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum MessageKind {
-    /// Every one.
+    /// Any message.
     Any,
-    /// Notifications of the election.
+    /// Leader election notifications.
     Notification,
-    /// Packets of the quorum port with this name, as in the script.
+    /// Quorum packets of the named type.
     Packet(String),
-    /// Datagrams with this name, as in the script.
+    /// Datagrams of the named type.
     Datagram(String),
 }
 
@@ -64,24 +64,24 @@ pub struct ServerWay {
     pub to: ServerId,
 }
 
-/// How far a clock jumps, and whether into the past.
+/// The size and direction of a clock jump.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Jump {
-    /// True if into the past.
+    /// Whether the clock jumps backward.
     pub back: bool,
-    /// How far.
+    /// The size of the jump.
     pub by: Duration,
 }
 
-/// A number from `MIN` to `MAX`.
+/// An integer in the range `MIN..=MAX`.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Within<const MIN: i32, const MAX: i32>(pub i32);
 
-/// A share of packets; a way that loses all of them is cut.
+/// A packet loss rate in percent. Use a partition for 100 percent.
 pub type Percent = Within<0, 99>;
-/// By how many millionths a clock is fast.
+/// A clock drift in parts per million.
 pub type Ppm = Within<{ -PPM_MAX }, PPM_MAX>;
-/// How many faults are drawn at once.
+/// The number of random faults to schedule.
 pub type Times = Within<1, 100>;
 
 /// A client, by its name.
@@ -101,14 +101,14 @@ impl Display for ClientName {
 }
 
 impl Sids {
-    /// A single server.
+    /// Returns the set that contains only `server`.
     pub(crate) fn one(server: ServerId) -> Sids {
         Sids::List(vec![(server, server)])
     }
 }
 
 impl Jump {
-    /// In milliseconds; into the past they are negative.
+    /// Returns the jump in milliseconds, negative for a backward jump.
     pub(super) fn ms(self) -> i64 {
         (self.by.0 / 1000) as i64 * if self.back { -1 } else { 1 }
     }
@@ -164,7 +164,7 @@ impl Display for MessageKind {
     }
 }
 
-/// A server by its number; a proposer or learner by its name.
+/// Displays a server by its id, and a Paxos proposer or learner by its name.
 pub(super) struct Named(pub(super) ServerId);
 
 impl Display for Named {
@@ -176,7 +176,7 @@ impl Display for Named {
     }
 }
 
-/// A zxid as a script writes it.
+/// A zxid, displayed as `(epoch,counter)`.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Pair(pub Zxid);
 
@@ -186,7 +186,7 @@ impl Display for Pair {
     }
 }
 
-/// A duration in microseconds, written in the greatest unit that divides it.
+/// A duration in microseconds, displayed in the largest unit that divides it.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Duration(pub u64);
 
@@ -214,7 +214,7 @@ impl Display for Stored {
     }
 }
 
-/// A text in quotes.
+/// Displays a string in quotes, with escapes.
 pub(super) struct Quoted<'a>(pub(super) &'a str);
 
 impl Display for Quoted<'_> {

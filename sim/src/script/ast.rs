@@ -1,6 +1,6 @@
-//! A script as data. What each line means: `docs/formats.md`, section 1.
+//! The syntax tree of a script. `docs/formats.md` specifies the meaning of each line.
 //!
-//! Comments and empty lines are not kept; rewriting expected output therefore works on the text.
+//! Comments and blank lines are not kept, so expected output is rewritten in the source text.
 
 use zablab_core::config::{CrossEpoch, ElectionAlg};
 use zablab_core::paxos::{Ballot, Proposal};
@@ -13,254 +13,254 @@ pub use super::client_act::{ClientAct, Data, Part, Read, Write};
 pub use super::reconfig::Reconfig;
 use super::vocabulary::{ClientFn, NodeFn, PaxosFn, ServerFn};
 
-/// A whole script.
+/// A parsed script.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Script {
-    /// Its commands, in order.
+    /// The commands, in source order.
     pub lines: Vec<Line>,
 }
 
-/// A command, where it stands, and what it must print.
+/// A command with its line number and expected output.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Line {
-    /// From 1.
+    /// The line number (1-based).
     pub number: u32,
-    /// What to do.
+    /// The command on this line.
     pub command: Command,
-    /// What it must print; `None` if it may print what it likes.
+    /// The expected output, or `None` if the output is not checked.
     pub expected: Option<Block>,
 }
 
-/// An expected output.
+/// A block of expected output.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Block {
-    /// The line of its `----`, from 1.
+    /// The line number of the `----` separator (1-based).
     pub number: u32,
-    /// Its lines.
+    /// The expected output lines.
     pub lines: Vec<String>,
 }
 
-/// One command.
+/// A script command.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Command {
-    /// A part of the start.
+    /// Defines part of the initial state.
     Given(Given),
-    /// Something happens now.
+    /// Performs an action.
     Act(Act),
-    /// The chooser takes that many steps.
+    /// Lets the scheduler take this many steps.
     Step(u32),
-    /// Steps until a predicate is true.
+    /// Runs until a predicate holds.
     RunUntil {
-        /// What must become true.
+        /// The predicate to wait for.
         predicate: Predicate,
-        /// In that much simulated time, in µs.
+        /// The timeout in simulated microseconds.
         within_us: u64,
     },
-    /// Steps until events have happened.
+    /// Runs until matching events have occurred.
     RunUntilEvent {
-        /// The events.
+        /// The events to wait for.
         pattern: Pattern,
-        /// How many there should be.
+        /// The number of matching events required.
         times: u32,
-        /// In that much simulated time, in µs.
+        /// The timeout in simulated microseconds.
         within_us: u64,
     },
-    /// Steps until that much simulated time has passed, in µs.
+    /// Runs for this many simulated microseconds.
     RunFor(u64),
-    /// Names this moment.
+    /// Names the current position.
     Mark(String),
-    /// Must be true now.
+    /// Asserts that a predicate holds.
     Expect(Predicate),
-    /// A question, answered on a copy that runs ahead.
+    /// Defines a lesson question, which is answered by running a copy ahead.
     Predict(Predict),
-    /// A task: false now, true at some step before the next mark.
+    /// Defines a lesson task: a predicate that is false now and must hold before the next mark.
     Goal {
-        /// Its name.
+        /// The goal's name.
         name: String,
-        /// What must become true.
+        /// The predicate that completes the goal.
         predicate: Predicate,
     },
-    /// This invariant may break from here on, and must have at the end.
+    /// Allows violations of this invariant, and requires one by the end of the script.
     ExpectBroken(String),
 }
 
-/// A part of the start of a run.
+/// A `given` line, which defines part of a run's initial state.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Given {
-    /// So many servers, numbered from 1.
+    /// The number of servers, with ids starting at 1.
     Servers(u32),
-    /// These do not vote.
+    /// The servers that are observers.
     Observers(Sids),
-    /// One server without an ensemble.
+    /// A single server in standalone mode.
     Standalone,
-    /// Names clients, in the order of their numbers.
+    /// The client names, in id order.
     Clients(Vec<String>),
-    /// Of all random numbers.
+    /// The seed for all random choices.
     Seed(u64),
-    /// Who picks the next step.
+    /// The scheduler that picks the next step.
     Chooser(ChooserKind),
-    /// tickTime, in µs.
+    /// `tickTime`, in microseconds.
     Tick(u64),
-    /// In ticks.
+    /// `initLimit`, in ticks.
     InitLimit(u32),
-    /// In ticks.
+    /// `syncLimit`, in ticks.
     SyncLimit(u32),
-    /// Of every message, in µs.
+    /// The base delay of every message, in microseconds.
     Delay(u64),
-    /// Added to that at most, drawn for every message, in µs.
+    /// The maximum random delay added to each message, in microseconds.
     Jitter(u64),
-    /// Of a disk's sync, in µs.
+    /// The base duration of an fsync, in microseconds.
     SyncTime(u64),
-    /// Added to that at most, drawn for every sync, in µs.
+    /// The maximum random time added to each fsync, in microseconds.
     SyncJitter(u64),
-    /// Until a sender gives up a cut connection, in µs.
+    /// The time until a sender aborts a partitioned connection, in microseconds.
     GiveUp(u64),
-    /// Transactions between two snapshots.
+    /// `snapCount`: the number of transactions between snapshots.
     SnapCount(u32),
-    /// Transactions kept in memory for DIFF.
+    /// `commitLogCount`: the number of committed transactions kept in memory for DIFF.
     Window(u32),
-    /// Whether a voter without any history votes.
+    /// Whether a server with an empty data directory may vote.
     Autocreate(bool),
-    /// How large a DIFF from the log may be, in percent of the tree.
+    /// The maximum size of a DIFF read from the log, as a percentage of the tree size.
     LogDiff(u32),
-    /// About how many bytes of its history a learner gets at once.
+    /// The approximate size in bytes of each chunk sent to a learner during synchronization.
     HistoryPart(u32),
-    /// What a learner gets whose history leaves the leader's inside the window.
+    /// How to synchronize a learner whose history diverges within the leader's `committedLog`.
     CrossEpoch(CrossEpoch),
-    /// A sync needs a quorum.
+    /// Whether a client's `sync` requires a quorum.
     SyncQuorum(bool),
     /// Whether elections make up for votes that were dropped outside an election.
     RecoverDroppedVotes(bool),
     /// Whether reads are served without a leader.
     ReadOnlyMode(bool),
-    /// Whether a new session is one of its server alone.
+    /// Whether new sessions are local to their server.
     LocalSessions(bool),
-    /// Whether such a session may become one of the ensemble.
+    /// Whether local sessions can be upgraded to global sessions.
     LocalSessionsUpgrading(bool),
-    /// How leaders are elected.
+    /// The leader election algorithm.
     ElectionAlg(ElectionAlg),
-    /// The ensemble may change.
+    /// Whether dynamic reconfiguration is enabled.
     Reconfig(bool),
-    /// Access lists count for nothing.
+    /// Whether ACL checks are skipped.
     SkipAcl(bool),
-    /// These are in nobody's configuration but their own.
+    /// Servers that are waiting to join and appear only in their own configuration.
     Joining(Sids),
-    /// In which group of a hierarchical quorum.
+    /// The servers' group in a hierarchical quorum.
     Group(Sids, GroupId),
-    /// How much a voter counts in its group.
+    /// The servers' voting weight within their group.
     Weight(Sids, u32),
-    /// How much faster clocks run, in millionths.
+    /// The servers' clock drift, in parts per million.
     ClockPpm(Sids, i32),
-    /// On disk.
+    /// The `acceptedEpoch` on the servers' disks.
     AcceptedEpoch(Sids, Epoch),
-    /// On disk.
+    /// The `currentEpoch` on the servers' disks.
     CurrentEpoch(Sids, Epoch),
-    /// Records on disk.
+    /// Records in the servers' transaction logs.
     Log {
-        /// The servers.
+        /// The servers whose logs contain the records.
         at: Sids,
         /// The first zxid.
         first: Zxid,
-        /// The last one, of the same epoch.
+        /// The last zxid, which must be in the same epoch.
         last: Zxid,
-        /// What the single record says, if not the usual creation.
+        /// The transaction of a single record. By default, each record creates a znode.
         txn: Option<GivenTxn>,
     },
-    /// A snapshot on disk, of the history up to there.
+    /// A snapshot on disk that covers the log up to this zxid.
     Snapshot(Sids, Zxid),
-    /// Volatile: the election round.
+    /// The initial election round (not persisted).
     Round(Sids, u64),
-    /// Volatile: the zxid counter.
+    /// The initial zxid counter (not persisted).
     Counter(Sids, u32),
-    /// Volatile: the window for DIFF.
+    /// The initial zxid range of the `committedLog` (not persisted).
     CommitLog(Sids, Zxid, Zxid),
-    /// A mutation of the protocol.
+    /// A bug to inject, by name.
     Bug(String),
-    /// So many Paxos processes of this kind, in the place of servers.
+    /// Runs this many Paxos processes of one kind instead of ZooKeeper servers.
     Paxos(PaxosKind, u32),
-    /// On disk: what an acceptor promised.
+    /// The ballot that acceptors have promised, on disk.
     Promised(Sids, Ballot),
-    /// On disk: what an acceptor accepted, and so promised.
+    /// The proposal that acceptors have accepted, on disk. Implies a promise of its ballot.
     Accepted(Sids, Proposal),
 }
 
-/// What a record of `given log` says.
+/// The transaction in a `given log` record.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum GivenTxn {
-    /// A persistent znode is made, perhaps as the child of this number, from 0.
+    /// Creates a persistent znode, optionally with an explicit 0-based child sequence number.
     Create(String, String, Option<i32>),
-    /// Data changes.
+    /// Sets a znode's data.
     Set(String, String),
-    /// A znode goes.
+    /// Deletes a znode.
     Delete(String),
-    /// A client's session begins, with this timeout in µs.
+    /// Creates a session for the named client, with a timeout in microseconds.
     Session(String, u64),
 }
 
-/// What Paxos processes do.
+/// The role of Paxos processes.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum PaxosKind {
-    /// They promise and accept, and read when they are asked to.
+    /// Acceptors, which also perform reads on request.
     Acceptors,
-    /// They propose.
+    /// Processes that only propose values.
     Proposers,
-    /// They are told what was accepted.
+    /// Processes that only learn the chosen value.
     Learners,
-    /// They do everything.
+    /// Processes that have all roles.
     Peers,
 }
 
-/// The choosers that a script can name.
+/// The schedulers that a script can select.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum ChooserKind {
-    /// What is due first.
+    /// Takes the step that is due first.
     Fifo,
-    /// Any.
+    /// Takes a random step.
     Random,
 }
 
-/// A question to the reader.
+/// A lesson question, defined by a `predict` line.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Predict {
-    /// Its name.
+    /// The question's name.
     pub name: String,
-    /// What is asked for.
+    /// The term whose value determines the answer.
     pub term: Term,
-    /// When the answer is known.
+    /// The condition under which the term is evaluated.
     pub after: Predicate,
-    /// In that much simulated time, in µs.
+    /// The timeout for the condition, in simulated microseconds.
     pub within_us: u64,
-    /// Values and the answers that they stand for; `None` is `*`. Empty if the value is the answer.
+    /// Maps values to answer names, with `None` for `*`. If empty, the value itself is the answer.
     pub map: Vec<(Option<Term>, String)>,
 }
 
-/// What may be true.
+/// A Boolean condition on the state of a run.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Predicate {
-    /// One of them is.
+    /// Holds if any operand holds.
     Or(Vec<Predicate>),
-    /// All of them are.
+    /// Holds if all operands hold.
     And(Vec<Predicate>),
-    /// It is not.
+    /// Holds if the operand does not hold.
     Not(Box<Predicate>),
-    /// Of all, or of any, of these servers.
+    /// A quantifier over a set of servers.
     Each {
-        /// All (or any).
+        /// True for `all`, false for `any`.
         all: bool,
         /// The variable's name.
         variable: String,
-        /// Which servers.
+        /// The servers that the variable ranges over.
         set: Sids,
-        /// What of each.
+        /// The predicate evaluated for each server.
         body: Box<Predicate>,
     },
-    /// A function whose value is a bool.
+    /// A call to a Boolean function.
     Truth(Call),
     /// A comparison.
     Compare(Term, Comparison, Term),
 }
 
-/// The six comparisons.
+/// A comparison operator.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[allow(missing_docs)]
 pub enum Comparison {
@@ -272,81 +272,81 @@ pub enum Comparison {
     GreaterEqual,
 }
 
-/// Something with a value.
+/// An expression that evaluates to a value.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Term {
-    /// No value.
+    /// The literal `none`.
     None,
-    /// A number.
+    /// An integer literal.
     Int(i128),
-    /// A text.
+    /// A string literal.
     Str(String),
-    /// A name of the protocol, such as `LEADING`.
+    /// A protocol constant, such as `LEADING`.
     Word(String),
-    /// A zxid, or a vote whose zxid is given by its counter.
+    /// A zxid, or a vote whose zxid is abbreviated to its counter.
     Pair(i128, i128),
     /// A vote: leader, epoch and counter.
     Vote(i128, u32, u32),
-    /// A proposal of Paxos: the round of its number, and its value.
+    /// A Paxos proposal: the ballot's round and the value.
     Proposal(i128, String),
-    /// The server that `all` or `any` is at.
+    /// A server variable bound by `all` or `any`.
     Variable(String),
-    /// A function.
+    /// A function call.
     Call(Call),
 }
 
-/// A function and its arguments.
+/// A function call in a predicate.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Call {
-    /// Of a server.
+    /// A function of a server's state.
     Server(ServerFn, ServerArg),
-    /// Of a znode in a server's tree.
+    /// A function of a znode in a server's tree.
     Node(NodeFn, ServerArg, String),
-    /// Of a client.
+    /// A function of a client's state.
     Client(ClientFn, String),
     /// Whether all of these servers have the same tree.
     TreesEqual(Vec<ServerArg>),
-    /// How many events there were.
+    /// The number of events that match the pattern.
     Count(Pattern),
     /// Simulated milliseconds since the start.
     Time,
-    /// Of a Paxos process.
+    /// A function of a Paxos process's state.
     Paxos(PaxosFn, ServerArg),
-    /// The value that a majority of acceptors has accepted under one number.
+    /// The value that a majority of acceptors has accepted in the same ballot.
     Chosen,
-    /// Whether this invariant was broken.
+    /// Whether this invariant has been violated.
     Broken(String),
-    /// How many steps were taken.
+    /// The number of steps taken so far.
     Steps,
 }
 
-/// A server in an argument.
+/// A server argument of a function.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum ServerArg {
-    /// By its number.
+    /// A literal server id.
     Sid(ServerId),
-    /// The one that `all` or `any` is at.
+    /// A variable bound by `all` or `any`.
     Variable(String),
 }
 
-/// Which events are meant.
+/// A pattern that matches trace events.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Pattern {
     /// The event's name.
     pub event: String,
-    /// What its fields must be.
+    /// The conditions on the event's fields.
     pub fields: Vec<FieldTest>,
-    /// Only after this mark.
+    /// If set, only events after this mark match.
     pub since: Option<String>,
 }
 
-/// What a field must, or must not, be.
+/// A condition on one field of an event.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct FieldTest {
-    /// Its name, with dots.
+    /// The dot-separated path of the field.
     pub field: String,
-    /// True for `=`.
+    /// True for `=`, false for `!=`.
     pub equal: bool,
-    /// One of these.
+    /// The alternative values to compare with.
     pub values: Vec<Term>,
 }

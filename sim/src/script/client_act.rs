@@ -1,4 +1,4 @@
-//! What a client does, as data and as it is written.
+//! Client operations in scripts and their text form.
 
 use std::fmt::{self, Display, Formatter};
 
@@ -9,143 +9,143 @@ use zablab_core::txn::Acl;
 use super::args::{Duration, Quoted, Sids};
 use super::reconfig::Reconfig;
 
-/// What a client does.
+/// An operation performed by a simulated client.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum ClientAct {
-    /// Connects to one of these servers, in this order.
+    /// Connects to one of the listed servers, trying them in order.
     Connect {
-        /// Where it may connect.
+        /// The servers to try.
         to: Sids,
-        /// The timeout that it asks for, in µs.
+        /// The requested session timeout, in microseconds.
         timeout_us: Option<u64>,
-        /// Whether a server that only reads will do.
+        /// Whether the client accepts a read-only server.
         read_only: bool,
     },
-    /// Closes the connection, keeps the session.
+    /// Closes the connection but keeps the session.
     Disconnect,
-    /// Ends without closing the session.
+    /// Terminates the client without closing its session.
     Crash,
-    /// Stands still.
+    /// Pauses the client.
     Pause,
-    /// Goes on.
+    /// Resumes a paused client.
     Resume,
     /// Closes the session.
     Close,
-    /// Changes something.
+    /// Sends a write request.
     Write {
-        /// The write.
+        /// The write to send.
         write: Write,
-        /// How often, one after the other.
+        /// The number of times to send the request.
         times: u32,
     },
-    /// Several changes as one.
+    /// Sends several writes as one atomic `multi` request.
     Multi(Vec<Part>),
-    /// Reads.
+    /// Sends a read request.
     Read {
-        /// What it reads.
+        /// The type of read.
         what: Read,
-        /// Of which znode.
+        /// The znode path.
         path: String,
-        /// Whether a watch is left.
+        /// Whether to set a watch.
         watch: bool,
-        /// How often, one after the other.
+        /// The number of times to send the request.
         times: u32,
     },
-    /// Waits until this server has all that the leader had committed.
+    /// Waits until the client's server has caught up with the leader's commits.
     Sync(String),
-    /// Proves who it is.
+    /// Adds authentication credentials to the connection.
     Auth {
-        /// In which way.
+        /// The authentication scheme, such as `digest`.
         scheme: String,
-        /// By what.
+        /// The credentials.
         secret: String,
     },
-    /// Changes an access list.
+    /// Sets a znode's ACL.
     SetAcl {
-        /// Of which znode.
+        /// The znode path.
         path: String,
-        /// To what.
+        /// The new ACL.
         acl: Vec<Acl>,
-        /// Only if it has this `aversion`.
+        /// The expected ACL version (`aversion`), if any.
         version: Option<i32>,
     },
-    /// Sets a watch that stays.
+    /// Adds a persistent watch.
     AddWatch {
-        /// On which znode.
+        /// The znode path.
         path: String,
-        /// Whether on all below it, too.
+        /// Whether the watch also covers all descendants.
         recursive: bool,
     },
-    /// Takes all its watches of a znode back.
+    /// Removes all of the client's watches on a znode.
     RemoveWatches(String),
-    /// Asks for something that takes several requests.
+    /// Runs a recipe operation, such as acquiring a lock.
     Recipe(Wish),
-    /// Changes the ensemble.
+    /// Reconfigures the ensemble.
     Reconfig(Reconfig),
 }
 
-/// A change.
+/// A write request.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Write {
-    /// A znode is made.
+    /// Creates a znode.
     Create {
-        /// Its path, or the beginning of it.
+        /// The znode path, or its prefix for a sequential znode.
         path: String,
-        /// Its value.
+        /// The initial data.
         data: Data,
-        /// Whether it goes with its session.
+        /// Whether the znode is ephemeral.
         ephemeral: bool,
-        /// Whether it gets a number.
+        /// Whether the znode is sequential.
         sequential: bool,
-        /// Its access list; `None` lets everybody do everything.
+        /// The ACL. `None` means `world:anyone` with all permissions.
         acl: Option<Vec<Acl>>,
     },
-    /// Data changes.
+    /// Sets a znode's data.
     Set {
-        /// Of which znode.
+        /// The znode path.
         path: String,
-        /// To what.
+        /// The new data.
         data: Data,
-        /// Only if it has this version.
+        /// The expected version, if any.
         version: Option<i32>,
     },
-    /// A znode goes.
+    /// Deletes a znode.
     Delete {
-        /// The path.
+        /// The znode path.
         path: String,
-        /// Only if it has this version.
+        /// The expected version, if any.
         version: Option<i32>,
     },
 }
 
-/// A value.
+/// The data to write to a znode.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Data {
-    /// A text.
+    /// A literal string.
     Text(String),
-    /// So many bytes, each an `x`.
+    /// This many `x` bytes.
     Size(u32),
 }
 
-/// A part of a multi.
+/// One operation of a `multi` request.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Part {
-    /// A change.
+    /// A create, set or delete.
     Write(Write),
-    /// A check of a version.
+    /// Checks that a znode has the given version.
     Check(String, i32),
 }
 
-/// The four reads.
+/// The type of a read request.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Read {
-    /// Value and Stat.
+    /// `getData`: returns the data and the `Stat`.
     Get,
-    /// Stat.
+    /// `exists`: returns the `Stat`.
     Exists,
-    /// The names of the children.
+    /// `getChildren`: returns the names of the children.
     Children,
-    /// The access list.
+    /// `getACL`: returns the ACL.
     Acl,
 }
 

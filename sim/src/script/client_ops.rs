@@ -1,4 +1,4 @@
-//! From what a client does to its requests, and back.
+//! Converts between a script's client actions and ZooKeeper requests.
 
 use bytes::Bytes;
 use zablab_core::tree::acl::{ALL, world_anyone};
@@ -13,11 +13,11 @@ use super::reconfig::Reconfig;
 use super::{LINE_LEN_MAX, SESSION_TIMEOUT_MS};
 use crate::op::ClientOp;
 
-/// What a value that is given by its size is made of.
+/// The byte that fills values specified only by their size.
 const FILLING: u8 = b'x';
 
-/// What a client is asked for, and how often. `None` if that needs to know who is there, or is a
-/// fault.
+/// Returns the client operation for an action and its repeat count. Returns `None` for faults and
+/// for `connect`, which needs the server set resolved.
 pub(super) fn op_of(act: &ClientAct) -> Option<(ClientOp, u32)> {
     Some(match act {
         ClientAct::Connect { .. } | ClientAct::Crash | ClientAct::Pause | ClientAct::Resume => {
@@ -117,7 +117,7 @@ fn multi_op(write: &Write) -> MultiOp {
     }
 }
 
-/// The act that asks for this, if there is one.
+/// Returns the action that produces this client operation, if there is one.
 pub(super) fn act_of(op: &ClientOp) -> Option<ClientAct> {
     Some(match op {
         ClientOp::Connect { servers, timeout_ms, read_only } => {
@@ -168,7 +168,7 @@ fn request_act(request: &Request) -> Option<ClientAct> {
         Request::GetChildren2 { path, watch } => Some(read(Read::Children, path, *watch)),
         Request::Sync { path } => Some(ClientAct::Sync(path.to_string())),
         Request::Reconfig(reconfig) => Reconfig::of(reconfig).map(ClientAct::Reconfig),
-        // No act of a script asks for these.
+        // Scripts have no syntax for these requests.
         Request::CreateSession { .. }
         | Request::CloseSession
         | Request::Create2(_)

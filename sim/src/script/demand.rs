@@ -1,36 +1,36 @@
-//! What the clients of a run are asked for in sum: one short line may ask for ten thousand values
-//! of a megabyte, so no limit of a line is enough.
+//! Limits the total client requests of a run. A per-line limit is not enough, because one short
+//! line can request ten thousand writes of a megabyte each.
 
 use super::ast::{Act, ClientAct, Data, Part, Write};
 use super::{REQUEST_BYTES_MAX, REQUESTS_MAX};
 
-/// Requests, and the bytes of their paths and values.
+/// Counts a run's client requests and the bytes in their paths and values.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub(crate) struct Demand {
     requests: u64,
     bytes: u64,
 }
 
-/// More than the clients of a run may be asked for.
+/// The error returned when a run's client requests exceed a limit.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, thiserror::Error)]
 pub(crate) enum Excess {
     /// Too many requests.
-    #[error("at most {REQUESTS_MAX} requests of clients in the whole run")]
+    #[error("at most {REQUESTS_MAX} client requests per run")]
     Requests,
     /// Too many bytes.
-    #[error("at most {REQUEST_BYTES_MAX} bytes in all requests of the run")]
+    #[error("at most {REQUEST_BYTES_MAX} bytes of client requests per run")]
     Bytes,
 }
 
 impl Demand {
-    /// Adds what an act asks for.
+    /// Adds an action's requests to the totals and checks the limits.
     pub(crate) fn add(&mut self, act: &Act) -> Result<(), Excess> {
         let Act::Client { op, .. } = act else { return Ok(()) };
         let (times, len) = match op {
             ClientAct::Write { write, times } => (*times, size(write)),
             ClientAct::Read { path, times, .. } => (*times, path.len()),
             ClientAct::Multi(parts) => (1, parts.iter().map(size_of_part).sum()),
-            // They are as long as their line.
+            // The size of other requests is bounded by the line length.
             _ => (1, 0),
         };
         self.requests += u64::from(times);

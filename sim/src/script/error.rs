@@ -1,16 +1,16 @@
-//! Why a script cannot be read.
+//! The error type of the script parser.
 
-/// A script, or a line of one, that could not be read.
+/// A syntax error in a script or a single line.
 #[derive(Clone, PartialEq, Eq, Debug, thiserror::Error)]
 #[error("line {line}, column {column}: expected {expected}, found {found}")]
 pub struct ParseError {
-    /// From 1.
+    /// The line number (1-based).
     pub line: u32,
-    /// In characters, from 1.
+    /// The column (1-based, in characters).
     pub column: u32,
-    /// What would have been right.
+    /// A description of the expected input.
     pub expected: String,
-    /// What stands there.
+    /// A description of the input found instead.
     pub found: String,
 }
 

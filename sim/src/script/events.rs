@@ -1,7 +1,7 @@
-//! Trace events by the names of their fields, for patterns and for a script's output.
+//! Flattens trace events into named fields, for event patterns and script output.
 //!
-//! The names are those of the JSON form ([`crate::formats::json`]); so a script, a JSON line and
-//! the sources say the same words. Not here: values of functions (see [`super::predicate`]).
+//! The field names are those of the JSON trace ([`crate::formats::json`]), so scripts, traces and
+//! the source code use the same names.
 
 use serde_json::Value as Json;
 use zablab_core::paxos::{Ballot, Proposal};
@@ -14,7 +14,7 @@ use crate::formats::json;
 use crate::names::Host;
 use crate::trace::{TraceEvent, What};
 
-/// Every event and its fields; nested fields come below theirs, with a dot.
+/// Every event name with its top-level fields. Nested fields are addressed with dots.
 pub const EVENTS: &[(&str, &[&str])] = &[
     ("NotificationSent", &["to", "state", "vote"]),
     ("NotificationReceived", &["from", "state", "vote", "verdict"]),
@@ -99,7 +99,7 @@ pub const EVENTS: &[(&str, &[&str])] = &[
     ("ClientClosed", &[]),
 ];
 
-/// The events that a script's output shows.
+/// The events that appear in a script's output.
 const SHOWN: &[&str] = &[
     "VoteChanged",
     "Elected",
@@ -128,24 +128,24 @@ const SHOWN: &[&str] = &[
     "ClientReturned",
 ];
 
-/// The fields of an event; `None` if there is no such event.
+/// Returns the field names of an event, or `None` if the event name is unknown.
 pub fn fields_of(event: &str) -> Option<&'static [&'static str]> {
     EVENTS.iter().find(|(name, _)| *name == event).map(|(_, fields)| *fields)
 }
 
-/// An event by the names of its fields.
+/// A trace event flattened into named fields.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Row {
-    /// Where it happened.
+    /// The host that emitted the event.
     pub host: Option<Host>,
-    /// Its name.
+    /// The event name.
     pub event: String,
-    /// Its fields, nested ones with dots.
+    /// The fields, with dot-separated names for nested ones.
     pub fields: Vec<(String, Value)>,
 }
 
 impl Row {
-    /// The row of an event.
+    /// Flattens a trace event.
     pub fn of(event: &TraceEvent) -> Row {
         let mut row = Row { host: event.host, event: String::new(), fields: Vec::new() };
         let Json::Object(object) = json::value(event) else { return row };
@@ -162,7 +162,7 @@ impl Row {
         row
     }
 
-    /// True if the pattern means this event; `since` is the caller's to mind.
+    /// Returns true if this event matches `pattern`. The caller must apply the `since` clause.
     pub fn matches(&self, pattern: &Pattern, bound: &dyn Fn(&Term) -> Option<Value>) -> bool {
         self.event == pattern.event
             && pattern.fields.iter().all(|test| {
@@ -186,7 +186,7 @@ impl Row {
         found.map_or(Value::None, |(_, value)| value.clone())
     }
 
-    /// Its line in a script's output, if it is shown there.
+    /// Formats the event for a script's output, or returns `None` if it is not shown there.
     pub fn shown(&self, name_of: &dyn Fn(Host) -> String) -> Option<String> {
         if !SHOWN.contains(&self.event.as_str()) {
             return None;
@@ -200,7 +200,7 @@ impl Row {
     }
 }
 
-/// A result's number as ZooKeeper's name for it.
+/// Returns ZooKeeper's name for an error code.
 pub(super) fn result_word(code: i32) -> Value {
     match ErrorCode::from_wire(code) {
         Some(code) => Value::Word(format!("{code:?}").to_ascii_uppercase()),
@@ -208,8 +208,8 @@ pub(super) fn result_word(code: i32) -> Value {
     }
 }
 
-/// A JSON value as one or more fields: a zxid and a vote are values of their own, an object with
-/// one key is that word and what is below it.
+/// Appends a JSON value to `fields`, recursing into arrays and objects. Zxids, votes, ballots and
+/// proposals also become a single field, and an object with one key yields that key as its value.
 fn flatten(name: &str, value: &Json, fields: &mut Vec<(String, Value)>) {
     match value {
         Json::Null => fields.push((name.to_owned(), Value::None)),

@@ -1,4 +1,4 @@
-//! What may go wrong in a line of a script that can be read.
+//! Errors that occur while running a syntactically valid script.
 
 use super::given::StartError;
 use super::value::Value;
@@ -7,104 +7,104 @@ use crate::invariants::Violation;
 use crate::io::GivenDiskError;
 use crate::world::World;
 
-/// What may go wrong in a line.
+/// The reason that a script line failed.
 #[derive(Debug, thiserror::Error)]
 #[non_exhaustive]
 pub enum Failure {
-    /// The start makes no sense.
+    /// The `given` lines are inconsistent.
     #[error(transparent)]
     Start(#[from] StartError),
-    /// No server could have left such a disk.
+    /// The `given` lines describe a disk state that no server could have written.
     #[error(transparent)]
     Disk(#[from] GivenDiskError),
-    /// A line names a server or client that there is not.
+    /// The line refers to a server or client that does not exist.
     #[error("there is no {name}")]
     Unknown {
-        /// What it names.
+        /// A description of the missing server or client.
         name: String,
     },
-    /// There is no message to deliver.
-    #[error("no such message is in front on its way")]
+    /// No matching message can be delivered or duplicated.
+    #[error("no matching message is ready for delivery")]
     NoMessage,
-    /// There is no write to tear.
-    #[error("its disk is not writing")]
+    /// A torn write was requested while no write was in progress.
+    #[error("cannot tear a write: no disk write is in progress")]
     NoWrite,
-    /// A predicate is not true.
-    #[error("not true{}", listed(.values))]
+    /// An `expect` predicate is false.
+    #[error("expectation failed{}", listed(.values))]
     NotTrue {
-        /// The functions in it, with their values.
+        /// The value of each function call in the predicate.
         values: Vec<String>,
     },
-    /// A predicate did not become true.
-    #[error("not reached in time{}", listed(.values))]
+    /// A `run until` predicate did not hold before the timeout.
+    #[error("timed out waiting for the condition{}", listed(.values))]
     NotReached {
-        /// The functions in it, with their values.
+        /// The value of each function call in the predicate.
         values: Vec<String>,
     },
-    /// Nothing can happen any more.
-    #[error("nothing can happen any more{}", listed(.values))]
+    /// The event queue is empty, so the run cannot continue.
+    #[error("no more steps are possible{}", listed(.values))]
     Stuck {
-        /// The functions in the awaited predicate, with their values.
+        /// The value of each function call in the awaited predicate.
         values: Vec<String>,
     },
-    /// Events did not happen often enough.
-    #[error("{seen} of {times} events happened in time")]
+    /// Too few matching events occurred before the timeout.
+    #[error("timed out after {seen} of {times} events")]
     Events {
-        /// How many did.
+        /// The number of matching events that occurred.
         seen: usize,
-        /// How many should have.
+        /// The number of matching events required.
         times: u32,
     },
-    /// The run is too long.
-    #[error("more than {STEPS_MAX} steps")]
+    /// The run exceeded the step limit.
+    #[error("the run has more than {STEPS_MAX} steps")]
     TooLong,
-    /// Too much happens in the run.
-    #[error("more than {EVENTS_MAX} events")]
+    /// The run exceeded the event limit.
+    #[error("the run has more than {EVENTS_MAX} events")]
     TooManyEvents,
-    /// The run moves too much.
-    #[error("more than {MOVED_BYTES_MAX} bytes were sent, or read from disks")]
+    /// The run exceeded the limit on bytes sent and read from disk.
+    #[error("the run sent or read more than {MOVED_BYTES_MAX} bytes")]
     TooManyBytes,
-    /// A goal was true already.
-    #[error("the goal {name} is reached before anything was done for it")]
+    /// A goal's predicate already held when the goal was declared.
+    #[error("goal {name} is already satisfied when it is declared")]
     GoalTooEarly {
-        /// Its name.
+        /// The goal's name.
         name: String,
     },
-    /// A goal was not reached in its part of the script.
-    #[error("the goal {name} is not reached before the next mark")]
+    /// A goal was not reached before the next mark or the end of the script.
+    #[error("goal {name} was not reached before the next mark")]
     GoalMissed {
-        /// Its name.
+        /// The goal's name.
         name: String,
     },
-    /// The value of a prediction has no answer.
-    #[error("no answer for the value {value}")]
+    /// A `predict` line maps no answer to the resulting value.
+    #[error("the prediction has no answer for the value {value}")]
     NoAnswer {
-        /// The value.
+        /// The unmapped value.
         value: Value,
     },
-    /// The output is another one.
-    #[error("the output is\n{}\nand not\n{}", .found.join("\n"), .expected.join("\n"))]
+    /// A command's output differs from the expected output.
+    #[error("output mismatch, found:\n{}\nexpected:\n{}", .found.join("\n"), .expected.join("\n"))]
     Output {
-        /// What the script says.
+        /// The output that the script expects.
         expected: Vec<String>,
-        /// What it is.
+        /// The actual output.
         found: Vec<String>,
     },
-    /// An invariant is broken.
+    /// An invariant was violated unexpectedly.
     #[error("{0}")]
     Broken(Violation),
-    /// An invariant that should break did not.
-    #[error("invariant {id} was not broken")]
+    /// An expected invariant violation did not occur.
+    #[error("expected a violation of invariant {id}, but none occurred")]
     NotBroken {
-        /// Its id.
+        /// The invariant id.
         id: String,
     },
 }
 
-/// Whether a run may go on.
+/// Checks that the run is within its step, event and byte limits.
 ///
 /// # Errors
-/// Which limit it has reached.
+/// Returns the limit that was reached.
 pub(crate) fn check_length(world: &World) -> Result<(), Failure> {
     match world {
         _ if world.steps() >= STEPS_MAX => Err(Failure::TooLong),

@@ -1,7 +1,7 @@
-//! The words that a field of an event can hold. A pattern with another one would never match, so a
-//! check with it could never fail.
+//! The symbolic values that each event field can hold. The parser rejects other values, because a
+//! pattern with a misspelled value would silently never match.
 //!
-//! The words are asked of the types themselves, which name their variants to serde.
+//! The variant names are obtained from each type's serde implementation.
 
 use std::fmt;
 
@@ -17,7 +17,8 @@ use crate::op::ClientOp;
 
 type Words = &'static [&'static str];
 
-/// No words for a field of numbers; `None` for one that may hold any text.
+/// Returns the allowed symbols of a field: an empty list if the field is numeric, and `None` if it
+/// can hold any string.
 pub(super) fn words_of(event: &str, field: &str) -> Option<Words> {
     Some(match (event, field) {
         ("PacketSent" | "PacketReceived", "kind") => PACKETS,
@@ -47,11 +48,11 @@ fn variants<T: DeserializeOwned>() -> Words {
     T::deserialize(Probe).err().map_or(&[], |Found(words)| words)
 }
 
-/// Reads nothing, and fails with the variants that it was asked for.
+/// A deserializer that captures an enum's variant names and returns them as its error.
 struct Probe;
 
 #[derive(Debug, thiserror::Error)]
-#[error("a probe reads nothing")]
+#[error("the variant probe cannot deserialize values")]
 struct Found(Words);
 
 impl de::Error for Found {
@@ -92,7 +93,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_vocabulary_has_every_variant() {
+    fn vocabulary_lists_every_variant() {
         let lists = [
             (PACKETS, variants::<PacketKind>()),
             (ROLES, variants::<Role>()),

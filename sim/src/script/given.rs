@@ -1,6 +1,6 @@
-//! From the `given` lines of a script to the start of a world.
+//! Builds a run's initial state from the `given` lines of a script.
 //!
-//! Not here: what a world makes of it (see [`crate::given`]).
+//! The result is a simulator configuration; see [`crate::given`].
 
 use std::sync::Arc;
 
@@ -21,68 +21,68 @@ use crate::given::{ClientGiven, ServerGiven};
 use crate::names::ClientId;
 use crate::paxos::{PaxosGiven, number_of};
 
-/// Sessions of `given log` are numbered from here, as if server 1 had made them.
+/// The base id of sessions created by `given log`, as if server 1 had issued them.
 const FIRST_SESSION: i64 = 0x0100_0000_0000_0000;
 
-/// Everything that a script decides before its first step.
+/// The initial state defined by a script.
 #[derive(Clone, Debug)]
 pub struct Start {
-    /// The world's start.
+    /// The simulator configuration.
     pub given: Arc<crate::Given>,
-    /// Clients by their names.
+    /// The client ids by name.
     pub clients: SortedMap<String, ClientId>,
-    /// Who picks the next step.
+    /// The scheduler that picks the next step.
     pub chooser: ChooserKind,
-    /// Which bugs are on.
+    /// The injected bugs.
     pub bugs: BugSet,
 }
 
-/// A start that makes no sense.
+/// An error in the `given` lines of a script.
 #[derive(Clone, PartialEq, Eq, Debug, thiserror::Error)]
 #[non_exhaustive]
 pub enum StartError {
-    /// A line names a server that there is not.
+    /// A line refers to a server that does not exist.
     #[error("there is no server {server}")]
     NoServer {
-        /// The server.
+        /// The server id.
         server: ServerId,
     },
-    /// A line is about Paxos, but names a server.
-    #[error("server {server} is no Paxos process")]
+    /// A Paxos setting was applied to a ZooKeeper server.
+    #[error("server {server} is not a Paxos process")]
     NoProcess {
-        /// The server.
+        /// The server id.
         server: ServerId,
     },
-    /// There is no such mutation.
-    #[error("there is no bug {name}")]
+    /// The bug name is unknown.
+    #[error("unknown bug {name}")]
     NoBug {
-        /// Its name.
+        /// The name given in the script.
         name: String,
     },
-    /// A record cannot follow the records before it.
-    #[error("the log of server {server} cannot go on with {zxid:?}: {why}")]
+    /// A log record or snapshot is inconsistent with the preceding records.
+    #[error("invalid zxid {zxid:?} in the log of server {server}: {why}")]
     Record {
-        /// Whose log.
+        /// The server that owns the log.
         server: ServerId,
-        /// Which record.
+        /// The zxid of the record.
         zxid: Zxid,
-        /// Why.
+        /// The reason that the record is invalid.
         why: &'static str,
     },
-    /// The disks would take too long to make.
+    /// The `given` lines request more than [`GIVEN_RECORDS_MAX`] records.
     #[error("more than {GIVEN_RECORDS_MAX} records in the logs and snapshots of all given lines")]
     TooManyRecords,
 }
 
 impl Start {
-    /// The start of this script.
+    /// Builds the initial state from a script's `given` lines.
     ///
     /// # Errors
-    /// The first given line that makes no sense, with its number.
+    /// Returns the line number and error of the first invalid `given` line.
     pub fn of(script: &Script) -> Result<Start, (u32, StartError)> {
         let mut builder = Builder::new(client_numbers(script));
         let lines = || script.lines.iter();
-        // How many servers there are must be known before anything is said of one.
+        // Process the membership first, because other lines refer to individual servers.
         for line in lines() {
             if let Command::Given(given) = &line.command {
                 builder.ensemble(given).map_err(|error| (line.number, error))?;
@@ -97,7 +97,7 @@ impl Start {
     }
 }
 
-/// The servers of a set; those of `up` are the caller's to know.
+/// Resolves a server set to ids. For `up`, returns all servers, which the caller must filter.
 pub(super) fn members(set: &Sids, servers: &SortedMap<ServerId, ServerGiven>) -> Vec<ServerId> {
     let of_role = |role: PeerRole| {
         let those = servers.iter().filter(move |(_, server)| server.role == role);
@@ -114,7 +114,7 @@ pub(super) fn members(set: &Sids, servers: &SortedMap<ServerId, ServerGiven>) ->
     }
 }
 
-/// The names of a script's clients, in the order of their numbers.
+/// Assigns ids to a script's clients in order of first appearance.
 fn client_numbers(script: &Script) -> SortedMap<String, ClientId> {
     let mut names: Vec<&str> = Vec::new();
     let mut see = |name| {
@@ -141,11 +141,11 @@ struct Builder {
     disks: SortedMap<ServerId, History>,
     accepted: SortedMap<ServerId, Epoch>,
     current: SortedMap<ServerId, Epoch>,
-    /// What all logs and snapshots were made from so far.
+    /// The number of records processed so far for all logs and snapshots.
     records: usize,
 }
 
-/// A log as it is written, and the state after each of its records.
+/// A transaction log under construction and the database that results from it.
 struct History {
     records: Vec<LogRecord>,
     state: Database,
@@ -168,7 +168,7 @@ impl Builder {
         }
     }
 
-    /// Counts records before anything is made from them.
+    /// Checks the record limit before the records are built.
     fn count_records(&mut self, records: usize) -> Result<(), StartError> {
         self.records += records;
         if self.records > GIVEN_RECORDS_MAX { Err(StartError::TooManyRecords) } else { Ok(()) }
@@ -275,8 +275,7 @@ impl Builder {
         Ok(())
     }
 
-    /// Paxos processes of one kind; with the first of them there are no servers any more. All run
-    /// from the beginning.
+    /// Adds running Paxos processes of one kind. The first call removes the ZooKeeper servers.
     fn processes(&mut self, kind: PaxosKind, n: u32) {
         let servers = &mut self.given.servers;
         if servers.values().any(|server| server.paxos.is_none()) {
@@ -316,7 +315,7 @@ impl Builder {
     fn each(&mut self, at: &Sids, change: impl Fn(&mut ServerGiven)) -> Result<(), StartError> {
         for sid in self.known(at)? {
             let server = self.given.servers.get_mut(&sid);
-            change(server.expect("only known servers are in the list"));
+            change(server.expect("the server ids were validated"));
         }
         Ok(())
     }
@@ -340,20 +339,20 @@ impl Builder {
         let history = self.history(sid);
         let refused = |why| Err(StartError::Record { server: sid, zxid, why });
         if zxid <= history.state.last_zxid {
-            return refused("zxids must rise");
+            return refused("zxids must increase");
         }
         let Some(txn) = txn_of(&history.state, zxid, txn) else {
-            return refused("there is no such znode, or no such parent");
+            return refused("the znode or its parent is missing, or the znode exists");
         };
         let header = TxnHeader { session, cxid: Xid(0), zxid, time: WallMs(wall.0) };
         if history.state.apply(&header, &txn).error != 0 {
-            return refused("it fails");
+            return refused("the transaction cannot be applied");
         }
         history.records.push(record(header, txn, Some(history.state.tree.digest())));
         Ok(())
     }
 
-    /// Whose transaction it is; a session that begins becomes its client's.
+    /// Returns the session id for a transaction, and assigns a newly created session to its client.
     fn session(&mut self, txn: Option<&GivenTxn>) -> SessionId {
         let Some(GivenTxn::Session(name, us)) = txn else { return SessionId(0) };
         let id = self.clients[name];
@@ -406,7 +405,7 @@ fn down(servers: &mut SortedMap<ServerId, ServerGiven>) {
     servers.values_mut().for_each(|server| server.up = false);
 }
 
-/// The transaction of a `given log` line in this state; `None` if a znode is missing.
+/// Builds the transaction for a `given log` line. Returns `None` if it does not apply to `state`.
 fn txn_of(state: &Database, zxid: Zxid, txn: Option<&GivenTxn>) -> Option<Txn> {
     match txn {
         None => create(state, &format!("/{}-{}", zxid.epoch(), zxid.counter()), "", None),

@@ -1,46 +1,46 @@
-//! One line of a script as tokens, with columns for messages.
+//! Splits a script line into tokens and records their columns for error messages.
 //!
-//! Not here: what the tokens mean (see [`super::parse`]).
+//! See [`super::parse`] for the grammar.
 
 use super::error::ParseError;
 use super::{DURATION_MAX_US, LINE_LEN_MAX};
 
-/// A smallest part of a line.
+/// A token of a script line.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(super) enum Token {
-    /// A name: letters, digits, `_` and `-`.
+    /// An identifier or keyword: letters, digits, `_` and `-`.
     Word(String),
-    /// A number and the letters right behind it: `12`, `10ms`, `12a`.
+    /// A number and its suffix, as in `12`, `10ms` or `12a`.
     Number(i128, String),
-    /// A text in quotes.
+    /// A quoted string.
     Str(String),
     /// A znode's path.
     Path(String),
-    /// A sign.
+    /// An operator or punctuation mark.
     Sign(&'static str),
 }
 
-/// The tokens of one line, read from the left.
+/// A cursor over the tokens of one line.
 #[derive(Clone, Debug)]
 pub(super) struct Tokens {
     line: u32,
     tokens: Vec<(u32, Token)>,
     at: usize,
     end: u32,
-    /// The variables that `all` and `any` have bound here, innermost last.
+    /// The variables bound by enclosing `all` and `any` quantifiers, innermost last.
     pub(super) scope: Vec<String>,
-    /// The marks that `since` has named so far, each with its column.
+    /// The marks referenced by `since` so far, each with its column.
     pub(super) since: Vec<(u32, String)>,
 }
 
-/// Longer signs come before their beginnings.
+/// The punctuation tokens. Longer ones come before their prefixes.
 const SIGNS: [&str; 19] = [
     "->", "..", "==", "!=", "<=", ">=", "<", ">", "=", "(", ")", "{", "}", ",", ";", ":", "|", "*",
     ".",
 ];
 
 impl Tokens {
-    /// Cuts a line into tokens.
+    /// Tokenizes one line.
     pub(super) fn new(line: u32, text: &str) -> Result<Tokens, ParseError> {
         let chars: Vec<char> = text.chars().collect();
         if chars.len() > LINE_LEN_MAX {
@@ -65,36 +65,36 @@ impl Tokens {
         Ok(Tokens { line, tokens, at: 0, end: at as u32 + 1, scope: Vec::new(), since: Vec::new() })
     }
 
-    /// The name of a mark; whether there is one, only the whole script tells.
+    /// Consumes a mark name and records it, so that the script parser can check that it exists.
     pub(super) fn mark(&mut self) -> Result<String, ParseError> {
         let name = self.word("a mark's name")?;
         self.since.push((self.tokens[self.at - 1].0, name.clone()));
         Ok(name)
     }
 
-    /// True if nothing is left.
+    /// Returns true if all tokens have been consumed.
     pub(super) fn is_done(&self) -> bool {
         self.at == self.tokens.len()
     }
 
-    /// The next token.
+    /// Returns the next token without consuming it.
     pub(super) fn peek(&self) -> Option<&Token> {
         self.tokens.get(self.at).map(|(_, token)| token)
     }
 
-    /// The token after the next one.
+    /// Returns the token after the next one.
     pub(super) fn peek_second(&self) -> Option<&Token> {
         self.tokens.get(self.at + 1).map(|(_, token)| token)
     }
 
-    /// Takes the next token.
+    /// Consumes the next token.
     pub(super) fn take(&mut self) -> Option<Token> {
         let token = self.peek().cloned();
         self.at += usize::from(token.is_some());
         token
     }
 
-    /// An error at the next token.
+    /// Returns an error located at the next token.
     pub(super) fn error<T>(&self, expected: impl Into<String>) -> Result<T, ParseError> {
         let (column, found) = match self.tokens.get(self.at) {
             Some((column, token)) => (*column, describe(token)),
@@ -103,38 +103,38 @@ impl Tokens {
         Err(ParseError::new(self.line, column, expected, found))
     }
 
-    /// An error at the token that was taken last.
+    /// Returns an error located at the most recently consumed token.
     pub(super) fn error_before<T>(&self, expected: impl Into<String>) -> Result<T, ParseError> {
         let mut before = self.clone();
         before.at = self.at.saturating_sub(1);
         before.error(expected)
     }
 
-    /// Takes this sign if it is next.
+    /// Consumes the punctuation `sign` if it is next.
     pub(super) fn take_sign(&mut self, sign: &str) -> bool {
         let is_next = matches!(self.peek(), Some(Token::Sign(next)) if *next == sign);
         self.at += usize::from(is_next);
         is_next
     }
 
-    /// Takes this word if it is next.
+    /// Consumes `word` if it is next.
     pub(super) fn take_word(&mut self, word: &str) -> bool {
         let is_next = matches!(self.peek(), Some(Token::Word(next)) if next == word);
         self.at += usize::from(is_next);
         is_next
     }
 
-    /// This sign must be next.
+    /// Consumes the punctuation `sign`, or fails.
     pub(super) fn sign(&mut self, sign: &str) -> Result<(), ParseError> {
         if self.take_sign(sign) { Ok(()) } else { self.error(format!("\"{sign}\"")) }
     }
 
-    /// This word must be next.
+    /// Consumes the keyword `word`, or fails.
     pub(super) fn keyword(&mut self, word: &str) -> Result<(), ParseError> {
         if self.take_word(word) { Ok(()) } else { self.error(format!("\"{word}\"")) }
     }
 
-    /// A word must be next.
+    /// Consumes any word. `what` describes the expected word in the error.
     pub(super) fn word(&mut self, what: &str) -> Result<String, ParseError> {
         match self.peek() {
             Some(Token::Word(word)) => {
@@ -146,7 +146,7 @@ impl Tokens {
         }
     }
 
-    /// A number within these limits must be next.
+    /// Consumes an integer in the range `min..=max`.
     pub(super) fn number(&mut self, what: &str, min: i128, max: i128) -> Result<i128, ParseError> {
         match self.peek() {
             Some(Token::Number(n, unit)) if unit.is_empty() && (min..=max).contains(n) => {
@@ -158,13 +158,13 @@ impl Tokens {
         }
     }
 
-    /// A `u32` from `min` on must be next.
+    /// Consumes a `u32` that is at least `min`.
     pub(super) fn number_u32(&mut self, what: &str, min: u32) -> Result<u32, ParseError> {
         let n = self.number(what, i128::from(min), i128::from(u32::MAX))?;
-        Ok(u32::try_from(n).expect("within the limits just checked"))
+        Ok(u32::try_from(n).expect("the range was checked"))
     }
 
-    /// A duration must be next; in microseconds.
+    /// Consumes a duration and returns it in microseconds.
     pub(super) fn duration_us(&mut self) -> Result<u64, ParseError> {
         let expected = "a duration up to one hour, such as 10ms or 5s";
         let Some(Token::Number(n, unit)) = self.peek() else {
@@ -186,7 +186,7 @@ impl Tokens {
         }
     }
 
-    /// A text in quotes must be next.
+    /// Consumes a quoted string.
     pub(super) fn string(&mut self) -> Result<String, ParseError> {
         match self.peek() {
             Some(Token::Str(text)) => {
@@ -198,7 +198,7 @@ impl Tokens {
         }
     }
 
-    /// A path must be next, bare or in quotes.
+    /// Consumes a bare or quoted znode path.
     pub(super) fn path(&mut self) -> Result<String, ParseError> {
         match self.peek() {
             Some(Token::Path(text) | Token::Str(text)) => {
@@ -210,7 +210,7 @@ impl Tokens {
         }
     }
 
-    /// Nothing may be left.
+    /// Fails if any tokens remain.
     pub(super) fn done(&self) -> Result<(), ParseError> {
         if self.is_done() { Ok(()) } else { self.error("the end of the line") }
     }
@@ -226,7 +226,7 @@ fn describe(token: &Token) -> String {
     }
 }
 
-/// What was expected, and what stands there.
+/// Descriptions of the expected input and the input found.
 type Mismatch = (String, String);
 
 fn token(chars: &[char], at: &mut usize) -> Result<Token, Mismatch> {
@@ -255,10 +255,10 @@ fn token(chars: &[char], at: &mut usize) -> Result<Token, Mismatch> {
             return Ok(Token::Sign(sign));
         }
     }
-    Err(("a word, a number, a string, a path or a sign".into(), format!("\"{c}\"")))
+    Err(("a word, a number, a string, a path or an operator".into(), format!("\"{c}\"")))
 }
 
-/// A hyphen belongs to a word only before a letter or digit, so that `c->1` is three tokens.
+/// Scans a word. A hyphen counts only before a letter or digit, so that `c->1` is three tokens.
 fn word(chars: &[char], at: &mut usize) -> String {
     let start = *at;
     while let Some(&c) = chars.get(*at) {
@@ -285,7 +285,7 @@ fn number(chars: &[char], at: &mut usize) -> Result<Token, Mismatch> {
     };
     let suffix = take_while(chars, at, |c| c.is_ascii_alphanumeric());
     let written: String = chars[start..*at].iter().collect();
-    // Sixty-four bits are the widest numbers of the protocol.
+    // No integer in the protocol is wider than 64 bits.
     match u64::from_str_radix(&digits, radix) {
         Ok(n) if !negative => Ok(Token::Number(i128::from(n), suffix)),
         Ok(n) if n <= 1 << 63 => Ok(Token::Number(-i128::from(n), suffix)),

@@ -1,4 +1,4 @@
-//! What chance decides about an act that the fuzzer draws.
+//! Random arguments for the actions that the fuzzer generates.
 
 use zablab_core::prng::Prng;
 use zablab_core::types::ServerId;
@@ -7,13 +7,13 @@ use super::args::{ClientName, Duration, HostName, Jump, Percent, Ppm, Way, Withi
 use crate::clock::PPM_MAX;
 use crate::names::{ClientId, Host};
 
-/// The longest jump of a wall clock, in ms: one hour.
+/// The largest wall clock jump in milliseconds (one hour).
 const JUMP_MAX_MS: u64 = 3_600_000;
 
-/// Whom an act hits, and chance for all else.
+/// The randomly chosen targets of an action, and a generator for its other arguments.
 pub(crate) struct Lot<'a> {
     pub(crate) server: ServerId,
-    /// Perhaps the same.
+    /// A second server, which may equal `server`.
     pub(crate) other: ServerId,
     /// A client that has a session, if there is one.
     pub(crate) client: Option<ClientId>,
@@ -21,7 +21,7 @@ pub(crate) struct Lot<'a> {
 }
 
 impl Lot<'_> {
-    /// From one server to the other, if there are two.
+    /// Returns the direction from `server` to `other`, or `None` if they are the same.
     pub(super) fn way(&self) -> Option<Way> {
         let (from, to) = (HostName::Server(self.server), HostName::Server(self.other));
         (from != to).then_some(Way { from, to })

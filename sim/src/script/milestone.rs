@@ -1,51 +1,51 @@
-//! What a script has for its reader beside what happens: marks, questions and tasks.
+//! The lesson milestones in a script: marks, questions and tasks.
 //!
-//! The words of a lesson hang on them. Not here: these words.
+//! A lesson's text refers to milestones by name and is stored separately.
 
 use serde::Serialize;
 
 use super::ast::{Command, Predict};
 
-/// Something for the reader, and after how many steps it comes.
+/// A mark, question or task, and its position in the run.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 pub struct Milestone {
-    /// The position.
+    /// The number of steps taken before the milestone.
     #[cfg_attr(feature = "ts", ts(type = "number"))]
     pub position: usize,
-    /// As the script calls it.
+    /// The name given in the script.
     pub name: String,
-    /// What it is.
+    /// The kind of milestone and its details.
     #[serde(flatten)]
     pub what: ForReader,
 }
 
-/// What a script has for its reader.
+/// The kind of a lesson milestone.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 #[serde(tag = "is", rename_all = "lowercase")]
 pub enum ForReader {
-    /// A moment with a name.
+    /// A named position in the run.
     Mark,
-    /// What will happen?
+    /// A question that asks the learner to predict an outcome.
     Question {
-        /// The line, which the core answers on any branch.
+        /// The `predict` line, which the simulator can evaluate on any branch.
         line: String,
-        /// The answers that it knows, in the order of the script. Empty if the value is the answer.
+        /// The possible answers, in script order. Empty if the value itself is the answer.
         answers: Vec<String>,
-        /// After how many steps the answer is known, if nobody does anything else.
+        /// The position at which the answer is known if the learner does not intervene.
         #[cfg_attr(feature = "ts", ts(type = "number"))]
         known: usize,
     },
-    /// Make it happen.
+    /// A task that asks the learner to bring about a condition.
     Task {
-        /// What is to become true.
+        /// The predicate that completes the task.
         predicate: String,
     },
 }
 
 impl ForReader {
-    /// What a command has for the reader, with its name.
+    /// Returns the name and kind of the milestone that a command defines, if any.
     pub(super) fn of(command: &Command) -> Option<(&str, ForReader)> {
         match command {
             Command::Mark(name) => Some((name, ForReader::Mark)),

@@ -1,8 +1,7 @@
-//! The scenario script: text in, a checked run out.
+//! The scenario script language: parsing, printing and execution.
 //!
-//! Grammar and meaning: `docs/formats.md`, section 1. [`mod@parse`] reads, `Display` writes,
-//! [`predicate`] evaluates what must be true, [`run`] plays a script on a [`crate::World`].
-//! Not here: prose and pictures of a lesson; they hang on a script's marks.
+//! `docs/formats.md` specifies the grammar. [`mod@parse`] parses scripts, `Display` prints them,
+//! [`predicate`] evaluates predicates, and [`run`] executes a script on a [`crate::World`].
 
 mod acting;
 pub mod acts;
@@ -53,36 +52,38 @@ pub use run::{Played, RunError, play, play_with_fingerprints, rewrite, trace_has
 
 /// The first line of every script.
 pub const HEADER: &str = "zablab script 1";
-/// Bytes of a script: some hundred times the longest lesson.
+/// Maximum script size in bytes, a few hundred times the longest lesson.
 pub const SCRIPT_LEN_MAX: usize = 256 << 10;
-/// Lines of a script.
+/// Maximum number of lines in a script.
 pub const LINES_MAX: usize = 10_000;
-/// Characters of a line.
+/// Maximum line length in characters.
 pub const LINE_LEN_MAX: usize = 1000;
-/// Nesting of a predicate: deeper ones would only exhaust the stack.
+/// Maximum nesting depth of a predicate, which prevents stack overflow.
 pub const DEPTH_MAX: u32 = 32;
-/// Records of one `given log` range, and repetitions of one client operation.
+/// Maximum number of records in a `given log` range, and of repetitions of a client operation.
 pub const REPEAT_MAX: u32 = 10_000;
-/// The longest value that a client may write by its size: some more than a server takes.
+/// Maximum size of a value written with `bytes N`. Exceeds the server's limit, so that scripts can
+/// test it.
 pub const VALUE_LEN_MAX: u32 = 2 << 20;
-/// The longest duration, in microseconds: one hour.
+/// Maximum duration in microseconds (one hour).
 pub const DURATION_MAX_US: u64 = 3_600_000_000;
-/// Records that all `given` lines ask for: those of each log, and those that a snapshot sums up.
+/// Maximum number of records in all `given` lines, counting logs and the records that snapshots
+/// cover.
 pub const GIVEN_RECORDS_MAX: usize = 200_000;
-/// Requests of all clients of a run.
+/// Maximum number of client requests in a run.
 pub const REQUESTS_MAX: u64 = 100_000;
-/// Bytes of paths and values in them: some tens of the largest that a server takes.
+/// Maximum total size in bytes of the paths and values in a run's client requests.
 pub const REQUEST_BYTES_MAX: u64 = 32 << 20;
-/// Steps of one run, those of its predictions included.
+/// Maximum number of steps in a run, including those taken for predictions.
 pub const STEPS_MAX: u64 = 2_000_000;
-/// Events of one run.
+/// Maximum number of events in a run.
 pub const EVENTS_MAX: u64 = 20_000_000;
-/// Bytes that the hosts of one run send, and that its servers read when they start.
+/// Maximum number of bytes that a run's hosts send, plus those that its servers read at startup.
 pub const MOVED_BYTES_MAX: u64 = 1 << 30;
-/// The session timeout that a client asks for if its line names none, in ms.
+/// The default session timeout that clients request, in milliseconds.
 pub const SESSION_TIMEOUT_MS: u32 = 10_000;
-/// The byte that `flip-byte` means if its line names none: inside a transaction, and inside the
-/// sessions or the tree of a snapshot.
+/// The default offset for `flip-byte`. It falls inside a transaction, and inside the sessions or
+/// the tree of a snapshot.
 pub const FLIPPED_BYTE: u32 = 40;
-/// Servers of an ensemble.
+/// Maximum number of servers in an ensemble.
 pub const SERVERS_MAX: u32 = 9;

@@ -1,6 +1,6 @@
-//! Reads a script. Every error says line, column and what was expected.
+//! The script parser. Every error reports the line, the column and the expected input.
 //!
-//! Not here: whether the servers that a script names exist (see `run`).
+//! The parser does not check that servers exist; that happens when the script runs.
 
 use zablab_core::config::{CrossEpoch, ElectionAlg};
 use zablab_core::paxos::{Ask, Ballot, Proposal};
@@ -23,10 +23,10 @@ use super::parse_predicate::{literal, pattern, predicate, term};
 use super::phrases::{repeat, sid, sids, sids_colon, text, zxid};
 use super::{HEADER, LINES_MAX, REPEAT_MAX, SCRIPT_LEN_MAX, SERVERS_MAX};
 
-/// Reads a whole script.
+/// Parses a script.
 ///
 /// # Errors
-/// The first line that is not one of `docs/formats.md`, section 1, or a limit of section 1.6.
+/// Returns the first syntax error or exceeded limit.
 pub fn parse(text: &str) -> Result<Script, ParseError> {
     if text.len() > SCRIPT_LEN_MAX {
         return Err(ParseError::new(1, 1, format!("at most {SCRIPT_LEN_MAX} bytes"), "more"));
@@ -71,22 +71,22 @@ pub fn parse(text: &str) -> Result<Script, ParseError> {
     Ok(script)
 }
 
-/// Reads one act, as the page and a `.zlab` file have it.
+/// Parses a single action, as sent by the page or stored in a `.zlab` file.
 ///
 /// # Errors
-/// The line is no act; the error's line is 1.
+/// Fails if the text is not a valid action. The error's line number is 1.
 pub fn parse_act(text: &str) -> Result<Act, ParseError> {
     let mut tokens = Tokens::new(1, text)?;
     match command(&mut tokens)? {
         Command::Act(act) => Ok(act),
-        _ => Err(ParseError::new(1, 1, "an act", format!("\"{text}\""))),
+        _ => Err(ParseError::new(1, 1, "an action", format!("\"{text}\""))),
     }
 }
 
-/// Reads one predicate.
+/// Parses a single predicate.
 ///
 /// # Errors
-/// The line is no predicate; the error's line is 1.
+/// Fails if the text is not a valid predicate. The error's line number is 1.
 pub fn parse_predicate(text: &str) -> Result<Predicate, ParseError> {
     let mut tokens = Tokens::new(1, text)?;
     let predicate = predicate(&mut tokens)?;
@@ -94,10 +94,10 @@ pub fn parse_predicate(text: &str) -> Result<Predicate, ParseError> {
     Ok(predicate)
 }
 
-/// Reads one whole `predict` line.
+/// Parses a single `predict` line.
 ///
 /// # Errors
-/// The line is no such one; the error's line is 1.
+/// Fails if the text is not a valid `predict` line. The error's line number is 1.
 pub fn parse_predict(text: &str) -> Result<Predict, ParseError> {
     let mut tokens = Tokens::new(1, text)?;
     match command(&mut tokens)? {
@@ -110,7 +110,7 @@ fn line_number(index: usize) -> u32 {
     u32::try_from(index + 1).expect("a script has at most LINES_MAX lines")
 }
 
-/// The rules that no single line can break: given lines come first, marks have names of their own.
+/// Checks the rules that span lines: `given` lines come first, and mark names are unique.
 fn check_place(
     number: u32,
     command: &Command,
@@ -124,7 +124,7 @@ fn check_place(
     if let Command::Mark(name) = command
         && !marks.insert(name.clone())
     {
-        return Err(ParseError::new(number, 6, "a new name", format!("\"{name}\"")));
+        return Err(ParseError::new(number, 6, "a unique mark name", format!("\"{name}\"")));
     }
     Ok(())
 }
@@ -213,11 +213,11 @@ fn predict(tokens: &mut Tokens) -> Result<Predict, ParseError> {
 }
 
 fn given(tokens: &mut Tokens) -> Result<Given, ParseError> {
-    let what = tokens.word("what is given")?;
+    let what = tokens.word("a setting name")?;
     match what.as_str() {
         "servers" => {
             let n = tokens.number("a number of servers", 1, i128::from(SERVERS_MAX))?;
-            Ok(Given::Servers(u32::try_from(n).expect("within the limits just checked")))
+            Ok(Given::Servers(u32::try_from(n).expect("the range was checked")))
         }
         "observers" => Ok(Given::Observers(sids(tokens)?)),
         "standalone" => Ok(Given::Standalone),
@@ -230,7 +230,7 @@ fn given(tokens: &mut Tokens) -> Result<Given, ParseError> {
         }
         "seed" => {
             let seed = tokens.number("a seed", 0, i128::from(u64::MAX))?;
-            Ok(Given::Seed(u64::try_from(seed).expect("within the limits just checked")))
+            Ok(Given::Seed(u64::try_from(seed).expect("the range was checked")))
         }
         "chooser" => match tokens.word("fifo or random")?.as_str() {
             "fifo" => Ok(Given::Chooser(ChooserKind::Fifo)),
@@ -271,7 +271,7 @@ fn given(tokens: &mut Tokens) -> Result<Given, ParseError> {
         }
         "sync-time" => Ok(Given::SyncTime(tokens.duration_us()?)),
         "paxos" => given_paxos(tokens),
-        "bug" => Ok(Given::Bug(tokens.word("a mutation's number, such as M32")?)),
+        "bug" => Ok(Given::Bug(tokens.word("a bug id, such as M32")?)),
         _ => given_at(&what, tokens),
     }
 }
@@ -284,12 +284,12 @@ fn on_off(tokens: &mut Tokens) -> Result<bool, ParseError> {
     }
 }
 
-/// What is given to some of the servers.
+/// Parses a `given` setting that applies to a set of servers.
 fn given_at(what: &str, tokens: &mut Tokens) -> Result<Given, ParseError> {
     match what {
         "group" => {
             let at = sids_colon(tokens)?;
-            let group = tokens.number_u32("the number of a group", 0)?;
+            let group = tokens.number_u32("a group id", 0)?;
             Ok(Given::Group(at, GroupId(i64::from(group))))
         }
         "weight" => {
@@ -298,8 +298,8 @@ fn given_at(what: &str, tokens: &mut Tokens) -> Result<Given, ParseError> {
         }
         "clock-ppm" => {
             let at = sids_colon(tokens)?;
-            let ppm = tokens.number("millionths", (-PPM_MAX).into(), PPM_MAX.into())?;
-            Ok(Given::ClockPpm(at, i32::try_from(ppm).expect("within the limits just checked")))
+            let ppm = tokens.number("a drift in ppm", (-PPM_MAX).into(), PPM_MAX.into())?;
+            Ok(Given::ClockPpm(at, i32::try_from(ppm).expect("the range was checked")))
         }
         "accepted-epoch" => {
             let at = sids_colon(tokens)?;
@@ -317,7 +317,7 @@ fn given_at(what: &str, tokens: &mut Tokens) -> Result<Given, ParseError> {
         "round" => {
             let at = sids_colon(tokens)?;
             let round = tokens.number("a round", 0, i128::from(i64::MAX))?;
-            Ok(Given::Round(at, u64::try_from(round).expect("within the limits just checked")))
+            Ok(Given::Round(at, u64::try_from(round).expect("the range was checked")))
         }
         "counter" => {
             let at = sids_colon(tokens)?;
@@ -357,8 +357,8 @@ fn given_paxos(tokens: &mut Tokens) -> Result<Given, ParseError> {
         "peers" => PaxosKind::Peers,
         _ => return tokens.error_before("acceptors, proposers, learners or peers"),
     };
-    let n = tokens.number("how many", 1, i128::from(OF_A_LETTER_MAX))?;
-    Ok(Given::Paxos(kind, u32::try_from(n).expect("within the limits just checked")))
+    let n = tokens.number("a number of processes", 1, i128::from(OF_A_LETTER_MAX))?;
+    Ok(Given::Paxos(kind, u32::try_from(n).expect("the range was checked")))
 }
 
 fn ballot(tokens: &mut Tokens) -> Result<Ballot, ParseError> {
@@ -386,7 +386,7 @@ fn paxos_ask(tokens: &mut Tokens) -> Result<Ask, ParseError> {
 
 fn epoch(tokens: &mut Tokens) -> Result<Epoch, ParseError> {
     let n = tokens.number("an epoch", 0, i128::from(Epoch::MAX.0))?;
-    Ok(Epoch(u32::try_from(n).expect("within the limits just checked")))
+    Ok(Epoch(u32::try_from(n).expect("the range was checked")))
 }
 
 fn given_log(tokens: &mut Tokens) -> Result<Given, ParseError> {
@@ -438,7 +438,7 @@ fn act(word: &str, tokens: &mut Tokens) -> Result<Act, ParseError> {
 }
 
 fn child_number(tokens: &mut Tokens) -> Result<i32, ParseError> {
-    // The parent counts one more after it.
-    let n = tokens.number("a number of a child", 0, i128::from(i32::MAX) - 1)?;
-    Ok(i32::try_from(n).expect("within the limits just checked"))
+    // Leave room for the parent's `cversion`, which becomes one higher.
+    let n = tokens.number("a sequence number", 0, i128::from(i32::MAX) - 1)?;
+    Ok(i32::try_from(n).expect("the range was checked"))
 }

@@ -1,4 +1,4 @@
-//! Reads what clients do.
+//! Parses client operations.
 
 use zablab_core::client::parse_acl;
 use zablab_core::recipes::{Patience, Verb, Wish};
@@ -12,7 +12,7 @@ use super::phrases::{repeat, sids, text};
 use super::reconfig;
 
 pub(super) fn client_act(tokens: &mut Tokens) -> Result<ClientAct, ParseError> {
-    let word = tokens.word("what the client does")?;
+    let word = tokens.word("a client operation")?;
     match word.as_str() {
         "connect" => {
             let to = sids(tokens)?;
@@ -56,7 +56,7 @@ pub(super) fn client_act(tokens: &mut Tokens) -> Result<ClientAct, ParseError> {
         }
         _ if verb(&word).is_some() => recipe(&word, tokens),
         _ => tokens.error_before(
-            "a recipe's word or one of connect disconnect crash pause resume close create set delete \
+            "a recipe operation or one of connect disconnect crash pause resume close create set delete \
              multi get exists children sync auth get-acl set-acl add-watch remove-watches reconfig",
         ),
     }
@@ -67,7 +67,7 @@ fn verb(word: &str) -> Option<Verb> {
 }
 
 fn recipe(word: &str, tokens: &mut Tokens) -> Result<ClientAct, ParseError> {
-    let Some(verb) = verb(word) else { return tokens.error_before("a recipe's word") };
+    let Some(verb) = verb(word) else { return tokens.error_before("a recipe operation") };
     let path = tokens.path()?.as_str().into();
     let mut ask = Wish {
         verb,
@@ -78,7 +78,7 @@ fn recipe(word: &str, tokens: &mut Tokens) -> Result<ClientAct, ParseError> {
         hold_ms: 0,
     };
     if tokens.take_word("number") {
-        ask.number = tokens.number_u32("how many", 1)?;
+        ask.number = tokens.number_u32("a number", 1)?;
     }
     if tokens.take_word("try") {
         ask.patience = Patience::Try;
@@ -143,7 +143,7 @@ fn write(word: &str, tokens: &mut Tokens) -> Result<Write, ParseError> {
 fn value(tokens: &mut Tokens) -> Result<Data, ParseError> {
     if tokens.take_word("bytes") {
         let size = tokens.number("a number of bytes", 0, i128::from(VALUE_LEN_MAX))?;
-        return Ok(Data::Size(u32::try_from(size).expect("within the limits just checked")));
+        return Ok(Data::Size(u32::try_from(size).expect("the range was checked")));
     }
     Ok(Data::Text(tokens.string()?))
 }
@@ -158,7 +158,7 @@ fn acl(tokens: &mut Tokens) -> Result<Vec<Acl>, ParseError> {
     let text = tokens.string()?;
     match parse_acl(&text) {
         Some(acl) => Ok(acl),
-        None => tokens.error_before("an access list, such as \"world:anyone:cdrwa\""),
+        None => tokens.error_before("an ACL, such as \"world:anyone:cdrwa\""),
     }
 }
 
@@ -169,5 +169,5 @@ fn optional_version(tokens: &mut Tokens) -> Result<Option<i32>, ParseError> {
 
 fn version(tokens: &mut Tokens) -> Result<i32, ParseError> {
     let n = tokens.number("a version", i128::from(i32::MIN), i128::from(i32::MAX))?;
-    Ok(i32::try_from(n).expect("within the limits just checked"))
+    Ok(i32::try_from(n).expect("the range was checked"))
 }

@@ -1,6 +1,6 @@
-//! Reads predicates and event patterns, and checks their types.
+//! Parses and type-checks predicates and event patterns.
 //!
-//! Not here: lines and acts (see [`super::parse`]).
+//! See [`super::parse`] for commands and actions.
 
 use super::DEPTH_MAX;
 use super::ast::{Call, Comparison, FieldTest, Pattern, Predicate, ServerArg, Sids, Term};
@@ -12,12 +12,12 @@ use super::phrases::{sid, sids, zxid};
 use super::vocabulary::{ClientFn, Kind, NodeFn, PaxosFn, ServerFn, same_word};
 use crate::paxos::number_of;
 
-/// A whole predicate.
+/// Parses a predicate.
 pub(super) fn predicate(tokens: &mut Tokens) -> Result<Predicate, ParseError> {
     or(tokens, 0)
 }
 
-/// A term and its type; `None` for the literals that fit several types.
+/// Parses a term and returns its type, or `None` for a literal that fits several types.
 pub(super) fn term(tokens: &mut Tokens) -> Result<(Term, Option<Kind>), ParseError> {
     match (tokens.peek(), tokens.peek_second()) {
         (Some(Token::Word(_)), Some(Token::Sign("("))) => {
@@ -36,7 +36,7 @@ pub(super) fn term(tokens: &mut Tokens) -> Result<(Term, Option<Kind>), ParseErr
     }
 }
 
-/// A number, a text, a word, a zxid or a vote.
+/// Parses a number, string, protocol constant, zxid or vote.
 pub(super) fn literal(tokens: &mut Tokens) -> Result<Term, ParseError> {
     match tokens.peek() {
         Some(Token::Number(_, unit)) if unit.is_empty() => {
@@ -77,7 +77,7 @@ fn pair(tokens: &mut Tokens) -> Result<Term, ParseError> {
     Ok(term)
 }
 
-/// An event's name, tests of its fields, and since when.
+/// Parses an event name, its field conditions and an optional `since` clause.
 pub(super) fn pattern(tokens: &mut Tokens) -> Result<Pattern, ParseError> {
     let event = tokens.word("an event's name")?;
     let Some(known) = fields_of(&event) else {
@@ -185,7 +185,7 @@ fn not(tokens: &mut Tokens, depth: u32) -> Result<Predicate, ParseError> {
     comparison(tokens)
 }
 
-/// A pair begins with a number and a comma; a predicate in parentheses never does.
+/// Returns true if a pair such as `(1,4)` is next, rather than a parenthesized predicate.
 fn starts_pair(tokens: &Tokens) -> bool {
     let mut ahead = tokens.clone();
     ahead.take();
@@ -237,9 +237,9 @@ fn comparison(tokens: &mut Tokens) -> Result<Predicate, ParseError> {
             Some(kind) => at_right.error(kind.describe()),
             None => at_right.error("a function on one side"),
         },
-        Some(Kind::Bool) => at_right.error("a function that is not yes or no"),
+        Some(Kind::Bool) => at_right.error("a non-Boolean function"),
         Some(Kind::Word(_) | Kind::Str | Kind::Vote | Kind::Ballot | Kind::Proposal) if ordered => {
-            at_sign.error("\"==\" or \"!=\" between these")
+            at_sign.error("\"==\" or \"!=\" for values of this type")
         }
         Some(_) => Ok(Predicate::Compare(left, comparison, right)),
     }
@@ -257,7 +257,7 @@ fn take_comparison(tokens: &mut Tokens) -> Option<Comparison> {
     all.into_iter().find(|(sign, _)| tokens.take_sign(sign)).map(|(_, comparison)| comparison)
 }
 
-/// Whether a literal can stand beside a term of this type.
+/// Returns true if the literal can be compared with a term of type `kind`.
 fn fits(literal: &Term, kind: Kind) -> bool {
     match (literal, kind) {
         (Term::None, _) => kind != Kind::Bool,

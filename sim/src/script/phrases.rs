@@ -1,5 +1,5 @@
-//! Reads what several kinds of lines have in common: servers, hosts, ways, messages, zxids. An
-//! [`Arg`] is what an act may be given.
+//! Parses the arguments shared by many commands: servers, hosts, directions, message kinds and
+//! zxids.
 
 use std::fmt::Display;
 
@@ -15,11 +15,11 @@ use super::{REPEAT_MAX, SERVERS_MAX};
 use crate::fault::{Keep, Stored};
 use crate::paxos::number_of;
 
-/// An argument of an act. `Display` writes what `read` reads.
+/// An argument of an action. `read` parses the text that `Display` produces.
 pub(super) trait Arg: Display + PartialEq + Sized {
     fn read(tokens: &mut Tokens) -> Result<Self, ParseError>;
 
-    /// The hosts that it names.
+    /// Returns the hosts that this argument mentions.
     fn hosts(&self) -> Vec<&HostName> {
         Vec::new()
     }
@@ -82,7 +82,7 @@ impl Arg for u32 {
 impl Arg for u64 {
     fn read(tokens: &mut Tokens) -> Result<u64, ParseError> {
         let number = tokens.number("a number", 0, i128::from(u64::MAX))?;
-        Ok(u64::try_from(number).expect("within the limits just checked"))
+        Ok(u64::try_from(number).expect("the range was checked"))
     }
 }
 
@@ -126,13 +126,13 @@ impl Arg for Keep {
         if tokens.take_word("all") {
             return Ok(Keep::ALL);
         }
-        let reached = tokens.number_u32("nothing, all or how many operations were reached,", 0)?;
+        let reached = tokens.number_u32("nothing, all or a number of started operations", 0)?;
         tokens.sign(",")?;
-        let data = tokens.number_u32("how many changes of contents survive,", 0)?;
+        let data = tokens.number_u32("a number of surviving data writes", 0)?;
         tokens.sign(",")?;
-        let torn = tokens.number_u32("how many bytes of the next one survive,", 0)?;
+        let torn = tokens.number_u32("a number of surviving bytes of the torn write", 0)?;
         tokens.sign(",")?;
-        let names = tokens.number_u32("how many changes of names survive,", 0)?;
+        let names = tokens.number_u32("a number of surviving directory updates", 0)?;
         Ok(Keep { reached, data, torn, names })
     }
 }
@@ -157,7 +157,7 @@ impl Arg for MessageKind {
 
 pub(super) fn repeat(tokens: &mut Tokens) -> Result<u32, ParseError> {
     let n = tokens.number("a number", 1, i128::from(REPEAT_MAX))?;
-    Ok(u32::try_from(n).expect("within the limits just checked"))
+    Ok(u32::try_from(n).expect("the range was checked"))
 }
 
 pub(super) fn is_way(tokens: &Tokens) -> bool {
@@ -218,7 +218,7 @@ pub(super) fn sids(tokens: &mut Tokens) -> Result<Sids, ParseError> {
         let first = sid(tokens)?;
         let last = if tokens.take_sign("..") { sid(tokens)? } else { first };
         if last < first {
-            return tokens.error_before("a number not below the first");
+            return tokens.error_before("a range end that is not below its start");
         }
         items.push((first, last));
         if !tokens.take_sign(",") {
@@ -234,16 +234,16 @@ pub(super) fn sid(tokens: &mut Tokens) -> Result<ServerId, ParseError> {
         tokens.take();
         return Ok(process);
     }
-    let n = tokens.number("a server's number", 0, i128::from(SERVERS_MAX))?;
-    Ok(ServerId(i64::try_from(n).expect("within the limits just checked")))
+    let n = tokens.number("a server id", 0, i128::from(SERVERS_MAX))?;
+    Ok(ServerId(i64::try_from(n).expect("the range was checked")))
 }
 
-/// A zxid from its two halves.
+/// Builds a zxid from its epoch and counter.
 pub(super) fn zxid_of(epoch: u32, counter: u32) -> Zxid {
     Zxid::new(Epoch(epoch), counter)
 }
 
-/// A zxid.
+/// Parses a zxid written as `(epoch,counter)`.
 pub(super) fn zxid(tokens: &mut Tokens) -> Result<Zxid, ParseError> {
     tokens.sign("(")?;
     let epoch = tokens.number_u32("an epoch", 0)?;

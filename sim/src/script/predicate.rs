@@ -1,6 +1,6 @@
-//! What a predicate says of a world at a moment.
+//! Evaluates predicates against the current state of a run.
 //!
-//! Types were checked when it was read. Not here: when it is asked (see [`super::run`]).
+//! The parser has already checked the types. [`super::run`] decides when to evaluate.
 
 use zablab_core::client::{SessionState, acl_text};
 use zablab_core::paxos::{PaxosView, Proposal, Reading};
@@ -21,44 +21,44 @@ use crate::client::Outcome;
 use crate::names::ClientId;
 use crate::world::World;
 
-/// What predicates are asked about.
+/// The state that predicates are evaluated against.
 #[derive(Clone, Copy)]
 pub struct Scene<'a> {
-    /// The world now.
+    /// The current world.
     pub world: &'a World,
-    /// Every event so far.
+    /// All events so far.
     pub rows: &'a [Row],
-    /// How many events there were at each mark.
+    /// The number of events that preceded each mark.
     pub marks: &'a SortedMap<String, usize>,
-    /// Clients by their names.
+    /// The client ids by name.
     pub clients: &'a SortedMap<String, ClientId>,
 }
 
 impl Scene<'_> {
-    /// True if the predicate holds.
+    /// Returns true if the predicate holds.
     pub fn holds(&self, predicate: &Predicate) -> bool {
         Bound { scene: self, variables: Vec::new() }.holds(predicate)
     }
 
-    /// The value of a term.
+    /// Evaluates a term.
     pub fn value(&self, term: &Term) -> Value {
         Bound { scene: self, variables: Vec::new() }.value(term)
     }
 
-    /// The functions in a predicate with their values, for a message to people.
+    /// Lists the value of each function call in a predicate, for failure messages.
     pub fn explain(&self, predicate: &Predicate) -> Vec<String> {
         let mut lines = Vec::new();
         Bound { scene: self, variables: Vec::new() }.explain(predicate, &mut lines);
         lines
     }
 
-    /// How many events since its mark a pattern means.
+    /// Counts the events that match a pattern, starting at its `since` mark.
     pub fn count(&self, pattern: &Pattern) -> usize {
         Bound { scene: self, variables: Vec::new() }.count(pattern)
     }
 }
 
-/// A scene and the variables of `all` and `any`, innermost last.
+/// An evaluation context plus the variables bound by `all` and `any`, innermost last.
 struct Bound<'a> {
     scene: &'a Scene<'a>,
     variables: Vec<(String, ServerId)>,
@@ -125,7 +125,7 @@ impl Bound<'_> {
             Term::Vote(leader, epoch, counter) => {
                 Value::Vote { leader: *leader, zxid: Zxid::new(Epoch(*epoch), *counter) }
             }
-            // Only ever compared, never computed with.
+            // Proposal literals are only matched by `Value::is` and have no value themselves.
             Term::Proposal(..) => Value::None,
             Term::Variable(name) => {
                 self.variable(name).map_or(Value::None, |sid| Value::Int(i128::from(sid.0)))
@@ -165,7 +165,7 @@ impl Bound<'_> {
     fn server(&self, server: &ServerArg) -> ServerId {
         match server {
             ServerArg::Sid(sid) => *sid,
-            // The parser refuses variables that nothing binds.
+            // The parser rejects unbound variables.
             ServerArg::Variable(name) => self.variable(name).unwrap_or_default(),
         }
     }
@@ -295,7 +295,7 @@ impl Bound<'_> {
     }
 }
 
-/// The servers of a set, those of `up` as it is now.
+/// Resolves a server set to ids, evaluating `up` in the current state.
 pub(super) fn servers_of(world: &World, set: &Sids) -> Vec<ServerId> {
     let mut servers = members(set, &world.given().servers);
     if *set == Sids::Up {
@@ -308,7 +308,7 @@ fn of_view(function: ServerFn, view: &ServerView) -> Value {
     let count = |n: u64| Value::Int(i128::from(n));
     match function {
         ServerFn::Up => Value::Bool(true),
-        // It is no part of what is shown.
+        // The configuration is not part of the view, so the caller evaluates it.
         ServerFn::Config => Value::None,
         ServerFn::Leads => {
             Value::Bool(view.role == Role::Leading && view.phase == Phase::Broadcast)

@@ -1,6 +1,6 @@
-//! Writes a script, so that reading it again gives the same one.
+//! Prints scripts in a form that parses back to the same syntax tree.
 //!
-//! One form for each line: what is the default is left out, paths and numbers have one spelling.
+//! The output is canonical: defaults are omitted, and paths and numbers have one spelling.
 
 use std::fmt::{self, Display, Formatter};
 
@@ -204,7 +204,7 @@ fn joined(f: &mut Formatter<'_>, parts: &[Predicate], between: &str) -> fmt::Res
     Ok(())
 }
 
-/// A predicate inside another one: in parentheses if it could be misread.
+/// Displays a nested predicate, in parentheses where precedence requires them.
 struct Inner<'a>(&'a Predicate);
 
 impl Display for Inner<'_> {
@@ -285,7 +285,7 @@ impl Display for Pattern {
     }
 }
 
-/// A number of Paxos as a script writes it.
+/// Displays a Paxos ballot as `(round,proposer)`.
 struct Number(Ballot);
 
 impl Display for Number {

@@ -1,6 +1,6 @@
-//! Changes of the ensemble: their text, and the requests that they are.
+//! The `reconfig` client operation: its syntax and its conversion to a request.
 //!
-//! A script names servers by number; their ports are those of every simulated server.
+//! Scripts give only server ids. The addresses and ports are the simulator's defaults.
 
 use std::fmt::{self, Display, Formatter};
 
@@ -15,22 +15,22 @@ use super::lex::Tokens;
 use super::phrases::{sids, zxid};
 use crate::given::entry_of;
 
-/// A change of the ensemble.
+/// A change to the ensemble's membership.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Reconfig {
-    /// Whether the voters and observers are all there are, and nobody else stays.
+    /// Whether the listed voters and observers replace the membership (non-incremental mode).
     pub anew: bool,
-    /// Who votes from now on.
+    /// The servers to add as voters.
     pub joining: Vec<ServerId>,
-    /// Who observes from now on.
+    /// The servers to add as observers.
     pub observing: Vec<ServerId>,
-    /// Who goes.
+    /// The servers to remove.
     pub leaving: Vec<ServerId>,
-    /// Only if this configuration is in force.
+    /// The expected version of the active configuration, if any.
     pub from: Option<Zxid>,
 }
 
-/// What follows the word `reconfig`.
+/// Parses the arguments after the keyword `reconfig`.
 pub(super) fn parse(tokens: &mut Tokens) -> Result<Reconfig, ParseError> {
     let anew = tokens.take_word("members");
     let mut list = |first: bool, word: &str| {
@@ -53,13 +53,13 @@ fn numbers(tokens: &mut Tokens) -> Result<Vec<ServerId>, ParseError> {
             Ok(items.into_iter().flat_map(|(first, last)| first.0..=last.0).map(ServerId).collect())
         }
         Sids::All | Sids::Voters | Sids::Observers | Sids::Up => {
-            tokens.error_before("numbers of servers")
+            tokens.error_before("a list of server ids")
         }
     }
 }
 
 impl Reconfig {
-    /// What a client sends.
+    /// Builds the ZooKeeper `reconfig` request.
     pub(crate) fn request(&self) -> Request {
         let line = |sid: &ServerId, role| format!("server.{sid}={}", entry_of(*sid, role));
         let voters = self.joining.iter().map(|sid| line(sid, PeerRole::Participant));
@@ -75,7 +75,7 @@ impl Reconfig {
         })
     }
 
-    /// The act that asks for it; `None` if no act does.
+    /// Converts a request to its script form. Returns `None` if its server list is invalid.
     pub(crate) fn of(request: &ReconfigRequest) -> Option<Reconfig> {
         let anew = request.new_members.is_some();
         let lines = request.new_members.as_ref().or(request.joining.as_ref());

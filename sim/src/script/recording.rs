@@ -1,6 +1,6 @@
-//! From a played script to a `.zlab` file, and from a file to a run.
+//! Records a script's run in the `.zlab` format, and replays recorded runs.
 //!
-//! Not here: bytes and text of the file (see [`crate::formats::zlab`]).
+//! See [`crate::formats::zlab`] for the file encoding.
 
 use super::acting::carry_out;
 use super::ast::{Command, Line, Script};
@@ -11,21 +11,21 @@ use crate::formats::json::TraceHash;
 use crate::formats::zlab::{Branch, Move, Place, Run};
 use crate::trace::TraceEvent;
 
-/// A run that was opened.
+/// The result of replaying a recorded run.
 #[derive(Clone, Debug)]
 pub struct Opened {
     /// The run up to the cursor.
     pub played: Played,
-    /// True if its trace is the one that was written down.
+    /// Whether the replayed trace matches the recorded hash.
     pub same: bool,
 }
 
-/// What was played, as one branch that is looked at from its end.
+/// Records a finished script as a single branch with the cursor at its end.
 pub fn record(script: &Script, played: &Played) -> Run {
     run_of(script, played.moves.clone(), hash(&played.events))
 }
 
-/// The run of a script that makes these moves, with the hash of its trace.
+/// Builds a single-branch recording from a script's `given` lines, its moves and a trace hash.
 pub(crate) fn run_of(script: &Script, moves: Vec<Move>, hash: u64) -> Run {
     let given = script.lines.iter().filter_map(|line| match &line.command {
         Command::Given(given) => Some(given.clone()),
@@ -44,15 +44,15 @@ pub(crate) fn run_of(script: &Script, moves: Vec<Move>, hash: u64) -> Run {
     }
 }
 
-/// Plays a run again, up to its cursor. A step that is not possible is skipped.
+/// Replays a recorded run up to its cursor. Steps that are not enabled are skipped.
 ///
 /// # Errors
-/// The start makes no sense, or an act is not possible.
+/// Fails if the initial state is invalid or an action cannot be executed.
 pub fn open(run: &Run) -> Result<Opened, Failure> {
     let moves = path(run);
     let command = |command| Line { number: 1, command, expected: None };
     let given = run.given.iter().cloned().map(Command::Given);
-    // Clients are numbered as they appear, so the start must know of the acts.
+    // Client ids are assigned in order of appearance, so the initial state needs the actions.
     let acts = moves.iter().filter_map(|step| match step {
         Move::Act(act) => Some(Command::Act(act.clone())),
         Move::Auto(_) | Move::Step(_) => None,
@@ -79,19 +79,19 @@ fn hash(events: &[TraceEvent]) -> u64 {
     hash.value()
 }
 
-/// The moves from the start to the cursor.
+/// Returns the moves that lead from the initial state to the cursor.
 fn path(run: &Run) -> Vec<Move> {
     let mut pieces = Vec::new();
     let mut place = Some(run.cursor);
     while let Some((at, branch)) = place.and_then(|at| Some((at, run.branches.get(at.branch)?))) {
         pieces.push(beginning(branch, at.position));
-        // Only an earlier branch can be left, so this ends.
+        // A branch can only fork from an earlier one, so the loop terminates.
         place = branch.from.filter(|from| from.branch < at.branch);
     }
     pieces.into_iter().rev().flatten().collect()
 }
 
-/// The first units of a branch.
+/// Returns the moves that make up the first `units` units of a branch.
 fn beginning(branch: &Branch, units: u64) -> Vec<Move> {
     let mut left = units;
     let mut moves = Vec::new();

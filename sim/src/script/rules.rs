@@ -1,4 +1,4 @@
-//! Which messages a script means, and what happens to those that are sent later.
+//! Rules that hold or drop matching messages, including messages sent later.
 
 use zablab_core::process::PortKind;
 use zablab_core::wire::election::Notification;
@@ -15,7 +15,7 @@ use crate::step::Step;
 use crate::trace::{TraceEvent, What};
 use crate::world::World;
 
-/// What waits or is lost as soon as it is sent.
+/// The active rules for holding and dropping messages as they are sent.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub(crate) struct MessageRules {
     pub(super) hold: Vec<Rule>,
@@ -30,7 +30,7 @@ pub(super) struct Rule {
 }
 
 impl MessageRules {
-    /// The steps that these events call for.
+    /// Returns the hold and drop steps for the messages sent in `events`.
     pub(crate) fn after(&mut self, world: &World, events: &[TraceEvent]) -> Vec<Step> {
         let mut steps = Vec::new();
         if self.hold.is_empty() && self.lose.is_empty() {
@@ -66,8 +66,8 @@ impl Rule {
         self.is_way(link, to) && is_kind
     }
 
-    /// The datagrams of this direction that are meant; of a connection only the first one is
-    /// named, because all behind it shares its fate.
+    /// Returns all matching datagrams in flight, and the first matching message of each connection.
+    /// Later messages on a connection are blocked by the first one.
     pub(super) fn under_way_all(&self, world: &World) -> Vec<(LaneId, u64)> {
         let meant = lanes(world).flat_map(|(lane, link)| {
             let items = link.in_flight(lane.to).filter(move |item| self.means(link, lane.to, item));
@@ -77,7 +77,7 @@ impl Rule {
         meant.collect()
     }
 
-    /// The lanes of this direction, and on each the first message under way that is meant.
+    /// Returns the first matching message in flight on each half-connection.
     pub(super) fn under_way<'a>(
         &'a self,
         world: &'a World,
@@ -89,7 +89,7 @@ impl Rule {
     }
 }
 
-/// Both directions of all connections.
+/// Returns both directions of every connection.
 pub(super) fn lanes(world: &World) -> impl Iterator<Item = (LaneId, &Link)> {
     world.net().links().flat_map(|(id, link)| {
         [Side::Opener, Side::Acceptor].map(|to| (LaneId { link: id, to }, link))
@@ -111,7 +111,7 @@ fn is_kind(port: PortKind, item: &Item, kind: &MessageKind) -> bool {
             matches!(Notification::decode(&mut buffer), Ok(Some(_))) && buffer.is_empty()
         }),
         (MessageKind::Packet(name), PortKind::Quorum) => bytes().is_some_and(|mut buffer| {
-            // The body of a snapshot is no packet: it does not end where a packet would.
+            // Require the packet to fill the buffer, so that a snapshot body does not match.
             match QuorumPacket::decode(&mut buffer) {
                 Ok(Some(packet)) if buffer.is_empty() => {
                     same_word(&format!("{:?}", packet.kind), name)

@@ -1,9 +1,8 @@
-//! Plays a script on a world: acts, runs, checks; invariants after every command.
+//! Runs a script: executes its commands and checks the invariants after each one.
 //!
-//! Every step goes through a [`Timeline`], so that a played script can be rewound. What is held
-//! back or lost by kind is a rule of the player, which turns it into steps that name messages; a
-//! recording therefore needs no rules. Not here: what a predicate means (see
-//! [`super::predicate`]).
+//! Every step goes through a [`Timeline`], so that a finished run can be rewound. The runner turns
+//! hold and drop rules into steps that identify individual messages, so a recording needs no rules.
+//! See [`super::predicate`] for the evaluation of predicates.
 
 use std::fmt::Write as _;
 use std::sync::Arc;
@@ -32,54 +31,52 @@ use crate::timeline::Timeline;
 use crate::trace::TraceEvent;
 use crate::world::World;
 
-/// Up to this position every one has its fingerprint.
+/// Every position up to this one gets a fingerprint.
 const EVERY_FINGERPRINT: usize = 2000;
-/// Behind that one in so many has.
+/// The interval between fingerprints at later positions.
 const FINGERPRINT_STRIDE: usize = 32;
 
-/// A line of a script that did not come true.
+/// The error returned when a script line fails.
 #[derive(Debug, thiserror::Error)]
 #[error("line {line}: {failure}")]
 pub struct RunError {
-    /// The line, from 1.
+    /// The line number (1-based).
     pub line: u32,
-    /// What went wrong.
+    /// The reason for the failure.
     pub failure: Failure,
-    /// Every event until then.
+    /// All events up to the failure.
     pub events: Vec<TraceEvent>,
 }
 
-/// A script that was played to its end.
+/// The result of running a script to its end.
 #[derive(Clone, Debug)]
 pub struct Played {
-    /// The run, at its end.
+    /// The timeline, positioned at its end.
     pub timeline: Timeline,
-    /// The fingerprint of the world at every position from the beginning, by the position; of a
-    /// long run behind that only now and then. None unless they were asked for.
+    /// World fingerprints by position, sampled more sparsely in long runs. Empty unless requested.
     pub fingerprints: SortedMap<usize, u64>,
-    /// Every event.
+    /// All events of the run.
     pub events: Vec<TraceEvent>,
-    /// What was done, as a `.zlab` file has it.
+    /// The moves, as stored in a `.zlab` file.
     pub moves: Vec<Move>,
-    /// What each line printed, by the number of the line.
+    /// The output of each command, by line number.
     pub outputs: SortedMap<u32, Vec<String>>,
-    /// What the script has for its reader, in order.
+    /// The marks, questions and tasks, in script order.
     pub milestones: Vec<Milestone>,
 }
 
-/// Plays a script.
+/// Runs a script. Output blocks are compared only if `check_output` is set.
 ///
 /// # Errors
-/// The first line that does not come true. With `check_output` false, output blocks are not
-/// compared.
+/// Returns the first line that fails.
 pub fn play(script: &Script, check_output: bool) -> Result<Played, Box<RunError>> {
     play_with(script, check_output, None)
 }
 
-/// The same with the fingerprints of the run: each takes as long as the world is large.
+/// Runs a script and records world fingerprints. Each costs time proportional to the state size.
 ///
 /// # Errors
-/// As [`play`].
+/// Returns the first line that fails.
 pub fn play_with_fingerprints(
     script: &Script,
     check_output: bool,
@@ -111,11 +108,11 @@ fn play_with(
     Ok(player.finish())
 }
 
-/// What a script does, as a `.zlab` file has it. What it expects may be otherwise: whoever looks at
-/// the run sees that.
+/// Runs a script without checking its expectations and returns its moves, so that the lab can show
+/// a run that fails them.
 ///
 /// # Errors
-/// The first line that cannot be done, and why.
+/// Returns the line number and error of the first command that cannot be executed.
 pub(crate) fn moves_of(script: &Script) -> Result<Vec<Move>, (u32, Failure)> {
     let start = Start::of(script).map_err(|(line, error)| (line, error.into()))?;
     let mut player = Player::new(start).map_err(|failure| (1, failure))?;
@@ -125,11 +122,11 @@ pub(crate) fn moves_of(script: &Script) -> Result<Vec<Move>, (u32, Failure)> {
     Ok(player.moves)
 }
 
-/// The hash of the trace of a script that is played with a random chooser of this seed, whatever
-/// its own given lines say of them. Nothing else goes into it, so it is the same everywhere.
+/// Runs a script with the random scheduler and `seed`, overriding its `given` lines, and returns
+/// the trace hash. The hash is identical on all platforms.
 ///
 /// # Errors
-/// As [`play`].
+/// Returns the first line that fails.
 pub fn trace_hash(script: &Script, seed: u64) -> Result<u64, Box<RunError>> {
     let at = |line, failure, events| Box::new(RunError { line, failure, events });
     let mut start =
@@ -147,7 +144,7 @@ pub fn trace_hash(script: &Script, seed: u64) -> Result<u64, Box<RunError>> {
     Ok(hash.value())
 }
 
-/// The text of a script with the outputs that its blocks have now; everything else stays.
+/// Returns the script text with its output blocks updated and everything else unchanged.
 pub fn rewrite(text: &str, script: &Script, played: &Played) -> String {
     let mut replaced = SortedMap::new();
     for line in &script.lines {
@@ -172,7 +169,7 @@ pub fn rewrite(text: &str, script: &Script, played: &Played) -> String {
     result
 }
 
-/// Who picks the next step.
+/// The scheduler selected by a script.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(crate) enum Picker {
     Fifo(Fifo),
@@ -180,7 +177,7 @@ pub(crate) enum Picker {
 }
 
 impl Picker {
-    /// The one that a script names.
+    /// Creates a scheduler of the given kind.
     pub(crate) fn of(kind: ChooserKind, seed: u64) -> Picker {
         match kind {
             ChooserKind::Fifo => Picker::Fifo(Fifo),
@@ -188,7 +185,7 @@ impl Picker {
         }
     }
 
-    /// The next step.
+    /// Picks the next step from the event queue.
     pub(crate) fn choose(&mut self, agenda: &Agenda) -> Option<Step> {
         match self {
             Picker::Fifo(fifo) => fifo.choose(agenda),
@@ -197,16 +194,16 @@ impl Picker {
     }
 }
 
-/// What decides how a run goes on, beside its world.
+/// The state besides the world that determines how a run continues.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(crate) struct Driver {
-    /// Who picks the next step.
+    /// The scheduler that picks the next step.
     pub(crate) picker: Picker,
-    /// What waits or is lost as soon as it is sent.
+    /// The rules for holding and dropping messages.
     pub(crate) rules: MessageRules,
 }
 
-/// A script under way.
+/// Executes script commands and holds the state of the run.
 #[derive(Clone, Debug)]
 pub(crate) struct Player {
     pub(super) timeline: Timeline,
@@ -216,8 +213,8 @@ pub(crate) struct Player {
     events: Vec<TraceEvent>,
     rows: Vec<Row>,
     marks: SortedMap<String, usize>,
-    /// What takes fingerprints, if they are kept. A program that keeps none, as the page's module,
-    /// has no code to hash a world.
+    /// The fingerprint function, if enabled. Using a function pointer keeps the hashing code out of
+    /// the WebAssembly module, which never enables it.
     fingerprint: Option<fn(&World) -> u64>,
     fingerprints: SortedMap<usize, u64>,
     moves: Vec<Move>,
@@ -225,11 +222,11 @@ pub(crate) struct Player {
     milestones: Vec<Milestone>,
     goal: Option<Goal>,
     may_break: SortedSet<String>,
-    /// Steps that were taken on copies.
+    /// The number of steps taken on copies of the run for predictions.
     predicted: u64,
 }
 
-/// A goal that is open.
+/// A goal that has been declared and not yet checked.
 #[derive(Clone, Debug)]
 struct Goal {
     name: String,
@@ -287,7 +284,7 @@ impl Player {
         }
     }
 
-    /// One in the middle of a run, of which these are the events so far. It is for looking ahead.
+    /// Creates a runner that continues from `world`, with `rows` as the event history.
     pub(crate) fn ahead(
         world: World,
         clients: SortedMap<String, ClientId>,
@@ -323,7 +320,7 @@ impl Player {
         }
     }
 
-    /// Takes a step, and those that the rules for messages want after it.
+    /// Applies a step, followed by the steps that the message rules trigger.
     pub(super) fn apply(&mut self, step: &Step) {
         let mut steps = vec![step.clone()];
         while let Some(step) = steps.pop() {
@@ -342,7 +339,7 @@ impl Player {
         }
     }
 
-    /// Carries a line out and checks what it must print.
+    /// Executes a line, then checks the invariants and the expected output.
     fn line(
         &mut self,
         number: u32,
@@ -358,7 +355,7 @@ impl Player {
         Ok(())
     }
 
-    /// Carries out what a command does to the run. What it checks or asks is nothing to that.
+    /// Applies a command's effect on the run, ignoring expectations, goals and predictions.
     fn go(&mut self, command: &Command) -> Result<(), Failure> {
         match command {
             Command::Act(act) => {
@@ -383,7 +380,7 @@ impl Player {
         Ok(())
     }
 
-    /// Carries a command out; its output.
+    /// Executes a command and returns its output.
     fn command(&mut self, command: &Command) -> Result<Vec<String>, Failure> {
         let before = self.rows.len();
         if let Some((name, what)) = ForReader::of(command) {
@@ -436,12 +433,12 @@ impl Player {
         self.timeline.world().now()
     }
 
-    /// When the next step is due, if there is one.
+    /// Returns the time at which the next step is due, if there is one.
     fn next_due(&self) -> Option<Mono> {
         self.timeline.world().agenda().first().map(|entry| entry.due)
     }
 
-    /// Takes the next step if it is due by then; false if it is later.
+    /// Takes the next step if it is due by `until`. Returns false if it is due later.
     fn advance(&mut self, until: Mono) -> Result<bool, Failure> {
         let Some(due) = self.next_due() else {
             return Err(Failure::Stuck { values: Vec::new() });
@@ -453,7 +450,7 @@ impl Player {
         Ok(true)
     }
 
-    /// Takes the step that the chooser wants.
+    /// Takes the step that the scheduler picks.
     pub(super) fn choose(&mut self) -> Result<(), Failure> {
         check_length(self.timeline.world())?;
         let step = self.next().ok_or(Failure::Stuck { values: Vec::new() })?;
@@ -465,7 +462,7 @@ impl Player {
         Ok(())
     }
 
-    /// The run so far.
+    /// Consumes the runner and returns the run so far.
     pub(super) fn finish(self) -> Played {
         let Player { timeline, fingerprints, events, moves, outputs, milestones, .. } = self;
         Played { timeline, fingerprints, events, moves, outputs, milestones }
@@ -522,7 +519,7 @@ impl Player {
         }
     }
 
-    /// What a question prints, from a copy that runs ahead.
+    /// Answers a question on a copy of the run and returns the output line.
     fn predict(&mut self, predict: &Predict) -> Result<String, Failure> {
         let mut ahead = self.clone();
         let answer = ahead.answer(predict)?;
@@ -538,7 +535,7 @@ impl Player {
         Ok(format!("{} {answer}", predict.name))
     }
 
-    /// The answer to a question; it runs ahead until it knows.
+    /// Runs until the question's condition holds and returns the answer.
     pub(crate) fn answer(&mut self, predict: &Predict) -> Result<String, Failure> {
         let ahead = self;
         ahead.run_until(&predict.after, predict.within_us)?;

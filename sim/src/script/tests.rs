@@ -1,10 +1,10 @@
-//! Reading and writing scripts, at the boundary: text in, text or an error out.
+//! Tests that parse, print and run scripts through the public API.
 
 use proptest::prelude::*;
 
 use super::{HEADER, ParseError, Script, parse, parse_act, parse_predicate, play, rewrite};
 
-/// One line of every form, as the printer writes it.
+/// One example of each `given` line, in canonical form.
 const GIVEN: &[&str] = &[
     "given servers 5",
     "given observers 4,5",
@@ -163,7 +163,7 @@ fn script_of(lines: &[&str]) -> String {
 }
 
 #[test]
-fn every_form_is_printed_as_it_was_read() {
+fn canonical_lines_round_trip() {
     for lines in [GIVEN, ACTS, CHECKS] {
         let text = script_of(lines);
         let script = parse(&text).unwrap_or_else(|error| panic!("{error}"));
@@ -172,7 +172,7 @@ fn every_form_is_printed_as_it_was_read() {
 }
 
 #[test]
-fn short_spellings_mean_the_same() {
+fn abbreviations_print_in_canonical_form() {
     let read = |line: &str| parse_act(line).map(|act| act.to_string());
     assert_eq!(read("c: create /a"), Ok("c: create \"/a\" \"\"".into()));
     assert_eq!(read("crash 1 keep nothing  # it is gone"), Ok("crash 1".into()));
@@ -186,7 +186,7 @@ fn short_spellings_mean_the_same() {
 }
 
 #[test]
-fn output_belongs_to_its_command_and_ends_at_an_empty_line() {
+fn output_block_ends_at_blank_line() {
     let text =
         format!("{HEADER}\r\nstart 1 # first\n----\nS1 Elected\n  indented\n\nstep 1\n----\n");
     let script = parse(&text).expect("the script is well formed");
@@ -198,17 +198,17 @@ fn output_belongs_to_its_command_and_ends_at_an_empty_line() {
 }
 
 #[test]
-fn errors_say_line_column_and_what_was_expected() {
+fn parse_errors_report_position_and_expectation() {
     let cases = [
         ("start 1\ncrush 2", 3, 1, "one of given start"),
         ("start 1 2", 2, 9, "the end of the line"),
-        ("start 10", 2, 7, "a server's number from 0 to 9"),
+        ("start 10", 2, 7, "a server id from 0 to 9"),
         ("run until leads(1)", 2, 19, "\"within\""),
         ("run for 2h", 2, 9, "a duration"),
         ("expect role(1) == LEADNG", 2, 19, "one of DOWN"),
         ("expect epoch(1) == (1,2)", 2, 20, "a number"),
         ("expect role(1) < LEADING", 2, 16, "\"==\" or \"!=\""),
-        ("expect leads(s)", 2, 14, "a server's number"),
+        ("expect leads(s)", 2, 14, "a server id"),
         ("expect epoch(1)", 2, 16, "a comparison"),
         ("expect sped(1) == 1", 2, 8, "a function's name"),
         ("expect count(PacketSend) == 0", 2, 14, "the name of an event"),
@@ -225,7 +225,7 @@ fn errors_say_line_column_and_what_was_expected() {
         ("expect count(Replied error=NONODE) == 0", 2, 28, "a number"),
         ("expect count(Elected since nosuch) == 0", 2, 28, "an earlier mark"),
         ("run until event Elected since a within 1s\nmark a", 2, 31, "an earlier mark"),
-        ("mark a\nmark a", 3, 6, "a new name"),
+        ("mark a\nmark a", 3, 6, "a unique mark name"),
         ("\n----\n", 3, 1, "a command before"),
         ("step 1 ~", 2, 8, "a word"),
     ];
@@ -245,7 +245,7 @@ fn depth_is_limited() {
     assert!(error.expected.contains("32 levels"), "{error}");
 }
 
-/// Plays a script; its outputs, or its error.
+/// Runs a script and returns its outputs or its error message.
 fn played(lines: &str) -> Result<Vec<Vec<String>>, String> {
     let script = parse(&format!("{HEADER}\n{lines}")).map_err(|error| error.to_string())?;
     let played = play(&script, true).map_err(|error| error.to_string())?;
@@ -253,42 +253,48 @@ fn played(lines: &str) -> Result<Vec<Vec<String>>, String> {
 }
 
 #[test]
-fn a_line_that_does_not_come_true_says_why() {
+fn failing_lines_report_the_cause() {
     let not_true = played("start 1\nexpect role(1) == LEADING and all(s in 2: up(s))");
-    let why = "line 3: not true\n  role(1) is LOOKING\n  s = 2:\n  up(s) is false";
+    let why = "line 3: expectation failed\n  role(1) is LOOKING\n  s = 2:\n  up(s) is false";
     assert_eq!(not_true, Err(why.into()));
     let late = played("start 1\nrun until leads(1) within 1s");
-    assert_eq!(late, Err("line 3: not reached in time\n  leads(1) is false".into()));
+    assert_eq!(
+        late,
+        Err("line 3: timed out waiting for the condition\n  leads(1) is false".into())
+    );
     let events = played("start 1,2\nrun until event Elected times 3 within 2s");
-    assert_eq!(events, Err("line 3: 2 of 3 events happened in time".into()));
+    assert_eq!(events, Err("line 3: timed out after 2 of 3 events".into()));
     let nothing = played("run until up(1) within 1s");
-    assert_eq!(nothing, Err("line 2: nothing can happen any more\n  up(1) is false".into()));
+    assert_eq!(nothing, Err("line 2: no more steps are possible\n  up(1) is false".into()));
     assert_eq!(played("start 4"), Err("line 2: there is no server 4".into()));
-    let deliver = Err("line 2: no such message is in front on its way".into());
+    let deliver = Err("line 2: no matching message is ready for delivery".into());
     assert_eq!(played("deliver 1->2"), deliver);
     let output = played("start 1\n----\nS2 Elected\n\n");
     let found = "S1 VoteChanged reason=OwnVote vote=(1,(0,0))";
-    assert_eq!(output, Err(format!("line 2: the output is\n{found}\nand not\nS2 Elected")));
+    assert_eq!(
+        output,
+        Err(format!("line 2: output mismatch, found:\n{found}\nexpected:\nS2 Elected"))
+    );
 }
 
 #[test]
 fn goals_are_reached_between_marks() {
     let early = played("goal idle not up(1)\n");
-    assert!(early.is_err_and(|why| why.contains("goal idle is reached before")));
+    assert!(early.is_err_and(|why| why.contains("goal idle is already satisfied")));
     let missed = played("goal run up(1)\nmark next\nstart 1");
-    assert!(missed.is_err_and(|why| why.contains("goal run is not reached")));
+    assert!(missed.is_err_and(|why| why.contains("goal run was not reached")));
     assert!(played("goal run up(1)\nstart 1\ncrash 1\nmark next").is_ok());
 }
 
 #[test]
-fn a_prediction_leaves_the_run_alone() {
+fn prediction_does_not_modify_the_run() {
     let question = "predict q role(2) after leads(2) within 5s as LEADING=wins *=loses";
     let outputs = played(&format!("start 1,2\n{question}\nexpect role(2) == LOOKING"));
     assert_eq!(outputs.map(|lines| lines[1].clone()), Ok(vec!["q wins".to_owned()]));
 }
 
 #[test]
-fn a_broken_invariant_must_be_expected() {
+fn invariant_violation_fails_unless_expected() {
     let bug = "given bug M32\ngiven sync-time 50ms\nstart 1..3\n\
                run until all(s in 1..3: serving(s)) within 20s\n\
                c: connect 3\nrun until state(c) == CONNECTED within 5s\nc: create /a\n\
@@ -298,11 +304,11 @@ fn a_broken_invariant_must_be_expected() {
     let expected = bug.replace("start 1..3", "start 1..3\nexpect-broken L4\nexpect-broken Z10");
     assert_eq!(played(&expected).map(|_| ()), Ok(()));
     let kept = played("start 1\nexpect-broken Z1");
-    assert_eq!(kept, Err("line 3: invariant Z1 was not broken".into()));
+    assert_eq!(kept, Err("line 3: expected a violation of invariant Z1, but none occurred".into()));
 }
 
 #[test]
-fn presets_are_what_the_servers_begin_with() {
+fn given_lines_set_initial_server_state() {
     let lines = "given log 1,2: (1,1)..(1,4)\ngiven snapshot 2: (1,2)\ngiven round 1: 6\n\
                  given accepted-epoch 2: 4\ngiven commit-log 1: (1,3)..(1,4)\nstart 1,2\n\
                  expect round(1) == 7 and round(2) == 1 and accepted_epoch(2) == 4\n\
@@ -311,13 +317,13 @@ fn presets_are_what_the_servers_begin_with() {
                  expect applied(1) == (1,4) and exists(1, /1-4) and trees_equal(1,2)";
     assert_eq!(played(lines).map(|_| ()), Ok(()));
     let twice = played("given log 1: (1,2)..(1,4)\ngiven log 1: (1,4)\nstart 1");
-    assert!(twice.is_err_and(|why| why.contains("zxids must rise")));
+    assert!(twice.is_err_and(|why| why.contains("zxids must increase")));
     let parent = played("given log 1: (1,1) create /a/b\nstart 1");
-    assert!(parent.is_err_and(|why| why.contains("no such parent")));
+    assert!(parent.is_err_and(|why| why.contains("its parent is missing")));
 }
 
 #[test]
-fn rewriting_changes_nothing_but_blocks() {
+fn rewrite_changes_only_output_blocks() {
     let text = format!("{HEADER}\n\n# Why.\nstart 1\n----\nold\n\nexpect up(1)\n----\n\n# End.\n");
     let script = parse(&text).expect("the script is well formed");
     let result = play(&script, false).expect("output is not compared");
@@ -344,16 +350,16 @@ fn any_order(lines: &'static [&'static str]) -> impl Strategy<Value = Vec<&'stat
 
 proptest! {
     #[test]
-    fn no_text_makes_the_parser_panic(lines in prop::collection::vec(any_line(), 0..8)) {
+    fn parser_never_panics(lines in prop::collection::vec(any_line(), 0..8)) {
         let text = lines.iter().fold(format!("{HEADER}\n"), |text, line| text + line + "\n");
         if let Ok(script) = parse(&text) {
-            let again: Script = parse(&script.to_string()).expect("what was printed can be read");
+            let again: Script = parse(&script.to_string()).expect("a printed script parses");
             prop_assert_eq!(again.to_string(), script.to_string());
         }
     }
 
     #[test]
-    fn scripts_survive_printing(
+    fn shuffled_scripts_round_trip(
         given in any_order(GIVEN),
         acts in any_order(ACTS),
         checks in any_order(CHECKS),

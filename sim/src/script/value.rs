@@ -12,33 +12,33 @@ use crate::paxos;
 /// The value of a term.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Value {
-    /// There is none.
+    /// An absent value.
     None,
-    /// Yes or no.
+    /// A Boolean.
     Bool(bool),
-    /// A number.
+    /// An integer.
     Int(i128),
-    /// A text.
+    /// A string.
     Str(String),
-    /// A name of the protocol.
+    /// A protocol constant, such as `LEADING`.
     Word(String),
     /// A zxid.
     Zxid(Zxid),
     /// A vote.
     Vote {
-        /// For whom.
+        /// The id of the proposed leader.
         leader: i128,
         /// The candidate's last zxid.
         zxid: Zxid,
     },
-    /// A number of Paxos.
+    /// A Paxos ballot.
     Ballot(Ballot),
-    /// A proposal of Paxos.
+    /// A Paxos proposal.
     Proposal(Proposal),
 }
 
 impl Value {
-    /// True if the literal means this value.
+    /// Returns true if this value matches the literal.
     pub fn is(&self, literal: &Term) -> bool {
         match (self, literal) {
             (Value::None, Term::None) => true,

@@ -1,31 +1,30 @@
-//! The names that predicates know: functions and their types, words of the protocol.
+//! The functions and protocol constants that predicates can use, with their types.
 //!
-//! Not here: what the functions compute (see `predicate`), the names of events (see
-//! [`crate::formats::json`]).
+//! The `predicate` module evaluates the functions, and `events` lists the event names.
 
 /// The type of a term.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Kind {
-    /// True or false.
+    /// A Boolean.
     Bool,
-    /// A number.
+    /// An integer.
     Int,
-    /// A text.
+    /// A string.
     Str,
     /// A zxid.
     Zxid,
     /// A vote.
     Vote,
-    /// One of these names.
+    /// One of the listed protocol constants.
     Word(&'static [&'static str]),
-    /// A number of Paxos.
+    /// A Paxos ballot.
     Ballot,
-    /// A proposal of Paxos.
+    /// A Paxos proposal.
     Proposal,
 }
 
 impl Kind {
-    /// How a message to people calls it.
+    /// Describes the type for use in error messages.
     pub fn describe(self) -> String {
         match self {
             Kind::Bool => "a bool".into(),
@@ -34,7 +33,7 @@ impl Kind {
             Kind::Zxid => "a zxid such as (1,4)".into(),
             Kind::Vote => "a vote such as (3,(1,9)) or (3,9)".into(),
             Kind::Word(words) => format!("one of {}", words.join(" ")),
-            Kind::Ballot => "a number such as 2 or (2,P1)".into(),
+            Kind::Ballot => "a ballot such as 2 or (2,P1)".into(),
             Kind::Proposal => "a proposal such as (2,\"x\")".into(),
         }
     }
@@ -84,7 +83,7 @@ pub const RESULTS: &[&str] = &[
     "SESSIONCLOSEDREQUIRESASLAUTH",
 ];
 
-/// The packets between servers, by their names in ZooKeeper.
+/// The quorum packet types, as named in ZooKeeper.
 pub const PACKETS: &[&str] = &[
     "REQUEST",
     "PROPOSAL",
@@ -107,10 +106,10 @@ pub const PACKETS: &[&str] = &[
     "INFORMANDACTIVATE",
 ];
 
-/// Names of the datagrams of elections, as a script writes them, beside NOTIFICATION and ACK.
+/// The election datagram types other than NOTIFICATION and ACK.
 pub const ELECTION_DATAGRAMS: &[&str] = &["POLL", "VOTE", "CREQUEST", "CHALLENGE"];
 
-/// The messages of Paxos.
+/// The Paxos message types.
 pub const PAXOS_MESSAGES: &[&str] =
     &["PREPARE", "PROMISE", "ACCEPT", "ACCEPTED", "NACK", "READ", "STATE"];
 /// The values of `stage`.
@@ -119,7 +118,7 @@ pub const STAGES: &[&str] =
 /// The values of `reading`.
 pub const READINGS: &[&str] = &["IDLE", "ASKING", "FOUND", "FAILED"];
 
-/// True if two words are one: case, `_` and `-` do not count.
+/// Compares two words, ignoring case, `_` and `-`.
 pub fn same_word(left: &str, right: &str) -> bool {
     letters(left).eq(letters(right))
 }
@@ -138,7 +137,7 @@ macro_rules! functions {
         pub enum $enum { $($(#[$what])* $variant,)* }
 
         impl $enum {
-            /// The function of this name.
+            /// Looks up a function by its name in scripts.
             pub fn named(name: &str) -> Option<$enum> {
                 match name {
                     $($name => Some($enum::$variant),)*
@@ -146,12 +145,12 @@ macro_rules! functions {
                 }
             }
 
-            /// Its name.
+            /// Returns the function's name in scripts.
             pub fn name(self) -> &'static str {
                 match self { $($enum::$variant => $name,)* }
             }
 
-            /// The type of its value.
+            /// Returns the function's result type.
             pub fn kind(self) -> Kind {
                 match self { $($enum::$variant => $kind,)* }
             }
@@ -160,128 +159,128 @@ macro_rules! functions {
 }
 
 functions! {
-    /// Functions of a server.
+    /// Functions of a server's state.
     ServerFn:
-    /// It runs.
+    /// Whether the server is running.
     Up "up" Kind::Bool;
-    /// It leads and is established.
+    /// Whether the server is an established leader.
     Leads "leads" Kind::Bool;
-    /// It serves clients.
+    /// Whether the server is serving clients.
     Serving "serving" Kind::Bool;
-    /// Its role.
+    /// The server's role.
     Role "role" Kind::Word(ROLES);
-    /// Its phase.
+    /// The server's Zab phase.
     Phase "phase" Kind::Word(PHASES);
-    /// Whom it follows.
+    /// The id of the server's leader.
     Leader "leader" Kind::Int;
-    /// The epoch in which it takes part.
+    /// The server's epoch, if it is in the broadcast phase.
     Epoch "epoch" Kind::Int;
-    /// Its promise.
+    /// The server's `acceptedEpoch`.
     AcceptedEpoch "accepted_epoch" Kind::Int;
-    /// Its adoption.
+    /// The server's `currentEpoch`.
     CurrentEpoch "current_epoch" Kind::Int;
-    /// Its election round.
+    /// The server's election round.
     Round "round" Kind::Int;
-    /// Its vote.
+    /// The server's current vote.
     Vote "vote" Kind::Vote;
-    /// The last transaction in its log.
+    /// The zxid of the last logged transaction.
     LastLogged "last_logged" Kind::Zxid;
-    /// The last durable one.
+    /// The zxid of the last durable transaction.
     LastDurable "last_durable" Kind::Zxid;
-    /// The last one in its tree.
+    /// The zxid of the last transaction applied to the tree.
     Applied "applied" Kind::Zxid;
-    /// What clients are told.
+    /// The last processed zxid, as reported to clients.
     LastProcessed "last_processed" Kind::Zxid;
-    /// The beginning of the window for DIFF.
+    /// The first zxid in the `committedLog`.
     MinCommitted "min_committed" Kind::Zxid;
-    /// Its end.
+    /// The last zxid in the `committedLog`.
     MaxCommitted "max_committed" Kind::Zxid;
-    /// Proposals under way.
+    /// The number of outstanding proposals.
     Outstanding "outstanding" Kind::Int;
-    /// It serves reads without a leader.
+    /// Whether the server is in read-only mode.
     ReadOnly "read_only" Kind::Bool;
-    /// Znodes.
+    /// The number of znodes.
     Nodes "nodes" Kind::Int;
-    /// Sessions.
+    /// The number of sessions.
     Sessions "sessions" Kind::Int;
-    /// Watches.
+    /// The number of watches.
     Watches "watches" Kind::Int;
-    /// Ephemeral znodes.
+    /// The number of ephemeral znodes.
     Ephemerals "ephemerals" Kind::Int;
-    /// The version of the configuration in force.
+    /// The version of the active configuration.
     Config "config" Kind::Zxid;
 }
 
 functions! {
     /// Functions of a znode in a server's tree.
     NodeFn:
-    /// It is there.
+    /// Whether the znode exists.
     Exists "exists" Kind::Bool;
-    /// Its value.
+    /// The znode's data.
     Data "data" Kind::Str;
-    /// Its data version.
+    /// The znode's data version.
     Version "version" Kind::Int;
-    /// How many children it has.
+    /// The number of children.
     Children "children" Kind::Int;
-    /// Who made it.
+    /// The zxid that created the znode.
     Czxid "czxid" Kind::Zxid;
-    /// What changed its data last.
+    /// The zxid that last modified the znode's data.
     Mzxid "mzxid" Kind::Zxid;
-    /// What changed its children last.
+    /// The zxid that last modified the znode's children.
     Pzxid "pzxid" Kind::Zxid;
-    /// When it was made.
+    /// The znode's creation time.
     Ctime "ctime" Kind::Int;
-    /// When its data changed last.
+    /// The time at which the znode's data was last modified.
     Mtime "mtime" Kind::Int;
-    /// How often its children changed, as clients are told.
+    /// The child version, as reported to clients.
     Cversion "cversion" Kind::Int;
-    /// The version of its access list.
+    /// The ACL version.
     Aversion "aversion" Kind::Int;
-    /// The session that owns it.
+    /// The id of the session that owns an ephemeral znode.
     EphemeralOwner "ephemeral_owner" Kind::Int;
-    /// How long its value is.
+    /// The length of the znode's data in bytes.
     DataLength "data_length" Kind::Int;
 }
 
 functions! {
-    /// Functions of a client.
+    /// Functions of a client's state.
     ClientFn:
-    /// Its connection and session.
+    /// The client's session state.
     State "state" Kind::Word(CLIENT_STATES);
-    /// How its last operation ended.
+    /// The result code of the last completed operation.
     Result "result" Kind::Word(RESULTS);
-    /// What its last `get` read.
+    /// The data returned by the last `get`.
     Value "value" Kind::Str;
-    /// Its operations without a result.
+    /// The number of pending operations.
     Pending "pending" Kind::Int;
-    /// Its operations that ended well.
+    /// The number of successful operations.
     Oks "oks" Kind::Int;
-    /// The zxid of its last reply.
+    /// The zxid in the last reply.
     ResultZxid "result_zxid" Kind::Zxid;
-    /// The path of what it created last.
+    /// The path returned by the last `create`.
     Created "created" Kind::Str;
-    /// What its last `children` read.
+    /// The names returned by the last `children`.
     Names "names" Kind::Str;
-    /// The negotiated timeout.
+    /// The negotiated session timeout.
     Timeout "timeout" Kind::Int;
 }
 
 functions! {
-    /// Functions of a Paxos process.
+    /// Functions of a Paxos process's state.
     PaxosFn:
-    /// The number that it promised.
+    /// The ballot that the acceptor has promised.
     Promised "promised" Kind::Ballot;
-    /// What it accepted.
+    /// The proposal that the acceptor has accepted.
     Accepted "accepted" Kind::Proposal;
-    /// What it proposes, or would.
+    /// The proposer's current or planned proposal.
     Proposal "proposal" Kind::Proposal;
-    /// How far it is with that.
+    /// The proposer's stage in the current ballot.
     Stage "stage" Kind::Word(STAGES);
-    /// What it knows to be chosen.
+    /// The value that the process has learned.
     Learned "learned" Kind::Str;
-    /// What its read returned.
+    /// The value returned by the process's read.
     Read "read" Kind::Str;
-    /// How far that is.
+    /// The status of the process's read.
     Reading "reading" Kind::Word(READINGS);
 }
 
@@ -290,14 +289,14 @@ mod tests {
     use super::*;
 
     #[test]
-    fn words_are_compared_without_case_and_hyphens() {
+    fn comparison_ignores_case_and_separators() {
         assert!(same_word("NEWLEADER", "NewLeader"));
         assert!(same_word("up_to_date", "UpToDate"));
         assert!(!same_word("DIFF", "TRUNCDIFF"));
     }
 
     #[test]
-    fn functions_are_found_by_their_names() {
+    fn looks_up_functions_by_name() {
         assert_eq!(ServerFn::named("epoch"), Some(ServerFn::Epoch));
         assert_eq!(ServerFn::Epoch.name(), "epoch");
         assert_eq!(NodeFn::named("epoch"), None);

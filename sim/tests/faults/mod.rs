@@ -117,7 +117,7 @@ fn a_message_that_comes_at_another_time_keeps_its_place_on_a_connection() {
 fn a_torn_record_is_not_there_after_a_restart() {
     let mut lab = led(SCRIPT);
     let idle = try_ask(&mut lab, Request::Act { line: "tear 3".into(), at_us: None });
-    assert_eq!(idle.expect_err("nothing is written").message, "its disk is not writing");
+    assert!(idle.expect_err("nothing is written").message.contains("no disk write is in progress"));
     act(&mut lab, "slow-disk 3 1s");
     act(&mut lab, "c1: create /b");
     run_for(&mut lab, 25);

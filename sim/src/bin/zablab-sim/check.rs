@@ -1,5 +1,5 @@
-//! `zablab-sim check`: every schedule within bounds.
-#![expect(clippy::disallowed_types, reason = "how long a search took is no simulated time")]
+//! `zablab-sim check`: bounded model checking that explores every schedule within the bounds.
+#![expect(clippy::disallowed_types, reason = "reports the wall-clock time of the search")]
 
 use std::process::ExitCode;
 use std::time::Instant;
@@ -13,26 +13,27 @@ use crate::{escaped, set_of};
 /// Arguments of `check`.
 #[derive(Debug, Args)]
 pub(crate) struct Options {
-    /// How many servers vote.
+    /// Number of voting servers.
     #[arg(long, value_name = "N", default_value_t = Bounds::default().servers)]
     #[arg(value_parser = clap::value_parser!(u32).range(1..=9))]
     servers: u32,
-    /// How many crashes there are; a server that has crashed may start again.
+    /// Maximum number of crashes. A crashed server may restart.
     #[arg(long, value_name = "N", default_value_t = Bounds::default().crashes)]
     crashes: u32,
-    /// The greatest epoch.
+    /// Highest epoch to explore.
     #[arg(long, value_name = "N", default_value_t = Bounds::default().epochs)]
     epochs: u32,
-    /// How many writes clients ask for.
+    /// Number of client writes.
     #[arg(long, value_name = "N", default_value_t = Bounds::default().writes)]
     writes: u32,
     /// Stop after this many states.
     #[arg(long, value_name = "N", default_value_t = Bounds::default().states, hide_default_value = true)]
     states: u64,
-    /// Search inside elections, too. Otherwise each runs to its end before anything else happens.
+    /// Also explore the interleavings within elections. By default, each election runs to
+    /// completion before any other step.
     #[arg(long)]
     whole_election: bool,
-    /// Put a known bug into the servers; may be given several times.
+    /// Inject a known bug into the servers. Can be repeated.
     #[arg(long = "bug", value_name = "NAME")]
     bugs: Vec<Bug>,
     /// Print the result as JSON.
@@ -40,7 +41,7 @@ pub(crate) struct Options {
     json: bool,
 }
 
-/// Searches as the arguments say.
+/// Runs the `check` command.
 pub(crate) fn main(options: &Options) -> ExitCode {
     let &Options { servers, crashes, epochs, writes, states, whole_election, json, .. } = options;
     let bugs = set_of(&options.bugs);
@@ -61,7 +62,7 @@ pub(crate) fn main(options: &Options) -> ExitCode {
 
 fn print(bounds: &Bounds, search: &Search, seconds: f64) {
     let Bounds { servers, crashes, epochs, writes, coarse, .. } = bounds;
-    let election = if *coarse { "elections at once" } else { "elections step by step" };
+    let election = if *coarse { "atomic elections" } else { "interleaved elections" };
     println!(
         "{servers} servers, {crashes} crashes, {epochs} epochs, {writes} writes, {election}, \
          clocks frozen"
@@ -70,7 +71,7 @@ fn print(bounds: &Bounds, search: &Search, seconds: f64) {
     println!(
         "{states} states in {seconds:.1} s; {transitions} transitions, {known} to known states"
     );
-    println!("{cut} led beyond the last epoch, {ends} states were ends; longest schedule: {depth}");
+    println!("{cut} pruned at the epoch bound, {ends} terminal states; maximum depth: {depth}");
     match failure {
         Some((failure, steps)) => {
             println!("\n{failure}\nafter these {} steps:", steps.len());
@@ -78,8 +79,8 @@ fn print(bounds: &Bounds, search: &Search, seconds: f64) {
                 println!("{:>6} {step:?}", number + 1);
             }
         }
-        None if *whole => println!("nothing is left to visit: no invariant can break"),
-        None => println!("stopped; no invariant broke so far"),
+        None if *whole => println!("search complete: no invariant violation within the bounds"),
+        None => println!("state limit reached: no invariant violation found"),
     }
 }
 

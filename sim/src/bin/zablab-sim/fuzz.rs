@@ -1,5 +1,5 @@
-//! `zablab-sim fuzz`: random schedules, until one fails.
-#![expect(clippy::disallowed_types, reason = "how long to search, and how long it took, is real")]
+//! `zablab-sim fuzz`: runs random schedules until one fails.
+#![expect(clippy::disallowed_types, reason = "the time limit and the report use wall time")]
 
 use std::cell::Cell;
 use std::collections::BTreeMap;
@@ -19,73 +19,73 @@ use zablab_sim::fuzz::{self, Coverage, Faults, Kind, Plan, Report, Schedule, Shr
 
 use crate::{escaped, set_of};
 
-/// The last steps of a failed schedule that are printed.
+/// Number of trailing steps printed for a failing schedule.
 const STEPS_SHOWN: usize = 40;
-/// Between two lines of progress.
+/// Interval between progress reports.
 const PROGRESS_EVERY: Duration = Duration::from_secs(10);
 
 thread_local! {
-    /// The seed of the schedule that this thread runs, for the message of a panic.
+    /// The seed that this thread is running, reported if the thread panics.
     static SEED: Cell<u64> = const { Cell::new(0) };
 }
 
 /// Arguments of `fuzz`.
 #[derive(Debug, Args)]
 pub(crate) struct Options {
-    /// How many servers vote.
+    /// Number of voting servers.
     #[arg(long, value_name = "N", default_value_t = 3)]
     #[arg(value_parser = clap::value_parser!(u32).range(1..=9))]
     servers: u32,
-    /// The seed of the first schedule; each further one has the next.
+    /// Seed of the first schedule. Later schedules use consecutive seeds.
     #[arg(long, value_name = "N", default_value_t = 1)]
     seed: u64,
-    /// How many schedules to run. The result does not depend on --jobs then.
+    /// Number of schedules to run. The result is independent of --jobs.
     #[arg(long, value_name = "N", default_value_t = 100, conflicts_with = "seconds")]
     runs: u64,
-    /// How long to run schedules instead.
+    /// Run for this many seconds instead of a fixed number of schedules.
     #[arg(long, value_name = "N")]
     seconds: Option<u64>,
-    /// Put a known bug into the servers; may be given several times.
+    /// Inject a known bug into the servers. Can be repeated.
     #[arg(long = "bug", value_name = "NAME")]
     bugs: Vec<Bug>,
-    /// What may happen: all, none, or names with commas between them.
+    /// Faults to inject: all, none, or a comma-separated list of names.
     #[arg(long, value_name = "LIST", default_value = "all")]
     faults: Faults,
-    /// In how many threads.
+    /// Number of worker threads.
     #[arg(long, value_name = "N", default_value_t = 1)]
     #[arg(value_parser = clap::value_parser!(u16).range(1..=256))]
     jobs: u16,
-    /// Demand that everything that is counted and may happen did so this often.
+    /// Fail unless every enabled coverage point is hit at least N times.
     #[arg(long, value_name = "N", default_value_t = 0)]
     at_least: u64,
-    /// Where to write the first schedule that fails, as a `.zlab` file for `replay` and the page.
-    /// It is made shorter before, unless zoo.cfg changes in it.
-    #[arg(long, value_name = "FOLDER", default_value = ".", value_parser = folder)]
+    /// Directory for the first failing schedule, saved as a `.zlab` file for `replay` and the lab.
+    /// The schedule is shrunk first, unless it changes zoo.cfg.
+    #[arg(long, value_name = "DIR", default_value = ".", value_parser = folder)]
     out: PathBuf,
-    /// Where the lab is, for the address that opens what failed. It is printed, not visited.
+    /// Base URL of the lab, used to print a link to the failure. No request is sent to it.
     #[arg(long, value_name = "URL", default_value = "http://127.0.0.1:8080/", value_parser = page)]
     page: String,
     /// Print the result as JSON.
     #[arg(long)]
     json: bool,
-    /// Print every event of what failed.
+    /// Print every trace event of the failing schedule.
     #[arg(long)]
     trace: bool,
-    /// Play each schedule again, and print a hash of all that happened: two builds with the same
-    /// hash behave alike.
+    /// Replay each schedule and print a hash of all traces, to check that two builds behave
+    /// identically.
     #[arg(long)]
     hash: bool,
 }
 
 fn folder(path: &str) -> Result<PathBuf, String> {
     let path = PathBuf::from(path);
-    if path.is_dir() { Ok(path) } else { Err("there is no such folder".to_owned()) }
+    if path.is_dir() { Ok(path) } else { Err("no such directory".to_owned()) }
 }
 
-/// The address of the lab, without what was open in it when it was copied.
+/// Validates the lab's URL and strips its fragment.
 fn page(url: &str) -> Result<String, String> {
     if !url.starts_with("http://") && !url.starts_with("https://") {
-        return Err("it must begin with http:// or https://".to_owned());
+        return Err("expected a URL starting with http:// or https://".to_owned());
     }
     Ok(url.split_once('#').map_or(url, |(page, _)| page).to_owned())
 }
@@ -97,7 +97,7 @@ impl Options {
     }
 }
 
-/// Runs schedules as the arguments say. The error is why what failed could not be kept.
+/// Runs the `fuzz` command. Returns an error if a failing schedule cannot be saved.
 pub(crate) fn main(options: &Options) -> Result<ExitCode, String> {
     let hook = std::panic::take_hook();
     std::panic::set_hook(Box::new(move |info| {
@@ -119,24 +119,28 @@ pub(crate) fn main(options: &Options) -> Result<ExitCode, String> {
     }
     if !missing.is_empty() {
         let labels: Vec<&str> = missing.iter().map(|kind| kind.label()).collect();
-        eprintln!("not covered {} times: {}", options.at_least, labels.join(", "));
+        eprintln!(
+            "coverage points hit fewer than {} times: {}",
+            options.at_least,
+            labels.join(", ")
+        );
         return Ok(ExitCode::from(1));
     }
     Ok(ExitCode::SUCCESS)
 }
 
-/// Whether something happened too rarely that may happen at all.
+/// Returns true if an enabled coverage point was hit less often than required.
 fn short(kind: Kind, tally: &Tally, options: &Options) -> bool {
     let off = Kind::faults().any(|fault| fault == kind) && !options.faults.has(kind);
     !off && tally.coverage.of(kind) < options.at_least
 }
 
-/// What came of all schedules up to the first that failed, in the order of their seeds.
+/// Results of all schedules up to the first failure, accumulated in seed order.
 #[derive(Default)]
 struct Tally {
     coverage: Coverage,
     lengths: Vec<usize>,
-    /// Of the traces, in the order of the seeds.
+    /// Combined hash of the traces, in seed order.
     hash: Fnv,
     failed: Option<Report>,
 }
@@ -165,7 +169,7 @@ impl Tally {
     }
 }
 
-/// Hands seeds to threads and takes their reports in the order of the seeds.
+/// Distributes seeds to worker threads and collects their reports in seed order.
 fn run_all(options: &Options, begin: Instant) -> Tally {
     let (next, stop) = (AtomicU64::new(0), AtomicBool::new(false));
     let mut tally = Tally::default();
@@ -202,7 +206,7 @@ fn run_all(options: &Options, begin: Instant) -> Tally {
 fn progress(tally: &Tally, seconds: f64) {
     let runs = tally.lengths.len();
     eprintln!(
-        "{runs} schedules, {} steps, {seconds:.0} s, {:.0} schedules a second",
+        "{runs} schedules, {} steps, {seconds:.0} s, {:.0} schedules/s",
         tally.steps(),
         runs as f64 / seconds
     );
@@ -229,7 +233,7 @@ fn work(
         let mut report = fuzz::run(options.plan(seed));
         let hash = if options.hash { report.schedule.trace_hash() } else { 0 };
         if report.failure.is_none() {
-            // Only how many there were is of interest, and this may wait for its turn.
+            // Free the configuration: only the step count is needed, and the report may be queued.
             report.schedule.given = Vec::new();
         }
         if reports.send((run, (report, hash))).is_err() {
@@ -238,22 +242,22 @@ fn work(
     }
 }
 
-/// A failure, made shorter and written down.
+/// A failing schedule that has been shrunk and saved.
 struct Found<'a> {
     report: &'a Report,
     short: Shrunk,
     file: PathBuf,
-    /// Opens it in the lab, at its last step.
+    /// The URL that opens the schedule in the lab at its last step.
     address: String,
 }
 
 impl Found<'_> {
     fn of<'a>(report: &'a Report, options: &Options) -> Result<Found<'a>, String> {
-        let failure = report.failure.as_ref().ok_or("it did not fail")?;
+        let failure = report.failure.as_ref().ok_or("the schedule did not fail")?;
         if !options.json {
-            eprintln!("seed {}: {failure}; making it shorter", report.plan.seed);
+            eprintln!("seed {}: {failure}; shrinking the schedule", report.plan.seed);
         }
-        let short = fuzz::shrink(report).ok_or("it did not fail")?;
+        let short = fuzz::shrink(report).ok_or("the schedule did not fail")?;
         let name = format!("zablab-{}-{}.zlab", failure.name(), report.plan.seed);
         let file = options.out.join(name);
         let link = write(&file, &short.schedule)?;
@@ -261,11 +265,11 @@ impl Found<'_> {
     }
 }
 
-/// Writes the file, and gives the same as a link.
+/// Writes the schedule as a `.zlab` file and returns its share link.
 fn write(path: &Path, schedule: &Schedule) -> Result<String, String> {
     let run = schedule.file().map_err(|error| error.to_string())?;
     let bytes = zlab::encode(&run).map_err(|error| error.to_string())?;
-    fs::write(path, bytes).map_err(|error| format!("{}: {error}", path.display()))?;
+    fs::write(path, bytes).map_err(|error| format!("cannot write {}: {error}", path.display()))?;
     zlab::to_link(&run).map_err(|error| error.to_string())
 }
 
@@ -279,7 +283,7 @@ struct Summary<'a> {
 impl Summary<'_> {
     fn print(&self) {
         let (runs, seconds) = (self.tally.lengths.len(), self.seconds);
-        println!("{runs} schedules in {seconds:.1} s, {} steps in the median", self.tally.median());
+        println!("{runs} schedules in {seconds:.1} s, median {} steps", self.tally.median());
         for kind in Kind::all() {
             println!("{:>10} {}", self.tally.coverage.of(kind), kind.label());
         }
@@ -300,9 +304,9 @@ impl Summary<'_> {
         let before = found.report.schedule.steps.len();
         let healing = match short.healing {
             0 => String::new(),
-            healing => format!(", the last {healing} of them to mend everything"),
+            healing => format!(", the last {healing} of them heal all faults"),
         };
-        println!("\n{length} steps of {before}{healing}: {}", found.file.display());
+        println!("\nshrunk from {before} to {length} steps{healing}: {}", found.file.display());
         println!("open it in the lab: {}", found.address);
     }
 
@@ -338,7 +342,7 @@ impl Summary<'_> {
     }
 }
 
-/// Plays a schedule again and prints all that happens.
+/// Replays a schedule and prints its trace as JSON lines.
 fn print_trace(schedule: &Schedule) {
     let mut world = schedule.world();
     let mut events = world.take_events();

@@ -1,5 +1,5 @@
-//! The command line of the simulator: `zablab-sim fuzz` runs random schedules, `replay` plays what
-//! it found, `run` plays scripts, and `check` searches all schedules within bounds.
+//! The simulator's command line. `fuzz` runs random schedules, `replay` replays a saved run, `run`
+//! executes scripts, and `check` explores all schedules within bounds.
 
 mod check;
 mod fuzz;
@@ -17,7 +17,7 @@ use zablab_sim::fuzz::Kind;
 #[global_allocator]
 static ALLOCATOR: MiMalloc = MiMalloc;
 
-/// Ensembles on virtual networks, disks and clocks, in which every run can be repeated exactly.
+/// Deterministic simulator for ZooKeeper ensembles, with virtual networks, disks and clocks.
 #[derive(Debug, Parser)]
 #[command(name = "zablab-sim", version, args_override_self = true, after_help = EXIT_CODES)]
 struct Cli {
@@ -30,21 +30,21 @@ enum Command {
     /// Run random schedules until one fails.
     #[command(after_help = format!("{}\n\n{}\n\n{EXIT_CODES}", faults(), bugs()))]
     Fuzz(fuzz::Options),
-    /// Play a `.zlab` file up to its cursor and say what breaks.
+    /// Replay a `.zlab` file up to its cursor and report invariant violations.
     #[command(after_help = EXIT_CODES)]
     Replay(replay::Options),
-    /// Play scripts (docs/formats.md) or `.zlab` files.
+    /// Run scripts or `.zlab` files.
     #[command(after_help = EXIT_CODES)]
     Run(run::Options),
-    /// Visit every state within bounds, with clocks frozen.
+    /// Explore every state within bounds, with clocks frozen.
     #[command(after_help = format!("{}\n\n{EXIT_CODES}", bugs()))]
     Check(check::Options),
 }
 
 const EXIT_CODES: &str =
-    "Exit codes: 0 nothing broke, 1 something broke or was not covered, 2 the arguments are wrong.";
+    "Exit codes: 0 success, 1 failed check or insufficient coverage, 2 invalid arguments.";
 
-/// Characters of a line of the help.
+/// Maximum width of a help line.
 const LINE_LEN: usize = 100;
 
 fn main() -> ExitCode {
@@ -68,14 +68,14 @@ fn bugs() -> String {
     format!("Bugs:\n  {}", wrapped(Bug::ALL.iter().map(|bug| bug.name())))
 }
 
-/// Words with commas between them, in indented lines.
+/// Joins words with commas and wraps them into indented lines.
 fn wrapped<'a>(words: impl Iterator<Item = &'a str>) -> String {
     let mut lines = vec![String::new()];
     for word in words {
         let last = lines.len() - 1;
         match lines[last].len() + word.len() {
             _ if lines[last].is_empty() => lines[last] += word,
-            // Two before the line, two before the word, and a comma behind it.
+            // Allow for the indent (2), the separator (2) and a trailing comma.
             len if len + 5 <= LINE_LEN => lines[last] += &format!(", {word}"),
             _ => {
                 lines[last].push(',');
@@ -90,7 +90,7 @@ fn set_of(bugs: &[Bug]) -> BugSet {
     bugs.iter().fold(BugSet::default(), |set, bug| set.with(*bug))
 }
 
-/// The text as it stands between the quotes of a JSON string.
+/// Escapes text for use inside a JSON string.
 fn escaped(text: &str) -> String {
     let mut out = String::new();
     for character in text.chars() {
@@ -111,7 +111,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn command_lines_of_every_release_are_understood() {
+    fn accepts_command_lines_of_earlier_releases() {
         for line in [
             "fuzz",
             "fuzz --servers 5 --seed 7 --runs 1000 --jobs 2 --at-least 1 --json",

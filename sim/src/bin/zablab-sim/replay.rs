@@ -1,4 +1,4 @@
-//! `zablab-sim replay`: plays a `.zlab` file and says what breaks.
+//! `zablab-sim replay`: replays a `.zlab` file and reports invariant violations.
 
 use std::fs;
 use std::path::PathBuf;
@@ -23,7 +23,7 @@ pub(crate) struct Options {
     file: PathBuf,
 }
 
-/// Plays the file that the arguments name. The error is what is wrong with it.
+/// Runs the `replay` command. Returns an error if the file cannot be read or replayed.
 pub(crate) fn main(options: &Options) -> Result<ExitCode, String> {
     let at = |error: &dyn std::fmt::Display| format!("{}: {error}", options.file.display());
     let file = fs::read(&options.file).map_err(|error| at(&error))?;
@@ -33,7 +33,7 @@ pub(crate) fn main(options: &Options) -> Result<ExitCode, String> {
         played.events.iter().for_each(|event| println!("{}", json::encode(event)));
     }
     if !same {
-        eprintln!("core {} wrote another trace of this run", run.core);
+        eprintln!("replay differs from the trace recorded by version {}", run.core);
     }
     let mut world = played.timeline.world().clone();
     let (steps, ms) = (world.steps(), world.now().as_ms());
@@ -52,7 +52,7 @@ pub(crate) fn main(options: &Options) -> Result<ExitCode, String> {
         println!("{steps} steps, {ms} ms simulated");
         match &violation {
             Some(violation) => println!("{violation}"),
-            None => println!("nothing breaks"),
+            None => println!("no invariant violations"),
         }
     }
     Ok(ExitCode::from(u8::from(violation.is_some())))

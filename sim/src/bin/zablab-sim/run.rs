@@ -1,4 +1,4 @@
-//! `zablab-sim run`: plays scripts, says which line did not come true, and opens `.zlab` files.
+//! `zablab-sim run`: executes scripts and `.zlab` files, and reports the first failing line.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -16,22 +16,22 @@ pub(crate) struct Options {
     /// Print every event as a JSON line.
     #[arg(long)]
     trace: bool,
-    /// Write the present output into the scripts.
+    /// Update the expected output blocks in the scripts.
     #[arg(long)]
     rewrite: bool,
-    /// Print the run as a link.
+    /// Print a share link for the run.
     #[arg(long)]
     link: bool,
-    /// Scripts, directories that are searched for scripts, or `.zlab` files. The practice templates
-    /// of lessons are skipped.
+    /// Scripts, directories to search for scripts, or `.zlab` files. Lesson practice templates are
+    /// skipped.
     #[arg(required = true, value_name = "PATH")]
     paths: Vec<PathBuf>,
 }
 
-/// Plays what the arguments name.
+/// Runs the `run` command.
 ///
 /// # Errors
-/// There is nothing to play.
+/// Returns an error if no script is found.
 pub(crate) fn main(options: &Options) -> Result<ExitCode, String> {
     let mut failed = false;
     let mut paths = Vec::new();
@@ -41,12 +41,14 @@ pub(crate) fn main(options: &Options) -> Result<ExitCode, String> {
             continue;
         }
         match scripts(path) {
-            found if found.is_empty() => return Err(format!("{}: no script", path.display())),
+            found if found.is_empty() => {
+                return Err(format!("{}: no scripts found", path.display()));
+            }
             found => paths.extend(found),
         }
     }
     if paths.is_empty() {
-        return Err("no script to play".to_owned());
+        return Err("no scripts to run".to_owned());
     }
     for path in paths {
         let is_zlab = path.extension().is_some_and(|extension| extension == "zlab");
@@ -61,7 +63,7 @@ pub(crate) fn main(options: &Options) -> Result<ExitCode, String> {
     Ok(ExitCode::from(u8::from(failed)))
 }
 
-/// The path itself, or all scripts in a folder and in those inside it, in the order of their names.
+/// Returns `path` if it is a file, or all scripts under the directory, sorted by name.
 fn scripts(path: &Path) -> Vec<PathBuf> {
     let Ok(entries) = fs::read_dir(path) else { return vec![path.to_owned()] };
     let mut paths: Vec<PathBuf> = entries.filter_map(|entry| Some(entry.ok()?.path())).collect();
@@ -71,8 +73,8 @@ fn scripts(path: &Path) -> Vec<PathBuf> {
     paths.iter().flat_map(|path| scripts(path)).collect()
 }
 
-/// Whether the file is a lesson's `practice.txt`, whose `# draw` lines define placeholders. It only
-/// becomes a script once the lab has filled them in (`docs/lessons.md`).
+/// Returns true for a lesson's `practice.txt` with `# draw` placeholders. Such a template is not a
+/// valid script until the lab fills it in.
 fn is_template(path: &Path) -> bool {
     let draws = |text: String| text.lines().any(|line| line.starts_with("# draw "));
     path.ends_with("practice.txt") && fs::read_to_string(path).is_ok_and(draws)
@@ -104,7 +106,7 @@ fn open(path: &Path, options: &Options) -> Result<String, String> {
     print_link(options, || run.clone())?;
     match opened.same {
         true => Ok(summary(&opened.played)),
-        false => Err(format!("core {} wrote another trace of this run", run.core)),
+        false => Err(format!("replay differs from the trace recorded by version {}", run.core)),
     }
 }
 

@@ -1,4 +1,4 @@
-//! What is done in a run, move by move, and each as a line of text.
+//! The moves of a recorded run and their text form.
 
 use std::fmt;
 
@@ -11,18 +11,18 @@ use crate::script::ast::Act;
 use crate::script::parse_act;
 use crate::step::Step;
 
-/// Something that is done.
+/// One entry of a recorded run.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Move {
-    /// The chooser takes that many steps.
+    /// The scheduler takes this many steps.
     Auto(u64),
-    /// An act of a script.
+    /// A script action.
     Act(Act),
-    /// Exactly this step.
+    /// One specific step.
     Step(Exact),
 }
 
-/// A step that names what it acts on, and that no act of a script can name.
+/// A step that identifies its message, connection or host exactly, which script actions cannot do.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[serde(into = "String")]
 #[allow(missing_docs, reason = "the variants are those of Step and Fault")]
@@ -42,7 +42,7 @@ pub enum Exact {
 }
 
 impl Exact {
-    /// It as a step of the world.
+    /// Converts this value to a simulator step.
     pub fn step(self) -> Step {
         match self {
             Exact::Deliver { lane, seq } => Step::Deliver { lane, seq },
@@ -60,7 +60,7 @@ impl Exact {
         }
     }
 
-    /// Reads what `Display` writes.
+    /// Parses the text produced by `Display`.
     fn parse(text: &str) -> Option<Exact> {
         let (name, object) = text.split_once(' ')?;
         match name {
@@ -120,9 +120,9 @@ impl fmt::Display for Exact {
     }
 }
 
-/// A text that is no step.
+/// An error from parsing a step.
 #[derive(Clone, PartialEq, Eq, Debug, thiserror::Error)]
-#[error("{text:?} is no step")]
+#[error("invalid step {text:?}")]
 pub struct NoStep {
     text: String,
 }
@@ -142,7 +142,7 @@ impl TryFrom<String> for Exact {
 }
 
 impl Move {
-    /// How many positions it is long.
+    /// Returns the number of positions that this move spans.
     pub fn units(&self) -> u64 {
         match self {
             Move::Auto(steps) => *steps,
@@ -150,7 +150,7 @@ impl Move {
         }
     }
 
-    /// Reads a line.
+    /// Parses one line of a `.zlab` file's content.
     pub(super) fn parse(line: &str) -> Option<Move> {
         if let Some(steps) = line.strip_prefix("auto ") {
             return steps.parse().ok().filter(|steps| *steps > 0).map(Move::Auto);

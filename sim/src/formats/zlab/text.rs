@@ -1,4 +1,4 @@
-//! The content of a run as text, line by line.
+//! Writes and parses the text content of a `.zlab` file.
 
 use std::fmt::Write as _;
 
@@ -6,10 +6,10 @@ use super::{AUTO_MAX, BRANCHES_MAX, Branch, MOVES_MAX, Move, Place, Run};
 use crate::script::ast::{Command, Given};
 use crate::script::{Demand, HEADER, LINE_LEN_MAX, ParseError, parse};
 
-/// The first line of every content.
+/// The first line of the content.
 const FIRST: &str = "zablab run 1";
 
-/// A run as text. Texts of the page lose their line ends.
+/// Formats a run as text. Line breaks in strings from the page become spaces.
 pub(super) fn write(run: &Run) -> String {
     let mut text = format!("{FIRST}\ncore {}\n", one_line(&run.core));
     let mut line = |what: std::fmt::Arguments<'_>| {
@@ -45,7 +45,7 @@ fn one_line(text: &str) -> String {
     text.replace(['\n', '\r'], " ").trim().to_owned()
 }
 
-/// Reads a content.
+/// Parses the decompressed content of a `.zlab` file.
 pub(super) fn read(text: &str) -> Result<Run, ParseError> {
     let mut lines = Lines { lines: text.split_terminator('\n').collect(), at: 0 };
     if lines.take() != Some(FIRST) {
@@ -57,7 +57,7 @@ pub(super) fn read(text: &str) -> Result<Run, ParseError> {
     let cursor = lines.value("cursor")?;
     let cursor = match cursor.split_once(' ').and_then(|(branch, at)| place(branch, at)) {
         Some(cursor) if exists(&branches, cursor) => cursor,
-        Some(_) | None => return lines.error_before("a branch and a position in it"),
+        Some(_) | None => return lines.error_before("an existing branch and position"),
     };
     let select = lines.optional("select")?;
     let tab = lines.optional("tab")?;
@@ -69,7 +69,7 @@ pub(super) fn read(text: &str) -> Result<Run, ParseError> {
     };
     match lines.take() {
         None => Ok(Run { core, given, branches, cursor, select, tab, lesson, hash }),
-        Some(_) => lines.error_before("the end"),
+        Some(_) => lines.error_before("the end of the file"),
     }
 }
 
@@ -89,10 +89,10 @@ impl<'a> Lines<'a> {
         line
     }
 
-    /// An error at the line that was taken last.
+    /// Returns an error for the most recently consumed line.
     fn error_before<T>(&self, expected: &str) -> Result<T, ParseError> {
         let found = self.lines.get(self.at.saturating_sub(1));
-        let found = found.map_or("the end".to_owned(), |line| {
+        let found = found.map_or("the end of the file".to_owned(), |line| {
             format!("\"{}\"", line.chars().take(LINE_LEN_MAX).collect::<String>())
         });
         let line = u32::try_from(self.at).unwrap_or(u32::MAX);
@@ -124,7 +124,7 @@ impl<'a> Lines<'a> {
         }
     }
 
-    /// The lines of a script's start, read by the script's own reader.
+    /// Parses the `given` lines with the script parser.
     fn given(&mut self) -> Result<Vec<Given>, ParseError> {
         let mut all = Vec::new();
         while let Some(line) = self.peek().filter(|line| line.starts_with("given ")) {
@@ -147,14 +147,14 @@ impl<'a> Lines<'a> {
             self.at += 1;
             if line == "branch" || line.starts_with("branch ") {
                 if branches.len() == BRANCHES_MAX {
-                    return self.error_before("no more branches");
+                    return self.error_before(&format!("at most {BRANCHES_MAX} branches"));
                 }
                 let from = self.from(line, &branches)?;
                 branches.push(Branch { from, moves: Vec::new() });
                 continue;
             }
             let (Some(step), Some(branch)) = (Move::parse(line), branches.last_mut()) else {
-                return self.error_before("a branch, a move in it, or the cursor");
+                return self.error_before("\"branch\", a move or \"cursor\"");
             };
             moves += 1;
             auto += match step {
@@ -162,7 +162,8 @@ impl<'a> Lines<'a> {
                 Move::Act(_) | Move::Step(_) => 0,
             };
             if moves > MOVES_MAX || auto > AUTO_MAX {
-                return self.error_before("no more moves");
+                return self
+                    .error_before(&format!("at most {MOVES_MAX} moves and {AUTO_MAX} steps"));
             }
             if let Move::Act(act) = &step
                 && let Err(excess) = demand.add(act)
@@ -181,7 +182,7 @@ impl<'a> Lines<'a> {
         let parts = line.strip_prefix("branch from ").and_then(|rest| rest.split_once(" at "));
         match parts.and_then(|(branch, position)| place(branch, position)) {
             Some(from) if exists(before, from) => Ok(Some(from)),
-            Some(_) | None => self.error_before("\"branch from\" a place in an earlier branch"),
+            Some(_) | None => self.error_before("\"branch from\" and an earlier branch position"),
         }
     }
 }
