@@ -1,5 +1,6 @@
-//! One server of three at its boundary: bytes of its peers in, effects out. What it writes is
-//! durable at once, unless its disk stands still.
+//! Black-box tests of one server in a three-server ensemble. Each test feeds in bytes from the
+//! peers and checks the resulting effects. Writes are durable immediately unless the disk is
+//! stalled.
 
 #[path = "ensemble/fuzzy_snapshots.rs"]
 mod fuzzy_snapshots;
@@ -36,28 +37,28 @@ use zablab_core::wire::txn;
 const ZOO_CFG: &str = "dataDir=/data\nclientPort=2181\ntickTime=2000\ninitLimit=10\nsyncLimit=5\n\
     server.1=one:2888:3888\nserver.2=two:2888:3888\nserver.3=three:2888:3888\n";
 
-/// What an earlier epoch left.
+/// Zxids from the previous epoch.
 const OLD_1: Zxid = Zxid::new(Epoch(0), 1);
 const OLD_2: Zxid = Zxid::new(Epoch(0), 2);
-/// The epoch that begins, and its first transaction.
+/// The zxid that starts the new epoch, and the zxid of its first transaction.
 const BEGIN: Zxid = Zxid::new(Epoch(1), 0);
 const FIRST: Zxid = Zxid::new(Epoch(1), 1);
 
 struct Server {
     endpoint: Endpoint,
     now: Now,
-    /// The number of the last connection that came in.
-    last: u64,
-    /// Whether its disk takes writes and makes nothing durable.
+    /// The id of the most recently accepted connection.
+    last_conn_id: u64,
+    /// If true, the disk accepts writes but does not sync them.
     disk_stands_still: bool,
-    /// The last write that is not durable.
+    /// The last write that is not yet durable.
     written: Option<Ticket>,
-    /// The milestones so far.
+    /// The trace events emitted so far.
     events: Vec<Event>,
 }
 
 impl Server {
-    /// It starts, and looks for a leader.
+    /// Starts a server in the LOOKING state.
     fn start(me: u32) -> (Server, Vec<Effect>) {
         Server::start_with(ZOO_CFG, me)
     }
@@ -67,13 +68,13 @@ impl Server {
     }
 
     fn start_on(recovered: Recovered, zoo_cfg: &str, me: u32) -> (Server, Vec<Effect>) {
-        let config = ServerConfig::parse(zoo_cfg, Some(&me.to_string())).expect("a zoo.cfg");
+        let config = ServerConfig::parse(zoo_cfg, Some(&me.to_string())).expect("valid zoo.cfg");
         let endpoint = Endpoint::new(config.membership, config.core, recovered, 1);
         let now = Now { mono: Mono(0), wall: WallMs(1_000_000) };
         let mut server = Server {
             endpoint,
             now,
-            last: 0,
+            last_conn_id: 0,
             disk_stands_still: false,
             written: None,
             events: Vec::new(),
@@ -82,7 +83,7 @@ impl Server {
         (server, effects)
     }
 
-    /// Server 3, elected by server 2.
+    /// Returns server 3 after server 2 has elected it leader.
     fn leading() -> Server {
         Server::leading_with(ZOO_CFG)
     }
@@ -96,14 +97,14 @@ impl Server {
         let (conn, _) = *dialed(&effects, PortKind::Election)
             .iter()
             .find(|(_, host)| *host == "two")
-            .expect("it calls server 2");
+            .expect("should connect to server 2");
         server.up(conn, PortKind::Election);
         server.elect(conn);
         assert_eq!(server.view().role, Role::Leading);
         server
     }
 
-    /// Server 3, followed by server 2 on the connection that is returned.
+    /// Returns server 3 as an established leader, and its connection to follower 2.
     fn established() -> (Server, ConnId) {
         let mut server = Server::leading();
         let conn = server.bring_up(2);
@@ -112,7 +113,7 @@ impl Server {
         (server, conn)
     }
 
-    /// A learner calls, promises, and gets what it lacks, which is nothing.
+    /// Connects an up-to-date learner and runs the handshake up to NEWLEADER.
     fn bring_up(&mut self, learner: i64) -> ConnId {
         let conn = self.accept(PortKind::Quorum);
         let sent = self.packet(conn, PacketKind::FollowerInfo, Zxid::ZERO, info(learner));
@@ -121,18 +122,18 @@ impl Server {
         conn
     }
 
-    /// A learner promises the epoch.
+    /// Sends ACKEPOCH from a learner with an empty log.
     fn promise(&mut self, conn: ConnId) -> Vec<Effect> {
         self.promise_from(conn, Zxid::ZERO)
     }
 
-    /// The same of one whose log ends there.
+    /// Sends ACKEPOCH from a learner whose log ends at `last`.
     fn promise_from(&mut self, conn: ConnId, last: Zxid) -> Vec<Effect> {
         let promise = AckEpoch { current_epoch: Some(Epoch(0)) }.encode();
         self.packet(conn, PacketKind::AckEpoch, last, Some(promise))
     }
 
-    /// Server 1, which has called server 3 on the connection that is returned.
+    /// Returns server 1 after it has connected to leader 3, and that connection.
     fn calling() -> (Server, ConnId) {
         Server::calling_with(Recovered::of_snapshot(Database::genesis()))
     }
@@ -143,7 +144,7 @@ impl Server {
         server.bytes(conn, greeting(3, "three"));
         let effects = server.elect(conn);
         let [(conn, "three")] = dialed(&effects, PortKind::Quorum)[..] else {
-            panic!("it calls server 3: {effects:?}");
+            panic!("should connect to server 3: {effects:?}");
         };
         let sent = server.up(conn, PortKind::Quorum);
         assert_eq!(kinds(&sent, conn), [PacketKind::FollowerInfo]);
@@ -155,7 +156,7 @@ impl Server {
         self.packet(conn, PacketKind::LeaderInfo, BEGIN, Some(epoch))
     }
 
-    /// Server 1, which server 3 brings up to date from the beginning.
+    /// Returns server 1 as it starts a DIFF synchronization with leader 3.
     fn synchronizing() -> (Server, ConnId) {
         let (mut server, conn) = Server::calling();
         let sent = server.begin_epoch(conn);
@@ -164,7 +165,7 @@ impl Server {
         (server, conn)
     }
 
-    /// Its leader proposes a transaction.
+    /// Sends a PROPOSAL from the leader.
     fn propose(&mut self, conn: ConnId, zxid: Zxid) -> Vec<Effect> {
         self.propose_session(conn, zxid, SessionId(7))
     }
@@ -176,7 +177,7 @@ impl Server {
         self.packet(conn, PacketKind::Proposal, zxid, Some(record))
     }
 
-    /// A client asks for a session.
+    /// Connects a client that requests a new session.
     fn connect_client(&mut self) -> Vec<Effect> {
         let client = self.accept(PortKind::Client);
         let request = ConnectRequest {
@@ -190,7 +191,7 @@ impl Server {
         self.bytes(client, request.encode())
     }
 
-    /// All effects of an input; what they write is durable.
+    /// Handles `input` and returns all effects, completing writes unless the disk is stalled.
     fn give(&mut self, input: Input) -> Vec<Effect> {
         let (mut inputs, mut effects) = (vec![input], Vec::new());
         while let Some(input) = inputs.pop() {
@@ -210,10 +211,10 @@ impl Server {
         effects
     }
 
-    /// The disk goes on: what was written is durable.
+    /// Resumes the disk and makes all pending writes durable.
     fn sync_disk(&mut self) -> Vec<Effect> {
         self.disk_stands_still = false;
-        let through = self.written.take().expect("something was written");
+        let through = self.written.take().expect("a write should be pending");
         self.give(Input::Persisted { through })
     }
 
@@ -231,10 +232,10 @@ impl Server {
         self.bytes(conn, QuorumPacket::new(kind, zxid, data).encode())
     }
 
-    /// A connection comes in.
+    /// Accepts an incoming connection.
     fn accept(&mut self, port: PortKind) -> ConnId {
-        self.last += 1;
-        let conn = ConnId(self.last);
+        self.last_conn_id += 1;
+        let conn = ConnId(self.last_conn_id);
         self.up(conn, port);
         conn
     }
@@ -253,7 +254,7 @@ impl Server {
         self.endpoint.view()
     }
 
-    /// Who is on this connection votes for server 3, as this server does then.
+    /// Sends a vote for server 3 on `conn` and waits for the election to finish.
     fn elect(&mut self, conn: ConnId) -> Vec<Effect> {
         let zxid = self.endpoint.database().last_zxid;
         let (election_epoch, peer_epoch) = (ElectionEpoch(1), Epoch(0));
@@ -276,7 +277,7 @@ fn info(sid: i64) -> Option<Bytes> {
     Some(info.encode())
 }
 
-/// The connections that are asked for on a kind of port, and to whom.
+/// Returns the id and host of each outgoing connection to a port of the given kind.
 fn dialed(effects: &[Effect], kind: PortKind) -> Vec<(ConnId, &str)> {
     let dialed = effects.iter().filter_map(|effect| match effect {
         Effect::Connect { conn, port, addr } if *port == kind => Some((*conn, addr.host.as_str())),
@@ -293,7 +294,7 @@ fn hung_up(effects: &[Effect]) -> Vec<ConnId> {
     ended.collect()
 }
 
-/// The packets that are sent on a connection.
+/// Decodes the quorum packets sent on connection `to`.
 fn packets(effects: &[Effect], to: ConnId) -> Vec<QuorumPacket> {
     let mut buffer = FrameBuffer::default();
     for effect in effects {
@@ -303,7 +304,7 @@ fn packets(effects: &[Effect], to: ConnId) -> Vec<QuorumPacket> {
             buffer.push(message.clone().into_bytes());
         }
     }
-    let next = || QuorumPacket::decode(&mut buffer).expect("a packet");
+    let next = || QuorumPacket::decode(&mut buffer).expect("valid packet");
     std::iter::from_fn(next).collect()
 }
 
@@ -311,16 +312,17 @@ fn kinds(effects: &[Effect], to: ConnId) -> Vec<PacketKind> {
     packets(effects, to).iter().map(|packet| packet.kind).collect()
 }
 
-/// While an ensemble grows by new files, those of others name more servers than this one's.
+/// During a rolling expansion, other servers' config files list more servers than the leader's
+/// does.
 #[test]
-fn a_leader_takes_whoever_comes_and_counts_whom_its_own_file_names() {
+fn leader_accepts_unlisted_learner_without_counting_its_acks() {
     let mut server = Server::leading();
     let itself = server.accept(PortKind::Quorum);
     let effects = server.packet(itself, PacketKind::FollowerInfo, Zxid::ZERO, info(3));
     assert_eq!(hung_up(&effects), [itself]);
     let new = server.accept(PortKind::Quorum);
     let effects = server.packet(new, PacketKind::FollowerInfo, Zxid::ZERO, info(9));
-    assert!(packets(&effects, new).is_empty(), "two of three must have come");
+    assert!(packets(&effects, new).is_empty(), "an unlisted server must not count for the quorum");
     let follower = server.bring_up(2);
     assert_eq!(kinds(&server.promise(new), new), [PacketKind::Diff, PacketKind::NewLeader]);
     assert!(packets(&server.packet(new, PacketKind::Ack, BEGIN, None), new).is_empty());
@@ -333,7 +335,7 @@ fn a_leader_takes_whoever_comes_and_counts_whom_its_own_file_names() {
 }
 
 #[test]
-fn a_packet_in_a_followers_name_does_not_cut_it_off() {
+fn duplicate_server_id_does_not_disconnect_live_follower() {
     let (mut server, follower) = Server::established();
     let claimant = server.accept(PortKind::Quorum);
     let effects = server.packet(claimant, PacketKind::FollowerInfo, Zxid::ZERO, info(2));
@@ -341,7 +343,7 @@ fn a_packet_in_a_followers_name_does_not_cut_it_off() {
     let alive = PingData { touched: Vec::new() }.encode();
     let effects = server.packet(follower, PacketKind::Ping, BEGIN, Some(alive));
     assert_eq!(hung_up(&effects), [claimant]);
-    // The follower itself, whose old connection nobody has ended.
+    // The real follower reconnects while its old connection is still open.
     let again = server.accept(PortKind::Quorum);
     server.packet(again, PacketKind::FollowerInfo, Zxid::ZERO, info(2));
     let effects: Vec<_> = (0..3).flat_map(|_| server.wait_ms(1000)).collect();
@@ -350,18 +352,18 @@ fn a_packet_in_a_followers_name_does_not_cut_it_off() {
 }
 
 #[test]
-fn who_has_moved_is_called_where_it_says_and_where_the_file_says() {
+fn dials_both_advertised_and_configured_election_address() {
     let (mut server, _) = Server::start(3);
     let conn = server.accept(PortKind::Election);
     let effects = server.bytes(conn, greeting(1, "moved"));
     let [(call, "moved")] = dialed(&effects, PortKind::Election)[..] else {
-        panic!("it calls back: {effects:?}");
+        panic!("expected a callback: {effects:?}");
     };
     server.give(Input::ConnDown { conn: call });
     let effects = server.wait_ms(1000);
     let called = dialed(&effects, PortKind::Election);
     assert!(called.iter().any(|(_, host)| *host == "one"), "{called:?}");
-    // And who is in no file here is answered.
+    // A server that is not in the local config also gets a reply.
     let conn = server.accept(PortKind::Election);
     assert!(hung_up(&server.bytes(conn, greeting(9, "nine"))).is_empty());
     let effects = server.elect(conn);
@@ -369,9 +371,10 @@ fn who_has_moved_is_called_where_it_says_and_where_the_file_says() {
     assert!(effects.iter().any(answers), "{effects:?}");
 }
 
-/// Its followers have long elected another one, and clients may have been answered by that.
+/// The followers may have elected a new leader during the pause, and that leader may already have
+/// replied to clients.
 #[test]
-fn a_leader_that_stood_still_gives_up_before_it_answers() {
+fn paused_leader_steps_down_before_replying() {
     let (mut server, follower) = Server::established();
     server.now.mono = server.now.mono.plus_ms(10_000);
     let alive = PingData { touched: Vec::new() }.encode();
@@ -379,14 +382,14 @@ fn a_leader_that_stood_still_gives_up_before_it_answers() {
     assert_eq!(server.view().role, Role::Looking);
 }
 
-/// Whoever reaches the port may send a packet, and a REQUEST may be long.
+/// Any host that can reach the quorum port can send a packet, and a REQUEST can be large.
 #[test]
-fn who_is_not_in_step_is_heard_a_few_hundred_bytes() {
+fn limits_packet_size_before_learner_is_synchronized() {
     let (mut server, follower) = Server::established();
     let data = Some(Bytes::from(vec![0; 1000]));
     let mut request = QuorumPacket::new(PacketKind::Request, QuorumPacket::NO_ZXID, data).encode();
     request.truncate(20);
-    assert!(hung_up(&server.bytes(follower, request.clone())).is_empty(), "the rest may come");
+    assert!(hung_up(&server.bytes(follower, request.clone())).is_empty(), "should wait for more");
     let stranger = server.accept(PortKind::Quorum);
     assert_eq!(hung_up(&server.bytes(stranger, request.clone())), [stranger]);
     let named = server.accept(PortKind::Quorum);
@@ -396,12 +399,12 @@ fn who_is_not_in_step_is_heard_a_few_hundred_bytes() {
 }
 
 #[test]
-fn a_leader_shows_what_is_committed_and_how_long_sessions_live() {
+fn leader_reports_commit_point_and_session_expiry() {
     let (mut server, follower) = Server::established();
     assert_eq!(server.endpoint.committed(), Some(BEGIN));
     let sent = server.connect_client();
     assert_eq!(kinds(&sent, follower), [PacketKind::Proposal]);
-    // On its own disk, which is no quorum.
+    // Only the leader has logged the proposal, which is not a quorum.
     assert_eq!(server.endpoint.committed(), Some(BEGIN));
     let outstanding = server.view().outstanding;
     assert_eq!((outstanding[0].zxid, &outstanding[0].acks[..]), (FIRST, &[ServerId(3)][..]));
@@ -415,7 +418,7 @@ fn a_leader_shows_what_is_committed_and_how_long_sessions_live() {
 
 /// ZOOKEEPER-4925.
 #[test]
-fn a_gap_in_what_a_learner_gets_ends_its_synchronization() {
+fn zxid_gap_aborts_learner_sync() {
     let (mut server, conn) = Server::synchronizing();
     assert!(hung_up(&server.propose(conn, OLD_1)).is_empty());
     assert!(hung_up(&server.propose(conn, OLD_2)).is_empty());
@@ -424,9 +427,9 @@ fn a_gap_in_what_a_learner_gets_ends_its_synchronization() {
     assert_eq!(hung_up(&server.propose(conn, Zxid::new(Epoch(0), 3))), [conn]);
 }
 
-/// Whoever purges old snapshots does so when he likes, also after the server looked at them.
+/// Old snapshots can be purged at any time, even after the server has listed them.
 #[test]
-fn a_cut_for_which_no_snapshot_is_left_ends_the_synchronization_and_not_the_server() {
+fn trunc_without_older_snapshot_aborts_sync_without_halting() {
     let state = Database { last_zxid: OLD_2, ..Database::genesis() };
     let purged = Recovered::of_snapshot(state);
     let (mut server, conn) =
@@ -437,7 +440,7 @@ fn a_cut_for_which_no_snapshot_is_left_ends_the_synchronization_and_not_the_serv
         Effect::Reload { ticket } => Some(*ticket),
         _ => None,
     });
-    let ticket = reload.expect("what a cut leaves is read again");
+    let ticket = reload.expect("truncation should trigger a reload");
     let effects = server.give(Input::Reloaded { ticket, recovered: Box::new(purged) });
     assert_eq!(hung_up(&effects), [conn]);
     assert_eq!(server.view().last_logged, OLD_2);
@@ -445,8 +448,8 @@ fn a_cut_for_which_no_snapshot_is_left_ends_the_synchronization_and_not_the_serv
 }
 
 #[test]
-fn of_two_servers_the_one_with_the_greater_number_opens_the_connection() {
-    // A call of the lesser one only asks to be called; the call under way will do.
+fn higher_server_id_opens_election_connection() {
+    // A connection from a lower server id only requests a callback, and one is already pending.
     let (mut server, effects) = Server::start(3);
     let calls = dialed(&effects, PortKind::Election);
     assert_eq!(calls.len(), 2, "{calls:?}");
@@ -454,16 +457,17 @@ fn of_two_servers_the_one_with_the_greater_number_opens_the_connection() {
     let effects = server.bytes(conn, greeting(1, "one"));
     assert_eq!(hung_up(&effects), [conn]);
     assert!(dialed(&effects, PortKind::Election).is_empty());
-    // A call of the greater one counts, and ends the own one.
+    // A connection from a higher server id is kept and replaces the outgoing one.
     let (mut server, effects) = Server::start(1);
     let calls = dialed(&effects, PortKind::Election);
-    let (own, _) = *calls.iter().find(|(_, host)| *host == "three").expect("it calls server 3");
+    let (own, _) =
+        *calls.iter().find(|(_, host)| *host == "three").expect("should connect to server 3");
     let conn = server.accept(PortKind::Election);
     assert_eq!(hung_up(&server.bytes(conn, greeting(3, "three"))), [own]);
 }
 
 #[test]
-fn who_acknowledges_what_it_did_not_get_is_refused() {
+fn rejects_ack_of_unsent_proposal() {
     for counter in [1, 7] {
         let (mut server, follower) = Server::established();
         let zxid = Zxid::new(Epoch(1), counter);
@@ -473,24 +477,24 @@ fn who_acknowledges_what_it_did_not_get_is_refused() {
 }
 
 #[test]
-fn who_is_listed_as_an_observer_has_no_vote_whatever_it_says() {
+fn configured_observer_cannot_vote_by_sending_followerinfo() {
     let zoo_cfg = format!("{ZOO_CFG}server.4=four:2888:3888:observer\n");
     let mut server = Server::leading_with(&zoo_cfg);
     let conn = server.accept(PortKind::Quorum);
     let sent = server.packet(conn, PacketKind::FollowerInfo, Zxid::ZERO, info(4));
-    // With a vote there would be a quorum that chooses an epoch.
+    // If the observer had a vote, there would be a quorum to choose an epoch.
     assert!(packets(&sent, conn).is_empty());
     assert_eq!(server.view().learners[0].role, PeerRole::Observer);
 }
 
 #[test]
-fn a_learner_says_nothing_before_it_is_durable() {
-    // Its promise of an epoch.
+fn learner_persists_before_acknowledging() {
+    // ACKEPOCH waits until the accepted epoch is durable.
     let (mut server, conn) = Server::calling();
     server.disk_stands_still = true;
     assert_eq!(kinds(&server.begin_epoch(conn), conn), []);
     assert_eq!(kinds(&server.sync_disk(), conn), [PacketKind::AckEpoch]);
-    // The initial history of the epoch.
+    // The ACK of NEWLEADER waits until the synchronized history is durable.
     server.packet(conn, PacketKind::Diff, OLD_1, None);
     server.propose(conn, OLD_1);
     server.packet(conn, PacketKind::Commit, OLD_1, None);
@@ -498,7 +502,7 @@ fn a_learner_says_nothing_before_it_is_durable() {
     assert_eq!(kinds(&server.packet(conn, PacketKind::NewLeader, BEGIN, None), conn), []);
     assert_eq!(kinds(&server.sync_disk(), conn), [PacketKind::Ack]);
     server.packet(conn, PacketKind::UpToDate, QuorumPacket::NO_ZXID, None);
-    // A proposal, though it is committed by then.
+    // The ACK of a proposal waits for the disk, even if the proposal is already committed.
     server.disk_stands_still = true;
     assert_eq!(kinds(&server.propose(conn, FIRST), conn), []);
     server.packet(conn, PacketKind::Commit, FIRST, None);
@@ -507,20 +511,21 @@ fn a_learner_says_nothing_before_it_is_durable() {
 }
 
 #[test]
-fn a_leader_says_nothing_before_it_is_durable() {
-    // Which epoch it leads.
+fn leader_persists_before_announcing_epoch_or_commit() {
+    // LEADERINFO waits until the accepted epoch is durable.
     let mut server = Server::leading();
     let conn = server.accept(PortKind::Quorum);
     server.disk_stands_still = true;
     let sent = server.packet(conn, PacketKind::FollowerInfo, Zxid::ZERO, info(2));
     assert_eq!(kinds(&sent, conn), []);
     assert_eq!(kinds(&server.sync_disk(), conn), [PacketKind::LeaderInfo]);
-    // That it adopted the epoch.
+    // Synchronization waits until the current epoch is durable.
     server.disk_stands_still = true;
     assert_eq!(kinds(&server.promise(conn), conn), []);
     assert_eq!(kinds(&server.sync_disk(), conn), [PacketKind::Diff, PacketKind::NewLeader]);
     server.packet(conn, PacketKind::Ack, BEGIN, None);
-    // A proposal is out before it is on the own disk, which does not count until then.
+    // A proposal is sent before the leader has logged it, but the leader's own ACK waits for the
+    // disk.
     server.disk_stands_still = true;
     assert_eq!(kinds(&server.connect_client(), conn), [PacketKind::Proposal]);
     assert_eq!(kinds(&server.packet(conn, PacketKind::Ack, FIRST, None), conn), []);
@@ -528,7 +533,7 @@ fn a_leader_says_nothing_before_it_is_durable() {
 }
 
 #[test]
-fn a_learner_serves_only_behind_its_acknowledgement() {
+fn learner_serves_only_after_acknowledging_newleader() {
     for early in [true, false] {
         let (mut server, conn) = Server::synchronizing();
         server.propose(conn, OLD_1);
@@ -542,38 +547,40 @@ fn a_learner_serves_only_behind_its_acknowledgement() {
     }
 }
 
-/// Whoever holds a lock learns that its server is cut off no later than others get the lock.
+/// A lock holder must notice that its server is partitioned before another client can acquire the
+/// lock.
 #[test]
-fn a_follower_answers_nobody_while_its_leader_is_silent() {
+fn follower_withholds_replies_while_leader_is_silent() {
     let (mut server, leader) = Server::synchronizing();
     server.packet(leader, PacketKind::NewLeader, BEGIN, None);
     server.packet(leader, PacketKind::UpToDate, QuorumPacket::NO_ZXID, None);
     let sent = packets(&server.connect_client(), leader);
-    let client = ConnId(server.last);
+    let client = ConnId(server.last_conn_id);
     let asked = sent[0].data.as_ref().and_then(|data| data.first_chunk::<8>());
-    let session = SessionId(i64::from_be_bytes(*asked.expect("a session is asked for")));
+    let session = SessionId(i64::from_be_bytes(*asked.expect("request should have a session id")));
     server.propose_session(leader, FIRST, session);
-    assert_eq!(answers(&server.packet(leader, PacketKind::Commit, FIRST, None), client), 1);
+    assert_eq!(count_replies(&server.packet(leader, PacketKind::Commit, FIRST, None), client), 1);
 
     let ping = encode_request(XID_PING, &Request::Ping);
     server.wait_ms(1999);
-    assert_eq!(answers(&server.bytes(client, ping.clone()), client), 1);
+    assert_eq!(count_replies(&server.bytes(client, ping.clone()), client), 1);
     server.wait_ms(1);
     let effects = server.bytes(client, ping);
-    assert_eq!(answers(&effects, client), 0);
+    assert_eq!(count_replies(&effects, client), 0);
     assert!(effects.iter().any(|it| matches!(it, Effect::PauseReads { conn } if *conn == client)));
     let effects = server.packet(leader, PacketKind::Ping, FIRST, None);
-    assert_eq!(answers(&effects, client), 1);
+    assert_eq!(count_replies(&effects, client), 1);
     assert!(effects.iter().any(|it| matches!(it, Effect::ResumeReads { conn } if *conn == client)));
 }
 
-/// How many messages a client is sent.
-fn answers(effects: &[Effect], client: ConnId) -> usize {
+/// Counts the messages sent to `client`.
+fn count_replies(effects: &[Effect], client: ConnId) -> usize {
     let to_client = |it: &&Effect| matches!(it, Effect::Send { conn, .. } if *conn == client);
     effects.iter().filter(to_client).count()
 }
 
-/// Lets time pass, in which server 2 is heard, and says whether the leader still has `conn`.
+/// Advances the clock by 60 s while `follower` sends pings. Returns true if the leader keeps `conn`
+/// open.
 fn keeps(
     server: &mut Server,
     follower: ConnId,
@@ -599,23 +606,23 @@ fn keeps(
 }
 
 #[test]
-fn a_learner_that_takes_a_long_snapshot_is_alive() {
+fn slow_snapshot_transfer_does_not_time_out() {
     let (mut server, follower) = Server::established();
     let conn = server.bring_up(1);
-    assert!(!keeps(&mut server, follower, conn, |_| {}), "it takes nothing");
+    assert!(!keeps(&mut server, follower, conn, |_| {}), "a stalled learner should be dropped");
     let conn = server.bring_up(1);
     let mut through = 0;
     let mut drain = |server: &mut Server| {
         through += 1;
         server.give(Input::Drained { conn, through });
     };
-    assert!(keeps(&mut server, follower, conn, &mut drain), "it takes bytes");
-    // Later it has to say something.
+    assert!(keeps(&mut server, follower, conn, &mut drain), "a reading learner should be kept");
+    // After synchronization, the learner must send packets to stay connected.
     server.packet(conn, PacketKind::Ack, BEGIN, None);
-    assert!(!keeps(&mut server, follower, conn, &mut drain), "it is silent");
+    assert!(!keeps(&mut server, follower, conn, &mut drain), "a silent learner should be dropped");
 }
 
-/// A history whose values are so large that only a few of them travel at once.
+/// A history with values so large that only a few transactions fit into one batch.
 struct Long {
     records: Vec<LogRecord>,
     database: Database,
@@ -636,19 +643,19 @@ impl Long {
                 parent_cversion: counter.cast_signed(),
             });
             database.apply(&header, &create);
-            txn::decode(txn::encode(&header, &create, None)).expect("a record")
+            txn::decode(txn::encode(&header, &create, None)).expect("valid record")
         };
         let records = (1..=len).map(record).collect();
         Long { records, database }
     }
 
-    /// What a server has that begins with all of it.
+    /// Returns the recovered state of a server that has the whole history.
     fn recovered(&self) -> Recovered {
-        let last = self.records.last().expect("a record").clone();
+        let last = self.records.last().expect("valid record").clone();
         Recovered { recent: vec![last], ..Recovered::of_snapshot(self.database.clone()) }
     }
 
-    /// What its log gives.
+    /// Reads the requested part of the transaction log.
     fn read(&self, wanted: &LogWanted) -> Option<LogPart> {
         let records = self.records.iter().map(|record| encode_record(&record.encoded));
         let log: Bytes = std::iter::once(encode_header()).chain(records).flatten().collect();
@@ -658,7 +665,7 @@ impl Long {
 }
 
 #[test]
-fn a_long_history_travels_in_parts_and_new_transactions_in_their_turn() {
+fn large_diff_is_sent_in_batches_before_new_proposals() {
     let mut long = Long::new(20);
     let last = Zxid::new(Epoch(0), 20);
     let zoo_cfg = format!("{ZOO_CFG}commitLogCount=1\nsnapshotSizeFactor=10\n");
@@ -671,10 +678,10 @@ fn a_long_history_travels_in_parts_and_new_transactions_in_their_turn() {
     let conn = server.accept(PortKind::Quorum);
     let mut effects = server.packet(conn, PacketKind::FollowerInfo, Zxid::ZERO, info(1));
     effects.extend(server.promise_from(conn, Zxid::new(Epoch(0), 2)));
-    // A transaction is committed without this learner, which hears nothing of it yet.
+    // A transaction commits without this learner, which does not receive it yet.
     let proposed = server.connect_client();
     let proposal = packets(&proposed, follower).remove(0);
-    long.records.push(txn::decode(proposal.data.expect("a record")).expect("a record"));
+    long.records.push(txn::decode(proposal.data.expect("valid record")).expect("valid record"));
     server.packet(follower, PacketKind::Ack, FIRST, None);
     let (mut sent, mut through, mut parts) = (Vec::new(), 0, 0);
     while sent.last().is_none_or(|packet: &QuorumPacket| packet.kind != PacketKind::NewLeader) {
@@ -683,7 +690,7 @@ fn a_long_history_travels_in_parts_and_new_transactions_in_their_turn() {
             _ => 0,
         };
         let waiting: usize = effects.iter().map(bytes).sum();
-        assert!(waiting < 6_000_000, "{waiting} bytes at once");
+        assert!(waiting < 6_000_000, "{waiting} bytes queued in one batch");
         through += waiting as u64;
         sent.extend(packets(&effects, conn));
         let wanted = effects.iter().find_map(|effect| match effect {
@@ -711,7 +718,7 @@ fn a_long_history_travels_in_parts_and_new_transactions_in_their_turn() {
 }
 
 #[test]
-fn a_long_history_does_not_wait_in_memory_and_is_read_no_faster_than_it_is_written() {
+fn learner_applies_backpressure_to_large_diff() {
     let long = Long::new(60);
     let (mut server, conn) = Server::calling();
     server.begin_epoch(conn);
@@ -743,9 +750,9 @@ fn a_long_history_does_not_wait_in_memory_and_is_read_no_faster_than_it_is_writt
     assert_eq!(server.endpoint.database().tree.digest(), long.database.tree.digest());
 }
 
-/// ZooKeeper since 3.9.0 proposes an error with the zxid of the transaction before it.
+/// Since 3.9.0, ZooKeeper can propose an error that reuses the zxid of the previous transaction.
 #[test]
-fn a_learner_passes_over_an_error_that_repeats_a_zxid() {
+fn learner_skips_error_with_repeated_zxid() {
     let (mut server, conn) = Server::synchronizing();
     let error = |server: &mut Server, zxid| {
         let header = TxnHeader { session: SessionId(7), cxid: Xid(0), zxid, time: WallMs(1) };

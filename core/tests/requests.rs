@@ -1,4 +1,4 @@
-//! What requests become: the order of checks, the results in the transactions, and reads.
+//! Tests of request processing: validation order, the resulting transactions, and reads.
 
 use bytes::Bytes;
 use zablab_core::config::Rules;
@@ -38,7 +38,7 @@ fn check(path: &str, version: i32) -> CheckVersionRequest {
     CheckVersionRequest { path: path.into(), version }
 }
 
-/// A server on which one session writes.
+/// A database with a single client session.
 struct Server {
     database: Database,
     session: SessionId,
@@ -54,11 +54,11 @@ impl Server {
         Server { database, session: SESSION, rules }
     }
 
-    /// One on which these znodes were made, in this order.
+    /// Creates a server with the given znodes, created in order.
     fn with(paths: &[(&str, i32)]) -> Server {
         let mut server = Server::new();
         for (path, flags) in paths {
-            server.write(Request::Create(create(path, *flags))).expect("it can be made");
+            server.write(Request::Create(create(path, *flags))).expect("create should succeed");
         }
         server
     }
@@ -106,7 +106,7 @@ fn assert_create(server: &Server, path: &str, flags: i32, code: ErrorCode) {
 }
 
 #[test]
-fn checks_of_create_come_in_zookeepers_order() {
+fn create_validates_in_zookeeper_order() {
     let mut server = Server::with(&[("/a", 0), ("/e", 1)]);
     assert_create(&server, "x", 9, ErrorCode::BadArguments);
     assert_create(&server, "x", 0, ErrorCode::BadArguments);
@@ -132,7 +132,7 @@ fn checks_of_create_come_in_zookeepers_order() {
 }
 
 #[test]
-fn a_create_carries_all_that_follows_from_it() {
+fn create_txn_contains_derived_fields() {
     let mut server = Server::with(&[("/a", 0)]);
     let made = |path: &str, kind, ephemeral, parent_cversion| {
         let (path, acl) = (Path::from(path), vec![entry("world", "anyone")]);
@@ -142,7 +142,7 @@ fn a_create_carries_all_that_follows_from_it() {
     assert_eq!(plain, made("/a/x", CreateKind::Create, false, 1));
     let ephemeral = server.prep(Request::Create2(create("/a/x", 1)));
     assert_eq!(ephemeral, made("/a/x", CreateKind::Create2, true, 1));
-    // The operation decides, not the flag of a container.
+    // The opcode determines whether the znode is a container, not the create flag.
     let container = server.prep(Request::Create(create("/a/x", 4)));
     assert_eq!(container, made("/a/x", CreateKind::Create, false, 1));
     let result = server.write(Request::Create2(create("/a/x", 1)));
@@ -152,20 +152,20 @@ fn a_create_carries_all_that_follows_from_it() {
     assert_eq!((stat.ctime, stat.mtime), (WallMs(2000), WallMs(2000)));
     assert_eq!((stat.version, stat.cversion, stat.aversion), (0, 0, 0));
     assert_eq!(stat.ephemeral_owner, SESSION);
-    let parent = server.database.tree.get("/a").expect("made").stat();
+    let parent = server.database.tree.get("/a").expect("znode exists").stat();
     assert_eq!((parent.pzxid, parent.cversion, parent.num_children), (Zxid(2), 1, 1));
     assert_eq!((parent.mzxid, parent.mtime), (Zxid(1), WallMs(1000)));
 }
 
 #[test]
-fn sequence_numbers_count_every_create_and_no_delete() {
+fn sequence_number_counts_creates_but_not_deletes() {
     let mut server = Server::with(&[("/a", 0), ("/a/b", 0)]);
-    server.write(Request::Delete(delete("/a/b", -1))).expect("it is there");
+    server.write(Request::Delete(delete("/a/b", -1))).expect("delete should succeed");
     let made = server.write(Request::Create(create("/a/s-", 2)));
     assert_eq!(made, Ok(Response::Create { path: "/a/s-0000000001".into() }));
     let made = server.write(Request::Create(create("/a/", 3)));
     assert_eq!(made, Ok(Response::Create { path: "/a/0000000002".into() }));
-    let stat = server.database.tree.get("/a").expect("made").stat();
+    let stat = server.database.tree.get("/a").expect("znode exists").stat();
     assert_eq!(stat.cversion, 4, "three creates and a delete");
 }
 
@@ -191,7 +191,7 @@ fn a_sequence_number_may_be_negative() {
         let mut znode = znode.clone();
         znode.cversion = i32::MIN;
         znode.acl = zablab_core::tree::AclKey::OPEN;
-        snapshot.insert_loaded(path.clone(), znode).expect("parents come first");
+        snapshot.insert_loaded(path.clone(), znode).expect("parent should be loaded first");
     }
     server.database.tree = snapshot;
     let Txn::Create(wrapped) = server.prep(Request::Create(create("/s-", 2))) else { panic!() };
@@ -199,7 +199,7 @@ fn a_sequence_number_may_be_negative() {
 }
 
 #[test]
-fn checks_of_delete_come_in_zookeepers_order() {
+fn delete_validates_in_zookeeper_order() {
     let mut server = Server::with(&[("/a", 0), ("/a/b", 0)]);
     let cases = [
         ("x", -1, ErrorCode::BadArguments),
@@ -218,9 +218,9 @@ fn checks_of_delete_come_in_zookeepers_order() {
     for (path, version, code) in cases {
         assert_eq!(server.prep(Request::Delete(delete(path, version))), error(code), "{path}");
     }
-    let stored = server.database.tree.get("/a").expect("made").cversion;
+    let stored = server.database.tree.get("/a").expect("znode exists").cversion;
     assert_eq!(server.write(Request::Delete(delete("/a/b", 0))), Ok(Response::Empty));
-    let parent = server.database.tree.get("/a").expect("made");
+    let parent = server.database.tree.get("/a").expect("znode exists");
     assert_eq!((parent.pzxid, parent.cversion), (Zxid(3), stored));
     assert_eq!(server.write(Request::Delete(delete("/a", -1))), Ok(Response::Empty));
     server.session = SessionId(2);
@@ -229,7 +229,7 @@ fn checks_of_delete_come_in_zookeepers_order() {
 }
 
 #[test]
-fn checks_of_set_data_come_in_zookeepers_order() {
+fn set_data_validates_in_zookeeper_order() {
     let mut server = Server::with(&[("/a", 0)]);
     for (path, version, code) in [
         ("/a/", -1, ErrorCode::BadArguments),
@@ -240,7 +240,7 @@ fn checks_of_set_data_come_in_zookeepers_order() {
         assert_eq!(server.prep(Request::SetData(set_data(path, version))), error(code), "{path}");
     }
     let Ok(Response::Stat(stat)) = server.write(Request::SetData(set_data("/a", 0))) else {
-        panic!("the version is right");
+        panic!("expected success with a matching version");
     };
     assert_eq!((stat.version, stat.mzxid, stat.mtime), (1, Zxid(2), WallMs(2000)));
     assert_eq!((stat.czxid, stat.ctime, stat.pzxid), (Zxid(1), WallMs(1000), Zxid(1)));
@@ -253,7 +253,7 @@ fn null_and_empty_data_differ() {
     let mut server = Server::new();
     for (path, data) in [("/null", None), ("/empty", Some(Bytes::new()))] {
         let request = CreateRequest { data: data.clone(), ..create(path, 0) };
-        server.write(Request::Create(request)).expect("it can be made");
+        server.write(Request::Create(request)).expect("create should succeed");
         let read = server.read(Request::GetData { path: path.into(), watch: false });
         let Ok(Response::Data { data: found, .. }) = read.result else { panic!("{path}") };
         assert_eq!(found, data);
@@ -261,7 +261,7 @@ fn null_and_empty_data_differ() {
 }
 
 #[test]
-fn access_lists_are_checked_and_completed() {
+fn validates_and_expands_acls() {
     let server = Server::new();
     let auth =
         [id("ip", "127.0.0.1"), id("digest", "bob:hash"), id("sasl", "eve"), id("super", "")];
@@ -313,12 +313,12 @@ fn access_lists_are_checked_and_completed() {
     assert_eq!(fixed(twice, &[]), Ok(vec![entry("world", "anyone")]));
     let mine = vec![entry("digest", "bob:hash"), entry("sasl", "eve")];
     assert_eq!(fixed(vec![entry("auth", "ignored")], &auth), Ok(mine));
-    assert_eq!(fixed(vec![entry("auth", "")], &auth[..1]), Err(-114), "an address is no proof");
+    assert_eq!(fixed(vec![entry("auth", "")], &auth[..1]), Err(-114), "ip is not authenticated");
     assert_eq!(fixed(vec![], &auth), Err(-114));
 }
 
 #[test]
-fn parts_of_a_multi_see_earlier_parts_and_share_a_zxid() {
+fn multi_ops_see_earlier_ops_and_share_zxid() {
     let mut server = Server::new();
     let request = Request::Multi(vec![
         MultiOp::Create(create("/m", 0)),
@@ -343,11 +343,11 @@ fn parts_of_a_multi_see_earlier_parts_and_share_a_zxid() {
     use ChangeKind::{Created, DataChanged, Deleted};
     assert_eq!(kinds, [Created, Created, Created, DataChanged, Deleted]);
     let Txn::Multi(parts) = txn else { panic!("{txn:?}") };
-    assert_eq!(parts[4], Txn::Check { path: "/m".into(), version: 2 }, "one more than checked");
+    assert_eq!(parts[4], Txn::Check { path: "/m".into(), version: 2 }, "checked version plus 1");
 }
 
 #[test]
-fn a_failed_multi_changes_nothing_and_says_which_part_failed() {
+fn failed_multi_changes_nothing_and_reports_failing_op() {
     let mut server = Server::with(&[("/a", 0)]);
     let before = server.database.tree.clone();
     let txn = server.prep(Request::Multi(vec![
@@ -356,14 +356,14 @@ fn a_failed_multi_changes_nothing_and_says_which_part_failed() {
         MultiOp::Create(create("/b", 0)),
     ]));
     let Txn::Multi(parts) = &txn else { panic!("{txn:?}") };
-    assert!(matches!(parts[0], Txn::SetData { version: 1, .. }), "its own content stays");
+    assert!(matches!(parts[0], Txn::SetData { version: 1, .. }), "first op should be kept");
     assert_eq!(parts[1..], [Txn::Error(-103), Txn::Error(-2)]);
     let applied = server.database.apply(&server.header(), &txn);
     assert_eq!((applied.error, applied.changes), (0, vec![]));
     let errors = [0, -103, -2].map(MultiResult::Error);
     assert_eq!(applied.result, Response::Multi(errors.into()));
     assert_eq!(server.database.tree, before);
-    assert_eq!(server.database.last_zxid, Zxid(2), "it takes a zxid all the same");
+    assert_eq!(server.database.last_zxid, Zxid(2), "a failed multi should consume a zxid");
 }
 
 #[test]
@@ -374,12 +374,12 @@ fn an_empty_multi_succeeds() {
 }
 
 #[test]
-fn the_end_of_a_session_takes_its_ephemerals() {
+fn close_session_deletes_ephemerals() {
     let mut server = Server::with(&[("/a", 0), ("/a/e", 1), ("/f", 1), ("/p", 0)]);
     let txn = server.prep(Request::CloseSession);
     let listed = vec![Path::from("/a/e"), Path::from("/f")];
     assert_eq!(txn, Txn::CloseSession { paths: Some(listed) });
-    // A log from before 3.6 lists none.
+    // Logs written before ZooKeeper 3.6 do not list the ephemeral paths.
     for txn in [txn, Txn::CloseSession { paths: None }] {
         let mut database = server.database.clone();
         let applied = database.apply(&server.header(), &txn);
@@ -389,14 +389,14 @@ fn the_end_of_a_session_takes_its_ephemerals() {
         assert_eq!(database.tree.ephemeral_count(), 0);
         assert!(database.sessions.is_empty());
         assert!(database.tree.get("/p").is_some());
-        assert_eq!(database.tree.get("/a").expect("made").pzxid, Zxid(5));
+        assert_eq!(database.tree.get("/a").expect("znode exists").pzxid, Zxid(5));
     }
-    server.write(Request::CloseSession).expect("a session may end");
+    server.write(Request::CloseSession).expect("closeSession should succeed");
     assert_create(&server, "/late", 1, ErrorCode::SessionExpired);
 }
 
 #[test]
-fn a_session_is_there_once_its_transaction_is_applied() {
+fn session_exists_after_create_session_is_applied() {
     let mut server = Server::new();
     server.session = SessionId(9);
     let created = server.write(Request::CreateSession { timeout_ms: 6000 });
@@ -405,7 +405,7 @@ fn a_session_is_there_once_its_transaction_is_applied() {
 }
 
 #[test]
-fn what_is_no_write_becomes_an_error() {
+fn misrouted_request_fails_with_unimplemented() {
     let server = Server::with(&[("/a", 0)]);
     for request in [
         Request::Check(check("/a", -1)),
@@ -420,7 +420,7 @@ fn what_is_no_write_becomes_an_error() {
 }
 
 #[test]
-fn reads_set_watches_where_they_found_a_znode_and_exists_always() {
+fn only_exists_sets_watch_on_missing_znode() {
     let server = Server::with(&[("/a", 0), ("/a/b", 0), ("/a/c", 0)]);
     let reads = |path: &str, watch| {
         let path = Path::from(path);
@@ -442,14 +442,14 @@ fn reads_set_watches_where_they_found_a_znode_and_exists_always() {
     assert_eq!(missing.map(|read| read.result), [const { Err(ErrorCode::NoNode) }; 4]);
     assert_eq!(reads("x", false).map(|read| read.result), [const { Err(ErrorCode::NoNode) }; 4]);
     let Ok(Response::Children2 { children, stat }) = reads("/a", false)[3].clone().result else {
-        panic!("the znode is there");
+        panic!("expected a getChildren2 response");
     };
     assert_eq!(children.iter().map(|name| &**name).collect::<Vec<_>>(), ["b", "c"]);
     assert_eq!((stat.num_children, stat.cversion), (2, 2));
 }
 
 #[test]
-fn access_lists_are_read() {
+fn get_acl_returns_acl() {
     let server = Server::with(&[("/a", 0)]);
     for path in ["/a", "/zookeeper"] {
         let read = server.read(Request::GetAcl { path: path.into() });
@@ -457,11 +457,11 @@ fn access_lists_are_read() {
         assert_eq!(acl, [entry("world", "anyone")], "{path}");
     }
     let config = server.read(Request::GetAcl { path: "/zookeeper/config".into() });
-    let Ok(Response::Acl { acl, stat }) = config.result else { panic!("built in") };
+    let Ok(Response::Acl { acl, stat }) = config.result else { panic!("expected an ACL") };
     assert_eq!((acl[0].perms, stat.aversion), (1, -1));
 }
 
-/// Java's `FinalRequestProcessor` looks for it in no other read.
+/// ZooKeeper's `FinalRequestProcessor` checks for NUL only in `exists`.
 #[test]
 fn only_exists_refuses_a_path_with_a_nul() {
     let server = Server::new();
@@ -473,7 +473,7 @@ fn only_exists_refuses_a_path_with_a_nul() {
 }
 
 #[test]
-fn the_parts_of_a_multi_read_fail_alone_and_watch_nothing() {
+fn multi_read_ops_fail_independently_and_set_no_watches() {
     let server = Server::with(&[("/a", 0), ("/a/b", 0)]);
     let get = |path: &str, watch| ReadOp::GetData { path: path.into(), watch };
     let list = |path: &str, watch| ReadOp::GetChildren { path: path.into(), watch };
@@ -491,7 +491,7 @@ fn the_parts_of_a_multi_read_fail_alone_and_watch_nothing() {
 }
 
 #[test]
-fn a_session_is_told_its_own_ephemerals_by_the_text_of_their_paths() {
+fn get_ephemerals_filters_by_session_and_prefix() {
     let mut server =
         Server::with(&[("/a", 0), ("/a/e", 1), ("/a/e-", 3), ("/b", 0), ("/b/e", 1), ("/ab", 1)]);
     let mine = |server: &Server, prefix: &str| {
@@ -506,7 +506,7 @@ fn a_session_is_told_its_own_ephemerals_by_the_text_of_their_paths() {
     assert_eq!(mine(&server, "/a"), all[..3]);
     assert_eq!(mine(&server, "/a/"), all[..2]);
     assert_eq!(mine(&server, "/x"), all[..0]);
-    assert_eq!(mine(&server, "a"), all[..0], "not everything is a path");
+    assert_eq!(mine(&server, "a"), all[..0], "an invalid prefix should match nothing");
     server.session = SessionId(2);
     assert_eq!(mine(&server, ""), all[..0]);
 }
@@ -525,7 +525,7 @@ fn all_descendants_are_counted() {
 }
 
 #[test]
-fn a_connection_is_told_who_it_is_without_secrets() {
+fn whoami_omits_password_hashes() {
     let server = Server::new();
     let auth = [id("digest", "bob:hash"), id("super", ""), id("x509", "CN=a:b"), id("ip", "::1")];
     let Read { result, .. } = server.read_as(&Request::WhoAmI, &auth);
@@ -536,7 +536,7 @@ fn a_connection_is_told_who_it_is_without_secrets() {
 }
 
 #[test]
-fn checks_of_set_acl_come_in_zookeepers_order() {
+fn set_acl_validates_in_zookeeper_order() {
     let mut server = Server::with(&[("/a", 0)]);
     let set = |path: &str, acl: Vec<Acl>, version| {
         Request::SetAcl(SetAclRequest { path: path.into(), acl, version })
@@ -551,9 +551,9 @@ fn checks_of_set_acl_come_in_zookeepers_order() {
         assert_eq!(server.prep(set(path, acl, version)), error(code), "{path}");
     }
     for version in [0, -1] {
-        let before = server.database.tree.get("/a").expect("made").stat();
+        let before = server.database.tree.get("/a").expect("znode exists").stat();
         let Ok(Response::Stat(stat)) = server.write(set("/a", read_only(), version)) else {
-            panic!("the version is right");
+            panic!("expected success with a matching version");
         };
         assert_eq!(stat.aversion, before.aversion + 1);
         assert_eq!((stat.mzxid, stat.version, stat.pzxid), (Zxid(1), 0, Zxid(1)));
@@ -565,7 +565,7 @@ fn checks_of_set_acl_come_in_zookeepers_order() {
 }
 
 #[test]
-fn the_operation_decides_whether_a_znode_is_a_container_and_the_flags_whether_it_may_live() {
+fn validates_opcode_and_flags_of_container_and_ttl_creates() {
     let mut server = Server::new();
     let container = |flags| Request::CreateContainer(create("/c", flags));
     let ttl = |flags, ttl_ms| {
@@ -579,12 +579,12 @@ fn the_operation_decides_whether_a_znode_is_a_container_and_the_flags_whether_it
         matches!(server.prep(container(2)), Txn::Create(made) if &*made.path == "/c0000000000")
     );
     assert_eq!(server.prep(container(5)), error(ErrorCode::BadArguments));
-    let Txn::Create(made) = server.prep(ttl(6, 7)) else { panic!("it may be made") };
+    let Txn::Create(made) = server.prep(ttl(6, 7)) else { panic!("expected a create") };
     assert_eq!((made.kind, &*made.path), (CreateKind::Ttl(7), "/t0000000000"));
     for (flags, ms) in [(5, 0), (5, -1), (5, 1 << 40), (0, -1), (0, 7), (1, -1), (4, -1)] {
         assert_eq!(server.prep(ttl(flags, ms)), error(ErrorCode::BadArguments), "{flags} {ms}");
     }
-    let made = server.write(ttl(5, (1 << 40) - 1)).expect("the longest time to live");
+    let made = server.write(ttl(5, (1 << 40) - 1)).expect("maximum TTL is valid");
     assert!(matches!(made, Response::Create2 { stat, .. } if stat.ephemeral_owner == SessionId(0)));
     let multi = vec![
         MultiOp::CreateContainer(create("/m", 4)),
@@ -596,14 +596,14 @@ fn the_operation_decides_whether_a_znode_is_a_container_and_the_flags_whether_it
     for request in [ttl(5, 1), ttl(0, -1), container(6), Request::Create(create("/t", 5))] {
         assert_eq!(server.prep(request), error(ErrorCode::Unimplemented));
     }
-    assert!(matches!(server.prep(container(4)), Txn::Create(_)), "containers always may");
+    assert!(matches!(server.prep(container(4)), Txn::Create(_)), "containers stay enabled");
 }
 
-/// A znode with these permissions for everybody, and all for bob.
+/// Creates a znode that grants `perms` to anyone and all permissions to bob.
 fn guarded(server: &mut Server, path: &str, perms: i32) {
     let acl = vec![Acl { perms, ..entry("world", "anyone") }, entry("digest", "bob:hash")];
     let request = Request::Create(CreateRequest { acl, ..create(path, 0) });
-    server.write(request).expect("its parent is open");
+    server.write(request).expect("create should succeed");
 }
 
 #[test]
@@ -661,7 +661,7 @@ fn every_operation_needs_its_permission() {
 }
 
 #[test]
-fn permissions_are_looked_at_where_zookeeper_does() {
+fn checks_permissions_in_zookeeper_order() {
     let mut server = Server::with(&[]);
     guarded(&mut server, "/g", 0);
     let no_acl = |path: &str| Request::Create(CreateRequest { acl: vec![], ..create(path, 0) });
@@ -690,7 +690,7 @@ fn permissions_are_looked_at_where_zookeeper_does() {
 }
 
 #[test]
-fn what_proves_an_identity_is_shown_to_those_who_may_change_the_list() {
+fn get_acl_masks_digest_without_admin_permission() {
     let mut server = Server::with(&[]);
     guarded(&mut server, "/g", 1);
     let shown =
@@ -706,10 +706,10 @@ fn what_proves_an_identity_is_shown_to_those_who_may_change_the_list() {
 #[test]
 fn containers_and_ttl_znodes_are_reaped_while_childless() {
     let mut server = Server::with(&[("/p", 0)]);
-    server.write(Request::CreateContainer(create("/c", 4))).expect("it can be made");
+    server.write(Request::CreateContainer(create("/c", 4))).expect("create should succeed");
     let ttl = CreateTtlRequest { create: create("/t", 5), ttl_ms: 9 };
-    server.write(Request::CreateTtl(ttl)).expect("it can be made");
-    server.write(Request::Create(create("/c/x", 0))).expect("containers have children");
+    server.write(Request::CreateTtl(ttl)).expect("create should succeed");
+    server.write(Request::Create(create("/c/x", 0))).expect("create should succeed");
     server.session = SessionId(0);
     let reap = |path: &str| Request::DeleteContainer { path: path.into() };
     assert_eq!(server.prep(reap("/c")), error(ErrorCode::NotEmpty));
@@ -728,26 +728,27 @@ fn containers_and_ttl_znodes_are_reaped_while_childless() {
     assert_eq!(reapable(&server, ""), "/c");
 }
 
-/// A server with a quota on `/q`.
+/// Returns a server with a quota on `/q`.
 fn with_quota(limits: &'static str) -> Server {
     let mut server = Server::with(&[("/q", 0), ("/q/a", 0), ("/zookeeper/quota/q", 0)]);
     for (name, data) in [("limits", limits), ("stats", "")] {
         let path = format!("/zookeeper/quota/q/zookeeper_{name}");
         let data = Some(Bytes::from_static(data.as_bytes()));
         let request = CreateRequest { data, ..create(&path, 0) };
-        server.write(Request::Create(request)).expect("it can be made");
+        server.write(Request::Create(request)).expect("create should succeed");
     }
     server
 }
 
 fn used(server: &Server) -> String {
-    let stats = server.database.tree.get("/zookeeper/quota/q/zookeeper_stats").expect("made");
-    assert_eq!((stats.version, stats.mzxid), (0, stats.czxid), "no transaction changes it");
-    String::from_utf8(stats.data.clone().expect("figures").to_vec()).expect("a text")
+    let stats =
+        server.database.tree.get("/zookeeper/quota/q/zookeeper_stats").expect("znode exists");
+    assert_eq!((stats.version, stats.mzxid), (0, stats.czxid), "version should not change");
+    String::from_utf8(stats.data.clone().expect("quota stats").to_vec()).expect("valid UTF-8")
 }
 
 #[test]
-fn what_a_quota_limits_is_counted_from_the_beginning() {
+fn quota_stats_include_existing_znodes_and_track_writes() {
     let mut server = with_quota("count=2,bytes=100");
     assert_eq!(used(&server), "count=2,bytes=0");
     let digest = server.database.tree.digest();
@@ -759,18 +760,18 @@ fn what_a_quota_limits_is_counted_from_the_beginning() {
         (Request::Delete(delete("/q/a/b", -1)), "count=2,bytes=6"),
         (Request::Delete(delete("/q/a", -1)), "count=1,bytes=3"),
     ] {
-        server.write(request.clone()).expect("only soft limits are passed");
+        server.write(request.clone()).expect("soft limits should not reject writes");
         assert_eq!(used(&server), expected, "{request:?}");
     }
     assert_ne!(server.database.tree.digest(), digest);
     let limits = "/zookeeper/quota/q/zookeeper_limits";
-    server.write(Request::Delete(delete(limits, -1))).expect("a quota may go");
-    server.write(Request::Create(create("/q/c", 0))).expect("it can be made");
-    assert_eq!(used(&server), "count=1,bytes=3", "nobody counts any more");
+    server.write(Request::Delete(delete(limits, -1))).expect("delete should succeed");
+    server.write(Request::Create(create("/q/c", 0))).expect("create should succeed");
+    assert_eq!(used(&server), "count=1,bytes=3", "stats should no longer be updated");
 }
 
 #[test]
-fn hard_limits_are_kept_if_they_are_switched_on() {
+fn enforces_hard_quota_when_enabled() {
     let mut server = with_quota("count=1,bytes=-1=;byteHardLimit=4;countHardLimit=3");
     let exceeded = ErrorCode::QuotaExceeded;
     let big = |path: &str, version| SetDataRequest {
@@ -782,16 +783,16 @@ fn hard_limits_are_kept_if_they_are_switched_on() {
     assert_eq!(
         server.prep(Request::SetData(set_data("/q/a", 9))),
         error(exceeded),
-        "before versions"
+        "quota should be checked before the version"
     );
-    server.write(Request::SetData(set_data("/q", -1))).expect("less than before");
+    server.write(Request::SetData(set_data("/q", -1))).expect("shrinking should succeed");
     assert_eq!(used(&server), "count=2,bytes=3");
     assert_eq!(server.prep(Request::SetData(big("/q", -1))), error(exceeded));
     let two = vec![MultiOp::Create(create("/q/b", 0)), MultiOp::Create(create("/q/c", 0))];
     let Txn::Multi(parts) = server.prep(Request::Multi(two)) else { panic!() };
-    assert_eq!(parts[1], error(exceeded), "later parts see earlier ones");
-    server.write(Request::Create(create("/q/b", 0))).expect("three are allowed");
+    assert_eq!(parts[1], error(exceeded), "earlier ops should count against the quota");
+    server.write(Request::Create(create("/q/b", 0))).expect("within the count limit");
     assert_create(&server, "/q/c", 0, exceeded);
     assert_create(&server, "/q/b", 0, ErrorCode::NodeExists);
-    server.write(Request::Create(create("/else", 0))).expect("no quota is here");
+    server.write(Request::Create(create("/else", 0))).expect("path has no quota");
 }

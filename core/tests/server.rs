@@ -1,4 +1,5 @@
-//! A standalone server at its boundary: bytes of a client in, effects out.
+//! Black-box tests of a standalone server. Each test feeds in client bytes and checks the resulting
+//! effects.
 
 #[path = "server/auth.rs"]
 mod auth;
@@ -85,11 +86,11 @@ impl Server {
             Effect::Persist { ticket, .. } => Some(*ticket),
             _ => None,
         });
-        let through: Ticket = tickets.max().expect("something was written");
+        let through: Ticket = tickets.max().expect("a write should be pending");
         self.give(Input::Persisted { through })
     }
 
-    /// A client with a new session.
+    /// Connects a client with a new session.
     fn connect(&mut self) -> ConnectResponse {
         let written = self.call(CLIENT, &connect_request(SessionId(0), None));
         assert!(replies(&written, CLIENT).is_empty(), "answered before the session is durable");
@@ -120,7 +121,7 @@ fn exists(path: &str) -> Request {
     Request::Exists { path: path.into(), watch: false }
 }
 
-/// The frames sent on one connection.
+/// Returns the frames sent on connection `to`.
 fn replies(effects: &[Effect], to: ConnId) -> Vec<Bytes> {
     let sent = effects.iter().filter_map(|effect| match effect {
         Effect::Send { conn, message } if *conn == to => Some(message.clone().into_bytes()),
@@ -138,7 +139,7 @@ fn is_hung_up(effects: &[Effect], on: ConnId) -> bool {
 }
 
 #[test]
-fn a_write_is_answered_when_it_is_durable_and_reads_wait_behind_it() {
+fn write_and_later_reads_are_answered_after_fsync() {
     let mut server = Server::start();
     server.connect();
     let written = server.bytes(CLIENT, encode_request(Xid(1), &create("/a")));
@@ -153,9 +154,10 @@ fn a_write_is_answered_when_it_is_durable_and_reads_wait_behind_it() {
     assert_eq!(Response::decode(OpCode::Create, body), Ok(Response::Create { path: "/a".into() }));
 }
 
-/// The disk may make both writes durable at once; the sync between them is answered between them.
+/// One fsync can make both writes durable. The reply to the `sync` must still come between their
+/// replies.
 #[test]
-fn a_sync_is_answered_in_its_place_among_the_writes_of_its_client() {
+fn sync_reply_keeps_fifo_order() {
     let mut server = Server::start();
     server.connect();
     let sync = Request::Sync { path: "/a".into() };
@@ -169,31 +171,31 @@ fn a_sync_is_answered_in_its_place_among_the_writes_of_its_client() {
 }
 
 #[test]
-fn a_client_with_too_much_under_way_is_not_read_until_half_is_answered() {
+fn throttles_client_at_outstanding_request_limit() {
     let mut server = Server::start();
     server.connect();
     let written = server.bytes(CLIENT, encode_request(Xid(1), &create("/a")));
-    // One chunk holds more requests than may wait.
+    // Send one chunk with more requests than the outstanding limit.
     let total = CLIENT_OUTSTANDING_MAX + 200;
     let mut chunk = Vec::new();
     for xid in 2..=total {
-        let xid = Xid(i32::try_from(xid).expect("a small number"));
+        let xid = Xid(i32::try_from(xid).expect("fits in i32"));
         chunk.extend_from_slice(&encode_request(xid, &exists("/a")));
     }
     let paused = server.bytes(CLIENT, chunk.into());
     assert!(matches!(paused[..], [Effect::PauseReads { conn: CLIENT }]));
     assert_eq!(server.endpoint.view().clients[0].outstanding, CLIENT_OUTSTANDING_MAX as u64);
 
-    // What was read but not looked at is taken up again, and nothing is lost or reordered.
+    // Processing resumes with the buffered requests, and none is lost or reordered.
     let answered = server.sync_disk(&written);
     assert!(answered.iter().any(|e| matches!(e, Effect::ResumeReads { conn: CLIENT })));
     let xids: Vec<i32> = replies(&answered, CLIENT).iter().map(|f| header(f).xid.0).collect();
-    let all: Vec<i32> = (1..=i32::try_from(total).expect("a small number")).collect();
+    let all: Vec<i32> = (1..=i32::try_from(total).expect("fits in i32")).collect();
     assert_eq!(xids, all);
 }
 
 #[test]
-fn a_session_goes_on_with_its_password_only_and_on_its_last_connection() {
+fn resuming_session_requires_password_and_closes_old_connection() {
     let mut server = Server::start();
     let first = server.connect();
     let (session, password) = (first.session, first.password);
@@ -205,14 +207,14 @@ fn a_session_goes_on_with_its_password_only_and_on_its_last_connection() {
     assert!(is_hung_up(&wrong, OTHER));
 
     let right = server.call(OTHER, &connect_request(session, password));
-    assert!(is_hung_up(&right, CLIENT), "a session has one connection");
+    assert!(is_hung_up(&right, CLIENT), "the old connection should be closed");
     let renewed = replies(&right, OTHER).remove(0);
     let renewed = ConnectResponse::decode(renewed.slice(4..)).expect("a connect response");
     assert_eq!((renewed.session, renewed.timeout_ms), (session, 10_000));
 }
 
 #[test]
-fn a_client_from_the_future_is_turned_away() {
+fn rejects_client_that_has_seen_newer_zxid() {
     let mut server = Server::start();
     let mut request = connect_request(SessionId(0), None);
     request.last_zxid_seen = Zxid(9);
@@ -222,11 +224,11 @@ fn a_client_from_the_future_is_turned_away() {
 }
 
 #[test]
-fn unknown_and_lonely_operations_are_answered_with_minus_six() {
+fn unknown_opcode_and_check_outside_multi_are_unimplemented() {
     let mut server = Server::start();
     server.connect();
     let check = Request::decode(13, Bytes::from_static(b"\0\0\0\x02/a\0\0\0\0"));
-    let lonely = server.bytes(CLIENT, encode_request(Xid(1), &check.expect("a check")));
+    let lonely = server.bytes(CLIENT, encode_request(Xid(1), &check.expect("valid check")));
     let header_of = |effects: &[Effect]| header(&replies(effects, CLIENT)[0]);
     assert_eq!(header_of(&lonely).err, ErrorCode::Unimplemented.to_wire());
     assert!(!is_hung_up(&lonely, CLIENT));
@@ -238,7 +240,7 @@ fn unknown_and_lonely_operations_are_answered_with_minus_six() {
 }
 
 #[test]
-fn a_four_letter_word_is_handed_to_the_driver_however_it_is_cut() {
+fn reassembles_fragmented_four_letter_word() {
     let mut server = Server::start();
     let remote = String::from("127.0.0.1:40000");
     let subject = None;
@@ -262,7 +264,7 @@ fn a_four_letter_word_is_handed_to_the_driver_however_it_is_cut() {
 }
 
 #[test]
-fn a_session_that_is_silent_ends_with_its_ephemerals() {
+fn idle_session_expires_and_deletes_ephemerals() {
     let mut server = Server::start();
     server.connect();
     let mut ephemeral = create("/e");
@@ -273,7 +275,7 @@ fn a_session_that_is_silent_ends_with_its_ephemerals() {
     server.sync_disk(&written);
     assert_eq!(server.endpoint.view().ephemeral_count, 1);
 
-    server.now.mono = server.endpoint.deadline().expect("a session may expire");
+    server.now.mono = server.endpoint.deadline().expect("session should have a deadline");
     let expiry = server.give(Input::Tick);
     let ended = server.sync_disk(&expiry);
     assert!(is_hung_up(&ended, CLIENT));
@@ -294,7 +296,7 @@ fn a_failed_write_stops_the_server() {
 }
 
 #[test]
-fn a_container_goes_when_its_last_child_has_gone_and_watchers_are_told() {
+fn deletes_empty_container_and_notifies_watchers() {
     let mut server = Server::start();
     server.connect();
     let flags = |path: &str| match create(path) {
@@ -329,14 +331,14 @@ fn a_container_goes_when_its_last_child_has_gone_and_watchers_are_told() {
 }
 
 #[test]
-fn credentials_hold_from_then_on_and_wrong_ones_end_the_connection() {
+fn addauth_adds_identity_and_failure_closes_connection() {
     let mut server = Server::start();
     server.connect();
     let auth = |scheme: &str, secret: &'static [u8]| {
         let (scheme, auth) = (scheme.into(), Some(Bytes::from_static(secret)));
         Request::Auth(AuthRequest { scheme, auth })
     };
-    // A write is under way; credentials do not wait for it.
+    // An auth request does not wait for a pending write.
     let written = server.bytes(CLIENT, encode_request(Xid(1), &create("/a")));
     for _ in 0..2 {
         let request = encode_request(XID_AUTH, &auth("digest", b"super:admin"));
@@ -357,7 +359,7 @@ fn credentials_hold_from_then_on_and_wrong_ones_end_the_connection() {
 }
 
 #[test]
-fn a_watch_tells_only_what_its_connection_may_read() {
+fn watch_fires_only_for_readable_znodes() {
     let mut server = Server::start();
     server.connect();
     let mut secret = create("/a");
@@ -369,25 +371,25 @@ fn a_watch_tells_only_what_its_connection_may_read() {
     let written = server.bytes(CLIENT, encode_request(Xid(2), &secret));
     let xids: Vec<Xid> =
         replies(&server.sync_disk(&written), CLIENT).iter().map(|it| header(it).xid).collect();
-    assert_eq!(xids, [Xid(2)], "no event");
+    assert_eq!(xids, [Xid(2)], "expected no notification");
     let written = server.bytes(CLIENT, encode_request(Xid(3), &create("/b")));
     let xids: Vec<Xid> =
         replies(&server.sync_disk(&written), CLIENT).iter().map(|it| header(it).xid).collect();
-    assert_eq!(xids, [XID_EVENT, Xid(3)], "the event comes first");
+    assert_eq!(xids, [XID_EVENT, Xid(3)], "the notification should precede the reply");
 }
 
-/// As Java's client sends a list that names nobody.
+/// The Java client sends an ACL entry without an id in this form.
 #[test]
-fn a_list_with_an_identity_of_null_is_refused() {
+fn rejects_acl_with_null_id() {
     let mut server = Server::start();
     server.connect();
     let mut frame = Vec::from(38_i32.to_be_bytes());
     for number in [1, 1, 2] {
-        frame.extend(i32::to_be_bytes(number)); // xid, create, the length of the path
+        frame.extend(i32::to_be_bytes(number)); // xid, opcode, path length
     }
     frame.extend(b"/a");
     for number in [-1, 1, 31, -1, -1, 0] {
-        frame.extend(i32::to_be_bytes(number)); // data, one entry, its identity, flags
+        frame.extend(i32::to_be_bytes(number)); // data, ACL length, perms, scheme, id, flags
     }
     let written = server.bytes(CLIENT, frame.into());
     let answered = server.sync_disk(&written);
@@ -395,7 +397,7 @@ fn a_list_with_an_identity_of_null_is_refused() {
 }
 
 #[test]
-fn a_client_may_send_as_much_as_jute_maxbuffer_says() {
+fn limits_request_size_to_jute_maxbuffer() {
     for (jute_max_buffer, passes) in [(4096, true), (4095, false)] {
         let mut server = Server::with(Proofs::default(), jute_max_buffer);
         server.connect();
@@ -404,10 +406,10 @@ fn a_client_may_send_as_much_as_jute_maxbuffer_says() {
     }
 }
 
-/// A client that connects again is told what it missed, of data, of what was made, and of
-/// children: before the reply, of no transaction, and only of znodes that it may read.
+/// A reconnecting client is notified of missed data, exists and child events. The notifications
+/// precede the reply, carry no zxid, and cover only znodes that the client may read.
 #[test]
-fn missed_changes_are_told_before_the_watches_are_confirmed() {
+fn set_watches_sends_missed_events_before_reply() {
     for again in [false, true] {
         let mut server = Server::start();
         server.connect();
@@ -435,7 +437,7 @@ fn missed_changes_are_told_before_the_watches_are_confirmed() {
         };
         let told =
             replies(&server.bytes(CLIENT, encode_request(XID_SET_WATCHES, &request)), CLIENT);
-        let (reply, events) = told.split_last().expect("it is answered");
+        let (reply, events) = told.split_last().expect("expected a reply");
         let ReplyHeader { xid, err, .. } = header(reply);
         assert_eq!((xid, err), (XID_SET_WATCHES, 0));
         let events = events.iter().map(|frame| {
@@ -452,7 +454,7 @@ fn missed_changes_are_told_before_the_watches_are_confirmed() {
         ];
         let expected = expected.map(|(kind, path)| (kind, path.to_string()));
         assert_eq!(events.collect::<Vec<_>>(), expected);
-        // What was told is not watched any more; what stays is.
+        // One-time watches that fired are removed. Persistent watches remain.
         let set = SetDataRequest { path: "/a".into(), data: None, version: -1 };
         let written = server.bytes(CLIENT, encode_request(Xid(3), &Request::SetData(set)));
         let told = replies(&server.sync_disk(&written), CLIENT);
@@ -460,7 +462,8 @@ fn missed_changes_are_told_before_the_watches_are_confirmed() {
     }
 }
 
-/// The exchange that pure-sasl and Java's client have with this nonce, from an independent hash.
+/// The SASL exchange of pure-sasl and the Java client for this nonce, computed with an independent
+/// implementation.
 const NONCE: &str = "SwWQiqtueSNdXKqerKTB/4XhoEk=";
 const GOOD: &str = "468a378d73f8eef77873845c5855c0a6";
 const PROOF: &str = "rspauth=711e1ac55d80f23309d19c897ef010ac";
@@ -495,7 +498,7 @@ fn response(hash: &str) -> String {
     )
 }
 
-/// The token of the only reply, which has this error and no zxid.
+/// Asserts that there is one reply, with error `err` and no zxid, and returns its SASL token.
 fn sasl_token(effects: &[Effect], xid: i32, err: i32) -> Bytes {
     let sent = replies(effects, CLIENT);
     let [frame] = &sent[..] else { panic!("{sent:?}") };
@@ -504,7 +507,7 @@ fn sasl_token(effects: &[Effect], xid: i32, err: i32) -> Bytes {
 }
 
 #[test]
-fn sasl_proves_who_a_client_is() {
+fn sasl_authenticates_client() {
     let mut server = with_bob(true);
     server.connect();
     let challenge = server.bytes(CLIENT, sasl_request(1, ""));
@@ -521,7 +524,7 @@ fn sasl_proves_who_a_client_is() {
 }
 
 #[test]
-fn a_wrong_proof_ends_the_connection() {
+fn invalid_sasl_response_closes_connection() {
     for (required, error) in [(false, -115), (true, -124)] {
         let mut server = with_bob(required);
         server.connect();
@@ -533,7 +536,7 @@ fn a_wrong_proof_ends_the_connection() {
 }
 
 #[test]
-fn who_owes_a_proof_is_served_nothing_before() {
+fn rejects_request_before_required_authentication() {
     let mut server = with_bob(true);
     server.connect();
     let refused = server.bytes(CLIENT, encode_request(Xid(1), &exists("/")));

@@ -1,6 +1,6 @@
-//! Storage on a disk that crashes: whatever is written, whenever the crash comes, a start finds
+//! Crash tests of the storage layer. For any sequence of writes and any crash point, recovery finds
 //! everything that was synced and nothing that was never written (invariant Z17).
-#![allow(clippy::unwrap_used, reason = "in a test it is a failure like any other")]
+#![allow(clippy::unwrap_used, reason = "a panic is a test failure")]
 
 #[path = "storage/disk.rs"]
 mod disk;
@@ -43,7 +43,7 @@ proptest! {
     })]
 
     #[test]
-    fn a_start_finds_what_was_synced_and_nothing_else(
+    fn recovers_all_synced_data_and_only_written_data(
         acts in prop::collection::vec(any_act(), 1..60),
         preallocate in prop_oneof![Just(0_u64), Just(512), Just(8192)],
         seed: u64,
@@ -52,7 +52,7 @@ proptest! {
     }
 }
 
-/// One of everything, so that a crash in front of each single operation is tried.
+/// A sequence with every kind of write, used to test a crash before each file operation.
 const EVERYTHING: [Act; 19] = [
     Act::Accept,
     Act::Append,
@@ -76,7 +76,7 @@ const EVERYTHING: [Act; 19] = [
 ];
 
 #[test]
-fn a_crash_may_come_in_front_of_every_operation() {
+fn recovers_from_crash_before_every_file_operation() {
     for seed in 0..12 {
         let mut whole = Server::new(512, seed);
         whole.run(&EVERYTHING);

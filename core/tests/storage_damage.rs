@@ -1,5 +1,5 @@
 //! Recovery distinguishes an interrupted batch from damage, and refuses incomplete histories.
-#![allow(clippy::unwrap_used, reason = "in a test it is a failure like any other")]
+#![allow(clippy::unwrap_used, reason = "a panic is a test failure")]
 
 use std::collections::BTreeMap;
 
@@ -15,7 +15,7 @@ use zablab_core::txn::{CreateKind, CreateTxn, Txn, TxnHeader};
 use zablab_core::types::{Epoch, SessionId, WallMs, Xid, Zxid};
 use zablab_core::wire::txn;
 
-/// A data directory, and the state that its transactions lead to.
+/// A data directory and the state that results from its transactions.
 #[derive(Clone)]
 struct Dir {
     files: BTreeMap<String, Vec<u8>>,
@@ -104,7 +104,7 @@ impl Dir {
     }
 }
 
-/// The length of a record whose znode has 100 bytes of data.
+/// Returns the encoded length of a record whose znode has 100 bytes of data.
 fn record_len() -> usize {
     Dir::new().log(Zxid(1), 1, &[7; 100]).files["log.1"].len() - 8192 - 16
 }
@@ -129,7 +129,7 @@ fn a_lost_sector_in_the_last_batch_ends_the_log() {
 }
 
 #[test]
-fn zeros_that_are_not_a_sector_are_damage() {
+fn unaligned_zeros_are_corruption() {
     let dir = Dir::new().log(Zxid(1), 100, &[7; 100]);
     dir.edited("log.1", |log| log[4100..4700].fill(0)).assert_refused("log.1");
 }
@@ -157,7 +157,7 @@ fn a_zeroed_page_is_damage_if_it_was_provably_synced() {
 }
 
 #[test]
-fn zookeeper_may_have_continued_after_a_lost_page() {
+fn accepts_lost_page_if_next_log_continues_history() {
     let kept = ((4096 - 16) / record_len()) as u64;
     let mut torn = Dir::new().log(Zxid(1), 100, &[7; 100]).files.remove("log.1").unwrap();
     lose_page(&mut torn);
@@ -167,7 +167,7 @@ fn zookeeper_may_have_continued_after_a_lost_page() {
 }
 
 #[test]
-fn a_zeroed_header_is_damage_unless_the_driver_does_not_sync_it() {
+fn zeroed_header_is_rejected_only_by_verified_recovery() {
     let dir = Dir::new().log(Zxid(1), 2, b"").log(Zxid(3), 100, &[7; 100]);
     for len in [512, dir.files["log.3"].len()] {
         let dir = dir.clone().edited("log.3", |log| log[..len].fill(0));
@@ -242,7 +242,7 @@ fn truncation_ends_at_the_last_record_that_is_not_above_the_zxid() {
 }
 
 #[test]
-fn the_snapshot_of_zookeepers_zxid_minus_one_is_not_the_newest() {
+fn snapshot_with_zxid_minus_one_is_not_treated_as_newest() {
     let dir = Dir::new().renamed("snapshot.0", "snapshot.ffffffffffffffff");
     assert_eq!(dir.last_zxid(), Zxid::ZERO);
     let dir = dir.snapshot().log(Zxid(1), 3, b"");
@@ -251,7 +251,7 @@ fn the_snapshot_of_zookeepers_zxid_minus_one_is_not_the_newest() {
 }
 
 #[test]
-fn a_wiped_zookeeper_that_waited_for_a_leader_starts_empty() {
+fn data_dir_with_epoch_minus_one_recovers_as_empty() {
     let wiped = Dir::new().without("snapshot.0").with("currentEpoch", b"-1");
     for (text, accepted) in [("-1", Epoch(0)), ("4", Epoch(4))] {
         let dir = wiped.clone().with("acceptedEpoch", text.as_bytes());
@@ -265,14 +265,14 @@ fn a_wiped_zookeeper_that_waited_for_a_leader_starts_empty() {
 }
 
 #[test]
-fn a_snapshot_that_zookeeper_did_not_finish_after_a_trunc_is_set_aside() {
+fn renames_incomplete_zookeeper_snapshot_after_trunc() {
     let history = Dir::new().log(z(1, 1), 4, b"").with("acceptedEpoch", b"2");
     for name in ["snapshot.200000000", "snapshot.200000003"] {
         let dir = history.clone().with(name, b"ZKSN").with("currentEpoch", b"1");
         let Verified { recovery, warnings, .. } = dir.recover().unwrap();
         assert_eq!(recovery.recovered.database.last_zxid, z(1, 4));
         assert!(warnings[0].contains(name));
-        // Under its name it would stop the first start after the next synchronization.
+        // If the file kept its name, it would block the first start after the next synchronization.
         let aside = FileOp::Rename(id(name), format!("replaced.100000004.{name}"));
         assert!(recovery.repairs.contains(&aside));
         dir.with("currentEpoch", b"2").assert_refused(name);

@@ -1,5 +1,5 @@
-//! What storage refuses to write, how its operations are ordered, and any bytes at all.
-#![allow(clippy::unwrap_used, reason = "in a test it is a failure like any other")]
+//! Storage edge cases: rejected writes, the order of file operations, and arbitrary input bytes.
+#![allow(clippy::unwrap_used, reason = "a panic is a test failure")]
 
 use std::collections::BTreeMap;
 
@@ -28,7 +28,7 @@ fn id(name: &str) -> FileId {
     FileId { folder: Folder::of(name), name: name.into() }
 }
 
-/// A disk after its first start.
+/// Returns the disk contents after the first start.
 fn genesis() -> Disk {
     let file = snapshot::encode_file(&Database::genesis()).flatten().collect();
     Disk::from([(id("snapshot.0"), file)])
@@ -54,7 +54,7 @@ fn append(zxid: Zxid) -> Write {
     Write::Append { zxid, record: session_record(zxid) }
 }
 
-/// A log of these records, as one file.
+/// Encodes a log file with one record per zxid.
 fn log(zxids: &[Zxid]) -> Bytes {
     let records = zxids.iter().map(|zxid| txnlog::encode_record(&session_record(*zxid)));
     std::iter::once(txnlog::encode_header()).chain(records).flatten().collect()
@@ -86,7 +86,7 @@ fn one_sync_makes_a_batch_durable() {
 }
 
 #[test]
-fn the_log_is_durable_before_the_epoch_that_claims_it() {
+fn syncs_log_before_writing_current_epoch() {
     let disk = genesis();
     let mut files = files_of(&disk);
     plan(&mut files, &disk, &Write::SetAcceptedEpoch(Epoch(1))).unwrap();
@@ -105,7 +105,7 @@ fn the_log_is_durable_before_the_epoch_that_claims_it() {
 }
 
 #[test]
-fn a_snapshot_begins_a_new_log() {
+fn snapshot_rolls_log() {
     let disk = genesis();
     let mut files = files_of(&disk);
     plan(&mut files, &disk, &append(Zxid(1))).unwrap();
@@ -123,7 +123,7 @@ fn a_snapshot_begins_a_new_log() {
 }
 
 #[test]
-fn a_record_must_come_after_the_last_one() {
+fn rejects_out_of_order_append() {
     let disk = genesis();
     let mut files = files_of(&disk);
     plan(&mut files, &disk, &append(Zxid(2))).unwrap();
@@ -134,7 +134,7 @@ fn a_record_must_come_after_the_last_one() {
 }
 
 #[test]
-fn epochs_never_fall_and_keep_their_order() {
+fn rejects_decreasing_or_inconsistent_epochs() {
     let disk = genesis();
     let mut files = files_of(&disk);
     plan(&mut files, &disk, &Write::SetAcceptedEpoch(Epoch(5))).unwrap();
@@ -160,19 +160,19 @@ fn a_truncation_before_the_oldest_snapshot_stops_the_server() {
             other => panic!("{other}"),
         })
     };
-    // What is left has no snapshot to begin with.
+    // No snapshot precedes the truncation point.
     let state = Database { last_zxid: Zxid(2), ..Database::genesis() };
     disk.remove(&id("snapshot.0"));
     disk.insert(id("snapshot.2"), snapshot::encode_file(&state).flatten().collect());
     let (after, last) = (Zxid(1), Zxid::ZERO);
     assert_eq!(cut(&disk, after).unwrap_err(), RecoverError::NotFound { after, last });
-    // Cutting at the snapshot itself needs no log.
+    // Truncating to the zxid of the snapshot needs no earlier log.
     let ops = cut(&disk, Zxid(2)).unwrap();
     let len = (log(&[Zxid(1), Zxid(2)])).len() as u64;
     assert!(ops.contains(&FileOp::SetLen(id("log.1"), len)));
 }
 
-/// What a disk holds once these operations have run.
+/// Applies `ops` to `disk`.
 fn run(disk: &mut Disk, ops: Vec<FileOp>) {
     for op in ops {
         match op {
@@ -200,9 +200,10 @@ fn run(disk: &mut Disk, ops: Vec<FileOp>) {
 }
 
 #[test]
-fn what_a_snapshot_replaces_is_kept_and_never_read() {
+fn files_replaced_by_snapshot_are_kept_but_ignored() {
     let mut disk = genesis();
-    // Transactions of an epoch that nobody else knows, beyond what comes.
+    // A transaction from an epoch that no other server knows, with a higher zxid than the new
+    // snapshot.
     let lost = Zxid::new(Epoch(2), 1);
     disk.insert(id("log.1"), log(&[Zxid(1), Zxid(2)]));
     disk.insert(id("log.200000001"), log(&[lost]));
@@ -220,7 +221,7 @@ fn what_a_snapshot_replaces_is_kept_and_never_read() {
         assert!(!disk.contains_key(&id(name)), "{name}");
     }
     assert_eq!(files_of(&disk).last_zxid(), Zxid::new(Epoch(1), 5));
-    // Neither when the snapshot itself is damaged.
+    // The replaced files are not read even if the new snapshot is corrupt.
     disk.insert(id("snapshot.100000005"), Bytes::from_static(b"?"));
     let list: Vec<FileId> = disk.keys().cloned().collect();
     let mut read = |file: &FileId, at, len| read(&disk, file, at, len);
@@ -229,7 +230,7 @@ fn what_a_snapshot_replaces_is_kept_and_never_read() {
 }
 
 #[test]
-fn a_log_is_read_in_parts_with_the_same_judgement() {
+fn chunked_scan_detects_torn_and_corrupt_records() {
     const LEN: usize = 3 << 20;
     let record = |counter: u64| {
         let header =
@@ -257,7 +258,7 @@ fn a_log_is_read_in_parts_with_the_same_judgement() {
             }
         };
         drop(scan);
-        assert!(longest < 5 << 20, "{longest} bytes at once");
+        assert!(longest < 5 << 20, "{longest} bytes in one read");
         (count, end)
     };
     assert_eq!(judge(log.clone()), (4, "end"));
@@ -266,7 +267,7 @@ fn a_log_is_read_in_parts_with_the_same_judgement() {
     assert_eq!(judge(log[..log.len() - 9].to_vec()), (3, "torn"));
     let second = 16 + record(1).len();
     for (at, byte) in [(second + 11, 0xff), (second + record(2).len() - 1, 0)] {
-        // A wrong length, and a record without its end: whole ones follow.
+        // A wrong length or a missing end marker is corruption if complete records follow.
         let mut damaged = log.clone();
         damaged[at] = byte;
         assert_eq!(judge(damaged), (1, "corrupt"), "{at}");
@@ -277,7 +278,7 @@ fn a_log_is_read_in_parts_with_the_same_judgement() {
 }
 
 #[test]
-fn two_markers_are_refused() {
+fn rejects_two_marker_files() {
     let mut disk = genesis();
     disk.insert(id("syncing.5"), Bytes::new());
     disk.insert(id("truncating.6"), Bytes::new());
@@ -290,7 +291,7 @@ fn two_markers_are_refused() {
 }
 
 #[test]
-fn names_that_are_not_ours_are_passed_over() {
+fn ignores_unrelated_file_names() {
     let mut disk = genesis();
     for name in ["myid", "snapshot.x", "log.", "log.1.old", "log.+1", "zookeeper_server.pid"] {
         disk.insert(id(name), Bytes::from_static(b"?"));
@@ -298,7 +299,7 @@ fn names_that_are_not_ours_are_passed_over() {
     assert_eq!(files_of(&disk).last_zxid(), Zxid::ZERO);
 }
 
-/// Starts on a disk; no bytes may panic.
+/// Runs recovery on `disk`, which must not panic for any contents.
 fn start(disk: &Disk) {
     let list: Vec<FileId> = disk.keys().cloned().collect();
     let _ = recover(&list, &mut |file, at, len| read(disk, file, at, len), FilesConfig::default());
@@ -306,7 +307,7 @@ fn start(disk: &Disk) {
 
 proptest! {
     #[test]
-    fn any_bytes_may_be_a_log(bytes in prop::collection::vec(any::<u8>(), 0..300)) {
+    fn arbitrary_log_bytes_do_not_panic(bytes in prop::collection::vec(any::<u8>(), 0..300)) {
         if let Ok(Some(mut scan)) = Scan::open(in_memory(bytes.clone().into())) {
             while let Ok(Next::Record(_)) = scan.next_record() {}
         }
@@ -320,13 +321,13 @@ proptest! {
     }
 
     #[test]
-    fn any_bytes_may_be_a_snapshot(bytes in prop::collection::vec(any::<u8>(), 0..300)) {
+    fn arbitrary_snapshot_bytes_do_not_panic(bytes in prop::collection::vec(any::<u8>(), 0..300)) {
         let _ = snapshot::decode_file(in_memory(bytes.clone().into()));
         let _ = BodyDecoder::default().push(&mut bytes.into());
     }
 
     #[test]
-    fn any_changes_of_a_body_may_come(
+    fn corrupted_snap_stream_does_not_panic(
         changes in prop::collection::vec((any::<prop::sample::Index>(), any::<u8>()), 1..4),
         piece_len in 1_usize..200,
     ) {
@@ -345,7 +346,7 @@ proptest! {
     }
 
     #[test]
-    fn records_come_back(txns in prop::collection::vec(
+    fn records_round_trip(txns in prop::collection::vec(
         prop::collection::vec(any::<u8>(), 32..90), 0..6), padding in 0_usize..40)
     {
         let framed = txns.iter().map(|txn| txnlog::encode_record(txn));
@@ -354,7 +355,7 @@ proptest! {
         file.resize(file.len() + padding, 0);
         let mut scan = Scan::open(in_memory(file.into())).unwrap().unwrap();
         for txn in txns {
-            let Next::Record(record) = scan.next_record().unwrap() else { panic!("an end") };
+            let Next::Record(record) = scan.next_record().unwrap() else { panic!("early end") };
             prop_assert_eq!(record.txn, txn);
         }
         prop_assert_eq!(scan.next_record(), Ok(Next::End));

@@ -1,5 +1,5 @@
-//! The tree against what Java did: transaction logs with digests, and a client's requests with
-//! the transactions and replies that Java made of them.
+//! Checks the data tree against recordings from ZooKeeper: transaction logs with digests, and
+//! client requests with the resulting transactions and replies.
 
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
@@ -16,7 +16,7 @@ use zablab_core::wire::client::{
 };
 use zablab_core::wire::txn::decode;
 
-/// As the recording server was configured.
+/// The configuration of the ZooKeeper server that made the recordings.
 const RULES: Rules = Rules {
     extended_types: true,
     skip_acl: false,
@@ -39,7 +39,7 @@ fn bytes(name: &str) -> Bytes {
     Bytes::from(std::fs::read(&path).unwrap_or_else(|error| panic!("{path:?}: {error}")))
 }
 
-/// The records of a log file, without the care of a real reader.
+/// Parses the records of a log file without verifying checksums.
 fn log(name: &str) -> Vec<LogRecord> {
     let mut file = bytes(name).slice(16..);
     let mut records = Vec::new();
@@ -64,7 +64,7 @@ fn frames(name: &str) -> Vec<Bytes> {
     frames
 }
 
-/// Applies a log; gives the state and how many digests were compared.
+/// Replays log files. Returns the final state and the number of digests compared.
 fn replay(names: &[&str]) -> (Database, usize) {
     let (mut database, mut compared) = (Database::genesis(), 0);
     for record in names.iter().flat_map(|name| log(name)) {
@@ -79,28 +79,28 @@ fn replay(names: &[&str]) -> (Database, usize) {
 }
 
 #[test]
-fn digests_of_the_standalone_server() {
+fn digests_match_standalone_recording() {
     let folder = "datadir-standalone/version-2";
     let (database, compared) = replay(&[&format!("{folder}/log.1"), &format!("{folder}/log.1d")]);
     assert!(compared > 20, "{compared}");
     assert!(database.tree.get("/中文-é").is_some());
-    // All that a client may see of the sum must also be what a walk over the tree gives.
+    // The incrementally maintained totals must match those of a tree rebuilt from scratch.
     let mut copy = zablab_core::tree::DataTree::empty();
     for (key, list) in database.tree.acls().iter() {
-        copy.acls_mut().load(key, list.to_vec()).expect("keys differ");
+        copy.acls_mut().load(key, list.to_vec()).expect("ACL keys are unique");
     }
     for (path, znode) in database.tree.walk() {
-        copy.insert_loaded(path.clone(), znode.clone()).expect("parents come first");
+        copy.insert_loaded(path.clone(), znode.clone()).expect("parent is loaded first");
     }
-    copy.finish_load().expect("it is a tree");
+    copy.finish_load().expect("tree is valid");
     assert_eq!(copy, database.tree);
 }
 
 #[test]
-fn digests_of_the_ensemble() {
+fn digests_match_ensemble_recording() {
     let (database, compared) = replay(&["datadir-ensemble-trunc/log.100000001"]);
     assert!(compared > 5, "{compared}");
-    let config = database.tree.get("/zookeeper/config").expect("built in");
+    let config = database.tree.get("/zookeeper/config").expect("built-in znode exists");
     assert_eq!(config.stat().version, -1);
 }
 
@@ -126,7 +126,7 @@ fn poisoned_transactions_fail_and_change_nothing() {
     }
 }
 
-/// A recorded connection: its requests and replies by number.
+/// The requests and replies of a recorded connection, keyed by xid.
 struct Recording {
     requests: BTreeMap<Xid, (i32, Bytes)>,
     replies: BTreeMap<Xid, Bytes>,
@@ -149,7 +149,8 @@ impl Recording {
     }
 }
 
-/// 3.8.0 makes a create of every create2 in a multi; we keep it, as 3.9 does.
+/// Converts each create2 in a multi to a create, as ZooKeeper 3.8.0 does. Zablab keeps create2,
+/// like 3.9.
 fn as_in_3_8(txn: Txn) -> Txn {
     let Txn::Multi(mut parts) = txn else { return txn };
     for part in &mut parts {
@@ -163,7 +164,7 @@ fn as_in_3_8(txn: Txn) -> Txn {
 }
 
 #[test]
-fn requests_become_the_recorded_transactions_and_replies() {
+fn requests_produce_recorded_transactions_and_replies() {
     let names = ["20-datadir-build", "20-second-session", "20-third-session"];
     let recordings: BTreeMap<_, _> = names.into_iter().map(Recording::load).collect();
     let digest = |id: &str| Id { scheme: "digest".into(), id: id.into() };
@@ -175,7 +176,7 @@ fn requests_become_the_recorded_transactions_and_replies() {
         let request = of_session.and_then(|recording| recording.requests.get(&header.cxid));
         let request = request.and_then(|(op, body)| Request::decode(*op, body.clone()).ok());
         let Some(request) = request else {
-            database.apply(&header, &recorded); // an operation that no client here may ask for
+            database.apply(&header, &recorded); // not a client request
             continue;
         };
         let made = prep(
@@ -197,7 +198,7 @@ fn requests_become_the_recorded_transactions_and_replies() {
     assert!(compared > 15, "{compared}");
 }
 
-/// The times in a reply are those of the recording machine.
+/// Clears the timestamps in a response, which come from the recording machine's clock.
 fn without_times(mut response: Response) -> Response {
     let stat = match &mut response {
         Response::Create2 { stat, .. }
@@ -211,7 +212,7 @@ fn without_times(mut response: Response) -> Response {
 }
 
 #[test]
-fn every_reply_of_a_session_is_the_recorded_one() {
+fn replies_match_recorded_session() {
     let (session, recording) = Recording::load("01-basic-crud");
     let mut database = Database::genesis();
     database.sessions.insert(session, 30_000);
@@ -230,7 +231,7 @@ fn every_reply_of_a_session_is_the_recorded_one() {
         };
         let (error, result) = match Request::decode(op.to_wire(), body.clone()) {
             Err(error) => panic!("xid {xid}: {error}"),
-            // The empty path is the root for Java; no client sends it.
+            // ZooKeeper treats the empty path as the root. No real client sends it.
             Ok(Request::GetData { path, .. }) if path.is_empty() => continue,
             Ok(Request::Sync { .. }) => continue,
             Ok(request) if header.zxid == database.last_zxid => {
@@ -250,7 +251,7 @@ fn every_reply_of_a_session_is_the_recorded_one() {
         if error == 0 {
             let mut recorded = Response::decode(op, reply).expect("a recorded reply");
             if let Response::Children(names) | Response::Paths(names) = &mut recorded {
-                names.sort(); // Java's are in the order of their hashes
+                names.sort(); // ZooKeeper returns hash order
             }
             assert_eq!(result, without_times(recorded), "xid {xid}");
         }

@@ -1,7 +1,9 @@
-//! Applying is idempotent: a log replayed over a fuzzy snapshot gives the state it gave before.
+//! Tests that applying transactions is idempotent: replaying a log over a fuzzy snapshot reproduces
+//! the original state.
 //!
-//! The histories come from random requests, so they also show that what prep lets through applies
-//! without error, and that sums kept up along the way are those of a fresh walk.
+//! The histories come from random requests. The tests therefore also check that every transaction
+//! from `prep` applies without error, and that incrementally maintained totals match a full
+//! traversal.
 
 use bytes::Bytes;
 use proptest::prelude::*;
@@ -16,7 +18,7 @@ use zablab_core::wire::client::{
     Request, Response, SetAclRequest, SetDataRequest,
 };
 
-/// A client that may do everything.
+/// Rules that skip ACL checks, so the client may perform any operation.
 const RULES: Rules = Rules {
     without_digest: false,
     extended_types: true,
@@ -82,7 +84,7 @@ fn request() -> impl Strategy<Value = Request> {
     ]
 }
 
-/// A history: the state before each transaction, and after the last.
+/// A list of transactions, with the state before each one and after the last.
 struct History {
     txns: Vec<(TxnHeader, Txn)>,
     states: Vec<Database>,
@@ -90,7 +92,7 @@ struct History {
 
 fn history(requests: &[(i64, Request)]) -> History {
     let mut history = History { txns: vec![], states: vec![Database::genesis()] };
-    // A session's number is used once, as servers see to.
+    // Session ids are never reused, as on a real server.
     let mut numbers = [0x100, 0x200];
     let sessions = [0, 1].map(|at| (at, Request::CreateSession { timeout_ms: 4000 }));
     let quota = ["", "/zookeeper_limits", "/zookeeper_stats"].map(|name| {
@@ -101,7 +103,7 @@ fn history(requests: &[(i64, Request)]) -> History {
     let opening: Vec<(i64, Request)> = sessions.into_iter().chain(quota).collect();
     for (at, (session, request)) in opening.iter().chain(requests).enumerate() {
         let number = &mut numbers[*session as usize];
-        let mut database = history.states.last().expect("one at least").clone();
+        let mut database = history.states.last().expect("states is not empty").clone();
         if matches!(request, Request::CreateSession { .. }) {
             if database.sessions.contains_key(&SessionId(*number)) {
                 continue;
@@ -144,12 +146,12 @@ fn assert_same(a: &Database, b: &Database) {
     assert!(a.tree.ephemerals().eq(b.tree.ephemerals()));
 }
 
-/// The sums kept up along the way are those of a walk.
+/// Asserts that the incrementally maintained digest and counters match those of a rebuilt tree.
 fn check_sums(database: &Database) {
     let tree = &database.tree;
     let mut copy = DataTree::empty();
     for (key, list) in tree.acls().iter() {
-        copy.acls_mut().load(key, list.to_vec()).expect("keys differ");
+        copy.acls_mut().load(key, list.to_vec()).expect("ACL keys are unique");
     }
     for (ref path, znode) in tree.walk() {
         let children: Vec<&str> = tree.children(path).collect();
@@ -159,9 +161,9 @@ fn check_sums(database: &Database) {
             assert!(database.sessions.contains_key(&session), "{path} outlived its session");
             assert!(children.is_empty());
         }
-        copy.insert_loaded(path.clone(), znode.clone()).expect("parents come first");
+        copy.insert_loaded(path.clone(), znode.clone()).expect("parent is loaded first");
     }
-    copy.finish_load().expect("it is a tree");
+    copy.finish_load().expect("tree is valid");
     assert_eq!(copy.node_count(), tree.node_count());
     assert_eq!(copy.digest(), tree.digest());
     assert_eq!(copy.data_size(), tree.data_size());
@@ -170,26 +172,26 @@ fn check_sums(database: &Database) {
     assert_eq!(&copy, tree);
 }
 
-/// A snapshot as Java takes one while transactions go on: lists and sessions first, then each
-/// znode with its children's names, the parent before them, at a later and later moment.
+/// Takes a fuzzy snapshot as ZooKeeper does while transactions continue: ACLs and sessions first,
+/// then the znodes in preorder, each read from a progressively later state.
 fn fuzzy_snapshot(history: &History, start: usize, delays: &[usize]) -> Database {
     let first = &history.states[start];
     let mut snapshot = Database { last_zxid: first.last_zxid, ..Database::default() };
     snapshot.sessions = first.sessions.clone();
     for (key, list) in first.tree.acls().iter() {
-        snapshot.tree.acls_mut().load(key, list.to_vec()).expect("keys differ");
+        snapshot.tree.acls_mut().load(key, list.to_vec()).expect("ACL keys are unique");
     }
     let (mut now, mut delays) = (start, delays.iter().cycle());
     let mut waiting: Vec<Path> = vec!["".into()];
     while let Some(path) = waiting.pop() {
-        now = (now + delays.next().expect("it is a cycle")).min(history.states.len() - 1);
+        now = (now + delays.next().expect("cycle is infinite")).min(history.states.len() - 1);
         let tree = &history.states[now].tree;
         let Some(znode) = tree.get(&path) else { continue };
-        snapshot.tree.insert_loaded(path.clone(), znode.clone()).expect("its parent is there");
+        snapshot.tree.insert_loaded(path.clone(), znode.clone()).expect("parent exists");
         let below = tree.children(&path).map(|name| Path::from(format!("{path}/{name}")));
         waiting.extend(below.collect::<Vec<_>>().into_iter().rev());
     }
-    snapshot.tree.finish_load().expect("the built-in znodes are always there");
+    snapshot.tree.finish_load().expect("built-in znodes exist");
     snapshot
 }
 
@@ -201,7 +203,7 @@ proptest! {
         delays in prop::collection::vec(0..8_usize, 1..8),
     ) {
         let history = history(&requests);
-        let last = history.states.last().expect("one at least");
+        let last = history.states.last().expect("states is not empty");
         check_sums(last);
         let start = start.index(history.states.len());
         let mut database = fuzzy_snapshot(&history, start, &delays);
@@ -213,7 +215,7 @@ proptest! {
     }
 
     #[test]
-    fn a_transaction_applied_twice_is_applied_once(
+    fn applying_transaction_is_idempotent(
         requests in prop::collection::vec((0..2_i64, request()), 1..40),
     ) {
         let history = history(&requests);
@@ -225,7 +227,7 @@ proptest! {
     }
 
     #[test]
-    fn clones_do_not_change(requests in prop::collection::vec((0..2_i64, request()), 1..40)) {
+    fn clones_are_unaffected_by_later_writes(requests in prop::collection::vec((0..2_i64, request()), 1..40)) {
         let history = history(&requests);
         let mut again = Database::genesis();
         for ((header, txn), after) in history.txns.iter().zip(&history.states[1..]) {
@@ -235,7 +237,7 @@ proptest! {
     }
 
     #[test]
-    fn any_path_is_safe(text in "[/a.\u{0}\u{1f600}]{0,6}", kind in 0..3_u8) {
+    fn arbitrary_paths_do_not_panic(text in "[/a.\u{0}\u{1f600}]{0,6}", kind in 0..3_u8) {
         let mut database = Database::genesis();
         let path = Path::from(text);
         let txn = match kind {

@@ -1,6 +1,6 @@
 //! A million watches on a thousand connections cost at most 200 bytes each.
 //!
-//! It has a process of its own, because it reads how much memory the process has.
+//! This test has its own binary because it measures the memory use of the process.
 #![cfg(target_os = "linux")]
 
 use zablab_core::tree::{Watch, WatchTable};
@@ -10,15 +10,16 @@ const CONNECTIONS: u64 = 1000;
 const WATCHES: u64 = 1_000_000;
 const BYTES_MAX: u64 = 200;
 
-/// Bytes of memory that this process has.
+/// Returns the resident set size of this process in bytes.
 fn resident() -> u64 {
-    let status = std::fs::read_to_string("/proc/self/status").expect("Linux has it");
-    let line = status.lines().find(|line| line.starts_with("VmRSS:")).expect("it says so");
-    let kib: u64 = line.split_whitespace().nth(1).expect("a number").parse().expect("of KiB");
+    let status = std::fs::read_to_string("/proc/self/status").expect("procfs is readable");
+    let line = status.lines().find(|line| line.starts_with("VmRSS:")).expect("VmRSS line");
+    let kib: u64 = line.split_whitespace().nth(1).expect("value").parse().expect("size in KiB");
     kib * 1024
 }
 
-/// Sets the watches, each with a path from a frame of its own; gives what each one takes, too.
+/// Adds the watches, each with a separately allocated path. Returns the bytes used per watch, and
+/// the table.
 fn fill(path: impl Fn(u64) -> String) -> (u64, WatchTable) {
     let before = resident();
     let mut table = WatchTable::default();
@@ -33,13 +34,13 @@ fn fill(path: impl Fn(u64) -> String) -> (u64, WatchTable) {
 }
 
 #[test]
-fn a_million_watches_fit() {
+fn million_watches_fit_memory_budget() {
     let (apart, first) = fill(|at| format!("/services/orders/instance-{at:07}"));
-    println!("{apart} bytes for a watch on a path of its own");
+    println!("{apart} bytes per watch with distinct paths");
     assert!(apart <= BYTES_MAX, "{apart}");
-    // The first ones stay, or their memory would serve these.
+    // Keep the first table alive so that the second one cannot reuse its memory.
     let (shared, _second) = fill(|at| format!("/services/instance-{:07}", at / CONNECTIONS));
-    println!("{shared} bytes for a watch on a path that all watch");
+    println!("{shared} bytes per watch with shared paths");
     assert!(shared <= BYTES_MAX, "{shared}");
     drop(first);
 }

@@ -1,5 +1,5 @@
-//! Properties of all codecs: what is encoded decodes to itself, any bytes give a value or an
-//! error but never a panic, and a stream may be cut anywhere.
+//! Property tests of all codecs: values round-trip, arbitrary bytes never cause a panic, and a
+//! stream may be split at any byte.
 
 use std::fmt::Debug;
 
@@ -165,7 +165,7 @@ fn request() -> impl Strategy<Value = Request> {
     ]
 }
 
-/// Those that came with 3.5 and later.
+/// Generates the less common requests, most of which were added in ZooKeeper 3.5 or later.
 fn later_request() -> impl Strategy<Value = Request> {
     let watch = (path(), any::<i32>());
     let again = (set_watches(), vec(path(), 0..3), vec(path(), 0..3));
@@ -216,7 +216,7 @@ fn client_info() -> impl Strategy<Value = ClientInfo> {
     id().prop_map(|Id { scheme, id: user }| ClientInfo { scheme: scheme.into(), user: user.into() })
 }
 
-/// A response, and an operation that it answers.
+/// Generates a response together with a matching opcode.
 fn response() -> impl Strategy<Value = (OpCode, Response)> {
     prop_oneof![
         Just((OpCode::Delete, Response::Empty)),
@@ -250,7 +250,7 @@ fn create_txn() -> impl Strategy<Value = Txn> {
     ];
     (path(), data(), acl(), kind, any::<bool>(), any::<i32>()).prop_map(
         |(path, data, acl, kind, ephemeral, parent_cversion)| {
-            // Only the first two kinds have a place for the flag.
+            // Only `Create` and `Create2` encode the ephemeral flag.
             let may_be_ephemeral = matches!(kind, CreateKind::Create | CreateKind::Create2);
             let ephemeral = ephemeral && may_be_ephemeral;
             Txn::Create(CreateTxn { path, data, acl, kind, ephemeral, parent_cversion })
@@ -336,7 +336,8 @@ fn notification() -> impl Strategy<Value = Notification> {
         .prop_map(|(state, vote, config)| Notification::new(state, vote, config))
 }
 
-/// Puts `stream` into a buffer, cut after each `step` bytes, and takes off what `take` finds.
+/// Feeds `stream` into a buffer in chunks of `step` bytes and returns all values that `take`
+/// decodes.
 fn take_all<T, E: Debug>(
     stream: &[u8],
     step: usize,
@@ -354,7 +355,7 @@ fn take_all<T, E: Debug>(
     taken
 }
 
-/// The payload of a frame.
+/// Returns the payload of a frame.
 fn payload(frame: &Bytes) -> Bytes {
     let mut taken = take_all(frame, frame.len(), |buffer| buffer.next_frame(usize::MAX));
     assert_eq!(taken.len(), 1);
@@ -419,7 +420,7 @@ proptest! {
         prop_assert_eq!(&record, &txn::record(header, txn.clone(), digest));
         prop_assert_eq!(&record.encoded, &encoded);
         prop_assert_eq!(txn::encoded_len(&txn), txn::encode(&header, &txn, Some(0)).len());
-        // What a later version adds behind the digest is kept.
+        // Unknown trailing bytes after the digest, as a later version might add, are preserved.
         if digest.is_some() && txn != (Txn::CloseSession { paths: None }) {
             let extended = Bytes::from([&encoded[..], &unknown[..]].concat());
             let record = txn::decode(extended.clone())?;
@@ -437,7 +438,7 @@ proptest! {
     }
 
     #[test]
-    fn greetings_round_trip(greeting in greeting(), step in 1_usize..100) {
+    fn initial_messages_round_trip(greeting in greeting(), step in 1_usize..100) {
         let taken = take_all(&greeting.encode(), step, InitialMessage::decode);
         prop_assert_eq!(taken, vec![greeting]);
     }
@@ -478,7 +479,7 @@ proptest! {
     }
 
     #[test]
-    fn any_bytes_are_safe(noise in bytes(), op in -12_i32..110) {
+    fn arbitrary_bytes_do_not_panic(noise in bytes(), op in -12_i32..110) {
         let _ = RequestHeader::decode(noise.clone());
         let _ = Request::decode(op, noise.clone());
         let _ = ReplyHeader::decode(noise.clone());
@@ -502,9 +503,9 @@ proptest! {
         drain(&noise, |buffer| buffer.next_frame(JUTE_MAX_BUFFER));
     }
 
-    /// Damage to good bytes reaches deeper than noise does.
+    /// Corrupting a valid encoding exercises deeper code paths than random bytes do.
     #[test]
-    fn damaged_bytes_are_safe(
+    fn corrupted_bytes_do_not_panic(
         (request, answer, txn) in (request(), response(), any_txn()),
         (header, packet, notification) in (header(), packet(), notification()),
         (place, value) in any::<(proptest::sample::Index, u8)>(),
@@ -526,7 +527,7 @@ proptest! {
     }
 
     #[test]
-    fn frames_come_out_however_they_are_cut(
+    fn reassembles_frames_from_any_chunk_size(
         frames in vec(bytes(), 0..6),
         step in 1_usize..700,
     ) {
@@ -540,7 +541,7 @@ proptest! {
     }
 }
 
-/// Takes off all there is, up to the first error.
+/// Decodes values from `stream` until it is exhausted or an error occurs.
 fn drain<T, E>(stream: &Bytes, take: impl Fn(&mut FrameBuffer) -> Result<Option<T>, E>) {
     let mut buffer = FrameBuffer::default();
     buffer.push(stream.clone());

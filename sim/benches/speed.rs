@@ -1,7 +1,9 @@
-//! How fast the simulator is: elections, and steps of a broadcast, on one core with all invariants.
+//! Measures simulator throughput for elections and broadcast, on one core with all invariants
+//! enabled.
 //!
-//! Run by hand: `cargo bench -p zablab-sim --bench speed`. It prints; it holds nobody to a number.
-#![expect(clippy::disallowed_types, reason = "how long it takes is no simulated time")]
+//! Run manually with `cargo bench -p zablab-sim --bench speed`. The results are printed and not
+//! checked against a threshold.
+#![expect(clippy::disallowed_types, reason = "benchmarks measure real time")]
 
 use std::fs;
 use std::sync::{Arc, LazyLock};
@@ -20,21 +22,22 @@ use zablab_sim::op::ClientOp;
 use zablab_sim::trace::{TraceEvent, What};
 use zablab_sim::{Given, Step, World};
 
-/// As `zablab-sim` has it.
+/// Uses the same allocator as `zablab-sim`.
 #[global_allocator]
 static ALLOCATOR: MiMalloc = MiMalloc;
 
-/// How long each kind of run is repeated.
+/// The CPU time spent on each benchmark.
 const MEASURED: Duration = Duration::from_secs(5);
 const VOTERS: u32 = 3;
 const CLIENTS: u32 = 3;
-/// Writes that each client has under way at the beginning of a broadcast.
+/// The number of writes that each client has in flight when the broadcast starts.
 const WRITES: u32 = 1000;
 
-/// When the first measurement began, for systems that do not tell what [`core_time`] asks.
+/// The start of the first measurement. [`cpu_time`] falls back to wall time where `schedstat` is
+/// unavailable.
 static BEGAN: LazyLock<Instant> = LazyLock::new(Instant::now);
 
-/// How long this thread has had a core: what else the machine does is not measured.
+/// Returns the CPU time of this thread, which excludes other load on the machine.
 fn core_time() -> Duration {
     let told = fs::read_to_string("/proc/thread-self/schedstat").ok();
     let nanos = told.and_then(|text| text.split(' ').next()?.parse().ok());
@@ -43,16 +46,16 @@ fn core_time() -> Duration {
 
 fn world(seed: u64) -> World {
     World::new(Arc::new(Given::of_voters(VOTERS, seed)), BugSet::default())
-        .expect("empty disks are possible")
+        .expect("empty disks are valid")
 }
 
-/// Takes the step that is due first; its events.
+/// Applies the earliest pending step and returns its events.
 fn step(world: &mut World) -> Vec<TraceEvent> {
-    let step = Fifo.choose(world.agenda()).expect("timers never end");
+    let step = Fifo.choose(world.agenda()).expect("a timer is always pending");
     world.apply(&step)
 }
 
-/// Runs until a quorum has acknowledged NEWLEADER; the number of steps.
+/// Runs until a quorum has acknowledged NEWLEADER and returns the number of steps.
 fn elect(world: &mut World) -> u64 {
     let is_over = |event: &TraceEvent| matches!(event.what, What::Core(Event::Established { .. }));
     while !step(world).iter().any(is_over) {}
@@ -69,14 +72,14 @@ fn elections() {
     }
     let seconds = (core_time() - began).as_secs_f64();
     println!(
-        "elections: {:.0} a second, {:.0} steps each, {:.0} steps a second",
+        "elections: {:.0}/s, {:.0} steps each, {:.0} steps/s",
         count as f64 / seconds,
         steps as f64 / count as f64,
         steps as f64 / seconds
     );
 }
 
-/// An ensemble with a leader, and clients whose writes are all under way.
+/// Returns an ensemble with a leader and with all client writes in flight.
 fn loaded(seed: u64) -> World {
     let mut world = world(seed);
     elect(&mut world);
@@ -125,7 +128,7 @@ fn broadcast() {
     }
     let seconds = spent.as_secs_f64();
     println!(
-        "broadcast: {:.0} steps a second, {:.0} writes a second, {:.1} steps each",
+        "broadcast: {:.0} steps/s, {:.0} writes/s, {:.1} steps per write",
         steps as f64 / seconds,
         writes as f64 / seconds,
         steps as f64 / writes as f64

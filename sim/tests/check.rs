@@ -1,4 +1,5 @@
-//! Exhaustive search in small: spaces that are searched whole, and bugs that it finds by itself.
+//! Tests of the model checker on small state spaces: complete exploration, and detection of
+//! injected bugs.
 
 use zablab_sim::bugs::{Bug, BugSet};
 use zablab_sim::check::{Bounds, search};
@@ -10,7 +11,7 @@ fn two_servers() -> Bounds {
 }
 
 #[test]
-fn two_servers_and_a_crash_break_nothing() {
+fn two_servers_with_one_crash_satisfy_invariants() {
     let search = search(&two_servers(), |_| {});
     assert!(search.failure.is_none(), "{:?}", search.failure);
     assert!(search.whole && search.states > 1000, "{search:?}");
@@ -18,14 +19,14 @@ fn two_servers_and_a_crash_break_nothing() {
 }
 
 #[test]
-fn what_leads_beyond_the_last_epoch_is_not_followed() {
+fn prunes_states_beyond_epoch_bound() {
     let bounded = search(&Bounds { epochs: 1, ..two_servers() }, |_| {});
     assert!(bounded.whole && bounded.cut > 0, "{bounded:?}");
     assert!(bounded.states < search(&two_servers(), |_| {}).states);
 }
 
 #[test]
-fn elections_step_by_step_break_nothing_either() {
+fn fine_grained_elections_satisfy_invariants() {
     let bounds = Bounds { crashes: 0, epochs: 1, writes: 0, coarse: false, ..two_servers() };
     let whole = search(&bounds, |_| {});
     assert!(whole.whole && whole.failure.is_none(), "{:?}", whole.failure);
@@ -33,10 +34,10 @@ fn elections_step_by_step_break_nothing_either() {
     assert!(whole.states > coarse.states, "{} and {}", whole.states, coarse.states);
 }
 
-/// A search that lost schedules finds nothing either. These numbers follow the protocol: where it
-/// sends or writes anything else they change, and where it does not they must not.
+/// A search that skips schedules would also find no violation, so the state count is pinned. The
+/// count must change only when the protocol's messages or disk writes change.
 #[test]
-fn it_finds_as_many_states_as_there_are() {
+fn explores_expected_number_of_states() {
     let bounds = Bounds { servers: 3, crashes: 0, epochs: 1, writes: 1, ..Bounds::default() };
     let search = search(&bounds, |_| {});
     assert!(search.whole && search.failure.is_none(), "{:?}", search.failure);
@@ -44,14 +45,14 @@ fn it_finds_as_many_states_as_there_are() {
 }
 
 #[test]
-fn it_stops_when_it_is_told_to() {
+fn stops_at_state_limit() {
     let search = search(&Bounds { states: 100, ..two_servers() }, |_| {});
     assert_eq!(search.states, 100);
     assert!(!search.whole && search.failure.is_none());
 }
 
 #[test]
-fn known_bugs_are_found_without_a_hint() {
+fn finds_injected_bugs() {
     let found = |bug| {
         let bounds = Bounds { bugs: BugSet::default().with(bug), ..two_servers() };
         match search(&bounds, |_| {}).failure {

@@ -1,4 +1,4 @@
-//! The elections before FastLeaderElection, over datagrams that are lost, doubled and overtaken.
+//! Tests of the legacy UDP election algorithms with dropped, duplicated and reordered datagrams.
 
 use std::sync::Arc;
 
@@ -11,14 +11,14 @@ use zablab_sim::chooser::{Chooser, Fifo};
 use zablab_sim::names::{LaneId, Side};
 use zablab_sim::{Fault, Given, Keep, World};
 
-/// One datagram of so many is lost, and as many are doubled.
+/// One in this many datagrams is dropped, and the same fraction is duplicated.
 const ONE_OF: u64 = 8;
 const SEEDS: u64 = 25;
 
 struct Run {
     world: World,
     prng: Prng,
-    /// Datagrams that have met their fate.
+    /// The datagrams already considered for fault injection.
     judged: Vec<(LaneId, u64)>,
 }
 
@@ -31,7 +31,7 @@ impl Run {
         Run { world, prng: Prng::new(seed), judged: Vec::new() }
     }
 
-    /// Loses and doubles some of the datagrams that are new.
+    /// Randomly drops or duplicates newly sent datagrams.
     fn spoil(&mut self) {
         let lanes = self.world.net().links().filter(|(_, link)| link.datagrams);
         let under_way = lanes.flat_map(|(id, link)| {
@@ -55,7 +55,7 @@ impl Run {
         self.world.apply(&zablab_sim::Step::Fault(fault));
     }
 
-    /// Runs on until one leads and all that are up serve.
+    /// Runs until there is a leader and all running servers are serving.
     fn elect(&mut self, why: &str) -> ServerId {
         let end = Mono(self.world.now().0 + 120_000_000);
         loop {
@@ -63,10 +63,10 @@ impl Run {
                 return leader;
             }
             self.spoil();
-            let step = Fifo.choose(self.world.agenda()).expect("timers never end");
+            let step = Fifo.choose(self.world.agenda()).expect("a timer is always pending");
             self.world.apply(&step);
             assert_eq!(self.world.violations(), [], "{why}");
-            assert!(self.world.now() < end, "{why}: nobody leads after two minutes");
+            assert!(self.world.now() < end, "{why}: no leader after two minutes");
         }
     }
 
@@ -86,30 +86,30 @@ fn elects_again_and_again(election: ElectionAlg) {
         run.fault(Fault::Crash { server: first, keep: Keep::NOTHING });
         let second = run.elect(&why);
         assert_ne!(first, second, "{why}");
-        // One that comes late takes nothing over.
+        // The restarted server does not take over the leadership.
         run.fault(Fault::Start { server: first });
         assert_eq!(run.elect(&why), second, "{why}");
-        assert!(!run.judged.is_empty(), "{why}: nothing came by datagram");
+        assert!(!run.judged.is_empty(), "{why}: no datagram was sent");
     }
 }
 
 #[test]
-fn by_polls() {
+fn leader_election_algorithm_reelects() {
     elects_again_and_again(ElectionAlg::Polling);
 }
 
 #[test]
-fn by_pushed_votes() {
+fn auth_fast_leader_election_reelects() {
     elects_again_and_again(ElectionAlg::Pushing { challenge: false });
 }
 
 #[test]
-fn by_pushed_votes_behind_a_challenge() {
+fn auth_fast_leader_election_with_challenge_reelects() {
     elects_again_and_again(ElectionAlg::Pushing { challenge: true });
 }
 
 #[test]
-fn no_connection_is_made_for_them() {
+fn udp_election_opens_no_tcp_connection() {
     let mut run = Run::new(ElectionAlg::Polling, 1);
     run.elect("polls");
     let ports = run.world.net().links().filter(|(_, link)| !link.datagrams);

@@ -1,4 +1,4 @@
-//! A few random schedules for every change; many more are run by `zablab-sim fuzz`.
+//! Runs a few random schedules as a smoke test. `zablab-sim fuzz` runs many more.
 
 use zablab_sim::bugs::{Bug, BugSet};
 use zablab_sim::formats::messages::{Envelope, More, Request, Source};
@@ -12,7 +12,7 @@ fn plan(servers: u32, seed: u64) -> Plan {
 }
 
 #[test]
-fn schedules_of_a_correct_ensemble_hold() {
+fn correct_ensemble_passes_random_schedules() {
     for (servers, seeds) in [(3, 1..13), (5, 1..5), (7, 1..3)] {
         for seed in seeds {
             let report = fuzz::run(plan(servers, seed));
@@ -23,7 +23,7 @@ fn schedules_of_a_correct_ensemble_hold() {
 }
 
 #[test]
-fn power_failures_leave_holes_in_logs_and_are_survived() {
+fn recovers_from_log_holes_after_power_failure() {
     let faults = Faults::NONE.with(Kind::LoseSectors).with(Kind::PowerOff);
     let has_hole = |seed| {
         let report = fuzz::run(Plan { faults, ..plan(3, seed) });
@@ -34,7 +34,7 @@ fn power_failures_leave_holes_in_logs_and_are_survived() {
 }
 
 #[test]
-fn a_schedule_can_be_played_again() {
+fn schedule_replays_deterministically() {
     let (report, again) = (fuzz::run(plan(3, 4)), fuzz::run(plan(3, 4)));
     assert_eq!(report.schedule, again.schedule);
     let mut world = report.schedule.world();
@@ -42,11 +42,11 @@ fn a_schedule_can_be_played_again() {
         world.apply(step);
     }
     let taken = report.schedule.steps.len() as u64;
-    assert_eq!(world.steps(), taken, "every step is possible again");
+    assert_eq!(world.steps(), taken, "every step should be replayable");
 }
 
-/// The schedules that fail with this bug, of 300. Files do not change in them: such a schedule is
-/// never made shorter.
+/// Returns the failures that `bug` causes in 300 schedules. Config file changes are disabled
+/// because schedules that contain them cannot be shrunk.
 fn failures(bug: Bug, servers: u32) -> impl Iterator<Item = (Report, Failure)> {
     let (bugs, faults) = (BugSet::default().with(bug), Faults::ALL.without(Kind::ZooCfg));
     (1..=300).filter_map(move |seed| {
@@ -56,7 +56,7 @@ fn failures(bug: Bug, servers: u32) -> impl Iterator<Item = (Report, Failure)> {
     })
 }
 
-/// The first of them.
+/// Returns the first failing schedule for `bug`.
 fn failing(bug: Bug, servers: u32) -> Option<(Report, Failure)> {
     failures(bug, servers).next()
 }
@@ -71,40 +71,40 @@ fn every_simple_bug_is_caught() {
 }
 
 #[test]
-fn a_failure_is_made_short_and_opens_everywhere() {
+fn shrunk_failure_replays_in_cli_and_lab() {
     for bug in [Bug::M01, Bug::M32, Bug::M03] {
-        let (report, failure) = failing(bug, 3).expect("it is found");
-        let short = fuzz::shrink(&report).expect("it failed").schedule;
+        let (report, failure) = failing(bug, 3).expect("bug is detected");
+        let short = fuzz::shrink(&report).expect("report has a failure").schedule;
         let (before, after) = (report.schedule.steps.len(), short.steps.len());
         assert!(after * 2 < before, "{bug}: {after} of {before} steps");
-        let (again, at) = short.play().expect("it still fails");
+        let (again, at) = short.play().expect("shrunk schedule still fails");
         assert_eq!((again.name(), at), (failure.name(), after), "{bug}");
-        // The file, as the command line plays it.
-        let file = zlab::encode(&short.file().expect("a file can say it")).expect("it fits");
-        let opened = script::open(&zlab::decode(&file).expect("it is a file")).expect("it opens");
+        // Replay the file as the command line does.
+        let file = zlab::encode(&short.file().expect("schedule exports")).expect("encodes");
+        let opened = script::open(&zlab::decode(&file).expect("decodes")).expect("run opens");
         assert!(opened.same, "{bug}");
         let broken = opened.played.timeline.world().violations();
         assert_eq!(broken.first().map(|violation| violation.invariant.id()), Some(failure.name()));
-        // The same as the page plays it.
-        let link = zlab::to_link(&short.file().expect("a file can say it")).expect("it fits");
+        // Replay the link as the web UI does.
+        let link = zlab::to_link(&short.file().expect("schedule exports")).expect("encodes");
         let request = Envelope { id: 1, ask: Request::Open(Source::Zlab(link)) };
         let answer = Lab::new().answer(request);
-        let done = answer.result.expect("it opens");
+        let done = answer.result.expect("run opens");
         assert_eq!(done.more, More::Value(true), "{bug}");
         assert_eq!(done.view.position, after as u64);
     }
 }
 
 #[test]
-fn what_only_a_healing_shows_is_made_short_before_it() {
+fn shrinks_failure_that_appears_after_healing() {
     let found = failures(Bug::M04, 3).find_map(|(report, failure)| {
         let short = fuzz::shrink(&report).filter(|short| short.healing > 0)?;
         Some((report, failure, short))
     });
-    let (report, failure, short) = found.expect("one shows only when all is mended");
+    let (report, failure, short) = found.expect("a failure appears only after healing");
     assert_eq!((failure.name(), short.failure.name()), ("E6", "E6"));
     let (before, after) = (report.schedule.steps.len(), short.schedule.steps.len());
     assert!(after * 2 < before, "{after} of {before} steps");
-    let (again, at) = short.schedule.play().expect("it still fails");
+    let (again, at) = short.schedule.play().expect("shrunk schedule still fails");
     assert_eq!((again.name(), at), ("E6", after));
 }

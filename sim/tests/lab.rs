@@ -1,4 +1,4 @@
-//! The lab: requests one after the other, as a page makes them.
+//! Tests of the lab API with the request sequences that the web UI sends.
 
 mod faults;
 
@@ -61,7 +61,7 @@ fn export(lab: &mut Lab, form: ExportForm) -> String {
     }
 }
 
-/// A lab with a leader, in which c1 has written.
+/// Returns a lab with an elected leader, after client c1 has created `/a`.
 fn led(script: &str) -> Lab {
     let mut lab = lab_of(script);
     act(&mut lab, "start 1..3");
@@ -76,7 +76,7 @@ fn led(script: &str) -> Lab {
 }
 
 #[test]
-fn going_back_and_on_again_is_the_same_run() {
+fn rewind_and_replay_yields_same_frames() {
     for script in [SCRIPT.to_owned(), format!("{SCRIPT}given chooser random\ngiven seed 5\n")] {
         let mut lab = lab_of(&script);
         act(&mut lab, "start 1..3");
@@ -88,7 +88,7 @@ fn going_back_and_on_again_is_the_same_run() {
             assert_eq!((back.view.position, back.view.length), (position, end));
             assert_eq!(back.frames, []);
         }
-        // On again by the chooser: no branch, and equal frames.
+        // Stepping forward again with the scheduler creates no branch and yields the same frames.
         seek(&mut lab, 0, 3);
         let again = ask(&mut lab, Request::Step(Steps::Count(end - 3)));
         assert_eq!(again.frames, first.frames);
@@ -97,12 +97,12 @@ fn going_back_and_on_again_is_the_same_run() {
 }
 
 #[test]
-fn acting_in_the_past_begins_a_branch() {
+fn action_after_rewind_creates_branch() {
     let mut lab = led(SCRIPT);
     let end = ask(&mut lab, Request::View { server: None }).view.position;
     let main = frames(&mut lab, 0, 0, end);
     let elected = main.iter().find(|frame| frame.mark == Some(Mark::Established));
-    let at = elected.expect("it is established").position;
+    let at = elected.expect("a leader is established").position;
     seek(&mut lab, 0, at);
     let forked = act(&mut lab, "crash 3");
     assert_eq!(forked.view.branch, 1);
@@ -111,7 +111,7 @@ fn acting_in_the_past_begins_a_branch() {
     assert_eq!(forked.frames[0].position, at + 1);
     run_for(&mut lab, 5000);
     assert!(is(&mut lab, "leads(2)"));
-    // What it left is as before, and what they share is shared.
+    // The original branch is unchanged, and both branches share the common prefix.
     assert_eq!(frames(&mut lab, 0, 0, end), main);
     assert_eq!(frames(&mut lab, 1, 0, at), main[..at as usize]);
     let back = seek(&mut lab, 0, end);
@@ -120,21 +120,21 @@ fn acting_in_the_past_begins_a_branch() {
 }
 
 #[test]
-fn an_act_between_two_steps_has_its_own_time() {
+fn action_between_steps_uses_requested_time() {
     let mut lab = led(SCRIPT);
     let ask_now = |lab: &mut Lab| ask(lab, Request::View { server: None }).view;
     let before = ask_now(&mut lab);
     let next = ask(&mut lab, Request::Step(Steps::Count(1))).view.now_us;
     seek(&mut lab, 0, before.position);
     let (gap, middle) = (next.0 - before.now_us.0, Mono(before.now_us.0.midpoint(next.0)));
-    assert!(gap > 1, "there is time between them: {gap}");
+    assert!(gap > 1, "expected a gap between the steps, found {gap}");
 
     let acted = ask(&mut lab, Request::Act { line: "crash 3".into(), at_us: Some(middle) });
     assert_eq!(acted.frames.iter().map(|frame| frame.at_us).collect::<Vec<_>>(), [middle; 2]);
-    // Time that passes is no deed: nothing is told of it, and no branch is called by it.
+    // Advancing time is not an action, so it has no narration and does not label the branch.
     assert!(acted.frames[0].told.is_empty() && !acted.frames[1].told.is_empty());
     assert_eq!(acted.view.branches[1].step.as_deref(), Some("crash 3"));
-    // Nothing is leapt over, and nothing goes back.
+    // The time of an action is clamped between the current time and the next step.
     seek(&mut lab, 0, before.position);
     let late = Some(Mono(next.0 + 1_000_000));
     assert_eq!(
@@ -145,7 +145,7 @@ fn an_act_between_two_steps_has_its_own_time() {
     let early = ask(&mut lab, Request::Act { line: "crash 1".into(), at_us: Some(Mono(0)) });
     assert_eq!((early.view.now_us, early.frames.len()), (before.now_us, 1));
 
-    // A link and a script lead to the same moment.
+    // The exported link and script reproduce the same point in time.
     seek(&mut lab, 1, before.position + 2);
     let trace = export(&mut lab, ExportForm::Jsonl);
     let link = export(&mut lab, ExportForm::Zlab);
@@ -157,24 +157,24 @@ fn an_act_between_two_steps_has_its_own_time() {
 }
 
 #[test]
-fn steps_that_nobody_saw_can_be_forgotten() {
+fn seek_can_discard_later_steps() {
     let mut lab = led(SCRIPT);
     let end = ask(&mut lab, Request::View { server: None }).view.position;
     let cut = ask(&mut lab, Request::Seek { branch: 0, position: end - 20, forget: true });
     assert_eq!((cut.view.position, cut.view.length), (end - 20, end - 20));
     let on = act(&mut lab, "crash 3");
     assert_eq!((on.view.branches.len(), on.view.length), (1, end - 19));
-    // Not if another branch begins there.
+    // Steps cannot be discarded if another branch starts among them.
     seek(&mut lab, 0, end - 30);
     act(&mut lab, "crash 2");
     let before = ask(&mut lab, Request::View { server: None }).view;
     let refused = try_ask(&mut lab, Request::Seek { branch: 0, position: 10, forget: true });
-    assert_eq!(refused.expect_err("a branch begins there").kind, ProblemKind::Run);
+    assert_eq!(refused.expect_err("a branch needs these steps").kind, ProblemKind::Run);
     assert_eq!(ask(&mut lab, Request::View { server: None }).view, before);
 }
 
 #[test]
-fn messages_can_be_held_lost_and_delivered_by_name() {
+fn holds_releases_and_delivers_message_by_id() {
     let mut lab = led(SCRIPT);
     act(&mut lab, "c1: set /a \"y\"");
     let proposal = loop {
@@ -184,28 +184,28 @@ fn messages_can_be_held_lost_and_delivered_by_name() {
             break flight.clone();
         }
     };
-    let seq = proposal.id.0.rsplit('.').next().expect("it has a number");
-    let (lane, seq): (LaneId, u64) = (proposal.lane, seq.parse().expect("it is a number"));
+    let seq = proposal.id.0.rsplit('.').next().expect("id has a sequence number");
+    let (lane, seq): (LaneId, u64) = (proposal.lane, seq.parse().expect("valid number"));
     let mut exact = |exact| try_ask(&mut lab, Request::Step(Steps::Step(exact)));
-    let held = exact(Exact::Hold { lane, seq }).expect("it is under way");
+    let held = exact(Exact::Hold { lane, seq }).expect("message is in flight");
     assert_eq!(held.frames[0].held.as_deref(), Some(&[proposal.id.clone()][..]));
     assert_eq!(held.frames[0].step.as_deref(), Some(&*format!("hold {}", proposal.id.0)));
-    let waits = exact(Exact::Deliver { lane, seq }).expect_err("it is held");
+    let waits = exact(Exact::Deliver { lane, seq }).expect_err("message is held");
     assert_eq!(waits.kind, ProblemKind::Run);
-    let free = exact(Exact::Release { lane }).expect("it is held");
+    let free = exact(Exact::Release { lane }).expect("message is held");
     assert_eq!(free.frames[0].held.as_deref(), Some(&[][..]));
-    let came = exact(Exact::Deliver { lane, seq }).expect("it is in front");
+    let came = exact(Exact::Deliver { lane, seq }).expect("message is next in line");
     assert_eq!(came.frames[0].ended[0].id, proposal.id);
-    exact(Exact::Lose { lane, seq }).expect_err("it is not under way any more");
+    exact(Exact::Lose { lane, seq }).expect_err("message was already delivered");
 }
 
 #[test]
-fn what_fails_changes_nothing() {
+fn failed_request_leaves_state_unchanged() {
     let mut lab = led(SCRIPT);
     let before = export(&mut lab, ExportForm::Jsonl);
     let view = ask(&mut lab, Request::View { server: None }).view;
     let fails = |lab: &mut Lab, ask: Request, kind| {
-        let problem = try_ask(lab, ask.clone()).expect_err("it cannot be done");
+        let problem = try_ask(lab, ask.clone()).expect_err("request should fail");
         assert_eq!(problem.kind, kind, "{ask:?}");
     };
     let (run, syntax) = (ProblemKind::Run, ProblemKind::Syntax);
@@ -233,7 +233,7 @@ fn what_fails_changes_nothing() {
 }
 
 #[test]
-fn clients_come_when_they_are_named() {
+fn creates_client_on_first_use() {
     let mut lab = led("zablab script 1\ngiven servers 3\n");
     let seen = act(&mut lab, "dave: connect 2");
     assert_eq!(seen.frames[0].clients[0].name, "dave");
@@ -243,7 +243,7 @@ fn clients_come_when_they_are_named() {
 }
 
 #[test]
-fn questions_are_answered_on_a_copy() {
+fn prediction_does_not_modify_run() {
     let mut lab = led(SCRIPT);
     act(&mut lab, "crash 3");
     let view = ask(&mut lab, Request::View { server: None }).view;
@@ -259,7 +259,7 @@ fn questions_are_answered_on_a_copy() {
 }
 
 #[test]
-fn a_run_with_branches_survives_its_link() {
+fn branched_run_round_trips_through_link() {
     for script in [SCRIPT.to_owned(), format!("{SCRIPT}given chooser random\ngiven seed 9\n")] {
         let mut lab = lab_of(&script);
         act(&mut lab, "start 1..3");
@@ -278,7 +278,7 @@ fn a_run_with_branches_survives_its_link() {
         let short = ask(&mut other, Request::Open(Source::Link(link.clone())));
         let opened = ask(&mut other, Request::Open(Source::Zlab(link)));
         assert_eq!((&short.more, &short.view), (&opened.more, &opened.view));
-        // The first frame, and one that shows what all others together lead to.
+        // A link opens with two frames: the first one and a summary of the current state.
         let [first, here] = &short.frames[..] else { panic!("{} frames", short.frames.len()) };
         assert_eq!((first, here.position), (&opened.frames[0], position));
         for server in &here.servers {
@@ -297,12 +297,12 @@ fn a_run_with_branches_survives_its_link() {
 }
 
 #[test]
-fn a_run_can_be_written_as_a_script() {
+fn exported_script_reproduces_run() {
     let mut lab = led(SCRIPT);
     let script = export(&mut lab, ExportForm::Script);
     let events = export(&mut lab, ExportForm::Jsonl);
-    let parsed = zablab_sim::script::parse(&script).expect("it parses");
-    let played = zablab_sim::script::play(&parsed, true).expect("it comes true");
+    let parsed = zablab_sim::script::parse(&script).expect("script parses");
+    let played = zablab_sim::script::play(&parsed, true).expect("script passes");
     let lines: Vec<_> = played.events.iter().map(zablab_sim::formats::json::encode).collect();
     assert_eq!(events.lines().collect::<Vec<_>>(), lines);
     let far = Request::Advance { until_us: Mono(0), max_steps: 5 };
@@ -310,7 +310,7 @@ fn a_run_can_be_written_as_a_script() {
 }
 
 #[test]
-fn a_script_is_played_to_its_end_and_seen_from_its_beginning() {
+fn played_script_opens_at_position_zero() {
     let text = format!(
         "{SCRIPT}start 1..3\nrun until leads(3) within 5s\nexpect leads(2)\ncrash 3\nrun for 1s\n"
     );
@@ -324,16 +324,16 @@ fn a_script_is_played_to_its_end_and_seen_from_its_beginning() {
     let wrong = text.replace("crash 3", "run until leads(2) within 1ms");
     let problem = try_ask(&mut lab, Request::Open(Source::Played(wrong))).expect_err("S3 leads");
     assert_eq!((problem.kind, problem.line), (ProblemKind::Run, Some(7)));
-    // The run before it stays.
+    // The previous run is kept.
     assert_eq!(ask(&mut lab, Request::View { server: None }).view.length, end);
 }
 
 #[test]
-fn a_multi_that_fails_is_told_as_a_failure() {
+fn failed_multi_is_narrated_as_failure() {
     let mut lab = led(SCRIPT);
     act(&mut lab, "c1: multi { check /a version 9; set /a \"y\" }");
     let frames = run_for(&mut lab, 200).frames;
     let last = frames.iter().rev().find(|frame| !frame.noise && !frame.told.is_empty());
-    let told = serde_json::to_string(&last.expect("it is answered").told).expect("it is data");
+    let told = serde_json::to_string(&last.expect("a reply").told).expect("JSON");
     assert!(told.contains("client.multi.failed") && told.contains("BADVERSION"), "{told}");
 }

@@ -1,5 +1,5 @@
-//! Paxos in a world: random schedules with every fault that datagrams and machines have. The
-//! correct protocol breaks nothing and ends; each known mistake is found.
+//! Runs Paxos under random schedules with network and crash faults. The correct protocol must
+//! satisfy all invariants and terminate, and each injected bug must be detected.
 
 use std::sync::Arc;
 
@@ -14,10 +14,11 @@ use zablab_sim::paxos::number_of;
 use zablab_sim::script::{self, Start};
 use zablab_sim::{Fault, Host, Keep, LaneId, Step, World};
 
-/// Schedules of the correct protocol; enough to see every mistake many times over.
+/// The number of schedules for the correct protocol, enough to trigger each injected bug many
+/// times.
 const SEEDS: u64 = 300;
 const STEPS: u32 = 400;
-/// Schedules until a known mistake must have shown.
+/// The maximum number of schedules in which an injected bug must be detected.
 const MISTAKE_SEEDS: u64 = 2_000;
 
 struct Run {
@@ -27,17 +28,17 @@ struct Run {
 }
 
 fn sid(name: &str) -> ServerId {
-    number_of(name).expect("a process's name")
+    number_of(name).expect("valid process name")
 }
 
 impl Run {
     fn new(seed: u64, bugs: BugSet) -> Run {
         let text = "zablab script 1\ngiven paxos acceptors 3\ngiven paxos proposers 2\n\
                     given paxos learners 1\ngiven jitter 20ms\ngiven sync-jitter 5ms\n";
-        let script = script::parse(text).expect("it is a script");
-        let mut start = Start::of(&script).expect("it makes sense");
+        let script = script::parse(text).expect("script parses");
+        let mut start = Start::of(&script).expect("valid setup");
         Arc::make_mut(&mut start.given).seed = seed;
-        let world = World::new(start.given, bugs).expect("disks are empty");
+        let world = World::new(start.given, bugs).expect("empty disks are valid");
         Run { world, prng: Prng::new(seed), chooser: Random::new(seed) }
     }
 
@@ -108,7 +109,7 @@ impl Run {
         }
     }
 
-    /// Everything is mended: a value must be chosen, and learned by who proposes.
+    /// Clears all faults. Returns true if both proposers then learn a chosen value.
     fn heal(&mut self) -> bool {
         self.world.apply(&Step::Fault(Fault::HealAll));
         self.start_all();
@@ -127,18 +128,18 @@ impl Run {
 }
 
 #[test]
-fn the_correct_protocol_survives_and_ends() {
+fn correct_protocol_is_safe_and_terminates() {
     for seed in 0..SEEDS {
         let mut run = Run::new(seed, BugSet::default());
         run.play();
         let ended = run.heal();
         assert_eq!(run.world.violations(), [], "seed {seed}");
-        assert!(ended, "seed {seed}: nothing is learned");
+        assert!(ended, "seed {seed}: no value was learned");
     }
 }
 
 #[test]
-fn every_known_mistake_is_found() {
+fn detects_every_injected_bug() {
     for (bug, invariant) in
         [(Bug::M44, Invariant::X5), (Bug::M45, Invariant::X1), (Bug::M46, Invariant::X4)]
     {
@@ -147,12 +148,12 @@ fn every_known_mistake_is_found() {
             run.play();
             run.world.violations().iter().any(|violation| violation.invariant == invariant)
         });
-        assert!(found, "{bug} does not break {invariant}");
+        assert!(found, "{bug} does not violate {invariant}");
     }
 }
 
 #[test]
-fn the_same_seed_is_the_same_run() {
+fn same_seed_gives_same_run() {
     let play = || {
         let mut run = Run::new(5, BugSet::default());
         run.play();

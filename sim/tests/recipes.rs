@@ -1,8 +1,9 @@
-//! Every recipe with 50 contenders, while holders, other clients and servers crash.
+//! Tests every recipe with 50 contending clients while lock holders, other clients and servers
+//! crash.
 //!
-//! Sessions are long enough to outlive each fault, so nobody loses what it holds but by its own
-//! crash. The scripts are played with all invariants; what the recipes promise is read off the
-//! events: who was told what, and when.
+//! The session timeout exceeds the duration of each fault, so a client loses a lock only if it
+//! crashes. The scripts run with all invariants enabled, and each recipe's guarantees are checked
+//! against the notices in the trace.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write as _;
@@ -17,13 +18,13 @@ const CLIENTS: u32 = 50;
 /// How long a lock is held, in ms.
 const HOLD_MS: u64 = 200;
 
-/// The clients on three servers, what each does, and then the faults: two clients, a follower,
-/// and the leader crash; the servers come back.
+/// Connects the clients to three servers and runs `act` on each. Then crashes and restarts a
+/// follower and the leader, crashes two clients, and runs the script `rest`.
 fn play(act: impl Fn(u32) -> String, rest: &str) -> Played {
     let mut text = String::from(
         "zablab script 1\ngiven servers 3\ngiven seed 5\ngiven jitter 3ms\ngiven clients",
     );
-    (1..=CLIENTS).for_each(|n| write!(text, " c{n}").expect("a string takes all"));
+    (1..=CLIENTS).for_each(|n| write!(text, " c{n}").expect("infallible"));
     text += "\nstart 1..3\nrun until leads(3) and all(s in 1..3: serving(s)) within 20s\n";
     for n in 1..=CLIENTS {
         let first = n % 3 + 1;
@@ -41,7 +42,7 @@ fn play(act: impl Fn(u32) -> String, rest: &str) -> Played {
     script::play(&script, true).unwrap_or_else(|error| panic!("{error}"))
 }
 
-/// What clients were told, with the time in ms.
+/// Returns the recipe notices as (time in ms, client, notice).
 fn told(played: &Played) -> Vec<(u64, u32, Notice)> {
     let told = played.events.iter().filter_map(|event| match (&event.what, event.host) {
         (What::RecipeTold { notice, .. }, Some(Host::Client(id))) => {
@@ -52,7 +53,7 @@ fn told(played: &Played) -> Vec<(u64, u32, Notice)> {
     told.collect()
 }
 
-/// When clients crashed.
+/// Returns the crash time in ms of each crashed client.
 fn crashed(played: &Played) -> BTreeMap<u32, u64> {
     let crashes = played.events.iter().filter_map(|event| match event.what {
         What::FaultInjected(Fault::DropClient { client }) => Some((client.0, event.at.as_ms())),
@@ -61,7 +62,8 @@ fn crashed(played: &Played) -> BTreeMap<u32, u64> {
     crashes.collect()
 }
 
-/// Who held something from when to when: until it gave it back by itself, or crashed.
+/// Returns each holding period as (start, end, client, fencing token). A period ends on release or
+/// crash.
 fn held(played: &Played) -> Vec<(u64, u64, u32, i64)> {
     let crashed = crashed(played);
     let mut held = Vec::new();
@@ -74,45 +76,46 @@ fn held(played: &Played) -> Vec<(u64, u64, u32, i64)> {
     held
 }
 
-/// Everybody who did not crash held it once, and no more than so many at once.
+/// Asserts that every surviving client acquired the lock once, with at most `limit` concurrent
+/// holders.
 fn assert_shared_by(played: &Played, limit: usize) {
     let held = held(played);
     let holders: Vec<u32> = held.iter().map(|(_, _, client, _)| *client).collect();
     let unique: BTreeSet<u32> = holders.iter().copied().collect();
-    assert_eq!(holders.len(), unique.len(), "somebody held it twice");
+    assert_eq!(holders.len(), unique.len(), "a client acquired the lock twice");
     let crashed = crashed(played);
     let waiting: Vec<u32> = (1..=CLIENTS)
         .filter(|client| !unique.contains(client) && !crashed.contains_key(client))
         .collect();
-    assert_eq!(waiting, Vec::<u32>::new(), "these wait for ever");
+    assert_eq!(waiting, Vec::<u32>::new(), "these clients never acquired the lock");
     for (at, _, client, _) in &held {
         let same = held.iter().filter(|(from, to, ..)| from <= at && at < to).count();
-        assert!(same <= limit, "{same} hold it at {at} ms when client {client} gets it");
+        assert!(same <= limit, "{same} holders at {at} ms, when client {client} acquires");
     }
 }
 
-/// Who comes later has a greater number.
+/// Asserts that fencing tokens increase in acquisition order.
 fn assert_fences_rise(played: &Played) {
     let fences: Vec<i64> = held(played).iter().map(|(.., fence)| *fence).collect();
     assert!(fences.is_sorted(), "{fences:?}");
 }
 
 #[test]
-fn the_lock_with_herd_effect_is_held_by_one_at_a_time() {
+fn herd_lock_is_mutually_exclusive() {
     let played = play(|_| format!("herd-lock /lock for {HOLD_MS}ms"), "run for 90s\n");
     assert_shared_by(&played, 1);
     assert_fences_rise(&played);
 }
 
 #[test]
-fn the_fair_lock_is_held_by_one_at_a_time_in_the_order_of_the_line() {
+fn fair_lock_is_exclusive_and_fifo() {
     let played = play(|_| format!("lock /lock for {HOLD_MS}ms"), "run for 90s\n");
     assert_shared_by(&played, 1);
     assert_fences_rise(&played);
 }
 
 #[test]
-fn who_waits_for_a_fair_lock_may_give_up() {
+fn fair_lock_supports_try_and_timeout() {
     let act = |n: u32| match n % 3 {
         0 => "lock /lock try for 200ms".to_owned(),
         1 => "lock /lock within 2s for 200ms".to_owned(),
@@ -126,12 +129,12 @@ fn who_waits_for_a_fair_lock_may_give_up() {
     assert!(count(&Notice::Busy) > 0 && count(&Notice::TimedOut) > 0);
     for (at, _, client, _) in held(&played) {
         let same = held(&played).iter().filter(|(from, to, ..)| *from <= at && at < *to).count();
-        assert_eq!(same, 1, "client {client} is not alone at {at} ms");
+        assert_eq!(same, 1, "client {client} shares the lock at {at} ms");
     }
 }
 
 #[test]
-fn writers_are_alone_and_readers_are_not() {
+fn write_lock_is_exclusive_and_read_lock_is_shared() {
     let is_writer = |client: u32| client.is_multiple_of(5);
     let act = |n: u32| {
         let verb = if n.is_multiple_of(5) { "write-lock" } else { "read-lock" };
@@ -146,31 +149,31 @@ fn writers_are_alone_and_readers_are_not() {
         let others: Vec<u32> = others.map(|(_, _, other, _)| *other).collect();
         most = most.max(others.len());
         let has_writer = others.iter().any(|other| is_writer(*other));
-        assert!(!has_writer || others.len() == 1, "client {client} is with {others:?}");
+        assert!(!has_writer || others.len() == 1, "client {client} overlaps with {others:?}");
     }
-    assert!(most > 1, "readers never shared it");
+    assert!(most > 1, "readers never shared the lock");
 }
 
 #[test]
-fn a_semaphore_has_so_many_leases() {
+fn semaphore_limits_concurrent_leases() {
     let act = |_| format!("acquire /leases number 3 for {HOLD_MS}ms");
     let played = play(act, "run for 90s\n");
     assert_shared_by(&played, 3);
 }
 
 #[test]
-fn there_is_one_master_and_then_the_next() {
+fn elects_one_master_at_a_time() {
     let played = play(|_| format!("run-for-master /master for {HOLD_MS}ms"), "run for 90s\n");
     assert_shared_by(&played, 1);
     assert_fences_rise(&played);
 }
 
 #[test]
-fn a_barrier_lets_all_pass_when_it_goes() {
+fn deleting_barrier_releases_all_waiters() {
     let act = |n: u32| if n == 1 { "create /barrier" } else { "await /barrier" }.to_owned();
     let rest = "expect count(RecipeTold since start notice=Passed) == 0\n\
                 c1: delete /barrier\nrun for 60s\n";
-    // The barrier has to stand before the others come.
+    // The barrier must exist before the other clients wait on it.
     let act = |n: u32| if n == 1 { act(1) } else { format!("sync /{n}") };
     let waits: String = (2..=CLIENTS).map(|n| format!("c{n}: await /barrier\n")).collect();
     let rest = format!("{waits}run for 5s\n{}", rest.replace(" since start", ""));
@@ -180,8 +183,8 @@ fn a_barrier_lets_all_pass_when_it_goes() {
 }
 
 #[test]
-fn a_double_barrier_opens_for_all_and_ends_for_all() {
-    // Two of those who come early crash, so the four late ones are needed.
+fn double_barrier_synchronizes_enter_and_leave() {
+    // Two of the early clients crash, so the barrier needs the four late ones.
     let size = CLIENTS - 2;
     let act = |n: u32| match n {
         1..=4 => format!("sync /{n}"),
@@ -200,7 +203,7 @@ fn a_double_barrier_opens_for_all_and_ends_for_all() {
     play(act, &rest);
 }
 
-/// No item was taken twice, none is lost, and nobody waits for what is there.
+/// Asserts that no item was taken twice or lost, and that no consumer waits on a non-empty queue.
 fn assert_queue_is_exact(played: &Played) {
     let told = told(played);
     let count = |is: fn(&Notice) -> bool| told.iter().filter(|(.., notice)| is(notice)).count();
@@ -217,9 +220,9 @@ fn assert_queue_is_exact(played: &Played) {
     let stored = count(|notice| *notice == Notice::Stored);
     let unknown = count(|notice| *notice == Notice::Unknown);
     let crashed = crashed(played).len();
-    // What nobody knows of, or a crashed client was about to take, may be gone.
+    // An item may be missing if its outcome is unknown or its consumer crashed.
     assert!(taken.len() + left + unknown + crashed >= stored, "{} of {stored}", taken.len());
-    // Everybody who lives was answered, but consumers of an empty queue.
+    // Every surviving client got a result, except for consumers that wait on an empty queue.
     let answered = stored + unknown + taken.len();
     assert!(answered + 2 * crashed >= 100 || left == 0, "{answered} answers, {left} are left");
     assert!(taken.len() > crashed && unknown > 0, "{} taken, {unknown} unknown", taken.len());
@@ -250,7 +253,7 @@ fn every_item_of_a_queue_is_taken_once() {
 }
 
 #[test]
-fn a_bounded_queue_never_has_more() {
+fn bounded_queue_respects_capacity() {
     let act = |n: u32| match n % 2 {
         0 => "take /queue".to_owned(),
         _ => format!("put /queue \"{n}-a\" number 3"),
@@ -264,7 +267,7 @@ fn a_bounded_queue_never_has_more() {
     let played =
         play(act, &format!("{more}run for 60ms\ncrash 2\nrun for 10s\nstart 2\nrun for 90s\n"));
     assert_queue_is_exact(&played);
-    // The children that anybody ever saw.
+    // Find the largest number of children that any client observed.
     let most = played.timeline.world().clients().flat_map(|(_, client)| client.history());
     let seen = most.filter_map(|call| match &call.returned {
         Some((_, outcome)) => match &outcome.result {
@@ -279,7 +282,7 @@ fn a_bounded_queue_never_has_more() {
 }
 
 #[test]
-fn followers_of_a_value_end_with_the_newest() {
+fn config_watchers_converge_on_latest_value() {
     let act = |n: u32| if n == 1 { "create /config \"0\"" } else { "follow /config" }.to_owned();
     let rest = "c1: set /config \"1\"\nrun for 1s\ncrash 2\nc1: set /config \"2\"\nrun for 10s\n\
                 start 2\nc1: set /config \"3\"\nc1: set /config \"4\"\nrun for 60s\n";
@@ -289,7 +292,7 @@ fn followers_of_a_value_end_with_the_newest() {
     for (_, client, notice) in told(&played) {
         if let Notice::Value { text, version } = notice {
             let before = last.insert(client, (text, version));
-            assert!(before.is_none_or(|(_, before)| before < version), "told again or backwards");
+            assert!(before.is_none_or(|(_, before)| before < version), "version did not increase");
         }
     }
     for client in (2..=CLIENTS).filter(|client| !crashed.contains_key(client)) {
@@ -299,7 +302,7 @@ fn followers_of_a_value_end_with_the_newest() {
 }
 
 #[test]
-fn members_know_each_other() {
+fn group_members_discover_each_other() {
     let act = |n: u32| format!("register /group \"address {n}\"");
     let watch: String = (1..=CLIENTS)
         .map(|n| {

@@ -1,4 +1,5 @@
-//! Frames: what they say is what the world is, whichever way one came there.
+//! Tests that frames match the state of the simulated world, regardless of how that state was
+//! reached.
 
 mod truth;
 
@@ -18,7 +19,7 @@ use zablab_sim::script::{Start, parse, play};
 use zablab_sim::step::Step;
 use zablab_sim::world::World;
 
-/// A first election, a late joiner, a write, and the loss of the leader.
+/// A script with an initial election, a late joiner, a write and a leader crash.
 const ELECTION: &str = "zablab script 1
 given servers 3
 given clients c1
@@ -37,7 +38,8 @@ run until state(c1) == CONNECTED within 60s
 run for 200ms
 ";
 
-/// Five servers with an observer, an ephemeral znode, a watch, a cut, a torn write.
+/// A script with five servers, including an observer, and with an ephemeral znode, a watch, a
+/// partition and a torn write.
 const FIVE: &str = "zablab script 1
 given servers 5
 given observers 5
@@ -67,7 +69,7 @@ start 3
 run for 2s
 ";
 
-/// Paxos with a held, a doubled and a lost datagram, a cut and a crash.
+/// A Paxos script with held, duplicated and dropped datagrams, a partition and a crash.
 const PAXOS: &str = "zablab script 1
 given paxos acceptors 3
 given paxos proposers 2
@@ -96,18 +98,18 @@ struct Filmed {
     names: SortedMap<ClientId, String>,
 }
 
-fn begin(text: &str) -> (World, SortedMap<ClientId, String>) {
-    let script = parse(text).expect("it parses");
-    let start = Start::of(&script).expect("it makes sense");
-    let world = World::new(start.given, start.bugs).expect("disks are fine");
+fn initial_world(text: &str) -> (World, SortedMap<ClientId, String>) {
+    let script = parse(text).expect("script parses");
+    let start = Start::of(&script).expect("valid setup");
+    let world = World::new(start.given, start.bugs).expect("valid initial disks");
     (world, start.clients.into_iter().map(|(name, id)| (id, name)).collect())
 }
 
 fn film(text: &str) -> Filmed {
-    let script = parse(text).expect("it parses");
+    let script = parse(text).expect("script parses");
     let played = play(&script, true).unwrap_or_else(|error| panic!("{error}"));
     let steps: Vec<Step> = played.timeline.steps(played.timeline.branch()).cloned().collect();
-    let (mut world, names) = begin(text);
+    let (mut world, names) = initial_world(text);
     let events = world.take_events();
     let mut camera = Camera::new(&world, 0, &names);
     let mut frames = vec![camera.whole(&world, &events)];
@@ -118,7 +120,7 @@ fn film(text: &str) -> Filmed {
     Filmed { frames, world, steps, names }
 }
 
-/// All changes put together, as the page does it.
+/// The state accumulated from incremental frames, as in the web UI.
 #[derive(Default)]
 struct Folded {
     last: Option<Frame>,
@@ -154,10 +156,10 @@ impl Folded {
         last.broken.extend(frame.broken.clone());
     }
 
-    /// Compares with a fresh look.
+    /// Asserts that the accumulated state equals a full frame of `world`.
     fn check(&self, world: &World, names: &SortedMap<ClientId, String>) {
         let fresh = Camera::new(world, 0, names).whole(world, &[]);
-        let last = self.last.as_ref().expect("something was filmed");
+        let last = self.last.as_ref().expect("at least one frame");
         assert_eq!(last.servers, fresh.servers);
         assert_eq!(last.clients, fresh.clients);
         assert_eq!((&last.cuts, &last.held), (&fresh.cuts, &fresh.held));
@@ -172,7 +174,7 @@ impl Folded {
 fn store(stored: &mut BTreeMap<(ServerId, String), ZnodeFrame>, frame: &Frame) {
     for tree in &frame.trees {
         for path in &tree.gone {
-            assert!(stored.remove(&(tree.sid, path.clone())).is_some(), "{path} was not there");
+            assert!(stored.remove(&(tree.sid, path.clone())).is_some(), "{path} was never added");
         }
         let new = tree.znodes.iter().map(|znode| ((tree.sid, znode.path.clone()), znode.clone()));
         stored.extend(new);
@@ -180,10 +182,10 @@ fn store(stored: &mut BTreeMap<(ServerId, String), ZnodeFrame>, frame: &Frame) {
 }
 
 #[test]
-fn changes_put_together_are_what_a_fresh_look_sees() {
+fn incremental_frames_add_up_to_full_frame() {
     for text in [ELECTION, FIVE, PAXOS] {
         let filmed = film(text);
-        let (mut world, names) = begin(text);
+        let (mut world, names) = initial_world(text);
         let mut folded = Folded::default();
         folded.add(&filmed.frames[0]);
         folded.check(&world, &names);
@@ -197,7 +199,7 @@ fn changes_put_together_are_what_a_fresh_look_sees() {
 }
 
 #[test]
-fn paxos_is_in_the_frames() {
+fn frames_include_paxos_messages_and_state() {
     let filmed = film(PAXOS);
     let sent = || filmed.frames.iter().flat_map(|frame| &frame.sent);
     for kind in ["PREPARE", "PROMISE", "ACCEPT", "ACCEPTED", "READ", "STATE"] {
@@ -223,10 +225,10 @@ fn messages_in(world: &World) -> Vec<FlightId> {
 }
 
 #[test]
-fn a_camera_that_starts_in_the_middle_sees_the_same() {
+fn frame_builder_started_mid_run_gives_same_frames() {
     let filmed = film(ELECTION);
     for from in (0..filmed.steps.len()).step_by(37) {
-        let (mut world, names) = begin(ELECTION);
+        let (mut world, names) = initial_world(ELECTION);
         filmed.steps[..from].iter().for_each(|step| drop(world.apply(step)));
         world.take_events();
         let mut camera = Camera::new(&world, from as u64, &names);
@@ -238,7 +240,7 @@ fn a_camera_that_starts_in_the_middle_sees_the_same() {
 }
 
 #[test]
-fn the_story_of_an_election_is_in_its_frames() {
+fn frames_include_election_messages_and_quorums() {
     let filmed = film(ELECTION);
     let marks: Vec<Mark> = filmed.frames.iter().filter_map(|frame| frame.mark).collect();
     for mark in [Mark::Elected, Mark::Established, Mark::Committed, Mark::Crashed, Mark::Started] {
@@ -278,12 +280,12 @@ fn the_story_of_an_election_is_in_its_frames() {
         |tray: &zablab_sim::reel::Tray| tray.slots.iter().any(|slot| slot.state == SlotState::Down);
     assert!(trays.iter().any(|(_, tray)| down(tray)));
     let client = filmed.frames.iter().rev().find_map(|frame| frame.clients.first());
-    let client = client.expect("the client is filmed");
+    let client = client.expect("a frame has the client");
     assert_eq!((client.name.as_str(), client.done[0].result.as_deref()), ("c1", Some("OK")));
 }
 
 #[test]
-fn tiles_go_their_way_from_memory_to_the_tree() {
+fn log_entries_pass_through_all_states() {
     let filmed = film(FIVE);
     let tiles = filmed.frames.iter().flat_map(|frame| &frame.servers).flat_map(|it| &it.log);
     let states: Vec<TileState> = tiles.map(|tile| tile.state).collect();
@@ -299,7 +301,7 @@ fn tiles_go_their_way_from_memory_to_the_tree() {
 }
 
 #[test]
-fn steps_have_words() {
+fn every_step_has_description() {
     let filmed = film(FIVE);
     for step in &filmed.steps {
         assert_ne!(step_words(step, &filmed.names), "", "{step:?}");
@@ -310,46 +312,47 @@ fn steps_have_words() {
     }
 }
 
-/// What the page's own tests are made of. `REWRITE=1` writes it anew.
+/// Checks the fixture that the web UI's tests use. `REWRITE=1` regenerates it.
 #[test]
-fn the_fixture_of_the_page_is_fresh() {
+fn fixture_of_the_page_is_up_to_date() {
     let frames: Vec<String> = film(ELECTION).frames.iter().map(json_of).collect();
     check_fixture("election.json", &format!("{{\"frames\":[\n{}\n]}}\n", frames.join(",\n")));
 }
 
 fn json_of(value: &impl serde::Serialize) -> String {
-    serde_json::to_string(value).expect("it has a JSON form")
+    serde_json::to_string(value).expect("value serializes to JSON")
 }
 
 fn check_fixture(name: &str, fresh: &str) {
     let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("../www/tests/fixtures").join(name);
     if std::env::var_os("REWRITE").is_some() {
-        std::fs::write(&path, fresh).expect("the file can be written");
+        std::fs::write(&path, fresh).expect("file is writable");
     }
     let found = std::fs::read_to_string(&path).unwrap_or_default();
-    assert!(found == fresh, "{} is not fresh: run this test with REWRITE=1", path.display());
+    assert!(found == fresh, "{} is out of date: run this test with REWRITE=1", path.display());
 }
 
-/// Every script of the lessons, by its folder and name.
+/// Returns all lesson scripts, keyed by their path relative to `lessons/`.
 fn lessons() -> BTreeMap<String, String> {
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../lessons");
-    let files =
-        |path: &Path| std::fs::read_dir(path).expect("a folder").map(|one| one.expect("it").path());
+    let files = |path: &Path| {
+        std::fs::read_dir(path).expect("directory").map(|one| one.expect("entry").path())
+    };
     let folders = files(&root).filter(|path| path.is_dir());
     let scripts = folders.flat_map(|folder| files(&folder).collect::<Vec<_>>());
     let scripts = scripts.filter(|path| path.extension().is_some_and(|end| end == "txt"));
     let scripts = scripts.filter(|path| !path.ends_with("practice.txt"));
     let named = scripts.map(|path| {
-        let name = path.strip_prefix(&root).expect("it is below").display().to_string();
-        (name, std::fs::read_to_string(&path).expect("a text"))
+        let name = path.strip_prefix(&root).expect("path is under the root").display().to_string();
+        (name, std::fs::read_to_string(&path).expect("script is readable"))
     });
     named.collect()
 }
 
-/// What makes a sentence another one: the code of a beat, the words of an event.
+/// Returns the kind of a narration item: its message code, or the variant names in an event.
 fn kind(told: &Told) -> String {
     let Told::Event(event) = told else {
-        let Told::Beat(beat) = told else { unreachable!("there are two kinds") };
+        let Told::Beat(beat) = told else { unreachable!("expected a narration item") };
         return beat.tells.clone();
     };
     let words = json::encode(event);
@@ -360,11 +363,11 @@ fn kind(told: &Told) -> String {
         .join(" ")
 }
 
-/// What is told of all lessons: in full of the two that a course begins with, for people to read,
-/// and one example of each kind of sentence, for the page to have them all. `REWRITE=1` writes it
-/// anew.
+/// Checks the narration fixture. It contains the full narration of two introductory lessons, for
+/// review, and one example of each kind of sentence, for the web UI's tests. `REWRITE=1`
+/// regenerates it.
 #[test]
-fn what_is_told_of_the_lessons_is_in_the_fixture() {
+fn narration_fixture_is_up_to_date() {
     let (mut first, mut kinds) = (Vec::new(), BTreeMap::new());
     let (mut compared, mut wrong) = (0, Vec::new());
     for (name, text) in lessons() {
@@ -389,7 +392,7 @@ fn what_is_told_of_the_lessons_is_in_the_fixture() {
             kinds.entry(kind(told)).or_insert_with(|| json_of(told));
             let Told::Beat(beat) = told else { continue };
             let Some((have, need, all)) = of_quorum(beat) else { continue };
-            // Either it says how many are missing, or that these are a majority.
+            // The sentence reports either a missing quorum or a majority.
             let is_missing = ["vote.own", "votes.count", "count", "acked", "acked.self"];
             let is_true = if is_missing.contains(&&*beat.tells) {
                 have < need
@@ -407,7 +410,8 @@ fn what_is_told_of_the_lessons_is_in_the_fixture() {
     }
     assert!(wrong.is_empty(), "{} of {compared} are false:\n{}", wrong.len(), wrong.join("\n"));
     assert!(compared > 1_000, "only {compared} sentences were compared with the state");
-    // These come of the core's own words about disks: where those change, the codes must follow.
+    // These codes are derived from the text of the core's storage messages, and must be updated
+    // when that text changes.
     for code in [
         "halted.sync",
         "halted.full",
@@ -424,17 +428,17 @@ fn what_is_told_of_the_lessons_is_in_the_fixture() {
 }
 
 #[test]
-fn numbers_are_those_of_a_page() {
+fn frame_numbers_are_safe_javascript_integers() {
     let filmed = film(FIVE);
     for frame in &filmed.frames {
-        let mut value = serde_json::to_value(frame).expect("every frame has a JSON form");
+        let mut value = serde_json::to_value(frame).expect("frame serializes to JSON");
         let before = value.clone();
         json::drop_wide(&mut value);
         assert_eq!(value, before);
     }
 }
 
-/// The codes of all beats that were told, in order.
+/// Returns all narration items in order.
 fn beats(filmed: &Filmed) -> Vec<&Beat> {
     let told = filmed.frames.iter().flat_map(|frame| &frame.told);
     let beats = told.filter_map(|told| match told {
@@ -445,7 +449,7 @@ fn beats(filmed: &Filmed) -> Vec<&Beat> {
 }
 
 #[test]
-fn paxos_by_hand_says_when_it_is_ones_turn() {
+fn manual_paxos_narrates_when_proposer_is_ready() {
     let begin = "zablab script 1\ngiven paxos acceptors 3\ngiven paxos proposers 2\n";
     let filmed = film(&format!(
         "{begin}P1: prepare \"v1\"\nrun for 1s\nP2: prepare \"v2\"\nrun for 1s\nP1: accept\nrun for 1s\n"
@@ -461,7 +465,7 @@ fn paxos_by_hand_says_when_it_is_ones_turn() {
 }
 
 #[test]
-fn the_story_of_a_lock_speaks_of_the_lock() {
+fn lock_recipe_is_narrated_as_lock_operations() {
     let filmed = film(
         "zablab script 1
 given servers 3
@@ -490,12 +494,12 @@ run for 1s
     assert_eq!(
         told,
         [
-            // It goes to the end of the line, and finds itself at its head.
+            // c1 joins the queue and is first in line.
             of("client.wants", "c1"),
             of("client.asks.for", "c1"),
             of("client.asks.for", "c1"),
             of("client.holds.first.in.line", "c1"),
-            // So does the other one, which then watches the first.
+            // c2 joins the queue and watches c1's znode.
             of("client.wants", "c2"),
             of("client.asks.for", "c2"),
             of("client.asks.for", "c2"),
@@ -509,7 +513,7 @@ run for 1s
     );
 }
 
-/// A record of one server alone, which nobody else ever gets.
+/// A script in which only server 1 has logged the last transaction.
 const LONELY: &str = "zablab script 1
 given servers 3
 given log all: (1,1)
@@ -520,7 +524,7 @@ start 2..3
 ";
 
 #[test]
-fn what_only_one_server_has_is_not_committed() {
+fn unreplicated_entry_is_not_shown_as_committed() {
     let filmed = film(&format!("{LONELY}run for 10ms\n"));
     let states = |filmed: &Filmed, counter| {
         let tiles = filmed.frames.iter().flat_map(|frame| &frame.servers);
@@ -530,13 +534,13 @@ fn what_only_one_server_has_is_not_committed() {
     };
     assert!(!states(&filmed, 2).is_empty());
     assert!(states(&filmed, 2).iter().all(|state| *state == TileState::Disk));
-    // It wins the election with it: now it is.
+    // Server 1 wins the election, which commits its transaction.
     let filmed = film(&format!("{LONELY}run until all(s in all: serving(s)) within 20s\n"));
     assert_eq!(states(&filmed, 2).last(), Some(&TileState::Applied));
 }
 
 #[test]
-fn each_reason_for_the_whole_state_has_its_own_words() {
+fn each_snap_reason_has_distinct_narration() {
     let empty = "start 1..2\nrun until leads(2) within 20s\nc: connect 2\n\
         run until state(c) == CONNECTED within 5s\nstart 3\nrun until serving(3) within 20s\n";
     let old = "given window 1\nstart 1..3\nrun until leads(3) and serving(1) within 20s\nc: connect 3\n\
@@ -553,7 +557,7 @@ fn each_reason_for_the_whole_state_has_its_own_words() {
 }
 
 #[test]
-fn a_break_names_the_message_that_left_too_early() {
+fn violation_identifies_premature_message() {
     let lessons = lessons();
     for (lesson, early, asked, has_record) in [
         ("bg-2/script.txt", "ACK", Some("NEWLEADER"), true),
@@ -561,7 +565,7 @@ fn a_break_names_the_message_that_left_too_early() {
         ("fa-1/script-c.txt", "ACK", Some("PROPOSAL"), true),
     ] {
         let filmed = film(&lessons[lesson]);
-        let frame = filmed.frames.iter().find(|frame| !frame.broken.is_empty()).expect("a break");
+        let frame = filmed.frames.iter().find(|frame| !frame.broken.is_empty()).expect("violation");
         let broken = &frame.broken[0];
         let named: Vec<_> = broken.witnesses.iter().map(|one| (one.is, &*one.kind)).collect();
         assert_eq!(named[0], ("early", early), "{lesson}");
@@ -588,21 +592,21 @@ fn the_earliest_timer_of_a_server_is_the_one_that_fires() {
 }
 
 #[test]
-fn a_session_expires_when_its_frame_says_so_also_under_a_leader_that_began_late() {
+fn frame_predicts_session_expiry_when_leader_started_late() {
     let filmed = film(
         "zablab script 1\ngiven servers 3\nstart 1\nrun for 700ms\nstart 2\n\
          run until leads(2) within 20s\nc: connect 2 timeout 4s\n\
          run until state(c) == CONNECTED within 5s\nc: crash\nrun for 20s\n",
     );
     let end = filmed.frames.iter().position(|frame| frame.mark == Some(Mark::Expired));
-    let (before, after) = filmed.frames.split_at(end.expect("it expires"));
+    let (before, after) = filmed.frames.split_at(end.expect("session expires"));
     let states = before.iter().flat_map(|frame| &frame.servers).filter_map(|one| one.up.as_ref());
     let mut said = states.flat_map(|up| &up.sessions).filter_map(|session| session.expires_us);
     assert_eq!(said.next_back(), Some(after[0].at_us));
 }
 
 #[test]
-fn a_standalone_server_with_a_persistent_watch_breaks_nothing() {
+fn standalone_persistent_watch_satisfies_invariants() {
     let filmed = film(
         "zablab script 1\ngiven standalone\nstart 0\nc: connect 0\nc: add-watch /a\n\
          c: create /a\nc: delete /a\nrun until count(ClientNotified) == 2 within 5s\n",
@@ -612,7 +616,7 @@ fn a_standalone_server_with_a_persistent_watch_breaks_nothing() {
 }
 
 #[test]
-fn a_tray_has_the_voters_of_the_configuration_in_force() {
+fn quorum_progress_uses_active_configuration() {
     let filmed = film(
         "zablab script 1\ngiven servers 5\ngiven observers 4,5\ngiven reconfig on\n\
          given skip-acl on\nstart all\nrun for 3s\nc: connect 3 timeout 40s\n\

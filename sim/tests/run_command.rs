@@ -1,9 +1,9 @@
-//! Which files `zablab-sim run` plays, and its exit codes.
+//! Tests of the file selection and exit codes of `zablab-sim run`.
 
 use std::path::Path;
 use std::process::Command;
 
-/// The exit code and the standard error of `zablab-sim run`, started in the repository's root.
+/// Runs `zablab-sim run` in the repository root and returns its exit code and standard error.
 fn run(paths: &[&str]) -> (Option<i32>, String) {
     let output = Command::new(env!("CARGO_BIN_EXE_zablab-sim"))
         .current_dir(Path::new(env!("CARGO_MANIFEST_DIR")).join(".."))

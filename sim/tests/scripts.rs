@@ -1,91 +1,91 @@
-//! Episodes as scripts: what random schedules found, and options that no lesson needs.
+//! Scripted regression tests for failures found by fuzzing and for options that no lesson covers.
 
 use zablab_sim::script;
 
 fn play(text: &str) {
-    let script = script::parse(text).expect("it parses");
+    let script = script::parse(text).expect("script parses");
     if let Err(error) = script::play(&script, true) {
         panic!("{error}");
     }
 }
 
 #[test]
-fn groups_of_servers_make_quorums() {
+fn hierarchical_groups_form_quorums() {
     play(include_str!("scripts/groups.txt"));
 }
 
 #[test]
-fn who_weighs_nothing_is_not_elected() {
+fn zero_weight_server_is_not_elected() {
     play(include_str!("scripts/weights.txt"));
 }
 
 #[test]
-fn the_log_serves_who_is_too_far_behind() {
+fn lagging_follower_gets_diff_from_disk_log() {
     play(include_str!("scripts/log-diff.txt"));
 }
 
 #[test]
-fn a_long_history_comes_in_parts() {
+fn long_diff_is_sent_in_batches() {
     play(include_str!("scripts/history-in-parts.txt"));
 }
 
 #[test]
-fn a_snapshot_holds_what_is_committed() {
+fn snapshot_includes_committed_transactions() {
     play(include_str!("scripts/snap-behind-commit.txt"));
 }
 
 #[test]
-fn what_cannot_be_cut_is_replaced() {
+fn failed_truncation_falls_back_to_snap() {
     play(include_str!("scripts/cut-behind-snapshot.txt"));
 }
 
 #[test]
-fn a_log_is_cut_just_behind_a_snapshot() {
+fn truncates_log_to_snapshot_zxid() {
     play(include_str!("scripts/cut-to-snapshot.txt"));
 }
 
 #[test]
-fn a_leader_remembers_who_could_not_cut() {
+fn leader_remembers_learner_that_failed_to_truncate() {
     play(include_str!("scripts/cut-without-quorum.txt"));
 }
 
 #[test]
-fn without_a_leader_reads_are_served() {
+fn read_only_mode_serves_reads_without_leader() {
     play(include_str!("scripts/read-only.txt"));
 }
 
 #[test]
-fn who_only_reads_looks_for_a_server_that_writes() {
+fn read_only_client_searches_for_writable_server() {
     play(include_str!("scripts/read-only-search.txt"));
 }
 
 #[test]
-fn local_sessions_are_their_servers_own() {
+fn local_sessions_are_not_replicated() {
     play(include_str!("scripts/local-sessions.txt"));
 }
 
 #[test]
-fn a_local_session_becomes_one_of_the_ensemble() {
+fn local_session_upgrades_to_global() {
     play(include_str!("scripts/local-session-upgrade.txt"));
 }
 
 #[test]
-fn a_follower_has_its_time_for_each_proposal() {
+fn ack_timeout_applies_per_proposal() {
     play(include_str!("scripts/late-acks.txt"));
 }
 
 #[test]
-fn what_comes_late_on_an_old_connection_is_not_done() {
+fn rejects_late_request_from_old_connection() {
     play(include_str!("scripts/late-request.txt"));
 }
 
 #[test]
-fn a_leader_that_hangs_up_before_it_speaks_is_called_again() {
+fn follower_reconnects_if_leader_closes_before_handshake() {
     play(include_str!("scripts/leader-hangs-up.txt"));
 }
 
 #[test]
-fn an_elected_server_is_tried_five_times() {
+fn follower_tries_unreachable_leader_five_times() {
     play(include_str!("scripts/unreachable-leader.txt"));
 }
 
@@ -95,37 +95,37 @@ fn a_server_joins_as_an_observer_and_becomes_a_voter() {
 }
 
 #[test]
-fn a_follower_that_leaves_counts_no_more() {
+fn removed_follower_does_not_count_toward_quorum() {
     play(include_str!("scripts/reconfig-remove-follower.txt"));
 }
 
 #[test]
-fn a_leader_that_leaves_hands_over() {
+fn removed_leader_transfers_leadership() {
     play(include_str!("scripts/reconfig-remove-leader.txt"));
 }
 
 #[test]
-fn a_configuration_that_a_dead_leader_proposed_is_finished() {
+fn replicated_reconfig_commits_after_leader_crash() {
     play(include_str!("scripts/reconfig-leader-dies-kept.txt"));
 }
 
 #[test]
-fn a_configuration_that_only_a_dead_leader_had_is_forgotten() {
+fn unreplicated_reconfig_is_discarded_after_leader_crash() {
     play(include_str!("scripts/reconfig-leader-dies-lost.txt"));
 }
 
 #[test]
-fn a_configuration_that_is_learned_late_changes_no_leader() {
+fn late_learned_config_does_not_change_leader() {
     play(include_str!("scripts/reconfig-learned-late.txt"));
 }
 
 #[test]
-fn a_log_is_not_read_for_what_the_window_would_have() {
+fn disk_log_is_not_read_within_committed_log_range() {
     play(include_str!("scripts/snap-inside-window.txt"));
 }
 
 #[test]
-fn a_session_closed_while_away_leaves_nothing_behind() {
+fn session_closed_while_disconnected_is_cleaned_up() {
     play(include_str!("scripts/closed-while-away.txt"));
 }
 
@@ -135,7 +135,7 @@ fn acks_of_a_lost_connection_do_not_count() {
 }
 
 #[test]
-fn an_epoch_that_was_accepted_before_is_no_promise() {
+fn repeated_ackepoch_does_not_count_toward_quorum() {
     play(include_str!("scripts/repeated-promise.txt"));
 }
 
@@ -145,7 +145,7 @@ fn a_server_refuses_a_client_that_has_seen_a_later_zxid() {
 }
 
 #[test]
-fn a_diff_has_no_gap_between_the_log_and_the_window() {
+fn diff_has_no_gap_between_disk_log_and_committed_log() {
     play(include_str!("scripts/window-passes-log-read.txt"));
 }
 

@@ -1,4 +1,4 @@
-//! Rewinding, branches and repetition, with real servers.
+//! Tests of rewinding, branching and replay in `Timeline`.
 
 use std::sync::Arc;
 
@@ -14,10 +14,11 @@ const S2: ServerId = ServerId(2);
 
 fn new_timeline(seed: u64) -> Timeline {
     Timeline::new(Arc::new(Given::of_voters(3, seed)), BugSet::default())
-        .expect("empty disks are possible")
+        .expect("empty disks are valid")
 }
 
-/// Some steps in which a leader is elected, crashes and comes back.
+/// Runs `steps` steps in which a leader is elected, crashes and restarts. Returns the fingerprint
+/// of each state.
 fn script(run: &mut Timeline, steps: usize) -> Vec<u64> {
     let keep = Keep::NOTHING;
     let faults = [
@@ -32,7 +33,7 @@ fn script(run: &mut Timeline, steps: usize) -> Vec<u64> {
         let fault = faults.iter().find(|(at, _)| *at == number).map(|(_, fault)| *fault);
         let step = match fault {
             Some(fault) => Step::Fault(fault),
-            None => chooser.choose(run.world().agenda()).expect("timers never end"),
+            None => chooser.choose(run.world().agenda()).expect("a timer is always pending"),
         };
         run.apply(&step);
         prints.push(run.world().fingerprint());
@@ -41,7 +42,7 @@ fn script(run: &mut Timeline, steps: usize) -> Vec<u64> {
 }
 
 #[test]
-fn every_moment_is_the_same_however_one_gets_there() {
+fn seek_restores_same_state_in_any_order() {
     let mut run = new_timeline(1);
     let prints = script(&mut run, 1200);
     let mut prng = Prng::new(3);
@@ -56,13 +57,13 @@ fn every_moment_is_the_same_however_one_gets_there() {
 }
 
 #[test]
-fn acting_in_the_past_begins_a_branch_that_shares_what_was_before() {
+fn new_step_after_rewind_creates_branch_with_shared_prefix() {
     let mut run = new_timeline(2);
     let prints = script(&mut run, 400);
     run.seek(200);
-    let next = run.steps(BranchId(0)).nth(200).cloned().expect("there are 400");
+    let next = run.steps(BranchId(0)).nth(200).cloned().expect("run has 400 steps");
     run.apply(&next);
-    assert_eq!(run.branches().len(), 1, "what happened anyway is no branch");
+    assert_eq!(run.branches().len(), 1, "repeating a step should not create a branch");
     run.seek(200);
     let crash = Step::Fault(Fault::Crash { server: S1, keep: Keep::ALL });
     run.apply(&crash);
@@ -83,7 +84,7 @@ fn the_same_steps_give_the_same_world() {
     let mut run = new_timeline(4);
     script(&mut run, 600);
     let mut again =
-        World::new(Arc::new(Given::of_voters(3, 4)), BugSet::default()).expect("as before");
+        World::new(Arc::new(Given::of_voters(3, 4)), BugSet::default()).expect("valid setup");
     let mut recorded = Recorded::new(run.steps(BranchId(0)).cloned());
     while let Some(step) = recorded.choose(again.agenda()) {
         again.apply(&step);
@@ -93,10 +94,10 @@ fn the_same_steps_give_the_same_world() {
 }
 
 #[test]
-fn a_step_that_is_not_possible_changes_nothing() {
+fn disabled_step_is_no_op() {
     let mut world =
-        World::new(Arc::new(Given::of_voters(3, 5)), BugSet::default()).expect("as before");
-    let step = Fifo.choose(world.agenda()).expect("servers began to talk");
+        World::new(Arc::new(Given::of_voters(3, 5)), BugSet::default()).expect("valid setup");
+    let step = Fifo.choose(world.agenda()).expect("a step is pending");
     world.apply(&step);
     let before = world.fingerprint();
     let events = world.apply(&step);

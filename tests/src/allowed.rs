@@ -1,4 +1,5 @@
-//! Where our server differs from ZooKeeper 3.8.0 on purpose: beside it, and on its recordings.
+//! Intentional differences from ZooKeeper 3.8.0, used by the differential and recorded-session
+//! tests.
 
 use zablab_core::tree::path;
 use zablab_core::types::WallMs;
@@ -8,23 +9,25 @@ use crate::workload::Ask;
 use crate::workload::play::Expected;
 use crate::workload::talk::Item;
 
-/// A difference that is meant.
+/// An intentional difference from ZooKeeper.
 pub struct Allowed {
-    /// Its name in the statistics.
+    /// The name shown in the test statistics.
     pub name: &'static str,
-    /// Why it is meant.
+    /// The reason for the difference.
     pub why: &'static str,
-    /// Where ZooKeeper shows it: an issue, a section of its guides, or a method of 3.9.
+    /// A reference for the behavior: a JIRA issue, a section of the ZooKeeper guides, or a method
+    /// in 3.9.
     pub source: &'static str,
-    /// Whether this is one: what was expected of ours, ours and theirs.
+    /// Returns true if this entry explains a mismatch, given the expected item, Zablab's item and
+    /// ZooKeeper's item.
     pub covers: fn(&Expected, Option<&Item>, Option<&Item>) -> bool,
 }
 
-/// All of them.
+/// The differences that the comparisons accept.
 pub const ALLOWED: [Allowed; 12] = [
     Allowed {
-        name: "zxid of an event",
-        why: "since 3.9.0 the header of an event has the zxid of its change",
+        name: "event zxid",
+        why: "since 3.9.0, a watch event header carries the zxid of the change",
         source: "ZOOKEEPER-4655",
         covers: |_, our, their| {
             let zxid = |item: Option<&Item>| match item {
@@ -36,7 +39,7 @@ pub const ALLOWED: [Allowed; 12] = [
     },
     Allowed {
         name: "event withheld",
-        why: "watch events need READ since 3.9.2, and those of setWatches since 3.9.6",
+        why: "watch events require READ permission since 3.9.2, and setWatches events since 3.9.6",
         source: "ZOOKEEPER-4799; CVE-2026-59739; NIOServerCnxn#process",
         covers: |expected, our, their| {
             expected.withheld && our.is_none() && their.is_some_and(|item| is_told(expected, item))
@@ -44,7 +47,7 @@ pub const ALLOWED: [Allowed; 12] = [
     },
     Allowed {
         name: "exists without READ",
-        why: "since 3.9.2 exists needs the permission READ",
+        why: "since 3.9.2, exists requires READ permission",
         source: "ZOOKEEPER-2590; Programmer's Guide, ZooKeeper access control using ACLs",
         covers: |expected, our, their| {
             let (our, their) = (result(our), result(their));
@@ -55,7 +58,7 @@ pub const ALLOWED: [Allowed; 12] = [
     },
     Allowed {
         name: "create2 in a multi",
-        why: "since 3.8.4 a create2 in a multi is answered as one, with its stat",
+        why: "since 3.8.4, a create2 in a multi returns a create2 result with a stat",
         source: "ZOOKEEPER-4026",
         covers: |expected, our, their| {
             let (Some(Ok(Response::Multi(our))), Some(Ok(Response::Multi(their)))) =
@@ -75,9 +78,9 @@ pub const ALLOWED: [Allowed; 12] = [
         },
     },
     Allowed {
-        name: "kinds and owners",
-        why: "until 3.9 checkWatches takes a watch that stays for one of either kind, and anybody's \
-              for the client's",
+        name: "checkWatches type and owner",
+        why: "before 3.9, checkWatches matches a persistent watch for any type, and matches the \
+              watches of other clients",
         source: "ZOOKEEPER-4466, ZOOKEEPER-4471",
         covers: |expected, our, their| {
             is_op(expected, OpCode::CheckWatches)
@@ -86,8 +89,8 @@ pub const ALLOWED: [Allowed; 12] = [
         },
     },
     Allowed {
-        name: "types of watches",
-        why: "the types 4 and 5 of checkWatches and removeWatches are of 3.9",
+        name: "new watcher types",
+        why: "watcher types 4 and 5 of checkWatches and removeWatches were added in 3.9",
         source: "ZOOKEEPER-4472",
         covers: |expected, our, their| {
             let Some(Ask::Request(
@@ -102,8 +105,8 @@ pub const ALLOWED: [Allowed; 12] = [
         },
     },
     Allowed {
-        name: "root by nothing",
-        why: "ZooKeeper's reads take an empty path for the root, which no client means",
+        name: "empty path as root",
+        why: "ZooKeeper reads treat the empty path as the root, which no client relies on",
         source: "Programmer's Guide, The ZooKeeper Data Model; DataTree#getNode",
         covers: |expected, our, their| {
             let Some(Ask::Request(request)) = &expected.ask else { return false };
@@ -113,8 +116,8 @@ pub const ALLOWED: [Allowed; 12] = [
         },
     },
     Allowed {
-        name: "reaping by clients",
-        why: "nobody but the server itself reaps containers, so the operation is none of clients",
+        name: "deleteContainer from a client",
+        why: "deleteContainer is internal to the server, so Zablab rejects it from clients",
         source: "ContainerManager; PrepRequestProcessor#pRequest2Txn, deleteContainer",
         covers: |expected, our, their| {
             is_op(expected, OpCode::DeleteContainer)
@@ -123,9 +126,9 @@ pub const ALLOWED: [Allowed; 12] = [
         },
     },
     Allowed {
-        name: "time of the first configuration",
-        why: "no transaction made it; ZooKeeper shows when each server read it, and so no two the \
-              same",
+        name: "initial config mtime",
+        why: "no transaction creates the initial config; ZooKeeper reports the time at which each \
+              server loaded it, which differs between servers",
         source: "ZKDatabase#initConfigInZKDatabase",
         covers: |expected, our, their| {
             let Some(Ask::Request(Request::GetData { path, .. })) = &expected.ask else {
@@ -142,9 +145,9 @@ pub const ALLOWED: [Allowed; 12] = [
         },
     },
     Allowed {
-        name: "configuration told twice",
-        why: "ZooKeeper writes a configuration into its znode when it is put in force, and once \
-              more by its transaction; a watch that stays hears of both",
+        name: "duplicate config event",
+        why: "ZooKeeper writes the config znode once on activation and again when it applies the \
+              transaction, so a persistent watch fires twice",
         source: "QuorumPeer#processReconfig; ZKDatabase#initConfigInZKDatabase",
         covers: |expected, our, their| {
             let Item::Event { path: at, .. } = &expected.item else { return false };
@@ -152,9 +155,9 @@ pub const ALLOWED: [Allowed; 12] = [
         },
     },
     Allowed {
-        name: "members that cannot be",
-        why: "ZooKeeper takes a port 0, a host without a name or with a blank in it, and a negative \
-              number, with which no server works",
+        name: "invalid server entries",
+        why: "ZooKeeper accepts port 0, an empty host, a host with a space and a negative server \
+              id, although no server can run with them",
         source: "QuorumPeer.QuorumServer#initializeWithAddressString",
         covers: |expected, our, their| {
             is_op(expected, OpCode::Reconfig)
@@ -163,9 +166,9 @@ pub const ALLOWED: [Allowed; 12] = [
         },
     },
     Allowed {
-        name: "blank behind a line",
-        why: "ZooKeeper takes the blank for a part of the port; every other line of a \
-              configuration may end in one",
+        name: "trailing space in a member",
+        why: "ZooKeeper parses the space as part of the port, although every other config line may \
+              end in a space",
         source: "QuorumPeerConfig#parseDynamicConfig, #parseProperties",
         covers: |expected, our, their| {
             let Some(Ask::Request(Request::Reconfig(request))) = &expected.ask else {
@@ -178,69 +181,69 @@ pub const ALLOWED: [Allowed; 12] = [
     },
 ];
 
-/// A difference that is meant, but in something that is never asked at random: `avoided` keeps it
-/// away, or only tests of its own ask it.
+/// An intentional difference that the random workload never triggers, because `is_avoided` filters
+/// it out or only dedicated tests cover it.
 pub struct LeftOut {
-    /// What it is about.
+    /// A short name for the difference.
     pub name: &'static str,
-    /// Why it is meant.
+    /// The reason for the difference.
     pub why: &'static str,
-    /// As in [`Allowed`].
+    /// A reference for the behavior; see [`AllowedDifference::source`].
     pub source: &'static str,
 }
 
-/// All of those.
+/// The differences that are excluded from the random workload.
 pub const LEFT_OUT: [LeftOut; 7] = [
     LeftOut {
-        name: "what ends ZooKeeper",
-        why: "a lone check, and a time to live that is negative behind flags of another kind, are \
-              logged in a form that no start can read; we answer them",
+        name: "requests that crash ZooKeeper",
+        why: "ZooKeeper logs a check outside a multi, and a negative TTL with non-TTL flags, in a \
+              form that it cannot recover from; Zablab returns an error",
         source: "PrepRequestProcessor#pRequest2Txn; SerializeUtils#deserializeTxn",
     },
     LeftOut {
-        name: "flags of a container",
-        why: "until it is applied, ZooKeeper takes a container with the flags of an ephemeral \
-              znode for one; in a multi the flags decide until 3.8.4, not the operation",
+        name: "container flags",
+        why: "ZooKeeper treats a container with ephemeral flags as ephemeral until it is applied; \
+              before 3.8.4, a multi uses the flags instead of the opcode",
         source: "PrepRequestProcessor#pRequest2TxnCreate; ZOOKEEPER-4026",
     },
     LeftOut {
-        name: "watches of several kinds on a path",
-        why: "until 3.9 the last watch of a client on a path decides for all of them, and watches \
-              that stay count as the others",
+        name: "mixed watch modes on a path",
+        why: "before 3.9, a client's last watch on a path sets the mode of all its watches there, \
+              and persistent watches count as standard ones",
         source: "ZOOKEEPER-4466",
     },
     LeftOut {
-        name: "half a character",
-        why: "ZooKeeper writes both halves of a surrogate pair by themselves, which is no UTF-8",
+        name: "surrogate pairs",
+        why: "ZooKeeper encodes each half of a surrogate pair separately, which is invalid UTF-8",
         source: "BinaryOutputArchive#stringToByteBuffer",
     },
     LeftOut {
-        name: "behind a setAcl",
-        why: "the change record of a setAcl keeps the old list, by which ZooKeeper judges what is \
-              asked behind it in one go until it is applied",
+        name: "requests pipelined after setAcl",
+        why: "the change record of a setAcl keeps the old ACL, so ZooKeeper checks pipelined \
+              requests against it until the setAcl is applied",
         source: "PrepRequestProcessor#pRequest2Txn, setACL",
     },
     LeftOut {
-        name: "proof by the password of another",
-        why: "ZooKeeper's handler of SASL keeps the name that it knew last, and proves an unknown \
-              one by the password of that",
+        name: "SASL with another user's password",
+        why: "ZooKeeper's SASL handler remembers the last known user name and authenticates an \
+              unknown user with that user's password",
         source: "SaslServerCallbackHandler#handleNameCallback, #handlePasswordCallback",
     },
     LeftOut {
-        name: "a proof by nobody",
-        why: "on an empty name ZooKeeper hangs up without an answer, and a first token that is not \
-              empty it takes for an empty one",
+        name: "SASL with an empty user name",
+        why: "ZooKeeper closes the connection without a reply for an empty name, and treats a non- \
+              empty first token as empty",
         source: "SaslServerCallbackHandler#handleNameCallback; ZooKeeperServer#processSasl",
     },
 ];
 
-/// Whether an event is told that was expected to be withheld.
+/// Returns true if `item` is the expected watch event, ignoring its zxid.
 pub fn is_told(expected: &Expected, item: &Item) -> bool {
     let event = without_zxid(Some(item));
     event.is_some() && event == without_zxid(Some(&expected.item))
 }
 
-/// ZooKeeper's reads take an empty path for the root, which no client means.
+/// Returns true if `request` reads the empty path, which ZooKeeper treats as the root.
 pub fn names_root_by_nothing(request: &Request) -> bool {
     let is_read = !request.op().is_write() && !matches!(request, Request::Sync { .. });
     let parts = match request {
@@ -264,7 +267,7 @@ fn result(item: Option<&Item>) -> Option<&Result<Response, i32>> {
     }
 }
 
-/// An event without the zxid of its header.
+/// Returns the type, state and path of a watch event, omitting the zxid.
 fn without_zxid(item: Option<&Item>) -> Option<(i32, i32, &str)> {
     match item {
         Some(Item::Event { kind, state, path, .. }) => Some((*kind, *state, path)),
@@ -276,11 +279,11 @@ fn without_zxid(item: Option<&Item>) -> Option<(i32, i32, &str)> {
 mod tests {
     use super::*;
 
-    /// More rows would be no exceptions any more.
+    /// The limit that keeps the list of exceptions short.
     const ROWS_MAX: usize = 20;
 
     #[test]
-    fn each_row_says_why_and_where() {
+    fn every_entry_has_reason_source_and_unique_name() {
         let asked = ALLOWED.iter().map(|row| (row.name, row.why, row.source));
         let left_out = LEFT_OUT.iter().map(|row| (row.name, row.why, row.source));
         let rows: Vec<_> = asked.chain(left_out).collect();

@@ -1,9 +1,8 @@
-//! Every decoder of bytes from outside, as one function each of any bytes: none panics, and what
-//! one accepts is written so that it reads as the same again.
+//! Fuzzing entry points for every decoder of untrusted input. Each function checks that arbitrary
+//! bytes cause no panic and that accepted values round-trip.
 //!
-//! The property tests feed them a few thousand inputs in each run of the tests; the targets of
-//! `tests/fuzz` feed them for as long as one likes. Not here: what a decoder must refuse, which
-//! stands beside each.
+//! The property tests call them with a few thousand inputs, and the targets in `tests/fuzz` call
+//! them indefinitely. Tests for rejected input are next to each decoder.
 
 use bytes::Bytes;
 use zablab_core::config::ServerConfig;
@@ -28,10 +27,10 @@ use zablab_core::wire::txn;
 use zablab_sim::formats::{json, messages, zlab};
 use zablab_sim::script;
 
-/// A decoder by its name, which is that of its fuzz target.
+/// A fuzz target's name and entry point.
 pub type Decoder = (&'static str, fn(&[u8]));
 
-/// All of them.
+/// All fuzzing entry points.
 pub const ALL: &[Decoder] = &[
     ("client", client),
     ("peer", peer),
@@ -44,14 +43,14 @@ pub const ALL: &[Decoder] = &[
 
 fn stream(bytes: &[u8]) -> FrameBuffer {
     let mut buffer = FrameBuffer::default();
-    // In two chunks: a decoder must not care how a stream is cut.
+    // Use two chunks, because decoding must not depend on how a stream is split.
     let (first, rest) = bytes.split_at(bytes.len() / 3);
     buffer.push(Bytes::copy_from_slice(first));
     buffer.push(Bytes::copy_from_slice(rest));
     buffer
 }
 
-/// What clients send, and what servers answer.
+/// Fuzzes the decoders for client requests and server replies.
 pub fn client(bytes: &[u8]) {
     let mut frames = stream(bytes);
     while let Ok(Some(frame)) = frames.next_frame(JUTE_MAX_BUFFER) {
@@ -70,7 +69,7 @@ fn client_frame(frame: Bytes) {
         && let Ok(request) = Request::decode(header.op, body)
     {
         let frame = encode_request(Xid(1), &request).slice(4..);
-        let (header, body) = RequestHeader::decode(frame).expect("it was written just now");
+        let (header, body) = RequestHeader::decode(frame).expect("encoded value decodes");
         assert_eq!(Request::decode(header.op, body).as_ref(), Ok(&request));
     }
     if let Ok((_, body)) = ReplyHeader::decode(frame) {
@@ -81,7 +80,7 @@ fn client_frame(frame: Bytes) {
     }
 }
 
-/// What servers send each other on the quorum port.
+/// Fuzzes the decoders for packets on the quorum port.
 pub fn peer(bytes: &[u8]) {
     let mut packets = stream(bytes);
     while let Ok(Some(packet)) = QuorumPacket::decode(&mut packets) {
@@ -108,17 +107,17 @@ fn packet_data(data: Bytes) {
 fn transaction(bytes: Bytes) {
     if let Ok(record) = txn::decode(bytes) {
         let again = txn::decode(txn::encode(&record.header, &record.txn, record.digest));
-        let again = again.expect("it was written just now");
+        let again = again.expect("encoded value decodes");
         assert_eq!((again.header, again.txn), (record.header, record.txn));
     }
 }
 
-/// What servers and Paxos processes send each other to agree.
+/// Fuzzes the decoders for election and Paxos messages.
 pub fn election(bytes: &[u8]) {
     let mut greeting = stream(bytes);
     let _ = InitialMessage::decode(&mut greeting);
     let mut notifications = stream(bytes);
-    // After a notification that is damaged in itself the next one can be taken.
+    // Decoding can continue after a malformed notification.
     for _ in 0..bytes.len() {
         match Notification::decode(&mut notifications) {
             Ok(Some(notification)) if notification.version == Notification::VERSION => {
@@ -141,7 +140,7 @@ pub fn election(bytes: &[u8]) {
     }
 }
 
-/// A log of transactions.
+/// Fuzzes the decoders for transaction logs and epoch files.
 pub fn txnlog(bytes: &[u8]) {
     let file = Bytes::copy_from_slice(bytes);
     transaction(file.clone());
@@ -153,7 +152,7 @@ pub fn txnlog(bytes: &[u8]) {
     let _ = epoch::decode(bytes);
 }
 
-/// A snapshot, as a file and as what follows a SNAP.
+/// Fuzzes the decoders for snapshot files and SNAP streams.
 pub fn snapshot(bytes: &[u8]) {
     let _ = snapshot::decode_file(in_memory(Bytes::copy_from_slice(bytes)));
     let mut body = BodyDecoder::default();
@@ -165,7 +164,7 @@ pub fn snapshot(bytes: &[u8]) {
     }
 }
 
-/// `zoo.cfg`, with `myid` behind its first zero byte if it has one.
+/// Fuzzes the `zoo.cfg` parser. Any bytes after the first NUL are used as `myid`.
 pub fn config(bytes: &[u8]) {
     let text = String::from_utf8_lossy(bytes);
     let (zoo_cfg, myid) = match text.split_once('\0') {
@@ -175,7 +174,7 @@ pub fn config(bytes: &[u8]) {
     let _ = ServerConfig::parse(zoo_cfg, myid);
 }
 
-/// What the simulator and the page write: runs, events, messages, scripts.
+/// Fuzzes the decoders for the simulator's formats: runs, events, messages and scripts.
 pub fn trace(bytes: &[u8]) {
     let _ = zlab::decode(bytes);
     let text = String::from_utf8_lossy(bytes);

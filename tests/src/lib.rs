@@ -1,4 +1,5 @@
-//! Tests that cross crates; see the folders.
+//! Cross-crate tests and their support code: a reference model, a random workload and process
+//! tests.
 
 pub mod allowed;
 pub mod decoders;

@@ -1,4 +1,4 @@
-//! Runs and scripts of released versions (`tests/released`) open whole.
+//! Checks that the runs and scripts saved by released versions (`tests/released`) still open.
 
 use std::fs;
 use std::path::PathBuf;
@@ -8,13 +8,13 @@ use zablab_sim::formats::zlab;
 use zablab_sim::lab::Lab;
 use zablab_sim::script;
 
-/// Where a released version's files are.
+/// Returns the directory with the files of the release at `commit`.
 pub fn folder(commit: &str) -> PathBuf {
     PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("released").join(commit)
 }
 
 fn text(file: &str) -> String {
-    fs::read_to_string(folder("2f6717f").join(file)).expect("it is in the repository")
+    fs::read_to_string(folder("2f6717f").join(file)).expect("fixture exists")
 }
 
 fn open(source: Source) -> Done {
@@ -22,7 +22,8 @@ fn open(source: Source) -> Done {
     done.unwrap_or_else(|problem| panic!("{problem:?}"))
 }
 
-/// As `runs.txt` says it: branch, position, and of each branch its parent and its length.
+/// Formats `view` as in `runs.txt`: the current branch, the position, and each branch's parent and
+/// length.
 fn shape(view: &View) -> String {
     let branches = view.branches.iter().map(|branch| match branch.parent {
         Some(parent) => format!("{}@{}:{}", parent.branch, parent.at, branch.length),
@@ -37,10 +38,10 @@ fn links_open_with_all_their_branches() {
     let runs = text("runs.txt");
     assert_eq!(runs.lines().count(), 3);
     for line in runs.lines() {
-        let (head, link) = line.rsplit_once(' ').expect("a link ends the line");
-        let (name, expected) = head.split_once(' ').expect("a name begins it");
+        let (head, link) = line.rsplit_once(' ').expect("line ends with a link");
+        let (name, expected) = head.split_once(' ').expect("line starts with a name");
         let run = zlab::from_link(link).unwrap_or_else(|error| panic!("{name}: {error}"));
-        assert_eq!(zlab::to_link(&run).expect("it is no longer"), link, "{name}");
+        assert_eq!(zlab::to_link(&run).expect("run encodes"), link, "{name}");
         let done = open(Source::Zlab(link.to_owned()));
         assert_eq!(shape(&done.view), expected, "{name}");
         assert_eq!(done.frames.len() as u64, done.view.position + 1, "{name}");
@@ -48,11 +49,11 @@ fn links_open_with_all_their_branches() {
 }
 
 #[test]
-fn a_counterexample_breaks_what_it_broke() {
-    let file = fs::read(folder("2f6717f").join("counterexample.zlab")).expect("it is there");
-    let run = zlab::decode(&file).expect("it is a run");
-    assert_eq!(zlab::encode(&run).expect("it is no longer"), file);
-    let done = open(Source::Zlab(zlab::to_link(&run).expect("it is short")));
+fn counterexample_violates_same_invariant() {
+    let file = fs::read(folder("2f6717f").join("counterexample.zlab")).expect("fixture exists");
+    let run = zlab::decode(&file).expect("run decodes");
+    assert_eq!(zlab::encode(&run).expect("run encodes"), file);
+    let done = open(Source::Zlab(zlab::to_link(&run).expect("run fits in a link")));
     let broken = done.frames.iter().flat_map(|frame| &frame.broken);
     let broken: Vec<String> = broken.map(|it| it.invariant.to_string()).collect();
     assert_eq!(broken, ["E3"]);
@@ -60,6 +61,6 @@ fn a_counterexample_breaks_what_it_broke() {
 
 #[test]
 fn an_exported_script_runs() {
-    let script = script::parse(&text("paxos.txt")).expect("it is a script");
-    script::play(&script, true).expect("it comes true");
+    let script = script::parse(&text("paxos.txt")).expect("script parses");
+    script::play(&script, true).expect("script passes");
 }

@@ -1,10 +1,10 @@
-//! Servers against Java's: the bytes that clients of 3.8.0 sent, to a standalone server and to an
-//! ensemble, are sent again on all their connections, in the order that the recorded zxids give.
-//! Every reply, every watch event and their order must be the recorded ones, byte for byte.
+//! Replays recorded client sessions from ZooKeeper 3.8.0, standalone and in an ensemble. The
+//! requests of all connections are sent in the order of the recorded zxids. Every reply and watch
+//! event must match the recording byte for byte and in the same order.
 //!
-//! Given to the servers are the recorded clocks: those by which session ids are made, and those of
-//! the transactions that a stat tells of. Only lists of children and paths are sorted, as theirs is
-//! the order of Java's hashes. Each other difference is a row of [`ALLOWED`].
+//! The servers use the recorded clocks for session ids and for the transaction times that appear in
+//! stats. Lists of children and paths are sorted, because ZooKeeper returns them in hash order.
+//! Every other difference must be an entry in [`ALLOWED`].
 
 #[path = "client_recorded/play.rs"]
 mod play;
@@ -28,7 +28,8 @@ use zablab_core::types::{ServerId, WallMs, Zxid};
 use zablab_core::wire::client::Stat;
 use zablab_tests::allowed::ALLOWED;
 
-/// The standalone server, in the order of its runs; each begins with the database of the last.
+/// The recordings of each run of the standalone server. Each run starts with the database of the
+/// previous one.
 const STANDALONE: [&[&str]; 3] = [
     &[
         "01-basic-crud",
@@ -47,12 +48,13 @@ const STANDALONE: [&[&str]; 3] = [
     &["06-after-restart", "06-throwaway", "06-ooo"],
     &["07-final"],
 ];
-/// Another one, of which containers and what has lived for its time are reaped.
+/// The recordings of a server that deletes empty containers and expired TTL znodes.
 const REAPING: [&[&str]; 1] = [&["08-container-ttl"]];
-/// A third one, and its restart.
+/// The recordings of a server whose data directory was saved, before and after a restart.
 const DATA_FOLDER: [&[&str]; 2] =
     [&["20-datadir-build", "20-second-session", "20-third-session"], &["20-after-restart"]];
-/// The ensemble, with the server that each client calls: 2 leads, 4 observes.
+/// The ensemble recordings, with the server id of each. Server 2 is the leader and 4 is an
+/// observer.
 const ENSEMBLE: [(&str, i64); 5] = [
     ("10-follower", 1),
     ("10-observer", 4),
@@ -60,14 +62,14 @@ const ENSEMBLE: [(&str, i64); 5] = [
     ("10-leader", 2),
     ("10-unknown-session", 3),
 ];
-/// Clients of server 1 while it is alone.
+/// The recordings of server 1 in read-only mode.
 const READ_ONLY: [(&str, i64); 2] =
     [("11-readonly-local-session", 1), ("11-rw-client-on-ro-server", 1)];
 
-/// What most differences are allowed.
+/// The maximum number of allowed differences.
 const ALLOWED_MAX: usize = 20;
 
-/// As the recording servers were configured.
+/// The configuration of the servers that made the recordings.
 const BOTH: &str = "dataDir=/data\n\
                     DigestAuthenticationProvider.superDigest=super:xQJmxLMiHGwaqBvst5y6rkB6HQs=\n";
 const ALONE: &str = "clientPort=2181\ntickTime=2000\nextendedTypesEnabled=true\n\
@@ -79,26 +81,26 @@ const TOGETHER: &str = "tickTime=1000\ninitLimit=10\nsyncLimit=5\nreconfigEnable
                         server.4=127.0.0.1:23284:23384:observer;127.0.0.1:23184\n";
 const READING: &str = "readonlymode.enabled=true\nlocalSessionsEnabled=true\n";
 
-/// Java's standalone server takes 1 for its number.
+/// Returns the standalone configuration. A standalone ZooKeeper server uses server id 1.
 fn alone() -> ServerConfig {
-    let mut config = ServerConfig::parse(&format!("{BOTH}{ALONE}"), None).expect("it is one");
+    let mut config = ServerConfig::parse(&format!("{BOTH}{ALONE}"), None).expect("valid cfg");
     config.membership.me = ServerId(1);
     config
 }
 
 fn member(me: i64, more: &str) -> ServerConfig {
     let zoo_cfg = format!("{BOTH}{TOGETHER}{more}");
-    ServerConfig::parse(&zoo_cfg, Some(&me.to_string())).expect("it is one")
+    ServerConfig::parse(&zoo_cfg, Some(&me.to_string())).expect("valid cfg")
 }
 
-/// A disk as it was recorded.
+/// Recovers the state from a recorded data directory.
 fn disk(folder: &str) -> Recovered {
     let mut files = BTreeMap::new();
-    for entry in fs::read_dir(vector(folder)).expect("a folder") {
+    for entry in fs::read_dir(vector(folder)).expect("directory is readable") {
         let entry = entry.expect("an entry");
-        let name = entry.file_name().into_string().expect("a text");
+        let name = entry.file_name().into_string().expect("UTF-8 name");
         if !name.ends_with(".txt") {
-            let content = Bytes::from(fs::read(entry.path()).expect("a file"));
+            let content = Bytes::from(fs::read(entry.path()).expect("file is readable"));
             files.insert(FileId { folder: Folder::of(&name), name }, content);
         }
     }
@@ -107,10 +109,10 @@ fn disk(folder: &str) -> Recovered {
         let missing = || ReadError { message: "no such file".into() };
         files.get(file).map(|content| part_of(content, at, len)).ok_or_else(missing)
     };
-    recover(&list, &mut read, FilesConfig::default()).expect("it was good").recovered
+    recover(&list, &mut read, FilesConfig::default()).expect("recovery succeeds").recovered
 }
 
-/// Plays the runs of a standalone server; gives its database at the end.
+/// Replays the runs of a standalone server and returns its final database.
 fn standalone(runs: &[&[&'static str]], play_on: impl Fn(&mut Play)) -> Database {
     let mut database = Play::genesis();
     for names in runs {
@@ -131,7 +133,7 @@ fn a_standalone_server_answers_as_recorded() {
     standalone(&STANDALONE, |play| while play.step() {});
 }
 
-/// What the gaps between the recorded zxids are is what the server reaps.
+/// The gaps between the recorded zxids are the server's own container and TTL deletions.
 #[test]
 fn containers_are_reaped_as_recorded() {
     let database = standalone(&REAPING, |play| while play.step_or_wait() {});
@@ -139,13 +141,13 @@ fn containers_are_reaped_as_recorded() {
     assert!(database.tree.get("/cont2").is_some() && database.tree.get("/ttl").is_some());
 }
 
-/// The znodes are those on Java's disk at the end.
+/// The resulting znodes must match ZooKeeper's saved data directory.
 #[test]
-fn a_data_folder_is_built_as_recorded() {
+fn database_matches_recorded_data_dir() {
     let database = standalone(&DATA_FOLDER, |play| while play.step() {});
     let recorded = disk("datadir-standalone/version-2").database;
     assert_eq!(database.last_zxid, recorded.last_zxid);
-    // The times of transactions that no stat told of are not known.
+    // Timestamps that appear in no recorded stat are unknown.
     let timeless = |stat: Stat| Stat { ctime: WallMs(0), mtime: WallMs(0), ..stat };
     let znodes = |database: &Database| -> Vec<_> {
         let znodes = database.tree.walk();
@@ -170,7 +172,7 @@ fn an_ensemble_answers_as_recorded() {
     let mut play = Play::new(servers, "client-ensemble", &clients);
     while play.step() {}
     assert_eq!(play.compare().last_zxid, Zxid(0x1_0000_000e));
-    assert!(play.is_open("10-moved"), "what still comes by the old way ends only that");
+    assert!(play.is_open("10-moved"), "the moved session's new connection should stay open");
 }
 
 #[test]
@@ -184,7 +186,7 @@ fn a_server_without_a_quorum_answers_as_recorded() {
     assert_eq!(play.compare().last_zxid, Zxid(0x3_0000_0002));
 }
 
-/// Every recording is played, and few differences are allowed.
+/// Also checks that the number of allowed differences stays small.
 #[test]
 fn every_recording_is_played() {
     assert!(ALLOWED.len() <= ALLOWED_MAX);
@@ -194,9 +196,9 @@ fn every_recording_is_played() {
     for (folder, played) in
         [("client", standalone.collect::<Vec<_>>()), ("client-ensemble", ensemble.collect())]
     {
-        let entries = fs::read_dir(vector(folder)).expect("a folder");
+        let entries = fs::read_dir(vector(folder)).expect("directory is readable");
         let names = entries.map(|entry| entry.expect("an entry").file_name());
-        let names = names.map(|name| name.into_string().expect("a text"));
+        let names = names.map(|name| name.into_string().expect("UTF-8 name"));
         for name in names.filter_map(|name| name.strip_suffix(".c2s.bin").map(String::from)) {
             assert!(played.contains(&&*name), "{folder}/{name}");
         }

@@ -1,4 +1,4 @@
-//! Every decoder with any bytes, and with recorded ones that are damaged.
+//! Runs every decoder on arbitrary bytes and on corrupted recordings.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -6,23 +6,23 @@ use std::path::{Path, PathBuf};
 use proptest::prelude::*;
 use zablab_tests::decoders::ALL;
 
-/// Bytes of a recording that are used: what matters stands at the beginning.
+/// The length of the prefix used from each recording. The interesting fields come first.
 const RECORDED_MAX: usize = 4096;
 
-/// All recorded files.
+/// Returns the first bytes of every file under `vectors/`.
 fn recordings() -> Vec<Vec<u8>> {
     let mut folders = vec![Path::new(env!("CARGO_MANIFEST_DIR")).join("vectors")];
     let mut found = Vec::new();
     while let Some(folder) = folders.pop() {
-        let entries = fs::read_dir(&folder).expect("the vectors are there");
+        let entries = fs::read_dir(&folder).expect("vectors directory is readable");
         let mut paths: Vec<PathBuf> =
-            entries.map(|entry| entry.expect("it can be listed").path()).collect();
+            entries.map(|entry| entry.expect("entry is readable").path()).collect();
         paths.sort();
         for path in paths {
             if path.is_dir() {
                 folders.push(path);
             } else {
-                let mut bytes = fs::read(&path).expect("it can be read");
+                let mut bytes = fs::read(&path).expect("file is readable");
                 bytes.truncate(RECORDED_MAX);
                 found.push(bytes);
             }
@@ -38,9 +38,9 @@ fn feed_all(bytes: &[u8]) {
 }
 
 #[test]
-fn recorded_bytes_are_taken_or_refused() {
+fn recordings_do_not_panic() {
     let recordings = recordings();
-    assert!(recordings.len() > 20, "the vectors are there");
+    assert!(recordings.len() > 20, "too few test vectors found");
     for bytes in recordings {
         feed_all(&bytes);
     }
@@ -48,19 +48,19 @@ fn recorded_bytes_are_taken_or_refused() {
 
 proptest! {
     #[test]
-    fn no_bytes_panic(bytes in proptest::collection::vec(any::<u8>(), 0..200)) {
+    fn arbitrary_bytes_do_not_panic(bytes in proptest::collection::vec(any::<u8>(), 0..200)) {
         feed_all(&bytes);
     }
 
-    /// Small numbers are lengths and kinds that exist.
+    /// Small byte values are more likely to form valid lengths and type codes.
     #[test]
-    fn no_small_bytes_panic(bytes in proptest::collection::vec(0_u8..16, 0..200)) {
+    fn small_byte_values_do_not_panic(bytes in proptest::collection::vec(0_u8..16, 0..200)) {
         feed_all(&bytes);
     }
 }
 
 #[test]
-fn damaged_recordings_are_taken_or_refused() {
+fn corrupted_recordings_do_not_panic() {
     let recordings = recordings();
     let mut prng = zablab_core::prng::Prng::new(1);
     for _ in 0..3000 {

@@ -1,13 +1,13 @@
-//! Every scenario under `lessons/`, played to its end: what its script expects is true, no
-//! invariant breaks, stepping back and forward again gives the same world at every step, and so
-//! does a link.
+//! Runs every scenario under `lessons/` to its end. Its expectations and all invariants must hold,
+//! and both rewinding and reopening it from a link must reproduce the same state.
 //!
-//! A scenario with a bug in it (`given bug`) is played without it, too: then nothing may break.
-//! If what it expects depends on the bug, a variant beside it is the same without the bug.
-//! What a script without a bug breaks, it breaks by a fault that the model does not bear.
+//! A scenario with an injected bug (`given bug`) is also run without the bug, and must then violate
+//! no invariant. If its expectations depend on the bug, the same directory has a variant without
+//! it. A script without a bug can violate an invariant only through a fault outside the failure
+//! model.
 //!
-//! With `REWRITE=1` the output blocks of the scripts are written anew, and what the page opens of
-//! lessons with words; read the diff. With `LESSON=ID` only the scripts of that folder are played.
+//! `REWRITE=1` regenerates the output blocks of the scripts and each lesson's `run.json`; review
+//! the diff. `LESSON=ID` runs only the scripts in that directory.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
@@ -22,9 +22,9 @@ use zablab_sim::formats::zlab;
 use zablab_sim::script::{self, Played};
 use zablab_sim::trace::What;
 
-/// Characters of a link that a chat or a mail carries without harm.
+/// The maximum length of a link that chat and email clients pass on intact.
 const LINK_LEN_MAX: usize = 2000;
-/// Positions between two jumps back; every position is visited on the way forward again.
+/// The distance between two backward seeks. Every position is still visited when replaying forward.
 const STRIDE: usize = 50;
 
 fn scripts() -> Vec<PathBuf> {
@@ -32,7 +32,7 @@ fn scripts() -> Vec<PathBuf> {
     let mut found: Vec<PathBuf> =
         entries(&root).iter().flat_map(|folder| entries(folder)).collect();
     found.retain(|path| path.extension().is_some_and(|extension| extension == "txt"));
-    // It has gaps, which the page fills; the page's tests play it.
+    // A practice template has blanks that the web UI fills in, so the web UI's tests run it.
     found.retain(|path| !path.ends_with("practice.txt"));
     found.sort();
     assert!(found.iter().any(|path| path.ends_with("el-1/script.txt")), "no scripts: {found:?}");
@@ -45,7 +45,7 @@ fn scripts() -> Vec<PathBuf> {
 
 fn entries(folder: &Path) -> Vec<PathBuf> {
     let Ok(entries) = fs::read_dir(folder) else { return Vec::new() };
-    entries.map(|entry| entry.expect("the folder can be read").path()).collect()
+    entries.map(|entry| entry.expect("directory is readable").path()).collect()
 }
 
 fn play(path: &Path, text: &str, check_output: bool) -> Result<Played, String> {
@@ -59,7 +59,7 @@ fn play(path: &Path, text: &str, check_output: bool) -> Result<Played, String> {
     Ok(played)
 }
 
-/// Sends a run through a link and opens it again.
+/// Checks that a run round-trips through a link of acceptable length.
 fn share(text: &str, played: &Played) -> Result<(), String> {
     let script = script::parse(text).map_err(|error| error.to_string())?;
     let link = zlab::to_link(&script::record(&script, played)).map_err(|e| e.to_string())?;
@@ -67,14 +67,14 @@ fn share(text: &str, played: &Played) -> Result<(), String> {
     let opened = script::open(&run).map_err(|failure| failure.to_string())?;
     let world = |played: &Played| played.timeline.world().fingerprint();
     if !opened.same || world(&opened.played) != world(played) {
-        return Err("the link opens another run".to_owned());
+        return Err("the link does not reproduce the run".to_owned());
     }
     let len = link.len();
-    if len <= LINK_LEN_MAX { Ok(()) } else { Err(format!("a link of {len} characters")) }
+    if len <= LINK_LEN_MAX { Ok(()) } else { Err(format!("link too long: {len} chars")) }
 }
 
-/// What the page opens for a lesson with words: the run as a link, and what it has for its reader.
-/// The page need not play scripts for it.
+/// Checks or regenerates a lesson's `run.json`, which holds the run's link and milestones so that
+/// the web UI does not have to run the script.
 fn prepare(path: &Path, text: &str, played: &Played, check: bool) -> Result<(), String> {
     let file = path.with_file_name("run.json");
     if !path.ends_with("script.txt") || !path.with_file_name("en.md").exists() {
@@ -90,17 +90,18 @@ fn prepare(path: &Path, text: &str, played: &Played, check: bool) -> Result<(), 
         return fs::write(&file, prepared).map_err(|error| error.to_string());
     }
     let is_fresh = fs::read_to_string(&file).is_ok_and(|present| present == prepared);
-    is_fresh.then_some(()).ok_or_else(|| format!("{} is not of this run", file.display()))
+    is_fresh.then_some(()).ok_or_else(|| format!("{} is out of date", file.display()))
 }
 
-/// Goes back in jumps and forward again, and compares the world with what it was.
+/// Seeks backward in strides, replays forward, and compares each state with its recorded
+/// fingerprint.
 fn rewind(mut played: Played) -> Result<(), String> {
     let last = played.timeline.position();
     let mut check = |position: usize| {
         played.timeline.seek(position);
         let Some(was) = played.fingerprints.get(&position) else { return Ok(()) };
         let is = played.timeline.world().fingerprint();
-        (is == *was).then_some(()).ok_or(format!("position {position} is {is:x} and was {was:x}"))
+        (is == *was).then_some(()).ok_or(format!("step {position}: {is:x}, expected {was:x}"))
     };
     for from in (0..=last).step_by(STRIDE).collect::<Vec<_>>().into_iter().rev() {
         for position in from..=(from + STRIDE).min(last) {
@@ -111,16 +112,16 @@ fn rewind(mut played: Played) -> Result<(), String> {
 }
 
 #[test]
-fn the_example_of_the_format_comes_true() {
+fn documented_example_script_passes() {
     let docs = Path::new(env!("CARGO_MANIFEST_DIR")).join("../docs/formats.md");
-    let docs = fs::read_to_string(docs).expect("the formats are described");
+    let docs = fs::read_to_string(docs).expect("formats.md is readable");
     let example = docs.split("```text\n").find(|block| block.starts_with(script::HEADER));
-    let example = example.and_then(|block| block.split("```").next()).expect("it has an example");
+    let example = example.and_then(|block| block.split("```").next()).expect("example script");
     assert_eq!(play(Path::new(""), example, true).map(|_| ()), Ok(()));
 }
 
 #[test]
-fn every_scenario_comes_true_and_can_be_rewound_and_shared() {
+fn every_scenario_passes_and_can_be_rewound_and_shared() {
     let check_output = std::env::var_os("REWRITE").is_none_or(|value| value != "1");
     let mut failures = Vec::new();
     for path in scripts() {
@@ -137,7 +138,8 @@ fn every_scenario_comes_true_and_can_be_rewound_and_shared() {
     assert!(failures.is_empty(), "{}", failures.join("\n\n"));
 }
 
-/// The same script without its bugs, and without what it says of them.
+/// Returns the script without its `given bug` and `expect-broken` lines, or `None` if it has no
+/// bug.
 fn without_bugs(text: &str) -> Option<String> {
     let is_bug = |line: &&str| line.starts_with("given bug ") || line.starts_with("expect-broken ");
     let has_bug = text.lines().any(|line| line.starts_with("given bug "));
@@ -145,7 +147,7 @@ fn without_bugs(text: &str) -> Option<String> {
     has_bug.then(|| kept.join("\n") + "\n")
 }
 
-/// Whether a script in the same folder has no bug; it is played for itself.
+/// Returns true if the same directory has a script without a bug, which is tested separately.
 fn has_correct_variant(path: &Path) -> bool {
     let folder = path.parent().map(entries).unwrap_or_default();
     let mut texts = folder.iter().filter_map(|path| fs::read_to_string(path).ok());
@@ -153,7 +155,7 @@ fn has_correct_variant(path: &Path) -> bool {
 }
 
 #[test]
-fn without_its_bug_every_schedule_holds() {
+fn scenarios_pass_without_injected_bug() {
     let mut failures = Vec::new();
     for path in scripts() {
         let text = fs::read_to_string(&path).expect("the script can be read");
@@ -167,8 +169,7 @@ fn without_its_bug_every_schedule_holds() {
     assert!(failures.is_empty(), "{}", failures.join("\n\n"));
 }
 
-/// How often each server began to bring a learner up to date by DIFF, TRUNC and SNAP, as its trace
-/// says, since it last started.
+/// Counts the DIFF, TRUNC and SNAP synchronizations in each server's trace since its last start.
 fn syncs_chosen(played: &Played) -> BTreeMap<ServerId, [u64; 3]> {
     let mut chosen = BTreeMap::new();
     for event in &played.events {
@@ -185,7 +186,7 @@ fn syncs_chosen(played: &Played) -> BTreeMap<ServerId, [u64; 3]> {
 }
 
 #[test]
-fn servers_count_the_learners_that_they_brought_up_to_date() {
+fn sync_counters_match_trace() {
     let (mut failures, mut seen) = (Vec::new(), [0; 3]);
     for path in scripts() {
         let text = fs::read_to_string(&path).expect("the script can be read");
@@ -199,8 +200,7 @@ fn servers_count_the_learners_that_they_brought_up_to_date() {
             let stats = process.view().stats;
             let counted = [stats.syncs_diff, stats.syncs_trunc, stats.syncs_snap];
             if counted != chosen {
-                failures
-                    .push(format!("{}: {sid} counts {counted:?} of {chosen:?}", path.display()));
+                failures.push(format!("{}: {sid} has {counted:?}, not {chosen:?}", path.display()));
             }
             seen = [0, 1, 2].map(|mode| seen[mode] + chosen[mode]);
         }
@@ -209,7 +209,7 @@ fn servers_count_the_learners_that_they_brought_up_to_date() {
     assert!(seen.iter().all(|count| *count > 0), "{seen:?}");
 }
 
-/// Whose creations the first server applied, in order.
+/// Returns the session of each create that server 1 applied, in order.
 fn senders(played: &Played) -> Vec<SessionId> {
     let creations = played.events.iter().filter_map(|event| match event.what {
         What::Core(Event::Applied { op, session, .. })
@@ -222,17 +222,17 @@ fn senders(played: &Played) -> Vec<SessionId> {
     creations.collect()
 }
 
-/// ZB-9: what its script allows happens; from 200 seeds at least half of the 20 possible orders of
-/// three writes each of two clients.
+/// Checks lesson ZB-9: 200 seeds must produce at least half of the 20 possible interleavings of two
+/// clients with three writes each.
 #[test]
-fn two_senders_are_mixed_in_many_ways() {
+fn concurrent_writes_interleave_in_many_orders() {
     let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("../lessons/zb-9/script.txt");
     let text = fs::read_to_string(path).expect("the script can be read");
     let seeds = 1..=200;
     let orders: BTreeSet<Vec<bool>> = seeds
         .map(|seed| {
             let text = text.replace("given seed 1\n", &format!("given seed {seed}\n"));
-            let script = script::parse(&text).expect("it parses");
+            let script = script::parse(&text).expect("script parses");
             let played = script::play(&script, true).unwrap_or_else(|error| panic!("{error}"));
             let senders = senders(&played);
             assert_eq!(senders.len(), 6, "seed {seed}");

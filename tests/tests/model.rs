@@ -1,7 +1,7 @@
-//! The core against a naive model of the world of znodes: the same random requests of several
-//! clients, and the same replies and watch events, each in its place.
+//! Compares the core with the reference model. Both get the same random requests from several
+//! clients, and must produce the same replies and watch events in the same order.
 //!
-//! `ZABLAB_OPERATIONS` says how many, `ZABLAB_SEED` from which seed.
+//! `ZABLAB_OPERATIONS` sets the number of requests and `ZABLAB_SEED` sets the seed.
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
@@ -15,12 +15,12 @@ use zablab_core::types::{ConnId, Mono, Now, Ticket, WallMs};
 use zablab_tests::workload::play::Play;
 use zablab_tests::workload::talk::Server;
 
-/// How many operations the test of every change has.
+/// The default number of operations.
 const OPERATIONS: u64 = 100_000;
 const CLIENTS: usize = 5;
 
-/// A standalone server's core. Its disk is as fast as the driver lets it be: all that a chunk of
-/// bytes leads to is written before any of it is durable.
+/// The core of a standalone server. All writes caused by one input are issued before any of them
+/// becomes durable.
 struct Core {
     endpoint: Endpoint,
     now: Now,
@@ -28,7 +28,7 @@ struct Core {
     last_conn: u64,
     aside: Option<ConnId>,
     received: BTreeMap<ConnId, VecDeque<Bytes>>,
-    /// How many bytes were sent on each connection. The system takes them at once.
+    /// The number of bytes sent on each connection. They are drained immediately.
     sent: BTreeMap<ConnId, u64>,
     ended: BTreeSet<ConnId>,
 }
@@ -39,7 +39,7 @@ impl Core {
              maxClientCnxns=0\nextendedTypesEnabled=true\n\
              znode.container.checkIntervalMs=2000000000\n\
              DigestAuthenticationProvider.superDigest=super:xQJmxLMiHGwaqBvst5y6rkB6HQs=\n";
-        let config = ServerConfig::parse(zoo_cfg, None).expect("it is one");
+        let config = ServerConfig::parse(zoo_cfg, None).expect("valid zoo.cfg");
         let recovered = Recovered::of_snapshot(Database::genesis());
         let mut core = Core {
             endpoint: Endpoint::new(config.membership, config.core, recovered, 1),
@@ -58,7 +58,7 @@ impl Core {
     fn give(&mut self, input: Input) {
         let mut inputs = VecDeque::from([input]);
         while let Some(next) = inputs.pop_front() {
-            // A millisecond for each, so that times differ.
+            // Advance the clock by 1 ms per input so that timestamps differ.
             self.now.mono.0 += 1000;
             self.now.wall.0 += 1;
             let mut out = Out::new(false);
@@ -124,7 +124,7 @@ impl Server for Core {
     }
 
     fn old_is_closed(&mut self) -> bool {
-        let old = self.aside.take().expect("one was put aside");
+        let old = self.aside.take().expect("a connection was retained");
         self.ended.contains(&old) && self.received.get(&old).is_none_or(VecDeque::is_empty)
     }
 

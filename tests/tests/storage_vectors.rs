@@ -1,6 +1,7 @@
-//! Data folders of the real server: every file decodes to what an independent decoder printed,
-//! records encode to themselves, and a start finds the recorded state; then each kind of damage.
-#![allow(clippy::unwrap_used, reason = "in a test it is a failure like any other")]
+//! Tests storage against data directories written by ZooKeeper. Every file must decode to the
+//! output of an independent decoder, records must round-trip, and recovery must find the recorded
+//! state. Further tests cover each kind of corruption.
+#![allow(clippy::unwrap_used, reason = "a panic is a test failure")]
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -20,7 +21,7 @@ use zablab_core::wire::frame::FrameBuffer;
 use zablab_core::wire::quorum::{PacketKind, QuorumPacket};
 use zablab_core::wire::txn;
 
-/// A data folder in memory.
+/// An in-memory data directory.
 #[derive(Clone, Default)]
 struct Folders {
     files: BTreeMap<FileId, Vec<u8>>,
@@ -43,7 +44,8 @@ impl Folders {
         Folders::load("datadir-standalone/version-2")
     }
 
-    /// A poisoned log with the empty snapshot that its folder had.
+    /// Loads a log that ZooKeeper cannot replay, together with the empty snapshot from its
+    /// directory.
     fn poison(vector: &str) -> Folders {
         let mut folders = Folders::load(vector);
         folders.put("snapshot.0", Folders::standalone().get("snapshot.0").to_vec());
@@ -75,7 +77,7 @@ impl Folders {
         recover(&list, &mut read, FilesConfig::default())
     }
 
-    /// The same where logs are said to hold everything.
+    /// Recovers with `snapshot.trust.empty` enabled, which assumes that the logs are complete.
     fn recover_from_logs(&self) -> Result<Recovery, RecoverError> {
         let list: Vec<FileId> = self.files.keys().cloned().collect();
         let mut read = |file: &FileId, at, len| {
@@ -116,7 +118,7 @@ impl Folders {
         }
     }
 
-    /// The last record of `log`.
+    /// Returns the last record of `log`.
     fn last_record(&self, log: &str) -> Record {
         records(self.get(log)).pop().unwrap()
     }
@@ -139,7 +141,7 @@ fn records(log: &[u8]) -> Vec<Record> {
     records
 }
 
-/// The lines that the decoder printed of one file.
+/// Returns the lines that the independent decoder printed for `file`.
 fn printed(vector: &str, file: &str) -> Vec<String> {
     let text = fs::read_to_string(path(vector)).unwrap();
     let is_title = |line: &str| !line.starts_with(' ');
@@ -148,7 +150,7 @@ fn printed(vector: &str, file: &str) -> Vec<String> {
     lines.take_while(|line| !is_title(line)).map(String::from).collect()
 }
 
-/// Bytes as the decoder printed them.
+/// Formats `data` as a Python bytes literal, as the independent decoder does.
 fn python_bytes(data: Option<&[u8]>) -> String {
     let Some(data) = data else { return "None".into() };
     let mut out = String::from("b'");
@@ -177,7 +179,7 @@ fn znode_line(path: &str, znode: &Znode) -> String {
 }
 
 #[test]
-fn snapshots_decode_to_what_was_printed() {
+fn snapshots_match_reference_decoder() {
     let standalone =
         ["snapshot.0", "snapshot.1c"].map(|name| ("datadir-standalone", "version-2/", name));
     let ensemble = ["snapshot.0", "snapshot.100000016", "snapshot.200000006"]
@@ -203,7 +205,7 @@ fn snapshots_decode_to_what_was_printed() {
         let acls = lines.iter().find(|line| line.starts_with("  acls ")).unwrap();
         let count = decoded.state.tree.acls().len();
         assert!(acls.starts_with(&format!("  acls {count} [")), "{acls}");
-        // An empty state's file has the digest 0, which says nothing.
+        // The snapshot of an empty state has digest 0, which means that there is no digest.
         if let Some((_, digest)) = decoded.digest {
             assert_eq!(digest, decoded.state.tree.digest());
         }
@@ -211,7 +213,8 @@ fn snapshots_decode_to_what_was_printed() {
     }
 }
 
-/// The order of siblings is free, so what is compared is what is read again.
+/// Asserts that `state` round-trips. The order of siblings is unspecified, so the decoded states
+/// are compared instead of the bytes.
 fn encodes_to_itself(state: &Database, file: &Bytes) {
     let encoded: Vec<u8> = snapshot::encode_file(state).flatten().collect();
     // The last zxid and its seal are new in 3.9.
@@ -222,7 +225,7 @@ fn encodes_to_itself(state: &Database, file: &Bytes) {
 }
 
 #[test]
-fn the_oldest_form_of_a_snapshot_is_read() {
+fn reads_oldest_snapshot_format() {
     let folders = Folders::load("datadir-handmade");
     let file = Bytes::copy_from_slice(folders.get("snapshot.5"));
     let decoded = snapshot::decode_file(in_memory(file.clone())).unwrap();
@@ -233,7 +236,7 @@ fn the_oldest_form_of_a_snapshot_is_read() {
 }
 
 #[test]
-fn records_decode_to_what_was_printed_and_encode_to_themselves() {
+fn records_match_reference_decoder_and_round_trip() {
     for (vector, expected, log) in [
         ("datadir-standalone/version-2", "datadir-standalone/expected-decode.txt", "log.1"),
         ("datadir-standalone/version-2", "datadir-standalone/expected-decode.txt", "log.1d"),
@@ -273,7 +276,7 @@ fn records_decode_to_what_was_printed_and_encode_to_themselves() {
 }
 
 #[test]
-fn a_standalone_folder_recovers() {
+fn recovers_standalone_data_dir() {
     let mut folders = Folders::standalone();
     let Recovery { recovered, files, repairs } = folders.recover().unwrap();
     let database = recovered.database;
@@ -289,7 +292,7 @@ fn a_standalone_folder_recovers() {
     assert_eq!(sessions, ids.map(SessionId));
     let after = database.tree.get("/after").unwrap();
     assert_eq!((after.data.as_deref(), after.version), (Some(&b"2"[..]), 1));
-    // The repairs only make durable what is there.
+    // The repairs only sync existing files.
     let before = folders.files.clone();
     folders.run(&repairs);
     assert!(folders.files == before);
@@ -306,14 +309,14 @@ fn the_log_alone_gives_the_digest_of_the_snapshot() {
 }
 
 #[test]
-fn a_quorum_members_folder_recovers() {
+fn recovers_ensemble_member_data_dir() {
     let folders = Folders::load("datadir-ensemble-trunc");
     let recovered = folders.recover().unwrap().recovered;
     assert_eq!(recovered.database.last_zxid, Zxid(0x3_0000_0002));
     assert_eq!(recovered.epochs, Epochs { accepted: Epoch(3), current: Epoch(3) });
     assert_eq!(recovered.database.tree.digest(), 0x4_d6df_47c3);
     assert_eq!(recovered.notes, Vec::<String>::new());
-    // From the older snapshots the replay crosses the cut of TRUNC and two changes of epoch.
+    // Replay from the older snapshots crosses a TRUNC and two epoch changes.
     for newest in ["snapshot.200000006", "snapshot.100000016"] {
         let mut older = folders.clone();
         older.remove(newest);
@@ -322,7 +325,7 @@ fn a_quorum_members_folder_recovers() {
 }
 
 #[test]
-fn a_folder_of_our_own_encoder_recovers() {
+fn recovers_handmade_data_dir() {
     let database = Folders::load("datadir-handmade").state();
     assert_eq!(database.last_zxid, Zxid(8));
     let hello = database.tree.get("/hello").unwrap();
@@ -335,7 +338,7 @@ fn a_folder_of_our_own_encoder_recovers() {
 }
 
 #[test]
-fn poisoned_logs_start() {
+fn recovers_logs_with_poisoned_transactions() {
     let ttl = Folders::poison("poison-ttl").state();
     assert_eq!(ttl.last_zxid, Zxid(0x14));
     assert_eq!(ttl.tree.get("/ttly"), None);
@@ -357,7 +360,8 @@ fn a_changed_byte_in_the_last_record_is_corruption() {
     assert!(matches!(damage, Damage::Checksum { .. }));
 }
 
-/// The last record is dropped, the log cut there, and the next start finds nothing to do.
+/// Asserts that recovery drops the last record and truncates the log at `end`, and that a second
+/// recovery needs no repair.
 fn drops_the_last_record(mut folders: Folders, end: u64) {
     let Recovery { recovered, repairs, .. } = folders.recover().unwrap();
     assert_eq!(recovered.database.last_zxid, Zxid(0x1e));
@@ -371,14 +375,14 @@ fn drops_the_last_record(mut folders: Folders, end: u64) {
 }
 
 #[test]
-fn a_log_that_ends_inside_the_last_record_is_cut() {
+fn truncates_incomplete_last_record() {
     let folders = Folders::standalone();
     let last = folders.last_record("log.1d");
     let start = usize::try_from(last.offset).unwrap();
     for kept in 1..12 + last.txn.len() + 1 {
         let mut cut = folders.clone();
         cut.get_mut("log.1d").truncate(start + kept);
-        // Without a byte that is not zero there is nothing to tell from padding.
+        // A remainder of only zeros is indistinguishable from padding.
         if cut.get("log.1d")[start..].iter().any(|byte| *byte != 0) {
             drops_the_last_record(cut, last.offset);
         }
@@ -386,7 +390,7 @@ fn a_log_that_ends_inside_the_last_record_is_cut() {
 }
 
 #[test]
-fn a_last_record_whose_tail_is_zero_is_cut() {
+fn truncates_last_record_with_zeroed_tail() {
     let folders = Folders::standalone();
     let last = folders.last_record("log.1d");
     let start = usize::try_from(last.offset).unwrap();
@@ -398,7 +402,7 @@ fn a_last_record_whose_tail_is_zero_is_cut() {
 }
 
 #[test]
-fn a_last_record_with_a_wrong_terminator_is_cut() {
+fn truncates_last_record_with_wrong_terminator() {
     let mut folders = Folders::standalone();
     let last = folders.last_record("log.1d");
     let start = usize::try_from(last.offset).unwrap();
@@ -407,7 +411,7 @@ fn a_last_record_with_a_wrong_terminator_is_cut() {
 }
 
 #[test]
-fn any_damage_in_front_of_a_whole_record_is_corruption() {
+fn damage_before_complete_record_is_corruption() {
     let folders = Folders::standalone();
     let log = folders.get("log.1d").to_vec();
     let records = records(&log);
@@ -427,7 +431,7 @@ fn any_damage_in_front_of_a_whole_record_is_corruption() {
 }
 
 #[test]
-fn a_damaged_snapshot_is_passed_over_if_the_log_holds_it_all() {
+fn skips_corrupt_snapshot_covered_by_log() {
     let mut folders = Folders::standalone();
     let want = folders.state();
     folders.get_mut("snapshot.1c")[1000] ^= 1;
@@ -449,7 +453,7 @@ fn every_changed_byte_of_a_snapshot_is_noticed() {
 }
 
 #[test]
-fn a_damaged_snapshot_that_the_log_does_not_hold_is_refused() {
+fn rejects_corrupt_snapshot_not_covered_by_log() {
     let mut folders = Folders::standalone();
     folders.get_mut("snapshot.1c")[1000] ^= 1;
     folders.remove("log.1");
@@ -468,7 +472,7 @@ fn a_log_without_a_snapshot_is_refused() {
 }
 
 #[test]
-fn logs_that_hold_everything_are_replayed_from_nothing_if_that_is_said() {
+fn snapshot_trust_empty_replays_complete_logs() {
     let mut folders = Folders::standalone();
     let want = folders.state();
     folders.remove("snapshot.0");
@@ -478,18 +482,18 @@ fn logs_that_hold_everything_are_replayed_from_nothing_if_that_is_said() {
     let Recovery { recovered, repairs, .. } = folders.recover_from_logs().unwrap();
     assert_eq!(recovered.database.tree.digest(), want.tree.digest());
     assert_eq!(recovered.database.last_zxid, want.last_zxid);
-    // From then on there is a snapshot.
+    // The repairs write a snapshot, so later starts do not need the option.
     folders.run(&repairs);
     assert_eq!(folders.state().tree.digest(), want.tree.digest());
     folders.remove("log.1");
     assert_eq!(folders.state().last_zxid, want.last_zxid);
-    // Without the first log it is not everything.
+    // Without the first log, the history is incomplete.
     folders.files.retain(|file, _| file.name.starts_with("log."));
     assert!(matches!(folders.recover_from_logs().unwrap_err(), RecoverError::Gap { .. }));
 }
 
 #[test]
-fn an_error_that_repeats_a_zxid_is_passed_over() {
+fn skips_error_with_repeated_zxid() {
     let mut folders = Folders::standalone();
     let want = folders.state();
     let last = folders.last_record("log.1d");
@@ -500,7 +504,7 @@ fn an_error_that_repeats_a_zxid_is_passed_over() {
     log.truncate(end);
     log.extend_from_slice(&encode_record(&txn::encode(&header, &Txn::Error(-5), None)));
     assert_eq!(folders.state(), want);
-    // Anything else is in the wrong order.
+    // Any other transaction that repeats a zxid is out of order.
     let session = Txn::CreateSession { timeout_ms: 1 };
     let log = folders.get_mut("log.1d");
     log.extend_from_slice(&encode_record(&txn::encode(&header, &session, None)));
@@ -542,7 +546,7 @@ fn a_dropped_tail_may_be_followed_by_another_log() {
 }
 
 #[test]
-fn epochs_that_cannot_be_are_refused() {
+fn rejects_inconsistent_epochs() {
     let folders = Folders::load("datadir-ensemble-trunc");
     let with = |name: &str, text: &str| {
         let mut folders = folders.clone();
@@ -553,7 +557,7 @@ fn epochs_that_cannot_be_are_refused() {
     assert!(matches!(error, RecoverError::EpochOrder { .. }));
     let error = with("acceptedEpoch", "three").unwrap_err();
     assert!(matches!(error, RecoverError::BadEpoch { .. }));
-    // Interrupted between the history and the epoch that claims it.
+    // Simulate a crash after writing the history but before updating `currentEpoch`.
     let recovery = with("currentEpoch", "1").unwrap();
     assert_eq!(recovery.recovered.epochs, Epochs { accepted: Epoch(3), current: Epoch(3) });
     let mut behind = folders.clone();
@@ -568,7 +572,7 @@ fn epochs_that_cannot_be_are_refused() {
 }
 
 #[test]
-fn an_empty_disk_becomes_a_genesis_that_java_would_write() {
+fn initial_snapshot_matches_zookeeper() {
     let mut folders = Folders::default();
     let Recovery { recovered, repairs, .. } = folders.recover().unwrap();
     assert_eq!(recovered.database, Database::genesis());
@@ -576,7 +580,7 @@ fn an_empty_disk_becomes_a_genesis_that_java_would_write() {
     assert_eq!(folders.files.keys().collect::<Vec<_>>(), [&id("snapshot.0")]);
     let java = Folders::standalone();
     let [java, ours] = [&java, &folders].map(|folders| folders.get("snapshot.0"));
-    // Seals 1 and 2 with the digest between them are the same bytes; seal 3 follows.
+    // The bytes up to the second seal are identical. Zablab appends a third seal.
     assert_eq!(java.len(), 457);
     assert_eq!(ours, [java, &ours[457..]].concat());
     assert_eq!(ours.len(), 457 + 21);
@@ -584,7 +588,7 @@ fn an_empty_disk_becomes_a_genesis_that_java_would_write() {
 }
 
 #[test]
-fn a_file_in_the_wrong_folder_is_refused() {
+fn rejects_file_in_wrong_directory() {
     let mut folders = Folders::standalone();
     let log = folders.files.remove(&id("log.1")).unwrap();
     let file = FileId { folder: Folder::Data, name: "log.1".into() };
@@ -593,7 +597,7 @@ fn a_file_in_the_wrong_folder_is_refused() {
 }
 
 #[test]
-fn the_body_of_a_snap_is_read_however_it_is_cut() {
+fn decodes_snap_stream_from_any_chunk_size() {
     let state = Folders::standalone().state();
     let stream: Bytes = snapshot::encode_snap_stream(&state).flatten().collect();
     let body: Bytes = snapshot::encode_body(&state).flatten().collect();
@@ -631,7 +635,7 @@ fn a_recorded_snap_is_read() {
     }
     let mut rest = buffer.take(buffer.len());
     let state = BodyDecoder::default().push(&mut rest).unwrap().unwrap();
-    // As the next PROPOSAL says, whose transaction begins a session.
+    // The expected digest comes from the next PROPOSAL, which is a createSession.
     assert_eq!(state.tree.digest(), 0x4_2a4b_faa6);
     assert_eq!(state.sessions.iter().next(), Some((&SessionId(0x0100_0016_b3dc_0001), &20_000)));
     buffer.push(rest);

@@ -1,5 +1,5 @@
-//! The codecs against recorded bytes of the Java server: every stream under `vectors/` decodes to
-//! what its transcript says, and encodes to the same bytes again.
+//! Tests the codecs against traffic recorded from ZooKeeper. Every stream under `vectors/` must
+//! decode to its transcript and encode back to the same bytes.
 
 use std::collections::{HashMap, VecDeque};
 use std::fs;
@@ -24,12 +24,12 @@ use zablab_core::wire::quorum::{
 };
 use zablab_core::wire::txn;
 
-/// The files of a folder that end in `suffix`, without it, sorted.
+/// Returns the sorted paths in `folder` that end in `suffix`, with the suffix removed.
 fn recordings(folder: &str, suffix: &str) -> Vec<PathBuf> {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("vectors").join(folder);
     let mut found: Vec<PathBuf> = fs::read_dir(&folder)
-        .expect("the folder of recordings is there")
-        .map(|entry| entry.expect("the folder can be read").path())
+        .expect("recordings directory exists")
+        .map(|entry| entry.expect("directory is readable").path())
         .filter_map(|path| path.to_str()?.strip_suffix(suffix).map(PathBuf::from))
         .collect();
     found.sort();
@@ -42,7 +42,7 @@ fn read(stem: &Path, suffix: &str) -> Bytes {
     Bytes::from(fs::read(&path).unwrap_or_else(|error| panic!("{path}: {error}")))
 }
 
-/// The stream in a buffer, cut into chunks of an awkward length.
+/// Returns a buffer that holds `stream`, split into chunks that do not align with frames.
 fn buffered(stream: &Bytes) -> FrameBuffer {
     let mut buffer = FrameBuffer::default();
     for chunk in stream.chunks(37) {
@@ -51,7 +51,7 @@ fn buffered(stream: &Bytes) -> FrameBuffer {
     buffer
 }
 
-/// The lines of a transcript that name a packet or a message.
+/// Returns the transcript lines that describe a packet or a message.
 fn transcript(stem: &Path) -> Vec<String> {
     let text = String::from_utf8(read(stem, ".txt").to_vec()).expect("transcripts are text");
     let is_message = |line: &&str| ["@", "init ", "len="].iter().any(|head| line.starts_with(head));
@@ -59,10 +59,10 @@ fn transcript(stem: &Path) -> Vec<String> {
 }
 
 #[test]
-fn election_streams() {
+fn election_streams_round_trip() {
     let mut messages = 0;
     for stem in recordings("peer", ".bin") {
-        let name = stem.file_name().and_then(|name| name.to_str()).expect("names are text");
+        let name = stem.file_name().and_then(|name| name.to_str()).expect("UTF-8 name");
         if name.starts_with("quorum-") {
             continue;
         }
@@ -72,8 +72,8 @@ fn election_streams() {
         let mut encoded = Vec::new();
         let mut said = Vec::new();
         if name.ends_with("init2acc") {
-            let greeting = InitialMessage::decode(&mut buffer).expect("it is well formed");
-            let greeting = greeting.expect("it is whole");
+            let greeting = InitialMessage::decode(&mut buffer).expect("valid encoding");
+            let greeting = greeting.expect("message is complete");
             let address = &greeting.addresses()[0];
             said.push(format!(
                 "init pv=-65536 sid={} addr={}:{}",
@@ -83,7 +83,7 @@ fn election_streams() {
             ));
             encoded.extend_from_slice(&greeting.encode());
         }
-        while let Some(message) = Notification::decode(&mut buffer).expect("it is well formed") {
+        while let Some(message) = Notification::decode(&mut buffer).expect("valid encoding") {
             said.push(describe_notification(&message));
             encoded.extend_from_slice(&message.encode());
         }
@@ -94,7 +94,7 @@ fn election_streams() {
     assert_eq!(messages, 14);
 }
 
-/// A notification as the transcripts have it.
+/// Formats a notification as in the transcripts.
 fn describe_notification(message: &Notification) -> String {
     let vote = &message.vote;
     let is_for_nobody = vote.leader == Vote::NOBODY;
@@ -115,10 +115,10 @@ fn describe_notification(message: &Notification) -> String {
 }
 
 #[test]
-fn quorum_streams() {
+fn quorum_streams_round_trip() {
     let mut kinds: HashMap<PacketKind, usize> = HashMap::new();
     for stem in recordings("peer", ".bin") {
-        let name = stem.file_name().and_then(|name| name.to_str()).expect("names are text");
+        let name = stem.file_name().and_then(|name| name.to_str()).expect("UTF-8 name");
         if !name.starts_with("quorum-") {
             continue;
         }
@@ -128,7 +128,7 @@ fn quorum_streams() {
         let mut encoded = Vec::new();
         let expected = transcript(&stem);
         let mut packets = 0;
-        while let Some(packet) = QuorumPacket::decode(&mut buffer).expect("it is well formed") {
+        while let Some(packet) = QuorumPacket::decode(&mut buffer).expect("valid encoding") {
             let described = describe_packet(encoded.len(), &packet);
             let line = expected.get(packets).expect("the transcript has every packet");
             assert!(line.starts_with(&described), "{name}: {described} is not {line}");
@@ -150,7 +150,7 @@ fn quorum_streams() {
     assert_eq!(unseen, [&PacketKind::Revalidate]);
 }
 
-/// A packet as the transcripts have it, up to the identities.
+/// Formats a packet as in the transcripts, up to and including the auth field.
 fn describe_packet(offset: usize, packet: &QuorumPacket) -> String {
     let kind = format!("{:?}", packet.kind).to_uppercase();
     let data = packet.data.as_ref().map_or(String::from("null"), |data| data.len().to_string());
@@ -165,9 +165,9 @@ fn describe_packet(offset: usize, packet: &QuorumPacket) -> String {
     )
 }
 
-/// What comes with a packet decodes and encodes to itself, too.
+/// Asserts that the payload of `packet` round-trips.
 fn check_data(packet: &QuorumPacket, is_leader: bool) {
-    let data = || packet.require_data().expect("its kind has data");
+    let data = || packet.require_data().expect("packet has data");
     let why = "the data is well formed";
     let again = match packet.kind {
         PacketKind::Proposal | PacketKind::Inform => check_record(&data()),
@@ -201,7 +201,7 @@ fn check_data(packet: &QuorumPacket, is_leader: bool) {
 }
 
 fn check_record(data: &Bytes) -> Bytes {
-    let record = txn::decode(data.clone()).expect("it is a transaction");
+    let record = txn::decode(data.clone()).expect("valid transaction");
     assert_eq!(record.encoded, data);
     let again = txn::encode(&record.header, &record.txn, record.digest);
     assert_eq!(again, data);
@@ -209,23 +209,23 @@ fn check_record(data: &Bytes) -> Bytes {
 }
 
 fn check_request(data: Bytes) -> Bytes {
-    let request = RequestData::decode(data).expect("it has a header");
+    let request = RequestData::decode(data).expect("valid request header");
     if request.op != OpCode::Reconfig.to_wire() {
-        let asked = Request::decode(request.op, request.body.clone()).expect("it is supported");
+        let asked = Request::decode(request.op, request.body.clone()).expect("supported opcode");
         assert_eq!(asked.encode(), request.body);
     }
     request.encode()
 }
 
-/// The records of a SNAP's body in their order. Order and numbers of lists are free, so that no
-/// tree can give back the same bytes; it gives back the same records.
+/// The records of a SNAP body in stream order. Record order and ACL keys are unspecified, so a
+/// round trip through a tree preserves the records but not the bytes.
 struct SnapBody {
     sessions: Vec<(SessionId, i32)>,
     acls: Vec<(i64, Vec<Acl>)>,
     nodes: Vec<SnapNode>,
 }
 
-/// One znode; the numbers are those of `StatPersisted`.
+/// A znode in a SNAP body, with the fields of `StatPersisted`.
 #[derive(Clone, PartialEq, Eq, Debug)]
 struct SnapNode {
     path: String,
@@ -236,13 +236,13 @@ struct SnapNode {
     owner_and_pzxid: [i64; 2],
 }
 
-/// A znode and the list that its number names.
+/// A znode and the ACL that its key refers to.
 type NodeWithList = (SnapNode, Option<Vec<Acl>>);
 
 impl SnapBody {
     const END: &str = "BenWasHere";
 
-    /// Takes a body off, all of which must be there.
+    /// Consumes a complete SNAP body from `buffer`.
     fn take(buffer: &mut FrameBuffer) -> SnapBody {
         let bytes = Bytes::copy_from_slice(buffer.peek());
         let mut input = Reader::new(bytes, JUTE_MAX_BUFFER_PEER);
@@ -253,9 +253,9 @@ impl SnapBody {
 
     fn read(input: &mut Reader) -> Result<SnapBody, JuteError> {
         let session = |input: &mut Reader| Ok((SessionId(input.long()?), input.int()?));
-        let sessions = input.vector(12, session)?.expect("it is not null");
+        let sessions = input.vector(12, session)?.expect("vector is not null");
         let list = |input: &mut Reader| Ok((input.long()?, Acl::read_list(input)?));
-        let acls = input.vector(12, list)?.expect("it is not null");
+        let acls = input.vector(12, list)?.expect("vector is not null");
         let mut nodes = Vec::new();
         loop {
             let path = input.text()?.to_string();
@@ -275,7 +275,7 @@ impl SnapBody {
         Ok(SnapBody { sessions, acls, nodes })
     }
 
-    /// The records that a server sends once it has read these bytes.
+    /// Decodes `bytes` into a database, encodes it again, and returns the resulting records.
     fn through_state(bytes: &Bytes) -> SnapBody {
         let mut decoder = BodyDecoder::default();
         let mut state = None;
@@ -285,7 +285,7 @@ impl SnapBody {
             state = decoder.push(&mut chunk).expect("the body is well formed");
             assert!(chunk.is_empty());
         }
-        let state = state.expect("the body is whole");
+        let state = state.expect("body is complete");
         let encoded: Vec<u8> = encode_snap_stream(&state).flatten().collect();
         let mut input = Reader::new(Bytes::from(encoded), JUTE_MAX_BUFFER_PEER);
         let body = SnapBody::read(&mut input).expect("the body is well formed");
@@ -293,7 +293,7 @@ impl SnapBody {
         body
     }
 
-    /// Sessions by number, znodes by path, each with its list instead of the list's number.
+    /// Returns the sessions sorted by id and the znodes sorted by path, with ACL keys resolved.
     fn sorted(&self) -> (Vec<(SessionId, i32)>, Vec<NodeWithList>) {
         let lists: HashMap<i64, &Vec<Acl>> = self.acls.iter().map(|(k, l)| (*k, l)).collect();
         let mut sessions = self.sessions.clone();
@@ -332,7 +332,7 @@ impl SnapBody {
     }
 }
 
-/// What was seen in the streams of clients.
+/// Counters for the kinds of messages in the client streams.
 #[derive(Default, PartialEq, Eq, Debug)]
 struct Seen {
     requests: usize,
@@ -346,7 +346,7 @@ struct Seen {
 }
 
 #[test]
-fn client_streams() {
+fn client_streams_round_trip() {
     let mut seen = Seen::default();
     for folder in ["client", "client-ensemble"] {
         for stem in recordings(folder, ".c2s.bin") {
@@ -367,7 +367,7 @@ fn client_streams() {
     assert_eq!(seen, expected);
 }
 
-/// What was asked, by the number that the reply will have.
+/// The pending requests, keyed by xid.
 type Asked = HashMap<Xid, VecDeque<Result<OpCode, RequestError>>>;
 
 fn check_requests(stem: &Path, seen: &mut Seen) -> Asked {
@@ -384,7 +384,7 @@ fn check_requests(stem: &Path, seen: &mut Seen) -> Asked {
             Ok(request) => {
                 let again = encode_request(header.xid, request).slice(4..);
                 if again != frame {
-                    // A null list is read as an empty one, which is refused just the same.
+                    // A null ACL decodes as an empty one, and both are rejected.
                     assert_eq!(Request::decode(header.op, again.slice(8..)), outcome, "{why}");
                     seen.null_lists += 1;
                 }
@@ -404,7 +404,7 @@ fn check_requests(stem: &Path, seen: &mut Seen) -> Asked {
 fn check_replies(stem: &Path, asked: &mut Asked, seen: &mut Seen) {
     let mut buffer = buffered(&read(stem, ".s2c.bin"));
     let why = format!("{}", stem.display());
-    // A server that must not take the client closes the connection without a word.
+    // A server rejects a client by closing the connection without a response.
     let Some(connect) = buffer.next_frame(JUTE_MAX_BUFFER_PEER).expect(&why) else { return };
     let response = ConnectResponse::decode(connect.clone()).expect(&why);
     assert_eq!(response.encode().slice(4..), connect, "{why}");
@@ -421,7 +421,7 @@ fn check_replies(stem: &Path, asked: &mut Asked, seen: &mut Seen) {
             continue;
         }
         let answered = asked.get_mut(&header.xid).and_then(VecDeque::pop_front);
-        let response = match answered.expect("only requests are answered") {
+        let response = match answered.expect("reply matches a request") {
             Ok(_) if header.err != 0 => {
                 seen.errors += 1;
                 Response::Empty
@@ -434,7 +434,7 @@ fn check_replies(stem: &Path, asked: &mut Asked, seen: &mut Seen) {
                 assert_eq!(header.err, -5, "{why}");
                 continue;
             }
-            // Operations that this server does not have yet.
+            // Skip operations that Zablab does not implement.
             Err(_) => continue,
         };
         let again = encode_reply(header.xid, header.zxid, header.err, &response);

@@ -1,8 +1,7 @@
-//! The lab in a browser: JavaScript objects in and out, nothing else.
+//! WebAssembly bindings for the lab. Requests and responses are JavaScript objects.
 //!
-//! A [`Core`] lives in a worker. What requests and answers are is `docs/formats.md`,
-//! section 3, and `www/src/core/types.ts`. Not here: carrying requests out
-//! ([`zablab_sim::lab`]), and the worker itself.
+//! A [`Core`] runs in a web worker. The message formats are defined in `docs/formats.md` and
+//! `www/src/core/types.ts`, and [`zablab_sim::lab`] executes the requests.
 
 use std::cell::RefCell;
 use std::panic::PanicHookInfo;
@@ -15,11 +14,11 @@ use zablab_sim::lab::Lab;
 use zablab_sim::script;
 
 thread_local! {
-    /// What a panic said. After one only this can still be asked for.
+    /// The message of the last panic. It is the only state that is safe to read after a panic.
     static LAST_PANIC: RefCell<Option<String>> = const { RefCell::new(None) };
 }
 
-/// A lab.
+/// The simulator instance exported to JavaScript.
 #[wasm_bindgen]
 #[derive(Debug, Default)]
 pub struct Core {
@@ -28,24 +27,25 @@ pub struct Core {
 
 #[wasm_bindgen]
 impl Core {
-    /// Without a run. From now on a panic says on the console what happened.
+    /// Creates a simulator with no open run, and installs a panic hook that logs to the console.
     #[wasm_bindgen(constructor)]
     pub fn new() -> Core {
         std::panic::set_hook(Box::new(note_panic));
         Core::default()
     }
 
-    /// Carries a request out and answers it.
+    /// Executes `request` and returns the response as a JavaScript object.
     ///
     /// # Errors
-    /// Never for what a request may be: every problem is an answer.
+    /// Fails only if the encoded response is not valid JSON. An invalid request produces an error
+    /// response instead.
     pub fn handle(&mut self, request: JsValue) -> Result<JsValue, JsError> {
         let text = self.answer(request);
-        JSON::parse(&text).map_err(|_| JsError::new("the answer is no JSON"))
+        JSON::parse(&text).map_err(|_| JsError::new("response is not valid JSON"))
     }
 
-    /// The same, with the answer as JSON. A text is made in a third of the time that its objects
-    /// take, and goes to another thread without being taken apart and put together again.
+    /// Executes `request` and returns the response as a JSON string. A string is about three times
+    /// faster to build than objects, and cheaper to post to another thread.
     pub fn answer(&mut self, request: JsValue) -> String {
         let answer = match read(request) {
             Ok(request) => self.lab.answer(request),
@@ -55,17 +55,17 @@ impl Core {
     }
 }
 
-/// What the last panic said, if there was one. Then the module must be loaded anew.
+/// Returns the message of the last panic, if any. After a panic, the module must be reloaded.
 #[wasm_bindgen(js_name = lastPanic)]
 pub fn last_panic() -> Option<String> {
     LAST_PANIC.with_borrow(Clone::clone)
 }
 
-/// The hash of the trace that a script has with a random chooser of this seed, in hex digits. It is
-/// the same on every machine.
+/// Runs `script` with a random scheduler seeded by `seed`, and returns the trace hash in
+/// hexadecimal. The hash is the same on every platform.
 ///
 /// # Errors
-/// The script cannot be read, or does not come true.
+/// Fails if the script cannot be parsed or its expectations do not hold.
 #[wasm_bindgen(js_name = traceHash)]
 pub fn trace_hash(script: &str, seed: u64) -> Result<String, JsError> {
     let script = script::parse(script)?;
@@ -84,7 +84,7 @@ fn read(request: JsValue) -> Result<Envelope, MessageError> {
 
 fn note_panic(info: &PanicHookInfo<'_>) {
     LAST_PANIC.with_borrow_mut(|last| *last = Some(info.to_string()));
-    // It calls the console, which only a page and Node have.
+    // The hook logs to the JavaScript console, which exists only in a browser or Node.
     #[cfg(target_arch = "wasm32")]
     console_error_panic_hook::hook(info);
     #[cfg(not(target_arch = "wasm32"))]

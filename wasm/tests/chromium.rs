@@ -1,4 +1,4 @@
-//! In Chromium. Only built for a page.
+//! Runs the WebAssembly tests in Chromium. Built only for `wasm32`.
 #![cfg(target_arch = "wasm32")]
 
 mod common;
@@ -8,5 +8,5 @@ wasm_bindgen_test::wasm_bindgen_test_configure!(run_in_browser);
 
 #[wasm_bindgen_test::wasm_bindgen_test]
 fn a_thousand_seeds_give_the_same_trace_in_chromium() {
-    common::a_thousand_seeds_give_the_trace_that_is_written_down();
+    common::assert_trace_hash_matches_recorded();
 }

@@ -1,4 +1,4 @@
-//! Natively, and in Node when built for a page.
+//! Runs the determinism tests natively, or in Node when built for `wasm32`.
 
 mod common;
 
@@ -8,11 +8,11 @@ mod objects;
 #[cfg(not(target_arch = "wasm32"))]
 #[test]
 fn a_thousand_seeds_give_the_same_trace_natively() {
-    common::a_thousand_seeds_give_the_trace_that_is_written_down();
+    common::assert_trace_hash_matches_recorded();
 }
 
 #[cfg(target_arch = "wasm32")]
 #[wasm_bindgen_test::wasm_bindgen_test]
 fn a_thousand_seeds_give_the_same_trace_in_node() {
-    common::a_thousand_seeds_give_the_trace_that_is_written_down();
+    common::assert_trace_hash_matches_recorded();
 }

@@ -5,7 +5,8 @@ use zablab_core::storage::{DigestCheck, Write};
 
 use super::*;
 
-/// Two transactions at the start of an epoch, and a snapshot that claims to precede them.
+/// Returns a snapshot and the first two transactions of an epoch. The snapshot contains both, but
+/// its zxid precedes them.
 fn fuzzy_snapshot() -> (Database, Vec<LogRecord>) {
     let mut database = Database::genesis();
     let record = |counter: u32| {
@@ -27,7 +28,7 @@ fn fuzzy_snapshot() -> (Database, Vec<LogRecord>) {
 }
 
 #[test]
-fn a_fuzzy_snapshot_is_stored_with_the_transactions_that_make_it_exact() {
+fn fuzzy_snapshot_is_stored_after_applying_later_transactions() {
     let (snapshot, records) = fuzzy_snapshot();
     let (mut server, conn) = Server::calling();
     server.begin_epoch(conn);
@@ -48,9 +49,9 @@ fn a_fuzzy_snapshot_is_stored_with_the_transactions_that_make_it_exact() {
     assert_eq!(kinds(&server.propose(conn, Zxid::new(Epoch(1), 3)), conn), [PacketKind::Ack]);
 }
 
-/// Earlier releases stored such a snapshot as it came.
+/// Earlier releases stored a fuzzy snapshot unchanged.
 #[test]
-fn a_stored_fuzzy_snapshot_is_not_taken_for_a_gap() {
+fn stored_fuzzy_snapshot_is_not_reported_as_gap() {
     let (mut database, records) = fuzzy_snapshot();
     let mut check = DigestCheck::new(&database, Some((OLD_2, database.tree.digest())));
     check.start_log(OLD_2, FIRST);

@@ -2,7 +2,7 @@
 
 use super::*;
 
-/// The reports of unexpected packets so far.
+/// Returns the `UnexpectedPacket` events so far, formatted as text.
 fn reports(server: &Server) -> Vec<String> {
     let reports = server.events.iter().filter_map(|event| match event {
         Event::UnexpectedPacket { from, phase, why } => Some(format!("{from} {phase:?} {why}")),

@@ -7,7 +7,7 @@ use zablab_core::wire::quorum::RequestData;
 
 use super::*;
 
-/// Server 1 with `reconfigEnabled`, just before NEWLEADER.
+/// Returns server 1 with `reconfigEnabled`, just before it receives NEWLEADER.
 fn before_newleader() -> (Server, ConnId) {
     let (mut server, _) = Server::start_with(&format!("{ZOO_CFG}reconfigEnabled=true\n"), 1);
     let election = server.accept(PortKind::Election);
@@ -48,7 +48,7 @@ fn a_configuration_with_port_0_is_activated_and_can_be_read_back() {
         Effect::Persist { write: Write::SetConfig(config), .. } => Some(&config.ensemble),
         _ => None,
     });
-    let stored = stored.expect("it is written");
+    let stored = stored.expect("config should be persisted");
     assert_eq!(stored.voters().count(), 4);
     assert_eq!(dynamic::parse(&dynamic::text(stored, false), FIRST.0).as_ref(), Ok(stored));
 }
@@ -68,7 +68,7 @@ fn an_unreadable_configuration_is_never_acknowledged() {
 
 /// ZooKeeper takes the configuration in NEWLEADER as its last seen one, even if that is older.
 #[test]
-fn an_open_reconfig_reaches_a_zookeeper_follower_after_newleader() {
+fn pending_reconfig_is_sent_after_newleader() {
     use PacketKind::{Commit, CommitAndActivate, Diff, NewLeader, Proposal, UpToDate};
     let mut server = Server::leading_with(&format!("{ZOO_CFG}reconfigEnabled=true\nskipACL=yes\n"));
     let follower = server.bring_up(2);

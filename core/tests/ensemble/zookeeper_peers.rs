@@ -1,4 +1,4 @@
-//! What ZooKeeper 3.8 and 3.9 send as leader, follower or voter, and what they can receive.
+//! Tests of interoperability with ZooKeeper 3.8 and 3.9 leaders, followers and voters.
 
 use zablab_core::storage::Write;
 use zablab_core::storage::snapshot::encode_snap_stream;
@@ -130,7 +130,7 @@ fn a_follower_without_data_gets_a_snapshot_and_does_not_establish_the_epoch() {
     assert_eq!(kinds(&server.promise(follower), empty), [PacketKind::Snap, PacketKind::NewLeader]);
 }
 
-/// A notification with any numbers: leader, zxid, round and epoch.
+/// Encodes a notification with arbitrary values for leader, zxid, round and epoch.
 fn notification(state: PeerState, numbers: [i64; 4]) -> Bytes {
     let vote = Vote::for_nobody(ElectionEpoch(0));
     let mut bytes = Notification::new(state, vote, Bytes::new()).encode().to_vec();
@@ -214,7 +214,7 @@ fn an_error_with_the_zxid_of_newleader_is_skipped() {
 }
 
 #[test]
-fn a_bad_request_fails_and_its_follower_stays() {
+fn invalid_forwarded_request_fails_without_disconnecting_follower() {
     let (mut server, conn) = leader_with_session();
     let mut fails = |op: i32, body: &'static [u8], code: ErrorCode| {
         let record = forward(&mut server, conn, op, Bytes::from_static(body), Vec::new());
@@ -236,7 +236,7 @@ fn a_request_may_carry_any_number_of_identities() {
 }
 
 #[test]
-fn no_proposal_is_longer_than_a_zookeeper_follower_reads() {
+fn proposals_fit_zookeeper_packet_limit() {
     let (mut server, conn) = leader_with_session();
     let op = OpCode::Create.to_wire();
     let name = "u".repeat(800_000);
@@ -278,7 +278,7 @@ fn create2_in_a_multi_reaches_zookeeper_as_create() {
     assert_eq!(diff[1].data, Some(sent.encoded));
 }
 
-/// ZooKeeper 3.8.0 replays this log after a move back.
+/// ZooKeeper 3.8.0 must be able to replay this log after a rollback.
 #[test]
 fn create2_in_a_multi_is_logged_as_create() {
     let (mut server, conn) = leader_with_session();
@@ -307,12 +307,13 @@ fn a_malformed_write_is_forwarded_as_a_truncated_multi() {
     server.propose_session(leader, FIRST, session);
     server.packet(leader, PacketKind::Commit, FIRST, None);
     let frame = [9, 1, OpCode::Create.to_wire()].map(i32::to_be_bytes).concat();
-    let sent = request_in(&server.bytes(ConnId(server.last), [&frame[..], b"x"].concat().into()));
+    let sent =
+        request_in(&server.bytes(ConnId(server.last_conn_id), [&frame[..], b"x"].concat().into()));
     assert_eq!((sent.op, sent.cxid, sent.body), (OpCode::Multi.to_wire(), Xid(1), Bytes::new()));
 }
 
 #[test]
-fn surrogates_are_joined_and_the_bytes_are_kept() {
+fn decodes_surrogate_pairs_and_preserves_encoded_bytes() {
     let header = TxnHeader { session: SESSION, cxid: Xid(1), zxid: FIRST, time: WallMs(1) };
     let set_acl = |text: &str| {
         let acl = vec![Acl { perms: 31, id: Id { scheme: "digest".into(), id: text.into() } }];

@@ -1,4 +1,4 @@
-//! A standalone server counts through the end of the zxid counter, and later joins an ensemble.
+//! Tests of a standalone server whose zxid counter overflows, and which later joins an ensemble.
 
 use zablab_core::storage::Write;
 use zablab_core::types::Epochs;
@@ -23,7 +23,7 @@ fn writes(effects: &[Effect]) -> Vec<String> {
 }
 
 #[test]
-fn requests_and_expiries_count_into_the_next_epoch() {
+fn counter_overflow_carries_into_next_epoch() {
     let mut server = standalone_at(Zxid(0xffff_fffe));
     assert_eq!(writes(&server.connect_client()), ["0xffffffff"]);
     assert_eq!(writes(&server.wait_ms(20_000)), ["accept 1", "0x100000000", "adopt 1"]);
@@ -33,7 +33,7 @@ fn requests_and_expiries_count_into_the_next_epoch() {
 }
 
 #[test]
-fn the_overflow_reaches_a_follower_in_a_snapshot() {
+fn leader_sends_snapshot_across_overflow() {
     let mut standalone = standalone_at(Zxid(0xffff_fffe));
     standalone.connect_client();
     standalone.connect_client();
@@ -69,7 +69,7 @@ fn a_follower_accepts_the_overflow_in_a_diff() {
 }
 
 #[test]
-fn the_log_gives_no_diff_across_the_overflow() {
+fn log_provides_no_diff_across_overflow() {
     let record = |zxid| {
         let header = TxnHeader { session: SessionId(7), cxid: Xid(0), zxid, time: WallMs(1) };
         txn::record(header, Txn::CreateSession { timeout_ms: 4000 }, None)

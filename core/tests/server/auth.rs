@@ -5,7 +5,7 @@ use zablab_core::trace::Event;
 
 use super::*;
 
-/// What a server does with one frame, without verbose events.
+/// The result of sending one frame to a server with verbose events disabled.
 #[derive(PartialEq, Debug)]
 struct Outcome {
     code: Option<i32>,
@@ -36,7 +36,8 @@ fn refused(code: Option<i32>, what: &str, reason: &str) -> Outcome {
     Outcome { code, is_closed: true, reasons }
 }
 
-/// A server with these `zoo.cfg` lines, the SASL user bob, no nonce key, and a connected client.
+/// Returns a server with the given `zoo.cfg` lines, the SASL user bob, no nonce key, and a
+/// connected client.
 fn connected(lines: &str, subject: Option<&str>) -> Server {
     let text = format!("dataDir=/d\nclientPort=1\njava.security.auth.login.config=/j\n{lines}");
     let mut config = ServerConfig::parse(&text, None).expect("a valid configuration");

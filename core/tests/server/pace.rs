@@ -1,4 +1,4 @@
-//! How fast a client is read, and how much waits for it.
+//! Tests of client backpressure: read throttling and the limits on buffered replies.
 
 use zablab_core::limits::{ANSWER_BYTES_MAX, CLIENT_UNREAD_MAX, CLIENT_WAITING_BYTES_MAX};
 use zablab_core::trace::Event;
@@ -8,12 +8,13 @@ use super::*;
 
 const LARGE: usize = 100_000;
 
-/// A server with a large znode, whose client has read all answers so far.
+/// Returns a server with a large znode and the number of bytes sent so far, all of which the client
+/// has read.
 fn with_large_znode() -> (Server, u64) {
     let mut server = Server::start();
     let connected = server.call(CLIENT, &connect_request(SessionId(0), None));
     let mut sent = length(&server.sync_disk(&connected));
-    let Request::Create(request) = create("/large") else { unreachable!("it is a create") };
+    let Request::Create(request) = create("/large") else { unreachable!("expected a create") };
     let data = Some(Bytes::from(vec![7; LARGE]));
     let request = Request::Create(CreateRequest { data, ..request });
     let written = server.bytes(CLIENT, encode_request(Xid(1), &request));
@@ -38,9 +39,9 @@ fn is_paused(effects: &[Effect]) -> bool {
     effects.iter().any(|effect| matches!(effect, Effect::PauseReads { conn: CLIENT }))
 }
 
-/// As ZooKeeper's client over Netty does: its first requests come behind the connect request.
+/// ZooKeeper's Netty client sends its first requests immediately after the connect request.
 #[test]
-fn what_comes_before_there_is_a_session_waits_for_it() {
+fn queues_requests_until_session_is_established() {
     let mut server = Server::start();
     let remote = String::from("127.0.0.1:40000");
     server.give(Input::ConnUp { conn: CLIENT, port: PortKind::Client, remote, subject: None });
@@ -48,7 +49,7 @@ fn what_comes_before_there_is_a_session_waits_for_it() {
     let [first, second] = [2, 3].map(|xid| encode_request(Xid(xid), &exists("/")));
     let called = server.bytes(CLIENT, [&connect[..], &first[..7]].concat().into());
     assert!(!is_hung_up(&called, CLIENT) && is_paused(&called));
-    // What was read before the pause comes all the same.
+    // Bytes that were read before the pause are still delivered.
     server.bytes(CLIENT, [&first[7..], &second].concat().into());
 
     let answered = server.sync_disk(&called);
@@ -60,7 +61,7 @@ fn what_comes_before_there_is_a_session_waits_for_it() {
 }
 
 #[test]
-fn a_client_gets_all_it_asks_for_as_fast_as_it_reads() {
+fn sends_replies_at_rate_client_reads_them() {
     let (mut server, mut sent) = with_large_znode();
     let wanted: Vec<i32> = (2..502).collect();
     let chunk = wanted.iter().flat_map(|xid| get_large(*xid)).collect::<Vec<u8>>();
@@ -69,33 +70,36 @@ fn a_client_gets_all_it_asks_for_as_fast_as_it_reads() {
     let mut answered = Vec::new();
     while !replies(&effects, CLIENT).is_empty() {
         let unread = length(&effects);
-        assert!(unread <= CLIENT_UNREAD_MAX + LARGE as u64 + 200, "{unread} bytes wait");
+        assert!(unread <= CLIENT_UNREAD_MAX + LARGE as u64 + 200, "{unread} bytes are buffered");
         sent += unread;
         answered.extend(xids(&effects));
         effects = server.give(Input::Drained { conn: CLIENT, through: sent });
     }
     assert_eq!(answered, wanted);
-    assert!(xids(&server.bytes(CLIENT, get_large(502))) == [502], "it is read again");
+    assert!(xids(&server.bytes(CLIENT, get_large(502))) == [502], "reads should resume");
 }
 
-/// Their answers all leave at once when the write is durable.
+/// The replies to the queued reads are all sent at once when the write is durable.
 #[test]
-fn reads_behind_a_write_are_counted_before_they_are_answered() {
+fn reads_queued_after_write_count_against_buffer_limit() {
     let (mut server, _) = with_large_znode();
     let mut chunk = encode_request(Xid(2), &create("/a")).to_vec();
     (3..503).for_each(|xid| chunk.extend_from_slice(&get_large(xid)));
     let written = server.bytes(CLIENT, chunk.into());
     assert!(is_paused(&written));
     let waiting = server.endpoint.view().clients[0].outstanding;
-    assert!(waiting <= CLIENT_WAITING_BYTES_MAX / LARGE as u64 + 2, "{waiting} requests wait");
+    assert!(
+        waiting <= CLIENT_WAITING_BYTES_MAX / LARGE as u64 + 2,
+        "{waiting} requests are queued"
+    );
     let answered = xids(&server.sync_disk(&written));
-    assert_eq!(answered.len() as u64, waiting, "the next ones wait until these are read");
+    assert_eq!(answered.len() as u64, waiting, "only queued requests should be answered");
     assert!(answered.iter().copied().zip(2..).all(|(xid, expected)| xid == expected));
 }
 
-/// Its pings wait with its requests, so its session comes to its end.
+/// The client's pings are queued after its requests, so its session expires.
 #[test]
-fn who_does_not_read_is_not_heard() {
+fn session_expires_if_client_stops_reading() {
     let (mut server, _) = with_large_znode();
     let chunk = (2..32).flat_map(get_large).collect::<Vec<u8>>();
     server.bytes(CLIENT, chunk.into());
@@ -108,7 +112,7 @@ fn who_does_not_read_is_not_heard() {
 }
 
 #[test]
-fn who_reads_slowly_is_alive() {
+fn slow_reader_keeps_its_session() {
     let (mut server, sent) = with_large_znode();
     let chunk = (2..32).flat_map(get_large).collect::<Vec<u8>>();
     server.bytes(CLIENT, chunk.into());
@@ -121,7 +125,7 @@ fn who_reads_slowly_is_alive() {
 }
 
 #[test]
-fn an_answer_beyond_all_measure_is_an_error() {
+fn oversized_reply_fails_with_marshalling_error() {
     let read = ReadOp::GetData { path: "/large".into(), watch: false };
     let fits = ANSWER_BYTES_MAX / (LARGE + 100);
     for (count, code) in [(fits, ErrorCode::Ok), (fits + 10, ErrorCode::MarshallingError)] {
@@ -132,9 +136,9 @@ fn an_answer_beyond_all_measure_is_an_error() {
     }
 }
 
-/// `auth` in an access list stands for each of them.
+/// The `auth` scheme in an ACL expands to every identity of the connection.
 #[test]
-fn many_identities_make_no_endless_transaction() {
+fn limits_expansion_of_auth_acl() {
     let mut server = Server::start();
     server.connect();
     let prove = |server: &mut Server, name: String| {
@@ -146,7 +150,7 @@ fn many_identities_make_no_endless_transaction() {
     for number in 0..100 {
         assert_eq!(prove(&mut server, format!("{number}{}", "x".repeat(1000))), 0);
     }
-    let Request::Create(one) = create("/a") else { unreachable!("it is a create") };
+    let Request::Create(one) = create("/a") else { unreachable!("expected a create") };
     let mine = |perms| Acl { perms, id: Id { scheme: "auth".into(), id: "".into() } };
     let long = CreateRequest { acl: (1..1000).map(mine).collect(), ..one.clone() };
     let short = |number| CreateRequest {
@@ -168,7 +172,7 @@ fn many_identities_make_no_endless_transaction() {
 }
 
 #[test]
-fn a_frame_that_is_too_long_is_told_of() {
+fn reports_oversized_frame() {
     let mut server = Server::start();
     server.connect();
     let mut out = Out::new(false);

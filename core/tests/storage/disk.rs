@@ -1,7 +1,7 @@
-//! A disk that forgets at a crash what was not synced.
+//! A simulated disk that loses unsynced data in a crash.
 //!
-//! A file's content and its names are durable apart from each other, as on a real file system.
-//! Not here: files that fail, bits that flip.
+//! File contents and directory entries become durable independently, as on a real file system. IO
+//! errors and bit flips are not modeled.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -11,15 +11,15 @@ use zablab_core::storage::{FileId, FileOp, Folder, ReadError, part_of};
 
 use super::rng::Rng;
 
-/// What a crash takes.
+/// The kind of crash, which determines how much unsynced data is lost.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Crash {
-    /// The process dies; all that it wrote is still in the system's memory, not yet on the disk.
+    /// The process dies. Unsynced writes remain in the page cache.
     Process,
-    /// The power fails: of the unsynced operations of each file and each folder a prefix stays,
-    /// and of the write after it a part.
+    /// The power fails. For each file and directory, a prefix of the unsynced operations survives,
+    /// and the next write may be torn.
     Power,
-    /// The same, but any subset of a folder's operations and of the unsynced sectors stays.
+    /// The power fails. Any subset of the unsynced sectors and directory operations survives.
     PowerAnyOrder,
 }
 
@@ -48,7 +48,7 @@ struct FolderState {
     pending: Vec<Entry>,
 }
 
-/// Two folders and their files.
+/// A simulated disk with a data directory and a log directory.
 #[derive(Clone, Default)]
 pub struct Disk {
     inodes: Vec<Inode>,
@@ -57,7 +57,8 @@ pub struct Disk {
 }
 
 impl Change {
-    /// A sector is written as a whole, so it keeps a write only with the earlier ones in it.
+    /// Applies the change to a random subset of sectors. Sectors are written atomically, so a write
+    /// survives only if all earlier writes to its sector do.
     fn apply_some_sectors(&self, content: &mut Vec<u8>, lost: &mut BTreeSet<usize>, rng: &mut Rng) {
         let Change::Write(at, bytes) = self else { return self.apply(content) };
         let (len, end) = (SECTOR_LEN as usize, at + bytes.len());
@@ -110,7 +111,7 @@ impl FolderState {
 }
 
 impl Disk {
-    /// All files, as a process sees them.
+    /// Lists all files, including those with unsynced directory entries.
     pub fn list(&self) -> Vec<FileId> {
         let folders = [(Folder::Data, &self.data), (Folder::Log, &self.log)];
         let names = folders.into_iter().flat_map(|(folder, state)| {
@@ -119,7 +120,7 @@ impl Disk {
         names.collect()
     }
 
-    /// A part of a file, as a process sees it.
+    /// Reads up to `len` bytes at offset `at`, including unsynced writes.
     pub fn read(&self, file: &FileId, at: u64, len: usize) -> Result<Bytes, ReadError> {
         let names = self.folder(file.folder).names();
         let Some(inode) = names.get(&file.name) else {
@@ -131,7 +132,7 @@ impl Disk {
         Ok(part_of(&content.into(), at, len))
     }
 
-    /// Runs one operation.
+    /// Executes one file operation.
     pub fn run(&mut self, op: &FileOp) {
         match op {
             FileOp::Create(file) => match self.find(file) {
@@ -171,7 +172,7 @@ impl Disk {
         }
     }
 
-    /// Takes what a crash takes.
+    /// Simulates a crash by discarding unsynced data according to `crash`.
     pub fn crash(&mut self, crash: Crash, rng: &mut Rng) {
         if crash == Crash::Process {
             return;
@@ -214,14 +215,14 @@ impl Disk {
     }
 
     fn must_find(&self, file: &FileId) -> usize {
-        self.find(file).unwrap_or_else(|| panic!("operation on {file}, which is not there"))
+        self.find(file).unwrap_or_else(|| panic!("file {file} does not exist"))
     }
 
     fn folder(&self, folder: Folder) -> &FolderState {
         match folder {
             Folder::Data => &self.data,
             Folder::Log => &self.log,
-            Folder::Config => unreachable!("no configuration is written"),
+            Folder::Config => unreachable!("these tests do not write config files"),
         }
     }
 
@@ -229,7 +230,7 @@ impl Disk {
         match folder {
             Folder::Data => &mut self.data,
             Folder::Log => &mut self.log,
-            Folder::Config => unreachable!("no configuration is written"),
+            Folder::Config => unreachable!("these tests do not write config files"),
         }
     }
 }

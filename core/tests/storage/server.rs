@@ -1,6 +1,6 @@
-//! A server that only writes: it makes changes, may crash at any operation, and starts again.
+//! A storage test harness that applies writes, crashes at any file operation, and recovers.
 //!
-//! Beside it runs the reference: the list of states that the writes must lead through.
+//! A reference model tracks the sequence of states that the writes pass through.
 
 use std::collections::VecDeque;
 
@@ -19,42 +19,43 @@ use zablab_core::wire::txn;
 use super::disk::{Crash, Disk};
 use super::rng::Rng;
 
-/// One thing that happens to the server.
+/// An action that a test applies to the server.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Act {
-    /// Some records, not synced.
+    /// Appends a few records without syncing.
     Append,
-    /// The end of a batch.
+    /// Syncs the log, which ends a batch.
     Sync,
-    /// TRUNC to some transaction of the history.
+    /// Truncates the history to a random transaction, as TRUNC does.
     Truncate,
-    /// `acceptedEpoch` rises.
+    /// Increases `acceptedEpoch`.
     Accept,
-    /// `currentEpoch` becomes `acceptedEpoch`, and the next transaction is of that epoch.
+    /// Sets `currentEpoch` to `acceptedEpoch`. The next transaction uses that epoch.
     Adopt,
-    /// SNAP with some state.
+    /// Installs a random snapshot, as SNAP does.
     Install,
-    /// A background snapshot begins.
+    /// Starts a background snapshot.
     Snapshot,
-    /// The disk is read again without a crash.
+    /// Reloads the state from disk without a crash.
     Reload,
-    /// A crash between two acts.
+    /// Crashes between two actions.
     Crash(Crash),
-    /// A crash in front of the n-th operation from now.
+    /// Crashes after `n` more file operations.
     CrashAfter(usize, Crash),
 }
 
-/// What the disk must give back.
+/// A state that recovery may return.
 #[derive(Clone, Debug)]
 struct State {
     database: Database,
     epochs: Epochs,
-    /// All states since the last SNAP, or since the beginning: where TRUNC may lead.
+    /// All states since the last SNAP or the first start. These are the valid TRUNC targets.
     history: Vec<Database>,
 }
 
 impl State {
-    /// What a start makes of it: see `recover` on a history ahead of currentEpoch.
+    /// Returns the epochs after recovery, which raises `currentEpoch` to the epoch of the last
+    /// transaction.
     fn recovered_epochs(&self) -> Epochs {
         let current = self.epochs.current.max(self.database.last_zxid.epoch());
         Epochs { current, ..self.epochs }
@@ -73,7 +74,7 @@ fn summary(database: &Database) -> Summary {
     (database.last_zxid, tree.digest(), tree.node_count(), sessions.collect())
 }
 
-/// Whether changing one byte of the log record at the start of `bytes` makes its checksum match.
+/// Returns true if changing one byte of the log record at the start of `bytes` fixes its checksum.
 pub fn one_byte_repairs(bytes: &[u8]) -> bool {
     let len = u32::from_be_bytes(bytes[8..12].try_into().unwrap()) as usize;
     let mut txn = bytes[12..12 + len].to_vec();
@@ -90,24 +91,24 @@ pub fn one_byte_repairs(bytes: &[u8]) -> bool {
     })
 }
 
-/// The server, its disk and the reference.
+/// A server's storage layer with its simulated disk and the reference model.
 pub struct Server {
     pub disk: Disk,
     config: FilesConfig,
     files: Option<Files>,
     rng: Rng,
-    /// States that the disk may hold, oldest first; the first one is durable.
+    /// The states that the disk may hold, oldest first. The first one is durable.
     states: Vec<State>,
     background: Option<(Zxid, VecDeque<FileOp>)>,
-    /// Operations until the next crash.
+    /// The number of file operations until the next crash, and the kind of crash.
     fuel: Option<(usize, Crash)>,
-    /// Operations run so far.
+    /// The number of file operations executed so far.
     pub ops_run: usize,
     /// Whether recovery refused a lost sector that looks like corruption, which ends the run.
     is_refused: bool,
 }
 
-/// The server crashed in the middle of an act.
+/// Signals that the server crashed during an action.
 struct Crashed(Crash);
 
 impl Server {
@@ -128,14 +129,14 @@ impl Server {
         }
     }
 
-    /// Starts the server, then lets all acts happen, then crashes once more and starts again.
+    /// Starts the server, applies all actions, and finishes with a crash and recovery.
     pub fn run(&mut self, acts: &[Act]) {
         self.start();
         for act in acts {
             if self.is_refused {
                 return;
             }
-            if let Err(Crashed(crash)) = self.act(*act) {
+            if let Err(Crashed(crash)) = self.apply_action(*act) {
                 self.crash(crash);
             }
         }
@@ -147,7 +148,7 @@ impl Server {
         self.background = None;
         let mut rng = Rng(self.rng.next());
         self.disk.crash(crash, &mut rng);
-        // A crash may also come while the start repairs.
+        // The server may crash again while recovery repairs the files.
         let again = self.rng.below(3) == 0;
         self.fuel = again.then(|| (self.rng.below(12), Crash::PowerAnyOrder));
         self.start();
@@ -165,7 +166,7 @@ impl Server {
         }
     }
 
-    /// Recovers, checks what came out against the reference, runs the repairs.
+    /// Runs recovery, checks the result against the reference model, and applies the repairs.
     fn load(&mut self) -> Result<(), Crashed> {
         let disk = self.disk.clone();
         let recovery =
@@ -180,7 +181,8 @@ impl Server {
         let Recovery { recovered, files, repairs } = recovery.unwrap_or_else(|error| {
             panic!("{error}\n{:?}", disk.list());
         });
-        // This disk does not sync the header of a new log; no other crash may look like damage.
+        // This disk does not sync the header of a new log. No other crash may be reported as
+        // corruption.
         let read = &mut |file: &FileId, at, len| disk.read(file, at, len);
         let refusal = recover_verified(&disk.list(), read, self.config).err();
         assert!(matches!(refusal, None | Some(RecoverError::BlankLog { .. })), "{refusal:?}");
@@ -203,7 +205,7 @@ impl Server {
         assert!(recent.last().is_none_or(|last| *last == recovered.database.last_zxid));
         self.states.truncate(found + 1);
         for op in &repairs {
-            self.op(op)?;
+            self.run_op(op)?;
         }
         self.states.drain(..found);
         self.states[0].epochs = recovered.epochs;
@@ -212,7 +214,7 @@ impl Server {
         Ok(())
     }
 
-    fn act(&mut self, act: Act) -> Result<(), Crashed> {
+    fn apply_action(&mut self, act: Act) -> Result<(), Crashed> {
         match act {
             Act::Append => {
                 for _ in 0..=self.rng.below(3) {
@@ -295,7 +297,7 @@ impl Server {
         })
     }
 
-    /// A znode with data of any length, also longer than the steps of preallocation.
+    /// Returns a create with data of random length, sometimes longer than the preallocation size.
     fn create(&mut self, zxid: Zxid) -> Txn {
         let len = match self.rng.below(8) {
             0 => 5000,
@@ -313,7 +315,8 @@ impl Server {
         })
     }
 
-    /// A state that some leader might send: before or after ours, of any promised epoch.
+    /// Returns a snapshot that a leader might send, ahead of or behind the local state, in any
+    /// epoch up to `acceptedEpoch`.
     fn foreign_state(&mut self) -> Database {
         let epoch = Epoch(self.rng.below(self.last().epochs.accepted.0 as usize + 1) as u32);
         let zxid = Zxid::new(epoch, self.rng.below(12) as u32);
@@ -324,11 +327,11 @@ impl Server {
         database
     }
 
-    /// Plans and runs one write. What is appended counts from the next sync on.
+    /// Plans and executes one write. An append becomes durable only at the next sync.
     fn write(&mut self, write: Write, change: impl FnOnce(&mut State)) -> Result<(), Crashed> {
         let mut ops = Vec::new();
         let disk = self.disk.clone();
-        let files = self.files.as_mut().expect("the server is up");
+        let files = self.files.as_mut().expect("server is running");
         if let Write::InstallSnapshot { state } = &write {
             files.sync(&mut ops);
             ops.extend(install_ops(state, None));
@@ -339,7 +342,7 @@ impl Server {
         change(&mut state);
         self.states.push(state);
         for op in &ops {
-            self.op(op)?;
+            self.run_op(op)?;
         }
         if !matches!(write, Write::Append { .. }) {
             self.all_durable();
@@ -349,9 +352,9 @@ impl Server {
 
     fn sync(&mut self) -> Result<(), Crashed> {
         let mut ops = Vec::new();
-        self.files.as_mut().expect("the server is up").sync(&mut ops);
+        self.files.as_mut().expect("server is running").sync(&mut ops);
         for op in &ops {
-            self.op(op)?;
+            self.run_op(op)?;
         }
         self.all_durable();
         Ok(())
@@ -363,11 +366,11 @@ impl Server {
     }
 
     fn last(&self) -> &State {
-        self.states.last().expect("there is always a state")
+        self.states.last().expect("states is never empty")
     }
 
-    /// Runs an operation, unless the crash comes first; the background may go on meanwhile.
-    fn op(&mut self, op: &FileOp) -> Result<(), Crashed> {
+    /// Executes `op` unless a crash is due, then possibly advances the background snapshot.
+    fn run_op(&mut self, op: &FileOp) -> Result<(), Crashed> {
         self.run_one(op)?;
         if self.rng.below(2) == 0 {
             self.background_step()?;
@@ -397,7 +400,7 @@ impl Server {
             Some(op) => self.run_one(&op),
             None => {
                 self.background = None;
-                self.files.as_mut().expect("the server is up").snapshot_taken(zxid);
+                self.files.as_mut().expect("server is running").snapshot_taken(zxid);
                 Ok(())
             }
         }

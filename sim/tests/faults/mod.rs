@@ -1,5 +1,5 @@
-//! Faults as the page does them: what each leads to, what the frames say of it, and that a link
-//! keeps it.
+//! Tests of the faults that the web UI injects: their effects, how frames report them, and that
+//! share links preserve them.
 
 use zablab_sim::reel::FaultsFrame;
 use zablab_sim::script::acts::FORMS;
@@ -9,10 +9,10 @@ use super::*;
 const PAXOS: &str = "zablab script 1\ngiven paxos acceptors 3\ngiven paxos proposers 1\n";
 
 fn faults(done: &Done) -> FaultsFrame {
-    done.frames.iter().rev().find_map(|frame| frame.faults.clone()).expect("they have changed")
+    done.frames.iter().rev().find_map(|frame| frame.faults.clone()).expect("a frame reports faults")
 }
 
-/// Nothing broke, and the link of the run opens as the same run.
+/// Asserts that the run's share link replays identically and without invariant violations.
 fn assert_sound(lab: &mut Lab) {
     let link = export(lab, ExportForm::Zlab);
     let opened = ask(&mut Lab::new(), Request::Open(Source::Zlab(link)));
@@ -21,7 +21,7 @@ fn assert_sound(lab: &mut Lab) {
 }
 
 #[test]
-fn the_acts_of_the_page_are_fresh() {
+fn acts_of_the_page_are_up_to_date() {
     let mut fresh = String::from(
         "// The table of sim/src/script/acts.rs: the word of each act, and of each argument the word before it, its name\n\
          // and its type. To make it anew:\n\
@@ -34,15 +34,15 @@ fn the_acts_of_the_page_are_fresh() {
     fresh += "} as const;\n";
     let path = concat!(env!("CARGO_MANIFEST_DIR"), "/../www/src/core/acts.ts");
     if std::env::var_os("REWRITE").is_some() {
-        std::fs::write(path, &fresh).expect("the file can be written");
+        std::fs::write(path, &fresh).expect("file is writable");
     }
     assert_eq!(std::fs::read_to_string(path).unwrap_or_default(), fresh, "run with REWRITE=1");
 }
 
 #[test]
-fn the_manual_has_every_act() {
+fn manual_documents_every_action() {
     let path = concat!(env!("CARGO_MANIFEST_DIR"), "/../docs/formats.md");
-    let manual = std::fs::read_to_string(path).expect("it is there");
+    let manual = std::fs::read_to_string(path).expect("the manual is readable");
     for form in FORMS {
         let end = if form.args.is_empty() { '`' } else { ' ' };
         assert!(manual.contains(&format!("`{}{end}", form.word)), "{}", form.name);
@@ -50,7 +50,7 @@ fn the_manual_has_every_act() {
 }
 
 #[test]
-fn who_is_down_paused_or_cut_off_is_away() {
+fn crashed_paused_and_partitioned_servers_are_unavailable() {
     let mut lab = lab_of("zablab script 1\ngiven servers 6\ngiven observers 6\n");
     let mut after = |line| {
         let FaultsFrame { away, tolerated, quorum, .. } = faults(&act(&mut lab, line));
@@ -64,7 +64,7 @@ fn who_is_down_paused_or_cut_off_is_away() {
 }
 
 #[test]
-fn loss_costs_a_connection_time_and_datagrams_their_lives() {
+fn packet_loss_delays_tcp_and_drops_datagrams() {
     let mut lab = led(SCRIPT);
     assert_eq!(faults(&act(&mut lab, "lossy 1->3 50")).lasting[0].value, 50);
     act(&mut lab, "c1: set /a \"y\" times 5");
@@ -84,7 +84,7 @@ fn loss_costs_a_connection_time_and_datagrams_their_lives() {
 }
 
 #[test]
-fn jitter_lets_datagrams_arrive_later_but_not_too_late() {
+fn jitter_delays_datagrams_within_bound() {
     let mut lab = lab_of(PAXOS);
     act(&mut lab, "jitter P1->A1 1s");
     act(&mut lab, "P1: prepare \"x\"");
@@ -96,12 +96,12 @@ fn jitter_lets_datagrams_arrive_later_but_not_too_late() {
 }
 
 #[test]
-fn a_message_that_comes_at_another_time_keeps_its_place_on_a_connection() {
+fn retimed_message_keeps_fifo_order() {
     for (moved, in_us, expected) in [(1, 2000, [2, 2, 10]), (1, 30_000, [10, 30, 30])] {
         let mut lab = led(SCRIPT);
         let asked = act(&mut lab, "c1: get /a times 3");
         let sent: Vec<_> = asked.frames.iter().flat_map(|frame| &frame.sent).collect();
-        let name = serde_json::to_string(&sent[moved].id).expect("it is text");
+        let name = serde_json::to_string(&sent[moved].id).expect("id serializes");
         act(&mut lab, &format!("step retime {} {in_us}", name.trim_matches('"')));
         let frames = run_for(&mut lab, 100).frames;
         let ms = sent.iter().filter_map(|flight| {
@@ -114,10 +114,10 @@ fn a_message_that_comes_at_another_time_keeps_its_place_on_a_connection() {
 }
 
 #[test]
-fn a_torn_record_is_not_there_after_a_restart() {
+fn torn_record_is_discarded_on_restart() {
     let mut lab = led(SCRIPT);
     let idle = try_ask(&mut lab, Request::Act { line: "tear 3".into(), at_us: None });
-    assert!(idle.expect_err("nothing is written").message.contains("no disk write is in progress"));
+    assert!(idle.expect_err("disk is idle").message.contains("no disk write is in progress"));
     act(&mut lab, "slow-disk 3 1s");
     act(&mut lab, "c1: create /b");
     run_for(&mut lab, 25);
@@ -125,12 +125,12 @@ fn a_torn_record_is_not_there_after_a_restart() {
     act(&mut lab, "tear 3");
     act(&mut lab, "start 3");
     assert!(is(&mut lab, "last_logged(3) == (1,2)"));
-    assert!(export(&mut lab, ExportForm::Jsonl).contains("\"notes\":[\""), "the start found it");
+    assert!(export(&mut lab, ExportForm::Jsonl).contains("\"notes\":[\""), "no recovery note");
     assert_sound(&mut lab);
 }
 
 #[test]
-fn who_oversleeps_finds_its_session_expired() {
+fn long_client_pause_expires_session() {
     let mut lab = led(SCRIPT);
     act(&mut lab, "c1: create /e ephemeral");
     run_for(&mut lab, 200);
@@ -141,7 +141,7 @@ fn who_oversleeps_finds_its_session_expired() {
 }
 
 #[test]
-fn an_election_can_be_asked_for_whatever_the_clocks_do() {
+fn forced_election_succeeds_despite_clock_drift() {
     let mut lab = led(SCRIPT);
     assert_eq!(faults(&act(&mut lab, "drift-clock 3 -100000")).lasting[0].value, -100_000);
     act(&mut lab, "elect");
@@ -151,7 +151,7 @@ fn an_election_can_be_asked_for_whatever_the_clocks_do() {
 }
 
 #[test]
-fn random_trouble_follows_its_seed_and_ends() {
+fn chaos_is_deterministic_and_terminates() {
     let trace = |seed: u32| {
         let mut lab = led(SCRIPT);
         assert!(faults(&act(&mut lab, &format!("trouble seed {seed} every 10s times 6"))).trouble);

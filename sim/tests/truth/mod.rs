@@ -1,5 +1,5 @@
-//! Whether what is told agrees with the state beside it: who leads, who follows whom, epochs, how
-//! far logs have come, how many have a record on disk.
+//! Checks the narration against the frame state: roles, leaders, epochs, log positions, and how
+//! many servers have persisted a record.
 
 use std::collections::BTreeMap;
 
@@ -8,17 +8,17 @@ use zablab_core::types::{Epoch, ServerId, Zxid};
 use zablab_sim::names::Host;
 use zablab_sim::reel::{Arg, Beat, ClientFrame, ClientState, Frame, ServerFrame, TileState, Told};
 
-/// The state beside the sentences, step by step.
+/// Tracks server and client state across frames to verify the narration.
 #[derive(Default)]
 pub struct Beside {
     servers: BTreeMap<ServerId, ServerFrame>,
     clients: Vec<ClientFrame>,
-    /// How many sentences were compared with it.
+    /// The number of sentences checked against the state.
     pub compared: usize,
 }
 
 impl Beside {
-    /// Takes a step and compares what is told of it; says what is false.
+    /// Applies a frame and checks its narration. Returns an error for the first false sentence.
     pub fn step(&mut self, frame: &Frame) -> Result<(), String> {
         self.servers.extend(frame.servers.iter().map(|server| (server.sid, server.clone())));
         for client in &frame.clients {
@@ -36,7 +36,8 @@ impl Beside {
         Ok(())
     }
 
-    /// `None` if the state says nothing of it, or its server is gone since.
+    /// Returns whether `beat` matches the state, or `None` if it cannot be checked or its server is
+    /// down.
     fn is_true(&self, beat: &Beat) -> Option<bool> {
         let tells = beat.tells.as_str();
         let sid = match beat.host {
@@ -78,7 +79,7 @@ impl Beside {
         (beat.tells == "client.connected").then(connected).flatten()
     }
 
-    /// How many servers have a record on disk.
+    /// Counts the servers that have `zxid` on disk.
     fn on_disk(&self, zxid: Zxid) -> u32 {
         let has = |server: &&ServerFrame| {
             let tile = server.log.iter().find(|tile| tile.zxid == zxid);

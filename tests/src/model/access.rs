@@ -1,4 +1,4 @@
-//! Who may do what.
+//! ACL checks and authentication in the reference model.
 
 use zablab_core::request::access::digest_id;
 use zablab_core::txn::{Acl, Id};
@@ -14,12 +14,12 @@ pub(super) const DELETE: i32 = 8;
 pub(super) const ADMIN: i32 = 16;
 pub(super) const ALL: i32 = 31;
 
-/// Everybody, with these permissions.
+/// Returns an ACL entry that grants `perms` to `world:anyone`.
 pub(super) fn anyone(perms: i32) -> Acl {
     Acl { perms, id: Id { scheme: "world".into(), id: "anyone".into() } }
 }
 
-/// Whether a list gives one of the permissions to one of the identities.
+/// Returns true if `list` grants any of `perms` to any identity in `auth`.
 pub(super) fn may(auth: &[Id], list: &[Acl], perms: i32) -> bool {
     let named = |id: &Id| match id.scheme.as_str() {
         "world" => true,
@@ -30,7 +30,8 @@ pub(super) fn may(auth: &[Id], list: &[Acl], perms: i32) -> bool {
         || list.iter().any(|acl| acl.perms & perms != 0 && named(&acl.id))
 }
 
-/// Clients have the address 127.0.0.1 here; a network is that address and a number of bits.
+/// Returns true if `address` is in `network`. Supports only the forms that the workload uses for
+/// 127.0.0.1.
 fn is_address(network: &str, address: &str) -> bool {
     match network.split_once('/') {
         None => network == address,
@@ -70,8 +71,8 @@ impl World {
         Outcome { told: Vec::new(), reply, zxid: Zxid::ZERO.to_wire(), closes }
     }
 
-    /// The list that is stored for the one that was asked for.
-    pub(super) fn fixed(&self, client: ClientId, list: &[Acl]) -> Result<Vec<Acl>, ErrorCode> {
+    /// Validates and expands a requested ACL into the one that is stored.
+    pub(super) fn fix_up_acl(&self, client: ClientId, list: &[Acl]) -> Result<Vec<Acl>, ErrorCode> {
         let mut fixed: Vec<Acl> = Vec::new();
         for (at, acl) in list.iter().enumerate() {
             if list[..at].contains(acl) {
@@ -95,7 +96,7 @@ impl World {
         if fixed.is_empty() { Err(ErrorCode::InvalidAcl) } else { Ok(fixed) }
     }
 
-    /// The list of a znode as a client is shown it.
+    /// Returns the ACL of a znode, with digests masked unless the client has ADMIN permission.
     pub(super) fn shown(&self, client: ClientId, path: &str) -> Result<Vec<Acl>, ErrorCode> {
         self.check(client, path, READ | ADMIN)?;
         let mut list = self.node(path)?.acl.clone();

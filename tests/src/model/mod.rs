@@ -1,11 +1,10 @@
-//! The world of znodes as a client sees it, written down naively: what every request must answer.
+//! A naive reference model of the ZooKeeper data model that predicts the reply to every request.
 //!
-//! A second opinion on the core. It shares the records of the wire with it and no decision: one map
-//! of znodes, one set of watches for each client, everything looked for by walking over all of it,
-//! a multi on a copy. Requests of all clients come one after the other, and there is one server.
-//! A time is told by the transaction of that time, as a clock can say nothing more.
-//! Not here: quotas, reaping, expiry by time, reconfiguration.
-//! Source: the ZooKeeper programmer's guide, as of 3.9.
+//! The model is an independent check on the core and shares only the wire records with it. It keeps
+//! one map of znodes and one set of watches per client, uses linear scans, and applies a multi to a
+//! copy. There is one server, and requests are processed one at a time. A timestamp is represented
+//! by the zxid of its transaction. Quotas, container and TTL cleanup, timed session expiry and
+//! reconfiguration are not modeled. The behavior follows the ZooKeeper Programmer's Guide for 3.9.
 
 mod access;
 mod reads;
@@ -20,13 +19,13 @@ use zablab_core::txn::{Acl, Id};
 use zablab_core::types::{SessionId, WallMs, Zxid};
 use zablab_core::wire::client::{ErrorCode, EventType, OpCode, Request, Response, Stat};
 
-/// A client, by the order in which they were made.
+/// The index of a client, in creation order.
 pub type ClientId = usize;
 
-/// What a header holds that belongs to no transaction.
+/// The zxid in a header that belongs to no transaction.
 const NO_ZXID: i64 = -1;
 
-/// All znodes, sessions and clients at one moment.
+/// The model state: all znodes, sessions and clients.
 #[derive(Clone, Debug)]
 pub struct World {
     nodes: BTreeMap<String, Rc<Node>>,
@@ -44,10 +43,10 @@ struct Node {
     mzxid: i64,
     pzxid: i64,
     version: i32,
-    /// Creates of children; it numbers sequential names.
+    /// The number of children ever created, used as the sequence number.
     creates: i32,
     aversion: i32,
-    /// The session it goes with.
+    /// The owning session, if the znode is ephemeral.
     session: Option<SessionId>,
 }
 
@@ -55,7 +54,7 @@ struct Node {
 #[derive(Clone, Debug)]
 struct Client {
     session: SessionId,
-    /// Who it has proved to be, its address last.
+    /// The authenticated identities, with the `ip` identity last.
     auth: Vec<Id>,
     watches: BTreeSet<(String, Kind)>,
 }
@@ -72,28 +71,28 @@ enum Kind {
 /// A watch event.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Told {
-    /// Who is told.
+    /// The client that is notified.
     pub client: ClientId,
-    /// What happened.
+    /// The event type.
     pub kind: EventType,
-    /// To which znode.
+    /// The path of the znode.
     pub path: String,
-    /// By which transaction; -1 if it was missed, and told to who set the watch again.
+    /// The zxid of the change, or -1 for a missed event that `setWatches` triggered.
     pub zxid: i64,
-    /// The client may not read the znode: since 3.9.2 it is not told after all.
+    /// True if the client may not read the znode. Since 3.9.2, such events are not delivered.
     pub withheld: bool,
 }
 
-/// All that follows from a request.
+/// The expected results of a request.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Outcome {
-    /// Events, in order, all before the reply.
+    /// The watch events, in order. All of them precede the reply.
     pub told: Vec<Told>,
-    /// The reply.
+    /// The response or error code.
     pub reply: Result<Response, ErrorCode>,
     /// The zxid in the reply's header.
     pub zxid: i64,
-    /// Whether the connection ends after it.
+    /// Whether the server closes the connection after the reply.
     pub closes: bool,
 }
 
@@ -104,7 +103,7 @@ impl Default for World {
 }
 
 impl World {
-    /// A new server's: the built-in znodes, no client.
+    /// Creates the state of a new server, with only the built-in znodes and no clients.
     pub fn new() -> World {
         let node = |acl: Vec<Acl>| Node {
             data: Some(Bytes::new()),
@@ -131,32 +130,32 @@ impl World {
         }
     }
 
-    /// The last transaction.
+    /// Returns the zxid of the last transaction.
     pub fn zxid(&self) -> i64 {
         self.zxid
     }
 
-    /// How many znodes there are.
+    /// Returns the number of znodes.
     pub fn len(&self) -> usize {
         self.nodes.len()
     }
 
-    /// Never: the built-in znodes stay.
+    /// Always returns false, because the built-in znodes cannot be deleted.
     pub fn is_empty(&self) -> bool {
         self.nodes.is_empty()
     }
 
-    /// All paths.
+    /// Returns the paths of all znodes.
     pub fn paths(&self) -> impl Iterator<Item = &str> {
         self.nodes.keys().map(String::as_str)
     }
 
-    /// Version of data and of the access list of a znode.
+    /// Returns the data version and ACL version of a znode.
     pub fn versions(&self, path: &str) -> Option<(i32, i32)> {
         self.nodes.get(path).map(|node| (node.version, node.aversion))
     }
 
-    /// Whether a client has a watch on the path that stays.
+    /// Returns true if the client has a persistent or recursive watch on `path`.
     pub fn has_lasting_watch(&self, client: ClientId, path: &str) -> bool {
         let watches = &self.clients[&client].watches;
         watches
@@ -164,8 +163,8 @@ impl World {
             .any(|(on, kind)| on == path && matches!(kind, Kind::Persistent | Kind::Recursive))
     }
 
-    /// Whether a client has watches of different modes on one path: that are told once, that stay,
-    /// that are recursive.
+    /// Returns true if the client has watches of different modes (one-time, persistent, recursive)
+    /// on the same path.
     pub fn mixes_watches(&self, client: ClientId) -> bool {
         let mode = |kind: &Kind| match kind {
             Kind::Data | Kind::Child => 0,
@@ -179,40 +178,40 @@ impl World {
             .any(|pair| pair[0].0 == pair[1].0 && mode(&pair[0].1) != mode(&pair[1].1))
     }
 
-    /// Whether a client has an ephemeral znode.
+    /// Returns true if the client owns an ephemeral znode.
     pub fn has_ephemeral(&self, client: ClientId) -> bool {
         let session = Some(self.clients[&client].session);
         self.nodes.values().any(|node| node.session == session)
     }
 
-    /// Whether a client may read a znode, or would find none.
+    /// Returns true if the client may read the znode or the znode does not exist.
     pub fn is_readable(&self, client: ClientId, path: &str) -> bool {
         self.check(client, path, access::READ) != Err(ErrorCode::NoAuth)
     }
 
-    /// The session of a client.
+    /// Returns the session id of a client.
     pub fn session(&self, client: ClientId) -> SessionId {
         self.clients[&client].session
     }
 
-    /// The paths on which a client has watches.
+    /// Returns the paths on which a client has watches.
     pub fn watched(&self, client: ClientId) -> Vec<&str> {
         self.clients[&client].watches.iter().map(|(path, _)| path.as_str()).collect()
     }
 
-    /// The identities of a client.
+    /// Returns the identities of a client.
     pub fn auth(&self, client: ClientId) -> &[Id] {
         &self.clients[&client].auth
     }
 
-    /// A client connects with a session of its own, made for it.
+    /// Connects a client with a new session.
     pub fn connect(&mut self, client: ClientId, session: SessionId, address: &str) {
         self.zxid += 1;
         self.attach(client, session, address);
     }
 
-    /// A client connects with the session it has: identities and watches are those of its last
-    /// connection no more.
+    /// Reconnects a client with its existing session. The identities and watches of its previous
+    /// connection are dropped.
     pub fn reconnect(&mut self, client: ClientId, address: &str) {
         let session = self.clients[&client].session;
         self.attach(client, session, address);
@@ -223,12 +222,12 @@ impl World {
         self.clients.insert(client, Client { session, auth, watches: BTreeSet::new() });
     }
 
-    /// The connection of a client ends without its session.
+    /// Closes a client's connection but keeps its session.
     pub fn disconnect(&mut self, client: ClientId) {
         self.client_mut(client).watches.clear();
     }
 
-    /// The session of a client whose connection has ended runs out.
+    /// Expires the session of a disconnected client and returns the resulting watch events.
     pub fn expire(&mut self, client: ClientId) -> Vec<Told> {
         self.zxid += 1;
         let session = self.clients[&client].session;
@@ -236,7 +235,7 @@ impl World {
         self.end_session(session)
     }
 
-    /// What a request leads to.
+    /// Applies `request` and returns its expected outcome.
     pub fn request(&mut self, client: ClientId, request: &Request) -> Outcome {
         if let Request::Auth(auth) = request {
             return self.authenticate(client, auth);
@@ -255,21 +254,22 @@ impl World {
         Outcome { told, reply, zxid: self.zxid, closes }
     }
 
-    /// What a request leads to whose body cannot be read. A write takes a zxid all the same.
+    /// Returns the outcome of a request with a malformed body. A malformed write still consumes a
+    /// zxid.
     pub fn malformed(&mut self, op: OpCode) -> Outcome {
         self.zxid += i64::from(op.is_write());
         let reply = Err(ErrorCode::MarshallingError);
         Outcome { told: Vec::new(), reply, zxid: self.zxid, closes: false }
     }
 
-    /// What a request leads to that nobody knows.
+    /// Returns the outcome of a request with an unknown opcode.
     pub fn unknown(&mut self) -> Outcome {
         let reply = Err(ErrorCode::Unimplemented);
         Outcome { told: Vec::new(), reply, zxid: NO_ZXID, closes: true }
     }
 
     fn client_mut(&mut self, client: ClientId) -> &mut Client {
-        self.clients.get_mut(&client).expect("it is connected")
+        self.clients.get_mut(&client).expect("client is connected")
     }
 
     fn node(&self, path: &str) -> Result<&Node, ErrorCode> {
@@ -277,10 +277,10 @@ impl World {
     }
 
     fn node_mut(&mut self, path: &str) -> &mut Node {
-        Rc::make_mut(self.nodes.get_mut(path).expect("the caller has found it"))
+        Rc::make_mut(self.nodes.get_mut(path).expect("znode exists"))
     }
 
-    /// The names of the children of a znode.
+    /// Returns the names of the children of a znode.
     fn children(&self, path: &str) -> Vec<&str> {
         let before = if path == "/" { "/".to_owned() } else { format!("{path}/") };
         let below = self.nodes.keys().filter_map(|key| key.strip_prefix(&before));
@@ -306,7 +306,7 @@ impl World {
     }
 }
 
-/// The parent of a path as text; nothing is said of whether it is one.
+/// Returns the parent of `path` without validating the path.
 fn parent_of(path: &str) -> Option<&str> {
     match path.rsplit_once('/')? {
         ("", _) => Some("/"),

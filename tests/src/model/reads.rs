@@ -1,4 +1,4 @@
-//! What is read.
+//! Read operations in the reference model.
 
 use zablab_core::wire::client::{ErrorCode, ReadOp, ReadResult, Request, Response};
 
@@ -66,7 +66,7 @@ impl World {
     fn read_all(&mut self, client: ClientId, ops: &[ReadOp]) -> Response {
         let mut results = Vec::new();
         for op in ops {
-            // The flag of a watch is dropped.
+            // A multiRead ignores the watch flag.
             let op = match op.clone() {
                 ReadOp::GetData { path, .. } => ReadOp::GetData { path, watch: false },
                 ReadOp::GetChildren { path, .. } => ReadOp::GetChildren { path, watch: false },
@@ -74,7 +74,7 @@ impl World {
             results.push(match self.read(client, &op.clone().into()) {
                 Ok(Response::Data { data, stat }) => ReadResult::Data { data, stat },
                 Ok(Response::Children(children)) => ReadResult::Children(children),
-                Ok(other) => panic!("{op:?} cannot give {other:?}"),
+                Ok(other) => panic!("unexpected response to {op:?}: {other:?}"),
                 Err(code) => ReadResult::Error(code.to_wire()),
             });
         }
@@ -96,7 +96,7 @@ impl World {
     }
 }
 
-/// Whether a path lies below another one, at any depth.
+/// Returns true if `path` is a descendant of `top`.
 pub(super) fn is_below(path: &str, top: &str) -> bool {
     match top {
         "" => false,

@@ -1,4 +1,4 @@
-//! Who is told what.
+//! Watch registration and triggering in the reference model.
 
 use zablab_core::txn::Acl;
 use zablab_core::wire::client::{ErrorCode, EventType, Request, Response, SetWatches};
@@ -12,7 +12,7 @@ impl World {
         self.client_mut(client).watches.insert((path.to_owned(), kind));
     }
 
-    /// A request that concerns watches alone; none if it is another one.
+    /// Handles a watch management request. Returns `None` for any other request.
     pub(super) fn watch_request(
         &mut self,
         client: ClientId,
@@ -49,7 +49,7 @@ impl World {
         }
     }
 
-    /// Whether there are watches of this type; perhaps they go.
+    /// Checks that a watch of the given type exists, and removes it if `remove` is set.
     fn found(
         &mut self,
         client: ClientId,
@@ -74,7 +74,7 @@ impl World {
         if any { Ok(Response::Empty) } else { Err(ErrorCode::NoWatcher) }
     }
 
-    /// Watches that a client had on its last connection: what it missed it is told now.
+    /// Restores the watches from a client's previous connection and triggers any missed events.
     fn set_again(&mut self, client: ClientId, set: &SetWatches, told: &mut Vec<Told>) {
         let since = set.relative_zxid.to_wire();
         let mut missed = Vec::new();
@@ -105,8 +105,8 @@ impl World {
         }
     }
 
-    /// A znode changed: everybody who watches it is told once, and who watches its parent's
-    /// children. `acl` is the znode's list, as it was if the znode has gone.
+    /// Triggers the watches on a changed znode and the child watches on its parent. Each client is
+    /// notified once. For a deleted znode, `acl` is its last ACL.
     pub(super) fn fire(&mut self, kind: EventType, path: &str, acl: &[Acl], told: &mut Vec<Told>) {
         let is_end = kind == EventType::NodeDeleted;
         let once: &[Kind] = if is_end { &[Kind::Data, Kind::Child] } else { &[Kind::Data] };
@@ -119,7 +119,7 @@ impl World {
         if kind == EventType::NodeDataChanged {
             return;
         }
-        let parent = parent_of(path).expect("what was made or went has a parent").to_owned();
+        let parent = parent_of(path).expect("znode is not the root").to_owned();
         let acl = self.nodes[&parent].acl.clone();
         let kind = EventType::NodeChildrenChanged;
         self.tell(kind, &parent, &acl, told, |watch| {
@@ -151,7 +151,7 @@ impl World {
     }
 }
 
-/// The znode that a path of setWatches names: there, and only there, the empty one is the root.
+/// Maps the empty path to the root, as only `setWatches` does.
 fn named(path: &str) -> &str {
     if path.is_empty() { "/" } else { path }
 }

@@ -1,4 +1,4 @@
-//! What changes znodes.
+//! Write operations in the reference model.
 
 use std::rc::Rc;
 
@@ -11,7 +11,7 @@ use zablab_core::wire::client::{
 use super::access::{ADMIN, CREATE, DELETE, READ, WRITE};
 use super::{ClientId, Node, Told, World, parent_of};
 
-/// The longest time to live: 40 bits of milliseconds.
+/// The maximum TTL, which is 40 bits of milliseconds.
 const TTL_MAX_MS: i64 = (1 << 40) - 1;
 
 impl World {
@@ -41,11 +41,11 @@ impl World {
                 self.clients.remove(&client);
                 Ok(Response::Empty)
             }
-            other => panic!("{other:?} is no write"),
+            other => panic!("{other:?} is not a write request"),
         }
     }
 
-    /// All of it or nothing; each part sees those before it.
+    /// Applies a multi atomically. Each operation sees the effects of earlier ones.
     fn multi(
         &mut self,
         client: ClientId,
@@ -90,7 +90,7 @@ impl World {
             return Err(ErrorCode::BadArguments);
         }
         let parent = parent_of(&create.path).ok_or(ErrorCode::BadArguments)?;
-        let acl = self.fixed(client, &create.acl)?;
+        let acl = self.fix_up_acl(client, &create.acl)?;
         self.check(client, parent, CREATE)?;
         let number = self.nodes[parent].creates;
         let path = match create.flags {
@@ -153,9 +153,9 @@ impl World {
     }
 
     fn remove(&mut self, path: &str, told: &mut Vec<Told>) {
-        let node = self.nodes.remove(path).expect("the caller has found it");
+        let node = self.nodes.remove(path).expect("znode exists");
         let zxid = self.zxid;
-        self.node_mut(parent_of(path).expect("it had one")).pzxid = zxid;
+        self.node_mut(parent_of(path).expect("znode has a parent")).pzxid = zxid;
         self.fire(EventType::NodeDeleted, path, &node.acl, told);
     }
 
@@ -180,7 +180,7 @@ impl World {
 
     fn set_acl(&mut self, client: ClientId, set: &SetAclRequest) -> Result<Response, ErrorCode> {
         let path = valid(&set.path)?;
-        let acl = self.fixed(client, &set.acl)?;
+        let acl = self.fix_up_acl(client, &set.acl)?;
         self.check(client, path, ADMIN)?;
         expect(set.version, self.node(path)?.aversion)?;
         let node = self.node_mut(path);
@@ -200,7 +200,7 @@ impl World {
         Ok(Response::Empty)
     }
 
-    /// A session's znodes go with it.
+    /// Deletes the ephemeral znodes of `session` and returns the resulting watch events.
     pub(super) fn end_session(&mut self, session: SessionId) -> Vec<Told> {
         let mine = self.nodes.iter().filter(|(_, node)| node.session == Some(session));
         let mine: Vec<String> = mine.map(|(path, _)| path.clone()).collect();
@@ -230,7 +230,7 @@ fn valid(path: &str) -> Result<&str, ErrorCode> {
     if is_path(path) { Ok(path) } else { Err(ErrorCode::BadArguments) }
 }
 
-/// Whether a znode may have this path.
+/// Returns true if `path` is a valid znode path.
 fn is_path(path: &str) -> bool {
     let refused = |c: char| {
         let code = c as u32;

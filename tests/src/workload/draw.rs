@@ -1,4 +1,4 @@
-//! One request at a time.
+//! Generates individual random requests.
 
 use bytes::Bytes;
 use zablab_core::request::access::digest_id;
@@ -12,9 +12,9 @@ use zablab_core::wire::client::{
 use super::{CREATES, TRIES, Workload, succeeds};
 use crate::model::{ClientId, World};
 
-/// Names of znodes: few, so that clients meet.
+/// Znode names. The set is small so that clients contend for the same paths.
 const NAMES: [&str; 10] = ["a", "b", "c", "d", "e", "s-", "\u{fc}", "\u{4e2d}", "x y", "zookeeper"];
-/// What is no path of a znode.
+/// Invalid znode paths.
 const BAD_PATHS: [&str; 18] = [
     "",
     "a",
@@ -35,9 +35,9 @@ const BAD_PATHS: [&str; 18] = [
     "/a\u{1f600}",
     "/zookeeper/",
 ];
-/// The users that there are.
+/// The digest credentials that clients use.
 const SECRETS: [&str; 4] = ["bob:secret", "eve:other", "nobody", "bob:with:colons"];
-/// Deeper znodes are not made.
+/// The maximum depth of a generated path.
 const DEPTH_MAX: usize = 4;
 
 impl Workload {
@@ -111,7 +111,7 @@ impl Workload {
                 recursive_watches: self.paths(world),
             }),
             OpCode::CloseSession => Request::CloseSession,
-            other => panic!("{other:?} is not drawn"),
+            other => panic!("{other:?} is not supported by the generator"),
         }
     }
 
@@ -131,7 +131,7 @@ impl Workload {
             Some((_, aversion)) if self.rng.below(2) == 0 => aversion,
             _ => self.rng.pick(&[-1, -1, -1, 0, 1, -2]),
         };
-        // Whoever locks the root locks everybody out.
+        // Keep the root open, because restricting it would lock out every client.
         let acl = if &*path == "/" { vec![entry(31, "world", "anyone")] } else { self.acl() };
         Request::SetAcl(SetAclRequest { path, acl, version })
     }
@@ -187,15 +187,16 @@ impl Workload {
         }
     }
 
-    /// Mostly that of a znode, sometimes of one that could be, sometimes none.
+    /// Returns a random path: usually of an existing znode, sometimes of a missing one, and rarely
+    /// an invalid one.
     fn path(&mut self, world: &World) -> Path {
         match self.rng.below(20) {
             0 => self.rng.pick(&BAD_PATHS).into(),
             1..4 => self.new_path(world),
             _ => {
                 let at = self.rng.index(world.len());
-                let path = world.paths().nth(at).expect("it is below their number");
-                // The configuration is another matter.
+                let path = world.paths().nth(at).expect("index in range");
+                // The config znode is tested separately.
                 if path == "/zookeeper/config" { "/a".into() } else { path.into() }
             }
         }
@@ -211,7 +212,7 @@ impl Workload {
             return self.rng.pick(&BAD_PATHS).into();
         }
         let at = self.rng.index(world.len());
-        let parent = world.paths().nth(at).expect("it is below their number");
+        let parent = world.paths().nth(at).expect("index in range");
         let is_deep = parent.split('/').count() > DEPTH_MAX;
         let parent = match parent {
             parent if parent.starts_with("/zookeeper") || is_deep || parent == "/" => "",
@@ -220,7 +221,7 @@ impl Workload {
         format!("{parent}/{}", self.rng.pick(&NAMES)).into()
     }
 
-    /// Half of them with watches that stay, if there are any.
+    /// Returns a random path, usually one that the client watches.
     fn watched(&mut self, client: ClientId, world: &World) -> Path {
         let of = world.watched(client);
         if of.is_empty() || self.rng.below(5) == 0 {
@@ -299,6 +300,6 @@ fn multi_op(request: Request) -> MultiOp {
         Request::Delete(delete) => MultiOp::Delete(delete),
         Request::SetData(set) => MultiOp::SetData(set),
         Request::Check(check) => MultiOp::Check(check),
-        other => panic!("{other:?} is no part of a multi"),
+        other => panic!("{other:?} is not allowed in a multi"),
     }
 }

@@ -1,8 +1,8 @@
-//! Random requests of several clients, drawn from a seed and from the world as it is.
+//! A random multi-client workload, generated from a seed and the current model state.
 //!
-//! Drawn blindly, most requests would fail at their first check. So three of four are drawn again
-//! until the [`World`] says that they succeed, up to some tries; the rest are taken as they come,
-//! with paths that are none, versions of others, lists that name nobody, and bodies cut short.
+//! Most purely random requests would fail their first check. Three out of four requests are
+//! therefore regenerated, up to a limit, until the [`Model`] predicts success. The rest are used
+//! unchanged and include invalid paths, wrong versions, invalid ACLs and truncated bodies.
 
 mod draw;
 pub mod play;
@@ -15,53 +15,53 @@ use zablab_core::wire::client::{ErrorCode, MultiResult, OpCode, ReadResult, Requ
 use crate::model::{ClientId, World};
 pub use rng::Rng;
 
-/// How often a request is drawn until it succeeds.
+/// The maximum number of attempts to generate a successful request.
 const TRIES: u32 = 12;
-/// Above so many znodes they are deleted rather than made.
+/// Above this number of znodes, most creates are replaced by deletes.
 const NODES_MAX: usize = 120;
-/// Bytes of the longest pipeline of one client, in requests.
+/// The maximum number of requests that one client pipelines.
 const PIPELINE_MAX: usize = 8;
-/// The client that is the super user: it clears away what nobody else may delete.
+/// The client that authenticates as the super user, so it can delete znodes that others cannot.
 pub const SUPER: ClientId = 0;
 
-/// What a client does next.
+/// The next action in the workload.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Step {
-    /// It asks.
+    /// The client sends a request.
     Ask(ClientId, Ask),
-    /// It connects again with its session while its old connection stands.
+    /// The client resumes its session on a new connection while the old one is still open.
     Renew(ClientId),
-    /// Its connection ends, and it connects again with its session.
+    /// The client closes its connection and resumes its session on a new one.
     Return(ClientId),
-    /// Somebody connects who has no right to a session, or to this server.
+    /// An extra client sends a connect request that the server must reject.
     Intrude(Intruder),
-    /// A client with an ephemeral znode goes away until its session is over.
+    /// The client disconnects until its session expires.
     Expire(ClientId),
 }
 
-/// What a client sends.
+/// A message from a client, which may be invalid.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Ask {
-    /// A request.
+    /// A well-formed request.
     Request(Request),
-    /// A body that is no request of this operation.
+    /// A request whose body is invalid for its opcode.
     Malformed(OpCode, Bytes),
-    /// An operation that nobody knows.
+    /// A request with an unknown opcode.
     Unknown(i32),
 }
 
-/// How a connect request is wrong.
+/// The reason why a connect request is invalid.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Intruder {
-    /// The password of an existing session is wrong.
+    /// The request has the wrong password for an existing session.
     Password(ClientId),
-    /// There is no such session.
+    /// The session does not exist.
     Session,
-    /// It has seen what this server has not.
+    /// The client has seen a higher zxid than the server.
     Future,
 }
 
-/// The operations and how often each is drawn.
+/// The operations and their relative weights.
 const OPS: [(OpCode, u64); 27] = [
     (OpCode::Create, 60),
     (OpCode::Create2, 50),
@@ -92,26 +92,26 @@ const OPS: [(OpCode, u64); 27] = [
     (OpCode::CloseSession, 4),
 ];
 
-/// The operations that make znodes.
+/// The operations that create znodes.
 const CREATES: [OpCode; 4] =
     [OpCode::Create, OpCode::Create2, OpCode::CreateContainer, OpCode::CreateTtl];
 
-/// The source of steps.
+/// A generator of workload steps.
 #[derive(Clone, Debug)]
 pub struct Workload {
     rng: Rng,
     clients: usize,
-    /// Who asks, and how often still: requests of one client are pipelined.
+    /// The current client and the number of requests left in its pipeline.
     turn: (ClientId, usize),
 }
 
 impl Workload {
-    /// Of so many clients, numbered from 0.
+    /// Creates a workload for `clients` clients, with ids starting at 0.
     pub fn new(seed: u64, clients: usize) -> Workload {
         Workload { rng: Rng::new(seed), clients, turn: (SUPER, 0) }
     }
 
-    /// What comes next in this world.
+    /// Generates the next step for the given model state.
     pub fn next(&mut self, world: &World) -> Step {
         if self.turn.1 == 0 {
             self.turn = (self.rng.index(self.clients), 1 + self.rng.index(PIPELINE_MAX));
@@ -162,12 +162,12 @@ impl Workload {
             at = at.saturating_sub(*weight);
             found
         });
-        let op = drawn.expect("it is below the sum").0;
+        let op = drawn.expect("value is below the total weight").0;
         let is_full = world.len() > NODES_MAX;
         if is_full && CREATES.contains(&op) && self.rng.below(3) > 0 { OpCode::Delete } else { op }
     }
 
-    /// A request that ends too early.
+    /// Generates a request with a truncated body.
     fn malformed(&mut self, op: OpCode, client: ClientId, world: &World) -> Ask {
         let request = self.draw(op, client, world);
         let body = request.encode();
@@ -178,12 +178,13 @@ impl Workload {
     }
 }
 
-/// Whether a request would succeed, all of it.
+/// Returns true if the model predicts that `request` succeeds.
 fn succeeds(client: ClientId, request: &Request, world: &World) -> bool {
     is_success(&world.clone().request(client, request).reply)
 }
 
-/// Whether a reply tells of a success. One half of a multiRead is enough.
+/// Returns true if `reply` indicates success. A multiRead counts if at least half of its reads
+/// succeed.
 pub fn is_success(reply: &Result<Response, ErrorCode>) -> bool {
     match reply {
         Err(_) => false,

@@ -1,7 +1,7 @@
-//! A workload played on servers, round by round: what each of them says, and what it should.
+//! Runs a workload against servers in rounds, collecting the expected and the actual responses.
 //!
-//! A round is what one client does at once. After it every client is asked for a sign of life, so
-//! that all that the round led to is heard before the next one begins.
+//! A round is one pipelined batch from one client. Afterwards every client sends a ping, so that
+//! all effects of the round are received before the next round starts.
 
 use std::collections::BTreeMap;
 
@@ -14,61 +14,63 @@ use super::talk::{Item, SHORT_TIMEOUT_MS, Server, TIMEOUT_MS, Talk};
 use super::{Ask, Intruder, Step, Workload, is_success};
 use crate::model::{ClientId, Outcome, Told, World};
 
-/// The address of all clients.
+/// The IP address of all clients.
 const ADDRESS: &str = "127.0.0.1";
-/// How long a session with the short timeout may live on, in ms.
+/// The time in ms to wait for a session with the short timeout to expire.
 const EXPIRY_MS: u64 = 3 * SHORT_TIMEOUT_MS as u64;
 
-/// What a server should say.
+/// A message that the model expects from a server.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Expected {
-    /// What.
+    /// The expected message.
     pub item: Item,
-    /// An event that is withheld since 3.9.2, as the client may not read the znode.
+    /// True for a watch event that is withheld since 3.9.2 because the client may not read the
+    /// znode.
     pub withheld: bool,
-    /// What the client asked, if this is a reply.
+    /// The corresponding request, if this is a reply.
     pub ask: Option<Ask>,
 }
 
-/// A round, and what was said in it.
+/// The expected and actual messages of one round.
 #[derive(Clone, Debug)]
 pub struct Round {
-    /// What was done, for people.
+    /// A description of the round for failure messages.
     pub what: String,
-    /// What each client should be told.
+    /// The messages that each client should receive.
     pub expected: Vec<Vec<Expected>>,
-    /// What each client was told by each server.
+    /// The messages received, indexed by server and then by client.
     pub told: Vec<Vec<Vec<Item>>>,
 }
 
-/// How often something was asked, and with success.
+/// Request counters for one operation.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct Count {
-    /// All of them.
+    /// The number of requests.
     pub all: u64,
-    /// Those that succeeded.
+    /// The number of successful requests.
     pub succeeded: u64,
 }
 
-/// A workload under way on some servers at once.
+/// Runs one workload against several servers in lockstep.
 pub struct Play<S> {
     workload: Workload,
     world: World,
     talks: Vec<Talk<S>>,
     clients: usize,
     next_xid: i32,
-    /// Whether something must not be asked here.
+    /// Returns true for requests that must not be sent.
     avoids: fn(ClientId, &Ask, &World) -> bool,
-    /// Whether nothing is asked before this is answered.
+    /// Returns true for requests that must be answered before the next one is sent.
     is_waited_for: fn(&Ask) -> bool,
-    /// A step that was drawn but belongs to the next round.
+    /// A step that was generated early and belongs to the next round.
     next: Option<Step>,
-    /// The operations so far, parts of a multi not counted; none for what nobody knows.
+    /// The counters for each opcode, with `None` for unknown opcodes. A multi counts as one
+    /// operation.
     pub counts: BTreeMap<Option<OpCode>, Count>,
 }
 
 impl<S: Server> Play<S> {
-    /// From a seed, on servers without data.
+    /// Creates a runner for `servers`, which must have no data.
     pub fn new(
         seed: u64,
         clients: usize,
@@ -88,14 +90,14 @@ impl<S: Server> Play<S> {
         }
     }
 
-    /// The same, but what is meant here ends what its client asks in one go.
+    /// Makes each request that matches `is_waited_for` end its pipelined batch.
     pub fn waiting_for(self, is_waited_for: fn(&Ask) -> bool) -> Play<S> {
         Play { is_waited_for, ..self }
     }
 
     /// Connects all clients.
     pub fn begin(&mut self) -> Round {
-        let mut round = self.round("everybody connects");
+        let mut round = self.round("all clients connect");
         for client in 0..self.clients {
             self.connect(client, &mut round);
         }
@@ -103,12 +105,12 @@ impl<S: Server> Play<S> {
         round
     }
 
-    /// Plays one round.
+    /// Runs one round.
     pub fn step(&mut self) -> Round {
         match self.next_step() {
             Step::Ask(client, ask) => self.ask(client, ask),
             Step::Renew(client) => {
-                let mut round = self.round(format!("client {client} calls again"));
+                let mut round = self.round(format!("client {client} replaces its connection"));
                 for talk in &mut self.talks {
                     talk.server.put_aside(client);
                 }
@@ -123,7 +125,7 @@ impl<S: Server> Play<S> {
                 round
             }
             Step::Return(client) => {
-                let mut round = self.round(format!("client {client} goes and comes back"));
+                let mut round = self.round(format!("client {client} disconnects and reconnects"));
                 for talk in &mut self.talks {
                     talk.server.hang_up(client);
                 }
@@ -140,7 +142,7 @@ impl<S: Server> Play<S> {
                 for (talk, told) in self.talks.iter_mut().zip(&mut round.told) {
                     told[0].extend(talk.intrude(intruder, &self.world));
                 }
-                // ZooKeeper cuts the session's connection off before it looks at the password.
+                // ZooKeeper closes the session's connection before it checks the password.
                 if let Intruder::Password(client) = intruder {
                     self.reconnect(client, true, &mut round);
                 }
@@ -173,7 +175,7 @@ impl<S: Server> Play<S> {
         }
     }
 
-    /// What one client asks in one go.
+    /// Sends one pipelined batch of requests from `client`.
     fn ask(&mut self, client: ClientId, first: Ask) -> Round {
         let (mut asks, mut round) = (Vec::new(), self.round(""));
         let mut ask = first;
@@ -218,9 +220,9 @@ impl<S: Server> Play<S> {
         round
     }
 
-    /// A client goes, and its session ends in time.
+    /// Disconnects `client` and waits for its session to expire.
     fn expire(&mut self, client: ClientId) -> Round {
-        let mut round = self.round(format!("the session of client {client} runs out"));
+        let mut round = self.round(format!("the session of client {client} expires"));
         self.reconnect(client, false, &mut round);
         for talk in &mut self.talks {
             talk.server.hang_up(client);
@@ -281,12 +283,12 @@ impl<S: Server> Play<S> {
         count.succeeded += u64::from(is_success(&outcome.reply));
     }
 
-    /// How many operations were asked for.
+    /// Returns the total number of requests sent.
     pub fn asked(&self) -> u64 {
         self.counts.values().map(|count| count.all).sum()
     }
 
-    /// The operations, one a line.
+    /// Formats the counters as a table with one line per operation.
     pub fn table(&self) -> String {
         let mut lines = Vec::new();
         for (op, Count { all, succeeded }) in &self.counts {
@@ -298,8 +300,8 @@ impl<S: Server> Play<S> {
     }
 }
 
-/// What must be a round of its own: credentials, and what nobody knows, are answered before what
-/// was asked earlier, and the znodes of a session go in no order.
+/// Returns true if `ask` needs its own round. Auth requests and unknown opcodes are answered ahead
+/// of earlier requests, and closeSession deletes ephemerals in unspecified order.
 fn is_alone(ask: &Ask) -> bool {
     let alone = [OpCode::Auth, OpCode::CloseSession].map(Some);
     matches!(ask, Ask::Unknown(_)) || alone.contains(&OpCode::from_wire(ask.op()))
@@ -319,7 +321,7 @@ impl Round {
         }
     }
 
-    /// Puts the events of each client in an order of their own.
+    /// Sorts each client's watch events into a canonical order.
     fn sort(&mut self) {
         let key = |item: &Item| match item {
             Item::Event { path, kind, .. } => (0, path.clone(), *kind),
@@ -333,7 +335,7 @@ impl Round {
         }
     }
 
-    /// Panics unless a server said exactly what it should.
+    /// Asserts that `server` sent exactly the expected messages.
     pub fn check(&self, server: usize) {
         for (client, expected) in self.expected.iter().enumerate() {
             let expected = expected.iter().filter(|expected| !expected.withheld);
@@ -341,7 +343,7 @@ impl Round {
             let told: Vec<&Item> = self.told[server][client].iter().collect();
             assert_eq!(
                 told, expected,
-                "client {client} was told (left) in the round\n{}",
+                "client {client} received unexpected messages (left) in round\n{}",
                 self.what
             );
         }
@@ -349,7 +351,7 @@ impl Round {
 }
 
 impl Item {
-    /// What the world says a client is answered.
+    /// Returns the reply that the model predicts.
     fn expected(xid: Xid, outcome: &Outcome) -> Item {
         let mut result = outcome.reply.clone().map_err(ErrorCode::to_wire);
         let length = result.as_ref().map_or(0, super::talk::length);

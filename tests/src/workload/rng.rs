@@ -1,11 +1,11 @@
-//! Numbers from a seed.
+//! A seeded random number generator.
 
-/// SplitMix64.
+/// A SplitMix64 generator.
 #[derive(Clone, Debug)]
 pub struct Rng(u64);
 
 impl Rng {
-    /// The numbers of this seed.
+    /// Creates a generator from `seed`.
     pub fn new(seed: u64) -> Rng {
         Rng(seed)
     }
@@ -18,17 +18,17 @@ impl Rng {
         mixed ^ mixed >> 31
     }
 
-    /// A number below `end`, which is small.
+    /// Returns a random number in `0..end`. The modulo bias is negligible for small `end`.
     pub fn below(&mut self, end: u64) -> u64 {
         self.next() % end
     }
 
-    /// A place in something of this length.
+    /// Returns a random index in `0..len`.
     pub fn index(&mut self, len: usize) -> usize {
         self.below(len as u64) as usize
     }
 
-    /// One of several.
+    /// Returns a random element of `from`.
     pub fn pick<T: Clone>(&mut self, from: &[T]) -> T {
         from[self.index(from.len())].clone()
     }

@@ -1,7 +1,8 @@
-//! Clients that talk to a server, and what they are told, in a form that can be compared.
+//! Drives client connections to a server and normalizes the responses for comparison.
 //!
-//! Sessions are named by the order in which they were made, times by the transaction of that time,
-//! and what ZooKeeper gives in the order of a hash is sorted. Nothing else is changed or left out.
+//! Session ids are replaced by their creation order, timestamps are replaced by the zxid of their
+//! transaction, and lists that ZooKeeper returns in hash order are sorted. Nothing else is changed
+//! or omitted.
 
 use std::collections::{BTreeMap, VecDeque};
 
@@ -17,78 +18,78 @@ use zablab_core::wire::jute::Writer;
 use super::{Ask, Intruder};
 use crate::model::{ClientId, Outcome, World};
 
-/// The session timeout that clients ask for, in ms: none ends while a server is slow.
+/// The session timeout in ms that clients request, long enough to survive a slow server.
 pub(super) const TIMEOUT_MS: i32 = 600_000;
-/// That of a client that goes away for good.
+/// The session timeout in ms for a client whose session should expire.
 pub(super) const SHORT_TIMEOUT_MS: i32 = 1000;
 
-/// A server, by its connections.
+/// A server under test, accessed through client connections.
 pub trait Server {
-    /// Its name, for people.
+    /// Returns the server's name for failure messages.
     fn name(&self) -> String;
-    /// Opens the connection of a client, in the place of its last one, and sends these bytes.
+    /// Opens a connection for `client`, replacing its previous one, and sends `bytes`.
     fn open(&mut self, client: usize, bytes: &Bytes);
-    /// Sends these bytes.
+    /// Sends `bytes` on the client's connection.
     fn send(&mut self, client: usize, bytes: &Bytes);
-    /// The next frame without its length; none if there will be no more.
+    /// Returns the next frame without its length prefix, or `None` if no more will arrive.
     fn receive(&mut self, client: usize) -> Option<Bytes>;
-    /// The client closes its connection.
+    /// Closes the client's connection.
     fn hang_up(&mut self, client: usize);
-    /// Keeps the connection of a client, which gets another one; whether the server closes the
-    /// old one is answered by [`Server::old_is_closed`].
+    /// Keeps the client's current connection open while the client opens another.
+    /// [`Server::old_is_closed`] reports whether the server then closes it.
     fn put_aside(&mut self, client: usize);
-    /// Whether the server has closed the connection that was put aside.
+    /// Returns true if the server has closed the retained connection.
     fn old_is_closed(&mut self) -> bool;
-    /// Lets so many milliseconds pass.
+    /// Lets `ms` milliseconds elapse.
     fn pass(&mut self, ms: u64);
 }
 
-/// What a client is told.
+/// A normalized message from the server.
 #[derive(Clone, PartialEq, Debug)]
 pub enum Item {
     /// A watch event.
     Event {
-        /// What happened.
+        /// The event type.
         kind: i32,
         /// The state of the session.
         state: i32,
-        /// To which znode.
+        /// The path of the znode.
         path: String,
-        /// The zxid of its header.
+        /// The zxid in the event header.
         zxid: i64,
     },
-    /// A reply.
+    /// A reply to a request.
     Reply {
-        /// The request's number.
+        /// The xid of the request.
         xid: i32,
-        /// The zxid of its header.
+        /// The zxid in the reply header.
         zxid: i64,
-        /// What it says.
+        /// The response or error code.
         result: Result<Response, i32>,
-        /// Bytes of its body.
+        /// The length of the body in bytes.
         length: usize,
     },
-    /// An answer to a connect request: the timeout, the session and whether the password is right.
+    /// A connect response: the timeout, the session, and whether the password matches.
     Session(i32, SessionId, bool),
     /// The server closed the connection.
     End,
 }
 
-/// A server and its clients.
+/// Drives the client connections to one server.
 pub struct Talk<S> {
-    /// The server.
+    /// The server under test.
     pub server: S,
     clients: usize,
-    /// The sessions by their order, and their passwords.
+    /// The session ids and passwords, in creation order.
     sessions: Vec<(SessionId, Bytes)>,
-    /// The last round, for people.
+    /// A description of the last round for failure messages.
     doing: String,
-    /// The time of each transaction that was told of.
+    /// The timestamp observed for each transaction.
     times: BTreeMap<Zxid, WallMs>,
 }
 
 impl Ask {
-    /// The number of its operation.
+    /// Returns the wire opcode.
     pub fn op(&self) -> i32 {
         match self {
             Ask::Request(request) => request.op().to_wire(),
@@ -97,7 +98,7 @@ impl Ask {
         }
     }
 
-    /// The number that it has, for the one that is next.
+    /// Returns the reserved xid of this request type, or else `next`.
     pub fn xid(&self, next: i32) -> Xid {
         match self {
             Ask::Request(Request::Ping) => XID_PING,
@@ -107,7 +108,7 @@ impl Ask {
         }
     }
 
-    /// What it leads to.
+    /// Applies the message to the model and returns the expected outcome.
     pub fn outcome(&self, client: ClientId, world: &mut World) -> Outcome {
         match self {
             Ask::Request(request) => world.request(client, request),
@@ -133,37 +134,38 @@ impl Ask {
 }
 
 impl<S: Server> Talk<S> {
-    /// With so many clients, none of them connected.
+    /// Creates a driver for `clients` clients, none of which is connected yet.
     pub fn new(server: S, clients: usize) -> Talk<S> {
         Talk { server, clients, sessions: Vec::new(), doing: String::new(), times: BTreeMap::new() }
     }
 
-    /// How many sessions there were so far.
+    /// Returns the number of sessions created so far.
     pub fn sessions(&self) -> usize {
         self.sessions.len()
     }
 
-    /// A client connects with a new session.
+    /// Connects `client` with a new session.
     pub fn connect(&mut self, client: ClientId) -> Item {
         self.server.open(client, &connect_request().encode());
-        let frame = self.server.receive(client).expect("a new session is not refused");
+        let frame = self.server.receive(client).expect("new session is accepted");
         let response = ConnectResponse::decode(frame).expect("a connect response");
         let password = response.password.clone().expect("a session has a password");
         self.sessions.push((response.session, password));
         self.session_item(&response)
     }
 
-    /// A client connects with the session it has, `session` by its order.
+    /// Reconnects `client` to an existing session, given by its normalized id.
     pub fn reconnect(&mut self, client: ClientId, session: SessionId, timeout_ms: i32) -> Item {
         let (session, password) = self.sessions[session.0 as usize - 1].clone();
         let password = Some(password);
         let request = ConnectRequest { session, password, timeout_ms, ..connect_request() };
         self.server.open(client, &request.encode());
-        let frame = self.server.receive(client).expect("a living session is not refused");
+        let frame = self.server.receive(client).expect("live session is accepted");
         self.session_item(&ConnectResponse::decode(frame).expect("a connect response"))
     }
 
-    /// Somebody connects who may not; all that he is told.
+    /// Sends an invalid connect request and returns everything received until the connection
+    /// closes.
     pub fn intrude(&mut self, intruder: Intruder, world: &World) -> Vec<Item> {
         let mut request = connect_request();
         match intruder {
@@ -184,7 +186,7 @@ impl<S: Server> Talk<S> {
         items
     }
 
-    /// Sends what one client asks in one go, and reads all that everybody is told of it.
+    /// Sends one pipelined batch from `client` and returns the messages that each client receives.
     pub fn round(&mut self, client: ClientId, asks: &[(Xid, Ask)], ends: bool) -> Vec<Vec<Item>> {
         let frames: Vec<Bytes> = asks.iter().map(|(xid, ask)| ask.frame(*xid)).collect();
         self.server.send(client, &frames.concat().into());
@@ -195,7 +197,7 @@ impl<S: Server> Talk<S> {
         self.read(client, &mut open, &mut told[client]);
         if ends {
             let end = self.server.receive(client);
-            assert_eq!(end, None, "client {client} is not cut off after {asks:?}");
+            assert_eq!(end, None, "client {client} is still connected after {asks:?}");
             told[client].push(Item::End);
         }
         for other in (0..self.clients).filter(|other| !(ends && *other == client)) {
@@ -204,7 +206,7 @@ impl<S: Server> Talk<S> {
         told
     }
 
-    /// Reads what a client is told until a ping is answered.
+    /// Sends a ping and collects the client's messages up to and including the reply.
     pub fn settle(&mut self, client: ClientId, told: &mut Vec<Item>) {
         self.server.send(client, &encode_request(XID_PING, &Request::Ping));
         self.read(client, &mut [(XID_PING, OpCode::Ping.to_wire())].into(), told);
@@ -214,7 +216,7 @@ impl<S: Server> Talk<S> {
         while let Some((_, op)) = open.front().copied() {
             let Some(frame) = self.server.receive(client) else {
                 panic!(
-                    "client {client} gets no answer to {open:?} after {told:?} of {}: {}",
+                    "client {client} got no reply to {open:?} after {told:?} from {}: {}",
                     self.server.name(),
                     self.doing
                 );
@@ -284,26 +286,26 @@ impl<S: Server> Talk<S> {
         stat.mtime = self.time_of(stat.mzxid, stat.mtime);
         if stat.ephemeral_owner != SessionId(0) {
             let known = self.sessions.iter().position(|(id, _)| *id == stat.ephemeral_owner);
-            let at = known.unwrap_or_else(|| panic!("nobody has session {}", stat.ephemeral_owner));
+            let at = known.unwrap_or_else(|| panic!("unknown session {}", stat.ephemeral_owner));
             stat.ephemeral_owner = SessionId(at as i64 + 1);
         }
     }
 
-    /// The name of a time, if it is always the same one for that transaction and not before that
-    /// of an earlier one.
+    /// Replaces a timestamp by its zxid, asserting that timestamps are consistent per transaction
+    /// and never decrease.
     fn time_of(&mut self, zxid: Zxid, time: WallMs) -> WallMs {
         if zxid == Zxid::ZERO {
             return time;
         }
         let known = *self.times.entry(zxid).or_insert(time);
-        assert_eq!(known, time, "the time of {zxid}");
+        assert_eq!(known, time, "inconsistent timestamps for {zxid}");
         let before = self.times.range(..zxid).next_back();
         assert!(before.is_none_or(|(_, before)| *before <= time), "{zxid} is before {before:?}");
         WallMs(zxid.to_wire())
     }
 }
 
-/// Sorts what ZooKeeper gives in the order of a hash.
+/// Sorts the lists that ZooKeeper returns in hash order.
 pub(super) fn sort(response: &mut Response) {
     match response {
         Response::Acl { acl, .. } => {
@@ -326,9 +328,9 @@ pub(super) fn sort(response: &mut Response) {
     }
 }
 
-/// How many bytes a response takes.
+/// Returns the encoded length of a response body.
 pub(super) fn length(response: &Response) -> usize {
-    let header = 20; // its frame's length, too
+    let header = 20; // length prefix and reply header
     encode_reply(Xid(0), Zxid::ZERO, 0, response).len() - header
 }
 

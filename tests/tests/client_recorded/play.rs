@@ -1,4 +1,4 @@
-//! The recorded clients of some servers, played in the order of their zxids.
+//! Replays recorded client connections in zxid order.
 
 use std::collections::BTreeMap;
 
@@ -17,16 +17,16 @@ use zablab_tests::workload::talk::Item;
 use crate::recording::{Asked, Recording, When, header};
 use crate::servers::Servers;
 
-/// A session that nobody recorded: its writes fail, and take the zxids of what other sessions did,
-/// such as to expire.
+/// An extra session whose failing writes consume the zxids of unrecorded transactions, such as
+/// session expiries.
 const FILLER: SessionId = SessionId(1);
 const FILLER_CONN: ConnId = ConnId(99);
 
-/// Clients of some servers, under way.
+/// A replay of recorded clients against a set of servers.
 pub struct Play {
     servers: Servers,
     clients: Vec<Client>,
-    /// The times of transactions, as the recordings know them.
+    /// The transaction timestamps found in the recordings.
     times: BTreeMap<Zxid, WallMs>,
     fillers: i32,
 }
@@ -36,7 +36,7 @@ struct Client {
     server: ServerId,
     conn: ConnId,
     is_connected: bool,
-    /// What was asked, by number.
+    /// The requests sent so far, keyed by xid.
     asked: BTreeMap<Xid, Ask>,
 }
 
@@ -47,14 +47,15 @@ impl Client {
 }
 
 impl Play {
-    /// An empty database, but for the session that fills gaps.
+    /// Returns an empty database that has only the filler session.
     pub fn genesis() -> Database {
         let mut database = Database::genesis();
         database.sessions.insert(FILLER, 40_000);
         database
     }
 
-    /// The recordings of a folder, with the server of each, in the order in which they connected.
+    /// Loads the recordings of `clients` from `folder`. Each client is given with its server, in
+    /// connection order.
     pub fn new(servers: Servers, folder: &str, clients: &[(&'static str, ServerId)]) -> Play {
         let load = |(at, (name, server)): (usize, &(&'static str, ServerId))| {
             let recording = Recording::load(folder, name);
@@ -70,12 +71,14 @@ impl Play {
         Play { servers, clients, times, fillers: 0 }
     }
 
-    /// Sends one thing; false if there is nothing left to send. What nobody recorded is filled up.
+    /// Sends the next message, filling zxid gaps with failing writes. Returns false when nothing is
+    /// left.
     pub fn step(&mut self) -> bool {
         self.advance(Play::fill)
     }
 
-    /// The same; what nobody recorded comes with time.
+    /// Sends the next message, advancing time to fill zxid gaps. Returns false when nothing is
+    /// left.
     pub fn step_or_wait(&mut self) -> bool {
         self.advance(|play| play.servers.tick())
     }
@@ -125,7 +128,7 @@ impl Play {
     fn send_next(&mut self, at: usize) {
         let client = &mut self.clients[at];
         let Asked { xid, ask, frame, when } =
-            client.recording.requests.pop_front().expect("the caller looked");
+            client.recording.requests.pop_front().expect("a request is pending");
         if let When::Write(zxid) = when
             && let Some(time) = self.times.get(&zxid)
         {
@@ -153,20 +156,21 @@ impl Play {
         self.servers.send(server, FILLER_CONN, encode_request(Xid(self.fillers), &nothing));
     }
 
-    /// Compares all that each connection was sent and how it ended; gives the database.
+    /// Asserts that every connection's frames and final state match the recording, and returns the
+    /// database.
     pub fn compare(&self) -> &Database {
         let (mut same, mut allowed) = (0, BTreeMap::new());
         for client in &self.clients {
             same += self.compare_client(client, &mut allowed);
         }
-        println!("{} connections, {same} frames are the same", self.clients.len());
+        println!("{} connections, {same} identical frames", self.clients.len());
         for (name, times) in allowed {
             println!("{name:<32}{times:>4}");
         }
         self.servers.database()
     }
 
-    /// Whether a client's connection stands.
+    /// Returns true if the connection of the named client is open.
     pub fn is_open(&self, name: &str) -> bool {
         let client = self.clients.iter().find(|client| client.recording.name == name);
         client.is_some_and(|client| self.servers.is_open(client.server, client.conn))
@@ -181,7 +185,7 @@ impl Play {
         for (ours, theirs) in ours.iter().zip(theirs).skip(1) {
             let [our_header, their_header] = [ours, theirs].map(header);
             let at = (name, their_header.xid);
-            assert_eq!(our_header.xid, their_header.xid, "{name}: the order of replies and events");
+            assert_eq!(our_header.xid, their_header.xid, "{name}: messages are out of order");
             let [(our, our_bytes), (their, their_bytes)] =
                 [ours, theirs].map(|frame| sorted(client, frame));
             if our_bytes == their_bytes {
@@ -199,13 +203,13 @@ impl Play {
         }
         assert_eq!(ours.len(), theirs.len(), "{name}: {:?}", ours.get(theirs.len()));
         if client.recording.is_ended {
-            assert!(!self.is_open(name), "{name} goes on");
+            assert!(!self.is_open(name), "{name} should be closed");
         }
         same
     }
 }
 
-/// What a frame says, and its bytes with the lists of children and paths sorted.
+/// Decodes `frame`, and returns it with its bytes after sorting any lists of children or paths.
 fn sorted(client: &Client, frame: &Bytes) -> (Item, Bytes) {
     let (header, body) = ReplyHeader::decode(frame.clone()).expect("a reply");
     let (xid, zxid) = (header.xid.0, header.zxid.to_wire());

@@ -1,4 +1,4 @@
-//! Recorded connections, and when each of their requests was answered.
+//! Loads recorded connections and determines the zxid at which each request was answered.
 
 use std::collections::{BTreeMap, VecDeque};
 use std::fs;
@@ -12,52 +12,52 @@ use zablab_core::wire::client::{
 };
 use zablab_tests::workload::Ask;
 
-/// Requests that were answered by the end of the connection, with the transactions that they were.
+/// Requests that got a closed connection instead of a reply, with the zxids of their transactions.
 const UNANSWERED: [(&str, Xid, Zxid); 1] = [("10-follower", Xid(5), Zxid(0x1_0000_0007))];
 
-/// One connection.
+/// A recorded client connection.
 pub struct Recording {
-    /// Its file, without the ending.
+    /// The file name without its extension.
     pub name: &'static str,
-    /// The connect request, with its length.
+    /// The connect request, including its length prefix.
     pub connect: Bytes,
-    /// What was asked then, in order.
+    /// The requests that follow the connect request, in order.
     pub requests: VecDeque<Asked>,
-    /// All that was answered and told, without lengths.
+    /// All replies and watch events, without length prefixes.
     pub received: Vec<Bytes>,
-    /// Whether the server ended it. If not, the client may just not have waited for it.
+    /// True if the server closed the connection. If false, the client may simply have left first.
     pub is_ended: bool,
 }
 
-/// One request.
+/// A recorded request.
 pub struct Asked {
-    /// Its number.
+    /// The xid of the request.
     pub xid: Xid,
-    /// What it asks.
+    /// The decoded request.
     pub ask: Ask,
-    /// Its bytes, with their length.
+    /// The encoded request, including its length prefix.
     pub frame: Bytes,
-    /// When it was answered.
+    /// The point in the history at which the request was answered.
     pub when: When,
 }
 
-/// When a request was answered.
+/// The point in the transaction history at which a request was answered.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum When {
-    /// It is the transaction with this zxid.
+    /// The request became the transaction with this zxid.
     Write(Zxid),
-    /// This was the last zxid.
+    /// The request was a read, served when this was the last zxid.
     Read(Zxid),
-    /// At once: its answer has no zxid.
+    /// The request was answered immediately, without a zxid.
     Now,
 }
 
 impl Recording {
-    /// Reads one, by its folder and name.
+    /// Loads the recording `name` from `folder`.
     pub fn load(folder: &str, name: &'static str) -> Recording {
         let folder = vector(folder);
         let read = |ending: &str| fs::read(folder.join(format!("{name}.{ending}"))).expect(name);
-        let transcript = String::from_utf8(read("txt")).expect("a text");
+        let transcript = String::from_utf8(read("txt")).expect("UTF-8 transcript");
         let mut sent = frames(read("c2s.bin"));
         let received: Vec<Bytes> = frames(read("s2c.bin")).into();
         let connect = framed(&sent.pop_front().expect("a connect request"));
@@ -90,8 +90,8 @@ impl Recording {
         Recording { name, connect, requests, received, is_ended }
     }
 
-    /// The server that gave out its session, and that server's clock when it gave out its first
-    /// one; none if the session is of another connection, or of none.
+    /// Returns the server id and clock value encoded in the session id, or `None` if this
+    /// connection did not create a session.
     pub fn origin(&self) -> Option<(ServerId, WallMs)> {
         let request = ConnectRequest::decode(self.connect.slice(4..)).expect("a connect request");
         let SessionId(given) = session(self.received.first()?);
@@ -99,7 +99,7 @@ impl Recording {
         (request.session == SessionId(0)).then_some((ServerId(given >> 56), WallMs(clock)))
     }
 
-    /// The first zxid that its requests tell of.
+    /// Returns the zxid of the first remaining request that has one.
     pub fn first_zxid(&self) -> Option<Zxid> {
         self.requests.iter().find_map(|request| match request.when {
             When::Write(zxid) | When::Read(zxid) => Some(zxid),
@@ -107,7 +107,7 @@ impl Recording {
         })
     }
 
-    /// Adds the times of transactions that its stats tell of.
+    /// Adds the transaction timestamps from the recorded stats to `times`.
     pub fn add_times(&self, times: &mut BTreeMap<Zxid, WallMs>) {
         let asks: BTreeMap<Xid, &Ask> = self.requests.iter().map(|it| (it.xid, &it.ask)).collect();
         for frame in self.received.iter().skip(1) {
@@ -133,17 +133,17 @@ impl When {
     }
 }
 
-/// A folder or file of the recordings.
+/// Returns the path of a file or directory under `vectors/`.
 pub fn vector(name: &str) -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("vectors").join(name)
 }
 
-/// The header of a reply or event.
+/// Decodes the header of a reply or watch event.
 pub fn header(frame: &Bytes) -> ReplyHeader {
     ReplyHeader::decode(frame.clone()).expect("a reply").0
 }
 
-/// The session of a connect response.
+/// Returns the session id in a connect response.
 fn session(frame: &Bytes) -> SessionId {
     ConnectResponse::decode(frame.clone()).expect("a connect response").session
 }
@@ -173,14 +173,15 @@ fn ask(op: i32, body: Bytes) -> Ask {
     }
 }
 
-/// Since 3.9 a persistent watch is taken back by a type of its own; 3.8.0 took its half.
+/// Rewrites one recorded removeWatches for 3.9, where a persistent watch has its own watcher type.
+/// In 3.8.0 it was removed with the child type.
 fn later_form(name: &str, frame: &Bytes) -> Bytes {
     let (request, body) = RequestHeader::decode(frame.clone()).expect("a request");
     if (name, request.xid) != ("02-watches", Xid(14)) {
         return framed(frame);
     }
     let Ok(Request::RemoveWatches { path, kind: 1 }) = Request::decode(request.op, body) else {
-        panic!("another request");
+        panic!("expected removeWatches of type 1");
     };
     encode_request(request.xid, &Request::RemoveWatches { path, kind: 4 })
 }

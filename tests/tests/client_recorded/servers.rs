@@ -1,5 +1,5 @@
-//! Servers that are wired to each other in one process: what one of them sends is there at once,
-//! what it writes is durable at once, and time stands still unless it is told to go on.
+//! An in-process ensemble. Messages are delivered and writes are durable immediately, and time
+//! advances only on request.
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
@@ -13,19 +13,19 @@ use zablab_core::tree::Database;
 use zablab_core::types::{ConnId, Mono, Now, ServerId, WallMs};
 use zablab_core::view::ServerView;
 
-/// One end of a connection: whose, and what it calls it.
+/// One end of a connection: the server id and its connection id.
 type End = (ServerId, ConnId);
 
-/// Where the names of accepted connections of servers begin; those of clients are below.
+/// The first id for accepted server-to-server connections. Client connections have lower ids.
 const ACCEPTED: u64 = 1000;
-/// So many timers do not go off before an ensemble serves.
+/// The maximum number of timer ticks before the ensemble must be serving.
 const TICKS_MAX: u32 = 10_000;
 
-/// The servers, and what their clients have received.
+/// The servers and the frames that their clients have received.
 #[derive(Default)]
 pub struct Servers {
     nodes: BTreeMap<ServerId, Endpoint>,
-    /// The server behind each port.
+    /// The server that listens on each port.
     ports: BTreeMap<u16, (ServerId, PortKind)>,
     /// Both directions of each connection between servers.
     links: BTreeMap<End, End>,
@@ -34,13 +34,13 @@ pub struct Servers {
     sent: BTreeMap<End, u64>,
     queue: VecDeque<(ServerId, Input)>,
     mono: Mono,
-    /// The clock that stamps what happens now.
+    /// The current wall-clock time.
     pub wall: WallMs,
     received: BTreeMap<ConnId, Vec<Bytes>>,
 }
 
 impl Servers {
-    /// A server starts on what its disk has.
+    /// Starts a server from its recovered state.
     pub fn start(&mut self, config: ServerConfig, recovered: Recovered) {
         let me = config.membership.me;
         let seed = me.0.unsigned_abs();
@@ -48,7 +48,7 @@ impl Servers {
         self.give(me, Input::Start);
     }
 
-    /// Lets time go on until every server answers clients, if only those that read.
+    /// Advances time until every server is serving, at least in read-only mode.
     pub fn serve(&mut self) {
         for _ in 0..TICKS_MAX {
             let serves = |view: ServerView| view.serving || view.read_only;
@@ -57,13 +57,13 @@ impl Servers {
             }
             self.tick();
         }
-        panic!("the servers do not come up");
+        panic!("timed out waiting for the servers to start serving");
     }
 
-    /// Lets time go on to the next timer.
+    /// Advances time to the next timer and fires it.
     pub fn tick(&mut self) {
         let deadlines = self.nodes.values().filter_map(Process::deadline);
-        let next = deadlines.min().expect("somebody waits for something").max(self.mono);
+        let next = deadlines.min().expect("a timer is pending").max(self.mono);
         self.wall.0 += (next.as_ms() - self.mono.as_ms()).cast_signed();
         self.mono = next;
         let is_due = |node: &Endpoint| node.deadline().is_some_and(|at| at <= next);
@@ -73,18 +73,18 @@ impl Servers {
         }
     }
 
-    /// Tree and sessions of the server that has seen most.
+    /// Returns the database of the server with the highest zxid.
     pub fn database(&self) -> &Database {
         let databases = self.nodes.values().map(Endpoint::database);
         databases.max_by_key(|database| database.last_zxid).expect("a server")
     }
 
-    /// The server that leads, if there is more than one.
+    /// Returns the id of the leader, if there is one.
     pub fn leader(&self) -> Option<ServerId> {
         self.nodes.values().find_map(Endpoint::leader)
     }
 
-    /// A client opens a connection, and sends its connect request.
+    /// Opens a client connection and sends its connect request.
     pub fn connect(&mut self, me: ServerId, conn: ConnId, frame: Bytes) {
         self.open.insert((me, conn));
         let remote = String::from("127.0.0.1:40000");
@@ -92,22 +92,22 @@ impl Servers {
         self.send(me, conn, frame);
     }
 
-    /// A client sends something.
+    /// Delivers bytes from a client.
     pub fn send(&mut self, me: ServerId, conn: ConnId, chunk: Bytes) {
         self.give(me, Input::Bytes { conn, chunk });
     }
 
-    /// All frames that a client has received, without lengths.
+    /// Returns all frames that a client has received, without length prefixes.
     pub fn received(&self, conn: ConnId) -> &[Bytes] {
         self.received.get(&conn).map_or(&[], Vec::as_slice)
     }
 
-    /// Whether a client's connection stands.
+    /// Returns true if the client connection is open.
     pub fn is_open(&self, me: ServerId, conn: ConnId) -> bool {
         self.open.contains(&(me, conn))
     }
 
-    /// Gives an input, and all that follows from it.
+    /// Handles `input` and all inputs that result from it.
     fn give(&mut self, me: ServerId, input: Input) {
         self.queue.push_back((me, input));
         while let Some((me, input)) = self.queue.pop_front() {
@@ -116,14 +116,14 @@ impl Servers {
             }
             let mut out = Out::new(false);
             let now = Now { mono: self.mono, wall: self.wall };
-            self.nodes.get_mut(&me).expect("it was started").handle(now, input, &mut out);
+            self.nodes.get_mut(&me).expect("server is running").handle(now, input, &mut out);
             for effect in out.effects {
                 self.run(me, effect);
             }
         }
     }
 
-    /// Nothing is heard of a connection that was ended.
+    /// Returns false for an input on a closed connection, which must be dropped.
     fn is_news(&mut self, me: ServerId, input: &Input) -> bool {
         match input {
             Input::ConnUp { conn, .. }
@@ -160,13 +160,13 @@ impl Servers {
             Effect::Snapshot { state } => {
                 self.queue.push_back((me, Input::SnapshotDone { zxid: state.last_zxid }));
             }
-            // How fast a client is read changes nothing of what it is answered.
+            // Backpressure does not affect the replies.
             Effect::PauseReads { .. } | Effect::ResumeReads { .. } | Effect::Known { .. } => {}
             Effect::Datagram { .. }
             | Effect::Reload { .. }
             | Effect::ReadLog { .. }
             | Effect::Command { .. }
-            | Effect::Halt { .. } => panic!("no recording leads to {effect:?}"),
+            | Effect::Halt { .. } => panic!("unexpected effect {effect:?}"),
         }
     }
 

@@ -1,15 +1,15 @@
-//! What is the same on every machine: tests that run natively, in Node and in Chromium.
+//! Determinism tests that run natively, in Node and in Chromium.
 
 use zablab_sim::script::{parse, trace_hash};
 
-/// Played once with each seed.
+/// The script that is run once per seed.
 const SCRIPT: &str = include_str!("seeds.zls");
-/// The hash of all their hashes, in hex digits.
+/// The expected combined hash of all traces, in hexadecimal.
 const EXPECTED: &str = include_str!("seeds.hash");
-/// How many seeds.
+/// The number of seeds.
 const SEEDS: u64 = 1000;
 
-/// 64-bit FNV-1a over the hashes of the traces, in order.
+/// Returns the 64-bit FNV-1a hash of all trace hashes, in seed order.
 fn hash_of_all() -> String {
     let script = parse(SCRIPT).expect("the script parses");
     let mut all = 0xcbf2_9ce4_8422_2325_u64;
@@ -22,8 +22,9 @@ fn hash_of_all() -> String {
     format!("{all:016x}")
 }
 
-/// Natively, with `REWRITE=1`, it writes the hash anew.
-pub fn a_thousand_seeds_give_the_trace_that_is_written_down() {
+/// Asserts that the combined hash matches `seeds.hash`. In a native build, `REWRITE=1` regenerates
+/// the file instead.
+pub fn assert_trace_hash_matches_recorded() {
     let hash = hash_of_all();
     #[cfg(not(target_arch = "wasm32"))]
     if std::env::var_os("REWRITE").is_some() {
@@ -34,6 +35,6 @@ pub fn a_thousand_seeds_give_the_trace_that_is_written_down() {
     assert_eq!(
         hash,
         EXPECTED.trim(),
-        "if the core changed on purpose: REWRITE=1"
+        "trace hash changed; if this is intended, rerun with REWRITE=1"
     );
 }

@@ -1,4 +1,4 @@
-//! Requests and answers as JavaScript objects.
+//! Tests of the JavaScript interface, with requests and responses as objects.
 
 use js_sys::{JSON, Reflect};
 use wasm_bindgen::JsValue;
@@ -8,23 +8,23 @@ use zablab_wasm::{Core, trace_hash};
 fn ask(core: &mut Core, request: &str) -> JsValue {
     let request = JSON::parse(request).expect("the test's request is JSON");
     core.handle(request)
-        .unwrap_or_else(|_| panic!("every request is answered"))
+        .unwrap_or_else(|_| panic!("expected a response"))
 }
 
 fn get(value: &JsValue, path: &str) -> JsValue {
     path.split('.').fold(value.clone(), |value, key| {
-        Reflect::get(&value, &JsValue::from_str(key)).expect("it is an object")
+        Reflect::get(&value, &JsValue::from_str(key)).expect("value is an object")
     })
 }
 
 fn number(value: &JsValue, path: &str) -> f64 {
     get(value, path)
         .as_f64()
-        .unwrap_or_else(|| panic!("{path} is no number"))
+        .unwrap_or_else(|| panic!("{path} is not a number"))
 }
 
 #[wasm_bindgen_test]
-fn a_run_is_opened_acted_on_and_rewound() {
+fn opens_advances_and_rewinds_run() {
     let mut core = Core::new();
     let script = "zablab script 1\\ngiven servers 3\\ngiven observers 3\\n";
     let open = format!(r#"{{"v":1,"id":1,"do":"open","script":"{script}"}}"#);
@@ -49,7 +49,7 @@ fn a_run_is_opened_acted_on_and_rewound() {
         get(&ran, "view.servers.1.up.role").as_string().as_deref(),
         Some("Leading")
     );
-    // An observer votes for nobody, whose number no JavaScript number is.
+    // An observer's vote holds a sentinel server id that does not fit in a JavaScript number.
     let server = ask(&mut core, r#"{"v":1,"id":4,"do":"view","server":3}"#);
     assert_eq!(
         get(&server, "server.role").as_string().as_deref(),
@@ -63,7 +63,7 @@ fn a_run_is_opened_acted_on_and_rewound() {
 }
 
 #[wasm_bindgen_test]
-fn what_is_no_request_is_answered() {
+fn invalid_request_returns_error_response() {
     let mut core = Core::new();
     for request in [
         r#""x""#,
@@ -80,7 +80,7 @@ fn what_is_no_request_is_answered() {
     }
     let none = core
         .handle(JsValue::UNDEFINED)
-        .unwrap_or_else(|_| panic!("it is answered"));
+        .unwrap_or_else(|_| panic!("expected a response"));
     assert_eq!(get(&none, "ok"), JsValue::FALSE);
     assert!(trace_hash("nonsense", 1).is_err());
 }

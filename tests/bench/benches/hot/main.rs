@@ -1,4 +1,4 @@
-//! The core's hot functions: `cargo xtask bench`, see `docs/bench.md`.
+//! Benchmarks of the core's hot paths. Run them with `cargo xtask bench`; see `docs/bench.md`.
 
 mod servers;
 
@@ -17,13 +17,13 @@ use zablab_core::wire::txn;
 
 use servers::Servers;
 
-/// As the server has it.
+/// Uses the same allocator as the server.
 #[global_allocator]
 static ALLOCATOR: MiMalloc = MiMalloc;
 
-/// Operations of an iteration; `cargo xtask bench` divides by the same number.
+/// The number of operations per iteration. `cargo xtask bench` divides by the same value.
 const BATCH: u32 = 1000;
-/// Znodes that are there before, all with one parent.
+/// The number of znodes that exist before a benchmark starts, all under one parent.
 const ZNODES: u32 = 10 * BATCH;
 
 fn main() {
@@ -37,7 +37,7 @@ fn main() {
     criterion.final_summary();
 }
 
-/// Measures `work`, each time on what `prepare` has made anew.
+/// Benchmarks `work`, calling `prepare` for fresh input before each iteration.
 fn bench<S, R>(
     criterion: &mut Criterion,
     name: &str,
@@ -49,7 +49,7 @@ fn bench<S, R>(
     });
 }
 
-/// Instructions are counted inside the function of this name.
+/// Runs `work`. Callgrind counts instructions inside this function, which it finds by name.
 #[inline(never)]
 fn measured<S, R>(state: &mut S, work: &impl Fn(&mut S) -> R) -> R {
     black_box(work(state))
@@ -84,7 +84,7 @@ fn transactions(criterion: &mut Criterion) {
     });
     bench(criterion, "txn/decode", creates, |log| {
         for record in log {
-            black_box(txn::decode(record.encoded.clone()).expect("it was encoded here"));
+            black_box(txn::decode(record.encoded.clone()).expect("valid encoding"));
         }
     });
 }
@@ -94,11 +94,12 @@ fn snapshots(criterion: &mut Criterion) {
     bench(criterion, "snapshot/encode", || tree(BATCH), encode);
     let file = || Bytes::from(encode(&mut tree(BATCH)).concat());
     bench(criterion, "snapshot/load", file, |file| {
-        snapshot::decode_file(in_memory(file.clone())).expect("it was encoded here")
+        snapshot::decode_file(in_memory(file.clone())).expect("valid encoding")
     });
 }
 
-/// Neighbours in number are far apart in the tree.
+/// Returns the path of znode `n`. Reversing the bits spreads consecutive indexes across the key
+/// space.
 fn path(n: u32) -> Path {
     Path::from(format!("/n{:08x}", n.reverse_bits()))
 }

@@ -1,4 +1,5 @@
-//! The least that drives servers and one client: bytes arrive and writes are durable at once.
+//! A minimal driver for several servers and one client. Bytes are delivered and writes are durable
+//! immediately.
 
 use std::collections::VecDeque;
 
@@ -16,13 +17,13 @@ const STANDALONE: &str =
     "dataDir=/data\nclientPort=2181\ntickTime=2000\ninitLimit=10\nsyncLimit=5\n";
 const CLIENT: ConnId = ConnId(1);
 
-/// A server's place in the list, and its name for a connection.
+/// One end of a connection: the server's index and its connection id.
 type End = (usize, ConnId);
 
 /// One direction of a connection.
 struct Way {
     from: End,
-    /// `None` for the client.
+    /// The receiving end, or `None` for the client.
     to: Option<End>,
     sent: u64,
 }
@@ -33,14 +34,14 @@ pub struct Servers {
     inputs: VecDeque<(usize, Input)>,
     ways: Vec<Way>,
     out: Out<Effect>,
-    /// Where the client is connected.
+    /// The index of the leader, to which the client is connected.
     leader: usize,
     last_xid: Xid,
     reply: Option<Bytes>,
 }
 
 impl Servers {
-    /// So many servers that serve, and a client with a session at their leader.
+    /// Starts `count` servers, waits until they serve, and opens a client session on the leader.
     pub fn start(count: usize) -> Servers {
         let mut servers = Servers {
             endpoints: (0..count).map(|place| endpoint(place, count)).collect(),
@@ -63,7 +64,7 @@ impl Servers {
         servers
     }
 
-    /// The frames of the client's next requests.
+    /// Encodes `requests` as frames with consecutive xids.
     pub fn encode(&mut self, requests: impl Iterator<Item = Request>) -> Vec<Bytes> {
         let encode = |request| {
             self.last_xid.0 += 1;
@@ -72,17 +73,17 @@ impl Servers {
         requests.map(encode).collect()
     }
 
-    /// One request after the other; each must succeed.
+    /// Sends the requests one at a time and asserts that each succeeds.
     pub fn serve(&mut self, frames: &[Bytes]) {
         for frame in frames {
             let reply = self.ask(frame.clone()).slice(size_of::<u32>()..);
-            assert_eq!(ReplyHeader::decode(reply).expect("it is a reply").0.err, 0);
+            assert_eq!(ReplyHeader::decode(reply).expect("valid reply").0.err, 0);
         }
     }
 
     fn connect_client(&mut self) {
         let leader = self.endpoints.iter().position(|server| server.role() != Role::Following);
-        self.leader = leader.expect("one of them leads");
+        self.leader = leader.expect("a leader was elected");
         self.open((self.leader, CLIENT), None, PortKind::Client);
         let request = ConnectRequest {
             protocol_version: 0,
@@ -119,19 +120,19 @@ impl Servers {
             Effect::Connect { conn, port, addr } => {
                 let callee = (0..self.endpoints.len()).find(|other| addr.host == host(*other));
                 let accepted = ConnId(CLIENT.0 + 1 + self.ways.len() as u64);
-                let callee = (callee.expect("it calls a member"), accepted);
+                let callee = (callee.expect("address is an ensemble member"), accepted);
                 self.open(callee, Some((place, conn)), port);
                 self.open((place, conn), Some(callee), port);
             }
             Effect::Disconnect { conn } => {
-                let (other, conn) = self.way((place, conn)).to.expect("the client is kept");
+                let (other, conn) = self.way((place, conn)).to.expect("the client stays connected");
                 self.inputs.push_back((other, Input::ConnDown { conn }));
             }
             Effect::Listen { .. }
             | Effect::Unlisten { .. }
             | Effect::Known { .. }
             | Effect::Snapshot { .. } => {}
-            other => panic!("not in a run without faults: {other:?}"),
+            other => panic!("unexpected effect in a fault-free run: {other:?}"),
         }
     }
 
@@ -153,7 +154,7 @@ impl Servers {
     }
 
     fn way(&mut self, from: End) -> &mut Way {
-        self.ways.iter_mut().rfind(|way| way.from == from).expect("it was opened")
+        self.ways.iter_mut().rfind(|way| way.from == from).expect("connection exists")
     }
 }
 
@@ -166,6 +167,6 @@ fn endpoint(place: usize, count: usize) -> Endpoint {
     if count > 1 {
         zoo_cfg.extend((0..count).map(|at| format!("server.{}={}:2888:3888\n", at + 1, host(at))));
     }
-    let config = ServerConfig::parse(&zoo_cfg, Some(&(place + 1).to_string())).expect("a zoo.cfg");
+    let config = ServerConfig::parse(&zoo_cfg, Some(&(place + 1).to_string())).expect("valid cfg");
     Endpoint::new(config.membership, config.core, Recovered::of_snapshot(Database::genesis()), 1)
 }

@@ -8,7 +8,7 @@ pub const OUTAGE_MAX: Duration = Duration::from_secs(10);
 /// would rescue an ensemble that cannot recover by itself.
 const HOLD_AFTER: Duration = Duration::from_secs(2);
 
-/// What the fault injector has to do next.
+/// The next action for the fault injector.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Verdict {
     /// Continue injecting faults.
@@ -52,7 +52,7 @@ impl Availability {
         }
     }
 
-    /// The longest outage so far.
+    /// Returns the longest outage so far.
     pub fn longest(&self) -> Duration {
         self.longest
     }

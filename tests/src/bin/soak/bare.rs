@@ -1,6 +1,6 @@
-//! A bare connection with a session of its own, which does nothing by itself.
+//! A raw client connection with its own session, without automatic pings or reconnects.
 //!
-//! Not a [`Client`](crate::client::Client): that one would do all it can to keep its session.
+//! Unlike [`Client`](crate::client::Client), it makes no attempt to keep its session alive.
 
 use std::io::{self, Read, Write};
 use std::net::{SocketAddr, TcpStream};
@@ -18,22 +18,22 @@ use zablab_core::wire::frame::FrameBuffer;
 
 use crate::client::is_timeout;
 
-/// How long an answer may take.
+/// The timeout for connecting and for each reply.
 const ANSWER_FOR: Duration = Duration::from_secs(1);
 
-/// The connection.
+/// A connection that sends requests only when the caller asks.
 pub struct Bare {
     stream: TcpStream,
     frames: FrameBuffer,
-    /// The time-out of its session, as the server decided.
+    /// The session timeout negotiated with the server.
     pub timeout: Duration,
 }
 
 impl Bare {
-    /// Connects and begins a session.
+    /// Connects and creates a session.
     ///
     /// # Errors
-    /// The server does not take it, or not in time.
+    /// Fails if the server rejects the connection or does not reply in time.
     pub fn open(server: SocketAddr, timeout: Duration) -> io::Result<Bare> {
         let stream = TcpStream::connect_timeout(&server, ANSWER_FOR)?;
         stream.set_nodelay(true)?;
@@ -53,10 +53,10 @@ impl Bare {
         Ok(bare)
     }
 
-    /// Makes an ephemeral znode.
+    /// Creates an ephemeral znode.
     ///
     /// # Errors
-    /// It is refused, or there is no answer in time.
+    /// Fails if the server returns an error or does not reply in time.
     pub fn create_ephemeral(&mut self, path: &str) -> io::Result<()> {
         let create = Request::Create(CreateRequest {
             path: path.into(),
@@ -72,20 +72,20 @@ impl Bare {
         }
     }
 
-    /// Gives a sign of life, and waits for its answer.
+    /// Sends a ping and waits for the reply.
     ///
     /// # Errors
-    /// There is none in time.
+    /// Fails if the server does not reply in time.
     pub fn ping(&mut self) -> io::Result<()> {
         self.ask(&encode_request(XID_PING, &Request::Ping)).map(drop)
     }
 
-    /// Ends the session; whether the server hears of it does not matter.
+    /// Closes the session, ignoring any error.
     pub fn close(mut self) {
         let _ = self.ask(&encode_request(Xid(2), &Request::CloseSession));
     }
 
-    /// Waits for one more answer that long; gives when it came.
+    /// Waits up to `limit` for one more reply and returns its arrival time.
     pub fn listen(&mut self, limit: Duration) -> Option<Instant> {
         let end = Instant::now() + limit;
         while Instant::now() < end {

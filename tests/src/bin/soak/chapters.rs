@@ -1,5 +1,6 @@
-//! The long run: chapters of faults under writers, readers and crowds, and between them everything
-//! is mended, compared and measured; now and then the ensemble grows and shrinks.
+//! The `faults` plan: phases of fault injection under writers, readers and client bursts. Between
+//! phases, all faults are cleared, the trees are compared and resource usage is sampled. The
+//! ensemble is also resized periodically.
 
 use std::io;
 use std::path::PathBuf;
@@ -20,20 +21,20 @@ use crate::trees;
 use crate::usage::Usage;
 use crate::writers::{Common, Writers};
 
-/// How long faults go on.
+/// The duration of one fault injection phase.
 const CHAPTER: Duration = Duration::from_secs(40);
-/// The ensemble grows and shrinks behind each of so many chapters.
+/// The number of phases between two rounds of ensemble resizing.
 const CHAPTERS_TO_GROWTH: u64 = 4;
 const READERS: u64 = 4;
-/// Snapshots are to be frequent.
+/// Extra `zoo.cfg` lines that make snapshots frequent.
 const LINES: &str = "snapCount=5000\n";
-/// How long the sessions of a crowd live on.
+/// How long to wait for the sessions of a client burst to expire.
 const CROWD_GONE: Duration = Duration::from_secs(8);
 
-/// Plays chapters until the time is over.
+/// Runs phases until the configured time has elapsed.
 ///
 /// # Errors
-/// A server cannot be started, or its files not be written.
+/// Fails if a server cannot be started or its files cannot be written.
 pub fn run(options: &Options, report: &Arc<Report>) -> io::Result<()> {
     // ZooKeeper has neither `sync.quorum` nor a safe way to grow by rolling restarts.
     let is_mixed = !options.zookeeper.is_empty();
@@ -44,7 +45,7 @@ pub fn run(options: &Options, report: &Arc<Report>) -> io::Result<()> {
     };
     let network = servers.connect()?;
     let mut members: Vec<u16> = (1..=options.servers).collect();
-    // Its number is drawn among all: it may leave, and come back.
+    // This server may later be removed from the ensemble and added again.
     let small_id = members.iter().copied().find(|id| servers.is_zablab(*id));
     let small = small_id.and_then(|id| SmallDisk::mount(servers.folder(id).join("data"), report));
     for id in &members {
@@ -68,13 +69,13 @@ pub fn run(options: &Options, report: &Arc<Report>) -> io::Result<()> {
         trouble.run_for(CHAPTER, &mut servers, report, || common.last_write())?;
         trouble.mend(&mut servers, report)?;
         if crowd.join().is_err() {
-            report.wrong("a crowd panicked".to_owned());
+            report.wrong("a client burst thread panicked".to_owned());
         }
         wait_until_whole(&mut servers, report);
         std::thread::sleep(CROWD_GONE);
         common.in_quiet(|| trees::compare(report, &servers.healthy_addresses(), None));
         usage.look(&servers, report);
-        report.say(format!("chapter {chapter}: {}", report.counts()));
+        report.say(format!("phase {chapter}: {}", report.counts()));
         if report.elapsed() >= end {
             break;
         }
@@ -95,7 +96,7 @@ fn in_use(servers: &Servers) -> Vec<std::net::SocketAddr> {
     servers.healthy_addresses().into_iter().map(|(_, address)| address).collect()
 }
 
-/// A file system in memory that can be filled without harm to the machine; only root can make one.
+/// A tmpfs mount that can be filled without affecting the host. Mounting requires root.
 struct SmallDisk(PathBuf);
 
 impl SmallDisk {
@@ -105,7 +106,7 @@ impl SmallDisk {
         mount.args(["-t", "tmpfs", "-o", "size=512m", "tmpfs"]).arg(&folder);
         let mounted = mount.stderr(Stdio::null()).status().is_ok_and(|status| status.success());
         if !made || !mounted {
-            report.say("no disk will be full: that needs a tmpfs, which only root can mount");
+            report.say("skipping full-disk faults: cannot mount a tmpfs (requires root)");
             return None;
         }
         Some(SmallDisk(folder))
@@ -114,7 +115,7 @@ impl SmallDisk {
 
 impl Drop for SmallDisk {
     fn drop(&mut self) {
-        // Lazily: its server may still run.
+        // Unmount lazily because the server may still be running.
         let _ = Command::new("umount").arg("--lazy").arg(&self.0).status();
     }
 }

@@ -1,4 +1,4 @@
-//! A client that waits for each answer: a socket and a clock around the core's [`Session`].
+//! A blocking client that drives the core's [`Session`] with a socket and a clock.
 
 use std::io::{ErrorKind, Read, Write};
 use std::net::{SocketAddr, TcpStream};
@@ -10,14 +10,14 @@ use zablab_core::process::{Out, Process};
 use zablab_core::types::{ConnId, Mono, Now, WallMs, Zxid};
 use zablab_core::wire::client::{Request, Response};
 
-/// How long a server of this machine may take to accept a connection.
+/// The timeout for connecting to a local server.
 const CONNECT_FOR: Duration = Duration::from_secs(1);
-/// How long an answer may take, elections included.
+/// The timeout for a reply, long enough to cover elections.
 const ANSWER_FOR: Duration = Duration::from_secs(60);
-/// The longest wait without a look at the clock.
+/// The maximum time that one poll blocks.
 const TURN_FOR: Duration = Duration::from_millis(500);
 
-/// A session with some of the servers, and a new one whenever it has expired.
+/// A blocking client that opens a new session whenever its session expires.
 pub struct Client {
     servers: Vec<SocketAddr>,
     settings: Settings,
@@ -31,17 +31,17 @@ pub struct Client {
     buffer: Vec<u8>,
 }
 
-/// What came of a request.
+/// The result of a request.
 #[derive(Debug)]
 pub struct Answer {
     /// The zxid in the reply's header.
     pub zxid: Zxid,
-    /// The reply.
+    /// The response, or the error that ended the request.
     pub result: Result<Response, CallError>,
 }
 
 impl Client {
-    /// A client of these servers; the seed chooses the first one.
+    /// Creates a client for `servers`. The seed selects the first server to try.
     pub fn new(servers: &[SocketAddr], timeout: Duration, seed: u64) -> Client {
         let timeout_ms = u32::try_from(timeout.as_millis()).unwrap_or(u32::MAX);
         let settings = Settings { server_count: servers.len(), timeout_ms, read_only: false };
@@ -61,7 +61,7 @@ impl Client {
         client
     }
 
-    /// Asks and waits. Without an answer nobody knows whether it was done.
+    /// Sends `request` and waits for the reply. After a connection loss, the outcome is unknown.
     pub fn ask(&mut self, request: Request) -> Answer {
         if self.is_over() {
             self.renew();
@@ -82,12 +82,13 @@ impl Client {
         Answer { zxid: Zxid::ZERO, result: Err(CallError::ConnectionLoss) }
     }
 
-    /// How many sessions it has had: a new one knows nothing of what the last one has seen.
+    /// Returns the number of sessions opened so far. Ordering guarantees do not carry over to a new
+    /// session.
     pub fn sessions(&self) -> u64 {
         self.sessions
     }
 
-    /// Keeps the session alive for so long.
+    /// Waits for `pause` while keeping the session alive.
     pub fn rest(&mut self, pause: Duration) {
         let end = Instant::now() + pause;
         while Instant::now() < end {
@@ -95,7 +96,7 @@ impl Client {
         }
     }
 
-    /// Ends the session, and waits for it if a server is there.
+    /// Closes the session and, if connected, waits for the server to confirm.
     pub fn close(mut self) {
         self.input(Input::Close);
         let give_up = Instant::now() + CONNECT_FOR;
@@ -125,12 +126,12 @@ impl Client {
         Now { mono: Mono(micros), wall: WallMs(0) }
     }
 
-    /// Takes what comes until then, but at most one piece.
+    /// Reads at most one chunk, blocking until `until` or the session's next deadline.
     fn turn(&mut self, until: Instant) {
         let deadline = self.session.deadline();
         let due = deadline.map(|due| self.began + Duration::from_micros(due.0));
         let wake = due.map_or(until, |due| due.min(until));
-        // A socket without a time waits for ever.
+        // A socket cannot have a zero read timeout.
         let wait = wake.saturating_duration_since(Instant::now()).max(Duration::from_millis(1));
         match &mut self.link {
             None => std::thread::sleep(wait),
@@ -164,20 +165,20 @@ impl Client {
             let mut out = Out::new(false);
             self.session.handle(self.now(), input, &mut out);
             for effect in out.effects {
-                // Each input opens, or breaks, one connection at most.
+                // Each input opens or closes at most one connection.
                 next = self.effect(effect).or(next);
             }
         }
     }
 
-    /// Does it; gives what the session hears of that.
+    /// Executes `effect` and returns the resulting input for the session, if any.
     fn effect(&mut self, effect: Effect) -> Option<Input> {
         match effect {
             Effect::Connect { conn, server } => {
                 let stream = TcpStream::connect_timeout(&self.servers[server], CONNECT_FOR);
                 let ready = stream.and_then(|stream| {
                     stream.set_nodelay(true)?;
-                    // A server that stands still takes nothing.
+                    // A paused server does not read, so writes need a timeout.
                     stream.set_write_timeout(Some(CONNECT_FOR))?;
                     Ok(stream)
                 });
@@ -207,7 +208,7 @@ impl Client {
     }
 }
 
-/// Whether nothing came in time.
+/// Returns true if `kind` means that an operation timed out or was interrupted.
 pub fn is_timeout(kind: ErrorKind) -> bool {
     matches!(kind, ErrorKind::WouldBlock | ErrorKind::TimedOut | ErrorKind::Interrupted)
 }

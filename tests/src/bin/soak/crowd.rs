@@ -1,4 +1,4 @@
-//! Hundreds of clients that come at once and leave again, half of them without a word.
+//! Bursts of hundreds of short-lived clients, half of which leave without closing their sessions.
 
 use std::net::SocketAddr;
 use std::sync::Arc;
@@ -11,14 +11,14 @@ use crate::bare::Bare;
 use crate::report::Report;
 use crate::writers::FOLDER;
 
-/// How many come.
+/// The number of clients in a burst.
 const CLIENTS: u64 = 300;
-/// Their time-out: those who leave without a word are gone soon.
+/// The session timeout, kept short so that abandoned sessions expire quickly.
 const TIMEOUT: Duration = Duration::from_secs(3);
-/// How often each gives a sign of life before it leaves.
+/// The number of pings that each client sends before it leaves.
 const PINGS: u32 = 5;
 
-/// Lets a crowd come and leave; each client has a session and an ephemeral znode.
+/// Spawns a thread that runs one burst. Each client opens a session and creates an ephemeral znode.
 pub fn come(report: &Arc<Report>, servers: &[SocketAddr], seed: u64) -> JoinHandle<()> {
     let (report, servers) = (Arc::clone(report), servers.to_vec());
     std::thread::spawn(move || {
@@ -26,11 +26,11 @@ pub fn come(report: &Arc<Report>, servers: &[SocketAddr], seed: u64) -> JoinHand
         let mut crowd = Vec::new();
         for number in 0..CLIENTS {
             let server = servers[prng.below(servers.len() as u64) as usize];
-            // It may be one that was just hit.
+            // Ignore failures, because the server may be under a fault.
             if let Ok(mut client) = Bare::open(server, TIMEOUT)
                 && client.create_ephemeral(&format!("{FOLDER}/crowd-{seed:x}-{number}")).is_ok()
             {
-                report.count("clients of crowds");
+                report.count("burst clients");
                 crowd.push(client);
             }
         }

@@ -14,7 +14,7 @@ const STEP_DOWN_FOR: Duration = TICK.saturating_mul(3);
 /// A fault can close a connection this long after it has ended, through a timeout.
 const AFTERMATH: Duration = TICK.saturating_mul(SYNC_LIMIT + 1);
 
-/// Closed learner connections that no fault explains.
+/// Detects closed learner connections that no fault explains.
 #[derive(Debug, Default)]
 pub struct Expulsions {
     /// When each server was last under a fault.

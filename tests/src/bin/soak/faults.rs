@@ -1,4 +1,4 @@
-//! Faults of single servers, drawn from a seed, and whoever lets them happen.
+//! Seeded generation and injection of single-server faults.
 
 use std::fs;
 use std::io::{self, Write};
@@ -13,32 +13,32 @@ use crate::power::{self, log_end};
 use crate::report::Report;
 use crate::servers::{Mode, Servers};
 
-/// How long a follower goes on writing before its power fails.
+/// How long a follower keeps writing before its simulated power failure.
 const LAST_WRITES: Duration = Duration::from_millis(150);
-/// What fills a disk.
+/// The file used to fill a disk.
 const FILLER: &str = "data/filler";
 
-/// What may happen to a server.
+/// A kind of server fault.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Kind {
-    /// `kill -9`, and a start later.
+    /// The server is killed with SIGKILL and restarted later.
     Kill,
-    /// It stands still for a while.
+    /// The server is paused with SIGSTOP.
     Pause,
-    /// No server hears of it, and it of none.
+    /// The server is partitioned from all other servers.
     Cut,
-    /// It is heard, but hears nothing; or the other way round.
+    /// Either the incoming or the outgoing traffic of the server is blocked.
     CutOneWay,
-    /// Its machine stops, and what was not synced is lost.
+    /// The server loses power, and with it any unsynced data.
     PowerFailure,
-    /// Nothing more fits on its disk.
+    /// The server's disk is full.
     FullDisk,
     /// A follower is killed and restarts with an empty disk.
     Wipe,
 }
 
 impl Kind {
-    /// All that needs no network of ours.
+    /// The faults that do not need the network proxies.
     pub const OF_PROCESSES: &[Kind] = &[Kind::Kill, Kind::Pause];
 
     fn name(self) -> &'static str {
@@ -54,22 +54,22 @@ impl Kind {
     }
 }
 
-/// One fault.
+/// A scheduled fault.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Fault {
-    /// The time since the fault before it.
+    /// The delay after the previous fault.
     pub after: Duration,
-    /// Whom it hits: the leader, or the server in this place of the healthy ones.
+    /// The target's index among the healthy servers, or `None` for the leader.
     pub victim: Option<u64>,
-    /// What it is.
+    /// The kind of fault.
     pub kind: Kind,
-    /// How long it lasts.
+    /// The duration of the fault.
     pub lasts: Duration,
-    /// Decides the rest.
+    /// The seed for any further random choices.
     pub seed: u64,
 }
 
-/// Draws faults for ever.
+/// An endless generator of random faults.
 #[derive(Clone, Debug)]
 pub struct Faults {
     prng: Prng,
@@ -77,28 +77,28 @@ pub struct Faults {
 }
 
 impl Faults {
-    /// Those of this seed and of these kinds.
+    /// Creates a generator for faults of the given `kinds`.
     pub fn new(seed: u64, kinds: &[Kind]) -> Faults {
         Faults { prng: Prng::new(seed), kinds: kinds.to_vec() }
     }
 
-    /// The next one.
+    /// Generates the next fault.
     pub fn draw(&mut self) -> Fault {
         let kind = self.kinds[self.prng.below(self.kinds.len() as u64) as usize];
         let mut ms = |from, to| Duration::from_millis(from + self.prng.below(to - from));
         let after = ms(1000, 3500);
-        // Short enough to stay the leader, or long enough to be replaced.
+        // A fault is either too short to cause an election or long enough to force one.
         let lasts = if ms(0, 2).is_zero() { ms(100, 1000) } else { ms(4000, 7000) };
         let victim = (self.prng.below(3) > 0).then(|| self.prng.below(1000));
         Fault { after, victim, kind, lasts, seed: self.prng.next_u64() }
     }
 }
 
-/// Lets faults happen, and ends them when their time is over.
+/// Injects faults and clears them when they expire.
 pub struct Trouble {
     faults: Faults,
     next: (Instant, Fault),
-    /// What is not as it should be: until when, and which server.
+    /// The active faults, each with its end time and server id.
     open: Vec<(Instant, u16, Fault)>,
     network: Network,
     /// The server whose disk is small enough to be filled.
@@ -113,7 +113,7 @@ pub struct Trouble {
 }
 
 impl Trouble {
-    /// Begins now.
+    /// Creates an injector and schedules the first fault.
     pub fn new(mut faults: Faults, network: Network, small_disk: Option<u16>) -> Trouble {
         let first = faults.draw();
         let next = (Instant::now() + first.after, first);
@@ -130,12 +130,11 @@ impl Trouble {
         }
     }
 
-    /// Injects faults for `duration` under write load, and checks that the ensemble stays
-    /// available and expels no healthy learner. `last_write` tells when a write was last
-    /// acknowledged.
+    /// Injects faults for `duration` under write load, and checks that the ensemble stays available
+    /// and disconnects no healthy learner. `last_write` returns when a write was last acknowledged.
     ///
     /// # Errors
-    /// As [`Trouble::go_on`].
+    /// See [`FaultInjector::tick`].
     pub fn run_for(
         &mut self,
         duration: Duration,
@@ -166,7 +165,7 @@ impl Trouble {
                 Verdict::Unavailable => {
                     let faults: Vec<_> = self.open.iter().map(|(_, id, f)| (id, f.kind)).collect();
                     let limit = OUTAGE_MAX.as_secs();
-                    report.wrong(format!("no write for {limit} s with a quorum, in {faults:?}"));
+                    report.wrong(format!("no write for {limit} s despite a quorum: {faults:?}"));
                     return Ok(());
                 }
             }
@@ -174,7 +173,7 @@ impl Trouble {
         }
     }
 
-    /// The longest time that a connected quorum went without acknowledging a write.
+    /// Returns the longest time that a connected quorum went without acknowledging a write.
     pub fn longest_outage(&self) -> Duration {
         self.availability.longest()
     }
@@ -211,7 +210,7 @@ impl Trouble {
         }
     }
 
-    /// The servers that count against the number of tolerated failures.
+    /// Returns the servers that count against the number of tolerated failures.
     fn failed(&self) -> impl Iterator<Item = u16> {
         self.open.iter().map(|(_, id, _)| *id).chain(self.wiped)
     }
@@ -222,11 +221,11 @@ impl Trouble {
         healthy
     }
 
-    /// Does what is due. Less than half of the servers are in trouble at any time, so that the
-    /// others are always a quorum.
+    /// Starts and ends the faults that are due. Only a minority of the servers is faulty at any
+    /// time, so the rest always form a quorum.
     ///
     /// # Errors
-    /// A server cannot be started, or its files not be changed.
+    /// Fails if a server cannot be started or its files cannot be changed.
     pub fn go_on(&mut self, servers: &mut Servers, report: &Report) -> io::Result<()> {
         let now = Instant::now();
         self.look_for_ended(servers, report);
@@ -247,10 +246,10 @@ impl Trouble {
         followers.retain(|id| Some(*id) != leader);
         let victim = match (fault.kind, fault.victim) {
             (Kind::FullDisk, _) => self.small_disk,
-            // A leader's own word counts before it leaves the machine. ZooKeeper refuses to start
-            // on some torn records.
+            // Only followers lose power, because a leader counts its own ACK without sending
+            // anything. ZooKeeper is excluded because it refuses to start on some torn records.
             (Kind::PowerFailure, _) => followers.into_iter().find(|id| servers.is_zablab(*id)),
-            // Only when all servers are up to date is it certain that no other copy is needed.
+            // Wiping a replica is safe only if all servers are up to date.
             (Kind::Wipe, place) => {
                 let all_serve = failed == 0 && healthy.iter().all(|id| servers.mode(*id).is_some());
                 all_serve.then(|| followers[place.unwrap_or(0) as usize % followers.len()])
@@ -268,10 +267,10 @@ impl Trouble {
         Ok(())
     }
 
-    /// Ends all faults.
+    /// Clears all active faults.
     ///
     /// # Errors
-    /// As [`Trouble::go_on`].
+    /// See [`FaultInjector::tick`].
     pub fn mend(&mut self, servers: &mut Servers, report: &Report) -> io::Result<()> {
         self.look_for_ended(servers, report);
         self.end(servers, |_| true)?;
@@ -313,7 +312,7 @@ impl Trouble {
             }
             Kind::FullDisk => {
                 let mut filler = fs::File::create(servers.folder(id).join(FILLER))?;
-                // Until it says that there is no room.
+                // Write until the disk is full.
                 while filler.write_all(&[1; 1 << 16]).is_ok() {}
             }
         }
@@ -334,7 +333,7 @@ impl Trouble {
                 Kind::Cut | Kind::CutOneWay => self.network.isolate(id, (false, false)),
                 Kind::FullDisk => {
                     fs::remove_file(servers.folder(id).join(FILLER))?;
-                    // It has ended, or is about to, unless it had nothing to write.
+                    // The server has exited or is about to, unless it had nothing to write.
                     servers.kill(id);
                     self.restart(servers, id)?;
                 }
@@ -348,20 +347,20 @@ impl Trouble {
         servers.start(id)
     }
 
-    /// Only a full disk may end a server.
+    /// Reports every server that exited for a reason other than a full disk.
     fn look_for_ended(&self, servers: &mut Servers, report: &Report) {
-        for (id, line) in servers.ended() {
+        for (id, line) in servers.take_exited() {
             let is_full = |(_, hit, fault): &(Instant, u16, Fault)| {
                 *hit == id && fault.kind == Kind::FullDisk
             };
             if !self.open.iter().any(is_full) {
-                report.wrong(format!("server {id} ended by itself: {line}"));
+                report.wrong(format!("server {id} exited unexpectedly: {line}"));
             }
         }
     }
 }
 
-/// Which ways of a server stop: to it, or from it.
+/// Returns which directions to block, as (incoming, outgoing).
 fn one_way(fault: Fault) -> (bool, bool) {
     let hears_nothing = fault.seed.is_multiple_of(2);
     (hears_nothing, !hears_nothing)
@@ -372,7 +371,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn faults_follow_from_their_seed() {
+    fn faults_are_determined_by_seed() {
         let some = |seed| {
             let mut faults = Faults::new(seed, Kind::OF_PROCESSES);
             (0..100).map(|_| faults.draw()).collect::<Vec<Fault>>()

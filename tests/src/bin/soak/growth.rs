@@ -1,5 +1,5 @@
-//! An ensemble that grows from 3 to 5 and 7 servers and back, as most people do it: by a new list
-//! in each `zoo.cfg` and one restart after the other.
+//! The `growth` plan: resizes an ensemble from 3 to 5 and 7 servers and back, by editing the server
+//! list in each `zoo.cfg` and doing a rolling restart.
 
 use std::io;
 use std::sync::Arc;
@@ -13,32 +13,32 @@ use crate::servers::Servers;
 use crate::trees;
 use crate::writers::{Common, Writers};
 
-/// The sizes of one round, after which there are as many as before.
+/// The ensemble sizes in one round, which ends at its starting size.
 const SIZES: [usize; 4] = [5, 7, 5, 3];
-/// The numbers that servers may have.
+/// The highest server id.
 pub const NUMBERS: u16 = 7;
-/// Clients that write all the time.
+/// The number of clients that write continuously.
 const WRITERS: u64 = 4;
-/// How long the ensemble may take to serve on all servers after a step.
+/// How long all servers may take to resume serving after a step.
 const WHOLE_FOR: Duration = Duration::from_secs(40);
 
-/// What is done to the ensemble; before the next step it has to be whole again.
+/// A change to the ensemble. All servers must be serving again before the next step.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Step {
-    /// These start with nothing on their disks; their list has them already.
+    /// Starts new servers with empty disks and a server list that includes them.
     Join { new: Vec<u16>, list: Vec<u16> },
-    /// One server gets a new list, and is restarted: by `kill -9`, or asked to end.
+    /// Restarts one server with a new server list, after SIGKILL or a graceful shutdown.
     Restart { id: u16, list: Vec<u16>, killed: bool },
-    /// `kill -9` of one, which starts again as it was.
+    /// Kills one server with SIGKILL and restarts it with the same configuration.
     Crash { id: u16 },
-    /// These end for good.
+    /// Stops servers permanently.
     Leave { old: Vec<u16> },
 }
 
-/// One round for these `members`, which become others, but as many.
+/// Generates one round of steps and updates `members`, whose size is the same afterwards.
 pub fn round(prng: &mut Prng, members: &mut Vec<u16>) -> Vec<Step> {
     let before = members.len();
-    // From 5 to 7 and back it is the same round, begun elsewhere.
+    // An ensemble of 5 or 7 servers starts at a different point in the same cycle.
     let begin = SIZES.iter().position(|size| *size == before).map_or(0, |at| at + 1);
     let sizes = SIZES.iter().cycle().skip(begin).take(SIZES.len());
     let mut steps = Vec::new();
@@ -52,8 +52,8 @@ pub fn round(prng: &mut Prng, members: &mut Vec<u16>) -> Vec<Step> {
             members.sort_unstable();
             steps.push(Step::Join { new: free, list: members.clone() });
         } else {
-            // First they go: who is left is then a part of every quorum, of the old list and of
-            // the new one.
+            // Stop the departing servers first, so that every quorum of the old or the new list
+            // consists of remaining servers.
             shuffle(prng, members);
             let old = members.split_off(size);
             members.sort_unstable();
@@ -80,16 +80,15 @@ fn shuffle(prng: &mut Prng, items: &mut [u16]) {
     }
 }
 
-/// Takes the steps one after the other. Whenever the ensemble has another size, all trees are
-/// compared.
+/// Applies `steps` in order, and compares all trees after each change of ensemble size.
 ///
 /// # Errors
-/// A server cannot be started, or its folder not be written.
+/// Fails if a server cannot be started or its directory cannot be written.
 pub fn play(steps: &[Step], servers: &mut Servers, common: &Common) -> io::Result<()> {
     for step in steps {
         common.report.say(format!("{step:?}"));
         take(servers, step)?;
-        common.report.count("changes of the ensemble");
+        common.report.count("ensemble changes");
         wait_until_whole(servers, &common.report);
         if matches!(step, Step::Join { .. } | Step::Leave { .. }) {
             common.in_quiet(|| trees::compare(&common.report, &servers.healthy_addresses(), None));
@@ -98,10 +97,10 @@ pub fn play(steps: &[Step], servers: &mut Servers, common: &Common) -> io::Resul
     Ok(())
 }
 
-/// Plays rounds under writers.
+/// Runs the configured number of rounds under write load.
 ///
 /// # Errors
-/// A server cannot be started, or its folder not be written.
+/// Fails if a server cannot be started or its directory cannot be written.
 pub fn run(options: &Options, report: &Arc<Report>) -> io::Result<()> {
     let mut servers = Servers::new(options, NUMBERS, "sync.quorum=on\n")?;
     for id in 1..=3 {
@@ -148,13 +147,13 @@ fn take(servers: &mut Servers, step: &Step) -> io::Result<()> {
     Ok(())
 }
 
-/// Waits until all servers serve under one leader, which has to come to be.
+/// Waits until all servers serve under one leader, and reports a failure on timeout.
 pub fn wait_until_whole(servers: &mut Servers, report: &Report) {
     if !servers.wait_until_whole(WHOLE_FOR) {
-        report.wrong(format!("no leader with all servers after {} s", WHOLE_FOR.as_secs()));
+        report.wrong(format!("not all servers are serving after {} s", WHOLE_FOR.as_secs()));
     }
-    for (id, line) in servers.ended() {
-        report.wrong(format!("server {id} ended by itself: {line}"));
+    for (id, line) in servers.take_exited() {
+        report.wrong(format!("server {id} exited unexpectedly: {line}"));
     }
 }
 
@@ -163,7 +162,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_round_follows_from_its_seed_and_comes_back_to_its_size() {
+    fn round_is_deterministic_and_restores_ensemble_size() {
         let rounds = |seed, first: &[u16]| {
             let (mut prng, mut members) = (Prng::new(seed), first.to_vec());
             (0..3).flat_map(|_| round(&mut prng, &mut members)).collect::<Vec<Step>>()

@@ -1,5 +1,5 @@
-//! Who led, and since when: each server is asked all the time, by a thread of its own, as one that
-//! stands still answers nobody.
+//! Records the leader of each epoch. Each server is polled by a separate thread because a paused
+//! server does not respond.
 
 use std::net::SocketAddr;
 use std::path::PathBuf;
@@ -11,21 +11,21 @@ use std::time::{Duration, Instant};
 use crate::report::{Report, locked};
 use crate::servers::{Mode, mode};
 
-/// Between two questions.
+/// The interval between two polls.
 const PAUSE: Duration = Duration::from_millis(40);
 
-/// A leadership that was seen.
+/// An observed leader and its epoch.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Leadership {
-    /// In which epoch.
+    /// The leader's epoch.
     pub epoch: u32,
-    /// Whose.
+    /// The leader's server id.
     pub leader: u16,
-    /// When it was first seen.
+    /// When the server was first seen leading in this epoch.
     pub since: Instant,
 }
 
-/// Looks for leaders until it is finished.
+/// Polls all servers in the background to record leader changes.
 pub struct Leaders {
     seen: Arc<Mutex<Vec<Leadership>>>,
     over: Arc<AtomicBool>,
@@ -33,7 +33,7 @@ pub struct Leaders {
 }
 
 impl Leaders {
-    /// Watches these servers, given by number, address and folder.
+    /// Starts polling `servers`, each given as (id, client address, directory).
     pub fn watch(report: &Arc<Report>, servers: Vec<(u16, SocketAddr, PathBuf)>) -> Leaders {
         let (seen, over) = (Arc::new(Mutex::new(Vec::new())), Arc::new(AtomicBool::new(false)));
         let watcher = |(id, address, folder): (u16, SocketAddr, PathBuf)| {
@@ -51,11 +51,11 @@ impl Leaders {
         Leaders { seen, over, threads }
     }
 
-    /// Ends the watch; gives all leaderships by their epochs.
+    /// Stops polling and returns the observed leaders, sorted by epoch.
     pub fn finish(self) -> Vec<Leadership> {
         self.over.store(true, Ordering::SeqCst);
         for thread in self.threads {
-            // It can only ask and note.
+            // The threads only poll and record, so their results can be ignored.
             let _ = thread.join();
         }
         let mut seen = locked(&self.seen).clone();

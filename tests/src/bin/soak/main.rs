@@ -1,7 +1,7 @@
-//! `cargo xtask soak`: real servers under load and faults, for as long as one likes.
+//! The soak test (`cargo xtask soak`), which runs real servers under load and faults.
 //!
-//! Everything that is done follows from a seed; when exactly it happens does not. Clients know what
-//! must come of each request, and every difference is told as it is found.
+//! A seed determines the actions, but not their exact timing. The clients know the expected result
+//! of each request and report every mismatch immediately.
 #![forbid(unsafe_code)]
 
 mod availability;
@@ -53,13 +53,14 @@ fn main() -> ExitCode {
         Plan::Sessions => sessions::run(&options, &report),
     };
     if let Err(error) = ran {
-        report.wrong(format!("it cannot go on: {error}"));
+        report.wrong(format!("cannot continue the soak test: {error}"));
     }
     if !report.finish() {
         report.say(format!("files and logs are in {}", options.folder.display()));
         return ExitCode::FAILURE;
     }
-    // Without faults nobody needs the files; that they cannot be removed is no fault of a server.
+    // The files are not needed after a successful run, and a failed cleanup is not a server
+    // failure.
     let _ = fs::remove_dir_all(&options.folder);
     ExitCode::SUCCESS
 }

@@ -1,7 +1,7 @@
-//! The ways between servers: each goes through a proxy of its own, which can stop.
+//! TCP proxies between the servers, used to simulate network partitions.
 //!
-//! As in a real partition nothing is closed: what is sent on a way that has stopped waits, and
-//! comes late or never.
+//! As in a real partition, no connection is closed. Data sent over a blocked link is delivered late
+//! or never.
 
 use std::collections::BTreeMap;
 use std::io::{self, Read, Write};
@@ -19,15 +19,15 @@ use zablab_core::wire::quorum::{PacketKind, QuorumPacket};
 use crate::client::is_timeout;
 use crate::report::locked;
 
-/// How long a proxy waits for a server of this machine.
+/// The timeout for a proxy's connection to a local server.
 const CONNECT_FOR: Duration = Duration::from_secs(1);
 /// A leader opens its quorum port only after the election, and a learner retries a refused
 /// connection 5 times, 100 ms apart. A proxy cannot refuse, so it retries for the learner.
 const QUORUM_RETRIES: (u32, Duration) = (25, Duration::from_millis(20));
-/// How often a pump looks whether its connection is still wanted.
+/// How often a forwarding thread checks whether its connection was reset.
 const READ_FOR: Duration = Duration::from_secs(1);
 
-/// All ways, by where they come from and where they go.
+/// All links between servers, keyed by (source id, destination id).
 #[derive(Clone, Default)]
 pub struct Network {
     ways: Arc<BTreeMap<(u16, u16), Arc<Way>>>,
@@ -36,12 +36,12 @@ pub struct Network {
     closed: Arc<Mutex<Vec<ClosedLink>>>,
 }
 
-/// The two ports between servers.
+/// The kind of server-to-server port.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Port {
-    /// Learners connect to the leader.
+    /// The port on which learners connect to the leader.
     Quorum,
-    /// Servers exchange votes.
+    /// The port on which servers exchange votes.
     Election,
 }
 
@@ -56,31 +56,32 @@ pub struct ClosedLink {
     pub epoch: u32,
     /// When the learner connected.
     pub opened: Instant,
-    /// When the proxy passed the close on.
+    /// When the proxy forwarded the close.
     pub closed: Instant,
 }
 
-/// What passes in one direction between two servers.
+/// The state of the link in one direction between two servers.
 #[derive(Default)]
 struct Way {
     stopped: Mutex<bool>,
     goes_on: Condvar,
-    /// Counts resets: connections that are older than the last one end.
+    /// The number of resets. Connections opened before the latest reset are closed.
     resets: AtomicU64,
 }
 
 impl Network {
-    /// Between all these servers.
+    /// Creates links between all pairs of `servers`.
     pub fn new(servers: &[u16]) -> Network {
         let pairs = servers.iter().flat_map(|from| servers.iter().map(move |to| (*from, *to)));
         let ways = pairs.filter(|(from, to)| from != to).map(|way| (way, Arc::default()));
         Network { ways: Arc::new(ways.collect()), ..Network::default() }
     }
 
-    /// Opens a port where `from` finds what listens for it at `to`, another server's address.
+    /// Starts a proxy through which server `from` reaches `address` on server `to`, and returns its
+    /// port.
     ///
     /// # Errors
-    /// There is no free port.
+    /// Fails if no port is free.
     pub fn open(&self, from: u16, to: u16, kind: Port, address: SocketAddr) -> io::Result<u16> {
         let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, 0))?;
         let port = listener.local_addr()?.port();
@@ -88,7 +89,7 @@ impl Network {
             locked(&self.election_ports).insert((from, to), port);
         }
         let network = self.clone();
-        // It ends with the program, as the servers do.
+        // The thread runs until the process exits.
         std::thread::spawn(move || {
             for source in listener.incoming().flatten() {
                 let network = network.clone();
@@ -98,7 +99,7 @@ impl Network {
         Ok(port)
     }
 
-    /// The learner connections that have closed since the last call.
+    /// Returns the learner connections that have closed since the last call.
     pub fn take_closed(&self) -> Vec<ClosedLink> {
         std::mem::take(&mut locked(&self.closed))
     }
@@ -138,7 +139,7 @@ impl Network {
         }
     }
 
-    /// Stops all ways to a server, those from it, or both; what is not stopped goes on.
+    /// Blocks or unblocks the incoming and outgoing links of server `id`.
     pub fn isolate(&self, id: u16, (to_it, from_it): (bool, bool)) {
         for ((from, to), way) in self.ways.iter() {
             if *to == id || *from == id {
@@ -148,7 +149,7 @@ impl Network {
         }
     }
 
-    /// Ends all connections that this server has, with what is under way on them.
+    /// Closes all connections of server `id` and drops their in-flight data.
     pub fn reset(&self, id: u16) {
         for ((from, to), way) in self.ways.iter() {
             if [from, to].contains(&&id) {
@@ -160,7 +161,8 @@ impl Network {
 }
 
 impl Way {
-    /// Waits until something may pass; false if its connection was reset meanwhile.
+    /// Waits until the link is unblocked. Returns false if the connection was reset in the
+    /// meantime.
     fn pass(&self, resets: u64) -> bool {
         let mut stopped = locked(&self.stopped);
         while *stopped && self.resets.load(Ordering::SeqCst) == resets {
@@ -194,7 +196,7 @@ fn with_return_port(first: Bytes, port: u16) -> Bytes {
     [&message.encode()[..], buffer.peek()].concat().into()
 }
 
-/// The epoch in the packet that these bytes start with, if it is of this `kind`.
+/// Returns the epoch in the first packet of `first`, if that packet has the given `kind`.
 fn epoch_in(first: &Bytes, kind: PacketKind) -> Option<u32> {
     let mut buffer = FrameBuffer::default();
     buffer.push(first.clone());
@@ -202,8 +204,8 @@ fn epoch_in(first: &Bytes, kind: PacketKind) -> Option<u32> {
     (packet.kind == kind).then(|| packet.zxid.epoch().0)
 }
 
-/// Carries bytes one way until either end closes, or the connection is reset. The first chunk
-/// passes through `on_first`.
+/// Forwards bytes in one direction until either end closes or the connection is reset. The first
+/// chunk passes through `on_first`.
 fn pump(
     mut from: TcpStream,
     mut to: TcpStream,
@@ -219,7 +221,7 @@ fn pump(
         let len = match from.read(&mut buffer) {
             Ok(len) if len > 0 => len,
             Err(error) if is_timeout(error.kind()) => 0,
-            // Also that somebody closes is told only when the way goes on.
+            // A close is also forwarded only after the link is unblocked.
             Ok(_) | Err(_) => {
                 way.pass(resets);
                 break;
@@ -231,7 +233,7 @@ fn pump(
             break;
         }
     }
-    // Whoever still reads or writes here is woken by that.
+    // Shutting down the sockets wakes the thread for the other direction.
     let _ = from.shutdown(Shutdown::Both);
     let _ = to.shutdown(Shutdown::Both);
 }

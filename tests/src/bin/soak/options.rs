@@ -1,4 +1,4 @@
-//! The command line.
+//! Command-line options of the soak test.
 
 use std::collections::BTreeMap;
 use std::path::PathBuf;
@@ -7,37 +7,37 @@ use std::time::Duration;
 
 use crate::zookeeper::ZooKeeper;
 
-/// What is played.
+/// The scenario to run.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Plan {
-    /// Chapters of all faults.
+    /// Injects all kinds of faults in repeated phases.
     Faults,
-    /// Growth from 3 to 7 servers and back.
+    /// Resizes the ensemble from 3 to 7 servers and back.
     Growth,
-    /// Sessions that fall silent.
+    /// Checks that idle sessions expire on time.
     Sessions,
 }
 
-/// What the command line asks for.
+/// The parsed command-line options.
 #[derive(Clone, Debug)]
 pub struct Options {
-    /// The server that is tested.
+    /// The server binary under test.
     pub binary: PathBuf,
-    /// What is played.
+    /// The scenario to run.
     pub plan: Plan,
-    /// With how many servers it begins.
+    /// The initial number of servers.
     pub servers: u16,
-    /// How long, of the plan without rounds.
+    /// The duration of the `faults` plan in minutes.
     pub minutes: u64,
-    /// How many clients write there.
+    /// The number of writing clients in the `faults` plan.
     pub clients: u64,
-    /// What faults and loads follow from.
+    /// The seed that determines the faults and the workload.
     pub seed: u64,
-    /// How often, of the plans that have rounds.
+    /// The number of rounds in the `growth` and `sessions` plans.
     pub rounds: u64,
-    /// Where the servers have their files.
+    /// The directory for the servers' files.
     pub folder: PathBuf,
-    /// More lines for each `zoo.cfg`.
+    /// Extra lines for each `zoo.cfg`.
     pub lines: String,
     /// The servers that run Apache ZooKeeper instead of Zablab.
     pub zookeeper: BTreeMap<u16, ZooKeeper>,
@@ -45,19 +45,19 @@ pub struct Options {
     pub interval: Duration,
 }
 
-/// What is printed for a wrong command line, and for `--help`.
+/// The usage text, printed for `--help` and for invalid arguments.
 pub const USAGE: &str = "\
 usage: cargo xtask soak [--plan faults] [--servers 3|5|7] [--minutes N] [--clients N] [--seed N]
                         [--zookeeper IDS[=PATH]]...
        cargo xtask soak --plan growth|sessions [--rounds N] [--seed N]
 
-Real servers on this machine under load. What is done to them follows from --seed (default 1).
+Runs local servers under load and faults. The scenario is determined by --seed (default 1).
 
 faults    kills, pauses, partitions, wiped followers, power failures, full disks (as root), bursts
           of clients, and growth, for --minutes (default 10), with --servers (default 3) and
           --clients (default 8)
-growth    from 3 to 5 and 7 servers and back, by new lists in zoo.cfg, --rounds times (default 1)
-sessions  --rounds clients (default 200) of 5 servers that fall silent among kills and pauses
+growth    from 3 to 5 and 7 servers and back, with rolling restarts, --rounds times (default 1)
+sessions  --rounds sessions (default 200) go idle on 5 servers during kills and pauses
 
 --zookeeper 2,3 runs Apache ZooKeeper as servers 2 and 3. PATH is an unpacked binary release, a
 directory of jars, or a script that takes a zoo.cfg and execs a server; the default is the class
@@ -66,13 +66,13 @@ grow, and only its Zablab servers get power failures and full disks.
 
 More options: --interval MS between a client's requests (default 0), --line KEY=VALUE for each
 zoo.cfg, --folder PATH for the servers' files, --binary PATH for another build of Zablab.
-Exit code: 0 nothing was wrong, 1 something was, 2 wrong usage.";
+Exit code: 0 if all checks passed, 1 if a check failed, 2 for invalid arguments.";
 
 impl Options {
-    /// Reads the arguments.
+    /// Parses the command-line arguments.
     ///
     /// # Errors
-    /// What is wrong with them.
+    /// Returns a message that describes the invalid argument.
     pub fn parse(mut arguments: impl Iterator<Item = String>) -> Result<Options, String> {
         let folder = std::env::temp_dir().join(format!("zablab-soak-{}", std::process::id()));
         let mut options = Options {
@@ -133,7 +133,7 @@ fn plan_of(name: &str) -> Result<Plan, String> {
         "faults" => Ok(Plan::Faults),
         "growth" => Ok(Plan::Growth),
         "sessions" => Ok(Plan::Sessions),
-        _ => Err(format!("there is no plan {name}")),
+        _ => Err(format!("unknown plan '{name}': expected faults, growth or sessions")),
     }
 }
 
@@ -142,12 +142,12 @@ fn servers(count: &str) -> Result<u16, String> {
         "3" => Ok(3),
         "5" => Ok(5),
         "7" => Ok(7),
-        _ => Err(format!("--servers is 3, 5 or 7, not {count}")),
+        _ => Err(format!("--servers: expected 3, 5 or 7, found {count}")),
     }
 }
 
 fn number<T: FromStr>(option: &str, value: &str) -> Result<T, String> {
-    value.parse().map_err(|_| format!("{option} needs a whole number, not {value}"))
+    value.parse().map_err(|_| format!("{option}: expected an integer, found {value}"))
 }
 
 #[cfg(test)]
@@ -159,7 +159,7 @@ mod tests {
     }
 
     #[test]
-    fn zookeeper_takes_any_servers() {
+    fn parses_zookeeper_ids_and_paths() {
         let options = parse("--zookeeper 1,5=/ --zookeeper 2=Cargo.toml --servers 5");
         let zookeeper = options.expect("valid options").zookeeper;
         assert_eq!(zookeeper.keys().collect::<Vec<_>>(), [&1, &2, &5]);

@@ -1,8 +1,8 @@
-//! What a power failure does to a log: the end of it that was not synced is gone, or torn.
+//! Simulates a power failure by truncating or zeroing the unsynced tail of a transaction log.
 //!
-//! `kill -9` alone loses nothing that was written. From outside nobody sees what was synced; but
-//! what a follower wrote while nothing left its machine, nobody was told of, so that it may just as
-//! well not have been.
+//! SIGKILL alone loses no written data, and the sync point is not visible from outside. However, a
+//! follower cannot have acknowledged records that it wrote while its outgoing traffic was blocked,
+//! so they can safely be treated as unsynced.
 
 use std::fs::{self, OpenOptions};
 use std::io;
@@ -11,23 +11,23 @@ use std::path::{Path, PathBuf};
 
 use zablab_core::prng::Prng;
 
-/// Magic, version and number of the database.
+/// The length of the log header: magic, version and database id.
 const HEADER_LEN: usize = 16;
-/// Checksum and length of a record; one byte ends it.
+/// The length of a record's checksum and length fields. A one-byte marker ends the record.
 const RECORD_HEADER_LEN: usize = 12;
 
-/// The newest log of a server, and how far it is written.
+/// The newest log file of a server and its written length.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct LogEnd {
     path: PathBuf,
-    /// Behind the last whole record.
+    /// The offset after the last complete record.
     end: u64,
 }
 
-/// Where the log of this server ends now; `None` if it has none yet.
+/// Returns the current end of the server's log, or `None` if there is no log yet.
 ///
 /// # Errors
-/// Its files cannot be read.
+/// Fails if the server's files cannot be read.
 pub fn log_end(folder: &Path) -> io::Result<Option<LogEnd>> {
     let mut newest = None;
     let Ok(entries) = fs::read_dir(folder.join("data/version-2")) else { return Ok(None) };
@@ -42,7 +42,7 @@ pub fn log_end(folder: &Path) -> io::Result<Option<LogEnd>> {
     Ok(Some(LogEnd { path, end }))
 }
 
-/// Behind the last record that is whole.
+/// Returns the offset after the last complete record.
 fn end_of_records(log: &[u8]) -> usize {
     let mut at = HEADER_LEN;
     while let Some(header) = log.get(at..at + RECORD_HEADER_LEN) {
@@ -56,13 +56,13 @@ fn end_of_records(log: &[u8]) -> usize {
     at.min(log.len())
 }
 
-/// Loses some of what a server that is down wrote behind `synced`: all from a byte on, or that and
-/// only zeros where a page did not reach the disk. Gives how many bytes are lost.
+/// Truncates or zeroes a stopped server's log from a random offset after `synced`. Returns the
+/// number of bytes lost.
 ///
 /// # Errors
-/// Its files cannot be written.
+/// Fails if the log cannot be written.
 pub fn fail(folder: &Path, synced: &LogEnd, prng: &mut Prng) -> io::Result<u64> {
-    // With a new log there is nothing behind the old one that is sure not to be synced.
+    // If the log has rolled, the end of the old file may already be synced.
     let Some(now) = log_end(folder)?.filter(|now| now.path == synced.path) else { return Ok(0) };
     if now.end <= synced.end {
         return Ok(0);
@@ -82,26 +82,26 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_failure_takes_only_what_came_behind() {
+    fn power_failure_loses_only_unsynced_tail() {
         let folder = std::env::temp_dir().join(format!("zablab-power-{}", std::process::id()));
         let data = folder.join("data/version-2");
-        fs::create_dir_all(&data).expect("it is new");
+        fs::create_dir_all(&data).expect("directory is created");
         let record = |len: u8| [&[7; 8], &[0, 0, 0, len][..], &vec![1; len.into()], b"B"].concat();
         let mut log = [vec![0; HEADER_LEN], record(5), record(9)].concat();
-        fs::write(data.join("log.1"), &log).expect("the folder takes files");
-        let synced = log_end(&folder).expect("it can be read").expect("there is a log");
+        fs::write(data.join("log.1"), &log).expect("log is written");
+        let synced = log_end(&folder).expect("log is readable").expect("log exists");
         assert_eq!(synced.end, log.len() as u64);
         log.extend([record(200), vec![0; 1000]].concat());
         let mut lost = 0;
         for seed in 0..20 {
-            fs::write(data.join("log.1"), &log).expect("the folder takes files");
-            lost += fail(&folder, &synced, &mut Prng::new(seed)).expect("it can be written");
-            let left = fs::read(data.join("log.1")).expect("it is there");
+            fs::write(data.join("log.1"), &log).expect("log is written");
+            lost += fail(&folder, &synced, &mut Prng::new(seed)).expect("log is writable");
+            let left = fs::read(data.join("log.1")).expect("log exists");
             assert_eq!(left[..synced.end as usize], log[..synced.end as usize]);
             assert_ne!(left, log);
-            assert_eq!(log_end(&folder).expect("it can be read"), Some(synced.clone()));
+            assert_eq!(log_end(&folder).expect("log is readable"), Some(synced.clone()));
         }
         assert!(lost > 0);
-        fs::remove_dir_all(folder).expect("it was made above");
+        fs::remove_dir_all(folder).expect("directory is removed");
     }
 }

@@ -1,5 +1,5 @@
-//! Clients that only read, and know what no session may see: a state older than one that it has
-//! seen, or than what was acknowledged before its sync.
+//! Read-only clients that check two guarantees: a session's reads are monotonic, and a read after
+//! `sync` sees all previously acknowledged writes.
 
 use std::net::SocketAddr;
 use std::sync::Arc;
@@ -16,13 +16,13 @@ use crate::writers::{Common, FOLDER, value};
 /// The session timeout of a reader.
 const TIMEOUT: Duration = Duration::from_secs(4);
 
-/// All readers of a run.
+/// The reader threads of a run.
 pub struct Readers {
     threads: Vec<JoinHandle<()>>,
 }
 
 impl Readers {
-    /// Lets `count` clients of these servers read what `writers` clients write.
+    /// Starts `count` clients that read the znodes of the `writers` writing clients.
     pub fn start(
         common: &Arc<Common>,
         servers: &[SocketAddr],
@@ -46,7 +46,7 @@ impl Readers {
         Readers { threads: (0..count).map(reader).collect() }
     }
 
-    /// Waits for all; the writers are to be ended first.
+    /// Waits for all readers to exit. The writers must be stopped first.
     pub fn finish(self, common: &Common) {
         for thread in self.threads {
             if thread.join().is_err() {
@@ -61,20 +61,21 @@ struct Reader {
     client: Client,
     writers: u64,
     prng: Prng,
-    /// How many sessions the client has had, and the greatest zxid that the last one has seen.
+    /// The client's session count. `seen` is the highest zxid that the current session has seen.
     sessions: u64,
     seen: Zxid,
 }
 
 impl Reader {
-    /// Looks at the znodes of one writer: it makes them in order, and the oldest go first.
+    /// Checks the znodes of a random writer, which creates them in order and deletes the oldest
+    /// first.
     fn look(&mut self) {
         let folder: Path = format!("{FOLDER}/{}", self.prng.below(self.writers)).into();
         if self.prng.below(4) == 0 {
             let latest = self.common.latest();
             let synced = self.ask(Request::Sync { path: folder.clone() });
             if synced.is_some() && self.common.has_quorum_sync && self.seen < latest {
-                let what = format!("a sync ended at {}, not at {latest}", self.seen);
+                let what = format!("sync returned zxid {}, expected at least {latest}", self.seen);
                 self.common.report.wrong(what);
             }
         }
@@ -83,20 +84,21 @@ impl Reader {
         let mut numbers: Vec<u64> = names.iter().filter_map(|name| name.parse().ok()).collect();
         numbers.sort_unstable();
         if let Some(gap) = numbers.windows(2).find(|pair| pair[1] != pair[0] + 1) {
-            self.common.report.wrong(format!("{folder} has {} and {} only", gap[0], gap[1]));
+            self.common.report.wrong(format!("{folder}: gap between {} and {}", gap[0], gap[1]));
         }
         let Some(number) = numbers.last() else { return };
         let path: Path = format!("{folder}/{number}").into();
-        // It may have gone since.
+        // The znode may have been deleted in the meantime.
         let read = Request::GetData { path: path.clone(), watch: false };
         let Some(Response::Data { data, stat }) = self.ask(read) else { return };
         if data.as_deref() != Some(value(*number, stat.version).as_bytes()) {
-            let what = format!("{path} has not what belongs to its version {}", stat.version);
+            let what = format!("{path} has unexpected data for version {}", stat.version);
             self.common.report.wrong(what);
         }
     }
 
-    /// The answer, if there is one; no server may be behind what this session has seen.
+    /// Sends `request` and returns the response, if any. Reports a failure if the reply's zxid is
+    /// lower than one that the session has seen.
     fn ask(&mut self, request: Request) -> Option<Response> {
         let answer = self.client.ask(request);
         if self.client.sessions() != self.sessions {
@@ -104,7 +106,7 @@ impl Reader {
         }
         let response = answer.result.ok()?;
         if answer.zxid < self.seen {
-            let what = format!("a session saw {}, and then {}", self.seen, answer.zxid);
+            let what = format!("session zxid went back from {} to {}", self.seen, answer.zxid);
             self.common.report.wrong(what);
         }
         self.seen = self.seen.max(answer.zxid);

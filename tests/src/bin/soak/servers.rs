@@ -1,5 +1,5 @@
-//! The servers of a run: real processes with folders of their own, which can be killed, paused and
-//! started again with another list of servers.
+//! Manages the server processes of a run. Each has its own directory and can be killed, paused, and
+//! restarted with a different server list.
 
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
@@ -14,7 +14,7 @@ use crate::network::{Network, Port};
 use crate::options::Options;
 use crate::zookeeper::ZooKeeper;
 
-/// `tickTime`: short, so that an election is soon over.
+/// `tickTime`, kept short so that elections finish quickly.
 pub const TICK: Duration = Duration::from_millis(500);
 /// `syncLimit`, in ticks.
 pub const SYNC_LIMIT: u32 = 5;
@@ -22,28 +22,28 @@ pub const SYNC_LIMIT: u32 = 5;
 /// the next election, and is dropped again after `initLimit`. The sum of both must stay well below
 /// the longest outage that a run allows.
 const INIT_LIMIT: u32 = 8;
-/// Below the range from which systems take the ports of outgoing connections.
+/// The ports available to servers, below the operating system's ephemeral port range.
 const PORTS: std::ops::Range<u16> = 12_000..30_000;
-/// How long a running server may take to answer a word.
+/// The timeout for a four-letter word.
 const WORD_FOR: Duration = Duration::from_millis(300);
-/// How long a server that was asked to end may take.
+/// The timeout for a graceful shutdown.
 const END_FOR: Duration = Duration::from_secs(10);
 const NO_AUTOCREATE: &str = "db.autocreate=false\n";
 
-/// All servers that a run may have, by number.
+/// All servers of a run, keyed by server id.
 pub struct Servers {
     binary: PathBuf,
     zookeeper: BTreeMap<u16, ZooKeeper>,
     folder: PathBuf,
-    /// Lines that every `zoo.cfg` has.
+    /// Extra lines for every `zoo.cfg`.
     lines: String,
     ports: BTreeMap<u16, Ports>,
-    /// Where a server finds another one, if there are proxies between them.
+    /// The proxy ports through which one server reaches another, if proxies are enabled.
     ways: BTreeMap<(u16, u16), Ports>,
     running: BTreeMap<u16, Process>,
 }
 
-/// Where a server listens.
+/// The listening ports of a server.
 #[derive(Clone, Copy)]
 struct Ports {
     client: u16,
@@ -53,31 +53,31 @@ struct Ports {
 
 struct Process {
     child: Child,
-    /// The server ends when this is closed, however the run ends.
+    /// The server exits when this pipe closes, so it cannot outlive the test.
     _stdin: Option<ChildStdin>,
     paused: bool,
 }
 
-/// What a server says that it is.
+/// The role that a server reports.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Mode {
-    /// It leads, in this epoch.
+    /// The server is the leader of this epoch.
     Leader(u32),
-    /// Some other role in which it serves clients.
+    /// The server serves clients in another role.
     Other,
 }
 
 impl Servers {
-    /// Servers with the numbers from 1 to `count`, none of which runs, in a new folder.
+    /// Allocates ports and a directory for servers 1 to `count` without starting them.
     ///
     /// # Errors
-    /// There are no free ports, or the folder cannot be made.
+    /// Fails if no ports are free or the directory cannot be created.
     pub fn new(options: &Options, count: u16, lines: &str) -> io::Result<Servers> {
         let Options { binary, zookeeper, folder, lines: more, .. } = options.clone();
-        // Far from those of another run that began at the same moment.
+        // Derive the first port from the pid to avoid collisions with concurrent runs.
         let first = usize::from((std::process::id() as u16).wrapping_mul(101) % 12_000);
         let mut free = PORTS.skip(first).filter(|port| {
-            // Taken now, it is free again at once: nobody connects to it.
+            // The port can be reused immediately because no connection was accepted on it.
             TcpListener::bind((Ipv4Addr::LOCALHOST, *port)).is_ok()
         });
         let mut ports = BTreeMap::new();
@@ -92,10 +92,10 @@ impl Servers {
         Ok(Servers { binary, zookeeper, folder, lines, ports, ways, running })
     }
 
-    /// Puts a network between them, whose ways can be stopped.
+    /// Routes all server-to-server traffic through proxies that can be blocked.
     ///
     /// # Errors
-    /// There are no free ports.
+    /// Fails if no ports are free.
     pub fn connect(&mut self) -> io::Result<Network> {
         let ids: Vec<u16> = self.ports.keys().copied().collect();
         let network = Network::new(&ids);
@@ -112,47 +112,47 @@ impl Servers {
         Ok(network)
     }
 
-    /// Where clients find each of them.
+    /// Returns the client addresses of all servers.
     pub fn addresses(&self) -> Vec<SocketAddr> {
         self.ports.values().map(|ports| (Ipv4Addr::LOCALHOST, ports.client).into()).collect()
     }
 
-    /// Where clients find this one.
+    /// Returns the client address of server `id`.
     pub fn address(&self, id: u16) -> SocketAddr {
         (Ipv4Addr::LOCALHOST, self.ports[&id].client).into()
     }
 
-    /// The folder with its `zoo.cfg`, its data and its log.
+    /// Returns the directory that holds the server's `zoo.cfg`, data and log output.
     pub fn folder(&self, id: u16) -> PathBuf {
         self.folder.join(format!("server-{id}"))
     }
 
-    /// Those that run, paused or not.
+    /// Returns the ids of the running servers, including paused ones.
     pub fn running(&self) -> Vec<u16> {
         self.running.keys().copied().collect()
     }
 
-    /// Whether this server runs Zablab rather than ZooKeeper.
+    /// Returns true if server `id` runs Zablab rather than ZooKeeper.
     pub fn is_zablab(&self, id: u16) -> bool {
         !self.zookeeper.contains_key(&id)
     }
 
-    /// The process ids of the running Zablab servers.
+    /// Returns the process ids of the running Zablab servers.
     pub fn zablab_pids(&self) -> Vec<u32> {
         let zablab = self.running.iter().filter(|(id, _)| self.is_zablab(**id));
         zablab.map(|(_, process)| process.child.id()).collect()
     }
 
-    /// Those that run and are not paused.
+    /// Returns the ids of the servers that are running and not paused.
     pub fn healthy(&self) -> Vec<u16> {
         let healthy = self.running.iter().filter(|(_, process)| !process.paused);
         healthy.map(|(id, _)| *id).collect()
     }
 
-    /// Lets a server know these as the ensemble from its next start on.
+    /// Writes the server's `myid` and a `zoo.cfg` that lists `members`, for use at its next start.
     ///
     /// # Errors
-    /// Its folder takes no files.
+    /// Fails if the files cannot be written.
     pub fn configure(&self, id: u16, members: &[u16]) -> io::Result<()> {
         let folder = self.folder(id);
         let data = folder.join("data");
@@ -176,10 +176,10 @@ impl Servers {
         fs::write(folder.join("zoo.cfg"), text)
     }
 
-    /// Starts a server that does not run.
+    /// Starts a stopped server.
     ///
     /// # Errors
-    /// The program cannot be started.
+    /// Fails if the process cannot be spawned.
     pub fn start(&mut self, id: u16) -> io::Result<()> {
         let folder = self.folder(id);
         let log = OpenOptions::new().create(true).append(true).open(folder.join("server.log"))?;
@@ -198,15 +198,15 @@ impl Servers {
         serve
     }
 
-    /// `kill -9`.
+    /// Kills a server with SIGKILL.
     pub fn kill(&mut self, id: u16) {
         let Some(mut process) = self.running.remove(&id) else { return };
-        // It may have ended by itself, which `ended` tells.
+        // The process may already have exited, which `take_exited` reports.
         let _ = process.child.kill();
         let _ = process.child.wait();
     }
 
-    /// Asks a server to end, and waits for it.
+    /// Stops a server with SIGTERM and waits for it to exit.
     pub fn stop(&mut self, id: u16) {
         if let Some(process) = self.running.get_mut(&id) {
             signal("TERM", process.child.id());
@@ -218,7 +218,7 @@ impl Servers {
         self.kill(id);
     }
 
-    /// Lets a process stand still, or go on.
+    /// Pauses a server with SIGSTOP or resumes it with SIGCONT.
     pub fn pause(&mut self, id: u16, paused: bool) {
         if let Some(process) = self.running.get_mut(&id) {
             signal(if paused { "STOP" } else { "CONT" }, process.child.id());
@@ -226,10 +226,11 @@ impl Servers {
         }
     }
 
-    /// Removes all that a server has, which does not run; its folder may be a disk of its own.
+    /// Empties the data directory of a stopped server. The directory itself is kept because it may
+    /// be a mount point.
     ///
     /// # Errors
-    /// Its files cannot be removed.
+    /// Fails if the files cannot be removed.
     pub fn wipe(&self, id: u16) -> io::Result<()> {
         let Ok(entries) = fs::read_dir(self.folder(id).join("data")) else { return Ok(()) };
         for entry in entries {
@@ -243,7 +244,7 @@ impl Servers {
     /// `autocreate`, the server knows that it has lost its data and does not vote.
     ///
     /// # Errors
-    /// Its files cannot be changed.
+    /// Fails if the server's files cannot be changed.
     pub fn replace_disk(&self, id: u16, autocreate: bool) -> io::Result<()> {
         fs::remove_dir_all(self.folder(id).join("data/version-2"))?;
         let path = self.folder(id).join("zoo.cfg");
@@ -251,19 +252,19 @@ impl Servers {
         fs::write(path, text + if autocreate { "" } else { NO_AUTOCREATE })
     }
 
-    /// Whether the process has started up far enough to answer on its client port.
+    /// Returns true if the server responds on its client port.
     pub fn responds(&self, id: u16) -> bool {
         word(self.address(id), "ruok").is_some_and(|answer| answer == "imok")
     }
 
-    /// The role of this server; `None` while it does not serve.
+    /// Returns the role of server `id`, or `None` if it is not serving.
     pub fn mode(&self, id: u16) -> Option<Mode> {
         mode(self.address(id), &self.folder(id))
     }
 
-    /// Those that ended by themselves, with the last line of each; they do not count as running
-    /// any more.
-    pub fn ended(&mut self) -> Vec<(u16, String)> {
+    /// Removes the servers that exited on their own from the running set, and returns each id with
+    /// its last log line.
+    pub fn take_exited(&mut self) -> Vec<(u16, String)> {
         let is_over = |process: &mut Process| matches!(process.child.try_wait(), Ok(Some(_)));
         let ids =
             self.running.iter_mut().filter_map(|(id, process)| is_over(process).then_some(*id));
@@ -277,18 +278,18 @@ impl Servers {
         ended
     }
 
-    /// Numbers and addresses of the healthy ones.
+    /// Returns the ids and client addresses of the healthy servers.
     pub fn healthy_addresses(&self) -> Vec<(u16, SocketAddr)> {
         self.healthy().into_iter().map(|id| (id, self.address(id))).collect()
     }
 
-    /// The healthy server that leads, if there is one at the moment.
+    /// Returns the id of the current leader among the healthy servers, if any.
     pub fn leader(&self) -> Option<u16> {
         let leads = |id: &u16| matches!(self.mode(*id), Some(Mode::Leader(_)));
         self.healthy().into_iter().find(leads)
     }
 
-    /// Waits until all that run serve, under one leader. False if that does not come in time.
+    /// Waits until all running servers serve under one leader. Returns false on timeout.
     pub fn wait_until_whole(&self, limit: Duration) -> bool {
         let give_up = Instant::now() + limit;
         let is_whole = || {
@@ -315,13 +316,14 @@ impl Servers {
 impl Drop for Servers {
     fn drop(&mut self) {
         for id in self.running() {
-            // What stands still does not notice that its input is closed.
+            // A paused server would not notice that its stdin was closed.
             self.kill(id);
         }
     }
 }
 
-/// The role of the server that listens there and has this folder; `None` while it does not serve.
+/// Returns the role of the server at `address`, or `None` if it is not serving. A leader's epoch is
+/// read from `folder`.
 pub fn mode(address: SocketAddr, folder: &Path) -> Option<Mode> {
     let answer = word(address, "srvr")?;
     let mode = answer.lines().find_map(|line| line.strip_prefix("Mode: "))?;
@@ -329,11 +331,11 @@ pub fn mode(address: SocketAddr, folder: &Path) -> Option<Mode> {
         return Some(Mode::Other);
     }
     let epoch = fs::read_to_string(folder.join("data/version-2/currentEpoch")).ok()?;
-    // Behind its first line is by whom it was led.
+    // Only the first line holds the epoch. The rest identifies its leader.
     Some(Mode::Leader(epoch.lines().next()?.trim().parse().ok()?))
 }
 
-/// The answer to a four-letter word.
+/// Sends a four-letter word and returns the response.
 fn word(address: SocketAddr, word: &str) -> Option<String> {
     let mut stream = TcpStream::connect_timeout(&address, WORD_FOR).ok()?;
     stream.set_read_timeout(Some(WORD_FOR)).ok()?;
@@ -343,9 +345,9 @@ fn word(address: SocketAddr, word: &str) -> Option<String> {
     Some(answer)
 }
 
-/// The standard library signals only children, and those only with KILL.
+/// Sends a signal through the shell, because the standard library supports only SIGKILL.
 fn signal(name: &str, pid: u32) {
     let kill = format!("kill -{name} {pid}");
-    // The process may have ended by itself.
+    // The process may already have exited.
     let _ = Command::new("/bin/sh").args(["-c", &kill]).stderr(Stdio::null()).status();
 }

@@ -1,5 +1,5 @@
-//! Sessions that fall silent while servers are killed and stand still: each ends when its time is
-//! over, neither earlier nor much later.
+//! The `sessions` plan: checks that idle sessions expire neither early nor much too late while
+//! servers are killed and paused.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::io;
@@ -26,20 +26,20 @@ use crate::silent::{Habit, Life, live};
 const SERVERS: u16 = 5;
 /// The parent of all ephemeral znodes.
 const FOLDER: &str = "/silent";
-/// How long the ensemble may take to serve at first.
+/// How long the ensemble may take to start serving.
 const WHOLE_FOR: Duration = Duration::from_secs(60);
-/// How much later than its time-out a session may end.
+/// The maximum delay between a session's timeout and its expiry.
 const LATE_MAX: Duration = Duration::from_millis(2500);
-/// Between two looks at the znodes through one server.
+/// The interval at which each server is polled for the ephemeral znodes.
 const PAUSE: Duration = Duration::from_millis(40);
-/// The longest time-out of a session.
+/// The maximum session timeout.
 const TIMEOUT_MAX: Duration = Duration::from_secs(6);
 
-/// One session, and when it begins after the one before it.
+/// A planned session and its delay after the previous one.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 struct Round {
     after: Duration,
-    /// The place of its server among the healthy ones.
+    /// The index of the session's server among the healthy servers.
     server: u64,
     habit: Habit,
 }
@@ -59,10 +59,10 @@ fn plan(seed: u64, rounds: u64) -> Vec<Round> {
     (0..rounds).map(round).collect()
 }
 
-/// Plays all rounds, several at a time.
+/// Runs all planned sessions, several at a time.
 ///
 /// # Errors
-/// A server cannot be started, or its folder not be written.
+/// Fails if a server cannot be started or its directory cannot be written.
 pub fn run(options: &Options, report: &Arc<Report>) -> io::Result<()> {
     let mut servers = Servers::new(options, SERVERS, "")?;
     let members: Vec<u16> = (1..=SERVERS).collect();
@@ -71,7 +71,7 @@ pub fn run(options: &Options, report: &Arc<Report>) -> io::Result<()> {
         servers.start(*id)?;
     }
     if !servers.wait_until_whole(WHOLE_FOR) {
-        report.wrong("the servers do not get ready".to_owned());
+        report.wrong("timed out waiting for the servers to start".to_owned());
         return Ok(());
     }
     let watched = members.iter().map(|id| (*id, servers.address(*id), servers.folder(*id)));
@@ -95,7 +95,7 @@ pub fn run(options: &Options, report: &Arc<Report>) -> io::Result<()> {
             report.say(format!("{} sessions begun, {}", number + 1, report.counts()));
         }
     }
-    // The last ones end among faults, too.
+    // Keep injecting faults until the last sessions have gone idle.
     while lives.iter().any(|life| !life.is_finished()) {
         trouble.go_on(&mut servers, report)?;
         std::thread::sleep(Duration::from_millis(10));
@@ -107,15 +107,15 @@ pub fn run(options: &Options, report: &Arc<Report>) -> io::Result<()> {
     for (number, life) in lives.into_iter().enumerate() {
         match life.join() {
             Ok(Ok(life)) => judge(report, number, life, gone.get(&number.to_string()), &leaders),
-            // It began with a server that had just been hit.
-            Ok(Err(_)) => report.count("sessions that did not begin"),
+            // The session's server was under a fault.
+            Ok(Err(_)) => report.count("sessions not established"),
             Err(_) => report.wrong("a client panicked".to_owned()),
         }
     }
     Ok(())
 }
 
-/// Whether a session ended in time. A new leader grants each its whole time-out anew.
+/// Checks that a session expired on time. A new leader restarts the timeout of every session.
 fn judge(
     report: &Report,
     number: usize,
@@ -124,25 +124,25 @@ fn judge(
     leaders: &[Leadership],
 ) {
     let Some(gone) = gone else {
-        return report.wrong(format!("session {number} did not end: {life:?}"));
+        return report.wrong(format!("session {number} did not expire: {life:?}"));
     };
     let lived = gone.saturating_duration_since(life.sent);
     if lived < life.timeout {
         let (lived, timeout) = (lived.as_millis(), life.timeout.as_millis());
-        let what = format!("session {number} ended {lived} ms after it was heard, not {timeout}");
+        let what = format!("session {number} expired early, after {lived} of {timeout} ms");
         return report.wrong(what);
     }
     let changes = leaders.iter().map(|leadership| leadership.since).filter(|since| since < gone);
     let changed = changes.max().filter(|since| *since > life.answered);
     report.count(match changed {
-        Some(_) => "sessions ended under a new leader",
-        None => "sessions ended",
+        Some(_) => "sessions expired under a new leader",
+        None => "sessions expired",
     });
     let late = gone.saturating_duration_since(changed.unwrap_or(life.answered) + life.timeout);
     if late > LATE_MAX {
-        let of = if changed.is_some() { "a new leader" } else { "the last answer" };
+        let of = if changed.is_some() { "a new leader" } else { "the last reply" };
         let (late, timeout) = (late.as_millis(), life.timeout.as_millis());
-        let what = format!("session {number} ended {late} ms late, {timeout} ms after {of}");
+        let what = format!("session {number} expired {late} ms late ({timeout} ms from {of})");
         report.wrong(what);
     }
 }
@@ -159,7 +159,7 @@ fn make_folder(servers: &[SocketAddr]) {
     client.close();
 }
 
-/// Looks at the znodes through each server, as any of them may stand still.
+/// Polls the ephemeral znodes through every server, because any one of them may be paused.
 struct Eyes {
     gone: Arc<Mutex<BTreeMap<String, Instant>>>,
     over: Arc<AtomicBool>,
@@ -177,11 +177,11 @@ impl Eyes {
         Eyes { threads: servers.iter().map(eye).collect(), gone, over }
     }
 
-    /// Gives when each znode was first missed.
+    /// Stops polling and returns the time at which each znode was first seen to be deleted.
     fn close(self) -> BTreeMap<String, Instant> {
         self.over.store(true, Ordering::SeqCst);
         for thread in self.threads {
-            // It can only ask and note.
+            // The threads only poll and record, so their results can be ignored.
             let _ = thread.join();
         }
         locked(&self.gone).clone()

@@ -1,4 +1,4 @@
-//! A client that falls silent, and when it was last heard of.
+//! A client that stops sending heartbeats and records when its session was last touched.
 
 use std::io;
 use std::net::SocketAddr;
@@ -7,37 +7,37 @@ use std::time::{Duration, Instant};
 use crate::bare::Bare;
 use crate::client::is_timeout;
 
-/// How long answers are awaited in silence: a server that stood still answers when it goes on, and
-/// has then heard a sign of life.
+/// How long to wait for a late reply. A paused server processes the pending ping when it resumes,
+/// which touches the session.
 const LISTEN_FOR: Duration = Duration::from_secs(12);
 
-/// What a client does with its session.
+/// The behavior of a client before it goes idle.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Habit {
-    /// The time-out to ask for.
+    /// The session timeout to request.
     pub timeout: Duration,
-    /// How long it gives signs of life.
+    /// How long the client sends pings.
     pub alive_for: Duration,
-    /// Whether it then closes its connection, too.
+    /// Whether the client closes its connection when it stops sending pings.
     pub hangs_up: bool,
 }
 
-/// When a session was last heard of.
+/// The last confirmed heartbeat of a session.
 #[derive(Clone, Copy, Debug)]
 pub struct Life {
-    /// Its time-out, as the server decided.
+    /// The session timeout negotiated with the server.
     pub timeout: Duration,
-    /// When the last sign of life was sent that a server answered.
+    /// When the last acknowledged request was sent.
     pub sent: Instant,
-    /// When that answer came.
+    /// When the reply to that request arrived.
     pub answered: Instant,
 }
 
-/// Opens a session, makes `path`, gives signs of life, and falls silent; earlier, if the server
-/// does.
+/// Opens a session, creates the ephemeral znode `path`, sends pings, and then goes idle. Stops
+/// early if the server stops responding.
 ///
 /// # Errors
-/// There was no session, or nobody knows whether it has its znode.
+/// Fails if the session cannot be opened or the create is not acknowledged.
 pub fn live(server: SocketAddr, path: &str, habit: Habit) -> io::Result<Life> {
     let mut session = Bare::open(server, habit.timeout)?;
     let sent = Instant::now();
@@ -59,7 +59,7 @@ pub fn live(server: SocketAddr, path: &str, habit: Habit) -> io::Result<Life> {
         life = Life { timeout, sent, answered };
     }
     if !habit.hangs_up {
-        // Nothing is under way; the connection stays until the server closes it.
+        // No request is pending. Keep the connection open until the server closes it.
         session.listen(LISTEN_FOR);
     }
     Ok(life)

@@ -1,4 +1,4 @@
-//! The trees of all servers, read through each of them as any client would, and compared.
+//! Reads the data tree of each server through the client API and compares the results.
 
 use std::collections::BTreeMap;
 use std::net::SocketAddr;
@@ -14,12 +14,13 @@ use crate::client::Client;
 use crate::report::Report;
 use crate::writers::FOLDER;
 
-/// Of who reads.
+/// The session timeout of the reading client.
 const TIMEOUT: Duration = Duration::from_secs(10);
-/// It says what the file of each server says, which may differ while files are exchanged.
+/// Excluded from the comparison because it reflects each server's `zoo.cfg`, which differs during a
+/// rolling change.
 const CONFIG: &str = "/zookeeper/config";
 
-/// A znode with all that a client can know of it.
+/// The client-visible state of a znode.
 #[derive(PartialEq, Debug)]
 struct Znode {
     data: Option<Bytes>,
@@ -29,8 +30,8 @@ struct Znode {
 
 type Tree = BTreeMap<String, Znode>;
 
-/// Reads the trees of these servers, while nobody writes: all must be equal, and the writers'
-/// znodes as they `must_be`, if that is known.
+/// Checks that all `servers` have the same tree and, if `must_be` is given, that the writers'
+/// znodes match it. Writes must be paused.
 pub fn compare(
     report: &Report,
     servers: &[(u16, SocketAddr)],
@@ -41,7 +42,7 @@ pub fn compare(
         let tree = match read(*address) {
             Ok(tree) => tree,
             Err(error) => {
-                report.wrong(format!("the tree of server {id} cannot be read: {error}"));
+                report.wrong(format!("cannot read the tree of server {id}: {error}"));
                 continue;
             }
         };
@@ -60,10 +61,10 @@ pub fn compare(
             }
         }
     }
-    report.count("comparisons of all trees");
+    report.count("tree comparisons");
 }
 
-/// Whether the writers' znodes are there, and no others.
+/// Checks that `tree` contains exactly the writers' expected znodes.
 fn check(report: &Report, id: u16, tree: &Tree, must_be: &BTreeMap<String, String>) {
     let is_written = |path: &&String| {
         path.strip_prefix(FOLDER).is_some_and(|below| below.matches('/').count() == 2)
@@ -71,21 +72,21 @@ fn check(report: &Report, id: u16, tree: &Tree, must_be: &BTreeMap<String, Strin
     for (path, value) in must_be {
         let found = tree.get(path).and_then(|znode| znode.data.as_deref());
         if found != Some(value.as_bytes()) {
-            report.wrong(format!("{path} on server {id} is not what was acknowledged"));
+            report.wrong(format!("{path} on server {id} differs from the acknowledged value"));
         }
     }
     for path in tree.keys().filter(is_written).filter(|path| !must_be.contains_key(*path)) {
-        report.wrong(format!("{path} on server {id} was deleted, or never made"));
+        report.wrong(format!("unexpected znode {path} on server {id}"));
     }
 }
 
-/// The first path at which two trees differ.
+/// Returns the first path at which two trees differ.
 fn difference<'a>(one: &'a Tree, other: &'a Tree) -> Option<&'a String> {
     let differs = |path: &&String| one.get(*path) != other.get(*path);
     one.keys().chain(other.keys()).find(differs)
 }
 
-/// Everything that one server has.
+/// Reads the whole tree of one server.
 fn read(address: SocketAddr) -> Result<Tree, CallError> {
     let mut client = Client::new(&[address], TIMEOUT, 0);
     client.ask(Request::Sync { path: "/".into() }).result?;
@@ -99,7 +100,7 @@ fn read(address: SocketAddr) -> Result<Tree, CallError> {
                     tree.insert(path, znode);
                 }
             }
-            // An ephemeral znode, whose session ended meanwhile.
+            // An ephemeral znode may be deleted during the traversal.
             Err(CallError::Refused { code }) if code == ErrorCode::NoNode.to_wire() => {}
             Err(error) => return Err(error),
         }
@@ -115,7 +116,7 @@ fn znode(client: &mut Client, path: &str) -> Result<(Znode, Vec<String>), CallEr
     let (Response::Data { data, stat }, Response::Acl { acl, .. }, Response::Children(names)) =
         (data, acl, names)
     else {
-        unreachable!("the session reads each answer by its request");
+        unreachable!("the session decodes each response by its request type");
     };
     Ok((Znode { data, stat, acl }, names.iter().map(ToString::to_string).collect()))
 }

@@ -1,20 +1,20 @@
-//! What the servers need: memory and open files must not grow from chapter to chapter.
+//! Checks that the servers' memory use and open file count do not grow over a run.
 //!
-//! The tree of a run has always the same size, so they should need the same after each chapter,
-//! when all is mended and the crowds have gone. The rule: what any server needs after the last
-//! chapters is at most half more than after the first ones, and a little that does not matter.
+//! The tree size is constant, so usage should be stable after each phase, once faults are cleared
+//! and burst clients are gone. Peak usage in the second half of the run may exceed the peak in the
+//! first half by at most 50% plus a fixed allowance.
 
 use std::fs;
 
 use crate::report::Report;
 use crate::servers::Servers;
 
-/// Chapters until it can be judged.
+/// The minimum number of phases needed for the check.
 const CHAPTERS_MIN: usize = 6;
-/// What does not matter: memory in KiB, and open files.
+/// The fixed allowance for memory in KiB and for open files.
 const FREE: Needs = Needs { memory: 32 << 10, files: 32 };
 
-/// The most that any server needs.
+/// The resources used by a server process.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 struct Needs {
     /// Resident memory in KiB.
@@ -23,31 +23,31 @@ struct Needs {
     files: u64,
 }
 
-/// What was needed after each chapter.
+/// The peak resource usage after each phase.
 #[derive(Default)]
 pub struct Usage {
     chapters: Vec<Needs>,
 }
 
 impl Usage {
-    /// Looks at all servers.
+    /// Records the peak usage across all Zablab servers.
     pub fn look(&mut self, servers: &Servers, report: &Report) {
         let all = servers.zablab_pids().into_iter().filter_map(needs_of);
-        let most = all.fold(Needs::default(), most);
+        let most = all.fold(Needs::default(), max_usage);
         let Needs { memory, files } = most;
-        report.say(format!("a Zablab server needs up to {} MiB and {files} files", memory >> 10));
+        report.say(format!("peak usage per server: {} MiB, {files} open files", memory >> 10));
         self.chapters.push(most);
     }
 
-    /// Applies the rule.
+    /// Reports a failure if usage grew beyond the allowed margin.
     pub fn judge(&self, report: &Report) {
         let chapters = self.chapters.len();
         if chapters < CHAPTERS_MIN {
-            return report.say(format!("{chapters} chapters are too few to judge what they need"));
+            return report.say(format!("skipping the leak check: only {chapters} phases ran"));
         }
         let (first, last) = self.chapters.split_at(chapters / 2);
         let [first, last] =
-            [first, last].map(|part| part.iter().copied().fold(Needs::default(), most));
+            [first, last].map(|part| part.iter().copied().fold(Needs::default(), max_usage));
         if grows(first.memory, last.memory, FREE.memory) {
             report.wrong(format!("memory grew from {} to {} KiB", first.memory, last.memory));
         }
@@ -57,7 +57,7 @@ impl Usage {
     }
 }
 
-fn most(one: Needs, other: Needs) -> Needs {
+fn max_usage(one: Needs, other: Needs) -> Needs {
     Needs { memory: one.memory.max(other.memory), files: one.files.max(other.files) }
 }
 
@@ -65,7 +65,7 @@ fn grows(first: u64, last: u64, free: u64) -> bool {
     last > first + first / 2 + free
 }
 
-/// `None` if the process has just ended, or the system does not tell.
+/// Returns the usage of process `pid`, or `None` if it has exited or procfs is unavailable.
 fn needs_of(pid: u32) -> Option<Needs> {
     let status = fs::read_to_string(format!("/proc/{pid}/status")).ok()?;
     let memory = status.lines().find_map(|line| line.strip_prefix("VmRSS:"))?;

@@ -1,8 +1,8 @@
-//! Clients that write, and know what must come of it: each has a folder of its own.
+//! Writing clients that verify every reply. Each client writes under its own parent znode.
 //!
-//! Nobody else writes there, so every answer is foreseen: a missing znode, one that is there
-//! already or one of another version is a write that was lost, or done twice. A write without an
-//! answer is looked for after a barrier that needs a quorum.
+//! Because no other client writes there, every reply is predictable: a missing znode, an existing
+//! znode or a wrong version indicates a lost or duplicated write. The outcome of an unacknowledged
+//! write is read back after a barrier that needs a quorum.
 
 use std::collections::BTreeMap;
 use std::net::SocketAddr;
@@ -23,18 +23,18 @@ use crate::client::{Answer, Client};
 use crate::options::Options;
 use crate::report::{Report, locked};
 
-/// Below it are the folders of all writers.
+/// The common ancestor of all writers' znodes.
 pub const FOLDER: &str = "/soak";
 /// The session timeout of a writer.
 const TIMEOUT: Duration = Duration::from_secs(6);
-/// Znodes of one writer, so that the tree does not grow for ever.
+/// The maximum number of znodes per writer, which bounds the tree size.
 const KEPT: usize = 200;
-/// The most bytes of a value.
+/// The maximum size of a value in bytes.
 const VALUE_MAX: u64 = 2000;
 
-/// What all writers share.
+/// The state shared by all writers and readers.
 pub struct Common {
-    /// Where what happens is told.
+    /// The report that collects counters and failures.
     pub report: Arc<Report>,
     /// Whether `sync` needs a quorum. A deposed ZooKeeper leader may answer one by itself.
     pub has_quorum_sync: bool,
@@ -42,16 +42,16 @@ pub struct Common {
     pub interval: Duration,
     /// When a write was last acknowledged.
     last_write: Mutex<Instant>,
-    /// The greatest zxid of a write that any client was told of.
+    /// The highest zxid of any acknowledged write.
     acknowledged: AtomicU64,
-    /// Taken for writing while nobody may write.
+    /// Held exclusively to pause all writers.
     quiet: RwLock<()>,
-    /// Set when the writers are to end.
+    /// Set to stop the writers.
     over: AtomicBool,
 }
 
 impl Common {
-    /// Before the first write.
+    /// Creates the shared state for a new run.
     pub fn new(report: Arc<Report>, options: &Options) -> Common {
         Common {
             report,
@@ -64,32 +64,32 @@ impl Common {
         }
     }
 
-    /// When a write was last acknowledged.
+    /// Returns the time of the last acknowledged write.
     pub fn last_write(&self) -> Instant {
         *locked(&self.last_write)
     }
 
-    /// Whether all clients are to end.
+    /// Returns true if the clients should stop.
     pub fn is_over(&self) -> bool {
         self.over.load(Ordering::SeqCst)
     }
 
-    /// Does something while nobody writes.
+    /// Runs `work` while all writers are paused.
     pub fn in_quiet<T>(&self, work: impl FnOnce() -> T) -> T {
         let _quiet = self.quiet.write();
         work()
     }
 
-    /// The greatest zxid that a client knows; what is done from now on comes behind it.
+    /// Returns the highest acknowledged zxid. Any later write must get a higher one.
     pub fn latest(&self) -> Zxid {
         Zxid(self.acknowledged.load(Ordering::SeqCst))
     }
 
-    /// A write that began when `latest` was acknowledged is done with `zxid`. If that is not
-    /// greater, two leaders have committed side by side.
+    /// Records that a write, started after `latest` was acknowledged, committed as `zxid`. A zxid
+    /// that is not higher means that two leaders committed concurrently.
     fn acknowledge(&self, latest: Zxid, zxid: Zxid) {
         if zxid <= latest {
-            let what = format!("a write got {zxid} though {latest} was acknowledged before it");
+            let what = format!("write got zxid {zxid} after {latest} was acknowledged");
             self.report.wrong(what);
         }
         self.acknowledged.fetch_max(zxid.0, Ordering::SeqCst);
@@ -98,14 +98,14 @@ impl Common {
     }
 }
 
-/// All writers of a run.
+/// The writer threads of a run.
 pub struct Writers {
     common: Arc<Common>,
     threads: Vec<JoinHandle<Writer>>,
 }
 
 impl Writers {
-    /// Lets `count` clients of these servers write.
+    /// Starts `count` writing clients.
     pub fn start(common: &Arc<Common>, servers: &[SocketAddr], count: u64, seed: u64) -> Writers {
         let writer = |number| {
             let seed = seed.wrapping_mul(1000).wrapping_add(number);
@@ -125,7 +125,7 @@ impl Writers {
         Writers { common: Arc::clone(common), threads: (0..count).map(writer).collect() }
     }
 
-    /// Ends them; gives what must be there, by path.
+    /// Stops the writers and returns the expected data of each znode, keyed by path.
     pub fn finish(self) -> BTreeMap<String, String> {
         self.common.over.store(true, Ordering::SeqCst);
         let mut all = BTreeMap::new();
@@ -139,18 +139,19 @@ impl Writers {
     }
 }
 
-/// One client with its folder.
+/// A writing client and the expected state of its znodes.
 struct Writer {
     common: Arc<Common>,
     client: Client,
     folder: String,
     prng: Prng,
-    /// The version of each of its znodes, by number.
+    /// The version of each of the writer's znodes, keyed by znode index.
     known: BTreeMap<u64, i32>,
     next: u64,
 }
 
-/// A write to a znode of the writer: the version it has before and after, `None` without a znode.
+/// A write to one znode, with its version before and after. `None` means that the znode does not
+/// exist.
 #[derive(Clone, Copy, Debug)]
 struct Change {
     number: u64,
@@ -179,7 +180,8 @@ impl Writer {
         known.iter().map(|(number, version)| (path(number), value(*number, *version))).collect()
     }
 
-    /// Others may make the same one, or this writer without being told.
+    /// Creates `path`. It may already exist, created by another writer or by an unacknowledged
+    /// attempt.
     fn make_folder(&mut self, path: &str) {
         while !self.common.is_over() {
             let exists = ErrorCode::NodeExists.to_wire();
@@ -191,13 +193,13 @@ impl Writer {
         }
     }
 
-    /// The next change: more new znodes than old ones go, until there are enough.
+    /// Chooses the next write. The oldest znode is deleted only when the limit is reached.
     fn draw(&mut self) -> Change {
         let oldest = self.known.first_key_value().map(|(number, version)| (*number, *version));
         match (self.prng.below(10), oldest) {
             (0..4, Some(_)) => {
                 let at = self.prng.below(self.known.len() as u64) as usize;
-                let (number, version) = self.known.iter().nth(at).expect("it is below the length");
+                let (number, version) = self.known.iter().nth(at).expect("index in range");
                 let after = Some(*version + 1);
                 Change { number: *number, before: Some(*version), after }
             }
@@ -220,13 +222,13 @@ impl Writer {
                 self.learn(change.number, change.after);
             }
             Err(CallError::Refused { code }) if !is_of_session(code) => {
-                let what = format!("{}: {change:?} was answered with error {code}", self.folder);
+                let what = format!("{}: {change:?} failed with error {code}", self.folder);
                 self.common.report.wrong(what);
                 let found = self.look(change.number);
                 self.learn(change.number, found);
             }
             Err(_) => {
-                self.common.report.count("writes without an answer");
+                self.common.report.count("unacknowledged writes");
                 let found = self.look(change.number);
                 if found != change.before && found != change.after {
                     let what = format!("{}: {change:?}, but found {found:?}", self.folder);
@@ -255,13 +257,13 @@ impl Writer {
     fn learn(&mut self, number: u64, version: Option<i32>) {
         match version {
             Some(version) => _ = self.known.insert(number, version),
-            // It was not made: the next one gets its number, so that there are no gaps.
+            // The create failed, so reuse its index to avoid a gap.
             None if self.known.remove(&number).is_none() => self.next -= 1,
             None => {}
         }
     }
 
-    /// A request after which this session sees every acknowledged write.
+    /// Returns a request after which this session sees every acknowledged write.
     fn barrier(&self) -> Request {
         let path = self.folder.as_str().into();
         if self.common.has_quorum_sync {
@@ -271,7 +273,7 @@ impl Writer {
         }
     }
 
-    /// The version that a znode has behind all that was asked for; `None` if there is none.
+    /// Returns the version of a znode after all earlier requests, or `None` if it does not exist.
     fn look(&mut self, number: u64) -> Option<i32> {
         let path: Path = format!("{}/{number}", self.folder).into();
         let no_node = ErrorCode::NoNode.to_wire();
@@ -290,7 +292,7 @@ impl Writer {
                 continue;
             }
             if read.zxid < latest {
-                let what = format!("a read after a barrier saw {}, not {latest}", read.zxid);
+                let what = format!("stale read after barrier: {} < {latest}", read.zxid);
                 self.common.report.wrong(what);
             }
             return version;
@@ -298,7 +300,7 @@ impl Writer {
     }
 }
 
-/// Whether an error says nothing of the znode, but that the session is over, or elsewhere.
+/// Returns true if `code` means that the session expired or moved, leaving the outcome unknown.
 fn is_of_session(code: i32) -> bool {
     let codes = [ErrorCode::SessionExpired, ErrorCode::SessionMoved];
     codes.iter().any(|of_session| of_session.to_wire() == code)
@@ -313,7 +315,7 @@ fn create(path: &str, data: &str) -> Request {
     })
 }
 
-/// What a znode of this number and version holds: some bytes, or many.
+/// Returns the deterministic data, of varying length, for a znode index and version.
 pub fn value(number: u64, version: i32) -> String {
     let mut prng = Prng::new(number << 32 | u64::from(version.unsigned_abs()));
     let len = prng.below(VALUE_MAX) as usize;

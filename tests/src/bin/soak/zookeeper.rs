@@ -28,7 +28,7 @@ impl ZooKeeper {
     /// Parses `IDS[=PATH]` into the server ids and their installation.
     ///
     /// # Errors
-    /// An id is invalid, or there is no ZooKeeper at the path.
+    /// Fails if an id is invalid or ZooKeeper is not found at the path.
     pub fn parse(value: &str) -> Result<(Vec<u16>, ZooKeeper), String> {
         let (ids, path) = value.split_once('=').map_or((value, None), |(a, b)| (a, Some(b)));
         let parse = |id: &str| id.parse().map_err(|_| format!("invalid server id '{id}'"));
@@ -36,7 +36,7 @@ impl ZooKeeper {
         Ok((ids, path.map_or_else(ZooKeeper::installed, |path| ZooKeeper::at(Path::new(path)))?))
     }
 
-    /// The class path in `ZK_JARS`, as in the process tests, or else Debian's package.
+    /// Returns the class path in `ZK_JARS`, as the process tests do, or else Debian's package.
     fn installed() -> Result<ZooKeeper, String> {
         match std::env::var("ZK_JARS") {
             Ok(class_path) => Ok(ZooKeeper::ClassPath(class_path)),
@@ -58,7 +58,8 @@ impl ZooKeeper {
         Ok(ZooKeeper::ClassPath(format!("{home}/*:{home}/lib/*:{home}/conf:{home}")))
     }
 
-    /// The command that runs a server in the foreground. The caller appends the `zoo.cfg`.
+    /// Returns the command that runs a server in the foreground. The caller appends the `zoo.cfg`
+    /// path.
     pub fn command(&self) -> Command {
         match self {
             ZooKeeper::Launcher(script) => Command::new(script),
