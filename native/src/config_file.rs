@@ -1,5 +1,5 @@
-//! Reading `zoo.cfg`, the dynamic files and Java's options beside it, `myid` and the users of SASL;
-//! what they mean is the core's.
+//! Reads `zoo.cfg`, the dynamic configuration files, the JVM options, `myid` and the JAAS file. The
+//! core interprets their contents.
 
 pub mod client;
 mod data_paths;
@@ -23,19 +23,20 @@ pub use self::java_options::{Variable, script_variables};
 use crate::failure::Failure;
 use crate::{storage, text};
 
-/// Ends the name of the copy of a `zoo.cfg` that had the servers itself.
+/// The suffix of the backup of a `zoo.cfg` that contains the server list.
 const BACKUP_SUFFIX: &str = ".bak";
 
-/// The configuration in this file and the dynamic ones, with the `myid` of its `dataDir` if there
-/// is one.
+/// Loads the configuration from `path`, its dynamic configuration files and, if present, the `myid`
+/// file in `dataDir`.
 ///
 /// # Errors
-/// A line that names the file, and one for each warning up to there.
+/// Fails if a file is unreadable or invalid. The message names the file and includes the warnings
+/// collected so far.
 pub fn load(path: &Path) -> Result<ServerConfig, Failure> {
     let bytes = fs::read(path).map_err(|error| refused(path, error))?;
     let zoo_cfg = text::decode(&bytes);
     let mut warnings = check_encoding(&zoo_cfg, &bytes).map_err(|error| refused(path, error))?;
-    // Why there is none is told below, with the warnings that explain it.
+    // A missing `dataDir` is reported below, together with the warnings that explain it.
     let myid = match ServerConfig::data_dir_of(&zoo_cfg) {
         Ok(data_dir) => read_if_there(&Path::new(&data_dir).join("myid"))?,
         Err(_) => None,
@@ -57,7 +58,7 @@ pub fn load(path: &Path) -> Result<ServerConfig, Failure> {
         let jaas = text::read_utf8(jaas_path).map_err(|error| refused(jaas_path, error))?;
         config.add_users(&jaas).map_err(|error| refused(jaas_path, error))?;
     }
-    // The server may be started from anywhere again.
+    // Store an absolute path, because the server may be restarted from another directory.
     let absolute = fs::canonicalize(path).map_err(|error| refused(path, error))?;
     config.membership.file = absolute.to_string_lossy().into_owned();
     Ok(config)
@@ -65,7 +66,7 @@ pub fn load(path: &Path) -> Result<ServerConfig, Failure> {
 
 /// Returns a warning for each line that ZooKeeper decodes differently.
 fn check_encoding(zoo_cfg: &str, bytes: &[u8]) -> Result<Vec<String>, String> {
-    // ZooKeeper cannot read such a file at all.
+    // ZooKeeper cannot read UTF-16 or UTF-32 files, so there is nothing to compare.
     if text::is_wide(bytes) {
         return Ok(Vec::new());
     }
@@ -77,7 +78,7 @@ fn check_encoding(zoo_cfg: &str, bytes: &[u8]) -> Result<Vec<String>, String> {
     Ok(warnings)
 }
 
-/// Names are looked up only if two of them have to be one host.
+/// Parses the configuration, resolving host names only if two client addresses must be compared.
 fn read_resolving(mut sources: Sources) -> Result<ServerConfig, Refusal> {
     ServerConfig::read(&sources).or_else(|refusal| match &*refusal.error {
         ConfigError::TwoClientAddresses { fixed, entry, .. } if fixed.port == entry.port => {
@@ -93,10 +94,10 @@ fn addresses(of: &HostPort) -> impl Iterator<Item = (String, IpAddr)> {
     found.map(|address| (of.host.clone(), address.ip()))
 }
 
-/// Keeps a copy of a `zoo.cfg` that has the servers itself, before a reconfiguration changes it.
+/// Backs up a `zoo.cfg` that contains the server list, before a reconfiguration rewrites it.
 ///
 /// # Errors
-/// One line that names the file.
+/// Fails if `zoo.cfg` cannot be read or the backup cannot be written.
 pub fn back_up(config: &ServerConfig) -> Result<(), Failure> {
     if needs_backup(config)? {
         let path = Path::new(&config.membership.file);
@@ -111,10 +112,10 @@ pub fn back_up(config: &ServerConfig) -> Result<(), Failure> {
     Ok(())
 }
 
-/// Whether [`back_up`] writes a file.
+/// Returns whether [`back_up`] would write a file.
 ///
 /// # Errors
-/// One line that names the file.
+/// Fails if `zoo.cfg` is unreadable or invalid.
 pub fn needs_backup(config: &ServerConfig) -> Result<bool, Failure> {
     if !config.core.rules.reconfig || config.membership.ensemble.is_none() {
         return Ok(false);
@@ -124,17 +125,18 @@ pub fn needs_backup(config: &ServerConfig) -> Result<bool, Failure> {
     Ok(dynamic::path_in(&zoo_cfg).map_err(|error| refused(path, error))?.is_none())
 }
 
-/// Only the keys that locate the data.
+/// Loads only the settings that describe the data directories.
 ///
 /// # Errors
-/// One line that names the file.
+/// Fails if the file is unreadable or those settings are invalid.
 pub fn load_data_config(path: &Path) -> Result<DataConfig, Failure> {
     let zoo_cfg = text::read(path).map_err(|error| refused(path, error))?;
     let (options, _) = java_options::beside(path);
     DataConfig::read(&zoo_cfg, &options).map_err(|error| refused(path, error))
 }
 
-/// What is in the file that `zoo.cfg` names, and in the one of the proposed configuration.
+/// Reads the dynamic configuration file that `zoo.cfg` names, and the file with the proposed
+/// configuration.
 fn dynamic_files(zoo_cfg: &Path, named: Option<&str>) -> Result<Option<Dynamic>, Failure> {
     let current = match named {
         Some(name) => {
@@ -171,7 +173,7 @@ fn read_if_there(path: &Path) -> Result<Option<String>, Failure> {
     }
 }
 
-/// A configuration that cannot be used, by what is said of this file.
+/// Creates a configuration error that names the file at `path`.
 pub fn refused(path: &Path, error: impl Display) -> Failure {
     Failure::config(format!("{}: {error}", path.display()))
 }

@@ -1,4 +1,4 @@
-//! A data directory as an operator names it: by its `zoo.cfg`, or itself.
+//! Resolves a command-line path, either a `zoo.cfg` or a directory, to a server's data directories.
 
 use std::path::{Path, PathBuf};
 
@@ -10,28 +10,28 @@ use crate::in_use::{self, Port};
 use crate::script_variables::default_pid_file;
 use crate::storage::{self, Disk, VERSION_FOLDER};
 
-/// Both folders of a server's data.
+/// A server's snapshot and transaction log directories.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct DataDir {
-    /// `dataDir`.
+    /// The `dataDir` directory.
     pub data: PathBuf,
-    /// `dataLogDir`.
+    /// The `dataLogDir` directory.
     pub logs: PathBuf,
-    /// What the configuration says of the files.
+    /// The storage settings from the configuration.
     pub files: FilesConfig,
-    /// How many snapshots the configuration keeps, if there is one. Only a purge needs a valid
-    /// value.
+    /// The configured number of snapshots to retain, if there is a configuration. Only `purge`
+    /// requires a valid value.
     pub keep: Result<Option<usize>, Failure>,
     /// The `zoo.cfg` that names the directories, if there is one.
     pub config: Option<PathBuf>,
 }
 
 impl DataDir {
-    /// What `path` names: a `zoo.cfg`, a `dataDir`, or the `version-2` in it. `logs` is where the
-    /// logs are, if they are not in `dataDir` and there is no `zoo.cfg` to say so.
+    /// Resolves `path`, which is a `zoo.cfg`, a `dataDir` or its `version-2` subdirectory. If
+    /// `path` is a directory, `logs` optionally gives a separate log directory.
     ///
     /// # Errors
-    /// It is none of these.
+    /// Fails if `path` is neither a configuration file nor a data directory.
     pub fn named(path: &Path, logs: Option<&Path>) -> Result<DataDir, Failure> {
         if path.is_dir() {
             let data = with_data(path)?;
@@ -42,10 +42,10 @@ impl DataDir {
         DataDir::configured(path)
     }
 
-    /// The directories of a `zoo.cfg`, which need not be valid otherwise.
+    /// Reads the directories from a `zoo.cfg`. The other settings do not have to be valid.
     ///
     /// # Errors
-    /// The file cannot be read, or has no `dataDir`.
+    /// Fails if the file cannot be read or has no `dataDir`.
     pub fn configured(path: &Path) -> Result<DataDir, Failure> {
         let config = config_file::load_data_config(path)?;
         Ok(DataDir {
@@ -57,10 +57,10 @@ impl DataDir {
         })
     }
 
-    /// Fails if a process uses the data, or listens on a port of the configuration.
+    /// Checks that no process is using the data or listening on a configured port.
     ///
     /// # Errors
-    /// Names the process or the port.
+    /// The error names the process or the port that is in use.
     pub fn require_unused(&self) -> Result<(), Failure> {
         for dir in [&self.data, &self.logs] {
             if let Some(pid) = storage::holder(dir) {
@@ -81,7 +81,7 @@ impl DataDir {
         }
     }
 
-    /// The files in it.
+    /// Returns a [`Disk`] for these directories.
     pub fn disk(&self) -> Disk {
         Disk::at(&self.data, &self.logs)
     }
@@ -95,7 +95,7 @@ fn with_data(path: &Path) -> Result<PathBuf, Failure> {
         Some(parent) if path.ends_with(VERSION_FOLDER) => Ok(parent.to_owned()),
         Some(_) | None => {
             let path = path.display();
-            Err(Failure::data(format!("{path} is no data directory: it has no {VERSION_FOLDER}")))
+            Err(Failure::data(format!("{path} is not a data directory: missing {VERSION_FOLDER}")))
         }
     }
 }
@@ -106,7 +106,7 @@ mod tests {
     use crate::testing::TempDir;
 
     #[test]
-    fn a_data_directory_has_several_names() {
+    fn resolves_config_file_and_directory_paths() {
         let dir = TempDir::new();
         let (data, logs) = (dir.path().join("data"), dir.path().join("logs"));
         let zoo_cfg = dir.path().join("zoo.cfg");
@@ -115,9 +115,9 @@ mod tests {
             data.display(),
             logs.display()
         );
-        std::fs::write(&zoo_cfg, text).expect("the folder takes files");
+        std::fs::write(&zoo_cfg, text).expect("write failed");
         assert_eq!(DataDir::named(dir.path(), None).expect_err("there is no data").code, 3);
-        Disk::new(&data, &logs).expect("the folder takes folders");
+        Disk::new(&data, &logs).expect("failed to create the directories");
         let by_config = DataDir::named(&zoo_cfg, None).expect("a zoo.cfg");
         assert_eq!((&by_config.data, &by_config.logs), (&data, &logs));
         assert_eq!(by_config.keep, Ok(Some(7)));

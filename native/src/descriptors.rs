@@ -1,7 +1,7 @@
-//! The limit on file descriptors, and how a server divides it.
+//! Divides the file descriptor limit among a server's uses.
 //!
-//! A log write that finds no free descriptor ends the server. So everything else has a fixed
-//! share, and clients get what remains.
+//! Running out of descriptors during a log write is fatal. Every other use therefore has a fixed
+//! share, and clients get the remainder.
 
 use std::fs;
 use std::sync::{Mutex, MutexGuard, PoisonError};
@@ -11,48 +11,49 @@ use tracing::subscriber::{NoSubscriber, with_default};
 use tracing::{info, warn};
 use zablab_core::config::{ServerConfig, ServerEntry};
 
-/// What systems give at least if they name no limit.
+/// The limit assumed when the system reports none.
 const UNNAMED: u64 = 10_240;
 const RAISE_IT: &str = "raise it with `ulimit -n` or LimitNOFILE";
-/// Assumed to be open where the system does not list the descriptors.
+/// The number of descriptors assumed to be open if the system cannot list them.
 const ASSUMED_OPEN: usize = 32;
-/// Opened later and for good: the core thread's runtime, two locks, the audit log, and the socket
-/// for `zablab status` with one connection.
+/// Descriptors that are opened later and never closed: the core thread's runtime, two locks, the
+/// audit log, and the `zablab status` socket with one connection.
 const FIXED: usize = 9;
-/// The transaction log while it rolls, a snapshot, directories that are synced or listed, a purge,
-/// the rotation of the server's own log, a key store that is reloaded, and [`lock_inspection`].
+/// The minimum reserve for files: transaction log rollover, a snapshot, syncing or listing
+/// directories, a purge, server log rotation, a key store reload, and [`lock_inspection`].
 const FOR_FILES_MIN: usize = 11;
 /// Leaves room for servers that a reconfiguration adds.
 ///
-/// Operators see (servers): File descriptors that are kept for files, or an eighth of those that
-/// the system allows. Connections are refused, and the server goes on.
+/// Operators see (servers): File descriptors reserved for files, or an eighth of the process limit
+/// if that is lower. Connections are refused and the server keeps running.
 const FOR_FILES_MAX: usize = 256;
-/// Incoming connections of servers at most, or an eighth of the limit.
+/// The maximum reserve for incoming peer connections; also capped at an eighth of the limit.
 const FOR_SERVERS_MAX: usize = 1024;
-/// A socket for each address family, and an accepted connection that is not yet counted.
+/// One socket per address family, plus one accepted connection that is not yet counted.
 const PER_PORT: usize = 3;
-/// A server that cannot have this many client connections does not start.
+/// The server refuses to start if the limit allows fewer client connections than this.
 const FOR_CLIENTS_MIN: usize = 4;
 /// Monitoring needs few connections.
 ///
-/// Operators see (monitoring): Connections to the AdminServer, to the metrics, and to the page of
-/// `zablab up`, or one for every 32 file descriptors. The oldest is closed.
+/// Operators see (monitoring): Connections to each of the AdminServer, the metrics port and the web
+/// UI of `zablab up`, or one per 32 file descriptors if that is lower. The oldest connection is
+/// closed.
 pub const HTTP_CONNECTIONS_MAX: usize = 32;
 
-/// The descriptors for incoming connections.
+/// The number of file descriptors available for incoming connections.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Budget {
-    /// On the client ports.
+    /// Descriptors for the client ports.
     pub for_clients: usize,
-    /// On the quorum port and the election port.
+    /// Descriptors for the quorum and election ports.
     pub for_servers: usize,
 }
 
 impl Budget {
-    /// Divides what is left of `limit` beside the descriptors that are open now.
+    /// Divides the part of `limit` that is not already in use.
     ///
     /// # Errors
-    /// The limit is too low for this configuration.
+    /// Fails if the limit is too low for this configuration.
     pub fn new(config: &ServerConfig, limit: usize) -> Result<Budget, String> {
         let membership = &config.membership;
         let ensembles = membership.ensemble.iter().chain(&membership.next);
@@ -78,12 +79,12 @@ impl Budget {
     }
 }
 
-/// What the shares depend on.
+/// The inputs to the descriptor budget.
 #[derive(Clone, Copy, Debug)]
 struct Needs {
     /// Descriptors that are open already, including inherited ones.
     open: usize,
-    /// Client, quorum and election ports.
+    /// The number of client, quorum and election ports.
     ports: usize,
     http_ports: usize,
     /// The size of the ensemble; 0 for a standalone server.
@@ -99,7 +100,7 @@ impl Needs {
             0 => 0,
             servers => eighth.min(FOR_SERVERS_MAX).max(2 * servers + 1),
         };
-        // For each other server an election connection, and a log reader or a quorum connection.
+        // Each peer needs an election connection, and either a log reader or a quorum connection.
         let outgoing = 2 * self.servers.saturating_sub(1);
         let listening = self.ports * PER_PORT;
         let http = self.http_ports * (PER_PORT + http_connections_within(limit));
@@ -109,10 +110,11 @@ impl Needs {
     }
 }
 
-/// Checks that the runtime can be created, which comes before [`Budget::new`] and panics otherwise.
+/// Checks that there are enough descriptors to create the runtime, which happens before
+/// [`Budget::new`] and would otherwise panic.
 ///
 /// # Errors
-/// Too few descriptors are left for any configuration.
+/// Fails if the limit is too low for any configuration.
 pub fn require_minimum() -> Result<(), String> {
     let limit = with_default(NoSubscriber::new(), raise_limit);
     if limit >= count_open(limit) + FIXED + FOR_FILES_MIN {
@@ -121,7 +123,7 @@ pub fn require_minimum() -> Result<(), String> {
     Err(format!("the limit of {limit} open files is too low; {RAISE_IT}"))
 }
 
-/// How many connections one HTTP port may have.
+/// Returns the connection limit of each HTTP port.
 pub fn http_connections() -> usize {
     let limit = getrlimit(Resource::Nofile).current.unwrap_or(UNNAMED);
     http_connections_within(usize::try_from(limit).unwrap_or(usize::MAX))
@@ -131,37 +133,37 @@ fn http_connections_within(limit: usize) -> usize {
     (limit / 32).clamp(2, HTTP_CONNECTIONS_MAX)
 }
 
-/// Held while a monitoring command has a file or directory open. Any number of such commands can
-/// run at once, and they share one descriptor.
+/// Returns the lock that a monitoring command holds while it has a file or directory open, so that
+/// all concurrent commands share one descriptor.
 pub fn lock_inspection() -> MutexGuard<'static, ()> {
     static INSPECTION: Mutex<()> = Mutex::new(());
     INSPECTION.lock().unwrap_or_else(PoisonError::into_inner)
 }
 
-/// Counts the open descriptors that take up a number below the limit.
+/// Counts the open descriptors whose number is below `limit`.
 fn count_open(limit: usize) -> usize {
     let Ok(entries) = fs::read_dir("/proc/self/fd").or_else(|_| fs::read_dir("/dev/fd")) else {
         return ASSUMED_OPEN.min(limit);
     };
     let numbers = entries.flatten().filter_map(|entry| entry.file_name().to_str()?.parse().ok());
-    // One of them is the directory that is being listed.
+    // Exclude the descriptor used for this listing.
     numbers.filter(|number: &usize| *number < limit).count().saturating_sub(1)
 }
 
-/// Raises the limit as far as the system allows without asking, as Java does, and says what it is:
-/// the usual one is made for programs with few connections.
+/// Raises the soft limit on open files to the hard limit, as the JVM does, and returns the new
+/// limit. The default soft limit is too low for a server with many connections.
 pub fn raise_limit() -> usize {
     let Rlimit { current, maximum } = getrlimit(Resource::Nofile);
     let wanted = maximum.unwrap_or(UNNAMED).max(current.unwrap_or(0));
     let is_raised = current.is_none_or(|current| current >= wanted) || {
         let raised = setrlimit(Resource::Nofile, Rlimit { current: Some(wanted), maximum });
         if let Err(error) = &raised {
-            warn!("cannot have {wanted} open files: {error}");
+            warn!("cannot raise the open file limit to {wanted}: {error}");
         }
         raised.is_ok()
     };
     let limit = if is_raised { wanted } else { current.unwrap_or(wanted) };
-    info!("open files, connections included: at most {limit}");
+    info!("the open file limit is {limit}");
     usize::try_from(limit).unwrap_or(usize::MAX)
 }
 
@@ -173,7 +175,7 @@ mod tests {
     const TRIO: Needs = Needs { open: 9, ports: 3, http_ports: 1, servers: 3 };
 
     #[test]
-    fn clients_get_what_is_left() {
+    fn clients_get_remaining_descriptors() {
         assert_eq!(STANDALONE.divide(64), Some(Budget { for_clients: 27, for_servers: 0 }));
         assert_eq!(TRIO.divide(64), Some(Budget { for_clients: 10, for_servers: 7 }));
         assert_eq!(TRIO.divide(65_536), Some(Budget { for_clients: 64_190, for_servers: 1024 }));
@@ -182,7 +184,7 @@ mod tests {
     }
 
     #[test]
-    fn a_limit_without_room_for_clients_is_refused() {
+    fn rejects_limit_too_low_for_clients() {
         assert_eq!(STANDALONE.divide(40), None);
         assert_eq!(Needs { open: 1000, ..STANDALONE }.divide(1024), None);
     }

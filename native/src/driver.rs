@@ -1,11 +1,11 @@
 //! The core thread: owns the [`Endpoint`], feeds it inputs, runs its effects.
 //!
-//! It takes inputs in batches. Effects are dispatched right after the input that caused them, but
-//! what they send on one connection goes out with one write, and what they hand to the log goes in
-//! one piece, when the batch is done. It never waits for a client or a disk.
+//! Inputs are processed in batches. Effects are dispatched right after the input that caused them,
+//! but socket writes and log writes are coalesced and flushed at the end of the batch. The thread
+//! never blocks on a client or on the disk.
 //!
-//! Between two batches the same thread reads the sockets of its connections: to wake another
-//! thread costs more than most requests do.
+//! Between batches, the same thread reads from its sockets, because waking another thread costs
+//! more than processing most requests.
 
 use std::collections::BTreeMap;
 use std::io::{self, Write};
@@ -36,12 +36,12 @@ use crate::net::{Around, Connection, Flushed, Network};
 use crate::storage::{Job, LogThread};
 use crate::systemd;
 
-/// A batch ends early with so many writes, so that the disk works while the next ones are made.
+/// A batch is flushed early at this many log jobs, so that disk IO overlaps with processing.
 const JOBS_MAX: usize = 128;
 /// The line that `serve --announce` prints once all ports are open.
 pub const ANNOUNCEMENT: &str = "listening";
 
-/// What the core thread is made of.
+/// The state of the core thread.
 pub struct Driver {
     endpoint: Endpoint,
     out: Out<Effect>,
@@ -54,41 +54,42 @@ pub struct Driver {
     inbox: Inbox,
     events: Events,
     log: LogThread,
-    /// For the log, since the batch began.
+    /// The log jobs queued during the current batch.
     jobs: Vec<Job>,
     connections: FxHashMap<ConnId, Slot>,
-    /// With something to flush.
+    /// The connections that have unflushed output.
     dirty: Vec<ConnId>,
-    /// The tasks that accept; they end when they are dropped.
+    /// The accept tasks of each port, which are aborted when dropped.
     listeners: BTreeMap<PortKind, JoinSet<()>>,
-    /// How many of the ports that were to be opened are not open yet.
+    /// The number of requested ports that are not open yet.
     closed_ports: usize,
-    /// Whether all of them have been open.
+    /// Whether all initial ports have been opened.
     has_listened: bool,
-    /// Whether a line is printed once all are open.
+    /// Whether to print [`ANNOUNCEMENT`] once all ports are open.
     announces: bool,
     network: Network,
     reporter: Reporter,
     ended: Option<Ended>,
 }
 
-/// Why the thread ended.
+/// The reason the core thread exited.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Ended {
-    /// It was asked to.
+    /// A shutdown was requested.
     Stopped,
-    /// The server cannot go on.
+    /// A fatal error occurred.
     Failed(String),
 }
 
-/// A connection in the driver's table: what is not in it any more, the core does not hear of.
+/// An entry in the driver's connection table. Inputs from connections that are no longer in the
+/// table are not delivered to the core.
 enum Slot {
     Opening(AbortHandle),
     Open { connection: Box<Connection>, dirty: bool, reported: u64, is_secure: bool },
 }
 
 impl Driver {
-    /// Everything in its place; nothing happens before [`Driver::run`].
+    /// Creates a driver. No IO happens until [`Driver::run`] is called.
     pub fn new(
         endpoint: Endpoint,
         config: Arc<ServerConfig>,
@@ -101,8 +102,8 @@ impl Driver {
         let clock = Clock { started: Instant::now() };
         Driver {
             endpoint,
-            // All events of a write cost about a tenth of its time (0.6 of 7 µs), so only who
-            // wants to read them pays for them; milestones come anyway.
+            // Tracing every event adds about 10% to a write (0.6 of 7 µs), so it is enabled only at
+            // debug level. Major events are always emitted.
             out: Out::new(tracing::enabled!(Level::DEBUG)),
             journal: Journal::default(),
             audit: None,
@@ -126,30 +127,30 @@ impl Driver {
         }
     }
 
-    /// Prints a line once all ports are open, for whoever has started this process.
+    /// Makes the driver print a line for the parent process once all ports are open.
     #[must_use]
     pub fn announcing(self) -> Driver {
         Driver { announces: true, ..self }
     }
 
-    /// Writes who changes what to this log, if there is one.
+    /// Sets the audit log, or disables auditing if `audit` is `None`.
     #[must_use]
     pub fn auditing(mut self, audit: Option<AuditLog>) -> Driver {
         self.endpoint.audit().is_on = audit.is_some();
         Driver { audit, ..self }
     }
 
-    /// Runs the server until somebody stops it or it cannot go on. What was handed to the log is
-    /// durable when this returns.
+    /// Runs the server until it is stopped or hits a fatal error. All queued log writes are durable
+    /// when this returns.
     pub fn run(self) -> Ended {
         let runtime = match Builder::new_current_thread().enable_all().build() {
             Ok(runtime) => runtime,
             Err(error) => return Ended::Failed(error.to_string()),
         };
-        // As a task, which others wake without a system call.
+        // Run as a spawned task, so that other tasks can wake it without a system call.
         let ended = runtime.block_on(runtime.spawn(self.serve()));
         runtime.shutdown_background();
-        ended.expect("a panic has aborted the process")
+        ended.expect("panics abort the process")
     }
 
     async fn serve(mut self) -> Ended {
@@ -175,12 +176,13 @@ impl Driver {
         }
     }
 
-    /// Waits until there is something to do.
+    /// Waits for events or for the core's next deadline.
     async fn wait(&mut self, mut timer: Pin<&mut Sleep>, batch: &mut Vec<Event>) {
         let deadline = self.endpoint.deadline().map(|deadline| self.clock.instant(deadline));
         let is_due = deadline.is_some_and(|deadline| deadline <= Instant::now());
         if is_due || !self.dirty.is_empty() || !self.jobs.is_empty() {
-            // The sockets come first: everybody gets a turn, and nobody who has spoken times out.
+            // Poll the sockets first, so that no connection is starved or times out with data
+            // pending.
             yield_now().await;
             if self.events.is_empty() {
                 return;
@@ -206,7 +208,7 @@ impl Driver {
             Event::Up { conn, port, stream, remote } => {
                 let opening = matches!(self.connections.get(&conn), Some(Slot::Opening(_)));
                 if conn.is_outgoing() && !opening {
-                    // The core has given it up meanwhile.
+                    // The core has cancelled this connection in the meantime.
                     return;
                 }
                 let around = Around {
@@ -224,14 +226,14 @@ impl Driver {
                 self.handle(Input::ConnUp { conn, port, remote, subject });
             }
             Event::Listening => self.port_opened(),
-            // Who asked may have gone.
+            // The requester may have dropped the receiver.
             Event::Asked(question, reply) => drop(reply.send(self.status(question))),
             Event::Fatal(why) => self.end(Ended::Failed(why)),
             Event::Stop => self.end(Ended::Stopped),
         }
     }
 
-    /// With the last port of its start, the server has started.
+    /// Records that a port is open, and signals readiness once all initial ports are open.
     fn port_opened(&mut self) {
         self.closed_ports = self.closed_ports.saturating_sub(1);
         if self.closed_ports > 0 || self.has_listened {
@@ -240,13 +242,13 @@ impl Driver {
         self.has_listened = true;
         systemd::notify_ready();
         if self.announces {
-            // Who was to read it may have gone.
+            // The parent process may have closed the pipe.
             let _ = writeln!(io::stdout(), "{ANNOUNCEMENT}");
         }
     }
 
-    /// Whether the core should hear of it. Once it has let a connection go, what is still on the
-    /// way from that connection's tasks is no news; neither is an older report of progress.
+    /// Returns whether `input` should be delivered to the core. Drops inputs from connections that
+    /// the core has already closed, and outdated write progress reports.
     fn is_news(&mut self, input: &Input) -> bool {
         match input {
             Input::Bytes { conn, .. } | Input::SnapshotSent { conn, .. } => {
@@ -295,7 +297,7 @@ impl Driver {
             Effect::SendSnapshot { conn, state } => {
                 if let Some(Slot::Open { connection, .. }) = self.connections.get_mut(&conn) {
                     connection.send_snapshot(move |pieces| {
-                        // Who does not take it any more has ended the connection.
+                        // A failed send means that the connection has been closed.
                         for piece in encode_snap_stream(&state) {
                             if pieces.blocking_send(piece).is_err() {
                                 return;
@@ -314,7 +316,7 @@ impl Driver {
                     inbox.tell(Event::Input(Input::LogRead { conn, part }));
                 });
             }
-            // Only elections that no zoo.cfg can choose send any.
+            // Only election algorithms that `zoo.cfg` cannot select send datagrams.
             Effect::Datagram { .. } => {}
             Effect::Known { conn } => {
                 if let Some(Slot::Open { connection, .. }) = self.connections.get(&conn) {
@@ -335,7 +337,7 @@ impl Driver {
                 None => {}
             },
             Effect::Listen { port, addr } => self.listen(port, addr),
-            // What is dropped is aborted.
+            // Dropping the `JoinSet` aborts the accept tasks.
             Effect::Unlisten { port } => drop(self.listeners.remove(&port)),
             Effect::Command { conn, word, argument } => self.command(conn, word, argument),
             Effect::Halt { why } => self.end(Ended::Failed(why)),
@@ -353,7 +355,7 @@ impl Driver {
 
     fn send(&mut self, conn: ConnId, message: Message) {
         let Some(Slot::Open { connection, dirty, .. }) = self.connections.get_mut(&conn) else {
-            // It ended by itself; the core hears of that soon.
+            // The connection has already closed; the core will be notified shortly.
             return;
         };
         if connection.port() == PortKind::Client {
@@ -372,8 +374,8 @@ impl Driver {
         }
     }
 
-    /// Answers a four-letter word and closes. The text is made off this thread: it may have to
-    /// look at files.
+    /// Responds to a four-letter command and closes the connection. The response is rendered on
+    /// another thread because it may read files.
     fn command(&mut self, conn: ConnId, word: [u8; 4], argument: i64) {
         let Some(Slot::Open { mut connection, .. }) = self.connections.remove(&conn) else {
             return;
@@ -402,8 +404,8 @@ impl Driver {
         self.reporter.answer(question, &mut self.endpoint, self.now, sockets)
     }
 
-    /// Hands the batch's writes to the log and sends what it has for others. Who is answered more
-    /// than there is room for goes on with the next batch, when everybody else has had a turn.
+    /// Submits the batch's log writes and flushes its connections. A connection with more output
+    /// than its socket accepts continues in a later batch, after the other connections.
     fn finish_batch(&mut self) {
         if !self.jobs.is_empty() {
             self.log.queue(std::mem::take(&mut self.jobs));
@@ -418,7 +420,7 @@ impl Driver {
         }
     }
 
-    /// Writes to a connection; gives what the core is to hear of that.
+    /// Flushes a connection and returns the resulting input for the core, if any.
     fn flush(&mut self, conn: ConnId) -> Option<Input> {
         let Slot::Open { connection, dirty, .. } = self.connections.get_mut(&conn)? else {
             return None;
@@ -429,7 +431,7 @@ impl Driver {
             Flushed::Rest => None,
             Flushed::Gone => Some(Input::ConnDown { conn }),
             Flushed::TooSlow => {
-                warn!("{} reads too slowly, its connection is closed", connection.remote());
+                warn!("closing the connection to {}: it reads too slowly", connection.remote());
                 Some(Input::ConnDown { conn })
             }
         }
@@ -450,7 +452,7 @@ impl Driver {
     }
 }
 
-/// Both clocks.
+/// The source of monotonic and wall-clock time.
 struct Clock {
     started: Instant,
 }
@@ -462,7 +464,7 @@ impl Clock {
 
     fn now(&self) -> Now {
         let mono = u64::try_from(self.started.elapsed().as_micros()).unwrap_or(u64::MAX);
-        // A clock before 1970 is shown as 1970; it only stamps znodes.
+        // A time before 1970 is clamped to 1970; it is used only for znode timestamps.
         let wall = SystemTime::now().duration_since(UNIX_EPOCH).unwrap_or_default();
         let wall = i64::try_from(wall.as_millis()).unwrap_or(i64::MAX);
         Now { mono: Mono(mono), wall: WallMs(wall) }

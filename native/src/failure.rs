@@ -1,13 +1,13 @@
-//! Why a command failed, as its user is told.
+//! The error type of the binary's commands.
 
 use std::fmt;
 
-/// Why a command failed: one line, and the exit code.
+/// A command failure, with its exit code and error message.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Failure {
     /// The process's exit code.
     pub code: u8,
-    /// What to tell the user; nothing more if it is empty.
+    /// The error message; empty if there is nothing more to print.
     pub message: String,
 }
 
@@ -16,17 +16,17 @@ impl Failure {
         Failure { code: 1, message: message.to_string() }
     }
 
-    /// The configuration cannot be used.
+    /// Creates a failure for an invalid configuration (exit code 2).
     pub fn config(message: impl fmt::Display) -> Failure {
         Failure { code: 2, message: message.to_string() }
     }
 
-    /// The data directory cannot be used.
+    /// Creates a failure for an unusable data directory (exit code 3).
     pub fn data(message: impl fmt::Display) -> Failure {
         Failure { code: 3, message: message.to_string() }
     }
 
-    /// For a command that has already said what is wrong.
+    /// Creates a failure for a command that has already printed its error.
     pub fn said() -> Failure {
         Failure::general("")
     }

@@ -1,9 +1,9 @@
 //! Detects other processes that use a server's data directories or ports.
 //!
-//! ZooKeeper takes no lock, so a free `zablab.lock` proves nothing. Three signs are checked, none
-//! of which needs an answer from the process: a data file is open for writing, a ZooKeeper command
-//! line leads to one of the directories, or a port is bound. A process on another machine, or one
-//! that a container hides, is detected only by its ports.
+//! ZooKeeper takes no lock, so an unlocked `zablab.lock` does not mean that the data is unused.
+//! Three conditions are checked, none of which needs a response from the process: a data file is
+//! open for writing, a ZooKeeper command line refers to one of the directories, or a port is bound.
+//! A process on another machine or in another container is detected only by its ports.
 
 use std::fmt;
 use std::fs;
@@ -36,7 +36,7 @@ const RETRY_PAUSE: Duration = Duration::from_millis(200);
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct DataUser {
     pub process: Process,
-    /// The file that it has open for writing, or the directory that it is configured with.
+    /// The file that the process has open for writing, or its configured directory.
     path: PathBuf,
 }
 
@@ -47,8 +47,8 @@ impl fmt::Display for DataUser {
     }
 }
 
-/// The processes that use one of these directories (`dataDir`, `dataLogDir`). Readers, such as a
-/// backup, do not count.
+/// Returns the processes that use one of `dirs` (`dataDir`, `dataLogDir`). Readers, such as backup
+/// tools, are ignored.
 pub fn data_users(dirs: &[&Path]) -> Vec<DataUser> {
     let entries = dirs.iter().flat_map(|dir| fs::read_dir(dir.join(VERSION_FOLDER))).flatten();
     let locks = dirs.iter().map(|dir| lock_path(dir));
@@ -72,7 +72,7 @@ pub fn data_users(dirs: &[&Path]) -> Vec<DataUser> {
 /// Fails if a process uses one of these directories, and does not exit within a few seconds.
 ///
 /// # Errors
-/// Names the process and the file.
+/// The error names the process and the file in use.
 pub fn require_unused(dirs: &[&Path]) -> Result<(), Failure> {
     retry(Some(BIND_RETRY_S), || match data_users(dirs).first() {
         Some(user) => Err(Failure::data(format!("{user}; stop that process first"))),
@@ -80,8 +80,9 @@ pub fn require_unused(dirs: &[&Path]) -> Result<(), Failure> {
     })
 }
 
-/// Fails if the data belongs to another user, who runs a ZooKeeper with unknown directories. Its
-/// open files and its working directory are hidden, and its configuration may be private.
+/// Fails if the data belongs to another user who runs a ZooKeeper server with unknown directories.
+/// That process's open files and working directory are hidden, and its configuration may be
+/// unreadable.
 fn refuse_zookeeper_of_owner(dir: &Path) -> Result<(), Failure> {
     let owner = dir.join(VERSION_FOLDER).metadata().ok().map(|found| found.uid());
     let Some(owner) = owner.filter(|owner| *owner != geteuid().as_raw()) else { return Ok(()) };
@@ -96,15 +97,15 @@ fn refuse_zookeeper_of_owner(dir: &Path) -> Result<(), Failure> {
     }
 }
 
-/// Whether the process is a ZooKeeper server whose directories cannot be determined.
+/// Returns whether the process is a ZooKeeper server whose directories cannot be determined.
 fn is_unidentified(process: Process) -> bool {
     zookeeper_arguments(process).is_some() && zookeeper_dirs(process).is_none()
 }
 
-/// Fails if another process has the data of the server that is about to start.
+/// Checks that no other process is using the data of the server that is about to start.
 ///
 /// # Errors
-/// Names the process.
+/// The error names the other process.
 pub fn require_no_other_server(config: &ServerConfig, pid_file: &Path) -> Result<(), Failure> {
     require_unused(&[&config.data_dir, &config.data_log_dir].map(Path::new))?;
     refuse_unidentified_zookeeper(pid_file)
@@ -113,7 +114,7 @@ pub fn require_no_other_server(config: &ServerConfig, pid_file: &Path) -> Result
 /// Fails if the pid file names a running ZooKeeper whose directories cannot be determined.
 ///
 /// # Errors
-/// Names the process and the file.
+/// The error names the process and the pid file.
 pub fn refuse_unidentified_zookeeper(pid_file: &Path) -> Result<(), Failure> {
     match read_pid_file(pid_file) {
         Ok(Some(process)) if is_unidentified(process) => Err(Failure::data(format!(
@@ -125,10 +126,10 @@ pub fn refuse_unidentified_zookeeper(pid_file: &Path) -> Result<(), Failure> {
     }
 }
 
-/// The process that a pid file names; `None` if the file is missing or contains no pid.
+/// Reads a pid file. Returns `None` if the file is missing or contains no pid.
 ///
 /// # Errors
-/// The file cannot be read.
+/// Fails if the file cannot be read.
 pub fn read_pid_file(path: &Path) -> Result<Option<Process>, Failure> {
     match text::read(path) {
         Ok(text) => Ok(text.trim().parse().ok().map(Process)),
@@ -137,7 +138,7 @@ pub fn read_pid_file(path: &Path) -> Result<Option<Process>, Failure> {
     }
 }
 
-/// Whether a ZooKeeper that is known to use other directories listens on the port.
+/// Returns whether a ZooKeeper server that uses different directories is listening on `port`.
 pub fn is_other_zookeeper(port: u16, dirs: &[&Path]) -> bool {
     let listens = |process: &Process| {
         zookeeper_dirs(*process).is_some() && process.listens_on(port).unwrap_or(false)
@@ -150,7 +151,7 @@ fn is_same_data(a: &Path, b: &Path) -> bool {
     is_same_file(a, b) || is_same_file(&a.join(VERSION_FOLDER), &b.join(VERSION_FOLDER))
 }
 
-/// The arguments after the main class, if the process is a ZooKeeper server.
+/// Returns the arguments after the main class, if the process is a ZooKeeper server.
 fn zookeeper_arguments(process: Process) -> Option<Vec<PathBuf>> {
     let mut arguments = process.arguments();
     let is_main = |word: &PathBuf| MAIN_CLASSES.iter().any(|class| word.as_os_str() == *class);
@@ -158,8 +159,9 @@ fn zookeeper_arguments(process: Process) -> Option<Vec<PathBuf>> {
     Some(arguments.split_off(main + 1))
 }
 
-/// The directories of a ZooKeeper server. It opens no log until its first write, so an idle server
-/// and a member without a quorum are found only this way. Source: `ZooKeeperServerMain`.
+/// Returns the data directories of a ZooKeeper process, parsing its arguments like
+/// `ZooKeeperServerMain`. ZooKeeper opens no log until its first write, so this is the only way to
+/// detect an idle server or one without a quorum.
 fn zookeeper_dirs(process: Process) -> Option<Vec<PathBuf>> {
     let dirs = match &zookeeper_arguments(process)?[..] {
         [] => return None,
@@ -178,14 +180,14 @@ fn zookeeper_dirs(process: Process) -> Option<Vec<PathBuf>> {
 pub struct Port {
     kind: PortKind,
     pub addr: HostPort,
-    /// For how many seconds binding is retried; `None` without a limit.
+    /// The bind retry time in seconds, or `None` to retry forever.
     pub retry_s: Option<u32>,
-    /// Whether the start fails if the address is not available on this machine.
+    /// Whether startup fails if the address is not available on this machine.
     is_required: bool,
 }
 
 impl Port {
-    /// The client, election and quorum ports of a server.
+    /// Returns the client, election and quorum ports of a server.
     pub fn all(config: &ServerConfig) -> Vec<Port> {
         let usual = Some(BIND_RETRY_S);
         let secure = config.tls.as_ref().and_then(|tls| tls.addr.clone());
@@ -199,7 +201,7 @@ impl Port {
             false => addr.clone(),
         };
         let retry_s = config.sockets.election_bind_retry_s;
-        // Longer retries are for a name that resolves only once the client port answers a probe.
+        // Longer retries allow for a host name that resolves only after a readiness probe succeeds.
         let is_required = retry_s == usual && own.election_addrs().count() == 1;
         for addr in own.election_addrs().map(bound) {
             ports.push(Port { kind: PortKind::Election, addr, retry_s, is_required });
@@ -210,15 +212,15 @@ impl Port {
         ports
     }
 
-    /// Whether a process listens on it.
+    /// Returns whether a process is listening on this port.
     pub fn is_bound(&self) -> bool {
         probe(&self.addr).is_err_and(|error| error.kind() == ErrorKind::AddrInUse)
     }
 
-    /// Checks once that the port would not keep the server from starting.
+    /// Checks once that this port would not prevent the server from starting.
     ///
     /// # Errors
-    /// Names the port and the cause.
+    /// Fails if the port is in use, or is required and cannot be bound.
     pub fn check(&self) -> Result<(), Failure> {
         match probe(&self.addr) {
             Err(error) if self.is_required || error.kind() == ErrorKind::AddrInUse => {
@@ -232,7 +234,7 @@ impl Port {
     /// Repeats [`Port::check`] for as long as the server would retry binding.
     ///
     /// # Errors
-    /// The last result.
+    /// Returns the error of the last attempt.
     pub fn require_free(&self) -> Result<(), Failure> {
         retry(self.retry_s, || self.check())
     }
@@ -243,7 +245,8 @@ fn probe(addr: &HostPort) -> io::Result<()> {
     probe_resolved((addr.host.as_str(), addr.port).to_socket_addrs()?.collect())
 }
 
-/// The first local address decides, IPv4 before IPv6. A wildcard needs both families.
+/// Probes the first address that is local, preferring IPv4. A wildcard address must be free in both
+/// families.
 fn probe_resolved(mut addresses: Vec<SocketAddr>) -> io::Result<()> {
     addresses.sort_by_key(SocketAddr::is_ipv6);
     if let Some(wildcard) = addresses.iter().find(|address| address.ip().is_unspecified()) {
@@ -278,7 +281,7 @@ fn retry(seconds: Option<u32>, check: impl Fn() -> Result<(), Failure>) -> Resul
             return Err(failure);
         }
         if is_late && !std::mem::replace(&mut has_warned, true) {
-            warn!("{}; it is tried again", failure.message);
+            warn!("{}; retrying", failure.message);
         }
         sleep(RETRY_PAUSE);
     }
@@ -292,9 +295,9 @@ mod tests {
     use super::*;
 
     #[test]
-    fn only_the_address_that_the_listener_prefers_must_be_free() {
-        let other = TcpListener::bind("127.0.0.1:0").expect("a port is free");
-        let taken = other.local_addr().expect("it is bound");
+    fn probes_only_the_preferred_address() {
+        let other = TcpListener::bind("127.0.0.1:0").expect("failed to bind");
+        let taken = other.local_addr().expect("no local address");
         let free = SocketAddr::new(taken.ip(), 0);
         assert!(probe_resolved(vec![free, taken]).is_ok());
         let ipv6_first = vec![(Ipv6Addr::LOCALHOST, 0).into(), taken, free];

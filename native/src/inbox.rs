@@ -1,8 +1,8 @@
-//! The one queue into the core thread.
+//! The event queue of the core thread.
 //!
-//! Bytes of connections wait for room, so that a busy core slows its clients down instead of
-//! filling the memory. Everything else (a connection came or went, the disk answered) is let in at
-//! once: there is at most a handful of it for each connection and each batch of writes.
+//! Data from connections is subject to backpressure, so that a busy core slows its clients down
+//! instead of exhausting memory. All other events, such as connection changes and disk completions,
+//! are queued immediately, because there are only a few per connection or write batch.
 
 use std::net::SocketAddr;
 use std::sync::Arc;
@@ -15,53 +15,53 @@ use zablab_core::types::ConnId;
 use crate::admin::{Question, Status};
 use crate::net::Stream;
 
-/// Chunks of bytes that may wait for the core. With chunks of up to
-/// [`READ_CHUNK_MAX`](crate::net::READ_CHUNK_MAX) bytes this bounds the memory of the queue.
+/// The maximum number of queued data chunks. Together with
+/// [`READ_CHUNK_MAX`](crate::net::READ_CHUNK_MAX), this bounds the queue's memory.
 const CHUNKS_MAX: usize = 1024;
-/// Events that the core takes before it looks after its effects again.
+/// The maximum number of events that the core thread processes per batch.
 const BATCH_MAX: usize = 512;
 
-/// What the core thread is told.
+/// An event for the core thread.
 #[derive(Debug)]
 pub enum Event {
-    /// Something for the core itself.
+    /// An input for the core.
     Input(Input),
-    /// A connection stands; the core has not heard of it yet.
+    /// A connection has been established and the core has not been notified yet.
     Up {
-        /// Its name.
+        /// The connection id.
         conn: ConnId,
-        /// On which kind of port.
+        /// The kind of port that the connection uses.
         port: PortKind,
-        /// Its socket, after a handshake if there is one.
+        /// The connection's stream, after any handshake.
         stream: Stream,
-        /// The other side.
+        /// The remote address.
         remote: SocketAddr,
     },
-    /// A port that was to be opened is open.
+    /// A requested port has been opened.
     Listening,
-    /// Somebody wants a report.
+    /// A status query, with the channel for its response.
     Asked(Question, oneshot::Sender<Status>),
-    /// The server cannot go on, in one line.
+    /// A fatal error, with its message.
     Fatal(String),
-    /// Somebody asked the server to end.
+    /// A shutdown request.
     Stop,
 }
 
-/// The end that everybody holds.
+/// The sending half of the event queue.
 #[derive(Clone, Debug)]
 pub struct Inbox {
     events: mpsc::UnboundedSender<Event>,
     room: Arc<Semaphore>,
 }
 
-/// The end that only the core thread holds.
+/// The receiving half of the event queue, owned by the core thread.
 #[derive(Debug)]
 pub struct Events {
     events: mpsc::UnboundedReceiver<Event>,
     room: Arc<Semaphore>,
 }
 
-/// A new queue.
+/// Creates an event queue.
 pub fn inbox() -> (Inbox, Events) {
     let (sender, receiver) = mpsc::unbounded_channel();
     let room = Arc::new(Semaphore::new(CHUNKS_MAX));
@@ -69,21 +69,21 @@ pub fn inbox() -> (Inbox, Events) {
 }
 
 impl Inbox {
-    /// Tells at once. Once the core thread has ended nobody listens, and that is fine.
+    /// Queues an event without waiting. The event is dropped if the core thread has exited.
     pub fn tell(&self, event: Event) {
         let _ = self.events.send(event);
     }
 
-    /// Asks for a report; none comes once the core thread has ended.
+    /// Sends a status query. The receiver fails if the core thread has exited.
     pub fn ask(&self, question: Question) -> oneshot::Receiver<Status> {
         let (reply, answer) = oneshot::channel();
         self.tell(Event::Asked(question, reply));
         answer
     }
 
-    /// Hands over bytes of a connection as soon as there is room.
+    /// Queues data from a connection, waiting until the queue has capacity.
     pub async fn chunk(&self, conn: ConnId, chunk: Bytes) {
-        // The semaphore is never closed; if it were, the core would be gone as well.
+        // The semaphore is never closed while the core thread is running.
         if let Ok(permit) = self.room.acquire().await {
             permit.forget();
             self.tell(Event::Input(Input::Bytes { conn, chunk }));
@@ -92,8 +92,8 @@ impl Inbox {
 }
 
 impl Events {
-    /// Waits for the first event, and puts all that are there into an empty `batch`. Nothing is
-    /// lost if the wait is given up.
+    /// Waits for at least one event and moves the available events into the empty `batch`. Cancel
+    /// safe.
     pub async fn wait(&mut self, batch: &mut Vec<Event>) {
         if self.events.recv_many(batch, BATCH_MAX).await == 0 {
             batch.push(Event::Stop);
@@ -102,7 +102,7 @@ impl Events {
         self.room.add_permits(chunks);
     }
 
-    /// Whether nothing is there.
+    /// Returns whether the queue is empty.
     pub fn is_empty(&self) -> bool {
         self.events.is_empty()
     }
@@ -119,7 +119,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_full_queue_holds_back_bytes_but_not_the_rest() {
+    fn full_queue_blocks_only_data_chunks() {
         let runtime = tokio::runtime::Builder::new_current_thread().build().expect("a runtime");
         let (inbox, mut events) = inbox();
         runtime.block_on(async {
@@ -129,7 +129,7 @@ mod tests {
             let mut one_more = Box::pin(inbox.chunk(ConnId(1), Bytes::from_static(b"y")));
             tokio::select! {
                 biased;
-                () = &mut one_more => panic!("the queue took more than its limit"),
+                () = &mut one_more => panic!("the queue exceeded its capacity"),
                 () = std::future::ready(()) => {}
             }
             inbox.tell(Event::Stop);
@@ -145,7 +145,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn nobody_left_means_stop() {
+    async fn stops_when_all_senders_are_dropped() {
         let (inbox, mut events) = inbox();
         drop(inbox);
         let mut batch = Vec::new();

@@ -1,15 +1,16 @@
-//! The server's log: what happened, as the core tells it, one line for each event.
+//! Writes the core's events to the server log, one line per event.
 //!
-//! Milestones (roles, phases, histories) are shown by default, the rest at level `debug`.
+//! Major events (role, phase and history changes) are logged by default, and all others at `debug`
+//! level.
 
 use tracing::{debug, error, info, warn};
 use zablab_core::trace::Event;
 use zablab_core::types::Mono;
 
-/// How long equal warnings are only counted, in ms.
+/// The interval in milliseconds during which repeated warnings are counted instead of logged.
 const REPEATED_AFTER_MS: u64 = 100;
 
-/// Where lines go, and what is held back.
+/// Logs core events and rate-limits repeated warnings.
 #[derive(Debug, Default)]
 pub struct Journal {
     quotas: Repeats,
@@ -17,7 +18,7 @@ pub struct Journal {
 }
 
 impl Journal {
-    /// Writes what is to be written when this has happened.
+    /// Logs an event.
     pub fn record(&mut self, now: Mono, event: &Event) {
         match event {
             Event::QuotaExceeded(over) => {
@@ -40,18 +41,18 @@ impl Journal {
     }
 }
 
-/// Warnings of one kind. Equal ones in a row are counted, and the count is told after a while with
-/// the next of them, or with the first other one. Source: Java's `RateLogger`.
+/// Collapses consecutive identical warnings, like ZooKeeper's `RateLogger`. The repeat count is
+/// logged with the first repeat after the interval, or with the next different warning.
 #[derive(Debug, Default)]
 struct Repeats {
     last: String,
     since: Mono,
-    /// How often it came after it was last written.
+    /// The number of repeats since the warning was last logged.
     count: u64,
 }
 
 impl Repeats {
-    /// The lines that one more warning gives.
+    /// Records a warning and returns the lines to log.
     fn lines(&mut self, now: Mono, warning: String) -> Vec<String> {
         if warning != self.last {
             let lines = self.counted().into_iter().chain([warning.clone()]).collect();
@@ -77,12 +78,12 @@ impl Repeats {
     }
 }
 
-/// Writes the line of one event.
+/// Logs a single event at the appropriate level.
 fn write(event: &Event) {
     match event {
         Event::ElectionStarted { round } => info!("looking for a leader, round {round}"),
         Event::Elected { vote } => {
-            info!("server {} is elected, its last zxid is {}", vote.leader, vote.zxid);
+            info!("server {} is elected leader with last zxid {}", vote.leader, vote.zxid);
         }
         Event::RoleChanged { role, leader: Some(leader) } => {
             info!("role: {role:?}, the leader is server {leader}");
@@ -92,25 +93,26 @@ fn write(event: &Event) {
         Event::RoleLeft { role, why } => warn!("no longer {role:?}: {why:?}"),
         Event::EpochProposed { epoch } => info!("the new epoch is {epoch}"),
         Event::Established { epoch } => info!("leadership of epoch {epoch} is established"),
-        Event::LearnerRefused { learner, why } => warn!("server {learner} is refused: {why:?}"),
+        Event::LearnerRefused { learner, why } => warn!("refused learner {learner}: {why:?}"),
         Event::SyncChosen { learner, peer_last, mode, to, entries } => info!(
-            "server {learner} has {peer_last} and is brought to {to} by {mode:?}, {entries} entries"
+            "syncing server {learner} from {peer_last} to {to} by {mode:?}, {entries} entries"
         ),
         Event::HistoryAdopted { epoch, last } => {
-            info!("in step with the leader of epoch {epoch}, last zxid {last}");
+            info!("synchronized with the leader of epoch {epoch}, last zxid {last}");
         }
-        Event::Truncated { after } => warn!("the log was cut after {after}"),
-        Event::SnapshotInstalled { zxid } => info!("the leader's snapshot of {zxid} is installed"),
+        Event::Truncated { after } => warn!("truncated the transaction log to {after}"),
+        Event::SnapshotInstalled { zxid } => info!("installed the leader's snapshot at {zxid}"),
         Event::ConfigSeen { version } => info!("configuration {version} was proposed"),
-        Event::ConfigActivated { version } => info!("configuration {version} is in force"),
-        Event::LeaderDesignated { leader } => info!("server {leader} is designated to lead"),
-        // A separate call has its own rate limit, so other refusals cannot suppress these lines.
+        Event::ConfigActivated { version } => info!("configuration {version} is now active"),
+        Event::LeaderDesignated { leader } => info!("server {leader} is the designated leader"),
+        // A separate call site has its own rate limit, so other refusals cannot suppress these
+        // lines.
         Event::ClientRefused { conn, why } if event.is_failed_login() => {
             warn!("client connection {conn} is refused: {why}");
         }
         Event::ClientRefused { conn, why } => info!("client connection {conn} is refused: {why}"),
         Event::ReadOnlyBegan => warn!("no leader: serving reads to read-only clients"),
-        Event::ReadOnlyEnded => info!("read-only clients are cut off"),
+        Event::ReadOnlyEnded => info!("leaving read-only mode and disconnecting its clients"),
         Event::LocalSessionEnded { session, expired: true } => {
             info!("local session {session} has expired");
         }
@@ -125,7 +127,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn equal_warnings_in_a_row_are_counted() {
+    fn collapses_consecutive_identical_warnings() {
         let mut repeats = Repeats::default();
         let mut at = |ms, warning: &str| repeats.lines(Mono(0).plus_ms(ms), warning.into());
         assert_eq!(at(1000, "a"), ["a"]);

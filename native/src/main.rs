@@ -1,7 +1,7 @@
-//! The server, and the commands around it.
+//! The `zablab` binary: the server and its command-line tools.
 //!
-//! Everything that decides is in `zablab-core`; here are sockets, files, clocks and processes.
-//! `driver` is the place where both meet.
+//! All protocol logic is in `zablab-core`. This crate provides sockets, files, clocks and process
+//! management, and `driver` connects the two.
 #![forbid(unsafe_code)]
 
 mod admin;
@@ -34,7 +34,7 @@ use std::process::ExitCode;
 use clap::Parser;
 use mimalloc::MiMalloc;
 
-/// Much is made on one thread and freed on another, which is slow with the system's allocator.
+/// Many allocations are freed on a different thread, which is slow with the system allocator.
 #[global_allocator]
 static ALLOCATOR: MiMalloc = MiMalloc;
 
@@ -50,7 +50,7 @@ fn main() -> ExitCode {
         Err(failure) => {
             if !failure.message.is_empty() {
                 if has_log_file {
-                    // Standard error may be an older log file by now.
+                    // Standard error may point to a rotated log file by now.
                     tracing::error!("{}", failure.message);
                 }
                 // On a full disk `eprintln!` would panic, and change the exit code.

@@ -1,7 +1,7 @@
-//! The checks before a start: everything that `serve` needs is loaded, and no file is changed.
+//! Startup checks that load everything `serve` needs without modifying any file.
 //!
-//! Every command that starts a server, or reports whether one would start, calls [`run`]. Not here:
-//! recovery of the data (see [`crate::storage::open`]).
+//! Every command that starts a server, or reports whether one would start, calls [`run`]. For data
+//! recovery, see [`crate::storage::open`].
 
 use std::io::{self, ErrorKind};
 use std::os::unix::fs::MetadataExt;
@@ -22,23 +22,23 @@ use crate::net::{self, Acceptor, Network};
 use crate::script_variables::ScriptVariables;
 use crate::storage::{self, Disk, VERSION_FOLDER};
 
-/// Why the checks are run.
+/// The reason for running the checks.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Purpose {
     /// This process becomes the server.
     Serve,
     /// This process starts a server in the background, with a log file and a pid file.
     Start,
-    /// This process only reports, and its user need not be the server's.
+    /// This process only reports, and may run as a different user than the server.
     Report,
 }
 
-/// What a server needs besides its data.
+/// Everything a server needs to start, except its data.
 #[derive(Debug)]
 pub struct Preflight {
-    /// With `myid`, the dynamic files, Java's options and the JAAS file.
+    /// The configuration, including `myid`, dynamic files, JVM options and the JAAS file.
     pub config: ServerConfig,
-    /// With the key stores and trust stores.
+    /// The network setup, with its key stores and trust stores loaded.
     pub network: Network,
     pub variables: ScriptVariables,
 }
@@ -46,7 +46,7 @@ pub struct Preflight {
 /// Loads and checks everything. TLS handshakes of the resulting network run on `handshakes`.
 ///
 /// # Errors
-/// The first reason why the server would not start.
+/// Returns the first problem that would prevent the server from starting.
 pub fn run(path: &Path, purpose: Purpose, handshakes: Handle) -> Result<Preflight, Failure> {
     let mut config = config_file::load(path)?;
     let variables = ScriptVariables::read(path, Path::new(&config.data_dir));
@@ -85,41 +85,43 @@ pub fn run(path: &Path, purpose: Purpose, handshakes: Handle) -> Result<Prefligh
     Ok(Preflight { config, network, variables })
 }
 
-/// [`run`] for a command that does not serve.
+/// Calls [`run`] with a temporary runtime, for commands that do not serve.
 ///
 /// # Errors
-/// The first reason why the server would not start.
+/// Returns the first problem that would prevent the server from starting.
 pub fn check(path: &Path, purpose: Purpose) -> Result<Preflight, Failure> {
     let runtime = Builder::new_current_thread().enable_all().build().map_err(Failure::general)?;
     run(path, purpose, runtime.handle().clone())
 }
 
-/// A server starts with an expired certificate and warns. Checks before a stop must fail instead.
+/// Checks the certificates' validity periods. A starting server only warns about an expired
+/// certificate, but a check made before stopping a running server must fail.
 ///
 /// # Errors
-/// A certificate that handshakes depend on is outside its validity period.
+/// Fails if a certificate needed for handshakes is outside its validity period.
 pub fn require_valid_certificates(path: &Path, config: &ServerConfig) -> Result<(), Failure> {
     let client = config.tls.iter().map(|tls| &tls.context);
     let mut contexts = client.chain(config.quorum_tls.iter().map(|tls| &tls.context));
     contexts.try_for_each(net::require_valid_dates).map_err(|error| refused(path, error))
 }
 
-/// Replays the data as a start would. A running server may have the only intact copy in memory.
+/// Checks that the data can be recovered, because a running server may hold the only intact copy in
+/// memory.
 ///
 /// # Errors
-/// Why recovery would refuse the data.
+/// Fails if recovery would reject the data.
 pub fn require_recoverable(config: &ServerConfig) -> Result<(), Failure> {
     let [data_dir, log_dir] = data_dirs(config);
     let (disk, standalone) = (Disk::at(data_dir, log_dir), config.membership.ensemble.is_none());
     storage::inspect_live(&disk, config.files, standalone).map(drop).map_err(Failure::data)
 }
 
-/// `dataDir` and `dataLogDir`.
+/// Returns `dataDir` and `dataLogDir`.
 pub fn data_dirs(config: &ServerConfig) -> [&Path; 2] {
     [&config.data_dir, &config.data_log_dir].map(Path::new)
 }
 
-/// A server runs without its AdminServer, so this is a warning, as it is in `serve`.
+/// Warns if the AdminServer would not start. As in `serve`, this is not fatal.
 fn check_admin_server(config: &ServerConfig) {
     let https = config.monitoring.admin_server.as_ref().and_then(|admin| admin.https.as_ref());
     if let Some(Err(error)) = https.map(|https| Acceptor::load(&https.context)) {
@@ -127,7 +129,8 @@ fn check_admin_server(config: &ServerConfig) {
     }
 }
 
-/// Without `datadir.autocreate`, a missing directory may be a disk that is not mounted.
+/// Fails if the data directory is missing. Without `datadir.autocreate`, that may indicate an
+/// unmounted disk.
 fn require_initialized(dir: &Path) -> Result<(), Failure> {
     let dir = dir.join(VERSION_FOLDER);
     if dir.is_dir() {
@@ -137,7 +140,7 @@ fn require_initialized(dir: &Path) -> Result<(), Failure> {
     Err(Failure::data(format!("{} is missing, and {cause}", dir.display())))
 }
 
-/// Checks that the server can write everywhere it will.
+/// Checks that the server has write access to every path it uses.
 fn check_destinations(
     config: &ServerConfig,
     variables: &ScriptVariables,

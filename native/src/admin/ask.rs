@@ -1,4 +1,4 @@
-//! Asking a server one of its four-letter words.
+//! A client for the four-letter word commands.
 
 use std::io;
 use std::net::IpAddr;
@@ -9,15 +9,15 @@ use tokio::net::TcpStream;
 use tokio::time::timeout;
 use zablab_core::config::HostPort;
 
-/// How long an answer may take.
+/// The timeout for a command, including connecting.
 pub const ANSWER_FOR: Duration = Duration::from_secs(5);
-/// The longest answer that is read, in bytes; more than any of these words has.
+/// The maximum response size in bytes; larger than the output of any command sent here.
 const ANSWER_MAX: u64 = 1 << 20;
 
-/// The answer to `word`.
+/// Sends the four-letter command `word` to `addr` and returns the response.
 ///
 /// # Errors
-/// No connection, no answer in time, or one that is no text.
+/// Fails if the connection fails, the command times out, or the response is not UTF-8.
 pub async fn ask(addr: &HostPort, word: &str) -> io::Result<String> {
     let asked = async {
         let mut stream = TcpStream::connect((addr.host.as_str(), addr.port)).await?;
@@ -29,23 +29,24 @@ pub async fn ask(addr: &HostPort, word: &str) -> io::Result<String> {
     timeout(ANSWER_FOR, asked).await.unwrap_or_else(|_| Err(io::ErrorKind::TimedOut.into()))
 }
 
-/// What the server says it is (`leader`, `follower`, ...), if it serves clients.
+/// Returns the server's mode (`leader`, `follower`, ...), or `None` if it is not serving clients.
 pub async fn mode(addr: &HostPort) -> Option<String> {
     mode_in(&ask(addr, "srvr").await.ok()?)
 }
 
-/// The same in an answer to `srvr`.
+/// Extracts the server's mode from the output of `srvr`.
 pub fn mode_in(answer: &str) -> Option<String> {
     answer.lines().find_map(|line| line.strip_prefix("Mode: ")).map(str::to_owned)
 }
 
-/// Whether somebody serves clients at this address of a `zoo.cfg`; for threads without a runtime.
+/// Returns whether a server is serving clients at `client_addr`. Blocks, so it must be called
+/// outside an async runtime.
 pub fn is_served(client_addr: &HostPort) -> bool {
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build();
     runtime.is_ok_and(|runtime| runtime.block_on(mode(&reachable(client_addr))).is_some())
 }
 
-/// The address to connect to; a server on all addresses is asked on this machine's own.
+/// Returns the address to connect to, replacing a wildcard host with `localhost`.
 pub fn reachable(addr: &HostPort) -> HostPort {
     let any = addr.host.parse::<IpAddr>().is_ok_and(|ip| ip.is_unspecified());
     let host = if any { "localhost".into() } else { addr.host.clone() };

@@ -1,7 +1,7 @@
-//! The AdminServer: which commands there are, and how one is answered.
+//! The AdminServer's command table and dispatch.
 //!
-//! As in ZooKeeper, most errors come with status 200, in the field `error`. Source: Java's
-//! `Commands` and `JettyAdminServer`, and answers of 3.8.0.
+//! As in ZooKeeper, most errors are returned with HTTP status 200 in the `error` field. Based on
+//! ZooKeeper's `Commands` and `JettyAdminServer`, and on responses recorded from 3.8.0.
 
 mod clients;
 mod ensemble;
@@ -22,20 +22,20 @@ use super::status::{NOT_SERVING, Status};
 use super::web::{Call, Site};
 use crate::inbox::Inbox;
 
-/// What a command does.
+/// How a command is handled.
 #[derive(Clone, Copy)]
 enum Action {
-    /// It reports, whatever the server does.
+    /// Available in every server state.
     Always(fn(&Status) -> Value),
-    /// It reports while clients are served.
+    /// Available only while the server is serving clients.
     Serving(Question, fn(&Status) -> Value),
     SetTraceMask,
     Snapshot,
-    /// Nothing, for this reason.
+    /// Not supported, for the given reason.
     Refused(&'static str),
 }
 
-/// The commands of ZooKeeper 3.9, each with all its names.
+/// The AdminServer commands of ZooKeeper 3.9, with their aliases.
 const COMMANDS: [(&[&str], Action); 28] = [
     (&["configuration", "conf", "config"], Serving(State, server::configuration)),
     (&["connection_stat_reset", "crst"], Serving(Question::ResetClients, nothing)),
@@ -45,12 +45,12 @@ const COMMANDS: [(&[&str], Action); 28] = [
     (&["environment", "env", "envi"], Always(server::environment)),
     (&["get_trace_mask", "gtmk"], Always(server::trace_mask)),
     (&["hash"], Serving(Question::Digests, server::digests)),
-    (&["initial_configuration", "icfg"], Refused("zoo.cfg is not shown: it may hold passwords")),
+    (&["initial_configuration", "icfg"], Refused("Not supported: zoo.cfg may contain passwords")),
     (&["is_read_only", "isro"], Serving(State, server::read_only)),
     (&["last_snapshot", "lsnp"], Serving(State, server::last_snapshot)),
     (&["leader", "lead"], Serving(State, ensemble::leader)),
     (&["monitor", "mntr"], Always(server::monitor)),
-    (&["observer_connection_stat_reset", "orst"], Refused("Nothing is counted for each observer")),
+    (&["observer_connection_stat_reset", "orst"], Refused("Not supported: no per-observer stats")),
     (&["observers", "obsr"], Serving(State, ensemble::observers)),
     (&["restore", "rest"], Refused("Stop the servers and restore their data directories instead")),
     (&["ruok"], Serving(State, nothing)),
@@ -59,7 +59,7 @@ const COMMANDS: [(&[&str], Action); 28] = [
     (&["snapshot", "snap"], Action::Snapshot),
     (&["stat_reset", "srst"], Serving(Question::ResetStats, nothing)),
     (&["stats", "stat"], Serving(State, clients::stats)),
-    (&["system_properties", "sysp"], Refused("There is no Java machine; see environment")),
+    (&["system_properties", "sysp"], Refused("Not supported without a JVM; use environment")),
     (&["voting_view"], Serving(State, ensemble::voting_view)),
     (&["watch_summary", "wchs"], Serving(Question::Watches, clients::watch_summary)),
     (&["watches", "wchc"], Serving(Question::Watches, clients::watches)),
@@ -67,11 +67,11 @@ const COMMANDS: [(&[&str], Action); 28] = [
     (&["zabstate"], Always(ensemble::zab_state)),
 ];
 
-/// Why a command was not done.
+/// The HTTP status and error message of a failed command.
 #[derive(Debug)]
 struct Refusal(StatusCode, String);
 
-/// The commands of one server.
+/// The HTTP handler for a server's AdminServer commands.
 #[derive(Debug)]
 pub struct Commands {
     url: String,
@@ -95,7 +95,7 @@ impl Site for Commands {
 }
 
 impl Commands {
-    /// Those of the server with this inbox.
+    /// Creates a handler that queries the server through `inbox`.
     pub fn new(config: &AdminServer, inbox: Inbox) -> Commands {
         Commands { url: config.command_url.clone(), snapshots: Snapshots::new(config), inbox }
     }

@@ -1,7 +1,7 @@
-//! What the driver measures itself, beside the core's own counters.
+//! Metrics recorded by the driver, in addition to the core's counters.
 //!
-//! Atomics, because several threads count and any may read; nothing is decided by them, so no
-//! order between them is needed.
+//! Several threads update and read these counters. No logic depends on them, so relaxed atomics are
+//! sufficient.
 
 use std::collections::BTreeMap;
 use std::fmt;
@@ -12,32 +12,32 @@ use std::time::Duration;
 use serde_json::Value;
 use zablab_core::tree::OverQuota;
 
-/// All counters of a process.
+/// The driver's metrics for one server process.
 #[derive(Debug)]
 pub struct Counters {
     /// Bytes read from clients.
     pub bytes_received: AtomicU64,
-    /// Bytes of all messages sent to clients, without their length fields.
+    /// Bytes sent to clients, excluding length prefixes.
     pub response_bytes: AtomicU64,
-    /// Size of the last message to a client; -1 before the first.
+    /// The size of the last client response, or -1 if none has been sent.
     response_last: AtomicI64,
-    /// Size of the smallest; -1 before the first.
+    /// The size of the smallest client response, or -1 if none has been sent.
     response_min: AtomicI64,
-    /// Size of the largest; -1 before the first.
+    /// The size of the largest client response, or -1 if none has been sent.
     response_max: AtomicI64,
-    /// Syncs of a batch of log writes.
+    /// The time taken to fsync each batch of log writes.
     pub fsync: Summary,
-    /// Snapshots written in the background.
+    /// The time taken to write each background snapshot.
     pub snapshot: Summary,
-    /// Recoveries from the disk: at the start, and when a role ends.
+    /// The time taken to load the database from disk, at startup and after leaving a role.
     pub db_init: Summary,
-    /// Elections, until this server knew its leader.
+    /// The time taken by each leader election.
     pub election: Summary,
-    /// Writes that a hard quota refused, by the first component of the path.
+    /// The number of writes rejected by a hard quota, keyed by the first path component.
     quota_errors: Mutex<BTreeMap<String, u64>>,
 }
 
-/// Durations in ms: enough for Java's "simple" summaries.
+/// A summary of durations in milliseconds, like ZooKeeper's `AvgMinMaxCounter`.
 #[derive(Debug)]
 pub struct Summary {
     count: AtomicU64,
@@ -46,28 +46,28 @@ pub struct Summary {
     max_ms: AtomicU64,
 }
 
-/// What a [`Summary`] has counted; zeros before the first.
+/// The values of a [`Summary`] at one point in time; all zero if it has no samples.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Durations {
-    /// How many.
+    /// The number of samples.
     pub count: u64,
-    /// Their sum.
+    /// The sum of all samples.
     pub sum_ms: u64,
-    /// The shortest.
+    /// The smallest sample.
     pub min_ms: u64,
-    /// The longest.
+    /// The largest sample.
     pub max_ms: u64,
 }
 
-/// A number with up to four places after the point and at least one, as Java shows means.
+/// An average, displayed with one to four decimal places as in ZooKeeper.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub struct Mean(f64);
 
-/// The length field in front of each message to a client.
+/// The size of the length prefix of each client response.
 const LENGTH_FIELD: usize = 4;
 
 impl Counters {
-    /// Nothing counted yet.
+    /// Creates counters with no samples.
     pub fn new() -> Counters {
         Counters {
             bytes_received: AtomicU64::new(0),
@@ -83,7 +83,7 @@ impl Counters {
         }
     }
 
-    /// Counts a write that exceeded a quota, if the limit is a hard one.
+    /// Counts a quota violation if the quota is a hard limit.
     pub fn count_quota_error(&self, over: &OverQuota) {
         if let (true, Some(namespace)) = (over.hard, over.path.split('/').nth(1)) {
             let mut errors = self.quota_errors.lock().unwrap_or_else(PoisonError::into_inner);
@@ -91,29 +91,30 @@ impl Counters {
         }
     }
 
-    /// The number of writes that a hard quota refused, by top-level znode.
+    /// Returns the number of writes rejected by a hard quota, keyed by top-level znode.
     pub fn quota_errors(&self) -> BTreeMap<String, u64> {
         self.quota_errors.lock().unwrap_or_else(PoisonError::into_inner).clone()
     }
 
-    /// Of the last, the smallest and the largest message to a client.
+    /// Returns the last, minimum and maximum client response size.
     pub fn response_sizes(&self) -> [i64; 3] {
         [&self.response_last, &self.response_min, &self.response_max].map(|size| size.load(Relaxed))
     }
 
-    /// Forgets them.
+    /// Resets the response size statistics.
     pub fn reset_response_sizes(&self) {
         for size in [&self.response_last, &self.response_min, &self.response_max] {
             size.store(-1, Relaxed);
         }
     }
 
-    /// Counts bytes that came from a client.
+    /// Records bytes received from a client.
     pub fn received(&self, bytes: usize) {
         self.bytes_received.fetch_add(bytes as u64, Relaxed);
     }
 
-    /// Counts a message to a client, given with its length field. Only the core thread does.
+    /// Records a client response whose size includes the length prefix. Must only be called from
+    /// the core thread.
     pub fn responded(&self, message: usize) {
         let size = message.saturating_sub(LENGTH_FIELD);
         self.response_bytes.fetch_add(size as u64, Relaxed);
@@ -137,7 +138,7 @@ impl Summary {
         }
     }
 
-    /// Adds one; whole milliseconds, as Java counts them.
+    /// Adds a sample, truncated to whole milliseconds as in ZooKeeper.
     pub fn add(&self, took: Duration) {
         let ms = u64::try_from(took.as_millis()).unwrap_or(u64::MAX);
         self.count.fetch_add(1, Relaxed);
@@ -146,7 +147,7 @@ impl Summary {
         self.max_ms.fetch_max(ms, Relaxed);
     }
 
-    /// All so far.
+    /// Returns the current values of the summary.
     pub fn read(&self) -> Durations {
         let count = self.count.load(Relaxed);
         let min_ms = if count == 0 { 0 } else { self.min_ms.load(Relaxed) };
@@ -160,7 +161,7 @@ impl Summary {
 }
 
 impl Mean {
-    /// `sum / count`, rounded half up; 0 without a count.
+    /// Returns `sum / count`, rounded half up, or 0 if `count` is 0.
     pub fn of(sum: u64, count: u64) -> Mean {
         let (sum, count) = (u128::from(sum), u128::from(count));
         let ten_thousandths = (sum * 10_000 + count / 2).checked_div(count).unwrap_or(0);

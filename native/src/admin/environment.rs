@@ -1,5 +1,5 @@
-//! `envi`: where the server runs, in the lines of a Java server. What only a Java machine has is
-//! `<NA>`, as Java says of what it does not know.
+//! The output of the `envi` command, with the same keys as ZooKeeper. JVM-specific properties are
+//! reported as `<NA>`, ZooKeeper's placeholder for unknown values.
 
 use std::env;
 use std::fs;
@@ -8,7 +8,7 @@ use super::version::full_version;
 
 const UNKNOWN: &str = "<NA>";
 
-/// Keys and values, in Java's order.
+/// Returns the environment as key-value pairs, in ZooKeeper's order.
 pub fn list() -> Vec<(&'static str, String)> {
     let folder = env::current_dir().map(|folder| folder.display().to_string());
     let _inspection = crate::descriptors::lock_inspection();
@@ -35,7 +35,7 @@ pub fn list() -> Vec<(&'static str, String)> {
     ]
 }
 
-/// As Java calls it.
+/// Returns the CPU architecture under its Java name.
 fn architecture() -> &'static str {
     match env::consts::ARCH {
         "x86_64" => "amd64",
@@ -51,7 +51,7 @@ fn variable(name: &str) -> String {
     env::var(name).unwrap_or_else(|_| UNKNOWN.into())
 }
 
-/// A line of `/proc/meminfo`, which counts in KiB.
+/// Formats the `/proc/meminfo` entry `key`, which is in KiB, as megabytes.
 fn megabytes(memory: &str, key: &str) -> String {
     let line = memory.lines().find_map(|line| line.strip_prefix(key));
     let kib = line.and_then(|line| line.split_whitespace().next()?.parse::<u64>().ok());
@@ -63,7 +63,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn memory_is_told_in_megabytes() {
+    fn reports_memory_in_megabytes() {
         let memory = "MemTotal:       24589012 kB\nMemAvailable:   23000000 kB\n";
         assert_eq!(megabytes(memory, "MemTotal:"), "24012MB");
         assert_eq!(megabytes(memory, "MemAvailable:"), "22460MB");
@@ -71,7 +71,7 @@ mod tests {
     }
 
     #[test]
-    fn the_lines_are_those_of_java() {
+    fn keys_match_zookeeper() {
         let (keys, values): (Vec<&str>, Vec<String>) = list().into_iter().unzip();
         let expected = "zookeeper.version host.name java.version java.vendor java.home \
             java.class.path java.library.path java.io.tmpdir java.compiler os.name os.arch \

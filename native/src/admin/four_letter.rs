@@ -1,7 +1,8 @@
-//! The four-letter words: a plain word on the client port, a text back, then the end.
+//! The four-letter word commands. A client sends one on the client port, and the server replies
+//! with text and closes the connection.
 //!
-//! Source: Java's `org.apache.zookeeper.server.command` and recorded answers of 3.8.0. The words
-//! that list clients, sessions and watches are in [`lists`].
+//! Based on `org.apache.zookeeper.server.command` and on responses recorded from 3.8.0. The
+//! commands that list connections, sessions and watches are in [`lists`].
 
 mod lists;
 
@@ -14,50 +15,50 @@ use super::status::{NOT_SERVING, Question, Status};
 use super::version::full_version;
 use super::{environment, metrics};
 
-/// The connection that asks counts as a client's, as in Java.
+/// As in ZooKeeper, the connection that sent the command counts as a client connection.
 const ASKERS: usize = 1;
 
-/// The words that are answered.
+/// The four-letter commands that need the server's state.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Word {
-    /// The server in short.
+    /// Prints a summary of the server.
     Srvr,
-    /// `srvr` with its clients.
+    /// Prints the `srvr` summary and the client connections.
     Stat,
-    /// Every measured value.
+    /// Prints all metrics.
     Mntr,
-    /// The configuration.
+    /// Prints the configuration.
     Conf,
-    /// Read-only?
+    /// Prints whether the server is in read-only mode.
     Isro,
-    /// The clients, with what each did last.
+    /// Lists the client connections with their statistics.
     Cons,
-    /// Sessions, their ephemeral znodes, connections.
+    /// Lists sessions, ephemeral znodes and connections.
     Dump,
-    /// Where the server runs.
+    /// Prints the server's environment.
     Envi,
-    /// The watches of data, summed up.
+    /// Prints a summary of the data watches.
     Wchs,
-    /// The same by session.
+    /// Lists the data watches by session.
     Wchc,
-    /// The same by path.
+    /// Lists the data watches by path.
     Wchp,
-    /// What the files take.
+    /// Prints the size of the snapshot and log directories.
     Dirs,
-    /// Counts what each client did anew.
+    /// Resets the connection statistics.
     Crst,
-    /// Counts what the server did anew.
+    /// Resets the server statistics.
     Srst,
-    /// A mask of what is traced, which has no meaning here.
+    /// Prints the trace mask, which has no effect in this server.
     Gtmk,
-    /// Sets it.
+    /// Sets the trace mask.
     Stmk,
-    /// Recent digests of the tree.
+    /// Lists recent digests of the data tree.
     Hash,
 }
 
 impl Word {
-    /// What the core thread is asked for it; `argument` came behind the word.
+    /// Returns the status query for this command. `argument` is the value that followed it.
     pub fn question(self, argument: i64) -> Question {
         match self {
             Word::Cons => Question::Clients,
@@ -72,18 +73,18 @@ impl Word {
     }
 }
 
-/// What a word needs to be answered.
+/// How the server responds to a four-letter command.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Answer {
-    /// This text, whatever the state.
+    /// Respond with fixed text.
     Text(String),
-    /// [`render`] of this word with the state.
+    /// Query the server's status and pass it to [`render`].
     Ask(Word),
-    /// Nothing: the word is not known.
+    /// Send no response because the command is unknown.
     Nothing,
 }
 
-/// Looks a word up, and in the list of words allowed.
+/// Resolves a four-letter command and checks it against the whitelist.
 pub fn answer(word: [u8; 4], whitelist: &Whitelist) -> Answer {
     let name = String::from_utf8_lossy(&word);
     if !whitelist.allows(&name) {
@@ -113,7 +114,8 @@ pub fn answer(word: [u8; 4], whitelist: &Whitelist) -> Answer {
     }
 }
 
-/// The text of one word. `asker` is the connection that asked, which is a client's as well.
+/// Renders the output of a command. `requester` is the address of the connection that sent it,
+/// which is listed as a client.
 pub fn render(word: Word, status: &Status, asker: &str) -> String {
     match word {
         Word::Isro => status.view.isro().into(),
@@ -138,7 +140,7 @@ pub fn render(word: Word, status: &Status, asker: &str) -> String {
 
 fn written(write: impl FnOnce(&mut String) -> fmt::Result) -> String {
     let mut text = String::new();
-    write(&mut text).expect("a String takes any text");
+    write(&mut text).expect("writing to a String cannot fail");
     text
 }
 

@@ -1,6 +1,6 @@
-//! What a local ensemble shows in a browser: the page, and a plain list of the servers.
+//! The HTTP server of a local ensemble, which serves the web UI and a plain list of the servers.
 //!
-//! Not here yet: the live stream of events.
+//! Streaming live events is not implemented.
 
 use std::fmt::Write;
 use std::net::{Ipv4Addr, Ipv6Addr};
@@ -21,24 +21,24 @@ use super::web::{Call, Site, WebServer};
 use crate::descriptors::HTTP_CONNECTIONS_MAX;
 use crate::net::{BoundPort, Door};
 
-/// How long a connection may go without a response: the default of the AdminServer.
+/// The idle timeout of a connection; equal to the AdminServer's default.
 const IDLE: Duration = Duration::from_secs(30);
 const FOREIGN_HOST: &str = "invalid Host header: use localhost or an IP address in the URL\n";
 
-/// A server of the list.
+/// An entry in the server list.
 #[derive(Clone, Debug)]
 pub struct ServerLink {
-    /// Its number.
+    /// The server id.
     pub id: u16,
-    /// Its process.
+    /// The server's process id.
     pub pid: u32,
-    /// Where clients connect.
+    /// The server's client address.
     pub client: HostPort,
-    /// What it prints.
+    /// The path of the server's log file.
     pub log: PathBuf,
 }
 
-/// Serves the page, if there is one, and the list at `/servers`, until the process ends.
+/// Serves the web UI, if available, and the server list at `/servers` until the process exits.
 pub async fn serve(port: BoundPort, page: Option<Page>, servers: Vec<ServerLink>) {
     let site = LocalEnsemble { page, servers, runtime: Handle::current() };
     WebServer::new(Box::new(site), Door::Plain, IDLE).serve(port).await;
@@ -56,7 +56,8 @@ impl Site for LocalEnsemble {
         self.runtime.block_on(async { page::guard(head.uri.clone(), self.route(head).await).await })
     }
 
-    /// The list waits for a paused server, which must not delay the page.
+    /// Allows one request per connection, so that a server list request that is waiting on a paused
+    /// server does not delay the web UI.
     fn concurrency(&self) -> usize {
         HTTP_CONNECTIONS_MAX
     }
@@ -78,8 +79,8 @@ impl LocalEnsemble {
     }
 }
 
-/// Prevents DNS rebinding, which needs a name that another party can resolve to this machine.
-/// The port is not checked, because it may be forwarded. Browsers always send the header.
+/// Returns whether the request's host is localhost or an IP address, to prevent DNS rebinding. The
+/// port is not checked because it may be forwarded. Browsers always send the `Host` header.
 fn has_allowed_host(head: &Parts) -> bool {
     let mut headers = head.headers.get_all(HOST).iter();
     head.uri.authority().is_none_or(is_allowed)
@@ -106,12 +107,12 @@ async fn server_list(servers: &[ServerLink]) -> String {
             rows,
             "<tr><td>{id}<td>{mode}<td>{pid}<td><code>{client}</code><td><code>{log}</code>"
         )
-        .expect("a String takes any text");
+        .expect("writing to a String cannot fail");
     }
     format!(
         "<!doctype html>\n<html lang=\"en\">\n<meta charset=\"utf-8\">\n<title>Zablab</title>\n\
          <h1>Zablab</h1>\n<table>\n\
-         <tr><th>Server<th>Mode<th>Process<th>Clients connect to<th>Log\n{rows}</table>\n</html>\n"
+         <tr><th>Server<th>Mode<th>PID<th>Client address<th>Log\n{rows}</table>\n</html>\n"
     )
 }
 
@@ -136,9 +137,9 @@ mod tests {
     }
 
     async fn status(port: u16, target: &str, host: &str) -> String {
-        let mut stream = TcpStream::connect(("127.0.0.1", port)).await.expect("it listens");
+        let mut stream = TcpStream::connect(("127.0.0.1", port)).await.expect("failed to connect");
         let request = format!("GET {target} HTTP/1.1\r\nHost: {host}\r\nConnection: close\r\n\r\n");
-        stream.write_all(request.as_bytes()).await.expect("it is open");
+        stream.write_all(request.as_bytes()).await.expect("failed to send the request");
         let mut response = String::new();
         stream.read_to_string(&mut response).await.expect("a response");
         response.split(' ').nth(1).expect("a status line").to_owned()
@@ -160,12 +161,12 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn the_oldest_silent_connection_makes_room() {
+    async fn evicts_oldest_idle_connection_at_limit() {
         let (port, mut silent) = (start().await, Vec::new());
         for _ in 0..HTTP_CONNECTIONS_MAX {
-            silent.push(TcpStream::connect(("127.0.0.1", port)).await.expect("it listens"));
+            silent.push(TcpStream::connect(("127.0.0.1", port)).await.expect("failed to connect"));
         }
         assert_eq!(status(port, "/servers", "localhost").await, "200");
-        assert_eq!(silent[0].read(&mut [0]).await.expect("it is closed"), 0);
+        assert_eq!(silent[0].read(&mut [0]).await.expect("failed to read"), 0);
     }
 }

@@ -1,8 +1,9 @@
-//! How `zablab status` asks the process that has a data directory.
+//! The local socket through which `zablab status` queries the process that owns a data directory.
 //!
-//! The files need not say where that process serves: a reconfiguration may have removed its line,
-//! or they were edited since its start. And its only port may demand a certificate. So it tells its
-//! own user and root on a socket in Linux's abstract namespace, which leaves no file behind.
+//! The configuration files may not contain the server's client address, because a reconfiguration
+//! removed its entry or the files were edited after startup. Its only client port may also require
+//! a certificate. The server therefore reports its status, to its own user and to root, on a socket
+//! in Linux's abstract namespace, which leaves no file behind.
 
 use std::io;
 use std::os::unix::fs::MetadataExt;
@@ -20,14 +21,14 @@ use super::ask::{ANSWER_FOR, reachable};
 use super::status::{Question, Status};
 use crate::inbox::Inbox;
 
-/// Pause after a failed accept.
+/// The delay after a failed `accept`.
 const PAUSE: Duration = Duration::from_millis(100);
 
-/// Tells whoever may ask, until the process ends.
+/// Serves status reports to authorized users until the process exits.
 pub async fn serve(data_dir: PathBuf, inbox: Inbox) {
     let listener = match socket_name(&data_dir).and_then(UnixListener::bind) {
         Ok(listener) => listener,
-        Err(error) => return info!("`zablab status` has to ask the client port: {error}"),
+        Err(error) => return info!("cannot bind the local status socket: {error}"),
     };
     loop {
         let Ok((mut stream, _)) = listener.accept().await else {
@@ -37,30 +38,31 @@ pub async fn serve(data_dir: PathBuf, inbox: Inbox) {
         if stream.peer_cred().is_ok_and(|peer| [0, geteuid().as_raw()].contains(&peer.uid()))
             && let Ok(status) = inbox.ask(Question::State).await
         {
-            // Who asked may have gone.
+            // The client may have disconnected.
             let _ = stream.write_all(report(&status).as_bytes()).await;
         }
     }
 }
 
-/// What process `pid` says of itself: the [`port_line`], and its mode if it serves clients.
+/// Returns the status report of process `pid`: the [`port_line`], followed by its mode if it is
+/// serving clients.
 pub async fn ask(data_dir: &Path, pid: u32) -> Option<String> {
     let mut stream = UnixStream::connect(socket_name(data_dir).ok()?).await.ok()?;
-    // Anybody can take a name in that namespace.
+    // Any process can bind an abstract socket name, so verify the peer's pid.
     stream.peer_cred().ok()?.pid().filter(|peer| peer.cast_unsigned() == pid)?;
     let mut report = String::new();
     let length = timeout(ANSWER_FOR, stream.read_to_string(&mut report)).await.ok()?.ok()?;
     (length > 0).then_some(report)
 }
 
-/// Where clients are served, in the words of `zkServer.sh status`.
+/// Formats the client address as `zkServer.sh status` prints it.
 pub fn port_line(config: &ServerConfig, client_addr: &HostPort) -> String {
     let HostPort { host, port } = reachable(client_addr);
     let is_secure = is_tls_only(config);
     format!("Client port found: {port}. Client address: {host}. Client SSL: {is_secure}.")
 }
 
-/// Whether no client port takes plain text.
+/// Returns whether all client ports require TLS.
 pub fn is_tls_only(config: &ServerConfig) -> bool {
     config.tls.as_ref().is_some_and(|tls| tls.plain == PlainPort::None)
 }

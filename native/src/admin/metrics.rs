@@ -1,8 +1,8 @@
-//! Every measured value under ZooKeeper's name: the one list behind `mntr`, the AdminServer's
-//! `monitor` and Prometheus.
+//! All metrics under their ZooKeeper names, shared by `mntr`, the AdminServer's `monitor` command
+//! and the Prometheus exporter.
 //!
-//! A metric of Java's whose value would have to be invented is left out. Source: Java's
-//! `ServerMetrics`, and `registerMetrics` of `ZooKeeperServer` and `LeaderZooKeeperServer`.
+//! ZooKeeper metrics that have no equivalent in this server are omitted. Based on `ServerMetrics`
+//! and on `registerMetrics` in `ZooKeeperServer` and `LeaderZooKeeperServer`.
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -17,25 +17,25 @@ use super::counters::{Durations, Mean};
 use super::status::Status;
 use super::version::full_version;
 
-/// A value, of one of the kinds that Prometheus tells apart.
+/// A metric value, tagged with its Prometheus type.
 #[derive(Clone, PartialEq, Debug)]
 pub enum Metric {
-    /// No number.
+    /// A non-numeric value.
     Text(String),
-    /// A number that may go up and down.
+    /// A value that can increase or decrease.
     Gauge(Value),
-    /// One that only grows.
+    /// A monotonically increasing value.
     Counter(u64),
-    /// A counter for each key. Keys are text from clients.
+    /// One counter per key. The keys are untrusted client input.
     CounterSet(BTreeMap<String, u64>),
-    /// How long something took, each time.
+    /// A summary of durations.
     Summary(Durations),
 }
 
 type Named = Vec<(&'static str, Metric)>;
 
-/// All that this server has in its role, the version first. `askers` are connections on the client
-/// port that the core does not count.
+/// Collects the metrics for the server's current role, starting with the version.
+/// `extra_connections` is the number of client port connections that the core does not count.
 pub fn measure(status: &Status, askers: usize) -> Named {
     let mut all = identity(status);
     all.extend(clients(status, askers));
@@ -48,7 +48,7 @@ pub fn measure(status: &Status, askers: usize) -> Named {
     all
 }
 
-/// The same as keys and values, five for a summary.
+/// Collects the metrics as key-value pairs, expanding each summary into five pairs.
 pub fn flat(status: &Status, askers: usize) -> Vec<(String, Value)> {
     let mut pairs = Vec::new();
     for (name, metric) in measure(status, askers) {
@@ -140,7 +140,7 @@ fn leader(status: &Status) -> Named {
     let non_voting = followers().filter(|follower| !status.votes(follower.sid));
     let mut named = vec![
         gauge("learners", view.learners.len()),
-        // Its older name, by which Telegraf's manual still lists it.
+        // The old name of `learners`, which Telegraf's documentation still uses.
         gauge("followers", view.learners.len()),
         gauge("synced_followers", followers().count()),
         gauge("synced_non_voting_followers", non_voting.count()),

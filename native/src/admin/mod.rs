@@ -1,8 +1,8 @@
-//! What operators ask of a running server.
+//! Monitoring and administration interfaces of a running server.
 //!
-//! The core thread copies its state out ([`Reporter`], [`Status`]); other threads put it into
-//! words: [`four_letter`] on the client port, [`ports`] over HTTP, [`local`] for `zablab status`.
-//! [`http`] and [`page`] are what `zablab up` shows in a browser.
+//! The core thread copies its state into a [`Status`] through the [`Reporter`]. Other threads
+//! format it: [`four_letter`] for the client port, [`ports`] for HTTP, and [`local`] for `zablab
+//! status`. [`http`] and [`page`] serve the web UI of `zablab up`.
 
 pub mod ask;
 mod commands;

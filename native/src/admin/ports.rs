@@ -1,7 +1,7 @@
-//! Opens the ports of the AdminServer and of the metrics.
+//! Opens the AdminServer and metrics ports.
 //!
-//! Clients need neither, so one that cannot be opened as it was asked for stays closed with a
-//! warning, and the server goes on.
+//! Clients need neither port, so a failure to open one is logged as a warning and the server keeps
+//! running.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -15,16 +15,17 @@ use super::web::WebServer;
 use crate::inbox::Inbox;
 use crate::net::{self, Acceptor, Door};
 
-/// Longer than the usual pause between two scrapes, which then share a connection.
+/// Longer than a typical scrape interval, so that scrapes can reuse a connection.
 ///
-/// Operators see (monitoring, s): A connection to the metrics without an answer. It is closed.
+/// Operators see (monitoring, s): Idle timeout of a connection to the metrics port. The connection
+/// is closed.
 const METRICS_IDLE: Duration = Duration::from_secs(90);
 
-/// Opens what the configuration asks for; tasks serve it from then on.
+/// Opens the configured ports and spawns a task to serve each.
 pub async fn open(monitoring: &Monitoring, inbox: &Inbox) {
     match &monitoring.admin_server {
         Some(admin) => open_admin_server(admin, inbox).await,
-        None => info!("there is no AdminServer (see admin.enableServer)"),
+        None => info!("the AdminServer is disabled (see admin.enableServer)"),
     }
     if let Some(addr) = &monitoring.metrics {
         let server = WebServer::new(Box::new(Exporter(inbox.clone())), Door::Plain, METRICS_IDLE);
@@ -35,7 +36,7 @@ pub async fn open(monitoring: &Monitoring, inbox: &Inbox) {
 async fn open_admin_server(admin: &AdminServer, inbox: &Inbox) {
     let door = match admin.https.as_ref().map_or(Ok(Door::Plain), door) {
         Ok(door) => door,
-        Err(error) => return warn!("the port of the AdminServer stays closed: {error}"),
+        Err(error) => return warn!("cannot start the AdminServer: {error}"),
     };
     let commands = Box::new(Commands::new(admin, inbox.clone()));
     let idle = Duration::from_millis(admin.idle_timeout_ms);
@@ -55,7 +56,7 @@ async fn listen(what: &str, addr: &HostPort, server: Arc<WebServer>) {
             tokio::spawn(server.serve(listener));
         }
         Err(error) => {
-            warn!("the port of the {what} stays closed: cannot listen on {addr}: {error}");
+            warn!("the {what} port is disabled: cannot listen on {addr}: {error}");
         }
     }
 }

@@ -1,5 +1,5 @@
-//! `/metrics`, in the text format of Prometheus. As with Java's `PrometheusMetricsProvider`, names
-//! have no prefix, and a counter's has no suffix.
+//! Serves `/metrics` in the Prometheus text format. As in ZooKeeper's `PrometheusMetricsProvider`,
+//! metric names have no prefix and counters have no suffix.
 
 use axum::http::StatusCode;
 use axum::http::header::CONTENT_TYPE;
@@ -13,7 +13,7 @@ use crate::inbox::Inbox;
 
 const TEXT_FORMAT: &str = "text/plain; version=0.0.4; charset=utf-8";
 
-/// The metrics of the server with this inbox.
+/// The HTTP handler that exports a server's metrics.
 #[derive(Debug)]
 pub struct Exporter(pub Inbox);
 

@@ -1,4 +1,4 @@
-//! The core thread's part of every report: it copies out what was asked for, and no more.
+//! Builds status reports on the core thread, copying only the state that was requested.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -13,37 +13,38 @@ use zablab_core::types::{ConnId, Mono, Now, Zxid};
 use super::counters::Counters;
 use super::status::{Details, Question, Status};
 
-/// Java's mask at first; nothing is traced by it here.
+/// ZooKeeper's default trace mask. The mask has no effect in this server.
 const TRACE_MASK: i64 = 306;
-/// Every server lists the digests of the same zxids, the multiples of this, as Java's `DataTree`.
+/// Digests are listed for zxids that are multiples of this interval, as in ZooKeeper's `DataTree`,
+/// so that all servers list the same zxids.
 const DIGEST_INTERVAL: u64 = 128;
 
-/// Makes a [`Status`], and keeps what only reports need.
+/// Builds [`Status`] values and holds the state that is used only for reporting.
 #[derive(Debug)]
 pub struct Reporter {
     config: Arc<ServerConfig>,
     counters: Arc<Counters>,
-    /// The role, and when it began.
+    /// The current role and the time it was entered.
     role: (Role, Mono),
     trace_mask: i64,
 }
 
-/// What the driver knows and the core does not.
+/// Socket state that is known to the driver but not to the core.
 #[derive(Debug)]
 pub struct Sockets {
-    /// Whether the ports of its start have been opened.
+    /// Whether the initial ports have been opened.
     pub listens: bool,
-    /// The connections with TLS.
+    /// The connections that use TLS.
     pub secure: BTreeSet<ConnId>,
 }
 
 impl Reporter {
-    /// For a server that has not started yet.
+    /// Creates a reporter for a server that has not started yet.
     pub fn new(config: Arc<ServerConfig>, counters: Arc<Counters>) -> Reporter {
         Reporter { config, counters, role: (Role::Settling, Mono(0)), trace_mask: TRACE_MASK }
     }
 
-    /// Times the roles.
+    /// Updates the role timings and quota counters from a core event.
     pub fn note(&mut self, now: Mono, event: &Event) {
         if let Event::QuotaExceeded(over) = event {
             self.counters.count_quota_error(over);
@@ -60,7 +61,7 @@ impl Reporter {
         self.role = (role, now);
     }
 
-    /// Does what is asked, and gives the state after it.
+    /// Executes a status query and returns the resulting status.
     pub fn answer(
         &mut self,
         question: Question,

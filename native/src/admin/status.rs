@@ -1,4 +1,4 @@
-//! A server as of one moment, and what follows from that for every form of report.
+//! A point-in-time copy of a server's state, and the derived values that all report formats share.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
@@ -15,84 +15,85 @@ use zablab_core::wire::client::OpCode;
 use super::counters::{Counters, Mean};
 use crate::storage::VERSION_FOLDER;
 
-/// What is said in the place of most reports while no client is served.
+/// The response to most commands while the server is not serving clients.
 pub const NOT_SERVING: &str = "This ZooKeeper instance is not currently serving requests";
 
-/// What the core thread is asked. Each answer is a [`Status`].
+/// A query to the core thread, which responds with a [`Status`].
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Question {
-    /// No details.
+    /// Requests the basic state without details.
     State,
-    /// What each client did last.
+    /// Requests per-connection statistics.
     Clients,
-    /// The same, and the tree.
+    /// Requests per-connection statistics and the database.
     Database,
-    /// The watches of data.
+    /// Requests the data watches.
     Watches,
-    /// Recent digests of the tree.
+    /// Requests recent digests of the data tree.
     Digests,
-    /// Count what each client does anew.
+    /// Resets the connection statistics.
     ResetClients,
-    /// Count what the server does anew.
+    /// Resets the server statistics.
     ResetStats,
-    /// Keep this mask.
+    /// Sets the trace mask.
     SetTraceMask(i64),
 }
 
-/// Everything that a report is made of.
+/// The server state from which reports are rendered.
 #[derive(Clone, Debug)]
 pub struct Status {
     /// The state of the core.
     pub view: ServerView,
-    /// Who is in the ensemble as of now.
+    /// The current ensemble membership.
     pub membership: Membership,
-    /// Syncs of learners that wait at this leader.
+    /// The number of `sync` requests from learners that are pending on this leader.
     pub pending_syncs: usize,
-    /// The configuration it was started with.
+    /// The configuration that the server was started with.
     pub config: Arc<ServerConfig>,
-    /// What the driver counts itself.
+    /// The metrics recorded by the driver.
     pub counters: Arc<Counters>,
     /// Milliseconds since the process was started.
     pub uptime_ms: u64,
-    /// Milliseconds since this server began to lead, if it leads.
+    /// Milliseconds since this server became leader, or `None` if it is not the leader.
     pub leader_uptime_ms: Option<u64>,
-    /// The time on the wall.
+    /// The wall-clock time.
     pub wall: WallMs,
-    /// What `stmk` has set.
+    /// The trace mask set by `stmk`.
     pub trace_mask: i64,
-    /// Whether the ports of its start have been opened.
+    /// Whether the initial ports have been opened.
     pub listens: bool,
-    /// The connections with TLS.
+    /// The connections that use TLS.
     pub secure: BTreeSet<ConnId>,
-    /// What is there only if it was asked for.
+    /// Additional state, populated only if the query requested it.
     pub details: Details,
 }
 
-/// What takes too long to be copied for every report.
+/// State that is too expensive to copy for every report.
 #[derive(Clone, Debug, Default)]
 pub struct Details {
-    /// What each client's connection did last.
+    /// Statistics for each client connection.
     pub times: BTreeMap<ConnId, ClientTimes>,
-    /// Which sessions watch the data of which path. As in Java, watches of children are left out.
+    /// The sessions that have a data watch on each path. Child watches are omitted, as in
+    /// ZooKeeper.
     pub watches: Vec<(Path, Vec<SessionId>)>,
-    /// Tree and sessions.
+    /// The data tree and the sessions.
     pub database: Option<Database>,
-    /// The digest of the tree after some recent transactions.
+    /// The data tree's digest at selected recent zxids.
     pub digests: Vec<(Zxid, i64)>,
 }
 
 impl Status {
-    /// Whether clients are served, if only reads.
+    /// Returns whether the server is serving clients, including in read-only mode.
     pub fn serves(&self) -> bool {
         self.view.serving || self.view.read_only
     }
 
-    /// Whether this is the leader.
+    /// Returns whether this server is the leader.
     pub fn leads(&self) -> bool {
         self.view.role == Role::Leading
     }
 
-    /// What the role is called.
+    /// Returns the server's mode as `srvr` reports it.
     pub fn mode(&self) -> &'static str {
         match self.view.role {
             Role::Leading => "leader",
@@ -104,7 +105,7 @@ impl Status {
         }
     }
 
-    /// What the phase of Zab is called.
+    /// Returns the name of the current Zab phase.
     pub fn phase(&self) -> &'static str {
         match self.view.phase {
             Phase::Election => "election",
@@ -114,35 +115,36 @@ impl Status {
         }
     }
 
-    /// Znodes as Java counts them, which has the root under two names: servers of both kinds in
-    /// one ensemble must show the same number.
+    /// Returns the znode count as ZooKeeper reports it. ZooKeeper counts the root twice, and all
+    /// servers of a mixed ensemble must report the same count.
     pub fn node_count(&self) -> u64 {
         self.view.node_count + 1
     }
 
-    /// Requests without an answer.
+    /// Returns the number of outstanding client requests.
     pub fn outstanding(&self) -> u64 {
         self.view.clients.iter().map(|client| client.outstanding).sum()
     }
 
-    /// Shortest, mean and longest time to an answer, in ms.
+    /// Returns the minimum, average and maximum request latency in milliseconds.
     pub fn latency(&self) -> (u64, Mean, u64) {
         let stats = &self.view.stats;
         let mean = Mean::of(stats.latency_total_us, stats.requests.saturating_mul(1000));
         (stats.latency_min_us / 1000, mean, stats.latency_max_us / 1000)
     }
 
-    /// The learners of this kind that are up to date.
+    /// Returns the synced learners that have the given role.
     pub fn synced(&self, role: PeerRole) -> impl Iterator<Item = &LearnerView> {
         self.view.learners.iter().filter(move |learner| learner.synced && learner.role == role)
     }
 
-    /// Whether a server votes in the configuration in force.
+    /// Returns whether server `sid` is a voter in the active configuration.
     pub fn votes(&self, sid: ServerId) -> bool {
         self.membership.ensemble.as_ref().is_some_and(|ensemble| ensemble.is_voter(sid))
     }
 
-    /// The port for plain text, and the one that takes nothing but TLS; -1 if there is none.
+    /// Returns the plaintext and the TLS-only client port, with -1 for a port that is not
+    /// configured.
     pub fn client_ports(&self) -> (i32, i32) {
         let own = i32::from(self.membership.client_addr.port);
         let Some(tls) = &self.config.tls else { return (own, -1) };
@@ -150,13 +152,14 @@ impl Status {
         if tls.plain == PlainPort::None { (-1, secure) } else { (own, secure) }
     }
 
-    /// The folder of the snapshots, and that of the logs.
+    /// Returns the snapshot directory and the transaction log directory.
     pub fn folders(&self) -> [PathBuf; 2] {
         let ServerConfig { data_dir, data_log_dir, .. } = &*self.config;
         [data_dir, data_log_dir].map(|dir| PathBuf::from(dir).join(VERSION_FOLDER))
     }
 
-    /// Bytes of all files in each of them; what cannot be read counts as nothing.
+    /// Returns the total size in bytes of the snapshot directory and of the log directory.
+    /// Unreadable files are skipped.
     pub fn folder_sizes(&self) -> [u64; 2] {
         let _inspection = crate::descriptors::lock_inspection();
         self.folders().map(|folder| {
@@ -167,30 +170,30 @@ impl Status {
 }
 
 impl Details {
-    /// What a client did last.
+    /// Returns the statistics of a client connection.
     pub fn times_of(&self, client: &ClientView) -> ClientTimes {
         self.times.get(&client.conn).copied().unwrap_or_default()
     }
 
-    /// The ephemeral znodes of each session that has any.
+    /// Returns the ephemeral znodes, grouped by owning session.
     pub fn ephemerals(&self) -> BTreeMap<SessionId, Vec<&Path>> {
         grouped(self.database.iter().flat_map(|database| database.tree.ephemerals()))
     }
 
-    /// The paths that each session watches.
+    /// Returns the watched paths, grouped by session.
     pub fn watches_by_session(&self) -> BTreeMap<SessionId, Vec<&Path>> {
         let watches = self.watches.iter();
         grouped(watches.flat_map(|(path, sessions)| sessions.iter().map(move |id| (*id, path))))
     }
 
-    /// How many connections watch, how many paths, and how many watches that makes.
+    /// Returns the number of watching connections, watched paths and watches.
     pub fn watch_summary(&self) -> (usize, usize, usize) {
         let total = self.watches.iter().map(|(_, sessions)| sessions.len()).sum();
         (self.watches_by_session().len(), self.watches.len(), total)
     }
 }
 
-/// The values of each key.
+/// Groups the values by key.
 pub fn grouped<K: Ord, V>(pairs: impl Iterator<Item = (K, V)>) -> BTreeMap<K, Vec<V>> {
     let mut groups: BTreeMap<K, Vec<V>> = BTreeMap::new();
     for (key, value) in pairs {
@@ -199,7 +202,7 @@ pub fn grouped<K: Ord, V>(pairs: impl Iterator<Item = (K, V)>) -> BTreeMap<K, Ve
     groups
 }
 
-/// What Java's `FinalRequestProcessor` calls an operation.
+/// Returns the abbreviation that ZooKeeper's `FinalRequestProcessor` uses for an operation.
 pub fn operation(op: Option<i32>) -> &'static str {
     let Some(op) = op.and_then(OpCode::from_wire) else { return "NA" };
     match op {

@@ -1,13 +1,13 @@
-//! What the server says that it is.
+//! The version that the server reports.
 
-/// The release of Apache ZooKeeper whose behaviour and formats are followed, then this server's.
+/// The compatible Apache ZooKeeper release, followed by the Zablab version.
 pub const VERSION: &str = concat!("3.9.0-zablab-", env!("CARGO_PKG_VERSION"));
-/// What only our own servers have in their version.
+/// The substring that distinguishes a Zablab version from a ZooKeeper version.
 pub const BRAND: &str = "-zablab-";
-/// When that version was made. It is a constant, so that the same source stays the same program.
+/// The reported build date. It is a constant so that builds are reproducible.
 const BUILT: &str = "2026-11-23 00:00 UTC";
 
-/// The version as reports have it; clients look for the date behind it.
+/// Returns the version followed by the build date, which clients expect.
 pub fn full_version() -> String {
     format!("{VERSION}, built on {BUILT}")
 }

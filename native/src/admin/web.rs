@@ -1,5 +1,4 @@
-//! A port that speaks HTTP, with TLS or without, within limits that keep it from harming the
-//! server.
+//! An HTTP and HTTPS server with resource limits that protect the main server.
 
 use std::collections::VecDeque;
 use std::io;
@@ -26,54 +25,56 @@ use tracing::{debug, warn};
 use crate::descriptors;
 use crate::net::{BoundPort, Door, Stream};
 
-/// Each takes a thread, and some of the core thread's time.
+/// Each request occupies a thread and takes time on the core thread.
 ///
-/// Operators see (monitoring): Answers that one of these ports makes at a time. Other requests
-/// wait.
+/// Operators see (monitoring): Concurrent requests on each HTTP port. Further requests wait.
 const ANSWERS_MAX: usize = 2;
-/// The size of each buffer of a connection.
+/// The size of each per-connection buffer.
 ///
-/// Operators see (monitoring, bytes): The head of an HTTP request. It is answered with 431.
+/// Operators see (monitoring, bytes): Size of the request line and headers of an HTTP request. The
+/// response is 431.
 const BUFFER: usize = 64 * 1024;
-/// Pause after a failed accept: the usual cause, no free descriptor, does not go away at once.
+/// The delay after a failed `accept`. The usual cause, file descriptor exhaustion, is slow to
+/// clear.
 const ACCEPT_PAUSE: Duration = Duration::from_millis(100);
-/// How long a request that was answered unread may go on arriving. Closing at once would reset the
-/// connection, and the caller might lose the answer.
+/// How long to drain unread request data after responding. Closing immediately would reset the
+/// connection, and the client could lose the response.
 const LINGER_FOR: Duration = Duration::from_secs(1);
 
-/// What a port serves.
+/// A handler for the HTTP requests on one port.
 pub trait Site: Send + Sync {
-    /// Answers, on a thread that may wait.
+    /// Handles a request. Runs on a thread that is allowed to block.
     fn answer(&self, call: &Call) -> Response;
 
-    /// How many requests are answered at a time.
+    /// Returns the maximum number of concurrent requests.
     fn concurrency(&self) -> usize {
         ANSWERS_MAX
     }
 }
 
-/// A request, and who makes it.
+/// An HTTP request and information about its client.
 #[derive(Debug)]
 pub struct Call {
-    /// Method, address and headers.
+    /// The method, URI and headers.
     pub head: Parts,
-    /// Where it comes from.
+    /// The client's IP address.
     pub from: IpAddr,
-    /// Whom the caller's certificate names, if it has shown one.
+    /// The subject of the client certificate, if one was presented.
     pub subject: Option<String>,
-    /// That certificate, followed by its intermediates.
+    /// The client certificate, followed by its intermediates.
     pub chain: Vec<CertificateDer<'static>>,
 }
 
 impl Call {
-    /// A parameter of the query. All are numbers or plain words, so nothing is unescaped.
+    /// Returns a query parameter. Values are not percent-decoded because all supported values are
+    /// numbers or plain words.
     pub fn parameter(&self, name: &str) -> Option<&str> {
         let mut pairs = self.head.uri.query()?.split('&');
         pairs.find_map(|pair| pair.strip_prefix(name)?.strip_prefix('='))
     }
 }
 
-/// A site behind a door.
+/// An HTTP server that passes requests to a [`Handler`].
 pub struct WebServer {
     site: Box<dyn Site>,
     door: Door,
@@ -82,13 +83,13 @@ pub struct WebServer {
 }
 
 impl WebServer {
-    /// One that closes a connection on which nothing could be sent for `idle`.
+    /// Creates a server that closes a connection after `idle` without sending any data.
     pub fn new(site: Box<dyn Site>, door: Door, idle: Duration) -> Arc<WebServer> {
         let turns = Arc::new(Semaphore::new(site.concurrency()));
         Arc::new(WebServer { site, door, idle, turns })
     }
 
-    /// Accepts until the process ends.
+    /// Accepts connections until the process exits.
     pub async fn serve(self: Arc<Self>, mut listener: BoundPort) {
         let connections_max = descriptors::http_connections();
         let mut open: VecDeque<JoinHandle<()>> = VecDeque::new();
@@ -96,7 +97,7 @@ impl WebServer {
             let (socket, remote) = match listener.accept().await {
                 Ok(accepted) => accepted,
                 Err(error) => {
-                    warn!("cannot accept a connection for HTTP: {error}");
+                    warn!("cannot accept an HTTP connection: {error}");
                     sleep(ACCEPT_PAUSE).await;
                     continue;
                 }
@@ -106,16 +107,16 @@ impl WebServer {
                 && let Some(oldest) = open.pop_front()
             {
                 oldest.abort();
-                // Only then is its descriptor free.
+                // Wait for the task to finish so that its file descriptor is released.
                 let _ = oldest.await;
             }
             let talk = Arc::clone(&self).talk(socket, remote.ip().to_canonical());
             open.push_back(tokio::spawn(async move {
                 match talk.await {
                     Err(error) if error.kind() == io::ErrorKind::PermissionDenied => {
-                        warn!("HTTPS connection from {remote} is refused: {error}");
+                        warn!("rejected HTTPS connection from {remote}: {error}");
                     }
-                    Err(error) => debug!("HTTP with {remote} ended: {error}"),
+                    Err(error) => debug!("HTTP connection from {remote} failed: {error}"),
                     Ok(()) => {}
                 }
             }));
@@ -133,7 +134,8 @@ impl WebServer {
         let mut builder = http1::Builder::new();
         builder.max_buf_size(BUFFER).half_close(true);
         let connection = builder.serve_connection(TokioIo::new(hypers), service);
-        // What hyper says of a bad request is still to be sent when it has failed.
+        // Hyper's response to a bad request must still be relayed after the connection future
+        // fails.
         let http = async { Ok(connection.await) };
         let (spoken, ()) = tokio::try_join!(http, relay(&stream, ours, self.idle))?;
         spoken.map_err(io::Error::other)
@@ -152,8 +154,8 @@ impl WebServer {
     }
 }
 
-/// Carries bytes both ways until the pipe ends. Only answers count as signs of life, so a request
-/// that trickles in keeps no connection open.
+/// Copies data in both directions until the pipe closes. Only responses reset the idle timeout, so
+/// a slowly sent request cannot keep the connection open.
 async fn relay(stream: &Stream, pipe: DuplexStream, idle: Duration) -> io::Result<()> {
     let (mut answers, mut requests) = tokio::io::split(pipe);
     let inward = async {

@@ -1,7 +1,7 @@
-//! One connection with a session: requests leave in batches, and replies must keep their order.
+//! A benchmark connection that sends requests in batches and checks that replies arrive in order.
 //!
-//! The core's `client::Session` is not used: it chooses its server and hides a lost connection,
-//! and its pauses between attempts would be measured as the servers' outage.
+//! The core's `client::Session` is not used because it picks its own server and hides connection
+//! loss, and its reconnect backoff would be measured as server downtime.
 
 use std::future::poll_fn;
 use std::io;
@@ -24,34 +24,34 @@ use zablab_core::wire::frame::FrameBuffer;
 
 use crate::net;
 
-/// How many times in a session timeout a connection is looked after.
+/// The number of keep-alive timer ticks per session timeout.
 const BEATS: u32 = 12;
-/// Beats of silence before a ping: a third of the timeout, as with ZooKeeper's client.
+/// Idle ticks before a ping is sent: a third of the session timeout, as in ZooKeeper's client.
 const PING_BEATS: u32 = BEATS / 3;
-/// Beats of silence before the server is given up.
+/// Idle ticks before the connection times out.
 const SILENT_BEATS_MAX: u32 = 2 * PING_BEATS;
-/// Room for one read, and the bytes that are worth one write.
+/// The size of the read buffer, and the target size of a batched write.
 const BATCH: usize = 64 << 10;
 
-/// What went wrong.
+/// An error on a benchmark connection.
 #[derive(Debug, thiserror::Error)]
 pub enum Error {
-    /// The connection has ended, or never began.
+    /// The connection was lost or could not be established.
     #[error("{0}: {1}")]
     Lost(HostPort, io::Error),
-    /// A reply has this error code.
+    /// The server replied with an error code.
     #[error("{:?} failed: {}", .0, code_name(*.1))]
     Refused(OpCode, i32),
-    /// The server has done what none may do.
+    /// The server violated the protocol.
     #[error("{0}: {1}")]
     Wrong(HostPort, String),
-    /// The server does not know the session any more.
-    #[error("a session has expired")]
+    /// The session has expired.
+    #[error("session expired")]
     Expired,
 }
 
 impl Error {
-    /// Whether the server has said that there is no such znode.
+    /// Returns whether the server replied with `NoNode`.
     pub fn is_no_node(&self) -> bool {
         matches!(self, Error::Refused(_, code) if *code == ErrorCode::NoNode.to_wire())
     }
@@ -61,7 +61,7 @@ fn code_name(code: i32) -> String {
     ErrorCode::from_wire(code).map_or_else(|| format!("error {code}"), |code| format!("{code:?}"))
 }
 
-/// What asks for a new session.
+/// Returns a connect request for a new session.
 pub fn new_session(timeout_ms: i32) -> ConnectRequest {
     ConnectRequest {
         protocol_version: 0,
@@ -77,14 +77,14 @@ pub fn new_session(timeout_ms: i32) -> ConnectRequest {
 pub struct Connection {
     server: HostPort,
     socket: TcpStream,
-    /// What resumes the session on another connection.
+    /// The connect request that resumes this session on another connection.
     pub session: ConnectRequest,
     unsent: BytesMut,
     room: BytesMut,
     frames: FrameBuffer,
     sent: Xid,
     answered: Xid,
-    /// One timer for all requests: one for each would cost more than the request.
+    /// A single timer for all requests; a timer per request would cost more than the request.
     beat: Pin<Box<Sleep>>,
     silent_beats: u32,
 }
@@ -116,7 +116,7 @@ impl Connection {
     }
 
     async fn shake_hands(mut self) -> Result<Connection, Error> {
-        let hint = "no session; the server may lack a leader, want TLS, or be at maxClientCnxns";
+        let hint = "handshake failed (no leader, TLS required, or maxClientCnxns reached)";
         let granted = loop {
             self.exchange().await.map_err(|_| self.lost(hung_up(hint)))?;
             if let Some(frame) = self.frame()? {
@@ -138,12 +138,12 @@ impl Connection {
         self.unsent.extend_from_slice(&encode_request(self.sent, request));
     }
 
-    /// Whether enough is queued for one write.
+    /// Returns whether a full batch is queued.
     pub fn is_full(&self) -> bool {
         self.unsent.len() >= BATCH
     }
 
-    /// Writes what is queued, until bytes come or a full queue has room again. It may be cancelled.
+    /// Writes queued requests until data arrives or a full queue has space again. Cancel safe.
     pub async fn exchange(&mut self) -> Result<(), Error> {
         poll_fn(|context| self.poll_exchange(context)).await.map_err(|error| self.lost(error))
     }
@@ -161,7 +161,7 @@ impl Connection {
         self.room.reserve(BATCH);
         let read = pin!(self.socket.read_buf(&mut self.room)).poll(context)?;
         match read {
-            Poll::Ready(0) => Err(hung_up("the server has closed the connection"))?,
+            Poll::Ready(0) => Err(hung_up("connection closed by the server"))?,
             Poll::Ready(_) => {
                 self.silent_beats = 0;
                 self.frames.push(self.room.split().freeze());
@@ -188,7 +188,7 @@ impl Connection {
         self.beat.as_mut().reset(Instant::now() + timeout / BEATS);
     }
 
-    /// The reply to the oldest request, which was an `op`, if it has come.
+    /// Returns the reply to the oldest pending request, which is of type `op`, if it has arrived.
     pub fn reply(&mut self, op: OpCode) -> Result<Option<Response>, Error> {
         let Some((header, body)) = self.message(after(self.answered))? else { return Ok(None) };
         self.answered = header.xid;
@@ -196,13 +196,13 @@ impl Connection {
             return Err(Error::Refused(op, header.err));
         }
         if header.zxid < self.session.last_zxid_seen {
-            return Err(self.wrong("the zxid of a reply goes back"));
+            return Err(self.wrong("reply zxid is lower than the last zxid seen"));
         }
         self.session.last_zxid_seen = header.zxid;
         Response::decode(op, body).map(Some).map_err(|error| self.wrong(error))
     }
 
-    /// One request and its reply, while no other is under way.
+    /// Sends a request and waits for its reply. No other request may be in flight.
     pub async fn call(&mut self, request: &Request) -> Result<Response, Error> {
         self.send(request);
         loop {
@@ -213,7 +213,7 @@ impl Connection {
         }
     }
 
-    /// Waits for the event of a watch, while no request is under way.
+    /// Waits for a watch notification. No request may be in flight.
     pub async fn event(&mut self) -> Result<WatcherEvent, Error> {
         loop {
             if let Some((_, body)) = self.message(XID_EVENT)? {
@@ -223,16 +223,16 @@ impl Connection {
         }
     }
 
-    /// Ends the session.
+    /// Closes the session.
     pub async fn close(mut self) -> Result<(), Error> {
         match self.call(&Request::CloseSession).await {
-            // A server may hang up before its reply has left.
+            // The server may close the connection before sending its reply.
             Ok(_) | Err(Error::Lost(..)) => Ok(()),
             Err(error) => Err(error),
         }
     }
 
-    /// Blames the server.
+    /// Creates a protocol error attributed to this connection's server.
     pub fn wrong(&self, what: impl ToString) -> Error {
         Error::Wrong(self.server.clone(), what.to_string())
     }
@@ -247,8 +247,8 @@ impl Connection {
             match header.xid {
                 xid if xid == due => return Ok(Some((header, body))),
                 XID_PING => {}
-                XID_EVENT => return Err(self.wrong("an event comes without a watch")),
-                _ => return Err(self.wrong("a reply is out of order")),
+                XID_EVENT => return Err(self.wrong("unexpected watch notification")),
+                _ => return Err(self.wrong("received a reply out of order")),
             }
         }
         Ok(None)
@@ -263,7 +263,7 @@ fn hung_up(text: &str) -> io::Error {
     io::Error::new(io::ErrorKind::UnexpectedEof, text)
 }
 
-/// Negative numbers have meanings of their own.
+/// Returns the next xid, wrapping to 1 because negative xids are reserved.
 fn after(xid: Xid) -> Xid {
     Xid(xid.0.checked_add(1).unwrap_or(1))
 }
@@ -276,10 +276,11 @@ mod tests {
 
     use super::*;
 
-    /// The error of the second request to a server that answers the first one well, at zxid 5.
+    /// Returns the error for the second request, when the server answers the first at zxid 5 and
+    /// then sends `second`.
     async fn error_of(second: Bytes) -> String {
-        let listener = TcpListener::bind("127.0.0.1:0").await.expect("a port is free");
-        let port = listener.local_addr().expect("it is bound").port();
+        let listener = TcpListener::bind("127.0.0.1:0").await.expect("failed to bind");
+        let port = listener.local_addr().expect("no local address").port();
         tokio::spawn(async move {
             let (mut socket, _) = listener.accept().await?;
             let granted = ConnectResponse {
@@ -298,10 +299,10 @@ mod tests {
         });
         let server = HostPort { host: "127.0.0.1".into(), port };
         let opened = Connection::open(&server, new_session(1), Duration::from_secs(60)).await;
-        let mut connection = opened.expect("it is granted");
+        let mut connection = opened.expect("failed to open a session");
         let request = Request::GetAllChildrenNumber { path: "/".into() };
         assert_eq!(connection.call(&request).await.ok(), Some(Response::Number(7)));
-        connection.call(&request).await.expect_err("it is no good").to_string()
+        connection.call(&request).await.expect_err("the reply should be rejected").to_string()
     }
 
     fn number(xid: i32, zxid: u64) -> Bytes {
@@ -309,17 +310,17 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn bad_replies_are_named() {
+    async fn reports_invalid_replies() {
         let empty = |code| encode_reply(Xid(2), Zxid(5), code, &Response::Empty);
         for (reply, named) in [
             (number(3, 5), "out of order"),
-            (number(2, 4), "goes back"),
-            (number(-1, 5), "without a watch"),
+            (number(2, 4), "lower than"),
+            (number(-1, 5), "unexpected watch"),
             (empty(0), "does not parse"),
             (empty(-102), "failed: NoAuth"),
             (empty(-999), "failed: error -999"),
             (Bytes::from_static(b"HTTP"), "frame of"),
-            (Bytes::new(), "has closed"),
+            (Bytes::new(), "closed by the server"),
         ] {
             let error = error_of(reply).await;
             assert!(error.contains(named), "{error}");

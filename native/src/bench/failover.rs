@@ -1,4 +1,5 @@
-//! Writing while the leader ends: how long no write succeeds, and whether one is lost.
+//! The `failover` workload: measures the write outage when the leader stops and checks for lost
+//! writes.
 
 use std::collections::BTreeSet;
 use std::io;
@@ -16,26 +17,26 @@ use super::report::Report;
 use super::run::{Run, show};
 use super::znodes::Op;
 
-/// A create that was acknowledged.
+/// An acknowledged `create`.
 struct Ack {
     znode: u64,
     at: Instant,
     epoch: Epoch,
 }
 
-/// What one writer has seen.
+/// The results of one writer.
 #[derive(Default)]
 struct History {
     acks: Vec<Ack>,
     lost_connections: u64,
-    /// Whether its last write, which was sent after the end, has succeeded.
+    /// Whether a write sent after the end of the run's duration has succeeded.
     has_recovered: bool,
 }
 
 pub async fn failover(run: &Arc<Run>, args: &Failover, report: &mut Report) {
     let end = Arc::new(OnceLock::new());
     let mut pool = Pool::open(run).await;
-    // No leader is ended for a run whose writes fail anyway.
+    // Check that writes succeed before stopping the leader.
     pool.create(1, 1).await;
     if run.meter().error_count() > 0 {
         return pool.close().await;
@@ -67,24 +68,25 @@ pub async fn failover(run: &Arc<Run>, args: &Failover, report: &mut Report) {
 
 async fn end_leader(run: &Run, args: &Failover) {
     let Some(command) = &args.command else {
-        return show(&format!("End the leader within {:?}.\n", args.duration));
+        return show(&format!("Stop the leader within {:?}.\n", args.duration));
     };
-    // Standard output is the report's.
+    // Standard output is reserved for the report.
     match Command::new("sh").args(["-c", command]).stdout(io::stderr()).status().await {
         Ok(status) if status.success() => {}
         Ok(status) => run.fail(format!("--command failed: {status}")),
-        Err(error) => run.fail(format!("--command cannot be run: {error}")),
+        Err(error) => run.fail(format!("cannot run --command: {error}")),
     }
 }
 
-/// Creates one znode after the other, and takes its session to any server that serves.
+/// Creates znodes one at a time, resuming the session on any available server after a connection
+/// loss.
 async fn write(
     run: &Run,
     mut connection: Connection,
     end: &OnceLock<Instant>,
     history: &mut History,
 ) -> Result<(), Error> {
-    // A write is timed from its first attempt.
+    // Write latency is measured from the first attempt.
     let mut since = Instant::now();
     while !history.has_recovered && !run.is_stopped() {
         let znode = run.znodes.fresh();
@@ -108,7 +110,7 @@ async fn write(
 
 fn summarize(start: Instant, histories: &[History], report: &mut Report) {
     let acks = || histories.iter().flat_map(|history| &history.acks);
-    // An outage that is not over has no length yet.
+    // The outage can only be measured once it has ended.
     if histories.iter().any(|history| history.has_recovered) {
         let outage = longest_gap(acks().map(|ack| ack.at).chain([start]).collect());
         report.rounded("outage_ms", outage.as_secs_f64() * 1e3, 1);
@@ -118,7 +120,7 @@ fn summarize(start: Instant, histories: &[History], report: &mut Report) {
     report.add("new_epochs", epochs.len().saturating_sub(1));
     report.add("lost_connections", lost_connections);
     if epochs.len() == 1 && lost_connections == 0 {
-        show("No connection was lost and no epoch began: has the leader ended?\n");
+        show("No connection was lost and the epoch did not change. Was the leader stopped?\n");
     }
 }
 
@@ -127,12 +129,12 @@ fn longest_gap(mut times: Vec<Instant>) -> Duration {
     times.windows(2).map(|pair| pair[1] - pair[0]).max().unwrap_or_default()
 }
 
-/// Asks each server that serves for every acknowledged znode.
+/// Checks that every acknowledged znode exists on each available server.
 async fn verify(run: &Arc<Run>, histories: &[History], report: &mut Report) {
     run.meter().begin("verifying");
     let mut missed = Vec::new();
     for server in 0..run.servers.addresses.len() {
-        // The old leader may stay away.
+        // The old leader may still be down.
         let Ok(connection) = run.servers.open(server).await else { continue };
         match count_missing(Client::new(run.clone(), connection), histories).await {
             Ok(count) => missed.push(count),
@@ -142,7 +144,7 @@ async fn verify(run: &Arc<Run>, histories: &[History], report: &mut Report) {
     report.add("verified_servers", missed.len());
     match missed.into_iter().max() {
         Some(lost) => report.add("lost_writes", lost),
-        None => run.count_error("no server could be asked for the acknowledged writes"),
+        None => run.count_error("cannot verify the acknowledged writes on any server"),
     }
 }
 
@@ -159,7 +161,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn an_outage_is_a_time_in_which_no_writer_succeeds() {
+    fn outage_is_longest_gap_across_all_writers() {
         let start = Instant::now();
         let times = [[0, 10, 500], [5, 20, 320]].concat().into_iter();
         let times = times.map(|ms| start + Duration::from_millis(ms)).collect();

@@ -1,4 +1,4 @@
-//! One change of a znode, told to many watchers.
+//! The `fanout` workload: measures how long one znode update takes to reach many watchers.
 
 use std::sync::Arc;
 use std::time::{Duration, Instant};
@@ -13,9 +13,9 @@ use super::report::Report;
 use super::run::Run;
 use super::znodes::Op;
 
-/// The znode that all watch.
+/// The index of the watched znode.
 const WATCHED: u64 = 0;
-/// Lets the tasks of the watchers begin to wait before the clock starts.
+/// Gives the watcher tasks time to start waiting before the measurement begins.
 const SETTLE: Duration = Duration::from_millis(2);
 
 pub async fn fanout(run: &Arc<Run>, rounds: u32, report: &mut Report) -> Result<(), Error> {
@@ -37,7 +37,7 @@ pub async fn fanout(run: &Arc<Run>, rounds: u32, report: &mut Report) -> Result<
     ended
 }
 
-/// Gives the time from sending the change until the last watcher has heard of it.
+/// Updates the znode and returns the time until the last watcher is notified.
 async fn round(run: &Run, writer: &mut Connection, pool: &mut Pool) -> Result<Duration, Error> {
     pool.each(|_, client| watch(client)).await;
     let hearing = async { Ok(run.all(pool.clients.drain(..).map(hear)).await) };
@@ -67,7 +67,7 @@ async fn hear(mut client: Client) -> Result<(Client, Instant), Error> {
     let event = timeout(client.run.servers.timeout(), client.connection.event()).await;
     match event.ok().transpose()? {
         Some(event) if event == due => Ok((client, Instant::now())),
-        Some(_) => Err(client.connection.wrong("a watcher gets another event than is due")),
-        None => Err(client.connection.wrong("a watcher gets no event")),
+        Some(_) => Err(client.connection.wrong("received the wrong watch notification")),
+        None => Err(client.connection.wrong("timed out waiting for a watch notification")),
     }
 }

@@ -1,4 +1,4 @@
-//! Streams of requests: in a closed loop, at a fixed rate, or to build a tree.
+//! Workloads that send a stream of requests: closed-loop, fixed-rate, or building a tree.
 
 use std::sync::Arc;
 use std::thread;
@@ -13,7 +13,7 @@ use super::report::Report;
 use super::run::Run;
 use super::znodes::Op;
 
-/// Which requests are sent.
+/// The mix of request types.
 #[derive(Clone, Copy)]
 enum Mix {
     Creates,
@@ -32,7 +32,7 @@ impl Mix {
     }
 }
 
-/// Gets and sets; `reads` is in percent.
+/// Runs a mix of `getData` and `setData` requests. `reads` is the percentage of reads.
 pub async fn access(run: &Arc<Run>, args: &Access, reads: u8, report: &mut Report) {
     report.add("znodes", args.znodes);
     report.add("reads_percent", reads);
@@ -73,8 +73,8 @@ async fn load(mut pool: Pool, mix: Mix, pace: &Pace, report: &mut Report) {
     pool.close().await;
 }
 
-/// Sends all that is due within this time, however late: to leave out the rest would hide the
-/// requests that have waited longest.
+/// Sends every request that is scheduled within `time`, however late. Skipping late requests would
+/// hide the highest latencies (coordinated omission).
 async fn send_for(time: Duration, pool: &mut Pool, mix: Mix, pace: &Pace) {
     let (start, clients) = (Instant::now(), pool.clients.len() as u64);
     let end = start + time;
@@ -99,7 +99,7 @@ async fn send_for(time: Duration, pool: &mut Pool, mix: Mix, pace: &Pace) {
     .await;
 }
 
-/// Requests at even intervals, which the clients send in turn.
+/// A schedule of evenly spaced requests, assigned to the clients round-robin.
 #[derive(Clone, Copy)]
 struct Schedule {
     start: Instant,
@@ -112,8 +112,9 @@ impl Schedule {
         self.start + Duration::from_secs(turn) / self.rate
     }
 
-    /// Wakes each client at its turn, and all at the end. This takes a thread, because tokio's
-    /// timers are up to a millisecond late, which would count as the server's latency.
+    /// Wakes each client when its request is due, and all clients at the end. Runs on a dedicated
+    /// thread because tokio's timers can be a millisecond late, which would be counted as server
+    /// latency.
     fn ring(self, alarms: &[Arc<Notify>], run: &Run) {
         for (turn, alarm) in (0..).zip(alarms.iter().cycle()) {
             let due = self.due(turn).min(self.end);

@@ -1,16 +1,16 @@
-//! What all connections count together: latencies of the current phase, and errors.
+//! Statistics shared by all connections: the latencies of the current phase, and errors.
 
 use std::collections::BTreeMap;
 use std::time::{Duration, Instant};
 
 use hdrhistogram::Histogram;
 
-/// Times, to three significant digits.
+/// A latency histogram with three significant digits.
 pub struct Latencies(Histogram<u64>);
 
 impl Latencies {
     pub fn new() -> Latencies {
-        Latencies(Histogram::new(3).expect("up to five digits are possible"))
+        Latencies(Histogram::new(3).expect("3 significant digits are supported"))
     }
 
     pub fn record(&mut self, time: Duration) {
@@ -21,19 +21,19 @@ impl Latencies {
         self.0.len()
     }
 
-    /// A percentile in ms; none of nothing.
+    /// Returns a percentile in milliseconds, or `None` if there are no samples.
     pub fn ms(&self, percentile: f64) -> Option<f64> {
         (!self.0.is_empty()).then(|| self.0.value_at_percentile(percentile) as f64 / 1e3)
     }
 }
 
-/// The counts of a run.
+/// The statistics of a benchmark run.
 pub struct Meter {
     phase: &'static str,
     pub start: Instant,
-    /// Of the operations that have succeeded in this phase.
+    /// The latencies of the successful operations in the current phase.
     pub latencies: Latencies,
-    /// How often each has happened in all phases.
+    /// The number of occurrences of each error across all phases.
     pub errors: BTreeMap<String, u64>,
 }
 
@@ -55,7 +55,7 @@ impl Meter {
         self.latencies.count() as f64 / self.start.elapsed().as_secs_f64()
     }
 
-    /// The line of progress.
+    /// Formats the progress line.
     pub fn progress(&self) -> String {
         let (seconds, done) = (self.start.elapsed().as_secs_f64(), self.latencies.count());
         let p99 = self.latencies.ms(99.0).map_or(String::new(), |ms| format!(", p99 {ms:.2} ms"));

@@ -1,7 +1,7 @@
-//! `zablab bench`: measures any server that speaks ZooKeeper's client protocol.
+//! `zablab bench`: benchmarks any server that implements the ZooKeeper client protocol.
 //!
-//! Here is the course of a run: its own znode is made, a workload runs, what it made is removed.
-//! The workloads are in `load`, `sessions`, `fanout` and `failover`.
+//! A run creates a root znode, executes a workload under it, and deletes the znodes afterwards. The
+//! workloads are in `load`, `sessions`, `fanout` and `failover`.
 
 mod args;
 mod connection;
@@ -43,18 +43,18 @@ use servers::Servers;
 use usage::Usage;
 use znodes::{Op, Znodes};
 
-/// The exit code if no server gives a session, as that of `zablab cli`.
+/// The exit code when no session can be established; the same as for `zablab cli`.
 const NO_SERVER: u8 = 3;
-/// The exit code that shells give after Ctrl-C.
+/// The conventional exit code after Ctrl-C.
 const INTERRUPTED: u8 = 130;
 const PROGRESS_PAUSE: Duration = Duration::from_millis(250);
 
 /// Runs the command.
 ///
 /// # Errors
-/// If the run could not begin, had errors, or was interrupted.
+/// Fails if the benchmark cannot start, encounters errors, or is interrupted.
 pub fn bench(args: &BenchArgs) -> Result<(), Failure> {
-    // What it logs is meant for a server's log.
+    // Suppress the log output of `raise_limit`, which is intended for servers.
     with_default(NoSubscriber::new(), descriptors::raise_limit);
     let mut runtime = tokio::runtime::Builder::new_multi_thread();
     let runtime = runtime.worker_threads(args.threads.into()).enable_all().build();
@@ -75,7 +75,7 @@ async fn conduct(args: &BenchArgs) -> Result<(), Failure> {
     match run.meter().error_count() {
         0 if is_interrupted => Err(Failure { code: INTERRUPTED, message: String::new() }),
         0 => Ok(()),
-        _ => Err(Failure::general("there were errors; the figures do not count")),
+        _ => Err(Failure::general("errors occurred, so the results are not valid")),
     }
 }
 
@@ -84,18 +84,18 @@ async fn prepare(args: &BenchArgs) -> Result<(Arc<Run>, UnboundedReceiver<()>), 
     let hosts = hosts.map_err(|error| Failure::config(format!("--server: {error}")))?;
     let pids = Vec::from_iter(BTreeSet::from_iter(args.pids.iter().copied()));
     if let Some(pid) = pids.iter().find(|pid| Usage::of(&[**pid]).is_none()) {
-        return Err(Failure::config(format!("--pids: /proc has no running process {pid}")));
+        return Err(Failure::config(format!("--pids: no running process {pid} in /proc")));
     }
     let servers = Servers { addresses: hosts.servers, timeout_ms: args.timeout };
     let found = servers.any(Duration::ZERO).await;
     let connection =
         found.map_err(|error| Failure { code: NO_SERVER, message: error.to_string() })?;
-    // Until here a signal may just end the process.
+    // Before this point there is nothing to clean up, so the default signal handling is fine.
     let signals = signals().map_err(Failure::general)?;
     let parent = hosts.chroot.path();
     let root = create_root(connection, parent).await;
     let root =
-        root.map_err(|why| Failure::general(format!("cannot work below {parent}: {why}")))?;
+        root.map_err(|why| Failure::general(format!("cannot create a znode in {parent}: {why}")))?;
     let children = match &args.workload {
         Workload::Tree(tree) if !tree.flat => Some(tree.children),
         _ => None,
@@ -115,20 +115,20 @@ fn signals() -> io::Result<UnboundedReceiver<()>> {
     Ok(signals)
 }
 
-/// A sequential znode is new, so nothing below it is somebody else's.
+/// Creates the run's root znode. It is sequential, so it cannot contain existing data.
 async fn create_root(mut connection: Connection, parent: &str) -> Result<Path, Error> {
     let name = format!("{}/zablab-bench-", parent.trim_end_matches('/'));
     let request = znodes::create(name.as_str().into(), None, CreateMode::PersistentSequential);
     let root = connection.call(&request).await.and_then(|response| match response {
         Response::Create { path } if path.starts_with(&name) => Ok(path),
-        _ => Err(connection.wrong("a create returns another path")),
+        _ => Err(connection.wrong("create returned an unexpected path")),
     });
-    // Whatever becomes of the session, the caller must learn of the znode.
+    // Return the created path even if closing the session fails.
     let _ = connection.close().await;
     root
 }
 
-/// Shows progress and takes signals until `work` is done; says whether one came.
+/// Shows progress and handles signals until `work` completes. Returns whether it was interrupted.
 async fn attend(
     run: &Run,
     signals: &mut UnboundedReceiver<()>,
@@ -139,17 +139,17 @@ async fn attend(
         tokio::select! {
             () = &mut work => break,
             () = sleep(PROGRESS_PAUSE), if io::stderr().is_terminal() => {
-                // A slow terminal must not hold the meter.
+                // Release the meter's lock before writing to a possibly slow terminal.
                 let line = run.meter().progress();
                 show(&line);
             }
             _ = signals.recv() => {
                 if std::mem::replace(&mut is_interrupted, true) {
                     show("");
-                    let message = format!("{} is left on the servers", run.znodes.root);
+                    let message = format!("{} was not deleted", run.znodes.root);
                     return Err(Failure { code: INTERRUPTED, message });
                 }
-                show("Finishing; interrupt again to quit at once.\n");
+                show("Stopping; interrupt again to quit immediately.\n");
                 run.stop();
             }
         }
@@ -178,15 +178,15 @@ async fn work(run: &Arc<Run>, args: &BenchArgs, report: &mut Report) {
     if args.keep {
         report.add("kept", &*run.znodes.root);
     } else if let Err(error) = remove(run).await {
-        run.count_error(format!("{} is left on the servers: {error}", run.znodes.root));
+        run.count_error(format!("cannot delete {}: {error}", run.znodes.root));
     }
 }
 
-/// Deletes the znodes of the run, children first, through any server that serves.
+/// Deletes the run's znodes, children first, through any available server.
 async fn remove(run: &Arc<Run>) -> Result<(), Error> {
     run.meter().begin("removing");
     let connection = run.servers.any(run.servers.timeout()).await?;
-    // One session's writes keep their order, and children have higher numbers than their parents.
+    // A session's writes are applied in order, and children have higher indexes than their parents.
     let mut all = (0..run.znodes.count()).rev();
     let deletes = |now| all.next().map_or(Next::Done, |znode| Next::Send(Op::Delete, znode, now));
     let mut client = Client::new(run.clone(), connection).drive(CHORE_DEPTH, deletes).await?;

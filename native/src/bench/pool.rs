@@ -1,4 +1,4 @@
-//! Connections that each keep several requests under way, and check and time the replies.
+//! A pool of connections that pipeline requests, and validate and time the replies.
 
 use std::collections::VecDeque;
 use std::ops::Range;
@@ -13,26 +13,27 @@ use super::connection::{Connection, Error};
 use super::run::Run;
 use super::znodes::{Op, Seen};
 
-/// The depth of work that is not measured.
+/// The pipeline depth for work that is not measured, such as cleanup.
 pub const CHORE_DEPTH: u16 = 512;
-/// More callers at once could overflow a server's backlog, which is 50 by Java's default.
+/// More concurrent connection attempts could overflow the listen backlog, which defaults to 50 in
+/// Java.
 const OPENING_MAX: usize = 32;
 
-/// What a connection does next.
+/// The next action of a connection.
 pub enum Next {
-    /// A request about this znode, timed from that moment.
+    /// Send a request for the given znode and measure its latency from the given instant.
     Send(Op, u64, Instant),
-    /// Nothing until [`Client::alarm`] rings.
+    /// Wait until [`Client::wakeup`] is notified.
     Wait,
     Done,
 }
 
-/// One connection of a run.
+/// A benchmark client with one connection.
 pub struct Client {
     pub run: Arc<Run>,
     pub connection: Connection,
     pub alarm: Arc<Notify>,
-    /// How many of the znodes that it asked for were not there.
+    /// The number of requests that failed with `NoNode`.
     pub missed: u64,
     waiting: VecDeque<(OpCode, u64, Instant)>,
     seen: Seen,
@@ -44,13 +45,14 @@ impl Client {
         Client { run, connection, alarm, missed: 0, waiting, seen }
     }
 
-    /// Lets its server catch up with what was written through others.
+    /// Sends `sync` so that this client's server catches up with writes made through other servers.
     pub async fn sync(mut self) -> Result<Client, Error> {
         self.connection.call(&Request::Sync { path: self.run.znodes.root.clone() }).await?;
         Ok(self)
     }
 
-    /// Sends what `source` says when it is told the time, until all is answered.
+    /// Sends the requests that `source` produces, given the current time, until it is done and all
+    /// replies have arrived.
     pub async fn drive(
         mut self,
         depth: u16,
@@ -90,7 +92,7 @@ impl Client {
                     Ok(()) => latencies.push(now - since),
                     Err(what) => self.run.count_error(self.connection.wrong(what)),
                 },
-                // Its create was refused, or lost with a connection.
+                // The znode's `create` was rejected or lost with its connection.
                 Err(error) if op == OpCode::Delete && error.is_no_node() => {}
                 Err(error @ Error::Refused(..)) => {
                     self.missed += u64::from(error.is_no_node());
@@ -116,7 +118,7 @@ impl Pool {
         Pool { run: run.clone(), clients }
     }
 
-    /// The connections of the run, spread evenly over the servers.
+    /// Opens the run's connections, spread evenly across the servers.
     pub async fn open(run: &Arc<Run>) -> Pool {
         let mut connections = Vec::new();
         while connections.len() < run.connections && !run.is_stopped() {
@@ -129,7 +131,7 @@ impl Pool {
         Pool::of(run, connections)
     }
 
-    /// Lets all clients work at once; `work` is told their places in the pool.
+    /// Runs `work` on all clients concurrently, passing each client's index in the pool.
     pub async fn each<F>(&mut self, mut work: impl FnMut(usize, Client) -> F)
     where
         F: Future<Output = Result<Client, Error>> + Send + 'static,
@@ -142,7 +144,7 @@ impl Pool {
         self.each(|_, client| client.sync()).await;
     }
 
-    /// Does `op` once to each of these znodes.
+    /// Performs `op` once on each znode in the range.
     pub async fn sweep(&mut self, op: Op, znodes: Range<u64>, depth: u16) {
         let (next, end) = (Arc::new(AtomicU64::new(znodes.start)), znodes.end);
         self.each(|_, client| {
@@ -155,7 +157,7 @@ impl Pool {
         .await;
     }
 
-    /// Creates so many znodes, parents first.
+    /// Creates `count` znodes, parents first.
     pub async fn create(&mut self, count: u64, depth: u16) {
         for level in self.run.znodes.levels(count) {
             self.sweep(Op::Create, level, depth).await;

@@ -1,4 +1,4 @@
-//! The figures of a run, as a table or as JSON; both have the same names.
+//! The benchmark report, printed as a table or as JSON with the same field names.
 
 use std::collections::BTreeMap;
 
@@ -9,7 +9,7 @@ use super::meter::Latencies;
 const PERCENTILES: [(&str, f64); 5] =
     [("p50", 50.0), ("p90", 90.0), ("p99", 99.0), ("p99.9", 99.9), ("max", 100.0)];
 
-/// Each figure with its name and its text, in the order in which they were added.
+/// The name, JSON value and display text of each result, in insertion order.
 #[derive(Default)]
 pub struct Report(Vec<(&'static str, Value, String)>);
 
@@ -20,13 +20,13 @@ impl Report {
         self.0.push((name, value, text));
     }
 
-    /// Adds a number with so many decimals, unless it is a quotient by 0.
+    /// Adds a number rounded to `decimals` places. Non-finite numbers are skipped.
     pub fn rounded(&mut self, name: &'static str, number: f64, decimals: usize) {
         let text = format!("{number:.decimals$}");
         self.0.extend(text.parse().ok().map(|value| (name, value, text)));
     }
 
-    /// Adds percentiles, if there are any.
+    /// Adds the latency percentiles, unless there are no samples.
     pub fn percentiles(&mut self, name: &'static str, latencies: &Latencies) {
         let all = PERCENTILES.iter().filter_map(|(name, at)| Some((*name, latencies.ms(*at)?)));
         let texts: Vec<_> = all.clone().map(|(name, ms)| format!("{name} {ms:.3}")).collect();

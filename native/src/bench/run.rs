@@ -1,4 +1,4 @@
-//! What all tasks of a run share, and the measuring of a phase.
+//! State shared by all tasks of a benchmark run, and measurement of its phases.
 
 use std::io::{self, IsTerminal, Write};
 use std::sync::atomic::{AtomicBool, Ordering::Relaxed};
@@ -13,7 +13,7 @@ use super::servers::Servers;
 use super::usage::Usage;
 use super::znodes::Znodes;
 
-/// One run of one workload.
+/// The shared state of one benchmark run.
 pub struct Run {
     pub servers: Servers,
     pub znodes: Znodes,
@@ -37,13 +37,14 @@ impl Run {
         *self.meter().errors.entry(error.to_string()).or_default() += 1;
     }
 
-    /// Counts an error after which the load would be another one than the report names.
+    /// Records an error and stops the run, because the load would no longer match the report.
     pub fn fail(&self, error: impl ToString) {
         self.count_error(error);
         self.stop();
     }
 
-    /// Ends the load. Tasks still wait for their replies, so that no create follows the removal.
+    /// Stops generating load. Tasks still wait for their replies, so that no `create` arrives after
+    /// cleanup.
     pub fn stop(&self) {
         self.stopped.store(true, Relaxed);
     }
@@ -52,14 +53,14 @@ impl Run {
         self.stopped.load(Relaxed)
     }
 
-    /// Runs tasks at once, and gives the results of those that succeed.
+    /// Runs the tasks concurrently and returns the results of those that succeed.
     pub async fn all<T: Send + 'static>(
         &self,
         tasks: impl Iterator<Item: Future<Output = Result<T, Error>> + Send + 'static>,
     ) -> Vec<T> {
         let (mut tasks, mut results) = (tasks.collect::<JoinSet<_>>(), Vec::new());
         while let Some(ended) = tasks.join_next().await {
-            match ended.expect("no task panics or is cancelled") {
+            match ended.expect("a benchmark task panicked or was cancelled") {
                 Ok(result) => results.push(result),
                 Err(error) => self.fail(error),
             }
@@ -67,7 +68,7 @@ impl Run {
         results
     }
 
-    /// Reports the operations of `work`, and what they have cost.
+    /// Runs `work` and adds its throughput, latency and resource usage to the report.
     pub async fn measure<T>(&self, report: &mut Report, work: impl Future<Output = T>) -> T {
         let usage = || (Usage::of(&[std::process::id()]), Usage::of(&self.pids));
         let (own_before, servers_before) = usage();
@@ -101,9 +102,9 @@ impl Run {
     }
 }
 
-/// Writes to standard error, in the place of the line of progress.
+/// Writes `text` to standard error, replacing the progress line.
 pub fn show(text: &str) {
     let erase = if io::stderr().is_terminal() { "\r\x1b[K" } else { "" };
-    // The znodes must be removed even if the terminal has gone.
+    // Ignore write errors: cleanup must run even if the terminal is closed.
     let _ = write!(io::stderr(), "{erase}{text}");
 }

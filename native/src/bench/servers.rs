@@ -1,4 +1,4 @@
-//! The servers that are measured, and how to get a session from them.
+//! The servers under test, and how to establish sessions with them.
 
 use std::io;
 use std::io::ErrorKind::{BrokenPipe, ConnectionReset, UnexpectedEof};
@@ -10,10 +10,10 @@ use zablab_core::wire::client::ConnectRequest;
 
 use super::connection::{Connection, Error, new_session};
 
-/// The pause before a server is tried again; an outage may seem so much longer than it is.
+/// The delay between connection attempts. It can lengthen a measured outage by this amount.
 const RETRY_PAUSE: Duration = Duration::from_millis(10);
 
-/// At least one server.
+/// A non-empty list of servers.
 pub struct Servers {
     pub addresses: Vec<HostPort>,
     pub timeout_ms: i32,
@@ -24,19 +24,20 @@ impl Servers {
         Duration::from_millis(self.timeout_ms.unsigned_abs().into())
     }
 
-    /// A new session with the `n`th server, counting round and round.
+    /// Opens a new session on server `n`, modulo the number of servers.
     pub async fn open(&self, n: usize) -> Result<Connection, Error> {
         self.connect(n, new_session(self.timeout_ms)).await
     }
 
-    /// A new session with any server that gives one within this time; each is tried at least once.
+    /// Opens a new session on any server, retrying for up to `retry_timeout`. Every server is tried
+    /// at least once.
     pub async fn any(&self, patience: Duration) -> Result<Connection, Error> {
         self.find(0, new_session(self.timeout_ms), patience).await
     }
 
-    /// Resumes a session whose connection to `server` has ended for this reason. A server that
-    /// hangs up is alive, and is asked again for a while: if all went on to a silent leader, their
-    /// wait for it would be taken for the outage.
+    /// Resumes a session whose connection to `server` failed with `why`. A server that closed the
+    /// connection is still alive, so it is retried for a while first. Otherwise all clients might
+    /// move to an unresponsive leader, and that wait would be counted as part of the outage.
     pub async fn resume(
         &self,
         session: ConnectRequest,

@@ -1,4 +1,4 @@
-//! New sessions, each on a new connection.
+//! The `sessions` workload: opens new sessions, each on its own connection.
 
 use std::sync::Arc;
 use std::time::Instant;
@@ -14,12 +14,12 @@ pub async fn sessions(run: &Arc<Run>, count: u32, hold: bool, report: &mut Repor
     let callers = (0..run.connections).map(|first| open(run.clone(), share(first), hold));
     let held = run.measure(report, run.all(callers)).await;
     let mut pool = Pool::of(run, held.into_iter().flatten());
-    // Each must still answer.
+    // Check that every held session still responds.
     pool.sync().await;
     pool.close().await;
 }
 
-/// Opens one after the other, and gives those that are held.
+/// Opens sessions sequentially and returns the connections that are held open.
 async fn open(
     run: Arc<Run>,
     numbers: impl Iterator<Item = usize>,

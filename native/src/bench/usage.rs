@@ -1,20 +1,22 @@
-//! CPU time and memory of processes, as Linux has them in `/proc`; see proc(5).
+//! Reads the CPU time and memory usage of processes from `/proc`; see proc(5).
 
 use std::fs;
 
-/// The unit of times there: `USER_HZ` is 100, whatever the kernel's own clock is.
+/// The length of a clock tick in microseconds. `USER_HZ` is 100 regardless of the kernel's tick
+/// rate.
 const TICK_US: f64 = 10_000.0;
 
-/// What processes have used so far.
+/// The resource usage of a set of processes.
 #[derive(Clone, Copy, Default)]
 pub struct Usage {
-    /// In user and system mode, by all threads.
+    /// User and system CPU time across all threads.
     cpu_us: f64,
     pub resident_bytes: f64,
 }
 
 impl Usage {
-    /// Of all these together; none if one does not run, since a part would be taken for the whole.
+    /// Returns the total usage of `pids`, or `None` if any of them is not running, because a
+    /// partial sum would be misleading.
     pub fn of(pids: &[u32]) -> Option<Usage> {
         pids.iter().try_fold(Usage::default(), |sum, pid| {
             let read = |name| fs::read(format!("/proc/{pid}/{name}")).ok();
@@ -26,13 +28,14 @@ impl Usage {
         })
     }
 
-    /// None if it was too little to be counted.
+    /// Returns the CPU time used since `before`, or `None` if it is too small to measure.
     pub fn cpu_us_since(self, before: Usage) -> Option<f64> {
         Some(self.cpu_us - before.cpu_us).filter(|time| *time > 0.0)
     }
 }
 
-/// Fields 14 and 15. The second is the name in parentheses, which may contain anything.
+/// Sums `utime` and `stime` (fields 14 and 15). Field 2 is the command name in parentheses, which
+/// can contain any character.
 fn cpu_us(stat: &str) -> Option<f64> {
     let times = stat.rsplit_once(')')?.1.split_whitespace().skip(11).take(2);
     times.map(|ticks| Some(ticks.parse::<f64>().ok()? * TICK_US)).sum()
@@ -48,7 +51,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn times_and_memory_are_read() {
+    fn parses_cpu_time_and_rss() {
         assert_eq!(cpu_us("7 (a) b) S 1 7 7 0 -1 4194304 99 0 0 0 120 30 5 6 20"), Some(1.5e6));
         assert_eq!(resident_bytes("VmHWM:\t 9 kB\nVmRSS:\t    2 kB\n"), Some(2048.0));
         assert_eq!(resident_bytes("State:\tZ (zombie)\n"), None);

@@ -1,7 +1,7 @@
-//! The znodes of a run, and what the servers must say of them.
+//! The benchmark's znodes, and validation of the responses about them.
 //!
-//! They are numbered level by level. So a path follows from its number, and all can be removed
-//! without a list of children, which could be longer than a reply may be.
+//! Znodes are numbered level by level, so a path can be computed from its index. This allows
+//! cleanup without `getChildren`, whose reply could exceed the maximum packet size.
 
 use std::fmt::Write;
 use std::ops::Range;
@@ -15,10 +15,10 @@ use zablab_core::wire::client::{
     CreateMode, CreateRequest, DeleteRequest, Request, Response, SetDataRequest,
 };
 
-/// Of so many znodes each connection remembers the last change that it has seen.
+/// The number of znodes for which each connection tracks the last seen `mzxid`.
 const REMEMBERED: usize = 1024;
 
-/// What is done to a znode.
+/// An operation on a znode.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Op {
     Create,
@@ -27,35 +27,36 @@ pub enum Op {
     Delete,
 }
 
-/// The run's own part of the tree.
+/// The subtree used by a benchmark run.
 pub struct Znodes {
     pub root: Path,
     children: u64,
     data: Bytes,
-    /// No znode has this number or a higher one.
+    /// One past the highest znode index in use.
     end: AtomicU64,
 }
 
 impl Znodes {
-    /// Each parent gets so many children; without a number, the root gets all.
+    /// Creates a layout with `children` znodes per parent, or with all znodes under the root if
+    /// `None`.
     pub fn new(root: Path, children: Option<u32>, size: u32) -> Znodes {
-        // Random, so that a server that compresses gains nothing.
+        // Use random data so that compression gives a server no advantage.
         let mut prng = Prng::new(0);
         let data = (0..size).map(|_| prng.below(256) as u8).collect();
         Znodes { root, children: children.map_or(u64::MAX, u64::from), data, end: 0.into() }
     }
 
-    /// A number that was not used yet.
+    /// Allocates an unused znode index.
     pub fn fresh(&self) -> u64 {
         self.end.fetch_add(1, Relaxed)
     }
 
-    /// How many znodes may exist.
+    /// Returns an upper bound on the number of existing znodes.
     pub fn count(&self) -> u64 {
         self.end.load(Relaxed)
     }
 
-    /// The numbers of `count` znodes, from the top level down.
+    /// Splits `count` znodes into one index range per tree level, top level first.
     pub fn levels(&self, count: u64) -> Vec<Range<u64>> {
         let from = |start: u64| start..(start + 1).saturating_mul(self.children).min(count);
         let levels = std::iter::successors(Some(from(0)), |above| Some(from(above.end)));
@@ -68,7 +69,7 @@ impl Znodes {
             Some(parent) => path.push_str(&self.path(parent)),
             None => path.push_str(&self.root),
         }
-        write!(path, "/{znode}").expect("a string takes any text");
+        write!(path, "/{znode}").expect("writing to a String cannot fail");
         path.into()
     }
 
@@ -95,7 +96,7 @@ pub fn delete(path: Path) -> Request {
     Request::Delete(DeleteRequest { path, version: -1 })
 }
 
-/// The changes that one connection has seen.
+/// Checks the responses on one connection against the zxids it has already seen.
 #[derive(Default)]
 pub struct Seen {
     newest: Zxid,
@@ -103,17 +104,17 @@ pub struct Seen {
 }
 
 impl Seen {
-    /// Says what is wrong with a response about this znode.
+    /// Validates a response for the given znode.
     pub fn check(&mut self, all: &Znodes, znode: u64, it: &Response) -> Result<(), &'static str> {
         match it {
             Response::Create { path } if *path != all.path(znode) => {
-                Err("a create returns another path")
+                Err("create returned an unexpected path")
             }
             Response::Data { data, .. } if data.as_deref().unwrap_or_default() != all.data => {
-                Err("a get returns other data than was written")
+                Err("getData returned different data than was written")
             }
             Response::Stat(stat) if stat.mzxid <= self.newest => {
-                Err("a set is not newer than what was seen before it")
+                Err("setData returned a stale mzxid")
             }
             Response::Data { stat, .. } | Response::Stat(stat) => self.see(znode, stat.mzxid),
             _ => Ok(()),
@@ -125,7 +126,7 @@ impl Seen {
         let Ok(at @ ..REMEMBERED) = usize::try_from(znode) else { return Ok(()) };
         self.of_znode.resize(REMEMBERED, Zxid::ZERO);
         if change < std::mem::replace(&mut self.of_znode[at], change) {
-            return Err("a get returns an older znode than was seen before it");
+            return Err("getData returned a stale mzxid");
         }
         Ok(())
     }
@@ -138,7 +139,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn parents_are_a_level_above_their_children() {
+    fn computes_levels_and_paths() {
         let tree = Znodes::new("/r".into(), Some(3), 0);
         assert_eq!(tree.levels(14), [0..3, 3..12, 12..14]);
         assert_eq!(tree.levels(0), []);
@@ -149,7 +150,7 @@ mod tests {
     }
 
     #[test]
-    fn wrong_and_stale_responses_are_found() {
+    fn detects_wrong_and_stale_responses() {
         let (all, mut seen) = (Znodes::new("/r".into(), None, 4), Seen::default());
         let stat = |zxid| Stat { mzxid: Zxid(zxid), ..Stat::default() };
         let got = |n, zxid| Response::Data { data: Some(all.data.slice(..n)), stat: stat(zxid) };

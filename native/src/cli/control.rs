@@ -33,7 +33,7 @@ use crate::{logging, storage};
 
 const NOT_RUNNING: &str = "Error contacting service. It is probably not running.";
 /// How long `start` waits for the server to open its ports. A server that is still loading its data
-/// by then counts as started.
+/// after this time is considered started.
 const START_FOR: Duration = Duration::from_secs(30);
 /// How long `stop` waits after SIGTERM, and again after SIGKILL.
 const STOP_FOR: Duration = Duration::from_secs(10);
@@ -42,7 +42,7 @@ const PAUSE: Duration = Duration::from_millis(50);
 /// Starts a server in the background.
 ///
 /// # Errors
-/// A server is already running, or the new one does not start.
+/// Fails if a server is already running or the new server does not start.
 pub fn start(config_path: &Path, log: LevelFilter) -> Result<(), Failure> {
     eprintln!("Using config: {}", config_path.display());
     let config = config_file::load(config_path)?;
@@ -64,10 +64,11 @@ pub fn start(config_path: &Path, log: LevelFilter) -> Result<(), Failure> {
     Ok(())
 }
 
-/// Stops the server that the pid file names, whether it is Zablab or ZooKeeper.
+/// Stops the server named in the pid file, whether it is Zablab or ZooKeeper.
 ///
 /// # Errors
-/// A server may still be running; the pid file is kept. Nothing to stop is not an error.
+/// Fails if a server may still be running, in which case the pid file is kept. It is not an error
+/// if no server is running.
 pub fn stop(config_path: &Path) -> Result<(), Failure> {
     eprintln!("Using config: {}", config_path.display());
     let server = Server::locate(config_path)?;
@@ -81,10 +82,10 @@ pub fn stop(config_path: &Path) -> Result<(), Failure> {
     Ok(())
 }
 
-/// [`stop`], then [`start`]. A server that could not start again is left running.
+/// Runs [`stop`], then [`start`]. If the server would fail to start again, it is left running.
 ///
 /// # Errors
-/// Those of the pre-flight checks and of both commands.
+/// Fails if the preflight checks, `stop` or `start` fail.
 pub fn restart(config_path: &Path, log: LevelFilter) -> Result<(), Failure> {
     let Preflight { config, .. } = preflight::check(config_path, Purpose::Start)?;
     preflight::require_valid_certificates(config_path, &config)?;
@@ -108,7 +109,8 @@ pub fn restart(config_path: &Path, log: LevelFilter) -> Result<(), Failure> {
 /// Prints the mode of the server.
 ///
 /// # Errors
-/// No server serves clients, or ZooKeeper does and Zablab could not start in its place.
+/// Fails if no server is serving clients, or if ZooKeeper is serving and Zablab could not start in
+/// its place.
 pub fn status(config_path: &Path) -> Result<(), Failure> {
     eprintln!("Using config: {}", config_path.display());
     let dir = DataDir::configured(config_path)?;
@@ -120,7 +122,7 @@ pub fn status(config_path: &Path) -> Result<(), Failure> {
     println!("{report}");
     if ask::mode_in(&report).is_none() {
         println!("{NOT_RUNNING}");
-        return Err(Failure::general("the server runs but serves no clients; its log says why"));
+        return Err(Failure::general("the server is running but serves no clients; see its log"));
     }
     Ok(())
 }
@@ -128,7 +130,7 @@ pub fn status(config_path: &Path) -> Result<(), Failure> {
 /// Prints a shell command that runs the server in the foreground.
 ///
 /// # Errors
-/// The path of this binary is unknown.
+/// Fails if the path of the current executable cannot be determined.
 pub fn print_command(config_path: &Path) -> Result<(), Failure> {
     let quote = |path: &Path| format!("'{}'", path.to_string_lossy().replace('\'', r"'\''"));
     let program = std::env::current_exe().map_err(Failure::general)?;
@@ -136,7 +138,8 @@ pub fn print_command(config_path: &Path) -> Result<(), Failure> {
     Ok(())
 }
 
-/// The status of a stopped server, of ZooKeeper, or of another user's server.
+/// Queries the status through the client port. Used for a stopped server, for ZooKeeper, and for
+/// another user's server.
 fn status_by_port(config_path: &Path, dir: &DataDir, runtime: &Runtime) -> Result<(), Failure> {
     let config = config_file::load(config_path)?;
     let addr = ask::reachable(&config.membership.client_addr);
@@ -183,12 +186,12 @@ fn could_not_start(failure: Failure) -> Failure {
     Failure { message: format!("Zablab would not start: {}", failure.message), ..failure }
 }
 
-/// What identifies a running server. The rest of its configuration may be invalid by now, as it is
-/// after a reconfiguration has removed the server.
+/// The information needed to identify a running server. The rest of its configuration may have
+/// become invalid, for example after a reconfiguration removed the server.
 struct Server {
     dir: DataDir,
     pid_file: PathBuf,
-    /// Empty if the configuration is invalid.
+    /// The server's ports; empty if the configuration is invalid.
     ports: Vec<Port>,
 }
 
@@ -207,21 +210,21 @@ impl Server {
         [&self.dir.data, &self.dir.logs]
     }
 
-    /// Whether the process holds the lock. The pid in the lock file is not enough: it may be that
-    /// of a container.
+    /// Returns whether `process` holds the data directory lock. The pid in the lock file is not
+    /// sufficient because it may come from a container's pid namespace.
     fn is_locked_by(&self, process: Process) -> bool {
         let lock: Vec<_> = storage::lock_path(&self.dir.data).canonicalize().into_iter().collect();
         storage::holder(&self.dir.data) == Some(process.0)
             && process.find_written(&lock).map_or(!process.is_absent(), |file| file.is_some())
     }
 
-    /// Whether the process is this server.
+    /// Returns whether `process` is this server.
     fn is(&self, process: Process) -> bool {
         self.is_locked_by(process)
             || in_use::data_users(&self.dirs()).iter().any(|user| user.process == process)
     }
 
-    /// Returns whether there was a pid file.
+    /// Stops the server and returns whether a pid file existed.
     fn stop(&self) -> Result<bool, Failure> {
         let running = in_use::read_pid_file(&self.pid_file)?.filter(|process| self.is(*process));
         if let Some(process) = running {
@@ -251,7 +254,8 @@ impl Server {
         }
     }
 
-    /// A Zablab server that answers on the client port without holding the lock has other data.
+    /// Returns whether a Zablab server responds on the client port. If it does not hold the lock,
+    /// it uses a different data directory.
     fn is_other_zablab(&self) -> bool {
         let (Some(port), Ok(runtime)) = (self.ports.first(), runtime()) else { return false };
         let answer = runtime.block_on(ask::ask(&ask::reachable(&port.addr), "srvr"));
@@ -302,14 +306,15 @@ fn print_unterminated(text: &str) -> Result<(), Failure> {
     io::stdout().flush().map_err(Failure::general)
 }
 
-/// Runs the server's own checks first, so that a refused start creates no log file either.
+/// Starts the server process. Runs the preflight checks first, so that a rejected start does not
+/// create a log file.
 fn launch(config_path: &Path, level: LevelFilter) -> Result<(), Failure> {
     let Preflight { config, variables, .. } = preflight::check(config_path, Purpose::Start)?;
     for warning in &variables.warnings {
         warn!("{warning}");
     }
     in_use::require_no_other_server(&config, &variables.pid_file)?;
-    // The server itself waits for a port that it is configured to retry for longer.
+    // Skip ports with a non-default bind retry time; the server waits for those itself.
     let ports = Port::all(&config);
     let mut ports = ports.iter().filter(|port| port.retry_s == Some(BIND_RETRY_S));
     ports.try_for_each(Port::require_free)?;
@@ -321,16 +326,16 @@ fn launch(config_path: &Path, level: LevelFilter) -> Result<(), Failure> {
     let mut server = spawn(config_path, log_file, level)?;
     await_announcement(&mut server)
         .map_err(|reason| Failure::general(format!("{reason} (log: {})", log_file.display())))?;
-    // Gives a new file to the owner of the directory. An error recurs below.
+    // Create the file with the directory's owner. The write below reports any error.
     let _ = storage::create_new(pid_file);
     fs::write(pid_file, server.id().to_string()).map_err(|error| {
-        // Without a pid file, `stop` could not stop it.
+        // Kill the server, because `stop` cannot find it without a pid file.
         let _ = server.kill().and_then(|()| server.wait());
         file_error("write", pid_file, &error)
     })
 }
 
-/// Spawns the server in its own process group, out of reach of the terminal's signals.
+/// Spawns the server in its own process group so that it does not receive terminal signals.
 fn spawn(config_path: &Path, log_file: &Path, level: LevelFilter) -> Result<Child, Failure> {
     // For output that bypasses the log, such as a panic.
     let errors = logging::append_to(log_file);
@@ -348,8 +353,8 @@ fn spawn(config_path: &Path, log_file: &Path, level: LevelFilter) -> Result<Chil
         .map_err(|error| file_error("run", &program, &error))
 }
 
-/// Waits until the server announces that its ports are open, or why it failed. The reason comes
-/// through a pipe, because the log may be on a full disk.
+/// Waits until the server reports that its ports are open or that it failed to start. The failure
+/// is reported through a pipe because the log may be on a full disk.
 fn await_announcement(server: &mut Child) -> Result<(), String> {
     let mut stdout = BufReader::new(server.stdout.take().expect("stdout is piped"));
     let (sender, announced) = mpsc::channel();

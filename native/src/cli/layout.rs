@@ -1,4 +1,4 @@
-//! Where the servers of a local ensemble are: ports, folders, configuration files.
+//! The ports, directories and configuration files of a local ensemble.
 
 use std::fmt::Write;
 use std::fs;
@@ -8,47 +8,47 @@ use std::path::{Path, PathBuf};
 use super::UpArgs;
 use crate::in_use;
 
-/// The quorum port of a server is this much above its client port.
+/// The offset of a server's quorum port from its client port.
 const QUORUM_PORTS_ABOVE: u16 = 1000;
-/// The election port of a server is this much above its client port.
+/// The offset of a server's election port from its client port.
 const ELECTION_PORTS_ABOVE: u16 = 2000;
-/// Every server listens here: an ensemble for trying things out is nobody else's business.
+/// A local ensemble listens only on the loopback interface.
 pub const HOST: &str = "127.0.0.1";
 
 /// One server of the ensemble.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Member {
-    /// Its number, from 1.
+    /// The server id, starting at 1.
     pub id: u16,
-    /// Whether it only observes.
+    /// Whether the server is an observer.
     pub observer: bool,
-    /// Where clients connect.
+    /// The port for client connections.
     pub client_port: u16,
-    /// Where learners connect if it leads.
+    /// The port that learners connect to while this server is the leader.
     pub quorum_port: u16,
-    /// Where notifications go.
+    /// The port for leader election.
     pub election_port: u16,
-    /// Its folder: `zoo.cfg`, `data`, `server.log`.
+    /// The directory that holds `zoo.cfg`, `data` and `server.log`.
     pub folder: PathBuf,
 }
 
 impl Member {
-    /// Its configuration.
+    /// Returns the path of the server's `zoo.cfg`.
     pub fn config_path(&self) -> PathBuf {
         self.folder.join("zoo.cfg")
     }
 
-    /// Its snapshots, logs and `myid`.
+    /// Returns the directory for snapshots, transaction logs and `myid`.
     pub fn data_dir(&self) -> PathBuf {
         self.folder.join("data")
     }
 
-    /// What it prints.
+    /// Returns the path of the server's log file.
     pub fn log_path(&self) -> PathBuf {
         self.folder.join("server.log")
     }
 
-    /// Its ports, with what they are for.
+    /// Returns the server's ports, each with its name.
     pub fn ports(&self) -> [(u16, &'static str); 3] {
         [
             (self.client_port, "client"),
@@ -58,19 +58,22 @@ impl Member {
     }
 }
 
-/// The servers that the arguments describe; those that vote come first.
+/// Returns the servers described by `args`, voters first.
 ///
 /// # Errors
-/// A port would be above 65535, or observers would have nobody to observe.
+/// Fails if a port would exceed 65535, or if there are observers but fewer than two voters.
 pub fn members(args: &UpArgs) -> Result<Vec<Member>, String> {
     let count = args.servers + args.observers;
     if args.observers > 0 && args.servers < 2 {
-        return Err("observers need at least two servers that vote".into());
+        return Err("observers require at least two voting servers".into());
     }
     let data = std::path::absolute(&args.data).map_err(|error| error.to_string())?;
     let highest = u32::from(args.client_port) + u32::from(ELECTION_PORTS_ABOVE) + u32::from(count);
     if highest > u32::from(u16::MAX) + 1 {
-        return Err(format!("client port {} is too high: ports end at 65535", args.client_port));
+        return Err(format!(
+            "client port {} is too high: a port would exceed 65535",
+            args.client_port
+        ));
     }
     let member = |id: u16| {
         let client_port = args.client_port + id - 1;
@@ -89,7 +92,7 @@ pub fn members(args: &UpArgs) -> Result<Vec<Member>, String> {
 /// Writes every server's `zoo.cfg` and `myid`, and keeps existing data.
 ///
 /// # Errors
-/// Another process uses a data directory, or a file cannot be written.
+/// Fails if another process is using a data directory or a file cannot be written.
 pub fn write(members: &[Member]) -> Result<(), String> {
     let dirs: Vec<PathBuf> = members.iter().map(Member::data_dir).collect();
     let dirs: Vec<&Path> = dirs.iter().map(PathBuf::as_path).collect();
@@ -113,11 +116,11 @@ fn named(path: &Path, error: &io::Error) -> String {
 }
 
 fn zoo_cfg(member: &Member, members: &[Member]) -> String {
-    // In a properties file a backslash begins an escape.
+    // Backslashes must be escaped in a properties file.
     let data_dir = member.data_dir().display().to_string().replace('\\', "\\\\");
     let client_port = member.client_port;
     let mut text = format!(
-        "# Written by `zablab up`; the next start writes it again.\n\
+        "# Written by `zablab up`; overwritten on every start.\n\
          tickTime=2000\n\
          initLimit=10\n\
          syncLimit=5\n\
@@ -127,13 +130,13 @@ fn zoo_cfg(member: &Member, members: &[Member]) -> String {
          4lw.commands.whitelist=*\n\
          admin.enableServer=false\n"
     );
-    // One server alone is standalone, without an ensemble.
+    // A single server runs standalone, so it gets no `server.N` lines.
     for Member { id, quorum_port, election_port, observer, .. } in
         members.iter().filter(|_| members.len() > 1)
     {
         let role = if *observer { "observer" } else { "participant" };
         writeln!(text, "server.{id}={HOST}:{quorum_port}:{election_port}:{role}")
-            .expect("a String takes any text");
+            .expect("writing to a String cannot fail");
     }
     text
 }
@@ -151,15 +154,15 @@ mod tests {
     }
 
     #[test]
-    fn what_is_written_is_what_the_server_reads() {
+    fn generated_config_is_valid() {
         let dir = TempDir::new();
         let data = dir.path().join("an ensemble");
-        let members = members(&args(3, 1, 2181, &data)).expect("ports are free to choose");
-        write(&members).expect("the folder takes files");
+        let members = members(&args(3, 1, 2181, &data)).expect("valid arguments");
+        write(&members).expect("failed to write the files");
         for member in &members {
-            let zoo_cfg = fs::read_to_string(member.config_path()).expect("it was written");
-            let myid = fs::read_to_string(member.data_dir().join("myid")).expect("it was written");
-            let config = ServerConfig::parse(&zoo_cfg, Some(&myid)).expect("it is valid");
+            let zoo_cfg = fs::read_to_string(member.config_path()).expect("read failed");
+            let myid = fs::read_to_string(member.data_dir().join("myid")).expect("read failed");
+            let config = ServerConfig::parse(&zoo_cfg, Some(&myid)).expect("invalid config");
             assert_eq!(config.warnings, [""; 0]);
             assert_eq!(config.membership.me, ServerId(i64::from(member.id)));
             assert_eq!(config.membership.client_addr.port, 2180 + member.id);
@@ -177,11 +180,11 @@ mod tests {
     fn one_server_is_standalone() {
         let members = members(&args(1, 0, 2181, Path::new("x"))).expect("one server");
         let config = ServerConfig::parse(&zoo_cfg(&members[0], &members), Some("1\n"));
-        assert_eq!(config.expect("it is valid").membership.ensemble, None);
+        assert_eq!(config.expect("invalid config").membership.ensemble, None);
     }
 
     #[test]
-    fn impossible_ensembles_are_refused() {
+    fn rejects_invalid_ensembles() {
         assert!(members(&args(1, 1, 2181, Path::new("x"))).is_err());
         assert!(members(&args(3, 0, 63_533, Path::new("x"))).is_ok());
         assert!(members(&args(3, 0, 63_534, Path::new("x"))).is_err());

@@ -1,4 +1,4 @@
-//! The commands of the binary.
+//! Command-line parsing and dispatch for the `zablab` binary.
 
 mod control;
 mod layout;
@@ -25,7 +25,7 @@ use crate::shell;
 #[derive(Debug, Parser)]
 #[command(name = "zablab", version)]
 pub struct Cli {
-    /// What to log: off, error, warn, info, debug or trace.
+    /// Log level: off, error, warn, info, debug or trace.
     #[arg(long, global = true, default_value = "info")]
     pub log: LevelFilter,
     #[command(subcommand)]
@@ -34,30 +34,29 @@ pub struct Cli {
 
 #[derive(Debug, Subcommand)]
 enum Command {
-    /// Run one server in the foreground.
+    /// Run a server in the foreground.
     Serve(ServeArgs),
-    /// Start one server in the background.
+    /// Start a server in the background.
     Start(ConfigArgs),
-    /// Stop the server that the pid file names.
+    /// Stop the server named in the pid file.
     Stop(ConfigArgs),
-    /// Stop, then start.
+    /// Stop the server and start it again.
     Restart(ConfigArgs),
-    /// Print the mode of the server, or why it would not start.
+    /// Print the server's mode, or the reason it would fail to start.
     Status(ConfigArgs),
     /// Print the command that runs the server in the foreground.
     PrintCmd(ConfigArgs),
-    /// Run an ensemble on this machine until it is interrupted.
+    /// Run a local ensemble until interrupted.
     Up(UpArgs),
-    /// Remove old snapshots and logs, also while the server runs.
+    /// Remove old snapshots and transaction logs; safe while the server is running.
     Purge(purge::PurgeArgs),
-    /// Print, check or copy what lies on disk: logs, snapshots, data directories; and tell what
-    /// was.
+    /// Inspect, verify or repair transaction logs, snapshots and data directories.
     #[command(after_help = dump::HELP)]
     Dump(dump::DumpArgs),
-    /// Talk to servers as a client: one command, the lines of standard input, or a prompt.
+    /// Run client commands from the arguments, standard input or an interactive prompt.
     #[command(after_help = CLIENT_HELP)]
     Cli(ClientArgs),
-    /// Measure any ZooKeeper-compatible servers: throughput, latency, fail-over.
+    /// Benchmark the throughput, latency and failover of any ZooKeeper-compatible ensemble.
     #[command(after_help = bench::HELP)]
     Bench(bench::BenchArgs),
 }
@@ -67,18 +66,18 @@ const ZK_CLI_OPTIONS: [&str; 5] =
 
 const CLIENT_HELP: &str = "\
 The commands are those of zkCli.sh; `zablab cli help` lists them. Its options -server, -timeout,
--r, -waitforconnection and -client-configuration may stand right before the command.
+-r, -waitforconnection and -client-configuration are accepted directly before the command.
 
-As for zkCli.sh, -D options in CLIENT_JVMFLAGS and JVMFLAGS turn on TLS (zookeeper.client.secure,
+As with zkCli.sh, -D options in CLIENT_JVMFLAGS and JVMFLAGS enable TLS (zookeeper.client.secure,
 zookeeper.ssl.*) and SASL DIGEST-MD5 (java.security.auth.login.config).
 
-Without a command, a prompt is shown at a terminal; otherwise each line of standard input is a
-command, and a command that fails does not keep the next ones from running.
+Without a command, a prompt is shown on a terminal; otherwise each input line is run as a
+command, and a failed command does not stop the following ones.
 
-With --json each command prints one object in a line: {\"result\": ...} or {\"error\": ...}; watches
-print {\"event\": ...}. Data that is not UTF-8 is given in base64, and \"encoding\" says so.
+With --json, each command prints a one-line object: {\"result\": ...} or {\"error\": ...}; watches
+print {\"event\": ...}. Non-UTF-8 data is base64-encoded, as indicated by \"encoding\".
 
-The exit code is that of the last command other than quit: 0 success, 1 the server refused it,
+The exit code is that of the last command other than quit: 0 success, 1 server error,
 2 invalid arguments, 3 no connection.";
 
 /// Arguments of `serve`.
@@ -86,22 +85,22 @@ The exit code is that of the last command other than quit: 0 success, 1 the serv
 pub struct ServeArgs {
     #[command(flatten)]
     pub config: ConfigArgs,
-    /// End when standard input ends, so that a parent takes this server with it.
+    /// Exit when standard input is closed, so that the server stops with its parent process.
     #[arg(long)]
     pub exit_with_parent: bool,
     /// Print a line to standard output once all ports are open.
     #[arg(long)]
     pub announce: bool,
-    /// Print the reason for a failure to standard output as well, where `start` reads it.
+    /// Also print the reason for a failure to standard output, for `start` to read.
     #[arg(long, hide = true)]
     pub announce_failure: bool,
-    /// Write the log to this file instead of standard error. At 16 MiB it becomes FILE.1, that one
-    /// FILE.2 and so on; all of them together have 64 MiB at most.
+    /// Write the log to this file instead of standard error. At 16 MiB it is rotated to FILE.1,
+    /// FILE.2 and so on, up to 64 MiB in total.
     #[arg(long, value_name = "FILE")]
     pub log_file: Option<PathBuf>,
 }
 
-/// The argument that names a server.
+/// The argument that selects a server's configuration file.
 #[derive(Debug, Args)]
 pub struct ConfigArgs {
     /// The configuration file. A bare name is also looked up in $ZOOCFGDIR. Default: $ZOOCFG or
@@ -118,24 +117,24 @@ impl ConfigArgs {
 /// Arguments of `up`.
 #[derive(Debug, Args)]
 pub struct UpArgs {
-    /// How many servers vote.
+    /// Number of voting servers.
     #[arg(long, default_value_t = 3, value_parser = clap::value_parser!(u16).range(1..=99))]
     pub servers: u16,
-    /// How many servers only observe; they come after those that vote.
+    /// Number of observers; their ids follow those of the voters.
     #[arg(long, default_value_t = 0, value_parser = clap::value_parser!(u16).range(0..=99))]
     pub observers: u16,
-    /// The client port of server 1; server n has the (n-1)th after it. The ports between servers
-    /// are 1000 (quorum) and 2000 (election) higher.
+    /// Client port of server 1; further servers use consecutive ports. Each server's quorum port is
+    /// 1000 higher than its client port, and its election port 2000 higher.
     #[arg(long, default_value_t = 2181, value_parser = clap::value_parser!(u16).range(1..))]
     pub client_port: u16,
-    /// The port of the page.
+    /// HTTP port of the web UI.
     #[arg(long, default_value_t = 8080, value_parser = clap::value_parser!(u16).range(1..))]
     pub http: u16,
-    /// Where configurations, data and logs are kept for the next start.
+    /// Directory for configuration, data and logs; reused on the next start.
     #[arg(long, default_value = "zablab-data")]
     pub data: PathBuf,
-    /// The folder of the page; without it `../share/zablab/page` beside the folder of this
-    /// program, then the page built into it, then a list of the servers.
+    /// Directory of the web UI. Default: `../share/zablab/page` relative to the binary's directory,
+    /// then the built-in web UI, then a plain server list.
     #[arg(long)]
     pub page: Option<PathBuf>,
 }
@@ -143,48 +142,48 @@ pub struct UpArgs {
 /// Arguments of `cli`.
 #[derive(Debug, Args)]
 pub struct ClientArgs {
-    /// The servers, and where the tree begins for this client: host:port,host:port/path.
+    /// Connect string, with an optional chroot path: host:port,host:port/path.
     #[arg(long, value_name = "HOSTS", default_value = "localhost:2181")]
     pub server: String,
-    /// The session timeout to ask for, in ms.
+    /// Requested session timeout in milliseconds.
     #[arg(long, value_name = "MS", default_value_t = 30_000)]
     #[arg(value_parser = clap::value_parser!(u32).range(1..=i64::from(i32::MAX)))]
     pub timeout: u32,
-    /// Use a server that only reads while no other is found.
+    /// Allow connecting to a read-only server when no read-write server is available.
     #[arg(long)]
     pub read_only: bool,
     /// Print JSON.
     #[arg(long)]
     pub json: bool,
-    /// Speak TLS, with servers whose certificates those of --ca have signed.
+    /// Connect with TLS and verify the server's certificate against --ca.
     #[arg(long, requires = "ca")]
     pub tls: bool,
-    /// The certificates to trust, in PEM.
+    /// Trusted CA certificates, in PEM format.
     #[arg(long, value_name = "FILE", requires = "tls")]
     pub ca: Option<PathBuf>,
-    /// The certificate that proves who this client is, in PEM, with its key or without.
+    /// Client certificate in PEM format, optionally with its private key.
     #[arg(long, value_name = "FILE", requires = "tls")]
     pub cert: Option<PathBuf>,
-    /// The key of --cert, if it is in a file of its own.
+    /// Private key for --cert, if it is in a separate file.
     #[arg(long, value_name = "FILE", requires = "cert")]
     pub key: Option<PathBuf>,
-    /// Let commands wait for a server as long as the timeout, instead of failing once all were
-    /// tried.
+    /// Wait up to the session timeout for a connection instead of failing after trying each server
+    /// once.
     #[arg(long)]
     pub wait_for_connection: bool,
-    /// A properties file of the Java client, with zookeeper.client.secure and zookeeper.ssl.*.
+    /// Java client properties file, for zookeeper.client.secure and zookeeper.ssl.*.
     #[arg(long, value_name = "FILE")]
     pub client_configuration: Option<PathBuf>,
-    /// The directory of zookeeper-env.sh and java.env. Default: $ZOOCFGDIR.
+    /// Directory that contains zookeeper-env.sh and java.env. Default: $ZOOCFGDIR.
     #[arg(long, value_name = "DIR")]
     pub config: Option<PathBuf>,
-    /// A command of zkCli.sh.
+    /// A zkCli.sh command and its arguments.
     #[arg(trailing_var_arg = true, allow_hyphen_values = true)]
     pub command: Vec<String>,
 }
 
 impl Cli {
-    /// Where the log goes, if not to standard error.
+    /// Returns the path of the log file, or `None` to log to standard error.
     pub fn log_file(&self) -> Option<&Path> {
         match &self.command {
             Command::Serve(args) => args.log_file.as_deref(),
@@ -196,12 +195,12 @@ impl Cli {
 /// Runs the command.
 ///
 /// # Errors
-/// What the user is told in one line.
+/// Returns the exit code and message of a failed command.
 pub fn run(cli: Cli) -> Result<(), Failure> {
     match cli.command {
         Command::Serve(args) => serve::serve(&args.config.path()?, &args).inspect_err(|failure| {
             if args.announce_failure {
-                // `start` has exited if the server had already started.
+                // The write fails if `start` has already exited after a successful startup.
                 let _ = writeln!(io::stdout(), "{}", failure.message);
             }
         }),
@@ -219,19 +218,19 @@ pub fn run(cli: Cli) -> Result<(), Failure> {
 }
 
 impl ClientArgs {
-    /// Takes the options of `zkCli.sh`, which have one dash, from the front of the command.
+    /// Parses and removes the single-dash `zkCli.sh` options at the start of the command.
     fn take_zk_cli_options(&mut self) -> Result<(), String> {
         let mut words = std::mem::take(&mut self.command).into_iter().peekable();
         while let Some(option) = words.next_if(|word| ZK_CLI_OPTIONS.contains(&word.as_str())) {
             match option.as_str() {
-                "-server" => self.server = words.next().ok_or("-server needs host:port")?,
+                "-server" => self.server = words.next().ok_or("-server requires host:port")?,
                 "-timeout" => {
                     let ms = words.next().and_then(|ms| ms.parse::<i32>().ok());
-                    let ms = ms.filter(|ms| *ms > 0).ok_or("-timeout needs a number of ms")?;
+                    let ms = ms.filter(|ms| *ms > 0).ok_or("-timeout requires a value in ms")?;
                     self.timeout = ms.unsigned_abs();
                 }
                 "-client-configuration" => {
-                    let file = words.next().ok_or("-client-configuration needs a file")?;
+                    let file = words.next().ok_or("-client-configuration requires a file")?;
                     self.client_configuration = Some(file.into());
                 }
                 "-r" => self.read_only = true,
@@ -245,7 +244,7 @@ impl ClientArgs {
 
 fn talk(mut args: ClientArgs) -> Result<(), Failure> {
     args.take_zk_cli_options().map_err(Failure::config)?;
-    // Without --tls there is no --ca.
+    // `--ca` is only accepted together with `--tls`.
     let files = args.ca.map(|ca| ClientFiles { ca, cert: args.cert, key: args.key });
     let security = config_file::client::load(
         args.config,

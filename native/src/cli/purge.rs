@@ -13,18 +13,17 @@ use crate::storage::{self, PlannedPurge, replaced_summary};
 /// Arguments of `purge`.
 #[derive(Debug, Args)]
 pub struct PurgeArgs {
-    /// The data directories, or the configurations that name them. Default: $ZOOCFG or zoo.cfg, in
-    /// $ZOOCFGDIR.
+    /// Data directories or configuration files. Default: $ZOOCFG or zoo.cfg, in $ZOOCFGDIR.
     #[arg(value_name = "ZOO.CFG|DATADIR")]
     pub of: Vec<PathBuf>,
-    /// Where the logs are, if not in DATADIR.
+    /// Transaction log directory, if different from DATADIR.
     #[arg(long, value_name = "DATALOGDIR")]
     pub logs: Option<PathBuf>,
-    /// How many snapshots stay: 3 or more. Without it, as many as autopurge.snapRetainCount says.
+    /// Number of snapshots to keep (at least 3). Default: autopurge.snapRetainCount.
     #[arg(long, value_name = "N")]
     #[arg(value_parser = clap::value_parser!(u32).range(SNAPSHOTS_KEPT_MIN as i64..))]
     pub keep: Option<u32>,
-    /// Only tell what would be removed.
+    /// List the files that would be removed without removing them.
     #[arg(long)]
     pub dry_run: bool,
 }
@@ -32,10 +31,10 @@ pub struct PurgeArgs {
 /// Purges each of the directories.
 ///
 /// # Errors
-/// The first one that cannot be purged.
+/// Fails at the first directory that cannot be purged.
 pub fn purge(args: &PurgeArgs) -> Result<(), Failure> {
     if args.logs.is_some() && args.of.len() > 1 {
-        return Err(Failure::config("--logs belongs to one DATADIR, and there are several"));
+        return Err(Failure::config("--logs cannot be used with more than one DATADIR"));
     }
     if args.of.is_empty() {
         return purge_one(&find_config(None)?, args);
@@ -49,7 +48,7 @@ fn purge_one(path: &Path, args: &PurgeArgs) -> Result<(), Failure> {
         Some(keep) => keep as usize,
         None => dir.keep.clone()?.unwrap_or(SNAPSHOTS_KEPT_MIN),
     };
-    // Only Zablab takes the lock that keeps a purge from overlapping with a truncation.
+    // Only Zablab takes the lock that prevents a purge from racing with a log truncation.
     if !args.dry_run && storage::holder(&dir.data).is_none() {
         dir.require_unused()?;
     }
@@ -69,11 +68,11 @@ fn purge_one(path: &Path, args: &PurgeArgs) -> Result<(), Failure> {
     let count = gone.files().count();
     match gone.purge.oldest {
         Some(oldest) if count > 0 => println!(
-            "{name}: {count} files, {room:.1} MB, {verb}; {keep} snapshots stay, from {oldest} on"
+            "{name}: {count} files, {room:.1} MB, {verb}; keeping {keep} snapshots from {oldest}"
         ),
         None if count > 0 => println!("{name}: {count} files, {room:.1} MB, {verb}"),
         Some(_) => println!("{name}: nothing to remove"),
-        None => println!("{name}: nothing to remove, there are fewer than {keep} whole snapshots"),
+        None => println!("{name}: nothing to remove, there are fewer than {keep} valid snapshots"),
     }
     Ok(())
 }

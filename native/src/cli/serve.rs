@@ -1,4 +1,4 @@
-//! One server in the foreground.
+//! `serve`: runs a server in the foreground.
 
 use std::fs;
 use std::hash::{BuildHasher, Hasher, RandomState};
@@ -27,21 +27,21 @@ use crate::preflight::{self, Preflight, Purpose};
 use crate::process::is_same_file;
 use crate::storage::{self, DataLock, Disk, LogThread};
 
-/// Lets a new ensemble form with `db.autocreate=false`. `zkServer-initialize.sh` creates it in
-/// `dataDir`, and ZooKeeper looks for it in `dataLogDir`.
+/// The marker file that lets a new ensemble form with `db.autocreate=false`.
+/// `zkServer-initialize.sh` creates it in `dataDir`, while ZooKeeper looks for it in `dataLogDir`.
 const INITIALIZE: &str = "initialize";
-/// The system's randomness.
+/// The operating system's source of random bytes.
 const RANDOMNESS: &str = "/dev/urandom";
-/// Threads for callers' handshakes and for HTTP, which would hold up the core thread.
+/// The number of threads for TLS handshakes and HTTP, which would otherwise delay the core thread.
 const SIDE_THREADS: usize = 2;
 
-/// Runs until a signal comes, or the server cannot go on.
+/// Runs the server until it receives a termination signal or hits a fatal error.
 ///
 /// # Errors
-/// One line for the user.
+/// Fails if the server cannot start or hits a fatal error.
 pub fn serve(path: &Path, args: &ServeArgs) -> Result<(), Failure> {
     abort_on_panic();
-    info!("zablab {VERSION} with {}", path.display());
+    info!("starting zablab {VERSION} with {}", path.display());
     crate::descriptors::require_minimum().map_err(Failure::config)?;
     let runtime = runtime()?;
     let Preflight { mut config, network, variables } =
@@ -54,7 +54,7 @@ pub fn serve(path: &Path, args: &ServeArgs) -> Result<(), Failure> {
     let _locks = lock_both(data_dir, log_dir, &config.membership.client_addr)?;
     let initialize = [data_dir, log_dir].map(|dir| dir.join(INITIALIZE));
     if initialize.iter().any(|file| file.exists()) {
-        info!("{INITIALIZE} was there: without any history this server votes all the same");
+        info!("found the {INITIALIZE} file: this server can vote with an empty database");
         config.core.autocreate = true;
     }
 
@@ -103,11 +103,11 @@ pub fn serve(path: &Path, args: &ServeArgs) -> Result<(), Failure> {
             Ok(())
         }
         Ok(Ended::Failed(why)) => Err(Failure::general(why)),
-        Err(_) => unreachable!("a panic has aborted the process"),
+        Err(_) => unreachable!("panics abort the process"),
     }
 }
 
-/// Fails if another process has the data or one of the ports. Creates no file.
+/// Fails if another process is using the data directories or one of the ports. Creates no files.
 fn require_exclusive_use(config: &ServerConfig, pid_file: &Path) -> Result<(), Failure> {
     for dir in preflight::data_dirs(config) {
         let is_served = || ask::is_served(&config.membership.client_addr);
@@ -120,8 +120,8 @@ fn require_exclusive_use(config: &ServerConfig, pid_file: &Path) -> Result<(), F
     Port::all(config).iter().try_for_each(Port::require_free)
 }
 
-/// A panic anywhere ends the process at once: what a half-run core would do next nobody knows,
-/// and the disk holds all that was promised. (A release build aborts without this.)
+/// Makes a panic on any thread abort the process. The core's state is undefined after a panic, and
+/// all acknowledged writes are already on disk. Release builds abort without this hook.
 fn abort_on_panic() {
     let print = std::panic::take_hook();
     std::panic::set_hook(Box::new(move |panic| {
@@ -153,7 +153,7 @@ fn stop_on_signal(runtime: &Runtime, inbox: Inbox) -> Result<(), Failure> {
     let _entered = runtime.enter();
     let mut terminate = signal(SignalKind::terminate()).map_err(Failure::general)?;
     let mut interrupt = signal(SignalKind::interrupt()).map_err(Failure::general)?;
-    // A server in the background outlives its terminal: asking for the signal is what ignores it.
+    // Handle and ignore SIGHUP so that a background server outlives its terminal.
     let mut hangup = signal(SignalKind::hangup()).map_err(Failure::general)?;
     runtime.spawn(async move { while hangup.recv().await.is_some() {} });
     runtime.spawn(async move {
@@ -166,7 +166,7 @@ fn stop_on_signal(runtime: &Runtime, inbox: Inbox) -> Result<(), Failure> {
     Ok(())
 }
 
-/// The parent holds the other end of standard input and writes nothing.
+/// Stops the server when standard input is closed, which happens when the parent process exits.
 fn stop_with_parent(inbox: Inbox) {
     thread::spawn(move || {
         let mut byte = [0];
@@ -175,15 +175,15 @@ fn stop_with_parent(inbox: Inbox) {
     });
 }
 
-/// Bytes that nobody can guess.
+/// Generates a cryptographically random key.
 fn secret() -> Result<[u8; 32], Failure> {
     let mut secret = [0; 32];
     let read = fs::File::open(RANDOMNESS).and_then(|mut file| file.read_exact(&mut secret));
-    read.map_err(|error| Failure::general(format!("{RANDOMNESS}: {error}")))?;
+    read.map_err(|error| Failure::general(format!("cannot read {RANDOMNESS}: {error}")))?;
     Ok(secret)
 }
 
-/// A number that no other start has: the system's randomness, by the one door that std has.
+/// Returns a random seed, using `RandomState` because it is the only source of randomness in `std`.
 fn random() -> u64 {
     RandomState::new().build_hasher().finish()
 }

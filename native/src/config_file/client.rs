@@ -11,20 +11,20 @@ use crate::text;
 
 const JAAS_OPTION: &str = "java.security.auth.login.config";
 
-/// How the client protects its connections.
+/// The client's TLS and SASL settings.
 #[derive(Debug)]
 pub struct ClientSecurity {
-    /// The TLS settings, if the properties ask for TLS.
+    /// The TLS settings, if TLS is enabled.
     pub tls: Option<ClientTls>,
-    /// The SASL credentials, if there are any.
+    /// The SASL credentials, if configured.
     pub login: Option<Login>,
 }
 
 /// Reads the JVM flags, the scripts in `directory` (default `ZOOCFGDIR`), the client configuration
-/// `file` and the JAAS file. With `has_tls` the properties for TLS are not read.
+/// `file` and the JAAS file. If `has_tls` is set, the TLS properties are ignored.
 ///
 /// # Errors
-/// TLS or SASL is requested and cannot be set up.
+/// Fails if TLS or SASL is enabled but misconfigured.
 pub fn load(
     directory: Option<PathBuf>,
     file: Option<&Path>,
@@ -55,12 +55,12 @@ fn login(
         (Some(location), ..) => jaas_path::resolve(location, options)?,
         (None, Some(default), _) => default,
         (None, None, Some(_)) => {
-            return Err(format!("zookeeper.sasl.clientconfig needs -D{JAAS_OPTION}"));
+            return Err(format!("zookeeper.sasl.clientconfig requires -D{JAAS_OPTION}"));
         }
         (None, None, None) => return Ok(None),
     };
     let is_optional = config.section.is_none() && (is_shared || config.jaas_file.is_none());
-    let hint = "-Dzookeeper.sasl.client=false connects without SASL";
+    let hint = "set -Dzookeeper.sasl.client=false to connect without SASL";
     let jaas = text::read_utf8(&path);
     let jaas = jaas.map_err(|error| format!("cannot read {}: {error}; {hint}", path.display()))?;
     match config.login(&jaas) {

@@ -1,7 +1,7 @@
-//! Detects ZooKeeper's data under another encoding of a directory's name.
+//! Detects ZooKeeper data that is stored under a differently encoded directory name.
 //!
-//! Java converts a path to bytes by its locale, after it has read `zoo.cfg` as ISO 8859-1. So the
-//! data of `données` is in `donnÃ©es` under a UTF-8 locale, and in `donn??es` under POSIX.
+//! Java reads `zoo.cfg` as ISO 8859-1 and then encodes paths according to the locale. The data for
+//! `données` is therefore in `donnÃ©es` under a UTF-8 locale, and in `donn??es` under POSIX.
 
 use std::ffi::OsString;
 use std::fs;
@@ -10,10 +10,10 @@ use std::path::{Path, PathBuf};
 
 use zablab_core::config::encoding::Directory;
 
-/// Returns a warning if both this server's directory and ZooKeeper's have data.
+/// Returns a warning if both this server's directory and ZooKeeper's contain data.
 ///
 /// # Errors
-/// Only ZooKeeper's has data, so this server would start without it.
+/// Fails if only ZooKeeper's directory contains data, because this server would start empty.
 pub fn check(directory: &Directory) -> Result<Option<String>, String> {
     let (key, own) = (&directory.key, Path::new(&directory.path));
     let is_other = |path: &PathBuf| fs::canonicalize(path).ok() != fs::canonicalize(own).ok();
@@ -31,7 +31,7 @@ pub fn check(directory: &Directory) -> Result<Option<String>, String> {
     }
 }
 
-/// The path under a UTF-8, a POSIX and an ISO 8859-1 locale.
+/// Returns the path as encoded under a UTF-8, a POSIX and an ISO 8859-1 locale.
 fn encodings(path: &str) -> [PathBuf; 3] {
     let narrow = |max: u8| {
         let byte = |c: char| u8::try_from(c).ok().filter(|byte| *byte <= max).unwrap_or(b'?');
@@ -40,7 +40,8 @@ fn encodings(path: &str) -> [PathBuf; 3] {
     [PathBuf::from(path), narrow(0x7f), narrow(0xff)]
 }
 
-/// The directory itself proves nothing: `zkServer.sh` creates it for the pid file.
+/// Returns whether the directory contains logs or snapshots. Its existence is not enough, because
+/// `zkServer.sh` creates it for the pid file.
 fn has_data(directory: &Path) -> bool {
     let entries = fs::read_dir(directory.join("version-2")).into_iter().flatten().flatten();
     entries.map(|entry| entry.file_name()).any(|name| {

@@ -1,6 +1,7 @@
-//! The value of `java.security.auth.login.config`: a path or a `file:` URL, optionally after `=`.
+//! Resolves the value of `java.security.auth.login.config`: a path or a `file:` URL, optionally
+//! prefixed with `=`.
 //!
-//! Source: Java's `sun.security.provider.ConfigFile`.
+//! Based on Java's `sun.security.provider.ConfigFile`.
 
 use std::ffi::OsString;
 use std::os::unix::ffi::OsStringExt;
@@ -11,7 +12,7 @@ use zablab_core::config::JavaOption;
 /// Returns the file that `location` names. `${name}` is replaced with the option `-Dname`.
 ///
 /// # Errors
-/// A placeholder has no value, or the URL does not name a local file.
+/// Fails if a placeholder is undefined or the URL does not refer to a local file.
 pub fn resolve(location: &str, options: &[JavaOption]) -> Result<PathBuf, String> {
     let invalid =
         |why: String| format!("invalid java.security.auth.login.config={location}: {why}");
@@ -44,7 +45,7 @@ fn expand(mut rest: &str, options: &[JavaOption]) -> Result<String, String> {
     Ok(expanded + rest)
 }
 
-/// The path of a URL, given without its scheme.
+/// Converts a `file:` URL, with the scheme already removed, to a path.
 fn file_url(url: &str) -> Option<PathBuf> {
     let url = url.split_once('#').map_or(url, |(url, _)| url);
     let path = match url.strip_prefix("//") {

@@ -1,8 +1,9 @@
-//! The `-D` options that ZooKeeper's scripts would give to Java: from the environment, and from the
-//! shell scripts beside `zoo.cfg`.
+//! Determines the `-D` options that ZooKeeper's scripts would pass to Java, from the environment
+//! and from the shell scripts next to `zoo.cfg`.
 //!
-//! These scripts are read and never run, since `status` or `dump` may be given anybody's folder.
-//! Source: ZooKeeper's `bin/zkEnv.sh` and `bin/zkServer.sh`; Debian's `conf/environment`.
+//! The scripts are parsed but never executed, because `status` or `dump` may be run on an untrusted
+//! directory. Based on ZooKeeper's `bin/zkEnv.sh` and `bin/zkServer.sh`, and on Debian's
+//! `conf/environment`.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::ErrorKind;
@@ -15,34 +16,36 @@ use super::shell_words::{Token, UNKNOWN, Words, is_blank, is_of_name};
 use crate::process::is_same_file;
 use crate::text;
 
-/// In the order in which they are run.
+/// The environment scripts, in execution order.
 const SCRIPTS: [&str; 3] = ["environment", "zookeeper-env.sh", "java.env"];
-/// Debian's variable. In the environment it may be meant for any other Java program.
+/// Debian's variable for JVM flags. It is ignored in the process environment, where it may be
+/// intended for another Java program.
 const DEBIAN_FLAGS: &str = "JAVA_OPTS";
 /// The variables that `zkServer.sh` puts on Java's command line, in that order.
 const SERVER_FLAGS: &[&str] = &[DEBIAN_FLAGS, "SERVER_JVMFLAGS", "JVMFLAGS"];
-/// The same for `zkCli.sh`.
+/// The variables that `zkCli.sh` puts on Java's command line, in that order.
 const CLIENT_FLAGS: &[&str] = &["CLIENT_JVMFLAGS", "JVMFLAGS"];
 /// Environment variables that Java reads before its command line.
 const JVM_BEFORE: &[&str] = &["JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS"];
-/// The one that it reads afterwards.
+/// Environment variables that Java reads after its command line.
 const JVM_AFTER: &[&str] = &["_JAVA_OPTIONS"];
-/// The longest value of a variable, in bytes; Linux hands no longer one to a program.
+/// The maximum length of a variable in bytes, which is Linux's limit for `execve`.
 const VALUE_MAX: usize = 128 << 10;
 
-/// The options for this `zoo.cfg`, and warnings of what could not be read.
+/// Returns the server's JVM options for `zoo_cfg`, and warnings about anything that could not be
+/// read.
 pub fn beside(zoo_cfg: &Path) -> (Vec<JavaOption>, Vec<String>) {
     let (options, _, warnings) = collect(SERVER_FLAGS, &script_directories(zoo_cfg));
     (options, warnings)
 }
 
-/// The value of a shell variable after the scripts.
+/// The value of a shell variable after evaluating the scripts.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Variable {
-    /// Not set, or empty.
+    /// The variable is unset or empty.
     Unset,
     Known(String),
-    /// Only running a script would give the value.
+    /// The value cannot be determined without executing a script.
     Unknown,
 }
 
@@ -56,7 +59,8 @@ pub fn script_variables(zoo_cfg: &Path) -> impl Fn(&str) -> Variable + use<> {
     }
 }
 
-/// `ZOOCFGDIR`, as in `zkEnv.sh`, and then the directory of `zoo.cfg`.
+/// Returns the directories to search for scripts: `ZOOCFGDIR`, as in `zkEnv.sh`, and then the
+/// directory of `zoo.cfg`.
 fn script_directories(zoo_cfg: &Path) -> Vec<PathBuf> {
     let zoo_cfg = path::absolute(zoo_cfg).unwrap_or_else(|_| zoo_cfg.to_owned());
     let own = zoo_cfg.parent().unwrap_or(&zoo_cfg);
@@ -64,8 +68,8 @@ fn script_directories(zoo_cfg: &Path) -> Vec<PathBuf> {
     named.filter(|dir| !is_same_file(dir, own)).into_iter().chain([own.to_owned()]).collect()
 }
 
-/// The options of `zkCli.sh` with this configuration directory, those of them that are in
-/// `CLIENT_JVMFLAGS`, and warnings.
+/// Returns the JVM options that `zkCli.sh` would use with this configuration directory, the subset
+/// that comes from `CLIENT_JVMFLAGS`, and any warnings.
 pub fn of_client(directory: Option<&Path>) -> (Vec<JavaOption>, Vec<JavaOption>, Vec<String>) {
     let (options, shell, warnings) =
         collect(CLIENT_FLAGS, directory.map(Path::to_owned).as_slice());
@@ -97,7 +101,9 @@ fn collect(
                 shell.read(&as_intended(&bytes))
             }
             Err(error) if error.kind() == ErrorKind::NotFound => continue,
-            Err(error) => vec![format!("its -D options are ignored: {error}")],
+            Err(error) => {
+                vec![format!("cannot read the file, so its -D options are ignored: {error}")]
+            }
         };
         warnings.extend(unread.iter().map(|what| format!("{}: {what}", path.display())));
     }
@@ -107,8 +113,8 @@ fn collect(
     (mark_differences(shell.options(), &literal.options()), shell, warnings)
 }
 
-/// The script with LF line ends, and with a space for other whitespace, such as a no-break space,
-/// before an option or a variable's name.
+/// Normalizes a script: converts line endings to LF, and replaces non-ASCII whitespace, such as a
+/// no-break space, before an option or variable name with a space.
 fn as_intended(script: &[u8]) -> String {
     let text = text::decode(script).replace("\r\n", "\n").replace('\r', "\n");
     let plain = text.char_indices().map(|(at, c)| {
@@ -120,8 +126,9 @@ fn as_intended(script: &[u8]) -> String {
     plain.collect()
 }
 
-/// A real shell keeps carriage returns and byte-order marks. An option that it would not pass as
-/// written ends in its carriage return, or else in a line feed; see [`JavaOption::value`].
+/// Marks the options that a real shell, which keeps carriage returns and byte-order marks, would
+/// not pass as written. Such a value keeps its trailing carriage return or gets a trailing line
+/// feed; see [`JavaOption::value`].
 fn mark_differences(mut options: Vec<JavaOption>, literal: &[JavaOption]) -> Vec<JavaOption> {
     for option in options.iter_mut().filter(|option| !literal.contains(option)) {
         let Some(value) = option.value.take() else { continue };
@@ -133,7 +140,7 @@ fn mark_differences(mut options: Vec<JavaOption>, literal: &[JavaOption]) -> Vec
     options
 }
 
-/// What the assignments so far have left.
+/// The variable state of a simulated shell.
 #[derive(Clone, Debug, Default)]
 struct Shell {
     /// The variables that go on Java's command line.
@@ -145,14 +152,15 @@ struct Shell {
 }
 
 impl Shell {
-    /// Makes the assignments of a script, and tells what else in it may set options.
+    /// Applies a script's assignments and returns warnings about other constructs that may set
+    /// options.
     fn read(&mut self, script: &str) -> Vec<String> {
         let mut words = Words::new(script);
         let (mut is_export, mut is_unset) = (false, false);
         let mut unread = Vec::new();
         let (mut depth, mut is_chained, mut is_argument) = (0_u32, false, false);
         let (mut subshells, mut is_in_function) = (0_u32, false);
-        // The values that the assignments of the current command have replaced.
+        // The previous values of the variables assigned by the current command.
         let mut replaced = Vec::new();
         while let Some(token) = words.next(&|name| self.get(name)) {
             let is_certain = depth == 0 && !is_chained && !(self.is_literal && subshells > 0);
@@ -209,12 +217,12 @@ impl Shell {
             }
         }
         unread.extend(self.flags.iter().filter(|name| self.has_gap(name)).map(|name| {
-            format!("a part of {name} comes from a command or an unset variable, and is ignored")
+            format!("ignoring the part of {name} that comes from a command or an unset variable")
         }));
         unread
     }
 
-    /// Returns the variable and its old value, if the word is an assignment.
+    /// Applies `word` if it is an assignment, and returns the variable's name and previous value.
     fn assign(&mut self, word: &str, is_certain: bool) -> Option<(String, String)> {
         let (left, value) = word.split_once('=')?;
         let name = left.strip_suffix('+').unwrap_or(left);
@@ -242,7 +250,7 @@ impl Shell {
         flags.split_whitespace().any(|word| word.starts_with(UNKNOWN))
     }
 
-    /// All options, in the order in which Java sets them.
+    /// Returns all options in the order in which Java applies them.
     fn options(&self) -> Vec<JavaOption> {
         [self.jvm_options(JVM_BEFORE), self.script_options(self.flags), self.jvm_options(JVM_AFTER)]
             .concat()
@@ -252,13 +260,14 @@ impl Shell {
         self.words(names).filter_map(option).collect()
     }
 
-    /// As in `zkServer.sh`, the flags are split at blanks, whatever quotes they hold.
+    /// Splits the variables at whitespace, ignoring any quotes in them, as `zkServer.sh` does.
     fn words(&self, names: &[&str]) -> impl Iterator<Item = &str> {
         let flags = names.iter().filter_map(|name| self.variables.get(*name));
         flags.flat_map(|flags| flags.split(is_blank))
     }
 
-    /// Java sees these variables only if they are exported, and removes quotes from them.
+    /// Returns the options in variables that the JVM reads itself. It sees them only if they are
+    /// exported, and it removes quotes.
     fn jvm_options(&self, names: &[&str]) -> Vec<JavaOption> {
         let exported = names.iter().filter(|name| self.exported.contains(**name));
         let words =
@@ -266,7 +275,7 @@ impl Shell {
         words.filter_map(|word| option(&word)).collect()
     }
 
-    /// Flags that make Java read more options from a file.
+    /// Returns the flags that make Java read more options from a file.
     fn option_files(&self) -> impl Iterator<Item = &str> {
         self.words(self.flags)
             .filter(|it| it.starts_with('@') || it.starts_with("-XX:VMOptionsFile="))
@@ -295,13 +304,13 @@ fn option(word: &str) -> Option<JavaOption> {
     Some(JavaOption { name: name.replace(UNKNOWN, ""), value })
 }
 
-/// As behind an assignment whose quotes were forgotten.
+/// Returns a warning for a `-D` option outside an assignment, typically caused by missing quotes.
 fn stray_option(word: &str) -> Option<String> {
     let name = word.split_whitespace().find_map(option)?.name;
-    Some(format!("-D{name} is in no assignment, and is ignored"))
+    Some(format!("-D{name} is not part of an assignment and is ignored"))
 }
 
-/// One of two values: the words that only one of them has are not known.
+/// Merges two possible values of a variable, marking words that occur in only one as unknown.
 fn either(old: &str, new: &str) -> String {
     let has = |value: &str, word: &str| value.split_whitespace().any(|other| other == word);
     let added = new.split_whitespace().filter(|word| !has(old, word));
@@ -315,7 +324,7 @@ fn either(old: &str, new: &str) -> String {
 mod tests {
     use super::*;
 
-    /// The options, with `?` for a value that is not known, and the warnings.
+    /// Evaluates a script and returns its options, with `?` for unknown values, and its warnings.
     fn read(script: &str) -> (String, Vec<String>) {
         let mut shell = Shell { flags: SERVER_FLAGS, ..Shell::default() };
         let unread = shell.read(&script.replace("\r\n", "\n"));
@@ -324,7 +333,7 @@ mod tests {
     }
 
     #[test]
-    fn assignments_give_what_a_shell_would() {
+    fn evaluates_assignments_like_a_shell() {
         let cases = [
             ("export JVMFLAGS=\"-Xmx1g -Da=1 $JVMFLAGS\" # -Db=2, isn't it", "a=1"),
             ("JVMFLAGS=-Da=2; SERVER_JVMFLAGS='-Da=$x -Db'", "a=$x b= a=2"),
@@ -347,7 +356,7 @@ mod tests {
     }
 
     #[test]
-    fn what_only_running_would_tell_is_not_guessed() {
+    fn marks_dynamic_values_as_unknown() {
         let cases = [
             ("JVMFLAGS=\"-Da=$(cat \"$(pwd)/x\") -Db=`id -u` -Dc=$N -Dd=1\"", "a=? b=? c=? d=1"),
             ("JVMFLAGS=-Da=1\nif [ -f x ]; then JVMFLAGS+=' -Db=2'; fi", "a=1 b=?"),
@@ -360,10 +369,10 @@ mod tests {
         let doubling = format!("JVMFLAGS=x\n{}", "JVMFLAGS+=$JVMFLAGS\n".repeat(99));
         let named = [
             (". /etc/default/zookeeper", "\".\" is not run"),
-            ("JVMFLAGS=-Xmx1g -Da=1", "-Da is in no assignment"),
-            (": ${JVMFLAGS:=-Da=1}", "-Da is in no assignment"),
-            ("JVMFLAGS=$(cat flags)", "a part of JVMFLAGS"),
-            (&doubling, "a part of JVMFLAGS"),
+            ("JVMFLAGS=-Xmx1g -Da=1", "-Da is not part of an assignment"),
+            (": ${JVMFLAGS:=-Da=1}", "-Da is not part of an assignment"),
+            ("JVMFLAGS=$(cat flags)", "ignoring the part of JVMFLAGS"),
+            (&doubling, "ignoring the part of JVMFLAGS"),
         ];
         for (script, warning) in named {
             assert!(read(script).1[0].starts_with(warning), "{script}");

@@ -1,29 +1,29 @@
-//! The words of a shell script, command by command, with quotes removed and variables replaced.
+//! A tokenizer for shell scripts that removes quotes and expands variables.
 //!
-//! Nothing is run: [`UNKNOWN`] stands for what only running would tell.
+//! No command is executed. [`UNKNOWN`] replaces any value that would require execution.
 
 use std::iter::{Peekable, from_fn};
 use std::str::Chars;
 
-/// In the place of what a command prints, or of a variable that nobody has set. No variable of a
-/// shell can hold it.
+/// The placeholder for the output of a command or for an unset variable. A shell variable cannot
+/// contain this character.
 pub const UNKNOWN: char = '\0';
 
-/// The value of a variable, if it is set.
+/// A function that returns the value of a variable, if it is set.
 pub type Lookup<'a> = &'a dyn Fn(&str) -> Option<String>;
 
-/// What is left of a script.
+/// A tokenizer over the remaining text of a script.
 pub struct Words<'a> {
     chars: Peekable<Chars<'a>>,
     /// The delimiters of the here-documents that begin after the current line.
     delimiters: Vec<String>,
 }
 
-/// One piece of a script.
+/// A token of a shell script.
 #[derive(Debug)]
 pub enum Token {
     Word(String),
-    /// `&&`, `||` or the like: whether the next command counts depends on this one.
+    /// `&&`, `||` or a similar operator, which makes the next command conditional.
     Condition,
     /// The `(` of a subshell.
     Open,
@@ -68,7 +68,7 @@ impl Words<'_> {
                     self.chars.next_if_eq(&'-');
                     self.take_while(|c| c == ' ' || c == '\t');
                     let delimiter = self.word(lookup);
-                    // Without such a line it is a shift, as in `((1 << n))`.
+                    // If no line matches the delimiter, this is a shift, as in `((1 << n))`.
                     let rest: String = self.chars.clone().collect();
                     if rest.split('\n').any(|line| line.trim_start_matches('\t') == delimiter) {
                         self.delimiters.push(delimiter);
@@ -107,7 +107,7 @@ impl Words<'_> {
         word
     }
 
-    /// What stands for that which follows a `$`.
+    /// Parses the expansion after a `$` and returns its value.
     fn expansion(&mut self, lookup: Lookup) -> String {
         let value = match self.chars.next_if(|c| matches!(c, '(' | '{')) {
             Some('{') => {
@@ -117,7 +117,7 @@ impl Words<'_> {
                         let value = lookup(name).filter(|value| !value.is_empty());
                         value.or_else(|| Some(default.replace('"', "").replace(['$', '`'], "\0")))
                     }
-                    // The options of `${name:=default}` stay visible, with unknown values.
+                    // Keep the options in `${name:=default}`, but mark their values as unknown.
                     None => lookup(&inner).or_else(|| {
                         let (_, default) = inner.split_once(":=")?;
                         let words = default.split_whitespace().map(|it| it.replace('"', "") + "\0");
@@ -155,12 +155,12 @@ impl Words<'_> {
     }
 }
 
-/// Whether the name of a variable may have this character.
+/// Returns whether `c` is valid in a variable name.
 pub fn is_of_name(c: char) -> bool {
     c.is_ascii_alphanumeric() || c == '_'
 }
 
-/// Whether a shell splits words at this character. A carriage return is part of a word.
+/// Returns whether a shell splits words at `c`. A carriage return is part of a word.
 pub fn is_blank(c: char) -> bool {
     matches!(c, ' ' | '\t' | '\n')
 }

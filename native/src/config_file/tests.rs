@@ -1,26 +1,26 @@
-//! Paths in a `zoo.cfg`, against real files.
+//! Tests that load `zoo.cfg` and the files it refers to from disk.
 
 use super::*;
 use crate::testing::TempDir;
 
 fn load_text(top: &Path, text: &str) -> Result<ServerConfig, String> {
-    fs::write(top.join("zoo.cfg"), format!("clientPort=1\n{text}")).expect("it is writable");
+    fs::write(top.join("zoo.cfg"), format!("clientPort=1\n{text}")).expect("write failed");
     load(&top.join("zoo.cfg")).map_err(|failure| failure.message)
 }
 
 fn add_data(directory: &Path) {
-    fs::create_dir_all(directory.join("version-2")).expect("it is writable");
-    fs::write(directory.join("version-2/log.1"), "").expect("it is writable");
+    fs::create_dir_all(directory.join("version-2")).expect("write failed");
+    fs::write(directory.join("version-2/log.1"), "").expect("write failed");
 }
 
 #[test]
-fn data_under_zookeepers_encoding_of_a_path_stops_the_start() {
+fn fails_if_data_is_under_java_encoded_path() {
     for (key, java_name) in [("dataDir", "Ã©"), ("dataDir", "??"), ("dataLogDir", "Ã©")] {
         let temp = TempDir::new();
         let (top, own) = (temp.path(), temp.path().join("é"));
         let text = format!("dataDir={}\n{key}={}", top.join("d").display(), own.display());
         add_data(&top.join(java_name));
-        fs::create_dir(&own).expect("it is new");
+        fs::create_dir(&own).expect("mkdir failed");
         let error = load_text(top, &text).expect_err("the tree would be empty");
         assert!(
             error.contains(&format!("has data in {}", top.join(java_name).display())),
@@ -35,14 +35,14 @@ fn data_under_zookeepers_encoding_of_a_path_stops_the_start() {
 }
 
 #[test]
-fn the_jaas_file_is_a_path_or_a_url() {
+fn resolves_jaas_path_or_url() {
     let temp = TempDir::new();
     let top = temp.path();
     let jaas =
         "Server { org.apache.zookeeper.server.auth.DigestLoginModule required user_a=\"b\"; };";
-    fs::write(top.join("a b.conf"), jaas).expect("it is writable");
+    fs::write(top.join("a b.conf"), jaas).expect("write failed");
     fs::write(top.join("java.env"), format!("JVMFLAGS=-Dtop={}", top.display()))
-        .expect("so is this");
+        .expect("write failed");
     let with = |location: &str| {
         let location = location.replace("TOP", &top.display().to_string());
         load_text(top, &format!("dataDir=/d\njava.security.auth.login.config={location}"))
@@ -62,7 +62,7 @@ fn the_jaas_file_is_a_path_or_a_url() {
 }
 
 #[test]
-fn a_script_that_a_shell_reads_differently_grants_no_access() {
+fn ignores_skip_acl_in_script_with_crlf_or_bom() {
     let temp = TempDir::new();
     let flags = "JVMFLAGS=\"-Dzookeeper.skipACL=yes\"";
     for (script, skips) in [
@@ -71,14 +71,14 @@ fn a_script_that_a_shell_reads_differently_grants_no_access() {
         (format!("\u{feff}{flags}"), false),
     ] {
         let script = script + "\nSERVER_JVMFLAGS=-Dzookeeper.snapCount=7\r\n";
-        fs::write(temp.path().join("java.env"), &script).expect("it is writable");
-        let core = load_text(temp.path(), "dataDir=/d").expect("it starts").core;
+        fs::write(temp.path().join("java.env"), &script).expect("write failed");
+        let core = load_text(temp.path(), "dataDir=/d").expect("invalid config").core;
         assert_eq!((core.rules.skip_acl, core.snap_count), (skips, 7), "{script:?}");
     }
 }
 
 #[test]
-fn an_assignment_that_a_shell_discards_grants_no_access() {
+fn ignores_skip_acl_in_ineffective_assignment() {
     let temp = TempDir::new();
     for (script, skips) in [
         ("JVMFLAGS=SKIP -Xmx1g", false),
@@ -90,17 +90,17 @@ fn an_assignment_that_a_shell_discards_grants_no_access() {
         ("f() { return; }\n(cd /)\nA=1 JVMFLAGS=SKIP\necho", true),
     ] {
         let text = script.replace("SKIP", "-Dzookeeper.skipACL=yes");
-        fs::write(temp.path().join("java.env"), text).expect("it is writable");
-        let core = load_text(temp.path(), "dataDir=/d").expect("it starts").core;
+        fs::write(temp.path().join("java.env"), text).expect("write failed");
+        let core = load_text(temp.path(), "dataDir=/d").expect("invalid config").core;
         assert_eq!(core.rules.skip_acl, skips, "{script}");
     }
 }
 
 #[test]
-fn a_script_sets_up_sasl_and_four_letter_words_however_it_is_saved() {
+fn reads_sasl_and_whitelist_options_in_any_encoding() {
     let temp = TempDir::new();
     let jaas = temp.path().join("jaas.conf");
-    fs::write(&jaas, "Server { x.DigestLoginModule required user_a=b; };").expect("it is writable");
+    fs::write(&jaas, "Server { x.DigestLoginModule required user_a=b; };").expect("write failed");
     let script = format!(
         "JVMFLAGS=-Djava.security.auth.login.config={}\n\
          SERVER_JVMFLAGS=-Dzookeeper.4lw.commands.whitelist=ruok\n",
@@ -112,21 +112,21 @@ fn a_script_sets_up_sasl_and_four_letter_words_however_it_is_saved() {
         format!("export\u{a0}{}", script.replace("=-D", "='-Xmx1g\u{a0}-D'")).into_bytes(),
         script.encode_utf16().flat_map(u16::to_le_bytes).collect(),
     ] {
-        fs::write(temp.path().join("java.env"), bytes).expect("it is writable");
-        let config = load_text(temp.path(), "dataDir=/d").expect("it starts");
+        fs::write(temp.path().join("java.env"), bytes).expect("write failed");
+        let config = load_text(temp.path(), "dataDir=/d").expect("invalid config");
         assert!(config.core.proofs.sasl_users.is_some(), "{:?}", config.warnings);
         assert!(config.four_letter_whitelist.allows("ruok"), "{:?}", config.warnings);
     }
 }
 
 #[test]
-fn a_jaas_password_must_be_utf_8() {
+fn rejects_non_utf8_jaas_password() {
     let temp = TempDir::new();
     let jaas = temp.path().join("jaas.conf");
     let text = format!("dataDir=/d\njava.security.auth.login.config={}", jaas.display());
     let with = |password: &[u8]| {
         let head = b"// caf\xe9\nServer { x.DigestLoginModule required user_a=";
-        fs::write(&jaas, [head, password, b"; };"].concat()).expect("it is writable");
+        fs::write(&jaas, [head, password, b"; };"].concat()).expect("write failed");
         load_text(temp.path(), &text)
     };
     assert!(with("café".as_bytes()).is_ok());

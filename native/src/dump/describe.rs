@@ -1,5 +1,5 @@
-//! Transactions and znodes in words, and as JSON. Names of transactions and the order of the fields
-//! are those of ZooKeeper's `TxnLogToolkit`.
+//! Formats transactions and znodes as text and as JSON. Transaction names and field order match
+//! ZooKeeper's `TxnLogToolkit`.
 
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
@@ -14,17 +14,17 @@ use zablab_core::wire::client::ErrorCode;
 
 use crate::shell::answer::{acl_json, data_json, push_stat, stat_json};
 
-/// How much of a value people are shown.
+/// The maximum length of a value in text output.
 const PREVIEW_LEN: usize = 80;
 
-/// What every line of a transaction begins with.
+/// Formats the transaction header that starts each line.
 pub fn header_text(record: &LogRecord) -> String {
     let header = &record.header;
     let (time, session, zxid) = (time_text(header.time), header.session, header.zxid);
     format!("{time} session {session} cxid 0x{:x} zxid {zxid}", header.cxid.0)
 }
 
-/// The same for programs.
+/// Converts a transaction header to JSON.
 pub fn header_json(record: &LogRecord) -> Map<String, Value> {
     let header = &record.header;
     let mut object = Map::new();
@@ -35,13 +35,13 @@ pub fn header_json(record: &LogRecord) -> Map<String, Value> {
     object
 }
 
-/// Such as `2026-12-18T17:37:51.123Z`, as in the server's own log.
+/// Formats a time like the server log does, for example `2026-12-18T17:37:51.123Z`.
 fn time_text(time: WallMs) -> String {
     let known = Timestamp::from_millisecond(time.0);
     known.map_or_else(|_| format!("{} ms", time.0), |time| format!("{time:.3}"))
 }
 
-/// What a transaction does.
+/// Formats a transaction as text.
 pub fn txn_text(txn: &Txn) -> String {
     let name = name(txn);
     match txn {
@@ -75,7 +75,7 @@ pub fn txn_text(txn: &Txn) -> String {
     }
 }
 
-/// The same for programs.
+/// Converts a transaction to JSON.
 pub fn txn_json(txn: &Txn) -> Map<String, Value> {
     let mut object = Map::new();
     let mut put = |name: &str, value: Value| drop(object.insert(name.into(), value));
@@ -117,7 +117,7 @@ pub fn txn_json(txn: &Txn) -> Map<String, Value> {
     object
 }
 
-/// A znode with its stat and access list, over several lines.
+/// Formats a znode with its stat and ACL as lines of text.
 pub fn znode_lines(path: &str, znode: &Znode, database: &Database) -> Vec<String> {
     let mut stat = String::new();
     push_stat(&mut stat, Some(&znode.stat()));
@@ -133,7 +133,7 @@ pub fn znode_lines(path: &str, znode: &Znode, database: &Database) -> Vec<String
     lines
 }
 
-/// The same for programs.
+/// Converts a znode with its stat and ACL to JSON.
 pub fn znode_json(path: &str, znode: &Znode, database: &Database) -> Map<String, Value> {
     let mut object = Map::new();
     let mut put = |name: &str, value: Value| drop(object.insert(name.into(), value));
@@ -149,7 +149,7 @@ pub fn znode_json(path: &str, znode: &Znode, database: &Database) -> Map<String,
     object
 }
 
-/// The access list of a znode. One of a snapshot that Java wrote may have none yet.
+/// Returns a znode's ACL, which may be missing in a fuzzy snapshot written by ZooKeeper.
 fn list(znode: &Znode, database: &Database) -> Vec<Acl> {
     database.tree.acls().shown(znode.acl).unwrap_or_default()
 }
@@ -160,7 +160,7 @@ fn put_data(data: Option<&[u8]>, put: &mut impl FnMut(&str, Value)) {
     put("encoding", json!(encoding));
 }
 
-/// The beginning of a value, in quotes; what is no text, in base64.
+/// Formats a preview of a value: quoted if it is text, otherwise base64-encoded.
 pub fn data_text(data: Option<&[u8]>) -> String {
     let Some(data) = data else { return "null".into() };
     let is_text = str::from_utf8(data).is_ok_and(|text| !text.contains(char::is_control));
@@ -211,11 +211,11 @@ mod tests {
     use super::*;
 
     #[test]
-    fn transactions_are_told_in_words_and_as_json() {
+    fn formats_transactions_as_text_and_json() {
         let create = Txn::Create(CreateTxn {
             path: "/a".into(),
             data: Some(Bytes::from_static(b"hi")),
-            acl: parse_acl("world:anyone:r").expect("a list"),
+            acl: parse_acl("world:anyone:r").expect("a valid ACL"),
             kind: CreateKind::Ttl(500),
             ephemeral: false,
             parent_cversion: 1,
@@ -232,7 +232,7 @@ mod tests {
     }
 
     #[test]
-    fn values_are_shown_in_short_and_steer_no_terminal() {
+    fn truncates_values_and_encodes_control_characters() {
         assert_eq!(data_text(None), "null");
         assert_eq!(data_text(Some(b"")), "\"\"");
         assert_eq!(data_text(Some(b"a\"b")), "\"a\\\"b\"");

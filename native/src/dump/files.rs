@@ -1,4 +1,4 @@
-//! Whole logs, snapshots and data directories: what is in them, and whether they are whole.
+//! Prints and verifies transaction logs, snapshots and data directories.
 
 use std::fs;
 use std::io::ErrorKind;
@@ -21,8 +21,8 @@ use crate::failure::Failure;
 use crate::preflight::{Purpose, check};
 use crate::storage::{Disk, inspect_live, replaced_summary};
 
-/// Tells of all that a data directory holds; without `whole` only whether it is whole, and whether
-/// a server starts on it.
+/// Dumps a data directory. Without `print_contents`, only verifies the files and checks that a
+/// server would start on them.
 pub fn dir(dir: &DataDir, whole: bool, sheet: &mut Sheet) -> Result<(), Failure> {
     let disk = dir.disk();
     let files = disk.list().map_err(Failure::data)?;
@@ -31,7 +31,7 @@ pub fn dir(dir: &DataDir, whole: bool, sheet: &mut Sheet) -> Result<(), Failure>
     }
     let mut previous: Option<Zxid> = None;
     for (first, file) in logs(&files) {
-        // Whether the server needs the transactions in between is for `start` to say.
+        // `check_startup` determines whether the server needs the missing transactions.
         if let Some(last) = previous.filter(|last| !whole && first > *last && !first.follows(*last))
         {
             let note = format!("no log has the transactions between {last} and {first}");
@@ -48,7 +48,7 @@ pub fn dir(dir: &DataDir, whole: bool, sheet: &mut Sheet) -> Result<(), Failure>
     if whole { Ok(()) } else { start(dir, sheet) }
 }
 
-/// Whether a listed file has disappeared since, as in a purge by a running server.
+/// Returns whether a listed file has since been removed, for example by a running server's purge.
 fn is_removed(disk: &Disk, file: &FileId) -> bool {
     disk.path(file).symlink_metadata().is_err_and(|error| error.kind() == ErrorKind::NotFound)
 }
@@ -58,7 +58,7 @@ fn note_removed(file: &FileId, sheet: &mut Sheet) -> Result<(), Failure> {
     sheet.put(|| note.clone(), || json!({ "note": note }))
 }
 
-/// Tells whether a server starts: it would read the files in just this way.
+/// Reports whether a server would start on the directory, by running the same recovery.
 pub fn start(dir: &DataDir, sheet: &mut Sheet) -> Result<(), Failure> {
     let name = dir.data.display().to_string();
     let config = dir.config.as_deref().and_then(|path| config_file::load(path).ok());
@@ -66,11 +66,11 @@ pub fn start(dir: &DataDir, sheet: &mut Sheet) -> Result<(), Failure> {
     let (recovered, warnings) = match inspect_live(&dir.disk(), dir.files, standalone) {
         Ok(Verified { recovery, warnings, .. }) => (recovery.recovered, warnings),
         Err(error) => {
-            return sheet.damage(&name, None, &format_args!("no server starts here: {error}"));
+            return sheet.damage(&name, None, &format_args!("the server cannot start: {error}"));
         }
     };
     for note in &recovered.notes {
-        sheet.put(|| format!("{name}: a start would say: {note}"), || json!({ "note": note }))?;
+        sheet.put(|| format!("{name}: recovery note: {note}"), || json!({ "note": note }))?;
     }
     for warning in &warnings {
         sheet.damage(&name, None, warning)?;
@@ -83,18 +83,18 @@ pub fn start(dir: &DataDir, sheet: &mut Sheet) -> Result<(), Failure> {
     let (last, epochs) = (recovered.database.last_zxid, recovered.epochs);
     let (accepted, current) = (epochs.accepted, epochs.current);
     let verdict = match warnings.is_empty() {
-        true => "a server starts,",
-        false => "transactions may be missing; a start would continue",
+        true => "the server would start",
+        false => "transactions may be missing; the server would start",
     };
     let text =
-        || format!("{name}: {verdict} with {last}, accepted epoch {accepted}, current {current}");
+        || format!("{name}: {verdict} at {last}, acceptedEpoch {accepted}, currentEpoch {current}");
     sheet.put(text, || {
         let epochs = json!({ "accepted": accepted.0, "current": current.0 });
         json!({ "dir": name, "starts": true, "zxid": last.to_string(), "epochs": epochs })
     })
 }
 
-/// Tells of a file; without `whole` only a line.
+/// Dumps one file. Without `print_contents`, prints only a summary line.
 pub fn file(
     disk: &Disk,
     file: &FileId,
@@ -104,7 +104,7 @@ pub fn file(
 ) -> Result<(), Failure> {
     match kind {
         Kind::Log => match log(disk, file, whole, sheet)?.incomplete {
-            // Only the other files of a directory could show that this is harmless.
+            // Without the rest of the directory, there is no way to tell that this is harmless.
             Some((offset, why)) => sheet.damage(&file.name, Some(offset), &why),
             None => Ok(()),
         },
@@ -141,7 +141,7 @@ fn snapshot(disk: &Disk, file: &FileId, whole: bool, sheet: &mut Sheet) -> Resul
     if whole { content(&state, sheet) } else { Ok(()) }
 }
 
-/// Every session and znode of a state.
+/// Prints every session and znode in the database.
 pub fn content(state: &zablab_core::tree::Database, sheet: &mut Sheet) -> Result<(), Failure> {
     for (session, timeout) in state.sessions.iter() {
         let ephemerals = state.tree.ephemerals_of(*session).count();
@@ -157,13 +157,13 @@ pub fn content(state: &zablab_core::tree::Database, sheet: &mut Sheet) -> Result
     Ok(())
 }
 
-/// What was found in a log.
+/// A summary of a transaction log.
 #[derive(Default)]
 struct Summary {
     first: Option<Zxid>,
     last: Zxid,
     count: u64,
-    /// Where transactions seem to be missing, and why.
+    /// The offset at which transactions appear to be missing, and the reason.
     incomplete: Option<(u64, String)>,
 }
 
@@ -202,8 +202,8 @@ fn log(disk: &Disk, file: &FileId, whole: bool, sheet: &mut Sheet) -> Result<Sum
             Ok(Next::End) => break scan.offset(),
             Ok(Next::Torn(damage)) => {
                 let end = scan.offset();
-                // It is what a server's end in the middle of a write leaves; a start cuts it off.
-                let torn = format!("the last record was not written to its end: {damage}");
+                // A crash during a write leaves such a record, and recovery truncates it.
+                let torn = format!("the last record is incomplete: {damage}");
                 sheet.put(
                     || format!("{file}, byte {end}: {torn}"),
                     || json!({ "file": file.name, "offset": end, "torn": damage.to_string() }),
@@ -239,7 +239,7 @@ fn log(disk: &Disk, file: &FileId, whole: bool, sheet: &mut Sheet) -> Result<Sum
         Some(first) => {
             format!("{file}: {count} transactions, {first} to {last}, in {end} of {length} bytes")
         }
-        None => format!("{file}: no transaction"),
+        None => format!("{file}: no transactions"),
     };
     sheet.put(text, || {
         json!({
@@ -251,19 +251,20 @@ fn log(disk: &Disk, file: &FileId, whole: bool, sheet: &mut Sheet) -> Result<Sum
     Ok(summary)
 }
 
-/// What is wrong with a log for which [`is_zeroed`] holds.
+/// The error message for a log for which [`is_zeroed`] is true.
 pub const ZEROED: &str = "the log contains only zeros";
-/// What is wrong with a log whose last record is damaged, but not by an interrupted write.
+/// The error message for a log whose last record is corrupt in a way that an interrupted write
+/// cannot explain.
 pub const TRUNCATED: &str = "the file may have been truncated or changed";
 
-/// Whether a log without a header is longer than an interrupted creation leaves it.
+/// Returns whether a log without a header is too long to be the result of an interrupted creation.
 pub fn is_zeroed(disk: &Disk, file: &FileId) -> bool {
     // A running server may have written the header since it was read.
     fs::metadata(disk.path(file)).is_ok_and(|found| found.len() > HEADER_LEN)
         && !matches!(Scan::open(parts(disk, file)), Ok(Some(_)))
 }
 
-/// Reads a file a part at a time.
+/// A function that reads a byte range of a file.
 pub type Parts<'a> = Box<dyn FnMut(u64, usize) -> Result<Bytes, ReadError> + 'a>;
 
 fn parts<'a>(disk: &'a Disk, file: &'a FileId) -> Parts<'a> {
@@ -271,7 +272,7 @@ fn parts<'a>(disk: &'a Disk, file: &'a FileId) -> Parts<'a> {
     Box::new(move |at, len| reader.read(file, at, len))
 }
 
-/// Begins to read a log; if its header is damaged, behind that. `None` for one without records.
+/// Opens a log for scanning, skipping a corrupt header. Returns `None` if the log has no records.
 pub fn open<'a>(
     disk: &'a Disk,
     file: &'a FileId,
@@ -309,7 +310,7 @@ fn record(file: &FileId, record: &Record, whole: bool, sheet: &mut Sheet) -> Res
     }
 }
 
-/// A file that the system does not let read.
+/// Creates the error for a file that cannot be read.
 pub fn unreadable(disk: &Disk, file: &FileId, error: &ReadError) -> Failure {
     Failure::data(format!("{}: {error}", disk.path(file).display()))
 }

@@ -1,8 +1,7 @@
-//! `zablab dump`: what lies on disk, of this server or of ZooKeeper's own. It reads the files a
-//! part at a time and never writes to them.
+//! `zablab dump`: inspects the data files of Zablab or ZooKeeper. Files are read incrementally and
+//! never modified.
 //!
-//! What the bytes mean is the core's. Not here: what a start makes of a data directory (see
-//! [`crate::storage::open`]).
+//! The core decodes the file formats. For recovery at startup, see [`crate::storage::open`].
 
 mod describe;
 mod files;
@@ -23,47 +22,47 @@ use crate::data_dir::DataDir;
 use crate::failure::Failure;
 use crate::storage::{self, Disk};
 
-/// What the help ends with.
+/// The text printed after the options in `--help`.
 pub const HELP: &str = "\
-Of a log each transaction is told; of a snapshot each session and znode; of a data directory the
-transactions of all its logs, and of its snapshots a line. What is damaged is told with its file and
-byte, and does not end the output.
+Prints every transaction of a log, or every session and znode of a snapshot. For a data directory,
+prints the transactions of all logs and a summary of each snapshot. Corruption is reported with its
+file and byte offset, and does not stop the output.
 
-  zablab dump /data                                      every transaction that is there
-  zablab dump /data --check                              is it whole, and does a server start on it?
-  zablab dump /data --path /a                            what happened to /a
-  zablab dump /data --path /a --at 0x200000005           what was in /a after that transaction
-  zablab dump /data --repair-to /new                     a copy without what is damaged
+  zablab dump /data                                      print all transactions
+  zablab dump /data --check                              verify the files and check startup
+  zablab dump /data --path /a                            print the history of /a
+  zablab dump /data --path /a --at 0x200000005           print /a as of that transaction
+  zablab dump /data --repair-to /new                     write a copy without the corrupt parts
 
-With --json each of these is an object in a line of its own; zxids and sessions are texts in hex,
-and data that is not UTF-8 is in base64, as \"encoding\" says.
+With --json, each item is a one-line object. Zxids and session ids are hexadecimal strings,
+and non-UTF-8 data is base64-encoded, as indicated by \"encoding\".
 
-Exit codes: 0 done, and nothing is damaged or missing; 1 something is damaged, a transaction may be
-missing (also from a copy), or the znode was not there; 2 the arguments cannot be used; 3 a file
+Exit codes: 0 success, nothing is corrupt or missing; 1 data is corrupt, a transaction may be
+missing (including from a repaired copy), or the znode did not exist; 2 invalid arguments; 3 a file
 cannot be read or written.";
 
 /// Arguments of `dump`.
 #[derive(Debug, Args)]
 pub struct DumpArgs {
-    /// Logs, snapshots, data directories, or configurations that name one.
+    /// Transaction logs, snapshots, data directories or configuration files.
     #[arg(required = true, value_name = "FILE|DATADIR|ZOO.CFG")]
     pub of: Vec<PathBuf>,
-    /// Where the logs are, if not in DATADIR.
+    /// Transaction log directory, if different from DATADIR.
     #[arg(long, value_name = "DATALOGDIR")]
     pub logs: Option<PathBuf>,
-    /// Tell only whether the files are whole, and whether a server starts on them.
+    /// Only verify the files and check that a server would start on them.
     #[arg(long, conflicts_with_all = ["path", "at", "repair_to"])]
     pub check: bool,
-    /// Tell only of this znode: its history, or with --at its state.
+    /// Print only this znode: its history, or its state if --at is given.
     #[arg(long, value_name = "ZNODE", conflicts_with = "repair_to")]
     pub path: Option<String>,
-    /// Tell the state after this transaction.
+    /// Print the state as of this transaction.
     #[arg(long, value_name = "ZXID", value_parser = zxid, conflicts_with = "repair_to")]
     pub at: Option<Zxid>,
-    /// Write a copy to this new folder that a server starts on, and tell what was left out.
-    #[arg(long, value_name = "FOLDER")]
+    /// Write a repaired copy to this new directory and report what was left out.
+    #[arg(long, value_name = "DIR")]
     pub repair_to: Option<PathBuf>,
-    /// In the copy, keep transactions that can be read though their checksums are wrong.
+    /// When repairing, keep transactions that can be decoded but have a wrong checksum.
     #[arg(long, requires = "repair_to")]
     pub keep_changed: bool,
     /// Print JSON.
@@ -71,13 +70,13 @@ pub struct DumpArgs {
     pub json: bool,
 }
 
-/// What an argument names.
+/// The file or data directory that an argument refers to.
 enum Named {
     File(Box<Disk>, FileId, Kind),
     Dir(DataDir),
 }
 
-/// What a file is.
+/// The type of a data file.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 enum Kind {
     Log,
@@ -87,16 +86,16 @@ enum Kind {
 /// Runs the command.
 ///
 /// # Errors
-/// What the exit codes say.
+/// Fails with one of the exit codes listed in [`HELP`].
 pub fn dump(args: &DumpArgs) -> Result<(), Failure> {
     let of_one = [("--logs", args.logs.is_some()), ("--repair-to", args.repair_to.is_some())];
     if let Some((option, _)) = of_one.iter().find(|(_, given)| *given && args.of.len() > 1) {
-        return Err(Failure::config(format!("{option} belongs to one DATADIR, there are several")));
+        return Err(Failure::config(format!("{option} requires a single DATADIR")));
     }
     if let Some(path) = args.path.as_deref()
         && !zablab_core::tree::path::is_valid(path)
     {
-        return Err(Failure::config(format!("{path:?} is no path of a znode")));
+        return Err(Failure::config(format!("invalid znode path {path:?}")));
     }
     let mut sheet = Sheet::new(args.json, args.check || args.repair_to.is_some());
     for path in &args.of {
@@ -106,7 +105,7 @@ pub fn dump(args: &DumpArgs) -> Result<(), Failure> {
                     let file = (&*disk, &file, kind);
                     repair::file(file, folder, args.keep_changed, &mut sheet)?;
                 } else if args.path.is_some() || args.at.is_some() {
-                    let why = "--path and --at need a whole data directory";
+                    let why = "--path and --at require a data directory";
                     return Err(Failure::config(format!("{}: {why}", path.display())));
                 } else {
                     files::file(&disk, &file, kind, !args.check, &mut sheet)?;
@@ -123,7 +122,7 @@ fn of_dir(dir: &DataDir, args: &DumpArgs, sheet: &mut Sheet) -> Result<(), Failu
         dir.require_unused()?;
     }
     if let Some(pid) = storage::holder(&dir.data) {
-        eprintln!("process {pid} is writing there: the newest log may end in a part of a record");
+        eprintln!("in use by process {pid}: the newest log may end with a partial record");
     }
     match (&args.repair_to, args.path.as_deref(), args.at) {
         (Some(folder), ..) => repair::dir(dir, folder, args.keep_changed, sheet),
@@ -134,7 +133,8 @@ fn of_dir(dir: &DataDir, args: &DumpArgs, sheet: &mut Sheet) -> Result<(), Failu
     }
 }
 
-/// A file is known by its name, or by how it begins; everything else is a configuration.
+/// Identifies a data file by its magic number or name. Any other file is treated as a configuration
+/// file.
 fn name(path: &Path, logs: Option<&Path>) -> Result<Named, Failure> {
     if path.is_dir() {
         return DataDir::named(path, logs).map(Named::Dir);
@@ -160,9 +160,9 @@ fn name(path: &Path, logs: Option<&Path>) -> Result<Named, Failure> {
     Ok(Named::File(Box::new(disk), id, kind))
 }
 
-/// As this program and ZooKeeper write it.
+/// Parses a zxid in the hexadecimal form that Zablab and ZooKeeper print.
 fn zxid(text: &str) -> Result<Zxid, String> {
-    let digits = text.strip_prefix("0x").ok_or("write it in hex, as in 0x200000005")?;
+    let digits = text.strip_prefix("0x").ok_or("expected a hex zxid such as 0x200000005")?;
     let number = u64::from_str_radix(digits, 16);
     number.map(Zxid).map_err(|error| error.to_string())
 }

@@ -1,7 +1,8 @@
-//! A copy without what is damaged, on which a server starts. Nothing is written to the original.
+//! Writes a repaired copy of a data directory that a server can start on. The original is never
+//! modified.
 //!
-//! It holds the newest whole snapshot and every transaction behind it up to the first that is lost:
-//! a history with a hole in it would be another one. What is left out is told.
+//! The copy contains the newest valid snapshot and all later transactions up to the first lost one,
+//! because a history must not have gaps. Everything that is left out is reported.
 
 use std::fs::{self, File, Permissions};
 use std::io;
@@ -27,11 +28,12 @@ use crate::data_dir::DataDir;
 use crate::failure::Failure;
 use crate::storage::{Disk, copy_owner, create_dirs, create_new, inspect};
 
-/// More than the longest epoch file: a number, and a configuration of as many servers as may be.
+/// An upper bound on the size of an epoch file, which holds a number and possibly the configuration
+/// of the largest allowed ensemble.
 const EPOCH_FILE_MAX: usize = 1 << 20;
 
-/// Copies a data directory. With `keeps_changed` it also takes transactions that can be read though
-/// their checksums are wrong.
+/// Writes a repaired copy of a data directory. With `keep_changed`, transactions that can be
+/// decoded but have a wrong checksum are kept.
 pub fn dir(
     dir: &DataDir,
     folder: &Path,
@@ -74,9 +76,10 @@ pub fn dir(
     start(&copy, sheet)
 }
 
-/// What a start concludes from missing files and from those that the copy ignores.
+/// Returns recovery's reason to suspect data loss, based on missing files and on files that the
+/// copy ignores.
 fn doubt_of_recovery(dir: &DataDir, files: &[FileId]) -> Option<String> {
-    // A damaged epoch file would end the inspection before it has seen the history.
+    // Skip the epoch files: a corrupt one would abort the inspection before it reads the history.
     let is_history = |file: &&FileId| ![ACCEPTED_EPOCH, CURRENT_EPOCH].contains(&&*file.name);
     let files: Vec<_> = files.iter().filter(is_history).cloned().collect();
     match inspect(&dir.disk(), &files, dir.files, false) {
@@ -91,7 +94,7 @@ fn doubt_of_recovery(dir: &DataDir, files: &[FileId]) -> Option<String> {
     }
 }
 
-/// Copies one log.
+/// Writes a repaired copy of a single log.
 pub fn file(
     (disk, file, kind): (&Disk, &FileId, Kind),
     folder: &Path,
@@ -99,8 +102,8 @@ pub fn file(
     sheet: &mut Sheet,
 ) -> Result<(), Failure> {
     if kind == Kind::Snapshot {
-        let why = "a snapshot cannot be repaired; name its data directory, whose older ones and \
-                   logs may hold the same";
+        let why = "a snapshot cannot be repaired; pass its data directory, whose older \
+                   snapshots and logs may contain the same data";
         return Err(Failure::config(format!("{file}: {why}")));
     }
     sheet.tolerate();
@@ -112,8 +115,8 @@ pub fn file(
     history.tell(sheet)
 }
 
-/// Creates the directory of the copy with the owner and mode of the original's. The files in it
-/// take their owner from there.
+/// Creates the destination directory with the owner and mode of the original. Files created in it
+/// inherit that owner.
 fn create_like(copy: &Path, original: &Path) -> Result<(), Failure> {
     let create = || {
         let is_new = !copy.exists();
@@ -138,11 +141,12 @@ fn copy_file(from: &Path, to: &Path) -> Result<(), Failure> {
     copy().map_err(|error| Failure::data(format!("cannot copy {from} to {to}: {error}")))
 }
 
-/// Where the copy goes: a folder that is new, or empty, and not within what is read.
+/// Checks that the destination is new or empty and is outside the source directories, and returns
+/// its absolute path.
 fn new_folder(folder: &Path, sources: &[&Path]) -> Result<PathBuf, Failure> {
     let refused = |why| Err(Failure::config(format!("{}: {why}", folder.display())));
     if fs::read_dir(folder).is_ok_and(|mut entries| entries.next().is_some()) || folder.is_file() {
-        return refused("the copy needs a folder that is new or empty");
+        return refused("the destination directory must be new or empty");
     }
     let folder = std::path::absolute(folder).map_err(Failure::config)?;
     let existing = folder.ancestors().find_map(|folder| folder.canonicalize().ok());
@@ -151,12 +155,12 @@ fn new_folder(folder: &Path, sources: &[&Path]) -> Result<PathBuf, Failure> {
         source.zip(existing.as_ref()).is_some_and(|(source, folder)| folder.starts_with(source))
     };
     if sources.iter().any(is_within) {
-        return refused("the copy must not be within the original");
+        return refused("the destination must not be within the original directory");
     }
     Ok(folder)
 }
 
-/// The newest snapshot that is whole.
+/// Loads the newest valid snapshot.
 fn base(
     disk: &Disk,
     files: &[FileId],
@@ -179,35 +183,35 @@ fn base(
             Err(error) => sheet.damage(&file.name, None, &format_args!("left out: {error}"))?,
         }
     }
-    Err(Failure::general("no snapshot is whole, so there is nothing to begin a copy with"))
+    Err(Failure::general("cannot repair the directory: no valid snapshot found"))
 }
 
-/// The transactions of the copy.
+/// Copies transactions into the repaired directory.
 struct History {
     disk: Disk,
-    /// The log that is written, and its length.
+    /// The log being written, and its length.
     log: Option<(FileId, u64)>,
     last: Zxid,
-    /// Whether the first one may be any.
+    /// Whether the next transaction is the first and may have any zxid.
     begins: bool,
     keeps_changed: bool,
-    /// Those that could not be taken over: how many, and the last one.
+    /// The number of transactions that could not be copied; `lost_last` is the last of them.
     lost: u64,
     lost_last: Zxid,
-    /// Where the first of them is, and why it is none for the copy.
+    /// The location of the first transaction that could not be copied, and the reason.
     hole: Option<(FileId, u64, String)>,
     /// The tree after `last`, unless a single log is copied.
     tree: Option<(Database, DigestCheck)>,
-    /// Damage that may hide transactions after `last`, until a record shows that it does not.
+    /// Corruption that may hide transactions after `last`, unless a later record shows otherwise.
     damage: Option<String>,
-    /// A log of no bytes, which is damage if another log follows.
+    /// An empty log, which counts as corruption if another log follows it.
     empty_log: Option<FileId>,
-    /// Why transactions may be missing that `lost` does not count.
+    /// The reason why transactions may be missing in addition to those counted in `lost`.
     doubt: Option<String>,
 }
 
 impl History {
-    /// One that continues a snapshot, or begins anywhere.
+    /// Creates a copier that continues from a snapshot or, without one, starts at any zxid.
     fn new(disk: Disk, tree: Option<(Database, DigestCheck)>, keeps_changed: bool) -> History {
         let last = tree.as_ref().map(|(state, _)| state.last_zxid);
         History {
@@ -226,7 +230,7 @@ impl History {
         }
     }
 
-    /// Takes over what follows from one log.
+    /// Copies the transactions of one log that continue the history, up to `through`.
     fn copy(
         &mut self,
         source: &Disk,
@@ -280,7 +284,7 @@ impl History {
     }
 
     fn take(&mut self, file: &FileId, record: &Record) -> Result<(), Failure> {
-        // Damage before the start of a new epoch may hide the end of the previous one.
+        // Corruption before the start of a new epoch may hide the end of the previous epoch.
         let damage = self.damage.take();
         let skips = match self.begins {
             true => record.offset > HEADER_LEN,
@@ -380,7 +384,7 @@ impl History {
         let more = doubt.map_or(String::new(), |why| format!("; more may be missing ({why})"));
         let text = || {
             format!(
-                "the copy ends with {last}: {lost} transactions behind it, up to {lost_last}, were \
+                "the copy ends with {last}: {lost} later transactions, up to {lost_last}, were \
                  left out ({file}, byte {offset}: {why}){more}"
             )
         };
@@ -393,8 +397,8 @@ impl History {
     }
 }
 
-/// Both epoch files. What a damaged one promised is not known, so the copy promises as much as any
-/// file tells of.
+/// Copies both epoch files. The value of a corrupt file is unknown, so it is replaced with the
+/// highest epoch found in any file.
 fn epochs(
     source: &Disk,
     target: &mut Disk,
@@ -406,7 +410,7 @@ fn epochs(
     let mut least = Epoch(0);
     for name in [CURRENT_EPOCH, ACCEPTED_EPOCH] {
         let Some(file) = files.iter().find(|file| file.name == name) else { continue };
-        // Behind its first line `currentEpoch` has a configuration.
+        // `currentEpoch` may contain a configuration after its first line.
         let bytes = reader.read(file, 0, EPOCH_FILE_MAX);
         let bytes = bytes.map_err(|error| unreadable(source, file, &error))?;
         let known = epoch::decode(&bytes);
@@ -437,7 +441,8 @@ mod tests {
     use crate::dump::files;
     use crate::testing::TempDir;
 
-    /// Exit codes of `--check` and `--repair-to` after `change` to three logs of one epoch each.
+    /// Applies `change` to three logs of one epoch each, and returns the exit codes of `--check`
+    /// and `--repair-to`.
     fn exit_codes(change: impl FnOnce(&Path)) -> [u8; 2] {
         exit_codes_with(true, change)
     }
@@ -468,7 +473,7 @@ mod tests {
             write(&format!("log.{:x}", zxid.0), &log).expect("the directory is writable");
         }
         change(&data);
-        let original = DataDir::named(&data, None).expect("it is a data directory");
+        let original = DataDir::named(&data, None).expect("invalid data directory");
         let (mut check, mut repair) = (Sheet::new(true, true), Sheet::new(true, true));
         files::dir(&original, false, &mut check).expect("the files are readable");
         dir(&original, &temp.path().join("copy"), false, &mut repair).expect("there is a snapshot");
@@ -476,36 +481,36 @@ mod tests {
     }
 
     #[test]
-    fn neither_command_succeeds_when_a_transaction_is_missing() {
+    fn check_and_repair_fail_on_missing_transaction() {
         let (middle, newest) = ("log.200000001", "log.300000001");
         let overwritten = |name: &str, bytes: &[u8]| {
-            exit_codes(|data| fs::write(data.join(name), bytes).expect("it is writable"))
+            exit_codes(|data| fs::write(data.join(name), bytes).expect("write failed"))
         };
         assert_eq!(exit_codes(|_| {}), [0, 0]);
-        assert_eq!(overwritten("snapshot.200000001", b"damaged"), [1, 0], "the logs have it all");
+        assert_eq!(overwritten("snapshot.200000001", b"damaged"), [1, 0], "the logs cover it");
         assert_eq!(overwritten("snapshot.300000002", b"damaged"), [1, 1]);
         assert_eq!(overwritten(middle, b""), [1, 1]);
         assert_eq!(overwritten(newest, &[0; 4096]), [1, 1]);
         assert_eq!(overwritten(newest, &[&encode_header()[..], &[1; 7]].concat()), [1, 1]);
         assert_eq!(overwritten("log.400000001.gz", b"compressed"), [1, 1]);
         assert_eq!(
-            exit_codes(|data| fs::remove_file(data.join(middle)).expect("it exists")),
+            exit_codes(|data| fs::remove_file(data.join(middle)).expect("missing file")),
             [1, 1]
         );
     }
 
     #[test]
-    fn neither_command_succeeds_with_an_emptied_log_or_without_logs() {
+    fn check_and_repair_fail_on_empty_or_missing_logs() {
         let write = |data: &Path, name: &str, bytes: &[u8]| {
-            fs::write(data.join(name), bytes).expect("it is writable");
+            fs::write(data.join(name), bytes).expect("write failed");
         };
         for rest in [&[][..], &encode_header()] {
             assert_eq!(exit_codes(|data| write(data, "log.300000001", rest)), [1, 1]);
         }
         let without_logs = exit_codes(|data| {
-            let snapshot = fs::read(data.join("snapshot.0")).expect("it exists");
+            let snapshot = fs::read(data.join("snapshot.0")).expect("missing file");
             for epoch in 1..=3 {
-                fs::remove_file(data.join(format!("log.{epoch}00000001"))).expect("it exists");
+                fs::remove_file(data.join(format!("log.{epoch}00000001"))).expect("missing file");
                 write(data, &format!("snapshot.{epoch}00000001"), &snapshot);
             }
         });
@@ -513,11 +518,11 @@ mod tests {
     }
 
     #[test]
-    fn a_repair_fails_if_nothing_shows_that_the_logs_cover_a_damaged_snapshot() {
+    fn repair_fails_unless_logs_cover_corrupt_snapshot() {
         let codes = |has_digests, name: &str| {
             exit_codes_with(has_digests, |data| {
-                fs::write(data.join(name), "damaged").expect("it is writable");
-                fs::write(data.join(CURRENT_EPOCH), "damaged").expect("it is writable");
+                fs::write(data.join(name), "damaged").expect("write failed");
+                fs::write(data.join(CURRENT_EPOCH), "damaged").expect("write failed");
             })
         };
         assert_eq!(codes(false, "snapshot.100000009"), [1, 1]);

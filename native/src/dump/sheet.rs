@@ -1,4 +1,4 @@
-//! Where everything that is found goes: lines for people, or an object in each line for programs.
+//! The output of `zablab dump`, as text or as one JSON object per line.
 
 use std::fmt::Display;
 use std::io::{self, BufWriter, Stdout, Write};
@@ -7,18 +7,19 @@ use serde_json::{Value, json};
 
 use crate::failure::Failure;
 
-/// Standard output, and whether the exit code is to say that something was wrong.
+/// Writes to standard output and tracks whether the command should exit with a failure.
 pub struct Sheet {
     json: bool,
     out: BufWriter<Stdout>,
-    /// Whether the exit code is a verdict, which a closed pipe must not cut short.
+    /// Whether the exit code reports a check's result, so that a broken pipe must not end the
+    /// command early.
     is_verdict: bool,
     fails: bool,
     tolerates: bool,
 }
 
 impl Sheet {
-    /// An empty one.
+    /// Creates a writer for standard output.
     pub fn new(json: bool, is_verdict: bool) -> Sheet {
         Sheet {
             json,
@@ -29,10 +30,10 @@ impl Sheet {
         }
     }
 
-    /// Prints one line, in either form.
+    /// Prints one line of text or JSON.
     ///
     /// # Errors
-    /// Nobody reads any more, or the output cannot be written.
+    /// Fails if the pipe is closed or the output cannot be written.
     pub fn put(
         &mut self,
         text: impl FnOnce() -> String,
@@ -44,7 +45,7 @@ impl Sheet {
     /// Prints several lines of text, or one line of JSON.
     ///
     /// # Errors
-    /// As [`Sheet::put`].
+    /// See [`Output::print`].
     pub fn put_lines(
         &mut self,
         text: impl FnOnce() -> Vec<String>,
@@ -55,11 +56,11 @@ impl Sheet {
         self.check(written)
     }
 
-    /// Tells what is wrong with a file, and where. It is an error, so people are told on standard
-    /// error; programs get it in its place.
+    /// Reports corruption in a file. Text goes to standard error; JSON goes to standard output with
+    /// the other records.
     ///
     /// # Errors
-    /// As [`Sheet::put`].
+    /// See [`Output::print`].
     pub fn damage(
         &mut self,
         file: &str,
@@ -80,25 +81,26 @@ impl Sheet {
         self.check(written)
     }
 
-    /// From now on damage is no failure: it is being repaired.
+    /// Stops treating corruption as a failure, for use during a repair.
     pub fn tolerate(&mut self) {
         self.tolerates = true;
     }
 
-    /// From now on it is one again.
+    /// Treats corruption as a failure again.
     pub fn judge(&mut self) {
         self.tolerates = false;
     }
 
-    /// The answer is no.
+    /// Marks the command as failed.
     pub fn fails(&mut self) {
         self.fails = true;
     }
 
-    /// Ends the output.
+    /// Flushes the output and returns the command's result.
     ///
     /// # Errors
-    /// Something was damaged or not there: it has been told, and the exit code says so, too.
+    /// Fails with exit code 1 if data was corrupt or missing. The details have already been
+    /// printed.
     pub fn end(mut self) -> Result<(), Failure> {
         self.flush()?;
         if self.fails { Err(Failure { code: 1, message: String::new() }) } else { Ok(()) }
@@ -113,7 +115,7 @@ impl Sheet {
         let Err(error) = written else { return Ok(()) };
         match error.kind() {
             io::ErrorKind::BrokenPipe if self.is_verdict => Ok(()),
-            // Such as `head`, which has what it wanted.
+            // The reader, such as `head`, has closed the pipe.
             io::ErrorKind::BrokenPipe => {
                 Err(Failure { code: self.fails.into(), message: String::new() })
             }
@@ -143,7 +145,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn client_text_stays_on_its_line() {
+    fn escapes_control_characters() {
         assert_eq!(escape("é\n\x1b[2J\u{85}\u{2028}"), r"é\u000a\u001b[2J\u0085\u2028");
         let value = json!({ "id": "a\n\u{9b}\u{202e}" });
         let parsed = serde_json::from_str::<Value>(&escape(&value.to_string()));

@@ -1,4 +1,5 @@
-//! What was: the state after a transaction, of one znode or of all, and what happened to a znode.
+//! Point-in-time queries: the state of a znode or of the tree at a zxid, and the history of a
+//! znode.
 
 use serde_json::{Value, json};
 use zablab_core::storage::FileId;
@@ -13,13 +14,13 @@ use super::sheet::Sheet;
 use crate::data_dir::DataDir;
 use crate::failure::Failure;
 
-/// The znode as it was after the last transaction up to `at`.
+/// Prints a znode as of the last transaction up to `at`.
 pub fn state(dir: &DataDir, path: &str, at: Zxid, sheet: &mut Sheet) -> Result<(), Failure> {
     let state = past(dir, at, sheet)?;
     let last = state.last_zxid;
     let Some(znode) = state.tree.get(path) else {
         let json = || json!({ "path": path, "at": last.to_string(), "exists": false });
-        sheet.put(|| format!("there was no {path} after {last}"), json)?;
+        sheet.put(|| format!("{path} did not exist at {last}"), json)?;
         sheet.fails();
         return Ok(());
     };
@@ -34,7 +35,7 @@ pub fn state(dir: &DataDir, path: &str, at: Zxid, sheet: &mut Sheet) -> Result<(
     )
 }
 
-/// Every session and znode of that moment.
+/// Prints every session and znode as of the last transaction up to `at`.
 pub fn tree(dir: &DataDir, at: Zxid, sheet: &mut Sheet) -> Result<(), Failure> {
     let state = past(dir, at, sheet)?;
     let (last, znodes) = (state.last_zxid, state.tree.node_count());
@@ -56,7 +57,7 @@ fn past(dir: &DataDir, at: Zxid, sheet: &mut Sheet) -> Result<Database, Failure>
     if exact_from > last {
         let file = &past.snapshot;
         let why = format!(
-            "{file} was written while the tree changed: what it tells of {last} may be as late as \
+            "{file} is a fuzzy snapshot: the state at {last} may include changes up to \
              {exact_from}"
         );
         sheet.put(|| why.clone(), || json!({ "note": why }))?;
@@ -64,7 +65,7 @@ fn past(dir: &DataDir, at: Zxid, sheet: &mut Sheet) -> Result<Database, Failure>
     Ok(past.database)
 }
 
-/// Each transaction that changed the znode, and what became of it.
+/// Prints each transaction that changed the znode, with the resulting state.
 pub fn history(dir: &DataDir, path: &str, sheet: &mut Sheet) -> Result<(), Failure> {
     let disk = dir.disk();
     let files = disk.list().map_err(Failure::data)?;
@@ -72,7 +73,7 @@ pub fn history(dir: &DataDir, path: &str, sheet: &mut Sheet) -> Result<(), Failu
     let mut read = |file: &FileId, at, len| reader.read(file, at, len);
     let (mut before, mut reached) = (None, None);
     for (zxid, file) in snapshots(&files) {
-        // The first one is where it begins; a later one goes on where the logs before it end.
+        // Start from the first snapshot, and use a later one only where the logs before it end.
         if reached.is_some_and(|reached| zxid <= reached) {
             continue;
         }
@@ -115,24 +116,22 @@ pub fn history(dir: &DataDir, path: &str, sheet: &mut Sheet) -> Result<(), Failu
         printed?;
         reached = Some(past.database.last_zxid);
         if let Err(error) = ended {
-            // What ZooKeeper leaves when a leader's snapshot replaced the history, or damage.
+            // The cause is corruption, or a leader's snapshot that replaced ZooKeeper's history.
             let last = past.database.last_zxid;
             sheet.damage(
                 &dir.data.display().to_string(),
                 None,
-                &format_args!(
-                    "after {last} the history is told only as far as snapshots show it: {error}"
-                ),
+                &format_args!("after {last} the history is available only from snapshots: {error}"),
             )?;
         }
     }
     match reached {
         Some(_) => Ok(()),
-        None => Err(Failure::general(format!("{}: no snapshot is whole", dir.data.display()))),
+        None => Err(Failure::general(format!("{}: no valid snapshot", dir.data.display()))),
     }
 }
 
-/// What tells one state of a znode from another: its last change of each kind.
+/// Identifies a state of a znode by its last change of each kind.
 #[derive(Clone, PartialEq, Eq, Debug)]
 struct Seen {
     created: Zxid,

@@ -1,6 +1,6 @@
-//! The file of the audit log, with lines as ZooKeeper's `conf/logback.xml` lays them out.
+//! The audit log file, in the format of ZooKeeper's `conf/logback.xml`.
 //!
-//! Unlike the server's own log it has no levels, and no line is left out when many come.
+//! Unlike the server log, the audit log has no levels and is not rate-limited.
 
 use std::env;
 use std::fmt::Write as _;
@@ -16,44 +16,43 @@ use crate::failure::Failure;
 use crate::storage;
 
 const FILE: &str = "zookeeper_audit.log";
-/// How many older files stay, as many as in ZooKeeper.
+/// The number of rotated files to keep, as in ZooKeeper.
 ///
-/// Operators see (disks): Older files of the audit log, of 16 MiB each. The oldest is
-/// removed.
+/// Operators see (disks): Rotated audit log files, of 16 MiB each. The oldest is removed.
 const OLDER_MAX: u32 = 10;
 
 /// The audit log of a running server.
 #[derive(Debug)]
 pub struct AuditLog {
     file: LogFile,
-    /// Who runs the server.
+    /// The operating system user that runs the server.
     user: String,
 }
 
 impl AuditLog {
-    /// The file in this log directory.
+    /// Returns the path of the audit log in `log_dir`.
     pub fn path(log_dir: &Path) -> PathBuf {
         log_dir.join(FILE)
     }
 
-    /// Opens it, and records the start.
+    /// Opens the audit log and records the server's start.
     ///
     /// # Errors
-    /// It cannot be written.
+    /// Fails if the file cannot be opened for writing.
     pub fn begin(log_dir: &Path) -> Result<AuditLog, Failure> {
         let path = AuditLog::path(log_dir);
         let file = storage::create_dirs(log_dir).and_then(|()| LogFile::open(&path));
         let file = file.map_err(|error| {
             Failure::config(format!("audit.enable: cannot write {}: {error}", path.display()))
         })?;
-        info!("the audit log is {}", path.display());
+        info!("writing the audit log to {}", path.display());
         let user = env::var("USER").unwrap_or_else(|_| rustix::process::getuid().to_string());
         let mut log = AuditLog { file: file.keeping(OLDER_MAX), user };
         log.write(vec![Record::of_server("serverStart", Outcome::Success)]);
         Ok(log)
     }
 
-    /// Hands the records to the system with one write, and does not wait for the disk.
+    /// Appends the records with a single write, without syncing.
     pub fn write(&mut self, records: Vec<Record>) {
         if records.is_empty() {
             return;
@@ -65,11 +64,11 @@ impl AuditLog {
             let _infallible = writeln!(lines, "{now} INFO o.a.z.a.Slf4jAuditLogger: {record}");
         }
         if let Err(why) = self.file.write_all(lines.as_bytes()) {
-            error!("lines of {FILE} are lost: {why}");
+            error!("cannot write {FILE}, dropping audit records: {why}");
         }
     }
 
-    /// Records what is still under way, and the stop.
+    /// Records the operations that are still pending, and the server's stop.
     pub fn finish(mut self, audit: &mut Audit) {
         audit.give_up();
         self.write(audit.take());

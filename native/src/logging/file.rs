@@ -1,8 +1,7 @@
-//! A log file of bounded length, with a few older ones beside it.
+//! A log file with size-based rotation.
 //!
-//! It keeps its name, by which people and monitoring know it. Whoever follows it by name (`tail
-//! -F`) sees every line; a log that was emptied or taken away by somebody else is written on all
-//! the same.
+//! The active file always has the same name, so `tail -F` sees every line. Logging continues if
+//! another process truncates or removes the file.
 
 use std::fs::{self, File, OpenOptions};
 use std::io::{self, Write};
@@ -10,30 +9,30 @@ use std::path::{Path, PathBuf};
 
 use crate::storage;
 
-/// The length at which a log file becomes the first of the older ones, in bytes.
+/// The size in bytes at which a log file is rotated.
 ///
-/// Operators see (disks, bytes): The server's own log, `zablab.log`. It becomes `zablab.log.1`, and
-/// three of these stay.
+/// Operators see (disks, bytes): Size of the server log, `zablab.log`. It is rotated to
+/// `zablab.log.1`, and three rotated files are kept.
 const LENGTH_MAX: u64 = 16 << 20;
-/// How many older ones stay. All together have 64 MiB at most.
+/// The number of rotated files to keep, for a total of at most 64 MiB.
 const OLDER_MAX: u32 = 3;
 
-/// The file that is written.
+/// A log file that is rotated when it reaches its size limit.
 #[derive(Debug)]
 pub struct LogFile {
     path: PathBuf,
     file: File,
-    /// Its length, as far as this process knows.
+    /// The last known length of the file.
     length: u64,
     length_max: u64,
     older_max: u32,
 }
 
 impl LogFile {
-    /// Goes on behind what the file holds.
+    /// Opens the file for appending.
     ///
     /// # Errors
-    /// It cannot be written.
+    /// Fails if the file cannot be opened for writing.
     pub fn open(path: &Path) -> io::Result<LogFile> {
         LogFile::bounded(path, LENGTH_MAX)
     }
@@ -44,13 +43,14 @@ impl LogFile {
         Ok(LogFile { path: path.to_owned(), file, length, length_max, older_max: OLDER_MAX })
     }
 
-    /// The same with so many older ones beside it.
+    /// Sets the number of rotated files to keep.
     #[must_use]
     pub fn keeping(self, older_max: u32) -> LogFile {
         LogFile { older_max, ..self }
     }
 
-    /// Begins a new file; the present one becomes `NAME.1`, that one `NAME.2`, the last one goes.
+    /// Renames the active file to `NAME.1`, `NAME.1` to `NAME.2` and so on, discarding the oldest,
+    /// and opens a new file.
     fn rotate(&mut self) -> io::Result<()> {
         for number in (1..self.older_max).rev() {
             rename_if_there(&self.older(number), &self.older(number + 1))?;
@@ -70,10 +70,11 @@ impl LogFile {
 impl Write for LogFile {
     fn write(&mut self, line: &[u8]) -> io::Result<usize> {
         if self.length > 0 && self.length + line.len() as u64 > self.length_max {
-            // Somebody else may have emptied it.
+            // Another process may have truncated the file.
             self.length = self.file.metadata()?.len();
             if self.length + line.len() as u64 > self.length_max {
-                // The disk is the one that the server needs: rather an empty log than a full disk.
+                // If rotation fails, truncate the log rather than fill a disk that the server
+                // needs.
                 self.rotate().or_else(|_| self.file.set_len(0))?;
                 self.length = 0;
             }
@@ -91,9 +92,9 @@ impl Write for LogFile {
 /// Opens a log for appending. A new file belongs to the owner of its directory.
 ///
 /// # Errors
-/// It cannot be written.
+/// Fails if the file cannot be opened for writing.
 pub fn append_to(path: &Path) -> io::Result<File> {
-    // Usually the file exists; any other error recurs below.
+    // The file usually exists already. The open below reports any other error.
     let _ = storage::create_new(path);
     OpenOptions::new().create(true).append(true).open(path)
 }
@@ -115,16 +116,16 @@ mod tests {
     }
 
     #[test]
-    fn all_files_together_are_bounded_and_the_newest_lines_stay() {
+    fn rotation_keeps_newest_lines() {
         let dir = TempDir::new();
         let path = dir.path().join("a.log");
-        fs::write(&path, "before\n").expect("the folder takes files");
-        let mut log = LogFile::bounded(&path, 20).expect("the file can be written");
+        fs::write(&path, "before\n").expect("write failed");
+        let mut log = LogFile::bounded(&path, 20).expect("log IO failed");
         for number in 10..=40 {
             let line = format!("line {number}\n");
-            log.write_all(line.as_bytes()).expect("the file can be written");
+            log.write_all(line.as_bytes()).expect("log IO failed");
         }
-        let names: Vec<_> = fs::read_dir(dir.path()).expect("a folder").collect();
+        let names: Vec<_> = fs::read_dir(dir.path()).expect("read_dir failed").collect();
         assert_eq!(names.len(), 4);
         assert_eq!(read(&path), "line 39\nline 40\n");
         assert_eq!(read(&log.older(1)), "line 37\nline 38\n");
@@ -132,28 +133,28 @@ mod tests {
     }
 
     #[test]
-    fn a_log_that_somebody_emptied_goes_on_where_it_is() {
+    fn does_not_rotate_after_external_truncation() {
         let dir = TempDir::new();
         let path = dir.path().join("a.log");
-        let mut log = LogFile::bounded(&path, 20).expect("the file can be written");
-        log.write_all(b"0123456789abcdef").expect("the file can be written");
+        let mut log = LogFile::bounded(&path, 20).expect("log IO failed");
+        log.write_all(b"0123456789abcdef").expect("log IO failed");
         File::options().write(true).open(&path).and_then(|file| file.set_len(0)).expect("a file");
-        log.write_all(b"0123456789").expect("the file can be written");
+        log.write_all(b"0123456789").expect("log IO failed");
         assert_eq!(read(&path), "0123456789");
         assert!(!log.older(1).exists());
     }
 
     #[test]
-    fn where_no_older_file_can_be_made_the_log_begins_anew() {
+    fn truncates_when_rotation_fails() {
         let dir = TempDir::new();
         let path = dir.path().join("a.log");
-        let mut log = LogFile::bounded(&path, 20).expect("the file can be written");
+        let mut log = LogFile::bounded(&path, 20).expect("log IO failed");
         for folder in [log.older(2), log.older(3)] {
-            fs::create_dir(&folder).expect("the folder takes folders");
-            fs::write(folder.join("x"), "").expect("the folder takes files");
+            fs::create_dir(&folder).expect("mkdir failed");
+            fs::write(folder.join("x"), "").expect("write failed");
         }
-        log.write_all(b"0123456789abcdef").expect("the file can be written");
-        log.write_all(b"0123456789").expect("it is bounded, not refused");
+        log.write_all(b"0123456789abcdef").expect("log IO failed");
+        log.write_all(b"0123456789").expect("the write should truncate the log");
         assert_eq!(read(&path), "0123456789");
     }
 }

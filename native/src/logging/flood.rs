@@ -1,8 +1,8 @@
-//! Holds back lines of one kind when there are too many of them.
+//! Rate-limits log lines per call site.
 //!
-//! A kind is the place in the source that writes the line, whatever it says: lines of strangers who
-//! knock 14,000 times a second all name another port. What is held back is counted and told.
-//! Who asks for `debug` gets every line of it.
+//! Lines are grouped by call site rather than by text, because the lines caused by a connection
+//! flood each contain a different port. The number of suppressed lines is logged. Lines at `debug`
+//! level and below are never suppressed.
 
 use std::collections::HashMap;
 use std::fmt;
@@ -16,14 +16,14 @@ use tracing_subscriber::fmt::format::Writer;
 use tracing_subscriber::fmt::{FmtContext, FormatEvent, FormatFields};
 use tracing_subscriber::registry::LookupSpan;
 
-/// Lines of one kind that are written within [`WINDOW`].
+/// The number of lines that one call site may log per [`WINDOW`].
 ///
-/// Operators see (disks): Lines of one kind that the server's own log gets in 10 s. The rest is
+/// Operators see (disks): Lines of one kind in the server log per 10 s. Further lines are only
 /// counted.
 const LINES_MAX: u32 = 50;
 const WINDOW: Duration = Duration::from_secs(10);
 
-/// Formats lines as `F` does, but for those that are too many.
+/// Wraps the formatter `F` and suppresses lines that exceed the rate limit.
 #[derive(Debug)]
 pub struct Flood<F> {
     format: F,
@@ -31,7 +31,7 @@ pub struct Flood<F> {
 }
 
 impl<F> Flood<F> {
-    /// Nothing was written yet.
+    /// Creates a rate limiter around `format`.
     pub fn new(format: F) -> Flood<F> {
         Flood { format, kinds: Mutex::default() }
     }
@@ -75,18 +75,18 @@ impl<K> Default for Kinds<K> {
     }
 }
 
-/// Lines of one kind since the window began.
+/// The counters of one call site in the current window.
 #[derive(Debug)]
 struct Kind {
     since: Instant,
     written: u32,
     held_back: u64,
-    /// The last one that was written.
+    /// The last line that was logged.
     last: String,
 }
 
 impl<K: Eq + Hash> Kinds<K> {
-    /// The kind of a line that is to be written.
+    /// Counts a line, and returns its call site's state if the line may be logged.
     fn admit(&mut self, kind: K, now: Instant) -> Option<&mut Kind> {
         let new = || Kind { since: now, written: 0, held_back: 0, last: String::new() };
         let kind = self.0.entry(kind).or_insert_with(new);
@@ -101,7 +101,7 @@ impl<K: Eq + Hash> Kinds<K> {
         Some(kind)
     }
 
-    /// A line for each kind of which some were held back, once its window is over.
+    /// Returns a summary line for each call site that suppressed lines in a window that has ended.
     fn counted(&mut self, now: Instant) -> Vec<String> {
         let is_due = |kind: &&mut Kind| kind.held_back > 0 && now >= kind.since + WINDOW;
         let tell = |kind: &mut Kind| {
@@ -117,7 +117,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_is_too_much_of_one_kind_is_counted_and_told() {
+    fn suppresses_and_counts_lines_over_limit() {
         let (mut kinds, start) = (Kinds::default(), Instant::now());
         let mut written = 0;
         for number in 0..LINES_MAX + 7 {
@@ -127,11 +127,11 @@ mod tests {
             }
         }
         assert_eq!(written, LINES_MAX);
-        assert!(kinds.admit("b", start).is_some(), "another kind has lines of its own");
+        assert!(kinds.admit("b", start).is_some(), "each call site has its own limit");
         assert!(kinds.counted(start + WINDOW / 2).is_empty());
         let later = start + WINDOW;
         assert_eq!(kinds.counted(later), ["line 49 [and 7 more lines like it]"]);
-        assert!(kinds.counted(later).is_empty(), "it is told once");
+        assert!(kinds.counted(later).is_empty(), "the summary is logged only once");
         assert!(kinds.admit("a", later).is_some(), "a new window has begun");
     }
 }

@@ -1,7 +1,7 @@
-//! Where log lines go, and what keeps them from filling the disk: [`flood`] bounds how many lines
-//! of one kind are written, [`file`] how long the file gets.
+//! Sets up logging and bounds its disk usage: [`flood`] limits the lines per call site, and
+//! [`file`] limits the file size.
 //!
-//! Not here: which events of the core have a line (see [`crate::journal`]).
+//! For the log lines of core events, see [`crate::journal`].
 
 mod audit;
 mod file;
@@ -19,10 +19,10 @@ use self::file::LogFile;
 pub use self::file::append_to;
 use self::flood::Flood;
 
-/// From now on lines of this level and graver ones go to the file, or to standard error.
+/// Initializes logging at `level`, to the file at `path` or to standard error.
 ///
 /// # Errors
-/// The file cannot be written.
+/// Fails if the file cannot be opened for writing.
 pub fn begin(level: LevelFilter, path: Option<&Path>) -> io::Result<()> {
     let (writer, ansi) = match path {
         Some(path) => (BoxMakeWriter::new(Mutex::new(LogFile::open(path)?)), false),
@@ -31,7 +31,8 @@ pub fn begin(level: LevelFilter, path: Option<&Path>) -> io::Result<()> {
     let format = tracing_subscriber::fmt::format().with_target(false).with_ansi(ansi);
     tracing_subscriber::fmt()
         .with_ansi(ansi)
-        // It would report a full disk on standard error, and panic if that is on the same disk.
+        // Otherwise a full disk is reported on standard error, which panics if it is on the same
+        // disk.
         .log_internal_errors(false)
         .event_format(Flood::new(format))
         .with_max_level(level)

@@ -1,7 +1,7 @@
 //! Limits incoming connections to their share of the file descriptors.
 //!
-//! A connection is unknown until the core has identified its peer. Unknown connections keep no
-//! other connection out: when a limit is reached, one of them is evicted.
+//! A connection is unidentified until the core has identified its peer. Unidentified connections
+//! cannot lock out other connections: when a limit is reached, one of them is evicted.
 
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, HashMap};
@@ -15,17 +15,19 @@ use tokio::sync::{Notify, OwnedSemaphorePermit};
 use tokio::time::{Instant, sleep_until};
 use zablab_core::process::PortKind;
 
-/// Evicted connections that may still be open at most, or an eighth of the limit.
+/// The maximum number of evicted connections that may still be open; also capped at an eighth of
+/// the limit.
 const EVICTED_MAX: usize = 64;
-/// Unknown callers on all ports for clients, or for servers: each costs some memory.
+/// The maximum number of unidentified connections per pool, which bounds their memory use.
 ///
-/// Operators see (clients): Callers who have not said who they are. The oldest of the address with
-/// the most of them goes.
+/// Operators see (clients): Connections that have not completed a handshake. The oldest one from
+/// the address with the most such connections is closed.
 const UNKNOWN_MAX: usize = 10_000;
-/// How long an unknown caller may stay in any case if those who wait come from where he does.
+/// The minimum age at which an unidentified connection can be evicted for one from an address with
+/// about as many unidentified connections.
 const STAY_MIN: Duration = Duration::from_secs(1);
 
-/// All who have called, and how many more may.
+/// Tracks and limits incoming connections.
 #[derive(Debug)]
 pub struct Callers {
     clients: Mutex<Hall>,
@@ -34,20 +36,20 @@ pub struct Callers {
     evicted_closed: Notify,
 }
 
-/// Those on one kind of port.
+/// The connection slots of either the client ports or the server-to-server ports.
 #[derive(Debug)]
 struct Hall {
     places: usize,
     known: usize,
-    /// By address, the one who has been here longest first.
+    /// The unidentified connections by address, oldest first.
     unknown: HashMap<IpAddr, BTreeMap<u64, Unknown>>,
     unknown_count: usize,
     last_number: u64,
     /// Evicted connections whose sockets are still open.
     evicted: usize,
     evicted_max: usize,
-    /// Whether an address without unknown connections is always admitted. Servers have few places,
-    /// and a flood from many addresses must not keep them from an election.
+    /// Whether an address with no unidentified connections is always admitted. The server ports
+    /// have few slots, and a flood from many addresses must not block leader election.
     favors_new_addresses: bool,
 }
 
@@ -57,7 +59,7 @@ struct Unknown {
     leaves: Arc<Notify>,
 }
 
-/// One caller's place, which is free again with the end of this value.
+/// A slot for one connection, released on drop.
 #[derive(Debug)]
 pub struct Place {
     callers: Arc<Callers>,
@@ -66,7 +68,7 @@ pub struct Place {
     number: u64,
     leaves: Arc<Notify>,
     is_known: AtomicBool,
-    /// That of a port with a limit of its own.
+    /// The permit for a port that has its own connection limit.
     permit: Option<OwnedSemaphorePermit>,
 }
 
@@ -80,8 +82,8 @@ impl Callers {
         })
     }
 
-    /// Waits until another eviction stays within the limit. An evicted connection holds its
-    /// descriptor until its task has run, and a flood is accepted faster than that.
+    /// Waits until another connection can be evicted within the limit. An evicted connection holds
+    /// its descriptor until its task runs, and a flood can be accepted faster than that.
     pub async fn wait_for_evictions(&self, port: PortKind) {
         loop {
             let closed = self.evicted_closed.notified();
@@ -92,7 +94,7 @@ impl Callers {
         }
     }
 
-    /// Takes a place for who has just called, if need be that of somebody unknown.
+    /// Acquires a permit for a new connection, evicting an unidentified connection if necessary.
     pub fn admit(self: &Arc<Self>, port: PortKind, address: IpAddr) -> Option<Place> {
         let (number, leaves) = self.hall(port).admit(address, Instant::now())?;
         let (callers, is_known) = (Arc::clone(self), AtomicBool::new(false));
@@ -104,7 +106,7 @@ impl Callers {
             PortKind::Client => &self.clients,
             PortKind::Quorum | PortKind::Election => &self.servers,
         };
-        // A panic ends the process, so nobody sees what it left.
+        // A panic aborts the process, so poisoning can be ignored.
         hall.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }
@@ -143,8 +145,9 @@ impl Hall {
         Some((self.last_number, leaves))
     }
 
-    /// Sends somebody unknown away: of the address that has most of them the one who came first. If
-    /// the newcomer is of such an address himself, that one has had some time before.
+    /// Evicts the oldest unidentified connection of the address that has the most. If the new
+    /// connection's address has about as many, the evicted one must be at least
+    /// [`MIN_EVICTION_AGE`] old.
     fn make_room(&mut self, newcomer: IpAddr, now: Instant) -> bool {
         let of_newcomer = self.unknown.get(&newcomer).map_or(0, BTreeMap::len);
         let crowd = self
@@ -163,7 +166,7 @@ impl Hall {
         self.forget(address, number)
     }
 
-    /// Whether he was here, and unknown.
+    /// Removes an unidentified connection and returns whether it was present.
     fn forget(&mut self, address: IpAddr, number: u64) -> bool {
         let Some(callers) = self.unknown.get_mut(&address) else { return false };
         let was_here = callers.remove(&number).is_some();
@@ -176,13 +179,13 @@ impl Hall {
 }
 
 impl Place {
-    /// The same, and this permit is free again with it.
+    /// Attaches a per-port permit, which is released together with this one.
     pub fn with(mut self, permit: Option<OwnedSemaphorePermit>) -> Place {
         self.permit = permit;
         self
     }
 
-    /// The core knows who he is: he may stay.
+    /// Marks the connection as identified, which exempts it from eviction.
     pub fn set_known(&self) {
         let mut hall = self.callers.hall(self.port);
         if hall.forget(self.address, self.number) {
@@ -191,12 +194,13 @@ impl Place {
         }
     }
 
-    /// Whether the core knows who he is.
+    /// Returns whether the core has identified the peer.
     pub fn is_known(&self) -> bool {
         self.is_known.load(Ordering::Relaxed)
     }
 
-    /// Waits until he has to go: nobody knows him at that time, or others need his place.
+    /// Completes when the connection must be closed, because it is evicted or is still unidentified
+    /// at `at`.
     pub async fn is_over(&self, at: Instant) {
         if !self.is_known() {
             tokio::select! {
@@ -240,7 +244,7 @@ mod tests {
         (0..count).map_while(|_| callers.admit(PORT, address(last))).collect()
     }
 
-    /// Whether he has to go now.
+    /// Returns whether the connection has been evicted.
     async fn is_sent_away(place: &Place) -> bool {
         let far = Instant::now() + Duration::from_secs(3600);
         tokio::select! {
@@ -251,18 +255,18 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn unknown_callers_make_room_and_who_is_known_stays() {
-        let callers = Callers::new(13, 2); // One of each is for an evicted connection.
+    async fn evicts_only_unidentified_connections() {
+        let callers = Callers::new(13, 2); // One slot of each pool is reserved for evictions.
         let known = crowd(&callers, 1, 4);
         known.iter().for_each(Place::set_known);
         let silent = crowd(&callers, 2, 100);
-        assert_eq!(silent.len(), 8, "who comes from there himself has to wait");
-        let other = callers.admit(PORT, address(3)).expect("somebody goes");
+        assert_eq!(silent.len(), 8, "an address cannot evict its own new connections");
+        let other = callers.admit(PORT, address(3)).expect("a connection is evicted");
         assert!(is_sent_away(&silent[0]).await);
         assert!(!is_sent_away(&silent[1]).await);
         other.set_known();
         assert!(!is_sent_away(&other).await && !is_sent_away(&known[0]).await);
-        // Those of other ports have places of their own.
+        // The server ports have a separate pool.
         assert!(callers.admit(PortKind::Election, address(2)).is_some());
         drop(silent);
         assert_eq!(crowd(&callers, 4, 100).len(), 7);
@@ -282,19 +286,19 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn a_flood_from_many_addresses_does_not_keep_a_server_out() {
+    async fn admits_server_during_flood_from_many_addresses() {
         let callers = Callers::new(0, 5);
-        let admit = |last| callers.admit(PortKind::Quorum, address(last)).expect("a place");
+        let admit = |last| callers.admit(PortKind::Quorum, address(last)).expect("a permit");
         let places = [1, 2, 3, 4, 5].map(admit);
         assert!(is_sent_away(&places[0]).await && !is_sent_away(&places[4]).await);
     }
 
     #[test]
-    fn a_crowd_of_one_address_goes_one_after_the_other() {
+    fn evicts_oldest_from_same_address_after_min_age() {
         let (mut hall, now) = (Hall::new(4), Instant::now());
         let mut admit = |last, now| hall.admit(address(last), now).map(|(number, _)| number);
         assert_eq!([1, 1, 1, 1].map(|last| admit(last, now)), [Some(1), Some(2), Some(3), None]);
-        assert_eq!(admit(1, now + STAY_MIN), Some(4), "the first one had his time");
+        assert_eq!(admit(1, now + STAY_MIN), Some(4), "the oldest can now be evicted");
         assert!(hall.unknown[&address(1)].keys().eq([&2, &3, &4]));
         assert_eq!(hall.unknown_count, 3);
     }

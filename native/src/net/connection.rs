@@ -1,8 +1,8 @@
-//! One connection: what the driver holds of it.
+//! The driver's handle to a connection.
 //!
-//! The driver collects what one batch of inputs sends on a connection and writes it with one
-//! system call. Only what the system does not take at once goes to the writer task, and until that
-//! task has sent all of it everything else queues behind it.
+//! The driver collects a connection's output during a batch and writes it with one system call.
+//! Data that the socket does not accept immediately goes to a writer task, and all later output is
+//! queued on that task until it has caught up.
 
 use std::collections::VecDeque;
 use std::io;
@@ -28,7 +28,7 @@ use super::{FLUSH_FOR, GREETING_FOR, Stream};
 use crate::admin::Counters;
 use crate::inbox::Inbox;
 
-/// A connection, as the core thread holds it. Dropped, it ends at once.
+/// A connection owned by the core thread. Dropping it closes the connection immediately.
 #[derive(Debug)]
 pub struct Connection {
     conn: ConnId,
@@ -37,43 +37,42 @@ pub struct Connection {
     stream: Arc<Stream>,
     reading: watch::Sender<bool>,
     reader: JoinHandle<()>,
-    /// With its queue. Most connections never need one.
+    /// The writer task and its queue, started on demand. Most connections never need one.
     writer: Option<(JoinHandle<()>, mpsc::UnboundedSender<Item>)>,
     inbox: Inbox,
     progress: Arc<Progress>,
     pending: Outbox,
     queued: u64,
-    /// Whether the next message is the greeting that a handshake has sent already.
+    /// Whether the next message is the greeting, which the SASL handshake has already sent.
     has_greeted: bool,
 }
 
-/// What a flush came to.
+/// The result of flushing a connection.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Flushed {
-    /// The system took all; this many bytes since the connection began.
+    /// All data was written. Holds the total number of bytes written on this connection.
     All(u64),
-    /// The writer task has the rest and will report.
+    /// The writer task holds the remaining data and will report its progress.
     Rest,
-    /// More waits than this connection may hold back.
+    /// The queued data exceeds the connection's limit.
     TooSlow,
-    /// The connection is gone.
+    /// The connection is closed.
     Gone,
 }
 
-/// What all connections of a server have in common.
+/// The state shared by all connections of a server.
 #[derive(Clone, Copy, Debug)]
 pub struct Around<'a> {
-    /// Where they report.
+    /// The queue for events to the core thread.
     pub inbox: &'a Inbox,
-    /// What counts what clients send.
+    /// The counters for bytes received from clients.
     pub counters: &'a Arc<Counters>,
-    /// How long a client may say nothing before the core knows it.
+    /// The idle timeout for a client that has not been identified yet.
     pub silence_max: Duration,
 }
 
 impl Connection {
-    /// Begins to read a connection that stands. Only in the runtime of one thread that has made
-    /// its socket.
+    /// Starts reading from an established connection. Must be called on a single-threaded runtime.
     pub fn start(
         around: Around<'_>,
         conn: ConnId,
@@ -111,12 +110,12 @@ impl Connection {
         }
     }
 
-    /// The other side.
+    /// Returns the remote address.
     pub fn remote(&self) -> SocketAddr {
         self.remote
     }
 
-    /// Which kind of port it came in on, or goes to.
+    /// Returns the kind of port that the connection uses.
     pub fn port(&self) -> PortKind {
         self.port
     }
@@ -131,13 +130,14 @@ impl Connection {
         self.pending.push(message);
     }
 
-    /// Queues the body of a SNAP, which is made on another thread when its turn comes.
+    /// Queues the body of a SNAP packet, which is serialized on another thread when it reaches the
+    /// front of the queue.
     pub fn send_snapshot(&mut self, make: impl FnOnce(mpsc::Sender<Bytes>) + Send + 'static) {
         self.hand_over_pending();
         self.hand_over(Item::Snapshot(Maker(Box::new(make))));
     }
 
-    /// Writes what is queued, as far as the system takes it at once.
+    /// Writes as much queued data as possible without blocking.
     pub fn flush(&mut self) -> Flushed {
         if self.progress.items.load(Ordering::Acquire) == 0 {
             while !self.pending.pieces().is_empty() {
@@ -154,7 +154,7 @@ impl Connection {
             if self.progress.items.load(Ordering::Acquire) > 0 || self.stream.is_flushed() {
                 return Flushed::All(drained);
             }
-            // The session has taken all and the system has not.
+            // The TLS session still has buffered data for the socket.
             self.hand_over(Item::Pieces(VecDeque::new()));
             return Flushed::Rest;
         }
@@ -166,19 +166,19 @@ impl Connection {
         if self.queued - drained > limit { Flushed::TooSlow } else { Flushed::Rest }
     }
 
-    /// The core knows who is on the other side.
+    /// Records that the core has identified the peer.
     pub fn set_known(&self) {
         if let Some(place) = self.stream.place() {
             place.set_known();
         }
     }
 
-    /// Reads on, or not.
+    /// Pauses or resumes reading.
     pub fn set_reading(&self, reading: bool) {
         self.reading.send_replace(reading);
     }
 
-    /// Sends what is queued, then closes, all in the background.
+    /// Sends the queued data and then closes the connection, in the background.
     pub fn close(mut self) {
         self.hand_over_pending();
         self.hand_over(Item::Close);
@@ -215,7 +215,7 @@ impl Connection {
             };
             (tokio::spawn(writer.run()), backlog)
         });
-        // A writer task that has ended has reported the connection as gone.
+        // If the writer task has exited, it has already reported the connection as closed.
         let _ = backlog.send(item);
     }
 }
@@ -253,20 +253,20 @@ mod tests {
 
     async fn pair_within(silence_max: Duration) -> Pair {
         let listener = TcpListener::bind("127.0.0.1:0").await.expect("a free port");
-        let addr = listener.local_addr().expect("it is bound");
-        let theirs = TcpStream::connect(addr).await.expect("it listens");
-        let (stream, remote) = listener.accept().await.expect("it was called");
+        let addr = listener.local_addr().expect("no local address");
+        let theirs = TcpStream::connect(addr).await.expect("connect failed");
+        let (stream, remote) = listener.accept().await.expect("accept failed");
         let (inbox, events) = inbox();
         let counters = Arc::new(Counters::new());
         let port = PortKind::Client;
-        let place = Callers::new(100, 0).admit(port, remote.ip()).expect("he is the first one");
+        let place = Callers::new(100, 0).admit(port, remote.ip()).expect("a free slot");
         let stream = Stream::from(stream).at(place);
         let around = Around { inbox: &inbox, counters: &counters, silence_max };
         let ours = Connection::start(around, CONN, port, stream, remote);
         Pair { ours, theirs, events }
     }
 
-    /// The next input that the connection's tasks give.
+    /// Returns the next input from the connection's tasks.
     async fn next(mut events: Events) -> (Input, Events) {
         let mut batch = Vec::new();
         events.wait(&mut batch).await;
@@ -277,33 +277,33 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn who_does_not_say_who_he_is_is_cut_off() {
+    async fn closes_idle_unidentified_connection() {
         let Pair { ours, mut theirs, events } = pair_within(Duration::from_millis(20)).await;
         let (input, events) = next(events).await;
         assert!(matches!(input, Input::ConnDown { conn: CONN }), "{input:?}");
         drop(ours);
-        assert_eq!(theirs.read(&mut [0]).await.expect("it is closed"), 0);
+        assert_eq!(theirs.read(&mut [0]).await.expect("read failed"), 0);
         drop(events);
         for is_known in [false, true] {
             let Pair { ours, mut theirs, events } = pair_within(Duration::from_millis(500)).await;
-            theirs.write_all(b"a").await.expect("it is open");
+            theirs.write_all(b"a").await.expect("write failed");
             let (input, events) = next(events).await;
             assert!(matches!(input, Input::Bytes { .. }), "{input:?}");
             if is_known {
                 ours.set_known();
             }
             tokio::time::sleep(Duration::from_millis(600)).await;
-            theirs.write_all(b"b").await.expect("this side is open");
+            theirs.write_all(b"b").await.expect("write failed");
             let (input, _events) = next(events).await;
-            // Who is known may be silent.
+            // The idle timeout does not apply to an identified connection.
             assert_eq!(matches!(input, Input::Bytes { .. }), is_known, "{input:?}");
         }
     }
 
     #[tokio::test]
-    async fn what_comes_in_is_told_until_the_end() {
+    async fn reports_data_then_disconnect() {
         let Pair { ours, mut theirs, events } = pair().await;
-        theirs.write_all(b"hello").await.expect("it is open");
+        theirs.write_all(b"hello").await.expect("write failed");
         let (input, events) = next(events).await;
         assert!(matches!(input, Input::Bytes { conn: CONN, chunk } if chunk == "hello"));
         drop(theirs);
@@ -316,8 +316,8 @@ mod tests {
     async fn a_paused_connection_is_not_read() {
         let Pair { ours, mut theirs, events } = pair().await;
         ours.set_reading(false);
-        theirs.write_all(b"later").await.expect("it is open");
-        // The reader has had every chance to run, and has told nothing.
+        theirs.write_all(b"later").await.expect("write failed");
+        // Give the reader task ample opportunity to run.
         for _ in 0..100 {
             tokio::task::yield_now().await;
         }
@@ -328,20 +328,20 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn more_than_the_system_takes_is_sent_in_order_and_then_closed() {
+    async fn sends_backlog_in_order_before_closing() {
         let Pair { mut ours, mut theirs, mut events } = pair().await;
         let large = Bytes::from(vec![b'x'; 8 << 20]);
         ours.send(Bytes::from_static(b"first"));
         ours.send(large.clone());
         assert_eq!(ours.flush(), Flushed::Rest);
         ours.send_snapshot(|pieces| {
-            pieces.blocking_send(Bytes::from_static(b"made")).expect("it is sent on");
+            pieces.blocking_send(Bytes::from_static(b"made")).expect("send failed");
         });
         ours.send(Bytes::from_static(b"last"));
         assert_eq!(ours.flush(), Flushed::Rest);
         ours.close();
         let mut all = Vec::new();
-        theirs.read_to_end(&mut all).await.expect("it ends without a reset");
+        theirs.read_to_end(&mut all).await.expect("read failed");
         assert_eq!(all.len(), 5 + large.len() + 4 + 4);
         assert!(all.starts_with(b"firstx"));
         assert!(all.ends_with(b"xmadelast"));
@@ -354,13 +354,13 @@ mod tests {
         let through = 5 + large.len() as u64 + 4;
         let last = reports.pop();
         let Some(Event::Input(Input::Drained { through: have, .. })) = last else {
-            panic!("{last:?} is no report of progress");
+            panic!("expected a progress report, found {last:?}");
         };
-        assert_eq!(have, through, "what was made is not counted");
+        assert_eq!(have, through, "snapshot bytes are not counted");
     }
 
     #[tokio::test]
-    async fn who_does_not_read_is_too_slow_in_the_end() {
+    async fn reports_too_slow_when_peer_stops_reading() {
         let Pair { mut ours, theirs, events: _ } = pair().await;
         let piece = Bytes::from(vec![0; 1 << 20]);
         let mut flushed = Flushed::All(0);

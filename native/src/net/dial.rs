@@ -1,4 +1,4 @@
-//! Opening a connection to another server.
+//! Outgoing connections to other servers.
 
 use std::io;
 use std::net::SocketAddr;
@@ -20,32 +20,32 @@ use super::port::resolve;
 use super::{Connector, HANDSHAKE_FOR, Stream, sasl};
 use crate::inbox::{Event, Inbox};
 
-/// Leader and followers end an election at the same moment, so a call often comes just before the
-/// port is open. It is repeated after these pauses, in ms, before the core hears of the refusal.
+/// The retry delays in milliseconds for a refused quorum connection. The leader and its followers
+/// finish an election at the same time, so a follower often connects just before the port is open.
 const QUORUM_PAUSES_MS: [u64; 4] = [1, 2, 4, 8];
-/// How long one address of a name is tried alone before the next one is tried too (RFC 8305).
+/// The delay before also trying a host's next address (Happy Eyeballs, RFC 8305).
 const NEXT_ADDRESS_AFTER: Duration = Duration::from_millis(250);
 
-/// A call that is to be made.
+/// The parameters of an outgoing connection.
 #[derive(Debug)]
 pub struct Call {
     pub(super) port: PortKind,
-    /// All of one server.
+    /// All addresses of the target server.
     pub(super) addrs: Vec<HostPort>,
-    /// How long one of them is waited for before the next one is called as well.
+    /// How long to wait for one address before also trying the next.
     pub(super) head_start: Duration,
     pub(super) keep_alive: bool,
     pub(super) connector: Option<Arc<Connector>>,
     pub(super) login: Option<Login>,
-    /// What the core says first on this port, which has to come before a login.
+    /// The core's first message on this port, which must be sent before SASL authentication.
     pub(super) greeting: Option<InitialMessage>,
 }
 
-/// The address that took a call, the socket, and its other side.
+/// The configured address that accepted the connection, the socket, and its remote address.
 type Answer = (HostPort, TcpStream, SocketAddr);
 
 impl Call {
-    /// Opens a connection; the core hears [`Event::Up`] or [`Input::ConnDown`].
+    /// Opens the connection and reports [`Event::Up`] or [`Input::ConnDown`] to the core thread.
     pub async fn run(self, conn: ConnId, inbox: Inbox) {
         let port = self.port;
         if let Some((addr, socket, remote)) = self.first_answer().await {
@@ -57,8 +57,8 @@ impl Call {
         inbox.tell(Event::Input(Input::ConnDown { conn }));
     }
 
-    /// A network that is down often swallows a call instead of refusing it, so no address has to
-    /// wait until those before it have failed.
+    /// Connects to the first address that accepts. The attempts overlap, because an unreachable
+    /// network often drops packets instead of refusing the connection.
     async fn first_answer(&self) -> Option<Answer> {
         let mut calls = JoinSet::new();
         for addr in &self.addrs {
@@ -111,7 +111,7 @@ async fn open_soon(addr: &HostPort, port: PortKind) -> io::Result<(TcpStream, So
 /// Connects to the first address of a host that accepts, starting with IPv4.
 ///
 /// # Errors
-/// The error of the attempt that failed first.
+/// If all attempts fail, returns the error of the first one to fail.
 pub async fn open(addr: &HostPort) -> io::Result<(TcpStream, SocketAddr)> {
     let mut addresses = resolve(addr).await?.into_iter();
     let (mut attempts, mut first_error) = (JoinSet::new(), None);
@@ -132,7 +132,7 @@ pub async fn open(addr: &HostPort) -> io::Result<(TcpStream, SocketAddr)> {
 
 async fn connect(address: SocketAddr) -> io::Result<(TcpStream, SocketAddr)> {
     let stream = TcpStream::connect(address).await?;
-    // A port of the ephemeral range with no listener can be connected to itself.
+    // Connecting to an unused local ephemeral port can result in a TCP self-connection.
     if stream.local_addr()? == address {
         return Err(io::ErrorKind::ConnectionRefused.into());
     }

@@ -1,4 +1,4 @@
-//! A port that accepts connections.
+//! Accepts incoming connections on a port.
 
 use std::io;
 use std::net::SocketAddr;
@@ -23,32 +23,32 @@ use super::{
 };
 use crate::inbox::{Event, Inbox};
 
-/// A port that is to be opened.
+/// The configuration of a listening port.
 #[derive(Debug)]
 pub struct Listener {
     pub(super) port: PortKind,
-    /// One of them is enough: the network of another one may be down.
+    /// The addresses to bind. One is sufficient, because another's network may be down.
     pub(super) addrs: Vec<HostPort>,
-    /// For how many seconds they are tried; `None` for ever.
+    /// The bind retry time in seconds, or `None` to retry forever.
     pub(super) retry_s: Option<u32>,
     pub(super) backlog: i32,
     pub(super) keep_alive: bool,
-    /// A permit for each connection, if this port has a limit of its own.
+    /// One permit per connection, if this port has its own connection limit.
     pub(super) limit: Option<Arc<Semaphore>>,
     pub(super) door: Door,
     pub(super) auth: Option<Arc<QuorumAuth>>,
-    /// Whom there is room for in the whole process.
+    /// The process-wide connection limits.
     pub(super) callers: Arc<Callers>,
-    /// The number of the next connection that is let in.
+    /// The id of the next accepted connection.
     pub(super) names: Arc<AtomicU64>,
-    /// Where callers shake hands.
+    /// The runtime on which handshakes run.
     pub(super) handshakes: Handle,
 }
 
 impl Listener {
-    /// Accepts until the task is aborted.
+    /// Accepts connections until the task is aborted.
     ///
-    /// A port that stays closed is fatal to the server: [`Event::Fatal`] names it.
+    /// Sends [`Event::Fatal`] if the port cannot be opened within the retry time.
     pub async fn run(self, inbox: Inbox) {
         let began = Instant::now();
         let has_tried_for = |seconds: u32| began.elapsed() >= Duration::from_secs(seconds.into());
@@ -60,14 +60,14 @@ impl Listener {
                 return inbox.tell(Event::Fatal(why));
             }
             if has_tried_for(BIND_RETRY_S) && !std::mem::replace(&mut has_warned, true) {
-                warn!("{why}; it is tried again");
+                warn!("{why}; retrying");
             }
             sleep(BIND_RETRY_PAUSE).await;
         }
         open.join_all().await;
     }
 
-    /// Tries each address that is still closed, and says why the last one stays so.
+    /// Tries to bind each address that is not open yet, and returns the last error.
     async fn open(
         self: &Arc<Self>,
         closed: &mut Vec<HostPort>,
@@ -107,7 +107,8 @@ impl Listener {
         loop {
             match listener.accept().await {
                 Ok((socket, mut remote)) => {
-                    // This keeps the zone, so a ZooKeeper leader checks `ip` ACLs as we do.
+                    // Keep the IPv6 zone, so that a ZooKeeper leader evaluates `ip` ACLs the same
+                    // way.
                     remote.set_ip(remote.ip().to_canonical());
                     self.callers.wait_for_evictions(self.port).await;
                     match self.admit(&socket, remote) {
@@ -129,11 +130,11 @@ impl Listener {
         let permit = self.limit.clone().map(Semaphore::try_acquire_owned).transpose();
         let permit = permit.map_err(|_| io::Error::other("the port has reached maxCnxns"))?;
         let place = self.callers.admit(self.port, remote.ip());
-        let full = || io::Error::other("no file descriptor is left for it (see ulimit -n)");
+        let full = || io::Error::other("out of file descriptors (see ulimit -n)");
         Ok(place.ok_or_else(full)?.with(permit))
     }
 
-    /// Hands a caller to the core, after the handshakes that this port asks for.
+    /// Passes a connection to the core after the handshakes that this port requires.
     fn receive(self: &Arc<Self>, socket: TcpStream, remote: SocketAddr, place: Place, to: &Inbox) {
         if let (Door::Plain, None) = (&self.door, &self.auth) {
             return to.tell(self.up(Stream::from(socket).at(place), remote));
@@ -144,7 +145,7 @@ impl Listener {
                 biased;
                 let_in = listener.shake_hands(socket, remote) => let_in,
                 () = place.is_over(Instant::now() + HANDSHAKE_FOR) => {
-                    Err(io::Error::new(io::ErrorKind::TimedOut, "no handshake in time"))
+                    Err(io::Error::new(io::ErrorKind::TimedOut, "handshake timed out"))
                 }
             };
             match let_in {

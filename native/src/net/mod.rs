@@ -1,8 +1,8 @@
-//! Sockets: ports that accept, connections that are opened, and what flows on them.
+//! The network layer: listening ports, outgoing connections and socket IO.
 //!
-//! No protocol here. Bytes go to the core as they come, cut anywhere; what the core sends is
-//! already framed. A connection's tasks run on the core thread, which also writes to the socket
-//! itself as long as the system takes the bytes without waiting.
+//! This module has no protocol logic. Received bytes are passed to the core in arbitrary chunks,
+//! and the core's output is already framed. A connection's tasks run on the core thread, which also
+//! writes to the socket directly as long as that does not block.
 
 mod callers;
 mod connection;
@@ -29,27 +29,28 @@ pub use tls::{Acceptor, ClientFiles, Connector, Door, require_valid_dates, verif
 
 use std::time::Duration;
 
-/// The largest chunk that is read at once, in bytes.
+/// The maximum number of bytes per read.
 pub const READ_CHUNK_MAX: usize = 128 * 1024;
-/// Pause between two tries to bind.
+/// The delay between attempts to bind a port.
 const BIND_RETRY_PAUSE: Duration = Duration::from_millis(200);
-/// How long either side may take for a handshake, as in netty.
+/// The handshake timeout; equal to Netty's default.
 ///
-/// Operators see (clients, s): A handshake of TLS, or of SASL between servers. The connection is
-/// closed.
+/// Operators see (clients, s): Timeout of a TLS handshake, or of a SASL handshake between servers.
+/// The connection is closed.
 const HANDSHAKE_FOR: Duration = Duration::from_secs(10);
-/// Pause after a failed accept: the usual cause, no free descriptor, does not go away at once.
+/// The delay after a failed `accept`. The usual cause, file descriptor exhaustion, is slow to
+/// clear.
 const ACCEPT_PAUSE: Duration = Duration::from_millis(100);
-/// How long a caller on a port for servers may say nothing before it has said who it is.
+/// The idle timeout of an unidentified connection on the quorum and election ports.
 ///
-/// Operators see (servers, s): How long a caller on a port for servers may be silent before it has
-/// said who it is. It is cut off.
+/// Operators see (servers, s): Idle time on a quorum or election port before the peer has
+/// identified itself. The connection is closed.
 const GREETING_FOR: Duration = Duration::from_secs(10);
-/// How many times as long it may take until the core knows a caller, whatever it says meanwhile.
+/// A connection must be identified within this multiple of its idle timeout, even if it keeps
+/// sending data.
 const PATIENCE: u32 = 3;
-/// How long a closing connection may take to send what is queued on it.
+/// How long a closing connection may take to send its queued data.
 const FLUSH_FOR: Duration = Duration::from_secs(5);
-/// How long bytes are still read, and thrown away, from a connection that this side has closed.
-/// Closing a socket with unread bytes makes the system reset it, and the other side may then lose
-/// the last reply.
+/// How long to read and discard data after closing the write side. Closing a socket with unread
+/// data sends a reset, which can make the peer lose the last reply.
 const LINGER_FOR: Duration = Duration::from_secs(1);

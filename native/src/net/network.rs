@@ -1,4 +1,4 @@
-//! The ports of one server and its calls to others, as its configuration has them.
+//! Creates a server's listeners and outgoing connections from its configuration.
 
 use std::net::Ipv4Addr;
 use std::sync::Arc;
@@ -20,12 +20,12 @@ use super::listener::Listener;
 use super::tls::{Acceptor, Connector, Door};
 use crate::descriptors::Budget;
 
-/// All that is needed to listen and to call.
+/// The settings and shared state for accepting and opening connections.
 #[derive(Debug)]
 pub struct Network {
     sockets: Sockets,
     client_tls: Option<(Tls, Arc<Acceptor>)>,
-    /// That of both ports for servers.
+    /// The accept mode of the quorum and election ports.
     peer_door: Door,
     connector: Option<Arc<Connector>>,
     auth: Option<Arc<QuorumAuth>>,
@@ -35,10 +35,11 @@ pub struct Network {
 }
 
 impl Network {
-    /// Reads the stores that the configuration names, for a process with so many descriptors.
+    /// Loads the configured key stores and trust stores. `descriptors` is the process's file
+    /// descriptor limit.
     ///
     /// # Errors
-    /// One line that names the file, or the key.
+    /// The error names the invalid file or configuration key.
     pub fn load(
         config: &ServerConfig,
         descriptors: usize,
@@ -69,8 +70,8 @@ impl Network {
         })
     }
 
-    /// What listens when the core asks for this port: for clients, there may be one with TLS and
-    /// one without.
+    /// Returns the listeners for a port that the core opens. Clients may have both a plaintext and
+    /// a TLS listener.
     pub fn listeners(&self, port: PortKind, addr: HostPort, members: &Membership) -> Vec<Listener> {
         if port != PortKind::Client {
             return vec![self.for_servers(port, all_addrs(members.own.iter(), addr))];
@@ -87,7 +88,7 @@ impl Network {
         plain.into_iter().chain(secure).map(|(addr, door)| self.for_clients(addr, door)).collect()
     }
 
-    /// How the server at this address is called.
+    /// Returns a dialer for the server at `addr`.
     pub fn call(&self, port: PortKind, addr: HostPort, members: &Membership) -> Call {
         let ensembles = members.ensemble.iter().chain(&members.next);
         let greeter = members.own.as_ref().filter(|_| port == PortKind::Election);
@@ -145,7 +146,7 @@ impl Network {
     }
 }
 
-/// The core names a port by one address; these are all that its server has for it.
+/// Returns all addresses of the port that the core identifies by `addr`.
 fn all_addrs<'a>(entries: impl Iterator<Item = &'a ServerEntry>, addr: HostPort) -> Vec<HostPort> {
     let mut ports = entries.flat_map(|entry| -> [Vec<HostPort>; 2] {
         [entry.quorum_addrs().cloned().collect(), entry.election_addrs().cloned().collect()]

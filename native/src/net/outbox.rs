@@ -1,25 +1,26 @@
-//! What waits to be written to one connection.
+//! The output buffer of a connection.
 //!
-//! Small messages are joined, as the system pays for each piece; large values stay where they are.
+//! Small messages are coalesced, because each buffer in a vectored write has a cost. Large values
+//! are not copied.
 
 use std::collections::VecDeque;
 
 use bytes::{Bytes, BytesMut};
 use zablab_core::wire::message::Message;
 
-/// To copy fewer bytes costs less than a piece of their own.
+/// Below this size, copying the data is cheaper than writing it as a separate buffer.
 const JOIN_BELOW: usize = 4 << 10;
-/// Room for joined bytes is taken in blocks of this size.
+/// The allocation size of the coalescing buffer.
 const BLOCK_LEN: usize = 16 << 10;
-/// An idle connection keeps room for so many pieces.
+/// The queue capacity that an idle connection retains.
 const PIECES_KEPT_MAX: usize = 8;
 
-/// Bytes in order.
+/// An ordered queue of outgoing bytes.
 #[derive(Debug, Default)]
 pub struct Outbox {
-    /// None of them is empty.
+    /// The buffers that are ready to be written; none is empty.
     pieces: VecDeque<Bytes>,
-    /// What comes behind the pieces.
+    /// Coalesced data that follows the queued buffers.
     joined: BytesMut,
 }
 
@@ -38,7 +39,7 @@ impl Outbox {
         self.join(after);
     }
 
-    /// All that waits; who writes it takes it out.
+    /// Returns all queued buffers. The caller removes the data that it writes.
     pub fn pieces(&mut self) -> &mut VecDeque<Bytes> {
         if !self.joined.is_empty() {
             self.pieces.push_back(self.joined.split().freeze());
@@ -46,7 +47,7 @@ impl Outbox {
         &mut self.pieces
     }
 
-    /// Gives back the room that is not in use.
+    /// Releases unused capacity.
     pub fn shrink(&mut self) {
         self.pieces().shrink_to(PIECES_KEPT_MAX);
         self.joined = BytesMut::new();
@@ -54,7 +55,8 @@ impl Outbox {
 
     fn join(&mut self, bytes: &[u8]) {
         if self.joined.len() + bytes.len() > self.joined.capacity() {
-            // One message may be all, as when a watch fires for thousands of connections.
+            // Allocate only what the first message needs: a watch can notify thousands of
+            // connections with one message each.
             let room = if self.pieces().is_empty() { 0 } else { BLOCK_LEN };
             self.joined = BytesMut::with_capacity(room.max(bytes.len()));
         }
@@ -69,7 +71,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn messages_of_all_sizes_leave_in_order() {
+    fn preserves_order_for_all_message_sizes() {
         let sizes = [0, 1, JOIN_BELOW - 1, JOIN_BELOW, BLOCK_LEN - 8, BLOCK_LEN, 3 * BLOCK_LEN];
         let (mut outbox, mut wanted) = (Outbox::default(), Vec::new());
         for (own, shared) in sizes.iter().flat_map(|own| sizes.map(|shared| (*own, shared))) {
@@ -87,7 +89,7 @@ mod tests {
     }
 
     #[test]
-    fn small_messages_are_joined() {
+    fn coalesces_small_messages() {
         let mut outbox = Outbox::default();
         (0..100).for_each(|_| outbox.push(Bytes::from_static(b"small").into()));
         assert_eq!(outbox.pieces().len(), 2);

@@ -22,7 +22,7 @@ pub struct BoundPort {
 }
 
 impl BoundPort {
-    /// The port number, which the system chooses if 0 was requested.
+    /// Returns the port number, which the operating system chose if 0 was requested.
     pub fn number(&self) -> u16 {
         self.sockets.first().map_or(0, |(address, _)| address.port())
     }
@@ -30,7 +30,7 @@ impl BoundPort {
     /// Waits for a connection on any of the sockets.
     ///
     /// # Errors
-    /// The error of `accept`.
+    /// Fails if `accept` fails.
     pub async fn accept(&mut self) -> io::Result<(TcpStream, SocketAddr)> {
         poll_fn(|context| {
             for _ in 0..self.sockets.len() {
@@ -45,7 +45,7 @@ impl BoundPort {
     }
 }
 
-/// The bound addresses.
+/// Formats the bound addresses.
 impl fmt::Display for BoundPort {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let addresses: Vec<String> = self.sockets.iter().map(|(at, _)| at.to_string()).collect();
@@ -53,11 +53,11 @@ impl fmt::Display for BoundPort {
     }
 }
 
-/// All addresses of a host, IPv4 first.
+/// Resolves a host to all of its addresses, IPv4 first.
 pub(super) async fn resolve(addr: &HostPort) -> io::Result<Vec<SocketAddr>> {
     let found = ipv4_first(lookup_host((addr.host.as_str(), addr.port)).await?.collect());
     if found.is_empty() {
-        return Err(io::Error::new(io::ErrorKind::NotFound, "the name has no address"));
+        return Err(io::Error::new(io::ErrorKind::NotFound, "host name has no addresses"));
     }
     Ok(found)
 }
@@ -71,7 +71,7 @@ fn ipv4_first(mut addresses: Vec<SocketAddr>) -> Vec<SocketAddr> {
 /// Listens on the first local IPv4 address and the first local IPv6 address of a host.
 ///
 /// # Errors
-/// The preferred address is in use, or no address of the host can be bound.
+/// Fails if the preferred address is in use or no address of the host can be bound.
 pub async fn bind(addr: &HostPort, backlog: i32) -> io::Result<BoundPort> {
     bind_resolved(&resolve(addr).await?, backlog)
 }
@@ -79,7 +79,7 @@ pub async fn bind(addr: &HostPort, backlog: i32) -> io::Result<BoundPort> {
 fn bind_resolved(addresses: &[SocketAddr], backlog: i32) -> io::Result<BoundPort> {
     let mut port = BoundPort { sockets: Vec::new(), next: 0 };
     if let Some(&wildcard) = addresses.iter().find(|at| at.ip() == Ipv4Addr::UNSPECIFIED) {
-        // Java listens on IPv6 as well when it is told 0.0.0.0; a host without IPv6 refuses.
+        // Like Java, also listen on IPv6 for 0.0.0.0, and fall back to IPv4 on a host without IPv6.
         let both = SocketAddr::from((Ipv6Addr::UNSPECIFIED, wildcard.port()));
         port.sockets.push(match bind_one(both, backlog) {
             Err(error) if error.kind() != io::ErrorKind::AddrInUse => bind_one(wildcard, backlog),
@@ -130,19 +130,19 @@ fn bind_one(address: SocketAddr, backlog: i32) -> io::Result<(SocketAddr, TcpLis
 mod tests {
     use super::*;
 
-    /// The addresses in the order of the system resolver.
+    /// Returns both loopback addresses, as `resolve` would for `localhost`.
     fn localhost(port: u16) -> Vec<SocketAddr> {
         ipv4_first(vec![(Ipv6Addr::LOCALHOST, port).into(), (Ipv4Addr::LOCALHOST, port).into()])
     }
 
     #[tokio::test]
-    async fn a_name_with_both_families_is_served_on_both() {
+    async fn listens_on_both_address_families() {
         let mut port = bind_resolved(&localhost(0), 8).expect("a free port");
         let has_ipv6 = std::net::TcpListener::bind((Ipv6Addr::LOCALHOST, 0)).is_ok();
         let expected = &localhost(port.number())[..1 + usize::from(has_ipv6)];
         assert!(port.to_string().starts_with("127.0.0.1:"), "{port}");
         for address in expected {
-            let _client = TcpStream::connect(address).await.expect("it listens");
+            let _client = TcpStream::connect(address).await.expect("connect failed");
             assert_eq!(port.accept().await.expect("a connection").1.ip(), address.ip());
         }
     }
@@ -150,7 +150,7 @@ mod tests {
     #[tokio::test]
     async fn an_ipv4_address_in_use_is_an_error() {
         let other = TcpListener::bind("127.0.0.1:0").await.expect("a free port");
-        let taken = localhost(other.local_addr().expect("it is bound").port());
+        let taken = localhost(other.local_addr().expect("no local address").port());
         let error = bind_resolved(&taken, 8).expect_err("IPv6 alone is not enough");
         assert_eq!(error.kind(), io::ErrorKind::AddrInUse);
     }

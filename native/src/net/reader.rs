@@ -1,4 +1,4 @@
-//! The task that reads a connection, and hands its bytes to the core.
+//! The task that reads from a connection and forwards the data to the core.
 
 use std::cell::RefCell;
 use std::future::pending;
@@ -18,7 +18,8 @@ use crate::admin::Counters;
 use crate::inbox::{Event, Inbox};
 
 thread_local! {
-    /// All readers take turns with it, so that an idle connection holds no buffer.
+    /// The read buffer shared by all readers on this thread, so that idle connections hold no
+    /// buffer.
     static BUFFER: RefCell<BytesMut> = RefCell::default();
 }
 
@@ -27,7 +28,7 @@ pub struct Reader {
     pub stream: Arc<Stream>,
     pub may_read: watch::Receiver<bool>,
     pub inbox: Inbox,
-    /// How long a caller may be silent until the core knows who it is.
+    /// The idle timeout until the core has identified the peer.
     pub silence_max: Duration,
 }
 
@@ -70,13 +71,14 @@ impl Reader {
             let is_full = chunk.len() >= READ_CHUNK_MAX;
             self.inbox.chunk(self.conn, chunk).await;
             if is_full && is_client {
-                // Before more is read, the core may say that this is enough for now.
+                // Yield so that the core can apply backpressure before the next read.
                 tokio::task::yield_now().await;
             }
         }
     }
 
-    /// What is there, in little more memory than it needs: the core may keep it for long.
+    /// Reads the available data into a buffer with little spare capacity, because the core may
+    /// retain it for a long time.
     fn read(&self, buffer: &mut BytesMut) -> io::Result<Bytes> {
         buffer.clear();
         buffer.reserve(READ_CHUNK_MAX);
@@ -89,7 +91,7 @@ impl Reader {
     }
 }
 
-/// Waits until a caller has to go because nobody knows him, see [`super::Place::is_over`].
+/// Completes when an unidentified connection must be closed; see [`super::Place::is_over`].
 pub async fn is_over(stream: &Stream, at: Instant) {
     match stream.place() {
         Some(place) => place.is_over(at).await,

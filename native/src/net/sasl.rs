@@ -1,4 +1,4 @@
-//! Runs the core's exchange of SASL between two servers on a connection.
+//! Drives the core's server-to-server SASL handshake over a connection.
 
 use std::fmt::Display;
 use std::io;
@@ -16,17 +16,17 @@ use zablab_core::wire::election::InitialMessage;
 
 use super::stream::{Prelude, Stream};
 
-/// The usual packet fits.
+/// Large enough for a typical SASL packet.
 const READ_CHUNK: usize = 1024;
 
-/// Lets a caller prove who it is, however long it takes.
+/// Authenticates an incoming connection. The caller must apply a timeout.
 pub async fn examine(stream: Stream, auth: &QuorumAuth, port: PortKind) -> io::Result<Stream> {
     let server = AuthServer::new(&auth.users, auth.is_required, port, nonce()?);
     let received = run(&stream, server).await?;
     Ok(stream.after(Prelude { received, has_greeted: false }))
 }
 
-/// Proves who calls, however long it takes.
+/// Authenticates this server on an outgoing connection. The caller must apply a timeout.
 pub async fn prove(
     stream: Stream,
     login: &Login,
@@ -67,7 +67,7 @@ async fn run(stream: &Stream, mut handshake: impl Handshake) -> io::Result<Bytes
 async fn next_chunk(stream: &Stream) -> io::Result<Bytes> {
     let mut buffer = BytesMut::with_capacity(READ_CHUNK);
     match stream.read(&mut buffer).await? {
-        0 => Err(refusal("it hangs up before SASL is done")),
+        0 => Err(refusal("the peer closed the connection during the SASL handshake")),
         _ => Ok(buffer.freeze()),
     }
 }
@@ -79,6 +79,6 @@ fn refusal(why: impl Display) -> io::Error {
 fn nonce() -> io::Result<String> {
     let mut bytes = [0; 30];
     let filled = ring::default_provider().secure_random.fill(&mut bytes);
-    filled.map_err(|_| io::Error::other("the system has no randomness"))?;
+    filled.map_err(|_| io::Error::other("cannot generate a random nonce"))?;
     Ok(STANDARD.encode(bytes))
 }

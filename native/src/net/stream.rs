@@ -1,8 +1,8 @@
-//! A socket, with or without TLS around what flows on it.
+//! A TCP stream with optional TLS.
 //!
-//! Reading and writing never wait, as on a plain socket that does not block; who wants to wait
-//! asks for readiness. With TLS, what was written may still be in the session's buffer: it goes out
-//! with the next write, and [`Stream::is_flushed`] tells whether one is needed.
+//! The `try_` methods never block; callers wait for readiness separately. With TLS, written data
+//! may remain in the session's buffer until the next write, and [`Stream::is_flushed`] reports
+//! whether that is the case.
 
 use std::collections::VecDeque;
 use std::io::{self, BufRead, IoSlice, Read, Write};
@@ -19,24 +19,24 @@ use tokio::net::TcpStream;
 use super::Place;
 use super::tls_error::to_io_error;
 
-/// Pieces that one system call takes at most.
+/// The maximum number of buffers per vectored write.
 const PIECES_MAX: usize = 1024;
-const HANGS_UP: &str = "it hangs up during the handshake of TLS";
+const HANGS_UP: &str = "the peer closed the connection during the TLS handshake";
 
-/// A connection's two streams of bytes.
+/// A bidirectional byte stream, plaintext or TLS.
 #[derive(Debug)]
 pub struct Stream {
     socket: TcpStream,
     tls: Option<Box<Secured>>,
-    /// That of a caller. It is given back after the socket is closed.
+    /// The permit of an incoming connection, released after the socket is closed.
     place: Option<Place>,
     prelude: Prelude,
 }
 
-/// What of the core's own conversation has passed during a handshake of SASL.
+/// The part of the core's protocol that was exchanged during the SASL handshake.
 #[derive(Debug, Default)]
 pub struct Prelude {
-    /// The first bytes of the other side.
+    /// The bytes already received from the peer.
     pub received: Bytes,
     /// Whether the core's first message, its greeting, has been sent.
     pub has_greeted: bool,
@@ -49,17 +49,17 @@ struct Secured {
 }
 
 impl Stream {
-    /// One with TLS; [`Stream::shake_hands`] comes before all else.
+    /// Creates a TLS stream. [`Stream::shake_hands`] must be called before any other IO.
     pub fn secured(socket: TcpStream, session: impl Into<Session>) -> Stream {
         let session = Mutex::new(session.into());
         let tls = Some(Box::new(Secured { session, subject: None }));
         Stream { tls, ..socket.into() }
     }
 
-    /// The handshake of TLS.
+    /// Performs the TLS handshake.
     ///
     /// # Errors
-    /// The socket's, or why there is no session; the other side is told by an alert.
+    /// Fails on a socket error or a TLS error. The peer is notified of a TLS error by an alert.
     pub async fn shake_hands(&self) -> io::Result<()> {
         loop {
             self.send(VecDeque::new()).await?;
@@ -73,24 +73,25 @@ impl Stream {
                 read => is_done(read)?,
             }
             if let Err(error) = session.process_new_packets() {
-                // The alert; if it does not go at once, the other side just sees the end.
+                // Try to send the alert. If that would block, the peer only sees the connection
+                // close.
                 let _ = session.write_tls(&mut &*self);
                 return Err(to_io_error(error));
             }
         }
     }
 
-    /// The certificate that the other side has shown, its own first of all those of its chain.
+    /// Returns the peer's end-entity certificate.
     pub fn certificate(&self) -> Option<CertificateDer<'static>> {
         Some(self.session()?.peer_certificates()?.first()?.clone().into_owned())
     }
 
-    /// The certificate chain that the peer has presented; empty if there is none.
+    /// Returns the peer's certificate chain, which is empty if it presented none.
     pub fn chain(&self) -> Vec<CertificateDer<'static>> {
         self.session().and_then(|it| it.peer_certificates().map(Vec::from)).unwrap_or_default()
     }
 
-    /// The same, of this client.
+    /// Sets the subject of the client's certificate.
     pub fn of(mut self, subject: String) -> Stream {
         if let Some(tls) = &mut self.tls {
             tls.subject = Some(subject);
@@ -98,38 +99,38 @@ impl Stream {
         self
     }
 
-    /// The same, with a caller's place.
+    /// Attaches the permit of an incoming connection.
     pub fn at(self, place: Place) -> Stream {
         Stream { place: Some(place), ..self }
     }
 
-    /// The same, after this.
+    /// Attaches the data exchanged during the SASL handshake.
     pub fn after(self, prelude: Prelude) -> Stream {
         Stream { prelude, ..self }
     }
 
-    /// What has passed already, for who takes the connection over.
+    /// Takes the data exchanged during the SASL handshake.
     pub fn take_prelude(&mut self) -> Prelude {
         std::mem::take(&mut self.prelude)
     }
 
-    /// The place of a caller; none of a connection that this side has opened.
+    /// Returns the connection's permit, or `None` for an outgoing connection.
     pub fn place(&self) -> Option<&Place> {
         self.place.as_ref()
     }
 
-    /// Whom the client has proved to be by a certificate.
+    /// Returns the subject of the client's verified certificate.
     pub fn subject(&self) -> Option<&str> {
         self.tls.as_ref()?.subject.as_deref()
     }
 
-    /// Whether it speaks TLS.
+    /// Returns whether the stream uses TLS.
     pub fn is_secure(&self) -> bool {
         self.tls.is_some()
     }
 
-    /// The last read left room in its buffer, so one more would find nothing. Only on the thread
-    /// that watches the socket: else news that came since that read could be forgotten.
+    /// Clears read readiness after a short read, to save a system call. Must be called on the
+    /// thread that polls the socket, or a readiness event since that read could be lost.
     pub fn expect_no_more(&self) {
         if self.tls.is_none() {
             let _ = self
@@ -138,30 +139,30 @@ impl Stream {
         }
     }
 
-    /// Waits until a read is worth trying.
+    /// Waits until the stream may be readable.
     ///
     /// # Errors
-    /// The socket's.
+    /// Fails on a socket error.
     pub async fn readable(&self) -> io::Result<()> {
         let has_more = self.session().is_some_and(|mut session| {
-            // Nothing new is decoded here: it only says what is there.
+            // This decrypts no new data; it only reports the buffered plaintext.
             session.process_new_packets().is_ok_and(|state| state.plaintext_bytes_to_read() > 0)
         });
         if has_more { Ok(()) } else { self.socket.readable().await }
     }
 
-    /// Waits until a write is worth trying.
+    /// Waits until the stream may be writable.
     ///
     /// # Errors
-    /// The socket's.
+    /// Fails on a socket error.
     pub async fn writable(&self) -> io::Result<()> {
         self.socket.writable().await
     }
 
-    /// Reads as much as there is and as has room in the buffer; 0 is the end.
+    /// Reads available data into the buffer's spare capacity. Returns 0 at end of stream.
     ///
     /// # Errors
-    /// `WouldBlock` if nothing is there; else the socket's, or what is wrong with the TLS.
+    /// Returns `WouldBlock` if no data is available, or a socket or TLS error.
     pub fn try_read_buf(&self, buffer: &mut BytesMut) -> io::Result<usize> {
         let Some(mut session) = self.session() else { return self.socket.try_read_buf(buffer) };
         let before = buffer.len();
@@ -182,24 +183,24 @@ impl Stream {
             match session.read_tls(&mut &*self) {
                 Ok(0) => return Ok(buffer.len() - before),
                 Ok(_) => {}
-                // What came before a reset counts; the next read sees the end.
+                // Return the data received before a reset; the next read reports the failure.
                 Err(_) if buffer.len() > before => return Ok(buffer.len() - before),
                 Err(error) => return Err(error),
             }
             let processed = session.process_new_packets();
             if session.wants_write() {
-                // An answer to the other side's session, or the alert that says what is wrong. If
-                // it does not go now, it goes before the next write.
+                // Send any pending TLS response or alert. If that would block, it is sent before
+                // the next write.
                 let _ = session.write_tls(&mut &*self);
             }
             processed.map_err(to_io_error)?;
         }
     }
 
-    /// Waits for bytes and reads as many as have room in the buffer; 0 is the end.
+    /// Waits for data and reads it into the buffer's spare capacity. Returns 0 at end of stream.
     ///
     /// # Errors
-    /// The socket's, or what is wrong with the TLS.
+    /// Fails on a socket error or a TLS error.
     pub async fn read(&self, buffer: &mut BytesMut) -> io::Result<usize> {
         loop {
             self.readable().await?;
@@ -210,10 +211,10 @@ impl Stream {
         }
     }
 
-    /// Waits until the system has all of it.
+    /// Writes all of `bytes` to the socket.
     ///
     /// # Errors
-    /// The socket's.
+    /// Fails on a socket error.
     pub async fn write_all(&self, bytes: Bytes) -> io::Result<()> {
         if bytes.is_empty() { Ok(()) } else { self.send([bytes].into()).await }
     }
@@ -226,10 +227,10 @@ impl Stream {
         Ok(())
     }
 
-    /// Reads what nobody wants any more, encrypted or not, until the other side closes.
+    /// Reads and discards raw data until the peer closes the connection.
     ///
     /// # Errors
-    /// The socket's.
+    /// Fails on a socket error.
     pub async fn throw_away(&self) -> io::Result<()> {
         loop {
             self.socket.readable().await?;
@@ -237,15 +238,16 @@ impl Stream {
                 Ok(0) => return Ok(()),
                 read => is_done(read)?,
             }
-            // A socket that is always ready would keep the thread for itself.
+            // Yield periodically so that an always-ready socket cannot monopolize the thread.
             tokio::task::coop::consume_budget().await;
         }
     }
 
-    /// Writes what goes at once and takes that out of the queue; says how many bytes it was.
+    /// Writes as much as possible without blocking, removes it from the queue, and returns the
+    /// number of bytes.
     ///
     /// # Errors
-    /// `WouldBlock` if none of it goes; else the socket's.
+    /// Returns `WouldBlock` if nothing could be written, or a socket error.
     pub fn try_write(&self, pieces: &mut VecDeque<Bytes>) -> io::Result<u64> {
         let Some(mut session) = self.session() else {
             let written = self.socket.try_write_vectored(&slices(pieces))?;
@@ -267,15 +269,15 @@ impl Stream {
         }
     }
 
-    /// Whether the system has all that was written.
+    /// Returns whether all written data has been passed to the socket.
     pub fn is_flushed(&self) -> bool {
         self.session().is_none_or(|session| !session.wants_write())
     }
 
-    /// Says that no more comes.
+    /// Shuts down the write side, after sending a TLS `close_notify` if applicable.
     ///
     /// # Errors
-    /// The socket's.
+    /// Fails on a socket error.
     pub async fn finish(&self) -> io::Result<()> {
         if let Some(mut session) = self.session() {
             session.send_close_notify();
@@ -286,7 +288,7 @@ impl Stream {
 
     fn session(&self) -> Option<MutexGuard<'_, Session>> {
         let lock = &self.tls.as_ref()?.session;
-        // A panic ends the process, so nobody sees what it left.
+        // A panic aborts the process, so poisoning can be ignored.
         Some(lock.lock().unwrap_or_else(PoisonError::into_inner))
     }
 }
@@ -297,14 +299,14 @@ impl From<TcpStream> for Stream {
     }
 }
 
-/// The bare socket, for a session of TLS.
+/// Reads from the raw socket, for use by the TLS session.
 impl Read for &Stream {
     fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
         self.socket.try_read(buffer)
     }
 }
 
-/// The bare socket, for a session of TLS.
+/// Writes to the raw socket, for use by the TLS session.
 impl Write for &Stream {
     fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
         self.socket.try_write(bytes)
@@ -319,7 +321,7 @@ impl Write for &Stream {
     }
 }
 
-/// Whether it was done or is to be tried again; all else is an error.
+/// Converts `WouldBlock` to success and propagates all other errors.
 fn is_done<T>(tried: io::Result<T>) -> io::Result<()> {
     match tried {
         Err(error) if error.kind() != io::ErrorKind::WouldBlock => Err(error),
@@ -327,7 +329,7 @@ fn is_done<T>(tried: io::Result<T>) -> io::Result<()> {
     }
 }
 
-/// Sends what the session holds.
+/// Writes the TLS session's buffered data to the socket.
 fn flush(session: &mut Session, mut stream: &Stream) -> io::Result<()> {
     while session.wants_write() {
         if session.write_tls(&mut stream)? == 0 {
@@ -337,7 +339,7 @@ fn flush(session: &mut Session, mut stream: &Stream) -> io::Result<()> {
     Ok(())
 }
 
-/// The first pieces of the queue.
+/// Returns the first buffers of the queue as slices for a vectored write.
 fn slices(pieces: &VecDeque<Bytes>) -> Vec<IoSlice<'_>> {
     pieces.iter().take(PIECES_MAX).map(|piece| IoSlice::new(piece)).collect()
 }
@@ -348,7 +350,7 @@ fn taken_out(pieces: &mut VecDeque<Bytes>, written: usize) -> io::Result<u64> {
     }
     let mut left = written;
     while left > 0 {
-        let first = pieces.front_mut().expect("no more was written than there was");
+        let first = pieces.front_mut().expect("wrote more bytes than were queued");
         if first.len() > left {
             first.advance(left);
             break;

@@ -1,9 +1,9 @@
-//! The subject of a certificate as text, which is how access lists name its owner.
+//! Formats a certificate's subject as the id used in `x509` ACLs.
 //!
-//! RFC 2253, in exactly the form of Java's `X500Principal.getName()`: the name that an access list
-//! has must be the same text, byte by byte.
+//! The format is RFC 2253, exactly as produced by Java's `X500Principal.getName()`, because ACL ids
+//! are compared byte by byte.
 
-/// The attribute types that have a word (RFC 2253, section 2.3), by their DER bytes.
+/// The attribute types that have a keyword (RFC 2253, section 2.3), by DER-encoded OID.
 const WORDS: [(&[u8], &str); 9] = [
     (&[0x55, 4, 3], "CN"),
     (&[0x55, 4, 6], "C"),
@@ -15,17 +15,18 @@ const WORDS: [(&[u8], &str); 9] = [
     (&[9, 0x92, 0x26, 0x89, 0x93, 0xf2, 0x2c, 0x64, 1, 1], "UID"),
     (&[9, 0x92, 0x26, 0x89, 0x93, 0xf2, 0x2c, 0x64, 1, 25], "DC"),
 ];
-/// The string types whose bytes are shown as UTF-8, whatever they are: UTF8String,
-/// PrintableString, T61String, IA5String, GeneralString, BMPString. Others are shown in hex.
+/// The string types whose bytes are shown as UTF-8 regardless of their encoding: UTF8String,
+/// PrintableString, T61String, IA5String, GeneralString and BMPString. Other types are shown in
+/// hex.
 const TEXT: [u8; 6] = [0x0c, 0x13, 0x14, 0x16, 0x1b, 0x1e];
 const SEQUENCE: u8 = 0x30;
 const SET: u8 = 0x31;
 const OBJECT_IDENTIFIER: u8 = 0x06;
 const ESCAPED: &str = ",=+<>#;\"\\";
 
-/// The text of a subject, given the content of its outermost DER sequence.
+/// Formats a subject, given the contents of its outermost DER sequence.
 ///
-/// `None` if it is no DER of a name.
+/// Returns `None` if the input is not a valid DER-encoded name.
 pub fn rfc2253(mut subject: &[u8]) -> Option<String> {
     let mut names = Vec::new();
     while !subject.is_empty() {
@@ -41,12 +42,12 @@ pub fn rfc2253(mut subject: &[u8]) -> Option<String> {
     Some(names.join(","))
 }
 
-/// The keyword of an attribute type, given the DER content of its identifier.
+/// Returns the keyword of an attribute type, given the DER contents of its OID.
 pub fn keyword(id: &[u8]) -> Option<&'static str> {
     WORDS.iter().find(|(known, _)| *known == id).map(|(_, word)| *word)
 }
 
-/// `type=value`.
+/// Formats an attribute as `type=value`.
 fn attribute(mut pair: &[u8]) -> Option<String> {
     let id = Value::take_of(&mut pair, OBJECT_IDENTIFIER)?.content;
     let value = Value::take(&mut pair).filter(|_| pair.is_empty())?;
@@ -82,7 +83,7 @@ fn hex(bytes: &[u8]) -> String {
     std::iter::once(String::from("#")).chain(digits).collect()
 }
 
-/// An object identifier as numbers: X.690, section 8.19.
+/// Formats an OID in dotted-decimal notation (X.690, section 8.19).
 fn dotted(id: &[u8]) -> Option<String> {
     let mut numbers = Vec::new();
     let mut number: u64 = 0;
@@ -92,7 +93,8 @@ fn dotted(id: &[u8]) -> Option<String> {
             continue;
         }
         if numbers.is_empty() {
-            // The first two numbers are one: 40 times the first, at most 2, and the second.
+            // The first two arcs are encoded together as `40 * first + second`, where `first` is at
+            // most 2.
             let first = (number / 40).min(2);
             numbers.push(first.to_string());
             number -= 40 * first;
@@ -103,11 +105,11 @@ fn dotted(id: &[u8]) -> Option<String> {
     (!numbers.is_empty()).then(|| numbers.join("."))
 }
 
-/// One value of DER.
+/// A DER tag-length-value element.
 struct Value<'a> {
     tag: u8,
     content: &'a [u8],
-    /// Tag and length included.
+    /// The complete encoding, including tag and length.
     whole: &'a [u8],
 }
 
@@ -118,7 +120,7 @@ impl<'a> Value<'a> {
         let (&first, mut rest) = rest.split_first()?;
         let length = match first {
             0..=0x7f => usize::from(first),
-            // 3 bytes are 16 MB, more than any certificate has.
+            // Three length bytes allow 16 MB, which is larger than any certificate.
             0x81..=0x83 => {
                 let (length, after) = rest.split_at_checked(usize::from(first & 0x7f))?;
                 rest = after;
@@ -145,8 +147,8 @@ mod tests {
 
     fn der(tag: u8, parts: &[&[u8]]) -> Vec<u8> {
         let content = parts.concat();
-        let length = u8::try_from(content.len()).expect("names of tests are short");
-        assert!(length < 0x80, "names of tests are short");
+        let length = u8::try_from(content.len()).expect("test name too long");
+        assert!(length < 0x80, "test name too long");
         [&[tag, length], &content[..]].concat()
     }
 
@@ -154,9 +156,9 @@ mod tests {
         der(SEQUENCE, &[&der(OBJECT_IDENTIFIER, &[id]), &der(tag, &[value.as_bytes()])])
     }
 
-    /// What `X500Principal.getName()` of Java 17 gives.
+    /// The expected values are the output of `X500Principal.getName()` on Java 17.
     #[test]
-    fn names_are_those_of_java() {
+    fn formats_names_like_java() {
         let cases: [(&[u8], u8, &str, &str); 18] = [
             (
                 CN,
@@ -189,7 +191,7 @@ mod tests {
     }
 
     #[test]
-    fn the_last_name_comes_first() {
+    fn formats_rdns_in_reverse_order() {
         let country = der(SET, &[&pair(&[0x55, 4, 6], 0x13, "DE")]);
         let both = der(SET, &[&pair(&[0x55, 4, 10], 0x0c, "b"), &pair(CN, 0x0c, "a")]);
         let subject = [country, both].concat();
@@ -198,7 +200,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_cut_off_is_no_name() {
+    fn rejects_truncated_name() {
         let whole = der(SET, &[&pair(CN, 0x0c, "bob")]);
         for end in 1..whole.len() {
             assert_eq!(rfc2253(&whole[..end]), None, "{end} bytes");

@@ -1,7 +1,8 @@
-//! TLS: what the keys of `zoo.cfg` mean is the core's; here they become configurations of rustls.
+//! Builds rustls configurations from the TLS settings that the core parses from `zoo.cfg`.
 //!
-//! A connection goes to the core only after its handshake, with the subject of its certificate.
-//! Source: Java's `X509Util`, `NettyServerCnxnFactory`, `UnifiedServerSocket`.
+//! A connection is passed to the core only after its handshake, together with the subject of its
+//! certificate. Based on ZooKeeper's `X509Util`, `NettyServerCnxnFactory` and
+//! `UnifiedServerSocket`.
 
 mod certificate;
 mod checks;

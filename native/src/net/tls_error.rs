@@ -1,4 +1,4 @@
-//! Describes the errors of rustls, which displays many of them as Rust debug output.
+//! Converts rustls errors to readable messages; rustls displays many of them as debug output.
 
 use std::{fmt, io};
 
@@ -6,7 +6,8 @@ use jiff::Timestamp;
 use rustls::pki_types::UnixTime;
 use rustls::{AlertDescription, CertificateError, Error, InvalidMessage, PeerIncompatible};
 
-/// Converts an error of TLS. The kind is `PermissionDenied` if the peer's certificate is refused.
+/// Converts a TLS error to an IO error, with kind `PermissionDenied` if the peer's certificate was
+/// rejected.
 pub fn to_io_error(error: Error) -> io::Error {
     let kind = match error {
         Error::InvalidCertificate(_) | Error::NoCertificatesPresented => {
@@ -22,7 +23,9 @@ fn describe(error: &Error) -> String {
         Error::InvalidCertificate(reason) => {
             format!("invalid peer certificate: {}", describe_certificate_error(reason))
         }
-        Error::InvalidMessage(InvalidMessage::InvalidContentType) => "it does not speak TLS".into(),
+        Error::InvalidMessage(InvalidMessage::InvalidContentType) => {
+            "the peer is not using TLS".into()
+        }
         Error::InvalidMessage(what) => format!("invalid TLS message: {}", words(what)),
         Error::AlertReceived(AlertDescription::UnknownCA) => {
             "the peer does not trust the issuer of our certificate (TLS alert: unknown CA)".into()
@@ -44,19 +47,19 @@ fn describe(error: &Error) -> String {
     }
 }
 
-/// Why a certificate is refused.
+/// Describes why a certificate was rejected.
 pub fn describe_certificate_error(error: &CertificateError) -> String {
     match error {
         CertificateError::UnknownIssuer => {
-            "unknown issuer: its chain leads to no certificate authority in the trust store".into()
+            "unknown issuer: the chain does not end at a CA in the trust store".into()
         }
-        CertificateError::BadSignature => "bad signature: it was made with another key".into(),
-        CertificateError::BadEncoding => "it is not a well-formed X.509 certificate".into(),
+        CertificateError::BadSignature => "bad signature: signed with a different key".into(),
+        CertificateError::BadEncoding => "malformed X.509 certificate".into(),
         CertificateError::ExpiredContext { not_after, .. } => {
-            format!("it expired on {}", date_of(*not_after))
+            format!("certificate expired on {}", date_of(*not_after))
         }
         CertificateError::NotValidYetContext { not_before, .. } => {
-            format!("it is not valid before {}", date_of(*not_before))
+            format!("certificate is not valid before {}", date_of(*not_before))
         }
         CertificateError::Other(reason) => reason.to_string(),
         error => words(error),
@@ -72,7 +75,7 @@ pub fn date(seconds: i64) -> String {
     Timestamp::from_second(seconds).unwrap_or(Timestamp::MAX).to_string()
 }
 
-/// The name of an enum variant as lowercase words, without its fields.
+/// Returns the name of an enum variant as lowercase words, without its fields.
 fn words(variant: &impl fmt::Debug) -> String {
     let (mut words, mut after_uppercase) = (String::new(), true);
     for letter in format!("{variant:?}").chars().take_while(char::is_ascii_alphanumeric) {
@@ -90,7 +93,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn errors_are_described_in_words() {
+    fn formats_errors_as_readable_text() {
         let suites = Error::PeerIncompatible(PeerIncompatible::NoCipherSuitesInCommon);
         assert_eq!(describe(&suites), "the peer is incompatible: no cipher suites in common");
         let alert = Error::AlertReceived(AlertDescription::CertificateExpired);

@@ -1,4 +1,4 @@
-//! The task that writes to a connection what the system did not take at once.
+//! The task that writes a connection's output when the socket does not accept it immediately.
 
 use std::collections::VecDeque;
 use std::io;
@@ -15,17 +15,18 @@ use zablab_core::types::ConnId;
 use super::{LINGER_FOR, Stream};
 use crate::inbox::{Event, Inbox};
 
-/// Pieces of a SNAP that are made ahead of their sending.
+/// The number of snapshot chunks that are serialized ahead of being sent.
 const PIECES_AHEAD: usize = 16;
-/// After so many bytes of a SNAP the core hears that the learner is alive.
+/// Snapshot progress is reported after this many bytes, so that the core knows the learner is
+/// alive.
 const SNAPSHOT_REPORT: usize = 1 << 20;
 
-/// What the writer task is given.
+/// A unit of work for the writer task.
 #[derive(Debug)]
 pub enum Item {
     Pieces(VecDeque<Bytes>),
-    /// Made when its turn comes, off the core thread and a piece at a time: it can be as large as
-    /// the whole tree.
+    /// A snapshot, serialized in chunks off the core thread when it is sent, because it can be as
+    /// large as the whole tree.
     Snapshot(Maker),
     Close,
 }
@@ -34,17 +35,18 @@ pub struct Maker(pub Box<dyn FnOnce(mpsc::Sender<Bytes>) + Send>);
 
 impl std::fmt::Debug for Maker {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.write_str("Maker")
+        f.write_str("SnapshotEncoder")
     }
 }
 
-/// How far sending has come; written by the writer task while it has work, else by the driver.
+/// A connection's write progress, updated by the writer task while it is busy and otherwise by the
+/// driver.
 #[derive(Debug, Default)]
 pub struct Progress {
-    /// Bytes that the system took, of those that the core sent (a SNAP's body is not counted); with
-    /// TLS, some of them may still be in the session.
+    /// The number of bytes written, excluding snapshot bodies. With TLS, some may still be buffered
+    /// in the session.
     pub drained: AtomicU64,
-    /// Items that the writer task has not finished.
+    /// The number of items that the writer task has not finished.
     pub items: AtomicUsize,
 }
 
@@ -103,7 +105,7 @@ impl Writer {
                 Ok(n) if counted => {
                     let through = self.progress.drained.fetch_add(n, Ordering::Relaxed) + n;
                     if !pieces.is_empty() {
-                        // Who reads slowly is alive, however long this takes.
+                        // Report partial progress so that a slow reader is not considered dead.
                         self.inbox.tell(Event::Input(Input::Drained { conn: self.conn, through }));
                     }
                 }
@@ -115,7 +117,7 @@ impl Writer {
         Ok(())
     }
 
-    /// Says that no more comes, then waits until the other side has closed too, see [`LINGER_FOR`].
+    /// Shuts down the write side and waits for the peer to close; see [`LINGER_FOR`].
     async fn close(&self) -> io::Result<()> {
         self.stream.finish().await?;
         timeout(LINGER_FOR, self.stream.throw_away()).await.unwrap_or(Ok(()))

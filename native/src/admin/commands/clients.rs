@@ -1,4 +1,4 @@
-//! The commands that list clients, sessions, ephemeral znodes and watches.
+//! AdminServer commands that list connections, sessions, ephemeral znodes and watches.
 
 use std::collections::BTreeMap;
 
@@ -9,7 +9,7 @@ use zablab_core::view::{ClientTimes, ClientView};
 use super::server;
 use crate::admin::status::{Status, grouped, operation};
 
-/// Java's `SelectionKey.OP_READ`: the connection is one that requests are read from.
+/// The value of Java's `SelectionKey.OP_READ`, reported as `interest_ops`.
 const READS: u8 = 1;
 
 pub fn connections(status: &Status) -> Value {

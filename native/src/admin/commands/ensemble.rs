@@ -1,4 +1,4 @@
-//! The commands about the ensemble, by the configuration in force.
+//! AdminServer commands that describe the ensemble's active configuration.
 
 use serde_json::{Value, json};
 use zablab_core::config::{HostPort, PeerRole, ServerEntry};
@@ -58,7 +58,7 @@ pub fn zab_state(status: &Status) -> Value {
     })
 }
 
-/// Those of the quorum port, and those of the election port.
+/// Returns the server's quorum addresses and election addresses.
 fn addresses(entry: &ServerEntry) -> (Vec<&HostPort>, Vec<&HostPort>) {
     (entry.quorum_addrs().collect(), entry.election_addrs().collect())
 }

@@ -1,8 +1,9 @@
-//! JSON with the blanks and lines of ZooKeeper's: health checks search it for `"error" : null`.
+//! Formats JSON with the same whitespace as ZooKeeper, because health checks search the response
+//! for `"error" : null`.
 
 use serde_json::Value;
 
-/// The text of a value.
+/// Pretty-prints `value` in ZooKeeper's format.
 pub fn text(value: &Value) -> String {
     indented(value, "")
 }
@@ -32,7 +33,7 @@ mod tests {
     use serde_json::json;
 
     #[test]
-    fn objects_take_lines_and_lists_do_not() {
+    fn objects_are_multiline_and_arrays_are_inline() {
         let value = json!({ "/\"": [1, { "a": [] }], "b": {} });
         let expected = "{\n  \"/\\\"\" : [ 1, {\n    \"a\" : [ ]\n  } ],\n  \"b\" : { }\n}";
         assert_eq!(super::text(&value), expected);

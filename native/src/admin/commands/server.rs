@@ -1,4 +1,4 @@
-//! The commands about the server itself.
+//! AdminServer commands that describe the local server.
 
 use std::fs::{self, DirEntry};
 use std::os::unix::fs::MetadataExt;

@@ -1,4 +1,5 @@
-//! `snapshot`: all data as a snapshot file, for whoever has every permission on the root.
+//! The `snapshot` command, which streams a snapshot to a client that has all permissions on the
+//! root znode.
 
 use std::convert::Infallible;
 use std::sync::{Mutex, PoisonError};
@@ -26,7 +27,7 @@ use crate::admin::status::{NOT_SERVING, Status};
 use crate::admin::web::Call;
 use crate::net::verify_client_chain;
 
-/// Gives out snapshots, with a pause between two.
+/// The rate-limited handler for the `snapshot` command.
 #[derive(Debug)]
 pub struct Snapshots {
     is_enabled: bool,
@@ -47,28 +48,29 @@ impl Snapshots {
         }
     }
 
-    /// No refusal has status 200, so that no script keeps one as its backup.
+    /// Authorizes the request and streams a snapshot. Errors never use HTTP status 200, so that a
+    /// script cannot mistake an error response for a backup.
     pub fn send(&self, call: &Call, status: Status) -> Result<Response, Refusal> {
         if !self.is_enabled {
-            return refuse(StatusCode::SERVICE_UNAVAILABLE, "It needs admin.snapshot.enabled=true");
+            return refuse(StatusCode::SERVICE_UNAVAILABLE, "Requires admin.snapshot.enabled=true");
         }
-        // Without a leader the tree may have transactions that were never committed.
+        // Without a leader, the tree may contain uncommitted transactions.
         let Some(database) = status.details.database.filter(|_| status.view.serving) else {
             return refuse(StatusCode::SERVICE_UNAVAILABLE, NOT_SERVING);
         };
         authorize(call, &status.config.core, self.x509_trust_store.as_ref(), &database.tree)?;
         if call.parameter("streaming").is_some_and(|word| !word.eq_ignore_ascii_case("true")) {
-            return refuse(StatusCode::NOT_IMPLEMENTED, "A snapshot is only sent, not stored");
+            return refuse(StatusCode::NOT_IMPLEMENTED, "Only streaming=true is supported");
         }
         self.take_turn()?;
-        info!("sending a snapshot of {} to {}", database.last_zxid, call.from);
+        info!("sending a snapshot at zxid {} to {}", database.last_zxid, call.from);
         Ok(download(database))
     }
 
     fn take_turn(&self) -> Result<(), Refusal> {
         let mut last = self.last.lock().unwrap_or_else(PoisonError::into_inner);
         if last.is_some_and(|last| last.elapsed() < self.pause) {
-            let why = "The last one was sent less than admin.rateLimiterIntervalInMS ago";
+            let why = "Rate limit exceeded (see admin.rateLimiterIntervalInMS)";
             return refuse(StatusCode::TOO_MANY_REQUESTS, why);
         }
         *last = Some(Instant::now());
@@ -114,22 +116,24 @@ fn authorize(
     }
 }
 
-/// The handshake used `ssl.quorum.trustStore`, but only `ssl.trustStore` vouches for identities.
+/// Verifies the client certificate against `ssl.trustStore`. The TLS handshake used
+/// `ssl.quorum.trustStore`, which is not trusted for client identities.
 fn verify(call: &Call, trust_store: Option<&Store>) -> Result<(), String> {
-    let store = trust_store.ok_or("x509 needs ssl.trustStore, with supported settings")?;
+    let store = trust_store.ok_or("x509 requires a supported ssl.trustStore configuration")?;
     verify_client_chain(&call.chain, store)
         .map_err(|error| format!("ssl.trustStore.location={}: {error}", store.location))
 }
 
-/// The identities for the header `digest USER:PASSWORD`, `x509` or `ip`. `peer` has those of the
-/// connection; as in ZooKeeper, only the scheme that the header names counts.
+/// Returns the identities for an `Authorization` header of `digest USER:PASSWORD`, `x509` or `ip`.
+/// `peer` holds the connection's identities; as in ZooKeeper, only those of the scheme in the
+/// header are used.
 ///
-/// Except for the super user, a client that the client port would refuse is refused here too.
+/// The schemes required on the client port are also required here, except for the super user.
 fn authenticate(header: &[u8], peer: &[Id], config: &Config) -> Result<Vec<Id>, &'static str> {
     let header = str::from_utf8(header).map_err(|_| "the header is not UTF-8")?;
     let (scheme, secret) = header.split_once(' ').unzip();
     if secret.is_some_and(|secret| secret.contains(' ')) {
-        return Err("the header has more than two words");
+        return Err("expected a scheme and at most one credential in the header");
     }
     let (address, certificate) = peer.iter().cloned().partition(|id| id.scheme == "ip");
     let auth: Vec<Id> = match scheme.unwrap_or(header) {
@@ -142,7 +146,7 @@ fn authenticate(header: &[u8], peer: &[Id], config: &Config) -> Result<Vec<Id>, 
         }
     };
     if auth.is_empty() {
-        return Err("unknown scheme, or no credentials for it");
+        return Err("unknown scheme or missing credentials");
     }
     let required = &config.proofs.required_schemes;
     let is_super = auth.iter().any(|id| id.scheme == "super");
@@ -154,7 +158,8 @@ fn authenticate(header: &[u8], peer: &[Id], config: &Config) -> Result<Vec<Id>, 
     }
 }
 
-/// The file is encoded twice, first for its size, so that it is never in memory as a whole.
+/// Builds a response that streams the snapshot. The snapshot is encoded twice, first to compute its
+/// size, so that it is never held in memory in full.
 fn download(database: Database) -> Response {
     let size: usize = encode_file(&database).map(|piece| piece.len()).sum();
     let headers = [
@@ -176,7 +181,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn only_the_scheme_in_the_header_counts() {
+    fn authenticates_only_with_header_scheme() {
         let peer = first_identities("10.0.0.1", Some("CN=boss".into()), Some("CN=boss"));
         let schemes = |header: &str, names_x509| {
             let mut config = Config::default();

@@ -1,4 +1,4 @@
-//! The words that list clients, sessions, ephemeral znodes and watches.
+//! The four-letter commands that list connections, sessions, ephemeral znodes and watches.
 
 use std::fmt::{self, Write};
 
@@ -10,7 +10,7 @@ use zablab_core::view::{ClientTimes, ClientView};
 use crate::admin::status::{Status, grouped, operation};
 use crate::shell::time::date;
 
-/// `cons`.
+/// Writes the output of `cons`.
 pub fn connections(text: &mut String, status: &Status, asker: &str) -> fmt::Result {
     for client in &status.view.clients {
         let ClientView { remote, outstanding, received, sent, .. } = client;
@@ -43,7 +43,7 @@ fn connected(
     write!(text, ",minlat={min},avglat={mean},maxlat={max}")
 }
 
-/// `dump`.
+/// Writes the output of `dump`.
 pub fn dump(text: &mut String, status: &Status) -> fmt::Result {
     writeln!(text, "SessionTracker dump:")?;
     let sessions = &status.view.sessions;
@@ -74,8 +74,8 @@ pub fn dump(text: &mut String, status: &Status) -> fmt::Result {
     buckets(text, "Connections", status, ends)
 }
 
-/// When a connection would be closed if nothing more came, in ms since the start: as Java, in
-/// steps of how long a client may be silent at first.
+/// Returns when an idle connection would expire, in milliseconds since startup. As in ZooKeeper,
+/// the time is rounded up to a multiple of the sessionless connection timeout.
 fn silent_until_ms(status: &Status, client: &ClientView) -> u64 {
     let ServerConfig { silence_max_ms: step, .. } = *status.config;
     let timeout_ms = client.session.map_or(step, |_| client.timeout_ms.unsigned_abs().into());
@@ -83,7 +83,7 @@ fn silent_until_ms(status: &Status, client: &ClientView) -> u64 {
     (until / step + 1) * step
 }
 
-/// What ends at the same time is listed together, as in Java's `ExpiryQueue`.
+/// Writes the entries grouped by expiry time, like ZooKeeper's `ExpiryQueue`.
 fn buckets(
     text: &mut String,
     what: &str,
@@ -103,14 +103,14 @@ fn buckets(
     Ok(())
 }
 
-/// `wchs`.
+/// Writes the output of `wchs`.
 pub fn watches_summed_up(text: &mut String, status: &Status) -> fmt::Result {
     let (connections, paths, total) = status.details.watch_summary();
     writeln!(text, "{connections} connections watching {paths} paths")?;
     writeln!(text, "Total watches:{total}")
 }
 
-/// `wchc`.
+/// Writes the output of `wchc`.
 pub fn watches_by_session(text: &mut String, status: &Status) -> fmt::Result {
     for (session, paths) in status.details.watches_by_session() {
         writeln!(text, "{session}")?;
@@ -121,7 +121,7 @@ pub fn watches_by_session(text: &mut String, status: &Status) -> fmt::Result {
     writeln!(text)
 }
 
-/// `wchp`.
+/// Writes the output of `wchp`.
 pub fn watches_by_path(text: &mut String, status: &Status) -> fmt::Result {
     for (path, sessions) in &status.details.watches {
         writeln!(text, "{path}")?;

@@ -129,7 +129,7 @@ fn status(zoo_cfg: &str, view: ServerView) -> Status {
 }
 
 #[test]
-fn srvr_of_a_leader() {
+fn srvr_output_on_leader() {
     let text = render(Word::Srvr, &status(ENSEMBLE, view(Role::Leading)), "127.0.0.1:1");
     let version = full_version();
     let expected = format!(
@@ -142,7 +142,7 @@ fn srvr_of_a_leader() {
 }
 
 #[test]
-fn stat_lists_the_clients_and_the_asker() {
+fn stat_lists_clients_and_requester() {
     let text = render(Word::Stat, &status(STANDALONE, view(Role::Standalone)), "127.0.0.1:9");
     let expected = "Clients:\n /127.0.0.1:57502[1](queued=2,recved=5,sent=3)\n \
         /127.0.0.1:9[0](queued=0,recved=1,sent=0)\n\nLatency min/avg/max: ";
@@ -151,7 +151,7 @@ fn stat_lists_the_clients_and_the_asker() {
 }
 
 #[test]
-fn mntr_has_only_keys_of_java() {
+fn mntr_uses_only_zookeeper_keys() {
     let leader = status(ENSEMBLE, view(Role::Leading));
     leader.counters.responded(20);
     leader.counters.responded(342);
@@ -162,9 +162,9 @@ fn mntr_has_only_keys_of_java() {
     let java_keys: BTreeSet<&str> = java.lines().filter_map(|l| l.split('\t').next()).collect();
     let mut keys = BTreeSet::new();
     for line in text.lines() {
-        let (key, value) = line.split_once('\t').expect("a key, a tab, a value");
-        assert!(java_keys.contains(key) || key == "zk_followers", "Java has no {key}");
-        assert!(keys.insert(key), "{key} comes twice");
+        let (key, value) = line.split_once('\t').expect("a tab-separated key and value");
+        assert!(java_keys.contains(key) || key == "zk_followers", "{key} is not a ZooKeeper key");
+        assert!(keys.insert(key), "duplicate key {key}");
         assert!(!value.is_empty(), "{key} has no value");
     }
     for line in [
@@ -190,7 +190,7 @@ fn mntr_has_only_keys_of_java() {
 }
 
 #[test]
-fn writes_that_a_hard_quota_refuses_are_counted_by_namespace() {
+fn counts_hard_quota_errors_per_namespace() {
     use zablab_core::tree::{Counted, OverQuota};
     let status = status(STANDALONE, view(Role::Standalone));
     for (path, hard) in [("/app", true), ("/app/a", true), ("/soft", false), ("/\"\\", true)] {
@@ -215,7 +215,7 @@ fn a_standalone_server_has_no_peer_state() {
 }
 
 #[test]
-fn conf_of_an_ensemble_ends_with_its_members() {
+fn conf_ends_with_ensemble_membership() {
     let text = render(Word::Conf, &status(ENSEMBLE, view(Role::Following)), "127.0.0.1:1");
     let begin = "clientPort=2182\nsecureClientPort=-1\ndataDir=/nowhere/data/version-2\n\
         dataDirSize=0\ndataLogDir=/nowhere/data/version-2\ndataLogSize=0\ntickTime=2000\n\
@@ -228,7 +228,7 @@ fn conf_of_an_ensemble_ends_with_its_members() {
 }
 
 #[test]
-fn while_not_serving_only_isro_has_an_answer_of_its_own() {
+fn only_isro_reports_state_while_not_serving() {
     let mut looking = view(Role::Looking);
     looking.serving = false;
     let looking = status(ENSEMBLE, looking);
@@ -248,7 +248,7 @@ fn while_not_serving_only_isro_has_an_answer_of_its_own() {
 }
 
 #[test]
-fn only_words_on_the_list_are_answered() {
+fn rejects_commands_not_in_whitelist() {
     let only_srvr = Whitelist::Words(SortedSet::from(["srvr".to_owned()]));
     assert_eq!(answer(*b"srvr", &only_srvr), Answer::Ask(Word::Srvr));
     let refused = "ruok is not executed because it is not in the whitelist.\n";
@@ -258,7 +258,7 @@ fn only_words_on_the_list_are_answered() {
 }
 
 #[test]
-fn means_look_as_java_shows_them() {
+fn formats_averages_like_zookeeper() {
     let shown = |sum, count| Mean::of(sum, count).to_string();
     assert_eq!(shown(0, 0), "0.0");
     assert_eq!(shown(293, 7), "41.8571");
@@ -269,7 +269,7 @@ fn means_look_as_java_shows_them() {
 }
 
 #[test]
-fn the_words_that_list_are_javas() {
+fn listing_commands_match_zookeeper_output() {
     let mut view = view(Role::Standalone);
     view.sessions[0].expires_at_ms = Some(48_000);
     let status = status(STANDALONE, view);
@@ -296,7 +296,7 @@ fn the_words_that_list_are_javas() {
 }
 
 #[test]
-fn a_learner_dumps_the_sessions_of_the_ensemble() {
+fn dump_on_learner_lists_global_sessions() {
     let dump = render(Word::Dump, &status(ENSEMBLE, view(Role::Following)), "127.0.0.1:9");
     let expected =
         "SessionTracker dump:\nGlobal Sessions(1):\n0x1\t4000ms\nephemeral nodes dump:\n";

@@ -1,4 +1,4 @@
-//! One X.509 certificate: its encoding, validity period, signature and permitted uses.
+//! Checks on a single X.509 certificate: encoding, validity period, signature and permitted uses.
 //!
 //! Source: RFC 5280; the JDK's `X509CertInfo`, `KeyChecker` and `EndEntityChecker`.
 
@@ -28,7 +28,7 @@ use crate::net::tls_error::date;
 /// mappings, policy constraints, extended key usage, inhibit anyPolicy. Each is 2.5.29.N.
 const INTERPRETED: [u8; 9] = [15, 17, 19, 30, 32, 33, 36, 37, 54];
 const NETSCAPE_CERT_TYPE: &str = "2.16.840.1.113730.1.1";
-/// Obsolete extended key usages that Java takes for `serverAuth`.
+/// Obsolete extended key usages that Java treats as `serverAuth`.
 const SERVER_GATED_CRYPTO: [&str; 2] = ["2.16.840.1.113730.4.1", "1.3.6.1.4.1.311.10.3.3"];
 const RSA_BITS: std::ops::RangeInclusive<usize> = 2048..=8192;
 const SUPPORTED_KEYS: &str = "RSA with 2048 to 8192 bits, ECDSA on P-256 or P-384, and Ed25519";
@@ -38,13 +38,13 @@ const SUPPORTED_SIGNATURES: &str = "RSA with SHA-256, SHA-384 or SHA-512 (for PS
 /// The role in which a peer presents its certificate.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Role {
-    /// It opened the connection.
+    /// The peer opened the connection.
     Client,
-    /// It accepted the connection.
+    /// The peer accepted the connection.
     Server,
 }
 
-/// A reason for refusing a certificate for which TLS has no alert of its own.
+/// A certificate error that has no dedicated TLS alert.
 #[derive(Debug, thiserror::Error)]
 #[error("{subject}: {reason}")]
 struct Refusal {
@@ -53,7 +53,7 @@ struct Refusal {
     is_unsupported: bool,
 }
 
-/// Whether the certificate is refused because of a feature that only Java supports.
+/// Returns whether the certificate was rejected because of a feature that only Java supports.
 pub fn is_unsupported(error: &CertificateError) -> bool {
     let CertificateError::Other(OtherError(other)) = error else { return false };
     other.downcast_ref::<Refusal>().is_some_and(|refusal| refusal.is_unsupported)
@@ -83,27 +83,27 @@ impl<'a> Certificate<'a> {
         }
     }
 
-    /// The subject as an ACL names it.
+    /// Returns the subject in the form used in ACLs.
     pub fn subject_text(&self) -> Option<String> {
         rfc2253(AnyRef::from_der(self.subject().as_raw()).ok()?.value())
     }
 
-    /// The subject in quotes, with control characters escaped, for a message.
+    /// Returns the quoted subject with control characters escaped, for use in messages.
     pub fn name(&self) -> String {
         format!("\"{}\"", printable(&self.subject_text().unwrap_or_default()))
     }
 
-    /// The subject's public key.
+    /// Returns the subject's public key.
     pub fn key(&self) -> SubjectPublicKeyInfoDer<'a> {
         self.parsed.tbs_certificate.subject_pki.raw.into()
     }
 
-    /// Refuses this certificate as Java does.
+    /// Creates an error for a certificate that Java also rejects.
     pub fn refusal(&self, reason: impl Into<String>) -> CertificateError {
         self.error(reason.into(), false)
     }
 
-    /// Refuses this certificate although Java may accept it.
+    /// Creates an error for a certificate that Java may accept.
     pub fn unsupported(&self, reason: impl Into<String>) -> CertificateError {
         self.error(reason.into(), true)
     }
@@ -113,12 +113,12 @@ impl<'a> Certificate<'a> {
         CertificateError::Other(OtherError(Arc::new(refusal)))
     }
 
-    /// The parsed extensions.
+    /// Returns the parsed extensions.
     pub fn parsed_extensions(&self) -> impl Iterator<Item = &ParsedExtension<'a>> {
         self.extensions().iter().map(X509Extension::parsed_extension)
     }
 
-    /// The subject alternative names.
+    /// Returns the subject alternative names.
     pub fn alternative_names(&self) -> &[GeneralName<'a>] {
         let names = self.parsed_extensions().find_map(|extension| match extension {
             ParsedExtension::SubjectAlternativeName(names) => Some(&names.general_names[..]),
@@ -127,24 +127,24 @@ impl<'a> Certificate<'a> {
         names.unwrap_or_default()
     }
 
-    /// The most specific common name of the subject.
+    /// Returns the most specific common name of the subject.
     pub fn common_name(&self) -> Option<String> {
         let is_common = |it: &&AttributeTypeAndValue<'_>| *it.attr_type() == OID_X509_COMMON_NAME;
         text(self.subject().iter().filter_map(|part| part.iter().find(is_common)).last()?)
     }
 
-    /// Whether subject and issuer are the same name.
+    /// Returns whether the subject and the issuer are the same name.
     pub fn is_self_issued(&self) -> bool {
         self.subject().as_raw() == self.issuer().as_raw()
     }
 
-    /// Whether it may sign other certificates when it is in the trust store. A root of version 1
-    /// has no way to say so.
+    /// Returns whether this certificate can act as a CA in the trust store. Version 1 roots qualify
+    /// because they cannot carry basic constraints.
     pub fn is_authority(&self) -> bool {
         self.is_ca() || (self.version() == X509Version::V1 && self.is_self_issued())
     }
 
-    /// Checks the validity period of a peer's own certificate.
+    /// Checks the validity period of an end-entity certificate.
     pub fn check_validity(&self, time: UnixTime) -> Result<(), CertificateError> {
         let [not_before, not_after] = [self.validity().not_before, self.validity().not_after]
             .map(|at| Duration::from_secs(at.timestamp().try_into().unwrap_or(0)))
@@ -158,7 +158,7 @@ impl<'a> Certificate<'a> {
         Ok(())
     }
 
-    /// The same for an intermediate certificate, which the error names.
+    /// Checks the validity period of an intermediate certificate, naming it in the error.
     pub fn check_issuer_validity(&self, time: UnixTime) -> Result<(), CertificateError> {
         let [from, to] =
             [self.validity().not_before, self.validity().not_after].map(|at| date(at.timestamp()));
@@ -166,7 +166,7 @@ impl<'a> Certificate<'a> {
         self.check_validity(time).map_err(|_| self.refusal(reason))
     }
 
-    /// Refuses what Java does not parse, and critical extensions that are not understood.
+    /// Rejects certificates that Java cannot parse, and unknown critical extensions.
     pub fn check_form(&self) -> Result<(), CertificateError> {
         let mut seen = HashSet::new();
         for extension in self.extensions() {
@@ -185,19 +185,19 @@ impl<'a> Certificate<'a> {
             }
         }
         if !seen.is_empty() && self.version() != X509Version::V3 {
-            return Err(self.refusal("only a certificate of version 3 can have extensions"));
+            return Err(self.refusal("extensions require an X.509 v3 certificate"));
         }
         let names = self.subject_alternative_name().ok().flatten();
         let has_critical_names =
             names.is_some_and(|it| it.critical && !it.value.general_names.is_empty());
         if self.subject().iter().next().is_none() && !has_critical_names {
-            return Err(self.refusal("an empty subject needs a critical subjectAltName"));
+            return Err(self.refusal("an empty subject requires a critical subjectAltName"));
         }
         if self.issuer().iter().next().is_none() {
             return Err(self.refusal("its issuer is empty"));
         }
         if self.signature_algorithm != self.tbs_certificate.signature {
-            return Err(self.refusal("it names two different signature algorithms"));
+            return Err(self.refusal("mismatched signature algorithm fields"));
         }
         Ok(())
     }
@@ -255,7 +255,7 @@ impl<'a> Certificate<'a> {
         if is_usable {
             return Ok(());
         }
-        Err(self.unsupported(format!("its key is not supported; supported are {SUPPORTED_KEYS}")))
+        Err(self.unsupported(format!("its key is not supported; expected {SUPPORTED_KEYS}")))
     }
 
     /// Checks that the key of `issuer` has signed this certificate.
@@ -268,7 +268,7 @@ impl<'a> Certificate<'a> {
             let id = &self.signature_algorithm.algorithm;
             let name = oid2sn(id, oid_registry()).map_or_else(|_| id.to_id_string(), String::from);
             return Err(self.unsupported(format!(
-                "its signature algorithm {name} is not supported; supported are \
+                "its signature algorithm {name} is not supported; expected \
                  {SUPPORTED_SIGNATURES}"
             )));
         }
@@ -290,8 +290,8 @@ impl<'a> Certificate<'a> {
     }
 }
 
-/// The value of an attribute of any string type. Characters outside the Basic Multilingual Plane
-/// are not decoded from a `BMPString`.
+/// Decodes an attribute value of any string type. A `BMPString` with characters outside the Basic
+/// Multilingual Plane cannot be decoded.
 pub fn text(attribute: &AttributeTypeAndValue<'_>) -> Option<String> {
     let width = match attribute.attr_value().tag() {
         Tag::T61String | Tag::GeneralString => 1,
@@ -303,13 +303,13 @@ pub fn text(attribute: &AttributeTypeAndValue<'_>) -> Option<String> {
     attribute.as_slice().chunks(width).map(|bytes| char::from_u32(code(bytes))).collect()
 }
 
-/// Escapes control characters, so that a name cannot forge a line of the log.
+/// Escapes control characters so that a name cannot forge log lines.
 pub fn printable(text: &str) -> String {
     let escape = |c: char| if c.is_control() { c.escape_default().to_string() } else { c.into() };
     text.chars().map(escape).collect()
 }
 
-/// The content of one element of a DER sequence.
+/// Returns the contents of element `index` of a DER sequence.
 fn element(sequence: &[u8], index: usize) -> Result<&[u8], CertificateError> {
     let elements = Vec::<AnyRef<'_>>::from_der(sequence).unwrap_or_default();
     elements.get(index).map(|it| it.value()).ok_or(CertificateError::BadEncoding)

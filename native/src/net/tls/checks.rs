@@ -1,4 +1,4 @@
-//! Finds at start-up what would make handshakes fail later.
+//! Startup checks for TLS problems that would otherwise surface only as handshake failures.
 
 use rustls::pki_types::{CertificateDer, UnixTime};
 use tracing::warn;
@@ -15,9 +15,9 @@ const EXPIRES_SOON_S: i64 = 30 * 24 * 3600;
 /// A certificate that is outside its validity period, or soon will be.
 #[derive(Debug)]
 pub struct DateProblem {
-    /// Names the file, the subject and the date.
+    /// A message with the file, the subject and the date.
     pub message: String,
-    /// Whether handshakes fail because of it now.
+    /// Whether the problem already makes handshakes fail.
     pub is_fatal: bool,
 }
 
@@ -54,7 +54,7 @@ pub fn date_problems(tls: &TlsContext, now: UnixTime) -> Vec<DateProblem> {
 /// Checks that no certificate which handshakes depend on is outside its validity period.
 ///
 /// # Errors
-/// One line with the file, the subject and the date.
+/// The error names the file, the certificate's subject and the date.
 pub fn require_valid_dates(tls: &TlsContext) -> Result<(), String> {
     let fatal = date_problems(tls, UnixTime::now()).into_iter().find(|problem| problem.is_fatal);
     fatal.map_or(Ok(()), |problem| Err(problem.message))
@@ -82,7 +82,7 @@ pub fn warn_of_problems(tls: &TlsContext) {
     }
 }
 
-/// The lines of [`warn_of_problems`].
+/// Returns the warnings that [`warn_of_problems`] logs.
 pub fn warnings(tls: &TlsContext, now: UnixTime) -> Vec<String> {
     let mut warnings = context::suite_warnings(tls);
     warnings.extend(date_problems(tls, now).into_iter().map(|problem| problem.message));
@@ -90,7 +90,7 @@ pub fn warnings(tls: &TlsContext, now: UnixTime) -> Vec<String> {
         let unusable = trust.unusable().iter();
         warnings.extend(unusable.map(|reason| store_error(tls, "trustStore", store, reason)));
     }
-    // Clients have trust stores of their own, but their certificates are probably like this one.
+    // Clients have their own trust stores, but their certificates probably resemble the server's.
     if tls.side == Side::Client
         && let Some((reason, true)) = own_refusal(tls, Role::Server, now)
     {
@@ -99,11 +99,11 @@ pub fn warnings(tls: &TlsContext, now: UnixTime) -> Vec<String> {
     warnings
 }
 
-/// Checks this server's certificate as another server with the same trust store will.
+/// Validates this server's certificate as a peer with the same trust store would.
 ///
 /// # Errors
-/// The certificate needs a feature that only Java supports. ZooKeeper starts with any other defect,
-/// and the trust stores of an ensemble may differ, so those are warnings.
+/// Fails if the certificate requires a feature that only Java supports. Other defects cause only a
+/// warning, because ZooKeeper starts despite them and peers may have different trust stores.
 pub fn check_own_certificate(tls: &TlsContext) -> Result<(), String> {
     let now = UnixTime::now();
     match own_refusal(tls, Role::Server, now).or_else(|| own_refusal(tls, Role::Client, now)) {
@@ -114,7 +114,8 @@ pub fn check_own_certificate(tls: &TlsContext) -> Result<(), String> {
     Ok(())
 }
 
-/// Why the own trust store refuses the own certificate, and whether Java may accept it.
+/// Returns why the local trust store rejects the local certificate, and whether Java might accept
+/// it.
 fn own_refusal(tls: &TlsContext, role: Role, now: UnixTime) -> Option<(String, bool)> {
     let (identity, trust) = (context::identity(tls).ok()?, context::trust(tls).ok()?);
     let (leaf, intermediates) = identity.cert.split_first()?;

@@ -1,4 +1,4 @@
-//! TLS for who calls, a client or a server: whom it trusts, and how it proves who it is.
+//! TLS for outgoing connections, from either a client or a server.
 
 use std::io;
 use std::path::{Path, PathBuf};
@@ -23,15 +23,15 @@ use crate::net::stream::Stream;
 /// The PEM files of a client.
 #[derive(Clone, Debug)]
 pub struct ClientFiles {
-    /// The certificates of servers, or those that are trusted to sign them.
+    /// The trusted server certificates or CA certificates.
     pub ca: PathBuf,
-    /// The client's own certificate, for servers that ask for one, and those that signed it.
+    /// The client certificate and its chain, for servers that request one.
     pub cert: Option<PathBuf>,
-    /// The key of that certificate; without it the key is in the same file.
+    /// The certificate's private key. If `None`, the key is in the certificate file.
     pub key: Option<PathBuf>,
 }
 
-/// Makes secure connections of those that were opened.
+/// Performs TLS handshakes on outgoing connections.
 #[derive(Debug)]
 pub struct Connector {
     config: Current<ClientConfig>,
@@ -39,10 +39,10 @@ pub struct Connector {
 }
 
 impl Connector {
-    /// That of a client.
+    /// Creates a client's connector from PEM files.
     ///
     /// # Errors
-    /// One line that names the file.
+    /// Fails if a file is unreadable or invalid.
     pub fn load(files: &ClientFiles) -> Result<Connector, String> {
         let builder = ClientConfig::builder_with_provider(Arc::new(ring::default_provider()));
         let builder = builder.with_safe_default_protocol_versions();
@@ -63,7 +63,7 @@ impl Connector {
     /// Creates a client's connector from the `zookeeper.ssl.*` properties.
     ///
     /// # Errors
-    /// One line that names the file, or the key.
+    /// The error names the invalid file or configuration key.
     pub fn from_properties(tls: &ClientTls) -> Result<Connector, String> {
         let identity = tls.has_key_store.then(|| context::identity(&tls.context)).transpose()?;
         let builder = context::builder(&tls.context, ClientConfig::builder_with_provider)?;
@@ -76,10 +76,10 @@ impl Connector {
         Ok(Connector { config: Current::fixed(config), host_check })
     }
 
-    /// That of a server for the others.
+    /// Creates a server's connector for connections to its peers.
     ///
     /// # Errors
-    /// One line that names the file, or the key.
+    /// The error names the invalid file or configuration key.
     pub fn to_peers(tls: &TlsContext) -> Result<Connector, String> {
         let config = Current::load(tls, |tls| {
             let builder = context::builder(tls, ClientConfig::builder_with_provider)?;
@@ -89,13 +89,13 @@ impl Connector {
         Ok(Connector { config, host_check: HostCheck::of_servers(tls) })
     }
 
-    /// The handshake with the server at the other end, which was called by this name or address.
+    /// Performs the TLS handshake and verifies the server's certificate against `host`.
     ///
     /// # Errors
-    /// The socket's, or why there is no session.
+    /// Fails on a socket error, a TLS error or a timeout.
     pub async fn secure(&self, socket: TcpStream, host: &str) -> io::Result<Stream> {
         let address = socket.peer_addr()?.ip().to_canonical();
-        // Only for SNI, which cannot say every name that a resolver takes.
+        // The name is used only for SNI, which does not accept every resolvable host name.
         let name = ServerName::try_from(host.to_owned()).unwrap_or(address.into());
         let session = ClientConnection::new(self.config.get(), name);
         let stream = Stream::secured(socket, session.map_err(io::Error::other)?);
@@ -104,7 +104,7 @@ impl Connector {
             let certificate = stream.certificate().ok_or(io::ErrorKind::PermissionDenied)?;
             self.host_check.verify(&certificate, host, address).await
         };
-        // Callers report `InvalidData` as a failure of TLS, which a retry does not fix.
+        // Callers treat `InvalidData` as a TLS failure that a retry cannot fix.
         timeout(HANDSHAKE_FOR, handshake).await?.map_err(|error| match error.kind() {
             io::ErrorKind::PermissionDenied => io::Error::new(io::ErrorKind::InvalidData, error),
             _ => error,
@@ -113,7 +113,8 @@ impl Connector {
     }
 }
 
-/// [`Trust`] looks at no names: [`Connector::secure`] does, before anything is sent.
+/// Builds the rustls configuration. [`Trust`] does not check host names; [`Connector::secure`] does
+/// so before any data is sent.
 fn client_config(
     builder: ConfigBuilder<ClientConfig, WantsVerifier>,
     trust: Trust,

@@ -1,5 +1,5 @@
-//! What both ends of a connection make of the keys: versions, suites, who they are, whom they
-//! trust. Each error is one line that names the key.
+//! TLS setup shared by clients and servers: protocol versions, cipher suites, identity and trust.
+//! Each error names the configuration key at fault.
 
 use std::sync::Arc;
 
@@ -14,7 +14,8 @@ use zablab_core::config::{Store, TlsContext, TlsVersion};
 use super::store;
 use super::trust::Trust;
 
-/// A configuration of either end, as far as versions and suites go.
+/// Returns a client or server configuration builder with the protocol versions and cipher suites
+/// set.
 pub fn builder<S: ConfigSide>(
     tls: &TlsContext,
     begin: fn(Arc<CryptoProvider>) -> ConfigBuilder<S, WantsVersions>,
@@ -23,42 +24,42 @@ pub fn builder<S: ConfigSide>(
     let provider = provider(tls.cipher_suites.as_deref());
     let provider = provider.map_err(|error| format!("{suites}: {error}"))?;
     let versions: Vec<&SupportedProtocolVersion> = tls.versions.iter().map(known).collect();
-    // With both versions there is always a suite; with one, suites of the other are no help.
+    // This fails if only one version is enabled and all configured suites belong to the other.
     let builder = begin(Arc::new(provider)).with_protocol_versions(&versions);
     builder.map_err(|error| format!("{protocols} with {suites}: {error}"))
 }
 
-/// What the key store holds.
+/// Loads the private key and certificate chain from the key store.
 pub fn identity(tls: &TlsContext) -> Result<CertifiedKey, String> {
     store::identity(&tls.key_store)
         .map_err(|error| store_error(tls, "keyStore", &tls.key_store, &error))
 }
 
-/// An identity that is shown to everybody.
+/// Returns a certificate resolver that always presents `identity`.
 pub fn shown(identity: CertifiedKey) -> Arc<SingleCertAndKey> {
     Arc::new(identity.into())
 }
 
-/// What the trust store holds.
+/// Loads the trust store.
 pub fn trust(tls: &TlsContext) -> Result<Trust, String> {
     let store = tls.trusted().map_err(|error| error.to_string())?;
     let trust = store::certificates(store).and_then(Trust::new);
     trust.map_err(|error| store_error(tls, "trustStore", store, &error))
 }
 
-/// The same, or `None` if the store can be read but has no usable certificate.
+/// Loads the trust store, returning `None` if it is readable but has no usable certificate.
 pub fn remaining_trust(tls: &TlsContext) -> Result<Option<Trust>, String> {
     let store = tls.trusted().map_err(|error| error.to_string())?;
     let trust = store::certificates_or_none(store).map(|it| Trust::new(it).ok());
     trust.map_err(|error| store_error(tls, "trustStore", store, &error))
 }
 
-/// Prefixes a message with the key and the file of a store.
+/// Prefixes an error message with the store's configuration key and path.
 pub fn store_error(tls: &TlsContext, name: &str, store: &Store, error: &str) -> String {
     format!("{}.location={}: {error}", tls.side.key(name), store.location)
 }
 
-/// A version, as rustls has it.
+/// Converts a TLS version to its rustls equivalent.
 pub fn known(version: &TlsVersion) -> &'static SupportedProtocolVersion {
     match version {
         TlsVersion::V1_2 => &version::TLS12,
@@ -66,13 +67,13 @@ pub fn known(version: &TlsVersion) -> &'static SupportedProtocolVersion {
     }
 }
 
-/// The cryptography, with all suites or with those that are named.
+/// Returns the crypto provider, restricted to the named cipher suites if any are given.
 fn provider(names: Option<&[String]>) -> Result<CryptoProvider, String> {
     let mut provider = ring::default_provider();
     if let Some(names) = names {
         let all: Vec<String> = provider.cipher_suites.iter().map(java_name).collect();
         if !names.iter().any(|name| all.contains(name)) {
-            return Err(format!("none of them is known; {}", all.join(", ")));
+            return Err(format!("no supported suite; expected one of {}", all.join(", ")));
         }
         provider.cipher_suites.retain(|suite| names.contains(&java_name(suite)));
     }
@@ -83,14 +84,14 @@ fn java_name(suite: &SupportedCipherSuite) -> String {
     format!("{:?}", suite.suite()).replacen("TLS13_", "TLS_", 1)
 }
 
-/// The configured suites that are left out.
+/// Returns the configured cipher suites that are not supported.
 fn unsupported_suites(tls: &TlsContext) -> Vec<&str> {
     let supported: Vec<String> = ring::ALL_CIPHER_SUITES.iter().map(java_name).collect();
     let named = tls.cipher_suites.iter().flatten();
     named.filter(|name| !name.is_empty() && !supported.contains(name)).map(String::as_str).collect()
 }
 
-/// The enabled versions for which no configured suite works with this key.
+/// Returns the enabled TLS versions for which no configured suite works with this key.
 fn versions_without_suite(tls: &TlsContext, identity: &CertifiedKey) -> Vec<TlsVersion> {
     let suites = provider(tls.cipher_suites.as_deref()).map(|it| it.cipher_suites);
     let (suites, algorithm) = (suites.unwrap_or_default(), identity.key.algorithm());
@@ -107,11 +108,11 @@ pub fn check_suites(tls: &TlsContext, identity: &CertifiedKey) -> Result<(), Str
         return Ok(());
     }
     let (key, unsupported) = (tls.side.key("ciphersuites"), unsupported_suites(tls).join(", "));
-    let error = format!("{key}: no supported suite fits the key in {}", tls.key_store.location);
+    let error = format!("{key}: no supported suite matches the key in {}", tls.key_store.location);
     Err(if unsupported.is_empty() { error } else { format!("{error}; unsupported: {unsupported}") })
 }
 
-/// Warnings about suites that are left out, and about the versions that are lost with them.
+/// Returns warnings about unsupported suites and about TLS versions left without a suite.
 pub fn suite_warnings(tls: &TlsContext) -> Vec<String> {
     let (key, unsupported) = (tls.side.key("ciphersuites"), unsupported_suites(tls).join(", "));
     if unsupported.is_empty() {
@@ -121,7 +122,7 @@ pub fn suite_warnings(tls: &TlsContext) -> Vec<String> {
     let lost = identity(tls).map(|it| versions_without_suite(tls, &it)).unwrap_or_default();
     warnings.extend(lost.into_iter().map(|version| {
         let name = if version == TlsVersion::V1_2 { "TLSv1.2" } else { "TLSv1.3" };
-        format!("{key}: no remaining suite fits the key with {name}, so that version is unusable")
+        format!("{key}: no remaining {name} suite matches the key, so that version is unusable")
     }));
     warnings
 }

@@ -1,8 +1,9 @@
-//! Whether a certificate is one of the host at the other end.
+//! Host name verification of peer certificates.
 //!
-//! This comes after the handshake and not in it, because it may have to ask DNS. Unlike on the web,
-//! the common name counts where there is no other: ZooKeeper's own guide makes such certificates.
-//! Source: Java's `ZKTrustManager`, `ZKHostnameVerifier`, `HostnameChecker`; RFC 2818, section 3.1.
+//! Verification runs after the handshake because it may need DNS lookups. Unlike on the web, the
+//! common name is used if there is no subject alternative name, because ZooKeeper's own guide
+//! creates such certificates. Based on `ZKTrustManager`, `ZKHostnameVerifier`, the JDK's
+//! `HostnameChecker` and RFC 2818, section 3.1.
 
 use std::io;
 use std::net::{IpAddr, ToSocketAddrs};
@@ -14,31 +15,32 @@ use zablab_core::config::TlsContext;
 use super::certificate::{Certificate, printable};
 use super::names::{describe, ip_address};
 
-/// What a certificate has to name.
+/// The host name verification policy.
 #[derive(Debug)]
 pub enum HostCheck {
-    /// Nothing.
+    /// No verification.
     None,
-    /// The host as it was called.
+    /// The certificate must match the host that was dialed.
     AsCalled,
-    /// The same by the JDK's rules for HTTPS, which ZooKeeper's client applies in FIPS mode.
+    /// The certificate must match the dialed host by the JDK's HTTPS rules, which ZooKeeper's
+    /// client applies in FIPS mode.
     Https,
-    /// That or its address, as in ZooKeeper.
+    /// The certificate must match the host or its address, as in ZooKeeper.
     ByKey {
-        /// The key that asks for it.
+        /// The configuration key that enabled verification.
         key: String,
-        /// Whether a host that is only known by its address is looked up.
+        /// Whether to use reverse DNS for a host that is known only by its address.
         reverse_lookup: bool,
     },
 }
 
 impl HostCheck {
-    /// That of callers.
+    /// Returns the policy for client certificates.
     pub fn of_clients(tls: &TlsContext) -> HostCheck {
         HostCheck::by_key(tls, "clientHostnameVerification", tls.checks_clients)
     }
 
-    /// That of who is called.
+    /// Returns the policy for server certificates.
     pub fn of_servers(tls: &TlsContext) -> HostCheck {
         HostCheck::by_key(tls, "hostnameVerification", tls.checks_servers)
     }
@@ -48,7 +50,7 @@ impl HostCheck {
         if is_on { HostCheck::ByKey { key, reverse_lookup } } else { HostCheck::None }
     }
 
-    /// Judges the certificate of `host`, which is at `address`.
+    /// Verifies that the certificate matches `host`, whose IP address is `address`.
     pub async fn verify(
         &self,
         certificate: &CertificateDer<'_>,
@@ -82,19 +84,21 @@ impl HostCheck {
         if names.is_empty() {
             names.push(format!("CN={}", printable(&certificate.common_name().unwrap_or_default())));
         }
-        let why = format!("{asker}: not a certificate of {host}{or}, but of {}", names.join(", "));
+        let why =
+            format!("{asker}: not a certificate of {host}{or}; valid for {}", names.join(", "));
         Err(io::Error::new(io::ErrorKind::PermissionDenied, why))
     }
 }
 
-/// The name of an address, if it leads back there: who owns an address can give it any name.
+/// Performs a forward-confirmed reverse DNS lookup. The confirmation is needed because the owner of
+/// an address can give it any name.
 fn name_of(address: IpAddr) -> Option<String> {
     let name = dns_lookup::lookup_addr(&address).ok()?;
     let leads_back = (name.as_str(), 0).to_socket_addrs().ok()?.any(|found| found.ip() == address);
     leads_back.then_some(name)
 }
 
-/// The alternative names that name a host.
+/// Returns the subject alternative names that identify a host.
 fn host_names<'c, 'a>(
     certificate: &'c Certificate<'a>,
 ) -> impl Iterator<Item = &'c GeneralName<'a>> {
@@ -106,8 +110,8 @@ fn host_names<'c, 'a>(
     })
 }
 
-/// An address matches only an alternative name of the type `iPAddress`, and a host name only one of
-/// the type `dNSName`. The common name counts if there is neither.
+/// Returns whether the certificate matches `host`. An address matches only `iPAddress` names, and a
+/// host name only `dNSName` names. The common name is used if there are neither.
 fn is_certificate_of(certificate: &Certificate<'_>, host: &str) -> bool {
     if host_names(certificate).next().is_none() {
         return certificate.common_name().is_some_and(|name| matches(&name, host));
@@ -121,8 +125,9 @@ fn is_certificate_of(certificate: &Certificate<'_>, host: &str) -> bool {
     })
 }
 
-/// The common name never matches an address, and counts for a host name if there is no `dNSName`.
-/// A star must be in the first of several labels.
+/// Returns whether the certificate matches `host` by HTTPS rules. The common name never matches an
+/// address, and is used for a host name only if there is no `dNSName`. A wildcard must be in the
+/// first of several labels.
 fn is_https_certificate_of(certificate: &Certificate<'_>, host: &str) -> bool {
     if host.parse::<IpAddr>().is_ok() {
         return host_names(certificate).next().is_some() && is_certificate_of(certificate, host);
@@ -139,7 +144,8 @@ fn is_https_certificate_of(certificate: &Certificate<'_>, host: &str) -> bool {
     names.any(|it| matches!(it, GeneralName::DNSName(name) if is_match(name)))
 }
 
-/// A star stands for one label or a part of one, and never for a part of an address.
+/// Matches a certificate name against a host. A wildcard matches at most one label, and never part
+/// of an IP address.
 fn matches(name: &str, host: &str) -> bool {
     if let Ok(address) = host.parse::<IpAddr>() {
         return name.parse() == Ok(address);
@@ -155,7 +161,7 @@ mod tests {
     use super::matches;
 
     #[test]
-    fn a_name_stands_for_its_hosts_and_no_others() {
+    fn matches_exact_and_wildcard_names() {
         for (name, host, expected) in [
             ("ZK1.example", "zk1.example.", true),
             ("zk1.example", "zk1.example.org", false),

@@ -15,11 +15,11 @@ use x509_parser::x509::{AttributeTypeAndValue, X509Name};
 use super::certificate::{Certificate, printable, text};
 use crate::net::subject::keyword;
 
-/// An attribute's type, the string type if that matters, and the value.
+/// An attribute's OID, its string type if significant, and its value.
 type Attribute = (Vec<u8>, Option<u32>, Vec<u8>);
 
-/// Whether two names are equal. In the common attributes, case, repeated spaces and the choice
-/// between `PrintableString` and `UTF8String` do not matter.
+/// Returns whether two distinguished names are equal. For common attributes, case, repeated spaces
+/// and the choice between `PrintableString` and `UTF8String` are ignored.
 pub fn is_same_name(a: &X509Name<'_>, b: &X509Name<'_>) -> bool {
     // Counting is much cheaper than normalizing, and the peer chooses the length of its names.
     a.as_raw() == b.as_raw()
@@ -27,7 +27,8 @@ pub fn is_same_name(a: &X509Name<'_>, b: &X509Name<'_>) -> bool {
             && canonical(a, false) == canonical(b, false))
 }
 
-/// The attributes of each relative name. With `is_loose`, every text is normalized.
+/// Returns the canonical attributes of each relative distinguished name. With `is_loose`, all
+/// strings are normalized.
 fn canonical(name: &X509Name<'_>, is_loose: bool) -> Vec<Vec<Attribute>> {
     let attribute = |attribute: &AttributeTypeAndValue<'_>| {
         let (id, tag) = (attribute.attr_type().as_bytes(), attribute.attr_value().tag());
@@ -49,8 +50,8 @@ fn canonical(name: &X509Name<'_>, is_loose: bool) -> Vec<Vec<Attribute>> {
 
 /// Checks the certificates `below` an issuer, leaf first, against its name constraints.
 ///
-/// With `as_java`, a common name that looks like a host stands in for a missing alternative name of
-/// its type, an empty DNS name permits nothing, and a trailing dot is compared.
+/// With `as_java`, a common name that looks like a host is used in place of a missing alternative
+/// name of that type, an empty DNS constraint permits nothing, and a trailing dot is significant.
 pub fn check_name_constraints(
     issuer: &Certificate<'_>,
     below: &[&Certificate<'_>],
@@ -84,7 +85,8 @@ pub fn check_name_constraints(
     Ok(())
 }
 
-/// x509-parser skips a list of subtrees that it cannot parse, and their minimum and maximum.
+/// Returns an issuer's name constraints. Rejects those that x509-parser would silently skip:
+/// unparsable subtree lists, and subtrees with a minimum or maximum.
 fn constraints_of<'c, 'a>(
     issuer: &'c Certificate<'a>,
 ) -> Result<Option<&'c NameConstraints<'a>>, CertificateError> {
@@ -103,7 +105,7 @@ fn constraints_of<'c, 'a>(
 
 fn count_subtree_fields(extension: &[u8]) -> Option<usize> {
     let mut level = vec![AnyRef::from_der(extension).ok()?];
-    // From the extension to its lists, to their subtrees, to their fields.
+    // Descend three levels: the subtree lists, their subtrees, and the subtrees' fields.
     for _ in 0..3 {
         for parent in std::mem::take(&mut level) {
             let mut reader = SliceReader::new(parent.value()).ok()?;
@@ -132,7 +134,7 @@ fn is_same_type<'a>(a: &GeneralName<'a>, b: &GeneralName<'a>) -> bool {
     discriminant(a) == discriminant(b) || matches!(b, GeneralName::Invalid(..))
 }
 
-/// Whether a name is in the subtree of `base`; `None` if the two cannot be compared.
+/// Returns whether `name` is in the subtree of `base`, or `None` if they cannot be compared.
 fn is_within(
     name: &GeneralName<'_>,
     base: &GeneralName<'_>,
@@ -189,13 +191,13 @@ fn octets(address: IpAddr) -> Vec<u8> {
     }
 }
 
-/// The address in an alternative name of the type `iPAddress`.
+/// Parses the address in an `iPAddress` alternative name.
 pub fn ip_address(octets: &[u8]) -> Option<IpAddr> {
     let v4 = <[u8; 4]>::try_from(octets).map(IpAddr::from);
     v4.or_else(|_| <[u8; 16]>::try_from(octets).map(IpAddr::from)).ok()
 }
 
-/// A name in the notation of OpenSSL, for a message.
+/// Formats a name in OpenSSL's notation, for use in messages.
 pub fn describe(name: &GeneralName<'_>) -> String {
     match name {
         GeneralName::DNSName(name) => format!("DNS:{}", printable(name)),

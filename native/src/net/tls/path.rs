@@ -1,8 +1,8 @@
 //! Builds and validates the certification path from a peer's certificate to a trust anchor.
 //!
-//! The rules are Java's. Those of the web, which webpki implements, ignore key usage and refuse
-//! certificates that are common with private authorities, such as a leaf with `CA:TRUE`.
-//! Source: RFC 5280, section 6; the JDK's `PKIXValidator`, `ConstraintsChecker`, `PolicyChecker`.
+//! Validation follows Java's rules. The Web PKI rules that webpki implements ignore key usage and
+//! reject certificates that are common with private CAs, such as a leaf with `CA:TRUE`. Based on
+//! RFC 5280, section 6, and the JDK's `PKIXValidator`, `ConstraintsChecker` and `PolicyChecker`.
 
 use rustls::CertificateError;
 use rustls::pki_types::UnixTime;
@@ -49,12 +49,12 @@ struct Search<'s, 'a> {
     anchors: &'s [Certificate<'a>],
     now: UnixTime,
     checks_left: usize,
-    /// The most informative reason so far.
+    /// The most informative error so far.
     error: CertificateError,
 }
 
 impl<'s, 'a> Search<'s, 'a> {
-    /// Whether `path`, which begins with the leaf, can be completed.
+    /// Returns whether `path`, which begins with the leaf, can be extended to a trust anchor.
     fn extend(&mut self, path: &[&'s Certificate<'a>]) -> bool {
         let Some(&last) = path.last() else { return false };
         for anchor in self.anchors {
@@ -80,7 +80,8 @@ impl<'s, 'a> Search<'s, 'a> {
         issued.check_signed_by(issuer).map_err(|error| self.note(error)).is_ok()
     }
 
-    /// A bad signature often only means that another authority has the same name.
+    /// Records an error unless a more specific one is known. A bad signature often means only that
+    /// another CA has the same name.
     fn note(&mut self, error: CertificateError) {
         if matches!(self.error, CertificateError::UnknownIssuer | CertificateError::BadSignature) {
             self.error = error;
@@ -118,7 +119,8 @@ fn check_path(
     now: UnixTime,
 ) -> Result<(), CertificateError> {
     path.iter().try_for_each(|certificate| certificate.check_form())?;
-    // From the anchor down, so that only a real authority can cause the work of name constraints.
+    // Check from the anchor down, so that only a genuine CA can trigger costly name constraint
+    // checks.
     for (index, issuer) in path.iter().enumerate().skip(1).rev() {
         issuer.check_issuer_validity(now)?;
         let constraints = issuer.basic_constraints().ok().flatten().filter(|it| it.value.ca);
@@ -130,14 +132,15 @@ fn check_path(
         }
         check_name_constraints(issuer, &path[..index], true)?;
     }
-    // Java ignores the constraints of an anchor. They are enforced here, but as on the web, so that
-    // a client whose common name is a user name remains valid.
+    // Java ignores an anchor's name constraints. They are enforced here by Web PKI rules, so that a
+    // client whose common name is a user name remains valid.
     check_name_constraints(anchor, path, false)?;
     check_policies(path)
 }
 
-/// Policies matter only where a certificate requires an explicit one. In place of RFC 5280's policy
-/// tree, such a path needs a policy that all its certificates list, which is stricter.
+/// Checks certificate policies if a certificate requires an explicit policy. Instead of building
+/// RFC 5280's policy tree, this applies the stricter rule that all certificates must list a common
+/// policy.
 fn check_policies(path: &[&Certificate<'_>]) -> Result<(), CertificateError> {
     let (mut requires_policy, mut has_mappings) = (None, false);
     for (depth, certificate) in path.iter().enumerate() {
@@ -155,7 +158,7 @@ fn check_policies(path: &[&Certificate<'_>]) -> Result<(), CertificateError> {
                     let mut ids =
                         pairs.flat_map(|it| [&it.issuer_domain_policy, &it.subject_domain_policy]);
                     if ids.any(|id| id.as_bytes() == ANY_POLICY) {
-                        return Err(certificate.refusal("it maps anyPolicy"));
+                        return Err(certificate.refusal("anyPolicy must not be mapped"));
                     }
                 }
                 ParsedExtension::PolicyConstraints(constraints)

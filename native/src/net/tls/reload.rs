@@ -1,7 +1,7 @@
-//! Stores that change on disk. New connections get what is new; those that stand are not touched.
+//! Reloads key stores and trust stores when they change on disk. Only new connections are affected.
 //!
-//! The files are compared by content, which sees every way to replace them: in place, by a rename,
-//! or by a link that points elsewhere, as Kubernetes does it.
+//! Files are compared by content, which detects in-place writes, renames and symlink swaps such as
+//! those made by Kubernetes.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -11,29 +11,29 @@ use tokio::sync::watch;
 use tracing::{info, warn};
 use zablab_core::config::TlsContext;
 
-/// Between two looks at the files.
+/// The interval at which the files are checked for changes.
 const PAUSE: Duration = Duration::from_secs(1);
 
 type Load<T> = fn(&TlsContext) -> Result<T, String>;
-/// The bytes of each file that can be read.
+/// The contents of each file, or `None` if it is unreadable.
 type Contents = Vec<Option<Vec<u8>>>;
 
-/// What was made of the stores when they last made sense.
+/// The value most recently loaded from valid stores.
 #[derive(Debug)]
 pub struct Current<T>(watch::Receiver<Arc<T>>);
 
 impl<T: Send + Sync + 'static> Current<T> {
-    /// One that never changes.
+    /// Creates a value that is never reloaded.
     pub fn fixed(value: T) -> Current<T> {
         Current(watch::channel(Arc::new(value)).1)
     }
 
-    /// Loads it now and, if the configuration says so, whenever a file has changed.
+    /// Loads the value and, if reloading is enabled, reloads it whenever a file changes.
     pub fn load(tls: &TlsContext, load: Load<T>) -> Result<Current<T>, String> {
         if tls.reloads { Current::watch(tls, load) } else { load(tls).map(Current::fixed) }
     }
 
-    /// Loads it now and whenever a file has changed.
+    /// Loads the value and reloads it whenever a file changes.
     pub fn watch(tls: &TlsContext, load: Load<T>) -> Result<Current<T>, String> {
         let (mut watcher, current) = Watcher::new(tls, load)?;
         let watch = move || {
@@ -46,7 +46,7 @@ impl<T: Send + Sync + 'static> Current<T> {
         spawned.map(|_| current).map_err(|error| format!("cannot watch the stores: {error}"))
     }
 
-    /// What counts now.
+    /// Returns the current value.
     pub fn get(&self) -> Arc<T> {
         Arc::clone(&self.0.borrow())
     }
@@ -61,15 +61,16 @@ pub struct Watcher<T> {
 }
 
 impl<T> Watcher<T> {
-    /// Loads for the first time.
+    /// Performs the initial load.
     pub fn new(tls: &TlsContext, load: Load<T>) -> Result<(Watcher<T>, Current<T>), String> {
-        // Before they are loaded, so that no change falls between the two.
+        // Read the contents before loading, so that a change in between is not missed.
         let seen = contents(tls);
         let (latest, current) = watch::channel(Arc::new(load(tls)?));
         Ok((Watcher { tls: tls.clone(), load, seen, latest }, Current(current)))
     }
 
-    /// Loads again if a file has changed. One that is half written will change once more.
+    /// Reloads the value if a file has changed. A partially written file is retried when it changes
+    /// again.
     pub fn look(&mut self) {
         let now = contents(&self.tls);
         if now == self.seen {
@@ -80,13 +81,13 @@ impl<T> Watcher<T> {
             Ok(loaded) => {
                 self.latest.send_replace(Arc::new(loaded));
                 let effect = if self.tls.reloads {
-                    " and were read again"
+                    " and were reloaded"
                 } else {
                     "; without client.certReload, only removals from the trust store apply"
                 };
                 info!("the stores of {} have changed{effect}", self.tls.side.key("*"));
             }
-            Err(error) => warn!("{error}; the certificates from before stay in use"),
+            Err(error) => warn!("{error}; keeping the previous certificates"),
         }
     }
 }

@@ -1,4 +1,4 @@
-//! TLS for who is called: which callers are let in, and whom their certificates name.
+//! TLS for incoming connections, including client certificate verification.
 
 use std::io;
 use std::net::IpAddr;
@@ -18,36 +18,36 @@ use super::{checks, context, store};
 use crate::net::stream::Stream;
 use crate::net::tls_error::describe_certificate_error;
 
-/// The first byte of a handshake: the record type (RFC 8446, section 5.1). Nothing that a client or
-/// a server says first in plain text begins with it.
+/// The first byte of a TLS handshake record (RFC 8446, section 5.1). No plaintext client or server
+/// message starts with this byte.
 const HANDSHAKE_RECORD: u8 = 22;
 
-/// Makes secure connections of those that were accepted.
+/// Performs TLS handshakes on incoming connections.
 #[derive(Debug)]
 pub struct Acceptor {
     config: Current<ServerConfig>,
-    /// The trust store as it is on disk now, if `config` is not reloaded. ZooKeeper 3.9 reads it
-    /// for every client, so a certificate that is removed from it is refused without a restart.
+    /// The current on-disk trust store, if `config` is not reloaded. ZooKeeper 3.9 rereads it for
+    /// every client, so removing a certificate takes effect without a restart.
     latest_trust: Option<Current<Option<Trust>>>,
     host_check: HostCheck,
 }
 
-/// What a port lets in.
+/// The kinds of connection that a port accepts.
 #[derive(Clone, Debug)]
 pub enum Door {
-    /// Plain text, at once.
+    /// Plaintext only.
     Plain,
-    /// TLS.
+    /// TLS only.
     Secure(Arc<Acceptor>),
-    /// Both, by the first byte.
+    /// Plaintext or TLS, detected from the first byte (port unification).
     Either(Arc<Acceptor>),
 }
 
 impl Door {
-    /// Does what is needed before the core hears of a connection, however long it takes.
+    /// Performs the TLS handshake if this mode requires one. The caller must apply a timeout.
     ///
     /// # Errors
-    /// Why it is none.
+    /// Fails on a socket error, a TLS error or a rejected certificate.
     pub async fn let_in(&self, socket: TcpStream, address: IpAddr) -> io::Result<Stream> {
         match self {
             Door::Plain => Ok(socket.into()),
@@ -58,10 +58,10 @@ impl Door {
 }
 
 impl Acceptor {
-    /// Reads the files that the configuration names.
+    /// Loads the configured key store and trust store.
     ///
     /// # Errors
-    /// One line that names the file, or the key.
+    /// The error names the invalid file or configuration key.
     pub fn load(tls: &TlsContext) -> Result<Acceptor, String> {
         let config = Current::load(tls, server_config)?;
         let is_watched =
@@ -84,7 +84,8 @@ impl Acceptor {
         let session = ServerConnection::new(self.config.get()).map_err(io::Error::other)?;
         let stream = Stream::secured(socket, session);
         stream.shake_hands().await?;
-        // The handshake has shown that it is to be trusted, and the caller's own.
+        // The handshake has verified that the certificate is trusted and that the client has its
+        // key.
         let Some(certificate) = stream.certificate() else { return Ok(stream) };
         if let Some(trust) = &self.latest_trust {
             let outcome = match &*trust.get() {
@@ -98,22 +99,22 @@ impl Acceptor {
             })?;
         }
         self.host_check.verify(&certificate, &address.to_string(), address).await?;
-        let no_name = || io::Error::other("the certificate's subject is no name");
+        let no_name = || io::Error::other("cannot parse the certificate subject");
         let subject = Certificate::parse(&certificate).ok().and_then(|it| it.subject_text());
         Ok(stream.of(subject.ok_or_else(no_name)?))
     }
 }
 
-/// Checks a client's chain against another trust store than that of its handshake.
+/// Verifies a client's chain against a different trust store than the handshake used.
 ///
 /// # Errors
-/// The store cannot be read, or does not trust the chain.
+/// Fails if the store cannot be read or does not trust the chain.
 pub fn verify_client_chain(chain: &[CertificateDer<'_>], trusted: &Store) -> Result<(), String> {
     verify_chain(chain, &store::certificates(trusted).and_then(Trust::new)?)
 }
 
 fn verify_chain(chain: &[CertificateDer<'_>], trust: &Trust) -> Result<(), String> {
-    let (leaf, intermediates) = chain.split_first().ok_or("there is no certificate")?;
+    let (leaf, intermediates) = chain.split_first().ok_or("no client certificate")?;
     let outcome = trust.validate(leaf, intermediates, UnixTime::now(), Role::Client);
     outcome.map_err(|error| describe_certificate_error(&error))
 }
@@ -130,9 +131,9 @@ fn server_config(tls: &TlsContext) -> Result<ServerConfig, String> {
     let identity = context::identity(tls)?;
     context::check_suites(tls, &identity)?;
     let mut config = builder.with_cert_resolver(context::shown(identity));
-    // A resumed session would skip the validation of a certificate that has expired since. Also,
-    // a server that asks to be called back closes at once, and an unread ticket would reset its
-    // connection before the greeting is read.
+    // A resumed session would skip validation of a certificate that has since expired. Also, a peer
+    // that only asks to be connected back closes immediately, and an unread session ticket would
+    // reset its connection before its greeting is read.
     config.session_storage = Arc::new(NoServerSessionStorage {});
     config.send_tls13_tickets = 0;
     checks::warn_of_problems(tls);

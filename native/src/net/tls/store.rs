@@ -1,6 +1,7 @@
-//! Key stores and trust stores in PEM, JKS and PKCS12. The content of a file tells which it is.
+//! Reads key stores and trust stores in PEM, JKS and PKCS12 format, detected from the file's
+//! contents.
 //!
-//! An error says what is wrong with the file; who asks knows which file it is.
+//! Errors describe the problem only; the caller adds the file name.
 
 mod jks;
 mod pbe;
@@ -22,23 +23,24 @@ use zablab_core::config::Store;
 use super::certificate::Certificate;
 use crate::text;
 
-const NO_CERTIFICATE: &str = "there is no certificate in it";
-const NO_KEY: &str = "there is no private key in it";
+const NO_CERTIFICATE: &str = "no certificate found";
+const NO_KEY: &str = "no private key found";
 const ONLY_KEYS: &str =
-    "it has a key and no trusted certificate; add one with \"keytool -importcert\"";
-/// A checksum cannot tell the two apart.
+    "found a key but no trusted certificate; add one with \"keytool -importcert\"";
+/// A checksum mismatch does not distinguish a wrong password from corruption.
 const WRONG_PASSWORD: &str = "the password is wrong or missing, or the file is damaged";
-const UNKNOWN_KEY: &str = "its private key is none of RSA with 2048 to 4096 bits, ECDSA on P-256 \
-    or P-384, and Ed25519";
+const UNKNOWN_KEY: &str = "unsupported private key; expected RSA with 2048 to 4096 bits, ECDSA on P-256 \
+    or P-384, or Ed25519";
 const CONVERT_JCEKS: &str =
-    "JCEKS is not read; convert it with \"keytool -importkeystore -deststoretype PKCS12\"";
+    "JCEKS is not supported; convert it with \"keytool -importkeystore -deststoretype PKCS12\"";
 
 type Chain = Vec<CertificateDer<'static>>;
 
-/// What a file holds.
+/// The contents of a store file.
 #[derive(Default)]
 struct Entries {
-    /// What counts in a trust store: as in ZooKeeper, no chain of a key in JKS or PKCS12.
+    /// The trusted certificates. As in ZooKeeper, the chains of JKS and PKCS12 key entries are not
+    /// included.
     trusted: Chain,
     keys: Vec<KeyEntry>,
 }
@@ -46,11 +48,11 @@ struct Entries {
 struct KeyEntry {
     alias: String,
     chain: Chain,
-    /// One that cannot be opened does no harm in a trust store.
+    /// The key, or the error from decrypting it. The error is irrelevant in a trust store.
     key: Result<PrivateKeyDer<'static>, String>,
 }
 
-/// The certificates of a trust store.
+/// Reads the certificates of a trust store.
 pub fn certificates(store: &Store) -> Result<Chain, String> {
     match read(store)? {
         Entries { trusted, .. } if !trusted.is_empty() => Ok(trusted),
@@ -66,12 +68,12 @@ pub fn certificates_or_none(store: &Store) -> Result<Chain, String> {
     read(store).map(|entries| entries.trusted)
 }
 
-/// The key of a key store, with its chain.
+/// Reads the private key and certificate chain of a key store.
 pub fn identity(store: &Store) -> Result<CertifiedKey, String> {
     certified(first_key(store)?)
 }
 
-/// The same with a chain from elsewhere.
+/// Reads the private key of a key store and pairs it with `chain`.
 pub fn identity_with(chain: Chain, store: &Store) -> Result<CertifiedKey, String> {
     certified(KeyEntry { chain, ..first_key(store)? })
 }
@@ -81,25 +83,26 @@ fn first_key(store: &Store) -> Result<KeyEntry, String> {
     let count = keys.len();
     let first = keys.into_iter().min_by_key(|entry| entry.alias.clone()).ok_or(NO_KEY)?;
     if count > 1 {
-        warn!("{} has {count} private keys; that of {:?} is used", store.location, first.alias);
+        warn!("{} has {count} private keys; using alias {:?}", store.location, first.alias);
     }
     Ok(first)
 }
 
-/// rustls would do this itself, but not for a certificate of version 1.
+/// Pairs a key with its chain and checks that they match. The check in rustls does not support
+/// version 1 certificates.
 fn certified(KeyEntry { chain, key, .. }: KeyEntry) -> Result<CertifiedKey, String> {
     let own = Certificate::parse(chain.first().ok_or(NO_CERTIFICATE)?);
-    let own = own.map_err(|_| "its first certificate cannot be read")?.key();
+    let own = own.map_err(|_| "cannot parse the first certificate")?.key();
     let key = key.map(|key| with_public_point(&key, &own).unwrap_or(key))?;
     let key = ring::sign::any_supported_type(&key).map_err(|_| UNKNOWN_KEY)?;
     if key.public_key().is_some_and(|public| public != own) {
-        return Err("the private key is not that of the first certificate".into());
+        return Err("the private key does not match the first certificate".into());
     }
     Ok(CertifiedKey::new(chain, key))
 }
 
-/// Java writes a key on an elliptic curve without its public point, and ring takes none without.
-/// The certificate has the point, and ring checks that the two belong together.
+/// Adds the certificate's public point to an elliptic curve key. Java omits the point, but ring
+/// requires it and verifies that it matches the key.
 fn with_public_point(key: &PrivateKeyDer<'_>, public: &[u8]) -> Option<PrivateKeyDer<'static>> {
     let wrapped = PrivateKeyInfoRef::from_der(key.secret_der()).ok()?;
     let mut key = EcPrivateKey::from_der(wrapped.private_key.as_bytes()).ok()?;
@@ -113,7 +116,7 @@ fn read(store: &Store) -> Result<Entries, String> {
     match bytes[..] {
         [0xfe, 0xed, 0xfe, 0xed, ..] => jks::read(&bytes, &password(store)?),
         [0xce, 0xce, 0xce, 0xce, ..] => Err(CONVERT_JCEKS.into()),
-        // A long sequence of ASN.1, which no text begins with.
+        // An ASN.1 sequence with a long-form length, which cannot be the start of a text file.
         [0x30, 0x80..=0x84, ..] => pkcs12::read(&bytes, &password(store)?),
         _ => pem::read(&text::decode(&bytes), || password(store)),
     }
@@ -122,7 +125,7 @@ fn read(store: &Store) -> Result<Entries, String> {
 fn password(store: &Store) -> Result<String, String> {
     let Some(path) = &store.password_path else { return Ok(store.password.reveal().to_owned()) };
     let text = text::read(Path::new(path));
-    let text = text.map_err(|error| format!("its passwordPath {path}: {error}"))?;
+    let text = text.map_err(|error| format!("cannot read passwordPath {path}: {error}"))?;
     Ok(text.trim_end_matches(['\r', '\n']).to_owned())
 }
 

@@ -26,7 +26,7 @@ use crate::inbox::{Event, Events, inbox};
 use crate::net::{Around, Connection, Stream};
 use crate::testing::TempDir;
 
-/// Who signs the others' certificates.
+/// A certificate authority for tests.
 struct Authority {
     pem: String,
     issuer: Issuer<'static, KeyPair>,
@@ -38,49 +38,49 @@ impl Authority {
         let key = KeyPair::generate().expect("a key");
         let mut params = CertificateParams::default();
         params.is_ca = IsCa::Ca(BasicConstraints::Unconstrained);
-        let pem = params.self_signed(&key).expect("it signs itself").pem();
+        let pem = params.self_signed(&key).expect("signing failed").pem();
         Authority { pem, issuer: Issuer::new(params, key), folder: TempDir::new() }
     }
 
-    /// Certificate and key of somebody, who may be at this address.
+    /// Issues a certificate for `name` and `address`, and returns it with its key in PEM format.
     fn identity(&self, name: &str, address: &str) -> String {
         let mut params = CertificateParams::new([String::from(address)]).expect("an address");
         params.distinguished_name = rcgen::DistinguishedName::new();
         params.distinguished_name.push(DnType::OrganizationName, "Zablab, Inc.");
         params.distinguished_name.push(DnType::CommonName, name);
         let key = KeyPair::generate().expect("a key");
-        let signed = params.signed_by(&key, &self.issuer).expect("it signs");
+        let signed = params.signed_by(&key, &self.issuer).expect("signing failed");
         signed.pem() + &key.serialize_pem()
     }
 
     fn file(&self, name: &str, content: &str) -> Store {
         let path: PathBuf = self.folder.path().join(name);
-        fs::write(&path, content).expect("the folder takes files");
+        fs::write(&path, content).expect("write failed");
         Store::at(path.display().to_string())
     }
 
-    /// The configuration of a server with its own certificate.
+    /// Returns a server configuration with a newly issued certificate.
     fn server(&self) -> TlsContext {
         let trust_store = self.file("roots.pem", &self.pem);
         let key_store = self.file("server.pem", &self.identity("server", "127.0.0.1"));
         with_stores(key_store, trust_store)
     }
 
-    /// A client's side with this certificate.
+    /// Returns a client configuration with an optional client certificate.
     fn client(&self, identity: Option<&str>, version: TlsVersion) -> ClientConfig {
         let mut roots = RootCertStore::empty();
         let root = CertificateDer::from_pem_slice(self.pem.as_bytes()).expect("PEM");
         roots.add(root).expect("a root");
         let builder = ClientConfig::builder_with_provider(Arc::new(ring::default_provider()))
             .with_protocol_versions(&[known(&version)])
-            .expect("it is known")
+            .expect("unsupported setting")
             .with_root_certificates(roots);
         match identity {
             None => builder.with_no_client_auth(),
             Some(pem) => {
                 let chain = CertificateDer::pem_slice_iter(pem.as_bytes()).flatten().collect();
                 let key = PrivateKeyDer::from_pem_slice(pem.as_bytes()).expect("a key");
-                builder.with_client_auth_cert(chain, key).expect("they belong together")
+                builder.with_client_auth_cert(chain, key).expect("key mismatch")
             }
         }
     }
@@ -101,15 +101,15 @@ fn with_stores(key_store: Store, trust_store: Store) -> TlsContext {
     }
 }
 
-/// Lets one caller in, who does `call` on a thread of his own.
+/// Accepts one connection from a client that runs `call` on its own thread.
 async fn let_in<T: Send + 'static>(
     door: &Door,
     call: impl FnOnce(StdStream) -> T + Send + 'static,
 ) -> (io::Result<Stream>, thread::JoinHandle<T>) {
     let listener = TcpListener::bind("127.0.0.1:0").await.expect("a free port");
-    let addr = listener.local_addr().expect("it is bound");
-    let caller = thread::spawn(move || call(StdStream::connect(addr).expect("it listens")));
-    let (socket, remote) = listener.accept().await.expect("it was called");
+    let addr = listener.local_addr().expect("no local address");
+    let caller = thread::spawn(move || call(StdStream::connect(addr).expect("connect failed")));
+    let (socket, remote) = listener.accept().await.expect("accept failed");
     (door.let_in(socket, remote.ip()).await, caller)
 }
 
@@ -120,10 +120,10 @@ fn speak(config: ClientConfig, socket: StdStream) -> StreamOwned<ClientConnectio
 }
 
 fn door(tls: &TlsContext) -> Door {
-    Door::Secure(Arc::new(Acceptor::load(tls).expect("its files are right")))
+    Door::Secure(Arc::new(Acceptor::load(tls).expect("invalid stores")))
 }
 
-/// All bytes that come in, until as many are there.
+/// Collects received data until there are `count` bytes.
 async fn received(mut events: Events, count: usize) -> (Vec<u8>, Events) {
     let mut all = Vec::new();
     while all.len() < count {
@@ -141,7 +141,7 @@ async fn received(mut events: Events, count: usize) -> (Vec<u8>, Events) {
 }
 
 #[tokio::test]
-async fn much_goes_both_ways_with_either_version() {
+async fn transfers_large_payloads_with_both_versions() {
     const MUCH: usize = 8 << 20;
     let authority = Authority::new();
     let door = door(&authority.server());
@@ -149,15 +149,15 @@ async fn much_goes_both_ways_with_either_version() {
         let config = authority.client(Some(&authority.identity("bob", "10.0.0.1")), version);
         let (stream, caller) = let_in(&door, move |socket| {
             let mut stream = speak(config, socket);
-            stream.write_all(&vec![b'c'; MUCH]).expect("it is open");
-            stream.flush().expect("it is open");
+            stream.write_all(&vec![b'c'; MUCH]).expect("write failed");
+            stream.flush().expect("write failed");
             let mut all = Vec::new();
-            // The end must be TLS's own: without it, this is an error.
-            stream.read_to_end(&mut all).expect("it is closed properly");
+            // This fails unless the server sends a TLS `close_notify`.
+            stream.read_to_end(&mut all).expect("unclean shutdown");
             all
         })
         .await;
-        let stream = stream.expect("its certificate is right");
+        let stream = stream.expect("handshake failed");
         assert_eq!(stream.subject(), Some("CN=bob,O=Zablab\\, Inc."));
         let ((inbox, events), counters) = (inbox(), Arc::new(Counters::new()));
         let remote = "127.0.0.1:1".parse().expect("an address");
@@ -169,20 +169,21 @@ async fn much_goes_both_ways_with_either_version() {
         assert!(all.len() == MUCH && all.iter().all(|byte| *byte == b'c'));
         ours.send(Bytes::from_static(b"first"));
         ours.send(Bytes::from(vec![b's'; MUCH]));
-        // Whether that is taken at once is up to the system.
+        // The flush may be complete or partial, depending on the socket buffer.
         ours.flush();
         ours.send(Bytes::from_static(b"last"));
         ours.flush();
         ours.close();
-        let all = tokio::task::spawn_blocking(|| caller.join()).await.expect("it waits");
-        let all = all.expect("the caller is content");
+        let all = tokio::task::spawn_blocking(|| caller.join()).await.expect("join failed");
+        let all = all.expect("the client panicked");
         assert_eq!(all.len(), 5 + MUCH + 4);
         assert!(all.starts_with(b"firsts") && all.ends_with(b"slast"));
         drop(events);
     }
 }
 
-/// What a client learns; with TLS 1.3 only when it reads, as it is done before the server.
+/// Returns a client that writes and then reads. With TLS 1.3, a client sees a rejection only when
+/// it reads.
 fn outcome(config: ClientConfig) -> impl FnOnce(StdStream) -> Result<(), String> + Send + 'static {
     move |socket| {
         let mut stream = speak(config, socket);
@@ -193,7 +194,7 @@ fn outcome(config: ClientConfig) -> impl FnOnce(StdStream) -> Result<(), String>
 }
 
 #[tokio::test]
-async fn only_who_is_trusted_is_let_in() {
+async fn accepts_only_trusted_clients() {
     let (authority, stranger) = (Authority::new(), Authority::new());
     let need = authority.server();
     let want = TlsContext { client_auth: ClientAuth::Want, ..need.clone() };
@@ -225,56 +226,56 @@ async fn only_who_is_trusted_is_let_in() {
         }
         tokio::task::spawn_blocking(|| caller.join())
             .await
-            .expect("it waits")
+            .expect("join failed")
             .expect("no panic")
             .ok();
     }
 }
 
 #[tokio::test]
-async fn the_first_byte_tells_what_it_is() {
+async fn unified_port_detects_tls_from_first_byte() {
     let authority = Authority::new();
     let tls = authority.server();
-    let either = Door::Either(Arc::new(Acceptor::load(&tls).expect("its files are right")));
+    let either = Door::Either(Arc::new(Acceptor::load(&tls).expect("invalid stores")));
     let plain = |mut socket: StdStream| socket.write_all(b"ruok").map(|()| socket);
     let (stream, _caller) = let_in(&either, plain).await;
-    assert_eq!(stream.expect("plain text is let in").subject(), None);
+    assert_eq!(stream.expect("plaintext is accepted").subject(), None);
     let bob = authority.client(Some(&authority.identity("bob", "127.0.0.1")), TlsVersion::V1_3);
     let (stream, caller) = let_in(&either, outcome(bob)).await;
-    assert!(stream.expect("TLS is let in").subject().is_some());
+    assert!(stream.expect("TLS is accepted").subject().is_some());
     caller.join().expect("no panic").ok();
     let (refused, _caller) = let_in(&door(&tls), plain).await;
-    let error = refused.expect_err("only TLS comes through").to_string();
-    assert_eq!(error, "it does not speak TLS");
+    let error = refused.expect_err("only TLS is accepted").to_string();
+    assert_eq!(error, "the peer is not using TLS");
     let (gone, caller) = let_in(&either, drop).await;
-    assert_eq!(gone.expect_err("nothing came").kind(), io::ErrorKind::UnexpectedEof);
+    assert_eq!(gone.expect_err("no data was sent").kind(), io::ErrorKind::UnexpectedEof);
     caller.join().expect("no panic");
 }
 
 #[test]
-fn what_is_wrong_with_a_file_is_said() {
+fn reports_invalid_store_files() {
     let authority = Authority::new();
     let good = authority.server();
-    let error = |tls: &TlsContext| Acceptor::load(tls).expect_err("something is wrong");
+    let error = |tls: &TlsContext| Acceptor::load(tls).expect_err("loading should fail");
     let with_keys = |content: &str| {
         let key_store = authority.file("bad.pem", content);
         let said = error(&TlsContext { key_store: key_store.clone(), ..good.clone() });
         let prefix = format!("ssl.keyStore.location={}: ", key_store.location);
         said.strip_prefix(&prefix).unwrap_or_else(|| panic!("{said}")).to_owned()
     };
-    assert_eq!(with_keys("nothing"), "there is no certificate in it");
+    assert_eq!(with_keys("nothing"), "no certificate found");
     let own = authority.identity("server", "127.0.0.1");
     let (certificate, key) = own.split_at(own.find("-----BEGIN PRIVATE").expect("a key"));
-    assert!(with_keys(certificate).starts_with("there is no private key in it"));
-    assert_eq!(with_keys(key), "there is no certificate in it");
+    assert!(with_keys(certificate).starts_with("no private key found"));
+    assert_eq!(with_keys(key), "no certificate found");
     let encrypted = certificate.to_owned() + &key.replace("PRIVATE", "ENCRYPTED PRIVATE");
     assert!(with_keys(&encrypted).contains("openssl pkcs8"));
     let other = authority.identity("other", "127.0.0.1");
     let (_, other_key) = other.split_at(other.find("-----BEGIN PRIVATE").expect("a key"));
     let both = certificate.to_owned() + other_key;
-    assert_eq!(with_keys(&both), "the private key is not that of the first certificate");
+    assert_eq!(with_keys(&both), "the private key does not match the first certificate");
     let cut = certificate.replace("-----END", "");
-    assert!(with_keys(&cut).starts_with("this is not PEM"), "{}", with_keys(&cut));
+    assert!(with_keys(&cut).starts_with("invalid PEM"), "{}", with_keys(&cut));
     let missing = TlsContext { key_store: Store::at("/nowhere/k.pem".into()), ..good.clone() };
     assert!(error(&missing).starts_with("ssl.keyStore.location=/nowhere/k.pem: No such file"));
     let trust_store = Some(Store::at("/nowhere/t.pem".into()));
@@ -283,10 +284,13 @@ fn what_is_wrong_with_a_file_is_said() {
     let suites =
         TlsContext { cipher_suites: Some(vec!["TLS_RSA_WITH_RC4".into()]), ..good.clone() };
     let said = error(&suites);
-    assert!(said.starts_with("ssl.ciphersuites: none of them is known; TLS_AES_"), "{said}");
+    assert!(
+        said.starts_with("ssl.ciphersuites: no supported suite; expected one of TLS_AES_"),
+        "{said}"
+    );
     let one = Some(vec![String::from("TLS_AES_128_GCM_SHA256")]);
     Acceptor::load(&TlsContext { cipher_suites: one.clone(), ..good.clone() })
-        .expect("it is known");
+        .expect("unsupported setting");
     let old = TlsContext { cipher_suites: one, versions: [TlsVersion::V1_2].into(), ..good };
     assert!(error(&old).starts_with("ssl.enabledProtocols with ssl.ciphersuites: "));
 }
@@ -296,15 +300,16 @@ fn vector(name: &str) -> Store {
     Store { password: Password::new("secret"), ..Store::at(location) }
 }
 
-/// One server calls another by this name: as whom it is let in, or all that either side objects.
+/// Connects one server to another as `host`. Returns the authenticated subject, or the errors of
+/// both sides.
 async fn call(from: &TlsContext, to: &TlsContext, host: &str) -> Result<String, String> {
     let listener = TcpListener::bind("127.0.0.1:0").await.expect("a free port");
-    let addr = listener.local_addr().expect("it is bound");
-    let calling = TcpStream::connect(addr).await.expect("it listens");
-    let (called, remote) = listener.accept().await.expect("it was called");
-    let (connector, door) = (Connector::to_peers(from).expect("its files are right"), door(to));
+    let addr = listener.local_addr().expect("no local address");
+    let calling = TcpStream::connect(addr).await.expect("connect failed");
+    let (called, remote) = listener.accept().await.expect("accept failed");
+    let (connector, door) = (Connector::to_peers(from).expect("invalid stores"), door(to));
     match tokio::join!(connector.secure(calling, host), door.let_in(called, remote.ip())) {
-        (Ok(_), Ok(stream)) => Ok(stream.subject().expect("it is asked for").to_owned()),
+        (Ok(_), Ok(stream)) => Ok(stream.subject().expect("no client certificate").to_owned()),
         (calling, called) => Err(format!("{:?} {:?}", calling.err(), called.err())),
     }
 }
@@ -316,7 +321,7 @@ fn assert_refused(outcome: Result<String, String>, why: &str) {
 }
 
 #[tokio::test]
-async fn a_certificate_of_version_1_needs_the_signature_of_a_root() {
+async fn v1_certificate_requires_trusted_root() {
     for version in [TlsVersion::V1_2, TlsVersion::V1_3] {
         let trusting = |root| TlsContext {
             versions: [version].into(),
@@ -333,44 +338,47 @@ async fn a_certificate_of_version_1_needs_the_signature_of_a_root() {
 }
 
 #[tokio::test]
-async fn a_certificate_in_the_trust_store_stands_for_itself() {
+async fn accepts_directly_trusted_certificate() {
     let mut authority = Authority::new();
     let mut own = |is_ca, last_year| {
         let (key, mut params) = (KeyPair::generate().expect("a key"), CertificateParams::default());
         (params.is_ca, params.not_after) = (is_ca, rcgen::date_time_ymd(last_year, 1, 1));
-        let pem = params.self_signed(&key).expect("it signs itself").pem() + &key.serialize_pem();
+        let pem = params.self_signed(&key).expect("signing failed").pem() + &key.serialize_pem();
         authority.issuer = Issuer::new(params, key);
         let store = authority.file("own.pem", &pem);
         let signed = authority.file("boss.pem", &authority.identity("boss", "127.0.0.1"));
         (with_stores(store.clone(), store.clone()), with_stores(signed, store))
     };
     let (root, signed) = own(IsCa::Ca(BasicConstraints::Unconstrained), 4000);
-    call(&root, &root, "localhost").await.expect("as `openssl req -x509` makes them");
+    call(&root, &root, "localhost").await.expect("a self-signed CA is trusted");
     call(&signed, &root, "localhost").await.expect("an authority signs others");
     let (leaf, signed) = own(IsCa::NoCa, 4000);
-    call(&leaf, &leaf, "localhost").await.expect("as keytool makes them");
+    call(&leaf, &leaf, "localhost").await.expect("a self-signed leaf is trusted");
     assert_refused(call(&signed, &leaf, "localhost").await, "unknown issuer");
     let (old, _) = own(IsCa::NoCa, 2000);
-    assert_refused(call(&old, &old, "localhost").await, "it expired on 2000-01-01T00:00:00Z");
+    assert_refused(
+        call(&old, &old, "localhost").await,
+        "certificate expired on 2000-01-01T00:00:00Z",
+    );
 }
 
 #[tokio::test]
-async fn a_certificate_without_its_key_proves_nothing() {
+async fn rejects_certificate_with_wrong_key() {
     let authority = Authority::new();
     let tls = authority.server();
     for version in [TlsVersion::V1_2, TlsVersion::V1_3] {
-        let chain = context::identity(&tls).expect("its file is right").cert;
-        let key = store::identity(&vector("version-1.pem")).expect("its file is right").key;
+        let chain = context::identity(&tls).expect("invalid key store").cert;
+        let key = store::identity(&vector("version-1.pem")).expect("invalid key store").key;
         let mut config = authority.client(None, version);
         config.client_auth_cert_resolver = context::shown(CertifiedKey::new(chain, key));
         let (refused, _caller) = let_in(&door(&tls), outcome(config)).await;
-        let said = refused.expect_err("the key is another one").to_string();
+        let said = refused.expect_err("the key does not match").to_string();
         assert!(said.contains("bad signature"), "{said}");
     }
 }
 
 #[tokio::test]
-async fn servers_have_certificates_of_their_hosts() {
+async fn verifies_peer_host_names() {
     let checking = |tls| TlsContext {
         side: Side::Quorum,
         checks_servers: true,
@@ -378,10 +386,10 @@ async fn servers_have_certificates_of_their_hosts() {
         reverse_lookup: true,
         ..tls
     };
-    // It has a common name and no other.
+    // This certificate has a common name but no alternative names.
     let named = checking(with_stores(vector("java8.jks"), vector("members.jks")));
-    call(&named, &named, "localhost").await.expect("it is called by that name");
-    call(&named, &named, "127.0.0.1").await.expect("that is the name of its address");
+    call(&named, &named, "localhost").await.expect("the common name matches");
+    call(&named, &named, "127.0.0.1").await.expect("reverse DNS matches");
     let why = "ssl.quorum.hostnameVerification: not a certificate of";
     assert_refused(call(&named, &named, "other").await, why);
     let no_lookup = TlsContext { reverse_lookup: false, ..named.clone() };
@@ -390,8 +398,8 @@ async fn servers_have_certificates_of_their_hosts() {
     assert_refused(call(&named, &no_lookup, "localhost").await, of_caller);
     let authority = Authority::new();
     let by_address = checking(authority.server());
-    call(&by_address, &by_address, "other").await.expect("the name has led to its address");
-    // Beside other names the common one does not count.
+    call(&by_address, &by_address, "other").await.expect("the address matches");
+    // The common name is ignored when there are alternative names.
     let key_store = authority.file("far.pem", &authority.identity("localhost", "10.0.0.1"));
     let far = TlsContext { key_store, ..by_address.clone() };
     assert_refused(call(&by_address, &far, "localhost").await, why);
@@ -404,10 +412,10 @@ async fn an_address_does_not_match_a_dns_name() {
     let (key, mut params) = (KeyPair::generate().expect("a key"), CertificateParams::default());
     params.subject_alt_names =
         vec![rcgen::SanType::DnsName("127.0.0.1".try_into().expect("ASCII"))];
-    let pem = params.signed_by(&key, &authority.issuer).expect("it signs").pem();
+    let pem = params.signed_by(&key, &authority.issuer).expect("signing failed").pem();
     let key_store = authority.file("dns.pem", &(pem + &key.serialize_pem()));
     let refused = call(&tls, &TlsContext { key_store, ..tls.clone() }, "127.0.0.1").await;
-    assert_refused(refused, "not a certificate of 127.0.0.1, but of DNS:127.0.0.1");
+    assert_refused(refused, "not a certificate of 127.0.0.1; valid for DNS:127.0.0.1");
 }
 
 #[tokio::test]
@@ -425,8 +433,8 @@ async fn sessions_are_not_resumed() {
                 stream.conn.handshake_kind()
             })
             .await;
-            let stream = stream.expect("it is trusted");
-            stream.write_all(Bytes::from_static(b"x")).await.expect("it is open");
+            let stream = stream.expect("handshake failed");
+            stream.write_all(Bytes::from_static(b"x")).await.expect("write failed");
             assert_eq!(client.join().expect("no panic"), Some(rustls::HandshakeKind::Full));
         }
     }
@@ -441,7 +449,7 @@ fn unsupported_suites_are_reported() {
         ..authority.server()
     };
     let error = Acceptor::load(&with("TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256")).expect_err("no RSA");
-    assert!(error.starts_with("ssl.ciphersuites: no supported suite fits the key"), "{error}");
+    assert!(error.starts_with("ssl.ciphersuites: no supported suite matches the key"), "{error}");
     let warnings = checks::warnings(&with("TLS_AES_128_GCM_SHA256"), UnixTime::now());
     assert!(warnings[0].ends_with(CBC) && warnings[1].contains("TLSv1.2"), "{warnings:?}");
 }
@@ -451,7 +459,7 @@ fn expiry_is_reported_with_file_subject_and_date() {
     let authority = Authority::new();
     let (key, mut params) = (KeyPair::generate().expect("a key"), CertificateParams::default());
     params.not_after = rcgen::date_time_ymd(2000, 1, 1);
-    let pem = params.self_signed(&key).expect("it signs itself").pem() + &key.serialize_pem();
+    let pem = params.self_signed(&key).expect("signing failed").pem() + &key.serialize_pem();
     let store = authority.file("own.pem", &pem);
     let tls = with_stores(store.clone(), store.clone());
     let problems = |days: i64| {
@@ -470,7 +478,7 @@ fn expiry_is_reported_with_file_subject_and_date() {
 }
 
 #[test]
-fn unsupported_algorithms_in_the_own_stores_stop_the_start() {
+fn unsupported_algorithms_fail_startup() {
     let sha512 = with_stores(vector("ecdsa-sha512.pem"), vector("ecdsa-sha512-root.pem"));
     let error = Connector::to_peers(&sha512).expect_err("no other server would accept it");
     assert!(error.contains("signature algorithm ecdsa-with-SHA512 is not supported"), "{error}");
@@ -480,10 +488,10 @@ fn unsupported_algorithms_in_the_own_stores_stop_the_start() {
 }
 
 #[test]
-fn a_store_that_changes_is_taken_once_it_is_whole() {
+fn reloads_store_only_when_fully_written() {
     let authority = Authority::new();
     let watched = Watcher::new(&authority.server(), context::identity);
-    let (mut watcher, current) = watched.expect("its files are right");
+    let (mut watcher, current) = watched.expect("invalid stores");
     let (first, renewed) = (current.get(), authority.identity("renewed", "127.0.0.1"));
     watcher.look();
     authority.file("server.pem", &renewed[..renewed.len() / 2]);
@@ -491,7 +499,7 @@ fn a_store_that_changes_is_taken_once_it_is_whole() {
     assert!(Arc::ptr_eq(&current.get(), &first));
     authority.file("server.pem", &renewed);
     watcher.look();
-    let expected = CertificateDer::from_pem_slice(renewed.as_bytes()).expect("it is PEM");
+    let expected = CertificateDer::from_pem_slice(renewed.as_bytes()).expect("invalid PEM");
     assert_eq!(current.get().cert, [expected]);
 }
 
@@ -526,7 +534,8 @@ async fn without_reloading_only_removals_from_the_trust_store_apply() {
 #[tokio::test]
 async fn a_client_verifies_the_host_according_to_fips_mode() {
     let authority = Authority::new();
-    // The common name, an alternative name, the host, and the outcome with and without FIPS mode.
+    // Each case has a common name, an alternative name, a host, and the result with and without
+    // FIPS mode.
     for (common, alternative, host, expected) in [
         ("server", Some("127.0.0.1"), "127.0.0.1", [true, true]),
         ("server", Some("127.0.0.1"), "zk1.example", [false, true]),
@@ -541,7 +550,7 @@ async fn a_client_verifies_the_host_according_to_fips_mode() {
         let mut params = CertificateParams::new(names).expect("a name");
         params.distinguished_name.push(DnType::CommonName, common);
         let key = KeyPair::generate().expect("a key");
-        let pem = params.signed_by(&key, &authority.issuer).expect("it signs").pem();
+        let pem = params.signed_by(&key, &authority.issuer).expect("signing failed").pem();
         let key_store = authority.file("named.pem", &(pem + &key.serialize_pem()));
         let door =
             door(&TlsContext { key_store, client_auth: ClientAuth::None, ..authority.server() });
@@ -554,8 +563,8 @@ async fn a_client_verifies_the_host_according_to_fips_mode() {
             let connector = Connector::from_properties(&config.tls.expect("TLS is on"));
             let connector = connector.expect("the store is valid");
             let listener = TcpListener::bind("127.0.0.1:0").await.expect("a free port");
-            let address = listener.local_addr().expect("it is bound");
-            let client = TcpStream::connect(address).await.expect("it listens");
+            let address = listener.local_addr().expect("no local address");
+            let client = TcpStream::connect(address).await.expect("connect failed");
             let (server, remote) = listener.accept().await.expect("a connection");
             let (outcome, _) =
                 tokio::join!(connector.secure(client, host), door.let_in(server, remote.ip()));

@@ -16,7 +16,7 @@ pub struct Trust {
     certificates: Vec<CertificateDer<'static>>,
     /// The certificates that may sign others.
     anchors: Vec<CertificateDer<'static>>,
-    /// Java shows a certificate only if its issuer is among these.
+    /// The issuers advertised to clients. Java presents a certificate only if its issuer is listed.
     issuers: Vec<DistinguishedName>,
     unusable: Vec<String>,
     algorithms: WebPkiSupportedAlgorithms,
@@ -24,17 +24,18 @@ pub struct Trust {
 }
 
 impl Trust {
-    /// Trusts these certificates.
+    /// Creates a verifier that trusts `certificates`.
     ///
     /// # Errors
-    /// A certificate is malformed, or none has a supported key.
+    /// Fails if a certificate is malformed or none has a supported key.
     pub fn new(certificates: Vec<CertificateDer<'static>>) -> Result<Trust, String> {
         let (mut anchors, mut issuers, mut unusable) = (Vec::new(), Vec::new(), Vec::new());
         for (certificate, number) in certificates.iter().zip(1..) {
             let parsed = Certificate::parse(certificate)
-                .map_err(|_| format!("its certificate number {number} cannot be read"))?;
+                .map_err(|_| format!("cannot parse certificate {number}"))?;
             unusable.extend(parsed.check_key().err().as_ref().map(describe_certificate_error));
-            // Otherwise the owner of a trusted leaf could issue any identity.
+            // Only CAs become anchors; otherwise the owner of a trusted leaf could issue any
+            // identity.
             let may_sign = parsed.is_authority();
             if may_sign {
                 anchors.push(certificate.clone());
@@ -43,18 +44,18 @@ impl Trust {
             issuers.push(issuer.as_raw().to_vec().into());
         }
         if unusable.len() == certificates.len() {
-            return Err(format!("it has no usable certificate: {}", unusable.join("; ")));
+            return Err(format!("no usable certificate: {}", unusable.join("; ")));
         }
         let algorithms = ring::default_provider().signature_verification_algorithms;
         Ok(Trust { certificates, anchors, issuers, unusable, algorithms, is_mandatory: true })
     }
 
-    /// The same, and a caller may show no certificate at all.
+    /// Makes client certificates optional.
     pub fn or_nobody(self) -> Trust {
         Trust { is_mandatory: false, ..self }
     }
 
-    /// A reason for each certificate of the store whose key is not supported.
+    /// Returns an error message for each certificate in the store whose key is not supported.
     pub fn unusable(&self) -> &[String] {
         &self.unusable
     }
@@ -78,7 +79,7 @@ impl Trust {
         let mut intermediates = intermediates.collect::<Result<Vec<_>, _>>()?;
         let anchors = self.anchors.iter().filter_map(|der| Certificate::parse(der).ok());
         let anchors: Vec<Certificate<'_>> = anchors.collect();
-        // A path ends at the first trusted authority, also if the peer has sent a copy of it.
+        // A path ends at the first trusted CA, even if the peer sent a copy of it.
         intermediates.retain(|sent| {
             !anchors.iter().any(|it| it.subject() == sent.subject() && it.key() == sent.key())
         });

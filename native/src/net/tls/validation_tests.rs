@@ -1,4 +1,4 @@
-//! Certificate chains that Java accepts or refuses.
+//! Tests that certificate chains are accepted or rejected as in Java.
 
 use rcgen::{
     BasicConstraints, CertificateParams, CidrSubnet, CustomExtension, DistinguishedName, DnType,
@@ -13,7 +13,7 @@ use crate::net::tls_error::describe_certificate_error;
 
 const NETSCAPE_CERT_TYPE: &[u64] = &[2, 16, 840, 1, 113_730, 1, 1];
 const POLICIES: &[u64] = &[2, 5, 29, 32];
-/// A list with the policy 1.2.3.
+/// A DER-encoded policy list that contains the policy 1.2.3.
 const ONE_POLICY: &[u8] = &[0x30, 6, 0x30, 4, 6, 2, 0x2a, 3];
 
 fn name(common: &str) -> DistinguishedName {
@@ -52,7 +52,7 @@ fn issue(from_root: Vec<CertificateParams>) -> Vec<CertificateDer<'static>> {
             Some(issuer) => params.signed_by(&key, issuer),
             None => params.self_signed(&key),
         };
-        chain.insert(0, signed.expect("it signs").der().clone());
+        chain.insert(0, signed.expect("signing failed").der().clone());
         issuer = Some(Issuer::new(params, key));
     }
     chain
@@ -65,7 +65,7 @@ fn validate(chain: &[CertificateDer<'static>], role: Role) -> Result<(), String>
     outcome.map_err(|error| describe_certificate_error(&error))
 }
 
-/// Checks the outcome in both roles; `refusal` is a part of the reason.
+/// Checks the result in both roles. `refusal` is a substring of the expected error.
 #[track_caller]
 fn check(from_root: Vec<CertificateParams>, refusal: Option<&str>) {
     let chain = issue(from_root);

@@ -1,7 +1,7 @@
-//! JKS, which keytool writes by default up to Java 8.
+//! A reader for JKS, the default keytool format up to Java 8.
 //!
-//! It is read here because the crate for it panics on some files.
-//! Source: OpenJDK's `JavaKeyStore` and `sun.security.provider.KeyProtector`.
+//! The format is parsed here because the available crate panics on some files. Based on OpenJDK's
+//! `JavaKeyStore` and `sun.security.provider.KeyProtector`.
 
 use pkcs8::der::Decode;
 use pkcs8::der::asn1::AnyRef;
@@ -10,7 +10,7 @@ use sha1_smol::{DIGEST_LENGTH, Sha1};
 
 use super::{Entries, KeyEntry, WRONG_PASSWORD};
 
-/// What stands between password and content in the checksum.
+/// The fixed string hashed between the password and the contents in the checksum.
 const WHITENER: &[u8] = b"Mighty Aphrodite";
 const PRIVATE_KEY: usize = 1;
 const TRUSTED_CERTIFICATE: usize = 2;
@@ -23,14 +23,11 @@ pub(super) fn read(bytes: &[u8], password: &str) -> Result<Entries, String> {
     }
     let mut rest = Fields(content);
     rest.entries(&password).ok_or_else(|| {
-        format!(
-            "it cannot be read as JKS: a wrong field near byte {}",
-            content.len() - rest.0.len()
-        )
+        format!("invalid JKS file: malformed field near byte {}", content.len() - rest.0.len())
     })
 }
 
-/// What is left of the file.
+/// A reader over the remaining bytes of a JKS file.
 struct Fields<'a>(&'a [u8]);
 
 impl<'a> Fields<'a> {
@@ -45,7 +42,7 @@ impl<'a> Fields<'a> {
                 PRIVATE_KEY => {
                     let alias = String::from_utf8_lossy(alias).into_owned();
                     let key = decrypt(self.sized(4)?, password)
-                        .ok_or(format!("the key {alias:?} has another password than the store"));
+                        .ok_or(format!("the key {alias:?} does not use the store's password"));
                     let chain = (0..self.number(4)?).map(|_| self.certificate(version));
                     entries.keys.push(KeyEntry {
                         alias,
@@ -66,7 +63,7 @@ impl<'a> Fields<'a> {
         Some(self.sized(4)?.to_vec().into())
     }
 
-    /// Bytes behind their length, which takes `width` bytes.
+    /// Reads a byte string with a `width`-byte length prefix.
     fn sized(&mut self, width: usize) -> Option<&'a [u8]> {
         let len = self.number(width)?;
         self.0.split_off(..len)
@@ -78,7 +75,8 @@ impl<'a> Fields<'a> {
     }
 }
 
-/// A key is stored as a salt, the key under a chain of hashes that begins there, and a checksum.
+/// Decrypts a key entry, which consists of a salt, the key XORed with a SHA-1 chain seeded by that
+/// salt, and a checksum.
 fn decrypt(stored: &[u8], password: &[u8]) -> Option<PrivateKeyDer<'static>> {
     let [_algorithm, protected] = Vec::<AnyRef>::from_der(stored).ok()?[..] else { return None };
     let (salt, rest) = protected.value().split_first_chunk()?;
@@ -100,7 +98,7 @@ mod tests {
 
     const STORE: &[u8] = include_bytes!("../../../../../tests/vectors/stores/java8.jks");
 
-    /// The key in a store of this content and a right checksum.
+    /// Appends a valid checksum to `content` and reads the key from the resulting store.
     fn key_of(content: &[u8]) -> Result<Option<PrivateKeyDer<'static>>, String> {
         let checksum = sha1(&[b"\0s\0e\0c\0r\0e\0t", WHITENER, content]);
         let mut entries = read(&[content, &checksum].concat(), "secret")?;
@@ -108,12 +106,12 @@ mod tests {
     }
 
     #[test]
-    fn damage_under_a_right_checksum_gives_an_error_or_the_same_key() {
+    fn corruption_with_valid_checksum_never_yields_wrong_key() {
         let content = &STORE[..STORE.len() - DIGEST_LENGTH];
-        let key = key_of(content).expect("it is whole").expect("it has a key");
+        let key = key_of(content).expect("invalid store").expect("missing key");
         for at in 0..content.len() {
-            let said = key_of(&content[..at]).expect_err("it ends too early");
-            assert!(said.starts_with("it cannot be read as JKS"), "{said}");
+            let said = key_of(&content[..at]).expect_err("truncated store");
+            assert!(said.starts_with("invalid JKS file"), "{said}");
             let mut changed = content.to_vec();
             changed[at] ^= 0xff;
             assert!(key_of(&changed).ok().flatten().is_none_or(|found| found == key), "{at}");

@@ -1,4 +1,4 @@
-//! PKCS #8 keys that are encrypted with the schemes from before PBES2, which ZooKeeper reads.
+//! Decrypts PKCS #8 keys that use the legacy (pre-PBES2) schemes supported by ZooKeeper.
 //!
 //! Source: RFC 7292, appendices B and C; RFC 8018, sections 5.1 and 6.1.
 
@@ -14,7 +14,7 @@ use pkcs12::pbe_params::Pkcs12PbeParams;
 #[derive(Clone, Copy)]
 enum Scheme {
     Sha1TripleDes,
-    /// With a key of this many bytes.
+    /// SHA-1 with RC2; the value is the key length in bytes.
     Sha1Rc2(usize),
     Md5Des,
 }
@@ -27,7 +27,7 @@ pub struct EncryptedKey<'a> {
 }
 
 impl<'a> EncryptedKey<'a> {
-    /// Parses an `EncryptedPrivateKeyInfo`; `None` if it uses another scheme.
+    /// Parses an `EncryptedPrivateKeyInfo`. Returns `None` if it uses a different scheme.
     pub fn parse(der: &'a [u8]) -> Option<EncryptedKey<'a>> {
         let [algorithm, data] = Vec::<AnyRef<'a>>::from_der(der).ok()?.try_into().ok()?;
         let algorithm: AlgorithmIdentifierRef<'a> = algorithm.decode_as().ok()?;
@@ -43,7 +43,7 @@ impl<'a> EncryptedKey<'a> {
         Some(EncryptedKey { scheme, parameters, ciphertext })
     }
 
-    /// The key in PKCS #8; `None` if the password is wrong.
+    /// Returns the decrypted PKCS #8 key, or `None` if the password is wrong.
     pub fn decrypt(&self, password: &str) -> Option<Vec<u8>> {
         let (salt, rounds) = (self.parameters.salt.as_bytes(), self.parameters.iterations);
         let derive =
@@ -59,7 +59,7 @@ impl<'a> EncryptedKey<'a> {
                 self.cbc::<des::Des>(&derived[..8], &derived[8..])
             }
         };
-        // With a wrong password the padding is valid once in 256 times.
+        // A wrong password yields valid padding once in 256 attempts, so also check the structure.
         plain.filter(|plain| PrivateKeyInfoRef::from_der(plain).is_ok())
     }
 

@@ -1,4 +1,4 @@
-//! PEM, as it is after editors, YAML and `cat` have had it.
+//! A lenient PEM reader that tolerates changes made by editors, YAML indentation and `cat`.
 
 use pkcs8::EncryptedPrivateKeyInfoRef;
 use pkcs8::der::{Reader, SliceReader};
@@ -10,14 +10,14 @@ use super::{Chain, Entries, KeyEntry, NO_KEY, WRONG_PASSWORD};
 
 const BEGIN: &str = "-----BEGIN";
 const END: &str = "-----END";
-/// The header of a key that OpenSSL has encrypted in its own way, from before PKCS #8.
+/// The header of a key encrypted in OpenSSL's legacy (pre-PKCS #8) format.
 const OLD_ENCRYPTION: &str = "Proc-Type: 4,ENCRYPTED";
-const CONVERT: &str = "its private key is encrypted in a way that is not read; convert it with \
+const CONVERT: &str = "the private key uses an unsupported encryption scheme; convert it with \
     \"openssl pkcs8 -topk8 -v1 PBE-SHA1-3DES -in KEY.pem -out NEW.pem\", which ZooKeeper reads too";
-/// Other labels of a certificate that ZooKeeper reads.
+/// Other certificate labels that ZooKeeper accepts.
 const OTHER_LABELS: [&str; 2] = ["TRUSTED CERTIFICATE-", "X509 CERTIFICATE-"];
 
-/// The password is asked for only if a key is encrypted.
+/// Parses a PEM file. `password` is called only if the key is encrypted.
 pub(super) fn read(
     text: &str,
     password: impl FnOnce() -> Result<String, String>,
@@ -29,7 +29,7 @@ pub(super) fn read(
     let text = OTHER_LABELS.into_iter().fold(tidied(text), relabel);
     let sections = CertificateDer::pem_slice_iter(text.as_bytes());
     let chain: Result<Chain, _> = sections.map(|it| it.map(without_trust_settings)).collect();
-    let chain = chain.map_err(|error| format!("this is not PEM: {error}"))?;
+    let chain = chain.map_err(|error| format!("invalid PEM: {error}"))?;
     let key =
         PrivateKeyDer::from_pem_slice(text.as_bytes()).or_else(|_| decrypted(&text, password));
     Ok(Entries {
@@ -44,8 +44,8 @@ fn without_trust_settings(section: CertificateDer<'static>) -> CertificateDer<'s
     first.map_or(section, CertificateDer::from)
 }
 
-/// Without blanks around lines, and with each section on a new line. As in ZooKeeper, a section
-/// that is commented out is skipped.
+/// Trims each line and starts each section on a new line. As in ZooKeeper, commented-out sections
+/// are skipped.
 fn tidied(text: &str) -> String {
     let text = text.replace('\u{feff}', "");
     let is_comment = |section: &str| section.split_once(END).is_some_and(|it| it.0.contains('#'));

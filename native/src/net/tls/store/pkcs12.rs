@@ -1,4 +1,5 @@
-//! PKCS12, which OpenSSL writes, and keytool by default since Java 9, whatever the file is named.
+//! A reader for PKCS12, which OpenSSL writes and which is keytool's default since Java 9,
+//! regardless of the file extension.
 
 use p12_keystore::error::Error;
 use p12_keystore::{Certificate, KeyStore, KeyStoreEntry, Pkcs12ImportPolicy};
@@ -10,7 +11,7 @@ pub(super) fn read(bytes: &[u8], password: &str) -> Result<Entries, String> {
     let open = |policy| {
         KeyStore::from_pkcs12(bytes, password, policy).map_err(|error| match error {
             Error::MacError(_) => String::from(WRONG_PASSWORD),
-            error => format!("it cannot be read as PKCS12: {error}"),
+            error => format!("invalid PKCS12 file: {error}"),
         })
     };
     let mut store = open(Pkcs12ImportPolicy::Relaxed)?;

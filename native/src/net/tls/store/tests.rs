@@ -1,4 +1,5 @@
-//! Stores as their makers write them; `make.sh` beside them has the commands.
+//! Tests with stores written by keytool and OpenSSL. `make.sh` in the vectors directory generates
+//! them.
 
 use zablab_core::config::Password;
 
@@ -16,12 +17,12 @@ fn bytes(name: &str) -> Vec<u8> {
 
 fn file(folder: &TempDir, content: &[u8]) -> String {
     let path = folder.path().join("file");
-    fs::write(&path, content).expect("the folder takes files");
+    fs::write(&path, content).expect("write failed");
     path.display().to_string()
 }
 
 #[test]
-fn key_stores_open_with_their_password_and_no_other() {
+fn key_stores_require_correct_password() {
     for (name, password, chain_len) in [
         ("java8.jks", "secret", 1),
         ("java8.p12", "secret", 1),
@@ -41,8 +42,8 @@ fn key_stores_open_with_their_password_and_no_other() {
 }
 
 #[test]
-fn trust_stores_have_their_root_and_no_key() {
-    let root = certificates(&vector("root.pem", "")).expect("it is PEM");
+fn reads_root_certificate_from_trust_stores() {
+    let root = certificates(&vector("root.pem", "")).expect("invalid PEM");
     for name in ["java8-trust.jks", "java17-trust.p12", "openssl-trust.p12", "root.pem"] {
         assert_eq!(certificates(&vector(name, "secret")).expect(name), root);
         assert_eq!(identity(&vector(name, "secret")).expect_err(name), NO_KEY);
@@ -53,7 +54,7 @@ fn trust_stores_have_their_root_and_no_key() {
 }
 
 #[test]
-fn pem_keys_with_the_encryption_that_zookeeper_reads_are_read() {
+fn reads_pem_keys_with_legacy_encryption() {
     for name in ["pbes1.pem", "pbe-sha1-rc2.pem", "pbe-md5-des.pem"] {
         identity(&vector(name, "secret")).expect(name);
         assert_eq!(identity(&vector(name, "wrong")).expect_err(name), WRONG_PASSWORD);
@@ -61,13 +62,13 @@ fn pem_keys_with_the_encryption_that_zookeeper_reads_are_read() {
 }
 
 #[test]
-fn a_trusted_certificate_of_openssl_is_read() {
+fn reads_openssl_trusted_certificate() {
     let read = |name| certificates(&vector(name, "")).expect(name);
     assert_eq!(read("trusted-root.pem"), read("root.pem"));
 }
 
 #[test]
-fn a_certificate_that_is_commented_out_is_skipped() {
+fn skips_commented_out_certificate() {
     let folder = TempDir::new();
     let [kept, other] = ["root.pem", "p521-root.pem"].map(|name| text::decode(&bytes(name)));
     let removed: String = other.lines().flat_map(|line| ["# ", line, "\n"]).collect();
@@ -78,31 +79,31 @@ fn a_certificate_that_is_commented_out_is_skipped() {
 }
 
 #[test]
-fn a_key_that_cannot_be_used_says_why() {
+fn reports_reason_for_unusable_key() {
     let why = |name| identity(&vector(name, "secret")).expect_err(name);
     assert_eq!(why("java8-dsa.jks"), UNKNOWN_KEY);
-    assert_eq!(why("java8-keypass.jks"), "the key \"zk\" has another password than the store");
+    assert_eq!(why("java8-keypass.jks"), "the key \"zk\" does not use the store's password");
     assert!(why("pbe-sha1-rc4.pem").contains("openssl pkcs8 -topk8"));
-    let other = certificates(&vector("root.pem", "")).expect("it is PEM");
-    identity_with(other, &vector("java8.p12", "secret")).expect_err("it is another's key");
+    let other = certificates(&vector("root.pem", "")).expect("invalid PEM");
+    identity_with(other, &vector("java8.p12", "secret")).expect_err("the key should not match");
 }
 
 #[test]
-fn a_file_with_the_password_counts_instead() {
+fn password_file_overrides_password() {
     let folder = TempDir::new();
     let with = |name, path| identity(&Store { password_path: Some(path), ..vector(name, "wrong") });
     for content in ["secret", "secret\n", "\u{feff}secret\r\n"] {
         with("java8.jks", file(&folder, content.as_bytes())).expect(content);
     }
-    let said = with("java8.jks", "/nowhere".into()).expect_err("it is not there");
-    assert!(said.starts_with("its passwordPath /nowhere: No such file"), "{said}");
-    with("version-1.pem", "/nowhere".into()).expect("it needs none");
+    let said = with("java8.jks", "/nowhere".into()).expect_err("the file is missing");
+    assert!(said.starts_with("cannot read passwordPath /nowhere: No such file"), "{said}");
+    with("version-1.pem", "/nowhere".into()).expect("no password is needed");
 }
 
 #[test]
-fn pem_is_read_as_editors_save_it() {
+fn reads_pem_with_any_encoding_and_line_endings() {
     let (folder, text) = (TempDir::new(), text::decode(&bytes("version-1.pem")));
-    let clean = identity(&vector("version-1.pem", "")).expect("it is PEM").cert;
+    let clean = identity(&vector("version-1.pem", "")).expect("invalid PEM").cert;
     let variants: [Vec<u8>; 6] = [
         format!("\u{feff}{}", text.replace('\n', "\r\n")).into(),
         format!("\u{feff}{text}").encode_utf16().flat_map(u16::to_le_bytes).collect(),
