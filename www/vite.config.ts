@@ -1,5 +1,3 @@
-import { existsSync } from "node:fs";
-
 import { svelte } from "@sveltejs/vite-plugin-svelte";
 import { defineConfig } from "vitest/config";
 
@@ -11,21 +9,22 @@ import { atOnce, compressed, firstRun, noHydration, plainImports, policy } from 
  * all the rest, which packs better than many files that share little.
  */
 const CHUNKS = [
-  { name: "early", test: /\/src\/(early|shell\/route|i18n\/(files|language))\.ts$/, priority: 1 },
+  { name: "early", test: /[\\/]src[\\/](early|shell[\\/]route|i18n[\\/](files|language))\.ts$/, priority: 1 },
   { name: "lab", tags: ["$initial" as const] },
   // A lesson is one file.
-  { name: (id: string) => /\/lessons\/([\w-]+)\/(run\.json|practice\.txt|en\.md|zh-CN\.md)/.exec(id)?.[1]?.concat("-lesson") ?? null },
+  { name: (id: string) => /[\\/]lessons[\\/]([\w-]+)[\\/](run\.json|practice\.txt|en\.md|zh-CN\.md)/.exec(id)?.[1]?.concat("-lesson") ?? null },
 ];
 
-// Every address is relative: the folder that comes out works from any sub-path.
+/** Compression and the WebAssembly module are expected to dominate the build time. */
+const CHECKS = { bundlerTimings: false, pluginTimings: false };
+
+// All URLs are relative, so that the output works under any path.
 export default defineConfig({
   base: "./",
   plugins: [svelte(), policy, firstRun, atOnce, plainImports, noHydration, offline, compressed],
-  worker: { format: "es" },
+  worker: { format: "es", rolldownOptions: { checks: CHECKS } },
   build: {
     target: "es2022",
-    // The page that waits for the first build (xtask/src/page.rs) stays until it is replaced.
-    emptyOutDir: existsSync(new URL("dist/assets", import.meta.url)),
     assetsInlineLimit: 0,
     // One style sheet, so that no script has to wait for another: without it each part that is loaded
     // later would bring a list of what it needs.
@@ -34,9 +33,8 @@ export default defineConfig({
     rolldownOptions: {
       output: { codeSplitting: { groups: CHUNKS } },
       // Else all of Svelte that any part uses is in the first script, as its index imports it.
-      treeshake: { moduleSideEffects: [{ test: /svelte\/src\/internal\/client\//, sideEffects: false }] },
-      // That compressing takes half of the time is no fault.
-      checks: { bundlerTimings: false, pluginTimings: false },
+      treeshake: { moduleSideEffects: [{ test: /svelte[\\/]src[\\/]internal[\\/]client[\\/]/, sideEffects: false }] },
+      checks: CHECKS,
     },
   },
   test: { include: ["tests/**/*.test.ts"], environment: "node", testTimeout: 30_000 },

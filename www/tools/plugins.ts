@@ -99,7 +99,8 @@ const small = {
  */
 export const compressed: Plugin = {
   name: "compressed",
-  apply: "build",
+  // `cargo xtask lab` serves over loopback, where compression only costs build time.
+  apply: (_, { command, mode }) => command === "build" && mode !== "lab",
   async writeBundle({ dir = "dist" }) {
     const files = await readdir(dir, { recursive: true, withFileTypes: true });
     await Promise.all(files.filter((file) => file.isFile()).map(async ({ parentPath, name }) => {

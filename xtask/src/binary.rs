@@ -1,48 +1,70 @@
-//! Building a program of this workspace, and finding it.
+//! Builds and runs the workspace's binaries.
 
-use std::path::PathBuf;
 use std::process::Command;
 
-use crate::shell::{Result, cargo, run_lines};
+use crate::os;
+use crate::shell::{Result, cargo, run_lines, run_merged};
 
-/// Builds the program and says where it is.
+const MESSAGE_FORMAT: &str = "--message-format=json-render-diagnostics";
+
+/// `cargo zablab` and `cargo zablab-sim`: builds a binary if needed, and runs it.
+pub fn run(arguments: &[String]) -> Result {
+    let (name, arguments) = match arguments {
+        [name, rest @ ..] if name == "zablab" || name == "zablab-sim" => (name, rest),
+        _ => return Err("usage: cargo xtask run zablab|zablab-sim [ARGUMENT...]".into()),
+    };
+    let executable = user_build(name)?;
+    let error = os::exec(Command::new(&executable).args(arguments));
+    Err(format!("cannot run {executable}: {error}"))
+}
+
+/// Builds only the package `name`, which is fastest in a fresh clone, and returns the path of its
+/// binary. Prints nothing if the binary is up to date, and leaves standard input unread.
+pub fn user_build(name: &str) -> Result<String> {
+    if name == "zablab" {
+        os::require_server_support()?;
+    }
+    let mut build = cargo();
+    build.args(["build", "--locked", "--profile", "ci", "--package", name, "--bin", name]);
+    let mut executable = None;
+    run_merged(build.arg(MESSAGE_FORMAT), |line| {
+        if line.starts_with('{') {
+            executable = executable_of(line).or(executable.take());
+        } else if !line.trim_start().starts_with("Finished ") {
+            eprintln!("{line}");
+        }
+    })?;
+    executable.ok_or_else(|| format!("cargo reported no executable for {name}"))
+}
+
+/// Builds a binary with the profile and package selection of the tests, and returns its path.
+/// Any other selection would recompile the shared dependencies.
 pub fn build(name: &str) -> Result<String> {
     build_with(cargo(), name)
 }
 
-/// The same by a cargo that has its environment already.
-///
-/// Profile and packages are those of the tests: with other ones, cargo would compile shared
-/// dependencies again.
+/// Like [`build`], with a cargo command whose environment is already set.
 pub fn build_with(mut build: Command, name: &str) -> Result<String> {
     build.args(["build", "--locked", "--profile", "ci", "--workspace", "--bin", name]);
     built_by(build, name)
 }
 
-/// Builds the server alone, which is soonest: the core then lacks all that only the simulator and
-/// the page need.
-pub fn server() -> Result<String> {
-    let mut build = cargo();
-    build.args(["build", "--locked", "--profile", "ci", "--package", "zablab"]);
-    built_by(build, "zablab")
-}
-
-/// Builds the server as it is released, with these features.
-pub fn release(features: &str) -> Result<PathBuf> {
+/// Builds the server for release with these features, and returns its path.
+pub fn release(features: &str) -> Result<std::path::PathBuf> {
     let mut build = cargo();
     build.args(["build", "--locked", "--release", "--package", "zablab", "--features", features]);
-    built_by(build, "zablab").map(PathBuf::from)
+    built_by(build, "zablab").map(Into::into)
 }
 
-/// Runs a cargo that builds one program, and says where that is.
+/// Runs a cargo command that builds one executable, and returns the executable's path.
 pub fn built_by(mut build: Command, name: &str) -> Result<String> {
     let mut executable = None;
-    build.arg("--message-format=json-render-diagnostics");
+    build.arg(MESSAGE_FORMAT);
     run_lines(&mut build, |message| executable = executable_of(message).or(executable.take()))?;
-    executable.ok_or_else(|| format!("cargo did not say where {name} is"))
+    executable.ok_or_else(|| format!("cargo reported no executable for {name}"))
 }
 
-/// The path in one of cargo's messages, if it is about a binary.
+/// The executable's path in one of cargo's JSON messages.
 fn executable_of(message: &str) -> Option<String> {
     let (_, path) = message.split_once("\"executable\":\"")?;
     let (path, _) = path.split_once('"')?;

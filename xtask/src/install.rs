@@ -7,8 +7,8 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use crate::apt::apt;
+use crate::page;
 use crate::shell::{Result, cargo, root, run, succeeds};
-use crate::{page, wasm};
 
 /// The client library of the process tests, pinned.
 const KAZOO: [&str; 2] = ["kazoo==2.11.0", "pure-sasl==0.6.2"];
@@ -87,7 +87,7 @@ fn kazoo() -> Result {
 /// Chromium, what drives it for the tests inside the module, and letters for Chinese.
 fn browser() -> Result {
     let font = "/usr/share/fonts/opentype/noto/NotoSansCJK-Regular.ttc";
-    if [page::CHROMIUM, wasm::CHROMEDRIVER, font].iter().all(|file| Path::new(file).exists()) {
+    if [page::CHROMIUM, font].iter().all(|file| Path::new(file).exists()) {
         return Ok(());
     }
     let packages = ["chromium", "chromium-driver", "chromium-headless-shell", "fonts-noto-cjk"];

@@ -8,15 +8,17 @@ mod apt;
 mod bench;
 mod binary;
 mod install;
+mod lab;
 mod limits;
+mod os;
 mod package;
 mod page;
+mod progress;
 mod purity;
 mod shell;
 mod soak;
 mod test;
 mod tidy;
-mod up;
 mod wasm;
 
 use std::process::ExitCode;
@@ -24,7 +26,9 @@ use std::process::ExitCode;
 const USAGE: &str = "\
 usage: cargo xtask <command>
 
-  up [...]   build server and page, and run `zablab up` with these arguments
+  lab        build the lab and serve it; `--http PORT` changes the port from 8080
+  up [...]   the same, then build the server and run `zablab up` with these arguments
+  run NAME   build and run zablab or zablab-sim; short: `cargo zablab`, `cargo zablab-sim`
   page       build the page: a static folder that any web server can host
   package    build a tarball and a Debian package; `--no-page` leaves the page out, and
              `--binary FILE` packs a program that is built already
@@ -40,7 +44,9 @@ fn main() -> ExitCode {
     let command = arguments.next();
     let rest: Vec<String> = arguments.collect();
     let result = match (command.as_deref(), rest.is_empty()) {
-        (Some("up"), _) => up::up(&rest),
+        (Some("lab"), _) => lab::lab(&rest),
+        (Some("up"), _) => lab::up(&rest),
+        (Some("run"), _) => binary::run(&rest),
         (Some("bench"), _) => bench::bench(&rest),
         (Some("soak"), _) => soak::soak(&rest),
         (Some("package"), _) => package::package(&rest),

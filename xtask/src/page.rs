@@ -1,76 +1,90 @@
-//! The page: the static folder `www/dist`, which any web server can host under any path.
+//! Builds the page: static files that any web server can host under any path.
 
 use std::path::PathBuf;
 use std::process::Command;
 
+use crate::os;
+use crate::progress::{Progress, Step};
 use crate::shell::{Result, output, root, run, succeeds};
-use crate::wasm;
+use crate::wasm::{self, Profile};
 
-/// The browser of the tests.
+/// The browser that the tests use.
 pub const CHROMIUM: &str = "/usr/bin/chromium-headless-shell";
-/// The oldest Node that the page's tools run on.
+/// The oldest Node version that Vite supports.
 const NODE_MIN: (u32, u32) = (20, 19);
 
-/// `cargo xtask page`: builds the folder and says where it is.
+/// `cargo xtask page`: builds the page and prints its directory.
 pub fn page() -> Result {
     println!("{}", build()?.display());
     Ok(())
 }
 
-/// `cargo xtask size`: prints what the built page weighs; fails if that is over a budget.
+/// `cargo xtask size`: prints the sizes of the built page, and fails if one exceeds its budget.
 pub fn size() -> Result {
     run(Command::new("node").arg("tools/size.js").current_dir(www()))
 }
 
-/// Builds the folder.
+/// Builds the page for publishing, in `www/dist`.
 pub fn build() -> Result<PathBuf> {
-    tools()?;
-    std::thread::scope(|scope| {
-        let installing = scope.spawn(packages);
-        let built = wasm::build_beside_tools();
-        installing.join().expect("a failure is a value, not a panic").and(built)
-    })?;
-    bundle()?;
+    build_with(&Progress::new(), Profile::Release, bundler())?;
     Ok(www().join("dist"))
 }
 
-/// Whether the folder has a page, perhaps an older one.
-pub fn is_built() -> bool {
-    www().join("dist/assets").is_dir()
+/// Builds the page for local use: with a larger module, and without compressed copies. It has its
+/// own directory, so that it is never embedded or published by mistake.
+pub fn build_for_lab(progress: &Progress) -> Result<PathBuf> {
+    let directory = root().join("target/lab/page");
+    let mut bundler = bundler();
+    bundler.args(["--mode", "lab", "--emptyOutDir", "--outDir", "../target/lab/page"]);
+    build_with(progress, Profile::Lab, bundler)?;
+    Ok(directory)
 }
 
-/// Gives the folder at once, with a page that waits for the real one, and has that built by a
-/// process of its own. The first time this takes longer than the servers, and nobody has to wait.
-pub fn build_meanwhile() -> Result<PathBuf> {
-    let dist = www().join("dist");
-    let write = std::fs::create_dir_all(&dist)
-        .and_then(|()| std::fs::write(dist.join("index.html"), include_str!("waiting.html")));
-    write.map_err(|error| format!("{}: {error}", dist.display()))?;
-    println!("the page is being built, and will be at the same address in some minutes");
-    let this = std::env::current_exe().map_err(|error| error.to_string())?;
-    // The shell ends at once: this process becomes a server, which looks after no children.
-    run(Command::new("sh").args(["-c", "\"$0\" page > /dev/null &"]).arg(this))?;
-    Ok(dist)
+fn build_with(progress: &Progress, profile: Profile, mut bundler: Command) -> Result {
+    // A missing Node is reported before anything is compiled.
+    progress.step(Step::Packages, tools)?;
+    progress.with_heartbeat(|| {
+        let module = std::thread::scope(|scope| {
+            let installing = scope.spawn(|| install_packages(progress));
+            let module = wasm::compile(progress, profile);
+            installing.join().expect("the thread does not panic").and(module)
+        })?;
+        progress.step(Step::Bundle, || {
+            module.generate_bindings(progress)?;
+            progress.run(Step::Bundle, &mut bundler)
+        })
+    })
 }
 
-/// Translates and bundles the sources.
+/// Bundles the sources and the module that was built last into `www/dist`.
 pub fn bundle() -> Result {
-    run(npm().args(["run", "--silent", "build", "--", "--logLevel", "warn"]))
+    run(&mut bundler())
 }
 
-/// Installs the page's packages, unless those in the lock file are there.
+fn bundler() -> Command {
+    let mut npm = npm();
+    npm.args(["run", "--silent", "build", "--", "--logLevel", "warn"]);
+    npm
+}
+
+/// Installs the npm packages, unless those of the lock file are already installed.
 pub fn packages() -> Result {
-    let fresh = Command::new("node").arg("tools/installed.js").current_dir(www()).status();
-    if fresh.is_ok_and(|status| status.success()) {
-        return Ok(());
-    }
-    run(npm().args(["ci", "--no-audit", "--no-fund", "--loglevel=error"]))
+    install_packages(&Progress::new())
 }
 
-/// A command of npm, in the folder of the page.
+fn install_packages(progress: &Progress) -> Result {
+    progress.step(Step::Packages, || {
+        if succeeds(Command::new("node").arg("tools/installed.js").current_dir(www())) {
+            return Ok(());
+        }
+        let install = ["ci", "--no-audit", "--no-fund", "--loglevel=error"];
+        progress.run(Step::Packages, npm().args(install))
+    })
+}
+
+/// An npm command that runs in `www`, without colors, because its output is parsed.
 pub fn npm() -> Command {
-    let mut npm = Command::new("npm");
-    // What it prints is read here; a terminal's colours would be in the way.
+    let mut npm = Command::new(os::NPM);
     npm.current_dir(www()).env("NO_COLOR", "1").env_remove("FORCE_COLOR");
     npm
 }
@@ -79,25 +93,23 @@ fn www() -> PathBuf {
     root().join("www")
 }
 
-/// Says in one line if Node is missing. Debian's is too old, so that it cannot just be installed.
+/// Checks for Node and npm. They are not installed automatically: Debian's Node is too old.
 pub fn tools() -> Result {
     let (major, minor) = NODE_MIN;
     let found = output(Command::new("node").arg("--version")).unwrap_or_default();
-    let has_npm = succeeds(Command::new("npm").arg("--version"));
-    if has_npm && version(&found).is_some_and(|found| found >= NODE_MIN) {
-        return Ok(());
-    }
-    let found = match found.trim() {
-        "" => "none was found",
-        old => old,
+    let problem = match parse_version(&found) {
+        None => "Node was not found".to_owned(),
+        Some(version) if version < NODE_MIN => format!("found {}", found.trim()),
+        Some(_) if !succeeds(npm().arg("--version")) => "npm was not found".to_owned(),
+        Some(_) => return Ok(()),
     };
     Err(format!(
-        "the page needs Node {major}.{minor} or newer with npm ({found}): https://nodejs.org/"
+        "the page needs Node {major}.{minor} or newer with npm ({problem}): https://nodejs.org/"
     ))
 }
 
-/// Major and minor of what `node --version` prints.
-fn version(text: &str) -> Option<(u32, u32)> {
+/// The major and minor version in the output of `node --version`.
+fn parse_version(text: &str) -> Option<(u32, u32)> {
     let mut numbers = text.trim().strip_prefix('v')?.split('.');
     Some((numbers.next()?.parse().ok()?, numbers.next()?.parse().ok()?))
 }
@@ -108,9 +120,9 @@ mod tests {
 
     #[test]
     fn versions_are_compared_as_numbers() {
-        assert_eq!(version("v20.19.2\n"), Some((20, 19)));
-        assert!(version("v22.1.0") > Some(NODE_MIN));
-        assert!(version("v20.9.0") < Some(NODE_MIN));
-        assert_eq!(version("node: not found"), None);
+        assert_eq!(parse_version("v20.19.2\n"), Some((20, 19)));
+        assert!(parse_version("v22.1.0") > Some(NODE_MIN));
+        assert!(parse_version("v20.9.0") < Some(NODE_MIN));
+        assert_eq!(parse_version("node: not found"), None);
     }
 }

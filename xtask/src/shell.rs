@@ -1,24 +1,29 @@
-//! Running other programs.
+//! Runs other programs.
 
-use std::io::{BufRead, BufReader};
+use std::io::{self, BufRead, BufReader, Read};
 use std::path::{Path, PathBuf};
-use std::process::{Command, Stdio};
+use std::process::{Child, Command, Stdio};
 
-/// Of a command of this repository: an error is what its user is told.
+/// The result of an xtask command. The error is the message for the user.
 pub type Result<T = ()> = std::result::Result<T, String>;
 
-/// The folder of the workspace.
+/// The workspace directory.
 pub fn root() -> PathBuf {
     let manifest = Path::new(env!("CARGO_MANIFEST_DIR"));
-    manifest.parent().expect("xtask is a folder of the workspace").to_owned()
+    manifest.parent().expect("xtask is inside the workspace").to_owned()
 }
 
-/// The cargo that runs this program, in the workspace.
+/// For `map_err`: prefixes an IO error with its path.
+pub fn at(path: &Path) -> impl Fn(io::Error) -> String {
+    move |error| format!("{}: {error}", path.display())
+}
+
+/// The cargo that started this process, set to run in the workspace.
 pub fn cargo() -> Command {
     let mut command = Command::new(std::env::var_os("CARGO").unwrap_or("cargo".into()));
     command.current_dir(root());
-    // What cargo says to this program, `ring` would take for news: it, and the server with it,
-    // would be built again after each `cargo test`.
+    // The build script of `ring` tracks these variables. Inheriting xtask's values would rebuild
+    // it, and the server with it, after every plain `cargo test`.
     for (name, _) in std::env::vars_os() {
         let name = name.to_string_lossy();
         if name.starts_with("CARGO_MANIFEST_") || name.starts_with("CARGO_PKG_") {
@@ -28,48 +33,67 @@ pub fn cargo() -> Command {
     command
 }
 
-/// Runs a command to its end.
+/// Runs a command with inherited output, and fails unless it succeeds.
 pub fn run(command: &mut Command) -> Result {
-    match command.status() {
-        Ok(status) if status.success() => Ok(()),
-        Ok(status) => Err(format!("{}: {status}", line(command))),
-        Err(error) => Err(format!("{}: {error}", line(command))),
-    }
+    let child = command.spawn().map_err(cannot_run(command))?;
+    wait(child, command)
 }
 
-/// Runs a command to its end without showing what it prints, and says whether it succeeded.
+/// Runs a command silently, and returns whether it succeeded.
 pub fn succeeds(command: &mut Command) -> bool {
     let quiet = command.stdin(Stdio::null()).stdout(Stdio::null()).stderr(Stdio::null());
     quiet.status().is_ok_and(|status| status.success())
 }
 
-/// Runs a command to its end and gives what it printed.
+/// Runs a command and returns its standard output.
 pub fn output(command: &mut Command) -> Result<String> {
-    let named = line(command);
-    match command.stdin(Stdio::null()).stderr(Stdio::inherit()).output() {
-        Ok(output) if output.status.success() => {
-            String::from_utf8(output.stdout).map_err(|_| format!("{named}: output is not UTF-8"))
-        }
-        Ok(output) => Err(format!("{named}: {}", output.status)),
-        Err(error) => Err(format!("{named}: {error}")),
+    command.stdin(Stdio::null()).stderr(Stdio::inherit());
+    let output = command.output().map_err(cannot_run(command))?;
+    if !output.status.success() {
+        return Err(format!("{}: {}", describe(command), output.status));
     }
+    String::from_utf8(output.stdout)
+        .map_err(|_| format!("{}: output is not UTF-8", describe(command)))
 }
 
-/// Runs a command to its end and hands each line of its output to `each`, as it comes.
-pub fn run_lines(command: &mut Command, mut each: impl FnMut(&str)) -> Result {
-    let named = line(command);
-    let failed = |error: std::io::Error| format!("{named}: {error}");
-    let mut child = command.stdout(Stdio::piped()).spawn().map_err(failed)?;
-    let stdout = child.stdout.take().expect("its output is piped");
-    for line in BufReader::new(stdout).split(b'\n') {
-        each(&String::from_utf8_lossy(&line.map_err(failed)?));
-    }
-    let status = child.wait().map_err(failed)?;
-    if status.success() { Ok(()) } else { Err(format!("{named}: {status}")) }
+/// Runs a command and passes each line of its standard output to `each` as it arrives.
+pub fn run_lines(command: &mut Command, each: impl FnMut(&str)) -> Result {
+    let mut child = command.stdout(Stdio::piped()).spawn().map_err(cannot_run(command))?;
+    read_lines(child.stdout.take().expect("stdout is piped"), each).map_err(cannot_run(command))?;
+    wait(child, command)
 }
 
-/// The command as one would type it, without the folder of its program.
-fn line(command: &Command) -> String {
+/// Like [`run_lines`], with standard error merged into standard output.
+pub fn run_merged(command: &mut Command, each: impl FnMut(&str)) -> Result {
+    let failed = cannot_run(command);
+    let (reader, writer) = io::pipe().map_err(&failed)?;
+    command.stdin(Stdio::null()).stdout(writer.try_clone().map_err(&failed)?).stderr(writer);
+    let child = command.spawn().map_err(&failed)?;
+    // Drops this process's write ends, without which the reader would never see end of file.
+    command.stdout(Stdio::null()).stderr(Stdio::null());
+    read_lines(reader, each).map_err(&failed)?;
+    wait(child, command)
+}
+
+fn read_lines(reader: impl Read, mut each: impl FnMut(&str)) -> io::Result<()> {
+    for line in BufReader::new(reader).split(b'\n') {
+        each(String::from_utf8_lossy(&line?).trim_end_matches('\r'));
+    }
+    Ok(())
+}
+
+fn wait(mut child: Child, command: &Command) -> Result {
+    let status = child.wait().map_err(cannot_run(command))?;
+    if status.success() { Ok(()) } else { Err(format!("{}: {status}", describe(command))) }
+}
+
+fn cannot_run(command: &Command) -> impl Fn(io::Error) -> String + use<> {
+    let line = describe(command);
+    move |error| format!("cannot run {line}: {error}")
+}
+
+/// The command line, without the program's directory.
+fn describe(command: &Command) -> String {
     let program = Path::new(command.get_program());
     let mut line =
         program.file_name().unwrap_or(program.as_os_str()).to_string_lossy().into_owned();

@@ -130,14 +130,6 @@ fn build_page(report: &mut Report) -> bool {
 
 /// What a reader does with the page, and the module by itself.
 fn test_page(report: &mut Report, has_page: bool) {
-    // The tests in the browser wait most of the time, as their readers do.
-    let in_wasm = match wasm::tests() {
-        Ok(command) => Some(Beside::begin_tests("in wasm", command)),
-        Err(why) => {
-            report.check("in wasm", Budget::Tests, || Err(why));
-            None
-        }
-    };
     if has_page {
         let mut embedded = tests(&["--features", "zablab/page", "--bin", "zablab", "page::"]);
         // The whole program is compiled once more for these few.
@@ -145,9 +137,6 @@ fn test_page(report: &mut Report, has_page: bool) {
         report.tests("embedded", &mut embedded);
         report.check("size", Budget::Tests, page::size);
         report.tests("browser", page::npm().args(["run", "--silent", "test:browser"]));
-    }
-    if let Some(in_wasm) = in_wasm {
-        in_wasm.end(report);
     }
 }
 

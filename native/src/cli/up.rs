@@ -84,13 +84,13 @@ async fn serve_until_empty(
     page: Option<Page>,
     listener: BoundPort,
 ) -> Result<(), Failure> {
+    let (port, has_page) = (listener.number(), page.is_some());
+    // The lab does not depend on the servers, so it is served during the first election.
+    tokio::spawn(http::serve(listener, page, servers.links(members)));
     servers.wait_until_serving().await?;
-    let links = servers.links(members);
-    if page.is_none() {
+    if !has_page {
         say(format_args!("no page, only a list of the servers: {}", page::WHY_NONE));
     }
-    let port = listener.number();
-    tokio::spawn(http::serve(listener, page, links));
     say(format_args!("ready http://{HOST}:{port}/"));
     loop {
         let Some(Ended { id, pid, status }) = servers.ended.recv().await else {

@@ -1,7 +1,7 @@
 //! Runs the commands and the Python code of the README, in order, as a reader would.
 //!
-//! They run in an empty directory that links to `lessons` and `target`. Only ports, process ids and
-//! the paths of third-party tools are replaced.
+//! They run in an empty directory that links to `lessons`. Only ports, process ids and the paths of
+//! the binaries and of third-party tools are replaced.
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -45,11 +45,20 @@ fn steps(readme: &str) -> Vec<Step> {
                     steps.push(Step::Shell { command: command.into(), input: input.into() });
                 }
             }
-            ("text", _) => {}
+            ("text" | "sh", _) => {}
             (language, _) => panic!("{readme}: cannot run a block of type '{language}'"),
         }
     }
     steps
+}
+
+/// Replaces `cargo zablab…` and an installed `zablab…` with the binaries under test.
+fn with_binaries(line: &str) -> String {
+    let plain = line.strip_prefix("cargo ").or(line.strip_prefix("target/ci/")).unwrap_or(line);
+    if plain.starts_with("zablab-sim ") {
+        build(&["--workspace", "--bin", "zablab-sim"]);
+    }
+    if plain.starts_with("zablab") { format!("bin/{plain}") } else { line.to_owned() }
 }
 
 /// A foreground command that the reader leaves running in its own terminal.
@@ -78,12 +87,10 @@ impl Reader {
     fn new() -> Reader {
         let (directory, first_port) = (Folder::new(), free_ports(5));
         let path = directory.path();
-        for name in ["target", "path/to"] {
-            fs::create_dir_all(path.join(name)).expect("the directory is writable");
-        }
+        fs::create_dir_all(path.join("path/to")).expect("the directory is writable");
         symlink(root().join("lessons"), path.join("lessons")).expect("a new link");
         let binaries = zablab().parent().expect("the binary is in a directory");
-        symlink(binaries, path.join("target/ci")).expect("a new link");
+        symlink(binaries, path.join("bin")).expect("a new link");
         let config = format!(
             "tickTime=2000\ndataDir={}\nclientPort={}\nclientPortAddress=127.0.0.1\n",
             path.join("own-data").display(),
@@ -112,15 +119,19 @@ impl Reader {
     }
 
     fn run_shell(&mut self, line: &str, input: &str) {
+        let line = &with_binaries(line);
         // The default port may belong to a server that this test did not start.
         let explicit = line.replacen(" cli ", " cli --server 127.0.0.1:2181 ", 1);
         let line = self.with_ports(if line.contains("--server") { line } else { &explicit });
         let words: Vec<&str> = line.split(' ').collect();
         match words[..] {
-            // This test is part of it.
-            ["cargo", "xtask", "test"] => {}
-            ["cargo", "xtask", "up"] => self.up(),
-            ["cargo", "build", "--profile", "ci", ref selection @ ..] => _ = build(selection),
+            ["cargo", "xtask", "up"] | ["bin/zablab", "up"] => self.up(),
+            // Downloads and builds. This test itself is part of `cargo xtask test`.
+            ["cargo", "xtask", "lab" | "page" | "test", ..]
+            | ["cargo", "build" | "install", ..]
+            | ["git", "clone", ..]
+            | ["cd", _]
+            | ["curl", .., "|", "sh"] => {}
             ["kill", "-9", sample] => {
                 signal("KILL", self.pids[sample]);
                 let server = SAMPLE.iter().position(|(_, pid)| *pid == sample).expect("a server");
@@ -144,11 +155,14 @@ impl Reader {
         }
     }
 
-    /// `cargo xtask up` builds the server and the page, and then becomes `zablab up`. The other
-    /// layers of `cargo xtask test` do both builds.
+    /// `cargo xtask up` builds the page and the server, and then becomes `zablab up`. The README
+    /// offers both commands as alternatives, so only the first one starts an ensemble.
     fn up(&mut self) {
+        if !self.pids.is_empty() {
+            return;
+        }
         let (port, http) = (self.first_port, self.first_port + 3);
-        let line = format!("exec target/ci/zablab up --client-port {port} --http {http}");
+        let line = format!("exec bin/zablab up --client-port {port} --http {http}");
         let mut up = self.shell(&line).stdout(Stdio::piped()).spawn().expect("sh starts");
         let lines = lines_of(BufReader::new(up.stdout.take().expect("stdout is piped")));
         self.terminals.push(Terminal(up));
@@ -179,7 +193,7 @@ impl Reader {
 impl Drop for Reader {
     fn drop(&mut self) {
         // A failure between `start` and `stop` would leave a daemon behind.
-        let _ = self.shell(&format!("target/ci/zablab stop {OWN_CONFIG}")).output();
+        let _ = self.shell(&format!("bin/zablab stop {OWN_CONFIG}")).output();
     }
 }
 

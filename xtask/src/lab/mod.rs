@@ -1,0 +1,120 @@
+//! `cargo xtask lab` and `cargo xtask up`.
+//!
+//! Both open the HTTP port first, show the build's progress there, and replace it with the lab.
+//! `up` then builds the server and hands the port over to `zablab up`.
+
+mod server;
+mod status;
+
+use std::path::{Path, PathBuf};
+use std::process::Command;
+use std::sync::Arc;
+
+use crate::progress::Progress;
+use crate::shell::{Result, root};
+use crate::{binary, os, page};
+use server::Server;
+
+const USAGE: &str = "usage: cargo xtask lab [--http PORT]";
+/// The default of `zablab up --http`.
+const DEFAULT_PORT: u16 = 8080;
+
+/// Builds the lab and serves it until the process is interrupted.
+pub fn lab(arguments: &[String]) -> Result {
+    match arguments {
+        [] => {}
+        [flag] if flag.starts_with("--http=") => {}
+        [flag, _] if flag == "--http" => {}
+        _ => return Err(USAGE.into()),
+    }
+    let (server, progress) = start(arguments)?;
+    if build(&server, &progress).is_some() {
+        println!("ready {}", server.url());
+    }
+    server.run_forever()
+}
+
+/// Builds and serves the lab, builds the server, and runs `zablab up` with `arguments`.
+pub fn up(arguments: &[String]) -> Result {
+    if let Err(unsupported) = os::require_server_support() {
+        eprintln!("{unsupported}\nserving only the lab, which has its own simulated servers");
+        let port = http_port(arguments)?;
+        return lab(&[format!("--http={port}")]);
+    }
+    let skips_lab = |word: &String| word.starts_with("--page") || word == "--help" || word == "-h";
+    if arguments.iter().any(skips_lab) {
+        return exec_up(&binary::user_build("zablab")?, arguments, None);
+    }
+    let (server, progress) = start(arguments)?;
+    let page = match build(&server, &progress) {
+        Some(page) => {
+            println!("the lab is ready at {}; building the server", server.url());
+            page
+        }
+        // The servers do not need the lab. `zablab up` goes on showing the error.
+        None => status::write(&progress, &root().join("target/lab/failed"))?,
+    };
+    let executable = binary::user_build("zablab").map_err(|error| {
+        format!("cannot build the server: {error}\n`cargo xtask lab` runs the lab without it")
+    })?;
+    // The listener is closed on exec, which frees the port.
+    exec_up(&executable, arguments, Some(&page))
+}
+
+fn start(arguments: &[String]) -> Result<(Server, Arc<Progress>)> {
+    let progress = Arc::new(Progress::new());
+    let server = Server::start(http_port(arguments)?, Arc::clone(&progress))?;
+    println!("building the lab; open {} to follow the build (Ctrl-C stops)", server.url());
+    Ok((server, progress))
+}
+
+/// Builds the lab and serves it, or reports the failure and leaves the status page in place.
+fn build(server: &Server, progress: &Progress) -> Option<PathBuf> {
+    let built = page::build_for_lab(progress);
+    match &built {
+        Ok(page) => server.publish(page),
+        Err(error) => {
+            eprintln!("cannot build the lab: {error}\nfix the error and run this command again");
+        }
+    }
+    built.ok()
+}
+
+fn exec_up(executable: &str, arguments: &[String], page: Option<&Path>) -> Result {
+    let mut up = Command::new(executable);
+    up.arg("up").args(arguments);
+    if let Some(page) = page {
+        up.arg("--page").arg(page);
+    }
+    Err(format!("cannot run {executable}: {}", os::exec(&mut up)))
+}
+
+/// The value of `--http`. Other arguments are left to `zablab up`.
+fn http_port(arguments: &[String]) -> Result<u16> {
+    let mut words = arguments.iter().flat_map(|argument| argument.splitn(2, '='));
+    if !words.any(|word| word == "--http") {
+        return Ok(DEFAULT_PORT);
+    }
+    let value = words.next().unwrap_or_default();
+    let port = value.parse().ok().filter(|port| *port != 0);
+    port.ok_or_else(|| format!("invalid port '{value}' for --http: expected 1 to 65535"))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn port(line: &str) -> Result<u16> {
+        http_port(&line.split_whitespace().map(String::from).collect::<Vec<_>>())
+    }
+
+    #[test]
+    fn the_port_is_found_among_the_arguments_of_up() {
+        assert_eq!(port("--servers 5"), Ok(8080));
+        assert_eq!(port("--servers 5 --http 9090 --data x"), Ok(9090));
+        assert_eq!(port("--http=9091"), Ok(9091));
+        for invalid in ["--http", "--http 0", "--http 65536", "--http=x"] {
+            assert!(port(invalid).is_err(), "{invalid}");
+        }
+    }
+}
