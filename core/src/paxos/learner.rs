@@ -1,35 +1,36 @@
-//! What a learner knows: who accepted what last, and from when on that is a majority.
+//! The Paxos learner, which tracks accepted proposals until a majority agrees on one.
 //!
-//! Only equal *numbers* count together: equal values under different numbers are no choice.
-//! Source: "Paxos Made Simple", section 2.3.
+//! Only proposals with the same ballot count towards a majority; equal values under different
+//! ballots do not. Source: "Paxos Made Simple", section 2.3.
 
 use super::{Proposal, Value};
 use crate::sorted::SortedMap;
 use crate::types::ServerId;
 
-/// The reports of the acceptors, and what follows from them.
+/// The acceptors' reports and the value learned from them.
 #[derive(Clone, PartialEq, Eq, Hash, Default, Debug)]
 pub(super) struct Learner {
-    /// The greatest proposal that each acceptor reported.
+    /// The highest proposal that each acceptor has reported.
     reports: SortedMap<ServerId, Proposal>,
-    /// What is known to be chosen.
+    /// The chosen value, once it is known.
     learned: Option<Value>,
 }
 
 impl Learner {
-    /// What is known to be chosen.
+    /// Returns the chosen value, if it is known.
     pub(super) fn learned(&self) -> Option<&Value> {
         self.learned.as_ref()
     }
 
-    /// It is known from elsewhere. True if that is news.
+    /// Records a value that is known to be chosen. Returns true if no value had been learned
+    /// before.
     pub(super) fn know(&mut self, value: &Value) -> bool {
         let news = self.learned.is_none();
         self.learned.get_or_insert_with(|| value.clone());
         news
     }
 
-    /// An acceptor reports. True if a majority is complete with it, for the first time.
+    /// Records an acceptor's report. Returns true when a majority is reached for the first time.
     pub(super) fn report(&mut self, from: ServerId, proposal: &Proposal, need: usize) -> bool {
         let last = self.reports.entry(from).or_insert_with(|| proposal.clone());
         if last.ballot < proposal.ballot {

@@ -1,17 +1,17 @@
-//! The bytes of a datagram between Paxos processes. A format of our own, version 1.
+//! The wire format of Paxos datagrams (Zablab-specific, version 1).
 //!
 //! | Offset | Bytes | Content |
 //! | --- | --- | --- |
-//! | 0 | 1 | `50`, for Paxos |
+//! | 0 | 1 | magic byte, `0x50` (`P`) |
 //! | 1 | 1 | version, 1 |
 //! | 2 | 1 | kind: 1 PREPARE, 2 PROMISE, 3 ACCEPT, 4 ACCEPTED, 5 NACK, 6 READ, 7 STATE |
-//! | 3 | rest | the fields below, one after the other, nothing behind them |
+//! | 3 | rest | the fields listed below, in order, with no trailing bytes |
 //!
-//! PREPARE ballot; PROMISE ballot, proposal or nothing; ACCEPT ballot, value; ACCEPTED ballot,
-//! value; NACK the refused ballot, the promised ballot; READ tag; STATE tag, proposal or nothing.
-//! A ballot is its round (4 bytes) and its proposer (8), big-endian; a value its length (2) and
-//! its UTF-8 bytes, at most [`VALUE_MAX`]; a proposal its ballot and its value, behind one byte 1,
-//! or one byte 0 for nothing; a tag 8 bytes.
+//! The fields are: PREPARE ballot; PROMISE ballot, optional proposal; ACCEPT and ACCEPTED ballot,
+//! value; NACK rejected ballot, promised ballot; READ tag; STATE tag, optional proposal. Integers
+//! are big-endian. A ballot is a round (4 bytes) and a proposer id (8). A value is a length (2) and
+//! at most [`VALUE_MAX`] bytes of UTF-8. An optional proposal is the byte 0, or the byte 1 followed
+//! by a ballot and a value. A tag is 8 bytes.
 
 use alloc::vec::Vec;
 use bytes::Bytes;
@@ -19,77 +19,77 @@ use bytes::Bytes;
 use super::{Ballot, Proposal, Value};
 use crate::types::ServerId;
 
-/// Bytes of a value: it fits into one datagram on every network.
+/// The maximum size of a value in bytes, chosen so that a message fits in one datagram.
 pub const VALUE_MAX: usize = 1024;
 const MAGIC: u8 = b'P';
 const VERSION: u8 = 1;
 
-/// A message.
+/// A Paxos protocol message.
 #[derive(Clone, PartialEq, Eq, Debug, Hash)]
 pub enum Message {
-    /// Phase 1: promise to accept nothing below this number.
+    /// Phase 1a: asks the acceptor to promise not to accept any lower ballot.
     Prepare {
-        /// The number.
+        /// The proposer's ballot.
         ballot: Ballot,
     },
-    /// The promise, and what was accepted before it.
+    /// Phase 1b: a promise, with any previously accepted proposal.
     Promise {
-        /// The number.
+        /// The promised ballot.
         ballot: Ballot,
-        /// The greatest proposal accepted so far.
+        /// The highest proposal accepted so far.
         accepted: Option<Proposal>,
     },
-    /// Phase 2: accept this.
+    /// Phase 2a: asks the acceptor to accept a proposal.
     Accept(Proposal),
-    /// It is accepted. Goes to the proposer and to all learners.
+    /// Phase 2b: reports an accepted proposal to the proposer and all learners.
     Accepted(Proposal),
-    /// A greater number was promised.
+    /// Rejects a request because a higher ballot has been promised.
     Nack {
-        /// The number that was refused.
+        /// The rejected ballot.
         ballot: Ballot,
-        /// The number that was promised.
+        /// The promised ballot.
         promised: Ballot,
     },
-    /// What have you accepted?
+    /// Asks an acceptor for its accepted proposal.
     Read {
-        /// Comes back in the answer.
+        /// A request id that is echoed in the reply.
         tag: u64,
     },
-    /// The answer to [`Message::Read`].
+    /// The reply to [`Message::Read`].
     State {
-        /// That of the question.
+        /// The tag of the request.
         tag: u64,
-        /// The greatest proposal accepted so far.
+        /// The highest proposal accepted so far.
         accepted: Option<Proposal>,
     },
 }
 
-/// Bytes that are no message.
+/// An error from decoding a Paxos message.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Hash, thiserror::Error)]
 #[non_exhaustive]
 pub enum MessageError {
-    /// It does not begin as a message does.
-    #[error("no Paxos message of version {VERSION}")]
+    /// The message header is invalid.
+    #[error("invalid header: expected a Paxos message of version {VERSION}")]
     NotPaxos,
-    /// There is no such kind.
-    #[error("no kind {kind} of message")]
+    /// The message kind is unknown.
+    #[error("unknown message kind {kind}")]
     Kind {
-        /// What it says.
+        /// The kind byte that was found.
         kind: u8,
     },
-    /// It ends too early, or something follows it.
-    #[error("{length} bytes, which is not its length")]
+    /// The message is truncated or has trailing bytes.
+    #[error("invalid message length: {length} bytes")]
     Length {
-        /// Its length.
+        /// The length of the message, in bytes.
         length: usize,
     },
-    /// A value is too long or not UTF-8, or a mark is neither 0 nor 1.
-    #[error("a value that is none")]
+    /// A value is too long or not UTF-8, or a presence flag is neither 0 nor 1.
+    #[error("invalid value or presence flag")]
     Value,
 }
 
 impl Message {
-    /// Its name.
+    /// Returns the name of the message type.
     pub fn name(&self) -> &'static str {
         match self {
             Message::Prepare { .. } => "PREPARE",
@@ -102,7 +102,7 @@ impl Message {
         }
     }
 
-    /// It as bytes.
+    /// Encodes the message.
     pub fn encode(&self) -> Bytes {
         let mut out = Vec::with_capacity(32);
         let mut begin = |kind| out.extend([MAGIC, VERSION, kind]);
@@ -142,10 +142,10 @@ impl Message {
         Bytes::from(out)
     }
 
-    /// Reads what [`Message::encode`] writes.
+    /// Decodes a message written by [`Message::encode`].
     ///
     /// # Errors
-    /// [`MessageError`] for any other bytes.
+    /// Returns a [`MessageError`] if the bytes are not a valid message.
     pub fn decode(bytes: &[u8]) -> Result<Message, MessageError> {
         let [MAGIC, VERSION, kind, fields @ ..] = bytes else {
             return Err(MessageError::NotPaxos);
@@ -183,13 +183,13 @@ pub(super) fn put_accepted(out: &mut Vec<u8>, accepted: Option<&Proposal>) {
 
 fn put_proposal(out: &mut Vec<u8>, proposal: &Proposal) {
     put_ballot(out, proposal.ballot);
-    // No value is longer: a proposer refuses one that is, and so does the decoder.
+    // The length always fits, because proposers and the decoder enforce `VALUE_MAX`.
     let length = u16::try_from(proposal.value.len()).unwrap_or(u16::MAX);
     out.extend(length.to_be_bytes());
     out.extend_from_slice(proposal.value.as_bytes());
 }
 
-/// The fields of a message or record, from the first to the last.
+/// A cursor that decodes the fields of a message or record in order.
 pub(super) struct Fields<'a> {
     pub(super) rest: &'a [u8],
     pub(super) length: usize,
@@ -272,7 +272,7 @@ mod tests {
 
     proptest! {
         #[test]
-        fn what_is_written_is_read(message in message()) {
+        fn messages_round_trip(message in message()) {
             let bytes = message.encode();
             prop_assert_eq!(Message::decode(&bytes), Ok(message));
             for end in 0..bytes.len() {
@@ -281,7 +281,7 @@ mod tests {
         }
 
         #[test]
-        fn no_bytes_panic(bytes in proptest::collection::vec(any::<u8>(), 0..80), kind in 0u8..9) {
+        fn arbitrary_bytes_do_not_panic(bytes in proptest::collection::vec(any::<u8>(), 0..80), kind in 0u8..9) {
             let _ = Message::decode(&bytes);
             let mut framed = vec![MAGIC, VERSION, kind];
             framed.extend(bytes);
@@ -290,7 +290,7 @@ mod tests {
     }
 
     #[test]
-    fn bytes_are_pinned() {
+    fn encoding_is_stable() {
         let ballot = Ballot { round: 2, proposer: ServerId(11) };
         let promise = Message::Promise {
             ballot,
@@ -302,7 +302,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_no_message_is_refused() {
+    fn rejects_invalid_messages() {
         assert_eq!(Message::decode(b""), Err(MessageError::NotPaxos));
         assert_eq!(Message::decode(b"P\x02\x06"), Err(MessageError::NotPaxos));
         assert_eq!(Message::decode(b"P\x01\x08"), Err(MessageError::Kind { kind: 8 }));

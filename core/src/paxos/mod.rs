@@ -1,24 +1,24 @@
-//! Single-decree Paxos: proposer, acceptor, learner and reader as one process without IO.
+//! Single-decree Paxos: proposer, acceptor, learner and reader in one sans-IO process.
 //!
-//! One process plays any of the [`Roles`]; all of them together choose one value. The contract is
-//! that of [`crate::process`]: one input with the time, effects and events out, and whatever
-//! depends on the disk waits in here until [`Input::Persisted`]. Messages travel as datagrams, so
-//! any of them may be lost, doubled or late.
+//! Each process can take any combination of [`Roles`], and together they choose one value. The
+//! interface follows [`crate::process`]: each input produces effects and events, and actions that
+//! depend on a write are deferred until [`Input::Persisted`]. Messages are datagrams and may be
+//! lost, duplicated or delayed.
 //!
-//! | File | What it is |
+//! | Module | Contents |
 //! | --- | --- |
-//! | `node` | the process: inputs, roles, what waits for the disk |
-//! | `proposal` | what is chosen among: values and their numbers |
-//! | `acceptor` | what a promise and an acceptance depend on |
-//! | `proposer` | one attempt after the other, with numbers that are never used twice |
-//! | `learner` | who accepted what; what a majority accepted |
-//! | `reader` | a read by majority, and its repair |
-//! | `message`, `record` | the bytes of datagrams and of the disk |
+//! | `node` | the process: input dispatch and persistence |
+//! | `proposal` | ballots, values and proposals |
+//! | `acceptor` | the rules for promising and accepting |
+//! | `proposer` | proposal attempts with unique ballots, and retries |
+//! | `learner` | detection of the chosen value |
+//! | `reader` | quorum reads with read repair |
+//! | `message`, `record` | the wire and disk formats |
 //!
-//! Deliberately absent: several decrees, leaders, changes of membership. ZooKeeper uses Zab, not
-//! this; it is here to be compared.
-//! Source: Lamport, "Paxos Made Simple" (2001), sections 2.2 to 2.4, 3 for the distinguished
-//! proposer that is *not* here; "The Part-Time Parliament" (1998) for the word ballot.
+//! Multi-Paxos, leader election and membership changes are deliberately omitted. ZooKeeper uses
+//! Zab; this module exists for comparison. Source: Lamport, "Paxos Made Simple" (2001), sections
+//! 2.2 to 2.4, without the distinguished proposer of section 3. The term "ballot" is from "The
+//! Part-Time Parliament" (1998).
 
 mod acceptor;
 mod learner;
@@ -42,149 +42,148 @@ pub use proposal::{Ballot, Proposal, Value};
 pub use proposer::Stage;
 pub use reader::Reading;
 
-/// What a process does.
+/// The Paxos roles that a process performs.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Default, Debug)]
 pub struct Roles {
-    /// It proposes.
+    /// Whether the process proposes values.
     pub proposer: bool,
-    /// It promises and accepts; a majority of the acceptors chooses.
+    /// Whether the process is an acceptor. A value is chosen once a majority of acceptors accept
+    /// it.
     pub acceptor: bool,
-    /// Every acceptor tells it what it accepted.
+    /// Whether acceptors report their accepted proposals to the process.
     pub learner: bool,
-    /// It asks the acceptors what was chosen.
+    /// Whether the process can query the acceptors for the chosen value.
     pub reader: bool,
 }
 
-/// What a process must not forget: one record on its disk, see [`record`].
+/// The state that a process must persist across crashes; see [`record`].
 #[derive(Clone, PartialEq, Eq, Hash, Default, Debug)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Durable {
-    /// As proposer: the greatest round it has used.
+    /// The highest round that the proposer has used.
     pub round: u32,
-    /// As acceptor: the greatest number it promised.
+    /// The highest ballot that the acceptor has promised.
     pub promised: Option<Ballot>,
-    /// As acceptor: the proposal that it accepted last.
+    /// The last proposal that the acceptor accepted.
     pub accepted: Option<Proposal>,
 }
 
-/// What a process is told when it starts, beside its disk.
+/// The static configuration of a Paxos process.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct PaxosConfig {
-    /// Its number.
+    /// The id of this process.
     pub me: ServerId,
-    /// What it does.
+    /// The roles of this process.
     pub roles: Roles,
-    /// All acceptors, by number; it may be one of them.
+    /// The ids of all acceptors, which may include this process.
     pub acceptors: Vec<ServerId>,
-    /// All learners, by number; it may be one of them.
+    /// The ids of all learners, which may include this process.
     pub learners: Vec<ServerId>,
 }
 
-/// What may happen to a process.
+/// An input to a Paxos process.
 #[derive(Clone, Debug)]
 pub enum Input {
-    /// The first input.
+    /// Starts the process. Must be the first input.
     Start,
-    /// A datagram came in. Bytes that are no message are dropped.
+    /// A datagram was received. Invalid messages are dropped.
     Datagram {
-        /// Who sent it.
+        /// The sender.
         from: ServerId,
-        /// Its bytes.
+        /// The datagram's payload.
         bytes: Bytes,
     },
-    /// Every write up to this ticket is durable.
+    /// All writes up to and including `through` are durable.
     Persisted {
-        /// The last one.
+        /// The sequence number of the last durable write.
         through: Ticket,
     },
-    /// A write failed; it is never tried again.
+    /// A write failed. Failed writes are never retried.
     PersistFailed {
-        /// The write.
+        /// The sequence number of the failed write.
         ticket: Ticket,
-        /// What the system said.
+        /// The operating system's error message.
         error: String,
     },
-    /// The deadline has come.
+    /// The process's deadline has been reached.
     Tick,
-    /// Somebody wants something of it.
+    /// A command from the user.
     Ask(Ask),
 }
 
-/// What a process may be asked for. What its role does not do, or what it cannot do now, is
-/// ignored.
+/// A user command for a Paxos process. Ignored if it does not fit the process's role or state.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum Ask {
-    /// Get this value chosen: both phases, again and again with greater numbers and growing
-    /// pauses until a majority has accepted some value.
+    /// Runs both phases, retrying with higher ballots and exponential backoff until a majority has
+    /// accepted some value.
     Propose {
-        /// What it would like to be chosen.
+        /// The preferred value.
         value: Value,
     },
-    /// Phase 1 only, once. With a round of its own choice the number may be given, if it is
-    /// greater than all that this proposer used.
+    /// Runs phase 1 once. An explicit round must be higher than any that this proposer has used.
     Prepare {
-        /// The round; the next one that it knows to be free if none is given.
+        /// The round to use, or `None` for the next round not known to be taken.
         round: Option<u32>,
-        /// What it would like to be chosen.
+        /// The preferred value.
         value: Value,
     },
-    /// Phase 2, if a majority has promised.
+    /// Runs phase 2, if a majority has promised.
     Accept,
-    /// Find out what was chosen.
+    /// Reads the chosen value from the acceptors.
     Read,
 }
 
-/// What a process wants done.
+/// An action that a Paxos process requests from its driver.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Effect {
     /// Send a datagram.
     Datagram {
-        /// To whom; never itself.
+        /// The recipient, which is never the sending process.
         to: ServerId,
-        /// Its bytes.
+        /// The datagram's payload.
         bytes: Bytes,
     },
-    /// Replace what the disk holds, after all writes before it.
+    /// Replace the persisted state, after all earlier writes.
     Persist {
-        /// Its place; tickets rise by one.
+        /// The sequence number of the write, which increases by one each time.
         ticket: Ticket,
-        /// What the disk must hold.
+        /// The state to persist.
         state: Durable,
-        /// Always true, except in a mutation: only written, not synced, before it is answered.
+        /// Whether to fsync before reporting completion. False only under bug injection.
         sync: bool,
     },
-    /// Stop for good.
+    /// Stop the process permanently.
     Halt {
-        /// Why, in words.
+        /// A description of the cause.
         why: String,
     },
 }
 
-/// A process as plain data.
+/// A snapshot of a Paxos process's state.
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct PaxosView {
-    /// Its number.
+    /// The id of the process.
     pub me: ServerId,
-    /// As acceptor: the greatest number it promised, durable or not.
+    /// The highest ballot that the acceptor has promised, even if not yet durable.
     pub promised: Option<Ballot>,
-    /// As acceptor: what it accepted last, durable or not.
+    /// The last proposal that the acceptor accepted, even if not yet durable.
     pub accepted: Option<Proposal>,
-    /// As proposer: how far it is.
+    /// The proposer's current stage.
     pub stage: Stage,
-    /// As proposer: its number, once it has one.
+    /// The proposer's current ballot, if any.
     pub ballot: Option<Ballot>,
-    /// As proposer: what it proposes, or would propose now, under its number. None before a
-    /// majority has promised.
+    /// The proposal that the proposer has sent or would send now. `None` until a majority has
+    /// promised.
     pub proposal: Option<Proposal>,
-    /// As proposer: who has promised, or accepted once it proposed.
+    /// The acceptors that have promised (in phase 1) or accepted (in phase 2) the current ballot.
     pub counted: Vec<ServerId>,
-    /// What it knows to be chosen.
+    /// The chosen value, if this process has learned it.
     pub learned: Option<Value>,
-    /// As reader: how far it is.
+    /// The status of the current read.
     pub reading: Reading,
-    /// As reader: who has answered.
+    /// The acceptors that have replied to the current read.
     pub answered: Vec<ServerId>,
-    /// How many acceptors are a majority.
+    /// The number of acceptors that form a majority.
     pub need: u32,
 }

@@ -1,8 +1,8 @@
-//! The process: it takes inputs apart, lets the roles decide, and holds back what depends on the
-//! disk.
+//! The Paxos process, which dispatches inputs to the roles and defers messages until state is
+//! durable.
 //!
-//! Every answer of an acceptor, and the first message of an attempt, waits for all writes that
-//! were handed out before it. Messages to itself take no datagram and wait likewise.
+//! Every acceptor reply, and the first message of each attempt, waits for all earlier writes.
+//! Messages to the local process bypass the network but wait in the same way.
 
 use alloc::collections::VecDeque;
 use alloc::string::String;
@@ -20,21 +20,21 @@ use crate::process::{Out, Process};
 use crate::trace::Event;
 use crate::types::{Mono, Now, ServerId, Ticket};
 
-/// The decisions that a known bug got wrong; all true in the protocol.
+/// Switches for injecting known Paxos bugs. All are true in the correct protocol.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Hash)]
 pub struct PaxosRules {
     /// Whether a majority is more than half of the acceptors.
     pub majority_is_more_than_half: bool,
-    /// Whether a read counts answers only if their numbers are equal, and not their values.
+    /// Whether a read compares replies by ballot instead of by value.
     pub read_compares_numbers: bool,
-    /// Whether a promise is synced, and not only written, before it is given.
+    /// Whether a promise is fsynced before it is sent.
     pub promise_is_synced: bool,
-    /// Whether a proposer keeps its last number on disk.
+    /// Whether a proposer persists its last round.
     pub number_is_durable: bool,
 }
 
 impl PaxosRules {
-    /// The protocol as it is.
+    /// The correct protocol, with no injected bugs.
     pub const CORRECT: PaxosRules = PaxosRules {
         majority_is_more_than_half: true,
         read_compares_numbers: true,
@@ -48,36 +48,36 @@ impl PaxosRules {
 pub struct Paxos {
     rules: PaxosRules,
     config: PaxosConfig,
-    /// What the disk will hold when all writes are done.
+    /// The latest state, including writes that are not yet durable.
     state: Durable,
-    /// The greatest round used as proposer.
+    /// The highest round used as a proposer.
     round: u32,
-    /// The last write that was handed out.
+    /// The last write that was issued.
     issued: Ticket,
     /// The last write that is durable.
     durable: Ticket,
-    /// What waits for which write, oldest first.
+    /// Actions that are waiting for a write to become durable, oldest first.
     waiting: VecDeque<(Ticket, Then)>,
     proposer: Proposer,
     learner: Learner,
     reader: Reader,
     prng: Prng,
-    /// Messages to itself.
+    /// Messages that the process sent to itself.
     inbox: VecDeque<Message>,
     halted: bool,
 }
 
-/// What happens when the disk is ready.
+/// An action that is deferred until earlier writes are durable.
 #[derive(Clone, PartialEq, Eq, Debug, Hash)]
 enum Then {
-    /// An attempt asks for promises.
+    /// Send PREPARE for this ballot.
     Begin(Ballot),
-    /// An acceptor answers.
+    /// Send an acceptor's reply.
     Answer { to: ServerId, message: Message },
 }
 
 impl Paxos {
-    /// A process that starts with what its disk holds.
+    /// Creates a process from its persisted state.
     pub fn new(config: PaxosConfig, state: Durable, seed: u64, rules: PaxosRules) -> Paxos {
         Paxos {
             rules,
@@ -96,7 +96,7 @@ impl Paxos {
         }
     }
 
-    /// What it was told when it started.
+    /// Returns the configuration of the process.
     pub fn config(&self) -> &PaxosConfig {
         &self.config
     }
@@ -127,13 +127,13 @@ impl Paxos {
         }
     }
 
-    /// Hands the state to the disk.
+    /// Issues a write of the current state.
     fn persist(&mut self, sync: bool, out: &mut Out<Effect>) {
         self.issued = self.issued.next();
         out.push(Effect::Persist { ticket: self.issued, state: self.state.clone(), sync });
     }
 
-    /// Does it once all that was handed to the disk is durable.
+    /// Runs the action once all issued writes are durable.
     fn when_durable(&mut self, now: Mono, then: Then, out: &mut Out<Effect>) {
         if self.issued == self.durable {
             self.carry_out(now, then, out);
@@ -155,7 +155,7 @@ impl Paxos {
         }
     }
 
-    /// An acceptor's answer leaves.
+    /// Sends an acceptor's reply. ACCEPTED also goes to all learners.
     fn answer(&mut self, to: ServerId, message: Message, out: &mut Out<Effect>) {
         match &message {
             Message::Promise { ballot, accepted } => {
@@ -185,7 +185,7 @@ impl Paxos {
     }
 }
 
-/// What it is asked for.
+/// Handling of user commands.
 impl Paxos {
     fn ask(&mut self, now: Mono, ask: Ask, out: &mut Out<Effect>) {
         let roles = self.config.roles;
@@ -210,7 +210,7 @@ impl Paxos {
         }
     }
 
-    /// An attempt begins: its round is durable before anybody hears of it.
+    /// Starts an attempt. The new round is persisted before any PREPARE is sent.
     fn begin(&mut self, now: Mono, round: Option<u32>, wish: Value, out: &mut Out<Effect>) {
         let next = self.round.max(self.proposer.heard).checked_add(1);
         let Some(round) = round.or(next).filter(|round| *round > self.round) else { return };
@@ -224,7 +224,7 @@ impl Paxos {
         self.when_durable(now, Then::Begin(ballot), out);
     }
 
-    /// Phase 2, if a majority has promised.
+    /// Starts phase 2, if a majority has promised.
     fn propose(&mut self, out: &mut Out<Effect>) {
         let Some((proposal, adopted)) = self.proposer.propose() else { return };
         let Proposal { ballot, value } = proposal.clone();
@@ -249,7 +249,7 @@ impl Paxos {
     }
 }
 
-/// What it is told.
+/// Handling of incoming messages.
 impl Paxos {
     fn message(&mut self, now: Mono, from: ServerId, message: Message, out: &mut Out<Effect>) {
         let is_acceptor = self.config.roles.acceptor;
@@ -260,7 +260,7 @@ impl Paxos {
                 let message = Message::State { tag, accepted: self.state.accepted.clone() };
                 self.when_durable(now, Then::Answer { to: from, message }, out);
             }
-            // Only acceptors answer; whoever else does is not counted.
+            // Ignore replies from processes that are not acceptors.
             _ if !self.config.acceptors.contains(&from) => {}
             Message::Promise { ballot, accepted } => {
                 let need = self.need();
@@ -331,7 +331,7 @@ impl Paxos {
         }
     }
 
-    /// A read has ended: who lacks what it found is asked to accept it.
+    /// Reports the result of a read and sends repairs to the acceptors that lack the value.
     fn read_ended(&mut self, out: &mut Out<Effect>) {
         let found = match &self.reader.reading {
             Reading::Found(found) => Some(found.clone()),
@@ -347,7 +347,7 @@ impl Paxos {
         }
     }
 
-    /// The disk has come this far.
+    /// Runs the deferred actions whose writes are now durable.
     fn persisted(&mut self, now: Mono, through: Ticket, out: &mut Out<Effect>) {
         self.durable = self.durable.max(through.min(self.issued));
         while let Some((_, then)) = self.waiting.pop_front_if(|(ticket, _)| *ticket <= self.durable)
@@ -390,7 +390,7 @@ impl Process for Paxos {
             Input::Tick => self.tick(now, out),
             Input::Ask(ask) => self.ask(now, ask, out),
         }
-        // Ends: every message to itself is answered at most once, and no answer to an answer.
+        // Terminates because each request yields at most one reply, and no exchange is cyclic.
         while let Some(message) = self.inbox.pop_front() {
             self.message(now, self.config.me, message, out);
         }

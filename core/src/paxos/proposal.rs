@@ -1,4 +1,4 @@
-//! What is chosen among: values, each under a number.
+//! Paxos ballots, values and proposals.
 
 use alloc::sync::Arc;
 
@@ -7,26 +7,26 @@ use crate::types::ServerId;
 /// A value that may be chosen.
 pub type Value = Arc<str>;
 
-/// The number of a proposal: a round, and who proposes. "Paxos Made Simple" says proposal number.
+/// A ballot ("proposal number" in "Paxos Made Simple"): a round and a proposer id.
 ///
-/// No two proposers share one, because the proposer is a part of it, and none uses a round twice,
-/// because its last round is durable before the number is told to anybody.
+/// Ballots are unique: they include the proposer's id, and each proposer persists its round before
+/// using it.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Default, Debug)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 pub struct Ballot {
-    /// Compared first; from 1.
+    /// The round, starting at 1. Compared before the proposer id.
     pub round: u32,
-    /// Who proposes.
+    /// The id of the proposer.
     pub proposer: ServerId,
 }
 
-/// A number and the value that is proposed under it.
+/// A value proposed under a ballot.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 pub struct Proposal {
-    /// Its number.
+    /// The ballot.
     pub ballot: Ballot,
     /// The value.
     #[cfg_attr(feature = "ts", ts(type = "string"))]

@@ -1,10 +1,9 @@
-//! A proposer: one attempt after the other to get a value chosen.
+//! The Paxos proposer, which makes successive attempts to get a value chosen.
 //!
-//! An attempt has a number, asks for promises, takes over the greatest proposal that they tell of,
-//! and asks to accept. Whoever drives it may do so phase by phase; or it goes on by itself, with a
-//! random pause after each failure whose upper bound doubles, because two proposers that try again
-//! at once can stop each other for ever.
-//! Source: "Paxos Made Simple", sections 2.2 and 2.4; exponential back-off as in Ethernet.
+//! Each attempt picks a ballot, collects promises, adopts the highest proposal that they report,
+//! and requests acceptance. The phases can be driven manually or automatically. Automatic retries
+//! use randomized exponential backoff, because two proposers that retry immediately can livelock.
+//! Source: "Paxos Made Simple", sections 2.2 and 2.4.
 
 use alloc::vec::Vec;
 
@@ -13,77 +12,77 @@ use crate::prng::Prng;
 use crate::sorted::{SortedMap, SortedSet};
 use crate::types::{Mono, ServerId};
 
-/// How long an attempt waits for answers before it counts as failed, in ms.
+/// The timeout of one attempt, in milliseconds.
 pub(super) const ATTEMPT_TIMEOUT_MS: u64 = 1_000;
-/// The upper bound of the first pause, in ms; about two round trips.
+/// The upper bound of the first backoff, in milliseconds (about two round trips).
 const PAUSE_FIRST_MS: u64 = 50;
-/// How often the upper bound doubles.
+/// The maximum number of times that the backoff bound doubles.
 const PAUSE_DOUBLINGS_MAX: u32 = 6;
 
-/// How far a proposer is.
+/// The stage of a proposer's current attempt.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Default, Debug)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 pub enum Stage {
-    /// It was not asked to propose.
+    /// No attempt has been started.
     #[default]
     Idle,
-    /// It asks for promises.
+    /// Collecting promises (phase 1).
     Preparing,
-    /// A majority has promised; the next phase is asked for by hand.
+    /// A majority has promised; waiting for a command to start phase 2.
     Ready,
-    /// It asks to accept.
+    /// Collecting acceptances (phase 2).
     Accepting,
-    /// Somebody has promised a greater number; it does nothing by itself.
+    /// An acceptor has promised a higher ballot, and the proposer does not retry automatically.
     Refused,
-    /// It pauses before its next attempt.
+    /// Backing off before the next attempt.
     Waiting,
     /// A majority has accepted.
     Done,
 }
 
-/// The proposer of a process.
+/// The state of the proposer role.
 #[derive(Clone, PartialEq, Eq, Hash, Default, Debug)]
 pub(super) struct Proposer {
     pub(super) stage: Stage,
     pub(super) attempt: Option<Attempt>,
-    /// What it wants to be chosen if it goes on by itself.
+    /// The value to propose in automatic mode, or `None` in manual mode.
     pub(super) wish: Option<Value>,
-    /// The greatest round it has heard of.
+    /// The highest round seen in any message.
     pub(super) heard: u32,
     pub(super) deadline: Option<Mono>,
     failures: u32,
 }
 
-/// One number and what came of it.
+/// The state of one ballot.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub(super) struct Attempt {
     pub(super) ballot: Ballot,
-    /// What it wants to be chosen.
+    /// The value to propose if no promise reports an accepted proposal.
     wish: Value,
-    /// Who promised, and what each had accepted.
+    /// The acceptors that promised, each with its previously accepted proposal.
     promises: SortedMap<ServerId, Option<Proposal>>,
-    /// What it proposed.
+    /// The value sent in phase 2.
     proposed: Option<Value>,
-    /// Who accepted that.
+    /// The acceptors that accepted the proposed value.
     accepted: SortedSet<ServerId>,
 }
 
 impl Attempt {
-    /// What must be proposed: the value of the greatest proposal among the promises, or the own
-    /// wish if there is none.
+    /// Returns the value to propose: that of the highest proposal reported in the promises, or else
+    /// the preferred value.
     pub(super) fn value(&self) -> &Value {
         let told = self.promises.values().flatten().max_by_key(|accepted| accepted.ballot);
         let free = told.map_or(&self.wish, |accepted| &accepted.value);
         self.proposed.as_ref().unwrap_or(free)
     }
 
-    /// Whether some promise told of a proposal.
+    /// Returns whether any promise reported an accepted proposal.
     pub(super) fn is_bound(&self) -> bool {
         self.promises.values().any(Option::is_some)
     }
 
-    /// Who has promised, or accepted once it proposed.
+    /// Returns the acceptors that have promised (in phase 1) or accepted (in phase 2).
     pub(super) fn counted(&self) -> Vec<ServerId> {
         match self.proposed {
             None => self.promises.keys().copied().collect(),
@@ -91,14 +90,14 @@ impl Attempt {
         }
     }
 
-    /// How many have promised.
+    /// Returns the number of promises received.
     pub(super) fn promised(&self) -> usize {
         self.promises.len()
     }
 }
 
 impl Proposer {
-    /// An attempt with this number begins.
+    /// Starts an attempt with the given ballot.
     pub(super) fn begin(&mut self, ballot: Ballot, wish: Value) {
         self.stage = Stage::Preparing;
         self.attempt = Some(Attempt {
@@ -110,13 +109,13 @@ impl Proposer {
         });
     }
 
-    /// Its messages have left: from now on the time counts, if it goes on by itself.
+    /// Starts the attempt's timeout after PREPARE is sent, in automatic mode only.
     pub(super) fn asked(&mut self, now: Mono) {
         let by_itself = self.wish.is_some();
         self.deadline = by_itself.then(|| now.plus_ms(ATTEMPT_TIMEOUT_MS));
     }
 
-    /// A promise. True if a majority is complete with it.
+    /// Records a promise. Returns true if it completes a majority.
     pub(super) fn promise(
         &mut self,
         from: ServerId,
@@ -136,7 +135,7 @@ impl Proposer {
         complete
     }
 
-    /// It proposes: what the promises allow.
+    /// Enters phase 2. Returns the proposal and whether its value was adopted from a promise.
     pub(super) fn propose(&mut self) -> Option<(Proposal, bool)> {
         let attempt = self.attempt.as_mut().filter(|_| self.stage == Stage::Ready)?;
         let (value, bound) = (attempt.value().clone(), attempt.is_bound());
@@ -145,7 +144,7 @@ impl Proposer {
         Some((Proposal { ballot: attempt.ballot, value }, bound))
     }
 
-    /// An acceptance, however late. True if a majority is complete with it.
+    /// Records an acceptance, even a late one. Returns true if it completes a majority.
     pub(super) fn accepted(&mut self, from: ServerId, proposal: &Proposal, need: usize) -> bool {
         let Some(attempt) = &mut self.attempt else { return false };
         let is_own = attempt.ballot == proposal.ballot && attempt.proposed.is_some();
@@ -162,7 +161,7 @@ impl Proposer {
         true
     }
 
-    /// Its number is refused, or too few answered in time. Acceptances are still counted.
+    /// Handles a rejection or timeout. Late acceptances are still counted.
     pub(super) fn failed(&mut self, now: Mono, prng: &mut Prng) {
         if self.wish.is_none() {
             self.stage = Stage::Refused;
@@ -174,19 +173,19 @@ impl Proposer {
         self.deadline = Some(Mono(now.0 + 1 + prng.below(bound_us)));
     }
 
-    /// Whether the answer to a number is still waited for.
+    /// Returns whether the proposer is still waiting for replies to `ballot`.
     pub(super) fn waits_for(&self, ballot: Ballot) -> bool {
         let open = matches!(self.stage, Stage::Preparing | Stage::Ready | Stage::Accepting);
         open && self.attempt.as_ref().is_some_and(|attempt| attempt.ballot == ballot)
     }
 
-    /// From now on it goes on by itself.
+    /// Switches to automatic mode, which retries until a value is chosen.
     pub(super) fn automatic(&mut self, wish: Value) {
         self.wish = Some(wish);
         self.failures = 0;
     }
 
-    /// From now on it is driven phase by phase.
+    /// Switches to manual mode, in which each phase needs a command.
     pub(super) fn by_hand(&mut self) {
         self.wish = None;
         self.deadline = None;

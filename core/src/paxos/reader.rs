@@ -1,10 +1,9 @@
-//! A read by majority: ask all acceptors, and believe only what a majority accepted under one
-//! number. Whoever of those that answered lacks it is then asked to accept it (repair), which is
-//! an ordinary ACCEPT and obeys the promises.
+//! Quorum reads: queries all acceptors and returns a value only if a majority accepted it under the
+//! same ballot. Responders that lack the value are then repaired with an ordinary ACCEPT, which
+//! respects their promises.
 //!
-//! A read that finds no majority fails; it does not finish a decision that is open.
-//! Source: "Paxos Made Simple", section 2.3 (learning from a majority); the rule to compare only
-//! values is the mistake of mutation M44.
+//! A read that finds no majority fails; it does not complete an undecided round. Source: "Paxos
+//! Made Simple", section 2.3. Mutation M44 injects the bug of comparing only values.
 
 use alloc::vec::Vec;
 
@@ -12,48 +11,48 @@ use super::Proposal;
 use crate::sorted::SortedMap;
 use crate::types::{Mono, ServerId};
 
-/// How long a read waits for answers, in ms.
+/// The timeout of a read, in milliseconds.
 pub(super) const READ_TIMEOUT_MS: u64 = 1_000;
 
-/// How far a read is.
+/// The status of a quorum read.
 #[derive(Clone, PartialEq, Eq, Hash, Default, Debug)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum Reading {
-    /// It was not asked for yet.
+    /// No read has been started.
     #[default]
     Idle,
-    /// It waits for answers.
+    /// Waiting for replies from the acceptors.
     Asking,
-    /// A majority has accepted this.
+    /// A majority has accepted this proposal.
     Found(Proposal),
-    /// No majority answered with one proposal.
+    /// No proposal was reported by a majority.
     Failed,
 }
 
-/// The read of a process.
+/// The state of the reader role.
 #[derive(Clone, PartialEq, Eq, Hash, Default, Debug)]
 pub(super) struct Reader {
     pub(super) reading: Reading,
-    /// Comes back in the answers to this read.
+    /// The id of the current read, which replies echo.
     pub(super) tag: u64,
-    /// What each acceptor answered.
+    /// The reply of each acceptor.
     answers: SortedMap<ServerId, Option<Proposal>>,
     pub(super) deadline: Option<Mono>,
 }
 
 impl Reader {
-    /// A read begins.
+    /// Starts a new read.
     pub(super) fn begin(&mut self, now: Mono, tag: u64) {
         let deadline = Some(now.plus_ms(READ_TIMEOUT_MS));
         *self = Reader { reading: Reading::Asking, tag, answers: SortedMap::new(), deadline };
     }
 
-    /// Who has answered.
+    /// Returns the acceptors that have replied.
     pub(super) fn answered(&self) -> Vec<ServerId> {
         self.answers.keys().copied().collect()
     }
 
-    /// An acceptor answers. True if that ends the read.
+    /// Records an acceptor's reply. Returns true if the read is complete.
     pub(super) fn answer(
         &mut self,
         from: ServerId,
@@ -69,12 +68,12 @@ impl Reader {
         true
     }
 
-    /// The time is up: what has been answered is all there is.
+    /// Fails the read after its timeout.
     pub(super) fn time_up(&mut self) {
         self.end(None);
     }
 
-    /// The acceptors that answered and lack what was found.
+    /// Returns the acceptors that replied without the majority's proposal.
     pub(super) fn lacking(&self, rule: &Rule) -> Vec<ServerId> {
         let Reading::Found(found) = &self.reading else { return Vec::new() };
         let lacks = |answer: &Option<Proposal>| match answer {
@@ -89,7 +88,7 @@ impl Reader {
         self.reading = found.map_or(Reading::Failed, Reading::Found);
     }
 
-    /// The greatest proposal that a majority answered with.
+    /// Returns the highest proposal that a majority reported.
     fn majority(&self, rule: &Rule) -> Option<Proposal> {
         let answers = || self.answers.values().flatten();
         let has_majority = |proposal: &&Proposal| {
@@ -99,14 +98,14 @@ impl Reader {
     }
 }
 
-/// When answers count together.
+/// The quorum rule for reads.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Rule {
-    /// How many acceptors there are.
+    /// The total number of acceptors.
     pub(super) acceptors: usize,
-    /// How many are a majority.
+    /// The size of a majority.
     pub(super) need: usize,
-    /// Whether numbers must be equal, not only values.
+    /// Whether replies are compared by ballot instead of by value.
     pub(super) by_number: bool,
 }
 

@@ -1,10 +1,9 @@
-//! What a Paxos process keeps on its disk: one file `paxos`, replaced as a whole.
+//! The on-disk state of a Paxos process: a single file, `paxos`, that is replaced atomically.
 //!
-//! The bytes are `50 58 01` (`PX`, version 1), the round (4 bytes), the promised ballot or nothing
-//! and the accepted proposal or nothing (as in a [`super::message`]), and the CRC-32 of all that
-//! (4 bytes, big-endian). The order of operations is that of every file that is replaced: a
-//! temporary file is written and synced, then renamed, then the folder is synced; so a crash
-//! leaves the old record or the new one.
+//! The file contains `50 58 01` (`PX`, version 1), the round (4 bytes), the optional promised
+//! ballot and the optional accepted proposal (encoded as in [`super::message`]), followed by a
+//! CRC-32 (4 bytes, big-endian). An update writes and syncs a temporary file, renames it, and syncs
+//! the directory, so a crash leaves either the old or the new record.
 
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -14,25 +13,25 @@ use super::Durable;
 use super::message::{Fields, put_accepted, put_ballot};
 use crate::storage::{FileId, FileOp, Folder};
 
-/// The file.
+/// The name of the state file.
 pub const NAME: &str = "paxos";
 const TMP_NAME: &str = "paxos.tmp";
 const HEAD: [u8; 3] = [b'P', b'X', 1];
-/// Bytes of the checksum at the end.
+/// The length of the trailing checksum, in bytes.
 const CRC_LEN: usize = 4;
 
-/// A file that is no record: the process must not start on it, because it may have promised
-/// what it cannot read.
+/// The state file is corrupt. The process must not start, because it could break an earlier
+/// promise.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Hash, thiserror::Error)]
 #[error("the file {NAME} is damaged")]
 pub struct RecordError;
 
-/// The file that holds the record.
+/// Returns the id of the state file.
 pub fn file() -> FileId {
     FileId { folder: Folder::Data, name: String::from(NAME) }
 }
 
-/// The bytes of a record.
+/// Encodes the state as a record.
 pub fn encode(state: &Durable) -> Bytes {
     let mut out = Vec::from(HEAD);
     out.extend(state.round.to_be_bytes());
@@ -45,10 +44,10 @@ pub fn encode(state: &Durable) -> Bytes {
     Bytes::from(out)
 }
 
-/// Reads a record. A disk without the file holds the first one.
+/// Decodes a record. A missing file (`None`) yields the initial state.
 ///
 /// # Errors
-/// The bytes are not those of a record.
+/// Fails if the record is malformed or its checksum does not match.
 pub fn decode(bytes: Option<&[u8]>) -> Result<Durable, RecordError> {
     let Some(bytes) = bytes else { return Ok(Durable::default()) };
     let split = bytes.len().checked_sub(CRC_LEN).and_then(|end| bytes.split_at_checked(end));
@@ -68,7 +67,8 @@ pub fn decode(bytes: Option<&[u8]>) -> Result<Durable, RecordError> {
     read(&mut input).map_err(|_: super::message::MessageError| RecordError)
 }
 
-/// The operations that replace the record. Without `sync` (a mutation) a crash may undo them.
+/// Returns the file operations that replace the record. Without `sync` (an injected bug), a crash
+/// may undo them.
 pub fn replace(state: &Durable, sync: bool) -> Vec<FileOp> {
     let tmp = FileId { folder: Folder::Data, name: String::from(TMP_NAME) };
     let mut ops = Vec::from([
@@ -90,7 +90,7 @@ mod tests {
     use crate::types::ServerId;
 
     #[test]
-    fn records_round_trip_and_damage_is_seen() {
+    fn records_round_trip_and_detect_corruption() {
         let ballot = Ballot { round: 3, proposer: ServerId(12) };
         let full = Durable {
             round: 7,

@@ -1,4 +1,4 @@
-//! Whole processes against each other: nothing between them but a list of datagrams.
+//! Tests of several Paxos processes connected by an in-memory message queue.
 
 use alloc::collections::{BTreeMap, VecDeque};
 use alloc::vec::Vec;
@@ -15,7 +15,7 @@ use crate::process::{Out, Process};
 use crate::trace::Event;
 use crate::types::{Mono, Now, ServerId, Ticket, WallMs};
 
-/// Three acceptors 1..3 that also read, proposers 11 and 12, learner 21.
+/// A test cluster: acceptors and readers 1 to 3, proposers 11 and 12, and learner 21.
 struct Group {
     rules: PaxosRules,
     nodes: BTreeMap<i64, Paxos>,
@@ -64,7 +64,7 @@ impl Group {
     fn input(&mut self, me: i64, input: Input) {
         let now = Now { mono: Mono(self.now), wall: WallMs(0) };
         let mut out = Out::new(true);
-        self.nodes.get_mut(&me).expect("it runs").handle(now, input, &mut out);
+        self.nodes.get_mut(&me).expect("the node exists").handle(now, input, &mut out);
         self.events.extend(out.events.into_iter().map(|event| (me, event)));
         for effect in out.effects {
             match effect {
@@ -92,10 +92,10 @@ impl Group {
         }
     }
 
-    /// Delivers everything that `passes` lets through and loses the rest.
+    /// Delivers the messages for which `passes` returns true, and drops the rest.
     fn deliver(&mut self, passes: impl Fn(i64, i64, &Message) -> bool) {
         while let Some((from, to, bytes)) = self.post.pop_front() {
-            let message = Message::decode(&bytes).expect("they write what they read");
+            let message = Message::decode(&bytes).expect("valid message");
             if passes(from, to, &message) {
                 self.input(to, Input::Datagram { from: ServerId(from), bytes });
                 self.sync(to);
@@ -140,9 +140,9 @@ fn a_value_is_chosen_learned_and_kept_by_a_later_proposer() {
 }
 
 #[test]
-fn the_greatest_number_among_the_promises_counts() {
+fn proposer_adopts_highest_accepted_proposal() {
     let mut group = Group::new(PaxosRules::CORRECT);
-    // 12 does not reach 3, and 11 does not reach 1.
+    // 12 cannot reach 3, and 11 cannot reach 1.
     let passes = |from: i64, to: i64, _: &Message| {
         !matches!((from, to), (12, 3) | (3, 12) | (11, 1) | (1, 11))
     };
@@ -165,7 +165,7 @@ fn the_greatest_number_among_the_promises_counts() {
 }
 
 #[test]
-fn nothing_is_said_before_it_is_durable() {
+fn messages_wait_for_durable_state() {
     let mut group = Group::new(PaxosRules::CORRECT);
     let ballot = Ballot { round: 1, proposer: ServerId(11) };
     let from = ServerId(11);
@@ -180,7 +180,7 @@ fn nothing_is_said_before_it_is_durable() {
     group.input(1, Input::Persisted { through: Ticket(1) });
     assert_eq!(group.post.len(), 1);
     group.input(1, Input::Persisted { through: Ticket(2) });
-    // The acceptance goes to proposer and learner; then the state, then the refusal.
+    // ACCEPTED goes to the proposer and the learner, followed by STATE and NACK.
     assert_eq!(group.post.len(), 5);
     group.input(11, Input::Ask(prepare(1, "x")));
     assert_eq!(group.post.len(), 5);
@@ -189,7 +189,7 @@ fn nothing_is_said_before_it_is_durable() {
 }
 
 #[test]
-fn a_number_is_not_used_again_after_a_restart() {
+fn ballots_are_not_reused_after_restart() {
     fn rounds(rules: PaxosRules) -> Vec<u32> {
         let mut group = Group::new(rules);
         for value in ["a", "b"] {
@@ -208,7 +208,7 @@ fn a_number_is_not_used_again_after_a_restart() {
 }
 
 #[test]
-fn a_read_finds_what_a_majority_has_and_repairs() {
+fn read_finds_majority_value_and_repairs() {
     let accepted = |round, value: &str| {
         let ballot = Ballot { round, proposer: ServerId(11) };
         let accepted = Some(Proposal { ballot, value: value.into() });
@@ -225,7 +225,7 @@ fn a_read_finds_what_a_majority_has_and_repairs() {
     group.sync(1);
     assert_eq!(group.accepted(1), Some((2, "v2")));
 
-    // With equal values under unequal numbers, and with too few answers, it fails.
+    // The read fails on equal values with different ballots.
     for (me, state) in [(1, accepted(1, "v1")), (2, accepted(3, "v1")), (3, accepted(2, "v2"))] {
         group.disks.insert(me, state);
         group.start(me);
@@ -257,7 +257,7 @@ fn a_process_may_play_all_roles() {
 }
 
 #[test]
-fn an_acceptor_alone_counts_and_values_have_a_limit() {
+fn ignores_non_acceptors_and_invalid_commands() {
     let mut group = Group::new(PaxosRules::CORRECT);
     group.ask(11, prepare(1, "x"));
     group.post.clear();
@@ -274,8 +274,8 @@ fn an_acceptor_alone_counts_and_values_have_a_limit() {
 }
 
 proptest! {
-    /// Whatever is lost, doubled, late or forgotten: one value at most is accepted by a majority
-    /// under one number, and every read and learner agrees with it.
+    /// Under message loss, duplication, delay and crashes, at most one value is chosen, and all
+    /// readers and learners agree on it.
     #[test]
     fn at_most_one_value_is_chosen(seed in any::<u64>()) {
         let mut prng = Prng::new(seed);

@@ -1,9 +1,10 @@
-//! A barrier: who comes waits until its znode is gone. Making and deleting it are ordinary writes.
+//! The barrier recipe: clients wait until a znode is deleted. Creating and deleting the znode are
+//! ordinary writes.
 
 use super::{NO_NODE, Notice, Out, Reply, exists_request};
 use crate::types::Path;
 
-/// One owner's wait.
+/// The state of one client waiting at a barrier.
 #[derive(Clone, Debug, Hash)]
 pub(super) struct Barrier {
     path: Path,

@@ -1,10 +1,10 @@
-//! A double barrier: a number of members begin together and end together.
+//! The double barrier recipe: a fixed number of members start and finish together.
 //!
-//! Who comes last makes the znode `ready`, which lets all in, and who leaves last deletes it: so
-//! one that was away still finds it. Who leaves waits for the last: the lowest waits for the
-//! highest, every other one goes and waits for the lowest. If the last one crashes while it
-//! leaves, `ready` stays and has to be deleted before the barrier is used again.
-//! Source: ZooKeeper Recipes and Solutions, double barriers.
+//! The last member to enter creates the `ready` znode, which releases the others. The last member
+//! to leave deletes it, so a temporarily disconnected member still sees it. On leaving, the lowest
+//! member waits for the highest; every other member deletes its znode and waits for the lowest. If
+//! the last member crashes while leaving, `ready` must be deleted before the barrier is reused.
+//! Source: ZooKeeper Recipes and Solutions, "Double Barriers".
 
 use alloc::format;
 use alloc::string::String;
@@ -21,7 +21,7 @@ use crate::wire::client::CreateMode;
 
 const READY: &str = "ready";
 
-/// One member.
+/// The state of one member of a double barrier.
 #[derive(Clone, Debug, Hash)]
 pub(super) struct DoubleBarrier {
     folder: Path,
@@ -33,28 +33,28 @@ pub(super) struct DoubleBarrier {
 #[derive(Clone, Debug, Hash)]
 enum State {
     Idle,
-    /// The own znode is being made.
+    /// Creating this member's znode.
     Joining,
-    /// Is it open?
+    /// Checking whether `ready` exists.
     Watching,
-    /// How many are there? And has `ready` changed since it was asked for?
+    /// Counting the members. `is_stale` is set if `ready` changed in the meantime.
     Counting {
         is_stale: bool,
     },
-    /// It opens when somebody makes `ready`.
+    /// Waiting for another member to create `ready`.
     Waiting,
-    /// The last one opens it.
+    /// Creating `ready`, as the last member to enter.
     Opening,
     Inside,
-    /// Who is still there?
+    /// Listing the remaining members.
     Looking,
-    /// The own znode goes; then the lowest is waited for.
+    /// Deleting this member's znode before waiting for the lowest member.
     Going(Path),
-    /// The own znode goes, the last one.
+    /// Deleting this member's znode, as the last member.
     GoingLast,
-    /// It is closed behind the last one.
+    /// Deleting `ready` after the last member has left.
     Closing,
-    /// Is this one still there?
+    /// Checking whether the awaited member still exists.
     WatchingOther,
     WaitingForOther,
 }
@@ -91,7 +91,7 @@ impl DoubleBarrier {
 
     pub(super) fn replied(&mut self, reply: Reply<'_>, out: &mut Out) {
         match (core::mem::replace(&mut self.state, State::Idle), reply) {
-            // After a lost connection it may be there already.
+            // After a connection loss, the znode may already exist.
             (State::Joining, Ok(_) | Err(NODE_EXISTS)) => self.watch(out),
             (State::Joining, Err(CONNECTION_LOSS)) => self.join(out),
             (State::Watching, Ok(_)) => self.enter(out),
@@ -187,7 +187,7 @@ impl DoubleBarrier {
         }
     }
 
-    /// Deletes the own znode; nobody else has its name.
+    /// Deletes this member's znode. Its name is unique, so retrying is safe.
     fn go(&mut self, lowest: Option<Path>, out: &mut Out) {
         self.state = lowest.map_or(State::GoingLast, State::Going);
         out.send(delete_request(&self.own()));

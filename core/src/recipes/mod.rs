@@ -1,11 +1,10 @@
-//! Recipes: locks, barriers, queues, elections and the like, made of what a client can ask for.
+//! Client-side recipes: locks, barriers, queues, leader election and service discovery.
 //!
-//! Each is a state machine without IO: what its user asks for, replies and watch events in,
-//! requests and notices out. [`Recipes`] holds those of one owner and shares out what comes in.
-//! A machine has one request under way at a time. Reads that a lost connection leaves without an
-//! answer are asked again here; of writes each machine has to find out what became of them. Not
-//! here: sessions ([`crate::client`]).
-//! Source: ZooKeeper Recipes and Solutions; Hunt et al. 2010, section 2.4.
+//! Each recipe is a sans-IO state machine that consumes commands, replies and watch events, and
+//! produces requests and notices. [`Recipes`] holds one owner's state machines and routes inputs to
+//! them. Each machine has at most one request in flight. Reads are retried here after a connection
+//! loss; each machine determines the outcome of its own writes. Sessions are handled by
+//! [`crate::client`]. Source: ZooKeeper Recipes and Solutions; Hunt et al. 2010, section 2.4.
 
 mod barrier;
 mod double_barrier;
@@ -38,7 +37,7 @@ use watcher::Watcher;
 
 macro_rules! verbs {
     ($($(#[$doc:meta])* $verb:ident $name:literal $recipe:ident,)*) => {
-        /// What an owner can ask for.
+        /// An operation on a recipe.
         #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Hash)]
         #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
         pub enum Verb {
@@ -46,10 +45,10 @@ macro_rules! verbs {
         }
 
         impl Verb {
-            /// Every verb.
+            /// All recipe operations.
             pub const ALL: &'static [Verb] = &[$(Verb::$verb),*];
 
-            /// Its name.
+            /// Returns the operation's keyword.
             pub fn name(self) -> &'static str {
                 match self { $(Verb::$verb => $name,)* }
             }
@@ -62,53 +61,53 @@ macro_rules! verbs {
 }
 
 verbs! {
-    /// Get the lock for which everybody waits at once.
+    /// Acquires the simple lock, which suffers from the herd effect.
     HerdLock "herd-lock" HerdLock,
-    /// Give it back.
+    /// Releases the simple lock.
     HerdUnlock "herd-unlock" HerdLock,
-    /// Get the fair lock, once more if it is held.
+    /// Acquires the fair lock, which is reentrant.
     Lock "lock" FairLock,
-    /// Give it back as often.
+    /// Releases the fair lock once.
     Unlock "unlock" FairLock,
-    /// Get the lock that readers share.
+    /// Acquires the shared read lock.
     ReadLock "read-lock" ReadLock,
-    /// Give it back.
+    /// Releases the read lock.
     ReadUnlock "read-unlock" ReadLock,
-    /// Get the same for a writer.
+    /// Acquires the exclusive write lock.
     WriteLock "write-lock" WriteLock,
-    /// Give it back.
+    /// Releases the write lock.
     WriteUnlock "write-unlock" WriteLock,
-    /// Get one of a number of leases.
+    /// Acquires a lease from a semaphore.
     Acquire "acquire" Semaphore,
-    /// Give it back.
+    /// Releases a semaphore lease.
     Release "release" Semaphore,
-    /// Wait until a barrier is gone.
+    /// Waits until a barrier is removed.
     Await "await" Barrier,
-    /// Wait until a number of members is there.
+    /// Enters a double barrier and waits for all members to arrive.
     Enter "enter" DoubleBarrier,
-    /// Wait until all of them leave.
+    /// Leaves a double barrier and waits for all members to leave.
     Leave "leave" DoubleBarrier,
-    /// Put an item into a queue, which may have a capacity.
+    /// Adds an item to a queue, which may be bounded.
     Put "put" Producer,
-    /// Take the oldest item out of it.
+    /// Removes the oldest item from a queue.
     Take "take" Consumer,
-    /// Be master, now or when the others are gone.
+    /// Joins a master election and waits to become master.
     Run "run-for-master" Election,
-    /// Be it no longer.
+    /// Resigns as master.
     Resign "resign" Election,
-    /// Be told of a value, now and whenever it changes.
+    /// Reports a znode's value now and whenever it changes.
     Follow "follow" Configuration,
-    /// Be found under a name of one's own, with a value.
+    /// Registers the owner as a group member, with a value.
     Register "register" Membership,
-    /// Be found no longer.
+    /// Removes the owner's registration.
     Unregister "unregister" Membership,
-    /// Be told who is registered, now and whenever that changes.
+    /// Reports the names of a group's members now and whenever they change.
     Members "members" Members,
-    /// The same with their values.
+    /// Reports the values of a group's members now and whenever the membership changes.
     Discover "discover" Discovery,
 }
 
-/// Which machine serves a verb.
+/// The type of state machine that handles an operation.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Hash)]
 enum Recipe {
     HerdLock,
@@ -127,45 +126,45 @@ enum Recipe {
     Discovery,
 }
 
-/// A wish of an owner.
+/// A command for a recipe, with its arguments.
 #[derive(Clone, PartialEq, Eq, Debug, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Wish {
-    /// What for.
+    /// The operation to perform.
     pub verb: Verb,
-    /// The znode that the recipe is about, or the folder of its znodes.
+    /// The recipe's znode, or the parent of its znodes.
     pub path: Path,
-    /// Leases of a semaphore, members of a double barrier, capacity of a queue; 0 for none.
+    /// The number of semaphore leases, the double barrier size or the queue capacity; 0 if unset.
     pub number: u32,
-    /// An item, or the value of a registration.
+    /// The queue item or registration value.
     pub text: String,
-    /// How long it waits for a lock.
+    /// How long to wait for a lock.
     pub patience: Patience,
-    /// After how many ms it gives a lock back by itself; 0 for never.
+    /// The time after which a lock is released automatically, in milliseconds; 0 for never.
     pub hold_ms: u32,
 }
 
 impl Wish {
-    /// Which machine of its owner it is for.
+    /// Returns the key of the state machine that handles this command.
     pub fn key(&self) -> Key {
         Key { recipe: self.verb.recipe(), path: self.path.clone() }
     }
 }
 
-/// How long somebody waits.
+/// How long to wait for a lock or lease.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum Patience {
-    /// Until it is there.
+    /// Wait indefinitely.
     Forever,
-    /// Not at all.
+    /// Fail immediately if the lock is held.
     Try,
-    /// So many ms.
+    /// Wait at most this many milliseconds.
     Within(u32),
 }
 
 impl Patience {
-    /// When the wait that begins now is given up, if time decides that.
+    /// Returns the deadline of a wait that starts now, if it has a timeout.
     fn until(self, now: Mono) -> Option<Mono> {
         match self {
             Patience::Within(ms) => Some(now.plus_ms(u64::from(ms))),
@@ -174,61 +173,61 @@ impl Patience {
     }
 }
 
-/// What an owner is told.
+/// A result or notification that a recipe reports to its owner.
 #[derive(Clone, PartialEq, Eq, Debug, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum Notice {
-    /// It holds what it asked for. Later holders have greater numbers: whoever guards something
-    /// refuses smaller ones than it has seen.
+    /// The lock or lease was acquired. Later holders get higher fencing tokens, so a protected
+    /// resource can reject stale ones.
     Held {
-        /// The fencing number.
+        /// The fencing token.
         fence: i64,
     },
-    /// Somebody else holds it, and it was not to wait.
+    /// The lock is held by another owner, and the command did not allow waiting.
     Busy,
-    /// It waited long enough.
+    /// The wait timed out.
     TimedOut,
-    /// It holds it no longer, or waits no longer.
+    /// The lock was released or the wait was canceled.
     Released,
-    /// The session is over, and with it all that was held.
+    /// The session ended, so everything that it held is lost.
     Lost,
     /// The barrier is open.
     Passed,
-    /// All have left.
+    /// All members have left the double barrier.
     Left,
-    /// The item is in the queue.
+    /// The item was added to the queue.
     Stored,
-    /// The item is its own.
+    /// An item was taken from the queue.
     Taken {
-        /// The name of its znode.
+        /// The name of the item's znode.
         name: String,
         /// The item.
         text: String,
     },
-    /// The connection was lost, and nobody can know whether it was done.
+    /// The connection was lost and the outcome cannot be determined.
     Unknown,
-    /// The value.
+    /// The current value of the watched znode.
     Value {
-        /// As text.
+        /// The znode's data as text.
         text: String,
-        /// Its version.
+        /// The znode's data version.
         version: i32,
     },
-    /// There is no such znode now.
+    /// The watched znode does not exist.
     Absent,
-    /// Who is there, with values if they were asked for.
+    /// The current members of a group.
     Members {
-        /// Sorted.
+        /// The sorted member names, or their values for service discovery.
         names: Vec<String>,
     },
-    /// It cannot be done.
+    /// The operation failed.
     Failed {
         /// See [`ErrorCode`].
         code: i32,
     },
 }
 
-/// Which machine of an owner.
+/// Identifies one of an owner's recipe state machines.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug, Hash)]
 pub struct Key {
     recipe: Recipe,
@@ -236,22 +235,22 @@ pub struct Key {
 }
 
 impl Key {
-    /// The path that its owner asked about.
+    /// Returns the recipe's path.
     pub fn path(&self) -> &Path {
         &self.path
     }
 }
 
-/// What the recipes of an owner want done.
+/// An action that the caller of [`Recipes`] must perform.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Action {
-    /// Submit this to the session, and say by [`Recipes::sent`] under which name.
+    /// Submit the request to the session, then report its call id with [`Recipes::sent`].
     Send(Key, Request),
-    /// Tell the owner.
+    /// Deliver the notice to the owner.
     Tell(Key, Notice),
 }
 
-/// What one machine wants done.
+/// The requests and notices produced by one state machine.
 #[derive(Debug, Default)]
 struct Out {
     requests: Vec<Request>,
@@ -268,7 +267,7 @@ impl Out {
     }
 }
 
-/// A reply as machines see it.
+/// A response or error code, as passed to the state machines.
 type Reply<'a> = Result<&'a Response, i32>;
 
 /// The state of one recipe.
@@ -283,32 +282,32 @@ enum Machine {
     Watcher(Watcher),
 }
 
-/// A request that is under way, or a watch that it set.
+/// A request that is in flight or whose watch is still set.
 #[derive(Clone, Debug, Hash)]
 struct Sent {
     key: Key,
     request: Request,
-    /// What waits for the folder that this request makes.
+    /// The create to retry after this request has created its missing parent.
     then: Option<Request>,
 }
 
-/// The recipes of one owner: a process, or a thread of one.
+/// The recipe state machines of one owner, such as a process or thread.
 #[derive(Clone, Debug, Hash)]
 pub struct Recipes {
     owner: u64,
     machines: SortedMap<Key, Machine>,
     sent: SortedMap<CallId, Sent>,
-    /// What was handed out and has no name yet, oldest first.
+    /// Requests that were emitted but have no call id yet, oldest first.
     unnamed: Vec<Sent>,
 }
 
 impl Recipes {
-    /// None yet. The number is the owner's in the names of its znodes: no other owner has it.
+    /// Creates an empty set of recipes. `owner` is embedded in znode names and must be unique.
     pub fn new(owner: u64) -> Recipes {
         Recipes { owner, machines: SortedMap::new(), sent: SortedMap::new(), unnamed: Vec::new() }
     }
 
-    /// The owner asks for something.
+    /// Executes a recipe command.
     pub fn ask(&mut self, now: Mono, ask: &Wish) -> Vec<Action> {
         let key = ask.key();
         let owner = self.owner;
@@ -326,14 +325,14 @@ impl Recipes {
         self.hand_out(key, out)
     }
 
-    /// The oldest request that was handed out is submitted under this name.
+    /// Assigns a call id to the oldest emitted request.
     pub fn sent(&mut self, call: CallId) {
         if !self.unnamed.is_empty() {
             self.sent.insert(call, self.unnamed.remove(0));
         }
     }
 
-    /// A request is answered; of others than its own nothing comes.
+    /// Handles the result of a call. Calls that no recipe made are ignored.
     pub fn replied(
         &mut self,
         now: Mono,
@@ -348,7 +347,7 @@ impl Recipes {
             Ok(response) => Ok(response),
             Err(CallError::Refused { code }) => Err(*code),
             Err(CallError::ConnectionLoss) => Err(CONNECTION_LOSS),
-            // What ends a session is told to all at once.
+            // The end of the session is reported to all recipes by `on_session_ended`.
             Err(CallError::SessionExpired | CallError::Closed | CallError::AuthFailed) => {
                 return Vec::new();
             }
@@ -360,7 +359,7 @@ impl Recipes {
         if let Some(then) = sent.then.clone()
             && matches!(reply, Ok(_) | Err(NODE_EXISTS | CONNECTION_LOSS))
         {
-            // Whoever made the folder, whether it is there shows now.
+            // Retry the original create, which will show whether the parent now exists.
             return self.hand_over(Sent { key: sent.key, request: then, then: None });
         }
         if let (Request::Create2(create), Err(code)) = (&sent.request, reply)
@@ -386,7 +385,7 @@ impl Recipes {
         self.hand_out(sent.key, out)
     }
 
-    /// Watches fired that these calls set.
+    /// Handles the firing of the watches that `calls` set.
     pub fn fired(&mut self, calls: &[CallId]) -> Vec<Action> {
         let mut actions = Vec::new();
         for call in calls {
@@ -407,7 +406,7 @@ impl Recipes {
         actions
     }
 
-    /// The session is over: everything that was held or waited for is lost.
+    /// Resets all recipes when the session ends, and reports `Lost` for the active ones.
     pub fn over(&mut self) -> Vec<Action> {
         self.sent.clear();
         self.unnamed.clear();
@@ -416,7 +415,7 @@ impl Recipes {
         busy.map(|(key, _)| Action::Tell(key, Notice::Lost)).collect()
     }
 
-    /// When somebody has waited, or held something, for long enough.
+    /// Returns the earliest time at which a wait or hold times out.
     pub fn deadline(&self) -> Option<Mono> {
         let deadlines = self.machines.values().filter_map(|machine| match machine {
             Machine::Line(line) => line.deadline(),
@@ -426,7 +425,7 @@ impl Recipes {
         deadlines.min()
     }
 
-    /// The deadline has come.
+    /// Handles the timeouts that are due.
     pub fn tick(&mut self, now: Mono) -> Vec<Action> {
         let mut outs = Vec::new();
         for (key, machine) in &mut self.machines {
@@ -498,7 +497,7 @@ fn is_idle(machine: &Machine) -> bool {
     }
 }
 
-/// Whether a request that is answered so may still fire a watch.
+/// Returns whether the request, given its result, has left a watch set.
 fn sets_watch(request: &Request, result: &Result<Response, CallError>) -> bool {
     let missing = Err(CallError::Refused { code: ErrorCode::NoNode.to_wire() });
     match request {
@@ -540,7 +539,7 @@ fn below(folder: &str, name: &str) -> Path {
     format!("{folder}/{name}").into()
 }
 
-/// The names in a reply to getChildren.
+/// Returns the child names in a `getChildren` response.
 fn names_of(response: &Response) -> &[Arc<str>] {
     match response {
         Response::Children2 { children, .. } | Response::Children(children) => children,
@@ -548,14 +547,13 @@ fn names_of(response: &Response) -> &[Arc<str>] {
     }
 }
 
-/// The number at the end of a sequential name, behind the last of this part.
+/// Parses the sequence number that follows the last occurrence of `part` in a name.
 fn number_behind(name: &str, part: &str) -> Option<i32> {
     let at = name.rfind(part)? + part.len();
     name.get(at..)?.parse().ok()
 }
 
-/// Whether a sequential number was given out before another. They begin again at the negative
-/// end, and never are half of them in use.
+/// Compares sequence numbers with wraparound, assuming that fewer than half of them are in use.
 fn is_before(number: i32, other: i32) -> bool {
     number.wrapping_sub(other) < 0
 }

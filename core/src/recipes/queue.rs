@@ -1,9 +1,9 @@
-//! A queue of sequential znodes, with or without a capacity.
+//! The queue recipe, built on sequential znodes and optionally bounded.
 //!
-//! Of several consumers that see an item, the one whose delete succeeds has it. A capacity holds
-//! because counting and adding are one multi, which fails if another item was added in between.
-//! If a connection is lost in the middle, an item is neither put twice nor taken twice; then its
-//! owner may be told that nobody can know. Source: ZooKeeper Recipes and Solutions, queues.
+//! When several consumers see an item, the one whose delete succeeds gets it. A bounded queue adds
+//! items with a multi that fails if another item was added since the count. After a connection
+//! loss, an item is never added or taken twice, but the outcome may be reported as unknown. Source:
+//! ZooKeeper Recipes and Solutions, "Queues".
 
 use alloc::collections::VecDeque;
 use alloc::format;
@@ -26,14 +26,15 @@ use crate::wire::client::{
 
 const ITEM: &str = "item-";
 
-/// Who puts items in.
+/// The state machine that adds items to a queue.
 #[derive(Clone, Debug, Hash)]
 pub(super) struct Producer {
     folder: Path,
     owner: u64,
-    /// How many items it has begun to put, for their names.
+    /// The number of puts started, which makes item names unique.
     begun: u64,
-    /// What is still to be put, the first one under way, each with the queue's capacity or 0.
+    /// The pending items, each with the queue's capacity (0 if unbounded). The first is in
+    /// progress.
     items: VecDeque<(String, u32)>,
     state: ProducerState,
 }
@@ -41,16 +42,16 @@ pub(super) struct Producer {
 #[derive(Clone, Debug, Hash)]
 enum ProducerState {
     Idle,
-    /// How many items are there?
+    /// Counting the items in the queue.
     Counting,
     Adding,
-    /// The connection was lost meanwhile: the server is to be up to date.
+    /// Syncing after a connection loss, so that the next read is current.
     Syncing,
-    /// Is the item there?
+    /// Checking whether the item was added.
     Finding,
     /// The queue is full.
     Waiting,
-    /// The folder is being made.
+    /// Creating the queue's parent znode.
     Founding,
 }
 
@@ -80,7 +81,7 @@ impl Producer {
     pub(super) fn replied(&mut self, reply: Reply<'_>, out: &mut Out) {
         match (core::mem::replace(&mut self.state, ProducerState::Idle), reply) {
             (ProducerState::Counting, Ok(Response::Children2 { children, stat })) => {
-                // The version of the folder's data counts the items that were added.
+                // The parent's data version counts the items that were added.
                 let capacity = self.items.front().map_or(0, |(_, capacity)| *capacity);
                 if children.len() < capacity as usize {
                     self.add(Some(stat.version), out);
@@ -116,7 +117,7 @@ impl Producer {
             (ProducerState::Finding, Ok(response)) => {
                 let name = self.name();
                 let is_there = names_of(response).iter().any(|child| child.starts_with(&name));
-                // If it is not, it was not put, or somebody has taken it.
+                // A missing item was either never added or has already been taken.
                 self.done(if is_there { Notice::Stored } else { Notice::Unknown }, out);
             }
             (state @ (ProducerState::Idle | ProducerState::Waiting), _) => self.state = state,
@@ -147,7 +148,7 @@ impl Producer {
         format!("_c_{:016x}-{}-{ITEM}", self.owner, self.begun)
     }
 
-    /// Adds the item; to a bounded queue only if its version is this one.
+    /// Adds the item. For a bounded queue, the parent must still have the given version.
     fn add(&mut self, version: Option<i32>, out: &mut Out) {
         let text = self.items.front().map_or("", |(text, _)| text);
         let path = below(&self.folder, &self.name());
@@ -165,11 +166,11 @@ impl Producer {
     }
 }
 
-/// Who takes items out.
+/// The state machine that takes items from a queue.
 #[derive(Clone, Debug, Hash)]
 pub(super) struct Consumer {
     folder: Path,
-    /// How many more it is to take.
+    /// The number of items still to take.
     wanted: u32,
     state: ConsumerState,
 }
@@ -187,18 +188,18 @@ enum ConsumerState {
         text: String,
         later: Vec<String>,
     },
-    /// The connection was lost meanwhile: the server is to be up to date.
+    /// Syncing after a connection loss, so that the next read is current.
     Syncing {
         name: String,
         text: String,
     },
-    /// Is the item still there?
+    /// Checking whether the item still exists.
     Finding {
         name: String,
         text: String,
     },
     Waiting,
-    /// The folder is being made.
+    /// Creating the queue's parent znode.
     Founding,
 }
 
@@ -238,7 +239,7 @@ impl Consumer {
                 let text = text_of(data.as_ref());
                 self.delete(name, text, later, out);
             }
-            // Somebody else was faster.
+            // Another consumer took the item first.
             (ConsumerState::Reading { later, .. }, Err(NO_NODE))
             | (ConsumerState::Deleting { later, .. }, Err(NO_NODE)) => self.try_next(later, out),
             (ConsumerState::Deleting { name, text, .. }, Ok(_)) => {
@@ -256,7 +257,7 @@ impl Consumer {
             (ConsumerState::Finding { name, text }, Ok(_)) => {
                 self.delete(name, text, Vec::new(), out);
             }
-            // Nobody can know who took it.
+            // There is no way to tell which consumer took the item.
             (ConsumerState::Finding { .. }, Err(NO_NODE)) => self.done(Notice::Unknown, out),
             (state @ (ConsumerState::Idle | ConsumerState::Waiting), _) => self.state = state,
             (_, Ok(_)) => {}
@@ -277,7 +278,7 @@ impl Consumer {
         }
     }
 
-    /// Tries the next item, the last of the list; if none is left, what there is now.
+    /// Tries the oldest remaining item, or lists the queue again if none is left.
     fn try_next(&mut self, mut names: Vec<String>, out: &mut Out) {
         let Some(name) = names.pop() else { return self.list(out) };
         let path = below(&self.folder, &name);
@@ -299,7 +300,7 @@ impl Consumer {
     }
 }
 
-/// The items, the oldest last.
+/// Returns the item names, newest first.
 fn sorted(names: &[Arc<str>]) -> Vec<String> {
     let numbered = |name: &Arc<str>| Some((number_behind(name, ITEM)?, name.to_string()));
     let mut items: Vec<(i32, String)> = names.iter().filter_map(numbered).collect();

@@ -1,8 +1,8 @@
-//! One ephemeral znode that only one can make: the lock with herd effect, master election.
+//! A lock on a single ephemeral znode, used for the herd lock and for master election.
 //!
-//! All who wait are woken when it goes, and all but one in vain. Its value names its owner, who
-//! so finds out after a lost connection whether it is its own. Its czxid is the fencing number.
-//! Source: ZooKeeper Recipes and Solutions, locks.
+//! All waiters wake up when the znode is deleted, but only one acquires it. The znode's data
+//! identifies its owner, which resolves ownership after a connection loss. Its czxid is the fencing
+//! token. Source: ZooKeeper Recipes and Solutions, "Locks".
 
 use alloc::format;
 use alloc::string::String;
@@ -14,18 +14,18 @@ use super::{
 use crate::types::{Mono, Path};
 use crate::wire::client::{CreateMode, Request, Response};
 
-/// One owner's part in it.
+/// One owner's state for a single-znode lock.
 #[derive(Clone, Debug, Hash)]
 pub(super) struct Single {
     path: Path,
     owner: String,
-    /// How often the owner holds it.
+    /// The reentrant hold count.
     count: u32,
     patience: Patience,
     hold_ms: u32,
-    /// When it has waited, or held it, for long enough.
+    /// The deadline of the current wait or hold.
     give_up_at: Option<Mono>,
-    /// What is told if it is not to have it after all.
+    /// The notice to report if the acquisition has been canceled.
     leave_with: Option<Notice>,
     state: State,
 }
@@ -34,18 +34,18 @@ pub(super) struct Single {
 enum State {
     Idle,
     Making,
-    /// The connection was lost meanwhile: the server is to be up to date.
+    /// Syncing after a connection loss, so that the next read is current.
     Syncing,
-    /// Whose is it?
+    /// Reading the znode to find its owner.
     Asking,
-    /// Is it still there?
+    /// Checking whether the lock znode still exists, and setting a watch.
     Watching,
     Waiting,
     Held(i64),
     Leaving(Notice),
-    /// The connection was lost meanwhile: the server is to be up to date.
+    /// Syncing after a connection loss during release.
     SyncingToLeave(Notice),
-    /// Is it still one's own? Another one's is not deleted.
+    /// Checking ownership before retrying the delete, to avoid deleting another owner's znode.
     AskingToLeave(Notice),
 }
 
@@ -168,7 +168,7 @@ impl Single {
         out.send(create_request(&self.path, CreateMode::Ephemeral, &self.owner));
     }
 
-    /// Somebody else has it.
+    /// Handles the case in which another owner holds the lock.
     fn others(&mut self, out: &mut Out) {
         if self.leave_with.is_some() {
             self.done_waiting(out);

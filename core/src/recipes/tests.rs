@@ -1,4 +1,4 @@
-//! Recipes against a server's answers made by hand: what a lost connection does.
+//! Tests of the recipes against hand-built server replies, including connection loss.
 
 use alloc::vec::Vec;
 
@@ -7,7 +7,7 @@ use crate::wire::client::Stat;
 
 const OWNER: u64 = 7;
 
-/// Recipes, the calls made so far, and the last request.
+/// The recipes under test, with a call counter and a clock.
 struct Rig {
     recipes: Recipes,
     calls: u64,
@@ -19,7 +19,7 @@ impl Rig {
         Rig { recipes: Recipes::new(OWNER), calls: 0, now: Mono(0) }
     }
 
-    /// Names the requests; they, and what the owner was told.
+    /// Assigns call ids to the requests, and returns the requests and notices.
     fn name(&mut self, actions: Vec<Action>) -> (Vec<Request>, Vec<Notice>) {
         let (mut requests, mut notices) = (Vec::new(), Vec::new());
         for action in actions {
@@ -42,7 +42,7 @@ impl Rig {
         self.name(actions)
     }
 
-    /// The last request is answered.
+    /// Replies to the last request.
     fn reply(&mut self, result: Result<Response, CallError>) -> (Vec<Request>, Vec<Notice>) {
         let actions = self.recipes.replied(self.now, CallId(self.calls), &result);
         self.name(actions)
@@ -67,18 +67,18 @@ const OWN: &str = "_c_0000000000000007-lock-0000000003";
 const OTHER: &str = "_c_0000000000000001-lock-0000000002";
 
 #[test]
-fn after_a_lost_connection_the_owner_finds_its_own_place() {
+fn lock_recovers_its_znode_after_connection_loss() {
     let mut rig = Rig::new();
     let (requests, _) = rig.ask(Verb::Lock, Patience::Forever);
     assert!(matches!(&requests[..], [Request::Create2(_)]), "{requests:?}");
     assert_eq!(rig.ask(Verb::Lock, Patience::Forever), (vec![], vec![Notice::Busy]));
     let (requests, _) = rig.reply(Err(CallError::ConnectionLoss));
     assert!(matches!(&requests[..], [Request::Sync { .. }]), "{requests:?}");
-    // A read without an answer is asked again.
+    // An unanswered read is retried.
     let (again, _) = rig.reply(Err(CallError::ConnectionLoss));
     assert_eq!(again, requests);
     rig.reply(Ok(Response::Sync { path: "/l".into() }));
-    // It is there: no second number, and the line is looked at.
+    // The znode exists, so no second one is created and the waiters are listed.
     let (requests, _) = rig.reply(children(&[OWN, OTHER]));
     assert!(matches!(&requests[..], [Request::GetChildren2 { .. }]), "{requests:?}");
     let (requests, _) = rig.reply(children(&[OWN, OTHER]));
@@ -87,19 +87,19 @@ fn after_a_lost_connection_the_owner_finds_its_own_place() {
     rig.fire();
     let (requests, notices) = rig.reply(children(&[OWN]));
     assert_eq!((requests, notices), (vec![], vec![Notice::Held { fence: 3 }]));
-    // Once more, and given back as often.
+    // The lock is reentrant and must be released as often as it was acquired.
     assert_eq!(rig.ask(Verb::Lock, Patience::Forever).1, [Notice::Held { fence: 3 }]);
     assert_eq!(rig.ask(Verb::Unlock, Patience::Forever), (vec![], vec![Notice::Released]));
     let (requests, _) = rig.ask(Verb::Unlock, Patience::Forever);
     assert_eq!(requests, [delete_request(&below("/l", OWN))]);
-    // The delete may have been done, too.
+    // The delete is retried, although it may already have succeeded.
     assert_eq!(rig.reply(Err(CallError::ConnectionLoss)).0, requests);
     let missing = Err(CallError::Refused { code: NO_NODE });
     assert_eq!(rig.reply(missing), (vec![], vec![Notice::Released]));
 }
 
 #[test]
-fn who_does_not_wait_leaves_nothing_behind() {
+fn failed_acquire_deletes_its_znode() {
     let mut rig = Rig::new();
     rig.ask(Verb::Lock, Patience::Try);
     rig.reply(made(&below("/l", OWN)));
@@ -119,7 +119,7 @@ fn who_does_not_wait_leaves_nothing_behind() {
 }
 
 #[test]
-fn numbers_go_on_at_the_negative_end() {
+fn sequence_numbers_wrap_around() {
     let mut rig = Rig::new();
     rig.ask(Verb::Lock, Patience::Forever);
     let own = "_c_0000000000000007-lock--2147483648";
@@ -130,7 +130,7 @@ fn numbers_go_on_at_the_negative_end() {
 }
 
 #[test]
-fn nobody_deletes_what_another_one_made() {
+fn release_does_not_delete_another_owners_lock() {
     let mut rig = Rig::new();
     rig.ask(Verb::HerdLock, Patience::Forever);
     assert_eq!(rig.reply(made("/l")).1, [Notice::Held { fence: 0 }]);
@@ -142,14 +142,14 @@ fn nobody_deletes_what_another_one_made() {
 }
 
 #[test]
-fn a_missing_folder_is_made() {
+fn creates_missing_parent() {
     let mut rig = Rig::new();
     let (asked, _) = rig.ask(Verb::Lock, Patience::Forever);
     let missing = || Err(CallError::Refused { code: NO_NODE });
     let (requests, _) = rig.reply(missing());
     assert_eq!(requests, [create_request("/l", CreateMode::Persistent, "")]);
     assert_eq!(rig.reply(made("/l")).0, asked);
-    // One that cannot be made ends it.
+    // The command fails if the parent cannot be created.
     rig.reply(missing());
     assert_eq!(rig.reply(missing()), (vec![], vec![Notice::Failed { code: NO_NODE }]));
 }

@@ -1,8 +1,10 @@
-//! A line of sequential ephemeral znodes: fair lock, read-write lock, semaphore, membership.
+//! Recipes built on sequential ephemeral znodes: fair lock, read-write lock, semaphore and group
+//! membership.
 //!
-//! Whoever has too many before it waits; nobody is woken for nothing but those who wait for a
-//! lease. The owner's number is in the name, so that after a lost connection it finds its own
-//! znode and never has two. Source: Curator's `LockInternals` and its protection mode.
+//! An owner waits while too many znodes precede its own. Waiters watch only their predecessor,
+//! except for semaphores, which watch all children. Znode names include the owner's id, so that an
+//! owner can find its znode after a connection loss instead of creating a second one. Source:
+//! Curator's `LockInternals` and its protection mode.
 
 use alloc::format;
 use alloc::string::String;
@@ -15,18 +17,18 @@ use super::{
 use crate::types::{Mono, Path};
 use crate::wire::client::{CreateMode, Request, Response};
 
-/// What a place in the line is for.
+/// The kind of lock that a sequential znode requests.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Hash)]
 pub(super) enum Mark {
-    /// The lock.
+    /// An exclusive fair lock.
     Lock,
-    /// The lock that readers share.
+    /// A shared read lock.
     Read,
-    /// The same for one writer.
+    /// An exclusive write lock.
     Write,
-    /// One of the leases.
+    /// A semaphore lease.
     Lease,
-    /// Nobody waits: being in the line is all.
+    /// A group membership, which never waits.
     Member,
 }
 
@@ -42,23 +44,23 @@ impl Mark {
     }
 }
 
-/// One owner's place.
+/// One owner's state for a lock built on sequential znodes.
 #[derive(Clone, Debug, Hash)]
 pub(super) struct WaitingLine {
     folder: Path,
     mark: Mark,
-    /// How the names of the owner's znodes begin.
+    /// The name prefix of this owner's znodes.
     mine: String,
-    /// How many may hold at once.
+    /// The maximum number of concurrent holders.
     limit: u32,
     text: String,
-    /// How often the owner holds it.
+    /// The reentrant hold count.
     count: u32,
     patience: Patience,
     hold_ms: u32,
-    /// When it has waited, or held it, for long enough.
+    /// The deadline of the current wait or hold.
     give_up_at: Option<Mono>,
-    /// What is told once the place is given up, if it is to be.
+    /// The notice to report after deleting the znode, if the acquisition has been canceled.
     leave_with: Option<Notice>,
     state: State,
 }
@@ -66,15 +68,15 @@ pub(super) struct WaitingLine {
 #[derive(Clone, Debug, Hash)]
 enum State {
     Idle,
-    /// The place is being made.
+    /// Creating the sequential znode.
     Making,
-    /// The connection was lost meanwhile: the server is to be up to date.
+    /// Syncing after a connection loss, so that the next read is current.
     Syncing,
-    /// Is the place there?
+    /// Checking whether the create succeeded.
     Finding,
-    /// Who is before it?
+    /// Listing the children to find the predecessors.
     Looking(Path),
-    /// Is who must go first still there?
+    /// Checking whether the predecessor still exists, and setting a watch.
     Watching(Path),
     Waiting(Path),
     Held(Path),
@@ -126,7 +128,7 @@ impl WaitingLine {
                 self.count += 1;
                 out.tell(Notice::Held { fence });
             }
-            // It waits already, or is leaving: one place is all that an owner has.
+            // Already waiting or releasing, and an owner may have only one znode.
             (false, _) => out.tell(Notice::Busy),
             (true, State::Idle) => out.tell(Notice::Released),
             (true, State::Held(name)) if self.count <= 1 => {
@@ -148,7 +150,7 @@ impl WaitingLine {
         }
     }
 
-    /// Something that it waits for has changed.
+    /// Rechecks the lock after a watch fires.
     pub(super) fn woken(&mut self, out: &mut Out) {
         if let State::Waiting(name) = &self.state {
             self.look(name.clone(), out);
@@ -183,7 +185,7 @@ impl WaitingLine {
             },
             State::Watching(name) => match reply {
                 Ok(_) if self.leave_with.is_none() => self.state = State::Waiting(name),
-                // Who was before it went meanwhile.
+                // The predecessor was deleted in the meantime, or the wait was canceled.
                 Ok(_) | Err(NO_NODE) => self.look(name, out),
                 other => self.fail(other, out),
             },
@@ -192,7 +194,7 @@ impl WaitingLine {
                 Err(CONNECTION_LOSS) => self.leave(name, notice, out),
                 other => self.fail(other, out),
             },
-            // Nothing is under way in these.
+            // No request is in flight in these states.
             state @ (State::Idle | State::Waiting(_) | State::Held(_)) => self.state = state,
         }
     }
@@ -219,17 +221,17 @@ impl WaitingLine {
 
     fn look(&mut self, name: Path, out: &mut Out) {
         self.state = State::Looking(name);
-        // Any of those who hold a lease may be the next to go.
+        // A semaphore watches all children, because any holder may release next.
         out.send(children_request(&self.folder, self.mark == Mark::Lease));
     }
 
-    /// Whether it is its turn, and if not, whom it waits for.
+    /// Acquires the lock if no znode blocks it, and otherwise waits for the predecessor.
     fn judge(&mut self, now: Mono, own: Path, names: &[Arc<str>], out: &mut Out) {
         let Some(number) = number_behind(&own, self.mark.word()) else {
             return self.fail(Err(NO_NODE), out);
         };
         if !names.iter().any(|name| own.ends_with(&**name)) {
-            // Somebody else removed it.
+            // Another client deleted this owner's znode.
             out.tell(Notice::Lost);
             return;
         }
@@ -253,10 +255,10 @@ impl WaitingLine {
         }
     }
 
-    /// The number of a znode that must go before the one with this number may hold.
+    /// Returns the sequence number of `name` if that znode blocks the one with sequence `number`.
     fn blocks(&self, name: &str, number: i32) -> Option<i32> {
         let words: &[&str] = match self.mark {
-            // A writer may read, too.
+            // The owner of the write lock may also take the read lock.
             Mark::Read if name.starts_with(&*self.mine) => return None,
             Mark::Read => &["write-"],
             Mark::Write => &["read-", "write-"],
@@ -276,7 +278,7 @@ impl WaitingLine {
         out.tell(Notice::Held { fence });
     }
 
-    /// Gives the place up, as soon as it is known which that is.
+    /// Cancels the acquisition and deletes the znode as soon as its name is known.
     fn give_up(&mut self, notice: Notice, out: &mut Out) {
         match &self.state {
             State::Waiting(name) => self.leave(name.clone(), notice, out),
