@@ -29,7 +29,7 @@ pub struct ConnectString {
 #[non_exhaustive]
 pub enum ConnectStringError {
     /// A server is not of the form `host` or `host:port`. An IPv6 address needs brackets or a port.
-    #[error("\"{server}\" is not host or host:port")]
+    #[error("invalid server \"{server}\": expected host or host:port")]
     Server {
         /// The invalid entry.
         server: String,
@@ -38,7 +38,7 @@ pub enum ConnectStringError {
     #[error("more than {SERVERS_MAX} servers")]
     TooMany,
     /// The chroot suffix is not a valid znode path.
-    #[error("\"{path}\" is not the path of a znode")]
+    #[error("invalid chroot path \"{path}\"")]
     Chroot {
         /// The invalid path.
         path: String,

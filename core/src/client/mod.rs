@@ -163,7 +163,7 @@ pub enum SessionState {
 #[non_exhaustive]
 pub enum CallError {
     /// The server returned an error.
-    #[error("the server answered with error {code}")]
+    #[error("the server returned error {code}")]
     Refused {
         /// See [`crate::wire::client::ErrorCode`].
         code: i32,
@@ -178,13 +178,13 @@ pub enum CallError {
     #[error("the session is closed")]
     Closed,
     /// The request contains an invalid path and was not sent.
-    #[error("a path is not well formed")]
+    #[error("invalid path")]
     BadPath,
     /// A server refused the session's credentials before the request was sent.
     #[error("the credentials were refused")]
     AuthFailed,
     /// Too many requests are pending, so this one was not sent.
-    #[error("more than {max} requests are waiting")]
+    #[error("more than {max} requests are pending")]
     TooManyCalls {
         /// The limit.
         max: usize,

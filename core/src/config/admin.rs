@@ -107,10 +107,10 @@ impl Keys {
     ) -> Option<T> {
         let why = match read.transpose()? {
             Ok(port) if !own_ports.contains(&addr(&port).port) => return Some(port),
-            Ok(port) => format!("{} is another port of this server", addr(&port).port),
+            Ok(port) => format!("port {} is already used by this server", addr(&port).port),
             Err(error) => error.to_string(),
         };
-        self.warn(format!("the port of the {what} stays closed: {why}"));
+        self.warn(format!("the {what} port stays closed: {why}"));
         None
     }
 
@@ -122,7 +122,7 @@ impl Keys {
         let is_wanted = WANT_ADMIN_SERVER.iter().any(|key| self.properties.contains_key(*key));
         let switch = self.take("admin.enableServer");
         if let Some(given) = switch.as_ref().filter(|it| it.is("false") && it.value != "false") {
-            self.warn_of(given, "is false here; ZooKeeper needs \"false\" in lower case");
+            self.warn_of(given, "is treated as false; ZooKeeper needs it in lower case");
         }
         if !switch.map_or(is_wanted, |given| !given.is("false")) {
             return Ok(None);
@@ -173,7 +173,7 @@ impl Keys {
             key == "metricsProvider.httpsPort" || key.starts_with("metricsProvider.ssl.")
         };
         if self.properties.keys().any(asks_for_tls) {
-            return Err(class.unsupported("metrics are not served with TLS"));
+            return Err(class.unsupported("TLS for metrics is not supported"));
         }
         Ok(Some(HostPort {
             host: self.http_host("metricsProvider.httpHost", host)?,
@@ -232,7 +232,7 @@ mod tests {
             ("admin.forceHttps=true", "ssl.quorum.keyStore.location"),
             ("admin.forceHttps=yes", "true or false"),
             ("admin.serverPort=1\nadmin.needClientAuth=1", "true or false"),
-            ("admin.serverPort=2181", "another port"),
+            ("admin.serverPort=2181", "already used"),
             ("metricsProvider.className=com.example.Own", "com.example.Own"),
             (&metrics("metricsProvider.httpPort=x"), "number"),
             (&metrics("metricsProvider.ssl.keyStore.password=secret"), "TLS"),

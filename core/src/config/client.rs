@@ -116,23 +116,23 @@ impl Keys {
         let asks_for_tls = [SECURE, KAFKA_SECURE].iter().any(|it| key.eq_ignore_ascii_case(it))
             && !protections::is_off(&property.value);
         if asks_for_tls && !(is_read_by_java && key == SECURE) {
-            return Err(property.bad("zookeeper.client.secure as the key that turns TLS on"));
+            return Err(property.bad("zookeeper.client.secure to enable TLS"));
         }
         if is_read_by_java && IGNORED.contains(&key) {
             self.warn_of(&property, "is ignored by this client");
         } else if is_read_by_java {
             self.properties.insert(key.into(), property);
         } else if key == JAAS_FILE {
-            return Err(property.bad("the key without \"zookeeper.\" in front"));
+            return Err(property.bad("the key without the \"zookeeper.\" prefix"));
         } else if is_for_security(key) {
-            self.warn_of(&property, "is ignored: as in Java it needs \"zookeeper.\" in front");
+            self.warn_of(&property, "is ignored: the \"zookeeper.\" prefix is missing");
         }
         Ok(())
     }
 
     fn refuse_unknown(&self, is_needed: impl Fn(&str) -> bool) -> Result<(), ConfigError> {
         match self.properties.iter().find(|(key, it)| it.value == UNKNOWN && is_needed(key)) {
-            Some((_, it)) => Err(it.unsupported("only running the script would tell its value")),
+            Some((_, it)) => Err(it.unsupported("cannot evaluate the shell expression")),
             None => Ok(()),
         }
     }
@@ -192,7 +192,7 @@ mod tests {
         for (flags, file, cause) in [
             ("zookeeper.client.secure=true", "", "trustStore.location is missing"),
             ("zookeeper.client.secure=yes", "", "expected true or false"),
-            ("zookeeper.client.secure", "", "only running the script"),
+            ("zookeeper.client.secure", "", "cannot evaluate"),
             ("", "client.secure=true", "expected zookeeper.client.secure"),
             ("", "zookeeper.ssl.client.enable=true", "expected zookeeper.client.secure"),
             ("zookeeper.sasl.client=yes", "", "expected true or false"),

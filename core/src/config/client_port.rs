@@ -26,7 +26,7 @@ impl Keys {
         };
         let port = property.value.parse().map_err(|_| property.bad("0 to 65535"))?;
         if port == 0 {
-            self.warn_of(&property, "is 0, which opens no port");
+            self.warn_of(&property, "is 0, so the port is disabled");
             return Ok(None);
         }
         let host = match &address {
@@ -49,8 +49,8 @@ impl Keys {
                     return Whitelist::All;
                 }
                 if word.len() != 4 || !word.bytes().all(|byte| byte.is_ascii_lowercase()) {
-                    let form = "words have four small letters, and commas between them";
-                    self.warn_of(&property, &format!("allows nothing by {word:?}: {form}"));
+                    let form = "expected comma-separated commands of four lowercase letters";
+                    self.warn_of(&property, &format!("has invalid entry {word:?}: {form}"));
                 }
                 words.insert(word.to_string());
             }
@@ -66,7 +66,7 @@ impl Property {
         let bare = bare.unwrap_or(&self.value);
         let is_valid = bare.chars().all(|c| c.is_alphanumeric() || ".-_:%".contains(c));
         let host = host::normalize(bare).filter(|_| is_valid);
-        host.ok_or_else(|| self.bad("the name or address of one host"))
+        host.ok_or_else(|| self.bad("a host name or IP address"))
     }
 }
 

@@ -25,7 +25,7 @@ impl Keys {
         let given = self.integer("autopurge.snapRetainCount", all.clone())?;
         let keep = given.map_or(SNAPSHOTS_KEPT_MIN, |count| usize::try_from(count).unwrap_or(0));
         if keep < SNAPSHOTS_KEPT_MIN {
-            self.warn(format!("autopurge.snapRetainCount is at least {SNAPSHOTS_KEPT_MIN}"));
+            self.warn(format!("autopurge.snapRetainCount was raised to {SNAPSHOTS_KEPT_MIN}"));
         }
         let hours = self.integer("autopurge.purgeInterval", all)?.unwrap_or(0);
         Ok(Purging {
@@ -37,7 +37,7 @@ impl Keys {
     pub(super) fn data_log_dir(&mut self) -> Option<String> {
         let property = self.take("dataLogDir")?;
         if property.value.is_empty() {
-            self.warn_of(&property, "is empty: logs are in the folder where the server is started");
+            self.warn_of(&property, "is empty, so logs are written to the working directory");
         }
         Some(property.value)
     }
@@ -77,7 +77,7 @@ mod tests {
         for few in ["2", "0", "-5"] {
             let few = parse(&alloc::format!("autopurge.snapRetainCount={few}\n"));
             assert_eq!(few.purging.keep, 3);
-            assert_eq!(few.warnings, ["autopurge.snapRetainCount is at least 3"]);
+            assert_eq!(few.warnings, ["autopurge.snapRetainCount was raised to 3"]);
         }
     }
 }

@@ -77,7 +77,7 @@ impl Keys {
         match OTHERS.iter().find(|(name, _)| *name == given) {
             Some(named) => Ok(DigestAlg(Some(named))),
             None if given == "SHA" || given == "SHA1" => Ok(DigestAlg::SHA1),
-            None => Err(property.bad("SHA1, MD5, or one of SHA-2 and SHA-3, such as SHA-256")),
+            None => Err(property.bad("SHA1, MD5, or a SHA-2 or SHA-3 variant such as SHA-256")),
         }
     }
 }

@@ -12,7 +12,7 @@ use super::properties::{self, Origin, Property};
 use super::table::{self, JAAS_FILE, Place};
 use super::{ConfigError, protections};
 
-const NOT_ASCII: &str = "ZooKeeper reads this file as ISO 8859-1 and sees another value; write \
+const NOT_ASCII: &str = "ZooKeeper reads this file as ISO 8859-1 and gets a different value; write \
     characters outside ASCII as \\uXXXX escapes";
 const AFTER_MARK: &str = "ZooKeeper ignores a line that begins with a byte-order mark; remove the \
     mark or the line";
@@ -58,7 +58,7 @@ pub fn compare(text: &str, bytes: &[u8]) -> Result<Comparison, ConfigError> {
             if weakens_after_mark(&property, &java) {
                 return Err(property.unsupported(AFTER_MARK));
             }
-            warn("counts here; ZooKeeper ignores this line, which has a character before its key");
+            warn("is applied, but ZooKeeper ignores it: a stray character precedes the key");
             continue;
         };
         if !value.is_ascii() && other.value != *value {
@@ -125,7 +125,7 @@ mod tests {
     fn a_difference_is_reported_without_the_value() {
         let file = "\u{feff}tickTime=5\nssl.keyStore.password=pä\ndataDir=/é";
         let Comparison { warnings, directories } = compare_utf8(file).expect("valid");
-        assert!(warnings[0].starts_with("line 1: tickTime counts here; ZooKeeper ignores"));
+        assert!(warnings[0].starts_with("line 1: tickTime is applied, but ZooKeeper ignores"));
         assert!(warnings[1].starts_with("line 2: ssl.keyStore.password is read as UTF-8"));
         assert!(!warnings[1].contains("pä"));
         assert_eq!((&*directories[0].path, &*directories[0].java_path), ("/é", "/Ã©"));

@@ -587,7 +587,9 @@ mod tests {
         }
 
         #[test]
-        fn arbitrary_text_does_not_panic(text in "(server[.]|group[.]|weight[.]|version|[0-9:;=|\\[\\]a\\n\\\\]){0,40}") {
+        fn parse_never_panics(
+            text in "(server[.]|group[.]|weight[.]|version|[0-9:;=|\\[\\]a\\n\\\\]){0,40}",
+        ) {
             let _ = Ensemble::parse(&text);
         }
     }

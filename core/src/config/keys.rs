@@ -94,7 +94,7 @@ impl Keys {
         let standard = keys.properties.clone();
         for (property, row, deviation) in nonstandard {
             if let Some(other) = standard.get(&property.key) {
-                keys.warn_of(&property, &format!("gives way to that of {}", Origin(other.line)));
+                keys.warn_of(&property, &format!("is overridden by {}", Origin(other.line)));
             } else if keys.accept_deviation(&property, &deviation) {
                 keys.add_line(property, row);
             }
@@ -136,7 +136,7 @@ impl Keys {
     fn add_line(&mut self, mut property: Property, row: &Row) {
         self.mind_slips(&mut property, row);
         if let Some(earlier) = self.properties.insert(property.key.clone(), property.clone()) {
-            self.warn_of(&property, &format!("replaces that of {}", Origin(earlier.line)));
+            self.warn_of(&property, &format!("overrides {}", Origin(earlier.line)));
         }
     }
 
@@ -183,7 +183,7 @@ impl Keys {
             _ => !protections::weakens(key, value),
         };
         let verdict =
-            if counts { "counts here;" } else { "is ignored, since it affects security:" };
+            if counts { "is applied, but" } else { "is ignored because it affects security:" };
         self.warn_of(property, &format!("{verdict} {why}"));
         counts
     }
@@ -205,13 +205,13 @@ impl Keys {
         let is_misnamed = row.option(key).as_ref() != Some(&option.name);
         let why = match row.place {
             _ if !is_served => None,
-            Place::File => Some("as in ZooKeeper it counts only in zoo.cfg"),
-            Place::Both if is_misnamed => Some("as in ZooKeeper it needs \"zookeeper.\" in front"),
-            Place::Bare if is_misnamed => Some("as in ZooKeeper it has no \"zookeeper.\" in front"),
+            Place::File => Some("this key can be set only in zoo.cfg"),
+            Place::Both if is_misnamed => Some("the \"zookeeper.\" prefix is missing"),
+            Place::Bare if is_misnamed => Some("remove the \"zookeeper.\" prefix"),
             _ if option.value.is_none() => {
                 // In Java, this option would override an earlier one.
                 self.properties.remove(key);
-                Some("only running the script would tell its value; write it into zoo.cfg")
+                Some("cannot determine the value without running the script; set it in zoo.cfg")
             }
             Place::Both | Place::Bare => None,
         };
@@ -253,18 +253,18 @@ impl Keys {
             && uncommented.is_some_and(|value| protections::grants(&property.key, value));
         if row.form == Form::Text || grants {
             if let Some(slip) = slips::in_text(&property.value) {
-                self.warn_of(property, &format!("is taken as it is written: {slip}"));
+                self.warn_of(property, &format!("is used verbatim: {slip}"));
             }
         } else if let Some(value) = uncommented {
             property.value = value.to_string();
-            let what = "has a comment behind it, which ZooKeeper would take as part of the value";
+            let what = "has a trailing comment, which ZooKeeper would treat as part of the value";
             self.warn_of(property, what);
         }
     }
 
     fn warn_of_unknown(&mut self, property: &Property) {
         let hint = slips::in_key(&property.key).map_or(String::new(), |slip| format!(": {slip}"));
-        self.warn_of(property, &format!("is not known here and is ignored{hint}"));
+        self.warn_of(property, &format!("is unknown and is ignored{hint}"));
     }
 
     pub(super) fn warn(&mut self, warning: String) {
@@ -298,7 +298,7 @@ impl Keys {
                     if property.is(done) || property.value.is_empty() => {}
                 Answer::Ignored(_) => self.warn_of(&property, &format!("is ignored: {}", row.text)),
                 Answer::Refused(_) => return Err(property.unsupported(row.text)),
-                Answer::Served(_) => self.warn_of(&property, "has no effect with the other keys"),
+                Answer::Served(_) => self.warn_of(&property, "has no effect in this configuration"),
             }
         }
         Ok(())

@@ -467,7 +467,7 @@ pub enum ConfigError {
         what: &'static str,
     },
     /// The JAAS file has a syntax error or uses an unsupported feature.
-    #[error("the JAAS file, line {line}: expected {expected}")]
+    #[error("JAAS file, line {line}: expected {expected}")]
     Jaas {
         /// The 1-based line number.
         line: u32,
@@ -476,7 +476,7 @@ pub enum ConfigError {
     },
     /// A `${name}` in a JAAS file whose value is not known.
     #[error(
-        "the JAAS file, line {line}: cannot expand ${{{}}}: set it with a -D option, and only there",
+        "JAAS file, line {line}: cannot expand ${{{}}}: define it with a -D option only",
         name.escape_debug()
     )]
     JaasProperty {
@@ -486,7 +486,7 @@ pub enum ConfigError {
         name: String,
     },
     /// The JAAS file lacks a required section.
-    #[error("there is no section {section} in the JAAS file")]
+    #[error("the JAAS file has no section {section}")]
     NoSection {
         /// The section.
         section: String,
@@ -551,7 +551,7 @@ pub enum ConfigError {
         sid: ServerId,
     },
     /// The ensemble has no voters, so no leader could be elected.
-    #[error("no server is a participant")]
+    #[error("the ensemble has no participants")]
     NoParticipants,
     /// Observers are configured, but a single participant runs standalone and cannot serve them.
     #[error("observers need at least two participants")]
@@ -571,19 +571,19 @@ pub enum ConfigError {
         data_dir: String,
     },
     /// The `myid` file does not contain a valid server id.
-    #[error("myid is {text:?}: expected a number of 0 or more")]
+    #[error("myid is {text:?}: expected a non-negative integer")]
     BadMyId {
         /// The first line of the file.
         text: String,
     },
     /// The id in `myid` has no matching `server.N` line.
-    #[error("myid is {me}, but there is no line server.{me}")]
+    #[error("myid is {me}, but server.{me} is not configured")]
     MyIdNotListed {
         /// The server id.
         me: ServerId,
     },
     /// The server id is so large that its session ids would be mistaken for TTL markers.
-    #[error("myid is {me}: with extendedTypesEnabled it may be {max} at most")]
+    #[error("myid is {me}: the maximum with extendedTypesEnabled is {max}")]
     ServerIdTooLarge {
         /// The server id.
         me: ServerId,

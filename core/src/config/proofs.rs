@@ -43,13 +43,13 @@ impl ServerConfig {
             Ok(users) => self.core.proofs.sasl_users = Some(users),
             Err(ConfigError::NoSection { .. }) if !is_owed && self.quorum_auth.is_some() => {}
             Err(error @ ConfigError::NoSection { .. }) if !is_owed => {
-                self.warnings.push(format!("{error}: no client can prove who it is by SASL"));
+                self.warnings.push(format!("{error}: clients cannot authenticate with SASL"));
             }
             Err(error) => return Err(error),
         }
         if self.core.proofs.sasl_users.is_some() && !self.core.rules.names_sasl {
             self.warnings.push(String::from(
-                "no authProvider is SASLAuthenticationProvider: access lists cannot name users of SASL",
+                "ACLs cannot use the sasl scheme: no authProvider is SASLAuthenticationProvider",
             ));
         }
         Ok(())
@@ -76,7 +76,7 @@ impl Keys {
         let others: Vec<_> = others.cloned().collect();
         for property in &others {
             self.take(&property.key);
-            let what = "is ignored: Java classes are not loaded, so its scheme lets nobody in";
+            let what = "is ignored: custom Java providers are not supported";
             self.warn_of(property, what);
         }
         !others.is_empty()
@@ -86,7 +86,7 @@ impl Keys {
     pub(super) fn skips_acl(&mut self) -> bool {
         let Some(property) = self.take("skipACL") else { return false };
         if property.value != "yes" && !property.is("no") && !property.is("false") {
-            self.warn_of(&property, "has no effect: as in ZooKeeper, only \"yes\" has one");
+            self.warn_of(&property, "has no effect: only \"yes\" disables ACL checks");
         }
         property.value == "yes"
     }

@@ -106,7 +106,7 @@ mod tests {
         assert_eq!(auth.users.get("zk"), Some(&login.password));
         assert_eq!((auth.is_required, auth.login), (true, Some(login)));
         let empty = load("java.security.auth.login.config=/j\n", "").expect("valid");
-        assert!(empty.warnings[0].starts_with("there is no section Server"));
+        assert!(empty.warnings[0].starts_with("the JAAS file has no section Server"));
     }
 
     #[test]
@@ -125,10 +125,10 @@ mod tests {
             assert!(needed.contains(line.trim_end_matches("=/j")), "{said}");
         }
         for (from, to, expected) in [
-            ("QuorumServer", "Other", "there is no section QuorumServer in the JAAS file"),
+            ("QuorumServer", "Other", "the JAAS file has no section QuorumServer"),
             ("user_zk", "zk", "the section QuorumServer of the JAAS file has no user_NAME"),
             ("password", "word", "the section QuorumLearner of the JAAS file has no password"),
-            ("Digest", "Krb5", "the JAAS file, line 1: expected a DigestLoginModule"),
+            ("Digest", "Krb5", "JAAS file, line 1: expected a DigestLoginModule"),
         ] {
             assert_eq!(refused(ALL, &JAAS.replace(from, to)), expected);
         }
@@ -137,8 +137,8 @@ mod tests {
             assert!(refused(ALL, &JAAS.replace(from, to)).ends_with(expected), "{to}");
         }
         let named = format!("{ALL}quorum.auth.learner.saslLoginContext=Mine\n");
-        assert_eq!(refused(&named, JAAS), "there is no section Mine in the JAAS file");
+        assert_eq!(refused(&named, JAAS), "the JAAS file has no section Mine");
         let clients = format!("{ALL}sessionRequireClientSASLAuth=true\n");
-        assert_eq!(refused(&clients, JAAS), "there is no section Server in the JAAS file");
+        assert_eq!(refused(&clients, JAAS), "the JAAS file has no section Server");
     }
 }

@@ -5,7 +5,7 @@ use alloc::string::String;
 
 use super::{ConfigError, table};
 
-const COMMENT: &str = "a comment needs a line of its own";
+const COMMENT: &str = "comments must be on their own line";
 
 /// Returns the value without its trailing comment, or `None` if there is no comment.
 pub(super) fn before_comment(value: &str) -> Option<&str> {
@@ -19,13 +19,13 @@ pub(super) fn in_text(value: &str) -> Option<&'static str> {
     if before_comment(value).is_some() || (value.starts_with('/') && value.contains('#')) {
         Some(COMMENT)
     } else if value.starts_with(['"', '\'', '“', '‘']) {
-        Some("quotes are part of a value")
+        Some("quotes are treated as part of the value")
     } else if value.starts_with(['$', '~']) || value.contains("${") || value.contains("{{") {
-        Some("variables and ~ are not replaced")
+        Some("variables and ~ are not expanded")
     } else if value.ends_with([';', ',']) {
-        Some("the sign at its end is part of a value")
+        Some("trailing punctuation is treated as part of the value")
     } else if value.contains(|c: char| c.is_control() || matches!(c, '\u{200b}' | '\u{feff}')) {
-        Some("it has an invisible character, perhaps made by a backslash")
+        Some("the value contains an invisible character, possibly from a backslash escape")
     } else {
         None
     }
@@ -34,11 +34,11 @@ pub(super) fn in_text(value: &str) -> Option<&'static str> {
 /// Returns a hint about an unknown key, if a likely cause is found.
 pub(super) fn in_key(key: &str) -> Option<String> {
     if let Some(foreign) = key.chars().find(|c| !c.is_ascii_graphic()) {
-        return Some(format!("it has the character U+{:04X}", u32::from(foreign)));
+        return Some(format!("the key contains U+{:04X}", u32::from(foreign)));
     }
     let meant = table::meant_by(key)?;
-    let case = if meant.eq_ignore_ascii_case(key) { "letter case counts; " } else { "" };
-    Some(format!("{case}is {meant} meant?"))
+    let case = if meant.eq_ignore_ascii_case(key) { "keys are case-sensitive; " } else { "" };
+    Some(format!("{case}did you mean {meant}?"))
 }
 
 impl ConfigError {
@@ -48,7 +48,7 @@ impl ConfigError {
         else {
             return None;
         };
-        let foreign = (!value.is_ascii()).then_some("it has a character that is not ASCII");
+        let foreign = (!value.is_ascii()).then_some("the value contains a non-ASCII character");
         value.contains('#').then_some(COMMENT).or(in_text(value)).or(foreign)
     }
 }

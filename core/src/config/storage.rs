@@ -72,7 +72,7 @@ impl Keys {
             "snappy" => Some(Packing::Snappy),
             "" | "checked" => None,
             _ => {
-                self.warn_of(&property, "is neither gz nor snappy: snapshots are not packed");
+                self.warn_of(&property, "is neither gz nor snappy; compression is disabled");
                 None
             }
         }
@@ -83,7 +83,7 @@ impl Keys {
     pub(super) fn snap_count(&mut self) -> Result<u64, ConfigError> {
         let given = self.integer("snapCount", i64::MIN..=i64::MAX)?;
         if given.is_some_and(|count| count < 2) {
-            self.warn("snapCount is at least 2".into());
+            self.warn("snapCount was raised to 2".into());
         }
         Ok(given.map_or(limits::SNAP_COUNT, |count| count.max(2).unsigned_abs()))
     }

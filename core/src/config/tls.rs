@@ -16,7 +16,7 @@ use super::{ConfigError, HostPort};
 use crate::sorted::SortedSet;
 
 const CONVERT_BCFKS: &str =
-    "BCFKS is not read; convert it with \"keytool -importkeystore -deststoretype PKCS12\"";
+    "BCFKS is unsupported; convert it with \"keytool -importkeystore -deststoretype PKCS12\"";
 /// Obsolete protocol versions that Java recognizes but this server does not support.
 const OLD_VERSIONS: [&str; 4] = ["SSLv2Hello", "SSLv3", "TLSv1", "TLSv1.1"];
 const ALL_VERSIONS: [TlsVersion; 2] = [TlsVersion::V1_2, TlsVersion::V1_3];
@@ -178,7 +178,7 @@ impl Keys {
         if let Some(provider) = self.take("ssl.authProvider")
             && provider.value != "x509"
         {
-            return Err(provider.unsupported("certificates name identities of x509 and no others"));
+            return Err(provider.unsupported("only the x509 provider is supported"));
         }
         let plain = match (plain, unified) {
             (false, _) => PlainPort::None,
@@ -210,7 +210,7 @@ impl Keys {
         let context = self.tls_context(Side::Quorum)?;
         context.trusted()?;
         if is_unified {
-            self.warn("portUnification=true: servers without a certificate are let in too".into());
+            self.warn("portUnification=true: peers without a certificate are accepted".into());
         }
         Ok(Some(QuorumTls { calls, is_unified, context }))
     }
@@ -254,11 +254,11 @@ impl Keys {
             if let Some(given) = self.filled(&side.key(name))
                 && !given.value.eq_ignore_ascii_case("false")
             {
-                return Err(given.unsupported("revoked certificates are not looked up"));
+                return Err(given.unsupported("certificate revocation is not supported"));
             }
         }
         match self.filled(&side.key("context.supplier.class")) {
-            Some(class) => Err(class.unsupported("no Java class can decide who is trusted")),
+            Some(class) => Err(class.unsupported("custom SSL contexts are not supported")),
             None => Ok(()),
         }
     }
@@ -313,7 +313,7 @@ impl Keys {
             } else if is("TLS") || is("SSL") {
                 versions.extend(ALL_VERSIONS);
             } else if OLD_VERSIONS.into_iter().any(is) {
-                self.warn_of(&given, &format!("names {name}, which is too old and is left out"));
+                self.warn_of(&given, &format!("lists obsolete {name}, which is ignored"));
             } else {
                 return Err(wrong());
             }

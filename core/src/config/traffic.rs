@@ -15,7 +15,7 @@ impl Keys {
         let given = self.integer("jute.maxbuffer", 1..=i64::from(i32::MAX))?;
         let bytes = given.map_or(JUTE_MAX_BUFFER, |bytes| bytes.unsigned_abs() as usize);
         if bytes > JUTE_MAX_BUFFER_MAX {
-            self.warn(format!("jute.maxbuffer is at most {JUTE_MAX_BUFFER_MAX} here"));
+            self.warn(format!("jute.maxbuffer was capped at {JUTE_MAX_BUFFER_MAX}"));
         }
         Ok(bytes.min(JUTE_MAX_BUFFER_MAX))
     }
@@ -43,7 +43,7 @@ mod tests {
         assert_eq!((own.core.jute_max_buffer, own.silence_max_ms), (4096, 500));
         let large = parse("jute.maxbuffer=104857600\n");
         assert_eq!(large.core.jute_max_buffer, 48 << 20);
-        assert_eq!(large.warnings[1..], ["jute.maxbuffer is at most 50331648 here"]);
+        assert_eq!(large.warnings[1..], ["jute.maxbuffer was capped at 50331648"]);
     }
 
     #[test]

@@ -37,10 +37,10 @@ impl Keys {
         let is_int = is_system_property(key) && !LONG.contains(&key);
         let expected = match number {
             None if property.value.parse::<i64>().is_ok() => "octal digits after a leading 0",
-            None => "a whole number",
+            None => "an integer",
             Some(number) if is_int && i32::try_from(number).is_err() => "a 32-bit number",
-            Some(number) if number < *range.start() => "a greater number",
-            Some(number) if number > *range.end() => "a smaller number",
+            Some(number) if number < *range.start() => "a larger value",
+            Some(number) if number > *range.end() => "a smaller value",
             Some(number) => {
                 let remark = match property.value.parse::<i64>() {
                     Ok(decimal) if decimal != number => Some("a leading 0 means octal"),
@@ -66,7 +66,7 @@ impl Keys {
             return Err(property.bad("true or false"));
         }
         let value = &property.value;
-        self.warn_of(&property, &format!("is false: as in ZooKeeper, {value:?} is not true"));
+        self.warn_of(&property, &format!("is false: {value:?} is not a valid boolean"));
         Ok(false)
     }
 

@@ -96,7 +96,7 @@ impl ServerConfig {
         core.rules.names_x509 |= tls.is_some();
         let jaas = keys.jaas();
         if jaas.is_none() && core.proofs.required_schemes.contains("sasl") {
-            keys.warn(format!("{JAAS_FILE} is missing: no client can prove who it is by SASL"));
+            keys.warn(format!("{JAAS_FILE} is missing: clients cannot authenticate with SASL"));
         }
         let has_ensemble = membership.ensemble.is_some();
         check_addresses(&membership, rules)?;
@@ -152,8 +152,8 @@ impl Keys {
     fn check_election_alg(&mut self) -> Result<(), ConfigError> {
         match self.take("electionAlg") {
             Some(property) if property.value.parse() != Ok(3) => Err(property.unsupported(
-                "only 3 is served, as in ZooKeeper since 3.6; a lab script with \"given election-alg\" \
-                 shows the others",
+                "only 3 is supported, as in ZooKeeper 3.6 and later; to simulate \
+                 the others, use \"given election-alg\" in a lab script",
             )),
             Some(_) | None => Ok(()),
         }
@@ -185,7 +185,7 @@ impl Keys {
                 }
                 (current, next)
             }
-            (Some(property), None) => return Err(property.unsupported("this file was not read")),
+            (Some(property), None) => return Err(property.unsupported("the file was not loaded")),
             (None, dynamic) => (self.ensemble()?, dynamic.and_then(|dynamic| dynamic.next)),
         };
         let voters = ensemble.voters().count();
@@ -240,7 +240,7 @@ impl Keys {
             return Err(ConfigError::BadMyId { text: first_line.to_string() });
         };
         if !(1..=255).contains(&me.0) {
-            self.warn(format!("myid is {me}; ids from 1 to 255 are usual"));
+            self.warn(format!("myid is {me}; the recommended range is 1 to 255"));
         }
         Ok(me)
     }
@@ -253,9 +253,7 @@ impl Keys {
         voters: usize,
     ) {
         if peer_role.is_some_and(|peer_role| peer_role != role) {
-            self.warn(format!(
-                "peerType differs from the role in the line server.{me}, which counts"
-            ));
+            self.warn(format!("peerType is ignored: it conflicts with the role in server.{me}"));
         }
         if voters <= 2 {
             self.warn(format!("{voters} participants tolerate no failure; use at least 3"));
@@ -295,7 +293,7 @@ impl Keys {
         {
             let least = limits::COMMITTED_LOG_LEN;
             self.warn(format!(
-                "commitLogCount is below {least}, to which ZooKeeper would raise it"
+                "commitLogCount is below {least}; ZooKeeper would raise it to {least}"
             ));
         }
         let autocreate = self.boolean("db.autocreate", true)?;
@@ -546,7 +544,7 @@ mod tests {
         assert_eq!(sasl.core.proofs.sasl_users.map(|users| users.len()), Some(1));
         let no_users = "dataDir=/d\nclientPort=1\nsessionRequireClientSASLAuth=true";
         let missing =
-            "java.security.auth.login.config is missing: no client can prove who it is by SASL";
+            "java.security.auth.login.config is missing: clients cannot authenticate with SASL";
         assert_eq!(parse(no_users, None).warnings, [missing]);
         let sessions = "dataDir=/d\nclientPort=1\nzookeeper.readonlymode.enabled=true\n\
                         localSessionsEnabled=true\nlocalSessionsUpgradingEnabled=TRUE";
@@ -572,14 +570,12 @@ mod tests {
     #[test]
     fn warnings_name_the_line() {
         let config = parse(&quorum("unheard.of=1\ninitLimit=11\n"), Some("1"));
-        let expected = [
-            "line 8: unheard.of is not known here and is ignored",
-            "line 9: initLimit replaces that of line 3",
-        ];
+        let expected =
+            ["line 8: unheard.of is unknown and is ignored", "line 9: initLimit overrides line 3"];
         assert_eq!(config.warnings, expected);
         let config = parse(&quorum("server.4=d:1:2\npeerType=observer"), Some("4"));
         let expected = [
-            "peerType differs from the role in the line server.4, which counts",
+            "peerType is ignored: it conflicts with the role in server.4",
             "4 participants tolerate no more failures than 3",
         ];
         assert_eq!(config.warnings, expected);
@@ -595,8 +591,8 @@ mod tests {
                 None,
                 "line 2: clientPort=-1: expected 0 to 65535",
             ),
-            (quorum("tickTime=x"), Some("1"), "line 8: tickTime=x: expected a whole number"),
-            (quorum("tickTime=0"), Some("1"), "line 8: tickTime=0: expected a greater number"),
+            (quorum("tickTime=x"), Some("1"), "line 8: tickTime=x: expected an integer"),
+            (quorum("tickTime=0"), Some("1"), "line 8: tickTime=0: expected a larger value"),
             (
                 quorum("reconfigEnabled=yes"),
                 Some("1"),
@@ -610,8 +606,8 @@ mod tests {
             (
                 quorum("electionAlg=1"),
                 Some("1"),
-                "line 8: electionAlg=1: only 3 is served, as in ZooKeeper since 3.6; a lab script with \
-                 \"given election-alg\" shows the others",
+                "line 8: electionAlg=1: only 3 is supported, as in ZooKeeper 3.6 and later; \
+                 to simulate the others, use \"given election-alg\" in a lab script",
             ),
             (
                 quorum("minSessionTimeout=70000"),
@@ -619,13 +615,13 @@ mod tests {
                 "minSessionTimeout (70000 ms) is above maxSessionTimeout (60000 ms)",
             ),
             (quorum(""), None, "the file myid is missing in /d"),
-            (quorum(""), Some("one"), "myid is \"one\": expected a number of 0 or more"),
-            (quorum(""), Some("9"), "myid is 9, but there is no line server.9"),
+            (quorum(""), Some("one"), "myid is \"one\": expected a non-negative integer"),
+            (quorum(""), Some("9"), "myid is 9, but server.9 is not configured"),
             (quorum("").replace("syncLimit=5", ""), Some("1"), "syncLimit is missing"),
             (
                 quorum("server.255=d:1:2\nextendedTypesEnabled=true"),
                 Some("255"),
-                "myid is 255: with extendedTypesEnabled it may be 254 at most",
+                "myid is 255: the maximum with extendedTypesEnabled is 254",
             ),
             (
                 "dataDir=/d\nclientPort=1\nserver.1=a:1:2:observer".into(),
@@ -635,7 +631,7 @@ mod tests {
             (
                 "dataDir=/d\nclientPort=1\nstandaloneEnabled=false".into(),
                 None,
-                "no server is a participant",
+                "the ensemble has no participants",
             ),
         ];
         for (text, myid, expected) in cases {

@@ -281,7 +281,10 @@ mod tests {
         }
 
         #[test]
-        fn arbitrary_bytes_do_not_panic(bytes in proptest::collection::vec(any::<u8>(), 0..80), kind in 0u8..9) {
+        fn arbitrary_bytes_do_not_panic(
+            bytes in proptest::collection::vec(any::<u8>(), 0..80),
+            kind in 0u8..9,
+        ) {
             let _ = Message::decode(&bytes);
             let mut framed = vec![MAGIC, VERSION, kind];
             framed.extend(bytes);

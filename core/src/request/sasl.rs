@@ -415,7 +415,9 @@ mod tests {
         }
 
         #[test]
-        fn arbitrary_directives_do_not_panic(token in "([a-z-]{1,8}=(\"?[a-z\\\\,]{0,8}\"?)[, ]{0,2}){0,6}") {
+        fn arbitrary_directives_do_not_panic(
+            token in "([a-z-]{1,8}=(\"?[a-z\\\\,]{0,8}\"?)[, ]{0,2}){0,6}",
+        ) {
             let _ = Directives::parse(token.as_bytes());
         }
     }

@@ -68,7 +68,7 @@ fn syntax_errors_name_the_line() {
         ("required; };\nServer { a required", 2, "a section name that is not already defined"),
         ("required;\nx.Krb5LoginModule optional", 2, "a DigestLoginModule"),
     ] {
-        let expected = format!("the JAAS file, line {line}: expected {expected}");
+        let expected = format!("JAAS file, line {line}: expected {expected}");
         assert_eq!(load(&section(body), "", &[]), Err(expected), "{body}");
     }
 }
@@ -76,7 +76,7 @@ fn syntax_errors_name_the_line() {
 #[test]
 fn an_empty_section_counts_as_missing() {
     let error = load("Server { };", "sessionRequireClientSASLAuth=true", &[]);
-    assert_eq!(error, Err("there is no section Server in the JAAS file".into()));
+    assert_eq!(error, Err("the JAAS file has no section Server".into()));
 }
 
 #[test]

@@ -36,7 +36,7 @@ fn numbers_and_booleans_are_parsed_like_java() {
         ("commitLogCount=0x400", "commitLogCount=1024", "is 1024: ZooKeeper needs it in decimal"),
         ("snapSizeLimitInKb=-0x1", "snapSizeLimitInKb=0", ""),
         ("jute.maxbuffer=0x400000", "jute.maxbuffer=4194304", "needs -Djute.maxbuffer"),
-        ("jute.maxbuffer=4M", "", "keeps its default: expected a whole number, not \"4M\""),
+        ("jute.maxbuffer=4M", "", "keeps its default: expected an integer, not \"4M\""),
         ("snapCount=0x-5", "", "keeps its default"),
         ("snapCount=0900", "", "keeps its default: expected octal digits"),
         ("snapCount=3000000000", "", "keeps its default: expected a 32-bit number"),
@@ -44,7 +44,7 @@ fn numbers_and_booleans_are_parsed_like_java() {
         ("commitLogCount=5", "commitLogCount=5", "ZooKeeper would raise it"),
         ("snapshotSizeFactor=2", "snapshotSizeFactor=2", "ZooKeeper uses its default"),
         ("admin.enableServer=False", "", "in lower case"),
-        ("snapCount=1", "snapCount=2", "snapCount is at least 2"),
+        ("snapCount=1", "snapCount=2", "snapCount was raised to 2"),
         ("commitLogCount=0", "", "line 1: commitLogCount keeps its default"),
         ("preAllocSize=-1", "preAllocSize=0", ""),
         ("snapshotSizeFactor=0.5d", "snapshotSizeFactor=0.5", ""),
@@ -64,19 +64,19 @@ fn numbers_and_booleans_are_parsed_like_java() {
 
 #[test]
 fn common_mistakes_produce_warnings() {
-    let comment = "has a comment behind it";
+    let comment = "has a trailing comment";
     let cases = [
         ("tickTime=500\t# in ms # !", "tickTime=500", comment),
         ("enforceQuota=true // all", "enforceQuota=true", comment),
         ("\u{3000}tickTime=500\u{a0}", "tickTime=500", "ZooKeeper does not trim"),
-        ("skipACL=yes # for now", "", "a comment needs a line of its own"),
-        ("ticktime=500", "", "letter case counts; is tickTime meant?"),
-        ("tickTiem=500", "", "line 1: tickTiem is not known here and is ignored: is tickTime"),
-        ("Server.2=b:1:2", "", "is server.N meant?"),
-        ("zookeeper.tickTime=500", "", "is tickTime meant?"),
-        ("tickTime＝500", "", "it has the character U+FF1D"),
+        ("skipACL=yes # for now", "", "comments must be on their own line"),
+        ("ticktime=500", "", "keys are case-sensitive; did you mean tickTime?"),
+        ("tickTiem=500", "", "line 1: tickTiem is unknown and is ignored: did you mean"),
+        ("Server.2=b:1:2", "", "did you mean server.N?"),
+        ("zookeeper.tickTime=500", "", "did you mean tickTime?"),
+        ("tickTime＝500", "", "the key contains U+FF1D"),
         ("zookeeper.snapCount=5", "snapCount=5", "ZooKeeper ignores this line"),
-        ("authProvider.1=org.example.Ldap", "", "its scheme lets nobody in"),
+        ("authProvider.1=org.example.Ldap", "", "custom Java providers are not supported"),
     ];
     for (lines, clean, warning) in cases {
         assert_means(lines, &[], clean, warning);
@@ -91,11 +91,11 @@ fn common_mistakes_produce_warnings() {
 #[test]
 fn errors_include_likely_cause() {
     let cases = [
-        ("clientport=3\nclientPortAddress=a", "missing\n  warning: line 1: clientport is not"),
+        ("clientport=3\nclientPortAddress=a", "missing\n  warning: line 1: clientport is unknown"),
         ("groups.1=1", "expected group.N or weight.N"),
-        ("tickTime=500#ms", "(a comment needs a line of its own)"),
-        ("clientPort=\"3\"", "(quotes are part of a value)"),
-        ("tickTime=５００", "(it has a character that is not ASCII)"),
+        ("tickTime=500#ms", "(comments must be on their own line)"),
+        ("clientPort=\"3\"", "(quotes are treated as part of the value)"),
+        ("tickTime=５００", "(the value contains a non-ASCII character)"),
         ("sessionRequireClientSASLAuth=yes", "expected true or false"),
         ("DigestAuthenticationProvider.digestAlg=RipeMD160", "expected SHA1"),
     ];
@@ -110,14 +110,14 @@ fn option_precedence_matches_zookeeper() {
     let cases: [(&str, &[&str], &str, &str); 10] = [
         ("", &["zookeeper.snapCount=5", "zookeeper.snapCount=7"], "snapCount=7", ""),
         ("", &["jute.maxbuffer=0x10", "file.encoding=UTF-8"], "jute.maxbuffer=16", ""),
-        ("snapCount=5", &["zookeeper.snapCount=7"], "snapCount=5", "replaces that of option"),
-        ("jute.maxbuffer=5", &["jute.maxbuffer=7"], "jute.maxbuffer=7", "gives way"),
+        ("snapCount=5", &["zookeeper.snapCount=7"], "snapCount=5", "overrides option"),
+        ("jute.maxbuffer=5", &["jute.maxbuffer=7"], "jute.maxbuffer=7", "is overridden"),
         ("", &["zookeeper.tickTime=7"], "", "only in zoo.cfg"),
-        ("", &["skipACL=yes"], "", "needs \"zookeeper.\" in front"),
-        ("", &["zookeeper.jute.maxbuffer=7"], "", "has no \"zookeeper.\" in front"),
-        ("", &["zookeeper.snapCount"], "", "write it into zoo.cfg"),
+        ("", &["skipACL=yes"], "", "prefix is missing"),
+        ("", &["zookeeper.jute.maxbuffer=7"], "", "remove the \"zookeeper.\" prefix"),
+        ("", &["zookeeper.snapCount"], "", "set it in zoo.cfg"),
         ("", &["zookeeper.forceSync=no"], "", "option -D: forceSync is ignored: every write"),
-        ("", &["zookeeper.skipAcl=yes"], "", "is skipACL meant?"),
+        ("", &["zookeeper.skipAcl=yes"], "", "did you mean skipACL?"),
     ];
     for (lines, options, clean, warning) in cases {
         assert_means(lines, options, clean, warning);

@@ -95,7 +95,7 @@ fn a_trailing_comment_is_part_of_a_value_that_grants_access() {
     assert!(words.allows("ruok") && !words.allows("dump"));
     assert!(!config("4lw.commands.whitelist=*\u{a0},ruok").four_letter_whitelist.allows("dump"));
     let error = read("ssl.clientAuth=none # x", &[]).expect_err("invalid value");
-    assert!(error.contains("a comment needs a line of its own"), "{error}");
+    assert!(error.contains("comments must be on their own line"), "{error}");
 }
 
 #[test]

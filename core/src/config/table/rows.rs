@@ -23,381 +23,383 @@ macro_rules! sections {
 pub(super) const SECTIONS: &[(&str, &[Row])] = sections! {
     "Clients" {
         File Word "clientPort" Served("")
-            "Port for clients without TLS; 0: none. Not needed if the server's own `server.N` line \
-             or `secureClientPort` gives a port.";
+            "Plaintext client port; 0 disables it. Optional if `server.N` or `secureClientPort` \
+            sets a client port.";
         File Word "clientPortAddress" Served("all")
-            "Address on which `clientPort` listens.";
+            "Bind address of `clientPort`.";
         File Word "clientPortListenBacklog" Served("1024")
-            "Connections that the system holds until the server accepts them.";
+            "Listen backlog of the client port.";
         File Word "maxClientCnxns" Served("60")
-            "Connections from one address; 0 or less: no limit.";
+            "Maximum connections per IP address; 0 or less: unlimited.";
         Both Word "maxCnxns" Served("0")
-            "Connections on each client port; 0: no limit.";
+            "Maximum connections per client port; 0: unlimited.";
         Both Word "clientTcpKeepAlive" Served("`false`")
-            "TCP keep-alive on the connections of clients.";
+            "Enable TCP keepalive on client connections.";
         File Word "minSessionTimeout" Served("2 ticks")
-            "Shortest session timeout, in ms; -1: the default.";
+            "Minimum session timeout, in ms; -1: the default.";
         File Word "maxSessionTimeout" Served("20 ticks")
-            "Longest session timeout, in ms; -1: the default.";
+            "Maximum session timeout, in ms; -1: the default.";
         Bare Word "jute.maxbuffer" Served("1048575")
-            "Largest request, in bytes; at most 48 MiB.";
+            "Maximum request size, in bytes; at most 48 MiB.";
         Both Word "nio.sessionlessCnxnTimeout" Served("10000")
-            "How long a client may be silent before it has a session, in ms.";
+            "Idle timeout of a connection without a session, in ms.";
         Both Word "4lw.commands.whitelist" Served("`srvr`")
-            "Four-letter words that are answered, with commas between them; `*` for all: `ruok \
-             srvr stat mntr conf isro envi cons dump wchs wchc wchp dirs crst srst gtmk \
-             stmk hash`. `srvr` is always answered.";
+            "Comma-separated four-letter words to enable, or `*` for all: `ruok srvr stat mntr \
+            conf isro envi cons dump wchs wchc wchp dirs crst srst gtmk stmk hash`. `srvr` is \
+            always enabled.";
         Bare Word "readonlymode.enabled" Served("`false`")
-            "Serve reads while there is no leader, to clients that accept it; they can also begin \
-             sessions then. Allows the word `isro`.";
+            "Without a leader, accept read-only clients and serve their reads. Also enables \
+            `isro`.";
         File Word "localSessionsEnabled" Served("`false`")
-            "Keep a new session on its server only, without a transaction.";
+            "Create local sessions, which exist on one server and need no transaction.";
         File Word "localSessionsUpgradingEnabled" Served("`false`")
-            "Turn such a session into a normal one when it creates an ephemeral znode; otherwise \
-             that is refused.";
+            "Upgrade a local session when it creates an ephemeral znode. Otherwise the create \
+            fails.";
     }
     "Znodes" {
         Both Word "extendedTypesEnabled" Served("`false`")
-            "Allow znodes with a time to live. The server's number is then at most 254.";
+            "Enable TTL znodes. Limits the server id to 254.";
         Both Word "enforceQuota" Served("`false`")
-            "Refuse writes above a hard quota.";
+            "Reject writes that exceed a hard quota.";
         Bare Word "znode.container.checkIntervalMs" Served("60000")
-            "Pause between two searches for empty containers and expired znodes, in ms.";
+            "Interval between scans for empty containers and expired TTL znodes, in ms.";
         Bare Word "znode.container.maxPerMinute" Served("10000")
-            "How many of them are deleted in a minute.";
+            "Maximum container and TTL znode deletions per minute.";
         Bare Word "znode.container.maxNeverUsedIntervalMs" Served("0")
             "Delete a container that never had a child after this many ms; 0: never.";
     }
     "Data" {
         File Text "dataDir" Served("")
-            "Folder for snapshots, epochs and `myid`. Required.";
+            "Directory for snapshots, epoch files and `myid`. Required.";
         File Text "dataLogDir" Served("`dataDir`")
-            "Folder for transaction logs.";
+            "Directory for transaction logs.";
         Both Word "datadir.autocreate" Served("`true`")
-            "Create missing folders. With `false` the server does not start without them.";
+            "Create missing data directories. If `false`, a missing directory prevents startup.";
         Both Word "db.autocreate" Served("`true`")
-            "Let a voter with an empty data directory vote. With `false` it first gets the data \
-             from a leader, unless `dataDir` or `dataLogDir` has a file `initialize`, which the \
-             start removes.";
+            "Let a server with an empty data directory vote. If `false`, it first syncs with a \
+            leader, unless `dataDir` or `dataLogDir` contains a file named `initialize`, which is \
+            deleted at startup.";
         Both Word "snapCount" Served("100000")
-            "Transactions between two snapshots, at least 2; the exact number is random, from half \
-             of it to all of it.";
+            "Transactions between snapshots; at least 2. The actual count is random, between half \
+            and all of this value.";
         Both Word "snapSizeLimitInKb" Served("4194304")
-            "The same by size of the log, in KiB; 0 or less: no limit.";
+            "Log size that triggers a snapshot, in KiB, randomized like `snapCount`; 0 or less: no \
+            limit.";
         Both Word "preAllocSize" Served("65536")
-            "By how much a log file grows at a time, in KiB; 0 or less: by what is written.";
+            "Preallocation size of log files, in KiB; 0 or less disables preallocation.";
         Both Word "snapshot.compression.method" Served("none")
-            "Compress snapshots with `gz` or `snappy`. Any other method is none, with a warning.";
+            "Snapshot compression: `gz` or `snappy`. Other values disable it, with a warning.";
         Both Word "snapshot.trust.empty" Served("`false`")
-            "Start on logs without any snapshot, as ZooKeeper before 3.5.3 left them.";
+            "Allow startup from logs without a snapshot, as written by ZooKeeper before 3.5.3.";
         File Word "autopurge.purgeInterval" Served("0")
-            "Hours between two removals of old files; 0 or less: never.";
+            "Hours between purges of old snapshots and logs; 0 or less: never.";
         File Word "autopurge.snapRetainCount" Served("3")
-            "Snapshots that a removal keeps; at least 3.";
+            "Number of snapshots that a purge retains; at least 3.";
     }
     "Ensemble" {
         File Word "server.N" Served("")
-            "Server *N*: \
-             `host:quorumPort:electionPort[:participant|observer][;[address:]clientPort]`. It \
-             listens on this address.";
+            "Addresses and role of server *N*: \
+            `host:quorumPort:electionPort[:participant|observer][;[address:]clientPort]`. The \
+            server binds to `host`.";
         File Word "group.N weight.N" Served("majority; weight 1")
             "Groups of voters (`group.1=1:2:3`) and the weight of voter *N*, for hierarchical \
              quorums.";
         File Word "tickTime" Served("3000")
-            "Unit of the other times, in ms.";
+            "Length of a tick, the basic time unit, in ms.";
         File Word "initLimit" Served("")
-            "Ticks that a server may take to connect to the leader and get its data. Required in \
-             an ensemble.";
+            "Ticks allowed for a learner to connect and sync with the leader. Required in an \
+            ensemble.";
         File Word "syncLimit" Served("")
-            "Ticks of silence between leader and follower. Required in an ensemble.";
+            "Timeout between the leader and a learner, in ticks. Required in an ensemble.";
         File Word "standaloneEnabled" Served("`true`")
-            "Run with one voter as a single server without an ensemble.";
+            "Run in standalone mode if only one voter is configured.";
         File Word "reconfigEnabled" Served("`false`")
-            "Allow `reconfig` to change the ensemble while it runs.";
+            "Enable dynamic reconfiguration with `reconfig`.";
         File Text "dynamicConfigFile" Served("")
-            "File with the `server`, `group` and `weight` lines, which `zoo.cfg` must not have \
-             then. With `reconfigEnabled` the server moves them there itself.";
+            "File that holds the `server`, `group` and `weight` lines instead of `zoo.cfg`. \
+            Created automatically with `reconfigEnabled`.";
         File Word "peerType" Served("")
-            "`participant` or `observer`. The role in the `server.N` line counts; if they differ, \
-             there is a warning.";
+            "`participant` or `observer`. The role in `server.N` takes precedence; a mismatch logs \
+            a warning.";
         File Word "electionAlg" Served("3")
-            "Only 3.";
+            "Election algorithm. Only 3 (`FastLeaderElection`) is supported.";
         File Word "quorumListenOnAllIPs" Served("`false`")
-            "Listen for servers on all addresses of the machine, as NAT and containers need it.";
+            "Bind the quorum and election ports to all interfaces, as needed with NAT or \
+            containers.";
         Both Word "multiAddress.enabled" Served("`false`")
-            "Allow several addresses in a `server.N` line, with `|` between them.";
+            "Allow several addresses in a `server.N` line, separated by `|`.";
         Both Word "multiAddress.reachabilityCheckTimeoutMs" Served("1000")
-            "How long one of them is called before the next one is called too, in ms.";
+            "Time to wait for one address of a peer before also trying the next, in ms.";
         Both Word "electionPortBindRetry" Served("3")
-            "For how many seconds the server tries to open its election port; 0: for ever.";
+            "Seconds to retry binding the election port; 0: unlimited.";
         Both Word "tcpKeepAlive" Served("`false`")
-            "TCP keep-alive on connections between servers.";
+            "Enable TCP keepalive between servers.";
         Both Word "commitLogCount" Served("500")
-            "Transactions that a leader keeps in memory for servers that are behind.";
+            "Number of recent transactions kept in memory for syncing learners.";
         Both Word "snapshotSizeFactor" Served("0.33")
-            "A server that is further behind gets the missing log if that is smaller than this \
-             part of the data, and otherwise all data; 0 or less: always all data.";
+            "Sync a lagging learner from the log if the missing part is smaller than this fraction \
+            of the data; otherwise send a snapshot. 0 or less: always send a snapshot.";
         File Word "sync.quorum" Served("`off`")
-            "`on`: a leader answers `sync` only after a quorum has confirmed that it still leads. \
-             Not in ZooKeeper.";
+            "If `on`, the leader confirms its leadership with a quorum before answering `sync`. \
+            Zablab only.";
         File Word "sync.cross_epoch" Served("`snap`")
-            "`trunc_diff`: a server whose log ends differently is cut back and gets the rest; \
-             `snap`: it gets all data. Not in ZooKeeper.";
+            "How to sync a learner whose log has diverged: `snap` sends a snapshot; `trunc_diff` \
+            truncates the log and sends the difference. Zablab only.";
     }
     "Access" {
         Both Text "skipACL" Served("`no`")
-            "`yes`: access lists are stored but not checked. Any other value has no effect.";
+            "If `yes`, ACLs are stored but not checked. Other values have no effect.";
         Both Word "DigestAuthenticationProvider.enabled" Served("`true`")
-            "Offer the scheme `digest`.";
+            "Enable the `digest` scheme.";
         Both Word "DigestAuthenticationProvider.digestAlg" Served("`SHA1`")
-            "Its hash: `SHA1`, `MD5`, `SHA-224`, `SHA-256`, `SHA-384`, `SHA-512`, `SHA-512/224`, \
-             `SHA-512/256`, or `SHA3-224` to `SHA3-512`. Access lists that were made with another \
-             hash let nobody in.";
+            "Hash algorithm for `digest`: `SHA1`, `MD5`, `SHA-224`, `SHA-256`, `SHA-384`, \
+            `SHA-512`, `SHA-512/224`, `SHA-512/256`, or `SHA3-224` to `SHA3-512`. ACLs created \
+            with a different algorithm no longer match.";
         Both Text "DigestAuthenticationProvider.superDigest" Served("none")
             "[Super user](#the-super-user) of `digest`, as `user:hash`.";
         Both Text "X509AuthenticationProvider.superUser" Served("none")
-            "Subject of the super user's certificate.";
+            "Certificate subject of the super user.";
         Both Text "superUser superUser.N" Served("none")
-            "Super users of SASL.";
+            "SASL super users.";
         Bare Text "java.security.auth.login.config" Served("no SASL")
             "[JAAS file](security.md#the-jaas-file) with the users of SASL DIGEST-MD5.";
         Both Text "SASLAuthenticationProvider.superPassword" Served("none")
             "Replaces the password of the client user `super`, if the JAAS file has that user.";
         Both Word "sasl.serverconfig" Served("`Server`")
-            "Section of the JAAS file for clients.";
+            "JAAS section that defines the client users.";
         Both Word "authProvider.N" Served("")
-            "ZooKeeper's `SASLAuthenticationProvider` or `X509AuthenticationProvider` \
-             allows access lists with that scheme. TLS allows `x509` by itself. Classes of your \
-             own are not loaded, with a warning.";
+            "ZooKeeper's `SASLAuthenticationProvider` or `X509AuthenticationProvider` enables that \
+            scheme in ACLs. TLS also enables `x509`. Custom classes are ignored, with a warning.";
         Both Text "ensembleAuthName" Served("any name")
             "Comma-separated names that `addauth ensemble` accepts. Needs an `authProvider.N` that \
              names `EnsembleAuthenticationProvider`.";
         Both Guard "sessionRequireClientSASLAuth" Served("`false`")
-            "Refuse clients without SASL. Overrides `enforce.auth.*`.";
+            "Require clients to authenticate with SASL. Overrides `enforce.auth.*`.";
         Both Word "allowSaslFailedClients" Served("`false`")
-            "Let clients continue without an identity after SASL has failed.";
+            "Let clients continue unauthenticated after SASL fails.";
         Both Guard "enforce.auth.enabled" Served("`false`")
-            "Refuse clients without an identity of one of the next key's schemes.";
+            "Require clients to authenticate with one of `enforce.auth.schemes`.";
         Both Word "enforce.auth.schemes" Served("")
-            "These schemes, with commas between them.";
+            "Comma-separated schemes for `enforce.auth.enabled`.";
         File Guard "quorum.auth.enableSasl" Served("`false`")
             "Use SASL DIGEST-MD5 between servers.";
         File Guard "quorum.auth.learnerRequireSasl" Served("`false`")
-            "Authenticate to the servers that this one calls.";
+            "Authenticate when connecting to other servers.";
         File Guard "quorum.auth.serverRequireSasl" Served("`false`")
-            "Refuse servers that do not authenticate.";
+            "Reject servers that do not authenticate.";
         File Word "quorum.auth.learner.saslLoginContext" Served("`QuorumLearner`")
-            "Section of the JAAS file with this server's name and password.";
+            "JAAS section with this server's credentials.";
         File Word "quorum.auth.server.saslLoginContext" Served("`QuorumServer`")
-            "Section with the names and passwords that it accepts.";
+            "JAAS section with the credentials accepted from other servers.";
         Both Word "audit.enable" Served("`false`")
             "Write the [audit log](#the-audit-log).";
     }
     "TLS" {
         File Word "secureClientPort" Served("none")
-            "Port for clients with TLS; 0: none. It uses the keys `ssl.*`.";
+            "TLS client port, configured by `ssl.*`; 0 disables it.";
         File Word "secureClientPortAddress" Served("all")
-            "Address on which it listens.";
+            "Bind address of `secureClientPort`.";
         Both Word "client.portUnification" Served("`false`")
-            "Accept TLS on `clientPort`, too.";
+            "Accept both plaintext and TLS on `clientPort`.";
         Both Word "client.certReload" Served("`false`")
-            "Load the stores of `ssl.*` again when their files change.";
+            "Reload the `ssl.*` stores when their files change.";
         File Guard "sslQuorum" Served("`false`")
-            "Use TLS between servers, with the keys `ssl.quorum.*`.";
+            "Use TLS between servers, configured by `ssl.quorum.*`.";
         File Word "portUnification" Served("`false`")
-            "Accept servers with and without TLS, for the change-over.";
+            "Accept both plaintext and TLS from servers, for a rolling upgrade.";
         File Word "sslQuorumReloadCertFiles" Served("`false`")
-            "Load the stores of `ssl.quorum.*` again when their files change.";
+            "Reload the `ssl.quorum.*` stores when their files change.";
         Both Text "ssl.keyStore.location ssl.quorum.keyStore.location" Served("")
-            "File with the server's private key, its certificate and those between it and its \
-             root. Required with TLS.";
+            "File with the server's private key and certificate chain. Required with TLS.";
         Both Text "ssl.trustStore.location ssl.quorum.trustStore.location" Served("")
-            "File with the certificates that are trusted. Required, except for clients with \
-             `ssl.clientAuth=none`.";
+            "File with the trusted certificates. Required, except for client TLS with \
+            `ssl.clientAuth=none`.";
         Both Word "ssl.keyStore.type ssl.quorum.keyStore.type ssl.trustStore.type \
              ssl.quorum.trustStore.type" Served("")
-            "`PEM`, `JKS` or `PKCS12`; the content of the file decides. `BCFKS` is refused.";
+            "`PEM`, `JKS` or `PKCS12`; the format is detected from the contents. `BCFKS` is \
+            rejected.";
         Both Text "ssl.keyStore.password ssl.quorum.keyStore.password ssl.trustStore.password \
              ssl.quorum.trustStore.password" Served("none")
             "Password of the store.";
         Both Text "ssl.keyStore.passwordPath ssl.quorum.keyStore.passwordPath \
              ssl.trustStore.passwordPath ssl.quorum.trustStore.passwordPath" Served("")
-            "File with that password, which counts if both are given.";
+            "File that contains the password. Takes precedence over `password`.";
         Both Word "ssl.clientAuth ssl.quorum.clientAuth" Served("`need`")
-            "Whether callers need a certificate: `need`, `want` (it is optional) or `none`.";
+            "Client certificate policy: `need` (required), `want` (optional) or `none`.";
         Both Guard "ssl.hostnameVerification ssl.quorum.hostnameVerification" Served("`true`")
-            "`false` switches off all checks of the hosts that certificates name.";
+            "Verify host names in certificates. `false` also disables client host name \
+            verification.";
         Both Guard "ssl.clientHostnameVerification ssl.quorum.clientHostnameVerification"
             Served("`false`; between servers `true`")
-            "Require that a caller's certificate names its address.";
+            "Require a connecting peer's certificate to match its address.";
         Both Word "ssl.allowReverseDnsLookup ssl.quorum.allowReverseDnsLookup"
             Served("`false`; between servers `true`")
-            "Accept a certificate with the name of that address, too.";
+            "Allow reverse DNS lookups in host name verification.";
         Both Word "ssl.enabledProtocols ssl.quorum.enabledProtocols ssl.protocol \
              ssl.quorum.protocol" Served("both")
-            "`TLSv1.2`, `TLSv1.3`, or both with a comma; `TLS` means both. Older versions are left \
-             out, with a warning.";
+            "`TLSv1.2`, `TLSv1.3`, or both, comma-separated; `TLS` means both. Older versions are \
+            ignored, with a warning.";
         Both Word "ssl.ciphersuites ssl.quorum.ciphersuites" Served("all")
-            "The cipher suites to use, by their names in Java, with commas between them.";
+            "Comma-separated cipher suites, by their Java names.";
         Both Word "ssl.authProvider" Served("`x509`")
-            "Only `x509`.";
+            "Only `x509` is supported.";
     }
     "AdminServer and metrics" {
         Both Word "admin.enableServer" Served("on if its port, address, URL or HTTPS is set")
-            "Any value but `false` starts the AdminServer.";
+            "Any value other than `false` enables the AdminServer.";
         Both Word "admin.serverAddress" Served("all; the client address if that is loopback")
-            "Address on which it listens.";
+            "Bind address of the AdminServer.";
         Both Word "admin.serverPort" Served("8080")
-            "Its port.";
+            "Port of the AdminServer.";
         Both Word "admin.commandURL" Served("`/commands`")
-            "Path of its commands.";
+            "URL path prefix of the commands.";
         Both Word "admin.idleTimeout" Served("30000")
-            "How long a connection may be silent, in ms.";
+            "Idle timeout of a connection, in ms.";
         Both Guard "admin.forceHttps" Served("`false`")
-            "Accept only HTTPS, with the stores of `ssl.quorum.*`.";
+            "Accept only HTTPS, using the `ssl.quorum.*` stores.";
         Both Word "admin.portUnification" Served("`false`")
             "Accept HTTP and HTTPS.";
         Both Guard "admin.needClientAuth" Served("`false`")
-            "Accept only HTTPS with a client certificate.";
+            "Require HTTPS with a client certificate.";
         Both Word "admin.snapshot.enabled" Served("`false`")
-            "Allow the command `snapshot`.";
+            "Enable the `snapshot` command.";
         Both Word "admin.rateLimiterIntervalInMS" Served("300000")
-            "Least time between two such commands, in ms.";
+            "Minimum interval between `snapshot` commands, in ms.";
         File Word "metricsProvider.className" Served("none")
             "`org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider` serves \
              `/metrics`.";
         File Word "metricsProvider.httpHost" Served("as `admin.serverAddress`")
-            "Address on which that listens.";
+            "Bind address of the metrics endpoint.";
         File Word "metricsProvider.httpPort" Served("7000")
-            "Its port.";
+            "Port of the metrics endpoint.";
     }
     "Refused" {
         Both Guard "ssl.crl ssl.quorum.crl ssl.ocsp ssl.quorum.ocsp" Refused("false")
-            "revoked certificates are not looked up";
+            "certificate revocation is not supported";
         Bare Guard "com.sun.net.ssl.checkRevocation" Refused("false")
-            "revoked certificates are not looked up";
+            "certificate revocation is not supported";
         Both Word "ssl.context.supplier.class ssl.quorum.context.supplier.class" Refused("")
-            "no Java class can decide who is trusted";
+            "custom SSL contexts are not supported";
     }
     "Ignored" {
         Both Word "forceSync" Ignored("yes")
             "every write is synced before it is acknowledged";
         Both Word "leaderServes" Ignored("yes")
-            "the leader serves clients, too";
+            "the leader always serves clients";
         Both Word "syncEnabled observer.syncEnabled" Ignored("true")
-            "observers write logs and snapshots, too";
+            "observers always write logs and snapshots";
         File Word "observerMasterPort" Ignored("0")
-            "followers serve no observers; these connect to the leader, so remove the key on \
-             observers that run ZooKeeper";
+            "observers always connect to the leader; remove this key on observers that run \
+            ZooKeeper";
         File Text "oraclePath" Ignored("")
-            "no oracle is asked, so an ensemble of two needs both servers";
+            "the oracle is not supported, so a two-server ensemble needs both servers";
         Both Word "observer.reconnectDelayMs observer.election.DelayMs" Ignored("0")
-            "an observer that lost its leader looks for one at once";
+            "observers reconnect immediately after losing the leader";
         Both Word "cnxTimeout" Ignored("5000")
-            "a connection for an election has 5 s to open";
+            "the connect timeout for elections is 5 s";
         Both Word "quorumCnxnTimeoutMs" Ignored("-1")
-            "a server that calls has 10 s to say who it is";
+            "the handshake timeout between servers is 10 s";
         Both Word "fastleader.minNotificationInterval" Ignored("200")
-            "a vote is first repeated after 200 ms";
+            "the initial interval for resending votes is 200 ms";
         Both Word "fastleader.maxNotificationInterval" Ignored("60000")
-            "the pause between repeated votes grows to 60 s";
+            "the maximum interval for resending votes is 60 s";
         Both Word "leader.maxTimeToWaitForEpoch maxTimeToWaitForEpoch" Ignored("-1")
             "a new leader waits up to initLimit for its followers";
         File Word "connectToLearnerMasterLimit" Ignored("0")
-            "a server calls its leader five times, within initLimit";
+            "a learner makes five attempts to connect to the leader, within initLimit";
         Both Word "leaderConnectDelayDuringRetryMs" Ignored("100")
-            "the pause between two calls to the leader is 100 ms";
+            "the delay between attempts to connect to the leader is 100 ms";
         Both Word "leader.maxConcurrentSnapSyncs maxConcurrentSnapSyncs \
              leader.maxConcurrentDiffSyncs maxConcurrentDiffSyncs" Ignored("")
-            "a leader brings any number of servers up to date at once";
+            "the number of concurrent learner syncs is unlimited";
         Both Word "forceSnapshotSync" Ignored("false")
-            "a server that is a little behind gets only what it lacks";
+            "a learner that is only slightly behind gets a DIFF";
         Both Word "globalOutstandingLimit request_throttle_max_requests requestThrottleLimit"
             Ignored("")
-            "a server stops reading at 10,000 waiting requests, or at 1,000 of one client";
+            "reading pauses at 10,000 pending requests in total, or 1,000 per client";
         Both Word "largeRequestMaxBytes largeRequestThreshold" Ignored("-1")
-            "a server stops reading at 128 MiB of waiting requests, and refuses none";
+            "reading pauses at 128 MiB of pending requests; none are rejected";
         Both Word "throttled_op_wait_time throttledOpWaitTime" Ignored("0")
-            "no request is dropped because it has waited";
+            "requests are never dropped for waiting too long";
         Both Word "request_stale_latency_check requestStaleLatencyCheck \
              request_stale_connection_check requestStaleConnectionCheck \
              request_throttle_drop_stale requestThrottleDropStale" Ignored("false")
-            "a write that was received is carried out, also if its client has gone";
+            "a received write is executed even if its client has disconnected";
         Both Word "connection_throttle_tokens connectionMaxTokens" Ignored("0")
-            "the rate of new sessions has no limit; maxCnxns and maxClientCnxns limit connections";
+            "new sessions are not rate-limited; maxCnxns and maxClientCnxns limit connections";
         Both Word "netty.server.outstandingHandshake.limit outstandingHandshake.limit" Ignored("-1")
-            "up to 10,000 callers may be in a handshake, each for 10 s";
+            "up to 10,000 handshakes may be pending, with a timeout of 10 s each";
         Both Word "netty.server.earlyDropSecureConnectionHandshakes" Ignored("false")
-            "TLS handshakes are made also while there is no leader";
+            "TLS handshakes proceed even when there is no leader";
         Both Word "txnLogSizeLimitInKb" Ignored("-1")
-            "a new log begins with each snapshot; snapSizeLimitInKb limits its size";
+            "the log rolls over with each snapshot; use snapSizeLimitInKb to limit its size";
         Both Word "fsync.warningthresholdms" Ignored("1000")
-            "a sync is logged if it takes more than 1 s";
+            "an fsync that takes more than 1 s is logged";
         Both Word "digest.enabled" Ignored("true")
-            "transactions always carry the digest of the tree";
+            "transactions always include the tree digest";
         Both Word "closeSessionTxn.enabled" Ignored("true")
-            "the transaction that closes a session always lists its ephemeral znodes";
+            "closeSession transactions always list the session's ephemeral znodes";
         Both Word "serializeLastProcessedZxid.enabled" Ignored("true")
-            "the form of snapshots cannot be chosen";
+            "the snapshot format is not configurable";
         Both Word "emulate353TTLNodes" Ignored("false")
-            "times to live as ZooKeeper 3.5.3 stored them are not read";
+            "the TTL format of ZooKeeper 3.5.3 is not supported";
         Both Word "requireClientAuthScheme" Ignored("")
-            "as in ZooKeeper it keeps nobody out; sessionRequireClientSASLAuth=true does";
+            "ZooKeeper does not enforce it either; use sessionRequireClientSASLAuth=true";
         Both Text "letAnySaslUserDoX" Ignored("")
-            "an access list that names this user lets no other user in";
+            "an ACL entry for this user grants nothing to other users";
         Both Word "IPAuthenticationProvider.usexforwardedfor" Ignored("false")
-            "the header X-Forwarded-For is never believed";
+            "the X-Forwarded-For header is never trusted";
         Both Word "kerberos.removeHostFromPrincipal kerberos.removeRealmFromPrincipal \
              kerberos.canonicalizeHostNames requireKerberosConfig" Ignored("false")
-            "there is no Kerberos, and names of SASL users count as they are written";
+            "Kerberos is not supported, and SASL user names are used verbatim";
         Both Text "security.auth_to_local" Ignored("DEFAULT")
-            "names of SASL users count as they are written";
+            "SASL user names are used verbatim";
         Both Word "fips-mode" Ignored("false")
             "DIGEST-MD5 stays available, and the cryptography is not validated for FIPS 140";
         Both Word "audit.impl.class" Ignored("org.apache.zookeeper.audit.Slf4jAuditLogger")
             "Java classes are not loaded; the audit log goes to zookeeper_audit.log";
         Both Word "admin.restore.enabled" Ignored("false")
-            "the AdminServer restores nothing; restore from files";
+            "the restore command is not supported; restore from files instead";
         File Text "metricsProvider.httpsPort metricsProvider.ssl.*" Ignored("")
-            "metrics are not served with TLS, so their port stays closed";
+            "TLS for metrics is not supported, so the metrics port stays closed";
         Both Word "messageTracker.Enabled" Ignored("false")
-            "the last packets between servers are not kept; --log debug shows all";
+            "recent quorum packets are not tracked; use --log debug to see them";
         Both Word "pathStats.enabled" Ignored("false")
-            "requests are not counted by path";
+            "per-path request statistics are not collected";
         Bare Word "jdk.tls.server.protocols jdk.tls.server.cipherSuites java.security.properties"
             Ignored("")
-            "ssl.enabledProtocols and ssl.ciphersuites restrict TLS, and there is no JVM";
+            "JVM settings do not apply; use ssl.enabledProtocols and ssl.ciphersuites";
         Bare Word "com.sun.management.jmxremote.port" Ignored("")
-            "there is no JMX; use mntr, the AdminServer or Prometheus";
+            "JMX is not supported; use mntr, the AdminServer or Prometheus";
     }
     "Harmless" {
         Both Word "serverCnxnFactory nio.numSelectorThreads nio.numWorkerThreads \
              nio.directBufferBytes nio.shutdownTimeout netty.advancedFlowControl.enabled \
              advancedFlowControlEnabled ssl.sslProvider admin.httpVersion" Harmless
-            "there is one implementation of sockets, TLS and HTTP";
+            "the socket, TLS and HTTP implementations are fixed";
         Both Word "ssl.handshakeDetectionTimeoutMillis ssl.quorum.handshakeDetectionTimeoutMillis"
             Harmless
-            "a handshake has 10 s";
+            "the handshake timeout is 10 s";
         Both Word "commitProcessor.numWorkerThreads commitProcessor.maxReadBatchSize \
              commitProcessor.maxCommitBatchSize commitProcessor.shutdownTimeout \
              forward_learner_requests_to_commit_processor_disabled \
              follower.skipLearnerRequestToNextProcessor" Harmless
             "one thread processes all requests";
         Both Word "flushDelay maxWriteQueuePollTime maxBatchSize" Harmless
-            "what arrives during one sync is written with the next";
+            "writes that arrive during an fsync are batched into the next one";
         Both Word "maxResponseCacheSize maxGetChildrenResponseCacheSize intBufferStartingSizeBytes \
              jute.maxbuffer.extrasize" Harmless
-            "these caches and buffers are Java's";
+            "these caches and buffers exist only in ZooKeeper";
         Both Word "watchManagerName watcherCleanThreadsNum watcherCleanThreshold \
              watcherCleanIntervalInSeconds maxInProcessingDeadWatchers bitHashCacheSize" Harmless
-            "watches go at once with their connection";
+            "watches are removed as soon as their connection closes";
         Both Word "enableEagerACLCheck" Harmless
-            "the leader checks the access list of every write";
+            "the leader checks the ACL of every write";
         Both Word "learner.asyncSending learner.closeSocketAsync leader.closeSocketAsync \
              quorum.cnxn.threads.size" Harmless
-            "the server never waits for a socket";
+            "socket operations never block";
         Both Word "multiAddress.reachabilityCheckEnabled" Harmless
-            "the address that accepts the connection is used";
+            "the first address that accepts the connection is used";
         Both Word "connection_throttle_fill_time connectionTokenFillTime \
              connection_throttle_fill_count connectionTokenFillCount \
              connection_throttle_freeze_time connectionFreezeTime \
@@ -409,20 +411,20 @@ pub(super) const SECTIONS: &[(&str, &[Row])] = sections! {
              request_throttle_stall_time requestThrottleStallTime \
              request_throttler.shutdownTimeout messageTracker.BufferSize observerMaster.sizeLimit \
              pathStats.*" Harmless
-            "they tune what an ignored key switches on";
+            "these keys tune features that are not implemented";
         Both Word "quorum.auth.kerberos.servicePrincipal kerberos.minReLoginTimeMs kinit \
              jaasLoginRenew" Harmless
-            "they tune Kerberos, whose login module is refused";
+            "these keys tune Kerberos, which is not supported";
         File Word "metricsProvider.exportJvmInfo metricsProvider.numWorkerThreads \
              metricsProvider.maxQueueSize metricsProvider.workerShutdownTimeoutMs jvm.pause.*"
             Harmless
             "there is no JVM, and metrics need no threads";
         Both Word "log.* root.logger console.threshold tracelog.* auditlog.* jmx.log4j.* \
              leader.ackLoggingFrequency" Harmless
-            "they set up Java's logging; here `--log`, `--log-file` and `ZOO_LOG_DIR` do that";
+            "these keys configure Java logging; use `--log`, `--log-file` or `ZOO_LOG_DIR`";
         Both Word "clientCnxnSocket client.secure sasl.client sasl.client.username \
              sasl.client.canonicalize.hostname sasl.clientconfig request.timeout \
              disableAutoWatchReset" Harmless
-            "only Java's client reads them";
+            "these keys apply only to clients";
     }
 };

@@ -90,12 +90,12 @@ fn head(answer: Answer) -> &'static str {
         Answer::Served(_) => "| Key | Meaning | Default | `-D` |\n| --- | --- | --- | --- |",
         Answer::Harmless => "These are accepted without a warning.\n\n| Key | Why |\n| --- | --- |",
         Answer::Ignored(_) => {
-            "The server starts, and its log says what it does instead.\n\n\
+            "The server starts and logs a warning that says what it does instead.\n\n\
              | Key | Instead | No warning with |\n| --- | --- | --- |"
         }
         Answer::Refused(_) => {
-            "These ask for a protection that is not there. If their side speaks TLS, the server \
-             does not start.\n\n\
+            "These keys request unsupported security features. If the corresponding TLS is \
+             enabled, the server does not start.\n\n\
              | Key | Why | Accepted with |\n| --- | --- | --- |"
         }
     }

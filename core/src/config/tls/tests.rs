@@ -75,7 +75,7 @@ fn parses_java_protocol_names() {
     assert_eq!(versions("ssl.protocol=TLSv1.2"), SortedSet::from([TlsVersion::V1_2]));
     let old = "ssl.enabledProtocols=TLSv1.2,TLSv1.1";
     assert_eq!(versions(old), SortedSet::from([TlsVersion::V1_2]));
-    let warning = "line 5: ssl.enabledProtocols names TLSv1.1, which is too old and is left out";
+    let warning = "line 5: ssl.enabledProtocols lists obsolete TLSv1.1, which is ignored";
     assert_eq!(parse(&format!("{SECURE}{old}")).expect(old).warnings, [warning]);
 }
 
@@ -96,13 +96,13 @@ fn quorum_tls_verifies_peers_by_default() {
 #[test]
 fn rejects_unsupported_or_incomplete_settings() {
     for (line, why) in [
-        ("ssl.crl=true", "revoked certificates are not looked up"),
-        ("ssl.context.supplier.class=Own", "no Java class can decide who is trusted"),
+        ("ssl.crl=true", "certificate revocation is not supported"),
+        ("ssl.context.supplier.class=Own", "custom SSL contexts are not supported"),
         ("ssl.clientAuth=maybe", "expected need, want or none"),
         ("ssl.keyStore.type=zip", "expected PEM, JKS or PKCS12"),
         ("ssl.keyStore.type=BCFKS", CONVERT_BCFKS),
         ("ssl.enabledProtocols=SSLv3", "expected TLSv1.2, TLSv1.3 or both"),
-        ("ssl.authProvider=own", "certificates name identities of x509 and no others"),
+        ("ssl.authProvider=own", "only the x509 provider is supported"),
     ] {
         let said = parse(&format!("{SECURE}{line}\n")).expect_err(line);
         assert_eq!(said, format!("line 5: {line}: {why}"));
@@ -115,7 +115,7 @@ fn rejects_unsupported_or_incomplete_settings() {
         }
     }
     let said = parse(&format!("{between}ssl.quorum.ocsp=true")).expect_err("unsupported");
-    assert!(said.ends_with("revoked certificates are not looked up"), "{said}");
+    assert!(said.ends_with("certificate revocation is not supported"), "{said}");
     let address = "dataDir=/d\nclientPort=1\nsecureClientPortAddress=::1\n";
     assert_eq!(parse(address).expect_err("no port"), "secureClientPort is missing");
 }

@@ -30,7 +30,7 @@ fn a_port_that_cannot_be_served_stays_closed_and_the_server_runs() {
         server.expect("status", 0);
         assert!(TcpStream::connect(("127.0.0.1", port)).is_err(), "{lines}");
         let log = fs::read_to_string(server.folder.path().join("data/zablab.log"));
-        assert!(log.expect("start makes it").contains("AdminServer stays closed"), "{lines}");
+        assert!(log.expect("start makes it").contains("AdminServer port stays closed"), "{lines}");
     }
 }
 
