@@ -1,6 +1,6 @@
-//! A map by connection that finds the one of a moment ago without a search.
+//! A map keyed by connection id that caches the most recently used entry.
 //!
-//! Work on one request asks for its connection a dozen times, and requests come in rows.
+//! Processing one request looks up its connection many times, and requests arrive in batches.
 
 use alloc::vec::Vec;
 use core::hash::{Hash, Hasher};
@@ -8,14 +8,14 @@ use core::hash::{Hash, Hasher};
 use crate::tree::PageMap;
 use crate::types::ConnId;
 
-/// Values in the order of their connections.
+/// A map that iterates in order of connection id.
 #[derive(Clone, Debug)]
 pub(crate) struct ConnMap<V> {
-    /// In no order.
+    /// The entries, unordered.
     entries: Vec<(ConnId, V)>,
-    /// Where each one is in `entries`.
+    /// The position of each connection in `entries`.
     index: PageMap<ConnId, usize>,
-    /// Where the one was that was changed last.
+    /// The position of the most recently modified entry.
     last: usize,
 }
 
@@ -48,7 +48,7 @@ impl<V> ConnMap<V> {
         self.index.iter().map(|(conn, at)| (conn, &self.entries[*at].1))
     }
 
-    /// Changes each one, in order.
+    /// Calls `update` on every value, in order of connection id.
     pub(crate) fn change_all(&mut self, mut change: impl FnMut(ConnId, &mut V)) {
         for (conn, at) in self.index.iter() {
             change(*conn, &mut self.entries[*at].1);
@@ -69,7 +69,7 @@ impl<V> Default for ConnMap<V> {
     }
 }
 
-/// By what it holds, however it came to that.
+/// Hashes the contents only, independent of insertion order.
 impl<V: Hash> Hash for ConnMap<V> {
     fn hash<H: Hasher>(&self, state: &mut H) {
         self.entries.len().hash(state);
@@ -85,7 +85,7 @@ mod tests {
     use crate::prng::Prng;
 
     #[test]
-    fn it_is_an_ordered_map() {
+    fn behaves_like_btree_map() {
         let (mut map, mut model, mut prng) = (ConnMap::default(), BTreeMap::new(), Prng::new(1));
         for step in 0..5000 {
             let conn = ConnId(prng.below(8));

@@ -1,7 +1,7 @@
-//! A whole server over bytes: what outlives its roles, its role, and the streams of its
-//! connections.
+//! A complete server behind a byte-level interface: shared state, current role and connection
+//! streams.
 //!
-//! Not here: any decision.
+//! This module only routes inputs and contains no protocol logic.
 
 use alloc::format;
 use alloc::vec::Vec;
@@ -20,7 +20,7 @@ use crate::tree::Database;
 use crate::types::{ConnId, ElectionEpoch, Mono, Now, Path, ServerId, SessionId, Zxid};
 use crate::view::{Alarm, ClientTimes, ServerView, Stats};
 
-/// A server.
+/// A ZooKeeper server as a sans-IO state machine.
 #[derive(Clone, Debug, Hash)]
 pub struct Endpoint {
     server: Server,
@@ -29,8 +29,7 @@ pub struct Endpoint {
 }
 
 impl Endpoint {
-    /// A server as it comes up: its place in the ensemble, its configuration, what recovery read
-    /// from its disk, and the seed of its random numbers.
+    /// Creates a server from its membership, configuration, recovered state and random seed.
     pub fn new(
         membership: Membership,
         config: Config,
@@ -40,7 +39,7 @@ impl Endpoint {
         Endpoint::with_policy(membership, config, recovered, seed, Policy::CORRECT)
     }
 
-    /// The same with other decisions than those of the protocol, for simulations.
+    /// Creates a server that may have injected bugs, for simulations.
     pub fn with_policy(
         membership: Membership,
         config: Config,
@@ -61,58 +60,56 @@ impl Endpoint {
         self.server.clients.set_nonce_key(key);
     }
 
-    /// Tells the server which four-letter words its driver executes. A word that is refused is
-    /// passed on at once, without waiting for its argument.
+    /// Sets the four-letter words that the driver allows. A disallowed word is passed to the driver
+    /// immediately, without waiting for its argument.
     pub fn set_whitelist(&mut self, whitelist: &Whitelist) {
         self.streams.refuses_trace_mask = !whitelist.allows("stmk");
     }
 
-    /// Who has changed what through this server.
+    /// Returns the audit log of the writes made through this server.
     #[cfg(feature = "audit")]
     pub fn audit(&mut self) -> &mut crate::request::audit::Audit {
         &mut self.server.clients.audit
     }
 
-    /// Begins with this election round instead of 0, as if it had voted before. Only before
+    /// Sets the initial election round, which is otherwise 0. Must be called before
     /// [`Input::Start`].
     pub fn preset_round(&mut self, round: ElectionEpoch) {
         self.peer.round = round;
     }
 
-    /// Sets the zxid counter with which it first leads. Its history jumps there when it adopts the
-    /// epoch, as if so many transactions had been, and learners follow by SNAP. For simulations
-    /// that must see a counter run out.
+    /// Sets the zxid counter for this server's first epoch as leader, so that simulations can test
+    /// zxid rollover. The history jumps to that zxid, and learners synchronize by SNAP.
     pub fn preset_counter(&mut self, counter: u32) {
         self.server.handover.first_counter = Some(counter);
     }
 
-    /// Its tree and sessions, as of the last applied transaction.
+    /// Returns the tree and sessions as of the last applied transaction.
     pub fn database(&self) -> &Database {
         self.server.store.database()
     }
 
-    /// Who is in the ensemble as of now, and which ports this server has in it.
+    /// Returns the current membership, including this server's ports.
     pub fn membership(&self) -> &Membership {
         self.server.members.membership()
     }
 
-    /// What each client's connection did last.
+    /// Returns the activity and latency statistics of each client connection.
     pub fn client_times(&self) -> Vec<(ConnId, ClientTimes)> {
         self.server.clients.times()
     }
 
-    /// Which sessions watch the data of which path here.
+    /// Returns the sessions that have a data watch on each path.
     pub fn data_watches(&self) -> Vec<(Path, Vec<SessionId>)> {
         self.server.clients.data_watches()
     }
 
-    /// Counts the frames and times of each client's connection anew.
+    /// Resets the statistics of every client connection.
     pub fn reset_client_times(&mut self) {
         self.server.clients.reset_times();
     }
 
-    /// Counts the frames of all clients, how long their requests take, and the sizes of proposals
-    /// anew.
+    /// Resets the packet counts, request latencies and proposal sizes.
     pub fn reset_stats(&mut self) {
         let Stats { elections, proposals, commits, .. } = self.server.stats;
         let Stats { syncs_diff, syncs_trunc, syncs_snap, .. } = self.server.stats;
@@ -130,47 +127,47 @@ impl Endpoint {
         };
     }
 
-    /// How many syncs of learners wait here for a commit.
+    /// Returns the number of learner sync requests that are waiting for a commit.
     pub fn pending_syncs(&self) -> usize {
         self.peer.pending_syncs()
     }
 
-    /// Its decisions.
+    /// Returns the injected-bug settings.
     pub fn policy(&self) -> &Policy {
         &self.server.policy
     }
 
-    /// The recent end of its history: what is applied, and what is only in the log.
+    /// Returns the recent transactions, both applied and pending.
     pub fn history(&self) -> &History {
         self.server.store.history()
     }
 
-    /// What it does.
+    /// Returns the server's current role.
     pub fn role(&self) -> Role {
         self.peer.role()
     }
 
-    /// Whether it answers clients.
+    /// Returns whether the server is serving clients.
     pub fn is_serving(&self) -> bool {
         self.server.clients.is_serving()
     }
 
-    /// The timers that are set, by its own clock.
+    /// Returns the active timers, with deadlines on the server's own clock.
     pub fn timers(&self) -> Vec<(Alarm, Mono)> {
         self.peer.timers(&self.server)
     }
 
-    /// Whether its next timer brings it on by itself.
+    /// Returns whether the next timer advances the server's state without external input.
     pub fn goes_on_by_timer(&self) -> bool {
         self.peer.goes_on_by_timer()
     }
 
-    /// The server that it follows, or leads as.
+    /// Returns the id of the current leader, which may be this server.
     pub fn leader(&self) -> Option<ServerId> {
         self.peer.leader(self.server.members.me())
     }
 
-    /// The last transaction that it knows to be committed while it serves.
+    /// Returns the last zxid known to be committed, while the server is serving.
     pub fn committed(&self) -> Option<Zxid> {
         self.peer.committed(&self.server)
     }
@@ -209,7 +206,7 @@ impl Process for Endpoint {
         streams.forget_disconnected(seen, turn.out);
         streams.resume_paused(peer, turn, seen);
         if let Some(what) = turn.store.take_broken() {
-            // Nothing leaves that followed from it.
+            // Discard all effects of the input that caused the violation.
             turn.out.effects.truncate(seen);
             peer.halt(turn, format!("this server found that it broke the protocol: {what}"));
         }

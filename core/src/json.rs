@@ -1,7 +1,6 @@
-//! How the wide numbers of the protocol look as JSON: a page reads them, and its numbers have only
-//! 53 bits.
+//! JSON encodings for 64-bit values, which do not fit into JavaScript's 53-bit integers.
 //!
-//! Not here: lines and their keys (`docs/formats.md`, section 4).
+//! See `docs/formats.md` for the trace format itself.
 
 use alloc::format;
 use alloc::string::String;
@@ -11,7 +10,7 @@ use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
 use crate::types::{ConnId, ElectionEpoch, Epoch, SessionId, Tag, Ticket, Zxid};
 
-/// A zxid as its two halves.
+/// A zxid split into epoch and counter.
 #[derive(Serialize, Deserialize)]
 pub struct ZxidPair {
     epoch: u32,
@@ -30,7 +29,7 @@ impl From<ZxidPair> for Zxid {
     }
 }
 
-/// Sixty-four bits as `0x` and hex digits.
+/// A 64-bit value that serializes as a `0x`-prefixed hex string.
 pub struct Hex(u64);
 
 impl Serialize for Hex {
@@ -42,29 +41,30 @@ impl Serialize for Hex {
 impl<'de> Deserialize<'de> for Hex {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Hex, D::Error> {
         let text = String::deserialize(deserializer)?;
-        let digits = text.strip_prefix("0x").ok_or_else(|| D::Error::custom("no 0x"))?;
+        let digits =
+            text.strip_prefix("0x").ok_or_else(|| D::Error::custom("missing 0x prefix"))?;
         u64::from_str_radix(digits, 16).map(Hex).map_err(D::Error::custom)
     }
 }
 
-/// For `serde(with)`: a plain 64-bit field in this form.
+/// Serializes a `u64` field as a hex string, for use with `serde(with)`.
 pub mod hex {
     use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
     use super::Hex;
 
-    /// Writes it as [`Hex`].
+    /// Serializes `number` as [`Hex`].
     ///
     /// # Errors
-    /// Those of the serializer.
+    /// Propagates the serializer's errors.
     pub fn serialize<S: Serializer>(number: &u64, serializer: S) -> Result<S::Ok, S::Error> {
         Hex(*number).serialize(serializer)
     }
 
-    /// Reads what [`serialize`] writes.
+    /// Deserializes a hex string written by [`serialize`].
     ///
     /// # Errors
-    /// It is no text of `0x` and at most 16 hex digits.
+    /// Fails unless the input is a `0x`-prefixed hex string that fits in 64 bits.
     pub fn deserialize<'de, D: Deserializer<'de>>(deserializer: D) -> Result<u64, D::Error> {
         Hex::deserialize(deserializer).map(|hex| hex.0)
     }

@@ -1,239 +1,240 @@
-//! Every limit of the core, with its reason. Nothing grows without one.
+//! All limits of the core, each with its rationale. Every queue and buffer is bounded.
 
 /// Transactions kept in memory for DIFF (`commitLogCount`, Java's default).
 ///
 /// Operators see (servers): Transactions that a leader keeps in memory for learners
-/// (`commitLogCount`). Who lacks more gets them from the log, or the whole tree.
+/// (`commitLogCount`). A learner that is further behind is synchronized from the log or a snapshot.
 pub const COMMITTED_LOG_LEN: usize = 500;
-/// The same while a learner catches up: a second of many small writes, in which it gets near.
+/// The length of `committedLog` while a learner catches up: about one second of small writes.
 pub const CATCH_UP_LOG_LEN: usize = 50_000;
-/// Bytes of them: with large values the log is read for a learner sooner.
+/// The maximum size of `committedLog`, in bytes. With large values it holds fewer transactions.
 pub const COMMITTED_LOG_BYTES_MAX: usize = 64 << 20;
 
-/// How large a DIFF from the log may be, in percent of the tree's data (`snapshotSizeFactor`,
-/// Java's default of 0.33): beyond that the tree is less to send.
+/// The maximum size of a DIFF from the log, in percent of the tree's data (`snapshotSizeFactor`,
+/// Java's default of 0.33). Above that, a snapshot is cheaper.
 ///
-/// Operators see (servers, %): What a learner gets from the log, in percent of the tree's data
-/// (`snapshotSizeFactor`). It gets the whole tree.
+/// Operators see (servers, %): Size of a DIFF from the log, in percent of the tree's data
+/// (`snapshotSizeFactor`). The learner receives a snapshot instead.
 pub const LOG_DIFF_PERCENT: u32 = 33;
 
-/// About how many bytes of its history a learner gets at once: while they travel, the next ones are
-/// read, and nobody else waits long for the leader.
+/// The approximate size of one history chunk sent to a learner, in bytes. Chunking keeps the leader
+/// responsive during a long synchronization.
 pub const HISTORY_PART: u64 = 4 << 20;
-/// How many of these parts may wait for a learner's disk before it reads no more of them.
+/// The number of history chunks that may wait for a learner's disk before it pauses reading.
 pub const HISTORY_PARTS_MAX: usize = 8;
-/// Below so many bytes the log is not read for a learner: a tree that small is sent sooner.
+/// The smallest DIFF size limit, in bytes, for which the log is read. A smaller tree is faster to
+/// send as a snapshot.
 pub const LOG_DIFF_BYTES_MIN: u64 = 1024;
-/// The largest frame of a client, unless `jute.maxbuffer` says another one (Java's default).
+/// The default maximum size of a client frame (`jute.maxbuffer`, Java's default).
 ///
-/// Operators see (clients, bytes): A request (`jute.maxbuffer`). The connection is closed, and the
-/// log says so.
+/// Operators see (clients, bytes): Size of a request (`jute.maxbuffer`). The server closes the
+/// connection and logs the reason.
 pub const JUTE_MAX_BUFFER: usize = 0xf_ffff;
-/// The greatest `jute.maxbuffer`: a reply with as much must fit into [`ANSWER_BYTES_MAX`].
+/// The upper bound of `jute.maxbuffer`. A reply of that size must fit into [`REPLY_BYTES_MAX`].
 ///
-/// Operators see (clients, bytes): The greatest `jute.maxbuffer`. A greater value counts as
+/// Operators see (clients, bytes): Upper bound of `jute.maxbuffer`. A larger value is reduced to
 /// this one, with a warning.
 pub const JUTE_MAX_BUFFER_MAX: usize = 48 << 20;
-/// The largest jute buffer between servers and on disk: headers come on top (Java's `extrasize`).
-/// It is the same whatever `jute.maxbuffer` says, so that what was accepted once can be read.
+/// The largest jute buffer between servers and on disk, with room for headers (Java's `extrasize`).
+/// It does not depend on `jute.maxbuffer`, so that accepted data always stays readable.
 pub const JUTE_MAX_BUFFER_PEER: usize = 2 * JUTE_MAX_BUFFER_MAX;
-/// The largest packet between servers: its data, and the identities of whom it is for.
+/// The maximum size of a quorum packet, including its data and authentication info.
 pub const QUORUM_PACKET_MAX: usize = 2 * JUTE_MAX_BUFFER_PEER;
-/// The largest message of who has only come: a client's connect request has 49 bytes, a learner
-/// that is not in step yet sends 40 at most.
+/// The maximum message size before a handshake completes. A client's connect request has 49 bytes,
+/// and an unsynchronized learner sends at most 40.
 pub const INTRODUCTION_MAX: usize = 512;
-/// Bytes of paths that a closeSession lists; a packet with more could not be read by anybody
-/// (ZOOKEEPER-4306).
+/// The maximum total size of the paths in a closeSession transaction, in bytes. Peers could not
+/// read a larger packet (ZOOKEEPER-4306).
 pub const CLOSING_LIST_MAX: usize = JUTE_MAX_BUFFER;
-/// The greatest number of a server whose znodes may have a time to live: the first byte of a
-/// session is that of its server, and 0xff marks a time to live (Java's
-/// `EphemeralType.MAX_EXTENDED_SERVER_ID`).
+/// The highest server id that supports TTL nodes. The top byte of a session id is the server id,
+/// and 0xff marks a TTL node (Java's `EphemeralType.MAX_EXTENDED_SERVER_ID`).
 pub const EXTENDED_SERVER_ID_MAX: i64 = 0xfe;
-/// Identities in one REQUEST: an `addauth` adds one to a client's connection.
+/// The maximum number of identities in one REQUEST. Each `addauth` adds one to the connection.
 ///
-/// Operators see (clients): Identities of one connection. The next `addauth` is refused.
+/// Operators see (clients): Identities per connection. The next `addauth` is rejected.
 pub const AUTH_IDS_MAX: usize = 1024;
-/// Bytes of all identities of a client's connection: each of its writes carries them to the leader.
+/// The maximum total size of a connection's identities, which every write carries to the leader.
 ///
-/// Operators see (clients, bytes): All identities of one connection together. The next `addauth` is
-/// refused.
+/// Operators see (clients, bytes): Total size of a connection's identities. The next `addauth` is
+/// rejected.
 pub const AUTH_BYTES_MAX: usize = 128 << 10;
-/// Bytes of access lists that `auth`, which stands for all identities of the client, may give in
-/// one write: without it a short request could become a transaction of any length.
+/// The maximum size of the ACLs that the `auth` scheme may expand to in one write. Without this
+/// limit, a short request could produce an arbitrarily large transaction.
 ///
-/// Operators see (clients, bytes): What the scheme `auth` may become in one write. `InvalidACL`.
+/// Operators see (clients, bytes): Size of the ACLs that the `auth` scheme expands to in one write.
+/// The request fails with `InvalidACL`.
 pub const AUTH_LISTS_BYTES_MAX: usize = 16 << 20;
-/// The longest notification (Java's `PACKETMAXSIZE`).
+/// The maximum size of an election notification (Java's `PACKETMAXSIZE`).
 pub const NOTIFICATION_MAX: usize = 524_288;
-/// The longest address list in the greeting of the election port.
+/// The maximum length of the address list in the election port's initial message.
 pub const ELECTION_ADDR_MAX: usize = 2048;
-/// Notifications waiting to be tallied; the oldest is dropped (Java's `RECV_CAPACITY`).
+/// The capacity of the notification queue, which drops its oldest entry (Java's `RECV_CAPACITY`).
 pub const NOTIFICATION_QUEUE_LEN: usize = 100;
-/// The first wait for notifications, in ms (`zookeeper.fastleader.minNotificationInterval`).
+/// The initial notification timeout, in ms (`zookeeper.fastleader.minNotificationInterval`).
 pub const NOTIFICATION_INTERVAL_MIN_MS: u64 = 200;
-/// The longest wait for notifications, in ms (`zookeeper.fastleader.maxNotificationInterval`).
+/// The maximum notification timeout, in ms (`zookeeper.fastleader.maxNotificationInterval`).
 pub const NOTIFICATION_INTERVAL_MAX_MS: u64 = 60_000;
-/// How long a quorum of equal votes waits for a better one, in ms (`finalizeWait`).
+/// How long to wait for a better vote after a quorum agrees, in ms (`finalizeWait`).
 pub const FINALIZE_WAIT_MS: u64 = 200;
-/// How long a poll waits for one answer, in ms (`LeaderElection`).
+/// The timeout for one poll response, in ms (`LeaderElection`).
 pub const POLL_WAIT_MS: u64 = 200;
-/// The pause between two polls, in ms (`LeaderElection`).
+/// The interval between two polls, in ms (`LeaderElection`).
 pub const POLL_PAUSE_MS: u64 = 1_000;
-/// `finalizeWait` of `AuthFastLeaderElection`, in ms: the wait of a quorum for a better vote, and
-/// the unit of its other waits.
+/// `finalizeWait` of `AuthFastLeaderElection`, in ms. Its other timeouts are multiples of this.
 pub const PUSH_FINALIZE_WAIT_MS: u64 = 100;
-/// How often a pushed vote is sent before it begins anew (`AuthFastLeaderElection`).
+/// The number of times a vote is sent before the sender starts over (`AuthFastLeaderElection`).
 pub const PUSH_ATTEMPTS: u32 = 3;
-/// Challenges that a server remembers for each other one; the oldest is forgotten.
+/// The number of challenges kept per peer. The oldest is evicted first.
 pub const CHALLENGES_KEPT: usize = 100;
-/// How long a server looks before it serves reads without a leader, in ms, unless a tick is longer
-/// (`readonlymode.enabled`).
+/// How long a server stays in LOOKING before it enters read-only mode, in ms, or one tick if that
+/// is longer (`readonlymode.enabled`).
 pub const READ_ONLY_WAIT_MS: u64 = 2_000;
-/// How long opening an election connection may take, in ms (`zookeeper.cnxTimeout`).
+/// The connect timeout for election connections, in ms (`zookeeper.cnxTimeout`).
 pub const ELECTION_CONNECT_MS: u64 = 5_000;
-/// Pause between a learner's attempts to reach its leader, in ms.
+/// The delay between a learner's attempts to connect to the leader, in ms.
 pub const LEARNER_RETRY_MS: u64 = 100;
-/// A learner's attempts to reach its leader (Java's `connectToLeader`).
+/// The number of times a learner tries to connect to the leader (Java's `connectToLeader`).
 pub const LEARNER_CONNECT_TRIES: u32 = 5;
 /// The delay before synchronizing again with a server that violated the protocol, in ms. It doubles
 /// with each further violation.
 pub const BACKOFF_MIN_MS: u64 = 250;
-/// The longest such delay, in ms.
+/// The maximum backoff after a protocol violation, in ms.
 pub const BACKOFF_MAX_MS: u64 = 4_000;
-/// After this time without a violation, in ms, the delay starts at its minimum again.
+/// The time without a violation after which the backoff resets to its minimum, in ms.
 pub const BACKOFF_RESET_MS: u64 = 60_000;
 /// Failed synchronizations with one leader after which a learner asks for a snapshot.
 pub const FAILED_SYNCS_MAX: u32 = 2;
-/// How long a client may say nothing at first, in ms (Java's `nio.sessionlessCnxnTimeout`).
+/// How long a new connection may be idle before it has a session, in ms (Java's
+/// `nio.sessionlessCnxnTimeout`).
 ///
-/// Operators see (clients, ms): Silence of a client before its session exists
-/// (`nio.sessionlessCnxnTimeout`). Its connection is closed.
+/// Operators see (clients, ms): Idle time of a connection without a session
+/// (`nio.sessionlessCnxnTimeout`). The connection is closed.
 pub const CLIENT_SILENCE_MAX_MS: u64 = 10_000;
-/// Requests of one client that may wait for their answer before its connection is no longer read
-/// (Java's `globalOutstandingLimit`, here for each connection).
+/// The number of outstanding requests at which a connection is throttled (Java's
+/// `globalOutstandingLimit`, but per connection).
 ///
-/// Operators see (clients): Requests of one client that wait for an answer. Its connection is read
-/// on when some are answered.
+/// Operators see (clients): Outstanding requests per connection. The connection is throttled until
+/// some complete.
 pub const CLIENT_OUTSTANDING_MAX: usize = 1000;
-/// Requests that clients of this server may have under way in all before no client is read.
+/// The total number of outstanding requests at which all clients are throttled.
 ///
-/// Operators see (clients): The same of all clients of a server. No client is read until some are
-/// answered.
+/// Operators see (clients): Outstanding requests per server. All clients are throttled until some
+/// complete.
 pub const OUTSTANDING_MAX: usize = 10_000;
-/// Bytes that these requests of one client may have, with the answers to reads behind its writes,
-/// before its connection is no longer read.
+/// The size at which a connection is throttled, counting its outstanding requests and the replies
+/// to reads that are queued after its writes.
 ///
-/// Operators see (clients, bytes): The bytes of one client's requests that wait. Its connection is
-/// read on when some are answered.
+/// Operators see (clients, bytes): Size of outstanding requests per connection. The connection is
+/// throttled until some complete.
 pub const CLIENT_WAITING_BYTES_MAX: u64 = 4 << 20;
-/// The same for the clients of this server in all. A learner sends them on to its leader, so they
-/// have to stay below [`LEARNER_QUEUE_BYTES_MAX`], the largest possible request included.
+/// The total size of outstanding requests at which all clients are throttled. A learner forwards
+/// them to the leader, so this plus the largest request must stay below
+/// [`LEARNER_QUEUE_BYTES_MAX`].
 ///
-/// Operators see (clients, bytes): The same of all clients of a server. No client is read until
-/// some are answered.
+/// Operators see (clients, bytes): Size of outstanding requests per server. All clients are
+/// throttled until some complete.
 pub const OUTSTANDING_BYTES_MAX: u64 = 128 << 20;
-/// Bytes of answers and events that may wait for a client to read them before its connection is no
-/// longer read.
+/// The size of unread replies and watch events at which a connection is throttled.
 ///
-/// Operators see (clients, bytes): Answers and events that a client has not read. Its requests are
-/// read on when it has.
+/// Operators see (clients, bytes): Replies and watch events that a client has not read. The
+/// connection is throttled until the client reads them.
 pub const CLIENT_UNREAD_MAX: u64 = 1 << 20;
-/// What is done for one client until its system has taken some of its answers, and others have had
-/// their turn: a few ms. It is counted in bytes of answers.
+/// The work budget of one client before the server yields to others, measured in reply bytes. It
+/// corresponds to a few milliseconds.
 pub const CLIENT_TURN_MAX: u64 = 1 << 20;
-/// What a message to a client counts beside its bytes.
+/// The fixed cost of one message in a client's work budget, in addition to its size.
 pub const MESSAGE_WORK: u64 = 256;
-/// What a znode counts that is looked at and not sent.
+/// The cost in a client's work budget of a znode that is visited but not returned.
 pub const ZNODE_WORK: u64 = 16;
-/// The longest answer to a client, in bytes. It holds the names of 4 million children; what would
-/// be longer is answered with `MarshallingError`, as by Java when it cannot write an answer.
+/// The maximum size of a reply, in bytes; enough for the names of 4 million children. A larger
+/// reply becomes `MarshallingError`, as in Java when serialization fails.
 ///
-/// Operators see (clients, bytes): An answer. `MarshallingError`.
+/// Operators see (clients, bytes): Size of a reply. The request fails with `MarshallingError`.
 pub const ANSWER_BYTES_MAX: usize = 64 << 20;
-/// Bytes that may wait for a client before its connection is closed. Its requests are not read
-/// long before that, so only events come so far: those of a client that does not read at all.
+/// The send queue size at which a client connection is closed. Requests are throttled much earlier,
+/// so only watch events for a client that never reads can reach it.
 ///
-/// Operators see (clients, bytes): Events for a client that reads nothing at all. Its connection is
-/// closed.
+/// Operators see (clients, bytes): Watch events queued for a client that never reads. The
+/// connection is closed.
 pub const CLIENT_QUEUE_BYTES_MAX: u64 = 2 * ANSWER_BYTES_MAX as u64;
-/// Bytes that may wait for a slow learner before its connection is closed (a SNAP not counted).
+/// The send queue size at which a slow learner is disconnected, excluding a snapshot.
 ///
-/// Operators see (servers, bytes): What waits for a slow learner, a history that it lacks not
-/// counted. Its connection is closed, and it comes again.
+/// Operators see (servers, bytes): Send queue of a slow learner, excluding its initial
+/// synchronization. The connection is closed and the learner reconnects.
 pub const LEARNER_QUEUE_BYTES_MAX: u64 = 256 << 20;
-/// Connections of clients by default (`maxClientCnxns`), for each address.
+/// The default maximum number of client connections per address (`maxClientCnxns`).
 ///
-/// Operators see (clients): Connections from one address (`maxClientCnxns`). Further ones are
-/// closed.
+/// Operators see (clients): Connections from one address (`maxClientCnxns`). Additional connections
+/// are closed.
 pub const CLIENT_CONNECTIONS_PER_ADDRESS: u32 = 60;
-/// From this size on, in bytes, a packet or a reply shares its data instead of copying it.
+/// The minimum size, in bytes, at which a packet or reply shares its data instead of copying it.
 pub const SHARED_MIN: usize = 1024;
 /// Values up to this size, in bytes, are copied out of their frame when applied, so that a small
 /// znode never pins a larger buffer.
 pub const COPY_OUT_MAX: usize = 4096;
 /// The log file is extended by this many bytes ahead of writing (`preAllocSize`, Java's default).
 ///
-/// Operators see (disks, bytes): By how much a log grows ahead of what is written (`preAllocSize`).
-/// It grows again.
+/// Operators see (disks, bytes): Space preallocated for the transaction log (`preAllocSize`). The
+/// file is extended again.
 pub const LOG_PREALLOCATE: u64 = 64 << 20;
-/// Bytes of a file that are read at once, unless one record is longer: enough that the system reads
-/// ahead, and little beside a tree.
+/// The size of one file read, unless a record is longer. It is large enough for read-ahead and
+/// small compared with the tree.
 pub const READ_LEN: usize = 4 << 20;
-/// Transactions between two snapshots (`snapCount`, Java's default); the wait is drawn from the
-/// upper half.
+/// Transactions between two snapshots (`snapCount`, Java's default). The actual threshold is chosen
+/// at random from the upper half of this range.
 ///
-/// Operators see (disks): Transactions between two snapshots (`snapCount`). A snapshot is written,
-/// and a new log begins.
+/// Operators see (disks): Transactions between two snapshots (`snapCount`). The server writes a
+/// snapshot and starts a new log.
 pub const SNAP_COUNT: u64 = 100_000;
-/// Bytes of transactions between two snapshots (`snapSizeLimitInKb`, Java's default), so that a
-/// start never has to replay much more.
+/// Bytes of transactions between two snapshots (`snapSizeLimitInKb`, Java's default). This bounds
+/// the log replay at startup.
 ///
-/// Operators see (disks, bytes): Bytes of transactions between two snapshots (`snapSizeLimitInKb`).
-/// A snapshot is written, and a new log begins.
+/// Operators see (disks, bytes): Size of the transactions between two snapshots
+/// (`snapSizeLimitInKb`). The server writes a snapshot and starts a new log.
 pub const SNAP_BYTES: u64 = 4 << 30;
-/// How many of the newest snapshots stay at least when old files are removed (`snapRetainCount` in
-/// Java's `DatadirCleanupManager`).
+/// The minimum number of snapshots that a purge retains (`snapRetainCount` in Java's
+/// `DatadirCleanupManager`).
 ///
-/// Operators see (disks): The least number of snapshots that purging leaves
-/// (`autopurge.snapRetainCount`). A smaller value counts as
-/// this one.
+/// Operators see (disks): Minimum number of snapshots that a purge retains
+/// (`autopurge.snapRetainCount`). A smaller value is raised to this one.
 pub const SNAPSHOTS_KEPT_MIN: usize = 3;
-/// How many histories that a leader's snapshot has replaced stay on disk.
+/// The number of old histories kept on disk after a leader's snapshot has replaced them.
 ///
-/// Operators see (disks): Replaced histories (`replaced.*`) that stay on disk. The oldest one is
+/// Operators see (disks): Replaced histories (`replaced.*`) kept on disk. The oldest one is
 /// removed.
 pub const REPLACED_KEPT: usize = 2;
-/// The pause between two searches for znodes to reap, in ms (`znode.container.checkIntervalMs`).
+/// The interval between two scans for znodes to reap, in ms (`znode.container.checkIntervalMs`).
 ///
-/// Operators see (servers, ms): The pause between two searches for empty containers and znodes
-/// whose time is over (`znode.container.checkIntervalMs`). They stay so much longer.
+/// Operators see (servers, ms): Interval between scans for empty containers and expired TTL nodes
+/// (`znode.container.checkIntervalMs`). They remain until the next scan.
 pub const REAP_INTERVAL_MS: u64 = 60_000;
-/// Znodes reaped in one minute (`znode.container.maxPerMinute`).
+/// The maximum number of znodes reaped per minute (`znode.container.maxPerMinute`).
 ///
-/// Operators see (servers): How many of these are deleted in a minute
-/// (`znode.container.maxPerMinute`). The others wait.
+/// Operators see (servers): Containers and TTL nodes deleted per minute
+/// (`znode.container.maxPerMinute`). The rest are deleted later.
 pub const REAPED_PER_MINUTE: u32 = 10_000;
-/// Znodes that a search looks at before clients have their turn: less than a millisecond.
+/// The number of znodes that the reaper scans before yielding; this takes under a millisecond.
 pub const REAP_LOOKS: usize = 500;
-/// The pause of a search between two such parts, in ms.
+/// The pause between two batches of a reaper scan, in ms.
 pub const REAP_PAUSE_MS: u64 = 5;
-/// Servers in one configuration.
+/// The maximum number of servers in a configuration.
 ///
-/// Operators see (servers): Servers in one configuration. It is refused.
+/// Operators see (servers): Servers in one configuration. The configuration is rejected.
 pub const SERVERS_MAX: usize = 255;
-/// Requests of one client session that may wait, sent or not, before further ones are refused.
+/// The maximum number of queued and in-flight requests of a client session.
 pub const CLIENT_CALLS_MAX: usize = 100_000;
-/// The longest pause of a client after all servers refused it, in ms (Java's `HostProvider.next`).
+/// The maximum delay before a client retries after all servers failed, in ms (Java's
+/// `HostProvider.next`).
 pub const CLIENT_RECONNECT_MS: u64 = 1_000;
-/// The longest silence of a client before it pings, in ms (Java's `MAX_SEND_PING_INTERVAL`).
+/// The maximum idle time before a client sends a ping, in ms (Java's `MAX_SEND_PING_INTERVAL`).
 pub const CLIENT_PING_MS: u64 = 10_000;
-/// The first and the longest pause of a client on a server that only reads before it asks the next
-/// server whether that one writes, in ms (Java's `minPingRwTimeout`, `maxPingRwTimeout`).
+/// The initial delay before a read-only client probes for a read-write server, in ms (Java's
+/// `minPingRwTimeout`).
 pub const CLIENT_SEARCH_MIN_MS: u64 = 100;
-/// See [`CLIENT_SEARCH_MIN_MS`].
+/// The maximum delay between probes for a read-write server, in ms (Java's `maxPingRwTimeout`).
 pub const CLIENT_SEARCH_MAX_MS: u64 = 60_000;
-/// How long such a server may take to answer, in ms (Java's `pingRwServer`).
+/// The timeout of one probe for a read-write server, in ms (Java's `pingRwServer`).
 pub const CLIENT_SEARCH_WAIT_MS: u64 = 1_000;
-/// About how many bytes of paths one setWatches carries (Java's `SET_WATCHES_MAX_LENGTH`), so that
-/// it stays far below the server's largest frame.
+/// The approximate total size of the paths in one setWatches request (Java's
+/// `SET_WATCHES_MAX_LENGTH`), which keeps it well below the server's frame limit.
 pub const SET_WATCHES_BYTES_MAX: usize = 128 * 1024;

@@ -1,24 +1,25 @@
-//! The core's own random numbers: xoshiro256** seeded by splitmix64.
+//! A deterministic random number generator: xoshiro256** seeded by splitmix64.
 //!
-//! Its outputs are pinned by a test, because a seed in a bug report must mean the same run in
-//! every later version; so no crate whose outputs may change, no floats, and no secrets from it.
-//! Source: Blackman and Vigna, "Scrambled linear pseudorandom number generators" (2018);
-//! Steele, Lea and Flood, "Fast splittable pseudorandom number generators" (2014).
+//! A test pins the output, because a seed in a bug report must reproduce the same run in every
+//! later version. That rules out floats and crates whose output may change. The generator is not
+//! cryptographically secure. Source: Blackman and Vigna, "Scrambled linear pseudorandom number
+//! generators" (2018); Steele, Lea and Flood, "Fast splittable pseudorandom number generators"
+//! (2014).
 
-/// A seeded generator. Equal seeds give equal numbers on every machine.
+/// A seeded generator that produces the same sequence on every platform.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Prng {
     state: [u64; 4],
 }
 
 impl Prng {
-    /// The generator of `seed`; every seed is a good one, 0 included.
+    /// Creates a generator from `seed`. Every seed is valid, including 0.
     pub fn new(seed: u64) -> Prng {
         let mut state = seed;
         Prng { state: core::array::from_fn(|_| splitmix64(&mut state)) }
     }
 
-    /// The next number, uniform over all of `u64`.
+    /// Returns a uniformly distributed `u64`.
     pub fn next_u64(&mut self) -> u64 {
         let state = &mut self.state;
         let result = state[1].wrapping_mul(5).rotate_left(7).wrapping_mul(9);
@@ -32,14 +33,14 @@ impl Prng {
         result
     }
 
-    /// A number in `0..n`, uniform.
+    /// Returns a uniformly distributed number in `0..n`.
     ///
     /// # Panics
-    /// If `n` is 0: there is no such number.
+    /// If `n` is 0.
     pub fn below(&mut self, n: u64) -> u64 {
-        assert!(n > 0, "no number is below 0");
-        // The high half of a 64 by 64 bit product is uniform once the few low halves that some
-        // results have in excess are drawn again (Lemire 2019).
+        assert!(n > 0, "upper bound must be positive");
+        // Take the high half of a 128-bit product, and reject the few low halves that would bias
+        // the result (Lemire 2019).
         let excess = n.wrapping_neg() % n;
         loop {
             let product = u128::from(self.next_u64()) * u128::from(n);
@@ -62,7 +63,7 @@ fn splitmix64(state: &mut u64) -> u64 {
 mod tests {
     use super::*;
 
-    /// Changing these numbers makes every recorded seed mean another run.
+    /// Changing these values would invalidate every recorded seed.
     #[test]
     fn outputs_are_pinned() {
         let mut zero = Prng::new(0);
@@ -80,7 +81,7 @@ mod tests {
     }
 
     #[test]
-    fn below_reaches_every_number_about_equally_often() {
+    fn below_is_roughly_uniform() {
         let mut prng = Prng::new(7);
         let mut seen = [0u32; 5];
         for _ in 0..10_000 {
@@ -90,7 +91,7 @@ mod tests {
     }
 
     #[test]
-    fn below_one_is_zero_and_below_the_greatest_ends() {
+    fn below_handles_extreme_bounds() {
         let mut prng = Prng::new(1);
         assert_eq!(prng.below(1), 0);
         assert!(prng.below(u64::MAX) < u64::MAX);

@@ -1,14 +1,15 @@
-//! The sans-IO contract: what goes into a server, what comes out, and the order that both keep.
+//! The sans-IO contract: a server's inputs, its effects, and their ordering guarantees.
 //!
-//! 1. A driver may run an effect as soon as it reads it. Whatever depends on the disk (an ACK, a
-//!    new epoch) the core itself holds back until [`Input::Persisted`] arrives.
-//! 2. Effects of one connection, and all [`Effect::Persist`] / [`Effect::Reload`], are FIFO;
-//!    nothing else is ordered.
-//! 3. `Persisted` is cumulative: write all that is queued, sync once, answer the last ticket.
-//! 4. Timers live inside the core; only the earliest deadline leaves it.
-//! 5. Output is complete when [`Process::handle`] returns.
+//! 1. A driver may execute an effect immediately. The core holds back anything that depends on the
+//!    disk (an ACK, a new epoch) until [`Input::Persisted`] arrives.
+//! 2. The effects of one connection are FIFO, as are all [`Effect::Persist`] and [`Effect::Reload`]
+//!    effects. No other order is guaranteed.
+//! 3. `Persisted` is cumulative: the driver performs all queued writes, syncs once, and reports the
+//!    last sequence number.
+//! 4. The core manages its own timers and exposes only the earliest deadline.
+//! 5. All effects of an input are in the output when [`Process::handle`] returns.
 //!
-//! Deliberately absent: callbacks, storage and clock traits, a second way to ask for time.
+//! By design there are no callbacks and no storage or clock traits. Time enters only with an input.
 
 use alloc::boxed::Box;
 use alloc::string::String;
@@ -22,41 +23,41 @@ use crate::tree::Database;
 use crate::types::{ConnId, Mono, Now, ServerId, Ticket, Zxid};
 use crate::wire::message::Message;
 
-/// A deterministic state machine: the same inputs give the same effects, everywhere.
+/// A deterministic state machine: the same inputs produce the same effects on every platform.
 pub trait Process: Clone {
-    /// What may happen to it.
+    /// An event that the driver delivers to the process.
     type Input;
-    /// What it wants done.
+    /// An action that the process asks the driver to perform.
     type Effect;
-    /// Its state as plain data, for pages and tests.
+    /// The state as plain data, for the UI and tests.
     type View;
 
-    /// Takes one input; all that follows from it is in `out` when this returns.
+    /// Handles one input and appends all resulting effects to `out`.
     fn handle(&mut self, now: Now, input: Self::Input, out: &mut Out<Self::Effect>);
 
-    /// The earliest armed timer. The driver sends `Tick` at that moment, or later.
+    /// Returns the earliest timer deadline. The driver sends `Tick` at or after that time.
     fn deadline(&self) -> Option<Mono>;
 
-    /// The state, for showing.
+    /// Returns a view of the current state.
     fn view(&self) -> Self::View;
 
-    /// Feeds everything that decides the future behaviour to `hasher`.
+    /// Hashes all state that affects future behavior.
     fn fingerprint(&self, hasher: &mut dyn core::hash::Hasher);
 }
 
-/// Where a process puts its effects and, if somebody listens, its trace events.
+/// Collects the effects and trace events that a process emits.
 #[derive(Clone, Debug)]
 pub struct Out<E> {
-    /// To be run in this order.
+    /// The effects, in execution order.
     pub effects: Vec<E>,
-    /// What happened, in order; only the milestones unless `traced`.
+    /// The trace events, in order. Contains only milestones unless `traced` is set.
     pub events: Vec<Event>,
-    /// Whether anybody wants to know everything.
+    /// Whether to record all events, not just milestones.
     pub traced: bool,
 }
 
 impl<E> Out<E> {
-    /// An empty one. With `traced` false, an event that is no milestone costs one branch.
+    /// Creates an empty output. If `traced` is false, a non-milestone event costs one branch.
     pub fn new(traced: bool) -> Self {
         Out { effects: Vec::new(), events: Vec::new(), traced }
     }
@@ -66,12 +67,12 @@ impl<E> Out<E> {
         self.effects.push(effect);
     }
 
-    /// Records what is rare and belongs into every server's log: roles, phases, histories.
+    /// Records an infrequent event that every server logs, such as a role or phase change.
     pub fn milestone(&mut self, event: Event) {
         self.events.push(event);
     }
 
-    /// Records what happened, if somebody listens.
+    /// Records an event if tracing is enabled.
     pub fn event(&mut self, make: impl FnOnce() -> Event) {
         if self.traced {
             self.events.push(make());
@@ -79,215 +80,212 @@ impl<E> Out<E> {
     }
 }
 
-/// The three kinds of ports of a server.
+/// The three kinds of ports that a server listens on.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Hash)]
 pub enum PortKind {
-    /// For clients.
+    /// The client port.
     Client,
-    /// Learner to leader; only a leader listens.
+    /// The quorum port, on which the leader accepts learners.
     Quorum,
-    /// For notifications of the election; everybody listens.
+    /// The election port, on which every server receives notifications.
     Election,
 }
 
-/// What may happen to a server.
+/// An event that the driver delivers to a server.
 #[derive(Clone, Debug)]
 pub enum Input {
-    /// The first input of a process: ports are opened, the role begins.
+    /// Starts the server, which opens its ports and enters its first role. Always the first input.
     Start,
-    /// A connection stands: accepted by the driver, or opened for [`Effect::Connect`].
+    /// A connection was accepted, or established after [`Effect::Connect`].
     ConnUp {
-        /// Its name.
+        /// The connection id.
         conn: ConnId,
-        /// On which port it came in, or to which kind of port it went.
+        /// The kind of port that the connection belongs to.
         port: PortKind,
-        /// The other side's `address:port`.
+        /// The remote `address:port`.
         remote: String,
-        /// The subject of the certificate that a client has proved to be its own, as RFC 2253
-        /// writes it.
+        /// The subject of the client's verified certificate, in RFC 2253 format.
         subject: Option<String>,
     },
-    /// A connection ended, or could not be opened. Never sent after [`Effect::Disconnect`].
+    /// A connection closed or could not be opened. Never sent after [`Effect::Disconnect`].
     ConnDown {
-        /// Its name.
+        /// The connection id.
         conn: ConnId,
     },
-    /// Bytes came in, cut anywhere.
+    /// Data arrived on a connection. It need not be aligned with message boundaries.
     Bytes {
-        /// On which connection.
+        /// The connection id.
         conn: ConnId,
-        /// The next bytes of its stream.
+        /// The received bytes.
         chunk: Bytes,
     },
-    /// The operating system took all bytes of this connection up to `through`, counted from its
-    /// start.
+    /// The first `through` bytes sent on a connection were flushed to the operating system.
     Drained {
-        /// On which connection.
+        /// The connection id.
         conn: ConnId,
-        /// How many bytes of all that were sent on it; the bodies of SNAPs need not be counted.
+        /// The total number of bytes flushed. Snapshot bodies need not be counted.
         through: u64,
     },
-    /// The operating system took a part of the body of [`Effect::SendSnapshot`]: a sign of life.
+    /// A chunk of an [`Effect::SendSnapshot`] was flushed, which shows that the learner is alive.
     SnapshotSent {
-        /// On which connection.
+        /// The connection id.
         conn: ConnId,
-        /// Whether it was the last part.
+        /// Whether this was the last chunk.
         whole: bool,
     },
-    /// A datagram came in: an election before FastLeaderElection.
+    /// A datagram arrived. Used only by the election algorithms that predate FastLeaderElection.
     Datagram {
-        /// The server whose address it bears.
+        /// The sender, as identified by the source address.
         from: ServerId,
-        /// Its bytes.
+        /// The payload.
         bytes: Bytes,
     },
-    /// The deadline has come.
+    /// The deadline from [`Process::deadline`] has expired.
     Tick,
-    /// Every write up to this ticket is durable.
+    /// All writes up to a sequence number are durable.
     Persisted {
-        /// The last one.
+        /// The sequence number of the last durable write.
         through: Ticket,
     },
-    /// A write or sync failed; it is never tried again.
+    /// A write or fsync failed. It is never retried.
     PersistFailed {
-        /// The write.
+        /// The sequence number of the failed write.
         ticket: Ticket,
-        /// What the system said.
+        /// The operating system's error message.
         error: String,
     },
-    /// The answer to [`Effect::Reload`]: what recovery read from the disk just now.
+    /// The result of [`Effect::Reload`].
     Reloaded {
-        /// Which reload.
+        /// The sequence number of the reload.
         ticket: Ticket,
-        /// What the disk holds.
+        /// The state recovered from disk.
         recovered: Box<Recovered>,
     },
-    /// The answer to [`Effect::ReadLog`].
+    /// The result of [`Effect::ReadLog`].
     LogRead {
-        /// For which learner.
+        /// The connection of the learner for which the log was read.
         conn: ConnId,
-        /// What `storage::log_after` gave.
+        /// The records that were read from the log, if any.
         part: Option<LogPart>,
     },
-    /// A background snapshot is durable under its name.
+    /// A background snapshot is complete and durable.
     SnapshotDone {
-        /// Its name.
+        /// The snapshot's zxid.
         zxid: Zxid,
     },
-    /// A background snapshot failed; the log still holds everything.
+    /// A background snapshot failed. No data is lost, because the log is intact.
     SnapshotFailed {
-        /// Its name.
+        /// The snapshot's zxid.
         zxid: Zxid,
-        /// What the system said.
+        /// The operating system's error message.
         error: String,
     },
 }
 
-/// What a server wants done.
+/// An action that a server asks its driver to perform.
 #[derive(Clone, Debug)]
 pub enum Effect {
     /// Accept connections.
     Listen {
-        /// For whom.
+        /// The kind of port to open.
         port: PortKind,
-        /// The address.
+        /// The address to bind.
         addr: HostPort,
     },
-    /// Accept no more connections on this port; those that stand are not touched.
+    /// Stop accepting connections on a port. Existing connections stay open.
     Unlisten {
-        /// Which port.
+        /// The kind of port to close.
         port: PortKind,
     },
-    /// Open a connection; answered by `ConnUp` or `ConnDown`.
+    /// Open a connection. The driver responds with `ConnUp` or `ConnDown`.
     Connect {
-        /// Its name from now on, an outgoing one.
+        /// The id of the new outgoing connection.
         conn: ConnId,
-        /// The kind of port it goes to.
+        /// The kind of port to connect to.
         port: PortKind,
-        /// The address.
+        /// The address to connect to.
         addr: HostPort,
     },
-    /// A caller has said who it is. Until then the driver may end its connection, because it takes
-    /// too long or to make room for others.
+    /// An incoming connection completed its handshake. Until then, the driver may close it on a
+    /// timeout or to free capacity.
     Known {
-        /// On which connection.
+        /// The connection id.
         conn: ConnId,
     },
-    /// Send what is queued on it, then close. Nothing more is heard of it.
+    /// Flush a connection's send queue and close it. The driver delivers no further input for it.
     Disconnect {
-        /// The connection.
+        /// The connection id.
         conn: ConnId,
     },
-    /// Send one message: a peer packet, a notification or a client reply, framed and complete.
+    /// Send one complete, framed message: a quorum packet, a notification or a client reply.
     Send {
-        /// On which connection.
+        /// The connection id.
         conn: ConnId,
-        /// The message.
+        /// The message to send.
         message: Message,
     },
-    /// Send a datagram to a server's election address. Only elections before FastLeaderElection
-    /// do, which no `zoo.cfg` can choose.
+    /// Send a datagram to a server's election address. Used only by the algorithms that predate
+    /// FastLeaderElection, which `zoo.cfg` cannot select.
     Datagram {
-        /// To whom.
+        /// The recipient.
         to: ServerId,
-        /// Its bytes.
+        /// The payload.
         bytes: Bytes,
     },
-    /// Send the body of a SNAP, `storage::snapshot::encode_snap_stream(state)`: a piece at a time,
-    /// as it can be as large as the tree. Answered by `SnapshotSent`.
+    /// Stream the snapshot that follows SNAP, in chunks because it can be as large as the tree. The
+    /// driver responds with `SnapshotSent`.
     SendSnapshot {
-        /// On which connection.
+        /// The connection id.
         conn: ConnId,
-        /// What to encode; a cheap clone.
+        /// The state to encode, as a cheap clone.
         state: Box<Database>,
     },
-    /// Make a write durable, after all before it.
+    /// Persist a write after all earlier ones.
     Persist {
-        /// Its place; tickets rise by one.
+        /// The write's sequence number. These are consecutive.
         ticket: Ticket,
-        /// What to write.
+        /// The write to persist.
         write: Write,
     },
-    /// After all writes before it: read the disk as a start would, and answer `Reloaded`.
+    /// Run recovery after all earlier writes, and respond with `Reloaded`.
     Reload {
-        /// Its place among the writes.
+        /// The reload's sequence number in the order of writes.
         ticket: Ticket,
     },
-    /// Read a part of the log in the background, `storage::log_after(wanted)`; answered by
-    /// `LogRead`.
+    /// Read a chunk of the transaction log in the background, and respond with `LogRead`.
     ReadLog {
-        /// For which learner.
+        /// The connection of the learner for which to read.
         conn: ConnId,
-        /// Which part.
+        /// The range to read.
         wanted: LogWanted,
     },
-    /// Write a snapshot in the background; answered by `SnapshotDone` or `SnapshotFailed`.
+    /// Write a snapshot in the background, and respond with `SnapshotDone` or `SnapshotFailed`.
     Snapshot {
-        /// What to write; a cheap clone.
+        /// The state to write, as a cheap clone.
         state: Box<Database>,
     },
-    /// Read no more from this connection until `ResumeReads`.
+    /// Stop reading from a connection until `ResumeReads`.
     PauseReads {
-        /// The connection.
+        /// The connection id.
         conn: ConnId,
     },
-    /// Read again.
+    /// Resume reading from a paused connection.
     ResumeReads {
-        /// The connection.
+        /// The connection id.
         conn: ConnId,
     },
-    /// A client connection turned out to be a four-letter word; it is the driver's from now on.
+    /// A client sent a four-letter word. The driver takes over the connection.
     Command {
-        /// The connection.
+        /// The connection id.
         conn: ConnId,
         /// The word, such as `*b"srvr"`.
         word: [u8; 4],
-        /// The number behind it, 0 for a word that takes none.
+        /// The command's argument, or 0 if it takes none.
         argument: i64,
     },
-    /// Stop for good.
+    /// Stop the server permanently.
     Halt {
-        /// Why, in words.
+        /// A human-readable reason.
         why: String,
     },
 }

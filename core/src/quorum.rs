@@ -1,10 +1,9 @@
-//! Which servers together are a quorum.
+//! Decides whether a set of servers is a quorum.
 //!
-//! A majority of the voters; with groups, a majority of the groups, in each of which more than
-//! half of the weight. Plain majorities are one group in which each voter weighs 1, so there is
-//! one rule. Groups without any weight do not exist for it. While a reconfiguration is under way,
-//! what is a quorum must be one of the old configuration and one of the new one.
-//! Source: Java's `QuorumMaj`, `QuorumHierarchical` and `SyncedLearnerTracker`.
+//! A quorum is a majority of the groups, each with more than half of its weight. A plain majority
+//! is the special case of one group in which every voter has weight 1. Groups with zero weight are
+//! ignored. During a reconfiguration, a set must be a quorum of both the old and the new
+//! configuration. Source: Java's `QuorumMaj`, `QuorumHierarchical` and `SyncedLearnerTracker`.
 
 use alloc::boxed::Box;
 use alloc::vec::Vec;
@@ -13,42 +12,42 @@ use crate::policy::Policy;
 use crate::sorted::{SortedMap, SortedSet, sort};
 use crate::types::ServerId;
 
-/// The number of a group, as `group.N` has it.
+/// A group id, the `N` of `group.N`.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Hash)]
 pub struct GroupId(pub i64);
 
-/// The voters of one configuration, or of two at once.
+/// The quorum system of one configuration, or the joint quorum system of several.
 #[derive(Clone, PartialEq, Eq, Debug, Hash, Default)]
 pub struct Quorums {
     seats: SortedMap<ServerId, Seat>,
-    /// The weight of each group that has any.
+    /// The total weight of each group with nonzero weight.
     groups: SortedMap<GroupId, u64>,
-    /// Everybody with a seat here or in the next configuration.
+    /// The voters of all included configurations.
     voters: SortedSet<ServerId>,
-    /// Of the configuration that is to come.
+    /// The quorums of the proposed configuration.
     next: Option<Box<Quorums>>,
-    /// Of the configurations by which the last epochs were led, the oldest first.
+    /// The quorums of the configurations used in the most recent epochs, oldest first.
     former: Vec<Quorums>,
 }
 
-/// What one voter counts.
+/// A voter's group and weight.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Hash)]
 pub struct Seat {
-    /// The group.
+    /// The voter's group.
     pub group: GroupId,
-    /// How much. A server of weight 0 follows and acknowledges, but nobody waits for it, and it is
-    /// never elected.
+    /// The voter's weight. A server with weight 0 follows and acknowledges, but never counts toward
+    /// a quorum and is never elected.
     pub weight: u32,
 }
 
 impl Quorums {
-    /// Majorities of these.
+    /// Creates a simple majority quorum system of `voters`.
     pub fn majority(voters: impl IntoIterator<Item = ServerId>) -> Quorums {
         let seat = Seat { group: GroupId(0), weight: 1 };
         Quorums::new(voters.into_iter().map(|sid| (sid, seat)).collect())
     }
 
-    /// Each voter with its seat.
+    /// Creates a hierarchical quorum system from each voter's group and weight.
     pub fn new(seats: SortedMap<ServerId, Seat>) -> Quorums {
         let mut groups: SortedMap<GroupId, u64> = SortedMap::new();
         for seat in seats.values().filter(|seat| seat.weight > 0) {
@@ -59,54 +58,55 @@ impl Quorums {
         Quorums { seats, groups, voters, next: None, former: Vec::new() }
     }
 
-    /// Those that are a quorum here and in `next`.
+    /// Additionally requires a quorum of the proposed configuration `next`.
     pub fn and(mut self, next: Quorums) -> Quorums {
         self.voters.extend(next.voters());
         self.next = Some(Box::new(next));
         self
     }
 
-    /// Those that are a quorum of `former`, too, and elect somebody who votes there.
+    /// Additionally requires a quorum of the configuration `former`, whose voters also become
+    /// electable.
     pub fn beside(mut self, former: Quorums) -> Quorums {
         self.voters.extend(former.voters());
         self.former.push(former);
         self
     }
 
-    /// The voters of all these configurations, in order.
+    /// Returns the voters of all included configurations, in order of server id.
     pub fn voters(&self) -> impl ExactSizeIterator<Item = ServerId> + Clone + '_ {
         self.voters.iter().copied()
     }
 
-    /// The voters of the active configuration with their seats.
+    /// Returns the voters of the active configuration with their groups and weights.
     pub fn seats(&self) -> impl Iterator<Item = (ServerId, Seat)> + '_ {
         self.seats.iter().map(|(sid, seat)| (*sid, *seat))
     }
 
-    /// The other configurations that need a quorum: the next one and the former ones.
+    /// Returns the proposed and former configurations, each of which also requires a quorum.
     pub fn joined(&self) -> impl Iterator<Item = &Quorums> {
         self.next.as_deref().into_iter().chain(&self.former)
     }
 
-    /// True if it votes in one of them.
+    /// Returns whether `sid` is a voter in any included configuration.
     pub fn is_voter(&self, sid: ServerId) -> bool {
         self.voters.contains(&sid)
     }
 
-    /// True if it votes by the configuration in force or by the next one, whatever was before.
+    /// Returns whether `sid` is a voter in the active or the proposed configuration.
     pub fn is_voter_from_now_on(&self, sid: ServerId) -> bool {
         let next = self.next.iter().any(|next| next.is_voter_from_now_on(sid));
         next || self.seats.contains_key(&sid)
     }
 
-    /// True if a quorum could elect it.
+    /// Returns whether `sid` has nonzero weight in any included configuration.
     pub fn is_electable(&self, sid: ServerId) -> bool {
         self.seats.get(&sid).is_some_and(|seat| seat.weight > 0)
             || self.next.iter().any(|next| next.is_electable(sid))
             || self.former.iter().any(|former| former.is_electable(sid))
     }
 
-    /// Whether these, each named once, are a quorum. Who does not vote does not count.
+    /// Returns whether `servers`, which must be distinct, form a quorum. Non-voters are ignored.
     pub fn is_quorum(
         &self,
         policy: &Policy,
@@ -122,8 +122,8 @@ impl Quorums {
         }
     }
 
-    /// The same by the configuration in force, whatever comes next: for whoever only joins a leader
-    /// that is established.
+    /// Returns whether `servers` form a quorum of the active configuration alone. This suffices for
+    /// joining an established leader.
     pub fn is_quorum_in_force(
         &self,
         policy: &Policy,
@@ -138,8 +138,8 @@ impl Quorums {
         self.is_most_groups(having)
     }
 
-    /// How many servers the smallest quorum has that these are part of; of any quorum, if they are
-    /// one already. Of two configurations, the one that lacks more decides: so many at least.
+    /// Returns the size of the smallest quorum that contains `counted`, or of the smallest quorum
+    /// overall if `counted` already is one. For joint configurations the result is a lower bound.
     pub fn need(&self, policy: &Policy, counted: &[ServerId]) -> usize {
         let counted: SortedSet<ServerId> =
             counted.iter().copied().filter(|sid| self.is_voter(*sid)).collect();
@@ -154,7 +154,7 @@ impl Quorums {
         }
     }
 
-    /// How many more are needed at least.
+    /// Returns the minimum number of additional servers needed for a quorum.
     fn lacking(&self, policy: &Policy, counted: &SortedSet<ServerId>) -> usize {
         let of_group = |group: GroupId, whole: u64| {
             let seats = self.seats.iter().filter(|(_, seat)| seat.group == group);
@@ -207,7 +207,8 @@ mod tests {
         Quorums::new(seats.iter().map(seat).collect())
     }
 
-    /// Java's example: three groups of three, so that a whole group may fail and one of each other.
+    /// Returns ZooKeeper's example of three groups of three, which tolerates the loss of one group
+    /// plus one server in each other group.
     fn nine() -> Quorums {
         grouped(&[1, 2, 3, 4, 5, 6, 7, 8, 9].map(|sid| (sid, (sid - 1) / 3, 1)))
     }
@@ -217,11 +218,11 @@ mod tests {
     }
 
     #[test]
-    fn more_than_half_of_the_voters() {
+    fn requires_strict_majority() {
         let quorums = Quorums::majority(ids(&[1, 2, 3, 4]));
         assert!(!is_quorum(&quorums, &[1, 4]));
         assert!(is_quorum(&quorums, &[1, 2, 4]));
-        assert!(!is_quorum(&quorums, &[1, 2, 8, 9]), "who does not vote does not count");
+        assert!(!is_quorum(&quorums, &[1, 2, 8, 9]), "non-voters must not count");
         assert!(!is_quorum(&Quorums::default(), &[]), "without voters there is no quorum");
         assert_eq!(quorums.need(&Policy::CORRECT, &[]), 3);
         assert_eq!(quorums.need(&Policy::CORRECT, &[ServerId(1), ServerId(2)]), 3);
@@ -230,9 +231,9 @@ mod tests {
     }
 
     #[test]
-    fn most_groups_with_most_of_their_weight() {
+    fn requires_weight_majority_in_most_groups() {
         assert!(is_quorum(&nine(), &[1, 2, 4, 5]));
-        assert!(!is_quorum(&nine(), &[1, 2, 3, 4, 7]), "six would do, of two groups");
+        assert!(!is_quorum(&nine(), &[1, 2, 3, 4, 7]), "only one group has a majority");
         assert!(!is_quorum(&nine(), &[1, 4, 7]));
         assert_eq!(nine().need(&Policy::CORRECT, &[]), 4);
         let scattered: Vec<ServerId> = ids(&[1, 4, 7]).collect();
@@ -240,7 +241,7 @@ mod tests {
     }
 
     #[test]
-    fn weight_counts_and_not_heads() {
+    fn counts_weight_not_servers() {
         let quorums = grouped(&[(1, 0, 3), (2, 0, 1), (3, 0, 1)]);
         assert!(is_quorum(&quorums, &[1]));
         assert!(!is_quorum(&quorums, &[2, 3]));
@@ -249,8 +250,8 @@ mod tests {
     }
 
     #[test]
-    fn nobody_waits_for_what_weighs_nothing() {
-        // Two of three groups weigh something, so both are needed.
+    fn ignores_zero_weight_groups() {
+        // Only two groups have nonzero weight, so both are required.
         let quorums = grouped(&[(1, 1, 1), (2, 1, 1), (3, 2, 1), (4, 3, 0), (5, 3, 0)]);
         assert!(is_quorum(&quorums, &[1, 2, 3]));
         assert!(!is_quorum(&quorums, &[1, 2, 4, 5]));
@@ -258,23 +259,19 @@ mod tests {
     }
 
     #[test]
-    fn two_configurations_at_once_need_a_quorum_of_each() {
+    fn joint_quorum_requires_both_configurations() {
         let joint = Quorums::majority(ids(&[1, 2, 3])).and(Quorums::majority(ids(&[3, 4, 5])));
         assert!(joint.voters().eq(ids(&[1, 2, 3, 4, 5])));
         assert!(joint.is_voter(ServerId(1)) && joint.is_electable(ServerId(5)));
-        assert!(!is_quorum(&joint, &[1, 2, 3]), "only of the old one");
-        assert!(!is_quorum(&joint, &[3, 4, 5]), "only of the new one");
-        assert!(is_quorum(&joint, &[1, 3, 5]), "3 counts in both");
-        assert_eq!(
-            joint.need(&Policy::CORRECT, &[]),
-            2,
-            "at least: 3 is in both, but one of it alone"
-        );
+        assert!(!is_quorum(&joint, &[1, 2, 3]), "quorum of the old configuration only");
+        assert!(!is_quorum(&joint, &[3, 4, 5]), "quorum of the new configuration only");
+        assert!(is_quorum(&joint, &[1, 3, 5]), "server 3 counts in both configurations");
+        assert_eq!(joint.need(&Policy::CORRECT, &[]), 2, "the joint quorum size is a lower bound");
         assert_eq!(joint.need(&Policy::CORRECT, &[ServerId(3), ServerId(1)]), 3);
     }
 
     #[test]
-    fn two_quorums_always_meet() {
+    fn quorums_always_intersect() {
         let systems = [
             Quorums::majority(ids(&[1, 2, 3, 4, 5, 6, 7, 8, 9])),
             nine(),
@@ -287,7 +284,11 @@ mod tests {
                 let (some, others) = (subset(bits), subset(!bits));
                 let both = quorums.is_quorum(&Policy::CORRECT, some.clone())
                     && quorums.is_quorum(&Policy::CORRECT, others);
-                assert!(!both, "{:?} and all others", some.collect::<Vec<_>>());
+                assert!(
+                    !both,
+                    "{:?} and its complement are both quorums",
+                    some.collect::<Vec<_>>()
+                );
                 let counted: Vec<ServerId> = some.clone().collect();
                 let needs_more = quorums.need(&Policy::CORRECT, &counted) > counted.len();
                 assert!(needs_more <= !quorums.is_quorum(&Policy::CORRECT, some), "{counted:?}");

@@ -1,10 +1,10 @@
-//! SASL DIGEST-MD5 between servers: what is said on a connection before a role hears of it.
+//! SASL DIGEST-MD5 authentication between servers, which precedes all protocol traffic.
 //!
-//! Who calls proves who it is, and who is called proves that it knows the password too. On the
-//! election port the caller's greeting comes first. A driver runs a [`Handshake`] to its end and
-//! only then gives the connection to the endpoint, so a stranger's bytes never get there, and the
-//! simulator needs none of this.
-//! Source: Java's `SaslQuorumAuthLearner`, `SaslQuorumAuthServer`, `QuorumCnxManager`.
+//! Authentication is mutual: both sides prove that they know the password. On the election port the
+//! initial message comes first. The driver completes a [`Handshake`] before it passes the
+//! connection to the endpoint, so unauthenticated bytes never reach the protocol and the simulator
+//! does not need SASL. Source: Java's `SaslQuorumAuthLearner`, `SaslQuorumAuthServer`,
+//! `QuorumCnxManager`.
 
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -21,52 +21,52 @@ use crate::wire::quorum_auth::{AuthPacketError, AuthStatus, QuorumAuthPacket};
 const SERVICE: Service =
     Service { realm: "zk-quorum-sasl-md5", uri: "zookeeper-quorum/zk-quorum-sasl-md5" };
 
-/// How long a caller that owes no proof may take to begin one after its greeting, in ms. One that
-/// proves nothing may have nothing else to say, and wait for a notification.
+/// How long to wait for optional authentication to start after the initial message, in ms. A peer
+/// that does not authenticate may send nothing more until it receives a notification.
 pub const BEGINS_WITHIN_MS: u64 = 1_000;
 
-/// Why the other side is not believed. The connection ends.
+/// The reason why authenticating a peer failed. The connection is closed.
 #[derive(Clone, PartialEq, Eq, Debug, thiserror::Error)]
 pub enum AuthError {
-    /// What comes first on the election port is no greeting.
+    /// The initial message on the election port is invalid.
     #[error(transparent)]
     Greeting(#[from] ElectionError),
-    /// What it says is no packet of the exchange.
+    /// The peer sent an invalid authentication packet.
     #[error(transparent)]
     Packet(#[from] AuthPacketError),
-    /// Its token proves nothing.
+    /// The peer's SASL token is invalid.
     #[error(transparent)]
     Sasl(#[from] SaslError),
-    /// It does not believe this server.
-    #[error("it refuses the user or the password of this server")]
+    /// The peer rejected this server's credentials.
+    #[error("the peer rejected this server's username or password")]
     Refused,
-    /// It leaves out a step, or adds one.
-    #[error("it does not keep to the steps of DIGEST-MD5")]
+    /// The peer skipped or repeated a step of the exchange.
+    #[error("the peer sent a DIGEST-MD5 message out of sequence")]
     OutOfTurn,
 }
 
-/// One side of the exchange.
+/// One side of the SASL handshake.
 pub trait Handshake {
-    /// Takes bytes of the other side, cut anywhere, and adds to `out` what is to be sent, also with
-    /// an error. At the end it gives the bytes with which the connection begins for the endpoint.
+    /// Consumes bytes from the peer and appends any response to `out`, even on failure. When the
+    /// handshake completes, returns the buffered bytes that belong to the endpoint.
     ///
     /// # Errors
-    /// Why the other side is not believed.
+    /// Returns the reason if authentication fails.
     fn take(&mut self, chunk: Bytes, out: &mut Vec<Bytes>) -> Result<Option<Bytes>, AuthError>;
 
-    /// The bytes for the endpoint, if the other side is let in should it hang up now or say nothing
-    /// for [`BEGINS_WITHIN_MS`].
+    /// Returns the bytes for the endpoint if the peer may be admitted without authenticating.
+    /// Called when the peer disconnects or is silent for [`AUTH_START_TIMEOUT_MS`].
     fn if_silent(&self) -> Option<Bytes> {
         None
     }
 
-    /// After a failed login, the user that the peer claimed to be, escaped for the log.
+    /// Returns the username of a failed login, escaped for the log.
     fn refused_user(&self) -> Option<&str> {
         None
     }
 }
 
-/// The side that calls.
+/// The connecting side of the handshake.
 #[derive(Debug)]
 pub struct AuthLearner<'a> {
     login: &'a Login,
@@ -76,7 +76,8 @@ pub struct AuthLearner<'a> {
 }
 
 impl<'a> AuthLearner<'a> {
-    /// Begins, on the election port with a greeting. `cnonce` is one that nobody can know before.
+    /// Starts the handshake, preceded by the initial message on the election port. `cnonce` must be
+    /// unpredictable.
     pub fn begin(
         login: &'a Login,
         greeting: Option<&InitialMessage>,
@@ -113,7 +114,7 @@ impl Handshake for AuthLearner<'_> {
     }
 }
 
-/// The side that is called.
+/// The accepting side of the handshake.
 #[derive(Debug)]
 pub struct AuthServer<'a> {
     users: &'a SortedMap<String, Password>,
@@ -121,14 +122,14 @@ pub struct AuthServer<'a> {
     port: PortKind,
     nonce: String,
     buffer: FrameBuffer,
-    /// Held back until the caller is let in.
+    /// The peer's initial message, withheld until the peer is admitted.
     greeting: Option<Bytes>,
     exchange: Exchange,
     refused_user: Option<String>,
 }
 
 impl<'a> AuthServer<'a> {
-    /// For a caller on this port. `nonce` is one that nobody can know before.
+    /// Creates the handshake for a connection accepted on `port`. `nonce` must be unpredictable.
     pub fn new(
         users: &'a SortedMap<String, Password>,
         is_required: bool,
@@ -140,17 +141,18 @@ impl<'a> AuthServer<'a> {
         AuthServer { users, is_required, port, nonce, buffer, greeting, exchange, refused_user }
     }
 
-    /// Who has begun a proof has to finish it.
+    /// Returns whether the peer must authenticate. A peer that has started the exchange must finish
+    /// it.
     fn owes_proof(&self) -> bool {
         self.is_required || self.exchange != Exchange::New
     }
 
-    /// All that the caller has said beside the exchange.
+    /// Returns the received bytes that are not part of the SASL exchange.
     fn rest(&self) -> Bytes {
         [self.greeting.as_deref().unwrap_or_default(), self.buffer.peek()].concat().into()
     }
 
-    /// Whether the caller has proved who it is by this token.
+    /// Responds to a SASL token. Returns whether the peer is now authenticated.
     fn answer(&mut self, token: &[u8], out: &mut Vec<Bytes>) -> Result<bool, SaslError> {
         let step = self.exchange.take_for(&SERVICE, self.users, token, || self.nonce.clone());
         let step = step.inspect_err(|_| {

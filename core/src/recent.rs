@@ -1,4 +1,4 @@
-//! The recent end of a history, kept in memory within a number of transactions and of bytes.
+//! ZooKeeper's `committedLog`: the most recent transactions, bounded by count and by size.
 
 use alloc::collections::VecDeque;
 
@@ -6,7 +6,7 @@ use crate::limits::COMMITTED_LOG_BYTES_MAX;
 use crate::txn::LogRecord;
 use crate::types::Zxid;
 
-/// The last transactions, oldest first; the last one is kept always.
+/// The most recent transactions, oldest first. The newest one is always kept.
 #[derive(Clone, Debug, Hash)]
 pub struct Recent {
     records: VecDeque<LogRecord>,
@@ -15,22 +15,22 @@ pub struct Recent {
 }
 
 impl Recent {
-    /// None yet, and never more than this many.
+    /// Creates an empty log that keeps at most `count_max` transactions.
     pub fn new(count_max: usize) -> Recent {
         Recent { records: VecDeque::new(), count_max: count_max.max(1), bytes: 0 }
     }
 
-    /// From the next one on there may be this many.
+    /// Sets the maximum number of transactions. It takes effect on the next push.
     pub fn set_count_max(&mut self, count_max: usize) {
         self.count_max = count_max.max(1);
     }
 
-    /// What there is.
+    /// Returns the transactions, oldest first.
     pub fn records(&self) -> &VecDeque<LogRecord> {
         &self.records
     }
 
-    /// Adds the next one, and drops the oldest for it.
+    /// Appends a transaction, evicting the oldest ones if a limit is exceeded.
     pub fn push(&mut self, record: LogRecord) {
         self.bytes += record.encoded.len();
         self.records.push_back(record);
@@ -42,13 +42,13 @@ impl Recent {
         }
     }
 
-    /// Drops all.
+    /// Removes all transactions.
     pub fn clear(&mut self) {
         self.records.clear();
         self.bytes = 0;
     }
 
-    /// Drops what comes after this one.
+    /// Removes the transactions after `zxid`.
     pub fn forget_after(&mut self, zxid: Zxid) {
         while let Some(last) = self.records.pop_back_if(|last| last.zxid() > zxid) {
             self.bytes -= last.encoded.len();
@@ -65,7 +65,7 @@ mod tests {
     use crate::types::{SessionId, WallMs, Xid};
 
     #[test]
-    fn it_keeps_neither_too_many_nor_too_much() {
+    fn enforces_count_and_size_limits() {
         let record = |n: u64, len: usize| LogRecord {
             header: TxnHeader {
                 session: SessionId(1),

@@ -1,13 +1,12 @@
-//! A map and a set in one sorted vector each, in place of `BTreeMap` and `BTreeSet`.
+//! A map and a set backed by sorted vectors, as replacements for `BTreeMap` and `BTreeSet`.
 //!
-//! Each kind of `BTreeMap` is 4 to 8 kB of WebAssembly, and there were about a hundred kinds: a
-//! third of the page's module. A [`SortedMap`] is a few hundred bytes and does the same for maps of
-//! at most some hundred entries, and for longer ones that grow at their end, as most of a server's
-//! and all of a simulation's do. What may have tens of thousands and changes in the middle, such as
-//! all that is kept by session or by connection, is a `BTreeMap`.
+//! Each instantiation of `BTreeMap` adds 4 to 8 kB of WebAssembly, and about a hundred of them made
+//! up a third of the module. A [`SortedMap`] adds a few hundred bytes. It suits maps with up to a
+//! few hundred entries, and larger ones that are only appended to. Use `BTreeMap` for large maps
+//! with random insertions, such as those keyed by session or connection.
 //!
-//! A lookup is a binary search; an insertion moves what is behind it. The methods have the names
-//! and the meaning of the standard library's, and both hash as those do.
+//! Lookups use binary search, and insertions shift the later entries. Method names, semantics and
+//! hashing match the standard library.
 
 use alloc::vec::{self, Vec};
 use core::borrow::Borrow;
@@ -16,13 +15,12 @@ use core::hash::{Hash, Hasher};
 use core::ops::{Bound, Index, RangeBounds};
 use core::slice;
 
-/// As the standard library's `sort`, for few items or such as are nearly in order, and of some
-/// hundred bytes for each kind in place of some thousand.
+/// Sorts a short or nearly sorted vector. Generates much less code than the standard `sort`.
 pub fn sort<T: Ord>(items: &mut Vec<T>) {
     sort_by(items, |a, b| a < b);
 }
 
-/// The same by another order: whether an item belongs before another one.
+/// Sorts a short or nearly sorted vector, using `is_before` to compare items.
 pub fn sort_by<T>(items: &mut Vec<T>, is_before: impl Fn(&T, &T) -> bool) {
     for item in core::mem::take(items) {
         let at = items.partition_point(|other| !is_before(&item, other));
@@ -30,81 +28,81 @@ pub fn sort_by<T>(items: &mut Vec<T>, is_before: impl Fn(&T, &T) -> bool) {
     }
 }
 
-/// As `BTreeMap`, for few entries.
+/// A replacement for `BTreeMap`, for small maps.
 #[derive(Clone, PartialEq, Eq)]
 pub struct SortedMap<K, V> {
     entries: Vec<(K, V)>,
 }
 
 impl<K, V> SortedMap<K, V> {
-    /// Without any entry.
+    /// Creates an empty map.
     pub const fn new() -> SortedMap<K, V> {
         SortedMap { entries: Vec::new() }
     }
 
-    /// How many entries it has.
+    /// Returns the number of entries.
     pub fn len(&self) -> usize {
         self.entries.len()
     }
 
-    /// True if it has none.
+    /// Returns whether the map is empty.
     pub fn is_empty(&self) -> bool {
         self.entries.is_empty()
     }
 
-    /// Removes all.
+    /// Removes all entries.
     pub fn clear(&mut self) {
         self.entries.clear();
     }
 
-    /// All entries, by key.
+    /// Returns an iterator over the entries, sorted by key.
     pub fn iter(&self) -> Iter<'_, K, V> {
         Iter(self.entries.iter())
     }
 
-    /// All entries, by key, with values to change.
+    /// Returns a mutable iterator over the entries, sorted by key.
     pub fn iter_mut(&mut self) -> IterMut<'_, K, V> {
         IterMut(self.entries.iter_mut())
     }
 
-    /// All keys, in order.
+    /// Returns an iterator over the keys, in sorted order.
     pub fn keys(&self) -> impl DoubleEndedIterator<Item = &K> + ExactSizeIterator + Clone {
         self.entries.iter().map(|(key, _)| key)
     }
 
-    /// All values, by key.
+    /// Returns an iterator over the values, sorted by key.
     pub fn values(&self) -> impl DoubleEndedIterator<Item = &V> + ExactSizeIterator + Clone {
         self.entries.iter().map(|(_, value)| value)
     }
 
-    /// All values, by key, to change.
+    /// Returns a mutable iterator over the values, sorted by key.
     pub fn values_mut(&mut self) -> impl DoubleEndedIterator<Item = &mut V> + ExactSizeIterator {
         self.entries.iter_mut().map(|(_, value)| value)
     }
 
-    /// The keys alone, in order.
+    /// Consumes the map and returns its keys, in sorted order.
     pub fn into_keys(self) -> impl DoubleEndedIterator<Item = K> + ExactSizeIterator {
         self.entries.into_iter().map(|(key, _)| key)
     }
 
-    /// The values alone, by key.
+    /// Consumes the map and returns its values, sorted by key.
     pub fn into_values(self) -> impl DoubleEndedIterator<Item = V> + ExactSizeIterator {
         self.entries.into_iter().map(|(_, value)| value)
     }
 
-    /// Removes the entry of the least key.
+    /// Removes and returns the entry with the smallest key.
     pub fn pop_first(&mut self) -> Option<(K, V)> {
         (!self.entries.is_empty()).then(|| self.entries.remove(0))
     }
 
-    /// Keeps what `keep` says.
+    /// Retains only the entries for which `keep` returns true.
     pub fn retain(&mut self, mut keep: impl FnMut(&K, &mut V) -> bool) {
         self.entries.retain_mut(|(key, value)| keep(key, value));
     }
 }
 
 impl<K: Ord, V> SortedMap<K, V> {
-    /// Where the key is, or belongs.
+    /// Returns the index of `key`, or the index at which to insert it.
     fn find<Q: Ord + ?Sized>(&self, key: &Q) -> Result<usize, usize>
     where
         K: Borrow<Q>,
@@ -112,7 +110,7 @@ impl<K: Ord, V> SortedMap<K, V> {
         self.entries.binary_search_by(|(own, _)| own.borrow().cmp(key))
     }
 
-    /// As [`SortedMap::find`], for a key that is probably the greatest.
+    /// Like [`SortedMap::find`], with a fast path for a key that is larger than all others.
     fn place(&self, key: &K) -> Result<usize, usize> {
         match self.entries.last() {
             Some((last, _)) if last < key => Err(self.entries.len()),
@@ -120,7 +118,7 @@ impl<K: Ord, V> SortedMap<K, V> {
         }
     }
 
-    /// The key's value.
+    /// Returns a reference to the value for `key`.
     pub fn get<Q: Ord + ?Sized>(&self, key: &Q) -> Option<&V>
     where
         K: Borrow<Q>,
@@ -129,7 +127,7 @@ impl<K: Ord, V> SortedMap<K, V> {
         Some(&self.entries[at].1)
     }
 
-    /// The key's value, to change.
+    /// Returns a mutable reference to the value for `key`.
     pub fn get_mut<Q: Ord + ?Sized>(&mut self, key: &Q) -> Option<&mut V>
     where
         K: Borrow<Q>,
@@ -138,7 +136,7 @@ impl<K: Ord, V> SortedMap<K, V> {
         Some(&mut self.entries[at].1)
     }
 
-    /// Whether the key has a value.
+    /// Returns whether the map contains `key`.
     pub fn contains_key<Q: Ord + ?Sized>(&self, key: &Q) -> bool
     where
         K: Borrow<Q>,
@@ -146,7 +144,7 @@ impl<K: Ord, V> SortedMap<K, V> {
         self.find(key).is_ok()
     }
 
-    /// Gives the key a value; returns the one that it had.
+    /// Inserts a value and returns the previous one, if any.
     pub fn insert(&mut self, key: K, value: V) -> Option<V> {
         match self.place(&key) {
             Ok(at) => Some(core::mem::replace(&mut self.entries[at].1, value)),
@@ -157,7 +155,7 @@ impl<K: Ord, V> SortedMap<K, V> {
         }
     }
 
-    /// Removes the key; returns its value.
+    /// Removes `key` and returns its value, if any.
     pub fn remove<Q: Ord + ?Sized>(&mut self, key: &Q) -> Option<V>
     where
         K: Borrow<Q>,
@@ -166,12 +164,12 @@ impl<K: Ord, V> SortedMap<K, V> {
         Some(self.entries.remove(at).1)
     }
 
-    /// The key's place, whether it has a value or not.
+    /// Returns the entry for `key`, for in-place manipulation.
     pub fn entry(&mut self, key: K) -> Entry<'_, K, V> {
         Entry { place: self.place(&key), map: self, key }
     }
 
-    /// The entries of these keys, in order.
+    /// Returns an iterator over the entries in a range of keys.
     ///
     /// # Panics
     /// If the range ends before it starts.
@@ -216,7 +214,7 @@ impl<K: Ord + Borrow<Q>, Q: Ord + ?Sized, V> Index<&Q> for SortedMap<K, V> {
     type Output = V;
 
     fn index(&self, key: &Q) -> &V {
-        self.get(key).expect("the key has a value")
+        self.get(key).expect("no entry found for key")
     }
 }
 
@@ -269,7 +267,7 @@ impl<'a, K, V> IntoIterator for &'a mut SortedMap<K, V> {
     }
 }
 
-/// Entries of a [`SortedMap`].
+/// An iterator over the entries of a [`SortedMap`].
 #[derive(Debug)]
 pub struct Iter<'a, K, V>(slice::Iter<'a, (K, V)>);
 
@@ -299,7 +297,7 @@ impl<K, V> DoubleEndedIterator for Iter<'_, K, V> {
 
 impl<K, V> ExactSizeIterator for Iter<'_, K, V> {}
 
-/// Entries of a [`SortedMap`], with values to change.
+/// A mutable iterator over the entries of a [`SortedMap`].
 #[derive(Debug)]
 pub struct IterMut<'a, K, V>(slice::IterMut<'a, (K, V)>);
 
@@ -315,22 +313,22 @@ impl<'a, K, V> Iterator for IterMut<'a, K, V> {
     }
 }
 
-/// A key's place in a [`SortedMap`].
+/// A vacant or occupied entry in a [`SortedMap`].
 #[derive(Debug)]
 pub struct Entry<'a, K, V> {
     map: &'a mut SortedMap<K, V>,
     key: K,
-    /// Where it is, or belongs.
+    /// The index of the key, or the index at which to insert it.
     place: Result<usize, usize>,
 }
 
 impl<'a, K, V> Entry<'a, K, V> {
-    /// The key's value; this one if it has none.
+    /// Returns the value, inserting `value` if the entry is vacant.
     pub fn or_insert(self, value: V) -> &'a mut V {
         self.or_insert_with(|| value)
     }
 
-    /// The key's value; what `make` makes if it has none.
+    /// Returns the value, inserting the result of `make` if the entry is vacant.
     pub fn or_insert_with(self, make: impl FnOnce() -> V) -> &'a mut V {
         let at = self.place.unwrap_or_else(|at| {
             self.map.entries.insert(at, (self.key, make()));
@@ -339,7 +337,7 @@ impl<'a, K, V> Entry<'a, K, V> {
         &mut self.map.entries[at].1
     }
 
-    /// The key's value; the default one if it has none.
+    /// Returns the value, inserting the default if the entry is vacant.
     pub fn or_default(self) -> &'a mut V
     where
         V: Default,
@@ -348,46 +346,46 @@ impl<'a, K, V> Entry<'a, K, V> {
     }
 }
 
-/// As `BTreeSet`, for few items.
+/// A replacement for `BTreeSet`, for small sets.
 #[derive(Clone, PartialEq, Eq)]
 pub struct SortedSet<T> {
     items: Vec<T>,
 }
 
 impl<T> SortedSet<T> {
-    /// Without any item.
+    /// Creates an empty set.
     pub const fn new() -> SortedSet<T> {
         SortedSet { items: Vec::new() }
     }
 
-    /// How many items it has.
+    /// Returns the number of items.
     pub fn len(&self) -> usize {
         self.items.len()
     }
 
-    /// True if it has none.
+    /// Returns whether the set is empty.
     pub fn is_empty(&self) -> bool {
         self.items.is_empty()
     }
 
-    /// All items, in order.
+    /// Returns an iterator over the items, in sorted order.
     pub fn iter(&self) -> slice::Iter<'_, T> {
         self.items.iter()
     }
 
-    /// The least.
+    /// Returns the smallest item.
     pub fn first(&self) -> Option<&T> {
         self.items.first()
     }
 
-    /// Keeps what `keep` says.
+    /// Retains only the items for which `keep` returns true.
     pub fn retain(&mut self, keep: impl FnMut(&T) -> bool) {
         self.items.retain(keep);
     }
 }
 
 impl<T: Ord> SortedSet<T> {
-    /// Where the item is, or belongs.
+    /// Returns the index of `item`, or the index at which to insert it.
     fn find<Q: Ord + ?Sized>(&self, item: &Q) -> Result<usize, usize>
     where
         T: Borrow<Q>,
@@ -395,7 +393,7 @@ impl<T: Ord> SortedSet<T> {
         self.items.binary_search_by(|own| own.borrow().cmp(item))
     }
 
-    /// True if it has the item.
+    /// Returns whether the set contains `item`.
     pub fn contains<Q: Ord + ?Sized>(&self, item: &Q) -> bool
     where
         T: Borrow<Q>,
@@ -403,7 +401,7 @@ impl<T: Ord> SortedSet<T> {
         self.find(item).is_ok()
     }
 
-    /// Adds an item; false if it was there.
+    /// Inserts an item. Returns false if it was already present.
     pub fn insert(&mut self, item: T) -> bool {
         let place = match self.items.last() {
             Some(last) if *last < item => Err(self.items.len()),
@@ -415,7 +413,7 @@ impl<T: Ord> SortedSet<T> {
         place.is_err()
     }
 
-    /// Removes an item; false if it was not there.
+    /// Removes an item. Returns false if it was not present.
     pub fn remove<Q: Ord + ?Sized>(&mut self, item: &Q) -> bool
     where
         T: Borrow<Q>,
@@ -443,7 +441,8 @@ impl<T: Debug> Debug for SortedSet<T> {
 impl<T: Hash> Hash for SortedSet<T> {
     fn hash<H: Hasher>(&self, state: &mut H) {
         state.write_usize(self.items.len());
-        // One by one: a slice of numbers is written at once, and not by `write_u64`.
+        // Hash items individually: a slice of integers would be hashed with one `write` call
+        // instead of `write_u64`.
         for item in &self.items {
             item.hash(state);
         }

@@ -1,7 +1,8 @@
-//! A server without an ensemble: its own disk is the quorum.
+//! A standalone server, which commits a transaction as soon as it is durable locally.
 //!
-//! Source: ZooKeeper's `ZooKeeperServer` in standalone mode. It counts on in the epoch of its
-//! last transaction; a fresh one in epoch 0. When the counter overflows, it carries into the epoch.
+//! Source: ZooKeeper's `ZooKeeperServer` in standalone mode. The server continues in the epoch of
+//! its last transaction, or starts in epoch 0. When the counter overflows, it carries into the
+//! epoch.
 
 use crate::request::Request;
 use crate::request::pipeline::Pipeline;
@@ -14,10 +15,10 @@ use crate::trace::{Event, Leave};
 use crate::types::{Epoch, Mono, Zxid};
 use crate::wire::client::OpCode;
 
-/// A server in the role STANDALONE.
+/// A server in standalone mode.
 #[derive(Clone, Debug, Hash)]
 pub struct Standalone {
-    /// Where requests become transactions.
+    /// The pipeline that turns requests into transactions.
     pub pipeline: Pipeline,
     syncs: WaitingSyncs,
     /// The zxid at which the counter overflowed, until it is durable and `currentEpoch` is raised.
@@ -25,7 +26,7 @@ pub struct Standalone {
 }
 
 impl Standalone {
-    /// Serves at once.
+    /// Starts serving clients immediately.
     pub fn start(turn: &mut Turn) -> Standalone {
         let (database, config) = (turn.store.database(), turn.config);
         let known = database.sessions.iter().map(|(session, timeout)| (*session, *timeout));
@@ -37,10 +38,10 @@ impl Standalone {
         Standalone { pipeline, syncs: WaitingSyncs::default(), overflow: None }
     }
 
-    /// Takes a client's request.
+    /// Submits a client request.
     ///
     /// # Errors
-    /// The zxids of all epochs are exhausted.
+    /// `CounterUsedUp` if the zxids of all epochs are exhausted.
     pub fn submit(&mut self, turn: &mut Turn, request: &Request) -> Result<(), Leave> {
         if request.op == OpCode::Sync {
             let behind = self.pipeline.last_proposed();
@@ -58,7 +59,8 @@ impl Standalone {
         turn.event(|| Event::Proposed { zxid, op, session, cxid });
         turn.count_proposal(record.encoded.len());
         if zxid.counter() == 0 {
-            // Recovery, and ZooKeeper in an ensemble, refuse a log that is ahead of these files.
+            // Recovery, like ZooKeeper in an ensemble, rejects a log that is ahead of the epoch
+            // files.
             if turn.store.epochs().accepted < zxid.epoch() {
                 turn.persist(Write::SetAcceptedEpoch(zxid.epoch()));
             }
@@ -68,7 +70,7 @@ impl Standalone {
         Ok(())
     }
 
-    /// Applies what is durable, and answers the syncs that waited for it.
+    /// Applies durable transactions and answers the sync requests that waited for them.
     pub fn apply_durable(&mut self, turn: &mut Turn) {
         let durable = turn.store.last_durable();
         if let Some(zxid) = self.overflow.take_if(|zxid| *zxid <= durable)
@@ -80,15 +82,15 @@ impl Standalone {
         turn.maybe_snapshot();
     }
 
-    /// When the next session may expire, or a znode be reaped.
+    /// Returns when the next session may expire or the next znode may be reaped.
     pub fn deadline(&self) -> Option<Mono> {
         self.pipeline.deadline()
     }
 
-    /// Closes the sessions whose time is over, and deletes such znodes.
+    /// Closes expired sessions, and deletes empty containers and expired TTL nodes.
     ///
     /// # Errors
-    /// The zxids of all epochs are exhausted.
+    /// `CounterUsedUp` if the zxids of all epochs are exhausted.
     pub fn on_timer(&mut self, turn: &mut Turn) -> Result<(), Leave> {
         for session in self.pipeline.sessions.expire(turn.now.mono) {
             turn.milestone(Event::SessionExpired { session });

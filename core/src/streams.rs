@@ -1,7 +1,7 @@
-//! Framing and handshakes: how the bytes of each connection become typed messages.
+//! Framing and handshakes: decodes each connection's bytes into typed messages.
 //!
-//! Every connection is of one of three kinds, and each kind cuts its stream in its own way. Bytes
-//! that cannot be understood end their connection, never the server. Not here: any decision.
+//! Client, election and quorum connections each have their own framing. Invalid input closes the
+//! connection but never stops the server. This module contains no protocol logic.
 
 use alloc::boxed::Box;
 use alloc::format;
@@ -23,32 +23,32 @@ use crate::wire::frame::{FrameBuffer, FrameError};
 use crate::wire::quorum::{PacketKind, QuorumError, QuorumPacket};
 use crate::wire::{SET_TRACE_MASK, four_letter_word};
 
-/// The streams of all connections of a server.
+/// The decoding state of all connections of a server.
 #[derive(Clone, Debug, Default, Hash)]
 pub(crate) struct Streams {
     connections: ConnMap<Stream>,
-    /// Callers that have not said who they are.
+    /// Incoming connections that have not completed their handshake.
     unknown: SortedSet<ConnId>,
-    /// Whether `stmk` is not in the whitelist, so that its argument is not waited for.
+    /// Whether `stmk` is missing from the whitelist, in which case its argument is not read.
     pub(crate) refuses_trace_mask: bool,
 }
 
-/// One connection's stream, and how it is cut.
+/// The receive buffer and framing state of one connection.
 #[derive(Clone, Debug, Hash)]
 enum Stream {
-    /// Frames, or one four-letter word.
+    /// Length-prefixed frames, or one four-letter word.
     Client { buffer: FrameBuffer, spoke: bool },
-    /// A greeting (not on a connection that was dialed), then notifications.
+    /// An initial message (on incoming connections only), followed by notifications.
     Election { buffer: FrameBuffer, greeted: bool },
-    /// Packets without a length; behind a SNAP the tree.
+    /// Packets without a length prefix. A snapshot follows SNAP.
     Quorum { buffer: FrameBuffer, snapshot: Option<Box<BodyDecoder>> },
 }
 
-/// What the next bytes of a stream were.
+/// The result of decoding the next message of a stream.
 enum Next {
-    /// Nothing whole.
+    /// No complete message is buffered.
     Nothing,
-    /// With the number behind it, 0 for a word that takes none.
+    /// A four-letter word and its argument, which is 0 if it takes none.
     Word([u8; 4], i64),
     Frame(Bytes),
     Greeting(InitialMessage),
@@ -57,16 +57,16 @@ enum Next {
     Snapshot(Database),
     /// A notification that cannot be decoded was skipped.
     BadNotification(ElectionError),
-    /// A packet of this unknown type is next.
+    /// The next packet has this unknown type.
     UnknownPacket(i32),
-    /// They cannot be decoded, for this reason, which contains no client data.
+    /// The input is malformed. The reason contains no client data.
     Broken(String),
-    /// A client's frame is longer than may be.
+    /// A client's frame exceeds the size limit.
     TooLong(FrameError),
 }
 
 impl Streams {
-    /// A connection stands.
+    /// Registers a new connection.
     pub(crate) fn on_up(
         &mut self,
         peer: &mut Peer,
@@ -93,7 +93,8 @@ impl Streams {
         }
     }
 
-    /// A connection ended. One that could not be opened was never up: its kind is not known here.
+    /// Handles a closed connection. One that failed to connect was never registered, so its kind is
+    /// unknown.
     pub(crate) fn on_down(&mut self, peer: &mut Peer, turn: &mut Turn, conn: ConnId) {
         match self.forget(conn) {
             Some(Stream::Client { .. }) => turn.clients.on_down(conn, turn.out),
@@ -106,7 +107,7 @@ impl Streams {
         }
     }
 
-    /// Bytes came in.
+    /// Buffers received bytes and processes the complete messages.
     pub(crate) fn on_bytes(
         &mut self,
         peer: &mut Peer,
@@ -122,8 +123,8 @@ impl Streams {
         self.read_on(peer, turn, conn);
     }
 
-    /// Takes everything whole off the stream, unless the connection is held up. A handler may end
-    /// it in between.
+    /// Processes all complete messages unless the connection is throttled. A handler may close the
+    /// connection at any point.
     fn read_on(&mut self, peer: &mut Peer, turn: &mut Turn, conn: ConnId) {
         let is_client = matches!(self.connections.get(&conn), Some(Stream::Client { .. }));
         while !(is_client && peer.is_held_up(turn, conn)) {
@@ -208,7 +209,7 @@ impl Streams {
         self.connections.remove(&conn)
     }
 
-    /// What was hung up since `seen` effects is no stream any more.
+    /// Removes the streams that were disconnected by the effects from index `seen` on.
     pub(crate) fn forget_disconnected(&mut self, seen: usize, out: &Out<Effect>) {
         for effect in &out.effects[seen..] {
             if let Effect::Disconnect { conn } = effect {
@@ -217,7 +218,7 @@ impl Streams {
         }
     }
 
-    /// Clients that were held up for a while may have whole frames in their buffers.
+    /// Processes the buffered frames of connections that are no longer throttled.
     pub(crate) fn resume_paused(&mut self, peer: &mut Peer, turn: &mut Turn, seen: usize) {
         let mut at = seen;
         while at < turn.out.effects.len() {
@@ -247,7 +248,8 @@ impl Stream {
                 let greeting = InitialMessage::decode(buffer);
                 *greeted = matches!(greeting, Ok(Some(_)));
                 to_next(greeting, Next::Greeting, |error| {
-                    // The text of an address comes from an unauthenticated connection.
+                    // Truncate the message, because it may quote an address from an unauthenticated
+                    // peer.
                     Next::Broken(format!("{error}").chars().take(100).collect())
                 })
             }
@@ -284,7 +286,7 @@ impl Stream {
                 }
                 to_next(database, Next::Snapshot, |error| {
                     Next::Broken(match error {
-                        // Its text names a znode.
+                        // Omit the error text, because it contains a znode path.
                         SnapshotError::Tree { offset, .. } => {
                             format!("a snapshot with an invalid tree at byte {offset}")
                         }

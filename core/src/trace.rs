@@ -1,7 +1,7 @@
-//! The one vocabulary of what happened. The page, the server's log, the invariants, script output
-//! and the live stream all read these events; nothing else says what happened.
+//! Trace events, the single record of what a server did. The UI, the server log, the invariant
+//! checks, script output and the live stream are all derived from them.
 //!
-//! Names are past-tense facts of the protocol. A driver adds time, server and sequence number.
+//! Events are named in the past tense. The driver adds the time, server id and sequence number.
 
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -14,7 +14,7 @@ use crate::types::{
 use crate::wire::election::{PeerState, Vote};
 use crate::wire::quorum::PacketKind;
 
-/// What a server did or noticed. Each variant's line says what its fields are.
+/// An action or observation of a server.
 #[allow(missing_docs, reason = "the types of the fields are documented where they are defined")]
 #[derive(Clone, PartialEq, Eq, Debug, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
@@ -22,181 +22,182 @@ use crate::wire::quorum::PacketKind;
 #[non_exhaustive]
 pub enum Event {
     // Election.
-    /// A vote went to a peer's queue.
+    /// A vote was queued for a peer.
     NotificationSent { to: ServerId, state: PeerState, vote: Vote },
-    /// A vote came in and was judged.
+    /// A vote was received and processed.
     NotificationReceived { from: ServerId, state: PeerState, vote: Vote, verdict: Verdict },
-    /// The election began a round.
+    /// An election round started.
     ElectionStarted { round: ElectionEpoch },
-    /// The own proposal changed.
+    /// This server changed its proposal.
     VoteChanged { vote: Vote, reason: Reason },
-    /// A quorum agrees; a better vote has this long to show up.
+    /// A quorum agrees on a vote, and the wait for a better one started.
     QuorumReached { vote: Vote, voters: Vec<ServerId> },
-    /// A poll ended: so many votes name servers that answered, so many the first of them.
+    /// A poll ended with `valid` votes for responsive servers, `votes` of them for the
+    /// front-runner.
     PollEnded { valid: u32, votes: u32 },
-    /// A server is asked for a challenge, to be told of a vote.
+    /// A challenge was requested from a peer before sending it a vote.
     ChallengeAsked { to: ServerId, tag: Tag },
-    /// A challenge was given to whoever receives at that server's address.
+    /// A challenge was sent to a peer's address.
     ChallengeGiven { to: ServerId, tag: Tag },
-    /// A vote without its challenge, or with another, was dropped.
+    /// A vote with a missing or wrong challenge was dropped.
     NotificationDistrusted { from: ServerId, tag: Tag },
-    /// A vote that came as a datagram was acknowledged.
+    /// A vote received as a datagram was acknowledged.
     NotificationAcked { to: ServerId, tag: Tag },
-    /// The election is over.
+    /// The election ended with this vote.
     Elected { vote: Vote },
     // Roles.
-    /// A role began.
+    /// The server entered a role.
     RoleChanged { role: Role, leader: Option<ServerId> },
-    /// A phase of Zab began.
+    /// The server entered a Zab phase.
     PhaseEntered { phase: Phase },
-    /// A role ended.
+    /// The server left a role.
     RoleLeft { role: Role, why: Leave },
     // Discovery and synchronization.
-    /// The leader chose the epoch.
+    /// The leader chose a new epoch.
     EpochProposed { epoch: Epoch },
-    /// An epoch became durable.
+    /// A new acceptedEpoch became durable.
     AcceptedEpochSet { epoch: Epoch },
-    /// An epoch became durable.
+    /// A new currentEpoch became durable.
     CurrentEpochSet { epoch: Epoch },
-    /// The leader refused a learner with a more recent history, or of another epoch.
+    /// The leader rejected or disconnected a learner.
     LearnerRefused { learner: ServerId, why: Refusal },
-    /// The leader looked into its log for what a learner lacks.
+    /// The leader searched its transaction log for a learner's missing transactions.
     LogRead {
-        /// For whom.
+        /// The learner's server id.
         learner: ServerId,
-        /// Its last transaction.
+        /// The learner's last zxid.
         peer_last: Zxid,
-        /// How many were found from that one on; 0 if the log does not help.
+        /// The number of records found from `peer_last` on, or 0 if the log cannot be used.
         records: u32,
     },
-    /// The leader chose how a learner is brought up to date.
+    /// The leader chose how to synchronize a learner.
     SyncChosen { learner: ServerId, peer_last: Zxid, mode: SyncMode, to: Zxid, entries: u32 },
     /// A quorum acknowledged NEWLEADER.
     Established { epoch: Epoch },
-    /// This server's history ends here as it adopts the epoch.
+    /// This server adopted the epoch's initial history, which ends at `last`.
     HistoryAdopted { epoch: Epoch, last: Zxid },
-    /// The log was cut after a transaction.
+    /// The log was truncated to a zxid.
     Truncated { after: Zxid },
-    /// A state that came by SNAP replaced the tree.
+    /// A snapshot from the leader replaced the tree.
     SnapshotInstalled { zxid: Zxid },
     // Reconfiguration.
-    /// A configuration was proposed, and is being written.
+    /// A configuration was proposed and is being persisted.
     ConfigSeen { version: Zxid },
-    /// A configuration is in force.
+    /// A configuration became active.
     ConfigActivated { version: Zxid },
-    /// The leader is none of the new configuration's; this server leads it from now on.
+    /// A reconfiguration designated a new leader.
     LeaderDesignated { leader: ServerId },
     // Packets between servers.
-    /// A packet went out on the quorum port.
+    /// A packet was sent on the quorum port.
     PacketSent { to: ServerId, kind: PacketKind, zxid: Zxid },
-    /// A packet came in on the quorum port.
+    /// A packet was received on the quorum port.
     PacketReceived { from: ServerId, kind: PacketKind, zxid: Zxid },
-    /// Another server sent something that the protocol does not allow. `why` names the packet and
-    /// the consequence, and contains no client data.
+    /// A peer violated the protocol. `why` describes the packet and the consequence, and contains
+    /// no client data.
     UnexpectedPacket { from: ServerId, phase: Phase, why: String },
     // Broadcast.
-    /// A request asks for more than the limits of a subtree, with `enforceQuota`; it is refused if
-    /// the limit is a hard one.
+    /// A request exceeded a subtree's quota with `enforceQuota` enabled. It is rejected if the
+    /// quota is a hard limit.
     QuotaExceeded(OverQuota),
-    /// The leader gave a transaction its place.
+    /// The leader assigned a zxid to a transaction and proposed it.
     Proposed { zxid: Zxid, op: i32, session: SessionId, cxid: Xid },
-    /// A transaction was handed to the log.
+    /// A transaction was submitted to the log.
     Appended { zxid: Zxid, ticket: Ticket },
-    /// Every write up to here is durable.
+    /// All writes up to `through` became durable.
     Synced { through: Ticket, last_logged: Zxid },
-    /// The leader counted an acknowledgement.
+    /// The leader counted an ACK.
     Acked { zxid: Zxid, by: ServerId },
-    /// The leader has a quorum for it, and for all before it; a learner was told so.
+    /// A transaction was committed: the leader reached a quorum, or a learner received the commit.
     Committed { zxid: Zxid },
-    /// The tree has it.
+    /// A transaction was applied to the tree.
     Applied { zxid: Zxid, op: i32, session: SessionId, error: i32 },
     // Sessions and clients.
-    /// A client's connection became part of a session.
+    /// A client connection was attached to a session.
     SessionAttached { session: SessionId, conn: ConnId, timeout_ms: i32, renewed: bool },
-    /// A client was turned away.
+    /// A client connection was rejected.
     ClientRefused { conn: ConnId, why: String },
-    /// Reads are served without a leader.
+    /// The server entered read-only mode.
     ReadOnlyBegan,
-    /// That is over: there is a leader, or an election ended for nothing.
+    /// The server left read-only mode because an election ended.
     ReadOnlyEnded,
-    /// A session began that only this server has.
+    /// A local session was created.
     LocalSessionBegun { session: SessionId, timeout_ms: i32 },
-    /// It becomes one of the ensemble.
+    /// A local session is being upgraded to a global session.
     LocalSessionUpgraded { session: SessionId },
-    /// It ended: its time was over, or its client closed it.
+    /// A local session expired or was closed by its client.
     LocalSessionEnded { session: SessionId, expired: bool },
-    /// The leader gave a session up.
+    /// The leader expired a session.
     SessionExpired { session: SessionId },
-    /// A request came from a client.
+    /// A client request was received.
     Requested { session: SessionId, xid: Xid, op: i32, path: Option<Path> },
-    /// A reply went to a client.
+    /// A reply was sent to a client.
     Replied { session: SessionId, xid: Xid, op: i32, zxid: Zxid, error: i32 },
-    /// A watch event went to a client.
+    /// A watch event was sent to a client.
     WatchFired { session: SessionId, kind: i32, path: Path, zxid: Zxid },
-    /// The process stopped for good.
+    /// The server stopped permanently.
     Halted { why: String },
     // Single-decree Paxos.
-    /// A proposer's number is durable, and it asks for promises.
+    /// A proposer persisted its ballot number and requested promises.
     BallotBegun { ballot: Ballot },
-    /// An acceptor promised, and told what it had accepted before.
+    /// An acceptor made a promise and reported its previously accepted proposal.
     PromiseGiven { to: ServerId, ballot: Ballot, accepted: Option<Proposal> },
-    /// An acceptor refused a number, because it had promised a greater one.
+    /// An acceptor rejected a ballot because it had promised a higher one.
     BallotRefused { to: ServerId, ballot: Ballot, promised: Ballot },
-    /// A proposer asks to accept; the value is not its own wish if it was adopted.
+    /// A proposer sent an accept request. `adopted` means that the value came from an acceptor.
     ValueProposed { ballot: Ballot, value: Value, adopted: bool },
-    /// An acceptor accepted, durably.
+    /// An acceptor durably accepted a value.
     ValueAccepted { ballot: Ballot, value: Value },
-    /// A majority is known to have accepted.
+    /// A server learned that a majority has accepted a value.
     ValueLearned { ballot: Ballot, value: Value },
-    /// A reader asks all acceptors.
+    /// A reader started querying all acceptors.
     ReadBegun,
-    /// A read ended: with what a majority has accepted, or without a value.
+    /// A read ended, with the proposal that a majority has accepted, if any.
     ReadEnded { found: Option<Proposal> },
-    /// A reader asks an acceptor to accept what the majority has.
+    /// A reader asked a lagging acceptor to accept the majority's proposal.
     RepairSent { to: ServerId, ballot: Ballot },
 }
 
-/// What was done with a notification.
+/// The outcome of processing a notification.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum Verdict {
-    /// The proposal became that vote.
+    /// The received vote became this server's proposal.
     Adopted(Reason),
-    /// The own vote is better or equal.
+    /// This server kept its proposal, which is better or equal.
     Kept(Reason),
-    /// Its round is newer: the own tally was cleared.
+    /// The vote is from a newer round, so this server joined that round and cleared its tally.
     JoinedRound,
-    /// Counted when all were asked.
+    /// The vote was recorded, to be counted at the end of the poll.
     Noted,
-    /// Its round is older: not tallied, answered.
+    /// The vote is from an older round. It was answered but not counted.
     OlderRound,
-    /// Sender or candidate is not a voter.
+    /// The sender or the candidate is not a voter.
     NotVoter,
-    /// Counted among the votes of servers that already lead or follow.
+    /// The vote was counted among those of servers that already lead or follow.
     OutOfElection,
-    /// This server is not looking; the sender was answered with its vote.
+    /// This server is not LOOKING, so it replied with its current vote.
     Answered,
-    /// Nothing to do with it.
+    /// The notification was ignored.
     Ignored,
 }
 
-/// Which field decided a comparison of votes.
+/// The criterion that decided a comparison of votes.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum Reason {
-    /// The candidate's weight: who has none is never elected.
+    /// The candidate's weight. A server with weight 0 is never elected.
     Weight,
     /// The candidate's epoch.
     Epoch,
     /// The candidate's last zxid.
     Zxid,
-    /// The candidate's number.
+    /// The candidate's server id.
     Sid,
     /// The votes are equal.
     Equal,
-    /// The own first vote of a round.
+    /// This server's initial vote in a round.
     OwnVote,
-    /// A newer round.
+    /// The vote is from a newer round.
     Round,
 }
 
@@ -205,90 +206,91 @@ pub enum Reason {
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 pub enum Role {
-    /// Waiting until the writes of the last role are durable, then looking.
+    /// Waiting for the previous role's writes to become durable before starting an election.
     Settling,
-    /// Electing.
+    /// Taking part in a leader election.
     Looking,
     /// Following a leader.
     Following,
-    /// Leading.
+    /// Leading the ensemble.
     Leading,
     /// Observing a leader.
     Observing,
-    /// Alone, without an ensemble.
+    /// Running without an ensemble.
     Standalone,
-    /// Stopped for good.
+    /// Stopped permanently.
     Halted,
 }
 
-/// The phase of Zab inside a role.
+/// The Zab phase within a role.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 pub enum Phase {
-    /// Who leads?
+    /// Electing a leader.
     Election,
-    /// Which epoch?
+    /// Agreeing on a new epoch.
     Discovery,
-    /// Which history?
+    /// Synchronizing learners with the leader's history.
     Synchronization,
-    /// Normal work.
+    /// Proposing and committing transactions.
     Broadcast,
 }
 
-/// Why a role was left.
+/// The reason why a server left its role.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum Leave {
     /// The leader could not be reached.
     LeaderUnreachable,
-    /// The connection to the leader ended.
+    /// The connection to the leader closed.
     LeaderLost,
-    /// The leader was silent for too long.
+    /// The leader timed out.
     LeaderSilent,
-    /// The leader's epoch is older than the promised one.
+    /// The leader's epoch is lower than this server's acceptedEpoch.
     OldEpoch,
-    /// The leader broke the protocol.
+    /// The leader violated the protocol.
     ProtocolError,
-    /// No quorum of learners within initLimit.
+    /// The leader did not reach a quorum within initLimit.
     NoQuorumInTime,
-    /// No quorum of learners heard of within syncLimit.
+    /// The leader lost contact with a quorum for syncLimit.
     QuorumLost,
-    /// The zxid counter is used up (ZOOKEEPER-1277).
+    /// The zxid counter is exhausted (ZOOKEEPER-1277).
     CounterUsedUp,
-    /// The log was to be cut where no older snapshot is left to cut back to.
+    /// The log cannot be truncated to the requested zxid, for example because no older snapshot is
+    /// left.
     CannotCut,
-    /// It had no history and followed without a vote; now it has one again.
+    /// A server that had lost its history finished synchronizing and can vote again.
     Synced,
-    /// The new configuration gives it another role, or another leader.
+    /// A reconfiguration changed this server's role or its leader.
     Reconfigured,
 }
 
-/// Why a leader refused a learner.
+/// The reason why the leader rejected a learner.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum Refusal {
-    /// It has a more recent history than the leader.
+    /// The learner's history is more recent than the leader's.
     MoreRecent,
-    /// It is in no configuration.
+    /// The learner's server id is unknown or already in use.
     Unknown,
-    /// Its configuration is newer.
+    /// The learner has a newer configuration.
     NewerConfig,
-    /// It broke the protocol.
+    /// The learner violated the protocol.
     ProtocolError,
-    /// It did not acknowledge in time.
+    /// The learner timed out or fell too far behind.
     TooSlow,
 }
 
-/// How a learner is brought up to date.
+/// The method by which a learner is synchronized.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum SyncMode {
-    /// It gets what it lacks.
+    /// The learner receives the missing transactions.
     Diff,
-    /// It cuts its log.
+    /// The learner truncates its log.
     Trunc,
-    /// It gets the whole tree.
+    /// The learner receives a full snapshot.
     Snap,
 }
 
@@ -296,7 +298,7 @@ pub enum SyncMode {
 pub(crate) const LOGIN_FAILED: &str = " failed: ";
 
 impl Event {
-    /// Whether a client was refused because it did not authenticate.
+    /// Returns whether this event reports a failed client login.
     pub fn is_failed_login(&self) -> bool {
         matches!(self, Event::ClientRefused { why, .. } if why.contains(LOGIN_FAILED))
     }

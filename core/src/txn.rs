@@ -1,7 +1,7 @@
-//! Transactions: what the leader proposes, every log holds and every tree applies.
+//! Transactions: the state changes that the leader proposes and every server logs and applies.
 //!
-//! Their bytes are in [`crate::wire::txn`]; how they change the tree in [`crate::tree::apply`].
-//! Source: `zookeeper.jute`, module `org.apache.zookeeper.txn`.
+//! See [`crate::wire::txn`] for their encoding and [`crate::tree::apply`] for their effect on the
+//! tree. Source: `zookeeper.jute`, module `org.apache.zookeeper.txn`.
 
 use alloc::vec::Vec;
 use bytes::Bytes;
@@ -9,141 +9,141 @@ use smol_str::SmolStr;
 
 use crate::types::{Path, SessionId, WallMs, Xid, Zxid};
 
-/// What every transaction begins with.
+/// The header of a transaction.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Hash)]
 pub struct TxnHeader {
-    /// The session that asked for it; 0 if a server did.
+    /// The session that sent the request, or 0 if a server did.
     pub session: SessionId,
-    /// The request's number in that session; 0 for an expiry.
+    /// The client's xid for the request, or 0 for a session expiry.
     pub cxid: Xid,
-    /// Its place in the order of all transactions.
+    /// The transaction id.
     pub zxid: Zxid,
-    /// When the leader made it.
+    /// When the leader created the transaction.
     pub time: WallMs,
 }
 
-/// What a transaction does. All results are in it, so that applying it twice changes nothing more.
+/// The body of a transaction. It contains the resulting values, so applying it is idempotent.
 #[derive(Clone, PartialEq, Eq, Debug, Hash)]
 pub enum Txn {
-    /// A session begins (-10).
+    /// Creates a session (type -10).
     CreateSession {
-        /// Its negotiated timeout in milliseconds.
+        /// The negotiated timeout in milliseconds.
         timeout_ms: i32,
     },
-    /// A session ends (-11).
+    /// Closes a session (type -11).
     CloseSession {
-        /// Its ephemeral znodes, which go with it; `None` in logs from before 3.6.
+        /// The ephemeral znodes to delete; `None` in logs from before 3.6.
         paths: Option<Vec<Path>>,
     },
-    /// A request failed (-1); it takes a zxid all the same.
+    /// Records a failed request (type -1), which still consumes a zxid.
     Error(i32),
-    /// A znode is made (1, 15, 19, 21).
+    /// Creates a znode (types 1, 15, 19 and 21).
     Create(CreateTxn),
-    /// A znode goes (2), or the reaper took it (20).
+    /// Deletes a znode at a client's request (type 2) or the reaper's (type 20).
     Delete {
-        /// The path.
+        /// The znode's path.
         path: Path,
-        /// True for type 20.
+        /// Whether this is a deleteContainer transaction (type 20).
         container: bool,
     },
-    /// Data changes (5), or the configuration does (16).
+    /// Sets a znode's data (type 5) or changes the configuration (type 16).
     SetData {
-        /// Which znode.
+        /// The znode's path.
         path: Path,
-        /// The new data; null and empty differ.
+        /// The new data. Null is distinct from empty.
         data: Option<Bytes>,
         /// The version after the change.
         version: i32,
-        /// True for type 16.
+        /// Whether this is a reconfig transaction (type 16).
         reconfig: bool,
     },
-    /// The access list changes (7).
+    /// Sets a znode's ACL (type 7).
     SetAcl {
-        /// Which znode.
+        /// The znode's path.
         path: Path,
-        /// The new list.
+        /// The new ACL.
         acl: Vec<Acl>,
         /// The `aversion` after the change.
         version: i32,
     },
-    /// A version was checked (13); only inside a multi.
+    /// Records a version check (type 13). Occurs only inside a multi.
     Check {
-        /// Which znode.
+        /// The znode's path.
         path: Path,
         /// The checked version plus one, as Java writes it.
         version: i32,
     },
-    /// Several as one (14). If any part is an `Error`, the multi failed and nothing is applied.
+    /// Applies several operations atomically (type 14). If any is an `Error`, none is applied.
     Multi(Vec<Txn>),
 }
 
-/// A new znode.
+/// A transaction that creates a znode.
 #[derive(Clone, PartialEq, Eq, Debug, Hash)]
 pub struct CreateTxn {
-    /// Its full path, with the sequence number if it has one.
+    /// The full path, including any sequence number.
     pub path: Path,
-    /// Its data; null and empty differ.
+    /// The initial data. Null is distinct from empty.
     pub data: Option<Bytes>,
-    /// Its access list.
+    /// The znode's ACL.
     pub acl: Vec<Acl>,
-    /// Which of the four create transactions this is.
+    /// The type of create transaction.
     pub kind: CreateKind,
-    /// Whether it goes with its session.
+    /// Whether the znode is ephemeral.
     pub ephemeral: bool,
     /// The parent's create counter after this create; -1 in logs from before 3.4.
     pub parent_cversion: i32,
 }
 
-/// The four create transactions.
+/// The four types of create transaction.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Hash)]
 pub enum CreateKind {
-    /// Type 1.
+    /// A plain create (type 1).
     Create,
-    /// Type 15: the reply carries a `Stat`.
+    /// A create whose reply includes a `Stat` (type 15).
     Create2,
-    /// Type 19: goes when its last child has gone.
+    /// A container, which is deleted after its last child is deleted (type 19).
     Container,
-    /// Type 21: goes when unchanged and childless for this many milliseconds.
+    /// A TTL node, which is deleted when unmodified and childless for this many ms (type 21).
     Ttl(i64),
 }
 
-/// One entry of an access list.
+/// One entry of an ACL.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Acl {
-    /// READ 1, WRITE 2, CREATE 4, DELETE 8, ADMIN 16.
+    /// A bit mask of permissions: READ 1, WRITE 2, CREATE 4, DELETE 8, ADMIN 16.
     pub perms: i32,
-    /// The identity.
+    /// The identity that has the permissions.
     pub id: Id,
 }
 
-/// An identity in a scheme, such as `world:anyone` or `ip:127.0.0.1`. Every write carries some, so
-/// short ones need no memory of their own.
+/// An identity, such as `world:anyone` or `ip:127.0.0.1`. Every write carries identities, so short
+/// ones are stored inline.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Id {
-    /// How it is proved.
+    /// The authentication scheme.
     pub scheme: SmolStr,
-    /// Who it is.
+    /// The identity within the scheme.
     pub id: SmolStr,
 }
 
-/// A transaction with the bytes that the log holds and a PROPOSAL carries: header, transaction,
-/// and the digest of the tree after it where there is one.
+/// A transaction with its encoding, as stored in the log and sent in a PROPOSAL: header, body and
+/// optional tree digest.
 #[derive(Clone, PartialEq, Eq, Debug, Hash)]
 pub struct LogRecord {
-    /// Its header.
+    /// The transaction's header.
     pub header: TxnHeader,
-    /// What it does.
+    /// The transaction's body.
     pub txn: Txn,
-    /// The digest of the tree after it, if the record carries one.
+    /// The digest of the tree after the transaction, if the record has one.
     pub digest: Option<u64>,
-    /// Exactly the bytes in the log, also of parts that this version does not know.
+    /// The exact bytes in the log, including fields that this version does not know.
     pub encoded: Bytes,
 }
 
 impl LogRecord {
-    /// Its place in the order of all transactions.
+    /// Returns the transaction's zxid.
     pub fn zxid(&self) -> Zxid {
         self.header.zxid
     }

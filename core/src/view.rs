@@ -1,6 +1,6 @@
-//! The state of a server as plain data, for the page, the four-letter words and tests.
+//! A server's state as plain data, for the UI, the four-letter words and tests.
 //!
-//! Nothing here decides anything; it is copied out of the live state on demand.
+//! Views are read-only copies of the live state, created on demand.
 
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -12,73 +12,73 @@ use crate::types::{
 };
 use crate::wire::election::{PeerState, Vote};
 
-/// One server.
+/// A view of one server's state.
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct ServerView {
-    /// Its number, 0 when standalone.
+    /// The server id, or 0 when standalone.
     pub me: ServerId,
-    /// What it does.
+    /// The current role.
     pub role: Role,
-    /// Which phase of that.
+    /// The current Zab phase.
     pub phase: Phase,
-    /// Whom it follows; itself if it leads.
+    /// The current leader, which may be this server.
     pub leader: Option<ServerId>,
-    /// True while clients are served, reads and writes.
+    /// Whether the server accepts both reads and writes.
     pub serving: bool,
-    /// True while they are served reads only, because there is no leader.
+    /// Whether the server is in read-only mode.
     pub read_only: bool,
-    /// Both epochs, as in memory.
+    /// The acceptedEpoch and currentEpoch.
     pub epochs: Epochs,
     /// The election round.
     pub round: ElectionEpoch,
-    /// The vote that it reports now.
+    /// The vote that the server currently reports.
     pub vote: Option<Vote>,
-    /// Latest votes of this round, by voter.
+    /// Each voter's latest vote in this round.
     pub tally: Vec<TallyView>,
-    /// Latest votes of servers that lead or follow, by voter.
+    /// The latest votes of servers that already lead or follow.
     pub out_of_election: Vec<TallyView>,
-    /// Last transaction handed to the log.
+    /// The last zxid submitted to the log.
     pub last_logged: Zxid,
-    /// Last transaction known to be durable here.
+    /// The last durable zxid.
     pub last_durable: Zxid,
-    /// Last transaction applied to the tree.
+    /// The last zxid applied to the tree.
     pub last_applied: Zxid,
-    /// What clients are told: `last_applied`, or `(e,0)` in a fresh epoch.
+    /// The last zxid reported to clients: `last_applied`, or `(e,0)` in a new epoch.
     pub last_processed: Zxid,
-    /// First transaction of the window for DIFF.
+    /// The first zxid in `committedLog`.
     pub min_committed_log: Zxid,
-    /// Last transaction of the window for DIFF.
+    /// The last zxid in `committedLog`.
     pub max_committed_log: Zxid,
-    /// Proposals without a quorum, in order (leader), or without a COMMIT (learner).
+    /// The uncommitted proposals, in order.
     pub outstanding: Vec<ProposalView>,
-    /// What it waits for a quorum of, if anything.
+    /// The quorum that the server is waiting for, if any.
     pub awaited: Option<AwaitedView>,
-    /// Connected learners (leader).
+    /// The connected learners, if this server is the leader.
     pub learners: Vec<LearnerView>,
     /// Client connections.
     pub clients: Vec<ClientView>,
     /// Global sessions.
     pub sessions: Vec<SessionView>,
-    /// Sessions that only this server has.
+    /// The number of local sessions.
     pub local_sessions: u64,
-    /// Znodes, the root counted once.
+    /// The number of znodes, counting the root once.
     pub node_count: u64,
-    /// Registered watches.
+    /// The number of registered watches.
     pub watch_count: u64,
-    /// Ephemeral znodes.
+    /// The number of ephemeral znodes.
     pub ephemeral_count: u64,
-    /// Bytes of all paths and values.
+    /// The total size of all paths and data, in bytes.
     pub data_size: u64,
     /// The digest of the tree.
     #[cfg_attr(feature = "serde", serde(with = "crate::json::hex"))]
     pub digest: u64,
-    /// Counters since the start.
+    /// Statistics since startup.
     pub stats: Stats,
 }
 
 impl ServerView {
-    /// The answer to the four-letter word `isro`.
+    /// Returns the response to the four-letter word `isro`.
     pub fn isro(&self) -> &'static str {
         match (self.serving, self.read_only) {
             (true, _) => "rw",
@@ -92,152 +92,152 @@ impl ServerView {
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct TallyView {
-    /// The server.
+    /// The voter's server id.
     pub voter: ServerId,
-    /// What it said of itself.
+    /// The state that the voter reported.
     pub state: PeerState,
-    /// For whom.
+    /// The voter's vote.
     pub vote: Vote,
 }
 
-/// A proposal under way.
+/// An outstanding proposal.
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct ProposalView {
-    /// The transaction.
+    /// The proposal's zxid.
     pub zxid: Zxid,
-    /// Who acknowledged it, as far as this server knows.
+    /// The servers known to have acknowledged the proposal.
     pub acks: Vec<ServerId>,
 }
 
-/// What a server waits for a quorum of.
+/// The progress toward a quorum that a server is waiting for.
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct AwaitedView {
-    /// What is counted.
+    /// The kind of message being counted.
     pub what: Awaited,
-    /// The voters that are counted already, by number.
+    /// The voters counted so far, sorted by server id.
     pub counted: Vec<ServerId>,
-    /// How many make a quorum.
+    /// The number of voters required for a quorum.
     pub need: u32,
 }
 
-/// What is counted on the way to a quorum.
+/// The kind of message of which a server needs a quorum.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum Awaited {
-    /// Equal votes of this round for the server's own proposal.
+    /// Votes in this round that match the server's proposal.
     Votes {
-        /// For whom.
+        /// The proposed leader.
         candidate: ServerId,
     },
-    /// ACKEPOCH. Without an epoch yet: who has said which one it accepted last.
+    /// ACKEPOCH packets, or acceptedEpoch reports if no epoch is chosen yet.
     Promises {
-        /// Of which epoch.
+        /// The proposed epoch, once chosen.
         epoch: Option<Epoch>,
     },
-    /// ACK of NEWLEADER.
+    /// ACKs of NEWLEADER.
     Synced {
-        /// Of which epoch.
+        /// The epoch being established.
         epoch: Epoch,
     },
-    /// ACK of the oldest proposal that is not committed.
+    /// ACKs of the oldest uncommitted proposal.
     Acks {
-        /// The transaction.
+        /// The proposal's zxid.
         zxid: Zxid,
     },
 }
 
-/// What a server does when one of its timers fires.
+/// The action that a server takes when a timer fires.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize))]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 pub enum Alarm {
-    /// It ends the election: a quorum agrees, and no better vote has come.
+    /// End the election, because a quorum agrees and no better vote arrived.
     Decide,
-    /// It stops waiting for votes, and tries again.
+    /// Stop waiting for votes and send the request again.
     Canvass,
-    /// It repeats a datagram that nobody acknowledged, or gives that up.
+    /// Retransmit or drop an unacknowledged datagram.
     Resend,
-    /// It calls its leader again.
+    /// Retry the connection to the leader.
     Redial,
-    /// It gives up a leader that it could not join.
+    /// Abandon a leader that could not be joined within initLimit.
     Join,
-    /// It gives up a leader that has fallen silent.
+    /// Abandon a leader that was silent for syncLimit.
     Silence,
-    /// A leader looks after its learners and its quorum.
+    /// Ping the learners and check the quorum.
     HalfTick,
-    /// It ends the sessions, containers and znodes whose time is over.
+    /// Expire sessions, and reap containers and TTL nodes.
     Expire,
-    /// It begins to serve reads without a leader.
+    /// Enter read-only mode.
     ReadOnly,
 }
 
-/// A learner, as its leader sees it.
+/// The leader's view of a learner.
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct LearnerView {
-    /// The server.
+    /// The learner's server id.
     pub sid: ServerId,
-    /// Whether it votes.
+    /// Whether the learner is a participant or an observer.
     pub role: PeerRole,
-    /// True once it acknowledged NEWLEADER.
+    /// Whether the learner has acknowledged NEWLEADER.
     pub synced: bool,
-    /// The last zxid it acknowledged.
+    /// The last zxid that the learner acknowledged.
     pub last_acked: Zxid,
 }
 
-/// A client's connection.
+/// A view of a client connection.
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct ClientView {
-    /// Its name.
+    /// The connection id.
     pub conn: ConnId,
     /// `address:port` of the client.
     pub remote: String,
-    /// Its session, once it has one.
+    /// The connection's session, once established.
     pub session: Option<SessionId>,
     /// Negotiated timeout in ms.
     pub timeout_ms: i32,
-    /// Requests without an answer.
+    /// The number of outstanding requests.
     pub outstanding: u64,
-    /// Frames received.
+    /// The number of frames received.
     pub received: u64,
-    /// Frames sent.
+    /// The number of frames sent.
     pub sent: u64,
-    /// Number of the last request answered.
+    /// The xid of the last answered request.
     pub last_xid: Xid,
-    /// Zxid of the last reply.
+    /// The zxid in the last reply.
     pub last_zxid: Zxid,
-    /// Watches set on this connection.
+    /// The number of watches set on this connection.
     pub watches: u64,
 }
 
-/// What a client's connection did last, and how long its answers took.
+/// The recent activity and request latencies of a client connection.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Hash)]
 pub struct ClientTimes {
-    /// When it began with its session, by the clock on the wall.
+    /// The wall-clock time at which the session was attached.
     pub established: WallMs,
-    /// The operation that was answered last.
+    /// The opcode of the last answered request.
     pub last_op: Option<i32>,
-    /// Number of the last request answered that was the client's own: no ping and the like.
+    /// The xid of the last answered request, excluding pings and other special xids.
     pub last_cxid: Option<Xid>,
-    /// When that was answered, in ms since the start.
+    /// The time of the last reply, in ms since startup.
     pub last_reply_ms: u64,
-    /// How long that took, in µs.
+    /// The latency of the last request, in µs.
     pub last_us: u64,
-    /// The shortest time from request to reply.
+    /// The minimum request latency, in µs.
     pub min_us: u64,
-    /// The longest.
+    /// The maximum request latency, in µs.
     pub max_us: u64,
-    /// The sum.
+    /// The sum of all request latencies, in µs.
     pub total_us: u64,
-    /// How many answers that were.
+    /// The number of replies sent.
     pub replies: u64,
 }
 
 impl ClientTimes {
-    /// Counts an answer.
+    /// Records a reply and its latency.
     pub fn count(&mut self, xid: Xid, op: i32, now: Mono, took_us: u64) {
         self.last_op = Some(op);
         self.last_cxid = if xid.0 >= 0 { Some(xid) } else { self.last_cxid };
@@ -250,21 +250,21 @@ impl ClientTimes {
     }
 }
 
-/// A global session.
+/// A view of a global session.
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct SessionView {
-    /// Its number.
+    /// The session id.
     pub id: SessionId,
-    /// Its timeout in ms.
+    /// The session timeout in ms.
     pub timeout_ms: i32,
-    /// Its ephemeral znodes.
+    /// The number of ephemeral znodes that the session owns.
     pub ephemerals: u64,
-    /// When it expires, in ms since the start (leader and standalone only).
+    /// The expiry time, in ms since startup. Known only to a leader or standalone server.
     pub expires_at_ms: Option<u64>,
 }
 
-/// Counters since the process was started.
+/// Server statistics since startup.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Stats {
@@ -274,28 +274,28 @@ pub struct Stats {
     pub packets_sent: u64,
     /// Requests answered.
     pub requests: u64,
-    /// Shortest time from request to reply, in µs.
+    /// The minimum request latency, in µs.
     pub latency_min_us: u64,
-    /// Longest.
+    /// The maximum request latency, in µs.
     pub latency_max_us: u64,
-    /// Sum.
+    /// The sum of all request latencies, in µs.
     pub latency_total_us: u64,
-    /// Elections begun.
+    /// Elections started.
     pub elections: u64,
     /// Proposals made or received.
     pub proposals: u64,
     /// Transactions committed.
     pub commits: u64,
-    /// Bytes of the last proposal; -1 before the first.
+    /// The size of the last proposal in bytes, or -1 if there was none.
     pub proposal_size_last: i64,
-    /// Smallest; -1 before the first.
+    /// The size of the smallest proposal in bytes, or -1 if there was none.
     pub proposal_size_min: i64,
-    /// Largest; -1 before the first.
+    /// The size of the largest proposal in bytes, or -1 if there was none.
     pub proposal_size_max: i64,
-    /// Synchronizations by DIFF given.
+    /// Learners synchronized by DIFF.
     pub syncs_diff: u64,
-    /// By TRUNC.
+    /// Learners synchronized by TRUNC.
     pub syncs_trunc: u64,
-    /// By SNAP.
+    /// Learners synchronized by SNAP.
     pub syncs_snap: u64,
 }

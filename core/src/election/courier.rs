@@ -1,11 +1,10 @@
-//! Carries the votes of [`super::pushing`] over datagrams: each is sent until it is acknowledged,
-//! and with `electionAlg=2` only behind a challenge.
+//! The UDP transport for [`super::auth_fast`]. Each vote is retransmitted until it is acknowledged;
+//! with `electionAlg=2` it must first obtain a challenge.
 //!
-//! The receiver of a vote first gives its sender a number, at the address that the sender claims;
-//! the vote must repeat it. So a sender proves that it receives what is sent to that address, and
-//! nothing more: the datagrams are neither signed nor encrypted.
-//! Source: `AuthFastLeaderElection.Messenger`. Other than there, a newer vote for a server replaces
-//! one that still waits for it.
+//! The receiver sends a random challenge to the sender's claimed address, and the vote must echo
+//! it. This proves only that the sender can receive at that address: datagrams are neither signed
+//! nor encrypted. Source: `AuthFastLeaderElection.Messenger`. Unlike there, a newer vote for a peer
+//! replaces one that is still pending.
 
 use alloc::vec::Vec;
 use bytes::Bytes;
@@ -20,19 +19,19 @@ use crate::types::{ElectionEpoch, Mono, ServerId, Tag};
 use crate::wire::datagram::Push;
 use crate::wire::election::PeerState;
 
-/// All votes on their way from one server, and the challenges that it gave.
+/// One server's unacknowledged votes and the challenges that it has issued.
 #[derive(Clone, Debug, Hash)]
 pub struct Courier {
     with_challenge: bool,
-    /// Tags given to votes so far.
+    /// The number of tags assigned so far.
     tags: u64,
-    /// Challenges given so far.
+    /// The number of challenges issued so far.
     challenges: u32,
     letters: SortedMap<ServerId, Letter>,
     given: SortedMap<ServerId, SortedMap<u64, u64>>,
 }
 
-/// A vote for one server, until it is acknowledged.
+/// A vote that one peer has not acknowledged yet.
 #[derive(Clone, Debug, Hash)]
 struct Letter {
     tag: u64,
@@ -43,7 +42,7 @@ struct Letter {
 }
 
 impl Courier {
-    /// Nothing on its way.
+    /// Creates a messenger with no pending votes.
     pub fn new(with_challenge: bool) -> Courier {
         Courier {
             with_challenge,
@@ -54,7 +53,7 @@ impl Courier {
         }
     }
 
-    /// Sends a vote to one server, in place of any that is still on its way there.
+    /// Sends a vote to a peer, replacing any vote that is still pending for it.
     pub fn send(&mut self, to: ServerId, ballot: Ballot, now: Mono, out: &mut Out<Effect>) {
         self.tags += 1;
         let tag = self.tags;
@@ -63,19 +62,19 @@ impl Courier {
         self.try_again(to, now, out);
     }
 
-    /// When to call [`Courier::on_timer`].
+    /// Returns when [`UdpMessenger::on_timer`] must be called next.
     pub fn deadline(&self) -> Option<Mono> {
         self.letters.values().map(|letter| letter.until).min()
     }
 
-    /// The deadline has come. Votes of older rounds than this are given up.
+    /// Retransmits overdue votes. A vote from an earlier round is dropped after its last attempt.
     pub fn on_timer(&mut self, now: Mono, round: ElectionEpoch, out: &mut Out<Effect>) {
         let late = self.letters.iter().filter(|(_, letter)| now >= letter.until);
         for to in late.map(|(to, _)| *to).collect::<Vec<_>>() {
             let Some(letter) = self.letters.get_mut(&to) else { continue };
             letter.attempts += 1;
             if letter.attempts == PUSH_ATTEMPTS {
-                // As if it were sent for the first time.
+                // Start over with a new challenge.
                 letter.attempts = 0;
                 letter.challenge = None;
                 if letter.ballot.vote.election_epoch != round {
@@ -86,8 +85,9 @@ impl Courier {
         }
     }
 
-    /// A datagram. `mine` is what this server does and votes, for the answer. Returns a vote to be
-    /// judged: a notification's, or that of a server that acknowledged and does not look any more.
+    /// Handles a datagram. `mine` is this server's state and vote, used in the reply. Returns the
+    /// vote to process, if any: that of a notification, or of an ACK from a peer that is no longer
+    /// LOOKING.
     pub fn on_push(
         &mut self,
         now: Mono,
@@ -147,7 +147,7 @@ impl Courier {
         self.given.get(&to)?.get(&tag).copied()
     }
 
-    /// The next attempt: for the challenge, or with it.
+    /// Requests a challenge if one is needed, and otherwise sends the vote.
     fn try_again(&mut self, to: ServerId, now: Mono, out: &mut Out<Effect>) {
         let Some(letter) = self.letters.get_mut(&to) else { return };
         if !self.with_challenge || letter.challenge.is_some() {
@@ -197,7 +197,7 @@ mod tests {
     fn pushed(out: &mut Out<Effect>) -> Vec<Push> {
         let effects = core::mem::take(&mut out.effects);
         let push = |effect| match effect {
-            Effect::Datagram { bytes, .. } => Push::decode(&bytes).expect("it is one of ours"),
+            Effect::Datagram { bytes, .. } => Push::decode(&bytes).expect("valid datagram"),
             other => panic!("{other:?}"),
         };
         effects.into_iter().map(push).collect()
@@ -211,17 +211,21 @@ mod tests {
     }
 
     #[test]
-    fn a_vote_goes_behind_its_challenge_and_is_acknowledged() {
+    fn vote_is_sent_after_challenge_and_acknowledged() {
         let (mut me, mut other) = (Courier::new(true), Courier::new(true));
         let out = &mut Out::new(false);
         let mine = ballot(PeerState::Looking, 1);
         me.send(OTHER, mine, Mono(0), out);
-        let [request] = pushed(out)[..] else { panic!("one request") };
-        let (None, challenge) = give(&mut other, ME, request) else { panic!("no vote") };
-        let (None, vote) = give(&mut me, OTHER, challenge[0]) else { panic!("no vote") };
+        let [request] = pushed(out)[..] else { panic!("expected exactly one request") };
+        let (None, challenge) = give(&mut other, ME, request) else {
+            panic!("expected no vote yet")
+        };
+        let (None, vote) = give(&mut me, OTHER, challenge[0]) else {
+            panic!("expected no vote yet")
+        };
         let (told, ack) = give(&mut other, ME, vote[0]);
         assert_eq!(told, Some(mine));
-        // It comes from a server that follows: its vote counts, too.
+        // The ACK comes from a follower, so its vote also counts.
         let (told, nothing) = give(&mut me, OTHER, ack[0]);
         assert_eq!(told, Some(ballot(PeerState::Following, 3)));
         assert!(nothing.is_empty());
@@ -229,7 +233,7 @@ mod tests {
     }
 
     #[test]
-    fn a_guessed_challenge_is_not_believed() {
+    fn rejects_wrong_challenge() {
         let mut other = Courier::new(true);
         let Ballot { state, vote } = ballot(PeerState::Looking, 1);
         let forged = Push::Notification { tag: 7, state, vote, challenge: 99 };
@@ -237,21 +241,21 @@ mod tests {
         let (_, given) = give(&mut other, ME, Push::ChallengeRequest { tag: 7, state });
         assert!(matches!(given[0], Push::Challenge { tag: 7, .. }));
         assert_eq!(give(&mut other, ME, forged), (None, Vec::new()));
-        // Without challenges everybody is believed.
+        // With challenges disabled, every sender is trusted.
         let (told, ack) = give(&mut Courier::new(false), ME, forged);
         assert_eq!(told, Some(Ballot { state, vote }));
         assert!(matches!(ack[..], [Push::Ack { tag: 7, .. }]));
     }
 
     #[test]
-    fn three_attempts_then_anew_while_the_round_lasts() {
+    fn retransmits_with_backoff_until_round_ends() {
         let mut me = Courier::new(false);
         let out = &mut Out::new(false);
         me.send(OTHER, ballot(PeerState::Looking, 1), Mono(0), out);
         let mut waits = Vec::new();
         let mut now = Mono(0);
         for _ in 0..4 {
-            let until = me.deadline().expect("it is not acknowledged");
+            let until = me.deadline().expect("vote is still pending");
             waits.push((until.0 - now.0) / 1000);
             now = until;
             me.on_timer(now, ElectionEpoch(1), out);
@@ -259,13 +263,13 @@ mod tests {
         assert_eq!(waits, [100, 1000, 10_000, 100]);
         assert_eq!(pushed(out).len(), 5);
         for _ in 0..2 {
-            me.on_timer(me.deadline().expect("still there"), ElectionEpoch(2), out);
+            me.on_timer(me.deadline().expect("vote is still pending"), ElectionEpoch(2), out);
         }
         assert_eq!(me.deadline(), None);
     }
 
     #[test]
-    fn challenges_are_forgotten_in_the_end() {
+    fn evicts_oldest_challenge() {
         let mut other = Courier::new(true);
         let state = PeerState::Looking;
         for tag in 0..=CHALLENGES_KEPT as u64 {

@@ -1,9 +1,9 @@
-//! Fast Leader Election, the usual one: what a server makes of each vote that it hears.
+//! Fast Leader Election, the default algorithm: processes each received vote.
 //!
-//! A pure state machine: it says what to send and when to wake it; the connections are
-//! [`super::mesh`]'s, the receive queue and the role change are the peer's.
-//! Source: ZooKeeper's `FastLeaderElection.lookForLeader`; the reading of votes of servers that
-//! already lead or follow is ZOOKEEPER-1732, 1805, 1818.
+//! This is a pure state machine that returns the messages to send and its next deadline.
+//! [`super::connections`] manages the connections; the peer owns the receive queue and the role
+//! change. Source: ZooKeeper's `FastLeaderElection.lookForLeader`. For votes from servers that
+//! already lead or follow, see ZOOKEEPER-1732, 1805 and 1818.
 
 use alloc::vec::Vec;
 
@@ -19,17 +19,17 @@ use crate::trace::{Event, Reason, Verdict};
 use crate::types::{ElectionEpoch, Mono, ServerId};
 use crate::wire::election::{PeerState, Vote};
 
-/// An election under way at one server.
+/// One server's state in an ongoing Fast Leader Election.
 #[derive(Clone, Debug, Hash)]
 pub struct FastElection {
     me: ServerId,
     quorums: Quorums,
-    /// The vote this server started with; what a newer round is compared to.
+    /// This server's initial vote, against which votes from a newer round are compared.
     own: Vote,
     votes: Votes,
-    /// By what a server leads that goes by another configuration than this one.
+    /// The quorums of each peer whose configuration differs from the local one.
     others: SortedMap<ServerId, Quorums>,
-    /// By what the last epochs were led.
+    /// The quorums of the configurations used in the most recent epochs.
     last: Vec<Quorums>,
     interval_ms: u64,
     /// The peers that answered as leader or follower, and so did not count this server's vote.
@@ -38,8 +38,8 @@ pub struct FastElection {
 }
 
 impl FastElection {
-    /// Begins a round. `own` names this server, its last logged zxid and currentEpoch, and the
-    /// round; an observer proposes nobody.
+    /// Starts a round. `own` holds this server's id, last logged zxid, currentEpoch and the round.
+    /// An observer proposes no candidate.
     pub fn start(
         me: ServerId,
         quorums: Quorums,
@@ -65,17 +65,17 @@ impl FastElection {
         self.dropped_by = on.then(SortedSet::new);
     }
 
-    /// What was told so far.
+    /// Returns the votes received so far.
     pub fn votes(&self) -> &Votes {
         &self.votes
     }
 
-    /// The round.
+    /// Returns the current election round (`logicalclock`).
     pub fn round(&self) -> ElectionEpoch {
         self.votes.proposal.election_epoch
     }
 
-    /// The voters whose votes of this round equal the proposal.
+    /// Returns the voters whose vote in this round equals the proposal.
     pub fn agreeing(&self) -> Vec<ServerId> {
         self.votes
             .received
@@ -87,7 +87,7 @@ impl FastElection {
             .collect()
     }
 
-    /// The deadline has come.
+    /// Resends the proposal, or ends the election, when the deadline expires.
     pub fn on_timer(&mut self, now: Mono) -> Option<ElectionEffect> {
         match self.votes.wait {
             Wait::Gathering { until } if now >= until => {
@@ -96,7 +96,7 @@ impl FastElection {
                 Some(ElectionEffect::Nudge)
             }
             Wait::Finalizing { until } if now >= until => {
-                // If nobody knows where that server is, this one goes on gathering.
+                // Keep collecting votes in case the elected leader's address is unknown.
                 self.votes.gather(now.plus_ms(self.interval_ms));
                 Some(ElectionEffect::Elected(self.votes.proposal))
             }
@@ -104,25 +104,26 @@ impl FastElection {
         }
     }
 
-    /// By what each server would lead that goes by another configuration than this one.
+    /// Sets the quorums of the peers whose configuration differs from the local one.
     pub fn hear_of(&mut self, others: SortedMap<ServerId, Quorums>) {
         self.others = others;
     }
 
-    /// By what the last epochs were led, as far as this server was there.
+    /// Sets the quorums of the most recent epochs that this server took part in.
     pub fn come_from(&mut self, last: Vec<Quorums>) {
         self.last = last;
     }
 
-    /// The quorums of all who are connected, the own ones first. While files differ, who may be
-    /// elected must not depend on the own one: the best candidate would get no quorum then.
+    /// Returns the local quorums, followed by those of connected peers. While configurations
+    /// differ, eligibility must not depend on the local one alone, or the best candidate could miss
+    /// a quorum.
     fn everybodys(&self) -> impl Iterator<Item = &Quorums> {
         core::iter::once(&self.quorums).chain(self.others.values())
     }
 
-    /// Whether anybody who is connected has a line for whom it proposes. That it had one in a
-    /// former configuration is not enough: others may never have heard of it, and would wait for
-    /// ever.
+    /// Returns whether the proposed candidate is a voter in the local or a connected peer's
+    /// configuration. A former configuration is not enough: other servers may not know the
+    /// candidate and would wait forever.
     pub fn knows_its_candidate(&self) -> bool {
         let leader = self.votes.proposal.leader;
         !leader.is_named()
@@ -134,7 +135,7 @@ impl FastElection {
         self.everybodys().any(|quorums| quorums.is_electable(sid))
     }
 
-    /// Judges one notification of the voter `from`, this server's own included.
+    /// Processes a notification from `from`, which may be this server.
     pub fn on_notification(
         &mut self,
         policy: &Policy,
@@ -165,7 +166,7 @@ impl FastElection {
     ) -> Verdict {
         let is_voter = |sid: ServerId| self.everybodys().any(|quorums| quorums.is_voter(sid));
         let is_settled = matches!(ballot.state, PeerState::Following | PeerState::Leading);
-        // Whoever has a leader may be of a configuration that this server does not know yet.
+        // A server that already has a leader may use a configuration that is not known here yet.
         let is_heard = is_settled && policy.hears_strangers;
         if !(is_heard || is_voter(from) && is_voter(ballot.vote.leader)) {
             return Verdict::NotVoter;
@@ -219,8 +220,8 @@ impl FastElection {
         verdict
     }
 
-    /// A newer round: what was counted in the old one says nothing. The own *first* vote is what
-    /// the newcomer is compared to, not the one adopted in the old round.
+    /// Joins a newer round and discards the old round's votes. `vote` is compared with this
+    /// server's *initial* vote, not with the one adopted in the old round.
     fn join_round(&mut self, vote: Vote, asks: &mut Vec<ElectionEffect>, out: &mut Out<Effect>) {
         self.votes.received.clear();
         self.own.election_epoch = vote.election_epoch;
@@ -229,7 +230,7 @@ impl FastElection {
         self.votes.propose(best, Reason::Round, asks, out);
     }
 
-    /// Counts the votes that equal the proposal and decides how long to wait on.
+    /// Counts the votes for the proposal, and ends the election or starts `finalizeWait`.
     fn tally(
         &mut self,
         policy: &Policy,
@@ -244,18 +245,19 @@ impl FastElection {
             }
             return;
         }
-        // Who goes by another configuration may know of more who vote.
+        // A peer with a different configuration may know of more voters.
         let all = agree.len() == self.quorums.voters().len() && self.others.is_empty();
         if all || !policy.waits_for_better_votes {
-            // Nobody is left who could name a better one.
+            // All voters agree, so no better vote can arrive.
             asks.push(ElectionEffect::Elected(self.votes.proposal));
             return;
         }
         self.votes.finalize(agree, now.plus_ms(FINALIZE_WAIT_MS), out);
     }
 
-    /// The sender leads or follows already: join it if a quorum says the same and the leader
-    /// itself confirms, so that nobody elects a dead leader whom others still quote.
+    /// Processes a vote from a server that already leads or follows. This server joins only if a
+    /// quorum agrees and the leader itself confirms, so that stale votes cannot elect a dead
+    /// leader.
     fn judge_established(
         &mut self,
         policy: &Policy,
@@ -287,10 +289,10 @@ impl FastElection {
         let is_same = |ballot: &Ballot| same_choice(policy, ballot, claim);
         let agree = votes.iter().filter(|(_, ballot)| is_same(ballot)).map(|(sid, _)| *sid);
         let is_quorum = |of: &Quorums| of.is_quorum_in_force(policy, agree.clone());
-        // By a configuration that is only proposed, a server that was alone in seeing it could
-        // never come back (unlike Java). The leader counts for itself.
-        // Whoever leads by another configuration may not be established, and never be: who was
-        // there when the last epoch began joins only if that makes a quorum of that one.
+        // Unlike ZooKeeper, ignore a proposed configuration here: a server that alone has seen it
+        // could never rejoin. The leader checks its own quorum. A leader with a different
+        // configuration may never become established, so a server from the last epoch joins it only
+        // if that forms a quorum of the last epoch's configuration.
         let is_later = claim.vote.peer_epoch > self.own.peer_epoch;
         let with_me = agree.clone().filter(|sid| *sid != self.me).chain([self.me]);
         let would_be = |last: &Quorums| last.is_quorum_in_force(policy, with_me.clone());
@@ -300,7 +302,7 @@ impl FastElection {
             && (self.leader_confirms(votes, &claim.vote) || !policy.asks_the_leader)
     }
 
-    /// Whether this server says itself that it leads.
+    /// Returns whether `leader` has itself reported the LEADING state.
     pub fn is_led_by(&self, leader: ServerId) -> bool {
         let leads = |votes: &SortedMap<ServerId, Ballot>| {
             votes.get(&leader).is_some_and(|ballot| ballot.state == PeerState::Leading)
@@ -316,8 +318,8 @@ impl FastElection {
     }
 }
 
-/// Whether two ballots choose the same leader. Members of an established ensemble may differ in
-/// zxid and round, so among them only leader and epoch count (ZOOKEEPER-1805).
+/// Returns whether two votes choose the same leader. Members of an established ensemble may differ
+/// in zxid and round, so only their leader and epoch are compared (ZOOKEEPER-1805).
 fn same_choice(policy: &Policy, a: &Ballot, b: &Ballot) -> bool {
     let is_looking = a.state == PeerState::Looking || b.state == PeerState::Looking;
     if is_looking || !policy.joins_by_leader_and_epoch {
@@ -358,7 +360,7 @@ mod tests {
     }
 
     #[test]
-    fn a_quorum_waits_for_a_better_vote_and_then_decides() {
+    fn quorum_waits_for_better_vote_before_deciding() {
         let own = vote(2, 1, 0, 5);
         let mut election = start(2, 3, own);
         assert!(hear(&mut election, 2, looking(own)).is_empty());
@@ -378,7 +380,7 @@ mod tests {
     }
 
     #[test]
-    fn nobody_is_waited_for_once_all_agree() {
+    fn decides_immediately_when_all_agree() {
         let own = vote(3, 1, 0, 5);
         let mut election = start(3, 3, own);
         hear(&mut election, 3, looking(own));
@@ -387,9 +389,9 @@ mod tests {
     }
 
     #[test]
-    fn a_newer_round_clears_the_tally_and_compares_with_the_own_first_vote() {
+    fn newer_round_resets_tally_and_proposal() {
         let mut election = start(1, 3, vote(1, 3, 1, 9));
-        // Adopted in round 3, and worth nothing in round 5.
+        // Adopted in round 3, but discarded in round 5.
         hear(&mut election, 2, looking(vote(2, 3, 2, 9)));
         assert_eq!(election.votes().proposal.leader, ServerId(2));
         hear(&mut election, 3, looking(vote(3, 5, 1, 2)));
@@ -411,7 +413,7 @@ mod tests {
     }
 
     #[test]
-    fn an_older_round_is_answered_and_not_counted() {
+    fn answers_but_does_not_count_older_round() {
         let mut election = start(2, 3, vote(2, 5, 1, 9));
         let asks = hear(&mut election, 1, looking(vote(1, 3, 1, 9)));
         assert_eq!(asks, [ElectionEffect::SendTo(ServerId(1))]);
@@ -419,18 +421,18 @@ mod tests {
     }
 
     #[test]
-    fn a_running_ensemble_is_joined_only_when_its_leader_says_so_itself() {
+    fn joins_ensemble_only_after_leader_confirms() {
         let mut election = start(3, 3, vote(3, 1, 0, 9));
         let theirs = vote(2, 7, 2, 1);
         let follower = Ballot { state: PeerState::Following, vote: theirs };
         assert!(hear(&mut election, 1, follower).is_empty());
-        // Round and zxid of its members may differ (ZOOKEEPER-1805).
+        // Members of a running ensemble may report different rounds and zxids (ZOOKEEPER-1805).
         let leader = Ballot { state: PeerState::Leading, vote: vote(2, 8, 2, 4) };
         assert_eq!(hear(&mut election, 2, leader), [ElectionEffect::Elected(leader.vote)]);
     }
 
     #[test]
-    fn a_dead_leader_whom_others_still_quote_is_not_elected() {
+    fn stale_votes_do_not_elect_dead_leader() {
         let mut election = start(4, 5, vote(4, 1, 1, 9));
         let quoted = Ballot { state: PeerState::Following, vote: vote(3, 2, 1, 1) };
         for sid in [1, 2, 5] {
@@ -438,7 +440,7 @@ mod tests {
         }
     }
 
-    /// Servers 1 and 2 weigh 1, and 3 nothing.
+    /// Starts an election in which servers 1 and 2 have weight 1 and server 3 has weight 0.
     fn weighted(me: i64, own: Vote) -> FastElection {
         let seat = |sid| Seat { group: GroupId(1), weight: u32::from(sid < 3) };
         let quorums = Quorums::new((1..=3).map(|sid| (ServerId(sid), seat(sid))).collect());
@@ -446,13 +448,13 @@ mod tests {
     }
 
     #[test]
-    fn who_weighs_nothing_is_neither_elected_nor_waited_for() {
+    fn zero_weight_server_is_not_elected_or_counted() {
         let (ahead, own) = (vote(3, 1, 2, 9), vote(2, 1, 0, 5));
         let mut election = weighted(2, own);
         hear(&mut election, 2, looking(own));
         assert!(hear(&mut election, 3, looking(ahead)).is_empty());
         assert!(hear(&mut election, 3, looking(own)).is_empty());
-        assert!(!election.votes().is_deciding(), "its vote counts nothing");
+        assert!(!election.votes().is_deciding(), "a vote with weight 0 must not count");
         hear(&mut election, 1, looking(own));
         assert_eq!(election.votes().proposal, own);
 
@@ -462,7 +464,7 @@ mod tests {
     }
 
     #[test]
-    fn a_candidate_that_only_a_former_file_names_is_given_up_when_it_goes() {
+    fn drops_removed_candidate_when_it_disconnects() {
         let voters = |count: i64| Quorums::majority((1..=count).map(ServerId));
         let quorums = voters(2).beside(voters(3));
         let own = vote(1, 1, 1, 5);
@@ -473,11 +475,11 @@ mod tests {
         assert_eq!(election.votes().proposal.leader, ServerId(3));
         assert!(election.knows_its_candidate());
         election.hear_of(SortedMap::new());
-        assert!(!election.knows_its_candidate(), "server 2 may never have heard of it");
+        assert!(!election.knows_its_candidate(), "server 2 may not know the candidate");
     }
 
     #[test]
-    fn who_has_no_vote_is_not_counted() {
+    fn ignores_non_voters() {
         let mut election = start(1, 3, vote(1, 1, 0, 5));
         assert!(hear(&mut election, 9, looking(vote(1, 1, 0, 5))).is_empty());
         assert!(hear(&mut election, 2, looking(vote(9, 1, 7, 9))).is_empty());

@@ -1,9 +1,8 @@
-//! The connections between all servers on their election ports: one for each pair.
+//! Manages the election connections, one for each pair of servers.
 //!
-//! Of a pair, the connection that the server with the greater number opened is kept. Each peer
-//! has room for one message that waits, and the newest wins: an older vote is worthless. When a
-//! connection stands again, the last message is sent again.
-//! Source: ZooKeeper's `QuorumCnxManager`. Not here: what the votes mean.
+//! Each pair keeps the connection opened by the server with the higher id. Each peer has a send
+//! queue of one message, in which a newer vote replaces an older one. After a reconnect the last
+//! message is sent again. Source: ZooKeeper's `QuorumCnxManager`.
 
 use bytes::Bytes;
 
@@ -14,31 +13,32 @@ use crate::sorted::SortedMap;
 use crate::types::{ConnId, ServerId};
 use crate::wire::election::InitialMessage;
 
-/// All connections of the election port of one server.
+/// One server's election connections to all its peers.
 #[derive(Clone, Debug, Hash)]
 pub struct Mesh {
     me: ServerId,
     greeting: Bytes,
     links: SortedMap<ServerId, Link>,
-    /// The versions of the configuration in force and of the next one, as it knows them.
+    /// The versions of the active and the proposed configuration that the links were built from.
     knows: (u64, Option<u64>),
 }
 
 #[derive(Clone, Debug, Hash)]
 struct Link {
-    /// Where it is by the configuration, or by its own word if that has no line for it.
+    /// The peer's configured address, or its advertised address if it is not in the configuration.
     address: HostPort,
-    /// Where it is by its greeting, if that is another place: it has moved, or what it says of
-    /// itself makes no sense from here.
+    /// The address from the peer's initial message, if it differs from `address`. Either the peer
+    /// has moved, or that address is not reachable from here.
     greeted: Option<HostPort>,
-    /// Whether that place is called next; each call that fails makes it the other one's turn.
+    /// Whether to dial the advertised address next. Each failed attempt switches to the other
+    /// address.
     calls_greeted: bool,
-    /// True if the configuration has no line for it.
+    /// Whether the peer is missing from the configuration.
     is_stranger: bool,
     wire: Wire,
-    /// The message that waits for the connection or for room on it.
+    /// The message to send once the connection is established and drained.
     waiting: Option<Bytes>,
-    /// The last message handed to a connection.
+    /// The last message sent, which is repeated after a reconnect.
     last_sent: Option<Bytes>,
 }
 
@@ -46,7 +46,7 @@ struct Link {
 enum Wire {
     Down,
     Dialing(ConnId),
-    /// `sent` and `drained` count bytes since the connection stands.
+    /// `sent` and `drained` count bytes since the connection was established.
     Up {
         conn: ConnId,
         sent: u64,
@@ -55,7 +55,7 @@ enum Wire {
 }
 
 impl Mesh {
-    /// No connection yet.
+    /// Creates a disconnected link for each peer in the configurations.
     pub fn new(
         me: ServerId,
         own: &ServerEntry,
@@ -68,13 +68,13 @@ impl Mesh {
         Mesh { me, greeting, links, knows: versions(current, next) }
     }
 
-    /// The versions of the configurations that it knows.
+    /// Returns the versions of the active and the proposed configuration.
     pub fn knows(&self) -> (u64, Option<u64>) {
         self.knows
     }
 
-    /// The ensemble changes: new peers are called, those that are in no configuration any more
-    /// are cut off, and so are those whose address is another one.
+    /// Applies a configuration change: connects to new peers, and disconnects peers that were
+    /// removed or whose address changed.
     pub fn reconfigure(
         &mut self,
         own: &ServerEntry,
@@ -99,7 +99,7 @@ impl Mesh {
         }
     }
 
-    /// Queues a message for `to` in place of any that waits, and connects if need be.
+    /// Queues a message for `to`, replacing any queued one, and connects if necessary.
     pub fn send(
         &mut self,
         to: ServerId,
@@ -113,19 +113,19 @@ impl Mesh {
         link.dial(next_conn, out);
     }
 
-    /// Connects to every peer to which no connection stands.
+    /// Connects to every disconnected peer.
     pub fn connect_all(&mut self, next_conn: &mut u64, out: &mut Out<Effect>) {
         for link in self.links.values_mut() {
             link.dial(next_conn, out);
         }
     }
 
-    /// True if to some peer nothing waits any more: something was delivered (`haveDelivered`).
+    /// Returns whether at least one peer's send queue is empty (`haveDelivered`).
     pub fn has_delivered(&self) -> bool {
         self.links.values().any(|link| link.waiting.is_none())
     }
 
-    /// A connection that was dialed stands.
+    /// Handles an established outgoing connection by sending the initial message.
     pub fn on_dialed(&mut self, conn: ConnId, out: &mut Out<Effect>) {
         let Some((sid, link)) =
             self.links.iter_mut().find(|(_, link)| link.wire == Wire::Dialing(conn))
@@ -137,7 +137,7 @@ impl Mesh {
         let length = greeting.len() as u64;
         out.push(Effect::Send { conn, message: greeting.into() });
         if *sid > self.me {
-            // The greater number's connection is the one that is kept: it calls back.
+            // Only the connection from the higher id is kept, so the peer will connect back.
             link.wire = Wire::Down;
             out.push(Effect::Disconnect { conn });
             return;
@@ -146,8 +146,8 @@ impl Mesh {
         link.resume(out);
     }
 
-    /// A caller said who it is. Returns its number if the connection is kept. `strangers` are
-    /// servers that may join: they are heard, and answered at the address that they name.
+    /// Handles a peer's initial message. Returns the peer's id if the connection is kept. With
+    /// `allow_unknown`, servers outside the configuration are accepted at their advertised address.
     pub fn on_greeting(
         &mut self,
         conn: ConnId,
@@ -163,7 +163,7 @@ impl Mesh {
         }
         let known = self.links.get_mut(&sid);
         let Some(link) = known.filter(|_| sid != self.me) else {
-            // Nobody of this ensemble, or a second server with this server's own number.
+            // The peer is not a member of this ensemble, or it uses this server's id.
             out.push(Effect::Disconnect { conn });
             return None;
         };
@@ -179,8 +179,8 @@ impl Mesh {
         Some(sid)
     }
 
-    /// There is a server that the configuration has no line for. Of those that nothing connects,
-    /// one makes room if there are too many: nobody who comes is kept out by who is gone.
+    /// Adds a link to a server that is not in the configuration. If the table is full, a
+    /// disconnected unknown peer is evicted, so that stale entries cannot lock out new servers.
     pub fn know(&mut self, sid: ServerId, address: &HostPort) {
         if sid == self.me || self.links.contains_key(&sid) {
             return;
@@ -194,7 +194,7 @@ impl Mesh {
         self.links.insert(sid, Link { is_stranger: true, ..Link::new(address.clone()) });
     }
 
-    /// The driver's socket took bytes.
+    /// Records flushed bytes and sends the queued message, if any.
     pub fn on_drained(&mut self, conn: ConnId, through: u64, out: &mut Out<Effect>) {
         let Some(link) = self.links.values_mut().find(|link| link.conn() == Some(conn)) else {
             return;
@@ -205,8 +205,8 @@ impl Mesh {
         link.flush(out);
     }
 
-    /// A connection ended or could not be opened. The next message connects again. Returns whose
-    /// it was.
+    /// Handles a failed or closed connection and returns the peer's id. The next message
+    /// reconnects.
     pub fn on_down(&mut self, conn: ConnId) -> Option<ServerId> {
         let mut links = self.links.iter_mut();
         let (sid, link) = links.find(|(_, link)| link.conn() == Some(conn))?;
@@ -217,14 +217,14 @@ impl Mesh {
         Some(*sid)
     }
 
-    /// Whose connection this is.
+    /// Returns the id of the peer on `conn`.
     pub fn peer_of(&self, conn: ConnId) -> Option<ServerId> {
         let mut links = self.links.iter();
         links.find(|(_, link)| link.conn() == Some(conn)).map(|(sid, _)| *sid)
     }
 }
 
-/// The servers of both configurations, at the address of the one in force if it has them.
+/// Returns the peers of both configurations, preferring the address in the active one.
 fn others<'a>(
     me: ServerId,
     current: &'a Ensemble,
@@ -252,7 +252,7 @@ impl Link {
         }
     }
 
-    /// It says where it is. A call to another place is given up.
+    /// Records the peer's advertised address, and closes the connection if it has changed.
     fn is_at(&mut self, greeted: Option<&HostPort>, out: &mut Out<Effect>) {
         let greeted = greeted.filter(|greeted| **greeted != self.address).cloned();
         if self.greeted != greeted {
@@ -273,7 +273,7 @@ impl Link {
         if self.wire != Wire::Down {
             return;
         }
-        // As `Shared::take_conn` counts: both name connections of one server.
+        // Shares its counter with `Context::next_conn_id`, so that connection ids are unique.
         *next_conn += 1;
         let conn = ConnId::outgoing(*next_conn);
         self.wire = Wire::Dialing(conn);
@@ -282,7 +282,7 @@ impl Link {
         out.push(Effect::Connect { conn, port: PortKind::Election, addr });
     }
 
-    /// Ends what stands. A dial under way is kept if the peer only asked to be called back.
+    /// Closes the connection. With `keep_dialing`, a connection attempt in progress continues.
     fn hang_up(&mut self, keep_dialing: bool, out: &mut Out<Effect>) {
         match self.wire {
             Wire::Down => {}
@@ -294,7 +294,7 @@ impl Link {
         }
     }
 
-    /// A connection stands: what waits goes out, or else the last message once more.
+    /// Sends the queued message on a new connection, or repeats the last one.
     fn resume(&mut self, out: &mut Out<Effect>) {
         if self.waiting.is_none() {
             self.waiting = self.last_sent.clone();

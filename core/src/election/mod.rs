@@ -1,7 +1,7 @@
-//! Leader election: the decision, and what carries the votes.
+//! Leader election algorithms and their transports.
 //!
-//! Servers run [`fast`] over the connections of [`mesh`]. The two older algorithms live here for
-//! simulations: [`polling`] asks, [`pushing`] tells by the datagrams of [`courier`].
+//! Servers run [`fast`] over the TCP links in [`connections`]. ZooKeeper's two older algorithms are
+//! available in simulations only: [`polling`], and [`auth_fast`] over [`udp_messenger`].
 
 pub mod courier;
 pub mod fast;
@@ -22,48 +22,49 @@ use polling::PollingElection;
 use pushing::PushingElection;
 use votes::Votes;
 
-/// What one server said of itself and its vote.
+/// A vote together with the state of the server that sent it.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Hash)]
 pub struct Ballot {
-    /// Its state when it sent.
+    /// The sender's state.
     pub state: PeerState,
-    /// Its vote.
+    /// The sender's vote.
     pub vote: Vote,
 }
 
-/// What an election asks of its surroundings.
+/// An action that the election asks the peer to perform.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum ElectionEffect {
     /// Send the current proposal to every voter, this server included.
     SendToAll,
-    /// Send the current proposal to one server that lags behind.
+    /// Send the current proposal to a server that is in an older round.
     SendTo(ServerId),
-    /// Nothing came for a whole interval: send again, or connect again if nothing could be sent.
+    /// The notification interval expired: resend the proposal, or reconnect if nothing was
+    /// delivered.
     Nudge,
-    /// Ask a voter whom it votes for.
+    /// Ask a voter for its vote.
     Poll {
-        /// The voter.
+        /// The voter to ask.
         whom: ServerId,
-        /// Comes back in the answer.
+        /// The request id, which the response echoes.
         xid: i32,
     },
-    /// It is over.
+    /// The election ended with this vote.
     Elected(Vote),
 }
 
-/// An election under way at one server, by any algorithm.
+/// One server's state in an ongoing election, with any algorithm.
 #[derive(Clone, Debug, Hash)]
 pub enum Election {
-    /// `electionAlg=3`.
+    /// `FastLeaderElection` (`electionAlg=3`).
     Fast(FastElection),
-    /// `electionAlg=0`.
+    /// `LeaderElection` (`electionAlg=0`).
     Polling(PollingElection),
-    /// `electionAlg=1` and `2`.
+    /// `AuthFastLeaderElection` (`electionAlg=1` and `2`).
     Pushing(PushingElection),
 }
 
 impl Election {
-    /// What was told so far; nothing is where everybody is asked.
+    /// Returns the votes received so far, or `None` for the polling algorithm.
     fn votes(&self) -> Option<&Votes> {
         match self {
             Election::Fast(election) => Some(election.votes()),
@@ -72,7 +73,7 @@ impl Election {
         }
     }
 
-    /// The vote that this server proposes now.
+    /// Returns the vote that this server currently proposes.
     pub fn proposal(&self) -> Vote {
         match self {
             Election::Fast(election) => election.votes().proposal,
@@ -81,7 +82,7 @@ impl Election {
         }
     }
 
-    /// The latest votes of this round or poll, by voter.
+    /// Returns each voter's latest vote in this round or poll.
     pub fn received(&self) -> SortedMap<ServerId, Ballot> {
         match self {
             Election::Fast(election) => election.votes().received.clone(),
@@ -93,13 +94,13 @@ impl Election {
         }
     }
 
-    /// The latest votes of servers that lead or follow, by voter. A poll's answer does not say
-    /// what its sender does.
+    /// Returns the latest votes of servers that already lead or follow. Empty for the polling
+    /// algorithm, whose responses do not include the sender's state.
     pub fn out_of_election(&self) -> SortedMap<ServerId, Ballot> {
         self.votes().map(|votes| votes.out_of_election.clone()).unwrap_or_default()
     }
 
-    /// The voters whose latest votes equal the proposal.
+    /// Returns the voters whose latest vote equals the proposal.
     pub fn agreeing(&self) -> Vec<ServerId> {
         match self {
             Election::Fast(election) => election.agreeing(),
@@ -112,12 +113,12 @@ impl Election {
         }
     }
 
-    /// True if a quorum agrees and only a better vote could change the outcome.
+    /// Returns whether a quorum agrees, so that only a better vote could change the outcome.
     pub fn is_deciding(&self) -> bool {
         self.votes().is_some_and(Votes::is_deciding)
     }
 
-    /// When to call [`Election::on_timer`].
+    /// Returns when [`Election::on_timer`] must be called next.
     pub fn deadline(&self) -> Mono {
         match self {
             Election::Fast(election) => election.votes().deadline(),
@@ -126,7 +127,7 @@ impl Election {
         }
     }
 
-    /// The deadline has come.
+    /// Handles the expiry of the election's deadline.
     pub fn on_timer(&mut self, now: Mono, out: &mut Out<Effect>) -> Vec<ElectionEffect> {
         match self {
             Election::Fast(election) => election.on_timer(now).into_iter().collect(),

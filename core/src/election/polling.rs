@@ -1,11 +1,10 @@
-//! `LeaderElection`, the first algorithm (`electionAlg=0`): every server asks every voter, one
-//! after the other, whom it votes for, and again a second later, until one candidate has a
-//! majority.
+//! `LeaderElection`, ZooKeeper's original algorithm (`electionAlg=0`). Each server polls all voters
+//! in turn, once per second, until one candidate has a majority.
 //!
-//! A vote is a candidate and its last transaction; it has no round and no epoch, and nobody is told
-//! of a change: so it takes several seconds where [`super::fast`] takes a fraction of one, and it
-//! can prefer a longer history of an older epoch.
-//! Source: `LeaderElection` of releases before 3.6; ZOOKEEPER-569 for votes for the dead.
+//! A vote contains only a candidate and its last zxid, without round or epoch, and vote changes are
+//! not pushed. An election therefore takes seconds where [`super::fast`] takes a fraction of one,
+//! and can prefer a longer history from an older epoch. Source: `LeaderElection` in releases before
+//! 3.6; ZOOKEEPER-569 for votes for dead servers.
 
 use alloc::vec::Vec;
 
@@ -17,51 +16,51 @@ use crate::trace::{Event, Reason, Verdict};
 use crate::types::{Mono, ServerId, Zxid};
 use crate::wire::election::{PeerState, Vote};
 
-/// Whom a server names, and how far that one is.
+/// A candidate and its last zxid.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Hash)]
 pub struct Candidate {
-    /// Its last transaction; the greatest wins.
+    /// The candidate's last zxid. The highest wins.
     pub zxid: Zxid,
-    /// Who; among equals the greatest number wins.
+    /// The candidate's server id. The highest breaks a tie.
     pub leader: ServerId,
 }
 
-/// An election under way at one server.
+/// One server's state in an ongoing polling election.
 #[derive(Clone, Debug, Hash)]
 pub struct PollingElection {
     me: ServerId,
     voters: SortedSet<ServerId>,
     own: Vote,
     proposal: Vote,
-    /// Answers carry it back; those of an earlier election do not have it.
+    /// The request id that responses must echo. It filters out responses from earlier elections.
     xid: i32,
-    /// What this poll has brought, by who said it.
+    /// The responses to the current poll, by voter.
     heard: SortedMap<ServerId, Candidate>,
     stage: Stage,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Hash)]
 enum Stage {
-    /// Until then for the answer of this one.
+    /// Waiting for one voter's response.
     Asking { whom: ServerId, until: Mono },
-    /// The next poll is then.
+    /// Waiting for the next poll.
     Pausing { until: Mono },
 }
 
-/// What one poll comes to.
+/// The result of one poll.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 struct Count {
-    /// Votes for servers that answered themselves.
+    /// The number of votes for servers that responded themselves.
     valid: usize,
-    /// The greatest candidate among them.
+    /// The best candidate among the valid votes.
     best: Option<Candidate>,
-    /// The candidate with most votes, and how many.
+    /// The candidate with the most votes, and its vote count.
     first: Option<(Candidate, usize)>,
 }
 
 impl PollingElection {
-    /// Begins to poll. `own` names this server and its last logged zxid; an observer, which is
-    /// asked by nobody, proposes nobody. `xid` is random.
+    /// Starts polling. `own` holds this server's id and last logged zxid; an observer is never
+    /// polled and proposes no candidate. `xid` must be random.
     pub fn start(
         me: ServerId,
         voters: SortedSet<ServerId>,
@@ -73,29 +72,29 @@ impl PollingElection {
         out.milestone(Event::ElectionStarted { round: own.election_epoch });
         out.event(|| Event::VoteChanged { vote: own, reason: Reason::OwnVote });
         let heard = SortedMap::new();
-        // Nobody has been asked: the first poll begins with the first tick, which is due now.
+        // The first poll starts on the first tick, which is due immediately.
         let stage = Stage::Pausing { until: now };
         PollingElection { me, voters, own, proposal: own, xid, heard, stage }
     }
 
-    /// The vote that this server tells whoever asks.
+    /// Returns the vote that this server reports when polled.
     pub fn proposal(&self) -> Vote {
         self.proposal
     }
 
-    /// What this poll has brought so far, as votes.
+    /// Returns the votes received in the current poll.
     pub fn heard(&self) -> impl Iterator<Item = (ServerId, Vote)> {
         self.heard.iter().map(|(sid, candidate)| (*sid, self.vote_for(*candidate)))
     }
 
-    /// When to call [`PollingElection::on_timer`].
+    /// Returns when [`PollingElection::on_timer`] must be called next.
     pub fn deadline(&self) -> Mono {
         match self.stage {
             Stage::Asking { until, .. } | Stage::Pausing { until } => until,
         }
     }
 
-    /// The deadline has come.
+    /// Skips a voter that did not respond in time, or starts the next poll.
     pub fn on_timer(&mut self, now: Mono, out: &mut Out<Effect>) -> Vec<ElectionEffect> {
         if now < self.deadline() {
             return Vec::new();
@@ -109,7 +108,7 @@ impl PollingElection {
         }
     }
 
-    /// An answer; the own vote is asked for like any other.
+    /// Handles a poll response. This server's own vote is counted the same way.
     pub fn on_answer(
         &mut self,
         now: Mono,
@@ -135,7 +134,7 @@ impl PollingElection {
         Vote { leader: candidate.leader, zxid: candidate.zxid, ..self.own }
     }
 
-    /// The next voter's turn, or the count.
+    /// Polls the next voter, or counts the votes if none is left.
     fn ask_after(
         &mut self,
         last: Option<ServerId>,
@@ -152,14 +151,14 @@ impl PollingElection {
         Vec::from([ElectionEffect::Poll { whom, xid: self.xid }])
     }
 
-    /// Everybody was asked: a majority decides, else the own vote becomes the greatest one.
+    /// Ends a poll. A candidate with a majority wins; otherwise this server adopts the best vote.
     fn finish_poll(&mut self, now: Mono, out: &mut Out<Effect>) -> Vec<ElectionEffect> {
         self.stage = Stage::Pausing { until: now.plus_ms(POLL_PAUSE_MS) };
         let Count { valid, best, first } = count(&self.heard);
         let votes = first.map_or(0, |(_, votes)| votes);
         out.event(|| Event::PollEnded { valid: valid as u32, votes: votes as u32 });
         let (Some(best), Some((winner, _))) = (best, first) else {
-            // ZOOKEEPER-569: all named somebody who is not there.
+            // ZOOKEEPER-569: every vote is for a server that did not respond.
             self.propose(self.own, Reason::OwnVote, out);
             return Vec::new();
         };
@@ -182,8 +181,8 @@ impl PollingElection {
     }
 }
 
-/// Counts votes, those only that name a server that answered; of one candidate all have the
-/// greatest zxid that somebody knows.
+/// Counts the votes for servers that responded. Each candidate is credited with the highest zxid
+/// reported for it.
 fn count(heard: &SortedMap<ServerId, Candidate>) -> Count {
     let mut table: SortedMap<ServerId, (Zxid, usize)> = SortedMap::new();
     for Candidate { leader, zxid } in heard.values() {
@@ -238,14 +237,14 @@ mod tests {
     }
 
     #[test]
-    fn it_asks_one_after_the_other_and_takes_over_the_greatest_vote() {
+    fn polls_in_order_and_adopts_best_vote() {
         let out = &mut Out::new(false);
         let mut election = start(1, 5);
         assert_eq!(election.on_timer(Mono(0), out), [poll(2)]);
         assert_eq!(answer(&mut election, 2, candidate(2, 7)), [poll(3)]);
         assert!(answer(&mut election, 3, candidate(3, 7)).is_empty());
         assert_eq!(election.proposal().leader, ServerId(3));
-        // A second later all say so.
+        // One second later, all voters agree.
         let next = election.deadline();
         assert_eq!(next, Mono(1).plus_ms(POLL_PAUSE_MS));
         assert_eq!(election.on_timer(next, out), [poll(2)]);
@@ -255,20 +254,20 @@ mod tests {
     }
 
     #[test]
-    fn half_of_the_votes_elect_nobody() {
+    fn no_leader_without_majority() {
         let out = &mut Out::new(false);
         let mut election = start_among(5, 1, 5);
         assert_eq!(election.on_timer(Mono(0), out), [poll(2)]);
         answer(&mut election, 2, candidate(3, 7));
         answer(&mut election, 3, candidate(3, 7));
         answer(&mut election, 4, candidate(4, 7));
-        // Two of five for S3: not elected, but S4's vote is the greatest.
+        // S3 has two of five votes and is not elected. S4 is the best candidate.
         assert_eq!(answer(&mut election, 5, candidate(5, 5)), []);
         assert_eq!(election.proposal().leader, ServerId(4));
     }
 
     #[test]
-    fn votes_for_who_does_not_answer_are_dropped() {
+    fn drops_votes_for_unresponsive_server() {
         let out = &mut Out::new(false);
         let mut election = start(1, 5);
         election.on_timer(Mono(0), out);
@@ -276,12 +275,12 @@ mod tests {
         assert_eq!(election.proposal().leader, ServerId(1));
         let late = election.deadline();
         assert!(election.on_timer(late, out).is_empty());
-        // Its own vote and that for S3: the own one is the only valid one.
+        // The vote for S3 is invalid because S3 did not respond, so only the own vote counts.
         assert_eq!(election.proposal().leader, ServerId(1));
     }
 
     #[test]
-    fn without_any_valid_vote_it_names_itself_again() {
+    fn votes_for_itself_without_valid_votes() {
         let out = &mut Out::new(false);
         let mut election = start(1, 5);
         election.proposal = election.vote_for(candidate(3, 7));
@@ -292,7 +291,7 @@ mod tests {
     }
 
     #[test]
-    fn all_votes_for_one_have_the_greatest_zxid_known() {
+    fn uses_highest_reported_zxid_per_candidate() {
         let heard = [(1, candidate(2, 6)), (2, candidate(2, 7)), (3, candidate(3, 7))];
         let heard = heard.map(|(sid, candidate)| (ServerId(sid), candidate)).into();
         let Count { valid, best, first } = count(&heard);
@@ -301,7 +300,7 @@ mod tests {
     }
 
     #[test]
-    fn who_has_most_votes_is_first_and_the_least_number_of_those_that_have_as_many() {
+    fn most_votes_win_and_lowest_id_breaks_ties() {
         let heard = |votes: [(i64, i64); 3]| {
             let heard = votes.map(|(voter, leader)| (ServerId(voter), candidate(leader, 7)));
             count(&heard.into()).first.map(|(candidate, votes)| (candidate.leader.0, votes))
@@ -311,7 +310,7 @@ mod tests {
     }
 
     #[test]
-    fn answers_to_other_questions_are_ignored() {
+    fn ignores_wrong_xid_and_non_voters() {
         let out = &mut Out::new(false);
         let mut election = start(1, 5);
         election.on_timer(Mono(0), out);

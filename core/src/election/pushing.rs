@@ -1,10 +1,11 @@
-//! `AuthFastLeaderElection` (`electionAlg=1`, and `2` with a challenge): votes are pushed as in
-//! [`super::fast`], over datagrams that [`super::courier`] repeats until they are acknowledged.
+//! `AuthFastLeaderElection` (`electionAlg=1`, or `2` with challenges). Votes are pushed as in
+//! [`super::fast`], but over datagrams that [`super::udp_messenger`] retransmits until they are
+//! acknowledged.
 //!
-//! Votes are ordered by zxid, then by server; the epoch of the candidate does not travel. A server
-//! that leads or follows already says so in its acknowledgements.
-//! Source: `AuthFastLeaderElection.lookForLeader` of releases before 3.6. Not kept: that a server
-//! stops counting votes while it waits for a better one.
+//! Votes are ordered by zxid, then by server id; they do not include the candidate's epoch. A
+//! server that already leads or follows reports this in its ACKs. Source:
+//! `AuthFastLeaderElection.lookForLeader` in releases before 3.6. Unlike there, a server keeps
+//! counting votes during `finalizeWait`.
 
 use alloc::vec::Vec;
 
@@ -20,7 +21,7 @@ use crate::trace::{Event, Reason, Verdict};
 use crate::types::{Mono, ServerId};
 use crate::wire::election::{PeerState, Vote};
 
-/// An election under way at one server.
+/// One server's state in an ongoing `AuthFastLeaderElection`.
 #[derive(Clone, Debug, Hash)]
 pub struct PushingElection {
     quorums: Quorums,
@@ -28,23 +29,24 @@ pub struct PushingElection {
 }
 
 impl PushingElection {
-    /// Begins a round. `own` names this server and its last logged zxid; an observer proposes
-    /// nobody.
+    /// Starts a round. `own` holds this server's id and last logged zxid. An observer proposes no
+    /// candidate.
     pub fn start(quorums: Quorums, own: Vote, now: Mono, out: &mut Out<Effect>) -> PushingElection {
         PushingElection { quorums, votes: Votes::start(own, next_wait(now), out) }
     }
 
-    /// What was told so far.
+    /// Returns the votes received so far.
     pub fn votes(&self) -> &Votes {
         &self.votes
     }
 
-    /// The voters whose votes of this round name the proposed candidate.
+    /// Returns the voters that vote for the proposed candidate in this round.
     pub fn agreeing(&self) -> Vec<ServerId> {
         naming(&self.votes.received, &self.votes.proposal).collect()
     }
 
-    /// The deadline has come. Who has heard of nobody but itself has nothing new to say.
+    /// Ends the election or resends the proposal when the deadline expires. A server that has
+    /// received no peer's vote does not resend.
     pub fn on_timer(&mut self, now: Mono) -> Option<ElectionEffect> {
         match self.votes.wait {
             Wait::Gathering { until } if now >= until => {
@@ -59,7 +61,7 @@ impl PushingElection {
         }
     }
 
-    /// Judges a vote, this server's own included.
+    /// Processes a vote from `from`, which may be this server.
     pub fn on_notification(
         &mut self,
         policy: &Policy,
@@ -103,7 +105,7 @@ impl PushingElection {
         let (order, reason) = compare_without_epoch(&vote, &mine);
         let better = order.is_gt();
         let verdict = if vote.election_epoch > round {
-            // What was adopted in the old round is kept, unlike in FastLeaderElection.
+            // Unlike in FastLeaderElection, the vote adopted in the old round is kept.
             self.votes.received.clear();
             let best = if better { vote } else { mine };
             let joined = Vote { election_epoch: vote.election_epoch, ..best };
@@ -120,7 +122,7 @@ impl PushingElection {
         verdict
     }
 
-    /// All have spoken, or a quorum agrees and waits for a better vote.
+    /// Ends the election if all voters have voted, or starts `finalizeWait` if a quorum agrees.
     fn tally(
         &mut self,
         policy: &Policy,
@@ -142,7 +144,8 @@ impl PushingElection {
         }
     }
 
-    /// The sender leads or follows: a quorum of such that name one candidate is joined.
+    /// Processes a vote from a server that already leads or follows, and joins its leader once a
+    /// quorum of such servers agrees.
     fn join(
         &mut self,
         policy: &Policy,
@@ -159,12 +162,12 @@ impl PushingElection {
     }
 }
 
-/// A vote or a timeout begins the wait anew.
+/// Returns the next deadline. Every vote or timeout restarts the wait.
 fn next_wait(now: Mono) -> Mono {
     now.plus_ms(2 * PUSH_FINALIZE_WAIT_MS)
 }
 
-/// Who names the candidate of this vote, with the same last transaction.
+/// Returns the servers whose vote has the same candidate and zxid as `vote`.
 fn naming<'a>(
     ballots: &'a SortedMap<ServerId, Ballot>,
     vote: &'a Vote,
@@ -204,7 +207,7 @@ mod tests {
     }
 
     #[test]
-    fn a_quorum_waits_and_a_better_vote_interrupts_it() {
+    fn better_vote_interrupts_finalize_wait() {
         let own = vote(2, 1, (1, 5));
         let mut election = start(5, own);
         for sid in [1, 2, 3] {
@@ -220,7 +223,7 @@ mod tests {
     }
 
     #[test]
-    fn it_is_over_when_everybody_has_spoken() {
+    fn decides_when_all_have_voted() {
         let own = vote(3, 1, (1, 5));
         let mut election = start(3, own);
         hear(&mut election, 3, looking(own));
@@ -230,7 +233,7 @@ mod tests {
     }
 
     #[test]
-    fn a_newer_round_keeps_what_was_adopted_and_an_older_one_is_ignored() {
+    fn keeps_vote_in_newer_round_and_ignores_older_round() {
         let mut election = start(5, vote(1, 3, (1, 5)));
         hear(&mut election, 4, looking(vote(4, 3, (1, 9))));
         hear(&mut election, 5, looking(vote(5, 5, (1, 2))));
@@ -241,7 +244,7 @@ mod tests {
     }
 
     #[test]
-    fn a_running_ensemble_is_joined_by_a_quorum_of_its_members() {
+    fn joins_ensemble_after_quorum_of_votes() {
         let mut election = start(3, vote(3, 1, (1, 9)));
         let theirs = vote(2, 7, (1, 5));
         let follower = Ballot { state: PeerState::Following, vote: theirs };
@@ -251,7 +254,7 @@ mod tests {
     }
 
     #[test]
-    fn who_has_heard_of_nobody_does_not_repeat_itself() {
+    fn does_not_resend_without_peer_votes() {
         let own = vote(1, 1, (0, 0));
         let mut election = start(3, own);
         hear(&mut election, 1, looking(own));

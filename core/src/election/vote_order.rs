@@ -1,4 +1,4 @@
-//! Which of two votes wins.
+//! The ordering of votes. Source: `FastLeaderElection.totalOrderPredicate`.
 
 use core::cmp::Ordering;
 
@@ -6,8 +6,8 @@ use crate::trace::Reason;
 use crate::types::ServerId;
 use crate::wire::election::Vote;
 
-/// The total order of votes: epoch, then zxid, then server, behind whether the candidate could be
-/// elected at all. `Some(field)` if `a` beats `b`.
+/// Returns the deciding field if vote `a` beats vote `b`. Votes are ordered by the candidate's
+/// eligibility, then epoch, then zxid, then server id.
 pub fn supersedes(is_electable: impl Fn(ServerId) -> bool, a: &Vote, b: &Vote) -> Option<Reason> {
     match compare(is_electable, a, b) {
         (Ordering::Greater, reason) => Some(reason),
@@ -15,13 +15,13 @@ pub fn supersedes(is_electable: impl Fn(ServerId) -> bool, a: &Vote, b: &Vote) -
     }
 }
 
-/// The same order, with the field that decides.
+/// Compares two votes as [`supersedes`] does, and also returns the deciding field.
 pub(super) fn compare(
     is_electable: impl Fn(ServerId) -> bool,
     a: &Vote,
     b: &Vote,
 ) -> (Ordering, Reason) {
-    // An observer proposes nobody; whoever is proposed beats that.
+    // An observer proposes no candidate, and any real candidate beats that.
     let named = a.leader.is_named().cmp(&b.leader.is_named());
     if named.is_ne() {
         return (named, Reason::Sid);
@@ -42,7 +42,7 @@ pub(super) fn compare(
     if by_sid.is_ne() { (by_sid, Reason::Sid) } else { (by_sid, Reason::Equal) }
 }
 
-/// The order of the older elections, in which no epoch travels: zxid, then server.
+/// Compares votes by zxid, then server id, for the older algorithms whose votes have no epoch.
 pub(super) fn compare_without_epoch(a: &Vote, b: &Vote) -> (Ordering, Reason) {
     let rank = |vote: &Vote| (vote.leader.is_named(), vote.zxid, vote.leader);
     let reason = if a.zxid != b.zxid {
@@ -70,7 +70,7 @@ mod tests {
     }
 
     #[test]
-    fn epoch_beats_zxid_beats_number() {
+    fn orders_by_epoch_then_zxid_then_server_id() {
         let is_electable = |_| true;
         let order = [vote(1, 1, 3), vote(3, 1, 3), vote(2, 1, 9), vote(1, 2, 1)];
         for (low, a) in order.iter().enumerate() {
@@ -83,7 +83,7 @@ mod tests {
     }
 
     #[test]
-    fn without_an_epoch_a_longer_history_of_an_older_one_can_win() {
+    fn older_epoch_can_win_when_epochs_are_ignored() {
         let (longer, newer) = (vote(1, 1, 9), vote(2, 2, 3));
         assert_eq!(compare(|_| true, &longer, &newer), (Ordering::Less, Reason::Epoch));
         assert_eq!(compare_without_epoch(&longer, &newer), (Ordering::Greater, Reason::Zxid));

@@ -1,4 +1,4 @@
-//! What a server knows of an election in which votes are told, whichever way they travel.
+//! The vote bookkeeping shared by the two notification-based election algorithms.
 
 use alloc::vec::Vec;
 
@@ -9,29 +9,29 @@ use crate::trace::{Event, Reason};
 use crate::types::{Mono, ServerId};
 use crate::wire::election::Vote;
 
-/// The own vote, those of the others, and what is waited for.
+/// This server's proposal, the votes received, and the current deadline.
 #[derive(Clone, Debug, Hash)]
 pub struct Votes {
-    /// The vote that this server proposes now.
+    /// The vote that this server currently proposes.
     pub proposal: Vote,
-    /// The latest votes of this round, by voter.
+    /// Each voter's latest vote in this round (`recvset`).
     pub received: SortedMap<ServerId, Ballot>,
-    /// The latest votes of servers that lead or follow, by voter.
+    /// The latest votes of servers that already lead or follow (`outofelection`).
     pub out_of_election: SortedMap<ServerId, Ballot>,
     pub(super) wait: Wait,
 }
 
-/// What is waited for.
+/// The current stage of the election, with its deadline.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Hash)]
 pub(super) enum Wait {
-    /// Until then for the next vote.
+    /// Waiting for more votes.
     Gathering { until: Mono },
-    /// A quorum agrees; until then for a better vote.
+    /// A quorum agrees; waiting for a better vote (`finalizeWait`).
     Finalizing { until: Mono },
 }
 
 impl Votes {
-    /// A round begins with the own vote.
+    /// Starts a round with this server's own vote.
     pub(super) fn start(own: Vote, until: Mono, out: &mut Out<Effect>) -> Votes {
         out.milestone(Event::ElectionStarted { round: own.election_epoch });
         out.event(|| Event::VoteChanged { vote: own, reason: Reason::OwnVote });
@@ -43,18 +43,18 @@ impl Votes {
         }
     }
 
-    /// True if a quorum agrees and only a better vote could change the outcome.
+    /// Returns whether a quorum agrees, so that only a better vote could change the outcome.
     pub fn is_deciding(&self) -> bool {
         matches!(self.wait, Wait::Finalizing { .. })
     }
 
-    /// When the wait is over.
+    /// Returns when the current wait ends.
     pub fn deadline(&self) -> Mono {
         let (Wait::Gathering { until } | Wait::Finalizing { until }) = self.wait;
         until
     }
 
-    /// Another vote is proposed from now on, and told to all.
+    /// Changes the proposal and broadcasts it.
     pub(super) fn propose(
         &mut self,
         vote: Vote,
@@ -67,12 +67,13 @@ impl Votes {
         asks.push(ElectionEffect::SendToAll);
     }
 
-    /// Until then for the next vote.
+    /// Waits for more votes until `until`.
     pub(super) fn gather(&mut self, until: Mono) {
         self.wait = Wait::Gathering { until };
     }
 
-    /// These voters are a quorum for the proposal: until then a better vote may come.
+    /// Records that `voters` form a quorum for the proposal, and waits for a better vote until
+    /// `until`.
     pub(super) fn finalize(&mut self, voters: Vec<ServerId>, until: Mono, out: &mut Out<Effect>) {
         if !self.is_deciding() {
             let vote = self.proposal;
@@ -80,7 +81,7 @@ impl Votes {
         }
         self.wait = Wait::Finalizing { until };
     }
-    /// The others have a leader, which is joined.
+    /// Ends the election by adopting the vote of an established ensemble.
     pub(super) fn join(&mut self, vote: Vote, asks: &mut Vec<ElectionEffect>) {
         self.proposal = vote;
         asks.push(ElectionEffect::Elected(vote));

@@ -16,26 +16,26 @@ fn login(username: &str, password: &str) -> Login {
     Login { username: username.into(), password: Password::new(password) }
 }
 
-/// Gives one side all that is under way, a byte at a time; its answer is under way then.
+/// Delivers the in-flight bytes to `side` one at a time, and leaves its response in `wire`.
 fn deliver(side: &mut impl Handshake, wire: &mut Vec<Bytes>) -> Outcome {
     let bytes = core::mem::take(wire).concat();
     bytes.into_iter().try_fold(None, |_, byte| side.take(Bytes::from(vec![byte]), wire))
 }
 
-/// What an exchange comes to for who is called, and for who calls.
+/// Runs a full handshake and returns the outcomes for the server and the learner.
 fn exchange(login: &Login, port: PortKind, is_required: bool) -> (Outcome, Outcome) {
     let (users, mut wire) = (users(), Vec::new());
     let greeting = (port == PortKind::Election).then_some(GREETING);
     let mut learner = AuthLearner::begin(login, greeting.as_ref(), "c".into(), &mut wire);
     let mut server = AuthServer::new(&users, is_required, port, "n".into());
     assert_eq!(deliver(&mut server, &mut wire), Ok(None));
-    assert_eq!(server.if_silent(), None, "who has begun has to finish");
+    assert_eq!(server.if_silent(), None, "a started handshake must be completed");
     assert_eq!(deliver(&mut learner, &mut wire), Ok(None));
     (deliver(&mut server, &mut wire), deliver(&mut learner, &mut wire))
 }
 
 #[test]
-fn who_knows_the_password_is_let_in_with_his_greeting() {
+fn correct_password_is_accepted() {
     for (port, rest) in [(PortKind::Election, GREETING.encode()), (PortKind::Quorum, Bytes::new())]
     {
         let outcomes = exchange(&login(USER, "größe"), port, true);
@@ -44,7 +44,7 @@ fn who_knows_the_password_is_let_in_with_his_greeting() {
 }
 
 #[test]
-fn a_wrong_proof_is_refused_also_where_none_is_owed() {
+fn rejects_bad_credentials_even_if_auth_is_optional() {
     for login in [login(USER, "wrong"), login("eve", "größe")] {
         for is_required in [true, false] {
             let outcomes = exchange(&login, PortKind::Quorum, is_required);
@@ -54,7 +54,7 @@ fn a_wrong_proof_is_refused_also_where_none_is_owed() {
 }
 
 #[test]
-fn who_proves_nothing_is_let_in_only_during_the_change_over() {
+fn admits_unauthenticated_peer_only_if_auth_is_optional() {
     let (users, next) = (users(), Bytes::from_static(b"\0\0\0\x28"));
     let all = Bytes::from([GREETING.encode(), next.clone()].concat());
     let refused = Err(AuthPacketError::NoMagic.into());
@@ -69,7 +69,7 @@ fn who_proves_nothing_is_let_in_only_during_the_change_over() {
 }
 
 #[test]
-fn who_is_called_has_to_know_the_password_too() {
+fn learner_verifies_server_response() {
     let (users, login, mut wire) = (users(), login(USER, "größe"), Vec::new());
     let welcome = || vec![packet(AuthStatus::Success, format!("rspauth={:032}", 0))];
     let mut hasty = AuthLearner::begin(&login, None, "c".into(), &mut Vec::new());
@@ -83,7 +83,7 @@ fn who_is_called_has_to_know_the_password_too() {
 }
 
 #[test]
-fn a_failed_login_names_the_user() {
+fn failed_login_reports_username() {
     let (users, login, mut wire) = (users(), login("eve\n", "größe"), Vec::new());
     let mut learner = AuthLearner::begin(&login, None, "c".into(), &mut wire);
     let mut server = AuthServer::new(&users, true, PortKind::Quorum, "n".into());
@@ -105,7 +105,7 @@ fn a_learner_refuses_a_challenge_that_requires_a_security_layer() {
 }
 
 #[test]
-fn a_long_token_is_not_waited_for() {
+fn rejects_oversized_token_early() {
     let users = users();
     let mut server = AuthServer::new(&users, true, PortKind::Quorum, "n".into());
     let head = packet(AuthStatus::InProgress, "x".repeat(4097)).slice(..16);
@@ -114,7 +114,7 @@ fn a_long_token_is_not_waited_for() {
 
 proptest! {
     #[test]
-    fn no_other_bytes_get_through(kept in 0..=32usize, noise: Vec<u8>) {
+    fn random_bytes_never_authenticate(kept in 0..=32usize, noise: Vec<u8>) {
         let (users, login) = (users(), login(USER, "größe"));
         let begun = packet(AuthStatus::InProgress, String::new()).repeat(2);
         let bytes = Bytes::from([&begun[..kept], &noise].concat());

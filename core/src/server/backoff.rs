@@ -7,7 +7,7 @@ use crate::limits::{BACKOFF_MAX_MS, BACKOFF_MIN_MS, BACKOFF_RESET_MS, SERVERS_MA
 use crate::sorted::SortedMap;
 use crate::types::{Mono, ServerId};
 
-/// The recent protocol errors of other servers.
+/// The current backoff of each server that recently violated the protocol.
 #[derive(Clone, Debug, Default, Hash)]
 pub struct Backoff {
     delays: SortedMap<ServerId, Delay>,
@@ -27,14 +27,14 @@ impl Backoff {
         if previous.is_none() && self.delays.len() >= SERVERS_MAX {
             return 0;
         }
-        // The other side waits for at most initLimit.
+        // The peer waits for at most initLimit.
         let max = BACKOFF_MAX_MS.min(config.init_limit_ms() / 2);
         let ms = previous.map_or(BACKOFF_MIN_MS, |ms| 2 * ms).min(max);
         self.delays.insert(sid, Delay { ms, until: now.plus_ms(ms) });
         ms
     }
 
-    /// When the delay for `sid` ends, if it has not ended yet.
+    /// Returns when the backoff for `sid` ends, or `None` if there is none.
     pub fn until(&self, sid: ServerId, now: Mono) -> Option<Mono> {
         self.delays.get(&sid).map(|delay| delay.until).filter(|until| now < *until)
     }

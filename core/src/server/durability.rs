@@ -1,9 +1,8 @@
-//! What is written and what of it is durable: the tickets of one server.
+//! Tracks which of a server's writes are durable, by sequence number.
 //!
-//! Everything that must not leave before a write is durable waits in the role's own list under the
-//! write's ticket; this module only knows how far the disk has come. Not here: what a failed write
-//! means (see `peer`). Source: the orders `P(x) ≺ S(m)` of Zab's phases; ZOOKEEPER-2307 for "file
-//! first, memory second".
+//! Each role queues the messages that must wait for a write under that write's sequence number. The
+//! `peer` module handles failed writes. As in ZOOKEEPER-2307, an epoch is updated in memory only
+//! after it is on disk.
 
 use alloc::collections::VecDeque;
 
@@ -11,14 +10,14 @@ use crate::process::{Effect, Out};
 use crate::storage::Write;
 use crate::types::{Epochs, Ticket, Zxid};
 
-/// The writes of one server, in order.
+/// The progress of a server's ordered disk writes.
 #[derive(Clone, Debug, Hash)]
 pub struct Durability {
     issued: Ticket,
     durable: Ticket,
-    /// What each ticket changes, for those that are not durable yet.
+    /// The effect of each write that is not durable yet.
     under_way: VecDeque<(Ticket, Change)>,
-    /// Both epochs as the disk has them.
+    /// The durable acceptedEpoch and currentEpoch.
     epochs: Epochs,
     last_logged: Zxid,
     last_durable: Zxid,
@@ -26,16 +25,16 @@ pub struct Durability {
 
 #[derive(Clone, Copy, Debug, Hash)]
 enum Change {
-    /// The log ends at this transaction.
+    /// Moves the end of the log to this zxid.
     Log(Zxid),
     Accepted(crate::types::Epoch),
     Current(crate::types::Epoch),
-    /// Neither history nor epochs.
+    /// Changes neither the log nor the epochs.
     Barrier,
 }
 
 impl Durability {
-    /// As recovery found it.
+    /// Creates the tracker from the recovered state.
     pub fn new(epochs: Epochs, last_logged: Zxid) -> Durability {
         Durability {
             issued: Ticket(0),
@@ -47,27 +46,27 @@ impl Durability {
         }
     }
 
-    /// Both epochs as the disk has them.
+    /// Returns the durable acceptedEpoch and currentEpoch.
     pub fn epochs(&self) -> Epochs {
         self.epochs
     }
 
-    /// The last transaction handed to the log.
+    /// Returns the last zxid submitted to the log.
     pub fn last_logged(&self) -> Zxid {
         self.last_logged
     }
 
-    /// The last transaction that is durable.
+    /// Returns the last durable zxid.
     pub fn last_durable(&self) -> Zxid {
         self.last_durable
     }
 
-    /// Says that the log ends there, whatever was handed to it.
+    /// Overrides the last logged zxid without writing anything. Used by injected bugs.
     pub fn claim(&mut self, zxid: Zxid) {
         self.last_logged = zxid;
     }
 
-    /// Takes it that the disk holds the history up to there, whatever was asked of it.
+    /// Resets the end of the log to `zxid`, the position that a reload found on disk.
     pub fn find(&mut self, zxid: Zxid) {
         (self.last_logged, self.last_durable) = (zxid, zxid);
         for (_, change) in &mut self.under_way {
@@ -77,17 +76,17 @@ impl Durability {
         }
     }
 
-    /// The ticket of the last write.
+    /// Returns the sequence number of the most recent write.
     pub fn issued(&self) -> Ticket {
         self.issued
     }
 
-    /// Whether all writes up to `ticket` are durable.
+    /// Returns whether all writes up to `ticket` are durable.
     pub fn is_durable(&self, ticket: Ticket) -> bool {
         ticket <= self.durable
     }
 
-    /// Hands a write to the driver and returns its ticket.
+    /// Submits a write to the driver and returns its sequence number.
     pub fn persist(&mut self, write: Write, out: &mut Out<Effect>) -> Ticket {
         let change = match &write {
             Write::Append { zxid, .. } => Change::Log(*zxid),
@@ -102,16 +101,16 @@ impl Durability {
         ticket
     }
 
-    /// Asks for the disk's content behind all writes so far.
+    /// Requests a reload from disk after all earlier writes.
     pub fn reload(&mut self, out: &mut Out<Effect>) -> Ticket {
         let ticket = self.take_ticket(Change::Barrier);
         out.push(Effect::Reload { ticket });
         ticket
     }
 
-    /// Everything up to `through` is durable.
+    /// Marks all writes up to `through` as durable.
     pub fn on_persisted(&mut self, through: Ticket) {
-        assert!(through <= self.issued, "the driver reports a write that was never issued");
+        assert!(through <= self.issued, "the driver reported a write that was never issued");
         self.durable = self.durable.max(through);
         while let Some((ticket, change)) = self.under_way.front().copied() {
             if ticket > through {

@@ -1,11 +1,11 @@
-//! Which configuration is in force at this server, and which one it has seen proposed.
+//! Tracks this server's active configuration and the proposed one, if any.
 //!
-//! While there is a later one that was seen, every quorum is one of both. A configuration is
-//! durable before anything leaves that depends on it: it is written in front of the proposal that
-//! brings it, or of the acknowledgement of NEWLEADER. Without `reconfigEnabled` nothing changes.
-//! Source: Java's `QuorumPeer.setLastSeenQuorumVerifier`, `processReconfig`; Shraer, Reed, Malkhi,
-//! Junqueira, "Dynamic Reconfiguration of Primary/Backup Clusters" (2012).
-//! Not here: the request ([`crate::request::reconfig`]) and the agreement ([`crate::zab`]).
+//! While a configuration is proposed, every quorum must be a quorum of both. A configuration is
+//! persisted before any message that depends on it: before the proposal that contains it, or before
+//! the ACK of NEWLEADER. Without `reconfigEnabled` the configuration never changes. Source: Java's
+//! `QuorumPeer.setLastSeenQuorumVerifier`, `processReconfig`; Shraer, Reed, Malkhi, Junqueira,
+//! "Dynamic Reconfiguration of Primary/Backup Clusters" (2012). See also
+//! [`crate::request::reconfig`] and [`crate::zab`].
 
 use alloc::boxed::Box;
 use alloc::vec::Vec;
@@ -21,27 +21,26 @@ use crate::trace::Event;
 use crate::txn::{LogRecord, Txn};
 use crate::types::{Epoch, ServerId, Ticket, Zxid};
 
-/// Who is in the ensemble, and who counts.
+/// The ensemble's membership and quorum system, as this server knows them.
 #[derive(Clone, Debug, Hash)]
 pub struct Members {
     membership: Membership,
-    /// Whom this server counts, by the configuration in force, the next one, and former ones;
-    /// empty when standalone.
+    /// The joint quorums of the active, proposed and former configurations. Empty when standalone.
     quorums: Quorums,
-    /// By which configurations the last epochs were led: that of the last leader that was
-    /// established, and those behind it that were not.
+    /// The configurations of the last established epoch and of later epochs that were not
+    /// established.
     led_by: Vec<Ensemble>,
-    /// The servers that go by another configuration.
+    /// The configurations of peers that differ from the local one.
     strangers: Strangers,
-    /// Whether the ensemble may change while it runs (`reconfigEnabled`).
+    /// Whether dynamic reconfiguration is enabled (`reconfigEnabled`).
     may_change: bool,
-    /// Whether the configuration on disk is one that the ensemble agreed on, with this server in it
-    /// at some time; if not, it is the first one, as an operator wrote it.
+    /// Whether this server has been a member of a committed configuration. If not, the file on disk
+    /// is still the operator's initial configuration.
     was_member: bool,
     policy: Policy,
 }
 
-/// The configuration that a transaction brings, if it is a reconfiguration.
+/// Returns the configuration in a transaction, if it is a reconfiguration.
 pub fn brought_by(record: &LogRecord) -> Option<Ensemble> {
     let Txn::SetData { data, reconfig: true, .. } = &record.txn else { return None };
     let text = core::str::from_utf8(data.as_deref()?).ok()?;
@@ -49,7 +48,7 @@ pub fn brought_by(record: &LogRecord) -> Option<Ensemble> {
 }
 
 impl Members {
-    /// As the files say.
+    /// Creates the membership state from the configuration files.
     pub fn new(
         membership: Membership,
         may_change: bool,
@@ -73,63 +72,63 @@ impl Members {
         members
     }
 
-    /// Who is in the ensemble, as of now.
+    /// Returns the current membership.
     pub fn membership(&self) -> &Membership {
         &self.membership
     }
 
-    /// This server's number.
+    /// Returns this server's id.
     pub fn me(&self) -> ServerId {
         self.membership.me
     }
 
-    /// The configuration in force.
+    /// Returns the active configuration.
     pub fn ensemble(&self) -> &Ensemble {
         let ensemble = self.membership.ensemble.as_ref();
-        ensemble.expect("roles but Standalone exist only in an ensemble")
+        ensemble.expect("only a standalone server has no ensemble configuration")
     }
 
-    /// The later configuration that was seen, if there is one.
+    /// Returns the proposed configuration, if any.
     pub fn next(&self) -> Option<&Ensemble> {
         self.membership.next.as_ref()
     }
 
-    /// The last configuration that was seen: the one in force if no later one is proposed.
+    /// Returns the proposed configuration, or the active one if none is proposed.
     pub fn last_seen(&self) -> &Ensemble {
         self.next().unwrap_or_else(|| self.ensemble())
     }
 
-    /// This server's own line of the configuration, or the last one it had.
+    /// Returns this server's entry in the configuration, or its last entry if it was removed.
     pub fn my_entry(&self) -> &ServerEntry {
         let own = self.membership.own.as_ref();
-        own.expect("roles but Standalone exist only in an ensemble")
+        own.expect("only a standalone server has no ensemble configuration")
     }
 
-    /// The line of a server, in the configuration in force or in the next one, or else as others
-    /// have it.
+    /// Looks up a server's entry in the active or proposed configuration, then in the peers' and
+    /// the former configurations.
     pub fn entry_of(&self, sid: ServerId) -> Option<&ServerEntry> {
         let named = self.ensemble().line_of(self.next(), sid);
         let named = named.or_else(|| self.strangers.line_of(sid));
         named.or_else(|| self.former().find_map(|former| former.servers.get(&sid)))
     }
 
-    /// Whether this server votes by the configuration in force.
+    /// Returns whether this server is a voter in the active configuration.
     pub fn is_voter(&self) -> bool {
         self.ensemble().is_voter(self.me())
     }
 
-    /// Whether this server votes by that one or by the next.
+    /// Returns whether this server is a voter in the active or the proposed configuration.
     pub fn has_vote(&self) -> bool {
         let me = self.me();
         self.is_voter() || self.next().is_some_and(|next| next.is_voter(me))
     }
 
-    /// Whom this server counts.
+    /// Returns the quorum system that this server uses.
     pub fn quorums(&self) -> &Quorums {
         &self.quorums
     }
 
-    /// Whether the voters among `servers` (each named once) are a quorum.
+    /// Returns whether the voters among `servers`, which must be distinct, form a quorum.
     pub fn is_quorum(&self, servers: impl Iterator<Item = ServerId> + Clone) -> bool {
         if self.policy.only_voters_count {
             return self.quorums.is_quorum(&self.policy, servers);
@@ -138,13 +137,14 @@ impl Members {
         servers.count() as u64 >= self.policy.majority(voters)
     }
 
-    /// The configurations that the next leader needs a quorum of besides its own: that of the last
-    /// one, and of those behind it that were not established. What was committed is on a quorum of
-    /// one of these. So static files may be changed one server after the other, and whoever still
-    /// has the old one may elect, too.
+    /// Returns the former configurations of which the next leader also needs a quorum: that of the
+    /// last established epoch, and those of later attempts. Every committed transaction is on a
+    /// quorum of one of them. This makes it safe to change static configuration files by rolling
+    /// restarts.
     ///
-    /// Not so if the own file leaves out so many that the rest is no quorum of what was: then it is
-    /// another ensemble, or what an operator makes of one whose other servers are gone for good.
+    /// A former configuration is skipped if the local voters are not a quorum of it. The local file
+    /// then describes a different ensemble, or one that an operator rebuilt after losing servers
+    /// permanently.
     pub fn former(&self) -> impl Iterator<Item = &Ensemble> {
         let own = self.membership.ensemble.as_ref().map(Ensemble::quorums);
         self.led_by.iter().filter(move |former| {
@@ -154,7 +154,7 @@ impl Members {
         })
     }
 
-    /// By which configurations the last epochs were led.
+    /// Returns the configurations used in the most recent epochs.
     pub fn led_by(&self) -> &[Ensemble] {
         &self.led_by
     }
@@ -169,20 +169,20 @@ impl Members {
     }
 }
 
-/// Servers that go by another configuration.
+/// Peers with a different configuration.
 impl Members {
-    /// What they say.
+    /// Returns the configurations of peers that differ from the local one.
     pub fn strangers(&self) -> &Strangers {
         &self.strangers
     }
 
-    /// Whether who is in no configuration here is heard and let in.
+    /// Returns whether servers outside the local configuration are accepted.
     pub fn hears_strangers(&self) -> bool {
         self.may_change || self.policy.hears_strangers
     }
 
-    /// Another server said by which configuration it goes. Returns whether that is news. Where the
-    /// ensemble may change while it runs, its version says which one is right.
+    /// Records the configuration that a peer reported, and returns whether anything changed.
+    /// Ignored with dynamic reconfiguration, where the higher version wins.
     pub fn hear_config(&mut self, from: ServerId, heard: Option<Ensemble>) -> bool {
         if !self.heeds_former() {
             return false;
@@ -191,24 +191,24 @@ impl Members {
         self.strangers.hear(&self.policy, from, own, heard)
     }
 
-    /// Nothing connects this server with that one any more.
+    /// Forgets the configuration of a disconnected peer.
     pub fn forget_stranger(&mut self, sid: ServerId) {
         self.strangers.forget(sid);
     }
 }
 
-/// What changes, and is written.
+/// Configuration changes and their persistence.
 impl Turn<'_> {
-    /// A voter that begins without any history, where that may mean that it was lost
-    /// ([`crate::config::Config::autocreate`]): it follows an established leader, and has no vote
-    /// until then.
+    /// Returns whether this voter started without any history and may have lost it
+    /// ([`crate::config::Config::autocreate`]). Such a server does not vote until it has
+    /// synchronized with an established leader.
     pub fn is_amnesiac(&self) -> bool {
         !self.config.autocreate && self.store.is_empty() && self.members.is_voter()
     }
 
-    /// How this server takes part as of now. Who votes in the next configuration only is needed for
-    /// a quorum of it already; in Java such an observer's vote is for nobody, and may be missing
-    /// for ever.
+    /// Returns the role in which this server currently participates. A server that votes only in
+    /// the proposed configuration is already needed for its quorum; in ZooKeeper such an observer
+    /// does not vote, which can block the quorum forever.
     pub fn acts_as(&self) -> PeerRole {
         if self.is_amnesiac() {
             PeerRole::Observer
@@ -219,8 +219,8 @@ impl Turn<'_> {
         }
     }
 
-    /// This server begins to lead, by its own configuration, or to follow somebody who leads by
-    /// this one. Epoch and configuration are one write, so that no crash parts them.
+    /// Persists currentEpoch together with the configuration of the epoch's leader. They are
+    /// written atomically, so a crash cannot separate them.
     pub fn adopt_epoch(&mut self, epoch: Epoch, led_by: Option<Ensemble>) -> Ticket {
         let members = &mut *self.members;
         let new = led_by.filter(|by| members.heeds_former() && !members.led_by.contains(by));
@@ -230,8 +230,8 @@ impl Turn<'_> {
         self.persist(Write::SetCurrentEpoch(epoch, led_by))
     }
 
-    /// The leader of this epoch is established, by this configuration: what was committed before is
-    /// on a quorum of it, too, so earlier ones count no more.
+    /// Drops the former configurations once `epoch` is established, because a quorum of its
+    /// configuration now has every committed transaction.
     pub fn succeed(&mut self, epoch: Epoch, by: Option<Ensemble>) {
         if self.members.led_by.len() > 1 {
             self.members.led_by = by.into_iter().collect();
@@ -241,7 +241,7 @@ impl Turn<'_> {
         }
     }
 
-    /// A configuration was proposed. It is handed to the disk before whatever depends on it.
+    /// Records a proposed configuration and persists it before any write that depends on it.
     pub fn see_config(&mut self, seen: Ensemble) {
         if !self.members.may_change || *self.members.last_seen() == seen {
             return;
@@ -257,14 +257,14 @@ impl Turn<'_> {
         self.milestone(Event::ConfigSeen { version });
     }
 
-    /// The configuration of a record that is about to be logged was proposed.
+    /// Records the proposed configuration in `record`, if any, before the record is logged.
     pub fn see_config_of(&mut self, record: &LogRecord) {
         if let Some(seen) = brought_by(record) {
             self.see_config(seen);
         }
     }
 
-    /// A configuration is in force. Returns whether its members, not only its version, are others.
+    /// Activates a configuration. Returns whether the membership changed, not just the version.
     pub fn activate(&mut self, config: Ensemble) -> bool {
         if !self.members.may_change || config.version <= self.members.ensemble().version {
             return false;
@@ -277,7 +277,7 @@ impl Turn<'_> {
             let in_force = ConfigInForce { ensemble: config.clone(), me, file };
             self.persist(Write::SetConfig(Box::new(in_force)));
         } else if is_done {
-            // Who is to join starts again with what an operator wrote, which has a line for it.
+            // A joining server restarts from the operator's file, which has an entry for it.
             self.persist(Write::SetNextConfig(None));
         }
         if is_done {
@@ -295,16 +295,16 @@ impl Turn<'_> {
         is_other
     }
 
-    /// The znode of the configuration says what is in force; no transaction says so of the first
-    /// one, nor of one that was learned while electing.
+    /// Writes the active configuration to `/zookeeper/config`. No transaction does this for the
+    /// initial configuration, or for one learned during an election.
     pub fn show_config(&mut self) {
         if let Some(ensemble) = &self.members.membership.ensemble {
             self.store.show_config(ensemble.to_text(), Zxid(ensemble.version));
         }
     }
 
-    /// Its ports and its role are those of the configuration. Who is in none keeps the ports, and
-    /// follows without a vote.
+    /// Updates this server's ports and role from the configuration. A server that was removed keeps
+    /// its ports and follows without voting.
     fn take_own_line(&mut self) {
         let Some(own) = self.members.membership.own.clone() else { return };
         let named = self.members.ensemble().servers.get(&self.members.me());

@@ -1,9 +1,9 @@
-//! What outlives a role, and the turn in which one input is worked on.
+//! The server state that outlives a role, and the context in which an input is processed.
 //!
-//! [`store`] has disk, history and tree, [`members`] the ensemble, [`crate::request::clients`] the
-//! connections of clients; each has one owner, [`Server`]. Whatever works on an input gets a
-//! [`Turn`], which carries all of them, the time, and the way out. Not here: any decision of the
-//! election or of Zab.
+//! [`Server`] owns the log and tree ([`store`]), the membership ([`members`]) and the client
+//! connections ([`crate::request::clients`]). Input handlers receive a [`Context`], which borrows
+//! all of these and adds the current time and the output. This module contains no election or Zab
+//! logic.
 
 mod backoff;
 pub mod durability;
@@ -39,57 +39,57 @@ use store::{Done, Store};
 /// The part of a server that outlives its roles.
 #[derive(Clone, Debug, Hash)]
 pub struct Server {
-    /// What it was told, and never changes.
+    /// The static configuration.
     pub config: Config,
-    /// Its decisions.
+    /// The injected-bug settings.
     pub policy: Policy,
-    /// Who is in the ensemble.
+    /// The ensemble's membership.
     pub members: Members,
-    /// Its disk, history and tree.
+    /// The log, recent history and tree.
     pub store: Store,
-    /// The connections of its clients.
+    /// The client connections.
     pub clients: Clients,
-    /// What one role leaves to the next.
+    /// State that is carried over from one role to the next.
     pub handover: Handover,
-    /// The vote that lookers are told.
+    /// The vote that this server reports to LOOKING peers.
     pub vote: Option<Vote>,
-    /// Counters.
+    /// The server's statistics.
     pub stats: Stats,
     prng: Prng,
-    /// How many connections it has opened.
+    /// The number of outgoing connections opened so far.
     opened: u64,
 }
 
-/// Everything that one input is worked on with.
+/// The state that a handler needs to process one input.
 pub struct Turn<'a> {
-    /// Both clocks.
+    /// The current monotonic and wall-clock time.
     pub now: Now,
-    /// As in [`Server`].
+    /// The static configuration.
     pub config: &'a Config,
-    /// As in [`Server`].
+    /// The injected-bug settings.
     pub policy: &'a Policy,
-    /// As in [`Server`].
+    /// The ensemble's membership.
     pub members: &'a mut Members,
-    /// As in [`Server`].
+    /// The log, recent history and tree.
     pub store: &'a mut Store,
-    /// As in [`Server`].
+    /// The client connections.
     pub clients: &'a mut Clients,
-    /// As in [`Server`].
+    /// State that is carried over from one role to the next.
     pub handover: &'a mut Handover,
-    /// As in [`Server`].
+    /// The vote that this server reports to LOOKING peers.
     pub vote: &'a mut Option<Vote>,
-    /// As in [`Server`].
+    /// The server's statistics.
     pub stats: &'a mut Stats,
-    /// Its random numbers.
+    /// The server's random number generator.
     pub prng: &'a mut Prng,
-    /// How many connections it has opened; each has its number for a name.
+    /// The number of outgoing connections opened so far, from which their ids are derived.
     pub opened: &'a mut u64,
-    /// Where effects and events go.
+    /// The output for effects and trace events.
     pub out: &'a mut Out<Effect>,
 }
 
 impl Server {
-    /// As recovery found it.
+    /// Creates a server from the recovered state.
     pub fn new(
         membership: Membership,
         config: Config,
@@ -121,7 +121,7 @@ impl Server {
         }
     }
 
-    /// An input came in.
+    /// Returns the context for processing one input.
     pub fn turn<'a>(&'a mut self, now: Now, out: &'a mut Out<Effect>) -> Turn<'a> {
         Turn {
             now,
@@ -140,54 +140,54 @@ impl Server {
     }
 }
 
-/// The way out.
+/// Effects and trace events.
 impl Turn<'_> {
-    /// Wants something done.
+    /// Emits an effect.
     pub fn push(&mut self, effect: Effect) {
         self.out.push(effect);
     }
 
-    /// As [`Out::milestone`].
+    /// Records an event that is always logged, see [`Output::milestone`].
     pub fn milestone(&mut self, event: Event) {
         self.out.milestone(event);
     }
 
-    /// As [`Out::event`].
+    /// Records an event if tracing is enabled, see [`Output::event`].
     pub fn event(&mut self, make: impl FnOnce() -> Event) {
         self.out.event(make);
     }
 
-    /// Makes a write durable, after all before it.
+    /// Persists a write after all earlier ones, and returns its sequence number.
     pub fn persist(&mut self, write: Write) -> Ticket {
         self.store.persist(write, self.out)
     }
 
-    /// A name for a connection of this server's own.
+    /// Allocates an id for an outgoing connection.
     pub fn take_conn(&mut self) -> ConnId {
         *self.opened += 1;
         ConnId::outgoing(*self.opened)
     }
 
-    /// Stops at what must never be, before anything leaves that follows from it.
+    /// Checks an invariant. On a violation the server discards this input's effects and halts.
     pub fn must(&mut self, holds: bool, else_what: impl FnOnce() -> String) {
         self.store.must(holds, else_what);
     }
 }
 
-/// Protocol errors of other servers.
+/// Reporting of peers' protocol errors.
 impl Turn<'_> {
-    /// Whether this is a simulated server with a known bug. It neither tolerates irregular packets
-    /// nor backs off, so that the invariants see the bug's consequences.
+    /// Returns whether this simulated server has an injected bug. Such a server neither tolerates
+    /// irregular packets nor backs off, so that the invariants can detect the bug's consequences.
     pub(crate) fn plays_known_bug(&self) -> bool {
         !self.policy.checks_itself
     }
 
-    /// Reports a packet that is skipped.
+    /// Logs a packet that is ignored.
     pub(crate) fn report_ignored(&mut self, from: ServerId, phase: Phase, what: &str) {
         self.milestone(Event::UnexpectedPacket { from, phase, why: format!("{what}; ignored") });
     }
 
-    /// Reports a packet that ends its connection. With `backs_off`, also delays the next
+    /// Logs a packet that closes its connection. With `backs_off`, also delays the next
     /// synchronization with the sender.
     pub(crate) fn report_protocol_error(
         &mut self,
@@ -208,31 +208,32 @@ impl Turn<'_> {
     }
 }
 
-/// What every role does to the history.
+/// Log and tree operations shared by all roles.
 impl Turn<'_> {
-    /// Clients are served from here on, in this epoch.
+    /// Starts serving clients in `epoch`.
     pub fn enter_epoch(&mut self, epoch: Epoch) {
         self.store.enter_epoch(epoch);
         if let Some(vote) = self.vote {
-            // All members report the same epoch, or nobody could join them (ZOOKEEPER-1732).
+            // All members must report the same epoch, or no server could join them
+            // (ZOOKEEPER-1732).
             vote.peer_epoch = epoch;
         }
         self.clients.start_serving();
     }
 
-    /// Hands a transaction to the log.
+    /// Appends a transaction to the log.
     pub fn append(&mut self, record: LogRecord) -> Ticket {
         self.store.append(record, self.out)
     }
 
-    /// Another state replaces this one, on disk and in memory.
+    /// Replaces the database with a snapshot, on disk and in memory.
     pub fn install(&mut self, state: Database) {
         self.persist(Write::InstallSnapshot { state: Box::new(state.clone()) });
         self.store.replace(state);
     }
 
-    /// Applies what is committed, as far as it is durable here (ZOOKEEPER-4882). Each sync is
-    /// answered in its place among these transactions: its client waits for answers in order.
+    /// Applies committed transactions that are durable locally (ZOOKEEPER-4882). Each sync request
+    /// is answered at its position among them, to preserve FIFO client order.
     pub fn apply_through(
         &mut self,
         committed: Zxid,
@@ -260,8 +261,8 @@ impl Turn<'_> {
         }
     }
 
-    /// Answers the syncs of own clients that wait for nothing more. A transaction that is committed
-    /// but not durable here is not applied yet, so its sync still waits.
+    /// Answers the local sync requests whose preceding transactions are all applied. A committed
+    /// transaction that is not yet durable locally still blocks them.
     pub fn answer_syncs(&mut self, syncs: &mut WaitingSyncs) {
         let open = self.store.pending().front().map(LogRecord::zxid);
         while let Some((session, cxid)) = syncs.pop_before(open) {
@@ -270,13 +271,13 @@ impl Turn<'_> {
         }
     }
 
-    /// Asks for a background snapshot when enough has been applied since the last one. Only while
-    /// all that is applied is committed.
+    /// Requests a background snapshot if one is due. Must be called only when all applied
+    /// transactions are committed.
     pub fn maybe_snapshot(&mut self) {
         self.store.take_snapshot_if_due(Database::clone, self.config, self.prng, self.out);
     }
 
-    /// Counts a proposal of `size` bytes.
+    /// Records a proposal of `size` bytes in the statistics.
     pub fn count_proposal(&mut self, size: usize) {
         let size = i64::try_from(size).unwrap_or(i64::MAX);
         let stats = &mut self.stats;
@@ -288,9 +289,9 @@ impl Turn<'_> {
     }
 }
 
-/// What clients are told.
+/// Access to the client connections.
 impl Turn<'_> {
-    /// The clients, and what every step of their service looks at.
+    /// Returns the client connections and the context needed to serve them.
     pub fn scene(&mut self) -> (&mut Clients, Scene<'_>) {
         let scene = Scene {
             now: self.now,
@@ -307,7 +308,7 @@ impl Turn<'_> {
         (self.clients, scene)
     }
 
-    /// The leader said whether a session lives.
+    /// Handles the leader's reply to a session revalidation.
     pub fn on_revalidated(&mut self, reply: &RevalidateReply) {
         let (clients, mut scene) = self.scene();
         clients.on_revalidated(&mut scene, reply);

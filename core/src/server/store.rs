@@ -1,9 +1,8 @@
-//! The history of one server: what is on its disk, what of it is durable, and the tree that it
-//! makes.
+//! A server's replicated state: its log, the durable prefix of that log, and the resulting tree.
 //!
-//! There is one way in, [`Store::append`], and one way through, [`Store::apply_next`]. What must
-//! always be so is checked here, in every build: a server that finds it broken stops, and nothing
-//! that followed from it leaves ([`Store::take_broken`]). Not here: when something is committed.
+//! Transactions enter through [`Store::append`] and are applied by [`Store::apply_next`].
+//! Invariants are checked in every build: on a violation the server discards the input's effects
+//! and halts ([`Store::take_violation`]). The roles decide when a transaction is committed.
 
 use alloc::boxed::Box;
 use alloc::collections::VecDeque;
@@ -24,40 +23,40 @@ use crate::txn::{LogRecord, Txn, TxnHeader};
 use crate::types::{Epoch, Epochs, Ticket, Zxid};
 use crate::wire::txn::without_create2_parts;
 
-/// Disk, history and tree.
+/// The log, recent history and tree of one server.
 #[derive(Clone, Debug, Hash)]
 pub struct Store {
     disk: Durability,
     history: History,
-    /// Tree and sessions after the last applied transaction.
+    /// The tree and sessions as of the last applied transaction.
     database: Database,
-    /// The oldest snapshot on disk; the history cannot be cut before it.
+    /// The zxid of the oldest snapshot on disk. The log cannot be truncated to an earlier zxid.
     oldest: Zxid,
-    /// The epoch that was entered last, as `(e,0)`.
+    /// The most recently established epoch, as `(e,0)`.
     established: Zxid,
     snapshots: Snapshots,
     policy: Policy,
-    /// What was found that must never be.
+    /// The first invariant violation since the last input.
     broken: Option<String>,
 }
 
-/// A transaction that has just become part of the tree.
+/// A transaction that was just applied to the tree.
 #[derive(Clone, Debug)]
 pub struct Done {
-    /// Its header.
+    /// The transaction's header.
     pub header: TxnHeader,
-    /// Its operation, as on the wire.
+    /// The transaction's opcode.
     pub op: i32,
-    /// Whether it ended a session.
+    /// Whether the transaction closed a session.
     pub ends_session: bool,
-    /// What it did.
+    /// The result of applying the transaction.
     pub applied: Applied,
 }
 
-/// When the next background snapshot is due.
+/// Tracks when the next background snapshot is due.
 #[derive(Clone, Debug, Hash)]
 struct Snapshots {
-    /// Transactions and bytes that were applied since the last one.
+    /// The number and total size of the transactions applied since the last snapshot.
     since: (u64, u64),
     due_after: (u64, u64),
     running: bool,
@@ -75,7 +74,7 @@ impl Snapshots {
 }
 
 impl Store {
-    /// As recovery found it.
+    /// Creates the store from the recovered state.
     pub fn new(config: &Config, policy: Policy, recovered: Recovered, prng: &mut Prng) -> Store {
         let Recovered { database, epochs, recent, oldest, .. } = recovered;
         let due_after = snapshot_distance(config, prng);
@@ -91,80 +90,80 @@ impl Store {
         }
     }
 
-    /// Tree and sessions after the last applied transaction.
+    /// Returns the tree and sessions as of the last applied transaction.
     pub fn database(&self) -> &Database {
         &self.database
     }
 
-    /// The recent transactions: those that are applied, and those that are only in the log.
+    /// Returns the recent transactions, both applied and pending.
     pub fn history(&self) -> &History {
         &self.history
     }
 
-    /// What is in the log and not applied, oldest first.
+    /// Returns the transactions that are logged but not applied, oldest first.
     pub fn pending(&self) -> &VecDeque<LogRecord> {
         self.history.pending()
     }
 
-    /// The oldest snapshot on disk; the history cannot be cut before it.
+    /// Returns the zxid of the oldest snapshot on disk, which is the limit for truncation.
     pub fn oldest(&self) -> Zxid {
         self.oldest
     }
 
-    /// Both epochs, as the disk has them.
+    /// Returns the durable acceptedEpoch and currentEpoch.
     pub fn epochs(&self) -> Epochs {
         self.disk.epochs()
     }
 
-    /// The last transaction handed to the log.
+    /// Returns the last zxid submitted to the log.
     pub fn last_logged(&self) -> Zxid {
         self.disk.last_logged()
     }
 
-    /// The last transaction that is durable.
+    /// Returns the last durable zxid.
     pub fn last_durable(&self) -> Zxid {
         self.disk.last_durable()
     }
 
-    /// The ticket of the last write.
+    /// Returns the sequence number of the most recent write.
     pub fn issued(&self) -> Ticket {
         self.disk.issued()
     }
 
-    /// Whether all writes up to `ticket` are durable.
+    /// Returns whether all writes up to `ticket` are durable.
     pub fn is_durable(&self, ticket: Ticket) -> bool {
         self.disk.is_durable(ticket)
     }
 
-    /// Whether nothing was ever logged or adopted here.
+    /// Returns whether this server has never logged a transaction or joined an epoch.
     pub fn is_empty(&self) -> bool {
         self.last_logged() == Zxid::ZERO && self.epochs().current == Epoch(0)
     }
 
-    /// What clients are told as the last zxid: that of the tree, or `(e,0)` in a fresh epoch.
+    /// Returns the last zxid reported to clients: the last applied one, or `(e,0)` in a new epoch.
     pub fn last_processed(&self) -> Zxid {
         self.database.last_zxid.max(self.established)
     }
 
-    /// Clients are served in this epoch from here on.
+    /// Records that `epoch` is established.
     pub(super) fn enter_epoch(&mut self, epoch: Epoch) {
         self.established = Zxid::new(epoch, 0);
     }
 
-    /// The znode of the configuration says what is in force.
+    /// Writes the active configuration to `/zookeeper/config`.
     pub(super) fn show_config(&mut self, text: String, version: Zxid) {
         self.database.tree.show_config(text.into(), version);
     }
 
-    /// Keeps more applied transactions than usual for DIFF, or not.
+    /// Switches between the normal and the larger catch-up capacity of `committedLog`.
     pub fn keep_more(&mut self, is_wide: bool) {
         self.history.set_wide(is_wide);
     }
 }
 
-/// What is written.
+/// Disk writes.
 impl Store {
-    /// Makes a write durable, after all before it.
+    /// Persists a write after all earlier ones, and returns its sequence number.
     pub fn persist(&mut self, write: Write, out: &mut Out<Effect>) -> Ticket {
         if let Write::SetCurrentEpoch(epoch, _) = &write {
             let accepted = self.epochs().accepted;
@@ -175,7 +174,7 @@ impl Store {
         self.disk.persist(write, out)
     }
 
-    /// Hands a transaction to the log.
+    /// Appends a transaction to the log.
     pub fn append(&mut self, record: LogRecord, out: &mut Out<Effect>) -> Ticket {
         let (zxid, last) = (record.zxid(), self.last_logged());
         self.must(zxid.follows(last), || {
@@ -191,17 +190,17 @@ impl Store {
         ticket
     }
 
-    /// Asks for the disk's content behind all writes so far.
+    /// Requests a reload from disk after all earlier writes.
     pub fn reload(&mut self, out: &mut Out<Effect>) -> Ticket {
         self.disk.reload(out)
     }
 
-    /// Everything up to `through` is durable.
+    /// Marks all writes up to `through` as durable.
     pub fn on_persisted(&mut self, through: Ticket) {
         self.disk.on_persisted(through);
     }
 
-    /// Takes what the disk holds now.
+    /// Replaces the in-memory state with the state reloaded from disk.
     pub fn on_reloaded(&mut self, recovered: Recovered) {
         let (found, written) = (recovered.database.last_zxid, self.last_logged());
         if recovered.oldest > written || found < written {
@@ -217,13 +216,13 @@ impl Store {
         self.replace_in_memory(recovered.database, recovered.recent);
     }
 
-    /// Another state is on disk, and replaces this one.
+    /// Replaces the in-memory state with a snapshot that is being installed on disk.
     pub(super) fn replace(&mut self, state: Database) {
         self.oldest = state.last_zxid;
         self.replace_in_memory(state, Vec::new());
     }
 
-    /// Another state replaces this one, in memory alone.
+    /// Replaces the in-memory state without persisting it. Used by an injected bug.
     pub fn take_over(&mut self, state: Database) {
         self.claim(state.last_zxid);
         self.replace_in_memory(state, Vec::new());
@@ -234,15 +233,15 @@ impl Store {
         self.history.replace(recent);
     }
 
-    /// Says that the log ends there, whatever was handed to it.
+    /// Overrides the last logged zxid without writing anything. Used by injected bugs.
     pub fn claim(&mut self, zxid: Zxid) {
         self.disk.claim(zxid);
     }
 }
 
-/// What becomes part of the tree.
+/// Applying transactions to the tree.
 impl Store {
-    /// Applies the next transaction, if it is not after `limit`.
+    /// Applies the next pending transaction, unless it is after `limit`.
     pub(super) fn apply_next(&mut self, limit: Zxid) -> Option<Done> {
         let whole = self.policy.window_has_what_was_synced;
         let record = self.history.take_through(limit, whole)?;
@@ -257,8 +256,8 @@ impl Store {
         Some(Done { header, op, ends_session, applied })
     }
 
-    /// Everything in the log becomes part of the tree, committed or not, so that what this server
-    /// says of its history is what its disk holds (ZOOKEEPER-2845). Only between two roles.
+    /// Applies all logged transactions, committed or not, so that the zxid that this server reports
+    /// matches its disk (ZOOKEEPER-2845). Must be called only between roles.
     pub fn fast_forward(&mut self) {
         self.keep_more(false);
         if !self.policy.takes_in_the_log || !self.policy.waits_for_the_log_writer {
@@ -269,8 +268,8 @@ impl Store {
         }
     }
 
-    /// Takes what is durable into the tree of a server that serves nobody, committed or not: what
-    /// [`Store::fast_forward`] would do at the end of the role, before it becomes much.
+    /// Applies all durable transactions, committed or not, while no clients are served. This does
+    /// the work of [`Store::fast_forward`] early, to bound the pending queue.
     pub fn take_in_durable(&mut self) {
         while let Some(record) = self.history.take_through(self.disk.last_durable(), true) {
             self.snapshots.on_applied(record);
@@ -278,7 +277,7 @@ impl Store {
         }
     }
 
-    /// The tree stays as it is, or takes in what is durable; the rest of the log is forgotten.
+    /// Discards the unapplied transactions instead of fast-forwarding. Used by injected bugs.
     fn forget_the_rest(&mut self) {
         while self.policy.takes_in_the_log
             && let Some(record) = self.history.take_through(self.disk.last_durable(), true)
@@ -291,12 +290,12 @@ impl Store {
         }
     }
 
-    /// What was applied after `zxid` is not in the window for DIFF; only a bug does that.
+    /// Removes the transactions after `zxid` from `committedLog`. Used by an injected bug.
     pub fn leave_out_of_window(&mut self, zxid: Zxid) {
         self.history.forget_after(zxid);
     }
 
-    /// Asks for a background snapshot of `state` when enough has been applied since the last one.
+    /// Requests a background snapshot of `state` if one is due.
     pub(super) fn take_snapshot_if_due(
         &mut self,
         state: impl FnOnce(&Database) -> Database,
@@ -312,22 +311,23 @@ impl Store {
         out.push(Effect::Snapshot { state: Box::new(state(&self.database)) });
     }
 
-    /// The background snapshot ended, well or not; the log still holds everything.
+    /// Records that the background snapshot finished. A failure loses nothing, as the log is
+    /// intact.
     pub fn on_snapshot_ended(&mut self) {
         self.snapshots.running = false;
     }
 }
 
-/// What must always be so.
+/// Invariant checks.
 impl Store {
-    /// Remembers what must never be.
+    /// Records an invariant violation unless `holds` is true.
     pub fn must(&mut self, holds: bool, else_what: impl FnOnce() -> String) {
         if !holds && self.policy.checks_itself && self.broken.is_none() {
             self.broken = Some(else_what());
         }
     }
 
-    /// A transaction is about to be acknowledged.
+    /// Checks that a transaction is durable before it is acknowledged.
     pub fn must_be_durable(&mut self, zxid: Zxid) {
         let durable = self.last_durable();
         self.must(zxid <= durable, || {
@@ -335,14 +335,14 @@ impl Store {
         });
     }
 
-    /// What was found since the last input that must never be.
+    /// Takes the invariant violation recorded during the current input, if any.
     pub fn take_broken(&mut self) -> Option<String> {
         self.broken.take()
     }
 }
 
-/// Half of `snapCount` and a random part of the other half, so that servers take turns; and as much
-/// of the bytes that are allowed.
+/// Returns the transaction count and byte size at which the next snapshot is due. Both are between
+/// half and all of their limit, randomized so that servers do not snapshot simultaneously.
 fn snapshot_distance(config: &Config, prng: &mut Prng) -> (u64, u64) {
     let half = (config.snap_count / 2).max(1);
     let count = half + prng.below(half);

@@ -1,12 +1,12 @@
-//! What other servers' files say of the ensemble, where this server's file says something else.
+//! Tracks the configurations of peers that differ from the local one.
 //!
-//! An ensemble with static files grows, shrinks and moves by one restart after the other, so for a
-//! while its servers go by different configurations. Each names its own in every notification. So
-//! who is only in the others' files is called, answered and followed, at the address that it names
-//! itself, and a leader may be followed if a quorum of *its* configuration does.
+//! An ensemble with static configuration files is changed by rolling restarts, so its servers
+//! temporarily disagree. Each server includes its configuration in every notification. A server
+//! that appears only in a peer's configuration is contacted at its advertised address, and a leader
+//! may be followed if a quorum of *its* configuration follows it.
 //!
-//! Not here: whom an election counts meanwhile, and ensembles that may change while they run, where
-//! the version of a configuration decides; for both see [`crate::server::members`].
+//! See [`crate::server::members`] for the quorums used meanwhile, and for dynamic reconfiguration,
+//! where the configuration version decides.
 
 use alloc::vec::Vec;
 
@@ -16,13 +16,13 @@ use crate::quorum::Quorums;
 use crate::sorted::SortedMap;
 use crate::types::ServerId;
 
-/// The configurations of the servers that are connected and go by another one.
+/// The configurations of connected peers that differ from the local one.
 #[derive(Clone, Debug, Default, Hash)]
 pub struct Strangers {
     by: SortedMap<ServerId, Held>,
 }
 
-/// What one server goes by.
+/// One peer's configuration and its quorums.
 #[derive(Clone, PartialEq, Eq, Debug, Hash)]
 struct Held {
     config: Ensemble,
@@ -30,7 +30,7 @@ struct Held {
 }
 
 impl Strangers {
-    /// A server said by which configuration it goes. Returns whether that is news.
+    /// Records the configuration that a peer reported. Returns whether anything changed.
     pub fn hear(
         &mut self,
         policy: &Policy,
@@ -47,45 +47,45 @@ impl Strangers {
         }
     }
 
-    /// Nothing connects this server with that one any more. Returns whether that is news.
+    /// Forgets a peer's configuration. Returns whether one was recorded.
     pub fn forget(&mut self, from: ServerId) -> bool {
         self.by.remove(&from).is_some()
     }
 
-    /// Whether this server goes by another configuration.
+    /// Returns whether `sid` reported a different configuration.
     pub fn knows(&self, sid: ServerId) -> bool {
         self.by.contains_key(&sid)
     }
 
-    /// By what each of these servers would lead.
+    /// Returns the quorums of each recorded peer.
     pub fn quorums(&self) -> SortedMap<ServerId, Quorums> {
         self.by.iter().map(|(sid, held)| (*sid, held.quorums.clone())).collect()
     }
 
-    /// By which configuration this server goes, if it is another one.
+    /// Returns the configuration of `sid`, if it differs from the local one.
     pub fn config_of(&self, sid: ServerId) -> Option<&Ensemble> {
         self.by.get(&sid).map(|held| &held.config)
     }
 
-    /// What a server says of itself.
+    /// Returns the entry that `sid` has for itself in its own configuration.
     pub fn own_word_of(&self, sid: ServerId) -> Option<&ServerEntry> {
         self.by.get(&sid)?.config.servers.get(&sid)
     }
 
-    /// The line of a server: its own word, or that of whoever has one for it.
+    /// Returns the entry for `sid` from its own configuration, or else from any other peer's.
     pub fn line_of(&self, sid: ServerId) -> Option<&ServerEntry> {
         let lines = || self.by.values().find_map(|held| held.config.servers.get(&sid));
         self.own_word_of(sid).or_else(lines)
     }
 
-    /// Every server that one of them has a line for.
+    /// Returns every server listed in a recorded configuration.
     pub fn named(&self) -> impl Iterator<Item = ServerId> + '_ {
         self.by.values().flat_map(|held| held.config.servers.keys().copied())
     }
 }
 
-/// Whether both are of one ensemble: what they share is a quorum of one of them. A file that names
-/// a server of this ensemble by mistake says nothing about it.
+/// Returns whether two configurations describe the same ensemble: their common voters must be a
+/// quorum of one of them. This filters out foreign ensembles that list this server by mistake.
 fn is_related(policy: &Policy, own: &Quorums, other: &Quorums) -> bool {
     let shared = own.voters().filter(|sid| other.is_voter(*sid)).collect::<Vec<_>>();
     let shared = || shared.iter().copied();
@@ -102,10 +102,11 @@ mod tests {
 
     fn config(voters: &[i64]) -> Ensemble {
         let line = |sid: &i64| format!("server.{sid}=10.0.0.{sid}:2888:3888\n");
-        Ensemble::parse(&voters.iter().map(line).collect::<String>()).expect("a configuration")
+        Ensemble::parse(&voters.iter().map(line).collect::<String>()).expect("valid configuration")
     }
 
-    /// What server 1, whose file names 1 to 3, has heard.
+    /// Returns the peer configurations recorded by server 1, which is configured with servers 1 to
+    /// 3.
     fn heard(from: &[(i64, &[i64])]) -> Strangers {
         let mut strangers = Strangers::default();
         for (sid, voters) in from {
@@ -116,28 +117,28 @@ mod tests {
     }
 
     #[test]
-    fn a_foreign_ensemble_is_passed_over() {
+    fn ignores_foreign_ensemble() {
         let foreign: &[i64] = &[1, 8, 9];
         let strangers = heard(&[(8, foreign), (9, foreign)]);
         assert_eq!(strangers.line_of(ServerId(9)), None);
     }
 
     #[test]
-    fn who_says_the_same_is_no_stranger() {
+    fn does_not_record_identical_config() {
         let mut strangers = heard(&[(2, &[1, 2, 3]), (4, &[1, 2, 3, 4])]);
         assert_eq!(strangers.named().count(), 4);
         let own = config(&[1, 2, 3]);
         assert!(
             strangers.hear(&Policy::CORRECT, ServerId(4), &own, Some(own.clone())),
-            "it was restarted"
+            "the peer's configuration changed"
         );
         assert_eq!(strangers.named().count(), 0);
     }
 
     #[test]
-    fn what_a_server_says_of_its_own_address_comes_first() {
+    fn prefers_advertised_address() {
         let mut moved = config(&[1, 2, 3]);
-        let line = moved.servers.get_mut(&ServerId(3)).expect("it is there");
+        let line = moved.servers.get_mut(&ServerId(3)).expect("server 3 is configured");
         line.quorum.host = "10.0.0.33".into();
         let mut strangers = heard(&[(4, &[1, 2, 3, 4])]);
         strangers.hear(&Policy::CORRECT, ServerId(3), &config(&[1, 2, 3]), Some(moved));

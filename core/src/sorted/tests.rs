@@ -1,11 +1,11 @@
-//! Both do as `BTreeMap` and `BTreeSet` do.
+//! Checks `SortedMap` and `SortedSet` against `BTreeMap` and `BTreeSet`.
 
 use super::*;
 use alloc::collections::{BTreeMap, BTreeSet};
 use alloc::format;
 use proptest::prelude::*;
 
-/// What is written into it, write by write.
+/// A hasher that records each write.
 #[derive(Default)]
 struct Written(Vec<Vec<u8>>);
 
@@ -55,7 +55,7 @@ fn steps() -> impl Strategy<Value = Vec<Step>> {
     proptest::collection::vec(step, 0..60)
 }
 
-/// Does the same to any map.
+/// Applies a step to either kind of map.
 macro_rules! run {
     ($map:expr, $step:expr) => {
         match $step {
@@ -103,7 +103,7 @@ macro_rules! run {
 
 proptest! {
     #[test]
-    fn a_map_does_as_a_btree_map(steps in steps(), probe in 0..60_u8, to in 0..60_u8) {
+    fn map_matches_btree_map(steps in steps(), probe in 0..60_u8, to in 0..60_u8) {
         let (mut map, mut model) = (SortedMap::<u8, u32>::new(), BTreeMap::new());
         for step in &steps {
             prop_assert_eq!(run!(map, step), run!(model, step));
@@ -129,7 +129,7 @@ proptest! {
     }
 
     #[test]
-    fn a_set_does_as_a_btree_set(
+    fn set_matches_btree_set(
         steps in proptest::collection::vec((0..60_i64, any::<bool>()), 0..80),
         probe in 0..60_i64,
     ) {
@@ -156,9 +156,9 @@ proptest! {
 }
 
 #[test]
-fn keys_are_found_by_what_they_borrow() {
+fn looks_up_by_borrowed_key() {
     let map = SortedMap::from([("b".to_owned(), 2), ("a".to_owned(), 1), ("b".to_owned(), 3)]);
-    assert_eq!((map["a"], map["b"], map.get("c")), (1, 3, None), "the last of equal keys counts");
+    assert_eq!((map["a"], map["b"], map.get("c")), (1, 3, None), "the last duplicate wins");
     let set = SortedSet::from(["b".to_owned(), "a".to_owned()]);
     assert!(set.contains("a") && !set.contains("c"));
 }

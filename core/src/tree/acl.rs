@@ -1,7 +1,6 @@
-//! Access lists, each stored once; znodes hold its number.
+//! Stores each distinct ACL once; znodes refer to it by key.
 //!
-//! Not here: whether a list allows something (`request::access`).
-//! Source: Java's `ReferenceCountedACLCache`.
+//! Permission checks are in `request::acl`. Source: Java's `ReferenceCountedACLCache`.
 
 use alloc::sync::Arc;
 use alloc::vec::Vec;
@@ -10,70 +9,69 @@ use super::load::LoadError;
 use super::page_map::PageMap;
 use crate::txn::{Acl, Id};
 
-/// The number of an access list, as the snapshot holds it: [`AclKey::OPEN`], or 1 and above.
+/// The key of an ACL, as stored in snapshots: [`AclKey::OPEN`], or 1 and above.
 ///
-/// Servers number their lists on their own; only the lists themselves are replicated.
+/// Each server assigns its own keys; only the ACLs themselves are replicated.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct AclKey(pub i64);
 
 impl AclKey {
-    /// No list is stored: everybody may do everything. Built-in znodes have it.
+    /// The key of the open ACL, which allows everything and is not stored. Built-in znodes use it.
     pub const OPEN: AclKey = AclKey(-1);
 }
 
-/// The greatest number taken from a snapshot, far from where new numbers would overflow.
+/// The highest key accepted from a snapshot, which leaves room for new keys without overflow.
 const LOADED_KEY_MAX: i64 = 1 << 62;
 
 /// The permission to read.
 pub const READ: i32 = 1;
 /// The permission to change data.
 pub const WRITE: i32 = 2;
-/// The permission to make children.
+/// The permission to create children.
 pub const CREATE: i32 = 4;
 /// The permission to delete children.
 pub const DELETE: i32 = 8;
-/// The permission to change the access list.
+/// The permission to change the ACL.
 pub const ADMIN: i32 = 16;
 /// All permissions.
 pub const ALL: i32 = 31;
 
-/// The list `world:anyone` with these permissions.
+/// Returns the ACL entry `world:anyone` with the given permissions.
 pub fn world_anyone(perms: i32) -> Acl {
     Acl { perms, id: Id { scheme: "world".into(), id: "anyone".into() } }
 }
 
-/// The access lists in use.
+/// A reference-counted cache of the ACLs in use.
 #[derive(Clone, Debug, Default)]
 pub struct AclCache {
     lists: PageMap<AclKey, Entry>,
     keys: PageMap<Arc<[Acl]>, AclKey>,
-    /// The greatest number that a list or a znode ever had, 0 at first.
+    /// The highest key ever used by an ACL or a znode, initially 0.
     key_max: i64,
 }
 
 #[derive(Clone, Debug)]
 struct Entry {
     list: Arc<[Acl]>,
-    /// Znodes that hold the number.
+    /// The number of znodes that refer to this ACL.
     uses: u64,
 }
 
 impl AclCache {
-    /// The list with this number. [`AclKey::OPEN`] has none, nor has a number that a fuzzy
-    /// snapshot left behind, until the log brings its list.
+    /// Returns the ACL for `key`. Returns `None` for [`AclKey::OPEN`], and for a key from a fuzzy
+    /// snapshot whose ACL has not been replayed yet.
     pub fn get(&self, key: AclKey) -> Option<&[Acl]> {
         self.lists.get(&key).map(|entry| &*entry.list)
     }
 
-    /// As [`AclCache::get`], shared, for what outlives the znode.
+    /// Returns a shared reference to the ACL for `key`, which can outlive the znode.
     pub(super) fn shared(&self, key: AclKey) -> Option<Arc<[Acl]>> {
         // A missing ACL denies access, as it does for reads.
         let deny_all = || (key != AclKey::OPEN).then(|| Arc::from([world_anyone(0)]));
         self.lists.get(&key).map(|entry| entry.list.clone()).or_else(deny_all)
     }
 
-    /// The list that clients are shown: for [`AclKey::OPEN`] it is `world:anyone` with all
-    /// permissions.
+    /// Returns the ACL as clients see it. [`AclKey::OPEN`] is `world:anyone` with all permissions.
     pub fn shown(&self, key: AclKey) -> Option<Vec<Acl>> {
         match key {
             AclKey::OPEN => Some([world_anyone(ALL)].into()),
@@ -81,30 +79,30 @@ impl AclCache {
         }
     }
 
-    /// Whether a snapshot may hold this number.
+    /// Returns whether `key` is valid in a snapshot.
     pub fn is_loadable(key: AclKey) -> bool {
         key == AclKey::OPEN || (1..=LOADED_KEY_MAX).contains(&key.0)
     }
 
-    /// All lists by number, as a snapshot holds them.
+    /// Returns all ACLs in key order, as a snapshot stores them.
     pub fn iter(&self) -> impl Iterator<Item = (AclKey, &[Acl])> {
         self.lists.iter().map(|(key, entry)| (*key, &*entry.list))
     }
 
-    /// How many lists are stored.
+    /// Returns the number of stored ACLs.
     pub fn len(&self) -> usize {
         self.lists.len()
     }
 
-    /// True if no list is stored.
+    /// Returns whether the cache is empty.
     pub fn is_empty(&self) -> bool {
         self.lists.is_empty()
     }
 
-    /// Stores a list of a snapshot under the number it has there.
+    /// Inserts an ACL from a snapshot under its original key.
     ///
     /// # Errors
-    /// [`LoadError::AclKey`] if no list may have this number, or one has it already.
+    /// [`LoadError::AclKey`] if the key is invalid or already in use.
     pub fn load(&mut self, key: AclKey, list: Vec<Acl>) -> Result<(), LoadError> {
         if key == AclKey::OPEN || !AclCache::is_loadable(key) || self.lists.contains_key(&key) {
             return Err(LoadError::AclKey { key: key.0 });
@@ -118,7 +116,7 @@ impl AclCache {
         Ok(())
     }
 
-    /// Forgets the lists that no znode uses, such as those a fuzzy snapshot took along.
+    /// Removes the ACLs that no znode refers to, such as leftovers in a fuzzy snapshot.
     pub fn drop_unused(&mut self) {
         let unused: Vec<AclKey> =
             self.lists.iter().filter(|(_, entry)| entry.uses == 0).map(|(key, _)| *key).collect();
@@ -127,7 +125,8 @@ impl AclCache {
         }
     }
 
-    /// The number of `list`, for one more znode. An empty list is [`AclKey::OPEN`].
+    /// Returns the key for `list` and increments its reference count. An empty list is
+    /// [`AclKey::OPEN`].
     pub(super) fn acquire(&mut self, list: &[Acl]) -> AclKey {
         if list.is_empty() {
             return AclKey::OPEN;
@@ -143,8 +142,8 @@ impl AclCache {
         key
     }
 
-    /// One more znode holds this number. It need not be known: the lists of a fuzzy snapshot are
-    /// written before its znodes.
+    /// Increments the reference count of `key`. The key may be unknown, because a fuzzy snapshot
+    /// writes its ACLs before its znodes.
     pub(super) fn acquire_key(&mut self, key: AclKey) {
         self.key_max = self.key_max.max(key.0);
         if let Some(entry) = self.lists.get_mut(&key) {
@@ -152,7 +151,7 @@ impl AclCache {
         }
     }
 
-    /// One znode less holds this number; a list without znodes is forgotten.
+    /// Decrements the reference count of `key`, and removes the ACL when it reaches zero.
     pub(super) fn release(&mut self, key: AclKey) {
         let Some(entry) = self.lists.get_mut(&key) else { return };
         entry.uses = entry.uses.saturating_sub(1);
@@ -172,7 +171,7 @@ impl AclCache {
 
     fn forget(&mut self, key: AclKey) {
         let Some(entry) = self.lists.remove(&key) else { return };
-        // A snapshot may hold one list under two numbers; then the other one stays the list's.
+        // A snapshot may store one ACL under two keys; keep the mapping to the other key.
         if self.keys.get(&*entry.list) == Some(&key) {
             self.keys.remove(&*entry.list);
         }

@@ -1,9 +1,9 @@
-//! What a transaction does to the state, live and in replay: the only place that changes it.
+//! Applies transactions to the database, both live and during replay.
 //!
-//! Applying is idempotent: a fuzzy snapshot may already hold what the log does again. A transaction
-//! carries its results, so nothing is checked here but what would break the tree. Not here: how a
-//! request becomes a transaction, and who is told of the change (see [`super::watch`]).
-//! Source: Java's `DataTree.processTxn`, `ZKDatabase.processTxn`.
+//! Applying is idempotent, because a fuzzy snapshot may already contain a replayed transaction.
+//! Transactions carry their results, so only conditions that would corrupt the tree are checked
+//! here. See [`super::watch`] for notifications. Source: Java's `DataTree.processTxn`,
+//! `ZKDatabase.processTxn`.
 
 use alloc::sync::Arc;
 use alloc::vec::Vec;
@@ -19,40 +19,40 @@ use crate::txn::{Acl, CreateKind, CreateTxn, Txn, TxnHeader};
 use crate::types::{Path, SessionId, Zxid};
 use crate::wire::client::{ErrorCode, MultiResult, OpCode, Response};
 
-/// What applying a transaction did.
+/// The result of applying a transaction.
 #[derive(Clone, PartialEq, Eq, Debug, Hash)]
 pub struct Applied {
-    /// 0, or why it failed. A failed multi has 0: its codes are in the result.
+    /// The error code, or 0 on success. A failed multi has 0 here and its codes in `result`.
     pub error: i32,
-    /// What it was.
+    /// The transaction's opcode.
     pub op: OpCode,
-    /// What the client that asked for it is told; empty after an error.
+    /// The response for the requesting client; empty after an error.
     pub result: Response,
-    /// For watches, in order.
+    /// The changes that may trigger watches, in order.
     pub changes: Vec<Change>,
 }
 
-/// A change of one znode.
+/// A change to one znode.
 #[derive(Clone, PartialEq, Eq, Debug, Hash)]
 pub struct Change {
-    /// What happened.
+    /// The kind of change.
     pub kind: ChangeKind,
-    /// To which znode.
+    /// The path of the changed znode.
     pub path: Path,
-    /// The znode's access list, as it was if the znode has gone; none if everybody may read it.
+    /// The znode's ACL, from before the deletion if it was deleted. `None` for the open ACL.
     pub acl: Option<Arc<[Acl]>>,
-    /// That of its parent, where the parent's watches are told, too.
+    /// The parent's ACL, if the change also triggers the parent's watches.
     pub parent_acl: Option<Arc<[Acl]>>,
 }
 
-/// What can happen to a znode that a watch tells.
+/// A kind of change that can trigger a watch.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Hash)]
 pub enum ChangeKind {
-    /// It was made.
+    /// The znode was created.
     Created,
-    /// It has gone.
+    /// The znode was deleted.
     Deleted,
-    /// Its data was set.
+    /// The znode's data was set.
     DataChanged,
 }
 
@@ -60,16 +60,16 @@ impl Database {
     /// Applies one transaction.
     ///
     /// # Panics
-    /// If a multi holds what none may hold ([`Txn::is_multi_part`]); decoders refuse that.
+    /// If a multi contains an invalid operation ([`Txn::is_multi_part`]), which decoders reject.
     pub fn apply(&mut self, header: &TxnHeader, txn: &Txn) -> Applied {
         let mut changes = Vec::new();
         let outcome = match txn {
             Txn::Multi(parts) => Ok(Response::Multi(self.apply_multi(header, parts, &mut changes))),
-            // Alone it can only be in a log that 3.8.0 poisoned; its client got no answer.
+            // A check outside a multi occurs only in a log written by a bug in ZooKeeper 3.8.0.
             Txn::Check { .. } => Err(ErrorCode::Unimplemented.to_wire()),
             single => self.apply_single(header, single, &mut changes),
         };
-        // Last, when sessions and znodes are those of this transaction (ZOOKEEPER-3144).
+        // Update the zxid last, after the sessions and znodes (ZOOKEEPER-3144).
         self.last_zxid = self.last_zxid.max(header.zxid);
         let (error, result) = match outcome {
             Ok(result) => (ErrorCode::Ok.to_wire(), result),
@@ -89,7 +89,7 @@ impl Database {
         }
         let mut results = Vec::with_capacity(parts.len());
         for part in parts {
-            // The decoder lets nothing else in.
+            // The decoder rejects all other operations.
             assert!(part.is_multi_part());
             let outcome = self.apply_single(header, part, changes);
             results.push(outcome.map_or_else(MultiResult::Error, |done| part_result(part, done)));
@@ -97,7 +97,7 @@ impl Database {
         results
     }
 
-    /// Applies what is no multi; what is in a multi may change the tree only.
+    /// Applies a transaction other than a multi, or one operation of a multi.
     fn apply_single(
         &mut self,
         header: &TxnHeader,
@@ -130,7 +130,7 @@ impl Database {
                 })
             }
             Txn::SetAcl { path, acl, version } => self.set_acl(path, acl, *version),
-            Txn::Check { .. } => Ok(Response::Empty), // the leader did it
+            Txn::Check { .. } => Ok(Response::Empty), // already checked by the leader
             Txn::Multi(_) => Err(ErrorCode::MarshallingError.to_wire()),
         }
     }
@@ -150,12 +150,12 @@ impl Database {
             }
             CreateKind::Create | CreateKind::Create2 => Owner::Persistent,
         };
-        // Java dies of a time to live that is out of range; here it fails.
+        // An out-of-range TTL crashes ZooKeeper; here the transaction fails.
         let owner = owner.encode().ok_or(ErrorCode::BadArguments.to_wire())?;
         let (parent, _) = path::split(path).ok_or(ErrorCode::BadArguments.to_wire())?;
         let (carried, mut parent_acl) = (create.parent_cversion, AclKey::OPEN);
-        // It only grows, and after 2147483647 begins again at the negative end: in a replay the
-        // parent may be younger than this transaction, and its pzxid with it.
+        // Only ever advance cversion, which wraps around after 2147483647. During replay the parent
+        // and its pzxid may be newer than this transaction.
         let on_parent = |parent: &mut Znode| {
             parent_acl = parent.acl;
             let cversion = if carried == -1 { parent.cversion.wrapping_add(1) } else { carried };
@@ -168,7 +168,7 @@ impl Database {
             let acl = existing.acl;
             self.tree.change(parent, on_parent);
             if acl != AclKey::OPEN && self.tree.acls().get(acl).is_none() {
-                // A fuzzy snapshot had the znode but not yet its list.
+                // A fuzzy snapshot contained the znode but not its ACL.
                 self.tree.set_acl(path, &create.acl, |_| {});
             }
             return Err(ErrorCode::NodeExists.to_wire());
@@ -191,8 +191,8 @@ impl Database {
 
     fn delete(&mut self, zxid: Zxid, path: &Path, changes: &mut Vec<Change>) -> Result<(), i32> {
         let (parent, _) = path::split(path).ok_or(ErrorCode::BadArguments.to_wire())?;
-        // Also if the znode is missing: the parent in a fuzzy snapshot may be older than its
-        // children. Never down: it may be younger, too.
+        // Update pzxid even if the znode is missing, because a parent in a fuzzy snapshot may be
+        // older than its children. It may also be newer, so never decrease pzxid.
         self.tree.change(parent, |parent| parent.pzxid = parent.pzxid.max(zxid));
         let list = |path: &str| self.tree.acls().shared(self.tree.get(path)?.acl);
         let (acl, parent_acl) = (list(path), list(parent));
@@ -229,8 +229,8 @@ impl Database {
         Ok(Response::Stat(stat))
     }
 
-    /// Ends a session. Its ephemerals are listed, so that a replay deletes those too that a fuzzy
-    /// snapshot shows as another session's; old logs list none.
+    /// Closes a session and deletes its ephemerals. The transaction lists them, so that replay also
+    /// deletes those that a fuzzy snapshot attributes to another session. Old logs have no list.
     fn close_session(
         &mut self,
         session: SessionId,
@@ -240,13 +240,13 @@ impl Database {
     ) {
         self.sessions.remove(&session);
         for path in listed {
-            // One that is missing was deleted by a later transaction, which the snapshot has.
+            // A missing znode was deleted by a later transaction that the snapshot includes.
             let _ = self.delete(zxid, path, changes);
         }
         let rest: Vec<Path> = self.tree.ephemerals_of(session).cloned().collect();
         for path in &rest {
-            // No server makes znodes below an ephemeral one, or an ephemeral root, but a disk or a
-            // peer may hold them: those below have gone with it, and the root stays.
+            // Corrupt data may contain children of an ephemeral, or an ephemeral root. The children
+            // are deleted with their parent and the root is kept, so errors are ignored.
             let _ = self.delete(zxid, path, changes);
         }
     }
@@ -262,7 +262,7 @@ fn part_result(part: &Txn, done: Response) -> MultiResult {
     }
 }
 
-/// Nothing was applied: 0 for what came before the part that failed.
+/// Returns the results of a failed multi, with code 0 for the operations before the failing one.
 fn failed_multi(parts: &[Txn]) -> Vec<MultiResult> {
     let mut before = ErrorCode::Ok;
     let mut results = Vec::with_capacity(parts.len());
@@ -278,7 +278,7 @@ fn failed_multi(parts: &[Txn]) -> Vec<MultiResult> {
     results
 }
 
-/// A small value in memory of its own: a slice would keep its whole frame alive.
+/// Copies a small value into its own allocation, so that it does not keep its frame alive.
 fn compact(data: &Bytes) -> Bytes {
     if data.len() <= COPY_OUT_MAX { Bytes::copy_from_slice(data) } else { data.clone() }
 }
@@ -289,7 +289,7 @@ mod tests {
     use crate::types::{Epoch, WallMs, Xid};
 
     #[test]
-    fn ephemerals_below_each_other_end_with_their_session() {
+    fn deletes_nested_ephemerals_on_session_close() {
         let session = SessionId(7);
         let mut database = Database::genesis();
         let make = |path: &str| {

@@ -1,4 +1,4 @@
-//! A znode as the tree stores it, and what clients are told of it.
+//! The stored form of a znode, and its conversion to a `Stat`.
 //!
 //! Source: Java's `DataNode`, `StatPersisted`, `EphemeralType`.
 
@@ -11,53 +11,53 @@ use crate::wire::client::Stat;
 /// A znode. Its path is its key in the tree.
 #[derive(Clone, PartialEq, Eq, Debug, Hash)]
 pub struct Znode {
-    /// Its data; null and empty differ.
+    /// The znode's data. Null is distinct from empty.
     pub data: Option<Bytes>,
-    /// The number of its access list.
+    /// The key of the znode's ACL.
     pub acl: AclKey,
-    /// The transaction that made it.
+    /// The zxid that created the znode.
     pub czxid: Zxid,
-    /// The last transaction that set its data.
+    /// The zxid that last modified the data.
     pub mzxid: Zxid,
-    /// The last transaction that made or removed a child.
+    /// The zxid that last created or deleted a child.
     pub pzxid: Zxid,
-    /// When it was made.
+    /// The creation time.
     pub ctime: WallMs,
-    /// When its data was last set.
+    /// The time of the last data modification.
     pub mtime: WallMs,
-    /// Changes of its data.
+    /// The number of changes to the data.
     pub version: i32,
-    /// Creates of its children; clients are shown another number.
+    /// The number of children ever created. The `cversion` in a `Stat` also counts deletions.
     pub cversion: i32,
-    /// Changes of its access list.
+    /// The number of changes to the ACL.
     pub aversion: i32,
-    /// Whose it is, encoded; see [`Owner`].
+    /// The encoded owner, see [`Owner`].
     pub ephemeral_owner: i64,
-    /// Its children. Not stored in snapshots: the tree counts them.
+    /// The number of children. It is computed by the tree and not stored in snapshots.
     pub children: u32,
 }
 
-/// What `ephemeral_owner` says of a znode.
+/// The decoded `ephemeral_owner` of a znode.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Hash)]
 pub enum Owner {
-    /// Nobody's: it stays until it is deleted.
+    /// A persistent znode, which exists until it is deleted.
     Persistent,
-    /// It goes when its last child has gone.
+    /// A container, which is deleted after its last child is deleted.
     Container,
-    /// It goes when childless and unchanged for this many milliseconds.
+    /// A TTL node, which is deleted when childless and unmodified for this many milliseconds.
     Ttl(i64),
-    /// It goes with this session.
+    /// An ephemeral znode, which is deleted when this session ends.
     Session(SessionId),
 }
 
-/// The longest time to live, in milliseconds: 40 bits.
+/// The maximum TTL, in milliseconds (40 bits).
 pub const TTL_MAX_MS: i64 = 0xff_ffff_ffff;
 const CONTAINER: i64 = i64::MIN;
-/// The top three bytes of a znode with a time to live: the mark, and 0 for this feature.
+/// The top three bytes of a TTL node's owner: the extended-type marker and feature id 0.
 const TTL_MARK: i64 = 0xff00_0000_0000_0000_u64 as i64;
 
 impl Owner {
-    /// Reads the stored number.
+    /// Decodes a stored `ephemeral_owner`.
     pub const fn decode(raw: i64) -> Owner {
         match raw {
             0 => Owner::Persistent,
@@ -67,7 +67,7 @@ impl Owner {
         }
     }
 
-    /// The number to store. `None` for a time to live that is not in 1..=[`TTL_MAX_MS`].
+    /// Encodes the owner. Returns `None` for a TTL outside 1..=[`TTL_MAX_MS`].
     pub fn encode(self) -> Option<i64> {
         match self {
             Owner::Persistent => Some(0),
@@ -79,7 +79,7 @@ impl Owner {
 }
 
 impl Znode {
-    /// A znode as its create leaves it.
+    /// Creates a znode with initial versions and timestamps.
     pub fn new(data: Option<Bytes>, acl: AclKey, zxid: Zxid, time: WallMs, owner: i64) -> Znode {
         Znode {
             data,
@@ -97,13 +97,13 @@ impl Znode {
         }
     }
 
-    /// What its `ephemeral_owner` says.
+    /// Returns the decoded `ephemeral_owner`.
     pub const fn owner(&self) -> Owner {
         Owner::decode(self.ephemeral_owner)
     }
 
-    /// What clients are told of it. They see creates and deletes of children in one number, and
-    /// no owner but a session.
+    /// Returns the znode's `Stat`. Its `cversion` counts both creations and deletions of children,
+    /// and its owner is 0 unless the znode is ephemeral.
     pub fn stat(&self) -> Stat {
         let children = self.children as i32;
         let ephemeral_owner = match self.owner() {
@@ -125,7 +125,7 @@ impl Znode {
         }
     }
 
-    /// Length of its data in bytes, 0 for null.
+    /// Returns the length of the data in bytes, or 0 for null.
     pub fn data_len(&self) -> usize {
         self.data.as_ref().map_or(0, Bytes::len)
     }
@@ -136,7 +136,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn owners_as_java_stores_them() {
+    fn owner_encoding_matches_java() {
         for (raw, owner) in [
             (0, Owner::Persistent),
             (i64::MIN, Owner::Container),
@@ -156,7 +156,7 @@ mod tests {
     }
 
     #[test]
-    fn clients_see_creates_and_deletes_in_one_number_and_only_sessions_as_owners() {
+    fn stat_converts_cversion_and_hides_container_owner() {
         let znode = Znode::new(None, AclKey::OPEN, Zxid(1), WallMs(2), i64::MIN);
         let znode = Znode { cversion: 3, children: 1, ..znode };
         assert_eq!(znode.stat().cversion, 5);

@@ -1,7 +1,8 @@
-//! Zab: discovery, synchronization and broadcast, at the leader and at its learners.
+//! The Zab protocol: discovery, synchronization and broadcast, for the leader and its learners.
 //!
-//! Each role has a type for each phase, and one table of what each phase does with each packet:
-//! `Leader::take` and `Learner::take`.
+//! Each role has one type per phase. `Leader::dispatch` and `Learner::dispatch` define how each
+//! phase handles each packet. Source: Junqueira, Reed and Serafini, "Zab: High-performance
+//! broadcast for primary-backup systems" (2011).
 
 pub mod leader;
 pub mod learner;

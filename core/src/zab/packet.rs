@@ -1,4 +1,4 @@
-//! The packets of the quorum port, by name, and the one place where they leave.
+//! Constructors for quorum packets, and the function that sends them.
 
 use alloc::format;
 use alloc::string::String;
@@ -19,7 +19,7 @@ use crate::wire::quorum::{
 use crate::wire::txn;
 
 impl Turn<'_> {
-    /// Sends a packet and records that it left. Returns how many bytes it has.
+    /// Sends a packet and records a trace event. Returns the encoded size in bytes.
     pub(super) fn send(&mut self, conn: ConnId, to: ServerId, packet: &QuorumPacket) -> u64 {
         let (kind, zxid) = (packet.kind, packet.zxid);
         self.event(|| Event::PacketSent { to, kind, zxid });
@@ -30,7 +30,7 @@ impl Turn<'_> {
     }
 }
 
-/// Type, zxid and size of a packet, for the log.
+/// Formats a packet's type, zxid and size for the log.
 pub fn describe(packet: &QuorumPacket) -> String {
     let kind = format!("{:?}", packet.kind).to_ascii_uppercase();
     let len = packet.data.as_ref().map_or(0, Bytes::len);
@@ -45,10 +45,10 @@ fn with_data(kind: PacketKind, zxid: Zxid, data: Bytes) -> QuorumPacket {
     QuorumPacket { kind, zxid, data: Some(data), auth: None }
 }
 
-/// FOLLOWERINFO or OBSERVERINFO: who this learner is and what it promised.
+/// Builds FOLLOWERINFO or OBSERVERINFO with the learner's server id and acceptedEpoch.
 ///
-/// The list of identities, which ZooKeeper leaves null and never reads here, is empty: see
-/// [`is_from_zookeeper`].
+/// The `authinfo` list is empty. ZooKeeper leaves it null and never reads it here, which
+/// [`is_from_zookeeper`] relies on.
 pub fn learner_info(kind: PacketKind, accepted: Epoch, info: &LearnerInfo) -> QuorumPacket {
     QuorumPacket {
         auth: Some(Vec::new()),
@@ -56,14 +56,15 @@ pub fn learner_info(kind: PacketKind, accepted: Epoch, info: &LearnerInfo) -> Qu
     }
 }
 
-/// Whether this FOLLOWERINFO or OBSERVERINFO may come from ZooKeeper. Its followers ignore INFORM,
-/// and 3.8.0 drops the connection if a proposal that preceded NEWLEADER is committed before
+/// Returns whether a FOLLOWERINFO or OBSERVERINFO may come from ZooKeeper. Its followers ignore
+/// INFORM, and 3.8.0 drops the connection if a proposal that preceded NEWLEADER is committed before
 /// UPTODATE (ZOOKEEPER-4394).
 pub fn is_from_zookeeper(learner_info: &QuorumPacket) -> bool {
     learner_info.auth.is_none()
 }
 
-/// The form of a packet that every ZooKeeper version applies correctly, if it differs.
+/// Returns an encoding of `packet` that every ZooKeeper version applies correctly, or `None` if the
+/// packet needs no change.
 pub fn for_zookeeper(packet: &QuorumPacket) -> Option<QuorumPacket> {
     if !matches!(packet.kind, PacketKind::Proposal | PacketKind::Inform) {
         return None;
@@ -72,7 +73,7 @@ pub fn for_zookeeper(packet: &QuorumPacket) -> Option<QuorumPacket> {
     Some(with_data(packet.kind, packet.zxid, data))
 }
 
-/// LEADERINFO: the epoch of this leadership.
+/// Builds LEADERINFO, which proposes a new epoch.
 pub fn leader_info(epoch: Epoch) -> QuorumPacket {
     with_data(
         PacketKind::LeaderInfo,
@@ -81,13 +82,13 @@ pub fn leader_info(epoch: Epoch) -> QuorumPacket {
     )
 }
 
-/// ACKEPOCH: where this learner's history ends, and in which epoch; no epoch if it accepted this
-/// one before and must not be counted.
+/// Builds ACKEPOCH with the learner's last zxid and currentEpoch. `None` means that the learner had
+/// already accepted the epoch and must not be counted again.
 pub fn ack_epoch(current_epoch: Option<Epoch>, last_logged: Zxid) -> QuorumPacket {
     with_data(PacketKind::AckEpoch, last_logged, AckEpoch { current_epoch }.encode())
 }
 
-/// DIFF, TRUNC or SNAP.
+/// Builds DIFF, TRUNC or SNAP.
 pub fn sync_header(mode: SyncMode, to: Zxid) -> QuorumPacket {
     let kind = match mode {
         SyncMode::Diff => PacketKind::Diff,
@@ -97,63 +98,63 @@ pub fn sync_header(mode: SyncMode, to: Zxid) -> QuorumPacket {
     bare(kind, to)
 }
 
-/// NEWLEADER: the initial history ends here.
+/// Builds NEWLEADER, which marks the end of the initial history.
 pub fn new_leader(epoch: Epoch, ensemble: &Ensemble) -> QuorumPacket {
     let config = Bytes::from(ensemble.to_text());
     with_data(PacketKind::NewLeader, Zxid::new(epoch, 0), config)
 }
 
-/// UPTODATE: serve.
+/// Builds UPTODATE, which allows the learner to serve clients.
 pub fn up_to_date() -> QuorumPacket {
     bare(PacketKind::UpToDate, QuorumPacket::NO_ZXID)
 }
 
-/// PROPOSAL: log this.
+/// Builds a PROPOSAL for a transaction.
 pub fn proposal(record: &LogRecord) -> QuorumPacket {
     with_data(PacketKind::Proposal, record.zxid(), record.encoded.clone())
 }
 
-/// INFORM: a committed transaction as the log has it, for observers.
+/// Builds INFORM, which delivers a committed transaction to observers.
 pub fn inform(zxid: Zxid, encoded: Bytes) -> QuorumPacket {
     with_data(PacketKind::Inform, zxid, encoded)
 }
 
-/// ACK of a proposal, or of NEWLEADER and UPTODATE with `(e,0)`.
+/// Builds an ACK for a proposal, or with `(e,0)` for NEWLEADER and UPTODATE.
 pub fn ack(zxid: Zxid) -> QuorumPacket {
     bare(PacketKind::Ack, zxid)
 }
 
-/// COMMIT: a quorum has it.
+/// Builds a COMMIT for a proposal that a quorum has acknowledged.
 pub fn commit(zxid: Zxid) -> QuorumPacket {
     bare(PacketKind::Commit, zxid)
 }
 
-/// COMMITANDACTIVATE: a quorum has this configuration, and it is in force under this leader.
+/// Builds COMMITANDACTIVATE, which commits a reconfiguration and names the designated leader.
 pub fn commit_and_activate(zxid: Zxid, designated: ServerId) -> QuorumPacket {
     let data = Bytes::copy_from_slice(&designated.0.to_be_bytes());
     with_data(PacketKind::CommitAndActivate, zxid, data)
 }
 
-/// INFORMANDACTIVATE: the same for observers, with the transaction.
+/// Builds INFORMANDACTIVATE, which delivers a committed reconfiguration to observers.
 pub fn inform_and_activate(zxid: Zxid, encoded: &Bytes, designated: ServerId) -> QuorumPacket {
     let data = [&designated.0.to_be_bytes()[..], encoded].concat();
     with_data(PacketKind::InformAndActivate, zxid, Bytes::from(data))
 }
 
-/// Whom COMMITANDACTIVATE or INFORMANDACTIVATE names as leader.
+/// Returns the designated leader in a COMMITANDACTIVATE or INFORMANDACTIVATE packet.
 ///
 /// # Errors
-/// It names nobody.
+/// `ProtocolError` if the packet contains no server id.
 pub fn designated_of(packet: &QuorumPacket) -> Result<ServerId, Leave> {
     let data = packet.data.as_deref().unwrap_or_default();
     let sid = data.first_chunk::<8>().ok_or(Leave::ProtocolError)?;
     Ok(ServerId(i64::from_be_bytes(*sid)))
 }
 
-/// INFORMANDACTIVATE as the designated leader and a plain INFORM.
+/// Splits INFORMANDACTIVATE into the designated leader and a plain INFORM.
 ///
 /// # Errors
-/// It is too short.
+/// `ProtocolError` if the packet is too short.
 pub fn split_inform(packet: &QuorumPacket) -> Result<(ServerId, QuorumPacket), Leave> {
     let designated = designated_of(packet)?;
     let record = packet.data.as_ref().map(|data| data.slice(size_of::<i64>()..));
@@ -161,27 +162,27 @@ pub fn split_inform(packet: &QuorumPacket) -> Result<(ServerId, QuorumPacket), L
     Ok((designated, inform))
 }
 
-/// PING of a leader.
+/// Builds the leader's PING.
 pub fn ping(last_proposed: Zxid) -> QuorumPacket {
     bare(PacketKind::Ping, last_proposed)
 }
 
-/// A learner's answer to a ping: the same zxid, and whom it heard of.
+/// Builds a learner's ping reply, which echoes the zxid and lists the touched sessions.
 pub fn pong(zxid: Zxid, touched: PingData) -> QuorumPacket {
     with_data(PacketKind::Ping, zxid, touched.encode())
 }
 
-/// REVALIDATE: does this session live?
+/// Builds REVALIDATE, which asks the leader whether a session is still valid.
 pub fn revalidate(asked: &RevalidateRequest) -> QuorumPacket {
     with_data(PacketKind::Revalidate, QuorumPacket::NO_ZXID, asked.encode())
 }
 
-/// The answer to REVALIDATE.
+/// Builds the leader's reply to REVALIDATE.
 pub fn revalidate_reply(reply: &RevalidateReply) -> QuorumPacket {
     with_data(PacketKind::Revalidate, QuorumPacket::NO_ZXID, reply.encode())
 }
 
-/// SYNC: everything committed when the sync was asked for is on its way before this.
+/// Builds SYNC, which the leader sends after all commits that preceded the sync request.
 pub fn sync() -> QuorumPacket {
     bare(PacketKind::Sync, Zxid::ZERO)
 }

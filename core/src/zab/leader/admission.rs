@@ -1,7 +1,7 @@
-//! Whom a leader takes in as a learner, and whom it refuses.
+//! Admission of learners: identifies each new connection, and accepts or rejects it.
 //!
-//! A learner says who it is, and is believed unless somebody else has a connection under that name:
-//! one packet of a stranger cuts nobody off. Source: ZooKeeper's `LearnerHandler`.
+//! The leader trusts the server id that a learner sends unless another connection already uses that
+//! id, so one forged packet cannot disconnect a live learner. Source: ZooKeeper's `LearnerHandler`.
 
 use alloc::vec::Vec;
 
@@ -14,36 +14,38 @@ use crate::types::{ConnId, Epoch, Mono, ServerId, Zxid};
 use crate::wire::quorum::{AckEpoch, LearnerInfo, PacketKind, QuorumPacket};
 use crate::zab::packet;
 
-/// A learner that acknowledged the epoch.
+/// The contents of a learner's ACKEPOCH.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Promise {
     pub(super) sid: ServerId,
     pub(super) votes: bool,
-    /// Where its history ends.
+    /// The learner's last logged zxid.
     pub(super) last: Zxid,
-    /// Its currentEpoch. `None` means: this epoch was accepted before; sync me, do not count me.
+    /// The learner's currentEpoch. `None` if it had already accepted this epoch: it is then
+    /// synchronized but does not count toward the quorum.
     pub(super) current: Option<Epoch>,
 }
 
-/// A learner that is believed to be who it says.
+/// A learner whose server id has been accepted.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Newcomer {
     pub(super) conn: ConnId,
     pub(super) sid: ServerId,
     pub(super) votes: bool,
-    /// Its acceptedEpoch; `None` (-1) from a ZooKeeper server that has lost its data.
+    /// The learner's acceptedEpoch; `None` (-1) from a ZooKeeper server that has lost its data.
     pub(super) accepted: Option<Epoch>,
 }
 
 impl Newcomer {
-    /// LEADERINFO.
+    /// Sends LEADERINFO with the new epoch.
     pub(super) fn tell_epoch(&self, turn: &mut Turn, epoch: Epoch) {
         turn.send(self.conn, self.sid, &packet::leader_info(epoch));
     }
 }
 
 impl Promise {
-    /// Nobody follows a leader that lacks something which may be committed.
+    /// Rejects a learner whose history is more recent than the leader's, because it may contain
+    /// committed transactions that the leader lacks.
     pub(super) fn check_history(&self, turn: &Turn) -> Result<(), Refusal> {
         let own = (turn.store.epochs().current, turn.store.last_logged());
         let is_more_recent = self.current.is_some_and(|current| (current, self.last) > own);
@@ -54,9 +56,9 @@ impl Promise {
     }
 }
 
-/// Who is who.
+/// Learner identification.
 impl Learners {
-    /// FOLLOWERINFO or OBSERVERINFO.
+    /// Handles FOLLOWERINFO or OBSERVERINFO. Returns the learner if it is admitted immediately.
     pub(super) fn on_info(
         &mut self,
         turn: &mut Turn,
@@ -80,8 +82,9 @@ impl Learners {
         if info.config_version > members.ensemble().version.cast_signed() {
             return Err(Refusal::NewerConfig);
         }
-        // Who says so itself does not vote, whatever it is meant to be (ZOOKEEPER-261). Whoever
-        // else comes acknowledges what is proposed; the quorums know whose acknowledgements count.
+        // A learner that sends OBSERVERINFO never votes, whatever its configured role
+        // (ZOOKEEPER-261). Other learners acknowledge proposals, and the quorum check decides whose
+        // ACKs count.
         handler.role = match (kind, named) {
             (PacketKind::ObserverInfo, _) => PeerRole::Observer,
             (_, Some(role)) if !turn.config.rules.reconfig => role,
@@ -95,7 +98,7 @@ impl Learners {
         Ok(if self.may_admit(turn, conn, info.sid) { self.believe(conn) } else { None })
     }
 
-    /// ACKEPOCH.
+    /// Handles ACKEPOCH.
     pub(super) fn on_ack_epoch(
         &mut self,
         conn: ConnId,
@@ -106,7 +109,7 @@ impl Learners {
         let ack = ack.filter(|_| handler.progress == Progress::Informed);
         let current = ack.ok_or(Refusal::ProtocolError)?.current_epoch;
         let last = packet.zxid;
-        // A learner without a database cannot vouch for the leader's history (ZOOKEEPER-261).
+        // A learner without a database cannot confirm the leader's history (ZOOKEEPER-261).
         let current = current.filter(|_| last != QuorumPacket::NO_ZXID);
         handler.progress = Progress::Promised { last };
         Ok(Promise { sid: handler.sid, votes: handler.votes(), last, current })
@@ -118,7 +121,7 @@ impl Learners {
         self.believe(next?.0)
     }
 
-    /// Whether the server has neither another connection nor a backoff to wait for.
+    /// Returns whether server `sid` has neither another connection nor an active backoff.
     fn may_admit(&self, turn: &Turn, conn: ConnId, sid: ServerId) -> bool {
         self.other_of(conn, sid).is_none()
             && turn.handover.backoff.until(sid, turn.now.mono).is_none()
@@ -132,7 +135,7 @@ impl Learners {
         Some(Newcomer { conn, sid: handler.sid, votes: handler.votes(), accepted })
     }
 
-    /// Another connection of the same server, which it had before.
+    /// Returns the admitted connection of server `sid` other than `conn`, if any.
     fn other_of(&self, conn: ConnId, sid: ServerId) -> Option<ConnId> {
         let is_other = |(other, handler): &(&ConnId, &Handler)| {
             **other != conn && handler.sid == sid && handler.is_believed()
@@ -140,7 +143,8 @@ impl Learners {
         self.by.iter().find(is_other).map(|(other, _)| *other)
     }
 
-    /// Those that say they are somebody who has a connection, and since when.
+    /// Returns the connections that await admission, with the claimed server id and the time at
+    /// which the wait began.
     fn doubted(&self) -> impl Iterator<Item = (ConnId, ServerId, Mono)> {
         self.by.iter().filter_map(|(conn, handler)| match handler.progress {
             Progress::Doubted { since, .. } => Some((*conn, handler.sid, since)),
@@ -148,8 +152,8 @@ impl Learners {
         })
     }
 
-    /// Something came from a server on the connection that it has: whoever else says that it is
-    /// this server is another one.
+    /// Rejects all other connections that claim to be server `sid`. Called when a packet on `conn`
+    /// shows that the server's existing connection is alive.
     pub(super) fn refuse_who_claims(&mut self, turn: &mut Turn, sid: ServerId, conn: ConnId) {
         let claims = |(claimant, claimed, _): &(ConnId, ServerId, Mono)| {
             *claimed == sid && *claimant != conn && self.other_of(*claimant, sid) == Some(conn)
@@ -160,8 +164,8 @@ impl Learners {
         }
     }
 
-    /// A server that calls again, and whose old connection has been silent since, has lost that
-    /// one.
+    /// Closes a server's old connection if it has been silent for a tick since the server
+    /// reconnected.
     pub(super) fn drop_who_is_claimed(&mut self, turn: &mut Turn) {
         let patience_ms = u64::from(turn.config.tick_time_ms);
         for (conn, sid, since) in self.doubted().collect::<Vec<_>>() {

@@ -1,10 +1,10 @@
-//! A learner is brought to the leader's history: DIFF, TRUNC or SNAP.
+//! Synchronizes a learner with the leader's history by DIFF, TRUNC or SNAP.
 //!
-//! What it gets is decided in [`super::sync_plan`], from the window of recent transactions. Where
-//! that would be the whole tree only because the window does not reach back far enough, the log is
-//! read first, unless what it would give is large beside the tree (`snapshotSizeFactor`). What is
-//! too much to be sent at once comes in parts, see [`super::catch_up`].
-//! Source: ZooKeeper's `LearnerHandler.syncFollower`; ZOOKEEPER-1413 for the log.
+//! [`super::sync_plan`] chooses the mode from `committedLog`. If it chooses SNAP only because
+//! `committedLog` does not reach back far enough, the leader first tries the transaction log,
+//! unless that DIFF would be large relative to the tree (`snapshotSizeFactor`). A long history is
+//! sent in chunks, see [`super::catch_up`]. Source: ZooKeeper's `LearnerHandler.syncFollower`;
+//! ZOOKEEPER-1413 for synchronization from the log.
 
 use alloc::boxed::Box;
 use alloc::vec::Vec;
@@ -23,7 +23,8 @@ use crate::wire::client::OpCode;
 use crate::zab::packet;
 
 impl Learners {
-    /// The learner acknowledged the epoch and ends at `peer_last`.
+    /// Starts synchronizing a learner that has acknowledged the epoch and whose last zxid is
+    /// `peer_last`.
     pub(super) fn synchronize(
         &mut self,
         turn: &mut Turn,
@@ -37,7 +38,7 @@ impl Learners {
         let chosen = plan(peer_last, database.last_zxid, &records, rules(turn));
         let percent = u64::from(turn.config.log_diff_percent);
         let limit = database.tree.data_size() * percent / 100;
-        // `(e,0)` is no record, so no log holds it.
+        // The zxid `(e,0)` belongs to no transaction, so it is never found in a log.
         let may_be_older = peer_last < first && peer_last.counter() != 0;
         if chosen.mode == SyncMode::Snap
             && may_be_older
@@ -52,7 +53,7 @@ impl Learners {
         self.send_history(turn, target, conn, peer_last, &records);
     }
 
-    /// What the log holds from a learner's last transaction on, or a part of that.
+    /// Handles a chunk of the transaction log that was read for a learner.
     pub(super) fn on_log_read(
         &mut self,
         turn: &mut Turn,
@@ -77,7 +78,8 @@ impl Learners {
         self.send_history(turn, target, conn, last, &records);
     }
 
-    /// The log has all that a learner lacks, but that is too much for once: a DIFF in parts.
+    /// Starts a chunked DIFF. Used when the log has all missing transactions but they are too large
+    /// to send at once.
     fn send_parts(&mut self, turn: &mut Turn, target: &Target, conn: ConnId, part: &LogPart) {
         let Some(handler) = self.by.get(&conn) else { return };
         let (learner, peer_last) = (handler.sid, part.records[0].zxid());
@@ -88,9 +90,9 @@ impl Learners {
         self.begin_parts(turn, target, conn, part, sent);
     }
 
-    /// Sends a learner what it lacks, and from then on everything new: reading the end of the
-    /// history and registering for what follows are one step (ZOOKEEPER-962), and NEWLEADER comes
-    /// behind the snapshot (ZOOKEEPER-3104).
+    /// Sends a learner the missing transactions and starts forwarding new ones. Reading the history
+    /// and registering the learner are one atomic step (ZOOKEEPER-962), and NEWLEADER follows the
+    /// snapshot (ZOOKEEPER-3104).
     fn send_history(
         &mut self,
         turn: &mut Turn,
@@ -105,12 +107,13 @@ impl Learners {
         if plan.mode == SyncMode::Trunc
             && turn.handover.told_to_cut.insert(sid, peer_last) == Some(peer_last)
         {
-            // It comes back with the same log: it could not cut it.
+            // The learner reconnected with the same last zxid, so the truncation failed.
             plan = whole_tree(applied, records);
         }
         let overflows = |record: &LogRecord| record.zxid().counter() == 0;
         if records[plan.from..].iter().any(overflows) && !turn.plays_known_bug() {
-            // A standalone server wrote it. ZooKeeper's followers cannot commit such a proposal.
+            // Only a standalone server logs a zxid with counter 0. ZooKeeper's followers cannot
+            // commit such a proposal.
             plan = whole_tree(applied, records);
         }
         let entries = u32::try_from(records.len() - plan.from).unwrap_or(u32::MAX);
@@ -128,7 +131,7 @@ impl Learners {
         self.send_rest(turn, target, conn, &records[plan.from..]);
     }
 
-    /// Says what comes. Returns how many bytes the learner was sent on this connection.
+    /// Sends DIFF, TRUNC or SNAP. Returns the number of bytes sent on this connection so far.
     fn send_header(&mut self, turn: &mut Turn, conn: ConnId, mode: SyncMode, to: Zxid) -> u64 {
         match mode {
             SyncMode::Diff => turn.stats.syncs_diff += 1,
@@ -136,15 +139,16 @@ impl Learners {
             SyncMode::Snap => turn.stats.syncs_snap += 1,
         }
         let Some(handler) = self.by.get(&conn) else { return 0 };
-        // Its log is about to become another one: what it had of open proposals it cuts, so its
-        // ACKs of the last connection count no more.
+        // Synchronization may truncate the learner's outstanding proposals, so ACKs from its
+        // previous connection no longer count.
         self.acked.remove(&handler.sid);
-        // LEADERINFO is all that came before.
+        // LEADERINFO is the only packet sent earlier on this connection.
         let before = packet::leader_info(to.epoch()).encode().len() as u64;
         before + turn.send(conn, handler.sid, &packet::sync_header(mode, to))
     }
 
-    /// Sends a learner the rest of what it lacks, and registers it for what follows.
+    /// Sends the remaining committed transactions and the outstanding proposals, then registers the
+    /// learner for broadcast.
     pub(super) fn send_rest(
         &mut self,
         turn: &mut Turn,
@@ -163,8 +167,8 @@ impl Learners {
         }
         let mut after_new_leader = Vec::new();
         if target.established && handler.gets_proposals() {
-            // The open proposals are beyond the committed history. It acknowledges them, again if
-            // it had them before.
+            // Outstanding proposals follow the committed history. The learner acknowledges them
+            // even if it did so on an earlier connection.
             let open = turn.store.pending().iter().filter(|it| it.zxid() > target.committed);
             let reconfig = open.clone().position(|it| it.txn.op() == OpCode::Reconfig);
             let mut open: Vec<_> = open.map(packet::proposal).collect();
@@ -185,19 +189,19 @@ impl Learners {
         }
     }
 
-    /// From here on the learner gets everything new; NEWLEADER closes what it got before.
+    /// Sends NEWLEADER and starts forwarding new proposals and commits to the learner.
     fn register(&mut self, turn: &mut Turn, target: &Target, conn: ConnId) {
         let Some(handler) = self.by.get_mut(&conn) else { return };
         handler.progress = Progress::Synchronizing;
-        // A configuration that is only proposed is sent only as a proposal (unlike Java, where
-        // UPTODATE would put it in force before it is committed).
+        // An uncommitted configuration is sent only as a proposal. In ZooKeeper, UPTODATE would
+        // activate it before it is committed.
         let members = &turn.members;
         let config = if target.established { members.ensemble() } else { members.last_seen() };
         let new_leader = packet::new_leader(target.epoch, config);
         turn.send(conn, handler.sid, &new_leader);
     }
 
-    /// Registers whoever was left out when it was read to; only a bug does that.
+    /// Registers the learners whose registration was deferred. Only an injected bug defers it.
     pub(super) fn register_late(&mut self, turn: &mut Turn, target: &Target) {
         while let Some((_, conn)) =
             self.late.pop_front_if(|(ticket, _)| turn.store.is_durable(*ticket))
@@ -207,20 +211,21 @@ impl Learners {
     }
 }
 
-/// The recent committed history, also what is not applied here yet.
+/// Returns the recent committed transactions, including those not yet applied locally.
 pub(super) fn committed_records(turn: &Turn, target: &Target) -> Vec<LogRecord> {
     let unapplied = turn.store.pending().iter().take_while(|it| it.zxid() <= target.committed);
     turn.store.history().applied().iter().chain(unapplied).cloned().collect()
 }
 
-/// Whether the window has gone on so far since the log was read that something is between them.
+/// Returns whether `committedLog` has advanced so far since the log was read that there is a gap
+/// between the two.
 fn is_behind(part: &LogPart, window: &[LogRecord]) -> bool {
     let (Some(last), Some(first)) = (part.records.last(), window.first()) else { return false };
     let (last, first) = (last.zxid(), first.zxid());
     part.records.len() > 1 && first > last && !first.follows(last)
 }
 
-/// Tree and sessions with these committed records, those included that wait for the own disk.
+/// Returns the database with `records` applied, including those not yet durable locally.
 fn tree_with(turn: &Turn, records: &[LogRecord]) -> Database {
     let mut state = turn.store.database().clone();
     if turn.policy.snap_names_its_tree {

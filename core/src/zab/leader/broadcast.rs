@@ -1,7 +1,7 @@
-//! Broadcast at the leader: propose, count acknowledgements, commit in order.
+//! The leader's broadcast phase: proposes transactions, counts ACKs and commits in order.
 //!
-//! A transaction commits when a quorum has it on disk and every one before it is committed.
-//! Source: ZooKeeper's `Leader.propose`, `processAck`, `tryToCommit`; Zab's phase 3.
+//! A transaction commits once a quorum has persisted it and all earlier ones are committed. Source:
+//! ZooKeeper's `Leader.propose`, `processAck`, `tryToCommit`; phase 3 of Zab.
 
 use alloc::collections::VecDeque;
 use alloc::format;
@@ -30,35 +30,35 @@ use crate::wire::client::OpCode;
 use crate::wire::quorum::{PingData, QuorumPacket, RevalidateReply, RevalidateRequest};
 use crate::zab::packet;
 
-/// What an established leader has of its own.
+/// The state of an established leader.
 #[derive(Clone, Debug, Hash)]
 pub struct Broadcast {
-    /// The epoch.
+    /// The leader's epoch.
     pub(super) epoch: Epoch,
-    /// Where requests become transactions.
+    /// The pipeline that turns requests into transactions.
     pub pipeline: Pipeline,
     last_committed: Zxid,
-    /// This server's own ACKs, which wait for its disk like those of others for theirs.
+    /// The leader's own ACKs. Like a follower's, each counts only once its write is durable.
     own_acks: VecDeque<(Ticket, Zxid)>,
-    /// Syncs of learners that wait for everything proposed before them.
+    /// Sync requests from learners, each waiting for all earlier proposals to commit.
     learner_syncs: VecDeque<(Zxid, ConnId)>,
-    /// Syncs of this server's own clients.
+    /// Sync requests from local clients.
     own_syncs: WaitingSyncs,
-    /// By the configuration that is in force now, another server leads.
+    /// Set when the active configuration requires a different leader.
     hands_over: Option<HandOver>,
 }
 
-/// The end of a leadership by reconfiguration: nothing is committed behind it.
+/// A leadership transfer caused by a reconfiguration. No later transaction is committed.
 #[derive(Clone, Copy, Debug, Hash)]
 struct HandOver {
-    /// The last transaction that is committed; the role ends when it is applied here.
+    /// The last committed zxid. The leader steps down once it has applied this transaction.
     after: Zxid,
-    /// Who leads next, unless that is left to an election.
+    /// The designated leader, or `None` if an election decides.
     to: Option<ServerId>,
 }
 
 impl Broadcast {
-    /// The epoch is established: all of the history so far is committed, and everybody serves.
+    /// Establishes the epoch: commits the initial history, sends UPTODATE and starts serving.
     pub(super) fn begin(turn: &mut Turn, learners: &Learners, epoch: Epoch) -> Broadcast {
         let own = turn.members.ensemble().clone();
         turn.succeed(epoch, Some(own));
@@ -66,7 +66,7 @@ impl Broadcast {
         turn.milestone(Event::PhaseEntered { phase: Phase::Broadcast });
         let mut hands_over = None;
         if let Some(config) = turn.members.next().cloned() {
-            // What an earlier leader began is finished (ZOOKEEPER-1324).
+            // Complete a reconfiguration that an earlier leader started (ZOOKEEPER-1324).
             if !leads_by(turn, &config) {
                 hands_over = Some(HandOver { after: Zxid::new(epoch, 0), to: None });
             }
@@ -77,7 +77,8 @@ impl Broadcast {
         for (conn, handler) in learners.by.iter().filter(|(_, handler)| handler.is_ready()) {
             turn.send(*conn, handler.sid, &packet::up_to_date());
         }
-        // Last: from here on only transactions may change the tree below the prepared one.
+        // This must come last: once the pipeline has copied the tree, only transactions may modify
+        // it.
         Broadcast::new(turn, epoch, hands_over)
     }
 
@@ -109,31 +110,31 @@ impl Broadcast {
         }
     }
 
-    /// The last transaction proposed, `(e,0)` at first.
+    /// Returns the last proposed zxid, initially `(e,0)`.
     pub fn last_proposed(&self) -> Zxid {
         self.pipeline.last_proposed()
     }
 
-    /// The last transaction committed, `(e,0)` at first.
+    /// Returns the last committed zxid, initially `(e,0)`.
     pub fn last_committed(&self) -> Zxid {
         self.last_committed
     }
 
-    /// The first transaction that is not committed.
+    /// Returns the zxid of the oldest uncommitted proposal.
     pub(super) fn first_open(&self, store: &Store) -> Option<Zxid> {
         let mut open = store.pending().iter().map(LogRecord::zxid);
         open.find(|zxid| *zxid > self.last_committed)
     }
 
-    /// Up to where learners are brought.
+    /// Returns the zxid and epoch that learners are synchronized to.
     pub(super) fn target(&self) -> Target {
         Target { epoch: self.epoch, committed: self.last_committed, established: true }
     }
 
-    /// Ends the leadership if another server leads by the configuration in force.
+    /// Steps down if the active configuration requires a different leader.
     ///
     /// # Errors
-    /// Then, once what was committed is applied here.
+    /// `Reconfigured`, once all committed transactions are applied locally.
     pub(super) fn hand_over(&self, turn: &mut Turn) -> Result<(), Leave> {
         match self.hands_over {
             Some(HandOver { after, to }) if turn.store.last_processed() >= after => {
@@ -145,12 +146,12 @@ impl Broadcast {
     }
 }
 
-/// Requests.
+/// Request handling.
 impl Broadcast {
-    /// Takes a request of this server's client, or of a learner's (`from`).
+    /// Submits a request from a local client, or one forwarded by the learner `from`.
     ///
     /// # Errors
-    /// The zxid counter is used up: the leadership ends before it would run into the epoch.
+    /// `CounterUsedUp` if the zxid counter would overflow into the epoch.
     pub(super) fn submit(
         &mut self,
         turn: &mut Turn,
@@ -188,7 +189,7 @@ impl Broadcast {
         Ok(())
     }
 
-    /// REQUEST: a learner's client asks for something.
+    /// Handles REQUEST, a client request forwarded by a learner.
     pub(super) fn on_request(
         &mut self,
         turn: &mut Turn,
@@ -206,7 +207,7 @@ impl Broadcast {
         Ok(self.submit(turn, learners, &request, Some(conn))?)
     }
 
-    /// REVALIDATE: a client went to a learner with a session that began elsewhere.
+    /// Handles REVALIDATE, which a learner sends when a client reconnects with an existing session.
     pub(super) fn on_revalidate(
         &mut self,
         turn: &mut Turn,
@@ -223,7 +224,7 @@ impl Broadcast {
         Ok(())
     }
 
-    /// The answer to a ping carries the sessions whose clients were heard of since the last one.
+    /// Handles a ping reply by touching the sessions that were active since the previous ping.
     pub(super) fn on_ping(&mut self, turn: &Turn, packet: &QuorumPacket) -> Result<(), Refusal> {
         let signs = PingData::decode(packet.data.clone().unwrap_or_default());
         for (session, timeout_ms) in signs.map_err(|_| Refusal::ProtocolError)?.touched {
@@ -232,10 +233,10 @@ impl Broadcast {
         Ok(())
     }
 
-    /// Closes the sessions whose time is over, and deletes such znodes.
+    /// Closes expired sessions, and deletes empty containers and expired TTL nodes.
     ///
     /// # Errors
-    /// The zxid counter is used up.
+    /// `CounterUsedUp` if the zxid counter is exhausted.
     pub(super) fn end_what_is_over(
         &mut self,
         turn: &mut Turn,
@@ -283,7 +284,7 @@ impl Broadcast {
         }
     }
 
-    /// Writes became durable: what this server itself has of the proposals counts now.
+    /// Counts the leader's own ACKs for the proposals that are now durable.
     pub(super) fn on_persisted(&mut self, turn: &mut Turn, learners: &mut Learners) {
         let in_order = turn.policy.commits_in_order;
         let is_durable = |store: &Store, ticket: Ticket| store.is_durable(ticket);
@@ -297,7 +298,7 @@ impl Broadcast {
         self.apply_committed(turn, learners);
     }
 
-    /// ACK of a proposal; or of NEWLEADER, or of UPTODATE, with `(e,0)`.
+    /// Handles an ACK. The zxid `(e,0)` acknowledges NEWLEADER or UPTODATE, any other a proposal.
     pub(super) fn on_ack(
         &mut self,
         turn: &mut Turn,
@@ -352,19 +353,20 @@ impl Broadcast {
         Ok(())
     }
 
-    /// One voter has everything up to `zxid` on disk.
+    /// Records that voter `by` has persisted all proposals up to `zxid`, and commits if possible.
     fn count_ack(&mut self, turn: &mut Turn, learners: &mut Learners, by: ServerId, zxid: Zxid) {
         turn.event(|| Event::Acked { zxid, by });
         let acked = learners.acked.entry(by).or_insert(zxid);
         *acked = (*acked).max(zxid);
-        // Behind a configuration others count, so what follows is counted anew.
+        // A reconfiguration changes the quorum, so later proposals must be counted again.
         while self.commit_counted(turn, learners, zxid) {}
     }
 }
 
-/// Commits.
+/// Commit processing.
 impl Broadcast {
-    /// Commits what a quorum has, up to the next configuration. Returns whether it was one.
+    /// Commits the proposals that a quorum has acknowledged, stopping after a reconfiguration.
+    /// Returns whether it committed a reconfiguration.
     fn commit_counted(&mut self, turn: &mut Turn, learners: &mut Learners, zxid: Zxid) -> bool {
         if self.hands_over.is_some() {
             return false;
@@ -398,8 +400,8 @@ impl Broadcast {
         is_config
     }
 
-    /// A configuration has quorums of the old and of the new one: it is in force, and everybody
-    /// is told who leads by it.
+    /// Activates a configuration that quorums of both the old and the new ensemble have
+    /// acknowledged, and announces the designated leader.
     fn put_in_force(
         &mut self,
         turn: &mut Turn,
@@ -416,12 +418,13 @@ impl Broadcast {
         turn.activate(config);
     }
 
-    /// How many syncs of learners wait.
+    /// Returns the number of pending sync requests from learners.
     pub fn pending_syncs(&self) -> usize {
         self.learner_syncs.len()
     }
 
-    /// Applies what is committed and durable here, and answers the syncs that waited for it.
+    /// Applies committed transactions that are durable locally, and answers the sync requests that
+    /// waited for them.
     fn apply_committed(&mut self, turn: &mut Turn, learners: &Learners) {
         learners.set_window(turn.store);
         let tracker = Some(&mut self.pipeline.sessions);
@@ -471,15 +474,16 @@ fn announce_commit(
     }
 }
 
-/// Whether this server may lead by that configuration: it votes, at the same address.
+/// Returns whether this server can keep leading under `config`: it must be a voter with an
+/// unchanged quorum address.
 fn leads_by(turn: &Turn, config: &Ensemble) -> bool {
     let me = turn.members.me();
     let named = config.servers.get(&me);
     config.is_voter(me) && named.is_some_and(|entry| entry.quorum == turn.members.my_entry().quorum)
 }
 
-/// Who leads by a configuration that is committed now: this server, or the voter that has
-/// acknowledged most.
+/// Returns the leader for a newly committed configuration: this server if possible, otherwise the
+/// voter with the highest acknowledged zxid.
 fn designated(turn: &Turn, learners: &Learners, config: &Ensemble, zxid: Zxid) -> ServerId {
     let me = turn.members.me();
     if leads_by(turn, config) {

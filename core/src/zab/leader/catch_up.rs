@@ -1,9 +1,9 @@
-//! A learner that lacks much gets its history in parts, each when the one before it has left.
+//! Sends a long history to a learner in chunks, each after the previous one has been flushed.
 //!
-//! Until it is near the end nothing new is sent to it: what is proposed meanwhile it gets in its
-//! turn, from the window or from the log. So neither side holds more than a few parts, and the
-//! connection's queue never overflows, however long the history is or however slow the learner.
-//! Unlike Java, which queues all that is new behind a DIFF or SNAP.
+//! New proposals are not forwarded until the learner has nearly caught up; it receives them later
+//! from `committedLog` or the transaction log. Neither side buffers more than a few chunks, so the
+//! send queue cannot overflow, however long the history or slow the learner. ZooKeeper instead
+//! queues all new proposals behind the DIFF or SNAP.
 
 use super::bring_up::committed_records;
 use super::learners::{Awaits, CatchUp, Learners, Progress, Target};
@@ -16,7 +16,8 @@ use crate::types::{ConnId, Zxid};
 use crate::zab::packet;
 
 impl Learners {
-    /// The learner has been sent the header of a DIFF; its last transaction is the first of `part`.
+    /// Starts the chunked transfer after the DIFF packet. The first record of `part` is the
+    /// learner's last transaction.
     pub(super) fn begin_parts(
         &mut self,
         turn: &mut Turn,
@@ -31,14 +32,14 @@ impl Learners {
         self.send_part(turn, target, conn, Some(part));
     }
 
-    /// A SNAP up to `last` is on its way; the rest comes behind it.
+    /// Waits for a snapshot up to `last` to be flushed before sending the remaining transactions.
     pub(super) fn await_snapshot(&mut self, conn: ConnId, last: Zxid, before: u64) {
         let awaits = Awaits::Snapshot;
         self.set_catch_up(conn, CatchUp { last, place: None, sent: before, awaits });
     }
 
-    /// Bytes to a learner left, up to `through` of all. One that takes something is alive, though
-    /// it says nothing.
+    /// Handles a flush of the first `through` bytes to a learner. A learner that reads data counts
+    /// as alive even if it sends nothing.
     pub(super) fn on_drained(
         &mut self,
         turn: &mut Turn,
@@ -64,7 +65,7 @@ impl Learners {
         }
     }
 
-    /// A part of a SNAP's body left, or with `whole` the rest of it.
+    /// Handles a flushed chunk of a snapshot. `whole` is true for the last chunk.
     pub(super) fn on_snapshot_sent(
         &mut self,
         turn: &mut Turn,
@@ -82,10 +83,10 @@ impl Learners {
         }
     }
 
-    /// The next part. If the window has it, it is the last one, and everything new follows.
+    /// Sends the next chunk. If `committedLog` covers it, it is the last one and forwarding starts.
     fn go_on(&mut self, turn: &mut Turn, target: &Target, conn: ConnId, catch_up: CatchUp) {
         let CatchUp { last, place, .. } = catch_up;
-        // The first transaction of an epoch does not say what is before it.
+        // The first zxid of an epoch does not identify its predecessor.
         let is_next = |first: Zxid| first.epoch() == last.epoch() && first.follows(last);
         let reaches_back = |first: &LogRecord| first.zxid() <= last || is_next(first.zxid());
         if last >= turn.store.database().last_zxid
@@ -101,7 +102,7 @@ impl Learners {
         turn.push(Effect::ReadLog { conn, wanted });
     }
 
-    /// Sends what is committed of a part of the log, which begins with what the learner has.
+    /// Sends the committed records of a log chunk, except the first, which the learner already has.
     pub(super) fn send_part(
         &mut self,
         turn: &mut Turn,
@@ -114,8 +115,8 @@ impl Learners {
         let new = part.map(|part| &part.records[1..]).unwrap_or_default();
         let new = &new[..new.partition_point(|record| record.zxid() <= target.committed)];
         let (Some(last), Some(part)) = (new.last(), part) else {
-            // The log has lost what comes next: a snapshot has replaced it, or somebody removed it.
-            // The learner calls again, and gets the whole tree.
+            // The next transactions are no longer in the log: a snapshot replaced them or the file
+            // was deleted. The learner reconnects and receives a snapshot.
             return self.refuse(turn, conn, Refusal::TooSlow);
         };
         for record in new {

@@ -1,4 +1,5 @@
-//! The leader's first phase: a quorum names its acceptedEpochs, and promises the next one.
+//! The leader's discovery phase: collects acceptedEpoch from a quorum, proposes the next epoch, and
+//! waits for a quorum to acknowledge it.
 //!
 //! Source: ZooKeeper's `Leader.getEpochToPropose`, `waitForEpochAck`; Zab's phase 1 (Junqueira,
 //! Reed, Serafini 2011).
@@ -17,29 +18,29 @@ use crate::types::{Epoch, Mono, ServerId, Ticket, Zxid};
 use crate::view::Awaited;
 use crate::zab::packet;
 
-/// Looking for an epoch.
+/// The leader's state during discovery.
 #[derive(Clone, Debug, Hash)]
 pub(super) struct Discovery {
     step: Step,
-    /// When the quorum is given up.
+    /// The deadline for reaching a quorum (`initLimit`).
     pub(super) until: Mono,
 }
 
-/// How far it has come.
+/// The current step of discovery.
 #[derive(Clone, Debug, Hash)]
 enum Step {
-    /// Collecting acceptedEpochs until a quorum has named its own.
+    /// Collecting acceptedEpoch values from a quorum.
     Offers(SortedMap<ServerId, Epoch>),
-    /// The epoch is chosen, and is being written; LEADERINFO waits for that.
+    /// Persisting the new acceptedEpoch. LEADERINFO is sent once it is durable.
     Writing { epoch: Epoch, ticket: Ticket },
-    /// A quorum must promise.
+    /// Waiting for ACKEPOCH from a quorum.
     Promises { epoch: Epoch, promised: SortedSet<ServerId> },
-    /// A quorum promised; currentEpoch is being written.
+    /// Persisting currentEpoch after a quorum has acknowledged the epoch.
     Adopting { epoch: Epoch, ticket: Ticket },
 }
 
 impl Discovery {
-    /// Begins with this server's own acceptedEpoch.
+    /// Starts discovery with this server's own acceptedEpoch.
     pub(super) fn begin(turn: &mut Turn) -> Discovery {
         turn.milestone(Event::PhaseEntered { phase: Phase::Discovery });
         let offers = SortedMap::from([(turn.members.me(), turn.store.epochs().accepted)]);
@@ -47,7 +48,8 @@ impl Discovery {
         Discovery { step: Step::Offers(offers), until }
     }
 
-    /// A learner is there: it names its acceptedEpoch, or hears which epoch was chosen.
+    /// Records a new learner's acceptedEpoch, or sends it LEADERINFO if the epoch is already
+    /// chosen.
     pub(super) fn welcome(&mut self, turn: &mut Turn, learner: &Newcomer) {
         match &mut self.step {
             Step::Offers(offers) => {
@@ -62,7 +64,7 @@ impl Discovery {
         }
     }
 
-    /// ACKEPOCH: a learner promised the epoch.
+    /// Counts a learner's ACKEPOCH.
     pub(super) fn on_promise(&mut self, turn: &Turn, promise: &Promise) -> Result<(), Refusal> {
         match &mut self.step {
             Step::Offers(_) | Step::Writing { .. } => Err(Refusal::ProtocolError),
@@ -80,8 +82,8 @@ impl Discovery {
         }
     }
 
-    /// Goes on as far as what was heard and what is durable allow. Returns the epoch when it is
-    /// adopted here.
+    /// Advances as far as the received packets and durable writes allow. Returns the epoch once it
+    /// is this server's currentEpoch.
     pub(super) fn go_on(&mut self, turn: &mut Turn, learners: &Learners) -> Option<Epoch> {
         loop {
             self.step = match &self.step {
@@ -100,7 +102,7 @@ impl Discovery {
         }
     }
 
-    /// What it waits for a quorum of, and who is counted already.
+    /// Returns the quorum that discovery is waiting for and the servers counted so far.
     pub(super) fn awaited(&self, me: ServerId) -> Option<(Awaited, Vec<ServerId>)> {
         match &self.step {
             Step::Offers(offers) => {
@@ -118,26 +120,26 @@ impl Discovery {
     }
 }
 
-/// Whether a promise may be spoken: when it is durable.
+/// Returns whether an epoch write may be announced, which requires it to be durable.
 fn is_spoken(turn: &Turn, ticket: Ticket) -> bool {
     turn.store.is_durable(ticket) || !turn.policy.promise_waits_for_sync
 }
 
-/// With a quorum's acceptedEpochs at hand, the next one is chosen, once.
+/// Chooses the new epoch once a quorum has reported its acceptedEpoch.
 fn choose(turn: &mut Turn, offers: &SortedMap<ServerId, Epoch>) -> Option<Step> {
     if !turn.members.is_quorum(offers.keys().copied()) {
         return None;
     }
     let greatest = offers.values().copied().max().unwrap_or_default();
-    // If the epochs are used up, nothing can be led any more. The wait for initLimit ends this
-    // leadership, and every later one.
+    // If epochs are exhausted, no server can lead again: this and every later attempt times out
+    // after initLimit.
     let epoch = greatest.next()?;
     turn.milestone(Event::EpochProposed { epoch });
     let ticket = turn.persist(Write::SetAcceptedEpoch(epoch));
     Some(Step::Writing { epoch, ticket })
 }
 
-/// The promise is durable: LEADERINFO to everybody who asked.
+/// Sends LEADERINFO to all admitted learners, now that acceptedEpoch is durable.
 fn announce(turn: &mut Turn, learners: &Learners, epoch: Epoch) -> Step {
     turn.milestone(Event::AcceptedEpochSet { epoch });
     if !turn.policy.leads_with_its_log {
@@ -150,7 +152,8 @@ fn announce(turn: &mut Turn, learners: &Learners, epoch: Epoch) -> Step {
     Step::Promises { epoch, promised: SortedSet::from([turn.members.me()]) }
 }
 
-/// A quorum promised; this leader's history becomes the initial history of the epoch.
+/// Persists currentEpoch after a quorum of ACKEPOCHs. The leader's history becomes the initial
+/// history of the epoch.
 fn adopt(turn: &mut Turn, epoch: Epoch) -> Step {
     if let Some(counter) = turn.handover.first_counter.take() {
         let last_zxid = Zxid::new(epoch, counter);
@@ -158,8 +161,8 @@ fn adopt(turn: &mut Turn, epoch: Epoch) -> Step {
     }
     let current = turn.members.ensemble().clone();
     if current.version == 0 && turn.members.next().is_none() {
-        // From now on it is later than what a server has that was never part of an epoch
-        // (ZOOKEEPER-1783).
+        // Give the initial configuration a version, so that it supersedes that of a server that has
+        // never joined an epoch (ZOOKEEPER-1783).
         turn.see_config(Ensemble { version: Zxid::new(epoch, 0).0, ..current });
     }
     let own = turn.members.ensemble().clone();

@@ -1,7 +1,7 @@
-//! What a leader knows of each learner, whatever phase it is in itself.
+//! The leader's per-learner state, shared by all phases.
 //!
-//! Not here: whom it takes in (see [`super::admission`]), and how a history is brought up to date
-//! (see [`super::bring_up`]). Source: ZooKeeper's `LearnerHandler`.
+//! See [`super::admission`] for how learners are admitted and [`super::learner_sync`] for how they
+//! are synchronized. Source: ZooKeeper's `LearnerHandler`.
 
 use alloc::collections::VecDeque;
 use alloc::vec::Vec;
@@ -23,26 +23,28 @@ use crate::zab::packet;
 #[derive(Clone, Debug, Default, Hash)]
 pub(super) struct Learners {
     pub(super) by: SortedMap<ConnId, Handler>,
-    /// The greatest zxid each voter has acknowledged; ACKs are cumulative because they are FIFO.
+    /// The highest zxid that each voter has acknowledged. ACKs are cumulative because the channel
+    /// is FIFO.
     pub(super) acked: SortedMap<ServerId, Zxid>,
-    /// Who was read a history and is registered behind these writes; only a bug does that.
+    /// Learners whose registration is deferred until a write is durable. Used only by an injected
+    /// bug.
     pub(super) late: VecDeque<(Ticket, ConnId)>,
 }
 
-/// One learner's connection.
+/// The state of one learner connection.
 #[derive(Clone, Debug, Hash)]
 pub(super) struct Handler {
     pub(super) sid: ServerId,
     pub(super) role: PeerRole,
     pub(super) progress: Progress,
-    /// When it last said something, or took something.
+    /// When the learner last sent a packet or read data.
     pub(super) last_heard: Mono,
-    /// When it last said something.
+    /// When the learner last sent a packet.
     last_said: Mono,
     pub(super) last_acked: Zxid,
-    /// The oldest proposal without an ACK, and since when it is waited for.
+    /// The oldest unacknowledged proposal, and when the wait for its ACK began.
     pub(super) unacked: Option<(Zxid, Mono)>,
-    /// The role that it claims, if it [may be ZooKeeper](packet::is_from_zookeeper).
+    /// The role that the learner reported, if it [may be ZooKeeper](packet::is_from_zookeeper).
     pub(super) zookeeper_role: Option<PeerRole>,
     /// The commits that are held back until UPTODATE, if this learner needs that.
     pub(super) deferred_commits: Option<Vec<QuorumPacket>>,
@@ -50,83 +52,83 @@ pub(super) struct Handler {
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Hash)]
 pub(super) enum Progress {
-    /// Connected; FOLLOWERINFO or OBSERVERINFO is to come.
+    /// Waiting for FOLLOWERINFO or OBSERVERINFO.
     Connected,
-    /// It said that it is somebody who has a connection. It waits until that one ends, or is
-    /// refused when something comes from there. A learner also waits here during a backoff.
+    /// The claimed server id has another connection or an active backoff. The learner is admitted
+    /// when that ends, or rejected if the other connection proves to be alive.
     Doubted { accepted: Epoch, since: Mono },
-    /// It said who it is; ACKEPOCH is to come.
+    /// Admitted, and waiting for ACKEPOCH.
     Informed,
-    /// It acknowledged the epoch and ends at this transaction; it waits to be synchronized.
+    /// ACKEPOCH was received with this last zxid; synchronization has not started.
     Promised { last: Zxid },
-    /// The log is being read for it.
+    /// The transaction log is being read for this learner.
     Reading { last: Zxid },
-    /// It gets what it lacks in parts, and nothing new yet.
+    /// Receiving missing transactions in chunks. New proposals are not forwarded yet.
     CatchingUp(CatchUp),
-    /// NEWLEADER is sent; from then on everything is forwarded.
+    /// NEWLEADER was sent. All new proposals and commits are forwarded.
     Synchronizing,
-    /// It acknowledged NEWLEADER.
+    /// The learner has acknowledged NEWLEADER.
     Ready,
 }
 
-/// How far a learner is that gets its history in parts, see [`super::catch_up`].
+/// The progress of a chunked synchronization, see [`super::catch_up`].
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Hash)]
 pub(super) struct CatchUp {
-    /// The last transaction that it was sent.
+    /// The last zxid sent to the learner.
     pub(super) last: Zxid,
-    /// Where that is in the log, if it came from there.
+    /// The position of that transaction in the log, if it was read from there.
     pub(super) place: Option<LogPlace>,
-    /// How many bytes it was sent on this connection, a SNAP's body not counted.
+    /// The bytes sent on this connection, excluding the snapshot.
     pub(super) sent: u64,
     pub(super) awaits: Awaits,
 }
 
-/// What the next part waits for.
+/// The event that must occur before the next chunk is sent.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Hash)]
 pub(super) enum Awaits {
-    /// All that was sent has left.
+    /// The send queue has drained.
     Sent,
-    /// The body of the SNAP has left.
+    /// The snapshot has been flushed.
     Snapshot,
-    /// A part of the log has been read.
+    /// The next log chunk has been read.
     Log,
 }
 
-/// Up to where learners are brought.
+/// The zxid and epoch that learners are synchronized to.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Target {
-    /// The epoch.
+    /// The leader's epoch.
     pub(super) epoch: Epoch,
-    /// The last transaction that is committed, applied here or not.
+    /// The last committed zxid, which may not be applied locally yet.
     pub(super) committed: Zxid,
-    /// Whether the epoch is established. Then more may be proposed, which voters get, too.
+    /// Whether the epoch is established. If so, voters also receive the outstanding proposals.
     pub(super) established: bool,
 }
 
 impl Handler {
-    /// Whether it gets what is proposed and committed.
+    /// Returns whether new proposals and commits are forwarded to this learner.
     pub(super) fn is_forwarded(&self) -> bool {
         matches!(self.progress, Progress::Synchronizing | Progress::Ready)
     }
 
-    /// Whether it acknowledged NEWLEADER.
+    /// Returns whether the learner has acknowledged NEWLEADER.
     pub(super) fn is_ready(&self) -> bool {
         self.progress == Progress::Ready
     }
 
-    /// Whether it acknowledges what is proposed. Where the ensemble may change, that is also who
-    /// is to join it: the configuration decides whose acknowledgements count.
+    /// Returns whether the learner acknowledges proposals. With reconfiguration enabled this
+    /// includes joining servers; the configuration decides whose ACKs count.
     pub(super) fn votes(&self) -> bool {
         self.role == PeerRole::Participant
     }
 
-    /// Whether it gets PROPOSAL and COMMIT instead of INFORM. A ZooKeeper follower needs them even
-    /// if this server's configuration lists it as an observer.
+    /// Returns whether the learner receives PROPOSAL and COMMIT instead of INFORM. A ZooKeeper
+    /// follower needs them even if the local configuration lists it as an observer.
     pub(super) fn gets_proposals(&self) -> bool {
         self.votes() || self.zookeeper_role == Some(PeerRole::Participant)
     }
 
-    /// The packet to send to this learner in place of `packet`, if it needs another form.
+    /// Returns a replacement for `packet` if this learner needs a different encoding.
     pub(super) fn adapt(&self, packet: &QuorumPacket) -> Option<QuorumPacket> {
         self.zookeeper_role.and_then(|_| packet::for_zookeeper(packet))
     }
@@ -136,8 +138,8 @@ impl Handler {
         turn.send(conn, self.sid, self.adapt(packet).as_ref().unwrap_or(packet))
     }
 
-    /// Whether this ACK is for a transaction from before `epoch`. ZooKeeper up to 3.8.6 and 3.9.2
-    /// acknowledges every transaction of a DIFF, before or after its ACK of NEWLEADER.
+    /// Returns whether an ACK is for a transaction from before `epoch`. ZooKeeper up to 3.8.6 and
+    /// 3.9.2 acknowledges every transaction of a DIFF, before or after its ACK of NEWLEADER.
     pub(super) fn acks_earlier_epoch(&self, zxid: Zxid, epoch: Epoch) -> bool {
         self.is_forwarded() && zxid.epoch() < epoch
     }
@@ -147,9 +149,9 @@ impl Handler {
     }
 }
 
-/// Connections.
+/// Connection management.
 impl Learners {
-    /// A learner connected.
+    /// Registers a new learner connection.
     pub(super) fn on_up(&mut self, conn: ConnId, now: Mono) {
         let handler = Handler {
             sid: ServerId::NOBODY,
@@ -165,17 +167,17 @@ impl Learners {
         self.by.insert(conn, handler);
     }
 
-    /// A connection ended.
+    /// Removes a closed connection.
     pub(super) fn on_down(&mut self, conn: ConnId) {
         self.by.remove(&conn);
     }
 
-    /// All of them end.
+    /// Removes all connections and returns their ids.
     pub(super) fn take_all(&mut self) -> impl Iterator<Item = ConnId> + use<> {
         core::mem::take(&mut self.by).into_keys()
     }
 
-    /// Ends one, and says why.
+    /// Closes a learner's connection and logs the reason.
     pub(super) fn refuse(&mut self, turn: &mut Turn, conn: ConnId, why: Refusal) {
         if let Some(handler) = self.by.get(&conn) {
             turn.milestone(Event::LearnerRefused { learner: handler.sid, why });
@@ -184,7 +186,7 @@ impl Learners {
         }
     }
 
-    /// A packet came in. Returns whether it is of any concern.
+    /// Records the arrival of a packet. Returns false if the connection is unknown.
     pub(super) fn hear(&mut self, turn: &mut Turn, conn: ConnId, packet: &QuorumPacket) -> bool {
         let Some(handler) = self.by.get_mut(&conn) else { return false };
         handler.last_heard = turn.now.mono;
@@ -198,38 +200,39 @@ impl Learners {
         true
     }
 
-    /// How long the next packet of a learner may be. Before it has acknowledged NEWLEADER it says
-    /// who it is and what it has, and may still be anybody.
+    /// Returns the maximum size of the learner's next packet. Before it acknowledges NEWLEADER, a
+    /// learner is untrusted and sends only short handshake packets.
     pub(super) fn packet_max(&self, conn: ConnId) -> usize {
         if self.ready_on(conn).is_some() { QUORUM_PACKET_MAX } else { INTRODUCTION_MAX }
     }
 
-    /// The learner on this connection, if it has acknowledged NEWLEADER.
+    /// Returns the server id of the learner on `conn`, if it has acknowledged NEWLEADER.
     pub(super) fn ready_on(&self, conn: ConnId) -> Option<ServerId> {
         self.by.get(&conn).filter(|handler| handler.is_ready()).map(|handler| handler.sid)
     }
 
-    /// Whether nobody has said yet whose connection this is.
+    /// Returns whether the learner on `conn` has not sent its server id yet.
     pub(super) fn is_nobodys(&self, conn: ConnId) -> bool {
         self.by.get(&conn).is_some_and(|handler| !handler.sid.is_named())
     }
 
-    /// A learner that has just said something.
+    /// Returns the handler of the connection on which a packet arrived.
     pub(super) fn get(&mut self, conn: ConnId) -> Result<&mut Handler, Refusal> {
         self.by.get_mut(&conn).ok_or(Refusal::ProtocolError)
     }
 }
 
-/// Who is there.
+/// Liveness and quorum tracking.
 impl Learners {
-    /// PING to everybody who takes part.
+    /// Sends PING to every synchronized learner.
     pub(super) fn ping(&self, turn: &mut Turn, last_proposed: Zxid) {
         for (conn, handler) in self.by.iter().filter(|(_, handler)| handler.is_ready()) {
             turn.send(*conn, handler.sid, &packet::ping(last_proposed));
         }
     }
 
-    /// Learners that were silent for too long, or that answer pings but do not acknowledge.
+    /// Disconnects learners that have timed out, or that answer pings but do not acknowledge
+    /// proposals.
     pub(super) fn drop_silent(&mut self, turn: &mut Turn) {
         let now = turn.now.mono;
         let (init_ms, sync_ms) = (turn.config.init_limit_ms(), turn.config.sync_limit_ms());
@@ -239,14 +242,14 @@ impl Learners {
             let withholds = handler.unacked.is_some_and(|(_, at)| now >= at.plus_ms(sync_ms));
             is_silent || (withholds && handler.is_ready())
         };
-        let late = self.by.iter().filter(|(_, handler)| is_late(handler));
-        for conn in late.map(|(conn, _)| *conn).collect::<Vec<_>>() {
+        let timed_out = self.by.iter().filter(|(_, handler)| is_late(handler));
+        for conn in timed_out.map(|(conn, _)| *conn).collect::<Vec<_>>() {
             self.refuse(turn, conn, Refusal::TooSlow);
         }
     }
 
-    /// Who is being brought up to date counts for a while, as in Java: a follower that is back at
-    /// once makes no election.
+    /// Returns whether a quorum is still connected. As in ZooKeeper, a synchronizing learner counts
+    /// for up to initLimit, so a quick reconnect does not trigger an election.
     pub(super) fn has_quorum(&self, turn: &Turn) -> bool {
         let init_ms = turn.config.init_limit_ms();
         let counts = |handler: &&Handler| {
@@ -256,26 +259,26 @@ impl Learners {
         turn.members.is_quorum(voters.map(|handler| handler.sid).chain([turn.members.me()]))
     }
 
-    /// The learners that acknowledge proposals, voters or not.
+    /// Returns the learners that acknowledge proposals, whether or not they are voters.
     pub(super) fn connected(&self) -> impl Iterator<Item = ServerId> + Clone {
         let forwarded = self.by.values();
         let forwarded = forwarded.filter(|handler| handler.is_forwarded() && handler.votes());
         forwarded.map(|handler| handler.sid)
     }
 
-    /// Who acknowledged a proposal.
+    /// Returns the servers that have acknowledged proposal `zxid`.
     pub(super) fn acks_of(&self, zxid: Zxid) -> Vec<ServerId> {
         self.acked.iter().filter(|(_, acked)| **acked >= zxid).map(|(sid, _)| *sid).collect()
     }
 
-    /// While a learner catches up the window keeps more: else it could pass by faster than a
-    /// learner gets near.
+    /// Enlarges `committedLog` while a learner catches up. Otherwise entries could be evicted
+    /// faster than the learner receives them.
     pub(super) fn set_window(&self, store: &mut Store) {
         let catches_up = |handler: &Handler| matches!(handler.progress, Progress::CatchingUp(_));
         store.keep_more(self.by.values().any(catches_up));
     }
 
-    /// For showing.
+    /// Returns a view of each identified learner, for monitoring.
     pub(super) fn views(&self) -> Vec<LearnerView> {
         let named = self.by.values().filter(|handler| handler.sid.is_named());
         let view = |handler: &Handler| LearnerView {

@@ -1,8 +1,8 @@
-//! The leader: which phase it is in, and what each phase does with what comes in.
+//! The leader's state machine: tracks the Zab phase and dispatches each input to it.
 //!
-//! Each promise is durable before it is spoken: acceptedEpoch before LEADERINFO (ZOOKEEPER-1291),
-//! currentEpoch before the first learner is synchronized. What it knows of each learner is in
-//! [`learners`]. Source: ZooKeeper's `Leader`, `LearnerHandler`.
+//! Each epoch is persisted before it is announced: acceptedEpoch before LEADERINFO
+//! (ZOOKEEPER-1291), and currentEpoch before the first learner is synchronized. Per-learner state
+//! is in [`learners`]. Source: ZooKeeper's `Leader`, `LearnerHandler`.
 
 mod admission;
 mod bring_up;
@@ -34,33 +34,33 @@ use discovery::Discovery;
 use learners::{Learners, Target};
 use synchronization::Synchronization;
 
-/// A server in the role LEADING.
+/// A server in the LEADING state.
 #[derive(Clone, Debug, Hash)]
 pub struct Leader {
     phase: LeaderPhase,
     learners: Learners,
     next_half_tick: Mono,
     half_ticks: u64,
-    /// No session ends before this moment.
+    /// No session expires before this time.
     ends_from: Mono,
 }
 
-/// How far the leadership has come.
+/// The leader's current Zab phase.
 #[derive(Clone, Debug, Hash)]
 enum LeaderPhase {
-    /// A quorum is to promise an epoch.
+    /// Waiting for a quorum to accept a new epoch.
     Discovery(Discovery),
-    /// A quorum is to have this server's history.
+    /// Waiting for a quorum to synchronize with the leader's history.
     Synchronization(Synchronization),
-    /// Established.
+    /// The epoch is established and the leader serves clients.
     Broadcast(Box<Broadcast>),
 }
 
-/// What a packet of a learner ends.
+/// An error caused by a learner's packet.
 enum Ends {
-    /// Its connection.
+    /// Closes the learner's connection.
     Connection(Refusal),
-    /// The leadership.
+    /// Makes the leader step down.
     Leadership(Leave),
 }
 
@@ -77,10 +77,10 @@ impl From<Leave> for Ends {
 }
 
 impl Leader {
-    /// Elected. Listens to learners; this server's own acceptedEpoch is the first offer.
+    /// Starts leading after an election: opens the quorum port and begins discovery.
     pub fn start(turn: &mut Turn) -> Leader {
         let discovery = Discovery::begin(turn);
-        // Every session gets its full timeout.
+        // A new leader gives every session its full timeout, so pending touches can be dropped.
         turn.handover.untold = Untold::default();
         let addr = turn.members.my_entry().quorum.clone();
         turn.push(Effect::Listen { port: PortKind::Quorum, addr });
@@ -95,7 +95,7 @@ impl Leader {
         leader
     }
 
-    /// Ends the leadership: learners are cut off, the port is closed.
+    /// Stops leading: disconnects all learners and closes the quorum port.
     pub fn stop(&mut self, turn: &mut Turn) {
         for conn in self.learners.take_all() {
             turn.push(Effect::Disconnect { conn });
@@ -103,7 +103,7 @@ impl Leader {
         turn.push(Effect::Unlisten { port: PortKind::Quorum });
     }
 
-    /// What each phase does with each packet of a learner.
+    /// Dispatches a learner's packet according to the current phase.
     fn take(&mut self, turn: &mut Turn, conn: ConnId, packet: &QuorumPacket) -> Result<(), Ends> {
         use LeaderPhase::{Broadcast, Discovery, Synchronization};
         use PacketKind as Kind;
@@ -128,7 +128,7 @@ impl Leader {
                 phase.on_revalidate(turn, learners, conn, packet)?;
             }
             (Broadcast(phase), Kind::Ping) => phase.on_ping(turn, packet)?,
-            // Nobody's session is looked after yet.
+            // Sessions are not tracked before the broadcast phase.
             (Discovery(_) | Synchronization(_), Kind::Ping) => {}
             (Discovery(_), Kind::Ack)
             | (Discovery(_) | Synchronization(_), Kind::Request | Kind::Revalidate)
@@ -152,7 +152,7 @@ impl Leader {
         Ok(())
     }
 
-    /// Goes on to the next phase, as far as what was heard and what is durable allow.
+    /// Advances through the phases as far as the received packets and durable writes allow.
     fn go_on(&mut self, turn: &mut Turn) {
         let learners = &mut self.learners;
         if let LeaderPhase::Discovery(discovery) = &mut self.phase
@@ -170,14 +170,14 @@ impl Leader {
     }
 }
 
-/// Learners and their connections.
+/// Learner connections.
 impl Leader {
-    /// A learner connected.
+    /// Handles a new learner connection.
     pub fn on_up(&mut self, turn: &Turn, conn: ConnId) {
         self.learners.on_up(conn, turn.now.mono);
     }
 
-    /// A learner's connection ended, by itself.
+    /// Handles the loss of a learner connection.
     pub fn on_lost(&mut self, turn: &mut Turn, conn: ConnId) {
         if self.learners.is_nobodys(conn) && !turn.policy.keeps_accepting {
             turn.push(Effect::Unlisten { port: PortKind::Quorum });
@@ -186,10 +186,10 @@ impl Leader {
         self.welcome_who_is_left(turn);
     }
 
-    /// A packet of a learner.
+    /// Handles a packet from a learner.
     ///
     /// # Errors
-    /// Why the leadership ends.
+    /// Returns the reason if the leader must step down.
     pub fn on_packet(
         &mut self,
         turn: &mut Turn,
@@ -211,46 +211,46 @@ impl Leader {
         self.hand_over(turn)
     }
 
-    /// Reports that a learner violated the protocol. Only one that was being synchronized, or had
-    /// been, is delayed: a single packet in a server's name must not keep that server out.
+    /// Reports a learner's protocol violation. The backoff applies only after NEWLEADER was sent,
+    /// so that one forged packet cannot lock a server out.
     pub fn report(&self, turn: &mut Turn, conn: ConnId, what: &str) {
         if let Some(handler) = self.learners.by.get(&conn) {
             turn.report_protocol_error(handler.sid, self.phase(), what, handler.is_forwarded());
         }
     }
 
-    /// The learner on this connection, if it has acknowledged NEWLEADER.
+    /// Returns the server id of the learner on `conn`, if it has acknowledged NEWLEADER.
     pub fn ready_learner(&self, conn: ConnId) -> Option<ServerId> {
         self.learners.ready_on(conn)
     }
 
-    /// How long the next packet of a learner may be.
+    /// Returns the maximum size of the next packet on `conn`.
     pub fn packet_max(&self, conn: ConnId) -> usize {
         self.learners.packet_max(conn)
     }
 
-    /// Bytes to a learner left, up to `through` of all.
+    /// Handles a flush of the first `through` bytes to a learner.
     pub fn on_drained(&mut self, turn: &mut Turn, conn: ConnId, through: u64) {
         if let Some(target) = self.target(turn) {
             self.learners.on_drained(turn, &target, conn, through);
         }
     }
 
-    /// A part of a SNAP's body left, or with `whole` the rest of it.
+    /// Handles a flushed chunk of a snapshot. `whole` is true for the last chunk.
     pub fn on_snapshot_sent(&mut self, turn: &mut Turn, conn: ConnId, whole: bool) {
         if let Some(target) = self.target(turn) {
             self.learners.on_snapshot_sent(turn, &target, conn, whole);
         }
     }
 
-    /// What the log holds from a learner's last transaction on, or a part of that.
+    /// Handles a chunk of the transaction log that was read for a learner.
     pub fn on_log_read(&mut self, turn: &mut Turn, conn: ConnId, part: Option<LogPart>) {
         if let Some(target) = self.target(turn) {
             self.learners.on_log_read(turn, &target, conn, part);
         }
     }
 
-    /// Up to where learners are brought, once the epoch has begun.
+    /// Returns the zxid and epoch that learners are synchronized to, or `None` during discovery.
     fn target(&self, turn: &Turn) -> Option<Target> {
         match &self.phase {
             LeaderPhase::Discovery(_) => None,
@@ -265,7 +265,8 @@ impl Leader {
         }
     }
 
-    /// A learner is who it says: it hears of the epoch, or helps to choose it.
+    /// Sends LEADERINFO to an admitted learner, or counts its acceptedEpoch if no epoch is chosen
+    /// yet.
     fn welcome(&mut self, turn: &mut Turn, learner: &Newcomer) {
         match &mut self.phase {
             LeaderPhase::Discovery(discovery) => discovery.welcome(turn, learner),
@@ -275,7 +276,7 @@ impl Leader {
         self.go_on(turn);
     }
 
-    /// Connections ended: who says that it is a server which had one may be that server.
+    /// Admits waiting learners whose previous connection or backoff has ended.
     fn welcome_who_is_left(&mut self, turn: &mut Turn) {
         while let Some(learner) = self.learners.believe_next(turn) {
             self.welcome(turn, &learner);
@@ -283,12 +284,12 @@ impl Leader {
     }
 }
 
-/// Time, and what becomes durable.
+/// Timers and disk completions.
 impl Leader {
-    /// Writes became durable.
+    /// Handles completed disk writes.
     ///
     /// # Errors
-    /// Why the leadership ends.
+    /// Returns the reason if the leader must step down.
     pub fn on_persisted(&mut self, turn: &mut Turn) -> Result<(), Leave> {
         if let Some(target) = self.target(turn) {
             self.learners.register_late(turn, &target);
@@ -303,29 +304,29 @@ impl Leader {
         self.hand_over(turn)
     }
 
-    /// The next moment at which [`Leader::on_timer`] has something to do.
+    /// Returns when [`Leader::on_timer`] must be called next.
     pub fn deadline(&self) -> Mono {
         self.expiry().map_or(self.next_half_tick, |expiry| expiry.min(self.next_half_tick))
     }
 
-    /// When it looks after its learners next.
+    /// Returns when the leader next pings its learners and checks their timeouts.
     pub fn next_half_tick(&self) -> Mono {
         self.next_half_tick
     }
 
-    /// When the next session may expire, or the next znode be reaped.
+    /// Returns when the next session may expire or the next znode may be reaped.
     pub fn expiry(&self) -> Option<Mono> {
         Some(self.broadcast()?.pipeline.deadline()?.max(self.ends_from))
     }
 
-    /// A half tick or an expiry has come.
+    /// Expires sessions and, every half tick, pings learners and checks timeouts.
     ///
     /// # Errors
-    /// Why the leadership ends.
+    /// Returns the reason if the leader must step down.
     pub fn on_timer(&mut self, turn: &mut Turn) -> Result<(), Leave> {
         let (now, half_tick_ms) = (turn.now.mono, turn.config.half_tick_ms());
         if now >= self.next_half_tick.plus_ms(half_tick_ms) {
-            // It stood still. What came meanwhile is read first: signs of life may be among it.
+            // The process was paused. Delay expiry so that queued session touches are read first.
             self.ends_from = now.plus_ms(half_tick_ms);
         }
         if now >= self.ends_from
@@ -358,21 +359,21 @@ impl Leader {
         if now >= until { Err(Leave::NoQuorumInTime) } else { Ok(()) }
     }
 
-    /// Ends the leadership if another server leads by the configuration in force.
+    /// Steps down if the active configuration requires a different leader.
     fn hand_over(&self, turn: &mut Turn) -> Result<(), Leave> {
         self.broadcast().map_or(Ok(()), |broadcast| broadcast.hand_over(turn))
     }
 }
 
-/// Clients of this server.
+/// Local clients.
 impl Leader {
-    /// Takes a request of one.
+    /// Submits a request from a local client.
     ///
     /// # Errors
-    /// The zxid counter is used up.
+    /// `CounterUsedUp` if the zxid counter is exhausted.
     pub fn submit(&mut self, turn: &mut Turn, request: &Request) -> Result<(), Leave> {
         match &mut self.phase {
-            // Nobody is served yet.
+            // Clients are not served before the broadcast phase.
             LeaderPhase::Discovery(_) | LeaderPhase::Synchronization(_) => Ok(()),
             LeaderPhase::Broadcast(broadcast) => {
                 broadcast.submit(turn, &mut self.learners, request, None)
@@ -380,7 +381,7 @@ impl Leader {
         }
     }
 
-    /// The session table, once it is established.
+    /// Returns the session tracker, once the epoch is established.
     pub fn sessions_mut(&mut self) -> Option<&mut SessionTracker> {
         match &mut self.phase {
             LeaderPhase::Discovery(_) | LeaderPhase::Synchronization(_) => None,
@@ -389,9 +390,9 @@ impl Leader {
     }
 }
 
-/// For showing.
+/// Accessors for monitoring.
 impl Leader {
-    /// The phase of Zab.
+    /// Returns the current Zab phase.
     pub fn phase(&self) -> Phase {
         match self.phase {
             LeaderPhase::Discovery(_) => Phase::Discovery,
@@ -400,7 +401,7 @@ impl Leader {
         }
     }
 
-    /// Its broadcast, once it is established.
+    /// Returns the broadcast state, once the epoch is established.
     pub fn broadcast(&self) -> Option<&Broadcast> {
         match &self.phase {
             LeaderPhase::Discovery(_) | LeaderPhase::Synchronization(_) => None,
@@ -408,7 +409,7 @@ impl Leader {
         }
     }
 
-    /// What it waits for a quorum of, and who is counted already.
+    /// Returns the quorum that the leader is waiting for and the servers counted so far.
     pub fn awaited(&self, me: ServerId, store: &Store) -> Option<(Awaited, Vec<ServerId>)> {
         match &self.phase {
             LeaderPhase::Discovery(discovery) => discovery.awaited(me),
@@ -420,12 +421,12 @@ impl Leader {
         }
     }
 
-    /// Who acknowledged a proposal.
+    /// Returns the servers that have acknowledged proposal `zxid`.
     pub fn acks_of(&self, zxid: Zxid) -> Vec<ServerId> {
         self.learners.acks_of(zxid)
     }
 
-    /// Its learners.
+    /// Returns a view of each learner.
     pub fn learner_views(&self) -> Vec<LearnerView> {
         self.learners.views()
     }

@@ -1,11 +1,11 @@
-//! How a learner is brought to the leader's history: DIFF, TRUNC or SNAP.
+//! Chooses how to synchronize a learner: DIFF, TRUNC or SNAP.
 //!
-//! A pure decision over the window of recent transactions. Source: `LearnerHandler.syncFollower`;
-//! the comparison by membership and not by numeric range is ZOOKEEPER-1154. A learner whose last
-//! transaction lies inside the window and is not in it left this history where an epoch ended; it
-//! gets SNAP as in Java, or is cut back to the last common transaction and gets the rest. That
-//! this one is in its log, too, follows from Zab: a transaction of epoch e is logged only behind
-//! the initial history of e, and every later leader has that.
+//! The choice is a pure function of `committedLog`. Source: `LearnerHandler.syncFollower`. The
+//! learner's last zxid is looked up, not just compared with the range (ZOOKEEPER-1154). If it is
+//! within the range but not in `committedLog`, the learner diverged at an epoch boundary. It then
+//! receives SNAP, as in ZooKeeper, or TRUNC to the last common transaction followed by the rest.
+//! Zab guarantees that the learner has that transaction: a transaction of epoch e is logged only
+//! after the initial history of e, which every later leader has.
 
 use crate::config::CrossEpoch;
 use crate::trace::SyncMode;
@@ -14,46 +14,47 @@ use crate::types::Zxid;
 use crate::wire::quorum::QuorumPacket;
 use alloc::vec::Vec;
 
-/// The decision for one learner.
+/// The synchronization plan for one learner.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct SyncPlan {
-    /// Which packet begins it.
+    /// The packet that starts the synchronization.
     pub mode: SyncMode,
-    /// That packet's zxid: the last one to come (DIFF, SNAP), or the last that stays (TRUNC),
-    /// behind which more may come.
+    /// The zxid in that packet: the last one to be sent (DIFF, SNAP), or the last one to keep
+    /// (TRUNC).
     pub to: Zxid,
     /// Index into the records of the first transaction to send.
     pub from: usize,
 }
 
-/// By which rules it is chosen.
+/// Options that affect the choice of the synchronization mode.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct SyncRules {
-    /// What a learner gets that left this history inside the window.
+    /// How to synchronize a learner that diverged within the range of `committedLog`.
     pub cross_epoch: CrossEpoch,
-    /// Whether only a transaction of this history can be followed by the rest of it; false is a
-    /// known bug.
+    /// Whether DIFF requires the learner's last zxid to be in the leader's history. False only with
+    /// an injected bug.
     pub by_membership: bool,
 }
 
-/// Chooses for a learner whose last logged transaction is `peer`. `records` is the leader's recent
-/// committed history without a gap; up to `applied` it is in the leader's tree, the rest waits for
-/// the leader's disk. What is committed is never cut, applied here or not: the learner's copy may
-/// be one of the quorum's.
+/// Chooses the plan for a learner whose last logged zxid is `peer`.
+///
+/// `records` is the leader's recent committed history, without gaps. Records after `applied` are
+/// not yet durable on the leader. Committed records are never truncated, applied or not, because
+/// the learner's copy may be part of the quorum that committed them.
 pub fn plan(peer: Zxid, applied: Zxid, records: &[LogRecord], rules: SyncRules) -> SyncPlan {
     let last = records.last().map_or(applied, LogRecord::zxid);
     let none = records.len();
     if peer == QuorumPacket::NO_ZXID {
-        // The learner has no database at all, or asks for a snapshot.
+        // The learner has no database, or requests a snapshot.
         return whole_tree(applied, records);
     }
     if peer == last {
         return SyncPlan { mode: SyncMode::Diff, to: last, from: none };
     }
     if peer > last && peer.counter() != 0 {
-        // What is beyond `last` was proposed in an epoch whose initial history this leader has,
-        // so the learner's log holds `last` itself. `(e,0)`, which only data from Java can
-        // report, is no record that a log could be cut behind.
+        // Transactions after `last` were proposed in an epoch whose initial history this leader
+        // has, so the learner's log contains `last`. The zxid `(e,0)`, which only ZooKeeper data
+        // can report, is not a log record and cannot be truncated.
         return SyncPlan { mode: SyncMode::Trunc, to: last, from: none };
     }
     match records.binary_search_by(|record| record.zxid().cmp(&peer)) {
@@ -62,7 +63,7 @@ pub fn plan(peer: Zxid, applied: Zxid, records: &[LogRecord], rules: SyncRules) 
             Some(_) if !rules.by_membership => {
                 SyncPlan { mode: SyncMode::Diff, to: last, from: at }
             }
-            // A zxid `(e,0)` proves nothing of what is before it.
+            // The zxid `(e,0)` gives no information about earlier transactions.
             Some(common) if rules.cross_epoch == CrossEpoch::TruncDiff && peer.counter() != 0 => {
                 SyncPlan { mode: SyncMode::Trunc, to: common, from: at }
             }
@@ -71,8 +72,8 @@ pub fn plan(peer: Zxid, applied: Zxid, records: &[LogRecord], rules: SyncRules) 
     }
 }
 
-/// The recent history, `window`, and what the log holds before it, `older`; the window alone if the
-/// two leave a gap. Up to `applied` it is in the leader's tree.
+/// Prepends the log records `older` to the in-memory records `window`. Returns `window` alone if
+/// there is a gap between them. `applied` is the leader's last applied zxid.
 pub fn with_older(
     mut older: Vec<LogRecord>,
     window: Vec<LogRecord>,
@@ -91,8 +92,8 @@ pub fn with_older(
     older
 }
 
-/// SNAP, whatever the learner has: the tree with every committed record in it, applied here yet or
-/// not. It replaces the learner's log at once, and that may be one of the quorum's copies of them.
+/// Returns a SNAP plan that includes every committed record, applied or not. The snapshot replaces
+/// the learner's log, which may hold one of the quorum's copies of those records.
 pub fn whole_tree(applied: Zxid, records: &[LogRecord]) -> SyncPlan {
     let to = records.last().map_or(applied, LogRecord::zxid);
     SyncPlan { mode: SyncMode::Snap, to, from: records.len() }
@@ -130,17 +131,17 @@ mod tests {
     }
 
     #[test]
-    fn the_classic_rule_cuts_back_to_what_is_common() {
+    fn trunc_diff_truncates_to_last_common_zxid() {
         let window = window(&[z(7, 3), z(8, 1), z(8, 2)]);
         let chosen = classic(z(7, 4), z(8, 2), &window);
         assert_eq!(chosen, SyncPlan { mode: SyncMode::Trunc, to: z(7, 3), from: 1 });
-        // Without anything common in the window, or a record to cut behind, it is the tree.
+        // Without a common transaction, or with the zxid (e,0), the leader falls back to SNAP.
         assert_eq!(classic(z(7, 2), z(8, 2), &window).mode, SyncMode::Snap);
         assert_eq!(classic(z(8, 0), z(8, 2), &window).mode, SyncMode::Snap);
     }
 
     #[test]
-    fn a_learner_inside_the_window_gets_what_it_lacks() {
+    fn lagging_learner_gets_diff() {
         let window = window(&[z(5, 1), z(5, 2), z(5, 3)]);
         let chosen = plan(z(5, 2), z(5, 3), &window);
         assert_eq!(chosen, SyncPlan { mode: SyncMode::Diff, to: z(5, 3), from: 2 });
@@ -149,28 +150,28 @@ mod tests {
     }
 
     #[test]
-    fn a_learner_ahead_is_cut() {
+    fn learner_ahead_of_leader_gets_trunc() {
         let window = window(&[z(5, 1), z(5, 2), z(5, 3)]);
         let chosen = plan(z(5, 5), z(5, 3), &window);
         assert_eq!(chosen, SyncPlan { mode: SyncMode::Trunc, to: z(5, 3), from: 3 });
     }
 
     #[test]
-    fn between_the_ends_is_not_inside() {
+    fn diverged_zxid_within_range_gets_snap() {
         // ZOOKEEPER-1154: (7,4) lies numerically between (7,3) and (8,1).
         let window = window(&[z(7, 3), z(8, 1)]);
         assert_eq!(plan(z(7, 4), z(8, 1), &window).mode, SyncMode::Snap);
     }
 
     #[test]
-    fn without_a_proof_it_is_the_whole_tree() {
+    fn unknown_zxid_gets_snap() {
         assert_eq!(plan(z(0, 0), z(5, 3), &window(&[z(5, 3)])).mode, SyncMode::Snap);
         assert_eq!(plan(z(5, 2), z(5, 3), &window(&[])).mode, SyncMode::Snap);
         assert_eq!(plan(z(6, 0), z(5, 3), &window(&[z(5, 3)])).mode, SyncMode::Snap);
     }
 
     #[test]
-    fn the_log_reaches_back_where_it_leaves_no_gap() {
+    fn prepends_log_records_only_without_gap() {
         let zxids = |records: &[LogRecord]| records.iter().map(LogRecord::zxid).collect::<Vec<_>>();
         let recent = || window(&[z(5, 4), z(5, 5)]);
         let whole = with_older(window(&[z(5, 2), z(5, 3), z(5, 4)]), recent(), z(5, 5));
@@ -178,7 +179,7 @@ mod tests {
         assert_eq!(plan(z(5, 2), z(5, 5), &whole).mode, SyncMode::Diff);
         let gap = with_older(window(&[z(5, 1), z(5, 2)]), recent(), z(5, 5));
         assert_eq!(zxids(&gap), [z(5, 4), z(5, 5)]);
-        // Right after a snapshot nothing is recent; what is not applied is not committed either.
+        // Right after a snapshot committedLog is empty, and unapplied log records are uncommitted.
         let alone = with_older(window(&[z(5, 4), z(5, 5), z(5, 6)]), Vec::new(), z(5, 5));
         assert_eq!(zxids(&alone), [z(5, 4), z(5, 5)]);
         assert!(with_older(window(&[z(5, 3), z(5, 4)]), Vec::new(), z(5, 5)).is_empty());
@@ -186,7 +187,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_committed_but_not_applied_is_not_cut() {
+    fn never_truncates_committed_unapplied_records() {
         let records = window(&[z(5, 1), z(5, 2), z(5, 3)]);
         let held = plan(z(5, 3), z(5, 1), &records);
         assert_eq!(held, SyncPlan { mode: SyncMode::Diff, to: z(5, 3), from: 3 });

@@ -1,4 +1,5 @@
-//! The leader's second phase: a quorum gets its history, and acknowledges NEWLEADER.
+//! The leader's synchronization phase: sends its history and waits for a quorum to acknowledge
+//! NEWLEADER.
 //!
 //! Source: ZooKeeper's `Leader.waitForNewLeaderAck`; Zab's phase 2.
 
@@ -13,17 +14,17 @@ use crate::types::{ConnId, Epoch, Mono, ServerId, Zxid};
 use crate::view::Awaited;
 use crate::wire::quorum::QuorumPacket;
 
-/// Learners are brought up to date.
+/// The leader's state during synchronization.
 #[derive(Clone, Debug, Hash)]
 pub(super) struct Synchronization {
     pub(super) epoch: Epoch,
     acked: SortedSet<ServerId>,
-    /// When the quorum is given up.
+    /// The deadline for reaching a quorum (`initLimit`).
     pub(super) until: Mono,
 }
 
 impl Synchronization {
-    /// The epoch is adopted here: whoever promised it is brought up to date.
+    /// Starts synchronizing every learner that has acknowledged the epoch.
     pub(super) fn begin(turn: &mut Turn, learners: &mut Learners, epoch: Epoch) -> Synchronization {
         turn.milestone(Event::CurrentEpochSet { epoch });
         let last = turn.store.last_logged();
@@ -43,13 +44,14 @@ impl Synchronization {
         phase
     }
 
-    /// All of the history is committed as soon as the epoch is established.
+    /// Returns the sync target. The whole history counts as committed, which it will be once the
+    /// epoch is established.
     pub(super) fn target(&self, turn: &Turn) -> Target {
         let committed = turn.store.database().last_zxid;
         Target { epoch: self.epoch, committed, established: false }
     }
 
-    /// A learner has everything up to NEWLEADER on disk.
+    /// Handles an ACK of NEWLEADER, which means that the learner has persisted the initial history.
     pub(super) fn on_ack(
         &mut self,
         turn: &Turn,
@@ -71,12 +73,12 @@ impl Synchronization {
         Ok(())
     }
 
-    /// With a quorum's ACKs of NEWLEADER the epoch's initial history is committed.
+    /// Returns whether a quorum has acknowledged NEWLEADER, which commits the initial history.
     pub(super) fn is_over(&self, turn: &Turn) -> bool {
         turn.members.is_quorum(self.acked.iter().copied())
     }
 
-    /// What it waits for a quorum of, and who is counted already.
+    /// Returns the quorum that this phase is waiting for and the servers counted so far.
     pub(super) fn awaited(&self) -> (Awaited, Vec<ServerId>) {
         (Awaited::Synced { epoch: self.epoch }, self.acked.iter().copied().collect())
     }

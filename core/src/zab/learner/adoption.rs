@@ -1,4 +1,5 @@
-//! Between NEWLEADER and UPTODATE: the epoch is adopted, and not established yet.
+//! The learner's state between NEWLEADER and UPTODATE, when it has adopted the epoch but the leader
+//! has not established it yet.
 //!
 //! Source: `Learner.syncWithLeader`.
 
@@ -15,24 +16,25 @@ use crate::txn::LogRecord;
 use crate::types::{Epoch, Ticket, Zxid};
 use crate::zab::packet;
 
-/// What waits for UPTODATE.
+/// The state of a learner that is waiting for UPTODATE.
 #[derive(Clone, Debug, Hash)]
 pub(super) struct Adoption {
     epoch: Epoch,
-    /// The last write that ACK NEWLEADER waits for, until it is sent.
+    /// The write that must be durable before NEWLEADER is acknowledged; `None` once the ACK is
+    /// sent.
     ack_waits_for: Option<Ticket>,
-    /// The last transaction that is held, here or aside.
+    /// The last received zxid, logged or buffered.
     last: Zxid,
-    /// Logged and acknowledged after UPTODATE.
+    /// Proposals to log and acknowledge after UPTODATE.
     proposed: VecDeque<LogRecord>,
-    /// COMMITs that may name a proposal from before NEWLEADER.
+    /// Buffered COMMITs, which may refer to proposals received before NEWLEADER.
     commits: VecDeque<Commit>,
-    /// The configuration of the epoch, which UPTODATE puts in force, or shows to count.
+    /// The configuration from NEWLEADER, which UPTODATE activates or confirms.
     config: Option<Ensemble>,
 }
 
 impl Adoption {
-    /// All up to `ticket` is to be durable before this is acknowledged.
+    /// Creates the state. NEWLEADER is acknowledged once all writes up to `ticket` are durable.
     pub(super) fn new(
         epoch: Epoch,
         ticket: Ticket,
@@ -44,12 +46,12 @@ impl Adoption {
         Adoption { epoch, ack_waits_for: Some(ticket), last, proposed, commits, config }
     }
 
-    /// The last transaction that is held, here or aside.
+    /// Returns the last received zxid, logged or buffered.
     pub(super) fn last(&self) -> Zxid {
         self.last
     }
 
-    /// ACK NEWLEADER, as soon as all that it says is durable.
+    /// Acknowledges NEWLEADER if the history and currentEpoch are durable.
     pub(super) fn acknowledge(&mut self, turn: &mut Turn, leader: Link) {
         let waits = turn.policy.newleader_ack_waits_for_sync;
         let is_ready = |ticket: &mut Ticket| !waits || turn.store.is_durable(*ticket);
@@ -60,7 +62,7 @@ impl Adoption {
         }
     }
 
-    /// What is proposed and committed meanwhile waits, too.
+    /// Buffers a proposal or commit until UPTODATE.
     pub(super) fn on_news(&mut self, news: News) -> Result<(), Leave> {
         if let Some(record) = news.proposed {
             check_next(&mut self.last, &record)?;
@@ -70,7 +72,8 @@ impl Adoption {
         Ok(())
     }
 
-    /// UPTODATE: the epoch is established. What waited is logged, then committed as told.
+    /// Handles UPTODATE: logs the buffered proposals, applies the buffered commits and enters the
+    /// broadcast phase.
     pub(super) fn finish(
         &mut self,
         turn: &mut Turn,
@@ -90,7 +93,7 @@ impl Adoption {
         }
         turn.milestone(Event::PhaseEntered { phase: Phase::Broadcast });
         signs.tell_new(turn, leader);
-        // What is logged by now was committed before NEWLEADER.
+        // Every transaction logged so far was committed before NEWLEADER.
         let committed = turn.store.last_logged().max(Zxid::new(epoch, 0));
         let mut broadcast = Broadcast::begin(turn, epoch, committed);
         for record in core::mem::take(&mut self.proposed) {
@@ -105,7 +108,7 @@ impl Adoption {
         Ok(broadcast)
     }
 
-    /// The configuration of the epoch counts from now on.
+    /// Activates the configuration received with NEWLEADER.
     fn take_config(&mut self, turn: &mut Turn, leader: Link, role: PeerRole) -> Result<(), Leave> {
         let (acts_as, entry) = (turn.acts_as(), turn.members.entry_of(leader.sid).cloned());
         let config = self.config.take();
@@ -113,7 +116,7 @@ impl Adoption {
         if let Some(config) = config
             && turn.activate(config)
         {
-            // Nobody was designated, so these are left to an election.
+            // No leader was designated, so a change of leader or role requires an election.
             let address = |entry: &ServerEntry| entry.quorum.clone();
             let ensemble = turn.members.ensemble();
             let named = ensemble.servers.get(&leader.sid).map(address);

@@ -1,4 +1,4 @@
-//! A learner's third phase: it logs what is proposed, applies what is committed, and serves.
+//! The learner's broadcast phase: logs proposals, applies commits and serves clients.
 //!
 //! Source: ZooKeeper's `Follower.processPacket`, `Observer.processPacket`; Zab's phase 3.
 
@@ -18,21 +18,22 @@ use crate::trace::{Event, Leave};
 use crate::types::{Epoch, Mono, SessionId, Xid, Zxid};
 use crate::wire::client::OpCode;
 
-/// What a learner has of its own while it serves.
+/// The state of a learner during broadcast.
 #[derive(Clone, Debug, Hash)]
 pub(super) struct Broadcast {
-    /// The last COMMIT.
+    /// The zxid of the last COMMIT.
     committed: Zxid,
-    /// Syncs sent to the leader, in order.
+    /// Sync requests forwarded to the leader, in order.
     syncs: VecDeque<(SessionId, Xid)>,
-    /// Syncs that the leader answered; they wait until what was committed before is applied.
+    /// Sync requests that the leader has answered. Each waits until all earlier commits are
+    /// applied.
     answered_syncs: WaitingSyncs,
-    /// Which sessions live, for a follower that gives them up itself; only a bug has it.
+    /// A local session tracker. Used only by the injected bug in which followers expire sessions.
     sessions: Option<Box<SessionTracker>>,
 }
 
 impl Broadcast {
-    /// Applies what came by synchronization, and serves in this epoch.
+    /// Applies the synchronized transactions and starts serving in `epoch`.
     pub(super) fn begin(turn: &mut Turn, epoch: Epoch, committed: Zxid) -> Broadcast {
         let mut broadcast = Broadcast {
             committed,
@@ -55,12 +56,13 @@ impl Broadcast {
         broadcast
     }
 
-    /// The last COMMIT.
+    /// Returns the zxid of the last COMMIT.
     pub(super) fn committed(&self) -> Zxid {
         self.committed
     }
 
-    /// PROPOSAL, COMMIT or INFORM. An observer acknowledges nothing: what it is told is committed.
+    /// Handles PROPOSAL, COMMIT or INFORM. An observer sends no ACKs, because it receives only
+    /// committed transactions.
     pub(super) fn on_news(
         &mut self,
         turn: &mut Turn,
@@ -81,9 +83,8 @@ impl Broadcast {
         }
     }
 
-    /// A COMMIT names the oldest proposal without one, or the leader has lost count. A
-    /// configuration is in force from now on; the leader says who leads by it, which saves an
-    /// election.
+    /// Commits a proposal, which must be the oldest uncommitted one. A reconfiguration is activated
+    /// immediately; its commit names the designated leader, which avoids an election.
     pub(super) fn commit(
         &mut self,
         turn: &mut Turn,
@@ -112,7 +113,8 @@ impl Broadcast {
         Ok(())
     }
 
-    /// Applies what is committed and durable here, and answers the syncs that waited for it.
+    /// Applies committed transactions that are durable locally, and answers the sync requests that
+    /// waited for them.
     pub(super) fn apply_committed(&mut self, turn: &mut Turn) {
         let tracker = self.sessions.as_deref_mut();
         turn.apply_through(self.committed, tracker, &mut self.answered_syncs);
@@ -120,9 +122,9 @@ impl Broadcast {
     }
 }
 
-/// Clients.
+/// Local clients.
 impl Broadcast {
-    /// A request for the leader.
+    /// Forwards a client request to the leader.
     pub(super) fn submit(&mut self, turn: &mut Turn, leader: Link, request: &Request) {
         if request.op == OpCode::Sync {
             self.syncs.push_back((request.session, request.cxid));
@@ -130,12 +132,12 @@ impl Broadcast {
         leader.send(turn, &request.to_packet());
     }
 
-    /// Whether a sync request waits for the leader's answer.
+    /// Returns whether a sync request is waiting for the leader's reply.
     pub(super) fn awaits_sync(&self) -> bool {
         !self.syncs.is_empty()
     }
 
-    /// SYNC: the leader answered the oldest sync.
+    /// Handles SYNC, the leader's reply to the oldest sync request.
     pub(super) fn on_sync_answer(&mut self, turn: &mut Turn) {
         if let Some((session, cxid)) = self.syncs.pop_front() {
             self.answered_syncs.push(self.committed, session, cxid);
@@ -143,19 +145,19 @@ impl Broadcast {
         }
     }
 
-    /// When a session may expire that it keeps track of itself.
+    /// Returns when the next locally tracked session may expire.
     pub(super) fn expiry(&self) -> Option<Mono> {
         self.sessions.as_ref().and_then(|sessions| sessions.deadline())
     }
 
-    /// A client was heard of.
+    /// Touches a session in the local tracker, if there is one.
     pub(super) fn touch(&mut self, session: SessionId, timeout_ms: i32, now: Mono) {
         if let Some(sessions) = &mut self.sessions {
             sessions.touch(session, timeout_ms, now);
         }
     }
 
-    /// Gives up the sessions that it keeps track of itself.
+    /// Expires the locally tracked sessions that have timed out.
     pub(super) fn expire_sessions(&mut self, turn: &mut Turn, leader: Link) {
         let expired = self.sessions.as_mut().map(|sessions| sessions.expire(turn.now.mono));
         for session in expired.into_iter().flatten() {

@@ -1,4 +1,4 @@
-//! A learner's first phase: it finds its leader, says who it is, and promises the epoch.
+//! The learner's discovery phase: connects to the leader, registers and accepts the new epoch.
 //!
 //! Source: ZooKeeper's `Learner.connectToLeader`, `registerWithLeader`; Zab's phase 1.
 
@@ -14,14 +14,14 @@ use crate::types::{Epoch, Mono, Ticket};
 use crate::wire::quorum::{LearnerInfo, PROTOCOL_VERSION, PacketKind, QuorumPacket};
 use crate::zab::packet;
 
-/// How far it has come.
+/// The current step of discovery.
 #[derive(Clone, Debug, Hash)]
 pub(super) enum Discovery {
-    /// Reaching the leader. `retry_at` is set between two tries.
+    /// Connecting to the leader. `retry_at` is set between attempts.
     Connecting { tries: u32, retry_at: Option<Mono>, until: Mono },
-    /// FOLLOWERINFO or OBSERVERINFO is sent, and the leader has said nothing yet.
+    /// FOLLOWERINFO or OBSERVERINFO was sent; waiting for LEADERINFO.
     Introduced { tries: u32, until: Mono },
-    /// acceptedEpoch is being written; ACKEPOCH waits for it.
+    /// Persisting acceptedEpoch. ACKEPOCH is sent once it is durable.
     Promising { epoch: Epoch, ticket: Ticket },
 }
 
@@ -37,7 +37,7 @@ impl Discovery {
         Discovery::Connecting { tries: 1, retry_at, until }
     }
 
-    /// The connection stands: say who calls and what was promised.
+    /// Sends FOLLOWERINFO or OBSERVERINFO with this server's id and acceptedEpoch.
     pub(super) fn introduce(&mut self, turn: &mut Turn, leader: Link, role: PeerRole) {
         if let Discovery::Connecting { tries, until, .. } = *self {
             *self = Discovery::Introduced { tries, until };
@@ -55,12 +55,12 @@ impl Discovery {
         leader.send(turn, &packet::learner_info(kind, accepted, &info));
     }
 
-    /// The connection ended, or could not be opened.
+    /// Handles a failed or closed connection by scheduling a retry, if any are left.
     pub(super) fn on_down(&mut self, turn: &Turn) -> Result<(), Leave> {
         let now = turn.now.mono;
-        // A leader that has just been elected may not listen yet. Then it refuses the call, or a
-        // proxy between the two takes it and hangs up. The latter may also be a leader that died:
-        // the new calls may not take longer than refused ones.
+        // A newly elected leader may not be listening yet. The connection is then refused, or a
+        // proxy accepts and closes it. The latter also happens if the leader has died, so those
+        // retries get no more time than refused connections.
         let (tries, until) = match *self {
             Discovery::Connecting { tries, until, .. } => (tries, until),
             Discovery::Introduced { tries, until } => {
@@ -77,7 +77,7 @@ impl Discovery {
         Ok(())
     }
 
-    /// When it goes on by itself.
+    /// Returns the time of the next retry or of the connect timeout.
     pub(super) fn deadline(&self) -> Option<Mono> {
         match self {
             Discovery::Connecting { retry_at, until, .. } => {
@@ -87,12 +87,12 @@ impl Discovery {
         }
     }
 
-    /// True between two tries to reach the leader.
+    /// Returns whether the learner is waiting to retry the connection.
     pub(super) fn is_redialing(&self) -> bool {
         matches!(self, Discovery::Connecting { retry_at: Some(_), .. })
     }
 
-    /// The deadline has come, or the leader was silent for too long.
+    /// Retries the connection, or fails if the leader has timed out.
     pub(super) fn on_timer(&mut self, turn: &mut Turn, leader: &mut Link) -> Result<(), Leave> {
         match self {
             Discovery::Connecting { tries, retry_at, until } => {
@@ -107,7 +107,7 @@ impl Discovery {
         }
     }
 
-    /// LEADERINFO: the promise is durable before it is spoken.
+    /// Handles LEADERINFO. The new acceptedEpoch is persisted before ACKEPOCH is sent.
     pub(super) fn on_leader_info(
         &mut self,
         turn: &mut Turn,
@@ -123,7 +123,8 @@ impl Discovery {
             return Err(Leave::OldEpoch);
         }
         if epoch <= accepted {
-            // Accepted before: it needs the history, its promise counts no second time.
+            // The epoch was already accepted: synchronize, but do not count toward the quorum
+            // again.
             return Ok(Some(Synchronization::begin(turn, leader, epoch, None)));
         }
         let ticket = turn.persist(Write::SetAcceptedEpoch(epoch));
@@ -131,7 +132,7 @@ impl Discovery {
         Ok(self.on_persisted(turn, leader))
     }
 
-    /// Writes became durable.
+    /// Sends ACKEPOCH and starts synchronization once acceptedEpoch is durable.
     pub(super) fn on_persisted(&self, turn: &mut Turn, leader: Link) -> Option<Synchronization> {
         let Discovery::Promising { epoch, ticket } = *self else { return None };
         if !turn.store.is_durable(ticket) && turn.policy.promise_waits_for_sync {
@@ -143,14 +144,14 @@ impl Discovery {
     }
 }
 
-/// Calls the leader. Returns when to try again, if nobody knows where it is.
+/// Connects to the leader. Returns the time of the next attempt if its address is unknown.
 fn connect(turn: &mut Turn, leader: &mut Link, tries: u32) -> Option<Mono> {
     let members = &turn.members;
-    // Each second time where it says itself that it is: it may have moved.
+    // Every second attempt uses the address that the leader advertises, in case it has moved.
     let own_word = members.strangers().own_word_of(leader.sid).filter(|_| tries.is_multiple_of(2));
     let own_word = own_word.filter(|entry| !entry.quorum.is_wildcard());
     let Some(entry) = own_word.or_else(|| members.entry_of(leader.sid)) else {
-        // Only others knew it, and they are gone.
+        // The only peers that knew the leader's address have disconnected.
         return Some(turn.now.mono.plus_ms(LEARNER_RETRY_MS));
     };
     let addr = entry.quorum.clone();

@@ -1,4 +1,4 @@
-//! Proposals and commits that a ZooKeeper leader sends although they add nothing to the history.
+//! Filters the redundant proposals and commits that a ZooKeeper leader can send.
 //!
 //! - `LearnerHandler` starts forwarding before it reads the zxid for SNAP, so the transactions in
 //!   between arrive both in the snapshot and after it.
@@ -10,7 +10,7 @@ use crate::txn::Txn;
 use crate::types::Zxid;
 use crate::wire::quorum::{PacketKind, QuorumPacket};
 
-/// Recognizes such packets on one connection to the leader.
+/// Detects redundant packets on one connection to the leader.
 #[derive(Clone, Copy, Debug, Hash, Default)]
 pub(super) struct Duplicates {
     /// The zxids that the learner is known to hold when synchronization begins, inclusive.
@@ -22,14 +22,15 @@ pub(super) struct Duplicates {
 }
 
 impl Duplicates {
-    /// Synchronization starts from `base`. A snapshot contains all earlier transactions. A log is
-    /// only known to contain those of `base`'s epoch: it may have diverged in an earlier one.
+    /// Records that synchronization starts from `base`. A snapshot contains all earlier
+    /// transactions. A log is only known to contain those of `base`'s epoch: it may have diverged
+    /// in an earlier one.
     pub(super) fn start_from(&mut self, base: Zxid, is_snapshot: bool) {
         let first = if is_snapshot { Zxid::ZERO } else { Zxid::new(base.epoch(), 0) };
         self.held = Some((first, base));
     }
 
-    /// Whether `packet` must be skipped. `last_held` is the learner's last transaction.
+    /// Returns whether `packet` must be skipped. `last_held` is the learner's last zxid.
     pub(super) fn skips(&mut self, packet: &QuorumPacket, last_held: Zxid) -> bool {
         let zxid = packet.zxid;
         let is_held = self.held.is_some_and(|(first, last)| (first..=last).contains(&zxid));
@@ -46,7 +47,7 @@ impl Duplicates {
             }
             PacketKind::Commit | PacketKind::CommitAndActivate => {
                 let is_repeated = self.commit.replace(zxid) == Some(zxid);
-                // The first COMMIT of a reused zxid belongs to the transaction that had it first.
+                // The first COMMIT of a reused zxid belongs to the original transaction.
                 let has_no_record = is_repeated || zxid.counter() == 0;
                 is_held || (self.error == Some(zxid) && has_no_record)
             }

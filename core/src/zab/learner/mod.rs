@@ -1,7 +1,8 @@
-//! A follower or observer: which phase it is in, and what each phase does with what comes in.
+//! The state machine of a follower or observer: tracks the Zab phase and dispatches each input to
+//! it.
 //!
-//! Nothing is acknowledged before it is durable. Source: ZooKeeper's `Learner`, `Follower`,
-//! `Observer`; Zab's phases.
+//! A learner acknowledges only durable state. Source: ZooKeeper's `Learner`, `Follower` and
+//! `Observer`.
 
 mod adoption;
 mod broadcast;
@@ -31,34 +32,34 @@ use news::{Acks, News};
 use signs::SignsOfLife;
 use synchronization::Synchronization;
 
-/// A server in the role FOLLOWING or OBSERVING.
+/// A server in the FOLLOWING or OBSERVING state.
 #[derive(Clone, Debug, Hash)]
 pub struct Learner {
     phase: LearnerPhase,
     leader: Link,
-    /// Whether it votes: that of its entry, but for one that has lost its history.
+    /// The configured role, or observer if the server has lost its history.
     role: PeerRole,
-    /// When the leader was heard of.
+    /// When data last arrived from the leader.
     last_heard: Mono,
     acks: Acks,
     signs: SignsOfLife,
     duplicates: Duplicates,
 }
 
-/// How far the learner has come.
+/// The learner's current Zab phase.
 #[derive(Clone, Debug, Hash)]
 enum LearnerPhase {
-    /// It calls the leader and promises its epoch.
+    /// Connecting to the leader and accepting its epoch.
     Discovery(Discovery),
-    /// The leader sends what is missing, up to NEWLEADER.
+    /// Receiving the missing history, up to NEWLEADER.
     Synchronization(Synchronization),
-    /// That is written and acknowledged; UPTODATE is to come.
+    /// Persisting the history, acknowledging NEWLEADER and waiting for UPTODATE.
     Adoption(Adoption),
-    /// It serves.
+    /// Serving clients.
     Broadcast(Broadcast),
 }
 
-/// The way to the leader.
+/// The connection to the leader.
 #[derive(Clone, Copy, Debug, Hash)]
 struct Link {
     sid: ServerId,
@@ -72,7 +73,7 @@ impl Link {
 }
 
 impl Learner {
-    /// Elected to learn from `leader`.
+    /// Starts following or observing `leader` after an election.
     pub fn start(turn: &mut Turn, leader: ServerId) -> Learner {
         turn.milestone(Event::PhaseEntered { phase: Phase::Discovery });
         let role = turn.acts_as();
@@ -83,13 +84,13 @@ impl Learner {
         Learner { phase, leader, role, last_heard: turn.now.mono, acks, signs, duplicates }
     }
 
-    /// Ends the role.
+    /// Stops the learner and disconnects from the leader.
     pub fn stop(&mut self, turn: &mut Turn) {
         self.signs.leave_untold(turn);
         turn.push(Effect::Disconnect { conn: self.leader.conn });
     }
 
-    /// What each phase does with each packet of the leader.
+    /// Dispatches a packet from the leader according to the current phase.
     fn take(&mut self, turn: &mut Turn, packet: &QuorumPacket) -> Result<(), Leave> {
         use LearnerPhase::{Adoption, Broadcast, Discovery, Synchronization};
         use PacketKind as Kind;
@@ -142,12 +143,12 @@ impl Learner {
 
 /// The connection to the leader.
 impl Learner {
-    /// Whether this is it.
+    /// Returns whether `conn` is the connection to the leader.
     pub fn is_on(&self, conn: ConnId) -> bool {
         self.leader.conn == conn
     }
 
-    /// It stands: say who calls and what was promised.
+    /// Registers with the leader once the connection is established.
     pub fn on_up(&mut self, turn: &mut Turn) {
         self.last_heard = turn.now.mono;
         if let LearnerPhase::Discovery(discovery) = &mut self.phase {
@@ -155,10 +156,10 @@ impl Learner {
         }
     }
 
-    /// It ended, or could not be opened.
+    /// Handles a failed or closed connection to the leader.
     ///
     /// # Errors
-    /// Why the role ends.
+    /// Returns the reason if the learner must stop.
     pub fn on_down(&mut self, turn: &Turn) -> Result<(), Leave> {
         match &mut self.phase {
             LearnerPhase::Discovery(discovery) => discovery.on_down(turn),
@@ -168,20 +169,20 @@ impl Learner {
         }
     }
 
-    /// The leader is alive: bytes of it came in.
+    /// Records that data arrived from the leader.
     pub fn on_heard(&mut self, now: Mono) {
         self.last_heard = now;
     }
 
-    /// Whether the leader, which pings twice in a tick, was not heard of for a whole one.
+    /// Returns whether the leader, which pings twice per tick, has been silent for a full tick.
     pub fn is_out_of_touch(&self, turn: &Turn) -> bool {
         turn.now.mono >= self.last_heard.plus_ms(u64::from(turn.config.tick_time_ms))
     }
 
-    /// A packet of the leader.
+    /// Handles a packet from the leader.
     ///
     /// # Errors
-    /// Why the role ends.
+    /// Returns the reason if the learner must stop.
     pub fn on_packet(&mut self, turn: &mut Turn, packet: &QuorumPacket) -> Result<(), Leave> {
         let (from, kind, zxid) = (self.leader.sid, packet.kind, packet.zxid);
         turn.event(|| Event::PacketReceived { from, kind, zxid });
@@ -193,7 +194,7 @@ impl Learner {
         self.process(turn, packet)
     }
 
-    /// Skips a duplicate, or hands the packet to the current phase and reports a protocol error.
+    /// Dispatches a packet unless it is a duplicate, and reports protocol errors.
     fn process(&mut self, turn: &mut Turn, packet: &QuorumPacket) -> Result<(), Leave> {
         let last_held = self.last_held(turn);
         if self.duplicates.skips(packet, last_held) {
@@ -223,14 +224,14 @@ impl Learner {
         }
     }
 
-    /// Reports that the leader violated the protocol, and returns why the role ends.
+    /// Reports the leader's protocol violation and returns the exit reason.
     pub fn reject(&self, turn: &mut Turn, what: &str) -> Leave {
         turn.report_protocol_error(self.leader.sid, self.phase(), what, true);
         count_failed_sync(turn);
         Leave::ProtocolError
     }
 
-    /// The last transaction that it has, in its log or aside.
+    /// Returns the last received zxid, logged or buffered.
     fn last_held(&self, turn: &Turn) -> Zxid {
         match &self.phase {
             LearnerPhase::Synchronization(synchronization) => synchronization.last(),
@@ -239,10 +240,10 @@ impl Learner {
         }
     }
 
-    /// The tree behind a SNAP has arrived.
+    /// Handles the snapshot that follows SNAP.
     ///
     /// # Errors
-    /// It was not asked for.
+    /// `ProtocolError` if no snapshot was expected.
     pub fn on_snapshot(&mut self, turn: &mut Turn, database: Database) -> Result<(), Leave> {
         let outcome = match &mut self.phase {
             LearnerPhase::Synchronization(phase) => phase.on_snapshot(turn, database),
@@ -264,9 +265,9 @@ fn count_failed_sync(turn: &mut Turn) {
     turn.handover.failed_syncs = (epoch, count);
 }
 
-/// Time, and the disk.
+/// Timers and disk completions.
 impl Learner {
-    /// When [`Learner::on_timer`] has something to do.
+    /// Returns when [`Learner::on_timer`] must be called next.
     pub fn deadline(&self, config: &Config) -> Mono {
         match &self.phase {
             LearnerPhase::Discovery(discovery) => {
@@ -282,7 +283,7 @@ impl Learner {
         }
     }
 
-    /// What it does at its deadline.
+    /// Returns the kind of timer that fires at the next deadline.
     pub fn alarm(&self, config: &Config) -> Alarm {
         match &self.phase {
             LearnerPhase::Broadcast(phase) if phase.expiry() == Some(self.deadline(config)) => {
@@ -294,10 +295,10 @@ impl Learner {
         }
     }
 
-    /// Its deadline has come.
+    /// Retries the connection or detects a leader timeout when the deadline expires.
     ///
     /// # Errors
-    /// Why the role ends.
+    /// Returns the reason if the learner must stop.
     pub fn on_timer(&mut self, turn: &mut Turn) -> Result<(), Leave> {
         if let LearnerPhase::Broadcast(broadcast) = &mut self.phase {
             broadcast.expire_sessions(turn, self.leader);
@@ -313,7 +314,7 @@ impl Learner {
         }
     }
 
-    /// Writes became durable: what waited for them leaves now.
+    /// Handles completed disk writes and sends the ACKs that waited for them.
     pub fn on_persisted(&mut self, turn: &mut Turn) {
         self.acks.release(turn, self.leader);
         match &mut self.phase {
@@ -324,7 +325,7 @@ impl Learner {
             }
             LearnerPhase::Synchronization(synchronization) => {
                 if synchronization.take_in_parts(turn, self.leader) {
-                    // It was this server that did not listen.
+                    // Reads were paused locally, so the silence does not count against the leader.
                     self.last_heard = turn.now.mono;
                 }
             }
@@ -333,10 +334,10 @@ impl Learner {
         }
     }
 
-    /// The log is cut and the tree is what a start would find.
+    /// Resumes synchronization after the log was truncated and the database reloaded.
     ///
     /// # Errors
-    /// Why the role ends.
+    /// Returns the reason if the learner must stop.
     pub fn on_reloaded(&mut self, turn: &mut Turn, ticket: Ticket) -> Result<(), Leave> {
         if let LearnerPhase::Synchronization(synchronization) = &mut self.phase {
             let deferred = synchronization.on_reloaded(turn, ticket);
@@ -348,21 +349,21 @@ impl Learner {
     }
 }
 
-/// Clients of this server.
+/// Local clients.
 impl Learner {
-    /// A request of one, for the leader.
+    /// Forwards a client request to the leader.
     pub fn submit(&mut self, turn: &mut Turn, request: &Request) {
         if let LearnerPhase::Broadcast(broadcast) = &mut self.phase {
             broadcast.submit(turn, self.leader, request);
         }
     }
 
-    /// A client wants to go on with a session that began elsewhere.
+    /// Asks the leader to revalidate the session of a reconnecting client.
     pub fn revalidate(&mut self, turn: &mut Turn, asked: &RevalidateRequest) {
         self.leader.send(turn, &packet::revalidate(asked));
     }
 
-    /// A client was heard of.
+    /// Records client activity on a session, to be reported to the leader.
     pub fn on_sign(&mut self, turn: &mut Turn, session: SessionId, timeout_ms: i32) {
         self.signs.add(turn, self.leader, session, timeout_ms);
         if let LearnerPhase::Broadcast(broadcast) = &mut self.phase {
@@ -371,19 +372,19 @@ impl Learner {
     }
 }
 
-/// For showing.
+/// Accessors for monitoring.
 impl Learner {
-    /// The server it learns from.
+    /// Returns the leader's server id.
     pub fn leader(&self) -> ServerId {
         self.leader.sid
     }
 
-    /// Whether it votes.
+    /// Returns whether this learner acts as a participant or as an observer.
     pub fn role(&self) -> PeerRole {
         self.role
     }
 
-    /// The phase of Zab.
+    /// Returns the current Zab phase.
     pub fn phase(&self) -> Phase {
         match self.phase {
             LearnerPhase::Discovery(_) => Phase::Discovery,
@@ -392,7 +393,7 @@ impl Learner {
         }
     }
 
-    /// The last COMMIT, once it serves.
+    /// Returns the last committed zxid, or `None` before the broadcast phase.
     pub fn committed(&self) -> Option<Zxid> {
         match &self.phase {
             LearnerPhase::Broadcast(broadcast) => Some(broadcast.committed()),
@@ -402,7 +403,7 @@ impl Learner {
         }
     }
 
-    /// True between two tries to reach the leader.
+    /// Returns whether the learner is waiting to retry its connection to the leader.
     pub fn is_redialing(&self) -> bool {
         matches!(&self.phase, LearnerPhase::Discovery(discovery) if discovery.is_redialing())
     }

@@ -1,4 +1,4 @@
-//! What a leader says of the history, how it is logged, and what is acknowledged of it.
+//! Decodes the leader's proposals and commits, logs them, and queues their ACKs.
 
 use alloc::collections::VecDeque;
 
@@ -12,23 +12,23 @@ use crate::wire::quorum::{PacketKind, QuorumPacket};
 use crate::wire::txn;
 use crate::zab::packet;
 
-/// What one packet says: a transaction was proposed, or committed, or both (INFORM).
+/// The contents of one packet: a proposal, a commit, or both (INFORM).
 #[derive(Clone, Debug)]
 pub(super) struct News {
     pub(super) proposed: Option<LogRecord>,
     pub(super) committed: Option<Commit>,
 }
 
-/// A transaction is committed.
+/// The commit of one transaction.
 #[derive(Clone, Copy, Debug, Hash)]
 pub(super) struct Commit {
     pub(super) zxid: Zxid,
-    /// Who leads by the configuration that it brings, if it brings one.
+    /// The designated leader, if the transaction is a reconfiguration.
     pub(super) designated: Option<ServerId>,
 }
 
 impl News {
-    /// Whether packets of this kind say something of it: PROPOSAL, INFORM and COMMIT.
+    /// Returns whether packets of this kind carry a proposal or a commit.
     pub(super) fn is_in(kind: PacketKind) -> bool {
         matches!(
             kind,
@@ -40,7 +40,7 @@ impl News {
         )
     }
 
-    /// From a packet of such a kind.
+    /// Decodes a PROPOSAL, COMMIT or INFORM packet.
     pub(super) fn read(packet: &QuorumPacket) -> Result<News, Leave> {
         let zxid = packet.zxid;
         let committed = |designated| Some(Commit { zxid, designated });
@@ -64,15 +64,15 @@ impl News {
     }
 }
 
-/// The transaction in a PROPOSAL or INFORM.
+/// Decodes the transaction in a PROPOSAL or INFORM packet.
 pub(super) fn record_of(packet: &QuorumPacket) -> Result<LogRecord, Leave> {
     let data = packet.require_data().map_err(|_| Leave::ProtocolError)?;
     let record = txn::decode(data).map_err(|_| Leave::ProtocolError)?;
     if record.zxid() == packet.zxid { Ok(record) } else { Err(Leave::ProtocolError) }
 }
 
-/// Takes note of a transaction that is held aside. Each directly follows the one before it
-/// (ZOOKEEPER-4925).
+/// Checks that a buffered transaction directly follows `last` (ZOOKEEPER-4925), and advances
+/// `last`.
 pub(super) fn check_next(last: &mut Zxid, record: &LogRecord) -> Result<(), Leave> {
     if !record.zxid().follows(*last) {
         return Err(Leave::ProtocolError);
@@ -81,7 +81,7 @@ pub(super) fn check_next(last: &mut Zxid, record: &LogRecord) -> Result<(), Leav
     Ok(())
 }
 
-/// Logs what follows the log, as an observer does with what is already committed.
+/// Appends the next transaction to the log without acknowledging it.
 pub(super) fn log(turn: &mut Turn, record: LogRecord) -> Result<Ticket, Leave> {
     // Only a standalone server overflows the counter; a leader never does.
     if !record.zxid().follows(turn.store.last_logged()) || record.zxid().counter() == 0 {
@@ -91,21 +91,22 @@ pub(super) fn log(turn: &mut Turn, record: LogRecord) -> Result<Ticket, Leave> {
     Ok(turn.append(record))
 }
 
-/// ACKs of proposals that wait for their writes, in order.
+/// A FIFO queue of ACKs that wait for their proposals to become durable.
 #[derive(Clone, Debug, Default, Hash)]
 pub(super) struct Acks {
     waiting: VecDeque<(Ticket, Zxid)>,
 }
 
 impl Acks {
-    /// Logs a proposal; its ACK waits for the disk, and so for the configuration in front of it.
+    /// Logs a proposal and queues its ACK. A proposed configuration is persisted first, so the ACK
+    /// also waits for that write.
     pub(super) fn log(
         &mut self,
         turn: &mut Turn,
         leader: Link,
         record: LogRecord,
     ) -> Result<(), Leave> {
-        // An ACK promises that this server counts by the proposed configuration too.
+        // An ACK promises that this server also honors the proposed configuration's quorum.
         let is_reconfig = matches!(record.txn, Txn::SetData { reconfig: true, .. });
         if is_reconfig && turn.config.rules.reconfig && brought_by(&record).is_none() {
             return Err(Leave::ProtocolError);
@@ -121,13 +122,13 @@ impl Acks {
         Ok(())
     }
 
-    /// Acknowledges a transaction as soon as the write of this ticket is durable.
+    /// Acknowledges `zxid` as soon as the write `ticket` is durable.
     pub(super) fn give(&mut self, turn: &mut Turn, leader: Link, ticket: Ticket, zxid: Zxid) {
         self.waiting.push_back((ticket, zxid));
         self.release(turn, leader);
     }
 
-    /// Writes became durable.
+    /// Sends the ACKs whose writes are now durable.
     pub(super) fn release(&mut self, turn: &mut Turn, leader: Link) {
         while let Some((_, zxid)) =
             self.waiting.pop_front_if(|(ticket, _)| turn.store.is_durable(*ticket))

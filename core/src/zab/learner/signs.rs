@@ -1,4 +1,4 @@
-//! Signs of life of a learner's clients: the leader, which ends sessions, is told of them.
+//! Reports session activity from a learner to the leader, which is responsible for expiry.
 
 use alloc::vec::Vec;
 
@@ -9,20 +9,20 @@ use crate::types::{Mono, SessionId, Zxid};
 use crate::wire::quorum::PingData;
 use crate::zab::packet;
 
-/// What the leader has been told, and what not.
+/// The session touches that a learner has sent, or has yet to send, to the leader.
 #[derive(Clone, Debug, Hash)]
 pub(super) struct SignsOfLife {
-    /// Sessions whose clients were heard of, and the leader has not been told.
+    /// Touches not yet sent to the leader.
     new: Signs,
-    /// Sessions of which the leader was told since `told_since`, and those before. If the
-    /// connection ends, that may have been lost with it.
+    /// Touches sent since `sent_since`; `sent_before` holds those of the previous interval. Both
+    /// may be lost if the connection fails.
     told: Signs,
     told_since: Mono,
     told_before: Signs,
 }
 
 impl SignsOfLife {
-    /// With what the last leader may not have heard.
+    /// Creates the tracker with the touches that the previous leader may have missed.
     pub(super) fn begin(turn: &mut Turn) -> SignsOfLife {
         let untold = core::mem::take(&mut turn.handover.untold);
         SignsOfLife {
@@ -33,7 +33,8 @@ impl SignsOfLife {
         }
     }
 
-    /// The connection to the leader ends: the next one is told of what this one may have lost.
+    /// Saves the touches that may have been lost with the connection, to send them to the next
+    /// leader.
     pub(super) fn leave_untold(&mut self, turn: &mut Turn) {
         if turn.policy.tells_signs_of_life_at_once {
             let mut signs = core::mem::take(&mut self.told_before);
@@ -44,9 +45,9 @@ impl SignsOfLife {
         }
     }
 
-    /// A client was heard of. The leader learns of it at once, unless it was told of this session a
-    /// moment ago; then with the next ping. Whoever relies on a session relies on its whole timeout
-    /// behind the last answer, also if the server that gave it dies right then.
+    /// Records a session touch. It is sent immediately, or with the next ping if the session was
+    /// reported recently. This guarantees a client its full timeout after the last reply, even if
+    /// this server crashes right after replying.
     pub(super) fn add(
         &mut self,
         turn: &mut Turn,
@@ -67,14 +68,14 @@ impl SignsOfLife {
         }
     }
 
-    /// What its last leader may not have heard comes first.
+    /// Sends the pending touches without waiting for a ping.
     pub(super) fn tell_new(&mut self, turn: &mut Turn, leader: Link) {
         if !self.new.is_empty() {
             leader.send(turn, &packet::pong(Zxid::ZERO, self.take_new()));
         }
     }
 
-    /// What the leader is told with the next ping.
+    /// Takes the pending touches for a ping reply.
     pub(super) fn take_new(&mut self) -> PingData {
         let new = core::mem::take(&mut self.new);
         PingData { touched: new.iter().map(|(session, ms)| (*session, *ms)).collect() }

@@ -1,10 +1,10 @@
-//! A learner's second phase: what it lacks comes in, up to NEWLEADER.
+//! The learner's synchronization phase: receives the missing history, up to NEWLEADER.
 //!
-//! The order is `history ≺ currentEpoch ≺ ACK NEWLEADER`, each durable before the next
-//! (ZOOKEEPER-3911, 4643, 4646, 4785). Proposals without a COMMIT stay aside, and are logged and
-//! acknowledged only after UPTODATE (ZOOKEEPER-4394, 4685). Of a long history the committed parts
-//! are logged as they come. A SNAP replaces the tree only when it is complete and closed by
-//! NEWLEADER (ZOOKEEPER-3642). Source: `Learner.syncWithLeader`.
+//! The learner persists the history, then currentEpoch, and only then acknowledges NEWLEADER
+//! (ZOOKEEPER-3911, 4643, 4646, 4785). Uncommitted proposals are buffered, and are logged and
+//! acknowledged only after UPTODATE (ZOOKEEPER-4394, 4685). A long committed history is logged in
+//! chunks as it arrives. A snapshot replaces the tree only after NEWLEADER (ZOOKEEPER-3642).
+//! Source: `Learner.syncWithLeader`.
 
 use alloc::collections::VecDeque;
 use alloc::string::String;
@@ -25,35 +25,36 @@ use crate::types::{Epoch, Ticket, Zxid};
 use crate::wire::quorum::{PacketKind, QuorumPacket};
 use crate::zab::packet;
 
-/// Between ACKEPOCH and NEWLEADER.
+/// The learner's state between ACKEPOCH and NEWLEADER.
 #[derive(Clone, Debug, Hash)]
 pub(super) struct Synchronization {
     epoch: Epoch,
     mode: Option<SyncMode>,
     /// Whether ACKEPOCH reported no history, so that only SNAP may follow.
     wants_snapshot: bool,
-    /// The last transaction that is held, here or aside.
+    /// The last received zxid, logged or buffered.
     last: Zxid,
-    /// The tree that came by SNAP.
+    /// The snapshot received after SNAP.
     incoming: Option<Database>,
     snapshot_zxid: Zxid,
-    /// The log is being cut and the tree read anew; packets are put off.
+    /// Set while the log is truncated and the database reloaded. Packets are deferred meanwhile.
     reloading: Option<Ticket>,
     put_off: Vec<QuorumPacket>,
     committed: Vec<LogRecord>,
-    /// Bytes of them.
+    /// The total size of `committed`, in bytes.
     aside: u64,
     proposed: VecDeque<LogRecord>,
-    /// The last write of each part of the history that was handed to the log and is not durable.
+    /// The last write of each logged chunk that is not durable yet.
     parts: VecDeque<Ticket>,
 }
 
 impl Synchronization {
-    /// ACKEPOCH: this is where the own history ends. `current` is the own currentEpoch, unless the
-    /// leader's epoch was accepted before.
+    /// Sends ACKEPOCH with the last logged zxid. `current` is this server's currentEpoch, or `None`
+    /// if it had already accepted the leader's epoch.
     ///
     /// A ZooKeeper leader repeats a DIFF or TRUNC that this server cannot apply. After several
-    /// failures the zxid -1 makes it send a snapshot; such an ACKEPOCH counts for no quorum.
+    /// failures the learner reports the zxid -1 to force a snapshot; such an ACKEPOCH does not
+    /// count toward a quorum.
     pub(super) fn begin(
         turn: &mut Turn,
         leader: Link,
@@ -83,12 +84,12 @@ impl Synchronization {
         }
     }
 
-    /// The last transaction that is held, here or aside.
+    /// Returns the last received zxid, logged or buffered.
     pub(super) fn last(&self) -> Zxid {
         self.last
     }
 
-    /// Whether a packet has to wait until the log is cut; then it is kept.
+    /// Queues `packet` if a truncation is in progress. Returns whether it was queued.
     pub(super) fn puts_off(&mut self, packet: &QuorumPacket) -> bool {
         if self.reloading.is_some() {
             self.put_off.push(packet.clone());
@@ -96,7 +97,7 @@ impl Synchronization {
         self.reloading.is_some()
     }
 
-    /// DIFF, TRUNC or SNAP: what is to come.
+    /// Handles DIFF, TRUNC or SNAP, which selects the synchronization mode.
     pub(super) fn on_header(
         &mut self,
         turn: &mut Turn,
@@ -127,8 +128,8 @@ impl Synchronization {
                 self.last = packet.zxid;
             }
             SyncMode::Trunc => {
-                // What came by SNAP was never committed, and nothing older is left. Nothing was
-                // touched; the leader sends the whole tree when this server calls again.
+                // The oldest snapshot contains uncommitted transactions, so truncation is
+                // impossible. The disk is unchanged, and the leader sends a snapshot on reconnect.
                 if packet.zxid < turn.store.oldest() {
                     return Err(Leave::CannotCut);
                 }
@@ -140,7 +141,7 @@ impl Synchronization {
         Ok(())
     }
 
-    /// The log is cut and the tree is what a start would find. Returns what was put off.
+    /// Completes a truncation after the database was reloaded. Returns the deferred packets.
     pub(super) fn on_reloaded(
         &mut self,
         turn: &mut Turn,
@@ -151,12 +152,12 @@ impl Synchronization {
         }
         self.reloading = None;
         if self.last < turn.store.oldest() {
-            // Old snapshots were purged after this server had looked; as in `on_header`.
+            // The required snapshots were purged after the check in `on_header`.
             return Err(Leave::CannotCut);
         }
         let after = turn.store.database().last_zxid;
-        // ZooKeeper's leader names `(e,0)` for the last transaction before its epoch. Any other
-        // zxid that the log lacks is a transaction that this server would miss.
+        // A ZooKeeper leader uses `(e,0)` for the last transaction before its epoch. Any other zxid
+        // that is not in the log means that this server would miss a transaction.
         if after < self.last && self.last.counter() != 0 {
             return Err(Leave::CannotCut);
         }
@@ -164,7 +165,7 @@ impl Synchronization {
         Ok(core::mem::take(&mut self.put_off))
     }
 
-    /// The tree behind SNAP has arrived.
+    /// Buffers the snapshot that follows SNAP.
     pub(super) fn on_snapshot(
         &mut self,
         turn: &mut Turn,
@@ -184,8 +185,8 @@ impl Synchronization {
         Ok(())
     }
 
-    /// Transactions of the initial history, and what is proposed meanwhile. NEWLEADER says which
-    /// configuration is in force behind all of these.
+    /// Buffers a proposal or commit received before NEWLEADER. Reconfigurations are not activated
+    /// here, because NEWLEADER carries the resulting configuration.
     pub(super) fn on_news(
         &mut self,
         turn: &mut Turn,
@@ -209,10 +210,10 @@ impl Synchronization {
         Ok(())
     }
 
-    /// A long history does not wait for NEWLEADER in memory. What follows a SNAP goes into the tree
-    /// that came with it, everything else into the log: a longer part of the history that a quorum
-    /// has chosen does no harm there, whoever leads next. Only currentEpoch claims all of it, and
-    /// that waits.
+    /// Flushes the buffered commits once they fill a chunk, to bound memory use. After SNAP they
+    /// are applied to the received snapshot, otherwise appended to the log. Logging a prefix of the
+    /// committed history early is safe under any future leader, because only currentEpoch asserts
+    /// that the history is complete, and it is written last.
     fn log_part(&mut self, turn: &mut Turn, leader: Link) {
         if self.aside < turn.config.history_part {
             return;
@@ -236,8 +237,8 @@ impl Synchronization {
         }
     }
 
-    /// What is durable of such parts goes into the tree, which serves nobody now, and more is read.
-    /// Returns whether the leader was not read from.
+    /// Applies the durable chunks to the tree, which is not serving clients, and resumes reading.
+    /// Returns whether reads from the leader were paused.
     pub(super) fn take_in_parts(&mut self, turn: &mut Turn, leader: Link) -> bool {
         if self.parts.is_empty() || self.reloading.is_some() {
             return false;
@@ -251,8 +252,8 @@ impl Synchronization {
         is_full
     }
 
-    /// NEWLEADER: the initial history is complete. Everything that it contains is written, the
-    /// configuration of the epoch, then currentEpoch, and when all is durable it is acknowledged.
+    /// Handles NEWLEADER: persists the initial history, the configuration and then currentEpoch.
+    /// The ACK is sent when all are durable.
     pub(super) fn adopt(
         &mut self,
         turn: &mut Turn,
@@ -274,12 +275,12 @@ impl Synchronization {
         }
         let config = match config_of(packet) {
             Ok(config) => config,
-            // With its old configuration this server would count the wrong quorums.
+            // With its old configuration this server would compute the wrong quorums.
             Err(_) if turn.config.rules.reconfig => return Err(Leave::ProtocolError),
             Err(_) => None,
         };
         if let Some(config) = &config {
-            // What was seen before and is not in this history will never be in force.
+            // A previously seen configuration that is not in this history will never be activated.
             turn.see_config(config.clone());
         }
         if !turn.policy.history_precedes_epoch {
@@ -317,10 +318,12 @@ impl Synchronization {
     }
 }
 
-/// The snapshot with the transactions that followed it, if their digests show that it is fuzzy.
+/// Returns the snapshot with the following transactions applied, if their digests show that it is
+/// fuzzy.
 ///
 /// A ZooKeeper leader keeps committing while it serializes its tree, and sends all those commits
-/// before NEWLEADER. Stored as it came, the snapshot would claim to be the exact state at its zxid.
+/// before NEWLEADER. If stored unchanged, the snapshot would be mistaken for the exact state at its
+/// zxid.
 fn complete_if_fuzzy(snapshot: &Database, committed: &[LogRecord]) -> Option<Database> {
     let (mut state, mut is_fuzzy) = (snapshot.clone(), false);
     for record in committed {
@@ -330,7 +333,7 @@ fn complete_if_fuzzy(snapshot: &Database, committed: &[LogRecord]) -> Option<Dat
     is_fuzzy.then_some(state)
 }
 
-/// The configuration in NEWLEADER. Servers before 3.5 send none.
+/// Parses the configuration in NEWLEADER. Servers before 3.5 send none.
 pub(super) fn config_of(packet: &QuorumPacket) -> Result<Option<Ensemble>, ConfigError> {
     let text = String::from_utf8_lossy(packet.data.as_deref().unwrap_or_default());
     Ok(Some(Ensemble::parse_received(&text)?).filter(|ensemble| !ensemble.servers.is_empty()))
