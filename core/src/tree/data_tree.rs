@@ -1,8 +1,8 @@
-//! All znodes, with what is kept up beside them: ephemerals by session, lists, size, digest.
+//! The tree of znodes with its indexes: ephemerals by session, ACLs, data size and digest.
 //!
-//! A znode's key is its parent's path and its name, so the children of a znode are a range of the
-//! map and no set. Not here: what a transaction does ([`super::apply`]), any check of a request.
-//! Source: Java's `DataTree`, `NodeHashMapImpl`.
+//! A znode is keyed by its parent's path and its name, so its children are a contiguous range of
+//! the map. Transactions are applied by [`super::apply`]. Source: Java's `DataTree`,
+//! `NodeHashMapImpl`.
 
 use core::cmp::Ordering;
 
@@ -18,14 +18,14 @@ use super::path_map::PathKey;
 use super::znode::{Owner, Znode};
 use crate::types::{Path, SessionId, WallMs, Zxid};
 
-/// The znodes of one moment. A clone is cheap.
+/// The tree of znodes. Cloning it is cheap.
 #[derive(Clone, Debug, Default)]
 pub struct DataTree {
     nodes: Overlay<Node>,
     ephemerals: PageMap<(SessionId, Path), ()>,
-    /// Containers, and znodes with a time to live.
+    /// The paths of containers and TTL nodes.
     reapable: PageMap<Path, ()>,
-    /// Subtrees with limits.
+    /// The roots of the subtrees that have a quota.
     limited: PageMap<Path, ()>,
     acls: AclCache,
     digest: u64,
@@ -33,40 +33,40 @@ pub struct DataTree {
 }
 
 impl DataTree {
-    /// No znode at all, not even the root: what a snapshot is loaded into.
+    /// Creates a tree without a root, into which a snapshot can be loaded.
     pub fn empty() -> DataTree {
         DataTree::default()
     }
 
-    /// The tree of a new ensemble: the root and the built-in znodes.
+    /// Creates the initial tree, with the root and the built-in znodes.
     pub fn fresh() -> DataTree {
         let mut tree = DataTree::empty();
         for path in ["", path::ZOOKEEPER, path::QUOTA] {
             let znode = built_in(AclKey::OPEN);
-            tree.insert_loaded(path.into(), znode).expect("parents come first, none comes twice");
+            tree.insert_loaded(path.into(), znode).expect("built-in znodes form a valid tree");
         }
         tree.add_config();
         tree
     }
 
-    /// For a clone of `other` that runs ahead of it: takes the znodes that it has not changed from
-    /// there, until [`DataTree::lift`]. `other` has the transactions up to `applied`, and this tree
-    /// gets `next`.
+    /// Makes this tree an overlay that reads unchanged znodes from `other`, until
+    /// [`DataTree::detach_base`]. `other` has applied the transactions up to `applied`, and `next`
+    /// is the zxid of the changes that follow.
     pub(crate) fn lay_over(&mut self, other: &DataTree, applied: Zxid, next: Zxid) {
         self.nodes.lay_over(&other.nodes, applied, next);
     }
 
-    /// Keeps only the znodes that were changed while it lay over another tree.
+    /// Drops the reference to the base tree, keeping only this overlay's changes.
     pub(crate) fn lift(&mut self) {
         self.nodes.lift();
     }
 
-    /// The znode at `path`; the root is `/` or the empty string.
+    /// Returns the znode at `path`. The root is `/` or the empty string.
     pub fn get(&self, path: &str) -> Option<&Znode> {
         self.nodes.get(PathKey::of(path)?).map(|node| &node.znode)
     }
 
-    /// Names of the children of `path` in order; none if there is no such znode.
+    /// Returns the sorted names of the children of `path`; empty if the znode does not exist.
     pub fn children<'a>(&'a self, path: &'a str) -> impl Iterator<Item = &'a str> {
         let parent = stored(path);
         let below = self.nodes.iter_from(parent).map(|(key, _)| key);
@@ -74,13 +74,12 @@ impl DataTree {
         children.filter(|key| !key.is_root()).map(|key| key.name)
     }
 
-    /// How many znodes there are below `path`, at any depth; for the root it is all but the root.
-    /// It takes time for each of them.
+    /// Returns the number of descendants of `path`, in time linear in that number.
     pub fn descendants(&self, path: &str) -> u64 {
         self.below(path).count() as u64
     }
 
-    /// All znodes below `path`, its children first.
+    /// Returns all descendants of `path`, starting with its children.
     pub(super) fn below(&self, path: &str) -> impl Iterator<Item = &Znode> {
         let parent = alloc::string::String::from(stored(path));
         let inside = join(&parent, "");
@@ -88,88 +87,88 @@ impl DataTree {
         let children = children.take_while(move |(key, _)| key.parent == parent);
         let deeper = self.nodes.iter_from(&inside);
         let deeper = deeper.take_while(move |(key, _)| key.parent.starts_with(&*inside));
-        // The root is beside its children.
+        // The root shares its key range with its children.
         let all = children.filter(|(key, _)| !key.is_root()).chain(deeper);
         all.map(|(_, node)| &node.znode)
     }
 
-    /// All znodes, every parent before its children. The root's path is the empty string.
+    /// Returns all znodes with their paths, parents before children. The root's path is empty.
     pub fn walk(&self) -> impl Iterator<Item = (Path, &Znode)> {
         self.entries().map(|(key, znode)| (key.to_path(), znode))
     }
 
-    /// As [`DataTree::walk`], without putting the paths together.
+    /// Like [`DataTree::walk`], but without allocating the full paths.
     pub fn entries(&self) -> impl Iterator<Item = (PathKey<'_>, &Znode)> {
         self.nodes.iter_from("").map(|(key, node)| (key, &node.znode))
     }
 
-    /// How many znodes there are, the root counted once.
+    /// Returns the number of znodes, counting the root once.
     pub fn node_count(&self) -> u64 {
         self.nodes.len() as u64
     }
 
-    /// Bytes of all paths and values.
+    /// Returns the total size of all paths and data, in bytes.
     pub fn data_size(&self) -> u64 {
         self.data_size
     }
 
-    /// Paths of the ephemerals of `session` in order.
+    /// Returns the sorted paths of the ephemerals owned by `session`.
     pub fn ephemerals_of(&self, session: SessionId) -> impl Iterator<Item = &Path> {
         let start = EphemeralKey { session, path: "" };
         let from = self.ephemerals.iter_from(&start).map(|(key, ())| key);
         from.take_while(move |key| key.0 == session).map(|key| &key.1)
     }
 
-    /// All ephemerals, by session and path.
+    /// Returns all ephemerals, sorted by session and path.
     pub fn ephemerals(&self) -> impl Iterator<Item = (SessionId, &Path)> {
         self.ephemerals.iter().map(|(key, ())| (key.0, &key.1))
     }
 
-    /// How many ephemerals there are.
+    /// Returns the number of ephemeral znodes.
     pub fn ephemeral_count(&self) -> u64 {
         self.ephemerals.len() as u64
     }
 
-    /// Whether there is a container, or a znode with a time to live.
+    /// Returns whether the tree has any container or TTL node.
     pub fn has_reapable(&self) -> bool {
         !self.reapable.is_empty()
     }
 
-    /// The containers and the znodes with a time to live whose paths are greater, in order.
+    /// Returns the containers and TTL nodes whose paths sort after `path`, in order.
     pub fn reapable_after(&self, path: &str) -> impl Iterator<Item = (&Path, &Znode)> {
         let from = self.reapable.iter_from(path).map(|(found, ())| found);
         let after = from.skip_while(move |found| ***found == *path);
         after.filter_map(|found| Some((found, self.get(found)?)))
     }
 
-    /// Paths of the subtrees with limits; the limits are in a znode below `/zookeeper/quota`.
+    /// Returns the roots of the subtrees that have limits under `/zookeeper/quota`.
     pub(super) fn limited(&self) -> &PageMap<Path, ()> {
         &self.limited
     }
 
-    /// The digest of the whole tree, the same on every server after the same transaction: a sum of
-    /// CRC-32s of all znodes outside `/zookeeper/`.
+    /// Returns the tree's digest, the sum of the CRC-32s of all znodes outside `/zookeeper/`. It is
+    /// equal on all servers after the same transaction.
     pub fn digest(&self) -> u64 {
         self.digest
     }
 
-    /// The access lists of the znodes.
+    /// Returns the ACL cache.
     pub fn acls(&self) -> &AclCache {
         &self.acls
     }
 
-    /// The access lists, to load those of a snapshot; they come before its znodes.
+    /// Returns the ACL cache for loading a snapshot, whose ACLs precede its znodes.
     pub fn acls_mut(&mut self) -> &mut AclCache {
         &mut self.acls
     }
 
-    /// Puts a znode of a snapshot in its place; its `children` are counted anew.
+    /// Inserts a znode from a snapshot. Its `children` count is recomputed.
     ///
-    /// Its list need not be known: a fuzzy snapshot may hold a znode that is younger than the
-    /// lists in it, and the log then brings the list.
+    /// The znode's ACL may be unknown: a fuzzy snapshot can contain a znode that is newer than its
+    /// ACL table, in which case log replay supplies the ACL.
     ///
     /// # Errors
-    /// A [`LoadError`] if it cannot be in a tree or came before its parent; the tree is unchanged.
+    /// [`LoadError`] if the znode is invalid or its parent is missing. The tree is left unchanged.
     pub fn insert_loaded(&mut self, path: Path, znode: Znode) -> Result<(), LoadError> {
         let path = if &*path == path::ROOT { "".into() } else { path };
         let Some(key) = PathKey::of(&path) else { return Err(LoadError::BadPath { path }) };
@@ -190,17 +189,17 @@ impl DataTree {
         Ok(())
     }
 
-    /// Takes each access list for used by one znode. No correct server does
-    /// ([`crate::policy::Policy::counts_users_of_lists`]).
+    /// Sets every ACL's reference count to one, to simulate a bug
+    /// ([`crate::policy::InjectedBugs::counts_users_of_lists`]).
     pub fn miscount_lists(&mut self) {
         self.acls.miscount();
     }
 
-    /// Ends the loading of a snapshot: forgets lists that no znode uses, and adds the built-in
-    /// znode of the configuration, which snapshots from before 3.5 lack.
+    /// Finishes loading a snapshot: removes unused ACLs and adds `/zookeeper/config`, which
+    /// snapshots from before 3.5 lack.
     ///
     /// # Errors
-    /// [`LoadError::NoRoot`] or [`LoadError::NoParent`] if what every tree has is missing.
+    /// [`LoadError::NoRoot`] or [`LoadError::NoParent`] if the root or `/zookeeper` is missing.
     pub fn finish_load(&mut self) -> Result<(), LoadError> {
         if self.get(path::ROOT).is_none() {
             return Err(LoadError::NoRoot);
@@ -212,15 +211,15 @@ impl DataTree {
         if self.get(path::CONFIG).is_none() {
             self.add_config();
         }
-        // What is used of a quota is in no transaction, so a fuzzy snapshot has it only by chance.
+        // Quota usage is not in any transaction, so a fuzzy snapshot may have stale values.
         for (subtree, ()) in self.limited.clone().iter() {
             self.recount(subtree);
         }
         Ok(())
     }
 
-    /// Makes a znode whose place is free, and changes the stat of its parent. Gives the number that
-    /// `acl` gets here; `None` if there is no parent.
+    /// Creates a znode at an unused path and updates its parent's stat. Returns the key assigned to
+    /// `acl`, or `None` if the parent does not exist.
     pub(super) fn create(
         &mut self,
         path: &Path,
@@ -243,10 +242,10 @@ impl DataTree {
         })
     }
 
-    /// Takes out a znode, with all below it. False if there is none.
+    /// Removes a znode and its descendants. Returns false if it does not exist.
     ///
-    /// Something below it is only possible while a log is replayed over a fuzzy snapshot; it was
-    /// made by later transactions, which are still to come and make it again.
+    /// Descendants can exist only during replay over a fuzzy snapshot. They were created by later
+    /// transactions, which will recreate them.
     pub(super) fn remove(&mut self, path: &str) -> bool {
         let Some((parent, _)) = path::split(path) else { return false };
         if self.get(path).is_none() {
@@ -263,7 +262,7 @@ impl DataTree {
         true
     }
 
-    /// Changes the stat of a znode. False if there is none.
+    /// Updates a znode's stat. Returns false if the znode does not exist.
     pub(super) fn change(&mut self, path: &str, change: impl FnOnce(&mut Znode)) -> bool {
         let Some(node) = self.node_mut(path) else { return false };
         let before = node.digest();
@@ -273,7 +272,7 @@ impl DataTree {
         true
     }
 
-    /// Changes the data, and the stat, of a znode, if there is one.
+    /// Sets a znode's data and updates its stat, if the znode exists.
     pub(super) fn set_data(
         &mut self,
         path: &str,
@@ -286,7 +285,7 @@ impl DataTree {
         }
     }
 
-    /// As [`DataTree::set_data`], for what no quota counts. Says by how many bytes the znode grew.
+    /// Like [`DataTree::set_data`], but without quota accounting. Returns the size change in bytes.
     pub(super) fn write_data(
         &mut self,
         path: &str,
@@ -304,7 +303,7 @@ impl DataTree {
         Some(grown)
     }
 
-    /// Gives a znode another access list, and changes its stat. False if there is none.
+    /// Sets a znode's ACL and updates its stat. Returns false if the znode does not exist.
     pub(super) fn set_acl(
         &mut self,
         path: &str,
@@ -312,7 +311,7 @@ impl DataTree {
         change: impl FnOnce(&mut Znode),
     ) -> bool {
         let Some(before) = self.get(path).map(|znode| znode.acl) else { return false };
-        // In this order a list that stays the same keeps its number.
+        // Acquire before releasing, so that an unchanged ACL keeps its key.
         let acl = self.acls.acquire(acl);
         self.acls.release(before);
         self.change(path, |znode| {
@@ -321,9 +320,9 @@ impl DataTree {
         })
     }
 
-    /// Lets the znode of the configuration say what is in force, unless it says that or something
-    /// later: as built in it says nothing, and a static file may have been written anew since.
-    /// There was no transaction, so it has no time: it is the same on all servers whose files are.
+    /// Writes the active configuration to `/zookeeper/config` unless that already has the same or a
+    /// newer one. The znode starts empty, and a static file may have changed since. The mtime is 0
+    /// because there is no transaction, so servers with equal files get equal znodes.
     pub fn show_config(&mut self, data: Bytes, version: Zxid) {
         let says_less = |znode: &Znode| {
             let says = znode.data.as_deref().unwrap_or_default();
@@ -339,7 +338,7 @@ impl DataTree {
     fn add_config(&mut self) {
         let acl = self.acls.acquire(&[world_anyone(READ)]);
         self.change(path::ZOOKEEPER, |parent| parent.children += 1);
-        // Java sets its list with the version -1.
+        // Java sets this znode's ACL with version -1.
         self.put(&path::CONFIG.into(), Znode { aversion: -1, ..built_in(acl) });
     }
 
@@ -347,7 +346,7 @@ impl DataTree {
         self.nodes.get_mut(PathKey::of(path)?)
     }
 
-    /// Puts a znode that its parent counts already in its place.
+    /// Inserts a znode and updates the indexes. The parent's child count must already include it.
     fn put(&mut self, path: &Path, znode: Znode) {
         match znode.owner() {
             Owner::Session(session) => {
@@ -364,12 +363,12 @@ impl DataTree {
         let node = Node::new(path, znode);
         self.digest = self.digest.wrapping_add(node.digest());
         self.data_size += size(path, &node.znode);
-        self.nodes.insert(PathKey::of(path).expect("a znode may have this path"), node);
+        self.nodes.insert(PathKey::of(path).expect("valid znode path"), node);
     }
 
-    /// Takes a znode out of its place; gives the bytes of its data.
+    /// Removes one znode and updates the indexes. Returns the length of its data.
     fn take(&mut self, path: &str) -> usize {
-        let key = PathKey::of(path).expect("a znode has this path");
+        let key = PathKey::of(path).expect("valid znode path");
         let Some(node) = self.nodes.remove(key) else { return 0 };
         match node.znode.owner() {
             Owner::Session(session) => {
@@ -390,7 +389,7 @@ impl DataTree {
     }
 }
 
-/// Equal in all that is replicated: znodes and their access lists, not the lists' numbers.
+/// Compares the replicated state: the znodes and their ACLs, but not the ACL keys.
 impl PartialEq for DataTree {
     fn eq(&self, other: &DataTree) -> bool {
         let same = |a: &Znode, b: &Znode| {
@@ -416,7 +415,7 @@ fn size(path: &str, znode: &Znode) -> u64 {
     (path::shown(path).len() + znode.data_len()) as u64
 }
 
-/// A session's path to search with.
+/// A borrowed search key for the index of ephemerals.
 struct EphemeralKey<'a> {
     session: SessionId,
     path: &'a str,
@@ -437,26 +436,26 @@ mod tests {
     }
 
     #[test]
-    fn the_fresh_tree_is_javas() {
+    fn initial_tree_matches_java() {
         let tree = DataTree::fresh();
         assert_eq!(tree.digest(), 0x51c6_d660);
         assert_eq!(tree.node_count(), 4);
         assert_eq!(tree.data_size(), 44);
         let paths: Vec<String> = tree.walk().map(|(path, _)| path.to_string()).collect();
         assert_eq!(paths, ["", "/zookeeper", "/zookeeper/config", "/zookeeper/quota"]);
-        let root = tree.get("/").expect("the root").stat();
+        let root = tree.get("/").expect("root exists").stat();
         assert_eq!((root.cversion, root.num_children), (-1, 1));
-        let config = tree.get(path::CONFIG).expect("built in");
+        let config = tree.get(path::CONFIG).expect("built-in znode exists");
         assert_eq!(config.aversion, -1);
         assert_eq!(tree.acls().get(config.acl), Some(&[world_anyone(READ)][..]));
         assert!(tree.children("").eq(["zookeeper"]));
         assert!(tree.children("/").eq(["zookeeper"]));
         assert!(tree.children("/zookeeper").eq(["config", "quota"]));
-        assert_eq!(tree.get(path::QUOTA).expect("built in").data, Some(Bytes::new()));
+        assert_eq!(tree.get(path::QUOTA).expect("built-in znode exists").data, Some(Bytes::new()));
     }
 
     #[test]
-    fn what_is_no_path_finds_nothing() {
+    fn invalid_paths_are_not_found() {
         let tree = DataTree::fresh();
         for path in ["zookeeper", "/zookeeper/", "//zookeeper", "//", "/zookeeper//quota", "x"] {
             assert_eq!(tree.get(path), None, "{path}");
@@ -465,21 +464,21 @@ mod tests {
     }
 
     #[test]
-    fn children_are_those_of_one_znode() {
+    fn children_exclude_siblings_with_common_prefix() {
         let mut tree = DataTree::fresh();
         for path in ["/a", "/a/x", "/a/x/y", "/a-", "/a-/z", "/a/x-"] {
-            load(&mut tree, path, built_in(AclKey::OPEN)).expect("parents come first");
+            load(&mut tree, path, built_in(AclKey::OPEN)).expect("parent exists");
         }
         assert!(tree.children("/").eq(["a", "a-", "zookeeper"]));
         assert!(tree.children("/a").eq(["x", "x-"]));
-        assert_eq!(tree.get("/a").expect("made").children, 2);
+        assert_eq!(tree.get("/a").expect("znode exists").children, 2);
         let below =
             ["/", "", "/a", "/a/x", "/a-", "/a/x/y", "/nope"].map(|at| tree.descendants(at));
         assert_eq!(below, [9, 9, 3, 1, 1, 0, 0]);
     }
 
     #[test]
-    fn a_snapshot_that_is_no_tree_is_refused() {
+    fn rejects_invalid_snapshot_content() {
         let mut tree = DataTree::empty();
         let znode = || built_in(AclKey::OPEN);
         assert_eq!(tree.finish_load(), Err(LoadError::NoRoot));
@@ -496,23 +495,23 @@ mod tests {
         assert!(tree.finish_load().is_err());
         assert_eq!(load(&mut tree, "/zookeeper", znode()), Ok(()));
         assert_eq!(tree.finish_load(), Ok(()));
-        assert!(tree.get(path::CONFIG).is_some(), "snapshots from before 3.5 lack it");
+        assert!(tree.get(path::CONFIG).is_some(), "the config znode is added on load");
     }
 
     #[test]
-    fn lists_keep_their_numbers_until_no_znode_uses_them() {
+    fn acl_keys_are_stable_while_referenced() {
         let mut tree = DataTree::fresh();
         let (zxid, time) = (Zxid(1), WallMs(1));
         let znode = || Znode::new(None, AclKey::OPEN, zxid, time, 0);
-        tree.create(&"/a".into(), znode(), &[world_anyone(31)], |_| {}).expect("a parent");
-        tree.create(&"/b".into(), znode(), &[world_anyone(31)], |_| {}).expect("a parent");
-        assert_eq!(tree.get("/a").expect("made").acl, AclKey(2));
-        assert_eq!(tree.get("/b").expect("made").acl, AclKey(2));
+        tree.create(&"/a".into(), znode(), &[world_anyone(31)], |_| {}).expect("root exists");
+        tree.create(&"/b".into(), znode(), &[world_anyone(31)], |_| {}).expect("root exists");
+        assert_eq!(tree.get("/a").expect("znode exists").acl, AclKey(2));
+        assert_eq!(tree.get("/b").expect("znode exists").acl, AclKey(2));
         assert!(tree.set_acl("/a", &[world_anyone(1)], |_| {}));
-        assert_eq!(tree.get("/a").expect("made").acl, AclKey(1), "the list of the configuration");
+        assert_eq!(tree.get("/a").expect("znode exists").acl, AclKey(1), "reuses the config ACL");
         assert!(tree.remove("/b"));
         assert_eq!(tree.acls().len(), 1);
-        tree.create(&"/c".into(), znode(), &[world_anyone(31)], |_| {}).expect("a parent");
-        assert_eq!(tree.get("/c").expect("made").acl, AclKey(3), "numbers are not used again");
+        tree.create(&"/c".into(), znode(), &[world_anyone(31)], |_| {}).expect("root exists");
+        assert_eq!(tree.get("/c").expect("znode exists").acl, AclKey(3), "keys are not reused");
     }
 }

@@ -1,36 +1,36 @@
-//! Why a tree cannot be what a snapshot says.
+//! Errors from loading a snapshot into a tree.
 
 use crate::types::Path;
 
-/// Why a snapshot's content is no tree.
+/// The reason why a snapshot does not contain a valid tree.
 #[derive(Clone, PartialEq, Eq, Debug, thiserror::Error)]
 #[non_exhaustive]
 pub enum LoadError {
-    /// No znode can have this path.
+    /// A znode's path is invalid.
     #[error("no znode can have the path {path:?}")]
     BadPath {
-        /// What was read.
+        /// The invalid path.
         path: Path,
     },
-    /// A znode came before its parent, or has none.
+    /// A znode's parent is missing or appears after it.
     #[error("the parent of {path:?} is missing")]
     NoParent {
-        /// The child.
+        /// The path of the child.
         path: Path,
     },
-    /// A znode came twice.
+    /// A znode appears twice.
     #[error("{path:?} came twice")]
     Duplicate {
-        /// The path.
+        /// The duplicate path.
         path: Path,
     },
-    /// No access list may have this number, or two have it.
+    /// An ACL key is out of range or used twice.
     #[error("bad number {key} of an access list")]
     AclKey {
-        /// What was read.
+        /// The invalid key.
         key: i64,
     },
-    /// There is no root.
+    /// The root znode is missing.
     #[error("there is no root")]
     NoRoot,
 }

@@ -1,7 +1,7 @@
-//! The replicated state: znodes and sessions, and what each transaction does to them.
+//! The replicated state machine: znodes, sessions and the effect of each transaction on them.
 //!
-//! It is the same on every server after the same transaction. Not here: the checks of a request,
-//! which come before a transaction is made.
+//! The state is identical on every server after the same transaction. Requests are validated
+//! elsewhere, before they become transactions.
 
 pub mod acl;
 pub mod apply;
@@ -31,26 +31,26 @@ pub use quota::{Counted, Figures, OverQuota};
 pub use watch::{Fired, Watch, WatchTable};
 pub use znode::{Owner, Znode};
 
-/// Tree and sessions after one transaction. A clone is cheap: pages are shared until written.
+/// The tree and sessions as of one transaction. Cloning is cheap, because pages are copy-on-write.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Database {
     /// The znodes.
     pub tree: DataTree,
-    /// Timeout in ms of every global session.
+    /// The timeout of each global session, in ms.
     pub sessions: PageMap<SessionId, i32>,
-    /// The last transaction applied, [`Zxid::ZERO`] at first.
+    /// The last applied zxid, initially [`Zxid::ZERO`].
     pub last_zxid: Zxid,
 }
 
 impl Database {
-    /// The state of a new ensemble: the built-in znodes, no session.
+    /// Returns the initial state of a new ensemble: the built-in znodes and no sessions.
     pub fn genesis() -> Database {
         Database { tree: DataTree::fresh(), ..Database::default() }
     }
 }
 
-/// Feeds what sums the state up, not every znode: two states with the same digest, sessions and
-/// last transaction are the same state.
+/// Hashes a summary instead of every znode. States with the same digest, sessions and last zxid are
+/// treated as equal.
 impl Hash for Database {
     fn hash<H: Hasher>(&self, state: &mut H) {
         self.tree.digest().hash(state);

@@ -1,23 +1,23 @@
-//! The name of a znode among its siblings, kept so that two are compared as two numbers.
+//! A znode name with an inline prefix, so that most comparisons are one integer comparison.
 
 use alloc::sync::Arc;
 use core::cmp::Ordering;
 
 use super::page_map::SearchKey;
 
-/// Enough for a short word and a sequence number.
+/// The length of the inline prefix, enough for a short name and a sequence number.
 const HEAD_LEN: usize = 16;
 
-/// A name as the tree keeps it. Names are ordered as their texts are.
+/// A znode name as stored in the tree. Names sort like strings.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(super) struct Name {
-    /// The first bytes, filled up with zeros.
+    /// The first bytes of the name, padded with zeros.
     head: [u8; HEAD_LEN],
-    /// All of it, if the head does not tell that.
+    /// The full name, if the prefix does not determine it.
     whole: Option<Arc<str>>,
 }
 
-/// A name to search with.
+/// A borrowed name, for lookups.
 pub(super) struct Wanted<'a> {
     head: [u8; HEAD_LEN],
     whole: Option<&'a str>,
@@ -32,7 +32,7 @@ impl Name {
     pub(super) fn as_str(&self) -> &str {
         self.whole.as_deref().unwrap_or_else(|| {
             let len = self.head.iter().rposition(|byte| *byte != 0).map_or(0, |last| last + 1);
-            str::from_utf8(&self.head[..len]).expect("the head is the whole text")
+            str::from_utf8(&self.head[..len]).expect("an inline name is valid UTF-8")
         })
     }
 }
@@ -72,12 +72,13 @@ mod tests {
 
     use super::*;
 
-    /// Names that begin alike and end near the end of the head, also with zeros or half a letter.
+    /// Generates names with a common prefix and a length near the inline limit, including NUL bytes
+    /// and split multi-byte characters.
     const NAME: &str = "(ab){6,8}[a\\x00é]{0,5}|[ab\\x00]{0,3}";
 
     proptest! {
         #[test]
-        fn names_are_their_texts(a in NAME, b in NAME) {
+        fn names_compare_like_strings(a in NAME, b in NAME) {
             let (one, other) = (Name::new(&a), Name::new(&b));
             prop_assert_eq!(one.as_str(), &a);
             prop_assert_eq!(one == other, a == b);

@@ -1,4 +1,4 @@
-//! A znode with its share of the tree's digest.
+//! A znode together with its contribution to the tree's digest.
 //!
 //! Source: Java's `DigestCalculator`, version 2.
 
@@ -8,12 +8,12 @@ use crc32fast::Hasher;
 use super::path::stored;
 use super::znode::Znode;
 
-/// What the tree keeps of a znode. Whoever changes its stat or data renews the digest.
+/// A znode and its cached digest, which must be updated after every change to its stat or data.
 #[derive(Clone, Debug)]
 pub(super) struct Node {
     pub(super) znode: Znode,
-    /// The CRC-32 of path and data, from which the digest goes on. So a create reads the parent's
-    /// stat only, however large the parent's data is.
+    /// The CRC-32 of the path and data, which the digest extends with the stat. Caching it means
+    /// that creating a child does not rehash the parent's data.
     prefix_crc: u32,
     digest: u32,
 }
@@ -30,12 +30,12 @@ impl Node {
         self.prefix_crc = prefix_crc(path, &self.znode);
     }
 
-    /// What the znode adds to the tree's digest.
+    /// Returns the znode's contribution to the tree's digest.
     pub(super) fn digest(&self) -> u64 {
         u64::from(self.digest)
     }
 
-    /// The same after a change.
+    /// Recomputes the znode's digest after a change, and returns it.
     pub(super) fn renew_digest(&mut self, path: &str) -> u64 {
         if !path.starts_with("/zookeeper/") {
             let mut crc = Hasher::new_with_initial(self.prefix_crc);

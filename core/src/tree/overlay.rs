@@ -1,8 +1,8 @@
-//! A map that either has all its entries, or only what differs from another map.
+//! A map that stores either all its entries or only its differences from a base map.
 //!
-//! The second kind is for a leader's prepared tree, which is the applied tree and the few
-//! transactions under way. It holds the other map only while it is used: whoever keeps shared
-//! pages makes every write to them a copy.
+//! The leader's prepared tree is such an overlay: the applied tree plus the outstanding
+//! transactions. It references the base only while in use, because holding shared pages would force
+//! a copy on every write to them.
 
 use core::cmp::Ordering;
 use core::iter;
@@ -10,18 +10,18 @@ use core::iter;
 use super::path_map::{PathKey, PathMap};
 use crate::types::Zxid;
 
-/// So many changes are kept without a look at which of them the base has by now.
+/// The number of changes that may accumulate before those already in the base are swept.
 const UNSWEPT: usize = 1024;
 
-/// An ordered map whose clone is cheap.
+/// An ordered map that is cheap to clone and can overlay another one.
 #[derive(Clone, Debug)]
 pub(super) struct Overlay<V> {
     base: PathMap<V>,
-    /// With the last transaction that changed it; `None` for what was removed.
+    /// Each changed entry with the zxid of its last change. `None` marks a removal.
     changes: PathMap<(Zxid, Option<V>)>,
-    /// The transaction that makes changes now. Without one they are made to the base.
+    /// The zxid that new changes are recorded under. If `None`, they go directly to the base.
     writer: Option<Zxid>,
-    /// How many changes the last sweep left.
+    /// The number of changes that remained after the last sweep.
     swept_len: usize,
     len: usize,
 }
@@ -34,8 +34,8 @@ impl<V> Default for Overlay<V> {
 }
 
 impl<V: Clone> Overlay<V> {
-    /// Reads from `other` what was not changed here, and keeps the changes of `writer` to itself.
-    /// Both were equal once, and `other` has had the same changes up to `applied`.
+    /// Uses `other` as the base and records new changes under `writer`. `other` must have started
+    /// from the same state and received the same changes up to `applied`.
     pub(super) fn lay_over(&mut self, other: &Self, applied: Zxid, writer: Zxid) {
         self.base = other.base.clone();
         self.writer = Some(writer);
@@ -48,7 +48,7 @@ impl<V: Clone> Overlay<V> {
         }
     }
 
-    /// Lets go of the base. No entry may be asked for until it is laid over one again.
+    /// Drops the reference to the base. The map must not be read until a base is attached again.
     pub(super) fn lift(&mut self) {
         self.base = PathMap::default();
     }
@@ -71,13 +71,13 @@ impl<V: Clone> Overlay<V> {
         }
     }
 
-    /// Adds an entry whose key is not there.
+    /// Inserts an entry. The key must not be present.
     pub(super) fn insert(&mut self, key: PathKey<'_>, value: V) {
         let before = match self.writer {
             Some(writer) => self.changes.insert(key, (writer, Some(value))).and_then(|it| it.1),
             None => self.base.insert(key, value),
         };
-        assert!(before.is_none(), "the caller found the place free");
+        assert!(before.is_none(), "key must not be present");
         self.len += 1;
     }
 
@@ -90,7 +90,7 @@ impl<V: Clone> Overlay<V> {
         Some(removed)
     }
 
-    /// The entries whose parent is this one or a greater one, in order.
+    /// Returns the entries in order, starting at the first child of `parent`.
     pub(super) fn iter_from<'a>(
         &'a self,
         parent: &str,
@@ -112,7 +112,7 @@ impl<V: Clone> Overlay<V> {
         })
     }
 
-    /// The place of an entry among the changes; at first it has what the base has.
+    /// Returns the overlay's slot for `key`, copying the value from the base on first use.
     fn change(&mut self, key: PathKey<'_>, writer: Zxid) -> Option<&mut Option<V>> {
         if self.changes.get(key).is_none() {
             self.changes.insert(key, (writer, Some(self.base.get(key)?.clone())));
@@ -130,24 +130,24 @@ mod tests {
     use super::*;
     use crate::prng::Prng;
 
-    /// Makes what is missing, and removes or changes what is there.
+    /// Inserts a missing key, and removes or updates an existing one.
     fn write(map: &mut Overlay<u64>, key: PathKey<'_>, zxid: u64) {
         match map.get(key) {
             None => map.insert(key, zxid),
             Some(_) if zxid.is_multiple_of(2) => _ = map.remove(key),
-            Some(_) => *map.get_mut(key).expect("it is there") += zxid,
+            Some(_) => *map.get_mut(key).expect("key exists") += zxid,
         }
     }
 
     #[test]
-    fn it_is_the_whole_map_and_stays_small_however_far_the_base_lags() {
+    fn matches_model_and_stays_bounded_when_base_lags() {
         let texts: Vec<String> = (0..7000).map(|n| n.to_string()).collect();
         for lag in [0, 1, 50, 3000] {
             let (mut base, mut over) = (Overlay::default(), Overlay::default());
             let (mut model, mut under_way) = (BTreeMap::new(), VecDeque::new());
             let (mut prng, mut applied) = (Prng::new(1), 0);
             for zxid in 1..30_000 {
-                // Some keys come again while they are under way, others much later.
+                // Some keys recur while their change is still pending, others much later.
                 let n = prng.below(if zxid % 3 == 0 { 20 } else { 20_000 }) as usize;
                 let key = PathKey { parent: &texts[n / 3], name: &texts[n % 3] };
                 over.lay_over(&base, Zxid(applied), Zxid(zxid));
@@ -164,7 +164,7 @@ mod tests {
                 under_way.push_back(key);
                 if under_way.len() > lag {
                     applied += 1;
-                    write(&mut base, under_way.pop_front().expect("there are some"), applied);
+                    write(&mut base, under_way.pop_front().expect("queue is not empty"), applied);
                 }
             }
         }

@@ -1,9 +1,8 @@
-//! An ordered map whose clone costs one reference count: a B+-tree of shared pages.
+//! A persistent ordered map with O(1) clones: a copy-on-write B+-tree.
 //!
-//! A write copies the pages on its path that somebody else still holds, and no others. That gives
-//! consistent snapshots while the tree goes on changing, cheap time travel and cheap model states.
-//! It is deliberately not a general collection: no entry API, no reverse iteration.
-//! Source: the usual B+-tree.
+//! A write copies only the shared pages on its path. This provides consistent snapshots while the
+//! tree changes, and cheap states for time travel and model checking. It is deliberately not a
+//! general collection: there is no entry API and no reverse iteration.
 
 use alloc::sync::Arc;
 use alloc::vec::Vec;
@@ -13,17 +12,18 @@ use core::fmt;
 use core::hash::{Hash, Hasher};
 use core::{mem, slice};
 
-/// Entries of one page. A page of znodes is then about 8 KiB: copying one costs microseconds.
+/// The maximum number of entries per page. A page of znodes is about 8 KiB and copies in
+/// microseconds.
 const PAGE_MAX: usize = 64;
-/// A page with fewer entries is joined with a neighbour. A quarter, not a half, so that a page
-/// that was just split is not joined again by the next remove.
+/// A page with fewer entries is merged with a neighbor. The limit is a quarter rather than half, so
+/// that the next removal does not undo a split.
 const PAGE_MIN: usize = PAGE_MAX / 4;
-/// A leaf gets room for at most so many more entries at a time: doubling would leave half empty.
+/// The maximum step by which a leaf's capacity grows. Doubling would waste up to half of it.
 const LEAF_GROWTH: usize = 8;
 
-/// What a map can be searched with: anything ordered like its keys.
+/// A lookup key for a map, which must be ordered consistently with the stored keys.
 pub trait SearchKey<K> {
-    /// How `self` compares with `key`.
+    /// Compares `self` with a stored key.
     fn compare(&self, key: &K) -> Ordering;
 }
 
@@ -35,7 +35,7 @@ impl<K: Borrow<Q>, Q: Ord + ?Sized> SearchKey<K> for Q {
 
 /// A persistent ordered map.
 pub struct PageMap<K, V> {
-    /// `None` when empty; else pages of equal depth, none of them empty.
+    /// `None` if the map is empty. All leaves are at the same depth, and no page is empty.
     root: Option<Arc<Page<K, V>>>,
     len: usize,
 }
@@ -43,7 +43,7 @@ pub struct PageMap<K, V> {
 #[derive(Clone)]
 enum Page<K, V> {
     Leaf(Vec<(K, V)>),
-    /// Each child with a lower bound of its keys, above all keys of the child before it. The first
+    /// The children, each with a lower bound that exceeds all keys of the previous child. The first
     /// bound is never compared.
     Branch(Vec<Child<K, V>>),
 }
@@ -51,32 +51,32 @@ enum Page<K, V> {
 type Child<K, V> = (K, Arc<Page<K, V>>);
 
 impl<K, V> PageMap<K, V> {
-    /// A map without entries.
+    /// Creates an empty map.
     pub const fn new() -> Self {
         PageMap { root: None, len: 0 }
     }
 
-    /// How many entries it has.
+    /// Returns the number of entries.
     pub fn len(&self) -> usize {
         self.len
     }
 
-    /// True if it has no entries.
+    /// Returns whether the map is empty.
     pub fn is_empty(&self) -> bool {
         self.len == 0
     }
 
-    /// Takes all entries out.
+    /// Removes all entries.
     pub fn clear(&mut self) {
         *self = PageMap::new();
     }
 
-    /// The value of `key`.
+    /// Returns the value for `key`.
     pub fn get<Q: SearchKey<K> + ?Sized>(&self, key: &Q) -> Option<&V> {
         self.get_key_value(key).map(|(_, value)| value)
     }
 
-    /// The stored key equal to `key`, with its value.
+    /// Returns the stored key and the value for `key`.
     pub fn get_key_value<Q: SearchKey<K> + ?Sized>(&self, key: &Q) -> Option<(&K, &V)> {
         let mut page = self.root.as_deref()?;
         loop {
@@ -90,12 +90,12 @@ impl<K, V> PageMap<K, V> {
         }
     }
 
-    /// True if `key` has a value.
+    /// Returns whether the map contains `key`.
     pub fn contains_key<Q: SearchKey<K> + ?Sized>(&self, key: &Q) -> bool {
         self.get(key).is_some()
     }
 
-    /// All entries in order.
+    /// Returns an iterator over the entries, sorted by key.
     pub fn iter(&self) -> Iter<'_, K, V> {
         let mut iter = Iter::empty();
         if let Some(root) = &self.root {
@@ -104,7 +104,7 @@ impl<K, V> PageMap<K, V> {
         iter
     }
 
-    /// The entries from `start` (included) on, in order.
+    /// Returns an iterator over the entries with keys at or after `start`.
     pub fn iter_from<Q: SearchKey<K> + ?Sized>(&self, start: &Q) -> Iter<'_, K, V> {
         let mut iter = Iter::empty();
         let Some(mut page) = self.root.as_deref() else { return iter };
@@ -126,7 +126,7 @@ impl<K, V> PageMap<K, V> {
 }
 
 impl<K: Clone, V: Clone> PageMap<K, V> {
-    /// The value of `key`, to be changed. Pages on the way that a clone still holds are copied.
+    /// Returns a mutable reference to the value for `key`, copying any shared pages on its path.
     pub fn get_mut<Q: SearchKey<K> + ?Sized>(&mut self, key: &Q) -> Option<&mut V> {
         let mut page = Arc::make_mut(self.root.as_mut()?);
         loop {
@@ -143,7 +143,7 @@ impl<K: Clone, V: Clone> PageMap<K, V> {
         }
     }
 
-    /// Sets the value of `key`; gives the value it had.
+    /// Inserts a value and returns the previous one, if any.
     pub fn insert(&mut self, key: K, value: V) -> Option<V>
     where
         K: Ord,
@@ -163,14 +163,14 @@ impl<K: Clone, V: Clone> PageMap<K, V> {
         before
     }
 
-    /// Takes `key` out; gives the value it had.
+    /// Removes `key` and returns its value, if any.
     pub fn remove<Q: SearchKey<K> + ?Sized>(&mut self, key: &Q) -> Option<V> {
         if !self.contains_key(key) {
-            return None; // or else the path would be copied for nothing
+            return None; // avoid copying shared pages for a missing key
         }
         let root = self.root.as_mut()?;
         let removed = Page::remove(Arc::make_mut(root), key);
-        assert!(removed.is_some(), "the key was found a moment ago");
+        assert!(removed.is_some(), "key must be present");
         self.len -= 1;
         match &**root {
             Page::Leaf(entries) if entries.is_empty() => self.root = None,
@@ -199,8 +199,8 @@ impl<K: Clone, V: Clone> Page<K, V> {
         }
     }
 
-    /// Inserts below `self`. Gives the value that was there, and a new page to stand at the right
-    /// of this one if this one was full.
+    /// Inserts into this subtree. Returns the previous value, and a new right sibling if this page
+    /// was split.
     fn insert(&mut self, key: K, value: V) -> (Option<V>, Option<Arc<Self>>)
     where
         K: Ord,
@@ -224,19 +224,19 @@ impl<K: Clone, V: Clone> Page<K, V> {
                 at + 1
             }
         };
-        // Keys that come in rising order, such as sequential znodes, leave pages fuller than half.
+        // Split unevenly on appends, so that ascending keys such as sequential znodes fill pages.
         let appended = at + 1 == self.len();
         (None, self.split_if_over(if appended { PAGE_MAX - PAGE_MIN } else { PAGE_MAX / 2 }))
     }
 
-    /// Moves what follows the first `cut` entries of an overfull page to a new one.
+    /// Splits an overfull page after its first `split_at` entries and returns the right half.
     fn split_if_over(&mut self, cut: usize) -> Option<Arc<Self>> {
         if self.len() <= PAGE_MAX {
             return None;
         }
         Some(Arc::new(match self {
             Page::Leaf(entries) => {
-                // What stays moves, too: an allocator need not give back the end of a block.
+                // Reallocate the left half too, because shrinking a block may not free memory.
                 let left = entries.drain(..cut).collect();
                 Page::Leaf(mem::replace(entries, left))
             }
@@ -244,7 +244,7 @@ impl<K: Clone, V: Clone> Page<K, V> {
         }))
     }
 
-    /// Removes below `self`, which may then have one entry too few.
+    /// Removes a key from this subtree, which may leave this page one entry below the minimum.
     fn remove<Q: SearchKey<K> + ?Sized>(&mut self, key: &Q) -> Option<V> {
         match self {
             Page::Leaf(entries) => {
@@ -262,25 +262,25 @@ impl<K: Clone, V: Clone> Page<K, V> {
         }
     }
 
-    /// Appends all of the page to the right.
+    /// Appends all entries of the right sibling.
     fn append(&mut self, right: Self, bound: K) {
         match (self, right) {
             (Page::Leaf(entries), Page::Leaf(more)) => entries.extend(more),
             (Page::Branch(children), Page::Branch(mut more)) => {
-                more[0].0 = bound; // its own may be stale: it was never compared
+                more[0].0 = bound; // the first bound is never compared, so it may be stale
                 children.extend(more);
             }
             (Page::Leaf(_), Page::Branch(_)) | (Page::Branch(_), Page::Leaf(_)) => {
-                unreachable!("pages side by side have the same depth")
+                unreachable!("sibling pages have the same depth")
             }
         }
     }
 }
 
-/// Joins the child at `at` with the one beside it, and splits the result again if it is too large.
+/// Merges the child at `at` with a neighbor, and splits the result if it is too large.
 fn join_with_neighbour<K: Clone, V: Clone>(children: &mut Vec<Child<K, V>>, at: usize) {
     if children.len() < 2 {
-        return; // only the root has so few, and it gives way to its only child
+        return; // only the root can have one child, which then replaces it
     }
     let left = at.min(children.len() - 2);
     let (bound, right) = children.remove(left + 1);
@@ -295,14 +295,14 @@ fn search<K, V, Q: SearchKey<K> + ?Sized>(entries: &[(K, V)], key: &Q) -> Result
     entries.binary_search_by(|(have, _)| key.compare(have).reverse())
 }
 
-/// The child whose keys may include `key`.
+/// Returns the index of the child whose range contains `key`.
 fn child_of<K, C, Q: SearchKey<K> + ?Sized>(children: &[(K, C)], key: &Q) -> usize {
     children[1..].partition_point(|(bound, _)| key.compare(bound) != Ordering::Less)
 }
 
-/// Entries of a [`PageMap`] in order.
+/// An iterator over the entries of a [`PageMap`], sorted by key.
 pub struct Iter<'a, K, V> {
-    /// What is left of the branches above the current leaf, outermost first.
+    /// The unvisited children of each branch above the current leaf, root first.
     branches: Vec<slice::Iter<'a, Child<K, V>>>,
     leaf: slice::Iter<'a, (K, V)>,
 }
@@ -312,7 +312,7 @@ impl<'a, K, V> Iter<'a, K, V> {
         Iter { branches: Vec::new(), leaf: [].iter() }
     }
 
-    /// Goes to the first leaf below `page`.
+    /// Descends to the first leaf under `page`.
     fn descend(&mut self, mut page: &'a Page<K, V>) {
         loop {
             match page {
@@ -398,7 +398,7 @@ mod tests {
     use proptest::prelude::*;
     use std::collections::BTreeMap;
 
-    /// Depth and fill of every page, bounds and order of every branch.
+    /// Checks the fill, key order and bounds of every page, and returns the depth.
     fn check_pages(
         page: &Page<u16, u32>,
         is_root: bool,
@@ -511,7 +511,7 @@ mod tests {
     }
 
     #[test]
-    fn a_write_after_a_clone_copies_one_path() {
+    fn write_after_clone_copies_one_path() {
         let mut map: PageMap<u16, u32> = (0..3000).map(|key| (key, 0)).collect();
         let before = map.clone();
         map.insert(1500, 1);

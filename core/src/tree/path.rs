@@ -1,24 +1,23 @@
-//! Paths: which are well formed, and where parent and name are.
+//! Validates znode paths and splits them into parent and name.
 //!
-//! The root is `/` for clients and the empty string in snapshots and digests; both name it here.
-//! Source: Java's `PathUtils.validatePath`.
+//! The root is `/` for clients and the empty string in snapshots and digests; both forms are
+//! accepted here. Source: Java's `PathUtils.validatePath`.
 
 /// The path of the root as clients write it.
 pub const ROOT: &str = "/";
-/// The folder of the built-in znodes.
+/// The parent of the built-in znodes.
 pub const ZOOKEEPER: &str = "/zookeeper";
-/// The folder of the quotas.
+/// The root of the quota subtree.
 pub const QUOTA: &str = "/zookeeper/quota";
-/// The name of the znode with the limits of a subtree, below [`QUOTA`] and its path.
+/// The name of the znode that holds a subtree's limits, under [`QUOTA`] plus the subtree's path.
 pub(super) const LIMITS: &str = "/zookeeper_limits";
-/// The name of the znode beside it, which says what is used.
+/// The name of the znode that holds a subtree's quota usage, a sibling of the limits znode.
 pub(super) const STATS: &str = "/zookeeper_stats";
 /// The znode that holds the configuration of the ensemble.
 pub const CONFIG: &str = "/zookeeper/config";
 
-/// True if a znode may be made at `path`, or be written there: it starts with a slash, does not
-/// end with one (but for the root), has no empty component, no `.` or `..`, and no character that
-/// ZooKeeper refuses.
+/// Returns whether `path` is a valid znode path: it starts with a slash, does not end with one
+/// (except for the root), and has no empty, `.` or `..` component and no forbidden character.
 pub fn is_valid(path: &str) -> bool {
     if path == ROOT {
         return true;
@@ -28,15 +27,15 @@ pub fn is_valid(path: &str) -> bool {
     names.all(|name| !matches!(name, b"" | b"." | b"..")) && !path.chars().any(is_refused)
 }
 
-/// True for the four built-in znodes, which cannot be deleted.
+/// Returns whether `path` is one of the four built-in znodes, which cannot be deleted.
 pub fn is_special(path: &str) -> bool {
     matches!(path, ROOT | ZOOKEEPER | QUOTA | CONFIG)
 }
 
-/// Parent and name of a path other than the root; the parent of `/a` is the empty string.
+/// Splits a path into parent and name. The parent of `/a` is the empty string.
 ///
-/// `None` for the root and for what cannot be the path of a znode. It is deliberately not a full
-/// check: logs and snapshots hold what some server once accepted.
+/// Returns `None` for the root and for malformed paths. The check is deliberately lenient, because
+/// logs and snapshots may contain any path that a server once accepted.
 pub fn split(path: &str) -> Option<(&str, &str)> {
     if !path.starts_with('/') {
         return None;
@@ -46,30 +45,30 @@ pub fn split(path: &str) -> Option<(&str, &str)> {
     (!name.is_empty() && !parent.ends_with('/')).then_some((parent, name))
 }
 
-/// The path as the tree keeps it: empty for the root.
+/// Returns the internal form of a path, in which the root is the empty string.
 pub(super) fn stored(path: &str) -> &str {
     if path == ROOT { "" } else { path }
 }
 
-/// The path that clients see: `/` for the empty string.
+/// Returns the client-facing form of a path, in which the root is `/`.
 pub fn shown(path: &str) -> &str {
     if path.is_empty() { ROOT } else { path }
 }
 
-/// Characters outside the basic plane are refused because Java tests the halves of their
-/// surrogate pairs.
+/// Returns whether ZooKeeper forbids `c` in a path. That includes all characters outside the BMP,
+/// because Java checks each half of their surrogate pairs.
 fn is_refused(c: char) -> bool {
     matches!(c,
         '\0'..='\u{1f}' | '\u{7f}'..='\u{9f}' | '\u{e000}'..='\u{f8ff}'
         | '\u{fff0}'..='\u{ffff}' | '\u{10000}'..)
 }
 
-/// The subtree whose limits are at `path`. The whole tree has none.
+/// Returns the subtree whose limits znode is `path`. The root cannot have a quota.
 pub(super) fn limited_by(path: &str) -> Option<&str> {
     subtree_of(path, LIMITS)
 }
 
-/// The subtree whose use is at `path`.
+/// Returns the subtree whose stats znode is `path`.
 pub(super) fn counted_by(path: &str) -> Option<&str> {
     subtree_of(path, STATS)
 }
@@ -100,7 +99,7 @@ mod tests {
     }
 
     #[test]
-    fn refused_characters() {
+    fn rejects_forbidden_characters() {
         let refused = [
             '\0',
             '\u{1}',

@@ -1,14 +1,14 @@
-//! A map by path: first by the path of the parent, then by the name.
+//! A map keyed by path and ordered by parent path, then by name.
 //!
-//! So siblings stand together and share their parent's path, and every parent comes before its
-//! children. A clone is cheap.
+//! Siblings are adjacent and share one copy of their parent's path, and every parent precedes its
+//! children. Cloning is cheap.
 
 use super::name::{Name, Wanted};
 use super::page_map::PageMap;
 use super::path;
 use crate::types::Path;
 
-/// A path in its two parts. Both are empty for the root, which so stands before its children.
+/// A path split into parent and name. Both are empty for the root, so it sorts before its children.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub struct PathKey<'a> {
     pub(super) parent: &'a str,
@@ -16,7 +16,7 @@ pub struct PathKey<'a> {
 }
 
 impl<'a> PathKey<'a> {
-    /// `None` for what cannot be the path of a znode.
+    /// Splits `path`, or returns `None` if it is malformed.
     pub(super) fn of(path: &'a str) -> Option<PathKey<'a>> {
         let is_root = path::stored(path).is_empty();
         let (parent, name) = if is_root { ("", "") } else { path::split(path)? };
@@ -27,21 +27,21 @@ impl<'a> PathKey<'a> {
         self.name.is_empty()
     }
 
-    /// What the path is made of; the root's is empty.
+    /// Returns the parent, separator and name. All are empty for the root.
     pub(crate) fn parts(self) -> [&'a str; 3] {
         [self.parent, if self.is_root() { "" } else { "/" }, self.name]
     }
 
-    /// The whole path; the root's is empty.
+    /// Returns the full path, which is empty for the root.
     pub fn to_path(self) -> Path {
         self.parts().concat().into()
     }
 }
 
-/// Values in the order of their [`PathKey`]s.
+/// A map ordered by [`PathKey`].
 #[derive(Clone, Debug)]
 pub(super) struct PathMap<V> {
-    /// No map of siblings is empty.
+    /// The children of each parent. No inner map is empty.
     by_parent: PageMap<Path, PageMap<Name, V>>,
     len: usize,
 }
@@ -65,7 +65,7 @@ impl<V: Clone> PathMap<V> {
         self.by_parent.get_mut(key.parent)?.get_mut(&Wanted::new(key.name))
     }
 
-    /// Sets the value of `key`; gives the value it had.
+    /// Inserts a value and returns the previous one, if any.
     pub(super) fn insert(&mut self, key: PathKey<'_>, value: V) -> Option<V> {
         let mut alone = PageMap::new();
         let siblings = self.by_parent.get_mut(key.parent).unwrap_or(&mut alone);
@@ -87,7 +87,7 @@ impl<V: Clone> PathMap<V> {
         Some(removed)
     }
 
-    /// The entries whose parent is this one or a greater one, in order.
+    /// Returns the entries in order, starting at the first child of `parent`.
     pub(super) fn iter_from<'a>(
         &'a self,
         parent: &str,

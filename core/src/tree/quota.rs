@@ -1,9 +1,8 @@
-//! Quotas: how many znodes and bytes a subtree may have, and how many it has.
+//! Quotas: the limits and the usage of a subtree, in znodes and bytes.
 //!
-//! The znode `zookeeper_limits` below `/zookeeper/quota` and the subtree's path says what is
-//! allowed, `zookeeper_stats` beside it what is used. Every server keeps the latter up on its own,
-//! without a transaction: its stat never changes. Not here: refusing what is too much (a request
-//! is checked before it becomes a transaction).
+//! Under `/zookeeper/quota` plus the subtree's path, `zookeeper_limits` holds the limits and
+//! `zookeeper_stats` the usage. Each server updates the usage locally without a transaction, so
+//! that znode's stat never changes. Quotas are enforced earlier, when a request is prepared.
 //! Source: Java's `Quotas`, `StatsTrack`, `DataTree.updateQuotaStat`.
 
 use alloc::format;
@@ -17,29 +16,29 @@ use super::data_tree::DataTree;
 use super::path::{self, LIMITS, STATS, counted_by, limited_by};
 use crate::types::Path;
 
-/// The content of such a znode, such as `count=2,bytes=4`; -1 is no limit.
+/// The content of a limits or stats znode, such as `count=2,bytes=4`. The value -1 means no limit.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Figures {
-    /// Znodes, the topmost one included.
+    /// The number of znodes, including the subtree's root.
     pub count: i64,
-    /// Bytes of their data.
+    /// The total size of the znodes' data, in bytes.
     pub bytes: i64,
-    /// The same as `count`, to be enforced.
+    /// The hard limit on the number of znodes.
     pub count_hard: i64,
-    /// The same as `bytes`, to be enforced.
+    /// The hard limit on the data size, in bytes.
     pub bytes_hard: i64,
 }
 
 impl Figures {
     const UNLIMITED: Figures = Figures { count: -1, bytes: -1, count_hard: -1, bytes_hard: -1 };
 
-    /// Reads what the command line and the server write; `None` for anything else. Names that are
-    /// not known are skipped.
+    /// Parses the format that the CLI and the server write, ignoring unknown keys. Returns `None`
+    /// if it is malformed.
     pub fn parse(data: &[u8]) -> Option<Figures> {
         let mut figures = Figures::UNLIMITED;
         let text = core::str::from_utf8(data).ok()?;
         for pair in text.split([',', ';']).filter(|pair| !pair.is_empty()) {
-            // Before the hard limits stands a lonely `=`, for servers that do not know them.
+            // A stray `=` precedes the hard limits, for compatibility with older servers.
             let (name, value) = pair.trim_end_matches('=').split_once('=')?;
             let value = value.parse().ok()?;
             match name {
@@ -53,40 +52,40 @@ impl Figures {
         Some(figures)
     }
 
-    /// As a server writes what is used.
+    /// Encodes the usage in the format of a stats znode.
     fn used(self) -> Bytes {
         let Figures { count, bytes, .. } = self;
         Bytes::from(format!("count={count},bytes={bytes}").into_bytes())
     }
 }
 
-/// More than the limits of a subtree allow.
+/// A violation of a subtree's quota.
 #[derive(Clone, PartialEq, Eq, Debug, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct OverQuota {
-    /// The top of the subtree.
+    /// The root of the subtree.
     pub path: Path,
-    /// What there is too much of.
+    /// The resource whose limit is exceeded.
     pub of: Counted,
-    /// How much there would be.
+    /// The usage that the request would result in.
     pub used: i64,
-    /// How much there may be.
+    /// The configured limit.
     pub limit: i64,
-    /// Whether the limit is enforced.
+    /// Whether the limit is a hard one, which is enforced.
     pub hard: bool,
 }
 
-/// What a quota counts.
+/// A resource that a quota limits.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum Counted {
-    /// Znodes.
+    /// The number of znodes.
     Count,
-    /// Bytes of their data.
+    /// The total size of the data.
     Bytes,
 }
 
-/// As the server's log has it. Source: Java's `ZooKeeperServer.checkQuota`.
+/// Formats the violation as ZooKeeper logs it in `ZooKeeperServer.checkQuota`.
 impl fmt::Display for OverQuota {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let OverQuota { path, of, used, limit, hard } = self;
@@ -104,9 +103,8 @@ fn beside(subtree: &str, name: &str) -> String {
 }
 
 impl DataTree {
-    /// What would be too much in the smallest subtree with limits that `path` is in, if it got so
-    /// many more znodes and bytes: first of znodes, then of bytes. Where nobody asked for counting,
-    /// nothing is.
+    /// Returns the limits that adding `count` znodes and `bytes` bytes at `path` would exceed,
+    /// count first. Only the innermost quota applies, and only if it has a stats znode.
     pub fn over_quota(&self, path: &str, count: i64, bytes: i64) -> Vec<OverQuota> {
         let Some(subtree) = self.limited_subtree(path) else { return Vec::new() };
         let figures = |name: &str| {
@@ -127,7 +125,7 @@ impl DataTree {
         count.into_iter().chain(bytes).collect()
     }
 
-    /// A znode was made, went or got other data.
+    /// Updates the quota usage after a znode was created, deleted or modified.
     pub(super) fn account(&mut self, path: &str, count: i64, bytes: i64) {
         let Some(subtree) = self.limited_subtree(path).cloned() else { return };
         let stats = beside(&subtree, STATS);
@@ -142,9 +140,9 @@ impl DataTree {
         }
     }
 
-    /// A znode was made or got other data: if it is one of the two of a quota, its subtree is
-    /// counted anew. Java does so for the use alone, and takes figures that a client writes there;
-    /// they would differ from those of a server that was started again.
+    /// Recounts a subtree if `path` is its limits or stats znode. Java recounts only for the stats
+    /// znode and accepts values that a client writes there, which would then differ after a
+    /// restart.
     pub(super) fn count_if_quota(&mut self, path: &str) {
         if let Some(subtree) = counted_by(path).or(limited_by(path))
             && self.limited().contains_key(subtree)
@@ -153,7 +151,7 @@ impl DataTree {
         }
     }
 
-    /// Counts a subtree, if somebody asked for it.
+    /// Recomputes a subtree's usage, if it has a stats znode.
     pub(super) fn recount(&mut self, subtree: &str) {
         let stats = beside(subtree, STATS);
         if self.get(&stats).is_none() {
@@ -190,7 +188,7 @@ mod tests {
     use crate::types::{WallMs, Zxid};
 
     #[test]
-    fn what_the_command_line_writes_is_read() {
+    fn parses_cli_format() {
         let parse = |text: &str| Figures::parse(text.as_bytes());
         let figures = |count, bytes, count_hard, bytes_hard| {
             Some(Figures { count, bytes, count_hard, bytes_hard })
@@ -209,12 +207,12 @@ mod tests {
     }
 
     #[test]
-    fn a_hard_limit_hides_the_soft_one() {
+    fn hard_limit_overrides_soft_limit() {
         let mut tree = crate::tree::Database::genesis().tree;
         let create = |tree: &mut DataTree, path: &str, data: &str| {
             let data = Some(Bytes::copy_from_slice(data.as_bytes()));
             let znode = Znode::new(data, AclKey::OPEN, Zxid(1), WallMs(0), 0);
-            tree.insert_loaded(path.into(), znode).expect("its parent is there");
+            tree.insert_loaded(path.into(), znode).expect("parent exists");
         };
         create(&mut tree, "/a", "xyz");
         create(&mut tree, "/zookeeper/quota/a", "");
@@ -236,7 +234,7 @@ mod tests {
     }
 
     #[test]
-    fn the_whole_tree_has_no_limits() {
+    fn root_cannot_have_quota() {
         assert_eq!(limited_by("/zookeeper/quota/a/b/zookeeper_limits"), Some("/a/b"));
         for path in ["/zookeeper/quota/zookeeper_limits", "/a/zookeeper_limits", "/zookeeper/quota"]
         {

@@ -1,9 +1,9 @@
-//! Watches: who is told when a znode changes.
+//! Watches: determines which connections are notified when a znode changes.
 //!
-//! They belong to connections of one server and are no replicated state. Data and child watches
-//! are told once and then gone; persistent ones stay. One entry holds all watches of a connection
-//! on a path, so that a million of them fit in memory.
-//! Source: Java's `WatchManager`, `WatchStats`, `DataTree.setWatches` (3.9).
+//! Watches are local to a server's connections and are not replicated. Data and child watches fire
+//! once; persistent watches stay registered. One entry holds all of a connection's watches on a
+//! path, so that millions of them fit in memory. Source: Java's `WatchManager`, `WatchStats`,
+//! `DataTree.setWatches` (3.9).
 
 use alloc::boxed::Box;
 use alloc::collections::BTreeMap;
@@ -18,58 +18,58 @@ use crate::txn::Acl;
 use crate::types::{ConnId, Path, Zxid};
 use crate::wire::client::{EventType, SetWatches, SetWatches2, WatcherType};
 
-/// What a client wants to be told.
+/// A watch that a client sets on a path.
 #[derive(Clone, PartialEq, Eq, Debug, Hash)]
 pub enum Watch {
-    /// The znode is made, goes, or gets other data.
+    /// Fires once when the znode is created, deleted or modified.
     Data(Path),
-    /// The znode goes, or a child of it is made or goes.
+    /// Fires once when the znode is deleted, or a child is created or deleted.
     Child(Path),
-    /// What a data and a child watch tell, again and again.
+    /// Fires on every data and child event of the znode.
     Persistent(Path),
-    /// What a data watch tells, of the znode and of all below it, again and again.
+    /// Fires on every data event of the znode and its descendants.
     Recursive(Path),
 }
 
-/// One event for one connection.
+/// A watch event for one connection.
 #[derive(Clone, PartialEq, Eq, Debug, Hash)]
 pub struct Fired {
-    /// Who is told.
+    /// The connection to notify.
     pub conn: ConnId,
-    /// What happened.
+    /// The event type.
     pub kind: EventType,
-    /// To which znode.
+    /// The path of the znode.
     pub path: Path,
-    /// Only who may read by this list is told; none if everybody may.
+    /// The ACL that must grant the client read access. `None` for the open ACL.
     pub acl: Option<Arc<[Acl]>>,
 }
 
-/// All watches of one server, found by path and by connection. A path is stored once.
+/// All watches of a server, indexed by path and by connection. Each path is stored once.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct WatchTable {
-    /// The watchers of each path, never none.
+    /// The watchers of each path. No entry is empty.
     by_path: BTreeMap<Path, Watchers>,
-    /// Each connection with watches.
+    /// The watches of each connection that has any.
     by_conn: BTreeMap<ConnId, OfConn>,
-    /// How many entries have a recursive watch: without any, no ancestor is looked at.
+    /// The number of entries with a recursive watch. If it is zero, ancestors are not searched.
     recursive: usize,
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 struct OfConn {
-    /// Never none.
+    /// The watched paths; never empty.
     paths: PageMap<Path, ()>,
-    /// How many watches that are.
+    /// The number of watches on those paths.
     count: u64,
 }
 
-/// The watchers of one path in order, each with its kinds of watches, never none.
+/// The watchers of one path, sorted by connection, each with a nonempty set of watch kinds.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 enum Watchers {
-    /// As most paths have: it needs no memory of its own.
+    /// A single watcher, the common case, stored without allocation.
     One((ConnId, Kinds)),
-    /// None, or two and more. The box makes it as small as one.
-    #[expect(clippy::box_collection, reason = "a path seldom has two, and there are millions")]
+    /// Zero or several watchers. The box keeps the enum small.
+    #[expect(clippy::box_collection, reason = "keeps the common single-watcher case small")]
     Many(Box<Vec<(ConnId, Kinds)>>),
 }
 
@@ -96,7 +96,7 @@ impl Watchers {
         found.map_or(Kinds::NONE, |at| self.as_slice()[at].1)
     }
 
-    /// Adds a watcher, changes its kinds, or removes it with its last one.
+    /// Sets a connection's watch kinds, removing the watcher if the set is empty.
     fn set(&mut self, conn: ConnId, kinds: Kinds) {
         let mut many = self.take();
         match many.binary_search_by_key(&conn, |(watcher, _)| *watcher) {
@@ -107,7 +107,7 @@ impl Watchers {
         self.put(many);
     }
 
-    /// Takes kinds from all of them.
+    /// Removes the given watch kinds from all watchers.
     fn lose(&mut self, kinds: Kinds) {
         let mut many = self.take();
         many.iter_mut().for_each(|(_, has)| *has = has.without(kinds));
@@ -130,7 +130,7 @@ impl Watchers {
     }
 }
 
-/// A set of kinds of watches, never 0: so [`Watchers`] needs no byte to tell one from many.
+/// A bit set of watch kinds. It is never 0, so that [`Watchers`] needs no separate discriminant.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 struct Kinds(NonZeroU8);
 
@@ -140,13 +140,13 @@ impl Kinds {
     const CHILD: Kinds = Kinds::new(2);
     const PERSISTENT: Kinds = Kinds::new(4);
     const RECURSIVE: Kinds = Kinds::new(8);
-    /// Those that are told what happens to the znode.
+    /// The kinds that fire on the znode's own events.
     const OF_ZNODE: Kinds = Kinds::new(1 | 4 | 8);
-    /// Those that are told what happens to its children, and its end.
+    /// The kinds that fire on child events and on the znode's deletion.
     const OF_CHILDREN: Kinds = Kinds::new(2 | 4);
     const ALL: Kinds = Kinds::new(1 | 2 | 4 | 8);
-    /// Always set.
-    const MARK: NonZeroU8 = NonZeroU8::new(0x80).expect("it is not 0");
+    /// A marker bit that keeps the value nonzero.
+    const MARK: NonZeroU8 = NonZeroU8::new(0x80).expect("0x80 is nonzero");
 
     const fn new(bits: u8) -> Kinds {
         Kinds(Kinds::MARK.saturating_add(bits))
@@ -168,7 +168,7 @@ impl Kinds {
         Kinds::new(self.bits() & !other.bits())
     }
 
-    /// As Java counts: what is told of the znode and what of its children are two watches.
+    /// Returns the number of watches as Java counts them, with data and child watches separate.
     fn count(self) -> u64 {
         u64::from(self.meets(Kinds::OF_ZNODE)) + u64::from(self.meets(Kinds::OF_CHILDREN))
     }
@@ -185,7 +185,7 @@ impl Kinds {
 }
 
 impl WatchTable {
-    /// Sets a watch; setting it twice is setting it once.
+    /// Sets a watch. Setting the same watch again has no effect.
     pub fn add(&mut self, watch: Watch, conn: ConnId) {
         let (path, kind) = match watch {
             Watch::Data(path) => (path, Kinds::DATA),
@@ -198,9 +198,9 @@ impl WatchTable {
         self.set(&path, conn, before, before.with(kind));
     }
 
-    /// The events of a change, and the end of the one-shot watches that made them: first the
-    /// znode's own, then its parent's, each in the order of connections. A connection hears of a
-    /// change of a znode once, however many of its watches see it.
+    /// Returns the events that `change` triggers and removes the one-shot watches that fired. The
+    /// znode's events precede its parent's, each sorted by connection. A connection gets one event
+    /// per znode, however many of its watches match.
     pub fn fire(&mut self, change: &Change) -> Vec<Fired> {
         if self.by_path.is_empty() {
             return Vec::new();
@@ -236,15 +236,15 @@ impl WatchTable {
         fired
     }
 
-    /// Sets the watches that a client had before it reconnected; gives the events that it missed,
-    /// to be sent before the reply. A watch whose event is due now is not set.
+    /// Restores a client's watches after a reconnect. Returns the missed events, which must be sent
+    /// before the reply. A watch that fires immediately is not restored.
     pub fn set_watches(
         &mut self,
         request: &SetWatches,
         tree: &DataTree,
         conn: ConnId,
     ) -> Vec<(EventType, Path)> {
-        // Signed, as in Java: the number is the client's.
+        // Compare as signed values, as Java does, because the client supplies the zxid.
         let missed = |zxid: Zxid| zxid.to_wire() > request.relative_zxid.to_wire();
         let mut events = Vec::new();
         for path in &request.data_watches {
@@ -274,7 +274,8 @@ impl WatchTable {
         events
     }
 
-    /// As [`WatchTable::set_watches`], with those that stay: what they missed is lost.
+    /// Like [`WatchTable::set_watches`], but also restores persistent watches, whose missed events
+    /// are not replayed.
     pub fn set_watches2(
         &mut self,
         request: &SetWatches2,
@@ -291,7 +292,7 @@ impl WatchTable {
         events
     }
 
-    /// Sets all of them, whatever the client missed; only a bug does that.
+    /// Restores watches without checking for missed events. Used by an injected bug.
     pub fn set_all(&mut self, request: &SetWatches, conn: ConnId) {
         for path in request.data_watches.iter().chain(&request.exist_watches) {
             self.add(Watch::Data(path.clone()), conn);
@@ -301,12 +302,12 @@ impl WatchTable {
         }
     }
 
-    /// Whether the connection has a watch of this kind on the path.
+    /// Returns whether `conn` has a watch of this kind on `path`.
     pub fn contains(&self, path: &str, kind: WatcherType, conn: ConnId) -> bool {
         self.kinds(path, conn).meets(Kinds::of(kind))
     }
 
-    /// Forgets the connection's watches of this kind on the path. False if there is none.
+    /// Removes the connection's watches of this kind on `path`. Returns false if there were none.
     pub fn remove(&mut self, path: &Path, kind: WatcherType, conn: ConnId) -> bool {
         let before = self.kinds(path, conn);
         let after = before.without(Kinds::of(kind));
@@ -314,7 +315,7 @@ impl WatchTable {
         before != after
     }
 
-    /// Forgets the watches of a connection.
+    /// Removes all watches of a connection.
     pub fn remove_conn(&mut self, conn: ConnId) {
         let paths = self.by_conn.get(&conn).map(|of_conn| of_conn.paths.clone());
         for (path, ()) in paths.unwrap_or_default().iter() {
@@ -322,18 +323,18 @@ impl WatchTable {
         }
     }
 
-    /// How many watches there are: what is told of a znode and what is told of its children are
-    /// counted apart, so that a persistent watch is two.
+    /// Returns the total number of watches. A persistent watch counts as both a data and a child
+    /// watch.
     pub fn count(&self) -> u64 {
         self.by_conn.values().map(|of_conn| of_conn.count).sum()
     }
 
-    /// How many of them a connection has.
+    /// Returns the number of watches of one connection.
     pub fn count_of(&self, conn: ConnId) -> u64 {
         self.by_conn.get(&conn).map_or(0, |of_conn| of_conn.count)
     }
 
-    /// Who is told what happens to which znode, by path.
+    /// Returns the connections that watch the data of each path.
     pub fn on_data(&self) -> impl Iterator<Item = (&Path, Vec<ConnId>)> {
         self.by_path.iter().filter_map(|(path, watchers)| {
             let told = watchers.as_slice().iter().filter(|(_, has)| has.meets(Kinds::OF_ZNODE));
@@ -346,7 +347,7 @@ impl WatchTable {
         self.by_path.get(path).map_or(Kinds::NONE, |watchers| watchers.get(conn))
     }
 
-    /// The connection's watches on the path are others now.
+    /// Changes a connection's watch kinds on `path` from `before` to `after`.
     fn set(&mut self, path: &Path, conn: ConnId, before: Kinds, after: Kinds) {
         if before == after {
             return;
@@ -362,7 +363,7 @@ impl WatchTable {
         self.note(path, conn, before, after);
     }
 
-    /// Keeps the sums in step with the watchers of a path, and ends the last of a connection.
+    /// Updates the counters and the per-connection index after a change of watch kinds.
     fn note(&mut self, path: &str, conn: ConnId, before: Kinds, after: Kinds) {
         self.recursive += usize::from(after.meets(Kinds::RECURSIVE));
         self.recursive -= usize::from(before.meets(Kinds::RECURSIVE));
@@ -376,7 +377,7 @@ impl WatchTable {
         }
     }
 
-    /// The watchers of `path` with a watch of these kinds, in order; those in `once` are gone then.
+    /// Returns the sorted watchers of `path` that match `kinds`, and removes the kinds in `once`.
     fn take(&mut self, path: &str, kinds: Kinds, once: Kinds) -> Vec<ConnId> {
         let Some(watchers) = self.by_path.get_mut(path) else { return Vec::new() };
         let told = watchers.as_slice().iter().filter(|(_, has)| has.meets(kinds)).copied();
@@ -391,7 +392,7 @@ impl WatchTable {
         told.into_iter().map(|(conn, _)| conn).collect()
     }
 
-    /// Adds those who watch all that is below an ancestor of `path`; order and uniqueness stay.
+    /// Adds the recursive watchers of the ancestors of `path`, keeping the list sorted and unique.
     fn add_watchers_above(&self, path: &str, told: &mut Vec<ConnId>) {
         let mut below = path;
         while let Some((parent, _)) = path::split(below) {
@@ -444,7 +445,7 @@ mod tests {
     }
 
     #[test]
-    fn a_create_is_told_to_data_watches_then_to_the_parents_child_watches() {
+    fn create_fires_data_watches_then_parent_child_watches() {
         let mut table = table(&[
             (child("/a"), A),
             (data("/a/b"), B),
@@ -458,7 +459,7 @@ mod tests {
     }
 
     #[test]
-    fn a_delete_is_told_once_to_a_connection_with_both_watches() {
+    fn delete_notifies_each_connection_once() {
         let mut table =
             table(&[(child("/a"), A), (data("/a"), A), (child("/a"), B), (child("/"), B)]);
         let events = fire(&mut table, ChangeKind::Deleted, "/a");
@@ -467,7 +468,7 @@ mod tests {
     }
 
     #[test]
-    fn new_data_is_told_to_data_watches_only() {
+    fn set_data_fires_only_data_watches() {
         let mut table = table(&[(child("/a"), A), (data("/a"), B), (child("/"), A)]);
         assert_eq!(fire(&mut table, ChangeKind::DataChanged, "/a"), told(&[(2, 3, "/a")]));
         assert_eq!(table.count(), 2);
@@ -475,7 +476,7 @@ mod tests {
     }
 
     #[test]
-    fn a_watch_is_told_once_however_often_it_was_set() {
+    fn duplicate_watch_fires_once() {
         let mut table = table(&[(data("/a"), A), (data("/a"), A)]);
         assert_eq!(table.count_of(A), 1);
         assert_eq!(fire(&mut table, ChangeKind::DataChanged, "/a"), told(&[(1, 3, "/a")]));
@@ -483,7 +484,7 @@ mod tests {
     }
 
     #[test]
-    fn a_closed_connection_leaves_nothing() {
+    fn remove_conn_drops_its_watches() {
         let mut table = table(&[(data("/a"), A), (child("/a"), A), (data("/a"), B)]);
         assert_eq!((table.count(), table.count_of(A)), (3, 2));
         table.remove_conn(A);
@@ -491,14 +492,14 @@ mod tests {
         assert_eq!(fire(&mut table, ChangeKind::Deleted, "/a"), told(&[(2, 2, "/a")]));
     }
 
-    /// `/old` last changed by transaction 5, its children by 6; `/new` by 15 and 16.
+    /// Builds a tree in which `/old` has mzxid 5 and pzxid 6, and `/new` has 15 and 16.
     fn tree() -> DataTree {
         let mut tree = Database::genesis().tree;
         for (path, mzxid) in [("/old", 5), ("/new", 15)] {
             let open = crate::tree::AclKey::OPEN;
             let znode = Znode::new(None, open, Zxid(mzxid), WallMs(0), 0);
             let znode = Znode { pzxid: Zxid(mzxid + 1), ..znode };
-            tree.insert_loaded(path.into(), znode).expect("the root is there");
+            tree.insert_loaded(path.into(), znode).expect("root exists");
         }
         tree
     }
@@ -517,7 +518,7 @@ mod tests {
     }
 
     #[test]
-    fn after_a_reconnect_missed_changes_are_told_and_the_rest_is_set() {
+    fn set_watches_fires_missed_events_and_restores_others() {
         let (events, set) = all_kinds(10);
         let expected = [
             (3, "/new"), // data
@@ -532,12 +533,12 @@ mod tests {
     }
 
     #[test]
-    fn a_change_at_the_last_seen_zxid_was_not_missed() {
+    fn change_at_last_seen_zxid_is_not_missed() {
         let (events, _) = all_kinds(15);
         assert!(!events.contains(&(3, "/new".into())));
         assert!(events.contains(&(4, "/new".into())));
         let (events, _) = all_kinds(-1);
-        assert!(events.contains(&(3, "/old".into())), "the client's number is signed");
+        assert!(events.contains(&(3, "/old".into())), "the client's zxid is signed");
     }
 
     fn persistent(path: &str) -> Watch {
@@ -549,10 +550,10 @@ mod tests {
     }
 
     #[test]
-    fn a_persistent_watch_tells_of_the_znode_and_its_children_and_stays() {
+    fn persistent_watch_fires_on_data_and_child_events() {
         let mut table = table(&[(persistent("/a"), A)]);
         let kept = table.clone();
-        assert_eq!(table.count(), 2, "it is counted as a data and a child watch");
+        assert_eq!(table.count(), 2, "counts as a data and a child watch");
         for (kind, path, expected) in [
             (ChangeKind::Created, "/a", &[(1, 1, "/a")][..]),
             (ChangeKind::DataChanged, "/a", &[(1, 3, "/a")]),
@@ -568,7 +569,7 @@ mod tests {
     }
 
     #[test]
-    fn a_recursive_watch_tells_of_all_below_and_never_of_children() {
+    fn recursive_watch_fires_on_descendants_without_child_events() {
         let mut table = table(&[(recursive("/a"), A), (recursive("/"), B)]);
         let kept = table.clone();
         for (kind, path, expected) in [
@@ -585,7 +586,7 @@ mod tests {
     }
 
     #[test]
-    fn many_kinds_of_one_connection_are_one_event() {
+    fn overlapping_watches_produce_one_event() {
         let mut table = table(&[
             (data("/a"), A),
             (child("/a"), A),
@@ -597,12 +598,12 @@ mod tests {
         let events = fire(&mut table, ChangeKind::Deleted, "/a");
         assert_eq!(events, told(&[(1, 2, "/a"), (2, 2, "/a")]));
         let events = fire(&mut table, ChangeKind::DataChanged, "/a");
-        assert_eq!(events, told(&[(1, 3, "/a")]), "the one-shot watch of the other is gone");
+        assert_eq!(events, told(&[(1, 3, "/a")]), "the one-shot watch of B has fired");
         assert_eq!((table.count_of(A), table.count_of(B)), (3, 0));
     }
 
     #[test]
-    fn watches_are_found_and_taken_back_by_kind() {
+    fn checks_and_removes_watches_by_type() {
         use WatcherType::{Any, Children, Data, Persistent, PersistentRecursive};
         let one = |watch: Watch| table(&[(watch, A)]);
         for (watch, kind) in [
@@ -628,7 +629,7 @@ mod tests {
     }
 
     #[test]
-    fn watches_that_stay_are_set_again_without_events() {
+    fn restores_persistent_watches_without_events() {
         let once = SetWatches {
             relative_zxid: Zxid(1),
             data_watches: vec!["/new".into()],

@@ -1,10 +1,9 @@
-//! Datagrams of the elections that came before FastLeaderElection: `LeaderElection` asks and is
-//! answered, `AuthFastLeaderElection` pushes votes and may ask for a challenge first.
+//! The datagrams of the algorithms that predate FastLeaderElection: `LeaderElection` polls for
+//! votes, and `AuthFastLeaderElection` pushes them, optionally after a challenge.
 //!
-//! A datagram is read as a whole: a length that is not the one of its kind is an error.
-//! Source: `LeaderElection.lookForLeader`, `QuorumPeer.ResponderThread` and
-//! `AuthFastLeaderElection.Messenger` of releases before 3.6. Not here: what is done with them
-//! (see [`crate::election`]).
+//! Each message type has a fixed length, and any other length is an error. Source:
+//! `LeaderElection.lookForLeader`, `QuorumPeer.ResponderThread` and
+//! `AuthFastLeaderElection.Messenger` in releases before 3.6.
 
 use bytes::Bytes;
 
@@ -12,61 +11,61 @@ use super::election::{PeerState, Vote};
 use super::jute::{JuteError, Reader, Writer};
 use crate::types::{ElectionEpoch, Epoch, ServerId, Zxid};
 
-/// Why bytes are no datagram of the old elections.
+/// An error from decoding an election datagram.
 #[derive(Clone, PartialEq, Eq, Debug, Hash, thiserror::Error)]
 #[non_exhaustive]
 pub enum DatagramError {
-    /// No kind of datagram has this length.
-    #[error("a datagram of {length} bytes")]
+    /// The length matches no message type.
+    #[error("invalid datagram length {length}")]
     Length {
-        /// How long it is.
+        /// The datagram's length in bytes.
         length: usize,
     },
-    /// A message of `AuthFastLeaderElection` has a type that does not exist.
-    #[error("message type {kind}")]
+    /// An `AuthFastLeaderElection` message has an unknown type.
+    #[error("unknown message type {kind}")]
     Kind {
-        /// The number.
+        /// The unknown type.
         kind: i32,
     },
-    /// A message names a state that does not exist.
-    #[error("state {state}")]
+    /// A message has an unknown peer state.
+    #[error("unknown peer state {state}")]
     State {
-        /// The number.
+        /// The unknown state.
         state: i32,
     },
-    /// It ends too early, which its length forbids.
+    /// The datagram is truncated. The length check normally rules this out.
     #[error(transparent)]
     Malformed(#[from] JuteError),
 }
 
-/// What `LeaderElection` sends.
+/// A message of `LeaderElection`.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Hash)]
 pub enum Poll {
-    /// Whom do you vote for?
+    /// Requests the recipient's vote.
     Ask {
-        /// Comes back in the answer.
+        /// The request id, which the response echoes.
         xid: i32,
     },
-    /// For this one.
+    /// Reports the sender's vote.
     Answer {
-        /// That of the question.
+        /// The id of the request.
         xid: i32,
-        /// Who answers.
+        /// The sender's server id.
         sid: ServerId,
-        /// Its candidate, or the leader that it has.
+        /// The sender's candidate or current leader.
         leader: ServerId,
-        /// The candidate's last transaction, as far as it knows.
+        /// The candidate's last zxid, as known to the sender.
         zxid: Zxid,
     },
 }
 
 impl Poll {
-    /// Bytes of a question.
+    /// The length of a request, in bytes.
     pub const ASK_LEN: usize = 4;
-    /// Bytes of an answer.
+    /// The length of a response, in bytes.
     pub const ANSWER_LEN: usize = 28;
 
-    /// Its bytes.
+    /// Encodes the message as a datagram.
     pub fn encode(&self) -> Bytes {
         let mut out = Writer::with_capacity(Poll::ANSWER_LEN);
         match *self {
@@ -81,10 +80,10 @@ impl Poll {
         out.finish()
     }
 
-    /// Reads one.
+    /// Decodes a datagram.
     ///
     /// # Errors
-    /// [`DatagramError`].
+    /// [`DatagramError`] if the length is invalid.
     pub fn decode(bytes: &Bytes) -> Result<Poll, DatagramError> {
         let length = bytes.len();
         let mut input = Reader::new(bytes.clone(), length);
@@ -101,50 +100,50 @@ impl Poll {
     }
 }
 
-/// What `AuthFastLeaderElection` sends. A tag names one attempt to tell one server of a vote; it
-/// comes back in all that belongs to it.
+/// A message of `AuthFastLeaderElection`. A tag identifies one notification and is echoed in all
+/// related messages.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Hash)]
 pub enum Push {
-    /// A challenge is asked for, for the notification with this tag.
+    /// Requests a challenge for a notification.
     ChallengeRequest {
-        /// The tag.
+        /// The notification's tag.
         tag: u64,
-        /// What the sender does.
+        /// The sender's state.
         state: PeerState,
     },
-    /// The challenge: whoever can repeat it receives what is sent to its address.
+    /// A challenge. Echoing it proves that a server can receive at its claimed address.
     Challenge {
-        /// For which notification.
+        /// The notification's tag.
         tag: u64,
-        /// What the sender does.
+        /// The sender's state.
         state: PeerState,
-        /// A counter, then 32 random bits.
+        /// A counter in the high 32 bits and a random number in the low 32 bits.
         challenge: u64,
     },
-    /// A vote.
+    /// Carries the sender's vote.
     Notification {
-        /// Its own.
+        /// The notification's tag.
         tag: u64,
-        /// What the sender does.
+        /// The sender's state.
         state: PeerState,
-        /// Its vote; the epoch of the candidate does not travel.
+        /// The sender's vote. The candidate's epoch is not transmitted.
         vote: Vote,
-        /// What the receiver gave for this tag; 0 where no challenge is asked for.
+        /// The challenge that the recipient issued for this tag, or 0 if challenges are disabled.
         challenge: u64,
     },
-    /// A notification was taken.
+    /// Acknowledges a notification.
     Ack {
-        /// The tag.
+        /// The notification's tag.
         tag: u64,
-        /// What the sender of the acknowledgement does.
+        /// The state of the acknowledging server.
         state: PeerState,
-        /// Its own vote: so a server learns of a leader that there is already.
+        /// The acknowledging server's vote, from which the recipient learns of an existing leader.
         vote: Vote,
     },
 }
 
 impl Push {
-    /// Bytes of each.
+    /// The length of every message, in bytes.
     pub const LEN: usize = 48;
 
     const CHALLENGE_REQUEST: i32 = 0;
@@ -152,7 +151,7 @@ impl Push {
     const NOTIFICATION: i32 = 2;
     const ACK: i32 = 3;
 
-    /// Its name in the sources.
+    /// Returns the name of the message type in ZooKeeper's source.
     pub fn name(&self) -> &'static str {
         match self {
             Push::ChallengeRequest { .. } => "CREQUEST",
@@ -162,7 +161,7 @@ impl Push {
         }
     }
 
-    /// Its bytes; what a kind does not need is 0.
+    /// Encodes the message as a datagram. Unused fields are 0.
     pub fn encode(&self) -> Bytes {
         let (kind, tag, state) = match *self {
             Push::ChallengeRequest { tag, state } => (Push::CHALLENGE_REQUEST, tag, state),
@@ -189,10 +188,10 @@ impl Push {
         out.finish()
     }
 
-    /// Reads one.
+    /// Decodes a datagram.
     ///
     /// # Errors
-    /// [`DatagramError`].
+    /// [`DatagramError`] if the length, type or state is invalid.
     pub fn decode(bytes: &Bytes) -> Result<Push, DatagramError> {
         let length = bytes.len();
         if length != Push::LEN {
@@ -255,14 +254,14 @@ mod tests {
 
     proptest! {
         #[test]
-        fn what_is_pushed_is_read(push in push()) {
+        fn auth_fast_message_round_trips(push in push()) {
             let bytes = push.encode();
             prop_assert_eq!(bytes.len(), Push::LEN);
             prop_assert_eq!(Push::decode(&bytes), Ok(push));
         }
 
         #[test]
-        fn what_is_polled_is_read(xid in any::<i32>(), sid in any::<i64>(), zxid in any::<i64>()) {
+        fn poll_message_round_trips(xid in any::<i32>(), sid in any::<i64>(), zxid in any::<i64>()) {
             let zxid = Zxid::from_wire(zxid);
             let answer = Poll::Answer { xid, sid: ServerId(sid), leader: ServerId(!sid), zxid };
             for poll in [Poll::Ask { xid }, answer] {
@@ -271,14 +270,14 @@ mod tests {
         }
 
         #[test]
-        fn no_bytes_panic(bytes in proptest::collection::vec(any::<u8>(), 0..60)) {
+        fn decoding_never_panics(bytes in proptest::collection::vec(any::<u8>(), 0..60)) {
             let bytes = Bytes::from(bytes);
             let _ = (Poll::decode(&bytes), Push::decode(&bytes));
         }
     }
 
     #[test]
-    fn bytes_are_pinned() {
+    fn encoding_is_stable() {
         let answer = Poll::Answer {
             xid: 1,
             sid: ServerId(2),
@@ -294,7 +293,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_no_datagram_is_refused() {
+    fn rejects_invalid_datagrams() {
         assert_eq!(
             Poll::decode(&Bytes::from_static(b"12345")),
             Err(DatagramError::Length { length: 5 })

@@ -1,6 +1,5 @@
-//! The election port: the greeting of a connection, and notifications.
+//! The messages of the election port: the initial message and notifications.
 //!
-//! Not here: what is done with them (see [`crate::peer`]).
 //! Source: `QuorumCnxManager.InitialMessage`, `FastLeaderElection.buildMsg` and its receiver.
 
 use alloc::string::{String, ToString};
@@ -16,38 +15,38 @@ use crate::types::{ElectionEpoch, Epoch, ServerId, Zxid};
 wire_enum! {
     /// The state that a server reports in a notification.
     PeerState {
-        /// It looks for a leader.
+        /// The server is electing a leader.
         Looking = 0,
-        /// It follows one.
+        /// The server follows a leader.
         Following = 1,
-        /// It leads.
+        /// The server is the leader.
         Leading = 2,
-        /// It observes: follows without a vote.
+        /// The server follows a leader without voting.
         Observing = 3,
     }
 }
 
-/// Whom a server proposes, and why.
+/// A vote for a candidate, with the values by which candidates are ranked.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 pub struct Vote {
-    /// The candidate.
+    /// The candidate's server id.
     pub leader: ServerId,
-    /// The candidate's last logged transaction.
+    /// The candidate's last logged zxid.
     pub zxid: Zxid,
-    /// The round in which this vote was made.
+    /// The election round in which the vote was cast.
     pub election_epoch: ElectionEpoch,
     /// The candidate's currentEpoch.
     pub peer_epoch: Epoch,
 }
 
 impl Vote {
-    /// The candidate of those who may not vote.
+    /// The placeholder candidate in the votes of non-voters.
     pub const NOBODY: ServerId = ServerId(i64::MIN);
 
-    /// What an observer sends while it looks for the leader: candidate, zxid and epoch are
-    /// `i64::MIN` on the wire. Here the epoch is 0, as none is negative.
+    /// Returns the vote that an observer sends while LOOKING. On the wire its candidate, zxid and
+    /// epoch are `i64::MIN`; here the epoch is 0, because epochs are unsigned.
     pub const fn for_nobody(round: ElectionEpoch) -> Vote {
         Vote {
             leader: Vote::NOBODY,
@@ -58,81 +57,82 @@ impl Vote {
     }
 }
 
-/// Why bytes are not what the election port carries.
+/// An error from decoding a message on the election port.
 #[derive(Clone, PartialEq, Eq, Debug, Hash, thiserror::Error)]
 #[non_exhaustive]
 pub enum ElectionError {
-    /// The greeting has a version that is not known.
+    /// The initial message has an unknown protocol version.
     #[error("greeting of version {version}")]
     UnknownVersion {
-        /// The version.
+        /// The unknown version.
         version: i64,
     },
-    /// The length of the greeting's addresses is out of range.
+    /// The length of the initial message's address list is out of range.
     #[error("addresses of {length} bytes, at most {max}")]
     BadAddressLength {
-        /// The length.
+        /// The declared length.
         length: i32,
-        /// The greatest one allowed.
+        /// The maximum allowed length.
         max: usize,
     },
     /// An address is not `host:port`.
     #[error("address {address:?}")]
     BadAddress {
-        /// What is there instead.
+        /// The invalid address.
         address: String,
     },
-    /// The stream is not made of frames.
+    /// The stream has an invalid frame length.
     #[error(transparent)]
     Frame(#[from] FrameError),
-    /// A notification does not parse.
+    /// A notification is malformed.
     #[error("notification does not parse: {0}")]
     Malformed(#[from] JuteError),
-    /// A notification names a state that does not exist.
+    /// A notification has an unknown peer state.
     #[error("state {state}")]
     BadState {
-        /// The number.
+        /// The unknown state.
         state: i32,
     },
     /// A candidate's epoch is out of range.
     #[error("peer epoch {epoch}")]
     BadEpoch {
-        /// The number.
+        /// The invalid epoch.
         epoch: i64,
     },
 }
 
-/// The greeting: the first bytes of whoever opened the connection. No length before it.
+/// The first message from the server that opened the connection. It has no length prefix.
 #[derive(Clone, PartialEq, Eq, Debug, Hash)]
 pub enum InitialMessage {
-    /// From servers before 3.5: only who it is.
+    /// The format before 3.5, with only the server id.
     Sid {
-        /// Who it is.
+        /// The sender's server id.
         sid: ServerId,
     },
-    /// One address.
+    /// The format with one address.
     V1 {
-        /// Who it is.
+        /// The sender's server id.
         sid: ServerId,
-        /// Its election address.
+        /// The sender's election address.
         address: HostPort,
     },
-    /// Several addresses.
+    /// The format with multiple addresses.
     V2 {
-        /// Who it is.
+        /// The sender's server id.
         sid: ServerId,
-        /// Its election addresses.
+        /// The sender's election addresses.
         addresses: Vec<HostPort>,
     },
 }
 
 impl InitialMessage {
-    /// Version of the greeting with one address.
+    /// The protocol version of the single-address format.
     pub const VERSION_1: i64 = -65536;
-    /// Version of the greeting with several addresses.
+    /// The protocol version of the multi-address format.
     pub const VERSION_2: i64 = -65535;
 
-    /// That of the server with this line. Servers before 3.6 understand it if it has one address.
+    /// Creates the initial message for a server. Servers before 3.6 understand it only if the entry
+    /// has a single address.
     pub fn of(sid: ServerId, entry: &ServerEntry) -> InitialMessage {
         if entry.more.is_empty() {
             return InitialMessage::V1 { sid, address: entry.election.clone() };
@@ -144,7 +144,7 @@ impl InitialMessage {
         InitialMessage::V2 { sid, addresses }
     }
 
-    /// Who it is.
+    /// Returns the sender's server id.
     pub fn sid(&self) -> ServerId {
         match self {
             InitialMessage::Sid { sid }
@@ -153,7 +153,7 @@ impl InitialMessage {
         }
     }
 
-    /// Where it can be reached, as it says.
+    /// Returns the election addresses that the sender advertises.
     pub fn addresses(&self) -> &[HostPort] {
         match self {
             InitialMessage::Sid { .. } => &[],
@@ -162,7 +162,7 @@ impl InitialMessage {
         }
     }
 
-    /// Its bytes.
+    /// Encodes the message.
     pub fn encode(&self) -> Bytes {
         let mut out = Writer::with_capacity(64);
         match self {
@@ -180,10 +180,10 @@ impl InitialMessage {
         out.finish()
     }
 
-    /// Takes the greeting off; `None` until all of it is there.
+    /// Decodes the initial message from `buffer`, or returns `None` if it is incomplete.
     ///
     /// # Errors
-    /// [`ElectionError`]; the connection is useless from there on.
+    /// [`ElectionError`] if the message is invalid. The connection must then be closed.
     pub fn decode(buffer: &mut FrameBuffer) -> Result<Option<InitialMessage>, ElectionError> {
         let Some(first) = buffer.peek().first_chunk::<8>() else { return Ok(None) };
         let version = i64::from_be_bytes(*first);
@@ -215,7 +215,7 @@ impl InitialMessage {
     }
 }
 
-/// What the list of addresses may be long.
+/// The valid lengths of the address list.
 const ADDR_LENS: core::ops::RangeInclusive<usize> = 1..=ELECTION_ADDR_MAX;
 
 fn join(addresses: &[HostPort]) -> String {
@@ -249,36 +249,36 @@ fn parse(text: &str) -> Result<HostPort, ElectionError> {
     Ok(HostPort { host: String::from(bare), port })
 }
 
-/// What a server tells the others of its vote.
+/// An election message with the sender's state and vote.
 #[derive(Clone, PartialEq, Eq, Debug, Hash)]
 pub struct Notification {
-    /// What the sender does.
+    /// The sender's state.
     pub state: PeerState,
-    /// Its vote.
+    /// The sender's vote.
     pub vote: Vote,
-    /// The format the sender used: 0 before 3.4.6, 2 now. Sent is always
+    /// The sender's format version: 0 before 3.4.6, currently 2. Encoding always uses
     /// [`Notification::VERSION`].
     pub version: i32,
     /// The sender's configuration as text, as in `/zookeeper/config`; empty from old servers.
     pub config: Bytes,
-    /// The configuration that the sender has seen proposed, in the same form; empty if none. An
-    /// addition of ours behind all that Java reads, which steps over it.
+    /// The proposed configuration that the sender has seen, or empty. This is a Zablab extension
+    /// after the standard fields, which ZooKeeper ignores.
     pub next: Bytes,
 }
 
 impl Notification {
-    /// The format that is sent.
+    /// The format version that this server sends.
     pub const VERSION: i32 = 2;
-    /// The shortest one that is not ignored, in bytes.
+    /// The minimum length of a notification, in bytes. Shorter frames are ignored.
     pub const LEN_MIN: usize = 28;
 
-    /// A notification of this server.
+    /// Creates a notification in the current format.
     pub fn new(state: PeerState, vote: Vote, config: Bytes) -> Notification {
         let (version, next) = (Notification::VERSION, Bytes::new());
         Notification { state, vote, version, config, next }
     }
 
-    /// Its frame, length included, in format [`Notification::VERSION`].
+    /// Encodes the notification as a length-prefixed frame, in format [`Notification::VERSION`].
     pub fn encode(&self) -> Bytes {
         let mut out = Writer::frame(48 + self.config.len() + self.next.len());
         out.int(self.state.to_wire());
@@ -295,11 +295,11 @@ impl Notification {
         out.finish_frame()
     }
 
-    /// Takes the next notification off, stepping over frames too short to be one; `None` until
-    /// all of it is there.
+    /// Decodes the next notification, skipping frames that are too short. Returns `None` if it is
+    /// incomplete.
     ///
     /// # Errors
-    /// `Frame` makes the connection useless; after any other error the next one can be taken.
+    /// After `Frame` the connection must be closed. After any other error, decoding can continue.
     pub fn decode(buffer: &mut FrameBuffer) -> Result<Option<Notification>, ElectionError> {
         while let Some(frame) = buffer.next_frame(NOTIFICATION_MAX)? {
             if frame.len() >= Notification::LEN_MIN {
@@ -309,7 +309,7 @@ impl Notification {
         Ok(None)
     }
 
-    /// Reads one in any format; the length decides which.
+    /// Decodes a notification of any format version, which is inferred from the length.
     ///
     /// ZooKeeper sends the epoch -1 when it has no data, and after a reconfiguration has
     /// designated a leader. It is read as 0.
@@ -325,14 +325,15 @@ impl Notification {
         let peer_epoch = peer_epoch(leader, epoch)?;
         let version = if frame_len < 44 { 0 } else { input.int()? };
         let config = if version > 1 { input.buffer()?.unwrap_or_default() } else { Bytes::new() };
-        // Whatever else may be behind it is none of this format.
+        // Ignore trailing bytes that are not a valid extension.
         let next = if version > 1 { input.buffer().ok().flatten() } else { None };
         let vote = Vote { leader, zxid, election_epoch, peer_epoch };
         Ok(Notification { state, vote, version, config, next: next.unwrap_or_default() })
     }
 }
 
-/// Nobody has no epoch: whatever stands there is 0, as in [`Vote::for_nobody`].
+/// Validates a candidate's epoch. It is 0 if negative or if there is no candidate, as in
+/// [`Vote::without_candidate`].
 fn peer_epoch(leader: ServerId, epoch: i64) -> Result<Epoch, ElectionError> {
     if leader == Vote::NOBODY || epoch < 0 {
         return Ok(Epoch(0));
@@ -370,7 +371,8 @@ mod tests {
         let sent = Notification::new(PeerState::Looking, VOTE, config);
         let payload = sent.encode().slice(4..);
         let taken = |bytes: &[u8]| {
-            Notification::decode(&mut frame(bytes)).map(|taken| taken.expect("it is not short"))
+            Notification::decode(&mut frame(bytes))
+                .map(|taken| taken.expect("frame is long enough"))
         };
         assert_eq!(taken(&payload), Ok(sent.clone()));
 
@@ -385,7 +387,7 @@ mod tests {
     }
 
     #[test]
-    fn a_vote_for_nobody_has_no_epoch() {
+    fn observer_vote_ignores_epoch() {
         let vote = Vote::for_nobody(ElectionEpoch(4));
         let sent = Notification::new(PeerState::Observing, vote, Bytes::new());
         let mut payload = sent.encode().slice(4..).to_vec();
@@ -397,7 +399,7 @@ mod tests {
     }
 
     #[test]
-    fn a_proposed_configuration_goes_behind_all_that_java_reads() {
+    fn proposed_config_follows_standard_fields() {
         let config = Bytes::from_static(b"version=0");
         let without = Notification::new(PeerState::Looking, VOTE, config);
         let with = Notification { next: Bytes::from_static(b"version=7"), ..without.clone() };
@@ -409,7 +411,7 @@ mod tests {
     }
 
     #[test]
-    fn a_bad_notification_does_not_spoil_the_next() {
+    fn decoding_continues_after_bad_notification() {
         let good = Notification::new(PeerState::Leading, VOTE, Bytes::new());
         let mut bytes = good.encode().to_vec();
         bytes[7] = 9;
@@ -420,7 +422,7 @@ mod tests {
     }
 
     #[test]
-    fn greetings_are_checked() {
+    fn rejects_invalid_initial_messages() {
         let version = InitialMessage::decode(&mut buffer(&[0xff; 8]));
         assert_eq!(version, Err(ElectionError::UnknownVersion { version: -1 }));
 

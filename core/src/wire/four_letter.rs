@@ -1,15 +1,15 @@
-//! The four-letter words: a client connection that begins with one is a question, not a session.
+//! The four-letter words: admin commands that a client sends instead of a connect request.
 
-/// Every word that ZooKeeper knows, also those that this server answers with a refusal.
+/// All of ZooKeeper's four-letter words, including those that this server rejects.
 const WORDS: [&[u8; 4]; 18] = [
     b"ruok", b"srvr", b"stat", b"mntr", b"conf", b"isro", b"cons", b"envi", b"dump", b"wchs",
     b"wchc", b"wchp", b"dirs", b"crst", b"srst", b"gtmk", b"stmk", b"hash",
 ];
 
-/// The word that has a number behind it, eight bytes.
+/// The `stmk` command, the only one with an argument (eight bytes).
 pub const SET_TRACE_MASK: &[u8; 4] = b"stmk";
 
-/// Whether the first four bytes of a connection are such a word.
+/// Returns whether the first four bytes of a connection are a four-letter word.
 pub fn four_letter_word(first: [u8; 4]) -> bool {
     WORDS.contains(&&first)
 }

@@ -1,38 +1,37 @@
-//! The bytes of one connection as they come in, cut into frames.
+//! Splits a connection's incoming bytes into length-prefixed frames.
 //!
-//! A chunk that holds whole frames is sliced and not copied. Bytes of an unfinished frame are
-//! gathered, each of them copied at most twice, so that a large frame in many small chunks costs
-//! no more than its length. Not here: what frames mean.
+//! Complete frames are sliced from their chunk without copying. The bytes of a partial frame are
+//! accumulated and copied at most twice, so a large frame in many small chunks takes linear time.
 
 use alloc::vec::Vec;
 use bytes::{Buf, Bytes};
 use core::hash::{Hash, Hasher};
 
-/// Why a connection's bytes are no frames. The connection is useless from there on.
+/// A framing error, after which the connection must be closed.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Hash, thiserror::Error)]
 #[non_exhaustive]
 pub enum FrameError {
     /// A frame's length is negative or above the limit.
     #[error("frame of {length} bytes, at most {max}")]
     BadLength {
-        /// The length.
+        /// The declared length.
         length: i32,
-        /// The greatest one allowed.
+        /// The maximum allowed length.
         max: usize,
     },
 }
 
-/// Bytes that came in and were not taken yet. Two are equal if their bytes are.
+/// A buffer of received, unconsumed bytes. Buffers compare equal if their contents do.
 #[derive(Clone, Debug, Default)]
 pub struct FrameBuffer {
-    /// The unread bytes, unless `gathered` has them.
+    /// The unread bytes, if they arrived in one chunk.
     chunk: Bytes,
-    /// The unread bytes if they came in several chunks; then `chunk` is empty.
+    /// The unread bytes, if they arrived in several chunks. `chunk` is then empty.
     gathered: Vec<u8>,
 }
 
 impl FrameBuffer {
-    /// Adds the next bytes of the stream.
+    /// Appends received bytes.
     pub fn push(&mut self, chunk: Bytes) {
         if self.is_empty() {
             self.gathered = Vec::new();
@@ -47,25 +46,25 @@ impl FrameBuffer {
         self.gathered.extend_from_slice(&chunk);
     }
 
-    /// All unread bytes.
+    /// Returns the unread bytes without consuming them.
     pub fn peek(&self) -> &[u8] {
         if self.gathered.is_empty() { &self.chunk } else { &self.gathered }
     }
 
-    /// How many bytes are unread.
+    /// Returns the number of unread bytes.
     pub fn len(&self) -> usize {
         self.peek().len()
     }
 
-    /// True if all was taken.
+    /// Returns whether all bytes have been consumed.
     pub fn is_empty(&self) -> bool {
         self.peek().is_empty()
     }
 
-    /// Takes the next `n` bytes off.
+    /// Consumes and returns the next `n` bytes.
     ///
     /// # Panics
-    /// If fewer are unread.
+    /// If fewer than `n` bytes are buffered.
     pub fn take(&mut self, n: usize) -> Bytes {
         assert!(n <= self.len());
         if !self.gathered.is_empty() {
@@ -74,10 +73,10 @@ impl FrameBuffer {
         self.chunk.split_to(n)
     }
 
-    /// Takes the next frame off, without its length; `None` until all of it is there.
+    /// Consumes the next frame and returns its payload, or `None` if it is incomplete.
     ///
     /// # Errors
-    /// `BadLength` if its length is negative or above `max`.
+    /// `BadLength` if the frame's length is negative or above `max`.
     pub fn next_frame(&mut self, max: usize) -> Result<Option<Bytes>, FrameError> {
         let Some(prefix) = self.peek().first_chunk::<4>() else { return Ok(None) };
         let length = i32::from_be_bytes(*prefix);
@@ -113,12 +112,12 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_whole_frame_is_not_copied() {
+    fn complete_frame_is_not_copied() {
         let chunk = Bytes::from_static(&[0, 0, 0, 2, 7, 8, 0, 0, 0, 1, 9]);
         let mut buffer = FrameBuffer::default();
         buffer.push(chunk.clone());
         for place in [4..6, 10..11] {
-            let frame = buffer.next_frame(8).expect("lengths are good").expect("it is there");
+            let frame = buffer.next_frame(8).expect("valid length").expect("complete frame");
             assert_eq!(frame, chunk[place.clone()]);
             assert_eq!(frame.as_ptr(), chunk[place].as_ptr());
         }
@@ -126,7 +125,7 @@ mod tests {
     }
 
     #[test]
-    fn a_large_frame_in_small_chunks_is_gathered_in_place() {
+    fn chunked_frame_is_accumulated_in_place() {
         let mut buffer = FrameBuffer::default();
         buffer.push(Bytes::from_static(&[0, 8, 0, 0]));
         let mut moves = 0;
@@ -137,14 +136,14 @@ mod tests {
             moves += u32::from(place != buffer.peek().as_ptr());
             place = buffer.peek().as_ptr();
         }
-        // The room grows by doubling; without that there would be 32,768 moves.
+        // The capacity doubles; otherwise there would be 32,768 reallocations.
         assert!(moves <= 20);
-        let frame = buffer.next_frame(0x8_0000).expect("the length is good");
-        assert_eq!(frame.expect("it is there").as_ptr(), place.wrapping_add(4));
+        let frame = buffer.next_frame(0x8_0000).expect("valid length");
+        assert_eq!(frame.expect("complete frame").as_ptr(), place.wrapping_add(4));
     }
 
     #[test]
-    fn lengths_are_checked_before_the_frame_is_there() {
+    fn rejects_bad_length_before_payload_arrives() {
         for (prefix, length) in [([0, 0, 0, 9], 9), ([0xff; 4], -1)] {
             let mut buffer = FrameBuffer::default();
             buffer.push(Bytes::copy_from_slice(&prefix));
@@ -153,7 +152,7 @@ mod tests {
     }
 
     #[test]
-    fn equal_bytes_are_equal_buffers() {
+    fn equality_ignores_chunk_boundaries() {
         let mut whole = FrameBuffer::default();
         whole.push(Bytes::from_static(&[0, 0, 0]));
         let mut cut = FrameBuffer::default();

@@ -1,9 +1,8 @@
-//! Jute, ZooKeeper's way of writing records: big-endian numbers, length-prefixed buffers.
+//! Jute, ZooKeeper's serialization format: big-endian integers and length-prefixed buffers.
 //!
-//! Records hold no tags and no lengths of their own, so reading one needs its definition; those
-//! are where the records are. Not here: framing (see [`crate::wire::frame`]).
-//! Source: `org.apache.jute.BinaryInputArchive` and `BinaryOutputArchive`. Text that is not UTF-8
-//! is an error, except for [`Reader::java_string`].
+//! Records have no tags or overall length, so each record type defines its own decoder. See
+//! [`crate::wire::frame`] for framing. Source: `org.apache.jute.BinaryInputArchive` and
+//! `BinaryOutputArchive`. Invalid UTF-8 is an error, except in [`Reader::java_string`].
 
 use alloc::borrow::Cow;
 use alloc::string::String;
@@ -14,55 +13,55 @@ use bytes::{Buf, Bytes};
 use super::message::Message;
 use crate::limits::SHARED_MIN;
 
-/// Why bytes are not the record they should be. Offsets count from the record's first byte.
+/// An error from decoding a jute record. Offsets are relative to the start of the record.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Hash, thiserror::Error)]
 #[non_exhaustive]
 pub enum JuteError {
-    /// The bytes end inside a field.
+    /// The input ends in the middle of a field.
     #[error("field at byte {offset} needs {need} bytes, {have} are left")]
     Short {
-        /// Where the field begins.
+        /// The offset of the field.
         offset: usize,
-        /// Its length in bytes.
+        /// The field's length in bytes.
         need: usize,
-        /// The bytes that are left.
+        /// The number of bytes remaining.
         have: usize,
     },
-    /// A buffer's or text's length is below -1 or above the limit.
+    /// The length of a buffer or string is below -1 or above the limit.
     #[error("unreasonable length {length} at byte {offset}, at most {max}")]
     UnreasonableLength {
-        /// Where the length is.
+        /// The offset of the length prefix.
         offset: usize,
-        /// The length.
+        /// The declared length.
         length: i32,
-        /// The greatest one allowed.
+        /// The maximum allowed length.
         max: usize,
     },
-    /// A vector's count is below -1, or so great that the bytes left cannot hold its elements.
+    /// A vector's count is below -1, or too large for the remaining input.
     #[error("vector of {count} at byte {offset}, {have} bytes are left")]
     UnreasonableCount {
-        /// Where the count is.
+        /// The offset of the count.
         offset: usize,
-        /// The count.
+        /// The declared count.
         count: i32,
-        /// The bytes that are left.
+        /// The number of bytes remaining.
         have: usize,
     },
-    /// Text is not UTF-8.
+    /// A string is not valid UTF-8.
     #[error("text at byte {offset} is not UTF-8")]
     BadUtf8 {
-        /// Where the text begins.
+        /// The offset of the string.
         offset: usize,
     },
-    /// Null where a value must be.
+    /// A required value is null.
     #[error("null at byte {offset}")]
     Null {
-        /// Where the length of -1 is.
+        /// The offset of the null marker.
         offset: usize,
     },
 }
 
-/// Reads fields one after the other. Buffers share the memory of what is read.
+/// Decodes jute fields in sequence. Buffers share the input's memory.
 #[derive(Clone, Debug)]
 pub struct Reader {
     bytes: Bytes,
@@ -71,52 +70,52 @@ pub struct Reader {
 }
 
 impl Reader {
-    /// Reads `bytes` from its start; buffers and texts may be up to `length_max` bytes long.
+    /// Creates a reader that accepts buffers and strings of up to `length_max` bytes.
     pub fn new(bytes: Bytes, length_max: usize) -> Reader {
         Reader { bytes, offset: 0, length_max }
     }
 
-    /// How many bytes have been read.
+    /// Returns the number of bytes read so far.
     pub fn offset(&self) -> usize {
         self.offset
     }
 
-    /// How many bytes are left.
+    /// Returns the number of bytes remaining.
     pub fn remaining(&self) -> usize {
         self.bytes.len() - self.offset
     }
 
-    /// All bytes that are left.
+    /// Consumes the reader and returns the remaining bytes.
     pub fn rest(mut self) -> Bytes {
         self.bytes.advance(self.offset);
         self.bytes
     }
 
-    /// One byte; as in Java, any but 0 is true.
+    /// Reads a boolean. As in Java, any nonzero byte is true.
     ///
     /// # Errors
-    /// `Short` if none is left.
+    /// `Short` at the end of the input.
     pub fn boolean(&mut self) -> Result<bool, JuteError> {
         Ok(self.array::<1>()? != [0])
     }
 
-    /// A signed number of 4 bytes.
+    /// Reads a big-endian `i32`.
     ///
     /// # Errors
-    /// `Short` if fewer are left.
+    /// `Short` if fewer than 4 bytes remain.
     pub fn int(&mut self) -> Result<i32, JuteError> {
         Ok(i32::from_be_bytes(self.array()?))
     }
 
-    /// A signed number of 8 bytes.
+    /// Reads a big-endian `i64`.
     ///
     /// # Errors
-    /// `Short` if fewer are left.
+    /// `Short` if fewer than 8 bytes remain.
     pub fn long(&mut self) -> Result<i64, JuteError> {
         Ok(i64::from_be_bytes(self.array()?))
     }
 
-    /// A buffer, shared and not copied. Null and empty differ.
+    /// Reads a buffer without copying it. Returns `None` for null.
     ///
     /// # Errors
     /// `Short` or `UnreasonableLength`.
@@ -126,7 +125,7 @@ impl Reader {
         Ok(Some(self.bytes.slice(start..start + length)))
     }
 
-    /// A text. Null and empty differ.
+    /// Reads a UTF-8 string. Returns `None` for null.
     ///
     /// # Errors
     /// `Short`, `UnreasonableLength` or `BadUtf8`.
@@ -138,17 +137,17 @@ impl Reader {
             .map_err(|_| JuteError::BadUtf8 { offset: start })
     }
 
-    /// A text that must be there, such as a path.
+    /// Reads a UTF-8 string that must not be null, such as a path.
     ///
     /// # Errors
-    /// As [`Reader::ustring`], and `Null`.
+    /// `Null`, or any error of [`Reader::ustring`].
     pub fn text(&mut self) -> Result<Arc<str>, JuteError> {
         let offset = self.offset;
         self.ustring()?.map(Arc::from).ok_or(JuteError::Null { offset })
     }
 
-    /// A string as ZooKeeper writes it. It encodes each half of a surrogate pair separately; such a
-    /// pair is joined. Other invalid UTF-8 becomes U+FFFD, as in Java.
+    /// Reads a string as ZooKeeper writes it, joining surrogate halves that were encoded
+    /// separately. Other invalid UTF-8 becomes U+FFFD, as in Java.
     ///
     /// # Errors
     /// `Short` or `UnreasonableLength`.
@@ -160,7 +159,7 @@ impl Reader {
         Ok(Some(valid.map_or_else(|_| Cow::Owned(join_surrogates(bytes)), Cow::Borrowed)))
     }
 
-    /// A [`Reader::java_string`] that must not be null: a path in a transaction or snapshot.
+    /// Reads a [`Reader::java_string`] that must not be null, such as a path in a transaction.
     ///
     /// # Errors
     /// `Short`, `UnreasonableLength` or `Null`.
@@ -169,11 +168,11 @@ impl Reader {
         self.java_string()?.map(Arc::from).ok_or(JuteError::Null { offset })
     }
 
-    /// A vector whose elements take at least `element_min` bytes each; null is `None`. Room is
-    /// set aside only for as many elements as the bytes left can hold.
+    /// Reads a vector whose elements take at least `element_min` bytes each, or `None` for null.
+    /// The allocation is bounded by the size of the remaining input.
     ///
     /// # Errors
-    /// `Short`, `UnreasonableCount`, and whatever `read` fails with.
+    /// `Short`, `UnreasonableCount`, or any error of `read`.
     pub fn vector<T>(
         &mut self,
         element_min: usize,
@@ -219,7 +218,7 @@ impl Reader {
         Ok(array)
     }
 
-    /// Steps over `need` bytes and gives where they begin.
+    /// Advances by `need` bytes and returns the previous offset.
     fn advance(&mut self, need: usize) -> Result<usize, JuteError> {
         let (offset, have) = (self.offset, self.remaining());
         if need > have {
@@ -253,34 +252,34 @@ fn join_surrogates(mut bytes: &[u8]) -> String {
     String::from_utf16_lossy(&units)
 }
 
-/// Writes fields one after the other.
+/// Encodes jute fields in sequence.
 #[derive(Clone, Debug, Default)]
 pub struct Writer {
     out: Message,
 }
 
 impl Writer {
-    /// An empty one with room for `capacity` bytes.
+    /// Creates an empty writer with room for `capacity` bytes.
     pub fn with_capacity(capacity: usize) -> Writer {
         Writer { out: Message { own: Vec::with_capacity(capacity), shared: None } }
     }
 
-    /// One byte, 0 or 1.
+    /// Writes a boolean as one byte.
     pub fn boolean(&mut self, value: bool) {
         self.out.own.push(u8::from(value));
     }
 
-    /// A signed number in 4 bytes.
+    /// Writes a big-endian `i32`.
     pub fn int(&mut self, value: i32) {
         self.raw(&value.to_be_bytes());
     }
 
-    /// A signed number in 8 bytes.
+    /// Writes a big-endian `i64`.
     pub fn long(&mut self, value: i64) {
         self.raw(&value.to_be_bytes());
     }
 
-    /// A buffer; null is a length of -1.
+    /// Writes a buffer. Null is encoded as length -1.
     pub fn buffer(&mut self, value: Option<&[u8]>) {
         match value {
             Some(bytes) => {
@@ -291,7 +290,7 @@ impl Writer {
         }
     }
 
-    /// A buffer that is not copied if it is the first large one.
+    /// Writes a buffer. The first large buffer of a message is shared instead of copied.
     pub fn shared_buffer(&mut self, value: Option<&Bytes>) {
         match value {
             Some(value) if value.len() >= SHARED_MIN && self.out.shared.is_none() => {
@@ -302,17 +301,17 @@ impl Writer {
         }
     }
 
-    /// For how many bytes of such a buffer a writer needs room.
+    /// Returns the capacity needed to write `value` with [`Writer::shared_buffer`].
     pub fn room_for(value: Option<&Bytes>) -> usize {
         value.map(Bytes::len).filter(|len| *len < SHARED_MIN).unwrap_or(0)
     }
 
-    /// A text that is there.
+    /// Writes a non-null string.
     pub fn ustring(&mut self, value: &str) {
         self.buffer(Some(value.as_bytes()));
     }
 
-    /// A vector that is there.
+    /// Writes a non-null vector.
     pub fn vector<T>(&mut self, elements: &[T], mut write: impl FnMut(&mut Writer, &T)) {
         self.length(elements.len());
         for element in elements {
@@ -320,50 +319,51 @@ impl Writer {
         }
     }
 
-    /// Bytes as they are, without a length.
+    /// Writes raw bytes without a length prefix.
     pub fn raw(&mut self, bytes: &[u8]) {
         self.out.own.extend_from_slice(bytes);
     }
 
-    /// What was written.
+    /// Returns the encoded bytes.
     pub fn finish(self) -> Bytes {
         self.out.into_bytes()
     }
 
-    /// The same, to be sent.
+    /// Returns the encoded bytes as a [`Message`], without copying a shared buffer.
     pub fn into_message(self) -> Message {
         self.out
     }
 
-    /// What was written behind its length, as one frame.
+    /// Fills in the length prefix and returns the frame.
     ///
     /// # Panics
-    /// If the writer was not made by [`Writer::frame`].
+    /// If the writer was not created by [`Writer::frame`].
     pub fn finish_frame(self) -> Bytes {
         self.into_frame().into_bytes()
     }
 
-    /// The same, to be sent.
+    /// Fills in the length prefix and returns the frame as a [`Message`].
     ///
     /// # Panics
-    /// If the writer was not made by [`Writer::frame`].
+    /// If the writer was not created by [`Writer::frame`].
     pub fn into_frame(mut self) -> Message {
-        let length = self.out.size().checked_sub(4).expect("a frame begins with its length");
-        let length = i32::try_from(length).expect("no frame is near 2 GiB long");
+        let length = self.out.size().checked_sub(4).expect("frame has a length prefix");
+        let length = i32::try_from(length).expect("frame length fits in an i32");
         self.out.own[..4].copy_from_slice(&length.to_be_bytes());
         self.out
     }
 
-    /// An empty frame with room for `capacity` bytes; ended by [`Writer::finish_frame`].
+    /// Creates a writer for a frame of about `capacity` bytes. Complete it with
+    /// [`Writer::finish_frame`].
     pub fn frame(capacity: usize) -> Writer {
         let mut writer = Writer::with_capacity(4 + capacity);
         writer.int(0);
         writer
     }
 
-    /// The length before a buffer whose bytes are written elsewhere.
+    /// Writes the length prefix of a buffer whose contents are written separately.
     pub fn length(&mut self, length: usize) {
-        self.int(i32::try_from(length).expect("nothing encoded is near 2 GiB long"));
+        self.int(i32::try_from(length).expect("length fits in an i32"));
     }
 }
 
@@ -385,10 +385,10 @@ mod tests {
     }
 
     #[test]
-    fn buffers_share_what_is_read() {
+    fn buffers_share_input_memory() {
         let bytes = Bytes::from_static(&[0, 0, 0, 2, 7, 8]);
-        let buffer = Reader::new(bytes.clone(), 8).buffer().expect("it is a buffer");
-        assert_eq!(buffer.expect("it is not null").as_ptr(), bytes[4..].as_ptr());
+        let buffer = Reader::new(bytes.clone(), 8).buffer().expect("valid buffer");
+        assert_eq!(buffer.expect("non-null buffer").as_ptr(), bytes[4..].as_ptr());
     }
 
     #[test]
@@ -404,7 +404,7 @@ mod tests {
     }
 
     #[test]
-    fn counts_are_checked_against_what_is_left() {
+    fn rejects_count_larger_than_input() {
         let count = JuteError::UnreasonableCount { offset: 0, count: i32::MAX, have: 4 };
         let claim = &[0x7f, 0xff, 0xff, 0xff, 0, 0, 0, 0];
         assert_eq!(reader(claim).vector(4, Reader::text), Err(count));

@@ -1,24 +1,24 @@
-//! What is sent on a connection: framed and complete, and without a copy of a large value.
+//! A complete outgoing message that can share a large value instead of copying it.
 
 use alloc::vec::Vec;
 use bytes::Bytes;
 
-/// A peer packet, a notification or a reply to a client. A [`super::jute::Writer`] makes it.
+/// An encoded quorum packet, notification or client reply, built by a [`super::jute::Writer`].
 #[derive(Clone, Debug, Default)]
 pub struct Message {
-    /// All its bytes but those of `shared`.
+    /// The message's bytes, excluding the shared value.
     pub(super) own: Vec<u8>,
-    /// A value that others have too, and where in `own` it belongs.
+    /// A shared value, and the offset in `own` at which it is inserted.
     pub(super) shared: Option<(usize, Bytes)>,
 }
 
 impl Message {
-    /// How many bytes it has.
+    /// Returns the total size in bytes.
     pub fn size(&self) -> usize {
         self.own.len() + self.shared.as_ref().map_or(0, |(_, value)| value.len())
     }
 
-    /// Its bytes in order: its own, those that it shares, and its own again.
+    /// Returns the bytes before the shared value, the shared value, and the bytes after it.
     pub fn parts(&self) -> (&[u8], Option<&Bytes>, &[u8]) {
         match &self.shared {
             Some((at, value)) => (&self.own[..*at], Some(value), &self.own[*at..]),
@@ -26,7 +26,7 @@ impl Message {
         }
     }
 
-    /// Its bytes in one piece.
+    /// Returns the message as one contiguous buffer.
     pub fn into_bytes(self) -> Bytes {
         match self.parts() {
             (_, None, _) => self.own.into(),

@@ -1,9 +1,9 @@
-//! Bytes to values and back: jute, the client protocol, both peer protocols, transactions.
+//! Wire formats: jute, the client, election and quorum protocols, and transactions.
 //!
-//! Every decoder takes any bytes and gives a precise error, never a panic. Every encoder gives
-//! exactly the bytes of Apache ZooKeeper.
+//! Decoders accept arbitrary input and return an error instead of panicking. Encoders produce the
+//! same bytes as Apache ZooKeeper.
 
-/// An enum whose variants are numbers on the wire, four bytes each.
+/// Defines an enum that is encoded as an `i32` on the wire.
 macro_rules! wire_enum {
     (
         $(#[$doc:meta])*
@@ -19,15 +19,15 @@ macro_rules! wire_enum {
         }
 
         impl $name {
-            /// All of them.
+            /// All variants.
             pub const ALL: &[$name] = &[$($name::$variant),+];
 
-            /// The number on the wire.
+            /// Returns the wire value.
             pub const fn to_wire(self) -> i32 {
                 self as i32
             }
 
-            /// From the number on the wire; `None` if no such one is known.
+            /// Converts a wire value, or returns `None` if it is unknown.
             pub const fn from_wire(raw: i32) -> Option<$name> {
                 match raw {
                     $($code => Some($name::$variant),)+

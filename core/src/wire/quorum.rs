@@ -1,8 +1,8 @@
-//! The quorum port: packets between leader and learners.
+//! The packets that the leader and its learners exchange on the quorum port.
 //!
-//! Packets stand one after the other on the stream, without lengths; a SNAP is followed by the
-//! body of a snapshot (see [`crate::storage::snapshot`]). Not here: which packet is due when.
-//! Source: `zookeeper.jute`, module `org.apache.zookeeper.server.quorum`; `Leader`, `Learner`.
+//! Packets have no length prefix. SNAP is followed by a serialized snapshot (see
+//! [`crate::storage::snapshot`]). Source: `zookeeper.jute`, module
+//! `org.apache.zookeeper.server.quorum`; `Leader`, `Learner`.
 
 use alloc::vec::Vec;
 use bytes::Bytes;
@@ -14,135 +14,135 @@ use crate::limits::{JUTE_MAX_BUFFER_PEER, QUORUM_PACKET_MAX};
 use crate::txn::Id;
 use crate::types::{Epoch, ServerId, SessionId, Xid, Zxid};
 
-/// The version of the protocol that LEADERINFO and LearnerInfo name.
+/// The protocol version sent in LEADERINFO and LearnerInfo.
 pub const PROTOCOL_VERSION: i32 = 0x1_0000;
 
 wire_enum! {
-    /// The kinds of packets.
+    /// The type of a quorum packet.
     PacketKind {
-        /// To the leader: a write or sync of a learner's client.
+        /// A client's write or sync, forwarded by a learner to the leader.
         Request = 1,
-        /// To followers: log this transaction.
+        /// A transaction that the leader asks its followers to log.
         Proposal = 2,
-        /// To the leader: all up to this zxid is durable here.
+        /// A follower's acknowledgement that all proposals up to a zxid are durable.
         Ack = 3,
-        /// To followers: apply the proposal of this zxid.
+        /// The leader's instruction to followers to apply a proposal.
         Commit = 4,
-        /// Both ways: a sign of life.
+        /// The leader's heartbeat, or a learner's reply.
         Ping = 5,
-        /// Both ways: does this session live?
+        /// A learner's query whether a session is valid, or the leader's reply.
         Revalidate = 6,
-        /// To a learner: its oldest open sync is done.
+        /// The leader's reply to a learner's oldest pending sync request.
         Sync = 7,
-        /// To observers: a proposal that is committed already.
+        /// A committed transaction, sent to observers.
         Inform = 8,
-        /// To followers: as `Commit`, and the configuration changes.
+        /// The commit of a reconfiguration, sent to followers.
         CommitAndActivate = 9,
-        /// To learners: the initial history of the epoch ends here.
+        /// Marks the end of the epoch's initial history.
         NewLeader = 10,
-        /// To the leader, first packet of a follower.
+        /// The first packet that a follower sends to the leader.
         FollowerInfo = 11,
-        /// To learners: serve clients now.
+        /// Allows a learner to start serving clients.
         UpToDate = 12,
-        /// To learners: the transactions you lack follow.
+        /// Starts a synchronization in which the learner receives its missing transactions.
         Diff = 13,
-        /// To learners: cut your log after this zxid.
+        /// Starts a synchronization in which the learner truncates its log to a zxid.
         Trunc = 14,
-        /// To learners: the whole state follows.
+        /// Starts a synchronization in which the learner receives a snapshot.
         Snap = 15,
-        /// To the leader, first packet of an observer.
+        /// The first packet that an observer sends to the leader.
         ObserverInfo = 16,
-        /// To learners: the epoch.
+        /// The leader's proposal of a new epoch.
         LeaderInfo = 17,
-        /// To the leader: the epoch is promised.
+        /// A learner's acceptance of the new epoch.
         AckEpoch = 18,
-        /// To observers: as `Inform`, and the configuration changes.
+        /// A committed reconfiguration, sent to observers.
         InformAndActivate = 19,
     }
 }
 
-/// One packet.
+/// A packet on the quorum port.
 #[derive(Clone, PartialEq, Eq, Debug, Hash)]
 pub struct QuorumPacket {
-    /// What it is.
+    /// The packet type.
     pub kind: PacketKind,
-    /// What it is about; [`QuorumPacket::NO_ZXID`] for kinds that are about no zxid.
+    /// The packet's zxid, or [`QuorumPacket::NO_ZXID`] for types that have none.
     pub zxid: Zxid,
-    /// What comes with it; null and empty differ.
+    /// The payload. Null is distinct from empty.
     pub data: Option<Bytes>,
-    /// On whose behalf a REQUEST is; null in all others.
+    /// The client's identities in a REQUEST; null in other packets.
     pub auth: Option<Vec<Id>>,
 }
 
-/// Why bytes are not what a peer must send.
+/// An error from decoding a quorum packet.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Hash, thiserror::Error)]
 #[non_exhaustive]
 pub enum QuorumError {
-    /// There is no such kind of packet.
+    /// The packet type is unknown.
     #[error("packet of kind {kind}")]
     UnknownKind {
-        /// The number.
+        /// The unknown type.
         kind: i32,
     },
-    /// The identities in a packet are too many, or their number is negative.
+    /// The number of identities is negative or too large.
     #[error("{count} identities, at most {max}")]
     UnreasonableIds {
-        /// How many there are.
+        /// The declared number of identities.
         count: i32,
-        /// The most there may be.
+        /// The maximum allowed number.
         max: usize,
     },
-    /// A packet is longer than may be.
+    /// The packet exceeds the size limit.
     #[error("packet of {length} bytes or more, at most {max}")]
     TooLong {
-        /// How long it is at least.
+        /// A lower bound on the packet's length.
         length: usize,
-        /// The most it may be.
+        /// The maximum allowed length.
         max: usize,
     },
-    /// A packet or its data does not parse.
+    /// The packet or its payload is malformed.
     #[error("packet does not parse: {0}")]
     Malformed(#[from] JuteError),
-    /// A packet has no data where its kind needs some.
+    /// The packet lacks a required payload.
     #[error("packet without data")]
     NoData,
-    /// An epoch is negative or above the greatest one.
+    /// An epoch is out of range.
     #[error("epoch {epoch}")]
     BadEpoch {
-        /// The number.
+        /// The invalid epoch.
         epoch: i32,
     },
-    /// A server's PING data is not a whole number of pairs.
+    /// The length of a PING payload is not a multiple of the entry size.
     #[error("ping data of {length} bytes")]
     BadPing {
-        /// Its length.
+        /// The payload's length in bytes.
         length: usize,
     },
 }
 
 impl QuorumPacket {
-    /// The zxid of packets that are about none: REQUEST, REVALIDATE, UPTODATE. It is -1.
+    /// The zxid -1, used by the packets that have none: REQUEST, REVALIDATE and UPTODATE.
     pub const NO_ZXID: Zxid = Zxid(u64::MAX);
 
-    /// A packet without identities, as all but REQUEST are.
+    /// Creates a packet without identities, as used for every type except REQUEST.
     pub fn new(kind: PacketKind, zxid: Zxid, data: Option<Bytes>) -> QuorumPacket {
         QuorumPacket { kind, zxid, data, auth: None }
     }
 
-    /// Its data.
+    /// Returns the payload.
     ///
     /// # Errors
-    /// `NoData` if it is null.
+    /// `NoData` if the payload is null.
     pub fn require_data(&self) -> Result<Bytes, QuorumError> {
         self.data.clone().ok_or(QuorumError::NoData)
     }
 
-    /// Its bytes.
+    /// Encodes the packet.
     pub fn encode(&self) -> Bytes {
         self.to_message().into_bytes()
     }
 
-    /// The same, to be sent.
+    /// Encodes the packet as a [`Message`], without copying a large payload.
     pub fn to_message(&self) -> Message {
         let ids: usize = self.auth.iter().flatten().map(Id::encoded_len).sum();
         let mut out = Writer::with_capacity(20 + Writer::room_for(self.data.as_ref()) + ids);
@@ -156,18 +156,18 @@ impl QuorumPacket {
         out.into_message()
     }
 
-    /// Takes the next packet off; `None` until all of it is there.
+    /// Decodes the next packet from `buffer`, or returns `None` if it is incomplete.
     ///
     /// # Errors
-    /// [`QuorumError`]; the connection is useless from there on.
+    /// [`QuorumError`] if the packet is invalid. The connection must then be closed.
     pub fn decode(buffer: &mut FrameBuffer) -> Result<Option<QuorumPacket>, QuorumError> {
         QuorumPacket::decode_within(buffer, QUORUM_PACKET_MAX)
     }
 
-    /// The same for packets of at most `max` bytes.
+    /// Decodes the next packet like [`QuorumPacket::decode`], with a size limit of `max` bytes.
     ///
     /// # Errors
-    /// [`QuorumError`]; the connection is useless from there on.
+    /// [`QuorumError`] if the packet is invalid. The connection must then be closed.
     pub fn decode_within(
         buffer: &mut FrameBuffer,
         max: usize,
@@ -185,23 +185,23 @@ impl QuorumPacket {
         }))
     }
 
-    /// Discards the next packet, whatever its type. Returns false until all of it is there.
+    /// Discards the next packet, whatever its type. Returns false if it is incomplete.
     ///
     /// # Errors
-    /// [`QuorumError`]; the connection is useless from there on.
+    /// [`QuorumError`] if a length is invalid. The connection must then be closed.
     pub fn skip(buffer: &mut FrameBuffer, max: usize) -> Result<bool, QuorumError> {
         Ok(packet_len(buffer.peek(), max)?.map(|length| buffer.take(length)).is_some())
     }
 
-    /// The type and zxid of the next packet, before it is decoded.
+    /// Returns the type and zxid of the next packet without consuming it.
     pub fn peek_header(buffer: &FrameBuffer) -> Option<(i32, Zxid)> {
         let zxid = buffer.peek().get(4..)?.first_chunk::<8>()?;
         Some((int_at(buffer.peek(), 0)?, Zxid(u64::from_be_bytes(*zxid))))
     }
 }
 
-/// The length of the packet at the start of `bytes`; `None` until it is certain. Looks only at
-/// lengths, so that asking again for each chunk of a large packet costs little.
+/// Returns the length of the first packet in `bytes`, or `None` if it is incomplete. Reads only the
+/// length fields, so that calling it for every chunk of a large packet is cheap.
 fn packet_len(bytes: &[u8], max: usize) -> Result<Option<usize>, QuorumError> {
     let field_end = |start| match field_end(bytes, start)? {
         Some(end) if end > max => Err(QuorumError::TooLong { length: end, max }),
@@ -229,8 +229,8 @@ fn packet_len(bytes: &[u8], max: usize) -> Result<Option<usize>, QuorumError> {
     Ok((bytes.len() >= end).then_some(end))
 }
 
-/// Where the buffer or text that begins at `start` ends, which may be after the last byte; `None`
-/// if its length is not there yet.
+/// Returns the end offset of the buffer or string at `start`, which may be past the end of `bytes`.
+/// Returns `None` if its length prefix is incomplete.
 fn field_end(bytes: &[u8], start: usize) -> Result<Option<usize>, JuteError> {
     let Some(length) = int_at(bytes, start) else { return Ok(None) };
     let max = JUTE_MAX_BUFFER_PEER;
@@ -248,19 +248,19 @@ fn int_at(bytes: &[u8], offset: usize) -> Option<i32> {
     bytes.get(offset..)?.first_chunk::<4>().map(|raw| i32::from_be_bytes(*raw))
 }
 
-/// The data of FOLLOWERINFO and OBSERVERINFO.
+/// The payload of FOLLOWERINFO and OBSERVERINFO.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Hash)]
 pub struct LearnerInfo {
-    /// Who it is.
+    /// The learner's server id.
     pub sid: ServerId,
-    /// [`PROTOCOL_VERSION`]; 1 if a short form left it out.
+    /// The learner's [`PROTOCOL_VERSION`], or 1 if an old learner omitted it.
     pub protocol_version: i32,
-    /// The version of its configuration; 0 if a short form left it out.
+    /// The version of the learner's configuration, or 0 if an old learner omitted it.
     pub config_version: i64,
 }
 
 impl LearnerInfo {
-    /// The data, in its full form of 20 bytes.
+    /// Encodes the payload in its full 20-byte form.
     pub fn encode(&self) -> Bytes {
         let mut out = Writer::with_capacity(20);
         out.long(self.sid.0);
@@ -269,10 +269,10 @@ impl LearnerInfo {
         out.finish()
     }
 
-    /// Reads the data, also the short forms of old learners: 8 bytes, 12 bytes.
+    /// Decodes the payload, including the 8-byte and 12-byte forms of old learners.
     ///
     /// # Errors
-    /// If it is shorter than 8 bytes.
+    /// `Malformed` if the payload is shorter than 8 bytes.
     pub fn decode(data: Bytes) -> Result<LearnerInfo, QuorumError> {
         let mut input = Reader::new(data, JUTE_MAX_BUFFER_PEER);
         let sid = ServerId(input.long()?);
@@ -282,51 +282,51 @@ impl LearnerInfo {
     }
 }
 
-/// The data of LEADERINFO.
+/// The payload of LEADERINFO.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Hash)]
 pub struct LeaderInfo {
-    /// [`PROTOCOL_VERSION`].
+    /// The leader's [`PROTOCOL_VERSION`].
     pub protocol_version: i32,
 }
 
 impl LeaderInfo {
-    /// The data.
+    /// Encodes the payload.
     pub fn encode(&self) -> Bytes {
         let mut out = Writer::with_capacity(4);
         out.int(self.protocol_version);
         out.finish()
     }
 
-    /// Reads the data.
+    /// Decodes the payload.
     ///
     /// # Errors
-    /// If it is too short.
+    /// `Malformed` if the payload is too short.
     pub fn decode(data: Bytes) -> Result<LeaderInfo, QuorumError> {
         let mut input = Reader::new(data, JUTE_MAX_BUFFER_PEER);
         Ok(LeaderInfo { protocol_version: input.int()? })
     }
 }
 
-/// The data of ACKEPOCH.
+/// The payload of ACKEPOCH.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Hash)]
 pub struct AckEpoch {
-    /// The learner's currentEpoch; `None` (-1 on the wire) if it had accepted the new epoch
-    /// before and must not be counted.
+    /// The learner's currentEpoch; `None` (-1 on the wire) if it had already accepted the new epoch
+    /// and must not be counted.
     pub current_epoch: Option<Epoch>,
 }
 
 impl AckEpoch {
-    /// The data.
+    /// Encodes the payload.
     pub fn encode(&self) -> Bytes {
         let mut out = Writer::with_capacity(4);
         out.int(self.current_epoch.map_or(-1, |epoch| epoch.0 as i32));
         out.finish()
     }
 
-    /// Reads the data.
+    /// Decodes the payload.
     ///
     /// # Errors
-    /// If it is too short, or names no epoch.
+    /// `Malformed` if the payload is too short, or `BadEpoch` if the epoch is below -1.
     pub fn decode(data: Bytes) -> Result<AckEpoch, QuorumError> {
         let mut input = Reader::new(data, JUTE_MAX_BUFFER_PEER);
         let epoch = input.int()?;
@@ -338,15 +338,15 @@ impl AckEpoch {
     }
 }
 
-/// The data of a learner's PING: the sessions heard of since the last one. A leader's has none.
+/// The payload of a learner's PING: the sessions touched since the previous one.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Hash)]
 pub struct PingData {
-    /// Session and its timeout in ms.
+    /// The touched sessions with their timeouts in ms.
     pub touched: Vec<(SessionId, i32)>,
 }
 
 impl PingData {
-    /// The data; empty, not null, if no session was heard of.
+    /// Encodes the payload, which is empty rather than null if no session was touched.
     pub fn encode(&self) -> Bytes {
         let mut out = Writer::with_capacity(12 * self.touched.len());
         for (session, timeout_ms) in &self.touched {
@@ -356,10 +356,10 @@ impl PingData {
         out.finish()
     }
 
-    /// Reads the data.
+    /// Decodes the payload.
     ///
     /// # Errors
-    /// If it is not a whole number of pairs.
+    /// `BadPing` if the length is not a multiple of the entry size.
     pub fn decode(data: Bytes) -> Result<PingData, QuorumError> {
         let length = data.len();
         if !length.is_multiple_of(12) {
@@ -374,17 +374,17 @@ impl PingData {
     }
 }
 
-/// The data of a learner's REVALIDATE: a client wants to go on with this session.
+/// The payload of a learner's REVALIDATE, sent when a client resumes a session.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Hash)]
 pub struct RevalidateRequest {
-    /// The session.
+    /// The session id.
     pub session: SessionId,
-    /// Its timeout in ms, negotiated anew.
+    /// The renegotiated session timeout, in ms.
     pub timeout_ms: i32,
 }
 
 impl RevalidateRequest {
-    /// The data.
+    /// Encodes the payload.
     pub fn encode(&self) -> Bytes {
         let mut out = Writer::with_capacity(12);
         out.long(self.session.0);
@@ -392,27 +392,27 @@ impl RevalidateRequest {
         out.finish()
     }
 
-    /// Reads the data.
+    /// Decodes the payload.
     ///
     /// # Errors
-    /// If it is too short.
+    /// `Malformed` if the payload is too short.
     pub fn decode(data: Bytes) -> Result<RevalidateRequest, QuorumError> {
         let mut input = Reader::new(data, JUTE_MAX_BUFFER_PEER);
         Ok(RevalidateRequest { session: SessionId(input.long()?), timeout_ms: input.int()? })
     }
 }
 
-/// The data of a leader's REVALIDATE: the answer.
+/// The payload of the leader's reply to REVALIDATE.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Hash)]
 pub struct RevalidateReply {
-    /// The session.
+    /// The session id.
     pub session: SessionId,
-    /// Whether it lives.
+    /// Whether the session is still valid.
     pub valid: bool,
 }
 
 impl RevalidateReply {
-    /// The data.
+    /// Encodes the payload.
     pub fn encode(&self) -> Bytes {
         let mut out = Writer::with_capacity(9);
         out.long(self.session.0);
@@ -420,31 +420,31 @@ impl RevalidateReply {
         out.finish()
     }
 
-    /// Reads the data.
+    /// Decodes the payload.
     ///
     /// # Errors
-    /// If it is too short.
+    /// `Malformed` if the payload is too short.
     pub fn decode(data: Bytes) -> Result<RevalidateReply, QuorumError> {
         let mut input = Reader::new(data, JUTE_MAX_BUFFER_PEER);
         Ok(RevalidateReply { session: SessionId(input.long()?), valid: input.boolean()? })
     }
 }
 
-/// The data of REQUEST: a write or sync of a learner's client.
+/// The payload of REQUEST, a write or sync that a learner forwards for a client.
 #[derive(Clone, PartialEq, Eq, Debug, Hash)]
 pub struct RequestData {
-    /// The session.
+    /// The client's session id.
     pub session: SessionId,
-    /// The request's number on the client's connection.
+    /// The client's xid for the request.
     pub cxid: Xid,
-    /// The operation; see [`super::client::OpCode`].
+    /// The opcode, see [`super::client::OpCode`].
     pub op: i32,
-    /// The request as the client sent it, without header.
+    /// The request body as the client sent it, without the header.
     pub body: Bytes,
 }
 
 impl RequestData {
-    /// The data.
+    /// Encodes the payload.
     pub fn encode(&self) -> Bytes {
         let mut out = Writer::with_capacity(16 + self.body.len());
         out.long(self.session.0);
@@ -454,10 +454,10 @@ impl RequestData {
         out.finish()
     }
 
-    /// Reads the data.
+    /// Decodes the payload.
     ///
     /// # Errors
-    /// If it is too short.
+    /// `Malformed` if the payload is too short.
     pub fn decode(data: Bytes) -> Result<RequestData, QuorumError> {
         let mut input = Reader::new(data, JUTE_MAX_BUFFER_PEER);
         Ok(RequestData {
@@ -480,7 +480,7 @@ mod tests {
     }
 
     #[test]
-    fn messages_share_much_data_and_copy_little() {
+    fn shares_large_payloads_and_copies_small_ones() {
         let shared_of = |data: &Bytes| {
             let packet = QuorumPacket::new(PacketKind::Proposal, Zxid(1), Some(data.clone()));
             let (message, mut buffer) = (packet.to_message(), FrameBuffer::default());
@@ -494,7 +494,7 @@ mod tests {
     }
 
     #[test]
-    fn bad_packets_are_refused_at_the_first_bad_field() {
+    fn rejects_packet_at_first_invalid_field() {
         let kind = QuorumPacket::decode(&mut buffer(&[0, 0, 0, 20]));
         assert_eq!(kind, Err(QuorumError::UnknownKind { kind: 20 }));
 
@@ -514,7 +514,7 @@ mod tests {
     }
 
     #[test]
-    fn learners_of_old_versions_leave_fields_out() {
+    fn decodes_short_learner_info() {
         let full = LearnerInfo { sid: ServerId(4), protocol_version: 0x1_0000, config_version: 9 };
         let data = full.encode();
         assert_eq!(data.len(), 20);
@@ -526,7 +526,7 @@ mod tests {
     }
 
     #[test]
-    fn an_epoch_accepted_before_is_minus_one() {
+    fn encodes_already_accepted_epoch_as_minus_one() {
         assert_eq!(AckEpoch { current_epoch: None }.encode(), [0xff; 4][..]);
         let negative = AckEpoch::decode(Bytes::from_static(&[0xff, 0xff, 0xff, 0xfe]));
         assert_eq!(negative, Err(QuorumError::BadEpoch { epoch: -2 }));

@@ -1,4 +1,4 @@
-//! The packets in which servers exchange the tokens of SASL, on both ports between them.
+//! The packets that carry SASL tokens between servers, on the quorum and election ports.
 //!
 //! Source: `QuorumAuthPacket` in `zookeeper.jute`; `QuorumAuth`.
 
@@ -7,50 +7,50 @@ use bytes::{Buf, Bytes};
 use super::frame::FrameBuffer;
 use super::jute::Writer;
 
-/// What each packet begins with, and no notification or packet of a learner does.
+/// The magic number that distinguishes an auth packet from notifications and quorum packets.
 const MAGIC: i64 = 0x5f24_3501_3501_edcc;
-/// Magic number, status, and the length of the token.
+/// The size of the header: magic number, status and token length.
 const HEAD_LEN: usize = 16;
-/// The longest token of DIGEST-MD5, in bytes (RFC 2831, section 2.1.2).
+/// The maximum size of a DIGEST-MD5 token, in bytes (RFC 2831, section 2.1.2).
 pub const TOKEN_LEN_MAX: usize = 4096;
 
 wire_enum! {
-    /// How far an exchange is.
+    /// The status of a SASL exchange.
     AuthStatus {
-        /// An answer is expected.
+        /// The sender expects a response.
         InProgress = 0,
-        /// The caller has proved who it is.
+        /// Authentication succeeded.
         Success = 1,
-        /// It has not.
+        /// Authentication failed.
         Error = -1,
     }
 }
 
-/// One step of an exchange. No length before it.
+/// One step of a SASL exchange. It has no length prefix.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct QuorumAuthPacket {
-    /// How far the exchange is.
+    /// The status of the exchange.
     pub status: AuthStatus,
-    /// The token of SASL.
+    /// The SASL token.
     pub token: Bytes,
 }
 
-/// Why bytes are no such packet.
+/// An error from decoding an auth packet.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, thiserror::Error)]
 pub enum AuthPacketError {
-    /// They are something else.
-    #[error("it goes on without SASL")]
+    /// The input does not start with the magic number.
+    #[error("the peer did not start SASL authentication")]
     NoMagic,
-    /// A status that does not exist.
-    #[error("a packet of SASL with the status {0}")]
+    /// The status is unknown.
+    #[error("invalid SASL packet status {0}")]
     BadStatus(i32),
     /// The length of the token is out of range.
-    #[error("a token of {0} bytes, at most {TOKEN_LEN_MAX}")]
+    #[error("invalid SASL token length {0} (maximum {TOKEN_LEN_MAX})")]
     BadLength(i32),
 }
 
 impl QuorumAuthPacket {
-    /// Its bytes.
+    /// Encodes the packet.
     pub fn encode(&self) -> Bytes {
         let mut out = Writer::with_capacity(HEAD_LEN + self.token.len());
         out.long(MAGIC);
@@ -59,10 +59,10 @@ impl QuorumAuthPacket {
         out.finish()
     }
 
-    /// Takes the next packet off; `None` until all of it is there.
+    /// Decodes the next packet from `buffer`, or returns `None` if it is incomplete.
     ///
     /// # Errors
-    /// [`AuthPacketError`]; nothing is taken off then.
+    /// [`AuthPacketError`] if the header is invalid. The buffer is then left unchanged.
     pub fn decode(buffer: &mut FrameBuffer) -> Result<Option<QuorumAuthPacket>, AuthPacketError> {
         if buffer.peek().iter().zip(MAGIC.to_be_bytes()).any(|(given, magic)| *given != magic) {
             return Err(AuthPacketError::NoMagic);
@@ -74,7 +74,7 @@ impl QuorumAuthPacket {
         let status = AuthStatus::from_wire(status).ok_or(AuthPacketError::BadStatus(status))?;
         let token_len = match usize::try_from(length) {
             Ok(length @ ..=TOKEN_LEN_MAX) => length,
-            // Jute's null.
+            // Jute encodes null as length -1.
             Err(_) if length == -1 => 0,
             Ok(_) | Err(_) => return Err(AuthPacketError::BadLength(length)),
         };

@@ -1,4 +1,4 @@
-//! Records that several protocols share: identities, access lists, the stat of a znode.
+//! Records shared by several protocols: identities, ACLs and a znode's `Stat`.
 //!
 //! Source: `zookeeper.jute`, module `org.apache.zookeeper.data`.
 
@@ -8,39 +8,39 @@ use super::jute::{JuteError, Reader, Writer};
 use crate::txn::{Acl, Id};
 use crate::types::{SessionId, WallMs, Zxid};
 
-/// What a client is told of a znode besides its data; 68 bytes.
+/// A znode's metadata as clients see it.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Stat {
-    /// The transaction that made it.
+    /// The zxid that created the znode.
     pub czxid: Zxid,
-    /// The last transaction that changed its data.
+    /// The zxid that last modified the data.
     pub mzxid: Zxid,
-    /// When it was made.
+    /// The creation time.
     pub ctime: WallMs,
-    /// When its data last changed.
+    /// The time of the last data modification.
     pub mtime: WallMs,
-    /// Changes of its data.
+    /// The number of changes to the data.
     pub version: i32,
-    /// Creates and deletes of its children.
+    /// The number of children created and deleted.
     pub cversion: i32,
-    /// Changes of its access list.
+    /// The number of changes to the ACL.
     pub aversion: i32,
-    /// The session it goes with; 0 if none.
+    /// The owning session if the znode is ephemeral, otherwise 0.
     pub ephemeral_owner: SessionId,
-    /// Bytes of its data; 0 for null.
+    /// The length of the data in bytes, or 0 for null.
     pub data_length: i32,
-    /// Its children.
+    /// The number of children.
     pub num_children: i32,
-    /// The last transaction that made or removed a child.
+    /// The zxid that last created or deleted a child.
     pub pzxid: Zxid,
 }
 
 impl Stat {
-    /// Its length in bytes.
+    /// The encoded size in bytes.
     pub const LEN: usize = 68;
 
-    /// Appends it.
+    /// Writes the stat to `out`.
     pub fn write(&self, out: &mut Writer) {
         out.long(self.czxid.to_wire());
         out.long(self.mzxid.to_wire());
@@ -55,10 +55,10 @@ impl Stat {
         out.long(self.pzxid.to_wire());
     }
 
-    /// Takes one off.
+    /// Reads a stat from `input`.
     ///
     /// # Errors
-    /// `Short`.
+    /// `Short` if the input is truncated.
     pub fn read(input: &mut Reader) -> Result<Stat, JuteError> {
         Ok(Stat {
             czxid: Zxid::from_wire(input.long()?),
@@ -77,64 +77,64 @@ impl Stat {
 }
 
 impl Id {
-    /// The fewest bytes one takes.
+    /// The minimum encoded size in bytes.
     pub const LEN_MIN: usize = 8;
 
-    /// How many bytes it takes.
+    /// Returns the encoded size in bytes.
     pub fn encoded_len(&self) -> usize {
         Id::LEN_MIN + self.scheme.len() + self.id.len()
     }
 
-    /// Appends it.
+    /// Writes the identity to `out`.
     pub fn write(&self, out: &mut Writer) {
         out.ustring(&self.scheme);
         out.ustring(&self.id);
     }
 
-    /// Takes one off.
+    /// Reads an identity from `input`.
     ///
     /// # Errors
-    /// Those of [`Reader::java_string`].
+    /// Any error of [`Reader::java_string`].
     pub fn read(input: &mut Reader) -> Result<Id, JuteError> {
-        // Both may be null: an identity without a scheme is one of no scheme, which access lists
-        // refuse, and kazoo sends null for an empty name, as in its `CREATOR_ALL_ACL`.
+        // Treat null as empty. ACL validation rejects an empty scheme, and kazoo sends null for an
+        // empty id, as in its `CREATOR_ALL_ACL`.
         let scheme = input.java_string()?.as_deref().unwrap_or_default().into();
         Ok(Id { scheme, id: input.java_string()?.as_deref().unwrap_or_default().into() })
     }
 }
 
 impl Acl {
-    /// The fewest bytes one takes.
+    /// The minimum encoded size in bytes.
     pub const LEN_MIN: usize = 4 + Id::LEN_MIN;
 
-    /// How many bytes a list takes, without its length.
+    /// Returns the encoded size of an ACL, excluding its count.
     pub fn list_len(list: &[Acl]) -> usize {
         list.iter().map(|acl| 4 + acl.id.encoded_len()).sum()
     }
 
-    /// Appends it.
+    /// Writes the ACL entry to `out`.
     pub fn write(&self, out: &mut Writer) {
         out.int(self.perms);
         self.id.write(out);
     }
 
-    /// Takes one off.
+    /// Reads an ACL entry from `input`.
     ///
     /// # Errors
-    /// Those of [`Reader::java_string`].
+    /// Any error of [`Reader::java_string`].
     pub fn read(input: &mut Reader) -> Result<Acl, JuteError> {
         Ok(Acl { perms: input.int()?, id: Id::read(input)? })
     }
 
-    /// Appends a list.
+    /// Writes a list of ACL entries to `out`.
     pub fn write_list(list: &[Acl], out: &mut Writer) {
         out.vector(list, |out, acl| acl.write(out));
     }
 
-    /// Takes a list off. A null list is an empty one: ZooKeeper treats both alike.
+    /// Reads a list of ACL entries. As in ZooKeeper, null is treated as empty.
     ///
     /// # Errors
-    /// Those of [`Reader::vector`] and [`Reader::java_string`].
+    /// Any error of [`Reader::vector`] or [`Reader::java_string`].
     pub fn read_list(input: &mut Reader) -> Result<Vec<Acl>, JuteError> {
         Ok(input.vector(Acl::LEN_MIN, Acl::read)?.unwrap_or_default())
     }

@@ -1,9 +1,9 @@
-//! Transactions as bytes: what the log holds and a PROPOSAL carries.
+//! The encoding of transactions, as stored in the log and sent in a PROPOSAL.
 //!
-//! A header, the transaction's record and, since 3.6, the digest of the tree after it. Bytes that
-//! follow and are not known here stay in [`LogRecord::encoded`], which is what travels.
-//! Not here: the log's file format (see [`crate::storage::txnlog`]).
-//! Source: `SerializeUtils.deserializeTxn`; `zookeeper.jute`, module `org.apache.zookeeper.txn`.
+//! A transaction consists of a header, a body and, since 3.6, the digest of the resulting tree.
+//! Unknown trailing bytes are preserved in [`LogRecord::encoded`], which is what servers forward.
+//! See [`crate::storage::txnlog`] for the log's file format. Source:
+//! `SerializeUtils.deserializeTxn`; `zookeeper.jute`, module `org.apache.zookeeper.txn`.
 
 use alloc::vec::Vec;
 use bytes::Bytes;
@@ -14,41 +14,41 @@ use crate::limits::JUTE_MAX_BUFFER_PEER;
 use crate::txn::{Acl, CreateKind, CreateTxn, LogRecord, Txn, TxnHeader};
 use crate::types::{Path, SessionId, WallMs, Xid, Zxid};
 
-/// The version of the digest's algorithm; digests of other versions are not compared.
+/// The version of the digest algorithm. Digests of other versions are ignored.
 pub const DIGEST_VERSION: i32 = 2;
-/// A header with the type, in bytes.
+/// The size of the header including the type, in bytes.
 const HEADER_LEN: usize = 32;
-/// A digest with its version, in bytes.
+/// The size of the digest including its version, in bytes.
 const DIGEST_LEN: usize = 12;
 
-/// Why bytes are no transaction.
+/// An error from decoding a transaction.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Hash, thiserror::Error)]
 #[non_exhaustive]
 pub enum TxnError {
-    /// The bytes do not parse.
+    /// The transaction is malformed.
     #[error("transaction does not parse: {0}")]
     Malformed(#[from] JuteError),
-    /// There is no such type of transaction.
+    /// The transaction type is unknown.
     #[error("transaction of type {op}")]
     UnknownType {
-        /// The type.
+        /// The unknown type.
         op: i32,
     },
-    /// The end of a session removes a znode without a path.
+    /// A closeSession transaction lists an empty path.
     #[error("an empty path in the end of a session")]
     EmptyPath,
-    /// A multi holds a transaction of a type that none may hold.
+    /// A multi contains a transaction type that is not allowed there.
     #[error("transaction of type {op} in a multi")]
     BadPart {
-        /// The type.
+        /// The invalid type.
         op: i32,
     },
 }
 
-/// The bytes of a transaction.
+/// Encodes a transaction.
 ///
 /// # Panics
-/// If a multi holds a part that none may hold.
+/// If a multi contains an operation that is not allowed there.
 pub fn encode(header: &TxnHeader, txn: &Txn, digest: Option<u64>) -> Bytes {
     let room = match txn {
         Txn::SetData { path, data, .. } | Txn::Create(CreateTxn { path, data, .. }) => {
@@ -70,7 +70,7 @@ pub fn encode(header: &TxnHeader, txn: &Txn, digest: Option<u64>) -> Bytes {
     out.finish()
 }
 
-/// The length of [`encode`]'s result with a digest, without encoding anything.
+/// Returns the length of [`encode`]'s result with a digest, without encoding anything.
 pub fn encoded_len(txn: &Txn) -> usize {
     HEADER_LEN + body_len(txn) + DIGEST_LEN
 }
@@ -99,7 +99,7 @@ fn body_len(txn: &Txn) -> usize {
     }
 }
 
-/// If `encoded` is a multi with `create2` parts, the same bytes with `create` as their type.
+/// Rewrites the `create2` operations of a multi as `create`. Returns `None` if there are none.
 ///
 /// Both types have the same record and effect. ZooKeeper before 3.8.2 silently stops applying a
 /// multi at a `create2` part (ZOOKEEPER-4026).
@@ -120,19 +120,19 @@ pub fn without_create2_parts(encoded: &Bytes) -> Option<Bytes> {
     patched.map(Bytes::from)
 }
 
-/// Encodes a transaction and keeps its bytes with it.
+/// Encodes a transaction and returns it together with its bytes.
 ///
 /// # Panics
-/// If a multi holds a part that none may hold.
+/// If a multi contains an operation that is not allowed there.
 pub fn record(header: TxnHeader, txn: Txn, digest: Option<u64>) -> LogRecord {
     let encoded = encode(&header, &txn, digest);
     LogRecord { header, txn, digest, encoded }
 }
 
-/// Reads a transaction; its buffers share the memory of `bytes`.
+/// Decodes a transaction. Its buffers share the memory of `bytes`.
 ///
 /// # Errors
-/// [`TxnError`].
+/// [`TxnError`] if the transaction is malformed or has an unknown type.
 pub fn decode(bytes: Bytes) -> Result<LogRecord, TxnError> {
     let mut input = Reader::new(bytes.clone(), JUTE_MAX_BUFFER_PEER);
     let session = SessionId(input.long()?);
@@ -147,7 +147,7 @@ pub fn decode(bytes: Bytes) -> Result<LogRecord, TxnError> {
 }
 
 impl Txn {
-    /// Its type on the wire.
+    /// Returns the transaction's opcode.
     pub fn op(&self) -> OpCode {
         match self {
             Txn::CreateSession { .. } => OpCode::CreateSession,
@@ -169,7 +169,7 @@ impl Txn {
         }
     }
 
-    /// True if a multi may hold it.
+    /// Returns whether this transaction is allowed inside a multi.
     pub fn is_multi_part(&self) -> bool {
         may_be_part(self.op())
     }
@@ -292,9 +292,10 @@ fn read_create(kind: CreateKind, input: &mut Reader) -> Result<CreateTxn, JuteEr
     Ok(CreateTxn { path, data, acl, kind, ephemeral, parent_cversion })
 }
 
-/// The znodes that go with a session. Before 3.6, and with `closeSessionTxn.enabled=false`, the
-/// record is absent; what follows then is nothing or a digest. A digest cannot be a list: its
-/// version 2 would be the count, and two paths take more than its 8 bytes, as none is empty.
+/// Reads the ephemeral paths of a closeSession. Before 3.6, and with
+/// `closeSessionTxn.enabled=false`, the list is absent and only a digest may follow. A digest
+/// cannot be mistaken for a list: its version 2 would be the count, and two nonempty paths need
+/// more than its 8 bytes.
 fn read_closed_paths(input: &mut Reader) -> Result<Option<Vec<Path>>, TxnError> {
     if input.remaining() == 0 {
         return Ok(None);
@@ -311,7 +312,7 @@ fn read_closed_paths(input: &mut Reader) -> Result<Option<Vec<Path>>, TxnError> 
 }
 
 fn read_multi(input: &mut Reader) -> Result<Vec<Txn>, TxnError> {
-    // The parts are read in two steps, so that the depth of nesting is 1 whatever they claim.
+    // Check each operation's type before decoding it, so that input cannot cause deep recursion.
     let parts = input.vector(8, |input| {
         let op = input.int()?;
         let offset = input.offset();
@@ -342,7 +343,7 @@ fn may_be_part(op: OpCode) -> bool {
     )
 }
 
-/// The digest, if one of the known version is there.
+/// Reads the digest, if it is present and has the known version.
 fn read_digest(input: &mut Reader) -> Result<Option<u64>, JuteError> {
     if input.remaining() < DIGEST_LEN {
         return Ok(None);
@@ -370,9 +371,9 @@ mod tests {
     }
 
     #[test]
-    fn a_create_from_before_3_4_has_no_parent_cversion() {
+    fn decodes_pre_3_4_create_without_parent_cversion() {
         let now = encode(&HEADER, &Txn::Create(create(3)), None);
-        let record = decode(now.slice(..now.len() - 4)).expect("it is a CreateTxnV0");
+        let record = decode(now.slice(..now.len() - 4)).expect("valid CreateTxnV0");
         assert_eq!(record.txn, Txn::Create(create(-1)));
         assert_eq!(record.encoded, now[..now.len() - 4]);
         let cut = decode(now.slice(..now.len() - 1));
@@ -380,41 +381,41 @@ mod tests {
     }
 
     #[test]
-    fn a_close_session_may_have_no_record() {
+    fn decodes_close_session_without_paths() {
         let bare = encode(&HEADER, &Txn::CloseSession { paths: None }, None);
         assert_eq!(bare.len(), HEADER_LEN);
         for digest in [None, Some(0), Some(u64::MAX)] {
             let encoded = encode(&HEADER, &Txn::CloseSession { paths: None }, digest);
-            let record = decode(encoded).expect("it has a header");
+            let record = decode(encoded).expect("valid transaction");
             assert_eq!((record.txn, record.digest), (Txn::CloseSession { paths: None }, digest));
         }
     }
 
     #[test]
-    fn a_session_ends_with_no_empty_path() {
-        // Two of them would be read as a digest if nothing followed.
+    fn rejects_empty_path_in_close_session() {
+        // Two empty paths would be indistinguishable from a digest.
         let mut bytes = encode(&HEADER, &Txn::CloseSession { paths: None }, None).to_vec();
         bytes.extend([0, 0, 0, 2, 0, 0, 0, 0, 0, 0, 0, 0, 0]);
         assert_eq!(decode(Bytes::from(bytes)), Err(TxnError::EmptyPath));
     }
 
     #[test]
-    fn a_digest_of_another_version_is_kept_but_not_compared() {
+    fn preserves_but_ignores_unknown_digest_version() {
         let mut bytes = encode(&HEADER, &Txn::Error(-101), Some(9)).to_vec();
         bytes[HEADER_LEN + 7] = 3;
-        let record = decode(Bytes::from(bytes.clone())).expect("only the version differs");
+        let record = decode(Bytes::from(bytes.clone())).expect("valid transaction");
         assert_eq!((record.digest, record.encoded), (None, Bytes::from(bytes)));
     }
 
     #[test]
-    fn a_multi_holds_no_multi() {
+    fn rejects_nested_multi() {
         let mut bytes = encode(&HEADER, &Txn::Multi(alloc::vec![Txn::Error(0)]), None).to_vec();
         bytes[HEADER_LEN + 4..HEADER_LEN + 8].copy_from_slice(&14_i32.to_be_bytes());
         assert_eq!(decode(Bytes::from(bytes)), Err(TxnError::BadPart { op: 14 }));
     }
 
     #[test]
-    fn an_unknown_type_is_an_error() {
+    fn rejects_unknown_type() {
         let mut bytes = encode(&HEADER, &Txn::Error(0), None).to_vec();
         bytes[HEADER_LEN - 4..HEADER_LEN].copy_from_slice(&99_i32.to_be_bytes());
         assert_eq!(decode(Bytes::from(bytes)), Err(TxnError::UnknownType { op: 99 }));

@@ -1,169 +1,169 @@
-//! The numbers of the client protocol: operations, errors, kinds of znodes and of events.
+//! The constants of the client protocol: opcodes, error codes, create modes and event types.
 //!
 //! Source: `ZooDefs.OpCode`, `KeeperException.Code`, `CreateMode`, `Watcher.Event`.
 
 wire_enum! {
-    /// What a request asks for and what a transaction does.
+    /// The type of a request or transaction.
     OpCode {
-        /// Only a transaction: a write failed.
+        /// A failed write. Used only in transactions.
         Error = -1,
-        /// Internal: a session begins.
+        /// Creates a session. Used only between servers.
         CreateSession = -10,
-        /// A session ends.
+        /// Closes a session.
         CloseSession = -11,
-        /// A znode is made; the reply is its path.
+        /// Creates a znode and returns its path.
         Create = 1,
-        /// A znode goes.
+        /// Deletes a znode.
         Delete = 2,
-        /// The stat of a znode, if it is there.
+        /// Returns a znode's stat, if it exists.
         Exists = 3,
-        /// Data and stat.
+        /// Returns a znode's data and stat.
         GetData = 4,
-        /// Data changes.
+        /// Sets a znode's data.
         SetData = 5,
-        /// Access list and stat.
+        /// Returns a znode's ACL and stat.
         GetAcl = 6,
-        /// The access list changes.
+        /// Sets a znode's ACL.
         SetAcl = 7,
-        /// The names of the children.
+        /// Returns the names of a znode's children.
         GetChildren = 8,
-        /// Wait until all that was committed so far is applied here.
+        /// Waits until the server has applied all transactions committed so far.
         Sync = 9,
-        /// A sign of life.
+        /// A heartbeat that keeps the session alive.
         Ping = 11,
-        /// The names of the children, and the stat.
+        /// Returns the names of a znode's children and its stat.
         GetChildren2 = 12,
-        /// A version is checked; only inside a multi.
+        /// Checks a znode's version. Valid only inside a multi.
         Check = 13,
-        /// Several writes as one.
+        /// Executes several writes atomically.
         Multi = 14,
-        /// A znode is made; the reply is path and stat.
+        /// Creates a znode and returns its path and stat.
         Create2 = 15,
-        /// The ensemble changes.
+        /// Changes the ensemble's configuration.
         Reconfig = 16,
-        /// Is there such a watch?
+        /// Checks whether a watch exists.
         CheckWatches = 17,
-        /// A watch goes.
+        /// Removes watches.
         RemoveWatches = 18,
-        /// A container znode is made.
+        /// Creates a container znode.
         CreateContainer = 19,
-        /// Only a transaction: a container or TTL znode is reaped.
+        /// Reaps a container or TTL znode. Used only in transactions.
         DeleteContainer = 20,
-        /// A TTL znode is made.
+        /// Creates a TTL znode.
         CreateTtl = 21,
-        /// Several reads in one.
+        /// Executes several reads in one request.
         MultiRead = 22,
-        /// Credentials.
+        /// Adds credentials to the connection.
         Auth = 100,
-        /// Watches are set again after a reconnect.
+        /// Restores watches after a reconnect.
         SetWatches = 101,
-        /// A step of SASL.
+        /// One step of a SASL exchange.
         Sasl = 102,
-        /// The ephemeral znodes of a session.
+        /// Returns the session's ephemeral znodes.
         GetEphemerals = 103,
-        /// The number of all descendants.
+        /// Returns the number of descendants of a znode.
         GetAllChildrenNumber = 104,
-        /// As `SetWatches`, persistent watches too.
+        /// Restores watches after a reconnect, including persistent ones.
         SetWatches2 = 105,
-        /// A persistent watch.
+        /// Sets a persistent watch.
         AddWatch = 106,
-        /// The identities of a connection.
+        /// Returns the connection's authenticated identities.
         WhoAmI = 107,
     }
 }
 
 wire_enum! {
-    /// Why a request failed.
+    /// The result code of a request.
     ErrorCode {
-        /// It did not fail.
+        /// The request succeeded.
         Ok = 0,
-        /// The server failed.
+        /// An internal server error occurred.
         SystemError = -1,
-        /// A part of a multi after the one that failed.
+        /// The operation was skipped because an earlier one in the multi failed.
         RuntimeInconsistency = -2,
-        /// Data is not as it must be.
+        /// A data inconsistency was found.
         DataInconsistency = -3,
         /// The connection was lost.
         ConnectionLoss = -4,
-        /// The request's bytes do not parse.
+        /// The request or reply could not be serialized or parsed.
         MarshallingError = -5,
-        /// No such operation.
+        /// The operation is not implemented.
         Unimplemented = -6,
-        /// It took too long.
+        /// The operation timed out.
         OperationTimeout = -7,
-        /// An argument is not allowed.
+        /// An argument is invalid.
         BadArguments = -8,
-        /// No such session.
+        /// The session is unknown.
         UnknownSession = -12,
-        /// The new ensemble has no quorum that is connected and in sync.
+        /// No quorum of the new configuration is connected and synchronized.
         NewConfigNoQuorum = -13,
-        /// Another reconfiguration is under way.
+        /// Another reconfiguration is in progress.
         ReconfigInProgress = -14,
-        /// Errors below this one are the caller's.
+        /// Marks the start of the API errors: all lower codes are caused by the client.
         ApiError = -100,
-        /// No such znode.
+        /// The znode does not exist.
         NoNode = -101,
-        /// Not allowed.
+        /// The ACL does not permit the operation.
         NoAuth = -102,
-        /// The version is another one.
+        /// The znode's version does not match the expected version.
         BadVersion = -103,
-        /// Ephemeral znodes have no children.
+        /// Ephemeral znodes cannot have children.
         NoChildrenForEphemerals = -108,
-        /// The znode is already there.
+        /// The znode already exists.
         NodeExists = -110,
         /// The znode has children.
         NotEmpty = -111,
         /// The session has expired.
         SessionExpired = -112,
-        /// A client's own: a bad callback.
+        /// The callback is invalid. Raised only by clients.
         InvalidCallback = -113,
-        /// The access list is empty or not valid.
+        /// The ACL is empty or invalid.
         InvalidAcl = -114,
-        /// The credentials were refused.
+        /// Authentication failed.
         AuthFailed = -115,
-        /// The session is on another server now.
+        /// The session has moved to another server.
         SessionMoved = -118,
-        /// The server only reads.
+        /// A write was sent to a server in read-only mode.
         NotReadOnly = -119,
-        /// A local session has no ephemeral znodes.
+        /// A local session cannot create ephemeral znodes.
         EphemeralOnLocalSession = -120,
-        /// No such watch.
+        /// The watch does not exist.
         NoWatcher = -121,
-        /// A client's own: the answer took too long.
+        /// The request timed out. Raised only by clients.
         RequestTimeout = -122,
-        /// Reconfiguration is switched off.
+        /// Dynamic reconfiguration is disabled.
         ReconfigDisabled = -123,
-        /// The session was closed for want of SASL.
+        /// The session was closed because the server requires SASL authentication.
         SessionClosedRequireSaslAuth = -124,
-        /// A quota is exceeded.
+        /// The request would exceed a hard quota.
         QuotaExceeded = -125,
-        /// The server is too busy.
+        /// The request was throttled because the server is overloaded.
         ThrottledOp = -127,
     }
 }
 
 wire_enum! {
-    /// Which kind of znode is made: the flags of a create.
+    /// The kind of znode to create, as encoded in the request's flags.
     CreateMode {
-        /// It stays.
+        /// A znode that exists until it is deleted.
         Persistent = 0,
-        /// It goes with its session.
+        /// A znode that is deleted when its session ends.
         Ephemeral = 1,
-        /// It stays; the server adds a number to its name.
+        /// A persistent znode with a sequence number appended to its name.
         PersistentSequential = 2,
-        /// It goes with its session; the server adds a number to its name.
+        /// An ephemeral znode with a sequence number appended to its name.
         EphemeralSequential = 3,
-        /// It goes when its last child has gone.
+        /// A znode that is deleted after its last child is deleted.
         Container = 4,
-        /// It goes when unchanged for some time.
+        /// A znode that is deleted when it is childless and unmodified for its TTL.
         PersistentWithTtl = 5,
-        /// As that; the server adds a number to its name.
+        /// A TTL znode with a sequence number appended to its name.
         PersistentSequentialWithTtl = 6,
     }
 }
 
 impl OpCode {
-    /// Whether a client's request of this kind goes through the leader and takes a zxid.
+    /// Returns whether a request of this type goes through the leader and is assigned a zxid.
     pub const fn is_write(self) -> bool {
         match self {
             OpCode::Create
@@ -203,17 +203,17 @@ impl OpCode {
 }
 
 impl CreateMode {
-    /// True if it goes with its session.
+    /// Returns whether the znode is deleted when its session ends.
     pub const fn is_ephemeral(self) -> bool {
         matches!(self, CreateMode::Ephemeral | CreateMode::EphemeralSequential)
     }
 
-    /// True if it has a time to live.
+    /// Returns whether the znode has a TTL.
     pub const fn is_ttl(self) -> bool {
         matches!(self, CreateMode::PersistentWithTtl | CreateMode::PersistentSequentialWithTtl)
     }
 
-    /// True if the server adds a number to its name.
+    /// Returns whether the server appends a sequence number to the name.
     pub const fn is_sequential(self) -> bool {
         matches!(
             self,
@@ -225,39 +225,39 @@ impl CreateMode {
 }
 
 wire_enum! {
-    /// What a watch event tells.
+    /// The type of a watch event.
     EventType {
-        /// Nothing of a znode; a client's own.
+        /// A connection state change. Generated only by clients.
         None = -1,
-        /// The znode was made.
+        /// The znode was created.
         NodeCreated = 1,
-        /// The znode has gone.
+        /// The znode was deleted.
         NodeDeleted = 2,
-        /// Its data changed.
+        /// The znode's data changed.
         NodeDataChanged = 3,
-        /// A child was made or has gone.
+        /// A child was created or deleted.
         NodeChildrenChanged = 4,
     }
 }
 
 wire_enum! {
-    /// What a watch of addWatch tells; both kinds stay.
+    /// The mode of a persistent watch set by addWatch.
     AddWatchMode {
-        /// What data and child watches tell.
+        /// Fires on the data and child events of the znode.
         Persistent = 0,
-        /// What data watches tell, of the znode and of everything below it.
+        /// Fires on the data events of the znode and its descendants.
         PersistentRecursive = 1,
     }
 }
 
 wire_enum! {
-    /// Which watches checkWatches and removeWatches mean.
+    /// The kind of watch that checkWatches or removeWatches applies to.
     WatcherType {
         /// One-shot child watches.
         Children = 1,
         /// One-shot data watches.
         Data = 2,
-        /// All of them.
+        /// Watches of any kind.
         Any = 3,
         /// Persistent watches (since 3.9).
         Persistent = 4,

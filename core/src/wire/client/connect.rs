@@ -1,4 +1,4 @@
-//! The handshake of a client: the first frame each way.
+//! The client handshake: the first frame in each direction.
 
 use bytes::Bytes;
 
@@ -6,28 +6,28 @@ use crate::limits::JUTE_MAX_BUFFER_MAX;
 use crate::types::{SessionId, Zxid};
 use crate::wire::jute::{JuteError, Reader, Writer};
 
-/// What a client begins with.
+/// The first message that a client sends.
 #[derive(Clone, PartialEq, Eq, Debug, Hash)]
 pub struct ConnectRequest {
-    /// 0.
+    /// The protocol version, always 0.
     pub protocol_version: i32,
-    /// The last zxid the client saw; a server that has less must not take it.
+    /// The last zxid that the client has seen. A server that is further behind must reject it.
     pub last_zxid_seen: Zxid,
-    /// The session timeout it asks for, in ms.
+    /// The requested session timeout, in ms.
     pub timeout_ms: i32,
-    /// Its session; 0 for a new one.
+    /// The session to resume, or 0 for a new one.
     pub session: SessionId,
     /// The session's password.
     pub password: Option<Bytes>,
-    /// Whether a server that only reads will do; `None` from clients before 3.4.
+    /// Whether the client accepts a read-only server; `None` from clients before 3.4.
     pub read_only: Option<bool>,
 }
 
 impl ConnectRequest {
-    /// Reads one from a frame.
+    /// Decodes a connect request from a frame.
     ///
     /// # Errors
-    /// If the bytes are no such record.
+    /// [`JuteError`] if the frame is malformed.
     pub fn decode(frame: Bytes) -> Result<ConnectRequest, JuteError> {
         let mut input = Reader::new(frame, JUTE_MAX_BUFFER_MAX);
         Ok(ConnectRequest {
@@ -40,7 +40,7 @@ impl ConnectRequest {
         })
     }
 
-    /// Its frame, length included.
+    /// Encodes the request as a length-prefixed frame.
     pub fn encode(&self) -> Bytes {
         let mut out = Writer::frame(64);
         out.int(self.protocol_version);
@@ -55,26 +55,26 @@ impl ConnectRequest {
     }
 }
 
-/// What a client is answered.
+/// The server's response to a connect request.
 #[derive(Clone, PartialEq, Eq, Debug, Hash)]
 pub struct ConnectResponse {
-    /// 0.
+    /// The protocol version, always 0.
     pub protocol_version: i32,
-    /// The session timeout it gets, in ms; 0 refuses it.
+    /// The negotiated session timeout in ms, or 0 if the session is rejected.
     pub timeout_ms: i32,
-    /// Its session; 0 refuses it.
+    /// The session id, or 0 if the session is rejected.
     pub session: SessionId,
     /// The session's password.
     pub password: Option<Bytes>,
-    /// Whether this server only reads; there only if the request had its flag.
+    /// Whether the server is read-only. Present only if the request had the flag.
     pub read_only: Option<bool>,
 }
 
 impl ConnectResponse {
-    /// Reads one from a frame.
+    /// Decodes a connect response from a frame.
     ///
     /// # Errors
-    /// If the bytes are no such record.
+    /// [`JuteError`] if the frame is malformed.
     pub fn decode(frame: Bytes) -> Result<ConnectResponse, JuteError> {
         let mut input = Reader::new(frame, JUTE_MAX_BUFFER_MAX);
         Ok(ConnectResponse {
@@ -86,7 +86,7 @@ impl ConnectResponse {
         })
     }
 
-    /// Its frame, length included.
+    /// Encodes the response as a length-prefixed frame.
     pub fn encode(&self) -> Bytes {
         let mut out = Writer::frame(64);
         out.int(self.protocol_version);

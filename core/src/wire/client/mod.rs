@@ -1,9 +1,8 @@
-//! The client port: the records of the handshake, requests, replies and watch events.
+//! The client protocol's records: handshake, requests, replies and watch events.
 //!
-//! Every message is a frame: an `int` length and a record. The first one each way is the connect
-//! request and its response, without a header; then requests and replies have headers.
-//! Not here: what a request does (see [`crate::tree`]), when a reply is due, four-letter words.
-//! Source: `zookeeper.jute`, modules `org.apache.zookeeper.proto` and `data`.
+//! Every message is a frame: an `int` length followed by a record. The connect request and response
+//! have no header; all later messages do. Source: `zookeeper.jute`, modules
+//! `org.apache.zookeeper.proto` and `data`.
 
 mod codes;
 mod connect;
@@ -33,13 +32,13 @@ pub use super::records::Stat;
 
 use crate::types::Xid;
 
-/// The header of a watch event has this number.
+/// The xid of a watch event.
 pub const XID_EVENT: Xid = Xid(-1);
-/// A ping has this number, and so has its reply.
+/// The xid of a ping and its reply.
 pub const XID_PING: Xid = Xid(-2);
-/// Credentials have this number.
+/// The xid of an auth request.
 pub const XID_AUTH: Xid = Xid(-4);
-/// Watches that are set again after a reconnect have this number.
+/// The xid of a setWatches request.
 pub const XID_SET_WATCHES: Xid = Xid(-8);
-/// The state in every watch event of a server: SyncConnected.
+/// The SyncConnected state, which every watch event from a server carries.
 pub const STATE_SYNC_CONNECTED: i32 = 3;

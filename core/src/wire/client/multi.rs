@@ -1,4 +1,4 @@
-//! Multi and multiRead: several operations in one request, and what became of each.
+//! The records of multi and multiRead: a list of operations and their results.
 //!
 //! Source: Java's `MultiOperationRecord`, `MultiResponse`.
 
@@ -16,98 +16,98 @@ use crate::types::Path;
 use crate::wire::jute::{JuteError, Reader, Writer};
 use crate::wire::records::Stat;
 
-/// Before each part, and at the end: its number, whether it is the end, and an error.
+/// The size of the `MultiHeader` before each operation and at the end: type, done flag and error.
 const HEAD_LEN: usize = 9;
 
-/// One part of a multi.
+/// One operation of a multi.
 #[derive(Clone, PartialEq, Eq, Debug, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum MultiOp {
-    /// Make a znode; its result is the path.
+    /// Creates a znode and returns its path.
     Create(CreateRequest),
-    /// Make a znode; its result is path and stat.
+    /// Creates a znode and returns its path and stat.
     Create2(CreateRequest),
-    /// Remove a znode.
+    /// Deletes a znode.
     Delete(DeleteRequest),
-    /// Change data.
+    /// Sets a znode's data.
     SetData(SetDataRequest),
-    /// Check a version.
+    /// Checks a znode's version.
     Check(CheckVersionRequest),
-    /// Make a container; its result is path and stat.
+    /// Creates a container and returns its path and stat.
     CreateContainer(CreateRequest),
-    /// Make a znode with a time to live; its result is path and stat.
+    /// Creates a TTL znode and returns its path and stat.
     CreateTtl(CreateTtlRequest),
 }
 
-/// One part of a multiRead.
+/// One operation of a multiRead.
 #[derive(Clone, PartialEq, Eq, Debug, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum ReadOp {
-    /// Give data and stat.
+    /// Returns a znode's data and stat.
     GetData {
-        /// Of which znode.
+        /// The znode's path.
         path: Path,
-        /// Whether to watch it.
+        /// Whether to set a data watch.
         watch: bool,
     },
-    /// Give the names of the children.
+    /// Returns the names of a znode's children.
     GetChildren {
-        /// Of which znode.
+        /// The znode's path.
         path: Path,
-        /// Whether to watch its children.
+        /// Whether to set a child watch.
         watch: bool,
     },
 }
 
-/// What became of one part of a multi.
+/// The result of one operation of a multi.
 #[derive(Clone, PartialEq, Eq, Debug, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum MultiResult {
-    /// A create.
+    /// The result of a create.
     Create {
-        /// The path with its sequence number, if it has one.
+        /// The created path, including any sequence number.
         path: Path,
     },
-    /// A create2, or the create of a container or of a TTL znode.
+    /// The result of a create2, createContainer or createTTL.
     Create2 {
-        /// The path with its sequence number, if it has one.
+        /// The created path, including any sequence number.
         path: Path,
-        /// Its stat.
+        /// The new znode's stat.
         stat: Stat,
     },
-    /// A delete.
+    /// The result of a delete.
     Delete,
-    /// A setData.
+    /// The result of a setData.
     SetData {
-        /// The stat.
+        /// The znode's updated stat.
         stat: Stat,
     },
-    /// A check.
+    /// The result of a version check.
     Check,
-    /// The multi failed: 0 for the parts before the one that failed, its code for that one, and
-    /// `RuntimeInconsistency` for those after it.
+    /// An error code of a failed multi: 0 for the operations before the failing one, its own code
+    /// for that one, and `RuntimeInconsistency` for the rest.
     Error(i32),
 }
 
-/// What became of one part of a multiRead; one that failed fails alone.
+/// The result of one operation of a multiRead. Operations fail independently.
 #[derive(Clone, PartialEq, Eq, Debug, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum ReadResult {
-    /// A getData.
+    /// The result of a getData.
     Data {
-        /// The data; null and empty differ.
+        /// The znode's data. Null is distinct from empty.
         data: Option<Bytes>,
-        /// The stat.
+        /// The znode's stat.
         stat: Stat,
     },
-    /// A getChildren: names, not paths, in no order.
+    /// The result of a getChildren: the children's names, unordered.
     Children(Vec<Arc<str>>),
-    /// Why it failed.
+    /// The error code of a failed operation.
     Error(i32),
 }
 
 impl MultiOp {
-    /// Its operation.
+    /// Returns the operation's opcode.
     pub fn op(&self) -> OpCode {
         match self {
             MultiOp::Create(_) => OpCode::Create,
@@ -120,7 +120,7 @@ impl MultiOp {
         }
     }
 
-    /// The path it is about.
+    /// Returns the path that the operation targets.
     pub fn path(&self) -> &Path {
         match self {
             MultiOp::Create(create)
@@ -135,7 +135,7 @@ impl MultiOp {
 }
 
 impl ReadResult {
-    /// How many bytes it takes.
+    /// Returns the encoded size in bytes.
     pub fn encoded_len(&self) -> usize {
         let body_len = match self {
             ReadResult::Data { data, .. } => 4 + data.as_ref().map_or(0, Bytes::len) + Stat::LEN,
@@ -149,7 +149,7 @@ impl ReadResult {
 }
 
 impl From<MultiOp> for Request {
-    /// The same as a request of its own.
+    /// Converts the operation into a standalone request.
     fn from(op: MultiOp) -> Request {
         match op {
             MultiOp::Create(create) => Request::Create(create),
@@ -164,7 +164,7 @@ impl From<MultiOp> for Request {
 }
 
 impl From<ReadOp> for Request {
-    /// The same as a request of its own.
+    /// Converts the operation into a standalone request.
     fn from(op: ReadOp) -> Request {
         match op {
             ReadOp::GetData { path, watch } => Request::GetData { path, watch },
@@ -173,8 +173,8 @@ impl From<ReadOp> for Request {
     }
 }
 
-/// The number of the next part; none at the end. A loop over it ends, because every part takes
-/// bytes off a frame of limited length.
+/// Reads a `MultiHeader` and returns the next opcode, or `None` at the end. Loops over it terminate
+/// because each call consumes bytes of a bounded frame.
 fn read_head(input: &mut Reader) -> Result<Option<i32>, JuteError> {
     let (op, done, _) = (input.int()?, input.boolean()?, input.int()?);
     Ok((!done).then_some(op))

@@ -1,4 +1,4 @@
-//! Replies to a client, and watch events.
+//! The records of replies and watch events.
 
 use alloc::string::String;
 use alloc::sync::Arc;
@@ -17,15 +17,14 @@ use crate::wire::jute::{JuteError, Reader, Writer};
 use crate::wire::message::Message;
 use crate::wire::records::Stat;
 
-/// What every reply but the connect response begins with.
+/// The header of every reply except the connect response.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Hash)]
 pub struct ReplyHeader {
-    /// The request's; [`XID_EVENT`] for a watch event.
+    /// The request's xid, or [`XID_EVENT`] for a watch event.
     pub xid: Xid,
-    /// The last zxid this server processed when it answered; for a watch event the zxid of the
-    /// change (since 3.9).
+    /// The server's last processed zxid. For a watch event, the zxid of the change (since 3.9).
     pub zxid: Zxid,
-    /// 0, or why it failed; see [`ErrorCode`].
+    /// The [`ErrorCode`], or 0 on success.
     pub err: i32,
 }
 
@@ -33,7 +32,7 @@ impl ReplyHeader {
     /// Splits a frame into header and body.
     ///
     /// # Errors
-    /// If the frame is shorter than a header.
+    /// [`JuteError`] if the frame is shorter than a header.
     pub fn decode(frame: Bytes) -> Result<(ReplyHeader, Bytes), JuteError> {
         let mut input = Reader::new(frame, JUTE_MAX_BUFFER_PEER);
         let header = ReplyHeader {
@@ -55,94 +54,95 @@ impl ReplyHeader {
 #[derive(Clone, PartialEq, Eq, Debug, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum Response {
-    /// None: errors, delete, ping, closeSession, auth, and those of watches but addWatch.
+    /// No body. Used for errors, delete, ping, closeSession, auth and watch requests except
+    /// addWatch.
     Empty,
-    /// For create.
+    /// The reply to create.
     Create {
-        /// The path with its sequence number, if it has one.
+        /// The created path, including any sequence number.
         path: Path,
     },
-    /// For create2, createContainer and createTTL.
+    /// The reply to create2, createContainer and createTTL.
     Create2 {
-        /// The path with its sequence number, if it has one.
+        /// The created path, including any sequence number.
         path: Path,
-        /// Its stat.
+        /// The new znode's stat.
         stat: Stat,
     },
-    /// For exists, setData and setACL.
+    /// The reply to exists, setData and setACL.
     Stat(Stat),
-    /// For getData, and for reconfig.
+    /// The reply to getData and reconfig.
     Data {
-        /// The data; null and empty differ.
+        /// The znode's data. Null is distinct from empty.
         data: Option<Bytes>,
-        /// The stat.
+        /// The znode's stat.
         stat: Stat,
     },
-    /// For getACL.
+    /// The reply to getACL.
     Acl {
-        /// The access list.
+        /// The znode's ACL.
         acl: Vec<Acl>,
-        /// The stat.
+        /// The znode's stat.
         stat: Stat,
     },
-    /// For getChildren: names, not paths, in no order.
+    /// The reply to getChildren: the children's names, unordered.
     Children(Vec<Arc<str>>),
-    /// For getChildren2.
+    /// The reply to getChildren2.
     Children2 {
-        /// Names, not paths, in no order.
+        /// The children's names, unordered.
         children: Vec<Arc<str>>,
-        /// The stat.
+        /// The parent's stat.
         stat: Stat,
     },
-    /// For sync.
+    /// The reply to sync.
     Sync {
-        /// The request's path.
+        /// The path from the request.
         path: Path,
     },
-    /// For getEphemerals, in no order.
+    /// The reply to getEphemerals: the paths, unordered.
     Paths(Vec<Path>),
-    /// For getAllChildrenNumber.
+    /// The reply to getAllChildrenNumber.
     Number(i32),
-    /// For whoAmI.
+    /// The reply to whoAmI.
     Identities(Vec<ClientInfo>),
-    /// For addWatch: always 0.
+    /// The reply to addWatch, always 0.
     Code(i32),
-    /// For multi: all parts succeeded, or all are errors.
+    /// The reply to multi. Either all results are successes or all are errors.
     Multi(Vec<MultiResult>),
-    /// For multiRead.
+    /// The reply to multiRead.
     MultiRead(Vec<ReadResult>),
 }
 
-/// Whom a connection has proved to be, without what proved it.
+/// An authenticated identity of a connection, without its credentials.
 #[derive(Clone, PartialEq, Eq, Debug, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct ClientInfo {
-    /// The scheme.
+    /// The authentication scheme.
     pub scheme: String,
-    /// The user, as that scheme names users.
+    /// The username within that scheme.
     pub user: String,
 }
 
-/// What a watch tells.
+/// The body of a watch event.
 #[derive(Clone, PartialEq, Eq, Debug, Hash)]
 pub struct WatcherEvent {
-    /// What happened; see [`EventType`].
+    /// The event type, see [`EventType`].
     pub kind: i32,
-    /// [`STATE_SYNC_CONNECTED`].
+    /// The connection state, always [`STATE_SYNC_CONNECTED`].
     pub state: i32,
-    /// To which znode.
+    /// The path of the znode.
     pub path: Path,
 }
 
-/// One reply's frame, length and header included.
+/// Encodes a reply as a length-prefixed frame.
 ///
 /// # Panics
-/// If an error comes with a body: none has one.
+/// If an error reply has a body.
 pub fn encode_reply(xid: Xid, zxid: Zxid, err: i32, body: &Response) -> Bytes {
     reply_message(xid, zxid, err, body).into_bytes()
 }
 
-/// The same, to be sent.
+/// Encodes a reply as a [`Message`], without copying large data.
 pub(crate) fn reply_message(xid: Xid, zxid: Zxid, err: i32, body: &Response) -> Message {
     assert!(err == ErrorCode::Ok.to_wire() || *body == Response::Empty);
     let mut out = Writer::frame(16 + body.len_hint());
@@ -151,7 +151,7 @@ pub(crate) fn reply_message(xid: Xid, zxid: Zxid, err: i32, body: &Response) -> 
     out.into_frame()
 }
 
-/// One watch event's frame, length and header included; `zxid` is the change's (since 3.9).
+/// Encodes a watch event as a length-prefixed frame. `zxid` identifies the change (since 3.9).
 pub fn encode_event(zxid: Zxid, event: &WatcherEvent) -> Bytes {
     let mut out = Writer::frame(32 + event.path.len());
     ReplyHeader { xid: XID_EVENT, zxid, err: 0 }.write(&mut out);
@@ -162,47 +162,47 @@ pub fn encode_event(zxid: Zxid, event: &WatcherEvent) -> Bytes {
 }
 
 impl WatcherEvent {
-    /// An event as a server sends it.
+    /// Creates an event with the SyncConnected state.
     pub fn new(kind: EventType, path: Path) -> WatcherEvent {
         WatcherEvent { kind: kind.to_wire(), state: STATE_SYNC_CONNECTED, path }
     }
 
-    /// Reads the body of an event.
+    /// Decodes the body of a watch event.
     ///
     /// # Errors
-    /// If the bytes are no such record.
+    /// [`JuteError`] if the body is malformed.
     pub fn decode(body: Bytes) -> Result<WatcherEvent, JuteError> {
         let mut input = Reader::new(body, JUTE_MAX_BUFFER_MAX);
         Ok(WatcherEvent { kind: input.int()?, state: input.int()?, path: input.text()? })
     }
 }
 
-/// Why a body is no response.
+/// An error from decoding a response body.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Hash, thiserror::Error)]
 #[non_exhaustive]
 pub enum ResponseError {
-    /// The body does not parse.
-    #[error("body does not parse: {0}")]
+    /// The body is malformed.
+    #[error("malformed response body: {0}")]
     Malformed(#[from] JuteError),
-    /// No response to this operation is known here.
-    #[error("no response to operation {op:?} is known")]
+    /// The operation has no known response format.
+    #[error("cannot decode a response to operation {op:?}")]
     UnknownOp {
-        /// The operation.
+        /// The operation's opcode.
         op: OpCode,
     },
-    /// A multi has a result of this type.
-    #[error("result of type {op} in a multi")]
+    /// A multi response contains an invalid result type.
+    #[error("invalid result type {op} in multi response")]
     BadMultiResult {
-        /// The type.
+        /// The invalid type.
         op: i32,
     },
 }
 
 impl Response {
-    /// Reads the body of a reply without error to operation `op`.
+    /// Decodes the body of a successful reply to operation `op`.
     ///
     /// # Errors
-    /// If the bytes are no such record, or no such operation is known.
+    /// [`ResponseError`] if the body is malformed or the operation has no known response.
     pub fn decode(op: OpCode, body: Bytes) -> Result<Response, ResponseError> {
         let mut input = Reader::new(body, JUTE_MAX_BUFFER_PEER);
         let input = &mut input;
@@ -283,7 +283,7 @@ impl Response {
         }
     }
 
-    /// About how many bytes it takes, so that one allocation does for a large one.
+    /// Estimates the encoded size, so that a large response needs only one allocation.
     fn len_hint(&self) -> usize {
         match self {
             Response::Data { data, .. } => Writer::room_for(data.as_ref()) + 4 + Stat::LEN,
@@ -325,10 +325,10 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_failed_multi_as_recorded() {
+    fn failed_multi_matches_recorded_bytes() {
         let results = [0, -103, -2].map(MultiResult::Error).to_vec();
         let frame = encode_reply(Xid(4), Zxid(9), 0, &Response::Multi(results));
-        let (_, body) = ReplyHeader::decode(frame.slice(4..)).expect("it has a header");
+        let (_, body) = ReplyHeader::decode(frame.slice(4..)).expect("valid header");
         let recorded: [&[u8]; 4] = [
             &[0xff, 0xff, 0xff, 0xff, 0, 0, 0, 0, 0, 0, 0, 0, 0],
             &[0xff, 0xff, 0xff, 0xff, 0, 0xff, 0xff, 0xff, 0x99, 0xff, 0xff, 0xff, 0x99],

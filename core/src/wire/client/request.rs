@@ -1,4 +1,4 @@
-//! Requests of a client.
+//! The records of client requests.
 
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -11,12 +11,12 @@ use crate::txn::Acl;
 use crate::types::{Path, Xid, Zxid};
 use crate::wire::jute::{JuteError, Reader, Writer};
 
-/// What every request but the connect request begins with.
+/// The header of every request except the connect request.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Hash)]
 pub struct RequestHeader {
-    /// Chosen by the client, rising.
+    /// The request id, which the client increments.
     pub xid: Xid,
-    /// The number of the operation; see [`OpCode`].
+    /// The opcode, see [`OpCode`].
     pub op: i32,
 }
 
@@ -24,7 +24,7 @@ impl RequestHeader {
     /// Splits a frame into header and body.
     ///
     /// # Errors
-    /// If the frame is shorter than a header.
+    /// [`JuteError`] if the frame is shorter than a header.
     pub fn decode(frame: Bytes) -> Result<(RequestHeader, Bytes), JuteError> {
         let mut input = Reader::new(frame, JUTE_MAX_BUFFER_MAX);
         let header = RequestHeader { xid: Xid(input.int()?), op: input.int()? };
@@ -32,266 +32,266 @@ impl RequestHeader {
     }
 }
 
-/// What a client asks for. Bytes after a request's last field are ignored, as in Java.
+/// A client request. Bytes after the last field are ignored, as in Java.
 #[derive(Clone, PartialEq, Eq, Debug, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum Request {
-    /// A learner asks its leader for a session; no client may send it.
+    /// Creates a session. Sent by a learner to the leader, never by a client.
     CreateSession {
         /// The negotiated timeout in ms.
         timeout_ms: i32,
     },
-    /// End the session.
+    /// Closes the session.
     CloseSession,
-    /// Make a znode; the reply is its path.
+    /// Creates a znode and returns its path.
     Create(CreateRequest),
-    /// Make a znode; the reply is path and stat.
+    /// Creates a znode and returns its path and stat.
     Create2(CreateRequest),
-    /// Remove a znode.
+    /// Deletes a znode.
     Delete(DeleteRequest),
-    /// Change data.
+    /// Sets a znode's data.
     SetData(SetDataRequest),
-    /// Check a version; as a request of its own it is refused.
+    /// Checks a znode's version. Rejected outside a multi.
     Check(CheckVersionRequest),
-    /// Change an access list.
+    /// Sets a znode's ACL.
     SetAcl(SetAclRequest),
-    /// Make a container; the reply is path and stat.
+    /// Creates a container and returns its path and stat.
     CreateContainer(CreateRequest),
-    /// Make a znode with a time to live; the reply is path and stat.
+    /// Creates a TTL znode and returns its path and stat.
     CreateTtl(CreateTtlRequest),
-    /// The leader reaps a container or a znode whose time is over; no client may send it.
+    /// Reaps an empty container or expired TTL znode. Issued by the leader, never by a client.
     DeleteContainer {
-        /// Which znode.
+        /// The znode's path.
         path: Path,
     },
-    /// Several writes as one.
+    /// Executes several writes atomically.
     Multi(Vec<MultiOp>),
-    /// Several reads at once, each with a result of its own.
+    /// Executes several reads, each with its own result.
     MultiRead(Vec<ReadOp>),
-    /// Change the ensemble; the reply is the new configuration and the stat of its znode.
+    /// Reconfigures the ensemble, and returns the new configuration and its stat.
     Reconfig(ReconfigRequest),
-    /// Give the stat.
+    /// Returns a znode's stat.
     Exists {
-        /// Of which znode.
+        /// The znode's path.
         path: Path,
-        /// Whether to watch it, also if it is missing.
+        /// Whether to set a watch, even if the znode does not exist.
         watch: bool,
     },
-    /// Give data and stat.
+    /// Returns a znode's data and stat.
     GetData {
-        /// Of which znode.
+        /// The znode's path.
         path: Path,
-        /// Whether to watch it.
+        /// Whether to set a data watch.
         watch: bool,
     },
-    /// Give access list and stat.
+    /// Returns a znode's ACL and stat.
     GetAcl {
-        /// Of which znode.
+        /// The znode's path.
         path: Path,
     },
-    /// Give the names of the children.
+    /// Returns the names of a znode's children.
     GetChildren {
-        /// Of which znode.
+        /// The znode's path.
         path: Path,
-        /// Whether to watch its children.
+        /// Whether to set a child watch.
         watch: bool,
     },
-    /// Give the names of the children, and the stat.
+    /// Returns the names of a znode's children and its stat.
     GetChildren2 {
-        /// Of which znode.
+        /// The znode's path.
         path: Path,
-        /// Whether to watch its children.
+        /// Whether to set a child watch.
         watch: bool,
     },
-    /// Give the paths of the session's own ephemeral znodes.
+    /// Returns the paths of the session's ephemeral znodes.
     GetEphemerals {
-        /// What the paths must begin with, as text; nothing or `/` is all of them.
+        /// A string prefix that the paths must have. Empty or `/` matches all.
         prefix: Path,
     },
-    /// Give the number of all descendants.
+    /// Returns the number of descendants of a znode.
     GetAllChildrenNumber {
-        /// Of which znode.
+        /// The znode's path.
         path: Path,
     },
-    /// Give the identities of the connection.
+    /// Returns the connection's authenticated identities.
     WhoAmI,
-    /// Prove an identity, for this connection.
+    /// Adds credentials to the connection.
     Auth(AuthRequest),
-    /// Wait until all that was committed so far is applied here.
+    /// Waits until the server has applied all transactions committed so far.
     Sync {
-        /// Echoed; nothing needs to be there.
+        /// A path that is echoed in the reply. The znode need not exist.
         path: Path,
     },
-    /// A sign of life.
+    /// A heartbeat that keeps the session alive.
     Ping,
-    /// Set watches again after a reconnect.
+    /// Restores watches after a reconnect.
     SetWatches(SetWatches),
-    /// As that, with persistent watches.
+    /// Restores watches after a reconnect, including persistent ones.
     SetWatches2(SetWatches2),
-    /// Set a watch that stays.
+    /// Sets a persistent watch.
     AddWatch {
-        /// On which znode; it need not be there.
+        /// The path to watch. The znode need not exist.
         path: Path,
-        /// See [`super::AddWatchMode`].
+        /// The watch mode, see [`super::AddWatchMode`].
         mode: i32,
     },
-    /// Is there such a watch?
+    /// Checks whether a watch exists.
     CheckWatches {
-        /// On which znode.
+        /// The watched path.
         path: Path,
-        /// See [`super::WatcherType`].
+        /// The kind of watch, see [`super::WatcherType`].
         kind: i32,
     },
-    /// Take watches back.
+    /// Removes watches.
     RemoveWatches {
-        /// On which znode.
+        /// The watched path.
         path: Path,
-        /// See [`super::WatcherType`].
+        /// The kind of watch, see [`super::WatcherType`].
         kind: i32,
     },
 }
 
-/// A create, by whichever operation.
+/// The fields common to all create requests.
 #[derive(Clone, PartialEq, Eq, Debug, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct CreateRequest {
-    /// The path asked for, without a sequence number.
+    /// The requested path, without a sequence number.
     pub path: Path,
-    /// The data; null and empty differ.
+    /// The initial data. Null is distinct from empty.
     pub data: Option<Bytes>,
-    /// The access list.
+    /// The znode's ACL.
     pub acl: Vec<Acl>,
     /// The kind of znode; see [`super::CreateMode`].
     pub flags: i32,
 }
 
-/// A delete.
+/// A request to delete a znode.
 #[derive(Clone, PartialEq, Eq, Debug, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct DeleteRequest {
-    /// Which znode.
+    /// The znode's path.
     pub path: Path,
-    /// The version it must have; -1 for any.
+    /// The expected version, or -1 for any.
     pub version: i32,
 }
 
-/// A change of data.
+/// A request to set a znode's data.
 #[derive(Clone, PartialEq, Eq, Debug, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct SetDataRequest {
-    /// Of which znode.
+    /// The znode's path.
     pub path: Path,
-    /// The new data; null and empty differ.
+    /// The new data. Null is distinct from empty.
     pub data: Option<Bytes>,
-    /// The version it must have; -1 for any.
+    /// The expected version, or -1 for any.
     pub version: i32,
 }
 
-/// A check of a version.
+/// A request to check a znode's version.
 #[derive(Clone, PartialEq, Eq, Debug, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct CheckVersionRequest {
-    /// Of which znode.
+    /// The znode's path.
     pub path: Path,
-    /// The version it must have; -1 for any.
+    /// The expected version, or -1 for any.
     pub version: i32,
 }
 
-/// A change of an access list.
+/// A request to set a znode's ACL.
 #[derive(Clone, PartialEq, Eq, Debug, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct SetAclRequest {
-    /// Of which znode.
+    /// The znode's path.
     pub path: Path,
-    /// The new list.
+    /// The new ACL.
     pub acl: Vec<Acl>,
-    /// The `aversion` it must have; -1 for any.
+    /// The expected `aversion`, or -1 for any.
     pub version: i32,
 }
 
-/// A create of a znode with a time to live.
+/// A request to create a TTL znode.
 #[derive(Clone, PartialEq, Eq, Debug, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct CreateTtlRequest {
-    /// What every create says; the flags are those of a TTL znode.
+    /// The common create fields. The flags must select a TTL mode.
     pub create: CreateRequest,
     /// The time to live in ms.
     pub ttl_ms: i64,
 }
 
-/// Credentials.
+/// A request that adds credentials to a connection.
 #[derive(Clone, PartialEq, Eq, Debug, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct AuthRequest {
-    /// Of which scheme.
+    /// The authentication scheme.
     pub scheme: String,
-    /// What proves the identity, in the form of that scheme.
+    /// The credentials, in the scheme's format.
     pub auth: Option<Bytes>,
 }
 
-/// A change of the ensemble: of single servers, or all of it anew.
+/// A reconfiguration request, either incremental or with a complete new membership.
 #[derive(Clone, PartialEq, Eq, Debug, Hash, Default)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct ReconfigRequest {
-    /// Servers that join or change, as `server.N=...` with commas between.
+    /// The servers to add or change, as comma-separated `server.N=...` entries.
     pub joining: Option<String>,
-    /// Numbers of servers that leave, with commas between.
+    /// The comma-separated ids of the servers to remove.
     pub leaving: Option<String>,
-    /// The whole ensemble, lines with commas or ends of lines between; the others are ignored then.
+    /// The complete new membership, separated by commas or newlines. Overrides the fields above.
     pub new_members: Option<String>,
-    /// The version that it must have; -1 for any.
+    /// The expected configuration version, or -1 for any.
     pub from_config: i64,
 }
 
-/// The watches that a client had on its last connection.
+/// The watches that a client had on its previous connection.
 #[derive(Clone, PartialEq, Eq, Debug, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct SetWatches {
-    /// The last zxid it saw.
+    /// The last zxid that the client has seen.
     pub relative_zxid: Zxid,
-    /// Set by getData, and by exists on a znode that was there.
+    /// Watches set by getData, or by exists on an existing znode.
     pub data_watches: Vec<Path>,
-    /// Set by exists on a znode that was missing.
+    /// Watches set by exists on a missing znode.
     pub exist_watches: Vec<Path>,
-    /// Set by getChildren.
+    /// Watches set by getChildren.
     pub child_watches: Vec<Path>,
 }
 
-/// As [`SetWatches`], with those that stay.
+/// A [`SetWatches`] request extended with persistent watches.
 #[derive(Clone, PartialEq, Eq, Debug, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct SetWatches2 {
-    /// Those that are told once.
+    /// The one-shot watches.
     pub once: SetWatches,
-    /// Set by addWatch in the mode persistent.
+    /// Watches set by addWatch in persistent mode.
     pub persistent_watches: Vec<Path>,
-    /// Set by addWatch in the mode persistent recursive.
+    /// Watches set by addWatch in persistent recursive mode.
     pub recursive_watches: Vec<Path>,
 }
 
-/// Why a body is no request.
+/// An error from decoding a request body.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Hash, thiserror::Error)]
 #[non_exhaustive]
 pub enum RequestError {
-    /// The operation is not known here: answered with `Unimplemented`, then the connection ends.
-    #[error("operation {op} is not known")]
+    /// The opcode is unknown. The server replies `Unimplemented` and closes the connection.
+    #[error("unknown opcode {op}")]
     Unimplemented {
-        /// Its number.
+        /// The unknown opcode.
         op: i32,
     },
-    /// The body does not parse: answered with `MarshallingError`, the connection stays.
-    #[error("body does not parse: {0}")]
+    /// The body is malformed. The server replies `MarshallingError` and keeps the connection.
+    #[error("malformed request body: {0}")]
     Malformed(#[from] JuteError),
-    /// A multi has a part that none may have: answered with `MarshallingError`.
-    #[error("operation {op} in a multi")]
+    /// A multi contains an operation that is not allowed. The server replies `MarshallingError`.
+    #[error("opcode {op} is not allowed in a multi")]
     BadMultiOp {
-        /// The part's number.
+        /// The opcode of that operation.
         op: i32,
     },
 }
 
 impl RequestError {
-    /// What the client is told.
+    /// Returns the error code to send to the client.
     pub fn code(&self) -> ErrorCode {
         match self {
             RequestError::Unimplemented { .. } => ErrorCode::Unimplemented,
@@ -302,7 +302,7 @@ impl RequestError {
     }
 }
 
-/// One request's frame, length and header included.
+/// Encodes a request as a length-prefixed frame.
 pub fn encode_request(xid: Xid, request: &Request) -> Bytes {
     let mut out = Writer::frame(128);
     out.int(xid.0);
@@ -312,10 +312,10 @@ pub fn encode_request(xid: Xid, request: &Request) -> Bytes {
 }
 
 impl Request {
-    /// Reads the body of operation `op`.
+    /// Decodes the body of a request with opcode `op`.
     ///
     /// # Errors
-    /// [`RequestError`], which says what the client is told.
+    /// [`RequestError`] if the opcode is unknown or the body is malformed.
     pub fn decode(op: i32, body: Bytes) -> Result<Request, RequestError> {
         let code = OpCode::from_wire(op).ok_or(RequestError::Unimplemented { op })?;
         let mut input = Reader::new(body, JUTE_MAX_BUFFER_MAX);
@@ -366,14 +366,14 @@ impl Request {
         Ok(request)
     }
 
-    /// Its body, as a learner sends it on to its leader.
+    /// Encodes the body alone, as a learner forwards it to the leader.
     pub fn encode(&self) -> Bytes {
         let mut out = Writer::with_capacity(128);
         self.write(&mut out);
         out.finish()
     }
 
-    /// Its operation.
+    /// Returns the request's opcode.
     pub fn op(&self) -> OpCode {
         match self {
             Request::CreateSession { .. } => OpCode::CreateSession,
@@ -409,7 +409,7 @@ impl Request {
         }
     }
 
-    /// The path it is about; `None` if it is about none or several.
+    /// Returns the path that the request targets, or `None` if it has none or several.
     pub fn path(&self) -> Option<&Path> {
         match self {
             Request::Create(create)
@@ -618,7 +618,7 @@ impl ReconfigRequest {
 }
 
 impl AuthRequest {
-    /// The number before the scheme has no meaning.
+    /// Decodes the request, skipping the unused `type` field.
     fn read(input: &mut Reader) -> Result<AuthRequest, JuteError> {
         input.int()?;
         Ok(AuthRequest { scheme: String::from(&*input.text()?), auth: input.buffer()? })
@@ -631,7 +631,7 @@ impl AuthRequest {
     }
 }
 
-/// A list of paths; null is an empty one.
+/// Reads a list of paths, treating null as empty.
 fn paths(input: &mut Reader) -> Result<Vec<Path>, JuteError> {
     Ok(input.vector(4, Reader::text)?.unwrap_or_default())
 }
@@ -641,14 +641,14 @@ mod tests {
     use super::*;
 
     #[test]
-    fn errors_say_what_the_client_is_told() {
-        let unknown = Request::decode(999, Bytes::new()).expect_err("there is no such operation");
+    fn decode_errors_map_to_error_codes() {
+        let unknown = Request::decode(999, Bytes::new()).expect_err("unknown opcode");
         assert_eq!(unknown.code(), ErrorCode::Unimplemented);
-        let short = Request::decode(1, Bytes::new()).expect_err("a create has fields");
+        let short = Request::decode(1, Bytes::new()).expect_err("empty create body");
         assert_eq!(short.code(), ErrorCode::MarshallingError);
         let read = [0, 0, 0, 4, 0, 0xff, 0xff, 0xff, 0xff];
         let part = Request::decode(14, Bytes::copy_from_slice(&read));
-        let part = part.expect_err("a multi holds no reads");
+        let part = part.expect_err("read inside a multi");
         assert_eq!(part, RequestError::BadMultiOp { op: 4 });
         assert_eq!(part.code(), ErrorCode::MarshallingError);
     }
