@@ -1,9 +1,9 @@
-//! What a server wants of its disk, in order, and what the disk is doing.
+//! A server's disk IO queue.
 //!
-//! Like the server's log thread: everything that waits is one batch with one sync, and one answer
-//! for the last ticket. A snapshot is written in the background, but never while the history is
-//! being cut or replaced. Not here: bytes and files (`zablab_core::storage`), crashes
-//! ([`crate::disk`]), and time ([`crate::world`]).
+//! Like ZooKeeper's log thread, the queue uses group commit: all waiting writes form one batch with
+//! one sync and one completion. Snapshots are written in the background, but never while the
+//! history is being truncated or replaced. File formats are in `zablab_core::storage`, crashes in
+//! [`crate::disk`], and latencies in [`crate::world`].
 
 use std::collections::VecDeque;
 use std::hash::{Hash, Hasher};
@@ -25,71 +25,71 @@ use crate::disk::{Disk, DiskFull};
 use crate::fault::Stored;
 use crate::given::DiskGiven;
 
-/// No log is extended ahead of writing: a simulated disk does not run full, and holes cost memory.
+/// Logs are not preallocated, because the padding would only cost memory on a simulated disk.
 const CONFIG: FilesConfig = FilesConfig { preallocate: 0, packing: None, trusts_logs: false };
 
-/// The queue of one process to its disk. It ends with the process.
+/// The disk IO queue of one process. It is lost when the process ends.
 #[derive(Clone, Debug)]
 pub(crate) struct Io {
     files: Files,
     queue: VecDeque<Job>,
     busy: Option<Busy>,
-    /// What the reading of a part of the log found; the log goes on meanwhile.
+    /// The result of the log read in progress. The log may change before it is delivered.
     found: Option<LogPart>,
     /// Results of log reads that the server has not received yet, oldest first.
     pub(crate) held_reads: VecDeque<(ConnId, Option<LogPart>)>,
     snapshot: Option<Zxid>,
     snapshot_wanted: Option<Database>,
-    /// Whether cuts are synced, and logs that a reload reads; only a bug leaves it out.
+    /// Whether truncations and reloaded logs are synced. Only bug M47 disables this.
     syncs_cuts: bool,
 }
 
 #[derive(Clone, Debug)]
 enum Job {
     Write(Ticket, Write),
-    /// A snapshot beside the log, whatever that holds: only a bug wants this.
+    /// Writes a snapshot without retiring the old log. Used only by an injected bug.
     Add(Ticket, Database),
     Reload(Ticket),
     ReadLog(Part),
 }
 
-/// A part of the log that a leader wants for a learner.
+/// A leader's request to read part of its log for a learner.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Hash)]
 pub(crate) struct Part {
-    /// For which learner.
+    /// The learner's connection.
     pub(crate) conn: ConnId,
-    /// Which part.
+    /// The range to read.
     pub(crate) wanted: LogWanted,
 }
 
-/// What the disk is doing.
+/// The disk operation in progress.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Hash)]
 pub(crate) enum Busy {
-    /// It makes these writes durable.
+    /// A batch of writes is being made durable.
     Writes {
-        /// The first of the batch.
+        /// The first write of the batch.
         first: Ticket,
-        /// The last of the batch.
+        /// The last write of the batch.
         through: Ticket,
-        /// What they change.
+        /// The kind of the batch.
         what: Batch,
     },
-    /// It reads everything.
+    /// The whole state is being reloaded.
     Reload(Ticket),
-    /// It reads a part of the log.
+    /// Part of the log is being read.
     ReadLog(Part),
 }
 
-/// What the writes of a batch change, the gravest of it.
+/// The kind of a write batch. A mixed batch has the highest kind among its writes.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Hash)]
 pub(crate) enum Batch {
-    /// Nothing but epochs.
+    /// Writes only epoch files.
     Epochs,
-    /// The log gets longer.
+    /// Appends to the log.
     Records,
-    /// The configuration is another one.
+    /// Changes the configuration.
     Config,
-    /// The history is cut.
+    /// Truncates the log.
     Cut,
     /// A snapshot replaces the history.
     Installs,
@@ -107,20 +107,20 @@ impl Batch {
     }
 }
 
-/// A write cannot be made; the server must stop.
+/// An invalid write, after which the server must stop.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(crate) struct Refused {
-    /// The write.
+    /// The sequence number of the write.
     pub(crate) ticket: Ticket,
-    /// Why.
+    /// The reason for the rejection.
     pub(crate) why: WriteError,
 }
 
 impl Io {
-    /// Reads the disk as a start does, repairs it, and begins an empty queue.
+    /// Runs startup recovery on the disk, repairs it, and creates an empty queue.
     ///
     /// # Errors
-    /// [`Unusable`]: the server must not start on this disk.
+    /// Returns [`UnusableDisk`] if the server cannot start from this disk.
     pub(crate) fn start(disk: &mut Disk, bugs: BugSet) -> Result<(Io, Recovered), Unusable> {
         let (files, recovered) = match recover_and_repair(disk, true) {
             Err(Unusable::Recover(
@@ -149,46 +149,47 @@ impl Io {
         self.queue.push_back(Job::Write(ticket, write));
     }
 
-    /// Queues a snapshot that retires no log.
+    /// Queues a snapshot that leaves the existing log in place.
     pub(crate) fn add_snapshot(&mut self, ticket: Ticket, state: Database) {
         self.queue.push_back(Job::Add(ticket, state));
     }
 
-    /// Queues a reload behind all writes.
+    /// Queues a reload after all pending writes.
     pub(crate) fn reload(&mut self, ticket: Ticket) {
         self.queue.push_back(Job::Reload(ticket));
     }
 
-    /// Queues the reading of a part of the log. A real disk does it beside the writing.
+    /// Queues a log read. A real server reads concurrently with its writes.
     pub(crate) fn read_log(&mut self, part: Part) {
         self.queue.push_back(Job::ReadLog(part));
     }
 
-    /// Asks for a snapshot. If one is under way, it is written next, unless a later one is asked
-    /// for before that.
+    /// Requests a snapshot. If one is in progress, this one is written next, unless a later request
+    /// replaces it.
     pub(crate) fn want_snapshot(&mut self, state: Database) {
         self.snapshot_wanted = Some(state);
     }
 
-    /// What the disk is doing.
+    /// Returns the disk operation in progress.
     pub(crate) fn busy(&self) -> Option<Busy> {
         self.busy
     }
 
-    /// True if something waits for the disk.
+    /// Returns true if any job is waiting.
     pub(crate) fn has_queue(&self) -> bool {
         !self.queue.is_empty()
     }
 
-    /// The snapshot that is under way.
+    /// Returns the zxid of the snapshot in progress.
     pub(crate) fn snapshot(&self) -> Option<Zxid> {
         self.snapshot
     }
 
-    /// Begins what can begin. True if there is a new batch or reload.
+    /// Starts the next jobs, if possible. Returns true if a new batch, reload or read was started.
     ///
     /// # Errors
-    /// [`Refused`]: a write of the batch is impossible; nothing of it was begun.
+    /// Returns [`RejectedWrite`] if a write is invalid. No part of the batch is started in that
+    /// case.
     pub(crate) fn begin(&mut self, disk: &mut Disk) -> Result<bool, Refused> {
         self.begin_snapshot(disk);
         if self.busy.is_some() || self.queue.is_empty() {
@@ -209,24 +210,24 @@ impl Io {
         Ok(true)
     }
 
-    /// The batch is durable.
+    /// Completes the current batch.
     ///
     /// # Errors
-    /// [`DiskFull`]: it is not; the server must stop.
+    /// Returns [`DiskFull`] if the batch does not fit. The server must then stop.
     pub(crate) fn finish(&mut self, disk: &mut Disk) -> Result<(), DiskFull> {
         self.busy = None;
         disk.complete()
     }
 
-    /// The batch failed, and nobody cares.
+    /// Abandons the current batch after a failure that the server ignores.
     pub(crate) fn give_up(&mut self) {
         self.busy = None;
     }
 
-    /// The disk has been read again.
+    /// Completes a reload and returns the recovered state.
     ///
     /// # Errors
-    /// [`Unusable`]: the server cannot go on with this disk.
+    /// Returns [`UnusableDisk`] if the server cannot continue with this disk.
     pub(crate) fn finish_reload(&mut self, disk: &mut Disk) -> Result<Recovered, Unusable> {
         let (files, recovered) = recover_and_repair(disk, self.syncs_cuts)?;
         self.files = files;
@@ -234,13 +235,13 @@ impl Io {
         Ok(recovered)
     }
 
-    /// A part of the log has been read.
+    /// Completes a log read and returns its result.
     pub(crate) fn finish_read(&mut self) -> Option<LogPart> {
         self.busy = None;
         self.found.take()
     }
 
-    /// The snapshot is durable under its name, or it was given up.
+    /// Completes the snapshot in progress. Returns its zxid and whether it was written.
     pub(crate) fn finish_snapshot(
         &mut self,
         disk: &mut Disk,
@@ -284,11 +285,11 @@ impl Io {
                 Job::Reload(_) | Job::ReadLog(_) => break,
             };
             let change = Batch::of(write);
-            // It reads files, so all before it must be done.
+            // This write reads files, so all earlier writes must complete first.
             if change > Batch::Records && batch.is_some() {
                 break;
             }
-            // It removes some, so no snapshot may be under way.
+            // This write removes files, so no snapshot may be in progress.
             if change > Batch::Config && self.snapshot.is_some() {
                 break;
             }
@@ -313,7 +314,7 @@ impl Io {
 
 impl Hash for Io {
     fn hash<H: Hasher>(&self, hasher: &mut H) {
-        // What a write contains is in the process too, so its ticket says enough.
+        // The process state already covers a write's content, so its sequence number is enough.
         self.files.hash(hasher);
         self.busy.hash(hasher);
         let found = self.found.as_ref().and_then(|part| part.records.last());
@@ -332,10 +333,10 @@ impl Hash for Io {
     }
 }
 
-/// An empty disk, filled by the same writer that servers use.
+/// Creates a disk with the given contents, using the same storage code as the servers.
 ///
 /// # Errors
-/// [`GivenDiskError`] if no server could have left such a disk.
+/// Returns [`InitialDiskError`] if no server could have written such a disk.
 pub(crate) fn fill(given: &DiskGiven) -> Result<Disk, GivenDiskError> {
     let mut disk = Disk::default();
     let is_empty = given.log.is_empty() && given.snapshot.is_none();
@@ -363,7 +364,7 @@ pub(crate) fn fill(given: &DiskGiven) -> Result<Disk, GivenDiskError> {
     Ok(disk)
 }
 
-/// The state of an installation is written before the rest of it is planned.
+/// Writes the snapshot file of an `InstallSnapshot` before its remaining operations are planned.
 fn install_first(files: &mut Files, write: &Write, ops: &mut Vec<FileOp>) {
     if let Write::InstallSnapshot { state } = write {
         files.sync(ops);
@@ -371,28 +372,28 @@ fn install_first(files: &mut Files, write: &Write, ops: &mut Vec<FileOp>) {
     }
 }
 
-/// Why a server finds no configuration to start with.
+/// The error returned when a server cannot load its configuration.
 #[derive(Clone, PartialEq, Eq, Debug, thiserror::Error)]
 pub(crate) enum NoConfig {
-    /// `zoo.cfg` names a file that is not there.
+    /// `zoo.cfg` refers to a file that does not exist.
     #[error("there is no file {file}")]
     Missing {
-        /// The file.
+        /// The missing file.
         file: FileId,
     },
-    /// It was taken out of the ensemble.
+    /// The server was removed from the ensemble.
     #[error("no configuration that it knows has a line server.{me}")]
     LeftOut {
-        /// Which server.
+        /// The server's id.
         me: ServerId,
     },
-    /// A file says something else.
+    /// A configuration file cannot be parsed.
     #[error(transparent)]
     Unreadable(#[from] ConfigError),
 }
 
-/// Puts a `zoo.cfg` on the disk of a server whose ensemble may change. The servers of the start are
-/// not in it.
+/// Writes a `zoo.cfg` for a server with reconfiguration enabled. The file does not list the initial
+/// servers.
 pub(crate) fn put_config(disk: &mut Disk) -> Result<(), GivenDiskError> {
     let file = FileId::config("");
     let text = bytes::Bytes::from_static(b"# The first servers are those of the start.\n");
@@ -405,11 +406,11 @@ pub(crate) fn put_config(disk: &mut Disk) -> Result<(), GivenDiskError> {
     Ok(run(disk, ops)?)
 }
 
-/// The configuration that a start reads: that of the start of the world, until another one was in
-/// force or proposed.
+/// Reads a server's membership at startup. This is the initial membership, unless another
+/// configuration has been activated or proposed.
 ///
 /// # Errors
-/// Why the server does not start.
+/// Returns [`ConfigLoadError`] if a file is missing or invalid, or the server was removed.
 pub(crate) fn read_config(disk: &Disk, given: &Membership) -> Result<Membership, NoConfig> {
     let text = |file: &FileId| {
         let bytes = disk.read(file)?;
@@ -436,7 +437,7 @@ pub(crate) fn read_config(disk: &Disk, given: &Membership) -> Result<Membership,
     Ok(membership)
 }
 
-/// The file and the place of a byte of something on a disk, if it is there.
+/// Returns the file and offset of byte `at` of a corruption target, if the target exists.
 pub(crate) fn find(disk: &Disk, of: Stored, at: u32) -> Option<(FileId, u64)> {
     let within =
         |file: FileId, from: u64, len: u64| (len > 0).then(|| (file, from + u64::from(at) % len));
@@ -464,21 +465,21 @@ pub(crate) fn find(disk: &Disk, of: Stored, at: u32) -> Option<(FileId, u64)> {
     }
 }
 
-/// A server cannot run on its disk.
+/// The error returned when a server cannot run from its disk.
 #[derive(Clone, PartialEq, Eq, Debug, thiserror::Error)]
 pub enum Unusable {
-    /// What it holds is no history.
+    /// Recovery failed.
     #[error(transparent)]
     Recover(#[from] RecoverError),
-    /// It cannot be repaired.
+    /// There is no space for the repairs.
     #[error(transparent)]
     Full(#[from] DiskFull),
 }
 
-/// A disk was asked for that no server could have left.
+/// The error returned for initial disk contents that no server could have written.
 #[derive(Clone, PartialEq, Eq, Debug, thiserror::Error)]
 pub enum GivenDiskError {
-    /// Its parts do not go together.
+    /// The epochs, snapshot and log are inconsistent.
     #[error("{0}")]
     Write(#[from] WriteError),
     /// An empty disk could not be set up.
@@ -496,12 +497,12 @@ fn recover_and_repair(disk: &mut Disk, syncs_logs: bool) -> Result<(Files, Recov
     Ok((recovery.files, recovery.recovered))
 }
 
-/// Leaves what is done to logs to the operating system: M47.
+/// Removes the syncs of log files, for bug M47.
 fn leave_out_syncs(ops: &mut Vec<FileOp>) {
     ops.retain(|op| !matches!(op, FileOp::Sync(file) if file.log_start().is_some()));
 }
 
-/// Puts an empty tree in the place of the snapshots, just before the log: M26.
+/// Replaces the snapshots with an empty tree just before the start of the log, for bug M26.
 fn begin_with_nothing(disk: &mut Disk) -> Result<(), Unusable> {
     let snapshots = disk.files().filter(|file| file.snapshot_end().is_some()).cloned();
     let first = disk.files().filter_map(FileId::log_start).min().unwrap_or(Zxid(1));

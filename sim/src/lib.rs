@@ -1,7 +1,6 @@
-//! The deterministic simulator: whole servers, links, disks, clocks and clients in one value.
+//! The deterministic simulator. It models servers, links, disks, clocks and clients in one value.
 //!
-//! See `sim/README.md`. Nothing here knows what the protocol should do (that is the core) or how
-//! anything is drawn (that is the page).
+//! See `sim/README.md`. The protocol logic is in the core crate, and rendering is in the web UI.
 #![forbid(unsafe_code)]
 
 pub mod agenda;

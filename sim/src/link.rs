@@ -1,18 +1,19 @@
-//! Connections like TCP's: in order, without gaps, two directions, each delayed on its own.
+//! The simulated network. Connections behave like TCP: each of the two directions delivers in
+//! order, without gaps, and with its own delay.
 //!
-//! * Opening takes one delay to the acceptor (who learns it at once) and one back. A host that is
-//!   down or does not listen answers with a refusal.
-//! * A cut lane stalls. What was sent on it arrives after the healing, unless the sender gave up
-//!   first ([`crate::Step::GiveUp`]): then the sender's end closes and the receiver learns it once
-//!   healed, so until then the connection is half open.
-//! * A crash or [`crate::Fault::Reset`] closes ends; the other side learns it by an item that
-//!   travels like a message. Whoever has closed an end hears nothing more of it.
-//! * A power failure closes nothing: see `power`.
-//! * A host that is asleep takes nothing and learns nothing; it hears all of it when it wakes up.
-//! * The sender's operating system takes [`SOCKET_BUFFER`] bytes that are under way at once
-//!   (`Drained`), also on a cut lane; more only as they arrive.
+//! * Opening a connection takes one delay to reach the acceptor, which sees it immediately, and one
+//!   delay back. A host that is down or not listening refuses it.
+//! * A blocked direction stalls. Its messages arrive after healing, unless the sender times out
+//!   first ([`crate::Step::GiveUp`]). The sender's end then closes, and the connection is half-open
+//!   until the link is healed.
+//! * A crash or [`crate::Fault::Reset`] closes connections. The peer is notified by a segment that
+//!   travels like a message. A closed end receives nothing more.
+//! * A power failure closes no connections (see `power`).
+//! * A paused host receives nothing until it resumes.
+//! * The sender's operating system buffers up to [`SOCKET_BUFFER`] in-flight bytes (`Drained`),
+//!   even on a blocked link. It accepts more only as those are delivered.
 //!
-//! Beside them travel datagrams: see `datagrams`. Not here: who listens, and what a message means.
+//! Datagrams are in `datagrams`. This module does not track listeners or interpret messages.
 
 mod datagrams;
 mod power;
@@ -36,23 +37,23 @@ use datagrams::{Datagrams, Place};
 pub use datagrams::{Datagram, Posted};
 pub use ways::Quality;
 
-/// One message; the body of a SNAP has several pieces.
+/// The byte chunks of one message. The body of a SNAP has several.
 pub type Parts = Vec<Bytes>;
 
-/// Bytes that an operating system takes for one direction of a connection before it makes the
-/// sender wait: about what Linux grants for sending and receiving together.
+/// The number of bytes that the operating system buffers per direction before it blocks the sender.
+/// This is roughly Linux's send and receive buffers combined.
 pub const SOCKET_BUFFER: u64 = 256 << 10;
 
-/// One connection.
+/// A simulated connection.
 #[derive(Clone, PartialEq, Eq, Debug, Hash)]
 pub struct Link {
-    /// To which kind of port it goes.
+    /// The kind of port that the connection was opened to.
     pub port: PortKind,
-    /// True if it is no connection but the way of the datagrams between two hosts.
+    /// True if this is the datagram channel between two hosts instead of a connection.
     pub datagrams: bool,
-    /// The host that opened it.
+    /// The end that opened the connection.
     pub opener: End,
-    /// The host that accepts it.
+    /// The end that accepted the connection.
     pub acceptor: End,
     to_opener: Lane,
     to_acceptor: Lane,
@@ -61,22 +62,23 @@ pub struct Link {
 /// One end of a connection.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Hash)]
 pub struct End {
-    /// Whose it is.
+    /// The host that owns this end.
     pub host: Host,
-    /// What its owner calls it; `None` until it is accepted, and after a power failure.
+    /// The owner's connection id. `None` until the connection is accepted, and after a power
+    /// failure.
     pub conn: Option<ConnId>,
-    /// What its owner may do with it.
+    /// The state of this end.
     pub state: EndState,
 }
 
-/// What the owner of an end may do with it.
+/// The state of one end of a connection.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Hash)]
 pub enum EndState {
-    /// It waits until the other side answers.
+    /// Waiting for the peer to accept or refuse the connection.
     Opening,
-    /// It sends and receives.
+    /// Able to send and receive.
     Open,
-    /// Nothing.
+    /// No longer able to send or receive.
     Closed,
 }
 
@@ -92,102 +94,102 @@ pub struct Lane {
     held: Option<u64>,
     paused: bool,
     entry: Option<Entry>,
-    /// Of datagrams: the place of each on the agenda.
+    /// The event queue slot of each in-flight datagram.
     places: SortedMap<u64, Place>,
 }
 
-/// One thing under way.
+/// A segment in flight.
 #[derive(Clone, PartialEq, Eq, Debug, Hash)]
 pub struct Item {
-    /// Its number on its lane.
+    /// The sequence number within the half-connection.
     pub seq: u64,
-    /// When it was sent.
+    /// The send time.
     pub sent: Mono,
-    /// When it arrives if nothing holds it up.
+    /// The arrival time, unless the segment is held or blocked.
     pub due: Mono,
-    /// What it is.
+    /// The segment's content.
     pub cargo: Cargo,
 }
 
-/// What travels on a lane.
+/// A unit of transmission on a connection.
 #[derive(Clone, PartialEq, Eq, Debug, Hash)]
 pub enum Cargo {
-    /// The wish to connect.
+    /// A connection request (SYN).
     Knock,
-    /// The acceptor's consent.
+    /// The acceptance of a connection request (SYN-ACK).
     Welcome,
-    /// A message.
+    /// An application message.
     Message(Parts),
-    /// The end, or a refusal.
+    /// A close or a refusal (FIN or RST).
     Closed,
 }
 
-/// What the arrival of an item means for the host it arrives at.
+/// The event that a host sees when a segment arrives.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Arrival {
-    /// Somebody wants to connect; [`Net::accept`] or [`Net::refuse`] answers.
+    /// A connection request, to be answered with [`Net::accept`] or [`Net::refuse`].
     Knock {
-        /// Who is called.
+        /// The host that receives the request.
         host: Host,
-        /// On which port.
+        /// The kind of the destination port.
         port: PortKind,
-        /// Who calls.
+        /// The connecting host.
         from: Host,
     },
-    /// Its connection stands.
+    /// An outgoing connection was established.
     Up {
-        /// Who opened it.
+        /// The host that opened the connection.
         host: Host,
-        /// What it calls it.
+        /// The opener's connection id.
         conn: ConnId,
-        /// To which port it goes.
+        /// The kind of the destination port.
         port: PortKind,
-        /// Who accepted it.
+        /// The host that accepted the connection.
         from: Host,
     },
-    /// A message.
+    /// A message was received.
     Message {
-        /// Who receives it.
+        /// The receiver.
         host: Host,
-        /// On which of its connections.
+        /// The receiver's connection id.
         conn: ConnId,
-        /// Who sent it.
+        /// The sender.
         from: Host,
-        /// The bytes.
+        /// The message bytes.
         parts: Parts,
     },
-    /// Its connection is closed.
+    /// A connection was closed.
     Down {
-        /// Who learns it.
+        /// The host that is notified.
         host: Host,
-        /// What it calls it.
+        /// The notified host's connection id.
         conn: ConnId,
-        /// The other side.
+        /// The peer.
         from: Host,
     },
 }
 
-/// A number of bytes of a connection that the sender's operating system took.
+/// A notification that the sender's operating system has accepted more bytes of a connection.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Hash)]
 pub struct Drained {
     /// The sender.
     pub host: Host,
-    /// On which of its connections.
+    /// The sender's connection id.
     pub conn: ConnId,
-    /// How many of all that were sent.
+    /// The total number of bytes accepted so far.
     pub through: u64,
 }
 
-/// All connections of a world, and what keeps them from flowing.
+/// The simulated network: all connections, and the faults that affect them.
 #[derive(Clone, PartialEq, Eq, Debug, Hash)]
 pub struct Net {
     links: SortedMap<LinkId, Link>,
     ends: SortedMap<(Host, ConnId), LaneId>,
     cuts: SortedMap<(Host, Host), Mono>,
     ways: SortedMap<(Host, Host), Quality>,
-    /// Hosts that take nothing from their connections and send nothing.
+    /// The paused hosts, which neither send nor receive.
     asleep: SortedSet<Host>,
-    /// Hosts without power, and since when.
+    /// The hosts without power, and the time at which each lost it.
     powerless: SortedMap<Host, Mono>,
     next_link: u64,
     usual: Quality,
@@ -200,7 +202,7 @@ pub struct Net {
 }
 
 impl Net {
-    /// No connections yet.
+    /// Creates a network without connections.
     pub fn new(timing: &Timing, seed: u64) -> Net {
         Net {
             links: SortedMap::new(),
@@ -224,28 +226,28 @@ impl Net {
         }
     }
 
-    /// All connections with at least one end that is not closed.
+    /// Iterates over the connections that have at least one end still open.
     pub fn links(&self) -> impl Iterator<Item = (LinkId, &Link)> {
         self.links.iter().map(|(id, link)| (*id, link))
     }
 
-    /// One connection.
+    /// Returns a connection by id.
     pub fn link(&self, id: LinkId) -> Option<&Link> {
         self.links.get(&id)
     }
 
-    /// The lane to this end of a connection of `host`, by the name that `host` gave it.
+    /// Returns the incoming half-connection of the connection `conn` of `host`.
     pub fn lane_of(&self, host: Host, conn: ConnId) -> Option<LaneId> {
         self.ends.get(&(host, conn)).copied()
     }
 
-    /// The connections of a host that it has not closed, by its names for them.
+    /// Returns the ids of the connections that a host has not closed.
     pub fn conns_of(&self, host: Host) -> Vec<ConnId> {
         let own = self.ends.range((host, ConnId(0))..=(host, ConnId(u64::MAX)));
         own.map(|((_, conn), _)| *conn).collect()
     }
 
-    /// A random number from 0 to `most`, from the network's own generator.
+    /// Returns a random number in `0..=max` from the network's own generator.
     pub(crate) fn draw(&mut self, most: u64) -> u64 {
         match most {
             0 => 0,
@@ -253,12 +255,12 @@ impl Net {
         }
     }
 
-    /// Which ways are cut, from whom to whom.
+    /// Iterates over the blocked directions as (sender, receiver).
     pub fn cuts(&self) -> impl Iterator<Item = (Host, Host)> {
         self.cuts.keys().copied()
     }
 
-    /// True if something is cut or held anywhere.
+    /// Returns true if any direction is blocked or any message is held.
     pub fn is_obstructed(&self) -> bool {
         let held = |(_, link): (LinkId, &Link)| {
             link.holds_anything(Side::Opener) || link.holds_anything(Side::Acceptor)
@@ -266,12 +268,12 @@ impl Net {
         !self.cuts.is_empty() || self.links().any(held)
     }
 
-    /// Whether nothing passes from one host to another.
+    /// Returns true if traffic from one host to another is blocked.
     pub fn is_cut(&self, from: Host, to: Host) -> bool {
         self.cuts.contains_key(&(from, to))
     }
 
-    /// `host` opens a connection, which it calls `conn`.
+    /// Opens a connection from `host` to `to`, with the local id `conn`.
     pub fn open(&mut self, now: Mono, host: Host, conn: ConnId, to: Host, port: PortKind) {
         let id = LinkId(self.next_link);
         self.next_link += 1;
@@ -289,7 +291,7 @@ impl Net {
         self.put(now, LaneId { link: id, to: Side::Acceptor }, Cargo::Knock);
     }
 
-    /// The called host takes the connection that knocked, and calls it `conn`.
+    /// Accepts a connection request, with the local id `conn`.
     pub fn accept(&mut self, now: Mono, id: LinkId, conn: ConnId) {
         let Some(link) = self.links.get_mut(&id) else { return };
         let host = link.acceptor.host;
@@ -298,14 +300,14 @@ impl Net {
         self.put(now, LaneId { link: id, to: Side::Opener }, Cargo::Welcome);
     }
 
-    /// Nobody listens where the connection knocked.
+    /// Refuses a connection request.
     pub fn refuse(&mut self, now: Mono, id: LinkId) {
         self.put(now, LaneId { link: id, to: Side::Opener }, Cargo::Closed);
         self.close_end(LaneId { link: id, to: Side::Acceptor });
     }
 
-    /// `host` sends a message: its lane, its number there, and to whom it goes. `None` if the
-    /// connection is closed: it is lost without a trace, as it is for a socket.
+    /// Sends a message, and returns its half-connection, sequence number and receiver. Returns
+    /// `None` and silently drops the message if the connection is closed.
     pub fn send(
         &mut self,
         now: Mono,
@@ -319,14 +321,14 @@ impl Net {
         Some((lane, seq, to))
     }
 
-    /// `host` closes a connection behind all that it sent on it.
+    /// Closes a connection after all messages that `host` has sent on it.
     pub fn close(&mut self, now: Mono, host: Host, conn: ConnId) {
         let Some(own) = self.ends.get(&(host, conn)).copied() else { return };
         self.put(now, LaneId { link: own.link, to: own.to.other() }, Cargo::Closed);
         self.close_end(own);
     }
 
-    /// `host` reads no more from a connection, or reads again.
+    /// Pauses or resumes reading from a connection.
     pub fn pause(&mut self, host: Host, conn: ConnId, paused: bool) {
         let Some(own) = self.ends.get(&(host, conn)).copied() else { return };
         if let Some(link) = self.links.get_mut(&own.link) {
@@ -335,12 +337,13 @@ impl Net {
         }
     }
 
-    /// What a lane has on the agenda.
+    /// Returns a half-connection's entry in the event queue.
     pub fn scheduled(&self, lane: LaneId) -> Option<Entry> {
         self.links.get(&lane.link)?.lane(lane.to).entry
     }
 
-    /// The first item of a lane arrives: its number, and what there is to tell to whom.
+    /// Delivers the first segment of a half-connection. Returns its sequence number and the event
+    /// for the receiver.
     pub fn arrive(&mut self, lane: LaneId) -> Option<(u64, Option<Arrival>)> {
         self.touched.push(lane);
         let link = self.links.get_mut(&lane.link).filter(|link| !link.datagrams)?;
@@ -367,7 +370,7 @@ impl Net {
         Some((item.seq, arrival))
     }
 
-    /// The sender of a lane gives the connection up.
+    /// Aborts a connection because the sender on `lane` has timed out.
     pub fn give_up(&mut self, now: Mono, lane: LaneId) -> Option<Arrival> {
         let link = self.links.get(&lane.link)?;
         let (own, from) = (link.end(lane.to.other()), link.end(lane.to).host);
@@ -377,14 +380,14 @@ impl Net {
         own.conn.map(|conn| Arrival::Down { host: own.host, conn, from })
     }
 
-    /// All ends of a host close at once; the others learn it one delay later.
+    /// Closes all connections of a host. Its peers are notified after one network delay.
     pub fn crash(&mut self, now: Mono, host: Host) {
         for conn in self.conns_of(host) {
             self.close(now, host, conn);
         }
     }
 
-    /// Something breaks between hosts, or is mended.
+    /// Applies a network fault or repair.
     pub fn inject(&mut self, now: Mono, fault: Fault) {
         match fault {
             Fault::Cut { a, b } => {
@@ -413,7 +416,7 @@ impl Net {
         }
     }
 
-    /// A connection is reset: all in flight is lost, and both sides learn it.
+    /// Resets a connection: drops all in-flight segments and notifies both ends.
     fn reset(&mut self, now: Mono, id: LinkId) {
         if self.links.get(&id).is_some_and(|link| link.datagrams) {
             return;
@@ -425,8 +428,7 @@ impl Net {
         }
     }
 
-    /// A message and all behind it are lost; then the connection is reset. Of datagrams only this
-    /// one is lost.
+    /// Drops a message and all later ones, then resets the connection. A datagram is dropped alone.
     fn lose(&mut self, now: Mono, lane: LaneId, seq: u64) {
         if self.is_for_datagrams(lane) {
             return self.drop_datagram(lane, seq);
@@ -436,7 +438,7 @@ impl Net {
         self.put(now, LaneId { link: lane.link, to: lane.to.other() }, Cargo::Closed);
     }
 
-    /// A message and all behind it wait. Of datagrams only this one waits.
+    /// Holds a message and all later ones. A datagram is held alone.
     fn hold(&mut self, lane: LaneId, seq: u64) {
         if self.is_for_datagrams(lane) {
             return self.hold_datagram(lane, seq);
@@ -447,7 +449,7 @@ impl Net {
         }
     }
 
-    /// A held lane flows again.
+    /// Releases the held messages of a half-connection.
     fn release(&mut self, lane: LaneId) {
         self.release_datagrams(lane);
         if let Some(link) = self.links.get_mut(&lane.link) {
@@ -456,20 +458,20 @@ impl Net {
         }
     }
 
-    /// Nothing passes from one host to another from now on.
+    /// Blocks traffic from one host to another.
     fn cut(&mut self, now: Mono, from: Host, to: Host) {
         self.cuts.entry((from, to)).or_insert(now);
         self.drop_datagrams(from, to);
         self.touch_between(from, to);
     }
 
-    /// Everything passes again from one host to another.
+    /// Unblocks traffic from one host to another.
     fn heal(&mut self, from: Host, to: Host) {
         self.cuts.remove(&(from, to));
         self.touch_between(from, to);
     }
 
-    /// Nothing is cut, held or slow any more.
+    /// Unblocks all links, releases all held messages and restores the default link quality.
     fn heal_all(&mut self) {
         self.cuts.clear();
         self.ways.clear();
@@ -482,7 +484,7 @@ impl Net {
         }
     }
 
-    /// A host stands still, or goes on: nothing reaches it in between.
+    /// Pauses or resumes a host. A paused host receives nothing.
     pub fn sleep(&mut self, host: Host, asleep: bool) {
         match asleep {
             true => self.asleep.insert(host),
@@ -492,18 +494,17 @@ impl Net {
         self.touch_datagrams_to(host);
     }
 
-    /// Whether a host stands still.
+    /// Returns true if a host is paused.
     pub fn is_asleep(&self, host: Host) -> bool {
         self.asleep.contains(&host)
     }
 
-    /// Whether any host does.
+    /// Returns true if any host is paused.
     pub fn has_sleepers(&self) -> bool {
         !self.asleep.is_empty()
     }
 
-    /// Feeds what is under way to a hasher, by those who talk and not by the numbers of links and
-    /// messages.
+    /// Hashes the in-flight segments by their endpoints, ignoring link ids and sequence numbers.
     pub(crate) fn hash_cargo<H: Hasher>(&self, hasher: &mut H) {
         let mut links: Vec<&Link> = self.links.values().collect();
         links.sort_by_key(|link| (link.opener.host, link.opener.conn, link.acceptor.host));
@@ -517,19 +518,19 @@ impl Net {
         }
     }
 
-    /// The next word that an operating system took bytes, oldest first, for a host that is awake.
+    /// Returns the oldest drain notification for a host that is not paused.
     pub fn next_drained(&mut self) -> Option<Drained> {
         let awake = self.drained.iter().position(|word| !self.asleep.contains(&word.host))?;
         self.drained.remove(awake)
     }
 
-    /// The messages that were lost since the last call.
+    /// Returns the messages that were lost since the last call.
     pub fn take_lost(&mut self) -> Vec<(LaneId, u64)> {
         std::mem::take(&mut self.lost)
     }
 
-    /// Brings the agenda up to date with all lanes that changed, and forgets the connections whose
-    /// ends are both closed.
+    /// Updates the event queue for all changed half-connections, and removes fully closed
+    /// connections.
     pub fn reschedule(&mut self, agenda: &mut Agenda) {
         self.reschedule_datagrams(agenda);
         while let Some(lane) = self.touched.pop() {
@@ -537,7 +538,7 @@ impl Net {
             let entry = self.entry(link, lane);
             let Some(link) = self.links.get_mut(&lane.link) else { continue };
             agenda.replace(&mut link.lane_mut(lane.to).entry, entry);
-            // Closing an end empties the lane to it, so nothing is left on the agenda here.
+            // Closing an end drops its incoming segments, so no queue entry remains.
             if link.is_over() {
                 self.links.remove(&lane.link);
             }
@@ -545,7 +546,7 @@ impl Net {
     }
 }
 
-/// Why the first item of a lane cannot arrive.
+/// The reason why the first segment of a half-connection cannot be delivered.
 enum Obstacle {
     Cut(Mono),
     Waiting,
@@ -585,8 +586,8 @@ impl Net {
         waits.then_some(Obstacle::Waiting)
     }
 
-    /// Puts an item on a lane, unless its receiver has closed its end: the item's number there, and
-    /// to whom it goes.
+    /// Enqueues a segment unless the receiving end is closed. Returns its sequence number and
+    /// receiver.
     fn put(&mut self, now: Mono, lane: LaneId, cargo: Cargo) -> Option<(u64, Host)> {
         let delay_us = self.draw_delay(lane) + self.draw_retransmissions(lane);
         let link = self.links.get_mut(&lane.link)?;
@@ -616,7 +617,7 @@ impl Net {
         Some((seq, receiver))
     }
 
-    /// Closes one end: what is under way to it is lost.
+    /// Closes one end of a connection, and drops the segments in flight to it.
     fn close_end(&mut self, lane: LaneId) {
         self.lose_from(lane, 0);
         let Some(link) = self.links.get_mut(&lane.link) else { return };
@@ -642,7 +643,7 @@ impl Net {
         }
     }
 
-    /// Remembers to tell the sender of a lane how much its operating system has taken.
+    /// Queues a drain notification, merging it with the previous one for the same connection.
     fn tell_drained(&mut self, word: Option<Drained>) {
         let Some(word) = word else { return };
         match self.drained.back_mut() {
@@ -663,7 +664,7 @@ impl Net {
 }
 
 impl Item {
-    /// How many bytes it has.
+    /// Returns the payload size in bytes.
     pub fn len(&self) -> u64 {
         match &self.cargo {
             Cargo::Message(parts) => size(parts),
@@ -671,14 +672,14 @@ impl Item {
         }
     }
 
-    /// True if it is no message, or one without bytes.
+    /// Returns true if the segment has no payload.
     pub fn is_empty(&self) -> bool {
         self.len() == 0
     }
 }
 
 impl Link {
-    /// One of its ends.
+    /// Returns one end of the connection.
     pub fn end(&self, side: Side) -> End {
         match side {
             Side::Opener => self.opener,
@@ -686,12 +687,12 @@ impl Link {
         }
     }
 
-    /// What is under way to one of its ends, in order.
+    /// Iterates over the segments in flight to one end, in order.
     pub fn in_flight(&self, to: Side) -> impl Iterator<Item = &Item> {
         self.lane(to).items.iter()
     }
 
-    /// The first message that is held on the way to one of its ends, by its number.
+    /// Returns the sequence number of the first held message in the direction `to`.
     pub fn held(&self, to: Side) -> Option<u64> {
         self.lane(to).held
     }
@@ -712,7 +713,7 @@ impl Link {
         }
     }
 
-    /// How much the operating system of a lane's sender has taken, if that is news.
+    /// Returns a drain notification if the sender's operating system has accepted more bytes.
     fn drain(&mut self, to: Side) -> Option<Drained> {
         let sender = self.end(to.other());
         let way = self.lane_mut(to);
@@ -737,7 +738,7 @@ impl Link {
     }
 }
 
-/// How many bytes a message has.
+/// Returns the size of a message in bytes.
 pub fn size(parts: &Parts) -> u64 {
     parts.iter().map(|part| part.len() as u64).sum()
 }

@@ -1,15 +1,15 @@
-//! How hosts, their connections and the directions of these are named.
+//! Identifiers for hosts, connections and half-connections.
 
 use std::fmt;
 
 use serde::{Deserialize, Serialize};
 use zablab_core::types::ServerId;
 
-/// A virtual client's number.
+/// The id of a simulated client.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Hash, Serialize, Deserialize)]
 pub struct ClientId(pub u32);
 
-/// Who owns one end of a connection. Servers come before clients.
+/// A server or a client. Servers sort before clients.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Hash, Deserialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 #[cfg_attr(feature = "ts", ts(type = "string"))]
@@ -17,7 +17,7 @@ pub struct ClientId(pub u32);
 pub enum Host {
     /// A server.
     Server(ServerId),
-    /// A virtual client.
+    /// A simulated client.
     Client(ClientId),
 }
 
@@ -30,21 +30,21 @@ impl fmt::Display for Host {
     }
 }
 
-/// A connection's number, counted over the whole life of a world.
+/// A connection id that is unique within a simulation.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Hash, Serialize, Deserialize)]
 pub struct LinkId(pub u64);
 
 /// One of the two ends of a connection.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Hash)]
 pub enum Side {
-    /// The host that opened it.
+    /// The host that opened the connection.
     Opener,
-    /// The host that accepted it.
+    /// The host that accepted the connection.
     Acceptor,
 }
 
 impl Side {
-    /// The other end.
+    /// Returns the opposite end.
     pub fn other(self) -> Side {
         match self {
             Side::Opener => Side::Acceptor,
@@ -53,12 +53,12 @@ impl Side {
     }
 }
 
-/// One direction of a connection: the way to one of its ends.
+/// Identifies one direction of a connection.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Hash, Deserialize)]
 #[serde(try_from = "String")]
 pub struct LaneId {
-    /// Which connection.
+    /// The connection.
     pub link: LinkId,
-    /// To which of its ends.
+    /// The receiving end.
     pub to: Side,
 }

@@ -1,4 +1,4 @@
-//! One server of a world: its process while it runs, and what outlives the process.
+//! A simulated server machine: its process, disk and clocks.
 
 use zablab_core::config::{Config, Membership};
 use zablab_core::endpoint::Endpoint;
@@ -14,46 +14,46 @@ use crate::given::{Given, ServerGiven};
 use crate::io::{self, Batch, Busy, GivenDiskError, Io, NoConfig};
 use crate::paxos::RunningPaxos;
 
-/// One server.
+/// A simulated server machine.
 #[derive(Clone, Debug)]
 pub struct Node {
-    /// What it reads at every start; `me` may be wrong.
+    /// The membership that the server reads at startup. A `myid` fault can make `me` wrong.
     pub(crate) membership: Membership,
     pub(crate) config: Config,
     pub(crate) running: Running,
     pub(crate) clock: Clock,
     pub(crate) disk: Disk,
-    /// How long a sync takes, in µs.
+    /// The sync latency in µs.
     pub(crate) sync_us: u64,
     /// True if the next sync fails.
     pub(crate) sync_fails: bool,
-    /// True while reads of the transaction log do not return.
+    /// True while reads of the transaction log are stalled.
     pub(crate) holds_reads: bool,
-    /// A copy of the disk, if one was made.
+    /// The backup of the disk, if any.
     pub(crate) copy: Option<Disk>,
-    /// How often it was started.
+    /// The number of times that the server has started.
     pub(crate) starts: u32,
     pub(crate) timer: Option<Entry>,
-    /// When the timer was set.
+    /// The time at which the timer was set.
     pub(crate) timer_since: Mono,
     pub(crate) io_done: Option<Entry>,
     pub(crate) snapshot_done: Option<Entry>,
 }
 
-/// What the disk of a server has to do.
+/// The activity of a server's disk.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum DiskWork {
-    /// Everything is durable.
+    /// All writes are durable.
     Nothing,
-    /// A batch, or a reload, is under way.
+    /// A write batch or a read is in progress.
     UnderWay,
-    /// Something waits for a sync.
+    /// Some writes are waiting for a sync.
     Waiting,
-    /// The next sync is going to fail.
+    /// The next sync will fail.
     Failing,
 }
 
-/// The process, with what ends with it.
+/// The process running on a node, if any.
 #[derive(Clone, Debug)]
 pub(crate) enum Running {
     Nothing,
@@ -61,24 +61,24 @@ pub(crate) enum Running {
     Paxos(Box<RunningPaxos>),
 }
 
-/// A server's process, with what ends with it.
+/// A running server process and its volatile state.
 #[derive(Clone, Debug)]
 pub(crate) struct RunningServer {
     pub(crate) process: Endpoint,
     pub(crate) io: Io,
-    /// The ports on which it accepts connections.
+    /// The ports on which the server is listening.
     pub(crate) listening: SortedSet<PortKind>,
-    /// How many connections it has accepted.
+    /// The number of connections accepted so far.
     pub(crate) accepted: u64,
-    /// Why it wants to end, if it does.
+    /// The reason for halting, if the process has asked to halt.
     pub(crate) halted: Option<String>,
 }
 
 impl Node {
-    /// A server that is down, as the world begins.
+    /// Creates a stopped server in its initial state.
     ///
     /// # Errors
-    /// If no server could have left the disk that is given.
+    /// Returns an error if no server could have written the initial disk.
     pub(crate) fn new(
         given: &Given,
         sid: ServerId,
@@ -109,28 +109,28 @@ impl Node {
         })
     }
 
-    /// Who is in the ensemble, as it reads at every start; `me` may be wrong.
+    /// Returns the membership that the server reads at startup. A `myid` fault can make `me` wrong.
     pub fn membership(&self) -> &Membership {
         &self.membership
     }
 
-    /// The process, while it runs.
+    /// Returns the server process, if it is running.
     pub fn process(&self) -> Option<&Endpoint> {
         self.running.server().map(|running| &running.process)
     }
 
-    /// The process while it runs, if it is one of Paxos.
+    /// Returns the Paxos process, if one is running.
     pub fn paxos(&self) -> Option<&Paxos> {
         self.running.paxos().map(|running| &running.process)
     }
 
-    /// True while the process runs.
+    /// Returns true if a process is running.
     pub fn is_up(&self) -> bool {
         !matches!(self.running, Running::Nothing)
     }
 
-    /// True if it was taken out of the ensemble: it goes on if it runs, but starts no more, or by
-    /// an own file that has no line for it.
+    /// Returns true if the server's own configuration no longer lists it. A removed server keeps
+    /// running, but cannot rejoin after a restart.
     pub fn is_left_out(&self) -> bool {
         let ensemble = self.membership.ensemble.as_ref();
         if ensemble.is_some_and(|ensemble| !ensemble.servers.contains_key(&self.membership.me)) {
@@ -139,27 +139,27 @@ impl Node {
         matches!(io::read_config(&self.disk, &self.membership), Err(NoConfig::LeftOut { .. }))
     }
 
-    /// The copy of the disk, if one was made.
+    /// Returns the backup of the disk, if any.
     pub fn copy(&self) -> Option<&Disk> {
         self.copy.as_ref()
     }
 
-    /// The disk.
+    /// Returns the server's disk.
     pub fn disk(&self) -> &Disk {
         &self.disk
     }
 
-    /// When its timer was set and when it fires, in the world's time, if one is set.
+    /// Returns the global times at which the current timer was set and will fire.
     pub fn timer(&self) -> Option<(Mono, Mono)> {
         self.timer.map(|entry| (self.timer_since, entry.due))
     }
 
-    /// A time of its own clock in the world's time.
+    /// Converts a reading of the server's monotonic clock to global time.
     pub fn in_world(&self, local: Mono) -> Mono {
         self.clock.due(local)
     }
 
-    /// What its disk has to do.
+    /// Returns the current activity of the server's disk.
     pub fn disk_work(&self) -> DiskWork {
         let io = self.running.server().map(|running| &running.io);
         let paxos_writes = self.running.paxos().is_some_and(|running| running.io.busy().is_some());
@@ -174,13 +174,13 @@ impl Node {
         }
     }
 
-    /// Whether its log is being cut.
+    /// Returns true if the log is being truncated.
     pub(crate) fn is_cutting(&self) -> bool {
         let busy = self.running.server().and_then(|running| running.io.busy());
         matches!(busy, Some(Busy::Writes { what: Batch::Cut, .. }))
     }
 
-    /// The clocks.
+    /// Returns the server's clocks.
     pub fn clock(&self) -> &Clock {
         &self.clock
     }
@@ -217,7 +217,7 @@ impl Running {
 }
 
 impl RunningServer {
-    /// The name of the next connection that it accepts.
+    /// Allocates the id for the next accepted connection.
     pub(crate) fn next_conn(&mut self) -> ConnId {
         self.accepted += 1;
         ConnId(self.accepted)

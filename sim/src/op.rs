@@ -1,35 +1,36 @@
-//! What a virtual client may be asked to do.
+//! The operations of a simulated client.
 
 use serde::{Deserialize, Serialize};
 use zablab_core::recipes::Wish;
 use zablab_core::types::ServerId;
 use zablab_core::wire::client::Request;
 
-/// What a client may be asked to do.
+/// An operation that a simulated client can perform.
 #[derive(Clone, PartialEq, Eq, Debug, Hash, Serialize, Deserialize)]
 pub enum ClientOp {
-    /// Connect, trying these servers in this order, again and again. A session that is neither
-    /// closed nor expired goes on (with its old list of servers); otherwise a new one begins.
+    /// Connects by trying the servers in order, repeatedly. A live session is resumed with its
+    /// original server list; otherwise a new session starts.
     Connect {
-        /// Which servers; at least one.
+        /// The servers to try. Must not be empty.
         servers: Vec<ServerId>,
-        /// The session timeout to ask for, in ms; above 0.
+        /// The requested session timeout in ms. Must be positive.
         timeout_ms: u32,
-        /// Whether a server that only reads will do.
-        #[serde(default, skip_serializing_if = "is_no")]
+        /// Whether the client accepts a read-only server.
+        #[serde(default, skip_serializing_if = "is_false")]
         read_only: bool,
     },
-    /// Close the connection, keep the session, and stay away until the next `Connect`.
+    /// Closes the connection but keeps the session. The client does not reconnect until the next
+    /// `Connect`.
     Disconnect,
-    /// Close the session.
+    /// Closes the session.
     Close,
-    /// Wish for something that takes several requests.
+    /// Runs a recipe operation, such as acquiring a lock.
     Recipe(Wish),
-    /// Send a request; not one of those that a session makes by itself.
+    /// Sends a request. Must not be one that the session sends internally.
     Request(Request),
 }
 
-#[allow(clippy::trivially_copy_pass_by_ref, reason = "serde hands a reference over")]
-fn is_no(flag: &bool) -> bool {
+#[allow(clippy::trivially_copy_pass_by_ref, reason = "serde passes a reference")]
+fn is_false(flag: &bool) -> bool {
     !flag
 }

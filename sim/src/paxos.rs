@@ -1,8 +1,8 @@
-//! What a world has of a Paxos process beside its node: how it begins, and its disk's queue.
+//! Simulator support for Paxos processes: their ids, initial state and disk queue.
 //!
-//! Processes are numbered by what they do, so that a script can call them by letter and number:
-//! acceptor `A1` is 1, proposer `P1` is 11, learner `L1` is 21. No ZooKeeper server has a number
-//! above 9. Not here: what a process decides (`zablab_core::paxos`).
+//! A process's id encodes its role, so that scripts can name it by letter and digit: acceptor `A1`
+//! is 1, proposer `P1` is 11, and learner `L1` is 21. Simulated ZooKeeper servers have ids up to 9.
+//! The protocol logic is in `zablab_core::paxos`.
 
 use std::collections::VecDeque;
 
@@ -12,35 +12,35 @@ use zablab_core::types::{ServerId, Ticket};
 
 use crate::disk::{Disk, DiskFull};
 
-/// Processes of one letter.
+/// The maximum number of processes per role.
 pub const OF_A_LETTER_MAX: u32 = 9;
-/// The number of a proposer is its own plus this.
+/// The offset added to a proposer's digit to form its id.
 const PROPOSERS: i64 = 10;
-/// The number of a learner is its own plus this.
+/// The offset added to a learner's digit to form its id.
 const LEARNERS: i64 = 20;
 
-/// A Paxos process at the start.
+/// The initial configuration of a Paxos process.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct PaxosGiven {
-    /// What it does.
+    /// The roles of the process.
     pub roles: Roles,
-    /// What its disk holds.
+    /// The initial durable state.
     pub state: Durable,
 }
 
 impl PaxosGiven {
-    /// The disk at the beginning.
+    /// Builds the initial disk.
     pub(crate) fn disk(&self) -> Disk {
         let mut disk = Disk::default();
         if self.state != Durable::default() {
             disk.begin(record::replace(&self.state, true));
-            disk.complete().expect("a new disk has room");
+            disk.complete().expect("a new disk has unlimited space");
         }
         disk
     }
 }
 
-/// The number of the process of this name, such as `P2`.
+/// Parses a process name such as `P2` into its id.
 pub fn number_of(name: &str) -> Option<ServerId> {
     let mut letters = name.chars();
     let base = match letters.next()? {
@@ -53,13 +53,13 @@ pub fn number_of(name: &str) -> Option<ServerId> {
     letters.next().is_none().then_some(ServerId(base + i64::from(digit?)))
 }
 
-/// What a script calls a process: its letter and number.
+/// Returns the script name of a Paxos process, such as `A1`.
 pub fn called(sid: ServerId) -> String {
     name_of(sid).unwrap_or_else(|| format!("A{sid}"))
 }
 
-/// The name of the process of this number; acceptors share their numbers with servers, so they
-/// have none here.
+/// Returns the name of a proposer or learner. Returns `None` for other ids, because acceptors share
+/// their ids with servers.
 pub fn name_of(sid: ServerId) -> Option<String> {
     let (letter, n) = match sid.0 {
         11..=19 => ('P', sid.0 - PROPOSERS),
@@ -69,16 +69,17 @@ pub fn name_of(sid: ServerId) -> Option<String> {
     Some(format!("{letter}{n}"))
 }
 
-/// What ends with a Paxos process.
+/// A running Paxos process and its volatile state.
 #[derive(Clone, Debug)]
 pub(crate) struct RunningPaxos {
     pub(crate) process: Paxos,
     pub(crate) io: RecordIo,
-    /// Why it wants to end, if it does.
+    /// The reason for halting, if the process has asked to halt.
     pub(crate) halted: Option<String>,
 }
 
-/// The queue of one process to its disk: as each write replaces the record, a batch is its last.
+/// The disk queue of a Paxos process. Each write replaces the whole record, so a batch writes only
+/// its last state.
 #[derive(Clone, Debug, Default, Hash)]
 pub(crate) struct RecordIo {
     queue: VecDeque<(Ticket, Durable, bool)>,
@@ -86,10 +87,10 @@ pub(crate) struct RecordIo {
 }
 
 impl RecordIo {
-    /// Reads the disk as a start does.
+    /// Reads the durable state at startup.
     ///
     /// # Errors
-    /// The process must not start on this disk.
+    /// Returns an error if the record is corrupt. The process must then not start.
     pub(crate) fn read(disk: &Disk) -> Result<Durable, RecordError> {
         record::decode(disk.read(&record::file()).as_deref())
     }
@@ -99,12 +100,12 @@ impl RecordIo {
         self.queue.push_back((ticket, state, sync));
     }
 
-    /// The first and the last write that are under way.
+    /// Returns the first and last write of the batch in progress.
     pub(crate) fn busy(&self) -> Option<(Ticket, Ticket)> {
         self.busy
     }
 
-    /// Begins what can begin.
+    /// Starts the next batch, if the disk is idle.
     pub(crate) fn begin(&mut self, disk: &mut Disk) {
         if self.busy.is_some() {
             return;
@@ -118,10 +119,10 @@ impl RecordIo {
         }
     }
 
-    /// The batch is done.
+    /// Completes the current batch.
     ///
     /// # Errors
-    /// [`DiskFull`]: it is not; the process must stop.
+    /// Returns [`DiskFull`] if the batch does not fit. The process must then stop.
     pub(crate) fn finish(&mut self, disk: &mut Disk) -> Result<(), DiskFull> {
         self.busy = None;
         disk.complete()
@@ -133,7 +134,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn names_and_numbers_are_one() {
+    fn process_names_round_trip() {
         assert_eq!(["A1", "P1", "L9"].map(number_of), [1, 11, 29].map(|n| Some(ServerId(n))));
         assert_eq!(["p1", "P0", "P10", "B1", "P", ""].map(number_of), [None; 6]);
         for sid in (11..=19).chain(21..=29).map(ServerId) {

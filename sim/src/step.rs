@@ -1,7 +1,7 @@
-//! The names of what may happen next.
+//! The steps of a simulation.
 //!
-//! A step names what it acts on, never its place in a list, so that a recorded schedule keeps its
-//! meaning when steps are taken out of it. Not here: when a step is due (see [`crate::agenda`]).
+//! A step identifies its target by id and never by queue position, so a recorded schedule stays
+//! valid when steps are removed from it. Due times are in [`crate::event_queue`].
 
 use std::sync::Arc;
 
@@ -12,59 +12,59 @@ use crate::fault::Fault;
 use crate::names::{ClientId, Host, LaneId};
 use crate::op::ClientOp;
 
-/// One thing that may happen next.
+/// One atomic step of a simulation.
 #[derive(Clone, PartialEq, Eq, Debug, Hash)]
 pub enum Step {
-    /// The first item on a lane arrives: a message, or news of the connection itself.
+    /// Delivers the first segment of a half-connection, or a datagram.
     Deliver {
-        /// Where it travels.
+        /// The half-connection that carries the segment.
         lane: LaneId,
-        /// Its number on that lane.
+        /// The segment's sequence number on that half-connection.
         seq: u64,
     },
-    /// The transport gives a connection up: what it sent on a cut lane was not acknowledged for
-    /// too long. The sender learns it now, the receiver when the cut is healed.
+    /// Aborts a connection whose data on a blocked link went unacknowledged for too long. The
+    /// sender is notified immediately, and the receiver after the link is healed.
     GiveUp {
-        /// The lane that is cut.
+        /// The blocked half-connection.
         lane: LaneId,
     },
-    /// The earliest timer of a server or client fires.
+    /// Fires the earliest timer of a server or client.
     Tick {
-        /// The host.
+        /// The owner of the timer.
         host: Host,
     },
-    /// The disk has finished the batch of writes (or the reload) that is under way.
+    /// Completes the write batch or read in progress on a server's disk.
     CompleteIo {
-        /// Whose disk.
+        /// The server that owns the disk.
         server: ServerId,
     },
-    /// The background snapshot that is under way is durable.
+    /// Completes the background snapshot in progress.
     CompleteSnapshot {
-        /// Whose disk.
+        /// The server that is writing the snapshot.
         server: ServerId,
     },
-    /// The next of the faults that were planned before happens, such as random trouble.
+    /// Injects the next scheduled fault, such as a random one.
     Planned,
-    /// A client is asked to do something.
+    /// Performs a client operation.
     Act {
-        /// Which client.
+        /// The client that performs the operation.
         client: ClientId,
-        /// What it shall do.
+        /// The operation to perform.
         op: Arc<ClientOp>,
     },
-    /// Something breaks, or is mended.
+    /// Injects a fault or a repair.
     Fault(Fault),
-    /// Time passes, but not past what is due next: whoever acts between two steps does so at his
-    /// own moment.
+    /// Advances time, but not past the next due step, so that a user action can happen between two
+    /// steps.
     Wait {
-        /// How long, in microseconds.
+        /// The duration in microseconds.
         us: u64,
     },
-    /// A Paxos process is asked for something.
+    /// Sends a command to a Paxos process.
     Ask {
-        /// The server.
+        /// The id of the process.
         server: ServerId,
-        /// What it shall do.
+        /// The command to execute.
         ask: Arc<Ask>,
     },
 }

@@ -1,7 +1,7 @@
-//! Time travel: a start, the steps that were taken, and copies of the world along the way.
+//! A rewindable run, stored as an initial world, the executed steps and periodic checkpoints.
 //!
-//! Going to a moment takes the nearest copy before it and plays the rest. Acting in the past begins
-//! a branch, which shares everything before it. Not here: what a step means ([`crate::world`]).
+//! Seeking restores the nearest earlier checkpoint and replays the remaining steps. Applying a
+//! different step in the past creates a branch, which shares all earlier steps with its parent.
 
 use std::sync::Arc;
 
@@ -14,21 +14,21 @@ use crate::step::Step;
 use crate::trace::TraceEvent;
 use crate::world::World;
 
-/// The most copies of the world that a timeline keeps; at this number every second one goes.
+/// The maximum number of checkpoints. When it is reached, every second one is dropped.
 pub const CHECKPOINTS_MAX: usize = 32;
-/// Steps between two copies at first.
+/// The initial number of steps between two checkpoints.
 const SPACING_MIN: usize = 64;
 
-/// A branch's number, in the order of their beginnings. Branch 0 is the first one.
+/// The index of a branch, in order of creation. Branch 0 is the root.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Hash)]
 pub struct BranchId(pub usize);
 
-/// A line of steps.
+/// A sequence of steps that forks from a parent branch.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Branch {
-    /// The branch that it left, and after how many of all steps of that one; `None` for the first.
+    /// The parent branch and the position of the fork, or `None` for the root.
     pub parent: Option<(BranchId, usize)>,
-    /// The steps since then.
+    /// The steps after the fork.
     pub steps: Vec<Step>,
 }
 
@@ -45,15 +45,15 @@ pub struct Timeline {
 }
 
 impl Timeline {
-    /// A run at its beginning.
+    /// Creates a timeline from an initial configuration.
     ///
     /// # Errors
-    /// If no server could have left a disk that is given.
+    /// Returns an error if no server could have written one of the initial disks.
     pub fn new(given: Arc<Given>, bugs: BugSet) -> Result<Timeline, GivenDiskError> {
         Ok(Timeline::at(World::new(given, bugs)?))
     }
 
-    /// A run that begins with this world.
+    /// Creates a timeline that starts from an existing world.
     pub fn at(world: World) -> Timeline {
         Timeline {
             origin: world.clone(),
@@ -66,44 +66,44 @@ impl Timeline {
         }
     }
 
-    /// The world at the beginning.
+    /// Returns the initial world.
     pub fn origin(&self) -> &World {
         &self.origin
     }
 
-    /// The world at the present position.
+    /// Returns the world at the current position.
     pub fn world(&self) -> &World {
         &self.world
     }
 
-    /// How many steps from the beginning the present position is.
+    /// Returns the current position, in steps from the start.
     pub fn position(&self) -> usize {
         self.position
     }
 
-    /// The branch that is being looked at.
+    /// Returns the current branch.
     pub fn branch(&self) -> BranchId {
         self.current
     }
 
-    /// All branches, by number.
+    /// Returns all branches, indexed by id.
     pub fn branches(&self) -> &[Branch] {
         &self.branches
     }
 
-    /// How many steps a branch has, those before its beginning included.
+    /// Returns the number of steps in a branch, including those inherited from its ancestors.
     pub fn len(&self, branch: BranchId) -> usize {
         let Some(line) = self.branches.get(branch.0) else { return 0 };
         line.parent.map_or(0, |(_, at)| at) + line.steps.len()
     }
 
-    /// True if no step was taken yet.
+    /// Returns true if no step has been applied yet.
     pub fn is_empty(&self) -> bool {
         self.branches.len() == 1 && self.branches[0].steps.is_empty()
     }
 
-    /// Takes a step at the present position. If there are later steps, and this is not the next
-    /// of them, a branch begins here.
+    /// Applies a step at the current position. Creates a branch if a different step was recorded
+    /// there.
     pub fn apply(&mut self, step: &Step) -> Vec<TraceEvent> {
         if self.position == self.len(self.current) {
             self.branches[self.current.0].steps.push(step.clone());
@@ -115,16 +115,15 @@ impl Timeline {
         self.advance(step)
     }
 
-    /// Begins a branch without steps at the present position and goes to it.
+    /// Creates an empty branch at the current position and switches to it.
     pub fn fork(&mut self) {
         let parent = Some((self.current, self.position));
         self.branches.push(Branch { parent, steps: Vec::new() });
         self.current = BranchId(self.branches.len() - 1);
     }
 
-    /// Forgets the steps of a branch after a position, as if they had not been taken; those before
-    /// the branch began stay. False, and nothing happens, if there is no such branch, or if
-    /// another branch begins later on it.
+    /// Discards a branch's own steps after `position`. Returns false without changing anything if
+    /// the branch does not exist, or if another branch forks from it after `position`.
     pub fn forget(&mut self, branch: BranchId, position: usize) -> bool {
         let later = |(from, at): (BranchId, usize)| from == branch && at > position;
         let leaves = |other: &Branch| other.parent.is_some_and(later);
@@ -142,9 +141,9 @@ impl Timeline {
         true
     }
 
-    /// Plays a part of a branch again, from after the first `from` steps to after the first `to`,
-    /// without going there. `look` sees the world before the first of them with no step, and then
-    /// the world after each step and what happened in it.
+    /// Replays a branch from position `from` to `to` without moving the current position. `visit`
+    /// is called first with the world at `from` and no step, and then after each step with its
+    /// events.
     pub fn replay(
         &self,
         branch: BranchId,
@@ -170,12 +169,12 @@ impl Timeline {
         }
     }
 
-    /// Goes to a position of the present branch. Positions past its end mean its end.
+    /// Moves to a position in the current branch, clamped to its end.
     pub fn seek(&mut self, position: usize) {
         self.go_to(self.current, position);
     }
 
-    /// Goes to a position of a branch; nothing happens if there is no such branch.
+    /// Moves to a position in a branch. Does nothing if the branch does not exist.
     pub fn go_to(&mut self, branch: BranchId, position: usize) {
         if branch.0 >= self.branches.len() {
             return;
@@ -200,12 +199,12 @@ impl Timeline {
         }
     }
 
-    /// All steps of a branch from the beginning.
+    /// Iterates over all steps of a branch, including inherited ones.
     pub fn steps(&self, branch: BranchId) -> impl Iterator<Item = &Step> {
         (0..self.len(branch)).filter_map(move |position| self.step_at(branch, position))
     }
 
-    /// The step after the first `position` ones of a branch.
+    /// Returns the step at 0-based index `position` in a branch.
     pub fn step_at(&self, branch: BranchId, position: usize) -> Option<&Step> {
         let mut line = self.branches.get(branch.0)?;
         while let Some((parent, at)) = line.parent {
@@ -217,7 +216,7 @@ impl Timeline {
         line.steps.get(position)
     }
 
-    /// The last checkpoint of a branch at or before a position.
+    /// Returns the last checkpoint of a branch at or before a position.
     fn nearest(&self, branch: BranchId, position: usize) -> Option<(usize, &World)> {
         let (mut branch, mut position) = (branch, position);
         loop {
@@ -248,7 +247,7 @@ impl Timeline {
         if self.checkpoints.contains_key(&key) {
             return;
         }
-        // Many branches may have theirs at one position, so that one round removes none.
+        // Many branches may have a checkpoint at the same position, so one pass may remove none.
         while self.checkpoints.len() >= CHECKPOINTS_MAX {
             self.spacing *= 2;
             let spacing = self.spacing;

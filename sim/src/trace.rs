@@ -1,7 +1,7 @@
-//! What happened in a world, as plain data: the core's events and the world's own.
+//! The simulation trace: the core's events plus the simulator's own.
 //!
-//! The core's vocabulary is [`zablab_core::trace`]; here are only the facts that no server sees
-//! (a message under way, a crash, a client's call).
+//! The core's events are defined in [`zablab_core::trace`]. This module adds those that no server
+//! observes, such as message transit, crashes and client calls.
 
 use std::sync::Arc;
 
@@ -18,171 +18,171 @@ use crate::fault::{Fault, Keep};
 use crate::names::{Host, LaneId};
 use crate::op::ClientOp;
 
-/// One fact, with its place in the order of all facts of a run.
+/// One event in the trace of a run.
 #[derive(Clone, PartialEq, Eq, Debug, Hash)]
 pub struct TraceEvent {
-    /// Counts from 0 over the whole run.
+    /// The 0-based index of the event in the run.
     pub seq: u64,
-    /// When, in the world's time.
+    /// The global time of the event.
     pub at: Mono,
-    /// Where; `None` if it concerns no single host.
+    /// The host of the event, or `None` if it concerns no single host.
     pub host: Option<Host>,
-    /// What happened.
+    /// The kind of event and its data.
     pub what: What,
 }
 
-/// What happened.
+/// The kind of a trace event, with its data.
 #[derive(Clone, PartialEq, Eq, Debug, Hash, Serialize, Deserialize)]
 #[serde(tag = "event")]
 pub enum What {
-    /// A fault was injected, or mended.
+    /// A fault was injected or repaired.
     FaultInjected(Fault),
     /// A server started from its disk.
     Started {
-        /// What recovery had to do, in words.
+        /// Descriptions of the actions that recovery took.
         notes: Vec<String>,
     },
-    /// A server refused to start on its disk.
+    /// A server refused to start from its disk.
     StartRefused {
-        /// Why, in words.
+        /// The error message.
         why: String,
     },
-    /// A server went down.
+    /// A server crashed.
     Crashed {
-        /// What survived.
+        /// The unsynced writes that survived.
         keep: Keep,
-        /// How many changes of contents and names were lost.
+        /// The number of lost content and directory changes.
         lost: u32,
     },
-    /// A server stopped itself for good.
+    /// A server halted itself.
     Stopped {
-        /// Why, in words.
+        /// The reason for halting.
         why: String,
     },
-    /// A disk made everything up to this ticket durable.
+    /// A disk made a batch of writes durable.
     DiskSynced {
         /// The last write of the batch.
         through: Ticket,
     },
-    /// A disk failed a sync.
+    /// A disk sync failed.
     DiskFailed {
         /// The first write of the batch.
         ticket: Ticket,
     },
-    /// A disk was asked for something that it cannot do.
+    /// A disk rejected an invalid operation.
     DiskRefused {
-        /// By which write.
+        /// The sequence number of the rejected operation.
         ticket: Ticket,
-        /// Why, in words.
+        /// The error message.
         why: String,
     },
     /// A disk made a snapshot durable.
     SnapshotWritten {
-        /// Its name.
+        /// The zxid of the snapshot.
         zxid: Zxid,
     },
-    /// A message went under way.
+    /// A message was sent.
     MessageSent {
-        /// Where it travels.
+        /// The half-connection that carries the message.
         lane: LaneId,
-        /// Its number on that lane.
+        /// The message's sequence number on that half-connection.
         #[serde(rename = "number")]
         seq: u64,
-        /// To whom.
+        /// The receiver.
         to: Host,
-        /// How many bytes it has.
+        /// The message size in bytes.
         bytes: u64,
     },
-    /// A message arrived.
+    /// A message was delivered.
     MessageDelivered {
-        /// Where it travelled.
+        /// The half-connection that carried the message.
         lane: LaneId,
-        /// Its number on that lane.
+        /// The message's sequence number on that half-connection.
         #[serde(rename = "number")]
         seq: u64,
-        /// From whom.
+        /// The sender.
         from: Host,
     },
-    /// A message will never arrive.
+    /// A message was lost.
     MessageLost {
-        /// Where it travelled.
+        /// The half-connection that carried the message.
         lane: LaneId,
-        /// Its number on that lane.
+        /// The message's sequence number on that half-connection.
         #[serde(rename = "number")]
         seq: u64,
     },
-    /// A connection stands, as this host sees it.
+    /// A host saw a connection become established.
     ConnectionOpened {
-        /// The way to this host.
+        /// The incoming half-connection.
         lane: LaneId,
-        /// The other end.
+        /// The host at the other end.
         peer: Host,
     },
-    /// A connection ended, or was refused, as this host sees it.
+    /// A host saw a connection close or be refused.
     ConnectionClosed {
-        /// The way to this host.
+        /// The incoming half-connection.
         lane: LaneId,
-        /// The other end.
+        /// The host at the other end.
         peer: Host,
     },
-    /// A client was asked for something that is no request.
+    /// A client started an operation other than a single request.
     ClientActed {
-        /// What it shall do.
+        /// The client operation.
         op: Arc<ClientOp>,
     },
     /// A client made a request.
     ClientCalled {
-        /// Its number, counted over all clients.
+        /// The call id, unique across all clients.
         call: CallId,
-        /// What it asks for.
+        /// The request's opcode.
         op: OpCode,
     },
-    /// A client's request ended.
+    /// A client's request completed.
     ClientReturned {
-        /// Its number.
+        /// The call id.
         call: CallId,
-        /// How.
+        /// The result of the request.
         outcome: Box<Outcome>,
     },
-    /// A client was told of a change that it watches for.
+    /// A client received a watch notification.
     ClientNotified {
-        /// What happened.
+        /// The watch event type.
         kind: EventType,
-        /// To which znode.
+        /// The path of the changed znode.
         path: Path,
         /// The zxid of the change.
         zxid: Option<Zxid>,
     },
-    /// A client was told what became of something that took several requests.
+    /// A recipe notified its client of a result.
     RecipeTold {
-        /// What it was about.
+        /// The recipe's znode path.
         path: Path,
-        /// What became of it.
+        /// The recipe's notification.
         notice: Notice,
     },
-    /// A server has a client's session.
+    /// A client established or resumed its session.
     ClientConnected {
-        /// The session.
+        /// The session id.
         session: SessionId,
-        /// The server.
+        /// The server that the client connected to.
         server: ServerId,
     },
-    /// No server has a client's session; it tries the next one.
+    /// A client lost its connection and will try the next server.
     ClientDisconnected,
     /// A client learned that its session has expired.
     ClientExpired,
-    /// A client's session is closed.
+    /// A client's session was closed.
     ClientClosed,
-    /// A Paxos process was asked for something.
+    /// A Paxos process received a command.
     PaxosAsked {
-        /// `Prepare`, `Accept`, `Propose` or `Read`.
+        /// The command: `Prepare`, `Accept`, `Propose` or `Read`.
         ask: String,
-        /// With which round, if one was named.
+        /// The round, if the command specified one.
         asked_round: Option<u32>,
-        /// For which value.
+        /// The value to propose, if any.
         value: Option<Value>,
     },
-    /// A server did or noticed something.
+    /// A trace event emitted by the core.
     #[serde(untagged)]
     Core(Event),
 }

@@ -1,7 +1,6 @@
-//! The types of the page's messages, as TypeScript, made from the types that are sent.
+//! Generates the TypeScript declarations of the web UI's messages from the Rust types.
 //!
-//! One file, `www/src/core/types.ts`; a test says whether it is fresh. Not here: what the types
-//! mean (where they are defined), and their JSON (`serde`).
+//! The output is `www/src/core/types.ts`, and a test checks that it is up to date.
 
 use std::collections::BTreeSet;
 
@@ -27,30 +26,30 @@ use crate::reel::{
 };
 use crate::script::{ForReader, Milestone};
 
-/// What stands before the types.
+/// The header of the generated file.
 const HEAD: &str = "\
-// The messages between the page and the worker that holds the core: docs/formats.md, section 3.
-// Made from the Rust sources; to make it anew:
+// The messages between the web UI and the simulator worker: docs/formats.md, section 3.
+// Generated from the Rust sources. To regenerate:
 //   REWRITE=1 cargo test --profile ci --workspace --lib typescript
 ";
 
-/// The two types that are no single Rust type.
+/// Hand-written declarations of the two types that have no Rust equivalent.
 const TAIL: &str = "
-/** One event in full: docs/formats.md, section 4. Which fields there are depends on `event`. */
+/** A trace event (docs/formats.md, section 4). The other fields depend on `event`. */
 export type TraceLine = {
   seq: number; at_us: number; host?: Host; event: string; [field: string]: unknown;
 };
 
-/** The answer to a request. */
+/** The response to a request. */
 export type Answer =
   | ({ v: 1; id: number; ok: true } & Done)
   | { v: 1; id: number | null; ok: false; error: Problem };
 ";
 
-/// All types of the page's messages.
+/// Returns the contents of `types.ts`.
 pub fn types() -> String {
     let mut file = File { text: HEAD.to_owned(), known: BTreeSet::new() };
-    // Small ones first, then what is made of them.
+    // Declare the basic types before the types that use them.
     file.add::<ServerId>();
     file.add::<Host>();
     file.add::<Micros>();
@@ -125,12 +124,12 @@ pub fn types() -> String {
     file.text + TAIL + &invariants()
 }
 
-/// The list of the invariants, which is the same in every run.
+/// Generates the `INVARIANTS` constant.
 fn invariants() -> String {
     let row = |one: &Invariant| format!("  {one}: {},\n", !one.is_checked_at_end());
     let rows: String = Invariant::ALL.iter().map(row).collect();
     format!(
-        "\n/** All invariants: true if checked after each step, false if when a run is over. */\n\
+        "\n/** All invariants: true if checked after each step, false if only at the end. */\n\
          export const INVARIANTS = {{\n{rows}}} as const;\n"
     )
 }
@@ -145,9 +144,9 @@ struct File {
 
 impl File {
     fn add<T: TS + 'static>(&mut self) {
-        // Every number that is sent is below 2^53.
+        // All transmitted integers are below 2^53, so they fit in a JavaScript number.
         let config = Config::new().with_large_int("number");
-        assert!(self.known.insert(T::ident(&config)), "{} twice", T::ident(&config));
+        assert!(self.known.insert(T::ident(&config)), "duplicate type {}", T::ident(&config));
         self.text.push('\n');
         if let Some(docs) = T::docs() {
             self.text += docs.trim_end();
@@ -160,13 +159,13 @@ impl File {
 #[cfg(test)]
 mod tests {
     #[test]
-    fn the_types_of_the_page_are_fresh() {
+    fn typescript_types_are_up_to_date() {
         let path = concat!(env!("CARGO_MANIFEST_DIR"), "/../www/src/core/types.ts");
         let fresh = super::types();
         if std::env::var_os("REWRITE").is_some() {
-            std::fs::write(path, &fresh).expect("the file can be written");
+            std::fs::write(path, &fresh).expect("cannot write types.ts");
         }
         let found = std::fs::read_to_string(path).unwrap_or_default();
-        assert!(found == fresh, "www/src/core/types.ts is not fresh: run this with REWRITE=1");
+        assert!(found == fresh, "www/src/core/types.ts is out of date: rerun with REWRITE=1");
     }
 }

@@ -1,8 +1,7 @@
-//! A whole ensemble with its network, disks, clocks and clients, as one value.
+//! The complete state of a simulation: servers, network, disks, clocks and clients.
 //!
-//! The same start and the same steps give the same world. A clone is cheap, which makes rewinding
-//! and trying things out cheap. The world decides nothing: which step is next is a
-//! [`crate::chooser::Chooser`]'s business.
+//! The same configuration and steps always produce the same world. Cloning is cheap, which supports
+//! rewinding and search. A [`crate::scheduler::Scheduler`] chooses the next step, not the world.
 
 mod clients;
 mod datagrams;
@@ -39,7 +38,7 @@ use crate::node::Node;
 use crate::step::Step;
 use crate::trace::{TraceEvent, What};
 
-/// Everything there is at one moment.
+/// The complete state of a simulation at one instant.
 #[derive(Clone, Debug)]
 pub struct World {
     given: Arc<Given>,
@@ -51,42 +50,42 @@ pub struct World {
     agenda: Agenda,
     plan: plan::Plan,
     checker: Checker,
-    /// When something last kept servers from working together.
+    /// The last time at which a fault or delay disrupted the ensemble.
     disturbed: Mono,
-    /// When something was last overdue.
+    /// The last time at which a step was overdue.
     late: Mono,
-    /// When all this is looked at next.
+    /// The time of the next check for ongoing disruptions.
     next_look: Mono,
-    /// True while messages of some way take long.
+    /// True while any link is slow or lossy.
     slow_ways: bool,
     next_call: u64,
     next_event: u64,
     moved_bytes: u64,
     steps: u64,
     events: Vec<TraceEvent>,
-    /// Where servers put what they want: empty between two inputs, and kept for its memory.
+    /// The output buffer for servers. It is empty between inputs, and reused to avoid allocations.
     out: Out<Effect>,
-    /// Whose timers and disks the step may have changed.
+    /// The hosts whose timers or disk IO may need rescheduling after this step.
     touched: Vec<Host>,
-    /// Connections whose SNAP the sender's operating system has taken.
+    /// The connections whose SNAP the sender's operating system has accepted.
     snapshots_sent: Vec<(ServerId, ConnId)>,
-    /// Who may look different since the last step began.
+    /// The hosts whose visible state may have changed in the last step.
     changed: Vec<Host>,
-    /// Datagrams that were sent on a cut way since then, for who draws them: nobody else sees them.
+    /// The datagrams that the last step dropped as they were sent. They are kept only for display.
     lost_at_once: Vec<(LaneId, u64, Bytes)>,
 }
 
-/// For how many events of a step there is room before its list has to grow.
+/// The initial capacity of the per-step event list.
 const EVENTS: usize = 12;
 
-/// What takes longer than this, in µs, is not calm.
+/// The longest delay in µs that does not count as a disruption.
 const CALM_US: u64 = 100_000;
 
 impl World {
-    /// The world at its beginning, with the servers running that are given to be up.
+    /// Creates the initial world and starts the servers that are configured to be up.
     ///
     /// # Errors
-    /// If no server could have left a disk that is given.
+    /// Returns an error if no server could have written one of the initial disks.
     pub fn new(given: Arc<Given>, bugs: BugSet) -> Result<World, GivenDiskError> {
         let mut nodes = SortedMap::new();
         for (sid, server) in &given.servers {
@@ -127,78 +126,77 @@ impl World {
         Ok(world)
     }
 
-    /// How it began.
+    /// Returns the initial configuration.
     pub fn given(&self) -> &Arc<Given> {
         &self.given
     }
 
-    /// What is wrong with its servers on purpose.
+    /// Returns the bugs injected into the servers.
     pub fn bugs(&self) -> BugSet {
         self.bugs
     }
 
-    /// The time.
+    /// Returns the current global time.
     pub fn now(&self) -> Mono {
         self.now
     }
 
-    /// How many steps were taken.
+    /// Returns the number of steps executed.
     pub fn steps(&self) -> u64 {
         self.steps
     }
 
-    /// How many events there were.
+    /// Returns the number of trace events recorded.
     pub fn event_count(&self) -> u64 {
         self.next_event
     }
 
-    /// How many bytes were sent, or read from the disk of a server that started.
+    /// Returns the total number of bytes sent on connections or read from disk at startup.
     pub fn moved_bytes(&self) -> u64 {
         self.moved_bytes
     }
 
-    /// The servers, by number.
+    /// Iterates over the servers, ordered by id.
     pub fn nodes(&self) -> impl Iterator<Item = (ServerId, &Node)> {
         self.nodes.iter().map(|(sid, node)| (*sid, node))
     }
 
-    /// One server.
+    /// Returns a server by id.
     pub fn node(&self, sid: ServerId) -> Option<&Node> {
         self.nodes.get(&sid)
     }
 
-    /// The state of a server that is up.
+    /// Returns the state of a running server.
     pub fn view(&self, sid: ServerId) -> Option<ServerView> {
         self.nodes.get(&sid)?.process().map(Process::view)
     }
 
-    /// The state of a Paxos process that is up.
+    /// Returns the state of a running Paxos process.
     pub fn paxos(&self, sid: ServerId) -> Option<PaxosView> {
         self.nodes.get(&sid)?.paxos().map(Process::view)
     }
 
-    /// The role of a server; `None` while it is down.
+    /// Returns a server's role, or `None` if it is down.
     pub fn role(&self, sid: ServerId) -> Option<Role> {
         self.nodes.get(&sid)?.process().map(Endpoint::role)
     }
 
-    /// The clients that have acted so far, by number.
+    /// Iterates over the clients that have performed an operation, ordered by id.
     pub fn clients(&self) -> impl Iterator<Item = (ClientId, &Client)> {
         self.clients.iter().map(|(id, client)| (*id, client))
     }
 
-    /// One client.
+    /// Returns a client by id.
     pub fn client(&self, id: ClientId) -> Option<&Client> {
         self.clients.get(&id)
     }
 
-    /// What was broken so far: for each invariant its first violation.
+    /// Returns the first violation of each invariant so far.
     pub fn violations(&self) -> &[Violation] {
         self.checker.violations()
     }
 
-    /// The run is over: the invariants that are kept up to date step by step are computed once
-    /// more from scratch.
+    /// Runs the end-of-run invariant checks and returns all violations.
     pub fn end(&mut self) -> &[Violation] {
         self.checker.on_end();
         self.checker.on_calls(self.clients.values().flat_map(Client::history));
@@ -207,45 +205,45 @@ impl World {
         self.checker.violations()
     }
 
-    /// The network.
+    /// Returns the simulated network.
     pub fn net(&self) -> &Net {
         &self.net
     }
 
-    /// What may happen by itself, in the order of its due time.
+    /// Returns the queue of scheduled steps.
     pub fn agenda(&self) -> &Agenda {
         &self.agenda
     }
 
-    /// The same as a list, for those who look at all of it.
+    /// Returns the scheduled steps and their due times, earliest first.
     pub fn enabled(&self) -> Vec<(Mono, Step)> {
         self.agenda.iter().map(|entry| (entry.due, entry.step())).collect()
     }
 
-    /// The hosts that may look different since the last step began, each once.
+    /// Returns the distinct hosts whose visible state may have changed in the last step.
     pub fn changed(&self) -> &[Host] {
         &self.changed
     }
 
-    /// What the invariants know beside their rules: the order that was committed.
+    /// Returns the invariant checker, which also tracks the committed order.
     pub fn checker(&self) -> &Checker {
         &self.checker
     }
 
-    /// The events that nobody has taken yet.
+    /// Returns the trace events that have not been taken yet.
     pub fn events(&self) -> &[TraceEvent] {
         &self.events
     }
 
-    /// The events since the last call of this or of [`World::apply`], those of the beginning
-    /// included.
+    /// Takes the trace events recorded since the last call of this method or [`World::apply`],
+    /// including those of the initial state.
     pub fn take_events(&mut self) -> Vec<TraceEvent> {
-        // Most steps have no more; events are large, so none is moved from list to list.
+        // Events are large, so swap in a new list that is big enough for most steps.
         std::mem::replace(&mut self.events, Vec::with_capacity(EVENTS))
     }
 
-    /// Takes one step and tells what happened. A step that is not possible (any more) changes
-    /// nothing, so that a schedule from which steps were taken out can still be played.
+    /// Applies one step and returns its trace events. An impossible step changes nothing, so a
+    /// schedule can still be replayed after steps are removed from it.
     pub fn apply(&mut self, step: &Step) -> Vec<TraceEvent> {
         self.changed.clear();
         self.lost_at_once.clear();
@@ -277,7 +275,7 @@ impl World {
             Step::CompleteIo { server } => self.complete_io(*server),
             Step::CompleteSnapshot { server } => self.complete_snapshot(*server),
             Step::Planned => self.follow_plan(),
-            // Who stands still hears nothing.
+            // A paused host ignores operations and commands.
             Step::Act { .. } | Step::Ask { .. } if !self.can(step) => {}
             Step::Act { client, op } => self.act(*client, op),
             Step::Wait { .. } => {}
@@ -288,15 +286,15 @@ impl World {
         self.take_events()
     }
 
-    /// The moment so much later, or that of what is due before it.
+    /// Returns the time `us` from now, capped at the next due step.
     fn after(&self, us: u64) -> Mono {
         let then = Mono(self.now.0.saturating_add(us));
         let due = self.agenda.first().map_or(then, |entry| entry.due);
         then.min(due).max(self.now)
     }
 
-    /// Remembers when the world was last not calm: a fault, or something that is overdue because
-    /// the chooser lets it wait. What stays, a cut or a slow disk, is looked at once a tick.
+    /// Tracks the last disruption: a fault, or a step that the scheduler left overdue. Ongoing
+    /// disruptions, such as partitions and slow disks, are checked once per tick.
     fn notice_disturbance(&mut self, step: &Step) {
         match step {
             Step::Fault(
@@ -334,7 +332,7 @@ impl World {
         self.checker.on_calm(self.disturbed);
     }
 
-    /// Whether this step would do anything now.
+    /// Returns true if the step is currently possible.
     pub fn can(&self, step: &Step) -> bool {
         let lane = |lane: LaneId| self.net.link(lane.link).map(|link| (link, lane.to));
         match *step {
@@ -360,7 +358,7 @@ impl World {
         }
     }
 
-    /// Feeds everything that decides the future to a hasher whose results are the same everywhere.
+    /// Returns a platform-independent hash of all state that affects future steps.
     pub fn fingerprint(&self) -> u64 {
         let mut hasher = Fnv::default();
         self.now.hash(&mut hasher);
@@ -390,7 +388,7 @@ impl World {
         hasher.finish()
     }
 
-    /// The entry of the agenda that this step would take, if it is there.
+    /// Returns the event queue entry that this step would run, if it is scheduled.
     fn entry(&self, step: &Step) -> Option<Entry> {
         let entry = match step {
             Step::Deliver { lane, seq } if self.net.is_for_datagrams(*lane) => {
@@ -416,7 +414,7 @@ impl World {
         self.tell(lane, seq, arrival);
     }
 
-    /// Tells a host what has arrived for it.
+    /// Dispatches a network arrival to its host.
     fn tell(&mut self, lane: LaneId, seq: u64, arrival: Option<Arrival>) {
         let Some(arrival) = arrival else { return };
         let host = match &arrival {
@@ -519,7 +517,7 @@ impl World {
         }
     }
 
-    /// A host stands still, or goes on. Only a process can.
+    /// Pauses or resumes a host. Only a running process can be paused.
     fn sleep(&mut self, host: Host, asleep: bool) {
         let runs = match host {
             Host::Server(sid) => self.nodes.get(&sid).is_some_and(Node::is_up),
@@ -531,10 +529,10 @@ impl World {
         }
     }
 
-    /// Ends a step: operating systems report what they took, disks begin what waits, timers and
-    /// lanes go on the agenda.
+    /// Finishes a step: delivers drain notifications, starts queued disk IO, and reschedules timers
+    /// and messages.
     fn settle(&mut self) {
-        // Ends, because what a host sends after `Drained` was queued in it before.
+        // This terminates because a host sends only already queued data after `Drained`.
         loop {
             if let Some(word) = self.net.next_drained() {
                 if let Host::Server(sid) = word.host {
@@ -557,7 +555,7 @@ impl World {
         self.net.reschedule(&mut self.agenda);
     }
 
-    /// Remembers that a host's timers or disk may have changed.
+    /// Marks a host's timers and disk IO for rescheduling.
     fn touch(&mut self, host: Host) {
         if self.touched.last() != Some(&host) {
             self.touched.push(host);
@@ -565,7 +563,7 @@ impl World {
         self.look(host);
     }
 
-    /// Remembers that a host may look different.
+    /// Marks a host's visible state as possibly changed.
     fn look(&mut self, host: Host) {
         if !self.changed.contains(&host) {
             self.changed.push(host);

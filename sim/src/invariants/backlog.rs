@@ -1,8 +1,8 @@
-//! A map for what is under way: keys mostly come in rising order, and the oldest goes first.
+//! A sorted map for pending items, whose keys are mostly inserted and removed in ascending order.
 
 use std::collections::VecDeque;
 
-/// Unlike a sorted vector, it neither searches nor moves the others when its first entry goes.
+/// A sorted map that, unlike a sorted vector, removes its first entry in O(1).
 #[derive(Clone, Debug, Hash)]
 pub(super) struct Backlog<K, V>(VecDeque<(K, V)>);
 
@@ -43,7 +43,7 @@ mod tests {
 
     proptest! {
         #[test]
-        fn it_is_a_map_in_any_order(
+        fn behaves_like_btree_map(
             changes in prop::collection::vec((0..12_u8, any::<Option<u8>>()), 0..60),
         ) {
             let (mut backlog, mut model) = (Backlog::default(), BTreeMap::new());

@@ -1,9 +1,9 @@
-//! Z: what all servers together owe to each other.
+//! The Z invariants: the safety properties of Zab's atomic broadcast, across all servers.
 //!
-//! Everything is measured against one committed order, which leaders extend when they are
-//! established and when they commit; so each rule looks at one transaction or at one number for
-//! each server. Deliberately not here: rules that follow from these on finite runs (Z5 to Z8).
-//! Source: Junqueira, Reed, Serafini 2011, section III.
+//! All checks compare against a single committed order, which a leader extends when it is
+//! established and when it commits. Each check therefore examines only one transaction, or one
+//! value per server. Z5 to Z8 follow from these on finite runs and are not checked here. See
+//! Junqueira, Reed and Serafini 2011, section III.
 
 use zablab_core::sorted::{SortedMap, SortedSet};
 use zablab_core::storage::{Recovered, Write};
@@ -15,21 +15,21 @@ use super::facts::{Change, Facts, Tenure};
 use super::histories::{Conflict, History};
 use super::{Invariant, Report, oracle};
 
-/// Who led which epoch.
+/// Tracks the leader of each epoch.
 #[derive(Clone, Debug, Default, Hash)]
 pub(super) struct Broadcast {
-    /// Who was established in an epoch (`Est(e)`).
+    /// The leadership term that was established in each epoch (`Est(e)`).
     established: SortedMap<Epoch, Tenure>,
-    /// ACKEPOCHs that left as promises: from, to, for which epoch.
+    /// The ACKEPOCHs that were sent as promises, as (sender, leader, epoch).
     promises: SortedSet<(ServerId, ServerId, Epoch)>,
-    /// Whose promises each leader received in its present period.
+    /// The servers whose promises a leader received in each term.
     promised_to: SortedMap<Tenure, SortedSet<ServerId>>,
-    /// Who first had a quorum of promises for an epoch.
+    /// The first term that collected a quorum of promises for each epoch.
     holders: SortedMap<Epoch, Tenure>,
 }
 
 impl Broadcast {
-    /// Reads one event against the facts before it.
+    /// Checks an event against the shadow state before the event.
     pub(super) fn before_event(
         &mut self,
         facts: &Facts,
@@ -59,7 +59,7 @@ impl Broadcast {
         }
     }
 
-    /// Reads one event against the facts after it.
+    /// Checks an event against the shadow state after the event.
     pub(super) fn after_event(
         &mut self,
         facts: &Facts,
@@ -81,7 +81,7 @@ impl Broadcast {
         }
     }
 
-    /// A disk changed: a cut or a snapshot may take committed transactions from it.
+    /// Checks a durable change, since a truncation or snapshot may remove committed transactions.
     pub(super) fn durable(
         &mut self,
         facts: &Facts,
@@ -95,7 +95,7 @@ impl Broadcast {
         }
     }
 
-    /// A process read its disk; `explained` tells whether that can be what its writes left.
+    /// Checks a recovery. `explained` is true if the recovered state matches the server's writes.
     pub(super) fn recovered(
         &mut self,
         facts: &Facts,
@@ -108,15 +108,15 @@ impl Broadcast {
             let last = recovered.database.last_zxid;
             let (accepted, current) = (recovered.epochs.accepted, recovered.epochs.current);
             let why = format!(
-                "recovery of server {id} found a history up to {last:?}, acceptedEpoch {accepted} \
-                 and currentEpoch {current}, which no prefix of its writes gives"
+                "server {id} recovered a history up to {last:?} with acceptedEpoch {accepted} \
+                 and currentEpoch {current}, which matches no prefix of its writes"
             );
             report.broken(Invariant::Z17, [id], why);
         }
         committed_held(facts, id, report);
     }
 
-    /// Z15, for the log (ZOOKEEPER-4925).
+    /// Checks Z15 for the log: an append leaves no gap (ZOOKEEPER-4925).
     pub(super) fn before_write(
         &mut self,
         facts: &Facts,
@@ -127,12 +127,12 @@ impl Broadcast {
         let Write::Append { zxid, .. } = write else { return };
         let last = facts.histories.last(facts.server(id).issued().history);
         if !oracle::is_successor(*zxid, last) {
-            let why = format!("server {id} logged {zxid:?} directly after {last:?}");
+            let why = format!("server {id} has a gap in its log: {zxid:?} follows {last:?}");
             report.broken_over(Invariant::Z15, &[id], *zxid, why);
         }
     }
 
-    /// Z13 and Z14: a log got a record that disagrees with another log.
+    /// Reports Z13 or Z14 for an appended record that conflicts with another log.
     pub(super) fn log_conflict(
         &mut self,
         facts: &Facts,
@@ -144,21 +144,23 @@ impl Broadcast {
         let zxid = facts.histories.last(history);
         match conflict {
             Conflict::Content => {
-                let why = format!("server {id} logged {zxid:?} with other bytes than first seen");
+                let why = format!(
+                    "server {id} logged {zxid:?} with different content than an earlier log"
+                );
                 report.broken_over(Invariant::Z14, &[id], zxid, why);
             }
             Conflict::Before { first } => {
                 let before = facts.histories.last(facts.histories.parent(history));
                 let why = format!(
-                    "server {id} logged {zxid:?} after {before:?}, \
-                     but in another log it comes after {first:?}"
+                    "server {id} logged {zxid:?} after {before:?}, but in another log it follows \
+                     {first:?}"
                 );
                 report.broken_over(Invariant::Z13, &[id], zxid, why);
             }
         }
     }
 
-    /// The run is over: Z3 between all pairs, from whole histories.
+    /// Checks Z3 at the end of the run by comparing the full histories of all pairs of servers.
     pub(super) fn end(&mut self, facts: &Facts, report: &mut Report) {
         for (i, one) in facts.servers() {
             for (j, other) in facts.servers().filter(|(j, _)| i < *j) {
@@ -166,8 +168,8 @@ impl Broadcast {
                 if !facts.histories.is_prefix(a, b) && !facts.histories.is_prefix(b, a) {
                     let (a, b) = (facts.histories.last(a), facts.histories.last(b));
                     let why = format!(
-                        "server {i} delivered up to {a:?} and server {j} up to {b:?}, \
-                         and neither sequence begins with the other"
+                        "server {i} delivered up to {a:?} and server {j} up to {b:?}, and \
+                         neither history is a prefix of the other"
                     );
                     report.broken(Invariant::Z3, [i, j], why);
                 }
@@ -175,7 +177,7 @@ impl Broadcast {
         }
     }
 
-    /// Z1.
+    /// Checks Z1: an epoch has at most one established leader.
     fn one_leader(&mut self, facts: &Facts, id: ServerId, epoch: Epoch, report: &mut Report) {
         let Some(leading) = &facts.server(id).leading else {
             return;
@@ -184,14 +186,14 @@ impl Broadcast {
         if first != leading.tenure {
             let other = first.server;
             let why = format!(
-                "server {id} was established as leader of epoch {epoch} \
-                 after server {other} was in the same epoch"
+                "server {id} was established as leader of epoch {epoch}, which already had \
+                 leader {other}"
             );
             report.broken(Invariant::Z1, [id, other], why);
         }
     }
 
-    /// Z2 (ZOOKEEPER-1291).
+    /// Checks Z2: at most one leader collects a quorum of promises per epoch (ZOOKEEPER-1291).
     fn promise_received(
         &mut self,
         facts: &Facts,
@@ -208,7 +210,8 @@ impl Broadcast {
         }
         let promised = self.promised_to.entry(leading.tenure).or_insert([id].into());
         promised.insert(from);
-        // While files differ, its own list alone lets nobody lead.
+        // While configuration files differ, a quorum of the leader's own configuration is not
+        // enough.
         let is_enough = match facts.files_differ {
             true => facts.can_lead(promised.iter().copied()),
             false => facts.is_quorum_of(id, promised.iter().copied()),
@@ -220,34 +223,34 @@ impl Broadcast {
         if first != leading.tenure {
             let other = first.server;
             let why = format!(
-                "leader {id} collected promises of a quorum for epoch {epoch} \
-                 after leader {other} did in another term"
+                "leader {id} collected a quorum of promises for epoch {epoch}, but leader \
+                 {other} already had one in another term"
             );
             report.broken(Invariant::Z2, [id, other], why);
         }
     }
 }
 
-/// Z11.
+/// Checks Z11: a new leader has all transactions committed in earlier epochs.
 fn leader_complete(facts: &Facts, id: ServerId, epoch: Epoch, report: &mut Report) {
     let Some(initial) = facts.initial(id, epoch) else {
         return;
     };
-    // A quorum's acknowledgements may arrive late, when it has gone on to a later epoch; what that
-    // one commits is none of this leader's.
+    // Acknowledgements may arrive after the quorum has moved on to a later epoch, so ignore
+    // transactions committed in later epochs.
     let earlier = facts.committed_before(epoch);
     if !facts.histories.is_prefix(earlier, initial) {
         let shared = facts.committed_part(initial);
         let (shared, all) = (facts.histories.last(shared), facts.histories.last(earlier));
         let why = format!(
-            "leader {id} of epoch {epoch} was established with a history that has the committed \
-             order only up to {shared:?}, after {all:?} was committed"
+            "leader {id} of epoch {epoch} has the committed transactions only up to {shared:?}, \
+             but {all:?} was already committed"
         );
         report.broken_over(Invariant::Z11, &[id], all, why);
     }
 }
 
-/// Z3 where a leader decides: it commits another transaction than the order has in this place.
+/// Checks Z3 at the leader: a commit must extend the committed order.
 fn commit_continues(facts: &Facts, id: ServerId, zxid: Zxid, report: &mut Report) {
     let Some(history) = facts.logged(id, zxid) else {
         return;
@@ -257,14 +260,14 @@ fn commit_continues(facts: &Facts, id: ServerId, zxid: Zxid, report: &mut Report
         let shared = facts.histories.last(facts.committed_part(history));
         let last = facts.histories.last(order);
         let why = format!(
-            "leader {id} committed {zxid:?} in a history that leaves the committed order after \
-             {shared:?}, when {last:?} was already committed"
+            "leader {id} committed {zxid:?} in a history that diverges after {shared:?}, but \
+             {last:?} was already committed"
         );
         report.broken(Invariant::Z3, [id], why);
     }
 }
 
-/// Z3 and Z4 for the tree: the next transaction of the log, and only once.
+/// Checks Z3 and Z4 for the data tree: transactions are applied in log order, each once.
 fn applied(facts: &Facts, id: ServerId, zxid: Zxid, report: &mut Report) {
     let Some(history) = facts.logged(id, zxid) else {
         let why = format!("server {id} applied {zxid:?}, which no server ever logged");
@@ -279,15 +282,15 @@ fn applied(facts: &Facts, id: ServerId, zxid: Zxid, report: &mut Report) {
         let last = facts.histories.last(tree);
         let before = facts.histories.last(facts.histories.parent(history));
         let why = format!(
-            "server {id} applied {zxid:?} to a tree that ends with {last:?}, \
-             but it comes after {before:?}"
+            "server {id} applied {zxid:?} after {last:?}, but its predecessor is {before:?}"
         );
         report.broken(Invariant::Z3, [id], why);
     }
 }
 
-/// Z16, as far as it needs no trees: what a server answers from has all of the history that it
-/// adopted (ZOOKEEPER-3023). Both are parts of the committed order, so their lengths tell.
+/// Checks the part of Z16 that needs no tree comparison: a server replies only after applying the
+/// whole history that it adopted (ZOOKEEPER-3023). Both histories are prefixes of the committed
+/// order, so comparing their lengths is enough.
 fn answers_from_adopted(facts: &Facts, id: ServerId, report: &mut Report) {
     let server = facts.server(id);
     let Some(following) = server.following.filter(|_| server.serving) else { return };
@@ -296,14 +299,14 @@ fn answers_from_adopted(facts: &Facts, id: ServerId, report: &mut Report) {
     if facts.histories.len(server.tree) < facts.histories.len(initial) {
         let (have, need) = (facts.histories.last(server.tree), facts.histories.last(initial));
         let why = format!(
-            "server {id} answered a client from a tree that ends with {have:?} before it applied \
-             the history up to {need:?} with which epoch {epoch} of leader {leader} began"
+            "server {id} replied to a client at {have:?}, before applying the initial history \
+             (up to {need:?}) of epoch {epoch} from leader {leader}"
         );
         report.broken_over(Invariant::Z16, &[id, leader], need, why);
     }
 }
 
-/// Z3 and Z4 for what clients can see.
+/// Checks Z3 and Z4 for the history that is visible to clients.
 fn delivered(facts: &Facts, id: ServerId, history: History, report: &mut Report) {
     if facts.is_committed(history) {
         return;
@@ -312,22 +315,22 @@ fn delivered(facts: &Facts, id: ServerId, history: History, report: &mut Report)
     let last = facts.histories.last(order);
     if facts.histories.is_prefix(order, history) {
         let why = format!(
-            "server {id} delivered {zxid:?} before any leader committed it \
-             (the committed order ends with {last:?})"
+            "server {id} delivered {zxid:?} before any leader committed it (last committed: \
+             {last:?})"
         );
         report.broken_over(Invariant::Z4, &[id], zxid, why);
     } else {
         let shared = facts.histories.last(facts.committed_part(history));
         let why = format!(
-            "server {id} delivered {zxid:?} in a history that leaves the committed order after \
-             {shared:?}, when {last:?} was already committed"
+            "server {id} delivered {zxid:?} in a history that diverges after {shared:?}, but \
+             {last:?} was already committed"
         );
         report.broken_over(Invariant::Z3, &[id], zxid, why);
     }
 }
 
-/// Z10, which showed at server `id`. Disks are paths in one tree, so a disk holds the committed
-/// order up to some point, and only the lengths need counting.
+/// Checks Z10 and reports a violation at server `id`. All histories are paths in one tree, so each
+/// disk holds a prefix of the committed order and only lengths need comparing.
 fn committed_held(facts: &Facts, id: ServerId, report: &mut Report) {
     let order = facts.committed();
     let holds = |history: History| facts.histories.is_prefix(order, history);
@@ -339,7 +342,8 @@ fn committed_held(facts: &Facts, id: ServerId, report: &mut Report) {
         let holding: Vec<ServerId> = holding.collect();
         let (last, voters) = (facts.histories.last(order), facts.quorums.voters().len());
         let why = format!(
-            "{last:?} was committed, but of {voters} voters only {holding:?} have it on disk"
+            "{last:?} was committed, but is durable only on servers {holding:?} of {voters} \
+             voters"
         );
         report.broken_over(Invariant::Z10, &[id], last, why);
     }

@@ -1,9 +1,9 @@
-//! K1, K2, K4 to K9, K11: what clients were told is one order, their own, and comes true.
+//! Invariants K1, K2, K4 to K9 and K11: the ordering, durability and session guarantees that
+//! clients observe.
 //!
-//! A reply names the transaction up to which its server had gone, so no search for an order is
-//! needed. Deliberately not here: what a reply says (see `reads`), watches (see `watches`), and
-//! what of K9 needs time (see `liveness`).
-//! Source: Hunt et al. 2010, section 4.
+//! Each reply carries the server's last zxid, so no search for a linearization is needed. Reply
+//! contents are checked in `reads`, watches in `watches`, and the timing part of K9 in `liveness`.
+//! See Hunt et al. 2010, section 4.
 
 use std::hash::{Hash, Hasher};
 
@@ -21,57 +21,57 @@ use super::{Invariant, Report};
 use crate::client::Outcome;
 use crate::names::ClientId;
 
-/// How many digits the number of a sequential name has.
+/// The number of digits in the suffix of a sequential znode.
 const NUMBER_LEN: usize = 10;
 
-/// What clients did and were told.
+/// Tracks the requests and replies of all clients.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Clients {
-    /// Calls without an answer.
+    /// The pending calls.
     open: Backlog<CallId, Open>,
-    /// The last transaction of the committed order that a client was told is done.
+    /// The latest committed write that was acknowledged to a client.
     told: Option<(CallId, History)>,
-    /// The greatest zxid of a write that was answered OK, and its call.
+    /// The highest zxid of a successful write, and its call.
     newest: Option<(Zxid, CallId)>,
-    /// The present session of each client.
+    /// The current session of each client.
     sessions: SortedMap<ClientId, Session>,
-    /// Whether a sync proves that its leader leads.
+    /// Whether the leader confirms its leadership with a quorum before answering a sync.
     sync_quorum: bool,
-    /// Whose request became which proposal, until it is committed.
+    /// The session and xid of each uncommitted proposal.
     proposed: Backlog<Zxid, (SessionId, Xid)>,
-    /// The last request of each session that was committed.
+    /// The last committed request of each session.
     done: SortedMap<SessionId, (Xid, Zxid)>,
-    /// Sessions that only one server had, and that have ended.
+    /// The local sessions that have ended.
     ended_local: SortedSet<SessionId>,
-    /// The closeSession of each session that has ended.
+    /// The zxid of the closeSession transaction of each closed session.
     ended: SortedMap<SessionId, Zxid>,
-    /// The number of each sequential name, by its parent and its transaction.
+    /// The suffix of each sequential znode, keyed by parent path and zxid.
     numbers: SortedMap<String, SortedMap<Zxid, (u32, CallId)>>,
 }
 
-/// A call without an answer.
+/// A call that has not returned yet.
 #[derive(Clone, Debug, Hash)]
 struct Open {
     client: ClientId,
     is_write: bool,
     is_sync: bool,
     is_sequential: bool,
-    /// The newest write that was answered before this call began.
+    /// The latest write that was acknowledged before this call began.
     after: Option<(Zxid, CallId)>,
 }
 
-/// What a client has seen in its session.
+/// The replies that a client has seen in its current session.
 #[derive(Clone, Copy, Debug, Default, Hash)]
 struct Session {
     id: Option<SessionId>,
     /// The last call that was answered, and the zxid of its reply.
     last: Option<(CallId, Zxid)>,
-    /// The last write that was answered OK, and its zxid.
+    /// The last successful write, and its zxid.
     last_write: Option<(CallId, Zxid)>,
 }
 
 impl Clients {
-    /// Feeds all of it to a hasher.
+    /// Feeds the checker state to a hasher.
     pub(super) fn hash<H: Hasher>(&self, facts: &Facts, hasher: &mut H) {
         let Clients { open, told, newest, sessions, sync_quorum: _, proposed, done, .. } = self;
         let told = told.map(|(call, history)| (call, facts.histories.digest(history)));
@@ -79,12 +79,12 @@ impl Clients {
         (proposed, done, &self.ended, &self.ended_local, &self.numbers).hash(hasher);
     }
 
-    /// Whether leaders prove with each sync that they lead.
+    /// Sets whether the leader confirms its leadership with a quorum on each sync.
     pub(super) fn set_sync_quorum(&mut self, sync_quorum: bool) {
         self.sync_quorum = sync_quorum;
     }
 
-    /// A call begins.
+    /// Records the start of a call.
     pub(super) fn called(&mut self, client: ClientId, call: CallId, request: &Request) {
         let open = Open {
             client,
@@ -96,7 +96,7 @@ impl Clients {
         self.open.insert(call, open);
     }
 
-    /// A client has a session: the one it had, or a new one, in which it has seen nothing.
+    /// Records that a client connected. A new session resets what the client has seen.
     pub(super) fn connected(&mut self, client: ClientId, session: SessionId) {
         let seen = self.sessions.entry(client).or_default();
         if seen.id != Some(session) {
@@ -104,7 +104,7 @@ impl Clients {
         }
     }
 
-    /// A call ends.
+    /// Checks a completed call.
     pub(super) fn returned(
         &mut self,
         facts: &Facts,
@@ -132,8 +132,8 @@ impl Clients {
         if let Some((earlier, other)) = open.after.filter(|(earlier, _)| *earlier >= zxid) {
             let (call, other) = (call.0, other.0);
             let why = format!(
-                "call {call} began after call {other} was answered OK with {earlier:?}, \
-                 but its own write is {zxid:?}"
+                "call {call} began after call {other} succeeded at {earlier:?}, but was \
+                 committed as {zxid:?}"
             );
             report.broken(Invariant::K1, [], why);
         }
@@ -143,8 +143,8 @@ impl Clients {
             let call = call.0;
             let last = facts.histories.last(order);
             let why = format!(
-                "the write {zxid:?} of call {call} was answered OK, \
-                 but no leader committed it (the committed order ends with {last:?})"
+                "write {zxid:?} of call {call} was acknowledged, but no leader committed it \
+                 (last committed: {last:?})"
             );
             report.broken_over(Invariant::K6, &[], zxid, why);
             return;
@@ -155,21 +155,21 @@ impl Clients {
         }
     }
 
-    /// K5. A leader that was replaced and does not know it may answer a sync, unless it proves that
-    /// it leads (ZOOKEEPER-1675); then what it does not know is of a later epoch.
+    /// Checks K5. Without `sync_quorum`, a deposed leader may still answer a sync (ZOOKEEPER-1675),
+    /// and may then miss writes, but only those of a later epoch.
     fn synced(&self, open: &Open, call: CallId, zxid: Zxid, report: &mut Report) {
         let Some((before, other)) = open.after.filter(|(before, _)| *before > zxid) else { return };
         if self.sync_quorum || before.epoch() == zxid.epoch() {
             let (call, other) = (call.0, other.0);
             let why = format!(
-                "the sync of call {call} was answered with {zxid:?}, but it began after call \
-                 {other} was answered OK with {before:?}"
+                "sync call {call} returned at {zxid:?}, but began after call {other} succeeded \
+                 at {before:?}"
             );
             report.broken(Invariant::K5, [], why);
         }
     }
 
-    /// K11: neighbours in the order of transactions have rising numbers.
+    /// Checks K11: sequential suffixes increase in zxid order.
     fn numbered(&mut self, path: &str, zxid: Zxid, call: CallId, report: &mut Report) {
         let Some((parent, name)) = path.rsplit_once('/') else { return };
         let digits = name.len().checked_sub(NUMBER_LEN).and_then(|at| name.get(at..));
@@ -178,20 +178,20 @@ impl Clients {
         let before = numbers.range(..zxid).next_back().map(|(_, earlier)| *earlier);
         let after = numbers.range(zxid..).next().map(|(_, later)| *later);
         numbers.insert(zxid, (number, call));
-        // At the end of the signed numbers they begin again at the negative end.
+        // The signed counter wraps around to negative values after `i32::MAX`.
         let falls = |lower: u32, upper: u32| lower >= upper && lower < i32::MAX as u32;
         let earlier = before.filter(|(earlier, _)| falls(*earlier, number));
         if let Some((other, of)) = earlier.or(after.filter(|(later, _)| falls(number, *later))) {
             let (call, of) = (call.0, of.0);
             let why = format!(
-                "call {call} got the number {number} under {parent}/ with {zxid:?}, and call {of} \
-                 the number {other}: they do not rise with the transactions"
+                "sequence numbers under {parent}/ do not increase in zxid order: call {call} got \
+                 {number} at {zxid:?}, and call {of} got {other}"
             );
             report.broken(Invariant::K11, [], why);
         }
     }
 
-    /// What comes one after the other in a session is answered so.
+    /// Checks K2 and K4: replies within a session are in FIFO order with non-decreasing zxids.
     fn in_session(
         &mut self,
         open: &Open,
@@ -206,14 +206,15 @@ impl Clients {
             let (last, call) = (last.0, call.0);
             if last > call {
                 let why = format!(
-                    "client {client} got the answer to its call {call} after that to {last}"
+                    "client {client} received the reply to call {call} after the reply to call \
+                     {last}"
                 );
                 report.broken(Invariant::K2, [], why);
             }
             if before > zxid {
                 let why = format!(
-                    "client {client} saw {before:?} with call {last}, \
-                     but only {zxid:?} with call {call} of the same session"
+                    "client {client} saw {before:?} in call {last}, and then the older {zxid:?} \
+                     in call {call} of the same session"
                 );
                 report.broken(Invariant::K4, [], why);
             }
@@ -225,28 +226,28 @@ impl Clients {
         if let Some((last, before)) = seen.last_write.filter(|(_, before)| *before >= zxid) {
             let (last, call) = (last.0, call.0);
             let why = format!(
-                "client {client} asked for call {last} before call {call}, \
-                 but their writes are {before:?} and {zxid:?}"
+                "client {client} sent call {last} before call {call}, but they were committed as \
+                 {before:?} and {zxid:?}"
             );
             report.broken(Invariant::K2, [], why);
         }
         seen.last_write = Some((call, zxid));
     }
 
-    /// A disk was read: what its sessions own goes with them.
+    /// Checks K8 after recovery: every ephemeral znode has a live session.
     pub(super) fn recovered(id: ServerId, state: &Database, report: &mut Report) {
         let orphan = state.tree.ephemerals().find(|(owner, _)| !state.sessions.contains_key(owner));
         if let Some((owner, path)) = orphan {
             let last = state.last_zxid;
             let why = format!(
-                "server {id} recovers {path} of session {owner}, \
-                 but no such session lives after {last:?}"
+                "server {id} recovered ephemeral znode {path}, but its session {owner} does not \
+                 exist at {last:?}"
             );
             report.broken(Invariant::K8, [id], why);
         }
     }
 
-    /// Every later leader must begin with what clients were told.
+    /// Tracks server events, and checks K6: a new leader has every acknowledged write.
     pub(super) fn before_event(
         &mut self,
         facts: &Facts,
@@ -288,14 +289,14 @@ impl Clients {
         let Some(initial) = facts.initial(id, *epoch) else {
             return;
         };
-        // It may be established late, when a later epoch has begun.
+        // A leader may be established late, after a later epoch has begun.
         if facts.histories.last(told).epoch() < *epoch && !facts.histories.is_prefix(told, initial)
         {
             let call = call.0;
             let (told, last) = (facts.histories.last(told), facts.histories.last(initial));
             let why = format!(
-                "the write {told:?} of call {call} was answered OK, but leader {id} of \
-                 epoch {epoch} begins without it (its history ends with {last:?})"
+                "write {told:?} of call {call} was acknowledged, but leader {id} of epoch \
+                 {epoch} does not have it (its history ends with {last:?})"
             );
             report.broken_over(Invariant::K6, &[id], told, why);
         }
@@ -303,38 +304,38 @@ impl Clients {
 }
 
 impl Clients {
-    /// K7: what is committed of a session has its requests in order, each once.
+    /// Checks K7: a session's requests are committed in order, each at most once.
     fn committed(&mut self, id: ServerId, zxid: Zxid, report: &mut Report) {
         let Some((session, xid)) = self.proposed.remove(&zxid) else { return };
         let (last, other) = *self.done.entry(session).or_insert((xid, zxid));
-        // A leader that was replaced may learn late that a quorum has what it proposed.
+        // A deposed leader may learn late that a quorum has acknowledged its proposal.
         if other < zxid {
             self.done.insert(session, (xid, zxid));
         }
         if other != zxid && (last < xid) != (other < zxid) {
             let (xid, last) = (xid.0, last.0);
             let why = format!(
-                "leader {id} committed request {xid} of session {session} as {zxid:?}, but \
-                 {other:?} is its request {last}"
+                "leader {id} committed xid {xid} of session {session} as {zxid:?}, but xid \
+                 {last} was committed as {other:?}"
             );
             report.broken(Invariant::K7, [id], why);
         }
     }
 
-    /// K9: nothing is OK in a session that has ended.
+    /// Checks K9: no request succeeds in a session that has ended.
     fn answered(&self, id: ServerId, session: SessionId, op: i32, zxid: Zxid, report: &mut Report) {
         if self.ended_local.contains(&session) {
             let why = format!(
-                "server {id} answered a request of session {session}, which only one server had \
-                 and which has ended"
+                "server {id} answered a request of local session {session} after the session had \
+                 ended"
             );
             return report.broken(Invariant::K9, [id], why);
         }
         let end = self.ended.get(&session).filter(|end| **end <= zxid);
         if let Some(end) = end.filter(|_| op != OpCode::CloseSession.to_wire()) {
             let why = format!(
-                "server {id} answered a request of session {session} with {zxid:?} though {end:?} \
-                 had ended it"
+                "server {id} answered a request of session {session} at {zxid:?}, but the \
+                 session was closed at {end:?}"
             );
             report.broken(Invariant::K9, [id], why);
         }
@@ -349,7 +350,7 @@ fn is_sequential(request: &Request) -> bool {
     )
 }
 
-/// True if it becomes a transaction, and its answer carries the zxid of that.
+/// Returns true if the request becomes a transaction whose zxid is returned in the reply.
 fn is_write(request: &Request) -> bool {
     match request {
         Request::CreateSession { .. }

@@ -1,11 +1,10 @@
-//! E2 and E3: how votes may change, and what a decision needs.
+//! Invariants E2 and E3: how votes may change, and when a server may decide an election.
 //!
-//! Each server's decision is checked against the notifications that it received in that election,
-//! not against what it made of them. Deliberately not here: E1, a property of the order of votes
-//! (the core's tests have it), and E4, for which the core's tests feed unknown senders.
-//! E2 says nothing of polls: a vote there may fall back to the own one (ZOOKEEPER-569); nor of
-//! servers whose files differ: who is electable there depends on who is heard.
-//! Source: ZOOKEEPER-1732, 1805.
+//! Each decision is checked against the raw notifications that the server received in that
+//! election. E1 (the total order of votes) and E4 (unknown senders) are covered by the core's unit
+//! tests. E2 does not apply to `LeaderElection`, where a server may revert to its own vote
+//! (ZOOKEEPER-569), or while configuration files differ, because eligibility then depends on which
+//! peers are known. See ZOOKEEPER-1732 and ZOOKEEPER-1805.
 
 use zablab_core::config::ElectionAlg;
 use zablab_core::quorum::Quorums;
@@ -17,23 +16,23 @@ use zablab_core::wire::election::{PeerState, Vote};
 use super::facts::Facts;
 use super::{Invariant, Report, oracle};
 
-/// The elections under way.
+/// Tracks the elections in progress.
 #[derive(Clone, Debug, Default, Hash)]
 pub(super) struct Elections {
     by_server: SortedMap<ServerId, Election>,
 }
 
-/// What one server heard since it began to look.
+/// The notifications that one server has received since it entered LOOKING.
 #[derive(Clone, Debug, Default, Hash)]
 struct Election {
-    /// All that each server said: a vote that has waited for a better one still counts when its
-    /// sender says of itself that it leads by now.
+    /// All notifications from each sender. Earlier votes are kept because they still count if the
+    /// sender has announced LEADING during the finalize wait.
     heard: SortedMap<ServerId, Vec<(PeerState, Vote)>>,
     vote: Option<Vote>,
 }
 
 impl Elections {
-    /// Reads one event.
+    /// Checks an election event.
     pub(super) fn event(
         &mut self,
         facts: &Facts,
@@ -75,14 +74,14 @@ impl Elections {
 }
 
 impl Election {
-    /// E3: a quorum of equal votes in hand, or of votes for a leader that says itself that it is
-    /// one.
+    /// Checks E3: a decision needs a quorum of equal votes, or a quorum for a leader that has
+    /// itself announced LEADING.
     fn decided(&self, facts: &Facts, id: ServerId, vote: Vote, report: &mut Report) {
         let who = |is_so: &dyn Fn(&(PeerState, Vote)) -> bool| {
             let those = self.heard.iter().filter(|(_, said)| said.iter().any(is_so));
             those.map(|(sid, _)| *sid).collect::<Vec<_>>()
         };
-        // Its own vote is among them, or it did not decide by counting votes.
+        // A decision by vote count must include the server's own vote.
         let voted = who(&|(_, said)| *said == vote);
         let votes = facts.quorums_of(id).is_voter(id);
         if facts.is_quorum_of(id, voted.iter().copied()) && (!votes || voted.contains(&id)) {
@@ -98,13 +97,13 @@ impl Election {
         let leader = vote.leader;
         let leading = who(&|(state, _)| *state == PeerState::Leading);
         let confirmed = leader == id || leading.contains(&leader);
-        // Also by the configuration of the leader, if the own file says something else.
+        // A quorum of the leader's configuration also counts, in case the files differ.
         let is_quorum =
             |of| oracle::is_active_quorum(facts.quorums_of(of), following.iter().copied());
         let why = if !is_quorum(id) && !is_quorum(leader) {
-            format!("server {id} decided for {leader} without a quorum of votes for it")
+            format!("server {id} elected {leader} without a quorum of votes")
         } else if !confirmed {
-            format!("server {id} decided for {leader}, which never said that it leads")
+            format!("server {id} elected {leader}, which never announced LEADING")
         } else {
             return;
         };
@@ -112,9 +111,10 @@ impl Election {
     }
 }
 
-/// The older algorithms, which compare no epochs and ask no leader.
+/// Checks for the legacy algorithms, which neither compare epochs nor confirm with the leader.
 impl Election {
-    /// E3: a quorum named the candidate; or everybody has pushed a vote, so that it is the best.
+    /// Checks E3: a quorum voted for the candidate, or all voters have pushed their votes, which
+    /// makes the candidate the best one.
     fn decided_as_of_old(
         &self,
         facts: &Facts,
@@ -133,12 +133,12 @@ impl Election {
             return;
         }
         let leader = vote.leader;
-        let why = format!("server {id} decided for {leader} without a quorum of votes for it");
+        let why = format!("server {id} elected {leader} without a quorum of votes");
         report.broken(Invariant::E3, [id, leader], why);
     }
 }
 
-/// E2: within one round a vote only gets better.
+/// Checks E2: within one round, a server changes its vote only to a better one.
 fn only_better(
     quorums: &Quorums,
     id: ServerId,
@@ -151,7 +151,8 @@ fn only_better(
     let worse = !oracle::is_better_vote(quorums, &vote, &before);
     if same_round && worse && !matches!(reason, Reason::OwnVote | Reason::Round) {
         let (from, to) = (before.leader, vote.leader);
-        let why = format!("server {id} changed its vote from {from} to {to}, which is no better");
+        let why =
+            format!("server {id} changed its vote from {from} to {to}, which ranks no higher");
         report.broken(Invariant::E2, [id], why);
     }
 }

@@ -1,7 +1,7 @@
-//! What is true in a run, kept up to date in O(1) a step, for all invariants to read.
+//! The shadow state of all servers, which all invariants read. It is updated in O(1) per step.
 //!
-//! Durable state is *shadowed*: writes are noted when a server issues them and count when the
-//! simulated disk made them durable. Deliberately not here: any judgement; the rules do that.
+//! Writes are recorded when a server issues them, and become durable when the simulated disk
+//! completes them. This module only tracks state; the checks are in the other modules.
 
 use std::collections::VecDeque;
 use std::hash::{Hash, Hasher};
@@ -17,94 +17,96 @@ use zablab_core::wire::quorum::PacketKind;
 use super::histories::{Conflict, Histories, History, hash_of};
 use super::oracle;
 
-/// What a disk holds, as far as the protocol is concerned.
+/// The protocol-level contents of a disk.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub(super) struct Disk {
-    /// Both epoch files.
+    /// The acceptedEpoch and currentEpoch.
     pub(super) epochs: Epochs,
-    /// Snapshot and log together.
+    /// The history stored in the snapshot and the log.
     pub(super) history: History,
 }
 
-/// One period in which one server was LEADING.
+/// One leadership term: a period in which one server was LEADING.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Hash)]
 pub(super) struct Tenure {
-    /// The server.
+    /// The leader.
     pub(super) server: ServerId,
-    /// Which period of that server, counted over all its restarts.
+    /// The index of the term on that server, counted across restarts.
     pub(super) number: u32,
 }
 
-/// What only a leader has.
+/// The shadow state of a leader.
 #[derive(Clone, Debug, Hash)]
 pub(super) struct Leading {
-    /// Since when.
+    /// The current leadership term.
     pub(super) tenure: Tenure,
-    /// Which epoch, once it chose one.
+    /// The epoch, once the leader has chosen one.
     pub(super) epoch: Option<Epoch>,
-    /// The last transaction that it counted an acknowledgement of, by server.
+    /// The last zxid that each server has acknowledged.
     pub(super) acked: SortedMap<ServerId, Zxid>,
 }
 
-/// What only a learner has.
+/// The shadow state of a learner.
 #[derive(Clone, Copy, Debug, Hash)]
 pub(super) struct Following {
-    /// Whom it follows.
+    /// The learner's leader.
     pub(super) leader: ServerId,
-    /// The epoch that its LEADERINFO named.
+    /// The epoch from the leader's LEADERINFO.
     pub(super) epoch: Epoch,
-    /// True if that epoch was new to it, so that its ACKEPOCH is a promise.
+    /// True if the epoch exceeded the learner's acceptedEpoch, which makes its ACKEPOCH a promise.
     pub(super) promising: bool,
 }
 
-/// One server.
+/// The shadow state of one server.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Server {
-    /// True if what a start finds must be what its writes have left; not before the first start,
-    /// nor after its disk was tampered with.
+    /// True if recovery must match the recorded writes. False before the first start, and after the
+    /// disk was tampered with.
     pub(super) known: bool,
-    /// How often it was LEADING.
+    /// The number of leadership terms so far.
     tenures: u32,
-    /// What a crash cannot take from it.
+    /// The state that survives any crash.
     pub(super) durable: Disk,
-    /// The disk after each write that is issued but not durable.
+    /// The disk state after each write that is issued but not yet durable.
     pending: VecDeque<(Ticket, Disk)>,
-    /// What the disk held when it was wiped; the protocol cannot be blamed for its loss.
+    /// The history on the disk when it was wiped. Losing it is not a protocol violation.
     pub(super) wiped: History,
-    /// The greatest epoch that it ever promised durably, whatever became of its disk.
+    /// The highest epoch that the server ever promised durably, even if its disk was lost since.
     pub(super) promised: Epoch,
-    /// True while it is STANDALONE.
+    /// True while the server is STANDALONE.
     alone: bool,
-    /// Set while it leads.
+    /// Set while the server is the leader.
     pub(super) leading: Option<Leading>,
-    /// Set while it has a leader that sent LEADERINFO.
+    /// Set once the server has received LEADERINFO from its current leader.
     pub(super) following: Option<Following>,
-    /// True while its leader sends it the history: what is durable of that is in its tree.
+    /// True during synchronization, when transactions enter the tree as they become durable.
     catching_up: bool,
-    /// Whom it followed last, crashes or not, until it leads: whose history its disk may claim.
+    /// The leader that the server last followed, whose history its currentEpoch may refer to.
+    /// Survives crashes, and is cleared when the server becomes leader.
     pub(super) adopting: Option<Following>,
-    /// The transactions in its tree.
+    /// The transactions applied to the data tree.
     pub(super) tree: History,
-    /// The transactions that it delivered (`del_i`): those that its clients may have seen.
+    /// The delivered transactions (`del_i`), which clients may have seen.
     pub(super) delivered: History,
-    /// True from its establishment (UPTODATE for a learner) to the end of the role.
+    /// True from establishment (UPTODATE for a learner) until the role ends.
     pub(super) serving: bool,
-    /// Whom it counts: by the configuration in force here, and the one that it has seen. None as
-    /// long as that is the one of the start.
+    /// The quorums of the server's active and proposed configurations. `None` while it uses the
+    /// initial configuration.
     quorums: Option<Quorums>,
-    /// The one in force, and its version: only where the ensemble may change.
+    /// The version and quorums of the active configuration, if reconfiguration is enabled.
     config: (u64, Quorums),
-    /// A later one that it has seen.
+    /// The version and quorums of a proposed configuration that the server has seen.
     next: Option<(u64, Quorums)>,
 }
 
 impl Server {
-    /// What the disk will hold when all writes are durable, so what a reload would find.
+    /// Returns the disk state once all issued writes are durable, which is what a reload would
+    /// find.
     pub(super) fn issued(&self) -> Disk {
         self.pending.back().map_or(self.durable, |(_, disk)| *disk)
     }
 
-    /// True if it commits by its own decision, not because a leader said so.
+    /// Returns true if the server decides commits itself, as a leader or standalone server.
     pub(super) fn decides(&self) -> bool {
         self.leading.is_some() || self.alone
     }
@@ -118,33 +120,33 @@ impl Server {
     }
 }
 
-/// One durable change of a disk.
+/// A change to a disk that has become durable.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Change {
-    /// The disk before.
+    /// The disk state before the change.
     pub(super) before: Disk,
-    /// The disk after.
+    /// The disk state after the change.
     pub(super) after: Disk,
 }
 
-/// The state of all servers and the order that they agreed on.
+/// The shadow state of all servers, and the committed order.
 #[derive(Clone, Debug)]
 pub(super) struct Facts {
-    /// How leaders are elected.
+    /// The leader election algorithm.
     pub(super) election: ElectionAlg,
-    /// Who votes, by the latest configuration that is in force anywhere; where each server has a
-    /// file of its own, by that of the last leader.
+    /// The quorums of the latest configuration that is active on any server. With differing static
+    /// files, those of the last leader.
     pub(super) quorums: Quorums,
     quorums_at_first: Quorums,
-    /// Its version.
+    /// The version of the latest active configuration.
     in_force: u64,
-    /// True once a server goes by another static file than it was at the start.
+    /// True once any server has started with a static configuration other than the initial one.
     pub(super) files_differ: bool,
     /// Every configuration that was proposed, by version.
     configs: SortedMap<u64, Quorums>,
-    /// Every log there ever was.
+    /// All histories that any log has ever held.
     pub(super) histories: Histories,
-    /// The committed order (`C`, also `G`): at index n the first n transactions of it.
+    /// The committed order (`C`, also `G`). Index n holds its first n transactions.
     committed: Vec<History>,
     /// Every server that was ever started.
     servers: SortedMap<ServerId, Server>,
@@ -153,7 +155,7 @@ pub(super) struct Facts {
 }
 
 impl Facts {
-    /// Before the first start.
+    /// Creates the state before any server has started.
     pub(super) fn new(quorums: Quorums) -> Self {
         Facts {
             election: ElectionAlg::Fast,
@@ -169,7 +171,7 @@ impl Facts {
         }
     }
 
-    /// Feeds all of it to a hasher, histories by what is in them.
+    /// Feeds the state to a hasher. Histories are hashed by content, not by index.
     pub(super) fn hash<H: Hasher>(&self, hasher: &mut H) {
         let Facts { histories, servers, initial, in_force, .. } = self;
         in_force.hash(hasher);
@@ -192,20 +194,20 @@ impl Facts {
         }
     }
 
-    /// True if these, each named once, are a quorum of the configuration in force.
+    /// Returns true if the distinct `servers` are a quorum of the active configuration.
     pub(super) fn is_quorum(&self, servers: impl Iterator<Item = ServerId> + Clone) -> bool {
         oracle::is_quorum(&self.quorums, servers)
     }
 
-    /// Whom this server counts: by the configuration in force there, and the next one if it has
-    /// seen one.
+    /// Returns the quorums that a server uses: those of its active configuration, joined with the
+    /// proposed one if it has seen one.
     pub(super) fn quorums_of(&self, server: ServerId) -> &Quorums {
         let own = self.servers.get(&server).and_then(|server| server.quorums.as_ref());
         let given = if self.files_differ { &self.quorums_at_first } else { &self.quorums };
         own.unwrap_or(given)
     }
 
-    /// True if these, each named once, are a quorum for this server.
+    /// Returns true if the distinct `servers` are a quorum for `server`.
     pub(super) fn is_quorum_of(
         &self,
         server: ServerId,
@@ -214,15 +216,17 @@ impl Facts {
         oracle::is_quorum(self.quorums_of(server), servers)
     }
 
-    /// Whether these are a quorum of the configuration in force, and all that each of them counts.
-    /// While files differ, the last leader may have gone by that of a server that is down.
+    /// Returns true if the servers in `up` are a quorum of the active configuration and of each of
+    /// their own. While files differ, the configurations of stopped servers count too, because the
+    /// last leader may have used one of them.
     pub(super) fn can_lead(&self, up: impl Iterator<Item = ServerId> + Clone) -> bool {
         let suits = |id: ServerId| self.is_quorum_of(id, up.clone());
         let others = self.servers.keys().copied().filter(|_| self.files_differ);
         self.is_quorum(up.clone()) && up.clone().chain(others).all(suits)
     }
 
-    /// A process starts with these configurations, which may change while it runs or not.
+    /// Records the configurations that a server starts with. `may_change` is true if
+    /// reconfiguration is enabled.
     pub(super) fn configured(&mut self, id: ServerId, membership: &Membership, may_change: bool) {
         let Membership { ensemble, next, .. } = membership;
         let own = ensemble.as_ref().map(Ensemble::quorums).unwrap_or_default();
@@ -240,13 +244,14 @@ impl Facts {
         self.note_configs(ensemble.iter().chain(next));
     }
 
-    /// What these versions mean, the same everywhere; but each operator writes a first one.
+    /// Records the quorums of each configuration version. Version 0 is skipped, because it is
+    /// written by the operator and can differ between servers.
     fn note_configs<'a>(&mut self, configs: impl Iterator<Item = &'a Ensemble>) {
         let agreed = configs.filter(|config| config.version > 0);
         self.configs.extend(agreed.map(|config| (config.version, config.quorums())));
     }
 
-    /// A configuration was seen, or is in force.
+    /// Records that a server has seen or activated a configuration.
     fn take_config(&mut self, id: ServerId, version: u64, is_in_force: bool) {
         let Some(quorums) = self.configs.get(&version).cloned() else { return };
         if is_in_force && version > self.in_force {
@@ -267,71 +272,71 @@ impl Facts {
         });
     }
 
-    /// One server; the hooks see to it that every server has an entry.
+    /// Returns a server's shadow state. The hooks ensure that every server has an entry.
     pub(super) fn server(&self, server: ServerId) -> &Server {
-        self.servers.get(&server).expect("a server is entered by its first hook")
+        self.servers.get(&server).expect("the first hook registers the server")
     }
 
-    /// All servers.
+    /// Iterates over the shadow states of all servers.
     pub(super) fn servers(&self) -> impl Iterator<Item = (ServerId, &Server)> + Clone {
         self.servers.iter().map(|(id, server)| (*id, server))
     }
 
-    /// The whole committed order.
+    /// Returns the whole committed order.
     pub(super) fn committed(&self) -> History {
-        *self.committed.last().expect("it begins with the empty history")
+        *self.committed.last().expect("the committed order contains the empty history")
     }
 
-    /// True if every transaction of this history is committed, in this order.
+    /// Returns true if `history` is a prefix of the committed order.
     pub(super) fn is_committed(&self, history: History) -> bool {
         self.committed.get(self.histories.len(history)) == Some(&history)
     }
 
-    /// True if this server was ever started.
+    /// Returns true if the server was ever started.
     pub(super) fn knows(&self, server: ServerId) -> bool {
         self.servers.contains_key(&server)
     }
 
-    /// How many transactions are committed.
+    /// Returns the number of committed transactions.
     pub(super) fn committed_len(&self) -> usize {
         self.committed.len() - 1
     }
 
-    /// What was committed in earlier epochs than this one.
+    /// Returns the transactions committed in epochs before `epoch`.
     pub(super) fn committed_before(&self, epoch: Epoch) -> History {
         self.histories.cut(self.committed(), Zxid::new(epoch, 0))
     }
 
-    /// The committed transactions that a history begins with.
+    /// Returns the longest committed prefix of a history.
     pub(super) fn committed_part(&self, history: History) -> History {
         self.histories.longest(history, |beginning| self.is_committed(beginning))
     }
 
-    /// The history with which this leader began this epoch, if it did.
+    /// Returns the history with which `leader` began `epoch`, if it did.
     pub(super) fn initial(&self, leader: ServerId, epoch: Epoch) -> Option<History> {
         self.initial.get(&(leader, epoch)).copied()
     }
 
-    /// What the log of this server says about a transaction: the history that ends with it.
-    /// Observers may apply what they do not log; then the first log that had it speaks.
+    /// Returns the prefix of a server's log that ends with `zxid`. Observers may apply transactions
+    /// without logging them, so this falls back to the first log that contained `zxid`.
     pub(super) fn logged(&self, server: ServerId, zxid: Zxid) -> Option<History> {
         let own = self.histories.up_to(self.server(server).issued().history, zxid);
         own.or_else(|| self.histories.first_with(zxid))
     }
 
-    /// The transaction before this one in the history of a server; `None` if that is unknown.
+    /// Returns the predecessor of `zxid` in a server's history, or `None` if it is unknown.
     pub(super) fn before(&self, server: ServerId, zxid: Zxid) -> Option<Zxid> {
         let history = self.logged(server, zxid)?;
         let known = !self.histories.begins_unknown(history);
         known.then(|| self.histories.last(self.histories.parent(history)))
     }
 
-    /// True while clients of this server are served.
+    /// Returns true while the server is serving clients.
     pub(super) fn serves(&self, server: ServerId) -> bool {
         self.server(server).serving
     }
 
-    /// Makes sure that a server has an entry.
+    /// Creates an entry for the server if it has none.
     pub(super) fn enter(&mut self, server: ServerId) {
         self.servers.entry(server).or_default();
     }
@@ -340,7 +345,7 @@ impl Facts {
         self.servers.entry(server).or_default()
     }
 
-    /// A process starts. Returns false if the disk is none that a crash could have left.
+    /// Records a server start. Returns false if no crash could have produced the recovered state.
     pub(super) fn start(&mut self, id: ServerId, recovered: &Recovered) -> bool {
         let histories = &mut self.histories;
         let server = self.servers.entry(id).or_default();
@@ -364,7 +369,7 @@ impl Facts {
         explained
     }
 
-    /// A running process has read its disk again. Returns false if that is not what is durable.
+    /// Records a reload by a running server. Returns false if it differs from the durable state.
     pub(super) fn reload(&mut self, id: ServerId, recovered: &Recovered) -> bool {
         let server = self.servers.entry(id).or_default();
         let disk = server.durable;
@@ -374,7 +379,8 @@ impl Facts {
             && self.histories.ends_with(disk.history, &recovered.recent)
     }
 
-    /// A write was handed to the disk. Returns how an appended record disagrees with other logs.
+    /// Records an issued write. Returns the conflict if an appended record disagrees with another
+    /// log.
     pub(super) fn issue(
         &mut self,
         id: ServerId,
@@ -410,7 +416,7 @@ impl Facts {
         conflict
     }
 
-    /// The next write up to `through` became durable; `None` when there is no more.
+    /// Marks the next pending write up to `through` as durable. Returns `None` if there is none.
     pub(super) fn next_durable(&mut self, id: ServerId, through: Ticket) -> Option<Change> {
         let server = self.server_mut(id);
         let (ticket, after) = *server.pending.front()?;
@@ -423,48 +429,48 @@ impl Facts {
         Some(Change { before, after })
     }
 
-    /// The disk lost the writes up to this ticket.
+    /// Discards the pending writes up to `through`, which the disk has lost.
     pub(super) fn fail(&mut self, id: ServerId, through: Ticket) {
         self.server_mut(id).pending.retain(|(ticket, _)| *ticket > through);
     }
 
-    /// A process ended; which of its pending writes survive shows at the next start.
+    /// Records a crash. The next start reveals which pending writes survived.
     pub(super) fn crash(&mut self, id: ServerId) {
         self.server_mut(id).leave_role();
     }
 
-    /// A disk was emptied from outside while its process was down.
+    /// Records that a stopped server's disk was wiped.
     pub(super) fn wipe(&mut self, id: ServerId) {
         let votes = self.quorums.is_voter(id);
         let server = self.server_mut(id);
         server.wiped = server.durable.history;
         server.durable = Disk::default();
         server.pending.clear();
-        // Nobody counted on the promise of a server that does not vote.
+        // No quorum depends on the promise of a non-voter.
         if !votes {
             server.promised = Epoch(0);
         }
     }
 
-    /// A byte of what is durable has changed: a start may find less of it, or nothing.
+    /// Records that durable data was corrupted, so recovery may find only part of it.
     pub(super) fn damage(&mut self, id: ServerId) {
         let server = self.server_mut(id);
         server.wiped = server.durable.history;
         server.known = false;
     }
 
-    /// The disk was replaced by another one while its process was down.
+    /// Records that a stopped server's disk was replaced.
     pub(super) fn replace(&mut self, id: ServerId) {
         self.wipe(id);
         self.server_mut(id).known = false;
     }
 
-    /// Takes over what an event says; the rules have read it against the facts before it.
+    /// Updates the shadow state from an event, after the event has been checked.
     pub(super) fn event(&mut self, id: ServerId, event: &Event) {
         match event {
             Event::RoleChanged { role, .. } => self.role_changed(id, *role),
             Event::RoleLeft { .. } | Event::Halted { .. } => self.server_mut(id).leave_role(),
-            // Between two roles the tree takes in the whole log, without an election, too.
+            // Between roles the whole log is applied to the tree, even without an election.
             Event::LeaderDesignated { .. } => {
                 let server = self.server_mut(id);
                 server.tree = server.issued().history;
@@ -495,7 +501,8 @@ impl Facts {
             Event::PacketReceived { from, kind: PacketKind::LeaderInfo, zxid } => {
                 let server = self.server_mut(id);
                 let epoch = zxid.epoch();
-                // Not what is issued: the promise may be on its way to the disk in this very step.
+                // Compare with the durable epoch, because this step may already have issued the
+                // promise.
                 let promising = epoch > server.durable.epochs.accepted;
                 server.following = Some(Following { leader: *from, epoch, promising });
                 server.adopting = server.following;
@@ -549,7 +556,7 @@ impl Facts {
                 server.tenures += 1;
                 let tenure = Tenure { server: id, number: server.tenures };
                 server.leading = Some(Leading { tenure, epoch: None, acked: SortedMap::new() });
-                // What it claims from now on is its own; nobody promised the other one's epoch.
+                // The server now writes its own epochs, which are unrelated to its former leader's.
                 server.adopting = None;
             }
             Role::Standalone => {
@@ -558,7 +565,7 @@ impl Facts {
                 self.commit_all(history);
                 self.serve(id);
             }
-            // Between two roles the tree takes in the whole log (ZOOKEEPER-2845).
+            // Between roles the whole log is applied to the tree (ZOOKEEPER-2845).
             Role::Looking => server.tree = server.issued().history,
             Role::Settling | Role::Following | Role::Observing | Role::Halted => {}
         }
@@ -570,8 +577,8 @@ impl Facts {
         server.delivered = server.tree;
     }
 
-    /// A leader committed one transaction; it counts if it is the next of the order. A learner
-    /// only repeats what it was told.
+    /// Extends the committed order if a leader commits its next transaction. Commits on learners
+    /// only repeat the leader's decision and are ignored.
     fn commit(&mut self, id: ServerId, zxid: Zxid) {
         if !self.server(id).decides() {
             return;
@@ -584,8 +591,7 @@ impl Facts {
         }
     }
 
-    /// A leader was established with this history: all of it is committed from now on, if it
-    /// continues the order.
+    /// Commits the whole history of a newly established leader, if it extends the committed order.
     fn commit_all(&mut self, history: History) {
         if !self.histories.is_prefix(self.committed(), history) {
             return;
@@ -600,8 +606,8 @@ impl Facts {
     }
 }
 
-/// The disk after what a start may repair: a crash between a history that was adopted and the
-/// epoch that claims it leaves currentEpoch behind, and recovery raises it to the history's.
+/// Returns a function that applies recovery's epoch repair. A crash between adopting a history and
+/// writing currentEpoch leaves currentEpoch too low, and recovery raises it to the history's epoch.
 fn repaired(last: Zxid) -> impl Fn(Disk) -> Disk {
     move |mut disk| {
         disk.epochs.current = disk.epochs.current.max(last.epoch().min(disk.epochs.accepted));

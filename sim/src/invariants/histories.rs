@@ -1,10 +1,10 @@
-//! All histories that any log ever held, as one tree of transactions.
+//! All histories that any log has ever held, stored as one tree of transactions.
 //!
-//! A [`History`] is a path from the root, named by its last transaction. So a server's log is one
-//! number, an append is one lookup, and two logs agree up to a transaction exactly when it is the
-//! same node for both: log matching (Z13) is a property of the tree and needs no comparison.
-//! Deliberately not here: which server holds what, see `facts.rs`.
-//! Source: Ongaro's log matching, applied to Zab's contiguous logs (ZOOKEEPER-4925).
+//! A [`History`] is a path from the root, identified by its last node. A server's log is thus a
+//! single index, and an append is one lookup. Two logs agree up to a transaction exactly if they
+//! share its node, so log matching (Z13) needs no comparison. `shadow.rs` tracks which server holds
+//! which history. This is Raft's log matching property (Ongaro), applied to Zab's contiguous logs
+//! (ZOOKEEPER-4925).
 
 use std::hash::{Hash, Hasher};
 
@@ -14,23 +14,23 @@ use zablab_core::types::Zxid;
 
 use crate::fingerprint::Fnv;
 
-/// A sequence of transactions from the first one on, by its place in [`Histories`].
+/// A sequence of transactions from the beginning, represented as an index into [`HistoryTree`].
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Hash, Default)]
 pub(super) struct History(u32);
 
 impl History {
-    /// The history without a transaction.
+    /// The empty history.
     pub(super) const EMPTY: History = History(0);
 }
 
-/// Two logs that disagree about a transaction.
+/// A disagreement between two logs about a transaction.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum Conflict {
-    /// Equal zxid, other bytes.
+    /// The same zxid has different content.
     Content,
-    /// The same transaction after another one; in the first log it came after this one.
+    /// The same transaction has a different predecessor.
     Before {
-        /// What precedes it where it was seen first.
+        /// The predecessor in the first log that contained the transaction.
         first: Zxid,
     },
 }
@@ -38,23 +38,23 @@ pub(super) enum Conflict {
 #[derive(Clone, Debug)]
 struct Node {
     zxid: Zxid,
-    /// A hash of its bytes; `None` if only a snapshot showed that it exists.
+    /// The hash of the transaction's bytes, or `None` if it is known only from a snapshot.
     content: Option<u64>,
     parent: History,
-    /// A shorter history with which this one begins: the way back in few steps (Myers 1983).
+    /// A skip pointer to an ancestor, for O(log n) ancestor searches (Myers 1983).
     jump: History,
-    /// The earliest node from which to this one each is the parent of the next in `nodes`.
+    /// The first node of the chain of ancestors that is stored contiguously up to this node.
     run: History,
     len: u32,
-    /// A hash of all its transactions, which does not depend on what was seen before.
+    /// A hash of the whole history that is independent of insertion order.
     digest: u64,
-    /// True if what came before it is in a snapshot, so the tree does not know its parent.
+    /// True if the preceding transactions are only in a snapshot, so the real parent is unknown.
     after_snapshot: bool,
-    /// The next node of the same zxid; there is one only after a conflict.
+    /// The next node with the same zxid. Set only after a conflict.
     twin: Option<History>,
 }
 
-/// The tree.
+/// The tree of all histories.
 #[derive(Clone, Debug)]
 pub(super) struct Histories {
     nodes: Vec<Node>,
@@ -62,7 +62,7 @@ pub(super) struct Histories {
 }
 
 impl Histories {
-    /// Only the empty history.
+    /// Creates a tree that contains only the empty history.
     pub(super) fn new() -> Self {
         let root = Node {
             zxid: Zxid::ZERO,
@@ -79,37 +79,37 @@ impl Histories {
         Histories { nodes: vec![root], first_of }
     }
 
-    /// The last transaction of a history.
+    /// Returns the last zxid of a history.
     pub(super) fn last(&self, history: History) -> Zxid {
         self.node(history).zxid
     }
 
-    /// How many transactions of it are known.
+    /// Returns the number of known transactions in a history.
     pub(super) fn len(&self, history: History) -> usize {
         self.node(history).len as usize
     }
 
-    /// A hash of what is in it.
+    /// Returns the content hash of a history.
     pub(super) fn digest(&self, history: History) -> u64 {
         self.node(history).digest
     }
 
-    /// A hash of all histories that were ever seen, in whatever order.
+    /// Returns an order-independent hash of all histories.
     pub(super) fn digest_of_all(&self) -> u64 {
         self.nodes.iter().fold(0, |sum, node| sum.wrapping_add(node.digest))
     }
 
-    /// Without the last transaction; the empty history stays empty.
+    /// Returns a history without its last transaction. The empty history is its own parent.
     pub(super) fn parent(&self, history: History) -> History {
         self.node(history).parent
     }
 
-    /// True if `long` begins with `short`.
+    /// Returns true if `short` is a prefix of `long`.
     pub(super) fn is_prefix(&self, short: History, long: History) -> bool {
         self.prefix_of_len(long, self.len(short)) == Some(short)
     }
 
-    /// The first `len` transactions of a history, if it has so many.
+    /// Returns the first `len` transactions of a history, or `None` if it is shorter.
     fn prefix_of_len(&self, history: History, len: usize) -> Option<History> {
         let shorter = self.len(history).checked_sub(len)?;
         if let Some(at) = self.in_run(history, shorter) {
@@ -119,15 +119,14 @@ impl Histories {
         (self.len(at) == len).then_some(at)
     }
 
-    /// A history without so many transactions at its end, if each was added behind the one before:
-    /// then no search is needed.
+    /// Removes the last `shorter` transactions in O(1), if their nodes are stored contiguously.
     fn in_run(&self, history: History, shorter: usize) -> Option<History> {
         let at = (history.0 as usize).checked_sub(shorter)?;
         (at >= self.node(history).run.0 as usize).then_some(History(at as u32))
     }
 
-    /// The longest beginning of a history of which something is true that is true of the empty
-    /// history, and of every beginning of what it is true of. Costs O(log n) looks.
+    /// Returns the longest prefix that satisfies `predicate`, in O(log n) calls. The predicate must
+    /// hold for the empty history, and for every prefix of a history for which it holds.
     pub(super) fn longest(&self, history: History, is_so: impl Fn(History) -> bool) -> History {
         let mut at = history;
         while !is_so(at) {
@@ -137,7 +136,7 @@ impl Histories {
         at
     }
 
-    /// The part of a history that ends with this transaction, if it is in it.
+    /// Returns the prefix of a history that ends with `zxid`, if the history contains it.
     pub(super) fn up_to(&self, history: History, zxid: Zxid) -> Option<History> {
         let last = self.last(history);
         if last.epoch() == zxid.epoch() && last >= zxid {
@@ -151,17 +150,17 @@ impl Histories {
         (self.last(at) == zxid).then_some(at)
     }
 
-    /// A history without everything after `zxid`. Zxids rise along a history, or Z15 is broken.
+    /// Removes all transactions after `zxid`. Assumes increasing zxids, which Z15 checks.
     pub(super) fn cut(&self, history: History, zxid: Zxid) -> History {
         self.longest(history, |beginning| self.last(beginning) <= zxid)
     }
 
-    /// The history that ended with this transaction when it was first seen.
+    /// Returns the first recorded history that ends with `zxid`.
     pub(super) fn first_with(&self, zxid: Zxid) -> Option<History> {
         self.first_of.get(&zxid).copied()
     }
 
-    /// A history and one transaction more, and how that disagrees with what was seen before.
+    /// Appends a transaction. Returns the new history, and any conflict with earlier histories.
     pub(super) fn append(
         &mut self,
         history: History,
@@ -192,7 +191,7 @@ impl Histories {
         (fork, Some(conflict))
     }
 
-    /// The history that a snapshot as of this transaction stands for.
+    /// Returns the history that a snapshot at `zxid` represents.
     pub(super) fn of_snapshot(&mut self, zxid: Zxid) -> History {
         match self.first_with(zxid) {
             Some(history) => history,
@@ -200,18 +199,17 @@ impl Histories {
         }
     }
 
-    /// A history that goes on with a snapshot of a later transaction; what is between is skipped.
+    /// Extends a history with a snapshot at a later zxid, skipping the transactions in between.
     pub(super) fn jump(&mut self, history: History, zxid: Zxid) -> History {
         self.add(history, zxid, None, true)
     }
 
-    /// True if it is not known what came before the last transaction of it.
+    /// Returns true if the predecessor of the history's last transaction is unknown.
     pub(super) fn begins_unknown(&self, history: History) -> bool {
         self.node(history).after_snapshot
     }
 
-    /// The history of a disk that nothing is known about but what recovery read from it: its last
-    /// records, and its oldest snapshot.
+    /// Reconstructs the history of an unknown disk from its recovered records and oldest snapshot.
     pub(super) fn of_disk(&mut self, last: Zxid, oldest: Zxid, recent: &[LogRecord]) -> History {
         let Some(first) = recent.first() else {
             return self.of_snapshot(last);
@@ -219,8 +217,8 @@ impl Histories {
         let (zxid, content) = (first.zxid(), hash_of(&first.encoded));
         let start = match self.first_with(zxid) {
             Some(history) if self.node(history).content == Some(content) => history,
-            // In one epoch nothing can be between them. Behind an earlier one there may be records
-            // that recovery did not keep.
+            // Consecutive zxids of one epoch have nothing between them. Across epochs there may be
+            // records that recovery did not retain.
             _ if zxid.epoch() == oldest.epoch() && super::oracle::is_successor(zxid, oldest) => {
                 let snapshot = self.of_snapshot(oldest);
                 self.append(snapshot, zxid, content).0
@@ -233,7 +231,7 @@ impl Histories {
         })
     }
 
-    /// True if these records, oldest first, are the end of this history.
+    /// Returns true if the history ends with the records `recent`, oldest first.
     pub(super) fn ends_with(&self, history: History, recent: &[LogRecord]) -> bool {
         let mut at = history;
         for record in recent.iter().rev() {
@@ -273,8 +271,8 @@ impl Histories {
         history
     }
 
-    /// Where one transaction more than `parent` jumps to: as far as two equal jumps of `parent`,
-    /// if its first two are equal.
+    /// Returns the skip pointer for a child of `parent`. If the parent's next two jumps have equal
+    /// length, it spans both; otherwise it points to the parent.
     fn jump_behind(&self, parent: History) -> History {
         let near = self.node(parent).jump;
         let far = self.node(near).jump;
@@ -287,7 +285,7 @@ impl Histories {
     }
 }
 
-/// FNV-1a, 64 bits: two transactions with equal zxid and equal hash are taken for equal.
+/// Hashes a record with 64-bit FNV-1a. Transactions with equal zxid and hash are considered equal.
 pub(super) fn hash_of(bytes: &[u8]) -> u64 {
     bytes.iter().fold(0xcbf2_9ce4_8422_2325, |hash, byte| {
         (hash ^ u64::from(*byte)).wrapping_mul(0x0100_0000_01b3)
@@ -305,11 +303,11 @@ mod tests {
 
     #[derive(Clone, Debug)]
     enum Op {
-        /// A transaction that no log has yet.
+        /// Appends a new transaction to a log.
         Propose { log: usize },
-        /// The next transaction of another log, if this one is the beginning of it.
+        /// Copies the next transaction from another log, if this log is a prefix of it.
         Copy { log: usize, from: usize },
-        /// All after the first so many go.
+        /// Truncates a log to its first `keep` transactions.
         Cut { log: usize, keep: usize },
     }
 
@@ -327,19 +325,19 @@ mod tests {
             let header =
                 TxnHeader { session, cxid, zxid: Zxid::new(Epoch(*epoch), *counter), time };
             let session = Txn::CreateSession { timeout_ms: 4000 };
-            txn::decode(txn::encode(&header, &session, None)).expect("a record")
+            txn::decode(txn::encode(&header, &session, None)).expect("valid record")
         };
         zxids.iter().map(record).collect()
     }
 
     #[test]
-    fn a_disk_begins_behind_its_snapshot_only_where_nothing_can_be_between() {
+    fn recovered_log_links_to_snapshot_only_if_contiguous() {
         let mut histories = Histories::new();
         let snapshot = Zxid::new(Epoch(2), 3);
         let disk = records(&[(2, 4), (2, 5)]);
         let log = histories.of_disk(disk[1].zxid(), snapshot, &disk);
         assert_eq!(histories.last(histories.cut(log, snapshot)), snapshot);
-        // Of this log, recovery kept what another server has behind (6,1).
+        // Recovery retained only the records that follow (6,1) on another server.
         let kept = records(&[(7, 1), (7, 2)]);
         let long = histories.of_disk(kept[1].zxid(), snapshot, &kept);
         let before = histories.of_snapshot(Zxid::new(Epoch(6), 1));
@@ -349,7 +347,7 @@ mod tests {
     }
 
     proptest! {
-        /// The tree says of logs what comparing them as lists says.
+        /// The tree gives the same answers as comparing the logs as plain lists.
         #[test]
         fn agrees_with_lists(ops in proptest::collection::vec(op(), 0..80)) {
             let mut histories = Histories::new();

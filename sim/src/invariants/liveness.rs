@@ -1,9 +1,9 @@
-//! What needs time: E5 and E6 (the ensemble comes and stays up), Q1 (no quorum, no service) and K9
-//! (no session ends early).
+//! Time-based invariants: E5 and E6 (the ensemble elects a leader and all servers join it), Q1 (no
+//! service without a quorum) and K9 (no session expires early).
 //!
-//! The world tells the time and since when nothing disturbs it. Limits are generous, because
-//! clocks may run at different rates and an election may have backed off to its longest wait.
-//! E6 has a second form that needs no time: packets of a server that joins never surprise.
+//! The world reports the current time and the time of the last disruption. The limits are generous,
+//! because clocks drift and an election may have backed off to its longest timeout. E6 also has an
+//! untimed form: a joining server and its leader never see a protocol error.
 
 use zablab_core::limits::NOTIFICATION_INTERVAL_MAX_MS;
 use zablab_core::sorted::{SortedMap, SortedSet};
@@ -15,16 +15,16 @@ use super::facts::Facts;
 use super::{Invariant, Report};
 use crate::given::Timing;
 
-/// How much longer than said a server may take, in percent: clocks differ by ten percent either
-/// way, and ticks are coarse.
+/// The factor applied to all time limits, in percent. It allows for 10% clock drift in either
+/// direction, and for tick granularity.
 const SLACK_PERCENT: u64 = 130;
 
-/// How many of the longest waits of an election may follow each other when nothing disturbs it:
-/// within the first every looker has sent its vote to all, and who could not take part in what
-/// came of it asks within the second.
+/// The number of maximum notification timeouts that an undisturbed election may take. Within the
+/// first, every LOOKING server has broadcast its vote. Within the second, servers that missed the
+/// result ask again.
 const ELECTION_WAITS: u64 = 2;
 
-/// The limits of the servers, as far as rules need them.
+/// The server timeouts that the time-based invariants depend on.
 #[derive(Clone, Copy, Debug)]
 pub struct Limits {
     /// tickTime, in ms.
@@ -36,7 +36,7 @@ pub struct Limits {
 }
 
 impl Limits {
-    /// Those of these servers.
+    /// Extracts the timeouts from the simulation's timing settings.
     pub fn of(timing: &Timing) -> Limits {
         Limits {
             tick_ms: u64::from(timing.tick_time_ms),
@@ -45,7 +45,7 @@ impl Limits {
         }
     }
 
-    /// How long an ensemble that nothing disturbs may take until all of it serves, in ms.
+    /// Returns the time in ms within which all servers of an undisturbed ensemble must be serving.
     pub fn calm_ms(&self) -> u64 {
         let ticks = 2 * (2 * self.init_ticks + self.sync_ticks);
         let waits = ELECTION_WAITS * NOTIFICATION_INTERVAL_MAX_MS;
@@ -53,32 +53,31 @@ impl Limits {
     }
 }
 
-/// What happened when.
+/// Tracks the timestamps that the time-based invariants need.
 #[derive(Clone, Debug)]
 pub(super) struct Liveness {
     limits: Limits,
     now: Mono,
-    /// Since when timers fire and messages arrive in time.
+    /// The time since which all timers and messages have been on time.
     punctual_since: Mono,
-    /// When a leader last stepped down because its counter was used up. That is how the protocol
-    /// is, and the ensemble begins anew.
+    /// The time of the last zxid rollover, which legitimately forces a new election.
     new_epoch: Mono,
     up: SortedSet<ServerId>,
-    /// When each leader last heard of each of its learners.
+    /// The time at which each leader last received a packet from each learner.
     heard: SortedMap<ServerId, SortedMap<ServerId, Mono>>,
-    /// Since when each leader has been established.
+    /// The time at which each leader was established.
     established: SortedMap<ServerId, Mono>,
     /// The shortest timeout that each session was ever granted, in ms.
     timeouts: SortedMap<SessionId, u64>,
-    /// The sessions that only one server has: when it last heard of each, and its timeout in ms.
+    /// The last activity and the timeout in ms of each local session.
     local: SortedMap<(ServerId, SessionId), (Mono, u64)>,
-    /// When a leader last heard of a session by a client of its own.
+    /// The time of each session's last request that a leader received directly from the client.
     touched: SortedMap<(ServerId, SessionId), Mono>,
-    /// When each server heard of what a client asks and waits for.
+    /// The arrival time of each pending request, by server and session.
     asked: SortedMap<(ServerId, SessionId), Backlog<Xid, Mono>>,
-    /// When the last request of each session that was answered had come, and to which server.
+    /// The arrival time and the server of each session's last answered request.
     answered: SortedMap<SessionId, (Mono, ServerId)>,
-    /// When something last kept servers from talking to each other.
+    /// The last time at which communication between servers was disrupted.
     obstructed: Mono,
 }
 
@@ -101,7 +100,7 @@ impl Liveness {
         }
     }
 
-    /// Something keeps servers from talking to each other.
+    /// Records that communication between servers is currently disrupted.
     pub(super) fn on_obstructed(&mut self) {
         self.obstructed = self.now;
     }
@@ -114,13 +113,13 @@ impl Liveness {
         self.up.remove(&id);
     }
 
-    /// The time, and since when everything happens when it is due.
+    /// Records the current time, and the time since which all steps have been on time.
     pub(super) fn on_time(&mut self, now: Mono, punctual_since: Mono) {
         self.now = now;
         self.punctual_since = punctual_since;
     }
 
-    /// Since when the world is calm.
+    /// Checks E5 and E6 if the world has been undisturbed for long enough.
     pub(super) fn on_calm(&mut self, facts: &Facts, since: Mono, report: &mut Report) {
         let since = since.max(self.new_epoch);
         let limit_ms = self.limits.calm_ms();
@@ -129,7 +128,7 @@ impl Liveness {
         }
     }
 
-    /// Reads one event against the facts before it.
+    /// Checks an event against the shadow state before the event.
     pub(super) fn event(
         &mut self,
         facts: &Facts,
@@ -173,23 +172,23 @@ impl Liveness {
                 self.expired(id, *session, report);
             }
             Event::SessionExpired { session } => {
-                let why = format!("server {id} gave session {session} up, but it does not lead");
+                let why = format!("server {id} expired session {session}, but is not the leader");
                 report.broken(Invariant::K9, [id], why);
             }
             Event::RoleLeft { why: Leave::CounterUsedUp, .. } => self.new_epoch = self.now,
             Event::RoleLeft { why: Leave::ProtocolError, .. } => {
-                let why = format!("server {id} left its leader over a packet of it");
+                let why = format!("server {id} left its leader because of a protocol error");
                 report.broken(Invariant::E6, [id], why);
             }
             Event::LearnerRefused { learner, why: Refusal::ProtocolError } => {
-                let why = format!("leader {id} turned {learner} away over a packet of it");
+                let why = format!("leader {id} rejected learner {learner} for a protocol error");
                 report.broken(Invariant::E6, [id, *learner], why);
             }
             _ => {}
         }
     }
 
-    /// K9 for a session that only one server has: that one keeps it until its timeout has passed.
+    /// Checks K9 for local sessions: the owning server must not expire one before its timeout.
     fn local_session(&mut self, id: ServerId, event: &Event, report: &mut Report) {
         let timeout = |timeout_ms: i32| u64::try_from(timeout_ms).unwrap_or(0);
         match event {
@@ -211,13 +210,13 @@ impl Liveness {
             }
             Event::LocalSessionEnded { session, expired } => {
                 let Some((heard, timeout_ms)) = self.local.remove(&(id, *session)) else {
-                    let why = format!("server {id} ended session {session}, which it has not");
+                    let why = format!("server {id} ended unknown local session {session}");
                     return report.broken(Invariant::K9, [id], why);
                 };
                 if *expired && self.now < heard.plus_ms(timeout_ms * 100 / SLACK_PERCENT) {
                     let why = format!(
-                        "server {id} gave its session {session} up before its timeout of \
-                         {timeout_ms} ms had passed"
+                        "server {id} expired local session {session} before its timeout of \
+                         {timeout_ms} ms"
                     );
                     report.broken(Invariant::K9, [id], why);
                 }
@@ -226,7 +225,7 @@ impl Liveness {
         }
     }
 
-    /// E5 and E6, after a long calm.
+    /// Checks E5 and E6 after a long undisturbed period.
     fn all_is_well(&self, facts: &Facts, limit_ms: u64, report: &mut Report) {
         if !facts.can_lead(self.up.iter().copied()) {
             return;
@@ -234,22 +233,22 @@ impl Liveness {
         let leads = |id: &&ServerId| facts.server(**id).leading.is_some() && facts.serves(**id);
         let Some(leader) = self.up.iter().find(leads).copied() else {
             let up: Vec<ServerId> = self.up.iter().copied().collect();
-            let why = format!("servers {up:?} are up, but after {limit_ms} ms none leads");
+            let why = format!("servers {up:?} are up, but have no leader after {limit_ms} ms");
             return report.broken(Invariant::E5, [], why);
         };
         let epoch = facts.server(leader).durable.epochs.current;
         for id in self.up.iter().filter(|id| !facts.serves(**id)) {
-            // Who promised a later epoch on its own stays out until an election includes it.
+            // A server with a higher acceptedEpoch cannot join until an election includes it.
             if facts.server(*id).durable.epochs.accepted <= epoch {
-                let why = format!("server {id} has not joined leader {leader} in {limit_ms} ms");
+                let why = format!("server {id} did not join leader {leader} within {limit_ms} ms");
                 report.broken(Invariant::E6, [*id, leader], why);
             }
         }
     }
 
-    /// Q1: a leader that hears of no quorum does not answer.
+    /// Checks Q1: a leader that has lost contact with its quorum does not answer clients.
     fn hears_of_a_quorum(&self, facts: &Facts, id: ServerId, report: &mut Report) {
-        // A learner that is being brought up to date may be silent for initLimit, too.
+        // A learner that is synchronizing may also be silent for initLimit.
         let ticks = self.limits.init_ticks + self.limits.sync_ticks + 2;
         let limit_ms = ticks * self.limits.tick_ms * SLACK_PERCENT / 100;
         if self.now < self.punctual_since.plus_ms(limit_ms) {
@@ -258,32 +257,32 @@ impl Liveness {
         let heard = self.heard.get(&id).into_iter().flatten();
         let recent = heard.filter(|(_, at)| at.plus_ms(limit_ms) >= self.now).map(|(sid, _)| *sid);
         if !facts.is_quorum_of(id, recent.chain([id])) {
-            let why =
-                format!("leader {id} answered though it heard of no quorum for {limit_ms} ms");
+            let why = format!("leader {id} answered a client after {limit_ms} ms without a quorum");
             report.broken(Invariant::Q1, [id], why);
         }
     }
 
-    /// K9: not before its timeout since any server answered it, also if that one has died since.
-    /// What a server answers that nobody can hear is no sign of life to the others.
+    /// Checks K9: a session lasts for its timeout after the last request that any server answered,
+    /// even if that server has crashed since. Requests to a partitioned server do not count.
     fn outlives_its_last_answer(&self, id: ServerId, session: SessionId, report: &mut Report) {
         let answered = self.answered.get(&session).copied();
         let (Some((at, by)), Some(timeout_ms)) = (answered, self.timeouts.get(&session)) else {
             return;
         };
-        // The world looks for what is cut once a tick.
+        // The world checks for partitions only once per tick.
         let obstructed = self.obstructed.max(self.punctual_since);
         let was_heard = obstructed.plus_ms(2 * self.limits.tick_ms) < at;
         if was_heard && self.now < at.plus_ms(timeout_ms * 100 / SLACK_PERCENT) {
             let why = format!(
-                "leader {id} gave session {session} up before its timeout of {timeout_ms} ms had \
-                 passed since server {by} answered it"
+                "leader {id} expired session {session} less than its timeout of {timeout_ms} ms \
+                 after a request that server {by} answered"
             );
             report.broken(Invariant::K9, [id, by], why);
         }
     }
 
-    /// K9: not before its timeout since the present leader began, and since that one heard of it.
+    /// Checks K9: a session lasts for its timeout after the current leader was established, and
+    /// after that leader last received a request of the session.
     fn expired(&mut self, id: ServerId, session: SessionId, report: &mut Report) {
         self.outlives_its_last_answer(id, session, report);
         let touched = self.touched.remove(&(id, session));
@@ -294,13 +293,13 @@ impl Liveness {
         };
         let touched = touched.filter(|touched| touched > since);
         let (since, what) = match touched {
-            Some(touched) => (touched, "it was heard of"),
-            None => (*since, "the leader began"),
+            Some(touched) => (touched, "its last request"),
+            None => (*since, "the leader was established"),
         };
         if self.now < since.plus_ms(timeout_ms * 100 / SLACK_PERCENT) {
             let why = format!(
-                "leader {id} gave session {session} up before its timeout of {timeout_ms} ms had \
-                 passed since {what}"
+                "leader {id} expired session {session} less than its timeout of {timeout_ms} ms \
+                 after {what}"
             );
             report.broken(Invariant::K9, [id], why);
         }

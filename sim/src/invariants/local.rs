@@ -1,9 +1,9 @@
-//! L1 to L9: what each server owes to its own disk, before anything global can break.
+//! Invariants L1 to L9: the durability ordering rules of each individual server. They fail before
+//! any global invariant does.
 //!
-//! Each packet is checked at the moment it leaves against the durable shadow of its sender.
-//! Every real bug class of Zab in the last ten years breaks one of these orders first.
-//! Deliberately not here yet: L10 (bounds of queues).
-//! Source: ZOOKEEPER-1291, 2307, 2845, 3911, 4643, 4646.
+//! Each packet is checked against its sender's durable state at the moment it is sent. Every class
+//! of real Zab bug in the last ten years violates one of these rules first. L10 (queue bounds) is
+//! not checked. See ZOOKEEPER-1291, 2307, 2845, 3911, 4643 and 4646.
 
 use std::fmt::Display;
 
@@ -17,12 +17,12 @@ use super::facts::{Change, Facts, Following};
 use super::histories::History;
 use super::{Invariant, Report};
 
-/// Reads one event against the facts before it.
+/// Checks an event against the shadow state before the event.
 pub(super) fn event(facts: &Facts, id: ServerId, event: &Event, report: &mut Report) {
     match event {
         Event::PacketSent { to, kind, zxid } => packet(facts, id, *to, *kind, *zxid, report),
-        // Only the vote with which it begins a round: later it may adopt what another server still
-        // says of it from before its log was cut, and that is harmless.
+        // Check only the first vote of a round. Later the server may adopt a peer's stale vote for
+        // it from before its log was truncated, which is harmless.
         Event::VoteChanged { vote, reason: Reason::OwnVote } if vote.leader == id => {
             own_vote(facts, id, *vote, report);
         }
@@ -37,7 +37,7 @@ pub(super) fn event(facts: &Facts, id: ServerId, event: &Event, report: &mut Rep
     }
 }
 
-/// L3 for a disk that a crash left: what is written in one batch shows only then.
+/// Checks L3 at startup, because the order of writes within a batch is visible only after a crash.
 pub(super) fn started(facts: &Facts, id: ServerId, report: &mut Report) {
     let server = facts.server(id);
     let Some(adopting) = server.adopting else { return };
@@ -47,15 +47,15 @@ pub(super) fn started(facts: &Facts, id: ServerId, report: &mut Report) {
     }
 }
 
-/// L9 (ZOOKEEPER-4712, 4541).
+/// Checks L9: no log write is pending when an election starts (ZOOKEEPER-4712, 4541).
 fn quiet_log(facts: &Facts, id: ServerId, report: &mut Report) {
     let server = facts.server(id);
     let (durable, issued) = (server.durable.history, server.issued().history);
     if durable != issued {
         let last = facts.histories.last(issued);
         let why = format!(
-            "server {id} began an election while its last role was still writing its log up to \
-             {last:?}"
+            "server {id} started an election while log writes up to {last:?} from its previous \
+             role were pending"
         );
         report.broken_over(Invariant::L9, &[id], last, why);
     }
@@ -107,19 +107,20 @@ fn packet(
     }
 }
 
-/// L1, guarded against by the order of steps D3 and D4 (ZOOKEEPER-1291).
+/// Checks L1: acceptedEpoch is durable before LEADERINFO or ACKEPOCH is sent (ZOOKEEPER-1291).
 fn promise_durable(facts: &Facts, id: ServerId, epoch: Epoch, packet: &str, report: &mut Report) {
     let have = facts.server(id).durable.epochs.accepted;
     if have < epoch {
         let why = format!(
-            "server {id} sent {packet} for epoch {epoch} \
-             before its acceptedEpoch was durable (its disk says {have})"
+            "server {id} sent {packet} for epoch {epoch} before its acceptedEpoch was durable \
+             (on disk: {have})"
         );
         report.broken(Invariant::L1, [id], why);
     }
 }
 
-/// L2: the epoch and everything that the leader began it with (ZOOKEEPER-3911, 4646).
+/// Checks L2: the epoch and its initial history are durable before NEWLEADER is acknowledged
+/// (ZOOKEEPER-3911, 4646).
 fn adopted_durable(
     facts: &Facts,
     id: ServerId,
@@ -136,8 +137,8 @@ fn adopted_durable(
     if disk.epochs.current < epoch {
         let have = disk.epochs.current;
         let why = format!(
-            "server {id} acknowledged NEWLEADER of epoch {epoch} to {to} \
-             before its currentEpoch was durable (its disk says {have})"
+            "server {id} acknowledged NEWLEADER of epoch {epoch} to {to} before its currentEpoch \
+             was durable (on disk: {have})"
         );
         report.add(Invariant::L2, &[id], lacking, why);
     }
@@ -145,27 +146,27 @@ fn adopted_durable(
         let have = histories.last(disk.history);
         let why = format!(
             "server {id} acknowledged NEWLEADER of epoch {epoch} to {to} before the epoch's \
-             history up to {need:?} was durable (its disk ends with {have:?})"
+             history up to {need:?} was durable (last durable zxid: {have:?})"
         );
         report.broken_over(Invariant::L2, &[id], need, why);
     }
 }
 
-/// L4.
+/// Checks L4: a transaction is durable before it is acknowledged.
 fn ack_durable(facts: &Facts, id: ServerId, to: &dyn Display, zxid: Zxid, report: &mut Report) {
     let history = facts.server(id).durable.history;
     if facts.histories.up_to(history, zxid).is_none() {
         let have = facts.histories.last(history);
         let why = format!(
-            "server {id} acknowledged {zxid:?} to {to} \
-             before its log record was durable (its disk ends with {have:?})"
+            "server {id} acknowledged {zxid:?} to {to} before its log record was durable (last \
+             durable zxid: {have:?})"
         );
         report.broken(Invariant::L4, [id], why);
     }
 }
 
-/// L5 where the leader decides. Acknowledgements come in the order of the log, so that one of a
-/// transaction stands for all before it.
+/// Checks L5 when the leader commits. ACKs arrive in log order, so each one also covers all earlier
+/// transactions.
 fn commit_justified(facts: &Facts, id: ServerId, zxid: Zxid, report: &mut Report) {
     let Some(leading) = &facts.server(id).leading else {
         return;
@@ -186,13 +187,13 @@ fn commit_justified(facts: &Facts, id: ServerId, zxid: Zxid, report: &mut Report
     let before = facts.histories.parent(history);
     if !facts.is_committed(before) && facts.histories.is_prefix(facts.committed(), before) {
         let before = facts.histories.last(before);
-        let why = format!("leader {id} committed {zxid:?} before {before:?}, which precedes it");
+        let why = format!("leader {id} committed {zxid:?} before its predecessor {before:?}");
         report.broken(Invariant::L5, [id], why);
     }
 }
 
-/// L5 where a learner is told. While it is brought up to date it is also sent COMMITs of the
-/// history that the epoch begins with; those are of older epochs.
+/// Checks L5 when the leader sends a COMMIT. COMMITs of older epochs are sent during
+/// synchronization and are exempt.
 fn commit_sent(facts: &Facts, id: ServerId, to: ServerId, zxid: Zxid, report: &mut Report) {
     let Some(leading) = &facts.server(id).leading else {
         return;
@@ -206,7 +207,7 @@ fn commit_sent(facts: &Facts, id: ServerId, to: ServerId, zxid: Zxid, report: &m
     }
 }
 
-/// L7.
+/// Checks L7: a server acknowledges nothing to a leader whose epoch is below its promise.
 fn promise_kept(facts: &Facts, id: ServerId, packet: &str, report: &mut Report) {
     let server = facts.server(id);
     let Some(following) = server.following else {
@@ -223,7 +224,7 @@ fn promise_kept(facts: &Facts, id: ServerId, packet: &str, report: &mut Report) 
     }
 }
 
-/// L8 at ACKEPOCH (ZOOKEEPER-2355, 2845, 3642).
+/// Checks L8: ACKEPOCH reports the last zxid of the log (ZOOKEEPER-2355, 2845, 3642).
 fn last_zxid_true(facts: &Facts, id: ServerId, zxid: Zxid, report: &mut Report) {
     let disk = facts.histories.last(facts.server(id).issued().history);
     if zxid != disk {
@@ -235,11 +236,11 @@ fn last_zxid_true(facts: &Facts, id: ServerId, zxid: Zxid, report: &mut Report) 
     }
 }
 
-/// L8 at a vote for oneself.
+/// Checks L8: a server's vote for itself matches its disk.
 fn own_vote(facts: &Facts, id: ServerId, vote: Vote, report: &mut Report) {
     let disk = facts.server(id).issued();
     let last = facts.histories.last(disk.history);
-    // The older algorithms do not put the epoch to the vote.
+    // The legacy algorithms do not include the epoch in a vote.
     let epoch_is_true =
         facts.election != ElectionAlg::Fast || vote.peer_epoch == disk.epochs.current;
     if vote.zxid != last || !epoch_is_true {
@@ -252,7 +253,7 @@ fn own_vote(facts: &Facts, id: ServerId, vote: Vote, report: &mut Report) {
     }
 }
 
-/// L3 and L6: a change that has just become durable.
+/// Checks L3 and L6 for a change that has just become durable.
 pub(super) fn durable(facts: &Facts, id: ServerId, change: Change, report: &mut Report) {
     let (before, after) = (change.before.epochs, change.after.epochs);
     for (file, old, new) in [
@@ -260,15 +261,15 @@ pub(super) fn durable(facts: &Facts, id: ServerId, change: Change, report: &mut 
         ("currentEpoch", before.current, after.current),
     ] {
         if new < old {
-            let why = format!("server {id} wrote {file} {new} after {old}");
+            let why = format!("server {id} decreased {file} from {old} to {new}");
             report.broken(Invariant::L6, [id], why);
         }
     }
     if after.current > after.accepted {
         let (current, accepted) = (after.current, after.accepted);
         let why = format!(
-            "server {id} wrote currentEpoch {current} before acceptedEpoch (its disk says \
-             {accepted})"
+            "server {id} wrote currentEpoch {current}, which exceeds its durable acceptedEpoch \
+             {accepted}"
         );
         report.broken(Invariant::L6, [id], why);
     }
@@ -278,19 +279,19 @@ pub(super) fn durable(facts: &Facts, id: ServerId, change: Change, report: &mut 
     }
 }
 
-/// L6: a late follower logs transactions of the new epoch before it may write `currentEpoch`
-/// (L3 demands that order), so the log is bounded by the promise.
+/// Checks L6 for the log. L3 makes a late follower log transactions of the new epoch before it
+/// writes `currentEpoch`, so the log is bounded by `acceptedEpoch` instead.
 fn log_within_promise(facts: &Facts, id: ServerId, change: Change, report: &mut Report) {
     let last = facts.histories.last(change.after.history);
     let accepted = change.after.epochs.accepted;
     if change.before.history != change.after.history && last.epoch() > accepted {
         let why =
-            format!("server {id} logged {last:?} before acceptedEpoch (its disk says {accepted})");
+            format!("server {id} logged {last:?}, but its durable acceptedEpoch is {accepted}");
         report.broken(Invariant::L6, [id], why);
     }
 }
 
-/// L3 (ZOOKEEPER-4643, 1282).
+/// Checks L3: an epoch's history is durable before its currentEpoch (ZOOKEEPER-4643, 1282).
 fn epoch_after_history(facts: &Facts, id: ServerId, change: Change, report: &mut Report) {
     let Some(following) = facts.server(id).following else {
         return;
@@ -318,7 +319,7 @@ fn history_of_epoch(
         let have = facts.histories.last(history);
         let why = format!(
             "server {id} wrote currentEpoch {epoch} before the epoch's history up to {need:?} \
-             was durable (its disk ends with {have:?})"
+             was durable (last durable zxid: {have:?})"
         );
         report.broken_over(Invariant::L3, &[id, following.leader], need, why);
     }

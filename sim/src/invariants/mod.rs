@@ -1,21 +1,19 @@
-//! The invariants of the protocol, checked after every step of a simulation.
+//! The protocol invariants, checked after every step of a simulation.
 //!
-//! [`Checker`] is told everything that happens, in order, through its hooks, and keeps a list of
-//! what was broken. It reads trace events and the writes of the servers, so a server that fools
-//! itself does not fool the checker; of their state it is told only the trees, to compare them. A
-//! hook costs a few look-ups; no view is built. A clone is as large as the list of transactions and
-//! goes back in time with its world.
+//! The simulator calls the hooks of [`Checker`] in event order, and the checker collects the
+//! violations. It relies on trace events and disk writes instead of the servers' own state, so a
+//! server bug cannot hide itself. The only server state that it reads is the data trees, to compare
+//! them. Each hook costs a few lookups. The checker is cloned and rewound together with its world;
+//! a clone's size is linear in the number of transactions.
 //!
-//! One file per family of rules: `local` (L: each server by itself, against its own disk),
-//! `broadcast` and `streams` (Z: all servers together), `election` (E), `liveness` (what needs
-//! time), `clients`, `reads` and `access` (K: what clients were told), `watches` (W: of what they
-//! were told without asking), `trees` (Z16: what histories do). All read the same `facts`; a
-//! rule that needs more keeps it in its own file. `paxos` (X) has facts and hooks of its own, as
-//! its processes are no servers. `oracle` has the checker's own vote order, quorum rule and ACL
-//! check. Deliberately not here: what depends on wall time.
+//! There is one module per family of invariants: `local` (L: each server against its own disk),
+//! `broadcast` and `streams` (Z: all servers together), `election` (E), `liveness` (time-based),
+//! `clients`, `reads` and `acl` (K: client replies), `watches` (W: notifications) and `trees` (Z16:
+//! replica state). They share the state in `shadow`, and keep any extra state themselves. `paxos`
+//! (X) has its own state and hooks. `oracle` has independent implementations of the vote order, the
+//! quorum rule and the ACL check. Properties that depend on wall-clock time are not checked.
 //!
-//! Source: Junqueira, Reed, Serafini
-//! 2011; the TLA+ specifications kept with Apache ZooKeeper.
+//! Sources: Junqueira, Reed and Serafini 2011, and Apache ZooKeeper's TLA+ specifications.
 
 mod access;
 mod backlog;
@@ -64,35 +62,36 @@ pub use liveness::Limits;
 
 macro_rules! invariants {
     ($($name:ident $text:literal),* $(,)?) => {
-        /// The name of an invariant: Z broadcast safety, L local order, K sessions and clients,
-        /// W watches, X single-decree Paxos.
+        /// An invariant's id. The letter is its family: Z broadcast safety, L local ordering, E
+        /// election, K sessions and clients, Q quorum, W watches, X single-decree Paxos.
         #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Hash)]
         pub enum Invariant {
             $(#[doc = $text] $name,)*
         }
 
         impl Invariant {
-            /// All that are checked.
+            /// All invariants that are checked.
             pub const ALL: &'static [Invariant] = &[$(Invariant::$name),*];
 
-            /// Its short name, such as `Z1`.
+            /// Returns the invariant's id, such as `Z1`.
             pub fn id(self) -> &'static str {
                 match self {
                     $(Invariant::$name => stringify!($name),)*
                 }
             }
 
-            /// True if it demands that something happens in time.
+            /// Returns true for liveness invariants, which require progress within a time limit.
             pub fn is_about_time(self) -> bool {
                 matches!(self, Invariant::E5 | Invariant::E6)
             }
 
-            /// True if it is checked only when a run is over, from all that clients were told.
+            /// Returns true if the invariant is checked only at the end of a run, from the client
+            /// histories.
             pub fn is_checked_at_end(self) -> bool {
                 matches!(self, Invariant::K3 | Invariant::K10 | Invariant::K12 | Invariant::W4)
             }
 
-            /// What it demands, in one sentence.
+            /// Returns a one-sentence description of the invariant.
             pub fn sentence(self) -> &'static str {
                 match self {
                     $(Invariant::$name => $text,)*
@@ -105,51 +104,51 @@ macro_rules! invariants {
 invariants! {
     Z1 "An epoch has at most one established leader.",
     Z2 "At most one leader collects a quorum of promises for an epoch.",
-    Z3 "What any two servers delivered is one sequence, which one of them may have less of.",
-    Z4 "A server delivers only what was proposed and committed, and each transaction once.",
-    Z8 "A leader gives out zxids of its own epoch only.",
-    Z10 "A committed transaction stays on the disks of a quorum.",
-    Z11 "An established leader's history begins with all that was committed before its epoch.",
-    Z13 "Logs that share a transaction are equal up to it.",
-    Z14 "Equal zxids name equal bytes.",
-    Z15 "Neither a log nor what a leader sends to a learner has a gap.",
-    Z16 "A tree has all of the history that was adopted, and equal histories make equal trees.",
-    Z17 "Recovery finds what the disk made durable, and nothing that was not written.",
-    L1 "A promise is durable before LEADERINFO or ACKEPOCH leaves.",
-    L2 "The epoch and its history are durable before ACK NEWLEADER leaves.",
-    L3 "The history of an epoch is durable before currentEpoch says so.",
-    L4 "A transaction is durable before its ACK leaves or is counted.",
-    L5 "A leader commits what a quorum acknowledged, in order.",
-    L6 "Epochs never fall, and currentEpoch is not above acceptedEpoch.",
-    L7 "A server acknowledges nothing to a leader of an older epoch than it promised.",
-    L8 "The last zxid and epoch that a server reports are what a reload would find.",
-    L9 "No write of a role is under way when the next role begins.",
-    E2 "Within one round a server's vote only gets better.",
-    E3 "A server decides with a quorum of equal votes, or one that the leader confirms.",
-    E5 "A quorum that can talk has an established leader in time.",
-    E6 "A server joins a leader of a quorum in time, and no packet of either surprises the other.",
-    K1 "A write that begins after another was answered OK comes after it.",
-    K2 "What a session asks for is done and answered in the order in which it asked.",
-    K3 "A read shows what was written last before the zxid of its reply, and nothing else.",
-    K4 "The zxids of the replies of a session never fall.",
-    K5 "A sync is answered behind every write that was answered before it was asked for.",
-    K6 "A write that was answered OK is committed and in the history of every later leader.",
-    K7 "No request is done twice.",
-    K8 "An ephemeral znode belongs to a session that lives in the same state.",
-    K9 "A session ends by its leader, or the server that alone has it, and not before its timeout.",
-    K10 "The numbers in the stat of a znode go together.",
-    K11 "The numbers of sequential names rise under each parent.",
-    K12 "Access lists decide what is done, everywhere and at any time alike.",
-    Q1 "A leader that hears of no quorum answers nobody.",
-    W1 "A client is told of a change that it watches for before it can see it.",
-    W2 "Events reach a client in the order of the changes.",
-    W3 "A watch tells of one change, which was made after the watch was set.",
-    W4 "No change that is watched for is kept secret.",
-    X1 "An acceptor's promise never falls, and it says nothing that is not durable.",
-    X2 "Once a value is chosen, every proposal with a greater number has that value.",
+    Z3 "Of any two servers' delivered histories, one is a prefix of the other.",
+    Z4 "A server delivers only proposed and committed transactions, each at most once.",
+    Z8 "A leader assigns only zxids of its own epoch.",
+    Z10 "A committed transaction remains durable on a quorum.",
+    Z11 "An established leader's history starts with all commits of earlier epochs.",
+    Z13 "Logs that share a transaction are identical up to that transaction.",
+    Z14 "Transactions with the same zxid have the same content.",
+    Z15 "Logs, and the proposals that a leader sends to a learner, have no gaps.",
+    Z16 "A serving tree contains the adopted history, and equal histories produce equal trees.",
+    Z17 "Recovery finds all durable writes, and nothing that was never written.",
+    L1 "A server's acceptedEpoch is durable before it sends LEADERINFO or ACKEPOCH.",
+    L2 "The epoch and its history are durable before NEWLEADER is acknowledged.",
+    L3 "An epoch's history is durable before currentEpoch is set to that epoch.",
+    L4 "A transaction is durable before its ACK is sent or counted.",
+    L5 "A leader commits only transactions that a quorum has acknowledged, in order.",
+    L6 "Epochs never decrease, and currentEpoch never exceeds acceptedEpoch.",
+    L7 "A server never sends an ACK to a leader whose epoch is below its acceptedEpoch.",
+    L8 "The last zxid and epoch that a server reports match its log and epoch files.",
+    L9 "No log write of the previous role is pending when the next role begins.",
+    E2 "Within a round, a server changes its vote only to a better one.",
+    E3 "An election ends only with a quorum of equal votes, or a quorum that the leader confirms.",
+    E5 "A connected quorum establishes a leader within a time limit.",
+    E6 "A server joins an established leader within a time limit, without protocol errors.",
+    K1 "A write that starts after another has succeeded is ordered after it.",
+    K2 "A session's requests are executed and answered in FIFO order.",
+    K3 "A read returns the last value written up to the zxid of its reply.",
+    K4 "The zxids in a session's replies never decrease.",
+    K5 "A sync reflects every write that was acknowledged before the sync began.",
+    K6 "An acknowledged write is committed and is in the history of every later leader.",
+    K7 "No request is executed twice.",
+    K8 "Every ephemeral znode belongs to a live session.",
+    K9 "Only the leader, or a local session's server, expires a session, and never early.",
+    K10 "The fields of a znode's stat are consistent.",
+    K11 "Sequence numbers of sequential znodes increase under each parent.",
+    K12 "Every server enforces the current ACLs at all times.",
+    Q1 "A leader that has lost contact with its quorum stops answering clients.",
+    W1 "A client receives a watch notification before it can see the change.",
+    W2 "Watch notifications arrive in the order of the changes.",
+    W3 "A watch fires once, for a change made after the watch was set.",
+    W4 "Every watched change triggers a notification.",
+    X1 "An acceptor's promised ballot never decreases, and its replies report only durable state.",
+    X2 "Once a value is chosen, every proposal with a higher ballot has that value.",
     X3 "At most one value is chosen, and it was proposed.",
-    X4 "No two proposals share a number, also after a proposer's restart.",
-    X5 "A read returns only what is chosen.",
+    X4 "No two proposals share a ballot, even after a proposer restarts.",
+    X5 "A read returns only a chosen value.",
 }
 
 impl fmt::Display for Invariant {
@@ -158,30 +157,31 @@ impl fmt::Display for Invariant {
     }
 }
 
-/// An invariant that does not hold.
+/// A violation of an invariant.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Violation {
-    /// The invariant.
+    /// The violated invariant.
     pub invariant: Invariant,
-    /// The step of the simulation, as given to [`Checker::begin_step`].
+    /// The simulation step, as passed to [`Checker::begin_step`].
     pub step: u64,
-    /// The servers concerned; the first one is where it showed.
+    /// The servers involved. The violation was detected on the first one.
     pub servers: Vec<ServerId>,
-    /// What happened, in one sentence that names the two things that do not go together.
+    /// A one-sentence description of the two conflicting observations.
     pub explanation: String,
-    /// The event that showed it, and whose it was; `None` if a disk, a client or time did.
+    /// The event that revealed the violation, and its server. `None` if a disk write, a client call
+    /// or a timeout revealed it.
     pub shown_by: Option<Box<(ServerId, Event)>>,
-    /// The transaction that is missing or out of place, where the event does not name it.
+    /// The missing or misplaced transaction, if the event does not identify it.
     pub record: Option<Zxid>,
 }
 
 impl fmt::Display for Violation {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{} broken at step {}: {}", self.invariant, self.step, self.explanation)
+        write!(f, "{} violated at step {}: {}", self.invariant, self.step, self.explanation)
     }
 }
 
-/// Where rules put what they found: the first violation of each invariant.
+/// Collects the first violation of each invariant.
 #[derive(Clone, Debug, Default)]
 struct Report {
     step: u64,
@@ -198,7 +198,7 @@ impl Report {
         self.add(invariant, &servers, None, explanation);
     }
 
-    /// The same, for a rule that knows which transaction is missing or out of place.
+    /// Records a violation that concerns a specific missing or misplaced transaction.
     fn broken_over(&mut self, invariant: Invariant, servers: &[ServerId], zxid: Zxid, why: String) {
         self.add(invariant, servers, Some(zxid), why);
     }
@@ -216,7 +216,7 @@ impl Report {
         }
     }
 
-    /// This event showed all that was found after the first `known` violations.
+    /// Attributes all violations after the first `known` to this event.
     fn shown_by(&mut self, known: usize, server: ServerId, event: &Event) {
         for violation in &mut self.found[known..] {
             violation.shown_by = Some(Box::new((server, event.clone())));
@@ -224,11 +224,11 @@ impl Report {
     }
 }
 
-/// All invariants over one run.
+/// Checks all invariants over one run.
 ///
-/// The order of the hooks is the order of what happens: inside one step of a server first its
-/// writes ([`Checker::on_persist_issued`]), then its events ([`Checker::on_event`]); and
-/// [`Checker::on_durable`] before the server itself is told.
+/// Hooks must be called in event order. Within one server step, writes
+/// ([`Checker::on_persist_issued`]) come before events ([`Checker::on_event`]).
+/// [`Checker::on_durable`] must be called before the server is notified.
 #[derive(Clone, Debug)]
 pub struct Checker {
     facts: Facts,
@@ -244,8 +244,7 @@ pub struct Checker {
 }
 
 impl Checker {
-    /// A checker for an ensemble whose voters these are. Any other server that shows up is an
-    /// observer.
+    /// Creates a checker for an ensemble with these voters. Any other server is an observer.
     pub fn new(quorums: Quorums, limits: Limits) -> Self {
         Checker {
             facts: Facts::new(quorums),
@@ -261,45 +260,45 @@ impl Checker {
         }
     }
 
-    /// The same for an ensemble that elects by this algorithm.
+    /// Sets the ensemble's election algorithm.
     #[must_use]
     pub fn with_election(mut self, election: ElectionAlg) -> Self {
         self.facts.election = election;
         self
     }
 
-    /// The same for leaders that answer a sync only when a quorum has acknowledged that they lead.
+    /// Sets whether a leader confirms its leadership with a quorum before answering a sync.
     #[must_use]
     pub fn with_sync_quorum(mut self, sync_quorum: bool) -> Self {
         self.clients.set_sync_quorum(sync_quorum);
         self
     }
 
-    /// The same with these Paxos processes that accept.
+    /// Sets the Paxos acceptors.
     #[must_use]
     pub fn with_acceptors(mut self, acceptors: impl Iterator<Item = ServerId>) -> Self {
         self.paxos.set_acceptors(acceptors);
         self
     }
 
-    /// The value that a majority of Paxos acceptors has accepted under one number, whether or not
-    /// anybody knows.
+    /// Returns the chosen Paxos value: the one that a majority of acceptors has accepted in a
+    /// single ballot, even if no process has learned it.
     pub fn chosen(&self) -> Option<&Value> {
         self.paxos.chosen()
     }
 
-    /// The numbers that a majority of Paxos acceptors has accepted, in the order of that.
+    /// Iterates over the ballots that a majority of Paxos acceptors has accepted, oldest first.
     pub fn chosen_ballots(&self) -> impl ExactSizeIterator<Item = Ballot> {
         self.paxos.chosen_ballots()
     }
 
-    /// What was broken so far, in order: for each invariant its first violation.
+    /// Returns the first violation of each invariant, in order of detection.
     pub fn violations(&self) -> &[Violation] {
         &self.report.found
     }
 
-    /// Feeds what is remembered of the past to a hasher: what decides which step breaks a rule.
-    /// The rules about time and about Paxos are not among them.
+    /// Hashes the checker state that affects future verdicts, excluding the time-based and Paxos
+    /// invariants.
     pub(crate) fn hash<H: Hasher>(&self, hasher: &mut H) {
         let Checker { facts, broadcast, clients, elections, streams, .. } = self;
         facts.hash(hasher);
@@ -310,24 +309,24 @@ impl Checker {
         (&self.trees, &self.watches).hash(hasher);
     }
 
-    /// How many transactions are in the order that was committed.
+    /// Returns the number of committed transactions.
     pub fn committed(&self) -> usize {
         self.facts.committed_len()
     }
 
-    /// Whether a quorum has this transaction of a server's log, and all before it.
+    /// Returns true if a server's log is committed up to and including `zxid`.
     pub fn is_committed(&self, server: ServerId, zxid: Zxid) -> bool {
         let history = self.facts.knows(server).then(|| self.facts.logged(server, zxid)).flatten();
         history.is_some_and(|history| self.facts.is_committed(history))
     }
 
-    /// How many transactions are known that come before this one in a server's log.
+    /// Returns the number of known transactions before `zxid` in a server's log.
     pub fn before(&self, server: ServerId, zxid: Zxid) -> usize {
         let history = self.facts.knows(server).then(|| self.facts.logged(server, zxid)).flatten();
         history.map_or(0, |history| self.facts.histories.len(history).saturating_sub(1))
     }
 
-    /// The first transaction from this zxid on that a server's disk has made durable.
+    /// Returns the first durable transaction at or after `zxid` on a server's disk.
     pub fn durable_from(&self, server: ServerId, zxid: Zxid) -> Option<Zxid> {
         let histories = &self.facts.histories;
         let mut history =
@@ -340,46 +339,46 @@ impl Checker {
         first
     }
 
-    /// Whose votes count, by the configuration in force.
+    /// Returns the quorums of the active configuration.
     pub fn quorums(&self) -> &Quorums {
         &self.facts.quorums
     }
 
-    /// Whether one of these could lead, if nobody else comes.
+    /// Returns true if the servers in `up` can elect a leader without any others.
     pub fn can_lead(&self, up: &[ServerId]) -> bool {
         self.facts.can_lead(up.iter().copied())
     }
 
-    /// Whether a start of this server must find what its writes have left: not before its first
-    /// start, nor after its disk was tampered with.
+    /// Returns true if the server's recovery must match its recorded writes. This is false before
+    /// its first start, and after its disk was tampered with.
     pub fn vouches_for(&self, server: ServerId) -> bool {
         self.facts.knows(server) && self.facts.server(server).known
     }
 
-    /// The number under which the hooks that follow are reported.
+    /// Sets the step number for violations that the following hooks report.
     pub fn begin_step(&mut self, step: u64) {
         self.report.step = step;
     }
 
-    /// The world's time, and since when nothing happens much later than it is due: a paused server
-    /// cannot know that its time is over.
+    /// Reports the current time, and the time since which no step has run significantly late. The
+    /// latter matters because a paused server cannot notice its timeouts.
     pub fn on_time(&mut self, now: Mono, punctual_since: Mono) {
         self.liveness.on_time(now, punctual_since);
     }
 
-    /// Now and then, while something keeps servers from talking to each other.
+    /// Called periodically while communication between servers is disrupted.
     pub fn on_obstructed(&mut self) {
         self.liveness.on_obstructed();
     }
 
-    /// Now and then: since when nothing disturbs the world. All that is sent arrives soon, and no
-    /// server starts or ends.
+    /// Called periodically with the start of the current stable period, in which all messages
+    /// arrive promptly and no server starts or stops.
     pub fn on_calm(&mut self, since: Mono) {
         self.liveness.on_calm(&self.facts, since, &mut self.report);
     }
 
-    /// A server starts with what recovery read from its disk. At the very first start any disk is
-    /// fine; later it must be one that the writes before the crash can have left (Z17).
+    /// Called when a server starts, with its recovered state. Any state is valid at the first
+    /// start. Later it must be consistent with the writes before the crash (Z17).
     pub fn on_start(&mut self, server: ServerId, recovered: &Recovered) {
         self.liveness.on_up(server);
         let explained = self.facts.start(server, recovered);
@@ -388,19 +387,19 @@ impl Checker {
         self.broadcast.recovered(&self.facts, server, explained, recovered, &mut self.report);
     }
 
-    /// It starts with this configuration.
+    /// Called with the configuration that a server starts with.
     pub fn on_config(&mut self, server: ServerId, membership: &Membership, may_change: bool) {
         self.facts.configured(server, membership, may_change);
     }
 
-    /// A running server gets the answer to its `Reload`.
+    /// Called when a running server receives the result of a `Reload`.
     pub fn on_reload(&mut self, server: ServerId, recovered: &Recovered) {
         self.facts.enter(server);
         let explained = self.facts.reload(server, recovered);
         self.broadcast.recovered(&self.facts, server, explained, recovered, &mut self.report);
     }
 
-    /// A server handed a write to its disk (`Effect::Persist`).
+    /// Called when a server issues a write (`Effect::Persist`).
     pub fn on_persist_issued(&mut self, server: ServerId, ticket: Ticket, write: &Write) {
         self.facts.enter(server);
         self.broadcast.before_write(&self.facts, server, write, &mut self.report);
@@ -409,7 +408,7 @@ impl Checker {
         }
     }
 
-    /// A server's disk made every write up to this ticket durable.
+    /// Called when a server's writes up to `through` have become durable.
     pub fn on_durable(&mut self, server: ServerId, through: Ticket) {
         while let Some(change) = self.facts.next_durable(server, through) {
             local::durable(&self.facts, server, change, &mut self.report);
@@ -417,36 +416,38 @@ impl Checker {
         }
     }
 
-    /// A disk lost the writes up to this ticket, and the server goes on: only a bug does that.
+    /// Called when a server continues after its writes up to `through` failed, which only an
+    /// injected bug does.
     pub fn on_failed(&mut self, server: ServerId, through: Ticket) {
         self.facts.fail(server, through);
     }
 
-    /// A server's process ended. What its disk kept shows at the next [`Checker::on_start`].
+    /// Called when a server process ends. The next [`Checker::on_start`] reveals which writes
+    /// survived.
     pub fn on_crash(&mut self, server: ServerId) {
         self.liveness.on_down(server);
         self.facts.crash(server);
     }
 
-    /// The disk of a server that is down was emptied: a fault outside the model, so what it held
-    /// is counted as if it were still there.
+    /// Called when a stopped server's disk is wiped. This is outside Zab's fault model, so the lost
+    /// transactions still count as stored.
     pub fn on_wiped(&mut self, server: ServerId) {
         self.facts.wipe(server);
     }
 
-    /// A byte of a disk has changed: recovery may find less than was durable, and what it held is
-    /// counted as if it were still there. What is read in spite of it must be whole.
+    /// Called when a byte on a disk is corrupted. Recovery may then find less than was durable, and
+    /// the lost transactions still count as stored. Whatever is recovered must be intact.
     pub fn on_damaged(&mut self, server: ServerId) {
         self.facts.damage(server);
     }
 
-    /// An older copy took the place of the disk of a server that is down: a fault outside the
-    /// model, so what the disk held is counted as if it were still there. So are its promises.
+    /// Called when a stopped server's disk is restored from a backup. This is outside Zab's fault
+    /// model, so the lost transactions and promises still count as stored.
     pub fn on_replaced(&mut self, server: ServerId) {
         self.facts.replace(server);
     }
 
-    /// The next trace event of a server.
+    /// Called for each trace event of a server.
     pub fn on_event(&mut self, server: ServerId, event: &Event) {
         self.facts.enter(server);
         let known = self.report.found.len();
@@ -461,58 +462,58 @@ impl Checker {
         self.report.shown_by(known, server, event);
     }
 
-    /// A Paxos process starts with what its disk holds.
+    /// Called when a Paxos process starts, with its durable state.
     pub fn on_paxos_start(&mut self, process: ServerId, state: &Durable) {
         self.paxos.start(process, state, &mut self.report);
     }
 
-    /// A Paxos process handed a record to its disk.
+    /// Called when a Paxos process issues a write.
     pub fn on_paxos_issued(&mut self, process: ServerId, ticket: Ticket, state: &Durable) {
         self.paxos.issued(process, ticket, state);
     }
 
-    /// The disk of a Paxos process says that every record up to this ticket is durable.
+    /// Called when a Paxos process's writes up to `through` have become durable.
     pub fn on_paxos_durable(&mut self, process: ServerId, through: Ticket) {
         self.paxos.durable(process, through);
     }
 
-    /// The next trace event of a Paxos process.
+    /// Called for each trace event of a Paxos process.
     pub fn on_paxos_event(&mut self, process: ServerId, event: &Event) {
         let known = self.report.found.len();
         self.paxos.event(process, event, &mut self.report);
         self.report.shown_by(known, process, event);
     }
 
-    /// The state of a server that has just applied something or begun to serve.
+    /// Called with a server's state after it has applied a transaction or started serving.
     pub fn on_state(&mut self, server: ServerId, database: &Database) {
         self.trees.stands(&self.facts, server, database, &mut self.report);
     }
 
-    /// A client sends a request.
+    /// Called when a client sends a request.
     pub fn on_client_call(&mut self, client: ClientId, call: CallId, request: &Request) {
         self.clients.called(client, call, request);
         self.watches.called(client, call, request);
     }
 
-    /// A client begins anew, without a session and without watches.
+    /// Called when a client starts afresh, without a session or watches.
     pub fn on_client_begun(&mut self, client: ClientId) {
         self.watches.begun(client);
     }
 
-    /// A server has a client's session, a new one or the one it had.
+    /// Called when a client has established or resumed a session.
     pub fn on_client_connected(&mut self, client: ClientId, session: SessionId) {
         self.clients.connected(client, session);
         self.watches.connected(client);
     }
 
-    /// A client's call ended.
+    /// Called when a client's call returns.
     pub fn on_client_return(&mut self, client: ClientId, call: CallId, outcome: &Outcome) {
         self.clients.returned(&self.facts, call, outcome, &mut self.report);
         self.watches.returned(client, call, outcome, &mut self.report);
     }
 
-    /// A client is told of a change; `zxid` is of the event, `watchers` are the calls that set the
-    /// watches which it fires.
+    /// Called when a client receives a watch notification. `zxid` is the notification's zxid, and
+    /// `watchers` are the calls that set the triggered watches.
     pub fn on_client_event(
         &mut self,
         client: ClientId,
@@ -523,17 +524,18 @@ impl Checker {
         self.watches.told(client, path, zxid, watchers, &mut self.report);
     }
 
-    /// The run is over: what all clients asked for, and what came of it.
+    /// Checks the read invariants over all client calls, at the end of the run.
     pub fn on_calls<'a>(&mut self, calls: impl Iterator<Item = &'a Call>) {
         reads::end(calls, &mut self.report);
     }
 
-    /// The run is over: these are the clients with all their calls.
+    /// Checks the ACL invariant over all clients and their calls, at the end of the run.
     pub fn on_access<'a>(&mut self, clients: impl Iterator<Item = (ClientId, &'a [Call])>) {
         access::end(clients, &mut self.report);
     }
 
-    /// The run is over: what is kept up to date step by step is computed once more from scratch.
+    /// Runs the end-of-run checks, which recompute the incrementally checked properties from
+    /// scratch.
     pub fn on_end(&mut self) {
         self.broadcast.end(&self.facts, &mut self.report);
         self.watches.end(&mut self.report);

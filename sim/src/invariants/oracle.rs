@@ -1,9 +1,8 @@
-//! The checker's own versions of the decisions that invariants depend on.
+//! Independent implementations of the protocol decisions that the invariants depend on.
 //!
-//! An invariant that asked the core whether a vote is better, or whether servers are a quorum,
-//! would repeat any mistake in the answer. So these functions take only data from the core, and
-//! follow ZooKeeper's `FastLeaderElection.totalOrderPredicate`, `QuorumHierarchical` and
-//! `ZooKeeperServer.checkACL`.
+//! An invariant that called the core to compare votes or test for a quorum would inherit any bug in
+//! that code. These functions therefore take only data from the core, and follow ZooKeeper's
+//! `FastLeaderElection.totalOrderPredicate`, `QuorumHierarchical` and `ZooKeeperServer.checkACL`.
 
 use std::net::Ipv4Addr;
 
@@ -12,8 +11,8 @@ use zablab_core::txn::{Acl, Id};
 use zablab_core::types::{ServerId, Zxid};
 use zablab_core::wire::election::Vote;
 
-/// Whether `vote` beats `other`. A vote for a server beats an observer's empty vote, and a
-/// candidate with weight beats one without; then epoch, zxid and server id decide.
+/// Returns true if `vote` beats `other`. A vote for a server beats an observer's empty vote, and a
+/// candidate with weight beats one without. Epoch, zxid and server id break the remaining ties.
 pub(super) fn is_better_vote(quorums: &Quorums, vote: &Vote, other: &Vote) -> bool {
     let rank = |vote: &Vote| {
         let candidate = (vote.leader != ServerId::NOBODY, has_weight(quorums, vote.leader));
@@ -27,7 +26,7 @@ fn has_weight(quorums: &Quorums, sid: ServerId) -> bool {
         || quorums.joined().any(|other| has_weight(other, sid))
 }
 
-/// Whether the servers are a quorum of the active configuration, and of each one joined with it.
+/// Returns true if the servers are a quorum of the active configuration and of each joint one.
 pub(super) fn is_quorum(
     quorums: &Quorums,
     servers: impl Iterator<Item = ServerId> + Clone,
@@ -36,8 +35,8 @@ pub(super) fn is_quorum(
     all.all(|config| is_active_quorum(config, servers.clone()))
 }
 
-/// Whether the servers have more than half of the weight in more than half of the groups of the
-/// active configuration. Groups without weight do not count; a plain majority is one group.
+/// Returns true if the servers have a weighted majority in a majority of the groups of the active
+/// configuration. Groups without weight are ignored. A plain majority quorum is a single group.
 pub(super) fn is_active_quorum(
     quorums: &Quorums,
     servers: impl Iterator<Item = ServerId> + Clone,
@@ -46,7 +45,7 @@ pub(super) fn is_active_quorum(
     let (mut groups, mut won) = (0, 0);
     for (voter, seat) in weighted() {
         let members = || weighted().filter(|(_, member)| member.group == seat.group);
-        // Each group is counted at its first member.
+        // Count each group once, at its first member.
         if members().next().is_some_and(|(first, _)| first != voter) {
             continue;
         }
@@ -61,16 +60,16 @@ pub(super) fn is_active_quorum(
     2 * won > groups
 }
 
-/// Whether `zxid` can come directly after `last` in a history: it has the next counter of the same
-/// epoch, or it is the first transaction of a later epoch.
+/// Returns true if `zxid` can directly follow `last` in a history: it has the next counter of the
+/// same epoch, or is the first transaction of a later epoch.
 pub(super) fn is_successor(zxid: Zxid, last: Zxid) -> bool {
     let halves = |zxid: Zxid| (zxid.0 >> 32, zxid.0 & u64::from(u32::MAX));
     let ((epoch, counter), (last_epoch, last_counter)) = (halves(zxid), halves(last));
     (epoch == last_epoch && counter == last_counter + 1) || (epoch > last_epoch && counter == 1)
 }
 
-/// Whether an ACL grants one of the permissions `perms` to a client with these identities.
-/// Simulated clients have an IPv4 address and digest identities, and none is the super user.
+/// Returns true if an ACL grants any of `perms` to a client with these identities. Simulated
+/// clients have an IPv4 address and digest identities, and are never the superuser.
 pub(super) fn is_permitted(acl: &[Acl], identities: &[Id], perms: i32) -> bool {
     let matches = |named: &Id| {
         let mut own = identities.iter().filter(|id| id.scheme == named.scheme);
@@ -83,10 +82,10 @@ pub(super) fn is_permitted(acl: &[Acl], identities: &[Id], perms: i32) -> bool {
     acl.is_empty() || acl.iter().any(|entry| entry.perms & perms != 0 && matches(&entry.id))
 }
 
-/// Whether an IPv4 address is in `ADDRESS[/BITS]`; `None` if either is malformed.
+/// Returns whether an IPv4 address is in `ADDRESS[/BITS]`, or `None` if either is malformed.
 fn is_in_network(address: &str, network: &str) -> Option<bool> {
     let (base, bits) = network.split_once('/').unwrap_or((network, "32"));
-    // Java reads leading zeros as decimal, which `Ipv4Addr::from_str` refuses.
+    // Java parses octets with leading zeros as decimal, whereas `Ipv4Addr::from_str` rejects them.
     let parse = |text: &str| {
         let octets: Option<Vec<u8>> = text.split('.').map(|octet| octet.parse().ok()).collect();
         Some(Ipv4Addr::from(<[u8; 4]>::try_from(octets?).ok()?).to_bits())
@@ -105,7 +104,7 @@ mod tests {
         sids.iter().copied().map(ServerId)
     }
 
-    /// Voters as (server id, group, weight).
+    /// Builds quorums from (server id, group, weight) tuples.
     fn grouped(seats: &[(i64, i64, u32)]) -> Quorums {
         let seat = |&(sid, group, weight)| (ServerId(sid), Seat { group: GroupId(group), weight });
         Quorums::new(seats.iter().map(seat).collect())
@@ -131,7 +130,7 @@ mod tests {
     }
 
     #[test]
-    fn a_quorum_has_most_of_the_weight_in_most_groups_of_each_configuration() {
+    fn quorum_requires_weighted_majority_of_groups() {
         let four = Quorums::majority(ids(&[1, 2, 3, 4]));
         assert!(is_quorum(&four, ids(&[1, 2, 4])));
         assert!(!is_quorum(&four, ids(&[1, 2, 2, 9])));
@@ -145,7 +144,7 @@ mod tests {
     }
 
     #[test]
-    fn a_successor_has_the_next_counter_or_begins_a_later_epoch() {
+    fn successor_has_next_counter_or_starts_later_epoch() {
         let zxid = |epoch, counter| Zxid::new(Epoch(epoch), counter);
         assert!(is_successor(zxid(2, 6), zxid(2, 5)) && is_successor(zxid(4, 1), zxid(2, 5)));
         for wrong in [zxid(2, 5), zxid(2, 7), zxid(3, 0), zxid(3, 2), zxid(1, 1)] {
@@ -154,7 +153,7 @@ mod tests {
     }
 
     #[test]
-    fn an_acl_entry_needs_the_permission_and_the_identity() {
+    fn acl_entry_must_match_permission_and_identity() {
         let id = |scheme: &str, id: &str| Id { scheme: scheme.into(), id: id.into() };
         let client = [id("ip", "10.1.0.7"), id("digest", "bob:x")];
         let grants = |perms, id| is_permitted(&[Acl { perms, id }], &client, 1);

@@ -1,9 +1,8 @@
-//! X1 to X5: what single-decree Paxos promises.
+//! Invariants X1 to X5: the safety properties of single-decree Paxos.
 //!
-//! A number is *chosen* when a majority of acceptors has accepted it, durably, whether or not
-//! anybody knows. What an acceptor said is compared with its disk at that moment, and with its
-//! disk after each restart.
-//! Source: Lamport, "Paxos Made Simple", section 2.2.
+//! A proposal is *chosen* once a majority of acceptors has durably accepted it, even if no process
+//! has learned that. Each acceptor's replies are compared with its disk when they are sent, and
+//! after each restart. See Lamport, "Paxos Made Simple", section 2.2.
 
 use std::collections::VecDeque;
 
@@ -14,39 +13,39 @@ use zablab_core::types::{ServerId, Ticket};
 
 use super::{Invariant, Report};
 
-/// What is known of all Paxos processes.
+/// Tracks the state of all Paxos processes.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Paxos {
     acceptors: SortedSet<ServerId>,
     shadows: SortedMap<ServerId, Shadow>,
-    /// Every proposal, by its number; of two values the first.
+    /// The first value proposed in each ballot.
     proposed: SortedMap<Ballot, Value>,
-    /// Every number that a proposer began with.
+    /// The ballots that proposers have started.
     begun: SortedSet<Ballot>,
-    /// Who accepted which proposal.
+    /// The acceptors that have accepted each proposal.
     holders: SortedMap<Proposal, SortedSet<ServerId>>,
-    /// What a majority accepted, in the order in which that happened.
+    /// The proposals accepted by a majority, in the order in which they were chosen.
     chosen: Vec<Proposal>,
 }
 
-/// One process: its disk, and what it said.
+/// The disk state and the replies of one Paxos process.
 #[derive(Clone, Debug, Default)]
 struct Shadow {
     durable: Durable,
     pending: VecDeque<(Ticket, Durable)>,
-    /// The greatest number it promised to somebody.
+    /// The highest ballot that the acceptor has promised in a reply.
     promised: Option<Ballot>,
-    /// The greatest number under which it told somebody that it accepted.
+    /// The highest ballot that the acceptor has reported as accepted.
     accepted: Option<Ballot>,
 }
 
 impl Paxos {
-    /// These accept; a majority of them chooses.
+    /// Sets the acceptors.
     pub(super) fn set_acceptors(&mut self, acceptors: impl Iterator<Item = ServerId>) {
         self.acceptors = acceptors.collect();
     }
 
-    /// The value that was chosen first.
+    /// Returns the first chosen value.
     pub(super) fn chosen(&self) -> Option<&Value> {
         self.chosen.first().map(|proposal| &proposal.value)
     }
@@ -55,13 +54,13 @@ impl Paxos {
         self.chosen.iter().map(|proposal| proposal.ballot)
     }
 
-    /// A process starts with what its disk holds. What it holds at the very first start counts as
-    /// proposed and accepted before.
+    /// Checks a starting process's durable state. At the first start, any accepted proposal on its
+    /// disk counts as previously proposed and accepted.
     pub(super) fn start(&mut self, id: ServerId, state: &Durable, report: &mut Report) {
         let shadow = self.shadows.entry(id).or_default();
         if let Some(said) = shadow.promised.filter(|said| state.promised < Some(*said)) {
             let why = format!(
-                "acceptor {id} promised {}, but after a restart it knows of {}",
+                "acceptor {id} promised {}, but recovered {} after a restart",
                 shown(Some(said)),
                 shown(state.promised)
             );
@@ -70,7 +69,7 @@ impl Paxos {
         let accepted = state.accepted.as_ref().map(|proposal| proposal.ballot);
         if let Some(said) = shadow.accepted.filter(|said| accepted < Some(*said)) {
             let why = format!(
-                "acceptor {id} said that it accepted {}, but after a restart it has {}",
+                "acceptor {id} reported accepting {}, but recovered {} after a restart",
                 shown(Some(said)),
                 shown(accepted)
             );
@@ -84,12 +83,12 @@ impl Paxos {
         }
     }
 
-    /// A process handed a record to its disk.
+    /// Records a write that a process has issued.
     pub(super) fn issued(&mut self, id: ServerId, ticket: Ticket, state: &Durable) {
         self.shadows.entry(id).or_default().pending.push_back((ticket, state.clone()));
     }
 
-    /// Its disk says that all up to this ticket is durable.
+    /// Marks a process's writes up to `through` as durable.
     pub(super) fn durable(&mut self, id: ServerId, through: Ticket) {
         let shadow = self.shadows.entry(id).or_default();
         while let Some((_, state)) = shadow.pending.pop_front_if(|(ticket, _)| *ticket <= through) {
@@ -97,12 +96,12 @@ impl Paxos {
         }
     }
 
-    /// What happened at a process.
+    /// Checks a trace event of a Paxos process.
     pub(super) fn event(&mut self, id: ServerId, event: &Event, report: &mut Report) {
         match event {
             Event::BallotBegun { ballot } if !self.begun.insert(*ballot) => {
                 let number = shown(Some(*ballot));
-                let why = format!("proposer {id} begins a second time with {number}");
+                let why = format!("proposer {id} reused ballot {number}");
                 report.broken(Invariant::X4, [id], why);
             }
             Event::PromiseGiven { ballot, .. } => self.promises(id, *ballot, report),
@@ -117,7 +116,7 @@ impl Paxos {
                 if self.chosen.iter().all(|chosen| chosen.value != found.value) =>
             {
                 let value = &found.value;
-                let why = format!("reader {id} returned {value:?}, which is not chosen");
+                let why = format!("reader {id} returned {value:?}, which was not chosen");
                 report.broken(Invariant::X5, [id], why);
             }
             _ => {}
@@ -128,7 +127,7 @@ impl Paxos {
         let shadow = self.shadows.entry(id).or_default();
         let number = shown(Some(ballot));
         if shadow.durable.promised < Some(ballot) {
-            let why = format!("acceptor {id} promises {number} before that is durable");
+            let why = format!("acceptor {id} promised {number} before the promise was durable");
             report.broken(Invariant::X1, [id], why);
         }
         shadow.promised = shadow.promised.max(Some(ballot));
@@ -138,15 +137,17 @@ impl Paxos {
         let number = shown(Some(ballot));
         let first = self.proposed.entry(ballot).or_insert_with(|| value.clone());
         if first != value {
-            let why = format!("under {number} both {first:?} and {value:?} are proposed");
+            let why = format!("both {first:?} and {value:?} were proposed in ballot {number}");
             report.broken(Invariant::X4, [id], why);
         }
         let earlier =
             self.chosen.iter().find(|chosen| chosen.ballot < ballot && chosen.value != *value);
         if let Some(earlier) = earlier {
             let (was, is) = (&earlier.value, shown(Some(earlier.ballot)));
-            let why =
-                format!("{was:?} is chosen under {is}, but under {number} {value:?} is proposed");
+            let why = format!(
+                "{was:?} was chosen in ballot {is}, but {value:?} was proposed in ballot \
+                     {number}"
+            );
             report.broken(Invariant::X2, [id], why);
         }
     }
@@ -156,12 +157,12 @@ impl Paxos {
         let number = shown(Some(proposal.ballot));
         let on_disk = shadow.durable.accepted.as_ref().map(|accepted| accepted.ballot);
         if on_disk < Some(proposal.ballot) {
-            let why = format!("acceptor {id} says that it accepted {number} before it is durable");
+            let why = format!("acceptor {id} reported accepting {number} before it was durable");
             report.broken(Invariant::X1, [id], why);
         }
         if shadow.promised > Some(proposal.ballot) && shadow.accepted < Some(proposal.ballot) {
             let why = format!(
-                "acceptor {id} accepts {number}, although it promised {}",
+                "acceptor {id} accepted {number} after promising {}",
                 shown(shadow.promised)
             );
             report.broken(Invariant::X1, [id], why);
@@ -170,7 +171,7 @@ impl Paxos {
         self.hold(id, proposal, report);
     }
 
-    /// An acceptor has accepted; perhaps that chooses.
+    /// Records an acceptance, and marks the proposal as chosen once it has a majority.
     fn hold(&mut self, id: ServerId, proposal: &Proposal, report: &mut Report) {
         if !self.acceptors.contains(&id) {
             return;
@@ -188,29 +189,32 @@ impl Paxos {
         let Proposal { ballot, value } = proposal;
         let number = shown(Some(*ballot));
         if self.proposed.get(ballot) != Some(value) {
-            let why = format!("{value:?} is chosen under {number}, but nobody proposed that");
+            let why = format!("{value:?} was chosen in ballot {number}, but never proposed");
             report.broken(Invariant::X3, [id], why);
         }
         if let Some(other) = self.chosen.iter().find(|chosen| chosen.value != *value) {
             let (was, is) = (&other.value, shown(Some(other.ballot)));
-            let why = format!("{was:?} was chosen under {is}, and now {value:?} under {number}");
+            let why =
+                format!("{was:?} was chosen in ballot {is}, and then {value:?} in ballot {number}");
             report.broken(Invariant::X3, [id], why);
         }
-        // A greater number may have been proposed before this one was chosen.
+        // A higher ballot may have been proposed before this one was chosen.
         let later = self.proposed.range(*ballot..).find(|(_, proposed)| *proposed != value);
         if let Some((later, proposed)) = later.filter(|(later, _)| *later > ballot) {
             let later = shown(Some(*later));
-            let why =
-                format!("{value:?} is chosen under {number}, but under {later} {proposed:?} is");
-            report.broken(Invariant::X2, [id], why + " proposed");
+            let why = format!(
+                "{value:?} was chosen in ballot {number}, but {proposed:?} was proposed in \
+                     ballot {later}"
+            );
+            report.broken(Invariant::X2, [id], why);
         }
     }
 }
 
-/// A number as people write it.
+/// Formats a ballot as `(round,proposer)`.
 fn shown(ballot: Option<Ballot>) -> String {
     match ballot {
         Some(Ballot { round, proposer }) => format!("({round},{proposer})"),
-        None => "no number".to_owned(),
+        None => "no ballot".to_owned(),
     }
 }

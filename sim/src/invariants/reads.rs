@@ -1,10 +1,10 @@
-//! K3 and K10: what clients read is what was written.
+//! Invariants K3 and K10: reads return the values that were written, with consistent stats.
 //!
-//! Judged when the run is over, over all calls of all clients: a value is known by its znode and
-//! the transaction that wrote it. A read whose header has a zxid shows the last value written up
-//! to there; values that no answer vouches for (a lost connection, a multi) must at least agree
-//! with each other. Deliberately not here: that a znode is absent, and lists of children.
-//! Source: Hunt et al. 2010, section 4.
+//! Checked at the end of the run over all client calls. A value is identified by its znode and the
+//! zxid that wrote it. A read must return the last value written up to the zxid in its reply
+//! header. Values whose write is not known from a reply (after a connection loss or a multi) must
+//! at least agree between reads. Absent znodes and child lists are not checked. See Hunt et al.
+//! 2010, section 4.
 
 use bytes::Bytes;
 use zablab_core::client::CallId;
@@ -16,20 +16,20 @@ use zablab_core::wire::records::Stat;
 use super::{Invariant, Report};
 use crate::client::Call;
 
-/// The value of a znode, who told of it, and whether as its writer.
+/// A znode's value, and the call that wrote or first read it.
 struct Value {
     data: Option<Bytes>,
     call: CallId,
 }
 
-/// The values of each znode, by the transactions that wrote them.
+/// The values of each znode, keyed by the zxid that wrote them.
 #[derive(Default)]
 struct Values {
     of: SortedMap<Path, SortedMap<Zxid, Value>>,
 }
 
 impl Values {
-    /// A value that somebody told of; it must be the one that is known, if it is.
+    /// Records an observed value, and checks that it matches any earlier observation.
     fn add(
         &mut self,
         path: &Path,
@@ -44,21 +44,21 @@ impl Values {
         if known.data != *data {
             let (one, other) = (known.call.0, call.0);
             let why = format!(
-                "calls {one} and {other} tell of different values of {path} that {zxid:?} wrote"
+                "calls {one} and {other} observed different values of {path} for zxid {zxid:?}"
             );
             report.broken(Invariant::K3, [], why);
         }
     }
 }
 
-/// The run is over.
+/// Checks K3 and K10 at the end of the run.
 pub(super) fn end<'a>(calls: impl Iterator<Item = &'a Call>, report: &mut Report) {
     let mut values = Values::default();
-    // What was read: where, up to which zxid, and what.
+    // Each read as (path, call, reply zxid, stat).
     let mut reads = Vec::new();
     for call in calls {
         let Some((_, outcome)) = &call.returned else { continue };
-        // A server without a leader shows what it has, and nobody knows what of it will stay.
+        // A read-only server may return state that is later discarded.
         if call.read_only {
             continue;
         }
@@ -86,7 +86,7 @@ pub(super) fn end<'a>(calls: impl Iterator<Item = &'a Call>, report: &mut Report
         let newest = stat.czxid.max(stat.mzxid).max(stat.pzxid);
         if newest > zxid {
             let why = format!(
-                "call {} read {path} as {newest:?} left it, but was answered with {zxid:?}",
+                "call {} read {path} as modified at {newest:?}, but the reply zxid is {zxid:?}",
                 call.0
             );
             report.broken(Invariant::K3, [], why);
@@ -94,8 +94,8 @@ pub(super) fn end<'a>(calls: impl Iterator<Item = &'a Call>, report: &mut Report
         let written = values.of.get(path).and_then(|values| values.range(..=zxid).next_back());
         if let Some((last, value)) = written.filter(|(last, _)| **last > stat.mzxid) {
             let why = format!(
-                "call {} read {path} as of {zxid:?} with what {:?} wrote, \
-                 but call {} tells of what {last:?} wrote",
+                "call {} read {path} at {zxid:?} with mzxid {:?}, but call {} observed a newer \
+                 value written at {last:?}",
                 call.0, stat.mzxid, value.call.0
             );
             report.broken(Invariant::K3, [], why);
@@ -103,23 +103,26 @@ pub(super) fn end<'a>(calls: impl Iterator<Item = &'a Call>, report: &mut Report
     }
 }
 
-/// K10. Two stats of one znode tell how often its data was set between them: at least once, if
-/// that was ever.
+/// Checks K10: each stat is self-consistent, and a znode's version increases with its mzxid.
 fn stats_go_together(reads: &[(&Path, CallId, Zxid, Stat)], report: &mut Report) {
-    // Of each znode, by the transactions that set its data.
+    // The observed versions of each znode, keyed by mzxid.
     let mut versions: SortedMap<_, SortedMap<Zxid, (i32, CallId)>> = SortedMap::new();
     for (path, call, _, stat) in reads {
         let number = call.0;
         if stat.mzxid < stat.czxid || stat.pzxid < stat.czxid {
             let (made, set, child) = (stat.czxid, stat.mzxid, stat.pzxid);
             let why = format!(
-                "call {number} read {path} made by {made:?}, but changed by {set:?} and {child:?}"
+                "call {number} read {path} with czxid {made:?}, which is later than its mzxid \
+                 {set:?} or pzxid {child:?}"
             );
             report.broken(Invariant::K10, [], why);
         }
         if stat.ephemeral_owner.0 > 0 && stat.num_children > 0 {
             let (owner, count) = (stat.ephemeral_owner, stat.num_children);
-            let why = format!("call {number} read {path} of session {owner} with {count} children");
+            let why = format!(
+                "call {number} read ephemeral znode {path} of session {owner} with {count} \
+                 children"
+            );
             report.broken(Invariant::K10, [], why);
         }
         let known = versions.entry((path, stat.czxid)).or_default();
@@ -134,8 +137,8 @@ fn stats_go_together(reads: &[(&Path, CallId, Zxid, Stat)], report: &mut Report)
         if let Some(of) = wrong {
             let (version, set, of) = (stat.version, stat.mzxid, of.0);
             let why = format!(
-                "call {number} read version {version} of {path} as {set:?} left it, which does not \
-                 go with what call {of} read"
+                "call {number} read version {version} of {path} with mzxid {set:?}, which is \
+                 inconsistent with the stat that call {of} read"
             );
             report.broken(Invariant::K10, [], why);
         }

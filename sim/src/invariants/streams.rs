@@ -1,9 +1,8 @@
-//! Z8 and Z15 where they leave the leader: what one learner is sent, packet by packet.
+//! Invariants Z8 and Z15, checked on the packets that a leader sends to each learner.
 //!
-//! From the choice of DIFF, TRUNC or SNAP on, a learner is sent each transaction of its leader's
-//! history once, in order, and each COMMIT behind its transaction. A learner that checks refuses
-//! a hole, and one that does not would log it; both begin here.
-//! Source: ZOOKEEPER-962, 1154, 4925.
+//! After the leader chooses DIFF, TRUNC or SNAP, it must send each transaction of its history once
+//! and in order, and each COMMIT after its proposal. Checking the sender finds a gap whether the
+//! learner rejects it or logs it. See ZOOKEEPER-962, 1154 and 4925.
 
 use zablab_core::sorted::SortedMap;
 use zablab_core::trace::{Event, SyncMode};
@@ -13,13 +12,13 @@ use zablab_core::wire::quorum::PacketKind;
 use super::facts::Facts;
 use super::{Invariant, Report};
 
-/// What each leader sent each of its learners.
+/// Tracks the packets that each leader has sent to each learner.
 #[derive(Clone, Debug, Default, Hash)]
 pub(super) struct Streams {
     by_pair: SortedMap<(ServerId, ServerId), Stream>,
 }
 
-/// How far one learner was brought.
+/// The last proposal and the last commit sent to one learner.
 #[derive(Clone, Copy, Debug, Hash)]
 struct Stream {
     proposed: Zxid,
@@ -27,7 +26,7 @@ struct Stream {
 }
 
 impl Streams {
-    /// Reads one event against the facts before it.
+    /// Checks an event against the shadow state before the event.
     pub(super) fn event(
         &mut self,
         facts: &Facts,
@@ -66,24 +65,30 @@ impl Streams {
         if proposes {
             let last = std::mem::replace(&mut stream.proposed, zxid);
             if has_hole(last) {
-                let why = format!("leader {id} sent {to} the transaction {zxid:?} after {last:?}");
+                let why = format!(
+                    "leader {id} skipped a proposal for learner {to}: sent {zxid:?} after \
+                     {last:?}"
+                );
                 report.broken(Invariant::Z15, [id, to], why);
             }
         }
         if commits {
             let last = std::mem::replace(&mut stream.committed, zxid);
             if zxid > stream.proposed {
-                let why = format!("leader {id} sent {to} a COMMIT of {zxid:?}, but never the rest");
+                let why =
+                    format!("leader {id} sent learner {to} COMMIT {zxid:?} without its proposal");
                 report.broken(Invariant::Z15, [id, to], why);
             } else if has_hole(last) {
-                let why = format!("leader {id} sent {to} the COMMIT of {zxid:?} after {last:?}");
+                let why = format!(
+                    "leader {id} skipped a COMMIT for learner {to}: sent {zxid:?} after {last:?}"
+                );
                 report.broken(Invariant::Z15, [id, to], why);
             }
         }
     }
 }
 
-/// Z8 at its source: a leader gives out zxids of its own epoch (ZOOKEEPER-1277).
+/// Checks Z8: a leader proposes only zxids of its own epoch (ZOOKEEPER-1277).
 fn own_epoch(facts: &Facts, id: ServerId, zxid: Zxid, report: &mut Report) {
     let epoch = facts.server(id).leading.as_ref().and_then(|leading| leading.epoch);
     if let Some(epoch) = epoch.filter(|epoch| *epoch != zxid.epoch()) {

@@ -1,9 +1,9 @@
-//! Z16 where it needs trees: servers that have applied the same history hold the same state.
+//! Invariant Z16: servers that have applied the same history have the same state.
 //!
-//! The other rules know histories and not what they do; a server whose tree lacks what its log
-//! says would satisfy them. The tree's digest and the sessions are compared with those of the
-//! first server that stood there. Deliberately not here: what replaying the history gives.
-//! Source: ZooKeeper's digests of trees (ZOOKEEPER-3114).
+//! The other invariants compare only histories, so they would miss a tree that does not match its
+//! log. This one compares the tree digest and the sessions with those of the first server that
+//! reached the same zxid. It does not replay the history itself. See ZooKeeper's data tree digests
+//! (ZOOKEEPER-3114).
 
 use std::hash::{Hash, Hasher};
 
@@ -15,13 +15,13 @@ use super::facts::Facts;
 use super::{Invariant, Report};
 use crate::fingerprint::Fnv;
 
-/// The state after each transaction behind which a serving server ever stood.
+/// Records the first state that a serving server had at each zxid.
 #[derive(Clone, Debug, Default, Hash)]
 pub(super) struct Trees {
     first: SortedMap<Zxid, (State, ServerId)>,
 }
 
-/// A state, as far as it is compared.
+/// The digests of a server's tree and sessions.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Hash)]
 struct State {
     tree: u64,
@@ -37,7 +37,7 @@ impl State {
 }
 
 impl Trees {
-    /// A server has applied something, or begins to serve.
+    /// Checks a server's state after it has applied a transaction or started serving.
     pub(super) fn stands(
         &mut self,
         facts: &Facts,
@@ -46,7 +46,7 @@ impl Trees {
         report: &mut Report,
     ) {
         let (server, zxid) = (facts.server(id), database.last_zxid);
-        // Other rules judge a server whose history is not that of the others.
+        // A server with a diverged history is reported by the other invariants.
         let is_known = facts.histories.last(server.tree) == zxid && facts.is_committed(server.tree);
         if !server.serving || !is_known {
             return;
@@ -54,10 +54,10 @@ impl Trees {
         let state = State::of(database);
         let (first, other) = *self.first.entry(zxid).or_insert((state, id));
         if first != state {
-            let what = if first.tree == state.tree { "sessions are" } else { "tree is" };
+            let what = if first.tree == state.tree { "sessions" } else { "trees" };
             let why = format!(
-                "servers {id} and {other} both applied all up to {zxid:?}, but their {what} not \
-                 the same"
+                "servers {id} and {other} both applied all transactions up to {zxid:?}, but \
+                 their {what} differ"
             );
             report.broken(Invariant::Z16, [id, other], why);
         }

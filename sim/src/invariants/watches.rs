@@ -1,10 +1,9 @@
-//! W1 to W4: what clients are told of changes, against what they can see of them.
+//! Invariants W1 to W4: the ordering and delivery guarantees of watch notifications.
 //!
-//! A client that set a watch knows in which state it saw the znode. Whatever shows it another
-//! state, a reply or the zxid of one, must come behind the event. Of a getChildren, whose reply
-//! does not say in which state the children were, only W3 is judged. What a client missed while
-//! it was away is told without a zxid, so that no order of it is judged.
-//! Source: ZooKeeper's programmer's guide, "What ZooKeeper
+//! The call that sets a watch also returns the znode's state. Any reply that reveals a later state,
+//! by its content or its zxid, must arrive after the notification. For `getChildren`, whose reply
+//! has no stat, only W3 is checked. Notifications for changes missed while disconnected carry no
+//! zxid, so their order is not checked. See the ZooKeeper Programmer's Guide, "What ZooKeeper
 //! Guarantees about Watches".
 
 use zablab_core::client::{CallError, CallId};
@@ -17,40 +16,40 @@ use super::{Invariant, Report};
 use crate::client::Outcome;
 use crate::names::ClientId;
 
-/// The watches of all clients, and what clients know beside them.
+/// Tracks the watches of all clients and the znode states that they have seen.
 #[derive(Clone, Debug, Default, Hash)]
 pub(super) struct Watches {
-    /// Calls without an answer that will show the state of a znode.
+    /// The pending calls whose replies will reveal the state of a znode.
     open: SortedMap<CallId, (ClientId, Look)>,
     clients: SortedMap<ClientId, Seen>,
 }
 
-/// A request whose reply shows the state of a znode.
+/// A request whose reply reveals the state of a znode.
 #[derive(Clone, PartialEq, Eq, Debug, Hash)]
 struct Look {
     path: Path,
     watch: Option<Kind>,
-    /// Whether it is an exists, which also watches what is missing.
+    /// True for `exists`, which also sets a watch on a missing znode.
     exists: bool,
 }
 
-/// What is watched.
+/// The kind of a watch.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Hash)]
 enum Kind {
     Data,
     Children,
 }
 
-/// What one client knows.
+/// The watches of one client, and its latest reply and notification.
 #[derive(Clone, Debug, Default, Hash)]
 struct Seen {
-    /// The last reply on the present connection, and its zxid.
+    /// The last reply on the current connection, and its zxid.
     reply: Option<(CallId, Zxid)>,
-    /// The zxid of the last event on the present connection.
+    /// The zxid of the last notification on the current connection.
     event: Option<Zxid>,
     /// The watches that have not fired.
     set: SortedMap<CallId, Set>,
-    /// The calls that asked for a persistent watch, which no event uses up.
+    /// The calls that set persistent watches, which remain after firing.
     lasting: Vec<CallId>,
 }
 
@@ -59,14 +58,14 @@ struct Seen {
 struct Set {
     path: Path,
     kind: Kind,
-    /// In which state its call saw the znode, if it said so.
+    /// The znode state returned by the call that set the watch, if the reply included it.
     saw: Option<State>,
-    /// The call that showed another state.
+    /// The first call that revealed a later state.
     shown_by: Option<CallId>,
 }
 
-/// The state of a znode, as far as a watch tells of its changes: the transaction that made it, and
-/// the last one that a watch of its kind tells of. `None` if there is no znode.
+/// A znode's state as seen by a watch: its czxid, and its mzxid or pzxid depending on the watch
+/// kind. `None` if the znode does not exist.
 type State = Option<(Zxid, Zxid)>;
 
 fn state_of(stat: &Stat, kind: Kind) -> State {
@@ -92,7 +91,7 @@ impl Look {
 }
 
 impl Watches {
-    /// A call begins.
+    /// Records the start of a call.
     pub(super) fn called(&mut self, client: ClientId, call: CallId, request: &Request) {
         if let Some(look) = Look::of(request) {
             self.open.insert(call, (client, look));
@@ -101,18 +100,19 @@ impl Watches {
         }
     }
 
-    /// A client begins anew.
+    /// Forgets all state of a client that starts afresh.
     pub(super) fn begun(&mut self, client: ClientId) {
         self.clients.remove(&client);
     }
 
-    /// A client has a connection. Its watches outlive a session that only one server had.
+    /// Records a new connection. The client's watches are kept, even if its local session has
+    /// ended.
     pub(super) fn connected(&mut self, client: ClientId) {
         let seen = self.clients.entry(client).or_default();
         (seen.reply, seen.event) = (None, None);
     }
 
-    /// A call of this client ends.
+    /// Checks a completed call, and records any watch that it set.
     pub(super) fn returned(
         &mut self,
         client: ClientId,
@@ -146,7 +146,7 @@ impl Watches {
         }
     }
 
-    /// A client is told of a change.
+    /// Checks a watch notification against W1, W2 and W3.
     pub(super) fn told(
         &mut self,
         client: ClientId,
@@ -162,15 +162,17 @@ impl Watches {
         {
             let call = call.0;
             let why = format!(
-                "client {client} was told of {zxid:?} on {path} after call {call} was answered \
-                 with {last:?}"
+                "client {client} was notified of {zxid:?} on {path} after call {call} returned \
+                 at {last:?}"
             );
             report.broken(Invariant::W1, [], why);
         }
         if let (Some(zxid), Some(last)) = (zxid, seen.event)
             && zxid < last
         {
-            let why = format!("client {client} was told of {zxid:?} on {path} after {last:?}");
+            let why = format!(
+                "client {client} was notified of {zxid:?} on {path} out of order, after {last:?}"
+            );
             report.broken(Invariant::W2, [], why);
         }
         seen.event = zxid.or(seen.event);
@@ -178,8 +180,8 @@ impl Watches {
             let number = call.0;
             let Some(set) = seen.set.remove(call) else {
                 let why = format!(
-                    "client {client} was told of {path} by the watch of call {number}, which is \
-                     not set (any more)"
+                    "client {client} was notified of {path} by the watch of call {number}, which \
+                     is not active"
                 );
                 report.broken(Invariant::W3, [], why);
                 continue;
@@ -189,23 +191,23 @@ impl Watches {
                 && zxid <= last
             {
                 let why = format!(
-                    "client {client} was told of {zxid:?} on {path} by the watch of call {number}, \
-                     which had seen {last:?} already"
+                    "client {client} was notified of {zxid:?} on {path} by the watch of call \
+                     {number}, which had already seen {last:?}"
                 );
                 report.broken(Invariant::W3, [], why);
             }
         }
     }
 
-    /// The run is over.
+    /// Checks W4 at the end of the run.
     pub(super) fn end(&self, report: &mut Report) {
         for (client, seen) in &self.clients {
             for (call, set) in &seen.set {
                 let Some(shown_by) = set.shown_by else { continue };
                 let (client, call, shown_by, path) = (client.0, call.0, shown_by.0, &set.path);
                 let why = format!(
-                    "client {client} was never told of the change of {path} that its call {call} \
-                     watched for and its call {shown_by} has seen"
+                    "client {client} was never notified of a change to {path} that call {call} \
+                     watched and call {shown_by} observed"
                 );
                 report.broken(Invariant::W4, [], why);
             }
@@ -214,7 +216,7 @@ impl Watches {
 }
 
 impl Seen {
-    /// A reply shows a znode, or that it is missing.
+    /// Checks W1 for a reply that reveals a znode's state or absence.
     fn shown(
         &mut self,
         client: ClientId,
@@ -224,7 +226,7 @@ impl Seen {
         report: &mut Report,
     ) {
         for (watch, set) in &mut self.set {
-            // Older states are a matter of K3 and K4.
+            // Older states are covered by K3 and K4.
             let now = stat.and_then(|stat| state_of(stat, set.kind));
             let is_later = |saw: State| now > saw || now.is_none() && saw.is_some();
             if set.path != *path || !set.saw.is_some_and(is_later) {
@@ -233,8 +235,8 @@ impl Seen {
             set.shown_by.get_or_insert(call);
             let (client, watch, call) = (client.0, watch.0, call.0);
             let why = format!(
-                "call {call} showed client {client} a change of {path} for which call {watch} had \
-                 set a watch, before it was told"
+                "call {call} showed client {client} a change to {path} before the watch of call \
+                 {watch} fired"
             );
             report.broken(Invariant::W1, [], why);
         }

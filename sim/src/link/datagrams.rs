@@ -1,9 +1,9 @@
-//! Datagrams like UDP's: each travels by itself, may be lost, doubled, or overtaken, and nobody is
-//! told. For the protocols that bring their own repetition.
+//! UDP-like datagrams, for protocols that do their own retransmission. Each datagram may be
+//! silently lost, duplicated or reordered.
 //!
-//! The datagrams between two hosts share one link, so that a message has the same kind of name as
-//! on a connection. Each has a place of its own on the agenda. A cut way loses what is sent on it
-//! and what is under way on it; holding one datagram holds no other.
+//! The datagrams between two hosts share one link, so that they are identified like messages on a
+//! connection. Each has its own entry in the event queue. Blocking a direction drops both new and
+//! in-flight datagrams. Holding one datagram does not hold any other.
 
 use bytes::Bytes;
 use zablab_core::process::PortKind;
@@ -15,54 +15,54 @@ use crate::agenda::{Agenda, Auto, Entry, Rank};
 use crate::fault::Fault;
 use crate::names::{Host, LaneId, LinkId, Side};
 
-/// One datagram's place on the agenda.
+/// The scheduling state of one in-flight datagram.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Hash)]
 pub(super) struct Place {
     held: bool,
     entry: Option<Entry>,
 }
 
-/// A datagram that arrives.
+/// A received datagram.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Datagram {
-    /// Who sent it.
+    /// The sender.
     pub from: Host,
-    /// To whom.
+    /// The receiver.
     pub to: Host,
-    /// Its bytes.
+    /// The payload.
     pub bytes: Bytes,
 }
 
-/// A datagram that was sent.
+/// A record of a sent datagram.
 #[derive(Clone, PartialEq, Eq, Debug, Hash)]
 pub struct Posted {
-    /// Where it travels.
+    /// The half-connection that carries the datagram.
     pub lane: LaneId,
-    /// Its number there.
+    /// The datagram's sequence number on that half-connection.
     pub seq: u64,
-    /// Who sent it.
+    /// The sender.
     pub from: Host,
-    /// To whom.
+    /// The receiver.
     pub to: Host,
-    /// How long it is.
+    /// The payload size in bytes.
     pub bytes: u64,
-    /// What it said, if it was lost at once.
+    /// The payload, if the datagram was dropped as soon as it was sent.
     pub lost: Option<Bytes>,
 }
 
-/// The ways of all datagrams.
+/// The state of all datagram channels.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Hash)]
 pub(super) struct Datagrams {
-    /// By their two hosts.
+    /// The link for each pair of hosts.
     links: SortedMap<(Host, Host), LinkId>,
     touched: Vec<(LaneId, u64)>,
     posted: Vec<Posted>,
-    /// Where everything arrives twice.
+    /// The directions in which every datagram is duplicated.
     doubled: SortedSet<(Host, Host)>,
 }
 
 impl Net {
-    /// A host sends a datagram.
+    /// Sends a datagram.
     pub fn post(&mut self, now: Mono, from: Host, to: Host, bytes: Bytes) {
         let lane = self.datagram_lane(from, to);
         if self.datagrams.doubled.contains(&(from, to)) {
@@ -71,12 +71,12 @@ impl Net {
         self.launch(now, lane, bytes);
     }
 
-    /// The datagrams that were sent since the last call, in order.
+    /// Returns the datagrams that were sent since the last call, in order.
     pub fn take_posted(&mut self) -> Vec<Posted> {
         std::mem::take(&mut self.datagrams.posted)
     }
 
-    /// Faults that concern datagrams alone.
+    /// Applies the faults that affect only datagrams.
     pub(super) fn inject_on_datagrams(&mut self, now: Mono, fault: Fault) {
         match fault {
             Fault::Duplicate { lane, seq } => self.duplicate(now, lane, seq),
@@ -85,27 +85,27 @@ impl Net {
         }
     }
 
-    /// The ways on which everything arrives twice.
+    /// Iterates over the directions in which every datagram is duplicated.
     pub fn doubled(&self) -> impl Iterator<Item = (Host, Host)> {
         self.datagrams.doubled.iter().copied()
     }
 
-    /// It may arrive at another time from now on.
+    /// Marks a datagram for rescheduling.
     pub(super) fn touch_datagram(&mut self, lane: LaneId, seq: u64) {
         self.datagrams.touched.push((lane, seq));
     }
 
-    /// Whether datagrams travel there.
+    /// Returns true if the half-connection carries datagrams.
     pub fn is_for_datagrams(&self, lane: LaneId) -> bool {
         self.link(lane.link).is_some_and(|link| link.datagrams)
     }
 
-    /// What this datagram has on the agenda.
+    /// Returns a datagram's entry in the event queue.
     pub fn scheduled_datagram(&self, lane: LaneId, seq: u64) -> Option<Entry> {
         self.link(lane.link)?.lane(lane.to).places.get(&seq)?.entry
     }
 
-    /// It arrives.
+    /// Removes a datagram from the network and returns it for delivery.
     pub fn take_datagram(&mut self, lane: LaneId, seq: u64) -> Option<Datagram> {
         let link = self.links.get_mut(&lane.link).filter(|link| link.datagrams)?;
         let (from, to) = (link.end(lane.to.other()).host, link.end(lane.to).host);
@@ -122,7 +122,7 @@ impl Net {
         }
     }
 
-    /// It travels twice from now on.
+    /// Sends a second copy of an in-flight datagram.
     fn duplicate(&mut self, now: Mono, lane: LaneId, seq: u64) {
         let link = self.links.get(&lane.link).filter(|link| link.datagrams);
         let item = link.and_then(|link| link.in_flight(lane.to).find(|item| item.seq == seq));
@@ -132,14 +132,14 @@ impl Net {
         }
     }
 
-    /// It is lost.
+    /// Drops an in-flight datagram.
     pub(super) fn drop_datagram(&mut self, lane: LaneId, seq: u64) {
         if self.take_datagram(lane, seq).is_some() {
             self.lost.push((lane, seq));
         }
     }
 
-    /// It waits.
+    /// Holds an in-flight datagram until it is released.
     pub(super) fn hold_datagram(&mut self, lane: LaneId, seq: u64) {
         let Some(link) = self.links.get_mut(&lane.link) else { return };
         if let Some(place) = link.lane_mut(lane.to).places.get_mut(&seq) {
@@ -148,7 +148,7 @@ impl Net {
         }
     }
 
-    /// All that were held anywhere travel on, and none comes twice.
+    /// Releases all held datagrams and turns off duplication.
     pub(super) fn heal_datagrams(&mut self) {
         self.datagrams.doubled = SortedSet::new();
         for id in self.datagrams.links.values().copied().collect::<Vec<_>>() {
@@ -158,7 +158,7 @@ impl Net {
         }
     }
 
-    /// All that were held on a lane travel on.
+    /// Releases the held datagrams of one half-connection.
     pub(super) fn release_datagrams(&mut self, lane: LaneId) {
         let Some(link) = self.links.get_mut(&lane.link) else { return };
         for (seq, place) in &mut link.lane_mut(lane.to).places {
@@ -167,7 +167,7 @@ impl Net {
         }
     }
 
-    /// All that are under way from one host to another are lost.
+    /// Drops all datagrams in flight from one host to another.
     pub(super) fn drop_datagrams(&mut self, from: Host, to: Host) {
         let Some(id) = self.datagrams.links.get(&(from.min(to), from.max(to))) else { return };
         let lane = LaneId { link: *id, to: side_of(from, to) };
@@ -178,7 +178,7 @@ impl Net {
         }
     }
 
-    /// All that are under way to a host may arrive at other times from now on.
+    /// Marks all datagrams in flight to a host for rescheduling.
     pub(super) fn touch_datagrams_to(&mut self, host: Host) {
         for id in self.datagrams.links.values() {
             let Some(link) = self.links.get(id) else { continue };
@@ -192,7 +192,7 @@ impl Net {
         }
     }
 
-    /// Brings the agenda up to date with all datagrams that changed.
+    /// Updates the event queue for all changed datagrams.
     pub(super) fn reschedule_datagrams(&mut self, agenda: &mut Agenda) {
         while let Some((lane, seq)) = self.datagrams.touched.pop() {
             let Some(link) = self.links.get_mut(&lane.link) else { continue };
@@ -216,7 +216,7 @@ impl Net {
         }
     }
 
-    /// The way of the datagrams from one host to another.
+    /// Returns the datagram half-connection from one host to another, creating its link if needed.
     fn datagram_lane(&mut self, from: Host, to: Host) -> LaneId {
         let pair = (from.min(to), from.max(to));
         let link = *self.datagrams.links.entry(pair).or_insert_with(|| {
@@ -224,7 +224,7 @@ impl Net {
             self.next_link += 1;
             let end = |host| End { host, conn: None, state: EndState::Open };
             let link = Link {
-                // Whoever uses datagrams in an ensemble elects.
+                // ZooKeeper servers use datagrams only for elections.
                 port: PortKind::Election,
                 datagrams: true,
                 opener: end(pair.0),
@@ -238,7 +238,7 @@ impl Net {
         LaneId { link, to: side_of(from, to) }
     }
 
-    /// Puts a datagram on its way. Later ones may overtake it; on a way that is cut it is lost.
+    /// Enqueues one datagram. It may be reordered, and is dropped if the direction is blocked.
     fn launch(&mut self, now: Mono, lane: LaneId, bytes: Bytes) {
         let (delay_us, is_lost) = (self.draw_delay(lane), self.draw_loss(lane));
         let Some(link) = self.links.get_mut(&lane.link) else { return };
@@ -261,8 +261,7 @@ impl Net {
 }
 
 impl Link {
-    /// Whether a message on the way to one of its ends waits: it is held, or it is behind one that
-    /// is.
+    /// Returns true if a message in the direction `to` is held, or is queued after a held message.
     pub fn is_held(&self, to: Side, seq: u64) -> bool {
         match self.datagrams {
             true => self.lane(to).places.get(&seq).is_some_and(|place| place.held),
@@ -270,13 +269,13 @@ impl Link {
         }
     }
 
-    /// Whether anything is held on the way to one of its ends.
+    /// Returns true if any message in the direction `to` is held.
     pub fn holds_anything(&self, to: Side) -> bool {
         self.held(to).is_some() || self.lane(to).places.values().any(|place| place.held)
     }
 }
 
-/// The end of their link that a datagram travels to.
+/// Returns the receiving side of the datagram link between two hosts.
 fn side_of(from: Host, to: Host) -> Side {
     if to < from { Side::Opener } else { Side::Acceptor }
 }

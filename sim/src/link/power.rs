@@ -1,9 +1,9 @@
-//! Hosts without power. Unlike a killed process, whose operating system closes its sockets, such a
-//! host tells its peers nothing.
+//! Power failures. When a process is killed, its operating system closes its sockets. A host that
+//! loses power sends nothing to its peers.
 //!
-//! Everything that is sent to it stalls as on a cut lane, connection attempts included, until the
-//! sender gives up. Once the host has restarted, it answers data on a connection that it no longer
-//! knows with a reset. A peer that sends nothing keeps its half-open connection.
+//! Everything sent to the host, including connection attempts, stalls as on a blocked link until
+//! the sender times out. After a restart, the host answers data on an unknown connection with a
+//! reset. A peer that sends nothing keeps its half-open connection.
 
 use zablab_core::types::Mono;
 
@@ -11,7 +11,7 @@ use super::{EndState, Link, Net};
 use crate::names::{Host, LaneId, Side};
 
 impl Net {
-    /// A host loses its power, and forgets its connections without closing them.
+    /// Powers off a host, which loses its connection state without closing the connections.
     pub fn power_off(&mut self, now: Mono, host: Host) {
         self.powerless.entry(host).or_insert(now);
         for conn in self.conns_of(host) {
@@ -25,7 +25,8 @@ impl Net {
             if is_closed || is_forgotten {
                 self.close_end(own);
             }
-            // A closed end is left alone: after a restart, its host may have reused the id.
+            // Skip closed ends, because their host may have reused the connection id after a
+            // restart.
             if is_forgotten {
                 self.close_end(LaneId { link: own.link, to: other });
             }
@@ -33,19 +34,19 @@ impl Net {
         self.touch_lanes_of(host);
     }
 
-    /// A host has power again.
+    /// Restores a host's power.
     pub fn power_on(&mut self, host: Host) {
         if self.powerless.remove(&host).is_some() {
             self.touch_lanes_of(host);
         }
     }
 
-    /// Whether a host is without power.
+    /// Returns true if a host is powered off.
     pub fn is_powerless(&self, host: Host) -> bool {
         self.powerless.contains_key(&host)
     }
 
-    /// Answers with a reset if data has arrived at an end that its host has forgotten.
+    /// Replies with a reset if data has arrived on a connection that was lost in a power failure.
     pub fn reset_if_forgotten(&mut self, now: Mono, lane: LaneId) {
         if self.links.get(&lane.link).is_some_and(|link| link.is_forgotten(lane.to)) {
             let back = LaneId { link: lane.link, to: lane.to.other() };
@@ -65,7 +66,7 @@ impl Net {
 }
 
 impl Link {
-    /// Whether this end was lost in a power failure, and its peer has not been told yet.
+    /// Returns true if this end was lost in a power failure and has not been reset yet.
     pub(super) fn is_forgotten(&self, side: Side) -> bool {
         let end = self.end(side);
         !self.datagrams && end.state == EndState::Open && end.conn.is_none()

@@ -1,4 +1,4 @@
-//! Connections at their boundary: what is sent, and what arrives when.
+//! Tests for the ordering, timing and failure behavior of the simulated network.
 
 use super::*;
 use bytes::Bytes;
@@ -9,7 +9,7 @@ const B: Host = Host::Server(ServerId(2));
 const CALL: ConnId = ConnId::outgoing(1);
 const ANSWER: ConnId = ConnId(1);
 
-/// A network and its agenda; what happens first arrives when `next` is called.
+/// A network with its event queue. `next` delivers the earliest segment.
 struct Bench {
     net: Net,
     agenda: Agenda,
@@ -22,7 +22,7 @@ impl Bench {
         Bench { net, agenda: Agenda::default(), now: Mono(0) }
     }
 
-    /// A connection from A to B that stands.
+    /// Creates a network with an established connection from A to B.
     fn connected() -> Bench {
         let mut bench = Bench::new();
         bench.net.open(bench.now, A, CALL, B, PortKind::Election);
@@ -58,7 +58,7 @@ impl Bench {
     fn expect_text(&mut self, text: &str) {
         match self.next() {
             Some(Arrival::Message { parts, .. }) => assert_eq!(parts, [text.as_bytes()]),
-            other => panic!("{other:?} instead of {text}"),
+            other => panic!("expected {text}, found {other:?}"),
         }
     }
 
@@ -82,7 +82,7 @@ fn messages_arrive_in_order_after_their_delay() {
 }
 
 #[test]
-fn a_close_comes_behind_what_was_sent() {
+fn close_arrives_after_sent_messages() {
     let mut bench = Bench::connected();
     bench.send(A, CALL, "last");
     bench.net.close(bench.now, A, CALL);
@@ -92,7 +92,7 @@ fn a_close_comes_behind_what_was_sent() {
 }
 
 #[test]
-fn nobody_listening_means_a_refusal_one_way_and_back_later() {
+fn refusal_takes_one_round_trip() {
     let mut bench = Bench::new();
     bench.net.open(bench.now, A, CALL, B, PortKind::Quorum);
     bench.next();
@@ -103,7 +103,7 @@ fn nobody_listening_means_a_refusal_one_way_and_back_later() {
 }
 
 #[test]
-fn a_short_cut_delays_and_a_long_one_leaves_half_a_connection() {
+fn short_partition_delays_and_long_one_leaves_half_open() {
     let mut bench = Bench::connected();
     bench.inject(Fault::CutOneWay { from: A, to: B });
     bench.send(A, CALL, "late");
@@ -115,7 +115,7 @@ fn a_short_cut_delays_and_a_long_one_leaves_half_a_connection() {
     bench.expect_text("back");
     bench.expect_down(A);
     assert_eq!(bench.net.take_lost().len(), 1);
-    // B still believes in it, and what it sends goes nowhere.
+    // B's end is half-open, so its messages are silently dropped.
     bench.send(B, ANSWER, "lost");
     assert_eq!(bench.next(), None);
     bench.net.heal_all();
@@ -123,11 +123,11 @@ fn a_short_cut_delays_and_a_long_one_leaves_half_a_connection() {
 }
 
 #[test]
-fn losing_a_message_keeps_what_was_before_it() {
+fn losing_message_keeps_earlier_messages() {
     let mut bench = Bench::connected();
     bench.send(A, CALL, "one");
     let parts = vec![Bytes::from_static(b"two")];
-    let (lane, seq, _) = bench.net.send(bench.now, A, CALL, parts).expect("it stands");
+    let (lane, seq, _) = bench.net.send(bench.now, A, CALL, parts).expect("the connection is open");
     bench.send(A, CALL, "three");
     bench.inject(Fault::Lose { lane, seq });
     bench.expect_text("one");
@@ -137,7 +137,7 @@ fn losing_a_message_keeps_what_was_before_it() {
 }
 
 #[test]
-fn a_crash_is_heard_of_and_ends_what_was_under_way_to_it() {
+fn crash_notifies_peer_and_drops_in_flight_messages() {
     let mut bench = Bench::connected();
     bench.send(A, CALL, "to nobody");
     bench.net.crash(bench.now, B);
@@ -146,11 +146,11 @@ fn a_crash_is_heard_of_and_ends_what_was_under_way_to_it() {
 }
 
 #[test]
-fn a_held_message_stops_those_behind_it() {
+fn held_message_blocks_later_messages() {
     let mut bench = Bench::connected();
     bench.send(A, CALL, "one");
     let parts = vec![Bytes::from_static(b"two")];
-    let (lane, seq, _) = bench.net.send(bench.now, A, CALL, parts).expect("it stands");
+    let (lane, seq, _) = bench.net.send(bench.now, A, CALL, parts).expect("the connection is open");
     bench.inject(Fault::Hold { lane, seq });
     bench.expect_text("one");
     assert_eq!(bench.next(), None);
@@ -159,7 +159,7 @@ fn a_held_message_stops_those_behind_it() {
 }
 
 #[test]
-fn the_system_takes_a_buffer_full_at_once_and_the_rest_as_it_arrives() {
+fn socket_buffer_drains_as_bytes_arrive() {
     let mut bench = Bench::connected();
     let big = Bytes::from(vec![0; SOCKET_BUFFER as usize]);
     bench.net.send(bench.now, A, CALL, vec![big]);
@@ -170,7 +170,7 @@ fn the_system_takes_a_buffer_full_at_once_and_the_rest_as_it_arrives() {
     assert_eq!(through(&mut bench), Some(SOCKET_BUFFER + 4));
 }
 
-/// The datagrams on the agenda, in order, and whether each was there to take.
+/// Delivers all scheduled datagrams and returns their payloads in order.
 fn drain(bench: &mut Bench) -> Vec<String> {
     let mut texts = Vec::new();
     loop {
@@ -178,7 +178,8 @@ fn drain(bench: &mut Bench) -> Vec<String> {
         let Some(entry) = bench.agenda.first().copied() else { return texts };
         bench.now = bench.now.max(entry.due);
         let Auto::Deliver { lane, seq } = entry.what else { panic!("{entry:?}") };
-        let datagram = bench.net.take_datagram(lane, seq).expect("what is due is there");
+        let datagram =
+            bench.net.take_datagram(lane, seq).expect("a scheduled datagram is in flight");
         texts.push(String::from_utf8_lossy(&datagram.bytes).into_owned());
     }
 }
@@ -186,11 +187,11 @@ fn drain(bench: &mut Bench) -> Vec<String> {
 fn post(bench: &mut Bench, text: &'static str) -> (LaneId, u64) {
     bench.net.post(bench.now, A, B, Bytes::from_static(text.as_bytes()));
     let posted = bench.net.take_posted();
-    posted.last().map(|posted| (posted.lane, posted.seq)).expect("it was just sent")
+    posted.last().map(|posted| (posted.lane, posted.seq)).expect("a datagram was just sent")
 }
 
 #[test]
-fn datagrams_overtake_each_other_and_may_come_twice() {
+fn datagrams_can_be_reordered_and_duplicated() {
     let mut bench = Bench::new();
     bench.inject(Fault::Delay { from: A, to: B, delay_us: 30_000 });
     post(&mut bench, "slow");
@@ -202,7 +203,7 @@ fn datagrams_overtake_each_other_and_may_come_twice() {
 }
 
 #[test]
-fn a_lost_datagram_is_lost_alone_and_a_held_one_waits_alone() {
+fn losing_or_holding_datagram_affects_no_other() {
     let mut bench = Bench::new();
     let (lane, lost) = post(&mut bench, "lost");
     let (_, held) = post(&mut bench, "held");
@@ -220,7 +221,7 @@ fn a_lost_datagram_is_lost_alone_and_a_held_one_waits_alone() {
 }
 
 #[test]
-fn a_cut_loses_datagrams_that_are_sent_or_under_way_in_that_direction() {
+fn one_way_partition_drops_new_and_in_flight_datagrams() {
     let mut bench = Bench::new();
     let (lane, under_way) = post(&mut bench, "under way");
     bench.net.post(bench.now, B, A, Bytes::from_static(b"back"));
@@ -240,7 +241,7 @@ fn a_cut_loses_datagrams_that_are_sent_or_under_way_in_that_direction() {
 }
 
 #[test]
-fn a_doubled_way_delivers_every_datagram_twice_until_all_is_healed() {
+fn duplication_lasts_until_healed() {
     let mut bench = Bench::new();
     bench.inject(Fault::Double { from: A, to: B });
     post(&mut bench, "there");
@@ -253,7 +254,7 @@ fn a_doubled_way_delivers_every_datagram_twice_until_all_is_healed() {
 }
 
 #[test]
-fn a_power_failure_spares_a_connection_that_reuses_the_id_of_a_closed_one() {
+fn power_failure_keeps_connection_with_reused_id() {
     let mut bench = Bench::connected();
     // A closes, restarts, and opens a connection with the same id before B has noticed.
     bench.net.close(bench.now, A, CALL);

@@ -1,32 +1,32 @@
-//! How good the way from one host to another is: how long it takes, and how much it loses.
+//! Link quality: the delay, jitter and packet loss from one host to another.
 
 use zablab_core::types::Mono;
 
 use super::Net;
 use crate::names::{Host, LaneId};
 
-/// After how long TCP sends again what was lost, in µs, and twice as long each further time: the
-/// least that Linux waits (`TCP_RTO_MIN`).
+/// The initial TCP retransmission timeout in µs, which doubles with each retry. This is Linux's
+/// minimum (`TCP_RTO_MIN`).
 const RETRANSMIT_US: u64 = 200_000;
 
-/// What a way does to each message.
+/// The delay, jitter and packet loss of one direction of a link.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Hash)]
 pub struct Quality {
-    /// How long it takes.
+    /// The base delay in µs.
     pub delay_us: u64,
-    /// The most that chance adds to that.
+    /// The maximum random extra delay in µs.
     pub jitter_us: u64,
-    /// How many of a hundred packets are lost.
+    /// The packet loss rate in percent.
     pub loss_percent: u32,
 }
 
 impl Net {
-    /// Of all ways that no fault has changed.
+    /// Returns the quality of the links that no fault has changed.
     pub fn usual_quality(&self) -> Quality {
         self.usual
     }
 
-    /// The ways that a fault has changed: from whom, to whom, and to what.
+    /// Iterates over the directions that a fault has changed, as (sender, receiver, quality).
     pub fn changed_ways(&self) -> impl Iterator<Item = (Host, Host, Quality)> {
         self.ways.iter().map(|((from, to), quality)| (*from, *to, *quality))
     }
@@ -41,20 +41,20 @@ impl Net {
         self.ways.get(&way).copied().unwrap_or(self.usual)
     }
 
-    /// How long the next packet on a lane takes, in µs.
+    /// Samples the delay of the next packet on a half-connection, in µs.
     pub(super) fn draw_delay(&mut self, lane: LaneId) -> u64 {
         let quality = self.quality(lane);
         quality.delay_us + self.draw(quality.jitter_us)
     }
 
-    /// Whether the next packet on a lane is lost.
+    /// Samples whether the next packet on a half-connection is lost.
     pub(super) fn draw_loss(&mut self, lane: LaneId) -> bool {
         let percent = u64::from(self.quality(lane).loss_percent);
         percent > 0 && self.prng.below(100) < percent
     }
 
-    /// How long a connection needs until one of its attempts is not lost, in µs. It is never
-    /// longer than a sender waits: a way that lets nothing through is a cut.
+    /// Samples the delay that retransmissions add, in µs. It is capped at the sender's timeout,
+    /// because total loss is modeled as a partition.
     pub(super) fn draw_retransmissions(&mut self, lane: LaneId) -> u64 {
         let mut waited = 0;
         while waited < self.give_up_us && self.draw_loss(lane) {
@@ -63,8 +63,8 @@ impl Net {
         waited.min(self.give_up_us)
     }
 
-    /// A message is due at another time. On a connection it takes along what it would overtake,
-    /// and holds up what would overtake it.
+    /// Changes a message's arrival time. On a connection, other messages are moved as needed to
+    /// preserve the order.
     pub(super) fn retime(&mut self, lane: LaneId, seq: u64, due: Mono) {
         let Some(link) = self.links.get_mut(&lane.link) else { return };
         let in_order = !link.datagrams;

@@ -1,4 +1,4 @@
-//! What is told of a step: codes and what they speak of. The page has the words.
+//! Narration items: message keys with arguments. The web UI holds the translated sentences.
 
 use serde::{Serialize, Serializer};
 use zablab_core::types::{Epoch, ServerId, Zxid};
@@ -7,31 +7,31 @@ use crate::formats::json;
 use crate::names::Host;
 use crate::trace::TraceEvent;
 
-/// A cause, an effect, or what is still missing.
+/// One sentence of narration, as a message key with arguments.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 pub struct Beat {
-    /// Which sentence it is: `vote.adopted.Sid`.
+    /// The message key, such as `vote.adopted.Sid`.
     pub tells: String,
-    /// Where it happened.
+    /// The host where the narrated event happened.
     pub host: Host,
-    /// What the sentence speaks of, by the names of its gaps.
+    /// The message arguments, by placeholder name.
     #[serde(serialize_with = "as_map")]
     #[cfg_attr(feature = "ts", ts(type = "{ [name: string]: Arg }"))]
     pub args: Vec<(&'static str, Arg)>,
 }
 
-/// Something that a sentence speaks of, with what it is: each is written in its own way.
+/// An argument of a narration message. Its variant determines how the UI formats it.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 #[serde(rename_all = "lowercase")]
-#[allow(missing_docs, reason = "the words say it")]
+#[allow(missing_docs, reason = "the variant names are self-explanatory")]
 pub enum Arg {
     Hosts(Vec<Host>),
-    /// Who does it, as the one to whom it is done.
+    /// A host that is both subject and object of the sentence, shown as "itself".
     Itself(Host),
     Zxid(Zxid),
-    /// What is done, by its number on the wire, and to which znode, if to one.
+    /// An operation's wire opcode, and its znode path if it has one.
     Op {
         code: i32,
         path: Option<String>,
@@ -40,14 +40,14 @@ pub enum Arg {
     Text(String),
 }
 
-/// What is told: a beat, or an event that speaks for itself.
+/// An entry in a frame's narration: a narration item or a raw trace event.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 #[serde(untagged)]
 pub enum Told {
-    /// A beat.
+    /// A sentence that summarizes one or more events.
     Beat(Beat),
-    /// An event.
+    /// A trace event, shown with its default text.
     Event(
         #[serde(serialize_with = "as_line")]
         #[cfg_attr(feature = "ts", ts(type = "TraceLine"))]
@@ -56,7 +56,7 @@ pub enum Told {
 }
 
 impl Beat {
-    /// A beat without anything to speak of but where it happened.
+    /// Creates an item without arguments.
     pub(super) fn new(tells: &str, host: Host) -> Beat {
         Beat { tells: tells.to_owned(), host, args: Vec::new() }
     }

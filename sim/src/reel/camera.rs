@@ -1,4 +1,4 @@
-//! Looks at a world after every step and says what is different.
+//! Builds a [`Frame`] after every step by diffing the world against its previous state.
 
 use zablab_core::paxos::Ballot;
 use zablab_core::sorted::{SortedMap, SortedSet};
@@ -21,13 +21,13 @@ use crate::step::Step;
 use crate::trace::{TraceEvent, What};
 use crate::world::World;
 
-/// What was seen last of a run. It must look after every step, or be made anew.
+/// Builds frames from the last observed state of a run. It must see every step, or be recreated.
 #[derive(Clone, Debug)]
 pub struct Camera {
     names: Names,
     position: u64,
     servers: SortedMap<ServerId, ServerFrame>,
-    /// What is on the disks of servers that are down.
+    /// The log entries read from the disks of stopped servers.
     disks: SortedMap<ServerId, Vec<Tile>>,
     clients: SortedMap<ClientId, ClientFrame>,
     trees: Trees,
@@ -40,8 +40,8 @@ pub struct Camera {
 }
 
 impl Camera {
-    /// Looks at a world for the first time, after so many steps. `names` are the clients that are
-    /// shown even before they act; all others are shown from their first act.
+    /// Creates a builder for a world that is `position` steps into its run. The clients in `names`
+    /// are shown immediately, and all others from their first operation.
     pub fn new(world: &World, position: u64, names: &Names) -> Camera {
         let mut camera = Camera {
             names: names.clone(),
@@ -73,7 +73,8 @@ impl Camera {
         camera
     }
 
-    /// Everything that was seen last, as a frame; `events` are those of the beginning.
+    /// Returns a full frame of the last observed state. `events` are the events of the initial
+    /// state.
     pub fn whole(&self, world: &World, events: &[TraceEvent]) -> Frame {
         let (told, noise) = self.tell(events, &SortedMap::new(), &[], &[]);
         Frame {
@@ -98,12 +99,12 @@ impl Camera {
         }
     }
 
-    /// A client's name, for steps from now on.
+    /// Sets a client's display name for subsequent frames.
     pub fn name(&mut self, id: ClientId, name: &str) {
         self.names.insert(id, name.to_owned());
     }
 
-    /// What is different after one more step, of which these are the events.
+    /// Returns the frame for the next step, given that step's trace events.
     pub fn look(&mut self, world: &World, step: &Step, events: &[TraceEvent]) -> Frame {
         self.position += 1;
         let cuts = changed(&mut self.cuts, cuts(world));
@@ -144,7 +145,7 @@ impl Camera {
         }
     }
 
-    /// The servers that the step may have changed, as they were seen last.
+    /// Returns the previous state of the servers that the step may have changed.
     fn before(&self, world: &World) -> SortedMap<ServerId, Before> {
         let servers = world.changed().iter().filter_map(|host| match host {
             Host::Server(sid) => Some((*sid, Before::of(self.servers.get(sid)?))),
@@ -182,7 +183,8 @@ impl Camera {
             }
             moved |= before != self.role(sid);
         }
-        // Trays show who is down, cut off or looking; logs what others have committed.
+        // Quorum progress depends on other servers' roles and links, and log states on their
+        // commits.
         let waits = |frame: &ServerFrame| frame.up.as_ref().is_some_and(|up| up.tray.is_some());
         let lags = |tile: &Tile| matches!(tile.state, TileState::Disk | TileState::Memory);
         let depends =
@@ -210,12 +212,12 @@ impl Camera {
         seen
     }
 
-    /// The role of a server as it was seen last; `None` while it is down.
+    /// Returns a server's last observed role, or `None` if it was down.
     fn role(&self, sid: ServerId) -> Option<Role> {
         self.servers.get(&sid)?.up.as_ref().map(|up| up.role)
     }
 
-    /// True if it looks different.
+    /// Rebuilds a server's frame. Returns true if it changed.
     fn look_at_server(&mut self, world: &World, sid: ServerId) -> bool {
         let Some(node) = world.node(sid) else { return false };
         let read = self.disks.get(&sid).map_or(&[][..], Vec::as_slice);
@@ -228,7 +230,7 @@ impl Camera {
     }
 }
 
-/// The new value, if it is another one.
+/// Stores `now` in `last` and returns it, if the two differ.
 fn changed<T: PartialEq + Clone>(last: &mut T, now: T) -> Option<T> {
     (*last != now).then(|| {
         *last = now.clone();
@@ -272,8 +274,8 @@ fn chosen(world: &World, known: usize) -> Option<Vec<Ballot>> {
     (all.len() > known).then(|| all.skip(known).collect())
 }
 
-/// The messages that went under way in a step and those that ended. What did both in one step was
-/// never seen, but for datagrams that a cut way lost.
+/// Returns the messages that a step sent, and those that it delivered or lost. Messages that were
+/// both sent and ended in the step are omitted, except for datagrams that were dropped when sent.
 fn flights(world: &World, events: &[TraceEvent]) -> (Vec<Flight>, Vec<FlightEnd>) {
     let (mut sent, mut ended) = (Vec::new(), Vec::new());
     let mut unseen = SortedSet::new();
@@ -300,8 +302,8 @@ fn flights(world: &World, events: &[TraceEvent]) -> (Vec<Flight>, Vec<FlightEnd>
     (sent, seen.map(end).collect())
 }
 
-/// A message under way, or lost as soon as it was sent; `None` if it is not there, or is news of
-/// the connection.
+/// Describes a message that is in flight or was dropped when sent. Returns `None` for control
+/// segments and unknown messages.
 fn flight(world: &World, link: &Link, lane: LaneId, seq: u64) -> Option<Flight> {
     let item = link.in_flight(lane.to).find(|item| item.seq == seq);
     let parts = match item.map(|item| &item.cargo) {

@@ -1,4 +1,4 @@
-//! A client as a frame shows it.
+//! Builds the frame of a client.
 
 use zablab_core::client::{SessionState, WatchKind};
 use zablab_core::process::Process;
@@ -14,7 +14,7 @@ use crate::names::{ClientId, Host};
 use crate::script::acts::{Names, client_name};
 use crate::world::World;
 
-/// A client now; one that has not acted yet is disconnected.
+/// Builds a client's frame. A client that has not performed any operation is shown as disconnected.
 pub(super) fn of(world: &World, id: ClientId, names: &Names) -> ClientFrame {
     let blank = ClientFrame {
         host: Host::Client(id),
@@ -63,7 +63,7 @@ pub(super) fn of(world: &World, id: ClientId, names: &Names) -> ClientFrame {
     }
 }
 
-/// The server at the other end of the client's connection, open or opening.
+/// Returns the server that the client is connected or connecting to.
 fn server(world: &World, id: ClientId) -> Option<ServerId> {
     let host = Host::Client(id);
     let newest = world.net().conns_of(host).into_iter().next_back()?;

@@ -1,4 +1,4 @@
-//! What is wrong with an ensemble, and how much of that it can bear.
+//! Summarizes the active faults and the ensemble's fault tolerance.
 
 use serde::Serialize;
 use zablab_core::config::ElectionAlg;
@@ -10,44 +10,44 @@ use crate::names::Host;
 use crate::step::Step;
 use crate::world::World;
 
-/// The faults that last.
+/// The active faults and their effect on the quorum.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 pub struct FaultsFrame {
-    /// Whose votes count; in Paxos, the acceptors.
+    /// The voting servers, or the acceptors in Paxos.
     pub voters: Vec<ServerId>,
-    /// The voters that are down, paused, or cut off from the server that reaches most of them.
+    /// The voters that are down, paused, or unreachable from the best-connected server.
     pub away: Vec<ServerId>,
-    /// Whichever so many are away, the others are a quorum.
+    /// The number of voter failures that the ensemble always tolerates.
     pub tolerated: u32,
-    /// Whether those that are not away are a quorum.
+    /// Whether the available voters form a quorum.
     pub quorum: bool,
-    /// Whether random trouble is still to come.
+    /// Whether more random faults are scheduled.
     pub trouble: bool,
-    /// Whether votes, or the messages of Paxos, are datagrams.
+    /// Whether votes or Paxos messages are sent as datagrams.
     pub datagrams: bool,
-    /// What else is not as it should be; cuts and holds are in the frame itself.
+    /// The other active faults. Blocked links and held messages are listed in the frame itself.
     #[cfg_attr(feature = "ts", ts(inline))]
     pub lasting: Vec<Lasting>,
 }
 
-/// What an act has left of a host, or of a way.
+/// An active fault on a host or on one direction of a link.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 pub struct Lasting {
-    /// Its name in the table of acts.
+    /// The name of the fault in the action table.
     pub act: &'static str,
-    /// The host, or where the way begins.
+    /// The affected host, or the sender for a link fault.
     pub host: Host,
-    /// Where the way ends.
+    /// The receiver, for a link fault.
     pub to: Option<Host>,
-    /// The act's number, if it has one; a time is in microseconds.
+    /// The fault's numeric parameter, if it has one. Times are in microseconds.
     pub value: i64,
-    /// That number when nothing is wrong.
+    /// The parameter's value without the fault.
     pub usual: i64,
 }
 
-/// What has become of `shown` by a step, if it is something else.
+/// Updates `shown` after a step. Returns the new value if it changed.
 pub(super) fn changed(world: &World, step: &Step, shown: &mut FaultsFrame) -> Option<FaultsFrame> {
     let has_stopped = |host: &Host| matches!(host, Host::Server(sid) if !runs(world, *sid));
     let may_differ = matches!(step, Step::Fault(_) | Step::Planned)
@@ -64,7 +64,7 @@ pub(super) fn of(world: &World) -> FaultsFrame {
     let acceptors = is_paxos.then(|| Quorums::majority(world.given().acceptors()));
     let quorums = acceptors.as_ref().unwrap_or(world.checker().quorums());
     let voters: Vec<ServerId> = quorums.voters().collect();
-    // A set of voters is a number whose bits are its members; there are nine at most.
+    // Voter sets are bit masks. There are at most nine voters.
     let members = |set: u32| {
         (0..).zip(&voters).filter(move |(bit, _)| set >> bit & 1 == 1).map(|(_, sid)| *sid)
     };
@@ -98,7 +98,7 @@ fn runs(world: &World, sid: ServerId) -> bool {
     world.node(sid).is_some_and(|node| node.is_up()) && !world.net().is_asleep(Host::Server(sid))
 }
 
-/// Whether both run, and each hears the other.
+/// Returns true if both servers are running and can reach each other.
 fn talk(world: &World, one: ServerId, other: ServerId) -> bool {
     let (net, a, b) = (world.net(), Host::Server(one), Host::Server(other));
     runs(world, one) && runs(world, other) && !net.is_cut(a, b) && !net.is_cut(b, a)

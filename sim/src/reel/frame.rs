@@ -1,6 +1,6 @@
-//! The shapes of what a camera sees. Their JSON is what the page's `types.ts` says.
+//! The frame types. Their JSON form is declared in the web UI's `types.ts`.
 //!
-//! Not here: where the values come from (the other modules of this one).
+//! The sibling modules compute the values.
 
 use serde::Serialize;
 use zablab_core::paxos::{Ballot, Proposal, Reading, Stage};
@@ -14,57 +14,57 @@ use super::faults::FaultsFrame;
 use super::stored::TreeFrame;
 use crate::names::{Host, LaneId};
 
-/// What one step changed. Frame 0 is the start and has everything.
+/// The changes made by one step. Frame 0 contains the full initial state.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 pub struct Frame {
-    /// Steps from the beginning of the run after this one.
+    /// The number of steps executed, including this one.
     pub position: u64,
     /// Simulated time, in microseconds.
     pub at_us: Mono,
-    /// The step in the words of docs/formats.md, section 2; null at the start.
+    /// The step in the syntax of docs/formats.md, section 2. Null for the initial frame.
     pub step: Option<String>,
-    /// What is told of it, in order; empty if there is nothing to tell.
+    /// The narration of the step, in order. May be empty.
     pub told: Vec<Told>,
-    /// True if that is only noise: signs of life, and attempts that lead to nothing.
+    /// True if the narration covers only routine events, such as heartbeats and failed attempts.
     pub noise: bool,
-    /// What the step is on the time axis, if it is a mark there.
+    /// The step's marker on the timeline, if any.
     pub mark: Option<Mark>,
-    /// Servers that changed, whole.
+    /// The full state of each server that changed.
     pub servers: Vec<ServerFrame>,
-    /// What changed in the servers' trees.
+    /// The changes to the servers' data trees.
     pub trees: Vec<TreeFrame>,
-    /// Clients that changed, whole.
+    /// The full state of each client that changed.
     pub clients: Vec<ClientFrame>,
-    /// Quorums that were completed by it.
+    /// The quorums that were reached in this step.
     pub filled: Vec<Filled>,
-    /// What is wrong, and what the ensemble can do without, if that changed.
+    /// The active faults and the fault tolerance, if they changed.
     pub faults: Option<FaultsFrame>,
-    /// All cut ways, if they changed.
+    /// All blocked link directions, if they changed.
     pub cuts: Option<Vec<Way>>,
-    /// Messages that went under way.
+    /// The messages sent in this step.
     pub sent: Vec<Flight>,
-    /// Messages that arrived or were lost.
+    /// The messages delivered or lost in this step.
     pub ended: Vec<FlightEnd>,
-    /// All held messages (those behind a held one included), if they changed.
+    /// All held messages, including those queued after a held one, if they changed.
     pub held: Option<Vec<FlightId>>,
-    /// Invariants that this step broke.
+    /// The invariant violations detected in this step.
     pub broken: Vec<ViolationFrame>,
-    /// How leaders chose in this step to bring learners up to date.
+    /// The synchronization modes that leaders chose for learners in this step.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "ts", ts(optional))]
     pub syncs: Option<Vec<SyncFrame>>,
-    /// The Paxos numbers that a majority has accepted with this step, though nobody may know.
+    /// The Paxos ballots that were chosen in this step, even if no process has learned that yet.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "ts", ts(optional))]
     pub chosen: Option<Vec<Ballot>>,
 }
 
-/// What a step was, for marks on the time axis.
+/// The kind of a marker on the timeline.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 #[serde(rename_all = "lowercase")]
-#[allow(missing_docs, reason = "the words are those of the protocol")]
+#[allow(missing_docs, reason = "the variant names are protocol terms")]
 pub enum Mark {
     Elected,
     Established,
@@ -82,7 +82,7 @@ pub enum Mark {
     Broken,
 }
 
-/// A direction between two hosts.
+/// One direction of the link between two hosts.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 pub struct Way {
@@ -92,37 +92,38 @@ pub struct Way {
     pub to: Host,
 }
 
-/// An invariant that was broken.
+/// An invariant violation.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 pub struct ViolationFrame {
-    /// Its id, such as `Z10`.
+    /// The invariant's id, such as `Z10`.
     pub invariant: String,
-    /// What does not go together, in words.
+    /// A description of the violation.
     pub message: String,
-    /// The servers concerned; the first one is where it showed.
+    /// The servers involved. The violation was detected on the first one.
     pub servers: Vec<ServerId>,
-    /// The messages concerned, the most telling one first.
+    /// The messages involved, most relevant first.
     pub witnesses: Vec<Witness>,
-    /// The transaction concerned, if there is one.
+    /// The transaction involved, if any.
     pub record: Option<Zxid>,
 }
 
-/// A message that has to do with a break. What is null here may be anything.
+/// A pattern that identifies a message involved in a violation. Null fields match any value.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 pub struct Witness {
-    /// `early`: the breaking step sent it before what it says was true. `wrong`: that step should
-    /// not have sent it. `asked`: the last such one that had arrived, which that step answers.
+    /// The message's role. `early`: the violating step sent it prematurely. `wrong`: that step
+    /// should not have sent it. `asked`: the last matching message received, which that step
+    /// answers.
     #[cfg_attr(feature = "ts", ts(type = "\"early\" | \"wrong\" | \"asked\""))]
     pub is: &'static str,
-    /// The packet's name, as in a flight.
+    /// The packet name, as in a message frame's `kind`.
     pub kind: String,
     /// The sender.
     pub from: ServerId,
     /// The receiver.
     pub to: Option<ServerId>,
-    /// What it is about.
+    /// The zxid in the message.
     pub zxid: Option<Zxid>,
 }
 
@@ -130,11 +131,11 @@ pub struct Witness {
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 pub struct SyncFrame {
-    /// Who chose.
+    /// The leader that chose the mode.
     pub leader: ServerId,
-    /// For whom.
+    /// The learner being synchronized.
     pub learner: ServerId,
-    /// What it chose, and why.
+    /// The synchronization mode and the reason for it.
     #[cfg_attr(
         feature = "ts",
         ts(type = "`diff.${'same' | 'window' | 'log'}` | `trunc.${'ahead' | 'other'}` \
@@ -143,57 +144,58 @@ pub struct SyncFrame {
     pub why: &'static str,
     /// The learner's last transaction.
     pub last: Zxid,
-    /// Where the leader's window began.
+    /// The oldest zxid in the leader's `committedLog`.
     pub oldest: Zxid,
-    /// The last transaction to come (DIFF, SNAP), or the last that stays (TRUNC).
+    /// The last zxid to send (DIFF, SNAP), or the last zxid to keep (TRUNC).
     pub to: Zxid,
-    /// How many transactions are sent at once.
+    /// The number of transactions sent immediately.
     pub entries: u32,
 }
 
-/// A server.
+/// The state of a server.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 pub struct ServerFrame {
-    /// Its number.
+    /// The server id.
     pub sid: ServerId,
-    /// True for an observer by configuration.
+    /// True if the server is configured as an observer.
     pub observer: bool,
-    /// null while it is down.
+    /// The process state, or null while the server is down.
     pub up: Option<ServerState>,
-    /// Of the disk: what a sync is under way for, or still needs; `failed` if the next one fails.
+    /// The disk's activity: `writing` during a sync, `unsynced` while one is needed, and `failed`
+    /// if the next one will fail.
     pub disk: DiskFrame,
-    /// The newest entries of its log, oldest first; of a server that is down, those on its disk.
+    /// The most recent log entries, oldest first. For a stopped server they are read from its disk.
     pub log: Vec<Tile>,
-    /// How many older entries are not in `log`.
+    /// The number of older entries omitted from `log`.
     pub earlier: u64,
-    /// The first record that was durable and can no longer be read from its disk.
+    /// The first durable record that can no longer be read from the disk.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "ts", ts(optional))]
     pub damaged: Option<Zxid>,
-    /// Set if it is no server but a Paxos process; then `up` is null.
+    /// Set for a Paxos process, in which case `up` is null.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "ts", ts(optional))]
     pub paxos: Option<PaxosFrame>,
 }
 
-/// A Paxos process.
+/// The state of a Paxos process.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 pub struct PaxosFrame {
-    /// What a script calls it: `A1`, `P2`, `L1`.
+    /// The name used in scripts, such as `A1`, `P2` or `L1`.
     pub name: String,
-    /// It promises and accepts.
+    /// True if the process is an acceptor.
     pub acceptor: bool,
-    /// It proposes.
+    /// True if the process is a proposer.
     pub proposer: bool,
-    /// It is told what was accepted.
+    /// True if the process is a learner.
     pub learner: bool,
-    /// null while it is down.
+    /// The process state, or null while the process is down.
     pub up: Option<PaxosState>,
 }
 
-/// A Paxos process that is up. The names are those of the core's `PaxosView`.
+/// The state of a running Paxos process. The fields mirror the core's `PaxosView`.
 #[allow(missing_docs, reason = "documented in PaxosView")]
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
@@ -212,15 +214,15 @@ pub struct PaxosState {
     )]
     pub reading: Reading,
     pub answered: Vec<ServerId>,
-    /// The next timer: when it was set and when it fires, in microseconds.
+    /// The next timer, if one is set.
     pub timer: Option<TimerFrame>,
 }
 
-/// What a disk has to do.
+/// The activity of a server's disk.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 #[serde(rename_all = "lowercase")]
-#[allow(missing_docs, reason = "documented at the field")]
+#[allow(missing_docs, reason = "documented on ServerFrame::disk")]
 pub enum DiskFrame {
     Idle,
     Writing,
@@ -228,7 +230,7 @@ pub enum DiskFrame {
     Failed,
 }
 
-/// A server that is up. The names are those of the core's `ServerView`.
+/// The state of a running server. The fields mirror the core's `ServerView`.
 #[allow(missing_docs, reason = "most fields are documented in ServerView")]
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
@@ -238,7 +240,7 @@ pub struct ServerState {
     pub leader: Option<ServerId>,
     pub serving: bool,
     pub read_only: bool,
-    /// Who is the ensemble, as far as it knows; null if that cannot change.
+    /// The ensemble membership known to this server, or null if reconfiguration is disabled.
     pub members: Option<MembersFrame>,
     pub epochs: Epochs,
     pub round: ElectionEpoch,
@@ -249,90 +251,90 @@ pub struct ServerState {
     pub last_processed: Zxid,
     pub min_committed_log: Zxid,
     pub max_committed_log: Zxid,
-    /// The latest vote of each voter known here, its own included.
+    /// The latest known vote of each voter, including this server's own.
     pub tally: Vec<TallyVote>,
-    /// What it waits for a quorum of, if anything: the tray in the middle of the ring.
+    /// The progress towards the quorum that this server is waiting for, if any.
     pub tray: Option<Tray>,
     pub learners: Vec<LearnerFrame>,
     pub sessions: Vec<SessionFrame>,
     pub nodes: u64,
     pub watches: u64,
-    /// All its timers, in no order: what each does, and when.
+    /// The kind and due time of all pending timers, unordered.
     pub timers: Vec<(Alarm, Mono)>,
-    /// The next timer: when it was set and when it fires, in microseconds.
+    /// The next timer, if one is set.
     pub timer: Option<TimerFrame>,
 }
 
-/// The configuration that a server has in force.
+/// A server's active configuration.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 pub struct MembersFrame {
-    /// Which transaction changed it last.
+    /// The configuration version: the zxid of the last reconfiguration.
     pub version: Zxid,
-    /// Who votes.
+    /// The ids of the voters.
     pub voters: Vec<ServerId>,
-    /// Who observes.
+    /// The ids of the observers.
     pub observers: Vec<ServerId>,
 }
 
-/// A vote that a server has counted.
+/// A vote that a server has received.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 pub struct TallyVote {
-    /// The server.
+    /// The server that cast the vote.
     pub voter: ServerId,
-    /// What the voter said of itself.
+    /// The state that the voter announced.
     pub state: PeerState,
-    /// For whom.
+    /// The vote, including the proposed leader.
     pub vote: Vote,
-    /// False for a vote outside the election (of a server that leads or follows).
+    /// False for an out-of-election vote, sent by a server that is leading or following.
     pub counted: bool,
 }
 
-/// What a server waits for a quorum of.
+/// A server's progress towards a quorum.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 pub struct Tray {
-    /// `votes` for a candidate, `promises` of an epoch (ACKEPOCH), `synced` (ACK of NEWLEADER),
-    /// `acks` of a proposal.
+    /// The kind of quorum: `votes` for a candidate, `promises` for an epoch (ACKEPOCH), `synced`
+    /// (ACK of NEWLEADER) or `acks` of a proposal.
     pub of: TrayOf,
-    /// For whom the votes are.
+    /// The candidate, when counting votes.
     pub candidate: Option<ServerId>,
-    /// Which epoch is promised or synchronized; null while none is chosen.
+    /// The epoch being promised or synchronized, or null until one is chosen.
     pub epoch: Option<Epoch>,
-    /// Which proposal is acknowledged.
+    /// The zxid of the proposal, when counting ACKs.
     pub zxid: Option<Zxid>,
-    /// One for each voter.
+    /// The status of each voter.
     pub slots: Vec<Slot>,
-    /// How many are in.
+    /// The number of voters counted so far.
     pub have: u32,
-    /// How many make a quorum.
+    /// The number of voters required for a quorum.
     pub need: u32,
 }
 
-/// A quorum in the moment in which it is complete. The server itself waits for it no more.
+/// A quorum that was reached in this step, so the server is no longer waiting for it.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 pub struct Filled {
-    /// Who waited for it.
+    /// The server that was waiting for the quorum.
     pub sid: ServerId,
-    /// What it waited for, with the last one in.
+    /// The final progress, including the voter that completed the quorum.
     pub tray: Tray,
 }
 
 impl Tray {
-    /// Whether the same is counted in both.
+    /// Returns true if both track the same quorum.
     pub(super) fn is_for_the_same(&self, other: &Tray) -> bool {
         let of = |tray: &Tray| (tray.of, tray.candidate, tray.epoch, tray.zxid);
         of(self) == of(other)
     }
 }
 
-/// What is counted.
+/// The kind of quorum that a server is waiting for.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 #[serde(rename_all = "lowercase")]
-#[allow(missing_docs, reason = "documented at the field")]
+#[allow(missing_docs, reason = "documented on QuorumProgress::of")]
 pub enum TrayOf {
     Votes,
     Promises,
@@ -340,22 +342,22 @@ pub enum TrayOf {
     Acks,
 }
 
-/// A voter's place in a tray.
+/// One voter's contribution to a quorum.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 pub struct Slot {
-    /// The server.
+    /// The voter's server id.
     pub sid: ServerId,
-    /// `in`: counted. `expected`: what will be counted is under way. `open`: not yet.
-    /// `down`, `cut`: cannot be filled as things are.
+    /// The voter's status. `in`: counted. `expected`: its response is pending. `open`: not asked
+    /// yet. `down`, `cut`: currently stopped or unreachable.
     pub state: SlotState,
 }
 
-/// How full a slot is.
+/// The status of a voter in a pending quorum.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 #[serde(rename_all = "lowercase")]
-#[allow(missing_docs, reason = "documented at the field")]
+#[allow(missing_docs, reason = "documented on QuorumSlot::state")]
 pub enum SlotState {
     In,
     Expected,
@@ -368,107 +370,108 @@ pub enum SlotState {
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 pub struct LearnerFrame {
-    /// The server.
+    /// The learner's server id.
     pub sid: ServerId,
-    /// True once it acknowledged NEWLEADER.
+    /// True once the learner has acknowledged NEWLEADER.
     pub synced: bool,
-    /// The last zxid it acknowledged.
+    /// The last zxid that the learner acknowledged.
     pub last_acked: Zxid,
 }
 
-/// A session, as a server knows it.
+/// A session in a server's session table.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 pub struct SessionFrame {
-    /// Its number.
+    /// The session id.
     pub id: SessionId,
-    /// Its timeout in ms.
+    /// The session timeout in ms.
     pub timeout_ms: i32,
-    /// Its ephemeral znodes.
+    /// The number of ephemeral znodes that the session owns.
     pub ephemerals: u64,
-    /// When it expires if nobody hears from its client; null unless this server decides that.
+    /// The time at which the session expires unless it is touched. Null unless this server is
+    /// responsible for expiring it.
     pub expires_us: Option<Mono>,
 }
 
-/// A timer.
+/// A pending timer.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 pub struct TimerFrame {
-    /// When it was set.
+    /// The time at which the timer was set, in microseconds.
     pub since_us: Mono,
-    /// When it fires.
+    /// The time at which the timer fires, in microseconds.
     pub due_us: Mono,
 }
 
-/// An entry of a log.
+/// An entry in a server's transaction log.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 pub struct Tile {
-    /// Its place in the order of all transactions.
+    /// The transaction's zxid.
     pub zxid: Zxid,
-    /// `create`, `set`, `delete`, `session`, `close`, `multi`, …
+    /// The operation, such as `create`, `set`, `delete`, `session`, `close` or `multi`.
     pub op: String,
-    /// Of which znode; null if of none, or of several.
+    /// The znode path, or null unless the transaction affects exactly one znode.
     pub path: Option<String>,
-    /// How far it has come on this server.
+    /// The entry's state on this server.
     pub state: TileState,
 }
 
-/// How far a log entry has come.
+/// The progress of a log entry from write to apply.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 #[serde(rename_all = "lowercase")]
 pub enum TileState {
-    /// Handed to the disk, not durable.
+    /// Submitted to the disk, but not yet durable.
     Memory,
-    /// Durable here.
+    /// Durable on this server.
     Disk,
-    /// Durable here, and a quorum has it; this server does not know that yet.
+    /// Durable on this server and committed, but this server has not learned of the commit.
     Acked,
-    /// Known here to be committed.
+    /// Known by this server to be committed.
     Committed,
-    /// Committed, and in the tree.
+    /// Committed and applied to the data tree.
     Applied,
-    /// Cut from the log.
+    /// Truncated from the log.
     Truncated,
-    /// A part of it is on the disk: a crash tore it.
+    /// Only partly on disk because of a torn write.
     Torn,
-    /// A snapshot that ends with it: all before it is folded in here.
+    /// A snapshot that covers all transactions up to this zxid.
     Snapshot,
 }
 
-/// A client.
+/// The state of a client.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 pub struct ClientFrame {
-    /// Its name in events and lanes.
+    /// The client's host id, as used in events and messages.
     pub host: Host,
-    /// As in the script.
+    /// The client's name in the script.
     pub name: String,
-    /// Its session's state.
+    /// The session state.
     pub state: ClientState,
-    /// True while its process stands still.
+    /// True while the client process is paused.
     pub paused: bool,
-    /// True while the server that it is connected to answers reads only, for want of a leader.
+    /// True while the client is connected to a server in read-only mode.
     pub read_only: bool,
-    /// The server that it is connected to, or tries.
+    /// The server that the client is connected or connecting to.
     pub server: Option<ServerId>,
-    /// Its session, once it has a number.
+    /// The session id, once one is assigned.
     pub session: Option<SessionId>,
-    /// Its calls without a result, oldest first.
+    /// The pending calls, oldest first.
     pub pending: Vec<CallFrame>,
-    /// Its newest finished calls, oldest first, at most 8.
+    /// The most recent completed calls (at most 8), oldest first.
     pub done: Vec<CallFrame>,
-    /// What it waits for or holds by a recipe.
+    /// The recipe resources that the client holds or is waiting for.
     pub claims: Vec<ClaimFrame>,
-    /// The watches it has.
+    /// The client's active watches.
     pub watches: Vec<WatchFrame>,
 }
 
 /// The state of a client's session.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
-#[allow(missing_docs, reason = "the words are those of ZooKeeper's clients")]
+#[allow(missing_docs, reason = "named after ZooKeeper's client states")]
 pub enum ClientState {
     Disconnected,
     Connected,
@@ -476,52 +479,52 @@ pub enum ClientState {
     Closed,
 }
 
-/// A request of a client.
+/// A client request and its result.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 pub struct CallFrame {
-    /// Its number, counted over all clients.
+    /// The call id, unique across all clients.
     pub call: String,
-    /// What it asks for.
+    /// The operation name.
     pub op: String,
-    /// Of which znode.
+    /// The znode path, if the request has one.
     pub path: Option<String>,
-    /// null while it is pending; `OK` or the error's name.
+    /// `OK` or the error name, or null while the call is pending.
     pub result: Option<String>,
     /// The zxid in the reply's header.
     pub zxid: Option<Zxid>,
-    /// What a read found: data, or names of children, as text.
+    /// The result of a read as text: the znode's data or the names of its children.
     pub found: Option<String>,
 }
 
-/// A lock, a lease or the like that a client asked for.
+/// A recipe resource, such as a lock or lease, that a client has requested.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 pub struct ClaimFrame {
-    /// What it asked for, as in a script: `lock`, `acquire`, `run-for-master`, …
+    /// The recipe operation as written in scripts, such as `lock`, `acquire` or `run-for-master`.
     #[cfg_attr(feature = "ts", ts(type = "string"))]
     pub verb: &'static str,
-    /// The znode that the recipe is about.
+    /// The recipe's znode path.
     pub path: String,
-    /// False while it waits.
+    /// True once the client has acquired the resource.
     pub held: bool,
 }
 
-/// A watch of a client.
+/// A client's active watch.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 pub struct WatchFrame {
-    /// On which znode.
+    /// The watched znode path.
     pub path: String,
-    /// By which read it was left.
+    /// The kind of watch.
     pub kind: WatchOf,
 }
 
-/// Kinds of watches.
+/// The kind of a watch.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 #[serde(rename_all = "lowercase")]
-#[allow(missing_docs, reason = "the words are those of the reads")]
+#[allow(missing_docs, reason = "named after ZooKeeper's watch types")]
 pub enum WatchOf {
     Data,
     Exists,
@@ -530,56 +533,57 @@ pub enum WatchOf {
     Recursive,
 }
 
-/// A message's name: `12a.7`, lane and number, as in docs/formats.md, section 2.
+/// A message id such as `12a.7`: the half-connection and the sequence number (docs/formats.md,
+/// section 2).
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug, Hash, Serialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 pub struct FlightId(pub String);
 
 impl FlightId {
-    /// The name of this message.
+    /// Creates the id of a message.
     pub fn new(lane: LaneId, seq: u64) -> FlightId {
         FlightId(format!("{}.{seq}", String::from(lane)))
     }
 }
 
-/// A message under way.
+/// A message in flight.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 pub struct Flight {
-    /// Its name.
+    /// The message id.
     pub id: FlightId,
-    /// The lane's name, `12a`.
+    /// The half-connection id, such as `12a`.
     #[cfg_attr(feature = "ts", ts(type = "string"))]
     pub lane: LaneId,
     /// The sender.
     pub from: Host,
     /// The receiver.
     pub to: Host,
-    /// Which kind of talk it belongs to.
+    /// The message's category.
     pub family: Family,
-    /// At most three letters: `N`, `FI`, `P`, `cr`, `OK`.
+    /// A label of at most three letters, such as `N`, `FI`, `P`, `cr` or `OK`.
     pub letters: String,
-    /// The packet's name: `NOTIFICATION`, `PROPOSAL`, `create`, `reply`, …
+    /// The packet name, such as `NOTIFICATION`, `PROPOSAL`, `create` or `reply`.
     pub kind: String,
-    /// Drawn hollow.
+    /// True for replies, which the UI draws as outlines.
     pub reply: bool,
-    /// Not drawn unless heartbeats are shown.
+    /// True if the UI hides the message unless heartbeats are shown.
     pub quiet: bool,
-    /// What it is about, if about a transaction or an epoch.
+    /// The zxid in the message, if it refers to a transaction or an epoch.
     pub zxid: Option<Zxid>,
-    /// For whom, if it carries a vote.
+    /// The proposed leader, if the message carries a vote.
     pub ballot: Option<ServerId>,
-    /// The decoded packet, for the inspector: names are ZooKeeper's.
+    /// The decoded fields for the inspector, named as in ZooKeeper.
     pub fields: Vec<Field>,
-    /// How many bytes it has.
+    /// The message size in bytes.
     pub bytes: u64,
 }
 
-/// Kinds of talk.
+/// The category of a message.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 #[serde(rename_all = "lowercase")]
-#[allow(missing_docs, reason = "the words say it")]
+#[allow(missing_docs, reason = "the variant names are self-explanatory")]
 pub enum Family {
     Election,
     Sync,
@@ -593,27 +597,27 @@ pub enum Family {
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 pub struct Field {
-    /// ZooKeeper's name for it.
+    /// The field's name in ZooKeeper.
     pub name: String,
-    /// Its value as text.
+    /// The field's value as text.
     pub value: String,
 }
 
-/// The end of a message's way.
+/// The delivery or loss of a message.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 pub struct FlightEnd {
-    /// The message.
+    /// The message id.
     pub id: FlightId,
-    /// How.
+    /// Whether the message was delivered or lost.
     pub how: How,
 }
 
-/// How a message ends.
+/// The outcome of a message.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 #[serde(rename_all = "lowercase")]
-#[allow(missing_docs, reason = "the words say it")]
+#[allow(missing_docs, reason = "the variant names are self-explanatory")]
 pub enum How {
     Delivered,
     Lost,

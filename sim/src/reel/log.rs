@@ -1,7 +1,7 @@
-//! The newest entries of a server's log, and how far each has come.
+//! Builds the most recent entries of a server's log, with the state of each.
 //!
-//! Of a running server they are in its memory; of one that is down they are read from its disk.
-//! Not here: what is committed, which the invariants' shadow of the disks knows.
+//! A running server's entries come from its memory, and a stopped server's from its disk. The
+//! invariant checker supplies the committed order.
 
 use zablab_core::sorted::sort;
 use zablab_core::storage::in_memory;
@@ -16,10 +16,10 @@ use crate::disk::Disk;
 use crate::node::Node;
 use crate::world::World;
 
-/// What a tile of a snapshot says that it does.
+/// The operation name shown for a snapshot entry.
 const SNAPSHOT_OP: &str = "snapshot";
 
-/// The tiles of a server that is up, and how many entries come before them.
+/// Returns the log entries of a running server, and the number of older entries omitted.
 pub(super) fn of_running(
     world: &World,
     sid: ServerId,
@@ -33,8 +33,8 @@ pub(super) fn of_running(
     let skipped = (applied.len() + pending.len()).saturating_sub(TILES_MAX);
     let all = applied.iter().map(|record| (record, true));
     let all = all.chain(pending.iter().map(|record| (record, false)));
-    // Between two roles the tree takes in the whole log, committed or not. What comes before
-    // something that is committed is, too.
+    // Between roles the whole log is applied, committed or not. If the last applied entry is
+    // committed, so are all earlier ones.
     let is_committed = |zxid| world.checker().is_committed(sid, zxid);
     let all_are = applied.back().is_none_or(|last| is_committed(last.zxid()));
     let tile = |(record, is_applied): (&zablab_core::txn::LogRecord, bool)| {
@@ -54,8 +54,8 @@ pub(super) fn of_running(
     with_base(world, sid, node.disk(), tiles)
 }
 
-/// The tiles of a server that is down, as its disk has them; how far each has come is set by
-/// [`of_stopped`], which costs less.
+/// Reads a stopped server's log entries from its disk. The cheaper [`stopped_entries`] updates
+/// their states.
 pub(super) fn read_disk(disk: &Disk) -> Vec<Tile> {
     let mut logs: Vec<(Zxid, &zablab_core::storage::FileId)> =
         disk.files().filter_map(|file| Some((file.log_start()?, file))).collect();
@@ -76,7 +76,8 @@ pub(super) fn read_disk(disk: &Disk) -> Vec<Tile> {
                     });
                 }
                 Ok(Next::Torn(_)) => {
-                    // Its zxid may be lost; only the record after the last one can stand here.
+                    // The torn record's zxid may be unreadable, so assume that it follows the last
+                    // record.
                     let last = tiles.last().map_or(Zxid::ZERO, |tile| tile.zxid);
                     let zxid = Zxid(last.0 + 1);
                     let state = TileState::Torn;
@@ -91,7 +92,8 @@ pub(super) fn read_disk(disk: &Disk) -> Vec<Tile> {
     tiles.split_off(skipped)
 }
 
-/// The tiles of a server that is down, brought up to date, and how many entries come before them.
+/// Returns a stopped server's log entries with current states, and the number of older entries
+/// omitted.
 pub(super) fn of_stopped(
     world: &World,
     sid: ServerId,
@@ -105,7 +107,7 @@ pub(super) fn of_stopped(
     with_base(world, sid, node.disk(), tiles)
 }
 
-/// The first record that a disk has made durable and that cannot be read any more.
+/// Returns the first durable record that can no longer be read.
 pub(super) fn damaged(world: &World, sid: ServerId, disk: &Disk) -> Option<Zxid> {
     if world.checker().vouches_for(sid) {
         return None;
@@ -131,7 +133,7 @@ fn on_disk(world: &World, sid: ServerId, zxid: Zxid) -> TileState {
     }
 }
 
-/// Puts the snapshot before the first entry, if the log begins there, and counts what is older.
+/// Prepends the snapshot from which the entries start, or else counts the older entries omitted.
 fn with_base(world: &World, sid: ServerId, disk: &Disk, mut tiles: Vec<Tile>) -> (Vec<Tile>, u64) {
     let first = tiles.first().map(|tile| tile.zxid);
     if tiles.len() < TILES_MAX {

@@ -1,4 +1,4 @@
-//! Which steps are marks on the time axis.
+//! Selects the timeline marker for a step.
 
 use zablab_core::trace::Event;
 
@@ -7,7 +7,7 @@ use crate::fault::Fault;
 use crate::names::Host;
 use crate::trace::{TraceEvent, What};
 
-/// What the step is on the time axis. `grew` if the committed order did.
+/// Returns a step's timeline marker. `grew` is true if the step committed a transaction.
 pub(super) fn mark(events: &[TraceEvent], grew: bool, broke: bool) -> Option<Mark> {
     let of_events = events.iter().filter_map(event_mark);
     let all = of_events.chain(broke.then_some(Mark::Broken));
@@ -21,7 +21,7 @@ fn event_mark(event: &TraceEvent) -> Option<Mark> {
         What::Stopped { .. } | What::StartRefused { .. } => Mark::Halted,
         What::FaultInjected(Fault::Cut { .. } | Fault::CutOneWay { .. }) => Mark::Cut,
         What::FaultInjected(Fault::Heal { .. } | Fault::HealAll) => Mark::Healed,
-        // These have marks of their own, or end a fault.
+        // These faults either produce their own marker or are repairs.
         What::FaultInjected(
             Fault::Crash { .. }
             | Fault::PowerOff { .. }
@@ -35,7 +35,7 @@ fn event_mark(event: &TraceEvent) -> Option<Mark> {
         What::FaultInjected(_) => Mark::Disturbed,
         What::ClientNotified { .. } => Mark::Watch,
         What::ClientExpired => Mark::Expired,
-        // Everybody elects; the mark is where the leader does.
+        // Every server finishes the election, but only the leader gets a marker.
         What::Core(Event::Elected { vote }) if event.host == Some(Host::Server(vote.leader)) => {
             Mark::Elected
         }
@@ -46,7 +46,7 @@ fn event_mark(event: &TraceEvent) -> Option<Mark> {
     })
 }
 
-/// Which mark stands for a step that is several.
+/// Returns a marker's priority. A step with several markers shows the highest.
 fn weight(mark: Mark) -> u8 {
     match mark {
         Mark::Broken => 12,

@@ -1,6 +1,6 @@
-//! What a message is, by its bytes: the same codecs read it that the servers use.
+//! Decodes messages for display, using the same codecs as the servers.
 //!
-//! Not here: where it travels (see [`super::camera`]).
+//! [`super::frame_builder`] adds the sender and receiver.
 
 use bytes::Bytes;
 use zablab_core::paxos::message::Message;
@@ -27,14 +27,14 @@ use crate::datagram::Content;
 use crate::names::Side;
 use crate::paxos;
 
-/// The number of the first message on a lane: the item before it is the connection's own news.
+/// The sequence number of a connection's first message. Number 0 is the handshake segment.
 const FIRST: u64 = 1;
-/// Characters of a value that the inspector shows of a client's data.
+/// The maximum number of characters of client data that the inspector shows.
 const DATA_SHOWN: usize = 64;
-/// Bytes of the length before every frame of the client port.
+/// The size in bytes of the length prefix of each client protocol frame.
 const LENGTH_LEN: usize = 4;
 
-/// A message as the inspector shows it.
+/// A decoded message, as shown in the inspector.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(super) struct Described {
     pub(super) family: Family,
@@ -82,7 +82,7 @@ impl Described {
     }
 }
 
-/// What travels to this side of a connection to this kind of port, as its `seq`-th item.
+/// Decodes a message, given its port kind, direction and sequence number.
 pub(super) fn describe(port: PortKind, to: Side, seq: u64, parts: &[Bytes]) -> Described {
     let described = match (port, to) {
         (PortKind::Election, Side::Acceptor) if seq == FIRST => greeting(parts),
@@ -93,11 +93,11 @@ pub(super) fn describe(port: PortKind, to: Side, seq: u64, parts: &[Bytes]) -> D
         (PortKind::Client, Side::Opener) if seq == FIRST => connected(parts),
         (PortKind::Client, Side::Opener) => answer(parts),
     };
-    // Only what a mutation garbles: every server of the simulator writes what these read.
+    // Only an injected bug can produce a message that fails to decode.
     described.unwrap_or_else(|| Described::new(Family::Link, "?", "UNKNOWN").quiet())
 }
 
-/// What a datagram is.
+/// Decodes a datagram.
 pub(super) fn describe_datagram(parts: &[Bytes]) -> Described {
     match parts.first().and_then(Content::decode) {
         Some(Content::Paxos(message)) => paxos_message(&message),
@@ -174,7 +174,7 @@ fn paxos_message(message: &Message) -> Described {
     }
 }
 
-/// A zxid as people write it.
+/// Formats a zxid as `(epoch,counter)`.
 fn shown(zxid: Zxid) -> String {
     format!("({},{})", zxid.epoch(), zxid.counter())
 }
@@ -185,7 +185,7 @@ fn buffer(parts: &[Bytes]) -> FrameBuffer {
     buffer
 }
 
-/// What is in a frame of the client port, without its length.
+/// Returns the body of a client protocol frame, without its length prefix.
 fn frame(parts: &[Bytes]) -> Option<Bytes> {
     let mut buffer = buffer(parts);
     let all = buffer.take(buffer.len());
@@ -203,7 +203,7 @@ fn notification(parts: &[Bytes]) -> Option<Described> {
     let Notification { state, vote, version, config: _, next: _ } =
         Notification::decode(&mut buffer).ok()??;
     let described = Described::new(Family::Election, "N", "NOTIFICATION");
-    // Whoever leads or follows sends one only as an answer.
+    // A leader or follower sends a notification only as a reply.
     let mut described = if state == PeerState::Looking { described } else { described.reply() };
     described = described.with("state", format!("{state:?}").to_ascii_uppercase());
     if vote.leader.is_named() {
@@ -217,14 +217,14 @@ fn notification(parts: &[Bytes]) -> Option<Described> {
 
 fn packet(parts: &[Bytes], to: Side) -> Option<Described> {
     let mut buffer = buffer(parts);
-    // The body of a snapshot is no packet: it does not end where a packet would.
+    // A snapshot body either fails to decode as a packet or leaves trailing bytes.
     let packet = QuorumPacket::decode(&mut buffer).ok().flatten().filter(|_| buffer.is_empty());
     let Some(packet) = packet else {
         return Some(Described::new(Family::Sync, "SN", "SNAPSHOT"));
     };
     let (family, letters) = packet_letters(&packet);
     let mut described = Described::new(family, letters, packet_name(packet.kind));
-    // The leader is who accepted the connection.
+    // The leader is the acceptor of a quorum connection.
     let by_leader = to == Side::Opener;
     described.reply = match packet.kind {
         PacketKind::Ack | PacketKind::AckEpoch | PacketKind::Sync => true,
@@ -242,7 +242,7 @@ fn packet(parts: &[Bytes], to: Side) -> Option<Described> {
     })
 }
 
-/// What a packet between servers is called: `ACKEPOCH`.
+/// Returns the name of a quorum packet, such as `ACKEPOCH`.
 pub(super) fn packet_name(kind: PacketKind) -> String {
     format!("{kind:?}").to_ascii_uppercase()
 }
@@ -258,7 +258,7 @@ fn packet_letters(packet: &QuorumPacket) -> (Family, &'static str) {
         PacketKind::Snap => (Family::Sync, "SN"),
         PacketKind::NewLeader => (Family::Sync, "NL"),
         PacketKind::UpToDate => (Family::Sync, "UP"),
-        // An ACK of NEWLEADER, and of UPTODATE.
+        // A zxid with counter 0 acknowledges NEWLEADER or UPTODATE.
         PacketKind::Ack if packet.zxid.counter() == 0 => (Family::Sync, "A"),
         PacketKind::Ack => (Family::Broadcast, "A"),
         PacketKind::Request => (Family::Broadcast, "RQ"),
@@ -368,7 +368,7 @@ fn connect(parts: &[Bytes]) -> Option<Described> {
 
 fn connected(parts: &[Bytes]) -> Option<Described> {
     let response = ConnectResponse::decode(frame(parts)?).ok()?;
-    // A timeout of 0 refuses the session.
+    // A timeout of 0 means that the session was rejected.
     let letters = if response.timeout_ms > 0 { "OK" } else { "ERR" };
     let described = Described::new(Family::Client, letters, "connectResponse").reply();
     let described = described.with("sessionId", response.session.to_string());
@@ -457,7 +457,7 @@ fn answer(parts: &[Bytes]) -> Option<Described> {
         let event = WatcherEvent::decode(body).ok()?;
         let kind = EventType::from_wire(event.kind).map(|kind| format!("{kind:?}"));
         let described = Described::new(Family::Client, "W", "watch event");
-        // What was missed while a client was away is of no one change.
+        // A notification for a change missed while disconnected has no zxid.
         let is_of_change = header.zxid.to_wire() > 0;
         let described = if is_of_change { described.about(header.zxid) } else { described };
         let described = described.with("type", kind.unwrap_or_else(|| event.kind.to_string()));
@@ -485,7 +485,7 @@ fn request_letters(op: i32) -> &'static str {
     }
 }
 
-/// An operation as a client's user calls it.
+/// Returns the user-facing name of an operation.
 pub(super) fn op_word(op: i32) -> String {
     match OpCode::from_wire(op) {
         Some(OpCode::Create | OpCode::Create2) => "create".to_owned(),
@@ -503,12 +503,12 @@ pub(super) fn op_word(op: i32) -> String {
     }
 }
 
-/// What a transaction does, in the same words.
+/// Returns the user-facing name of a transaction's operation.
 pub(super) fn txn_word(txn: &Txn) -> String {
     op_word(txn.op().to_wire())
 }
 
-/// The znode of a transaction, if it is about exactly one.
+/// Returns a transaction's znode path, if it affects exactly one znode.
 pub(super) fn txn_path(txn: &Txn) -> Option<String> {
     match txn {
         Txn::Create(create) => Some(create.path.to_string()),
@@ -522,13 +522,13 @@ pub(super) fn txn_path(txn: &Txn) -> Option<String> {
     }
 }
 
-/// An error's name as clients know it, `OK` for none.
+/// Returns the client-facing name of an error code, or `OK` for success.
 pub(super) fn error_word(code: i32) -> String {
     ErrorCode::from_wire(code)
         .map_or_else(|| code.to_string(), |code| format!("{code:?}").to_ascii_uppercase())
 }
 
-/// A value as text, cut where it gets long.
+/// Formats znode data as quoted text, truncating long values.
 fn data_text(data: Option<&Bytes>) -> String {
     let Some(data) = data else { return "null".to_owned() };
     let text = String::from_utf8_lossy(data);

@@ -1,12 +1,11 @@
-//! A run as what one sees: for every step a [`Frame`] that says what changed.
+//! Converts a run into frames for the web UI: one [`Frame`] of changes per step.
 //!
-//! A [`Camera`] looks at the world after each step and compares with what it saw before. Whatever
-//! it shows is a fact of the world (views, disks, bytes under way), so a frame is a function of
-//! the run and the position: going there again gives an equal one. All that needs the protocol is
-//! decided here or in the core: who is counted for a quorum, what a message is, how far a log
-//! entry has come, what is told.
+//! A [`FrameBuilder`] compares the world after each step with its previous state. Frames derive
+//! only from the world's state (server views, disks, in-flight bytes), so the same run and position
+//! always produce the same frame. Everything that requires protocol knowledge is computed here or
+//! in the core: quorum progress, message decoding, log entry states and narration.
 //!
-//! Not here: how anything is drawn, and any sentence.
+//! Rendering and the translated sentences belong to the web UI.
 
 mod beat;
 mod camera;
@@ -37,7 +36,7 @@ pub use frame::{
 pub use stored::{DATA_MAX, TreeFrame, ZNODES_MAX, ZnodeFrame, ZnodeKind};
 pub use words::step_words;
 
-/// Log entries of a server that a frame shows.
+/// The maximum number of log entries per server in a frame.
 pub const TILES_MAX: usize = 24;
-/// Finished calls of a client that a frame shows.
+/// The maximum number of completed calls per client in a frame.
 pub const DONE_MAX: usize = 8;

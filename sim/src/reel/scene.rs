@@ -1,4 +1,4 @@
-//! One step with what was before it: what the events of one host mean together.
+//! The context for narrating a step: its events, and the state before and after it.
 
 use zablab_core::paxos::Stage;
 use zablab_core::sorted::SortedMap;
@@ -14,29 +14,29 @@ use super::frame::{
 use crate::names::{ClientId, Host};
 use crate::trace::{TraceEvent, What};
 
-/// What a step did, for those who tell it.
+/// The events of a step and the state around it, as input to the narration.
 pub(super) struct Scene<'a> {
     pub(super) events: &'a [TraceEvent],
-    /// The servers at which something happened, as they were.
+    /// The previous state of the servers that the step affected.
     pub(super) before: &'a SortedMap<ServerId, Before>,
     pub(super) servers: &'a SortedMap<ServerId, ServerFrame>,
     pub(super) clients: &'a SortedMap<ClientId, ClientFrame>,
-    /// Clients that were connected before the step.
+    /// The clients that were connected before the step.
     pub(super) connected: &'a [ClientId],
-    /// The quorums that it completed.
+    /// The quorums that were reached in the step.
     pub(super) filled: &'a [Filled],
-    /// Where nothing passes now.
+    /// The currently blocked link directions.
     pub(super) cuts: &'a [Way],
 }
 
-/// What one has to know of a server as it was before a step.
+/// The parts of a server's state before a step that the narration needs.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Before {
     pub(super) vote: Option<Vote>,
     pub(super) tray: Option<Tray>,
     pub(super) last_logged: Zxid,
     pub(super) last_applied: Zxid,
-    /// Of a Paxos process.
+    /// The proposer stage, for a Paxos process.
     pub(super) stage: Option<Stage>,
 }
 
@@ -56,7 +56,7 @@ impl Before {
 }
 
 impl Scene<'_> {
-    /// What the core said at a host, in order.
+    /// Iterates over the core's trace events on a host, in order.
     pub(super) fn core(&self, host: Host) -> impl DoubleEndedIterator<Item = &Event> {
         self.events.iter().filter_map(move |event| match &event.what {
             What::Core(core) if event.host == Some(host) => Some(core),
@@ -64,12 +64,12 @@ impl Scene<'_> {
         })
     }
 
-    // Not generic: the page's module has a budget.
+    // Takes `dyn Fn` instead of a generic to keep the WebAssembly module small.
     pub(super) fn has(&self, host: Host, is: &dyn Fn(&Event) -> bool) -> bool {
         self.core(host).any(is)
     }
 
-    /// To whom a packet of this kind went.
+    /// Returns the recipients of the packets of this kind that `host` sent.
     pub(super) fn sent(&self, host: Host, packet: PacketKind) -> Vec<Host> {
         let sent = self.core(host).filter_map(|event| match event {
             Event::PacketSent { to, kind, .. } if *kind == packet => Some(Host::Server(*to)),
@@ -84,7 +84,7 @@ impl Scene<'_> {
         hosts
     }
 
-    /// The servers that one cannot reach, and that cannot reach it.
+    /// Returns the servers that are partitioned from `one` in both directions.
     pub(super) fn cut_off_from(&self, one: Host) -> Vec<Host> {
         let is_cut = |from, to| self.cuts.contains(&Way { from, to });
         let others = self.servers.keys().map(|sid| Host::Server(*sid));
@@ -99,17 +99,17 @@ impl Scene<'_> {
         self.role(sid) == Some(Role::Leading)
     }
 
-    /// The vote that a server has now.
+    /// Returns a server's current vote.
     pub(super) fn vote(&self, sid: ServerId) -> Option<Vote> {
         self.servers.get(&sid)?.up.as_ref()?.vote
     }
 
-    /// The epochs that a server has written down.
+    /// Returns a server's acceptedEpoch and currentEpoch.
     pub(super) fn epochs(&self, sid: ServerId) -> Option<Epochs> {
         Some(self.servers.get(&sid)?.up.as_ref()?.epochs)
     }
 
-    /// How many servers have a transaction on disk.
+    /// Returns the number of servers on which a transaction is durable.
     pub(super) fn on_disk(&self, zxid: Zxid) -> u32 {
         let has = |server: &&ServerFrame| {
             let is_it = |tile: &&Tile| tile.zxid == zxid;
@@ -124,13 +124,13 @@ impl Scene<'_> {
         self.connected.contains(&id)
     }
 
-    /// The znode of a transaction, if it is of one.
+    /// Returns a transaction's znode path, if it has one.
     pub(super) fn path_of(&self, sid: ServerId, zxid: Zxid) -> Option<&str> {
         let log = &self.servers.get(&sid)?.log;
         log.iter().rev().find(|tile| tile.zxid == zxid)?.path.as_deref()
     }
 
-    /// What a server waits for now, or has just got.
+    /// Returns the quorum of this kind that a server is waiting for or has just reached.
     pub(super) fn tray(&self, sid: ServerId, of: TrayOf) -> Option<&Tray> {
         let filled = self.filled.iter().find(|filled| filled.sid == sid).map(|filled| &filled.tray);
         let now = || self.servers.get(&sid)?.up.as_ref()?.tray.as_ref();
@@ -139,15 +139,15 @@ impl Scene<'_> {
 }
 
 impl Tray {
-    /// Whether it is full, with more than half of all. With weights fewer can be enough, and those
-    /// who tell of a majority must not.
+    /// Returns true if the quorum is reached with more than half of the voters. A weighted quorum
+    /// can be smaller, and must not be narrated as a majority.
     pub(super) fn is_majority(&self) -> bool {
         self.have >= self.need && 2 * self.have as usize > self.slots.len()
     }
 }
 
 impl Beat {
-    /// With how many are counted, how many it takes, and of how many.
+    /// Adds the `have`, `need` and `all` arguments of a quorum.
     pub(super) fn count(self, tray: &Tray) -> Beat {
         let number = |count: usize| Arg::Number(u32::try_from(count).unwrap_or(u32::MAX));
         let have = self.with("have", Arg::Number(tray.have)).with("need", Arg::Number(tray.need));
@@ -155,7 +155,7 @@ impl Beat {
     }
 }
 
-/// The quorums that a step completed: what was waited for before it, with who came in it.
+/// Returns the quorums that a step completed, by adding its responses to the previous progress.
 pub(super) fn filled(
     events: &[TraceEvent],
     before: &SortedMap<ServerId, Before>,
@@ -179,7 +179,7 @@ pub(super) fn filled(
     complete.collect()
 }
 
-/// Whose word a server took in this event.
+/// Returns the voter whose response server `sid` counted in this event.
 fn who_came(event: &TraceEvent, sid: ServerId) -> Option<ServerId> {
     if event.host != Some(Host::Server(sid)) {
         return None;
@@ -189,13 +189,13 @@ fn who_came(event: &TraceEvent, sid: ServerId) -> Option<ServerId> {
             Some(*from)
         }
         What::Core(Event::Acked { by, .. }) => Some(*by),
-        // What it has on its own disk counts as its own word.
+        // A server's own durable epoch write counts as its response.
         What::Core(Event::AcceptedEpochSet { .. } | Event::CurrentEpochSet { .. }) => Some(sid),
         _ => None,
     }
 }
 
-/// The clients that are connected.
+/// Returns the ids of the connected clients.
 pub(super) fn connected(clients: &SortedMap<ClientId, ClientFrame>) -> Vec<ClientId> {
     let connected = clients.iter().filter(|(_, one)| one.state == ClientState::Connected);
     connected.map(|(id, _)| *id).collect()

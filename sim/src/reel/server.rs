@@ -1,4 +1,4 @@
-//! A server as a frame shows it: its view, its disk and the newest entries of its log.
+//! Builds the frame of a server from its view, its disk and its most recent log entries.
 
 use zablab_core::config::PeerRole;
 use zablab_core::endpoint::Endpoint;
@@ -14,7 +14,8 @@ use crate::node::{DiskWork, Node};
 use crate::paxos::{RecordIo, called};
 use crate::world::World;
 
-/// A server now. `read` is what [`log::read_disk`] found if it is down.
+/// Builds a server's frame. For a stopped server, `read` is the result of
+/// [`log_entries::read_disk`].
 pub(super) fn of(world: &World, sid: ServerId, node: &Node, read: &[Tile]) -> ServerFrame {
     let view = world.view(sid);
     let (mut log, earlier) = match &view {
@@ -23,7 +24,7 @@ pub(super) fn of(world: &World, sid: ServerId, node: &Node, read: &[Tile]) -> Se
     };
     let damaged = log::damaged(world, sid, node.disk());
     if damaged.is_some() {
-        // It reads like a torn one, but no crash did that.
+        // A corrupt record scans like a torn write, but must not be shown as one.
         log.pop_if(|tile| tile.state == TileState::Torn);
     }
     let disk = match node.disk_work() {
@@ -40,7 +41,7 @@ pub(super) fn of(world: &World, sid: ServerId, node: &Node, read: &[Tile]) -> Se
 
 fn paxos(world: &World, sid: ServerId, node: &Node) -> Option<PaxosFrame> {
     let roles = world.given().servers.get(&sid)?.paxos.as_ref()?.roles;
-    // What is still on its way to the disk, nobody has been told.
+    // Show the durable state while a write is pending, because no reply has been sent yet.
     let running = node.running.paxos().filter(|running| running.io.busy().is_some());
     let told = running.and_then(|_| RecordIo::read(&node.disk).ok());
     let up = world.paxos(sid).map(|view| PaxosState {
@@ -103,7 +104,7 @@ fn state(world: &World, node: &Node, view: ServerView) -> ServerState {
         members,
         epochs: view.epochs,
         round: view.round,
-        // An observer votes for nobody.
+        // An observer's vote names no candidate.
         vote: view.vote.filter(|vote| vote.leader.is_named()),
         last_logged: view.last_logged,
         last_durable: view.last_durable,

@@ -1,4 +1,4 @@
-//! What is stored: the znodes that a step changed, server by server.
+//! Computes the znodes that a step changed on each server.
 
 use serde::Serialize;
 use zablab_core::sorted::{SortedMap, SortedSet};
@@ -10,35 +10,35 @@ use zablab_core::types::{ServerId, SessionId, Zxid};
 use crate::names::Host;
 use crate::world::World;
 
-/// Znodes of a server that are shown: the first ones by their paths.
+/// The maximum number of znodes shown per server, in path order.
 pub const ZNODES_MAX: usize = 1_000;
-/// Characters of data that are shown, of a znode and of an answer.
+/// The maximum number of characters shown of a znode's data or a read result.
 pub const DATA_MAX: usize = 1_000;
 
-/// What changed in the tree of one server.
+/// The changes to one server's data tree.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 pub struct TreeFrame {
-    /// The server.
+    /// The server id.
     pub sid: ServerId,
-    /// Znodes that came or changed, whole.
+    /// The full state of each created or changed znode.
     pub znodes: Vec<ZnodeFrame>,
-    /// Paths of those that went. All of them went if the server did.
+    /// The paths of the deleted znodes. When a server stops, all its znodes are listed.
     pub gone: Vec<String>,
 }
 
-/// A znode on a server. The names are those of ZooKeeper's `Stat`.
+/// A znode on a server. The fields are named as in ZooKeeper's `Stat`.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 #[allow(missing_docs, reason = "documented in Stat")]
 pub struct ZnodeFrame {
     pub path: String,
-    /// As text, and perhaps only its beginning; null if it has none.
+    /// The data as text, possibly truncated, or null if the znode has no data.
     pub data: Option<String>,
-    /// How long it is, in bytes.
+    /// The length of the data in bytes.
     pub data_length: i32,
     pub kind: ZnodeKind,
-    /// Whose it is, if it is ephemeral.
+    /// The owning session, if the znode is ephemeral.
     pub ephemeral_owner: Option<SessionId>,
     pub czxid: Zxid,
     pub mzxid: Zxid,
@@ -47,16 +47,16 @@ pub struct ZnodeFrame {
     pub cversion: i32,
     pub aversion: i32,
     pub num_children: i32,
-    /// In milliseconds of the leader's wall clock.
+    /// The creation time in milliseconds, from the leader's wall clock.
     pub ctime: i64,
     pub mtime: i64,
 }
 
-/// When a znode goes by itself.
+/// The type of a znode, which determines its lifetime.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 #[serde(rename_all = "lowercase")]
-#[allow(missing_docs, reason = "the words are those of ZooKeeper's create modes")]
+#[allow(missing_docs, reason = "named after ZooKeeper's create modes")]
 pub enum ZnodeKind {
     Persistent,
     Ephemeral,
@@ -64,15 +64,15 @@ pub enum ZnodeKind {
     Ttl,
 }
 
-/// The trees as they were seen last. A copy of a tree shares its znodes with it.
+/// The last observed tree of each server. Cloned trees share their znodes.
 pub(super) type Trees = SortedMap<ServerId, DataTree>;
 
-/// All that is stored now.
+/// Returns the changes to every server's tree relative to `trees`, and updates `trees`.
 pub(super) fn all(world: &World, trees: &mut Trees) -> Vec<TreeFrame> {
     world.nodes().filter_map(|(sid, _)| look(world, sid, trees)).collect()
 }
 
-/// What the last step changed.
+/// Returns the tree changes made by the last step.
 pub(super) fn changes(world: &World, trees: &mut Trees) -> Vec<TreeFrame> {
     let servers = world.changed().iter().filter_map(|host| match host {
         Host::Server(sid) => Some(*sid),
@@ -81,7 +81,7 @@ pub(super) fn changes(world: &World, trees: &mut Trees) -> Vec<TreeFrame> {
     servers.filter_map(|sid| look(world, sid, trees)).collect()
 }
 
-/// Text as far as it is shown.
+/// Converts data to text, truncated for display.
 pub(super) fn text(data: &[u8]) -> String {
     String::from_utf8_lossy(data).chars().take(DATA_MAX).collect()
 }
@@ -103,7 +103,7 @@ fn look(world: &World, sid: ServerId, trees: &mut Trees) -> Option<TreeFrame> {
 
 fn compare(sid: ServerId, before: Option<&DataTree>, now: Option<&DataTree>) -> TreeFrame {
     let (mut changed, mut gone) = (SortedMap::new(), SortedSet::new());
-    // Both are in the same order.
+    // Both iterators are sorted by path, so they can be merged.
     let mut before = shown(before).peekable();
     for (key, znode) in shown(now) {
         while let Some((lost, _)) = before.next_if(|(old, _)| *old < key) {

@@ -1,4 +1,4 @@
-//! How a leader brings a learner up to date, and why in that way.
+//! Explains a leader's choice of DIFF, TRUNC or SNAP for a learner.
 
 use zablab_core::sorted::SortedMap;
 use zablab_core::trace::{Event, SyncMode};
@@ -8,7 +8,7 @@ use super::frame::{ServerFrame, SyncFrame};
 use crate::names::Host;
 use crate::trace::{TraceEvent, What};
 
-/// The choices that a step made; `None` if it made none.
+/// Returns the synchronization choices made in a step, or `None` if there were none.
 pub(super) fn chosen(
     events: &[TraceEvent],
     servers: &SortedMap<ServerId, ServerFrame>,
@@ -34,12 +34,11 @@ pub(super) fn chosen(
     (!all.is_empty()).then_some(all)
 }
 
-/// Why a learner gets the whole state: the leader's recent transactions say it, as they did to the
-/// leader.
+/// Returns the reason for a SNAP, derived from the bounds of the leader's `committedLog`.
 pub(super) fn why_whole(last: Zxid, oldest: Zxid, to: Zxid) -> Option<&'static str> {
     match last {
         Zxid::ZERO => Some("snap.empty"),
-        // `(e,0)` is no record: nobody can say what is before it.
+        // `(e,0)` is not a log record, so its position in the history is unknown.
         _ if last.counter() == 0 => None,
         _ if last > to => Some("snap.uncut"),
         _ if last < oldest => Some("snap.old"),

@@ -1,6 +1,7 @@
-//! The tray of a server that waits for a quorum: who is counted, who can still be.
+//! Computes a server's progress towards a quorum, and the status of each voter.
 //!
-//! The core says what is counted and how many are needed; the world knows who is down or cut off.
+//! The core reports the counted voters and the quorum size. The world adds which voters are down or
+//! unreachable.
 
 use zablab_core::trace::Role;
 use zablab_core::types::ServerId;
@@ -10,7 +11,8 @@ use super::frame::{MembersFrame, Slot, SlotState, Tray, TrayOf};
 use crate::names::Host;
 use crate::world::World;
 
-/// What this server waits for, if anything; `members` if they can change.
+/// Returns the quorum that a server is waiting for, if any. `members` is set if reconfiguration is
+/// enabled.
 pub(super) fn of(world: &World, view: &ServerView, members: Option<&MembersFrame>) -> Option<Tray> {
     let awaited = view.awaited.as_ref()?;
     let state = |sid: ServerId| {
@@ -41,13 +43,13 @@ pub(super) fn of(world: &World, view: &ServerView, members: Option<&MembersFrame
     })
 }
 
-/// True if one of the two ways between them is cut: then a question or its answer is missing.
+/// Returns true if either direction between two servers is blocked, which prevents a round trip.
 fn is_cut(world: &World, a: ServerId, b: ServerId) -> bool {
     let (a, b) = (Host::Server(a), Host::Server(b));
     world.net().is_cut(a, b) || world.net().is_cut(b, a)
 }
 
-/// True if the server was asked, so that what is counted may come at any moment.
+/// Returns true if the voter has been asked, so its response may arrive at any moment.
 fn is_asked(world: &World, view: &ServerView, sid: ServerId) -> bool {
     match view.awaited.as_ref().map(|awaited| awaited.what) {
         Some(Awaited::Votes { .. }) => world.role(sid) == Some(Role::Looking),

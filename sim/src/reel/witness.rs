@@ -1,6 +1,7 @@
-//! What shows that an invariant was broken: the messages and the record concerned.
+//! Identifies the messages and the log record involved in an invariant violation.
 //!
-//! A camera has no past, so a message is named by what it is: the last such one up to the break.
+//! The frame builder keeps no message history, so a message is identified by a pattern: it is the
+//! last matching one up to the violation.
 
 use zablab_core::trace::Event;
 use zablab_core::types::{ServerId, Zxid};
@@ -10,7 +11,7 @@ use super::frame::{ViolationFrame, Witness};
 use super::message::packet_name;
 use crate::invariants::{Invariant, Violation};
 
-/// A violation as a frame shows it.
+/// Builds the frame of a violation.
 pub(super) fn of(violation: &Violation) -> ViolationFrame {
     let (witnesses, subject) = match violation.shown_by.as_deref() {
         Some((sid, event)) => (messages(violation.invariant, *sid, event), subject(event)),
@@ -21,7 +22,7 @@ pub(super) fn of(violation: &Violation) -> ViolationFrame {
         message: violation.explanation.clone(),
         servers: violation.servers.clone(),
         witnesses,
-        // `(e,0)` is no record.
+        // `(e,0)` is not a log record.
         record: violation.record.or(subject).filter(|zxid| zxid.counter() != 0),
     }
 }
@@ -53,7 +54,7 @@ fn messages(invariant: Invariant, sid: ServerId, event: &Event) -> Vec<Witness> 
     vec![one]
 }
 
-/// To which packet this one is the answer.
+/// Returns the kind and zxid of the packet that this packet replies to.
 fn answered(kind: PacketKind, zxid: Zxid) -> Option<(PacketKind, Option<Zxid>)> {
     match kind {
         PacketKind::AckEpoch => Some((PacketKind::LeaderInfo, None)),
@@ -63,7 +64,7 @@ fn answered(kind: PacketKind, zxid: Zxid) -> Option<(PacketKind, Option<Zxid>)> 
     }
 }
 
-/// The transaction that an event is about.
+/// Returns the zxid of the transaction that an event refers to.
 fn subject(event: &Event) -> Option<Zxid> {
     match *event {
         Event::PacketSent {

@@ -1,11 +1,12 @@
-//! A step in words: an act of a script where there is one, else as a `.zlab` file has it.
+//! Formats a step as text, in `.zlab` step syntax or as a script action.
 
 use crate::fault::Fault;
 use crate::formats::zlab::Exact;
 use crate::script::acts::{Act, Names};
 use crate::step::Step;
 
-/// A step in the words of `docs/formats.md`, section 2, or of an act (section 1.3).
+/// Formats a step in the syntax of `docs/formats.md`: an exact step (section 2) or an action
+/// (section 1.3).
 pub fn step_words(step: &Step, names: &Names) -> String {
     match exact(step) {
         Some(exact) => exact.to_string(),
@@ -13,7 +14,7 @@ pub fn step_words(step: &Step, names: &Names) -> String {
     }
 }
 
-/// A step that names what it acts on.
+/// Converts a step to its exact `.zlab` form. Returns `None` for steps that are written as actions.
 pub(crate) fn exact(step: &Step) -> Option<Exact> {
     Some(match *step {
         Step::Deliver { lane, seq } => Exact::Deliver { lane, seq },

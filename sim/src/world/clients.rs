@@ -1,4 +1,4 @@
-//! Clients in a world: what they are asked to do, what reaches them, what they want done.
+//! Drives the simulated clients: their operations, inputs and effects.
 
 use std::sync::Arc;
 
@@ -17,7 +17,7 @@ use crate::op::ClientOp;
 use crate::trace::What;
 
 impl World {
-    /// A client is asked to do something.
+    /// Performs a client operation.
     pub(super) fn act(&mut self, id: ClientId, op: &Arc<ClientOp>) {
         let host = Host::Client(id);
         match &**op {
@@ -68,7 +68,7 @@ impl World {
         }
     }
 
-    /// The process of a client ends.
+    /// Kills a client process.
     pub(super) fn drop_client(&mut self, id: ClientId) {
         let Some(client) = self.clients.get_mut(&id) else { return };
         client.drop_process();
@@ -77,7 +77,7 @@ impl World {
         self.touch(Host::Client(id));
     }
 
-    /// After inputs: puts its timer on the agenda.
+    /// Reschedules a client's timer after it has handled its inputs.
     pub(super) fn settle_client(&mut self, id: ClientId) {
         let Some(client) = self.clients.get_mut(&id) else { return };
         let deadline = client.deadline().filter(|_| !self.net.is_asleep(Host::Client(id)));
@@ -85,8 +85,8 @@ impl World {
         self.agenda.replace(&mut client.timer, entry);
     }
 
-    /// `asked` is the timeout that it asks for, in ms, and whether a server that only reads will
-    /// do.
+    /// Connects a client. `options` holds the requested session timeout in ms and the read-only
+    /// flag.
     fn connect(&mut self, id: ClientId, servers: &[ServerId], asked: (u32, bool)) {
         let client = self.clients.entry(id).or_default();
         client.away = false;
@@ -97,7 +97,7 @@ impl World {
             client.begin(id, servers, asked, seed, resumed.map(|given| given.session));
             self.client_input(id, Input::Start);
         } else if let Some(conn) = client.wanted.take() {
-            // What it wanted while it was away counts as failed, so it tries the next server.
+            // Fail the deferred connection attempt, so that the session tries the next server.
             self.client_input(id, Input::ConnDown { conn });
         }
     }
@@ -137,12 +137,12 @@ impl World {
         self.client_input(id, Input::Submit { call, request: request.clone() });
     }
 
-    /// Something happens to what a client does with several requests.
+    /// Passes an event to a client's recipes and executes the resulting actions.
     fn with_recipes(&mut self, id: ClientId, happens: impl FnOnce(&mut Recipes) -> Vec<Action>) {
         let Some(client) = self.clients.get_mut(&id) else { return };
         let Some(recipes) = &mut client.recipes else { return };
         let actions = happens(recipes);
-        // All get their names before the first is sent: its answer may lead to more.
+        // Assign all call ids before sending, because a reply may trigger further requests.
         let mut requests = Vec::new();
         for action in actions {
             match action {

@@ -1,5 +1,4 @@
-//! Datagrams in a world: of Paxos processes, and of servers that elect as before
-//! FastLeaderElection.
+//! Sends and delivers datagrams, for Paxos and for the legacy election algorithms.
 
 use bytes::Bytes;
 use zablab_core::paxos;
@@ -12,13 +11,13 @@ use crate::names::{Host, LaneId};
 use crate::trace::What;
 
 impl World {
-    /// One server or process sends another a datagram.
+    /// Sends a datagram from one server to another.
     pub(super) fn post(&mut self, from: ServerId, to: ServerId, bytes: Bytes) {
         self.net.post(self.now, Host::Server(from), Host::Server(to), bytes);
         self.tell_posted();
     }
 
-    /// Records the datagrams that were sent.
+    /// Records trace events for the datagrams that were sent.
     pub(super) fn tell_posted(&mut self) {
         for Posted { lane, seq, from, to, bytes, lost } in self.net.take_posted() {
             self.record(Some(from), What::MessageSent { lane, seq, to, bytes });
@@ -26,13 +25,13 @@ impl World {
         }
     }
 
-    /// What a datagram said that the last step lost as soon as it was sent.
+    /// Returns the payload of a datagram that the last step dropped as it was sent.
     pub fn lost_at_once(&self, lane: LaneId, seq: u64) -> Option<&Bytes> {
         let lost = self.lost_at_once.iter().find(|(way, number, _)| (*way, *number) == (lane, seq));
         lost.map(|(_, _, said)| said)
     }
 
-    /// A datagram arrives; nobody hears it where no process runs.
+    /// Delivers a datagram, or drops it if no process is running on the receiver.
     pub(super) fn receive(&mut self, lane: LaneId, seq: u64, datagram: Datagram) {
         let Datagram { from, to, bytes } = datagram;
         match (from, to) {

@@ -1,7 +1,7 @@
-//! The world with frozen clocks, for exhaustive search: time does not pass, so two schedules that
-//! lead to the same servers, disks and messages lead to the same state.
+//! Frozen-clock execution for the model checker. Time does not pass, so two schedules that produce
+//! the same servers, disks and messages reach the same state.
 //!
-//! A server's own clock moves only when one of its timers fires, and exactly that far.
+//! A server's clock advances only when one of its timers fires, and exactly to that deadline.
 
 use std::hash::{Hash, Hasher};
 
@@ -14,17 +14,17 @@ use crate::names::Host;
 use crate::step::Step;
 use crate::trace::TraceEvent;
 
-/// Where the world's clock stands: late enough that no server's clock reaches back to its start.
+/// The frozen global time. It is large enough that advancing a server's clock cannot underflow.
 const FROZEN_AT: Mono = Mono(1 << 50);
 
 impl World {
-    /// Stops the world's clock. Before any server has started.
+    /// Freezes the global clock. Must be called before any server starts.
     pub(crate) fn freeze(&mut self) {
         self.now = FROZEN_AT;
     }
 
-    /// Takes a step without letting time pass. The timer of a server fires at once, and its clock
-    /// reads the time that the timer was set to.
+    /// Applies a step without advancing global time. A server's timer fires immediately, with the
+    /// server's clock set to its deadline.
     pub(crate) fn apply_frozen(&mut self, step: &Step) -> Vec<TraceEvent> {
         if let Step::Tick { host: Host::Server(sid) } = step
             && let Some(node) = self.nodes.get_mut(sid)
@@ -35,13 +35,13 @@ impl World {
             self.settle();
         }
         let events = self.apply(step);
-        debug_assert_eq!(self.now, FROZEN_AT, "nothing takes time");
+        debug_assert_eq!(self.now, FROZEN_AT, "time advanced in a frozen world");
         events
     }
 
-    /// Feeds what decides the future of a frozen world to a hasher, whatever it was that led to it:
-    /// no time of the world, no number that counts steps, messages or connections of all servers
-    /// together; and what the invariants remember of the past.
+    /// Hashes the state that determines a frozen world's future, including the invariant checker's.
+    /// It excludes global time and the global step, message and connection counters, which depend
+    /// on the path.
     pub(crate) fn frozen_fingerprint(&self) -> u64 {
         let mut hasher = Fnv::default();
         for (sid, node) in &self.nodes {

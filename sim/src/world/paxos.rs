@@ -1,4 +1,4 @@
-//! Paxos processes in a world: what reaches them, what they want done, and their disks.
+//! Drives the Paxos processes: their inputs, effects and disk IO.
 
 use std::sync::Arc;
 
@@ -14,7 +14,7 @@ use crate::paxos::{RecordIo, RunningPaxos};
 use crate::trace::What;
 
 impl World {
-    /// Whether this is a Paxos process, up or down.
+    /// Returns true if `sid` is a Paxos process, whether or not it is running.
     pub(super) fn is_paxos(&self, sid: ServerId) -> bool {
         self.given.servers.get(&sid).is_some_and(|server| server.paxos.is_some())
     }
@@ -42,7 +42,7 @@ impl World {
         self.tell_paxos(sid, Input::Start);
     }
 
-    /// Somebody asks a process for something.
+    /// Sends a command to a Paxos process.
     pub(super) fn ask(&mut self, sid: ServerId, ask: &Arc<Ask>) {
         let (name, asked_round, value) = match &**ask {
             Ask::Propose { value } => ("Propose", None, Some(value)),
@@ -56,7 +56,7 @@ impl World {
         self.tell_paxos(sid, Input::Ask(Ask::clone(ask)));
     }
 
-    /// Gives an input to a process that is up, and does what it wants done.
+    /// Passes an input to a running Paxos process and executes its effects.
     pub(super) fn tell_paxos(&mut self, sid: ServerId, input: Input) {
         let Some(node) = self.nodes.get_mut(&sid) else { return };
         let Some(running) = node.running.paxos_mut() else { return };
@@ -111,7 +111,7 @@ impl World {
         self.tell_paxos(sid, Input::Persisted { through });
     }
 
-    /// After inputs: lets the disk begin what waits. True if the process has ended.
+    /// Starts a Paxos process's queued writes after its inputs. Returns true if the process halted.
     pub(super) fn settle_paxos(&mut self, sid: ServerId) -> bool {
         let Some(node) = self.nodes.get_mut(&sid) else { return false };
         let Some(running) = node.running.paxos_mut() else { return false };

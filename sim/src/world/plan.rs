@@ -1,5 +1,4 @@
-//! Faults that come by themselves, at a time that is fixed before: random trouble, and the end of
-//! a fault that lasts for a while.
+//! Faults that are scheduled in advance: random faults, and the repairs of temporary faults.
 
 use zablab_core::prng::Prng;
 use zablab_core::process::Process;
@@ -11,7 +10,7 @@ use crate::client::Client;
 use crate::fault::{Fault, Keep};
 use crate::names::{ClientId, Host};
 
-/// What is still to come, the first to happen first.
+/// The scheduled faults, ordered by due time.
 #[derive(Clone, Debug, Default, Hash)]
 pub(super) struct Plan {
     faults: Vec<Planned>,
@@ -21,7 +20,7 @@ pub(super) struct Plan {
 #[derive(Clone, Copy, Debug, Hash)]
 struct Planned {
     due: Mono,
-    /// When the trouble begins that it is the beginning or the end of.
+    /// The start time of the temporary fault that this entry injects or repairs.
     begins: Mono,
     fault: Fault,
 }
@@ -32,7 +31,7 @@ impl Plan {
         self.faults.insert(place, Planned { due, begins, fault });
     }
 
-    /// Whether trouble has this server at that time.
+    /// Returns true if a scheduled fault still affects this server at time `at`.
     fn has(&self, server: ServerId, at: Mono) -> bool {
         self.faults.iter().any(|planned| {
             let host = match planned.fault {
@@ -46,18 +45,18 @@ impl Plan {
 }
 
 impl World {
-    /// Whether random trouble is still to begin.
+    /// Returns true if a random fault is scheduled but has not started.
     pub fn awaits_trouble(&self) -> bool {
         self.plan.faults.iter().any(|planned| planned.begins > self.now)
     }
 
-    /// Draws so many faults, in the place of those that have not begun. Each one crashes, pauses
-    /// or cuts off a server that runs now, and ends by itself.
+    /// Schedules `times` random faults, replacing those that have not started. Each temporarily
+    /// crashes, pauses or isolates a currently running server.
     pub(super) fn plan_trouble(&mut self, seed: u64, every_us: u64, times: u32) {
         let now = self.now;
         self.plan.faults.retain(|planned| planned.begins <= now);
         let mut prng = Prng::new(seed);
-        // From half of it to one and a half.
+        // A random duration between 0.5 and 1.5 times the mean.
         let a_while = |prng: &mut Prng| every_us / 2 + 1 + prng.below(every_us + 1);
         let mut begins = now;
         for _ in 0..times {
@@ -89,8 +88,8 @@ impl World {
         self.schedule_plan();
     }
 
-    /// A client stands still until a leader has had the time to end its session: its timeout, the
-    /// tick in which the leader last heard of it, and the one to which the end is rounded up.
+    /// Pauses a client until its session has expired. That takes the timeout plus two ticks: one
+    /// for the last touch to reach the leader, and one for rounding up the expiry.
     pub(super) fn oversleep(&mut self, client: ClientId) {
         let Some(session) = self.clients.get(&client).and_then(Client::session) else { return };
         let timeout_ms = u64::from(session.view().timeout_ms);
@@ -101,11 +100,11 @@ impl World {
         self.schedule_plan();
     }
 
-    /// The first fault of the plan happens.
+    /// Injects the earliest scheduled fault.
     pub(super) fn follow_plan(&mut self) {
         let Planned { fault, .. } = self.plan.faults.remove(0);
         self.schedule_plan();
-        // Somebody may have been quicker.
+        // Skip the fault if a manual action has already made it redundant.
         let is_up = |server| self.node(server).is_some_and(|node| node.is_up());
         let changes_something = match fault {
             Fault::Crash { server, .. } | Fault::Pause { host: Host::Server(server) } => {

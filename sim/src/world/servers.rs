@@ -1,4 +1,4 @@
-//! Servers in a world: what reaches them, what they want done, and their disks.
+//! Drives the simulated servers: their inputs, effects, disk IO and process lifecycle.
 
 use bytes::Bytes;
 use zablab_core::config::Ensemble;
@@ -22,12 +22,12 @@ use crate::names::{Host, LaneId};
 use crate::node::{Node, Running, RunningServer};
 use crate::trace::What;
 
-/// How much longer than a sync a snapshot takes: it has its own file and many more bytes.
+/// The duration of a snapshot as a multiple of the sync latency, since a snapshot is much larger.
 const SNAPSHOT_SYNCS: u64 = 5;
 
-/// What reaches a server.
+/// Server inputs and effects.
 impl World {
-    /// Somebody wants to connect to a host.
+    /// Accepts or refuses an incoming connection request.
     pub(super) fn knock(&mut self, lane: LaneId, host: Host, port: PortKind, from: Host) {
         let listener = match host {
             Host::Server(sid) => {
@@ -76,7 +76,7 @@ impl World {
         }
     }
 
-    /// Gives an input to a server that is up, and does what it wants done.
+    /// Passes an input to a running server and executes its effects.
     pub(super) fn input(&mut self, sid: ServerId, input: Input) {
         let Some(node) = self.nodes.get_mut(&sid) else { return };
         let Some(running) = node.running.server_mut() else { return };
@@ -115,7 +115,7 @@ impl World {
                 running.listening.remove(&port);
             }
             Effect::Connect { conn, port, addr } => {
-                // An address of nobody is like a host that does not listen.
+                // An unknown address behaves like a host that is not listening.
                 let to = given::server_at(&addr).map_or(ServerId(-1), |(to, _)| to);
                 self.net.open(self.now, host, conn, Host::Server(to), port);
             }
@@ -138,9 +138,9 @@ impl World {
             Effect::Snapshot { state } => running.io.want_snapshot(*state),
             Effect::PauseReads { conn } => self.net.pause(host, conn, true),
             Effect::ResumeReads { conn } => self.net.pause(host, conn, false),
-            // Nobody calls here but servers and clients.
+            // Handshake limits are not simulated, because only servers and clients connect.
             Effect::Known { .. } => {}
-            // Clients that look for a server that writes ask for this word, and nobody for others.
+            // Only `isro` is simulated. Read-only clients send it to find a read-write server.
             Effect::Command { conn, word, .. } => {
                 if &word == b"isro" {
                     let answer = Bytes::from_static(running.process.view().isro().as_bytes());
@@ -153,15 +153,15 @@ impl World {
     }
 }
 
-/// Disks.
+/// Disk IO and disk faults.
 impl World {
-    /// A batch of writes, or a reload, is done.
+    /// Completes the write batch or read in progress on a server's disk.
     pub(super) fn complete_io(&mut self, sid: ServerId) {
         if self.is_paxos(sid) {
             return self.complete_paxos_io(sid);
         }
         let Some(node) = self.nodes.get_mut(&sid) else { return };
-        // What the disk does next takes its own time.
+        // Clear the entry so that the next operation gets its own latency.
         self.agenda.replace(&mut node.io_done, None);
         let Some(running) = node.running.server_mut() else { return };
         match running.io.busy() {
@@ -206,7 +206,7 @@ impl World {
         }
     }
 
-    /// Log reads return again; each server receives the held results when it next settles.
+    /// Ends all log read stalls. Each server receives its held results at the end of the step.
     pub(super) fn release_reads(&mut self) {
         let holding = self.nodes().filter(|(_, node)| node.holds_reads).map(|(sid, _)| sid);
         for sid in holding.collect::<Vec<_>>() {
@@ -217,7 +217,7 @@ impl World {
         }
     }
 
-    /// A background snapshot is durable.
+    /// Completes a server's background snapshot.
     pub(super) fn complete_snapshot(&mut self, sid: ServerId) {
         let Some(node) = self.nodes.get_mut(&sid) else { return };
         self.agenda.replace(&mut node.snapshot_done, None);
@@ -235,7 +235,7 @@ impl World {
         }
     }
 
-    /// Whether a server ends when such a write failed.
+    /// Returns true if a failure of this kind of batch is reported to the server, which then halts.
     fn stops_on_failed(&self, batch: Batch) -> bool {
         match batch {
             Batch::Epochs => !self.bugs.has(Bug::M15),
@@ -245,14 +245,14 @@ impl World {
         }
     }
 
-    /// From now on only so many bytes more fit on a disk, or any number.
+    /// Sets the free space on a server's disk. `None` means unlimited.
     pub(super) fn limit_disk(&mut self, sid: ServerId, room: Option<u64>) {
         let Some(node) = self.nodes.get_mut(&sid) else { return };
         node.disk.limit(room);
         self.look(Host::Server(sid));
     }
 
-    /// A byte on a disk changes.
+    /// Corrupts one byte on a server's disk.
     pub(super) fn flip_byte(&mut self, sid: ServerId, of: Stored, at: u32) {
         let Some(node) = self.nodes.get_mut(&sid) else { return };
         let Some((file, at)) = io::find(&node.disk, of, at) else { return };
@@ -262,7 +262,7 @@ impl World {
         }
     }
 
-    /// A server is told another number, if there is a server of that number.
+    /// Changes a server's `myid`, provided that the new id belongs to a configured server.
     pub(super) fn set_myid(&mut self, sid: ServerId, says: ServerId) {
         if self.given.standalone || !self.given.servers.contains_key(&says) {
             return;
@@ -272,8 +272,8 @@ impl World {
         }
     }
 
-    /// A server's configuration names others from its next start on. Where the ensemble may change
-    /// while it runs, the dynamic file on its disk says whom, so this changes nothing.
+    /// Replaces the server list that a server reads at its next start. With reconfiguration
+    /// enabled, the dynamic configuration file takes precedence.
     pub(super) fn set_zoo_cfg(&mut self, sid: ServerId, names: Named) {
         let servers = self.given.servers.iter().filter(|(sid, _)| names.has(**sid));
         let lines = servers.map(|(sid, server)| (*sid, given::entry_of(*sid, server.role)));
@@ -283,13 +283,13 @@ impl World {
         }
     }
 
-    /// What is durable is copied.
+    /// Backs up the durable state of a server's disk.
     pub(super) fn copy_disk(&mut self, sid: ServerId) {
         let Some(node) = self.nodes.get_mut(&sid) else { return };
         node.copy = Some(node.disk.copy());
     }
 
-    /// What was copied comes back.
+    /// Restores a stopped server's disk from its backup.
     pub(super) fn restore_disk(&mut self, sid: ServerId) {
         let Some(node) = self.nodes.get_mut(&sid).filter(|node| !node.is_up()) else { return };
         let Some(copy) = node.copy.clone() else { return };
@@ -303,8 +303,8 @@ impl World {
         self.input(sid, Input::PersistFailed { ticket, error: why });
     }
 
-    /// After inputs: lets the disk begin what waits, ends a process that wants to end, and puts
-    /// timers on the agenda.
+    /// Finishes a server's step: halts the process if requested, starts queued disk IO, and
+    /// reschedules its timers.
     pub(super) fn settle_server(&mut self, sid: ServerId) {
         if self.net.is_asleep(Host::Server(sid)) {
             return self.schedule(sid);
@@ -347,7 +347,7 @@ impl World {
             node.timer_since = self.now;
         }
         self.agenda.replace(&mut node.timer, timer);
-        // An operation keeps the time that was fixed when it began.
+        // An operation keeps the completion time that was chosen when it started.
         let writes = match paxos {
             Some(paxos) => paxos.io.busy().is_some(),
             None => running.and_then(|running| running.io.busy()).is_some(),
@@ -372,7 +372,7 @@ impl World {
     }
 }
 
-/// Beginning and end of a process.
+/// Process startup and termination.
 impl World {
     pub(super) fn start(&mut self, sid: ServerId) {
         let host = Host::Server(sid);
@@ -427,25 +427,25 @@ impl World {
         self.input(sid, Input::Start);
     }
 
-    /// The machine goes silent on the network, whether its process runs or not.
+    /// Disconnects a machine from the network silently, whether or not its process is running.
     pub(super) fn power_off(&mut self, sid: ServerId) {
         if self.nodes.contains_key(&sid) {
             self.net.power_off(self.now, Host::Server(sid));
         }
     }
 
-    /// The power fails during a sync.
+    /// Simulates a power failure during a sync.
     pub(super) fn lose_sectors(&mut self, sid: ServerId, mask: u32, syncs: u32) {
         self.power_off(sid);
         let Some(node) = self.nodes.get_mut(&sid).filter(|node| node.is_up()) else { return };
         let lost = node.disk.lose_sectors(mask, syncs);
-        // Nothing unsynced is left, so no prefix of it is kept.
+        // No unsynced changes remain, so there is no prefix to keep.
         let keep = Keep::NOTHING;
         self.go_down(sid, keep);
         self.record(Some(Host::Server(sid)), What::Crashed { keep, lost });
     }
 
-    /// The process ends at once.
+    /// Crashes a server process.
     pub(super) fn crash(&mut self, sid: ServerId, keep: Keep) {
         if let Some(lost) = self.go_down(sid, keep) {
             self.record(Some(Host::Server(sid)), What::Crashed { keep, lost });
@@ -459,14 +459,15 @@ impl World {
         self.look(Host::Server(sid));
     }
 
-    /// The process ends by its own will; the operating system goes on and writes what it holds.
+    /// Halts a process at its own request. The operating system still writes all buffered data.
     pub(super) fn stop(&mut self, sid: ServerId, why: String) {
         if self.go_down(sid, Keep::ALL).is_some() {
             self.record(Some(Host::Server(sid)), What::Stopped { why });
         }
     }
 
-    /// How many changes of the disk were lost; `None` if it was down already.
+    /// Terminates a process. Returns the number of lost disk changes, or `None` if it was not
+    /// running.
     fn go_down(&mut self, sid: ServerId, keep: Keep) -> Option<u32> {
         let node = self.nodes.get_mut(&sid)?;
         node.is_up().then_some(())?;
@@ -480,7 +481,7 @@ impl World {
     }
 }
 
-/// Whether a server's state is another one behind this event, or now seen by clients.
+/// Returns true if the event changes a server's data or makes it visible to clients.
 fn changes_state(event: &Event) -> bool {
     matches!(
         event,
@@ -490,24 +491,24 @@ fn changes_state(event: &Event) -> bool {
     )
 }
 
-/// The seed of a process: no two servers and no two starts have the same.
+/// Derives a process's seed, which differs for each server and each start.
 pub(super) fn seed_of(seed: u64, sid: ServerId, starts: u32) -> u64 {
     let place = (sid.0 as u64) << 32 | u64::from(starts);
     seed.wrapping_add(place.wrapping_mul(0x9e37_79b9_7f4a_7c15))
 }
 
-/// What the opener of a connection sees at the other end.
+/// Returns the peer address that the opener of a connection sees.
 fn callee_name(host: Host, port: PortKind) -> String {
     match host {
         Host::Server(sid) => {
             let addr = given::address(sid, port);
             format!("{}:{}", addr.host, addr.port)
         }
-        Host::Client(_) => unreachable!("nobody connects to a client"),
+        Host::Client(_) => unreachable!("clients do not accept connections"),
     }
 }
 
-/// What the acceptor of a connection sees at the other end: an address and a passing port.
+/// Returns the peer address that the acceptor of a connection sees, with an ephemeral port.
 fn caller_name(host: Host, lane: LaneId) -> String {
     let port = 32_768 + lane.link.0 % 28_000;
     match host {

@@ -1,4 +1,4 @@
-//! K12: what lists say, and what servers did.
+//! Tests for the ACL invariant K12.
 
 use bytes::Bytes;
 use zablab_core::client::{CallError, CallId, parse_acl};
@@ -19,7 +19,7 @@ fn call(id: u64, zxid: u64, request: Request, result: Result<Response, CallError
 }
 
 fn create(id: u64, zxid: u64, acl: &str) -> Call {
-    let acl = parse_acl(acl).expect("a list");
+    let acl = parse_acl(acl).expect("valid ACL");
     let request = CreateRequest { path: "/a".into(), data: None, acl, flags: 0 };
     call(id, zxid, Request::Create(request), Ok(Response::Create { path: "/a".into() }))
 }
@@ -46,19 +46,19 @@ fn found(first: &[Call], second: &[Call]) -> Vec<String> {
 }
 
 #[test]
-fn lists_decide() {
+fn k12_results_must_match_acl() {
     let mine = [auth(0), create(1, 5, "auth::cdrwa"), get(2, 5, true)];
     assert_eq!(found(&mine, &[get(3, 5, false)]), Vec::<String>::new());
     assert_eq!(found(&mine, &[auth(3), get(4, 5, true)]), Vec::<String>::new());
-    assert_eq!(found(&mine, &[get(3, 5, true)]).len(), 1, "done for a stranger");
-    assert_eq!(found(&mine, &[auth(3), get(4, 5, false)]).len(), 1, "refused to bob");
-    // Before the znode was made nothing is known of it.
+    assert_eq!(found(&mine, &[get(3, 5, true)]).len(), 1, "accepted an unauthenticated client");
+    assert_eq!(found(&mine, &[auth(3), get(4, 5, false)]).len(), 1, "rejected the owner");
+    // The ACL is unknown before the znode is created.
     assert_eq!(found(&mine, &[get(3, 4, true)]), Vec::<String>::new());
 }
 
 #[test]
-fn the_last_list_counts() {
-    let acl = parse_acl("ip:10.1.0.1:r").expect("a list");
+fn k12_latest_acl_applies() {
+    let acl = parse_acl("ip:10.1.0.1:r").expect("valid ACL");
     let change = Request::SetAcl(SetAclRequest { path: "/a".into(), acl, version: -1 });
     let change = call(2, 7, change, Ok(Response::Stat(Stat::default())));
     let mine = [create(1, 5, "world:anyone:cdrwa"), change];

@@ -1,4 +1,4 @@
-//! Runs that break the Z rules.
+//! Tests for the Z invariants.
 
 use bytes::Bytes;
 use expect_test::expect;
@@ -19,12 +19,12 @@ fn z1_two_leaders_of_one_epoch() {
     run.adopt(2, 1);
     run.establish(2, 1);
     run.breaks(expect![[r#"
-        Z1 broken at step 19: server 2 was established as leader of epoch 1 after server
-            3 was in the same epoch
+        Z1 violated at step 19: server 2 was established as leader of epoch 1, which
+            already had leader 3
     "#]]);
 }
 
-/// M13: the first leader's own promise was lost in its crash, so it uses the epoch again.
+/// M13: the leader loses its own promise in a crash, and so reuses the epoch.
 #[test]
 fn z2_one_epoch_promised_to_two_leaders() {
     let mut run = Run::new();
@@ -41,14 +41,14 @@ fn z2_one_epoch_promised_to_two_leaders() {
         run.start(3, Zxid::ZERO, 0, 0);
     }
     run.breaks(expect![[r#"
-        Z2 broken at step 23: leader 3 collected promises of a quorum for epoch 1 after
-            leader 3 did in another term
+        Z2 violated at step 23: leader 3 collected a quorum of promises for epoch 1, but
+            leader 3 already had one in another term
     "#]]);
 }
 
-/// The same epoch may be announced twice, if the first time nobody promised.
+/// An epoch may be announced twice if no server promised it the first time.
 #[test]
-fn z2_an_epoch_without_promises_may_be_used_again() {
+fn z2_allows_reusing_epoch_without_promises() {
     let mut run = Run::new();
     run.lead(3, 1);
     run.sent(3, 2, PacketKind::LeaderInfo, z(1, 0));
@@ -58,7 +58,7 @@ fn z2_an_epoch_without_promises_may_be_used_again() {
 }
 
 #[test]
-fn z3_a_transaction_is_skipped() {
+fn z3_detects_skipped_transaction() {
     let mut run = Run::new();
     run.elect(3, 2, 1, Zxid::ZERO);
     for zxid in [z(1, 1), z(1, 2)] {
@@ -70,15 +70,15 @@ fn z3_a_transaction_is_skipped() {
     }
     run.apply(2, z(1, 2));
     run.breaks(expect![[r#"
-        Z3 broken at step 39: server 2 applied (1,2) to a tree that ends with (0,0), but
-            it comes after (1,1)
+        Z3 violated at step 39: server 2 applied (1,2) after (0,0), but its predecessor
+            is (1,1)
     "#]]);
 }
 
-/// Two halves of an ensemble commit different transactions after the same one. The rules that
-/// guard against it break as well: no quorum acknowledged the second.
+/// Two halves of an ensemble commit different successors of one transaction. L5 and Z11 fail too,
+/// because no quorum acknowledged the second one.
 #[test]
-fn z3_the_order_forks() {
+fn z3_detects_diverging_commits() {
     let mut run = after_one_write();
     run.lead(1, 2);
     run.adopt(1, 2);
@@ -88,12 +88,12 @@ fn z3_the_order_forks() {
     run.commit(1, z(2, 1));
     run.apply(1, z(2, 1));
     run.breaks(expect![[r#"
-        Z11 broken at step 46: leader 1 of epoch 2 was established with a history that
-            has the committed order only up to (0,0), after (1,1) was committed
-        L5 broken at step 48: leader 1 committed (2,1) before a quorum of 3 voters
+        Z11 violated at step 46: leader 1 of epoch 2 has the committed transactions only
+            up to (0,0), but (1,1) was already committed
+        L5 violated at step 48: leader 1 committed (2,1) before a quorum of 3 voters
             acknowledged it (only [1] did)
-        Z3 broken at step 48: leader 1 committed (2,1) in a history that leaves the
-            committed order after (0,0), when (1,1) was already committed
+        Z3 violated at step 48: leader 1 committed (2,1) in a history that diverges
+            after (0,0), but (1,1) was already committed
     "#]]);
 }
 
@@ -104,8 +104,8 @@ fn z4_delivered_before_it_is_committed() {
     run.append(2, z(1, 2));
     run.apply(2, z(1, 2));
     run.breaks(expect![[r#"
-        Z4 broken at step 41: server 2 delivered (1,2) before any leader committed it
-            (the committed order ends with (1,1))
+        Z4 violated at step 41: server 2 delivered (1,2) before any leader committed it
+            (last committed: (1,1))
     "#]]);
 }
 
@@ -114,7 +114,7 @@ fn z4_delivered_twice() {
     let mut run = after_one_write();
     run.apply(2, z(1, 1));
     run.breaks(expect![[r#"
-        Z4 broken at step 37: server 2 applied (1,1) again
+        Z4 violated at step 37: server 2 applied (1,1) again
     "#]]);
 }
 
@@ -123,23 +123,23 @@ fn z4_never_proposed() {
     let mut run = after_one_write();
     run.apply(2, z(1, 2));
     run.breaks(expect![[r#"
-        Z4 broken at step 37: server 2 applied (1,2), which no server ever logged
+        Z4 violated at step 37: server 2 applied (1,2), which no server ever logged
     "#]]);
 }
 
 #[test]
-fn z10_a_committed_transaction_is_cut() {
+fn z10_detects_truncated_committed_transaction() {
     let mut run = after_one_write();
     run.cut(2, Zxid::ZERO);
     run.breaks(expect![[r#"
-        Z10 broken at step 38: (1,1) was committed, but of 3 voters only [3] have it on
-            disk
+        Z10 violated at step 38: (1,1) was committed, but is durable only on servers [3]
+            of 3 voters
     "#]]);
 }
 
-/// What somebody wiped is not the protocol's fault.
+/// Data lost by wiping a disk is not a protocol violation.
 #[test]
-fn z10_a_wiped_disk_does_not_count() {
+fn z10_ignores_wiped_disk() {
     let mut run = after_one_write();
     run.crash(2);
     run.checker.on_wiped(ServerId(2));
@@ -148,19 +148,19 @@ fn z10_a_wiped_disk_does_not_count() {
 }
 
 #[test]
-fn z11_a_leader_without_a_committed_transaction() {
+fn z11_detects_leader_missing_committed_transaction() {
     let mut run = after_one_write();
     run.lead(1, 2);
     run.adopt(1, 2);
     run.establish(1, 2);
     run.breaks(expect![[r#"
-        Z11 broken at step 44: leader 1 of epoch 2 was established with a history that
-            has the committed order only up to (0,0), after (1,1) was committed
+        Z11 violated at step 44: leader 1 of epoch 2 has the committed transactions only
+            up to (0,0), but (1,1) was already committed
     "#]]);
 }
 
 #[test]
-fn z13_logs_share_a_transaction_but_not_what_precedes_it() {
+fn z13_detects_different_predecessors() {
     let mut run = Run::new();
     run.accept(1, 2);
     run.accept(2, 2);
@@ -168,35 +168,36 @@ fn z13_logs_share_a_transaction_but_not_what_precedes_it() {
     run.append(1, z(2, 1));
     run.append(2, z(2, 1));
     run.breaks(expect![[r#"
-        Z13 broken at step 12: server 2 logged (2,1) after (0,0), but in another log it
-            comes after (1,1)
+        Z13 violated at step 12: server 2 logged (2,1) after (0,0), but in another log
+            it follows (1,1)
     "#]]);
 }
 
 #[test]
-fn z14_one_zxid_names_two_transactions() {
+fn z14_detects_zxid_with_different_content() {
     let mut run = Run::new();
     run.accept(1, 1);
     run.accept(2, 1);
     run.append(1, z(1, 1));
     run.persist(2, Write::Append { zxid: z(1, 1), record: Bytes::from_static(b"another") });
     run.breaks(expect![[r#"
-        Z14 broken at step 10: server 2 logged (1,1) with other bytes than first seen
+        Z14 violated at step 10: server 2 logged (1,1) with different content than an
+            earlier log
     "#]]);
 }
 
 #[test]
-fn z15_a_log_with_a_gap() {
+fn z15_detects_log_gap() {
     let mut run = after_one_write();
     run.append(3, z(1, 3));
     run.breaks(expect![[r#"
-        Z15 broken at step 37: server 3 logged (1,3) directly after (1,1)
+        Z15 violated at step 37: server 3 has a gap in its log: (1,3) follows (1,1)
     "#]]);
 }
 
-/// M02's cousin: UPTODATE opens the doors while the synchronized history is not applied.
+/// Similar to M02: the follower serves after UPTODATE without applying the synchronized history.
 #[test]
-fn z16_an_answer_from_a_tree_without_the_adopted_history() {
+fn z16_detects_reply_before_history_is_applied() {
     let mut run = Run::new();
     run.elect(3, 1, 1, Zxid::ZERO);
     run.write(3, 1, z(1, 1));
@@ -210,28 +211,27 @@ fn z16_an_answer_from_a_tree_without_the_adopted_history() {
     let (session, xid) = (SessionId(5), Xid(1));
     run.event(2, Event::Replied { session, xid, op: 4, zxid: z(2, 0), error: 0 });
     run.breaks(expect![[r#"
-        Z16 broken at step 60: server 2 answered a client from a tree that ends with
-            (0,0) before it applied the history up to (1,1) with which epoch 2 of leader
-            3 began
+        Z16 violated at step 60: server 2 replied to a client at (0,0), before applying
+            the initial history (up to (1,1)) of epoch 2 from leader 3
     "#]]);
 }
 
 #[test]
-fn z17_recovery_misses_what_was_durable() {
+fn z17_detects_lost_durable_write() {
     let mut run = Run::new();
     run.accept(1, 1);
     run.append(1, z(1, 1));
     run.crash(1);
     run.start(1, Zxid::ZERO, 1, 0);
     run.breaks(expect![[r#"
-        Z17 broken at step 9: recovery of server 1 found a history up to (0,0),
-            acceptedEpoch 1 and currentEpoch 0, which no prefix of its writes gives
+        Z17 violated at step 9: server 1 recovered a history up to (0,0) with
+            acceptedEpoch 1 and currentEpoch 0, which matches no prefix of its writes
     "#]]);
 }
 
-/// Writes survive a crash in their order: the second one without the first is impossible.
+/// Writes survive a crash in order, so the second cannot survive without the first.
 #[test]
-fn z17_a_later_write_survives_without_the_earlier() {
+fn z17_detects_writes_surviving_out_of_order() {
     let mut run = Run::new();
     run.accept(1, 1);
     run.issue(1, record(z(1, 1)));
@@ -239,15 +239,15 @@ fn z17_a_later_write_survives_without_the_earlier() {
     run.crash(1);
     run.start(1, Zxid::ZERO, 1, 1);
     run.breaks(expect![[r#"
-        Z17 broken at step 9: recovery of server 1 found a history up to (0,0),
-            acceptedEpoch 1 and currentEpoch 1, which no prefix of its writes gives
+        Z17 violated at step 9: server 1 recovered a history up to (0,0) with
+            acceptedEpoch 1 and currentEpoch 1, which matches no prefix of its writes
     "#]]);
 }
 
-/// The acknowledgement that makes a leader's quorum was held up: whoever sent it has long gone on,
-/// with another leader, and committed a write in a later epoch.
+/// The ACK that completes a leader's quorum is delayed. Meanwhile its sender has committed a write
+/// in a later epoch under another leader.
 #[test]
-fn z11_leaves_a_leader_in_peace_that_is_late() {
+fn z11_allows_late_established_leader() {
     let mut run = Run::new();
     run.lead(3, 1);
     run.promise(2, 3, 1, Zxid::ZERO);

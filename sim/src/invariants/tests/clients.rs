@@ -1,4 +1,4 @@
-//! Runs that break the K rules.
+//! Tests for the K invariants.
 
 use expect_test::expect;
 use zablab_core::client::CallId;
@@ -11,18 +11,18 @@ use super::{CREATE, Run, after_one_write, recovered, z};
 use crate::names::ClientId;
 
 #[test]
-fn k6_ok_for_what_nobody_committed() {
+fn k6_detects_acknowledged_uncommitted_write() {
     let mut run = after_one_write();
     run.told(z(1, 2));
     run.breaks(expect![[r#"
-        K6 broken at step 37: the write (1,2) of call 7 was answered OK, but no leader
-            committed it (the committed order ends with (1,1))
+        K6 violated at step 37: write (1,2) of call 7 was acknowledged, but no leader
+            committed it (last committed: (1,1))
     "#]]);
 }
 
-/// M32 without its local signs: all crash, and the answered write is on no disk.
+/// The effect of M32, without the local violations: an acknowledged write is lost.
 #[test]
-fn k6_an_answered_write_is_lost() {
+fn k6_detects_lost_acknowledged_write() {
     let mut run = after_one_write();
     run.told(z(1, 1));
     run.cut(2, Zxid::ZERO);
@@ -30,16 +30,16 @@ fn k6_an_answered_write_is_lost() {
     run.adopt(2, 2);
     run.establish(2, 2);
     run.breaks(expect![[r#"
-        Z10 broken at step 39: (1,1) was committed, but of 3 voters only [3] have it on
-            disk
-        Z11 broken at step 47: leader 2 of epoch 2 was established with a history that
-            has the committed order only up to (0,0), after (1,1) was committed
-        K6 broken at step 47: the write (1,1) of call 7 was answered OK, but leader 2 of
-            epoch 2 begins without it (its history ends with (0,0))
+        Z10 violated at step 39: (1,1) was committed, but is durable only on servers [3]
+            of 3 voters
+        Z11 violated at step 47: leader 2 of epoch 2 has the committed transactions only
+            up to (0,0), but (1,1) was already committed
+        K6 violated at step 47: write (1,1) of call 7 was acknowledged, but leader 2 of
+            epoch 2 does not have it (its history ends with (0,0))
     "#]]);
 }
 
-/// Two committed writes, (1,1) and (1,2), for clients to be told of.
+/// Returns a run with two committed writes, (1,1) and (1,2).
 fn after_two_writes() -> Run {
     let mut run = after_one_write();
     run.write(3, 2, z(1, 2));
@@ -47,20 +47,20 @@ fn after_two_writes() -> Run {
 }
 
 #[test]
-fn k1_a_later_write_comes_before_an_answered_one() {
+fn k1_detects_non_linearizable_writes() {
     let mut run = after_two_writes();
     run.called(1, 7);
     run.answered(7, z(1, 2));
     run.called(2, 8);
     run.answered(8, z(1, 1));
     run.breaks(expect![[r#"
-        K1 broken at step 50: call 8 began after call 7 was answered OK with (1,2), but
-            its own write is (1,1)
+        K1 violated at step 50: call 8 began after call 7 succeeded at (1,2), but was
+            committed as (1,1)
     "#]]);
 }
 
 #[test]
-fn k1_writes_at_the_same_time_may_have_any_order() {
+fn k1_allows_any_order_of_concurrent_writes() {
     let mut run = after_two_writes();
     run.called(1, 7);
     run.called(2, 8);
@@ -70,35 +70,36 @@ fn k1_writes_at_the_same_time_may_have_any_order() {
 }
 
 #[test]
-fn k2_answers_overtake_each_other() {
+fn k2_detects_reordered_replies() {
     let mut run = after_two_writes();
     run.called(1, 7);
     run.called(1, 8);
     run.answered(8, z(1, 2));
     run.answered(7, z(1, 2));
     run.breaks(expect![[r#"
-        K2 broken at step 50: client 1 got the answer to its call 7 after that to 8
+        K2 violated at step 50: client 1 received the reply to call 7 after the reply to
+            call 8
     "#]]);
 }
 
 #[test]
-fn k2_writes_of_a_session_change_their_order() {
+fn k2_detects_reordered_writes() {
     let mut run = after_two_writes();
     run.called(1, 7);
     run.called(1, 8);
     run.answered(7, z(1, 2));
     run.answered(8, z(1, 1));
     run.breaks(expect![[r#"
-        K4 broken at step 50: client 1 saw (1,2) with call 7, but only (1,1) with call 8
-            of the same session
-        K2 broken at step 50: client 1 asked for call 7 before call 8, but their writes
-            are (1,2) and (1,1)
+        K4 violated at step 50: client 1 saw (1,2) in call 7, and then the older (1,1)
+            in call 8 of the same session
+        K2 violated at step 50: client 1 sent call 7 before call 8, but they were
+            committed as (1,2) and (1,1)
     "#]]);
 }
 
-/// A reconnect to a server that is behind: the second read sees less than the first.
+/// The client reconnects to a lagging server, so its second read sees an older state.
 #[test]
-fn k4_a_session_sees_less_than_before() {
+fn k4_detects_decreasing_zxid() {
     let mut run = after_two_writes();
     let (client, read) = (ClientId(1), Request::Sync { path: "/a".into() });
     run.checker.on_client_connected(client, SessionId(5));
@@ -108,13 +109,13 @@ fn k4_a_session_sees_less_than_before() {
     run.checker.on_client_call(client, CallId(8), &read);
     run.answered(8, z(1, 1));
     run.breaks(expect![[r#"
-        K4 broken at step 50: client 1 saw (1,2) with call 7, but only (1,1) with call 8
-            of the same session
+        K4 violated at step 50: client 1 saw (1,2) in call 7, and then the older (1,1)
+            in call 8 of the same session
     "#]]);
 }
 
 #[test]
-fn k4_a_new_session_may_begin_with_less() {
+fn k4_allows_lower_zxid_in_new_session() {
     let mut run = after_two_writes();
     let (client, read) = (ClientId(1), Request::Sync { path: "/a".into() });
     for (session, call, zxid) in [(5, 7, z(1, 2)), (6, 8, z(1, 1))] {
@@ -126,39 +127,39 @@ fn k4_a_new_session_may_begin_with_less() {
 }
 
 #[test]
-fn k8_an_ephemeral_outlives_its_session() {
+fn k8_detects_orphaned_ephemeral() {
     let mut run = Run::new();
     let mut state = Database::genesis();
     let znode = Znode::new(None, AclKey(-1), z(1, 1), WallMs(0), 5);
-    state.tree.insert_loaded("/e".into(), znode).expect("its parent is there");
+    state.tree.insert_loaded("/e".into(), znode).expect("the parent exists");
     let mut disk = recovered(z(1, 1), 1, 1);
     disk.database = Database { last_zxid: z(1, 1), ..state };
     run.crash(1);
     run.next().on_start(ServerId(1), &disk);
     run.breaks(expect![[r#"
-        K8 broken at step 5: server 1 recovers /e of session 0x5, but no such session
-            lives after (1,1)
-        Z17 broken at step 5: recovery of server 1 found a history up to (1,1),
-            acceptedEpoch 1 and currentEpoch 1, which no prefix of its writes gives
+        K8 violated at step 5: server 1 recovered ephemeral znode /e, but its session
+            0x5 does not exist at (1,1)
+        Z17 violated at step 5: server 1 recovered a history up to (1,1) with
+            acceptedEpoch 1 and currentEpoch 1, which matches no prefix of its writes
     "#]]);
 }
 
 #[test]
-fn k5_a_sync_is_answered_from_the_past() {
+fn k5_detects_stale_sync() {
     let mut run = after_two_writes();
     run.called(1, 7);
     run.answered(7, z(1, 2));
     run.checker.on_client_call(ClientId(2), CallId(8), &Request::Sync { path: "/".into() });
     run.returned(2, 8, z(1, 1), Response::Sync { path: "/".into() });
     run.breaks(expect![[r#"
-        K5 broken at step 50: the sync of call 8 was answered with (1,1), but it began
-            after call 7 was answered OK with (1,2)
+        K5 violated at step 50: sync call 8 returned at (1,1), but began after call 7
+            succeeded at (1,2)
     "#]]);
 }
 
-/// Only a leader that proves that it leads must know of a later epoch (ZOOKEEPER-1675).
+/// A deposed leader may miss a later epoch unless `sync_quorum` is set (ZOOKEEPER-1675).
 #[test]
-fn k5_a_replaced_leader_may_answer_unless_it_proves_that_it_leads() {
+fn k5_allows_deposed_leader_only_without_sync_quorum() {
     for sync_quorum in [false, true] {
         let mut run = after_one_write();
         run.elect(2, 3, 2, z(1, 1));
@@ -171,15 +172,15 @@ fn k5_a_replaced_leader_may_answer_unless_it_proves_that_it_leads() {
         match sync_quorum {
             false => run.breaks(expect![[""]]),
             true => run.breaks(expect![[r#"
-                K5 broken at step 71: the sync of call 8 was answered with (1,1), but it began
-                    after call 7 was answered OK with (2,1)
+                K5 violated at step 71: sync call 8 returned at (1,1), but began after call 7
+                    succeeded at (2,1)
             "#]]),
         }
     }
 }
 
 #[test]
-fn k7_a_request_is_done_twice() {
+fn k7_detects_duplicate_commit() {
     let mut run = after_one_write();
     for counter in [2, 3] {
         let (session, cxid, zxid) = (SessionId(5), Xid(4), z(1, counter));
@@ -187,22 +188,22 @@ fn k7_a_request_is_done_twice() {
         run.write(3, 2, zxid);
     }
     run.breaks(expect![[r#"
-        K7 broken at step 58: leader 3 committed request 4 of session 0x5 as (1,3), but
-            (1,2) is its request 4
+        K7 violated at step 58: leader 3 committed xid 4 of session 0x5 as (1,3), but
+            xid 4 was committed as (1,2)
     "#]]);
 }
 
 #[test]
-fn k9_a_follower_gives_a_session_up() {
+fn k9_detects_expiry_by_follower() {
     let mut run = after_one_write();
     run.event(2, Event::SessionExpired { session: SessionId(5) });
     run.breaks(expect![[r#"
-        K9 broken at step 37: server 2 gave session 0x5 up, but it does not lead
+        K9 violated at step 37: server 2 expired session 0x5, but is not the leader
     "#]]);
 }
 
 #[test]
-fn k9_a_leader_gives_a_session_up_that_it_has_just_heard_of() {
+fn k9_detects_early_expiry() {
     let mut run = after_one_write();
     let session = SessionId(5);
     run.event(
@@ -214,13 +215,13 @@ fn k9_a_leader_gives_a_session_up_that_it_has_just_heard_of() {
     run.next().on_time(Mono(25_000_000), Mono(0));
     run.event(3, Event::SessionExpired { session });
     run.breaks(expect![[r#"
-        K9 broken at step 41: leader 3 gave session 0x5 up before its timeout of 10000
-            ms had passed since it was heard of
+        K9 violated at step 41: leader 3 expired session 0x5 less than its timeout of
+            10000 ms after its last request
     "#]]);
 }
 
 #[test]
-fn k9_a_session_is_answered_after_its_end() {
+fn k9_detects_reply_in_closed_session() {
     let mut run = after_one_write();
     let (session, op, zxid) = (SessionId(5), OpCode::CloseSession.to_wire(), z(1, 2));
     run.append(3, zxid);
@@ -232,12 +233,12 @@ fn k9_a_session_is_answered_after_its_end() {
     run.event(3, Event::Replied { session, xid: Xid(1), op, zxid, error: 0 });
     run.event(3, Event::Replied { session, xid: Xid(2), op: CREATE, zxid, error: 0 });
     run.breaks(expect![[r#"
-        K9 broken at step 46: server 3 answered a request of session 0x5 with (1,2)
-            though (1,2) had ended it
+        K9 violated at step 46: server 3 answered a request of session 0x5 at (1,2), but
+            the session was closed at (1,2)
     "#]]);
 }
 
-/// A client asks for a sequential name; the client has the number of the call.
+/// Starts a sequential create. The client id equals the call id.
 fn ask_name(run: &mut Run, call: u32) {
     let flags = CreateMode::PersistentSequential.to_wire();
     let create = CreateRequest { path: "/n-".into(), data: None, acl: Vec::new(), flags };
@@ -249,7 +250,7 @@ fn get_name(run: &mut Run, call: u32, zxid: Zxid, path: &str) {
 }
 
 #[test]
-fn k11_a_number_is_given_again() {
+fn k11_detects_reused_sequence_number() {
     let mut run = after_two_writes();
     ask_name(&mut run, 7);
     ask_name(&mut run, 8);
@@ -259,7 +260,7 @@ fn k11_a_number_is_given_again() {
     ask_name(&mut run, 9);
     get_name(&mut run, 9, z(1, 3), "/m-0000000001");
     run.breaks(expect![[r#"
-        K11 broken at step 63: call 9 got the number 1 under / with (1,3), and call 8
-            the number 1: they do not rise with the transactions
+        K11 violated at step 63: sequence numbers under / do not increase in zxid order:
+            call 9 got 1 at (1,3), and call 8 got 1
     "#]]);
 }

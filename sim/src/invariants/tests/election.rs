@@ -1,8 +1,8 @@
-//! E2: votes that get worse within a round.
+//! Tests for invariant E2, which forbids changing to a worse vote within a round.
 
 use super::*;
 
-/// The invariants that break when server 1 changes its vote. A vote is (leader, epoch, zxid).
+/// Returns the invariants violated when server 1 changes its vote. A vote is (leader, epoch, zxid).
 fn broken_by_change(from: (i64, u32, Zxid), to: (i64, u32, Zxid)) -> Vec<Invariant> {
     let mut run = Run::new();
     let round = ElectionEpoch(1);
@@ -16,7 +16,7 @@ fn broken_by_change(from: (i64, u32, Zxid), to: (i64, u32, Zxid)) -> Vec<Invaria
 }
 
 #[test]
-fn e2_a_vote_changes_only_to_a_better_one() {
+fn e2_detects_change_to_worse_vote() {
     for (worse, better) in [
         ((3, 1, z(1, 9)), (2, 2, z(1, 5))),
         ((3, 1, z(1, 5)), (2, 1, z(1, 9))),

@@ -1,4 +1,4 @@
-//! Runs that break the L rules.
+//! Tests for the L invariants.
 
 use expect_test::expect;
 use zablab_core::storage::Write;
@@ -16,8 +16,8 @@ fn l1_leaderinfo_before_acceptedepoch() {
     run.issue(3, Write::SetAcceptedEpoch(Epoch(1)));
     run.sent(3, 2, PacketKind::LeaderInfo, z(1, 0));
     run.breaks(expect![[r#"
-        L1 broken at step 7: server 3 sent LEADERINFO for epoch 1 before its
-            acceptedEpoch was durable (its disk says 0)
+        L1 violated at step 7: server 3 sent LEADERINFO for epoch 1 before its
+            acceptedEpoch was durable (on disk: 0)
     "#]]);
 }
 
@@ -29,12 +29,12 @@ fn l1_ackepoch_before_acceptedepoch() {
     run.issue(2, Write::SetAcceptedEpoch(Epoch(1)));
     run.sent(2, 3, PacketKind::AckEpoch, Zxid::ZERO);
     run.breaks(expect![[r#"
-        L1 broken at step 11: server 2 sent ACKEPOCH for epoch 1 before its
-            acceptedEpoch was durable (its disk says 0)
+        L1 violated at step 11: server 2 sent ACKEPOCH for epoch 1 before its
+            acceptedEpoch was durable (on disk: 0)
     "#]]);
 }
 
-/// M14: the history is there, the epoch is not.
+/// M14: the history is durable, but currentEpoch is not.
 #[test]
 fn l2_ack_newleader_before_currentepoch() {
     let mut run = Run::new();
@@ -43,12 +43,12 @@ fn l2_ack_newleader_before_currentepoch() {
     run.issue(2, Write::SetCurrentEpoch(Epoch(1), Vec::new()));
     run.sent(2, 3, PacketKind::Ack, z(1, 0));
     run.breaks(expect![[r#"
-        L2 broken at step 18: server 2 acknowledged NEWLEADER of epoch 1 to 3 before its
-            currentEpoch was durable (its disk says 0)
+        L2 violated at step 18: server 2 acknowledged NEWLEADER of epoch 1 to 3 before
+            its currentEpoch was durable (on disk: 0)
     "#]]);
 }
 
-/// M01 and M02 together: the follower's epoch and ACK are both ahead of its log.
+/// M01 and M02 together: the follower writes its epoch and sends its ACK before syncing its log.
 #[test]
 fn l2_l3_epoch_and_ack_before_the_history() {
     let mut run = Run::new();
@@ -60,16 +60,16 @@ fn l2_l3_epoch_and_ack_before_the_history() {
     run.issue(2, record(z(1, 1)));
     run.sent(2, 3, PacketKind::Ack, z(2, 0));
     run.breaks(expect![[r#"
-        L3 broken at step 22: server 2 wrote currentEpoch 2 before the epoch's history
-            up to (1,1) was durable (its disk ends with (0,0))
-        L2 broken at step 24: server 2 acknowledged NEWLEADER of epoch 2 to 3 before the
-            epoch's history up to (1,1) was durable (its disk ends with (0,0))
+        L3 violated at step 22: server 2 wrote currentEpoch 2 before the epoch's history
+            up to (1,1) was durable (last durable zxid: (0,0))
+        L2 violated at step 24: server 2 acknowledged NEWLEADER of epoch 2 to 3 before
+            the epoch's history up to (1,1) was durable (last durable zxid: (0,0))
     "#]]);
 }
 
-/// Server 1 hears of an epoch, crashes before it promises it, and later leads one of that number.
+/// Server 1 receives LEADERINFO, crashes before promising, and later leads the same epoch number.
 #[test]
-fn l3_an_epoch_of_its_own_is_not_the_one_that_it_only_heard_of() {
+fn l3_distinguishes_own_epoch_from_former_leaders() {
     let mut run = Run::new();
     run.accept(3, 1);
     run.append(3, z(1, 1));
@@ -87,30 +87,30 @@ fn l3_an_epoch_of_its_own_is_not_the_one_that_it_only_heard_of() {
 }
 
 #[test]
-fn l4_ack_before_the_record() {
+fn l4_ack_before_record_is_durable() {
     let mut run = after_one_write();
     run.append(3, z(1, 2));
     run.issue(2, record(z(1, 2)));
     run.sent(2, 3, PacketKind::Ack, z(1, 2));
     run.breaks(expect![[r#"
-        L4 broken at step 40: server 2 acknowledged (1,2) to 3 before its log record was
-            durable (its disk ends with (1,1))
+        L4 violated at step 40: server 2 acknowledged (1,2) to 3 before its log record
+            was durable (last durable zxid: (1,1))
     "#]]);
 }
 
-/// M33.
+/// M33: the leader counts its own ACK before the fsync.
 #[test]
-fn l4_a_leader_counts_itself_before_its_record() {
+fn l4_leader_self_ack_before_record_is_durable() {
     let mut run = after_one_write();
     run.issue(3, record(z(1, 2)));
     run.acked(3, 3, z(1, 2));
     run.breaks(expect![[r#"
-        L4 broken at step 38: server 3 acknowledged (1,2) to itself before its log
-            record was durable (its disk ends with (1,1))
+        L4 violated at step 38: server 3 acknowledged (1,2) to itself before its log
+            record was durable (last durable zxid: (1,1))
     "#]]);
 }
 
-/// M29: an observer's ACK makes up the number. All the same two voters have it on disk.
+/// M29: an observer's ACK completes the quorum. Two voters have the record, so Z10 still holds.
 #[test]
 fn l5_commit_without_a_quorum() {
     let mut run = after_one_write();
@@ -120,12 +120,12 @@ fn l5_commit_without_a_quorum() {
     run.acked(3, 4, z(1, 2));
     run.commit(3, z(1, 2));
     run.breaks(expect![[r#"
-        L5 broken at step 43: leader 3 committed (1,2) before a quorum of 3 voters
+        L5 violated at step 43: leader 3 committed (1,2) before a quorum of 3 voters
             acknowledged it (only [3, 4] did)
     "#]]);
 }
 
-/// M31.
+/// M31: the leader commits out of order.
 #[test]
 fn l5_commit_out_of_order() {
     let mut run = after_one_write();
@@ -137,27 +137,28 @@ fn l5_commit_out_of_order() {
     }
     run.commit(3, z(1, 3));
     run.breaks(expect![[r#"
-        L5 broken at step 49: leader 3 committed (1,3) before (1,2), which precedes it
+        L5 violated at step 49: leader 3 committed (1,3) before its predecessor (1,2)
     "#]]);
 }
 
 #[test]
-fn l5_commit_is_sent_before_it_is_decided() {
+fn l5_commit_sent_before_quorum() {
     let mut run = after_one_write();
     run.append(3, z(1, 2));
     run.sent(3, 2, PacketKind::Commit, z(1, 2));
     run.breaks(expect![[r#"
-        L5 broken at step 39: leader 3 sent COMMIT of (1,2) to 2 before it committed it
+        L5 violated at step 39: leader 3 sent COMMIT of (1,2) to 2 before it committed
+            it
     "#]]);
 }
 
 #[test]
-fn l6_an_epoch_falls() {
+fn l6_epoch_decreases() {
     let mut run = Run::new();
     run.accept(1, 2);
     run.accept(1, 1);
     run.breaks(expect![[r#"
-        L6 broken at step 7: server 1 wrote acceptedEpoch 1 after 2
+        L6 violated at step 7: server 1 decreased acceptedEpoch from 2 to 1
     "#]]);
 }
 
@@ -166,43 +167,42 @@ fn l6_currentepoch_above_acceptedepoch() {
     let mut run = Run::new();
     run.adopt(1, 1);
     run.breaks(expect![[r#"
-        L6 broken at step 5: server 1 wrote currentEpoch 1 before acceptedEpoch (its
-            disk says 0)
+        L6 violated at step 5: server 1 wrote currentEpoch 1, which exceeds its durable
+            acceptedEpoch 0
     "#]]);
 }
 
 #[test]
-fn l6_the_log_is_ahead_of_the_promise() {
+fn l6_log_ahead_of_acceptedepoch() {
     let mut run = Run::new();
     run.append(1, z(1, 1));
     run.breaks(expect![[r#"
-        L6 broken at step 5: server 1 logged (1,1) before acceptedEpoch (its disk says
-            0)
+        L6 violated at step 5: server 1 logged (1,1), but its durable acceptedEpoch is 0
     "#]]);
 }
 
-/// M34.
+/// M34: a follower accepts an epoch below its acceptedEpoch.
 #[test]
-fn l7_an_ack_to_an_older_leader() {
+fn l7_ack_to_stale_leader() {
     let mut run = Run::new();
     run.accept(2, 5);
     run.lead(3, 4);
     run.received(2, 3, PacketKind::LeaderInfo, z(4, 0));
     run.sent(2, 3, PacketKind::AckEpoch, Zxid::ZERO);
     run.breaks(expect![[r#"
-        L7 broken at step 12: server 2 sent ACKEPOCH to leader 3 of epoch 4 after it had
-            promised epoch 5
+        L7 violated at step 12: server 2 sent ACKEPOCH to leader 3 of epoch 4 after it
+            had promised epoch 5
     "#]]);
 }
 
-/// M06: the tree was kept between two roles, without what was only logged.
+/// M06: the tree is retained across roles without applying the end of the log.
 #[test]
-fn l8_a_vote_and_an_ackepoch_hide_the_end_of_the_log() {
+fn l8_vote_and_ackepoch_report_stale_zxid() {
     let mut run = after_one_write();
     run.append(2, z(1, 2));
     run.vote(2, z(1, 1), 1);
     run.breaks(expect![[r#"
-        L8 broken at step 39: server 2 voted for itself with (1,1) in epoch 1, but its
+        L8 violated at step 39: server 2 voted for itself with (1,1) in epoch 1, but its
             disk has (1,2) in epoch 1
     "#]]);
     let mut run = after_one_write();
@@ -210,7 +210,7 @@ fn l8_a_vote_and_an_ackepoch_hide_the_end_of_the_log() {
     run.lead(3, 2);
     run.promise(2, 3, 2, z(1, 1));
     run.breaks(expect![[r#"
-        L8 broken at step 50: server 2 reported (1,1) as its last transaction in
+        L8 violated at step 50: server 2 reported (1,1) as its last transaction in
             ACKEPOCH, but its log ends with (1,2)
     "#]]);
 }

@@ -1,4 +1,5 @@
-//! The checkers are checked: a good run breaks nothing, and each bad one what it is made to break.
+//! Tests for the checker: a correct run has no violations, and each faulty run has the expected
+//! ones.
 
 mod access;
 mod broadcast;
@@ -29,7 +30,7 @@ const CREATE: i32 = 1;
 const VOTERS: [i64; 3] = [1, 2, 3];
 const LIMITS: Limits = Limits { tick_ms: 2000, init_ticks: 10, sync_ticks: 5 };
 
-/// A run written by hand: every hook is a step of its own.
+/// A hand-written run in which every hook call is a separate step.
 struct Run {
     checker: Checker,
     step: u64,
@@ -52,7 +53,7 @@ fn recovered(last: Zxid, accepted: u32, current: u32) -> Recovered {
 }
 
 impl Run {
-    /// Three voters, up, with empty disks.
+    /// Creates three running voters with empty disks.
     fn new() -> Run {
         let checker = Checker::new(Quorums::majority(VOTERS.map(ServerId)), LIMITS);
         let mut run = Run { checker, step: 0, ticket: 0 };
@@ -120,7 +121,7 @@ impl Run {
         self.event(id, Event::RoleChanged { role, leader: None });
     }
 
-    /// A server becomes leader and chooses its epoch.
+    /// Makes a server the leader and chooses its epoch.
     fn lead(&mut self, id: i64, epoch: u32) {
         self.role(id, Role::Looking);
         self.role(id, Role::Leading);
@@ -128,7 +129,7 @@ impl Run {
         self.accept(id, epoch);
     }
 
-    /// A server hears of a leader's epoch and promises to follow it.
+    /// Runs the LEADERINFO/ACKEPOCH exchange between a learner and its leader.
     fn promise(&mut self, id: i64, leader: i64, epoch: u32, last: Zxid) {
         self.role(id, Role::Looking);
         self.role(id, Role::Following);
@@ -139,7 +140,7 @@ impl Run {
         self.received(leader, id, PacketKind::AckEpoch, last);
     }
 
-    /// A server takes over the epoch, all of whose history it has.
+    /// Makes an up-to-date learner acknowledge NEWLEADER.
     fn follow(&mut self, id: i64, leader: i64, epoch: u32) {
         self.received(id, leader, PacketKind::NewLeader, z(epoch, 0));
         self.adopt(id, epoch);
@@ -154,7 +155,7 @@ impl Run {
         self.received(id, leader, PacketKind::UpToDate, Zxid::ZERO);
     }
 
-    /// A whole election by the book: the leader and one follower, both ending with `last`.
+    /// Runs a correct election with the leader and one follower, whose logs both end with `last`.
     fn elect(&mut self, leader: i64, follower: i64, epoch: u32, last: Zxid) {
         self.lead(leader, epoch);
         self.promise(follower, leader, epoch, last);
@@ -177,7 +178,7 @@ impl Run {
         self.event(id, Event::Applied { zxid, op: CREATE, session, error: 0 });
     }
 
-    /// A whole write by the book, up to its application at the leader and one follower.
+    /// Runs a correct write until it is applied on the leader and one follower.
     fn write(&mut self, leader: i64, follower: i64, zxid: Zxid) {
         self.append(leader, zxid);
         self.acked(leader, leader, zxid);
@@ -196,18 +197,18 @@ impl Run {
         self.answered(7, zxid);
     }
 
-    /// A client begins a write.
+    /// Starts a client write.
     fn called(&mut self, client: u32, call: u64) {
         let write = Request::Multi(Vec::new());
         self.checker.on_client_call(ClientId(client), CallId(call), &write);
     }
 
-    /// A write is answered OK.
+    /// Completes a write successfully.
     fn answered(&mut self, call: u64, zxid: Zxid) {
         self.returned(1, call, zxid, Response::Empty);
     }
 
-    /// A call of a client is answered OK.
+    /// Completes a client call successfully with `response`.
     fn returned(&mut self, client: u32, call: u64, zxid: Zxid, response: Response) {
         let outcome = Outcome { zxid: Some(zxid), result: Ok(response) };
         self.next().on_client_return(ClientId(client), CallId(call), &outcome);
@@ -223,7 +224,7 @@ impl Run {
         self.event(id, Event::VoteChanged { vote, reason: Reason::OwnVote });
     }
 
-    /// Ends the run and compares all that was broken.
+    /// Ends the run and compares its violations with `expected`.
     fn breaks(mut self, expected: Expect) {
         self.next().on_end();
         let lines =
@@ -232,7 +233,7 @@ impl Run {
     }
 }
 
-/// The text in lines of at most 80 columns, all but the first one indented.
+/// Wraps text at 80 columns, indenting the continuation lines.
 fn wrapped(text: &str) -> String {
     let mut lines = String::new();
     let mut column = 0;
@@ -254,15 +255,15 @@ fn record(zxid: Zxid) -> Write {
     Write::Append { zxid, record: Bytes::from(format!("txn {zxid}")) }
 }
 
-/// Elections, writes, lost and surviving tails, TRUNC, SNAP and a wiped disk, all by the book.
+/// Runs correct elections, writes, lost and surviving log tails, TRUNC, SNAP and a disk wipe.
 #[test]
-fn a_good_run_breaks_nothing() {
+fn correct_run_has_no_violations() {
     let mut run = Run::new();
     run.vote(3, Zxid::ZERO, 0);
     run.elect(3, 2, 1, Zxid::ZERO);
     run.write(3, 2, z(1, 1));
     run.told(z(1, 1));
-    // The leader logs one more, which nobody else gets, and all crash.
+    // The leader logs another transaction that no follower receives, and all servers crash.
     run.append(3, z(1, 2));
     run.issue(3, record(z(1, 3)));
     for id in VOTERS {
@@ -279,7 +280,7 @@ fn a_good_run_breaks_nothing() {
     run.establish(2, 2);
     run.up_to_date(1, 2);
     run.write(2, 1, z(2, 1));
-    // The old leader comes back with a longer tail: what was not synced has survived.
+    // The old leader restarts with a longer log, because its unsynced write survived.
     run.start(3, z(1, 3), 1, 1);
     run.vote(3, z(1, 3), 1);
     run.promise(3, 2, 2, z(1, 3));
@@ -304,7 +305,7 @@ fn a_good_run_breaks_nothing() {
     run.breaks(expect![[""]]);
 }
 
-/// Three servers with one committed write, led by 3 in epoch 1 and followed by 2.
+/// Returns a run with one committed write. Server 3 leads epoch 1, and server 2 follows.
 fn after_one_write() -> Run {
     let mut run = Run::new();
     run.elect(3, 2, 1, Zxid::ZERO);
@@ -312,9 +313,9 @@ fn after_one_write() -> Run {
     run
 }
 
-/// A bad run tells of each invariant once, where it broke first, and knows them all by name.
+/// Each invariant is reported once, at its first violation, and has an id and a description.
 #[test]
-fn the_first_violation_of_each_is_kept() {
+fn keeps_first_violation_of_each_invariant() {
     let mut run = Run::new();
     run.adopt(1, 1);
     run.accept(2, 2);

@@ -1,4 +1,4 @@
-//! Bad histories of Paxos, each made to break one rule.
+//! Tests for the Paxos invariants X1 to X5.
 
 use expect_test::{Expect, expect};
 use zablab_core::paxos::{Ballot, Durable, Proposal};
@@ -12,7 +12,7 @@ use crate::invariants::Checker;
 const P1: i64 = 11;
 const P2: i64 = 12;
 
-/// A run of three acceptors and two proposers, written by hand.
+/// A hand-written run with three acceptors and two proposers.
 struct Run {
     checker: Checker,
     disks: [Durable; 3],
@@ -39,14 +39,14 @@ impl Run {
         self.checker.on_paxos_event(ServerId(id), &event);
     }
 
-    /// An acceptor starts again, with this done to its disk.
+    /// Restarts an acceptor after applying `damage` to its disk.
     fn restart(&mut self, id: i64, damage: impl Fn(&mut Durable)) {
         let state = &mut self.disks[id as usize - 1];
         damage(state);
         self.checker.on_paxos_start(ServerId(id), state);
     }
 
-    /// An acceptor's disk changes; durably, unless a test says otherwise.
+    /// Applies a change to an acceptor's disk, and makes it durable if `synced` is set.
     fn write(&mut self, id: i64, synced: bool, change: impl Fn(&mut Durable)) {
         self.ticket += 1;
         let state = &mut self.disks[id as usize - 1];
@@ -91,7 +91,7 @@ impl Run {
     }
 }
 
-/// Both phases by the book, on these acceptors.
+/// Runs both Paxos phases correctly on the given acceptors.
 fn choose(run: &mut Run, number: Ballot, value: &str, acceptors: [i64; 2]) {
     run.begin(number);
     acceptors.into_iter().for_each(|id| run.promise(id, number));
@@ -100,7 +100,7 @@ fn choose(run: &mut Run, number: Ballot, value: &str, acceptors: [i64; 2]) {
 }
 
 #[test]
-fn a_good_run_breaks_nothing() {
+fn correct_run_has_no_violations() {
     let mut run = Run::new();
     choose(&mut run, ballot(1, P2), "v", [1, 2]);
     assert_eq!(run.checker.chosen().map(|value| &**value), Some("v"));
@@ -112,111 +112,112 @@ fn a_good_run_breaks_nothing() {
 }
 
 #[test]
-fn x1_a_promise_is_forgotten() {
+fn x1_detects_promise_lost_in_restart() {
     let mut run = Run::new();
     run.promise(2, ballot(2, P1));
     run.restart(2, |state| state.promised = None);
     run.breaks(expect![["
-        X1 broken at step 1: acceptor 2 promised (2,11), but after a restart it knows of
-            no number
+        X1 violated at step 1: acceptor 2 promised (2,11), but recovered no ballot after
+            a restart
     "]]);
 }
 
 #[test]
-fn x1_a_promise_or_an_acceptance_is_not_durable() {
+fn x1_detects_reply_before_durable() {
     let mut run = Run::new();
     run.write(1, false, |state| state.promised = Some(ballot(1, P1)));
     let event = Event::PromiseGiven { to: ServerId(P1), ballot: ballot(1, P1), accepted: None };
     run.event(1, event);
     run.breaks(expect![["
-        X1 broken at step 1: acceptor 1 promises (1,11) before that is durable
+        X1 violated at step 1: acceptor 1 promised (1,11) before the promise was durable
     "]]);
 
     let mut run = Run::new();
     run.propose(ballot(1, P1), "v");
     run.event(1, Event::ValueAccepted { ballot: ballot(1, P1), value: "v".into() });
     run.breaks(expect![["
-        X1 broken at step 2: acceptor 1 says that it accepted (1,11) before it is
+        X1 violated at step 2: acceptor 1 reported accepting (1,11) before it was
             durable
     "]]);
 }
 
 #[test]
-fn x1_an_acceptance_goes_against_a_promise() {
+fn x1_detects_accept_below_promise() {
     let mut run = Run::new();
     run.promise(1, ballot(2, P1));
     run.propose(ballot(1, P2), "v");
     run.accept(1, ballot(1, P2), "v");
     run.breaks(expect![["
-        X1 broken at step 3: acceptor 1 accepts (1,12), although it promised (2,11)
+        X1 violated at step 3: acceptor 1 accepted (1,12) after promising (2,11)
     "]]);
 }
 
 #[test]
-fn x2_a_later_proposal_has_another_value() {
+fn x2_detects_later_proposal_with_different_value() {
     let mut run = Run::new();
     choose(&mut run, ballot(1, P2), "v", [1, 2]);
     run.propose(ballot(2, P1), "w");
     run.breaks(expect![[r#"
-        X2 broken at step 7: "v" is chosen under (1,12), but under (2,11) "w" is
-            proposed
+        X2 violated at step 7: "v" was chosen in ballot (1,12), but "w" was proposed in
+            ballot (2,11)
     "#]]);
 
-    // The proposal came first, the choice later.
+    // The conflicting proposal is made before the value is chosen.
     let mut run = Run::new();
     run.propose(ballot(2, P1), "w");
     choose(&mut run, ballot(1, P2), "v", [1, 2]);
     run.breaks(expect![[r#"
-        X2 broken at step 7: "v" is chosen under (1,12), but under (2,11) "w" is
-            proposed
+        X2 violated at step 7: "v" was chosen in ballot (1,12), but "w" was proposed in
+            ballot (2,11)
     "#]]);
 }
 
 #[test]
-fn x3_two_values_are_chosen_or_one_that_nobody_proposed() {
+fn x3_detects_second_or_unproposed_chosen_value() {
     let mut run = Run::new();
     choose(&mut run, ballot(1, P2), "v", [1, 2]);
     run.propose(ballot(2, P1), "w");
     run.accept(2, ballot(2, P1), "w");
     run.accept(3, ballot(2, P1), "w");
     run.breaks(expect![[r#"
-        X2 broken at step 7: "v" is chosen under (1,12), but under (2,11) "w" is
-            proposed
-        X3 broken at step 9: "v" was chosen under (1,12), and now "w" under (2,11)
+        X2 violated at step 7: "v" was chosen in ballot (1,12), but "w" was proposed in
+            ballot (2,11)
+        X3 violated at step 9: "v" was chosen in ballot (1,12), and then "w" in ballot
+            (2,11)
     "#]]);
 
     let mut run = Run::new();
     run.accept(1, ballot(1, P1), "v");
     run.accept(2, ballot(1, P1), "v");
     run.breaks(expect![[r#"
-        X3 broken at step 2: "v" is chosen under (1,11), but nobody proposed that
+        X3 violated at step 2: "v" was chosen in ballot (1,11), but never proposed
     "#]]);
 }
 
 #[test]
-fn x4_a_number_is_used_twice() {
+fn x4_detects_reused_ballot() {
     let mut run = Run::new();
     run.begin(ballot(1, P1));
     run.begin(ballot(1, P1));
     run.breaks(expect![["
-        X4 broken at step 2: proposer 11 begins a second time with (1,11)
+        X4 violated at step 2: proposer 11 reused ballot (1,11)
     "]]);
 
     let mut run = Run::new();
     run.propose(ballot(1, P1), "v");
     run.propose(ballot(1, P1), "w");
     run.breaks(expect![[r#"
-        X4 broken at step 2: under (1,11) both "v" and "w" are proposed
+        X4 violated at step 2: both "v" and "w" were proposed in ballot (1,11)
     "#]]);
 }
 
 #[test]
-fn x5_a_read_returns_what_is_not_chosen() {
+fn x5_detects_read_of_unchosen_value() {
     let mut run = Run::new();
     run.propose(ballot(1, P1), "v");
     run.accept(1, ballot(1, P1), "v");
     run.read(3, ballot(1, P1), "v");
     run.breaks(expect![[r#"
-        X5 broken at step 3: reader 3 returned "v", which is not chosen
+        X5 violated at step 3: reader 3 returned "v", which was not chosen
     "#]]);
 }

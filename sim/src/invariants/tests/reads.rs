@@ -1,4 +1,4 @@
-//! Histories of clients that break K3.
+//! Tests for the read invariants K3 and K10.
 
 use bytes::Bytes;
 use expect_test::expect;
@@ -27,14 +27,14 @@ fn call(id: u64, request: Request, zxid: Zxid, response: Response) -> Call {
     }
 }
 
-/// A write of this value that is answered OK.
+/// Returns a successful `setData` call that writes `value` at `zxid`.
 fn set(id: u64, zxid: Zxid, value: &'static str) -> Call {
     let data = Some(Bytes::from_static(value.as_bytes()));
     let request = SetDataRequest { path: "/a".into(), data, version: -1 };
     call(id, Request::SetData(request), zxid, Response::Stat(stat(zxid)))
 }
 
-/// A read that is answered with this zxid, and says that this transaction wrote this value.
+/// Returns a `getData` call that is answered at `zxid` with `value` and `mzxid`.
 fn get(id: u64, zxid: Zxid, mzxid: Zxid, value: &'static str) -> Call {
     let data = Some(Bytes::from_static(value.as_bytes()));
     let request = Request::GetData { path: "/a".into(), watch: false };
@@ -48,12 +48,12 @@ fn after(calls: &[Call]) -> Run {
 }
 
 #[test]
-fn reads_of_what_was_written_are_good() {
+fn accepts_reads_of_written_values() {
     let calls = [
         set(1, z(1, 1), "x"),
         get(2, z(1, 2), z(1, 1), "x"),
         set(3, z(1, 3), "y"),
-        // Of a server that is behind.
+        // A stale read from a lagging server.
         get(4, z(1, 2), z(1, 1), "x"),
         get(5, z(1, 3), z(1, 3), "y"),
     ];
@@ -61,29 +61,29 @@ fn reads_of_what_was_written_are_good() {
 }
 
 #[test]
-fn k3_a_value_that_nobody_wrote() {
+fn k3_detects_value_never_written() {
     let calls = [set(1, z(1, 1), "x"), get(2, z(1, 1), z(1, 1), "y")];
     after(&calls).breaks(expect![[r#"
-        K3 broken at step 4: calls 1 and 2 tell of different values of /a that (1,1)
-            wrote
+        K3 violated at step 4: calls 1 and 2 observed different values of /a for zxid
+            (1,1)
     "#]]);
 }
 
 #[test]
-fn k3_an_old_value_in_a_new_state() {
+fn k3_detects_overwritten_value() {
     let calls = [set(1, z(1, 1), "x"), set(2, z(1, 2), "y"), get(3, z(1, 2), z(1, 1), "x")];
     after(&calls).breaks(expect![[r#"
-        K3 broken at step 4: call 3 read /a as of (1,2) with what (1,1) wrote, but call
-            2 tells of what (1,2) wrote
+        K3 violated at step 4: call 3 read /a at (1,2) with mzxid (1,1), but call 2
+            observed a newer value written at (1,2)
     "#]]);
 }
 
 #[test]
-fn k3_a_value_of_the_future() {
+fn k3_detects_value_newer_than_reply() {
     let calls = [get(1, z(1, 1), z(1, 2), "y")];
     after(&calls).breaks(expect![[r#"
-        K3 broken at step 4: call 1 read /a as (1,2) left it, but was answered with
-            (1,1)
+        K3 violated at step 4: call 1 read /a as modified at (1,2), but the reply zxid
+            is (1,1)
     "#]]);
 }
 
@@ -93,29 +93,30 @@ fn exists(id: u64, zxid: Zxid, stat: Stat) -> Call {
 }
 
 #[test]
-fn k10_a_change_before_the_creation() {
+fn k10_detects_mzxid_before_czxid() {
     let stat = Stat { czxid: z(1, 2), pzxid: z(1, 2), ..stat(z(1, 1)) };
     after(&[exists(1, z(1, 2), stat)]).breaks(expect![[r#"
-        K10 broken at step 4: call 1 read /a made by (1,2), but changed by (1,1) and
-            (1,2)
+        K10 violated at step 4: call 1 read /a with czxid (1,2), which is later than its
+            mzxid (1,1) or pzxid (1,2)
     "#]]);
 }
 
 #[test]
-fn k10_an_ephemeral_with_children() {
+fn k10_detects_ephemeral_with_children() {
     let stat = Stat { ephemeral_owner: SessionId(5), num_children: 1, ..stat(z(1, 1)) };
     after(&[exists(1, z(1, 1), stat)]).breaks(expect![[r#"
-        K10 broken at step 4: call 1 read /a of session 0x5 with 1 children
+        K10 violated at step 4: call 1 read ephemeral znode /a of session 0x5 with 1
+            children
     "#]]);
 }
 
 #[test]
-fn k10_a_version_that_does_not_rise() {
+fn k10_detects_non_increasing_version() {
     let read =
         |id, counter, version| exists(id, z(1, counter), Stat { version, ..stat(z(1, counter)) });
     after(&[read(1, 3, 2), read(2, 1, 0), read(3, 2, 1)]).breaks(expect![[""]]);
     after(&[read(1, 3, 2), read(2, 1, 0), read(3, 2, 2)]).breaks(expect![[r#"
-        K10 broken at step 4: call 3 read version 2 of /a as (1,2) left it, which does
-            not go with what call 1 read
+        K10 violated at step 4: call 3 read version 2 of /a with mzxid (1,2), which is
+            inconsistent with the stat that call 1 read
     "#]]);
 }

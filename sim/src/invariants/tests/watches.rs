@@ -1,4 +1,4 @@
-//! Runs that break the W rules, and one that breaks Z16 by trees alone.
+//! Tests for the W invariants, and for the state comparison of Z16.
 
 use expect_test::expect;
 use zablab_core::client::CallId;
@@ -13,7 +13,7 @@ use crate::names::ClientId;
 const CLIENT: ClientId = ClientId(1);
 
 impl Run {
-    /// The client reads `/a`, which was last set by this transaction, and is answered with that.
+    /// Simulates a read of `/a` that returns `set` as both the mzxid and the reply zxid.
     fn read(&mut self, call: u64, watch: bool, set: Zxid) {
         let request = Request::GetData { path: "/a".into(), watch };
         self.checker.on_client_call(CLIENT, CallId(call), &request);
@@ -32,7 +32,7 @@ impl Run {
 }
 
 #[test]
-fn watches_by_the_book() {
+fn correct_watches_have_no_violations() {
     let mut run = Run::new();
     run.connected();
     run.read(1, true, z(1, 1));
@@ -47,7 +47,7 @@ fn watches_by_the_book() {
 }
 
 #[test]
-fn w1_the_event_comes_after_the_reply() {
+fn w1_detects_notification_after_reply() {
     let mut run = Run::new();
     run.connected();
     run.read(1, true, z(1, 1));
@@ -55,66 +55,67 @@ fn w1_the_event_comes_after_the_reply() {
     run.returned(1, 2, z(1, 2), Response::Sync { path: "/a".into() });
     run.is_told(z(1, 2), &[1]);
     run.breaks(expect![[r#"
-        W1 broken at step 7: client 1 was told of (1,2) on /a after call 2 was answered
-            with (1,2)
+        W1 violated at step 7: client 1 was notified of (1,2) on /a after call 2
+            returned at (1,2)
     "#]]);
 }
 
 #[test]
-fn w1_and_w4_the_change_is_seen_and_never_told() {
+fn w1_w4_detect_missing_notification() {
     let mut run = Run::new();
     run.connected();
     run.read(1, true, z(1, 1));
     run.connected();
     run.read(2, false, z(1, 2));
     run.breaks(expect![[r#"
-        W1 broken at step 7: call 2 showed client 1 a change of /a for which call 1 had
-            set a watch, before it was told
-        W4 broken at step 8: client 1 was never told of the change of /a that its call 1
-            watched for and its call 2 has seen
+        W1 violated at step 7: call 2 showed client 1 a change to /a before the watch of
+            call 1 fired
+        W4 violated at step 8: client 1 was never notified of a change to /a that call 1
+            watched and call 2 observed
     "#]]);
 }
 
 #[test]
-fn w2_an_older_change_is_told_later() {
+fn w2_detects_reordered_notifications() {
     let mut run = Run::new();
     run.connected();
     run.read(1, true, z(1, 1));
     run.is_told(z(1, 3), &[1]);
     run.is_told(z(1, 2), &[]);
     run.breaks(expect![[r#"
-        W2 broken at step 7: client 1 was told of (1,2) on /a after (1,3)
+        W2 violated at step 7: client 1 was notified of (1,2) on /a out of order, after
+            (1,3)
     "#]]);
 }
 
 #[test]
-fn w3_a_watch_tells_of_what_it_has_seen() {
+fn w3_detects_notification_for_seen_change() {
     let mut run = Run::new();
     run.connected();
     run.read(1, true, z(1, 2));
     run.connected();
     run.is_told(z(1, 2), &[1]);
     run.breaks(expect![[r#"
-        W3 broken at step 7: client 1 was told of (1,2) on /a by the watch of call 1,
-            which had seen (1,2) already
+        W3 violated at step 7: client 1 was notified of (1,2) on /a by the watch of call
+            1, which had already seen (1,2)
     "#]]);
 }
 
 #[test]
-fn w3_a_watch_tells_twice() {
+fn w3_detects_watch_firing_twice() {
     let mut run = Run::new();
     run.connected();
     run.read(1, true, z(1, 1));
     run.is_told(z(1, 2), &[1]);
     run.is_told(z(1, 3), &[1]);
     run.breaks(expect![[r#"
-        W3 broken at step 7: client 1 was told of /a by the watch of call 1, which is
-            not set (any more)
+        W3 violated at step 7: client 1 was notified of /a by the watch of call 1, which
+            is not active
     "#]]);
 }
 
 #[test]
-fn z16_equal_histories_with_other_trees() {
+fn z16_detects_diverged_replicas() {
     let mut run = after_one_write();
     let state = Database { last_zxid: z(1, 1), ..Database::genesis() };
     let mut other = state.clone();
@@ -123,7 +124,7 @@ fn z16_equal_histories_with_other_trees() {
     run.next().on_state(ServerId(1), &other);
     run.next().on_state(ServerId(2), &other);
     run.breaks(expect![[r#"
-        Z16 broken at step 39: servers 2 and 3 both applied all up to (1,1), but their
-            sessions are not the same
+        Z16 violated at step 39: servers 2 and 3 both applied all transactions up to
+            (1,1), but their sessions differ
     "#]]);
 }

@@ -1,4 +1,4 @@
-//! What a client asks for, and what it hears.
+//! Narrates client requests, replies and session events.
 
 use zablab_core::client::CallId;
 use zablab_core::recipes::{Notice, Verb};
@@ -12,7 +12,7 @@ use crate::reel::frame::{CallFrame, ClaimFrame};
 use crate::reel::scene::Scene;
 use crate::trace::What;
 
-/// Characters of a value that a sentence has.
+/// The maximum number of characters of a value in a sentence.
 const VALUE_MAX: usize = 40;
 
 pub(super) fn telling(scene: &Scene<'_>, id: ClientId, what: &What) -> Telling {
@@ -30,7 +30,7 @@ pub(super) fn telling(scene: &Scene<'_>, id: ClientId, what: &What) -> Telling {
                     let wish = wish_text(claim.verb, &claim.path);
                     Beat::new("client.asks.for", host).text("wish", wish)
                 }
-                // It goes out with the session, and nothing is seen of it until then.
+                // The request is queued until the session is established.
                 _ if scene.clients.get(&id).is_some_and(|client| client.session.is_none()) => {
                     Beat::new("client.asks.later", host)
                 }
@@ -50,7 +50,7 @@ pub(super) fn telling(scene: &Scene<'_>, id: ClientId, what: &What) -> Telling {
                     .text("error", error.unwrap_or_default())
                     .into()
             }
-            // All is asked, and it is not there yet.
+            // All requests have returned, but the recipe may still be waiting.
             Ok(_) if scene.clients.get(&id).is_some_and(|client| client.pending.is_empty()) => {
                 match unmet(scene, id) {
                     Some(claim) => {
@@ -86,7 +86,7 @@ pub(super) fn telling(scene: &Scene<'_>, id: ClientId, what: &What) -> Telling {
     }
 }
 
-/// What a client wants by a recipe and does not have yet.
+/// Returns a recipe resource that the client is still waiting for.
 fn unmet<'a>(scene: &'a Scene<'_>, id: ClientId) -> Option<&'a ClaimFrame> {
     scene.clients.get(&id)?.claims.iter().find(|claim| !claim.held)
 }
@@ -95,12 +95,12 @@ fn claim_of<'a>(scene: &'a Scene<'_>, id: ClientId, path: &str) -> Option<&'a Cl
     scene.clients.get(&id)?.claims.iter().find(|claim| claim.path == path)
 }
 
-/// Whether it is held by whoever has the smallest number there.
+/// Returns true if the resource goes to the client with the lowest sequence number.
 fn is_in_line(claim: &ClaimFrame) -> bool {
     claim.verb == Verb::Lock.name()
 }
 
-/// As one asks for it in a script.
+/// Formats a recipe request in script syntax.
 fn wish_text(verb: &str, path: &str) -> String {
     format!("{verb} {path}")
 }

@@ -1,7 +1,7 @@
-//! What a server finds on its disk, and what ends it.
+//! Narrates server startup, recovery and halts.
 //!
-//! The core says this in words for a log. Here they become codes, so that each language has its
-//! own; a cause that is not known is told without words of the core.
+//! The core reports these as English log text, which this module maps to translatable message keys.
+//! An unrecognized cause gets a generic key.
 
 use zablab_core::types::{ServerId, Zxid};
 
@@ -10,7 +10,7 @@ use crate::names::Host;
 use crate::reel::beat::Beat;
 use crate::reel::scene::Scene;
 
-/// Parts of the core's words, and the codes that they mean. The first that fits is taken.
+/// Substrings of the core's messages, and their message keys. The first match wins.
 const HALTED: [(&str, &str); 4] = [
     ("no space left", "halted.full"),
     ("does not come after", "halted.gap"),
@@ -38,7 +38,7 @@ pub(super) fn halted(sid: ServerId, why: &str) -> Telling {
     Beat::new(known.map_or("halted", |(_, code)| *code), Host::Server(sid)).into()
 }
 
-/// A disk on which it cannot start, or a write that its disk does not take.
+/// Narrates a failed recovery or a rejected write.
 pub(super) fn refused(host: Host, why: &str) -> Telling {
     let is_gap = why.contains("does not come after");
     Beat::new(if is_gap { "refused.gap" } else { "refused.damaged" }, host).into()

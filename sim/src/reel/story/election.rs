@@ -1,4 +1,4 @@
-//! Who votes for whom, why, and how many votes are still missing.
+//! Narrates leader election: each vote, its reason, and the progress towards a quorum.
 
 use zablab_core::trace::{Event, Reason, Verdict};
 use zablab_core::types::ServerId;
@@ -21,13 +21,13 @@ pub(super) fn telling(scene: &Scene<'_>, sid: ServerId, event: &Event) -> Tellin
             Telling::Silent
         }
         Event::VoteChanged { .. } => Telling::Plain,
-        // The vote that made it one tells it.
+        // The narration of the deciding vote already covers the quorum.
         Event::QuorumReached { .. } => match counted(scene, sid) {
             Some(_) if scene.has(host, &|event| is_from_another(event, sid)) => Telling::Silent,
             beat => beat.map_or(Telling::Plain, Telling::from),
         },
         Event::Elected { vote } => elected(scene, sid, vote),
-        // A server's own vote comes to itself, too: that tells nothing.
+        // A server also receives its own vote, which is not narrated.
         _ => Telling::Silent,
     }
 }
@@ -36,14 +36,14 @@ fn is_from_another(event: &Event, sid: ServerId) -> bool {
     matches!(event, Event::NotificationReceived { from, .. } if *from != sid)
 }
 
-/// The first vote of a round.
+/// Narrates a server's first vote in a round.
 fn own(scene: &Scene<'_>, sid: ServerId, vote: &Vote) -> Telling {
     let host = Host::Server(sid);
     if !vote.leader.is_named() {
         return Beat::new("vote.none", host).into();
     }
     match scene.tray(sid, TrayOf::Votes) {
-        // The oldest election counts even this vote only when a poll is answered.
+        // `LeaderElection` counts even the server's own vote only when a poll is answered.
         Some(tray) if vote.leader == sid && tray.have > 0 => {
             Beat::new("vote.own", host).count(tray).into()
         }
@@ -78,7 +78,7 @@ fn received(
         }
         Verdict::Kept(reason) => {
             let kept = about(&format!("vote.kept.{}", word(reason)));
-            // Votes overtake each other: this one is from before its sender changed its mind.
+            // The vote is stale if its sender has changed it since.
             let now = scene.vote(from).map(|now| now.leader).filter(|now| *now != vote.leader);
             let stale =
                 now.filter(|now| now.is_named()).map(|now| beat("vote.stale").server("now", now));
@@ -110,7 +110,7 @@ fn received(
     }
 }
 
-/// With what was compared: the candidate of the vote that came, and the one so far.
+/// Adds the compared votes as arguments: the received one and the server's previous one.
 fn compared(beat: Beat, scene: &Scene<'_>, sid: ServerId, vote: &Vote) -> Beat {
     let beat = beat.epoch("epoch", vote.peer_epoch).zxid("zxid", vote.zxid);
     let beat = beat.with("round", Arg::Text(vote.election_epoch.0.to_string()));
@@ -125,7 +125,7 @@ fn compared(beat: Beat, scene: &Scene<'_>, sid: ServerId, vote: &Vote) -> Beat {
     }
 }
 
-/// How many votes its candidate has: one more, or enough since this step.
+/// Narrates the vote count for the server's candidate, or a newly reached quorum.
 fn counted(scene: &Scene<'_>, sid: ServerId) -> Option<Beat> {
     let host = Host::Server(sid);
     let tray = scene.tray(sid, TrayOf::Votes)?;

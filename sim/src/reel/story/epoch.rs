@@ -1,4 +1,4 @@
-//! From the election to the first write: which epoch, and which history.
+//! Narrates the discovery and synchronization phases, from the election to the first write.
 
 use zablab_core::trace::{Event, SyncMode};
 use zablab_core::types::{Epoch, ServerId, Zxid};
@@ -21,7 +21,7 @@ pub(super) fn telling(scene: &Scene<'_>, sid: ServerId, event: &Event) -> Tellin
             }
             _ => Telling::Plain,
         },
-        // Only a server with a bug says so without having done it.
+        // Only an injected bug reports the epoch as set before it is written.
         Event::AcceptedEpochSet { epoch }
             if scene.epochs(sid).is_some_and(|epochs| epochs.accepted != *epoch) =>
         {
@@ -78,7 +78,7 @@ fn adopted(scene: &Scene<'_>, sid: ServerId, leads: bool, epoch: Epoch, last: Zx
     Beat::new(tells, Host::Server(sid)).epoch("epoch", epoch).zxid("last", last).into()
 }
 
-/// What a learner and its leader say to each other until the epoch stands.
+/// Narrates the handshake packets between a learner and its leader.
 pub(super) fn received(
     scene: &Scene<'_>,
     sid: ServerId,
@@ -97,7 +97,7 @@ pub(super) fn received(
             Telling::both(acked, count)
         }
         PacketKind::UpToDate => beat("uptodate").into(),
-        // The answer to NEWLEADER, of one who is not enough.
+        // An ACK of NEWLEADER is narrated only while the quorum is incomplete.
         _ => match scene.tray(sid, TrayOf::Synced) {
             Some(tray) if tray.have < tray.need => {
                 Telling::both(beat("synced"), counted(sid, tray))

@@ -1,8 +1,8 @@
-//! What a step tells: each event is told in its own words, with others of the same step as one
-//! beat, aside, or not at all.
+//! Selects the narration for a step. Each event is shown with its default text, summarized in a
+//! narration item, marked as routine, or omitted.
 //!
-//! Not here: sentences. A beat is a code with its arguments; what the page says for it must be
-//! true whenever the code is given.
+//! A narration item is a message key with arguments. The web UI's sentence for a key must be true
+//! whenever the key is emitted.
 
 mod client;
 mod disk;
@@ -22,15 +22,15 @@ use crate::fault::Fault;
 use crate::names::Host;
 use crate::trace::{TraceEvent, What};
 
-/// How an event is told.
+/// How an event is narrated.
 enum Telling {
-    /// As these beats.
+    /// The event is replaced by these narration items.
     Beats(Vec<Beat>),
-    /// In its own words.
+    /// The event is shown with its default text.
     Plain,
-    /// In its own words, but only to who asks for signs of life and vain attempts.
+    /// The event is shown with its default text, but only if the user enables routine events.
     Aside,
-    /// Not at all: other events of the step tell it, or it tells nothing.
+    /// The event is omitted, because it is uninformative or other events of the step cover it.
     Silent,
 }
 
@@ -48,7 +48,7 @@ impl From<Beat> for Telling {
     }
 }
 
-/// What is told of a step, and whether that is only noise.
+/// Returns a step's narration, and whether it consists only of a routine event.
 pub(super) fn tell(scene: &Scene<'_>) -> (Vec<Told>, bool) {
     let mut told = Vec::new();
     let mut aside = None;
@@ -75,9 +75,9 @@ fn telling(scene: &Scene<'_>, event: &TraceEvent) -> Telling {
         (What::StartRefused { why } | What::DiskRefused { why, .. }, Some(host)) => {
             disk::refused(host, why)
         }
-        // The server says it itself, with the same words.
+        // The server's own `Halted` event already gives the same reason.
         (What::Stopped { .. }, Some(host)) if scene.has(host, &is_halted) => Telling::Silent,
-        // What a process does with it comes in events of its own, if it does something.
+        // The process's reaction, if any, appears in separate events.
         (What::MessageDelivered { .. } | What::DiskSynced { .. }, Some(Host::Server(sid))) => {
             paxos::turned(scene, sid)
         }
@@ -98,7 +98,8 @@ fn is_halted(event: &Event) -> bool {
     matches!(event, Event::Halted { .. })
 }
 
-/// What the reader does is told by what comes of it, if that comes at once.
+/// Narrates an injected fault. A crash or start is omitted if its effect is narrated in the same
+/// step.
 fn fault_telling(scene: &Scene<'_>, fault: &Fault) -> Telling {
     let begins = |event: &TraceEvent| {
         matches!(
@@ -115,7 +116,7 @@ fn fault_telling(scene: &Scene<'_>, fault: &Fault) -> Telling {
     }
 }
 
-/// A cut between groups comes pair by pair: what is told is how far it goes by now.
+/// Narrates a partition. It is injected one pair at a time, so this describes its current extent.
 fn cut(scene: &Scene<'_>, one: Host, other: Host) -> Telling {
     let those = scene.cut_off_from(one);
     let is_with_one = |host: &Host| {
@@ -167,14 +168,14 @@ fn of_server(scene: &Scene<'_>, sid: ServerId, event: &Event) -> Telling {
         | Event::RoleChanged { .. }
         | Event::PhaseEntered { .. }
         | Event::PacketSent { .. } => Telling::Silent,
-        // No vain attempt: this is what keeps a client from going back in time.
+        // Not routine: this refusal is what prevents the client from seeing older state.
         Event::ClientRefused { why, .. } if why.ends_with("a later zxid") => Telling::Plain,
         Event::LogRead { .. }
         | Event::NotificationAcked { .. }
         | Event::SessionAttached { .. }
         | Event::ClientRefused { .. } => Telling::Aside,
         Event::Halted { why } => disk::halted(sid, why),
-        // Also what newer cores may add: it tells something, or they would not have it.
+        // Show all other events by default, including those added in future.
         _ => Telling::Plain,
     }
 }

@@ -1,5 +1,5 @@
-//! What a Paxos process that is driven by hand has come to: the core says nothing of it, because
-//! nothing follows until somebody asks for more.
+//! Narrates the stage changes of a manually driven Paxos proposer. The core emits no event for
+//! them, because the proposer waits for the next command.
 
 use zablab_core::paxos::Stage;
 use zablab_core::types::ServerId;
@@ -9,7 +9,7 @@ use crate::names::Host;
 use crate::reel::beat::{Arg, Beat};
 use crate::reel::scene::Scene;
 
-/// It has its majority of promises, or has lost it to a greater number.
+/// Narrates that a proposer has a majority of promises, or was preempted by a higher ballot.
 pub(super) fn turned(scene: &Scene<'_>, sid: ServerId) -> Telling {
     let before = scene.before.get(&sid).and_then(|before| before.stage);
     let process = scene.servers.get(&sid).and_then(|frame| frame.paxos.as_ref());

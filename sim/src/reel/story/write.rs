@@ -1,4 +1,4 @@
-//! The way of a request: forwarded, proposed, written to disks, acknowledged, committed, answered.
+//! Narrates the path of a request: forwarding, proposal, logging, ACK, commit and reply.
 
 use zablab_core::trace::Event;
 use zablab_core::types::{Path, ServerId, Zxid};
@@ -100,7 +100,7 @@ fn committed(scene: &Scene<'_>, sid: ServerId, zxid: Zxid) -> Telling {
     let host = Host::Server(sid);
     let last = scene.core(host).rev().find(|event| is_committed(event));
     if last != Some(&Event::Committed { zxid }) {
-        // One sentence for all that are committed at once.
+        // Narrate only the last of the transactions committed in this step.
         return Telling::Silent;
     }
     if !scene.leads(sid) {
@@ -115,7 +115,7 @@ fn committed(scene: &Scene<'_>, sid: ServerId, zxid: Zxid) -> Telling {
         (Some(tray), Some(by)) if !to.is_empty() && tray.is_majority() => {
             let disks = scene.on_disk(zxid);
             let tells = match by == sid {
-                // A disk, or a server with a bug, has said what is not so.
+                // A faulty disk or an injected bug acknowledged a write that is not durable.
                 _ if disks < tray.have => "committed.unwritten",
                 true => "committed.self",
                 false => "committed",
@@ -128,7 +128,7 @@ fn committed(scene: &Scene<'_>, sid: ServerId, zxid: Zxid) -> Telling {
     }
 }
 
-/// Whoever does not lead hears that a transaction is committed, and applies it.
+/// Narrates that a learner has learned of a commit and applied it.
 fn learned(scene: &Scene<'_>, sid: ServerId, zxid: Zxid) -> Telling {
     let host = Host::Server(sid);
     let applied = scene.core(host).find_map(|event| match event {
