@@ -342,8 +342,7 @@ fn committed_held(facts: &Facts, id: ServerId, report: &mut Report) {
         let holding: Vec<ServerId> = holding.collect();
         let (last, voters) = (facts.histories.last(order), facts.quorums.voters().len());
         let why = format!(
-            "{last:?} was committed, but is durable only on servers {holding:?} of {voters} \
-             voters"
+            "{last:?} was committed, but is durable only on servers {holding:?} of {voters} voters"
         );
         report.broken_over(Invariant::Z10, &[id], last, why);
     }

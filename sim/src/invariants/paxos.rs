@@ -145,8 +145,7 @@ impl Paxos {
         if let Some(earlier) = earlier {
             let (was, is) = (&earlier.value, shown(Some(earlier.ballot)));
             let why = format!(
-                "{was:?} was chosen in ballot {is}, but {value:?} was proposed in ballot \
-                     {number}"
+                "{was:?} was chosen in ballot {is}, but {value:?} was proposed in ballot {number}"
             );
             report.broken(Invariant::X2, [id], why);
         }
@@ -204,7 +203,7 @@ impl Paxos {
             let later = shown(Some(*later));
             let why = format!(
                 "{value:?} was chosen in ballot {number}, but {proposed:?} was proposed in \
-                     ballot {later}"
+                 ballot {later}"
             );
             report.broken(Invariant::X2, [id], why);
         }

@@ -120,8 +120,7 @@ fn stats_go_together(reads: &[(&Path, CallId, Zxid, Stat)], report: &mut Report)
         if stat.ephemeral_owner.0 > 0 && stat.num_children > 0 {
             let (owner, count) = (stat.ephemeral_owner, stat.num_children);
             let why = format!(
-                "call {number} read ephemeral znode {path} of session {owner} with {count} \
-                 children"
+                "call {number} read ephemeral znode {path} of session {owner} with {count} children"
             );
             report.broken(Invariant::K10, [], why);
         }

@@ -66,8 +66,7 @@ impl Streams {
             let last = std::mem::replace(&mut stream.proposed, zxid);
             if has_hole(last) {
                 let why = format!(
-                    "leader {id} skipped a proposal for learner {to}: sent {zxid:?} after \
-                     {last:?}"
+                    "leader {id} skipped a proposal for learner {to}: sent {zxid:?} after {last:?}"
                 );
                 report.broken(Invariant::Z15, [id, to], why);
             }

@@ -300,7 +300,7 @@ fn invariant_violation_fails_unless_expected() {
                c: connect 3\nrun until state(c) == CONNECTED within 5s\nc: create /a\n\
                run until result(c) == OK within 1s\n";
     let broken = played(bug);
-    assert!(broken.as_ref().is_err_and(|why| why.contains("broken at step")), "{broken:?}");
+    assert!(broken.as_ref().is_err_and(|why| why.contains("violated at step")), "{broken:?}");
     let expected = bug.replace("start 1..3", "start 1..3\nexpect-broken L4\nexpect-broken Z10");
     assert_eq!(played(&expected).map(|_| ()), Ok(()));
     let kept = played("start 1\nexpect-broken Z1");
