@@ -1,4 +1,5 @@
-//! `zablab bench` against real servers: what it counts, finds and leaves. Nothing here is timed.
+//! Tests of `zablab bench` against real servers: operation counts, error detection and cleanup. No
+//! test depends on timing.
 
 use std::fs;
 use std::process::{Child, Command, Stdio};
@@ -15,9 +16,10 @@ fn start(hosts: &str, words: &str, more: &[&str]) -> Child {
     bench.spawn().expect("the binary starts")
 }
 
-/// The report of a run that must end with this code; without one, what it says instead.
+/// Waits for the benchmark, asserts its exit code, and returns its JSON report or else its standard
+/// error.
 fn ended(bench: Child, code: i32) -> Value {
-    let output = bench.wait_with_output().expect("it is our child");
+    let output = bench.wait_with_output().expect("child process handle");
     assert_eq!(output.status.code(), Some(code), "{output:?}");
     let said = String::from_utf8_lossy(&output.stderr);
     serde_json::from_slice(&output.stdout).unwrap_or_else(|_| said.into())
@@ -31,11 +33,11 @@ fn cli(hosts: &str, line: &str) -> String {
 
 fn pid(ensemble: &Ensemble, id: u16) -> String {
     let lock = fs::read_to_string(ensemble.server_folder(id).join("data/zablab.lock"));
-    lock.expect("a running server has it").trim().to_owned()
+    lock.expect("lock file exists").trim().to_owned()
 }
 
 #[test]
-fn every_workload_counts_right_and_leaves_nothing() {
+fn every_workload_reports_counts_and_cleans_up() {
     let ensemble = Ensemble::start(3);
     let (hosts, leader) = (ensemble.all_hosts(), pid(&ensemble, ensemble.leader()));
     for (words, ops) in [
@@ -68,7 +70,7 @@ fn every_workload_counts_right_and_leaves_nothing() {
 }
 
 #[test]
-fn it_finds_a_lost_write_and_removes_only_its_own_znodes() {
+fn detects_lost_write_and_removes_only_own_znodes() {
     let ensemble = Ensemble::start(1);
     let hosts = ensemble.all_hosts();
     cli(&hosts, "create /app");
@@ -81,12 +83,12 @@ fn it_finds_a_lost_write_and_removes_only_its_own_znodes() {
     assert_eq!(report["errors"], json!({"GetData failed: NoNode": 1}));
 
     let report = ended(start(&app, "tree --znodes 3 --flat --keep", &[]), 0);
-    let kept = report["kept"].as_str().expect("it is named");
+    let kept = report["kept"].as_str().expect("report has a kept path");
     assert_eq!(cli(&hosts, &format!("ls {kept}")), "[0, 1, 2]");
 
     let count = || cli(&hosts, "getAllChildrenNumber /app").parse::<u32>().expect("a number");
     let bench = start(&app, "create --warmup 0 --duration 100 --rate 1000", &[]);
-    wait_for(SERVING_FOR, || (count() > 10).then_some(())).expect("it creates");
+    wait_for(SERVING_FOR, || (count() > 10).then_some(())).expect("znodes should be created");
     let mut interrupt = Command::new("sh");
     interrupt.args(["-c", &format!("kill -INT {}", bench.id())]);
     finish(interrupt, "", SERVING_FOR);

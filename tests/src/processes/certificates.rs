@@ -1,4 +1,4 @@
-//! Certificates for one test, in PEM files.
+//! Generates test certificates as PEM files.
 
 use std::fs;
 use std::path::Path;
@@ -9,47 +9,47 @@ use rcgen::{
 
 use super::tools::Folder;
 
-/// A root, and those whom it has signed, each in files of a folder: `NAME.crt`, `NAME.key`, and
-/// `NAME.pem` with both; the root's is `root.crt`.
+/// A root CA and the certificates that it has signed, in a temporary directory. Each identity has
+/// `NAME.crt`, `NAME.key` and a combined `NAME.pem`; the root certificate is `root.crt`.
 pub struct Certificates {
     folder: Folder,
     root: Issuer<'static, KeyPair>,
 }
 
 impl Certificates {
-    /// A root that nobody else knows.
+    /// Creates a new self-signed root CA.
     pub fn new() -> Certificates {
-        let key = KeyPair::generate().expect("the system has randomness");
+        let key = KeyPair::generate().expect("key generation succeeds");
         let mut params = CertificateParams::default();
         params.is_ca = IsCa::Ca(BasicConstraints::Unconstrained);
-        let root = params.self_signed(&key).expect("it signs itself");
+        let root = params.self_signed(&key).expect("self-signing succeeds");
         let folder = Folder::new();
-        fs::write(folder.path().join("root.crt"), root.pem()).expect("the folder takes files");
+        fs::write(folder.path().join("root.crt"), root.pem()).expect("directory is writable");
         Certificates { folder, root: Issuer::new(params, key) }
     }
 
-    /// Adds somebody on this machine, whose name is `CN=NAME,O=Zablab`.
+    /// Issues a certificate for localhost with the subject `CN=NAME,O=Zablab`.
     pub fn add(&self, name: &str) {
         let addresses = ["127.0.0.1", "localhost"].map(String::from);
-        let mut params = CertificateParams::new(addresses).expect("they are addresses");
+        let mut params = CertificateParams::new(addresses).expect("valid addresses");
         params.distinguished_name = DistinguishedName::new();
         params.distinguished_name.push(DnType::OrganizationName, "Zablab");
         params.distinguished_name.push(DnType::CommonName, name);
-        let key = KeyPair::generate().expect("the system has randomness");
-        let own = params.signed_by(&key, &self.root).expect("it signs").pem();
+        let key = KeyPair::generate().expect("key generation succeeds");
+        let own = params.signed_by(&key, &self.root).expect("signing succeeds").pem();
         let key = key.serialize_pem();
         for (ending, content) in [("crt", &own), ("key", &key), ("pem", &(own.clone() + &key))] {
             let path = self.folder.path().join(format!("{name}.{ending}"));
-            fs::write(path, content).expect("the folder takes files");
+            fs::write(path, content).expect("directory is writable");
         }
     }
 
-    /// Where they are.
+    /// Returns the directory that holds the PEM files.
     pub fn path(&self) -> &Path {
         self.folder.path()
     }
 
-    /// The keys of `zoo.cfg` for a server whose name is `server` and who trusts this root.
+    /// Returns the `zoo.cfg` lines that use the `server` certificate and trust this root CA.
     pub fn server_lines(&self) -> String {
         let path = self.path().display();
         format!(

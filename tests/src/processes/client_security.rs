@@ -1,4 +1,4 @@
-//! `zablab cli` with the TLS and SASL settings of `zkCli.sh`.
+//! Tests of `zablab cli` with the TLS and SASL settings of `zkCli.sh`.
 
 use std::fs;
 use std::process::Command;
@@ -30,7 +30,7 @@ fn the_client_logs_in_with_sasl_or_fails() {
     );
     fs::write(&jaas, &text).expect("the directory is writable");
     let users = folder.path().join("server.conf");
-    fs::write(&users, text.lines().next().expect("it has two")).expect("the directory is writable");
+    fs::write(&users, text.lines().next().expect("first line")).expect("the directory is writable");
     let server = Standalone::new(&format!("java.security.auth.login.config={}\n", users.display()));
     server.expect("start", 0);
     let whoami = |more: &str| {
@@ -48,7 +48,7 @@ fn the_client_logs_in_with_sasl_or_fails() {
 }
 
 #[test]
-fn the_client_speaks_tls_or_fails_with_a_hint() {
+fn client_connects_with_tls_or_fails_with_hint() {
     let (certificates, secure) = (super::tls::everybody(), free_ports(1));
     let lines = format!("secureClientPort={secure}\nsecureClientPortAddress=127.0.0.1\n");
     let server = Standalone::new(&(certificates.server_lines() + &lines));

@@ -1,5 +1,5 @@
-//! A server on the files that operators have: as their editors saved them, with Java's options
-//! beside them.
+//! Tests with realistic configuration files: various text encodings, and JVM options from
+//! `java.env` and the environment.
 
 use std::fs;
 use std::process::Command;
@@ -22,32 +22,32 @@ fn utf_16(text: &str) -> Vec<u8> {
 }
 
 #[test]
-fn files_in_any_encoding_lose_nothing_in_a_reconfiguration() {
+fn reconfig_preserves_comments_in_any_encoding() {
     let (gbk, comment) = (&b"# \xd0\xc4\xcc\xf8\n"[..], "# 心跳\r\n");
     let mut ensemble = Ensemble::configured(3, "");
     let mut saved = Vec::new();
     for id in ensemble.ids() {
         ensemble.kill(id);
         let folder = ensemble.server_folder(id);
-        let text = fs::read_to_string(folder.join("zoo.cfg")).expect("up wrote it");
+        let text = fs::read_to_string(folder.join("zoo.cfg")).expect("zoo.cfg exists");
         let text = text + "reconfigEnabled=true\nskipACL=yes\n";
         let (bytes, kept) = match id {
             1 => ([gbk, text.as_bytes()].concat(), gbk),
             2 => (utf_16(&format!("{comment}{text}")), comment.as_bytes()),
             _ => (format!("\u{feff}{comment}{text}").into_bytes(), comment.as_bytes()),
         };
-        fs::write(folder.join("zoo.cfg"), &bytes).expect("it can be written");
-        fs::write(folder.join("data/myid"), utf_16(&format!("{id}\r\n"))).expect("so can this");
+        fs::write(folder.join("zoo.cfg"), &bytes).expect("file is writable");
+        fs::write(folder.join("data/myid"), utf_16(&format!("{id}\r\n"))).expect("write myid");
         saved.push((id, folder, bytes, kept));
     }
     ensemble.ids().for_each(|id| ensemble.spawn(id));
     let change = format!("reconfig -add {}\n", ensemble.member(4, "observer"));
     assert!(ask(ensemble.port(ensemble.leader()), &change).contains("server.4="));
     for (id, folder, bytes, kept) in saved {
-        let read = |name| fs::read(folder.join(name)).expect("it is there");
+        let read = |name| fs::read(folder.join(name)).expect("file exists");
         let is_new = |text: &Vec<u8>| String::from_utf8_lossy(text).contains("dynamicConfigFile=");
         let new = wait_for(SERVING_FOR, || Some(read("zoo.cfg")).filter(is_new));
-        assert!(new.expect("it is written anew").starts_with(kept), "server {id}");
+        assert!(new.expect("zoo.cfg is rewritten").starts_with(kept), "server {id}");
         assert_eq!(read("zoo.cfg.bak"), bytes);
         ensemble.kill(id);
         ensemble.serve(id);
@@ -55,28 +55,28 @@ fn files_in_any_encoding_lose_nothing_in_a_reconfiguration() {
 }
 
 #[test]
-fn options_of_java_come_from_the_environment_and_from_java_env() {
+fn reads_jvm_options_from_environment_and_java_env() {
     let server = Standalone::new("");
     let script = "export JVMFLAGS=\"$JVMFLAGS -Xmx1g \\\n \
                   -Dzookeeper.DigestAuthenticationProvider.digestAlg=SHA-256\"\n";
-    fs::write(server.folder.path().join("java.env"), script).expect("the folder takes files");
+    fs::write(server.folder.path().join("java.env"), script).expect("directory is writable");
     let mut start = Command::new(zablab());
     start.arg("start").arg(server.config());
     start.env("SERVER_JVMFLAGS", "-Dzookeeper.4lw.commands.whitelist=ruok");
     start.env("JVMFLAGS", "-Dzookeeper.extendedTypesEnabled=true");
     finish(start, "", FOR);
     assert_eq!(four_letter(server.port, "ruok").as_deref(), Some("imok"));
-    assert!(mode(server.port).is_some(), "srvr needs no place in the list");
+    assert!(mode(server.port).is_some(), "srvr should always be allowed");
     let commands = "addauth digest bob:secret\ncreate -t 60000 /a x auth::cdrwa\ngetAcl /a\n";
     let said = ask(server.port, commands);
     assert!(said.contains("bob:huAluaVu3uER4LIpielGv9Qqk5x3YVDr6I2R/mXf2wE="), "{said}");
 }
 
 #[test]
-fn two_names_of_one_host_agree_and_a_refusal_has_its_warnings() {
+fn accepts_host_aliases_and_shows_warnings_with_errors() {
     let server = Standalone::new("");
-    let text = fs::read_to_string(server.config()).expect("it is there");
-    let write = |text: String| fs::write(server.config(), text).expect("it can be written");
+    let text = fs::read_to_string(server.config()).expect("file exists");
+    let write = |text: String| fs::write(server.config(), text).expect("file is writable");
     let refusal = |text| {
         write(text);
         run_to_failure(Command::new(zablab()).arg("serve").arg(server.config()), FOR)
@@ -91,11 +91,11 @@ fn two_names_of_one_host_agree_and_a_refusal_has_its_warnings() {
 }
 
 #[test]
-fn a_standalone_server_needs_nothing_that_only_an_ensemble_does() {
+fn standalone_server_ignores_ensemble_settings() {
     let server = Standalone::new("initLimit=0\nsyncLimit=0\n");
     let folder = server.folder.path().join("data/version-2");
-    fs::create_dir(&folder).expect("it is new");
-    fs::write(folder.join("acceptedEpoch"), "").expect("the folder takes files");
+    fs::create_dir(&folder).expect("directory is created");
+    fs::write(folder.join("acceptedEpoch"), "").expect("directory is writable");
     server.expect("start", 0);
     assert!(ask(server.port, "create /a 1\nget /a\n").ends_with("1\n"));
 }

@@ -1,4 +1,4 @@
-//! The commands around a server, and the four-letter words.
+//! Tests of the service commands (`start`, `stop`, `restart`, `status`) and the four-letter words.
 
 use std::fs;
 use std::os::unix::net::UnixDatagram;
@@ -9,16 +9,16 @@ use super::certificates::Certificates;
 use super::ensemble::{Ensemble, SERVING_FOR};
 use super::tools::{Folder, finish, four_letter, free_ports, wait_for, zablab};
 
-/// A standalone server in the background, as `zablab start` leaves it.
+/// A standalone server that runs in the background through `zablab start`.
 pub struct Standalone {
-    /// Where its `zoo.cfg` and its `data` are.
+    /// The directory that holds `zoo.cfg` and `data`.
     pub folder: Folder,
-    /// Its client port.
+    /// The client port.
     pub port: u16,
 }
 
 impl Standalone {
-    /// One that was not started yet, with these lines in its `zoo.cfg`.
+    /// Creates a stopped server with the extra `zoo.cfg` lines in `more`.
     pub fn new(more: &str) -> Standalone {
         Standalone::on(free_ports(1), more)
     }
@@ -26,18 +26,18 @@ impl Standalone {
     fn on(port: u16, more: &str) -> Standalone {
         let folder = Folder::new();
         let data = folder.path().join("data");
-        fs::create_dir(&data).expect("the folder is new");
+        fs::create_dir(&data).expect("directory is created");
         let text = format!(
             "tickTime=2000\ndataDir={}\nclientPort={port}\nclientPortAddress=127.0.0.1\n\
              admin.enableServer=false\n{more}",
             data.display()
         );
         let standalone = Standalone { folder, port };
-        fs::write(standalone.config(), text).expect("the folder takes files");
+        fs::write(standalone.config(), text).expect("directory is writable");
         standalone
     }
 
-    /// Its `zoo.cfg`.
+    /// Returns the path of the server's `zoo.cfg`.
     pub fn config(&self) -> PathBuf {
         self.folder.path().join("zoo.cfg")
     }
@@ -47,14 +47,14 @@ impl Standalone {
         output.expect("the binary starts")
     }
 
-    /// Gives these lines to `zablab cli`, and returns what it printed.
+    /// Pipes `commands` into `zablab cli` and returns its output.
     pub fn cli(&self, commands: &str) -> String {
         let mut cli = Command::new(zablab());
         cli.args(["cli", "--server", &format!("127.0.0.1:{}", self.port)]);
         finish(cli, commands, SERVING_FOR)
     }
 
-    /// Runs a command and demands its exit code; gives what it printed.
+    /// Runs a service command, asserts its exit code, and returns its standard output.
     pub fn expect(&self, command: &str, code: i32) -> String {
         let output = self.run(command);
         let printed = String::from_utf8_lossy(&output.stdout).into_owned();
@@ -71,13 +71,13 @@ impl Drop for Standalone {
 }
 
 #[test]
-fn start_status_restart_and_stop_say_what_zk_server_says() {
+fn service_commands_match_zk_server_output() {
     let server = Standalone::new("");
     let not_running = "Error contacting service. It is probably not running.";
     assert!(server.expect("status", 1).contains(not_running));
     assert_eq!(server.expect("start", 0), "Starting zookeeper ... STARTED\n");
     let pid_path = server.folder.path().join("data").join("zookeeper_server.pid");
-    let pid = fs::read_to_string(&pid_path).expect("start writes it");
+    let pid = fs::read_to_string(&pid_path).expect("pid file exists");
     let again = format!("Starting zookeeper ... already running as process {}.\n", pid.trim());
     assert_eq!(server.expect("start", 1), again);
     let port = server.port;
@@ -86,7 +86,7 @@ fn start_status_restart_and_stop_say_what_zk_server_says() {
         format!("Client port found: {port}. Client address: 127.0.0.1. Client SSL: false.\n");
     assert_eq!(status, format!("{expected}Mode: standalone\n"));
     server.expect("restart", 0);
-    let other_pid = fs::read_to_string(&pid_path).expect("restart writes it");
+    let other_pid = fs::read_to_string(&pid_path).expect("pid file exists");
     assert_ne!(pid, other_pid);
     assert_eq!(server.expect("stop", 0), "Stopping zookeeper ... STOPPED\n");
     assert!(!pid_path.exists());
@@ -95,9 +95,9 @@ fn start_status_restart_and_stop_say_what_zk_server_says() {
     assert!(server.expect("status", 1).contains(not_running));
 }
 
-/// Whatever answers on a port says nothing about the server that was started.
+/// A response on the client port does not prove that the new server started.
 #[test]
-fn a_server_whose_port_another_one_has_was_not_started() {
+fn start_fails_if_client_port_is_in_use() {
     let first = Standalone::new("");
     first.expect("start", 0);
     let second = Standalone::on(first.port, "");
@@ -107,14 +107,14 @@ fn a_server_whose_port_another_one_has_was_not_started() {
     assert!(first.expect("status", 0).ends_with("Mode: standalone\n"));
 }
 
-/// The system may need a while to take back what a killed process had, its locks included.
+/// The kernel may take a while to release the resources of a killed process, including its locks.
 #[test]
-fn a_server_starts_right_behind_one_that_was_killed() {
+fn starts_immediately_after_sigkill() {
     let server = Standalone::new("");
     server.expect("start", 0);
     for _ in 0..10 {
         let pid = fs::read_to_string(server.folder.path().join("data/zookeeper_server.pid"));
-        let kill = format!("kill -9 {}", pid.expect("start writes it").trim());
+        let kill = format!("kill -9 {}", pid.expect("pid file exists").trim());
         let killed = Command::new("/bin/sh").args(["-c", &kill]).status();
         assert!(killed.is_ok_and(|status| status.success()), "{kill}");
         assert_eq!(server.expect("start", 0), "Starting zookeeper ... STARTED\n");
@@ -125,7 +125,7 @@ fn a_server_starts_right_behind_one_that_was_killed() {
 fn only_whitelisted_words_are_answered() {
     let server = Standalone::new("");
     server.expect("start", 0);
-    let answer = |word| four_letter(server.port, word).expect("the server listens");
+    let answer = |word| four_letter(server.port, word).expect("server is listening");
     assert!(answer("srvr").contains("Mode: standalone\n"));
     for word in ["ruok", "stat", "mntr", "conf", "isro"] {
         let refused = format!("{word} is not executed because it is not in the whitelist.\n");
@@ -139,7 +139,7 @@ fn four_letter_words_answer_on_an_ensemble() {
     let leader = ensemble.leader();
     for id in ensemble.ids() {
         let port = ensemble.port(id);
-        let answer = |word| four_letter(port, word).expect("the server listens");
+        let answer = |word| four_letter(port, word).expect("server is listening");
         let mode = if id == leader { "leader" } else { "follower" };
         assert_eq!(answer("ruok"), "imok");
         assert_eq!(answer("isro"), "rw");
@@ -168,12 +168,12 @@ fn status_names_each_servers_role() {
 }
 
 #[test]
-fn status_and_stop_find_a_server_whatever_its_file_says_by_now() {
+fn status_and_stop_work_after_config_becomes_invalid() {
     let certificates = Certificates::new();
     certificates.add("server");
     let server = Standalone::new(&certificates.server_lines());
-    let text = fs::read_to_string(server.config()).expect("it is there");
-    let write = |text: String| fs::write(server.config(), text).expect("it can be written");
+    let text = fs::read_to_string(server.config()).expect("file exists");
+    let write = |text: String| fs::write(server.config(), text).expect("file is writable");
     write(text.replace("clientPort", "secureClientPort"));
     server.expect("start", 0);
     write(text + "tickTime=soon\n");
@@ -183,7 +183,7 @@ fn status_and_stop_find_a_server_whatever_its_file_says_by_now() {
 }
 
 #[test]
-fn a_server_that_a_reconfiguration_has_removed_tells_of_itself() {
+fn server_removed_by_reconfig_reports_status() {
     let ensemble = Ensemble::configured(3, "reconfigEnabled=true\nskipACL=yes\n");
     let (leader, gone) = (ensemble.leader(), ensemble.follower());
     let mut cli = Command::new(zablab());
@@ -192,7 +192,7 @@ fn a_server_that_a_reconfiguration_has_removed_tells_of_itself() {
     let knows =
         |conf: &String| conf.contains("server.") && !conf.contains(&format!("server.{gone}="));
     let conf = wait_for(SERVING_FOR, || four_letter(ensemble.port(gone), "conf").filter(knows));
-    assert!(conf.expect("it follows on").contains("quorumPort="));
+    assert!(conf.expect("removed server keeps following").contains("quorumPort="));
     let mut status = Command::new(zablab());
     status.arg("status").arg(ensemble.server_folder(gone).join("zoo.cfg"));
     assert!(finish(status, "", SERVING_FOR).contains("Mode: follower\n"));
@@ -201,15 +201,15 @@ fn a_server_that_a_reconfiguration_has_removed_tells_of_itself() {
 }
 
 #[test]
-fn systemd_is_told_that_the_server_has_started() {
+fn notifies_systemd_when_ready() {
     let server = Standalone::new("");
     let path = server.folder.path().join("notify");
-    let systemd = UnixDatagram::bind(&path).expect("the folder takes sockets");
-    systemd.set_read_timeout(Some(SERVING_FOR)).expect("it is a socket");
+    let systemd = UnixDatagram::bind(&path).expect("socket binds");
+    systemd.set_read_timeout(Some(SERVING_FOR)).expect("socket option is set");
     let mut start = Command::new(zablab());
     start.arg("start").arg(server.config()).env("NOTIFY_SOCKET", path);
     finish(start, "", SERVING_FOR);
     let mut message = [0; 16];
-    let length = systemd.recv(&mut message).expect("it is told");
+    let length = systemd.recv(&mut message).expect("notification arrives");
     assert_eq!(&message[..length], b"READY=1");
 }

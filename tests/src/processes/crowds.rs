@@ -1,4 +1,4 @@
-//! More connections than a server has descriptors.
+//! Tests with more connections than the server has file descriptors.
 
 use std::io::{Read, Write};
 use std::net::TcpStream;
@@ -10,21 +10,22 @@ use super::tools::{self, Client, mode};
 
 const FOR: Duration = Duration::from_secs(60);
 
-/// Who says nothing makes room for who does, and the log has its descriptors in any case.
+/// Idle connections are evicted in favor of active ones, and descriptors are always reserved for
+/// the log.
 #[test]
-fn a_silent_crowd_keeps_nobody_out_and_ends_no_server() {
+fn idle_connections_do_not_block_clients_or_crash_server() {
     let mut ensemble = Ensemble::configured(1, "maxClientCnxns=0\n");
     ensemble.kill(1);
     let config = ensemble.server_folder(1).join("zoo.cfg");
-    // The first limit may be raised, the second one stands.
+    // The server can raise the soft limit but not the hard limit.
     let script = "ulimit -Sn 50; ulimit -Hn 300; exec \"$0\" serve \"$1\"";
     let mut shell = Command::new("/bin/sh");
     shell.args(["-c", script]).arg(tools::zablab()).arg(config);
     let (_server, ..) = Client::start(shell.stdin(Stdio::null()).stderr(Stdio::null()));
-    tools::wait_for(SERVING_FOR, || mode(ensemble.port(1))).expect("it serves");
+    tools::wait_for(SERVING_FOR, || mode(ensemble.port(1))).expect("server starts serving");
     let call = |_| TcpStream::connect(("127.0.0.1", ensemble.port(1)));
     let crowd: Vec<TcpStream> = (0..500).map_while(|number| call(number).ok()).collect();
-    assert_eq!(crowd.len(), 500, "the system takes them, whatever becomes of them");
+    assert_eq!(crowd.len(), 500, "the kernel should accept all connections");
     for path in ["/one", "/two"] {
         let mut client = Command::new(tools::zablab());
         client.args(["cli", "--wait-for-connection", "--server", &ensemble.all_hosts()]);
@@ -33,7 +34,7 @@ fn a_silent_crowd_keeps_nobody_out_and_ends_no_server() {
     }
 }
 
-/// Runs `serve` with this limit on open files, of which seven are inherited.
+/// Returns a `serve` command with the given limit on open files and seven inherited descriptors.
 fn serve_with_limit(ensemble: &Ensemble, limit: u32) -> Command {
     let inherited = "3<&0 4<&0 5<&0 6<&0 7<&0 8<&0 9<&0";
     let script = format!("exec {inherited}; ulimit -n {limit}; exec \"$0\" serve \"$1\"");
@@ -42,7 +43,7 @@ fn serve_with_limit(ensemble: &Ensemble, limit: u32) -> Command {
     shell
 }
 
-/// Opens a session, which is a write; `None` if the server refuses the connection.
+/// Opens a session, which causes a log write. Returns `None` if the server refuses the connection.
 fn open_session(port: u16) -> Option<TcpStream> {
     let mut request = [0; 48];
     // The frame's length, the session timeout in ms, and the length of the password.
@@ -63,10 +64,10 @@ fn sessions_leave_descriptors_for_the_log_under_a_low_limit() {
     assert!(refusal.contains("the limit of 32 open files is too low"), "{refusal}");
     let mut shell = serve_with_limit(&ensemble, 64);
     let (_server, ..) = Client::start(shell.stdin(Stdio::null()).stderr(Stdio::null()));
-    tools::wait_for(SERVING_FOR, || mode(ensemble.port(1))).expect("it serves");
+    tools::wait_for(SERVING_FOR, || mode(ensemble.port(1))).expect("server starts serving");
     let sessions: Vec<TcpStream> =
         (0..100).filter_map(|_| open_session(ensemble.port(1))).collect();
     assert!((10..40).contains(&sessions.len()), "{} sessions", sessions.len());
     drop(sessions);
-    tools::wait_for(SERVING_FOR, || open_session(ensemble.port(1))).expect("it still writes");
+    tools::wait_for(SERVING_FOR, || open_session(ensemble.port(1))).expect("writes succeed");
 }

@@ -1,4 +1,4 @@
-//! An ensemble of real processes, started by `zablab up` and ended with the test.
+//! An ensemble of real server processes, started by `zablab up` and stopped when dropped.
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -10,28 +10,28 @@ use std::time::{Duration, Instant};
 
 use super::tools::{Folder, four_letter, free_ports, mode, wait_for, zablab};
 
-/// How long servers may take to serve: an election, and a machine with much else to do.
+/// How long servers may take to start serving, allowing for an election on a busy machine.
 pub const SERVING_FOR: Duration = Duration::from_secs(90);
 const END_FOR: Duration = Duration::from_secs(20);
 
-/// The running servers.
+/// A running test ensemble.
 pub struct Ensemble {
     folder: Folder,
     servers: u16,
     client_port: u16,
     up: Option<Child>,
-    /// Servers that were killed and started again, not children of `up`.
+    /// The servers that the test started directly, rather than through `up`.
     again: Vec<Child>,
     pids: BTreeMap<u16, u32>,
 }
 
 impl Ensemble {
-    /// Starts that many servers and waits until all serve.
+    /// Starts `servers` servers and waits until all are serving.
     pub fn start(servers: u16) -> Ensemble {
         let mut ensemble = Ensemble {
             folder: Folder::new(),
             servers,
-            // The last one is for the page.
+            // The extra port is for the web UI.
             client_port: free_ports(servers + 1),
             up: None,
             again: Vec::new(),
@@ -41,101 +41,101 @@ impl Ensemble {
         ensemble
     }
 
-    /// The same with these lines at the end of each `zoo.cfg`.
+    /// Starts `servers` servers with `lines` appended to each `zoo.cfg`.
     pub fn configured(servers: u16, lines: &str) -> Ensemble {
         let mut ensemble = Ensemble::start(servers);
         ensemble.end();
         for id in ensemble.ids() {
             let path = ensemble.server_folder(id).join("zoo.cfg");
-            let text = fs::read_to_string(&path).expect("up wrote it");
-            fs::write(&path, text + lines).expect("the folder takes files");
+            let text = fs::read_to_string(&path).expect("zoo.cfg exists");
+            fs::write(&path, text + lines).expect("directory is writable");
             ensemble.spawn(id);
         }
         let serving = wait_for(SERVING_FOR, || {
             let serves = |id| four_letter(ensemble.port(id), "isro").is_some_and(|is| is == "rw");
             ensemble.ids().all(serves).then_some(())
         });
-        serving.expect("they serve with these lines");
+        serving.expect("servers should start with the extra config lines");
         ensemble
     }
 
-    /// Ends what still runs and starts all servers on the data that is there.
+    /// Stops any running servers and restarts all of them on their existing data.
     pub fn restart(&mut self) {
         self.end();
         self.up();
     }
 
-    /// The numbers of all servers.
+    /// Returns the ids of all servers.
     pub fn ids(&self) -> impl Iterator<Item = u16> + use<> {
         1..=self.servers
     }
 
-    /// The client port of a server.
+    /// Returns the client port of server `id`.
     pub fn port(&self, id: u16) -> u16 {
         self.client_port + id - 1
     }
 
-    /// The connect string of these servers.
+    /// Returns the connect string for the servers `ids`.
     pub fn hosts(&self, ids: impl IntoIterator<Item = u16>) -> String {
         let hosts: Vec<String> =
             ids.into_iter().map(|id| format!("127.0.0.1:{}", self.port(id))).collect();
         hosts.join(",")
     }
 
-    /// The connect string of all servers.
+    /// Returns the connect string for all servers.
     pub fn all_hosts(&self) -> String {
         self.hosts(self.ids())
     }
 
-    /// The server that leads, once there is one.
+    /// Waits for a leader and returns its id.
     pub fn leader(&self) -> u16 {
         let leads = |id: &u16| mode(self.port(*id)).as_deref() == Some("leader");
-        wait_for(SERVING_FOR, || self.ids().find(leads)).expect("somebody leads")
+        wait_for(SERVING_FOR, || self.ids().find(leads)).expect("a leader should be elected")
     }
 
-    /// Some server that follows.
+    /// Returns the id of a follower.
     pub fn follower(&self) -> u16 {
         let leader = self.leader();
-        self.ids().find(|id| *id != leader).expect("there are several servers")
+        self.ids().find(|id| *id != leader).expect("ensemble has a follower")
     }
 
-    /// One number of the word mntr.
+    /// Returns the value of `key` in the server's `mntr` output.
     pub fn metric(&self, id: u16, key: &str) -> u64 {
-        let text = four_letter(self.port(id), "mntr").expect("the server answers");
+        let text = four_letter(self.port(id), "mntr").expect("server responds");
         let value = text.lines().find_map(|line| line.strip_prefix(key)?.strip_prefix('\t'));
-        let value = value.unwrap_or_else(|| panic!("{key} is not in\n{text}"));
+        let value = value.unwrap_or_else(|| panic!("{key} not found in\n{text}"));
         value.parse().unwrap_or_else(|_| panic!("{key} is {value}"))
     }
 
-    /// `kill -9`.
+    /// Kills server `id` with SIGKILL.
     pub fn kill(&mut self, id: u16) {
-        let pid = self.pids.remove(&id).expect("it runs");
+        let pid = self.pids.remove(&id).expect("server is running");
         if let Some(at) = self.again.iter().position(|child| child.id() == pid) {
             let mut child = self.again.remove(at);
-            child.kill().expect("it is our child");
-            child.wait().expect("it is our child");
+            child.kill().expect("child process handle");
+            child.wait().expect("child process handle");
         } else {
             signal("KILL", pid);
         }
         let gone = || mode(self.port(id)).is_none().then_some(());
-        wait_for(END_FOR, gone).expect("a killed server does not answer");
+        wait_for(END_FOR, gone).expect("killed server should stop responding");
     }
 
-    /// Starts a killed server again and waits until it serves.
+    /// Restarts a killed server and waits until it is serving.
     pub fn serve(&mut self, id: u16) {
         self.spawn(id);
         let port = self.port(id);
         let serves = wait_for(SERVING_FOR, || mode(port));
-        serves.unwrap_or_else(|| panic!("server {id} does not serve again"));
+        serves.unwrap_or_else(|| panic!("server {id} did not resume serving"));
     }
 
-    /// Starts one more server, which nobody knows yet, and gives its number.
+    /// Starts an additional server that is not yet in the configuration, and returns its id.
     pub fn join(&mut self, lines: &str) -> u16 {
         self.servers += 1;
         let id = self.servers;
         let data = self.server_folder(id).join("data");
-        fs::create_dir_all(&data).expect("the folder takes folders");
-        fs::write(data.join("myid"), format!("{id}\n")).expect("the folder takes files");
+        fs::create_dir_all(&data).expect("directory is writable");
+        fs::write(data.join("myid"), format!("{id}\n")).expect("directory is writable");
         let mut text = format!(
             "tickTime=2000\ninitLimit=10\nsyncLimit=5\ndataDir={}\nclientPort={}\n\
              4lw.commands.whitelist=*\nadmin.enableServer=false\n{lines}",
@@ -144,41 +144,41 @@ impl Ensemble {
         );
         for member in self.ids() {
             let line = self.member(member, "participant");
-            let (line, _) = line.split_once(';').expect("it has a client's part");
+            let (line, _) = line.split_once(';').expect("line has a client address");
             text = format!("{text}{line}\n");
         }
-        fs::write(self.server_folder(id).join("zoo.cfg"), text).expect("the folder takes files");
+        fs::write(self.server_folder(id).join("zoo.cfg"), text).expect("directory is writable");
         self.spawn(id);
         id
     }
 
-    /// The line of a server in a configuration; its ports are those of `up`.
+    /// Returns the `server.N` line for `id`, with the ports that `up` assigns.
     pub fn member(&self, id: u16, role: &str) -> String {
         let port = self.port(id);
         let (quorum, election) = (port + 1000, port + 2000);
         format!("server.{id}=127.0.0.1:{quorum}:{election}:{role};127.0.0.1:{port}")
     }
 
-    /// Waits until a server serves in this mode.
+    /// Waits until server `id` reports the mode `wanted`.
     pub fn wait_for_mode(&self, id: u16, wanted: &str) {
         let is_so = || (mode(self.port(id)).as_deref() == Some(wanted)).then_some(());
-        wait_for(SERVING_FOR, is_so).unwrap_or_else(|| panic!("server {id} is no {wanted}"));
+        wait_for(SERVING_FOR, is_so).unwrap_or_else(|| panic!("server {id} is not {wanted}"));
     }
 
-    /// What a server says that does not start.
+    /// Asserts that server `id` fails to start, and returns its standard error.
     pub fn refused(&self, id: u16) -> String {
         let mut serve = Command::new(zablab());
         serve.arg("serve").arg(self.server_folder(id).join("zoo.cfg"));
         let output = serve.output().expect("the binary starts");
-        assert!(!output.status.success(), "server {id} starts");
+        assert!(!output.status.success(), "server {id} should fail to start");
         String::from_utf8_lossy(&output.stderr).into_owned()
     }
 
-    /// Starts a server that does not run.
+    /// Starts a stopped server without waiting for it.
     pub fn spawn(&mut self, id: u16) {
         let config = self.server_folder(id).join("zoo.cfg");
         let log = fs::File::create(self.server_folder(id).join("again.log"));
-        let log = log.expect("the folder takes files");
+        let log = log.expect("directory is writable");
         let mut serve = Command::new(zablab());
         serve.arg("serve").arg(config).stdin(Stdio::null()).stdout(Stdio::null()).stderr(log);
         let child = serve.spawn().expect("the binary starts");
@@ -186,20 +186,20 @@ impl Ensemble {
         self.again.push(child);
     }
 
-    /// Removes all data of a killed server but its number.
+    /// Deletes all data of a killed server except `myid`.
     pub fn wipe(&self, id: u16) {
-        assert!(!self.pids.contains_key(&id), "a running server would not notice");
+        assert!(!self.pids.contains_key(&id), "cannot wipe a running server");
         let data = self.server_folder(id).join("data").join("version-2");
-        fs::remove_dir_all(data).expect("it has written something");
+        fs::remove_dir_all(data).expect("data directory exists");
     }
 
-    /// What a server that `up` does not keep has logged.
+    /// Returns the log output of a server that the test started directly.
     pub fn log(&self, id: u16) -> String {
         let path = self.server_folder(id).join("again.log");
-        fs::read_to_string(path).expect("it was started again, or joined")
+        fs::read_to_string(path).expect("server was started by the test")
     }
 
-    /// Where its `zoo.cfg`, its `data` and its log are.
+    /// Returns the directory that holds the server's `zoo.cfg`, data and log output.
     pub fn server_folder(&self, id: u16) -> PathBuf {
         self.folder.path().join(format!("server-{id}"))
     }
@@ -212,7 +212,7 @@ impl Ensemble {
         command.args(["--http", &self.port(self.servers + 1).to_string()]);
         command.stdin(Stdio::null()).stdout(Stdio::piped());
         let mut up = command.spawn().expect("the binary starts");
-        let stdout = up.stdout.take().expect("its output is piped");
+        let stdout = up.stdout.take().expect("stdout is piped");
         self.up = Some(up);
         let lines = lines_of(BufReader::new(stdout));
         let end = Instant::now() + SERVING_FOR;
@@ -220,8 +220,8 @@ impl Ensemble {
             let left = end.saturating_duration_since(Instant::now());
             let line = match lines.recv_timeout(left) {
                 Ok(line) => line,
-                Err(RecvTimeoutError::Timeout) => panic!("up does not get ready"),
-                Err(RecvTimeoutError::Disconnected) => panic!("up ended before it was ready"),
+                Err(RecvTimeoutError::Timeout) => panic!("timed out waiting for zablab up"),
+                Err(RecvTimeoutError::Disconnected) => panic!("zablab up exited early"),
             };
             if line.starts_with("ready http://127.0.0.1:") {
                 break;
@@ -231,12 +231,12 @@ impl Ensemble {
             }
         }
         let known: Vec<u16> = self.pids.keys().copied().collect();
-        assert_eq!(known, self.ids().collect::<Vec<_>>(), "up names each server's process");
+        assert_eq!(known, self.ids().collect::<Vec<_>>(), "up should print every pid");
     }
 
     fn end(&mut self) {
         for mut child in self.again.drain(..) {
-            // It may have ended by itself; that is for the test to find out.
+            // The process may already have exited. The test itself checks for that.
             let _ = child.kill();
             let _ = child.wait();
         }
@@ -246,7 +246,7 @@ impl Ensemble {
         if wait_for(END_FOR, || up.try_wait().ok().flatten()).is_none() {
             let _ = up.kill();
             let _ = up.wait();
-            assert!(std::thread::panicking(), "up does not end when it is asked to");
+            assert!(std::thread::panicking(), "zablab up did not exit after SIGTERM");
         }
     }
 }
@@ -260,27 +260,29 @@ impl Drop for Ensemble {
     }
 }
 
-/// Number and process in a line like `server 1: leader     pid 4711    127.0.0.1:2181 …`.
+/// Parses the server id and pid from a line like `server 1: leader     pid 4711    127.0.0.1:2181
+/// …`.
 pub fn server_line(line: &str) -> Option<(u16, u32)> {
     let (id, rest) = line.strip_prefix("server ")?.split_once(": ")?;
     let (_, rest) = rest.split_once(" pid ")?;
     Some((id.parse().ok()?, rest.split_whitespace().next()?.parse().ok()?))
 }
 
-/// Lines as they come; the channel closes with the output.
+/// Returns a channel that yields the lines of `reader` and closes at end of file.
 pub fn lines_of(reader: impl BufRead + Send + 'static) -> Receiver<String> {
     let (sender, lines) = mpsc::channel();
     std::thread::spawn(move || {
         for line in reader.lines().map_while(Result::ok) {
-            // Read on even if nobody listens any more: the program may not like a closed pipe.
+            // Keep reading after the receiver is dropped, so that the child does not get a broken
+            // pipe.
             let _ = sender.send(line);
         }
     });
     lines
 }
 
-/// The standard library signals only children, and those only with KILL.
+/// Sends a signal through the shell, because the standard library supports only SIGKILL.
 pub fn signal(name: &str, pid: u32) {
     let status = Command::new("/bin/sh").args(["-c", &format!("kill -{name} {pid}")]).status();
-    assert!(status.is_ok_and(|status| status.success()), "process {pid} cannot be signalled");
+    assert!(status.is_ok_and(|status| status.success()), "cannot signal process {pid}");
 }

@@ -1,5 +1,5 @@
-//! What an operator does with the disk of a server: old files go, what was is looked up, and a
-//! damaged directory is copied without its damage.
+//! Tests of data directory maintenance: purging old files, inspecting history, and repairing a
+//! corrupt directory into a copy.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -11,7 +11,7 @@ use super::tools::{Folder, wait_for, zablab};
 
 const FOR: Duration = Duration::from_secs(60);
 
-/// The exit code of `zablab`, and what it printed to standard output.
+/// Runs a `zablab` command and returns its exit code and standard output.
 fn run(command: &str, arguments: &[&Path], options: &[&str]) -> (Option<i32>, String) {
     let mut zablab = Command::new(zablab());
     let output = zablab.arg(command).args(arguments).args(options).output();
@@ -20,7 +20,7 @@ fn run(command: &str, arguments: &[&Path], options: &[&str]) -> (Option<i32>, St
 }
 
 fn files(data: &Path, prefix: &str) -> Vec<PathBuf> {
-    let entries = fs::read_dir(data.join("version-2")).expect("a server has made it");
+    let entries = fs::read_dir(data.join("version-2")).expect("data directory exists");
     let paths = entries.map(|entry| entry.expect("a file").path());
     let is_one = |path: &PathBuf| {
         path.file_name().is_some_and(|name| name.to_string_lossy().starts_with(prefix))
@@ -30,20 +30,20 @@ fn files(data: &Path, prefix: &str) -> Vec<PathBuf> {
     files
 }
 
-/// Beside a running server by command, and by itself at its next start.
+/// Covers both the `purge` command on a running server and autopurge at startup.
 #[test]
-fn old_snapshots_and_logs_go_and_the_rest_is_enough() {
+fn purge_removes_old_files_and_keeps_recoverable_state() {
     let server = Standalone::new("snapCount=20\npreAllocSize=64\n");
     server.expect("start", 0);
     let data = server.folder.path().join("data");
     let creates: String = (0..300).map(|n| format!("create /n{n} {n}\n")).collect();
     server.cli(&creates);
     let many = wait_for(FOR, || Some(files(&data, "snapshot.")).filter(|files| files.len() > 8));
-    let many = many.expect("there is one for at most twenty transactions").len();
+    let many = many.expect("snapshots should accumulate").len();
     let (code, printed) = run("purge", &[&server.config()], &["--dry-run"]);
     assert_eq!(code, Some(0), "{printed}");
     assert!(printed.contains("would be removed; 3 snapshots stay"), "{printed}");
-    assert!(files(&data, "snapshot.").len() >= many, "it only tells");
+    assert!(files(&data, "snapshot.").len() >= many, "dry run should not delete files");
     let (code, printed) = run("purge", &[&data], &["--keep", "4"]);
     assert_eq!(code, Some(0), "{printed}");
     assert_eq!(files(&data, "snapshot.").len(), 4, "{printed}");
@@ -51,10 +51,10 @@ fn old_snapshots_and_logs_go_and_the_rest_is_enough() {
 
     let more: String = (300..400).map(|n| format!("create /n{n} {n}\n")).collect();
     server.cli(&more);
-    let text = fs::read_to_string(server.config()).expect("it is there");
-    fs::write(server.config(), text + "autopurge.purgeInterval=1\n").expect("it can be written");
+    let text = fs::read_to_string(server.config()).expect("file exists");
+    fs::write(server.config(), text + "autopurge.purgeInterval=1\n").expect("file is writable");
     server.expect("restart", 0);
-    wait_for(FOR, || (files(&data, "snapshot.").len() == 3).then_some(())).expect("three stay");
+    wait_for(FOR, || (files(&data, "snapshot.").len() == 3).then_some(())).expect("3 snapshots");
     // Autopurge removes the logs after the snapshots; this command waits for its lock.
     assert_eq!(run("purge", &[&data], &[]).0, Some(0));
     let (code, printed) = run("dump", &[&data], &["--check"]);
@@ -63,8 +63,8 @@ fn old_snapshots_and_logs_go_and_the_rest_is_enough() {
 }
 
 #[test]
-fn what_was_can_be_looked_up_and_a_damaged_directory_is_copied() {
-    // It goes after the server that runs in it at the end.
+fn dump_shows_history_and_repairs_corrupt_directory() {
+    // Declared first so that it is dropped after the server that later runs in it.
     let copies = Folder::new();
     let server = Standalone::new("preAllocSize=64\n");
     server.expect("start", 0);
@@ -81,8 +81,8 @@ fn what_was_can_be_looked_up_and_a_damaged_directory_is_copied() {
         assert!(line.contains(change), "{line}: {change}");
     }
     let zxid = |line: &str| {
-        let (_, rest) = line.split_once("zxid ").expect("each line has one");
-        rest.split_once(' ').expect("more follows").0.to_owned()
+        let (_, rest) = line.split_once("zxid ").expect("line has a zxid");
+        rest.split_once(' ').expect("text follows the zxid").0.to_owned()
     };
     let (code, was) = run("dump", &[&data], &["--path", "/a", "--at", &zxid(lines[1]), "--json"]);
     assert_eq!(code, Some(0), "{was}");
@@ -90,24 +90,24 @@ fn what_was_can_be_looked_up_and_a_damaged_directory_is_copied() {
     let (code, was) = run("dump", &[&data], &["--path", "/a", "--at", &zxid(lines[2])]);
     assert_eq!((code, was.starts_with("there was no /a")), (Some(1), true), "{was}");
 
-    // A bit of the last value changes.
-    let log = files(&data, "log.").pop().expect("there is one");
-    let mut bytes = fs::read(&log).expect("it is there");
-    let at = bytes.windows(4).rposition(|window| window == b"four").expect("it was written");
+    // Flip one bit in the last value.
+    let log = files(&data, "log.").pop().expect("a log exists");
+    let mut bytes = fs::read(&log).expect("file exists");
+    let at = bytes.windows(4).rposition(|window| window == b"four").expect("value is logged");
     bytes[at] ^= 1;
-    fs::write(&log, &bytes).expect("it can be written");
+    fs::write(&log, &bytes).expect("file is writable");
     let (code, checked) = run("dump", &[&data], &["--check", "--json"]);
     assert_eq!(code, Some(1), "{checked}");
     assert!(checked.contains("\"offset\":") && checked.contains("checksum"), "{checked}");
     server.expect("start", 1);
     let copy = copies.path().join("copy");
-    let target = copy.to_str().expect("it is text");
+    let target = copy.to_str().expect("UTF-8 path");
     let (code, told) = run("dump", &[&data], &["--repair-to", target]);
     assert_eq!((code, told.contains("were left out")), (Some(1), true), "{told}");
-    assert_eq!(fs::read(&log).expect("it is there"), bytes, "the original stays as it is");
-    let text = fs::read_to_string(server.config()).expect("it is there");
-    let text = text.replace(data.to_str().expect("it is text"), target);
-    fs::write(server.config(), text).expect("it can be written");
+    assert_eq!(fs::read(&log).expect("file exists"), bytes, "original log changed");
+    let text = fs::read_to_string(server.config()).expect("file exists");
+    let text = text.replace(data.to_str().expect("UTF-8 path"), target);
+    fs::write(server.config(), text).expect("file is writable");
     server.expect("start", 0);
     assert!(server.cli("get /a\n").ends_with("three\n"));
 }

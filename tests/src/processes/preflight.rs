@@ -1,4 +1,5 @@
-//! The checks before a start, and the commands beside another process that uses the data.
+//! Tests of the startup checks, and of commands that run while another process uses the data
+//! directory.
 
 use std::collections::BTreeMap;
 use std::fs::{self, File};
@@ -13,7 +14,7 @@ use super::tools::{free_ports, mode, root, zablab};
 
 const MAIN_CLASS: &str = "org.apache.zookeeper.server.quorum.QuorumPeerMain";
 
-/// A shell that waits for input, in the role of another process.
+/// A shell that blocks on input and stands in for another process.
 struct Other(Child);
 
 impl Other {
@@ -24,7 +25,7 @@ impl Other {
     }
 
     fn is_running(&mut self) -> bool {
-        self.0.try_wait().expect("it is our child").is_none()
+        self.0.try_wait().expect("child process handle").is_none()
     }
 }
 
@@ -34,11 +35,11 @@ impl Drop for Other {
     }
 }
 
-/// The exit code and all output.
+/// Runs `command` and returns its exit code and combined output.
 fn outcome(command: &mut Command) -> (i32, String) {
-    let output = command.stdin(Stdio::null()).output().expect("the program starts");
+    let output = command.stdin(Stdio::null()).output().expect("command starts");
     let text = String::from_utf8_lossy(&[output.stdout, output.stderr].concat()).into_owned();
-    (output.status.code().expect("it exits"), text)
+    (output.status.code().expect("exit code"), text)
 }
 
 fn run(server: &Standalone, command: &str, options: &[&str]) -> (i32, String) {
@@ -57,13 +58,13 @@ fn dir(server: &Standalone) -> &Path {
 
 fn write(server: &Standalone, name: &str, text: &str) -> PathBuf {
     let path = dir(server).join(name);
-    fs::create_dir_all(path.parent().expect("it has a parent")).expect("it is writable");
-    fs::write(&path, text).expect("it is writable");
+    fs::create_dir_all(path.parent().expect("parent directory")).expect("path is writable");
+    fs::write(&path, text).expect("path is writable");
     path
 }
 
 fn append_config(server: &Standalone, lines: &str) {
-    let text = fs::read_to_string(server.config()).expect("it exists");
+    let text = fs::read_to_string(server.config()).expect("file exists");
     write(server, "zoo.cfg", &(text + lines));
 }
 
@@ -104,7 +105,7 @@ fn no_command_touches_a_log_that_another_process_writes() {
     let server = Standalone::new("");
     append_config(&server, &format!("dataLogDir={}/logs\n", dir(&server).display()));
     let log = File::options().append(true).open(write(&server, "logs/version-2/log.1", "ZK"));
-    let writer = Other::spawn(&[], dir(&server), log.expect("it exists").into());
+    let writer = Other::spawn(&[], dir(&server), log.expect("file exists").into());
     assert_refused(
         &server,
         &ALL_COMMANDS,
@@ -132,7 +133,7 @@ fn a_bound_port_is_found_before_any_file_changes() {
     append_config(&server, &[0, 1, 2].map(line).concat());
     write(&server, "data/myid", "1");
     write(&server, "data/initialize", "");
-    let _election = TcpListener::bind(("127.0.0.1", port + 2000)).expect("it is free");
+    let _election = TcpListener::bind(("127.0.0.1", port + 2000)).expect("port is free");
     let commands = ALL_COMMANDS.map(|(command, options, code)| {
         (command, options, if command == "serve" { 1 } else { code })
     });
@@ -141,11 +142,11 @@ fn a_bound_port_is_found_before_any_file_changes() {
 }
 
 #[test]
-fn a_reused_pid_and_a_reader_do_not_count() {
+fn ignores_reused_pid_and_read_only_process() {
     let server = Standalone::new("");
     write(&server, "other.cfg", "dataDir=elsewhere\n");
     let mut other = Other::spawn(&[MAIN_CLASS, "other.cfg"], dir(&server), Stdio::null());
-    let _reader = File::open(write(&server, "data/version-2/notes", "")).expect("it exists");
+    let _reader = File::open(write(&server, "data/version-2/notes", "")).expect("file exists");
     for command in ["stop", "restart"] {
         write(&server, "data/zookeeper_server.pid", &other.0.id().to_string());
         server.expect(command, 0);
@@ -157,7 +158,7 @@ fn a_reused_pid_and_a_reader_do_not_count() {
 fn a_zookeeper_with_other_data_on_the_port_is_not_this_server() {
     let server = Standalone::new("");
     write(&server, "other.cfg", "dataDir=elsewhere\n");
-    let port = OwnedFd::from(TcpListener::bind(("127.0.0.1", server.port)).expect("it is free"));
+    let port = OwnedFd::from(TcpListener::bind(("127.0.0.1", server.port)).expect("port is free"));
     let mut other = Other::spawn(&[MAIN_CLASS, "other.cfg"], dir(&server), port.into());
     assert_outcome(run(&server, "stop", &[]), 0, "no zookeeper to stop");
     assert_outcome(run(&server, "status", &[]), 1, "does not use");
@@ -171,9 +172,9 @@ fn every_check_loads_what_serve_loads() {
     let secure = format!("secureClientPort={}\nsecureClientPortAddress=127.0.0.1\n", free_ports(1));
     let server = Standalone::new(&(certificates.server_lines() + &secure));
     server.expect("start", 0);
-    let valid = fs::read_to_string(server.config()).expect("it exists");
+    let valid = fs::read_to_string(server.config()).expect("file exists");
     let taken = TcpListener::bind("127.0.0.1:0").expect("a port is free");
-    let taken = taken.local_addr().map(|addr| (addr.port(), taken)).expect("it is bound");
+    let taken = taken.local_addr().map(|addr| (addr.port(), taken)).expect("socket is bound");
     let file = write(&server, "file", "");
     for (line, code, reason) in [
         (format!("secureClientPort={}\n", taken.0), 1, "cannot listen on"),
@@ -197,7 +198,7 @@ fn restart_leaves_a_server_running_whose_data_cannot_be_recovered() {
     server.cli("create /a\n");
     let snapshot = write(&server, "data/version-2/snapshot.99", "not a snapshot");
     assert_outcome(run(&server, "restart", &[]), 3, "snapshot.99");
-    fs::remove_file(snapshot).expect("it exists");
+    fs::remove_file(snapshot).expect("file exists");
     append_config(&server, &format!("dataLogDir={}/logs\n", dir(&server).display()));
     assert_outcome(run(&server, "restart", &[]), 3, "logs/version-2");
     assert!(mode(server.port).is_some());
@@ -224,13 +225,13 @@ fn start_prints_why_the_server_failed() {
 }
 
 #[test]
-fn initialize_counts_in_either_directory() {
+fn honors_initialize_file_in_either_directory() {
     for name in ["data/initialize", "logs/initialize"] {
         let server = Standalone::new("db.autocreate=false\n");
         append_config(&server, &format!("dataLogDir={}/logs\n", dir(&server).display()));
         let initialize = write(&server, name, "");
         server.expect("start", 0);
-        let log = fs::read_to_string(dir(&server).join("data/zablab.log")).expect("it exists");
+        let log = fs::read_to_string(dir(&server).join("data/zablab.log")).expect("file exists");
         assert!(log.contains("initialize was there") && !initialize.exists(), "{name}: {log}");
         server.expect("stop", 0);
     }
@@ -241,14 +242,14 @@ fn the_options_and_variables_of_the_scripts_are_honored() {
     let server = Standalone::new("audit.enable=true\n");
     let conf = dir(&server).join("conf");
     let script = |name: &str, arguments: &[&str], variables: &[(&str, &str)]| {
-        let programs = zablab().parent().expect("it is in a directory").display();
+        let programs = zablab().parent().expect("binary has a parent directory").display();
         let mut script = Command::new(root().join("native/packaging/container").join(name));
         script.env("PATH", format!("{programs}:/usr/bin:/bin")).envs(variables.iter().copied());
         outcome(script.arg("--config").arg(&conf).args(arguments))
     };
     let variables = "ZOOCFG=a.cfg\nZOO_LOG_DIR=$ZOOCFGDIR/logs\nZOOPIDFILE=$ZOOCFGDIR/run/pid\n";
     write(&server, "conf/zookeeper-env.sh", variables);
-    fs::copy(server.config(), conf.join("a.cfg")).expect("it is writable");
+    fs::copy(server.config(), conf.join("a.cfg")).expect("path is writable");
     let no_autocreate = [("ZOO_DATADIR_AUTOCREATE_DISABLE", "1")];
     assert_outcome(script("zkServer.sh", &["start"], &no_autocreate), 1, "version-2 is missing");
     assert_outcome(script("zkServer.sh", &["print-cmd"], &[]), 0, "conf/a.cfg'\n");

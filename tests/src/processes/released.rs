@@ -1,4 +1,4 @@
-//! Data directories of released versions (`tests/released`) open whole.
+//! Checks that data directories written by released versions (`tests/released`) still load.
 
 use std::fs;
 use std::process::Command;
@@ -11,7 +11,7 @@ use crate::released::folder;
 const FOR: Duration = Duration::from_secs(60);
 
 #[test]
-fn an_ensemble_goes_on_with_the_data_of_a_released_version() {
+fn ensemble_starts_on_data_from_released_version() {
     let released = folder("2f6717f");
     let lines = "extendedTypesEnabled=true\nsnapCount=40\npreAllocSize=1\n";
     let mut ensemble = Ensemble::configured(3, lines);
@@ -19,14 +19,14 @@ fn an_ensemble_goes_on_with_the_data_of_a_released_version() {
         ensemble.kill(id);
         ensemble.wipe(id);
         let data = ensemble.server_folder(id).join("data/version-2");
-        fs::create_dir(&data).expect("the folder takes folders");
-        for file in fs::read_dir(released.join(format!("server-{id}"))).expect("it is there") {
-            let file = file.expect("it is a file");
-            fs::copy(file.path(), data.join(file.file_name())).expect("the folder takes files");
+        fs::create_dir(&data).expect("directory is writable");
+        for file in fs::read_dir(released.join(format!("server-{id}"))).expect("file exists") {
+            let file = file.expect("entry is readable");
+            fs::copy(file.path(), data.join(file.file_name())).expect("directory is writable");
         }
     }
     ensemble.ids().for_each(|id| ensemble.spawn(id));
-    let read = |file: &str| fs::read_to_string(released.join(file)).expect("it is there");
+    let read = |file: &str| fs::read_to_string(released.join(file)).expect("file exists");
     let mut cli = Command::new(zablab());
     cli.args(["cli", "--json", "--wait-for-connection", "--server", &ensemble.all_hosts()]);
     let output = finish(cli, &read("commands.txt"), FOR);

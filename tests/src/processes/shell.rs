@@ -1,5 +1,4 @@
-//! The client of the binary, `zablab cli`: every command against an ensemble,
-//! and at a terminal.
+//! Tests of `zablab cli`: every command against an ensemble, and interactive use at a terminal.
 
 use std::io::{BufReader, Read, Write};
 use std::process::{Child, ChildStdin, Command, Stdio};
@@ -10,10 +9,10 @@ use std::time::Duration;
 use super::ensemble::{Ensemble, lines_of};
 use super::tools::{Folder, four_letter, free_ports, wait_for, zablab};
 
-/// How long one command may take: an election can be in its way.
+/// The timeout for one command, long enough to cover an election.
 const COMMAND_FOR: Duration = Duration::from_secs(60);
 
-/// A client that is asked for JSON.
+/// A `zablab cli` process with JSON output.
 struct Client {
     child: Child,
     stdin: ChildStdin,
@@ -27,20 +26,20 @@ impl Client {
         command.args(["cli", "--json", "--wait-for-connection", "--server", hosts]);
         command.stdin(Stdio::piped()).stdout(Stdio::piped());
         let mut child = command.spawn().expect("the binary starts");
-        let stdin = child.stdin.take().expect("its input is piped");
-        let stdout = child.stdout.take().expect("its output is piped");
+        let stdin = child.stdin.take().expect("stdin is piped");
+        let stdout = child.stdout.take().expect("stdout is piped");
         let lines = lines_of(BufReader::new(stdout));
         Client { child, stdin, lines, events: Vec::new() }
     }
 
     fn next(&mut self) -> String {
         let line = self.lines.recv_timeout(COMMAND_FOR);
-        line.unwrap_or_else(|_| panic!("nothing more comes after {:?}", self.events))
+        line.unwrap_or_else(|_| panic!("timed out after {:?}", self.events))
     }
 
-    /// What a command comes to; events before it are kept.
+    /// Runs `command` and returns its result. Watch events that arrive first are saved.
     fn ask(&mut self, command: &str) -> String {
-        writeln!(self.stdin, "{command}").expect("the client reads");
+        writeln!(self.stdin, "{command}").expect("stdin is open");
         loop {
             let line = self.next();
             if line.starts_with("{\"event\":") {
@@ -51,7 +50,7 @@ impl Client {
         }
     }
 
-    /// The same, with words that must be in it.
+    /// Runs `command` and asserts that its result contains all `words`.
     fn expect(&mut self, command: &str, words: &[&str]) {
         let answer = self.ask(command);
         for word in words {
@@ -59,7 +58,7 @@ impl Client {
         }
     }
 
-    /// Waits for an event with these words.
+    /// Waits for a watch event that contains all `words`.
     fn await_event(&mut self, words: &[&str]) {
         let fits = |event: &String| words.iter().all(|word| event.contains(word));
         while !self.events.iter().any(fits) {
@@ -72,22 +71,22 @@ impl Client {
 
     fn end(mut self) -> i32 {
         drop(self.stdin);
-        let ended = wait_for(COMMAND_FOR, || self.child.try_wait().expect("it is our child"));
-        ended.and_then(|status| status.code()).expect("the client ends with its input")
+        let ended = wait_for(COMMAND_FOR, || self.child.try_wait().expect("child process handle"));
+        ended.and_then(|status| status.code()).expect("client should exit at end of input")
     }
 }
 
-/// The server with most connections; asking is one.
+/// Returns the server with the most connections. The `stat` query adds one to every server.
 fn server_of_the_client(ensemble: &Ensemble) -> u16 {
     let clients = |id: &u16| {
-        let stat = four_letter(ensemble.port(*id), "stat").expect("the server answers");
+        let stat = four_letter(ensemble.port(*id), "stat").expect("server responds");
         stat.lines().filter(|line| line.starts_with(" /")).count()
     };
-    ensemble.ids().max_by_key(clients).expect("there are servers")
+    ensemble.ids().max_by_key(clients).expect("ensemble is not empty")
 }
 
 #[test]
-fn every_command_works_and_the_session_survives_its_server() {
+fn every_command_works_and_session_survives_failover() {
     let mut ensemble = Ensemble::configured(3, "extendedTypesEnabled=true\nenforceQuota=true\n");
     let mut client = Client::start(&ensemble.all_hosts());
     let done = "{\"result\":{}}";
@@ -121,7 +120,7 @@ fn every_command_works_and_the_session_survives_its_server() {
     let log = ensemble.log(ensemble.leader());
     for warning in ["current count=5, hardCountLimit=4", "current bytes=5, softByteLimit=4"] {
         let line = format!("WARN Quota exceeded: /a [{warning}]");
-        assert!(log.contains(&line), "{line:?} is not in\n{log}");
+        assert!(log.contains(&line), "{line:?} not found in\n{log}");
     }
     client.expect("setquota -n 9 /a/4", &["has a parent /a which has a quota"]);
     client.expect("delquota /a", &[done]);
@@ -175,17 +174,17 @@ fn every_command_works_and_the_session_survives_its_server() {
 }
 
 #[test]
-fn one_command_ends_with_a_code() {
+fn single_command_sets_exit_code() {
     let ensemble = Ensemble::start(1);
     let code = |hosts: &str, words: &[&str]| {
         let client = Command::new(zablab()).args(["cli", "--server", hosts]).args(words).output();
         let output = client.expect("the binary starts");
         let printed = String::from_utf8_lossy(&output.stdout).into_owned();
-        (output.status.code().expect("it ends by itself"), printed)
+        (output.status.code().expect("exit code"), printed)
     };
     let hosts = ensemble.all_hosts();
     assert_eq!(code(&hosts, &["create", "-e", "/a", "two words"]), (0, String::new()));
-    assert_eq!(code(&hosts, &["ls", "/"]), (0, "[zookeeper]\n".into()), "its session has ended");
+    assert_eq!(code(&hosts, &["ls", "/"]), (0, "[zookeeper]\n".into()), "/a should be gone");
     assert_eq!(code(&hosts, &["get", "/a"]).0, 1);
     assert_eq!(code(&hosts, &["get"]).0, 2);
     assert_eq!(code("no host", &["ls", "/"]).0, 2);
@@ -194,16 +193,16 @@ fn one_command_ends_with_a_code() {
 
     let mut client = Client::start(&hosts);
     client.expect("get /a", &["NONODE"]);
-    writeln!(client.stdin, "quit").expect("the client reads");
+    writeln!(client.stdin, "quit").expect("stdin is open");
     assert_eq!(client.end(), 1, "quit keeps the code of the failed command");
 }
 
-/// At a terminal: the prompt, Tab, an event while one types, Ctrl-C and Ctrl-D.
+/// Covers the prompt, tab completion, a watch event during input, Ctrl-C and Ctrl-D.
 #[test]
 fn a_terminal_gets_a_prompt() {
     let ensemble = Ensemble::start(1);
     let (hosts, state) = (ensemble.all_hosts(), Folder::new());
-    // The terminal is that of script(1).
+    // Use script(1) to provide a terminal.
     let client = format!("{} cli --server {hosts}", zablab().display());
     let mut command = Command::new("script");
     command.args(["--quiet", "--return", "--command", &client, "/dev/null"]);
@@ -212,29 +211,29 @@ fn a_terminal_gets_a_prompt() {
         .stdin(Stdio::piped())
         .stdout(Stdio::piped())
         .spawn()
-        .expect("script is a part of Debian's base system");
-    let mut stdin = child.stdin.take().expect("its input is piped");
-    let mut stdout = child.stdout.take().expect("its output is piped");
+        .expect("script(1) is installed");
+    let mut stdin = child.stdin.take().expect("stdin is piped");
+    let mut stdout = child.stdout.take().expect("stdout is piped");
     let shown = Arc::new(Mutex::new(String::new()));
     let sink = Arc::clone(&shown);
     std::thread::spawn(move || {
         let mut chunk = [0; 4096];
         while let Ok(n @ 1..) = stdout.read(&mut chunk) {
             let text = String::from_utf8_lossy(&chunk[..n]).into_owned();
-            sink.lock().expect("nobody panics with it").push_str(&text);
+            sink.lock().expect("lock is not poisoned").push_str(&text);
         }
     });
     let mut seen = 0;
     let mut see = |words: &str| {
         let found = wait_for(COMMAND_FOR, || {
-            let shown = shown.lock().expect("nobody panics with it");
+            let shown = shown.lock().expect("lock is not poisoned");
             shown[seen..].find(words).map(|at| seen + at + words.len())
         });
-        let all = || shown.lock().expect("nobody panics with it").clone();
-        seen = found.unwrap_or_else(|| panic!("{words:?} does not come after {seen}:\n{}", all()));
+        let all = || shown.lock().expect("lock is not poisoned").clone();
+        seen = found.unwrap_or_else(|| panic!("no {words:?} after offset {seen}:\n{}", all()));
     };
     let mut type_in = |keys: &str| {
-        stdin.write_all(keys.as_bytes()).and_then(|()| stdin.flush()).expect("somebody reads");
+        stdin.write_all(keys.as_bytes()).and_then(|()| stdin.flush()).expect("stdin is open");
     };
     let prompt = |number| format!("[zk: {hosts}(CONNECTED) {number}] ");
     see(&prompt(0));
@@ -259,9 +258,9 @@ fn a_terminal_gets_a_prompt() {
     see("get -w /greeting");
     see(&prompt(3));
     type_in("\u{4}");
-    let ended = wait_for(COMMAND_FOR, || child.try_wait().expect("it is our child"));
+    let ended = wait_for(COMMAND_FOR, || child.try_wait().expect("child process handle"));
     assert_eq!(ended.and_then(|status| status.code()), Some(0));
     let history = std::fs::read_to_string(state.path().join("zablab").join("history"));
     let expected = "create /greeting hello\nget -w /greeting\nget -w /greeting\n";
-    assert_eq!(history.expect("it was written"), expected);
+    assert_eq!(history.expect("history file exists"), expected);
 }

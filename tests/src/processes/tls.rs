@@ -18,10 +18,9 @@ pub fn everybody() -> Certificates {
     certificates
 }
 
-/// The client of the binary: by a certificate in one file or two, without one, and with a server
-/// that it has no reason to trust.
+/// Covers a certificate in one or two files, no certificate, and an untrusted server.
 #[test]
-fn the_own_client_speaks_tls() {
+fn cli_connects_over_tls() {
     let (certificates, stranger) = (everybody(), Certificates::new());
     let secure = free_ports(1);
     let lines = certificates.server_lines() + &format!("secureClientPort={secure}\n");
@@ -46,10 +45,10 @@ fn the_own_client_speaks_tls() {
     let (_, said) = ask(&certificates, &boss, &["whoami"]);
     assert!(said.contains("x509: CN=boss,O=Zablab"), "{said}");
     let (code, said) = ask(&certificates, &[], &["ls", "/"]);
-    assert_eq!(code, Some(3), "the server wants a certificate: {said}");
+    assert_eq!(code, Some(3), "a certificate should be required: {said}");
     let (code, said) = ask(&stranger, &bob, &["ls", "/"]);
     assert_eq!(code, Some(3), "{said}");
-    // The other root has the same name and another key.
+    // The other root CA has the same name but a different key.
     assert!(said.contains("invalid peer certificate: bad signature"), "{said}");
     let (code, said) = ask(&certificates, &["--cert".into(), file("bob.crt")], &["ls", "/"]);
     assert_eq!(code, Some(2), "{said}");
@@ -67,7 +66,7 @@ fn a_server_without_its_certificate_does_not_start() {
     let start = |lines: &str| {
         let data = folder.path().join("data");
         let text = format!("dataDir={}\nclientPort=1\nsecureClientPort=2\n{lines}", data.display());
-        fs::write(&config, text).expect("the folder takes files");
+        fs::write(&config, text).expect("directory is writable");
         run_to_failure(Command::new(zablab()).arg("serve").arg(&config), FOR)
     };
     let said = start(&certificates.server_lines().replace("server.pem", "server.crt"));
@@ -79,7 +78,7 @@ fn a_server_without_its_certificate_does_not_start() {
     assert!(said.contains("java8.jks: the password is wrong or missing"), "{said}");
 }
 
-/// Both stores are replaced by those of another root while the server runs.
+/// The key store and trust store are replaced with those of another root CA while the server runs.
 #[test]
 fn renewed_certificates_are_used_without_a_restart() {
     let (old, new) = (everybody(), everybody());
@@ -93,8 +92,8 @@ fn renewed_certificates_are_used_without_a_restart() {
     };
     assert!(is_served(&old));
     for name in ["server.pem", "root.crt"] {
-        fs::copy(new.path().join(name), old.path().join(name)).expect("the folder takes files");
+        fs::copy(new.path().join(name), old.path().join(name)).expect("directory is writable");
     }
-    wait_for(FOR, || is_served(&new).then_some(())).expect("the new ones count");
-    assert!(!is_served(&old), "its root is not trusted any more");
+    wait_for(FOR, || is_served(&new).then_some(())).expect("new certificates are loaded");
+    assert!(!is_served(&old), "the old root CA should no longer be trusted");
 }

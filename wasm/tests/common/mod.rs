@@ -10,7 +10,7 @@ const EXPECTED: &str = include_str!("seeds.hash");
 const SEEDS: u64 = 1000;
 
 /// Returns the 64-bit FNV-1a hash of all trace hashes, in seed order.
-fn hash_of_all() -> String {
+fn combined_trace_hash() -> String {
     let script = parse(SCRIPT).expect("the script parses");
     let mut all = 0xcbf2_9ce4_8422_2325_u64;
     for seed in 0..SEEDS {
@@ -25,7 +25,7 @@ fn hash_of_all() -> String {
 /// Asserts that the combined hash matches `seeds.hash`. In a native build, `REWRITE=1` regenerates
 /// the file instead.
 pub fn assert_trace_hash_matches_recorded() {
-    let hash = hash_of_all();
+    let hash = combined_trace_hash();
     #[cfg(not(target_arch = "wasm32"))]
     if std::env::var_os("REWRITE").is_some() {
         let path = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/common/seeds.hash");

@@ -1,4 +1,4 @@
-//! The AdminServer of Apache ZooKeeper and ours, as two followers in one ensemble.
+//! Compares the AdminServers of ZooKeeper and Zablab, running as two followers in one ensemble.
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -12,19 +12,19 @@ use crate::processes::ensemble::{Ensemble, SERVING_FOR};
 use crate::processes::monitoring::http::{command, curl, url};
 use crate::processes::tools::{Client, four_letter, free_ports, wait_for, zablab};
 
-/// Commands with the same answer on both.
+/// The commands whose responses must be identical.
 const EQUAL: &str =
     "ruok isro lead obsr wchs hash dump gtmk stmk stmk?traceMask=x crst srst nonsense";
-/// Commands with the same fields.
+/// The commands whose responses must have the same fields.
 const ALIKE: &str = "conf cons dirs envi lsnp srvr stat voting_view wchp zabstate";
 const EQUAL_METRICS: &str = "znode_count ephemerals_count watch_count global_sessions peer_state \
     quorum_size approximate_data_size";
-/// Java's fields for which nothing is measured here.
+/// The ZooKeeper fields that Zablab does not report.
 const LEFT_OUT: &str = "all_reachable_addresses all_reachable_addresses_or_all auth_failed_count \
     empty fsync_threshold_exceed_count non_mtlslocal_conn_count non_mtlsremote_conn_count \
     provider_null reachable_address reachable_or_one wildcard_addresses";
 
-/// The path and the type of each field.
+/// Returns the path and type of every field in `value`.
 fn shape(value: &Value, path: &str) -> BTreeSet<String> {
     let kind = match value {
         Value::Object(fields) => {
@@ -43,31 +43,32 @@ fn shape(value: &Value, path: &str) -> BTreeSet<String> {
     BTreeSet::from([format!("{path}: {kind}")])
 }
 
-/// Stops a server and gives it an AdminServer, on the port that is returned.
+/// Stops server `id`, enables its AdminServer, and returns the admin port.
 fn stop_and_configure(ensemble: &mut Ensemble, id: u16) -> u16 {
     ensemble.kill(id);
     let (path, port) = (ensemble.server_folder(id).join("zoo.cfg"), free_ports(1));
-    let text = fs::read_to_string(&path).expect("up wrote it");
+    let text = fs::read_to_string(&path).expect("zoo.cfg exists");
     let lines = format!("admin.serverAddress=127.0.0.1\nadmin.serverPort={port}");
-    fs::write(path, text.replace("admin.enableServer=false", &lines)).expect("it can be written");
+    fs::write(path, text.replace("admin.enableServer=false", &lines)).expect("file is writable");
     port
 }
 
-/// A client that stays, with an ephemeral znode and a watch, after enough writes for a digest.
+/// Starts a long-running client with an ephemeral znode and a watch, and writes enough to record a
+/// digest.
 fn client(ensemble: &Ensemble, id: u16, admin: u16) -> (Client, ChildStdin) {
     let mut cli = Command::new(zablab());
     cli.args(["cli", "-server", &ensemble.hosts([id])]).stdin(Stdio::piped());
     let (client, input, _) = Client::start(cli.stdout(Stdio::null()).stderr(Stdio::null()));
-    let mut input = input.expect("it is piped");
+    let mut input = input.expect("stream is piped");
     let writes = format!("set /{id} x\n").repeat(70);
-    writeln!(input, "create -e /{id}\n{writes}get /zookeeper watch").expect("it reads");
+    writeln!(input, "create -e /{id}\n{writes}get /zookeeper watch").expect("stdin is open");
     let watches = || (command(admin, "wchs")["num_paths"] == 1).then_some(());
     wait_for(SERVING_FOR, watches).expect("the watch is set");
     (client, input)
 }
 
 #[test]
-fn the_admin_server_answers_as_zookeepers() {
+fn admin_server_matches_zookeeper() {
     let mut ensemble = Ensemble::start(3);
     let leader = ensemble.leader();
     let ids: Vec<u16> = ensemble.ids().filter(|id| *id != leader).collect();
@@ -81,7 +82,7 @@ fn the_admin_server_answers_as_zookeepers() {
     let _clients = [client(&ensemble, ids[0], ours), client(&ensemble, ids[1], javas)];
     let both = |name| (command(ours, name), command(javas, name));
     let agree = || Some(both("zabstate")).filter(|(a, b)| a["last_zxid"] == b["last_zxid"]);
-    wait_for(SERVING_FOR, agree).expect("both have all writes");
+    wait_for(SERVING_FOR, agree).expect("both servers should catch up");
 
     for name in ALIKE.split(' ') {
         let (ours, javas) = both(name);
@@ -103,5 +104,5 @@ fn the_admin_server_answers_as_zookeepers() {
     }
     assert_eq!(curl(&url(ours, "ruok"), &[]), curl(&url(javas, "ruok"), &[]));
     let digests = |id| four_letter(ensemble.port(id), "hash").filter(|text| !text.is_empty());
-    assert_eq!(digests(ids[0]).expect("ours has one"), digests(ids[1]).expect("Java has one"));
+    assert_eq!(digests(ids[0]).expect("Zablab hash"), digests(ids[1]).expect("Java hash"));
 }

@@ -1,4 +1,4 @@
-//! The audit log of operations sent by kazoo.
+//! Checks the audit log for operations sent by kazoo.
 
 use std::fs;
 use std::time::Duration;
@@ -9,13 +9,13 @@ use crate::processes::control::Standalone;
 const FOR: Duration = Duration::from_secs(60);
 
 #[test]
-fn the_audit_log_says_who_changed_what() {
+fn audit_log_records_users_and_operations() {
     let server = Standalone::new("audit.enable=true\n");
     server.expect("start", 0);
     kazoo("audit.py", &[&format!("127.0.0.1:{}", server.port)], FOR);
     server.expect("stop", 0);
     let log = fs::read_to_string(server.folder.path().join("data/zookeeper_audit.log"));
-    let log = log.expect("it is beside the server's own");
+    let log = log.expect("audit log exists");
     let expected = [
         "serverStart result=success",
         "create znode=/a znode_type=persistent result=success",

@@ -9,8 +9,9 @@ use crate::processes::tools::{finish, zablab};
 
 const COMMAND_FOR: Duration = Duration::from_secs(60);
 
-/// What both clients are asked. The last ones remove all that the others made, so that each finds
-/// the same. A command whose usage or options ZooKeeper changed between versions is not here.
+/// The commands sent to both clients. The last ones delete everything, so that both clients start
+/// from the same state. Commands whose usage or options differ between ZooKeeper versions are
+/// omitted.
 const COMMON: &[&str] = &[
     "create /c one",
     "create /c two",
@@ -90,7 +91,7 @@ const COMMON: &[&str] = &[
 ];
 
 #[test]
-fn what_is_printed_is_what_zk_cli_prints() {
+fn output_matches_zk_cli() {
     let ensemble = Ensemble::start(3);
     let theirs = zk_cli(&ensemble.all_hosts(), COMMON);
     let mut client = Command::new(zablab());
@@ -99,14 +100,14 @@ fn what_is_printed_is_what_zk_cli_prints() {
     let (theirs, ours) = (Printed::read(&theirs), Printed::read(&ours));
     assert_eq!(theirs.results.join("\n"), ours.results.join("\n"));
     assert_eq!(theirs.events, ours.events);
-    assert!(ours.results.len() > 100, "most commands print something");
+    assert!(ours.results.len() > 100, "too few output lines");
     assert_eq!(ours.events.len(), 4);
 }
 
-/// What a client printed, without what differs from one session to the next.
+/// A client's output, without the parts that vary between sessions.
 struct Printed {
     results: Vec<String>,
-    /// Apart, because `zkCli.sh` prints them on a thread of their own.
+    /// Watch events, kept separate because `zkCli.sh` prints them from another thread.
     events: Vec<String>,
 }
 
@@ -115,7 +116,7 @@ impl Printed {
         let (mut results, mut events) = (Vec::new(), Vec::new());
         for line in text.lines() {
             if line.starts_with("WatchedEvent") {
-                // Since 3.9 the zxid of the change is told too.
+                // Since 3.9, the event also includes the zxid of the change.
                 let event = line.split(" zxid: ").next().unwrap_or_default();
                 if !event.contains("type:None") {
                     events.push(event.to_owned());
@@ -134,7 +135,7 @@ fn is_greeting(line: &str) -> bool {
     line.is_empty() || GREETINGS.iter().any(|greeting| line.starts_with(greeting))
 }
 
-/// A line without the names of Java's classes, zxids, sessions and times.
+/// Removes Java class names, zxids and timestamps from `line`.
 fn timeless(line: &str) -> String {
     let line = match line.strip_prefix("org.apache.commons.cli.") {
         Some(rest) => rest.split_once(": ").map_or(rest, |(_, message)| message),
@@ -142,7 +143,7 @@ fn timeless(line: &str) -> String {
     };
     match line.split_once(" = ") {
         Some((name @ ("ctime" | "mtime"), value)) => {
-            // `Sun Nov 22 21:19:21 UTC 2026`, in both.
+            // Both clients use the format `Sun Nov 22 21:19:21 UTC 2026`.
             let words: Vec<&str> = value.split(' ').collect();
             assert_eq!((words.len(), words[3].len()), (6, 8), "{line}");
             format!("{name} = some time")

@@ -1,4 +1,4 @@
-//! ZooKeeper's own clients, run to their end.
+//! Helpers that run kazoo scripts and `zkCli.sh` to completion.
 
 use std::path::Path;
 use std::process::Command;
@@ -9,19 +9,20 @@ use crate::processes::tools;
 
 const CLI_FOR: Duration = Duration::from_secs(60);
 
-/// Runs a script of `tests/process`, which fails by itself if it sees what it should not.
+/// Runs a kazoo script from `tests/process`, which makes its own assertions, and returns its
+/// output.
 pub fn kazoo(script: &str, arguments: &[&str], limit: Duration) -> String {
     let mut command = commands::python(script);
     command.args(arguments);
     tools::finish(command, "", limit)
 }
 
-/// Types commands into zkCli.sh and gives all that it prints.
+/// Pipes `commands` into `zkCli.sh` and returns its output.
 pub fn zk_cli(hosts: &str, commands: &[&str]) -> String {
     type_into(commands::zk_cli(), hosts, commands)
 }
 
-/// The same over TLS, as whom a certificate in this folder names; see
+/// Runs `zkCli.sh` over TLS with the certificate `name` from `folder`; see
 /// [`Certificates`](crate::processes::certificates::Certificates).
 pub fn zk_cli_as(name: &str, folder: &Path, hosts: &str, commands: &[&str]) -> String {
     let mut command = commands::zk_cli_with_netty();

@@ -5,12 +5,12 @@ use std::process::{Command, Stdio};
 
 use crate::processes::tools::root;
 
-/// ZooKeeper's own command line.
+/// Returns a command that runs ZooKeeper's command-line client.
 ///
-/// Debian's script, or with `ZK_JARS` (a class path) whatever ZooKeeper that names.
+/// Uses the class path in `ZK_JARS` if it is set, and Debian's script otherwise.
 ///
 /// # Panics
-/// If neither is there: a test that skips itself would look like one that passes.
+/// Panics if neither is available, because a skipped test would look like a passing one.
 pub fn zk_cli() -> Command {
     let script = Path::new("/usr/share/zookeeper/bin/zkCli.sh");
     let mut command = match std::env::var_os("ZK_JARS") {
@@ -33,7 +33,7 @@ pub fn zk_cli() -> Command {
     command
 }
 
-/// What a server of ZooKeeper needs besides it, as Debian has it.
+/// The jars that a ZooKeeper server needs, as packaged by Debian.
 const SERVER_JARS: [&str; 18] = [
     "zookeeper.jar",
     "zookeeper-jute.jar",
@@ -55,10 +55,11 @@ const SERVER_JARS: [&str; 18] = [
     "jackson-annotations.jar",
 ];
 
-/// ZooKeeper's own server with these properties; its `zoo.cfg` is to be added.
+/// Returns a command that runs a ZooKeeper server with `properties`. The caller appends the
+/// `zoo.cfg` path.
 ///
 /// # Panics
-/// If there is none.
+/// Panics if ZooKeeper is not installed.
 pub fn java_server(properties: &[String]) -> Command {
     let class_path = std::env::var("ZK_JARS").unwrap_or_else(|_| {
         let jars = SERVER_JARS.map(|jar| format!("/usr/share/java/{jar}"));
@@ -75,14 +76,15 @@ pub fn java_server(properties: &[String]) -> Command {
     java
 }
 
-/// What Apache Curator needs besides ZooKeeper.
+/// The jars that Apache Curator needs in addition to ZooKeeper's.
 const CURATOR_JARS: [&str; 4] =
     ["curator-recipes.jar", "curator-framework.jar", "curator-client.jar", "guava.jar"];
 
-/// Java with Apache Curator; a program in one source file is to be added.
+/// Returns a `java` command with Apache Curator on the class path. The caller appends a source
+/// file.
 ///
 /// # Panics
-/// If it is not there.
+/// Panics if Curator or the Java compiler is not installed.
 pub fn curator() -> Command {
     let jar = |name: &&str| format!("/usr/share/java/{name}");
     let jars: Vec<String> = CURATOR_JARS.iter().chain(&SERVER_JARS).map(jar).collect();
@@ -96,20 +98,20 @@ pub fn curator() -> Command {
     java
 }
 
-/// A script of `tests/process` in a Python that has kazoo.
+/// Returns a command that runs a Python script from `tests/process` with kazoo available.
 ///
 /// # Panics
-/// If there is none.
+/// Panics if the Python environment is missing.
 pub fn python(script: &str) -> Command {
     let mut command = kazoo_python();
     command.arg(root().join("tests/process").join(script));
     command
 }
 
-/// A Python interpreter that has kazoo.
+/// Returns a command that runs a Python interpreter with kazoo installed.
 ///
 /// # Panics
-/// If there is none.
+/// Panics if the Python environment is missing.
 pub fn kazoo_python() -> Command {
     let own = root().join("target/venv/bin/python");
     let python = std::env::var_os("KAZOO_PYTHON").map_or(own, PathBuf::from);
@@ -122,10 +124,10 @@ pub fn kazoo_python() -> Command {
     Command::new(python)
 }
 
-/// The program in `tests/process/tokio_client`.
+/// Returns a command that runs the binary built from `tests/process/tokio_client`.
 ///
 /// # Panics
-/// If it was not built.
+/// Panics if the binary has not been built.
 pub fn tokio_client() -> Command {
     let program = root().join("target/tokio_client/debug/tokio_client");
     assert!(
@@ -137,8 +139,7 @@ pub fn tokio_client() -> Command {
     Command::new(program)
 }
 
-/// What ZooKeeper's client needs besides its server's jars to speak TLS; Debian's `netty-all` is
-/// empty.
+/// The additional jars that ZooKeeper's client needs for TLS. Debian's `netty-all` is empty.
 const NETTY_JARS: [&str; 8] = [
     "netty-buffer.jar",
     "netty-codec.jar",
@@ -150,11 +151,11 @@ const NETTY_JARS: [&str; 8] = [
     "netty-transport-native-unix-common.jar",
 ];
 
-/// Java with ZooKeeper's client and what it needs for TLS; a class, or a program in one source
-/// file, is to be added.
+/// Returns a `java` command with ZooKeeper and Netty on the class path. The caller appends a class
+/// name or a source file.
 ///
 /// # Panics
-/// If it is not there.
+/// Panics if Netty is not installed.
 pub fn java_with_netty() -> Command {
     let class_path = std::env::var("ZK_JARS").unwrap_or_else(|_| {
         let jar = |name: &&str| format!("/usr/share/java/{name}");
@@ -171,7 +172,7 @@ pub fn java_with_netty() -> Command {
     java
 }
 
-/// ZooKeeper's own command line, with what it needs for TLS.
+/// Returns a command that runs ZooKeeper's command-line client with TLS support.
 pub fn zk_cli_with_netty() -> Command {
     let mut java = java_with_netty();
     java.arg("org.apache.zookeeper.ZooKeeperMain");

@@ -1,4 +1,4 @@
-//! Killed servers: nothing acknowledged is lost, and who comes back is brought up to date.
+//! Crash tests: no acknowledged write is lost, and a restarted server catches up.
 
 use std::io::BufReader;
 use std::process::Stdio;
@@ -12,10 +12,10 @@ use crate::processes::tools::Client;
 
 const NUMBERS: usize = 1000;
 const FOR: Duration = Duration::from_secs(180);
-/// Between two acknowledgements, an election included.
+/// The maximum time between two acknowledgements, including an election.
 const ACK_FOR: Duration = Duration::from_secs(60);
 
-/// A client that writes the numbers, and what it has been told.
+/// A client that writes a sequence of numbers and counts the acknowledgements.
 pub struct Writer {
     client: Client,
     lines: Receiver<String>,
@@ -24,16 +24,16 @@ pub struct Writer {
 }
 
 impl Writer {
-    /// Begins to write the numbers from 1 to `count`.
+    /// Starts writing the numbers from 1 to `count`.
     pub fn start(hosts: &str, count: usize) -> Writer {
         let mut command = commands::python("write_numbers.py");
         command.args([hosts, &count.to_string()]);
         let (client, _, stdout) = Client::start(command.stdout(Stdio::piped()));
-        let stdout = stdout.expect("its output is piped");
+        let stdout = stdout.expect("stdout is piped");
         Writer { client, lines: lines_of(BufReader::new(stdout)), count, acknowledged: 0 }
     }
 
-    /// Waits until so many are acknowledged.
+    /// Waits until `count` writes have been acknowledged.
     pub fn until_acknowledged(&mut self, count: usize) {
         while self.acknowledged < count {
             let line = self.lines.recv_timeout(ACK_FOR);
@@ -45,20 +45,20 @@ impl Writer {
         }
     }
 
-    /// Waits until all are.
+    /// Waits until all writes have been acknowledged.
     pub fn finish(mut self) {
         self.until_acknowledged(self.count);
         self.client.finish(FOR);
     }
 }
 
-/// Each of these servers has every number.
+/// Asserts that every server in `hosts` has all `count` numbers.
 pub fn check_numbers(hosts: &str, count: usize) {
     kazoo("check_numbers.py", &[hosts, &count.to_string()], FOR);
 }
 
-/// The client reconnects by itself, and every number that it was told is written is there: on the
-/// servers that lived, on the one that comes back, and on all after all were killed.
+/// The client reconnects automatically. Every acknowledged number must be on the surviving servers,
+/// on the restarted leader, and on all servers after a full restart.
 #[test]
 fn acknowledged_writes_survive_kill_9_of_the_leader_and_of_all() {
     let mut ensemble = Ensemble::start(3);
@@ -80,7 +80,7 @@ fn acknowledged_writes_survive_kill_9_of_the_leader_and_of_all() {
 }
 
 #[test]
-fn a_wiped_follower_comes_back_by_a_snapshot() {
+fn wiped_follower_recovers_through_snap() {
     let mut ensemble = Ensemble::start(3);
     Writer::start(&ensemble.all_hosts(), NUMBERS).finish();
     let follower = ensemble.follower();

@@ -1,4 +1,4 @@
-//! Everyday operations through ZooKeeper's own clients.
+//! Tests basic operations with kazoo and `zkCli.sh`.
 
 use std::time::Duration;
 
@@ -7,22 +7,23 @@ use crate::processes::ensemble::Ensemble;
 
 const FOR: Duration = Duration::from_secs(120);
 
-/// create, get, set with version check, children, watch, ephemeral, sequential, transaction.
+/// Covers create, get, conditional set, children, watches, ephemeral and sequential znodes, and
+/// multi.
 #[test]
-fn kazoo_does_everything_on_an_ensemble() {
+fn kazoo_basic_operations_work_on_ensemble() {
     let ensemble = Ensemble::start(3);
     kazoo("basics.py", &[&ensemble.all_hosts()], FOR);
 }
 
 #[test]
-fn kazoo_does_everything_on_a_standalone_server() {
+fn kazoo_basic_operations_work_on_standalone_server() {
     let ensemble = Ensemble::start(1);
     kazoo("basics.py", &[&ensemble.all_hosts()], FOR);
 }
 
-/// The same by zkCli.sh, whose `deleteall` is a transaction.
+/// Covers the basic operations with `zkCli.sh`, whose `deleteall` uses a multi.
 #[test]
-fn zk_cli_does_everything_on_an_ensemble() {
+fn zk_cli_basic_operations_work_on_ensemble() {
     let ensemble = Ensemble::start(3);
     let commands = [
         "create /cli one",
@@ -59,10 +60,10 @@ fn zk_cli_does_everything_on_an_ensemble() {
         "dataVersion = 2",
         "numChildren = 2",
     ];
-    // Events come on a thread of their own, so the order of lines is not that of the commands.
+    // Events are printed from another thread, so the output order differs from the command order.
     for line in expected {
         let found = printed.lines().any(|printed| printed.trim_end() == line);
-        assert!(found, "{line:?} is not in\n{printed}");
+        assert!(found, "{line:?} not found in\n{printed}");
     }
 
     let printed =

@@ -1,4 +1,4 @@
-//! One `zkCli.sh` whose session outlives the leader: typed into line by line, before and after.
+//! Tests that an interactive `zkCli.sh` session survives a leader failover.
 
 use std::collections::VecDeque;
 use std::io::{BufReader, Write, pipe};
@@ -10,32 +10,32 @@ use super::commands;
 use crate::processes::ensemble::{Ensemble, lines_of};
 use crate::processes::tools::{self, Client};
 
-/// How long one command may take: an election can be in its way.
+/// The timeout for one command, long enough to cover an election.
 const COMMAND_FOR: Duration = Duration::from_secs(60);
-/// Asks no server; what it prints ends what the command before it printed.
+/// A local command whose output marks the end of the previous command's output.
 const MARK: &str = "version";
 const MARKED: &str = "ZooKeeper CLI version: ";
-/// Writes that are under way when the leader is killed.
+/// The number of writes in flight when the leader is killed.
 const BURST: usize = 40;
 
-/// A `zkCli.sh` that runs on.
+/// An interactive `zkCli.sh` process.
 struct ZkCli {
     client: Client,
     stdin: ChildStdin,
     lines: Receiver<String>,
-    /// Events that nobody has asked for yet.
+    /// The watch events that the test has not consumed yet.
     events: VecDeque<String>,
 }
 
 impl ZkCli {
     fn start(hosts: &str) -> ZkCli {
-        let (reader, writer) = pipe().expect("the system has pipes");
+        let (reader, writer) = pipe().expect("pipe is created");
         let mut command = commands::zk_cli();
         command.args(["-waitforconnection", "-server", hosts]);
-        // One pipe, so that errors stand where they happened.
-        command.stderr(writer.try_clone().expect("a pipe has many ends")).stdout(writer);
+        // Use one pipe so that errors stay in order with the other output.
+        command.stderr(writer.try_clone().expect("pipe is cloned")).stdout(writer);
         let (client, stdin, _) = Client::start(&mut command);
-        let stdin = stdin.expect("its input is piped");
+        let stdin = stdin.expect("stdin is piped");
         let lines = lines_of(BufReader::new(reader));
         let mut client = ZkCli { client, stdin, lines, events: VecDeque::new() };
         client.ask("sync /");
@@ -43,16 +43,16 @@ impl ZkCli {
     }
 
     fn type_in(&mut self, command: &str) {
-        writeln!(self.stdin, "{command}").expect("the client reads");
+        writeln!(self.stdin, "{command}").expect("stdin is open");
     }
 
-    /// The next line that is no event.
+    /// Returns the next output line that is not a watch event.
     fn next(&mut self, end: Instant) -> Option<String> {
         loop {
             let left = end.saturating_duration_since(Instant::now());
             let line = self.lines.recv_timeout(left).ok()?;
             if line.starts_with("WatchedEvent ") {
-                // Since 3.9 the zxid of the change is told too.
+                // Since 3.9, the event also includes the zxid of the change.
                 let event = line.split(" zxid: ").next().unwrap_or_default();
                 self.events.push_back(event.trim_end().to_owned());
             } else if !line.is_empty() && line != "WATCHER::" {
@@ -61,7 +61,7 @@ impl ZkCli {
         }
     }
 
-    /// What is printed until the mark.
+    /// Returns the output up to the next marker.
     fn until_marked(&mut self) -> Vec<String> {
         let end = Instant::now() + COMMAND_FOR;
         let mut printed = Vec::new();
@@ -69,24 +69,24 @@ impl ZkCli {
             match self.next(end) {
                 Some(line) if line.starts_with(MARKED) => return printed,
                 Some(line) => printed.push(line),
-                None => panic!("nothing more comes after {printed:#?} and {:#?}", self.events),
+                None => panic!("timed out after {printed:#?} and {:#?}", self.events),
             }
         }
     }
 
-    /// All that a command prints.
+    /// Runs `command` and returns its output.
     fn ask(&mut self, command: &str) -> Vec<String> {
         self.type_in(command);
         self.type_in(MARK);
         self.until_marked()
     }
 
-    /// A command prints just these lines.
+    /// Asserts that `command` prints exactly `lines`.
     fn expect(&mut self, command: &str, lines: &[&str]) {
         assert_eq!(self.ask(command), lines, "{command}");
     }
 
-    /// A command prints these lines among others, in this order.
+    /// Asserts that the output of `command` includes `lines` in order.
     fn expect_among(&mut self, command: &str, lines: &[&str]) {
         let printed = self.ask(command);
         let mut rest = printed.iter();
@@ -95,7 +95,7 @@ impl ZkCli {
         }
     }
 
-    /// A command prints a list with just these names, in any order.
+    /// Asserts that `command` prints a list of exactly `names`, in any order.
     fn expect_list(&mut self, command: &str, names: &[&str]) {
         let printed = self.ask(command);
         let list = printed.last().and_then(|list| list.strip_prefix('[')?.strip_suffix(']'));
@@ -105,7 +105,7 @@ impl ZkCli {
         assert_eq!(found, names, "{command}");
     }
 
-    /// Waits for an event, and drops those before it.
+    /// Waits for `event`, discarding any earlier events.
     fn await_event(&mut self, event: &str) {
         let end = Instant::now() + COMMAND_FOR;
         let event = format!("WatchedEvent {event}");
@@ -114,8 +114,8 @@ impl ZkCli {
             match self.events.pop_front() {
                 Some(found) if found == event => return,
                 Some(other) => missed.push(other),
-                None if Instant::now() > end => panic!("{event} does not come after {missed:#?}"),
-                // Events are only read on the way to a mark.
+                None if Instant::now() > end => panic!("no {event} after {missed:#?}"),
+                // Events are only collected while reading up to a marker.
                 None => assert_eq!(self.ask("printwatches"), ["printwatches is on"]),
             }
         }
@@ -127,7 +127,7 @@ impl ZkCli {
     }
 }
 
-/// What somebody else sees.
+/// Runs a command in a separate `zablab cli` session and returns its output.
 fn outside(ensemble: &Ensemble, words: &[&str]) -> String {
     let mut client = Command::new(tools::zablab());
     client.args(["cli", "--wait-for-connection", "--server", &ensemble.all_hosts()]).args(words);
@@ -135,7 +135,7 @@ fn outside(ensemble: &Ensemble, words: &[&str]) -> String {
 }
 
 #[test]
-fn a_zk_cli_outlives_the_leader() {
+fn zk_cli_session_survives_leader_failover() {
     let mut ensemble = Ensemble::start(3);
     let mut client = ZkCli::start(&ensemble.all_hosts());
     client.expect("create /s", &["Created /s"]);
@@ -171,7 +171,7 @@ fn a_zk_cli_outlives_the_leader() {
     client.expect("removewatches -d /s/mine", &[]);
     client.await_event("state:SyncConnected type:DataWatchRemoved path:/s/mine");
 
-    // Writes in a row; some of them have no answer, because the leader is killed meanwhile.
+    // Send a burst of writes. Some get no reply because the leader is killed.
     let leader = ensemble.leader();
     for _ in 0..BURST {
         client.type_in("create -s /s/log/n- x");
@@ -198,11 +198,11 @@ fn a_zk_cli_outlives_the_leader() {
     }
     client.expect_list("getEphemerals", &["/s/e-0000000001", "/s/eph"]);
     assert!(outside(&ensemble, &["get", "/s/eph"]).contains("mine"));
-    // Who the session is was told to its new server as well.
+    // The client resent its credentials to the new server.
     client.expect_among("whoami", &["digest: bob", "ip: 127.0.0.1"]);
     client.expect("get /s/mine", &["d"]);
     client.expect_among("listquota /s", &["absolute path is /zookeeper/quota/s/zookeeper_limits"]);
-    // So were its watches: one that fires once, one that goes on, and none that was removed.
+    // It also restored its one-time and persistent watches, but not the removed one.
     outside(&ensemble, &["set", "/s/data", "three"]);
     client.await_event("state:SyncConnected type:NodeDataChanged path:/s/data");
     outside(&ensemble, &["set", "/s/data", "four"]);

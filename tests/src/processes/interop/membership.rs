@@ -1,4 +1,4 @@
-//! The ensemble changes while it runs and a client writes all the time.
+//! Tests dynamic reconfiguration under continuous write load.
 
 use std::fs;
 use std::process::Command;
@@ -13,13 +13,13 @@ const FOR: Duration = Duration::from_secs(120);
 const NUMBERS: usize = 3000;
 const LINES: &str = "reconfigEnabled=true\nskipACL=yes\n";
 
-/// What `reconfig.py` read at the end: the configuration in force.
+/// Runs `reconfig.py` and returns the active configuration that it reads afterwards.
 fn change(ensemble: &Ensemble, verb: &str, what: &str) -> String {
     kazoo("reconfig.py", &[&ensemble.all_hosts(), verb, what], FOR)
 }
 
-/// A server joins as an observer, then votes; another one leaves, and so does the leader. Nothing
-/// acknowledged is lost, and who is killed starts from the files that all this left.
+/// A server joins as an observer and becomes a voter. Then a follower and the leader are removed.
+/// No acknowledged write is lost, and killed servers restart from the rewritten config files.
 #[test]
 fn members_join_change_their_role_and_leave_under_load() {
     let mut ensemble = Ensemble::configured(3, LINES);
@@ -38,23 +38,23 @@ fn members_join_change_their_role_and_leave_under_load() {
     writer.until_acknowledged(NUMBERS / 3);
 
     let gone = ensemble.ids().find(|id| *id != joiner && *id != ensemble.leader());
-    let gone = gone.expect("three others are there");
+    let gone = gone.expect("another follower exists");
     let mut cli = Command::new(zablab());
     cli.args(["cli", "--server", &ensemble.all_hosts(), "reconfig", "-remove", &gone.to_string()]);
     let config = finish(cli, "", FOR);
-    let (said, config) = config.split_once('\n').expect("it prints several lines");
+    let (said, config) = config.split_once('\n').expect("multi-line output");
     assert_eq!(said, "Committed new configuration:");
     assert!(!config.contains(&format!("server.{gone}=")), "{config}");
     ensemble.kill(gone);
     writer.until_acknowledged(NUMBERS / 2);
 
-    // The leader says who leads on.
+    // The departing leader designates its successor.
     let old = ensemble.leader();
     let config = change(&ensemble, "leaving", &old.to_string());
     assert!(!config.contains(&format!("server.{old}=")), "{config}");
     ensemble.kill(old);
     let leader = ensemble.leader();
-    assert!(leader != old && leader != gone, "{leader} leads");
+    assert!(leader != old && leader != gone, "removed server {leader} is the leader");
     writer.finish();
 
     let members: Vec<u16> = ensemble.ids().filter(|id| *id != gone && *id != old).collect();
@@ -65,13 +65,13 @@ fn members_join_change_their_role_and_leave_under_load() {
     }
     for id in &members {
         let zoo_cfg = fs::read_to_string(ensemble.server_folder(*id).join("zoo.cfg"));
-        let zoo_cfg = zoo_cfg.expect("it is still there");
+        let zoo_cfg = zoo_cfg.expect("zoo.cfg exists");
         let is_there = |text| zoo_cfg.contains(text);
         assert!(is_there("dynamicConfigFile=") && !is_there("server."), "{zoo_cfg}");
         ensemble.spawn(*id);
     }
     check_numbers(&ensemble.hosts(members), NUMBERS);
-    // Who was taken out is in no configuration that it knows.
+    // A removed server no longer finds itself in its own configuration.
     let why = ensemble.refused(old);
     assert!(why.contains(&format!("there is no line server.{old}")), "{why}");
 }

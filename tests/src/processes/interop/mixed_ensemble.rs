@@ -6,7 +6,8 @@ use super::commands::java_with_netty;
 use crate::processes::peers::trio::{IDS, JAAS, Trio};
 use crate::processes::peers::{change_over, sasl, stores, tls};
 
-/// Which servers are Java's. 3 leads first, and then one of the other program.
+/// The ids of the ZooKeeper servers in each mix. Server 3 leads first, then a server of the other
+/// implementation.
 const MIXES: [&[u16]; 2] = [&[3], &[1, 2]];
 
 /// Returns three stopped servers, of which those in `java` are ZooKeeper.
@@ -18,7 +19,7 @@ fn mixed(java: &[u16]) -> Trio {
 fn zookeeper(lines: &str) -> Command {
     let mut java = java_with_netty();
     java.args(["-Xmx256m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"]);
-    // With this mode, 3.9 has no DIGEST-MD5 and checks no names of hosts.
+    // In FIPS mode, 3.9 disables DIGEST-MD5 and host name verification.
     java.args(["-Dzookeeper.forceSync=no", "-Dzookeeper.fips-mode=false"]);
     for line in lines.lines() {
         if line.starts_with(JAAS) {
@@ -31,11 +32,11 @@ fn zookeeper(lines: &str) -> Command {
     java
 }
 
-/// An election, DIFF and SNAP; then the same under another leader, for the one before.
+/// Tests DIFF and SNAP synchronization, first for a follower and then for the former leader.
 fn live_together(trio: &mut Trio, lines: &str) {
     trio.start(lines);
     for id in [1, 3] {
-        // More than a leader keeps in memory is a SNAP.
+        // Missing more transactions than `committedLog` holds forces a SNAP.
         for (missed, way) in [(3, "zk_diff_count"), (510, "zk_snap_count")] {
             trio.write(id, 1);
             trio.kill(id);
@@ -58,7 +59,7 @@ fn a_java_server_leads_and_follows_with_tls_and_sasl() {
 
 #[test]
 #[ignore = "starts Java 28 times"]
-fn each_mix_lives_with_each_protection() {
+fn each_mix_works_with_tls_and_sasl() {
     let signed = stores("openssl.p12", "java17-trust.p12")
         + "sslQuorum=true\nssl.quorum.protocol=TLSv1.3\n\
            ssl.quorum.ciphersuites=TLS_AES_128_GCM_SHA256\n";
@@ -73,7 +74,7 @@ fn each_mix_lives_with_each_protection() {
 
 #[test]
 #[ignore = "starts Java 24 times"]
-fn each_mix_changes_over_by_rolling_restarts() {
+fn each_mix_enables_security_by_rolling_restart() {
     for java in MIXES {
         change_over(|| mixed(java));
     }
@@ -81,7 +82,7 @@ fn each_mix_changes_over_by_rolling_restarts() {
 
 #[test]
 #[ignore = "starts Java 7 times"]
-fn each_mix_lives_at_several_addresses() {
+fn each_mix_works_with_multiple_addresses() {
     for java in MIXES {
         let mut trio = mixed(java);
         let servers = IDS.map(|id| trio.line(id, &["127.0.0.2", "127.0.0.1"])).concat();

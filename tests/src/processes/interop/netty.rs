@@ -1,5 +1,6 @@
-//! ZooKeeper's client over Netty, the only one of its own that speaks TLS. It sends requests before
-//! it has a session, also whenever it comes back with watches and credentials.
+//! Tests with ZooKeeper's Netty client, the only Java client transport that supports TLS. It sends
+//! requests before its session is established, including when it reconnects with watches and
+//! credentials.
 
 use std::io::{BufReader, Write};
 use std::process::Stdio;
@@ -13,13 +14,13 @@ use crate::processes::tools::{self, Client};
 const FOR: Duration = Duration::from_secs(120);
 
 #[test]
-fn a_session_over_netty_outlives_the_leader() {
+fn netty_session_survives_leader_failover() {
     outlive_the_leader(Ensemble::start(3), &[]);
 }
 
-/// Only who has shown a certificate is served, and the servers speak TLS with each other too.
+/// Clients must present a certificate, and the servers also use TLS between themselves.
 #[test]
-fn a_session_with_a_certificate_outlives_the_leader() {
+fn tls_session_survives_leader_failover() {
     let certificates = Certificates::new();
     certificates.add("server");
     certificates.add("bob");
@@ -40,9 +41,9 @@ fn outlive_the_leader(mut ensemble: Ensemble, properties: &[&str]) {
     java.arg(tools::root().join("tests/process/Netty.java")).arg(ensemble.all_hosts());
     java.stdin(Stdio::piped()).stdout(Stdio::piped());
     let (client, stdin, stdout) = Client::start(&mut java);
-    let lines = lines_of(BufReader::new(stdout.expect("it is piped")));
+    let lines = lines_of(BufReader::new(stdout.expect("stream is piped")));
     assert_eq!(lines.recv_timeout(FOR).as_deref(), Ok("ready"));
     ensemble.kill(ensemble.leader());
-    stdin.expect("it is piped").write_all(b"\n").expect("it waits for a line");
+    stdin.expect("stream is piped").write_all(b"\n").expect("stdin is open");
     client.finish(FOR);
 }

@@ -1,4 +1,4 @@
-//! How clients of others prove who they are.
+//! Tests SASL authentication with third-party clients.
 
 use std::fs;
 use std::time::Duration;
@@ -11,12 +11,12 @@ const FOR: Duration = Duration::from_secs(120);
 const JAAS: &str = "Server {\n  org.apache.zookeeper.server.auth.DigestLoginModule required\n  \
     user_bob=\"bobsecret\" user_boss=\"bosssecret\";\n};\n";
 
-/// The users of a JAAS file, by the exchange that kazoo has with Java's servers.
+/// kazoo authenticates as the users of a JAAS file, using the same exchange as with ZooKeeper.
 #[test]
-fn kazoo_proves_by_sasl_who_it_is() {
+fn kazoo_authenticates_with_sasl() {
     let folder = Folder::new();
     let jaas = folder.path().join("jaas.conf");
-    fs::write(&jaas, JAAS).expect("the folder takes files");
+    fs::write(&jaas, JAAS).expect("directory is writable");
     let lines = format!(
         "java.security.auth.login.config={}\nsuperUser=boss\n\
          authProvider.1=org.apache.zookeeper.server.auth.SASLAuthenticationProvider\n",

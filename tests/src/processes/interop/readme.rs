@@ -22,7 +22,7 @@ const SAMPLE: [(&str, &str); 3] = [("2181", "4101"), ("2182", "4102"), ("2183", 
 /// The README's placeholder for a configuration of the reader's own.
 const OWN_CONFIG: &str = "path/to/zoo.cfg";
 
-/// Something that the README tells the reader to type.
+/// A command or code block that the README tells the reader to run.
 #[derive(PartialEq, Debug)]
 enum Step {
     /// A line that starts with `$`, and the lines typed into that command.
@@ -71,12 +71,13 @@ impl Drop for Terminal {
     }
 }
 
-/// The reader's machine. Fields are dropped in order, so servers stop before their files go.
+/// The simulated reader's machine. Fields are dropped in order, so servers stop before their files
+/// are deleted.
 struct Reader {
     terminals: Vec<Terminal>,
     /// The ports of servers 1 to 3, then the HTTP port and the port in [`OWN_CONFIG`].
     first_port: u16,
-    /// Actual process ids by those in the sample output.
+    /// The actual process ids, keyed by those in the sample output.
     pids: BTreeMap<&'static str, u32>,
     /// All Python code so far. Later blocks use the client of the first one.
     python: String,
@@ -137,7 +138,7 @@ impl Reader {
                 let server = SAMPLE.iter().position(|(_, pid)| *pid == sample).expect("a server");
                 let port = self.first_port + server as u16;
                 let is_gone = || four_letter(port, "srvr").is_none().then_some(());
-                wait_for(SERVING_FOR, is_gone).expect("a killed server does not answer");
+                wait_for(SERVING_FOR, is_gone).expect("killed server should stop responding");
             }
             [program, ref arguments @ ..] if program.ends_with("/zkCli.sh") => {
                 let mut cli = zk_cli();
@@ -147,7 +148,7 @@ impl Reader {
             }
             [_, "serve", config] => self.serve(&line, config),
             [_, "fuzz", .., "--bug", _] | [_, "replay", _] => {
-                // Exit code 1 means that an invariant was violated, which these are to show.
+                // These commands are meant to show an invariant violation, which gives exit code 1.
                 let printed = finish(self.shell(&format!("{line}; [ $? = 1 ]")), "", COMMAND_FOR);
                 assert!(printed.contains(" at step "), "{line}: {printed}");
             }
@@ -179,10 +180,10 @@ impl Reader {
     fn serve(&mut self, line: &str, config: &str) {
         let mut serve = self.shell(&format!("exec {line}"));
         let terminal = Terminal(serve.stderr(Stdio::null()).spawn().expect("sh starts"));
-        let text = fs::read_to_string(self.directory.path().join(config)).expect("it exists");
+        let text = fs::read_to_string(self.directory.path().join(config)).expect("file exists");
         let port = text.lines().find_map(|line| line.strip_prefix("clientPort=")?.parse().ok());
         let port = port.expect("the configuration has a clientPort");
-        wait_for(SERVING_FOR, || mode(port)).unwrap_or_else(|| panic!("{line} does not serve"));
+        wait_for(SERVING_FOR, || mode(port)).unwrap_or_else(|| panic!("{line} did not start"));
         // The reader ends this one with Ctrl-C before trying `start` on the same file.
         if config != OWN_CONFIG {
             self.terminals.push(terminal);

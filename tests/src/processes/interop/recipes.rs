@@ -1,4 +1,4 @@
-//! Recipes and clients in other languages, unmodified, between different servers of an ensemble.
+//! Runs unmodified third-party clients and recipes against an ensemble.
 
 use std::fmt::Write;
 use std::path::Path;
@@ -12,18 +12,18 @@ use crate::processes::tools;
 
 const FOR: Duration = Duration::from_secs(120);
 
-/// Locks, semaphores, barriers, elections, queues, counters, parties, watches, caches, partitions,
-/// access lists, and reads, writes and syncs that are all under way at once.
+/// Covers locks, semaphores, barriers, elections, queues, counters, parties, watches, caches,
+/// partitioners, ACLs, and pipelined reads, writes and syncs.
 #[test]
-fn kazoo_s_recipes_work() {
+fn kazoo_recipes_work() {
     let ensemble = Ensemble::start(3);
     let printed = kazoo("recipes.py", &[&ensemble.all_hosts()], FOR);
     assert!(printed.contains("\nunder_way "), "{printed}");
 }
 
-/// Those of Apache Curator, from its source on.
+/// Compiles and runs the Apache Curator test program.
 #[test]
-fn curator_s_recipes_work() {
+fn curator_recipes_work() {
     let ensemble = Ensemble::start(3);
     let mut java = commands::curator();
     java.arg(tools::root().join("tests/process/Curator.java")).arg(ensemble.all_hosts());
@@ -31,16 +31,16 @@ fn curator_s_recipes_work() {
     assert!(printed.contains("all recipes"), "{printed}");
 }
 
-/// The lines that the course shows, while sessions expire and answers are lost.
+/// Runs the kazoo code from the course while sessions expire and replies are lost.
 #[test]
-fn the_course_s_lines_of_kazoo_bear_failures() {
+fn kazoo_course_examples_tolerate_failures() {
     let ensemble = Ensemble::start(3);
     let printed = kazoo("production.py", &[&ensemble.all_hosts()], FOR);
     assert!(printed.contains("6 failures borne"), "{printed}");
 }
 
 #[test]
-fn the_course_s_lines_of_curator_bear_failures() {
+fn curator_course_examples_tolerate_failures() {
     let ensemble = Ensemble::start(3);
     let mut java = commands::curator();
     java.arg(tools::root().join("tests/process/Production.java")).arg(ensemble.all_hosts());
@@ -48,9 +48,9 @@ fn the_course_s_lines_of_curator_bear_failures() {
     assert!(printed.contains("6 failures borne"), "{printed}");
 }
 
-/// The client library in C, by its command line.
+/// Tests the C client library through its command-line tool.
 #[test]
-fn the_client_in_c_does_everything() {
+fn c_client_basic_operations_work() {
     let cli = Path::new("/usr/lib/zookeeper/bin/cli_mt");
     assert!(
         cli.exists(),
@@ -71,12 +71,12 @@ fn the_client_in_c_does_everything() {
         "get /none",
         "quit",
     ];
-    // It reads no command before it is connected, and ends without waiting for answers.
+    // `cli_mt` ignores commands until it is connected, and exits without waiting for replies.
     let mut script = String::from("(sleep 2");
     for command in commands {
-        write!(script, "; echo '{command}'; sleep 0.3").expect("a text grows");
+        write!(script, "; echo '{command}'; sleep 0.3").expect("infallible");
     }
-    write!(script, ") | {} {}", cli.display(), ensemble.all_hosts()).expect("a text grows");
+    write!(script, ") | {} {}", cli.display(), ensemble.all_hosts()).expect("infallible");
     let mut shell = Command::new("/bin/sh");
     shell.args(["-c", &script]);
     let printed = tools::finish(shell, "", FOR);
@@ -95,6 +95,6 @@ fn the_client_in_c_does_everything() {
         "/none: rc = -101",
     ] {
         let found = printed.lines().any(|line| line.trim_end() == expected);
-        assert!(found, "{expected:?} is not in\n{printed}");
+        assert!(found, "{expected:?} not found in\n{printed}");
     }
 }

@@ -1,4 +1,4 @@
-//! Sessions that only one server has: those of read-only mode, and local ones.
+//! Tests of sessions that exist on only one server: read-only sessions and local sessions.
 
 use std::process::Stdio;
 use std::time::Duration;
@@ -10,9 +10,9 @@ use crate::processes::tools::{self, four_letter};
 
 const FOR: Duration = Duration::from_secs(120);
 
-/// Two of three servers are killed; the third one serves reads until one of them is back.
+/// Two of three servers are killed. The third serves reads until one of them restarts.
 #[test]
-fn who_only_reads_is_served_without_a_leader() {
+fn read_only_client_is_served_without_leader() {
     let mut ensemble = Ensemble::configured(3, "readonlymode.enabled=true\n");
     kazoo("read_only.py", &["write", &ensemble.all_hosts()], FOR);
     let left = ensemble.follower();
@@ -22,8 +22,8 @@ fn who_only_reads_is_served_without_a_leader() {
     }
     let hosts = ensemble.hosts([left]);
     let is_read_only = || (four_letter(ensemble.port(left), "isro")? == "ro").then_some(());
-    tools::wait_for(SERVING_FOR, is_read_only).expect("it serves reads");
-    let text = four_letter(ensemble.port(left), "srvr").expect("it answers");
+    tools::wait_for(SERVING_FOR, is_read_only).expect("server should enter read-only mode");
+    let text = four_letter(ensemble.port(left), "srvr").expect("server responds");
     assert!(text.contains("\nREAD-ONLY mode; serving only read-only clients\n"), "{text}");
     assert!(text.contains("\nMode: read-only\n"), "{text}");
     kazoo("read_only.py", &["read", &hosts], FOR);
@@ -31,11 +31,11 @@ fn who_only_reads_is_served_without_a_leader() {
     let mut reader = commands::python("read_only.py");
     reader.args(["return", &ensemble.hosts([left, killed[0]])]).stdout(Stdio::piped());
     let mut reader = reader.spawn().expect("Python starts");
-    let lines = lines_of(std::io::BufReader::new(reader.stdout.take().expect("it is piped")));
+    let lines = lines_of(std::io::BufReader::new(reader.stdout.take().expect("stream is piped")));
     assert_eq!(lines.recv_timeout(FOR).as_deref(), Ok("read-only"));
     ensemble.serve(killed[0]);
-    let ended = tools::wait_for(FOR, || reader.try_wait().expect("it is our child"));
-    // It has usually ended by itself.
+    let ended = tools::wait_for(FOR, || reader.try_wait().expect("child process handle"));
+    // The process has usually exited already.
     let _ = reader.kill();
     assert!(ended.is_some_and(|status| status.success()), "{ended:?}");
     assert_eq!(four_letter(ensemble.port(left), "isro").as_deref(), Some("rw"));
@@ -49,7 +49,7 @@ fn local_sessions_have_no_ephemeral_znodes() {
 }
 
 #[test]
-fn local_sessions_become_sessions_of_the_ensemble() {
+fn local_sessions_upgrade_to_global() {
     let options = "localSessionsEnabled=true\nlocalSessionsUpgradingEnabled=true\n";
     let ensemble = Ensemble::configured(3, options);
     let (host, other) = (ensemble.hosts([ensemble.follower()]), ensemble.leader());

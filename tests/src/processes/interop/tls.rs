@@ -1,4 +1,4 @@
-//! kazoo and `zkCli.sh` over TLS, with client certificates.
+//! Tests kazoo and `zkCli.sh` over TLS with client certificates.
 
 use std::time::Duration;
 
@@ -11,9 +11,10 @@ use crate::processes::tools::{four_letter, free_ports};
 const FOR: Duration = Duration::from_secs(120);
 const SUPER: &str = "X509AuthenticationProvider.superUser=CN=boss,O=Zablab\n";
 
-/// Three servers whose client ports take both; who somebody is goes with a write to the leader.
+/// All three servers use port unification. The client's identity is forwarded to the leader with
+/// each write.
 #[test]
-fn kazoo_proves_by_a_certificate_who_it_is() {
+fn kazoo_authenticates_with_certificate() {
     let certificates = everybody();
     let (stranger, folder) = (Certificates::new(), certificates.path().display().to_string());
     stranger.add("bob");
@@ -25,9 +26,9 @@ fn kazoo_proves_by_a_certificate_who_it_is() {
     assert!(plain.contains("\nMode: "), "{plain}");
 }
 
-/// A port of its own, which plain text does no harm to.
+/// The dedicated TLS port rejects plaintext and keeps working.
 #[test]
-fn the_secure_port_speaks_nothing_else() {
+fn secure_port_accepts_only_tls() {
     let certificates = everybody();
     let secure = free_ports(1);
     let lines = certificates.server_lines() + &format!("secureClientPort={secure}\n") + SUPER;

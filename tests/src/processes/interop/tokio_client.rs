@@ -1,4 +1,4 @@
-//! The crate `zookeeper-client`: somebody else's client in Rust, whose leader is killed meanwhile.
+//! Tests the third-party `zookeeper-client` crate, including a leader failover.
 
 use std::io::{BufRead, BufReader, Write};
 use std::process::Stdio;
@@ -8,26 +8,26 @@ use super::commands;
 use crate::processes::ensemble::Ensemble;
 use crate::processes::tools::Client;
 
-/// How long it may take after its last word.
+/// How long the client may take to exit after its last output.
 const END_FOR: Duration = Duration::from_secs(20);
 
-/// All kinds of znodes and watches, transactions, access lists, and its lock.
+/// Covers all kinds of znodes and watches, multi, ACLs, and the crate's lock recipe.
 #[test]
-fn the_client_in_rust_does_everything() {
+fn rust_client_works_across_leader_failover() {
     let mut ensemble = Ensemble::start(3);
     let mut command = commands::tokio_client();
     command.arg(ensemble.all_hosts()).stdin(Stdio::piped()).stdout(Stdio::piped());
     let (client, stdin, stdout) = Client::start(&mut command);
-    let mut stdin = stdin.expect("its input is piped");
-    let lines = BufReader::new(stdout.expect("its output is piped")).lines();
+    let mut stdin = stdin.expect("stdin is piped");
+    let lines = BufReader::new(stdout.expect("stdout is piped")).lines();
     let mut said = Vec::new();
-    // It waits for nothing without an end, so this ends too.
+    // Every wait in the client has a timeout, so this loop terminates.
     for line in lines {
-        let line = line.expect("it speaks UTF-8");
+        let line = line.expect("valid UTF-8");
         if line == "kill the leader" {
             let leader = ensemble.leader();
             ensemble.kill(leader);
-            stdin.write_all(b"killed\n").expect("it listens");
+            stdin.write_all(b"killed\n").expect("stdin is open");
         }
         said.push(line);
     }

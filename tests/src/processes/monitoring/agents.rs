@@ -1,6 +1,6 @@
-//! What agents demand of the answers, as their sources have it: Telegraf's
-//! `plugins/inputs/zookeeper` with its README, Datadog's `zk/datadog_checks/zk/zk.py`, and the
-//! alerts for Prometheus in ZooKeeper's monitoring guide.
+//! Checks the output against what monitoring agents expect, based on Telegraf's
+//! `plugins/inputs/zookeeper` and its README, Datadog's `zk/datadog_checks/zk/zk.py`, and the
+//! Prometheus alerts in ZooKeeper's monitoring guide.
 
 use std::collections::BTreeMap;
 
@@ -9,7 +9,7 @@ use crate::processes::control::Standalone;
 use crate::processes::ensemble::Ensemble;
 use crate::processes::tools::{four_letter, free_ports};
 
-/// The whole numbers that both agents list for every server.
+/// The integer metrics that both agents collect from every server.
 const OF_ALL: &str = "approximate_data_size ephemerals_count max_file_descriptor_count max_latency \
     min_latency num_alive_connections open_file_descriptor_count outstanding_requests \
     packets_received packets_sent watch_count znode_count";
@@ -17,9 +17,9 @@ const OF_A_LEADER: [&str; 3] = ["followers", "synced_followers", "pending_syncs"
 const OF_ALERTS: &str = "znode_count num_alive_connections approximate_data_size watch_count \
     election_time_count open_file_descriptor_count fsynctime_sum snapshottime_sum avg_latency";
 
-/// One line of another form, and it drops the whole answer.
+/// Telegraf discards the whole response if any line has an unexpected format.
 fn telegraf(port: u16, mode: &str) {
-    let answer = four_letter(port, "mntr\n").expect("the server answers");
+    let answer = four_letter(port, "mntr\n").expect("server responds");
     let in_word = |letter: char| letter.is_ascii_alphanumeric() || letter == '_';
     let mut fields = BTreeMap::new();
     for line in answer.lines() {
@@ -35,9 +35,9 @@ fn telegraf(port: u16, mode: &str) {
     }
 }
 
-/// It knows the lines of `stat` by their places.
+/// Datadog identifies the lines of `stat` by position.
 fn datadog_stat(port: u16, mode: &str) {
-    let answer = four_letter(port, "stat").expect("the server answers");
+    let answer = four_letter(port, "stat").expect("server responds");
     let (head, rest) = answer.split_once("\n\n").expect("an empty line ends the clients");
     assert!(head.starts_with("Zookeeper version: 3.9.0-"), "{head}");
     assert_eq!(head.lines().nth(1), Some("Clients:"));
@@ -54,9 +54,10 @@ fn datadog_stat(port: u16, mode: &str) {
     assert_eq!(next("Node count"), "5");
 }
 
-/// It skips the first line of `mntr`, and warns of any single word that is no number.
+/// Datadog skips the first line of `mntr` and warns about any single-word value that is not a
+/// number.
 fn datadog_mntr(port: u16, mode: &str) {
-    let answer = four_letter(port, "mntr").expect("the server answers");
+    let answer = four_letter(port, "mntr").expect("server responds");
     assert!(answer.starts_with("zk_version\t"), "{answer}");
     for line in answer.lines().skip(1) {
         match line.split_whitespace().collect::<Vec<_>>()[..] {
@@ -68,7 +69,7 @@ fn datadog_mntr(port: u16, mode: &str) {
 }
 
 #[test]
-fn telegraf_and_datadog_find_what_they_look_for() {
+fn output_is_compatible_with_telegraf_and_datadog() {
     let (ensemble, alone) = (Ensemble::start(3), Ensemble::start(1));
     let [leader, follower] = [ensemble.leader(), ensemble.follower()].map(|id| ensemble.port(id));
     for (port, mode) in [(leader, "leader"), (follower, "follower"), (alone.port(1), "standalone")]
@@ -82,7 +83,7 @@ fn telegraf_and_datadog_find_what_they_look_for() {
 }
 
 #[test]
-fn prometheus_finds_what_zookeepers_alerts_need() {
+fn prometheus_exports_metrics_for_standard_alerts() {
     let port = free_ports(1);
     let server = Standalone::new(&format!("{PROMETHEUS}metricsProvider.httpPort={port}\n"));
     server.expect("start", 0);

@@ -1,4 +1,4 @@
-//! Whom the AdminServer turns away, and that clients are served whatever becomes of it.
+//! Tests the AdminServer's access control, and that its failures do not affect clients.
 
 use std::fs;
 use std::net::{TcpListener, TcpStream};
@@ -8,7 +8,7 @@ use crate::processes::certificates::Certificates;
 use crate::processes::control::Standalone;
 use crate::processes::tools::{Folder, free_ports};
 
-/// A running server, and the port of its AdminServer.
+/// Starts a server and returns it with its AdminServer port.
 fn started(lines: &str) -> (Standalone, u16) {
     let port = free_ports(1);
     let server =
@@ -18,9 +18,9 @@ fn started(lines: &str) -> (Standalone, u16) {
 }
 
 #[test]
-fn a_port_that_cannot_be_served_stays_closed_and_the_server_runs() {
+fn server_runs_if_admin_server_cannot_start() {
     let other = TcpListener::bind("127.0.0.1:0").expect("there is a free port");
-    let taken = other.local_addr().expect("it is bound").port();
+    let taken = other.local_addr().expect("socket is bound").port();
     for lines in [
         &format!("admin.serverPort={taken}\n{PROMETHEUS}metricsProvider.httpPort={taken}\n"),
         "admin.forceHttps=true\nssl.quorum.keyStore.location=/nowhere.pem\n",
@@ -30,12 +30,12 @@ fn a_port_that_cannot_be_served_stays_closed_and_the_server_runs() {
         server.expect("status", 0);
         assert!(TcpStream::connect(("127.0.0.1", port)).is_err(), "{lines}");
         let log = fs::read_to_string(server.folder.path().join("data/zablab.log"));
-        assert!(log.expect("start makes it").contains("AdminServer port stays closed"), "{lines}");
+        assert!(log.expect("log exists").contains("AdminServer port stays closed"), "{lines}");
     }
 }
 
 #[test]
-fn https_and_certificates_are_demanded_as_configured() {
+fn enforces_https_and_client_certificates() {
     let (ours, foreign) = (Certificates::new(), Certificates::new());
     ours.add("server");
     foreign.add("server");
@@ -63,7 +63,7 @@ fn https_and_certificates_are_demanded_as_configured() {
 }
 
 #[test]
-fn only_the_owner_of_the_root_gets_a_snapshot_and_a_server_starts_on_it() {
+fn snapshot_requires_root_acl_and_is_restorable() {
     let (server, port) = started("admin.snapshot.enabled=true\n");
     let large = "x".repeat(500_000);
     server.cli(&format!(
@@ -82,15 +82,15 @@ fn only_the_owner_of_the_root_gets_a_snapshot_and_a_server_starts_on_it() {
     let zxid = head.lines().find_map(|line| line.strip_prefix("last_zxid: 0x")).expect(&head);
     let restored = Standalone::new("");
     let data = restored.folder.path().join("data/version-2");
-    fs::create_dir(&data).expect("the folder takes folders");
-    fs::copy(&file, data.join(format!("snapshot.{zxid}"))).expect("the folder takes files");
+    fs::create_dir(&data).expect("directory is writable");
+    fs::copy(&file, data.join(format!("snapshot.{zxid}"))).expect("directory is writable");
     restored.expect("start", 0);
     assert!(restored.cli("get /a\n").contains(&large));
     assert_eq!(download("digest root:secret").0, 429);
 }
 
 #[test]
-fn an_x509_identity_needs_the_trust_store_of_clients() {
+fn x509_auth_uses_client_trust_store() {
     let (servers, clients) = (Certificates::new(), Certificates::new());
     servers.add("server");
     let file = |of: &Certificates, name| of.path().join(name).display().to_string();
@@ -113,15 +113,15 @@ fn an_x509_identity_needs_the_trust_store_of_clients() {
 }
 
 #[test]
-fn who_must_prove_himself_as_a_client_gets_no_snapshot_without() {
+fn snapshot_is_denied_if_sasl_is_required() {
     let (_server, port) = started("admin.snapshot.enabled=true\nsessionRequireClientSASLAuth=true");
     assert_eq!(curl(&url(port, "snapshot"), &["-H", "Authorization: digest a:b"]).0, 401);
 }
 
 #[test]
-fn what_is_not_served_is_refused_and_a_silent_crowd_keeps_nobody_out() {
+fn rejects_unsupported_requests_and_tolerates_idle_connections() {
     let (_server, port) = started("");
-    let call = |_| TcpStream::connect(("127.0.0.1", port)).expect("it listens");
+    let call = |_| TcpStream::connect(("127.0.0.1", port)).expect("server is listening");
     let _crowd: Vec<TcpStream> = (0..100).map(call).collect();
     let status = |name, options: &[&str]| curl(&url(port, name), options).0;
     assert_eq!(status("snapshot", &["-H", "Authorization: ip"]), 503);

@@ -1,4 +1,4 @@
-//! What monitoring asks of a server: four-letter words, the AdminServer and the metrics.
+//! Tests of the monitoring interfaces: four-letter words, the AdminServer and metrics.
 
 mod agents;
 mod guards;

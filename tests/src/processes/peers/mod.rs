@@ -1,4 +1,4 @@
-//! Servers among themselves: TLS, SASL, and their addresses.
+//! Tests of server-to-server connections: TLS, SASL and addresses.
 
 mod sockets;
 mod strangers;
@@ -7,17 +7,17 @@ pub mod trio;
 use super::tools::root;
 use trio::{IDS, Trio};
 
-/// ZooKeeper's way to switch TLS on while an ensemble serves; each step is a rolling restart.
+/// ZooKeeper's procedure for enabling quorum TLS without downtime. Each step is a rolling restart.
 const TLS_STEPS: [&str; 3] =
     ["portUnification=true\n", "sslQuorum=true\n", "portUnification=false\n"];
-/// The same for SASL.
+/// ZooKeeper's procedure for enabling quorum SASL without downtime.
 const SASL_STEPS: [&str; 3] = [
     "quorum.auth.enableSasl=true\n",
     "quorum.auth.learnerRequireSasl=true\n",
     "quorum.auth.serverRequireSasl=true\n",
 ];
 
-/// The lines that name two of the stores among the vectors.
+/// Returns the `zoo.cfg` lines for a key store and a trust store from the test vectors.
 pub fn stores(key_store: &str, trust_store: &str) -> String {
     let lines = [("keyStore", key_store), ("trustStore", trust_store)].map(|(key, name)| {
         let path = root().join("tests/vectors/stores").join(name);
@@ -26,7 +26,7 @@ pub fn stores(key_store: &str, trust_store: &str) -> String {
     lines.concat()
 }
 
-/// As in ZooKeeper's guide: JKS, signed by itself, and the host is its common name.
+/// Returns a TLS config as in ZooKeeper's guide: a self-signed JKS with the host as common name.
 pub fn tls() -> String {
     stores("java8.jks", "members.jks") + &TLS_STEPS.concat()
 }
@@ -53,6 +53,6 @@ pub fn change_over(new_trio: impl Fn() -> Trio) {
 }
 
 #[test]
-fn protection_is_switched_on_by_rolling_restarts() {
+fn rolling_restart_enables_tls_and_sasl() {
     change_over(Trio::new);
 }

@@ -1,4 +1,4 @@
-//! Who has no credentials gets nothing from the ports between servers.
+//! Tests that the quorum and election ports reject unauthenticated peers.
 
 use std::io::{ErrorKind, Read, Write};
 use std::net::TcpStream;
@@ -11,17 +11,17 @@ use super::{sasl, stores, tls};
 use crate::processes::ensemble::SERVING_FOR;
 use crate::processes::tools::mode;
 
-/// FOLLOWERINFO of server 1: type, zxid, its number and versions, no identities.
+/// A FOLLOWERINFO packet from server 1: type, zxid, server id and versions, and no identities.
 const FOLLOWER_INFO: &[u8] = b"\0\0\0\x0b\0\0\0\0\0\0\0\0\0\0\0\x14\
     \0\0\0\0\0\0\0\x01\0\x01\0\0\0\0\0\0\0\0\0\0\xff\xff\xff\xff";
-/// All that a port with TLS says to plain text.
+/// The length of the TLS alert that a TLS port sends in response to plaintext.
 const ALERT_LEN: u64 = 7;
 
-/// Whether a port answers this with more than an alert.
+/// Returns true if the port responds to `said` with more than a TLS alert.
 fn answers(port: u16, said: &[u8]) -> bool {
-    let mut stream = TcpStream::connect(("127.0.0.1", port)).expect("it listens");
-    stream.set_read_timeout(Some(SERVING_FOR)).expect("it is a socket");
-    stream.write_all(said).expect("it is open");
+    let mut stream = TcpStream::connect(("127.0.0.1", port)).expect("server is listening");
+    stream.set_read_timeout(Some(SERVING_FOR)).expect("socket option is set");
+    stream.write_all(said).expect("write succeeds");
     let mut answer = Vec::new();
     if let Err(error) = stream.take(ALERT_LEN + 1).read_to_end(&mut answer) {
         assert_eq!(error.kind(), ErrorKind::ConnectionReset);
@@ -29,17 +29,18 @@ fn answers(port: u16, said: &[u8]) -> bool {
     answer.len() as u64 > ALERT_LEN
 }
 
-/// Starts 2 and 3; whether the quorum port and the election port answer who only names a number.
+/// Starts servers 2 and 3, and returns whether the quorum and election ports respond to a peer that
+/// presents only a server id.
 fn are_open(trio: &mut Trio, lines: &str) -> [bool; 2] {
     trio.spawn(3, lines);
     trio.serve(2, lines);
     let ([_, quorum, _], [_, _, election]) = (trio.ports(3), trio.ports(2));
-    // Behind the greeting, the length of a notification.
+    // The initial message, followed by the length of a notification.
     let greeting = [&InitialMessage::Sid { sid: ServerId(3) }.encode()[..], b"\0\0\0\x28"].concat();
     [answers(quorum, FOLLOWER_INFO), answers(election, &greeting)]
 }
 
-/// Server 1 is turned away with each of these, and the leader says why.
+/// Asserts that server 1 is rejected with each config, and that the leader logs the reason.
 fn assert_kept_out(trio: &mut Trio, attempts: [(String, &str); 2]) {
     for (lines, why) in attempts {
         trio.spawn(1, &lines);
@@ -50,12 +51,12 @@ fn assert_kept_out(trio: &mut Trio, attempts: [(String, &str); 2]) {
 }
 
 #[test]
-fn without_protection_a_number_is_enough() {
+fn unsecured_ports_accept_any_peer_with_server_id() {
     assert_eq!(are_open(&mut Trio::new(), ""), [true, true]);
 }
 
 #[test]
-fn sasl_keeps_out_who_has_no_password() {
+fn sasl_rejects_peer_without_valid_password() {
     let mut trio = Trio::new();
     let lines = sasl(&trio);
     assert_eq!(are_open(&mut trio, &lines), [false, false]);
@@ -65,7 +66,7 @@ fn sasl_keeps_out_who_has_no_password() {
 }
 
 #[test]
-fn tls_keeps_out_who_has_no_certificate() {
+fn tls_rejects_peer_without_trusted_certificate() {
     let mut trio = Trio::new();
     assert_eq!(are_open(&mut trio, &tls()), [false, false]);
     let untrusted = (tls() + &stores("openssl.p12", "members.jks"), "unknown issuer");

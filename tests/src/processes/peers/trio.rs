@@ -1,4 +1,4 @@
-//! Three servers, each of either program, which are started and killed one by one.
+//! An ensemble of three Zablab or ZooKeeper servers that are started and killed individually.
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -16,7 +16,7 @@ pub const JAAS: &str = "java.security.auth.login.config";
 /// Builds the command that runs a server, given its additional `zoo.cfg` lines.
 type ServerCommand = fn(&str) -> Command;
 
-/// The servers, and what was written to them.
+/// Three servers and the number of znodes written to them.
 pub struct Trio {
     running: BTreeMap<u16, Client>,
     /// Servers that run another implementation.
@@ -27,7 +27,7 @@ pub struct Trio {
 }
 
 impl Trio {
-    /// None of them runs yet.
+    /// Creates the ensemble without starting any server.
     pub fn new() -> Trio {
         let (running, folder) = (BTreeMap::new(), Folder::new());
         Trio { running, commands: BTreeMap::new(), port: free_ports(4), written: 0, folder }
@@ -39,7 +39,8 @@ impl Trio {
         self
     }
 
-    /// Starts all with these lines in their `zoo.cfg`, so that 3 leads.
+    /// Starts all servers with the extra `zoo.cfg` lines, in an order that makes server 3 the
+    /// leader.
     pub fn start(&mut self, lines: &str) {
         self.spawn(3, lines);
         self.serve(2, lines);
@@ -47,19 +48,20 @@ impl Trio {
         assert_eq!(self.leader(), 3);
     }
 
-    /// The client port, quorum port and election port of a server.
+    /// Returns the client, quorum and election ports of server `id`.
     pub fn ports(&self, id: u16) -> [u16; 3] {
         [0, 1000, 2000].map(|more| self.port + id + more)
     }
 
-    /// The line of a server at these hosts. It replaces the usual one.
+    /// Returns a `server.N` line with the given hosts, which overrides the default line.
     pub fn line(&self, id: u16, hosts: &[&str]) -> String {
         let [_, quorum, election] = self.ports(id);
         let all: Vec<_> = hosts.iter().map(|host| format!("{host}:{quorum}:{election}")).collect();
         format!("server.{id}={}\n", all.join("|"))
     }
 
-    /// The line that names a JAAS file with this password for both sides.
+    /// Writes a JAAS file with `password` for both sides, and returns the `zoo.cfg` line that
+    /// refers to it.
     pub fn jaas(&self, password: &str) -> String {
         let module = "org.apache.zookeeper.server.auth.DigestLoginModule required";
         let text = format!(
@@ -67,16 +69,16 @@ impl Trio {
              QuorumLearner {{ {module} username=\"zk\" password=\"{password}\"; }};\n"
         );
         let path = self.folder.path().join(format!("{password}.conf"));
-        fs::write(&path, text).expect("the folder takes files");
+        fs::write(&path, text).expect("directory is writable");
         format!("{JAAS}={}\n", path.display())
     }
 
-    /// Starts a server, after `kill -9` if it runs.
+    /// Starts server `id`, killing it first if it is running.
     pub fn spawn(&mut self, id: u16, lines: &str) {
         self.kill(id);
         let home = self.home(id);
-        fs::create_dir_all(&home).expect("the folder takes folders");
-        fs::write(home.join("myid"), id.to_string()).expect("the folder takes files");
+        fs::create_dir_all(&home).expect("directory is writable");
+        fs::write(home.join("myid"), id.to_string()).expect("directory is writable");
         let text = format!(
             "tickTime=500\ninitLimit=40\nsyncLimit=20\ndataDir={}\nclientPort={}\n\
              clientPortAddress=127.0.0.1\n4lw.commands.whitelist=*\nadmin.enableServer=false\n\
@@ -85,8 +87,8 @@ impl Trio {
             self.port + id,
             IDS.map(|id| self.line(id, &["127.0.0.1"])).concat()
         );
-        fs::write(home.join("zoo.cfg"), text).expect("the folder takes files");
-        let log = fs::File::create(home.join("log")).expect("the folder takes files");
+        fs::write(home.join("zoo.cfg"), text).expect("directory is writable");
+        let log = fs::File::create(home.join("log")).expect("directory is writable");
         let mut command = Command::new(zablab());
         command.arg("serve");
         if let Some(other) = self.commands.get(&id) {
@@ -96,18 +98,18 @@ impl Trio {
         self.running.insert(id, Client::start(&mut command).0);
     }
 
-    /// Starts a server and waits until all that run serve.
+    /// Starts server `id` and waits until all running servers are serving.
     pub fn serve(&mut self, id: u16, lines: &str) {
         self.spawn(id, lines);
         self.leader();
     }
 
-    /// `kill -9`.
+    /// Kills server `id` with SIGKILL.
     pub fn kill(&mut self, id: u16) {
         self.running.remove(&id);
     }
 
-    /// The server that leads, once all others that run follow.
+    /// Waits until all running servers are serving, and returns the leader's id.
     pub fn leader(&self) -> u16 {
         let modes = || self.running.keys().map(|id| Some((*id, mode(self.port + id)?)));
         let leader = wait_for(SERVING_FOR, || {
@@ -118,13 +120,13 @@ impl Trio {
         leader.unwrap_or_else(|| panic!("{:?}; logs are in {logs}", modes().collect::<Vec<_>>()))
     }
 
-    /// Makes so many znodes through a server.
+    /// Creates `count` znodes through server `id`.
     pub fn write(&mut self, id: u16, count: usize) {
         self.type_into(id, &format!("create -s /n- {}\n", "x".repeat(500)).repeat(count));
         self.written += count;
     }
 
-    /// Each server that runs has all that was written.
+    /// Asserts that every running server has all the znodes that were written.
     pub fn assert_agreed(&self) {
         for id in self.running.keys() {
             let listed = self.type_into(*id, "sync /\nls /\n");
@@ -132,18 +134,18 @@ impl Trio {
         }
     }
 
-    /// One number of the word mntr.
+    /// Returns the value of `key` in the server's `mntr` output.
     pub fn metric(&self, id: u16, key: &str) -> u64 {
-        let text = four_letter(self.port + id, "mntr").expect("the server answers");
+        let text = four_letter(self.port + id, "mntr").expect("server responds");
         let value = text.lines().find_map(|line| line.strip_prefix(key)?.trim().parse().ok());
-        value.unwrap_or_else(|| panic!("{key} is not in\n{text}"))
+        value.unwrap_or_else(|| panic!("{key} not found in\n{text}"))
     }
 
-    /// Waits until a server has told its operator this.
+    /// Waits until the log of server `id` contains `part`.
     pub fn wait_for_line(&self, id: u16, part: &str) {
-        let log = || fs::read_to_string(self.home(id).join("log")).expect("it was started");
+        let log = || fs::read_to_string(self.home(id).join("log")).expect("log exists");
         let is_there = wait_for(SERVING_FOR, || log().contains(part).then_some(()));
-        assert!(is_there.is_some(), "{part} is not in\n{}", log());
+        assert!(is_there.is_some(), "{part} not found in\n{}", log());
     }
 
     fn type_into(&self, id: u16, commands: &str) -> String {

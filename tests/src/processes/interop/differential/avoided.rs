@@ -1,4 +1,4 @@
-//! What must not be asked of ZooKeeper 3.8.0 and ours at once.
+//! Filters out requests that cannot be compared between ZooKeeper 3.8.0 and Zablab.
 
 use zablab_core::wire::client::{CreateMode, MultiOp, OpCode, Request, SetWatches};
 
@@ -6,13 +6,13 @@ use crate::allowed::names_root_by_nothing;
 use crate::model::{ClientId, World};
 use crate::workload::Ask;
 
-/// Whether something must not be asked, as it would kill ZooKeeper or make the two worlds differ.
+/// Returns true if a request would crash ZooKeeper or make the two servers' states diverge.
 pub fn is_avoided(client: ClientId, ask: &Ask, world: &World) -> bool {
     let Ask::Request(request) = ask else {
-        // Poison in any form: 3.8.0 logs it, and cannot read its log again.
+        // ZooKeeper 3.8.0 logs even a malformed check, and then cannot read its log.
         return ask.op() == OpCode::Check.to_wire();
     };
-    // Until 3.9 the last watch of a client on a path decides for all of them (ZOOKEEPER-4466).
+    // Before 3.9, a client's last watch on a path sets the mode of all of them (ZOOKEEPER-4466).
     let mut after = world.clone();
     after.request(client, request);
     if names_root_by_nothing(request) || after.mixes_watches(client) {
@@ -20,29 +20,30 @@ pub fn is_avoided(client: ClientId, ask: &Ask, world: &World) -> bool {
     }
     match request {
         Request::Check(_) => true,
-        // A negative time passes if the flags are not those of a time to live, and kills.
+        // A negative TTL with non-TTL flags passes validation and crashes ZooKeeper.
         Request::CreateTtl(ttl) => ttl.ttl_ms < 0 && !has_ttl(ttl.create.flags),
-        // Until it is applied, ZooKeeper takes such a container for an ephemeral znode.
+        // ZooKeeper treats such a container as ephemeral until the transaction is applied.
         Request::CreateContainer(create) => matches!(create.flags, 1 | 3),
-        // Since 3.9.2 it fails without READ, and then sets no watch.
+        // Since 3.9.2, `exists` fails without READ permission and sets no watch.
         Request::Exists { path, watch } => *watch && !world.is_readable(client, path),
-        // ZooKeeper looks for its ancestors beyond its start.
+        // ZooKeeper's search for the ancestors of a relative path runs out of bounds.
         Request::CheckWatches { path, .. } if !path.starts_with('/') => true,
-        // Since 3.9 watches that stay have types of their own; before, they count as the others.
+        // Persistent watches have their own types since 3.9. Before that, they match the other
+        // types.
         Request::CheckWatches { path, kind } | Request::RemoveWatches { path, kind } => {
             *kind != 3 && world.has_lasting_watch(client, path)
         }
-        // What ZooKeeper echoes of these is no UTF-8: it writes both halves of a surrogate pair.
+        // ZooKeeper echoes these paths as invalid UTF-8, encoding each surrogate separately.
         Request::Sync { path } => has_surrogates(path),
         Request::SetWatches(set) => echoes_surrogates(set),
         Request::SetWatches2(set) => echoes_surrogates(&set.once),
-        // Until 3.8.4 the flags decide in a multi, not the operation.
+        // Before 3.8.4, a multi uses the create flags instead of the opcode.
         Request::Multi(ops) => ops.iter().any(|op| !is_plain_part(op)),
         _ => false,
     }
 }
 
-/// Whether operation and flags of a part say the same.
+/// Returns true if the opcode and the create flags of `op` agree.
 fn is_plain_part(op: &MultiOp) -> bool {
     let container = CreateMode::Container.to_wire();
     match op {

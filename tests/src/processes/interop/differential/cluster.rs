@@ -1,4 +1,4 @@
-//! An ensemble of either program, whose members change, and clients of its first server.
+//! A reconfigurable ensemble of Zablab or ZooKeeper servers, with clients connected to server 1.
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -18,19 +18,19 @@ use crate::processes::interop::commands::java_server;
 use crate::processes::tools::{Folder, free_ports, mode, wait_for, zablab};
 use crate::workload::talk::Item;
 
-/// The servers that run. All others that are named are nowhere.
+/// The ids of the running servers. Any other member exists only in the configuration.
 pub const RUNNING: [u16; 3] = [1, 2, 3];
 /// The server that the clients use.
 pub const ANCHOR: u16 = 1;
-/// Who leads at first: the others wait for it.
+/// The initial leader. Server 1 starts only after it is elected.
 pub const FIRST_LEADER: u16 = 3;
-/// Numbers of servers are below it; each has its ports.
+/// The exclusive upper bound for server ids. Ports are reserved for every id.
 pub const IDS_END: u16 = 9;
 
-/// The servers and their clients.
+/// A running ensemble and its clients.
 pub struct Cluster {
     program: Program,
-    /// The first client port; quorum ports and election ports are 1000 and 2000 above.
+    /// The base client port. Quorum and election ports are 1000 and 2000 higher.
     port: u16,
     processes: Vec<Child>,
     clients: Vec<Client>,
@@ -44,17 +44,17 @@ struct Client {
     xid: i32,
 }
 
-/// What a client is told.
+/// A reply and the watch events that preceded it.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Told {
     /// The events before the reply, without their zxids.
     pub before: Vec<Item>,
-    /// The zxid of the reply, and what it says.
+    /// The zxid and the result of the reply.
     pub reply: (Zxid, Result<Response, i32>),
 }
 
 impl Cluster {
-    /// Starts the servers that run and waits until they serve; so many clients connect.
+    /// Starts the servers, waits until they are serving, and connects `clients` clients.
     pub fn start(program: Program, lines: &str, clients: usize) -> Cluster {
         let (folder, port) = (Folder::new(), free_ports(IDS_END));
         let mut cluster =
@@ -78,13 +78,13 @@ impl Cluster {
         cluster
     }
 
-    /// A text with the numbers of this ensemble's ports in the place of their names.
+    /// Replaces the port placeholders in `text` with this ensemble's port numbers.
     pub fn filled(&self, text: &str) -> String {
         let ports = self.ports();
         ports.iter().fold(text.to_owned(), |text, (name, port)| text.replace(name, port))
     }
 
-    /// The other way round.
+    /// Replaces this ensemble's port numbers in `text` with placeholders.
     pub fn named(&self, text: &str) -> String {
         let ports = self.ports();
         ports.iter().fold(text.to_owned(), |text, (name, port)| text.replace(port, name))
@@ -97,7 +97,7 @@ impl Cluster {
         ports.map(|(name, port)| (format!(":{name}"), format!(":{port}"))).collect()
     }
 
-    /// Waits until a server serves in this mode.
+    /// Waits until server `id` reports the mode `wanted`.
     pub fn wait_for_mode(&self, id: u16, wanted: &str) {
         let mut last = None;
         let is_so = wait_for(SERVING_FOR, || {
@@ -105,17 +105,17 @@ impl Cluster {
             (last.as_deref() == Some(wanted)).then_some(())
         });
         let program = self.program;
-        assert!(is_so.is_some(), "{program:?}: server {id} is no {wanted}, but {last:?}");
+        assert!(is_so.is_some(), "{program:?}: server {id} should be {wanted}, is {last:?}");
     }
 
-    /// Waits until one of these leads.
+    /// Waits until one of the servers in `among` is the leader, and returns its id.
     pub fn wait_for_leader(&self, among: &[u16]) -> u16 {
         let leads = |id: &&u16| mode(self.port + **id).as_deref() == Some("leader");
         let leader = wait_for(SERVING_FOR, || among.iter().find(leads));
-        *leader.unwrap_or_else(|| panic!("{:?}: none of {among:?} leads", self.program))
+        *leader.unwrap_or_else(|| panic!("{:?}: no leader in {among:?}", self.program))
     }
 
-    /// A client asks. `None` if it is cut off instead of being answered.
+    /// Sends `request` and returns the reply, or `None` if the server closes the connection.
     pub fn ask(&mut self, client: usize, request: &Request) -> Option<Told> {
         let Client { stream, xid, .. } = &mut self.clients[client];
         *xid += 1;
@@ -124,7 +124,7 @@ impl Cluster {
             Request::Auth(_) => XID_AUTH,
             _ => Xid(*xid),
         };
-        // Who was cut off learns that when it reads.
+        // A closed connection is detected by the following read.
         let _ = stream.write_all(&encode_request(xid, request));
         let mut before = Vec::new();
         loop {
@@ -145,7 +145,7 @@ impl Cluster {
         }
     }
 
-    /// All clients connect again with their sessions, once the first server serves.
+    /// Reconnects all clients to their sessions once server 1 is serving.
     pub fn reconnect(&mut self) {
         let program = self.program;
         for at in 0..self.clients.len() {
@@ -154,23 +154,23 @@ impl Cluster {
                 self.clients[at].stream = self.open();
                 self.clients[at].try_connect(program)
             });
-            assert_eq!(again, Some(session), "{program:?}: the session of client {at}");
+            assert_eq!(again, Some(session), "{program:?}: client {at} lost its session");
         }
     }
 
     fn open(&self) -> TcpStream {
         let open = || TcpStream::connect(("127.0.0.1", self.port + ANCHOR)).ok();
         let stream = wait_for(SERVING_FOR, open).expect("the first server listens");
-        stream.set_nodelay(true).expect("it is a socket");
-        stream.set_read_timeout(Some(ANSWER_FOR)).expect("it is a socket");
+        stream.set_nodelay(true).expect("socket option is set");
+        stream.set_read_timeout(Some(ANSWER_FOR)).expect("socket option is set");
         stream
     }
 
     fn spawn(&mut self, id: u16, lines: &str) {
         let folder = self.folder.path().join(format!("server-{id}"));
         let data = folder.join("data");
-        fs::create_dir_all(&data).expect("the folder takes folders");
-        fs::write(data.join("myid"), id.to_string()).expect("the folder takes files");
+        fs::create_dir_all(&data).expect("directory is writable");
+        fs::write(data.join("myid"), id.to_string()).expect("directory is writable");
         let config = folder.join("zoo.cfg");
         let members = RUNNING.map(|id| format!("server.{}\n", member(id, ""))).concat();
         let members = self.filled(&members);
@@ -179,16 +179,16 @@ impl Cluster {
              maxClientCnxns=0\nadmin.enableServer=false\ndataDir={}\n{lines}\n{members}",
             data.display()
         );
-        fs::write(&config, text).expect("the folder takes files");
-        let log = fs::File::create(folder.join("server.log")).expect("the folder takes files");
-        let errors = log.try_clone().expect("a file can have two handles");
+        fs::write(&config, text).expect("directory is writable");
+        let log = fs::File::create(folder.join("server.log")).expect("directory is writable");
+        let errors = log.try_clone().expect("file handle is cloned");
         let mut command = match self.program {
             Program::Zablab => {
                 let mut command = Command::new(zablab());
                 command.arg("serve");
                 command
             }
-            // Short lives are not worth the work of its second compiler.
+            // The JVM is short-lived, so disable the optimizing compiler.
             Program::ZooKeeper => java_server(&[
                 "-XX:TieredStopAtLevel=1".to_owned(),
                 "-XX:+UseSerialGC".to_owned(),
@@ -204,17 +204,17 @@ impl Cluster {
     }
 }
 
-/// The line of a server behind `server.`, with the names of its ports.
+/// Returns the part of a member line after `server.`, with port placeholders.
 pub fn member(id: u16, role: &str) -> String {
     format!("{id}=127.0.0.1:quorum{id}:election{id}{role};127.0.0.1:client{id}")
 }
 
 impl Client {
     fn connect(&mut self, program: Program) {
-        self.session = self.try_connect(program).expect("a new session is not refused");
+        self.session = self.try_connect(program).expect("new session is accepted");
     }
 
-    /// The session, if there is an answer.
+    /// Sends a connect request and returns the session id, or `None` if there is no response.
     fn try_connect(&mut self, program: Program) -> Option<SessionId> {
         const TIMEOUT_MS: i32 = 600_000;
         let request = ConnectRequest {
@@ -236,19 +236,19 @@ impl Client {
 impl Drop for Cluster {
     fn drop(&mut self) {
         for process in &mut self.processes {
-            // It may have died by itself, which the test has noticed.
+            // The process may already have exited, which the test itself detects.
             let _ = process.kill();
             let _ = process.wait();
         }
     }
 }
 
-/// Numbers for zxids that are the same for both programs if only their epochs differ.
+/// Normalizes zxids so that histories that differ only in their epoch numbers compare equal.
 #[derive(Default)]
 pub struct Epochs(BTreeMap<i64, usize>);
 
 impl Epochs {
-    /// The place of its epoch among those that were met, and its counter.
+    /// Returns the index of the zxid's epoch in order of appearance, and its counter.
     pub fn name(&mut self, zxid: i64) -> (usize, i64) {
         let (epoch, counter) = (zxid >> 32, zxid & 0xffff_ffff);
         let next = self.0.len();

@@ -1,10 +1,11 @@
-//! ZooKeeper itself and our server, asked the same: every reply, event and closed connection.
+//! Differential tests that compare every reply, watch event and disconnect between ZooKeeper and
+//! Zablab.
 //!
-//! Both are standalone servers in processes of their own. The same random requests of several
-//! clients go to both; what they answer must be the same, but for the rows of [`ALLOWED`].
-//! Ours must also say what the [naive model](crate::model) says.
-//! What that model does not have is asked by a [pair](pair) of servers, one request at a time.
-//! `ZABLAB_OPERATIONS` says how many requests, `ZABLAB_SEED` from which seed.
+//! Both run as standalone servers in separate processes and receive the same random requests from
+//! several clients. Their responses must match, except for the entries in [`ALLOWED`]. Zablab must
+//! also match the [reference model](crate::model). Features that the model lacks are tested one
+//! request at a time on a [pair](pair) of servers. `ZABLAB_OPERATIONS` sets the number of requests
+//! and `ZABLAB_SEED` sets the seed.
 
 mod avoided;
 mod cluster;
@@ -25,27 +26,27 @@ use crate::workload::Ask;
 use crate::workload::play::{Expected, Play, Round};
 use crate::workload::talk::Item;
 
-/// How many operations the test of every change has.
+/// The default number of operations.
 const OPERATIONS: u64 = 10_000;
 const CLIENTS: usize = 5;
-/// Where each server's answers are in a round.
+/// The index of each server's responses in a round.
 const OURS: usize = 0;
 const THEIRS: usize = 1;
 
-/// Containers and what has lived for its time stay during a test.
+/// Effectively disables the deletion of containers and TTL znodes during a test.
 const SELDOM_REAPED: &str = "znode.container.checkIntervalMs=2000000000";
 
-/// How often each row was met.
+/// The number of times that each allowed difference occurred.
 type Met = BTreeMap<&'static str, u64>;
 
 #[test]
-fn zookeeper_and_ours_answer_the_same() {
+fn responses_match_zookeeper() {
     let (seed, operations) = (given("ZABLAB_SEED", 1), given("ZABLAB_OPERATIONS", OPERATIONS));
     let servers = [Program::Zablab, Program::ZooKeeper]
         .map(|program| Sockets::start(program, &[SELDOM_REAPED]));
     let avoids = |client, ask: &_, world: &_| avoided::is_avoided(client, ask, world);
     let play = Play::new(seed, CLIENTS, servers.into(), avoids);
-    // Until it is applied, ZooKeeper checks what is asked behind it by the list before.
+    // ZooKeeper checks pipelined requests against the old ACL until a setAcl is applied.
     let mut play = play.waiting_for(|ask| matches!(ask, Ask::Request(Request::SetAcl(_))));
     let mut met = Met::new();
     let mut differences = Vec::new();
@@ -60,11 +61,14 @@ fn zookeeper_and_ours_answer_the_same() {
     assert!(differences.is_empty(), "seed {seed}:\n{}", differences.join("\n"));
     for (op, count) in &play.counts {
         let may_fail = matches!(op, None | Some(OpCode::Check));
-        assert!(may_fail || 2 * count.succeeded >= count.all, "most of {op:?} fail: {count:?}");
+        assert!(
+            may_fail || 2 * count.succeeded >= count.all,
+            "too many {op:?} failures: {count:?}"
+        );
     }
 }
 
-/// A number that the environment may give.
+/// Returns the number in the environment variable `name`, or `default` if it is not set.
 fn given(name: &str, default: u64) -> u64 {
     match std::env::var(name) {
         Ok(given) => given.parse().unwrap_or_else(|_| panic!("{name}={given}")),
@@ -72,7 +76,7 @@ fn given(name: &str, default: u64) -> u64 {
     }
 }
 
-/// Compares what was said in a round.
+/// Compares both servers' responses in `round` and records any differences.
 fn check(round: &Round, met: &mut Met, differences: &mut Vec<String>) {
     round.check(OURS);
     for client in 0..CLIENTS {
@@ -92,7 +96,7 @@ fn compare(
     let mut ours = round.told[OURS][client].iter();
     let mut theirs = round.told[THEIRS][client].iter().peekable();
     for expected in expected {
-        // Some builds of 3.8 have the fix that withholds it, too.
+        // Some 3.8 builds include the fix that withholds the event.
         if expected.withheld && !theirs.peek().is_some_and(|item| allowed::is_told(expected, item))
         {
             continue;
@@ -109,5 +113,5 @@ fn compare(
         *met.entry(row.name).or_default() += 1;
     }
     let rest: Vec<&Item> = theirs.collect();
-    if rest.is_empty() { Ok(()) } else { Err(format!("only theirs: {rest:?}")) }
+    if rest.is_empty() { Ok(()) } else { Err(format!("ZooKeeper only: {rest:?}")) }
 }

@@ -1,6 +1,7 @@
-//! ZooKeeper and our server, asked one thing at a time: the answers must be the same.
+//! Sends requests to ZooKeeper and Zablab one at a time and asserts that the responses match.
 //!
-//! Of what is allowed to differ only the zxid of an event can be met here; it is not compared.
+//! The only allowed difference that can occur here is the zxid of a watch event, which is not
+//! compared.
 
 use zablab_core::tree::acl::{ALL, world_anyone};
 use zablab_core::types::{Path, Xid};
@@ -11,19 +12,20 @@ use super::{OURS, THEIRS};
 use crate::workload::Ask;
 use crate::workload::talk::{Item, Server, Talk};
 
-/// Both, and how often they were asked.
+/// A Zablab server and a ZooKeeper server that receive the same requests.
 pub struct Pair {
     talks: [Talk<Sockets>; 2],
     clients: usize,
     xid: i32,
-    /// How many requests both answered.
+    /// The number of requests that both servers answered.
     pub asked: u64,
-    /// How many of them succeeded.
+    /// The number of requests that succeeded.
     pub succeeded: u64,
 }
 
 impl Pair {
-    /// Two servers with these lines in their `zoo.cfg`, and so many clients with sessions.
+    /// Starts both servers with the extra `zoo.cfg` lines in `more`, and connects `clients`
+    /// clients.
     pub fn start(more: &[&str], clients: usize) -> Pair {
         let talk = |program| Talk::new(Sockets::start(program, more), clients);
         let talks = [Program::Zablab, Program::ZooKeeper].map(talk);
@@ -34,16 +36,16 @@ impl Pair {
         pair
     }
 
-    /// A client connects with a new session.
+    /// Connects `client` to both servers with a new session.
     pub fn connect(&mut self, client: usize) {
         let [ours, theirs] = self.talks.each_mut().map(|talk| talk.connect(client));
         assert_eq!(ours, theirs);
     }
 
-    /// A client asks; what it is answered.
+    /// Sends `request` to both servers and returns the result.
     ///
     /// # Panics
-    /// Unless every client is told the same by both servers.
+    /// Panics if the servers send different messages to any client.
     pub fn ask(&mut self, client: usize, request: Request) -> Result<Response, i32> {
         self.xid += 1;
         let ask = Ask::Request(request);
@@ -51,7 +53,7 @@ impl Pair {
         let ends = matches!(asks[0].1, Ask::Request(Request::CloseSession));
         let told = self.talks.each_mut().map(|talk| talk.round(client, &asks, ends));
         let told = told.map(|told| told.into_iter().map(comparable).collect::<Vec<_>>());
-        assert_eq!(told[OURS], told[THEIRS], "ours (left) and theirs after {asks:?}");
+        assert_eq!(told[OURS], told[THEIRS], "Zablab (left) and ZooKeeper differ after {asks:?}");
         let mine = told[OURS][client].iter();
         let xid = asks[0].0.0;
         let mut replies = mine.filter_map(|item| match item {
@@ -64,7 +66,7 @@ impl Pair {
         reply
     }
 
-    /// A client makes a znode that everybody may use.
+    /// Creates a znode with an open ACL on both servers.
     pub fn create(
         &mut self,
         client: usize,
@@ -82,16 +84,16 @@ impl Pair {
         )
     }
 
-    /// Each server is listened to until it has told a client of something; what it was, in order.
+    /// Waits until each server has sent `client` a watch event, and returns the sorted events.
     ///
     /// # Panics
-    /// Unless both tell the same within some seconds.
+    /// Panics if the events differ or do not arrive within several seconds.
     pub fn hear(&mut self, client: usize) -> Vec<Item> {
         self.hear_after(client, &[])
     }
 
-    /// The same after a request of client 0 that a timer acts upon. Each server's timer may come
-    /// before the next answer or behind it, so only the events are compared.
+    /// Sends `request` from client 0 and waits for the watch events that a timer then triggers. The
+    /// timer may fire before or after the next reply, so only the events are compared.
     pub fn cause(&mut self, request: Request, listener: usize) -> Vec<Item> {
         self.xid += 1;
         let ask = Ask::Request(request);
@@ -114,12 +116,12 @@ impl Pair {
             comparable(told)
         });
         let [ours, theirs] = told;
-        assert_eq!(ours, theirs, "ours (left) and theirs");
-        assert!(!ours.is_empty(), "nothing happens");
+        assert_eq!(ours, theirs, "Zablab (left) and ZooKeeper differ");
+        assert!(!ours.is_empty(), "no watch event arrived");
         ours
     }
 
-    /// Lets time pass, and hears nobody of anything.
+    /// Waits for `ms` milliseconds and asserts that no client receives a watch event.
     pub fn pass(&mut self, ms: u64) {
         self.talks[OURS].server.pass(ms);
         for talk in &mut self.talks {
@@ -131,19 +133,20 @@ impl Pair {
         }
     }
 
-    /// The connections to one of the servers, for what is no request with a body that is known.
+    /// Returns both servers, for sending raw frames.
     pub fn servers(&mut self) -> [&mut Sockets; 2] {
         self.talks.each_mut().map(|talk| &mut talk.server)
     }
 }
 
-/// A request to make a znode that everybody may use.
+/// Returns a request that creates a znode with an open ACL.
 pub fn create_of(path: Path, mode: CreateMode, data: &str) -> CreateRequest {
     let acl = vec![world_anyone(ALL)];
     CreateRequest { path, data: Some(data.to_owned().into()), acl, flags: mode.to_wire() }
 }
 
-/// Events in an order of their own, as a session's znodes go in none, and without their zxid.
+/// Clears the zxids of watch events and sorts them, because a session's ephemerals are deleted in
+/// unspecified order.
 fn comparable(mut told: Vec<Item>) -> Vec<Item> {
     for item in &mut told {
         match item {

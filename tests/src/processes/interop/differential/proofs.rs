@@ -1,4 +1,4 @@
-//! SASL DIGEST-MD5: the same tokens to both servers.
+//! Sends the same SASL DIGEST-MD5 tokens to both servers and compares the responses.
 
 use std::fs;
 
@@ -19,20 +19,20 @@ use crate::workload::talk::Server;
 
 const JAAS: &str = "Server {\n  org.apache.zookeeper.server.auth.DigestLoginModule required\n  \
     user_bob=\"bobsecret\" user_boss=\"bosssecret\";\n};\n";
-/// Who proves something.
+/// The client that authenticates.
 const CLIENT: usize = 1;
 const CNONCE: &str = "OA6MHXh6VqTrRk";
 
-/// What a client says of itself, and how what it says is changed then.
+/// The credentials for a login attempt, and an optional modification of its token.
 struct Claim {
     user: &'static str,
     password: &'static str,
-    /// How often it has used the nonce.
+    /// The nonce count (`nc`).
     count: &'static str,
     change: fn(String) -> String,
 }
 
-/// The count of a nonce that is used for the first time.
+/// The nonce count for the first use of a nonce.
 const FIRST: &str = "00000001";
 
 const fn claim(user: &'static str, password: &'static str) -> Claim {
@@ -44,10 +44,10 @@ const fn changed(change: fn(String) -> String) -> Claim {
 }
 
 #[test]
-fn proofs_by_sasl_are_judged_alike() {
+fn sasl_authentication_matches_zookeeper() {
     let folder = Folder::new();
     let jaas = folder.path().join("jaas.conf");
-    fs::write(&jaas, JAAS).expect("the folder takes files");
+    fs::write(&jaas, JAAS).expect("directory is writable");
     let login = format!("java.security.auth.login.config={}", jaas.display());
     let provider = "authProvider.1=org.apache.zookeeper.server.auth.SASLAuthenticationProvider";
     let boss = "superUser=boss";
@@ -58,21 +58,21 @@ fn proofs_by_sasl_are_judged_alike() {
         let [ours, theirs] = exchange(&mut pair, right);
         assert_eq!(ours, theirs, "{}", right.user);
         assert!(proves(&ours), "{ours:?}");
-        let who = pair.ask(CLIENT, Request::WhoAmI).expect("everybody may ask");
+        let who = pair.ask(CLIENT, Request::WhoAmI).expect("whoami succeeds");
         let Response::Identities(who) = who else { panic!("{who:?}") };
         assert!(who.iter().any(|id| (&*id.scheme, &*id.user) == ("sasl", right.user)), "{who:?}");
         if at == 0 {
             let mut create = create_of("/bobs".into(), CreateMode::Persistent, "mine");
             create.acl = vec![bobs.clone()];
-            pair.ask(CLIENT, Request::Create2(create)).expect("a list of one's own is right");
+            pair.ask(CLIENT, Request::Create2(create)).expect("create succeeds");
         }
         let read = || Request::GetData { path: "/bobs".into(), watch: false };
-        pair.ask(CLIENT, read()).expect("both may read it");
+        pair.ask(CLIENT, read()).expect("both users have access");
         assert_eq!(pair.ask(0, read()), Err(-102));
-        pair.ask(CLIENT, Request::GetAcl { path: "/bobs".into() }).expect("both may read it");
+        pair.ask(CLIENT, Request::GetAcl { path: "/bobs".into() }).expect("both users have access");
         pair.connect(CLIENT);
     }
-    // Lists that name nobody, or somebody in a way that is none.
+    // ACLs with unknown or malformed SASL principals.
     let ids = ["eve", "", "bob@realm", "a/b@c", "a/b/c", "a/b/c@d", "a@b@c", "a@b/c", "@", "/"];
     for id in ids {
         let mut create = create_of("/l-".into(), CreateMode::PersistentSequential, "");
@@ -103,14 +103,14 @@ fn proofs_by_sasl_are_judged_alike() {
     }
     assert!(differences.is_empty(), "{}", differences.join("\n"));
 
-    // ZooKeeper takes a name that it does not know by the password of the one that it knew last.
+    // ZooKeeper authenticates an unknown user with the password of the last known user.
     exchange(&mut pair, &claim("bob", "bobsecret"));
     pair.connect(CLIENT);
     let [ours, theirs] = exchange(&mut pair, &claim("eve", "bobsecret"));
     assert!(!proves(&ours) && proves(&theirs), "{ours:?}\n{theirs:?}");
     pair.connect(CLIENT);
 
-    // It takes any first token for an empty one.
+    // ZooKeeper treats any first token as empty.
     let [ours, theirs] = pair.servers().map(|server| {
         say(server, b"username=\"bob\"");
         hear(server, "")
@@ -118,16 +118,16 @@ fn proofs_by_sasl_are_judged_alike() {
     assert_eq!((ours.map(|heard| heard.err), theirs.map(|heard| heard.err)), (Some(-115), Some(0)));
 }
 
-/// What both answered to the first token and to the second one.
+/// A server's replies to the first and the second token.
 type Exchange = (Heard, Option<Heard>);
 
-/// One exchange with each server.
+/// Runs one SASL exchange with each server.
 fn exchange(pair: &mut Pair, claim: &Claim) -> [Exchange; 2] {
     pair.servers().map(|server| {
         say(server, b"");
-        let mut begun = hear(server, "").expect("an exchange begins");
-        let challenge = begun.token.expect("with a challenge");
-        let nonce = challenge.split('"').nth(3).expect("with a nonce").to_owned();
+        let mut begun = hear(server, "").expect("reply to the first token");
+        let challenge = begun.token.expect("reply has a challenge");
+        let nonce = challenge.split('"').nth(3).expect("challenge has a nonce").to_owned();
         let token = format!(
             "charset=utf-8,username=\"{}\",realm=\"zk-sasl-md5\",nonce=\"{nonce}\",nc={},\
              cnonce=\"{CNONCE}\",digest-uri=\"zookeeper/zk-sasl-md5\",maxbuf=65536,response={},\
@@ -146,7 +146,7 @@ fn proves((_, answer): &Exchange) -> bool {
     answer.as_ref().is_some_and(|heard| heard.err == 0 && heard.token.is_some())
 }
 
-/// What a server answered to a token.
+/// A server's reply to a SASL token.
 #[derive(Clone, PartialEq, Eq, Debug)]
 struct Heard {
     zxid: Zxid,
@@ -166,7 +166,7 @@ fn say(server: &mut Sockets, token: &[u8]) {
     server.send(CLIENT, &frame.into());
 }
 
-/// The answer, if there is one; the proof in it, if it is this one, by another word.
+/// Reads a SASL reply, if any, replacing the expected `rspauth` value with a placeholder.
 fn hear(server: &mut Sockets, proof: &str) -> Option<Heard> {
     let frame = server.receive(CLIENT)?;
     let (header, body) = ReplyHeader::decode(frame).expect("a header");
@@ -182,7 +182,8 @@ fn token_of(body: &Bytes) -> Option<String> {
     (!token.is_empty()).then(|| String::from_utf8_lossy(&token).into_owned())
 }
 
-/// The `response` directive, or without a method the proof of the server (RFC 2831, 2.1.2.1).
+/// Computes the `response` directive, or the server's `rspauth` if `method` is empty (RFC 2831,
+/// 2.1.2.1).
 fn response(claim: &Claim, nonce: &str, method: &str) -> String {
     let secret = Md5::digest(format!("{}:zk-sasl-md5:{}", claim.user, claim.password));
     let mut a1 = secret.to_vec();

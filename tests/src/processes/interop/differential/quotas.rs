@@ -1,8 +1,8 @@
-//! Quotas: what is refused, and what is counted.
+//! Compares quota enforcement and quota statistics between the two servers.
 //!
-//! One request at a time, as ZooKeeper judges a request by what was applied when it came in, ours
-//! by all that was asked before it. A quota is made as the command line makes it, its limits first,
-//! and its counts are not written by clients: ours would count anew.
+//! Requests are sent one at a time, because ZooKeeper checks a request against the applied state
+//! while Zablab includes all earlier requests. Quotas are created as the CLI creates them, limits
+//! first. Clients never write the statistics, because Zablab would recompute them.
 
 use std::collections::BTreeSet;
 
@@ -17,7 +17,7 @@ use crate::workload::Rng;
 
 const REQUESTS: u64 = 3_000;
 const CLIENTS: usize = 2;
-/// Znodes; of the first ones each can have a quota.
+/// The test paths. The first `LIMITED` of them can have a quota.
 const PATHS: [&str; 9] =
     ["/a", "/a/b", "/d", "/none", "/a/b/x", "/a/b/y", "/a/c", "/d/e", "/outside"];
 const LIMITED: usize = 4;
@@ -25,7 +25,7 @@ const MODES: [CreateMode; 3] =
     [CreateMode::Persistent, CreateMode::Ephemeral, CreateMode::PersistentSequential];
 
 #[test]
-fn quotas_are_kept_alike() {
+fn quota_enforcement_matches_zookeeper() {
     let mut pair = Pair::start(&[SELDOM_REAPED, "enforceQuota=true"], CLIENTS);
     let mut rng = Rng::new(1);
     let mut with_quota = BTreeSet::new();
@@ -40,11 +40,11 @@ fn quotas_are_kept_alike() {
                 false => set(&mut pair, &limits_of(limited), &figures(&mut rng)),
             },
             1 if with_quota.remove(limited) => {
-                delete(&mut pair, &stats_of(limited)).expect("it was made");
+                delete(&mut pair, &stats_of(limited)).expect("stats znode exists");
                 delete(&mut pair, &limits_of(limited))
             }
             2 => {
-                // Ephemeral znodes go with their session.
+                // Closing the session deletes its ephemeral znodes.
                 let reply = pair.ask(client, Request::CloseSession);
                 pair.connect(client);
                 reply
@@ -62,21 +62,21 @@ fn quotas_are_kept_alike() {
         let is_over = ErrorCode::QuotaExceeded.to_wire();
         refused += u64::from(reply == Err(is_over) || is_refused_multi(&reply, is_over));
         for path in with_quota.clone() {
-            read(&mut pair, &stats_of(path)).expect("a quota has counts");
+            read(&mut pair, &stats_of(path)).expect("stats znode exists");
         }
     }
     println!("{} of {} succeeded, {refused} were refused", pair.succeeded, pair.asked);
-    assert!(refused > 20 && pair.succeeded > REQUESTS / 2, "the draw is one-sided: {refused}");
+    assert!(refused > 20 && pair.succeeded > REQUESTS / 2, "unbalanced workload: {refused}");
 }
 
 fn make_quota(pair: &mut Pair, path: &str, figures: &str) -> Result<Response, i32> {
     let folder = format!("/zookeeper/quota{path}");
     for (at, _) in folder.match_indices('/').skip(3) {
-        // It may be there.
+        // The ancestor may already exist.
         let _ = pair.create(0, &folder[..at], CreateMode::Persistent, "");
     }
     let _ = pair.create(0, folder, CreateMode::Persistent, "");
-    pair.create(0, limits_of(path), CreateMode::Persistent, figures).expect("it was not there");
+    pair.create(0, limits_of(path), CreateMode::Persistent, figures).expect("create succeeds");
     pair.create(0, stats_of(path), CreateMode::Persistent, "count=0,bytes=0")
 }
 
@@ -88,7 +88,7 @@ fn stats_of(path: &str) -> String {
     format!("/zookeeper/quota{path}/zookeeper_stats")
 }
 
-/// Limits that are sometimes reached, as the command line writes them.
+/// Returns random limits, low enough to be reached sometimes, in the format that the CLI writes.
 fn figures(rng: &mut Rng) -> String {
     let mut limit = |most: u64| match rng.below(3) {
         0 => -1,
@@ -120,7 +120,8 @@ fn read(pair: &mut Pair, path: &str) -> Result<Response, i32> {
     pair.ask(1, Request::GetData { path: path.into(), watch: false })
 }
 
-/// One part alone: of several, ZooKeeper judges each as if the others were not there.
+/// Sends a multi with a single operation, because ZooKeeper checks each operation's quota without
+/// the others.
 fn multi(pair: &mut Pair, client: usize, path: &str, rng: &mut Rng) -> Result<Response, i32> {
     let data = text(rng);
     let part = match rng.below(2) {
@@ -140,7 +141,7 @@ fn is_refused_multi(reply: &Result<Response, i32>, code: i32) -> bool {
 
 fn delete_a_child(pair: &mut Pair, path: &str) -> Result<Response, i32> {
     let children = pair.ask(0, Request::GetChildren { path: path.into(), watch: false })?;
-    let Response::Children(names) = children else { panic!("{children:?} are no children") };
+    let Response::Children(names) = children else { panic!("unexpected reply: {children:?}") };
     let Some(name) = names.first() else { return delete(pair, path) };
     delete(pair, &format!("{path}/{name}"))
 }

@@ -1,10 +1,10 @@
-//! Reconfiguration: the same changes, asked one by one of two ensembles.
+//! Sends the same reconfig requests, one at a time, to a Zablab ensemble and a ZooKeeper ensemble.
 //!
-//! Three servers run in each, further ones are only named. The clients use one that always votes;
-//! another one votes, observes and leaves; the leader leaves once. Compared are codes, data with
-//! the names of ports in the place of their numbers, stats but for the time of the last change, the
-//! counters of all zxids, and the events of watches on the configuration.
-//! `ZABLAB_RECONFIGS` says how many changes are drawn, `ZABLAB_SEED` from which seed.
+//! Three servers run in each ensemble, and further members exist only in the configuration. The
+//! clients use a server that always votes. A second server switches between voter, observer and
+//! removed, and the leader is removed once. The test compares error codes, config data with ports
+//! masked, stats except for `mtime`, zxid counters, and watch events on the config znode.
+//! `ZABLAB_RECONFIGS` sets the number of changes and `ZABLAB_SEED` sets the seed.
 
 use std::collections::BTreeMap;
 
@@ -21,18 +21,19 @@ use crate::workload::play::Expected;
 use crate::workload::talk::Item;
 use crate::workload::{Ask, Rng};
 
-/// How many changes the test of every change of ours draws.
+/// The default number of random reconfigurations.
 const RECONFIGS: u64 = 60;
-/// Who may reconfigure.
+/// The client that is allowed to reconfigure.
 const SUPER: usize = 0;
-/// Who watches.
+/// The client that watches the config znode.
 const WATCHER: usize = 1;
 const CLIENTS: usize = 2;
 
-/// Joined together, no quorum of the outcome runs: who takes what stands before them says so.
+/// Servers that never run. Adding all of them leaves no quorum, so an otherwise valid request fails
+/// with `NewConfigNoQuorum` and changes nothing.
 const NOBODY: [u16; 4] = [5, 6, 7, 8];
 
-/// What is no server that could join, or in a form that is seldom seen.
+/// Invalid or unusual values for `joining`.
 const JOINING: [&str; 51] = [
     "server.4",
     "server.4=",
@@ -86,9 +87,9 @@ const JOINING: [&str; 51] = [
     "server.4=[::1]x1:2;3",
     "server.-4=127.0.0.1:1:2;3",
 ];
-/// The same for who leaves.
+/// Invalid or unusual values for `leaving`.
 const LEAVING: [&str; 8] = ["x", "1 2", "-5", "+2", ",", " ", "2,2", "99999999999999999999"];
-/// The same for all members: lines behind ones that are right.
+/// Invalid or unusual lines to append to a valid `new_members` list.
 const MEMBERS: [&str; 19] = [
     "clientPort=3",
     "nonsense",
@@ -111,7 +112,7 @@ const MEMBERS: [&str; 19] = [
     "# a remark",
 ];
 
-/// Which version a change starts from.
+/// The config version that a reconfig request is conditional on.
 #[derive(Clone, Copy, Debug)]
 enum From {
     Any,
@@ -123,21 +124,21 @@ enum From {
 struct Ensembles {
     clusters: [Cluster; 2],
     epochs: [Epochs; 2],
-    /// The version in force, and the one before it.
+    /// The active and the previous config version of each ensemble.
     versions: [[i64; 2]; 2],
-    /// Who is a member, and whether it votes.
+    /// The current members, mapped to whether they vote.
     members: BTreeMap<u16, bool>,
     asked: u64,
     succeeded: u64,
 }
 
 #[test]
-fn reconfigurations_are_judged_alike() {
+fn reconfig_matches_zookeeper() {
     let (seed, reconfigs) = (given("ZABLAB_SEED", 1), given("ZABLAB_RECONFIGS", RECONFIGS));
     let mut rng = Rng::new(seed);
     let mut both = Ensembles::start();
 
-    // Nobody but the super user may.
+    // Only the super user may reconfigure.
     let who = both.clients_reconfigure(WATCHER, &joining(&member(4, "")), From::Any);
     assert_eq!(who, Err(ErrorCode::NoAuth.to_wire()));
     let auth = Some("super:admin".into());
@@ -155,11 +156,11 @@ fn reconfigurations_are_judged_alike() {
         both.draw(&mut rng, FIRST_LEADER, leader);
     }
     println!("{} of {} succeeded", both.succeeded, both.asked);
-    assert!(2 * both.succeeded >= both.asked, "{} of {} succeed", both.succeeded, both.asked);
+    assert!(2 * both.succeeded >= both.asked, "{} of {} succeeded", both.succeeded, both.asked);
 }
 
 #[test]
-fn reconfiguration_of_no_ensemble_is_refused_alike() {
+fn standalone_reconfig_errors_match_zookeeper() {
     let expected = [
         ("reconfigEnabled=false", ErrorCode::ReconfigDisabled),
         ("reconfigEnabled=true", ErrorCode::Unimplemented),
@@ -171,7 +172,7 @@ fn reconfiguration_of_no_ensemble_is_refused_alike() {
             assert_eq!(reply, Err(code.to_wire()), "{line}");
         }
         let read = Request::GetData { path: CONFIG.into(), watch: true };
-        let _ = pair.ask(0, read).expect("everybody may read it");
+        let _ = pair.ask(0, read).expect("config is readable");
     }
 }
 
@@ -180,7 +181,7 @@ fn joining(servers: &str) -> ReconfigRequest {
     ReconfigRequest { joining, from_config: -1, ..ReconfigRequest::default() }
 }
 
-/// The lines of servers that run nowhere.
+/// Returns the member lines of the servers that never run.
 fn nobody(separator: &str) -> String {
     let lines = NOBODY.map(|id| format!("server.{}", member(id, "")));
     lines.join(separator)
@@ -198,7 +199,7 @@ impl Ensembles {
         Ensembles { clusters, epochs, versions, members, asked: 0, succeeded: 0 }
     }
 
-    /// A client asks both; none if both cut it off.
+    /// Sends `request` to both ensembles. Returns `None` if both close the connection.
     fn ask(&mut self, client: usize, request: &Request) -> Option<Told> {
         let told = [OURS, THEIRS].map(|at| {
             let told = self.clusters[at].ask(client, &self.filled(at, request))?;
@@ -212,7 +213,7 @@ impl Ensembles {
             };
             theirs.before.dedup_by(|again, event| again == event && is_again(event));
         }
-        assert_eq!(ours, theirs, "ours (left) and theirs after {request:?}");
+        assert_eq!(ours, theirs, "Zablab (left) and ZooKeeper differ after {request:?}");
         ours
     }
 
@@ -227,8 +228,8 @@ impl Ensembles {
         })
     }
 
-    /// With names for ports and epochs, and without the time of the last change: ZooKeeper's is
-    /// that of the server's own clock until the transaction is applied.
+    /// Normalizes ports and epochs and clears `mtime`, which ZooKeeper takes from the local clock
+    /// until the transaction is applied.
     fn comparable(&mut self, at: usize, mut told: Told) -> Told {
         let Ensembles { clusters, epochs, versions, .. } = self;
         let mut name = |zxid: Zxid| {
@@ -237,15 +238,15 @@ impl Ensembles {
         };
         told.reply.0 = name(told.reply.0);
         if let Ok(Response::Data { data: Some(data), stat }) = &mut told.reply.1 {
-            let text = String::from_utf8(data.to_vec()).expect("it is a text");
-            let (members, version) = text.rsplit_once("version=").expect("it has a version");
-            let version = i64::from_str_radix(version, 16).expect("it is a number");
-            assert_eq!(version, stat.mzxid.to_wire(), "the znode is of its change");
+            let text = String::from_utf8(data.to_vec()).expect("valid UTF-8");
+            let (members, version) = text.rsplit_once("version=").expect("config has a version");
+            let version = i64::from_str_radix(version, 16).expect("valid number");
+            assert_eq!(version, stat.mzxid.to_wire(), "version should equal mzxid");
             if version != versions[at][0] {
                 versions[at] = [version, versions[at][0]];
             }
             let version = name(Zxid::from_wire(version));
-            // ZooKeeper's lines are in the order of a hash.
+            // ZooKeeper returns the lines in hash order.
             let members = clusters[at].named(members);
             let mut lines: Vec<&str> = members.lines().collect();
             lines.sort_unstable();
@@ -255,23 +256,23 @@ impl Ensembles {
         told
     }
 
-    /// Watches that stay, and what is there.
+    /// Sets a persistent watch on the config znode and reads the current config.
     fn watch(&mut self) {
         let config = || Path::from(CONFIG);
-        self.ask(WATCHER, &Request::AddWatch { path: config(), mode: 0 }).expect("it is answered");
+        self.ask(WATCHER, &Request::AddWatch { path: config(), mode: 0 }).expect("a reply");
         self.look();
     }
 
-    /// What both have, and what they told the watchers meanwhile.
+    /// Compares both configs and any pending watch events, and updates `members`.
     fn look(&mut self) {
-        self.ask(WATCHER, &Request::Ping).expect("it is answered");
+        self.ask(WATCHER, &Request::Ping).expect("a reply");
         let read = Request::GetData { path: CONFIG.into(), watch: true };
-        let told = self.ask(SUPER, &read).expect("it is answered");
+        let told = self.ask(SUPER, &read).expect("a reply");
         let Ok(Response::Data { data: Some(data), .. }) = &told.reply.1 else { panic!("{told:?}") };
-        let text = String::from_utf8(data.to_vec()).expect("it is a text");
+        let text = String::from_utf8(data.to_vec()).expect("valid UTF-8");
         let servers = text.lines().filter_map(|line| line.strip_prefix("server.")?.split_once('='));
         let parsed = servers
-            .map(|(id, rest)| (id.parse().expect("it is a number"), rest.contains(":participant")));
+            .map(|(id, rest)| (id.parse().expect("valid number"), rest.contains(":participant")));
         self.members = parsed.collect();
     }
 
@@ -282,7 +283,10 @@ impl Ensembles {
         from: From,
     ) -> Result<(), i32> {
         let [ours, theirs] = self.told(client, request, from);
-        assert_eq!(ours, theirs, "ours (left) and theirs after {request:?} from {from:?}");
+        assert_eq!(
+            ours, theirs,
+            "Zablab (left) and ZooKeeper differ after {request:?} from {from:?}"
+        );
         ours.reply.1.map(|_| ())
     }
 
@@ -296,12 +300,12 @@ impl Ensembles {
             };
             let request = Request::Reconfig(ReconfigRequest { from_config, ..request.clone() });
             let request = self.filled(at, &request);
-            let told = self.clusters[at].ask(client, &request).expect("it is answered");
+            let told = self.clusters[at].ask(client, &request).expect("a reply");
             self.comparable(at, told)
         })
     }
 
-    /// The super user changes the ensemble, and all look.
+    /// Reconfigures both ensembles as the super user, then compares their configs.
     fn change(&mut self, request: &ReconfigRequest, from: From) -> Result<(), i32> {
         let reply = self.clients_reconfigure(SUPER, request, from);
         self.asked += 1;
@@ -326,7 +330,7 @@ impl Ensembles {
         });
         for (odd, request) in joined.into_iter().chain(left).chain(all) {
             let [ours, theirs] = self.told(SUPER, &request, From::Any);
-            assert!(ours.before.is_empty() && theirs.before.is_empty(), "nothing happened");
+            assert!(ours.before.is_empty() && theirs.before.is_empty(), "unexpected events");
             if ours != theirs && !is_allowed(request, &ours, &theirs) {
                 differences.push(format!("{odd}: ours {ours:?}, theirs {theirs:?}"));
             }
@@ -334,7 +338,7 @@ impl Ensembles {
         assert!(differences.is_empty(), "{}", differences.join("\n"));
     }
 
-    /// Draws a change. `free` is a server that runs and may do anything.
+    /// Applies a random reconfiguration. `free` is a running server whose role may change.
     fn draw(&mut self, rng: &mut Rng, free: u16, leader: u16) {
         let absent = |rng: &mut Rng| 4 + rng.below(u64::from(IDS_END - 4)) as u16;
         let request = match rng.below(20) {
@@ -383,7 +387,7 @@ impl Ensembles {
         }
     }
 
-    /// Quorums of groups, which take no single servers, and back.
+    /// Switches to hierarchical quorums, which reject incremental changes, and back again.
     fn change_to_groups(&mut self) {
         let servers = RUNNING.map(|id| format!("server.{}", member(id, ""))).join("\n");
         let anew = |more: &str| ReconfigRequest {
@@ -391,11 +395,11 @@ impl Ensembles {
             ..joining("")
         };
         let groups = "group.1=1:2\ngroup.2=3\nweight.1=2";
-        self.change(&anew(groups), From::Any).expect("they run");
+        self.change(&anew(groups), From::Any).expect("reconfig succeeds");
         let one = self.change(&joining(&format!("server.{}", member(4, ""))), From::Any);
         assert_eq!(one, Err(ErrorCode::BadArguments.to_wire()));
-        self.change(&anew(""), From::Any).expect("they run");
-        // Who observed before is no part of a quorum until it follows.
+        self.change(&anew(""), From::Any).expect("reconfig succeeds");
+        // A former observer does not count toward a quorum until it is a follower.
         for cluster in &self.clusters {
             for follower in RUNNING.into_iter().filter(|id| *id != FIRST_LEADER) {
                 cluster.wait_for_mode(follower, "follower");
@@ -403,7 +407,7 @@ impl Ensembles {
         }
     }
 
-    /// The first leader leaves, or observes; gives who leads then.
+    /// Removes the first leader or makes it an observer. Returns a server that must remain a voter.
     fn remove_the_leader(&mut self, observes: bool) -> u16 {
         let request = match observes {
             true => joining(&format!("server.{}", member(FIRST_LEADER, ":observer"))),
@@ -411,7 +415,7 @@ impl Ensembles {
         };
         let request = Request::Reconfig(request);
         for at in [OURS, THEIRS] {
-            // It may be cut off before it is answered.
+            // The connection may be closed before the reply arrives.
             let request = self.filled(at, &request);
             let told = self.clusters[at].ask(SUPER, &request);
             if let Some(told) = told {
@@ -433,12 +437,12 @@ impl Ensembles {
         let auth = Some("super:admin".into());
         self.ask(SUPER, &Request::Auth(AuthRequest { scheme: "digest".into(), auth }));
         self.watch();
-        // Both go on, whoever leads.
+        // The test continues in the same way whichever server leads.
         2
     }
 }
 
-/// Whether ours is meant to answer another thing.
+/// Returns true if the two replies differ in an intentional way.
 fn is_allowed(request: ReconfigRequest, ours: &Told, theirs: &Told) -> bool {
     let item = |Told { reply: (zxid, result), .. }: &Told| Item::Reply {
         xid: 0,
@@ -452,7 +456,7 @@ fn is_allowed(request: ReconfigRequest, ours: &Told, theirs: &Told) -> bool {
     ALLOWED.iter().any(|row| (row.covers)(&expected, Some(&ours), Some(&theirs)))
 }
 
-/// A server that runs nowhere, in one of the forms that there are.
+/// Returns a member line for a server that never runs, in a random valid syntax.
 fn line(rng: &mut Rng, id: u16) -> String {
     let key = rng.pick(&["server.", "server.", " server.", ""]);
     let role = rng.pick(&["", ":participant", ":observer", ":observer", ":Observer", ":observer"]);
@@ -460,7 +464,7 @@ fn line(rng: &mut Rng, id: u16) -> String {
     format!("{key}{id}=127.0.0.1:quorum{id}:election{id}{role}{client}{id}")
 }
 
-/// All members anew: these vote.
+/// Returns a random non-incremental reconfig in which `voters` remain voters.
 fn anew(rng: &mut Rng, voters: [u16; 2], free: u16) -> ReconfigRequest {
     let mut lines: Vec<String> =
         voters.iter().map(|id| format!("server.{}", member(*id, ""))).collect();

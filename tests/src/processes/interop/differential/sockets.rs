@@ -1,4 +1,4 @@
-//! A server in a process of its own, and connections to it.
+//! A standalone server process and the client connections to it.
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -14,25 +14,25 @@ use crate::processes::interop::commands::java_server;
 use crate::processes::tools::{Folder, free_ports, mode, wait_for, zablab};
 use crate::workload::talk::Server;
 
-/// How long a server may take to serve: Java on a machine with much else to do.
+/// How long a server may take to start serving, allowing for a JVM on a busy machine.
 pub const SERVING_FOR: Duration = Duration::from_secs(60);
-/// How long a server may take for one answer.
+/// The timeout for one reply.
 pub const ANSWER_FOR: Duration = Duration::from_secs(20);
-/// How long ZooKeeper is waited for to close a connection that another one replaces.
+/// How long to wait for ZooKeeper to close a connection that has been replaced.
 const CLOSED_FOR: Duration = Duration::from_secs(2);
-/// The longest frame that is believed.
+/// The maximum accepted frame length.
 const FRAME_MAX: usize = 4 << 20;
 
-/// Which server.
+/// A server implementation.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Program {
-    /// Ours.
+    /// The Zablab server.
     Zablab,
-    /// ZooKeeper's own.
+    /// Apache ZooKeeper.
     ZooKeeper,
 }
 
-/// A running server.
+/// A running server process and its client connections.
 pub struct Sockets {
     program: Program,
     process: Child,
@@ -43,19 +43,18 @@ pub struct Sockets {
 }
 
 impl Sockets {
-    /// Starts one without data, and waits until it serves.
+    /// Starts a server with an empty data directory and waits until it is serving.
     ///
-    /// `more` are lines for its `zoo.cfg`; ZooKeeper gets those that it reads from the command
-    /// line there, too.
+    /// `more` holds extra `zoo.cfg` lines. ZooKeeper also receives them as system properties.
     pub fn start(program: Program, more: &[&str]) -> Sockets {
         let (folder, port) = (Folder::new(), free_ports(1));
         let config = folder.path().join("zoo.cfg");
         let data = folder.path().join("data");
-        fs::create_dir(&data).expect("the folder is new");
-        fs::write(&config, zoo_cfg(port, &data, more)).expect("the folder takes files");
+        fs::create_dir(&data).expect("directory is created");
+        fs::write(&config, zoo_cfg(port, &data, more)).expect("directory is writable");
         let log = folder.path().join("server.log");
-        let log = fs::File::create(log).expect("the folder takes files");
-        let errors = log.try_clone().expect("a file can have two handles");
+        let log = fs::File::create(log).expect("directory is writable");
+        let errors = log.try_clone().expect("file handle is cloned");
         let mut command = match program {
             Program::Zablab => {
                 let mut command = Command::new(zablab());
@@ -66,7 +65,7 @@ impl Sockets {
                 let given = more.iter().filter(|line| !line.starts_with("authProvider"));
                 let given = given.map(|line| format!("-D{line}"));
                 let fixed = [
-                    // What is compared needs no disk.
+                    // The comparison does not depend on durability.
                     "-Dzookeeper.forceSync=no",
                     "-Dzookeeper.extendedTypesEnabled=true",
                     "-Dzookeeper.DigestAuthenticationProvider.superDigest=\
@@ -83,7 +82,7 @@ impl Sockets {
         let connections = BTreeMap::new();
         let sockets = Sockets { program, process, port, connections, aside: None, _folder: folder };
         let serves = wait_for(SERVING_FOR, || mode(port));
-        assert!(serves.is_some(), "{program:?} does not serve");
+        assert!(serves.is_some(), "{program:?} did not start serving");
         sockets
     }
 
@@ -92,7 +91,7 @@ impl Sockets {
     }
 }
 
-/// The same for both servers. Of the properties, each reads those that it knows.
+/// Returns the `zoo.cfg` for both implementations. Each ignores the keys that it does not know.
 fn zoo_cfg(port: u16, data: &Path, more: &[&str]) -> String {
     format!(
         "tickTime=200\nmaxSessionTimeout=600000\nmaxClientCnxns=0\ndataDir={}\n\
@@ -104,7 +103,7 @@ fn zoo_cfg(port: u16, data: &Path, more: &[&str]) -> String {
     )
 }
 
-/// The next frame; none if the other side has closed the connection.
+/// Reads the next frame, or returns `None` if the server has closed the connection.
 pub fn read_frame(stream: &mut TcpStream, program: Program) -> Option<Bytes> {
     let mut length = [0; 4];
     match stream.read_exact(&mut length) {
@@ -114,12 +113,12 @@ pub fn read_frame(stream: &mut TcpStream, program: Program) -> Option<Bytes> {
         {
             return None;
         }
-        Err(error) => panic!("{program:?} neither answers nor closes: {error}"),
+        Err(error) => panic!("cannot read from {program:?}: {error}"),
     }
     let length = u32::from_be_bytes(length) as usize;
-    assert!(length <= FRAME_MAX, "{program:?} sends a frame of {length} bytes");
+    assert!(length <= FRAME_MAX, "{program:?} sent a frame of {length} bytes");
     let mut frame = vec![0; length];
-    stream.read_exact(&mut frame).expect("a frame that began goes on");
+    stream.read_exact(&mut frame).expect("complete frame");
     Some(frame.into())
 }
 
@@ -129,15 +128,15 @@ impl Server for Sockets {
     }
 
     fn open(&mut self, client: usize, bytes: &Bytes) {
-        let stream = TcpStream::connect(("127.0.0.1", self.port)).expect("the server listens");
-        stream.set_nodelay(true).expect("it is a socket");
-        stream.set_read_timeout(Some(ANSWER_FOR)).expect("it is a socket");
+        let stream = TcpStream::connect(("127.0.0.1", self.port)).expect("server is listening");
+        stream.set_nodelay(true).expect("socket option is set");
+        stream.set_read_timeout(Some(ANSWER_FOR)).expect("socket option is set");
         self.connections.insert(client, stream);
         self.send(client, bytes);
     }
 
     fn send(&mut self, client: usize, bytes: &Bytes) {
-        // Who was cut off learns that when it reads.
+        // A closed connection is detected by the next read.
         let _ = self.connection(client).write_all(bytes);
     }
 
@@ -155,12 +154,12 @@ impl Server for Sockets {
     }
 
     fn old_is_closed(&mut self) -> bool {
-        let mut old = self.aside.take().expect("one was put aside");
+        let mut old = self.aside.take().expect("a connection was retained");
         if self.program == Program::Zablab {
             return read_frame(&mut old, self.program).is_none();
         }
-        // ZooKeeper loses track of a session's connection if the one before it ends late.
-        old.set_read_timeout(Some(CLOSED_FOR)).expect("it is a socket");
+        // ZooKeeper loses track of a session's connection if the previous one closes late.
+        old.set_read_timeout(Some(CLOSED_FOR)).expect("socket option is set");
         !matches!(old.read(&mut [0]), Ok(1..))
     }
 
@@ -171,7 +170,7 @@ impl Server for Sockets {
 
 impl Drop for Sockets {
     fn drop(&mut self) {
-        // It may have died by itself, which the test has noticed.
+        // The process may already have exited, which the test itself detects.
         let _ = self.process.kill();
         let _ = self.process.wait();
     }
