@@ -1,8 +1,9 @@
-//! The order of operations that makes a change of the configuration durable.
+//! Plans the file operations that persist a configuration change.
 //!
-//! The new dynamic file is there before `zoo.cfg` names it, and the proposed one goes last: a start
-//! in between knows both, and asks for quorums of both. Source: Java's `setLastSeenQuorumVerifier`,
-//! `setQuorumVerifier`. Unlike Java: folders are synced, and a failed write stops the server.
+//! The new dynamic file is written before `zoo.cfg` references it, and the proposed file is removed
+//! last. A server that restarts in between sees both configurations and requires a quorum of each.
+//! Source: ZooKeeper's `setLastSeenQuorumVerifier` and `setQuorumVerifier`. Unlike in ZooKeeper,
+//! directories are synced and a failed write stops the server.
 
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
@@ -13,7 +14,7 @@ use super::read::{ReadFile, read_whole};
 use super::{ConfigInForce, FileId, Folder};
 use crate::config::{Ensemble, dynamic};
 
-/// Replaces the proposed configuration, or removes it.
+/// Plans the replacement or removal of the proposed configuration file.
 pub(super) fn next_ops(next: Option<&Ensemble>, read: &mut ReadFile<'_>, ops: &mut Vec<FileOp>) {
     match next {
         Some(next) => {
@@ -24,10 +25,11 @@ pub(super) fn next_ops(next: Option<&Ensemble>, read: &mut ReadFile<'_>, ops: &m
     }
 }
 
-/// Writes the configuration, lets `zoo.cfg` name it, and removes the proposed one.
+/// Plans the activation of a configuration: writes its file, points `zoo.cfg` to it, and removes
+/// the proposed file.
 ///
 /// # Errors
-/// Why `zoo.cfg` cannot be read.
+/// Fails if `zoo.cfg` cannot be read or parsed.
 pub(super) fn in_force_ops(
     config: &ConfigInForce,
     read: &mut ReadFile<'_>,

@@ -1,25 +1,26 @@
 //! Compares the digests in snapshots and logs with the tree during a replay.
 //!
-//! Within an epoch the zxids show a missing transaction. At the end of an epoch only the digest of
-//! the next transaction does. Source: `DataTree.compareDigest`, `compareSnapshotDigests`.
+//! Within an epoch, a missing transaction shows as a gap in the zxids. At the end of an epoch, only
+//! the next transaction's digest reveals it. Source: ZooKeeper's `DataTree.compareDigest` and
+//! `compareSnapshotDigests`.
 
 use crate::tree::{Database, Znode};
 use crate::txn::LogRecord;
 use crate::types::Zxid;
 
-/// The state of the comparison.
+/// Verifies tree digests during log replay.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct DigestCheck {
     /// The digest of a fuzzy snapshot, until the replay reaches its zxid.
     pending: Option<(Zxid, u64)>,
-    /// Since which transaction every digest has differed.
+    /// The first transaction of the current run of digest mismatches.
     differs_since: Option<Zxid>,
     /// Whether a log has started a new epoch since the last digest.
     after_epoch_change: bool,
 }
 
 impl DigestCheck {
-    /// Starts at a snapshot, with the digest in its file.
+    /// Starts verification from a snapshot and the digest stored in its file.
     pub fn new(snapshot: &Database, digest: Option<(Zxid, u64)>) -> DigestCheck {
         // A new leader's snapshot has the digest of an earlier zxid, which ZooKeeper ignores.
         let pending = digest.filter(|(zxid, _)| *zxid >= snapshot.last_zxid);
@@ -28,19 +29,20 @@ impl DigestCheck {
         check
     }
 
-    /// Call before applying the first record that is replayed from a log file.
+    /// Notes the start of a log file. Call this before applying the file's first record.
     pub fn start_log(&mut self, last: Zxid, first: Zxid) {
         self.after_epoch_change |= first.0 != last.0.wrapping_add(1);
     }
 
-    /// Compares after `record` was applied. Returns true if the digests agreed until a log started
-    /// a new epoch and now differ: the end of the previous epoch is missing.
+    /// Compares digests after `record` was applied. Returns true if they matched until a log
+    /// started a new epoch and now differ, which means that the end of the previous epoch is
+    /// missing.
     pub fn reveals_gap(&mut self, database: &Database, record: &LogRecord) -> bool {
         self.compare_snapshot(database);
         let Some(digest) = record.digest.filter(|_| self.pending.is_none()) else { return false };
         let agreed = self.differs_since.is_none();
         self.compare(database, digest);
-        // A snapshot from a ZooKeeper leader may contain later transactions without saying so.
+        // A snapshot from a ZooKeeper leader may contain later transactions than its name implies.
         let is_later = |znode: &Znode| znode.mzxid.max(znode.pzxid) > record.zxid();
         core::mem::take(&mut self.after_epoch_change)
             && agreed
@@ -48,12 +50,12 @@ impl DigestCheck {
             && !database.tree.entries().any(|(_, znode)| is_later(znode))
     }
 
-    /// The transaction since which every digest has differed from the tree.
+    /// Returns the first transaction of the current run of digest mismatches, if any.
     pub fn differs_since(&self) -> Option<Zxid> {
         self.differs_since
     }
 
-    /// The last transaction in a fuzzy snapshot, if the replay has not reached it.
+    /// Returns the last zxid in a fuzzy snapshot, if the replay has not reached it yet.
     pub fn unreached(&self) -> Option<Zxid> {
         self.pending.map(|(zxid, _)| zxid)
     }

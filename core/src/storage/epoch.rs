@@ -1,10 +1,10 @@
-//! The text of the two epoch files, `acceptedEpoch` and `currentEpoch`.
+//! The format of the `acceptedEpoch` and `currentEpoch` files.
 //!
-//! ASCII decimal digits, written without an end of line and read with or without one. Behind that
-//! line `currentEpoch` may say by which configurations the last epochs were led, with a blank line
-//! between them (see [`crate::server::members`]); Java reads the first line only. Both are one
-//! file, so that no crash parts them. Not here: the order in which the files are written (see
-//! [`super::files`]). Source: `QuorumPeer.readLongFromFile` and `writeLongToFile`.
+//! The epoch is written as ASCII decimal digits without a newline, and read with or without one.
+//! After the first line, `currentEpoch` may list the configurations of the most recent leaders,
+//! separated by blank lines (see [`crate::server::members`]); ZooKeeper reads only the first line.
+//! Keeping both in one file makes the update atomic. See [`super::files`] for the write order.
+//! Source: ZooKeeper's `QuorumPeer.readLongFromFile` and `writeLongToFile`.
 
 use alloc::format;
 use alloc::string::{String, ToString};
@@ -14,25 +14,25 @@ use bytes::Bytes;
 use crate::config::Ensemble;
 use crate::types::Epoch;
 
-/// The promise ([`crate::types::Epochs::accepted`]).
+/// The name of the file that stores [`crate::types::Epochs::accepted`].
 pub const ACCEPTED_EPOCH: &str = "acceptedEpoch";
-/// The adoption ([`crate::types::Epochs::current`]).
+/// The name of the file that stores [`crate::types::Epochs::current`].
 pub const CURRENT_EPOCH: &str = "currentEpoch";
 
-/// The text is not a decimal number from 0 to [`Epoch::MAX`].
+/// An epoch file does not contain a decimal number from 0 to [`Epoch::MAX`].
 #[derive(Clone, PartialEq, Eq, Debug, Hash, thiserror::Error)]
 #[error("not an epoch: {text:?}")]
 pub struct EpochError {
-    /// What was read, cut after 32 bytes.
+    /// The file's contents, truncated to 32 bytes.
     pub text: String,
 }
 
-/// The bytes of an epoch file.
+/// Encodes an epoch file.
 pub fn encode(epoch: Epoch) -> Bytes {
     Bytes::from(epoch.to_string())
 }
 
-/// The same with configurations behind it.
+/// Encodes an epoch file followed by the recent leaders' configurations.
 pub fn encode_led(epoch: Epoch, led_by: &[Ensemble]) -> Bytes {
     let texts: Vec<String> = led_by.iter().map(Ensemble::to_text).collect();
     match &texts[..] {
@@ -41,7 +41,8 @@ pub fn encode_led(epoch: Epoch, led_by: &[Ensemble]) -> Bytes {
     }
 }
 
-/// The configurations behind the epoch. What cannot be read is not known, as from a Java server.
+/// Decodes the leader configurations that follow the epoch. Invalid ones are skipped, and a file
+/// written by ZooKeeper has none.
 pub fn led_by(file: &[u8]) -> Vec<Ensemble> {
     let text = core::str::from_utf8(file).unwrap_or_default();
     let texts = text.split_once('\n').map_or("", |(_, texts)| texts).split("\n\n");
@@ -49,10 +50,11 @@ pub fn led_by(file: &[u8]) -> Vec<Ensemble> {
     known.filter(|ensemble| !ensemble.servers.is_empty()).collect()
 }
 
-/// Reads an epoch file.
+/// Decodes the epoch from an epoch file.
 ///
 /// # Errors
-/// [`EpochError`] for anything but digits, white space around them, and a value in range.
+/// Returns an [`EpochError`] unless the first line is a decimal number in range, with optional
+/// surrounding whitespace.
 pub fn decode(file: &[u8]) -> Result<Epoch, EpochError> {
     let digits = file.trim_ascii_start().split(|byte| *byte == b'\n').next().unwrap_or_default();
     let digits = digits.trim_ascii_end();
@@ -71,7 +73,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn round_trips_and_takes_an_end_of_line() {
+    fn round_trips_and_accepts_a_newline() {
         for epoch in [Epoch(0), Epoch(1), Epoch::MAX] {
             assert_eq!(decode(&encode(epoch)), Ok(epoch));
         }
@@ -80,11 +82,11 @@ mod tests {
     }
 
     #[test]
-    fn the_leaders_configurations_stand_behind_the_epoch() {
+    fn leader_configs_round_trip() {
         let line = |sid: u8| format!("server.{sid}=10.0.0.{sid}:2888:3888:participant\n");
         let of = |sids: &[u8]| {
             let lines: String = sids.iter().copied().map(line).collect();
-            Ensemble::parse(&format!("{lines}version=0")).expect("a configuration")
+            Ensemble::parse(&format!("{lines}version=0")).expect("valid configuration")
         };
         for led_by in [vec![], vec![of(&[1])], vec![of(&[1, 2, 3]), of(&[1])]] {
             let file = encode_led(Epoch(7), &led_by);
@@ -95,7 +97,7 @@ mod tests {
     }
 
     #[test]
-    fn refuses_what_is_not_an_epoch() {
+    fn rejects_invalid_epochs() {
         for bad in [&b""[..], b"\n", b"-1", b"+1", b"1 2", b"2147483648", b"99999999999", b"\xff"] {
             assert!(decode(bad).is_err(), "{bad:?}");
         }

@@ -1,4 +1,4 @@
-//! The reasons for which recovery refuses a data directory.
+//! Errors that prevent recovery from a data directory.
 
 use super::epoch::EpochError;
 use super::names::FileId;
@@ -8,11 +8,11 @@ use super::txnlog::{Corrupt, ScanError};
 use crate::types::{Epoch, Epochs, Zxid};
 use crate::wire::txn::TxnError;
 
-/// Why a server must not start on this disk.
+/// A storage problem that prevents the server from starting.
 #[derive(Clone, PartialEq, Eq, Debug, thiserror::Error)]
 #[non_exhaustive]
 pub enum RecoverError {
-    /// A log is in the snapshots' folder or a snapshot in the logs': the folders were mixed up.
+    /// A log is in the snapshot directory or vice versa, so the directories were probably swapped.
     #[error("{file} is in the wrong directory: check dataDir and dataLogDir")]
     Misplaced {
         /// The file.
@@ -23,7 +23,7 @@ pub enum RecoverError {
     Read {
         /// The file.
         file: FileId,
-        /// Why.
+        /// The underlying read error.
         error: ReadError,
     },
     /// An epoch file is damaged.
@@ -31,84 +31,84 @@ pub enum RecoverError {
     BadEpoch {
         /// The file.
         file: FileId,
-        /// What it holds.
+        /// The parse error.
         error: EpochError,
     },
-    /// Two changes were interrupted; one alone can be.
+    /// Two marker files exist, although only one operation can be interrupted at a time.
     #[error("both {first} and {second} are there")]
     TwoMarkers {
-        /// One marker.
+        /// The first marker.
         first: FileId,
-        /// The other.
+        /// The second marker.
         second: FileId,
     },
-    /// There is something, but no snapshot to begin with (ZOOKEEPER-2325).
+    /// Logs or epoch files exist, but there is no snapshot to start from (ZOOKEEPER-2325).
     #[error(
         "no snapshot to begin with, but there is {file}. Something is broken, unless this is \
              the folder of a ZooKeeper before 3.5.3 that has never written one: then set \
              snapshot.trust.empty=true"
     )]
     NoSnapshot {
-        /// What there is: a log with transactions or an epoch file.
+        /// The file that was found: a non-empty log or an epoch file.
         file: FileId,
     },
-    /// An installation was interrupted, and its snapshot is gone.
+    /// A snapshot installation was interrupted, and its snapshot is missing.
     #[error("there is {marker}, but not the snapshot that it announces")]
     NotInstalled {
-        /// The file that shows the installation.
+        /// The marker file of the installation.
         marker: FileId,
     },
-    /// No snapshot is whole.
+    /// All snapshots are corrupt.
     #[error("no snapshot is whole; the newest, {file}: {error}")]
     NoValidSnapshot {
-        /// The newest.
+        /// The newest snapshot.
         file: FileId,
-        /// What is wrong with it.
+        /// The error from reading that snapshot.
         error: SnapshotError,
     },
-    /// A snapshot is damaged, and the log does not hold what it held.
+    /// A snapshot is corrupt, and the logs do not contain all of its transactions.
     #[error("{file} is damaged, and the log ends at {last} without what it held: {error}")]
     SnapshotLost {
         /// The file.
         file: FileId,
-        /// What is wrong with it.
+        /// The error from reading the snapshot.
         error: SnapshotError,
-        /// How far the rest reaches.
+        /// The last transaction that could be recovered.
         last: Zxid,
     },
-    /// A log is damaged in a way that no interrupted write explains.
+    /// A log has damage that an interrupted write cannot explain.
     #[error("{file} is corrupt {corrupt}")]
     CorruptLog {
         /// The file.
         file: FileId,
-        /// Where, and what is wrong.
+        /// The offset and type of the damage.
         corrupt: Corrupt,
     },
     /// A record is complete, but cannot be decoded as a transaction.
     #[error("{file}, record {zxid} at byte {offset}: {error}")]
     BadTxn {
-        /// In which log.
+        /// The log that contains the record.
         file: FileId,
-        /// Where it begins, in bytes.
+        /// The byte offset of the record.
         offset: u64,
         /// The transaction.
         zxid: Zxid,
-        /// What is wrong.
+        /// The decoding error.
         error: TxnError,
     },
-    /// Transactions are missing, or in the wrong order.
+    /// Transactions are missing or out of order.
     #[error("{file}, byte {offset}: {zxid} does not follow {last}")]
     Gap {
-        /// In which log.
+        /// The log that contains the record.
         file: FileId,
-        /// Where the record begins, in bytes.
+        /// The byte offset of the record.
         offset: u64,
-        /// The transaction before it.
+        /// The zxid of the previous transaction.
         last: Zxid,
-        /// Which it is.
+        /// The zxid of the record.
         zxid: Zxid,
     },
-    /// A log has lost its content, or was created when the power failed.
+    /// A log has lost its contents, or the power failed while it was being created.
     #[error(
         "{file} is empty or its header is zeroed, so its transactions may be lost; restore it, or \
          remove it if the machine failed while creating it"
@@ -117,7 +117,7 @@ pub enum RecoverError {
         /// The log.
         file: FileId,
     },
-    /// A file proves that transactions existed which no log holds.
+    /// A file refers to transactions that are missing from the logs.
     #[error("transactions after {last} are missing: {file} shows that the history reached {zxid}")]
     Unreached {
         /// A snapshot, or a log without records.
@@ -140,23 +140,23 @@ pub enum RecoverError {
         /// The first transaction whose digest differs.
         zxid: Zxid,
     },
-    /// A file may hold a part of the history, but its name does not say which part.
+    /// A file may contain transactions, but its name is invalid or does not match its contents.
     #[error("{file} {why}; restore its name, or move it out of the directory")]
     Misnamed {
         /// The file.
         file: FileId,
-        /// What is wrong with the name.
+        /// A description of the problem with the name.
         why: alloc::string::String,
     },
-    /// The history does not hold the transaction that it must end with.
+    /// The logs do not contain the transaction at which the history must end.
     #[error("there is no {after}, the history ends at {last}")]
     NotFound {
-        /// Which should be the last one.
+        /// The expected last transaction.
         after: Zxid,
-        /// The last one before it.
+        /// The actual last transaction.
         last: Zxid,
     },
-    /// The history is of a later epoch than the server ever promised.
+    /// The last transaction's epoch is higher than `acceptedEpoch`.
     #[error("the last transaction is {last}, but acceptedEpoch is {accepted}")]
     HistoryAhead {
         /// The last transaction.
@@ -164,10 +164,10 @@ pub enum RecoverError {
         /// `acceptedEpoch`.
         accepted: Epoch,
     },
-    /// The adopted epoch is above the promised one.
+    /// `currentEpoch` is higher than `acceptedEpoch`.
     #[error("currentEpoch ({}) is above acceptedEpoch ({})", epochs.current, epochs.accepted)]
     EpochOrder {
-        /// Both.
+        /// The two epochs.
         epochs: Epochs,
     },
 }

@@ -1,13 +1,13 @@
-//! Which files there are, and the order of operations that makes a change to them durable.
+//! Tracks the data files and plans the operations that make each write durable.
 //!
-//! [`Files`] plans; a driver runs each [`FileOp`] to its end before the next one, on a real disk
-//! or a simulated one. After a crash in front of any operation, [`super::recover()`] finds the
-//! state before the change or the state after it. Not here: reading and checking what a disk
-//! holds (see [`super::recover()`]), threads, descriptors.
+//! [`StorageWriter`] only plans; the driver runs each [`FileOp`] to completion, in order, on a real
+//! or simulated disk. After a crash at any point, [`super::recover()`] finds either the state
+//! before the write or the state after it.
 //!
-//! Source: `FileTxnLog`, `FileTxnSnapLog`, `AtomicFileOutputStream`. Unlike Java: a transaction's
-//! folder entry is synced before it counts; a cut is synced (M47); TRUNC and SNAP happen behind a
-//! marker, so that no old record is ever replayed on top of a newer snapshot (ZOOKEEPER-2832).
+//! Source: ZooKeeper's `FileTxnLog`, `FileTxnSnapLog` and `AtomicFileOutputStream`. Unlike in
+//! ZooKeeper, a log's directory entry is synced before its transactions are acknowledged, and
+//! truncation is synced (mutation M47). TRUNC and SNAP are guarded by marker files, so that an old
+//! record is never replayed on top of a newer snapshot (ZOOKEEPER-2832).
 
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -25,19 +25,18 @@ use crate::config::{Ensemble, FilesConfig};
 use crate::tree::Database;
 use crate::types::{Epochs, Zxid};
 
-/// The log is extended when fewer than this many bytes are left (as in Java).
+/// The log is extended when fewer than this many preallocated bytes remain, as in ZooKeeper.
 const PREALLOCATE_MARGIN: u64 = 4096;
-/// Why a change cannot be made. The server must stop: what it holds in memory and what the disk
-/// holds would part.
+/// An error from planning a write. The server must stop, because its memory and disk would diverge.
 #[derive(Clone, PartialEq, Eq, Debug, thiserror::Error)]
 #[non_exhaustive]
 pub enum WriteError {
-    /// A record does not come after the last one.
+    /// A record's zxid is not greater than the last logged zxid.
     #[error("transaction {zxid} does not come after {last}")]
     OutOfOrder {
-        /// The last one in the log.
+        /// The last zxid in the log.
         last: Zxid,
-        /// The one to append.
+        /// The zxid of the rejected record.
         zxid: Zxid,
     },
     /// A record is too long for the length field of the log.
@@ -45,55 +44,55 @@ pub enum WriteError {
     RecordTooLong {
         /// The transaction.
         zxid: Zxid,
-        /// Its length in bytes.
+        /// The record's length in bytes.
         length: usize,
     },
-    /// An epoch would fall, or currentEpoch would rise above acceptedEpoch.
+    /// An epoch would decrease, or `currentEpoch` would exceed `acceptedEpoch`.
     #[error("accepted epoch {} and current epoch {} may not become {} and {}",
         have.accepted, have.current, want.accepted, want.current)]
     EpochOrder {
-        /// Before the change.
+        /// The stored epochs.
         have: Epochs,
-        /// After it.
+        /// The requested epochs.
         want: Epochs,
     },
     /// The configuration cannot be written, because `zoo.cfg` cannot be read.
     #[error("cannot write the configuration: {why}")]
     Config {
-        /// What reading it gave.
+        /// The read or parse error.
         why: String,
     },
-    /// The history cannot be cut there (ZOOKEEPER-3701): no snapshot is old enough, or what
-    /// would remain is damaged.
+    /// The log cannot be truncated to this zxid (ZOOKEEPER-3701): no snapshot is old enough, or the
+    /// remaining history is corrupt.
     #[error("cannot truncate after {after}: {why}")]
     Truncate {
-        /// The last transaction that should stay.
+        /// The last transaction to keep.
         after: Zxid,
-        /// What reading the rest gave.
+        /// The error from loading the remaining history.
         why: RecoverError,
     },
 }
 
-/// What the writer must know of the files. Made by [`super::recover()`], one for each start.
+/// Plans writes to the logs, snapshots and epoch files. Created by [`super::recover()`] at startup.
 #[derive(Clone, PartialEq, Eq, Debug, Hash)]
 pub struct Files {
     config: FilesConfig,
     listing: Listing,
     epochs: Epochs,
-    /// The last transaction in log and snapshots.
+    /// The last zxid in the logs and snapshots.
     last_zxid: Zxid,
-    /// The log that takes the next record. A file that was there before the start never is.
+    /// The log that receives the next record. Logs from before startup are never appended to.
     writer: Option<LogWriter>,
-    /// The log that holds records which no sync has followed yet.
+    /// The log that has unsynced records, if any.
     unsynced: Option<FileId>,
 }
 
 #[derive(Clone, PartialEq, Eq, Debug, Hash)]
 struct LogWriter {
     file: FileId,
-    /// Where the next record goes.
+    /// The offset of the next record.
     end: u64,
-    /// The file's length with what is preallocated.
+    /// The file's length, including preallocated space.
     allocated: u64,
 }
 
@@ -107,17 +106,17 @@ impl Files {
         Files { config, listing, epochs, last_zxid, writer: None, unsynced: None }
     }
 
-    /// Adds to `ops` what makes `write` real. What is appended becomes durable by the next
-    /// [`Files::sync`]; every other write is durable once its operations have run.
+    /// Appends the operations for `write` to `ops`. Appends become durable with the next
+    /// [`StorageWriter::sync`]; all other writes are durable once their operations have run.
     ///
-    /// All operations planned before must have run when a `Truncate`, a `SetNextConfig` or a
-    /// `SetConfig` is planned, because they read files. Those of [`super::install_ops`] must have
-    /// run when an `InstallSnapshot` is. And since a `Truncate` and an `InstallSnapshot` take files
-    /// away, no background snapshot (see [`super::snapshot_ops`]) may be under way while their
-    /// operations run: the driver waits for its end and calls [`Files::snapshot_taken`] first.
+    /// Before planning a `Truncate`, `SetNextConfig` or `SetConfig`, which read files, the driver
+    /// must have run all earlier operations. Before an `InstallSnapshot`, it must have run
+    /// [`super::install_ops`]. `Truncate` and `InstallSnapshot` remove files, so the driver must
+    /// first wait for any background snapshot (see [`super::snapshot_ops`]) and call
+    /// [`StorageWriter::snapshot_taken`].
     ///
     /// # Errors
-    /// [`WriteError`]; nothing was added to `ops` then, and the server must stop.
+    /// On a [`WriteError`], `ops` is unchanged and the server must stop.
     pub fn plan(
         &mut self,
         write: &Write,
@@ -148,47 +147,47 @@ impl Files {
         }
     }
 
-    /// Adds to `ops` what makes everything planned so far durable: the end of a batch.
+    /// Ends a batch by appending the operations that make all planned writes durable.
     pub fn sync(&mut self, ops: &mut Vec<FileOp>) {
         if let Some(log) = self.unsynced.take() {
             ops.push(FileOp::Sync(log));
         }
     }
 
-    /// Notes that the operations of [`super::snapshot_ops`] have run: the next record begins a new
-    /// log.
+    /// Records that the operations from [`super::snapshot_ops`] have run. The next record starts a
+    /// new log.
     pub fn snapshot_taken(&mut self, zxid: Zxid) {
         self.listing.snapshots.insert((zxid, FileId::snapshot(zxid, self.config.packing)));
         self.writer = None;
     }
 
-    /// Notes which files there are: old ones may have been removed by whoever purges.
+    /// Forgets the snapshots and logs that are not in `files`, which a purge may have removed.
     ///
-    /// `files` are all of both folders, as for [`super::recover()`].
+    /// `files` must list both data directories, as for [`super::recover()`].
     pub fn keep_those_of(&mut self, files: &[FileId]) {
         self.listing.snapshots.retain(|(_, file)| files.contains(file));
         self.listing.logs.retain(|(_, file)| files.contains(file));
     }
 
-    /// Whether a state is left from which the history could be cut there.
+    /// Returns whether a snapshot old enough for truncating to `after` still exists.
     pub fn reaches_back_to(&self, after: Zxid) -> bool {
         self.listing.snapshots.first().is_some_and(|(oldest, _)| *oldest <= after)
     }
 
-    /// The last transaction that was planned or found.
+    /// Returns the last zxid that was recovered or planned.
     pub fn last_zxid(&self) -> Zxid {
         self.last_zxid
     }
 
-    /// Both epochs as planned or found.
+    /// Returns the epochs that were last recovered or planned.
     pub fn epochs(&self) -> Epochs {
         self.epochs
     }
 
-    /// As [`Files::plan`] for several appends, with one write for all of them.
+    /// Plans several appends as a single write.
     ///
     /// # Errors
-    /// As [`Files::plan`].
+    /// See [`StorageWriter::plan`].
     pub fn append(
         &mut self,
         records: &[(Zxid, Bytes)],
@@ -225,8 +224,8 @@ impl Files {
         Ok(())
     }
 
-    /// A new log with its header. Its name is durable before its first record is written, so
-    /// that a record never counts in a file that a crash could make disappear.
+    /// Creates a log file with its header. The directory is synced before the first record is
+    /// written, so that a crash cannot lose a file that holds acknowledged records.
     fn create_log(&mut self, zxid: Zxid, ops: &mut Vec<FileOp>) -> LogWriter {
         self.sync(ops);
         let file = FileId::log(zxid);
@@ -248,7 +247,7 @@ impl Files {
         if falls || want.current > want.accepted {
             return Err(WriteError::EpochOrder { have, want });
         }
-        // The history comes before the epoch that claims it (ZOOKEEPER-4643).
+        // Sync the log before writing the epoch that depends on it (ZOOKEEPER-4643).
         self.sync(ops);
         if want.accepted != have.accepted {
             epoch_ops(ACCEPTED_EPOCH, epoch::encode(want.accepted), ops);
@@ -266,10 +265,10 @@ impl Files {
         read: &mut ReadFile<'_>,
         ops: &mut Vec<FileOp>,
     ) -> Result<(), WriteError> {
-        // Reading all that will remain proves that a start will succeed on it.
+        // Load the remaining history first, to verify that recovery will succeed.
         let loaded = load(&self.listing, Limit::AtMost(after), None, read)
             .map_err(|why| WriteError::Truncate { after, why })?;
-        // The marker names a transaction that exists, so that a start can insist on finding it.
+        // Name the marker after an existing transaction, so that recovery can require it.
         let after = loaded.database.last_zxid;
         self.sync(ops);
         ops.push(FileOp::Create(FileId::truncating(after)));
@@ -284,8 +283,8 @@ impl Files {
         let zxid = state.last_zxid;
         self.sync(ops);
         let packing = self.config.packing;
-        // The marker is made only when the snapshot is whole and durable under its temporary
-        // name; from then on a start finishes the installation.
+        // Create the marker only after the temporary snapshot is complete and durable. From then
+        // on, recovery finishes the installation.
         ops.push(FileOp::SyncFolder(Folder::Data));
         ops.push(FileOp::Create(FileId::syncing(zxid)));
         ops.push(FileOp::SyncFolder(Folder::Data));

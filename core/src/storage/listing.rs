@@ -1,5 +1,5 @@
-//! The files that hold transactions, and how a change of the history ends: at the write itself, or
-//! at the start after a crash.
+//! The list of snapshots and logs, and the final steps of truncation and snapshot installation,
+//! which normal writes and crash recovery share.
 
 use alloc::vec::Vec;
 
@@ -9,19 +9,20 @@ use super::txnlog;
 use crate::sorted::SortedSet;
 use crate::types::Zxid;
 
-/// The files that hold transactions, in their order.
+/// The snapshots and logs on disk, sorted by zxid.
 #[derive(Clone, PartialEq, Eq, Debug, Hash, Default)]
 pub(super) struct Listing {
     /// Snapshots by the zxid in their name.
     pub(super) snapshots: SortedSet<(Zxid, FileId)>,
-    /// Logs by the zxid in their name, that of their first record.
+    /// Logs by the zxid in their name, which is that of their first record.
     pub(super) logs: SortedSet<(Zxid, FileId)>,
 }
 
 impl Listing {
-    /// What a cut does once its marker is durable; recovery does the same.
+    /// Completes a truncation whose marker is durable. Also used by recovery.
     ///
-    /// Newest first, so that even a reader that does not know the marker finds a prefix.
+    /// Removes the newest files first, so that even a reader that ignores the marker sees a prefix
+    /// of the history.
     pub(super) fn finish_truncate(
         &mut self,
         after: Zxid,
@@ -39,10 +40,11 @@ impl Listing {
         ops.push(FileOp::SyncFolder(Folder::Data));
     }
 
-    /// What an installation does once the snapshot has its name, `file`; recovery does the same.
+    /// Completes an installation once the snapshot has been renamed to `file`. Also used by
+    /// recovery.
     ///
-    /// Old logs and snapshots get names that nobody reads: a leader has overruled them, also where
-    /// their zxids are greater, but an operator may want to go back to them.
+    /// Old logs and snapshots are renamed so that recovery ignores them. The leader's snapshot
+    /// supersedes them even if their zxids are higher, but an operator may want to restore them.
     pub(super) fn finish_install(&mut self, zxid: Zxid, file: FileId, ops: &mut Vec<FileOp>) {
         let aside =
             |(_, old): &(Zxid, FileId)| FileOp::Rename(old.clone(), old.replaced_name(zxid));
@@ -57,7 +59,7 @@ impl Listing {
         ops.push(FileOp::SyncFolder(Folder::Data));
     }
 
-    /// Cuts logs at exact bytes; a log of which nothing is left goes.
+    /// Truncates logs to the given lengths, and removes those that would have no records left.
     pub(super) fn cut(&mut self, cuts: &[(FileId, u64)], ops: &mut Vec<FileOp>) {
         for (file, length) in cuts {
             if *length > txnlog::HEADER_LEN {

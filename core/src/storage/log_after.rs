@@ -1,8 +1,8 @@
-//! A part of the log, read again while the server runs: what a learner lacks that the window in
-//! memory does not reach back to.
+//! Reads a range of the transaction log at runtime, to sync a learner that is further behind than
+//! the in-memory committed log.
 //!
-//! The writer may be appending to the newest log meanwhile; what it has not finished looks torn,
-//! and the reading ends there. Source: `FileTxnLog.read`, `ZKDatabase.getProposalsFromTxnLog`.
+//! The newest log may be appended to concurrently. An unfinished record looks like a torn write and
+//! ends the read. Source: ZooKeeper's `FileTxnLog.read` and `ZKDatabase.getProposalsFromTxnLog`.
 
 use alloc::vec::Vec;
 use bytes::Bytes;
@@ -15,40 +15,39 @@ use crate::txn::LogRecord;
 use crate::types::Zxid;
 use crate::wire::txn;
 
-/// Which part of the log is wanted.
+/// A request for a range of the transaction log.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Hash)]
 pub struct LogWanted {
-    /// The first record.
+    /// The zxid of the first record.
     pub from: Zxid,
-    /// Where that is, if an earlier part ended with it.
+    /// The position of the first record, if known from the previous chunk.
     pub place: Option<LogPlace>,
-    /// About how many bytes: records are added until there are so many.
+    /// The approximate chunk size in bytes. Records are added until it is reached.
     pub len: u64,
-    /// How many bytes may follow to the end of the log, if that matters.
+    /// The maximum number of bytes from the first record to the end of the log, if limited.
     pub limit: Option<u64>,
 }
 
-/// Where in the logs a record is.
+/// The position of a record: its log file and byte offset.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Hash)]
 pub struct LogPlace {
     log: Zxid,
     offset: u64,
 }
 
-/// A part of the log.
+/// A chunk of consecutive records from the transaction log.
 #[derive(Clone, PartialEq, Eq, Debug, Hash)]
 pub struct LogPart {
-    /// Its records, without a gap: the wanted one, and if there are more, at least one of them.
+    /// The records, starting with the requested one and including at least one more if any exist.
     pub records: Vec<LogRecord>,
-    /// Where the last one is.
+    /// The position of the last record.
     pub last: LogPlace,
-    /// Whether the log ends with it.
+    /// Whether the last record is the end of the log.
     pub ends: bool,
 }
 
-/// Reads a part of the log. `None` if the log does not hold the first record, holds more than the
-/// limit behind it, has a gap or a counter overflow, or cannot be read: then it says nothing about
-/// a learner that ends there.
+/// Reads a chunk of the log. Returns `None` if the log cannot be used for a DIFF: it lacks the
+/// first record, exceeds the size limit, has a gap or a counter overflow, or cannot be read.
 pub fn log_after(files: &[FileId], wanted: &LogWanted, read: &mut ReadFile<'_>) -> Option<LogPart> {
     let LogWanted { from, place, len, limit } = *wanted;
     let mut logs: Vec<(Zxid, &FileId)> = files
@@ -61,8 +60,8 @@ pub fn log_after(files: &[FileId], wanted: &LogWanted, read: &mut ReadFile<'_>) 
         Some(place) => logs.iter().position(|(start, _)| *start == place.log)?,
         None => logs.iter().rposition(|(start, _)| *start <= from)?,
     };
-    // ZooKeeper keeps its old logs when it synchronizes into a snapshot. If the next record starts
-    // an epoch, only the name of that snapshot shows that the logs lack transactions.
+    // ZooKeeper keeps its old logs when it syncs via a snapshot. If the next record starts a new
+    // epoch, only that snapshot's name reveals the missing transactions.
     let snapshots: Vec<Zxid> = files.iter().filter_map(FileId::snapshot_end).collect();
     let is_gap = |last: Zxid, next: Zxid| {
         let is_between = |zxid: &Zxid| last < *zxid && *zxid < next;
@@ -71,7 +70,7 @@ pub fn log_after(files: &[FileId], wanted: &LogWanted, read: &mut ReadFile<'_>) 
     let (mut part, mut last, mut size): (Option<LogPart>, _, _) = (None, None, 0);
     for (log, file) in &logs[first..] {
         let Some(mut scan) = Scan::open(|at, len| read(file, at, len)).ok()? else {
-            // Only the newest log can still be waiting for its header.
+            // Only the newest log may still lack its header.
             return part.filter(|_| logs.last() == Some(&(*log, *file)));
         };
         if let Some(place) = place.filter(|place| place.log == *log) {
@@ -84,7 +83,7 @@ pub fn log_after(files: &[FileId], wanted: &LogWanted, read: &mut ReadFile<'_>) 
             let is_next = match last {
                 None if record.zxid < from => continue,
                 None => record.zxid == from,
-                // ZooKeeper's followers cannot commit the `(e,0)` of a standalone server.
+                // ZooKeeper followers cannot commit a standalone server's `(epoch, 0)` transaction.
                 Some(last) => !is_gap(last, record.zxid) && record.zxid.counter() != 0,
             };
             let is_full = size >= len && part.as_ref().is_some_and(|part| part.records.len() > 1);
@@ -101,7 +100,7 @@ pub fn log_after(files: &[FileId], wanted: &LogWanted, read: &mut ReadFile<'_>) 
                 }
                 continue;
             }
-            // Copied, so that a record never keeps the memory of all that was read with it.
+            // Copy the bytes so that the record does not keep the whole read buffer alive.
             let record = txn::decode(Bytes::copy_from_slice(&record.txn)).ok()?;
             let part = part.get_or_insert(LogPart { records: Vec::new(), last: place, ends: true });
             part.records.push(record);
@@ -130,7 +129,7 @@ mod tests {
         encode_record(&txn::encode(&header, &Txn::CreateSession { timeout_ms: 4000 }, None))
     }
 
-    /// Logs of these records, each with room behind them.
+    /// Builds logs with these records, each followed by preallocated zeros.
     fn logs(of: &[&[Zxid]]) -> BTreeMap<FileId, Vec<u8>> {
         let log = |zxids: &&[Zxid]| {
             let records = zxids.iter().flat_map(|zxid| record(*zxid));
@@ -161,7 +160,7 @@ mod tests {
     }
 
     #[test]
-    fn it_begins_with_what_is_asked_for_and_goes_to_the_end() {
+    fn reads_from_requested_zxid_to_end() {
         let disk = logs(&[&[z(1, 1), z(1, 2)], &[z(1, 3)], &[z(2, 1), z(2, 2)]]);
         let all = [z(1, 2), z(1, 3), z(2, 1), z(2, 2)];
         assert_eq!(read(&disk, z(1, 2), 1000), Some(all.into()));
@@ -170,7 +169,7 @@ mod tests {
     }
 
     #[test]
-    fn what_it_does_not_hold_it_does_not_prove() {
+    fn returns_none_for_missing_or_oversized_range() {
         let disk = logs(&[&[z(1, 2), z(1, 3)], &[z(2, 1)]]);
         for absent in [z(0, 9), z(1, 1), z(1, 4), z(2, 2)] {
             assert_eq!(read(&disk, absent, 1000), None, "{absent}");
@@ -178,7 +177,7 @@ mod tests {
         let gap = logs(&[&[z(1, 2), z(1, 3)], &[z(1, 5)]]);
         assert_eq!(read(&gap, z(1, 2), 1000), None);
         let one = record(z(1, 2)).len() as u64;
-        assert_eq!(read(&disk, z(1, 2), 2 * one), None, "three records are longer");
+        assert_eq!(read(&disk, z(1, 2), 2 * one), None, "three records exceed the limit");
         assert_eq!(read(&disk, z(1, 3), 2 * one), Some([z(1, 3), z(2, 1)].into()));
     }
 
@@ -196,7 +195,7 @@ mod tests {
     }
 
     #[test]
-    fn a_record_that_is_being_written_is_not_there_yet_and_a_damaged_one_ends_it() {
+    fn skips_torn_tail_and_rejects_corruption() {
         let mut disk = logs(&[&[z(1, 1), z(1, 2), z(1, 3)]]);
         let bytes = disk.values_mut().next().expect("a log");
         let last = bytes.len() - 99 - 1;
@@ -208,12 +207,12 @@ mod tests {
         assert_eq!(read(&BTreeMap::new(), z(1, 1), 1000), None);
     }
     #[test]
-    fn it_is_read_in_parts_that_join() {
+    fn chunks_are_contiguous() {
         let disk = logs(&[&[z(1, 1), z(1, 2), z(1, 3)], &[z(1, 4)], &[z(2, 1), z(2, 2)]]);
         let mut wanted = LogWanted { from: z(1, 2), place: None, len: 1, limit: Some(1000) };
         let mut all = [z(1, 2)].to_vec();
         loop {
-            let part = part(&disk, &wanted).expect("it is there");
+            let part = part(&disk, &wanted).expect("the chunk is readable");
             assert_eq!(part.records[0].zxid(), wanted.from);
             assert!(part.records.len() == 2 || part.ends);
             all.extend(zxids(&part).into_iter().skip(1));
@@ -221,7 +220,7 @@ mod tests {
                 break;
             }
             wanted = LogWanted {
-                from: *all.last().expect("one"),
+                from: *all.last().expect("not empty"),
                 place: Some(part.last),
                 len: 1,
                 limit: None,

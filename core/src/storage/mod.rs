@@ -1,11 +1,11 @@
-//! What a server keeps on disk, as bytes: transaction logs, snapshots, epoch files, its
-//! configuration, recovery.
+//! Persistent storage: transaction logs, snapshots, epoch files, configuration files and recovery.
 //!
-//! All of it is pure. [`Files`] turns a [`Write`] into the exact order of file operations, syncs
-//! included; the server runs them on a real disk, the simulator on one that can crash. So the
-//! order of writes has one home. Not here: threads, descriptors, batching.
+//! This module performs no IO. [`StorageWriter`] turns each [`Write`] into an exact sequence of
+//! file operations, including syncs. The server runs them on a real disk and the simulator on one
+//! that can crash, so both use the same write ordering. Threads, file descriptors and batching
+//! belong to the driver.
 //!
-//! Formats: Apache ZooKeeper's own, see `docs/formats.md`.
+//! The file formats are those of Apache ZooKeeper; see `docs/formats.md`.
 
 pub(crate) mod config;
 mod digests;
@@ -44,74 +44,74 @@ pub use purge::Purge;
 pub use read::{ReadError, ReadFile, in_memory, part_of};
 pub use recover::{Recovery, Verified, recover, recover_verified};
 
-/// One durable change. Writes are made in the order of their tickets.
+/// A change to persistent state. Writes are applied in sequence number order.
 #[derive(Clone, Debug)]
 pub enum Write {
-    /// A record at the end of the log.
+    /// Appends a record to the transaction log.
     Append {
-        /// The transaction's id, greater than every one before it.
+        /// The transaction's zxid, which must be greater than all earlier ones.
         zxid: Zxid,
-        /// Its bytes: header, transaction, digest.
+        /// The encoded header, transaction and digest.
         record: Bytes,
     },
-    /// Everything after this transaction goes: log records and snapshots (TRUNC). Nothing happens
-    /// if the snapshots from which that could be done have been purged; the reload behind it tells.
+    /// Removes all log records and snapshots after a transaction (TRUNC). Does nothing if the
+    /// required snapshots have been purged, which the following reload detects.
     Truncate {
-        /// The last one that stays. If no record has this zxid, such as `(epoch, 0)`, the history
-        /// ends with the last record before it.
+        /// The last transaction to keep. If no record has this zxid, such as `(epoch, 0)`, the
+        /// history ends with the preceding record.
         after: Zxid,
     },
-    /// A promise: `acceptedEpoch`.
+    /// Writes `acceptedEpoch`.
     SetAcceptedEpoch(Epoch),
-    /// An adoption: `currentEpoch`, and by which configurations the last epochs were led, where
-    /// each server has a file of its own (see [`crate::server::members`]).
+    /// Writes `currentEpoch`, together with the recent leaders' configurations if each server has
+    /// its own static configuration (see [`crate::server::members`]).
     SetCurrentEpoch(Epoch, Vec<Ensemble>),
-    /// The state that came by SNAP replaces everything; older logs and snapshots are put aside in
-    /// the same step (ZOOKEEPER-2832).
+    /// Replaces all state with a snapshot received by SNAP, and atomically sets older logs and
+    /// snapshots aside (ZOOKEEPER-2832).
     InstallSnapshot {
         /// The whole state, as of its `last_zxid`.
         state: Box<Database>,
     },
-    /// A configuration was proposed, or the one that was is of no more concern:
-    /// `zoo.cfg.dynamic.next`.
+    /// Writes the proposed configuration to `zoo.cfg.dynamic.next`, or removes that file.
     SetNextConfig(Option<Ensemble>),
-    /// A configuration is in force: `zoo.cfg.dynamic.<version>`, which `zoo.cfg` names from now on.
+    /// Writes the active configuration to `zoo.cfg.dynamic.<version>` and points `zoo.cfg` to it.
     SetConfig(Box<ConfigInForce>),
 }
 
-/// What makes a configuration the one that the next start reads.
+/// The data needed to persist a newly activated configuration.
 #[derive(Clone, PartialEq, Eq, Debug, Hash)]
 pub struct ConfigInForce {
     /// The configuration.
     pub ensemble: Ensemble,
-    /// Whose `zoo.cfg` it is.
+    /// The id of this server.
     pub me: ServerId,
-    /// The path of that file, to which the suffix of the dynamic file is added.
+    /// The path of `zoo.cfg`, which is the prefix of the dynamic file's path.
     pub file: String,
 }
 
-/// What a start finds on the disk.
+/// The state recovered from disk at startup.
 #[derive(Clone, Debug)]
 pub struct Recovered {
-    /// Tree and sessions after replaying the log to its end.
+    /// The tree and sessions after replaying the whole log.
     pub database: Database,
-    /// Both epochs.
+    /// The accepted and current epochs.
     pub epochs: Epochs,
-    /// By which configurations the last epochs were led (see [`crate::server::members`]).
+    /// The configurations of the most recent leaders (see [`crate::server::members`]).
     pub led_by: Vec<Ensemble>,
-    /// The last transactions that were replayed, oldest first, without a gap, at most
-    /// [`crate::limits::COMMITTED_LOG_LEN`]: from them a leader serves DIFF.
+    /// Up to [`crate::limits::COMMITTED_LOG_LEN`] of the last replayed transactions, oldest first
+    /// and without gaps. A leader uses them for DIFF.
     pub recent: Vec<LogRecord>,
-    /// The oldest snapshot: the history cannot be cut before it, because no state is left from
-    /// which that could be done.
+    /// The zxid of the oldest snapshot, which is the earliest point that the log can be truncated
+    /// to.
     pub oldest: Zxid,
-    /// What recovery had to do, in words, for the server's log (torn tail cut, bad snapshot
-    /// skipped).
+    /// Log messages about recovery actions, such as truncating a torn tail or skipping a bad
+    /// snapshot.
     pub notes: Vec<alloc::string::String>,
 }
 
 impl Recovered {
-    /// What a disk gives that holds a snapshot of this state and nothing else.
+    /// Returns the state that recovery would produce from a disk with only a snapshot of
+    /// `database`.
     pub fn of_snapshot(database: Database) -> Recovered {
         let oldest = database.last_zxid;
         let epochs = Epochs { accepted: oldest.epoch(), current: oldest.epoch() };

@@ -1,6 +1,6 @@
-//! The names of the files in the two folders, and what a name says.
+//! File naming in the data and log directories.
 //!
-//! Not here: what is in the files. Source: `Util.getZxidFromName`, `AtomicFileOutputStream`.
+//! Source: ZooKeeper's `Util.getZxidFromName` and `AtomicFileOutputStream`.
 
 use alloc::format;
 use alloc::string::String;
@@ -10,50 +10,50 @@ use crate::config::Packing;
 use crate::config::dynamic::STATIC_FILE;
 use crate::types::Zxid;
 
-/// Begins the name of the marker behind which a snapshot replaces everything.
+/// The name prefix of the marker file for a snapshot installation in progress.
 const SYNCING_PREFIX: &str = "syncing.";
-/// Begins the name of the marker behind which the history is cut.
+/// The name prefix of the marker file for a truncation in progress.
 const TRUNCATING_PREFIX: &str = "truncating.";
-/// Begins the name of an unfinished snapshot. It does not begin with `snapshot.`, because Java
-/// would take such a name for a snapshot whatever it ends in.
+/// The name prefix of an unfinished snapshot. It must not start with `snapshot.`, because ZooKeeper
+/// treats any such file as a snapshot.
 const TMP_PREFIX: &str = "tmp.snapshot.";
-/// Begins the name of what a snapshot has replaced; its zxid and the old name follow. Neither this
-/// server nor Java takes such a file for a part of the history.
+/// The name prefix of a file superseded by an installed snapshot, followed by that snapshot's zxid
+/// and the old name. Both this server and ZooKeeper ignore such files during recovery.
 const REPLACED_PREFIX: &str = "replaced.";
-/// Ends the name of an unfinished epoch file; Java uses the same.
+/// The name suffix of an unfinished epoch file, as in ZooKeeper.
 const TMP_SUFFIX: &str = ".tmp";
 
-/// Which folder a file is in: `dataDir` or `dataLogDir`, each with `version-2`, or that of the
-/// configuration.
+/// The directory of a file: `version-2` under `dataDir` or `dataLogDir`, or the configuration
+/// directory.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Hash)]
 pub enum Folder {
     /// Snapshots, epoch files and markers.
     Data,
     /// Transaction logs.
     Log,
-    /// `zoo.cfg` and the files of the dynamic configuration beside it.
+    /// `zoo.cfg` and the dynamic configuration files.
     Config,
 }
 
 impl Folder {
-    /// Where a file of this name belongs. A driver whose two folders are the same one lists it
-    /// once and asks here.
+    /// Returns the directory that a file with this name belongs in. Used by drivers whose data and
+    /// log directories are the same.
     pub fn of(name: &str) -> Folder {
         if name.starts_with("log.") { Folder::Log } else { Folder::Data }
     }
 }
 
-/// A file, by folder and name.
+/// Identifies a file by its directory and name.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug, Hash)]
 pub struct FileId {
-    /// Its folder.
+    /// The directory that contains the file.
     pub folder: Folder,
-    /// Its name without the folder.
+    /// The file name, without the directory.
     pub name: String,
 }
 
 impl FileId {
-    /// The first record of the log that this is, if it is one.
+    /// Returns the zxid of the first record, if this file is a log.
     pub fn log_start(&self) -> Option<Zxid> {
         match Kind::of(&self.name) {
             Kind::Log(zxid) => Some(zxid),
@@ -61,7 +61,7 @@ impl FileId {
         }
     }
 
-    /// The last transaction in the snapshot that this is, if it is one.
+    /// Returns the zxid of the last transaction, if this file is a snapshot.
     pub fn snapshot_end(&self) -> Option<Zxid> {
         match Kind::of(&self.name) {
             Kind::Snapshot(zxid) => Some(zxid),
@@ -69,29 +69,29 @@ impl FileId {
         }
     }
 
-    /// Whether recovery reads or removes a file of this name.
+    /// Returns whether recovery reads or removes files with this name.
     pub fn is_data_file(&self) -> bool {
         Kind::of(&self.name) != Kind::Other
     }
 
-    /// The zxid of the snapshot that replaced this file, if it is a `replaced.*` file.
+    /// Returns the zxid of the snapshot that replaced this file, if it is a `replaced.*` file.
     pub fn replaced_by(&self) -> Option<Zxid> {
         let (zxid, old_name) = self.name.strip_prefix(REPLACED_PREFIX)?.split_once('.')?;
         parse_hex(zxid).filter(|_| matches!(Kind::of(old_name), Kind::Log(_) | Kind::Snapshot(_)))
     }
 
-    /// What ZooKeeper takes this file for, if it has an unknown suffix such as `log.5.bak`.
+    /// Returns how ZooKeeper would classify a file with an unknown suffix, such as `log.5.bak`.
     pub(super) fn without_suffix(&self) -> Option<Kind> {
         let (at, _) = self.name.match_indices('.').nth(1)?;
         (!self.is_data_file()).then(|| Kind::of(&self.name[..at]))
     }
 
-    /// Whether ZooKeeper gives this name to a file that it has not finished writing.
+    /// Returns whether the name has ZooKeeper's suffix for unfinished files.
     pub(super) fn has_tmp_suffix(&self) -> bool {
         self.name.ends_with(TMP_SUFFIX)
     }
 
-    /// `zoo.cfg`, or a file whose name is that and `suffix`. The driver knows the real name.
+    /// Returns the id of `zoo.cfg` with `suffix` appended. The driver maps it to the real path.
     pub fn config(suffix: &str) -> FileId {
         FileId { folder: Folder::Config, name: format!("{STATIC_FILE}{suffix}") }
     }
@@ -100,39 +100,39 @@ impl FileId {
         FileId { folder: Folder::Data, name: name.into() }
     }
 
-    /// The snapshot of this zxid.
+    /// Returns the id of the snapshot at `zxid`.
     pub(super) fn snapshot(zxid: Zxid, packing: Option<Packing>) -> FileId {
         let suffix = packing.map_or("", Packing::suffix);
         FileId::data(format!("snapshot.{:x}{suffix}", zxid.0))
     }
 
-    /// The same while it is being written.
+    /// Returns the temporary id of a snapshot that is being written.
     pub(super) fn snapshot_tmp(zxid: Zxid, packing: Option<Packing>) -> FileId {
         let suffix = packing.map_or("", Packing::suffix);
         FileId::data(format!("{TMP_PREFIX}{:x}{suffix}", zxid.0))
     }
 
-    /// What this file is called once the snapshot of this zxid has replaced it.
+    /// Returns this file's name after the snapshot at `zxid` has replaced it.
     pub(super) fn replaced_name(&self, zxid: Zxid) -> String {
         format!("{REPLACED_PREFIX}{:x}.{}", zxid.0, self.name)
     }
 
-    /// The marker of an installation.
+    /// Returns the id of the marker file for a snapshot installation.
     pub(super) fn syncing(zxid: Zxid) -> FileId {
         FileId::data(format!("{SYNCING_PREFIX}{:x}", zxid.0))
     }
 
-    /// The marker of a cut.
+    /// Returns the id of the marker file for a truncation.
     pub(super) fn truncating(zxid: Zxid) -> FileId {
         FileId::data(format!("{TRUNCATING_PREFIX}{:x}", zxid.0))
     }
 
-    /// An epoch file while it is being written.
+    /// Returns the temporary id of an epoch file that is being written.
     pub(super) fn epoch_tmp(name: &str) -> FileId {
         FileId::data(format!("{name}{TMP_SUFFIX}"))
     }
 
-    /// The log whose first record is this one.
+    /// Returns the id of the log whose first record is `zxid`.
     pub(super) fn log(zxid: Zxid) -> FileId {
         FileId { folder: Folder::Log, name: format!("log.{:x}", zxid.0) }
     }
@@ -144,7 +144,7 @@ impl core::fmt::Display for FileId {
     }
 }
 
-/// What a name in the two folders means.
+/// The type of a file in the data directories, as determined by its name.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(super) enum Kind {
     Snapshot(Zxid),
@@ -155,7 +155,7 @@ pub(super) enum Kind {
     Truncating(Zxid),
     /// Left over from an interrupted write.
     Temporary,
-    /// Not ours.
+    /// An unrecognized file.
     Other,
 }
 
@@ -193,8 +193,8 @@ impl Kind {
     }
 }
 
-/// A number as it stands in names: hexadecimal digits only, and not negative as a Java `long`.
-/// With `db.autocreate=false` ZooKeeper saves an empty tree as `snapshot.ffffffffffffffff` (-1).
+/// Parses the hexadecimal zxid in a file name, which must be non-negative as a Java `long`. With
+/// `db.autocreate=false`, ZooKeeper saves an empty tree as `snapshot.ffffffffffffffff` (-1).
 fn parse_hex(digits: &str) -> Option<Zxid> {
     if !digits.bytes().all(|byte| byte.is_ascii_hexdigit()) {
         return None;

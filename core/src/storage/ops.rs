@@ -1,6 +1,6 @@
-//! Operations on files, in the order that makes a snapshot or an epoch durable.
+//! File operations, and the sequences that durably write a snapshot or an epoch file.
 //!
-//! A driver runs each [`FileOp`] to its end before the next one, on a real disk or a simulated one.
+//! The driver runs each [`FileOp`] to completion before the next, on a real or simulated disk.
 
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -12,30 +12,30 @@ use crate::config::Packing;
 use crate::tree::Database;
 use crate::types::Zxid;
 
-/// One operation on one file; each is done before the next begins.
+/// A single file system operation.
 #[derive(Clone, PartialEq, Eq, Debug, Hash)]
 pub enum FileOp {
-    /// Make it, empty; an old one of this name is emptied.
+    /// Creates an empty file, truncating any existing one.
     Create(FileId),
-    /// Write at this offset; the file grows as needed.
+    /// Writes bytes at an offset, extending the file as needed.
     WriteAt(FileId, u64, Bytes),
-    /// Set its length; new bytes are zero.
+    /// Sets the file's length, filling any new space with zeros.
     SetLen(FileId, u64),
-    /// Make its content durable.
+    /// Makes the file's contents durable (fsync).
     Sync(FileId),
-    /// Give it another name in the same folder, over any file of that name.
+    /// Renames the file within its directory, replacing any existing file.
     Rename(FileId, String),
-    /// Remove it.
+    /// Deletes the file.
     Remove(FileId),
-    /// Make creations, renames and removals in this folder durable.
+    /// Makes creations, renames and removals in the directory durable.
     SyncFolder(Folder),
 }
 
-/// What makes `state` a durable snapshot; needs nothing of [`Files`], so that it can run beside
-/// the log. The file's bytes are made as the operations are taken, a piece at a time.
+/// Returns the operations that write `state` as a durable snapshot. They are independent of the log
+/// writer and can run concurrently with it. The bytes are encoded lazily, one chunk at a time.
 ///
-/// The transactions in `state` should be durable: else a crash could leave a snapshot that is
-/// ahead of the log, and the history could not be cut at what the log lost.
+/// The transactions in `state` should already be durable. Otherwise a crash could leave a snapshot
+/// that is ahead of the log, and truncation to the lost transactions would be impossible.
 pub fn snapshot_ops(
     state: &Database,
     packing: Option<Packing>,
@@ -44,9 +44,8 @@ pub fn snapshot_ops(
     install_ops(state, packing).chain(last)
 }
 
-/// What writes the state of a `Write::InstallSnapshot` in advance, under a temporary name. Like
-/// those of [`snapshot_ops`], their bytes are made as they are taken, so that a tree is never in
-/// memory a second time.
+/// Returns the operations that write the snapshot for a `Write::InstallSnapshot` in advance, under
+/// a temporary name. The bytes are encoded lazily, so the tree is never held in memory twice.
 pub fn install_ops(
     state: &Database,
     packing: Option<Packing>,
@@ -66,7 +65,8 @@ pub(super) fn rename_tmp(zxid: Zxid, packing: Option<Packing>) -> FileOp {
     FileOp::Rename(FileId::snapshot_tmp(zxid, packing), FileId::snapshot(zxid, packing).name)
 }
 
-/// Replaces an epoch file in one step: temporary file, sync, rename, folder.
+/// Plans the atomic replacement of an epoch file: write a temporary file, sync, rename, and sync
+/// the directory.
 pub(super) fn epoch_ops(name: &str, text: Bytes, ops: &mut Vec<FileOp>) {
     let tmp = FileId::epoch_tmp(name);
     ops.push(FileOp::Create(tmp.clone()));

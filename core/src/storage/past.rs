@@ -1,7 +1,7 @@
-//! The past as a disk tells it: the state after any transaction, and each transaction on the way.
+//! Reconstructs historical state from snapshots and logs, as of any transaction.
 //!
-//! For people who ask what was; a start reads the disk in [`super::recover()`]. It goes through
-//! logs a record at a time, so that it needs the memory of a tree, however long the history is.
+//! This module serves inspection tools; startup uses [`super::recover()`]. Logs are read one record
+//! at a time, so memory use depends on the size of the tree and not on the length of the history.
 
 use alloc::vec::Vec;
 use bytes::Bytes;
@@ -16,26 +16,26 @@ use crate::txn::LogRecord;
 use crate::types::Zxid;
 use crate::wire::txn;
 
-/// What is told of each transaction: the state behind it, and itself.
+/// A callback that receives each replayed transaction and the state after applying it.
 pub type Each<'a> = dyn FnMut(&Database, &LogRecord) + 'a;
 
-/// A moment of the past.
+/// The database state at a point in the history.
 #[derive(Clone, Debug)]
 pub struct Past {
-    /// Tree and sessions as they were.
+    /// The tree and sessions at that point.
     pub database: Database,
-    /// The snapshot that it began with.
+    /// The snapshot from which the replay started.
     pub snapshot: FileId,
-    /// Java writes a snapshot while the tree changes. Before this transaction the tree may hold
-    /// what came later.
+    /// The zxid from which the state is exact. Before it, a fuzzy ZooKeeper snapshot may include
+    /// later changes.
     pub exact_from: Zxid,
 }
 
 impl Past {
-    /// The moment of a snapshot.
+    /// Loads the state from a snapshot.
     ///
     /// # Errors
-    /// What is wrong with it.
+    /// Fails if the snapshot is corrupt or cannot be read.
     pub fn of_snapshot(
         zxid: Zxid,
         file: &FileId,
@@ -47,10 +47,10 @@ impl Past {
         Ok(Past { database: state, snapshot: file.clone(), exact_from })
     }
 
-    /// The state after the last transaction up to `at`.
+    /// Reconstructs the state after the last transaction at or before `at`.
     ///
     /// # Errors
-    /// Why the files do not tell.
+    /// Fails if no snapshot and logs can reconstruct that state.
     pub fn at(files: &[FileId], at: Zxid, read: &mut ReadFile<'_>) -> Result<Past, RecoverError> {
         let (mut inexact, mut failure) = (None, None);
         for (zxid, file) in snapshots(files).iter().rev().filter(|(zxid, _)| *zxid <= at) {
@@ -70,10 +70,10 @@ impl Past {
         inexact.ok_or(failure.unwrap_or(nothing))
     }
 
-    /// Lets the transactions up to `through` happen, as far as there are any.
+    /// Replays the available transactions up to and including `through`.
     ///
     /// # Errors
-    /// Where the history cannot be read on; the moment before that is reached.
+    /// Fails on a gap or an unreadable record. All transactions before it remain applied.
     pub fn go_on(
         &mut self,
         files: &[FileId],
@@ -126,7 +126,7 @@ impl Past {
     }
 }
 
-/// The state that a file holds, whether or not it has got its final name.
+/// Returns the zxid of a snapshot file, whether it has its temporary or its final name.
 fn snapshot_in(name: &str) -> Option<Zxid> {
     match Kind::of(final_name(name)) {
         Kind::Snapshot(zxid) => Some(zxid),
@@ -134,17 +134,17 @@ fn snapshot_in(name: &str) -> Option<Zxid> {
     }
 }
 
-/// What a snapshot is called once it is finished.
+/// Returns the name that a snapshot has once it is complete.
 pub fn final_name(name: &str) -> &str {
     name.strip_prefix("tmp.").unwrap_or(name)
 }
 
-/// The snapshots among `files`, the oldest first.
+/// Returns the snapshots in `files`, oldest first.
 pub fn snapshots(files: &[FileId]) -> Vec<(Zxid, FileId)> {
     sorted(files, FileId::snapshot_end)
 }
 
-/// The logs among `files` by their first transactions, the oldest first.
+/// Returns the logs in `files` with their first zxids, oldest first.
 pub fn logs(files: &[FileId]) -> Vec<(Zxid, FileId)> {
     sorted(files, FileId::log_start)
 }
@@ -156,25 +156,26 @@ fn sorted(files: &[FileId], zxid: impl Fn(&FileId) -> Option<Zxid>) -> Vec<(Zxid
     found
 }
 
-/// What counts of a history: a change that was interrupted has overruled the rest, which a start
-/// removes.
+/// The part of the history that is still valid after an interrupted truncation or installation.
+/// Recovery removes the rest.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Counts {
-    /// All of it.
+    /// The entire history is valid.
     All,
-    /// Nothing behind this transaction: it was being cut.
+    /// A truncation was interrupted; only transactions up to this zxid are valid.
     Through(Zxid),
-    /// This snapshot alone, which may still have its temporary name: it was being installed.
+    /// An installation was interrupted; only this snapshot is valid, possibly under its temporary
+    /// name.
     Snapshot(Zxid, FileId),
 }
 
 impl Counts {
-    /// That of these files.
+    /// Determines the valid history from the marker files in `files`.
     pub fn of(files: &[FileId]) -> Counts {
         let marker = files.iter().find_map(|file| match Kind::of(&file.name) {
             Kind::Truncating(after) => Some(Counts::Through(after)),
             Kind::Syncing(zxid) => {
-                // As in a start, the temporary name comes first: it is the longer one.
+                // As in recovery, prefer the temporary name, which is the longer one.
                 let is_it = |file: &&FileId| snapshot_in(&file.name) == Some(zxid);
                 let file = files.iter().filter(is_it).max_by_key(|file| file.name.len())?;
                 Some(Counts::Snapshot(zxid, file.clone()))
@@ -184,7 +185,7 @@ impl Counts {
         marker.unwrap_or(Counts::All)
     }
 
-    /// The last transaction that may be in it.
+    /// Returns the highest zxid that can be valid.
     pub fn limit(&self) -> Zxid {
         match self {
             Counts::All => Zxid(u64::MAX),

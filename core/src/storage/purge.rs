@@ -1,8 +1,8 @@
-//! Which old snapshots and logs nobody needs any more.
+//! Selects the old snapshots and logs that can be purged.
 //!
-//! What stays is enough to start from each of the newest whole snapshots: the log that holds the
-//! first transaction behind the oldest of them, and all later ones. Not here: when it is done, and
-//! the removal itself (a driver's). Source: Java's `PurgeTxnLog`.
+//! Enough files are kept to recover from each of the newest intact snapshots: the log with the
+//! first transaction after the oldest of them, and all later logs. The driver schedules purges and
+//! deletes the files. Source: ZooKeeper's `PurgeTxnLog`.
 
 use alloc::vec::Vec;
 
@@ -14,29 +14,29 @@ use super::snapshot::SEAL_LEN;
 use crate::limits::REPLACED_KEPT;
 use crate::types::Zxid;
 
-/// What may go, of everything the oldest first.
+/// The files that a purge will delete, oldest first.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Purge {
-    /// Snapshots.
+    /// The snapshots to delete.
     pub snapshots: Vec<FileId>,
-    /// Logs that only these snapshots need.
+    /// The logs to delete, which only the deleted snapshots need.
     pub logs: Vec<FileId>,
-    /// The oldest snapshot that is counted on; `None` if there are too few whole ones, so that
-    /// nothing may go.
+    /// The zxid of the oldest retained snapshot, or `None` if there are too few intact snapshots to
+    /// purge anything.
     pub oldest: Option<Zxid>,
 }
 
 impl Purge {
-    /// Decides which of `files`, which are all files of both folders, may go if that many whole
-    /// snapshots stay. `is_whole` is asked of the newest ones only: one that is damaged is nothing
-    /// to start from, so it is not counted, and what it would need stays.
+    /// Plans a purge that retains `keep` intact snapshots. `files` must list both data directories.
+    /// `is_intact` is called only for the newest snapshots; a corrupt one does not count towards
+    /// `keep`.
     pub fn plan(files: &[FileId], keep: usize, is_whole: &mut dyn FnMut(&FileId) -> bool) -> Purge {
         let (mut snapshots, mut logs) = (Vec::new(), Vec::new());
         for file in files.iter().filter(|file| file.folder == Folder::of(&file.name)) {
             match Kind::of(&file.name) {
                 Kind::Snapshot(zxid) => snapshots.push((zxid, file)),
                 Kind::Log(zxid) => logs.push((zxid, file)),
-                // A start has to finish what was interrupted, with all that is there.
+                // Recovery needs all files to finish the interrupted operation.
                 Kind::Syncing(_) | Kind::Truncating(_) => return Purge::default(),
                 Kind::AcceptedEpoch | Kind::CurrentEpoch | Kind::Temporary | Kind::Other => {}
             }
@@ -46,8 +46,8 @@ impl Purge {
         let Some(oldest) = oldest_kept(&snapshots, keep.max(1), is_whole) else {
             return Purge::default();
         };
-        // A snapshot of Java's may hold later transactions already, and is right only once these
-        // were replayed; they begin in the newest log that does not begin behind it.
+        // A fuzzy ZooKeeper snapshot is consistent only after replaying the later transactions,
+        // which start in the newest log that begins at or before it.
         let first_log = logs.iter().map(|(start, _)| *start).rfind(|start| *start <= oldest);
         let older = |files: Vec<(Zxid, &FileId)>, than: Zxid| {
             let older = files.into_iter().take_while(|(zxid, _)| *zxid < than);
@@ -60,12 +60,12 @@ impl Purge {
         }
     }
 
-    /// Whether there is nothing to do.
+    /// Returns whether there is nothing to delete.
     pub fn is_empty(&self) -> bool {
         self.snapshots.is_empty() && self.logs.is_empty()
     }
 
-    /// The removal, which may be interrupted anywhere: a snapshot goes before the logs it needs.
+    /// Returns the delete operations. Snapshots go before their logs, so an interruption is safe.
     pub fn ops(&self) -> impl Iterator<Item = FileOp> + '_ {
         let snapshots = self.snapshots.iter().cloned().map(FileOp::Remove);
         let logs = self.logs.iter().cloned().map(FileOp::Remove);
@@ -74,8 +74,8 @@ impl Purge {
     }
 }
 
-/// The `replaced.*` files beyond the [`REPLACED_KEPT`] histories with the highest zxids. The
-/// history that `just_installed` replaced always stays.
+/// Returns the `replaced.*` files to delete, keeping the [`REPLACED_KEPT`] sets with the highest
+/// zxids. The set replaced by `just_installed` is always kept.
 pub fn excess_replaced(files: &[FileId], just_installed: Option<Zxid>) -> Vec<FileId> {
     let mut histories: Vec<Zxid> = files.iter().filter_map(FileId::replaced_by).collect();
     histories.sort_unstable_by_key(|zxid| (Some(*zxid) == just_installed, *zxid));
@@ -85,7 +85,7 @@ pub fn excess_replaced(files: &[FileId], just_installed: Option<Zxid>) -> Vec<Fi
     files.iter().filter(is_excess).cloned().collect()
 }
 
-/// The `keep`-th newest whole snapshot. Two files of one state, plain and packed, are one.
+/// Returns the `keep`-th newest intact snapshot. Compressed and plain copies count as one.
 fn oldest_kept(
     snapshots: &[(Zxid, &FileId)],
     keep: usize,
@@ -103,12 +103,12 @@ fn oldest_kept(
     None
 }
 
-/// Tells by its bytes alone whether a snapshot is as it was written: its last seal is over all that
-/// is before it. It takes the bytes of the file in pieces, and keeps none.
+/// Verifies a snapshot's final checksum, which covers all preceding bytes, without parsing or
+/// buffering the file.
 #[derive(Clone)]
 pub struct SealCheck {
     sum: Adler32,
-    /// The last bytes so far, which may be the seal.
+    /// The most recent bytes, which may turn out to be the final checksum.
     last: Vec<u8>,
 }
 
@@ -119,7 +119,7 @@ impl Default for SealCheck {
 }
 
 impl SealCheck {
-    /// Takes the next bytes.
+    /// Feeds the next chunk of the file.
     pub fn push(&mut self, piece: &[u8]) {
         self.last.extend_from_slice(piece);
         let before = self.last.len().saturating_sub(SEAL_LEN);
@@ -127,7 +127,7 @@ impl SealCheck {
         self.last.drain(..before);
     }
 
-    /// Whether the last bytes are the seal of all others.
+    /// Returns whether the input ends with a valid checksum of all preceding bytes.
     pub fn is_sealed(&self) -> bool {
         self.last == super::snapshot::encode_seal(self.sum.finish())
     }
@@ -146,7 +146,7 @@ mod tests {
         names.map(|name| FileId { folder: Folder::of(name), name: name.into() }).collect()
     }
 
-    /// What goes of these files, with `damaged` among them.
+    /// Returns the files that a purge deletes, given that the `damaged` snapshots are corrupt.
     fn purged(names: &str, keep: usize, damaged: &str) -> String {
         let mut is_whole = |file: &FileId| !damaged.split_whitespace().any(|it| it == file.name);
         let purge = Purge::plan(&files(names), keep, &mut is_whole);
@@ -155,14 +155,14 @@ mod tests {
     }
 
     #[test]
-    fn each_kept_snapshot_has_the_log_behind_it() {
+    fn keeps_logs_needed_by_retained_snapshots() {
         let all = "snapshot.0 log.1 snapshot.9 log.a snapshot.14 log.15 snapshot.1e log.1f";
         assert_eq!(purged(all, 3, ""), "snapshot.0");
         assert_eq!(purged(all, 2, ""), "snapshot.0 snapshot.9 log.1");
         assert_eq!(purged(all, 1, ""), "snapshot.0 snapshot.9 snapshot.14 log.1 log.a");
         assert_eq!(purged(all, 4, ""), "");
         assert_eq!(purged(all, 5, ""), "");
-        // One log under several snapshots, as after failed ones or with a long queue.
+        // One log can span several snapshots, for example when the write queue is long.
         assert_eq!(
             purged("snapshot.5 log.1 snapshot.9 snapshot.a", 1, ""),
             "snapshot.5 snapshot.9"
@@ -171,7 +171,7 @@ mod tests {
     }
 
     #[test]
-    fn a_log_goes_only_if_the_next_one_begins_within_the_oldest_kept_snapshot() {
+    fn keeps_log_that_spans_the_oldest_snapshot() {
         let across = "snapshot.5 log.1 log.6 snapshot.8 log.c";
         assert_eq!(purged(across, 1, ""), "snapshot.5 log.1");
         let next_epoch = "log.1 snapshot.5 log.100000001";
@@ -190,7 +190,7 @@ mod tests {
     }
 
     #[test]
-    fn nothing_goes_while_a_change_is_interrupted_and_nothing_that_is_not_ours() {
+    fn skips_interrupted_changes_and_unknown_files() {
         assert_eq!(purged("snapshot.0 snapshot.9 truncating.9", 1, ""), "");
         assert_eq!(purged("snapshot.0 snapshot.9 syncing.9", 1, ""), "");
         let others = "snapshot.0 snapshot.9 snapshot.old log.txt acceptedEpoch tmp.snapshot.3";
@@ -200,7 +200,7 @@ mod tests {
     }
 
     #[test]
-    fn only_the_newest_replaced_histories_stay() {
+    fn keeps_only_newest_replaced_files() {
         let all = files(
             "replaced.2.log.1 replaced.2.snapshot.0 replaced.9.snapshot.2 replaced.10.snapshot.9 \
              replaced.1.notes snapshot.10",
@@ -211,7 +211,7 @@ mod tests {
     }
 
     #[test]
-    fn the_last_seal_tells_whether_all_is_there() {
+    fn final_checksum_detects_corruption() {
         let bytes: Vec<u8> = encode_file(&Database::genesis()).flatten().collect();
         let sealed = |bytes: &[u8], piece: usize| {
             let mut check = SealCheck::default();

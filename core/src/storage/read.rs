@@ -1,4 +1,4 @@
-//! How files are read: a part at a time, so that no file has to fit into memory.
+//! Chunked file reading, so that no file has to fit in memory.
 
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -7,30 +7,30 @@ use bytes::Bytes;
 use super::names::FileId;
 use crate::limits::READ_LEN;
 
-/// A file could not be read. The driver says why, in words.
+/// An error that the driver reports when a file cannot be read.
 #[derive(Clone, PartialEq, Eq, Debug, Hash, thiserror::Error)]
 #[error("{message}")]
 pub struct ReadError {
-    /// What the system said.
+    /// The operating system's error message.
     pub message: String,
 }
 
-/// How a driver reads so many bytes of a file from an offset on; it gives fewer only where the file
-/// ends. Of a file whose name ends in `.gz` or `.snappy` these are the bytes that it unpacks to.
+/// A driver callback that reads `len` bytes at `offset`, or fewer at end of file. For `.gz` and
+/// `.snappy` files it returns the decompressed bytes.
 pub type ReadFile<'a> = dyn FnMut(&FileId, u64, usize) -> Result<Bytes, ReadError> + 'a;
 
-/// A part of what is in memory, as [`ReadFile`] gives parts of a file.
+/// Returns up to `len` bytes at offset `at` of an in-memory file, like [`ReadFile`].
 pub fn part_of(file: &Bytes, at: u64, len: usize) -> Bytes {
     let from = usize::try_from(at).map_or(file.len(), |at| at.min(file.len()));
     file.slice(from..file.len().min(from.saturating_add(len)))
 }
 
-/// Reads what is in memory, for a [`super::txnlog::Scan`].
+/// Returns a reader over in-memory bytes, for use with a [`super::txnlog::LogScanner`].
 pub fn in_memory(file: Bytes) -> impl FnMut(u64, usize) -> Result<Bytes, ReadError> {
     move |at, len| Ok(part_of(&file, at, len))
 }
 
-/// A small file as a whole.
+/// Reads an entire small file.
 pub(super) fn read_whole(file: &FileId, read: &mut ReadFile<'_>) -> Result<Bytes, ReadError> {
     let mut whole = Vec::new();
     loop {
@@ -46,13 +46,13 @@ pub(super) fn read_whole(file: &FileId, read: &mut ReadFile<'_>) -> Result<Bytes
     }
 }
 
-/// The part of one file that is in memory.
+/// A buffered, random-access reader over one file.
 #[derive(Clone, Debug)]
 pub(super) struct Window<R> {
     read: R,
     start: u64,
     bytes: Bytes,
-    /// Whether the file ends where `bytes` do.
+    /// Whether the buffer extends to the end of the file.
     ends: bool,
 }
 
@@ -61,8 +61,8 @@ impl<R: FnMut(u64, usize) -> Result<Bytes, ReadError>> Window<R> {
         Window { read, start: 0, bytes: Bytes::new(), ends: false }
     }
 
-    /// What is there from `at` on: at least `len` bytes, unless the file ends before. Who only goes
-    /// on reads each byte of the file once.
+    /// Returns at least `len` bytes starting at `at`, or fewer at end of file. Sequential access
+    /// reads each byte from the file only once.
     pub(super) fn from(&mut self, at: u64, len: usize) -> Result<Bytes, ReadError> {
         let skipped = at.checked_sub(self.start).and_then(|skipped| usize::try_from(skipped).ok());
         let kept = match skipped {
@@ -82,7 +82,7 @@ impl<R: FnMut(u64, usize) -> Result<Bytes, ReadError>> Window<R> {
         Ok(self.bytes.clone())
     }
 
-    /// One byte, wherever it is; `None` behind the end. It does not move the window.
+    /// Returns the byte at `at`, or `None` past the end of the file, without changing the buffer.
     pub(super) fn byte(&mut self, at: u64) -> Result<Option<u8>, ReadError> {
         let within = at.checked_sub(self.start).and_then(|at| usize::try_from(at).ok());
         match within.and_then(|at| self.bytes.get(at)) {
@@ -91,7 +91,7 @@ impl<R: FnMut(u64, usize) -> Result<Bytes, ReadError>> Window<R> {
         }
     }
 
-    /// Whether only zeros follow from `at` on.
+    /// Returns whether all bytes from `at` to the end of the file are zero.
     pub(super) fn is_zero_from(&mut self, mut at: u64) -> Result<bool, ReadError> {
         loop {
             let part = self.from(at, 1)?;
@@ -102,7 +102,7 @@ impl<R: FnMut(u64, usize) -> Result<Bytes, ReadError>> Window<R> {
         }
     }
 
-    /// How many bytes follow from `at` on.
+    /// Returns the number of bytes from `at` to the end of the file.
     pub(super) fn left_from(&mut self, at: u64) -> Result<u64, ReadError> {
         let mut end = at;
         loop {
@@ -114,7 +114,8 @@ impl<R: FnMut(u64, usize) -> Result<Bytes, ReadError>> Window<R> {
     }
 }
 
-/// Looks at many bytes at once: a log may end with megabytes of zeros.
+/// Returns whether all bytes are zero. Works in blocks, because a log may end in megabytes of
+/// zeros.
 pub(super) fn is_zero(bytes: &[u8]) -> bool {
     bytes.chunks(1024).all(|chunk| chunk.iter().fold(0, |all, byte| all | byte) == 0)
 }
@@ -124,7 +125,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_window_gives_what_there_is_from_any_place() {
+    fn reads_at_arbitrary_offsets() {
         let file: Vec<u8> = (0..3 * READ_LEN).map(|at| (at % 251) as u8).collect();
         let mut reads = 0;
         let read = |at: u64, len: usize| {
@@ -133,10 +134,10 @@ mod tests {
         };
         let mut window = Window::new(read);
         for at in [0, 5, READ_LEN - 1, READ_LEN, 3 * READ_LEN - 3, 2, 3 * READ_LEN, 4 * READ_LEN] {
-            let part = window.from(at as u64, 10).expect("it is in memory");
+            let part = window.from(at as u64, 10).expect("in-memory read");
             let there = &file[at.min(file.len())..];
             assert!(part.len() >= there.len().min(10) && there.starts_with(&part), "{at}");
-            let byte = window.byte(at as u64 + 1).expect("it is in memory");
+            let byte = window.byte(at as u64 + 1).expect("in-memory read");
             assert_eq!(byte, file.get(at + 1).copied());
         }
         assert_eq!(window.left_from(7), Ok(file.len() as u64 - 7));

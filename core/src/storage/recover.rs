@@ -1,9 +1,9 @@
-//! What a start reads from the disk: the newest snapshot, the log behind it, both epochs.
+//! Crash recovery: loads the newest snapshot, the logs after it, and both epochs.
 //!
-//! Only damage that an interrupted write explains is repaired; everything else is a reason not to
-//! start, with file and offset. Not here: the writing (see [`super::files`]).
-//! Source: `FileTxnSnapLog.restore`, `QuorumPeer.loadDataBase`. Unlike Java: a torn tail is told
-//! from corruption, gaps are refused, a snapshot is needed even if it is empty (ZOOKEEPER-2325).
+//! Only damage that an interrupted write can explain is repaired. Anything else prevents startup,
+//! with an error that names the file and offset. Source: ZooKeeper's `FileTxnSnapLog.restore` and
+//! `QuorumPeer.loadDataBase`. Unlike in ZooKeeper, torn tails are distinguished from corruption,
+//! gaps are rejected, and a snapshot is required even if it is empty (ZOOKEEPER-2325).
 
 use alloc::format;
 use alloc::string::String;
@@ -24,18 +24,18 @@ use crate::config::{FilesConfig, Packing};
 use crate::sorted::SortedSet;
 use crate::types::{Epoch, Epochs, Zxid};
 
-/// The text of both epoch files of a ZooKeeper without a history, with `db.autocreate=false`.
+/// The contents of both epoch files on an empty ZooKeeper server with `db.autocreate=false`.
 const NO_EPOCH: &[u8] = b"-1";
 
-/// A start's result.
+/// The result of recovery.
 #[derive(Clone, Debug)]
 pub struct Recovery {
-    /// What the server begins with.
+    /// The recovered state.
     pub recovered: Recovered,
-    /// The writer for all that follows.
+    /// The planner for all subsequent writes.
     pub files: Files,
-    /// To be run before anything else: a torn tail is cut, an interrupted change finished, and
-    /// what was read is synced, so that nothing is built on bytes that only a cache holds.
+    /// Operations that must run before any other write. They truncate a torn tail, finish an
+    /// interrupted change, and sync the recovered files, which may exist only in the page cache.
     pub repairs: Vec<FileOp>,
 }
 
@@ -45,16 +45,16 @@ pub struct Recovery {
 pub struct Verified {
     /// The state to start with.
     pub recovery: Recovery,
-    /// Signs of missing transactions that a crash can also leave. They do not stop the start, but
-    /// the operator must see them.
+    /// Warnings about possibly missing transactions that a crash could also explain. They do not
+    /// prevent startup, but must be shown to the operator.
     pub warnings: Vec<String>,
 }
 
-/// Reads the disk as a start does. `files` are all files of both folders; those that are not
-/// ours are passed over. No background snapshot may be under way.
+/// Recovers the server's state from disk. `files` must list both data directories; unrecognized
+/// files are ignored. No background snapshot may be in progress.
 ///
 /// # Errors
-/// [`RecoverError`]: the server must not start.
+/// Returns a [`RecoverError`] if the server must not start.
 pub fn recover(
     files: &[FileId],
     read: &mut ReadFile<'_>,
@@ -63,14 +63,14 @@ pub fn recover(
     recover_with(files, read, config, false).map(|verified| verified.recovery)
 }
 
-/// As [`recover`], for a real directory, whose files an operator can remove, rename or overwrite.
-/// It also refuses misnamed files, and gaps that only digests or file names reveal.
+/// Like [`recover`], with extra checks for files that an operator may have removed, renamed or
+/// overwritten. Also rejects misnamed files, and gaps that only digests or file names reveal.
 ///
 /// The driver must sync the header of a new log before it extends the file, because a zeroed
 /// header counts as damage here.
 ///
 /// # Errors
-/// [`RecoverError`]: the server must not start.
+/// Returns a [`RecoverError`] if the server must not start.
 pub fn recover_verified(
     files: &[FileId],
     read: &mut ReadFile<'_>,
@@ -112,7 +112,7 @@ fn recover_with(
             return Err(error);
         }
     }
-    // A snapshot from a leader or a backup needs no log, but a series of snapshots had logs.
+    // One snapshot from a leader or backup needs no log, but several snapshots imply lost logs.
     let taken = found.listing.snapshots.iter().filter(|(zxid, _)| zxid.counter() != 0);
     if found.marker.is_none() && found.listing.logs.is_empty() && taken.count() > 1 {
         loaded.warnings.push(format!(
@@ -132,15 +132,15 @@ fn recover_with(
         repairs.push(FileOp::Rename(file, name));
     }
     found.repair(&loaded, config.packing, &mut repairs);
-    // Written even where a missing file means the same: the next change of the history must not
-    // make an epoch fall that was shown once.
+    // Write the epoch even if a missing file implies the same value, so that a later truncation
+    // cannot lower an epoch that has already been reported.
     for (name, epoch, stored) in [
         (ACCEPTED_EPOCH, epochs.accepted, stored_accepted),
         (CURRENT_EPOCH, epochs.current, stored_current),
     ] {
         if stored == Stored::NoEpoch || epoch != stored.epoch().unwrap_or_default() {
             notes.push(format!("{name} set to {epoch}, the epoch of transaction {last}"));
-            // Who leads the later epoch, and by what, was not learned.
+            // The new epoch's leader configuration is unknown, so keep the stored ones.
             let led_by = if name == CURRENT_EPOCH { &led_by[..] } else { &[] };
             epoch_ops(name, epoch::encode_led(epoch, led_by), &mut repairs);
         }
@@ -152,7 +152,7 @@ fn recover_with(
     Ok(Verified { recovery: Recovery { recovered, files, repairs }, warnings: loaded.warnings })
 }
 
-/// Refuses a file that the replay ignored although it may hold newer transactions.
+/// Rejects files that the replay ignored but that may contain newer transactions.
 fn check_names(files: &[FileId], listing: &Listing, loaded: &Loaded) -> Result<(), RecoverError> {
     let oldest_read = loaded.used.iter().find_map(FileId::log_start).unwrap_or(Zxid::ZERO);
     let logs_at = |zxid: Zxid| listing.logs.iter().filter(move |(first, _)| *first == zxid);
@@ -177,16 +177,16 @@ fn check_names(files: &[FileId], listing: &Listing, loaded: &Loaded) -> Result<(
     Ok(())
 }
 
-/// A change that was interrupted.
+/// A marker file left by an interrupted operation.
 #[derive(Clone, Copy)]
 enum Marker {
-    /// The snapshot of this zxid replaces everything.
+    /// The snapshot at this zxid was being installed.
     Syncing(Zxid),
-    /// Nothing after this transaction stays.
+    /// The history was being truncated to this zxid.
     Truncating(Zxid),
 }
 
-/// What the two folders hold.
+/// The files in the data directories, classified by type.
 #[derive(Default)]
 struct Found {
     listing: Listing,
@@ -232,13 +232,13 @@ impl Found {
         Ok(())
     }
 
-    /// Takes the damaged snapshots of an epoch that was accepted but not adopted out of the
-    /// listing. After a TRUNC, ZooKeeper writes the leader's transactions only to a snapshot, under
-    /// its final name, and acknowledges them after it has raised `currentEpoch`.
+    /// Removes from the listing the corrupt snapshots of an epoch that was accepted but never
+    /// became current. After a TRUNC, ZooKeeper writes the leader's transactions only to a
+    /// snapshot, under its final name, and acknowledges them after raising `currentEpoch`.
     fn take_abandoned(&mut self, epochs: Epochs, read: &mut ReadFile<'_>) -> Vec<FileId> {
         let is_pending =
             |zxid: &Zxid| epochs.current < zxid.epoch() && zxid.epoch() <= epochs.accepted;
-        // The oldest one stays, because without it there is nothing to start from.
+        // Skip the oldest snapshot, because recovery needs at least one.
         let pending = self.listing.snapshots.iter().skip(1).filter(|(zxid, _)| is_pending(zxid));
         let mut damaged: Vec<_> = pending.map(|(_, file)| file.clone()).collect();
         damaged.retain(|file| snapshot::decode_file(|at, len| read(file, at, len)).is_err());
@@ -246,8 +246,8 @@ impl Found {
         damaged
     }
 
-    /// What an interrupted installation leaves in the end: its snapshot alone, under whichever
-    /// of its names it has.
+    /// Returns the listing after an interrupted installation completes: only the installed
+    /// snapshot, under its temporary or final name.
     fn installed(&self, zxid: Zxid) -> Result<Listing, RecoverError> {
         let tmp = self.unfinished(zxid).map(|(tmp, _)| tmp);
         let named = || self.listing.snapshots.iter().find(|(end, _)| *end == zxid);
@@ -256,16 +256,16 @@ impl Found {
         Ok(Listing { snapshots: SortedSet::from([(zxid, file)]), logs: SortedSet::new() })
     }
 
-    /// A snapshot that has not got its name yet, and how it is packed.
+    /// Returns the temporary file of the snapshot at `zxid` and its compression, if it exists.
     fn unfinished(&self, zxid: Zxid) -> Option<(FileId, Option<Packing>)> {
         let packings = [None, Some(Packing::Gzip), Some(Packing::Snappy)].into_iter();
         let mut files = packings.map(|packing| (FileId::snapshot_tmp(zxid, packing), packing));
         files.find(|(tmp, _)| self.temporary.contains(tmp))
     }
 
-    /// Without a snapshot: the first start, where nothing is there, or only what an interrupted
-    /// first start left; or logs that hold everything, if they are said to. With
-    /// `never_synced`, `currentEpoch` itself says that the epoch files stand for no history.
+    /// Recovers without a snapshot. This is allowed on a first startup, even an interrupted one, or
+    /// if the logs are trusted to hold the full history. `never_synced` means that `currentEpoch`
+    /// marks the server as having no history.
     fn load_logs(
         &self,
         config: FilesConfig,
@@ -298,7 +298,7 @@ impl Found {
         replay.end()
     }
 
-    /// Adds to `ops` what brings the disk in order; each of it may be interrupted and done again.
+    /// Appends the repair operations to `ops`. Each step is safe to interrupt and repeat.
     fn repair(&mut self, loaded: &Loaded, packing: Option<Packing>, ops: &mut Vec<FileOp>) {
         let epochs = self.accepted.iter().chain(self.current.iter());
         ops.extend(loaded.used.iter().chain(epochs).cloned().map(FileOp::Sync));
@@ -328,7 +328,7 @@ impl Found {
             ops.push(FileOp::SyncFolder(Folder::Data));
         }
         if self.listing.snapshots.is_empty() {
-            // From now on a disk without any snapshot is a broken one.
+            // Write an initial snapshot, so that a missing one indicates corruption from now on.
             let last = loaded.database.last_zxid;
             ops.extend(snapshot_ops(&loaded.database, packing));
             self.listing.snapshots.insert((last, FileId::snapshot(last, packing)));
@@ -345,11 +345,11 @@ impl Marker {
     }
 }
 
-/// What an epoch file says.
+/// The contents of an epoch file.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Stored {
     Missing,
-    /// See [`NO_EPOCH`]; it counts as 0.
+    /// The file contains [`NO_EPOCH`], which counts as epoch 0.
     NoEpoch,
     Epoch(Epoch),
 }
@@ -375,12 +375,11 @@ fn read_epoch(file: Option<&FileId>, read: &mut ReadFile<'_>) -> Result<Stored, 
     epoch.map(Stored::Epoch).map_err(|error| RecoverError::BadEpoch { file: file.clone(), error })
 }
 
-/// Both epochs. A file that is missing counts as the last transaction's epoch.
+/// Validates and returns both epochs. A missing file defaults to the last transaction's epoch.
 ///
-/// A history ahead of currentEpoch is what a crash leaves between the transactions of a
-/// synchronization and the epoch that claims them; then currentEpoch is raised to the history's.
-/// Whoever holds a transaction of an epoch holds that epoch's initial history too, so this claims
-/// nothing that is not there; the interrupted NEWLEADER was not acknowledged (ZOOKEEPER-1653,
+/// A crash during synchronization can leave the log ahead of `currentEpoch`, which is then raised
+/// to the log's epoch. This is safe: a server with a transaction from an epoch also has that
+/// epoch's initial history, and the interrupted NEWLEADER was never acknowledged (ZOOKEEPER-1653,
 /// ZOOKEEPER-2354).
 fn check_epochs(
     accepted: Option<Epoch>,

@@ -1,7 +1,7 @@
-//! The newest snapshot that is whole, and the log behind it, give the state that a disk holds.
+//! Rebuilds the database by loading the newest intact snapshot and replaying the logs after it.
 //!
-//! Only damage that an interrupted write explains is passed over; everything else is an error, with
-//! file and offset. Source: `FileTxnSnapLog.restore`.
+//! Only damage that an interrupted write can explain is tolerated. Anything else is an error that
+//! names the file and offset. Source: ZooKeeper's `FileTxnSnapLog.restore`.
 
 use alloc::format;
 use alloc::string::String;
@@ -21,30 +21,30 @@ use crate::tree::Database;
 use crate::types::{Epoch, Zxid};
 use crate::wire::txn;
 
-/// What snapshots and logs give together.
+/// The result of loading a snapshot and replaying the logs.
 pub(super) struct Loaded {
     pub(super) database: Database,
-    /// The newest transactions.
+    /// The most recently replayed transactions.
     pub(super) recent: Recent,
     pub(super) notes: Vec<String>,
-    /// Where logs must end: torn tails, and records after the last one that is wanted.
+    /// The lengths to truncate logs to, which remove torn tails and records past the limit.
     pub(super) cuts: Vec<(FileId, u64)>,
     /// The files that were read.
     pub(super) used: Vec<FileId>,
-    /// See [`super::Verified::warnings`].
+    /// See [`super::VerifiedRecovery::warnings`].
     pub(super) warnings: Vec<String>,
-    /// A reason for which [`super::recover_verified`] refuses the files.
+    /// An error that only [`super::recover_verified`] treats as fatal.
     pub(super) objection: Option<RecoverError>,
 }
 
-/// Where a replay stops.
+/// The point at which a replay stops.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Limit {
-    /// At the end of the logs.
+    /// Replay to the end of the logs.
     None,
-    /// At the last transaction that is not above this zxid.
+    /// Stop at the last transaction at or before this zxid.
     AtMost(Zxid),
-    /// At this transaction, which must exist.
+    /// Stop at this transaction, which must exist.
     Exactly(Zxid),
 }
 
@@ -61,7 +61,7 @@ impl Limit {
 /// epochs below `synced_before` are known to have been synced.
 ///
 /// # Errors
-/// [`RecoverError`].
+/// Returns a [`RecoverError`] if the files are corrupt or incomplete.
 pub(super) fn load(
     listing: &Listing,
     limit: Limit,
@@ -74,30 +74,30 @@ pub(super) fn load(
     replay.end()
 }
 
-/// How many transactions later a record is still known if it comes again.
+/// The number of recent transactions that are remembered for detecting duplicate records.
 const REPEATED_MAX: usize = 100_000;
 
-/// A replay under way.
+/// The state of a log replay.
 pub(super) struct Replay {
     loaded: Loaded,
-    /// The zxid of the snapshot's name; the log is replayed from there.
+    /// The zxid in the snapshot's name, after which the log is replayed.
     base: Zxid,
     limit: Limit,
     synced_before: Option<Epoch>,
     digests: DigestCheck,
-    /// The latest log that the replay has applied a record from, and the transaction before it.
+    /// The log that the last applied record came from, and the last zxid before that log.
     entered: Option<(FileId, Zxid)>,
-    /// Damaged snapshots newer than `base`, until their transaction is replayed.
+    /// Corrupt snapshots newer than `base` whose zxid the replay has not reached yet.
     lost: Vec<(Zxid, FileId, SnapshotError)>,
-    /// Counter and CRC-32 of the last records that were applied.
+    /// The zxid counter and CRC-32 of each recently applied record.
     replayed: Vec<u64>,
 }
 
-/// A log, and its place among the others.
+/// A log file with the starting zxids of itself and its successor.
 #[derive(Clone, Copy)]
 struct Log<'a> {
     file: &'a FileId,
-    /// The zxid in its name.
+    /// The zxid in the log's name.
     first: Zxid,
     /// The zxid in the name of the next log.
     next: Option<Zxid>,
@@ -153,16 +153,17 @@ impl Replay {
             (None, Limit::AtMost(after) | Limit::Exactly(after)) => {
                 Err(RecoverError::NotFound { after, last: Zxid::ZERO })
             }
-            (None, Limit::None) => unreachable!("the caller has a snapshot"),
+            (None, Limit::None) => unreachable!("the caller checked that a snapshot exists"),
         }
     }
 
-    /// Begins with an empty tree.
+    /// Starts a replay from an empty tree.
     pub(super) fn from_nothing(note: &str) -> Replay {
         Replay::new(Database::genesis(), None, [note.into()].into())
     }
 
-    /// Replays the newest log that can hold the record after the snapshot, and all later ones.
+    /// Replays the newest log that can contain the first record after the snapshot, and all later
+    /// logs.
     pub(super) fn logs(
         &mut self,
         listing: &Listing,
@@ -233,7 +234,7 @@ impl Replay {
         Ok(())
     }
 
-    /// Only the newest log can have been interrupted before its header was durable.
+    /// Handles a log without a valid header, which a crash can explain only for the newest log.
     fn log_without_header(
         &mut self,
         log: Log<'_>,
@@ -271,7 +272,7 @@ impl Replay {
         }
     }
 
-    /// Checks what the name of a log without a record says about the history.
+    /// Checks that the name of an empty log does not imply missing transactions.
     fn check_log_without_records(&mut self, log: Log<'_>) {
         let (file, last) = (log.file.clone(), self.loaded.database.last_zxid);
         if log.first > last && !log.first.follows(last) {
@@ -279,7 +280,8 @@ impl Replay {
         }
     }
 
-    /// Accepts the loss of a log from `corrupt` on, unless something proves that it was synced.
+    /// Discards a log from `corrupt` onward, or fails if there is evidence that this part was
+    /// synced.
     fn discard(
         &mut self,
         log: Log<'_>,
@@ -339,7 +341,7 @@ impl Replay {
         if !zxid.follows(last) {
             return Err(RecoverError::Gap { file: file.clone(), offset, last, zxid });
         }
-        // Copied, so that a record never keeps the memory of its whole log.
+        // Copy the bytes so that the record does not keep the whole log buffer alive.
         let record = txn::decode(Bytes::copy_from_slice(&txn))
             .map_err(|error| RecoverError::BadTxn { file: file.clone(), offset, zxid, error })?;
         if self.entered.as_ref().is_none_or(|(entered, _)| entered != file) {
@@ -348,7 +350,7 @@ impl Replay {
         }
         self.loaded.database.apply(&record.header, &record.txn);
         assert_eq!(self.loaded.database.last_zxid, zxid);
-        // The zxid of a NEWLEADER proposal is in no log, so a later digest must stand in for it.
+        // A NEWLEADER zxid never appears in a log, so a later digest must verify that state.
         let is_checked = |lost: Zxid| lost.counter() == 0 && lost < zxid && record.digest.is_some();
         self.lost.retain(|(lost, _, _)| *lost != zxid && !is_checked(*lost));
         if self.digests.reveals_gap(&self.loaded.database, &record)
@@ -384,7 +386,7 @@ impl Replay {
                 loaded.warnings.push(format!("{error}"));
             }
         }
-        // As in ZooKeeper this does not stop the start: the digest itself may be wrong.
+        // As in ZooKeeper, a mismatch does not prevent startup, because the digest may be wrong.
         if let Some(since) = digests.differs_since() {
             loaded.notes.push(format!("the tree's digest at {last} is not that of the log"));
             loaded.warnings.push(format!(

@@ -1,9 +1,9 @@
-//! The bytes of a snapshot: a file with its seals, and the same body as a SNAP carries it.
+//! The snapshot format, used both for snapshot files and for the body of a SNAP transfer.
 //!
-//! Written in the form of 3.9 (three seals), read in every form since 3.4. What is written is the
-//! state of one moment; what Java wrote may be fuzzy. Not here: names and the order of file
-//! operations (see [`super::files`]), compression (a driver unpacks).
-//! Source: `FileSnap`, `SnapStream`, `SerializeUtils`, `DataTree.serialize`.
+//! Writes the ZooKeeper 3.9 format, which has three checksummed sections, and reads all formats
+//! since 3.4. Snapshots written here are point-in-time, whereas ZooKeeper's may be fuzzy. The
+//! driver handles compression. Source: ZooKeeper's `FileSnap`, `SnapStream`, `SerializeUtils` and
+//! `DataTree.serialize`.
 
 use alloc::vec::Vec;
 use bytes::Bytes;
@@ -17,22 +17,22 @@ use crate::types::{SessionId, WallMs, Zxid};
 use crate::wire::jute::{JuteError, Reader, Writer};
 use crate::wire::txn::DIGEST_VERSION;
 
-/// What a snapshot begins with: `ZKSN`, version 2, database -1.
+/// The snapshot file header: magic `ZKSN`, version 2, database id -1.
 const HEADER: [u8; 16] = *b"ZKSN\0\0\0\x02\xff\xff\xff\xff\xff\xff\xff\xff";
-/// The path that ends the znodes, and every seal.
+/// The path that terminates the znode list and each checksum.
 const END: &str = "/";
-/// The text that ends a SNAP.
+/// The signature that terminates a SNAP transfer.
 const SIGNATURE: &str = "BenWasHere";
-/// Pieces are about this long, in bytes, unless one value is longer.
+/// The target chunk size in bytes. A large value can exceed it.
 const PIECE_LEN: usize = 64 << 10;
-/// A session: number and timeout.
+/// The encoded size of a session: id and timeout.
 const SESSION_LEN: usize = 12;
-/// What follows a znode's data: number of its list, and `StatPersisted`.
+/// The encoded size of the fields after a znode's data: ACL id and `StatPersisted`.
 const ZNODE_TAIL_LEN: usize = 8 + 60;
-/// A checksum and [`END`].
+/// The encoded size of a seal: a checksum followed by [`END`].
 pub(super) const SEAL_LEN: usize = 8 + 5;
 
-/// The body of a SNAP: sessions, access lists, znodes, `/`. Comes in pieces.
+/// Encodes the snapshot body in chunks: sessions, ACLs, znodes and the `/` terminator.
 pub fn encode_body(state: &Database) -> impl Iterator<Item = Bytes> + '_ {
     let mut head = Some(encode_head(state));
     let mut znodes = Some(state.tree.entries());
@@ -56,14 +56,14 @@ pub fn encode_body(state: &Database) -> impl Iterator<Item = Bytes> + '_ {
     })
 }
 
-/// The body of a SNAP and the `BenWasHere` that ends it, in pieces.
+/// Encodes a SNAP transfer in chunks: the body followed by the `BenWasHere` signature.
 pub fn encode_snap_stream(state: &Database) -> impl Iterator<Item = Bytes> + '_ {
     let mut signature = Writer::default();
     signature.ustring(SIGNATURE);
     encode_body(state).chain([signature.finish()])
 }
 
-/// The bytes of a snapshot file, in pieces.
+/// Encodes a snapshot file in chunks.
 pub fn encode_file(state: &Database) -> impl Iterator<Item = Bytes> + '_ {
     let mut pieces = [Bytes::from_static(&HEADER)].into_iter().chain(encode_body(state));
     let mut sum = Some(Adler32::new());
@@ -78,24 +78,24 @@ pub fn encode_file(state: &Database) -> impl Iterator<Item = Bytes> + '_ {
     })
 }
 
-/// What a snapshot file holds.
+/// The decoded contents of a snapshot file.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Snapshot {
-    /// Tree and sessions. Its `last_zxid` is zero: the file's name says which it is, since the
-    /// replay must begin there also when the file knows better (it may be fuzzy).
+    /// The tree and sessions. `last_zxid` is zero and must be set from the file name, because
+    /// replay has to start there even if a fuzzy snapshot contains later changes.
     pub state: Database,
-    /// The tree's digest once the log was replayed up to this transaction, if the file has one.
+    /// The zxid and expected tree digest after replaying up to that zxid, if the file has them.
     pub digest: Option<(Zxid, u64)>,
 }
 
-/// Why bytes are not a snapshot. Offsets count from the first byte of the file or body.
+/// An error from decoding a snapshot. Offsets are relative to the start of the file or body.
 #[derive(Clone, PartialEq, Eq, Debug, thiserror::Error)]
 #[non_exhaustive]
 pub enum SnapshotError {
-    /// It does not begin as a snapshot of version 2 does.
+    /// The header is not that of a version 2 snapshot.
     #[error("not the header of a snapshot")]
     Header,
-    /// The bytes end before the snapshot does.
+    /// The snapshot is truncated.
     #[error("it ends at byte {offset}, too early")]
     CutOff {
         /// The length in bytes.
@@ -104,59 +104,59 @@ pub enum SnapshotError {
     /// A count or length is out of range.
     #[error("unreasonable length {length} at byte {offset}")]
     Length {
-        /// Where the item begins that it belongs to.
+        /// The offset of the item that contains the length.
         offset: u64,
-        /// What stands there.
+        /// The invalid value.
         length: i32,
     },
-    /// A field is not what it should be.
+    /// A field cannot be decoded.
     #[error("item at byte {offset}: {error}")]
     Field {
-        /// Where the item begins; the error counts from there.
+        /// The offset of the item, to which the inner error's offset is relative.
         offset: u64,
-        /// What is wrong.
+        /// The decoding error.
         error: JuteError,
     },
-    /// The znodes are no tree.
+    /// The znodes and ACLs do not form a valid tree.
     #[error("item at byte {offset}: {error}")]
     Tree {
-        /// Where the item begins.
+        /// The offset of the item.
         offset: u64,
-        /// What is wrong.
+        /// The error from building the tree.
         error: LoadError,
     },
-    /// A SNAP does not end with `BenWasHere`.
+    /// A SNAP transfer does not end with `BenWasHere`.
     #[error("no signature at byte {offset}")]
     Signature {
-        /// Where it should be.
+        /// The expected offset of the signature.
         offset: u64,
     },
-    /// The bytes have changed since they were written.
+    /// A checksum does not match the data.
     #[error("checksum at byte {offset} is 0x{written:x}, the bytes give 0x{computed:x}")]
     Checksum {
-        /// Where the checksum is.
+        /// The offset of the checksum.
         offset: u64,
-        /// What the file says.
+        /// The checksum stored in the file.
         written: u64,
-        /// What its bytes give.
+        /// The checksum computed from the data.
         computed: u64,
     },
-    /// A seal does not end with `/`, or something follows the last one.
+    /// A checksum is not followed by `/`, or there is data after the last one.
     #[error("broken seal at byte {offset}")]
     Seal {
-        /// Where it goes wrong.
+        /// The offset of the invalid data.
         offset: u64,
     },
-    /// The file could not be read, or not be unpacked.
+    /// The file could not be read or decompressed.
     #[error(transparent)]
     Read(#[from] ReadError),
 }
 
-/// Reads a snapshot file, a part at a time. `read` gives so many bytes from an offset on, fewer
-/// only where the file ends.
+/// Decodes a snapshot file incrementally. `read` returns `len` bytes at an offset, or fewer at end
+/// of file.
 ///
 /// # Errors
-/// [`SnapshotError`].
+/// Returns a [`SnapshotError`] if the file is corrupt or cannot be read.
 pub fn decode_file(
     read: impl FnMut(u64, usize) -> Result<Bytes, ReadError>,
 ) -> Result<Snapshot, SnapshotError> {
@@ -183,13 +183,13 @@ pub fn decode_file(
             break state;
         }
     };
-    // More than this is no trailer.
+    // A valid trailer is much shorter than this.
     let trailer = file.from(at, READ_LEN)?;
     let mut seals = Seals { trailer, begins: at, at: 0, sum };
     seals.part_ends(0)?;
     let digest = match seals.rest().len() {
         0 => return Ok(Snapshot { state, digest: None }),
-        // The last zxid without a digest before it (digest.enabled=false).
+        // With `digest.enabled=false`, the last zxid is not preceded by a digest.
         left if left == 8 + SEAL_LEN => None,
         _ => seals.digest()?,
     };
@@ -202,12 +202,12 @@ pub fn decode_file(
     Ok(Snapshot { state, digest })
 }
 
-/// Reads the body of a SNAP as it comes in, cut anywhere. It holds at most one item that is not
-/// complete yet, besides the tree.
+/// A streaming decoder for a SNAP transfer. Accepts arbitrary chunk boundaries and buffers at most
+/// one incomplete item.
 #[derive(Clone, Debug, Hash, PartialEq, Eq)]
 pub struct BodyDecoder {
     body: Body,
-    /// What the body gave, while the signature is still to come.
+    /// The decoded state, held until the signature arrives.
     state: Option<Database>,
     signature: Gather,
 }
@@ -219,12 +219,12 @@ impl Default for BodyDecoder {
 }
 
 impl BodyDecoder {
-    /// Takes bytes from the front of `chunk`. Gives the state once `BenWasHere` has been read;
-    /// what is left in `chunk` then belongs to the next packet. The state's `last_zxid` is zero:
-    /// the packet SNAP says which it is.
+    /// Consumes bytes from the front of `chunk`. Returns the state once `BenWasHere` has been read,
+    /// leaving the next packet's bytes in `chunk`. The state's `last_zxid` is zero and must be set
+    /// from the SNAP packet.
     ///
     /// # Errors
-    /// [`SnapshotError`]; the connection must be closed.
+    /// On a [`SnapshotError`], the connection must be closed.
     pub fn push(&mut self, chunk: &mut Bytes) -> Result<Option<Database>, SnapshotError> {
         if self.state.is_none() {
             self.state = self.body.push(chunk)?;
@@ -242,16 +242,16 @@ impl BodyDecoder {
     }
 }
 
-/// Gathers the bytes of one item, however they are cut. An item that is whole in its chunk is
-/// not copied; of another one, each byte is copied once.
+/// Reassembles an item that may span several chunks. An item within a single chunk is not copied;
+/// otherwise each byte is copied once.
 #[derive(Clone, Debug, Default, Hash, PartialEq, Eq)]
 struct Gather {
     pending: Vec<u8>,
 }
 
 impl Gather {
-    /// Takes the next item off `chunk`, if it is complete. `need` says how long it is at least,
-    /// of what is there of it; it is complete once that much is there.
+    /// Removes and returns the next item if it is complete. Given a prefix of the item, `min_len`
+    /// returns a lower bound on its length; the item is complete when that bound is met.
     fn next(
         &mut self,
         chunk: &mut Bytes,
@@ -259,7 +259,7 @@ impl Gather {
     ) -> Result<Option<Bytes>, SnapshotError> {
         if self.pending.is_empty() {
             let mut need_len = need(chunk)?;
-            // Each answer rests on more bytes than the one before, until it is met.
+            // Each call sees a longer prefix, until the length is stable.
             while need_len <= chunk.len() {
                 let again = need(&chunk[..need_len])?;
                 if again == need_len {
@@ -282,7 +282,7 @@ impl Gather {
     }
 }
 
-/// The part of the body whose items come next.
+/// The section of the snapshot body that is being decoded.
 #[derive(Clone, Copy, Debug, Hash, PartialEq, Eq)]
 enum Section {
     SessionCount,
@@ -290,7 +290,7 @@ enum Section {
         left: u32,
     },
     ListCount,
-    /// The number of a list and how many entries it has.
+    /// Expecting an ACL's id and entry count.
     ListHead {
         left: u32,
     },
@@ -302,14 +302,14 @@ enum Section {
     Znodes,
 }
 
-/// Reads sessions, access lists and znodes, an item at a time.
+/// Decodes sessions, ACLs and znodes one item at a time.
 #[derive(Clone, Debug, Hash, PartialEq, Eq)]
 struct Body {
     section: Section,
     gather: Gather,
-    /// Where the next item begins.
+    /// The offset of the next item.
     offset: u64,
-    /// The entries of the list that is being read.
+    /// The entries of the ACL that is being decoded.
     list: Vec<Acl>,
     state: Database,
 }
@@ -325,7 +325,7 @@ impl Body {
         }
     }
 
-    /// Takes items off `chunk`; gives the state when `/` was read.
+    /// Consumes items from `chunk`, and returns the state after the `/` terminator.
     fn push(&mut self, chunk: &mut Bytes) -> Result<Option<Database>, SnapshotError> {
         loop {
             let (section, offset) = (self.section, self.offset);
@@ -342,7 +342,7 @@ impl Body {
         }
     }
 
-    /// Puts an item in its place. True if it was the end.
+    /// Decodes one item into the state. Returns true if it was the terminator.
     fn take(&mut self, item: Bytes) -> Result<bool, SnapshotError> {
         let offset = self.offset;
         let mut input = Reader::new(item, JUTE_MAX_BUFFER_PEER);
@@ -377,7 +377,7 @@ impl Body {
         Ok(false)
     }
 
-    /// Stores the list if all its entries are there.
+    /// Stores the current ACL once all its entries have been read.
     fn end_list(&mut self) -> Result<(), SnapshotError> {
         let Section::ListEntries { left, key, entries: 0 } = self.section else { return Ok(()) };
         let list = core::mem::take(&mut self.list);
@@ -410,9 +410,9 @@ fn lists_or_znodes(left: u32) -> Section {
 }
 
 impl Section {
-    /// How long the next item is at least, of what is there of it; see [`Gather::next`].
+    /// Returns a lower bound on the next item's length, given its prefix; see [`ItemBuffer::next`].
     fn need(self, have: &[u8], offset: u64) -> Result<usize, SnapshotError> {
-        // Steps over a buffer: where it ends, as far as that is known.
+        // Returns the end of the length-prefixed buffer at `at`, as far as it is known.
         let after_buffer = |at: usize| match read_length(have, at) {
             None => Ok(at + 4),
             Some(length) => Ok(at + 4 + buffer_len(length, offset)?),
@@ -445,7 +445,7 @@ fn read_length(have: &[u8], at: usize) -> Option<i32> {
     Some(i32::from_be_bytes(*bytes))
 }
 
-/// The bytes of a buffer with this length, none for null.
+/// Validates a buffer's length prefix and returns its size, which is 0 for null.
 fn buffer_len(length: i32, offset: u64) -> Result<usize, SnapshotError> {
     if length == -1 {
         return Ok(0);
@@ -458,12 +458,12 @@ fn count(raw: i32, offset: u64) -> Result<u32, SnapshotError> {
     u32::try_from(raw).map_err(|_| SnapshotError::Length { offset, length: raw })
 }
 
-/// Checks the seals behind the znodes, each over all bytes before it.
+/// Verifies the snapshot trailer, in which each checksum covers all preceding bytes.
 struct Seals {
     trailer: Bytes,
-    /// Where in the file it begins.
+    /// The file offset of the trailer.
     begins: u64,
-    /// Where the next part of it begins: behind the last seal.
+    /// The offset within the trailer of the next section.
     at: usize,
     sum: Adler32,
 }
@@ -477,7 +477,7 @@ impl Seals {
         self.begins + at as u64
     }
 
-    /// The part ends at `end`; a seal must follow.
+    /// Verifies the checksum that follows the section ending at `end`.
     fn part_ends(&mut self, end: usize) -> Result<(), SnapshotError> {
         let cut_off = SnapshotError::CutOff { offset: self.offset(self.trailer.len()) };
         let part = self.trailer.get(self.at..end).ok_or(cut_off.clone())?;
@@ -499,8 +499,8 @@ impl Seals {
         Ok(())
     }
 
-    /// The digest's part: zxid, version, digest. A digest of an older version was a text and is
-    /// not compared; one of zxid 0 says nothing.
+    /// Decodes the digest section: zxid, version and digest. Ignores older, string-valued digests
+    /// and digests for zxid 0.
     fn digest(&mut self) -> Result<Option<(Zxid, u64)>, SnapshotError> {
         let offset = self.offset(self.at);
         let mut input = Reader::new(self.trailer.slice(self.at..), JUTE_MAX_BUFFER_PEER);
@@ -521,7 +521,7 @@ impl Seals {
 
 fn encode_head(state: &Database) -> Writer {
     let mut out = Writer::with_capacity(PIECE_LEN);
-    let as_count = |len: usize| i32::try_from(len).expect("no state has 2^31 sessions or lists");
+    let as_count = |len: usize| i32::try_from(len).expect("session and ACL counts fit in i32");
     out.int(as_count(state.sessions.len()));
     for (session, timeout_ms) in state.sessions.iter() {
         out.long(session.0);
@@ -536,7 +536,7 @@ fn encode_head(state: &Database) -> Writer {
     out
 }
 
-/// The rest of a znode behind its path.
+/// Encodes the fields of a znode that follow its path.
 fn write_znode(znode: &Znode, out: &mut Writer) {
     out.buffer(znode.data.as_deref());
     out.long(znode.acl.0);
@@ -551,8 +551,8 @@ fn write_znode(znode: &Znode, out: &mut Writer) {
     out.long(znode.pzxid.to_wire());
 }
 
-/// The rest of a znode behind its path. The data is copied, so that a small znode never keeps a
-/// whole file or chunk in memory.
+/// Decodes the fields of a znode that follow its path. The data is copied so that a small znode
+/// does not keep a whole chunk alive.
 fn read_znode(input: &mut Reader) -> Result<Znode, JuteError> {
     let data = input.buffer()?.map(|data| Bytes::copy_from_slice(&data));
     let acl = AclKey(input.long()?);
@@ -579,13 +579,13 @@ fn read_znode(input: &mut Reader) -> Result<Znode, JuteError> {
     })
 }
 
-/// Seal, digest, seal, last zxid, seal; `sum` is over all that was written before.
+/// Encodes the trailer: seal, digest, seal, last zxid, seal. `sum` covers all preceding bytes.
 fn encode_trailer(state: &Database, mut sum: Adler32) -> Bytes {
     let zxid = state.last_zxid;
     let mut digest = Writer::default();
     digest.long(zxid.to_wire());
     digest.int(DIGEST_VERSION);
-    // As in Java, the empty state carries no digest.
+    // As in ZooKeeper, the empty state has no digest.
     digest.long(if zxid == Zxid::ZERO { 0 } else { state.tree.digest() as i64 });
     let mut last_zxid = Writer::default();
     last_zxid.long(zxid.to_wire());

@@ -1,9 +1,8 @@
-//! The bytes of a transaction log: header, framed records, and where its valid part ends.
+//! The transaction log format: header, framed records, and detection of the end of valid data.
 //!
-//! A file is a 16-byte header, records, and zeros up to the preallocated length. A record is a
-//! checksum, a length, the transaction's bytes and a terminator. Not here: what the bytes of a
-//! transaction mean (see [`crate::wire::txn`]), and which files there are (see [`super::files`]).
-//! Source: `FileTxnLog`, `FileHeader`.
+//! A log consists of a 16-byte header, records, and zeros up to the preallocated length. Each
+//! record is a checksum, a length, the encoded transaction (see [`crate::wire::txn`]) and a
+//! terminator. Source: ZooKeeper's `FileTxnLog` and `FileHeader`.
 
 mod tail;
 
@@ -17,42 +16,42 @@ use crate::types::Zxid;
 
 pub use tail::UnsyncedTail;
 
-/// The unit that a disk writes completely or not at all, in bytes. A page is a multiple of it.
+/// The size in bytes of a disk's atomic write unit. Page sizes are multiples of it.
 pub const SECTOR_LEN: u64 = 512;
-/// The most records that a driver may write between two syncs (the default of ZooKeeper's
-/// `maxBatchSize`). Recovery treats damage further from the end of the log as corruption.
+/// The maximum number of records between two syncs (the default of ZooKeeper's `maxBatchSize`).
+/// Recovery treats damage further from the end of the log as corruption.
 pub const BATCH_MAX: usize = 1000;
-/// No record joins a batch whose transactions already have this many bytes.
+/// The size in bytes at which a batch stops accepting more records.
 pub const BATCH_BYTES_MAX: usize = 16 << 20;
 /// The length in bytes of a log's header.
 pub const HEADER_LEN: u64 = 16;
-/// The type of a transaction that is only an error, at the end of its `TxnHeader`.
+/// The type code of an error transaction, which is the last field of its `TxnHeader`.
 const ERROR: [u8; 4] = (-1_i32).to_be_bytes();
-/// What a log begins with: `ZKLG`, version 2, database 0.
+/// The log file header: magic `ZKLG`, version 2, database id 0.
 const HEADER: [u8; 16] = *b"ZKLG\0\0\0\x02\0\0\0\0\0\0\0\0";
-/// Checksum (8 bytes) and length (4 bytes) before a record's transaction.
+/// The length of a record's header: checksum (8 bytes) and length (4 bytes).
 const RECORD_HEAD: usize = 12;
-/// The byte after a record's transaction. It is written last, so it tells that all was written.
+/// The last byte of a record, which shows that the record was completely written.
 const TERMINATOR: u8 = b'B';
 /// The length of a `TxnHeader`: session, cxid, zxid, time, type.
 const TXN_HEADER_LEN: usize = 32;
-/// Where the zxid is in a `TxnHeader`.
+/// The offset of the zxid in a `TxnHeader`.
 const ZXID_AT: usize = 12;
 
-/// What a log begins with.
+/// Returns the header of a log file.
 pub fn encode_header() -> Bytes {
     Bytes::from_static(&HEADER)
 }
 
-/// The bytes of one record around a transaction's bytes.
+/// Frames an encoded transaction as a log record.
 ///
 /// # Panics
-/// If `txn` is 2 GiB or longer; [`super::Files`] refuses such a one before.
+/// Panics if `txn` is 2 GiB or longer. [`super::StorageWriter`] rejects such records first.
 pub fn encode_record(txn: &[u8]) -> Bytes {
     encode_records([txn].into_iter())
 }
 
-/// The same for several, one behind the other.
+/// Frames several transactions as consecutive log records.
 pub(super) fn encode_records<'a>(txns: impl Iterator<Item = &'a [u8]> + Clone) -> Bytes {
     let mut out = Vec::with_capacity(txns.clone().map(|txn| RECORD_HEAD + txn.len() + 1).sum());
     for txn in txns {
@@ -65,87 +64,88 @@ pub(super) fn encode_records<'a>(txns: impl Iterator<Item = &'a [u8]> + Clone) -
     Bytes::from(out)
 }
 
-/// Adler-32, in the eight bytes that a record has for it.
+/// Computes the Adler-32 checksum, widened to the record's 8-byte field.
 fn checksum_of(txn: &[u8]) -> u64 {
     u64::from(simd_adler32::adler32(&txn))
 }
 
-/// One whole record with a right checksum.
+/// A complete log record with a valid checksum.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Record {
-    /// Its transaction's place in the order.
+    /// The transaction's zxid.
     pub zxid: Zxid,
-    /// Where in the file it begins, in bytes.
+    /// The byte offset of the record in the file.
     pub offset: u64,
-    /// The transaction's bytes; they share the memory of what was read at once.
+    /// The encoded transaction, which shares memory with the read buffer.
     pub txn: Bytes,
 }
 
 impl Record {
-    /// Whether this is an error that repeats the zxid of the transaction before it. ZooKeeper since
-    /// 3.9.0 logs one for a request that it cannot read; it changes nothing.
+    /// Returns whether this is an error transaction that repeats the previous zxid. ZooKeeper 3.9.0
+    /// and later log one for a request that they cannot parse; it has no effect.
     pub fn is_repeated_error(&self, last: Zxid) -> bool {
         let kind = self.txn[..TXN_HEADER_LEN].last_chunk::<4>();
         self.zxid == last && kind == Some(&ERROR)
     }
 }
 
-/// What is wrong with the bytes where a record should be.
+/// The type of damage found in a log record or header.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Hash, thiserror::Error)]
 #[non_exhaustive]
 pub enum Damage {
-    /// The header is not that of a log of version 2.
+    /// The header is not that of a version 2 log.
     #[error("not the header of a transaction log")]
     Header,
     /// The file ends inside the record.
     #[error("the record needs {need} bytes, {have} are left")]
     CutOff {
-        /// The record's length with its frame.
+        /// The length of the record, including its framing.
         need: u64,
-        /// The bytes left.
+        /// The number of bytes left in the file.
         have: u64,
     },
-    /// The length is not positive though bytes follow, or too short for a transaction.
+    /// The length field is negative or too small for a transaction.
     #[error("unreasonable length {length}")]
     Length {
-        /// What stands there.
+        /// The value of the length field.
         length: i32,
     },
     /// The last byte is not the terminator.
     #[error("terminator 0x{byte:02x} instead of 0x42")]
     Terminator {
-        /// What stands there.
+        /// The byte that was found.
         byte: u8,
     },
-    /// The whole record is there, but its bytes have changed.
+    /// The record is complete, but its checksum does not match.
     #[error("checksum 0x{computed:x}, the record says 0x{written:x}")]
     Checksum {
-        /// What the record says.
+        /// The checksum stored in the record.
         written: u64,
-        /// What its bytes give.
+        /// The checksum computed from the data.
         computed: u64,
     },
 }
 
 impl Damage {
-    /// Whether the record ends in zeros, as after an interrupted write to a preallocated log.
+    /// Returns whether the record ends in zeros, as after an interrupted write to a preallocated
+    /// log.
     pub fn is_zero_fill(self) -> bool {
         matches!(self, Damage::Terminator { byte: 0 } | Damage::Length { length: 0 })
     }
 }
 
-/// Damage other than an incomplete last record. The server must not start on such a log, unless
-/// [`Scan::unsynced_tail`] explains it.
+/// Log damage other than an incomplete last record. It prevents startup unless
+/// [`LogScanner::unsynced_tail`] explains it.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Hash, thiserror::Error)]
 #[error("at byte {offset}: {damage}")]
 pub struct Corrupt {
-    /// Where the damaged record begins, in bytes.
+    /// The byte offset of the damaged record.
     pub offset: u64,
-    /// What is wrong with it.
+    /// The type of damage.
     pub damage: Damage,
 }
 
-/// Why a scan cannot go on.
+/// An error from scanning a transaction log.
 #[derive(Clone, PartialEq, Eq, Debug, thiserror::Error)]
 pub enum ScanError {
     /// The log is damaged.
@@ -156,19 +156,19 @@ pub enum ScanError {
     Read(#[from] ReadError),
 }
 
-/// What a scan finds next.
+/// The result of reading the next log record.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Next {
-    /// A record.
+    /// A valid record.
     Record(Record),
-    /// The end; only zeros may follow.
+    /// The end of the log. Only zeros follow.
     End,
-    /// The beginning of a record that was never written to its end, and nothing valid after it.
+    /// A partially written record with no valid record after it.
     Torn(Damage),
 }
 
-/// Reads a log from its start, a part at a time. `R` reads so many bytes from an offset on, fewer
-/// only where the file ends.
+/// Reads the records of a log sequentially. `R` reads `len` bytes at an offset, or fewer at end of
+/// file.
 #[derive(Clone, Debug)]
 pub struct Scan<R> {
     file: Window<R>,
@@ -177,11 +177,11 @@ pub struct Scan<R> {
 }
 
 impl<R: FnMut(u64, usize) -> Result<Bytes, ReadError>> Scan<R> {
-    /// Begins at the first record. `None` if the file was created but its header never reached
-    /// the disk: then it is empty, all zero, or a part of the header and zeros.
+    /// Opens a log at its first record. Returns `None` if the header never reached the disk: the
+    /// file is empty, all zeros, or a partial header followed by zeros.
     ///
     /// # Errors
-    /// [`Damage::Header`] if it is no log, or one of another version; or it cannot be read.
+    /// Returns [`Damage::Header`] if the file is not a version 2 log, or a read error.
     pub fn open(read: R) -> Result<Option<Scan<R>>, ScanError> {
         let mut file = Window::new(read);
         let start = file.from(0, HEADER.len())?;
@@ -195,26 +195,25 @@ impl<R: FnMut(u64, usize) -> Result<Bytes, ReadError>> Scan<R> {
         Err(Corrupt { offset: 0, damage: Damage::Header }.into())
     }
 
-    /// Begins behind the header, whatever that is: for who wants to know what a damaged log holds.
+    /// Opens a log without validating its header, for inspecting damaged files.
     pub fn behind_header(read: R) -> Scan<R> {
         Scan { file: Window::new(read), offset: HEADER_LEN, last: Zxid::ZERO }
     }
 
-    /// Goes on behind damage, with the next whole record of a later transaction; false if there is
-    /// none.
+    /// Skips to the next valid record with a later zxid. Returns false if there is none.
     ///
     /// # Errors
-    /// The file cannot be read.
+    /// Fails if the file cannot be read.
     pub fn pass_damage(&mut self) -> Result<bool, ReadError> {
         let next = self.next_whole_record()?;
         self.offset = next.unwrap_or(self.offset);
         Ok(next.is_some())
     }
 
-    /// Takes the record at which a wrong checksum was found, as it is now.
+    /// Reads the current record without verifying its checksum.
     ///
     /// # Errors
-    /// The file cannot be read.
+    /// Fails if the file cannot be read.
     pub fn take_changed(&mut self) -> Result<Option<Record>, ReadError> {
         let offset = self.offset;
         let start = self.file.from(offset, RECORD_HEAD)?;
@@ -230,26 +229,26 @@ impl<R: FnMut(u64, usize) -> Result<Bytes, ReadError>> Scan<R> {
         Ok(Some(Record { zxid: zxid_of(&txn), offset, txn }))
     }
 
-    /// Goes on at a place where a record begins, as [`Record::offset`] said.
+    /// Moves to the start of a record, given its [`Record::offset`].
     pub fn go_to(&mut self, offset: u64) {
         self.offset = offset;
     }
 
-    /// Where the next record begins, or would begin, in bytes.
+    /// Returns the byte offset of the next record.
     pub fn offset(&self) -> u64 {
         self.offset
     }
 
-    /// The next record, or how the log ends.
+    /// Reads the next record, or reports how the log ends.
     ///
-    /// A write that was interrupted leaves a part of its last record, then zeros or nothing.
-    /// So a wrong terminator, a zero length or a missing rest is a torn tail as long as no whole
-    /// record follows (a client could write the bytes of a record into a value; the price of
-    /// that is a refusal, never a lost record). A wrong checksum under a right terminator is
-    /// reported as corruption, as in Java.
+    /// An interrupted write leaves a partial record followed by zeros or the end of the file. A
+    /// wrong terminator, zero length or truncated record is therefore a torn tail, unless a valid
+    /// record follows. (A client could embed a record in znode data, but that can only cause an
+    /// error, not data loss.) A bad checksum with a valid terminator is corruption, as in
+    /// ZooKeeper.
     ///
     /// # Errors
-    /// [`Corrupt`] if the record is damaged in any other way; or the file cannot be read.
+    /// Returns [`LogCorruption`] for any other damage, or a read error.
     pub fn next_record(&mut self) -> Result<Next, ScanError> {
         let offset = self.offset;
         match self.parse()? {
@@ -270,7 +269,7 @@ impl<R: FnMut(u64, usize) -> Result<Bytes, ReadError>> Scan<R> {
         }
     }
 
-    /// Checks the record at `offset`; gives its transaction.
+    /// Validates the record at the current offset and returns its transaction.
     fn parse(&mut self) -> Result<Result<Bytes, Damage>, ReadError> {
         let at = self.offset;
         let start = self.file.from(at, RECORD_HEAD)?;
@@ -287,7 +286,7 @@ impl<R: FnMut(u64, usize) -> Result<Bytes, ReadError>> Scan<R> {
         if byte != TERMINATOR {
             return Ok(Err(Damage::Terminator { byte }));
         }
-        // A length that is wrong must not fill the memory.
+        // Verify large records in chunks first, so that a corrupt length cannot exhaust memory.
         if txn_len > READ_LEN {
             let computed = self.checksum(at + RECORD_HEAD as u64, txn_len)?;
             if computed != written {
@@ -315,7 +314,7 @@ impl<R: FnMut(u64, usize) -> Result<Bytes, ReadError>> Scan<R> {
         Ok(u64::from(sum.finish()))
     }
 
-    /// Where behind `offset` a whole record of a later transaction begins, if one does.
+    /// Returns the offset of the next valid record with a later zxid, if there is one.
     fn next_whole_record(&mut self) -> Result<Option<u64>, ReadError> {
         const LEN_MIN: usize = RECORD_HEAD + TXN_HEADER_LEN;
         let mut at = self.offset + 1;
@@ -327,8 +326,8 @@ impl<R: FnMut(u64, usize) -> Result<Bytes, ReadError>> Scan<R> {
             };
             if !is_zero(&part) {
                 for place in 0..places {
-                    // The high half of a checksum and the sign of a length are zero: most places
-                    // fall out before a checksum is computed, so this stays linear on real files.
+                    // The high half of the checksum field is zero, which rules out most offsets
+                    // without computing a checksum. This keeps the search linear on real files.
                     let start = &part[place..];
                     if start.starts_with(&[0; 4]) && self.is_later(at + place as u64, start)? {
                         return Ok(Some(at + place as u64));
@@ -339,7 +338,8 @@ impl<R: FnMut(u64, usize) -> Result<Bytes, ReadError>> Scan<R> {
         }
     }
 
-    /// Whether a whole record of a later transaction begins at this place, with these bytes.
+    /// Returns whether a valid record with a later zxid starts at `at`, whose first bytes are
+    /// `start`.
     fn is_later(&mut self, at: u64, start: &[u8]) -> Result<bool, ReadError> {
         let Some((head, txn)) = start.split_first_chunk::<RECORD_HEAD>() else { return Ok(false) };
         let (written, length) = split_head(*head);
@@ -357,20 +357,20 @@ impl<R: FnMut(u64, usize) -> Result<Bytes, ReadError>> Scan<R> {
     }
 }
 
-/// Checksum and length of a record.
+/// Splits a record header into its checksum and length.
 fn split_head(head: [u8; RECORD_HEAD]) -> (u64, i32) {
     let [c0, c1, c2, c3, c4, c5, c6, c7, l0, l1, l2, l3] = head;
     let written = u64::from_be_bytes([c0, c1, c2, c3, c4, c5, c6, c7]);
     (written, i32::from_be_bytes([l0, l1, l2, l3]))
 }
 
-/// A length that a transaction can have.
+/// Returns the length if it is large enough for a transaction.
 fn txn_len(length: i32) -> Option<usize> {
     usize::try_from(length).ok().filter(|txn_len| *txn_len >= TXN_HEADER_LEN)
 }
 
-/// The zxid in a transaction's bytes, which are at least [`TXN_HEADER_LEN`] long.
+/// Extracts the zxid from an encoded transaction of at least [`TXN_HEADER_LEN`] bytes.
 fn zxid_of(txn: &[u8]) -> Zxid {
-    let bytes = txn[ZXID_AT..ZXID_AT + 8].try_into().expect("eight bytes make a long");
+    let bytes = txn[ZXID_AT..ZXID_AT + 8].try_into().expect("the slice has 8 bytes");
     Zxid(u64::from_be_bytes(bytes))
 }

@@ -1,8 +1,8 @@
 //! Distinguishes a batch that a power failure interrupted from damage to synced records.
 //!
-//! Until a sync returns, the sectors of a batch reach the disk in any order, and a sector that
-//! never arrived reads as zeros. Complete records can therefore follow an incomplete one. This file
-//! judges the bytes of one log; replay adds what the other files prove.
+//! Until a sync returns, the sectors of a batch can reach the disk in any order, and an unwritten
+//! sector reads as zeros. Complete records can therefore follow an incomplete one. This module
+//! examines a single log; replay adds the evidence from other files.
 
 use bytes::Bytes;
 
@@ -15,15 +15,15 @@ use crate::types::Zxid;
 
 /// The modulus of both halves of Adler-32.
 const ADLER_MODULUS: u64 = 65_521;
-/// The bytes at the start of every record that are zero: the high half of its checksum field.
+/// The number of zero bytes at the start of every record: the high half of its checksum field.
 const LEADING_ZEROS: u64 = 4;
 
 /// The complete records that follow a lost sector.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct UnsyncedTail {
-    /// How many there are.
+    /// The number of complete records.
     pub records: usize,
-    /// The zxids of the first and the last one.
+    /// The zxids of the first and last complete records.
     pub zxids: Option<(Zxid, Zxid)>,
 }
 
@@ -33,7 +33,7 @@ impl<R: FnMut(u64, usize) -> Result<Bytes, ReadError>> Scan<R> {
     /// one batch. Consumes the scan.
     ///
     /// # Errors
-    /// The file cannot be read.
+    /// Fails if the file cannot be read.
     pub fn unsynced_tail(mut self, corrupt: Corrupt) -> Result<Option<UnsyncedTail>, ReadError> {
         if !self.is_lost_sector(corrupt)? {
             return Ok(None);
@@ -50,10 +50,10 @@ impl<R: FnMut(u64, usize) -> Result<Bytes, ReadError>> Scan<R> {
                 tail.records += 1;
                 let first = tail.zxids.map_or(record.zxid, |(first, _)| first);
                 tail.zxids = Some((first, record.zxid));
-                // The counters also include the records that were lost.
+                // The zxid distance also counts the records that were lost.
                 let same_epoch = before != Zxid::ZERO && record.zxid.epoch() == before.epoch();
                 let distance = if same_epoch { record.zxid.0.saturating_sub(before.0) } else { 0 };
-                // A batch ends with the record that reaches the limit in bytes.
+                // A batch ends with the record that reaches the size limit.
                 let span = BATCH_BYTES_MAX + BATCH_MAX * (RECORD_HEAD + 1);
                 if tail.records >= BATCH_MAX
                     || distance > BATCH_MAX as u64
@@ -87,8 +87,8 @@ impl<R: FnMut(u64, usize) -> Result<Bytes, ReadError>> Scan<R> {
         }
     }
 
-    /// Whether a sector that overlaps `from..to` is zero. Bytes before `record` do not count,
-    /// because an earlier write may have put them there.
+    /// Returns whether a sector that overlaps `from..to` is zeroed. Bytes before `record` are
+    /// ignored, because they may come from an earlier write.
     fn has_zeroed_sector(&mut self, record: u64, from: u64, to: u64) -> Result<bool, ReadError> {
         for sector in from / SECTOR_LEN..to.div_ceil(SECTOR_LEN) {
             let (start, end) = ((sector * SECTOR_LEN).max(record), (sector + 1) * SECTOR_LEN);
@@ -101,9 +101,9 @@ impl<R: FnMut(u64, usize) -> Result<Bytes, ReadError>> Scan<R> {
         Ok(false)
     }
 
-    /// Whether one changed byte outside the zeroed sectors explains a wrong checksum. A byte that
-    /// grows by `d` adds `d` to the low half of Adler-32, and `d` times its distance from the end
-    /// to the high half.
+    /// Returns whether a single changed byte outside the zeroed sectors explains a checksum
+    /// mismatch. Increasing a byte by `d` adds `d` to the low half of Adler-32, and `d` times its
+    /// distance from the end to the high half.
     ///
     /// A lost sector of random data occasionally changes the checksum in the same way. The two
     /// cases cannot be distinguished, so the server then refuses to start rather than guess.
