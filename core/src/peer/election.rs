@@ -1,7 +1,9 @@
-//! How a server elects: it begins to look, votes come and go, a role is taken.
+//! Drives leader election for a server: starts an election, exchanges votes and takes the resulting
+//! role.
 //!
-//! The algorithm decides ([`crate::election`]); here its questions are answered, whatever carries
-//! the votes. Not here: what a role does.
+//! The algorithms in [`crate::election`] make the decisions. This module carries out their effects
+//! over the configured transport. Source: ZooKeeper's `QuorumPeer.run` and
+//! `FastLeaderElection.Messenger`.
 
 use alloc::boxed::Box;
 use alloc::collections::VecDeque;
@@ -27,16 +29,16 @@ use crate::wire::election::{InitialMessage, Notification, PeerState, Vote};
 use crate::zab::leader::Leader;
 use crate::zab::learner::Learner;
 
-/// How votes travel.
+/// The transport over which votes are exchanged.
 #[derive(Clone, Debug, Hash)]
 pub(super) enum Carrier {
-    /// Not at all: this server is alone.
+    /// No transport, because the server is standalone.
     Nothing,
-    /// Over connections between all servers.
+    /// TCP connections between all servers.
     Mesh(Mesh),
-    /// As datagrams that are repeated.
+    /// Datagrams with acknowledgement and retransmission.
     Courier(Courier),
-    /// As questions and answers.
+    /// Request and response datagrams.
     Polls,
 }
 
@@ -51,7 +53,7 @@ impl Carrier {
         }
     }
 
-    /// Whether it uses connections.
+    /// Returns whether the transport uses TCP connections.
     pub(super) fn connects(&self) -> bool {
         matches!(self, Carrier::Mesh(_))
     }
@@ -76,16 +78,16 @@ impl Carrier {
     }
 }
 
-/// What comes in on the election port.
+/// Input from the election port.
 impl Peer {
-    /// A server that was called on its election port stands.
+    /// Handles an established outgoing election connection.
     pub fn on_election_dialed(&mut self, turn: &mut Turn, conn: ConnId) {
         if let Carrier::Mesh(mesh) = &mut self.carrier {
             mesh.on_dialed(conn, turn.out);
         }
     }
 
-    /// A caller on the election port said who it is.
+    /// Handles the initial message on an incoming election connection.
     pub fn on_greeting(&mut self, turn: &mut Turn, conn: ConnId, greeting: &InitialMessage) {
         if let Carrier::Mesh(mesh) = &mut self.carrier {
             let strangers = turn.members.hears_strangers();
@@ -93,7 +95,7 @@ impl Peer {
         }
     }
 
-    /// An election connection ended.
+    /// Handles a closed election connection.
     pub fn on_election_down(&mut self, turn: &mut Turn, conn: ConnId) {
         let Carrier::Mesh(mesh) = &mut self.carrier else { return };
         let Some(sid) = mesh.on_down(conn) else { return };
@@ -101,13 +103,13 @@ impl Peer {
         if let RoleState::Looking(Election::Fast(election)) = &mut self.role {
             election.hear_of(turn.members.strangers().quorums());
             if !election.knows_its_candidate() {
-                // Whoever is still there may never have heard of that one.
+                // The remaining peers may not know the candidate, so start over.
                 self.look(turn);
             }
         }
     }
 
-    /// Reports bytes on an election connection that cannot be decoded.
+    /// Reports undecodable input on an election connection.
     pub fn on_election_error(&self, turn: &mut Turn, conn: ConnId, what: &str, is_fatal: bool) {
         let Carrier::Mesh(mesh) = &self.carrier else { return };
         let from = mesh.peer_of(conn).unwrap_or(ServerId::NOBODY);
@@ -117,7 +119,7 @@ impl Peer {
         }
     }
 
-    /// A notification came in.
+    /// Handles a notification from a peer.
     pub fn on_notification(&mut self, turn: &mut Turn, conn: ConnId, heard: &Notification) {
         let Carrier::Mesh(mesh) = &self.carrier else { return };
         let Some(from) = mesh.peer_of(conn) else { return };
@@ -135,9 +137,9 @@ impl Peer {
         }
     }
 
-    /// A datagram came in. Bytes that are none of ours are dropped, as on any open port.
+    /// Handles an election datagram. Invalid datagrams are dropped silently.
     pub fn on_datagram(&mut self, turn: &mut Turn, from: ServerId, bytes: &Bytes) {
-        // Nobody is told of a vote while the last role settles: there is none.
+        // A server has no vote to report while it waits for its previous role's writes.
         let Some(vote) = *turn.vote else { return };
         let mine = Ballot { state: self.state(), vote };
         match &mut self.carrier {
@@ -168,8 +170,8 @@ impl Peer {
                 let vote = Vote { zxid, ..vote };
                 turn.event(|| Event::NotificationSent { to: from, state, vote });
                 let (sid, leader) = (turn.members.me(), vote.leader);
-                let answer = Poll::Answer { xid, sid, leader, zxid };
-                turn.push(Effect::Datagram { to: from, bytes: answer.encode() });
+                let response = Poll::Answer { xid, sid, leader, zxid };
+                turn.push(Effect::Datagram { to: from, bytes: response.encode() });
             }
             Poll::Answer { xid, sid, leader, zxid } => {
                 if let RoleState::Looking(Election::Polling(election)) = &mut self.role {
@@ -182,9 +184,9 @@ impl Peer {
     }
 }
 
-/// What an election asks for.
+/// Running an election.
 impl Peer {
-    /// Begins an election. All that is logged belongs to the history that is put to the vote.
+    /// Starts an election. The server's vote covers its whole log, committed or not.
     pub(super) fn look(&mut self, turn: &mut Turn) {
         turn.store.fast_forward();
         if let Some(leader) = turn.handover.appointed.take() {
@@ -206,7 +208,7 @@ impl Peer {
         }
     }
 
-    /// What this server votes for at first: itself, or nobody if it has no vote.
+    /// Returns the initial vote: for this server, or for no candidate if it is not a voter.
     fn first_vote(&self, turn: &Turn) -> Vote {
         match turn.acts_as() {
             PeerRole::Participant if turn.members.has_vote() => Vote {
@@ -215,7 +217,7 @@ impl Peer {
                 election_epoch: self.round,
                 peer_epoch: match turn.config.election {
                     ElectionAlg::Fast => turn.store.epochs().current,
-                    // It does not travel, so it is nobody's.
+                    // These algorithms do not transmit the epoch.
                     ElectionAlg::Polling | ElectionAlg::Pushing { .. } => Epoch(0),
                 },
             },
@@ -257,8 +259,8 @@ impl Peer {
         }
     }
 
-    /// What a ballot of another server, or the own one, means in this role, and what the election
-    /// asks for then.
+    /// Processes a vote, from a peer or this server, according to the current role. Returns the
+    /// resulting election effects.
     fn judge(&mut self, turn: &mut Turn, from: ServerId, ballot: Ballot) -> Vec<ElectionEffect> {
         let Ballot { state, vote } = ballot;
         let now = turn.now.mono;
@@ -266,7 +268,7 @@ impl Peer {
             RoleState::Looking(Election::Fast(_))
                 if state == PeerState::Looking && turn.is_amnesiac() =>
             {
-                // It takes no part in an election, it waits for one to be over.
+                // A server that may have lost its data does not vote; it waits for a leader.
                 let verdict = Verdict::Ignored;
                 turn.event(|| Event::NotificationReceived { from, state, vote, verdict });
             }
@@ -277,7 +279,7 @@ impl Peer {
                 return election.on_notification(turn.policy, now, from, ballot, turn.out);
             }
             RoleState::Leading(_) | RoleState::Learning(_) => {
-                // A datagram was answered by its acknowledgement.
+                // With datagrams, the ACK has already carried this server's vote.
                 let is_answered = state == PeerState::Looking && self.carrier.connects();
                 let verdict = if is_answered { Verdict::Answered } else { Verdict::Ignored };
                 turn.event(|| Event::NotificationReceived { from, state, vote, verdict });
@@ -303,14 +305,14 @@ impl Peer {
     }
 
     pub(super) fn answer(&mut self, turn: &mut Turn, asks: Vec<ElectionEffect>) {
-        // A poll may change the vote and ask for nothing.
+        // A poll can change the vote without producing any effect.
         self.note_proposal(turn);
         let mut asks = VecDeque::from(asks);
         while let Some(ask) = asks.pop_front() {
             let Some(proposal) = self.note_proposal(turn) else { return };
             match ask {
                 ElectionEffect::SendToAll => {
-                    // What the own vote decides comes first.
+                    // The effects of this server's own vote run first.
                     for ask in self.notify_voters(turn, proposal).into_iter().rev() {
                         asks.push_front(ask);
                     }
@@ -330,7 +332,7 @@ impl Peer {
         }
     }
 
-    /// What the election proposes is what others are told.
+    /// Copies the election's proposal to the vote that this server reports, and returns it.
     fn note_proposal(&mut self, turn: &mut Turn) -> Option<Vote> {
         let RoleState::Looking(election) = &self.role else { return None };
         let proposal = election.proposal();
@@ -339,7 +341,7 @@ impl Peer {
         Some(proposal)
     }
 
-    /// Whether all that was sent has left.
+    /// Returns whether the send queue to at least one peer is empty.
     fn has_delivered(&self) -> bool {
         matches!(&self.carrier, Carrier::Mesh(mesh) if mesh.has_delivered())
     }
@@ -350,7 +352,8 @@ impl Peer {
         }
     }
 
-    /// To every voter, and whoever other servers know; the own vote goes the way of any other.
+    /// Sends `vote` to every voter and to every server in a peer's configuration, then counts it
+    /// locally like any other vote.
     fn notify_voters(&mut self, turn: &mut Turn, vote: Vote) -> Vec<ElectionEffect> {
         let (me, quorums) = (turn.members.me(), turn.members.quorums());
         let others = quorums.voters().chain(turn.members.strangers().named());
@@ -385,8 +388,8 @@ impl Peer {
         }
     }
 
-    /// The configuration that others are told: its own; or that of its leader, if the own one has
-    /// no line for that server. Nobody finds the leader otherwise who has the same file.
+    /// Returns the configuration to include in notifications. That is the leader's if the local one
+    /// does not list the leader, because peers with the same file could not find it otherwise.
     fn goes_by<'a>(&self, turn: &'a Turn) -> &'a Ensemble {
         let own = turn.members.ensemble();
         let RoleState::Learning(learner) = &self.role else { return own };
@@ -396,7 +399,7 @@ impl Peer {
         }
     }
 
-    /// What others are told that it does.
+    /// Returns the state that this server reports in notifications.
     fn state(&self) -> PeerState {
         match &self.role {
             RoleState::Leading(_) => PeerState::Leading,
@@ -412,12 +415,12 @@ impl Peer {
         }
     }
 
-    /// A server that looks takes a later configuration from whoever has it: it was in force
-    /// there, so it is everywhere. It elects anew by it.
+    /// Adopts a newer configuration from a notification while LOOKING, and restarts the election. A
+    /// configuration that is active on any server is committed.
     ///
-    /// So it does with one that is proposed, if that is more recent than all that this server has:
-    /// it would follow that history anyway. Not so in Java, where servers that know of it and
-    /// servers that do not may wait for each other for ever, each without a quorum.
+    /// A proposed configuration is adopted too if it is newer than this server's whole history,
+    /// which the server would have to follow anyway. ZooKeeper does not do this, so servers that
+    /// have seen the proposal and servers that have not can deadlock without a quorum.
     fn learn_configs(&mut self, turn: &mut Turn, heard: &Notification) {
         if !turn.config.rules.reconfig || !matches!(self.role, RoleState::Looking(_)) {
             return;
@@ -434,9 +437,9 @@ impl Peer {
         }
     }
 
-    /// Another server goes by this configuration, as it says in each notification.
+    /// Records the configuration that a peer includes in its notifications.
     fn hear_config(&mut self, turn: &mut Turn, from: ServerId, config: &[u8]) {
-        // Mostly all say the same, and then nothing needs to be read.
+        // Skip parsing in the common case that the configurations are identical.
         let says_the_same = || config == turn.members.ensemble().to_text().as_bytes();
         if !turn.members.strangers().knows(from) && says_the_same() {
             return;
@@ -457,7 +460,7 @@ impl Peer {
         }
     }
 
-    /// The configuration in force decides which servers are called.
+    /// Updates the election connections after a configuration change.
     pub(crate) fn keep_up(&mut self, turn: &mut Turn) {
         let Carrier::Mesh(mesh) = &mut self.carrier else { return };
         let Membership { ensemble, next, own, .. } = turn.members.membership();
@@ -469,7 +472,7 @@ impl Peer {
         }
     }
 
-    /// The leader of the last configuration said who leads by the new one; nobody elects.
+    /// Takes a role under the leader designated by a reconfiguration, without an election.
     fn take_appointed(&mut self, turn: &mut Turn, leader: ServerId) {
         turn.milestone(Event::LeaderDesignated { leader });
         let zxid = turn.store.last_logged();
@@ -479,8 +482,8 @@ impl Peer {
 
     fn take_role(&mut self, turn: &mut Turn, vote: Vote) {
         if turn.members.entry_of(vote.leader).is_none() && vote.leader != turn.members.me() {
-            // A stranger that does not say where learners find it, as servers before 3.5; or one
-            // that was elected and is gone, for whom there is no more to vote.
+            // The leader's address is unknown. Either it is outside the configuration and does not
+            // advertise one, as before 3.5, or it has disconnected and the election must restart.
             match &self.role {
                 RoleState::Looking(Election::Fast(election))
                     if !election.is_led_by(vote.leader) =>
@@ -508,8 +511,8 @@ impl Peer {
     }
 }
 
-/// Whether who goes by this configuration counts this server's vote. If two do not count each
-/// other, none answers: they would answer each other's answers for ever.
+/// Returns whether a peer with configuration `config` counts this server's vote. Two servers that
+/// do not count each other must not reply, or they would exchange replies forever.
 fn counts(turn: &Turn, config: &[u8]) -> bool {
     let told = parsed(config).filter(|config| !config.servers.is_empty());
     told.is_none_or(|config| config.is_voter(turn.members.me()))

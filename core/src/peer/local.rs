@@ -1,5 +1,4 @@
-//! What a server serves without the ensemble: reads while it looks for a leader, and sessions that
-//! only it has.
+//! The services that need no quorum: read-only mode during an election, and local sessions.
 //!
 //! Source: Java's `QuorumPeer.run`, `ReadOnlyZooKeeperServer`.
 
@@ -12,13 +11,14 @@ use crate::types::{Mono, SessionId, Zxid};
 use crate::wire::txn;
 
 impl Peer {
-    /// An election began: reads are served if it lasts. Who has lost its history has none to show.
+    /// Schedules read-only mode at the start of an election, unless the server may have lost its
+    /// data.
     pub(super) fn prepare_read_only(&mut self, turn: &Turn) {
         let serves = turn.config.sessions.read_only_mode && !turn.is_amnesiac();
         self.read_only_at = serves.then(|| turn.now.mono.plus_ms(turn.config.read_only_wait_ms()));
     }
 
-    /// The election is over: who was served reads finds another server, or comes back.
+    /// Leaves read-only mode after an election, which disconnects the read-only clients.
     pub(super) fn end_read_only(&mut self, turn: &mut Turn) {
         self.read_only_at = None;
         if turn.clients.is_read_only() {
@@ -31,7 +31,7 @@ impl Peer {
         self.read_only_at.into_iter().chain(server.clients.deadline()).min()
     }
 
-    /// Begins to serve reads when it is time, and ends the local sessions whose time is over.
+    /// Enters read-only mode when it is due, and expires local sessions.
     pub(super) fn on_local_timer(&mut self, turn: &mut Turn) {
         if self.read_only_at.is_some_and(|at| at <= turn.now.mono) {
             self.read_only_at = None;
@@ -43,8 +43,8 @@ impl Peer {
         }
     }
 
-    /// A local session ends. That is nobody else's concern, and nothing that a server may log
-    /// without a leader (ZOOKEEPER-3526).
+    /// Handles the end of a local session. Only an injected bug logs it: a server must not write to
+    /// its log without a leader (ZOOKEEPER-3526).
     pub(super) fn on_local_end(&self, turn: &mut Turn, session: SessionId) {
         if !matches!(self.role, RoleState::Looking(_)) || turn.policy.read_only_logs_nothing {
             return;

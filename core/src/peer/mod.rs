@@ -1,9 +1,9 @@
-//! One server: its role, and what every input means to it.
+//! A server's top-level state machine: holds the current role and dispatches each input to it.
 //!
-//! Roles own their state and are consumed when they end. Between two roles the server *settles*:
-//! it waits until every write it has handed out is durable and takes the whole log into its tree,
-//! so that what it says of its history is what its disk holds (ZOOKEEPER-2845, 4712).
-//! Source: ZooKeeper's `QuorumPeer`. Not here: bytes and frames, see [`crate::endpoint`].
+//! Each role owns its state, which is dropped when the role ends. Between two roles the server
+//! *settles*: it waits until all its writes are durable and applies the whole log to its tree, so
+//! that the zxid it reports matches its disk (ZOOKEEPER-2845, 4712). Source: ZooKeeper's
+//! `QuorumPeer`. See [`crate::endpoint`] for decoding and framing.
 
 mod election;
 mod local;
@@ -31,30 +31,30 @@ use crate::wire::quorum::{QuorumPacket, RevalidateReply, RevalidateRequest};
 use crate::zab::leader::Leader;
 use crate::zab::learner::Learner;
 
-/// What a server does, over typed messages.
+/// A server's role state machine, which operates on decoded messages.
 #[derive(Clone, Debug, Hash)]
 pub struct Peer {
     role: RoleState,
     carrier: Carrier,
-    /// The election round; it outlives the elections of one process.
+    /// The election round (`logicalclock`), which carries over from one election to the next.
     pub(crate) round: ElectionEpoch,
     /// The highest round of a LOOKING vote that was answered but not counted, because this server
     /// had a role. The next election starts above it, which makes the sender vote again at once.
     dropped_round: ElectionEpoch,
-    /// When reads are served without a leader, if this one looks that long.
+    /// When to enter read-only mode if the election has not ended by then.
     read_only_at: Option<Mono>,
-    /// Notifications that came while the last role settled.
+    /// Notifications received while the previous role's writes were pending.
     waiting: VecDeque<(ServerId, Ballot)>,
-    /// When something last happened here.
+    /// The time of the most recent input.
     awake: Mono,
 }
 
-/// What a server does now.
+/// The server's current role and its state.
 #[derive(Clone, Debug, Hash)]
 enum RoleState {
-    /// Constructed; `Start` is to come.
+    /// Waiting for `Input::Start`.
     New,
-    /// The last role's writes are becoming durable.
+    /// Waiting for the previous role's writes to become durable.
     Settling {
         through: Ticket,
     },
@@ -65,9 +65,9 @@ enum RoleState {
     Halted,
 }
 
-/// Roles.
+/// Role transitions.
 impl Peer {
-    /// Nothing happens before [`Peer::start`].
+    /// Creates a peer, which is inactive until [`Peer::start`] is called.
     pub fn new(server: &Server) -> Peer {
         Peer {
             role: RoleState::New,
@@ -80,9 +80,9 @@ impl Peer {
         }
     }
 
-    /// Something happens. In a role that serves that is so several times in syncLimit; a process
-    /// that stood still for as long has been given up by the others, and gives its role up before
-    /// it answers anybody.
+    /// Detects a process pause; called on every input. A serving peer gets several inputs per
+    /// syncLimit, so a longer gap means that its peers have timed it out. It then leaves its role
+    /// before it serves any request.
     pub fn wake(&mut self, turn: &mut Turn) {
         let before = core::mem::replace(&mut self.awake, turn.now.mono);
         let is_given_up = turn.now.mono >= before.plus_ms(turn.config.sync_limit_ms());
@@ -96,7 +96,7 @@ impl Peer {
         }
     }
 
-    /// Opens the ports and takes the first role.
+    /// Opens the ports, and starts an election or standalone mode.
     pub fn start(&mut self, turn: &mut Turn) {
         turn.show_config();
         let membership = turn.members.membership();
@@ -113,7 +113,7 @@ impl Peer {
         self.look(turn);
     }
 
-    /// Stops for good: what is in memory may not be on disk (ZOOKEEPER-4882).
+    /// Stops the server permanently, because its memory may differ from its disk (ZOOKEEPER-4882).
     pub fn halt(&mut self, turn: &mut Turn, why: String) {
         self.read_only_at = None;
         turn.clients.stop_serving(turn.out);
@@ -122,7 +122,7 @@ impl Peer {
         turn.push(Effect::Halt { why });
     }
 
-    /// Leaves the role if what just happened says so.
+    /// Leaves the current role if `outcome` is an error.
     fn leave_if(&mut self, turn: &mut Turn, outcome: Result<(), Leave>) {
         if let Err(why) = outcome {
             self.leave(turn, why);
@@ -160,9 +160,9 @@ impl Peer {
     }
 }
 
-/// Time, and the disk.
+/// Timers and disk completions.
 impl Peer {
-    /// The earliest armed timer.
+    /// Returns the earliest timer deadline.
     pub fn deadline(&self, server: &Server) -> Option<Mono> {
         let of_role = match &self.role {
             RoleState::Looking(election) => Some(election.deadline()),
@@ -175,7 +175,7 @@ impl Peer {
         of_role.into_iter().chain(self.carrier.deadline()).chain(of_local).min()
     }
 
-    /// The deadline has come.
+    /// Runs the timers that are due.
     pub fn on_tick(&mut self, turn: &mut Turn) {
         self.carrier.on_timer(turn.now.mono, self.round, turn.out);
         self.on_local_timer(turn);
@@ -192,7 +192,7 @@ impl Peer {
         self.leave_if(turn, outcome);
     }
 
-    /// Every write up to `through` is durable.
+    /// Handles the completion of all writes up to `through`.
     pub fn on_persisted(&mut self, turn: &mut Turn, through: Ticket) {
         turn.store.on_persisted(through);
         let last_logged = turn.store.last_durable();
@@ -212,12 +212,12 @@ impl Peer {
         }
     }
 
-    /// A write failed, whatever the role: nobody knows what the disk has now.
+    /// Halts after a failed write, because the state of the disk is unknown.
     pub fn on_persist_failed(&mut self, turn: &mut Turn, ticket: Ticket, error: &str) {
         self.halt(turn, format!("write {ticket} failed and is not tried again: {error}"));
     }
 
-    /// A reload is answered. It counts as durable like any write.
+    /// Handles a completed reload, which also marks all earlier writes as durable.
     pub fn on_reloaded(&mut self, turn: &mut Turn, ticket: Ticket, recovered: Recovered) {
         turn.store.on_reloaded(recovered);
         if let RoleState::Learning(learner) = &mut self.role {
@@ -228,28 +228,29 @@ impl Peer {
     }
 }
 
-/// Clients.
+/// Client requests.
 impl Peer {
-    /// Whether the next frame of this client has to wait.
+    /// Returns whether the client's next frame must wait because of backpressure or a silent
+    /// leader.
     pub fn is_held_up(&self, turn: &Turn, conn: ConnId) -> bool {
         let clients = &turn.clients;
         clients.is_held_up(conn) || self.is_out_of_touch(turn) && clients.needs_a_leader(conn)
     }
 
-    /// A frame of this client has to wait.
+    /// Stops reading from a throttled client.
     pub fn pause(&self, turn: &mut Turn, conn: ConnId) {
         let with_all = self.is_out_of_touch(turn);
         turn.clients.pause(conn, with_all, turn.out);
     }
 
-    /// Whether this server may be cut off from its leader, which then ends the sessions that are
-    /// served here. Their clients are not answered meanwhile, so that they know in time.
+    /// Returns whether this server may be partitioned from its leader, which would then expire its
+    /// sessions. Clients get no replies meanwhile, so that they detect the failure in time.
     fn is_out_of_touch(&self, turn: &Turn) -> bool {
         let RoleState::Learning(learner) = &self.role else { return false };
         learner.is_out_of_touch(turn)
     }
 
-    /// A whole frame of a client.
+    /// Handles a complete frame from a client.
     pub fn on_client_frame(&mut self, turn: &mut Turn, conn: ConnId, frame: Bytes) {
         let (clients, mut scene) = turn.scene();
         for upstream in clients.on_frame(&mut scene, conn, frame) {
@@ -257,7 +258,7 @@ impl Peer {
         }
     }
 
-    /// Bytes of a connection left.
+    /// Handles a flush of the first `through` bytes of a connection.
     pub fn on_drained(&mut self, turn: &mut Turn, conn: ConnId, through: u64) {
         if let RoleState::Leading(leader) = &mut self.role {
             leader.on_drained(turn, conn, through);
@@ -293,7 +294,8 @@ impl Peer {
         self.leave_if(turn, outcome);
     }
 
-    /// Where the session table is, the answer is at hand; a learner asks its leader.
+    /// Revalidates a session locally on a leader or standalone server, or forwards it to the
+    /// leader.
     fn revalidate(&mut self, turn: &mut Turn, asked: &RevalidateRequest) {
         let sessions = match &mut self.role {
             RoleState::Leading(leader) => leader.sessions_mut(),
@@ -309,7 +311,7 @@ impl Peer {
         turn.on_revalidated(&RevalidateReply { session: asked.session, valid });
     }
 
-    /// A client of this server gave a sign of life.
+    /// Records activity on a local client's session.
     fn on_sign(&mut self, turn: &mut Turn, session: SessionId, timeout_ms: i32) {
         let sessions = match &mut self.role {
             RoleState::Leading(leader) => leader.sessions_mut(),
@@ -326,9 +328,9 @@ impl Peer {
     }
 }
 
-/// Connections of quorum ports.
+/// Quorum connections.
 impl Peer {
-    /// A connection to or from one stands.
+    /// Handles an established incoming or outgoing quorum connection.
     pub fn on_quorum_up(&mut self, turn: &mut Turn, conn: ConnId) {
         match &mut self.role {
             RoleState::Leading(leader) if !conn.is_outgoing() => leader.on_up(turn, conn),
@@ -343,7 +345,7 @@ impl Peer {
         }
     }
 
-    /// Bytes came in, perhaps only a part of a long SNAP.
+    /// Records that data arrived on a quorum connection, even if it is only part of a snapshot.
     pub fn on_quorum_heard(&mut self, turn: &mut Turn, conn: ConnId) {
         if let Some(learner) = self.learner_on(conn) {
             learner.on_heard(turn.now.mono);
@@ -351,7 +353,7 @@ impl Peer {
         }
     }
 
-    /// How long a packet may be.
+    /// Returns the maximum size of the next packet on `conn`.
     pub fn packet_max(&self, conn: ConnId) -> usize {
         match &self.role {
             RoleState::Leading(leader) => leader.packet_max(conn),
@@ -364,7 +366,7 @@ impl Peer {
         }
     }
 
-    /// A packet came in.
+    /// Dispatches a quorum packet to the current role.
     pub fn on_quorum_packet(&mut self, turn: &mut Turn, conn: ConnId, packet: &QuorumPacket) {
         let outcome = match &mut self.role {
             RoleState::Leading(leader) => leader.on_packet(turn, conn, packet),
@@ -379,7 +381,7 @@ impl Peer {
         self.leave_if(turn, outcome);
     }
 
-    /// The tree behind a SNAP packet has arrived.
+    /// Handles the snapshot that follows a SNAP packet.
     pub fn on_snapshot(&mut self, turn: &mut Turn, conn: ConnId, database: Database) {
         if let Some(learner) = self.learner_on(conn) {
             let outcome = learner.on_snapshot(turn, database);
@@ -387,22 +389,22 @@ impl Peer {
         }
     }
 
-    /// A part of a SNAP's body left, or with `whole` the rest of it.
+    /// Handles a flushed chunk of a snapshot. `whole` is true for the last chunk.
     pub fn on_snapshot_sent(&mut self, turn: &mut Turn, conn: ConnId, whole: bool) {
         if let RoleState::Leading(leader) = &mut self.role {
             leader.on_snapshot_sent(turn, conn, whole);
         }
     }
 
-    /// A part of the log was read for a learner.
+    /// Handles a chunk of the transaction log that was read for a learner.
     pub fn on_log_read(&mut self, turn: &mut Turn, conn: ConnId, part: Option<LogPart>) {
         if let RoleState::Leading(leader) = &mut self.role {
             leader.on_log_read(turn, conn, part);
         }
     }
 
-    /// The server on this connection, if the handshake is far enough along that packets of unknown
-    /// types are skipped, as ZooKeeper does.
+    /// Returns the id of the peer on `conn` once its handshake has progressed far enough that
+    /// unknown packet types are skipped, as in ZooKeeper.
     pub fn established_peer(&self, conn: ConnId) -> Option<ServerId> {
         match &self.role {
             RoleState::Leading(leader) => leader.ready_learner(conn),
@@ -413,7 +415,7 @@ impl Peer {
         }
     }
 
-    /// Bytes came in that cannot be decoded. The caller closes the connection.
+    /// Handles undecodable input on a quorum connection. The caller must close the connection.
     pub fn on_quorum_error(&mut self, turn: &mut Turn, conn: ConnId, what: &str) {
         if let RoleState::Leading(leader) = &self.role {
             leader.report(turn, conn, what);
@@ -423,7 +425,7 @@ impl Peer {
         }
     }
 
-    /// The connection ended.
+    /// Handles a closed quorum connection.
     pub fn on_quorum_down(&mut self, turn: &mut Turn, conn: ConnId) {
         match &mut self.role {
             RoleState::Leading(leader) => leader.on_lost(turn, conn),
@@ -440,7 +442,7 @@ impl Peer {
         }
     }
 
-    /// The learner whose leader is on this connection.
+    /// Returns the learner state if `conn` is the connection to the leader.
     fn learner_on(&mut self, conn: ConnId) -> Option<&mut Learner> {
         match &mut self.role {
             RoleState::Learning(learner) if learner.is_on(conn) => Some(learner),

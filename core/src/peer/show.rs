@@ -1,4 +1,4 @@
-//! How a server shows itself: its [`ServerView`], copied out of the live state.
+//! Builds a [`ServerView`] and other read-only views of a peer's state.
 
 use alloc::vec::Vec;
 
@@ -17,7 +17,7 @@ use crate::view::{
 use crate::zab::leader::broadcast::Broadcast;
 
 impl Peer {
-    /// Its state as plain data.
+    /// Returns a view of the server's state.
     pub fn view(&self, server: &Server) -> ServerView {
         let (store, clients) = (&server.store, &server.clients);
         let (window, database) = (store.history().applied(), store.database());
@@ -57,7 +57,7 @@ impl Peer {
         }
     }
 
-    /// What it does now.
+    /// Returns the server's current role.
     pub fn role(&self) -> Role {
         match &self.role {
             RoleState::New | RoleState::Settling { .. } => Role::Settling,
@@ -72,7 +72,7 @@ impl Peer {
         }
     }
 
-    /// Which phase of it.
+    /// Returns the current Zab phase.
     pub fn phase(&self) -> Phase {
         match &self.role {
             RoleState::Leading(leader) => leader.phase(),
@@ -85,7 +85,7 @@ impl Peer {
         }
     }
 
-    /// Whom it follows; itself, `me`, if it leads.
+    /// Returns the id of the current leader, which is `me` if this server leads.
     pub fn leader(&self, me: ServerId) -> Option<ServerId> {
         match &self.role {
             RoleState::Leading(_) => Some(me),
@@ -98,8 +98,8 @@ impl Peer {
         }
     }
 
-    /// True if the next timer brings the server on by itself: it decides an election, or calls the
-    /// leader again. All other timers repeat something, or give something up.
+    /// Returns whether the next timer advances the server's state, by ending an election or
+    /// reconnecting to the leader. All other timers only retransmit or time out.
     pub fn goes_on_by_timer(&self) -> bool {
         match &self.role {
             RoleState::Looking(election) => election.is_deciding(),
@@ -112,7 +112,7 @@ impl Peer {
         }
     }
 
-    /// The timers that are set, in no order; the earliest is its deadline.
+    /// Returns the active timers, in no particular order.
     pub fn timers(&self, server: &Server) -> Vec<(Alarm, Mono)> {
         let mut timers = Vec::new();
         let mut set = |alarm, due: Option<Mono>| timers.extend(due.map(|due| (alarm, due)));
@@ -137,7 +137,7 @@ impl Peer {
         timers
     }
 
-    /// The last transaction that it knows to be committed while it serves.
+    /// Returns the last zxid known to be committed, while the server is serving.
     pub fn committed(&self, server: &Server) -> Option<Zxid> {
         match &self.role {
             RoleState::Leading(leader) => leader.broadcast().map(Broadcast::last_committed),
@@ -150,7 +150,7 @@ impl Peer {
         }
     }
 
-    /// How many syncs of learners wait for a commit, if it leads.
+    /// Returns the number of learner sync requests waiting for a commit, or 0 unless leading.
     pub fn pending_syncs(&self) -> usize {
         let RoleState::Leading(leader) = &self.role else { return 0 };
         leader.broadcast().map_or(0, Broadcast::pending_syncs)

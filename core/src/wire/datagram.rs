@@ -261,7 +261,7 @@ mod tests {
         }
 
         #[test]
-        fn poll_message_round_trips(xid in any::<i32>(), sid in any::<i64>(), zxid in any::<i64>()) {
+        fn poll_round_trips(xid in any::<i32>(), sid in any::<i64>(), zxid in any::<i64>()) {
             let zxid = Zxid::from_wire(zxid);
             let answer = Poll::Answer { xid, sid: ServerId(sid), leader: ServerId(!sid), zxid };
             for poll in [Poll::Ask { xid }, answer] {

@@ -285,8 +285,8 @@ impl Notification {
         out.long(self.vote.leader.0);
         out.long(self.vote.zxid.to_wire());
         out.long(self.vote.election_epoch.0 as i64);
-        let for_nobody = self.vote.leader == Vote::NOBODY;
-        out.long(if for_nobody { i64::MIN } else { i64::from(self.vote.peer_epoch.0) });
+        let no_candidate = self.vote.leader == Vote::NOBODY;
+        out.long(if no_candidate { i64::MIN } else { i64::from(self.vote.peer_epoch.0) });
         out.int(Notification::VERSION);
         out.buffer(Some(&self.config));
         if !self.next.is_empty() {

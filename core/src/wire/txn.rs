@@ -286,7 +286,7 @@ fn read_create(kind: CreateKind, input: &mut Reader) -> Result<CreateTxn, JuteEr
         CreateKind::Create | CreateKind::Create2 => input.boolean()?,
         CreateKind::Container | CreateKind::Ttl(_) => false,
     };
-    // Before 3.4 the record of type 1 ended here (CreateTxnV0).
+    // Before 3.4, a create record ended here (CreateTxnV0).
     let is_v0 = kind == CreateKind::Create && input.remaining() == 0;
     let parent_cversion = if is_v0 { -1 } else { input.int()? };
     Ok(CreateTxn { path, data, acl, kind, ephemeral, parent_cversion })

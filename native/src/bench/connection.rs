@@ -316,7 +316,7 @@ mod tests {
             (number(3, 5), "out of order"),
             (number(2, 4), "lower than"),
             (number(-1, 5), "unexpected watch"),
-            (empty(0), "does not parse"),
+            (empty(0), "malformed response body"),
             (empty(-102), "failed: NoAuth"),
             (empty(-999), "failed: error -999"),
             (Bytes::from_static(b"HTTP"), "frame of"),

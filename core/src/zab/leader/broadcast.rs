@@ -336,8 +336,8 @@ impl Broadcast {
             }
             learner.last_acked = zxid;
             if !learner.is_ready() {
-                // It is counted with the ACK of NEWLEADER: until the learner's currentEpoch is
-                // durable, an election could still discard the transaction.
+                // This ACK is counted with the ACK of NEWLEADER: until the learner's currentEpoch
+                // is durable, an election could still discard the transaction.
                 return Ok(());
             }
         }

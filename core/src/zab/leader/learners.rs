@@ -46,7 +46,7 @@ pub(super) struct Handler {
     pub(super) unacked: Option<(Zxid, Mono)>,
     /// The role that the learner reported, if it [may be ZooKeeper](packet::is_from_zookeeper).
     pub(super) zookeeper_role: Option<PeerRole>,
-    /// The commits that are held back until UPTODATE, if this learner needs that.
+    /// Commits deferred until UPTODATE, for a ZooKeeper learner that cannot handle them earlier.
     pub(super) deferred_commits: Option<Vec<QuorumPacket>>,
 }
 
