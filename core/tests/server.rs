@@ -437,7 +437,7 @@ fn set_watches_sends_missed_events_before_reply() {
         };
         let told =
             replies(&server.bytes(CLIENT, encode_request(XID_SET_WATCHES, &request)), CLIENT);
-        let (reply, events) = told.split_last().expect("expected a reply");
+        let (reply, events) = told.split_last().expect("a reply");
         let ReplyHeader { xid, err, .. } = header(reply);
         assert_eq!((xid, err), (XID_SET_WATCHES, 0));
         let events = events.iter().map(|frame| {

@@ -227,7 +227,7 @@ proptest! {
     }
 
     #[test]
-    fn clones_are_unaffected_by_later_writes(requests in prop::collection::vec((0..2_i64, request()), 1..40)) {
+    fn clones_are_isolated(requests in prop::collection::vec((0..2_i64, request()), 1..40)) {
         let history = history(&requests);
         let mut again = Database::genesis();
         for ((header, txn), after) in history.txns.iter().zip(&history.states[1..]) {

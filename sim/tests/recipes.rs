@@ -35,8 +35,8 @@ fn play(act: impl Fn(u32) -> String, rest: &str) -> Played {
     for n in 1..=CLIENTS {
         let _infallible = writeln!(text, "c{n}: {}", act(n));
     }
-    text += "run for 1s\ncrash 1\nrun for 3s\nstart 1\nrun for 2s\nc7: crash\nc20: crash\nrun for 2s\n\
-             crash 3\nrun for 8s\nstart 3\nrun for 5s\n";
+    text += "run for 1s\ncrash 1\nrun for 3s\nstart 1\nrun for 2s\nc7: crash\nc20: crash\n\
+             run for 2s\ncrash 3\nrun for 8s\nstart 3\nrun for 5s\n";
     text += rest;
     let script = script::parse(&text).unwrap_or_else(|error| panic!("{error}"));
     script::play(&script, true).unwrap_or_else(|error| panic!("{error}"))

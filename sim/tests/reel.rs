@@ -268,7 +268,7 @@ fn frames_include_election_messages_and_quorums() {
     let pings = || sent().filter(|flight| flight.family == Family::Heartbeat);
     assert!(pings().count() > 0 && pings().all(|ping| ping.quiet));
     assert!(sent().all(|flight| flight.kind != "UNKNOWN"));
-    let proposal = sent().find(|flight| flight.letters == "P").expect("there is a proposal");
+    let proposal = sent().find(|flight| flight.letters == "P").expect("a proposal was sent");
     assert!(proposal.fields.iter().any(|field| field.name == "type"));
     let trays = filmed.frames.iter().flat_map(|frame| &frame.servers);
     let trays: Vec<_> =
@@ -452,7 +452,8 @@ fn beats(filmed: &Filmed) -> Vec<&Beat> {
 fn manual_paxos_narrates_when_proposer_is_ready() {
     let begin = "zablab script 1\ngiven paxos acceptors 3\ngiven paxos proposers 2\n";
     let filmed = film(&format!(
-        "{begin}P1: prepare \"v1\"\nrun for 1s\nP2: prepare \"v2\"\nrun for 1s\nP1: accept\nrun for 1s\n"
+        "{begin}P1: prepare \"v1\"\nrun for 1s\nP2: prepare \"v2\"\nrun for 1s\nP1: accept\n\
+         run for 1s\n"
     ));
     let told = beats(&filmed);
     let told = told.iter().filter(|beat| beat.tells.starts_with("paxos"));
@@ -543,7 +544,8 @@ fn unreplicated_entry_is_not_shown_as_committed() {
 fn each_snap_reason_has_distinct_narration() {
     let empty = "start 1..2\nrun until leads(2) within 20s\nc: connect 2\n\
         run until state(c) == CONNECTED within 5s\nstart 3\nrun until serving(3) within 20s\n";
-    let old = "given window 1\nstart 1..3\nrun until leads(3) and serving(1) within 20s\nc: connect 3\n\
+    let old = "given window 1\nstart 1..3\nrun until leads(3) and serving(1) within 20s\n\
+               c: connect 3\n\
         run until state(c) == CONNECTED within 5s\ncrash 1\nc: create /n- sequential times 6\n\
         run until oks(c) == 6 within 5s\nstart 1\nrun until serving(1) within 20s\n";
     let other = "given log all: (1,1)\ngiven log 1: (1,2)\ngiven log 2,3: (2,1)\n\

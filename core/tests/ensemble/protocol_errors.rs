@@ -11,7 +11,7 @@ fn reports(server: &Server) -> Vec<String> {
     reports.collect()
 }
 
-/// Tells server 1 that server 3 leads, and expects it to connect after exactly `delay_ms`.
+/// Notifies server 1 that server 3 leads, and expects it to connect after exactly `delay_ms`.
 /// Returns the connection and the zxid in its ACKEPOCH.
 fn rejoin(server: &mut Server, delay_ms: u64) -> (ConnId, Zxid) {
     let (leader, election_epoch) = (ServerId(3), ElectionEpoch(1));

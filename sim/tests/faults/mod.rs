@@ -23,8 +23,8 @@ fn assert_sound(lab: &mut Lab) {
 #[test]
 fn acts_of_the_page_are_up_to_date() {
     let mut fresh = String::from(
-        "// The table of sim/src/script/acts.rs: the word of each act, and of each argument the word before it, its name\n\
-         // and its type. To make it anew:\n\
+        "// Generated from sim/src/script/acts.rs: each action's keyword, and the prefix, name and\n\
+         // type of each argument. To regenerate this file:\n\
          //   REWRITE=1 cargo test --profile ci --workspace --test lab acts_of_the_page\n\
          export const FORMS = {\n",
     );

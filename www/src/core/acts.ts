@@ -1,5 +1,5 @@
-// The table of sim/src/script/acts.rs: the word of each act, and of each argument the word before it, its name
-// and its type. To make it anew:
+// Generated from sim/src/script/acts.rs: each action's keyword, and the prefix, name and
+// type of each argument. To regenerate this file:
 //   REWRITE=1 cargo test --profile ci --workspace --test lab acts_of_the_page
 export const FORMS = {
   Start: { word: "start", args: [["", "at", "Sids"]] },

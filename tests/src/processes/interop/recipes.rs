@@ -54,7 +54,8 @@ fn c_client_basic_operations_work() {
     let cli = Path::new("/usr/lib/zookeeper/bin/cli_mt");
     assert!(
         cli.exists(),
-        "cli_mt is missing; install it with: apt-get install -y --no-install-recommends zookeeper-bin"
+        "cli_mt is missing; install it with: \
+         apt-get install -y --no-install-recommends zookeeper-bin"
     );
     let ensemble = Ensemble::start(3);
     let commands = [

@@ -19,7 +19,7 @@ fn started(lines: &str) -> (Standalone, u16) {
 
 #[test]
 fn server_runs_if_admin_server_cannot_start() {
-    let other = TcpListener::bind("127.0.0.1:0").expect("there is a free port");
+    let other = TcpListener::bind("127.0.0.1:0").expect("a port is free");
     let taken = other.local_addr().expect("socket is bound").port();
     for lines in [
         &format!("admin.serverPort={taken}\n{PROMETHEUS}metricsProvider.httpPort={taken}\n"),

@@ -282,7 +282,7 @@ impl Ensembles {
         request: &ReconfigRequest,
         from: From,
     ) -> Result<(), i32> {
-        let [ours, theirs] = self.told(client, request, from);
+        let [ours, theirs] = self.send_reconfig(client, request, from);
         assert_eq!(
             ours, theirs,
             "Zablab (left) and ZooKeeper differ after {request:?} from {from:?}"
@@ -290,7 +290,7 @@ impl Ensembles {
         ours.reply.1.map(|_| ())
     }
 
-    fn told(&mut self, client: usize, request: &ReconfigRequest, from: From) -> [Told; 2] {
+    fn send_reconfig(&mut self, client: usize, request: &ReconfigRequest, from: From) -> [Told; 2] {
         [OURS, THEIRS].map(|at| {
             let from_config = match from {
                 From::Any => -1,
@@ -329,7 +329,7 @@ impl Ensembles {
             (odd, ReconfigRequest { new_members, from_config: -1, ..ReconfigRequest::default() })
         });
         for (odd, request) in joined.into_iter().chain(left).chain(all) {
-            let [ours, theirs] = self.told(SUPER, &request, From::Any);
+            let [ours, theirs] = self.send_reconfig(SUPER, &request, From::Any);
             assert!(ours.before.is_empty() && theirs.before.is_empty(), "unexpected events");
             if ours != theirs && !is_allowed(request, &ours, &theirs) {
                 differences.push(format!("{odd}: ours {ours:?}, theirs {theirs:?}"));
