@@ -23,8 +23,8 @@ fn assert_sound(lab: &mut Lab) {
 #[test]
 fn acts_of_the_page_are_up_to_date() {
     let mut fresh = String::from(
-        "// Generated from sim/src/script/acts.rs: each action's keyword, and the prefix, name and\n\
-         // type of each argument. To regenerate this file:\n\
+        "// Generated from sim/src/script/acts.rs: each action's keyword, and its arguments'\n\
+         // prefixes, names and types. To regenerate this file:\n\
          //   REWRITE=1 cargo test --profile ci --workspace --test lab acts_of_the_page\n\
          export const FORMS = {\n",
     );

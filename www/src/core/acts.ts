@@ -1,5 +1,5 @@
-// Generated from sim/src/script/acts.rs: each action's keyword, and the prefix, name and
-// type of each argument. To regenerate this file:
+// Generated from sim/src/script/acts.rs: each action's keyword, and its arguments'
+// prefixes, names and types. To regenerate this file:
 //   REWRITE=1 cargo test --profile ci --workspace --test lab acts_of_the_page
 export const FORMS = {
   Start: { word: "start", args: [["", "at", "Sids"]] },
