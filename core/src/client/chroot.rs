@@ -56,8 +56,8 @@ impl Chroot {
     }
 
     /// Prepends the chroot to all paths in a request. Returns `None` if any path is invalid.
-    pub(super) fn request(&self, mut request: Request) -> Option<Request> {
-        for (path, is_numbered) in paths_of(&mut request) {
+    pub(super) fn request(&self, mut req: Request) -> Option<Request> {
+        for (path, is_numbered) in paths_of(&mut req) {
             // A sequential path is validated with a sequence number appended.
             let is_well_formed = match is_numbered {
                 true => is_valid(&[path, "0"].concat()),
@@ -68,15 +68,15 @@ impl Chroot {
             }
             self.lengthen(path);
         }
-        Some(request)
+        Some(req)
     }
 
     /// Strips the chroot from all paths in a response.
-    pub(super) fn response(&self, response: &mut Response) {
+    pub(super) fn response(&self, reply: &mut Response) {
         if self.0.is_none() {
             return;
         }
-        match response {
+        match reply {
             Response::Create { path }
             | Response::Create2 { path, .. }
             | Response::Sync { path } => self.shorten(path),

@@ -234,13 +234,14 @@ mod tests {
             ("admin.serverPort=1\nadmin.needClientAuth=1", "true or false"),
             ("admin.serverPort=2181", "already used"),
             ("metricsProvider.className=com.example.Own", "com.example.Own"),
-            (&metrics("metricsProvider.httpPort=x"), "number"),
+            (&metrics("metricsProvider.httpPort=x"), "integer"),
             (&metrics("metricsProvider.ssl.keyStore.password=secret"), "TLS"),
         ] {
             let ServerConfig { monitoring, warnings, .. } = parse(lines);
             assert_eq!(monitoring, Monitoring::default(), "{lines}");
-            let tells = |text: &String| text.contains("stays closed") && text.contains(cause);
-            assert!(warnings.iter().any(tells), "{warnings:?}");
+            let mentions_cause =
+                |text: &String| text.contains("stays closed") && text.contains(cause);
+            assert!(warnings.iter().any(mentions_cause), "{warnings:?}");
         }
     }
 }

@@ -140,8 +140,8 @@ mod tests {
         let expected = "# mine\ntickTime=2000\ndataDir=/d\ndynamicConfigFile=/etc/z.dynamic.5\n";
         assert_eq!(after.as_deref(), Ok(expected.as_bytes()));
         assert_eq!(path_in(expected), Ok(Some("/etc/z.dynamic.5".into())));
-        let stranger = point_to(b"clientPort=3\n", "d", ServerId(7), &ensemble);
-        assert_eq!(stranger.as_deref(), Ok(&b"clientPort=3\ndynamicConfigFile=d\n"[..]));
+        let non_member = point_to(b"clientPort=3\n", "d", ServerId(7), &ensemble);
+        assert_eq!(non_member.as_deref(), Ok(&b"clientPort=3\ndynamicConfigFile=d\n"[..]));
     }
 
     #[test]

@@ -187,10 +187,10 @@ impl Paxos {
 
 /// Handling of user commands.
 impl Paxos {
-    fn ask(&mut self, now: Mono, ask: Ask, out: &mut Out<Effect>) {
+    fn ask(&mut self, now: Mono, command: Ask, out: &mut Out<Effect>) {
         let roles = self.config.roles;
         let fits = |value: &Value| roles.proposer && value.len() <= VALUE_MAX;
-        match ask {
+        match command {
             Ask::Propose { value } if fits(&value) => {
                 self.proposer.automatic(value.clone());
                 self.begin(now, None, value, out);

@@ -76,11 +76,11 @@ impl Reader {
     /// Returns the acceptors that replied without the majority's proposal.
     pub(super) fn lacking(&self, rule: &Rule) -> Vec<ServerId> {
         let Reading::Found(found) = &self.reading else { return Vec::new() };
-        let lacks = |answer: &Option<Proposal>| match answer {
+        let lacks = |reply: &Option<Proposal>| match reply {
             Some(proposal) => !rule.same(proposal, found),
             None => true,
         };
-        self.answers.iter().filter(|(_, answer)| lacks(answer)).map(|(from, _)| *from).collect()
+        self.answers.iter().filter(|(_, reply)| lacks(reply)).map(|(from, _)| *from).collect()
     }
 
     fn end(&mut self, found: Option<Proposal>) {

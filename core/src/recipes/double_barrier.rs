@@ -68,10 +68,10 @@ impl DoubleBarrier {
         matches!(self.state, State::Idle)
     }
 
-    pub(super) fn ask(&mut self, ask: &Wish, out: &mut Out) {
-        match (ask.verb, &self.state) {
+    pub(super) fn ask(&mut self, command: &Wish, out: &mut Out) {
+        match (command.verb, &self.state) {
             (Verb::Enter, State::Idle) => {
-                self.size = ask.number.max(1) as usize;
+                self.size = command.number.max(1) as usize;
                 self.join(out);
             }
             (Verb::Leave, State::Inside) => self.look(out),

@@ -308,17 +308,17 @@ impl Recipes {
     }
 
     /// Executes a recipe command.
-    pub fn ask(&mut self, now: Mono, ask: &Wish) -> Vec<Action> {
-        let key = ask.key();
+    pub fn ask(&mut self, now: Mono, command: &Wish) -> Vec<Action> {
+        let key = command.key();
         let owner = self.owner;
         let machine = self.machines.entry(key.clone()).or_insert_with(|| make(&key, owner));
         let mut out = Out::default();
         match machine {
-            Machine::Line(line) => line.ask(now, ask, &mut out),
-            Machine::Single(single) => single.ask(now, ask, &mut out),
+            Machine::Line(line) => line.ask(now, command, &mut out),
+            Machine::Single(single) => single.ask(now, command, &mut out),
             Machine::Barrier(barrier) => barrier.ask(&mut out),
-            Machine::DoubleBarrier(barrier) => barrier.ask(ask, &mut out),
-            Machine::Producer(producer) => producer.ask(ask, &mut out),
+            Machine::DoubleBarrier(barrier) => barrier.ask(command, &mut out),
+            Machine::Producer(producer) => producer.ask(command, &mut out),
             Machine::Consumer(consumer) => consumer.ask(&mut out),
             Machine::Watcher(watcher) => watcher.ask(&mut out),
         }

@@ -65,8 +65,8 @@ impl Producer {
         matches!(self.state, ProducerState::Idle)
     }
 
-    pub(super) fn ask(&mut self, ask: &Wish, out: &mut Out) {
-        self.items.push_back((ask.text.clone(), ask.number));
+    pub(super) fn ask(&mut self, command: &Wish, out: &mut Out) {
+        self.items.push_back((command.text.clone(), command.number));
         if self.is_idle() {
             self.next(out);
         }
@@ -257,7 +257,7 @@ impl Consumer {
             (ConsumerState::Finding { name, text }, Ok(_)) => {
                 self.delete(name, text, Vec::new(), out);
             }
-            // There is no way to tell which consumer took the item.
+            // It is unknown which consumer took the item.
             (ConsumerState::Finding { .. }, Err(NO_NODE)) => self.done(Notice::Unknown, out),
             (state @ (ConsumerState::Idle | ConsumerState::Waiting), _) => self.state = state,
             (_, Ok(_)) => {}

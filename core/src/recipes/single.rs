@@ -71,13 +71,13 @@ impl Single {
         self.give_up_at
     }
 
-    pub(super) fn ask(&mut self, now: Mono, ask: &Wish, out: &mut Out) {
-        let is_leaving = matches!(ask.verb, Verb::HerdUnlock | Verb::Resign);
+    pub(super) fn ask(&mut self, now: Mono, command: &Wish, out: &mut Out) {
+        let is_leaving = matches!(command.verb, Verb::HerdUnlock | Verb::Resign);
         match (is_leaving, &self.state) {
             (false, State::Idle) => {
-                self.patience = ask.patience;
-                self.hold_ms = ask.hold_ms;
-                self.give_up_at = ask.patience.until(now);
+                self.patience = command.patience;
+                self.hold_ms = command.hold_ms;
+                self.give_up_at = command.patience.until(now);
                 self.leave_with = None;
                 self.make(out);
             }

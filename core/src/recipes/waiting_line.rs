@@ -108,18 +108,18 @@ impl WaitingLine {
         self.give_up_at
     }
 
-    pub(super) fn ask(&mut self, now: Mono, ask: &Wish, out: &mut Out) {
+    pub(super) fn ask(&mut self, now: Mono, command: &Wish, out: &mut Out) {
         let is_leaving = matches!(
-            ask.verb,
+            command.verb,
             Verb::Unlock | Verb::ReadUnlock | Verb::WriteUnlock | Verb::Release | Verb::Unregister
         );
         match (is_leaving, &self.state) {
             (false, State::Idle) => {
-                self.limit = ask.number.max(1);
-                self.text.clone_from(&ask.text);
-                self.patience = ask.patience;
-                self.hold_ms = ask.hold_ms;
-                self.give_up_at = ask.patience.until(now);
+                self.limit = command.number.max(1);
+                self.text.clone_from(&command.text);
+                self.patience = command.patience;
+                self.hold_ms = command.hold_ms;
+                self.give_up_at = command.patience.until(now);
                 self.leave_with = None;
                 self.make(out);
             }

@@ -266,19 +266,19 @@ fn parse_ipv6(text: &str) -> Option<[u16; 8]> {
 
 /// Returns whether an address is in a network. IPv4 and IPv6 never match each other.
 fn is_within(address: &str, of: &str) -> bool {
-    let (Ok(address), Some((network, bits))) = (address.parse::<IpAddr>(), network(of)) else {
+    let (Ok(address), Some((subnet, bits))) = (address.parse::<IpAddr>(), network(of)) else {
         return false;
     };
-    match (address, network) {
+    match (address, subnet) {
         // A link-local address is unique only with its zone, which ZooKeeper's ACLs cannot match.
         (IpAddr::V6(address), _) if address.is_unicast_link_local() => false,
-        (IpAddr::V4(address), IpAddr::V4(network)) => {
+        (IpAddr::V4(address), IpAddr::V4(subnet)) => {
             let mask = u32::MAX.checked_shl(32 - bits).unwrap_or(0);
-            (address.to_bits() ^ network.to_bits()) & mask == 0
+            (address.to_bits() ^ subnet.to_bits()) & mask == 0
         }
-        (IpAddr::V6(address), IpAddr::V6(network)) => {
+        (IpAddr::V6(address), IpAddr::V6(subnet)) => {
             let mask = u128::MAX.checked_shl(128 - bits).unwrap_or(0);
-            (address.to_bits() ^ network.to_bits()) & mask == 0
+            (address.to_bits() ^ subnet.to_bits()) & mask == 0
         }
         (IpAddr::V4(_), IpAddr::V6(_)) | (IpAddr::V6(_), IpAddr::V4(_)) => false,
     }
@@ -422,7 +422,7 @@ mod tests {
 
     #[test]
     fn addresses_match_by_prefix() {
-        for (address, network, expected) in [
+        for (address, subnet, expected) in [
             ("10.1.2.3", "10.1.2.3", true),
             ("10.1.2.3", "10.1.2.4", false),
             ("10.1.2.3", "10.1.0.0/16", true),
@@ -439,7 +439,7 @@ mod tests {
             ("::1", "0.0.0.0/0", false),
             ("host", "0.0.0.0/0", false),
         ] {
-            assert_eq!(is_within(address, network), expected, "{address} in {network}");
+            assert_eq!(is_within(address, subnet), expected, "{address} in {subnet}");
         }
     }
 

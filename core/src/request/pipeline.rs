@@ -250,10 +250,10 @@ impl Pipeline {
             Some(CreateMode::EphemeralSequential) => CreateMode::Ephemeral,
             _ => return,
         };
-        if let Some(number) = &mut self.next_number {
-            create.path = format!("{}{number:010}", create.path).into();
+        if let Some(sequence) = &mut self.next_number {
+            create.path = format!("{}{sequence:010}", create.path).into();
             create.flags = plain.to_wire();
-            *number += 1;
+            *sequence += 1;
         }
     }
 }

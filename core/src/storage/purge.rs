@@ -184,9 +184,9 @@ mod tests {
         assert_eq!(purged(all, 1, "snapshot.1e"), "snapshot.0 snapshot.9 log.1");
         assert_eq!(purged(all, 3, "snapshot.1e"), "");
         assert_eq!(purged(all, 1, "snapshot.0 snapshot.9 snapshot.14 snapshot.1e"), "");
-        let packed = "snapshot.1 snapshot.9 snapshot.9.gz snapshot.a";
-        assert_eq!(purged(packed, 2, ""), "snapshot.1");
-        assert_eq!(purged(packed, 2, "snapshot.9"), "snapshot.1");
+        let compressed = "snapshot.1 snapshot.9 snapshot.9.gz snapshot.a";
+        assert_eq!(purged(compressed, 2, ""), "snapshot.1");
+        assert_eq!(purged(compressed, 2, "snapshot.9"), "snapshot.1");
     }
 
     #[test]

@@ -169,10 +169,12 @@ impl Replay {
         listing: &Listing,
         read: &mut ReadFile<'_>,
     ) -> Result<(), RecoverError> {
-        let logs: Vec<_> = listing.logs.iter().filter(|log| self.limit.includes(log.0)).collect();
-        let from = logs.iter().rposition(|(first, _)| first.0 <= self.base.0.saturating_add(1));
-        for (at, (first, file)) in logs.iter().enumerate().skip(from.unwrap_or(0)) {
-            let next = logs.get(at + 1).map(|(next, _)| *next);
+        let candidates: Vec<_> =
+            listing.logs.iter().filter(|log| self.limit.includes(log.0)).collect();
+        let from =
+            candidates.iter().rposition(|(first, _)| first.0 <= self.base.0.saturating_add(1));
+        for (at, (first, file)) in candidates.iter().enumerate().skip(from.unwrap_or(0)) {
+            let next = candidates.get(at + 1).map(|(next, _)| *next);
             self.log(Log { file, first: *first, next }, read)?;
         }
         Ok(())

@@ -173,7 +173,7 @@ impl Clients {
         self.resume(conn, scene.out);
     }
 
-    /// Tells the client that its session has expired, and closes the connection.
+    /// Sends a session-expired response and closes the connection.
     fn turn_away(&mut self, scene: &mut Scene, conn: ConnId, knows_read_only: bool, why: &str) {
         self.send_expired(scene, conn, knows_read_only);
         self.turn_out(conn, why, scene.out);
