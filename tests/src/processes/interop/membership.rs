@@ -73,5 +73,5 @@ fn members_join_change_their_role_and_leave_under_load() {
     check_numbers(&ensemble.hosts(members), NUMBERS);
     // A removed server no longer finds itself in its own configuration.
     let why = ensemble.refused(old);
-    assert!(why.contains(&format!("there is no line server.{old}")), "{why}");
+    assert!(why.contains(&format!("server.{old} is not configured")), "{why}");
 }
