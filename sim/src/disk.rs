@@ -208,7 +208,7 @@ impl Disk {
         let inode = self.names.get(file)?;
         let mut content = self.contents.get(inode).cloned().unwrap_or_default();
         for change in self.unsynced.iter().filter(|change| change.inode() == Some(*inode)) {
-            content.change(change);
+            content.apply(change);
         }
         Some(content.read())
     }
@@ -306,7 +306,7 @@ impl Disk {
         match change {
             Change::Write(inode, ..) | Change::SetLen(inode, _) => {
                 if let Some(content) = self.contents.get_mut(&inode) {
-                    content.change(&change);
+                    content.apply(&change);
                 }
             }
             Change::Link(file, inode) => {
@@ -391,7 +391,7 @@ struct Content {
 }
 
 impl Content {
-    fn change(&mut self, change: &Change) {
+    fn apply(&mut self, change: &Change) {
         match change {
             Change::Write(_, at, bytes) => self.write(*at, bytes),
             Change::SetLen(_, len) => self.set_len(*len),
@@ -440,7 +440,7 @@ impl Content {
     }
 }
 
-/// Returns the parts of the extents that lie in `from..to`.
+/// Returns the parts of the extents that fall within `from..to`.
 fn cut(pieces: &[(u64, Bytes)], from: u64, to: u64) -> Vec<(u64, Bytes)> {
     let mut parts = Vec::with_capacity(pieces.len() + 1);
     for (start, bytes) in pieces {

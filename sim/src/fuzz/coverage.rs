@@ -199,7 +199,7 @@ impl Coverage {
     }
 
     /// Updates the counters from trace events.
-    pub(super) fn count(&mut self, world: &World, events: &[TraceEvent]) {
+    pub(super) fn record_events(&mut self, world: &World, events: &[TraceEvent]) {
         let mut cause = Kind::Crash;
         for event in events {
             let server = match event.host {

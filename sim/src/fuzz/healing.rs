@@ -155,7 +155,7 @@ impl Mending<'_> {
                 if self.is_beyond_repair() {
                     return Ok(false);
                 }
-                let missing = format!("{missing}; {}", states(&self.play.world));
+                let missing = format!("{missing}; {}", describe_servers(&self.play.world));
                 return Err(Failure::Stuck { waited_ms, missing });
             };
             self.play.take(step)?;
@@ -165,7 +165,7 @@ impl Mending<'_> {
 }
 
 /// Describes the state of every server, for error messages.
-fn states(world: &World) -> String {
+fn describe_servers(world: &World) -> String {
     let state = |(sid, _)| match world.view(sid) {
         None => format!("{sid} is down"),
         Some(view) => format!(

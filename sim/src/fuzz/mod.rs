@@ -156,7 +156,7 @@ impl Play {
     fn take(&mut self, step: Step) -> Result<(), Failure> {
         let events = self.world.apply(&step);
         self.steps.push(step);
-        self.coverage.count(&self.world, &events);
+        self.coverage.record_events(&self.world, &events);
         schedule::failure_of(&self.world)
             .or_else(|| coverage::unexplained_end(&self.world, &events))
             .map_or(Ok(()), Err)

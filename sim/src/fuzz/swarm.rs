@@ -245,7 +245,7 @@ impl Swarm {
             self.rest = acts;
             return self.rest.pop();
         }
-        if let Some(server) = self.cutting(world)
+        if let Some(server) = self.find_truncating_server(world)
             && prng.below(CUT_FAILS_ONE_IN) == 0
         {
             return Some(Fault::FailDisk { server });
@@ -287,7 +287,7 @@ impl Swarm {
 
     /// Returns a server that is truncating its log, if disk failures are enabled. Truncation is too
     /// rare and brief to be hit by chance.
-    fn cutting(&self, world: &World) -> Option<ServerId> {
+    fn find_truncating_server(&self, world: &World) -> Option<ServerId> {
         let mut cutting = world.nodes().filter(|(_, node)| node.is_cutting());
         let (server, _) = cutting.next()?;
         self.draws(Drawn::FailDisk).then_some(server)

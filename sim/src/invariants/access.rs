@@ -47,7 +47,10 @@ struct Identities {
 }
 
 /// Checks K12 at the end of the run.
-pub(super) fn end<'a>(clients: impl Iterator<Item = (ClientId, &'a [Call])>, report: &mut Report) {
+pub(super) fn check_at_end<'a>(
+    clients: impl Iterator<Item = (ClientId, &'a [Call])>,
+    report: &mut Report,
+) {
     let clients: Vec<Caller> = clients.map(|(id, calls)| Caller::new(id, calls)).collect();
     let mut lists = Lists::default();
     for caller in &clients {

@@ -96,7 +96,7 @@ impl Broadcast {
     }
 
     /// Checks a recovery. `explained` is true if the recovered state matches the server's writes.
-    pub(super) fn recovered(
+    pub(super) fn on_recovered(
         &mut self,
         facts: &Facts,
         id: ServerId,

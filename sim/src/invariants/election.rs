@@ -33,7 +33,7 @@ struct Election {
 
 impl Elections {
     /// Checks an election event.
-    pub(super) fn event(
+    pub(super) fn on_event(
         &mut self,
         facts: &Facts,
         id: ServerId,

@@ -325,7 +325,7 @@ impl Facts {
     }
 
     /// Returns the predecessor of `zxid` in a server's history, or `None` if it is unknown.
-    pub(super) fn before(&self, server: ServerId, zxid: Zxid) -> Option<Zxid> {
+    pub(super) fn predecessor(&self, server: ServerId, zxid: Zxid) -> Option<Zxid> {
         let history = self.logged(server, zxid)?;
         let known = !self.histories.begins_unknown(history);
         known.then(|| self.histories.last(self.histories.parent(history)))
@@ -466,7 +466,7 @@ impl Facts {
     }
 
     /// Updates the shadow state from an event, after the event has been checked.
-    pub(super) fn event(&mut self, id: ServerId, event: &Event) {
+    pub(super) fn on_event(&mut self, id: ServerId, event: &Event) {
         match event {
             Event::RoleChanged { role, .. } => self.role_changed(id, *role),
             Event::RoleLeft { .. } | Event::Halted { .. } => self.server_mut(id).leave_role(),

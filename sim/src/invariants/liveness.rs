@@ -129,7 +129,7 @@ impl Liveness {
     }
 
     /// Checks an event against the shadow state before the event.
-    pub(super) fn event(
+    pub(super) fn on_event(
         &mut self,
         facts: &Facts,
         id: ServerId,
@@ -169,7 +169,7 @@ impl Liveness {
                 self.touched.insert((id, *session), self.now);
             }
             Event::SessionExpired { session } if facts.server(id).decides() => {
-                self.expired(id, *session, report);
+                self.check_expiry(id, *session, report);
             }
             Event::SessionExpired { session } => {
                 let why = format!("server {id} expired session {session}, but is not the leader");
@@ -283,7 +283,7 @@ impl Liveness {
 
     /// Checks K9: a session lasts for its timeout after the current leader was established, and
     /// after that leader last received a request of the session.
-    fn expired(&mut self, id: ServerId, session: SessionId, report: &mut Report) {
+    fn check_expiry(&mut self, id: ServerId, session: SessionId, report: &mut Report) {
         self.outlives_its_last_answer(id, session, report);
         let touched = self.touched.remove(&(id, session));
         let (Some(since), Some(timeout_ms)) =

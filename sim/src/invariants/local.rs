@@ -18,7 +18,7 @@ use super::histories::History;
 use super::{Invariant, Report};
 
 /// Checks an event against the shadow state before the event.
-pub(super) fn event(facts: &Facts, id: ServerId, event: &Event, report: &mut Report) {
+pub(super) fn on_event(facts: &Facts, id: ServerId, event: &Event, report: &mut Report) {
     match event {
         Event::PacketSent { to, kind, zxid } => packet(facts, id, *to, *kind, *zxid, report),
         // Check only the first vote of a round. Later the server may adopt a peer's stale vote for
@@ -254,7 +254,12 @@ fn own_vote(facts: &Facts, id: ServerId, vote: Vote, report: &mut Report) {
 }
 
 /// Checks L3 and L6 for a change that has just become durable.
-pub(super) fn durable(facts: &Facts, id: ServerId, change: Change, report: &mut Report) {
+pub(super) fn check_durable_change(
+    facts: &Facts,
+    id: ServerId,
+    change: Change,
+    report: &mut Report,
+) {
     let (before, after) = (change.before.epochs, change.after.epochs);
     for (file, old, new) in [
         ("acceptedEpoch", before.accepted, after.accepted),

@@ -217,7 +217,7 @@ impl Report {
     }
 
     /// Attributes all violations after the first `known` to this event.
-    fn shown_by(&mut self, known: usize, server: ServerId, event: &Event) {
+    fn attribute_to(&mut self, known: usize, server: ServerId, event: &Event) {
         for violation in &mut self.found[known..] {
             violation.shown_by = Some(Box::new((server, event.clone())));
         }
@@ -384,7 +384,7 @@ impl Checker {
         let explained = self.facts.start(server, recovered);
         local::started(&self.facts, server, &mut self.report);
         Clients::recovered(server, &recovered.database, &mut self.report);
-        self.broadcast.recovered(&self.facts, server, explained, recovered, &mut self.report);
+        self.broadcast.on_recovered(&self.facts, server, explained, recovered, &mut self.report);
     }
 
     /// Called with the configuration that a server starts with.
@@ -396,7 +396,7 @@ impl Checker {
     pub fn on_reload(&mut self, server: ServerId, recovered: &Recovered) {
         self.facts.enter(server);
         let explained = self.facts.reload(server, recovered);
-        self.broadcast.recovered(&self.facts, server, explained, recovered, &mut self.report);
+        self.broadcast.on_recovered(&self.facts, server, explained, recovered, &mut self.report);
     }
 
     /// Called when a server issues a write (`Effect::Persist`).
@@ -411,7 +411,7 @@ impl Checker {
     /// Called when a server's writes up to `through` have become durable.
     pub fn on_durable(&mut self, server: ServerId, through: Ticket) {
         while let Some(change) = self.facts.next_durable(server, through) {
-            local::durable(&self.facts, server, change, &mut self.report);
+            local::check_durable_change(&self.facts, server, change, &mut self.report);
             self.broadcast.durable(&self.facts, server, change, &mut self.report);
         }
     }
@@ -451,15 +451,15 @@ impl Checker {
     pub fn on_event(&mut self, server: ServerId, event: &Event) {
         self.facts.enter(server);
         let known = self.report.found.len();
-        local::event(&self.facts, server, event, &mut self.report);
+        local::on_event(&self.facts, server, event, &mut self.report);
         self.broadcast.before_event(&self.facts, server, event, &mut self.report);
         self.clients.before_event(&self.facts, server, event, &mut self.report);
-        self.elections.event(&self.facts, server, event, &mut self.report);
-        self.streams.event(&self.facts, server, event, &mut self.report);
-        self.liveness.event(&self.facts, server, event, &mut self.report);
-        self.facts.event(server, event);
+        self.elections.on_event(&self.facts, server, event, &mut self.report);
+        self.streams.on_event(&self.facts, server, event, &mut self.report);
+        self.liveness.on_event(&self.facts, server, event, &mut self.report);
+        self.facts.on_event(server, event);
         self.broadcast.after_event(&self.facts, server, event, &mut self.report);
-        self.report.shown_by(known, server, event);
+        self.report.attribute_to(known, server, event);
     }
 
     /// Called when a Paxos process starts, with its durable state.
@@ -480,8 +480,8 @@ impl Checker {
     /// Called for each trace event of a Paxos process.
     pub fn on_paxos_event(&mut self, process: ServerId, event: &Event) {
         let known = self.report.found.len();
-        self.paxos.event(process, event, &mut self.report);
-        self.report.shown_by(known, process, event);
+        self.paxos.on_event(process, event, &mut self.report);
+        self.report.attribute_to(known, process, event);
     }
 
     /// Called with a server's state after it has applied a transaction or started serving.
@@ -531,7 +531,7 @@ impl Checker {
 
     /// Checks the ACL invariant over all clients and their calls, at the end of the run.
     pub fn on_access<'a>(&mut self, clients: impl Iterator<Item = (ClientId, &'a [Call])>) {
-        access::end(clients, &mut self.report);
+        access::check_at_end(clients, &mut self.report);
     }
 
     /// Runs the end-of-run checks, which recompute the incrementally checked properties from

@@ -97,7 +97,7 @@ impl Paxos {
     }
 
     /// Checks a trace event of a Paxos process.
-    pub(super) fn event(&mut self, id: ServerId, event: &Event, report: &mut Report) {
+    pub(super) fn on_event(&mut self, id: ServerId, event: &Event, report: &mut Report) {
         match event {
             Event::BallotBegun { ballot } if !self.begun.insert(*ballot) => {
                 let number = shown(Some(*ballot));

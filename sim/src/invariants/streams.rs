@@ -27,7 +27,7 @@ struct Stream {
 
 impl Streams {
     /// Checks an event against the shadow state before the event.
-    pub(super) fn event(
+    pub(super) fn on_event(
         &mut self,
         facts: &Facts,
         id: ServerId,
@@ -60,7 +60,7 @@ impl Streams {
         let Some(stream) = self.by_pair.get_mut(&(id, to)).filter(|_| proposes || commits) else {
             return;
         };
-        let before = facts.before(id, zxid);
+        let before = facts.predecessor(id, zxid);
         let has_hole = |last: Zxid| before.is_some_and(|before| before != last);
         if proposes {
             let last = std::mem::replace(&mut stream.proposed, zxid);

@@ -139,7 +139,7 @@ fn losing_message_keeps_earlier_messages() {
 #[test]
 fn crash_notifies_peer_and_drops_in_flight_messages() {
     let mut bench = Bench::connected();
-    bench.send(A, CALL, "to nobody");
+    bench.send(A, CALL, "undelivered");
     bench.net.crash(bench.now, B);
     bench.expect_down(A);
     assert_eq!(bench.next(), None);

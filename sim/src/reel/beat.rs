@@ -57,8 +57,8 @@ pub enum Told {
 
 impl Beat {
     /// Creates an item without arguments.
-    pub(super) fn new(tells: &str, host: Host) -> Beat {
-        Beat { tells: tells.to_owned(), host, args: Vec::new() }
+    pub(super) fn new(key: &str, host: Host) -> Beat {
+        Beat { tells: key.to_owned(), host, args: Vec::new() }
     }
 
     pub(super) fn with(mut self, name: &'static str, arg: Arg) -> Beat {

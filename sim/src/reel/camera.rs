@@ -117,7 +117,7 @@ impl Camera {
         let chosen = chosen(world, self.chosen);
         self.chosen += chosen.as_ref().map_or(0, Vec::len);
         let (sent, ended) = flights(world, events);
-        let before = self.before(world);
+        let before = self.previous_states(world);
         let connected = scene::connected(&self.clients);
         let servers = self.servers(world, cuts.is_some(), grew);
         let clients = self.clients(world);
@@ -146,7 +146,7 @@ impl Camera {
     }
 
     /// Returns the previous state of the servers that the step may have changed.
-    fn before(&self, world: &World) -> SortedMap<ServerId, Before> {
+    fn previous_states(&self, world: &World) -> SortedMap<ServerId, Before> {
         let servers = world.changed().iter().filter_map(|host| match host {
             Host::Server(sid) => Some((*sid, Before::of(self.servers.get(sid)?))),
             Host::Client(_) => None,

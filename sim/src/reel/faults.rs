@@ -89,7 +89,7 @@ pub(super) fn of(world: &World) -> FaultsFrame {
         quorum: !is_fatal(away),
         trouble: world.awaits_trouble(),
         datagrams: is_paxos || world.given().timing.election != ElectionAlg::Fast,
-        lasting: lasting(world),
+        lasting: active_faults(world),
         voters,
     }
 }
@@ -104,7 +104,7 @@ fn talk(world: &World, one: ServerId, other: ServerId) -> bool {
     runs(world, one) && runs(world, other) && !net.is_cut(a, b) && !net.is_cut(b, a)
 }
 
-fn lasting(world: &World) -> Vec<Lasting> {
+fn active_faults(world: &World) -> Vec<Lasting> {
     let (net, timing) = (world.net(), &world.given().timing);
     let mut all = Vec::new();
     let mut note = |act, host, to, value: i64, usual: i64| {

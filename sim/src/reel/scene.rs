@@ -57,7 +57,7 @@ impl Before {
 
 impl Scene<'_> {
     /// Iterates over the core's trace events on a host, in order.
-    pub(super) fn core(&self, host: Host) -> impl DoubleEndedIterator<Item = &Event> {
+    pub(super) fn core_events(&self, host: Host) -> impl DoubleEndedIterator<Item = &Event> {
         self.events.iter().filter_map(move |event| match &event.what {
             What::Core(core) if event.host == Some(host) => Some(core),
             _ => None,
@@ -66,12 +66,12 @@ impl Scene<'_> {
 
     // Takes `dyn Fn` instead of a generic to keep the WebAssembly module small.
     pub(super) fn has(&self, host: Host, is: &dyn Fn(&Event) -> bool) -> bool {
-        self.core(host).any(is)
+        self.core_events(host).any(is)
     }
 
     /// Returns the recipients of the packets of this kind that `host` sent.
     pub(super) fn sent(&self, host: Host, packet: PacketKind) -> Vec<Host> {
-        let sent = self.core(host).filter_map(|event| match event {
+        let sent = self.core_events(host).filter_map(|event| match event {
             Event::PacketSent { to, kind, .. } if *kind == packet => Some(Host::Server(*to)),
             _ => None,
         });
@@ -148,7 +148,7 @@ impl Tray {
 
 impl Beat {
     /// Adds the `have`, `need` and `all` arguments of a quorum.
-    pub(super) fn count(self, tray: &Tray) -> Beat {
+    pub(super) fn with_quorum(self, tray: &Tray) -> Beat {
         let number = |count: usize| Arg::Number(u32::try_from(count).unwrap_or(u32::MAX));
         let have = self.with("have", Arg::Number(tray.have)).with("need", Arg::Number(tray.need));
         have.with("all", number(tray.slots.len()))

@@ -77,7 +77,7 @@ fn state(world: &World, node: &Node, view: ServerView) -> ServerState {
         move |TallyView { voter, state, vote }: TallyView| TallyVote { voter, state, vote, counted }
     };
     let members = members(world, node);
-    let tray = tray::of(world, &view, members.as_ref());
+    let tray = tray::quorum_progress(world, &view, members.as_ref());
     let tally = view.tally.into_iter().map(counted(true));
     let tally = tally.chain(view.out_of_election.into_iter().map(counted(false)));
     let learner = |learner: zablab_core::view::LearnerView| LearnerFrame {

@@ -13,7 +13,11 @@ use crate::world::World;
 
 /// Returns the quorum that a server is waiting for, if any. `members` is set if reconfiguration is
 /// enabled.
-pub(super) fn of(world: &World, view: &ServerView, members: Option<&MembersFrame>) -> Option<Tray> {
+pub(super) fn quorum_progress(
+    world: &World,
+    view: &ServerView,
+    members: Option<&MembersFrame>,
+) -> Option<Tray> {
     let awaited = view.awaited.as_ref()?;
     let state = |sid: ServerId| {
         if awaited.counted.contains(&sid) {

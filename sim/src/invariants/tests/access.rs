@@ -41,7 +41,7 @@ fn get(id: u64, zxid: u64, done: bool) -> Call {
 fn found(first: &[Call], second: &[Call]) -> Vec<String> {
     let mut report = Report::default();
     let clients = [(ClientId(0), first), (ClientId(1), second)];
-    access::end(clients.into_iter(), &mut report);
+    access::check_at_end(clients.into_iter(), &mut report);
     report.found.iter().map(|violation| violation.explanation.clone()).collect()
 }
 

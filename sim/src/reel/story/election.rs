@@ -16,7 +16,7 @@ pub(super) fn telling(scene: &Scene<'_>, sid: ServerId, event: &Event) -> Tellin
         Event::NotificationReceived { from, vote, verdict, .. } if *from != sid => {
             received(scene, sid, *from, vote, *verdict)
         }
-        Event::VoteChanged { vote, reason: Reason::OwnVote } => own(scene, sid, vote),
+        Event::VoteChanged { vote, reason: Reason::OwnVote } => narrate_own_vote(scene, sid, vote),
         Event::VoteChanged { .. } if scene.has(host, &|event| is_from_another(event, sid)) => {
             Telling::Silent
         }
@@ -37,7 +37,7 @@ fn is_from_another(event: &Event, sid: ServerId) -> bool {
 }
 
 /// Narrates a server's first vote in a round.
-fn own(scene: &Scene<'_>, sid: ServerId, vote: &Vote) -> Telling {
+fn narrate_own_vote(scene: &Scene<'_>, sid: ServerId, vote: &Vote) -> Telling {
     let host = Host::Server(sid);
     if !vote.leader.is_named() {
         return Beat::new("vote.none", host).into();
@@ -45,7 +45,7 @@ fn own(scene: &Scene<'_>, sid: ServerId, vote: &Vote) -> Telling {
     match scene.tray(sid, TrayOf::Votes) {
         // `LeaderElection` counts even the server's own vote only when a poll is answered.
         Some(tray) if vote.leader == sid && tray.have > 0 => {
-            Beat::new("vote.own", host).count(tray).into()
+            Beat::new("vote.own", host).with_quorum(tray).into()
         }
         _ => Telling::Plain,
     }
@@ -135,7 +135,7 @@ fn counted(scene: &Scene<'_>, sid: ServerId) -> Option<Beat> {
         (false, true) => "votes.quorum",
         (false, false) => return None,
     };
-    Some(Beat::new(tells, host).server("leader", tray.candidate?).count(tray))
+    Some(Beat::new(tells, host).server("leader", tray.candidate?).with_quorum(tray))
 }
 
 fn elected(scene: &Scene<'_>, sid: ServerId, vote: &Vote) -> Telling {

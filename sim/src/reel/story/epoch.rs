@@ -17,7 +17,7 @@ pub(super) fn telling(scene: &Scene<'_>, sid: ServerId, event: &Event) -> Tellin
     match event {
         Event::EpochProposed { epoch } => match scene.tray(sid, TrayOf::Promises) {
             Some(tray) if tray.is_majority() => {
-                Beat::new("epoch.proposed", host).epoch("epoch", *epoch).count(tray).into()
+                Beat::new("epoch.proposed", host).epoch("epoch", *epoch).with_quorum(tray).into()
             }
             _ => Telling::Plain,
         },
@@ -51,7 +51,7 @@ pub(super) fn telling(scene: &Scene<'_>, sid: ServerId, event: &Event) -> Tellin
         Event::HistoryAdopted { epoch, last } => adopted(scene, sid, leads, *epoch, *last),
         Event::Established { epoch } => match scene.tray(sid, TrayOf::Synced) {
             Some(tray) if tray.is_majority() => {
-                Beat::new("established", host).epoch("epoch", *epoch).count(tray).into()
+                Beat::new("established", host).epoch("epoch", *epoch).with_quorum(tray).into()
             }
             _ => Telling::Plain,
         },
@@ -113,5 +113,5 @@ fn counted(sid: ServerId, tray: &Tray) -> Option<Beat> {
         (false, true) => "count.quorum",
         (false, false) => return None,
     };
-    Some(Beat::new(tells, Host::Server(sid)).count(tray))
+    Some(Beat::new(tells, Host::Server(sid)).with_quorum(tray))
 }

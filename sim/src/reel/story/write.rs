@@ -89,8 +89,8 @@ fn acked(scene: &Scene<'_>, sid: ServerId, zxid: Zxid, by: ServerId) -> Telling 
     let tray = scene.tray(sid, TrayOf::Acks).filter(|tray| tray.zxid == Some(zxid));
     let is_done = scene.before.get(&sid).is_some_and(|before| before.last_applied >= zxid);
     match (tray, by == sid) {
-        (Some(tray), true) => beat("acked.self").count(tray).into(),
-        (Some(tray), false) => beat("acked").count(tray).into(),
+        (Some(tray), true) => beat("acked.self").with_quorum(tray).into(),
+        (Some(tray), false) => beat("acked").with_quorum(tray).into(),
         (None, _) if is_done => beat("acked.late").into(),
         (None, _) => Telling::Plain,
     }
@@ -98,7 +98,7 @@ fn acked(scene: &Scene<'_>, sid: ServerId, zxid: Zxid, by: ServerId) -> Telling 
 
 fn committed(scene: &Scene<'_>, sid: ServerId, zxid: Zxid) -> Telling {
     let host = Host::Server(sid);
-    let last = scene.core(host).rev().find(|event| is_committed(event));
+    let last = scene.core_events(host).rev().find(|event| is_committed(event));
     if last != Some(&Event::Committed { zxid }) {
         // Narrate only the last of the transactions committed in this step.
         return Telling::Silent;
@@ -107,7 +107,7 @@ fn committed(scene: &Scene<'_>, sid: ServerId, zxid: Zxid) -> Telling {
         return learned(scene, sid, zxid);
     }
     let to = scene.sent(host, PacketKind::Commit);
-    let by = scene.core(host).rev().find_map(|event| match event {
+    let by = scene.core_events(host).rev().find_map(|event| match event {
         Event::Acked { by, .. } => Some(*by),
         _ => None,
     });
@@ -122,7 +122,7 @@ fn committed(scene: &Scene<'_>, sid: ServerId, zxid: Zxid) -> Telling {
             };
             let beat = Beat::new(tells, host).zxid("zxid", zxid).server("by", by);
             let beat = beat.with("disks", Arg::Number(disks));
-            beat.with("to", Arg::Hosts(to)).count(tray).into()
+            beat.with("to", Arg::Hosts(to)).with_quorum(tray).into()
         }
         _ => Telling::Plain,
     }
@@ -131,7 +131,7 @@ fn committed(scene: &Scene<'_>, sid: ServerId, zxid: Zxid) -> Telling {
 /// Narrates that a learner has learned of a commit and applied it.
 fn learned(scene: &Scene<'_>, sid: ServerId, zxid: Zxid) -> Telling {
     let host = Host::Server(sid);
-    let applied = scene.core(host).find_map(|event| match event {
+    let applied = scene.core_events(host).find_map(|event| match event {
         Event::Applied { zxid: of, op, error: 0, .. } if *of == zxid => Some(*op),
         _ => None,
     });
