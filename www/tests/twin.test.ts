@@ -6,7 +6,7 @@ import { scriptOfBug } from "../src/bugs/scripts";
 import { onlyIn } from "../src/model/compare";
 import { Lab } from "../src/model/lab.svelte";
 import type { BranchRecord } from "../src/model/record";
-import { scheduleOf, varied, type Variant } from "../src/model/schedule";
+import { parseSchedule, varied, type Variant } from "../src/model/schedule";
 import { rescue, spareCore } from "../src/model/spare";
 import { Twin } from "../src/model/twin";
 import { actsOf, DEFAULT, scriptOf } from "../src/shell/presets";
@@ -15,7 +15,7 @@ import { loadCore, realPort } from "./support/real";
 beforeAll(loadCore);
 
 const twinOf = async (lab: Lab, variant?: Variant): Promise<Twin> => {
-  const { given, chosen } = await scheduleOf((await lab.exportAs("zlab"))!.text, lab.cursor.branch);
+  const { given, chosen } = parseSchedule((await lab.exportAs("schedule"))!.text);
   const twin = await Twin.open(spareCore(realPort()), { given: variant ? varied(given, variant) : given, chosen });
   await twin.follow(lab.course!.record);
   return twin;

@@ -11,7 +11,7 @@
   import type { LabApi } from "../model/api";
   import { alongside, onlyIn } from "../model/compare";
   import type { Selection } from "../model/picture";
-  import { type Schedule, scheduleOf, varied, type Variant } from "../model/schedule";
+  import { parseSchedule, type Schedule, varied, type Variant } from "../model/schedule";
   import type { Arrow } from "../model/span";
   import { timeText } from "../panes/words";
   import { DEFAULT, type Election, ELECTIONS } from "../shell/presets";
@@ -41,9 +41,8 @@
     let isWanted = true;
     schedule = null;
     void untrack(async () => {
-      const file = await lab.exportAs("zlab");
-      const read = file && isWanted ? await scheduleOf(file.text, branch) : null;
-      if (isWanted) schedule = read;
+      const file = await lab.exportAs("schedule");
+      if (isWanted) schedule = file && parseSchedule(file.text);
     });
     return () => { isWanted = false; };
   });

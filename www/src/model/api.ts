@@ -170,6 +170,6 @@ export interface LabApi {
   undo(): Promise<boolean>;
   redo(): Promise<boolean>;
 
-  exportAs(form: "zlab" | "script" | "jsonl"): Promise<Export | null>;
+  exportAs(form: "zlab" | "script" | "jsonl" | "schedule"): Promise<Export | null>;
   dispose(): void;
 }

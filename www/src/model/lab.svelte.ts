@@ -29,6 +29,7 @@ const FILES = {
   zlab: { name: "run.txt", type: "text/plain" },
   script: { name: "script.txt", type: "text/plain" },
   jsonl: { name: "trace.jsonl", type: "application/x-ndjson" },
+  schedule: { name: "schedule.json", type: "application/json" },
 };
 
 export class Lab implements LabApi {
@@ -405,7 +406,7 @@ export class Lab implements LabApi {
     });
   }
 
-  async exportAs(form: "zlab" | "script" | "jsonl"): Promise<Export | null> {
+  async exportAs(form: keyof typeof FILES): Promise<Export | null> {
     let file: Export | null = null;
     await this.#doing(async () => {
       // Until then the cursor is that of the run before.

@@ -188,7 +188,7 @@ export class Run {
   }
 
   /** The run as a text, up to a cursor; as a link with all branches, as far as they were seen. */
-  exportAs(cursor: Cursor, form: "zlab" | "script" | "jsonl"): Promise<string> {
+  exportAs(cursor: Cursor, form: "zlab" | "script" | "jsonl" | "schedule"): Promise<string> {
     return this.#serial(async () => {
       const cut = form === "zlab" ? await this.#hideUnseen() : [];
       await this.#goTo(cursor.branch, cursor.position);
