@@ -67,9 +67,10 @@ pub fn value(event: &TraceEvent) -> serde_json::Value {
     to_value(&form(event))
 }
 
-/// By way of its text: `serde_json::to_value` would put each `Serialize` into the page once more.
+/// Converts through text, because `serde_json::to_value` would add a second copy of every
+/// `Serialize` implementation to the WebAssembly module.
 pub(super) fn to_value(value: &impl Serialize) -> serde_json::Value {
-    serde_json::from_str(&to_text(value)).expect("the writer writes JSON")
+    serde_json::from_str(&to_text(value)).expect("the serializer produces valid JSON")
 }
 
 /// Converts an event to a JSON value in which integers outside JavaScript's safe range are null.

@@ -3,9 +3,9 @@
 //!
 //! [`crate::lab`] executes the requests, and [`crate::script`] parses the script lines in them.
 
-mod read;
+mod decode;
 
-use serde::{Serialize, Serializer};
+use serde::{Deserialize, Serialize, Serializer};
 use zablab_core::trace::{Phase, Role};
 use zablab_core::types::{ElectionEpoch, Epochs, Mono, ServerId, Zxid};
 use zablab_core::view::ServerView;
@@ -100,9 +100,10 @@ pub enum Request {
 }
 
 /// The source that a run is opened from.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 #[serde(rename_all = "lowercase")]
+#[serde(try_from = "decode::SourceFields")]
 pub enum Source {
     /// A script. Only its initial state is used.
     Script(String),
@@ -115,9 +116,10 @@ pub enum Source {
 }
 
 /// The steps to take in a `step` request.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 #[serde(rename_all = "lowercase")]
+#[serde(try_from = "decode::StepFields")]
 pub enum Steps {
     /// This many steps, picked by the scheduler.
     Count(u64),
@@ -126,7 +128,7 @@ pub enum Steps {
 }
 
 /// The format that a run is exported in.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 #[serde(rename_all = "lowercase")]
 pub enum ExportForm {
@@ -136,6 +138,9 @@ pub enum ExportForm {
     Script,
     /// The trace up to the current position, as JSON lines.
     Jsonl,
+    /// The JSON object `{given, chosen}`: the `given` settings, and the positions on the current
+    /// branch of the steps that the scheduler did not pick.
+    Schedule,
 }
 
 /// The response to a request.
@@ -340,7 +345,7 @@ impl Envelope {
     /// # Errors
     /// Returns a [`MessageError`], which [`Answer::unread`] converts to a response.
     pub fn of_value(value: &serde_json::Value) -> Result<Envelope, MessageError> {
-        read::envelope(value)
+        decode::decode_request(value)
     }
 }
 
@@ -564,23 +569,36 @@ mod tests {
         assert_eq!(version, (Some(7), "unsupported version 2, expected 1".into()));
         let great = answered(r#"{"v":1,"id":7,"do":"step","count":2000001}"#);
         assert_eq!(great, (Some(7), "count is 2000001; the limit is 2000000".into()));
-        for body in [
-            r#""do":"fly""#,
-            r#""do":"seek","branch":-1,"position":0"#,
-            r#""do":"step","step":"deliver 12x.7""#,
-            r#""do":"step","count":1.5"#,
-            r#""do":"seek","branch":0,"position":0,"forget":1"#,
-            r#""do":"view","server":"3""#,
-            r#""do":"export","as":"pdf""#,
-            r#""do":"act","line":7"#,
-            r#""do":"open""#,
-            r#""do":"open","script":"","zlab":"""#,
+        for (body, expected) in [
+            (r#""do":"fly""#, "unknown variant `fly`, expected one of `open`"),
+            (r#""do":"seek","branch":-1,"position":0"#, "seek.branch: invalid value: integer `-1`"),
+            (r#""do":"seek","branch":0"#, "seek: missing field `position`"),
+            (r#""do":"step","step":"deliver 12x.7""#, "step.step: invalid step"),
+            (r#""do":"step","count":1.5"#, "step.count: invalid type: floating point"),
+            (r#""do":"seek","branch":0,"position":0,"forget":1"#, "seek.forget: invalid type"),
+            (r#""do":"view","server":"3""#, "view.server: invalid type: string"),
+            (r#""do":"export","as":"pdf""#, "export.as: unknown variant `pdf`"),
+            (r#""do":"act","line":7"#, "act.line: invalid type: integer `7`, expected a string"),
+            (r#""do":"open""#, "open: expected exactly one of"),
+            (r#""do":"open","script":"","zlab":"""#, "open: expected exactly one of"),
+            (r#""line":"crash 1""#, "missing field `do`"),
         ] {
-            assert_eq!(answered(&format!(r#"{{"v":1,"id":7,{body}}}"#)).0, Some(7), "{body}");
+            let (id, message) = answered(&format!(r#"{{"v":1,"id":7,{body}}}"#));
+            assert_eq!(id, Some(7), "{body}");
+            assert!(message.starts_with(expected), "{body}: {message}");
         }
         assert_eq!(answered(r#"{"v":1,"id":9007199254740992,"do":"view"}"#).0, None);
         assert_eq!(answered("[]").0, None);
         assert_eq!(answered(&" ".repeat(REQUEST_LEN_MAX + 1)).0, None);
+    }
+
+    #[test]
+    fn null_and_unknown_fields_are_ignored() {
+        let decode = |body| Envelope::decode(&format!(r#"{{"v":1,"id":7,"x":1,{body}}}"#));
+        let seek = decode(r#""do":"seek","branch":0,"position":2,"forget":null"#).expect("valid");
+        assert_eq!(seek.ask, Request::Seek { branch: 0, position: 2, forget: false });
+        let open = decode(r#""do":"open","script":null,"link":"z""#).expect("valid");
+        assert_eq!(open.ask, Request::Open(Source::Link("z".into())));
     }
 
     proptest! {

@@ -3,14 +3,14 @@
 //! A file is a short header followed by deflated text. [`crate::script::open`] replays it.
 
 mod moves;
+mod share_link;
 mod text;
 
-use base64::Engine;
-use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use miniz_oxide::deflate::compress_to_vec;
 use miniz_oxide::inflate::decompress_to_vec_with_limit;
 
 pub use moves::{Exact, Move, NoStep};
+pub use share_link::{LINK_PREFIX, from_link, to_link};
 
 use crate::script::ParseError;
 use crate::script::ast::Given;
@@ -23,8 +23,6 @@ pub const VERSION: u8 = 1;
 pub const FILE_LEN_MAX: usize = 1 << 20;
 /// Maximum size of the decompressed content in bytes.
 pub const CONTENT_LEN_MAX: usize = 8 << 20;
-/// The prefix of a share link.
-pub const LINK_PREFIX: &str = "#/lab/z1.";
 /// Maximum number of moves across all branches.
 pub const MOVES_MAX: usize = 200_000;
 /// Maximum number of branches in a run.
@@ -155,24 +153,6 @@ pub fn decode(file: &[u8]) -> Result<Run, ZlabError> {
     Ok(text::read(&content)?)
 }
 
-/// Encodes a run as a share link: the `.zlab` file in base64url, after [`LINK_PREFIX`].
-///
-/// # Errors
-/// Returns [`ZlabError::TooLong`] if the run exceeds the size limits.
-pub fn to_link(run: &Run) -> Result<String, ZlabError> {
-    Ok(format!("{LINK_PREFIX}{}", URL_SAFE_NO_PAD.encode(encode(run)?)))
-}
-
-/// Decodes a share link.
-///
-/// # Errors
-/// Fails if the link is malformed or the file in it cannot be decoded.
-pub fn from_link(link: &str) -> Result<Run, ZlabError> {
-    let payload = link.strip_prefix(LINK_PREFIX).ok_or(ZlabError::NotLink)?;
-    within(payload.len(), FILE_LEN_MAX / 3 * 4 + 4)?;
-    decode(&URL_SAFE_NO_PAD.decode(payload).map_err(|_| ZlabError::NotLink)?)
-}
-
 fn within(len: usize, max: usize) -> Result<(), ZlabError> {
     if len <= max { Ok(()) } else { Err(ZlabError::TooLong { len, max }) }
 }
@@ -245,6 +225,18 @@ mod tests {
         let tail = "branch from 0 at 17\nc: create \"/猫 #\" \"\\n\"\ncursor 1 1\n\
                     select server 1\ntab votes\nhash 0123456789abcdef\n";
         assert!(content.ends_with(tail), "{content}");
+    }
+
+    #[test]
+    fn content_keeps_legacy_spellings() {
+        let mut run = example();
+        run.given.push(Given::Window(3));
+        run.branches[1].moves.push(Move::Act(parse_act("partition 1->2").expect("a valid action")));
+        let content = text::write(&run);
+        for line in ["given window 3", "cut 1->2", "step lose 12o.5"] {
+            assert!(content.lines().any(|found| found == line), "{line} in {content}");
+        }
+        assert_eq!(text::read(&content), Ok(run));
     }
 
     #[test]

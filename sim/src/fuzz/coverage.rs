@@ -18,6 +18,7 @@ use crate::given::Given;
 use crate::names::Host;
 use crate::node::Node;
 use crate::script::acts::DRAWN;
+use crate::script::spelling::current_fault_name;
 use crate::trace::{TraceEvent, What};
 use crate::world::World;
 
@@ -136,7 +137,7 @@ pub struct NoSuchFault {
 }
 
 fn names() -> String {
-    Kind::faults().map(Kind::label).collect::<Vec<_>>().join(", ")
+    Kind::faults().map(Kind::label).map(current_fault_name).collect::<Vec<_>>().join(", ")
 }
 
 impl FromStr for Faults {
@@ -147,7 +148,9 @@ impl FromStr for Faults {
         list.split(',').try_fold(Faults::NONE, |faults, name| match name {
             "all" => Ok(Faults::ALL),
             "none" => Ok(faults),
-            _ => match Kind::faults().find(|fault| fault.label() == name) {
+            _ => match Kind::faults()
+                .find(|fault| [fault.label(), current_fault_name(fault.label())].contains(&name))
+            {
                 Some(fault) => Ok(faults.with(fault)),
                 None => Err(NoSuchFault { name: name.to_owned() }),
             },

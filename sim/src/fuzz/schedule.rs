@@ -107,7 +107,7 @@ impl Schedule {
     }
 
     /// Returns the client names by client id.
-    fn names(&self) -> SortedMap<ClientId, String> {
+    pub fn names(&self) -> SortedMap<ClientId, String> {
         let names = self.given.iter().filter_map(|given| match given {
             Given::Clients(names) => Some(names.clone()),
             _ => None,

@@ -9,6 +9,7 @@ use crate::reel::words;
 use crate::script::HEADER;
 use crate::script::acts::Act;
 use crate::script::ast::Given;
+use crate::script::spelling::to_legacy;
 use crate::step::Step;
 use crate::timeline::BranchId;
 
@@ -61,6 +62,15 @@ pub(super) fn script(run: &Run) -> Result<String, Problem> {
 pub(super) fn lines(run: &Run) -> String {
     let lines = run.events();
     lines.iter().fold(String::new(), |text, event| text + &json::encode(event) + "\n")
+}
+
+/// Returns the `given` settings and the positions of the current branch's manual steps as JSON.
+/// The page uses them to repeat the branch with different settings.
+pub(super) fn schedule(run: &Run) -> String {
+    let given: Vec<String> = given(run).iter().map(to_legacy).collect();
+    let steps = (1..).zip(run.autos(run.timeline.branch()));
+    let chosen: Vec<u64> = steps.filter(|(_, auto)| !auto).map(|(position, _)| position).collect();
+    serde_json::json!({ "given": given, "chosen": chosen }).to_string()
 }
 
 /// Returns the `given` lines, including one that names all clients in id order.

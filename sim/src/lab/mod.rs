@@ -4,6 +4,7 @@
 //! `messages` module defines the requests and responses; `zablab-wasm` transports them.
 
 mod export;
+mod lesson_answers;
 mod open;
 mod run;
 
@@ -16,7 +17,7 @@ use crate::formats::messages::{
 };
 use crate::formats::zlab::{Exact, ZlabError};
 use crate::reel::Frame;
-use crate::script::{Failure, parse_act, parse_predicate, parse_predict};
+use crate::script::{Failure, parse_act};
 use crate::step::Step;
 use crate::timeline::BranchId;
 use run::Run;
@@ -117,20 +118,17 @@ fn carry_out(run: &mut Run, ask: Request) -> Result<Made, Problem> {
         Request::View { server: None } => Ok(Made::only(More::Nothing)),
         Request::View { server: Some(sid) } => server(run, sid).map(Made::only),
         Request::Predict { line } => {
-            let predict = parse_predict(&line).map_err(|error| Problem::from(&error))?;
-            let answer = run.player(line.contains("count")).answer(&predict);
-            Ok(Made::only(More::Answer(answer?)))
+            Ok(Made::only(More::Answer(lesson_answers::answer_question(run, &line)?)))
         }
-        Request::Check { predicate: text } => {
-            let predicate = parse_predicate(&text).map_err(|error| Problem::from(&error))?;
-            let value = run.player(text.contains("count")).scene().holds(&predicate);
-            Ok(Made::only(More::Value(value)))
+        Request::Check { predicate } => {
+            Ok(Made::only(More::Value(lesson_answers::check_predicate(run, &predicate)?)))
         }
         Request::Export { r#as: form } => {
             let data = match form {
                 ExportForm::Zlab => export::link(run)?,
                 ExportForm::Script => export::script(run)?,
                 ExportForm::Jsonl => export::lines(run),
+                ExportForm::Schedule => export::schedule(run),
             };
             Ok(Made::only(More::Data(data)))
         }

@@ -34,7 +34,7 @@ pub use frame::{
     TimerFrame, Tray, TrayOf, ViolationFrame, WatchFrame, WatchOf, Way, Witness,
 };
 pub use stored::{DATA_MAX, TreeFrame, ZNODES_MAX, ZnodeFrame, ZnodeKind};
-pub use words::step_words;
+pub use words::{step_text, step_words};
 
 /// The maximum number of log entries per server in a frame.
 pub const TILES_MAX: usize = 24;

@@ -3,11 +3,18 @@
 use crate::fault::Fault;
 use crate::formats::zlab::Exact;
 use crate::script::acts::{Act, Names};
+use crate::script::spelling::to_legacy;
 use crate::step::Step;
 
 /// Formats a step in the syntax of `docs/formats.md`: an exact step (section 2) or an action
 /// (section 1.3).
+/// The keyword has its legacy spelling, which the page parses.
 pub fn step_words(step: &Step, names: &Names) -> String {
+    to_legacy(&step_text(step, names))
+}
+
+/// Formats a step for people, as a script action or an exact step.
+pub fn step_text(step: &Step, names: &Names) -> String {
     match exact(step) {
         Some(exact) => exact.to_string(),
         None => Act::of_step(step, names).map_or_else(String::new, |act| act.to_string()),

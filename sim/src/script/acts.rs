@@ -220,7 +220,7 @@ acts! { lot names
         { Deed::Each(at, Box::new(|server| Fault::Crash { server, keep: *keep })) }
         is Fault::Crash { server, keep } => (Sids::one(server), keep);
     /// Crashes servers in the middle of a write, so that only half of it reaches the disk.
-    "tear" Tear(at: Sids)
+    "torn-write" Tear(at: Sids)
         drawn "tear" 6 (Sids::one(lot.server))
         { Deed::Tear(at) };
     /// Powers machines off. Their connections go silent instead of closing.
@@ -239,12 +239,12 @@ acts! { lot names
         { Deed::Each(at, Box::new(|server| Fault::WipeDisk { server })) }
         is Fault::WipeDisk { server } => (Sids::one(server));
     /// Blocks traffic in one direction.
-    "cut" [is_way] CutOneWay(way: Way)
+    "partition" [is_way] CutOneWay(way: Way)
         drawn "cut-one-way" 4 (lot.way()?)
         { Deed::Way(way, Box::new(|from, to| Fault::CutOneWay { from, to })) }
         is Fault::CutOneWay { from, to } => (way(from, to, names));
     /// Partitions two groups of servers from each other.
-    "cut" Cut(these: Sids, "from" those: Sids)
+    "partition" Cut(these: Sids, "from" those: Sids)
         { Deed::Pairs(these, those, |a, b| Fault::Cut { a, b }) }
         is Fault::Cut { a: Host::Server(a), b: Host::Server(b) } => (Sids::one(a), Sids::one(b));
     /// Heals all partitions and releases all held messages.
@@ -266,7 +266,7 @@ acts! { lot names
         { Deed::Way(way, Box::new(|from, to| Fault::Jitter { from, to, jitter_us: most.0 })) }
         is Fault::Jitter { from, to, jitter_us } => (way(from, to, names), Duration(jitter_us));
     /// Sets the packet loss in one direction, in percent.
-    "lossy" Lossy(way: Way, lost: Percent)
+    "packet-loss" Lossy(way: Way, lost: Percent)
         drawn "lossy" 2 (lot.way()?, lot.loss())
         { Deed::Way(way, Box::new(|from, to| Fault::Lossy { from, to, percent: lost.0 as u32 })) }
         is Fault::Lossy { from, to, percent } => (way(from, to, names), Within(percent as i32));
@@ -280,13 +280,13 @@ acts! { lot names
     "release" Release(way: Way)
         { Deed::Release(Some(way)) };
     /// Drops the next matching message and resets its connection.
-    "lose" Lose(way: Way, kind: MessageKind)
+    "drop" Lose(way: Way, kind: MessageKind)
         { Deed::Messages(Handling::Lose, way, kind) };
     /// Duplicates the oldest matching datagram in flight.
     "duplicate" Duplicate(way: Way, kind: MessageKind)
         { Deed::Messages(Handling::Duplicate, way, kind) };
     /// Duplicates every datagram in one direction until the network is healed.
-    "double" Double(way: Way)
+    "duplicate-all" Double(way: Way)
         drawn "double" 3 (lot.way()?)
         { Deed::Way(way, Box::new(|from, to| Fault::Double { from, to })) }
         is Fault::Double { from, to } => (way(from, to, names));
@@ -346,7 +346,7 @@ acts! { lot names
         { Deed::Each(at, Box::new(|server| Fault::FlipByte { server, of: *of, at: *byte })) }
         is Fault::FlipByte { server, of, at } => (Sids::one(server), of, at);
     /// Takes a backup of the durable disk contents.
-    "copy-disk" CopyDisk(at: Sids)
+    "backup-disk" CopyDisk(at: Sids)
         { Deed::Each(at, Box::new(|server| Fault::CopyDisk { server })) }
         is Fault::CopyDisk { server } => (Sids::one(server));
     /// Restores disks from their backups.
@@ -381,21 +381,21 @@ acts! { lot names
         { Deed::Each(at, Box::new(|server| Fault::DriftClock { server, ppm: fast.0 })) }
         is Fault::DriftClock { server, ppm } => (Sids::one(server), Within(ppm));
     /// Pauses a client for longer than its session timeout, then resumes it.
-    "oversleep" Oversleep(who: ClientName)
+    "pause-until-expired" Oversleep(who: ClientName)
         drawn "oversleep" 1 (lot.client()?)
         { Deed::Client(who, |client| Fault::Oversleep { client }) }
         is Fault::Oversleep { client }
             => (ClientName(HostName::Client(client_name(client, names))));
     /// Forces a new election by resetting every leader's connections to its learners.
-    "elect" Elect()
+    "force-election" Elect()
         drawn "elect" 1 ()
         { Deed::ResetQuorum };
     /// Stops injecting random faults.
-    "calm" Calm()
+    "stop-chaos" Calm()
         { Deed::One(Fault::Trouble { seed: 0, every_us: 0, times: 0 }, Vec::new()) }
         is Fault::Trouble { times: 0, .. } => ();
     /// Injects random crashes, pauses and partitions, each for a limited time.
-    "trouble" Trouble("seed" seed: u32, "every" every: Duration, "times" times: Times)
+    "chaos" Trouble("seed" seed: u32, "every" every: Duration, "times" times: Times)
         { Deed::One(
             Fault::Trouble { seed: *seed, every_us: every.0, times: times.0 as u32 },
             Vec::new(),

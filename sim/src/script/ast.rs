@@ -260,6 +260,18 @@ pub enum Predicate {
     Compare(Term, Comparison, Term),
 }
 
+impl Predicate {
+    /// Returns true if evaluating the predicate requires the event history.
+    pub(crate) fn reads_events(&self) -> bool {
+        match self {
+            Predicate::Or(parts) | Predicate::And(parts) => parts.iter().any(Self::reads_events),
+            Predicate::Not(body) | Predicate::Each { body, .. } => body.reads_events(),
+            Predicate::Truth(call) => call.reads_events(),
+            Predicate::Compare(left, _, right) => left.reads_events() || right.reads_events(),
+        }
+    }
+}
+
 /// A comparison operator.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[allow(missing_docs)]
@@ -295,6 +307,13 @@ pub enum Term {
     Call(Call),
 }
 
+impl Term {
+    /// Returns true if evaluating the term requires the event history.
+    pub(crate) fn reads_events(&self) -> bool {
+        matches!(self, Term::Call(call) if call.reads_events())
+    }
+}
+
 /// A function call in a predicate.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Call {
@@ -318,6 +337,24 @@ pub enum Call {
     Broken(String),
     /// The number of steps taken so far.
     Steps,
+}
+
+impl Call {
+    fn reads_events(&self) -> bool {
+        // The match is exhaustive so that adding a function forces a decision here.
+        match self {
+            Call::Count(_) => true,
+            Call::Server(..)
+            | Call::Node(..)
+            | Call::Client(..)
+            | Call::TreesEqual(_)
+            | Call::Time
+            | Call::Paxos(..)
+            | Call::Chosen
+            | Call::Broken(_)
+            | Call::Steps => false,
+        }
+    }
 }
 
 /// A server argument of a function.

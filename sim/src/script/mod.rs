@@ -28,6 +28,7 @@ mod reconfig;
 mod recording;
 mod rules;
 pub mod run;
+pub mod spelling;
 pub mod value;
 pub mod vocabulary;
 

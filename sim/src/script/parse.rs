@@ -21,6 +21,7 @@ use super::lex::{Token, Tokens};
 use super::parse_client::client_act;
 use super::parse_predicate::{literal, pattern, predicate, term};
 use super::phrases::{repeat, sid, sids, sids_colon, text, zxid};
+use super::spelling::current_keyword;
 use super::{HEADER, LINES_MAX, REPEAT_MAX, SCRIPT_LEN_MAX, SERVERS_MAX};
 
 /// Parses a script.
@@ -160,16 +161,17 @@ fn command(tokens: &mut Tokens) -> Result<Command, ParseError> {
         return Ok(Command::Act(Act::Client { client, op }));
     }
     let word = tokens.word("a command")?;
-    let command = match word.as_str() {
+    let word = current_keyword(&word);
+    let command = match word {
         "given" => Command::Given(given(tokens)?),
         "step" => Command::Step(tokens.number_u32("a number of steps", 1)?),
         "run" => run(tokens)?,
         "mark" => Command::Mark(tokens.word("a name")?),
         "expect" => Command::Expect(predicate(tokens)?),
-        "expect-broken" => Command::ExpectBroken(tokens.word("an invariant's id, such as Z10")?),
+        "expect-violation" => Command::ExpectBroken(tokens.word("an invariant's id, such as Z10")?),
         "predict" => Command::Predict(predict(tokens)?),
         "goal" => Command::Goal { name: tokens.word("a name")?, predicate: predicate(tokens)? },
-        _ => Command::Act(act(&word, tokens)?),
+        _ => Command::Act(act(word, tokens)?),
     };
     tokens.done()?;
     Ok(command)
@@ -214,7 +216,7 @@ fn predict(tokens: &mut Tokens) -> Result<Predict, ParseError> {
 
 fn given(tokens: &mut Tokens) -> Result<Given, ParseError> {
     let what = tokens.word("a setting name")?;
-    match what.as_str() {
+    match current_keyword(&what) {
         "servers" => {
             let n = tokens.number("a number of servers", 1, i128::from(SERVERS_MAX))?;
             Ok(Given::Servers(u32::try_from(n).expect("the range was checked")))
@@ -232,7 +234,7 @@ fn given(tokens: &mut Tokens) -> Result<Given, ParseError> {
             let seed = tokens.number("a seed", 0, i128::from(u64::MAX))?;
             Ok(Given::Seed(u64::try_from(seed).expect("the range was checked")))
         }
-        "chooser" => match tokens.word("fifo or random")?.as_str() {
+        "scheduler" => match tokens.word("fifo or random")?.as_str() {
             "fifo" => Ok(Given::Chooser(ChooserKind::Fifo)),
             "random" => Ok(Given::Chooser(ChooserKind::Random)),
             _ => tokens.error_before("fifo or random"),
@@ -242,17 +244,17 @@ fn given(tokens: &mut Tokens) -> Result<Given, ParseError> {
         "sync-limit" => Ok(Given::SyncLimit(tokens.number_u32("ticks", 1)?)),
         "delay" => Ok(Given::Delay(tokens.duration_us()?)),
         "jitter" => Ok(Given::Jitter(tokens.duration_us()?)),
-        "sync-jitter" => Ok(Given::SyncJitter(tokens.duration_us()?)),
-        "give-up" => Ok(Given::GiveUp(tokens.duration_us()?)),
+        "fsync-jitter" => Ok(Given::SyncJitter(tokens.duration_us()?)),
+        "tcp-timeout" => Ok(Given::GiveUp(tokens.duration_us()?)),
         "snap-count" => Ok(Given::SnapCount(tokens.number_u32("transactions", 1)?)),
-        "window" => Ok(Given::Window(tokens.number_u32("transactions", 1)?)),
+        "commit-log-count" => Ok(Given::Window(tokens.number_u32("transactions", 1)?)),
         "cross-epoch" => match tokens.word("snap or trunc-diff")?.as_str() {
             "snap" => Ok(Given::CrossEpoch(CrossEpoch::Snap)),
             "trunc-diff" => Ok(Given::CrossEpoch(CrossEpoch::TruncDiff)),
             _ => tokens.error_before("snap or trunc-diff"),
         },
         "log-diff" => Ok(Given::LogDiff(tokens.number_u32("percent", 0)?)),
-        "history-part" => Ok(Given::HistoryPart(tokens.number_u32("bytes", 1)?)),
+        "sync-chunk-size" => Ok(Given::HistoryPart(tokens.number_u32("bytes", 1)?)),
         "autocreate" => Ok(Given::Autocreate(on_off(tokens)?)),
         "read-only-mode" => Ok(Given::ReadOnlyMode(on_off(tokens)?)),
         "local-sessions" => Ok(Given::LocalSessions(on_off(tokens)?)),
@@ -269,7 +271,7 @@ fn given(tokens: &mut Tokens) -> Result<Given, ParseError> {
                 None => tokens.error_before("0, 1, 2 or 3"),
             }
         }
-        "sync-time" => Ok(Given::SyncTime(tokens.duration_us()?)),
+        "fsync-time" => Ok(Given::SyncTime(tokens.duration_us()?)),
         "paxos" => given_paxos(tokens),
         "bug" => Ok(Given::Bug(tokens.word("a bug id, such as M32")?)),
         _ => given_at(&what, tokens),
@@ -340,11 +342,12 @@ fn given_at(what: &str, tokens: &mut Tokens) -> Result<Given, ParseError> {
             Ok(Given::Accepted(at, Proposal { ballot, value }))
         }
         _ => tokens.error_before(
-            "one of servers observers standalone clients seed chooser tick init-limit sync-limit \
-             delay jitter sync-time sync-jitter give-up snap-count window autocreate log-diff \
-             history-part cross-epoch recover-dropped-votes read-only-mode local-sessions \
+            "one of servers observers standalone clients seed scheduler tick init-limit sync-limit \
+             delay jitter fsync-time fsync-jitter tcp-timeout snap-count commit-log-count \
+             autocreate log-diff sync-chunk-size cross-epoch read-only-mode local-sessions \
              local-sessions-upgrading sync-quorum election-alg reconfig skip-acl joining group \
-             weight clock-ppm accepted-epoch current-epoch log snapshot round counter commit-log bug paxos promised accepted",
+             weight clock-ppm accepted-epoch current-epoch log snapshot round counter commit-log \
+             bug paxos promised accepted",
         ),
     }
 }
@@ -428,8 +431,8 @@ fn act(word: &str, tokens: &mut Tokens) -> Result<Act, ParseError> {
     Act::read(word, tokens)?.map_or_else(
         || {
             tokens.error_before(format!(
-                "one of given {} step run mark expect expect-broken predict goal, or the name of a \
-                 client or Paxos process and \":\"",
+                "one of given {} step run mark expect expect-violation predict goal, or the name \
+                 of a client or Paxos process and \":\"",
                 acts::words()
             ))
         },

@@ -56,8 +56,9 @@ pub(super) fn client_act(tokens: &mut Tokens) -> Result<ClientAct, ParseError> {
         }
         _ if verb(&word).is_some() => recipe(&word, tokens),
         _ => tokens.error_before(
-            "a recipe operation or one of connect disconnect crash pause resume close create set delete \
-             multi get exists children sync auth get-acl set-acl add-watch remove-watches reconfig",
+            "a recipe operation or one of connect disconnect crash pause resume close create set \
+             delete multi get exists children sync auth get-acl set-acl add-watch remove-watches \
+             reconfig",
         ),
     }
 }

@@ -9,6 +9,7 @@ use super::events::fields_of;
 use super::field_words::words_of;
 use super::lex::{Token, Tokens};
 use super::phrases::{sid, sids, zxid};
+use super::spelling::current_keyword;
 use super::vocabulary::{ClientFn, Kind, NodeFn, PaxosFn, ServerFn, same_word};
 use crate::paxos::number_of;
 
@@ -287,14 +288,15 @@ fn kind_of(call: &Call) -> Kind {
 fn call(tokens: &mut Tokens) -> Result<Call, ParseError> {
     let at_name = tokens.clone();
     let name = tokens.word("a function")?;
+    let name = current_keyword(&name);
     tokens.sign("(")?;
-    let call = if let Some(function) = ServerFn::named(&name) {
+    let call = if let Some(function) = ServerFn::named(name) {
         Call::Server(function, server(tokens)?)
-    } else if let Some(function) = NodeFn::named(&name) {
+    } else if let Some(function) = NodeFn::named(name) {
         let server = server(tokens)?;
         tokens.sign(",")?;
         Call::Node(function, server, tokens.path()?)
-    } else if let Some(function) = ClientFn::named(&name) {
+    } else if let Some(function) = ClientFn::named(name) {
         Call::Client(function, tokens.word("a client's name")?)
     } else if name == "trees_equal" {
         Call::TreesEqual(servers(tokens)?)
@@ -302,11 +304,11 @@ fn call(tokens: &mut Tokens) -> Result<Call, ParseError> {
         Call::Count(pattern(tokens)?)
     } else if name == "time" {
         Call::Time
-    } else if let Some(function) = PaxosFn::named(&name) {
+    } else if let Some(function) = PaxosFn::named(name) {
         Call::Paxos(function, server(tokens)?)
     } else if name == "chosen" {
         Call::Chosen
-    } else if name == "broken" {
+    } else if name == "violated" {
         Call::Broken(tokens.word("an invariant's id, such as X1")?)
     } else if name == "steps" {
         Call::Steps

@@ -64,7 +64,7 @@ impl Display for Command {
                 Ok(())
             }
             Command::Goal { name, predicate } => write!(f, "goal {name} {predicate}"),
-            Command::ExpectBroken(id) => write!(f, "expect-broken {id}"),
+            Command::ExpectBroken(id) => write!(f, "expect-violation {id}"),
         }
     }
 }
@@ -81,22 +81,22 @@ impl Display for Given {
             Given::Standalone => write!(f, "standalone"),
             Given::Clients(names) => write!(f, "clients {}", names.join(" ")),
             Given::Seed(seed) => write!(f, "seed {seed}"),
-            Given::Chooser(ChooserKind::Fifo) => write!(f, "chooser fifo"),
-            Given::Chooser(ChooserKind::Random) => write!(f, "chooser random"),
+            Given::Chooser(ChooserKind::Fifo) => write!(f, "scheduler fifo"),
+            Given::Chooser(ChooserKind::Random) => write!(f, "scheduler random"),
             Given::Tick(us) => write!(f, "tick {}", Duration(*us)),
             Given::InitLimit(n) => write!(f, "init-limit {n}"),
             Given::SyncLimit(n) => write!(f, "sync-limit {n}"),
             Given::Delay(us) => write!(f, "delay {}", Duration(*us)),
             Given::Jitter(us) => write!(f, "jitter {}", Duration(*us)),
-            Given::SyncJitter(us) => write!(f, "sync-jitter {}", Duration(*us)),
-            Given::GiveUp(us) => write!(f, "give-up {}", Duration(*us)),
+            Given::SyncJitter(us) => write!(f, "fsync-jitter {}", Duration(*us)),
+            Given::GiveUp(us) => write!(f, "tcp-timeout {}", Duration(*us)),
             Given::SnapCount(n) => write!(f, "snap-count {n}"),
-            Given::Window(n) => write!(f, "window {n}"),
+            Given::Window(n) => write!(f, "commit-log-count {n}"),
             Given::CrossEpoch(CrossEpoch::Snap) => write!(f, "cross-epoch snap"),
             Given::CrossEpoch(CrossEpoch::TruncDiff) => write!(f, "cross-epoch trunc-diff"),
             Given::Autocreate(on) => write!(f, "autocreate {}", on_off(*on)),
             Given::LogDiff(percent) => write!(f, "log-diff {percent}"),
-            Given::HistoryPart(bytes) => write!(f, "history-part {bytes}"),
+            Given::HistoryPart(bytes) => write!(f, "sync-chunk-size {bytes}"),
             Given::ReadOnlyMode(on) => write!(f, "read-only-mode {}", on_off(*on)),
             Given::LocalSessions(on) => write!(f, "local-sessions {}", on_off(*on)),
             Given::LocalSessionsUpgrading(on) => {
@@ -118,7 +118,7 @@ impl Display for Given {
             Given::Group(at, GroupId(group)) => write!(f, "group {at}: {group}"),
             Given::Weight(at, weight) => write!(f, "weight {at}: {weight}"),
             Given::ClockPpm(at, ppm) => write!(f, "clock-ppm {at}: {ppm}"),
-            Given::SyncTime(us) => write!(f, "sync-time {}", Duration(*us)),
+            Given::SyncTime(us) => write!(f, "fsync-time {}", Duration(*us)),
             Given::AcceptedEpoch(at, epoch) => write!(f, "accepted-epoch {at}: {epoch}"),
             Given::CurrentEpoch(at, epoch) => write!(f, "current-epoch {at}: {epoch}"),
             Given::Log { at, first, last, txn } => {
@@ -253,7 +253,7 @@ impl Display for Call {
             Call::Time => f.write_str("time()"),
             Call::Paxos(function, process) => write!(f, "{}({process})", function.name()),
             Call::Chosen => f.write_str("chosen()"),
-            Call::Broken(id) => write!(f, "broken({id})"),
+            Call::Broken(id) => write!(f, "violated({id})"),
             Call::Steps => f.write_str("steps()"),
         }
     }

@@ -11,14 +11,14 @@ const GIVEN: &[&str] = &[
     "given standalone",
     "given clients c d",
     "given jitter 1ms",
-    "given sync-jitter 1ms",
-    "given give-up 15s",
+    "given fsync-jitter 1ms",
+    "given tcp-timeout 15s",
     "given snap-count 100",
-    "given window 3",
+    "given commit-log-count 3",
     "given cross-epoch trunc-diff",
     "given autocreate off",
     "given log-diff 500",
-    "given history-part 300",
+    "given sync-chunk-size 300",
     "given sync-quorum on",
     "given recover-dropped-votes on",
     "given local-sessions on",
@@ -32,12 +32,12 @@ const GIVEN: &[&str] = &[
     "given weight 3: 0",
     "given clock-ppm 1: -1000",
     "given seed 18446744073709551615",
-    "given chooser random",
+    "given scheduler random",
     "given tick 2s",
     "given init-limit 10",
     "given sync-limit 5",
     "given delay 1500us",
-    "given sync-time 1ms",
+    "given fsync-time 1ms",
     "given accepted-epoch 1..3: 2",
     "given current-epoch all: 1",
     "given log 1,2: (1,1)..(1,4)",
@@ -65,18 +65,18 @@ const ACTS: &[&str] = &[
     "crash 1,2 keep all",
     "crash observers keep 3,2,17,1",
     "wipe 2",
-    "cut 1 from 2,3",
-    "cut 1->2",
+    "partition 1 from 2,3",
+    "partition 1->2",
     "heal 1 from 2",
     "heal",
     "delay 3->1 150ms",
     "hold 3->1 PROPOSAL",
-    "lose 3->1 CHALLENGE",
+    "drop 3->1 CHALLENGE",
     "forge 1->2 vote 3 (1,9) round 1 tag 7 challenge 99",
     "hold c->1 *",
     "release 3->1",
     "release",
-    "lose 1->3 NOTIFICATION",
+    "drop 1->3 NOTIFICATION",
     "reset 1 c",
     "deliver 5->4",
     "deliver 5->4 ACK",
@@ -89,7 +89,7 @@ const ACTS: &[&str] = &[
     "flip-byte 1 snapshot (1,3) at 0",
     "flip-byte 2 accepted-epoch",
     "flip-byte 2 current-epoch at 1",
-    "copy-disk 1",
+    "backup-disk 1",
     "restore-disk 1",
     "pause 3",
     "resume 1..3",
@@ -124,10 +124,10 @@ const ACTS: &[&str] = &[
     "c: exists \"/a\" times 12",
     "c: children \"/\"",
     "c: sync \"/a\"",
-    "cut P1 from 1,2",
+    "partition P1 from 1,2",
     "duplicate P1->2 ACCEPT",
-    "double 1->2",
-    "double 1->P2",
+    "duplicate-all 1->2",
+    "duplicate-all 1->P2",
     "P1: prepare 2 \"x\"",
     "P9: prepare \"x\"",
     "P1: accept",
@@ -152,10 +152,10 @@ const CHECKS: &[&str] = &[
     "predict q2 leader(1) after not (up(2) and up(3)) within 1s",
     "expect promised(1) == (2,11) and accepted(2) == (2,\"x\") and proposal(P1) != none",
     "expect stage(P1) == READY and reading(1) == FAILED and read(1) == none",
-    "expect learned(L1) == \"x\" and chosen() == \"x\" and steps() < 9 and not broken(X5)",
+    "expect learned(L1) == \"x\" and chosen() == \"x\" and steps() < 9 and not violated(X5)",
     "expect count(BallotRefused server=2 to=11 ballot=1 promised=(2,11)) == 1",
     "goal alone leads(1) and not up(2)",
-    "expect-broken Z10",
+    "expect-violation Z10",
 ];
 
 fn script_of(lines: &[&str]) -> String {
@@ -239,6 +239,13 @@ fn parse_errors_report_position_and_expectation() {
 }
 
 #[test]
+fn only_event_counts_read_the_event_history() {
+    let reads_events = |text| parse_predicate(text).expect(text).reads_events();
+    assert!(reads_events("up(1) and not any(s in all: 0 < count(Elected server=s))"));
+    assert!(!reads_events("data(1, /count) == \"count\" or state(counter) == CONNECTED"));
+}
+
+#[test]
 fn depth_is_limited() {
     let deep = format!("{}up(1){}", "not (".repeat(40), ")".repeat(40));
     let error = parse_predicate(&deep).expect_err("too deep");
@@ -295,15 +302,16 @@ fn prediction_does_not_modify_the_run() {
 
 #[test]
 fn invariant_violation_fails_unless_expected() {
-    let bug = "given bug M32\ngiven sync-time 50ms\nstart 1..3\n\
+    let bug = "given bug M32\ngiven fsync-time 50ms\nstart 1..3\n\
                run until all(s in 1..3: serving(s)) within 20s\n\
                c: connect 3\nrun until state(c) == CONNECTED within 5s\nc: create /a\n\
                run until result(c) == OK within 1s\n";
     let broken = played(bug);
     assert!(broken.as_ref().is_err_and(|why| why.contains("violated at step")), "{broken:?}");
-    let expected = bug.replace("start 1..3", "start 1..3\nexpect-broken L4\nexpect-broken Z10");
+    let expected =
+        bug.replace("start 1..3", "start 1..3\nexpect-violation L4\nexpect-violation Z10");
     assert_eq!(played(&expected).map(|_| ()), Ok(()));
-    let kept = played("start 1\nexpect-broken Z1");
+    let kept = played("start 1\nexpect-violation Z1");
     assert_eq!(kept, Err("line 3: expected a violation of invariant Z1, but none occurred".into()));
 }
 

@@ -139,7 +139,7 @@ macro_rules! functions {
         impl $enum {
             /// Looks up a function by its name in scripts.
             pub fn named(name: &str) -> Option<$enum> {
-                match name {
+                match super::spelling::current_keyword(name) {
                     $($name => Some($enum::$variant),)*
                     _ => None,
                 }
@@ -254,13 +254,13 @@ functions! {
     /// The number of pending operations.
     Pending "pending" Kind::Int;
     /// The number of successful operations.
-    Oks "oks" Kind::Int;
+    Oks "successes" Kind::Int;
     /// The zxid in the last reply.
     ResultZxid "result_zxid" Kind::Zxid;
     /// The path returned by the last `create`.
     Created "created" Kind::Str;
     /// The names returned by the last `children`.
-    Names "names" Kind::Str;
+    Names "child_names" Kind::Str;
     /// The negotiated session timeout.
     Timeout "timeout" Kind::Int;
 }

@@ -3,6 +3,7 @@
 
 use zablab_sim::reel::FaultsFrame;
 use zablab_sim::script::acts::FORMS;
+use zablab_sim::script::spelling::to_legacy;
 
 use super::*;
 
@@ -29,7 +30,9 @@ fn acts_of_the_page_are_up_to_date() {
          export const FORMS = {\n",
     );
     for form in FORMS {
-        fresh += &format!("  {}: {{ word: {:?}, args: {:?} }},\n", form.name, form.word, form.args);
+        // The page parses the lines that it builds, and knows only the legacy keywords.
+        let word = to_legacy(&form.word);
+        fresh += &format!("  {}: {{ word: {word:?}, args: {:?} }},\n", form.name, form.args);
     }
     fresh += "} as const;\n";
     let path = concat!(env!("CARGO_MANIFEST_DIR"), "/../www/src/core/acts.ts");

@@ -5,10 +5,13 @@ use std::process::ExitCode;
 use std::time::Instant;
 
 use clap::Args;
+use serde_json::{Value, json};
 use zablab_sim::bugs::Bug;
 use zablab_sim::check::{self, Bounds, Search};
+use zablab_sim::script::acts::Names;
 
-use crate::{escaped, set_of};
+use crate::failure_trace::print_steps;
+use crate::{round_seconds, set_of};
 
 /// Arguments of `check`.
 #[derive(Debug, Args)]
@@ -27,12 +30,13 @@ pub(crate) struct Options {
     #[arg(long, value_name = "N", default_value_t = Bounds::default().writes)]
     writes: u32,
     /// Stop after this many states.
-    #[arg(long, value_name = "N", default_value_t = Bounds::default().states, hide_default_value = true)]
+    #[arg(long = "max-states", alias = "states", value_name = "N")]
+    #[arg(default_value_t = Bounds::default().states, hide_default_value = true)]
     states: u64,
     /// Also explore the interleavings within elections. By default, each election runs to
     /// completion before any other step.
-    #[arg(long)]
-    whole_election: bool,
+    #[arg(long, alias = "whole-election")]
+    explore_elections: bool,
     /// Inject a known bug into the servers. Can be repeated.
     #[arg(long = "bug", value_name = "NAME")]
     bugs: Vec<Bug>,
@@ -43,9 +47,11 @@ pub(crate) struct Options {
 
 /// Runs the `check` command.
 pub(crate) fn main(options: &Options) -> ExitCode {
-    let &Options { servers, crashes, epochs, writes, states, whole_election, json, .. } = options;
+    let &Options { servers, crashes, epochs, writes, states, explore_elections, json, .. } =
+        options;
     let bugs = set_of(&options.bugs);
-    let bounds = Bounds { servers, crashes, epochs, writes, states, coarse: !whole_election, bugs };
+    let bounds =
+        Bounds { servers, crashes, epochs, writes, states, coarse: !explore_elections, bugs };
     let begin = Instant::now();
     let search = check::search(&bounds, |search| {
         if !json {
@@ -75,25 +81,32 @@ fn print(bounds: &Bounds, search: &Search, seconds: f64) {
     match failure {
         Some((failure, steps)) => {
             println!("\n{failure}\nafter these {} steps:", steps.len());
-            for (number, step) in steps.iter().enumerate() {
-                println!("{:>6} {step:?}", number + 1);
-            }
+            print_steps(check::start(bounds), steps, &Names::new(), steps.len());
         }
         None if *whole => println!("search complete: no invariant violation within the bounds"),
         None => println!("state limit reached: no invariant violation found"),
     }
 }
 
-fn as_json(bounds: &Bounds, search: &Search, seconds: f64) -> String {
-    let Search { states, transitions, known, cut, ends, depth, whole, failure } = search;
-    let violation = failure.as_ref().map_or("null".to_owned(), |(failure, steps)| {
-        format!("{{\"what\":\"{}\",\"steps\":{}}}", escaped(&failure.to_string()), steps.len())
-    });
-    format!(
-        "{{\"servers\":{},\"crashes\":{},\"epochs\":{},\"writes\":{},\"coarse\":{},\
-         \"states\":{states},\"transitions\":{transitions},\"known\":{known},\"cut\":{cut},\
-         \"ends\":{ends},\"depth\":{depth},\"whole\":{whole},\"seconds\":{seconds:.1},\
-         \"violation\":{violation}}}",
-        bounds.servers, bounds.crashes, bounds.epochs, bounds.writes, bounds.coarse
-    )
+fn as_json(bounds: &Bounds, search: &Search, seconds: f64) -> Value {
+    let violation = search
+        .failure
+        .as_ref()
+        .map(|(failure, steps)| json!({ "what": failure.to_string(), "steps": steps.len() }));
+    json!({
+        "servers": bounds.servers,
+        "crashes": bounds.crashes,
+        "epochs": bounds.epochs,
+        "writes": bounds.writes,
+        "coarse": bounds.coarse,
+        "states": search.states,
+        "transitions": search.transitions,
+        "known": search.known,
+        "cut": search.cut,
+        "ends": search.ends,
+        "depth": search.depth,
+        "whole": search.whole,
+        "seconds": round_seconds(seconds),
+        "violation": violation,
+    })
 }

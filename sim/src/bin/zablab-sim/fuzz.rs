@@ -12,12 +12,15 @@ use std::sync::mpsc::{self, RecvTimeoutError, Sender};
 use std::time::{Duration, Instant};
 
 use clap::Args;
+use serde_json::{Value, json};
 use zablab_sim::bugs::Bug;
 use zablab_sim::fingerprint::Fnv;
 use zablab_sim::formats::{json, zlab};
 use zablab_sim::fuzz::{self, Coverage, Faults, Kind, Plan, Report, Schedule, Shrunk};
+use zablab_sim::script::spelling::current_fault_name;
 
-use crate::{escaped, set_of};
+use crate::failure_trace::print_steps;
+use crate::{round_seconds, set_of};
 
 /// Number of trailing steps printed for a failing schedule.
 const STEPS_SHOWN: usize = 40;
@@ -56,15 +59,16 @@ pub(crate) struct Options {
     #[arg(value_parser = clap::value_parser!(u16).range(1..=256))]
     jobs: u16,
     /// Fail unless every enabled coverage point is hit at least N times.
-    #[arg(long, value_name = "N", default_value_t = 0)]
-    at_least: u64,
+    #[arg(long, alias = "at-least", value_name = "N", default_value_t = 0)]
+    min_coverage: u64,
     /// Directory for the first failing schedule, saved as a `.zlab` file for `replay` and the lab.
     /// The schedule is shrunk first, unless it changes zoo.cfg.
     #[arg(long, value_name = "DIR", default_value = ".", value_parser = folder)]
     out: PathBuf,
     /// Base URL of the lab, used to print a link to the failure. No request is sent to it.
-    #[arg(long, value_name = "URL", default_value = "http://127.0.0.1:8080/", value_parser = page)]
-    page: String,
+    #[arg(long, alias = "page", value_name = "URL", default_value = "http://127.0.0.1:8080/")]
+    #[arg(value_parser = page)]
+    lab_url: String,
     /// Print the result as JSON.
     #[arg(long)]
     json: bool,
@@ -118,10 +122,11 @@ pub(crate) fn main(options: &Options) -> Result<ExitCode, String> {
         return Ok(ExitCode::from(1));
     }
     if !missing.is_empty() {
-        let labels: Vec<&str> = missing.iter().map(|kind| kind.label()).collect();
+        let labels: Vec<&str> =
+            missing.iter().map(|kind| current_fault_name(kind.label())).collect();
         eprintln!(
             "coverage points hit fewer than {} times: {}",
-            options.at_least,
+            options.min_coverage,
             labels.join(", ")
         );
         return Ok(ExitCode::from(1));
@@ -132,7 +137,7 @@ pub(crate) fn main(options: &Options) -> Result<ExitCode, String> {
 /// Returns true if an enabled coverage point was hit less often than required.
 fn short(kind: Kind, tally: &Tally, options: &Options) -> bool {
     let off = Kind::faults().any(|fault| fault == kind) && !options.faults.has(kind);
-    !off && tally.coverage.of(kind) < options.at_least
+    !off && tally.coverage.of(kind) < options.min_coverage
 }
 
 /// Results of all schedules up to the first failure, accumulated in seed order.
@@ -261,7 +266,7 @@ impl Found<'_> {
         let name = format!("zablab-{}-{}.zlab", failure.name(), report.plan.seed);
         let file = options.out.join(name);
         let link = write(&file, &short.schedule)?;
-        Ok(Found { report, short, file, address: format!("{}{link}", options.page) })
+        Ok(Found { report, short, file, address: format!("{}{link}", options.lab_url) })
     }
 }
 
@@ -285,7 +290,7 @@ impl Summary<'_> {
         let (runs, seconds) = (self.tally.lengths.len(), self.seconds);
         println!("{runs} schedules in {seconds:.1} s, median {} steps", self.tally.median());
         for kind in Kind::all() {
-            println!("{:>10} {}", self.tally.coverage.of(kind), kind.label());
+            println!("{:>10} {}", self.tally.coverage.of(kind), current_fault_name(kind.label()));
         }
         if self.options.hash {
             println!("trace hash {:016x}", self.tally.hash.finish());
@@ -297,10 +302,8 @@ impl Summary<'_> {
         if self.options.trace {
             print_trace(&short.schedule);
         }
-        let first = length.saturating_sub(STEPS_SHOWN);
-        for (number, step) in short.schedule.steps.iter().enumerate().skip(first) {
-            println!("{:>6} {step:?}", number + 1);
-        }
+        let schedule = &short.schedule;
+        print_steps(schedule.world(), &schedule.steps, &schedule.names(), STEPS_SHOWN);
         let before = found.report.schedule.steps.len();
         let healing = match short.healing {
             0 => String::new(),
@@ -310,35 +313,30 @@ impl Summary<'_> {
         println!("open it in the lab: {}", found.address);
     }
 
-    fn json(&self) -> String {
-        let counts = Kind::all();
-        let counts =
-            counts.map(|kind| format!("{:?}:{}", kind.label(), self.tally.coverage.of(kind)));
-        let violation = self.found.map_or("null".to_owned(), |found| {
-            format!(
-                "{{\"invariant\":\"{}\",\"seed\":{},\"steps\":{},\"healing\":{},\
-                 \"file\":\"{}\",\"what\":\"{}\",\"before\":{},\"address\":\"{}\"}}",
-                found.short.failure.name(),
-                found.report.plan.seed,
-                found.short.schedule.steps.len(),
-                found.short.healing,
-                escaped(&found.file.display().to_string()),
-                escaped(&found.short.failure.to_string()),
-                found.report.schedule.steps.len(),
-                escaped(&found.address)
-            )
+    fn json(&self) -> Value {
+        let coverage = Kind::all().map(|kind| (kind.label(), self.tally.coverage.of(kind)));
+        let violation = self.found.map(|found| {
+            json!({
+                "invariant": found.short.failure.name(),
+                "seed": found.report.plan.seed,
+                "steps": found.short.schedule.steps.len(),
+                "healing": found.short.healing,
+                "file": found.file.display().to_string(),
+                "what": found.short.failure.to_string(),
+                "before": found.report.schedule.steps.len(),
+                "address": found.address,
+            })
         });
-        format!(
-            "{{\"servers\":{},\"seed\":{},\"runs\":{},\"steps\":{},\"seconds\":{:.1},\
-             \"median_steps\":{},\"coverage\":{{{}}},\"violation\":{violation}}}",
-            self.options.servers,
-            self.options.seed,
-            self.tally.lengths.len(),
-            self.tally.steps(),
-            self.seconds,
-            self.tally.median(),
-            counts.collect::<Vec<_>>().join(","),
-        )
+        json!({
+            "servers": self.options.servers,
+            "seed": self.options.seed,
+            "runs": self.tally.lengths.len(),
+            "steps": self.tally.steps(),
+            "seconds": round_seconds(self.seconds),
+            "median_steps": self.tally.median(),
+            "coverage": Value::from_iter(coverage),
+            "violation": violation,
+        })
     }
 }
 

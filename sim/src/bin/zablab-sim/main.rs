@@ -2,17 +2,18 @@
 //! executes scripts, and `check` explores all schedules within bounds.
 
 mod check;
+mod failure_trace;
 mod fuzz;
 mod replay;
 mod run;
 
-use std::fmt::Write as _;
 use std::process::ExitCode;
 
 use clap::{Parser, Subcommand};
 use mimalloc::MiMalloc;
 use zablab_sim::bugs::{Bug, BugSet};
 use zablab_sim::fuzz::Kind;
+use zablab_sim::script::spelling::current_fault_name;
 
 #[global_allocator]
 static ALLOCATOR: MiMalloc = MiMalloc;
@@ -61,7 +62,7 @@ fn main() -> ExitCode {
 }
 
 fn faults() -> String {
-    format!("Faults:\n  {}", wrapped(Kind::faults().map(Kind::label)))
+    format!("Faults:\n  {}", wrapped(Kind::faults().map(Kind::label).map(current_fault_name)))
 }
 
 fn bugs() -> String {
@@ -90,25 +91,33 @@ fn set_of(bugs: &[Bug]) -> BugSet {
     bugs.iter().fold(BugSet::default(), |set, bug| set.with(*bug))
 }
 
-/// Escapes text for use inside a JSON string.
-fn escaped(text: &str) -> String {
-    let mut out = String::new();
-    for character in text.chars() {
-        match character {
-            '"' => out.push_str("\\\""),
-            '\\' => out.push_str("\\\\"),
-            control if control < ' ' => {
-                let _ = write!(out, "\\u{:04x}", u32::from(control));
-            }
-            other => out.push(other),
-        }
-    }
-    out
+/// Rounds a duration in seconds to one decimal place.
+fn round_seconds(seconds: f64) -> f64 {
+    (seconds * 10.0).round() / 10.0
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn legacy_flags_are_hidden_aliases() {
+        for (command, legacy, current, value) in [
+            ("fuzz", "--at-least", "--min-coverage", Some("2")),
+            ("fuzz", "--page", "--lab-url", Some("http://localhost:1/")),
+            ("check", "--whole-election", "--explore-elections", None),
+            ("check", "--states", "--max-states", Some("9")),
+        ] {
+            let parse = |flag| {
+                let args = ["zablab-sim", command, flag].into_iter().chain(value);
+                format!("{:?}", Cli::try_parse_from(args).expect(flag))
+            };
+            assert_eq!(parse(legacy), parse(current));
+            let help = Cli::try_parse_from(["zablab-sim", command, "--help"]).expect_err("help");
+            let help = help.to_string();
+            assert!(help.contains(current) && !help.contains(legacy), "{help}");
+        }
+    }
 
     #[test]
     fn accepts_command_lines_of_earlier_releases() {
@@ -119,7 +128,8 @@ mod tests {
             "fuzz --bug M32 --bug m30 --faults none --seed 1 --seed 2",
             "replay --json --trace zablab-L4-3.zlab",
             "run --trace --rewrite lessons/el-1 lessons/zb-3/script.txt",
-            "check --servers 2 --crashes 1 --epochs 2 --writes 1 --whole-election --states 9 --json",
+            "check --servers 2 --crashes 1 --epochs 2 --writes 1 --whole-election --states 9",
+            "check --json",
         ] {
             let words = std::iter::once("zablab-sim").chain(line.split(' '));
             if let Err(why) = Cli::try_parse_from(words) {

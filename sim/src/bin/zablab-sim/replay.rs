@@ -5,10 +5,9 @@ use std::path::PathBuf;
 use std::process::ExitCode;
 
 use clap::Args;
+use serde_json::json;
 use zablab_sim::formats::{json, zlab};
 use zablab_sim::script::{self, Opened};
-
-use crate::escaped;
 
 /// Arguments of `replay`.
 #[derive(Debug, Args)]
@@ -39,15 +38,14 @@ pub(crate) fn main(options: &Options) -> Result<ExitCode, String> {
     let (steps, ms) = (world.steps(), world.now().as_ms());
     let violation = world.end().first().cloned();
     if options.json {
-        let violation = violation.as_ref().map_or("null".to_owned(), |violation| {
-            format!(
-                "{{\"invariant\":\"{}\",\"step\":{},\"what\":\"{}\"}}",
-                violation.invariant,
-                violation.step,
-                escaped(&violation.to_string())
-            )
+        let violation = violation.as_ref().map(|violation| {
+            json!({
+                "invariant": violation.invariant.to_string(),
+                "step": violation.step,
+                "what": violation.to_string(),
+            })
         });
-        println!("{{\"steps\":{steps},\"ms\":{ms},\"same\":{same},\"violation\":{violation}}}");
+        println!("{}", json!({ "steps": steps, "ms": ms, "same": same, "violation": violation }));
     } else {
         println!("{steps} steps, {ms} ms simulated");
         match &violation {

@@ -1,9 +1,9 @@
-//! Numbers as text, without `fmt` and the heap: a line of a trace has about eight.
+//! Formats integers without `fmt` or allocation. A trace line contains about eight of them.
 
-/// The longest number, and a letter.
+/// The length of the longest 64-bit integer plus a one-letter prefix or suffix.
 const LEN_MAX: usize = 21;
 
-/// A short ASCII text that is written from its end to its beginning.
+/// A short ASCII string that is built from right to left.
 pub(super) struct Decimal {
     bytes: [u8; LEN_MAX],
     start: usize,

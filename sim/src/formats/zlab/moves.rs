@@ -2,13 +2,14 @@
 
 use std::fmt;
 
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 use zablab_core::types::ServerId;
 
 use crate::fault::Fault;
 use crate::names::{Host, LaneId, LinkId};
 use crate::script::ast::Act;
 use crate::script::parse_act;
+use crate::script::spelling::{current_keyword, to_legacy};
 use crate::step::Step;
 
 /// One entry of a recorded run.
@@ -23,8 +24,8 @@ pub enum Move {
 }
 
 /// A step that identifies its message, connection or host exactly, which script actions cannot do.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
-#[serde(into = "String")]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[serde(into = "String", try_from = "String")]
 #[allow(missing_docs, reason = "the variants are those of Step and Fault")]
 pub enum Exact {
     Deliver { lane: LaneId, seq: u64 },
@@ -63,10 +64,10 @@ impl Exact {
     /// Parses the text produced by `Display`.
     fn parse(text: &str) -> Option<Exact> {
         let (name, object) = text.split_once(' ')?;
-        match name {
+        match current_keyword(name) {
             "deliver" => message(object).map(|(lane, seq)| Exact::Deliver { lane, seq }),
             "hold" => message(object).map(|(lane, seq)| Exact::Hold { lane, seq }),
-            "lose" => message(object).map(|(lane, seq)| Exact::Lose { lane, seq }),
+            "drop" => message(object).map(|(lane, seq)| Exact::Lose { lane, seq }),
             "duplicate" => message(object).map(|(lane, seq)| Exact::Duplicate { lane, seq }),
             "retime" => {
                 let (name, in_us) = object.split_once(' ')?;
@@ -74,7 +75,7 @@ impl Exact {
                 Some(Exact::Retime { lane, seq, in_us: in_us.parse().ok()? })
             }
             "planned" => (object == "fault").then_some(Exact::Planned),
-            "give-up" => lane(object).map(|lane| Exact::GiveUp { lane }),
+            "tcp-timeout" => lane(object).map(|lane| Exact::GiveUp { lane }),
             "release" => lane(object).map(|lane| Exact::Release { lane }),
             "tick" => Host::try_from(object.to_owned()).ok().map(|host| Exact::Tick { host }),
             "complete-io" => server(object).map(|server| Exact::CompleteIo { server }),
@@ -103,12 +104,12 @@ impl fmt::Display for Exact {
         let lane = |lane: &LaneId| String::from(*lane);
         match self {
             Exact::Deliver { lane: on, seq } => write!(f, "deliver {}.{seq}", lane(on)),
-            Exact::GiveUp { lane: on } => write!(f, "give-up {}", lane(on)),
+            Exact::GiveUp { lane: on } => write!(f, "tcp-timeout {}", lane(on)),
             Exact::Tick { host } => write!(f, "tick {host}"),
             Exact::CompleteIo { server } => write!(f, "complete-io {server}"),
             Exact::CompleteSnapshot { server } => write!(f, "complete-snapshot {server}"),
             Exact::Hold { lane: on, seq } => write!(f, "hold {}.{seq}", lane(on)),
-            Exact::Lose { lane: on, seq } => write!(f, "lose {}.{seq}", lane(on)),
+            Exact::Lose { lane: on, seq } => write!(f, "drop {}.{seq}", lane(on)),
             Exact::Release { lane: on } => write!(f, "release {}", lane(on)),
             Exact::Reset { link } => write!(f, "reset {}", link.0),
             Exact::Duplicate { lane: on, seq } => write!(f, "duplicate {}.{seq}", lane(on)),
@@ -127,9 +128,10 @@ pub struct NoStep {
     text: String,
 }
 
+/// Formats the step for JSON, with the legacy spelling of its keyword.
 impl From<Exact> for String {
     fn from(step: Exact) -> String {
-        step.to_string()
+        to_legacy(&step)
     }
 }
 
@@ -162,12 +164,13 @@ impl Move {
     }
 }
 
+/// Formats the move as a line of `.zlab` content, with the legacy spelling of its keyword.
 impl fmt::Display for Move {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Move::Auto(steps) => write!(f, "auto {steps}"),
-            Move::Act(act) => write!(f, "{act}"),
-            Move::Step(exact) => write!(f, "step {exact}"),
+            Move::Act(act) => f.write_str(&to_legacy(act)),
+            Move::Step(exact) => write!(f, "step {}", to_legacy(exact)),
         }
     }
 }

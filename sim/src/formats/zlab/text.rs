@@ -4,6 +4,7 @@ use std::fmt::Write as _;
 
 use super::{AUTO_MAX, BRANCHES_MAX, Branch, MOVES_MAX, Move, Place, Run};
 use crate::script::ast::{Command, Given};
+use crate::script::spelling::to_legacy;
 use crate::script::{Demand, HEADER, LINE_LEN_MAX, ParseError, parse};
 
 /// The first line of the content.
@@ -18,7 +19,7 @@ pub(super) fn write(run: &Run) -> String {
         text.push('\n');
     };
     for given in &run.given {
-        line(format_args!("given {given}"));
+        line(format_args!("given {}", to_legacy(given)));
     }
     for branch in &run.branches {
         match branch.from {
