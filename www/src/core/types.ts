@@ -1,51 +1,52 @@
-// The messages between the page and the worker that holds the core: docs/formats.md, section 3.
-// Made from the Rust sources; to make it anew:
+// The messages between the web UI and the simulator worker: docs/formats.md, section 3.
+// Generated from the Rust sources. To regenerate:
 //   REWRITE=1 cargo test --profile ci --workspace --lib typescript
 
 /**
- * A server's number (`sid`), the `N` of `server.N` and of the file `myid`.
+ * A server id (`sid`): the `N` of `server.N` and the content of `myid`.
  */
 export type Sid = number;
 
 /**
- * Who owns one end of a connection. Servers come before clients.
+ * A server or a client. Servers sort before clients.
  */
 export type Host = string;
 
 /**
- * Microseconds of a monotonic clock since the process was started.
+ * A monotonic timestamp, in microseconds since the process started.
  */
 export type Micros = number;
 
 /**
- * A session's number. Its top byte is the server that made it.
+ * A session id. Its top byte is the id of the server that created it.
  */
 export type Hex = string;
 
 /**
- * An epoch of Zab (`acceptedEpoch`, `currentEpoch`); below 2^31.
+ * A Zab epoch (`acceptedEpoch`, `currentEpoch`), which is below 2^31.
  */
 export type Epoch = number;
 
 /**
  * A transaction id: the epoch in the high 32 bits, a counter in the low 32 bits.
  *
- * Compared as an unsigned pair, never as a signed difference. `(e, 0)` names no transaction: it
- * is the id of the NEWLEADER proposal of epoch `e`. The exception is a standalone server, which
- * starts in epoch 0 and counts through `(e, 0)` when the counter overflows.
+ * Zxids are compared as unsigned pairs. `(e, 0)` is not a transaction but the id of the NEWLEADER
+ * proposal of epoch `e`. The exception is a standalone server, which starts in epoch 0 and uses
+ * `(e, 0)` when the counter overflows.
  */
 export type Zxid = { epoch: number; counter: number };
 
 /**
- * The two epochs of one server, both durable (Zab's f.p and f.a).
+ * A server's two durable epochs (f.p and f.a in the Zab paper).
  */
 export type Epochs = { 
 /**
- * The promise: no leader of an older epoch is followed any more.
+ * `acceptedEpoch`: the server does not follow a leader of a lower epoch.
  */
 accepted: Epoch, 
 /**
- * The epoch whose initial history this server has adopted; never above `accepted`.
+ * `currentEpoch`: the epoch whose initial history the server has adopted. Never above
+ * `accepted`.
  */
 current: Epoch, };
 
@@ -55,7 +56,7 @@ current: Epoch, };
 export type Role = "Settling" | "Looking" | "Following" | "Leading" | "Observing" | "Standalone" | "Halted";
 
 /**
- * The phase of Zab inside a role.
+ * The Zab phase within a role.
  */
 export type Phase = "Election" | "Discovery" | "Synchronization" | "Broadcast";
 
@@ -65,19 +66,19 @@ export type Phase = "Election" | "Discovery" | "Synchronization" | "Broadcast";
 export type PeerState = "Looking" | "Following" | "Leading" | "Observing";
 
 /**
- * Whom a server proposes, and why.
+ * A vote for a candidate, with the values by which candidates are ranked.
  */
 export type Vote = { 
 /**
- * The candidate.
+ * The candidate's server id.
  */
 leader: Sid, 
 /**
- * The candidate's last logged transaction.
+ * The candidate's last logged zxid.
  */
 zxid: Zxid, 
 /**
- * The round in which this vote was made.
+ * The election round in which the vote was cast.
  */
 election_epoch: Hex, 
 /**
@@ -86,11 +87,11 @@ election_epoch: Hex,
 peer_epoch: Epoch, };
 
 /**
- * What one step changed. Frame 0 is the start and has everything.
+ * The changes made by one step. Frame 0 contains the full initial state.
  */
 export type Frame = { 
 /**
- * Steps from the beginning of the run after this one.
+ * The number of steps executed, including this one.
  */
 position: number, 
 /**
@@ -98,130 +99,130 @@ position: number,
  */
 at_us: Micros, 
 /**
- * The step in the words of docs/formats.md, section 2; null at the start.
+ * The step in the syntax of docs/formats.md, section 2. Null for the initial frame.
  */
 step: string | null, 
 /**
- * What is told of it, in order; empty if there is nothing to tell.
+ * The narration of the step, in order. May be empty.
  */
 told: Array<Told>, 
 /**
- * True if that is only noise: signs of life, and attempts that lead to nothing.
+ * True if the narration covers only routine events, such as heartbeats and failed attempts.
  */
 noise: boolean, 
 /**
- * What the step is on the time axis, if it is a mark there.
+ * The step's marker on the timeline, if any.
  */
 mark: Mark | null, 
 /**
- * Servers that changed, whole.
+ * The full state of each server that changed.
  */
 servers: Array<ServerFrame>, 
 /**
- * What changed in the servers' trees.
+ * The changes to the servers' data trees.
  */
 trees: Array<TreeFrame>, 
 /**
- * Clients that changed, whole.
+ * The full state of each client that changed.
  */
 clients: Array<ClientFrame>, 
 /**
- * Quorums that were completed by it.
+ * The quorums that were reached in this step.
  */
 filled: Array<Filled>, 
 /**
- * What is wrong, and what the ensemble can do without, if that changed.
+ * The active faults and the fault tolerance, if they changed.
  */
 faults: FaultsFrame | null, 
 /**
- * All cut ways, if they changed.
+ * All blocked link directions, if they changed.
  */
 cuts: Array<Way> | null, 
 /**
- * Messages that went under way.
+ * The messages sent in this step.
  */
 sent: Array<Flight>, 
 /**
- * Messages that arrived or were lost.
+ * The messages delivered or lost in this step.
  */
 ended: Array<FlightEnd>, 
 /**
- * All held messages (those behind a held one included), if they changed.
+ * All held messages, including those queued after a held one, if they changed.
  */
 held: Array<FlightId> | null, 
 /**
- * Invariants that this step broke.
+ * The invariant violations detected in this step.
  */
 broken: Array<ViolationFrame>, 
 /**
- * How leaders chose in this step to bring learners up to date.
+ * The synchronization modes that leaders chose for learners in this step.
  */
 syncs?: Array<SyncFrame>, 
 /**
- * The Paxos numbers that a majority has accepted with this step, though nobody may know.
+ * The Paxos ballots that were chosen in this step, even if no process has learned that yet.
  */
 chosen?: Array<Ballot>, };
 
 /**
- * What a step was, for marks on the time axis.
+ * The kind of a marker on the timeline.
  */
 export type Mark = "elected" | "established" | "committed" | "crashed" | "started" | "cut" | "healed" | "disturbed" | "watch" | "expired" | "truncated" | "halted" | "broken";
 
 /**
- * The faults that last.
+ * The active faults and their effect on the quorum.
  */
 export type FaultsFrame = { 
 /**
- * Whose votes count; in Paxos, the acceptors.
+ * The voting servers, or the acceptors in Paxos.
  */
 voters: Array<Sid>, 
 /**
- * The voters that are down, paused, or cut off from the server that reaches most of them.
+ * The voters that are down, paused, or unreachable from the best-connected server.
  */
 away: Array<Sid>, 
 /**
- * Whichever so many are away, the others are a quorum.
+ * The number of voter failures that the ensemble always tolerates.
  */
 tolerated: number, 
 /**
- * Whether those that are not away are a quorum.
+ * Whether the available voters form a quorum.
  */
 quorum: boolean, 
 /**
- * Whether random trouble is still to come.
+ * Whether more random faults are scheduled.
  */
 trouble: boolean, 
 /**
- * Whether votes, or the messages of Paxos, are datagrams.
+ * Whether votes or Paxos messages are sent as datagrams.
  */
 datagrams: boolean, 
 /**
- * What else is not as it should be; cuts and holds are in the frame itself.
+ * The other active faults. Blocked links and held messages are listed in the frame itself.
  */
 lasting: Array<{ 
 /**
- * Its name in the table of acts.
+ * The name of the fault in the action table.
  */
 act: string, 
 /**
- * The host, or where the way begins.
+ * The affected host, or the sender for a link fault.
  */
 host: Host, 
 /**
- * Where the way ends.
+ * The receiver, for a link fault.
  */
 to: Host | null, 
 /**
- * The act's number, if it has one; a time is in microseconds.
+ * The fault's numeric parameter, if it has one. Times are in microseconds.
  */
 value: number, 
 /**
- * That number when nothing is wrong.
+ * The parameter's value without the fault.
  */
 usual: number, }>, };
 
 /**
- * A direction between two hosts.
+ * One direction of the link between two hosts.
  */
 export type Way = { 
 /**
@@ -234,41 +235,42 @@ from: Host,
 to: Host, };
 
 /**
- * An invariant that was broken.
+ * An invariant violation.
  */
 export type ViolationFrame = { 
 /**
- * Its id, such as `Z10`.
+ * The invariant's id, such as `Z10`.
  */
 invariant: string, 
 /**
- * What does not go together, in words.
+ * A description of the violation.
  */
 message: string, 
 /**
- * The servers concerned; the first one is where it showed.
+ * The servers involved. The violation was detected on the first one.
  */
 servers: Array<Sid>, 
 /**
- * The messages concerned, the most telling one first.
+ * The messages involved, most relevant first.
  */
 witnesses: Array<Witness>, 
 /**
- * The transaction concerned, if there is one.
+ * The transaction involved, if any.
  */
 record: Zxid | null, };
 
 /**
- * A message that has to do with a break. What is null here may be anything.
+ * A pattern that identifies a message involved in a violation. Null fields match any value.
  */
 export type Witness = { 
 /**
- * `early`: the breaking step sent it before what it says was true. `wrong`: that step should
- * not have sent it. `asked`: the last such one that had arrived, which that step answers.
+ * The message's role. `early`: the violating step sent it prematurely. `wrong`: that step
+ * should not have sent it. `asked`: the last matching message received, which that step
+ * answers.
  */
 is: "early" | "wrong" | "asked", 
 /**
- * The packet's name, as in a flight.
+ * The packet name, as in a message frame's `kind`.
  */
 kind: string, 
 /**
@@ -280,7 +282,7 @@ from: Sid,
  */
 to: Sid | null, 
 /**
- * What it is about.
+ * The zxid in the message.
  */
 zxid: Zxid | null, };
 
@@ -289,15 +291,15 @@ zxid: Zxid | null, };
  */
 export type SyncFrame = { 
 /**
- * Who chose.
+ * The leader that chose the mode.
  */
 leader: Sid, 
 /**
- * For whom.
+ * The learner being synchronized.
  */
 learner: Sid, 
 /**
- * What it chose, and why.
+ * The synchronization mode and the reason for it.
  */
 why: `diff.${'same' | 'window' | 'log'}` | `trunc.${'ahead' | 'other'}` | `snap.${'empty' | 'unknown' | 'uncut' | 'old' | 'other'}`, 
 /**
@@ -305,121 +307,122 @@ why: `diff.${'same' | 'window' | 'log'}` | `trunc.${'ahead' | 'other'}` | `snap.
  */
 last: Zxid, 
 /**
- * Where the leader's window began.
+ * The oldest zxid in the leader's `committedLog`.
  */
 oldest: Zxid, 
 /**
- * The last transaction to come (DIFF, SNAP), or the last that stays (TRUNC).
+ * The last zxid to send (DIFF, SNAP), or the last zxid to keep (TRUNC).
  */
 to: Zxid, 
 /**
- * How many transactions are sent at once.
+ * The number of transactions sent immediately.
  */
 entries: number, };
 
 /**
- * What a server does when one of its timers fires.
+ * The action that a server takes when a timer fires.
  */
 export type Alarm = "Decide" | "Canvass" | "Resend" | "Redial" | "Join" | "Silence" | "HalfTick" | "Expire" | "ReadOnly";
 
 /**
- * A server.
+ * The state of a server.
  */
 export type ServerFrame = { 
 /**
- * Its number.
+ * The server id.
  */
 sid: Sid, 
 /**
- * True for an observer by configuration.
+ * True if the server is configured as an observer.
  */
 observer: boolean, 
 /**
- * null while it is down.
+ * The process state, or null while the server is down.
  */
 up: ServerState | null, 
 /**
- * Of the disk: what a sync is under way for, or still needs; `failed` if the next one fails.
+ * The disk's activity: `writing` during a sync, `unsynced` while one is needed, and `failed`
+ * if the next one will fail.
  */
 disk: DiskFrame, 
 /**
- * The newest entries of its log, oldest first; of a server that is down, those on its disk.
+ * The most recent log entries, oldest first. For a stopped server they are read from its disk.
  */
 log: Array<Tile>, 
 /**
- * How many older entries are not in `log`.
+ * The number of older entries omitted from `log`.
  */
 earlier: number, 
 /**
- * The first record that was durable and can no longer be read from its disk.
+ * The first durable record that can no longer be read from the disk.
  */
 damaged?: Zxid, 
 /**
- * Set if it is no server but a Paxos process; then `up` is null.
+ * Set for a Paxos process, in which case `up` is null.
  */
 paxos?: PaxosFrame, };
 
 /**
- * A Paxos process.
+ * The state of a Paxos process.
  */
 export type PaxosFrame = { 
 /**
- * What a script calls it: `A1`, `P2`, `L1`.
+ * The name used in scripts, such as `A1`, `P2` or `L1`.
  */
 name: string, 
 /**
- * It promises and accepts.
+ * True if the process is an acceptor.
  */
 acceptor: boolean, 
 /**
- * It proposes.
+ * True if the process is a proposer.
  */
 proposer: boolean, 
 /**
- * It is told what was accepted.
+ * True if the process is a learner.
  */
 learner: boolean, 
 /**
- * null while it is down.
+ * The process state, or null while the process is down.
  */
 up: PaxosState | null, };
 
 /**
- * A Paxos process that is up. The names are those of the core's `PaxosView`.
+ * The state of a running Paxos process. The fields mirror the core's `PaxosView`.
  */
 export type PaxosState = { promised: Ballot | null, accepted: Proposal | null, stage: Stage, ballot: Ballot | null, proposal: Proposal | null, counted: Array<Sid>, need: number, learned: string | null, reading: "Idle" | "Asking" | { Found: Proposal } | "Failed", answered: Array<Sid>, 
 /**
- * The next timer: when it was set and when it fires, in microseconds.
+ * The next timer, if one is set.
  */
 timer: TimerFrame | null, };
 
 /**
- * How far a proposer is.
+ * The stage of a proposer's current attempt.
  */
 export type Stage = "Idle" | "Preparing" | "Ready" | "Accepting" | "Refused" | "Waiting" | "Done";
 
 /**
- * The number of a proposal: a round, and who proposes. "Paxos Made Simple" says proposal number.
+ * A ballot ("proposal number" in "Paxos Made Simple"): a round and a proposer id.
  *
- * No two proposers share one, because the proposer is a part of it, and none uses a round twice,
- * because its last round is durable before the number is told to anybody.
+ * Ballots are unique: they include the proposer's id, and each proposer persists its round before
+ * using it.
  */
 export type Ballot = { 
 /**
- * Compared first; from 1.
+ * The round, starting at 1. Compared before the proposer id.
  */
 round: number, 
 /**
- * Who proposes.
+ * The id of the proposer.
  */
 proposer: Sid, };
 
 /**
- * A number and the value that is proposed under it.
+ * A value proposed under a ballot.
  */
 export type Proposal = { 
 /**
- * Its number.
+ * The ballot.
  */
 ballot: Ballot, 
 /**
@@ -428,111 +431,111 @@ ballot: Ballot,
 value: string, };
 
 /**
- * What a disk has to do.
+ * The activity of a server's disk.
  */
 export type DiskFrame = "idle" | "writing" | "unsynced" | "failed";
 
 /**
- * A server that is up. The names are those of the core's `ServerView`.
+ * The state of a running server. The fields mirror the core's `ServerView`.
  */
 export type ServerState = { role: Role, phase: Phase, leader: Sid | null, serving: boolean, read_only: boolean, 
 /**
- * Who is the ensemble, as far as it knows; null if that cannot change.
+ * The ensemble membership known to this server, or null if reconfiguration is disabled.
  */
 members: MembersFrame | null, epochs: Epochs, round: Hex, vote: Vote | null, last_logged: Zxid, last_durable: Zxid, last_applied: Zxid, last_processed: Zxid, min_committed_log: Zxid, max_committed_log: Zxid, 
 /**
- * The latest vote of each voter known here, its own included.
+ * The latest known vote of each voter, including this server's own.
  */
 tally: Array<TallyVote>, 
 /**
- * What it waits for a quorum of, if anything: the tray in the middle of the ring.
+ * The progress towards the quorum that this server is waiting for, if any.
  */
 tray: Tray | null, learners: Array<LearnerFrame>, sessions: Array<SessionFrame>, nodes: number, watches: number, 
 /**
- * All its timers, in no order: what each does, and when.
+ * The kind and due time of all pending timers, unordered.
  */
 timers: Array<[Alarm, Micros]>, 
 /**
- * The next timer: when it was set and when it fires, in microseconds.
+ * The next timer, if one is set.
  */
 timer: TimerFrame | null, };
 
 /**
- * A vote that a server has counted.
+ * A vote that a server has received.
  */
 export type TallyVote = { 
 /**
- * The server.
+ * The server that cast the vote.
  */
 voter: Sid, 
 /**
- * What the voter said of itself.
+ * The state that the voter announced.
  */
 state: PeerState, 
 /**
- * For whom.
+ * The vote, including the proposed leader.
  */
 vote: Vote, 
 /**
- * False for a vote outside the election (of a server that leads or follows).
+ * False for an out-of-election vote, sent by a server that is leading or following.
  */
 counted: boolean, };
 
 /**
- * What a server waits for a quorum of.
+ * A server's progress towards a quorum.
  */
 export type Tray = { 
 /**
- * `votes` for a candidate, `promises` of an epoch (ACKEPOCH), `synced` (ACK of NEWLEADER),
- * `acks` of a proposal.
+ * The kind of quorum: `votes` for a candidate, `promises` for an epoch (ACKEPOCH), `synced`
+ * (ACK of NEWLEADER) or `acks` of a proposal.
  */
 of: TrayOf, 
 /**
- * For whom the votes are.
+ * The candidate, when counting votes.
  */
 candidate: Sid | null, 
 /**
- * Which epoch is promised or synchronized; null while none is chosen.
+ * The epoch being promised or synchronized, or null until one is chosen.
  */
 epoch: Epoch | null, 
 /**
- * Which proposal is acknowledged.
+ * The zxid of the proposal, when counting ACKs.
  */
 zxid: Zxid | null, 
 /**
- * One for each voter.
+ * The status of each voter.
  */
 slots: Array<Slot>, 
 /**
- * How many are in.
+ * The number of voters counted so far.
  */
 have: number, 
 /**
- * How many make a quorum.
+ * The number of voters required for a quorum.
  */
 need: number, };
 
 /**
- * What is counted.
+ * The kind of quorum that a server is waiting for.
  */
 export type TrayOf = "votes" | "promises" | "synced" | "acks";
 
 /**
- * A voter's place in a tray.
+ * One voter's contribution to a quorum.
  */
 export type Slot = { 
 /**
- * The server.
+ * The voter's server id.
  */
 sid: Sid, 
 /**
- * `in`: counted. `expected`: what will be counted is under way. `open`: not yet.
- * `down`, `cut`: cannot be filled as things are.
+ * The voter's status. `in`: counted. `expected`: its response is pending. `open`: not asked
+ * yet. `down`, `cut`: currently stopped or unreachable.
  */
 state: SlotState, };
 
 /**
- * How full a slot is.
+ * The status of a voter in a pending quorum.
  */
 export type SlotState = "in" | "expected" | "open" | "down" | "cut";
 
@@ -541,141 +544,142 @@ export type SlotState = "in" | "expected" | "open" | "down" | "cut";
  */
 export type LearnerFrame = { 
 /**
- * The server.
+ * The learner's server id.
  */
 sid: Sid, 
 /**
- * True once it acknowledged NEWLEADER.
+ * True once the learner has acknowledged NEWLEADER.
  */
 synced: boolean, 
 /**
- * The last zxid it acknowledged.
+ * The last zxid that the learner acknowledged.
  */
 last_acked: Zxid, };
 
 /**
- * The configuration that a server has in force.
+ * A server's active configuration.
  */
 export type MembersFrame = { 
 /**
- * Which transaction changed it last.
+ * The configuration version: the zxid of the last reconfiguration.
  */
 version: Zxid, 
 /**
- * Who votes.
+ * The ids of the voters.
  */
 voters: Array<Sid>, 
 /**
- * Who observes.
+ * The ids of the observers.
  */
 observers: Array<Sid>, };
 
 /**
- * A session, as a server knows it.
+ * A session in a server's session table.
  */
 export type SessionFrame = { 
 /**
- * Its number.
+ * The session id.
  */
 id: Hex, 
 /**
- * Its timeout in ms.
+ * The session timeout in ms.
  */
 timeout_ms: number, 
 /**
- * Its ephemeral znodes.
+ * The number of ephemeral znodes that the session owns.
  */
 ephemerals: number, 
 /**
- * When it expires if nobody hears from its client; null unless this server decides that.
+ * The time at which the session expires unless it is touched. Null unless this server is
+ * responsible for expiring it.
  */
 expires_us: Micros | null, };
 
 /**
- * A timer.
+ * A pending timer.
  */
 export type TimerFrame = { 
 /**
- * When it was set.
+ * The time at which the timer was set, in microseconds.
  */
 since_us: Micros, 
 /**
- * When it fires.
+ * The time at which the timer fires, in microseconds.
  */
 due_us: Micros, };
 
 /**
- * An entry of a log.
+ * An entry in a server's transaction log.
  */
 export type Tile = { 
 /**
- * Its place in the order of all transactions.
+ * The transaction's zxid.
  */
 zxid: Zxid, 
 /**
- * `create`, `set`, `delete`, `session`, `close`, `multi`, …
+ * The operation, such as `create`, `set`, `delete`, `session`, `close` or `multi`.
  */
 op: string, 
 /**
- * Of which znode; null if of none, or of several.
+ * The znode path, or null unless the transaction affects exactly one znode.
  */
 path: string | null, 
 /**
- * How far it has come on this server.
+ * The entry's state on this server.
  */
 state: TileState, };
 
 /**
- * How far a log entry has come.
+ * The progress of a log entry from write to apply.
  */
 export type TileState = "memory" | "disk" | "acked" | "committed" | "applied" | "truncated" | "torn" | "snapshot";
 
 /**
- * A client.
+ * The state of a client.
  */
 export type ClientFrame = { 
 /**
- * Its name in events and lanes.
+ * The client's host id, as used in events and messages.
  */
 host: Host, 
 /**
- * As in the script.
+ * The client's name in the script.
  */
 name: string, 
 /**
- * Its session's state.
+ * The session state.
  */
 state: ClientState, 
 /**
- * True while its process stands still.
+ * True while the client process is paused.
  */
 paused: boolean, 
 /**
- * True while the server that it is connected to answers reads only, for want of a leader.
+ * True while the client is connected to a server in read-only mode.
  */
 read_only: boolean, 
 /**
- * The server that it is connected to, or tries.
+ * The server that the client is connected or connecting to.
  */
 server: Sid | null, 
 /**
- * Its session, once it has a number.
+ * The session id, once one is assigned.
  */
 session: Hex | null, 
 /**
- * Its calls without a result, oldest first.
+ * The pending calls, oldest first.
  */
 pending: Array<CallFrame>, 
 /**
- * Its newest finished calls, oldest first, at most 8.
+ * The most recent completed calls (at most 8), oldest first.
  */
 done: Array<CallFrame>, 
 /**
- * What it waits for or holds by a recipe.
+ * The recipe resources that the client holds or is waiting for.
  */
 claims: Array<ClaimFrame>, 
 /**
- * The watches it has.
+ * The client's active watches.
  */
 watches: Array<WatchFrame>, };
 
@@ -685,23 +689,23 @@ watches: Array<WatchFrame>, };
 export type ClientState = "Disconnected" | "Connected" | "Expired" | "Closed";
 
 /**
- * A request of a client.
+ * A client request and its result.
  */
 export type CallFrame = { 
 /**
- * Its number, counted over all clients.
+ * The call id, unique across all clients.
  */
 call: string, 
 /**
- * What it asks for.
+ * The operation name.
  */
 op: string, 
 /**
- * Of which znode.
+ * The znode path, if the request has one.
  */
 path: string | null, 
 /**
- * null while it is pending; `OK` or the error's name.
+ * `OK` or the error name, or null while the call is pending.
  */
 result: string | null, 
 /**
@@ -709,103 +713,104 @@ result: string | null,
  */
 zxid: Zxid | null, 
 /**
- * What a read found: data, or names of children, as text.
+ * The result of a read as text: the znode's data or the names of its children.
  */
 found: string | null, };
 
 /**
- * A lock, a lease or the like that a client asked for.
+ * A recipe resource, such as a lock or lease, that a client has requested.
  */
 export type ClaimFrame = { 
 /**
- * What it asked for, as in a script: `lock`, `acquire`, `run-for-master`, …
+ * The recipe operation as written in scripts, such as `lock`, `acquire` or `run-for-master`.
  */
 verb: string, 
 /**
- * The znode that the recipe is about.
+ * The recipe's znode path.
  */
 path: string, 
 /**
- * False while it waits.
+ * True once the client has acquired the resource.
  */
 held: boolean, };
 
 /**
- * What changed in the tree of one server.
+ * The changes to one server's data tree.
  */
 export type TreeFrame = { 
 /**
- * The server.
+ * The server id.
  */
 sid: Sid, 
 /**
- * Znodes that came or changed, whole.
+ * The full state of each created or changed znode.
  */
 znodes: Array<ZnodeFrame>, 
 /**
- * Paths of those that went. All of them went if the server did.
+ * The paths of the deleted znodes. When a server stops, all its znodes are listed.
  */
 gone: Array<string>, };
 
 /**
- * A znode on a server. The names are those of ZooKeeper's `Stat`.
+ * A znode on a server. The fields are named as in ZooKeeper's `Stat`.
  */
 export type ZnodeFrame = { path: string, 
 /**
- * As text, and perhaps only its beginning; null if it has none.
+ * The data as text, possibly truncated, or null if the znode has no data.
  */
 data: string | null, 
 /**
- * How long it is, in bytes.
+ * The length of the data in bytes.
  */
 data_length: number, kind: ZnodeKind, 
 /**
- * Whose it is, if it is ephemeral.
+ * The owning session, if the znode is ephemeral.
  */
 ephemeral_owner: Hex | null, czxid: Zxid, mzxid: Zxid, pzxid: Zxid, version: number, cversion: number, aversion: number, num_children: number, 
 /**
- * In milliseconds of the leader's wall clock.
+ * The creation time in milliseconds, from the leader's wall clock.
  */
 ctime: number, mtime: number, };
 
 /**
- * When a znode goes by itself.
+ * The type of a znode, which determines its lifetime.
  */
 export type ZnodeKind = "persistent" | "ephemeral" | "container" | "ttl";
 
 /**
- * A watch of a client.
+ * A client's active watch.
  */
 export type WatchFrame = { 
 /**
- * On which znode.
+ * The watched znode path.
  */
 path: string, 
 /**
- * By which read it was left.
+ * The kind of watch.
  */
 kind: WatchOf, };
 
 /**
- * Kinds of watches.
+ * The kind of a watch.
  */
 export type WatchOf = "data" | "exists" | "child" | "persistent" | "recursive";
 
 /**
- * A message's name: `12a.7`, lane and number, as in docs/formats.md, section 2.
+ * A message id such as `12a.7`: the half-connection and the sequence number (docs/formats.md,
+ * section 2).
  */
 export type FlightId = string;
 
 /**
- * A message under way.
+ * A message in flight.
  */
 export type Flight = { 
 /**
- * Its name.
+ * The message id.
  */
 id: FlightId, 
 /**
- * The lane's name, `12a`.
+ * The half-connection id, such as `12a`.
  */
 lane: string, 
 /**
@@ -817,44 +822,44 @@ from: Host,
  */
 to: Host, 
 /**
- * Which kind of talk it belongs to.
+ * The message's category.
  */
 family: Family, 
 /**
- * At most three letters: `N`, `FI`, `P`, `cr`, `OK`.
+ * A label of at most three letters, such as `N`, `FI`, `P`, `cr` or `OK`.
  */
 letters: string, 
 /**
- * The packet's name: `NOTIFICATION`, `PROPOSAL`, `create`, `reply`, …
+ * The packet name, such as `NOTIFICATION`, `PROPOSAL`, `create` or `reply`.
  */
 kind: string, 
 /**
- * Drawn hollow.
+ * True for replies, which the UI draws as outlines.
  */
 reply: boolean, 
 /**
- * Not drawn unless heartbeats are shown.
+ * True if the UI hides the message unless heartbeats are shown.
  */
 quiet: boolean, 
 /**
- * What it is about, if about a transaction or an epoch.
+ * The zxid in the message, if it refers to a transaction or an epoch.
  */
 zxid: Zxid | null, 
 /**
- * For whom, if it carries a vote.
+ * The proposed leader, if the message carries a vote.
  */
 ballot: Sid | null, 
 /**
- * The decoded packet, for the inspector: names are ZooKeeper's.
+ * The decoded fields for the inspector, named as in ZooKeeper.
  */
 fields: Array<Field>, 
 /**
- * How many bytes it has.
+ * The message size in bytes.
  */
 bytes: number, };
 
 /**
- * Kinds of talk.
+ * The category of a message.
  */
 export type Family = "election" | "sync" | "broadcast" | "client" | "heartbeat" | "link";
 
@@ -863,150 +868,150 @@ export type Family = "election" | "sync" | "broadcast" | "client" | "heartbeat" 
  */
 export type Field = { 
 /**
- * ZooKeeper's name for it.
+ * The field's name in ZooKeeper.
  */
 name: string, 
 /**
- * Its value as text.
+ * The field's value as text.
  */
 value: string, };
 
 /**
- * The end of a message's way.
+ * The delivery or loss of a message.
  */
 export type FlightEnd = { 
 /**
- * The message.
+ * The message id.
  */
 id: FlightId, 
 /**
- * How.
+ * Whether the message was delivered or lost.
  */
 how: How, };
 
 /**
- * Something that a sentence speaks of, with what it is: each is written in its own way.
+ * An argument of a narration message. Its variant determines how the UI formats it.
  */
 export type Arg = { "hosts": Array<Host> } | { "itself": Host } | { "zxid": Zxid } | { "op": { code: number, path: string | null, } } | { "number": number } | { "text": string };
 
 /**
- * A cause, an effect, or what is still missing.
+ * One sentence of narration, as a message key with arguments.
  */
 export type Beat = { 
 /**
- * Which sentence it is: `vote.adopted.Sid`.
+ * The message key, such as `vote.adopted.Sid`.
  */
 tells: string, 
 /**
- * Where it happened.
+ * The host where the narrated event happened.
  */
 host: Host, 
 /**
- * What the sentence speaks of, by the names of its gaps.
+ * The message arguments, by placeholder name.
  */
 args: { [name: string]: Arg }, };
 
 /**
- * What is told: a beat, or an event that speaks for itself.
+ * An entry in a frame's narration: a narration item or a raw trace event.
  */
 export type Told = Beat | TraceLine;
 
 /**
- * A quorum in the moment in which it is complete. The server itself waits for it no more.
+ * A quorum that was reached in this step, so the server is no longer waiting for it.
  */
 export type Filled = { 
 /**
- * Who waited for it.
+ * The server that was waiting for the quorum.
  */
 sid: Sid, 
 /**
- * What it waited for, with the last one in.
+ * The final progress, including the voter that completed the quorum.
  */
 tray: Tray, };
 
 /**
- * How a message ends.
+ * The outcome of a message.
  */
 export type How = "delivered" | "lost";
 
 /**
- * What the page asks for.
+ * A request from the page to the simulator.
  */
 export type Request = { "do": "open" } & Source | { "do": "advance", 
 /**
- * Up to this moment, in microseconds of simulated time.
+ * The simulated time to stop at, in microseconds.
  */
 until_us: Micros, 
 /**
- * At most so many steps.
+ * The maximum number of steps to take.
  */
 max_steps: number, } | { "do": "step" } & Steps | { "do": "act", 
 /**
- * A line of section 1.3, or a `step` of section 2.
+ * A script action, or a `step` line of the `.zlab` format.
  */
 line: string, 
 /**
- * At this moment, in microseconds of simulated time, if nothing happens before it.
+ * The simulated time to act at, in microseconds, unless another step is due earlier.
  */
 at_us?: Micros, } | { "do": "seek", 
 /**
- * Of this branch, by its number.
+ * The branch index.
  */
 branch: number, 
 /**
- * After so many steps from the beginning of the run.
+ * The number of steps from the start of the run.
  */
 position: number, 
 /**
- * The later steps of this branch go: nobody has seen them.
+ * Whether to discard the branch's later steps, which the page has not shown yet.
  */
 forget?: boolean, } | { "do": "frames", 
 /**
- * Of this branch.
+ * The branch index.
  */
 branch: number, 
 /**
- * After so many steps; the frame of this position is not part of the answer.
+ * The start position (exclusive).
  */
 from: number, 
 /**
- * Up to this position.
+ * The end position (inclusive).
  */
 to: number, } | { "do": "view", 
 /**
- * At this server in detail, or at all of them in short.
+ * The server to describe in detail. If absent, only the summary is returned.
  */
 server?: Sid, } | { "do": "predict", 
 /**
- * A `predict` line of section 1.4.
+ * A `predict` line of a script.
  */
 line: string, } | { "do": "check", 
 /**
- * A predicate of section 1.5.
+ * The predicate, in script syntax.
  */
 predicate: string, } | { "do": "export", 
 /**
- * In this form.
+ * The export format.
  */
 as: ExportForm, };
 
 /**
- * From what a run is opened.
+ * The source that a run is opened from.
  */
 export type Source = { "script": string } | { "played": string } | { "zlab": string } | { "link": string };
 
 /**
- * Which steps are taken.
+ * The steps to take in a `step` request.
  */
 export type Steps = { "count": number } | { "step": string };
 
 /**
- * In which form a run is written.
+ * The format that a run is exported in.
  */
-export type ExportForm = "zlab" | "script" | "jsonl";
+export type ExportForm = "zlab" | "script" | "jsonl" | "schedule";
 
 /**
- * A run in short.
+ * A summary of a run.
  */
 export type View = { 
 /**
@@ -1014,170 +1019,170 @@ export type View = {
  */
 now_us: Micros, 
 /**
- * The present branch.
+ * The index of the current branch.
  */
 branch: number, 
 /**
- * How many steps the present moment is from the beginning of the run.
+ * The current position, in steps from the start of the run.
  */
 position: number, 
 /**
- * How many steps the end of the branch is from there.
+ * The length of the current branch, in steps from the start of the run.
  */
 length: number, 
 /**
- * Every server, by number.
+ * All servers, ordered by id.
  */
 servers: Array<ServerShort>, 
 /**
- * All branches, by number.
+ * All branches, ordered by index.
  */
 branches: Array<BranchView>, 
 /**
- * The known bugs that its servers have.
+ * The names of the injected bugs.
  */
 bugs: Array<string>, };
 
 /**
- * A server in short.
+ * A summary of a server.
  */
 export type ServerShort = { 
 /**
- * Its number.
+ * The server id.
  */
 sid: Sid, 
 /**
- * What it knows; `None` if it is down.
+ * The server's protocol state, or `None` if it is down.
  */
 up: Short | null, };
 
 /**
- * What a server that is up knows, in short. The names are those of [`ServerView`].
+ * The protocol state of a running server: a subset of the fields of [`ServerView`].
  */
 export type Short = { role: Role, phase: Phase, leader: Sid | null, epochs: Epochs, round: Hex, vote: Vote | null, last_logged: Zxid, last_applied: Zxid, };
 
 /**
- * A branch in short.
+ * A summary of a branch.
  */
 export type BranchView = { 
 /**
- * The branch that it left, and after how many steps; null for the first.
+ * The fork point, or null for the first branch.
  */
 parent: Parent | null, 
 /**
- * How many steps it has from the beginning of the run.
+ * The length in steps from the start of the run.
  */
 length: number, 
 /**
- * The step with which it left.
+ * The branch's first step after the fork point, as text.
  */
 step: string | null, };
 
 /**
- * Where a branch left another one.
+ * The point at which a branch forks from its parent.
  */
 export type Parent = { 
 /**
- * The branch, by its number.
+ * The index of the parent branch.
  */
 branch: number, 
 /**
- * After how many steps.
+ * The position of the fork, in steps from the start of the run.
  */
 at: number, };
 
 /**
- * A [`Done`] as its keys. A key that is there and `null` is not a key that is absent.
+ * The JSON fields of a successful response. A `null` field is distinct from an absent one.
  */
 export type Done = { view: View, frames: Array<Frame>, server?: unknown, answer?: string, value?: boolean, data?: string, };
 
 /**
- * Why a request was not carried out.
+ * The error returned for a failed request.
  */
 export type Problem = { 
 /**
- * Whose fault it is.
+ * The error category.
  */
 kind: ProblemKind, 
 /**
- * What happened, in words.
+ * A human-readable description.
  */
 message: string, 
 /**
- * The line of the text that is wrong, from 1.
+ * The line of a syntax error (1-based).
  */
 line?: number, 
 /**
- * The character of that line, from 1.
+ * The column of a syntax error (1-based, in characters).
  */
 column?: number, };
 
 /**
- * Kinds of problems.
+ * The category of a request error.
  */
 export type ProblemKind = "request" | "syntax" | "run";
 
 /**
- * Something for the reader, and after how many steps it comes.
+ * A mark, question or task, and its position in the run.
  */
 export type Milestone = { 
 /**
- * The position.
+ * The number of steps taken before the milestone.
  */
 position: number, 
 /**
- * As the script calls it.
+ * The name given in the script.
  */
 name: string, } & ({ "is": "mark" } | { "is": "question", 
 /**
- * The line, which the core answers on any branch.
+ * The `predict` line, which the simulator can evaluate on any branch.
  */
 line: string, 
 /**
- * The answers that it knows, in the order of the script. Empty if the value is the answer.
+ * The possible answers, in script order. Empty if the value itself is the answer.
  */
 answers: Array<string>, 
 /**
- * After how many steps the answer is known, if nobody does anything else.
+ * The position at which the answer is known if the learner does not intervene.
  */
 known: number, } | { "is": "task", 
 /**
- * What is to become true.
+ * The predicate that completes the task.
  */
 predicate: string, });
 
 /**
- * What a script has for its reader.
+ * The kind of a lesson milestone.
  */
 export type ForReader = { "is": "mark" } | { "is": "question", 
 /**
- * The line, which the core answers on any branch.
+ * The `predict` line, which the simulator can evaluate on any branch.
  */
 line: string, 
 /**
- * The answers that it knows, in the order of the script. Empty if the value is the answer.
+ * The possible answers, in script order. Empty if the value itself is the answer.
  */
 answers: Array<string>, 
 /**
- * After how many steps the answer is known, if nobody does anything else.
+ * The position at which the answer is known if the learner does not intervene.
  */
 known: number, } | { "is": "task", 
 /**
- * What is to become true.
+ * The predicate that completes the task.
  */
 predicate: string, };
 
-/** One event in full: docs/formats.md, section 4. Which fields there are depends on `event`. */
+/** A trace event (docs/formats.md, section 4). The other fields depend on `event`. */
 export type TraceLine = {
   seq: number; at_us: number; host?: Host; event: string; [field: string]: unknown;
 };
 
-/** The answer to a request. */
+/** The response to a request. */
 export type Answer =
   | ({ v: 1; id: number; ok: true } & Done)
   | { v: 1; id: number | null; ok: false; error: Problem };
 
-/** All invariants: true if checked after each step, false if when a run is over. */
+/** All invariants: true if checked after each step, false if only at the end. */
 export const INVARIANTS = {
   Z1: true,
   Z2: true,
