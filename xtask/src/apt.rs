@@ -32,7 +32,8 @@ pub fn apt(packages: &[&str], needed_for: &str) -> Result {
     Ok(())
 }
 
-fn is_root() -> bool {
+/// Returns whether this process runs as root.
+pub fn is_root() -> bool {
     let id = Command::new("id").arg("-u").output();
     id.is_ok_and(|output| output.stdout.trim_ascii() == b"0")
 }

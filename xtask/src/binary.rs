@@ -40,11 +40,7 @@ pub fn user_build(name: &str) -> Result<String> {
 /// Builds a binary with the profile and package selection of the tests, and returns its path.
 /// Any other selection would recompile the shared dependencies.
 pub fn build(name: &str) -> Result<String> {
-    build_with(cargo(), name)
-}
-
-/// Like [`build`], with a cargo command whose environment is already set.
-pub fn build_with(mut build: Command, name: &str) -> Result<String> {
+    let mut build = cargo();
     build.args(["build", "--locked", "--profile", "ci", "--workspace", "--bin", name]);
     built_by(build, name)
 }

@@ -1,105 +1,96 @@
-//! What the tests need besides Rust: installed if this process may, else named in one line.
+//! Installs the tools that the tests need, or reports the command that installs them.
 //!
-//! Nothing is installed outside `target/` and `www/node_modules` except Debian's packages and
-//! rustup's components.
+//! Only Debian packages and rustup components are installed outside the workspace.
 
 use std::path::{Path, PathBuf};
 use std::process::Command;
+use std::sync::{Mutex, PoisonError};
 
-use crate::apt::apt;
 use crate::page;
 use crate::shell::{Result, cargo, root, run, succeeds};
 
-/// The client library of the process tests, pinned.
 const KAZOO: [&str; 2] = ["kazoo==2.11.0", "pure-sasl==0.6.2"];
+const RUFF: [&str; 1] = ["ruff==0.17.8"];
+const CJK_FONT: &str = "/usr/share/fonts/opentype/noto/NotoSansCJK-Regular.ttc";
 
-/// Installs what is missing for `cargo xtask test`, besides [`rust_components`].
-pub fn install() -> Result {
-    java()?;
-    other_clients()?;
-    tokio_client()?;
-    kazoo()?;
-    browser()?;
-    page::tools()?;
-    page::packages()
-}
-
-/// Installs what formats and lints.
+/// Installs rustfmt and Clippy.
 pub fn rust_components() -> Result {
     for (command, component) in [("fmt", "rustfmt"), ("clippy", "clippy")] {
         if !succeeds(cargo().args([command, "--version"])) {
-            let mut add = Command::new("rustup");
-            run(add.args(["component", "add", component]))?;
+            run(Command::new("rustup").args(["component", "add", component]))?;
         }
     }
     Ok(())
 }
 
-/// Java with ZooKeeper's client and zkCli.sh, as Debian has them.
-fn java() -> Result {
-    let java = succeeds(Command::new("java").arg("-version"));
-    let jars = std::env::var_os("ZK_JARS").is_some()
-        || Path::new("/usr/share/java/zookeeper.jar").exists();
-    let zk_cli = Path::new("/usr/share/zookeeper/bin/zkCli.sh").exists();
-    if java && jars && zk_cli {
-        return Ok(());
-    }
-    apt(&["default-jre-headless", "zookeeper"], "Java with ZooKeeper's client")
+/// Installs Ruff for [`python`].
+pub fn ruff() -> Result {
+    pip(&RUFF)
 }
 
-/// Apache Curator with a Java compiler, the client library in C with its command line, and curl.
-fn other_clients() -> Result {
+/// Installs curl, the HTTP client of the process tests.
+pub fn curl() -> Result {
+    if succeeds(Command::new("curl").arg("--version")) { Ok(()) } else { apt(&["curl"], "curl") }
+}
+
+/// Installs Chromium and a Chinese font, unless `CHROMIUM` names another browser.
+pub fn chromium() -> Result {
+    if std::env::var_os("CHROMIUM").is_some() || all_exist(&[page::CHROMIUM, CJK_FONT]) {
+        return Ok(());
+    }
+    apt(&["chromium-headless-shell", "fonts-noto-cjk"], "Chromium with a Chinese font")
+}
+
+/// Installs ZooKeeper, Curator, kazoo, the C client and the Rust client.
+pub fn interop_clients() -> Result {
     let files = [
         "/usr/bin/javac",
         "/usr/share/java/curator-recipes.jar",
+        "/usr/share/zookeeper/bin/zkCli.sh",
         "/usr/lib/zookeeper/bin/cli_mt",
-        "/usr/bin/curl",
     ];
-    if files.iter().all(|file| Path::new(file).exists()) {
-        return Ok(());
+    if !all_exist(&files) {
+        let packages =
+            ["default-jdk-headless", "zookeeper", "libcurator-recipes-java", "zookeeper-bin"];
+        apt(&packages, "Java with ZooKeeper, Curator and the C client")?;
     }
-    let packages = ["default-jdk-headless", "libcurator-recipes-java", "zookeeper-bin", "curl"];
-    apt(&packages, "Curator, curl or the client in C")
-}
-
-/// A client in Rust, which is not in the workspace.
-fn tokio_client() -> Result {
+    pip(&KAZOO)?;
     let mut build = cargo();
     build.args(["build", "--quiet", "--locked", "--target-dir", "target/tokio_client"]);
     run(build.args(["--manifest-path", "tests/process/tokio_client/Cargo.toml"]))
 }
 
-/// A Python of our own under `target/`, with the client library that the tests drive.
-fn kazoo() -> Result {
-    let venv = root().join("target").join("venv");
-    if succeeds(python(&venv).args(["-c", "import kazoo, puresasl"])) {
-        return Ok(());
-    }
-    if !make_venv(&venv) {
+/// Returns the Python interpreter of the workspace's virtual environment.
+pub fn python() -> Command {
+    Command::new(venv().join(crate::os::VENV_PYTHON))
+}
+
+fn venv() -> PathBuf {
+    root().join("target/venv")
+}
+
+/// Installs pinned packages into the virtual environment. pip stays offline if they are present.
+fn pip(packages: &[&str]) -> Result {
+    static VENV: Mutex<()> = Mutex::new(());
+    let _guard = VENV.lock().unwrap_or_else(PoisonError::into_inner);
+    let has_pip = || succeeds(python().args(["-m", "pip", "--version"]));
+    let mut create = Command::new("python3");
+    create.args(["-m", "venv", "--clear"]).arg(venv());
+    if !has_pip() && !succeeds(&mut create) {
         apt(&["python3-venv"], "Python with venv")?;
-        if !make_venv(&venv) {
-            return Err("python3 -m venv does not work".to_owned());
-        }
+        run(&mut create)?;
     }
-    run(python(&venv).args(["-m", "pip", "install", "--quiet"]).args(KAZOO))
+    let install = ["-m", "pip", "install", "--quiet", "--disable-pip-version-check"];
+    run(python().args(install).args(packages))
 }
 
-/// Chromium, what drives it for the tests inside the module, and letters for Chinese.
-fn browser() -> Result {
-    let font = "/usr/share/fonts/opentype/noto/NotoSansCJK-Regular.ttc";
-    if [page::CHROMIUM, font].iter().all(|file| Path::new(file).exists()) {
-        return Ok(());
-    }
-    let packages = ["chromium", "chromium-driver", "chromium-headless-shell", "fonts-noto-cjk"];
-    apt(&packages, "Chromium with a Chinese font")
+/// Installs Debian packages for one task at a time: `apt-get update` does not wait for its lock.
+fn apt(packages: &[&str], description: &str) -> Result {
+    static APT: Mutex<()> = Mutex::new(());
+    let _guard = APT.lock().unwrap_or_else(PoisonError::into_inner);
+    crate::apt::apt(packages, description)
 }
 
-fn make_venv(venv: &Path) -> bool {
-    succeeds(Command::new("python3").args(["-m", "venv", "--clear"]).arg(venv))
-        && succeeds(python(venv).args(["-m", "pip", "--version"]))
-}
-
-fn python(venv: &Path) -> Command {
-    let path: PathBuf = venv.join("bin").join("python");
-    Command::new(path)
+fn all_exist(paths: &[&str]) -> bool {
+    paths.iter().all(|path| Path::new(path).exists())
 }

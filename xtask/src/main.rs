@@ -14,7 +14,6 @@ mod os;
 mod package;
 mod page;
 mod progress;
-mod purity;
 mod shell;
 mod soak;
 mod test;
@@ -36,8 +35,8 @@ usage: cargo xtask <command>
   bench      count the instructions of the core's hot functions; `--time` times them
   size       compare the page that was built with its budgets
   soak [...] run real servers under load and faults; `--help` lists the options
-  test       install what is missing, then check and test everything
-  tidy       the checks that neither compiler nor clippy makes";
+  test [...] run the test layers that need no Java, or the named ones; `--list` names them
+  tidy       check the repository rules that no linter covers";
 
 fn main() -> ExitCode {
     let mut arguments = std::env::args().skip(1);
@@ -53,7 +52,7 @@ fn main() -> ExitCode {
         (Some("page"), true) => page::page(),
         (Some("size"), true) => page::size(),
         (Some("limits"), true) => limits::limits(),
-        (Some("test"), true) => test::test(),
+        (Some("test"), _) => test::test(&rest),
         (Some("tidy"), true) => tidy::tidy(),
         (None | Some(_), _) => Err(USAGE.to_owned()),
     };

@@ -7,6 +7,9 @@ use crate::shell::Result;
 /// On Windows, npm is a batch file, which `Command` finds only by its full name.
 pub const NPM: &str = if cfg!(windows) { "npm.cmd" } else { "npm" };
 
+/// The interpreter of a Python virtual environment, relative to the environment.
+pub const VENV_PYTHON: &str = if cfg!(windows) { "Scripts/python.exe" } else { "bin/python" };
+
 /// Fails on platforms that the server does not build on.
 pub fn require_server_support() -> Result {
     if cfg!(unix) {

@@ -58,15 +58,14 @@ mod tests {
         }
     }
 
-    /// Only root can give files away, so this shows nothing to others.
     #[test]
+    #[ignore = "needs root"]
     fn root_keeps_the_owner() {
         let dir = TempDir::new();
         let (model, path) = (dir.path().join("zoo.cfg"), dir.path().join("zoo.cfg.tmp"));
         fs::write(&model, "").expect("the folder takes files");
-        if std::os::unix::fs::chown(&model, Some(1234), Some(1235)).is_err() {
-            return;
-        }
+        std::os::unix::fs::chown(&model, Some(1234), Some(1235))
+            .expect("root can change the owner");
         create_like(&path, &model).expect("the folder takes files");
         let made = fs::metadata(&path).expect("it is there");
         assert_eq!((made.uid(), made.gid()), (1234, 1235));

@@ -1,14 +1,14 @@
-//! The floor plan: which module of the core and of the simulator may import which.
+//! Checks that the modules of the core and the simulator import only from lower layers.
 
 use std::path::Path;
 
 use super::Problem;
-use super::house::{House, Module, module};
+use super::module_graph::{Module, ModuleGraph, parse_module};
 use crate::shell::Result;
 
-/// The modules of a crate from the bottom to the top: each imports only what stands before it. One
-/// that is named on its own is not meant by the name of the module around it.
-const PLANS: [(&str, &str); 2] = [
+/// The modules of each crate, lowest layer first. A module may import only those listed before it.
+/// A submodule is in the layer of its parent unless it is listed itself.
+const LAYERS: [(&str, &str); 2] = [
     (
         "core/src",
         "limits sorted prng types json policy txn quorum config wire recent tree conn_map storage \
@@ -23,34 +23,36 @@ const PLANS: [(&str, &str); 2] = [
     ),
 ];
 
-/// Every import that goes up, and every module without a place.
+/// Returns a problem for each import from a higher layer, and for each unlisted module.
 pub fn check(root: &Path) -> Result<Vec<Problem>> {
     let mut problems = Vec::new();
-    for (folder, plan) in PLANS {
-        problems.extend(climbers(&House::read(root, folder)?, plan));
+    for (dir, layers) in LAYERS {
+        problems.extend(violations(&ModuleGraph::read(root, dir)?, layers));
     }
     Ok(problems)
 }
 
-fn climbers(house: &House, plan: &str) -> Vec<Problem> {
-    let plan: Vec<Module> = plan.split_whitespace().map(module).collect();
-    let floor = |module: &Module| {
-        let around = plan.iter().enumerate().filter(|(_, entry)| module.starts_with(entry));
-        around.max_by_key(|(_, entry)| entry.len()).map(|(floor, _)| floor)
+fn violations(graph: &ModuleGraph, layers: &str) -> Vec<Problem> {
+    let layers: Vec<Module> = layers.split_whitespace().map(parse_module).collect();
+    let layer = |module: &Module| {
+        let enclosing = layers.iter().enumerate().filter(|(_, entry)| module.starts_with(entry));
+        enclosing.max_by_key(|(_, entry)| entry.len()).map(|(layer, _)| layer)
     };
     let mut problems = Vec::new();
-    // The root only says what there is.
-    for (importer, paths) in house.imports.iter().filter(|(importer, _)| !importer.is_empty()) {
-        let path = house.files[importer].clone();
-        let Some(own) = floor(importer) else {
-            let what = format!("{} has no place in the floor plan", importer.join("::"));
-            problems.push(Problem { path, line: 0, what });
+    // The crate root only declares and re-exports modules.
+    for (importer, paths) in graph.imports.iter().filter(|(importer, _)| !importer.is_empty()) {
+        let path = graph.files[importer].clone();
+        let Some(own) = layer(importer) else {
+            let message =
+                format!("{} is missing from xtask/src/tidy/layers.rs", importer.join("::"));
+            problems.push(Problem { path, line: 0, message });
             continue;
         };
-        for home in paths.iter().filter_map(|path| house.home(path)) {
-            if floor(home).is_some_and(|floor| floor > own) {
-                let what = format!("imports {}, which is above it", home.join("::"));
-                problems.push(Problem { path: path.clone(), line: 0, what });
+        for imported in paths.iter().filter_map(|path| graph.defining_module(path)) {
+            if layer(imported).is_some_and(|layer| layer > own) {
+                let message =
+                    format!("imports {}, which is in a higher layer", imported.join("::"));
+                problems.push(Problem { path: path.clone(), line: 0, message });
             }
         }
     }
@@ -62,20 +64,30 @@ fn climbers(house: &House, plan: &str) -> Vec<Problem> {
 mod tests {
     use super::*;
 
-    fn problems(plan: &str, files: &[(&str, &str)]) -> Vec<String> {
-        climbers(&House::of(files), plan).iter().map(Problem::to_string).collect()
+    fn problems(layers: &str, files: &[(&str, &str)]) -> Vec<String> {
+        violations(&ModuleGraph::from_sources(files), layers)
+            .iter()
+            .map(Problem::to_string)
+            .collect()
     }
 
     #[test]
-    fn an_import_may_only_go_down() {
+    fn reports_upward_imports_and_unlisted_modules() {
         let files = [("a", ""), ("b", "use crate::a::A;\n"), ("b::c", "use super::B;\n")];
         assert_eq!(problems("a b", &files), Vec::<String>::new());
-        assert_eq!(problems("b a", &files), ["b: imports a, which is above it"]);
-        assert_eq!(problems("a", &files[..2]), ["b: b has no place in the floor plan"]);
+        assert_eq!(problems("b a", &files), ["b: imports a, which is in a higher layer"]);
+        assert_eq!(problems("a", &files[..2]), ["b: b is missing from xtask/src/tidy/layers.rs"]);
     }
 
     #[test]
-    fn a_part_of_a_module_may_have_a_floor_of_its_own() {
+    fn ignores_compat_modules() {
+        let a = ("a", "use crate::b::compat::Old;\n");
+        let files = [a, ("b", ""), ("b::compat", ""), ("compat", "use crate::b::B;\n")];
+        assert!(problems("a b", &files).is_empty());
+    }
+
+    #[test]
+    fn a_submodule_may_have_its_own_layer() {
         let files = [("a", ""), ("a::b", ""), ("c", "use crate::a::b::B;\n")];
         assert!(problems("a::b c a", &files).is_empty());
         assert_eq!(problems("c a", &files).len(), 1);

@@ -1,59 +1,59 @@
-//! `cargo xtask tidy`: what this repository demands and no compiler checks.
+//! `cargo xtask tidy`: checks the repository rules that no compiler or standard linter covers.
 //!
-//! It only reads: a problem is named with its place, and the user mends it.
+//! It reports each problem with its location and changes no source file.
 
-mod circles;
-mod graph;
-mod house;
+mod crates;
+mod cycles;
 mod layers;
-mod page;
-mod script;
+mod module_graph;
+mod no_std;
+mod platform;
 mod sources;
 
 use std::fmt;
 use std::fs;
 use std::path::PathBuf;
 
+use crate::limits;
 use crate::shell::{Result, root};
-use crate::{limits, purity};
 
-/// Something that must not stay as it is.
+/// A violation of a rule.
 #[derive(Clone, PartialEq, Eq, Debug)]
 struct Problem {
     /// The file, relative to the workspace.
     path: PathBuf,
-    /// The line, counted from 1; 0 for the whole file.
+    /// The 1-based line number, or 0 for the whole file.
     line: usize,
-    what: String,
+    message: String,
 }
 
 impl fmt::Display for Problem {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let path = self.path.display();
         match self.line {
-            0 => write!(f, "{path}: {}", self.what),
-            line => write!(f, "{path}:{line}: {}", self.what),
+            0 => write!(f, "{path}: {}", self.message),
+            line => write!(f, "{path}:{line}: {}", self.message),
         }
     }
 }
 
 /// Runs all checks and prints every problem.
 pub fn tidy() -> Result {
-    let mut problems = graph::check()?;
-    problems.extend(circles::check(&root())?);
+    let mut problems = crates::check()?;
+    problems.extend(cycles::check(&root())?);
     problems.extend(layers::check(&root())?);
     problems.extend(sources::check(&root())?);
     let page = root().join(limits::PAGE);
     if fs::read_to_string(&page).unwrap_or_default() != limits::page(&root())? {
-        let what = "not what the sources say; write it with: cargo xtask limits".to_owned();
-        problems.push(Problem { path: limits::PAGE.into(), line: 0, what });
+        let message = "out of date; run `cargo xtask limits`".to_owned();
+        problems.push(Problem { path: limits::PAGE.into(), line: 0, message });
     }
     for problem in &problems {
         println!("{problem}");
     }
-    purity::check()?;
+    no_std::check()?;
     match problems.len() {
         0 => Ok(()),
-        count => Err(format!("tidy: {count} problems")),
+        count => Err(format!("tidy found {count} problems")),
     }
 }

@@ -1,79 +1,79 @@
-//! Rules for single files: size, width, what only tests may write, files nobody names.
+//! Checks individual files: length, line width, panicking shortcuts, local paths and unused files.
 
 use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use super::{Problem, page};
+use super::{Problem, platform};
 use crate::shell::Result;
 
-/// The most lines of a source file; beyond that a reader loses the thread.
+/// The maximum number of lines in a source file.
 const LINES_MAX: usize = 800;
-/// Made from Rust sources, which are held to their own length.
-const MADE: &str = "www/src/core/types.ts";
-/// The most columns of a line; the formatter leaves comments and texts alone.
+/// A generated file, exempt from the length limit.
+const GENERATED: &str = "www/src/core/types.ts";
+/// The maximum line width. rustfmt does not enforce it for comments.
 const COLUMNS_MAX: usize = 100;
-/// Folders that are not ours to check.
-const SKIPPED: &[&str] = &["target", "node_modules", ".git", "zablab-data"];
-/// What is text in this repository.
-const TEXT: &[&str] =
+/// Directories that contain no sources.
+const SKIPPED_DIRS: &[&str] = &["target", "node_modules", ".git", "zablab-data"];
+/// The extensions of the files to check.
+const TEXT_EXTENSIONS: &[&str] =
     &["rs", "toml", "md", "txt", "ts", "svelte", "js", "py", "html", "css", "json"];
-/// Crates that serve others' data; a panic there must be explained.
-const CAREFUL: &[&str] = &["core", "native", "sim"];
+/// Crates that handle user data, in which every possible panic needs a stated reason.
+const PRODUCTION: &[&str] = &["core", "native", "sim"];
 
-/// Every problem of every file under `root`.
+/// Returns the problems of all files under `root`.
 pub fn check(root: &Path) -> Result<Vec<Problem>> {
     let mut paths = Vec::new();
     collect(root, Path::new(""), &mut paths)?;
-    let named = named_files(root, &paths)?;
+    let reachable = reachable_files(root, &paths)?;
     let mut problems = Vec::new();
     for path in paths {
         let extension = path.extension().unwrap_or_default().to_string_lossy().into_owned();
-        if !TEXT.contains(&extension.as_str()) {
+        if !TEXT_EXTENSIONS.contains(&extension.as_str()) {
             continue;
         }
         let Ok(text) = read(root, &path) else { continue };
-        let mut report = |line, what: &str| {
-            problems.push(Problem { path: path.clone(), line, what: what.to_owned() });
+        let mut report = |line, message: &str| {
+            problems.push(Problem { path: path.clone(), line, message: message.to_owned() });
         };
-        local_paths(root, &text, &mut report);
-        page::check(&path, &text, &mut report);
-        if ["ts", "svelte", "css"].contains(&extension.as_str()) && path != Path::new(MADE) {
-            length(&text, &mut report);
+        check_local_paths(root, &text, &mut report);
+        if ["ts", "svelte", "css"].contains(&extension.as_str()) && path != Path::new(GENERATED) {
+            check_length(&text, &mut report);
         }
         if extension == "rs" {
-            length(&text, &mut report);
-            width(&text, &mut report);
-            if is_careful(&path) {
-                panics(&text, &mut report);
+            check_length(&text, &mut report);
+            check_width(&text, &mut report);
+            platform::check(&path, &text, &mut report);
+            if is_production(&path) {
+                check_panics(&text, &mut report);
             }
-            if !named.contains(&path) {
-                report(0, "no module names this file");
+            if !reachable.contains(&path) {
+                report(0, "no `mod` declaration refers to this file");
             }
         }
     }
     Ok(problems)
 }
 
-fn length(text: &str, report: &mut impl FnMut(usize, &str)) {
+fn check_length(text: &str, report: &mut impl FnMut(usize, &str)) {
     let lines = text.lines().count();
     if lines > LINES_MAX {
-        report(0, &format!("{lines} lines, at most {LINES_MAX}"));
+        report(0, &format!("{lines} lines, the limit is {LINES_MAX}"));
     }
 }
 
-fn width(text: &str, report: &mut impl FnMut(usize, &str)) {
+fn check_width(text: &str, report: &mut impl FnMut(usize, &str)) {
     for (line, content) in (1..).zip(text.lines()) {
         let columns = content.chars().count();
-        // A text that a line ends with cannot be broken.
+        // A string literal cannot always be wrapped.
         if columns > COLUMNS_MAX && !content.contains('"') {
-            report(line, &format!("{columns} columns, at most {COLUMNS_MAX}"));
+            report(line, &format!("{columns} columns, the limit is {COLUMNS_MAX}"));
         }
     }
 }
 
-/// Shortcuts that tests may take and the product may not.
-fn panics(text: &str, report: &mut impl FnMut(usize, &str)) {
+/// Reports `unwrap` and placeholder macros outside tests.
+fn check_panics(text: &str, report: &mut impl FnMut(usize, &str)) {
     let shortcuts = [".unwrap()", "todo!(", "dbg!(", "unimplemented!("];
     let mut previous = "";
     for (line, content) in (1..).zip(text.lines()) {
@@ -81,62 +81,63 @@ fn panics(text: &str, report: &mut impl FnMut(usize, &str)) {
             && content.starts_with("mod ")
             && !content.ends_with(';')
         {
-            // House style puts tests last, so nothing of the product follows.
+            // The test module is always last in a file.
             return;
         }
         previous = content;
         let code = content.split("//").next().unwrap_or(content);
         for shortcut in shortcuts.iter().filter(|shortcut| code.contains(*shortcut)) {
-            report(line, &format!("{shortcut} outside tests; say why it cannot fail with expect"));
+            report(line, &format!("{shortcut} outside tests; handle the error, or use `expect`"));
         }
     }
 }
 
-/// A file that names a folder of the machine it was written on works only there.
-fn local_paths(root: &Path, text: &str, report: &mut impl FnMut(usize, &str)) {
+/// Reports absolute paths into the home directory or the workspace, which work only locally.
+fn check_local_paths(root: &Path, text: &str, report: &mut impl FnMut(usize, &str)) {
     let home = std::env::var("HOME").unwrap_or_default();
     let root = root.to_string_lossy().into_owned();
-    let folders = [home, root].map(|folder| folder + "/");
+    let dirs = [home, root].map(|dir| dir + "/");
     for (line, content) in (1..).zip(text.lines()) {
-        for folder in folders.iter().filter(|folder| folder.len() > 2) {
-            if content.contains(folder.as_str()) {
-                report(line, &format!("{folder} is a folder of this machine"));
+        for dir in dirs.iter().filter(|dir| dir.len() > 2) {
+            if content.contains(dir.as_str()) {
+                report(line, &format!("{dir} is a path on this machine"));
             }
         }
     }
 }
 
-fn is_careful(path: &Path) -> bool {
+fn is_production(path: &Path) -> bool {
     let test =
         path.ends_with("tests.rs") || path.components().any(|part| part.as_os_str() == "tests");
-    !test && CAREFUL.iter().any(|folder| path.starts_with(folder))
+    !test && PRODUCTION.iter().any(|dir| path.starts_with(dir))
 }
 
-/// All files of Rust that some crate's root reaches by `mod`.
-fn named_files(root: &Path, paths: &[PathBuf]) -> Result<BTreeSet<PathBuf>> {
-    let mut named = BTreeSet::new();
+/// Returns the Rust files that are reachable from a crate root through `mod` declarations.
+fn reachable_files(root: &Path, paths: &[PathBuf]) -> Result<BTreeSet<PathBuf>> {
+    let mut reachable = BTreeSet::new();
     let mut waiting: Vec<PathBuf> =
         paths.iter().filter(|path| is_crate_root(path)).cloned().collect();
     while let Some(path) = waiting.pop() {
         let text = read(root, &path)?;
-        let folder = module_folder(&path);
-        let beside = modules(&text).map(|name| folder.join(format!("{name}.rs")));
-        let inside = modules(&text).map(|name| folder.join(name).join("mod.rs"));
-        let given = given_paths(&text).map(|given| path.with_file_name("").join(given));
+        let dir = module_dir(&path);
+        let beside = modules(&text).map(|name| dir.join(format!("{name}.rs")));
+        let inside = modules(&text).map(|name| dir.join(name).join("mod.rs"));
+        let given = path_attributes(&text).map(|given| path.with_file_name("").join(given));
         let found = beside.chain(inside).chain(given).filter(|file| paths.contains(file));
-        waiting.extend(found.filter(|file| !named.contains(file)));
-        named.insert(path);
+        waiting.extend(found.filter(|file| !reachable.contains(file)));
+        reachable.insert(path);
     }
-    Ok(named)
+    Ok(reachable)
 }
 
-/// `src/lib.rs` and the like, or a program of its own beside `src`.
+/// Returns whether `path` is the root file of a cargo target.
 fn is_crate_root(path: &Path) -> bool {
     let parts: Vec<_> = path.iter().map(|part| part.to_string_lossy()).collect();
     match parts.iter().map(AsRef::as_ref).collect::<Vec<&str>>()[..] {
         [_, "src", "lib.rs" | "main.rs"] | [_, "build.rs"] => true,
         [.., "benches", _, "main.rs"] => true,
         [_, "src", "bin", _, "main.rs"] | [_, "process", _, "src", "main.rs"] => true,
+        ["xtask", _, "src", "main.rs"] | [_, "tests" | "examples", _, "main.rs"] => true,
         [_, "src", "bin", file]
         | [_, "tests" | "benches" | "examples", file]
         | [_, "fuzz", "fuzz_targets", file] => file.ends_with(".rs"),
@@ -144,17 +145,17 @@ fn is_crate_root(path: &Path) -> bool {
     }
 }
 
-/// Where the modules are that this file names.
-fn module_folder(path: &Path) -> PathBuf {
-    let folder = path.parent().unwrap_or(Path::new(""));
+/// Returns the directory of the submodules that this file declares.
+fn module_dir(path: &Path) -> PathBuf {
+    let dir = path.parent().unwrap_or(Path::new(""));
     if is_crate_root(path) || path.ends_with("mod.rs") {
-        folder.to_owned()
+        dir.to_owned()
     } else {
         path.with_extension("")
     }
 }
 
-/// The names in `mod name;` declarations.
+/// Returns the names in `mod name;` declarations.
 fn modules(text: &str) -> impl Iterator<Item = &str> {
     text.lines().filter_map(|line| {
         let declaration = line.trim().strip_suffix(';')?;
@@ -168,24 +169,24 @@ fn modules(text: &str) -> impl Iterator<Item = &str> {
     })
 }
 
-/// The paths in `#[path = "…"]` attributes.
-fn given_paths(text: &str) -> impl Iterator<Item = &str> {
+/// Returns the paths in `#[path = "…"]` attributes.
+fn path_attributes(text: &str) -> impl Iterator<Item = &str> {
     text.lines().filter_map(|line| line.trim().strip_prefix("#[path = \"")?.strip_suffix("\"]"))
 }
 
-fn collect(root: &Path, folder: &Path, paths: &mut Vec<PathBuf>) -> Result {
-    let named = |error: std::io::Error| format!("{}: {error}", root.join(folder).display());
-    for entry in fs::read_dir(root.join(folder)).map_err(named)? {
-        let entry = entry.map_err(named)?;
+fn collect(root: &Path, dir: &Path, paths: &mut Vec<PathBuf>) -> Result {
+    let failed = |error: std::io::Error| format!("{}: {error}", root.join(dir).display());
+    for entry in fs::read_dir(root.join(dir)).map_err(failed)? {
+        let entry = entry.map_err(failed)?;
         let name = entry.file_name();
-        let kind = entry.file_type().map_err(named)?;
-        if SKIPPED.contains(&name.to_string_lossy().as_ref()) {
+        let kind = entry.file_type().map_err(failed)?;
+        if SKIPPED_DIRS.contains(&name.to_string_lossy().as_ref()) {
             continue;
         }
         if kind.is_dir() {
-            collect(root, &folder.join(name), paths)?;
+            collect(root, &dir.join(name), paths)?;
         } else if kind.is_file() {
-            paths.push(folder.join(name));
+            paths.push(dir.join(name));
         }
     }
     paths.sort();
@@ -204,25 +205,28 @@ mod tests {
 
     fn problems(check: Check, text: &str) -> Vec<(usize, String)> {
         let mut found = Vec::new();
-        check(text, &mut |line, what| found.push((line, what.to_owned())));
+        check(text, &mut |line, message| found.push((line, message.to_owned())));
         found
     }
 
     #[test]
-    fn long_files_and_wide_lines_are_found() {
+    fn reports_long_files_and_wide_lines() {
         let check: Check = |text, mut report| {
-            length(text, &mut report);
-            width(text, &mut report);
+            check_length(text, &mut report);
+            check_width(text, &mut report);
         };
         let wide = format!("a\n{}\n", "ä".repeat(101));
-        assert_eq!(problems(check, &wide), [(2, "101 columns, at most 100".into())]);
+        assert_eq!(problems(check, &wide), [(2, "101 columns, the limit is 100".into())]);
         assert_eq!(problems(check, &"a\n".repeat(800)), []);
-        assert_eq!(problems(check, &"a\n".repeat(801)), [(0, "801 lines, at most 800".into())]);
+        assert_eq!(
+            problems(check, &"a\n".repeat(801)),
+            [(0, "801 lines, the limit is 800".into())]
+        );
     }
 
     #[test]
-    fn shortcuts_are_found_outside_tests_only() {
-        let check: Check = |text, mut report| panics(text, &mut report);
+    fn reports_panics_only_outside_tests() {
+        let check: Check = |text, mut report| check_panics(text, &mut report);
         let text = "let a = b.unwrap(); // why\n// c.unwrap()\n#[cfg(test)]\nmod tests {\n\
                     d.unwrap();\n}\n";
         let lines: Vec<usize> = problems(check, text).into_iter().map(|(line, _)| line).collect();
@@ -232,17 +236,17 @@ mod tests {
     }
 
     #[test]
-    fn declarations_of_modules_are_read() {
+    fn parses_module_declarations() {
         let text = "mod a;\npub mod b;\n    pub(crate) mod c;\nmod d {\n// mod e;\nuse f;\n";
         assert_eq!(modules(text).collect::<Vec<_>>(), ["a", "b", "c"]);
     }
 
     #[test]
-    fn modules_are_beside_roots_and_inside_folders_of_others() {
-        assert_eq!(module_folder(Path::new("core/src/lib.rs")), Path::new("core/src"));
-        assert_eq!(module_folder(Path::new("core/src/tree/mod.rs")), Path::new("core/src/tree"));
-        assert_eq!(module_folder(Path::new("core/src/peer.rs")), Path::new("core/src/peer"));
-        assert_eq!(module_folder(Path::new("core/tests/a.rs")), Path::new("core/tests"));
-        assert_eq!(module_folder(Path::new("sim/src/bin/a/main.rs")), Path::new("sim/src/bin/a"));
+    fn finds_the_submodule_directory() {
+        assert_eq!(module_dir(Path::new("core/src/lib.rs")), Path::new("core/src"));
+        assert_eq!(module_dir(Path::new("core/src/tree/mod.rs")), Path::new("core/src/tree"));
+        assert_eq!(module_dir(Path::new("core/src/peer.rs")), Path::new("core/src/peer"));
+        assert_eq!(module_dir(Path::new("core/tests/a.rs")), Path::new("core/tests"));
+        assert_eq!(module_dir(Path::new("sim/src/bin/a/main.rs")), Path::new("sim/src/bin/a"));
     }
 }

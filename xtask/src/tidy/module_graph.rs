@@ -1,7 +1,7 @@
-//! What the modules of a crate import from each other.
+//! The import graph of a crate's modules.
 //!
-//! It reads the `use` lines and the paths that begin with `crate::`, and follows what a module
-//! hands on (`pub use`) to where it is defined. Tests and attributes do not count.
+//! The graph is built from `use` declarations and `crate::` paths, and follows re-exports to the
+//! defining module. It omits tests, attributes and the deprecated aliases in `compat` modules.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
@@ -9,48 +9,51 @@ use std::path::{Path, PathBuf};
 
 use crate::shell::Result;
 
-/// The path of a module in its crate; empty for the root.
+/// The path of a module within its crate. The crate root has an empty path.
 pub(super) type Module = Vec<String>;
 
-/// The modules of one crate.
+/// The modules of one crate and their imports.
 #[derive(Default)]
-pub(super) struct House {
+pub(super) struct ModuleGraph {
     pub(super) files: BTreeMap<Module, PathBuf>,
-    /// What each module imports, as whole paths.
+    /// Each module's imports, as absolute paths.
     pub(super) imports: BTreeMap<Module, BTreeSet<Module>>,
-    /// Names that a module hands on, with where they come from.
-    handed_on: BTreeMap<Module, Module>,
+    /// Maps each re-exported path to the path that it refers to.
+    re_exports: BTreeMap<Module, Module>,
 }
 
-impl House {
-    pub(super) fn read(root: &Path, folder: &str) -> Result<House> {
+impl ModuleGraph {
+    pub(super) fn read(root: &Path, dir: &str) -> Result<ModuleGraph> {
         let mut texts = BTreeMap::new();
-        collect(&root.join(folder), &Vec::new(), &mut texts)?;
-        let mut house = House::default();
+        collect(&root.join(dir), &Vec::new(), &mut texts)?;
+        let mut graph = ModuleGraph::default();
         for (module, (path, _)) in &texts {
             let path = path.strip_prefix(root).unwrap_or(path).to_owned();
-            house.files.insert(module.clone(), path);
+            graph.files.insert(module.clone(), path);
         }
         for (module, (_, text)) in &texts {
-            house.take(module, text);
+            graph.add_imports(module, text);
         }
-        Ok(house)
+        Ok(graph)
     }
 
-    /// A crate of these modules, each with its text.
+    /// Builds the graph from pairs of module name and source text.
     #[cfg(test)]
-    pub(super) fn of(files: &[(&str, &str)]) -> House {
-        let mut house = House::default();
+    pub(super) fn from_sources(files: &[(&str, &str)]) -> ModuleGraph {
+        let mut graph = ModuleGraph::default();
         for (name, _) in files {
-            house.files.insert(module(name), PathBuf::from(name));
+            graph.files.insert(parse_module(name), PathBuf::from(name));
         }
         for (name, text) in files {
-            house.take(&module(name), text);
+            graph.add_imports(&parse_module(name), text);
         }
-        house
+        graph
     }
 
-    fn take(&mut self, module: &Module, text: &str) {
+    fn add_imports(&mut self, module: &Module, text: &str) {
+        if is_compat(module) {
+            return;
+        }
         let text = without_tests(text);
         let mut imports = BTreeSet::new();
         for (is_public, tree) in uses(&text) {
@@ -58,7 +61,7 @@ impl House {
                 let Some(path) = self.absolute(module, &path) else { continue };
                 if is_public && let Some(name) = path.last() {
                     let name = [&module[..], std::slice::from_ref(name)].concat();
-                    self.handed_on.insert(name, path);
+                    self.re_exports.insert(name, path);
                 } else {
                     imports.insert(path);
                 }
@@ -68,7 +71,7 @@ impl House {
         self.imports.insert(module.clone(), imports);
     }
 
-    /// A path from the root of the crate; none if it leads out of it.
+    /// Resolves a path used in `module`. Returns `None` if the path is outside the crate.
     fn absolute(&self, module: &Module, path: &[String]) -> Option<Module> {
         let (first, rest) = path.split_first()?;
         match first.as_str() {
@@ -93,33 +96,36 @@ impl House {
         }
     }
 
-    /// The module that defines what a path names.
-    pub(super) fn home(&self, path: &[String]) -> Option<&Module> {
+    /// Returns the module that defines the item at `path`, unless it is a `compat` module.
+    pub(super) fn defining_module(&self, path: &[String]) -> Option<&Module> {
         let mut path = path.to_vec();
-        for _ in 0..self.handed_on.len() {
+        for _ in 0..self.re_exports.len() {
             let known =
-                (1..=path.len()).rev().find(|len| self.handed_on.contains_key(&path[..*len]));
+                (1..=path.len()).rev().find(|len| self.re_exports.contains_key(&path[..*len]));
             let Some(len) = known else { break };
-            path = [&self.handed_on[&path[..len]][..], &path[len..]].concat();
+            path = [&self.re_exports[&path[..len]][..], &path[len..]].concat();
         }
         let len = (0..=path.len()).rev().find(|len| self.files.contains_key(&path[..*len]))?;
-        self.files.get_key_value(&path[..len]).map(|(module, _)| module)
+        self.files
+            .get_key_value(&path[..len])
+            .map(|(module, _)| module)
+            .filter(|module| !is_compat(module))
     }
 }
 
-/// A module by its name, such as `wire::frame`.
-pub(super) fn module(name: &str) -> Module {
+fn is_compat(module: &Module) -> bool {
+    module.iter().any(|name| name == "compat")
+}
+
+/// Parses a module name such as `wire::frame`.
+pub(super) fn parse_module(name: &str) -> Module {
     name.split("::").filter(|it| !it.is_empty()).map(str::to_owned).collect()
 }
 
-/// Every source file below a folder, by its module; `tests` are none.
-fn collect(
-    folder: &Path,
-    module: &Module,
-    texts: &mut BTreeMap<Module, (PathBuf, String)>,
-) -> Result {
-    let failed = |error| format!("{}: {error}", folder.display());
-    for entry in fs::read_dir(folder).map_err(failed)? {
+/// Reads the source files under `dir` into `texts`, except tests and binaries.
+fn collect(dir: &Path, module: &Module, texts: &mut BTreeMap<Module, (PathBuf, String)>) -> Result {
+    let failed = |error| format!("{}: {error}", dir.display());
+    for entry in fs::read_dir(dir).map_err(failed)? {
         let path = entry.map_err(failed)?.path();
         let name = path.file_stem().and_then(|name| name.to_str()).unwrap_or("").to_owned();
         if name == "tests" || name == "bin" {
@@ -140,7 +146,7 @@ fn collect(
     Ok(())
 }
 
-/// The text up to its own tests, without comments and attributes.
+/// Returns the source before its test module, without comments and attributes.
 fn without_tests(text: &str) -> String {
     let end = text.find("#[cfg(test)]\nmod tests {").unwrap_or(text.len());
     let is_attribute = |line: &str| line.starts_with("#[") || line.starts_with("serde(");
@@ -150,7 +156,7 @@ fn without_tests(text: &str) -> String {
     lines.map(|line| format!("{line}\n")).collect()
 }
 
-/// What the `use` lines say, and whether they are public.
+/// Returns each `use` declaration: whether it is a re-export, and its use tree.
 fn uses(text: &str) -> Vec<(bool, String)> {
     let mut found = Vec::new();
     let mut rest = text;
@@ -168,7 +174,7 @@ fn uses(text: &str) -> Vec<(bool, String)> {
     found
 }
 
-/// The paths in a tree such as `a::{b, c::{self, d as e}}`.
+/// Returns the paths in a use tree such as `a::{b, c::{self, d as e}}`.
 fn expand(tree: &str) -> Vec<Vec<String>> {
     let segments = |path: &str| -> Vec<String> {
         let path = path.split(" as ").next().unwrap_or("").trim();
@@ -195,13 +201,13 @@ fn expand(tree: &str) -> Vec<Vec<String>> {
     paths
 }
 
-/// Paths in the code itself.
+/// Returns the `crate::` paths that appear anywhere in `text`.
 fn inline_paths(text: &str) -> impl Iterator<Item = Module> {
     let path = |after: &str| -> Module {
         let end = after.find(|it: char| !(it.is_alphanumeric() || it == '_' || it == ':'));
         let path = &after[..end.unwrap_or(after.len())];
-        // Of a `use` with several names each is taken by itself.
-        if path.ends_with("::") { Module::new() } else { module(path) }
+        // A trailing `::` starts a use tree, which `expand` handles.
+        if path.ends_with("::") { Module::new() } else { parse_module(path) }
     };
     let paths: Vec<Module> = text.split("crate::").skip(1).map(path).collect();
     paths.into_iter().filter(|path| !path.is_empty())

@@ -1,12 +1,12 @@
-//! The dependency rule between the crates of the workspace (docs/architecture.md).
+//! Checks the dependencies between the workspace crates (docs/architecture.md).
 
 use std::path::PathBuf;
 
 use super::Problem;
 use crate::shell::{Result, cargo, output};
 
-/// Each crate of the workspace with its folder and the ones it may depend on, dev-dependencies
-/// included. The core knows nobody; server and simulator never meet.
+/// Each workspace crate, its directory, and the workspace crates that it may depend on, including
+/// dev-dependencies. The server and the simulator must not depend on each other.
 const ALLOWED: &[(&str, &str, &[&str])] = &[
     ("zablab-core", "core", &[]),
     ("zablab-sim", "sim", &["zablab-core"]),
@@ -17,21 +17,21 @@ const ALLOWED: &[(&str, &str, &[&str])] = &[
     ("xtask", "xtask", &[]),
 ];
 
-/// Every dependency that breaks the rule.
+/// Returns a problem for each dependency that [`ALLOWED`] does not list.
 pub fn check() -> Result<Vec<Problem>> {
     let mut problems = Vec::new();
     for member in members()? {
-        let Some((_, folder, allowed)) = ALLOWED.iter().find(|(name, ..)| *name == member) else {
-            let what = format!("{member} has no place in the dependency rule of xtask");
-            problems.push(Problem { path: PathBuf::from("Cargo.toml"), line: 0, what });
+        let Some((_, dir, allowed)) = ALLOWED.iter().find(|(name, ..)| *name == member) else {
+            let message = format!("{member} is missing from xtask/src/tidy/crates.rs");
+            problems.push(Problem { path: PathBuf::from("Cargo.toml"), line: 0, message });
             continue;
         };
         for dependency in dependencies(&member)? {
-            let ours = ALLOWED.iter().any(|(name, ..)| *name == dependency);
-            if ours && !allowed.contains(&dependency.as_str()) {
-                let path = PathBuf::from(folder).join("Cargo.toml");
-                let what = format!("{member} must not depend on {dependency}");
-                problems.push(Problem { path, line: 0, what });
+            let is_member = ALLOWED.iter().any(|(name, ..)| *name == dependency);
+            if is_member && !allowed.contains(&dependency.as_str()) {
+                let path = PathBuf::from(dir).join("Cargo.toml");
+                let message = format!("{member} must not depend on {dependency}");
+                problems.push(Problem { path, line: 0, message });
             }
         }
     }
@@ -42,14 +42,14 @@ fn members() -> Result<Vec<String>> {
     tree(&["--workspace", "--depth", "0"])
 }
 
-/// Everything that a crate is built or tested with, however indirectly, without itself.
+/// Returns a crate's transitive dependencies of all kinds.
 fn dependencies(member: &str) -> Result<Vec<String>> {
     let mut names = tree(&["--package", member, "--edges", "all", "--target", "all"])?;
     names.retain(|name| name != member);
     Ok(names)
 }
 
-/// The names in what `cargo tree` prints.
+/// Runs `cargo tree` and returns the package names.
 fn tree(arguments: &[&str]) -> Result<Vec<String>> {
     let mut command = cargo();
     command.args(["tree", "--quiet", "--locked", "--prefix", "none", "--format", "{p}"]);

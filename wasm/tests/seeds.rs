@@ -1,11 +1,12 @@
-//! Determinism tests that run natively, in Node and in Chromium.
+//! Checks that the simulator is deterministic. The page's tests compare the WebAssembly module with
+//! the same hash, in Node and in Chromium.
 
 use zablab_sim::script::{parse, trace_hash};
 
 /// The script that is run once per seed.
-const SCRIPT: &str = include_str!("seeds.zls");
+const SCRIPT: &str = include_str!("common/seeds.zls");
 /// The expected combined hash of all traces, in hexadecimal.
-const EXPECTED: &str = include_str!("seeds.hash");
+const EXPECTED: &str = include_str!("common/seeds.hash");
 /// The number of seeds.
 const SEEDS: u64 = 1000;
 
@@ -22,11 +23,10 @@ fn combined_trace_hash() -> String {
     format!("{all:016x}")
 }
 
-/// Asserts that the combined hash matches `seeds.hash`. In a native build, `REWRITE=1` regenerates
-/// the file instead.
-pub fn assert_trace_hash_matches_recorded() {
+/// `REWRITE=1` regenerates `seeds.hash` instead.
+#[test]
+fn a_thousand_seeds_give_the_recorded_traces() {
     let hash = combined_trace_hash();
-    #[cfg(not(target_arch = "wasm32"))]
     if std::env::var_os("REWRITE").is_some() {
         let path = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/common/seeds.hash");
         std::fs::write(path, format!("{hash}\n")).expect("the file can be written");

@@ -1,0 +1,30 @@
+// The WebAssembly module that the page ships, called directly in Chromium.
+import { readFile } from "node:fs/promises";
+import { fileURLToPath } from "node:url";
+
+import { expect, onTestFinished, test } from "vitest";
+
+import type * as Bindings from "../../www/src/core/wasm/zablab_wasm.js";
+import { combineHashes, SEEDS, SEEDS_HASH, SEEDS_SCRIPT } from "../../www/tests/support/seeds";
+import { startBrowser } from "./harness";
+import { serve } from "./server";
+
+const MODULE_DIR = fileURLToPath(new URL("../../www/src/core/wasm", import.meta.url));
+
+test("1,000 seeds give the same traces in Chromium as in the native build", async () => {
+  const [server, browser] = await Promise.all([serve(MODULE_DIR, "/"), startBrowser()]);
+  onTestFinished(() => browser.close().then(server.close));
+  const page = await browser.newPage();
+  // Any document of the server's origin can import the bindings.
+  await page.goto(`${server.url}zablab_wasm.js`);
+  // Given as text because Vitest would rewrite `import` in a function.
+  const bindings = await page.evaluateHandle<typeof Bindings>('import("/zablab_wasm.js")');
+  const hashes = await bindings.evaluate(
+    async (module, { script, seeds }) => {
+      await module.default();
+      return seeds.map((seed) => module.traceHash(script, BigInt(seed)));
+    },
+    { script: await readFile(SEEDS_SCRIPT, "utf8"), seeds: SEEDS },
+  );
+  expect(combineHashes(hashes)).toBe((await readFile(SEEDS_HASH, "utf8")).trim());
+}, 300_000);

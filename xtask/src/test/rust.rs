@@ -1,0 +1,140 @@
+//! The tasks that build, lint and test the Rust workspace.
+//!
+//! One cargo command compiles everything. The tasks then run the test binaries directly, so they do
+//! not wait for cargo's lock on the target directory.
+
+use std::process::Command;
+use std::sync::OnceLock;
+
+use super::artifacts::{Executable, Kind};
+use super::task::Context;
+use crate::shell::{Result, cargo, root, run_merged};
+
+/// The modules of `zablab-tests` that start server processes.
+const PROCESS_TESTS: &str = "processes::";
+const INTEROP_TESTS: &str = "processes::interop::";
+
+/// The fuzzer's runs: ensemble size, number of schedules, and the minimum count for each coverage
+/// target. Larger ensembles take longer per schedule.
+const FUZZ_RUNS: [(&str, &str, &str); 3] =
+    [("3", "1200", "2"), ("5", "600", "1"), ("7", "250", "1")];
+
+/// Makes Clippy the workspace's compiler. A separate `cargo clippy` would check every crate again,
+/// which takes half as long as the build.
+const LINT_ENV: [(&str, &str); 2] =
+    [("RUSTC_WORKSPACE_WRAPPER", "clippy-driver"), ("CLIPPY_ARGS", "--deny=warnings")];
+
+/// The output of [`build`].
+static EXECUTABLES: OnceLock<Vec<Executable>> = OnceLock::new();
+
+/// Returns a cargo command for the whole workspace. Selecting fewer packages would change the
+/// features of shared dependencies and compile them again.
+fn workspace(subcommand: &str) -> Command {
+    let mut command = cargo();
+    command.args([subcommand, "--quiet", "--locked", "--profile", "ci", "--workspace"]);
+    command.envs(LINT_ENV);
+    command
+}
+
+/// Compiles and lints every target that does not need Criterion.
+pub fn build(context: &mut Context) -> Result {
+    let mut build = workspace("build");
+    build.args(["--all-targets", "--message-format=json-render-diagnostics"]);
+    let mut executables = Vec::new();
+    run_merged(&mut build, |line| {
+        if line.starts_with('{') {
+            executables.extend(Executable::parse(line));
+        } else {
+            context.print(line);
+        }
+    })?;
+    executables.sort_by(|a, b| (&a.package_dir, &a.name).cmp(&(&b.package_dir, &b.name)));
+    EXECUTABLES.get_or_init(|| executables);
+    Ok(())
+}
+
+fn executables(kind: Kind) -> impl Iterator<Item = &'static Executable> {
+    let all = EXECUTABLES.get().expect("the task needs `build`");
+    all.iter().filter(move |executable| executable.kind == kind)
+}
+
+fn test_command(tests: &Executable, arguments: &[&str]) -> Command {
+    let mut command = tests.command();
+    // Process tests call cargo to build the server, and must find it up to date.
+    command.envs(LINT_ENV).arg("--quiet").args(arguments);
+    command
+}
+
+fn is_simulator_test(tests: &Executable) -> bool {
+    ["sim", "wasm"].iter().any(|dir| tests.package_dir.ends_with(dir)) || tests.name == "lessons"
+}
+
+/// Runs the tests of the core, the server and the tools.
+pub fn unit(context: &mut Context) -> Result {
+    let selected = executables(Kind::Tests).filter(|tests| !is_simulator_test(tests));
+    context.run_tests(selected.map(|tests| {
+        let mut command = test_command(tests, &["--skip", PROCESS_TESTS]);
+        // The server's ignored tests are those that need root.
+        if tests.name == "zablab" && crate::apt::is_root() {
+            command.arg("--include-ignored");
+        }
+        command
+    }))
+}
+
+/// Runs the tests of the simulator, and the scenario scripts.
+pub fn simulator(context: &mut Context) -> Result {
+    let selected = executables(Kind::Tests).filter(|tests| is_simulator_test(tests));
+    context.run_tests(selected.map(|tests| test_command(tests, &[])))
+}
+
+/// Runs the doctests and the examples.
+pub fn examples(context: &mut Context) -> Result {
+    context.run(workspace("test").args(["--doc", "--no-fail-fast"]))?;
+    for example in executables(Kind::Example) {
+        context.run(&mut example.command())?;
+        context.counts.passed += 1;
+    }
+    Ok(())
+}
+
+/// Runs the same random schedules every time.
+pub fn fuzz(context: &mut Context) -> Result {
+    let simulator = executables(Kind::Binary).find(|binary| binary.name == "zablab-sim");
+    let simulator = simulator.ok_or("cargo did not build zablab-sim")?;
+    FUZZ_RUNS.into_iter().try_for_each(|(servers, runs, at_least)| {
+        let mut fuzz = simulator.command();
+        fuzz.args(["fuzz", "--servers", servers, "--runs", runs, "--at-least", at_least]);
+        context.run(fuzz.args(["--jobs", "2", "--out"]).arg(root().join("target")))
+    })
+}
+
+pub fn process(context: &mut Context) -> Result {
+    process_tests(context, &[PROCESS_TESTS, "--skip", INTEROP_TESTS])
+}
+
+pub fn interop(context: &mut Context) -> Result {
+    process_tests(context, &[INTEROP_TESTS])
+}
+
+fn process_tests(context: &mut Context, filter: &[&str]) -> Result {
+    // One at a time: each test starts an ensemble, and starved servers would time out.
+    let arguments = [filter, &["--test-threads", "1"]].concat();
+    let selected = executables(Kind::Tests).filter(|tests| tests.name == "zablab_tests");
+    context.run_tests(selected.map(|tests| test_command(tests, &arguments)))
+}
+
+/// Tests the server with the built page embedded in it.
+pub fn embedded_page(context: &mut Context) -> Result {
+    let mut test = workspace("test");
+    test.args(["--features", "zablab/page", "--bin", "zablab", "page::"]);
+    test.args(["--config", "profile.ci.package.zablab.opt-level=0"]);
+    context.run_tests([test])
+}
+
+/// Checks that the documentation of the two published libraries builds without warnings.
+pub fn rustdoc(context: &mut Context) -> Result {
+    let mut doc = workspace("doc");
+    doc.args(["--no-deps", "--lib"]).env("RUSTDOCFLAGS", "--deny=warnings");
+    context.run(&mut doc)
+}

@@ -1,0 +1,56 @@
+//! A unit of work of the test command, and the context in which it runs commands.
+
+use std::process::Command;
+
+use super::counts::Counts;
+use crate::shell::{Result, run_merged};
+
+/// A check, a group of tests, or a setup step that other tasks need.
+pub struct Task {
+    pub name: &'static str,
+    /// `None` for a setup step, which runs only if a selected task needs it.
+    pub layer: Option<&'static str>,
+    /// Tasks that must succeed first.
+    pub needs: &'static [&'static str],
+    /// Tasks that must finish first if they are selected too.
+    pub after: &'static [&'static str],
+    pub run: fn(&mut Context) -> Result,
+}
+
+/// Labels the output of a running task and counts its tests.
+pub struct Context {
+    name: &'static str,
+    pub counts: Counts,
+}
+
+impl Context {
+    pub fn new(name: &'static str) -> Context {
+        Context { name, counts: Counts::default() }
+    }
+
+    /// Runs a command and counts the tests that it reports.
+    pub fn run(&mut self, command: &mut Command) -> Result {
+        run_merged(command, |line| {
+            self.counts += Counts::parse(line);
+            self.print(line);
+        })
+    }
+
+    /// Runs every command, even after a failure, and fails if none of them ran a test.
+    pub fn run_tests(&mut self, commands: impl IntoIterator<Item = Command>) -> Result {
+        let results = commands.into_iter().map(|mut command| self.run(&mut command));
+        let errors: Vec<String> = results.filter_map(Result::err).collect();
+        if !errors.is_empty() {
+            return Err(errors.join("\n"));
+        }
+        // Tests are selected by name, so a rename could otherwise disable them silently.
+        if self.counts.passed == 0 { Err("no test ran".into()) } else { Ok(()) }
+    }
+
+    /// Prints a line with the task's name in front, as tasks run concurrently.
+    pub fn print(&self, line: &str) {
+        if !line.trim().is_empty() {
+            println!("[{}] {line}", self.name);
+        }
+    }
+}

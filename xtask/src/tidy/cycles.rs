@@ -1,0 +1,117 @@
+//! Finds import cycles between the modules of a crate.
+//!
+//! A module may import its ancestors. A re-exported item counts as part of its defining module.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::path::{Path, PathBuf};
+
+use super::Problem;
+use super::module_graph::{Module, ModuleGraph};
+use crate::shell::Result;
+
+/// The source directory of each crate.
+const CRATES: [&str; 6] =
+    ["core/src", "native/src", "sim/src", "tests/src", "wasm/src", "xtask/src"];
+
+/// The accepted cycles, each as one of its files and a reason. Do not add to this list.
+const ALLOWED: &[(&str, &str)] = &[(
+    "core/src/wire/client/multi.rs",
+    "a multi request contains requests, and its response contains responses",
+)];
+
+/// Returns a problem for each cycle that [`ALLOWED`] does not list, and for each stale entry.
+pub fn check(root: &Path) -> Result<Vec<Problem>> {
+    let mut problems = Vec::new();
+    let mut unseen: BTreeSet<&str> = ALLOWED.iter().map(|(file, _)| *file).collect();
+    for dir in CRATES {
+        let graph = ModuleGraph::read(root, dir)?;
+        for cycle in cycles(&graph) {
+            let known = cycle.iter().find(|file| unseen.contains(file.to_str().unwrap_or("")));
+            if let Some(known) = known {
+                unseen.remove(known.to_str().unwrap_or(""));
+                continue;
+            }
+            let names: Vec<String> = cycle.iter().map(|it| it.display().to_string()).collect();
+            let message = format!("these files import each other: {}", names.join(", "));
+            problems.push(Problem { path: cycle[0].clone(), line: 0, message });
+        }
+    }
+    for stale in unseen {
+        let message = format!("{stale} is no longer part of a cycle; remove it from ALLOWED");
+        problems.push(Problem { path: "xtask/src/tidy/cycles.rs".into(), line: 0, message });
+    }
+    Ok(problems)
+}
+
+/// Returns the files of each cycle.
+fn cycles(graph: &ModuleGraph) -> Vec<Vec<PathBuf>> {
+    let edges: BTreeMap<&Module, BTreeSet<&Module>> = graph
+        .imports
+        .iter()
+        .map(|(module, imports)| {
+            let imported = imports.iter().filter_map(|path| graph.defining_module(path));
+            // Imports from ancestors are allowed.
+            (module, imported.filter(|imported| !module.starts_with(imported)).collect())
+        })
+        .collect();
+    let reachable = |from| {
+        let (mut seen, mut stack) = (BTreeSet::new(), vec![from]);
+        while let Some(next) = stack.pop() {
+            stack.extend(edges[next].iter().filter(|imported| seen.insert(**imported)));
+        }
+        seen
+    };
+    let reachable: BTreeMap<&Module, BTreeSet<&Module>> =
+        edges.keys().map(|module| (*module, reachable(*module))).collect();
+    let mut cycles = BTreeSet::new();
+    for (module, reached) in &reachable {
+        let cycle: BTreeSet<&Module> =
+            reached.iter().copied().filter(|other| reachable[other].contains(module)).collect();
+        if cycle.len() > 1 {
+            cycles.insert(cycle);
+        }
+    }
+    let files = |cycle: BTreeSet<&Module>| {
+        cycle.into_iter().map(|module| graph.files[module].clone()).collect()
+    };
+    cycles.into_iter().map(files).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn cycles(files: &[(&str, &str)]) -> Vec<Vec<PathBuf>> {
+        super::cycles(&ModuleGraph::from_sources(files))
+    }
+
+    #[test]
+    fn finds_a_cycle_through_a_re_export() {
+        let facade = ("a", "pub use b::{B, C as D};\nuse b::X;\n");
+        let found = cycles(&[facade, ("a::b", "use crate::c::Y;\n"), ("c", "use crate::a::B;\n")]);
+        assert_eq!(found, [["a::b", "c"].map(PathBuf::from)]);
+        let plain = cycles(&[facade, ("a::b", "use crate::c::Y;\n"), ("c", "")]);
+        assert_eq!(plain, Vec::<Vec<PathBuf>>::new());
+    }
+
+    #[test]
+    fn finds_inline_and_nested_imports_outside_tests() {
+        let back = ("b", "use crate::a;\n");
+        assert_eq!(cycles(&[("a", "fn f() { crate::b::g() }\n"), back]).len(), 1);
+        assert_eq!(cycles(&[("a", "use crate::{c, b::{self, g}};\n"), back, ("c", "")]).len(), 1);
+        let in_tests = "#[cfg(test)]\nmod tests {\nuse crate::b::g;\n}\n";
+        assert!(cycles(&[("a", in_tests), back]).is_empty());
+    }
+
+    #[test]
+    fn a_module_may_import_its_parent() {
+        assert!(cycles(&[("a", "use b::B;\n"), ("a::b", "use super::A;\n")]).is_empty());
+    }
+
+    #[test]
+    fn ignores_compat_modules() {
+        let facade = ("a", "pub use crate::compat::Old;\nuse crate::compat::Other;\n");
+        let compat = ("compat", "use crate::a::A;\nuse crate::b::B;\n");
+        assert!(cycles(&[facade, compat, ("b", "use crate::a::Old;\n")]).is_empty());
+    }
+}
