@@ -1,7 +1,7 @@
-//! Other processes on this machine, as Linux's `/proc` describes them.
+//! Inspects other processes on this machine through Linux's `/proc`.
 //!
-//! Only root can see the open files of another user's process. Where `/proc` gives no answer, the
-//! queries here find nothing, so a negative result is never proof.
+//! Only root can see the open files of another user's process. These queries find nothing when
+//! `/proc` is unavailable or unreadable, so a negative result is not conclusive.
 
 use std::ffi::OsStr;
 use std::fmt;
@@ -29,46 +29,46 @@ const STAT_START_TIME: usize = 19;
 pub struct Process(pub u32);
 
 impl Process {
-    /// All visible processes.
+    /// Returns all visible processes.
     pub fn all() -> impl Iterator<Item = Process> {
         let entries = fs::read_dir("/proc").into_iter().flatten().flatten();
         entries.filter_map(|entry| entry.file_name().to_str()?.parse().ok().map(Process))
     }
 
-    /// Whether `/proc` shows that there is no such process.
+    /// Returns whether `/proc` confirms that this process does not exist.
     pub fn is_absent(self) -> bool {
         Path::new("/proc/self").exists() && !self.entry("stat").exists()
     }
 
-    /// The start time in clock ticks, which distinguishes processes that share a reused pid. `None`
-    /// once all threads have exited.
+    /// Returns the start time in clock ticks, which distinguishes processes with a reused pid, or
+    /// `None` once all threads have exited.
     pub fn start_time(self) -> Option<u64> {
         let stat = self.stat()?;
         let is_zombie = stat.get(STAT_STATE)? == "Z" && stat.get(STAT_THREADS)? == "1";
         stat.get(STAT_START_TIME).filter(|_| !is_zombie)?.parse().ok()
     }
 
-    /// The parent process.
+    /// Returns the parent process.
     pub fn parent(self) -> Option<Process> {
         self.stat()?.get(STAT_PARENT)?.parse().ok().map(Process)
     }
 
-    /// The id of the user that the process runs as.
+    /// Returns the effective user id of the process.
     pub fn user(self) -> Option<u32> {
         let status = fs::read_to_string(self.entry("status")).ok()?;
         let ids = status.lines().find_map(|line| line.strip_prefix("Uid:"))?;
         ids.split_whitespace().nth(1)?.parse().ok()
     }
 
-    /// The command line.
+    /// Returns the command-line arguments.
     pub fn arguments(self) -> Vec<PathBuf> {
         let line = fs::read(self.entry("cmdline")).unwrap_or_default();
         let words = line.split(|byte| *byte == 0).filter(|word| !word.is_empty());
         words.map(|word| OsStr::from_bytes(word).into()).collect()
     }
 
-    /// A path by which we reach the file that the process knows as `path`. The process may have
-    /// another working directory, or run in a container.
+    /// Translates `path`, as the process sees it, to a path usable by this process. The process may
+    /// have a different working directory or run in a container.
     pub fn resolve(self, path: &Path) -> Option<PathBuf> {
         let (base, rest) = match path.strip_prefix("/") {
             Ok(rest) => (self.entry("root"), rest),
@@ -77,16 +77,17 @@ impl Process {
         if base.is_dir() {
             return Some(base.join(rest));
         }
-        // Another user's process: outside a container, its absolute paths are ours.
+        // Another user's process: unless it is in a container, its absolute paths are valid here.
         let status = fs::read_to_string(self.entry("status")).ok()?;
         let pids = status.lines().find_map(|line| line.strip_prefix("NSpid:"))?;
         (path.is_absolute() && pids.split_whitespace().count() == 1).then(|| path.to_owned())
     }
 
-    /// The first of `files`, which are canonical paths, that the process has open for writing.
+    /// Returns the first of `files`, which must be canonical paths, that the process has open for
+    /// writing.
     ///
     /// # Errors
-    /// The open files of the process are not visible.
+    /// Fails if the process's open files are not visible.
     pub fn find_written(self, files: &[PathBuf]) -> io::Result<Option<&PathBuf>> {
         Ok(self.descriptors()?.find_map(|(link, target)| {
             // Names are compared first: `stat` on an unrelated file can block on a dead mount.
@@ -96,10 +97,10 @@ impl Process {
         }))
     }
 
-    /// Whether the process listens on this TCP port.
+    /// Returns whether the process is listening on this TCP port.
     ///
     /// # Errors
-    /// The open files of the process are not visible.
+    /// Fails if the process's open files are not visible.
     pub fn listens_on(self, port: u16) -> io::Result<bool> {
         let tables = ["net/tcp", "net/tcp6"].map(|name| fs::read_to_string(self.entry(name)));
         let suffix = format!(":{port:04X}");
@@ -117,7 +118,7 @@ impl Process {
     /// Sends a signal. A process that has already exited is not an error.
     ///
     /// # Errors
-    /// The pid is invalid, or belongs to another user.
+    /// Fails if the pid is invalid or belongs to another user.
     pub fn signal(self, signal: Signal) -> Result<(), String> {
         let pid = i32::try_from(self.0).ok().and_then(Pid::from_raw);
         match kill_process(pid.ok_or_else(|| format!("invalid pid {}", self.0))?, signal) {
@@ -126,7 +127,7 @@ impl Process {
         }
     }
 
-    /// Each open descriptor: its link in `/proc`, and the link's target.
+    /// Returns the `/proc` link and its target for each open file descriptor.
     fn descriptors(self) -> io::Result<impl Iterator<Item = (PathBuf, PathBuf)>> {
         let links = fs::read_dir(self.entry("fd"))?.flatten().map(|entry| entry.path());
         Ok(links.filter_map(|link| link.read_link().ok().map(|target| (link, target))))
@@ -150,7 +151,7 @@ impl fmt::Display for Process {
     }
 }
 
-/// Whether both paths lead to one existing file or directory.
+/// Returns whether both paths refer to the same existing file or directory.
 pub fn is_same_file(a: &Path, b: &Path) -> bool {
     let identity = |path: &Path| path.metadata().ok().map(|file| (file.dev(), file.ino()));
     identity(a).is_some_and(|a| Some(a) == identity(b))

@@ -12,18 +12,18 @@ const CONFIG_FILE: &str = "zoo.cfg";
 const PID_FILE: &str = "zookeeper_server.pid";
 const LOG_FILE: &str = "zablab.log";
 
-/// The variables' values, with defaults applied.
+/// The values of the script variables, with defaults applied.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct ScriptVariables {
-    /// `ZOO_LOG_DIR`, or `dataDir`.
+    /// The log directory: `ZOO_LOG_DIR`, or `dataDir` by default.
     pub log_dir: PathBuf,
-    /// `ZOO_LOG_FILE` in [`ScriptVariables::log_dir`]: the log of a server in the background.
+    /// The log file of a background server: `ZOO_LOG_FILE` in [`ScriptVariables::log_dir`].
     pub log_file: PathBuf,
-    /// `ZOOPIDFILE`, or [`default_pid_file`].
+    /// The pid file: `ZOOPIDFILE`, or [`default_pid_file`] by default.
     pub pid_file: PathBuf,
     /// Whether `ZOO_DATADIR_AUTOCREATE_DISABLE` is set.
     pub disables_autocreate: bool,
-    /// One for each variable that is set but cannot be honored.
+    /// A warning for each variable that is set but cannot be honored.
     pub warnings: Vec<String>,
 }
 
@@ -44,23 +44,23 @@ impl ScriptVariables {
         let log_file = log_dir.join(path("ZOO_LOG_FILE").unwrap_or_else(|| LOG_FILE.into()));
         let pid_file = path("ZOOPIDFILE").unwrap_or_else(|| default_pid_file(data_dir));
         if lookup("JMXPORT") != Variable::Unset {
-            warnings.push("ignoring JMXPORT: there is no JMX; see docs/monitoring.md".into());
+            warnings.push("ignoring JMXPORT: JMX is not supported; see docs/monitoring.md".into());
         }
         let disables_autocreate = lookup("ZOO_DATADIR_AUTOCREATE_DISABLE") != Variable::Unset;
         ScriptVariables { log_dir, log_file, pid_file, disables_autocreate, warnings }
     }
 }
 
-/// The pid file if `ZOOPIDFILE` is not set.
+/// Returns the pid file to use when `ZOOPIDFILE` is not set.
 pub fn default_pid_file(data_dir: &Path) -> PathBuf {
     data_dir.join(PID_FILE)
 }
 
-/// The configuration file for a command's optional argument. A bare file name is also looked up in
-/// `ZOOCFGDIR`; without an argument the name is `ZOOCFG`, or `zoo.cfg`.
+/// Resolves a command's optional argument to a configuration file. A bare file name is also looked
+/// up in `ZOOCFGDIR`. Without an argument, the name is `ZOOCFG` or `zoo.cfg`.
 ///
 /// # Errors
-/// Nothing names a file, or a bare name is ambiguous.
+/// Fails if no file is specified or a bare name is ambiguous.
 pub fn find_config(argument: Option<&Path>) -> Result<PathBuf, Failure> {
     let Some(dir) = from_environment("ZOOCFGDIR") else {
         let path = argument.map(Path::to_owned).or_else(|| from_environment("ZOOCFG"));

@@ -1,4 +1,4 @@
-//! Telling systemd that the server has started, for a unit with `Type=notify`.
+//! Readiness notification for systemd units with `Type=notify`.
 
 use std::ffi::OsString;
 use std::io;
@@ -7,18 +7,18 @@ use std::os::unix::ffi::OsStringExt;
 use socket2::{Domain, SockAddr, Socket, Type};
 use tracing::warn;
 
-/// Says that the data is read and the ports are open, if systemd waits for that.
+/// Notifies systemd that the data is loaded and the ports are open, if `NOTIFY_SOCKET` is set.
 pub fn notify_ready() {
     if let Some(name) = std::env::var_os("NOTIFY_SOCKET")
         && let Err(error) = send_ready(name)
     {
-        warn!("cannot tell systemd that the server has started: {error}");
+        warn!("cannot notify systemd that the server has started: {error}");
     }
 }
 
 fn send_ready(name: OsString) -> io::Result<usize> {
     let mut name = name.into_vec();
-    // So systemd writes a name in the abstract namespace.
+    // systemd denotes a socket in the abstract namespace with a leading `@`.
     if let Some(first @ b'@') = name.first_mut() {
         *first = 0;
     }

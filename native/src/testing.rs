@@ -4,22 +4,22 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::sync::atomic::{AtomicU64, Ordering};
 
-/// A folder of its own for one test, removed when the test ends.
+/// A temporary directory for one test, removed on drop.
 #[derive(Debug)]
 pub struct TempDir(PathBuf);
 
 static NEXT: AtomicU64 = AtomicU64::new(0);
 
 impl TempDir {
-    /// A new, empty one.
+    /// Creates a new, empty directory.
     pub fn new() -> TempDir {
         let n = NEXT.fetch_add(1, Ordering::Relaxed);
         let path = std::env::temp_dir().join(format!("zablab-test-{}-{n}", std::process::id()));
-        fs::create_dir(&path).expect("the system's folder for temporary files takes one more");
+        fs::create_dir(&path).expect("failed to create a temporary directory");
         TempDir(path)
     }
 
-    /// Where it is.
+    /// Returns the path of the directory.
     pub fn path(&self) -> &Path {
         &self.0
     }

@@ -1,20 +1,20 @@
-//! Text as editors save it: with a byte-order mark, in UTF-16 or UTF-32, in any code page.
+//! Decodes text files that may have a byte-order mark, or use UTF-16, UTF-32 or a legacy code page.
 //!
-//! Every file that people write for the server is read through here. A code page cannot be told
-//! from its bytes, so what is not Unicode is ISO 8859-1, as for Java's `Properties.load`.
+//! All hand-edited files are read through this module. A code page cannot be detected from the
+//! bytes, so non-Unicode text is read as ISO 8859-1, as in Java's `Properties.load`.
 
 use std::fs;
 use std::io;
 use std::path::Path;
 
 const BYTE_ORDER_MARK: &[u8] = "\u{feff}".as_bytes();
-/// DOS ends a text with it, and so does `copy a+b` on Windows.
+/// The end-of-file marker that DOS, and `copy a+b` on Windows, append to text files.
 const END_OF_FILE: &[u8] = b"\x1a";
 
-/// The text of a file.
+/// Reads and decodes a text file.
 ///
 /// # Errors
-/// It cannot be read.
+/// Fails if the file cannot be read.
 pub fn read(path: &Path) -> io::Result<String> {
     fs::read(path).map(|bytes| decode(&bytes))
 }
@@ -22,12 +22,13 @@ pub fn read(path: &Path) -> io::Result<String> {
 /// Like [`read`], for a JAAS file: Java reads it as UTF-8, so an invalid byte becomes U+FFFD.
 ///
 /// # Errors
-/// It cannot be read.
+/// Fails if the file cannot be read.
 pub fn read_utf8(path: &Path) -> io::Result<String> {
     fs::read(path).map(|bytes| String::from_utf8_lossy(&ascii_compatible(&bytes)).into_owned())
 }
 
-/// The text of these bytes. Each line is judged alone: several editors may have written one file.
+/// Decodes text line by line, because different editors may have written different lines of one
+/// file.
 pub fn decode(bytes: &[u8]) -> String {
     let mut text = String::with_capacity(bytes.len());
     for line in lines(&ascii_compatible(bytes)) {
@@ -39,18 +40,18 @@ pub fn decode(bytes: &[u8]) -> String {
     text
 }
 
-/// The same text without marks, and in UTF-8 if it was in UTF-16 or UTF-32. The bytes of a code
-/// page stay, so that nothing is lost if they are written again.
+/// Removes byte-order marks and converts UTF-16 or UTF-32 to UTF-8. Bytes in a legacy code page are
+/// kept, so that the text can be written back losslessly.
 pub fn ascii_compatible(bytes: &[u8]) -> Vec<u8> {
     let wide = decode_wide(bytes);
     let bytes = wide.as_ref().map_or(bytes, String::as_bytes);
     let bytes = bytes.strip_suffix(END_OF_FILE).unwrap_or(bytes);
-    // A file that was joined from others has a mark where each of them began.
+    // A concatenated file can have a byte-order mark at the start of each part.
     let unmarked = lines(bytes).map(|line| line.strip_prefix(BYTE_ORDER_MARK).unwrap_or(line));
     unmarked.flatten().copied().collect()
 }
 
-/// Whether the text is in UTF-16 or UTF-32.
+/// Returns whether the text is in UTF-16 or UTF-32.
 pub fn is_wide(bytes: &[u8]) -> bool {
     decode_wide(bytes).is_some()
 }
@@ -59,7 +60,8 @@ fn lines(bytes: &[u8]) -> impl Iterator<Item = &[u8]> {
     bytes.split_inclusive(|byte| matches!(byte, b'\n' | b'\r'))
 }
 
-/// Without a mark the zeros of the first character tell, as all these files begin with ASCII.
+/// Decodes UTF-16 or UTF-32. Without a byte-order mark, the encoding is detected from the zero
+/// bytes of the first character, which is ASCII in all supported files.
 fn decode_wide(bytes: &[u8]) -> Option<String> {
     match bytes {
         [0xff, 0xfe, 0, 0, ..] | [1..=0x7f, 0, 0, 0, ..] => Some(utf_32(bytes, u32::from_le_bytes)),
@@ -85,7 +87,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_form_of_unicode_is_the_same_text() {
+    fn decodes_all_unicode_encodings() {
         for text in ["1", "# 心跳 🦓\r\ntickTime=2500\n"] {
             for saved in [text.to_owned(), format!("\u{feff}{text}")] {
                 let forms: [Vec<u8>; 5] = [
@@ -103,14 +105,14 @@ mod tests {
     }
 
     #[test]
-    fn a_line_in_a_code_page_spoils_no_other() {
+    fn decodes_mixed_encodings_per_line() {
         let bytes = b"# gr\xf6\xdfer\ndataDir=/gr\xc3\xbcn\n";
         assert_eq!(decode(bytes), "# größer\ndataDir=/grün\n");
         assert_eq!(ascii_compatible(bytes), bytes);
     }
 
     #[test]
-    fn files_that_were_joined_lose_all_their_marks() {
+    fn strips_all_boms_from_concatenated_files() {
         assert_eq!(decode("\u{feff}a=1\n\u{feff}b=2\n\x1a".as_bytes()), "a=1\nb=2\n");
     }
 }

@@ -36,7 +36,7 @@ pub async fn open(monitoring: &Monitoring, inbox: &Inbox) {
 async fn open_admin_server(admin: &AdminServer, inbox: &Inbox) {
     let door = match admin.https.as_ref().map_or(Ok(Door::Plain), door) {
         Ok(door) => door,
-        Err(error) => return warn!("cannot start the AdminServer: {error}"),
+        Err(error) => return warn!("the port of the AdminServer stays closed: {error}"),
     };
     let commands = Box::new(Commands::new(admin, inbox.clone()));
     let idle = Duration::from_millis(admin.idle_timeout_ms);
@@ -56,7 +56,7 @@ async fn listen(what: &str, addr: &HostPort, server: Arc<WebServer>) {
             tokio::spawn(server.serve(listener));
         }
         Err(error) => {
-            warn!("the {what} port is disabled: cannot listen on {addr}: {error}");
+            warn!("the port of the {what} stays closed: cannot listen on {addr}: {error}");
         }
     }
 }

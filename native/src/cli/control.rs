@@ -264,8 +264,8 @@ impl Server {
 
     fn not_stopped(&self, evidence: impl Display) -> Failure {
         Failure::general(format!(
-            "{evidence}; {} does not identify that process as this server, so stop it the way it was \
-             started",
+            "{evidence}; {} does not identify that process as this server, so stop it the way it \
+             was started",
             self.pid_file.display()
         ))
     }

@@ -1,7 +1,7 @@
-//! What commands come to, as `zkCli.sh` prints it and as JSON.
+//! Command results, formatted as `zkCli.sh` prints them or as JSON.
 //!
-//! In JSON each command is one object in one line: `result`, `error` or `event`. Numbers of 64 bits
-//! (zxids, sessions) are text in hex, as most readers of JSON would round them.
+//! In JSON, each command prints a one-line object with a `result`, `error` or `event` field. Zxids
+//! and session ids are hexadecimal strings, because most JSON parsers would round 64-bit numbers.
 
 use std::fmt::Write;
 use std::sync::Arc;
@@ -18,63 +18,63 @@ use zablab_core::wire::client::{ClientInfo, Stat};
 
 use super::time::date;
 
-/// What a command came to.
+/// The result of a successful command.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Answer {
-    /// Nothing to tell.
+    /// No output.
     Done,
-    /// Text for people only; the word is its name in JSON.
+    /// A line of text, with its JSON field name.
     Text(&'static str, String),
-    /// Several lines.
+    /// Several lines of text, with their JSON field name.
     Lines(&'static str, Vec<String>),
-    /// A znode was made; this is its path.
+    /// The path of a created znode.
     Created(Path),
-    /// Names of children.
+    /// The names of a znode's children.
     Children(Vec<Arc<str>>, Option<Stat>),
-    /// Paths, a line each.
+    /// A list of paths, printed one per line.
     Tree(Vec<Path>),
-    /// Paths in one line.
+    /// A list of paths, printed on one line.
     Paths(Vec<Path>),
-    /// Data of a znode.
+    /// The data of a znode.
     Data(Option<Bytes>, Form, Option<Stat>),
-    /// A stat.
+    /// The stat of a znode.
     Stat(Stat),
-    /// An access list.
+    /// The ACL of a znode.
     Acl(Vec<Acl>, Option<Stat>),
-    /// What a subtree may have and what it has.
+    /// The quota limits and usage of a subtree.
     Quota {
-        /// Its path.
+        /// The root of the subtree.
         path: Path,
-        /// Where the servers keep its limits.
+        /// The path of the znode that stores the limits.
         kept_at: Path,
-        /// What it may have.
+        /// The quota limits.
         limits: Figures,
-        /// What it has.
+        /// The current usage.
         used: Option<Figures>,
     },
-    /// A number.
+    /// A numeric result.
     Number(i32),
-    /// Watches were taken back: on which znode, and what a client is told of that.
+    /// The path whose watches were removed, and the resulting event types.
     Removed(Path, Vec<&'static str>),
-    /// The ensemble has this configuration now.
+    /// The new configuration of the ensemble.
     Reconfigured(String, Option<Stat>),
-    /// Whom the connection has proved to be.
+    /// The authenticated identities of the connection.
     Identities(Vec<ClientInfo>),
 }
 
-/// How data is printed.
+/// The output format for znode data.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Form {
-    /// As text.
+    /// Plain text.
     Plain,
-    /// In base64.
+    /// Base64-encoded text.
     Base64,
-    /// As hex and text side by side.
+    /// A hex dump with an ASCII column.
     Hex,
 }
 
 impl Answer {
-    /// What goes to standard output, with the ends of lines.
+    /// Returns the text for standard output, including line endings.
     pub fn text(&self) -> String {
         let mut text = String::new();
         match self {
@@ -123,7 +123,7 @@ impl Answer {
         text
     }
 
-    /// What goes to standard error, as `zkCli.sh` has it.
+    /// Returns the message that `zkCli.sh` prints to standard error, if any.
     pub fn remark(&self) -> Option<String> {
         match self {
             Answer::Created(path) => Some(format!("Created {path}")),
@@ -132,7 +132,7 @@ impl Answer {
         }
     }
 
-    /// As an object.
+    /// Converts the result to a JSON object.
     pub fn json(&self) -> Value {
         let mut result = Map::new();
         let mut put = |name: &str, value: Value| result.insert(name.into(), value);
@@ -192,19 +192,19 @@ impl Answer {
     }
 }
 
-/// Limits as the znode of a quota holds them; the lonely `=` is for servers that know only the
-/// first two.
+/// Serializes limits in the format of the quota znode. The extra `=` keeps it readable by servers
+/// that support only soft limits.
 pub fn limits_text(limits: &Figures) -> String {
     let Figures { count, bytes, count_hard, bytes_hard } = limits;
     format!("count={count},bytes={bytes}=;byteHardLimit={bytes_hard};countHardLimit={count_hard}")
 }
 
-/// An event as `zkCli.sh` prints it, empty lines included.
+/// Formats a watch event as `zkCli.sh` prints it, including the blank lines.
 pub fn watched(kind: &str, path: Option<&str>, zxid: Option<Zxid>) -> String {
     event(kind, "SyncConnected", path, zxid)
 }
 
-/// The same in a given state of the session.
+/// Formats an event with the given session state as `zkCli.sh` prints it.
 pub fn event(kind: &str, state: &str, path: Option<&str>, zxid: Option<Zxid>) -> String {
     let (path, zxid) = (path.unwrap_or("null"), zxid.map_or(-1, Zxid::to_wire));
     format!("\nWATCHER::\n\nWatchedEvent state:{state} type:{kind} path:{path} zxid: {zxid}\n")
@@ -215,7 +215,7 @@ fn push(text: &mut String, line: &str) {
     text.push('\n');
 }
 
-/// Data, and how it is written: what is not UTF-8 is in base64.
+/// Converts data to JSON and returns it with its encoding: base64 if it is not valid UTF-8.
 pub fn data_json(data: Option<&[u8]>) -> (Value, &'static str) {
     match data.map(|data| (data, str::from_utf8(data))) {
         None => (Value::Null, "utf-8"),
@@ -224,7 +224,7 @@ pub fn data_json(data: Option<&[u8]>) -> (Value, &'static str) {
     }
 }
 
-/// An access list.
+/// Converts an ACL to JSON.
 pub fn acl_json(list: &[Acl]) -> Value {
     let entry = |acl: &Acl| {
         let (scheme, id) = (&acl.id.scheme, &acl.id.id);
@@ -238,7 +238,7 @@ fn letters(acl: &Acl) -> String {
     text.rsplit(':').next().unwrap_or_default().to_owned()
 }
 
-/// Adds a stat, a line for each field.
+/// Appends a stat to `text`, one field per line.
 pub fn push_stat(text: &mut String, stat: Option<&Stat>) {
     let Some(stat) = stat else { return };
     for (name, value) in [
@@ -258,7 +258,7 @@ pub fn push_stat(text: &mut String, stat: Option<&Stat>) {
     }
 }
 
-/// A stat.
+/// Converts a stat to JSON.
 pub fn stat_json(stat: &Stat) -> Value {
     json!({
         "czxid": stat.czxid.to_string(),
@@ -283,7 +283,7 @@ fn formed(data: &[u8], form: Form) -> String {
     }
 }
 
-/// Rows of 16 bytes, in hex and as ASCII.
+/// Formats data as a hex dump with 16 bytes per row.
 fn hex_dump(data: &[u8]) -> String {
     let numbers = "|  0  1  2  3  4  5  6  7  8  9  a  b  c  d  e  f |";
     let (frame, line) = ("+".to_owned() + &"-".repeat(49) + "+", "-".repeat(16));
@@ -295,7 +295,7 @@ fn hex_dump(data: &[u8]) -> String {
             _ => '.',
         };
         let ascii: String = bytes.iter().map(shown).collect();
-        // A String takes any text.
+        // Writing to a `String` cannot fail.
         let _ = write!(text, "\n|{:08x}|{hex:<48} |{ascii:<16}|", row * 16);
     }
     text + &format!("\n+--------{frame}{line}+")
@@ -337,7 +337,7 @@ mod tests {
         assert_eq!(data(None, Form::Plain), "null\n");
         assert_eq!(data(Some(b"hi"), Form::Plain), "hi\n");
         assert_eq!(data(Some(b"hi"), Form::Base64), "aGk=\n");
-        let acl = parse_acl("world:anyone:rc,digest:bob:x=:w").expect("a list");
+        let acl = parse_acl("world:anyone:rc,digest:bob:x=:w").expect("a valid ACL");
         let printed = "'world,'anyone\n: cr\n'digest,'bob:x=\n: w\n";
         assert_eq!(Answer::Acl(acl, None).text(), printed);
         assert_eq!(Answer::Created("/a".into()).text(), "");
@@ -345,7 +345,7 @@ mod tests {
     }
 
     #[test]
-    fn bytes_are_dumped_in_rows() {
+    fn formats_hex_dump() {
         let expected = "         +-------------------------------------------------+\n\
             \x20        |  0  1  2  3  4  5  6  7  8  9  a  b  c  d  e  f |\n\
             +--------+-------------------------------------------------+----------------+\n\
@@ -369,7 +369,7 @@ mod tests {
     }
 
     #[test]
-    fn json_loses_nothing() {
+    fn json_output_is_lossless() {
         let json = |answer: Answer| answer.json()["result"].clone();
         let data = |data: &'static [u8]| {
             json(Answer::Data(Some(Bytes::from_static(data)), Form::Plain, Some(stat())))

@@ -1,4 +1,4 @@
-//! The calls that commands are made of: a request of the protocol, and the response that it has.
+//! Typed wrappers around the protocol requests that commands use.
 
 use std::sync::Arc;
 
@@ -11,29 +11,29 @@ use zablab_core::wire::client::{ErrorCode, Request, Response, Stat};
 use super::connection::Connection;
 use super::trouble::Trouble;
 
-/// Whose paths a call's are.
+/// The root that a request's paths are relative to.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Root {
-    /// Below the chroot.
+    /// Paths are relative to the session's chroot.
     Chroot,
-    /// As the servers have them.
+    /// Paths are absolute server paths.
     Server,
 }
 
-/// Calls, and what is wrong with an answer that no server gives.
+/// Typed requests, which check that the response has the expected type.
 impl Connection {
-    /// A request about one znode.
+    /// Sends a request for the znode at `path`, relative to the chroot.
     ///
     /// # Errors
-    /// With the znode's path.
+    /// Fails if the request fails. The error includes `path`.
     pub async fn ask_about(&self, path: &str, request: Request) -> Result<Response, Trouble> {
         self.ask_at(Root::Chroot, path, request).await
     }
 
-    /// The same with the paths of that root.
+    /// Sends a request for the znode at `path`, relative to `root`.
     ///
     /// # Errors
-    /// With the znode's path.
+    /// Fails if the request fails. The error includes `path`.
     pub async fn ask_at(
         &self,
         root: Root,
@@ -47,7 +47,7 @@ impl Connection {
         answer.map_err(|error| Trouble::of(error, Some(path)))
     }
 
-    /// Names of children, sorted, and the stat.
+    /// Returns a znode's sorted child names and its stat.
     ///
     /// # Errors
     /// See [`Connection::ask_about`].
@@ -67,7 +67,7 @@ impl Connection {
         }
     }
 
-    /// Data and stat.
+    /// Returns a znode's data and stat.
     ///
     /// # Errors
     /// See [`Connection::ask_about`].
@@ -84,7 +84,7 @@ impl Connection {
         }
     }
 
-    /// Access list and stat.
+    /// Returns a znode's ACL and stat.
     ///
     /// # Errors
     /// See [`Connection::ask_about`].
@@ -95,7 +95,7 @@ impl Connection {
         }
     }
 
-    /// The stat; none if the znode is missing, which is watched for too.
+    /// Returns a znode's stat, or `None` if it does not exist. A watch is set in either case.
     ///
     /// # Errors
     /// See [`Connection::ask_about`].
@@ -114,7 +114,7 @@ impl Connection {
         }
     }
 
-    /// A write whose response is a stat.
+    /// Sends a write request whose response is a stat.
     ///
     /// # Errors
     /// See [`Connection::ask_about`].
@@ -125,26 +125,26 @@ impl Connection {
         }
     }
 
-    /// A request without a path.
+    /// Sends a request that has no path.
     ///
     /// # Errors
-    /// What the session or the server says.
+    /// Fails on a session error or a server error.
     pub async fn ask(&self, request: Request) -> Result<Response, Trouble> {
         self.call(request).await.map_err(|error: CallError| Trouble::of(error, None))
     }
 }
 
-/// Whether the znode asked for is not there.
+/// Returns whether the error is `NoNode`.
 pub fn is_missing(trouble: &Trouble) -> bool {
     matches!(trouble, Trouble::Refused { code, .. } if *code == ErrorCode::NoNode.to_wire())
 }
 
-/// A response of another kind than the request has; the session decodes by the request.
+/// Creates the error for a response whose type does not match the request.
 pub fn odd(response: &Response) -> Trouble {
-    Trouble::Failed(format!("the response is of the wrong kind: {response:?}"))
+    Trouble::Failed(format!("unexpected response type: {response:?}"))
 }
 
-/// A path and the name of a child.
+/// Joins a parent path and a child name.
 pub fn below(path: &str, name: &str) -> Path {
     match path {
         "/" => ["/", name].concat().into(),

@@ -1,4 +1,4 @@
-//! Words as a command: which there are, what each takes, and which group runs it.
+//! The shell's command table, parsing and dispatch.
 
 use super::answer::Answer;
 use super::connection::Connection;
@@ -12,57 +12,57 @@ use super::words::{Arguments, sort};
 use super::write::Change;
 use super::{older, quota, read, reconfig, watching, write};
 
-/// A command, with what it was given.
+/// A parsed command.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Command {
-    /// One that reads.
+    /// A command that reads znodes.
     Read(Read),
-    /// One that changes znodes.
+    /// A command that modifies znodes.
     Change(Change),
-    /// One about quotas.
+    /// A command that manages quotas.
     Quota(Quota),
-    /// One about watches that stay, or that are taken back.
+    /// A command that adds or removes watches.
     Watching(Watching),
-    /// One that changes the ensemble.
+    /// The command that reconfigures the ensemble.
     Reconfig(Reconfig),
-    /// One that the shell does itself.
+    /// A command built into the shell.
     Own(Own),
 }
 
-/// What the shell does itself.
+/// A built-in command that the shell handles locally.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Own {
-    /// Show the last commands.
+    /// Shows recent commands.
     History,
-    /// Run the command with this number again.
+    /// Reruns the command with this history index.
     Redo(usize),
-    /// Say whether watch events are printed, or change it.
+    /// Shows or sets whether watch events are printed.
     PrintWatches(Option<bool>),
-    /// End the session and begin one, perhaps with other servers.
+    /// Closes the session and opens a new one, optionally with a new connect string.
     Connect(Option<String>),
-    /// End the session.
+    /// Closes the session.
     Close,
-    /// End the session and the program.
+    /// Closes the session and exits.
     Quit,
-    /// Tell the version of this program.
+    /// Prints the client's version.
     Version,
-    /// List all commands, or tell of one.
+    /// Lists all commands, or describes one.
     Help(Option<String>),
 }
 
 const OWN: &[Spec] = &[
-    spec("close", "", "end the session"),
-    Spec { words: 0..=1, ..spec("connect", "[host:port]", "begin a new session") },
-    spec("exit", "", "end the session and the program"),
-    Spec { words: 0..=1, ..spec("help", "[command]", "list the commands, or tell of one") },
-    spec("history", "", "show the last commands"),
-    Spec { words: 0..=1, ..spec("printwatches", "on|off", "print watch events, or not") },
-    spec("quit", "", "end the session and the program"),
-    Spec { words: 1..=1, ..spec("redo", "cmdno", "run a command of the history again") },
-    spec("version", "", "tell the version of this program"),
+    spec("close", "", "close the session"),
+    Spec { words: 0..=1, ..spec("connect", "[host:port]", "open a new session") },
+    spec("exit", "", "close the session and exit"),
+    Spec { words: 0..=1, ..spec("help", "[command]", "list or describe commands") },
+    spec("history", "", "show recent commands"),
+    Spec { words: 0..=1, ..spec("printwatches", "on|off", "toggle printing of watch events") },
+    spec("quit", "", "close the session and exit"),
+    Spec { words: 1..=1, ..spec("redo", "cmdno", "rerun a command from the history") },
+    spec("version", "", "print the client version"),
 ];
 
-/// All commands, by name.
+/// Returns all commands, sorted by name.
 pub fn all() -> Vec<&'static Spec> {
     let groups = [OWN, read::SPECS, write::SPECS, quota::SPECS, watching::SPECS, reconfig::SPECS];
     let mut all: Vec<&Spec> = groups.into_iter().flatten().collect();
@@ -71,10 +71,11 @@ pub fn all() -> Vec<&'static Spec> {
 }
 
 impl Command {
-    /// Reads the words of a line. `remark` is told if they have an older form.
+    /// Parses a command from its words. `warn` is called with a warning if the syntax is
+    /// deprecated.
     ///
     /// # Errors
-    /// [`Trouble::Usage`].
+    /// Returns [`Trouble::Usage`] if the command is unknown or its arguments are invalid.
     pub fn parse(words: &[String], remark: impl FnOnce(&str)) -> Result<Command, Trouble> {
         let [name, rest @ ..] = words else {
             return Err(Trouble::Usage("No command entered".into()));
@@ -124,18 +125,18 @@ fn own(spec: &Spec, arguments: &Arguments) -> Result<Own, Trouble> {
         }),
         "quit" | "exit" => Own::Quit,
         "redo" => Own::Redo(arguments.word(0).parse().map_err(|_| {
-            Trouble::Usage(format!("{} is no command's number", arguments.word(0)))
+            Trouble::Usage(format!("invalid command number '{}'", arguments.word(0)))
         })?),
         "version" => Own::Version,
-        name => unreachable!("{name} is in one of the lists, and each has its own parser"),
+        name => unreachable!("no parser for command {name}"),
     })
 }
 
 impl Command {
-    /// Asks the servers; `None` for what the shell does itself.
+    /// Executes the command against the server. Returns `None` for a built-in command.
     ///
     /// # Errors
-    /// Why it has no result.
+    /// Fails if a request fails.
     pub async fn run(&self, connection: &Connection) -> Option<Result<Answer, Trouble>> {
         Some(match self {
             Command::Read(command) => command.run(connection).await,
@@ -155,11 +156,11 @@ mod tests {
     use super::*;
 
     fn parse(line: &str) -> Result<Command, Trouble> {
-        Command::parse(&split(line).expect("its quotes end"), |_| {})
+        Command::parse(&split(line).expect("unbalanced quotes"), |_| {})
     }
 
     fn refused(line: &str) -> String {
-        let trouble = parse(line).expect_err("it is wrong");
+        let trouble = parse(line).expect_err("parsing should fail");
         assert_eq!(trouble.exit_code(), 2, "{line}");
         trouble.to_string()
     }
@@ -170,7 +171,7 @@ mod tests {
             let words: Vec<String> = std::iter::once(spec.name.to_owned())
                 .chain((0..*spec.words.start()).map(|_| "/a".to_owned()))
                 .collect();
-            // Some want an option or a number too; what counts is that somebody reads them.
+            // Some commands also need an option or a number; this only checks that a parser exists.
             let _ = Command::parse(&words, |_| {});
             assert!(spec.help().starts_with(&spec.line()), "{}", spec.name);
             let too_many = [words, vec!["/b".to_owned(); 8]].concat();
@@ -183,7 +184,7 @@ mod tests {
     }
 
     #[test]
-    fn commands_are_read() {
+    fn parses_commands() {
         let get = Read::Get { path: "/a".into(), watch: true, stat: true, form: Form::Base64 };
         assert_eq!(parse("get -sw /a -b"), Ok(Command::Read(get)));
         let delete = Change::Delete { path: "/a".into(), version: 3 };
@@ -194,7 +195,7 @@ mod tests {
     }
 
     #[test]
-    fn older_forms_mean_what_they_meant() {
+    fn parses_deprecated_syntax() {
         for (older, today) in [
             ("get /a watch", "get -w /a"),
             ("ls / true", "ls -w /"),
@@ -205,7 +206,7 @@ mod tests {
             ("set /a x 7", "set -v 7 /a x"),
             ("setAcl /a world:anyone:r 2", "setAcl -v 2 /a world:anyone:r"),
         ] {
-            let (words, mut said) = (split(older).expect("it has no quotes"), String::new());
+            let (words, mut said) = (split(older).expect("unbalanced quotes"), String::new());
             let command = Command::parse(&words, |remark| said.push_str(remark));
             assert_eq!(command.expect(older), parse(today).expect(today));
             assert!(said.contains("has been deprecated"), "{older}: {said}");
@@ -216,13 +217,13 @@ mod tests {
     }
 
     #[test]
-    fn what_is_no_command_is_refused() {
+    fn rejects_invalid_commands() {
         assert_eq!(refused(""), "No command entered");
         assert_eq!(refused("frobnicate"), "Command not found frobnicate");
         assert_eq!(refused("ls"), "ls [-s] [-w] [-R] path");
         assert_eq!(refused("ls -z /a"), "Unrecognized option: -z");
         assert_eq!(refused("set /a two words"), "set [-s] [-v version] [-b] path data");
-        assert_eq!(refused("delete -v x /a"), "delete -v: x is no number for it");
-        assert_eq!(refused("redo x"), "x is no command's number");
+        assert_eq!(refused("delete -v x /a"), "delete -v: invalid number 'x'");
+        assert_eq!(refused("redo x"), "invalid command number 'x'");
     }
 }

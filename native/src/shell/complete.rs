@@ -1,4 +1,4 @@
-//! What Tab completes: commands, options, and paths, whose children a server is asked for.
+//! Tab completion of commands, options and znode paths.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -16,14 +16,14 @@ use super::calls::{Root, below};
 use super::command::all;
 use super::words::{LastWord, last_word, split};
 
-/// How long Tab waits for a server.
+/// How long path completion waits for the server.
 const CHILDREN_FOR: Duration = Duration::from_secs(2);
 
-/// The editor's helper.
+/// The line editor's completion helper.
 pub struct Completion {
-    /// The session, whichever it is at the moment.
+    /// The current session.
     pub current: Current,
-    /// Where the session's task runs.
+    /// The runtime that drives the session.
     pub runtime: Handle,
 }
 
@@ -70,7 +70,7 @@ impl Completion {
     }
 }
 
-/// A path as it is typed.
+/// Quotes a path if it contains whitespace.
 fn quoted(path: &str) -> String {
     match path.contains(char::is_whitespace) {
         true => format!("\"{path}\""),
@@ -83,7 +83,7 @@ fn commands(prefix: &str) -> Vec<String> {
     names.filter(|name| name.starts_with(prefix)).map(|name| format!("{name} ")).collect()
 }
 
-/// The options of the command that begins the line.
+/// Returns the matching options of the command at the start of the line.
 fn options(before: &str, prefix: &str) -> Vec<String> {
     let words = split(before).unwrap_or_default();
     let spec = all().into_iter().find(|spec| words.first().is_some_and(|word| word == spec.name));

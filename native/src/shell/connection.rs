@@ -1,8 +1,7 @@
-//! One session with the servers, driven by a task: sockets and a clock around the core's
-//! [`Session`].
+//! The shell's client session: a task that drives the core's [`Session`] with sockets and a clock.
 //!
-//! A call that no server can take is held here and never reaches the session, so what the user was
-//! told is not done is not done later.
+//! While no server is connected, calls are held here instead of being submitted to the session. A
+//! call that was reported as failed is therefore never executed later.
 
 use std::collections::{BTreeMap, VecDeque};
 use std::hash::{BuildHasher, Hasher, RandomState};
@@ -26,47 +25,48 @@ use zablab_core::wire::client::{EventType, Request, Response, WatcherType};
 use super::handshake::{self, HandshakeError};
 use crate::net::{Connector, Stream, open};
 
-/// Bytes that are read at once.
+/// The size of the read buffer.
 const READ_CHUNK: usize = 64 * 1024;
-/// How long the end of a session may take, so that its ephemeral znodes are gone.
+/// How long to wait for the session to close, so that its ephemeral znodes are deleted.
 const CLOSE_FOR: Duration = Duration::from_secs(2);
-/// Without a deadline the task still wakes up this often.
+/// The task's wakeup interval when it has no deadline.
 const IDLE: Duration = Duration::from_secs(3600);
 
-/// What a connection is made from.
+/// The settings for opening a session.
 #[derive(Clone, Debug)]
 pub struct Target {
-    /// Servers and chroot.
+    /// The server addresses and chroot.
     pub hosts: ConnectString,
-    /// The session timeout to ask for, in ms.
+    /// The requested session timeout in milliseconds.
     pub timeout_ms: u32,
-    /// Whether a server that only reads will do.
+    /// Whether a read-only server is acceptable.
     pub read_only: bool,
-    /// Whether calls wait for a server as long as the timeout, or fail once all were tried.
+    /// Whether calls wait up to the session timeout for a connection, instead of failing after each
+    /// server was tried once.
     pub patient: bool,
-    /// How connections are made secure, if they are.
+    /// The TLS connector, if TLS is enabled.
     pub tls: Option<Arc<Connector>>,
     /// The SASL credentials that each connection logs in with.
     pub login: Option<Arc<Login>>,
 }
 
-/// What happens without being asked for.
+/// An asynchronous notification from the session.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Notice {
     /// A watch fired.
     Watch {
-        /// What happened.
+        /// The event type.
         kind: EventType,
-        /// To which znode.
+        /// The path of the affected znode.
         path: Path,
-        /// The zxid of the change, if the server told it.
+        /// The zxid of the change, if the server reported it.
         zxid: Option<Zxid>,
     },
-    /// The session is in another state.
+    /// The session state changed.
     State(SessionState),
 }
 
-/// A session. Dropped, it is left to expire.
+/// A handle to a session. If it is dropped without being closed, the session is left to expire.
 #[derive(Debug)]
 pub struct Connection {
     asks: mpsc::UnboundedSender<Ask>,
@@ -87,18 +87,18 @@ enum Ask {
 #[derive(Debug)]
 struct Call {
     request: Request,
-    /// Whether its paths are those of the servers.
+    /// Whether the request's paths bypass the chroot.
     unrooted: bool,
 }
 
 impl Connection {
-    /// Begins a session; `notify` hears of what happens in it, before the calls that follow return.
+    /// Opens a session. `notify` receives each notification before any later call returns.
     pub fn open(target: Target, notify: impl Fn(Notice) + Send + 'static) -> Connection {
         let (asks, asked) = mpsc::unbounded_channel();
         let (happened, happenings) = mpsc::unbounded_channel();
         let (state_sender, state) = watch::channel(SessionState::Connecting);
         let chroot = target.hosts.chroot.path().to_owned();
-        // A number that no other client has: it decides which server is the first.
+        // A random seed, which determines the order in which the servers are tried.
         let seed = RandomState::new().build_hasher().finish();
         let mut hosts = target.hosts.clone();
         hosts.shuffle(seed);
@@ -128,17 +128,17 @@ impl Connection {
         Connection { asks, state, chroot }
     }
 
-    /// The state of the session.
+    /// Returns the state of the session.
     pub fn state(&self) -> SessionState {
         *self.state.borrow()
     }
 
-    /// Where its paths begin, as the servers have it.
+    /// Returns the session's chroot path.
     pub fn chroot(&self) -> &str {
         &self.chroot
     }
 
-    /// Whether it can still come to something.
+    /// Returns whether the session is connected or can still connect.
     pub fn is_alive(&self) -> bool {
         match self.state() {
             SessionState::Connecting
@@ -148,48 +148,48 @@ impl Connection {
         }
     }
 
-    /// Whether a server has the session at the moment.
+    /// Returns whether the session is currently connected.
     pub fn is_connected(&self) -> bool {
         let state = self.state();
         matches!(state, SessionState::Connected { .. } | SessionState::ConnectedReadOnly { .. })
     }
 
-    /// Asks a server.
+    /// Sends a request and waits for its response.
     ///
     /// # Errors
-    /// What the session or the server says.
+    /// Fails on a session error or a server error.
     pub async fn call(&self, request: Request) -> Result<Response, CallError> {
         self.send(Call { request, unrooted: false }).await
     }
 
-    /// Asks a server, with paths as it has them.
+    /// Sends a request without applying the chroot to its paths.
     ///
     /// # Errors
-    /// What the session or the server says.
+    /// Fails on a session error or a server error.
     pub async fn call_unrooted(&self, request: Request) -> Result<Response, CallError> {
         self.send(Call { request, unrooted: true }).await
     }
 
     async fn send(&self, call: Call) -> Result<Response, CallError> {
         let (answer, answered) = oneshot::channel();
-        // The task lives as long as this value.
+        // The task runs for as long as this handle exists.
         let _ = self.asks.send(Ask::Call { call, answer });
         answered.await.unwrap_or(Err(CallError::Closed))
     }
 
-    /// Forgets watches, without telling any server.
+    /// Removes watches locally, without contacting the server.
     pub fn forget(&self, path: Path, kind: WatcherType) {
         let _ = self.asks.send(Ask::Forget { path, kind });
     }
 
-    /// The watches of the session, with the servers' paths.
+    /// Returns the session's watches, with absolute server paths.
     pub async fn watches(&self) -> Vec<WatchView> {
         let (answer, answered) = oneshot::channel();
         let _ = self.asks.send(Ask::Watches(answer));
         answered.await.unwrap_or_default()
     }
 
-    /// Ends the session and waits a moment for it.
+    /// Closes the session and waits briefly for the server to confirm.
     pub async fn close(&self) {
         let mut state = self.state.clone();
         let _ = self.asks.send(Ask::Close);
@@ -201,26 +201,26 @@ impl Connection {
     }
 }
 
-/// What comes from a socket.
+/// An event from a socket task.
 #[derive(Debug)]
 enum Happened {
     Up,
     Bytes(Bytes),
     Down,
-    /// The connection ended before it had a session.
+    /// The connection failed before the handshake completed.
     Failed(HostPort, HandshakeError),
 }
 
 type Happenings = mpsc::UnboundedSender<(ConnId, Happened)>;
 
-/// A call without a server.
+/// A call that is waiting for a connection.
 #[derive(Debug)]
 struct Held {
     call: Call,
     answer: Answer,
-    /// The count of failures at which all servers have been tried since.
+    /// The value of `failures` at which every server has been tried since this call was made.
     tried_at: u64,
-    /// When to give up instead, if it may wait.
+    /// The call's deadline, if it waits for a connection instead of trying each server once.
     until: Option<Instant>,
 }
 
@@ -229,9 +229,9 @@ struct Driver {
     servers: Vec<HostPort>,
     tls: Option<Arc<Connector>>,
     login: Option<Arc<Login>>,
-    /// Why the last attempt failed, by server. Printed when a call gives up.
+    /// The last connection error of each server, printed when a call gives up.
     causes: BTreeMap<String, String>,
-    /// How long calls wait for a server, if they do.
+    /// How long calls wait for a connection, if waiting is enabled.
     wait: Option<Duration>,
     began: Instant,
     links: BTreeMap<ConnId, Link>,
@@ -239,7 +239,7 @@ struct Driver {
     calls: BTreeMap<CallId, Answer>,
     last_call: u64,
     held: VecDeque<Held>,
-    /// Attempts to get a server that came to nothing.
+    /// The number of failed connection attempts.
     failures: u64,
     state: watch::Sender<SessionState>,
     notify: Box<dyn Fn(Notice) + Send>,
@@ -302,7 +302,7 @@ impl Driver {
     }
 
     fn submit(&mut self, call: Call, answer: Answer) {
-        // Nobody waits for it any more, and it was not sent.
+        // Skip a call that was cancelled before it was sent.
         if answer.is_closed() {
             return;
         }
@@ -321,7 +321,7 @@ impl Driver {
     }
 
     fn hear(&mut self, conn: ConnId, happened: Happened) {
-        // It may be on its way while its connection is closed.
+        // Ignore events that were already queued when the connection was closed.
         if !self.links.contains_key(&conn) {
             return;
         }
@@ -345,7 +345,7 @@ impl Driver {
         self.input(input);
     }
 
-    /// Ends the session for good: it must not continue without its identity.
+    /// Ends the session permanently, because it must not continue unauthenticated.
     fn fail_login(&mut self) {
         self.links.clear();
         self.session.handle(self.now(), Input::Close, &mut Out::new(false));
@@ -377,7 +377,7 @@ impl Driver {
             Effect::Disconnect { conn } => self.unlink(conn),
             Effect::Send { conn, frame } => {
                 if let Some(link) = self.links.get(&conn) {
-                    // The task reports the end of its connection itself.
+                    // The socket task reports a closed connection itself.
                     let _ = link.frames.send(frame);
                 }
             }
@@ -420,7 +420,7 @@ impl Driver {
     }
 }
 
-/// A connection's task; it ends with this value.
+/// A handle to a socket task, which is aborted on drop.
 #[derive(Debug)]
 struct Link {
     frames: mpsc::UnboundedSender<Bytes>,

@@ -1,4 +1,4 @@
-//! The start of a client connection: the session handshake, and then SASL DIGEST-MD5.
+//! The client's connection setup: the session handshake, followed by SASL DIGEST-MD5.
 //!
 //! The session receives the server's handshake response only after the login has succeeded, so it
 //! sends no request without that identity.
@@ -19,16 +19,16 @@ use crate::net::Stream;
 
 /// The realm and URI that Java's client uses.
 const SERVICE: Service = Service { realm: "zk-sasl-md5", uri: "zookeeper/zk-sasl-md5" };
-/// A handshake response or a SASL token usually fits.
+/// Large enough for a typical handshake response or SASL token.
 const READ_CHUNK: usize = 1024;
 
-/// Why a connection cannot be used.
+/// An error during connection setup.
 #[derive(Debug, thiserror::Error)]
 pub enum HandshakeError {
-    /// Another attempt may succeed.
+    /// An IO error; a retry may succeed.
     #[error(transparent)]
     Io(#[from] io::Error),
-    /// The login failed, and would fail again.
+    /// Authentication failed; a retry would fail too.
     #[error("SASL authentication failed: {0}")]
     Sasl(String),
 }
@@ -36,7 +36,7 @@ pub enum HandshakeError {
 /// Sends the session's connect request, logs in, and returns the bytes for the session.
 ///
 /// # Errors
-/// The connection ended, or the login failed.
+/// Fails if the connection closes or authentication fails.
 pub async fn run(
     stream: &Stream,
     request: Bytes,
@@ -45,8 +45,8 @@ pub async fn run(
     let mut frames = FrameBuffer::default();
     let response = exchange(stream, request, &mut frames).await.map_err(|error| {
         let hint = match stream.is_secure() {
-            true => "it is not serving, or it needs a client certificate",
-            false => "it is not serving, or this port needs TLS (--tls)",
+            true => "it may not be serving, or may require a client certificate",
+            false => "it may not be serving, or this port needs TLS (--tls)",
         };
         io::Error::new(error.kind(), format!("no session from the server ({error}); {hint}"))
     })?;
@@ -68,7 +68,7 @@ async fn send_token(
     frames: &mut FrameBuffer,
 ) -> Result<Bytes, HandshakeError> {
     let mut request = Writer::frame(token.len());
-    // The xid: the session's own begin at 1.
+    // Use xid 0, because the session's xids start at 1.
     request.int(0);
     request.int(OpCode::Sasl.to_wire());
     request.buffer(Some(token));
@@ -78,7 +78,7 @@ async fn send_token(
         return Err(refused("the server refused the user name or the password"));
     }
     let token = Reader::new(body, JUTE_MAX_BUFFER).buffer().ok().flatten();
-    token.ok_or_else(|| refused("the server has no SASL users, or refused this one"))
+    token.ok_or_else(|| refused("the server has no SASL users, or rejected this user"))
 }
 
 /// Sends one frame and returns the next one.

@@ -1,7 +1,8 @@
-//! The client of the command line: one command, the lines of standard input, or a prompt.
+//! `zablab cli`: a client that runs one command, a script on standard input, or an interactive
+//! prompt.
 //!
-//! What commands mean is the servers'; how a session finds them is the core's
-//! [`zablab_core::client::Session`]. Here are words, calls, and what is printed.
+//! Session management is in the core's [`zablab_core::client::Session`]. This module parses
+//! commands, sends their requests and prints the results.
 
 pub mod answer;
 mod calls;
@@ -41,35 +42,35 @@ use self::trouble::Trouble;
 use crate::admin::version::VERSION;
 use crate::net::Connector;
 
-/// How long a prompt waits for the first connection before it says that there is none.
+/// How long to wait for the initial connection before showing the prompt.
 const GREET_FOR: Duration = Duration::from_millis(500);
-/// How often a state is looked at while waiting for it.
+/// The interval at which the session state is polled while connecting.
 const PAUSE: Duration = Duration::from_millis(10);
-/// Commands before this one that `history` shows.
+/// The number of previous commands that `history` shows.
 const HISTORY_SHOWN: usize = 10;
 
-/// How to talk to the servers.
+/// The options of the command-line client.
 #[derive(Clone, Debug)]
 pub struct Setup {
     /// The connect string.
     pub server: String,
-    /// The session timeout to ask for, in ms.
+    /// The requested session timeout in milliseconds.
     pub timeout_ms: u32,
-    /// Whether a server that only reads will do.
+    /// Whether a read-only server is acceptable.
     pub read_only: bool,
-    /// Whether to wait for a server.
+    /// Whether to wait for a connection up to the session timeout.
     pub patient: bool,
     /// Whether to print JSON.
     pub json: bool,
-    /// How connections are made secure, if they are.
+    /// The TLS connector, if TLS is enabled.
     pub tls: Option<Arc<Connector>>,
     /// The SASL credentials, if there are any.
     pub login: Option<Arc<Login>>,
-    /// One command; none for a prompt, or for the lines of standard input.
+    /// The command to run, or empty to read commands from the prompt or standard input.
     pub words: Vec<String>,
 }
 
-/// The session, which `connect` replaces.
+/// The current session, which the `connect` command replaces.
 #[derive(Clone, Debug)]
 struct Current(Arc<RwLock<Arc<Connection>>>);
 
@@ -87,10 +88,10 @@ impl Current {
     }
 }
 
-/// Runs the client to its end and gives the exit code.
+/// Runs the client and returns its exit code.
 ///
 /// # Errors
-/// The connect string is none, or the terminal cannot be used.
+/// Fails if the connect string is invalid or the terminal cannot be used.
 pub fn run(setup: Setup) -> Result<u8, String> {
     let hosts = ConnectString::parse(&setup.server).map_err(|error| error.to_string())?;
     let mut builder = tokio::runtime::Builder::new_multi_thread();
@@ -102,12 +103,12 @@ pub fn run(setup: Setup) -> Result<u8, String> {
         shell.current.get().close().await;
         code
     });
-    // A thread may wait for a terminal for ever.
+    // Do not wait for the input thread, which may block on the terminal forever.
     runtime.shutdown_background();
     code
 }
 
-/// What a line came to.
+/// The outcome of one command line.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 struct Ended {
     code: u8,
@@ -119,7 +120,7 @@ struct Shell {
     is_interactive: bool,
     screen: Arc<Screen>,
     current: Current,
-    /// Every line so far, the present one last; its index is its number.
+    /// All command lines so far, including the current one, indexed by command number.
     history: Vec<String>,
 }
 
@@ -128,7 +129,7 @@ impl Shell {
         let is_one = !setup.words.is_empty();
         let out = io::stdout().is_terminal();
         let is_interactive = !is_one && out && io::stdin().is_terminal();
-        // Who reads text line by line learns of lost connections from the commands.
+        // A script with text output sees connection loss as command errors, so omit state events.
         let tells_states = !is_one && (is_interactive || setup.json);
         let screen = Arc::new(Screen::new(setup.json, tells_states, out));
         let connection = open(&setup, hosts, &screen);
@@ -149,7 +150,7 @@ impl Shell {
                 let (current, runtime) = (self.current.clone(), tokio::runtime::Handle::current());
                 let completion = Completion { current, runtime };
                 let editor = Prompt::editor(completion, &self.screen);
-                editor.map_err(|error| format!("the terminal cannot be used: {error}"))?
+                editor.map_err(|error| format!("cannot initialize the terminal: {error}"))?
             }
         };
         let mut code = 0;
@@ -171,7 +172,7 @@ impl Shell {
         Ok(if self.is_interactive { 0 } else { code })
     }
 
-    /// Says what is going on before the first prompt.
+    /// Waits for the initial connection and prints the welcome message.
     async fn greet(&self) -> Result<(), String> {
         let server = &self.setup.server;
         self.screen.remark(&format!("Connecting to {server}"));
@@ -180,9 +181,9 @@ impl Shell {
             false => GREET_FOR,
         };
         if !self.connects_within(patience).await && self.setup.patient {
-            return Err(format!("no server of {server} took the session"));
+            return Err(format!("cannot connect to {server}"));
         }
-        self.screen.remark("Type help for the commands; Tab completes, Ctrl-D ends.");
+        self.screen.remark("Type help to list commands, Tab to complete, Ctrl-D to exit.");
         Ok(())
     }
 
@@ -247,7 +248,7 @@ impl Shell {
         Ended { code: trouble.exit_code(), quits: false }
     }
 
-    /// At a prompt, Ctrl-C ends the waiting and not the program.
+    /// Runs a command. At an interactive prompt, Ctrl-C cancels the wait instead of exiting.
     async fn interruptible(
         &self,
         command: &Command,
@@ -262,12 +263,12 @@ impl Shell {
         tokio::select! {
             result = command.run(connection) => result.unwrap_or(Ok(Answer::Done)),
             _ = interrupted => {
-                Err(Trouble::Failed("Interrupted; perhaps it is done, perhaps not".into()))
+                Err(Trouble::Failed("Interrupted; the outcome is unknown".into()))
             }
         }
     }
 
-    /// The command with this number, which takes the place of the present one in the history.
+    /// Returns the command with this number, which replaces the `redo` in the history.
     fn redo(&mut self, number: usize) -> Result<Command, Trouble> {
         let present = self.history.len() - 1;
         let out_of_range = || Trouble::Usage("Command index out of range".into());
@@ -312,7 +313,7 @@ impl Shell {
                 self.current.get().close().await;
                 self.setup.server = server;
                 self.current.set(open(&self.setup, hosts, &self.screen));
-                // The next command waits anyway; the next prompt is to tell.
+                // Wait briefly so that the next prompt shows the connected state.
                 self.connects_within(GREET_FOR).await;
                 Ok(Answer::Done)
             }

@@ -1,20 +1,21 @@
-//! The forms of commands that `zkCli.sh` had up to ZooKeeper 3.4, and that most guides teach.
+//! The deprecated `zkCli.sh` syntax of ZooKeeper 3.4 and earlier, which most guides still teach.
 //!
-//! They mean what they meant then. Later releases take a version behind the path and ignore it;
-//! here it counts, since whoever gives one wants no other version changed.
+//! These forms keep their original meaning. Later ZooKeeper releases accept a version after the
+//! path but ignore it. Here it is enforced, because a user who passes one expects a conditional
+//! update.
 
 use super::spec::Spec;
 use super::words::Arguments;
 
-/// Names that are gone, each with today's command and its options.
+/// Removed commands, each with its replacement and the equivalent options.
 const RENAMED: [(&str, &str, &[&str]); 2] = [("ls2", "ls", &["s"]), ("rmr", "deleteall", &[])];
 
-/// What the command of this name is called today.
+/// Returns the current name of a possibly renamed command.
 pub fn name_today(name: &str) -> &str {
     RENAMED.iter().find(|(old, ..)| *old == name).map_or(name, |(_, new, _)| new)
 }
 
-/// Turns what an older form says into options; gives the remark for the user if it was one.
+/// Rewrites deprecated syntax as options, and returns a deprecation warning if it was used.
 pub fn bring_up_to_date(typed: &str, spec: &Spec, arguments: &mut Arguments) -> Option<String> {
     let mut form = last_word_as_option(spec, arguments).map(|words| format!("{typed} {words}"));
     if let Some((_, _, flags)) = RENAMED.iter().find(|(old, ..)| *old == typed) {
@@ -30,7 +31,7 @@ fn last_word_as_option(spec: &Spec, arguments: &mut Arguments) -> Option<&'stati
     let [last] = arguments.words.get(*spec.words.end()..)? else { return None };
     let is_version = last.parse::<i32>().is_ok() && !arguments.has("v");
     let (flag, form) = match spec.name {
-        // Any word asked for a watch, but a second path is rather a mistake.
+        // Any trailing word used to request a watch, but a second path is probably a mistake.
         "get" | "ls" | "stat" if !last.starts_with('/') => ("w", "path [watch]"),
         "delete" if is_version => ("v", "path [version]"),
         "set" if is_version => ("v", "path data [version]"),

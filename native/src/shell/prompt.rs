@@ -1,6 +1,6 @@
-//! Where commands come from: a line editor at a terminal, or the lines of standard input.
+//! Command input, from an interactive line editor or from standard input.
 //!
-//! Both wait on a thread of their own, so that the session goes on meanwhile.
+//! Input is read on a separate thread so that the session keeps running.
 
 use std::env;
 use std::fs::{self, OpenOptions};
@@ -18,42 +18,43 @@ use tokio::sync::mpsc;
 use super::complete::Completion;
 use super::screen::Screen;
 
-/// Lines that the history keeps.
+/// The maximum number of lines in the history.
 const HISTORY_MAX: usize = 1000;
-/// Commands that begin so carry secrets, and are not written to the history.
+/// Commands with this prefix contain credentials and are not saved in the history file.
 const SECRET: &str = "addauth";
 
-/// What was typed.
+/// The result of reading a line.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Typed {
-    /// A line.
+    /// A line of input.
     Line(String),
-    /// The line was given up.
+    /// The user cancelled the line with Ctrl-C.
     Interrupted,
-    /// There will be no more.
+    /// The end of input.
     End,
 }
 
-/// Where commands come from.
+/// A source of command lines.
 #[derive(Debug)]
 pub struct Prompt {
-    /// Asks for the next line; the text is the prompt.
+    /// Requests the next line by sending the prompt text.
     asks: blocking::Sender<String>,
     lines: mpsc::UnboundedReceiver<Typed>,
 }
 
 impl Prompt {
-    /// A line editor on this terminal, with the history of last time.
+    /// Creates a line editor on the terminal and loads the saved history.
     ///
     /// # Errors
-    /// The terminal cannot be used.
+    /// Fails if the terminal cannot be initialized.
     pub fn editor(completion: Completion, screen: &Arc<Screen>) -> Result<Prompt, ReadlineError> {
         let config = Config::builder().max_history_size(HISTORY_MAX)?;
         let config = config.completion_type(CompletionType::List).build();
         let history = MemHistory::with_config(&config);
         let mut editor: Editor<Completion, MemHistory> = Editor::with_history(config, history)?;
         editor.set_helper(Some(completion));
-        // A terminal that cannot move its cursor has none; events are then printed where it is.
+        // A terminal without cursor control has no external printer; events are then printed
+        // inline.
         if let Ok(printer) = editor.create_external_printer() {
             screen.set_printer(Box::new(printer));
         }
@@ -64,7 +65,7 @@ impl Prompt {
         Ok(Prompt::start(move |prompt| match editor.readline(prompt) {
             Ok(line) => {
                 if !line.trim().is_empty() {
-                    // Neither is worth an error: the command counts.
+                    // Ignore history errors, which should not prevent the command from running.
                     let _ = editor.add_history_entry(line.as_str());
                     let _ = file.as_deref().map(|file| append(file, &line));
                 }
@@ -75,7 +76,7 @@ impl Prompt {
         }))
     }
 
-    /// The lines of standard input, without a prompt.
+    /// Creates a reader for standard input that shows no prompt.
     pub fn input() -> Prompt {
         Prompt::start(|_| {
             let mut line = Vec::new();
@@ -99,7 +100,7 @@ impl Prompt {
         Prompt { asks, lines }
     }
 
-    /// The next line.
+    /// Reads the next line.
     pub async fn next(&mut self, prompt: String) -> Typed {
         match self.asks.send(prompt) {
             Ok(()) => self.lines.recv().await.unwrap_or(Typed::End),
@@ -108,7 +109,7 @@ impl Prompt {
     }
 }
 
-/// Where the XDG says that such things are kept.
+/// Returns the path of the history file in the XDG state directory.
 fn history_file() -> Option<PathBuf> {
     let folder = |name| env::var_os(name).filter(|path| !path.is_empty()).map(PathBuf::from);
     let state = folder("XDG_STATE_HOME").filter(|path| path.is_absolute());
@@ -116,7 +117,7 @@ fn history_file() -> Option<PathBuf> {
     Some(state.join("zablab").join("history"))
 }
 
-/// The last lines; a file that has grown too long is cut.
+/// Loads the most recent history lines, and trims the file if it has grown too long.
 fn load(file: &Path) -> Vec<String> {
     let text = fs::read_to_string(file).unwrap_or_default();
     let lines: Vec<&str> = text.lines().collect();
@@ -127,7 +128,7 @@ fn load(file: &Path) -> Vec<String> {
     last.iter().map(|line| (*line).to_owned()).collect()
 }
 
-/// Adds a line, readable by its user alone.
+/// Appends a line to the history file, which only its owner can read.
 fn append(file: &Path, line: &str) -> io::Result<()> {
     if line.trim_start().starts_with(SECRET) {
         return Ok(());
@@ -145,19 +146,19 @@ mod tests {
     use crate::testing::TempDir;
 
     #[test]
-    fn the_history_is_kept_and_cut_and_has_no_secrets() {
+    fn history_is_trimmed_and_omits_credentials() {
         let folder = TempDir::new();
         let file = folder.path().join("state").join("history");
         assert_eq!(load(&file), [] as [&str; 0]);
         for line in ["ls /", "  addauth digest bob:secret", "get /a"] {
-            append(&file, line).expect("the folder takes files");
+            append(&file, line).expect("write failed");
         }
         assert_eq!(load(&file), ["ls /", "get /a"]);
         for n in 0..3 * HISTORY_MAX {
-            append(&file, &format!("get /{n}")).expect("the folder takes files");
+            append(&file, &format!("get /{n}")).expect("write failed");
         }
         assert_eq!(load(&file).len(), HISTORY_MAX);
-        let kept = fs::read_to_string(&file).expect("it is there");
+        let kept = fs::read_to_string(&file).expect("read failed");
         assert_eq!(kept.lines().count(), HISTORY_MAX);
         assert_eq!(kept.lines().last(), Some("get /2999"));
     }

@@ -1,9 +1,8 @@
-//! Commands about quotas: `setquota`, `listquota`, `delquota`.
+//! The quota commands: `setquota`, `listquota` and `delquota`.
 //!
-//! A quota is two znodes below `/zookeeper/quota` and the subtree's path; what servers do with them
-//! is theirs. Those paths are the servers', so a chroot is part of them: unlike `zkCli.sh`, which
-//! would look for `/zookeeper` below the chroot.
-//! Source: `SetQuotaCommand`, `ListQuotaCommand`, `DelQuotaCommand`.
+//! A quota is stored in two znodes under `/zookeeper/quota` followed by the subtree's path. That
+//! path includes the chroot, whereas `zkCli.sh` would look for `/zookeeper` inside the chroot.
+//! Based on `SetQuotaCommand`, `ListQuotaCommand` and `DelQuotaCommand`.
 
 use bytes::Bytes;
 use zablab_core::client::parse_acl;
@@ -24,65 +23,65 @@ use super::write::ANY_VERSION;
 
 const LIMITS: &str = "zookeeper_limits";
 const USED: &str = "zookeeper_stats";
-/// No limits at all.
+/// A quota with no limits.
 const UNLIMITED: Figures = Figures { count: -1, bytes: -1, count_hard: -1, bytes_hard: -1 };
 const NOTHING: Figures = Figures { count: 0, bytes: 0, ..UNLIMITED };
 
-/// A command about quotas.
+/// A quota command.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Quota {
-    /// Set a limit; those that are -1 stay as they are.
+    /// Sets quota limits. Limits of -1 are left unchanged.
     Set {
-        /// Of which subtree.
+        /// The root of the subtree.
         path: Path,
-        /// The limits.
+        /// The new limits.
         limits: Figures,
     },
-    /// Show limits and use.
+    /// Shows a quota's limits and usage.
     List {
-        /// Of which subtree.
+        /// The root of the subtree.
         path: Path,
     },
-    /// Take limits back: those that are named, or the whole quota.
+    /// Removes the selected limits, or the whole quota if none is selected.
     Delete {
-        /// Of which subtree.
+        /// The root of the subtree.
         path: Path,
-        /// Which ones, by the letters of the options.
+        /// The option letters of the limits to remove.
         which: Vec<&'static str>,
     },
 }
 
 const FLAGS: [&str; 4] = ["n", "b", "N", "B"];
 
-/// Their names and what they take.
+/// The syntax of the quota commands.
 pub const SPECS: &[Spec] = &[
     Spec {
         flags: &[
-            Flag::valued("n", "val", "znodes, not enforced"),
-            Flag::valued("b", "val", "bytes of data, not enforced"),
-            Flag::valued("N", "val", "znodes, enforced"),
-            Flag::valued("B", "val", "bytes of data, enforced"),
+            Flag::valued("n", "val", "soft limit on the number of znodes"),
+            Flag::valued("b", "val", "soft limit on the data size in bytes"),
+            Flag::valued("N", "val", "hard limit on the number of znodes"),
+            Flag::valued("B", "val", "hard limit on the data size in bytes"),
         ],
         words: 1..=1,
-        ..spec("setquota", "-n|-b|-N|-B val path", "limit a subtree")
+        ..spec("setquota", "-n|-b|-N|-B val path", "set a quota on a subtree")
     },
-    Spec { words: 1..=1, ..spec("listquota", "path", "print what a subtree may have, and has") },
+    Spec { words: 1..=1, ..spec("listquota", "path", "print a subtree's quota and usage") },
     Spec {
         flags: &[
-            Flag::plain("n", "only the limit of znodes that is not enforced"),
-            Flag::plain("b", "only the limit of bytes that is not enforced"),
-            Flag::plain("N", "only the limit of znodes that is enforced"),
-            Flag::plain("B", "only the limit of bytes that is enforced"),
+            Flag::plain("n", "remove only the soft znode limit"),
+            Flag::plain("b", "remove only the soft byte limit"),
+            Flag::plain("N", "remove only the hard znode limit"),
+            Flag::plain("B", "remove only the hard byte limit"),
         ],
         words: 1..=1,
-        ..spec("delquota", "[-n|-b|-N|-B] path", "take limits back")
+        ..spec("delquota", "[-n|-b|-N|-B] path", "remove a quota")
     },
 ];
 
-/// One of them, if the name is its.
+/// Parses a quota command. Returns `None` if `spec` is for another command.
 ///
 /// # Errors
-/// No limit, or one that is none.
+/// Fails if a limit is missing or invalid.
 pub fn parse(spec: &Spec, arguments: &Arguments) -> Result<Option<Quota>, Trouble> {
     let path = Path::from(arguments.word(0));
     Ok(Some(match spec.name {
@@ -116,7 +115,7 @@ pub fn parse(spec: &Spec, arguments: &Arguments) -> Result<Option<Quota>, Troubl
     }))
 }
 
-/// The limit that an option means.
+/// Returns the limit that an option letter selects.
 fn limit<'a>(limits: &'a mut Figures, flag: &str) -> &'a mut i64 {
     match flag {
         "n" => &mut limits.count,
@@ -127,13 +126,13 @@ fn limit<'a>(limits: &'a mut Figures, flag: &str) -> &'a mut i64 {
 }
 
 impl Quota {
-    /// Asks the servers.
+    /// Executes the command against the server.
     ///
     /// # Errors
-    /// Why it has no result.
+    /// Fails if the quota cannot be applied or a request fails.
     pub async fn run(&self, connection: &Connection) -> Result<Answer, Trouble> {
         let (Quota::Set { path, .. } | Quota::List { path } | Quota::Delete { path, .. }) = self;
-        // Says what is wrong with the path itself, before it is a part of others.
+        // Check the path first, so that errors name it rather than a derived quota path.
         let is_there = connection.exists(Root::Chroot, path, false).await?.is_some();
         let subtree = Subtree::new(connection, path);
         match self {
@@ -145,12 +144,12 @@ impl Quota {
     }
 }
 
-/// A subtree and the znodes of its quota.
+/// A subtree and its quota znodes.
 struct Subtree<'a> {
     connection: &'a Connection,
-    /// As the user has it.
+    /// The path as the user typed it.
     path: Path,
-    /// The names on the servers' way to it.
+    /// The components of the absolute server path.
     names: Vec<String>,
 }
 
@@ -161,7 +160,7 @@ impl Subtree<'_> {
         Subtree { connection, path: path.clone(), names }
     }
 
-    /// The znode of the quotas that stands for the first so many names.
+    /// Returns the quota znode for the first `depth` components of the path.
     fn folder(&self, depth: usize) -> Path {
         let names = self.names[..depth].iter();
         names.fold(Path::from(QUOTA), |path, name| below(&path, name))
@@ -206,7 +205,7 @@ impl Subtree<'_> {
         self.connection.ask_at(Root::Server, path, request).await.map(drop)
     }
 
-    /// Names below a znode of the quotas; none if it is missing.
+    /// Returns the children of a quota znode, or an empty list if it does not exist.
     async fn names_below(&self, path: &Path) -> Result<Vec<Path>, Trouble> {
         match self.connection.children(Root::Server, path, false).await {
             Ok((names, _)) => Ok(names),
@@ -215,7 +214,7 @@ impl Subtree<'_> {
         }
     }
 
-    /// Quotas do not lie one in the other.
+    /// Checks that no ancestor or descendant has a quota, because quotas cannot be nested.
     async fn stands_alone(&self) -> Result<(), Trouble> {
         let limited = |names: &[Path]| names.iter().any(|name| **name == *LIMITS);
         let path = &self.path;
@@ -243,7 +242,7 @@ impl Subtree<'_> {
 
     async fn set(&self, wanted: Figures) -> Result<Answer, Trouble> {
         if self.names.is_empty() {
-            return Err(Trouble::Failed(format!("{ROOT} as a whole has no quota")));
+            return Err(Trouble::Failed(format!("cannot set a quota on {ROOT}")));
         }
         if self.own_folder()[QUOTA.len()..].starts_with(QUOTA) {
             let said = format!("cannot set a quota under the path: {QUOTA}");
@@ -308,7 +307,7 @@ impl Subtree<'_> {
                 _ => {}
             }
         }
-        // Folders that stand for nothing any more go too.
+        // Remove the quota znodes that are now empty.
         for depth in (1..=self.names.len()).rev() {
             let folder = self.folder(depth);
             if !self.names_below(&folder).await?.is_empty() {
@@ -320,7 +319,7 @@ impl Subtree<'_> {
     }
 }
 
-/// Limits that are exceeded already.
+/// Returns a warning for each limit that is already exceeded.
 fn warnings(limits: &Figures, used: &Figures) -> Vec<String> {
     let exceeded = |limits: [i64; 2], used| limits.iter().any(|&limit| 0 <= limit && limit < used);
     let warn = |of: &str, used| {
@@ -341,7 +340,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_limit_that_is_exceeded_is_warned_of() {
+    fn warns_if_limit_is_already_exceeded() {
         let used = Figures { count: 3, bytes: 7, ..UNLIMITED };
         let said = |limits| warnings(&limits, &used);
         assert_eq!(said(UNLIMITED), [] as [&str; 0]);

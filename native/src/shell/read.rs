@@ -12,85 +12,85 @@ use super::spec::{Spec, spec};
 use super::trouble::Trouble;
 use super::words::{Arguments, Flag};
 
-/// A command that reads.
+/// A read command.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Read {
-    /// The children of a znode.
+    /// Lists the children of a znode.
     Ls {
-        /// Which znode.
+        /// The path of the znode.
         path: Path,
-        /// Whether to watch them.
+        /// Whether to set a child watch.
         watch: bool,
-        /// Whether its stat is wanted.
+        /// Whether to print the stat.
         stat: bool,
     },
-    /// A znode and all below it.
+    /// Lists a znode and all its descendants.
     Tree {
-        /// Which znode.
+        /// The root of the subtree.
         path: Path,
-        /// Whether to watch data and children of each.
+        /// Whether to set watches on the listed znodes.
         watch: bool,
     },
-    /// The data of a znode.
+    /// Prints the data of a znode.
     Get {
-        /// Which znode.
+        /// The path of the znode.
         path: Path,
-        /// Whether to watch it.
+        /// Whether to set a data watch.
         watch: bool,
-        /// Whether its stat is wanted.
+        /// Whether to print the stat.
         stat: bool,
-        /// How to print it.
+        /// The output format of the data.
         form: Form,
     },
-    /// The stat of a znode.
+    /// Prints the stat of a znode.
     Stat {
-        /// Which znode.
+        /// The path of the znode.
         path: Path,
-        /// Whether to watch it, also if it is missing.
+        /// Whether to set a watch, even if the znode does not exist.
         watch: bool,
     },
-    /// The access list of a znode.
+    /// Prints the ACL of a znode.
     GetAcl {
-        /// Which znode.
+        /// The path of the znode.
         path: Path,
-        /// Whether its stat is wanted.
+        /// Whether to print the stat.
         stat: bool,
     },
-    /// Wait until the server has caught up.
+    /// Waits until the server has caught up with the leader.
     Sync {
-        /// With what; the servers do not look at it.
+        /// The path to sync, which the server ignores.
         path: Path,
     },
-    /// The configuration of the ensemble.
+    /// Prints the configuration of the ensemble.
     Config {
-        /// Whether to give it as a connect string, after its version.
+        /// Whether to print only the version and the connect string.
         hosts: bool,
-        /// Whether to watch it.
+        /// Whether to set a watch on the configuration.
         watch: bool,
-        /// Whether its stat is wanted.
+        /// Whether to print the stat.
         stat: bool,
     },
-    /// The identities of the connection.
+    /// Prints the identities of the connection.
     WhoAmI,
-    /// The ephemeral znodes of the session.
+    /// Lists the session's ephemeral znodes.
     Ephemerals {
-        /// What their paths begin with.
+        /// The path prefix to filter by.
         prefix: Path,
     },
-    /// The number of all znodes below one.
+    /// Prints the number of descendants of a znode.
     Descendants {
-        /// The path.
+        /// The path of the znode.
         path: Path,
     },
 }
 
-const STAT: Flag = Flag::plain("s", "print the stat too");
+const STAT: Flag = Flag::plain("s", "also print the stat");
 const WATCH: Flag = Flag::plain("w", "watch for changes");
 
-/// Their names and what they take.
+/// The syntax of the read commands.
 pub const SPECS: &[Spec] = &[
     Spec {
-        flags: &[STAT, WATCH, Flag::plain("R", "print all paths below it")],
+        flags: &[STAT, WATCH, Flag::plain("R", "list all descendants")],
         words: 1..=1,
         ..spec("ls", "[-s] [-w] [-R] path", "list the children of a znode")
     },
@@ -112,7 +112,7 @@ pub const SPECS: &[Spec] = &[
     Spec {
         flags: &[STAT],
         words: 1..=1,
-        ..spec("getAcl", "[-s] path", "print the access list of a znode")
+        ..spec("getAcl", "[-s] path", "print the ACL of a znode")
     },
     Spec { words: 1..=1, ..spec("sync", "path", "wait until the server has caught up") },
     Spec {
@@ -126,14 +126,14 @@ pub const SPECS: &[Spec] = &[
     },
     Spec {
         words: 1..=1,
-        ..spec("getAllChildrenNumber", "path", "print how many znodes are below one")
+        ..spec("getAllChildrenNumber", "path", "count the descendants of a znode")
     },
 ];
 
-/// One of them, if the name is its.
+/// Parses a read command. Returns `None` if `spec` is for another command.
 ///
 /// # Errors
-/// None so far.
+/// Never fails; the signature matches the other command parsers.
 pub fn parse(spec: &Spec, arguments: &Arguments) -> Result<Option<Read>, Trouble> {
     let path = || Path::from(arguments.word(0));
     let (watch, stat) = (arguments.has("w"), arguments.has("s"));
@@ -163,10 +163,10 @@ pub fn parse(spec: &Spec, arguments: &Arguments) -> Result<Option<Read>, Trouble
 }
 
 impl Read {
-    /// Asks the servers.
+    /// Executes the command against the server.
     ///
     /// # Errors
-    /// Why it has no result.
+    /// Fails if a request fails.
     pub async fn run(&self, connection: &Connection) -> Result<Answer, Trouble> {
         match self {
             Read::Ls { path, watch, stat: wanted } => {
@@ -179,7 +179,7 @@ impl Read {
                 Ok(Answer::Data(data, *form, wanted.then_some(stat)))
             }
             Read::Stat { path, watch } => {
-                // Unlike `exists`, a znode that is missing is an error here.
+                // Unlike in `exists`, a missing znode is an error here.
                 let request = Request::Exists { path: path.clone(), watch: *watch };
                 match connection.ask_about(path, request).await? {
                     Response::Stat(stat) => Ok(Answer::Stat(stat)),
@@ -196,7 +196,7 @@ impl Read {
                 Ok(Answer::Text("sync", "Sync is OK".into()))
             }
             Read::Config { hosts, watch, stat: wanted } => {
-                // The servers' znode, wherever the chroot is.
+                // The configuration znode is outside the chroot.
                 let (data, stat) = connection.data(Root::Server, CONFIG, *watch).await?;
                 let data = match hosts {
                     false => data,
@@ -232,15 +232,15 @@ impl Read {
     }
 }
 
-/// A znode and all below it, in the order of `zkCli.sh`: the children of one, then those of its
-/// first child and so on. What goes meanwhile is left out.
+/// Lists a znode and its descendants in `zkCli.sh` order: a znode's children, then those of its
+/// first child, and so on. Znodes deleted during the walk are skipped.
 ///
 /// # Errors
-/// The znode itself is missing, or a call fails otherwise.
+/// Fails if the root znode does not exist or a request fails.
 pub async fn tree(connection: &Connection, path: &Path, watch: bool) -> Result<Vec<Path>, Trouble> {
     connection.data(Root::Chroot, path, watch).await?;
     let mut found = vec![path.clone()];
-    // To be looked into, the next one last.
+    // A stack of the znodes whose children have not been listed yet.
     let mut waiting = vec![path.clone()];
     while let Some(parent) = waiting.pop() {
         let names = match connection.children(Root::Chroot, &parent, watch).await {
@@ -255,7 +255,7 @@ pub async fn tree(connection: &Connection, path: &Path, watch: bool) -> Result<V
     Ok(found)
 }
 
-/// Version and client addresses of a configuration, such as `100000000 a:2181,b:2181`.
+/// Formats a configuration's version and client addresses, such as `100000000 a:2181,b:2181`.
 fn client_hosts(config: &str) -> String {
     let (mut version, mut hosts) = ("", Vec::new());
     for (name, value) in config.lines().filter_map(|line| line.split_once('=')) {
@@ -264,7 +264,7 @@ fn client_hosts(config: &str) -> String {
         } else if name.starts_with("server.")
             && let Some((_, client)) = value.split_once(';')
         {
-            // A port alone is one on all addresses.
+            // A port without a host means the wildcard address.
             hosts.push(match client.contains(':') {
                 true => client.to_owned(),
                 false => format!("0.0.0.0:{client}"),
@@ -279,7 +279,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_configuration_names_the_clients_addresses() {
+    fn extracts_client_addresses_from_config() {
         let config = "server.1=a:2888:3888:participant;2181\n\
                       server.2=b:2888:3888:observer;b:2182\n\
                       server.3=c:2888:3888:participant\n\

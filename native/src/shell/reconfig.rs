@@ -1,4 +1,4 @@
-//! The command `reconfig`, which changes the ensemble.
+//! The `reconfig` command, which changes the ensemble's membership.
 //!
 //! Source: `ReconfigCommand`.
 
@@ -14,50 +14,50 @@ use super::trouble::Trouble;
 use super::words::{Arguments, Flag};
 use crate::text;
 
-/// The version that stands for any.
+/// The version that matches any configuration.
 const ANY_VERSION: i64 = -1;
 
-/// A change of the ensemble.
+/// A reconfiguration command.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Reconfig {
     members: Members,
-    /// The version that the configuration in force must have.
+    /// The expected version of the active configuration.
     from: i64,
-    /// Whether its stat is wanted.
+    /// Whether to print the stat.
     stat: bool,
 }
 
-/// Who is to be in the ensemble.
+/// The requested membership change.
 #[derive(Clone, PartialEq, Eq, Debug)]
 enum Members {
-    /// These are all, as `server.N=...` with commas between.
+    /// The complete new membership, as comma-separated `server.N=...` entries.
     All(String),
-    /// So says this file.
+    /// The path of a file that contains the complete new membership.
     File(String),
-    /// Some join or change, some leave.
+    /// An incremental change that adds, updates or removes servers.
     Changed { joining: Option<String>, leaving: Option<String> },
 }
 
 const USAGE: &str = "[-s] [-v version] [[-file path] | [-members serverID=host:port1:port2;port3\
     [,...]*]] | [-add serverId=host:port1:port2;port3[,...]]* [-remove serverId[,...]*]";
 
-/// Its name and what it takes.
+/// The syntax of the `reconfig` command.
 pub const SPECS: &[Spec] = &[Spec {
     flags: &[
         Flag::plain("s", "print the stat of the new configuration"),
-        Flag::valued("v", "version", "only if this configuration, in hexadecimal, is in force"),
-        Flag::valued("file", "path", "the lines of all members are in this file"),
-        Flag::valued("members", "servers", "the lines of all members"),
-        Flag::valued("add", "servers", "lines of members that join or change"),
-        Flag::valued("remove", "ids", "the numbers of members that leave"),
+        Flag::valued("v", "version", "expected version of the active configuration, in hex"),
+        Flag::valued("file", "path", "read the new membership from this file"),
+        Flag::valued("members", "servers", "the complete new membership"),
+        Flag::valued("add", "servers", "servers to add or update"),
+        Flag::valued("remove", "ids", "ids of the servers to remove"),
     ],
-    ..spec("reconfig", USAGE, "change the ensemble")
+    ..spec("reconfig", USAGE, "change the ensemble's membership")
 }];
 
-/// It, if the name is its.
+/// Parses a `reconfig` command. Returns `None` if `spec` is for another command.
 ///
 /// # Errors
-/// Options that do not go together, or a version that is none.
+/// Fails if the options conflict or the version is invalid.
 pub fn parse(spec: &Spec, arguments: &Arguments) -> Result<Option<Reconfig>, Trouble> {
     if spec.name != "reconfig" {
         return Ok(None);
@@ -84,17 +84,17 @@ pub fn parse(spec: &Spec, arguments: &Arguments) -> Result<Option<Reconfig>, Tro
     };
     let from = match arguments.value("v") {
         Some(text) => i64::from_str_radix(text, 16)
-            .map_err(|_| Trouble::Usage(format!("reconfig -v: {text} is no hexadecimal number")))?,
+            .map_err(|_| Trouble::Usage(format!("reconfig -v: invalid hex version '{text}'")))?,
         None => ANY_VERSION,
     };
     Ok(Some(Reconfig { members, from, stat: arguments.has("s") }))
 }
 
 impl Reconfig {
-    /// Asks the servers.
+    /// Executes the command against the server.
     ///
     /// # Errors
-    /// Why the ensemble stays as it is; for a lost connection, that nobody knows.
+    /// Fails if the reconfiguration is rejected. After a connection loss, the outcome is unknown.
     pub async fn run(&self, connection: &Connection) -> Result<Answer, Trouble> {
         let (joining, leaving, new_members) = match &self.members {
             Members::All(members) => (None, None, Some(members.clone())),
@@ -113,7 +113,7 @@ impl Reconfig {
     }
 }
 
-/// The members that a dynamic configuration file names, as a request has them.
+/// Reads the members from a dynamic configuration file, in the format of a reconfig request.
 async fn members_in(path: &str) -> Result<String, Trouble> {
     let read = tokio::fs::read(path).await;
     let bytes =
@@ -131,7 +131,7 @@ mod tests {
     use crate::testing::TempDir;
 
     fn parse(line: &str) -> Result<Reconfig, String> {
-        match Command::parse(&split(line).expect("its quotes end"), |_| {}) {
+        match Command::parse(&split(line).expect("unbalanced quotes"), |_| {}) {
             Ok(Command::Reconfig(reconfig)) => Ok(reconfig),
             Ok(other) => panic!("{line}: {other:?}"),
             Err(trouble) => Err(trouble.to_string()),
@@ -139,7 +139,7 @@ mod tests {
     }
 
     #[test]
-    fn members_join_and_leave_or_are_all_named() {
+    fn parses_incremental_and_full_reconfig() {
         let some = parse("reconfig -remove 3 -add Server.5=H:1:2;3 -add server.6=h:4:5;6 -v 1f");
         let joining = Some("server.5=h:1:2;3,server.6=h:4:5;6".into());
         let members = Members::Changed { joining, leaving: Some("3".into()) };
@@ -151,27 +151,27 @@ mod tests {
             ("reconfig", "reconfig [-s] [-v version] [[-file path]"),
             ("reconfig -file x -members y", "Can't use -file and -members together"),
             ("reconfig -file x -add y", "Can't use -file or -members together with"),
-            ("reconfig -remove 1 -v x", "reconfig -v: x is no hexadecimal number"),
+            ("reconfig -remove 1 -v x", "reconfig -v: invalid hex version 'x'"),
         ] {
-            let refused = parse(line).expect_err("it is wrong");
+            let refused = parse(line).expect_err("parsing should fail");
             assert!(refused.contains(said), "{line}: {refused}");
         }
     }
 
     #[tokio::test]
-    async fn a_file_of_members_is_a_dynamic_configuration() {
+    async fn reads_members_from_dynamic_config_file() {
         let dir = TempDir::new();
         let path = dir.path().join("members");
-        let path = path.to_str().expect("it is text");
+        let path = path.to_str().expect("non-UTF-8 path");
         std::fs::write(path, b"# gr\xf6\xdfer\nserver.2=b:1:2;3\nserver.1=a:1:2;3\n")
-            .expect("it is writable");
-        let members = members_in(path).await.expect("it is well formed");
+            .expect("write failed");
+        let members = members_in(path).await.expect("invalid file");
         assert!(
             members.starts_with("server.1=a:1:2:participant;0.0.0.0:3\nserver.2="),
             "{members}"
         );
-        std::fs::write(path, "clientPort=5\n").expect("it is writable");
-        let trouble = members_in(path).await.expect_err("that is not about members");
+        std::fs::write(path, "clientPort=5\n").expect("write failed");
+        let trouble = members_in(path).await.expect_err("the file has no members");
         assert!(trouble.to_string().contains("clientPort"), "{trouble}");
     }
 }

@@ -1,6 +1,6 @@
-//! Where results, errors and events go: standard output and standard error, as text or as JSON.
+//! Prints results, errors and events to standard output and standard error, as text or JSON.
 //!
-//! While somebody types at the prompt, events are printed above it.
+//! While the user is typing at the prompt, events are printed above it.
 
 use std::io::{self, Write};
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -17,40 +17,40 @@ use super::trouble::Trouble;
 /// Prints above the prompt.
 pub type Printer = Box<dyn ExternalPrinter + Send>;
 
-/// Where everything is printed.
+/// The shell's output writer.
 pub struct Screen {
     json: bool,
-    /// Whether changes of the session's state are told.
+    /// Whether session state changes are printed.
     tells_states: bool,
-    /// Whether standard output is a terminal, which control characters of data would steer.
+    /// Whether standard output is a terminal, in which case control characters are replaced.
     is_terminal: bool,
     tells_watches: AtomicBool,
     printer: Mutex<Option<Printer>>,
 }
 
 impl Screen {
-    /// One that tells watch events.
+    /// Creates a console with printing of watch events enabled.
     pub fn new(json: bool, tells_states: bool, is_terminal: bool) -> Screen {
         let tells_watches = AtomicBool::new(true);
         Screen { json, tells_states, is_terminal, tells_watches, printer: Mutex::new(None) }
     }
 
-    /// From now on events are printed above the prompt.
+    /// Sets the printer that writes events above the prompt.
     pub fn set_printer(&self, printer: Printer) {
         *self.printer.lock().unwrap_or_else(PoisonError::into_inner) = Some(printer);
     }
 
-    /// Whether watch events are printed.
+    /// Returns whether watch events are printed.
     pub fn tells_watches(&self) -> bool {
         self.tells_watches.load(Ordering::Relaxed)
     }
 
-    /// Prints watch events, or not.
+    /// Enables or disables printing of watch events.
     pub fn set_tells_watches(&self, tells: bool) {
         self.tells_watches.store(tells, Ordering::Relaxed);
     }
 
-    /// What a command came to.
+    /// Prints the result of a command.
     pub fn answer(&self, answer: &Answer) {
         if self.json {
             return self.out(&line(&answer.json()));
@@ -63,7 +63,7 @@ impl Screen {
         }
     }
 
-    /// Why a command has no result.
+    /// Prints the error of a failed command.
     pub fn trouble(&self, trouble: &Trouble) {
         match self.json {
             true => self.out(&line(&trouble.json())),
@@ -71,7 +71,7 @@ impl Screen {
         }
     }
 
-    /// What happened without being asked for.
+    /// Prints an asynchronous notification.
     pub fn notice(&self, notice: &Notice) {
         if !self.tells_watches() {
             return;
@@ -86,15 +86,15 @@ impl Screen {
         };
         let mut printer = self.printer.lock().unwrap_or_else(PoisonError::into_inner);
         match &mut *printer {
-            // A terminal that has gone is noticed by whoever reads from it.
+            // Ignore errors; the input thread detects a closed terminal.
             Some(printer) => drop(printer.print(self.clean(&text))),
             None => self.out(&text),
         }
     }
 
-    /// For people only, on standard error.
+    /// Prints a human-readable message to standard error.
     pub fn remark(&self, text: &str) {
-        // Nobody may be reading; the exit code tells.
+        // Ignore write errors; the exit code still reports the result.
         let _ = writeln!(io::stderr(), "{}", self.clean(text));
     }
 
@@ -126,13 +126,13 @@ impl Screen {
     }
 }
 
-/// A text without what steers a terminal.
+/// Replaces the control characters that a terminal would interpret.
 pub fn harmless(text: &str) -> String {
     let harmless = |c: char| if c.is_control() && !"\n\t".contains(c) { '\u{fffd}' } else { c };
     text.chars().map(harmless).collect()
 }
 
-/// The state as an event of ZooKeeper has it.
+/// Returns the state's name in ZooKeeper's `KeeperState`.
 fn state_name(state: SessionState) -> &'static str {
     match state {
         SessionState::Connecting => "Disconnected",
@@ -153,7 +153,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn data_does_not_steer_the_terminal() {
+    fn replaces_terminal_control_characters() {
         assert_eq!(harmless("a\u{1b}[2J\tb\r\n"), "a\u{fffd}[2J\tb\u{fffd}\n");
     }
 }

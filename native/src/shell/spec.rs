@@ -1,42 +1,42 @@
-//! What a command is called and what it takes.
+//! Syntax descriptions of the shell's commands.
 
 use std::ops::RangeInclusive;
 
 use super::trouble::Trouble;
 use super::words::Flag;
 
-/// What a command is called and what it takes.
+/// The name, syntax and help text of a command.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Spec {
-    /// Its name.
+    /// The command name.
     pub name: &'static str,
-    /// What follows the name, as `zkCli.sh` writes it.
+    /// The argument synopsis, as `zkCli.sh` prints it.
     pub usage: &'static str,
-    /// What it does, in a few words.
+    /// A short description of the command.
     pub about: &'static str,
-    /// Its options.
+    /// The command's options.
     pub flags: &'static [Flag],
-    /// How many words it takes besides.
+    /// The allowed number of positional arguments.
     pub words: RangeInclusive<usize>,
 }
 
-/// One without options and words.
+/// Creates the spec of a command with no options or arguments.
 pub const fn spec(name: &'static str, usage: &'static str, about: &'static str) -> Spec {
     Spec { name, usage, about, flags: &[], words: 0..=0 }
 }
 
 impl Spec {
-    /// How it is used, in one line.
+    /// Returns the one-line usage text.
     pub fn line(&self) -> String {
         [self.name, " ", self.usage].concat().trim_end().to_owned()
     }
 
-    /// That it was not used so.
+    /// Returns a usage error for this command.
     pub fn misused(&self) -> Trouble {
         Trouble::Usage(self.line())
     }
 
-    /// Everything about it.
+    /// Returns the command's full help text.
     pub fn help(&self) -> String {
         let mut lines = vec![self.line(), format!("    {}", self.about)];
         lines.extend(self.flags.iter().map(|flag| {
@@ -49,13 +49,12 @@ impl Spec {
         lines.join("\n")
     }
 
-    /// A whole number that an option or a word has.
+    /// Parses the integer value of option `flag`.
     ///
     /// # Errors
-    /// It is none, or does not fit.
+    /// Fails if `text` is not an integer or is out of range.
     pub fn number<N: std::str::FromStr>(&self, flag: &str, text: &str) -> Result<N, Trouble> {
-        let wrong =
-            |_| Trouble::Usage(format!("{} -{flag}: {text} is no number for it", self.name));
+        let wrong = |_| Trouble::Usage(format!("{} -{flag}: invalid number '{text}'", self.name));
         text.parse().map_err(wrong)
     }
 }

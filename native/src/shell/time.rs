@@ -1,10 +1,10 @@
-//! Dates as `zkCli.sh` prints them, in the zone of the user.
+//! Formats dates as `zkCli.sh` does, in the local time zone.
 
 use jiff::tz::TimeZone;
 use jiff::{Timestamp, Zoned};
 use zablab_core::types::WallMs;
 
-/// Such as `Sun Nov 22 21:19:21 UTC 2026`.
+/// Formats a time in the form `Sun Nov 22 21:19:21 UTC 2026`.
 pub fn date(at: WallMs) -> String {
     in_zone(at, TimeZone::system())
 }
@@ -15,7 +15,7 @@ fn in_zone(at: WallMs, zone: TimeZone) -> String {
             let zoned: Zoned = timestamp.to_zoned(zone);
             zoned.strftime("%a %b %d %H:%M:%S %Z %Y").to_string()
         }
-        // Beyond the year 9999; a server takes its leader's word for the time.
+        // The time is beyond the year 9999. Timestamps come from the leader and are not validated.
         Err(_) => format!("{} ms", at.0),
     }
 }
@@ -25,7 +25,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn dates_are_javas() {
+    fn formats_dates_like_java() {
         let utc = |ms| in_zone(WallMs(ms), TimeZone::UTC);
         assert_eq!(utc(0), "Thu Jan 01 00:00:00 UTC 1970");
         assert_eq!(utc(1_795_382_361_999), "Sun Nov 22 21:19:21 UTC 2026");

@@ -1,4 +1,4 @@
-//! Why a command has no result, in the words of `zkCli.sh`, and as an exit code.
+//! Command errors, with the messages of `zkCli.sh` and their exit codes.
 //!
 //! Source: `CliWrapperException`, `KeeperException.getCodeMessage`, `PathUtils.validatePath`.
 
@@ -8,33 +8,33 @@ use serde_json::{Value, json};
 use zablab_core::client::CallError;
 use zablab_core::wire::client::ErrorCode;
 
-/// Why a command has no result.
+/// The error of a failed shell command.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Trouble {
-    /// The words are no command, or not as it wants them.
+    /// The command is unknown or its arguments are invalid.
     Usage(String),
-    /// A server said no.
+    /// The server rejected the request.
     Refused {
         /// See [`ErrorCode`].
         code: i32,
-        /// Of which znode.
+        /// The path of the affected znode.
         path: Option<String>,
     },
-    /// No server was there, or the session has ended.
+    /// No server was reachable, or the session has ended.
     Lost {
         /// See [`ErrorCode`].
         code: ErrorCode,
-        /// Which znode it was about.
+        /// The path of the affected znode.
         path: Option<String>,
     },
     /// The session was closed.
     NotConnected,
-    /// Something else is in the way.
+    /// Any other failure, with its message.
     Failed(String),
 }
 
 impl Trouble {
-    /// That a call about this znode failed.
+    /// Converts the error of a call for the znode at `path`.
     pub fn of(error: CallError, path: Option<&str>) -> Trouble {
         let about = || path.map(str::to_owned);
         match error {
@@ -52,7 +52,7 @@ impl Trouble {
         }
     }
 
-    /// The exit code of a command that ended so.
+    /// Returns the process exit code for this error.
     pub fn exit_code(&self) -> u8 {
         match self {
             Trouble::Refused { .. } | Trouble::Failed(_) => 1,
@@ -61,7 +61,7 @@ impl Trouble {
         }
     }
 
-    /// As an object, with ZooKeeper's name of the error if it has one.
+    /// Converts the error to a JSON object, including its ZooKeeper error name if it has one.
     pub fn json(&self) -> Value {
         let (code, path) = match self {
             Trouble::Refused { code, path } => (*code, path),
@@ -125,7 +125,7 @@ fn refused(code: i32, path: Option<&str>, f: &mut fmt::Formatter<'_>) -> fmt::Re
     write!(f, "{words}{}", path.unwrap_or("null"))
 }
 
-/// What ZooKeeper calls an error.
+/// Returns ZooKeeper's message for an error code.
 fn short(code: ErrorCode) -> Option<&'static str> {
     Some(match code {
         ErrorCode::Ok => "ok",
@@ -152,7 +152,7 @@ fn short(code: ErrorCode) -> Option<&'static str> {
     })
 }
 
-/// Says of a path that the session refused what is wrong with it.
+/// Explains why a path is invalid, using the messages of `PathUtils.validatePath`.
 fn what_is_wrong_with(path: &str) -> String {
     if path.is_empty() {
         return "Path length must be > 0".into();
@@ -205,7 +205,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_wrong_with_a_path_is_said() {
+    fn explains_invalid_paths() {
         let said = |path| Trouble::of(CallError::BadPath, Some(path)).to_string();
         assert_eq!(said("a"), "Path must start with / character");
         assert_eq!(said("/a/"), "Path must not end with / character");

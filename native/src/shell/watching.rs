@@ -1,5 +1,4 @@
-//! Commands about watches: `addWatch` and `removewatches`. Those that are told once are set by
-//! the commands that read.
+//! The `addWatch` and `removewatches` commands. One-shot watches are set by the read commands.
 
 use zablab_core::client::WatchKind;
 use zablab_core::types::Path;
@@ -11,28 +10,28 @@ use super::spec::{Spec, spec};
 use super::trouble::Trouble;
 use super::words::{Arguments, Flag};
 
-/// A command about watches.
+/// A command that manages watches.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Watching {
-    /// Set one that stays.
+    /// Adds a persistent watch.
     Add {
-        /// On which znode.
+        /// The path to watch.
         path: Path,
-        /// Of which kind.
+        /// Whether the watch is recursive.
         mode: AddWatchMode,
     },
-    /// Take some back.
+    /// Removes watches.
     Remove {
-        /// On which znode.
+        /// The watched path.
         path: Path,
-        /// Which of them.
+        /// The type of watches to remove.
         kind: WatcherType,
-        /// Whether to forget them here when no server can be told.
+        /// Whether to remove the watches locally if no server is connected.
         local: bool,
     },
 }
 
-/// Their names and what they take.
+/// The syntax of the watch commands.
 pub const SPECS: &[Spec] = &[
     Spec {
         flags: &[Flag::valued("m", "mode", "PERSISTENT or PERSISTENT_RECURSIVE")],
@@ -41,27 +40,27 @@ pub const SPECS: &[Spec] = &[
             "addWatch",
             "[-m mode] path # optional mode is one of [PERSISTENT, PERSISTENT_RECURSIVE] - \
              default is PERSISTENT_RECURSIVE",
-            "set a watch that stays",
+            "add a persistent watch",
         )
     },
     Spec {
         flags: &[
-            Flag::plain("c", "those of its children"),
-            Flag::plain("d", "those of its data"),
-            Flag::plain("p", "those that stay"),
-            Flag::plain("r", "those that stay, of all below it"),
-            Flag::plain("a", "all (the default)"),
-            Flag::plain("l", "forget them if no server can be told"),
+            Flag::plain("c", "remove child watches"),
+            Flag::plain("d", "remove data watches"),
+            Flag::plain("p", "remove persistent watches"),
+            Flag::plain("r", "remove persistent recursive watches"),
+            Flag::plain("a", "remove all watches (default)"),
+            Flag::plain("l", "remove locally if no server is connected"),
         ],
         words: 1..=1,
-        ..spec("removewatches", "path [-c|-d|-a] [-l]", "take watches back")
+        ..spec("removewatches", "path [-c|-d|-a] [-l]", "remove watches")
     },
 ];
 
-/// One of them, if the name is its.
+/// Parses a watch command. Returns `None` if `spec` is for another command.
 ///
 /// # Errors
-/// A mode that is none.
+/// Fails if the watch mode is invalid.
 pub fn parse(spec: &Spec, arguments: &Arguments) -> Result<Option<Watching>, Trouble> {
     let path = Path::from(arguments.word(0));
     Ok(Some(match spec.name {
@@ -89,10 +88,10 @@ pub fn parse(spec: &Spec, arguments: &Arguments) -> Result<Option<Watching>, Tro
 }
 
 impl Watching {
-    /// Asks the servers.
+    /// Executes the command against the server.
     ///
     /// # Errors
-    /// Why it has no result.
+    /// Fails if a request fails.
     pub async fn run(&self, connection: &Connection) -> Result<Answer, Trouble> {
         match self {
             Watching::Add { path, mode } => {
@@ -119,7 +118,7 @@ impl Watching {
     }
 }
 
-/// The kinds of watches that the session has on one znode.
+/// Returns the kinds of watches that the session has on a znode.
 async fn kinds_at(connection: &Connection, path: &str) -> Vec<WatchKind> {
     let root = connection.chroot();
     let full = match (root, path) {
@@ -135,7 +134,7 @@ async fn kinds_at(connection: &Connection, path: &str) -> Vec<WatchKind> {
     kinds
 }
 
-/// What a client is told when one of its own is taken back.
+/// Returns the event type that a client receives when a watch of this kind is removed.
 fn told_of(kind: WatchKind) -> &'static str {
     match kind {
         WatchKind::Data | WatchKind::Exist => "DataWatchRemoved",

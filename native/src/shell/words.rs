@@ -1,46 +1,47 @@
-//! A line as words, and words as options and arguments, as `zkCli.sh` reads them.
+//! Splits a command line into words, and parses the words into options and arguments, as `zkCli.sh`
+//! does.
 //!
-//! A word that begins with a quote ends at the next quote of that kind; a quote inside a word is
-//! a letter as others. Options may stand anywhere after the command's name; `--` ends them.
-//! Source: `ZooKeeperMain.MyCommandOptions` and Commons CLI's `DefaultParser`.
+//! A word that starts with a quote ends at the next matching quote; a quote inside a word is a
+//! literal character. Options may appear anywhere after the command name, and `--` ends them. Based
+//! on `ZooKeeperMain.MyCommandOptions` and Commons CLI's `DefaultParser`.
 
-/// An option that a command has.
+/// The definition of a command option.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Flag {
-    /// Its name, without the dash.
+    /// The option name, without the dash.
     pub name: &'static str,
-    /// What its value is called, if it has one.
+    /// The placeholder for the option's value, if it takes one.
     pub value: Option<&'static str>,
-    /// What it does.
+    /// The option's help text.
     pub about: &'static str,
 }
 
 impl Flag {
-    /// One without a value.
+    /// Creates an option that takes no value.
     pub const fn plain(name: &'static str, about: &'static str) -> Flag {
         Flag { name, value: None, about }
     }
 
-    /// One with a value.
+    /// Creates an option that takes a value.
     pub const fn valued(name: &'static str, value: &'static str, about: &'static str) -> Flag {
         Flag { name, value: Some(value), about }
     }
 }
 
-/// The words of a command, sorted.
+/// The parsed options and positional arguments of a command.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Arguments {
     flags: Vec<(&'static str, String)>,
-    /// What is no option, without the command's name.
+    /// The positional arguments, excluding the command name.
     pub words: Vec<String>,
 }
 
-/// The place of the word that the end of a line is in.
+/// The word being typed at the end of a line.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct LastWord {
-    /// Where it begins, a quote included.
+    /// The byte offset of the word, including any opening quote.
     pub start: usize,
-    /// Its letters, without a quote.
+    /// The text of the word, without the opening quote.
     pub text: String,
     /// Whether it is the first word of the line.
     pub is_first: bool,
@@ -54,14 +55,14 @@ fn is_space(c: char) -> bool {
 /// Splits a line into words.
 ///
 /// # Errors
-/// A quote has no end.
+/// Fails if a quote is not terminated.
 pub fn split(line: &str) -> Result<Vec<String>, String> {
     let mut words = Vec::new();
     let mut rest = line.trim_start_matches(is_space);
     while let Some(first) = rest.chars().next() {
         let (word, after) = if matches!(first, '"' | '\'') {
             let quoted = rest[1..].split_once(first);
-            quoted.ok_or_else(|| format!("The quote {first} has no end"))?
+            quoted.ok_or_else(|| format!("Missing closing quote {first}"))?
         } else {
             rest.split_at(rest.find(is_space).unwrap_or(rest.len()))
         };
@@ -71,7 +72,7 @@ pub fn split(line: &str) -> Result<Vec<String>, String> {
     Ok(words)
 }
 
-/// The word that is being typed at the end of a line; an empty one after a space.
+/// Returns the word being typed at the end of a line, which is empty after a space.
 pub fn last_word(line: &str) -> LastWord {
     let mut start = line.len() - line.trim_start_matches(is_space).len();
     let mut is_first = true;
@@ -95,10 +96,10 @@ pub fn last_word(line: &str) -> LastWord {
     }
 }
 
-/// Sorts the words after a command's name into options and others.
+/// Parses the words after a command name into options and positional arguments.
 ///
 /// # Errors
-/// An option that the command does not have, or one without its value.
+/// Fails if an option is unknown or lacks its value.
 pub fn sort(words: &[String], known: &[Flag]) -> Result<Arguments, String> {
     let mut arguments = Arguments::default();
     let mut words = words.iter();
@@ -158,23 +159,23 @@ impl Arguments {
         self.flags.push((name, value));
     }
 
-    /// Whether this option is there.
+    /// Returns whether the option was given.
     pub fn has(&self, name: &str) -> bool {
         self.value(name).is_some()
     }
 
-    /// The value of this option; the first one if it is there several times.
+    /// Returns the option's value, or its first value if it was given several times.
     pub fn value(&self, name: &str) -> Option<&str> {
         self.flags.iter().find(|(flag, _)| *flag == name).map(|(_, value)| value.as_str())
     }
 
-    /// All values of this option, in their order.
+    /// Returns all values of the option, in order.
     pub fn values(&self, name: &str) -> impl Iterator<Item = &str> {
         let its = self.flags.iter().filter(move |(flag, _)| *flag == name);
         its.map(|(_, value)| value.as_str())
     }
 
-    /// A word, which the command's limits say is there.
+    /// Returns the positional argument at index `at`, or an empty string if there is none.
     pub fn word(&self, at: usize) -> &str {
         self.words.get(at).map_or("", String::as_str)
     }
@@ -185,7 +186,7 @@ mod tests {
     use super::*;
 
     fn words(line: &str) -> Vec<String> {
-        split(line).expect("its quotes end")
+        split(line).expect("unbalanced quotes")
     }
 
     #[test]
@@ -198,11 +199,11 @@ mod tests {
         assert_eq!(words("create /a\u{3000}b \u{a0}"), ["create", "/a\u{3000}b", "\u{a0}"]);
         assert_eq!(words("'a''b'"), ["a", "b"]);
         assert_eq!(words(" \t"), [] as [&str; 0]);
-        assert_eq!(split("set /a \"x"), Err("The quote \" has no end".into()));
+        assert_eq!(split("set /a \"x"), Err("Missing closing quote \"".into()));
     }
 
     #[test]
-    fn the_last_word_is_found() {
+    fn finds_last_word() {
         let last = |line| {
             let LastWord { start, text, is_first } = last_word(line);
             (start, text, is_first)
@@ -217,7 +218,7 @@ mod tests {
     }
 
     #[test]
-    fn options_stand_anywhere() {
+    fn options_can_appear_anywhere() {
         const KNOWN: [Flag; 4] = [
             Flag::plain("s", ""),
             Flag::plain("w", ""),
@@ -239,7 +240,7 @@ mod tests {
         assert_eq!(read("-- -s /a").3, ["-s", "/a"]);
         assert_eq!(read("- /a").3, ["-", "/a"]);
         assert_eq!(sorted("-add server.1=a:1").expect("known").value("add"), Some("server.1=a:1"));
-        let wrong = |line| sorted(line).expect_err("it is wrong");
+        let wrong = |line| sorted(line).expect_err("parsing should fail");
         assert_eq!(wrong("-z"), "Unrecognized option: -z");
         assert_eq!(wrong("-sz /a"), "Unrecognized option: -sz");
         assert_eq!(wrong("-s=1"), "Unrecognized option: -s=1");

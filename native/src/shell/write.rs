@@ -21,13 +21,13 @@ use super::spec::{Spec, spec};
 use super::trouble::Trouble;
 use super::words::{Arguments, Flag};
 
-/// The version that stands for any.
+/// The expected version that matches any version.
 pub const ANY_VERSION: i32 = -1;
-/// Who may do what with a znode that was made without an access list.
+/// The default ACL of a new znode (`OPEN_ACL_UNSAFE`).
 const OPEN: &str = "world:anyone:cdrwa";
-/// How many znodes `deleteall` removes at once.
+/// The default number of znodes that `deleteall` deletes per transaction.
 const BATCH: usize = 1000;
-/// Like Java's `Base64.getDecoder`, it needs no padding and ignores unused bits.
+/// A decoder that, like Java's `Base64.getDecoder`, requires no padding and ignores unused bits.
 const BASE64: GeneralPurpose = GeneralPurpose::new(
     &alphabet::STANDARD,
     GeneralPurposeConfig::new()
@@ -35,112 +35,112 @@ const BASE64: GeneralPurpose = GeneralPurpose::new(
         .with_decode_allow_trailing_bits(true),
 );
 
-/// A command that changes something.
+/// A command that modifies znodes or the session's credentials.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Change {
-    /// Make a znode.
+    /// Creates a znode.
     Create {
-        /// What is asked for.
+        /// The create request.
         create: CreateRequest,
-        /// Of which kind.
+        /// The create mode.
         mode: CreateMode,
-        /// The time to live in ms, of a kind that has one.
+        /// The time to live in milliseconds, for TTL modes.
         ttl_ms: i64,
     },
-    /// Change data.
+    /// Sets the data of a znode.
     Set {
-        /// Of which znode.
+        /// The path of the znode.
         path: Path,
         /// The new data.
         data: Bytes,
-        /// The version it must have.
+        /// The expected data version.
         version: i32,
-        /// Whether its stat is wanted.
+        /// Whether to print the stat.
         stat: bool,
     },
-    /// Remove a znode.
+    /// Deletes a znode.
     Delete {
-        /// The path.
+        /// The path of the znode.
         path: Path,
-        /// The version it must have.
+        /// The expected data version.
         version: i32,
     },
-    /// Remove a znode and all below it.
+    /// Deletes a znode and all its descendants.
     DeleteAll {
-        /// The path.
+        /// The root of the subtree.
         path: Path,
-        /// How many at once; one by one if it is 0.
+        /// The number of deletes per transaction, or 0 to disable batching.
         batch: usize,
     },
-    /// Change an access list.
+    /// Sets the ACL of a znode.
     SetAcl {
-        /// Of which znode.
+        /// The path of the znode.
         path: Path,
-        /// The new list.
+        /// The new ACL.
         acl: Vec<Acl>,
-        /// The version of the list that it must have.
+        /// The expected ACL version.
         version: i32,
-        /// Whether its stat is wanted.
+        /// Whether to print the stat.
         stat: bool,
-        /// Whether the znodes below get it too.
+        /// Whether to set the ACL recursively.
         all: bool,
     },
-    /// Prove an identity.
+    /// Adds credentials to the session.
     AddAuth {
-        /// Of which scheme.
+        /// The authentication scheme.
         scheme: String,
-        /// What proves it.
+        /// The credentials.
         auth: Option<Bytes>,
     },
 }
 
-/// Their names and what they take.
+/// The syntax of the write commands.
 pub const SPECS: &[Spec] = &[
     Spec {
         flags: &[
-            Flag::plain("s", "add a number to its name"),
-            Flag::plain("e", "ephemeral: it goes with this session"),
-            Flag::plain("c", "container: it goes after its last child"),
-            Flag::valued("t", "ttl", "it goes when unchanged for so many ms"),
+            Flag::plain("s", "sequential: append a counter to the name"),
+            Flag::plain("e", "ephemeral: delete when this session ends"),
+            Flag::plain("c", "container: delete when its last child is deleted"),
+            Flag::valued("t", "ttl", "delete if unmodified for this many ms"),
         ],
         words: 1..=3,
-        ..spec("create", "[-s] [-e] [-c] [-t ttl] path [data] [acl]", "make a znode")
+        ..spec("create", "[-s] [-e] [-c] [-t ttl] path [data] [acl]", "create a znode")
     },
     Spec {
         flags: &[
             Flag::plain("s", "print the stat"),
-            Flag::valued("v", "version", "only if it has this version"),
-            Flag::plain("b", "the data is given in base64"),
+            Flag::valued("v", "version", "expected data version"),
+            Flag::plain("b", "the data is base64-encoded"),
         ],
         words: 2..=2,
-        ..spec("set", "[-s] [-v version] [-b] path data", "change the data of a znode")
+        ..spec("set", "[-s] [-v version] [-b] path data", "set the data of a znode")
     },
     Spec {
-        flags: &[Flag::valued("v", "version", "only if it has this version")],
+        flags: &[Flag::valued("v", "version", "expected data version")],
         words: 1..=1,
-        ..spec("delete", "[-v version] path", "remove a znode without children")
+        ..spec("delete", "[-v version] path", "delete a znode that has no children")
     },
     Spec {
-        flags: &[Flag::valued("b", "batch", "how many in one transaction; 0: none are used")],
+        flags: &[Flag::valued("b", "batch", "deletes per transaction; 0 disables batching")],
         words: 1..=1,
-        ..spec("deleteall", "path [-b batch size]", "remove a znode and all below it")
+        ..spec("deleteall", "path [-b batch size]", "delete a znode and its descendants")
     },
     Spec {
         flags: &[
             Flag::plain("s", "print the stat"),
-            Flag::valued("v", "version", "only if the list has this version"),
-            Flag::plain("R", "of all znodes below it too"),
+            Flag::valued("v", "version", "expected ACL version"),
+            Flag::plain("R", "apply to all descendants too"),
         ],
         words: 2..=2,
-        ..spec("setAcl", "[-s] [-v version] [-R] path acl", "change the access list of a znode")
+        ..spec("setAcl", "[-s] [-v version] [-R] path acl", "set the ACL of a znode")
     },
-    Spec { words: 1..=2, ..spec("addauth", "scheme auth", "prove who this client is") },
+    Spec { words: 1..=2, ..spec("addauth", "scheme auth", "authenticate this session") },
 ];
 
-/// One of them, if the name is its.
+/// Parses a write command. Returns `None` if `spec` is for another command.
 ///
 /// # Errors
-/// Options that do not go together, or values that are none.
+/// Fails if the options conflict or a value is invalid.
 pub fn parse(spec: &Spec, arguments: &Arguments) -> Result<Option<Change>, Trouble> {
     let path = || Path::from(arguments.word(0));
     let version = || match arguments.value("v") {
@@ -219,8 +219,8 @@ fn create(spec: &Spec, arguments: &Arguments) -> Result<Change, Trouble> {
     Ok(Change::Create { create, mode, ttl_ms: ttl_ms.unwrap_or(0) })
 }
 
-/// Reads an access list. Unlike `zkCli.sh`, which leaves out what it does not understand, a list
-/// with a mistake is refused: what is left of it may let in too many, or nobody.
+/// Parses an ACL. Unlike `zkCli.sh`, which skips invalid entries, this rejects the whole ACL,
+/// because the remaining entries could grant too much or too little access.
 fn acl(text: &str) -> Result<Vec<Acl>, Trouble> {
     let wrong = || {
         let entry = text.split(',').find(|entry| parse_acl(entry).is_none()).unwrap_or(text);
@@ -235,10 +235,10 @@ fn acl(text: &str) -> Result<Vec<Acl>, Trouble> {
 }
 
 impl Change {
-    /// Asks the servers.
+    /// Executes the command against the server.
     ///
     /// # Errors
-    /// Why it has no result.
+    /// Fails if a request fails.
     pub async fn run(&self, connection: &Connection) -> Result<Answer, Trouble> {
         match self {
             Change::Create { create, mode, ttl_ms } => {
@@ -303,7 +303,7 @@ async fn delete(connection: &Connection, path: &Path, version: i32) -> Result<()
     connection.ask_about(path, request).await.map(drop)
 }
 
-/// Removes a znode and all below it, the deepest first.
+/// Deletes a znode and all its descendants, deepest first.
 async fn delete_all(connection: &Connection, top: &Path, batch: usize) -> Result<Answer, Trouble> {
     let mut paths = vec![top.clone()];
     let mut at = 0;
@@ -342,7 +342,7 @@ mod tests {
     use super::*;
 
     fn parse(line: &str) -> Result<Command, String> {
-        let words = split(line).expect("its quotes end");
+        let words = split(line).expect("unbalanced quotes");
         Command::parse(&words, |_| {}).map_err(|trouble| trouble.to_string())
     }
 
@@ -361,7 +361,7 @@ mod tests {
     }
 
     #[test]
-    fn the_kind_of_a_znode_is_that_of_its_options() {
+    fn create_options_select_create_mode() {
         for (options, flags) in
             [("", 0), ("-e", 1), ("-s", 2), ("-e -s", 3), ("-c", 4), ("-t 9", 5), ("-s -t 9", 6)]
         {
@@ -376,12 +376,12 @@ mod tests {
             ("create -c -s /a", "-c cannot be combined"),
             ("create -t 1 -e /a", "TTLs cannot be used with Ephemeral znodes"),
             ("create -t 0 /a", "ttl must be positive and cannot be larger than: 1099511627775"),
-            ("create -t x /a", "create -t: x is no number for it"),
+            ("create -t x /a", "create -t: invalid number 'x'"),
             ("create /a d foo", "foo does not have the form scheme:id:perm"),
             ("create /a d world:anyone:r,ip:1.2.3.4:rx", "Unknown perm type: x"),
             ("set -b /a %", "% is not base64"),
         ] {
-            let refused = parse(line).expect_err("it is wrong");
+            let refused = parse(line).expect_err("parsing should fail");
             assert!(refused.starts_with(said), "{line}: {refused}");
         }
     }

@@ -1,20 +1,20 @@
-//! Who may read what is written beside `zoo.cfg`: nobody who may not read that one. It may hold the
-//! digest of the super user's password.
+//! Creates files next to `zoo.cfg` with the same permissions, because the configuration may contain
+//! the super user's password digest.
 
 use std::fs::{self, File, OpenOptions, Permissions};
 use std::io;
 use std::os::unix::fs::{MetadataExt, OpenOptionsExt, PermissionsExt, fchown};
 use std::path::Path;
 
-/// The bits of a mode that say what the owner, the group and all others may do.
+/// The permission bits for owner, group and others.
 const ACCESS: u32 = 0o777;
 const OF_GROUP: u32 = 0o070;
 
-/// A new file with the mode of `model`, and its owner and group as far as this process may give
-/// files away. What has this name goes.
+/// Creates a file with the mode of `model`, and with its owner and group as far as this process is
+/// permitted. An existing file at `path` is removed first.
 ///
 /// # Errors
-/// What the system said.
+/// Fails if a file system operation fails.
 pub fn create_like(path: &Path, model: &Path) -> io::Result<File> {
     match fs::remove_file(path) {
         Err(error) if error.kind() != io::ErrorKind::NotFound => return Err(error),
@@ -25,11 +25,12 @@ pub fn create_like(path: &Path, model: &Path) -> io::Result<File> {
     let made = file.metadata()?;
     let mut mode = wanted.mode() & ACCESS;
     if made.gid() != wanted.gid() && fchown(&file, None, Some(wanted.gid())).is_err() {
-        // Another group would read it.
+        // The file keeps a different group, which must not get access.
         mode &= !OF_GROUP;
     }
     if made.uid() != wanted.uid() {
-        // Only root can. Otherwise it belongs to the server's user, who reads `model` anyway.
+        // Only root can change the owner. Otherwise the server's user owns the file, and it can
+        // already read `model`.
         let _ = fchown(&file, Some(wanted.uid()), None);
     }
     file.set_permissions(Permissions::from_mode(mode))?;
@@ -42,17 +43,17 @@ mod tests {
     use crate::testing::TempDir;
 
     #[test]
-    fn a_file_is_for_those_who_may_read_the_other_one() {
+    fn copies_mode_and_owner_from_model() {
         let dir = TempDir::new();
         let (model, path) = (dir.path().join("zoo.cfg"), dir.path().join("zoo.cfg.tmp"));
-        fs::write(&model, "").expect("the folder takes files");
-        fs::write(&path, "an interrupted change").expect("the folder takes files");
+        fs::write(&model, "").expect("write failed");
+        fs::write(&path, "an interrupted change").expect("write failed");
         for mode in [0o600, 0o640, 0o644, 0o400] {
             let permissions = Permissions::from_mode(mode);
-            fs::set_permissions(&model, permissions).expect("it is ours");
-            create_like(&path, &model).expect("the folder takes files");
+            fs::set_permissions(&model, permissions).expect("chmod failed");
+            create_like(&path, &model).expect("write failed");
             let (made, wanted) = (fs::metadata(&path), fs::metadata(&model));
-            let (made, wanted) = (made.expect("it is there"), wanted.expect("it is there"));
+            let (made, wanted) = (made.expect("stat failed"), wanted.expect("stat failed"));
             assert_eq!(made.mode() & ACCESS, mode);
             assert_eq!((made.uid(), made.gid(), made.len()), (wanted.uid(), wanted.gid(), 0));
         }
@@ -63,11 +64,11 @@ mod tests {
     fn root_keeps_the_owner() {
         let dir = TempDir::new();
         let (model, path) = (dir.path().join("zoo.cfg"), dir.path().join("zoo.cfg.tmp"));
-        fs::write(&model, "").expect("the folder takes files");
+        fs::write(&model, "").expect("write failed");
         std::os::unix::fs::chown(&model, Some(1234), Some(1235))
             .expect("root can change the owner");
-        create_like(&path, &model).expect("the folder takes files");
-        let made = fs::metadata(&path).expect("it is there");
+        create_like(&path, &model).expect("write failed");
+        let made = fs::metadata(&path).expect("stat failed");
         assert_eq!((made.uid(), made.gid()), (1234, 1235));
     }
 }

@@ -15,41 +15,40 @@ use super::owner::{create_dirs, create_new};
 use super::packing::Packer;
 use super::{SYNC_WARN, create_like};
 
-/// The folder of both directories that holds this version of the formats.
+/// The subdirectory of `dataDir` and `dataLogDir` that holds the current file format version.
 pub const VERSION_FOLDER: &str = "version-2";
-/// The file in `dataDir` for [`Disk::keep_apart`].
+/// The lock file in `dataDir` used by [`Disk::keep_apart`].
 const FILES_LOCK: &str = "zablab.files.lock";
 
-/// An operation of the file system failed.
+/// A failed file system operation.
 #[derive(Debug, thiserror::Error)]
 #[error("cannot {what} {}: {source}", path.display())]
 pub struct DiskError {
-    /// What was tried.
+    /// The operation that was attempted.
     pub what: &'static str,
-    /// On what.
+    /// The path that the operation was applied to.
     pub path: PathBuf,
-    /// What the system said.
+    /// The underlying IO error.
     pub source: io::Error,
 }
 
-/// Both folders, and the file that was written last.
+/// A server's data and log directories, with a cached handle to the last written file.
 #[derive(Debug)]
 pub struct Disk {
     data: PathBuf,
     log: PathBuf,
-    /// The path of `zoo.cfg`, whatever its name is.
+    /// The path of the configuration file, which need not be named `zoo.cfg`.
     config: PathBuf,
     open: Option<(FileId, File)>,
-    /// A packed file that is being written, from its creation to its sync.
+    /// The compressed file being written, from its creation until its sync.
     packer: Option<(FileId, Packer)>,
 }
 
 impl Disk {
-    /// The disk in `version-2` of both directories, which are made if they are missing, and those
-    /// above them.
+    /// Opens `version-2` in both directories, creating missing directories and their ancestors.
     ///
     /// # Errors
-    /// [`DiskError`].
+    /// Fails if a directory cannot be created or the log directory has disappeared.
     pub fn new(data_dir: &Path, data_log_dir: &Path) -> Result<Disk, DiskError> {
         let disk = Disk::at(data_dir, data_log_dir);
         disk.require_log_dir()?;
@@ -59,8 +58,9 @@ impl Disk {
         Ok(disk)
     }
 
-    /// Refuses snapshots that a server has used before if their log directory has disappeared, as
-    /// with a volume that is not mounted. The server would lose all writes since the last snapshot.
+    /// Fails if previously used snapshots exist but their log directory has disappeared, for
+    /// example because a volume is not mounted. The server would lose all writes since the last
+    /// snapshot.
     fn require_log_dir(&self) -> Result<(), DiskError> {
         if self.log.exists() || !self.data.with_file_name(FILES_LOCK).exists() {
             return Ok(());
@@ -69,18 +69,19 @@ impl Disk {
         if !files.iter().any(|file| file.snapshot_end().is_some()) {
             return Ok(());
         }
-        let why = "dataDir has snapshots, whose logs belong there; mount or move the logs, or \
+        let why = "dataDir has snapshots whose logs should be there; mount or move the logs, or \
                    create the directory to start without them";
         Err(failed("find", self.log.clone())(io::Error::other(why)))
     }
 
-    /// The same with the configuration in this file, and in those beside it.
+    /// Sets the path of the configuration file. The dynamic configuration files are stored next to
+    /// it.
     #[must_use]
     pub fn with_config(self, config: PathBuf) -> Disk {
         Disk { config, ..self }
     }
 
-    /// A second runner on the same folders, for another thread.
+    /// Returns an independent handle to the same directories, for use on another thread.
     pub fn another(&self) -> Disk {
         Disk {
             data: self.data.clone(),
@@ -91,18 +92,18 @@ impl Disk {
         }
     }
 
-    /// The files of both folders.
+    /// Lists the files in both directories.
     ///
     /// # Errors
-    /// A directory cannot be read, or the name of a data file does not lead to a regular file.
+    /// Fails if a directory cannot be read or a data file is not a regular file.
     pub fn list(&self) -> Result<Vec<FileId>, DiskError> {
         self.list_with(names)
     }
 
-    /// The files that a start would find, without creating the directories that it would.
+    /// Lists the files that startup would find, without creating any directory.
     ///
     /// # Errors
-    /// As [`Disk::list`], or the log directory has disappeared.
+    /// Fails like [`Disk::list`], or if the log directory has disappeared.
     pub fn list_before_start(&self) -> Result<Vec<FileId>, DiskError> {
         self.require_log_dir()?;
         self.list_with(|dir| if dir.exists() { names(dir) } else { Ok(Vec::new()) })
@@ -124,15 +125,15 @@ impl Disk {
         Ok(files)
     }
 
-    /// Runs the operations, each to its end before the next.
+    /// Runs the operations in order.
     ///
     /// # Errors
-    /// The first operation that failed; those after it were not tried.
+    /// Stops at the first operation that fails and returns its error.
     pub fn run(&mut self, ops: impl IntoIterator<Item = FileOp>) -> Result<(), DiskError> {
         ops.into_iter().try_for_each(|op| self.run_one(op))
     }
 
-    /// The same without a look at whether they are there.
+    /// Creates a handle without checking that the directories exist.
     pub fn at(data_dir: &Path, data_log_dir: &Path) -> Disk {
         Disk {
             data: data_dir.join(VERSION_FOLDER),
@@ -146,11 +147,12 @@ impl Disk {
     fn write(&mut self, file: &FileId, offset: u64, bytes: &[u8]) -> Result<(), DiskError> {
         let path = self.path(file);
         if let Some((_, packer)) = self.packer.as_mut().filter(|(id, _)| id == file) {
-            // It only grows, as snapshots do.
+            // The offset can be ignored because snapshots are written sequentially.
             return packer.write(bytes).map_err(failed("write", path));
         }
         self.open(file)?.write_all_at(bytes, offset).map_err(failed("write", path))?;
-        // `recover_verified` relies on this to tell a zeroed log from an interrupted creation.
+        // `recover_verified` relies on this sync to distinguish a zeroed log from an interrupted
+        // creation.
         if offset == 0 && file.log_start().is_some() {
             self.sync_so_far(file)?;
         }
@@ -166,7 +168,8 @@ impl Disk {
                     Folder::Config => create_like(&path, &self.config),
                     // A log that recovery did not see must never be overwritten.
                     Folder::Log => create_new(&path),
-                    // A temporary file; if it is a link, its target stays untouched.
+                    // This is a temporary file. Remove it first so that a symlink's target is not
+                    // modified.
                     Folder::Data => remove(&path).and_then(|()| create_new(&path)),
                 };
                 let created = created.map_err(failed("create", path.clone()))?;
@@ -212,12 +215,13 @@ impl Disk {
         }
     }
 
-    /// Makes durable what the system has of a file; unlike [`FileOp::Sync`] it ends no packed one.
+    /// Syncs the data written to a file so far. Unlike [`FileOp::Sync`], this does not finish a
+    /// compressed stream.
     pub(super) fn sync_so_far(&mut self, file: &FileId) -> Result<(), DiskError> {
         let (path, began) = (self.path(file), Instant::now());
         let synced = match &self.open {
             Some((id, opened)) if id == file => opened.sync_data(),
-            // Recovery syncs what it has read, which may be read-only.
+            // Open read-only, because recovery syncs files that may not be writable.
             Some(_) | None => File::open(&path).and_then(|opened| opened.sync_data()),
         };
         synced.map_err(failed("sync", path))?;
@@ -228,7 +232,7 @@ impl Disk {
         Ok(())
     }
 
-    /// The file, for writing; it is kept open for the next operation.
+    /// Opens a file for writing and caches the handle for the next operation.
     fn open(&mut self, file: &FileId) -> Result<&File, DiskError> {
         if self.open.as_ref().is_none_or(|(id, _)| id != file) {
             let path = self.path(file);
@@ -236,20 +240,20 @@ impl Disk {
                 OpenOptions::new().write(true).open(&path).map_err(failed("open", path))?;
             self.open = Some((file.clone(), opened));
         }
-        let (_, opened) = self.open.as_ref().expect("it was opened just now");
+        let (_, opened) = self.open.as_ref().expect("the file was opened above");
         Ok(opened)
     }
 
-    /// The files of one folder, whatever it is called.
+    /// Creates a handle for a single directory with any name.
     pub fn of_folder(folder: &Path) -> Disk {
         Disk { data: folder.to_owned(), log: folder.to_owned(), ..Disk::at(folder, folder) }
     }
 
-    /// Keeps whoever removes old files and whoever cuts or replaces the history apart, as long as
-    /// the value lives; waits for the other one.
+    /// Acquires the lock that serializes purges with log truncation and snapshot installation.
+    /// Blocks until it is available, and holds it until the returned file is dropped.
     ///
     /// # Errors
-    /// The lock cannot be had.
+    /// Fails if the lock file cannot be opened or locked.
     pub fn keep_apart(&self) -> Result<File, DiskError> {
         let path = self.data.with_file_name(FILES_LOCK);
         let opened = match create_new(&path) {
@@ -263,13 +267,14 @@ impl Disk {
         locked.map_err(failed("lock", path))
     }
 
-    /// The space that these files occupy, in bytes. Logs are longer than their blocks.
+    /// Returns the disk space used by `files`, in bytes. Preallocated logs use less than their
+    /// length.
     pub fn space<'a>(&self, files: impl IntoIterator<Item = &'a FileId>) -> u64 {
         let found = files.into_iter().filter_map(|file| self.path(file).symlink_metadata().ok());
         found.map(|found| found.blocks() * 512).sum()
     }
 
-    /// Where it is.
+    /// Returns the path of a file.
     pub fn path(&self, file: &FileId) -> PathBuf {
         match file.folder {
             Folder::Config => self.config_path(&file.name),
@@ -277,7 +282,7 @@ impl Disk {
         }
     }
 
-    /// The core knows the file as `zoo.cfg`, and the others by what they have behind that.
+    /// Maps the core's name for a configuration file, `zoo.cfg` plus a suffix, to its real path.
     fn config_path(&self, name: &str) -> PathBuf {
         let suffix = name.strip_prefix(STATIC_FILE).unwrap_or(name);
         let mut path = self.config.clone().into_os_string();
@@ -289,7 +294,7 @@ impl Disk {
         match folder {
             Folder::Data => &self.data,
             Folder::Log => &self.log,
-            // A name without a folder is in the present one.
+            // A bare file name is relative to the working directory.
             Folder::Config => match self.config.parent() {
                 Some(folder) if !folder.as_os_str().is_empty() => folder,
                 Some(_) | None => Path::new("."),
@@ -303,7 +308,7 @@ fn names(folder: &Path) -> Result<Vec<String>, DiskError> {
     let mut names = Vec::new();
     for entry in fs::read_dir(folder).map_err(unreadable)? {
         let entry = entry.map_err(unreadable)?;
-        // A name that is not UTF-8 is not one of ours.
+        // Data files always have UTF-8 names.
         let Ok(name) = entry.file_name().into_string() else { continue };
         let file = FileId { folder: Folder::of(&name), name };
         let is_file = entry.file_type().map_err(unreadable)?.is_file();
@@ -320,7 +325,8 @@ fn names(folder: &Path) -> Result<Vec<String>, DiskError> {
     Ok(names)
 }
 
-/// Follows links. Opening anything else could block, as a FIFO does.
+/// Fails unless `path` resolves to a regular file. Opening anything else, such as a FIFO, could
+/// block.
 pub(super) fn require_regular_file(path: &Path) -> io::Result<()> {
     match (fs::metadata(path), fs::read_link(path)) {
         (Ok(found), _) if found.is_file() => Ok(()),
@@ -332,7 +338,7 @@ pub(super) fn require_regular_file(path: &Path) -> io::Result<()> {
     }
 }
 
-/// A repair may meet a file that the crash had already removed.
+/// Removes a file if it exists. Recovery may repeat a removal that completed before a crash.
 fn remove(path: &Path) -> io::Result<()> {
     match fs::remove_file(path) {
         Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(()),
@@ -357,11 +363,11 @@ mod tests {
 
     fn disk(dir: &TempDir) -> Disk {
         let (data, log) = (dir.path().join("a/data"), dir.path().join("logs"));
-        Disk::new(&data, &log).expect("all of it can be made")
+        Disk::new(&data, &log).expect("failed to create the directories")
     }
 
     #[test]
-    fn operations_do_what_they_say() {
+    fn applies_each_file_operation() {
         let dir = TempDir::new();
         let mut disk = disk(&dir);
         let large = Bytes::from(vec![b'x'; 64 << 10]);
@@ -382,8 +388,8 @@ mod tests {
             FileOp::Remove(log("log.2")),
             FileOp::SyncFolder(Folder::Log),
         ];
-        disk.run(ops).expect("all of it can be done");
-        assert_eq!(disk.list().expect("a folder"), [log("log.3")]);
+        disk.run(ops).expect("an operation failed");
+        assert_eq!(disk.list().expect("list failed"), [log("log.3")]);
         let len = 8 + large.len() + 3;
         let mut reader = disk.reader();
         let bytes = reader.read(&log("log.3"), 0, len + 9).expect("a file");
@@ -395,7 +401,7 @@ mod tests {
     }
 
     #[test]
-    fn a_packed_file_reads_as_what_was_written() {
+    fn compressed_file_round_trips() {
         let dir = TempDir::new();
         let mut disk = disk(&dir);
         let large = Bytes::from(vec![b'x'; 128 << 10]);
@@ -413,17 +419,17 @@ mod tests {
                 FileOp::Rename(tmp, snapshot("").name),
                 FileOp::Sync(snapshot("")),
             ];
-            disk.run(ops).expect("all of it can be done");
+            disk.run(ops).expect("an operation failed");
             let mut reader = disk.reader();
             assert_eq!(reader.read(&snapshot(""), 1, 4), Ok(Bytes::from_static(b"bcxx")));
-            let rest = reader.read(&snapshot(""), 5, usize::MAX).expect("it goes on");
+            let rest = reader.read(&snapshot(""), 5, usize::MAX).expect("read failed");
             assert_eq!(rest, large[2..]);
             assert_eq!(reader.read(&snapshot(""), 0, 1), Ok(Bytes::from_static(b"a")));
         }
     }
 
     #[test]
-    fn holes_read_as_zeros_and_hide_nothing() {
+    fn reads_sparse_files_correctly() {
         let dir = TempDir::new();
         let (mut disk, file) = (disk(&dir), log("log.1"));
         let ops = [
@@ -431,27 +437,28 @@ mod tests {
             FileOp::SetLen(file.clone(), 16 << 20),
             FileOp::WriteAt(file.clone(), 4 << 20, Bytes::from_static(b"x")),
         ];
-        disk.run(ops).expect("all of it can be done");
+        disk.run(ops).expect("an operation failed");
         let mut reader = disk.reader();
         assert_eq!(reader.read(&file, (4 << 20) - 1, 3), Ok(Bytes::from_static(b"\0x\0")));
         assert_eq!(reader.read(&file, (16 << 20) - 2, 9), Ok(Bytes::from_static(b"\0\0")));
     }
 
     #[test]
-    fn a_shared_folder_is_listed_once() {
+    fn shared_directory_is_listed_once() {
         let dir = TempDir::new();
         let mut disk = Disk::new(dir.path(), dir.path()).expect("the directory is there");
         let snapshot = FileId { folder: Folder::Data, name: "snapshot.0".into() };
-        disk.run([FileOp::Create(log("log.1")), FileOp::Create(snapshot.clone())]).expect("a disk");
-        assert_eq!(disk.list().expect("a folder"), [log("log.1"), snapshot]);
+        disk.run([FileOp::Create(log("log.1")), FileOp::Create(snapshot.clone())])
+            .expect("create failed");
+        assert_eq!(disk.list().expect("list failed"), [log("log.1"), snapshot]);
     }
 
     #[test]
-    fn a_file_in_the_way_and_a_missing_file_are_errors() {
+    fn reports_blocked_directory_and_missing_file() {
         let dir = TempDir::new();
         let taken = dir.path().join("taken");
-        fs::write(&taken, "").expect("the folder takes files");
-        let error = Disk::new(&taken, &taken).expect_err("it is a file");
+        fs::write(&taken, "").expect("write failed");
+        let error = Disk::new(&taken, &taken).expect_err("the path is a file");
         assert!(error.to_string().starts_with("cannot create the directory "), "{error}");
         let error = disk(&dir).run([FileOp::Sync(log("log.7"))]).expect_err("no such file");
         assert!(error.to_string().contains("log.7"), "{error}");

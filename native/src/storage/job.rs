@@ -1,36 +1,36 @@
-//! What the thread of the log is given.
+//! Jobs for the transaction log thread.
 
 use zablab_core::storage::Write;
 use zablab_core::tree::Database;
 use zablab_core::types::{Ticket, Zxid};
 
-/// What the thread is given, in this order.
+/// A job for the log thread. Jobs are processed in order.
 #[derive(Debug)]
 pub enum Job {
-    /// Make it durable.
+    /// Makes a write durable.
     Write {
-        /// Its place.
+        /// The sequence number of the write.
         ticket: Ticket,
-        /// The write.
+        /// The write to persist.
         write: Write,
     },
-    /// Read the disk as a start does.
+    /// Reloads the database from disk, as at startup.
     Reload {
-        /// Its place.
+        /// The sequence number of the reload.
         ticket: Ticket,
     },
-    /// Write a snapshot beside the log.
+    /// Writes a snapshot in the background.
     Snapshot {
-        /// Of what.
+        /// The database state to write.
         state: Database,
     },
-    /// A snapshot ended, well or not.
+    /// Reports that a background snapshot has finished or failed.
     SnapshotEnded {
-        /// Its name.
+        /// The zxid of the snapshot.
         zxid: Zxid,
-        /// What the system said, if it failed.
+        /// The result, with the error message on failure.
         result: Result<(), String>,
     },
-    /// End, once all before it is done.
+    /// Stops the thread after all earlier jobs are done.
     Stop,
 }

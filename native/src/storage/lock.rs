@@ -1,10 +1,9 @@
-//! The lock that keeps two servers from one data directory.
+//! The lock that prevents two servers from using the same data directory.
 //!
-//! An advisory lock on a file that Java does not look at. The system lets it go when the process
-//! ends, however it ends, so there is nothing stale to clean up; but a process that was killed has
-//! ended only when the system has taken all its memory back. So whoever finds the lock taken gives
-//! its holder some seconds to end. The file holds the process's number, which `zablab stop`
-//! compares with the pid file before it kills anything.
+//! This is an advisory lock on a file that ZooKeeper ignores. The operating system releases it when
+//! the process exits for any reason, so it never goes stale. A killed process keeps the lock until
+//! its memory has been reclaimed, so a new server waits a few seconds for it. The file contains the
+//! holder's pid, which `zablab stop` compares with the pid file before sending a signal.
 
 use std::fs::{File, OpenOptions, TryLockError};
 use std::io::{self, Read, Write};
@@ -16,27 +15,27 @@ use tracing::info;
 
 use super::owner::create_new;
 
-/// The file in `dataDir`.
+/// The name of the lock file in `dataDir`.
 const NAME: &str = "zablab.lock";
-/// How long the server before may take to end.
+/// How long to wait for the previous server to exit.
 ///
-/// Operators see (disks, s): How long a server waits for the one before it to let go of its data
-/// directory. It does not start.
+/// Operators see (disks, s): Time that a server waits for the previous process to release the data
+/// directory. The server does not start.
 const ENDING_FOR: Duration = Duration::from_secs(8);
 const PAUSE: Duration = Duration::from_millis(20);
 
-/// Held as long as the server runs.
+/// The data directory lock, held for as long as the server runs.
 #[derive(Debug)]
 pub struct DataLock {
     _file: File,
 }
 
 impl DataLock {
-    /// Takes the lock, once the server before has ended. `is_served` tells whether somebody serves
-    /// clients in this server's place; then there is nothing to wait for.
+    /// Acquires the lock, waiting briefly for a previous server to exit. If `is_served` reports
+    /// that another server is still serving clients, this fails without waiting.
     ///
     /// # Errors
-    /// A line that says who has it, or what the system said.
+    /// Fails if another process holds the lock or an IO error occurs.
     pub fn take(data_dir: &Path, is_served: impl FnOnce() -> bool) -> Result<DataLock, String> {
         let path = lock_path(data_dir);
         let failed = |error: io::Error| format!("cannot lock {}: {error}", path.display());
@@ -55,13 +54,13 @@ impl DataLock {
     }
 }
 
-/// The lock file of a directory.
+/// Returns the path of a directory's lock file.
 pub fn lock_path(data_dir: &Path) -> PathBuf {
     data_dir.join(NAME)
 }
 
-/// A new lock file belongs to the directory's owner, so that a start by root does not lock out the
-/// server's own user.
+/// Opens the lock file. A new file gets the directory's owner, so that starting as root does not
+/// lock out the server's own user.
 fn open_or_create(data_dir: &Path) -> io::Result<File> {
     let path = lock_path(data_dir);
     match create_new(&path) {
@@ -72,7 +71,7 @@ fn open_or_create(data_dir: &Path) -> io::Result<File> {
     }
 }
 
-/// The process that holds the lock of a data directory, if one does.
+/// Returns the pid of the process that holds a data directory's lock, if any.
 pub fn holder(data_dir: &Path) -> Option<u32> {
     let mut file = File::open(data_dir.join(NAME)).ok()?;
     match file.try_lock_shared() {
@@ -85,7 +84,7 @@ pub fn holder(data_dir: &Path) -> Option<u32> {
     }
 }
 
-/// Whether nobody has the data directory; false if that cannot be told.
+/// Returns whether the data directory is unlocked, or `false` if that cannot be determined.
 pub fn is_free(data_dir: &Path) -> bool {
     match File::open(data_dir.join(NAME)) {
         Ok(file) => file.try_lock_shared().is_ok(),
@@ -93,8 +92,8 @@ pub fn is_free(data_dir: &Path) -> bool {
     }
 }
 
-/// The same as [`holder`], but for one that ends within some seconds; `is_served` as for
-/// [`DataLock::take`].
+/// Like [`holder`], but first waits a few seconds for the holder to exit. See [`DataLock::take`]
+/// for `is_served`.
 pub fn lasting_holder(data_dir: &Path, is_served: impl FnOnce() -> bool) -> Option<u32> {
     let is_free = || holder(data_dir).is_none().then_some(());
     match patiently(data_dir, is_served, is_free) {
@@ -103,7 +102,7 @@ pub fn lasting_holder(data_dir: &Path, is_served: impl FnOnce() -> bool) -> Opti
     }
 }
 
-/// Asks until there is an answer, or the holder of the lock has had its time to end.
+/// Retries `attempt` until it returns a value or the wait for the lock holder times out.
 fn patiently<T>(
     data_dir: &Path,
     is_served: impl FnOnce() -> bool,
@@ -114,7 +113,7 @@ fn patiently<T>(
         return answer;
     }
     let (dir, pid, seconds) = (data_dir.display(), name_of_holder(data_dir), ENDING_FOR.as_secs());
-    info!("{dir} is still in use by process {pid}, which gets {seconds} s to end");
+    info!("{dir} is still in use by process {pid}, waiting up to {seconds} s for it to exit");
     let give_up = Instant::now() + ENDING_FOR;
     loop {
         let answer = ask();
@@ -138,25 +137,25 @@ mod tests {
     fn only_one_server_at_a_time() {
         let dir = TempDir::new();
         assert_eq!(holder(dir.path()), None);
-        let lock = DataLock::take(dir.path(), || false).expect("nobody has it");
+        let lock = DataLock::take(dir.path(), || false).expect("the lock should be free");
         assert_eq!(holder(dir.path()), Some(std::process::id()));
-        let refused = DataLock::take(dir.path(), || true).expect_err("it is taken");
+        let refused = DataLock::take(dir.path(), || true).expect_err("the lock should be held");
         assert!(refused.contains(&std::process::id().to_string()), "{refused}");
         drop(lock);
         assert_eq!(holder(dir.path()), None);
-        DataLock::take(dir.path(), || false).expect("it is free again");
+        DataLock::take(dir.path(), || false).expect("the lock should be free again");
     }
 
     #[test]
-    fn a_server_that_ends_is_waited_for() {
+    fn waits_for_exiting_server() {
         let dir = TempDir::new();
-        let lock = DataLock::take(dir.path(), || false).expect("nobody has it");
+        let lock = DataLock::take(dir.path(), || false).expect("the lock should be free");
         std::thread::scope(|scope| {
             scope.spawn(|| {
                 sleep(Duration::from_millis(300));
                 drop(lock);
             });
-            DataLock::take(dir.path(), || false).expect("it becomes free");
+            DataLock::take(dir.path(), || false).expect("the lock should be released");
         });
         assert_eq!(lasting_holder(dir.path(), || false), None);
     }

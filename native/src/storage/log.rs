@@ -1,8 +1,8 @@
-//! The thread that makes writes durable: many writes, one sync, one answer.
+//! The transaction log thread, which makes writes durable with group commit.
 //!
-//! It takes all that is queued, plans it, runs the operations, syncs once and answers the last
-//! ticket. A failure is answered once and for good: after a failed sync nobody knows what the disk
-//! holds, so nothing is tried again.
+//! The thread takes the queued writes, runs their file operations, syncs once and acknowledges the
+//! last write. A failure is permanent and is reported once: the disk's state is unknown after a
+//! failed sync, so nothing is retried.
 
 use std::collections::VecDeque;
 use std::fs::File;
@@ -25,11 +25,11 @@ use super::{Disk, DiskError, Job, open};
 use crate::admin::Counters;
 use crate::inbox::{Event, Inbox};
 
-/// Records are handed to the system once they have so many bytes, while the processor's cache still
-/// has them.
+/// Records are written once this many bytes have accumulated, while they are still in the CPU
+/// cache.
 const WRITE_LEN: usize = 128 << 10;
 
-/// The core thread's end.
+/// The core thread's handle to the log thread.
 #[derive(Debug)]
 pub struct LogThread {
     jobs: Sender<Vec<Job>>,
@@ -38,7 +38,7 @@ pub struct LogThread {
 }
 
 impl LogThread {
-    /// Starts it, and the thread for snapshots.
+    /// Starts the log thread and the snapshot thread.
     pub fn start(
         disk: Disk,
         files: Files,
@@ -65,20 +65,21 @@ impl LogThread {
             counters,
         };
         let thread = thread::Builder::new().name("log".into()).spawn(move || log.run());
-        LogThread { jobs, reader, thread: thread.expect("the system has room for one more thread") }
+        LogThread { jobs, reader, thread: thread.expect("failed to spawn the log thread") }
     }
 
-    /// Queues the jobs of one batch. After a failure nobody takes them, and the core knows.
+    /// Queues the jobs of one batch. After a failure, which the core has been notified of, they are
+    /// dropped.
     pub fn queue(&self, jobs: Vec<Job>) {
         let _ = self.jobs.send(jobs);
     }
 
-    /// The same folders, to read beside the writing.
+    /// Returns a handle for reading the files concurrently with the log thread.
     pub fn reader(&self) -> Disk {
         self.reader.another()
     }
 
-    /// Waits until all that was queued is durable.
+    /// Stops the thread after all queued writes are durable.
     pub fn finish(self) {
         self.queue(vec![Job::Stop]);
         let _ = self.thread.join();
@@ -90,17 +91,18 @@ struct Log {
     files: Files,
     config: FilesConfig,
     queue: Receiver<Vec<Job>>,
-    /// Taken from the queue, not done yet.
+    /// Jobs that have been received but not yet processed.
     ahead: VecDeque<Job>,
     snapshots: SnapshotThread,
     snapshots_running: usize,
-    /// Held while a batch cuts or replaces the history; see [`Disk::keep_apart`].
+    /// The file lock, held while a batch truncates or replaces the history; see
+    /// [`Disk::keep_apart`].
     apart: Option<File>,
     inbox: Inbox,
     counters: Arc<Counters>,
 }
 
-/// Something could not be made durable, or not be read back.
+/// A failed write or reload.
 struct Failed {
     ticket: Ticket,
     error: String,
@@ -133,7 +135,7 @@ impl Log {
         }
     }
 
-    /// The next job; waits for one. `None` if there will be no more.
+    /// Waits for the next job. Returns `None` if the queue is closed.
     fn next(&mut self) -> Option<Job> {
         while self.ahead.is_empty() {
             self.ahead.extend(self.queue.recv().ok()?);
@@ -141,7 +143,7 @@ impl Log {
         self.ahead.pop_front()
     }
 
-    /// The next job if it is a write and already there.
+    /// Returns the next job if it is a write and is already queued.
     fn next_write(&mut self) -> Option<(Ticket, Write)> {
         if self.ahead.is_empty() {
             self.ahead.extend(self.queue.try_iter().flatten());
@@ -155,7 +157,7 @@ impl Log {
         }
     }
 
-    /// This write and those queued behind it: one sync, one answer.
+    /// Persists this write and the writes queued after it with a single sync and acknowledgement.
     fn write_batch(&mut self, ticket: Ticket, write: Write) -> Result<(), Failed> {
         let mut next = Some((ticket, write));
         let mut through = ticket;
@@ -189,7 +191,7 @@ impl Log {
         Ok(())
     }
 
-    /// Takes the records out, and writes them to the log.
+    /// Appends `records` to the log and clears the vector.
     fn append(&mut self, ticket: Ticket, records: &mut Vec<(Zxid, Bytes)>) -> Result<(), Failed> {
         let mut ops = Vec::new();
         self.files.append(records, &mut ops).map_err(failed(ticket))?;
@@ -198,7 +200,7 @@ impl Log {
     }
 
     fn write(&mut self, ticket: Ticket, write: &Write) -> Result<(), Failed> {
-        // These two take files away.
+        // Truncation and snapshot installation both remove files.
         if let Write::Truncate { .. } | Write::InstallSnapshot { .. } = write {
             self.wait_for_snapshots();
             self.see_what_was_purged().map_err(failed(ticket))?;
@@ -209,7 +211,7 @@ impl Log {
         if let Write::Truncate { after } = write
             && !self.files.reaches_back_to(*after)
         {
-            warn!("cannot cut the log after {after}: older snapshots have been removed");
+            warn!("cannot truncate the log to {after}: older snapshots have been removed");
             return Ok(());
         }
         let mut reader = self.disk.reader();
@@ -226,7 +228,7 @@ impl Log {
         Ok(())
     }
 
-    /// Notes which old files have gone, and sees to it that for now no others go.
+    /// Takes the file lock to block purges, and drops already purged files from the file list.
     fn see_what_was_purged(&mut self) -> Result<(), DiskError> {
         if self.apart.is_none() {
             self.apart = Some(self.disk.keep_apart()?);
@@ -288,8 +290,8 @@ mod tests {
         FilesConfig { preallocate: 1 << 16, packing: None, trusts_logs: false };
 
     fn start(dir: &TempDir) -> (LogThread, Events, Database) {
-        let mut disk = Disk::new(dir.path(), dir.path()).expect("the folder takes files");
-        let recovery = open(&mut disk, CONFIG).expect("nothing is broken");
+        let mut disk = Disk::new(dir.path(), dir.path()).expect("failed to open the directory");
+        let recovery = open(&mut disk, CONFIG).expect("recovery failed");
         let (inbox, events) = inbox();
         let counters = Arc::new(Counters::new());
         let log = LogThread::start(disk, recovery.files, CONFIG, inbox, counters);
@@ -311,12 +313,12 @@ mod tests {
         assert_eq!(batch.len(), 1, "{batch:?}");
         match batch.pop() {
             Some(Event::Input(input)) => input,
-            other => panic!("{other:?} is no input"),
+            other => panic!("expected an input, found {other:?}"),
         }
     }
 
     #[tokio::test]
-    async fn a_batch_is_answered_once_and_is_there_after_a_restart() {
+    async fn batch_is_acknowledged_once_and_survives_restart() {
         let dir = TempDir::new();
         let (log, mut events, _) = start(&dir);
         log.queue((1..=2500).map(append).collect());
@@ -352,7 +354,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn a_snapshot_is_taken_beside_the_log_and_a_cut_waits_for_it() {
+    async fn truncation_waits_for_background_snapshot() {
         let dir = TempDir::new();
         let (log, mut events, mut state) = start(&dir);
         state.last_zxid = Zxid(1);
@@ -388,16 +390,16 @@ mod tests {
             }]);
         }
         log.finish();
-        let names = disk.list().expect("it is readable").into_iter().map(|file| file.name);
+        let names = disk.list().expect("list failed").into_iter().map(|file| file.name);
         let kept = ["replaced.4.snapshot.3", "replaced.5.snapshot.4", "snapshot.5"];
         assert_eq!(names.collect::<Vec<_>>(), kept);
     }
 
     #[tokio::test]
-    async fn a_failure_is_the_last_answer() {
+    async fn stops_after_first_failure() {
         let dir = TempDir::new();
         let (log, mut events, _) = start(&dir);
-        std::fs::remove_dir_all(dir.path().join("version-2")).expect("it is there");
+        std::fs::remove_dir_all(dir.path().join("version-2")).expect("remove failed");
         log.queue(vec![append(1), append(2)]);
         log.queue(vec![append(3)]);
         match next_input(&mut events).await {

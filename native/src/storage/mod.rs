@@ -1,7 +1,7 @@
-//! The server's files: one disk, a thread that writes the log, a thread that writes snapshots.
+//! Persistent storage: file system access, the transaction log thread and the snapshot thread.
 //!
-//! What is written, and in which order, is planned by the core's [`zablab_core::storage::Files`];
-//! here the plans are run. Not here: formats, recovery (both are the core's).
+//! The core's [`zablab_core::storage::Files`] plans which file operations to run and in which
+//! order, and this module executes them. File formats and recovery logic are also in the core.
 
 mod access;
 mod disk;
@@ -26,5 +26,5 @@ pub use recovery::{inspect, inspect_live, open, open_standalone, replaced_summar
 
 use std::time::Duration;
 
-/// A sync that takes longer than this is worth a line (`fsync.warningthresholdms`).
+/// A sync that takes longer than this logs a warning (`fsync.warningthresholdms`).
 const SYNC_WARN: Duration = Duration::from_millis(1000);

@@ -1,4 +1,5 @@
-//! Gives files that root creates to the owner of the data, so that the server's user can open them.
+//! Transfers files created by root to the owner of the data, so that the server's user can open
+//! them.
 
 use std::fs::{self, File};
 use std::io;
@@ -18,7 +19,7 @@ pub fn copy_owner(created: &File, model: &Path) {
 /// dangling link.
 ///
 /// # Errors
-/// The error of the system call.
+/// Fails if the file exists or cannot be created.
 pub fn create_new(path: &Path) -> io::Result<File> {
     let created = File::create_new(path)?;
     copy_owner(&created, parent(path));
@@ -28,7 +29,7 @@ pub fn create_new(path: &Path) -> io::Result<File> {
 /// Creates a directory and its missing ancestors durably. Each belongs to the owner of its parent.
 ///
 /// # Errors
-/// The error of the system call.
+/// Fails if a directory cannot be created or synced.
 pub fn create_dirs(path: &Path) -> io::Result<()> {
     if path.is_dir() {
         return Ok(());
@@ -39,7 +40,7 @@ pub fn create_dirs(path: &Path) -> io::Result<()> {
     }
     match fs::create_dir(path) {
         Ok(()) => copy_owner(&File::open(path)?, parent),
-        // Another server was faster.
+        // Another process created the directory concurrently.
         Err(_) if path.is_dir() => {}
         Err(error) => return Err(error),
     }

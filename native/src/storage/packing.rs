@@ -1,7 +1,7 @@
-//! Snapshots that are packed: gzip, or snappy as `snappy-java` frames it.
+//! Snapshot compression: gzip, or Snappy with `snappy-java` framing.
 //!
-//! Source: ZooKeeper's `SnapStream`; `SnappyOutputStream`: a header, then blocks, each behind its
-//! length. This is not the framing that snappy's own project has defined.
+//! Based on ZooKeeper's `SnapStream` and on `SnappyOutputStream`, which writes a header followed by
+//! length-prefixed blocks. This differs from the official Snappy framing format.
 
 use std::fs::File;
 use std::io::{self, BufReader, BufWriter, ErrorKind, Read, Write};
@@ -11,14 +11,14 @@ use flate2::read::MultiGzDecoder;
 use flate2::write::GzEncoder;
 use zablab_core::config::Packing;
 
-/// The magic bytes, the version and the oldest version that can read it.
+/// The magic bytes, the format version and the minimum compatible version.
 const SNAPPY_HEADER: [u8; 16] = *b"\x82SNAPPY\0\0\0\0\x01\0\0\0\x01";
-/// Bytes of a block before it is packed (as in `snappy-java`).
+/// The uncompressed block size, as in `snappy-java`.
 const SNAPPY_BLOCK: usize = 32 * 1024;
-/// No writer makes larger blocks, packed or not.
+/// The maximum accepted block size, compressed or uncompressed.
 const SNAPPY_BLOCK_MAX: usize = 64 << 20;
 
-/// The bytes that a packed file unpacks to.
+/// Returns a reader that decompresses `file`.
 pub fn unpack(file: File, packing: Packing) -> io::Result<Box<dyn Read>> {
     let mut file = BufReader::new(file);
     match packing {
@@ -27,7 +27,7 @@ pub fn unpack(file: File, packing: Packing) -> io::Result<Box<dyn Read>> {
             let mut header = [0; SNAPPY_HEADER.len()];
             file.read_exact(&mut header)?;
             if header[..8] != SNAPPY_HEADER[..8] {
-                return Err(broken("it does not begin as a file of snappy-java"));
+                return Err(broken("invalid snappy-java header"));
             }
             Ok(Box::new(Unsnappy { file, block: Vec::new(), taken: 0 }))
         }
@@ -41,7 +41,7 @@ struct Unsnappy<R> {
 }
 
 impl<R: Read> Unsnappy<R> {
-    /// The next block; false if there is none.
+    /// Reads and decompresses the next block. Returns `false` at end of file.
     fn next_block(&mut self) -> io::Result<bool> {
         let mut length = Vec::with_capacity(4);
         self.file.by_ref().take(4).read_to_end(&mut length)?;
@@ -76,14 +76,14 @@ impl<R: Read> Read for Unsnappy<R> {
 }
 
 fn checked(length: usize) -> io::Result<usize> {
-    if length <= SNAPPY_BLOCK_MAX { Ok(length) } else { Err(broken("a block is too long")) }
+    if length <= SNAPPY_BLOCK_MAX { Ok(length) } else { Err(broken("snappy block too large")) }
 }
 
 fn broken(what: &'static str) -> io::Error {
     io::Error::new(ErrorKind::InvalidData, what)
 }
 
-/// Packs what is written into a file, from its beginning.
+/// A compressing writer for a new file.
 #[derive(Debug)]
 pub enum Packer {
     /// See [`Packing::Gzip`].
@@ -93,11 +93,11 @@ pub enum Packer {
 }
 
 impl Packer {
-    /// Begins an empty file.
+    /// Starts a compressed stream in an empty file.
     pub fn new(file: File, packing: Packing) -> io::Result<Packer> {
         let mut file = BufWriter::new(file);
         Ok(match packing {
-            // A snapshot is written beside a server that has better things to do.
+            // Use the fastest level, because snapshots compete with request processing for CPU.
             Packing::Gzip => Packer::Gzip(Box::new(GzEncoder::new(file, Compression::fast()))),
             Packing::Snappy => {
                 file.write_all(&SNAPPY_HEADER)?;
@@ -106,7 +106,7 @@ impl Packer {
         })
     }
 
-    /// Adds bytes.
+    /// Compresses and appends `bytes`.
     pub fn write(&mut self, mut bytes: &[u8]) -> io::Result<()> {
         match self {
             Packer::Gzip(encoder) => encoder.write_all(bytes),
@@ -124,7 +124,7 @@ impl Packer {
         }
     }
 
-    /// Ends the file; all of it is with the system then.
+    /// Finishes the stream and flushes it to the file, without syncing.
     pub fn finish(self) -> io::Result<File> {
         let file = match self {
             Packer::Gzip(encoder) => encoder.finish()?,
@@ -141,7 +141,7 @@ impl Packer {
 
 fn write_block(file: &mut BufWriter<File>, block: &mut Vec<u8>) -> io::Result<()> {
     let packed = snap::raw::Encoder::new().compress_vec(block).map_err(io::Error::from)?;
-    let length = u32::try_from(packed.len()).expect("a packed block is hardly longer than before");
+    let length = u32::try_from(packed.len()).expect("a compressed block fits in u32");
     file.write_all(&length.to_be_bytes())?;
     file.write_all(&packed)?;
     block.clear();
@@ -154,25 +154,25 @@ mod tests {
     use crate::testing::TempDir;
 
     #[test]
-    fn what_is_packed_comes_back_and_what_is_cut_does_not() {
+    fn round_trips_and_detects_truncation() {
         let dir = TempDir::new();
         let path = dir.path().join("packed");
         let bytes: Vec<u8> = (0..100_000_u32).flat_map(|n| (n / 7).to_be_bytes()).collect();
         for packing in [Packing::Gzip, Packing::Snappy] {
-            let file = File::create(&path).expect("a folder");
-            let mut packer = Packer::new(file, packing).expect("a disk");
-            bytes.chunks(70_001).for_each(|part| packer.write(part).expect("a disk"));
-            packer.finish().expect("a disk");
+            let file = File::create(&path).expect("create failed");
+            let mut packer = Packer::new(file, packing).expect("write failed");
+            bytes.chunks(70_001).for_each(|part| packer.write(part).expect("write failed"));
+            packer.finish().expect("write failed");
             let read = || {
                 let mut back = Vec::new();
-                let file = File::open(&path).expect("it is there");
+                let file = File::open(&path).expect("read failed");
                 unpack(file, packing).and_then(|mut file| file.read_to_end(&mut back))?;
                 Ok::<_, io::Error>(back)
             };
-            assert!(read().expect("it is whole") == bytes);
-            let packed = std::fs::read(&path).expect("it is there");
+            assert!(read().expect("decompression failed") == bytes);
+            let packed = std::fs::read(&path).expect("read failed");
             assert!(packed.len() < bytes.len() / 2);
-            std::fs::write(&path, &packed[..packed.len() - 5]).expect("a disk");
+            std::fs::write(&path, &packed[..packed.len() - 5]).expect("write failed");
             read().expect_err("the end is missing");
         }
     }

@@ -1,8 +1,8 @@
-//! Removing old snapshots and logs: by the server at its time, or by `zablab purge` beside it.
+//! Removes old snapshots and logs, either periodically in the server or through `zablab purge`.
 //!
-//! Which ones go is decided by the core's [`Purge`]. While files are removed, no history may be cut
-//! or replaced, or what both leave together might be nothing; hence [`Disk::keep_apart`]. The log
-//! thread looks at what is left when it needs to know.
+//! The core's [`Purge`] selects the files. A purge must not overlap with a log truncation or
+//! snapshot installation, because together they could remove the whole history; see
+//! [`Disk::keep_apart`]. The log thread lists the remaining files when it needs them.
 
 use std::collections::BTreeMap;
 use std::thread;
@@ -17,28 +17,28 @@ use zablab_core::types::Zxid;
 use super::recovery::replaced_summary;
 use super::{Disk, DiskError};
 
-/// A purge that was decided on.
+/// A purge that has been planned.
 #[derive(Debug)]
 pub struct PlannedPurge {
-    /// What is to go.
+    /// The snapshots and logs to remove.
     pub purge: Purge,
-    /// The `replaced.*` files that are to go.
+    /// The `replaced.*` files to remove.
     pub replaced: Vec<FileId>,
-    /// How many snapshots stay.
+    /// The number of snapshots to keep.
     keep: usize,
-    /// The snapshots that were read, and whether they are whole.
+    /// The snapshots that have been checked, and whether each is valid.
     seen: BTreeMap<FileId, bool>,
 }
 
 impl PlannedPurge {
-    /// Decides what may go if that many of the newest whole snapshots stay.
+    /// Plans a purge that keeps the newest `keep` valid snapshots.
     ///
     /// # Errors
-    /// A folder cannot be read.
+    /// Fails if a directory cannot be read.
     pub fn new(disk: &Disk, keep: usize) -> Result<PlannedPurge, DiskError> {
         let (files, mut seen) = (disk.list()?, BTreeMap::new());
         let mut purge = Purge::plan(&files, keep, &mut |_| true);
-        // Whole snapshots are read only if something may go at all.
+        // Validate snapshots only if there is something to remove.
         if !purge.is_empty() {
             purge = Purge::plan(&files, keep, &mut |file| {
                 *seen.entry(file.clone()).or_insert_with(|| is_whole(disk, file))
@@ -47,26 +47,27 @@ impl PlannedPurge {
         Ok(PlannedPurge { purge, replaced: excess_replaced(&files, None), keep, seen })
     }
 
-    /// All files that are to go.
+    /// Returns all files to remove.
     pub fn files(&self) -> impl Iterator<Item = &FileId> {
         self.purge.snapshots.iter().chain(&self.purge.logs).chain(&self.replaced)
     }
 
-    /// The room that it makes, in bytes.
+    /// Returns the disk space that the purge frees, in bytes.
     pub fn room(&self, disk: &Disk) -> u64 {
         disk.space(self.files())
     }
 
-    /// Removes the files, and gives what has gone.
+    /// Removes the files and returns the plan that was actually executed.
     ///
     /// # Errors
-    /// The first operation that failed. What is left is a data directory all the same.
+    /// Fails at the first operation that fails. The remaining files still form a valid data
+    /// directory.
     pub fn carry_out(mut self, disk: &mut Disk) -> Result<PlannedPurge, DiskError> {
         if self.files().next().is_none() {
             return Ok(self);
         }
-        // To read snapshots took time, for which the server was not to wait. What has come since is
-        // not counted.
+        // Snapshots were validated without the lock so as not to block the server. Plan again under
+        // the lock, ignoring snapshots written since.
         let _apart = disk.keep_apart()?;
         let files = disk.list()?;
         if !self.purge.is_empty() {
@@ -92,8 +93,7 @@ pub(super) fn limit_replaced(disk: &mut Disk, installed: Zxid) -> Result<(), Dis
     Ok(())
 }
 
-/// From now on old files are removed, at once and then each time `interval` has passed. The thread
-/// ends with the process.
+/// Spawns a thread that purges immediately and then once per `interval`, until the process exits.
 pub fn purge_every(interval: Duration, mut disk: Disk, keep: usize) {
     let run = move || {
         loop {
@@ -106,13 +106,13 @@ pub fn purge_every(interval: Duration, mut disk: Disk, keep: usize) {
                     purge.logs.len(),
                     replaced.len()
                 ),
-                Err(error) => warn!("old files stay: {error}"),
+                Err(error) => warn!("cannot purge old files: {error}"),
             }
             thread::sleep(interval);
         }
     };
     let thread = thread::Builder::new().name("purge".into()).spawn(run);
-    thread.expect("the system has room for one more thread");
+    thread.expect("failed to spawn the purge thread");
 }
 
 fn is_whole(disk: &Disk, file: &FileId) -> bool {
@@ -139,31 +139,31 @@ mod tests {
     use crate::testing::TempDir;
 
     fn names(disk: &Disk) -> Vec<String> {
-        let files = disk.list().expect("a folder").into_iter().map(|file| file.name);
+        let files = disk.list().expect("IO failed").into_iter().map(|file| file.name);
         files.filter(|name| name.starts_with("snapshot.")).collect()
     }
 
     #[test]
-    fn what_stays_is_whole() {
+    fn keeps_enough_valid_snapshots() {
         let dir = TempDir::new();
-        let mut disk = Disk::new(dir.path(), dir.path()).expect("the folder takes files");
+        let mut disk = Disk::new(dir.path(), dir.path()).expect("write failed");
         for zxid in 1..=5 {
             let state = Database { last_zxid: Zxid(zxid), ..Database::genesis() };
-            disk.run(snapshot_ops(&state, None)).expect("the folder takes files");
+            disk.run(snapshot_ops(&state, None)).expect("write failed");
         }
         let newest = dir.path().join("version-2/snapshot.5");
-        let mut bytes = std::fs::read(&newest).expect("it is there");
+        let mut bytes = std::fs::read(&newest).expect("missing file");
         bytes[100] ^= 1;
-        std::fs::write(&newest, bytes).expect("it can be written");
-        let planned = PlannedPurge::new(&disk, 3).expect("a folder");
+        std::fs::write(&newest, bytes).expect("write failed");
+        let planned = PlannedPurge::new(&disk, 3).expect("IO failed");
         assert_eq!(planned.purge.oldest, Some(Zxid(2)));
         assert!(planned.room(&disk) > 0);
         assert_eq!(names(&disk).len(), 5, "a plan removes nothing");
-        let gone = planned.carry_out(&mut disk).expect("a folder");
+        let gone = planned.carry_out(&mut disk).expect("IO failed");
         assert_eq!(gone.purge.snapshots.len(), 1);
         assert_eq!(names(&disk), ["snapshot.2", "snapshot.3", "snapshot.4", "snapshot.5"]);
-        assert!(PlannedPurge::new(&disk, 3).expect("a folder").purge.is_empty());
-        std::fs::remove_file(&newest).expect("it is there");
-        open(&mut disk, FilesConfig::default()).expect("a start finds what it needs");
+        assert!(PlannedPurge::new(&disk, 3).expect("IO failed").purge.is_empty());
+        std::fs::remove_file(&newest).expect("missing file");
+        open(&mut disk, FilesConfig::default()).expect("recovery failed");
     }
 }

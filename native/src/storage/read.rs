@@ -1,4 +1,4 @@
-//! Reads files for the core, a part at a time, and unpacks what is packed.
+//! Reads byte ranges of files for the core, decompressing them if necessary.
 
 use std::fs::{self, File};
 use std::io::{self, ErrorKind, Read};
@@ -13,7 +13,7 @@ use super::disk::require_regular_file;
 use super::packing::unpack;
 use crate::text;
 
-/// Reads files of a disk; the last one stays open for the next part of it.
+/// A file reader that keeps the last file open for subsequent reads.
 pub struct Reader<'a> {
     disk: &'a Disk,
     open: Option<(FileId, Source)>,
@@ -21,22 +21,22 @@ pub struct Reader<'a> {
 
 enum Source {
     Plain(File),
-    /// With the number of bytes that were taken.
+    /// A decompressing stream, and the number of bytes consumed from it.
     Packed(Box<dyn Read>, u64),
 }
 
 impl Disk {
-    /// Reads its files.
+    /// Returns a reader for this disk's files.
     pub fn reader(&self) -> Reader<'_> {
         Reader { disk: self, open: None }
     }
 }
 
 impl Reader<'_> {
-    /// So many bytes of a file from an offset on, fewer only where it ends.
+    /// Reads `len` bytes at offset `at`, or fewer at end of file.
     ///
     /// # Errors
-    /// What the system said, for the core to judge.
+    /// Fails on an IO error, which the core handles.
     pub fn read(&mut self, file: &FileId, at: u64, len: usize) -> Result<Bytes, ReadError> {
         let part = self.part(file, at, len);
         part.map_err(|error| ReadError { message: error.to_string() })
@@ -44,7 +44,7 @@ impl Reader<'_> {
 
     fn part(&mut self, file: &FileId, at: u64, len: usize) -> io::Result<Bytes> {
         if file.folder == Folder::Config {
-            // The core edits `zoo.cfg` line by line, whichever editor has saved it.
+            // Normalize the encoding, because the core edits `zoo.cfg` line by line.
             let whole = text::ascii_compatible(&fs::read(self.disk.path(file))?);
             let before = usize::try_from(at).unwrap_or(usize::MAX);
             return Ok(whole.into_iter().skip(before).take(len).collect());
@@ -83,8 +83,8 @@ impl Reader<'_> {
     }
 }
 
-/// Whether nothing was ever written from there on, as in the preallocated end of a log. To read
-/// those zeros would take most of the time of a start.
+/// Returns whether the file is a hole from `at` to its end, as in the preallocated tail of a log.
+/// Reading those zeros would dominate startup time.
 #[cfg(target_os = "linux")]
 fn is_hole_from(file: &File, at: u64) -> bool {
     rustix::fs::seek(file, rustix::fs::SeekFrom::Data(at)) == Err(rustix::io::Errno::NXIO)
@@ -95,7 +95,7 @@ fn is_hole_from(_: &File, _: u64) -> bool {
     false
 }
 
-/// Fills the buffer as far as the file reaches.
+/// Fills `buffer` from offset `at`, stopping early at end of file.
 fn read_at(file: &File, buffer: &mut [u8], at: u64) -> io::Result<usize> {
     let mut read = 0;
     while read < buffer.len() {

@@ -10,30 +10,30 @@ use zablab_core::storage::{FileId, FileOp, RecoverError, Recovery, Verified, rec
 
 use super::disk::{Disk, DiskError};
 
-/// How often [`inspect_live`] reads files that keep changing.
+/// The maximum number of times that [`inspect_live`] reads files that keep changing.
 const LIVE_ATTEMPTS: usize = 5;
-/// The pause between two attempts, in which a server can finish creating a log.
+/// The delay between attempts, which lets a running server finish creating a log.
 const LIVE_PAUSE: Duration = Duration::from_millis(300);
 
-/// Why the data directory cannot be used.
+/// An error that prevents the data directory from being opened.
 #[derive(Debug, thiserror::Error)]
 #[non_exhaustive]
 pub enum OpenError {
-    /// An operation of the file system failed.
+    /// A file system operation failed.
     #[error(transparent)]
     Disk(#[from] DiskError),
-    /// What is there must not be started on.
+    /// The data is corrupt or inconsistent.
     #[error("{0}")]
     Recover(#[from] RecoverError),
 }
 
-/// Reads `files` as a start does, without changing any.
+/// Runs recovery on `files` without modifying them.
 ///
-/// A standalone server has promised nothing in its epoch files, so it drops those that a full disk
-/// has left empty.
+/// A standalone server does not depend on its epoch files, so it discards any that a full disk left
+/// empty.
 ///
 /// # Errors
-/// Why the server must not start.
+/// Fails if the server must not start on this data.
 pub fn inspect(
     disk: &Disk,
     files: &[FileId],
@@ -51,17 +51,17 @@ pub fn inspect(
     for file in dropped {
         recovered
             .notes
-            .push(format!("{file} is empty and is removed: a standalone server needs none"));
+            .push(format!("{file} is empty and is removed: a standalone server does not need it"));
         repairs.insert(0, FileOp::Remove(file));
     }
     Ok(verified)
 }
 
-/// As [`inspect`], beside a server that may be writing and purging. A failure or a warning
-/// counts once it repeats.
+/// Like [`inspect`], but tolerates a server that is concurrently writing and purging. An error or
+/// warning is reported only if it repeats.
 ///
 /// # Errors
-/// Why the server would not start.
+/// Fails if the server would not start on this data.
 pub fn inspect_live(
     disk: &Disk,
     config: FilesConfig,
@@ -82,19 +82,19 @@ pub fn inspect_live(
     }
 }
 
-/// Reads the disk as a start does, and repairs what a crash has left. All that is then known is
-/// durable.
+/// Recovers the database from disk and repairs the effects of a crash. The recovered state is
+/// durable when this returns.
 ///
 /// # Errors
-/// [`OpenError`].
+/// Fails on an IO error or if the data cannot be recovered.
 pub fn open(disk: &mut Disk, config: FilesConfig) -> Result<Recovery, OpenError> {
     open_as(disk, config, false)
 }
 
-/// As [`open`], for a standalone server; see [`inspect`].
+/// Like [`open`], but for a standalone server; see [`inspect`].
 ///
 /// # Errors
-/// [`OpenError`].
+/// Fails on an IO error or if the data cannot be recovered.
 pub fn open_standalone(disk: &mut Disk, config: FilesConfig) -> Result<Recovery, OpenError> {
     open_as(disk, config, true)
 }
@@ -124,7 +124,7 @@ fn open_as(disk: &mut Disk, config: FilesConfig, standalone: bool) -> Result<Rec
     Ok(recovery)
 }
 
-/// A line about the `replaced.*` files among `files`, if there are any.
+/// Returns a summary of the `replaced.*` files among `files`, if there are any.
 pub fn replaced_summary(disk: &Disk, files: &[FileId]) -> Option<String> {
     let replaced: Vec<_> = files.iter().filter(|file| file.replaced_by().is_some()).collect();
     let (count, megabytes) = (replaced.len(), disk.space(replaced) as f64 / 1e6);
@@ -148,7 +148,7 @@ mod tests {
     use super::*;
     use crate::testing::TempDir;
 
-    /// A directory after its first start, and the path of its first log, which does not exist.
+    /// Initializes a data directory, and returns it with the path of its not yet created first log.
     fn started(dir: &TempDir) -> (Disk, PathBuf) {
         let mut disk = Disk::new(dir.path(), dir.path()).expect("the directory is writable");
         open(&mut disk, FilesConfig::default()).expect("the directory is empty");
@@ -173,11 +173,11 @@ mod tests {
         assert_eq!(recovery.recovered.database.last_zxid, Zxid(1));
         let create = FileOp::Create(FileId { folder: Folder::Log, name: "log.1".into() });
         disk.run([create]).expect_err("the name exists");
-        assert_eq!(fs::read(moved).expect("it exists"), bytes);
+        assert_eq!(fs::read(moved).expect("missing file"), bytes);
     }
 
     #[test]
-    fn a_name_that_leads_to_no_regular_file_stops_the_start() {
+    fn startup_fails_if_data_file_is_not_regular() {
         let dir = TempDir::new();
         let (mut disk, log) = started(&dir);
         for name in ["log.1", "snapshot.5", CURRENT_EPOCH] {
@@ -185,7 +185,7 @@ mod tests {
             for target in ["missing", ".", "/dev/null"] {
                 symlink(target, &path).expect("the directory is writable");
                 assert!(refusal(&mut disk).contains(name), "{name} -> {target}");
-                fs::remove_file(&path).expect("it exists");
+                fs::remove_file(&path).expect("missing file");
             }
         }
         fs::create_dir(log.with_file_name("lost+found")).expect("the directory is writable");
@@ -193,21 +193,21 @@ mod tests {
     }
 
     #[test]
-    fn a_log_directory_that_has_disappeared_is_not_created_again() {
+    fn does_not_recreate_missing_log_directory() {
         let dir = TempDir::new();
         let logs = dir.path().join("logs");
         let mut disk = Disk::new(dir.path(), &logs).expect("the directory is writable");
         open(&mut disk, FilesConfig::default()).expect("the directory is empty");
-        fs::remove_dir_all(&logs).expect("it exists");
+        fs::remove_dir_all(&logs).expect("missing file");
         let error = Disk::new(dir.path(), &logs).expect_err("the logs are missing");
         assert_eq!((error.path, logs.exists()), (logs.join("version-2"), false));
     }
 
     #[test]
-    fn a_damaged_snapshot_of_an_adopted_epoch_stops_the_start() {
+    fn startup_fails_on_corrupt_snapshot_of_current_epoch() {
         let dir = TempDir::new();
         let (mut disk, log) = started(&dir);
-        let write = |name, text| fs::write(log.with_file_name(name), text).expect("it is writable");
+        let write = |name, text| fs::write(log.with_file_name(name), text).expect("write failed");
         write("snapshot.200000000", "damaged");
         assert!(refusal(&mut disk).contains("snapshot.200000000"));
         write(ACCEPTED_EPOCH, "2");
@@ -218,17 +218,17 @@ mod tests {
     }
 
     #[test]
-    fn a_refused_start_removes_nothing() {
+    fn failed_startup_removes_no_files() {
         let dir = TempDir::new();
         let (mut disk, log) = started(&dir);
         for (name, len) in [("log.1", 4096), (CURRENT_EPOCH, 0), ("tmp.snapshot.1", 1)] {
             fs::write(log.with_file_name(name), vec![0; len]).expect("the directory is writable");
         }
-        let before = disk.list().expect("it is readable");
+        let before = disk.list().expect("list failed");
         assert!(refusal(&mut disk).contains("log.1"));
-        assert_eq!(disk.list().expect("it is readable"), before);
-        fs::remove_file(log).expect("it exists");
+        assert_eq!(disk.list().expect("list failed"), before);
+        fs::remove_file(log).expect("missing file");
         open_standalone(&mut disk, FilesConfig::default()).expect("the rest is harmless");
-        assert_eq!(disk.list().expect("it is readable").len(), 1);
+        assert_eq!(disk.list().expect("list failed").len(), 1);
     }
 }

@@ -1,7 +1,7 @@
-//! The thread that writes snapshots beside the log.
+//! The thread that writes snapshots in the background.
 //!
-//! It also is where the state it was given is dropped: the last owner of old pages pays for
-//! freeing them, and that must not be the core thread.
+//! This thread also drops the snapshotted state, so that the core thread does not pay for freeing
+//! old pages.
 
 use std::sync::Arc;
 use std::sync::mpsc::{self, Sender};
@@ -16,18 +16,18 @@ use zablab_core::tree::Database;
 use super::{Disk, DiskError, Job};
 use crate::admin::Counters;
 
-/// A snapshot is synced in parts of this size: a sync of the log may have to wait for all that the
-/// disk was given before.
+/// A snapshot is synced after every this many bytes, because a log sync may have to wait for all
+/// earlier writes to the disk.
 const UNSYNCED_MAX: usize = 512 << 10;
 
-/// The log thread's end.
+/// The log thread's handle to the snapshot thread.
 #[derive(Debug)]
 pub struct SnapshotThread {
     states: Sender<Database>,
 }
 
 impl SnapshotThread {
-    /// Starts it; each snapshot's end comes back as [`Job::SnapshotEnded`].
+    /// Starts the thread. The completion of each snapshot is reported as [`Job::SnapshotEnded`].
     pub fn start(
         mut disk: Disk,
         packing: Option<Packing>,
@@ -54,7 +54,7 @@ impl SnapshotThread {
         thread::Builder::new()
             .name("snapshot".into())
             .spawn(run)
-            .expect("the system has room for one more thread");
+            .expect("failed to spawn the snapshot thread");
         SnapshotThread { states }
     }
 
@@ -64,7 +64,7 @@ impl SnapshotThread {
     }
 }
 
-/// Writes a snapshot. After a failure it removes the temporary file, whose space the log needs.
+/// Writes a snapshot. On failure, removes the temporary file to free space for the log.
 fn write(disk: &mut Disk, state: &Database, packing: Option<Packing>) -> Result<(), DiskError> {
     let mut temporary = None;
     let ops = snapshot_ops(state, packing).inspect(|op| {
@@ -120,7 +120,7 @@ mod tests {
     }
 
     #[test]
-    fn a_snapshot_that_is_synced_in_parts_is_whole() {
+    fn incrementally_synced_snapshot_is_valid() {
         let mut state = Database::genesis();
         for path in ["/a", "/b", "/c"] {
             let data = Some(vec![7; UNSYNCED_MAX].into());
@@ -128,12 +128,13 @@ mod tests {
             state.tree.insert_loaded(path.into(), znode).expect("the root is there");
         }
         let dir = TempDir::new();
-        let mut disk = Disk::new(dir.path(), dir.path()).expect("the folder takes files");
+        let mut disk = Disk::new(dir.path(), dir.path()).expect("failed to open the directory");
         for name in ["snapshot.0", "snapshot.0.gz", "snapshot.0.snappy"] {
-            write(&mut disk, &state, Packing::of(name)).expect("there is room");
+            write(&mut disk, &state, Packing::of(name)).expect("write failed");
             let (file, mut reader) =
                 (FileId { folder: Folder::Data, name: name.into() }, disk.reader());
-            let read = decode_file(|at, len| reader.read(&file, at, len)).expect("it is whole");
+            let read =
+                decode_file(|at, len| reader.read(&file, at, len)).expect("invalid snapshot");
             assert!(read.state == state, "{name}");
         }
     }

@@ -139,7 +139,7 @@ fn every_command_works_and_session_survives_failover() {
     client.expect("help", &["getAllChildrenNumber path"]);
     client.expect("reconfig -remove 3", &["\"code\":-123", "\"path\":\"/zookeeper/config\""]);
     client.expect("frobnicate", &["Command not found frobnicate"]);
-    client.expect("set /a \"unended", &["has no end"]);
+    client.expect("set /a \"unended", &["Missing closing quote"]);
 
     client.expect("addWatch /a", &[done]);
     client.expect("get -w /a/4", &["\"data\":null"]);

@@ -52,7 +52,7 @@ fn cli_connects_over_tls() {
     assert!(said.contains("invalid peer certificate: bad signature"), "{said}");
     let (code, said) = ask(&certificates, &["--cert".into(), file("bob.crt")], &["ls", "/"]);
     assert_eq!(code, Some(2), "{said}");
-    assert!(said.contains("bob.crt: there is no private key in it"), "{said}");
+    assert!(said.contains("bob.crt: no private key found"), "{said}");
     let mut plain = Command::new(zablab());
     plain.args(["cli", "--server", &ensemble.all_hosts(), "--cert", &file("bob.pem"), "ls", "/"]);
     assert!(run_to_failure(&mut plain, FOR).contains("--tls"), "a certificate needs TLS");
@@ -70,7 +70,7 @@ fn a_server_without_its_certificate_does_not_start() {
         run_to_failure(Command::new(zablab()).arg("serve").arg(&config), FOR)
     };
     let said = start(&certificates.server_lines().replace("server.pem", "server.crt"));
-    assert!(said.contains("server.crt: there is no private key in it"), "{said}");
+    assert!(said.contains("server.crt: no private key found"), "{said}");
     let said = start(&certificates.server_lines().replace("root.crt", "no.crt"));
     assert!(said.contains("no.crt: No such file or directory"), "{said}");
     let jks = root().join("tests/vectors/stores/java8.jks");

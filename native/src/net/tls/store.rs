@@ -29,8 +29,8 @@ const ONLY_KEYS: &str =
     "found a key but no trusted certificate; add one with \"keytool -importcert\"";
 /// A checksum mismatch does not distinguish a wrong password from corruption.
 const WRONG_PASSWORD: &str = "the password is wrong or missing, or the file is damaged";
-const UNKNOWN_KEY: &str = "unsupported private key; expected RSA with 2048 to 4096 bits, ECDSA on P-256 \
-    or P-384, or Ed25519";
+const UNKNOWN_KEY: &str = "unsupported private key; expected RSA with 2048 to 4096 bits, \
+    ECDSA on P-256 or P-384, or Ed25519";
 const CONVERT_JCEKS: &str =
     "JCEKS is not supported; convert it with \"keytool -importkeystore -deststoretype PKCS12\"";
 

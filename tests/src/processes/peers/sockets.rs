@@ -35,7 +35,7 @@ fn election_port_bind_retry_zero_retries_forever() {
     let taken = TcpListener::bind(("127.0.0.1", trio.ports(2)[2])).expect("port is free");
     trio.spawn(2, "electionPortBindRetry=0\n");
     // The server logs this message when it exceeds the default number of retries.
-    trio.wait_for_line(2, "it is tried again");
+    trio.wait_for_line(2, "; retrying");
     drop(taken);
     trio.serve(3, "");
 }

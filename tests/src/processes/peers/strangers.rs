@@ -61,7 +61,7 @@ fn sasl_rejects_peer_without_valid_password() {
     let lines = sasl(&trio);
     assert_eq!(are_open(&mut trio, &lines), [false, false]);
     let wrong = (lines.clone() + &trio.jaas("wrong"), "the user or the password is wrong");
-    assert_kept_out(&mut trio, [(String::new(), "it hangs up before SASL is done"), wrong]);
+    assert_kept_out(&mut trio, [(String::new(), "during the SASL handshake"), wrong]);
     trio.serve(1, &lines);
 }
 
