@@ -119,7 +119,7 @@ impl Connection {
         let hint = "handshake failed (no leader, TLS required, or maxClientCnxns reached)";
         let granted = loop {
             self.exchange().await.map_err(|_| self.lost(hung_up(hint)))?;
-            if let Some(frame) = self.frame()? {
+            if let Some(frame) = self.next_frame()? {
                 break ConnectResponse::decode(frame).map_err(|error| self.wrong(error))?;
             }
         };
@@ -242,7 +242,7 @@ impl Connection {
     }
 
     fn message(&mut self, due: Xid) -> Result<Option<(ReplyHeader, Bytes)>, Error> {
-        while let Some(frame) = self.frame()? {
+        while let Some(frame) = self.next_frame()? {
             let (header, body) = ReplyHeader::decode(frame).map_err(|error| self.wrong(error))?;
             match header.xid {
                 xid if xid == due => return Ok(Some((header, body))),
@@ -254,7 +254,7 @@ impl Connection {
         Ok(None)
     }
 
-    fn frame(&mut self) -> Result<Option<Bytes>, Error> {
+    fn next_frame(&mut self) -> Result<Option<Bytes>, Error> {
         self.frames.next_frame(JUTE_MAX_BUFFER_PEER).map_err(|error| self.wrong(error))
     }
 }

@@ -39,7 +39,7 @@ pub async fn fanout(run: &Arc<Run>, rounds: u32, report: &mut Report) -> Result<
 
 /// Updates the znode and returns the time until the last watcher is notified.
 async fn round(run: &Run, writer: &mut Connection, pool: &mut Pool) -> Result<Duration, Error> {
-    pool.each(|_, client| watch(client)).await;
+    pool.each(|_, client| set_watch(client)).await;
     let hearing = async { Ok(run.all(pool.clients.drain(..).map(hear)).await) };
     let changing = async {
         sleep(SETTLE).await;
@@ -56,7 +56,7 @@ async fn round(run: &Run, writer: &mut Connection, pool: &mut Pool) -> Result<Du
     Ok(last)
 }
 
-async fn watch(mut client: Client) -> Result<Client, Error> {
+async fn set_watch(mut client: Client) -> Result<Client, Error> {
     let path = client.run.znodes.path(WATCHED);
     client.connection.call(&Request::Exists { path, watch: true }).await?;
     Ok(client)

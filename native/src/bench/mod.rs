@@ -64,7 +64,7 @@ pub fn bench(args: &BenchArgs) -> Result<(), Failure> {
 async fn conduct(args: &BenchArgs) -> Result<(), Failure> {
     let (run, mut signals) = prepare(args).await?;
     let mut report = Report::default();
-    let is_interrupted = attend(&run, &mut signals, work(&run, args, &mut report)).await?;
+    let is_interrupted = attend(&run, &mut signals, run_workload(&run, args, &mut report)).await?;
     if is_interrupted {
         report.add("interrupted", true);
     }
@@ -158,7 +158,7 @@ async fn attend(
     Ok(is_interrupted)
 }
 
-async fn work(run: &Arc<Run>, args: &BenchArgs, report: &mut Report) {
+async fn run_workload(run: &Arc<Run>, args: &BenchArgs, report: &mut Report) {
     report.add("workload", args.workload.name());
     report.add("servers", run.servers.addresses.len());
     report.add("connections", args.connections);

@@ -108,11 +108,16 @@ pub fn file(
             Some((offset, why)) => sheet.damage(&file.name, Some(offset), &why),
             None => Ok(()),
         },
-        Kind::Snapshot => snapshot(disk, file, whole, sheet),
+        Kind::Snapshot => dump_snapshot(disk, file, whole, sheet),
     }
 }
 
-fn snapshot(disk: &Disk, file: &FileId, whole: bool, sheet: &mut Sheet) -> Result<(), Failure> {
+fn dump_snapshot(
+    disk: &Disk,
+    file: &FileId,
+    whole: bool,
+    sheet: &mut Sheet,
+) -> Result<(), Failure> {
     let mut reader = disk.reader();
     let Snapshot { state, digest } =
         match snapshot::decode_file(|at, len| reader.read(file, at, len)) {

@@ -46,7 +46,7 @@ pub fn dir(
     let disk = dir.disk();
     let files = disk.list().map_err(Failure::data)?;
     let counts = Counts::of(&files);
-    let (snapshot, state, digests) = base(&disk, &files, &counts, sheet)?;
+    let (snapshot, state, digests) = load_base_snapshot(&disk, &files, &counts, sheet)?;
     let zxid = state.last_zxid;
     create_like(&copy.data, &dir.data)?;
     let mut target = Disk::new(&copy.data, &copy.logs).map_err(Failure::data)?;
@@ -161,7 +161,7 @@ fn new_folder(folder: &Path, sources: &[&Path]) -> Result<PathBuf, Failure> {
 }
 
 /// Loads the newest valid snapshot.
-fn base(
+fn load_base_snapshot(
     disk: &Disk,
     files: &[FileId],
     counts: &Counts,

@@ -251,7 +251,7 @@ impl Driver {
         mut asked: mpsc::UnboundedReceiver<Ask>,
         mut happenings: mpsc::UnboundedReceiver<(ConnId, Happened)>,
     ) {
-        self.input(Input::Start);
+        self.handle_input(Input::Start);
         loop {
             let wake = self.wake_at();
             tokio::select! {
@@ -262,7 +262,7 @@ impl Driver {
                 Some((conn, happened)) = happenings.recv() => self.hear(conn, happened),
                 () = sleep_until(wake) => {
                     if self.session.deadline().is_some_and(|at| at <= self.now().mono) {
-                        self.input(Input::Tick);
+                        self.handle_input(Input::Tick);
                     }
                 }
             }
@@ -293,11 +293,11 @@ impl Driver {
                     self.submit(call, answer);
                 }
             }
-            Ask::Forget { path, kind } => self.input(Input::Forget { path, kind }),
+            Ask::Forget { path, kind } => self.handle_input(Input::Forget { path, kind }),
             Ask::Watches(answer) => {
                 let _ = answer.send(self.session.view().watches);
             }
-            Ask::Close => self.input(Input::Close),
+            Ask::Close => self.handle_input(Input::Close),
         }
     }
 
@@ -314,7 +314,7 @@ impl Driver {
         let name = CallId(self.last_call);
         self.calls.insert(name, answer);
         let Call { request, unrooted } = call;
-        self.input(match unrooted {
+        self.handle_input(match unrooted {
             false => Input::Submit { call: name, request },
             true => Input::SubmitUnrooted { call: name, request },
         });
@@ -342,14 +342,14 @@ impl Driver {
                 return self.fail_login();
             }
         };
-        self.input(input);
+        self.handle_input(input);
     }
 
     /// Ends the session permanently, because it must not continue unauthenticated.
     fn fail_login(&mut self) {
         self.links.clear();
         self.session.handle(self.now(), Input::Close, &mut Out::new(false));
-        self.effect(Effect::StateChanged { state: SessionState::AuthFailed });
+        self.apply_effect(Effect::StateChanged { state: SessionState::AuthFailed });
     }
 
     fn unlink(&mut self, conn: ConnId) {
@@ -359,15 +359,15 @@ impl Driver {
         }
     }
 
-    fn input(&mut self, input: Input) {
+    fn handle_input(&mut self, input: Input) {
         let mut out = Out::new(false);
         self.session.handle(self.now(), input, &mut out);
         for effect in out.effects {
-            self.effect(effect);
+            self.apply_effect(effect);
         }
     }
 
-    fn effect(&mut self, effect: Effect) {
+    fn apply_effect(&mut self, effect: Effect) {
         match effect {
             Effect::Connect { conn, server } => {
                 let addr = self.servers[server].clone();

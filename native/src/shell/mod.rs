@@ -160,7 +160,7 @@ impl Shell {
                 Typed::Interrupted => {}
                 Typed::Line(line) if line.trim().is_empty() => {}
                 Typed::Line(line) => {
-                    let ended = self.line(line).await;
+                    let ended = self.execute_line(line).await;
                     // As in `zkCli.sh`, `quit` keeps the exit code of the command before it.
                     if ended.quits {
                         break;
@@ -175,7 +175,7 @@ impl Shell {
     /// Waits for the initial connection and prints the welcome message.
     async fn greet(&self) -> Result<(), String> {
         let server = &self.setup.server;
-        self.screen.remark(&format!("Connecting to {server}"));
+        self.screen.print_stderr(&format!("Connecting to {server}"));
         let patience = match self.setup.patient {
             true => Duration::from_millis(self.setup.timeout_ms.into()),
             false => GREET_FOR,
@@ -183,7 +183,7 @@ impl Shell {
         if !self.connects_within(patience).await && self.setup.patient {
             return Err(format!("cannot connect to {server}"));
         }
-        self.screen.remark("Type help to list commands, Tab to complete, Ctrl-D to exit.");
+        self.screen.print_stderr("Type help to list commands, Tab to complete, Ctrl-D to exit.");
         Ok(())
     }
 
@@ -208,7 +208,7 @@ impl Shell {
         format!("[zk: {}({state}) {}] ", self.setup.server, self.history.len())
     }
 
-    async fn line(&mut self, line: String) -> Ended {
+    async fn execute_line(&mut self, line: String) -> Ended {
         self.history.push(line.clone());
         match words::split(&line) {
             Ok(words) => self.execute(&words).await,
@@ -217,7 +217,7 @@ impl Shell {
     }
 
     async fn execute(&mut self, words: &[String]) -> Ended {
-        let mut command = match Command::parse(words, |text| self.screen.remark(text)) {
+        let mut command = match Command::parse(words, |text| self.screen.print_stderr(text)) {
             Ok(command) => command,
             Err(trouble) => return self.failed(&trouble),
         };
@@ -230,13 +230,13 @@ impl Shell {
         let connection = self.current.get();
         let result = match &command {
             Command::Own(Own::Quit) => return Ended { code: 0, quits: true },
-            Command::Own(own) => self.own(own).await,
+            Command::Own(own) => self.run_builtin(own).await,
             _ if !connection.is_alive() => Err(Trouble::NotConnected),
             asking => self.interruptible(asking, &connection).await,
         };
         match result {
             Ok(answer) => {
-                self.screen.answer(&answer);
+                self.screen.print_output(&answer);
                 Ended { code: 0, quits: false }
             }
             Err(trouble) => self.failed(&trouble),
@@ -244,7 +244,7 @@ impl Shell {
     }
 
     fn failed(&self, trouble: &Trouble) -> Ended {
-        self.screen.trouble(trouble);
+        self.screen.print_error(trouble);
         Ended { code: trouble.exit_code(), quits: false }
     }
 
@@ -274,7 +274,7 @@ impl Shell {
         let out_of_range = || Trouble::Usage("Command index out of range".into());
         let line = self.history[..present].get(number).cloned().ok_or_else(out_of_range)?;
         let words = words::split(&line).map_err(Trouble::Usage)?;
-        let command = Command::parse(&words, |text| self.screen.remark(text))?;
+        let command = Command::parse(&words, |text| self.screen.print_stderr(text))?;
         if matches!(command, Command::Own(Own::Redo(_))) {
             return Err(Trouble::Usage("No redoing redos".into()));
         }
@@ -282,7 +282,7 @@ impl Shell {
         Ok(command)
     }
 
-    async fn own(&mut self, own: &Own) -> Result<Answer, Trouble> {
+    async fn run_builtin(&mut self, own: &Own) -> Result<Answer, Trouble> {
         match own {
             Own::Quit | Own::Redo(_) => Ok(Answer::Done),
             Own::Version => {
@@ -336,5 +336,5 @@ fn open(setup: &Setup, hosts: ConnectString, screen: &Arc<Screen>) -> Connection
     let Setup { timeout_ms, read_only, patient, .. } = *setup;
     let (screen, tls) = (Arc::clone(screen), setup.tls.clone());
     let target = Target { hosts, timeout_ms, read_only, patient, tls, login: setup.login.clone() };
-    Connection::open(target, move |notice| screen.notice(&notice))
+    Connection::open(target, move |notice| screen.print_notification(&notice))
 }

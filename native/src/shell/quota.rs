@@ -161,13 +161,13 @@ impl Subtree<'_> {
     }
 
     /// Returns the quota znode for the first `depth` components of the path.
-    fn folder(&self, depth: usize) -> Path {
+    fn quota_path_at(&self, depth: usize) -> Path {
         let names = self.names[..depth].iter();
         names.fold(Path::from(QUOTA), |path, name| below(&path, name))
     }
 
     fn own_folder(&self) -> Path {
-        self.folder(self.names.len())
+        self.quota_path_at(self.names.len())
     }
 
     async fn figures(&self, name: &str) -> Result<Option<Figures>, Trouble> {
@@ -219,7 +219,7 @@ impl Subtree<'_> {
         let limited = |names: &[Path]| names.iter().any(|name| **name == *LIMITS);
         let path = &self.path;
         for depth in 1..self.names.len() {
-            let folder = self.folder(depth);
+            let folder = self.quota_path_at(depth);
             if limited(&self.names_below(&folder).await?) {
                 let parent = &folder[QUOTA.len()..];
                 let said = format!("{path} has a parent {parent} which has a quota");
@@ -250,7 +250,7 @@ impl Subtree<'_> {
         }
         self.stands_alone().await?;
         for depth in 1..=self.names.len() {
-            self.create(self.folder(depth), None).await?;
+            self.create(self.quota_path_at(depth), None).await?;
         }
         let limits = match self.figures(LIMITS).await? {
             None => {
@@ -309,7 +309,7 @@ impl Subtree<'_> {
         }
         // Remove the quota znodes that are now empty.
         for depth in (1..=self.names.len()).rev() {
-            let folder = self.folder(depth);
+            let folder = self.quota_path_at(depth);
             if !self.names_below(&folder).await?.is_empty() {
                 break;
             }

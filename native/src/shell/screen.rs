@@ -51,12 +51,12 @@ impl Screen {
     }
 
     /// Prints the result of a command.
-    pub fn answer(&self, answer: &Answer) {
+    pub fn print_output(&self, answer: &Answer) {
         if self.json {
             return self.out(&line(&answer.json()));
         }
         if let Some(remark) = answer.remark() {
-            self.remark(&remark);
+            self.print_stderr(&remark);
         }
         if !matches!(answer, Answer::Removed(..)) || self.tells_watches() {
             self.out(&answer.text());
@@ -64,15 +64,15 @@ impl Screen {
     }
 
     /// Prints the error of a failed command.
-    pub fn trouble(&self, trouble: &Trouble) {
+    pub fn print_error(&self, trouble: &Trouble) {
         match self.json {
             true => self.out(&line(&trouble.json())),
-            false => self.remark(&trouble.to_string()),
+            false => self.print_stderr(&trouble.to_string()),
         }
     }
 
     /// Prints an asynchronous notification.
-    pub fn notice(&self, notice: &Notice) {
+    pub fn print_notification(&self, notice: &Notice) {
         if !self.tells_watches() {
             return;
         }
@@ -93,7 +93,7 @@ impl Screen {
     }
 
     /// Prints a human-readable message to standard error.
-    pub fn remark(&self, text: &str) {
+    pub fn print_stderr(&self, text: &str) {
         // Ignore write errors; the exit code still reports the result.
         let _ = writeln!(io::stderr(), "{}", self.clean(text));
     }

@@ -38,11 +38,11 @@ impl Reader<'_> {
     /// # Errors
     /// Fails on an IO error, which the core handles.
     pub fn read(&mut self, file: &FileId, at: u64, len: usize) -> Result<Bytes, ReadError> {
-        let part = self.part(file, at, len);
+        let part = self.read_range(file, at, len);
         part.map_err(|error| ReadError { message: error.to_string() })
     }
 
-    fn part(&mut self, file: &FileId, at: u64, len: usize) -> io::Result<Bytes> {
+    fn read_range(&mut self, file: &FileId, at: u64, len: usize) -> io::Result<Bytes> {
         if file.folder == Folder::Config {
             // Normalize the encoding, because the core edits `zoo.cfg` line by line.
             let whole = text::ascii_compatible(&fs::read(self.disk.path(file))?);

@@ -100,7 +100,7 @@ fn detects_lost_write_and_removes_only_own_znodes() {
         (&app, "failover --size 2000000", 1, hosts.as_str()),
         (&app, "sessions --count 70 --hold", 1, "maxClientCnxns"),
         (&app, "failover --before 0 --command false", 1, "--command failed"),
-        (&format!("{app}/none"), "get", 1, "below /app/none: Create failed: NoNode"),
+        (&format!("{app}/none"), "get", 1, "in /app/none: Create failed: NoNode"),
         (&app, "get --duration nan", 2, "expected a number of seconds"),
         (&app, "get --pids 0", 2, "no running process 0"),
         (&nobody, "get", 3, "refused"),

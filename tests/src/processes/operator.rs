@@ -42,7 +42,7 @@ fn purge_removes_old_files_and_keeps_recoverable_state() {
     let many = many.expect("snapshots should accumulate").len();
     let (code, printed) = run("purge", &[&server.config()], &["--dry-run"]);
     assert_eq!(code, Some(0), "{printed}");
-    assert!(printed.contains("would be removed; 3 snapshots stay"), "{printed}");
+    assert!(printed.contains("would be removed; keeping 3 snapshots"), "{printed}");
     assert!(files(&data, "snapshot.").len() >= many, "dry run should not delete files");
     let (code, printed) = run("purge", &[&data], &["--keep", "4"]);
     assert_eq!(code, Some(0), "{printed}");
@@ -88,7 +88,7 @@ fn dump_shows_history_and_repairs_corrupt_directory() {
     assert_eq!(code, Some(0), "{was}");
     assert!(was.contains("\"data\":\"two\""), "{was}");
     let (code, was) = run("dump", &[&data], &["--path", "/a", "--at", &zxid(lines[2])]);
-    assert_eq!((code, was.starts_with("there was no /a")), (Some(1), true), "{was}");
+    assert_eq!((code, was.starts_with("/a did not exist")), (Some(1), true), "{was}");
 
     // Flip one bit in the last value.
     let log = files(&data, "log.").pop().expect("a log exists");
