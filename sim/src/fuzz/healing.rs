@@ -169,10 +169,10 @@ fn describe_servers(world: &World) -> String {
     let state = |(sid, _)| match world.view(sid) {
         None => format!("{sid} is down"),
         Some(view) => format!(
-            "{sid} is {:?} in {:?} of {:?}, serving {}, applied {:?}, logged {:?}, digest {:x}",
+            "{sid} is {:?} in {:?}, leader {}, serving {}, applied {:?}, logged {:?}, digest {:x}",
             view.role,
             view.phase,
-            view.leader,
+            view.leader.map_or("none".to_owned(), |leader| leader.to_string()),
             view.serving,
             view.last_applied,
             view.last_logged,
