@@ -104,7 +104,7 @@ pub fn fuzz(context: &mut Context) -> Result {
     let simulator = simulator.ok_or("cargo did not build zablab-sim")?;
     FUZZ_RUNS.into_iter().try_for_each(|(servers, runs, at_least)| {
         let mut fuzz = simulator.command();
-        fuzz.args(["fuzz", "--servers", servers, "--runs", runs, "--at-least", at_least]);
+        fuzz.args(["fuzz", "--servers", servers, "--runs", runs, "--min-coverage", at_least]);
         context.run(fuzz.args(["--jobs", "2", "--out"]).arg(root().join("target")))
     })
 }
