@@ -49,6 +49,22 @@ impl Prng {
             }
         }
     }
+
+    /// Returns a uniformly random index into a collection of length `len`.
+    ///
+    /// # Panics
+    /// Panics if `len` is 0.
+    pub fn index(&mut self, len: usize) -> usize {
+        self.below(len as u64) as usize
+    }
+
+    /// Returns a clone of a uniformly random element of `items`.
+    ///
+    /// # Panics
+    /// Panics if `items` is empty.
+    pub fn pick<T: Clone>(&mut self, items: &[T]) -> T {
+        items[self.index(items.len())].clone()
+    }
 }
 
 fn splitmix64(state: &mut u64) -> u64 {

@@ -4,8 +4,6 @@
 
 #[path = "storage/disk.rs"]
 mod disk;
-#[path = "storage/rng.rs"]
-mod rng;
 #[path = "storage/server.rs"]
 mod server;
 

@@ -6,10 +6,9 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use bytes::Bytes;
+use zablab_core::prng::Prng;
 use zablab_core::storage::txnlog::SECTOR_LEN;
 use zablab_core::storage::{FileId, FileOp, Folder, ReadError, part_of};
-
-use super::rng::Rng;
 
 /// The kind of crash, which determines how much unsynced data is lost.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -59,11 +58,16 @@ pub struct Disk {
 impl Change {
     /// Applies the change to a random subset of sectors. Sectors are written atomically, so a write
     /// survives only if all earlier writes to its sector do.
-    fn apply_some_sectors(&self, content: &mut Vec<u8>, lost: &mut BTreeSet<usize>, rng: &mut Rng) {
+    fn apply_some_sectors(
+        &self,
+        content: &mut Vec<u8>,
+        lost: &mut BTreeSet<usize>,
+        rng: &mut Prng,
+    ) {
         let Change::Write(at, bytes) = self else { return self.apply(content) };
         let (len, end) = (SECTOR_LEN as usize, at + bytes.len());
         for sector in at / len..end.div_ceil(len) {
-            if rng.below(3) == 0 {
+            if rng.index(3) == 0 {
                 lost.insert(sector);
             }
             let (from, to) = ((sector * len).max(*at), ((sector + 1) * len).min(end));
@@ -173,7 +177,7 @@ impl Disk {
     }
 
     /// Simulates a crash by discarding unsynced data according to `crash`.
-    pub fn crash(&mut self, crash: Crash, rng: &mut Rng) {
+    pub fn crash(&mut self, crash: Crash, rng: &mut Prng) {
         if crash == Crash::Process {
             return;
         }
@@ -183,19 +187,19 @@ impl Disk {
                 pending.drain(..).for_each(|change| change.apply_some_sectors(durable, lost, rng));
                 continue;
             }
-            let kept = rng.below(pending.len() + 1);
+            let kept = rng.index(pending.len() + 1);
             let mut changes = pending.drain(..);
             changes.by_ref().take(kept).for_each(|change| change.apply(durable));
             if let Some(Change::Write(at, bytes)) = changes.next() {
-                let torn = bytes.slice(..rng.below(bytes.len()));
+                let torn = bytes.slice(..rng.index(bytes.len().max(1)));
                 Change::Write(at, torn).apply(durable);
             }
         }
         for FolderState { durable, pending } in [&mut self.data, &mut self.log] {
-            let kept = rng.below(pending.len() + 1);
+            let kept = rng.index(pending.len() + 1);
             for (at, entry) in pending.drain(..).enumerate() {
                 let stays = match crash {
-                    Crash::PowerAnyOrder => rng.below(2) == 0,
+                    Crash::PowerAnyOrder => rng.index(2) == 0,
                     Crash::Power | Crash::Process => at < kept,
                 };
                 if stays {

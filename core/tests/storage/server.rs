@@ -6,6 +6,7 @@ use std::collections::VecDeque;
 
 use bytes::Bytes;
 use zablab_core::config::FilesConfig;
+use zablab_core::prng::Prng;
 use zablab_core::storage::txnlog::encode_record;
 use zablab_core::storage::{
     FileId, FileOp, Files, RecoverError, Recovery, Write, install_ops, recover, recover_verified,
@@ -17,7 +18,6 @@ use zablab_core::types::{Epoch, Epochs, SessionId, WallMs, Xid, Zxid};
 use zablab_core::wire::txn;
 
 use super::disk::{Crash, Disk};
-use super::rng::Rng;
 
 /// An action that a test applies to the server.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -96,7 +96,7 @@ pub struct Server {
     pub disk: Disk,
     config: FilesConfig,
     files: Option<Files>,
-    rng: Rng,
+    rng: Prng,
     /// The states that the disk may hold, oldest first. The first one is durable.
     states: Vec<State>,
     background: Option<(Zxid, VecDeque<FileOp>)>,
@@ -120,7 +120,7 @@ impl Server {
             disk: Disk::default(),
             config: FilesConfig { preallocate, ..FilesConfig::default() },
             files: None,
-            rng: Rng(seed),
+            rng: Prng::new(seed),
             states: vec![genesis],
             background: None,
             fuel: None,
@@ -146,11 +146,11 @@ impl Server {
     fn crash(&mut self, crash: Crash) {
         self.files = None;
         self.background = None;
-        let mut rng = Rng(self.rng.next());
+        let mut rng = Prng::new(self.rng.next_u64());
         self.disk.crash(crash, &mut rng);
         // The server may crash again while recovery repairs the files.
-        let again = self.rng.below(3) == 0;
-        self.fuel = again.then(|| (self.rng.below(12), Crash::PowerAnyOrder));
+        let again = self.rng.index(3) == 0;
+        self.fuel = again.then(|| (self.rng.index(12), Crash::PowerAnyOrder));
         self.start();
     }
 
@@ -159,7 +159,7 @@ impl Server {
             match self.load() {
                 Ok(()) => return,
                 Err(Crashed(crash)) => {
-                    let mut rng = Rng(self.rng.next());
+                    let mut rng = Prng::new(self.rng.next_u64());
                     self.disk.crash(crash, &mut rng);
                 }
             }
@@ -217,7 +217,7 @@ impl Server {
     fn apply_action(&mut self, act: Act) -> Result<(), Crashed> {
         match act {
             Act::Append => {
-                for _ in 0..=self.rng.below(3) {
+                for _ in 0..=self.rng.index(3) {
                     self.append()?;
                 }
                 Ok(())
@@ -225,7 +225,7 @@ impl Server {
             Act::Sync => self.sync(),
             Act::Truncate => {
                 self.end_background()?;
-                let keep = self.rng.below(self.last().history.len());
+                let keep = self.rng.index(self.last().history.len().max(1));
                 let after = self.last().history[keep].last_zxid;
                 self.write(Write::Truncate { after }, |state| {
                     state.history.truncate(keep + 1);
@@ -233,7 +233,7 @@ impl Server {
                 })
             }
             Act::Accept => {
-                let accepted = Epoch(self.last().epochs.accepted.0 + 1 + self.rng.below(2) as u32);
+                let accepted = Epoch(self.last().epochs.accepted.0 + 1 + self.rng.index(2) as u32);
                 let write = Write::SetAcceptedEpoch(accepted);
                 self.write(write, |state| state.epochs.accepted = accepted)
             }
@@ -283,8 +283,8 @@ impl Server {
         };
         let header =
             TxnHeader { session: SessionId(7), cxid: Xid(1), zxid, time: WallMs(zxid.0 as i64) };
-        let txn = match self.rng.below(4) {
-            0 => Txn::CreateSession { timeout_ms: self.rng.below(90_000) as i32 },
+        let txn = match self.rng.index(4) {
+            0 => Txn::CreateSession { timeout_ms: self.rng.index(90_000) as i32 },
             1 => Txn::Error(-101),
             _ => self.create(zxid),
         };
@@ -299,12 +299,12 @@ impl Server {
 
     /// Returns a create with data of random length, sometimes longer than the preallocation size.
     fn create(&mut self, zxid: Zxid) -> Txn {
-        let len = match self.rng.below(8) {
+        let len = match self.rng.index(8) {
             0 => 5000,
             1 => 0,
-            _ => self.rng.below(200),
+            _ => self.rng.index(200),
         };
-        let data: Bytes = (0..len).map(|_| self.rng.next() as u8).collect::<Vec<_>>().into();
+        let data: Bytes = (0..len).map(|_| self.rng.next_u64() as u8).collect::<Vec<_>>().into();
         Txn::Create(CreateTxn {
             path: format!("/n{:x}", zxid.0).into(),
             data: Some(data),
@@ -318,8 +318,8 @@ impl Server {
     /// Returns a snapshot that a leader might send, ahead of or behind the local state, in any
     /// epoch up to `acceptedEpoch`.
     fn foreign_state(&mut self) -> Database {
-        let epoch = Epoch(self.rng.below(self.last().epochs.accepted.0 as usize + 1) as u32);
-        let zxid = Zxid::new(epoch, self.rng.below(12) as u32);
+        let epoch = Epoch(self.rng.index(self.last().epochs.accepted.0 as usize + 1) as u32);
+        let zxid = Zxid::new(epoch, self.rng.index(12) as u32);
         let mut database = Database::genesis();
         let header = TxnHeader { session: SessionId(8), cxid: Xid(1), zxid, time: WallMs(1) };
         let txn = self.create(zxid);
@@ -372,7 +372,7 @@ impl Server {
     /// Executes `op` unless a crash is due, then possibly advances the background snapshot.
     fn run_op(&mut self, op: &FileOp) -> Result<(), Crashed> {
         self.run_one(op)?;
-        if self.rng.below(2) == 0 {
+        if self.rng.index(2) == 0 {
             self.background_step()?;
         }
         Ok(())

@@ -6,14 +6,13 @@
 
 mod draw;
 pub mod play;
-mod rng;
 pub mod talk;
 
 use bytes::Bytes;
+use zablab_core::prng::Prng;
 use zablab_core::wire::client::{ErrorCode, MultiResult, OpCode, ReadResult, Request, Response};
 
 use crate::model::{ClientId, World};
-pub use rng::Rng;
 
 /// The maximum number of attempts to generate a successful request.
 const TRIES: u32 = 12;
@@ -99,7 +98,7 @@ const CREATES: [OpCode; 4] =
 /// A generator of workload steps.
 #[derive(Clone, Debug)]
 pub struct Workload {
-    rng: Rng,
+    rng: Prng,
     clients: usize,
     /// The current client and the number of requests left in its pipeline.
     turn: (ClientId, usize),
@@ -108,7 +107,7 @@ pub struct Workload {
 impl Workload {
     /// Creates a workload for `clients` clients, with ids starting at 0.
     pub fn new(seed: u64, clients: usize) -> Workload {
-        Workload { rng: Rng::new(seed), clients, turn: (SUPER, 0) }
+        Workload { rng: Prng::new(seed), clients, turn: (SUPER, 0) }
     }
 
     /// Generates the next step for the given model state.

@@ -7,13 +7,13 @@
 use std::collections::BTreeSet;
 
 use bytes::Bytes;
+use zablab_core::prng::Prng;
 use zablab_core::wire::client::{
     CreateMode, DeleteRequest, ErrorCode, MultiOp, MultiResult, Request, Response, SetDataRequest,
 };
 
 use super::SELDOM_REAPED;
 use super::pair::{Pair, create_of};
-use crate::workload::Rng;
 
 const REQUESTS: u64 = 3_000;
 const CLIENTS: usize = 2;
@@ -27,7 +27,7 @@ const MODES: [CreateMode; 3] =
 #[test]
 fn quota_enforcement_matches_zookeeper() {
     let mut pair = Pair::start(&[SELDOM_REAPED, "enforceQuota=true"], CLIENTS);
-    let mut rng = Rng::new(1);
+    let mut rng = Prng::new(1);
     let mut with_quota = BTreeSet::new();
     let mut refused = 0;
     while pair.asked < REQUESTS {
@@ -89,7 +89,7 @@ fn stats_of(path: &str) -> String {
 }
 
 /// Returns random limits, low enough to be reached sometimes, in the format that the CLI writes.
-fn figures(rng: &mut Rng) -> String {
+fn figures(rng: &mut Prng) -> String {
     let mut limit = |most: u64| match rng.below(3) {
         0 => -1,
         _ => rng.below(most) as i64,
@@ -103,7 +103,7 @@ fn figures(rng: &mut Rng) -> String {
     }
 }
 
-fn text(rng: &mut Rng) -> String {
+fn text(rng: &mut Prng) -> String {
     "x".repeat(rng.index(60))
 }
 
@@ -122,7 +122,7 @@ fn read(pair: &mut Pair, path: &str) -> Result<Response, i32> {
 
 /// Sends a multi with a single operation, because ZooKeeper checks each operation's quota without
 /// the others.
-fn multi(pair: &mut Pair, client: usize, path: &str, rng: &mut Rng) -> Result<Response, i32> {
+fn multi(pair: &mut Pair, client: usize, path: &str, rng: &mut Prng) -> Result<Response, i32> {
     let data = text(rng);
     let part = match rng.below(2) {
         0 => MultiOp::Create(create_of(path.into(), CreateMode::Persistent, &data)),

@@ -8,6 +8,7 @@
 
 use std::collections::BTreeMap;
 
+use zablab_core::prng::Prng;
 use zablab_core::tree::path::CONFIG;
 use zablab_core::types::{Path, WallMs, Zxid};
 use zablab_core::wire::client::{AuthRequest, ErrorCode, ReconfigRequest, Request, Response};
@@ -17,9 +18,9 @@ use super::pair::Pair;
 use super::sockets::Program;
 use super::{OURS, THEIRS, given};
 use crate::allowed::ALLOWED;
+use crate::workload::Ask;
 use crate::workload::play::Expected;
 use crate::workload::talk::Item;
-use crate::workload::{Ask, Rng};
 
 /// The default number of random reconfigurations.
 const RECONFIGS: u64 = 60;
@@ -135,7 +136,7 @@ struct Ensembles {
 #[test]
 fn reconfig_matches_zookeeper() {
     let (seed, reconfigs) = (given("ZABLAB_SEED", 1), given("ZABLAB_RECONFIGS", RECONFIGS));
-    let mut rng = Rng::new(seed);
+    let mut rng = Prng::new(seed);
     let mut both = Ensembles::start();
 
     // Only the super user may reconfigure.
@@ -339,8 +340,8 @@ impl Ensembles {
     }
 
     /// Applies a random reconfiguration. `free` is a running server whose role may change.
-    fn draw(&mut self, rng: &mut Rng, free: u16, leader: u16) {
-        let absent = |rng: &mut Rng| 4 + rng.below(u64::from(IDS_END - 4)) as u16;
+    fn draw(&mut self, rng: &mut Prng, free: u16, leader: u16) {
+        let absent = |rng: &mut Prng| 4 + rng.below(u64::from(IDS_END - 4)) as u16;
         let request = match rng.below(20) {
             0..6 => {
                 let id = absent(rng);
@@ -457,7 +458,7 @@ fn is_allowed(request: ReconfigRequest, ours: &Told, theirs: &Told) -> bool {
 }
 
 /// Returns a member line for a server that never runs, in a random valid syntax.
-fn line(rng: &mut Rng, id: u16) -> String {
+fn line(rng: &mut Prng, id: u16) -> String {
     let key = rng.pick(&["server.", "server.", " server.", ""]);
     let role = rng.pick(&["", ":participant", ":observer", ":observer", ":Observer", ":observer"]);
     let client = rng.pick(&[";127.0.0.1:client", ";127.0.0.1:client", ";0.0.0.0:client"]);
@@ -465,7 +466,7 @@ fn line(rng: &mut Rng, id: u16) -> String {
 }
 
 /// Returns a random non-incremental reconfig in which `voters` remain voters.
-fn anew(rng: &mut Rng, voters: [u16; 2], free: u16) -> ReconfigRequest {
+fn anew(rng: &mut Prng, voters: [u16; 2], free: u16) -> ReconfigRequest {
     let mut lines: Vec<String> =
         voters.iter().map(|id| format!("server.{}", member(*id, ""))).collect();
     if rng.below(4) > 0 {
