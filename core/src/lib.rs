@@ -1,7 +1,7 @@
 //! A ZooKeeper server without IO.
 //!
 //! The same core runs with real sockets and disks (`native`), in the deterministic simulator
-//! (`sim`), and in the browser (`wasm`). See `docs/architecture.md`.
+//! (`sim`), and in the browser (`wasm`). See `docs/develop/architecture.md`.
 #![cfg_attr(not(any(test, feature = "ts")), no_std)]
 #![forbid(unsafe_code)]
 

@@ -44,7 +44,7 @@ impl ScriptVariables {
         let log_file = log_dir.join(path("ZOO_LOG_FILE").unwrap_or_else(|| LOG_FILE.into()));
         let pid_file = path("ZOOPIDFILE").unwrap_or_else(|| default_pid_file(data_dir));
         if lookup("JMXPORT") != Variable::Unset {
-            warnings.push("ignoring JMXPORT: JMX is not supported; see docs/monitoring.md".into());
+            warnings.push("ignoring JMXPORT: JMX is not supported; see docs/run/monitoring.md".into());
         }
         let disables_autocreate = lookup("ZOO_DATADIR_AUTOCREATE_DISABLE") != Variable::Unset;
         ScriptVariables { log_dir, log_file, pid_file, disables_autocreate, warnings }

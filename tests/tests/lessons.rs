@@ -113,7 +113,7 @@ fn rewind(mut played: Played) -> Result<(), String> {
 
 #[test]
 fn documented_example_script_passes() {
-    let docs = Path::new(env!("CARGO_MANIFEST_DIR")).join("../docs/formats.md");
+    let docs = Path::new(env!("CARGO_MANIFEST_DIR")).join("../docs/develop/formats.md");
     let docs = fs::read_to_string(docs).expect("formats.md is readable");
     let example = docs.split("```text\n").find(|block| block.starts_with(script::HEADER));
     let example = example.and_then(|block| block.split("```").next()).expect("example script");

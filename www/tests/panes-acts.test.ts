@@ -4,7 +4,7 @@ import { describe, expect, it } from "vitest";
 import { callLine, connectLine, pathFault, quoted, tooLong, VERBS } from "../src/panes/acts";
 import { sidText, spanText, timeText, wideText, zxidText } from "../src/panes/words";
 
-/** Reads a string as docs/formats.md, 1.1, says; null if it does not end with the text. */
+/** Reads a string as docs/develop/formats.md, 1.1, says; null if it does not end with the text. */
 function unquoted(text: string): string | null {
   const inner = /^"((?:[^"\\]|\\["\\nt])*)"$/u.exec(text)?.[1];
   if (inner === undefined) return null;

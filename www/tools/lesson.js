@@ -1,4 +1,4 @@
-// Prints lessons as a reader meets them, and what is wrong with them; writes their `card.json` (docs/lessons.md).
+// Prints lessons as a reader meets them, and what is wrong with them; writes their `card.json` (docs/learn/lessons.md).
 import { existsSync, writeFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";

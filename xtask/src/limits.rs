@@ -1,4 +1,4 @@
-//! `cargo xtask limits`: `docs/limits.md`, the limits that whoever runs a server can meet.
+//! `cargo xtask limits`: `docs/run/limits.md`, the limits that whoever runs a server can meet.
 //!
 //! They are told where they are: a constant whose comment has a paragraph like
 //!
@@ -16,7 +16,7 @@ use std::path::{Path, PathBuf};
 use crate::shell::{Result, root};
 
 /// The page, relative to the workspace.
-pub const PAGE: &str = "docs/limits.md";
+pub const PAGE: &str = "docs/run/limits.md";
 /// Where such constants are.
 const SOURCES: [&str; 2] = ["core/src", "native/src"];
 /// What begins the paragraph.

@@ -31,7 +31,7 @@ usage: cargo xtask <command>
   page       build the page: a static folder that any web server can host
   package    build a tarball and a Debian package; `--no-page` leaves the page out, and
              `--binary FILE` packs a program that is built already
-  limits     write docs/limits.md, the limits that the sources mark for operators
+  limits     write docs/run/limits.md, the limits that the sources mark for operators
   bench      count the instructions of the core's hot functions; `--time` times them
   size       compare the page that was built with its budgets
   soak [...] run real servers under load and faults; `--help` lists the options

@@ -158,7 +158,7 @@ pub async fn guard(asked: Uri, mut response: Response) -> Response {
     response
 }
 
-/// True for the page with the parameter `embed` (`docs/embedding.md`).
+/// True for the page with the parameter `embed` (`docs/learn/embedding.md`).
 fn is_embed(asked: &Uri) -> bool {
     let mut parameters = asked.query().unwrap_or_default().split('&');
     matches!(asked.path(), "/" | "/index.html")

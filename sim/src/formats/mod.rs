@@ -1,6 +1,6 @@
 //! The simulator's external formats: JSON trace lines, `.zlab` files and share links.
 //!
-//! The formats are specified in `docs/formats.md`. See [`crate::script`] for scripts.
+//! The formats are specified in `docs/develop/formats.md`. See [`crate::script`] for scripts.
 
 pub mod json;
 pub mod messages;

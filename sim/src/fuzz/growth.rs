@@ -3,7 +3,7 @@
 //! waits until all running servers follow one leader. Meanwhile, one server at a time may crash.
 //!
 //! Partitions and message delays are deliberately excluded. Quorums of two configurations need not
-//! intersect, so those faults can cause a split brain, as in ZooKeeper (`docs/operations.md`).
+//! intersect, so those faults can cause a split brain, as in ZooKeeper (`docs/run/operations.md`).
 
 use zablab_core::prng::Prng;
 use zablab_core::types::ServerId;

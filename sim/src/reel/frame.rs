@@ -22,7 +22,7 @@ pub struct Frame {
     pub position: u64,
     /// Simulated time, in microseconds.
     pub at_us: Mono,
-    /// The step in the syntax of docs/formats.md, section 2. Null for the initial frame.
+    /// The step in the syntax of docs/develop/formats.md, section 2. Null for the initial frame.
     pub step: Option<String>,
     /// The narration of the step, in order. May be empty.
     pub told: Vec<Told>,
@@ -533,7 +533,7 @@ pub enum WatchOf {
     Recursive,
 }
 
-/// A message id such as `12a.7`: the half-connection and the sequence number (docs/formats.md,
+/// A message id such as `12a.7`: the half-connection and the sequence number (docs/develop/formats.md,
 /// section 2).
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug, Hash, Serialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]

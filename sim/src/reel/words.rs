@@ -6,7 +6,7 @@ use crate::script::acts::{Act, Names};
 use crate::script::spelling::to_legacy;
 use crate::step::Step;
 
-/// Formats a step in the syntax of `docs/formats.md`: an exact step (section 2) or an action
+/// Formats a step in the syntax of `docs/develop/formats.md`: an exact step (section 2) or an action
 /// (section 1.3).
 /// The keyword has its legacy spelling, which the page parses.
 pub fn step_words(step: &Step, names: &Names) -> String {

@@ -1,6 +1,6 @@
 //! The scenario script language: parsing, printing and execution.
 //!
-//! `docs/formats.md` specifies the grammar. [`mod@parse`] parses scripts, `Display` prints them,
+//! `docs/develop/formats.md` specifies the grammar. [`mod@parse`] parses scripts, `Display` prints them,
 //! [`predicate`] evaluates predicates, and [`run`] executes a script on a [`crate::World`].
 
 mod acting;

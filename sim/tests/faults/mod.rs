@@ -44,7 +44,7 @@ fn acts_of_the_page_are_up_to_date() {
 
 #[test]
 fn manual_documents_every_action() {
-    let path = concat!(env!("CARGO_MANIFEST_DIR"), "/../docs/formats.md");
+    let path = concat!(env!("CARGO_MANIFEST_DIR"), "/../docs/develop/formats.md");
     let manual = std::fs::read_to_string(path).expect("the manual is readable");
     for form in FORMS {
         let end = if form.args.is_empty() { '`' } else { ' ' };

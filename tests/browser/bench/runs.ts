@@ -37,7 +37,7 @@ export async function newCore(): Promise<Core> {
   return new Core();
 }
 
-/** The link to the end of a run of so many steps (docs/formats.md, section 2). The core adds the hash. */
+/** The link to the end of a run of so many steps (docs/develop/formats.md, section 2). The core adds the hash. */
 export async function linkOf(run: Run, steps: number): Promise<string> {
   const content = Buffer.from(`zablab run 1\ncore 0.1.0\n${run(steps).join("\n")}\ncursor 0 0\nhash ${"0".repeat(16)}\n`);
   const head = Buffer.from("ZLAB\x01\0\0\0\0");

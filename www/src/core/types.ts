@@ -1,4 +1,4 @@
-// The messages between the web UI and the simulator worker: docs/formats.md, section 3.
+// The messages between the web UI and the simulator worker: docs/develop/formats.md, section 3.
 // Generated from the Rust sources. To regenerate:
 //   REWRITE=1 cargo test --profile ci --workspace --lib typescript
 
@@ -99,7 +99,7 @@ position: number,
  */
 at_us: Micros, 
 /**
- * The step in the syntax of docs/formats.md, section 2. Null for the initial frame.
+ * The step in the syntax of docs/develop/formats.md, section 2. Null for the initial frame.
  */
 step: string | null, 
 /**
@@ -796,7 +796,7 @@ kind: WatchOf, };
 export type WatchOf = "data" | "exists" | "child" | "persistent" | "recursive";
 
 /**
- * A message id such as `12a.7`: the half-connection and the sequence number (docs/formats.md,
+ * A message id such as `12a.7`: the half-connection and the sequence number (docs/develop/formats.md,
  * section 2).
  */
 export type FlightId = string;
@@ -1172,7 +1172,7 @@ known: number, } | { "is": "task",
  */
 predicate: string, };
 
-/** A trace event (docs/formats.md, section 4). The other fields depend on `event`. */
+/** A trace event (docs/develop/formats.md, section 4). The other fields depend on `event`. */
 export type TraceLine = {
   seq: number; at_us: number; host?: Host; event: string; [field: string]: unknown;
 };

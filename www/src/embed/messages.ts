@@ -1,4 +1,4 @@
-// What passes between an embed and the page around it: docs/embedding.md. Errors are for programmers, and in English.
+// What passes between an embed and the page around it: docs/learn/embedding.md. Errors are for programmers, and in English.
 import { type Language, languageOf } from "../i18n/language";
 import { routeOf } from "../shell/route";
 import { type Theme, THEMES } from "../shell/settings.svelte";

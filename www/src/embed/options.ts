@@ -1,4 +1,4 @@
-// The parameters in the address of an embed: docs/embedding.md. Pure.
+// The parameters in the address of an embed: docs/learn/embedding.md. Pure.
 import { languageOf } from "../i18n/language";
 import { type Theme, THEMES } from "../shell/settings.svelte";
 

@@ -1,4 +1,4 @@
-// Reads the fields of an event's line (docs/formats.md, section 4) without trusting their types,
+// Reads the fields of an event's line (docs/develop/formats.md, section 4) without trusting their types,
 // and writes them as people do. Not here: sentences (narrate.ts).
 import type { Host, TraceLine, Vote, Zxid } from "../core/types";
 

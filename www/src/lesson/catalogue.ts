@@ -1,4 +1,4 @@
-// The course: its lessons in their order, and what each of them is made of (docs/lessons.md).
+// The course: its lessons in their order, and what each of them is made of (docs/learn/lessons.md).
 import type { Milestone } from "../core/types";
 import type { Language } from "../i18n/language";
 import { type LessonText, textOf } from "./text";

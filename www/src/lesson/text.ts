@@ -4,7 +4,7 @@
 //   ## a milestone of the script       and what is said there
 //   - answer: its words                or hints, one a line, under a task
 //   ### why                            and what is said once the question is answered, or the task done
-//   @tab log, @skip, @cures 3 17       what the page does there (docs/lessons.md)
+//   @tab log, @skip, @cures 3 17       what the page does there (docs/learn/lessons.md)
 import { type Tab, TABS } from "../shell/tabs";
 
 export type Section = {

@@ -1,4 +1,4 @@
-// The lines of a script (docs/formats.md, 1.3) that the panes hand to the core. Forms are checked, nothing else: what
+// The lines of a script (docs/develop/formats.md, 1.3) that the panes hand to the core. Forms are checked, nothing else: what
 // cannot be done says the core.
 import type { Sid } from "../core/types";
 
@@ -50,7 +50,7 @@ export function callLine(client: string, form: CallForm): string {
   return words.join(" ");
 }
 
-/** What else a client can do, one of each kind (docs/formats.md, 1.3): to begin with, and to change. */
+/** What else a client can do, one of each kind (docs/develop/formats.md, 1.3): to begin with, and to change. */
 export const EXAMPLES = [
   "sync /a",
   "multi { create /a; create /a/b; set /a \"x\" version 0 }",

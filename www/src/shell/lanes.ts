@@ -1,5 +1,5 @@
 // What a branch is called: the act that began it, as the page's buttons say it, and what it was done
-// to. Pure; the words are the caller's. Grammar of a step: docs/formats.md, sections 1.3 and 2.
+// to. Pure; the words are the caller's. Grammar of a step: docs/develop/formats.md, sections 1.3 and 2.
 import type { Flight } from "../core/types";
 import { hostName, zxidText } from "../panes/words";
 import type { ActId } from "./acts";

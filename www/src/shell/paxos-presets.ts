@@ -1,4 +1,4 @@
-// A new run of Paxos as the text of a script, as presets.ts does it for servers. Grammar: docs/formats.md, section 1.
+// A new run of Paxos as the text of a script, as presets.ts does it for servers. Grammar: docs/develop/formats.md, section 1.
 
 /** How it begins. */
 export const PAXOS_PRESETS = ["one", "two", "walls", "quiet"] as const;

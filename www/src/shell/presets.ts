@@ -1,5 +1,5 @@
 // A new ensemble as the text of a script: the one place that knows which lines a choice becomes.
-// Grammar: docs/formats.md, section 1. What the lines mean is the core's affair.
+// Grammar: docs/develop/formats.md, section 1. What the lines mean is the core's affair.
 
 /** How an ensemble begins. */
 export const PRESETS = ["together", "late", "down"] as const;

@@ -1,4 +1,4 @@
-//! Checks the dependencies between the workspace crates (docs/architecture.md).
+//! Checks the dependencies between the workspace crates (docs/develop/architecture.md).
 
 use std::path::PathBuf;
 

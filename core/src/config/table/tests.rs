@@ -6,7 +6,7 @@ use std::{env, fs};
 use super::*;
 use crate::config::{ConfigError, ServerConfig};
 
-const PAGE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../docs/configuration.md");
+const PAGE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../docs/run/configuration.md");
 /// The part of the page after this line is generated.
 const MARKER: &str = "<!-- The rest is made from core/src/config/table/rows.rs. -->\n";
 
@@ -128,5 +128,5 @@ fn the_manual_has_the_table_of_keys() {
     if env::var_os("REWRITE").is_some() {
         return fs::write(PAGE, fresh).expect("the manual can be written");
     }
-    assert!(page == fresh, "docs/configuration.md is outdated: run this test with REWRITE=1");
+    assert!(page == fresh, "docs/run/configuration.md is outdated: run this test with REWRITE=1");
 }

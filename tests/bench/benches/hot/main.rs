@@ -1,4 +1,4 @@
-//! Benchmarks of the core's hot paths. Run them with `cargo xtask bench`; see `docs/bench.md`.
+//! Benchmarks of the core's hot paths. Run them with `cargo xtask bench`; see `docs/run/bench.md`.
 
 mod servers;
 

@@ -1,4 +1,4 @@
-// What a reader has kept or been sent, as a run: docs/formats.md, sections 1 and 2.
+// What a reader has kept or been sent, as a run: docs/develop/formats.md, sections 1 and 2.
 
 const LINK = /#\/lab\/z1\.[\w-]+/;
 const PREFIX = "#/lab/z1.";
