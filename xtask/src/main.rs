@@ -39,6 +39,9 @@ usage: cargo xtask <command>
   tidy       check the repository rules that no linter covers";
 
 fn main() -> ExitCode {
+    if let Some(code) = test::run_if_wrapper() {
+        return code;
+    }
     let mut arguments = std::env::args().skip(1);
     let command = arguments.next();
     let rest: Vec<String> = arguments.collect();

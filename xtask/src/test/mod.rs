@@ -9,6 +9,7 @@ mod plan;
 mod rust;
 mod schedule;
 mod task;
+mod wrapper;
 
 use std::num::NonZero;
 
@@ -16,6 +17,7 @@ use crate::shell::Result;
 use counts::Counts;
 use plan::{DEFAULT_LAYERS, LAYERS, TASKS};
 use schedule::Outcome;
+pub use wrapper::run_if_wrapper;
 
 const USAGE: &str = "usage: cargo xtask test [LAYER... | all | --list]";
 

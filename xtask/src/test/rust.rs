@@ -3,11 +3,13 @@
 //! One cargo command compiles everything. The tasks then run the test binaries directly, so they do
 //! not wait for cargo's lock on the target directory.
 
+use std::path::PathBuf;
 use std::process::Command;
 use std::sync::OnceLock;
 
 use super::artifacts::{Executable, Kind};
 use super::task::Context;
+use super::wrapper;
 use crate::shell::{Result, cargo, root, run_merged};
 
 /// The modules of `zablab-tests` that start server processes.
@@ -19,11 +21,6 @@ const INTEROP_TESTS: &str = "processes::interop::";
 const FUZZ_RUNS: [(&str, &str, &str); 3] =
     [("3", "1200", "2"), ("5", "600", "1"), ("7", "250", "1")];
 
-/// Makes Clippy the workspace's compiler. A separate `cargo clippy` would check every crate again,
-/// which takes half as long as the build.
-const LINT_ENV: [(&str, &str); 2] =
-    [("RUSTC_WORKSPACE_WRAPPER", "clippy-driver"), ("CLIPPY_ARGS", "--deny=warnings")];
-
 /// The output of [`build`].
 static EXECUTABLES: OnceLock<Vec<Executable>> = OnceLock::new();
 
@@ -32,8 +29,13 @@ static EXECUTABLES: OnceLock<Vec<Executable>> = OnceLock::new();
 fn workspace(subcommand: &str) -> Command {
     let mut command = cargo();
     command.args([subcommand, "--quiet", "--locked", "--profile", "ci", "--workspace"]);
-    command.envs(LINT_ENV);
+    command.env("RUSTC_WORKSPACE_WRAPPER", xtask());
     command
+}
+
+/// Returns the path of this executable, which cargo runs as a [`wrapper`].
+fn xtask() -> PathBuf {
+    std::env::current_exe().expect("the system knows the path of this executable")
 }
 
 /// Compiles and lints every target that does not need Criterion.
@@ -61,7 +63,7 @@ fn executables(kind: Kind) -> impl Iterator<Item = &'static Executable> {
 fn test_command(tests: &Executable, arguments: &[&str]) -> Command {
     let mut command = tests.command();
     // Process tests call cargo to build the server, and must find it up to date.
-    command.envs(LINT_ENV).arg("--quiet").args(arguments);
+    command.env("RUSTC_WORKSPACE_WRAPPER", xtask()).arg("--quiet").args(arguments);
     command
 }
 
@@ -128,13 +130,13 @@ fn process_tests(context: &mut Context, filter: &[&str]) -> Result {
 pub fn embedded_page(context: &mut Context) -> Result {
     let mut test = workspace("test");
     test.args(["--features", "zablab/page", "--bin", "zablab", "page::"]);
-    test.args(["--config", "profile.ci.package.zablab.opt-level=0"]);
     context.run_tests([test])
 }
 
 /// Checks that the documentation of the two published libraries builds without warnings.
 pub fn rustdoc(context: &mut Context) -> Result {
-    let mut doc = workspace("doc");
-    doc.args(["--no-deps", "--lib"]).env("RUSTDOCFLAGS", "--deny=warnings");
+    let mut doc = workspace("test");
+    doc.args(["--doc", "--no-fail-fast"]).env("RUSTDOC", xtask());
+    doc.env(wrapper::RUSTDOC_OUTPUT, root().join("target/ci/doc"));
     context.run(&mut doc)
 }
