@@ -3,9 +3,10 @@
 import type { Page } from "playwright-core";
 import { afterAll, beforeAll, expect, test } from "vitest";
 
+import { fastForward, runUntil } from "./clock";
 import { launch, waitFor } from "./harness";
 import type { Lab, Test } from "./harness";
-import { mouse, pictureText, skim, until } from "./reader";
+import { mouse, pictureText, saved, skim, until } from "./reader";
 
 let lab: Lab;
 beforeAll(async () => {
@@ -42,12 +43,12 @@ const chosen = async (page: Page, count: number): Promise<{ learned: string[]; u
     const learned = servers.flatMap(({ paxos }) => (paxos?.up?.learned ? [`${paxos.name} ${paxos.up.learned}`] : []));
     return { learned, under_way: flights.length, resting: window.zablab.lab.resting };
   });
-  const deadline = Date.now() + 120_000;
-  for (;;) {
-    const { resting, ...now } = await look(page);
-    if ((resting && now.learned.length === count) || Date.now() > deadline) return now;
-    await page.waitForTimeout(100);
-  }
+  await runUntil(page, async () => {
+    const { resting, learned } = await look(page);
+    return resting && learned.length === count;
+  });
+  const { learned, under_way } = await look(page);
+  return { learned, under_way };
 };
 
 test.concurrent("Paxos by hand comes to a value, phase by phase", async (context) => {
@@ -79,7 +80,7 @@ test.concurrent("a message at a wall looks the same while it plays and later", a
   await page.evaluate(() => window.zablab.lab.act("cut 1 from 3"));
   await mouse.play(page);
   await until(page, "S1 looks for a leader", ({ servers }) => servers[0]?.role === "Looking");
-  await waitFor(page, () => window.zablab.lab.picture?.flights.some(({ cut }) => cut));
+  await fastForward(page, () => window.zablab.lab.picture?.flights.some(({ cut }) => cut));
   await mouse.pause(page);
   const { position } = await page.evaluate(() => window.zablab.lab.cursor);
   await page.evaluate((at) => window.zablab.lab.seekPosition(at), position);
@@ -139,7 +140,7 @@ test.concurrent("what is lost is called by what it is", async (context) => {
   });
   await mouse.play(page);
   const told = (): boolean => document.querySelector("#pane")?.textContent?.includes("is lost") ?? false;
-  await page.waitForFunction(told, undefined, { polling: 100, timeout: 120_000 });
+  await fastForward(page, told);
   expect(await page.locator("body").innerText()).not.toMatch(INNER);
   await close();
 }, 240_000);
@@ -176,7 +177,7 @@ test.concurrent("a new run keeps the way back to the one before, also after a re
   await way.click();
   await context.expect.poll(() => facts(page)).toBe(second);
 
-  await page.waitForTimeout(2_500);
+  await saved(page);
   await page.reload();
   await way.click();
   await context.expect.poll(() => facts(page)).toBe(first);

@@ -98,6 +98,6 @@ test("it loads when it is seen, and talks with the page whose origin it was give
   await send(page, { do: "setLang", lang: "zh-CN" });
   await frame.locator("html[data-theme=light]").getByRole("note", { name: "错误协议" }).waitFor();
   // Neither is the reader's own choice.
-  expect(await frame.locator("main").evaluate(() => Object.keys(localStorage).sort())).toEqual(["zablab.first", "zablab.place"]);
+  expect(await frame.locator("main").evaluate(() => Object.keys(localStorage).sort())).toEqual(["zablab.place"]);
   await close();
 });

@@ -3,6 +3,7 @@
 import type { Page } from "playwright-core";
 import { afterAll, beforeAll, expect, test } from "vitest";
 
+import { fastForward, runFor } from "./clock";
 import { LANGUAGES, launch, SIZES, waitFor } from "./harness";
 import type { Lab } from "./harness";
 import { opened, state } from "./reader";
@@ -88,7 +89,7 @@ test("a card stands still while it plays, and says what is true then", async () 
     watcher.observe(document.body, { childList: true, subtree: true });
   });
   await page.evaluate(() => window.zablab.lab.setSpeed(4));
-  await page.waitForFunction(() => window.zablab.lab.picture?.servers[2]?.up?.role === "Leading", undefined, { polling: 50, timeout: 40_000 });
+  await fastForward(page, () => window.zablab.lab.picture?.servers[2]?.up?.role === "Leading");
   await card(page).getByText(/^LEADING: /).waitFor();
   expect(await page.title()).not.toBe("flickers");
   await close();
@@ -104,7 +105,7 @@ test("a finger that stays on a sign has it explained, and does nothing else", as
   await touch.send("Input.dispatchTouchEvent", { type: "touchStart", touchPoints: [{ x: x + width / 2, y: y + height / 2 }] });
   await card(page).getByText("S3给每个写入排定次序").waitFor();
   await touch.send("Input.dispatchTouchEvent", { type: "touchEnd", touchPoints: [] });
-  await page.waitForTimeout(300);
+  await runFor(page, 300);
   expect(await page.evaluate(() => window.zablab.lab.selection)).toBeNull();
   await page.touchscreen.tap(12, 120);
   await card(page).waitFor({ state: "detached" });

@@ -2,6 +2,7 @@
 import type { Page } from "playwright-core";
 import { afterAll, beforeAll, expect, test } from "vitest";
 
+import { fastForward, runFor, runUntil } from "./clock";
 import { axeFindings, launch, LANGUAGES, sideways, SIZES, waitFor } from "./harness";
 import type { Lab, Reader, Visit } from "./harness";
 import { state, until } from "./reader";
@@ -38,7 +39,7 @@ const toDoors = async ({ page }: Visit): Promise<void> => {
 /** Waits until time stands still for the question. It says so, and nothing moves. */
 const asked = async (page: Page): Promise<void> => {
   const waits = (): Promise<boolean> => page.evaluate(() => window.zablab.lab.waitsFor("question"));
-  for (let n = 0; n < 900 && !(await waits()); n += 1) await page.waitForTimeout(100);
+  await runUntil(page, waits);
   expect(await waits(), JSON.stringify(await state(page))).toBe(true);
   expect(await page.locator(".first .said").innerText()).toMatch(/Time stands still|时间先停住了/);
   expect((await state(page)).servers.some((server) => server?.role === "Leading")).toBe(false);
@@ -51,7 +52,7 @@ test.each(LANGUAGES)("in %s time stands still until one has bet, and the narrato
   await pace(page, 4);
   await asked(page);
   const { position } = await state(page);
-  await page.waitForTimeout(1_000);
+  await runFor(page, 1_000);
   expect((await state(page)).position).toBe(position);
   // By keys alone. It goes on at once.
   await page.locator('[data-bet="1"]').focus();
@@ -59,7 +60,7 @@ test.each(LANGUAGES)("in %s time stands still until one has bet, and the narrato
   expect(await page.locator('[data-bet="1"]').getAttribute("aria-pressed")).toBe("true");
   expect((await state(page)).playing).toBe(true);
 
-  await page.locator("[data-try]").waitFor({ timeout: 60_000 });
+  await fastForward(page, () => document.querySelector("[data-try]")?.checkVisibility());
   expect((await state(page)).servers[2]?.role).toBe("Leading");
   expect(await card.locator("h2").innerText()).toMatch(/S3.*S1|S1.*S3/);
   // It is a part of what the story has told.
@@ -78,7 +79,7 @@ test.each(LANGUAGES)("in %s time stands still until one has bet, and the narrato
   // Space lets time go on without a bet.
   await page.locator("#pane").focus();
   await page.keyboard.press("Space");
-  await page.locator("[data-on]").waitFor({ timeout: 60_000 });
+  await fastForward(page, () => document.querySelector("[data-on]")?.checkVisibility());
   expect((await state(page)).servers[1]?.role).toBe("Leading");
   expect(await card.locator("p").innerText()).toMatch(/S1.*S2|S2.*S1/);
   await close();
@@ -88,7 +89,7 @@ test("on a phone the question waits behind what one reads about it; closed, it h
   const { page, close } = await begin({ size: SIZES.phone });
   await page.locator("#tab-votes").tap();
   await pace(page, 4);
-  await page.locator(".open button").waitFor({ timeout: 90_000 });
+  await fastForward(page, () => document.querySelector(".open button")?.checkVisibility());
   await page.locator(".open button").tap();
   await page.locator(".first .close").tap();
   await until(page, "S3 leads", ({ servers }) => servers[2]?.role === "Leading");
@@ -118,7 +119,7 @@ test("each door leads where it says", async () => {
   await page.goto("about:blank");
   await page.goto(lab.url);
   await waitFor(page, () => window.zablab?.lab.status === "ready");
-  await page.waitForTimeout(500);
+  await runFor(page, 1_500);
   expect(await page.locator(".first").count()).toBe(0);
   await close();
 }, 180_000);
@@ -153,7 +154,7 @@ test("a link, a reload and whoever has closed it are not greeted", async () => {
   await page.locator(".first .close").click();
   await page.reload();
   await waitFor(page, () => window.zablab?.lab.status === "ready" && window.zablab.lab.picture);
-  await page.waitForTimeout(500);
+  await runFor(page, 1_500);
   expect(await page.locator(".first").count()).toBe(0);
   await close();
 });

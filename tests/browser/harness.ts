@@ -9,7 +9,8 @@ import type { Browser, BrowserContext, Page } from "playwright-core";
 import { onTestFailed, onTestFinished } from "vitest";
 import type { TestContext } from "vitest";
 
-import { serve } from "./server";
+import { installClock } from "./clock";
+import { BLANK, serve } from "./server";
 
 /** The same engine without a browser's own windows, which would take a fifth of the processor time. */
 const CHROMIUM = process.env["CHROMIUM"] ?? "/usr/bin/chromium-headless-shell";
@@ -22,6 +23,9 @@ const FLAGS = [
   "--disable-background-networking",
   "--disable-component-update",
   "--disable-sync",
+  "--in-process-gpu",
+  // A page lives for seconds: optimizing its module in the background costs more than it saves.
+  "--js-flags=--no-wasm-tier-up --no-wasm-dynamic-tiering",
 ];
 const here = (path: string): string => fileURLToPath(new URL(path, import.meta.url));
 export const DIST = here("../../www/dist");
@@ -84,9 +88,10 @@ export const startBrowser = (): Promise<Browser> => chromium.launch({ executable
 export const launch = async (path = "/", folder = DIST): Promise<Lab> => {
   const server = await serve(folder, path);
   const browser = await startBrowser();
+  const idle: IdlePages = new Map();
   return {
     url: server.url,
-    open: (reader = {}, test = { onTestFailed, onTestFinished }) => visit(browser, server.url, reader, test),
+    open: (reader = {}, test = { onTestFailed, onTestFinished }) => visit(browser, idle, server.url, reader, test),
     stop: () => server.close(),
     close: async () => {
       await browser.close();
@@ -95,33 +100,61 @@ export const launch = async (path = "/", folder = DIST): Promise<Lab> => {
   };
 };
 
-const visit = async (browser: Browser, url: string, reader: Reader, test: Test): Promise<Visit> => {
-  const { language = "en", theme = "light", size = SIZES.desktop, calm = false, greeted = false, keeps = false, route = "" } = reader;
-  const context = await browser.newContext({
-    viewport: size,
-    locale: language,
-    colorScheme: theme,
-    reducedMotion: calm ? "reduce" : "no-preference",
-    hasTouch: size.width < 720,
-  });
+/** Pages that a test has closed cleanly, by the options that cannot be changed later. */
+type IdlePages = Map<string, Page>;
+
+const newPage = async (browser: Browser, locale: Language, hasTouch: boolean, keeps: boolean): Promise<Page> => {
+  const context = await browser.newContext({ locale, hasTouch });
   context.setDefaultTimeout(PATIENCE_MS);
+  await context.addInitScript(installClock);
   await context.addInitScript(countFrames);
-  if (greeted) await context.addInitScript(() => window.localStorage.setItem("zablab.first", "closed"));
   // Else a page of one visit would be loaded again behind it.
   if (!keeps) await context.addInitScript(() => { Reflect.deleteProperty(Navigator.prototype, "serviceWorker"); });
-  const page = await context.newPage();
+  return context.newPage();
+};
+
+/** Leaves the lab and clears its storage. A reused page loads in half the time of a new one. */
+const reset = async (page: Page, url: string): Promise<void> => {
+  await page.mouse.move(0, 0);
+  await page.goto(new URL(BLANK, url).href);
+  await page.evaluate(() => { window.localStorage.clear(); window.sessionStorage.clear(); });
+};
+
+const visit = async (browser: Browser, idle: IdlePages, url: string, reader: Reader, test: Test): Promise<Visit> => {
+  const { language = "en", theme = "light", size = SIZES.desktop, calm = false, greeted = false, keeps = false, route = "" } = reader;
+  const hasTouch = size.width < 720;
+  const key = `${language} ${hasTouch}`;
+  const isReusable = !keeps && !reader.prepare;
+  const reused = isReusable ? idle.get(key) : undefined;
+  if (reused) idle.delete(key);
+  const page = reused ?? await newPage(browser, language, hasTouch, keeps);
+  const context = page.context();
+  await page.setViewportSize(size);
+  await page.emulateMedia({ colorScheme: theme, reducedMotion: calm ? "reduce" : "no-preference" });
+  if (greeted) {
+    if (!reused) await reset(page, url);
+    await page.evaluate(() => window.localStorage.setItem("zablab.first", "closed"));
+  }
   const { requests, faults } = watch(context, page);
+  let isClosed = false;
   // What went wrong in the page is likelier the cause of a failure than its consequence.
   test.onTestFailed(() => { for (const fault of faults) console.error(fault); });
-  test.onTestFinished(() => context.close());
+  test.onTestFinished(async () => { if (!isClosed) await context.close(); });
   await reader.prepare?.(page);
   await page.goto(url + route);
   await page.locator("#app > *").first().waitFor();
   const close = async (): Promise<void> => {
     // What closing itself cuts off is no fault of the page.
-    const found = [...faults];
-    await context.close();
-    if (found.length > 0) throw new Error(`the page is not clean:\n${found.join("\n")}`);
+    if (faults.length > 0) throw new Error(`the page is not clean:\n${faults.join("\n")}`);
+    for (const event of ["request", "requestfailed", "response"]) context.removeAllListeners(event);
+    for (const event of ["pageerror", "console"]) page.removeAllListeners(event);
+    if (isReusable && context.pages().length === 1 && !idle.has(key)) {
+      await reset(page, url);
+      idle.set(key, page);
+    } else {
+      await context.close();
+    }
+    isClosed = true;
   };
   return { page, requests, faults, close };
 };

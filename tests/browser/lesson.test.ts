@@ -89,6 +89,8 @@ test("roles and names are enough to find a lesson, to follow it, and to do its t
   await answer("You were right: No", "Go on");
   await answer("make S3 the leader", "A hint");
   await hear("As long as S2 leads, nobody votes");
+  // The task's branch starts asynchronously. An action before that would not count for the task.
+  await waitFor(page, () => window.zablab.lab.cursor.branch > 0);
   await button(/^Server 2, leading/i).press("Enter");
   await button("Crash S2").press("Enter");
   await answer("You did it", "Go on");

@@ -3,6 +3,7 @@ import type { Page } from "playwright-core";
 import { expect } from "vitest";
 
 import type { LabApi } from "../../www/src/model/api";
+import { runFor, runUntil } from "./clock";
 import { waitFor } from "./harness";
 
 declare global {
@@ -181,15 +182,17 @@ const onStage = async (page: Page, key: string): Promise<void> => {
   await page.keyboard.press(key);
 };
 
-/** Waits until the core says so; the page plays meanwhile. */
-export const until = async (
-  page: Page, what: string, holds: (state: State) => boolean, ms = 60_000,
-): Promise<State> => {
-  const deadline = Date.now() + ms;
-  for (;;) {
-    const now = await state(page);
-    if (holds(now)) return now;
-    expect(Date.now(), `${what}: ${JSON.stringify(now)}`).toBeLessThan(deadline);
-    await page.waitForTimeout(100);
-  }
+/** Advances the clock until the core's state satisfies `holds`, and returns that state. */
+export const until = async (page: Page, what: string, holds: (state: State) => boolean): Promise<State> => {
+  let now = await state(page);
+  const isReached = await runUntil(page, async () => holds(now = await state(page)));
+  expect(isReached, `${what}: ${JSON.stringify(now)}`).toBe(true);
+  return now;
+};
+
+/** Advances the clock past the delay after which the page saves the run, and waits for the save. */
+export const saved = async (page: Page): Promise<void> => {
+  await runFor(page, 1_600);
+  // The core answers in order, so the page's own export finishes first.
+  await page.evaluate(() => window.zablab.lab.exportAs("zlab"));
 };

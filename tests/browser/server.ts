@@ -14,6 +14,9 @@ export const TYPES: Record<string, string> = {
   ".wasm": "application/wasm",
 };
 
+/** The path of an empty page, from which a test can reach the storage of this origin. */
+export const BLANK = "/.blank";
+
 export type FileServer = {
   /** Where the page is, with a slash at the end. */
   url: string;
@@ -24,6 +27,10 @@ export type FileServer = {
 export const serve = async (folder: string, path: string, wanted = 0): Promise<FileServer> => {
   const server = createServer((request, response) => {
     const asked = new URL(request.url ?? "/", "http://host").pathname;
+    if (asked === BLANK) {
+      response.writeHead(200, { "Content-Type": "text/html" }).end("<!doctype html>");
+      return;
+    }
     const name = asked.startsWith(path) ? asked.slice(path.length) || "index.html" : undefined;
     const file = name === undefined ? undefined : join(folder, normalize(`/${decodeURIComponent(name)}`));
     if (file === undefined) {
@@ -33,7 +40,9 @@ export const serve = async (folder: string, path: string, wanted = 0): Promise<F
     readFile(file).then(
       (bytes) => {
         const type = TYPES[extname(file)] ?? "application/octet-stream";
-        response.writeHead(200, { "Content-Type": type, "Cache-Control": "no-store" }).end(bytes);
+        // The names of assets contain a hash of their content.
+        const cache = name?.startsWith("assets/") && path === "/" ? "max-age=3600" : "no-store";
+        response.writeHead(200, { "Content-Type": type, "Cache-Control": cache }).end(bytes);
       },
       () => response.writeHead(404).end(),
     );

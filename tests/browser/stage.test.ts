@@ -3,6 +3,7 @@
 import type { Page } from "playwright-core";
 import { afterAll, beforeAll, expect, test } from "vitest";
 
+import { runFor } from "./clock";
 import { launch, SIZES, waitFor } from "./harness";
 import type { Lab, Reader, Test } from "./harness";
 import { mouse, skim, until } from "./reader";
@@ -60,7 +61,7 @@ test("time stands still while one chooses a message, and then goes on", async (c
   await waitFor(page, () => window.zablab.lab.waiting);
   expect(await page.locator(".hint").innerText()).toContain("Time stands still");
   const before = await messageAt(page);
-  await page.waitForTimeout(1_500);
+  await runFor(page, 1_500);
   expect(await messageAt(page)).toEqual(before);
   await page.mouse.click(before.x, before.y);
   await page.waitForFunction((id) => window.zablab.lab.picture?.flights.some(({ flight, held }) => held && flight.id === id), before.id);

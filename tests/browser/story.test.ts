@@ -1,8 +1,10 @@
 // The pace of the story: nothing goes before it was read, an act makes it go on, a reload keeps it.
 import { afterAll, beforeAll, expect, test } from "vitest";
 
+import { fastForward } from "./clock";
 import { launch, waitFor } from "./harness";
 import type { Lab } from "./harness";
+import { saved } from "./reader";
 
 let lab: Lab;
 beforeAll(async () => {
@@ -22,16 +24,16 @@ const watch = (): void => {
   window.stood = [];
   let text = "";
   let since = 0;
-  const look = (): void => {
+  const look = (time: number): void => {
     const now = document.querySelector(".narration span")?.firstChild?.textContent?.trim() ?? "";
     if (now !== text) {
-      if (text !== "") window.stood.push({ text, ms: performance.now() - since });
+      if (text !== "") window.stood.push({ text, ms: time - since });
       text = now;
-      since = performance.now();
+      since = time;
     }
     requestAnimationFrame(look);
   };
-  look();
+  requestAnimationFrame(look);
 };
 
 test("a sentence stands until it is read, and an act at the end makes the run go on", async () => {
@@ -40,9 +42,7 @@ test("a sentence stands until it is read, and an act at the end makes the run go
   const speed = 4;
   await page.evaluate((fast) => window.zablab.lab.setSpeed(fast), speed);
   await page.evaluate(watch);
-  const rests = async (): Promise<void> => {
-    await page.waitForFunction(() => window.zablab.lab.resting, undefined, { polling: 100, timeout: 90_000 });
-  };
+  const rests = (): Promise<void> => fastForward(page, () => window.zablab.lab.resting);
   await rests();
 
   // Space is for time, also on a piece that is selected: it opens no menu in which the next one crashes it.
@@ -59,14 +59,14 @@ test("a sentence stands until it is read, and an act at the end makes the run go
   const leaders = await page.evaluate(() => window.zablab.lab.picture?.servers.map(({ up }) => up?.role ?? "down"));
   expect(leaders).toEqual(["Following", "Leading", "down"]);
 
-  // The rule of www/src/i18n/reading.ts for letters. A frame of the screen may be missing.
+  // The rule of www/src/i18n/reading.ts for letters. The times are those of the fake clock.
   const stood = await page.evaluate(() => window.stood);
   expect(stood.length).toBeGreaterThan(40);
   // The first one stood there before anybody watched.
-  for (const { text, ms } of stood.slice(1)) expect(ms, text).toBeGreaterThan((400 + 40 * text.length) / speed - 50);
+  for (const { text, ms } of stood.slice(1)) expect(ms, text).toBeGreaterThan((400 + 40 * text.length) / speed - 101);
 
   // What was done is there after a reload.
-  await page.waitForTimeout(2_500);
+  await saved(page);
   await page.reload();
   await waitFor(page, () => window.zablab?.lab.picture?.servers[2]?.up === null);
   await close();
