@@ -123,10 +123,11 @@ fn documented_example_script_passes() {
 #[test]
 fn every_scenario_passes_and_can_be_rewound_and_shared() {
     let check_output = std::env::var_os("REWRITE").is_none_or(|value| value != "1");
-    let mut failures = Vec::new();
+    let (mut failures, mut syncs) = (Vec::new(), [0; 3]);
     for path in scripts() {
         let text = fs::read_to_string(&path).expect("the script can be read");
         let done = play(&path, &text, check_output).and_then(|played| {
+            check_sync_counters(&played, &mut syncs)?;
             share(&text, &played)?;
             prepare(&path, &text, &played, check_output)?;
             rewind(played)
@@ -136,6 +137,8 @@ fn every_scenario_passes_and_can_be_rewound_and_shared() {
         }
     }
     assert!(failures.is_empty(), "{}", failures.join("\n\n"));
+    // A single lesson need not use every synchronization mode.
+    assert!(std::env::var_os("LESSON").is_some() || !syncs.contains(&0), "{syncs:?}");
 }
 
 /// Returns the script without its `given bug` and `expect-broken` lines, or `None` if it has no
@@ -185,28 +188,19 @@ fn syncs_chosen(played: &Played) -> BTreeMap<ServerId, [u64; 3]> {
     chosen
 }
 
-#[test]
-fn sync_counters_match_trace() {
-    let (mut failures, mut seen) = (Vec::new(), [0; 3]);
-    for path in scripts() {
-        let text = fs::read_to_string(&path).expect("the script can be read");
-        let played = match play(&path, &text, true) {
-            Ok(played) => played,
-            Err(why) => panic!("{}: {why}", path.display()),
-        };
-        for (sid, chosen) in syncs_chosen(&played) {
-            let node = played.timeline.world().node(sid);
-            let Some(process) = node.and_then(|node| node.process()) else { continue };
-            let stats = process.view().stats;
-            let counted = [stats.syncs_diff, stats.syncs_trunc, stats.syncs_snap];
-            if counted != chosen {
-                failures.push(format!("{}: {sid} has {counted:?}, not {chosen:?}", path.display()));
-            }
-            seen = [0, 1, 2].map(|mode| seen[mode] + chosen[mode]);
+/// Checks each server's DIFF, TRUNC and SNAP counters against the trace, and adds them to `totals`.
+fn check_sync_counters(played: &Played, totals: &mut [u64; 3]) -> Result<(), String> {
+    for (sid, chosen) in syncs_chosen(played) {
+        let node = played.timeline.world().node(sid);
+        let Some(process) = node.and_then(|node| node.process()) else { continue };
+        let stats = process.view().stats;
+        let counted = [stats.syncs_diff, stats.syncs_trunc, stats.syncs_snap];
+        if counted != chosen {
+            return Err(format!("{sid} counts {counted:?} synchronizations, expected {chosen:?}"));
         }
+        *totals = [0, 1, 2].map(|mode| totals[mode] + chosen[mode]);
     }
-    assert!(failures.is_empty(), "{}", failures.join("\n"));
-    assert!(seen.iter().all(|count| *count > 0), "{seen:?}");
+    Ok(())
 }
 
 /// Returns the session of each create that server 1 applied, in order.

@@ -36,7 +36,9 @@ fn compiler(arguments: &[String]) -> Command {
     // A crate's unit tests compile the whole crate a second time, and optimizing that takes longer
     // than the tests run. Integration tests link the optimized library.
     let has = |suffix: &str| arguments.iter().any(|argument| Path::new(argument).ends_with(suffix));
-    if has("--test") && (has("lib.rs") || has("main.rs")) {
+    let is_unit_test = has("--test") && (has("lib.rs") || has("main.rs"));
+    // The server's own code mostly waits for IO in the tests. Its hot paths are in the core.
+    if is_unit_test || has("native/src/main.rs") {
         clippy.arg("-Copt-level=0");
     }
     clippy
@@ -66,10 +68,11 @@ mod tests {
     }
 
     #[test]
-    fn only_unit_tests_are_unoptimized() {
+    fn only_unit_tests_and_the_server_are_unoptimized() {
         let is_unoptimized =
             |line| compiler(&words(line)).get_args().any(|it| it == "-Copt-level=0");
         assert!(is_unoptimized("rustc core/src/lib.rs --test"));
+        assert!(is_unoptimized("rustc native/src/main.rs --crate-type bin"));
         assert!(!is_unoptimized("rustc core/src/lib.rs --crate-type lib"));
         assert!(!is_unoptimized("rustc core/tests/server.rs --test"));
     }
