@@ -1,21 +1,20 @@
-//! Says which page `src/admin/page.rs` puts into the program (`PAGE`, a folder), and if there is
-//! none, why (`NO_PAGE`).
+//! Selects the page that `src/admin/page.rs` embeds. `PAGE` is its directory, and `NO_PAGE` the
+//! reason if there is none.
 //!
-//! The page is built by `cargo xtask page`, which takes minutes and needs Node. Servers need
-//! neither, so that a clone asks for the page with the feature `page`. `cargo install --git` can
-//! give no command first: there the page is built here, and a machine without Node gets a program
-//! without it.
+//! Building the page takes minutes and needs Node, so in a clone it is embedded only with the
+//! feature `page`, after `cargo xtask page`. `cargo install --git` cannot run a command first, so
+//! in that case this script builds the page, and leaves it out if that fails.
 
 use std::path::{Path, PathBuf};
 use std::process::{Command, exit};
 use std::{env, fs, io};
 
-/// Cargo's mark in a copy of a repository that it made itself, for `cargo install` to build.
-const MADE_BY_CARGO: &str = ".cargo-ok";
+/// Cargo creates this file in its own checkouts, such as those of `cargo install --git`.
+const CARGO_CHECKOUT_MARKER: &str = ".cargo-ok";
 
 fn main() {
     println!("cargo::rerun-if-changed=build.rs");
-    let root = folder("CARGO_MANIFEST_DIR").join("..");
+    let root = path_from_env("CARGO_MANIFEST_DIR").join("..");
     let page = root.join("www/dist");
     if env::var_os("CARGO_FEATURE_PAGE").is_some() {
         println!("cargo::rerun-if-changed={}", page.display());
@@ -25,49 +24,49 @@ fn main() {
             );
             exit(1);
         }
-        put(&compressed(&page), "");
-    } else if root.join(MADE_BY_CARGO).exists() {
+        select(&compressed(&page), "");
+    } else if root.join(CARGO_CHECKOUT_MARKER).exists() {
         match build(&root) {
-            Ok(()) => put(&compressed(&page), ""),
-            Err(why) => put(&empty(), &why),
+            Ok(()) => select(&compressed(&page), ""),
+            Err(reason) => select(&empty(), &reason),
         }
     } else {
-        put(&empty(), "it was built without the feature `page`");
+        select(&empty(), "it was built without the feature `page`");
     }
 }
 
-fn put(page: &Path, why_none: &str) {
+fn select(page: &Path, missing_reason: &str) {
     println!("cargo::rustc-env=PAGE={}", page.display());
-    println!("cargo::rustc-env=NO_PAGE={why_none}");
+    println!("cargo::rustc-env=NO_PAGE={missing_reason}");
 }
 
-/// Builds the page where its sources are. An error is one line.
+/// Builds `www/dist`. The error is a single line.
 fn build(root: &Path) -> Result<(), String> {
-    let mut cargo = Command::new(folder("CARGO"));
+    let mut cargo = Command::new(path_from_env("CARGO"));
     cargo.args(["run", "--quiet", "--locked", "--package", "xtask", "--", "page"]);
     cargo.current_dir(root);
-    // What holds for the compiler of this program does not for those of the page.
+    // The settings for compiling the server do not apply to the page's builds.
     for name in ["CARGO_ENCODED_RUSTFLAGS", "CARGO_TARGET_DIR", "CARGO_BUILD_TARGET", "RUSTC"] {
         cargo.env_remove(name);
     }
-    // Building a program must not change the machine.
+    // No system packages may be installed. Only rustup's WebAssembly target is added if missing.
     let output = cargo.env("ZABLAB_INSTALLS", "no").output().map_err(|error| error.to_string())?;
     if output.status.success() {
         return Ok(());
     }
-    let said = String::from_utf8_lossy(&output.stderr);
-    let last = said.lines().rfind(|line| !line.trim().is_empty());
+    let stderr = String::from_utf8_lossy(&output.stderr);
+    let last = stderr.lines().rfind(|line| !line.trim().is_empty());
     Err(last.unwrap_or("`cargo xtask page` failed").to_owned())
 }
 
-/// A copy of the page without the plain files that are there compressed: the program is smaller,
-/// and unpacks them for the rare client that wants them plain.
+/// Copies the page, leaving out plain files that have a compressed copy. The server decompresses
+/// these for the rare client that needs it.
 fn compressed(page: &Path) -> PathBuf {
-    let copy = folder("OUT_DIR").join("page");
+    let copy = path_from_env("OUT_DIR").join("page");
     if copy.exists() {
-        fs::remove_dir_all(&copy).expect("it is a copy of an earlier build");
+        fs::remove_dir_all(&copy).expect("OUT_DIR is writable");
     }
-    copy_compressed(page, &copy).expect("the page can be read, and cargo's folder be written");
+    copy_compressed(page, &copy).expect("the page is readable and OUT_DIR is writable");
     copy
 }
 
@@ -75,12 +74,12 @@ fn copy_compressed(from: &Path, to: &Path) -> io::Result<()> {
     fs::create_dir_all(to)?;
     for entry in fs::read_dir(from)? {
         let path = entry?.path();
-        let name = path.file_name().expect("an entry of a folder has a name");
-        let mut packed = path.clone().into_os_string();
-        packed.push(".gz");
+        let name = path.file_name().expect("a directory entry has a name");
+        let mut gzipped = path.clone().into_os_string();
+        gzipped.push(".gz");
         if path.is_dir() {
             copy_compressed(&path, &to.join(name))?;
-        } else if !Path::new(&packed).exists() {
+        } else if !Path::new(&gzipped).exists() {
             fs::copy(&path, to.join(name))?;
         }
     }
@@ -88,11 +87,11 @@ fn copy_compressed(from: &Path, to: &Path) -> io::Result<()> {
 }
 
 fn empty() -> PathBuf {
-    let empty = folder("OUT_DIR").join("no-page");
-    fs::create_dir_all(&empty).expect("cargo gives a folder that can be written");
+    let empty = path_from_env("OUT_DIR").join("no-page");
+    fs::create_dir_all(&empty).expect("OUT_DIR is writable");
     empty
 }
 
-fn folder(name: &str) -> PathBuf {
+fn path_from_env(name: &str) -> PathBuf {
     env::var_os(name).unwrap_or_else(|| panic!("cargo sets {name}")).into()
 }

@@ -1,33 +1,33 @@
-//! Debian packages, installed as root or named.
+//! Installs Debian packages.
 
 use std::process::Command;
 
 use crate::shell::{Result, run, succeeds};
 
-/// Installs Debian packages as root, or says in one line which ones are missing. The latter also
-/// with `ZABLAB_INSTALLS=no`.
+/// Installs Debian packages. Without root or apt, or with `ZABLAB_INSTALLS=no`, fails with the
+/// command that installs them.
 pub fn apt(packages: &[&str], needed_for: &str) -> Result {
     let list = packages.join(" ");
-    let wanted = format!(
+    let advice = format!(
         "{needed_for} is missing; install it with: \
          apt-get install -y --no-install-recommends {list}"
     );
-    let may = std::env::var_os("ZABLAB_INSTALLS").is_none_or(|value| value != "no");
-    if !may || !is_root() || !succeeds(Command::new("apt-get").arg("--version")) {
-        return Err(wanted);
+    let allowed = std::env::var_os("ZABLAB_INSTALLS").is_none_or(|value| value != "no");
+    if !allowed || !is_root() || !succeeds(Command::new("apt-get").arg("--version")) {
+        return Err(advice);
     }
     let apt_get = || {
         let mut command = Command::new("apt-get");
-        // Another layer may be installing something, too.
+        // Another thread may hold the dpkg lock.
         command.env("DEBIAN_FRONTEND", "noninteractive").args(["-o", "DPkg::Lock::Timeout=600"]);
         command
     };
     let install =
         || run(apt_get().args(["install", "-y", "-qq", "--no-install-recommends"]).args(packages));
-    // A machine that was just set up has no package lists yet; others need no update.
+    // Only a new machine, which has no package lists yet, needs an update.
     if install().is_err() {
-        run(apt_get().args(["update", "-qq"])).map_err(|error| format!("{wanted} ({error})"))?;
-        install().map_err(|error| format!("{wanted} ({error})"))?;
+        run(apt_get().args(["update", "-qq"])).map_err(|error| format!("{advice} ({error})"))?;
+        install().map_err(|error| format!("{advice} ({error})"))?;
     }
     Ok(())
 }

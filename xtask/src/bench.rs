@@ -1,4 +1,4 @@
-//! `cargo xtask bench`: the core's hot functions, by their instructions or by the clock.
+//! `cargo xtask bench`: measures the core's hot functions in instructions or in time.
 
 use std::fs;
 use std::process::Command;
@@ -7,21 +7,21 @@ use crate::apt::apt;
 use crate::binary::built_by;
 use crate::shell::{Result, cargo, output, run, succeeds};
 
-/// Operations of an iteration, as in `tests/bench/benches/hot/main.rs`.
+/// Operations per iteration, as in `tests/bench/benches/hot/main.rs`.
 const BATCH: u64 = 1000;
 
-/// Counts the instructions of all benches, or of those with a word in their names. After `--time`,
-/// the arguments are Criterion's.
+/// Counts the instructions of all benchmarks, or of those whose name contains the argument.
+/// Arguments after `--time` are passed to Criterion.
 pub fn bench(arguments: &[String]) -> Result {
     match arguments {
         [time, rest @ ..] if time == "--time" => run(benches("bench").arg("--").args(rest)),
         [word] if !word.starts_with('-') => count(word),
         [] => count(""),
-        _ => Err("usage: cargo xtask bench [NAME] | --time [arguments of Criterion]".into()),
+        _ => Err("usage: cargo xtask bench [NAME] | --time [CRITERION_ARGUMENT...]".into()),
     }
 }
 
-/// Lints the benches without compiling them or Criterion.
+/// Lints the benchmarks without generating code.
 pub fn lint() -> Result {
     run(benches("clippy").args([
         "--quiet",
@@ -42,29 +42,31 @@ fn benches(command: &str) -> Command {
 
 fn count(word: &str) -> Result {
     if !succeeds(Command::new("valgrind").arg("--version")) {
-        apt(&["valgrind"], "what counts instructions")?;
+        apt(&["valgrind"], "Valgrind")?;
     }
     let mut build = benches("bench");
     build.arg("--no-run");
-    let program = built_by(build, "hot")?;
-    let list = output(Command::new(&program).arg("--list"))?;
+    let executable = built_by(build, "hot")?;
+    let list = output(Command::new(&executable).arg("--list"))?;
     let names = list.lines().filter_map(|line| line.strip_suffix(": benchmark"));
     let names: Vec<&str> = names.filter(|name| name.contains(word)).collect();
     if names.is_empty() {
-        return Err(format!("no bench has {word:?} in its name"));
+        return Err(format!("no benchmark has {word:?} in its name"));
     }
     for name in names {
-        println!("{name:<20}{:>8} instructions", instructions(&program, name)? / BATCH);
+        println!("{name:<20}{:>8} instructions", instructions(&executable, name)? / BATCH);
     }
     Ok(())
 }
 
-/// Of one iteration: without `--bench`, Criterion runs a bench once.
-fn instructions(program: &str, name: &str) -> Result<u64> {
-    let file = format!("{program}.{}.callgrind", name.replace('/', "-"));
+/// Counts one iteration: without `--bench`, Criterion runs a benchmark once.
+fn instructions(executable: &str, name: &str) -> Result<u64> {
+    let file = format!("{executable}.{}.callgrind", name.replace('/', "-"));
     let mut valgrind = Command::new("valgrind");
     valgrind.args(["--quiet", "--tool=callgrind", "--toggle-collect=hot::measured*"]);
-    output(valgrind.arg(format!("--callgrind-out-file={file}")).args([program, "--exact", name]))?;
+    output(
+        valgrind.arg(format!("--callgrind-out-file={file}")).args([executable, "--exact", name]),
+    )?;
     let profile = fs::read_to_string(&file).map_err(|error| format!("{file}: {error}"))?;
     let total = profile.lines().find_map(|line| line.strip_prefix("totals: ")?.parse().ok());
     total.filter(|total| *total > 0).ok_or_else(|| format!("{file} counts no instructions"))

@@ -1,13 +1,13 @@
-//! `cargo xtask limits`: `docs/run/limits.md`, the limits that whoever runs a server can meet.
+//! `cargo xtask limits`: generates the table of the limits that an operator can reach.
 //!
-//! They are told where they are: a constant whose comment has a paragraph like
+//! Each limit is documented at its constant. A doc comment with a paragraph like
 //!
 //! ```text
-//! /// Operators see (clients, bytes): What it is a limit of. What happens at it.
+//! /// Operators see (clients, bytes): What is limited. What happens beyond the limit.
 //! ```
 //!
-//! is a row of that page, in the section and with the unit in brackets. `cargo xtask tidy` compares
-//! the page with the sources.
+//! becomes a row, with the section and the unit in the parentheses. `cargo xtask tidy` checks that
+//! the page is up to date.
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -17,11 +17,11 @@ use crate::shell::{Result, root};
 
 /// The page, relative to the workspace.
 pub const PAGE: &str = "docs/run/limits.md";
-/// Where such constants are.
+/// The directories that are searched.
 const SOURCES: [&str; 2] = ["core/src", "native/src"];
-/// What begins the paragraph.
+/// The start of a paragraph that describes a limit.
 const MARK: &str = "Operators see (";
-/// What the page begins with.
+/// The introduction of the page.
 const HEAD: &str = "\
 # Limits
 
@@ -38,12 +38,12 @@ pub fn limits() -> Result {
     Ok(())
 }
 
-/// The page as the sources have it.
+/// Renders the page from the sources.
 pub fn page(root: &Path) -> Result<String> {
     let mut sections: BTreeMap<String, Vec<Row>> = BTreeMap::new();
-    for folder in SOURCES {
+    for directory in SOURCES {
         let mut paths = Vec::new();
-        collect(&root.join(folder), &mut paths)?;
+        collect(&root.join(directory), &mut paths)?;
         paths.sort();
         for path in paths {
             let text = fs::read_to_string(&path);
@@ -57,7 +57,7 @@ pub fn page(root: &Path) -> Result<String> {
     for (section, rows) in sections {
         page += &format!(
             "\n## {}\n\n| Limit | Value | Beyond it |\n| --- | --- | --- |\n",
-            capital(&section)
+            capitalize(&section)
         );
         for Row { what, value, then, .. } in rows {
             page += &format!("| {what} | {value} | {then} |\n");
@@ -84,15 +84,15 @@ fn rows(text: &str) -> Result<Vec<Row>> {
             comment.push(words.trim());
             continue;
         }
-        let said = comment.join(" ");
+        let doc = comment.join(" ");
         comment.clear();
         let constant = line.strip_prefix("pub ").unwrap_or(line).strip_prefix("const ");
         let parts = constant.and_then(|rest| rest.strip_suffix(';')?.split_once(": "));
         let Some((name, (_, expression))) =
             parts.and_then(|(name, rest)| Some((name, rest.split_once(" = ")?)))
         else {
-            if said.contains(MARK) {
-                return Err(format!("line {number}: a limit is a constant in one line"));
+            if doc.contains(MARK) {
+                return Err(format!("line {number}: a limit must be a constant on a single line"));
             }
             continue;
         };
@@ -100,14 +100,16 @@ fn rows(text: &str) -> Result<Vec<Row>> {
         if let Some(value) = value {
             values.insert(name.to_owned(), value);
         }
-        let Some((_, marked)) = said.split_once(MARK) else { continue };
+        let Some((_, marked)) = doc.split_once(MARK) else { continue };
         let row = value.and_then(|value| row(marked, value));
-        rows.push(row.ok_or(format!("line {number}: {name} is no row of a table"))?);
+        rows.push(
+            row.ok_or(format!("line {number}: cannot parse the value or description of {name}"))?,
+        );
     }
     Ok(rows)
 }
 
-/// A row of `section, unit): What. Then.`.
+/// Parses `section, unit): Limit. Consequence.`
 fn row(marked: &str, value: u64) -> Option<Row> {
     let (place, words) = marked.split_once("): ")?;
     let (section, unit) = place.split_once(", ").unwrap_or((place, ""));
@@ -124,7 +126,7 @@ fn row(marked: &str, value: u64) -> Option<Row> {
     Some(Row { section: section.into(), what: what.into(), value, then: then.into() })
 }
 
-/// Numbers, the names of others, and one kind of operator from the left to the right.
+/// Evaluates literals, earlier constants and binary operators, strictly from left to right.
 fn evaluate(expression: &str, values: &BTreeMap<String, u64>) -> Option<u64> {
     let inner = expression
         .strip_prefix("Duration::from_secs(")
@@ -171,7 +173,7 @@ fn time(ms: u64) -> String {
     unit.map_or_else(|| format!("{ms} ms"), |(size, unit)| format!("{} {unit}", ms / size))
 }
 
-/// With commas between thousands.
+/// Formats a number with thousands separators.
 fn grouped(value: u64) -> String {
     let digits = value.to_string();
     let mut text = String::new();
@@ -184,16 +186,16 @@ fn grouped(value: u64) -> String {
     text
 }
 
-fn capital(word: &str) -> String {
+fn capitalize(word: &str) -> String {
     let mut letters = word.chars();
     letters.next().map_or_else(String::new, |first| {
         first.to_uppercase().collect::<String>() + letters.as_str()
     })
 }
 
-fn collect(folder: &Path, paths: &mut Vec<PathBuf>) -> Result {
-    let unreadable = |error: std::io::Error| format!("{}: {error}", folder.display());
-    for entry in fs::read_dir(folder).map_err(unreadable)? {
+fn collect(directory: &Path, paths: &mut Vec<PathBuf>) -> Result {
+    let unreadable = |error: std::io::Error| format!("{}: {error}", directory.display());
+    for entry in fs::read_dir(directory).map_err(unreadable)? {
         let path = entry.map_err(unreadable)?.path();
         if path.is_dir() {
             collect(&path, paths)?;
@@ -227,14 +229,14 @@ mod tests {
             ["servers", "Servers (`x`)", "10,000", "No start"],
             ["servers", "Time", "90 s", "It ends"],
         ];
-        let rows = rows(text).expect("each is in one line");
+        let rows = rows(text).expect("the constants are well formed");
         let rows: Vec<_> =
             rows.into_iter().map(|it| [it.section, it.what, it.value, it.then]).collect();
         assert_eq!(rows, expected);
     }
 
     #[test]
-    fn a_mark_that_no_row_can_be_made_of_is_an_error() {
+    fn a_malformed_limit_is_an_error() {
         let mark = "/// Operators see (clients): What. Then.\n";
         for wrong in ["const A: &str = \"a\";\n", "const A: u8 =\n    1;\n", "fn a() {}\n"] {
             assert!(rows(&format!("{mark}{wrong}")).is_err(), "{wrong}");
@@ -243,7 +245,7 @@ mod tests {
     }
 
     #[test]
-    fn numbers_are_written_for_people() {
+    fn values_use_the_largest_exact_unit() {
         assert_eq!((time(1500), time(10_000)), ("1500 ms".into(), "10 s".into()));
         assert_eq!(bytes(1_048_575), "1,048,575 bytes");
     }

@@ -1,8 +1,7 @@
-//! The page's files over HTTP: from a folder, or from the binary itself.
+//! Serves the page's static files, from a directory or embedded in the binary.
 //!
-//! Only what the folder holds, and read only: nothing here knows what the files are for. Whoever
-//! builds the page puts compressed copies beside the files (`www/tools/plugins.ts`); nothing is
-//! compressed here.
+//! Nothing is compressed here: the page build writes compressed copies next to the files
+//! (`www/tools/plugins.ts`).
 
 use std::borrow::Cow;
 use std::io::{self, Read};
@@ -18,51 +17,50 @@ use axum::http::{HeaderMap, HeaderValue, StatusCode, Uri};
 use axum::response::{IntoResponse, Response};
 use flate2::read::GzDecoder;
 
-/// What the page may load, as the page says it itself, and who may frame it.
+/// The page's own content security policy, plus a restriction on framing.
 const POLICY: &str = concat!(include_str!("../../../www/csp.txt"), "; frame-ancestors 'self'");
-/// An embed may be framed by anybody, also by slides in a file, which no `frame-ancestors` can
-/// name. It shows a simulation, and neither reads nor changes anything of the real servers.
+/// Any site may frame an embed, including slides in a local file, which `frame-ancestors` cannot
+/// express. An embed shows a simulation and has no access to the real servers.
 const EMBED_POLICY: &str = include_str!("../../../www/csp.txt");
-/// Where an installed page is, seen from the folder of the program.
+/// The directory of an installed page, relative to the binary's directory.
 const INSTALLED: &str = "../share/zablab/page";
-/// The build names these files after their content.
-const NAMED_BY_CONTENT: &str = "assets/";
-const FOR_EVER: &str = "public, max-age=31536000, immutable";
-/// Ask whether it is still the same before using it again.
-const ASK_AGAIN: &str = "no-cache";
+/// File names under this prefix contain a hash of the content.
+const HASHED_ASSETS: &str = "assets/";
+const CACHE_FOREVER: &str = "public, max-age=31536000, immutable";
+const REVALIDATE: &str = "no-cache";
 
-/// The endings of the compressed copies and the names of their codings, the smallest first.
+/// The suffixes and content codings of the compressed copies, smallest first.
 const CODINGS: [(&str, &str); 2] = [(".br", "br"), (GZIP, "gzip")];
 const GZIP: &str = ".gz";
 
-/// Where the files are.
+/// The source of the page's files.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Page {
-    /// In this folder.
-    Folder(PathBuf),
-    /// In the program.
+    /// A directory on disk.
+    Directory(PathBuf),
+    /// Compiled into the binary.
     Embedded,
 }
 
-/// What `build.rs` found: without a page, an empty folder and the reason.
+/// The files that `build.rs` selected. Empty if the binary has no page.
 static EMBEDDED: include_dir::Dir<'_> = include_dir::include_dir!("$PAGE");
-/// Why the program has no page.
-pub const WHY_NONE: &str = env!("NO_PAGE");
+/// Why the binary has no page.
+pub const MISSING_REASON: &str = env!("NO_PAGE");
 
 impl Page {
-    /// The page in the folder that was asked for, else the installed one, else the built-in one.
+    /// Returns the requested page, or else the installed one, or else the embedded one.
     ///
     /// # Errors
-    /// The folder that was asked for is none.
-    pub fn find(asked: Option<&Path>) -> Result<Option<Page>, String> {
-        let program = std::env::current_exe().unwrap_or_default();
-        let installed = program.parent().map(|folder| folder.join(INSTALLED));
-        match (asked, installed) {
-            (Some(folder), _) if !folder.is_dir() => {
-                Err(format!("{} is not a folder", folder.display()))
+    /// The requested path is not a directory.
+    pub fn find(requested: Option<&Path>) -> Result<Option<Page>, String> {
+        let binary = std::env::current_exe().unwrap_or_default();
+        let installed = binary.parent().map(|directory| directory.join(INSTALLED));
+        match (requested, installed) {
+            (Some(directory), _) if !directory.is_dir() => {
+                Err(format!("{} is not a directory", directory.display()))
             }
-            (Some(folder), _) => Ok(Some(Page::Folder(folder.to_owned()))),
-            (None, Some(folder)) if folder.is_dir() => Ok(Some(Page::Folder(folder))),
+            (Some(directory), _) => Ok(Some(Page::Directory(directory.to_owned()))),
+            (None, Some(directory)) if directory.is_dir() => Ok(Some(Page::Directory(directory))),
             (None, _) => Ok(Page::embedded()),
         }
     }
@@ -73,7 +71,9 @@ impl Page {
 
     async fn read(&self, name: &Path) -> io::Result<Cow<'static, [u8]>> {
         match self {
-            Page::Folder(folder) => tokio::fs::read(folder.join(name)).await.map(Cow::Owned),
+            Page::Directory(directory) => {
+                tokio::fs::read(directory.join(name)).await.map(Cow::Owned)
+            }
             Page::Embedded => match EMBEDDED.get_file(name) {
                 Some(file) => Ok(Cow::Borrowed(file.contents())),
                 None => Err(io::ErrorKind::NotFound.into()),
@@ -81,21 +81,21 @@ impl Page {
         }
     }
 
-    /// The smallest form of a file that the client takes, and its coding if it has one.
-    async fn read_for(&self, name: &Path, client: &HeaderMap) -> io::Result<Form> {
-        for (ending, coding) in CODINGS {
+    /// Reads the smallest representation of a file that the client accepts.
+    async fn read_smallest(&self, name: &Path, client: &HeaderMap) -> io::Result<Representation> {
+        for (suffix, coding) in CODINGS {
             if accepts(client, coding)
-                && let Ok(bytes) = self.read(&with_ending(name, ending)).await
+                && let Ok(bytes) = self.read(&with_suffix(name, suffix)).await
             {
                 return Ok((bytes, Some(coding)));
             }
         }
         match self.read(name).await {
-            // The program has no plain copy of what it has compressed.
+            // Compressed files are embedded without their plain copies.
             Err(error) if error.kind() == io::ErrorKind::NotFound => {
-                let packed = self.read(&with_ending(name, GZIP)).await.map_err(|_| error)?;
+                let compressed = self.read(&with_suffix(name, GZIP)).await.map_err(|_| error)?;
                 let mut plain = Vec::new();
-                GzDecoder::new(&*packed).read_to_end(&mut plain)?;
+                GzDecoder::new(&*compressed).read_to_end(&mut plain)?;
                 Ok((Cow::Owned(plain), None))
             }
             read => Ok((read?, None)),
@@ -103,31 +103,31 @@ impl Page {
     }
 }
 
-/// Marks an answer as a file of the page: without a page, `/` is the list of the real servers.
+/// Marks a response as a file of the page. Without a page, `/` lists the real servers instead.
 #[derive(Clone)]
-struct OfPage;
+struct PageFile;
 
-type Form = (Cow<'static, [u8]>, Option<&'static str>);
+/// The bytes of a file, and their content coding.
+type Representation = (Cow<'static, [u8]>, Option<&'static str>);
 
-/// The file that a path of a URL means, in a form that the client takes.
+/// Responds with the file at `url_path`, in a coding that the client accepts.
 pub async fn answer(page: &Page, url_path: &str, client: &HeaderMap) -> Response {
     let Some(name) = file_name(url_path) else {
         return StatusCode::NOT_FOUND.into_response();
     };
-    let (bytes, coding) = match page.read_for(&name, client).await {
+    let (bytes, coding) = match page.read_smallest(&name, client).await {
         Ok((Cow::Borrowed(bytes), coding)) => (Body::from(bytes), coding),
         Ok((Cow::Owned(bytes), coding)) => (Body::from(bytes), coding),
-        Err(error) => return failed(&error).into_response(),
+        Err(error) => return error_status(&error).into_response(),
     };
-    let cache = if name.starts_with(NAMED_BY_CONTENT) { FOR_EVER } else { ASK_AGAIN };
-    let about =
+    let cache = if name.starts_with(HASHED_ASSETS) { CACHE_FOREVER } else { REVALIDATE };
+    let headers =
         [(CONTENT_TYPE, content_type(&name)), (CACHE_CONTROL, cache), (VARY, "accept-encoding")];
     let coding = coding.map(|coding| [(CONTENT_ENCODING, coding)]);
-    (about, coding, Extension(OfPage), bytes).into_response()
+    (headers, coding, Extension(PageFile), bytes).into_response()
 }
 
-/// True if the client says that it takes a coding. Its order of preference does not matter here:
-/// who takes several gets the smallest.
+/// Whether `Accept-Encoding` allows a coding. The order of preference is ignored.
 fn accepts(client: &HeaderMap, coding: &str) -> bool {
     let named = client.get_all(ACCEPT_ENCODING).iter().filter_map(|value| value.to_str().ok());
     named.flat_map(|value| value.split(',')).any(|one| {
@@ -137,16 +137,15 @@ fn accepts(client: &HeaderMap, coding: &str) -> bool {
     })
 }
 
-fn with_ending(name: &Path, ending: &str) -> PathBuf {
+fn with_suffix(name: &Path, suffix: &str) -> PathBuf {
     let mut name = name.as_os_str().to_owned();
-    name.push(ending);
+    name.push(suffix);
     name.into()
 }
 
-/// What every answer of this server says, whatever it is: a browser may only do what the page
-/// needs with it.
-pub async fn guard(asked: Uri, mut response: Response) -> Response {
-    let may_be_framed = is_embed(&asked) && response.extensions().get::<OfPage>().is_some();
+/// Adds the security headers that every response of this server carries.
+pub async fn guard(uri: Uri, mut response: Response) -> Response {
+    let may_be_framed = is_embed(&uri) && response.extensions().get::<PageFile>().is_some();
     let guards: [(HeaderName, &'static str); 3] = [
         (CONTENT_SECURITY_POLICY, if may_be_framed { EMBED_POLICY } else { POLICY }),
         (X_CONTENT_TYPE_OPTIONS, "nosniff"),
@@ -158,14 +157,14 @@ pub async fn guard(asked: Uri, mut response: Response) -> Response {
     response
 }
 
-/// True for the page with the parameter `embed` (`docs/learn/embedding.md`).
-fn is_embed(asked: &Uri) -> bool {
-    let mut parameters = asked.query().unwrap_or_default().split('&');
-    matches!(asked.path(), "/" | "/index.html")
+/// Whether the URI names the page with the query parameter `embed`.
+fn is_embed(uri: &Uri) -> bool {
+    let mut parameters = uri.query().unwrap_or_default().split('&');
+    matches!(uri.path(), "/" | "/index.html")
         && parameters.any(|one| one == "embed" || one.starts_with("embed="))
 }
 
-fn failed(error: &io::Error) -> StatusCode {
+fn error_status(error: &io::Error) -> StatusCode {
     match error.kind() {
         io::ErrorKind::NotFound
         | io::ErrorKind::IsADirectory
@@ -175,8 +174,8 @@ fn failed(error: &io::Error) -> StatusCode {
     }
 }
 
-/// The file, relative to the page; `None` for what could lead out of it. No file of the page has
-/// a name that a URL would have to escape.
+/// The relative path that a URL path names, or `None` if it could leave the page's directory.
+/// No file of the page needs percent-encoding, so none is decoded.
 fn file_name(url_path: &str) -> Option<PathBuf> {
     let name = Path::new(url_path.trim_start_matches('/'));
     let inside = name.components().all(|part| matches!(part, Component::Normal(_)));
@@ -215,23 +214,23 @@ mod tests {
         HeaderMap::from_iter([(ACCEPT_ENCODING, HeaderValue::from_static(encodings))])
     }
 
-    /// Status, kind, how long it may be kept, and the content, for a client that takes it plain.
+    /// The status, content type, cache policy and body for a client that accepts no compression.
     async fn get(page: &Page, url_path: &str) -> (u16, String, String, Vec<u8>) {
         let response = answer(page, url_path, &HeaderMap::new()).await;
         let header = |name| {
             let value = response.headers().get(name).map(|value| value.to_str());
-            value.map_or(String::new(), |value| value.expect("it is text").to_owned())
+            value.map_or(String::new(), |value| value.expect("the header is ASCII").to_owned())
         };
         let (kind, cache) = (header(CONTENT_TYPE), header(CACHE_CONTROL));
         let status = response.status().as_u16();
-        let body = to_bytes(response.into_body(), 1 << 20).await.expect("it is in memory");
+        let body = to_bytes(response.into_body(), 1 << 20).await.expect("in-memory IO succeeds");
         (status, kind, cache, body.to_vec())
     }
 
-    fn folder() -> TempDir {
+    fn fixture() -> TempDir {
         let dir = TempDir::new();
         let page = dir.path().join("page");
-        fs::create_dir_all(page.join("assets")).expect("a folder");
+        fs::create_dir_all(page.join("assets")).expect("a directory");
         fs::write(page.join("index.html"), "<p>").expect("a file");
         fs::write(page.join("assets/core-1a.wasm"), b"\0asm").expect("a file");
         fs::write(dir.path().join("secret"), "outside").expect("a file");
@@ -239,15 +238,18 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn files_have_their_kind_and_age() {
-        let dir = folder();
-        let page = Page::Folder(dir.path().join("page"));
+    async fn files_have_a_content_type_and_a_cache_policy() {
+        let dir = fixture();
+        let page = Page::Directory(dir.path().join("page"));
         let html = "text/html; charset=utf-8";
-        let index = (200, html.to_owned(), ASK_AGAIN.to_owned(), b"<p>".to_vec());
+        let index = (200, html.to_owned(), REVALIDATE.to_owned(), b"<p>".to_vec());
         assert_eq!(get(&page, "/").await, index);
         assert_eq!(get(&page, "/index.html").await, index);
         let (status, kind, cache, bytes) = get(&page, "/assets/core-1a.wasm").await;
-        assert_eq!((status, kind.as_str(), cache.as_str()), (200, "application/wasm", FOR_EVER));
+        assert_eq!(
+            (status, kind.as_str(), cache.as_str()),
+            (200, "application/wasm", CACHE_FOREVER)
+        );
         assert_eq!(bytes, b"\0asm");
         assert_eq!(content_type(Path::new("a.js")), "text/javascript; charset=utf-8");
         assert_eq!(content_type(Path::new("a.css")), "text/css; charset=utf-8");
@@ -255,27 +257,32 @@ mod tests {
         assert_eq!(content_type(Path::new("a.svg")), "image/svg+xml");
     }
 
-    /// The coding and the content for a client that takes these codings.
-    async fn form(page: &Page, url_path: &str, encodings: &'static str) -> (String, Vec<u8>) {
+    /// The content coding and body for a client that accepts `encodings`.
+    async fn get_encoded(
+        page: &Page,
+        url_path: &str,
+        encodings: &'static str,
+    ) -> (String, Vec<u8>) {
         let response = answer(page, url_path, &client(encodings)).await;
         assert_eq!(response.headers()[VARY], "accept-encoding", "{url_path} {encodings}");
         let coding = response.headers().get(CONTENT_ENCODING);
-        let coding = coding.map_or("", |coding| coding.to_str().expect("it is text")).to_owned();
-        let body = to_bytes(response.into_body(), 1 << 22).await.expect("it is in memory");
+        let coding =
+            coding.map_or("", |coding| coding.to_str().expect("the header is ASCII")).to_owned();
+        let body = to_bytes(response.into_body(), 1 << 22).await.expect("in-memory IO succeeds");
         (coding, body.to_vec())
     }
 
-    fn packed(plain: &[u8]) -> Vec<u8> {
-        let mut packed = Vec::new();
+    fn gzipped(plain: &[u8]) -> Vec<u8> {
+        let mut compressed = Vec::new();
         let mut encoder = flate2::read::GzEncoder::new(plain, flate2::Compression::best());
-        encoder.read_to_end(&mut packed).expect("it is in memory");
-        packed
+        encoder.read_to_end(&mut compressed).expect("in-memory IO succeeds");
+        compressed
     }
 
     #[tokio::test]
-    async fn a_client_gets_the_smallest_form_that_it_takes() {
-        let dir = folder();
-        let page = Page::Folder(dir.path().join("page"));
+    async fn a_client_gets_the_smallest_coding_that_it_accepts() {
+        let dir = fixture();
+        let page = Page::Directory(dir.path().join("page"));
         let write = |name: &str, bytes: &[u8]| {
             fs::write(dir.path().join("page").join(name), bytes).expect("a file");
         };
@@ -293,31 +300,31 @@ mod tests {
         ] {
             for url in html {
                 let expected = (coding.to_owned(), body.as_bytes().to_vec());
-                assert_eq!(form(&page, url, encodings).await, expected, "{url} {encodings}");
+                assert_eq!(get_encoded(&page, url, encodings).await, expected, "{url} {encodings}");
             }
         }
-        // Nothing is smaller than this file.
-        let wasm = form(&page, "/assets/core-1a.wasm", "gzip, br").await;
+        // This file has no compressed copy.
+        let wasm = get_encoded(&page, "/assets/core-1a.wasm", "gzip, br").await;
         assert_eq!(wasm, (String::new(), b"\0asm".to_vec()));
-        // Its kind is that of the file, and not of its form.
+        // The coding does not change the content type.
         let response = answer(&page, "/", &client("br")).await;
         assert_eq!(response.headers()[CONTENT_TYPE], "text/html; charset=utf-8");
     }
 
     #[tokio::test]
-    async fn what_is_only_there_compressed_is_unpacked_for_who_wants_it_plain() {
-        let dir = folder();
-        let page = Page::Folder(dir.path().join("page"));
-        fs::write(dir.path().join("page/a.js.gz"), packed(b"let a;")).expect("a file");
-        assert_eq!(form(&page, "/a.js", "").await, (String::new(), b"let a;".to_vec()));
+    async fn a_file_without_a_plain_copy_is_decompressed() {
+        let dir = fixture();
+        let page = Page::Directory(dir.path().join("page"));
+        fs::write(dir.path().join("page/a.js.gz"), gzipped(b"let a;")).expect("a file");
+        assert_eq!(get_encoded(&page, "/a.js", "").await, (String::new(), b"let a;".to_vec()));
         fs::write(dir.path().join("page/b.js.gz"), b"no gzip").expect("a file");
         assert_eq!(get(&page, "/b.js").await.0, 500);
     }
 
     #[tokio::test]
-    async fn what_is_no_file_of_the_page_is_not_found() {
-        let dir = folder();
-        let page = Page::Folder(dir.path().join("page"));
+    async fn paths_that_name_no_file_of_the_page_are_not_found() {
+        let dir = fixture();
+        let page = Page::Directory(dir.path().join("page"));
         for url in [
             "/assets",
             "/assets/",
@@ -346,9 +353,10 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn every_answer_says_what_a_browser_may_do() {
+    async fn every_response_has_the_security_headers() {
         let response = guard(Uri::from_static("/"), StatusCode::NOT_FOUND.into_response()).await;
-        let policy = response.headers()[CONTENT_SECURITY_POLICY].to_str().expect("it is text");
+        let policy =
+            response.headers()[CONTENT_SECURITY_POLICY].to_str().expect("the header is ASCII");
         let rules: Vec<&str> = policy.split("; ").collect();
         for rule in [
             "default-src 'none'",
@@ -365,8 +373,8 @@ mod tests {
 
     #[tokio::test]
     async fn only_an_embed_may_be_framed_by_others() {
-        let dir = folder();
-        let page = Page::Folder(dir.path().join("page"));
+        let dir = fixture();
+        let page = Page::Directory(dir.path().join("page"));
         for (url, policy) in [
             ("/?embed", EMBED_POLICY),
             ("/index.html?lang=en&embed=1", EMBED_POLICY),
@@ -384,24 +392,24 @@ mod tests {
     }
 
     #[test]
-    fn a_folder_that_is_asked_for_must_be_there() {
-        let dir = folder();
+    fn a_requested_directory_must_exist() {
+        let dir = fixture();
         let page = dir.path().join("page");
-        assert_eq!(Page::find(Some(&page)), Ok(Some(Page::Folder(page.clone()))));
+        assert_eq!(Page::find(Some(&page)), Ok(Some(Page::Directory(page.clone()))));
         assert!(Page::find(Some(&page.join("index.html"))).is_err());
         assert!(Page::find(None).is_ok_and(|page| page == Page::embedded()));
     }
 
     #[cfg(feature = "page")]
     #[tokio::test]
-    async fn the_built_in_page_is_the_built_one() {
+    async fn the_embedded_page_is_served_in_every_coding() {
         assert_eq!(Page::embedded(), Some(Page::Embedded));
         let (status, kind, _, body) = get(&Page::Embedded, "/").await;
         assert_eq!((status, kind.as_str()), (200, "text/html; charset=utf-8"));
         assert!(String::from_utf8_lossy(&body).contains("id=\"app\""));
-        let (coding, gzip) = form(&Page::Embedded, "/", "gzip").await;
+        let (coding, gzip) = get_encoded(&Page::Embedded, "/", "gzip").await;
         assert_eq!((coding.as_str(), gzip.len() < body.len()), ("gzip", true));
-        let (coding, brotli) = form(&Page::Embedded, "/", "gzip, br").await;
+        let (coding, brotli) = get_encoded(&Page::Embedded, "/", "gzip, br").await;
         assert_eq!((coding.as_str(), brotli.len() < gzip.len()), ("br", true));
         assert_eq!(get(&Page::Embedded, "/../Cargo.toml").await.0, 404);
     }

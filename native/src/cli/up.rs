@@ -1,8 +1,8 @@
-//! A local ensemble of real server processes, for trying things out.
+//! `zablab up`: a local ensemble of real server processes.
 //!
-//! It writes configurations, starts the servers, and takes them with it when it ends, however it
-//! ends: each child holds one end of a pipe and stops when the other end goes away. A server that
-//! ends by itself, or by the user's hand, is reported and not started again.
+//! Writes the configurations and starts the servers. Each server holds one end of a pipe and exits
+//! when the other end closes, so none outlives this process, even if it is killed. A server that
+//! exits is reported and not restarted.
 
 use std::fmt;
 use std::fs::OpenOptions;
@@ -31,26 +31,26 @@ use crate::failure::Failure;
 use crate::net::{self, BoundPort};
 use crate::{descriptors, storage};
 
-/// How long the servers may take until all of them serve.
-const SERVING_FOR: Duration = Duration::from_secs(60);
-/// How long servers may take to end before they are killed.
-const END_FOR: Duration = Duration::from_secs(8);
-const PAUSE: Duration = Duration::from_millis(100);
+/// How long the servers may take to start serving clients.
+const START_TIMEOUT: Duration = Duration::from_secs(60);
+/// How long servers may take to exit before they are killed.
+const STOP_TIMEOUT: Duration = Duration::from_secs(8);
+const POLL_INTERVAL: Duration = Duration::from_millis(100);
 
 /// Runs an ensemble until it is interrupted.
 ///
 /// # Errors
-/// One line for the user.
+/// The arguments are invalid, a port or data directory is in use, or a server does not start.
 pub fn up(args: &UpArgs, log: LevelFilter) -> Result<(), Failure> {
     let members = layout::members(args).map_err(Failure::config)?;
     for member in &members {
         let is_served = || ask::is_served(&client_addr(member));
         if let Some(pid) = storage::lasting_holder(&member.data_dir(), is_served) {
-            let folder = member.folder.display();
-            return Err(Failure::data(format!("process {pid} already runs on {folder}")));
+            let directory = member.folder.display();
+            return Err(Failure::data(format!("{directory} is in use by process {pid}")));
         }
     }
-    // Its log line is meant for the log of a server.
+    // The message about the new limit belongs in a server log, not in this output.
     with_default(NoSubscriber::new(), descriptors::raise_limit);
     let runtime = tokio::runtime::Runtime::new().map_err(Failure::general)?;
     let result = runtime.block_on(run(args, members, log));
@@ -71,14 +71,14 @@ async fn run(args: &UpArgs, members: Vec<Member>, log: LevelFilter) -> Result<()
 
     let mut servers = Servers::start(&members, log)?;
     let result = tokio::select! {
-        result = serve_until_empty(&mut servers, &members, page, page_listener) => result,
+        result = supervise(&mut servers, &members, page, page_listener) => result,
         () = interrupted.wait() => Ok(()),
     };
-    servers.end().await;
+    servers.stop().await;
     result
 }
 
-async fn serve_until_empty(
+async fn supervise(
     servers: &mut Servers,
     members: &[Member],
     page: Option<Page>,
@@ -89,35 +89,35 @@ async fn serve_until_empty(
     tokio::spawn(http::serve(listener, page, servers.links(members)));
     servers.wait_until_serving().await?;
     if !has_page {
-        say(format_args!("no page, only a list of the servers: {}", page::WHY_NONE));
+        print_line(format_args!("no page, only a list of the servers: {}", page::MISSING_REASON));
     }
-    say(format_args!("ready http://{HOST}:{port}/"));
+    print_line(format_args!("ready http://{HOST}:{port}/"));
     loop {
-        let Some(Ended { id, pid, status }) = servers.ended.recv().await else {
-            // Nothing is left to watch; the page and the command stay.
+        let Some(Exit { id, pid, status }) = servers.exits.recv().await else {
+            // All servers have exited. The page is still served.
             return std::future::pending().await;
         };
-        say(format_args!("server {id} (pid {pid}) ended: {status}"));
+        print_line(format_args!("server {id} (pid {pid}) ended: {status}"));
     }
 }
 
-/// The processes, and what comes of them.
+/// The server processes and their exit notifications.
 struct Servers {
     processes: Vec<Process>,
-    ended: mpsc::UnboundedReceiver<Ended>,
+    exits: mpsc::UnboundedReceiver<Exit>,
 }
 
 struct Process {
     member: Member,
     pid: u32,
-    /// Closing it asks the process to end.
+    /// Closing this pipe tells the process to exit.
     stdin: ChildStdin,
-    /// Whether it has said that its ports are open: another process may answer on them before.
+    /// Whether the server has announced its ports. Until then, another process may answer on them.
     listens: Arc<AtomicBool>,
     watcher: tokio::task::JoinHandle<()>,
 }
 
-struct Ended {
+struct Exit {
     id: u16,
     pid: u32,
     status: ExitStatus,
@@ -125,14 +125,15 @@ struct Ended {
 
 impl Servers {
     fn start(members: &[Member], log: LevelFilter) -> Result<Servers, Failure> {
-        let (sender, ended) = mpsc::unbounded_channel();
+        let (sender, exits) = mpsc::unbounded_channel();
         let mut processes = Vec::new();
         for member in members {
-            let mut child = spawn(member, log)
-                .map_err(|error| Failure::general(format!("server {}: {error}", member.id)))?;
-            let pid = child.id().expect("nobody has waited for it yet");
-            let stdin = child.stdin.take().expect("a pipe was asked for");
-            let stdout = child.stdout.take().expect("a pipe was asked for");
+            let mut child = spawn(member, log).map_err(|error| {
+                Failure::general(format!("cannot start server {}: {error}", member.id))
+            })?;
+            let pid = child.id().expect("the child has not been awaited");
+            let stdin = child.stdin.take().expect("stdin is piped");
+            let stdout = child.stdout.take().expect("stdout is piped");
             let listens = Arc::new(AtomicBool::new(false));
             let announced = Arc::clone(&listens);
             tokio::spawn(async move {
@@ -142,25 +143,25 @@ impl Servers {
             let (id, sender) = (member.id, sender.clone());
             let watcher = tokio::spawn(async move {
                 if let Ok(status) = child.wait().await {
-                    // Nobody listens any more when the command itself ends.
-                    let _ = sender.send(Ended { id, pid, status });
+                    // The receiver is gone during shutdown.
+                    let _ = sender.send(Exit { id, pid, status });
                 }
             });
             processes.push(Process { member: member.clone(), pid, stdin, listens, watcher });
         }
-        Ok(Servers { processes, ended })
+        Ok(Servers { processes, exits })
     }
 
-    /// Waits until every server serves clients, and prints a line for each as it does.
+    /// Waits until every server serves clients, and prints a line for each one.
     async fn wait_until_serving(&mut self) -> Result<(), Failure> {
-        let give_up = Instant::now() + SERVING_FOR;
+        let deadline = Instant::now() + START_TIMEOUT;
         let mut waiting: Vec<&Process> = self.processes.iter().collect();
         while let Some(process) = waiting.first() {
-            if let Ok(Ended { id, status, .. }) = self.ended.try_recv() {
+            if let Ok(Exit { id, status, .. }) = self.exits.try_recv() {
                 let log_path = self.processes[usize::from(id) - 1].member.log_path();
-                let why = last_line(&log_path);
+                let reason = last_line(&log_path);
                 return Err(Failure::general(format!(
-                    "server {id} ended ({status}): {why} (see {})",
+                    "server {id} ended ({status}): {reason} (see {})",
                     log_path.display()
                 )));
             }
@@ -170,17 +171,19 @@ impl Servers {
                 let Process { member, pid, .. } = process;
                 let (id, port, log) = (member.id, member.client_port, member.log_path());
                 let log = log.display();
-                say(format_args!("server {id}: {mode:<10} pid {pid:<7} {HOST}:{port} {log}"));
+                print_line(format_args!(
+                    "server {id}: {mode:<10} pid {pid:<7} {HOST}:{port} {log}"
+                ));
                 waiting.remove(0);
                 continue;
             }
-            if Instant::now() > give_up {
+            if Instant::now() > deadline {
                 let (id, log) = (process.member.id, process.member.log_path());
-                let (seconds, log) = (SERVING_FOR.as_secs(), log.display());
-                let why = format!("server {id} does not serve after {seconds} s (see {log})");
-                return Err(Failure::general(why));
+                let (seconds, log) = (START_TIMEOUT.as_secs(), log.display());
+                let reason = format!("server {id} is not serving after {seconds} s (see {log})");
+                return Err(Failure::general(reason));
             }
-            sleep(PAUSE).await;
+            sleep(POLL_INTERVAL).await;
         }
         Ok(())
     }
@@ -196,8 +199,8 @@ impl Servers {
         members.iter().zip(pids).map(link).collect()
     }
 
-    /// Asks all to end, waits, then kills what is left.
-    async fn end(self) {
+    /// Tells all servers to exit, and kills those that are still running after the timeout.
+    async fn stop(self) {
         let mut watchers = Vec::new();
         for process in self.processes {
             drop(process.stdin);
@@ -208,8 +211,8 @@ impl Servers {
                 let _ = watcher.await;
             }
         };
-        if timeout(END_FOR, all).await.is_err() {
-            // Dropping the child kills it; its task owns it.
+        if timeout(STOP_TIMEOUT, all).await.is_err() {
+            // Aborting a task drops its child, which kills the process.
             for watcher in &watchers {
                 watcher.abort();
             }
@@ -218,7 +221,7 @@ impl Servers {
 }
 
 fn spawn(member: &Member, log: LevelFilter) -> io::Result<Child> {
-    // What does not go through the log, such as a panic.
+    // Captures output that bypasses the logger, such as a panic message.
     let errors = OpenOptions::new().create(true).append(true).open(member.log_path())?;
     Command::new(std::env::current_exe()?)
         .args(["--log", &log.to_string(), "serve", "--exit-with-parent", "--announce"])
@@ -231,16 +234,16 @@ fn spawn(member: &Member, log: LevelFilter) -> io::Result<Child> {
         .spawn()
 }
 
-/// Prints a line. Whoever started the command may have stopped reading; the servers run on.
-fn say(line: fmt::Arguments<'_>) {
+/// Prints a line, ignoring a closed standard output so that the servers keep running.
+fn print_line(line: fmt::Arguments<'_>) {
     let _ = writeln!(io::stdout(), "{line}");
 }
 
-/// Takes the port, to say in one clear line if somebody else has it.
+/// Binds a port, with an error that names the port and its purpose.
 async fn bind(port: u16, purpose: &str) -> Result<BoundPort, Failure> {
     let bound = net::bind(&HostPort { host: HOST.into(), port }, LISTEN_BACKLOG).await;
     bound.map_err(|error| {
-        Failure::general(format!("{HOST}:{port}, {purpose}, cannot be used: {error}"))
+        Failure::general(format!("cannot listen on {HOST}:{port} ({purpose}): {error}"))
     })
 }
 
@@ -250,10 +253,10 @@ fn client_addr(member: &Member) -> HostPort {
 
 fn last_line(path: &Path) -> String {
     let text = std::fs::read_to_string(path).unwrap_or_default();
-    text.lines().last().unwrap_or("it said nothing").to_owned()
+    text.lines().last().unwrap_or("the log is empty").to_owned()
 }
 
-/// The two signals that end the command.
+/// SIGINT and SIGTERM.
 struct Interrupt {
     interrupt: Signal,
     terminate: Signal,
