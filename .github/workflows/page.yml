@@ -1,5 +1,5 @@
-# Publishes the lab on GitHub Pages. Once, in the settings of the repository: Pages, Source, "GitHub Actions".
-# The first time it is started by hand, in the tab Actions; from then on by each push to main.
+# Publishes the lab on GitHub Pages. In the repository's settings, choose "GitHub Actions" as the
+# source of Pages. Start the workflow by hand once; after that, every push to main runs it.
 name: Page
 
 on:
@@ -10,30 +10,29 @@ on:
 permissions:
   contents: read
 
-# One at a time, and none that has begun is cut off.
+# Deployments run one at a time, and are not cancelled.
 concurrency:
   group: pages
 
 jobs:
   build:
-    # A copy of the repository that has no such site needs none.
+    # Skipped in forks that have not enabled Pages.
     if: github.event_name == 'workflow_dispatch' || github.event.repository.has_pages
-    runs-on: ubuntu-latest
-    timeout-minutes: 45
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-node@v4
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
-          node-version: 24
-      - run: rustup update --no-self-update stable && rustup default stable
+          persist-credentials: false
+      - uses: ./.github/actions/toolchain
       - run: cargo xtask page
-      - uses: actions/upload-pages-artifact@v3
+      - uses: actions/upload-pages-artifact@fc324d3547104276b827a68afc52ff2a11cc49c9 # v5.0.0
         with:
           path: www/dist
 
   publish:
     needs: build
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     permissions:
       pages: write
       id-token: write
@@ -42,4 +41,4 @@ jobs:
       url: ${{ steps.publish.outputs.page_url }}
     steps:
       - id: publish
-        uses: actions/deploy-pages@v4
+        uses: actions/deploy-pages@cd2ce8fcbc39b97be8ca5fce6e763baed58fa128 # v5.0.0

@@ -1,19 +1,20 @@
-//! The commands of this repository: `cargo xtask up`, `page`, `package`, `limits`, `test`, `soak`,
-//! `bench`, `size` and `tidy`.
+//! The repository's build, test and release commands.
 //!
-//! No dependencies, so that the first command of a fresh clone compiles only what it runs.
+//! This crate has no dependencies, so that the first command in a fresh clone starts at once.
 #![forbid(unsafe_code)]
 
 mod apt;
 mod bench;
 mod binary;
+mod fuzz;
 mod install;
 mod lab;
 mod limits;
 mod os;
-mod package;
 mod page;
+mod portable;
 mod progress;
+mod release;
 mod shell;
 mod soak;
 mod test;
@@ -28,13 +29,17 @@ usage: cargo xtask <command>
   lab        build the lab and serve it; `--http PORT` changes the port from 8080
   up [...]   the same, then build the server and run `zablab up` with these arguments
   run NAME   build and run zablab or zablab-sim; short: `cargo zablab`, `cargo zablab-sim`
-  page       build the page: a static folder that any web server can host
-  package    build a tarball and a Debian package; `--no-page` leaves the page out, and
-             `--binary FILE` packs a program that is built already
-  limits     write docs/run/limits.md, the limits that the sources mark for operators
+  page       build the lab for publishing: static files in www/dist
+  size       compare the built page with its size budgets
+  package    build this platform's archive and Debian package; `--no-page` leaves the page
+             out, and `--binary FILE` packages an existing binary
+  release    add the page's zip, install.sh and SHA256SUMS, given the release's download URL
+  verify     install the archive and check it; `--debian-root DIR` does so in a minimal system
+  limits     generate the manual's table of limits from the sources
   bench      count the instructions of the core's hot functions; `--time` times them
-  size       compare the page that was built with its budgets
+  fuzz       fuzz one shard of seeds, given a run number and a shard number
   soak [...] run real servers under load and faults; `--help` lists the options
+  portable   the builds and tests that also run on macOS and Windows
   test [...] run the test layers that need no Java, or the named ones; `--list` names them
   tidy       check the repository rules that no linter covers";
 
@@ -51,7 +56,11 @@ fn main() -> ExitCode {
         (Some("run"), _) => binary::run(&rest),
         (Some("bench"), _) => bench::bench(&rest),
         (Some("soak"), _) => soak::soak(&rest),
-        (Some("package"), _) => package::package(&rest),
+        (Some("package"), _) => release::package::package(&rest),
+        (Some("release"), _) => release::release(&rest),
+        (Some("verify"), _) => release::verify::verify(&rest),
+        (Some("fuzz"), _) => fuzz::fuzz(&rest),
+        (Some("portable"), true) => portable::portable(),
         (Some("page"), true) => page::page(),
         (Some("size"), true) => page::size(),
         (Some("limits"), true) => limits::limits(),
@@ -61,8 +70,8 @@ fn main() -> ExitCode {
     };
     match result {
         Ok(()) => ExitCode::SUCCESS,
-        Err(why) => {
-            eprintln!("{why}");
+        Err(error) => {
+            eprintln!("{error}");
             ExitCode::FAILURE
         }
     }

@@ -1,11 +1,15 @@
-# Three servers, for clients on ports 2181 to 2183 of this machine.
+# Three servers, for clients on ports 2181 to 2183 of this machine, and the lab on
+# http://127.0.0.1:8080/.
 name: zablab
 
-x-server: &server
+x-image: &image
   build:
     context: ../../..
     dockerfile: native/packaging/container/Containerfile
   restart: unless-stopped
+
+x-server: &server
+  <<: *image
   healthcheck:
     test: [CMD, zkServer.sh, status]
     interval: 10s
@@ -17,6 +21,10 @@ x-ensemble: &ensemble
     server.3=zoo3:2888:3888;2181
 
 services:
+  lab:
+    <<: *image
+    command: [zablab-lab]
+    ports: ["127.0.0.1:8080:8080"]
   zoo1:
     <<: *server
     hostname: zoo1

@@ -1,6 +1,6 @@
 #!/bin/sh
-# Makes zoo.cfg and myid of the variables that the official image of ZooKeeper documents, unless
-# the files are there, and runs the command. Lists are split at blanks; -f keeps a * in them.
+# Generates zoo.cfg and myid from the variables of the official ZooKeeper image, unless the files
+# exist, and runs the command. Lists are split at spaces; -f keeps a * in them from expanding.
 set -euf
 
 settings() {
@@ -21,9 +21,9 @@ settings() {
         ${ZOO_CFG_EXTRA:-}
 }
 
-# The server does not run as root, who owns a folder that was just mounted.
+# Servers drop root. A newly mounted volume belongs to root, so its owner is changed first.
 case "$(id -u) ${1:-}" in
-"0 zkServer.sh")
+"0 zkServer.sh" | "0 zablab-lab")
     chown -R zookeeper "$ZOO_DATA_DIR" "$ZOO_DATA_LOG_DIR" "$ZOO_LOG_DIR"
     exec setpriv --reuid zookeeper --regid zookeeper --init-groups "$0" "$@"
     ;;

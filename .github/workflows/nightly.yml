@@ -1,0 +1,40 @@
+# Fuzzes new seeds every night. A failed job uploads the counterexample as a .zlab file, with a
+# report that contains its lab link.
+name: Nightly
+
+on:
+  workflow_dispatch:
+  schedule:
+    - cron: "17 3 * * *"
+
+permissions:
+  contents: read
+
+jobs:
+  fuzz:
+    strategy:
+      fail-fast: false
+      matrix:
+        servers: [3, 5, 7]
+        part: [1, 2]
+    runs-on: ubuntu-24.04
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with:
+          persist-credentials: false
+      - uses: ./.github/actions/toolchain
+      # Set the repository variable LAB_URL if the lab is not at the default Pages address.
+      - run: >-
+          cargo xtask fuzz "$GITHUB_RUN_NUMBER" "$SHARD"
+          --servers "$SERVERS" --seconds 1800 --jobs 4
+          --page "${LAB_URL:-https://$GITHUB_REPOSITORY_OWNER.github.io/${GITHUB_REPOSITORY#*/}/}"
+        env:
+          SHARD: ${{ strategy.job-index }}
+          SERVERS: ${{ matrix.servers }}
+          LAB_URL: ${{ vars.LAB_URL }}
+      - if: failure()
+        uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
+        with:
+          name: counterexample-${{ strategy.job-index }}
+          path: target/fuzz

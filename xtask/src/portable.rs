@@ -1,0 +1,20 @@
+//! `cargo xtask portable`: the checks for macOS and Windows, where the tools and Linux interfaces
+//! that `cargo xtask test` needs are missing.
+
+use crate::progress::Progress;
+use crate::shell::{Result, cargo, run};
+use crate::{binary, os, page};
+
+/// Builds the lab, runs the unit tests of the portable crates, and builds the server if it is
+/// supported. The page build executes the module, to record the lab's first run.
+pub fn portable() -> Result {
+    page::build_for_lab(&Progress::new())?;
+    let mut test = cargo();
+    test.args(["test", "--quiet", "--locked", "--profile", "ci", "--lib", "--bins"]);
+    run(test.args(["--package", "zablab-core", "--package", "zablab-sim", "--package", "xtask"]))?;
+    match os::require_server_support() {
+        Ok(()) => _ = binary::user_build("zablab")?,
+        Err(unsupported) => println!("skipped: {unsupported}"),
+    }
+    Ok(())
+}

@@ -1,0 +1,99 @@
+//! The files of a release, in `target/package`: `package` builds those of one platform, `release`
+//! adds the shared ones, and `verify` checks them as a user would.
+
+pub mod package;
+pub mod verify;
+
+use std::env::consts::{ARCH, OS};
+use std::fs;
+use std::path::{Path, PathBuf};
+use std::process::Command;
+
+use crate::page;
+use crate::shell::{Result, at, output, root, run};
+
+const VERSION: &str = env!("CARGO_PKG_VERSION");
+const PAGE_ZIP: &str = "zablab-page.zip";
+const INSTALL_SCRIPT: &str = "install.sh";
+const CHECKSUMS: &str = "SHA256SUMS";
+
+/// `cargo xtask release URL`: writes the zip of the page, the install script and the checksums of
+/// all files. `URL` is where the files will be downloaded from, and ends with the release's tag.
+pub fn release(arguments: &[String]) -> Result {
+    let [url] = arguments else {
+        return Err("usage: cargo xtask release DOWNLOAD_URL".into());
+    };
+    let script = install_script(url)?;
+    let directory = directory();
+    let mut names = packages(&directory)?;
+    zip_page(&directory.join(PAGE_ZIP))?;
+    fs::write(directory.join(INSTALL_SCRIPT), script).map_err(at(&directory))?;
+    names.extend([PAGE_ZIP, INSTALL_SCRIPT].map(String::from));
+    let checksums = output(Command::new("sha256sum").args(names).current_dir(&directory))?;
+    print!("{checksums}");
+    fs::write(directory.join(CHECKSUMS), checksums).map_err(at(&directory))
+}
+
+fn install_script(url: &str) -> Result<String> {
+    // The URL is pasted into a shell script.
+    if !url.chars().all(|c| c.is_ascii_alphanumeric() || ":/.-_".contains(c)) {
+        return Err(format!("invalid URL '{url}': expected only letters, digits and :/.-_"));
+    }
+    if !url.ends_with(&format!("/v{VERSION}")) {
+        return Err(format!("invalid URL '{url}': expected it to end with the tag v{VERSION}"));
+    }
+    let template = packaging(INSTALL_SCRIPT);
+    let template = fs::read_to_string(&template).map_err(at(&template))?;
+    Ok(template.replace("@URL@", url).replace("@VERSION@", VERSION))
+}
+
+/// The names of this version's archives and Debian packages, sorted.
+fn packages(directory: &Path) -> Result<Vec<String>> {
+    let prefixes = [format!("zablab-{VERSION}-"), format!("zablab_{VERSION}_")];
+    let entries = fs::read_dir(directory).into_iter().flatten().flatten();
+    let mut names: Vec<String> = entries.flat_map(|it| it.file_name().into_string()).collect();
+    names.retain(|name| prefixes.iter().any(|prefix| name.starts_with(prefix)));
+    if names.is_empty() {
+        return Err(format!("no archive in {}: run `cargo xtask package`", directory.display()));
+    }
+    names.sort();
+    Ok(names)
+}
+
+fn zip_page(zip: &Path) -> Result {
+    let page = page::build()?;
+    // zip would add to an existing file.
+    if zip.exists() {
+        fs::remove_file(zip).map_err(at(zip))?;
+    }
+    let mut command = Command::new("zip");
+    command.args(["-qrX9"]).arg(zip).args([".", "-x", "*.br", "*.gz"]);
+    run(command.current_dir(page))
+}
+
+fn directory() -> PathBuf {
+    root().join("target/package")
+}
+
+/// The name of this platform's archive, without `.tar.gz`. `install.sh` derives the same name.
+fn archive_stem() -> String {
+    format!("zablab-{VERSION}-{ARCH}-{OS}")
+}
+
+fn packaging(name: &str) -> PathBuf {
+    root().join("native/packaging").join(name)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_install_script_names_the_release_of_this_version() {
+        let url = format!("https://example.org/download/v{VERSION}");
+        let script = install_script(&url).expect("the URL is valid");
+        assert!(script.contains(&url) && script.contains(&format!("zablab-{VERSION}-")));
+        assert!(install_script("https://example.org/download/v0.0.0").is_err());
+        assert!(install_script(&format!("https://example.org/$(id)/v{VERSION}")).is_err());
+    }
+}

@@ -1,0 +1,277 @@
+//! `cargo xtask verify`: installs this platform's archive with the install script, and uses it.
+//!
+//! With `--debian-root`, every command runs in a minimal Debian system without Rust or Node.
+
+use std::fs;
+use std::io::{BufRead, BufReader};
+use std::net::{Ipv4Addr, TcpListener};
+use std::path::{Path, PathBuf};
+use std::process::{Child, Command, Stdio};
+use std::sync::mpsc;
+use std::time::{Duration, Instant};
+
+use super::{CHECKSUMS, INSTALL_SCRIPT, archive_stem, directory};
+use crate::shell::{Result, at, output, run, succeeds};
+
+const USAGE: &str = "usage: cargo xtask verify [--debian-root DIRECTORY]";
+/// The home directory, which holds the binary and all data.
+const HOME: &str = "my home 我的目录";
+const TIMEOUT: Duration = Duration::from_secs(90);
+const ZNODE: &str = "/greeting";
+const DATA: &str = "hello";
+
+pub fn verify(arguments: &[String]) -> Result {
+    let root = match arguments {
+        [] => None,
+        [flag, root] if flag == "--debian-root" => Some(debian_root(Path::new(root))?),
+        _ => return Err(USAGE.into()),
+    };
+    let machine = Machine::new(root)?;
+    let result = check_install(&machine).and_then(|()| check_ensemble(&machine));
+    let work = machine.outside(&machine.work);
+    match result {
+        Ok(()) => fs::remove_dir_all(&work).map_err(at(&work)),
+        Err(error) => Err(format!("{error}\nthe logs are in {}", work.display())),
+    }
+}
+
+/// Installs Debian in `root`, unless it is already there. This needs root.
+fn debian_root(root: &Path) -> Result<PathBuf> {
+    if !root.join("etc/debian_version").exists() {
+        let options = ["--variant=minbase", "--include=curl", "bookworm"];
+        run(Command::new("debootstrap").args(options).arg(root))?;
+    }
+    fs::canonicalize(root).map_err(at(root))
+}
+
+fn check_install(machine: &Machine) -> Result {
+    let (release, archive) = (directory(), format!("{}.tar.gz", archive_stem()));
+    let download = machine.work.join("download");
+    let mirror = machine.outside(&download);
+    let copy = |name: &str| {
+        let file = release.join(name);
+        fs::copy(&file, mirror.join(name)).map(drop).map_err(at(&file))
+    };
+    let mut install = machine.command("sh");
+    install.arg(download.join(INSTALL_SCRIPT));
+    install.env("ZABLAB_DOWNLOAD_URL", format!("file://{}", download.display()));
+
+    [archive.as_str(), CHECKSUMS, INSTALL_SCRIPT].into_iter().try_for_each(copy)?;
+    // A change of the gzip header's timestamp is noticed by nothing but the checksum.
+    let mut damaged = fs::read(mirror.join(&archive)).map_err(at(&mirror))?;
+    *damaged.get_mut(4).ok_or("the archive is empty")? ^= 1;
+    fs::write(mirror.join(&archive), damaged).map_err(at(&mirror))?;
+    let is_refused = error_of(&mut install)?.contains("checksum");
+    let is_empty = |name| {
+        let entries = fs::read_dir(machine.outside(&machine.work.join(name)));
+        entries.is_ok_and(|mut entries| entries.next().is_none())
+    };
+    let is_clean = is_empty(HOME) && is_empty("tmp");
+    check("a wrong checksum is refused, and nothing is left behind", is_refused && is_clean)?;
+
+    copy(&archive)?;
+    check("the script installs the binary", run(&mut install).is_ok() && is_empty("tmp"))
+}
+
+fn check_ensemble(machine: &Machine) -> Result {
+    let (up, servers) = machine.up()?;
+    let has_page = machine.get("")?.starts_with(b"<!doctype html>");
+    // The service worker lists every file of the page.
+    let files = String::from_utf8_lossy(&machine.get("sw.js")?).into_owned();
+    let module = files.split('"').find(|name| name.ends_with(".wasm"));
+    let module = machine.get(module.ok_or("the page has no WebAssembly module")?)?;
+    check("`up` serves the page and its module", has_page && module.starts_with(b"\0asm"))?;
+
+    let leader = servers.iter().find(|server| server.is_leader).ok_or("no server is the leader")?;
+    let follower = servers.iter().find(|server| !server.is_leader).ok_or("no server follows")?;
+    let refusal = error_of(machine.zablab().arg("serve").arg(leader.config()))?;
+    let names_holder = refusal.contains(&format!("process {}", leader.pid));
+    check("a data directory in use is refused, with the holder's pid", names_holder)?;
+
+    output(machine.cli(leader).args(["create", ZNODE, DATA]))?;
+    signal("KILL", &leader.pid)?;
+    eventually("a znode survives the leader", || leader.is_gone() && machine.reads(follower))?;
+    let mut serve = machine.zablab();
+    let restarted = Process::start(serve.arg("serve").arg(leader.config()).stderr(Stdio::null()))?;
+    eventually("the killed server rejoins", || machine.reads(leader))?;
+    drop(restarted);
+
+    signal("INT", &up.0.id().to_string())?;
+    eventually("Ctrl-C leaves no server", || servers.iter().all(Server::is_gone))?;
+    drop(up);
+    for previous_end in ["Ctrl-C", "a kill"] {
+        let (up, servers) = machine.up()?;
+        let has_data = || servers.iter().all(|server| machine.reads(server));
+        eventually(&format!("the next `up` after {previous_end} has the data"), has_data)?;
+        drop(up);
+        eventually("a kill of `up` leaves no server", || servers.iter().all(Server::is_gone))?;
+    }
+    let data = machine.outside(&machine.work).join(HOME).join("zablab-data");
+    check("a directory with spaces and Chinese characters holds the data", data.is_dir())
+}
+
+/// The system that the commands run on: this one, or a Debian root.
+struct Machine {
+    root: Option<PathBuf>,
+    /// A temporary directory, as the commands see it.
+    work: PathBuf,
+    /// The first of three client ports. The HTTP port follows them.
+    port: u16,
+}
+
+impl Machine {
+    fn new(root: Option<PathBuf>) -> Result<Machine> {
+        let is_free = |port| TcpListener::bind((Ipv4Addr::LOCALHOST, port)).is_ok();
+        let offsets = [0, 1, 2, 3, 1000, 1001, 1002, 2000, 2001, 2002];
+        let port = (24_000..25_000).find(|port| offsets.iter().all(|add| is_free(port + add)));
+        let work = Path::new("/tmp").join(format!("zablab-verify-{}", std::process::id()));
+        let machine = Machine { root, work, port: port.ok_or("no free ports")? };
+        let work = machine.outside(&machine.work);
+        fs::create_dir(&work).map_err(at(&work))?;
+        for name in [HOME, "download", "tmp"] {
+            fs::create_dir(work.join(name)).map_err(at(&work))?;
+        }
+        Ok(machine)
+    }
+
+    /// Where this process finds a path of the machine.
+    fn outside(&self, path: &Path) -> PathBuf {
+        match (&self.root, path.strip_prefix("/")) {
+            (Some(root), Ok(relative)) => root.join(relative),
+            _ => path.to_owned(),
+        }
+    }
+
+    /// A command that runs in the home directory, with a minimal environment.
+    fn command(&self, program: impl AsRef<std::ffi::OsStr>) -> Command {
+        let home = self.work.join(HOME);
+        let mut command = match &self.root {
+            Some(root) => {
+                // unshare replaces itself with the program, so signals reach the program.
+                let mut unshare = Command::new("unshare");
+                unshare.args(["--mount-proc", "--root"]).arg(root).arg("--wd").arg(&home);
+                unshare.arg(program);
+                unshare
+            }
+            None => Command::new(program),
+        };
+        command.current_dir(self.outside(&home)).stdin(Stdio::null()).env_clear();
+        command.env("PATH", "/usr/bin:/bin").env("HOME", home).env("TMPDIR", self.work.join("tmp"));
+        command
+    }
+
+    fn zablab(&self) -> Command {
+        self.command(self.work.join(HOME).join(".local/bin/zablab"))
+    }
+
+    fn cli(&self, server: &Server) -> Command {
+        let mut cli = self.zablab();
+        cli.args(["cli", "--timeout", "5000", "--server", &server.address]);
+        cli
+    }
+
+    fn reads(&self, server: &Server) -> bool {
+        let result = self.cli(server).args(["get", ZNODE]).output();
+        result.is_ok_and(|result| result.stdout.trim_ascii() == DATA.as_bytes())
+    }
+
+    fn get(&self, path: &str) -> Result<Vec<u8>> {
+        let url = format!("http://127.0.0.1:{}/{path}", self.port + 3);
+        match self.command("curl").args(["-fsS", "--max-time", "60", &url]).output() {
+            Ok(result) if result.status.success() => Ok(result.stdout),
+            Ok(result) => Err(format!("{url}: {}", String::from_utf8_lossy(&result.stderr))),
+            Err(error) => Err(format!("cannot run curl: {error}")),
+        }
+    }
+
+    /// Starts `zablab up`, and waits for `ready`.
+    fn up(&self) -> Result<(Process, Vec<Server>)> {
+        let (client, http) = (self.port.to_string(), (self.port + 3).to_string());
+        let mut up = self.zablab();
+        up.args(["up", "--client-port", &client, "--http", &http]).stdout(Stdio::piped());
+        let mut up = Process::start(&mut up)?;
+        let stdout = BufReader::new(up.0.stdout.take().expect("stdout is piped"));
+        let (sender, lines) = mpsc::channel();
+        std::thread::spawn(move || {
+            stdout.lines().map_while(std::result::Result::ok).try_for_each(|it| sender.send(it))
+        });
+        let mut servers = Vec::new();
+        while let Ok(line) = lines.recv_timeout(TIMEOUT) {
+            match line.split_whitespace().collect::<Vec<_>>()[..] {
+                ["server", id, mode, "pid", pid, address, ..] => servers.push(Server {
+                    id: id.trim_end_matches(':').into(),
+                    is_leader: mode == "leader",
+                    pid: pid.into(),
+                    address: address.into(),
+                }),
+                ["ready", _] if servers.len() == 3 => return Ok((up, servers)),
+                _ => println!("{line}"),
+            }
+        }
+        Err("`zablab up` did not report three servers and `ready`".into())
+    }
+}
+
+/// A server, as `zablab up` reports it.
+struct Server {
+    id: String,
+    is_leader: bool,
+    pid: String,
+    address: String,
+}
+
+impl Server {
+    fn config(&self) -> String {
+        format!("zablab-data/server-{}/zoo.cfg", self.id)
+    }
+
+    fn is_gone(&self) -> bool {
+        !succeeds(Command::new("kill").args(["-0", &self.pid]))
+    }
+}
+
+/// A child process that is killed on drop.
+struct Process(Child);
+
+impl Process {
+    fn start(command: &mut Command) -> Result<Process> {
+        command.spawn().map(Process).map_err(|error| format!("cannot start zablab: {error}"))
+    }
+}
+
+impl Drop for Process {
+    fn drop(&mut self) {
+        let _ = self.0.kill();
+        let _ = self.0.wait();
+    }
+}
+
+fn signal(name: &str, pid: &str) -> Result {
+    run(Command::new("kill").args(["-s", name, pid]))
+}
+
+/// The standard error of a command that is expected to fail. Empty if it succeeds.
+fn error_of(command: &mut Command) -> Result<String> {
+    let result = command.output().map_err(|error| format!("cannot run {command:?}: {error}"))?;
+    let stderr = if result.status.success() { &[] } else { &result.stderr[..] };
+    Ok(String::from_utf8_lossy(stderr).into_owned())
+}
+
+fn eventually(claim: &str, holds: impl Fn() -> bool) -> Result {
+    let deadline = Instant::now() + TIMEOUT;
+    while !holds() {
+        if Instant::now() > deadline {
+            return check(claim, false);
+        }
+        std::thread::sleep(Duration::from_millis(200));
+    }
+    check(claim, true)
+}
+
+fn check(claim: &str, holds: bool) -> Result {
+    if !holds {
+        return Err(format!("FAILED: {claim}"));
+    }
+    println!("ok: {claim}");
+    Ok(())
+}
