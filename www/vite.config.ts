@@ -1,5 +1,6 @@
+/// <reference types="vitest/config" />
 import { svelte } from "@sveltejs/vite-plugin-svelte";
-import { defineConfig } from "vitest/config";
+import { defineConfig } from "vite";
 
 import { offline } from "./tools/offline.ts";
 import { atOnce, compressed, firstRun, noHydration, plainImports, policy } from "./tools/plugins.ts";

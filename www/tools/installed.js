@@ -1,5 +1,5 @@
-// Succeeds if node_modules holds what package-lock.json asks for; installing takes far longer than
-// this look. npm notes beside the packages what it has put there.
+// Succeeds if node_modules matches package-lock.json, which is much faster than `npm ci`.
+// With --omit=dev, the test and lint tools may be missing.
 import { readFileSync } from "node:fs";
 
 const read = (name) => {
@@ -10,9 +10,11 @@ const read = (name) => {
 const isFresh = () => {
   const { "": _page, ...wanted } = read("package-lock.json");
   const installed = read("node_modules/.package-lock.json");
-  // Optional packages are those of other systems.
+  const omitsDev = process.argv.includes("--omit=dev");
+  // Optional packages are for other platforms.
   const all = Object.entries(wanted).every(
-    ([folder, { version, optional }]) => installed[folder]?.version === version || optional,
+    ([folder, { version, optional, dev, devOptional }]) =>
+      installed[folder]?.version === version || optional || (omitsDev && (dev || devOptional)),
   );
   return all && Object.keys(installed).every((folder) => folder in wanted);
 };

@@ -45,7 +45,7 @@ fn build_with(progress: &Progress, profile: Profile, mut bundler: Command) -> Re
     progress.step(Step::Packages, tools)?;
     progress.with_heartbeat(|| {
         let module = std::thread::scope(|scope| {
-            let installing = scope.spawn(|| install_packages(progress));
+            let installing = scope.spawn(|| install_packages(progress, "--omit=dev"));
             let module = wasm::compile(progress, profile);
             installing.join().expect("the thread does not panic").and(module)
         })?;
@@ -69,15 +69,17 @@ fn bundler() -> Command {
 
 /// Installs the npm packages, unless those of the lock file are already installed.
 pub fn packages() -> Result {
-    install_packages(&Progress::new())
+    install_packages(&Progress::new(), "--include=dev")
 }
 
-fn install_packages(progress: &Progress) -> Result {
+/// `selection` is the npm flag that includes or omits the test and lint tools.
+fn install_packages(progress: &Progress, selection: &str) -> Result {
     progress.step(Step::Packages, || {
-        if succeeds(Command::new("node").arg("tools/installed.js").current_dir(www())) {
+        if succeeds(Command::new("node").args(["tools/installed.js", selection]).current_dir(www()))
+        {
             return Ok(());
         }
-        let install = ["ci", "--no-audit", "--no-fund", "--loglevel=error"];
+        let install = ["ci", selection, "--no-audit", "--no-fund", "--loglevel=error"];
         progress.run(Step::Packages, npm().args(install))
     })
 }
