@@ -11,6 +11,7 @@ use std::sync::mpsc;
 use std::time::{Duration, Instant};
 
 use super::{CHECKSUMS, INSTALL_SCRIPT, archive_stem, directory};
+use crate::os;
 use crate::shell::{Result, at, output, run, succeeds};
 
 const USAGE: &str = "usage: cargo xtask verify [--debian-root DIRECTORY]";
@@ -21,6 +22,7 @@ const ZNODE: &str = "/greeting";
 const DATA: &str = "hello";
 
 pub fn verify(arguments: &[String]) -> Result {
+    os::require_server_support()?;
     let root = match arguments {
         [] => None,
         [flag, root] if flag == "--debian-root" => Some(debian_root(Path::new(root))?),
@@ -52,7 +54,7 @@ fn check_install(machine: &Machine) -> Result {
         let file = release.join(name);
         fs::copy(&file, mirror.join(name)).map(drop).map_err(at(&file))
     };
-    let mut install = machine.command("sh");
+    let mut install = machine.command(os::POSIX_SHELL);
     install.arg(download.join(INSTALL_SCRIPT));
     install.env("ZABLAB_DOWNLOAD_URL", format!("file://{}", download.display()));
 
