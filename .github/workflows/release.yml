@@ -50,6 +50,7 @@ jobs:
           pattern: package-*
           merge-multiple: true
           path: target/package
+      - run: cargo xtask page
       - run: >-
           cargo xtask release
           "$GITHUB_SERVER_URL/$GITHUB_REPOSITORY/releases/download/$GITHUB_REF_NAME"

@@ -9,7 +9,6 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-use crate::page;
 use crate::shell::{Result, at, output, root, run};
 
 const VERSION: &str = env!("CARGO_PKG_VERSION");
@@ -61,7 +60,10 @@ fn packages(directory: &Path) -> Result<Vec<String>> {
 }
 
 fn zip_page(zip: &Path) -> Result {
-    let page = page::build()?;
+    let page = root().join("www/dist");
+    if !page.join("index.html").exists() {
+        return Err("no page in www/dist: run `cargo xtask page`".into());
+    }
     // zip would add to an existing file.
     if zip.exists() {
         fs::remove_file(zip).map_err(at(zip))?;
