@@ -49,9 +49,9 @@ impl<V> ConnMap<V> {
     }
 
     /// Calls `update` on every value, in order of connection id.
-    pub(crate) fn change_all(&mut self, mut change: impl FnMut(ConnId, &mut V)) {
+    pub(crate) fn for_each_mut(&mut self, mut update: impl FnMut(ConnId, &mut V)) {
         for (conn, at) in self.index.iter() {
-            change(*conn, &mut self.entries[*at].1);
+            update(*conn, &mut self.entries[*at].1);
         }
     }
 

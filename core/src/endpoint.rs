@@ -9,16 +9,16 @@ use core::hash::{Hash, Hasher};
 
 use crate::config::{Config, Membership, Whitelist};
 use crate::peer::Peer;
-use crate::policy::Policy;
-use crate::process::{Effect, Input, Out, Process};
+use crate::policy::InjectedBugs;
+use crate::process::{Effect, Input, Output, Process};
 use crate::server::Server;
 use crate::server::history::History;
 use crate::storage::Recovered;
 use crate::streams::Streams;
 use crate::trace::Role;
 use crate::tree::Database;
-use crate::types::{ConnId, ElectionEpoch, Mono, Now, Path, ServerId, SessionId, Zxid};
-use crate::view::{Alarm, ClientTimes, ServerView, Stats};
+use crate::types::{ConnId, ElectionEpoch, MonoTime, Now, Path, ServerId, SessionId, Zxid};
+use crate::view::{ConnectionStats, ServerView, Stats, TimerKind};
 
 /// A ZooKeeper server as a sans-IO state machine.
 #[derive(Clone, Debug, Hash)]
@@ -36,7 +36,7 @@ impl Endpoint {
         recovered: Recovered,
         seed: u64,
     ) -> Endpoint {
-        Endpoint::with_policy(membership, config, recovered, seed, Policy::CORRECT)
+        Endpoint::with_policy(membership, config, recovered, seed, InjectedBugs::CORRECT)
     }
 
     /// Creates a server that may have injected bugs, for simulations.
@@ -45,7 +45,7 @@ impl Endpoint {
         config: Config,
         recovered: Recovered,
         seed: u64,
-        policy: Policy,
+        policy: InjectedBugs,
     ) -> Endpoint {
         let server = Server::new(membership, config, recovered, seed, policy);
         Endpoint { peer: Peer::new(&server), server, streams: Streams::default() }
@@ -95,8 +95,8 @@ impl Endpoint {
     }
 
     /// Returns the activity and latency statistics of each client connection.
-    pub fn client_times(&self) -> Vec<(ConnId, ClientTimes)> {
-        self.server.clients.times()
+    pub fn connection_stats(&self) -> Vec<(ConnId, ConnectionStats)> {
+        self.server.clients.connection_stats()
     }
 
     /// Returns the sessions that have a data watch on each path.
@@ -105,8 +105,8 @@ impl Endpoint {
     }
 
     /// Resets the statistics of every client connection.
-    pub fn reset_client_times(&mut self) {
-        self.server.clients.reset_times();
+    pub fn reset_connection_stats(&mut self) {
+        self.server.clients.reset_connection_stats();
     }
 
     /// Resets the packet counts, request latencies and proposal sizes.
@@ -133,7 +133,7 @@ impl Endpoint {
     }
 
     /// Returns the injected-bug settings.
-    pub fn policy(&self) -> &Policy {
+    pub fn policy(&self) -> &InjectedBugs {
         &self.server.policy
     }
 
@@ -153,13 +153,13 @@ impl Endpoint {
     }
 
     /// Returns the active timers, with deadlines on the server's own clock.
-    pub fn timers(&self) -> Vec<(Alarm, Mono)> {
+    pub fn timers(&self) -> Vec<(TimerKind, MonoTime)> {
         self.peer.timers(&self.server)
     }
 
     /// Returns whether the next timer advances the server's state without external input.
-    pub fn goes_on_by_timer(&self) -> bool {
-        self.peer.goes_on_by_timer()
+    pub fn advances_on_timer(&self) -> bool {
+        self.peer.advances_on_timer()
     }
 
     /// Returns the id of the current leader, which may be this server.
@@ -178,17 +178,17 @@ impl Process for Endpoint {
     type Effect = Effect;
     type View = ServerView;
 
-    fn handle(&mut self, now: Now, input: Input, out: &mut Out<Effect>) {
+    fn handle(&mut self, now: Now, input: Input, out: &mut Output<Effect>) {
         let seen = out.effects.len();
         let Endpoint { server, peer, streams } = self;
-        let turn = &mut server.turn(now, out);
-        peer.wake(turn);
+        let turn = &mut server.context(now, out);
+        peer.detect_pause(turn);
         match input {
             Input::Start => peer.start(turn),
             Input::ConnUp { conn, port, remote, subject } => {
-                streams.on_up(peer, turn, conn, port, (remote, subject));
+                streams.on_connected(peer, turn, conn, port, (remote, subject));
             }
-            Input::ConnDown { conn } => streams.on_down(peer, turn, conn),
+            Input::ConnDown { conn } => streams.on_disconnected(peer, turn, conn),
             Input::Bytes { conn, chunk } => streams.on_bytes(peer, turn, conn, chunk),
             Input::Drained { conn, through } => peer.on_drained(turn, conn, through),
             Input::SnapshotSent { conn, whole } => peer.on_snapshot_sent(turn, conn, whole),
@@ -202,17 +202,17 @@ impl Process for Endpoint {
                 turn.store.on_snapshot_ended();
             }
         }
-        peer.keep_up(turn);
+        peer.update_election_connections(turn);
         streams.forget_disconnected(seen, turn.out);
         streams.resume_paused(peer, turn, seen);
-        if let Some(what) = turn.store.take_broken() {
+        if let Some(what) = turn.store.take_violation() {
             // Discard all effects of the input that caused the violation.
             turn.out.effects.truncate(seen);
             peer.halt(turn, format!("this server found that it broke the protocol: {what}"));
         }
     }
 
-    fn deadline(&self) -> Option<Mono> {
+    fn deadline(&self) -> Option<MonoTime> {
         self.peer.deadline(&self.server)
     }
 

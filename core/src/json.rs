@@ -8,7 +8,7 @@ use alloc::string::String;
 use serde::de::Error;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
-use crate::types::{ConnId, ElectionEpoch, Epoch, SessionId, Tag, Ticket, Zxid};
+use crate::types::{ConnId, ElectionEpoch, Epoch, SessionId, Tag, WriteSeq, Zxid};
 
 /// A zxid split into epoch and counter.
 #[derive(Serialize, Deserialize)]
@@ -86,7 +86,7 @@ macro_rules! as_hex {
     )*};
 }
 
-as_hex!(ElectionEpoch, ConnId, Tag, Ticket);
+as_hex!(ElectionEpoch, ConnId, Tag, WriteSeq);
 
 impl From<SessionId> for Hex {
     fn from(session: SessionId) -> Hex {

@@ -8,6 +8,7 @@
 extern crate alloc;
 
 pub mod client;
+mod committed_log;
 pub mod config;
 mod conn_map;
 pub mod election;
@@ -22,7 +23,6 @@ pub mod prng;
 pub mod process;
 pub mod quorum;
 pub mod quorum_auth;
-mod recent;
 pub mod recipes;
 pub mod request;
 pub mod server;

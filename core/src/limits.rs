@@ -19,9 +19,9 @@ pub const LOG_DIFF_PERCENT: u32 = 33;
 
 /// The approximate size of one history chunk sent to a learner, in bytes. Chunking keeps the leader
 /// responsive during a long synchronization.
-pub const HISTORY_PART: u64 = 4 << 20;
+pub const HISTORY_CHUNK_BYTES: u64 = 4 << 20;
 /// The number of history chunks that may wait for a learner's disk before it pauses reading.
-pub const HISTORY_PARTS_MAX: usize = 8;
+pub const HISTORY_CHUNKS_MAX: usize = 8;
 /// The smallest DIFF size limit, in bytes, for which the log is read. A smaller tree is faster to
 /// send as a snapshot.
 pub const LOG_DIFF_BYTES_MIN: u64 = 1024;
@@ -42,10 +42,10 @@ pub const JUTE_MAX_BUFFER_PEER: usize = 2 * JUTE_MAX_BUFFER_MAX;
 pub const QUORUM_PACKET_MAX: usize = 2 * JUTE_MAX_BUFFER_PEER;
 /// The maximum message size before a handshake completes. A client's connect request has 49 bytes,
 /// and an unsynchronized learner sends at most 40.
-pub const INTRODUCTION_MAX: usize = 512;
+pub const HANDSHAKE_MESSAGE_MAX: usize = 512;
 /// The maximum total size of the paths in a closeSession transaction, in bytes. Peers could not
 /// read a larger packet (ZOOKEEPER-4306).
-pub const CLOSING_LIST_MAX: usize = JUTE_MAX_BUFFER;
+pub const CLOSE_SESSION_PATHS_BYTES_MAX: usize = JUTE_MAX_BUFFER;
 /// The highest server id that supports TTL nodes. The top byte of a session id is the server id,
 /// and 0xff marks a TTL node (Java's `EphemeralType.MAX_EXTENDED_SERVER_ID`).
 pub const EXTENDED_SERVER_ID_MAX: i64 = 0xfe;
@@ -63,7 +63,7 @@ pub const AUTH_BYTES_MAX: usize = 128 << 10;
 ///
 /// Operators see (clients, bytes): Size of the ACLs that the `auth` scheme expands to in one write.
 /// The request fails with `InvalidACL`.
-pub const AUTH_LISTS_BYTES_MAX: usize = 16 << 20;
+pub const AUTH_ACL_BYTES_MAX: usize = 16 << 20;
 /// The maximum size of an election notification (Java's `PACKETMAXSIZE`).
 pub const NOTIFICATION_MAX: usize = 524_288;
 /// The maximum length of the address list in the election port's initial message.
@@ -109,7 +109,7 @@ pub const FAILED_SYNCS_MAX: u32 = 2;
 ///
 /// Operators see (clients, ms): Idle time of a connection without a session
 /// (`nio.sessionlessCnxnTimeout`). The connection is closed.
-pub const CLIENT_SILENCE_MAX_MS: u64 = 10_000;
+pub const SESSIONLESS_TIMEOUT_MS: u64 = 10_000;
 /// The number of outstanding requests at which a connection is throttled (Java's
 /// `globalOutstandingLimit`, but per connection).
 ///
@@ -141,7 +141,7 @@ pub const OUTSTANDING_BYTES_MAX: u64 = 128 << 20;
 pub const CLIENT_UNREAD_MAX: u64 = 1 << 20;
 /// The work budget of one client before the server yields to others, measured in reply bytes. It
 /// corresponds to a few milliseconds.
-pub const CLIENT_TURN_MAX: u64 = 1 << 20;
+pub const CLIENT_WORK_BUDGET: u64 = 1 << 20;
 /// The fixed cost of one message in a client's work budget, in addition to its size.
 pub const MESSAGE_WORK: u64 = 256;
 /// The cost in a client's work budget of a znode that is visited but not returned.
@@ -150,13 +150,13 @@ pub const ZNODE_WORK: u64 = 16;
 /// reply becomes `MarshallingError`, as in Java when serialization fails.
 ///
 /// Operators see (clients, bytes): Size of a reply. The request fails with `MarshallingError`.
-pub const ANSWER_BYTES_MAX: usize = 64 << 20;
+pub const REPLY_BYTES_MAX: usize = 64 << 20;
 /// The send queue size at which a client connection is closed. Requests are throttled much earlier,
 /// so only watch events for a client that never reads can reach it.
 ///
 /// Operators see (clients, bytes): Watch events queued for a client that never reads. The
 /// connection is closed.
-pub const CLIENT_QUEUE_BYTES_MAX: u64 = 2 * ANSWER_BYTES_MAX as u64;
+pub const CLIENT_QUEUE_BYTES_MAX: u64 = 2 * REPLY_BYTES_MAX as u64;
 /// The send queue size at which a slow learner is disconnected, excluding a snapshot.
 ///
 /// Operators see (servers, bytes): Send queue of a slow learner, excluding its initial
@@ -168,7 +168,7 @@ pub const LEARNER_QUEUE_BYTES_MAX: u64 = 256 << 20;
 /// are closed.
 pub const CLIENT_CONNECTIONS_PER_ADDRESS: u32 = 60;
 /// The minimum size, in bytes, at which a packet or reply shares its data instead of copying it.
-pub const SHARED_MIN: usize = 1024;
+pub const ZERO_COPY_BYTES_MIN: usize = 1024;
 /// Values up to this size, in bytes, are copied out of their frame when applied, so that a small
 /// znode never pins a larger buffer.
 pub const COPY_OUT_MAX: usize = 4096;
@@ -214,7 +214,7 @@ pub const REAP_INTERVAL_MS: u64 = 60_000;
 /// (`znode.container.maxPerMinute`). The rest are deleted later.
 pub const REAPED_PER_MINUTE: u32 = 10_000;
 /// The number of znodes that the reaper scans before yielding; this takes under a millisecond.
-pub const REAP_LOOKS: usize = 500;
+pub const REAP_BATCH_SIZE: usize = 500;
 /// The pause between two batches of a reaper scan, in ms.
 pub const REAP_PAUSE_MS: u64 = 5;
 /// The maximum number of servers in a configuration.

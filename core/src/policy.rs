@@ -4,11 +4,11 @@
 //! single fields to reproduce a bug and to show that its invariants detect it. Each field describes
 //! the correct behavior, followed by the mutation that breaks it and the ZooKeeper issue, if any.
 
-use crate::limits::CLOSING_LIST_MAX;
+use crate::limits::CLOSE_SESSION_PATHS_BYTES_MAX;
 
 /// The protocol decisions that a simulation can change to inject a bug.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Hash)]
-pub struct Policy {
+pub struct InjectedBugs {
     // Durability and write ordering.
     /// Whether a follower acknowledges a proposal only once it is durable. Mutation M32
     /// (`follower.ack_on_receive`) acknowledges on receipt.
@@ -199,9 +199,9 @@ pub struct Policy {
     pub headers_say_last_applied: bool,
 }
 
-impl Policy {
+impl InjectedBugs {
     /// The correct protocol, with no bug injected.
-    pub const CORRECT: Policy = Policy {
+    pub const CORRECT: InjectedBugs = InjectedBugs {
         ack_waits_for_sync: true,
         own_ack_waits_for_sync: true,
         newleader_ack_waits_for_sync: true,
@@ -242,7 +242,7 @@ impl Policy {
         renews_sessions: true,
         tells_signs_of_life_at_once: true,
         only_the_leader_expires: true,
-        closing_list_max: CLOSING_LIST_MAX,
+        closing_list_max: CLOSE_SESSION_PATHS_BYTES_MAX,
         numbers_by_the_tree: true,
         read_only_logs_nothing: true,
         events_precede_replies: true,
@@ -251,7 +251,7 @@ impl Policy {
     };
 
     /// Returns the smallest majority of `total` voters or weight.
-    pub fn majority(&self, whole: u64) -> u64 {
-        whole / 2 + u64::from(self.majority_is_more_than_half)
+    pub fn majority(&self, total: u64) -> u64 {
+        total / 2 + u64::from(self.majority_is_more_than_half)
     }
 }

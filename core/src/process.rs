@@ -17,10 +17,10 @@ use alloc::vec::Vec;
 use bytes::Bytes;
 
 use crate::config::HostPort;
-use crate::storage::{LogPart, LogWanted, Recovered, Write};
+use crate::storage::{LogChunk, LogRequest, Recovered, Write};
 use crate::trace::Event;
 use crate::tree::Database;
-use crate::types::{ConnId, Mono, Now, ServerId, Ticket, Zxid};
+use crate::types::{ConnId, MonoTime, Now, ServerId, WriteSeq, Zxid};
 use crate::wire::message::Message;
 
 /// A deterministic state machine: the same inputs produce the same effects on every platform.
@@ -33,10 +33,10 @@ pub trait Process: Clone {
     type View;
 
     /// Handles one input and appends all resulting effects to `out`.
-    fn handle(&mut self, now: Now, input: Self::Input, out: &mut Out<Self::Effect>);
+    fn handle(&mut self, now: Now, input: Self::Input, out: &mut Output<Self::Effect>);
 
     /// Returns the earliest timer deadline. The driver sends `Tick` at or after that time.
-    fn deadline(&self) -> Option<Mono>;
+    fn deadline(&self) -> Option<MonoTime>;
 
     /// Returns a view of the current state.
     fn view(&self) -> Self::View;
@@ -47,7 +47,7 @@ pub trait Process: Clone {
 
 /// Collects the effects and trace events that a process emits.
 #[derive(Clone, Debug)]
-pub struct Out<E> {
+pub struct Output<E> {
     /// The effects, in execution order.
     pub effects: Vec<E>,
     /// The trace events, in order. Contains only milestones unless `traced` is set.
@@ -56,10 +56,10 @@ pub struct Out<E> {
     pub traced: bool,
 }
 
-impl<E> Out<E> {
+impl<E> Output<E> {
     /// Creates an empty output. If `traced` is false, a non-milestone event costs one branch.
     pub fn new(traced: bool) -> Self {
-        Out { effects: Vec::new(), events: Vec::new(), traced }
+        Output { effects: Vec::new(), events: Vec::new(), traced }
     }
 
     /// Adds an effect.
@@ -145,19 +145,19 @@ pub enum Input {
     /// All writes up to a sequence number are durable.
     Persisted {
         /// The sequence number of the last durable write.
-        through: Ticket,
+        through: WriteSeq,
     },
     /// A write or fsync failed. It is never retried.
     PersistFailed {
         /// The sequence number of the failed write.
-        ticket: Ticket,
+        ticket: WriteSeq,
         /// The operating system's error message.
         error: String,
     },
     /// The result of [`Effect::Reload`].
     Reloaded {
         /// The sequence number of the reload.
-        ticket: Ticket,
+        ticket: WriteSeq,
         /// The state recovered from disk.
         recovered: Box<Recovered>,
     },
@@ -166,7 +166,7 @@ pub enum Input {
         /// The connection of the learner for which the log was read.
         conn: ConnId,
         /// The records that were read from the log, if any.
-        part: Option<LogPart>,
+        part: Option<LogChunk>,
     },
     /// A background snapshot is complete and durable.
     SnapshotDone {
@@ -243,21 +243,21 @@ pub enum Effect {
     /// Persist a write after all earlier ones.
     Persist {
         /// The write's sequence number. These are consecutive.
-        ticket: Ticket,
+        ticket: WriteSeq,
         /// The write to persist.
         write: Write,
     },
     /// Run recovery after all earlier writes, and respond with `Reloaded`.
     Reload {
         /// The reload's sequence number in the order of writes.
-        ticket: Ticket,
+        ticket: WriteSeq,
     },
     /// Read a chunk of the transaction log in the background, and respond with `LogRead`.
     ReadLog {
         /// The connection of the learner for which to read.
         conn: ConnId,
         /// The range to read.
-        wanted: LogWanted,
+        wanted: LogRequest,
     },
     /// Write a snapshot in the background, and respond with `SnapshotDone` or `SnapshotFailed`.
     Snapshot {

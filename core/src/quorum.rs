@@ -8,7 +8,7 @@
 use alloc::boxed::Box;
 use alloc::vec::Vec;
 
-use crate::policy::Policy;
+use crate::policy::InjectedBugs;
 use crate::sorted::{SortedMap, SortedSet, sort};
 use crate::types::ServerId;
 
@@ -19,7 +19,7 @@ pub struct GroupId(pub i64);
 /// The quorum system of one configuration, or the joint quorum system of several.
 #[derive(Clone, PartialEq, Eq, Debug, Hash, Default)]
 pub struct Quorums {
-    seats: SortedMap<ServerId, Seat>,
+    seats: SortedMap<ServerId, VoterWeight>,
     /// The total weight of each group with nonzero weight.
     groups: SortedMap<GroupId, u64>,
     /// The voters of all included configurations.
@@ -32,7 +32,7 @@ pub struct Quorums {
 
 /// A voter's group and weight.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Hash)]
-pub struct Seat {
+pub struct VoterWeight {
     /// The voter's group.
     pub group: GroupId,
     /// The voter's weight. A server with weight 0 follows and acknowledges, but never counts toward
@@ -43,12 +43,12 @@ pub struct Seat {
 impl Quorums {
     /// Creates a simple majority quorum system of `voters`.
     pub fn majority(voters: impl IntoIterator<Item = ServerId>) -> Quorums {
-        let seat = Seat { group: GroupId(0), weight: 1 };
+        let seat = VoterWeight { group: GroupId(0), weight: 1 };
         Quorums::new(voters.into_iter().map(|sid| (sid, seat)).collect())
     }
 
     /// Creates a hierarchical quorum system from each voter's group and weight.
-    pub fn new(seats: SortedMap<ServerId, Seat>) -> Quorums {
+    pub fn new(seats: SortedMap<ServerId, VoterWeight>) -> Quorums {
         let mut groups: SortedMap<GroupId, u64> = SortedMap::new();
         for seat in seats.values().filter(|seat| seat.weight > 0) {
             let whole = groups.entry(seat.group).or_default();
@@ -59,7 +59,7 @@ impl Quorums {
     }
 
     /// Additionally requires a quorum of the proposed configuration `next`.
-    pub fn and(mut self, next: Quorums) -> Quorums {
+    pub fn with_next(mut self, next: Quorums) -> Quorums {
         self.voters.extend(next.voters());
         self.next = Some(Box::new(next));
         self
@@ -67,7 +67,7 @@ impl Quorums {
 
     /// Additionally requires a quorum of the configuration `former`, whose voters also become
     /// electable.
-    pub fn beside(mut self, former: Quorums) -> Quorums {
+    pub fn with_former(mut self, former: Quorums) -> Quorums {
         self.voters.extend(former.voters());
         self.former.push(former);
         self
@@ -79,12 +79,12 @@ impl Quorums {
     }
 
     /// Returns the voters of the active configuration with their groups and weights.
-    pub fn seats(&self) -> impl Iterator<Item = (ServerId, Seat)> + '_ {
+    pub fn seats(&self) -> impl Iterator<Item = (ServerId, VoterWeight)> + '_ {
         self.seats.iter().map(|(sid, seat)| (*sid, *seat))
     }
 
     /// Returns the proposed and former configurations, each of which also requires a quorum.
-    pub fn joined(&self) -> impl Iterator<Item = &Quorums> {
+    pub fn joint_quorums(&self) -> impl Iterator<Item = &Quorums> {
         self.next.as_deref().into_iter().chain(&self.former)
     }
 
@@ -94,8 +94,8 @@ impl Quorums {
     }
 
     /// Returns whether `sid` is a voter in the active or the proposed configuration.
-    pub fn is_voter_from_now_on(&self, sid: ServerId) -> bool {
-        let next = self.next.iter().any(|next| next.is_voter_from_now_on(sid));
+    pub fn is_current_or_next_voter(&self, sid: ServerId) -> bool {
+        let next = self.next.iter().any(|next| next.is_current_or_next_voter(sid));
         next || self.seats.contains_key(&sid)
     }
 
@@ -109,24 +109,24 @@ impl Quorums {
     /// Returns whether `servers`, which must be distinct, form a quorum. Non-voters are ignored.
     pub fn is_quorum(
         &self,
-        policy: &Policy,
+        policy: &InjectedBugs,
         servers: impl Iterator<Item = ServerId> + Clone,
     ) -> bool {
-        let is_next = |next: &Quorums| next.is_quorum_in_force(policy, servers.clone());
+        let is_next = |next: &Quorums| next.is_active_quorum(policy, servers.clone());
         if !self.former.iter().all(is_next) {
             return false;
         }
         match &self.next {
             Some(next) if !policy.reconfigures_by_both => is_next(next),
-            next => next.as_deref().is_none_or(is_next) && self.is_quorum_in_force(policy, servers),
+            next => next.as_deref().is_none_or(is_next) && self.is_active_quorum(policy, servers),
         }
     }
 
     /// Returns whether `servers` form a quorum of the active configuration alone. This suffices for
     /// joining an established leader.
-    pub fn is_quorum_in_force(
+    pub fn is_active_quorum(
         &self,
-        policy: &Policy,
+        policy: &InjectedBugs,
         servers: impl Iterator<Item = ServerId> + Clone,
     ) -> bool {
         let has = |group: GroupId, whole: u64| {
@@ -135,18 +135,18 @@ impl Quorums {
             own.sum::<u64>() >= policy.majority(whole)
         };
         let having = self.groups.iter().filter(|(group, whole)| has(**group, **whole)).count();
-        self.is_most_groups(having)
+        self.is_group_majority(having)
     }
 
     /// Returns the size of the smallest quorum that contains `counted`, or of the smallest quorum
     /// overall if `counted` already is one. For joint configurations the result is a lower bound.
-    pub fn need(&self, policy: &Policy, counted: &[ServerId]) -> usize {
+    pub fn quorum_size(&self, policy: &InjectedBugs, counted: &[ServerId]) -> usize {
         let counted: SortedSet<ServerId> =
             counted.iter().copied().filter(|sid| self.is_voter(*sid)).collect();
         let lacking = |counted: &SortedSet<ServerId>| {
             let others = self.next.as_deref().into_iter().chain(&self.former);
-            let others = others.map(|other| other.lacking(policy, counted)).max();
-            self.lacking(policy, counted).max(others.unwrap_or(0))
+            let others = others.map(|other| other.missing(policy, counted)).max();
+            self.missing(policy, counted).max(others.unwrap_or(0))
         };
         match lacking(&counted) {
             0 => lacking(&SortedSet::new()),
@@ -155,12 +155,12 @@ impl Quorums {
     }
 
     /// Returns the minimum number of additional servers needed for a quorum.
-    fn lacking(&self, policy: &Policy, counted: &SortedSet<ServerId>) -> usize {
+    fn missing(&self, policy: &InjectedBugs, counted: &SortedSet<ServerId>) -> usize {
         let of_group = |group: GroupId, whole: u64| {
             let seats = self.seats.iter().filter(|(_, seat)| seat.group == group);
             let (inside, outside): (Vec<_>, Vec<_>) =
                 seats.partition(|(sid, _)| counted.contains(sid));
-            let weight = |(_, seat): &(&ServerId, &Seat)| u64::from(seat.weight);
+            let weight = |(_, seat): &(&ServerId, &VoterWeight)| u64::from(seat.weight);
             let mut have: u64 = inside.iter().map(weight).sum();
             let mut rest: Vec<u64> = outside.iter().map(weight).collect();
             sort(&mut rest);
@@ -179,14 +179,14 @@ impl Quorums {
         let mut sum = 0;
         for (groups, more) in (1..).zip(lacking) {
             sum += more;
-            if self.is_most_groups(groups) {
+            if self.is_group_majority(groups) {
                 break;
             }
         }
         sum
     }
 
-    fn is_most_groups(&self, groups: usize) -> bool {
+    fn is_group_majority(&self, groups: usize) -> bool {
         groups > self.groups.len() / 2
     }
 }
@@ -194,7 +194,7 @@ impl Quorums {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::policy::Policy;
+    use crate::policy::InjectedBugs;
 
     fn ids(sids: &[i64]) -> impl Iterator<Item = ServerId> + Clone {
         sids.iter().copied().map(ServerId)
@@ -202,19 +202,19 @@ mod tests {
 
     fn grouped(seats: &[(i64, i64, u32)]) -> Quorums {
         let seat = |(sid, group, weight): &(i64, i64, u32)| {
-            (ServerId(*sid), Seat { group: GroupId(*group), weight: *weight })
+            (ServerId(*sid), VoterWeight { group: GroupId(*group), weight: *weight })
         };
         Quorums::new(seats.iter().map(seat).collect())
     }
 
     /// Returns ZooKeeper's example of three groups of three, which tolerates the loss of one group
     /// plus one server in each other group.
-    fn nine() -> Quorums {
+    fn three_groups_of_three() -> Quorums {
         grouped(&[1, 2, 3, 4, 5, 6, 7, 8, 9].map(|sid| (sid, (sid - 1) / 3, 1)))
     }
 
     fn is_quorum(quorums: &Quorums, sids: &[i64]) -> bool {
-        quorums.is_quorum(&Policy::CORRECT, ids(sids))
+        quorums.is_quorum(&InjectedBugs::CORRECT, ids(sids))
     }
 
     #[test]
@@ -224,20 +224,23 @@ mod tests {
         assert!(is_quorum(&quorums, &[1, 2, 4]));
         assert!(!is_quorum(&quorums, &[1, 2, 8, 9]), "non-voters must not count");
         assert!(!is_quorum(&Quorums::default(), &[]), "without voters there is no quorum");
-        assert_eq!(quorums.need(&Policy::CORRECT, &[]), 3);
-        assert_eq!(quorums.need(&Policy::CORRECT, &[ServerId(1), ServerId(2)]), 3);
+        assert_eq!(quorums.quorum_size(&InjectedBugs::CORRECT, &[]), 3);
+        assert_eq!(quorums.quorum_size(&InjectedBugs::CORRECT, &[ServerId(1), ServerId(2)]), 3);
         let all: Vec<ServerId> = ids(&[1, 2, 3, 4]).collect();
-        assert_eq!(quorums.need(&Policy::CORRECT, &all), 3);
+        assert_eq!(quorums.quorum_size(&InjectedBugs::CORRECT, &all), 3);
     }
 
     #[test]
     fn requires_weight_majority_in_most_groups() {
-        assert!(is_quorum(&nine(), &[1, 2, 4, 5]));
-        assert!(!is_quorum(&nine(), &[1, 2, 3, 4, 7]), "only one group has a majority");
-        assert!(!is_quorum(&nine(), &[1, 4, 7]));
-        assert_eq!(nine().need(&Policy::CORRECT, &[]), 4);
+        assert!(is_quorum(&three_groups_of_three(), &[1, 2, 4, 5]));
+        assert!(
+            !is_quorum(&three_groups_of_three(), &[1, 2, 3, 4, 7]),
+            "only one group has a majority"
+        );
+        assert!(!is_quorum(&three_groups_of_three(), &[1, 4, 7]));
+        assert_eq!(three_groups_of_three().quorum_size(&InjectedBugs::CORRECT, &[]), 4);
         let scattered: Vec<ServerId> = ids(&[1, 4, 7]).collect();
-        assert_eq!(nine().need(&Policy::CORRECT, &scattered), 5);
+        assert_eq!(three_groups_of_three().quorum_size(&InjectedBugs::CORRECT, &scattered), 5);
     }
 
     #[test]
@@ -245,8 +248,8 @@ mod tests {
         let quorums = grouped(&[(1, 0, 3), (2, 0, 1), (3, 0, 1)]);
         assert!(is_quorum(&quorums, &[1]));
         assert!(!is_quorum(&quorums, &[2, 3]));
-        assert_eq!(quorums.need(&Policy::CORRECT, &[]), 1);
-        assert_eq!(quorums.need(&Policy::CORRECT, &[ServerId(2)]), 2);
+        assert_eq!(quorums.quorum_size(&InjectedBugs::CORRECT, &[]), 1);
+        assert_eq!(quorums.quorum_size(&InjectedBugs::CORRECT, &[ServerId(2)]), 2);
     }
 
     #[test]
@@ -260,21 +263,26 @@ mod tests {
 
     #[test]
     fn joint_quorum_requires_both_configurations() {
-        let joint = Quorums::majority(ids(&[1, 2, 3])).and(Quorums::majority(ids(&[3, 4, 5])));
+        let joint =
+            Quorums::majority(ids(&[1, 2, 3])).with_next(Quorums::majority(ids(&[3, 4, 5])));
         assert!(joint.voters().eq(ids(&[1, 2, 3, 4, 5])));
         assert!(joint.is_voter(ServerId(1)) && joint.is_electable(ServerId(5)));
         assert!(!is_quorum(&joint, &[1, 2, 3]), "quorum of the old configuration only");
         assert!(!is_quorum(&joint, &[3, 4, 5]), "quorum of the new configuration only");
         assert!(is_quorum(&joint, &[1, 3, 5]), "server 3 counts in both configurations");
-        assert_eq!(joint.need(&Policy::CORRECT, &[]), 2, "the joint quorum size is a lower bound");
-        assert_eq!(joint.need(&Policy::CORRECT, &[ServerId(3), ServerId(1)]), 3);
+        assert_eq!(
+            joint.quorum_size(&InjectedBugs::CORRECT, &[]),
+            2,
+            "the joint quorum size is a lower bound"
+        );
+        assert_eq!(joint.quorum_size(&InjectedBugs::CORRECT, &[ServerId(3), ServerId(1)]), 3);
     }
 
     #[test]
     fn quorums_always_intersect() {
         let systems = [
             Quorums::majority(ids(&[1, 2, 3, 4, 5, 6, 7, 8, 9])),
-            nine(),
+            three_groups_of_three(),
             grouped(&[1, 2, 3, 4, 5, 6, 7, 8, 9].map(|sid| (sid, sid % 2, (sid % 4) as u32))),
         ];
         for quorums in systems {
@@ -282,16 +290,20 @@ mod tests {
                 |bits: u32| (1..=9).filter(move |sid| bits & (1 << sid) != 0).map(ServerId);
             for bits in (0..1024_u32).step_by(2) {
                 let (some, others) = (subset(bits), subset(!bits));
-                let both = quorums.is_quorum(&Policy::CORRECT, some.clone())
-                    && quorums.is_quorum(&Policy::CORRECT, others);
+                let both = quorums.is_quorum(&InjectedBugs::CORRECT, some.clone())
+                    && quorums.is_quorum(&InjectedBugs::CORRECT, others);
                 assert!(
                     !both,
                     "{:?} and its complement are both quorums",
                     some.collect::<Vec<_>>()
                 );
                 let counted: Vec<ServerId> = some.clone().collect();
-                let needs_more = quorums.need(&Policy::CORRECT, &counted) > counted.len();
-                assert!(needs_more <= !quorums.is_quorum(&Policy::CORRECT, some), "{counted:?}");
+                let needs_more =
+                    quorums.quorum_size(&InjectedBugs::CORRECT, &counted) > counted.len();
+                assert!(
+                    needs_more <= !quorums.is_quorum(&InjectedBugs::CORRECT, some),
+                    "{counted:?}"
+                );
             }
         }
     }

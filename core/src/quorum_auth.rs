@@ -23,7 +23,7 @@ const SERVICE: Service =
 
 /// How long to wait for optional authentication to start after the initial message, in ms. A peer
 /// that does not authenticate may send nothing more until it receives a notification.
-pub const BEGINS_WITHIN_MS: u64 = 1_000;
+pub const AUTH_START_TIMEOUT_MS: u64 = 1_000;
 
 /// The reason why authenticating a peer failed. The connection is closed.
 #[derive(Clone, PartialEq, Eq, Debug, thiserror::Error)]
@@ -52,11 +52,11 @@ pub trait Handshake {
     ///
     /// # Errors
     /// Returns the reason if authentication fails.
-    fn take(&mut self, chunk: Bytes, out: &mut Vec<Bytes>) -> Result<Option<Bytes>, AuthError>;
+    fn on_bytes(&mut self, chunk: Bytes, out: &mut Vec<Bytes>) -> Result<Option<Bytes>, AuthError>;
 
     /// Returns the bytes for the endpoint if the peer may be admitted without authenticating.
     /// Called when the peer disconnects or is silent for [`AUTH_START_TIMEOUT_MS`].
-    fn if_silent(&self) -> Option<Bytes> {
+    fn on_timeout(&self) -> Option<Bytes> {
         None
     }
 
@@ -91,17 +91,22 @@ impl<'a> AuthLearner<'a> {
 }
 
 impl Handshake for AuthLearner<'_> {
-    fn take(&mut self, chunk: Bytes, out: &mut Vec<Bytes>) -> Result<Option<Bytes>, AuthError> {
+    fn on_bytes(&mut self, chunk: Bytes, out: &mut Vec<Bytes>) -> Result<Option<Bytes>, AuthError> {
         self.buffer.push(chunk);
-        while let Some(heard) = QuorumAuthPacket::decode(&mut self.buffer)? {
-            match (heard.status, &self.response) {
+        while let Some(received) = QuorumAuthPacket::decode(&mut self.buffer)? {
+            match (received.status, &self.response) {
                 (AuthStatus::InProgress, None) => {
-                    let response = Response::to(&heard.token, &SERVICE, self.login, &self.cnonce)?;
+                    let response = Response::from_challenge(
+                        &received.token,
+                        &SERVICE,
+                        self.login,
+                        &self.cnonce,
+                    )?;
                     out.push(packet(AuthStatus::InProgress, response.token.clone()));
                     self.response = Some(response);
                 }
                 (AuthStatus::Success, Some(response)) => {
-                    response.check(&heard.token)?;
+                    response.check(&received.token)?;
                     return Ok(Some(self.buffer.take(self.buffer.len())));
                 }
                 (AuthStatus::Error, _) => return Err(AuthError::Refused),
@@ -143,51 +148,51 @@ impl<'a> AuthServer<'a> {
 
     /// Returns whether the peer must authenticate. A peer that has started the exchange must finish
     /// it.
-    fn owes_proof(&self) -> bool {
+    fn must_authenticate(&self) -> bool {
         self.is_required || self.exchange != Exchange::New
     }
 
     /// Returns the received bytes that are not part of the SASL exchange.
-    fn rest(&self) -> Bytes {
+    fn remaining_bytes(&self) -> Bytes {
         [self.greeting.as_deref().unwrap_or_default(), self.buffer.peek()].concat().into()
     }
 
     /// Responds to a SASL token. Returns whether the peer is now authenticated.
-    fn answer(&mut self, token: &[u8], out: &mut Vec<Bytes>) -> Result<bool, SaslError> {
-        let step = self.exchange.take_for(&SERVICE, self.users, token, || self.nonce.clone());
+    fn respond(&mut self, token: &[u8], out: &mut Vec<Bytes>) -> Result<bool, SaslError> {
+        let step = self.exchange.evaluate_for(&SERVICE, self.users, token, || self.nonce.clone());
         let step = step.inspect_err(|_| {
             self.refused_user = describe_user(self.users, token);
             out.push(packet(AuthStatus::Error, String::new()));
         })?;
-        let is_proved = step.user.is_some();
-        let status = if is_proved { AuthStatus::Success } else { AuthStatus::InProgress };
+        let is_authenticated = step.user.is_some();
+        let status = if is_authenticated { AuthStatus::Success } else { AuthStatus::InProgress };
         out.push(packet(status, step.token));
-        Ok(is_proved)
+        Ok(is_authenticated)
     }
 }
 
 impl Handshake for AuthServer<'_> {
-    fn take(&mut self, chunk: Bytes, out: &mut Vec<Bytes>) -> Result<Option<Bytes>, AuthError> {
+    fn on_bytes(&mut self, chunk: Bytes, out: &mut Vec<Bytes>) -> Result<Option<Bytes>, AuthError> {
         self.buffer.push(chunk);
         if self.port == PortKind::Election && self.greeting.is_none() {
             let Some(greeting) = InitialMessage::decode(&mut self.buffer)? else { return Ok(None) };
             self.greeting = Some(greeting.encode());
         }
         loop {
-            let is_let_in = match QuorumAuthPacket::decode(&mut self.buffer) {
+            let is_admitted = match QuorumAuthPacket::decode(&mut self.buffer) {
                 Ok(None) => return Ok(None),
-                Ok(Some(heard)) => self.answer(&heard.token, out)?,
-                Err(AuthPacketError::NoMagic) if !self.owes_proof() => true,
+                Ok(Some(received)) => self.respond(&received.token, out)?,
+                Err(AuthPacketError::NoMagic) if !self.must_authenticate() => true,
                 Err(error) => return Err(error.into()),
             };
-            if is_let_in {
-                return Ok(Some(self.rest()));
+            if is_admitted {
+                return Ok(Some(self.remaining_bytes()));
             }
         }
     }
 
-    fn if_silent(&self) -> Option<Bytes> {
-        self.greeting.clone().filter(|_| !self.owes_proof() && self.buffer.is_empty())
+    fn on_timeout(&self) -> Option<Bytes> {
+        self.greeting.clone().filter(|_| !self.must_authenticate() && self.buffer.is_empty())
     }
 
     fn refused_user(&self) -> Option<&str> {

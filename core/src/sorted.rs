@@ -111,7 +111,7 @@ impl<K: Ord, V> SortedMap<K, V> {
     }
 
     /// Like [`SortedMap::find`], with a fast path for a key that is larger than all others.
-    fn place(&self, key: &K) -> Result<usize, usize> {
+    fn position(&self, key: &K) -> Result<usize, usize> {
         match self.entries.last() {
             Some((last, _)) if last < key => Err(self.entries.len()),
             _ => self.find(key),
@@ -146,7 +146,7 @@ impl<K: Ord, V> SortedMap<K, V> {
 
     /// Inserts a value and returns the previous one, if any.
     pub fn insert(&mut self, key: K, value: V) -> Option<V> {
-        match self.place(&key) {
+        match self.position(&key) {
             Ok(at) => Some(core::mem::replace(&mut self.entries[at].1, value)),
             Err(at) => {
                 self.entries.insert(at, (key, value));
@@ -166,7 +166,7 @@ impl<K: Ord, V> SortedMap<K, V> {
 
     /// Returns the entry for `key`, for in-place manipulation.
     pub fn entry(&mut self, key: K) -> Entry<'_, K, V> {
-        Entry { place: self.place(&key), map: self, key }
+        Entry { position: self.position(&key), map: self, key }
     }
 
     /// Returns an iterator over the entries in a range of keys.
@@ -319,7 +319,7 @@ pub struct Entry<'a, K, V> {
     map: &'a mut SortedMap<K, V>,
     key: K,
     /// The index of the key, or the index at which to insert it.
-    place: Result<usize, usize>,
+    position: Result<usize, usize>,
 }
 
 impl<'a, K, V> Entry<'a, K, V> {
@@ -330,7 +330,7 @@ impl<'a, K, V> Entry<'a, K, V> {
 
     /// Returns the value, inserting the result of `make` if the entry is vacant.
     pub fn or_insert_with(self, make: impl FnOnce() -> V) -> &'a mut V {
-        let at = self.place.unwrap_or_else(|at| {
+        let at = self.position.unwrap_or_else(|at| {
             self.map.entries.insert(at, (self.key, make()));
             at
         });

@@ -8,11 +8,11 @@ use crate::request::Request;
 use crate::request::pipeline::Pipeline;
 use crate::request::reaper::Reaper;
 use crate::request::sessions::SessionTracker;
-use crate::request::syncs::WaitingSyncs;
-use crate::server::Turn;
+use crate::request::syncs::PendingSyncs;
+use crate::server::Context;
 use crate::storage::Write;
-use crate::trace::{Event, Leave};
-use crate::types::{Epoch, Mono, Zxid};
+use crate::trace::{Event, RoleExitReason};
+use crate::types::{Epoch, MonoTime, Zxid};
 use crate::wire::client::OpCode;
 
 /// A server in standalone mode.
@@ -20,14 +20,14 @@ use crate::wire::client::OpCode;
 pub struct Standalone {
     /// The pipeline that turns requests into transactions.
     pub pipeline: Pipeline,
-    syncs: WaitingSyncs,
+    syncs: PendingSyncs,
     /// The zxid at which the counter overflowed, until it is durable and `currentEpoch` is raised.
     overflow: Option<Zxid>,
 }
 
 impl Standalone {
     /// Starts serving clients immediately.
-    pub fn start(turn: &mut Turn) -> Standalone {
+    pub fn start(turn: &mut Context) -> Standalone {
         let (database, config) = (turn.store.database(), turn.config);
         let known = database.sessions.iter().map(|(session, timeout)| (*session, *timeout));
         let sessions = SessionTracker::new(config.tick_time_ms, known, turn.now.mono);
@@ -35,22 +35,22 @@ impl Standalone {
         let last = database.last_zxid;
         let pipeline = Pipeline::new(database.clone(), last, sessions, config.rules, reaper);
         turn.clients.start_serving();
-        Standalone { pipeline, syncs: WaitingSyncs::default(), overflow: None }
+        Standalone { pipeline, syncs: PendingSyncs::default(), overflow: None }
     }
 
     /// Submits a client request.
     ///
     /// # Errors
     /// `CounterUsedUp` if the zxids of all epochs are exhausted.
-    pub fn submit(&mut self, turn: &mut Turn, request: &Request) -> Result<(), Leave> {
+    pub fn submit(&mut self, turn: &mut Context, request: &Request) -> Result<(), RoleExitReason> {
         if request.op == OpCode::Sync {
-            let behind = self.pipeline.last_proposed();
-            self.syncs.push(behind, request.session, request.cxid);
+            let after_zxid = self.pipeline.last_proposed();
+            self.syncs.push(after_zxid, request.session, request.cxid);
             self.apply_durable(turn);
             return Ok(());
         }
         if self.pipeline.last_proposed() >= Zxid::new(Epoch::MAX, u32::MAX) {
-            return Err(Leave::CounterUsedUp);
+            return Err(RoleExitReason::CounterUsedUp);
         }
         let applied = turn.store.database();
         let record = self.pipeline.prepare(turn.now, request, applied, None, turn.out);
@@ -71,7 +71,7 @@ impl Standalone {
     }
 
     /// Applies durable transactions and answers the sync requests that waited for them.
-    pub fn apply_durable(&mut self, turn: &mut Turn) {
+    pub fn apply_durable(&mut self, turn: &mut Context) {
         let durable = turn.store.last_durable();
         if let Some(zxid) = self.overflow.take_if(|zxid| *zxid <= durable)
             && turn.store.epochs().current < zxid.epoch()
@@ -83,7 +83,7 @@ impl Standalone {
     }
 
     /// Returns when the next session may expire or the next znode may be reaped.
-    pub fn deadline(&self) -> Option<Mono> {
+    pub fn deadline(&self) -> Option<MonoTime> {
         self.pipeline.deadline()
     }
 
@@ -91,12 +91,12 @@ impl Standalone {
     ///
     /// # Errors
     /// `CounterUsedUp` if the zxids of all epochs are exhausted.
-    pub fn on_timer(&mut self, turn: &mut Turn) -> Result<(), Leave> {
+    pub fn on_timer(&mut self, turn: &mut Context) -> Result<(), RoleExitReason> {
         for session in self.pipeline.sessions.expire(turn.now.mono) {
             turn.milestone(Event::SessionExpired { session });
-            self.submit(turn, &Request::expiry(session))?;
+            self.submit(turn, &Request::expire_session(session))?;
         }
-        while let Some(request) = self.pipeline.take_reaped(turn.now, turn.store.database()) {
+        while let Some(request) = self.pipeline.next_reap_request(turn.now, turn.store.database()) {
             self.submit(turn, &request)?;
         }
         Ok(())

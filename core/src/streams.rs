@@ -9,26 +9,26 @@ use alloc::string::String;
 use bytes::Bytes;
 
 use crate::conn_map::ConnMap;
-use crate::limits::INTRODUCTION_MAX;
+use crate::limits::HANDSHAKE_MESSAGE_MAX;
 use crate::peer::Peer;
-use crate::process::{Effect, Out, PortKind};
-use crate::server::Turn;
+use crate::process::{Effect, Output, PortKind};
+use crate::server::Context;
 use crate::sorted::SortedSet;
-use crate::storage::snapshot::{BodyDecoder, SnapshotError};
+use crate::storage::snapshot::{SnapStreamDecoder, SnapshotError};
 use crate::trace::Event;
 use crate::tree::Database;
 use crate::types::ConnId;
 use crate::wire::election::{ElectionError, InitialMessage, Notification};
 use crate::wire::frame::{FrameBuffer, FrameError};
 use crate::wire::quorum::{PacketKind, QuorumError, QuorumPacket};
-use crate::wire::{SET_TRACE_MASK, four_letter_word};
+use crate::wire::{SET_TRACE_MASK, is_four_letter_word};
 
 /// The decoding state of all connections of a server.
 #[derive(Clone, Debug, Default, Hash)]
 pub(crate) struct Streams {
     connections: ConnMap<Stream>,
     /// Incoming connections that have not completed their handshake.
-    unknown: SortedSet<ConnId>,
+    unidentified: SortedSet<ConnId>,
     /// Whether `stmk` is missing from the whitelist, in which case its argument is not read.
     pub(crate) refuses_trace_mask: bool,
 }
@@ -37,21 +37,21 @@ pub(crate) struct Streams {
 #[derive(Clone, Debug, Hash)]
 enum Stream {
     /// Length-prefixed frames, or one four-letter word.
-    Client { buffer: FrameBuffer, spoke: bool },
+    Client { buffer: FrameBuffer, is_started: bool },
     /// An initial message (on incoming connections only), followed by notifications.
     Election { buffer: FrameBuffer, greeted: bool },
     /// Packets without a length prefix. A snapshot follows SNAP.
-    Quorum { buffer: FrameBuffer, snapshot: Option<Box<BodyDecoder>> },
+    Quorum { buffer: FrameBuffer, snapshot: Option<Box<SnapStreamDecoder>> },
 }
 
 /// The result of decoding the next message of a stream.
-enum Next {
+enum Decoded {
     /// No complete message is buffered.
-    Nothing,
+    Incomplete,
     /// A four-letter word and its argument, which is 0 if it takes none.
-    Word([u8; 4], i64),
+    FourLetterWord([u8; 4], i64),
     Frame(Bytes),
-    Greeting(InitialMessage),
+    InitialMessage(InitialMessage),
     Notification(Notification),
     Packet(QuorumPacket),
     Snapshot(Database),
@@ -60,49 +60,49 @@ enum Next {
     /// The next packet has this unknown type.
     UnknownPacket(i32),
     /// The input is malformed. The reason contains no client data.
-    Broken(String),
+    Malformed(String),
     /// A client's frame exceeds the size limit.
     TooLong(FrameError),
 }
 
 impl Streams {
     /// Registers a new connection.
-    pub(crate) fn on_up(
+    pub(crate) fn on_connected(
         &mut self,
         peer: &mut Peer,
-        turn: &mut Turn,
+        turn: &mut Context,
         conn: ConnId,
         port: PortKind,
         (remote, subject): (String, Option<String>),
     ) {
         let buffer = FrameBuffer::default();
         let stream = match port {
-            PortKind::Client => Stream::Client { buffer, spoke: false },
+            PortKind::Client => Stream::Client { buffer, is_started: false },
             PortKind::Election => Stream::Election { buffer, greeted: conn.is_outgoing() },
             PortKind::Quorum => Stream::Quorum { buffer, snapshot: None },
         };
         self.connections.insert(conn, stream);
         if !conn.is_outgoing() {
-            self.unknown.insert(conn);
+            self.unidentified.insert(conn);
         }
         match port {
-            PortKind::Client => turn.clients.on_up(conn, remote, subject, turn.out),
-            PortKind::Election if conn.is_outgoing() => peer.on_election_dialed(turn, conn),
+            PortKind::Client => turn.clients.on_connected(conn, remote, subject, turn.out),
+            PortKind::Election if conn.is_outgoing() => peer.on_election_connected(turn, conn),
             PortKind::Election => {}
-            PortKind::Quorum => peer.on_quorum_up(turn, conn),
+            PortKind::Quorum => peer.on_quorum_connected(turn, conn),
         }
     }
 
     /// Handles a closed connection. One that failed to connect was never registered, so its kind is
     /// unknown.
-    pub(crate) fn on_down(&mut self, peer: &mut Peer, turn: &mut Turn, conn: ConnId) {
+    pub(crate) fn on_disconnected(&mut self, peer: &mut Peer, turn: &mut Context, conn: ConnId) {
         match self.forget(conn) {
-            Some(Stream::Client { .. }) => turn.clients.on_down(conn, turn.out),
-            Some(Stream::Election { .. }) => peer.on_election_down(turn, conn),
-            Some(Stream::Quorum { .. }) => peer.on_quorum_down(turn, conn),
+            Some(Stream::Client { .. }) => turn.clients.on_disconnected(conn, turn.out),
+            Some(Stream::Election { .. }) => peer.on_election_disconnected(turn, conn),
+            Some(Stream::Quorum { .. }) => peer.on_quorum_disconnected(turn, conn),
             None => {
-                peer.on_election_down(turn, conn);
-                peer.on_quorum_down(turn, conn);
+                peer.on_election_disconnected(turn, conn);
+                peer.on_quorum_disconnected(turn, conn);
             }
         }
     }
@@ -111,46 +111,46 @@ impl Streams {
     pub(crate) fn on_bytes(
         &mut self,
         peer: &mut Peer,
-        turn: &mut Turn,
+        turn: &mut Context,
         conn: ConnId,
         chunk: Bytes,
     ) {
         let Some(stream) = self.connections.get_mut(&conn) else { return };
         stream.buffer().push(chunk);
         if let Stream::Quorum { .. } = stream {
-            peer.on_quorum_heard(turn, conn);
+            peer.on_quorum_activity(turn, conn);
         }
-        self.read_on(peer, turn, conn);
+        self.process_buffered(peer, turn, conn);
     }
 
     /// Processes all complete messages unless the connection is throttled. A handler may close the
     /// connection at any point.
-    fn read_on(&mut self, peer: &mut Peer, turn: &mut Turn, conn: ConnId) {
+    fn process_buffered(&mut self, peer: &mut Peer, turn: &mut Context, conn: ConnId) {
         let is_client = matches!(self.connections.get(&conn), Some(Stream::Client { .. }));
-        while !(is_client && peer.is_held_up(turn, conn)) {
+        while !(is_client && peer.is_throttled(turn, conn)) {
             let Some(stream) = self.connections.get_mut(&conn) else { return };
             let seen = turn.out.effects.len();
             let length_max = match stream {
-                Stream::Quorum { .. } => peer.packet_max(conn),
-                Stream::Client { .. } if self.unknown.contains(&conn) => INTRODUCTION_MAX,
+                Stream::Quorum { .. } => peer.max_packet_len(conn),
+                Stream::Client { .. } if self.unidentified.contains(&conn) => HANDSHAKE_MESSAGE_MAX,
                 Stream::Client { .. } | Stream::Election { .. } => turn.config.jute_max_buffer,
             };
             match stream.next(length_max, self.refuses_trace_mask) {
-                Next::Nothing => return,
-                Next::Word(word, argument) => {
+                Decoded::Incomplete => return,
+                Decoded::FourLetterWord(word, argument) => {
                     self.forget(conn);
-                    turn.clients.on_down(conn, turn.out);
+                    turn.clients.on_disconnected(conn, turn.out);
                     return turn.push(Effect::Command { conn, word, argument });
                 }
-                Next::Frame(frame) => peer.on_client_frame(turn, conn, frame),
-                Next::Greeting(greeting) => peer.on_greeting(turn, conn, &greeting),
-                Next::Notification(heard) => peer.on_notification(turn, conn, &heard),
-                Next::Packet(packet) => peer.on_quorum_packet(turn, conn, &packet),
-                Next::Snapshot(database) => peer.on_snapshot(turn, conn, database),
-                Next::BadNotification(error) => {
+                Decoded::Frame(frame) => peer.on_client_frame(turn, conn, frame),
+                Decoded::InitialMessage(greeting) => peer.on_initial_message(turn, conn, &greeting),
+                Decoded::Notification(heard) => peer.on_notification(turn, conn, &heard),
+                Decoded::Packet(packet) => peer.on_quorum_packet(turn, conn, &packet),
+                Decoded::Snapshot(database) => peer.on_snapshot(turn, conn, database),
+                Decoded::BadNotification(error) => {
                     peer.on_election_error(turn, conn, &format!("{error}"), false);
                 }
-                Next::UnknownPacket(kind) => {
+                Decoded::UnknownPacket(kind) => {
                     let what = describe_next(stream.buffer(), kind);
                     let Some(from) = peer.established_peer(conn) else {
                         return self.reject(peer, turn, conn, &what);
@@ -163,19 +163,19 @@ impl Streams {
                         }
                     }
                 }
-                Next::Broken(what) => return self.reject(peer, turn, conn, &what),
-                Next::TooLong(error) => {
-                    let limit = match self.unknown.contains(&conn) {
+                Decoded::Malformed(what) => return self.reject(peer, turn, conn, &what),
+                Decoded::TooLong(error) => {
+                    let limit = match self.unidentified.contains(&conn) {
                         true => "before there is a session",
                         false => "by jute.maxbuffer",
                     };
                     let why = format!("{error} {limit}");
                     turn.milestone(Event::ClientRefused { conn, why });
-                    return self.hang_up(peer, turn, conn);
+                    return self.disconnect(peer, turn, conn);
                 }
             }
             self.forget_disconnected(seen, turn.out);
-            if self.unknown.remove(&conn) {
+            if self.unidentified.remove(&conn) {
                 turn.push(Effect::Known { conn });
             }
         }
@@ -186,7 +186,7 @@ impl Streams {
     }
 
     /// Closes a connection to another server whose bytes cannot be decoded.
-    fn reject(&mut self, peer: &mut Peer, turn: &mut Turn, conn: ConnId, what: &str) {
+    fn reject(&mut self, peer: &mut Peer, turn: &mut Context, conn: ConnId, what: &str) {
         let seen = turn.out.effects.len();
         match self.connections.get(&conn) {
             Some(Stream::Quorum { .. }) => peer.on_quorum_error(turn, conn, what),
@@ -195,22 +195,22 @@ impl Streams {
         // A learner that leaves its role closes the connection itself.
         self.forget_disconnected(seen, turn.out);
         if self.connections.get(&conn).is_some() {
-            self.hang_up(peer, turn, conn);
+            self.disconnect(peer, turn, conn);
         }
     }
 
-    fn hang_up(&mut self, peer: &mut Peer, turn: &mut Turn, conn: ConnId) {
-        self.on_down(peer, turn, conn);
+    fn disconnect(&mut self, peer: &mut Peer, turn: &mut Context, conn: ConnId) {
+        self.on_disconnected(peer, turn, conn);
         turn.push(Effect::Disconnect { conn });
     }
 
     fn forget(&mut self, conn: ConnId) -> Option<Stream> {
-        self.unknown.remove(&conn);
+        self.unidentified.remove(&conn);
         self.connections.remove(&conn)
     }
 
     /// Removes the streams that were disconnected by the effects from index `seen` on.
-    pub(crate) fn forget_disconnected(&mut self, seen: usize, out: &Out<Effect>) {
+    pub(crate) fn forget_disconnected(&mut self, seen: usize, out: &Output<Effect>) {
         for effect in &out.effects[seen..] {
             if let Effect::Disconnect { conn } = effect {
                 self.forget(*conn);
@@ -219,11 +219,11 @@ impl Streams {
     }
 
     /// Processes the buffered frames of connections that are no longer throttled.
-    pub(crate) fn resume_paused(&mut self, peer: &mut Peer, turn: &mut Turn, seen: usize) {
+    pub(crate) fn resume_paused(&mut self, peer: &mut Peer, turn: &mut Context, seen: usize) {
         let mut at = seen;
         while at < turn.out.effects.len() {
             if let Effect::ResumeReads { conn } = turn.out.effects[at] {
-                self.read_on(peer, turn, conn);
+                self.process_buffered(peer, turn, conn);
             }
             at += 1;
         }
@@ -239,24 +239,25 @@ impl Stream {
         }
     }
 
-    fn next(&mut self, length_max: usize, refuses_trace_mask: bool) -> Next {
+    fn next(&mut self, length_max: usize, refuses_trace_mask: bool) -> Decoded {
         match self {
-            Stream::Client { buffer, spoke } => {
-                next_of_client(buffer, spoke, length_max, refuses_trace_mask)
+            Stream::Client { buffer, is_started } => {
+                decode_client_message(buffer, is_started, length_max, refuses_trace_mask)
             }
             Stream::Election { buffer, greeted: greeted @ false } => {
                 let greeting = InitialMessage::decode(buffer);
                 *greeted = matches!(greeting, Ok(Some(_)));
-                to_next(greeting, Next::Greeting, |error| {
+                to_decoded(greeting, Decoded::InitialMessage, |error| {
                     // Truncate the message, because it may quote an address from an unauthenticated
                     // peer.
-                    Next::Broken(format!("{error}").chars().take(100).collect())
+                    Decoded::Malformed(format!("{error}").chars().take(100).collect())
                 })
             }
             Stream::Election { buffer, greeted: true } => {
-                to_next(Notification::decode(buffer), Next::Notification, |error| match error {
-                    ElectionError::Frame(_) => Next::Broken(format!("{error}")),
-                    error => Next::BadNotification(error),
+                to_decoded(Notification::decode(buffer), Decoded::Notification, |error| match error
+                {
+                    ElectionError::Frame(_) => Decoded::Malformed(format!("{error}")),
+                    error => Decoded::BadNotification(error),
                 })
             }
             Stream::Quorum { buffer, snapshot: snapshot @ None } => {
@@ -266,26 +267,26 @@ impl Stream {
                 {
                     *snapshot = Some(Box::default());
                 }
-                to_next(packet, Next::Packet, |error| {
+                to_decoded(packet, Decoded::Packet, |error| {
                     match (error, QuorumPacket::peek_header(buffer)) {
-                        (QuorumError::UnknownKind { kind }, _) => Next::UnknownPacket(kind),
+                        (QuorumError::UnknownKind { kind }, _) => Decoded::UnknownPacket(kind),
                         (_, Some((kind, _))) => {
-                            Next::Broken(format!("{}: {error}", describe_next(buffer, kind)))
+                            Decoded::Malformed(format!("{}: {error}", describe_next(buffer, kind)))
                         }
-                        (_, None) => Next::Broken(format!("{error}")),
+                        (_, None) => Decoded::Malformed(format!("{error}")),
                     }
                 })
             }
             Stream::Quorum { buffer, snapshot: snapshot @ Some(_) } => {
-                let Some(decoder) = snapshot else { return Next::Nothing };
+                let Some(decoder) = snapshot else { return Decoded::Incomplete };
                 let mut chunk = buffer.take(buffer.len());
                 let database = decoder.push(&mut chunk);
                 buffer.push(chunk);
                 if matches!(database, Ok(Some(_))) {
                     *snapshot = None;
                 }
-                to_next(database, Next::Snapshot, |error| {
-                    Next::Broken(match error {
+                to_decoded(database, Decoded::Snapshot, |error| {
+                    Decoded::Malformed(match error {
                         // Omit the error text, because it contains a znode path.
                         SnapshotError::Tree { offset, .. } => {
                             format!("a snapshot with an invalid tree at byte {offset}")
@@ -298,29 +299,31 @@ impl Stream {
     }
 }
 
-fn next_of_client(
+fn decode_client_message(
     buffer: &mut FrameBuffer,
-    spoke: &mut bool,
+    is_started: &mut bool,
     frame_max: usize,
     refuses_trace_mask: bool,
-) -> Next {
-    if !*spoke {
-        let Some(word) = buffer.peek().first_chunk::<4>() else { return Next::Nothing };
+) -> Decoded {
+    if !*is_started {
+        let Some(word) = buffer.peek().first_chunk::<4>() else { return Decoded::Incomplete };
         let word = *word;
         if &word == SET_TRACE_MASK && !refuses_trace_mask {
-            let Some(mask) = buffer.peek()[4..].first_chunk::<8>() else { return Next::Nothing };
+            let Some(mask) = buffer.peek()[4..].first_chunk::<8>() else {
+                return Decoded::Incomplete;
+            };
             let mask = i64::from_be_bytes(*mask);
-            *spoke = true;
-            return Next::Word(word, mask);
+            *is_started = true;
+            return Decoded::FourLetterWord(word, mask);
         }
-        *spoke = true;
-        if four_letter_word(word) {
-            return Next::Word(word, 0);
+        *is_started = true;
+        if is_four_letter_word(word) {
+            return Decoded::FourLetterWord(word, 0);
         }
     }
     match buffer.next_frame(frame_max) {
-        Ok(frame) => frame.map_or(Next::Nothing, Next::Frame),
-        Err(error) => Next::TooLong(error),
+        Ok(frame) => frame.map_or(Decoded::Incomplete, Decoded::Frame),
+        Err(error) => Decoded::TooLong(error),
     }
 }
 
@@ -332,14 +335,14 @@ fn describe_next(buffer: &FrameBuffer, kind: i32) -> String {
     }
 }
 
-fn to_next<T, E>(
+fn to_decoded<T, E>(
     decoded: Result<Option<T>, E>,
-    make: impl FnOnce(T) -> Next,
-    fail: impl FnOnce(E) -> Next,
-) -> Next {
+    make: impl FnOnce(T) -> Decoded,
+    fail: impl FnOnce(E) -> Decoded,
+) -> Decoded {
     match decoded {
         Ok(Some(value)) => make(value),
-        Ok(None) => Next::Nothing,
+        Ok(None) => Decoded::Incomplete,
         Err(error) => fail(error),
     }
 }

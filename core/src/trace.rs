@@ -7,9 +7,9 @@ use alloc::string::String;
 use alloc::vec::Vec;
 
 use crate::paxos::{Ballot, Proposal, Value};
-use crate::tree::OverQuota;
+use crate::tree::QuotaViolation;
 use crate::types::{
-    ConnId, ElectionEpoch, Epoch, Path, ServerId, SessionId, Tag, Ticket, Xid, Zxid,
+    ConnId, ElectionEpoch, Epoch, Path, ServerId, SessionId, Tag, WriteSeq, Xid, Zxid,
 };
 use crate::wire::election::{PeerState, Vote};
 use crate::wire::quorum::PacketKind;
@@ -25,11 +25,11 @@ pub enum Event {
     /// A vote was queued for a peer.
     NotificationSent { to: ServerId, state: PeerState, vote: Vote },
     /// A vote was received and processed.
-    NotificationReceived { from: ServerId, state: PeerState, vote: Vote, verdict: Verdict },
+    NotificationReceived { from: ServerId, state: PeerState, vote: Vote, verdict: VoteOutcome },
     /// An election round started.
     ElectionStarted { round: ElectionEpoch },
     /// This server changed its proposal.
-    VoteChanged { vote: Vote, reason: Reason },
+    VoteChanged { vote: Vote, reason: VoteReason },
     /// A quorum agrees on a vote, and the wait for a better one started.
     QuorumReached { vote: Vote, voters: Vec<ServerId> },
     /// A poll ended with `valid` votes for responsive servers, `votes` of them for the
@@ -51,7 +51,7 @@ pub enum Event {
     /// The server entered a Zab phase.
     PhaseEntered { phase: Phase },
     /// The server left a role.
-    RoleLeft { role: Role, why: Leave },
+    RoleLeft { role: Role, why: RoleExitReason },
     // Discovery and synchronization.
     /// The leader chose a new epoch.
     EpochProposed { epoch: Epoch },
@@ -60,7 +60,7 @@ pub enum Event {
     /// A new currentEpoch became durable.
     CurrentEpochSet { epoch: Epoch },
     /// The leader rejected or disconnected a learner.
-    LearnerRefused { learner: ServerId, why: Refusal },
+    LearnerRefused { learner: ServerId, why: LearnerRejection },
     /// The leader searched its transaction log for a learner's missing transactions.
     LogRead {
         /// The learner's server id.
@@ -98,13 +98,13 @@ pub enum Event {
     // Broadcast.
     /// A request exceeded a subtree's quota with `enforceQuota` enabled. It is rejected if the
     /// quota is a hard limit.
-    QuotaExceeded(OverQuota),
+    QuotaExceeded(QuotaViolation),
     /// The leader assigned a zxid to a transaction and proposed it.
     Proposed { zxid: Zxid, op: i32, session: SessionId, cxid: Xid },
     /// A transaction was submitted to the log.
-    Appended { zxid: Zxid, ticket: Ticket },
+    Appended { zxid: Zxid, ticket: WriteSeq },
     /// All writes up to `through` became durable.
-    Synced { through: Ticket, last_logged: Zxid },
+    Synced { through: WriteSeq, last_logged: Zxid },
     /// The leader counted an ACK.
     Acked { zxid: Zxid, by: ServerId },
     /// A transaction was committed: the leader reached a quorum, or a learner received the commit.
@@ -160,11 +160,11 @@ pub enum Event {
 /// The outcome of processing a notification.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
-pub enum Verdict {
+pub enum VoteOutcome {
     /// The received vote became this server's proposal.
-    Adopted(Reason),
+    Adopted(VoteReason),
     /// This server kept its proposal, which is better or equal.
-    Kept(Reason),
+    Kept(VoteReason),
     /// The vote is from a newer round, so this server joined that round and cleared its tally.
     JoinedRound,
     /// The vote was recorded, to be counted at the end of the poll.
@@ -184,7 +184,7 @@ pub enum Verdict {
 /// The criterion that decided a comparison of votes.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
-pub enum Reason {
+pub enum VoteReason {
     /// The candidate's weight. A server with weight 0 is never elected.
     Weight,
     /// The candidate's epoch.
@@ -240,7 +240,7 @@ pub enum Phase {
 /// The reason why a server left its role.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
-pub enum Leave {
+pub enum RoleExitReason {
     /// The leader could not be reached.
     LeaderUnreachable,
     /// The connection to the leader closed.
@@ -269,7 +269,7 @@ pub enum Leave {
 /// The reason why the leader rejected a learner.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
-pub enum Refusal {
+pub enum LearnerRejection {
     /// The learner's history is more recent than the leader's.
     MoreRecent,
     /// The learner's server id is unknown or already in use.

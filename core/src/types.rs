@@ -127,7 +127,7 @@ number!(
     /// The sequence number of a disk write within one process.
     #[cfg_attr(feature = "serde", serde(into = "crate::json::Hex", from = "crate::json::Hex"))]
     #[cfg_attr(feature = "ts", ts(rename = "Hex", type = "string"))]
-    Ticket(u64)
+    WriteSeq(u64)
 );
 number!(
     /// The id of one vote message in `AuthFastLeaderElection`.
@@ -138,7 +138,7 @@ number!(
 number!(
     /// A monotonic timestamp, in microseconds since the process started.
     #[cfg_attr(feature = "ts", ts(rename = "Micros", type = "number"))]
-    Mono(u64)
+    MonoTime(u64)
 );
 number!(
     /// A Unix timestamp in milliseconds, as in `ctime` and `mtime`.
@@ -158,11 +158,11 @@ impl Epoch {
 
 impl ServerId {
     /// The placeholder for no server, which observers use in their votes.
-    pub const NOBODY: ServerId = ServerId(i64::MIN);
+    pub const NONE: ServerId = ServerId(i64::MIN);
 
     /// Returns whether this is a real server id rather than [`ServerId::NONE`].
-    pub fn is_named(self) -> bool {
-        self != ServerId::NOBODY
+    pub fn is_valid(self) -> bool {
+        self != ServerId::NONE
     }
 }
 
@@ -178,17 +178,17 @@ impl ConnId {
     }
 }
 
-impl Ticket {
+impl WriteSeq {
     /// Returns the next sequence number.
-    pub fn next(self) -> Ticket {
-        Ticket(self.0 + 1)
+    pub fn next(self) -> WriteSeq {
+        WriteSeq(self.0 + 1)
     }
 }
 
-impl Mono {
+impl MonoTime {
     /// Returns this instant plus `ms` milliseconds.
-    pub fn plus_ms(self, ms: u64) -> Mono {
-        Mono(self.0 + ms * 1000)
+    pub fn plus_ms(self, ms: u64) -> MonoTime {
+        MonoTime(self.0 + ms * 1000)
     }
 
     /// Returns the whole milliseconds since the process started.
@@ -207,7 +207,7 @@ pub struct SessionId(pub i64);
 
 impl SessionId {
     /// Returns whether `server` created this session.
-    pub fn is_made_by(self, server: ServerId) -> bool {
+    pub fn is_created_by(self, server: ServerId) -> bool {
         self.0 >> 56 & 0xff == server.0 & 0xff
     }
 }
@@ -228,7 +228,7 @@ impl fmt::Debug for SessionId {
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct Now {
     /// The monotonic time, which drives all timers.
-    pub mono: Mono,
+    pub mono: MonoTime,
     /// The wall-clock time, with which the leader timestamps transactions.
     pub wall: WallMs,
 }

@@ -8,7 +8,7 @@ use alloc::vec::Vec;
 use crate::config::PeerRole;
 use crate::trace::{Phase, Role};
 use crate::types::{
-    ConnId, ElectionEpoch, Epoch, Epochs, Mono, ServerId, SessionId, WallMs, Xid, Zxid,
+    ConnId, ElectionEpoch, Epoch, Epochs, MonoTime, ServerId, SessionId, WallMs, Xid, Zxid,
 };
 use crate::wire::election::{PeerState, Vote};
 
@@ -53,7 +53,7 @@ pub struct ServerView {
     /// The uncommitted proposals, in order.
     pub outstanding: Vec<ProposalView>,
     /// The quorum that the server is waiting for, if any.
-    pub awaited: Option<AwaitedView>,
+    pub awaited: Option<PendingQuorumView>,
     /// The connected learners, if this server is the leader.
     pub learners: Vec<LearnerView>,
     /// Client connections.
@@ -113,9 +113,9 @@ pub struct ProposalView {
 /// The progress toward a quorum that a server is waiting for.
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
-pub struct AwaitedView {
+pub struct PendingQuorumView {
     /// The kind of message being counted.
-    pub what: Awaited,
+    pub what: PendingQuorum,
     /// The voters counted so far, sorted by server id.
     pub counted: Vec<ServerId>,
     /// The number of voters required for a quorum.
@@ -125,7 +125,7 @@ pub struct AwaitedView {
 /// The kind of message of which a server needs a quorum.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
-pub enum Awaited {
+pub enum PendingQuorum {
     /// Votes in this round that match the server's proposal.
     Votes {
         /// The proposed leader.
@@ -152,7 +152,7 @@ pub enum Awaited {
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize))]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
-pub enum Alarm {
+pub enum TimerKind {
     /// End the election, because a quorum agrees and no better vote arrived.
     Decide,
     /// Stop waiting for votes and send the request again.
@@ -215,7 +215,7 @@ pub struct ClientView {
 
 /// The recent activity and request latencies of a client connection.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Hash)]
-pub struct ClientTimes {
+pub struct ConnectionStats {
     /// The wall-clock time at which the session was attached.
     pub established: WallMs,
     /// The opcode of the last answered request.
@@ -236,9 +236,9 @@ pub struct ClientTimes {
     pub replies: u64,
 }
 
-impl ClientTimes {
+impl ConnectionStats {
     /// Records a reply and its latency.
-    pub fn count(&mut self, xid: Xid, op: i32, now: Mono, took_us: u64) {
+    pub fn record_reply(&mut self, xid: Xid, op: i32, now: MonoTime, took_us: u64) {
         self.last_op = Some(op);
         self.last_cxid = if xid.0 >= 0 { Some(xid) } else { self.last_cxid };
         self.last_reply_ms = now.as_ms();

@@ -16,14 +16,16 @@ mod zxid_overflow;
 use bytes::Bytes;
 use zablab_core::config::{HostPort, PeerRole, ServerConfig};
 use zablab_core::endpoint::Endpoint;
-use zablab_core::process::{Effect, Input, Out, PortKind, Process};
+use zablab_core::process::{Effect, Input, Output, PortKind, Process};
 use zablab_core::storage::txnlog::{encode_header, encode_record};
-use zablab_core::storage::{FileId, Folder, LogPart, LogWanted, Recovered, log_after, part_of};
+use zablab_core::storage::{
+    FileId, LogChunk, LogRequest, Recovered, StorageDir, read_log_chunk, slice_at,
+};
 use zablab_core::trace::{Event, Role};
 use zablab_core::tree::Database;
 use zablab_core::txn::{CreateKind, CreateTxn, LogRecord, Txn, TxnHeader};
 use zablab_core::types::{
-    ConnId, ElectionEpoch, Epoch, Mono, Now, ServerId, SessionId, Ticket, WallMs, Xid, Zxid,
+    ConnId, ElectionEpoch, Epoch, MonoTime, Now, ServerId, SessionId, WallMs, WriteSeq, Xid, Zxid,
 };
 use zablab_core::view::ServerView;
 use zablab_core::wire::client::{ConnectRequest, Request, XID_PING, encode_request};
@@ -50,9 +52,9 @@ struct Server {
     /// The id of the most recently accepted connection.
     last_conn_id: u64,
     /// If true, the disk accepts writes but does not sync them.
-    disk_stands_still: bool,
+    disk_stalled: bool,
     /// The last write that is not yet durable.
-    written: Option<Ticket>,
+    written: Option<WriteSeq>,
     /// The trace events emitted so far.
     events: Vec<Event>,
 }
@@ -64,22 +66,22 @@ impl Server {
     }
 
     fn start_with(zoo_cfg: &str, me: u32) -> (Server, Vec<Effect>) {
-        Server::start_on(Recovered::of_snapshot(Database::genesis()), zoo_cfg, me)
+        Server::start_on(Recovered::from_snapshot(Database::initial()), zoo_cfg, me)
     }
 
     fn start_on(recovered: Recovered, zoo_cfg: &str, me: u32) -> (Server, Vec<Effect>) {
         let config = ServerConfig::parse(zoo_cfg, Some(&me.to_string())).expect("valid zoo.cfg");
         let endpoint = Endpoint::new(config.membership, config.core, recovered, 1);
-        let now = Now { mono: Mono(0), wall: WallMs(1_000_000) };
+        let now = Now { mono: MonoTime(0), wall: WallMs(1_000_000) };
         let mut server = Server {
             endpoint,
             now,
             last_conn_id: 0,
-            disk_stands_still: false,
+            disk_stalled: false,
             written: None,
             events: Vec::new(),
         };
-        let effects = server.give(Input::Start);
+        let effects = server.handle_input(Input::Start);
         (server, effects)
     }
 
@@ -89,7 +91,7 @@ impl Server {
     }
 
     fn leading_with(zoo_cfg: &str) -> Server {
-        Server::leading_on(Recovered::of_snapshot(Database::genesis()), zoo_cfg)
+        Server::leading_on(Recovered::from_snapshot(Database::initial()), zoo_cfg)
     }
 
     fn leading_on(recovered: Recovered, zoo_cfg: &str) -> Server {
@@ -98,7 +100,7 @@ impl Server {
             .iter()
             .find(|(_, host)| *host == "two")
             .expect("should connect to server 2");
-        server.up(conn, PortKind::Election);
+        server.open_connection(conn, PortKind::Election);
         server.elect(conn);
         assert_eq!(server.view().role, Role::Leading);
         server
@@ -107,46 +109,46 @@ impl Server {
     /// Returns server 3 as an established leader, and its connection to follower 2.
     fn established() -> (Server, ConnId) {
         let mut server = Server::leading();
-        let conn = server.bring_up(2);
+        let conn = server.sync_learner(2);
         let sent = server.packet(conn, PacketKind::Ack, BEGIN, None);
         assert_eq!(kinds(&sent, conn), [PacketKind::UpToDate]);
         (server, conn)
     }
 
     /// Connects an up-to-date learner and runs the handshake up to NEWLEADER.
-    fn bring_up(&mut self, learner: i64) -> ConnId {
+    fn sync_learner(&mut self, learner: i64) -> ConnId {
         let conn = self.accept(PortKind::Quorum);
-        let sent = self.packet(conn, PacketKind::FollowerInfo, Zxid::ZERO, info(learner));
+        let sent = self.packet(conn, PacketKind::FollowerInfo, Zxid::ZERO, learner_info(learner));
         assert_eq!(kinds(&sent, conn), [PacketKind::LeaderInfo]);
-        assert_eq!(kinds(&self.promise(conn), conn), [PacketKind::Diff, PacketKind::NewLeader]);
+        assert_eq!(kinds(&self.ack_epoch(conn), conn), [PacketKind::Diff, PacketKind::NewLeader]);
         conn
     }
 
     /// Sends ACKEPOCH from a learner with an empty log.
-    fn promise(&mut self, conn: ConnId) -> Vec<Effect> {
-        self.promise_from(conn, Zxid::ZERO)
+    fn ack_epoch(&mut self, conn: ConnId) -> Vec<Effect> {
+        self.ack_epoch_at(conn, Zxid::ZERO)
     }
 
     /// Sends ACKEPOCH from a learner whose log ends at `last`.
-    fn promise_from(&mut self, conn: ConnId, last: Zxid) -> Vec<Effect> {
+    fn ack_epoch_at(&mut self, conn: ConnId, last: Zxid) -> Vec<Effect> {
         let promise = AckEpoch { current_epoch: Some(Epoch(0)) }.encode();
         self.packet(conn, PacketKind::AckEpoch, last, Some(promise))
     }
 
     /// Returns server 1 after it has connected to leader 3, and that connection.
-    fn calling() -> (Server, ConnId) {
-        Server::calling_with(Recovered::of_snapshot(Database::genesis()))
+    fn connected_to_leader() -> (Server, ConnId) {
+        Server::connected_to_leader_with(Recovered::from_snapshot(Database::initial()))
     }
 
-    fn calling_with(recovered: Recovered) -> (Server, ConnId) {
+    fn connected_to_leader_with(recovered: Recovered) -> (Server, ConnId) {
         let (mut server, _) = Server::start_on(recovered, ZOO_CFG, 1);
         let conn = server.accept(PortKind::Election);
-        server.bytes(conn, greeting(3, "three"));
+        server.bytes(conn, initial_message(3, "three"));
         let effects = server.elect(conn);
         let [(conn, "three")] = dialed(&effects, PortKind::Quorum)[..] else {
             panic!("should connect to server 3: {effects:?}");
         };
-        let sent = server.up(conn, PortKind::Quorum);
+        let sent = server.open_connection(conn, PortKind::Quorum);
         assert_eq!(kinds(&sent, conn), [PacketKind::FollowerInfo]);
         (server, conn)
     }
@@ -158,7 +160,7 @@ impl Server {
 
     /// Returns server 1 as it starts a DIFF synchronization with leader 3.
     fn synchronizing() -> (Server, ConnId) {
-        let (mut server, conn) = Server::calling();
+        let (mut server, conn) = Server::connected_to_leader();
         let sent = server.begin_epoch(conn);
         assert_eq!(kinds(&sent, conn), [PacketKind::AckEpoch]);
         server.packet(conn, PacketKind::Diff, OLD_2, None);
@@ -192,17 +194,17 @@ impl Server {
     }
 
     /// Handles `input` and returns all effects, completing writes unless the disk is stalled.
-    fn give(&mut self, input: Input) -> Vec<Effect> {
+    fn handle_input(&mut self, input: Input) -> Vec<Effect> {
         let (mut inputs, mut effects) = (vec![input], Vec::new());
         while let Some(input) = inputs.pop() {
-            let mut out = Out::new(false);
+            let mut out = Output::new(false);
             self.endpoint.handle(self.now, input, &mut out);
             let written = out.effects.iter().filter_map(|effect| match effect {
                 Effect::Persist { ticket, .. } => Some(*ticket),
                 _ => None,
             });
             self.written = written.max().or(self.written);
-            if !self.disk_stands_still {
+            if !self.disk_stalled {
                 inputs.extend(self.written.take().map(|through| Input::Persisted { through }));
             }
             effects.extend(out.effects);
@@ -213,13 +215,13 @@ impl Server {
 
     /// Resumes the disk and makes all pending writes durable.
     fn sync_disk(&mut self) -> Vec<Effect> {
-        self.disk_stands_still = false;
+        self.disk_stalled = false;
         let through = self.written.take().expect("a write should be pending");
-        self.give(Input::Persisted { through })
+        self.handle_input(Input::Persisted { through })
     }
 
     fn bytes(&mut self, conn: ConnId, chunk: Bytes) -> Vec<Effect> {
-        self.give(Input::Bytes { conn, chunk })
+        self.handle_input(Input::Bytes { conn, chunk })
     }
 
     fn packet(
@@ -236,18 +238,18 @@ impl Server {
     fn accept(&mut self, port: PortKind) -> ConnId {
         self.last_conn_id += 1;
         let conn = ConnId(self.last_conn_id);
-        self.up(conn, port);
+        self.open_connection(conn, port);
         conn
     }
 
-    fn up(&mut self, conn: ConnId, port: PortKind) -> Vec<Effect> {
+    fn open_connection(&mut self, conn: ConnId, port: PortKind) -> Vec<Effect> {
         let remote = String::from("10.0.0.1:40000");
-        self.give(Input::ConnUp { conn, port, remote, subject: None })
+        self.handle_input(Input::ConnUp { conn, port, remote, subject: None })
     }
 
     fn wait_ms(&mut self, ms: u64) -> Vec<Effect> {
         self.now.mono = self.now.mono.plus_ms(ms);
-        self.give(Input::Tick)
+        self.handle_input(Input::Tick)
     }
 
     fn view(&self) -> ServerView {
@@ -266,12 +268,12 @@ impl Server {
     }
 }
 
-fn greeting(sid: i64, host: &str) -> Bytes {
+fn initial_message(sid: i64, host: &str) -> Bytes {
     let address = HostPort { host: host.into(), port: 3888 };
     InitialMessage::V1 { sid: ServerId(sid), address }.encode()
 }
 
-fn info(sid: i64) -> Option<Bytes> {
+fn learner_info(sid: i64) -> Option<Bytes> {
     let info =
         LearnerInfo { sid: ServerId(sid), protocol_version: PROTOCOL_VERSION, config_version: 0 };
     Some(info.encode())
@@ -286,7 +288,7 @@ fn dialed(effects: &[Effect], kind: PortKind) -> Vec<(ConnId, &str)> {
     dialed.collect()
 }
 
-fn hung_up(effects: &[Effect]) -> Vec<ConnId> {
+fn closed_connections(effects: &[Effect]) -> Vec<ConnId> {
     let ended = effects.iter().filter_map(|effect| match effect {
         Effect::Disconnect { conn } => Some(*conn),
         _ => None,
@@ -318,13 +320,13 @@ fn kinds(effects: &[Effect], to: ConnId) -> Vec<PacketKind> {
 fn leader_accepts_unlisted_learner_without_counting_its_acks() {
     let mut server = Server::leading();
     let itself = server.accept(PortKind::Quorum);
-    let effects = server.packet(itself, PacketKind::FollowerInfo, Zxid::ZERO, info(3));
-    assert_eq!(hung_up(&effects), [itself]);
+    let effects = server.packet(itself, PacketKind::FollowerInfo, Zxid::ZERO, learner_info(3));
+    assert_eq!(closed_connections(&effects), [itself]);
     let new = server.accept(PortKind::Quorum);
-    let effects = server.packet(new, PacketKind::FollowerInfo, Zxid::ZERO, info(9));
+    let effects = server.packet(new, PacketKind::FollowerInfo, Zxid::ZERO, learner_info(9));
     assert!(packets(&effects, new).is_empty(), "an unlisted server must not count for the quorum");
-    let follower = server.bring_up(2);
-    assert_eq!(kinds(&server.promise(new), new), [PacketKind::Diff, PacketKind::NewLeader]);
+    let follower = server.sync_learner(2);
+    assert_eq!(kinds(&server.ack_epoch(new), new), [PacketKind::Diff, PacketKind::NewLeader]);
     assert!(packets(&server.packet(new, PacketKind::Ack, BEGIN, None), new).is_empty());
     let effects = server.packet(follower, PacketKind::Ack, BEGIN, None);
     assert_eq!(kinds(&effects, new), [PacketKind::UpToDate]);
@@ -338,16 +340,16 @@ fn leader_accepts_unlisted_learner_without_counting_its_acks() {
 fn duplicate_server_id_does_not_disconnect_live_follower() {
     let (mut server, follower) = Server::established();
     let claimant = server.accept(PortKind::Quorum);
-    let effects = server.packet(claimant, PacketKind::FollowerInfo, Zxid::ZERO, info(2));
-    assert!(hung_up(&effects).is_empty() && packets(&effects, claimant).is_empty());
+    let effects = server.packet(claimant, PacketKind::FollowerInfo, Zxid::ZERO, learner_info(2));
+    assert!(closed_connections(&effects).is_empty() && packets(&effects, claimant).is_empty());
     let alive = PingData { touched: Vec::new() }.encode();
     let effects = server.packet(follower, PacketKind::Ping, BEGIN, Some(alive));
-    assert_eq!(hung_up(&effects), [claimant]);
+    assert_eq!(closed_connections(&effects), [claimant]);
     // The real follower reconnects while its old connection is still open.
     let again = server.accept(PortKind::Quorum);
-    server.packet(again, PacketKind::FollowerInfo, Zxid::ZERO, info(2));
+    server.packet(again, PacketKind::FollowerInfo, Zxid::ZERO, learner_info(2));
     let effects: Vec<_> = (0..3).flat_map(|_| server.wait_ms(1000)).collect();
-    assert_eq!(hung_up(&effects), [follower]);
+    assert_eq!(closed_connections(&effects), [follower]);
     assert_eq!(kinds(&effects, again), [PacketKind::LeaderInfo]);
 }
 
@@ -355,17 +357,17 @@ fn duplicate_server_id_does_not_disconnect_live_follower() {
 fn dials_both_advertised_and_configured_election_address() {
     let (mut server, _) = Server::start(3);
     let conn = server.accept(PortKind::Election);
-    let effects = server.bytes(conn, greeting(1, "moved"));
+    let effects = server.bytes(conn, initial_message(1, "moved"));
     let [(call, "moved")] = dialed(&effects, PortKind::Election)[..] else {
         panic!("expected a callback: {effects:?}");
     };
-    server.give(Input::ConnDown { conn: call });
+    server.handle_input(Input::ConnDown { conn: call });
     let effects = server.wait_ms(1000);
     let called = dialed(&effects, PortKind::Election);
     assert!(called.iter().any(|(_, host)| *host == "one"), "{called:?}");
     // A server that is not in the local config also gets a reply.
     let conn = server.accept(PortKind::Election);
-    assert!(hung_up(&server.bytes(conn, greeting(9, "nine"))).is_empty());
+    assert!(closed_connections(&server.bytes(conn, initial_message(9, "nine"))).is_empty());
     let effects = server.elect(conn);
     let answers = |effect: &Effect| matches!(effect, Effect::Send { conn: to, .. } if *to == conn);
     assert!(effects.iter().any(answers), "{effects:?}");
@@ -389,13 +391,16 @@ fn limits_packet_size_before_learner_is_synchronized() {
     let data = Some(Bytes::from(vec![0; 1000]));
     let mut request = QuorumPacket::new(PacketKind::Request, QuorumPacket::NO_ZXID, data).encode();
     request.truncate(20);
-    assert!(hung_up(&server.bytes(follower, request.clone())).is_empty(), "should wait for more");
+    assert!(
+        closed_connections(&server.bytes(follower, request.clone())).is_empty(),
+        "should wait for more"
+    );
     let stranger = server.accept(PortKind::Quorum);
-    assert_eq!(hung_up(&server.bytes(stranger, request.clone())), [stranger]);
+    assert_eq!(closed_connections(&server.bytes(stranger, request.clone())), [stranger]);
     let named = server.accept(PortKind::Quorum);
-    let told = server.packet(named, PacketKind::FollowerInfo, Zxid::ZERO, info(1));
+    let told = server.packet(named, PacketKind::FollowerInfo, Zxid::ZERO, learner_info(1));
     assert!(told.iter().any(|effect| matches!(effect, Effect::Known { conn } if *conn == named)));
-    assert_eq!(hung_up(&server.bytes(named, request)), [named]);
+    assert_eq!(closed_connections(&server.bytes(named, request)), [named]);
 }
 
 #[test]
@@ -420,20 +425,20 @@ fn leader_reports_commit_point_and_session_expiry() {
 #[test]
 fn zxid_gap_aborts_learner_sync() {
     let (mut server, conn) = Server::synchronizing();
-    assert!(hung_up(&server.propose(conn, OLD_1)).is_empty());
-    assert!(hung_up(&server.propose(conn, OLD_2)).is_empty());
+    assert!(closed_connections(&server.propose(conn, OLD_1)).is_empty());
+    assert!(closed_connections(&server.propose(conn, OLD_2)).is_empty());
     let (mut server, conn) = Server::synchronizing();
-    assert!(hung_up(&server.propose(conn, OLD_1)).is_empty());
-    assert_eq!(hung_up(&server.propose(conn, Zxid::new(Epoch(0), 3))), [conn]);
+    assert!(closed_connections(&server.propose(conn, OLD_1)).is_empty());
+    assert_eq!(closed_connections(&server.propose(conn, Zxid::new(Epoch(0), 3))), [conn]);
 }
 
 /// Old snapshots can be purged at any time, even after the server has listed them.
 #[test]
 fn trunc_without_older_snapshot_aborts_sync_without_halting() {
-    let state = Database { last_zxid: OLD_2, ..Database::genesis() };
-    let purged = Recovered::of_snapshot(state);
+    let state = Database { last_zxid: OLD_2, ..Database::initial() };
+    let purged = Recovered::from_snapshot(state);
     let (mut server, conn) =
-        Server::calling_with(Recovered { oldest: Zxid::ZERO, ..purged.clone() });
+        Server::connected_to_leader_with(Recovered { oldest: Zxid::ZERO, ..purged.clone() });
     server.begin_epoch(conn);
     let effects = server.packet(conn, PacketKind::Trunc, OLD_1, None);
     let reload = effects.iter().find_map(|effect| match effect {
@@ -441,8 +446,8 @@ fn trunc_without_older_snapshot_aborts_sync_without_halting() {
         _ => None,
     });
     let ticket = reload.expect("truncation should trigger a reload");
-    let effects = server.give(Input::Reloaded { ticket, recovered: Box::new(purged) });
-    assert_eq!(hung_up(&effects), [conn]);
+    let effects = server.handle_input(Input::Reloaded { ticket, recovered: Box::new(purged) });
+    assert_eq!(closed_connections(&effects), [conn]);
     assert_eq!(server.view().last_logged, OLD_2);
     assert_eq!(server.view().role, Role::Looking);
 }
@@ -454,8 +459,8 @@ fn higher_server_id_opens_election_connection() {
     let calls = dialed(&effects, PortKind::Election);
     assert_eq!(calls.len(), 2, "{calls:?}");
     let conn = server.accept(PortKind::Election);
-    let effects = server.bytes(conn, greeting(1, "one"));
-    assert_eq!(hung_up(&effects), [conn]);
+    let effects = server.bytes(conn, initial_message(1, "one"));
+    assert_eq!(closed_connections(&effects), [conn]);
     assert!(dialed(&effects, PortKind::Election).is_empty());
     // A connection from a higher server id is kept and replaces the outgoing one.
     let (mut server, effects) = Server::start(1);
@@ -463,7 +468,7 @@ fn higher_server_id_opens_election_connection() {
     let (own, _) =
         *calls.iter().find(|(_, host)| *host == "three").expect("should connect to server 3");
     let conn = server.accept(PortKind::Election);
-    assert_eq!(hung_up(&server.bytes(conn, greeting(3, "three"))), [own]);
+    assert_eq!(closed_connections(&server.bytes(conn, initial_message(3, "three"))), [own]);
 }
 
 #[test]
@@ -472,7 +477,7 @@ fn rejects_ack_of_unsent_proposal() {
         let (mut server, follower) = Server::established();
         let zxid = Zxid::new(Epoch(1), counter);
         let effects = server.packet(follower, PacketKind::Ack, zxid, None);
-        assert_eq!(hung_up(&effects), [follower], "{zxid:?}");
+        assert_eq!(closed_connections(&effects), [follower], "{zxid:?}");
     }
 }
 
@@ -481,7 +486,7 @@ fn configured_observer_cannot_vote_by_sending_followerinfo() {
     let zoo_cfg = format!("{ZOO_CFG}server.4=four:2888:3888:observer\n");
     let mut server = Server::leading_with(&zoo_cfg);
     let conn = server.accept(PortKind::Quorum);
-    let sent = server.packet(conn, PacketKind::FollowerInfo, Zxid::ZERO, info(4));
+    let sent = server.packet(conn, PacketKind::FollowerInfo, Zxid::ZERO, learner_info(4));
     // If the observer had a vote, there would be a quorum to choose an epoch.
     assert!(packets(&sent, conn).is_empty());
     assert_eq!(server.view().learners[0].role, PeerRole::Observer);
@@ -490,20 +495,20 @@ fn configured_observer_cannot_vote_by_sending_followerinfo() {
 #[test]
 fn learner_persists_before_acknowledging() {
     // ACKEPOCH waits until the accepted epoch is durable.
-    let (mut server, conn) = Server::calling();
-    server.disk_stands_still = true;
+    let (mut server, conn) = Server::connected_to_leader();
+    server.disk_stalled = true;
     assert_eq!(kinds(&server.begin_epoch(conn), conn), []);
     assert_eq!(kinds(&server.sync_disk(), conn), [PacketKind::AckEpoch]);
     // The ACK of NEWLEADER waits until the synchronized history is durable.
     server.packet(conn, PacketKind::Diff, OLD_1, None);
     server.propose(conn, OLD_1);
     server.packet(conn, PacketKind::Commit, OLD_1, None);
-    server.disk_stands_still = true;
+    server.disk_stalled = true;
     assert_eq!(kinds(&server.packet(conn, PacketKind::NewLeader, BEGIN, None), conn), []);
     assert_eq!(kinds(&server.sync_disk(), conn), [PacketKind::Ack]);
     server.packet(conn, PacketKind::UpToDate, QuorumPacket::NO_ZXID, None);
     // The ACK of a proposal waits for the disk, even if the proposal is already committed.
-    server.disk_stands_still = true;
+    server.disk_stalled = true;
     assert_eq!(kinds(&server.propose(conn, FIRST), conn), []);
     server.packet(conn, PacketKind::Commit, FIRST, None);
     let sent = packets(&server.sync_disk(), conn);
@@ -515,18 +520,18 @@ fn leader_persists_before_announcing_epoch_or_commit() {
     // LEADERINFO waits until the accepted epoch is durable.
     let mut server = Server::leading();
     let conn = server.accept(PortKind::Quorum);
-    server.disk_stands_still = true;
-    let sent = server.packet(conn, PacketKind::FollowerInfo, Zxid::ZERO, info(2));
+    server.disk_stalled = true;
+    let sent = server.packet(conn, PacketKind::FollowerInfo, Zxid::ZERO, learner_info(2));
     assert_eq!(kinds(&sent, conn), []);
     assert_eq!(kinds(&server.sync_disk(), conn), [PacketKind::LeaderInfo]);
     // Synchronization waits until the current epoch is durable.
-    server.disk_stands_still = true;
-    assert_eq!(kinds(&server.promise(conn), conn), []);
+    server.disk_stalled = true;
+    assert_eq!(kinds(&server.ack_epoch(conn), conn), []);
     assert_eq!(kinds(&server.sync_disk(), conn), [PacketKind::Diff, PacketKind::NewLeader]);
     server.packet(conn, PacketKind::Ack, BEGIN, None);
     // A proposal is sent before the leader has logged it, but the leader's own ACK waits for the
     // disk.
-    server.disk_stands_still = true;
+    server.disk_stalled = true;
     assert_eq!(kinds(&server.connect_client(), conn), [PacketKind::Proposal]);
     assert_eq!(kinds(&server.packet(conn, PacketKind::Ack, FIRST, None), conn), []);
     assert_eq!(kinds(&server.sync_disk(), conn), [PacketKind::Commit]);
@@ -538,11 +543,11 @@ fn learner_serves_only_after_acknowledging_newleader() {
         let (mut server, conn) = Server::synchronizing();
         server.propose(conn, OLD_1);
         server.packet(conn, PacketKind::Commit, OLD_1, None);
-        server.disk_stands_still = early;
+        server.disk_stalled = early;
         let sent = server.packet(conn, PacketKind::NewLeader, BEGIN, None);
         assert_eq!(kinds(&sent, conn), if early { vec![] } else { vec![PacketKind::Ack] });
         let effects = server.packet(conn, PacketKind::UpToDate, QuorumPacket::NO_ZXID, None);
-        assert_eq!(hung_up(&effects), if early { vec![conn] } else { vec![] });
+        assert_eq!(closed_connections(&effects), if early { vec![conn] } else { vec![] });
         assert_eq!(server.endpoint.is_serving(), !early);
     }
 }
@@ -581,7 +586,7 @@ fn count_replies(effects: &[Effect], client: ConnId) -> usize {
 
 /// Advances the clock by 60 s while `follower` sends pings. Returns true if the leader keeps `conn`
 /// open.
-fn keeps(
+fn keeps_connection(
     server: &mut Server,
     follower: ConnId,
     conn: ConnId,
@@ -589,8 +594,8 @@ fn keeps(
 ) -> bool {
     let alive = Some(PingData { touched: Vec::new() }.encode());
     for _ in 0..60 {
-        let mut ended = hung_up(&server.wait_ms(1000));
-        ended.extend(hung_up(&server.packet(
+        let mut ended = closed_connections(&server.wait_ms(1000));
+        ended.extend(closed_connections(&server.packet(
             follower,
             PacketKind::Ping,
             Zxid::ZERO,
@@ -608,29 +613,38 @@ fn keeps(
 #[test]
 fn slow_snapshot_transfer_does_not_time_out() {
     let (mut server, follower) = Server::established();
-    let conn = server.bring_up(1);
-    assert!(!keeps(&mut server, follower, conn, |_| {}), "a stalled learner should be dropped");
-    let conn = server.bring_up(1);
+    let conn = server.sync_learner(1);
+    assert!(
+        !keeps_connection(&mut server, follower, conn, |_| {}),
+        "a stalled learner should be dropped"
+    );
+    let conn = server.sync_learner(1);
     let mut through = 0;
     let mut drain = |server: &mut Server| {
         through += 1;
-        server.give(Input::Drained { conn, through });
+        server.handle_input(Input::Drained { conn, through });
     };
-    assert!(keeps(&mut server, follower, conn, &mut drain), "a reading learner should be kept");
+    assert!(
+        keeps_connection(&mut server, follower, conn, &mut drain),
+        "a reading learner should be kept"
+    );
     // After synchronization, the learner must send packets to stay connected.
     server.packet(conn, PacketKind::Ack, BEGIN, None);
-    assert!(!keeps(&mut server, follower, conn, &mut drain), "a silent learner should be dropped");
+    assert!(
+        !keeps_connection(&mut server, follower, conn, &mut drain),
+        "a silent learner should be dropped"
+    );
 }
 
 /// A history with values so large that only a few transactions fit into one batch.
-struct Long {
+struct LargeHistory {
     records: Vec<LogRecord>,
     database: Database,
 }
 
-impl Long {
-    fn new(len: u32) -> Long {
-        let mut database = Database::genesis();
+impl LargeHistory {
+    fn new(len: u32) -> LargeHistory {
+        let mut database = Database::initial();
         let record = |counter| {
             let zxid = Zxid::new(Epoch(0), counter);
             let header = TxnHeader { session: SessionId(7), cxid: Xid(0), zxid, time: WallMs(1) };
@@ -646,38 +660,38 @@ impl Long {
             txn::decode(txn::encode(&header, &create, None)).expect("valid record")
         };
         let records = (1..=len).map(record).collect();
-        Long { records, database }
+        LargeHistory { records, database }
     }
 
     /// Returns the recovered state of a server that has the whole history.
     fn recovered(&self) -> Recovered {
         let last = self.records.last().expect("valid record").clone();
-        Recovered { recent: vec![last], ..Recovered::of_snapshot(self.database.clone()) }
+        Recovered { recent: vec![last], ..Recovered::from_snapshot(self.database.clone()) }
     }
 
     /// Reads the requested part of the transaction log.
-    fn read(&self, wanted: &LogWanted) -> Option<LogPart> {
+    fn read(&self, wanted: &LogRequest) -> Option<LogChunk> {
         let records = self.records.iter().map(|record| encode_record(&record.encoded));
         let log: Bytes = std::iter::once(encode_header()).chain(records).flatten().collect();
-        let file = FileId { folder: Folder::Log, name: "log.1".into() };
-        log_after(&[file], wanted, &mut |_, at, len| Ok(part_of(&log, at, len)))
+        let file = FileId { folder: StorageDir::Log, name: "log.1".into() };
+        read_log_chunk(&[file], wanted, &mut |_, at, len| Ok(slice_at(&log, at, len)))
     }
 }
 
 #[test]
 fn large_diff_is_sent_in_batches_before_new_proposals() {
-    let mut long = Long::new(20);
+    let mut long = LargeHistory::new(20);
     let last = Zxid::new(Epoch(0), 20);
     let zoo_cfg = format!("{ZOO_CFG}commitLogCount=1\nsnapshotSizeFactor=10\n");
     let mut server = Server::leading_on(long.recovered(), &zoo_cfg);
     let follower = server.accept(PortKind::Quorum);
-    server.packet(follower, PacketKind::FollowerInfo, Zxid::ZERO, info(2));
-    server.promise_from(follower, last);
+    server.packet(follower, PacketKind::FollowerInfo, Zxid::ZERO, learner_info(2));
+    server.ack_epoch_at(follower, last);
     server.packet(follower, PacketKind::Ack, BEGIN, None);
 
     let conn = server.accept(PortKind::Quorum);
-    let mut effects = server.packet(conn, PacketKind::FollowerInfo, Zxid::ZERO, info(1));
-    effects.extend(server.promise_from(conn, Zxid::new(Epoch(0), 2)));
+    let mut effects = server.packet(conn, PacketKind::FollowerInfo, Zxid::ZERO, learner_info(1));
+    effects.extend(server.ack_epoch_at(conn, Zxid::new(Epoch(0), 2)));
     // A transaction commits without this learner, which does not receive it yet.
     let proposed = server.connect_client();
     let proposal = packets(&proposed, follower).remove(0);
@@ -697,16 +711,16 @@ fn large_diff_is_sent_in_batches_before_new_proposals() {
             Effect::ReadLog { conn: to, wanted } if *to == conn => Some(*wanted),
             _ => None,
         });
-        assert!(hung_up(&effects).is_empty());
+        assert!(closed_connections(&effects).is_empty());
         effects = match wanted {
             Some(wanted) => {
                 parts += 1;
-                server.give(Input::LogRead { conn, part: long.read(&wanted) })
+                server.handle_input(Input::LogRead { conn, part: long.read(&wanted) })
             }
             None => {
-                let early = server.give(Input::Drained { conn, through: through - 1 });
+                let early = server.handle_input(Input::Drained { conn, through: through - 1 });
                 assert!(early.is_empty(), "{early:?}");
-                server.give(Input::Drained { conn, through })
+                server.handle_input(Input::Drained { conn, through })
             }
         };
     }
@@ -719,11 +733,11 @@ fn large_diff_is_sent_in_batches_before_new_proposals() {
 
 #[test]
 fn learner_applies_backpressure_to_large_diff() {
-    let long = Long::new(60);
-    let (mut server, conn) = Server::calling();
+    let long = LargeHistory::new(60);
+    let (mut server, conn) = Server::connected_to_leader();
     server.begin_epoch(conn);
     server.packet(conn, PacketKind::Diff, Zxid::new(Epoch(0), 60), None);
-    server.disk_stands_still = true;
+    server.disk_stalled = true;
     let mut written = 0;
     let mut paused = None;
     for record in &long.records {
@@ -760,16 +774,20 @@ fn learner_skips_error_with_repeated_zxid() {
         server.packet(conn, PacketKind::Proposal, zxid, Some(record))
     };
     server.propose(conn, OLD_1);
-    assert!(hung_up(&error(&mut server, OLD_1)).is_empty());
+    assert!(closed_connections(&error(&mut server, OLD_1)).is_empty());
     for _ in 0..2 {
-        assert!(hung_up(&server.packet(conn, PacketKind::Commit, OLD_1, None)).is_empty());
+        assert!(
+            closed_connections(&server.packet(conn, PacketKind::Commit, OLD_1, None)).is_empty()
+        );
     }
     server.packet(conn, PacketKind::NewLeader, BEGIN, None);
     server.packet(conn, PacketKind::UpToDate, QuorumPacket::NO_ZXID, None);
     assert_eq!(kinds(&server.propose(conn, FIRST), conn), [PacketKind::Ack]);
     assert_eq!(kinds(&error(&mut server, FIRST), conn), [PacketKind::Ack]);
     for _ in 0..2 {
-        assert!(hung_up(&server.packet(conn, PacketKind::Commit, FIRST, None)).is_empty());
+        assert!(
+            closed_connections(&server.packet(conn, PacketKind::Commit, FIRST, None)).is_empty()
+        );
     }
     let next = Zxid::new(Epoch(1), 2);
     assert_eq!(kinds(&server.propose(conn, next), conn), [PacketKind::Ack]);

@@ -1,9 +1,9 @@
 //! Tests of request processing: validation order, the resulting transactions, and reads.
 
 use bytes::Bytes;
-use zablab_core::config::Rules;
+use zablab_core::config::FeatureFlags;
 use zablab_core::request::prep::{PrepContext, prep};
-use zablab_core::request::read::{Read, ReadContext, read};
+use zablab_core::request::read::{ReadContext, ReadOutcome, read};
 use zablab_core::tree::{ChangeKind, Database, Watch};
 use zablab_core::txn::{Acl, CreateKind, CreateTxn, Id, Txn, TxnHeader};
 use zablab_core::types::{Path, SessionId, WallMs, Xid, Zxid};
@@ -42,15 +42,16 @@ fn check(path: &str, version: i32) -> CheckVersionRequest {
 struct Server {
     database: Database,
     session: SessionId,
-    rules: Rules,
+    rules: FeatureFlags,
 }
 
 impl Server {
     fn new() -> Server {
-        let mut database = Database::genesis();
+        let mut database = Database::initial();
         database.sessions.insert(SESSION, 4000);
-        let rules = Rules { extended_types: true, names_sasl: true, ..Rules::default() };
-        let rules = Rules { names_x509: true, ..rules };
+        let rules =
+            FeatureFlags { extended_types: true, names_sasl: true, ..FeatureFlags::default() };
+        let rules = FeatureFlags { names_x509: true, ..rules };
         Server { database, session: SESSION, rules }
     }
 
@@ -84,11 +85,11 @@ impl Server {
         if applied.error == 0 { Ok(applied.result) } else { Err(applied.error) }
     }
 
-    fn read(&self, request: Request) -> Read {
+    fn read(&self, request: Request) -> ReadOutcome {
         self.read_as(&request, &[])
     }
 
-    fn read_as(&self, request: &Request, auth: &[Id]) -> Read {
+    fn read_as(&self, request: &Request, auth: &[Id]) -> ReadOutcome {
         let context = ReadContext { session: self.session, auth, rules: self.rules };
         read(request, &context, &self.database)
     }
@@ -187,7 +188,7 @@ fn a_sequence_number_may_be_negative() {
     assert_eq!(&*last.path, "/s-2147483647");
     assert_eq!(last.parent_cversion, i32::MIN);
     let mut snapshot = zablab_core::tree::DataTree::empty();
-    for (path, znode) in Database::genesis().tree.walk() {
+    for (path, znode) in Database::initial().tree.walk() {
         let mut znode = znode.clone();
         znode.cversion = i32::MIN;
         znode.acl = zablab_core::tree::AclKey::OPEN;
@@ -416,7 +417,7 @@ fn misrouted_request_fails_with_unimplemented() {
         assert_eq!(server.prep(request), error(ErrorCode::Unimplemented));
     }
     let read = server.read(Request::Ping);
-    assert_eq!(read, Read { result: Err(ErrorCode::Unimplemented), watches: vec![] });
+    assert_eq!(read, ReadOutcome { result: Err(ErrorCode::Unimplemented), watches: vec![] });
 }
 
 #[test]
@@ -478,7 +479,7 @@ fn multi_read_ops_fail_independently_and_set_no_watches() {
     let get = |path: &str, watch| ReadOp::GetData { path: path.into(), watch };
     let list = |path: &str, watch| ReadOp::GetChildren { path: path.into(), watch };
     let ops = vec![get("/x", true), list("/a", true), list("/x", false), get("/a/b", false)];
-    let Read { result, watches } = server.read(Request::MultiRead(ops));
+    let ReadOutcome { result, watches } = server.read(Request::MultiRead(ops));
     let Ok(Response::MultiRead(results)) = result else { panic!("{result:?}") };
     let [ReadResult::Error(-101), children, ReadResult::Error(-101), data] = &results[..] else {
         panic!("{results:?}");
@@ -528,7 +529,7 @@ fn all_descendants_are_counted() {
 fn whoami_omits_password_hashes() {
     let server = Server::new();
     let auth = [id("digest", "bob:hash"), id("super", ""), id("x509", "CN=a:b"), id("ip", "::1")];
-    let Read { result, .. } = server.read_as(&Request::WhoAmI, &auth);
+    let ReadOutcome { result, .. } = server.read_as(&Request::WhoAmI, &auth);
     let info = |scheme: &str, user: &str| ClientInfo { scheme: scheme.into(), user: user.into() };
     let expected = [("digest", "bob"), ("super", ""), ("x509", "CN=a:b"), ("ip", "::1")];
     let expected = expected.map(|(scheme, user)| info(scheme, user)).to_vec();
@@ -600,7 +601,7 @@ fn validates_opcode_and_flags_of_container_and_ttl_creates() {
 }
 
 /// Creates a znode that grants `perms` to anyone and all permissions to bob.
-fn guarded(server: &mut Server, path: &str, perms: i32) {
+fn create_with_perms(server: &mut Server, path: &str, perms: i32) {
     let acl = vec![Acl { perms, ..entry("world", "anyone") }, entry("digest", "bob:hash")];
     let request = Request::Create(CreateRequest { acl, ..create(path, 0) });
     server.write(request).expect("create should succeed");
@@ -631,7 +632,7 @@ fn every_operation_needs_its_permission() {
     ];
     for perms in 0..32 {
         let mut server = Server::with(&[]);
-        guarded(&mut server, "/g", perms);
+        create_with_perms(&mut server, "/g", perms);
         let child = Request::Create(create("/g/c", 0));
         let bob = [id("digest", "bob:hash")];
         let header = server.header();
@@ -644,7 +645,7 @@ fn every_operation_needs_its_permission() {
                     _ => 0,
                 },
                 false => {
-                    let Read { result, watches } = server.read_as(request, auth);
+                    let ReadOutcome { result, watches } = server.read_as(request, auth);
                     assert!(result.is_ok() || watches.is_empty(), "{request:?} {perms}");
                     result.err().map_or(0, ErrorCode::to_wire)
                 }
@@ -663,7 +664,7 @@ fn every_operation_needs_its_permission() {
 #[test]
 fn checks_permissions_in_zookeeper_order() {
     let mut server = Server::with(&[]);
-    guarded(&mut server, "/g", 0);
+    create_with_perms(&mut server, "/g", 0);
     let no_acl = |path: &str| Request::Create(CreateRequest { acl: vec![], ..create(path, 0) });
     let acl = || vec![entry("world", "anyone")];
     let set_acl = |path: &str, acl, version| {
@@ -692,7 +693,7 @@ fn checks_permissions_in_zookeeper_order() {
 #[test]
 fn get_acl_masks_digest_without_admin_permission() {
     let mut server = Server::with(&[]);
-    guarded(&mut server, "/g", 1);
+    create_with_perms(&mut server, "/g", 1);
     let shown =
         |auth: &[Id]| match server.read_as(&Request::GetAcl { path: "/g".into() }, auth).result {
             Ok(Response::Acl { acl, .. }) => acl[1].id.id.clone(),
@@ -740,7 +741,7 @@ fn with_quota(limits: &'static str) -> Server {
     server
 }
 
-fn used(server: &Server) -> String {
+fn quota_usage(server: &Server) -> String {
     let stats =
         server.database.tree.get("/zookeeper/quota/q/zookeeper_stats").expect("znode exists");
     assert_eq!((stats.version, stats.mzxid), (0, stats.czxid), "version should not change");
@@ -750,7 +751,7 @@ fn used(server: &Server) -> String {
 #[test]
 fn quota_stats_include_existing_znodes_and_track_writes() {
     let mut server = with_quota("count=2,bytes=100");
-    assert_eq!(used(&server), "count=2,bytes=0");
+    assert_eq!(quota_usage(&server), "count=2,bytes=0");
     let digest = server.database.tree.digest();
     for (request, expected) in [
         (Request::SetData(set_data("/q/a", -1)), "count=2,bytes=3"),
@@ -761,13 +762,13 @@ fn quota_stats_include_existing_znodes_and_track_writes() {
         (Request::Delete(delete("/q/a", -1)), "count=1,bytes=3"),
     ] {
         server.write(request.clone()).expect("soft limits should not reject writes");
-        assert_eq!(used(&server), expected, "{request:?}");
+        assert_eq!(quota_usage(&server), expected, "{request:?}");
     }
     assert_ne!(server.database.tree.digest(), digest);
     let limits = "/zookeeper/quota/q/zookeeper_limits";
     server.write(Request::Delete(delete(limits, -1))).expect("delete should succeed");
     server.write(Request::Create(create("/q/c", 0))).expect("create should succeed");
-    assert_eq!(used(&server), "count=1,bytes=3", "stats should no longer be updated");
+    assert_eq!(quota_usage(&server), "count=1,bytes=3", "stats should no longer be updated");
 }
 
 #[test]
@@ -786,7 +787,7 @@ fn enforces_hard_quota_when_enabled() {
         "quota should be checked before the version"
     );
     server.write(Request::SetData(set_data("/q", -1))).expect("shrinking should succeed");
-    assert_eq!(used(&server), "count=2,bytes=3");
+    assert_eq!(quota_usage(&server), "count=2,bytes=3");
     assert_eq!(server.prep(Request::SetData(big("/q", -1))), error(exceeded));
     let two = vec![MultiOp::Create(create("/q/b", 0)), MultiOp::Create(create("/q/c", 0))];
     let Txn::Multi(parts) = server.prep(Request::Multi(two)) else { panic!() };

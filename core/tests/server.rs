@@ -7,14 +7,14 @@ mod auth;
 mod pace;
 
 use bytes::Bytes;
-use zablab_core::config::{Config, HostPort, Membership, Password, Proofs, Rules};
+use zablab_core::config::{AuthConfig, Config, FeatureFlags, HostPort, Membership, Password};
 use zablab_core::endpoint::Endpoint;
 use zablab_core::limits::CLIENT_OUTSTANDING_MAX;
-use zablab_core::process::{Effect, Input, Out, PortKind, Process};
+use zablab_core::process::{Effect, Input, Output, PortKind, Process};
 use zablab_core::storage::Recovered;
 use zablab_core::tree::Database;
 use zablab_core::txn::{Acl, Id};
-use zablab_core::types::{ConnId, Mono, Now, ServerId, SessionId, Ticket, WallMs, Xid, Zxid};
+use zablab_core::types::{ConnId, MonoTime, Now, ServerId, SessionId, WallMs, WriteSeq, Xid, Zxid};
 use zablab_core::wire::client::{
     AuthRequest, ConnectRequest, ConnectResponse, CreateRequest, DeleteRequest, ErrorCode, OpCode,
     ReplyHeader, Request, Response, SetDataRequest, SetWatches, SetWatches2, WatcherEvent,
@@ -31,17 +31,17 @@ struct Server {
 
 impl Server {
     fn start() -> Server {
-        Server::with_proofs(Proofs::default())
+        Server::with_auth(AuthConfig::default())
     }
 
-    fn with_proofs(proofs: Proofs) -> Server {
-        Server::with(proofs, zablab_core::limits::JUTE_MAX_BUFFER)
+    fn with_auth(proofs: AuthConfig) -> Server {
+        Server::with_auth_and_max_buffer(proofs, zablab_core::limits::JUTE_MAX_BUFFER)
     }
 
-    fn with(proofs: Proofs, jute_max_buffer: usize) -> Server {
+    fn with_auth_and_max_buffer(proofs: AuthConfig, jute_max_buffer: usize) -> Server {
         Server::with_config(Config {
             jute_max_buffer,
-            rules: Rules { extended_types: true, ..Rules::default() },
+            rules: FeatureFlags { extended_types: true, ..FeatureFlags::default() },
             super_digest: Some(String::from("super:xQJmxLMiHGwaqBvst5y6rkB6HQs=")),
             proofs,
             ..Config::default()
@@ -57,27 +57,27 @@ impl Server {
             file: String::from("zoo.cfg"),
             client_addr: HostPort { host: String::from("127.0.0.1"), port: 2181 },
         };
-        let recovered = Recovered::of_snapshot(Database::genesis());
+        let recovered = Recovered::from_snapshot(Database::initial());
         let endpoint = Endpoint::new(membership, config, recovered, 1);
-        let now = Now { mono: Mono(0), wall: WallMs(1_000_000) };
+        let now = Now { mono: MonoTime(0), wall: WallMs(1_000_000) };
         let mut server = Server { endpoint, now };
-        server.give(Input::Start);
+        server.handle_input(Input::Start);
         server
     }
 
-    fn give(&mut self, input: Input) -> Vec<Effect> {
-        let mut out = Out::new(false);
+    fn handle_input(&mut self, input: Input) -> Vec<Effect> {
+        let mut out = Output::new(false);
         self.endpoint.handle(self.now, input, &mut out);
         out.effects
     }
 
     fn bytes(&mut self, conn: ConnId, chunk: Bytes) -> Vec<Effect> {
-        self.give(Input::Bytes { conn, chunk })
+        self.handle_input(Input::Bytes { conn, chunk })
     }
 
-    fn call(&mut self, conn: ConnId, request: &ConnectRequest) -> Vec<Effect> {
+    fn send_connect(&mut self, conn: ConnId, request: &ConnectRequest) -> Vec<Effect> {
         let remote = String::from("127.0.0.1:40000");
-        self.give(Input::ConnUp { conn, port: PortKind::Client, remote, subject: None });
+        self.handle_input(Input::ConnUp { conn, port: PortKind::Client, remote, subject: None });
         self.bytes(conn, request.encode())
     }
 
@@ -86,13 +86,13 @@ impl Server {
             Effect::Persist { ticket, .. } => Some(*ticket),
             _ => None,
         });
-        let through: Ticket = tickets.max().expect("a write should be pending");
-        self.give(Input::Persisted { through })
+        let through: WriteSeq = tickets.max().expect("a write should be pending");
+        self.handle_input(Input::Persisted { through })
     }
 
     /// Connects a client with a new session.
     fn connect(&mut self) -> ConnectResponse {
-        let written = self.call(CLIENT, &connect_request(SessionId(0), None));
+        let written = self.send_connect(CLIENT, &connect_request(SessionId(0), None));
         assert!(replies(&written, CLIENT).is_empty(), "answered before the session is durable");
         let answered = self.sync_disk(&written);
         let frame = replies(&answered, CLIENT).remove(0);
@@ -134,7 +134,7 @@ fn header(frame: &Bytes) -> ReplyHeader {
     ReplyHeader::decode(frame.slice(4..)).expect("a reply").0
 }
 
-fn is_hung_up(effects: &[Effect], on: ConnId) -> bool {
+fn is_disconnected(effects: &[Effect], on: ConnId) -> bool {
     effects.iter().any(|effect| matches!(effect, Effect::Disconnect { conn } if *conn == on))
 }
 
@@ -200,14 +200,15 @@ fn resuming_session_requires_password_and_closes_old_connection() {
     let first = server.connect();
     let (session, password) = (first.session, first.password);
 
-    let wrong = server.call(OTHER, &connect_request(session, Some(Bytes::from_static(&[7; 16]))));
+    let wrong =
+        server.send_connect(OTHER, &connect_request(session, Some(Bytes::from_static(&[7; 16]))));
     let refusal = replies(&wrong, OTHER).remove(0);
     let refusal = ConnectResponse::decode(refusal.slice(4..)).expect("a connect response");
     assert_eq!((refusal.session, refusal.timeout_ms), (SessionId(0), 0));
-    assert!(is_hung_up(&wrong, OTHER));
+    assert!(is_disconnected(&wrong, OTHER));
 
-    let right = server.call(OTHER, &connect_request(session, password));
-    assert!(is_hung_up(&right, CLIENT), "the old connection should be closed");
+    let right = server.send_connect(OTHER, &connect_request(session, password));
+    assert!(is_disconnected(&right, CLIENT), "the old connection should be closed");
     let renewed = replies(&right, OTHER).remove(0);
     let renewed = ConnectResponse::decode(renewed.slice(4..)).expect("a connect response");
     assert_eq!((renewed.session, renewed.timeout_ms), (session, 10_000));
@@ -218,9 +219,9 @@ fn rejects_client_that_has_seen_newer_zxid() {
     let mut server = Server::start();
     let mut request = connect_request(SessionId(0), None);
     request.last_zxid_seen = Zxid(9);
-    let refused = server.call(CLIENT, &request);
+    let refused = server.send_connect(CLIENT, &request);
     assert!(replies(&refused, CLIENT).is_empty());
-    assert!(is_hung_up(&refused, CLIENT));
+    assert!(is_disconnected(&refused, CLIENT));
 }
 
 #[test]
@@ -231,12 +232,12 @@ fn unknown_opcode_and_check_outside_multi_are_unimplemented() {
     let lonely = server.bytes(CLIENT, encode_request(Xid(1), &check.expect("valid check")));
     let header_of = |effects: &[Effect]| header(&replies(effects, CLIENT)[0]);
     assert_eq!(header_of(&lonely).err, ErrorCode::Unimplemented.to_wire());
-    assert!(!is_hung_up(&lonely, CLIENT));
+    assert!(!is_disconnected(&lonely, CLIENT));
 
     let unknown = server.bytes(CLIENT, Bytes::from_static(b"\0\0\0\x08\0\0\0\x02\0\0\x03\xe7"));
     assert_eq!(header_of(&unknown).err, ErrorCode::Unimplemented.to_wire());
     assert_eq!(header_of(&unknown).zxid, Zxid(u64::MAX));
-    assert!(is_hung_up(&unknown, CLIENT));
+    assert!(is_disconnected(&unknown, CLIENT));
 }
 
 #[test]
@@ -244,7 +245,7 @@ fn reassembles_fragmented_four_letter_word() {
     let mut server = Server::start();
     let remote = String::from("127.0.0.1:40000");
     let subject = None;
-    server.give(Input::ConnUp { conn: CLIENT, port: PortKind::Client, remote, subject });
+    server.handle_input(Input::ConnUp { conn: CLIENT, port: PortKind::Client, remote, subject });
     assert!(server.bytes(CLIENT, Bytes::from_static(b"sr")).is_empty());
     let handed = server.bytes(CLIENT, Bytes::from_static(b"vr"));
     let [Effect::Command { conn: CLIENT, word, argument: 0 }] = handed[..] else {
@@ -254,7 +255,7 @@ fn reassembles_fragmented_four_letter_word() {
     assert!(server.endpoint.view().clients.is_empty());
 
     let (remote, subject) = (String::from("127.0.0.1:40000"), None);
-    server.give(Input::ConnUp { conn: CLIENT, port: PortKind::Client, remote, subject });
+    server.handle_input(Input::ConnUp { conn: CLIENT, port: PortKind::Client, remote, subject });
     assert!(server.bytes(CLIENT, Bytes::from_static(b"stmk\0\0\0\0\0\0\x01")).is_empty());
     let handed = server.bytes(CLIENT, Bytes::from_static(b"\x32"));
     let [Effect::Command { conn: CLIENT, word, argument: 0x132 }] = handed[..] else {
@@ -276,9 +277,9 @@ fn idle_session_expires_and_deletes_ephemerals() {
     assert_eq!(server.endpoint.view().ephemeral_count, 1);
 
     server.now.mono = server.endpoint.deadline().expect("session should have a deadline");
-    let expiry = server.give(Input::Tick);
+    let expiry = server.handle_input(Input::Tick);
     let ended = server.sync_disk(&expiry);
-    assert!(is_hung_up(&ended, CLIENT));
+    assert!(is_disconnected(&ended, CLIENT));
     let view = server.endpoint.view();
     assert_eq!((view.ephemeral_count, view.sessions.len()), (0, 0));
 }
@@ -289,8 +290,8 @@ fn a_failed_write_stops_the_server() {
     server.connect();
     server.bytes(CLIENT, encode_request(Xid(1), &create("/a")));
     let error = String::from("No space left on device");
-    let halted = server.give(Input::PersistFailed { ticket: Ticket(2), error });
-    assert!(is_hung_up(&halted, CLIENT));
+    let halted = server.handle_input(Input::PersistFailed { ticket: WriteSeq(2), error });
+    assert!(is_disconnected(&halted, CLIENT));
     assert!(matches!(&halted[..], [.., Effect::Halt { why }] if why.contains("No space left")));
     assert!(replies(&halted, CLIENT).is_empty());
 }
@@ -315,11 +316,11 @@ fn deletes_empty_container_and_notifies_watchers() {
     let watch = Request::GetChildren { path: "/".into(), watch: true };
     server.bytes(CLIENT, encode_request(Xid(9), &watch));
     for ms in [8_000, 16_000, 24_000, 32_000, 40_000, 48_000, 56_000, 60_000] {
-        server.now.mono = Mono(ms * 1000);
+        server.now.mono = MonoTime(ms * 1000);
         server.bytes(CLIENT, encode_request(XID_PING, &Request::Ping));
     }
     assert_eq!(server.endpoint.deadline(), Some(server.now.mono));
-    let reaped = server.give(Input::Tick);
+    let reaped = server.handle_input(Input::Tick);
     let told = replies(&server.sync_disk(&reaped), CLIENT);
     let (header, body) = ReplyHeader::decode(told[0].slice(4..)).expect("an event");
     let event = WatcherEvent::decode(body).expect("an event");
@@ -355,7 +356,7 @@ fn addauth_adds_identity_and_failure_closes_connection() {
 
     let refused = server.bytes(CLIENT, encode_request(XID_AUTH, &auth("nonsense", b"x")));
     assert_eq!(header(&replies(&refused, CLIENT)[0]).err, ErrorCode::AuthFailed.to_wire());
-    assert!(is_hung_up(&refused, CLIENT));
+    assert!(is_disconnected(&refused, CLIENT));
 }
 
 #[test]
@@ -399,10 +400,10 @@ fn rejects_acl_with_null_id() {
 #[test]
 fn limits_request_size_to_jute_maxbuffer() {
     for (jute_max_buffer, passes) in [(4096, true), (4095, false)] {
-        let mut server = Server::with(Proofs::default(), jute_max_buffer);
+        let mut server = Server::with_auth_and_max_buffer(AuthConfig::default(), jute_max_buffer);
         server.connect();
         let sent = server.bytes(CLIENT, 4096_i32.to_be_bytes().to_vec().into());
-        assert_eq!(is_hung_up(&sent, CLIENT), !passes, "{jute_max_buffer}");
+        assert_eq!(is_disconnected(&sent, CLIENT), !passes, "{jute_max_buffer}");
     }
 }
 
@@ -465,16 +466,16 @@ fn set_watches_sends_missed_events_before_reply() {
 /// The SASL exchange of pure-sasl and the Java client for this nonce, computed with an independent
 /// implementation.
 const NONCE: &str = "SwWQiqtueSNdXKqerKTB/4XhoEk=";
-const GOOD: &str = "468a378d73f8eef77873845c5855c0a6";
-const PROOF: &str = "rspauth=711e1ac55d80f23309d19c897ef010ac";
+const VALID_RESPONSE: &str = "468a378d73f8eef77873845c5855c0a6";
+const SERVER_RSPAUTH: &str = "rspauth=711e1ac55d80f23309d19c897ef010ac";
 
 fn with_bob(required: bool) -> Server {
     let users = [(String::from("bob"), Password::new("bobsecret"))].into();
     let required = required.then(|| String::from("sasl"));
-    let mut server = Server::with_proofs(Proofs {
+    let mut server = Server::with_auth(AuthConfig {
         sasl_users: Some(users),
         required_schemes: required.into_iter().collect(),
-        ..Proofs::default()
+        ..AuthConfig::default()
     });
     server.endpoint.set_nonce_key([7; 32]);
     server
@@ -514,8 +515,8 @@ fn sasl_authenticates_client() {
     let expected =
         format!("realm=\"zk-sasl-md5\",nonce=\"{NONCE}\",charset=utf-8,algorithm=md5-sess");
     assert_eq!(sasl_token(&challenge, 1, 0).slice(4..), expected.as_bytes());
-    let proved = server.bytes(CLIENT, sasl_request(2, &response(GOOD)));
-    assert_eq!(sasl_token(&proved, 2, 0).slice(4..), PROOF.as_bytes());
+    let proved = server.bytes(CLIENT, sasl_request(2, &response(VALID_RESPONSE)));
+    assert_eq!(sasl_token(&proved, 2, 0).slice(4..), SERVER_RSPAUTH.as_bytes());
     let whoami = server.bytes(CLIENT, encode_request(Xid(3), &Request::WhoAmI));
     let frame = replies(&whoami, CLIENT).remove(0);
     assert_eq!(header(&frame).err, 0);
@@ -531,7 +532,7 @@ fn invalid_sasl_response_closes_connection() {
         server.bytes(CLIENT, sasl_request(1, ""));
         let refused = server.bytes(CLIENT, sasl_request(2, &response(&"0".repeat(32))));
         assert_eq!(sasl_token(&refused, 2, error), [0xff; 4][..], "a null token");
-        assert!(is_hung_up(&refused, CLIENT));
+        assert!(is_disconnected(&refused, CLIENT));
     }
 }
 
@@ -541,5 +542,5 @@ fn rejects_request_before_required_authentication() {
     server.connect();
     let refused = server.bytes(CLIENT, encode_request(Xid(1), &exists("/")));
     assert_eq!(header(&replies(&refused, CLIENT).remove(0)).err, -124);
-    assert!(is_hung_up(&refused, CLIENT));
+    assert!(is_disconnected(&refused, CLIENT));
 }

@@ -10,27 +10,27 @@ mod server;
 use bytes::Bytes;
 use disk::Crash;
 use proptest::prelude::*;
-use server::{Act, Server};
+use server::{Action, Server};
 use zablab_core::prng::Prng;
-use zablab_core::storage::part_of;
-use zablab_core::storage::txnlog::{Scan, ScanError, encode_header, encode_record};
+use zablab_core::storage::slice_at;
+use zablab_core::storage::txnlog::{LogScanner, ScanError, encode_header, encode_record};
 
 fn any_crash() -> impl Strategy<Value = Crash> {
     prop_oneof![Just(Crash::Process), Just(Crash::Power), Just(Crash::PowerAnyOrder)]
 }
 
-fn any_act() -> impl Strategy<Value = Act> {
+fn any_action() -> impl Strategy<Value = Action> {
     prop_oneof![
-        8 => Just(Act::Append),
-        4 => Just(Act::Sync),
-        2 => Just(Act::Truncate),
-        1 => Just(Act::Accept),
-        2 => Just(Act::Adopt),
-        1 => Just(Act::Install),
-        2 => Just(Act::Snapshot),
-        1 => Just(Act::Reload),
-        1 => any_crash().prop_map(Act::Crash),
-        3 => (0..30_usize, any_crash()).prop_map(|(ops, crash)| Act::CrashAfter(ops, crash)),
+        8 => Just(Action::Append),
+        4 => Just(Action::Sync),
+        2 => Just(Action::Truncate),
+        1 => Just(Action::Accept),
+        2 => Just(Action::Adopt),
+        1 => Just(Action::Install),
+        2 => Just(Action::Snapshot),
+        1 => Just(Action::Reload),
+        1 => any_crash().prop_map(Action::Crash),
+        3 => (0..30_usize, any_crash()).prop_map(|(ops, crash)| Action::CrashAfter(ops, crash)),
     ]
 }
 
@@ -42,7 +42,7 @@ proptest! {
 
     #[test]
     fn recovers_all_synced_data_and_only_written_data(
-        acts in prop::collection::vec(any_act(), 1..60),
+        acts in prop::collection::vec(any_action(), 1..60),
         preallocate in prop_oneof![Just(0_u64), Just(512), Just(8192)],
         seed: u64,
     ) {
@@ -51,38 +51,38 @@ proptest! {
 }
 
 /// A sequence with every kind of write, used to test a crash before each file operation.
-const EVERYTHING: [Act; 19] = [
-    Act::Accept,
-    Act::Append,
-    Act::Adopt,
-    Act::Append,
-    Act::Sync,
-    Act::Snapshot,
-    Act::Append,
-    Act::Append,
-    Act::Sync,
-    Act::Truncate,
-    Act::Append,
-    Act::Sync,
-    Act::Accept,
-    Act::Install,
-    Act::Append,
-    Act::Adopt,
-    Act::Append,
-    Act::Truncate,
-    Act::Sync,
+const ALL_ACTIONS: [Action; 19] = [
+    Action::Accept,
+    Action::Append,
+    Action::Adopt,
+    Action::Append,
+    Action::Sync,
+    Action::Snapshot,
+    Action::Append,
+    Action::Append,
+    Action::Sync,
+    Action::Truncate,
+    Action::Append,
+    Action::Sync,
+    Action::Accept,
+    Action::Install,
+    Action::Append,
+    Action::Adopt,
+    Action::Append,
+    Action::Truncate,
+    Action::Sync,
 ];
 
 #[test]
 fn recovers_from_crash_before_every_file_operation() {
     for seed in 0..12 {
         let mut whole = Server::new(512, seed);
-        whole.run(&EVERYTHING);
+        whole.run(&ALL_ACTIONS);
         assert!(whole.ops_run > 60, "{}", whole.ops_run);
         for crash in [Crash::Process, Crash::Power, Crash::PowerAnyOrder] {
             for ops in 0..whole.ops_run {
-                let mut acts = vec![Act::CrashAfter(ops, crash)];
-                acts.extend(EVERYTHING);
+                let mut acts = vec![Action::CrashAfter(ops, crash)];
+                acts.extend(ALL_ACTIONS);
                 Server::new(512, seed).run(&acts);
             }
         }
@@ -101,7 +101,7 @@ fn lost_sector_is_refused_only_if_one_corrupt_byte_explains_it() {
         let mut log = [encode_header(), encode_record(&txn)].concat();
         log[512..1024].fill(0);
         let log = Bytes::from(log);
-        let mut scan = Scan::open(|at, len| Ok(part_of(&log, at, len))).unwrap().unwrap();
+        let mut scan = LogScanner::open(|at, len| Ok(slice_at(&log, at, len))).unwrap().unwrap();
         let Err(ScanError::Corrupt(corrupt)) = scan.next_record() else { panic!("not noticed") };
         if scan.unsynced_tail(corrupt).unwrap().is_none() {
             assert!(server::one_byte_repairs(&log[corrupt.offset as usize..]));

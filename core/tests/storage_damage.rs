@@ -7,8 +7,8 @@ use bytes::Bytes;
 use zablab_core::config::FilesConfig;
 use zablab_core::storage::txnlog::{encode_header, encode_record};
 use zablab_core::storage::{
-    FileId, FileOp, Folder, ReadError, RecoverError, Verified, Write, part_of, recover,
-    recover_verified, snapshot,
+    FileId, FileOp, ReadError, RecoverError, StorageDir, VerifiedRecovery, Write, recover,
+    recover_verified, slice_at, snapshot,
 };
 use zablab_core::tree::Database;
 use zablab_core::txn::{CreateKind, CreateTxn, Txn, TxnHeader};
@@ -23,16 +23,16 @@ struct Dir {
 }
 
 fn id(name: &str) -> FileId {
-    FileId { folder: Folder::of(name), name: name.into() }
+    FileId { folder: StorageDir::for_file_name(name), name: name.into() }
 }
 
-fn z(epoch: u32, counter: u32) -> Zxid {
+fn make_zxid(epoch: u32, counter: u32) -> Zxid {
     Zxid::new(Epoch(epoch), counter)
 }
 
 impl Dir {
     fn new() -> Dir {
-        Dir { files: BTreeMap::new(), state: Database::genesis() }.snapshot()
+        Dir { files: BTreeMap::new(), state: Database::initial() }.snapshot()
     }
 
     fn snapshot(self) -> Dir {
@@ -86,10 +86,10 @@ impl Dir {
     }
 
     fn reader(&self) -> impl FnMut(&FileId, u64, usize) -> Result<Bytes, ReadError> {
-        |file, at, len| Ok(part_of(&self.files[&file.name].clone().into(), at, len))
+        |file, at, len| Ok(slice_at(&self.files[&file.name].clone().into(), at, len))
     }
 
-    fn recover(&self) -> Result<Verified, RecoverError> {
+    fn recover(&self) -> Result<VerifiedRecovery, RecoverError> {
         recover_verified(&self.list(), &mut self.reader(), FilesConfig::default())
     }
 
@@ -118,7 +118,7 @@ fn a_lost_sector_in_the_last_batch_ends_the_log() {
     let dir = Dir::new().log(Zxid(1), 100, &[7; 100]);
     for at in (512..16 + 99 * record_len()).step_by(512) {
         let torn = dir.clone().edited("log.1", |log| log[at..at + 512].fill(0));
-        let Verified { recovery, warnings, .. } = torn.recover().unwrap();
+        let VerifiedRecovery { recovery, warnings, .. } = torn.recover().unwrap();
         let kept = (at - 16) / record_len();
         assert_eq!(recovery.recovered.database.last_zxid, Zxid(kept as u64));
         let end = (16 + kept * record_len()) as u64;
@@ -150,8 +150,8 @@ fn a_zeroed_page_is_damage_if_it_was_provably_synced() {
     lost(log(Zxid(1), 100).log(Zxid(101), 1, b""), "log.1").assert_refused("log.1");
     lost(log(Zxid(1), 100).snapshot(), "log.1").assert_refused("log.1");
     let name = "log.100000001";
-    lost(log(z(1, 1), 100).log(z(2, 1), 0, b""), name).assert_refused(name);
-    let next_epoch = log(z(1, 1), 100).with("acceptedEpoch", b"2");
+    lost(log(make_zxid(1, 1), 100).log(make_zxid(2, 1), 0, b""), name).assert_refused(name);
+    let next_epoch = log(make_zxid(1, 1), 100).with("acceptedEpoch", b"2");
     lost(next_epoch.clone().with("currentEpoch", b"2"), name).assert_refused(name);
     assert!(lost(next_epoch.with("currentEpoch", b"1"), name).recover().is_ok());
 }
@@ -181,8 +181,12 @@ fn zeroed_header_is_rejected_only_by_verified_recovery() {
 
 #[test]
 fn a_lost_log_at_the_end_of_an_epoch_is_refused() {
-    let dir = Dir::new().log(z(1, 1), 2, b"").log(z(2, 1), 2, b"").log(z(3, 1), 2, b"");
-    assert_eq!((dir.last_zxid(), dir.recover().unwrap().warnings), (z(3, 2), Vec::new()));
+    let dir = Dir::new().log(make_zxid(1, 1), 2, b"").log(make_zxid(2, 1), 2, b"").log(
+        make_zxid(3, 1),
+        2,
+        b"",
+    );
+    assert_eq!((dir.last_zxid(), dir.recover().unwrap().warnings), (make_zxid(3, 2), Vec::new()));
     let middle = "log.200000001";
     dir.clone().without("log.100000001").assert_refused(middle);
     dir.clone().without(middle).assert_refused("log.300000001");
@@ -229,8 +233,12 @@ fn a_misnamed_file_is_refused_if_it_may_hold_newer_transactions() {
 
 #[test]
 fn truncation_ends_at_the_last_record_that_is_not_above_the_zxid() {
-    let dir = Dir::new().log(z(1, 1), 2, b"").log(z(2, 1), 2, b"");
-    for (after, last) in [(z(2, 0), z(1, 2)), (z(1, 7), z(1, 2)), (z(1, 0), Zxid::ZERO)] {
+    let dir = Dir::new().log(make_zxid(1, 1), 2, b"").log(make_zxid(2, 1), 2, b"");
+    for (after, last) in [
+        (make_zxid(2, 0), make_zxid(1, 2)),
+        (make_zxid(1, 7), make_zxid(1, 2)),
+        (make_zxid(1, 0), Zxid::ZERO),
+    ] {
         let (mut files, mut ops) = (dir.recover().unwrap().recovery.files, Vec::new());
         files.plan(&Write::Truncate { after }, &mut dir.reader(), &mut ops).unwrap();
         assert_eq!(files.last_zxid(), last);
@@ -260,17 +268,17 @@ fn data_dir_with_epoch_minus_one_recovers_as_empty() {
         assert_eq!((epochs.accepted, epochs.current), (accepted, Epoch(0)));
         let rewrite = FileOp::Rename(id("currentEpoch.tmp"), "currentEpoch".into());
         assert!(recovery.repairs.contains(&rewrite));
-        dir.log(z(1, 1), 1, b"").assert_refused("log.100000001");
+        dir.log(make_zxid(1, 1), 1, b"").assert_refused("log.100000001");
     }
 }
 
 #[test]
 fn renames_incomplete_zookeeper_snapshot_after_trunc() {
-    let history = Dir::new().log(z(1, 1), 4, b"").with("acceptedEpoch", b"2");
+    let history = Dir::new().log(make_zxid(1, 1), 4, b"").with("acceptedEpoch", b"2");
     for name in ["snapshot.200000000", "snapshot.200000003"] {
         let dir = history.clone().with(name, b"ZKSN").with("currentEpoch", b"1");
-        let Verified { recovery, warnings, .. } = dir.recover().unwrap();
-        assert_eq!(recovery.recovered.database.last_zxid, z(1, 4));
+        let VerifiedRecovery { recovery, warnings, .. } = dir.recover().unwrap();
+        assert_eq!(recovery.recovered.database.last_zxid, make_zxid(1, 4));
         assert!(warnings[0].contains(name));
         // If the file kept its name, it would block the first start after the next synchronization.
         let aside = FileOp::Rename(id(name), format!("replaced.100000004.{name}"));

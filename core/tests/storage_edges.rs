@@ -6,11 +6,11 @@ use std::collections::BTreeMap;
 use bytes::Bytes;
 use proptest::prelude::*;
 use zablab_core::config::FilesConfig;
-use zablab_core::storage::snapshot::{self, BodyDecoder};
-use zablab_core::storage::txnlog::{self, Next, Scan};
+use zablab_core::storage::snapshot::{self, SnapStreamDecoder};
+use zablab_core::storage::txnlog::{self, LogScanner, ScanResult};
 use zablab_core::storage::{
-    FileId, FileOp, Files, Folder, ReadError, RecoverError, Write, WriteError, in_memory,
-    install_ops, part_of, recover, snapshot_ops,
+    FileId, FileOp, ReadError, RecoverError, StorageDir, StorageWriter, Write, WriteError,
+    in_memory, install_ops, recover, slice_at, snapshot_ops,
 };
 use zablab_core::tree::Database;
 use zablab_core::txn::{Txn, TxnHeader};
@@ -20,27 +20,27 @@ use zablab_core::wire::txn;
 type Disk = BTreeMap<FileId, Bytes>;
 
 fn read(disk: &Disk, file: &FileId, at: u64, len: usize) -> Result<Bytes, ReadError> {
-    let content = disk.get(file).map(|content| part_of(content, at, len));
+    let content = disk.get(file).map(|content| slice_at(content, at, len));
     content.ok_or_else(|| ReadError { message: "no such file".into() })
 }
 
 fn id(name: &str) -> FileId {
-    FileId { folder: Folder::of(name), name: name.into() }
+    FileId { folder: StorageDir::for_file_name(name), name: name.into() }
 }
 
 /// Returns the disk contents after the first start.
 fn genesis() -> Disk {
-    let file = snapshot::encode_file(&Database::genesis()).flatten().collect();
+    let file = snapshot::encode_file(&Database::initial()).flatten().collect();
     Disk::from([(id("snapshot.0"), file)])
 }
 
-fn files_of(disk: &Disk) -> Files {
+fn recover_files(disk: &Disk) -> StorageWriter {
     let list: Vec<FileId> = disk.keys().cloned().collect();
     let config = FilesConfig { preallocate: 0, ..FilesConfig::default() };
     recover(&list, &mut |file, at, len| read(disk, file, at, len), config).unwrap().files
 }
 
-fn plan(files: &mut Files, disk: &Disk, write: &Write) -> Result<Vec<FileOp>, WriteError> {
+fn plan(files: &mut StorageWriter, disk: &Disk, write: &Write) -> Result<Vec<FileOp>, WriteError> {
     let mut ops = Vec::new();
     files.plan(write, &mut |file, at, len| read(disk, file, at, len), &mut ops).map(|()| ops)
 }
@@ -63,7 +63,7 @@ fn log(zxids: &[Zxid]) -> Bytes {
 #[test]
 fn one_sync_makes_a_batch_durable() {
     let disk = genesis();
-    let mut files = files_of(&disk);
+    let mut files = recover_files(&disk);
     let mut ops = Vec::new();
     for counter in 1..=3 {
         ops.extend(plan(&mut files, &disk, &append(Zxid(counter))).unwrap());
@@ -76,7 +76,7 @@ fn one_sync_makes_a_batch_durable() {
     let want = [
         FileOp::Create(log.clone()),
         FileOp::WriteAt(log.clone(), 0, txnlog::encode_header()),
-        FileOp::SyncFolder(Folder::Log),
+        FileOp::SyncFolder(StorageDir::Log),
         FileOp::WriteAt(log.clone(), 16, framed(1)),
         FileOp::WriteAt(log.clone(), 16 + len, framed(2)),
         FileOp::WriteAt(log.clone(), 16 + 2 * len, framed(3)),
@@ -88,7 +88,7 @@ fn one_sync_makes_a_batch_durable() {
 #[test]
 fn syncs_log_before_writing_current_epoch() {
     let disk = genesis();
-    let mut files = files_of(&disk);
+    let mut files = recover_files(&disk);
     plan(&mut files, &disk, &Write::SetAcceptedEpoch(Epoch(1))).unwrap();
     plan(&mut files, &disk, &append(Zxid::new(Epoch(1), 1))).unwrap();
     let ops = plan(&mut files, &disk, &Write::SetCurrentEpoch(Epoch(1), Vec::new())).unwrap();
@@ -99,7 +99,7 @@ fn syncs_log_before_writing_current_epoch() {
         FileOp::WriteAt(tmp.clone(), 0, Bytes::from_static(b"1")),
         FileOp::Sync(tmp.clone()),
         FileOp::Rename(tmp, "currentEpoch".into()),
-        FileOp::SyncFolder(Folder::Data),
+        FileOp::SyncFolder(StorageDir::Data),
     ];
     assert_eq!(ops, want);
 }
@@ -107,14 +107,14 @@ fn syncs_log_before_writing_current_epoch() {
 #[test]
 fn snapshot_rolls_log() {
     let disk = genesis();
-    let mut files = files_of(&disk);
+    let mut files = recover_files(&disk);
     plan(&mut files, &disk, &append(Zxid(1))).unwrap();
-    let state = Database { last_zxid: Zxid(1), ..Database::genesis() };
+    let state = Database { last_zxid: Zxid(1), ..Database::initial() };
     let ops: Vec<FileOp> = snapshot_ops(&state, None).collect();
     let end = [
         FileOp::Sync(id("tmp.snapshot.1")),
         FileOp::Rename(id("tmp.snapshot.1"), "snapshot.1".into()),
-        FileOp::SyncFolder(Folder::Data),
+        FileOp::SyncFolder(StorageDir::Data),
     ];
     assert!(ops.ends_with(&end));
     files.snapshot_taken(Zxid(1));
@@ -125,7 +125,7 @@ fn snapshot_rolls_log() {
 #[test]
 fn rejects_out_of_order_append() {
     let disk = genesis();
-    let mut files = files_of(&disk);
+    let mut files = recover_files(&disk);
     plan(&mut files, &disk, &append(Zxid(2))).unwrap();
     for zxid in [Zxid(1), Zxid(2)] {
         let error = plan(&mut files, &disk, &append(zxid)).unwrap_err();
@@ -136,7 +136,7 @@ fn rejects_out_of_order_append() {
 #[test]
 fn rejects_decreasing_or_inconsistent_epochs() {
     let disk = genesis();
-    let mut files = files_of(&disk);
+    let mut files = recover_files(&disk);
     plan(&mut files, &disk, &Write::SetAcceptedEpoch(Epoch(5))).unwrap();
     plan(&mut files, &disk, &Write::SetCurrentEpoch(Epoch(4), Vec::new())).unwrap();
     let bad = [
@@ -155,13 +155,15 @@ fn a_truncation_before_the_oldest_snapshot_stops_the_server() {
     let mut disk = genesis();
     disk.insert(id("log.1"), log(&[Zxid(1), Zxid(2), Zxid(3)]));
     let cut = |disk: &Disk, after| {
-        plan(&mut files_of(disk), disk, &Write::Truncate { after }).map_err(|error| match error {
-            WriteError::Truncate { after: _, why } => why,
-            other => panic!("{other}"),
-        })
+        plan(&mut recover_files(disk), disk, &Write::Truncate { after }).map_err(
+            |error| match error {
+                WriteError::Truncate { after: _, why } => why,
+                other => panic!("{other}"),
+            },
+        )
     };
     // No snapshot precedes the truncation point.
-    let state = Database { last_zxid: Zxid(2), ..Database::genesis() };
+    let state = Database { last_zxid: Zxid(2), ..Database::initial() };
     disk.remove(&id("snapshot.0"));
     disk.insert(id("snapshot.2"), snapshot::encode_file(&state).flatten().collect());
     let (after, last) = (Zxid(1), Zxid::ZERO);
@@ -209,8 +211,8 @@ fn files_replaced_by_snapshot_are_kept_but_ignored() {
     disk.insert(id("log.200000001"), log(&[lost]));
     disk.insert(id("acceptedEpoch"), Bytes::from_static(b"2"));
     let before = disk.clone();
-    let mut files = files_of(&disk);
-    let state = Database { last_zxid: Zxid::new(Epoch(1), 5), ..Database::genesis() };
+    let mut files = recover_files(&disk);
+    let state = Database { last_zxid: Zxid::new(Epoch(1), 5), ..Database::initial() };
     run(&mut disk, install_ops(&state, None).collect());
     let install = Write::InstallSnapshot { state: Box::new(state) };
     let ops = plan(&mut files, &disk, &install).unwrap();
@@ -220,7 +222,7 @@ fn files_replaced_by_snapshot_are_kept_but_ignored() {
         assert_eq!(disk.get(&aside), before.get(&id(name)), "{name}");
         assert!(!disk.contains_key(&id(name)), "{name}");
     }
-    assert_eq!(files_of(&disk).last_zxid(), Zxid::new(Epoch(1), 5));
+    assert_eq!(recover_files(&disk).last_zxid(), Zxid::new(Epoch(1), 5));
     // The replaced files are not read even if the new snapshot is corrupt.
     disk.insert(id("snapshot.100000005"), Bytes::from_static(b"?"));
     let list: Vec<FileId> = disk.keys().cloned().collect();
@@ -245,15 +247,15 @@ fn chunked_scan_detects_torn_and_corrupt_records() {
         let file = Bytes::from(log);
         let read = |at, len| {
             longest = longest.max(len);
-            Ok(part_of(&file, at, len))
+            Ok(slice_at(&file, at, len))
         };
-        let mut scan = Scan::open(read).unwrap().unwrap();
+        let mut scan = LogScanner::open(read).unwrap().unwrap();
         let mut count = 0;
         let end = loop {
             match scan.next_record() {
-                Ok(Next::Record(_)) => count += 1,
-                Ok(Next::End) => break "end",
-                Ok(Next::Torn(_)) => break "torn",
+                Ok(ScanResult::Record(_)) => count += 1,
+                Ok(ScanResult::End) => break "end",
+                Ok(ScanResult::Torn(_)) => break "torn",
                 Err(_) => break "corrupt",
             }
         };
@@ -296,11 +298,11 @@ fn ignores_unrelated_file_names() {
     for name in ["myid", "snapshot.x", "log.", "log.1.old", "log.+1", "zookeeper_server.pid"] {
         disk.insert(id(name), Bytes::from_static(b"?"));
     }
-    assert_eq!(files_of(&disk).last_zxid(), Zxid::ZERO);
+    assert_eq!(recover_files(&disk).last_zxid(), Zxid::ZERO);
 }
 
 /// Runs recovery on `disk`, which must not panic for any contents.
-fn start(disk: &Disk) {
+fn try_recover(disk: &Disk) {
     let list: Vec<FileId> = disk.keys().cloned().collect();
     let _ = recover(&list, &mut |file, at, len| read(disk, file, at, len), FilesConfig::default());
 }
@@ -308,22 +310,22 @@ fn start(disk: &Disk) {
 proptest! {
     #[test]
     fn arbitrary_log_bytes_do_not_panic(bytes in prop::collection::vec(any::<u8>(), 0..300)) {
-        if let Ok(Some(mut scan)) = Scan::open(in_memory(bytes.clone().into())) {
-            while let Ok(Next::Record(_)) = scan.next_record() {}
+        if let Ok(Some(mut scan)) = LogScanner::open(in_memory(bytes.clone().into())) {
+            while let Ok(ScanResult::Record(_)) = scan.next_record() {}
         }
         let log = [&txnlog::encode_header()[..], &bytes].concat();
         let framed = txnlog::encode_record(&bytes);
         let mut disk = genesis();
         disk.insert(id("log.1"), log.into());
-        start(&disk);
+        try_recover(&disk);
         disk.insert(id("log.1"), [&txnlog::encode_header()[..], &framed].concat().into());
-        start(&disk);
+        try_recover(&disk);
     }
 
     #[test]
     fn arbitrary_snapshot_bytes_do_not_panic(bytes in prop::collection::vec(any::<u8>(), 0..300)) {
         let _ = snapshot::decode_file(in_memory(bytes.clone().into()));
-        let _ = BodyDecoder::default().push(&mut bytes.into());
+        let _ = SnapStreamDecoder::default().push(&mut bytes.into());
     }
 
     #[test]
@@ -331,13 +333,13 @@ proptest! {
         changes in prop::collection::vec((any::<prop::sample::Index>(), any::<u8>()), 1..4),
         piece_len in 1_usize..200,
     ) {
-        let state = Database::genesis();
+        let state = Database::initial();
         let mut stream: Vec<u8> = snapshot::encode_snap_stream(&state).flatten().collect();
         for (at, byte) in changes {
             let at = at.index(stream.len());
             stream[at] = byte;
         }
-        let mut decoder = BodyDecoder::default();
+        let mut decoder = SnapStreamDecoder::default();
         for piece in stream.chunks(piece_len) {
             if !matches!(decoder.push(&mut Bytes::copy_from_slice(piece)), Ok(None)) {
                 break;
@@ -353,11 +355,11 @@ proptest! {
         let mut file: Vec<u8> =
             std::iter::once(txnlog::encode_header()).chain(framed).flatten().collect();
         file.resize(file.len() + padding, 0);
-        let mut scan = Scan::open(in_memory(file.into())).unwrap().unwrap();
+        let mut scan = LogScanner::open(in_memory(file.into())).unwrap().unwrap();
         for txn in txns {
-            let Next::Record(record) = scan.next_record().unwrap() else { panic!("early end") };
+            let ScanResult::Record(record) = scan.next_record().unwrap() else { panic!("early end") };
             prop_assert_eq!(record.txn, txn);
         }
-        prop_assert_eq!(scan.next_record(), Ok(Next::End));
+        prop_assert_eq!(scan.next_record(), Ok(ScanResult::End));
     }
 }

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
 use bytes::{Buf, Bytes};
-use zablab_core::config::Rules;
+use zablab_core::config::FeatureFlags;
 use zablab_core::request::prep::{PrepContext, prep};
 use zablab_core::request::read::{ReadContext, read};
 use zablab_core::tree::Database;
@@ -17,7 +17,7 @@ use zablab_core::wire::client::{
 use zablab_core::wire::txn::decode;
 
 /// The configuration of the ZooKeeper server that made the recordings.
-const RULES: Rules = Rules {
+const RULES: FeatureFlags = FeatureFlags {
     extended_types: true,
     skip_acl: false,
     enforce_quota: false,
@@ -66,7 +66,7 @@ fn frames(name: &str) -> Vec<Bytes> {
 
 /// Replays log files. Returns the final state and the number of digests compared.
 fn replay(names: &[&str]) -> (Database, usize) {
-    let (mut database, mut compared) = (Database::genesis(), 0);
+    let (mut database, mut compared) = (Database::initial(), 0);
     for record in names.iter().flat_map(|name| log(name)) {
         let applied = database.apply(&record.header, &record.txn);
         if let Some(digest) = record.digest {
@@ -110,7 +110,7 @@ fn poisoned_transactions_fail_and_change_nothing() {
         ("poison-ttl/log.1", 0x14, ErrorCode::BadArguments),
         ("poison-check/log.1", 0x20, ErrorCode::Unimplemented),
     ] {
-        let mut database = Database::genesis();
+        let mut database = Database::initial();
         let mut seen = false;
         for record in log(name) {
             let before = database.tree.clone();
@@ -151,7 +151,7 @@ impl Recording {
 
 /// Converts each create2 in a multi to a create, as ZooKeeper 3.8.0 does. Zablab keeps create2,
 /// like 3.9.
-fn as_in_3_8(txn: Txn) -> Txn {
+fn normalize_create2(txn: Txn) -> Txn {
     let Txn::Multi(mut parts) = txn else { return txn };
     for part in &mut parts {
         if let Txn::Create(create) = part
@@ -169,7 +169,7 @@ fn requests_produce_recorded_transactions_and_replies() {
     let recordings: BTreeMap<_, _> = names.into_iter().map(Recording::load).collect();
     let digest = |id: &str| Id { scheme: "digest".into(), id: id.into() };
     let auth = [digest("bob:fyVmFCwVbTJYrznoSu1koqYEYF0=")];
-    let (mut database, mut compared) = (Database::genesis(), 0);
+    let (mut database, mut compared) = (Database::initial(), 0);
     for record in log("datadir-standalone/version-2/log.1") {
         let (header, recorded) = (record.header, record.txn);
         let of_session = recordings.get(&header.session);
@@ -185,8 +185,8 @@ fn requests_produce_recorded_transactions_and_replies() {
             &database,
             &mut Vec::new(),
         );
-        assert_eq!(as_in_3_8(made.clone()), recorded);
-        let applied = database.apply(&header, &as_in_3_8(made));
+        assert_eq!(normalize_create2(made.clone()), recorded);
+        let applied = database.apply(&header, &normalize_create2(made));
         let Some(reply) = of_session.and_then(|recording| recording.replies.get(&header.cxid))
         else {
             continue;
@@ -214,7 +214,7 @@ fn without_times(mut response: Response) -> Response {
 #[test]
 fn replies_match_recorded_session() {
     let (session, recording) = Recording::load("01-basic-crud");
-    let mut database = Database::genesis();
+    let mut database = Database::initial();
     database.sessions.insert(session, 30_000);
     let mut compared = 0;
     for (xid, (op, body)) in recording.requests.range(Xid(1)..) {

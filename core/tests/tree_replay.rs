@@ -8,7 +8,7 @@
 use bytes::Bytes;
 use proptest::prelude::*;
 use proptest::sample::select;
-use zablab_core::config::Rules;
+use zablab_core::config::FeatureFlags;
 use zablab_core::request::prep::{PrepContext, prep};
 use zablab_core::tree::{DataTree, Database, Owner, path};
 use zablab_core::txn::{Acl, Id, Txn, TxnHeader};
@@ -19,7 +19,7 @@ use zablab_core::wire::client::{
 };
 
 /// Rules that skip ACL checks, so the client may perform any operation.
-const RULES: Rules = Rules {
+const RULES: FeatureFlags = FeatureFlags {
     without_digest: false,
     extended_types: true,
     skip_acl: true,
@@ -91,7 +91,7 @@ struct History {
 }
 
 fn history(requests: &[(i64, Request)]) -> History {
-    let mut history = History { txns: vec![], states: vec![Database::genesis()] };
+    let mut history = History { txns: vec![], states: vec![Database::initial()] };
     // Session ids are never reused, as on a real server.
     let mut numbers = [0x100, 0x200];
     let sessions = [0, 1].map(|at| (at, Request::CreateSession { timeout_ms: 4000 }));
@@ -147,7 +147,7 @@ fn assert_same(a: &Database, b: &Database) {
 }
 
 /// Asserts that the incrementally maintained digest and counters match those of a rebuilt tree.
-fn check_sums(database: &Database) {
+fn assert_totals_match(database: &Database) {
     let tree = &database.tree;
     let mut copy = DataTree::empty();
     for (key, list) in tree.acls().iter() {
@@ -204,14 +204,14 @@ proptest! {
     ) {
         let history = history(&requests);
         let last = history.states.last().expect("states is not empty");
-        check_sums(last);
+        assert_totals_match(last);
         let start = start.index(history.states.len());
         let mut database = fuzzy_snapshot(&history, start, &delays);
         for (header, txn) in &history.txns[start..] {
             database.apply(header, txn);
         }
         assert_same(&database, last);
-        check_sums(&database);
+        assert_totals_match(&database);
     }
 
     #[test]
@@ -229,7 +229,7 @@ proptest! {
     #[test]
     fn clones_are_isolated(requests in prop::collection::vec((0..2_i64, request()), 1..40)) {
         let history = history(&requests);
-        let mut again = Database::genesis();
+        let mut again = Database::initial();
         for ((header, txn), after) in history.txns.iter().zip(&history.states[1..]) {
             again.apply(header, txn);
             prop_assert_eq!(&again, after);
@@ -238,7 +238,7 @@ proptest! {
 
     #[test]
     fn arbitrary_paths_do_not_panic(text in "[/a.\u{0}\u{1f600}]{0,6}", kind in 0..3_u8) {
-        let mut database = Database::genesis();
+        let mut database = Database::initial();
         let path = Path::from(text);
         let txn = match kind {
             0 => Txn::Delete { path: path.clone(), container: false },
@@ -253,7 +253,7 @@ proptest! {
         };
         database.apply(&header, &txn);
         let create = CreateRequest { path: path.clone(), data: None, acl: acl(1), flags: 0 };
-        let mut tree = Database::genesis();
+        let mut tree = Database::initial();
         tree.sessions.insert(SessionId(1), 1);
         let (rules, members) = (RULES, None);
         let context = PrepContext { header, auth: &[], rules, is_local: false, members };
@@ -261,6 +261,6 @@ proptest! {
         prop_assert_eq!(matches!(made, Txn::Create(_)), path::is_valid(&path)
             && tree.tree.get(path::split(&path).map_or("-", |(parent, _)| parent)).is_some());
         tree.apply(&header, &made);
-        check_sums(&tree);
+        assert_totals_match(&tree);
     }
 }

@@ -161,12 +161,12 @@ fn request() -> impl Strategy<Value = Request> {
         path().prop_map(|path| Request::GetAcl { path }),
         path().prop_map(|path| Request::Sync { path }),
         set_watches().prop_map(Request::SetWatches),
-        later_request(),
+        extended_request(),
     ]
 }
 
 /// Generates the less common requests, most of which were added in ZooKeeper 3.5 or later.
-fn later_request() -> impl Strategy<Value = Request> {
+fn extended_request() -> impl Strategy<Value = Request> {
     let watch = (path(), any::<i32>());
     let again = (set_watches(), vec(path(), 0..3), vec(path(), 0..3));
     prop_oneof![
@@ -330,15 +330,17 @@ fn notification() -> impl Strategy<Value = Notification> {
             peer_epoch: Epoch(epoch),
         },
     );
-    let vote =
-        prop_oneof![vote, any::<u64>().prop_map(|round| Vote::for_nobody(ElectionEpoch(round)))];
+    let vote = prop_oneof![
+        vote,
+        any::<u64>().prop_map(|round| Vote::without_candidate(ElectionEpoch(round)))
+    ];
     (proptest::sample::select(PeerState::ALL), vote, bytes())
         .prop_map(|(state, vote, config)| Notification::new(state, vote, config))
 }
 
 /// Feeds `stream` into a buffer in chunks of `step` bytes and returns all values that `take`
 /// decodes.
-fn take_all<T, E: Debug>(
+fn decode_all<T, E: Debug>(
     stream: &[u8],
     step: usize,
     take: impl Fn(&mut FrameBuffer) -> Result<Option<T>, E>,
@@ -357,7 +359,7 @@ fn take_all<T, E: Debug>(
 
 /// Returns the payload of a frame.
 fn payload(frame: &Bytes) -> Bytes {
-    let mut taken = take_all(frame, frame.len(), |buffer| buffer.next_frame(usize::MAX));
+    let mut taken = decode_all(frame, frame.len(), |buffer| buffer.next_frame(usize::MAX));
     assert_eq!(taken.len(), 1);
     taken.remove(0)
 }
@@ -431,7 +433,7 @@ proptest! {
     #[test]
     fn packets_round_trip(packets in vec(packet(), 1..5), step in 1_usize..400) {
         let stream: Vec<u8> = packets.iter().flat_map(QuorumPacket::encode).collect();
-        prop_assert_eq!(take_all(&stream, step, QuorumPacket::decode), packets.clone());
+        prop_assert_eq!(decode_all(&stream, step, QuorumPacket::decode), packets.clone());
         for packet in packets {
             prop_assert_eq!(packet.to_message().size(), packet.encode().len());
         }
@@ -439,14 +441,14 @@ proptest! {
 
     #[test]
     fn initial_messages_round_trip(greeting in greeting(), step in 1_usize..100) {
-        let taken = take_all(&greeting.encode(), step, InitialMessage::decode);
+        let taken = decode_all(&greeting.encode(), step, InitialMessage::decode);
         prop_assert_eq!(taken, vec![greeting]);
     }
 
     #[test]
     fn notifications_round_trip(sent in vec(notification(), 1..4), step in 1_usize..400) {
         let stream: Vec<u8> = sent.iter().flat_map(Notification::encode).collect();
-        prop_assert_eq!(take_all(&stream, step, Notification::decode), sent);
+        prop_assert_eq!(decode_all(&stream, step, Notification::decode), sent);
     }
 
     #[test]
@@ -536,7 +538,7 @@ proptest! {
             stream.extend_from_slice(&(frame.len() as u32).to_be_bytes());
             stream.extend_from_slice(frame);
         }
-        let taken = take_all(&stream, step, |buffer| buffer.next_frame(NOTIFICATION_MAX));
+        let taken = decode_all(&stream, step, |buffer| buffer.next_frame(NOTIFICATION_MAX));
         prop_assert_eq!(taken, frames);
     }
 }

@@ -15,8 +15,8 @@ use std::net::{IpAddr, ToSocketAddrs};
 use std::path::{Path, PathBuf};
 
 use zablab_core::config::{
-    ConfigError, DataConfig, Dynamic, Ensemble, HostPort, Refusal, ServerConfig, Sources, dynamic,
-    encoding,
+    ConfigError, ConfigLoadError, DataConfig, DynamicConfig, Ensemble, HostPort, ServerConfig,
+    Sources, dynamic, encoding,
 };
 
 pub use self::java_options::{Variable, script_variables};
@@ -33,33 +33,34 @@ const BACKUP_SUFFIX: &str = ".bak";
 /// Fails if a file is unreadable or invalid. The message names the file and includes the warnings
 /// collected so far.
 pub fn load(path: &Path) -> Result<ServerConfig, Failure> {
-    let bytes = fs::read(path).map_err(|error| refused(path, error))?;
+    let bytes = fs::read(path).map_err(|error| config_error(path, error))?;
     let zoo_cfg = text::decode(&bytes);
-    let mut warnings = check_encoding(&zoo_cfg, &bytes).map_err(|error| refused(path, error))?;
+    let mut warnings =
+        check_encoding(&zoo_cfg, &bytes).map_err(|error| config_error(path, error))?;
     // A missing `dataDir` is reported below, together with the warnings that explain it.
     let myid = match ServerConfig::data_dir_of(&zoo_cfg) {
-        Ok(data_dir) => read_if_there(&Path::new(&data_dir).join("myid"))?,
+        Ok(data_dir) => read_optional(&Path::new(&data_dir).join("myid"))?,
         Err(_) => None,
     };
-    let named = dynamic::path_in(&zoo_cfg).map_err(|error| refused(path, error))?;
-    let dynamic = dynamic_files(path, named.as_deref())?;
-    let (options, script_warnings) = java_options::beside(path);
+    let named = dynamic::dynamic_file_path(&zoo_cfg).map_err(|error| config_error(path, error))?;
+    let dynamic = read_dynamic_files(path, named.as_deref())?;
+    let (options, script_warnings) = java_options::server_options(path);
     warnings.extend(script_warnings);
     let (zoo_cfg, myid, options) = (&*zoo_cfg, myid.as_deref(), &*options);
     let sources = Sources { zoo_cfg, myid, dynamic, options, addresses: Vec::new() };
-    let mut config = read_resolving(sources).map_err(|mut refusal| {
+    let mut config = parse_with_host_lookup(sources).map_err(|mut refusal| {
         refusal.warnings.extend_from_slice(&warnings);
-        refused(path, refusal)
+        config_error(path, refusal)
     })?;
     config.warnings.extend(warnings);
     if let Some((jaas_path, _)) = config.jaas.clone() {
         let jaas_path = jaas_path::resolve(&jaas_path, options);
-        let jaas_path = &jaas_path.map_err(|error| refused(path, error))?;
-        let jaas = text::read_utf8(jaas_path).map_err(|error| refused(jaas_path, error))?;
-        config.add_users(&jaas).map_err(|error| refused(jaas_path, error))?;
+        let jaas_path = &jaas_path.map_err(|error| config_error(path, error))?;
+        let jaas = text::read_utf8(jaas_path).map_err(|error| config_error(jaas_path, error))?;
+        config.add_users(&jaas).map_err(|error| config_error(jaas_path, error))?;
     }
     // Store an absolute path, because the server may be restarted from another directory.
-    let absolute = fs::canonicalize(path).map_err(|error| refused(path, error))?;
+    let absolute = fs::canonicalize(path).map_err(|error| config_error(path, error))?;
     config.membership.file = absolute.to_string_lossy().into_owned();
     Ok(config)
 }
@@ -79,7 +80,7 @@ fn check_encoding(zoo_cfg: &str, bytes: &[u8]) -> Result<Vec<String>, String> {
 }
 
 /// Parses the configuration, resolving host names only if two client addresses must be compared.
-fn read_resolving(mut sources: Sources) -> Result<ServerConfig, Refusal> {
+fn parse_with_host_lookup(mut sources: Sources) -> Result<ServerConfig, ConfigLoadError> {
     ServerConfig::read(&sources).or_else(|refusal| match &*refusal.error {
         ConfigError::TwoClientAddresses { fixed, entry, .. } if fixed.port == entry.port => {
             sources.addresses = addresses(fixed).chain(addresses(entry)).collect();
@@ -101,13 +102,13 @@ fn addresses(of: &HostPort) -> impl Iterator<Item = (String, IpAddr)> {
 pub fn back_up(config: &ServerConfig) -> Result<(), Failure> {
     if needs_backup(config)? {
         let path = Path::new(&config.membership.file);
-        let zoo_cfg = fs::read(path).map_err(|error| refused(path, error))?;
-        let backup = beside(path, BACKUP_SUFFIX);
-        let tmp = beside(&backup, ".tmp");
+        let zoo_cfg = fs::read(path).map_err(|error| config_error(path, error))?;
+        let backup = with_suffix(path, BACKUP_SUFFIX);
+        let tmp = with_suffix(&backup, ".tmp");
         let written = storage::create_like(&tmp, path)
             .and_then(|mut file| file.write_all(&zoo_cfg).and_then(|()| file.sync_all()))
             .and_then(|()| fs::rename(&tmp, &backup));
-        written.map_err(|error| refused(&backup, error))?;
+        written.map_err(|error| config_error(&backup, error))?;
     }
     Ok(())
 }
@@ -121,8 +122,8 @@ pub fn needs_backup(config: &ServerConfig) -> Result<bool, Failure> {
         return Ok(false);
     }
     let path = Path::new(&config.membership.file);
-    let zoo_cfg = text::read(path).map_err(|error| refused(path, error))?;
-    Ok(dynamic::path_in(&zoo_cfg).map_err(|error| refused(path, error))?.is_none())
+    let zoo_cfg = text::read(path).map_err(|error| config_error(path, error))?;
+    Ok(dynamic::dynamic_file_path(&zoo_cfg).map_err(|error| config_error(path, error))?.is_none())
 }
 
 /// Loads only the settings that describe the data directories.
@@ -130,51 +131,56 @@ pub fn needs_backup(config: &ServerConfig) -> Result<bool, Failure> {
 /// # Errors
 /// Fails if the file is unreadable or those settings are invalid.
 pub fn load_data_config(path: &Path) -> Result<DataConfig, Failure> {
-    let zoo_cfg = text::read(path).map_err(|error| refused(path, error))?;
-    let (options, _) = java_options::beside(path);
-    DataConfig::read(&zoo_cfg, &options).map_err(|error| refused(path, error))
+    let zoo_cfg = text::read(path).map_err(|error| config_error(path, error))?;
+    let (options, _) = java_options::server_options(path);
+    DataConfig::read(&zoo_cfg, &options).map_err(|error| config_error(path, error))
 }
 
 /// Reads the dynamic configuration file that `zoo.cfg` names, and the file with the proposed
 /// configuration.
-fn dynamic_files(zoo_cfg: &Path, named: Option<&str>) -> Result<Option<Dynamic>, Failure> {
+fn read_dynamic_files(
+    zoo_cfg: &Path,
+    named: Option<&str>,
+) -> Result<Option<DynamicConfig>, Failure> {
     let current = match named {
         Some(name) => {
             let path = Path::new(name);
-            let text = text::read(path).map_err(|error| refused(path, error))?;
+            let text = text::read(path).map_err(|error| config_error(path, error))?;
             let read = dynamic::parse(&text, dynamic::version_of(name));
-            Some(read.map_err(|error| refused(path, Refusal::from(error)))?)
+            Some(read.map_err(|error| config_error(path, ConfigLoadError::from(error)))?)
         }
         None => None,
     };
-    let path = beside(zoo_cfg, dynamic::NEXT_SUFFIX);
-    let next = match read_if_there(&path)? {
-        Some(text) => Some(Ensemble::parse_received(&text).map_err(|error| refused(&path, error))?),
+    let path = with_suffix(zoo_cfg, dynamic::NEXT_SUFFIX);
+    let next = match read_optional(&path)? {
+        Some(text) => {
+            Some(Ensemble::parse_received(&text).map_err(|error| config_error(&path, error))?)
+        }
         None => None,
     };
     let version = current.as_ref().map_or(0, |current| current.version);
     let next = next.filter(|next| next.version > version);
     let is_there = current.is_some() || next.is_some();
     let current = current.unwrap_or_default();
-    Ok(is_there.then_some(Dynamic { current, next }))
+    Ok(is_there.then_some(DynamicConfig { current, next }))
 }
 
-fn beside(path: &Path, suffix: &str) -> PathBuf {
+fn with_suffix(path: &Path, suffix: &str) -> PathBuf {
     let mut name = OsString::from(path);
     name.push(suffix);
     PathBuf::from(name)
 }
 
-fn read_if_there(path: &Path) -> Result<Option<String>, Failure> {
+fn read_optional(path: &Path) -> Result<Option<String>, Failure> {
     match text::read(path) {
         Ok(text) => Ok(Some(text)),
         Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(None),
-        Err(error) => Err(refused(path, error)),
+        Err(error) => Err(config_error(path, error)),
     }
 }
 
 /// Creates a configuration error that names the file at `path`.
-pub fn refused(path: &Path, error: impl Display) -> Failure {
+pub fn config_error(path: &Path, error: impl Display) -> Failure {
     Failure::config(format!("{}: {error}", path.display()))
 }
 

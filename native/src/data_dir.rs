@@ -4,11 +4,11 @@ use std::path::{Path, PathBuf};
 
 use zablab_core::config::FilesConfig;
 
-use crate::config_file::{self, refused};
+use crate::config_file::{self, config_error};
 use crate::failure::Failure;
 use crate::in_use::{self, Port};
 use crate::script_variables::default_pid_file;
-use crate::storage::{self, Disk, VERSION_FOLDER};
+use crate::storage::{self, Disk, VERSION_DIR};
 
 /// A server's snapshot and transaction log directories.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -32,27 +32,27 @@ impl DataDir {
     ///
     /// # Errors
     /// Fails if `path` is neither a configuration file nor a data directory.
-    pub fn named(path: &Path, logs: Option<&Path>) -> Result<DataDir, Failure> {
+    pub fn resolve(path: &Path, logs: Option<&Path>) -> Result<DataDir, Failure> {
         if path.is_dir() {
-            let data = with_data(path)?;
-            let logs = logs.map_or(Ok(data.clone()), with_data)?;
+            let data = find_data_dir(path)?;
+            let logs = logs.map_or(Ok(data.clone()), find_data_dir)?;
             let files = FilesConfig::default();
             return Ok(DataDir { data, logs, files, keep: Ok(None), config: None });
         }
-        DataDir::configured(path)
+        DataDir::from_config(path)
     }
 
     /// Reads the directories from a `zoo.cfg`. The other settings do not have to be valid.
     ///
     /// # Errors
     /// Fails if the file cannot be read or has no `dataDir`.
-    pub fn configured(path: &Path) -> Result<DataDir, Failure> {
+    pub fn from_config(path: &Path) -> Result<DataDir, Failure> {
         let config = config_file::load_data_config(path)?;
         Ok(DataDir {
             data: config.data_dir.into(),
             logs: config.data_log_dir.into(),
             files: config.files,
-            keep: config.snapshots_kept.map(Some).map_err(|error| refused(path, error)),
+            keep: config.snapshots_kept.map(Some).map_err(|error| config_error(path, error)),
             config: Some(path.to_owned()),
         })
     }
@@ -70,7 +70,7 @@ impl DataDir {
             }
         }
         in_use::require_unused(&[&self.data, &self.logs])?;
-        in_use::refuse_unidentified_zookeeper(&default_pid_file(&self.data))?;
+        in_use::require_no_unidentified_zookeeper(&default_pid_file(&self.data))?;
         let config = self.config.as_deref().and_then(|path| config_file::load(path).ok());
         match config.iter().flat_map(Port::all).find(Port::is_bound) {
             Some(Port { addr, .. }) => Err(Failure::data(format!(
@@ -87,15 +87,15 @@ impl DataDir {
     }
 }
 
-fn with_data(path: &Path) -> Result<PathBuf, Failure> {
-    if path.join(VERSION_FOLDER).is_dir() {
+fn find_data_dir(path: &Path) -> Result<PathBuf, Failure> {
+    if path.join(VERSION_DIR).is_dir() {
         return Ok(path.to_owned());
     }
     match path.parent() {
-        Some(parent) if path.ends_with(VERSION_FOLDER) => Ok(parent.to_owned()),
+        Some(parent) if path.ends_with(VERSION_DIR) => Ok(parent.to_owned()),
         Some(_) | None => {
             let path = path.display();
-            Err(Failure::data(format!("{path} is not a data directory: missing {VERSION_FOLDER}")))
+            Err(Failure::data(format!("{path} is not a data directory: missing {VERSION_DIR}")))
         }
     }
 }
@@ -116,9 +116,9 @@ mod tests {
             logs.display()
         );
         std::fs::write(&zoo_cfg, text).expect("write failed");
-        assert_eq!(DataDir::named(dir.path(), None).expect_err("there is no data").code, 3);
+        assert_eq!(DataDir::resolve(dir.path(), None).expect_err("there is no data").code, 3);
         Disk::new(&data, &logs).expect("failed to create the directories");
-        let by_config = DataDir::named(&zoo_cfg, None).expect("a zoo.cfg");
+        let by_config = DataDir::resolve(&zoo_cfg, None).expect("a zoo.cfg");
         assert_eq!((&by_config.data, &by_config.logs), (&data, &logs));
         assert_eq!(by_config.keep, Ok(Some(7)));
         for path in [data.clone(), data.join("version-2")] {
@@ -129,9 +129,9 @@ mod tests {
                 keep: Ok(None),
                 config: None,
             };
-            assert_eq!(DataDir::named(&path, None), Ok(alone.clone()));
+            assert_eq!(DataDir::resolve(&path, None), Ok(alone.clone()));
             let both = DataDir { logs: logs.clone(), ..alone };
-            assert_eq!(DataDir::named(&path, Some(&logs)), Ok(both));
+            assert_eq!(DataDir::resolve(&path, Some(&logs)), Ok(both));
         }
     }
 }

@@ -12,27 +12,27 @@ use tracing::{info, warn};
 use zablab_core::config::{ServerConfig, ServerEntry};
 
 /// The limit assumed when the system reports none.
-const UNNAMED: u64 = 10_240;
-const RAISE_IT: &str = "raise it with `ulimit -n` or LimitNOFILE";
+const FALLBACK_LIMIT: u64 = 10_240;
+const RAISE_LIMIT_HINT: &str = "raise it with `ulimit -n` or LimitNOFILE";
 /// The number of descriptors assumed to be open if the system cannot list them.
 const ASSUMED_OPEN: usize = 32;
 /// Descriptors that are opened later and never closed: the core thread's runtime, two locks, the
 /// audit log, and the `zablab status` socket with one connection.
-const FIXED: usize = 9;
+const FIXED_RESERVE: usize = 9;
 /// The minimum reserve for files: transaction log rollover, a snapshot, syncing or listing
 /// directories, a purge, server log rotation, a key store reload, and [`lock_inspection`].
-const FOR_FILES_MIN: usize = 11;
+const MIN_FILE_RESERVE: usize = 11;
 /// Leaves room for servers that a reconfiguration adds.
 ///
 /// Operators see (servers): File descriptors reserved for files, or an eighth of the process limit
 /// if that is lower. Connections are refused and the server keeps running.
-const FOR_FILES_MAX: usize = 256;
+const MAX_FILE_RESERVE: usize = 256;
 /// The maximum reserve for incoming peer connections; also capped at an eighth of the limit.
-const FOR_SERVERS_MAX: usize = 1024;
+const MAX_PEER_RESERVE: usize = 1024;
 /// One socket per address family, plus one accepted connection that is not yet counted.
 const PER_PORT: usize = 3;
 /// The server refuses to start if the limit allows fewer client connections than this.
-const FOR_CLIENTS_MIN: usize = 4;
+const MIN_CLIENT_CONNECTIONS: usize = 4;
 /// Monitoring needs few connections.
 ///
 /// Operators see (monitoring): Connections to each of the AdminServer, the metrics port and the web
@@ -59,7 +59,7 @@ impl Budget {
         let ensembles = membership.ensemble.iter().chain(&membership.next);
         let own_ports =
             |own: &ServerEntry| own.quorum_addrs().count() + own.election_addrs().count();
-        let needs = Needs {
+        let needs = Requirements {
             open: count_open(limit),
             ports: 1
                 + usize::from(config.tls.is_some())
@@ -68,11 +68,11 @@ impl Budget {
                 + usize::from(config.monitoring.metrics.is_some()),
             servers: ensembles.map(|ensemble| ensemble.servers.len()).max().unwrap_or(0),
         };
-        needs.divide(limit).ok_or_else(|| {
-            let enough = (limit..).find(|&more| needs.divide(more).is_some()).unwrap_or(limit);
+        needs.allocate(limit).ok_or_else(|| {
+            let enough = (limit..).find(|&more| needs.allocate(more).is_some()).unwrap_or(limit);
             format!(
                 "the limit of {limit} open files is too low: {} descriptors are already open, and \
-                 this configuration needs a limit of at least {enough}; {RAISE_IT}",
+                 this configuration needs a limit of at least {enough}; {RAISE_LIMIT_HINT}",
                 needs.open
             )
         })
@@ -81,7 +81,7 @@ impl Budget {
 
 /// The inputs to the descriptor budget.
 #[derive(Clone, Copy, Debug)]
-struct Needs {
+struct Requirements {
     /// Descriptors that are open already, including inherited ones.
     open: usize,
     /// The number of client, quorum and election ports.
@@ -91,21 +91,23 @@ struct Needs {
     servers: usize,
 }
 
-impl Needs {
-    fn divide(self, limit: usize) -> Option<Budget> {
+impl Requirements {
+    fn allocate(self, limit: usize) -> Option<Budget> {
         let eighth = limit.saturating_sub(self.open) / 8;
-        let for_files = eighth.clamp(FOR_FILES_MIN, FOR_FILES_MAX);
+        let for_files = eighth.clamp(MIN_FILE_RESERVE, MAX_FILE_RESERVE);
         // Each other server connects to both ports; the rest is for reconnections.
         let for_servers = match self.servers {
             0 => 0,
-            servers => eighth.min(FOR_SERVERS_MAX).max(2 * servers + 1),
+            servers => eighth.min(MAX_PEER_RESERVE).max(2 * servers + 1),
         };
         // Each peer needs an election connection, and either a log reader or a quorum connection.
         let outgoing = 2 * self.servers.saturating_sub(1);
         let listening = self.ports * PER_PORT;
-        let http = self.http_ports * (PER_PORT + http_connections_within(limit));
-        let reserved = self.open + FIXED + for_files + for_servers + outgoing + listening + http;
-        let for_clients = limit.checked_sub(reserved).filter(|left| *left >= FOR_CLIENTS_MIN)?;
+        let http = self.http_ports * (PER_PORT + http_connections_for_limit(limit));
+        let reserved =
+            self.open + FIXED_RESERVE + for_files + for_servers + outgoing + listening + http;
+        let for_clients =
+            limit.checked_sub(reserved).filter(|left| *left >= MIN_CLIENT_CONNECTIONS)?;
         Some(Budget { for_clients, for_servers })
     }
 }
@@ -117,19 +119,19 @@ impl Needs {
 /// Fails if the limit is too low for any configuration.
 pub fn require_minimum() -> Result<(), String> {
     let limit = with_default(NoSubscriber::new(), raise_limit);
-    if limit >= count_open(limit) + FIXED + FOR_FILES_MIN {
+    if limit >= count_open(limit) + FIXED_RESERVE + MIN_FILE_RESERVE {
         return Ok(());
     }
-    Err(format!("the limit of {limit} open files is too low; {RAISE_IT}"))
+    Err(format!("the limit of {limit} open files is too low; {RAISE_LIMIT_HINT}"))
 }
 
 /// Returns the connection limit of each HTTP port.
 pub fn http_connections() -> usize {
-    let limit = getrlimit(Resource::Nofile).current.unwrap_or(UNNAMED);
-    http_connections_within(usize::try_from(limit).unwrap_or(usize::MAX))
+    let limit = getrlimit(Resource::Nofile).current.unwrap_or(FALLBACK_LIMIT);
+    http_connections_for_limit(usize::try_from(limit).unwrap_or(usize::MAX))
 }
 
-fn http_connections_within(limit: usize) -> usize {
+fn http_connections_for_limit(limit: usize) -> usize {
     (limit / 32).clamp(2, HTTP_CONNECTIONS_MAX)
 }
 
@@ -154,7 +156,7 @@ fn count_open(limit: usize) -> usize {
 /// limit. The default soft limit is too low for a server with many connections.
 pub fn raise_limit() -> usize {
     let Rlimit { current, maximum } = getrlimit(Resource::Nofile);
-    let wanted = maximum.unwrap_or(UNNAMED).max(current.unwrap_or(0));
+    let wanted = maximum.unwrap_or(FALLBACK_LIMIT).max(current.unwrap_or(0));
     let is_raised = current.is_none_or(|current| current >= wanted) || {
         let raised = setrlimit(Resource::Nofile, Rlimit { current: Some(wanted), maximum });
         if let Err(error) = &raised {
@@ -171,21 +173,25 @@ pub fn raise_limit() -> usize {
 mod tests {
     use super::*;
 
-    const STANDALONE: Needs = Needs { open: 9, ports: 1, http_ports: 1, servers: 0 };
-    const TRIO: Needs = Needs { open: 9, ports: 3, http_ports: 1, servers: 3 };
+    const STANDALONE: Requirements = Requirements { open: 9, ports: 1, http_ports: 1, servers: 0 };
+    const THREE_SERVERS: Requirements =
+        Requirements { open: 9, ports: 3, http_ports: 1, servers: 3 };
 
     #[test]
     fn clients_get_remaining_descriptors() {
-        assert_eq!(STANDALONE.divide(64), Some(Budget { for_clients: 27, for_servers: 0 }));
-        assert_eq!(TRIO.divide(64), Some(Budget { for_clients: 10, for_servers: 7 }));
-        assert_eq!(TRIO.divide(65_536), Some(Budget { for_clients: 64_190, for_servers: 1024 }));
-        let inherited = Needs { open: 29, ..STANDALONE };
-        assert_eq!(inherited.divide(64), Some(Budget { for_clients: 7, for_servers: 0 }));
+        assert_eq!(STANDALONE.allocate(64), Some(Budget { for_clients: 27, for_servers: 0 }));
+        assert_eq!(THREE_SERVERS.allocate(64), Some(Budget { for_clients: 10, for_servers: 7 }));
+        assert_eq!(
+            THREE_SERVERS.allocate(65_536),
+            Some(Budget { for_clients: 64_190, for_servers: 1024 })
+        );
+        let inherited = Requirements { open: 29, ..STANDALONE };
+        assert_eq!(inherited.allocate(64), Some(Budget { for_clients: 7, for_servers: 0 }));
     }
 
     #[test]
     fn rejects_limit_too_low_for_clients() {
-        assert_eq!(STANDALONE.divide(40), None);
-        assert_eq!(Needs { open: 1000, ..STANDALONE }.divide(1024), None);
+        assert_eq!(STANDALONE.allocate(40), None);
+        assert_eq!(Requirements { open: 1000, ..STANDALONE }.allocate(1024), None);
     }
 }

@@ -21,18 +21,18 @@ use tokio::time::{Instant, Sleep, sleep};
 use tracing::{Level, warn};
 use zablab_core::config::{HostPort, ServerConfig};
 use zablab_core::endpoint::Endpoint;
-use zablab_core::process::{Effect, Input, Out, PortKind, Process};
+use zablab_core::process::{Effect, Input, Output, PortKind, Process};
 use zablab_core::storage::snapshot::encode_snap_stream;
-use zablab_core::storage::{FileId, log_after};
-use zablab_core::types::{ConnId, Mono, Now, WallMs};
+use zablab_core::storage::{FileId, read_log_chunk};
+use zablab_core::types::{ConnId, MonoTime, Now, WallMs};
 use zablab_core::wire::message::Message;
 
-use crate::admin::four_letter::{self, Answer};
-use crate::admin::{Counters, Question, Reporter, Sockets, Status};
-use crate::inbox::{Event, Events, Inbox};
-use crate::journal::Journal;
+use crate::admin::four_letter::{self, Dispatch};
+use crate::admin::{Counters, Reporter, SocketState, Status, StatusQuery};
+use crate::event_logger::EventLogger;
+use crate::inbox::{Event, EventReceiver, Inbox};
 use crate::logging::AuditLog;
-use crate::net::{Around, Connection, Flushed, Network};
+use crate::net::{Connection, ConnectionContext, FlushResult, Network};
 use crate::storage::{Job, LogThread};
 use crate::systemd;
 
@@ -44,37 +44,37 @@ pub const ANNOUNCEMENT: &str = "listening";
 /// The state of the core thread.
 pub struct Driver {
     endpoint: Endpoint,
-    out: Out<Effect>,
-    journal: Journal,
+    out: Output<Effect>,
+    event_logger: EventLogger,
     audit: Option<AuditLog>,
     clock: Clock,
     now: Now,
     config: Arc<ServerConfig>,
     counters: Arc<Counters>,
     inbox: Inbox,
-    events: Events,
+    events: EventReceiver,
     log: LogThread,
     /// The log jobs queued during the current batch.
     jobs: Vec<Job>,
-    connections: FxHashMap<ConnId, Slot>,
+    connections: FxHashMap<ConnId, ConnectionSlot>,
     /// The connections that have unflushed output.
     dirty: Vec<ConnId>,
     /// The accept tasks of each port, which are aborted when dropped.
     listeners: BTreeMap<PortKind, JoinSet<()>>,
     /// The number of requested ports that are not open yet.
-    closed_ports: usize,
+    pending_ports: usize,
     /// Whether all initial ports have been opened.
-    has_listened: bool,
+    is_ready: bool,
     /// Whether to print [`ANNOUNCEMENT`] once all ports are open.
     announces: bool,
     network: Network,
     reporter: Reporter,
-    ended: Option<Ended>,
+    exit_reason: Option<ExitReason>,
 }
 
 /// The reason the core thread exited.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Ended {
+pub enum ExitReason {
     /// A shutdown was requested.
     Stopped,
     /// A fatal error occurred.
@@ -83,7 +83,7 @@ pub enum Ended {
 
 /// An entry in the driver's connection table. Inputs from connections that are no longer in the
 /// table are not delivered to the core.
-enum Slot {
+enum ConnectionSlot {
     Opening(AbortHandle),
     Open { connection: Box<Connection>, dirty: bool, reported: u64, is_secure: bool },
 }
@@ -95,7 +95,7 @@ impl Driver {
         config: Arc<ServerConfig>,
         network: Network,
         counters: Arc<Counters>,
-        queue: (Inbox, Events),
+        queue: (Inbox, EventReceiver),
         log: LogThread,
     ) -> Driver {
         let (inbox, events) = queue;
@@ -104,8 +104,8 @@ impl Driver {
             endpoint,
             // Tracing every event adds about 10% to a write (0.6 of 7 µs), so it is enabled only at
             // debug level. Major events are always emitted.
-            out: Out::new(tracing::enabled!(Level::DEBUG)),
-            journal: Journal::default(),
+            out: Output::new(tracing::enabled!(Level::DEBUG)),
+            event_logger: EventLogger::default(),
             audit: None,
             now: clock.now(),
             clock,
@@ -120,52 +120,52 @@ impl Driver {
             connections: FxHashMap::default(),
             dirty: Vec::new(),
             listeners: BTreeMap::new(),
-            closed_ports: 0,
-            has_listened: false,
+            pending_ports: 0,
+            is_ready: false,
             announces: false,
-            ended: None,
+            exit_reason: None,
         }
     }
 
     /// Makes the driver print a line for the parent process once all ports are open.
     #[must_use]
-    pub fn announcing(self) -> Driver {
+    pub fn with_announcement(self) -> Driver {
         Driver { announces: true, ..self }
     }
 
     /// Sets the audit log, or disables auditing if `audit` is `None`.
     #[must_use]
-    pub fn auditing(mut self, audit: Option<AuditLog>) -> Driver {
+    pub fn with_audit_log(mut self, audit: Option<AuditLog>) -> Driver {
         self.endpoint.audit().is_on = audit.is_some();
         Driver { audit, ..self }
     }
 
     /// Runs the server until it is stopped or hits a fatal error. All queued log writes are durable
     /// when this returns.
-    pub fn run(self) -> Ended {
+    pub fn run(self) -> ExitReason {
         let runtime = match Builder::new_current_thread().enable_all().build() {
             Ok(runtime) => runtime,
-            Err(error) => return Ended::Failed(error.to_string()),
+            Err(error) => return ExitReason::Failed(error.to_string()),
         };
         // Run as a spawned task, so that other tasks can wake it without a system call.
-        let ended = runtime.block_on(runtime.spawn(self.serve()));
+        let exit_reason = runtime.block_on(runtime.spawn(self.serve()));
         runtime.shutdown_background();
-        ended.expect("panics abort the process")
+        exit_reason.expect("panics abort the process")
     }
 
-    async fn serve(mut self) -> Ended {
+    async fn serve(mut self) -> ExitReason {
         let mut batch = Vec::new();
         let mut timer = pin!(sleep(Duration::ZERO));
         self.handle(Input::Start);
         loop {
             self.finish_batch();
-            if let Some(ended) = self.ended.take() {
-                return self.shut_down(ended);
+            if let Some(exit_reason) = self.exit_reason.take() {
+                return self.shut_down(exit_reason);
             }
             self.wait(timer.as_mut(), &mut batch).await;
             self.now = self.clock.now();
             for event in batch.drain(..) {
-                self.take(event);
+                self.handle_event(event);
                 if self.jobs.len() >= JOBS_MAX {
                     self.finish_batch();
                 }
@@ -198,48 +198,50 @@ impl Driver {
         }
     }
 
-    fn take(&mut self, event: Event) {
+    fn handle_event(&mut self, event: Event) {
         match event {
             Event::Input(input) => {
-                if self.is_news(&input) {
+                if self.should_deliver(&input) {
                     self.handle(input);
                 }
             }
-            Event::Up { conn, port, stream, remote } => {
-                let opening = matches!(self.connections.get(&conn), Some(Slot::Opening(_)));
+            Event::Connected { conn, port, stream, remote } => {
+                let opening =
+                    matches!(self.connections.get(&conn), Some(ConnectionSlot::Opening(_)));
                 if conn.is_outgoing() && !opening {
                     // The core has cancelled this connection in the meantime.
                     return;
                 }
-                let around = Around {
+                let context = ConnectionContext {
                     inbox: &self.inbox,
                     counters: &self.counters,
-                    silence_max: Duration::from_millis(self.config.silence_max_ms),
+                    idle_timeout: Duration::from_millis(self.config.silence_max_ms),
                 };
                 let subject = stream.subject().map(String::from);
                 let is_secure = stream.is_secure();
-                let started = Connection::start(around, conn, port, stream, remote);
+                let started = Connection::start(context, conn, port, stream, remote);
                 let connection = Box::new(started);
-                let slot = Slot::Open { connection, dirty: false, reported: 0, is_secure };
+                let slot =
+                    ConnectionSlot::Open { connection, dirty: false, reported: 0, is_secure };
                 self.connections.insert(conn, slot);
                 let remote = remote.to_string();
                 self.handle(Input::ConnUp { conn, port, remote, subject });
             }
             Event::Listening => self.port_opened(),
             // The requester may have dropped the receiver.
-            Event::Asked(question, reply) => drop(reply.send(self.status(question))),
-            Event::Fatal(why) => self.end(Ended::Failed(why)),
-            Event::Stop => self.end(Ended::Stopped),
+            Event::Query(query, reply) => drop(reply.send(self.status(query))),
+            Event::Fatal(why) => self.request_exit(ExitReason::Failed(why)),
+            Event::Stop => self.request_exit(ExitReason::Stopped),
         }
     }
 
     /// Records that a port is open, and signals readiness once all initial ports are open.
     fn port_opened(&mut self) {
-        self.closed_ports = self.closed_ports.saturating_sub(1);
-        if self.closed_ports > 0 || self.has_listened {
+        self.pending_ports = self.pending_ports.saturating_sub(1);
+        if self.pending_ports > 0 || self.is_ready {
             return;
         }
-        self.has_listened = true;
+        self.is_ready = true;
         systemd::notify_ready();
         if self.announces {
             // The parent process may have closed the pipe.
@@ -249,18 +251,18 @@ impl Driver {
 
     /// Returns whether `input` should be delivered to the core. Drops inputs from connections that
     /// the core has already closed, and outdated write progress reports.
-    fn is_news(&mut self, input: &Input) -> bool {
+    fn should_deliver(&mut self, input: &Input) -> bool {
         match input {
             Input::Bytes { conn, .. } | Input::SnapshotSent { conn, .. } => {
                 self.connections.contains_key(conn)
             }
             Input::ConnDown { conn } => self.connections.remove(conn).is_some(),
             Input::Drained { conn, through } => match self.connections.get_mut(conn) {
-                Some(Slot::Open { reported, .. }) if through > reported => {
+                Some(ConnectionSlot::Open { reported, .. }) if through > reported => {
                     *reported = *through;
                     true
                 }
-                Some(Slot::Open { .. } | Slot::Opening(_)) | None => false,
+                Some(ConnectionSlot::Open { .. } | ConnectionSlot::Opening(_)) | None => false,
             },
             Input::Start
             | Input::ConnUp { .. }
@@ -283,8 +285,8 @@ impl Driver {
         }
         self.out.effects = effects;
         for event in self.out.events.drain(..) {
-            self.reporter.note(self.now.mono, &event);
-            self.journal.record(self.now.mono, &event);
+            self.reporter.record_event(self.now.mono, &event);
+            self.event_logger.record(self.now.mono, &event);
         }
     }
 
@@ -295,7 +297,9 @@ impl Driver {
             Effect::Reload { ticket } => self.jobs.push(Job::Reload { ticket }),
             Effect::Snapshot { state } => self.jobs.push(Job::Snapshot { state: *state }),
             Effect::SendSnapshot { conn, state } => {
-                if let Some(Slot::Open { connection, .. }) = self.connections.get_mut(&conn) {
+                if let Some(ConnectionSlot::Open { connection, .. }) =
+                    self.connections.get_mut(&conn)
+                {
                     connection.send_snapshot(move |pieces| {
                         // A failed send means that the connection has been closed.
                         for piece in encode_snap_stream(&state) {
@@ -312,54 +316,57 @@ impl Driver {
                     let files = disk.list().unwrap_or_default();
                     let mut reader = disk.reader();
                     let mut read = |file: &FileId, at, len| reader.read(file, at, len);
-                    let part = log_after(&files, &wanted, &mut read);
-                    inbox.tell(Event::Input(Input::LogRead { conn, part }));
+                    let part = read_log_chunk(&files, &wanted, &mut read);
+                    inbox.send(Event::Input(Input::LogRead { conn, part }));
                 });
             }
             // Only election algorithms that `zoo.cfg` cannot select send datagrams.
             Effect::Datagram { .. } => {}
             Effect::Known { conn } => {
-                if let Some(Slot::Open { connection, .. }) = self.connections.get(&conn) {
-                    connection.set_known();
+                if let Some(ConnectionSlot::Open { connection, .. }) = self.connections.get(&conn) {
+                    connection.mark_identified();
                 }
             }
             Effect::PauseReads { conn } => self.set_reading(conn, false),
             Effect::ResumeReads { conn } => self.set_reading(conn, true),
             Effect::Connect { conn, port, addr } => {
-                let call = self.network.call(port, addr, self.endpoint.membership());
+                let call = self.network.dialer(port, addr, self.endpoint.membership());
                 let task = call.run(conn, self.inbox.clone());
                 let opening = tokio::spawn(task).abort_handle();
-                self.connections.insert(conn, Slot::Opening(opening));
+                self.connections.insert(conn, ConnectionSlot::Opening(opening));
             }
             Effect::Disconnect { conn } => match self.connections.remove(&conn) {
-                Some(Slot::Open { connection, .. }) => connection.close(),
-                Some(Slot::Opening(task)) => task.abort(),
+                Some(ConnectionSlot::Open { connection, .. }) => connection.close(),
+                Some(ConnectionSlot::Opening(task)) => task.abort(),
                 None => {}
             },
             Effect::Listen { port, addr } => self.listen(port, addr),
             // Dropping the `JoinSet` aborts the accept tasks.
             Effect::Unlisten { port } => drop(self.listeners.remove(&port)),
-            Effect::Command { conn, word, argument } => self.command(conn, word, argument),
-            Effect::Halt { why } => self.end(Ended::Failed(why)),
+            Effect::Command { conn, word, argument } => {
+                self.handle_four_letter_command(conn, word, argument)
+            }
+            Effect::Halt { why } => self.request_exit(ExitReason::Failed(why)),
         }
     }
 
     fn listen(&mut self, port: PortKind, addr: HostPort) {
         let mut tasks = JoinSet::new();
         for listener in self.network.listeners(port, addr, self.endpoint.membership()) {
-            self.closed_ports += 1;
+            self.pending_ports += 1;
             tasks.spawn(listener.run(self.inbox.clone()));
         }
         self.listeners.insert(port, tasks);
     }
 
     fn send(&mut self, conn: ConnId, message: Message) {
-        let Some(Slot::Open { connection, dirty, .. }) = self.connections.get_mut(&conn) else {
+        let Some(ConnectionSlot::Open { connection, dirty, .. }) = self.connections.get_mut(&conn)
+        else {
             // The connection has already closed; the core will be notified shortly.
             return;
         };
         if connection.port() == PortKind::Client {
-            self.counters.responded(message.size());
+            self.counters.record_response(message.size());
         }
         connection.send(message);
         if !*dirty {
@@ -369,26 +376,27 @@ impl Driver {
     }
 
     fn set_reading(&mut self, conn: ConnId, reading: bool) {
-        if let Some(Slot::Open { connection, .. }) = self.connections.get(&conn) {
+        if let Some(ConnectionSlot::Open { connection, .. }) = self.connections.get(&conn) {
             connection.set_reading(reading);
         }
     }
 
     /// Responds to a four-letter command and closes the connection. The response is rendered on
     /// another thread because it may read files.
-    fn command(&mut self, conn: ConnId, word: [u8; 4], argument: i64) {
-        let Some(Slot::Open { mut connection, .. }) = self.connections.remove(&conn) else {
+    fn handle_four_letter_command(&mut self, conn: ConnId, word: [u8; 4], argument: i64) {
+        let Some(ConnectionSlot::Open { mut connection, .. }) = self.connections.remove(&conn)
+        else {
             return;
         };
-        let word = match four_letter::answer(word, &self.config.four_letter_whitelist) {
-            Answer::Ask(word) => word,
-            Answer::Text(text) => {
+        let word = match four_letter::resolve_command(word, &self.config.four_letter_whitelist) {
+            Dispatch::Query(word) => word,
+            Dispatch::Text(text) => {
                 connection.send(Bytes::from(text));
                 return connection.close();
             }
-            Answer::Nothing => return connection.close(),
+            Dispatch::Unknown => return connection.close(),
         };
-        let status = self.status(word.question(argument));
+        let status = self.status(word.query(argument));
         spawn_blocking(move || {
             let asker = connection.remote().to_string();
             connection.send(Bytes::from(four_letter::render(word, &status, &asker)));
@@ -396,12 +404,12 @@ impl Driver {
         });
     }
 
-    fn status(&mut self, question: Question) -> Status {
+    fn status(&mut self, query: StatusQuery) -> Status {
         let secure = self.connections.iter().filter_map(|(conn, slot)| {
-            matches!(slot, Slot::Open { is_secure: true, .. }).then_some(*conn)
+            matches!(slot, ConnectionSlot::Open { is_secure: true, .. }).then_some(*conn)
         });
-        let sockets = Sockets { listens: self.has_listened, secure: secure.collect() };
-        self.reporter.answer(question, &mut self.endpoint, self.now, sockets)
+        let sockets = SocketState { is_listening: self.is_ready, secure: secure.collect() };
+        self.reporter.handle_query(query, &mut self.endpoint, self.now, sockets)
     }
 
     /// Submits the batch's log writes and flushes its connections. A connection with more output
@@ -414,41 +422,42 @@ impl Driver {
             audit.write(self.endpoint.audit().take());
         }
         let dirty = std::mem::take(&mut self.dirty);
-        let news: Vec<Input> = dirty.into_iter().filter_map(|conn| self.flush(conn)).collect();
-        for input in news {
-            self.take(Event::Input(input));
+        let inputs: Vec<Input> = dirty.into_iter().filter_map(|conn| self.flush(conn)).collect();
+        for input in inputs {
+            self.handle_event(Event::Input(input));
         }
     }
 
     /// Flushes a connection and returns the resulting input for the core, if any.
     fn flush(&mut self, conn: ConnId) -> Option<Input> {
-        let Slot::Open { connection, dirty, .. } = self.connections.get_mut(&conn)? else {
+        let ConnectionSlot::Open { connection, dirty, .. } = self.connections.get_mut(&conn)?
+        else {
             return None;
         };
         *dirty = false;
         match connection.flush() {
-            Flushed::All(through) => Some(Input::Drained { conn, through }),
-            Flushed::Rest => None,
-            Flushed::Gone => Some(Input::ConnDown { conn }),
-            Flushed::TooSlow => {
+            FlushResult::Complete(through) => Some(Input::Drained { conn, through }),
+            FlushResult::Partial => None,
+            FlushResult::Closed => Some(Input::ConnDown { conn }),
+            FlushResult::TooSlow => {
                 warn!("closing the connection to {}: it reads too slowly", connection.remote());
                 Some(Input::ConnDown { conn })
             }
         }
     }
 
-    fn end(&mut self, ended: Ended) {
-        self.ended.get_or_insert(ended);
+    fn request_exit(&mut self, exit_reason: ExitReason) {
+        self.exit_reason.get_or_insert(exit_reason);
     }
 
-    fn shut_down(mut self, ended: Ended) -> Ended {
+    fn shut_down(mut self, exit_reason: ExitReason) -> ExitReason {
         self.listeners.clear();
         self.connections.clear();
         self.log.finish();
         if let Some(audit) = self.audit {
             audit.finish(self.endpoint.audit());
         }
-        ended
+        exit_reason
     }
 }
 
@@ -458,7 +467,7 @@ struct Clock {
 }
 
 impl Clock {
-    fn instant(&self, at: Mono) -> Instant {
+    fn instant(&self, at: MonoTime) -> Instant {
         self.started + Duration::from_micros(at.0)
     }
 
@@ -467,6 +476,6 @@ impl Clock {
         // A time before 1970 is clamped to 1970; it is used only for znode timestamps.
         let wall = SystemTime::now().duration_since(UNIX_EPOCH).unwrap_or_default();
         let wall = i64::try_from(wall.as_millis()).unwrap_or(i64::MAX);
-        Now { mono: Mono(mono), wall: WallMs(wall) }
+        Now { mono: MonoTime(mono), wall: WallMs(wall) }
     }
 }

@@ -27,7 +27,7 @@ impl Failure {
     }
 
     /// Creates a failure for a command that has already printed its error.
-    pub fn said() -> Failure {
+    pub fn already_reported() -> Failure {
         Failure::general("")
     }
 }

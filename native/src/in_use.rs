@@ -23,14 +23,14 @@ use zablab_core::process::PortKind;
 
 use crate::failure::Failure;
 use crate::process::{Process, is_same_file};
-use crate::storage::{VERSION_FOLDER, lock_path};
+use crate::storage::{VERSION_DIR, lock_path};
 use crate::text;
 
 const MAIN_CLASSES: [&str; 2] = [
     "org.apache.zookeeper.server.quorum.QuorumPeerMain",
     "org.apache.zookeeper.server.ZooKeeperServerMain",
 ];
-const RETRY_PAUSE: Duration = Duration::from_millis(200);
+const RETRY_DELAY: Duration = Duration::from_millis(200);
 
 /// A process that uses a data directory.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -50,7 +50,7 @@ impl fmt::Display for DataUser {
 /// Returns the processes that use one of `dirs` (`dataDir`, `dataLogDir`). Readers, such as backup
 /// tools, are ignored.
 pub fn data_users(dirs: &[&Path]) -> Vec<DataUser> {
-    let entries = dirs.iter().flat_map(|dir| fs::read_dir(dir.join(VERSION_FOLDER))).flatten();
+    let entries = dirs.iter().flat_map(|dir| fs::read_dir(dir.join(VERSION_DIR))).flatten();
     let locks = dirs.iter().map(|dir| lock_path(dir));
     let files = entries.flatten().map(|entry| entry.path()).chain(locks);
     let files: Vec<_> = files.flat_map(fs::canonicalize).collect();
@@ -58,7 +58,7 @@ pub fn data_users(dirs: &[&Path]) -> Vec<DataUser> {
     let ancestors: Vec<_> =
         successors(Some(Process(std::process::id())), |process| process.parent()).collect();
     let user = |process: Process| {
-        let written = process.find_written(&files).ok().flatten().cloned();
+        let written = process.find_open_for_writing(&files).ok().flatten().cloned();
         let path = written.or_else(|| {
             let theirs = zookeeper_dirs(process).filter(|_| !ancestors.contains(&process))?;
             let is_shared = |ours: &Path| theirs.iter().any(|dir| is_same_data(dir, ours));
@@ -76,15 +76,15 @@ pub fn data_users(dirs: &[&Path]) -> Vec<DataUser> {
 pub fn require_unused(dirs: &[&Path]) -> Result<(), Failure> {
     retry(Some(BIND_RETRY_S), || match data_users(dirs).first() {
         Some(user) => Err(Failure::data(format!("{user}; stop that process first"))),
-        None => dirs.iter().try_for_each(|dir| refuse_zookeeper_of_owner(dir)),
+        None => dirs.iter().try_for_each(|dir| require_no_zookeeper_of_owner(dir)),
     })
 }
 
 /// Fails if the data belongs to another user who runs a ZooKeeper server with unknown directories.
 /// That process's open files and working directory are hidden, and its configuration may be
 /// unreadable.
-fn refuse_zookeeper_of_owner(dir: &Path) -> Result<(), Failure> {
-    let owner = dir.join(VERSION_FOLDER).metadata().ok().map(|found| found.uid());
+fn require_no_zookeeper_of_owner(dir: &Path) -> Result<(), Failure> {
+    let owner = dir.join(VERSION_DIR).metadata().ok().map(|found| found.uid());
     let Some(owner) = owner.filter(|owner| *owner != geteuid().as_raw()) else { return Ok(()) };
     let is_suspect = |process: &Process| is_unidentified(*process) && process.user() == Some(owner);
     match Process::all().find(is_suspect) {
@@ -108,14 +108,14 @@ fn is_unidentified(process: Process) -> bool {
 /// The error names the other process.
 pub fn require_no_other_server(config: &ServerConfig, pid_file: &Path) -> Result<(), Failure> {
     require_unused(&[&config.data_dir, &config.data_log_dir].map(Path::new))?;
-    refuse_unidentified_zookeeper(pid_file)
+    require_no_unidentified_zookeeper(pid_file)
 }
 
 /// Fails if the pid file names a running ZooKeeper whose directories cannot be determined.
 ///
 /// # Errors
 /// The error names the process and the pid file.
-pub fn refuse_unidentified_zookeeper(pid_file: &Path) -> Result<(), Failure> {
+pub fn require_no_unidentified_zookeeper(pid_file: &Path) -> Result<(), Failure> {
     match read_pid_file(pid_file) {
         Ok(Some(process)) if is_unidentified(process) => Err(Failure::data(format!(
             "{} names ZooKeeper {process}, whose configuration cannot be read; stop that \
@@ -148,7 +148,7 @@ pub fn is_other_zookeeper(port: u16, dirs: &[&Path]) -> bool {
 }
 
 fn is_same_data(a: &Path, b: &Path) -> bool {
-    is_same_file(a, b) || is_same_file(&a.join(VERSION_FOLDER), &b.join(VERSION_FOLDER))
+    is_same_file(a, b) || is_same_file(&a.join(VERSION_DIR), &b.join(VERSION_DIR))
 }
 
 /// Returns the arguments after the main class, if the process is a ZooKeeper server.
@@ -283,7 +283,7 @@ fn retry(seconds: Option<u32>, check: impl Fn() -> Result<(), Failure>) -> Resul
         if is_late && !std::mem::replace(&mut has_warned, true) {
             warn!("{}; retrying", failure.message);
         }
-        sleep(RETRY_PAUSE);
+        sleep(RETRY_DELAY);
     }
     Ok(())
 }

@@ -12,7 +12,7 @@ use tokio::sync::{Semaphore, mpsc, oneshot};
 use zablab_core::process::{Input, PortKind};
 use zablab_core::types::ConnId;
 
-use crate::admin::{Question, Status};
+use crate::admin::{Status, StatusQuery};
 use crate::net::Stream;
 
 /// The maximum number of queued data chunks. Together with
@@ -27,7 +27,7 @@ pub enum Event {
     /// An input for the core.
     Input(Input),
     /// A connection has been established and the core has not been notified yet.
-    Up {
+    Connected {
         /// The connection id.
         conn: ConnId,
         /// The kind of port that the connection uses.
@@ -40,7 +40,7 @@ pub enum Event {
     /// A requested port has been opened.
     Listening,
     /// A status query, with the channel for its response.
-    Asked(Question, oneshot::Sender<Status>),
+    Query(StatusQuery, oneshot::Sender<Status>),
     /// A fatal error, with its message.
     Fatal(String),
     /// A shutdown request.
@@ -51,47 +51,50 @@ pub enum Event {
 #[derive(Clone, Debug)]
 pub struct Inbox {
     events: mpsc::UnboundedSender<Event>,
-    room: Arc<Semaphore>,
+    capacity: Arc<Semaphore>,
 }
 
 /// The receiving half of the event queue, owned by the core thread.
 #[derive(Debug)]
-pub struct Events {
+pub struct EventReceiver {
     events: mpsc::UnboundedReceiver<Event>,
-    room: Arc<Semaphore>,
+    capacity: Arc<Semaphore>,
 }
 
 /// Creates an event queue.
-pub fn inbox() -> (Inbox, Events) {
+pub fn inbox() -> (Inbox, EventReceiver) {
     let (sender, receiver) = mpsc::unbounded_channel();
-    let room = Arc::new(Semaphore::new(CHUNKS_MAX));
-    (Inbox { events: sender, room: Arc::clone(&room) }, Events { events: receiver, room })
+    let capacity = Arc::new(Semaphore::new(CHUNKS_MAX));
+    (
+        Inbox { events: sender, capacity: Arc::clone(&capacity) },
+        EventReceiver { events: receiver, capacity },
+    )
 }
 
 impl Inbox {
     /// Queues an event without waiting. The event is dropped if the core thread has exited.
-    pub fn tell(&self, event: Event) {
+    pub fn send(&self, event: Event) {
         let _ = self.events.send(event);
     }
 
     /// Sends a status query. The receiver fails if the core thread has exited.
-    pub fn ask(&self, question: Question) -> oneshot::Receiver<Status> {
+    pub fn query_status(&self, query: StatusQuery) -> oneshot::Receiver<Status> {
         let (reply, answer) = oneshot::channel();
-        self.tell(Event::Asked(question, reply));
+        self.send(Event::Query(query, reply));
         answer
     }
 
     /// Queues data from a connection, waiting until the queue has capacity.
     pub async fn chunk(&self, conn: ConnId, chunk: Bytes) {
         // The semaphore is never closed while the core thread is running.
-        if let Ok(permit) = self.room.acquire().await {
+        if let Ok(permit) = self.capacity.acquire().await {
             permit.forget();
-            self.tell(Event::Input(Input::Bytes { conn, chunk }));
+            self.send(Event::Input(Input::Bytes { conn, chunk }));
         }
     }
 }
 
-impl Events {
+impl EventReceiver {
     /// Waits for at least one event and moves the available events into the empty `batch`. Cancel
     /// safe.
     pub async fn wait(&mut self, batch: &mut Vec<Event>) {
@@ -99,7 +102,7 @@ impl Events {
             batch.push(Event::Stop);
         }
         let chunks = batch.iter().filter(|event| event.is_chunk()).count();
-        self.room.add_permits(chunks);
+        self.capacity.add_permits(chunks);
     }
 
     /// Returns whether the queue is empty.
@@ -132,7 +135,7 @@ mod tests {
                 () = &mut one_more => panic!("the queue exceeded its capacity"),
                 () = std::future::ready(()) => {}
             }
-            inbox.tell(Event::Stop);
+            inbox.send(Event::Stop);
             let mut batch = Vec::new();
             events.wait(&mut batch).await;
             assert_eq!(batch.len(), BATCH_MAX);

@@ -12,10 +12,10 @@ mod data_dir;
 mod descriptors;
 mod driver;
 mod dump;
+mod event_logger;
 mod failure;
 mod in_use;
 mod inbox;
-mod journal;
 mod logging;
 mod net;
 mod preflight;
@@ -40,7 +40,7 @@ static ALLOCATOR: MiMalloc = MiMalloc;
 
 fn main() -> ExitCode {
     let cli = cli::Cli::parse();
-    if let Err(error) = logging::begin(cli.log, cli.log_file()) {
+    if let Err(error) = logging::init(cli.log, cli.log_file()) {
         eprintln!("zablab: cannot write the log: {error}");
         return ExitCode::FAILURE;
     }

@@ -14,13 +14,13 @@ use tracing::subscriber::{NoSubscriber, with_default};
 use tracing::warn;
 use zablab_core::config::ServerConfig;
 
-use crate::config_file::{self, refused};
+use crate::config_file::{self, config_error};
 use crate::descriptors;
 use crate::failure::Failure;
 use crate::logging::AuditLog;
 use crate::net::{self, Acceptor, Network};
 use crate::script_variables::ScriptVariables;
-use crate::storage::{self, Disk, VERSION_FOLDER};
+use crate::storage::{self, Disk, VERSION_DIR};
 
 /// The reason for running the checks.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -63,7 +63,7 @@ pub fn run(path: &Path, purpose: Purpose, handshakes: Handle) -> Result<Prefligh
         }
     };
     let network = Network::load(&config, descriptors, handshakes);
-    let network = network.map_err(|error| refused(path, error))?;
+    let network = network.map_err(|error| config_error(path, error))?;
     if purpose != Purpose::Serve {
         check_admin_server(&config);
     }
@@ -102,7 +102,7 @@ pub fn check(path: &Path, purpose: Purpose) -> Result<Preflight, Failure> {
 pub fn require_valid_certificates(path: &Path, config: &ServerConfig) -> Result<(), Failure> {
     let client = config.tls.iter().map(|tls| &tls.context);
     let mut contexts = client.chain(config.quorum_tls.iter().map(|tls| &tls.context));
-    contexts.try_for_each(net::require_valid_dates).map_err(|error| refused(path, error))
+    contexts.try_for_each(net::require_valid_dates).map_err(|error| config_error(path, error))
 }
 
 /// Checks that the data can be recovered, because a running server may hold the only intact copy in
@@ -132,7 +132,7 @@ fn check_admin_server(config: &ServerConfig) {
 /// Fails if the data directory is missing. Without `datadir.autocreate`, that may indicate an
 /// unmounted disk.
 fn require_initialized(dir: &Path) -> Result<(), Failure> {
-    let dir = dir.join(VERSION_FOLDER);
+    let dir = dir.join(VERSION_DIR);
     if dir.is_dir() {
         return Ok(());
     }
@@ -150,7 +150,7 @@ fn check_destinations(
     let dir = |path: &Path| check_dir(path).map_err(|error| unwritable(path, error));
     let file = |path: &Path| check_file(path).map_err(|error| unwritable(path, error));
     for data_dir in data_dirs(config) {
-        dir(&data_dir.join(VERSION_FOLDER)).map_err(Failure::data)?;
+        dir(&data_dir.join(VERSION_DIR)).map_err(Failure::data)?;
         file(&storage::lock_path(data_dir)).map_err(Failure::data)?;
     }
     if config.audits {

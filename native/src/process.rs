@@ -88,7 +88,7 @@ impl Process {
     ///
     /// # Errors
     /// Fails if the process's open files are not visible.
-    pub fn find_written(self, files: &[PathBuf]) -> io::Result<Option<&PathBuf>> {
+    pub fn find_open_for_writing(self, files: &[PathBuf]) -> io::Result<Option<&PathBuf>> {
         Ok(self.descriptors()?.find_map(|(link, target)| {
             // Names are compared first: `stat` on an unrelated file can block on a dead mount.
             let name = target.file_name().filter(|_| target.is_absolute())?;

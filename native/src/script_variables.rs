@@ -36,7 +36,7 @@ impl ScriptVariables {
             Variable::Unset => None,
             Variable::Known(value) => Some(PathBuf::from(value)),
             Variable::Unknown => {
-                warnings.push(format!("ignoring an assignment: {}", unevaluated(name)));
+                warnings.push(format!("ignoring an assignment: {}", dynamic_value_message(name)));
                 from_environment(name)
             }
         };
@@ -44,7 +44,8 @@ impl ScriptVariables {
         let log_file = log_dir.join(path("ZOO_LOG_FILE").unwrap_or_else(|| LOG_FILE.into()));
         let pid_file = path("ZOOPIDFILE").unwrap_or_else(|| default_pid_file(data_dir));
         if lookup("JMXPORT") != Variable::Unset {
-            warnings.push("ignoring JMXPORT: JMX is not supported; see docs/run/monitoring.md".into());
+            warnings
+                .push("ignoring JMXPORT: JMX is not supported; see docs/run/monitoring.md".into());
         }
         let disables_autocreate = lookup("ZOO_DATADIR_AUTOCREATE_DISABLE") != Variable::Unset;
         ScriptVariables { log_dir, log_file, pid_file, disables_autocreate, warnings }
@@ -71,7 +72,7 @@ pub fn find_config(argument: Option<&Path>) -> Result<PathBuf, Failure> {
         return match config_file::script_variables(&dir.join(CONFIG_FILE))("ZOOCFG") {
             Variable::Unset => Ok(dir.join(CONFIG_FILE)),
             Variable::Known(name) => Ok(dir.join(name)),
-            Variable::Unknown => Err(Failure::config(unevaluated("ZOOCFG"))),
+            Variable::Unknown => Err(Failure::config(dynamic_value_message("ZOOCFG"))),
         };
     };
     let in_dir = dir.join(name);
@@ -89,7 +90,7 @@ fn from_environment(name: &str) -> Option<PathBuf> {
     env::var_os(name).filter(|value| !value.is_empty()).map(PathBuf::from)
 }
 
-fn unevaluated(name: &str) -> String {
+fn dynamic_value_message(name: &str) -> String {
     format!(
         "a script sets {name} with a command, a condition or an unset variable, and scripts are \
          not run; assign a constant"

@@ -12,22 +12,22 @@ use std::time::{Duration, Instant};
 use bytes::Bytes;
 use mimalloc::MiMalloc;
 use zablab_core::trace::Event;
-use zablab_core::tree::acl::{self, world_anyone};
+use zablab_core::tree::acl_cache::{self, world_anyone};
 use zablab_core::types::{Path, ServerId};
 use zablab_core::wire::client::{CreateMode, CreateRequest, Request};
 use zablab_sim::bugs::BugSet;
-use zablab_sim::chooser::{Chooser, Fifo};
-use zablab_sim::names::ClientId;
+use zablab_sim::ids::ClientId;
 use zablab_sim::op::ClientOp;
-use zablab_sim::trace::{TraceEvent, What};
-use zablab_sim::{Given, Step, World};
+use zablab_sim::scheduler::{Fifo, Scheduler};
+use zablab_sim::trace::{EventKind, TraceEvent};
+use zablab_sim::{SimConfig, Step, World};
 
 /// Uses the same allocator as `zablab-sim`.
 #[global_allocator]
 static ALLOCATOR: MiMalloc = MiMalloc;
 
 /// The CPU time spent on each benchmark.
-const MEASURED: Duration = Duration::from_secs(5);
+const BENCH_DURATION: Duration = Duration::from_secs(5);
 const VOTERS: u32 = 3;
 const CLIENTS: u32 = 3;
 /// The number of writes that each client has in flight when the broadcast starts.
@@ -35,42 +35,43 @@ const WRITES: u32 = 1000;
 
 /// The start of the first measurement. [`cpu_time`] falls back to wall time where `schedstat` is
 /// unavailable.
-static BEGAN: LazyLock<Instant> = LazyLock::new(Instant::now);
+static START_TIME: LazyLock<Instant> = LazyLock::new(Instant::now);
 
 /// Returns the CPU time of this thread, which excludes other load on the machine.
-fn core_time() -> Duration {
+fn cpu_time() -> Duration {
     let told = fs::read_to_string("/proc/thread-self/schedstat").ok();
     let nanos = told.and_then(|text| text.split(' ').next()?.parse().ok());
-    nanos.map_or_else(|| BEGAN.elapsed(), Duration::from_nanos)
+    nanos.map_or_else(|| START_TIME.elapsed(), Duration::from_nanos)
 }
 
 fn world(seed: u64) -> World {
-    World::new(Arc::new(Given::of_voters(VOTERS, seed)), BugSet::default())
+    World::new(Arc::new(SimConfig::with_voters(VOTERS, seed)), BugSet::default())
         .expect("empty disks are valid")
 }
 
 /// Applies the earliest pending step and returns its events.
 fn step(world: &mut World) -> Vec<TraceEvent> {
-    let step = Fifo.choose(world.agenda()).expect("a timer is always pending");
+    let step = Fifo.choose(world.event_queue()).expect("a timer is always pending");
     world.apply(&step)
 }
 
 /// Runs until a quorum has acknowledged NEWLEADER and returns the number of steps.
 fn elect(world: &mut World) -> u64 {
-    let is_over = |event: &TraceEvent| matches!(event.what, What::Core(Event::Established { .. }));
+    let is_over =
+        |event: &TraceEvent| matches!(event.what, EventKind::Core(Event::Established { .. }));
     while !step(world).iter().any(is_over) {}
     world.steps()
 }
 
-fn elections() {
-    let (began, mut count, mut steps) = (core_time(), 0_u64, 0);
-    while core_time() - began < MEASURED {
+fn bench_elections() {
+    let (began, mut count, mut steps) = (cpu_time(), 0_u64, 0);
+    while cpu_time() - began < BENCH_DURATION {
         let mut world = world(count);
         steps += elect(&mut world);
         assert!(world.violations().is_empty());
         count += 1;
     }
-    let seconds = (core_time() - began).as_secs_f64();
+    let seconds = (cpu_time() - began).as_secs_f64();
     println!(
         "elections: {:.0}/s, {:.0} steps each, {:.0} steps/s",
         count as f64 / seconds,
@@ -80,7 +81,7 @@ fn elections() {
 }
 
 /// Returns an ensemble with a leader and with all client writes in flight.
-fn loaded(seed: u64) -> World {
+fn world_with_pending_writes(seed: u64) -> World {
     let mut world = world(seed);
     elect(&mut world);
     for client in 1..=CLIENTS {
@@ -89,7 +90,7 @@ fn loaded(seed: u64) -> World {
         let client = ClientId(client);
         world.apply(&Step::Act { client, op: Arc::new(connect) });
     }
-    let connected = |event: &TraceEvent| matches!(event.what, What::ClientConnected { .. });
+    let connected = |event: &TraceEvent| matches!(event.what, EventKind::ClientConnected { .. });
     let mut standing = 0;
     while standing < CLIENTS {
         standing += step(&mut world).iter().filter(|event| connected(event)).count() as u32;
@@ -98,7 +99,7 @@ fn loaded(seed: u64) -> World {
         let request = CreateRequest {
             path: Path::from(format!("/n{number}")),
             data: Some(Bytes::from_static(b"measured")),
-            acl: vec![world_anyone(acl::ALL)],
+            acl: vec![world_anyone(acl_cache::ALL)],
             flags: CreateMode::Persistent.to_wire(),
         };
         let client = ClientId(1 + number % CLIENTS);
@@ -108,21 +109,22 @@ fn loaded(seed: u64) -> World {
     world
 }
 
-fn broadcast() {
+fn bench_broadcast() {
     let (mut spent, mut steps, mut writes) = (Duration::ZERO, 0_u64, 0_u64);
     for seed in 0.. {
-        let mut world = loaded(seed);
-        let (began, first) = (core_time(), world.steps());
+        let mut world = world_with_pending_writes(seed);
+        let (began, first) = (cpu_time(), world.steps());
         let mut returned = 0;
         while returned < CLIENTS * WRITES {
-            let is_return = |event: &&TraceEvent| matches!(event.what, What::ClientReturned { .. });
+            let is_return =
+                |event: &&TraceEvent| matches!(event.what, EventKind::ClientReturned { .. });
             returned += step(&mut world).iter().filter(is_return).count() as u32;
         }
-        spent += core_time() - began;
+        spent += cpu_time() - began;
         steps += world.steps() - first;
         writes += u64::from(returned);
         assert!(world.violations().is_empty());
-        if spent >= MEASURED {
+        if spent >= BENCH_DURATION {
             break;
         }
     }
@@ -136,6 +138,6 @@ fn broadcast() {
 }
 
 fn main() {
-    elections();
-    broadcast();
+    bench_elections();
+    bench_broadcast();
 }

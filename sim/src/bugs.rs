@@ -7,9 +7,9 @@
 use std::fmt;
 use std::str::FromStr;
 
-use zablab_core::limits::CLOSING_LIST_MAX;
+use zablab_core::limits::CLOSE_SESSION_PATHS_BYTES_MAX;
 use zablab_core::paxos::PaxosRules;
-use zablab_core::policy::Policy;
+use zablab_core::policy::InjectedBugs;
 
 macro_rules! bugs {
     ($($(#[$text:meta])* $bug:ident $name:literal,)*) => {
@@ -169,23 +169,23 @@ impl fmt::Display for Bug {
 
 /// The error returned when parsing an unknown bug id.
 #[derive(Clone, PartialEq, Eq, Debug, thiserror::Error)]
-#[error("unknown bug {name:?}; expected one of {}", names())]
-pub struct NoSuchBug {
+#[error("unknown bug {name:?}; expected one of {}", all_bug_names())]
+pub struct UnknownBug {
     /// The unknown id.
     pub name: String,
 }
 
-fn names() -> String {
+fn all_bug_names() -> String {
     Bug::ALL.iter().map(|bug| bug.name()).collect::<Vec<_>>().join(", ")
 }
 
 impl FromStr for Bug {
-    type Err = NoSuchBug;
+    type Err = UnknownBug;
 
-    fn from_str(name: &str) -> Result<Bug, NoSuchBug> {
-        let is_it = |bug: &&Bug| bug.name().eq_ignore_ascii_case(name);
-        let found = Bug::ALL.iter().find(is_it).copied();
-        found.ok_or_else(|| NoSuchBug { name: name.to_owned() })
+    fn from_str(name: &str) -> Result<Bug, UnknownBug> {
+        let matches_name = |bug: &&Bug| bug.name().eq_ignore_ascii_case(name);
+        let found = Bug::ALL.iter().find(matches_name).copied();
+        found.ok_or_else(|| UnknownBug { name: name.to_owned() })
     }
 }
 
@@ -201,75 +201,79 @@ impl BugSet {
     }
 
     /// Returns true if the set contains `bug`.
-    pub fn has(self, bug: Bug) -> bool {
+    pub fn contains(self, bug: Bug) -> bool {
         self.0 >> bug as u32 & 1 == 1
     }
 
     /// Iterates over the bugs in the set, ordered by id.
     pub fn iter(self) -> impl Iterator<Item = Bug> {
-        Bug::ALL.iter().copied().filter(move |bug| self.has(*bug))
+        Bug::ALL.iter().copied().filter(move |bug| self.contains(*bug))
     }
 
     /// Returns the server behavior flags that inject these bugs.
-    pub fn policy(self) -> Policy {
-        let has = |bug| self.has(bug);
-        Policy {
-            ack_waits_for_sync: !has(Bug::M32),
-            own_ack_waits_for_sync: !has(Bug::M33),
-            newleader_ack_waits_for_sync: !has(Bug::M02),
-            promise_waits_for_sync: !has(Bug::M13),
-            history_precedes_epoch: !has(Bug::M01),
-            adopts_before_ack: !has(Bug::M14),
+    pub fn policy(self) -> InjectedBugs {
+        let contains = |bug| self.contains(bug);
+        InjectedBugs {
+            ack_waits_for_sync: !contains(Bug::M32),
+            own_ack_waits_for_sync: !contains(Bug::M33),
+            newleader_ack_waits_for_sync: !contains(Bug::M02),
+            promise_waits_for_sync: !contains(Bug::M13),
+            history_precedes_epoch: !contains(Bug::M01),
+            adopts_before_ack: !contains(Bug::M14),
             checks_itself: self == BugSet::default(),
-            snapshot_holds_its_zxid: !has(Bug::M25),
-            leads_with_its_log: !has(Bug::M20),
-            waits_for_the_log_writer: !has(Bug::M05),
-            takes_in_the_log: !has(Bug::M06),
-            counts_what_is_logged: !has(Bug::M07),
-            keeps_snap_aside: !has(Bug::M08),
-            counts_users_of_lists: !has(Bug::M41),
-            syncs_by_membership: !has(Bug::M11),
-            window_has_what_was_synced: !has(Bug::M16),
-            registers_with_reading: !has(Bug::M21),
-            snap_names_its_tree: !has(Bug::M09),
-            keeps_accepting: !has(Bug::M43),
-            keeps_uncommitted_aside: !has(Bug::M03),
-            newleader_ack_comes_first: !has(Bug::M04),
-            keeps_promises: !has(Bug::M34),
-            refuses_more_recent: !has(Bug::M24b),
-            waits_for_better_votes: !has(Bug::M24),
-            asks_on_time: !has(Bug::M48),
-            joins_by_leader_and_epoch: !has(Bug::M22),
-            asks_the_leader: !has(Bug::M23),
-            hears_strangers: !has(Bug::M50),
-            majority_is_more_than_half: !has(Bug::M30),
-            reconfigures_by_both: !has(Bug::M49),
-            only_voters_count: !has(Bug::M29),
-            proposes_to_all_asked: !has(Bug::M18),
-            commits_to_all_asked: !has(Bug::M18c),
-            commits_in_order: !has(Bug::M31),
-            steps_down_at_rollover: !has(Bug::M19),
-            steps_down_without_quorum: !has(Bug::M35),
-            notices_a_standstill: !has(Bug::M52),
-            renews_sessions: !has(Bug::M37),
-            tells_signs_of_life_at_once: !has(Bug::M51),
-            only_the_leader_expires: !has(Bug::M36),
-            closing_list_max: if has(Bug::M42) { usize::MAX } else { CLOSING_LIST_MAX },
-            numbers_by_the_tree: !has(Bug::M40),
-            read_only_logs_nothing: !has(Bug::M28),
-            events_precede_replies: !has(Bug::M38),
-            tells_what_was_missed: !has(Bug::M39),
-            headers_say_last_applied: !has(Bug::M27),
+            snapshot_holds_its_zxid: !contains(Bug::M25),
+            leads_with_its_log: !contains(Bug::M20),
+            waits_for_the_log_writer: !contains(Bug::M05),
+            takes_in_the_log: !contains(Bug::M06),
+            counts_what_is_logged: !contains(Bug::M07),
+            keeps_snap_aside: !contains(Bug::M08),
+            counts_users_of_lists: !contains(Bug::M41),
+            syncs_by_membership: !contains(Bug::M11),
+            window_has_what_was_synced: !contains(Bug::M16),
+            registers_with_reading: !contains(Bug::M21),
+            snap_names_its_tree: !contains(Bug::M09),
+            keeps_accepting: !contains(Bug::M43),
+            keeps_uncommitted_aside: !contains(Bug::M03),
+            newleader_ack_comes_first: !contains(Bug::M04),
+            keeps_promises: !contains(Bug::M34),
+            refuses_more_recent: !contains(Bug::M24b),
+            waits_for_better_votes: !contains(Bug::M24),
+            asks_on_time: !contains(Bug::M48),
+            joins_by_leader_and_epoch: !contains(Bug::M22),
+            asks_the_leader: !contains(Bug::M23),
+            hears_strangers: !contains(Bug::M50),
+            majority_is_more_than_half: !contains(Bug::M30),
+            reconfigures_by_both: !contains(Bug::M49),
+            only_voters_count: !contains(Bug::M29),
+            proposes_to_all_asked: !contains(Bug::M18),
+            commits_to_all_asked: !contains(Bug::M18c),
+            commits_in_order: !contains(Bug::M31),
+            steps_down_at_rollover: !contains(Bug::M19),
+            steps_down_without_quorum: !contains(Bug::M35),
+            notices_a_standstill: !contains(Bug::M52),
+            renews_sessions: !contains(Bug::M37),
+            tells_signs_of_life_at_once: !contains(Bug::M51),
+            only_the_leader_expires: !contains(Bug::M36),
+            closing_list_max: if contains(Bug::M42) {
+                usize::MAX
+            } else {
+                CLOSE_SESSION_PATHS_BYTES_MAX
+            },
+            numbers_by_the_tree: !contains(Bug::M40),
+            read_only_logs_nothing: !contains(Bug::M28),
+            events_precede_replies: !contains(Bug::M38),
+            tells_what_was_missed: !contains(Bug::M39),
+            headers_say_last_applied: !contains(Bug::M27),
         }
     }
 
     /// Returns the Paxos behavior flags that inject these bugs.
-    pub fn paxos(self) -> PaxosRules {
+    pub fn paxos_rules(self) -> PaxosRules {
         PaxosRules {
-            majority_is_more_than_half: !self.has(Bug::M30),
-            read_compares_numbers: !self.has(Bug::M44),
-            promise_is_synced: !self.has(Bug::M45),
-            number_is_durable: !self.has(Bug::M46),
+            majority_is_more_than_half: !self.contains(Bug::M30),
+            read_compares_numbers: !self.contains(Bug::M44),
+            promise_is_synced: !self.contains(Bug::M45),
+            number_is_durable: !self.contains(Bug::M46),
         }
     }
 }

@@ -8,13 +8,13 @@ use std::sync::Arc;
 use serde::{Deserialize, Serialize};
 use zablab_core::client::{CallError, CallId, Session, SessionState, Settings};
 use zablab_core::process::Process;
-use zablab_core::recipes::{Key, Notice, Recipes, Verb, Wish};
+use zablab_core::recipes::{Notice, RecipeCommand, RecipeKey, Recipes, Verb};
 use zablab_core::sorted::SortedMap;
-use zablab_core::types::{ConnId, Mono, Path, ServerId, SessionId, Zxid};
+use zablab_core::types::{ConnId, MonoTime, Path, ServerId, SessionId, Zxid};
 use zablab_core::wire::client::{ErrorCode, MultiResult, Request, Response};
 
-use crate::agenda::Entry;
-use crate::names::ClientId;
+use crate::event_queue::QueueEntry;
+use crate::ids::ClientId;
 
 /// The result of a request.
 #[derive(Clone, PartialEq, Eq, Debug, Hash, Serialize, Deserialize)]
@@ -60,14 +60,14 @@ pub struct Call {
     /// Whether a server in read-only mode answered the call.
     pub read_only: bool,
     /// The invocation time.
-    pub called: Mono,
+    pub called: MonoTime,
     /// The response time and the result.
-    pub returned: Option<(Mono, Outcome)>,
+    pub returned: Option<(MonoTime, Outcome)>,
 }
 
 /// A recipe resource, such as a lock, that a client holds or is waiting for.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Hash)]
-pub struct Claim {
+pub struct RecipeClaim {
     /// The requested recipe operation.
     pub verb: Verb,
     /// True once the client has acquired the resource.
@@ -83,20 +83,20 @@ pub struct Client {
     pub(crate) servers: Vec<ServerId>,
     /// The recipes in progress in the current session.
     pub(crate) recipes: Option<Recipes>,
-    claims: SortedMap<Key, Claim>,
+    claims: SortedMap<RecipeKey, RecipeClaim>,
     /// The number of sessions that the client has started.
-    begun: u32,
+    session_count: u32,
     /// The session's server index that maps to the first entry of `servers`.
-    first: Option<usize>,
+    first_index: Option<usize>,
     /// True while the client is deliberately disconnected.
     pub(crate) away: bool,
     /// The connection attempt that is deferred while the client is deliberately disconnected.
-    pub(crate) wanted: Option<ConnId>,
+    pub(crate) deferred_conn: Option<ConnId>,
     /// The client's timer in the event queue.
-    pub(crate) timer: Option<Entry>,
+    pub(crate) timer: Option<QueueEntry>,
     history: Arc<Vec<Call>>,
     /// The indices in `history` of the pending calls, in order.
-    open: VecDeque<usize>,
+    pending_indices: VecDeque<usize>,
 }
 
 impl Client {
@@ -113,7 +113,7 @@ impl Client {
     /// Maps the server index in [`SessionState::Connected`] to a server id.
     pub fn server(&self, index: usize) -> Option<ServerId> {
         let count = self.servers.len().max(1);
-        let turned = index + count - self.first.unwrap_or(0) % count;
+        let turned = index + count - self.first_index.unwrap_or(0) % count;
         self.servers.get(turned % count).copied()
     }
 
@@ -123,27 +123,27 @@ impl Client {
     }
 
     /// Iterates over the pending calls, in invocation order.
-    pub fn open_calls(&self) -> impl Iterator<Item = &Call> {
-        self.open.iter().filter_map(|place| self.history.get(*place))
+    pub fn pending_calls(&self) -> impl Iterator<Item = &Call> {
+        self.pending_indices.iter().filter_map(|place| self.history.get(*place))
     }
 
     /// Returns the number of pending calls.
     pub fn pending(&self) -> usize {
-        self.open.len()
+        self.pending_indices.len()
     }
 
     /// Iterates over the recipe resources that the client holds or waits for, with their paths.
-    pub fn claims(&self) -> impl Iterator<Item = (&Path, Claim)> {
+    pub fn claims(&self) -> impl Iterator<Item = (&Path, RecipeClaim)> {
         self.claims.iter().map(|(key, claim)| (key.path(), *claim))
     }
 
     /// Records that the client has requested a recipe resource.
-    pub(crate) fn wishes(&mut self, wish: &Wish) {
-        self.claims.entry(wish.key()).or_insert(Claim { verb: wish.verb, held: false });
+    pub(crate) fn record_recipe_request(&mut self, wish: &RecipeCommand) {
+        self.claims.entry(wish.key()).or_insert(RecipeClaim { verb: wish.verb, held: false });
     }
 
     /// Updates the client's claims from a recipe notification.
-    pub(crate) fn told(&mut self, key: &Key, notice: &Notice) {
+    pub(crate) fn on_recipe_notice(&mut self, key: &RecipeKey, notice: &Notice) {
         match notice {
             Notice::Held { .. } => {
                 if let Some(claim) = self.claims.get_mut(key) {
@@ -171,12 +171,12 @@ impl Client {
     }
 
     /// Returns true if the client has ever had a session.
-    pub(crate) fn has_begun(&self) -> bool {
+    pub(crate) fn has_had_session(&self) -> bool {
         !self.servers.is_empty()
     }
 
     /// Starts a new session with `servers`, or resumes the existing session `resumed`.
-    pub(crate) fn begin(
+    pub(crate) fn start_session(
         &mut self,
         id: ClientId,
         servers: &[ServerId],
@@ -184,40 +184,40 @@ impl Client {
         seed: u64,
         resumed: Option<SessionId>,
     ) {
-        self.begun += 1;
+        self.session_count += 1;
         // The id differs per session, so that recipes do not mistake older znodes for their own.
-        self.recipes = Some(Recipes::new(u64::from(id.0) << 32 | u64::from(self.begun)));
+        self.recipes = Some(Recipes::new(u64::from(id.0) << 32 | u64::from(self.session_count)));
         let settings = Settings { server_count: servers.len(), timeout_ms, read_only };
         self.session = Some(match resumed {
             Some(session) => Session::resuming(settings, seed, session),
             None => Session::new(settings, seed),
         });
         self.servers = servers.to_vec();
-        self.first = None;
+        self.first_index = None;
     }
 
     /// Maps the server index that the session is connecting to onto a server id. The session picks
     /// its first index at random; that index maps to the first server, so that scripts can predict
     /// it.
-    pub(crate) fn dialled(&mut self, index: usize) -> Option<ServerId> {
-        self.first.get_or_insert(index);
+    pub(crate) fn resolve_server(&mut self, index: usize) -> Option<ServerId> {
+        self.first_index.get_or_insert(index);
         self.server(index)
     }
 
     /// Terminates the client process. Its pending calls never complete.
-    pub(crate) fn drop_process(&mut self) {
+    pub(crate) fn kill(&mut self) {
         self.session = None;
         self.recipes = None;
         self.claims.clear();
-        self.wanted = None;
-        self.open.clear();
+        self.deferred_conn = None;
+        self.pending_indices.clear();
     }
 
-    pub(crate) fn called(&mut self, id: CallId, request: Request, now: Mono) {
-        self.open.push_back(self.history.len());
+    pub(crate) fn record_call(&mut self, id: CallId, request: Request, now: MonoTime) {
+        self.pending_indices.push_back(self.history.len());
         let call = Call {
             id,
-            session: self.begun,
+            session: self.session_count,
             request,
             read_only: false,
             called: now,
@@ -226,11 +226,13 @@ impl Client {
         Arc::make_mut(&mut self.history).push(call);
     }
 
-    pub(crate) fn returned(&mut self, id: CallId, outcome: Outcome, now: Mono) {
-        let Ok(at) = self.open.binary_search_by_key(&id, |place| self.history[*place].id) else {
+    pub(crate) fn record_response(&mut self, id: CallId, outcome: Outcome, now: MonoTime) {
+        let Ok(at) =
+            self.pending_indices.binary_search_by_key(&id, |place| self.history[*place].id)
+        else {
             return;
         };
-        let Some(place) = self.open.remove(at) else { return };
+        let Some(place) = self.pending_indices.remove(at) else { return };
         let read_only = matches!(self.state(), Some(SessionState::ConnectedReadOnly { .. }));
         let call = &mut Arc::make_mut(&mut self.history)[place];
         (call.read_only, call.returned) = (read_only, Some((now, outcome)));
@@ -238,7 +240,7 @@ impl Client {
 
     /// Returns the client's next deadline. Session timers are suspended while it is deliberately
     /// disconnected.
-    pub(crate) fn deadline(&self) -> Option<Mono> {
+    pub(crate) fn deadline(&self) -> Option<MonoTime> {
         let session = self.session.as_ref().filter(|_| !self.away);
         let recipes = self.recipes.as_ref().and_then(Recipes::deadline);
         session.and_then(Session::deadline).into_iter().chain(recipes).min()

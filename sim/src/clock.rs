@@ -1,7 +1,7 @@
 //! A server's clocks: a monotonic clock that can drift, and a wall clock that can jump. A server
 //! sees only its own clocks, never the simulation's global time.
 
-use zablab_core::types::{Mono, Now, WallMs};
+use zablab_core::types::{MonoTime, Now, WallMs};
 
 const MILLION: u128 = 1_000_000;
 /// The maximum clock drift in the fault model, in parts per million.
@@ -11,9 +11,9 @@ pub const PPM_MAX: i32 = 100_000;
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Hash)]
 pub struct Clock {
     /// The global time of the last process start or rate change.
-    started: Mono,
+    started: MonoTime,
     /// The monotonic clock's reading at `started`.
-    base: Mono,
+    base: MonoTime,
     /// The monotonic clock's rate, in millionths of the global rate.
     rate: u32,
     /// The wall clock's reading at global time 0, including all jumps.
@@ -27,17 +27,17 @@ impl Clock {
     /// If the rate is off by more than [`PPM_MAX`].
     pub fn new(ppm: i32, wall: WallMs) -> Clock {
         assert!(ppm.abs() <= PPM_MAX, "clock drift exceeds 10%");
-        Clock { started: Mono(0), base: Mono(0), rate: (1_000_000 + ppm) as u32, wall }
+        Clock { started: MonoTime(0), base: MonoTime(0), rate: (1_000_000 + ppm) as u32, wall }
     }
 
     /// Resets the monotonic clock to 0 for a process that starts at `now`.
-    pub fn restart(&mut self, now: Mono) {
+    pub fn restart(&mut self, now: MonoTime) {
         self.started = now;
-        self.base = Mono(0);
+        self.base = MonoTime(0);
     }
 
     /// Sets the monotonic clock's drift from `now` on. See [`Clock::new`] for `ppm`.
-    pub fn drift(&mut self, now: Mono, ppm: i32) {
+    pub fn set_drift(&mut self, now: MonoTime, ppm: i32) {
         *self = Clock { started: now, base: self.read(now).mono, ..Clock::new(ppm, self.wall) };
     }
 
@@ -54,7 +54,7 @@ impl Clock {
     /// Advances only the monotonic clock by `us` µs of global time. The simulation must have run
     /// for at least that long.
     pub(crate) fn skip(&mut self, us: u64) {
-        self.started = Mono(self.started.0.saturating_sub(us));
+        self.started = MonoTime(self.started.0.saturating_sub(us));
     }
 
     /// Shifts the wall clock by `by_ms`.
@@ -63,17 +63,17 @@ impl Clock {
     }
 
     /// Returns the server's clock readings at global time `now`.
-    pub fn read(&self, now: Mono) -> Now {
+    pub fn read(&self, now: MonoTime) -> Now {
         let elapsed_us = u128::from(now.0 - self.started.0);
-        let mono = Mono(self.base.0 + (elapsed_us * u128::from(self.rate) / MILLION) as u64);
+        let mono = MonoTime(self.base.0 + (elapsed_us * u128::from(self.rate) / MILLION) as u64);
         Now { mono, wall: WallMs(self.wall.0.saturating_add(now.as_ms() as i64)) }
     }
 
     /// Returns the earliest global time at which the monotonic clock reads at least `local`.
-    pub fn due(&self, local: Mono) -> Mono {
+    pub fn to_global_time(&self, local: MonoTime) -> MonoTime {
         let counted_us = u128::from(local.0.saturating_sub(self.base.0));
         let elapsed_us = (counted_us * MILLION).div_ceil(u128::from(self.rate));
-        Mono(self.started.0 + elapsed_us as u64)
+        MonoTime(self.started.0 + elapsed_us as u64)
     }
 }
 
@@ -84,22 +84,25 @@ mod tests {
     #[test]
     fn changing_drift_keeps_clock_continuous() {
         let mut clock = Clock::new(0, WallMs(5));
-        clock.drift(Mono(1000), -100_000);
-        assert_eq!(clock.read(Mono(1000)).mono, Mono(1000));
-        assert_eq!(clock.read(Mono(2000)).mono, Mono(1900));
-        assert_eq!(clock.due(Mono(1900)), Mono(2000));
+        clock.set_drift(MonoTime(1000), -100_000);
+        assert_eq!(clock.read(MonoTime(1000)).mono, MonoTime(1000));
+        assert_eq!(clock.read(MonoTime(2000)).mono, MonoTime(1900));
+        assert_eq!(clock.to_global_time(MonoTime(1900)), MonoTime(2000));
     }
 
     #[test]
     fn deadline_maps_to_earliest_global_time() {
         for ppm in [-100_000, -333, 0, 1, 77_777, 100_000] {
             let mut clock = Clock::new(ppm, WallMs(5));
-            clock.restart(Mono(123_456));
+            clock.restart(MonoTime(123_456));
             for local in [0, 1, 999, 2_000_000, 123_456_789] {
-                let due = clock.due(Mono(local));
-                assert!(clock.read(due).mono >= Mono(local), "{ppm} {local}");
-                if due > Mono(123_456) {
-                    assert!(clock.read(Mono(due.0 - 1)).mono < Mono(local), "{ppm} {local}");
+                let due = clock.to_global_time(MonoTime(local));
+                assert!(clock.read(due).mono >= MonoTime(local), "{ppm} {local}");
+                if due > MonoTime(123_456) {
+                    assert!(
+                        clock.read(MonoTime(due.0 - 1)).mono < MonoTime(local),
+                        "{ppm} {local}"
+                    );
                 }
             }
         }

@@ -5,35 +5,35 @@
 
 use bytes::Bytes;
 use zablab_core::paxos::message::Message;
-use zablab_core::wire::datagram::{Poll, Push};
+use zablab_core::wire::datagram::{AuthFastMessage, PollMessage};
 
 /// A decoded datagram.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub(crate) enum Content {
+pub(crate) enum DatagramPayload {
     /// A Paxos message.
     Paxos(Message),
     /// A `LeaderElection` message.
-    Poll(Poll),
+    Poll(PollMessage),
     /// An `AuthFastLeaderElection` message.
-    Push(Push),
+    Push(AuthFastMessage),
 }
 
-impl Content {
+impl DatagramPayload {
     /// Decodes a datagram. Returns `None` if it matches no protocol.
-    pub(crate) fn decode(bytes: &Bytes) -> Option<Content> {
-        let paxos = Message::decode(bytes).ok().map(Content::Paxos);
-        let poll = || Poll::decode(bytes).ok().map(Content::Poll);
-        let push = || Push::decode(bytes).ok().map(Content::Push);
+    pub(crate) fn decode(bytes: &Bytes) -> Option<DatagramPayload> {
+        let paxos = Message::decode(bytes).ok().map(DatagramPayload::Paxos);
+        let poll = || PollMessage::decode(bytes).ok().map(DatagramPayload::Poll);
+        let push = || AuthFastMessage::decode(bytes).ok().map(DatagramPayload::Push);
         paxos.or_else(poll).or_else(push)
     }
 
     /// Returns the message name used in scripts.
     pub(crate) fn name(&self) -> &'static str {
         match self {
-            Content::Paxos(message) => message.name(),
-            Content::Poll(Poll::Ask { .. }) => "POLL",
-            Content::Poll(Poll::Answer { .. }) => "VOTE",
-            Content::Push(push) => push.name(),
+            DatagramPayload::Paxos(message) => message.name(),
+            DatagramPayload::Poll(PollMessage::Ask { .. }) => "POLL",
+            DatagramPayload::Poll(PollMessage::Answer { .. }) => "VOTE",
+            DatagramPayload::Push(push) => push.name(),
         }
     }
 }

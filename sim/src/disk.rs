@@ -15,22 +15,22 @@ use std::sync::Arc;
 
 use bytes::Bytes;
 use zablab_core::sorted::SortedMap;
-use zablab_core::storage::{FileId, FileOp, Folder};
+use zablab_core::storage::{FileId, FileOp, StorageDir};
 
-use crate::fault::Keep;
+use crate::fault::CrashOutcome;
 
 /// One server's disk. Clones share the file contents.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Hash)]
 pub struct Disk {
-    contents: SortedMap<Inode, Content>,
+    contents: SortedMap<Inode, FileContent>,
     durable_names: SortedMap<FileId, Inode>,
     names: SortedMap<FileId, Inode>,
     unsynced: VecDeque<Change>,
-    under_way: VecDeque<FileOp>,
+    pending_ops: VecDeque<FileOp>,
     background: VecDeque<FileOp>,
     next_inode: u32,
     /// The free space in bytes, or `None` if unlimited.
-    room: Option<u64>,
+    free_space: Option<u64>,
 }
 
 /// The error returned when a write exceeds the free space.
@@ -54,8 +54,8 @@ enum Change {
 
 impl Disk {
     /// Submits operations to the disk. They execute when [`Disk::complete`] is called.
-    pub fn begin(&mut self, ops: impl IntoIterator<Item = FileOp>) {
-        self.under_way.extend(ops);
+    pub fn submit(&mut self, ops: impl IntoIterator<Item = FileOp>) {
+        self.pending_ops.extend(ops);
     }
 
     /// Executes all submitted operations.
@@ -64,14 +64,14 @@ impl Disk {
     /// Returns [`DiskFull`] if an operation does not fit. That operation is executed partially, and
     /// the remaining ones are discarded.
     pub fn complete(&mut self) -> Result<(), DiskFull> {
-        while let Some(op) = self.under_way.pop_front() {
-            self.carry_out(op).inspect_err(|_| self.under_way.clear())?;
+        while let Some(op) = self.pending_ops.pop_front() {
+            self.execute(op).inspect_err(|_| self.pending_ops.clear())?;
         }
         Ok(())
     }
 
     /// Submits background operations, which run concurrently with the others on separate files.
-    pub fn begin_background(&mut self, ops: impl IntoIterator<Item = FileOp>) {
+    pub fn submit_background(&mut self, ops: impl IntoIterator<Item = FileOp>) {
         self.background.extend(ops);
     }
 
@@ -81,23 +81,23 @@ impl Disk {
     /// Returns [`DiskFull`] under the same conditions as [`Disk::complete`].
     pub fn complete_background(&mut self) -> Result<(), DiskFull> {
         while let Some(op) = self.background.pop_front() {
-            self.carry_out(op).inspect_err(|_| self.background.clear())?;
+            self.execute(op).inspect_err(|_| self.background.clear())?;
         }
         Ok(())
     }
 
     /// Sets the free space in bytes. `None` means unlimited.
-    pub fn limit(&mut self, room: Option<u64>) {
-        self.room = room;
+    pub fn set_free_space(&mut self, free_space: Option<u64>) {
+        self.free_space = free_space;
     }
 
     /// Returns true if the free space is limited.
     pub fn is_limited(&self) -> bool {
-        self.room.is_some()
+        self.free_space.is_some()
     }
 
     /// Inverts a durable byte. Returns false if the offset is beyond the durable content.
-    pub fn flip(&mut self, file: &FileId, at: u64) -> bool {
+    pub fn flip_byte(&mut self, file: &FileId, at: u64) -> bool {
         let inode = self.durable_names.get(file);
         let Some(content) = inode.and_then(|inode| self.contents.get_mut(inode)) else {
             return false;
@@ -107,30 +107,30 @@ impl Disk {
     }
 
     /// Returns a copy of the disk that contains only the durable state.
-    pub fn copy(&self) -> Disk {
-        let mut copy = self.clone();
-        copy.crash(Keep::NOTHING);
-        copy.room = None;
-        copy
+    pub fn durable_copy(&self) -> Disk {
+        let mut durable_copy = self.clone();
+        durable_copy.crash(CrashOutcome::NOTHING);
+        durable_copy.free_space = None;
+        durable_copy
     }
 
     /// Simulates a failed sync. All unsynced changes are lost, including directory changes, because
     /// Linux drops dirty pages after a failed `fsync`.
-    pub fn fail(&mut self) {
-        self.crash(Keep::NOTHING);
+    pub fn fail_sync(&mut self) {
+        self.crash(CrashOutcome::NOTHING);
     }
 
     /// Simulates a machine crash. Returns the number of lost changes.
-    pub fn crash(&mut self, keep: Keep) -> u32 {
+    pub fn crash(&mut self, keep: CrashOutcome) -> u32 {
         for _ in 0..keep.reached {
-            let first = self.under_way.pop_front().or_else(|| self.background.pop_front());
+            let first = self.pending_ops.pop_front().or_else(|| self.background.pop_front());
             let Some(op) = first else { break };
-            if self.carry_out(op).is_err() {
+            if self.execute(op).is_err() {
                 break;
             }
         }
-        let never = self.under_way.drain(..).chain(self.background.drain(..));
-        let mut lost = never.filter(changes_something).count() as u32;
+        let never = self.pending_ops.drain(..).chain(self.background.drain(..));
+        let mut lost = never.filter(is_mutation).count() as u32;
         let (mut data, mut names, mut torn) = (keep.data, keep.names, keep.torn);
         for change in std::mem::take(&mut self.unsynced) {
             let left = if change.is_data() { &mut data } else { &mut names };
@@ -148,29 +148,30 @@ impl Disk {
             }
         }
         self.names = self.durable_names.clone();
-        self.forget_unnamed();
+        self.drop_unlinked_inodes();
         lost
     }
 
     /// Returns the crash outcome that tears the last pending write, or `None` if no write is
     /// pending.
-    pub fn tearing(&self) -> Option<Keep> {
-        let last = self.under_way.iter().rposition(|op| matches!(op, FileOp::WriteAt(..)))?;
+    pub fn torn_write_outcome(&self) -> Option<CrashOutcome> {
+        let last = self.pending_ops.iter().rposition(|op| matches!(op, FileOp::WriteAt(..)))?;
         let mut then = self.clone();
-        then.under_way.truncate(last + 1);
+        then.pending_ops.truncate(last + 1);
         then.complete().ok()?;
         let Some(Change::Write(_, _, bytes)) = then.unsynced.pop_back() else { return None };
         let data = then.unsynced.iter().filter(|change| change.is_data()).count() as u32;
         let names = then.unsynced.len() as u32 - data;
-        Some(Keep { reached: last as u32 + 1, data, torn: bytes.len() as u32 / 2, names })
+        Some(CrashOutcome { reached: last as u32 + 1, data, torn: bytes.len() as u32 / 2, names })
     }
 
     /// Erases all data files.
     pub fn wipe(&mut self) {
-        let before = std::mem::replace(self, Disk { room: self.room, ..Disk::default() });
+        let before =
+            std::mem::replace(self, Disk { free_space: self.free_space, ..Disk::default() });
         for (file, inode) in before.durable_names {
             // The configuration is stored on a separate disk.
-            if file.folder == Folder::Config
+            if file.folder == StorageDir::Config
                 && let Some(content) = before.contents.get(&inode)
             {
                 self.next_inode = self.next_inode.max(inode.0 + 1);
@@ -189,8 +190,8 @@ impl Disk {
 
     /// Returns the number of pending operations, which is the upper bound for
     /// [`CrashOutcome::reached`].
-    pub fn under_way(&self) -> usize {
-        self.under_way.len() + self.background.len()
+    pub fn pending_ops(&self) -> usize {
+        self.pending_ops.len() + self.background.len()
     }
 
     /// Returns the number of executed changes that are not yet durable.
@@ -213,15 +214,15 @@ impl Disk {
         Some(content.read())
     }
 
-    fn carry_out(&mut self, op: FileOp) -> Result<(), DiskFull> {
-        let (op, fits) = self.fitting(op);
+    fn execute(&mut self, op: FileOp) -> Result<(), DiskFull> {
+        let (op, fits) = self.fit_to_free_space(op);
         match op {
             FileOp::Create(file) => match self.names.get(&file) {
                 Some(inode) => self.unsynced.push_back(Change::SetLen(*inode, 0)),
                 None => {
                     let inode = Inode(self.next_inode);
                     self.next_inode += 1;
-                    self.contents.insert(inode, Content::default());
+                    self.contents.insert(inode, FileContent::default());
                     self.names.insert(file.clone(), inode);
                     self.unsynced.push_back(Change::Link(file, inode));
                 }
@@ -251,16 +252,16 @@ impl Disk {
                 self.unsynced.push_back(Change::Unlink(file));
             }
             FileOp::SyncFolder(folder) => {
-                self.sync(|change| change.folder() == Some(folder));
-                self.forget_unnamed();
+                self.sync(|change| change.directory() == Some(folder));
+                self.drop_unlinked_inodes();
             }
         }
         fits
     }
 
     /// Truncates an operation to the free space, and deducts the space that it uses.
-    fn fitting(&mut self, op: FileOp) -> (FileOp, Result<(), DiskFull>) {
-        let Some(room) = self.room else { return (op, Ok(())) };
+    fn fit_to_free_space(&mut self, op: FileOp) -> (FileOp, Result<(), DiskFull>) {
+        let Some(free_space) = self.free_space else { return (op, Ok(())) };
         let (file, end) = match &op {
             FileOp::WriteAt(file, at, bytes) => (file, at + bytes.len() as u64),
             FileOp::SetLen(file, len) => (file, *len),
@@ -272,11 +273,11 @@ impl Disk {
         };
         let len = self.read(file).map_or(0, |content| content.len() as u64);
         let grows = end.saturating_sub(len);
-        self.room = Some(room.saturating_sub(grows));
-        if grows <= room {
+        self.free_space = Some(free_space.saturating_sub(grows));
+        if grows <= free_space {
             return (op, Ok(()));
         }
-        let reach = len + room;
+        let reach = len + free_space;
         let part = match op {
             FileOp::WriteAt(file, at, bytes) => {
                 FileOp::WriteAt(file, at, bytes.slice(..reach.saturating_sub(at) as usize))
@@ -330,13 +331,13 @@ impl Disk {
     }
 
     /// Drops the inodes that have no current, durable or pending directory entry.
-    fn forget_unnamed(&mut self) {
+    fn drop_unlinked_inodes(&mut self) {
         let (names, durable) = (&self.names, &self.durable_names);
         let pending = &self.unsynced;
         self.contents.retain(|inode, _| {
             names.values().any(|named| named == inode)
                 || durable.values().any(|named| named == inode)
-                || pending.iter().any(|change| change.names_inode(*inode))
+                || pending.iter().any(|change| change.links_inode(*inode))
         });
     }
 }
@@ -353,7 +354,7 @@ impl Change {
         }
     }
 
-    fn folder(&self) -> Option<Folder> {
+    fn directory(&self) -> Option<StorageDir> {
         match self {
             Change::Write(..) | Change::SetLen(..) => None,
             Change::Link(file, _) | Change::Rename(file, _) | Change::Unlink(file) => {
@@ -362,7 +363,7 @@ impl Change {
         }
     }
 
-    fn names_inode(&self, wanted: Inode) -> bool {
+    fn links_inode(&self, wanted: Inode) -> bool {
         match self {
             Change::Link(_, inode) => *inode == wanted,
             Change::Write(..) | Change::SetLen(..) | Change::Rename(..) | Change::Unlink(_) => {
@@ -372,7 +373,7 @@ impl Change {
     }
 }
 
-fn changes_something(op: &FileOp) -> bool {
+fn is_mutation(op: &FileOp) -> bool {
     match op {
         FileOp::Sync(_) | FileOp::SyncFolder(_) => false,
         FileOp::Create(_)
@@ -385,12 +386,12 @@ fn changes_something(op: &FileOp) -> bool {
 
 /// A file's content as sorted, non-overlapping extents. Gaps read as zeros.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Hash)]
-struct Content {
-    pieces: Arc<Vec<(u64, Bytes)>>,
+struct FileContent {
+    extents: Arc<Vec<(u64, Bytes)>>,
     len: u64,
 }
 
-impl Content {
+impl FileContent {
     fn apply(&mut self, change: &Change) {
         match change {
             Change::Write(_, at, bytes) => self.write(*at, bytes),
@@ -400,13 +401,13 @@ impl Content {
     }
 
     fn read(&self) -> Bytes {
-        if let [(0, only)] = self.pieces.as_slice()
+        if let [(0, only)] = self.extents.as_slice()
             && only.len() as u64 == self.len
         {
             return only.clone();
         }
         let mut all = vec![0; self.len as usize];
-        for (start, bytes) in self.pieces.iter() {
+        for (start, bytes) in self.extents.iter() {
             let start = *start as usize;
             all[start..start + bytes.len()].copy_from_slice(bytes);
         }
@@ -418,32 +419,32 @@ impl Content {
             return;
         }
         let end = at + bytes.len() as u64;
-        let pieces = Arc::make_mut(&mut self.pieces);
-        let behind = pieces.last().is_none_or(|(start, last)| start + last.len() as u64 <= at);
-        if behind {
-            pieces.push((at, bytes.clone()));
+        let extents = Arc::make_mut(&mut self.extents);
+        let is_append = extents.last().is_none_or(|(start, last)| start + last.len() as u64 <= at);
+        if is_append {
+            extents.push((at, bytes.clone()));
         } else {
-            let mut kept = cut(pieces, 0, at);
+            let mut kept = slice_extents(extents, 0, at);
             kept.push((at, bytes.clone()));
-            kept.extend(cut(pieces, end, u64::MAX));
-            *pieces = kept;
+            kept.extend(slice_extents(extents, end, u64::MAX));
+            *extents = kept;
         }
         self.len = self.len.max(end);
     }
 
     fn set_len(&mut self, len: u64) {
         if len < self.len {
-            let pieces = Arc::make_mut(&mut self.pieces);
-            *pieces = cut(pieces, 0, len);
+            let extents = Arc::make_mut(&mut self.extents);
+            *extents = slice_extents(extents, 0, len);
         }
         self.len = len;
     }
 }
 
 /// Returns the parts of the extents that fall within `from..to`.
-fn cut(pieces: &[(u64, Bytes)], from: u64, to: u64) -> Vec<(u64, Bytes)> {
-    let mut parts = Vec::with_capacity(pieces.len() + 1);
-    for (start, bytes) in pieces {
+fn slice_extents(extents: &[(u64, Bytes)], from: u64, to: u64) -> Vec<(u64, Bytes)> {
+    let mut parts = Vec::with_capacity(extents.len() + 1);
+    for (start, bytes) in extents {
         let end = start + bytes.len() as u64;
         let (first, last) = (from.max(*start), to.min(end));
         if first < last {
@@ -458,7 +459,7 @@ mod tests {
     use super::*;
 
     fn file(name: &str) -> FileId {
-        FileId { folder: Folder::Log, name: name.into() }
+        FileId { folder: StorageDir::Log, name: name.into() }
     }
 
     fn write(name: &str, at: u64, text: &'static str) -> FileOp {
@@ -471,9 +472,9 @@ mod tests {
 
     fn disk_with(ops: Vec<FileOp>) -> Disk {
         let mut disk = Disk::default();
-        disk.begin([FileOp::Create(file("log")), write("log", 0, "abc")]);
-        disk.begin([FileOp::Sync(file("log")), FileOp::SyncFolder(Folder::Log)]);
-        disk.begin(ops);
+        disk.submit([FileOp::Create(file("log")), write("log", 0, "abc")]);
+        disk.submit([FileOp::Sync(file("log")), FileOp::SyncFolder(StorageDir::Log)]);
+        disk.submit(ops);
         assert_eq!(disk.complete(), Ok(()));
         disk
     }
@@ -482,14 +483,14 @@ mod tests {
     fn crash_loses_only_unsynced_content() {
         let mut disk = disk_with(vec![write("log", 3, "def"), write("log", 1, "X")]);
         assert_eq!(text(&disk, "log").as_deref(), Some("aXcdef"));
-        assert_eq!(disk.crash(Keep::NOTHING), 2);
+        assert_eq!(disk.crash(CrashOutcome::NOTHING), 2);
         assert_eq!(text(&disk, "log").as_deref(), Some("abc"));
     }
 
     #[test]
     fn crash_keeps_prefix_and_tears_next_write() {
         let mut disk = disk_with(vec![write("log", 3, "def"), write("log", 6, "ghi")]);
-        disk.crash(Keep { data: 1, torn: 2, ..Keep::NOTHING });
+        disk.crash(CrashOutcome { data: 1, torn: 2, ..CrashOutcome::NOTHING });
         assert_eq!(text(&disk, "log").as_deref(), Some("abcdefgh\0"));
     }
 
@@ -502,21 +503,21 @@ mod tests {
             FileOp::Rename(file("new"), "named".into()),
         ];
         let mut lost = disk_with(ops.clone());
-        lost.crash(Keep::NOTHING);
+        lost.crash(CrashOutcome::NOTHING);
         assert_eq!((text(&lost, "new"), text(&lost, "named")), (None, None));
         let mut halfway = disk_with(ops);
-        halfway.crash(Keep { names: 1, ..Keep::NOTHING });
+        halfway.crash(CrashOutcome { names: 1, ..CrashOutcome::NOTHING });
         assert_eq!((text(&halfway, "new").as_deref(), text(&halfway, "named")), (Some("n"), None));
     }
 
     #[test]
     fn pending_batch_may_be_synced_before_crash() {
         let mut disk = disk_with(Vec::new());
-        disk.begin([write("log", 3, "d"), FileOp::Sync(file("log")), write("log", 4, "e")]);
+        disk.submit([write("log", 3, "d"), FileOp::Sync(file("log")), write("log", 4, "e")]);
         let mut early = disk.clone();
-        early.crash(Keep { reached: 1, ..Keep::NOTHING });
+        early.crash(CrashOutcome { reached: 1, ..CrashOutcome::NOTHING });
         assert_eq!(text(&early, "log").as_deref(), Some("abc"));
-        disk.crash(Keep { reached: 3, ..Keep::NOTHING });
+        disk.crash(CrashOutcome { reached: 3, ..CrashOutcome::NOTHING });
         assert_eq!(text(&disk, "log").as_deref(), Some("abcd"));
     }
 
@@ -524,22 +525,22 @@ mod tests {
     fn crash_undoes_unsynced_removal() {
         let mut disk = disk_with(vec![FileOp::Remove(file("log"))]);
         assert_eq!(text(&disk, "log"), None);
-        disk.crash(Keep::NOTHING);
+        disk.crash(CrashOutcome::NOTHING);
         assert_eq!(text(&disk, "log").as_deref(), Some("abc"));
     }
 
     #[test]
     fn full_disk_writes_partially_then_fails() {
         let mut disk = disk_with(Vec::new());
-        disk.limit(Some(2));
-        disk.begin([write("log", 1, "XY"), write("log", 3, "def"), FileOp::Sync(file("log"))]);
-        disk.begin([write("log", 0, "Z")]);
+        disk.set_free_space(Some(2));
+        disk.submit([write("log", 1, "XY"), write("log", 3, "def"), FileOp::Sync(file("log"))]);
+        disk.submit([write("log", 0, "Z")]);
         assert_eq!(disk.complete(), Err(DiskFull));
         assert_eq!(text(&disk, "log").as_deref(), Some("aXYde"));
-        disk.crash(Keep::NOTHING);
+        disk.crash(CrashOutcome::NOTHING);
         assert_eq!(text(&disk, "log").as_deref(), Some("abc"));
-        disk.limit(None);
-        disk.begin([write("log", 3, "def")]);
+        disk.set_free_space(None);
+        disk.submit([write("log", 3, "def")]);
         assert_eq!(disk.complete(), Ok(()));
         assert_eq!(text(&disk, "log").as_deref(), Some("abcdef"));
     }
@@ -547,11 +548,11 @@ mod tests {
     #[test]
     fn flip_and_copy_use_durable_state() {
         let mut disk = disk_with(vec![write("log", 3, "d")]);
-        let copy = disk.copy();
+        let copy = disk.durable_copy();
         assert_eq!(text(&copy, "log").as_deref(), Some("abc"));
-        assert!(disk.flip(&file("log"), 1));
-        assert!(!disk.flip(&file("log"), 3), "the byte is not durable");
-        disk.crash(Keep::ALL);
+        assert!(disk.flip_byte(&file("log"), 1));
+        assert!(!disk.flip_byte(&file("log"), 3), "the byte is not durable");
+        disk.crash(CrashOutcome::ALL);
         let read = disk.read(&file("log"));
         assert_eq!(read.as_deref(), Some([b'a', !b'b', b'c', b'd'].as_slice()));
         assert_eq!(text(&copy, "log").as_deref(), Some("abc"));

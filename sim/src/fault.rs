@@ -6,7 +6,7 @@
 use serde::{Deserialize, Serialize};
 use zablab_core::types::{ElectionEpoch, ServerId, Tag, Zxid};
 
-use crate::names::{ClientId, Host, LaneId, LinkId};
+use crate::ids::{ClientId, HalfConnectionId, Host, LinkId};
 
 /// A fault or a repair. The fault model documents the exact semantics of each variant.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Hash, Serialize, Deserialize)]
@@ -16,7 +16,7 @@ pub enum Fault {
         /// The server to kill.
         server: ServerId,
         /// The unsynced writes that survive the crash.
-        keep: Keep,
+        keep: CrashOutcome,
     },
     /// Starts a stopped server from its disk.
     Start {
@@ -58,7 +58,7 @@ pub enum Fault {
         /// The affected server.
         server: ServerId,
         /// The record or file to corrupt.
-        of: Stored,
+        of: CorruptionTarget,
         /// The byte offset, modulo the length of the record or file.
         at: u32,
     },
@@ -75,7 +75,7 @@ pub enum Fault {
         /// The affected server.
         server: ServerId,
         /// The new server list.
-        names: Named,
+        names: ServerSet,
     },
     /// Backs up the durable state of a server's disk, replacing any earlier backup.
     CopyDisk {
@@ -126,7 +126,7 @@ pub enum Fault {
     /// A datagram is dropped silently and affects no other message.
     Lose {
         /// The half-connection that carries the message.
-        lane: LaneId,
+        lane: HalfConnectionId,
         /// The message's sequence number on that half-connection.
         seq: u64,
     },
@@ -157,14 +157,14 @@ pub enum Fault {
     /// released. Holding a datagram affects no other message.
     Hold {
         /// The half-connection that carries the message.
-        lane: LaneId,
+        lane: HalfConnectionId,
         /// The message's sequence number on that half-connection.
         seq: u64,
     },
     /// Releases the held messages of a half-connection.
     Release {
         /// The half-connection to release.
-        lane: LaneId,
+        lane: HalfConnectionId,
     },
     /// Sets the message delay from one host to another.
     Delay {
@@ -198,7 +198,7 @@ pub enum Fault {
     /// Duplicates a datagram.
     Duplicate {
         /// The half-connection that carries the datagram.
-        lane: LaneId,
+        lane: HalfConnectionId,
         /// The datagram's sequence number on that half-connection.
         seq: u64,
     },
@@ -224,7 +224,7 @@ pub enum Fault {
     /// Changes a message's arrival time. A connection still delivers messages in order.
     Retime {
         /// The half-connection that carries the message.
-        lane: LaneId,
+        lane: HalfConnectionId,
         /// The message's sequence number on that half-connection.
         seq: u64,
         /// The new arrival time, in microseconds from now.
@@ -257,7 +257,7 @@ pub enum Fault {
         /// The affected server.
         server: ServerId,
         /// The unsynced writes that survive the power failure.
-        keep: Keep,
+        keep: CrashOutcome,
     },
     /// A power failure during a sync, which loses some dirty sectors and keeps the others. See
     /// [`crate::disk::Disk::lose_sectors`].
@@ -282,44 +282,44 @@ pub enum Fault {
     Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Default, Hash, Serialize, Deserialize,
 )]
 #[serde(from = "Vec<i64>", into = "Vec<i64>")]
-pub struct Named(u64);
+pub struct ServerSet(u64);
 
-impl Named {
+impl ServerSet {
     /// Returns true if the set contains `sid`.
-    pub fn has(self, sid: ServerId) -> bool {
+    pub fn contains(self, sid: ServerId) -> bool {
         u32::try_from(sid.0)
             .is_ok_and(|sid| self.0.checked_shr(sid).is_some_and(|rest| rest & 1 == 1))
     }
 
     /// Iterates over the server ids in ascending order.
     pub fn iter(self) -> impl Iterator<Item = ServerId> {
-        (0..i64::from(u64::BITS)).map(ServerId).filter(move |sid| self.has(*sid))
+        (0..i64::from(u64::BITS)).map(ServerId).filter(move |sid| self.contains(*sid))
     }
 }
 
-impl FromIterator<ServerId> for Named {
+impl FromIterator<ServerId> for ServerSet {
     /// Ignores server ids of 64 and above, which no script uses.
-    fn from_iter<T: IntoIterator<Item = ServerId>>(servers: T) -> Named {
+    fn from_iter<T: IntoIterator<Item = ServerId>>(servers: T) -> ServerSet {
         let bit = |sid: ServerId| u32::try_from(sid.0).ok().and_then(|sid| 1_u64.checked_shl(sid));
-        Named(servers.into_iter().filter_map(bit).fold(0, |set, bit| set | bit))
+        ServerSet(servers.into_iter().filter_map(bit).fold(0, |set, bit| set | bit))
     }
 }
 
-impl From<Vec<i64>> for Named {
-    fn from(servers: Vec<i64>) -> Named {
+impl From<Vec<i64>> for ServerSet {
+    fn from(servers: Vec<i64>) -> ServerSet {
         servers.into_iter().map(ServerId).collect()
     }
 }
 
-impl From<Named> for Vec<i64> {
-    fn from(named: Named) -> Vec<i64> {
+impl From<ServerSet> for Vec<i64> {
+    fn from(named: ServerSet) -> Vec<i64> {
         named.iter().map(|sid| sid.0).collect()
     }
 }
 
 /// A stored record or file that can be corrupted.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Hash, Serialize, Deserialize)]
-pub enum Stored {
+pub enum CorruptionTarget {
     /// The log record of a transaction, including its framing.
     Record(Zxid),
     /// The snapshot with this zxid.
@@ -335,7 +335,7 @@ pub enum Stored {
 /// Writes to one file reach the disk in order, and so do changes to one directory. As in POSIX, a
 /// file's content and its directory entry are persisted independently.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Hash, Serialize, Deserialize)]
-pub struct Keep {
+pub struct CrashOutcome {
     /// The number of operations of the pending batch, including syncs, that were executed.
     pub reached: u32,
     /// The number of unsynced content changes that survive, oldest first.
@@ -346,9 +346,10 @@ pub struct Keep {
     pub names: u32,
 }
 
-impl Keep {
+impl CrashOutcome {
     /// All unsynced changes are lost.
-    pub const NOTHING: Keep = Keep { reached: 0, data: 0, torn: 0, names: 0 };
+    pub const NOTHING: CrashOutcome = CrashOutcome { reached: 0, data: 0, torn: 0, names: 0 };
     /// Nothing is lost, as when only the process was killed.
-    pub const ALL: Keep = Keep { reached: u32::MAX, data: u32::MAX, torn: 0, names: u32::MAX };
+    pub const ALL: CrashOutcome =
+        CrashOutcome { reached: u32::MAX, data: u32::MAX, torn: 0, names: u32::MAX };
 }

@@ -3,29 +3,28 @@
 //! See `sim/README.md`. The protocol logic is in the core crate, and rendering is in the web UI.
 #![forbid(unsafe_code)]
 
-pub mod agenda;
 pub mod bugs;
 pub mod check;
-pub mod chooser;
 pub mod client;
 pub mod clock;
 mod datagram;
 pub mod disk;
+pub mod event_queue;
 pub mod fault;
 pub mod fingerprint;
 pub mod formats;
 pub mod fuzz;
-pub mod given;
+pub mod ids;
 pub mod invariants;
 mod io;
 pub mod lab;
 pub mod link;
-pub mod names;
 pub mod node;
 pub mod op;
 pub mod paxos;
-pub mod reel;
+pub mod scheduler;
 pub mod script;
+pub mod sim_config;
 pub mod step;
 pub mod timeline;
 pub mod trace;
@@ -33,11 +32,11 @@ pub mod trace;
 pub mod typescript;
 pub mod world;
 
-pub use fault::{Fault, Keep};
-pub use given::{DiskGiven, Given, Preset, ServerGiven, Timing};
-pub use io::GivenDiskError;
-pub use names::{ClientId, Host, LaneId, LinkId, Side};
+pub use fault::{CrashOutcome, Fault};
+pub use ids::{ClientId, HalfConnectionId, Host, LinkId, Side};
+pub use io::InitialDiskError;
+pub use sim_config::{InitialDisk, InitialServer, Preset, SimConfig, Timing};
 pub use step::Step;
 pub use timeline::Timeline;
-pub use trace::{TraceEvent, What};
+pub use trace::{EventKind, TraceEvent};
 pub use world::World;

@@ -17,7 +17,7 @@
 
 mod datagrams;
 mod power;
-mod ways;
+mod quality;
 
 use std::collections::VecDeque;
 use std::hash::{Hash, Hasher};
@@ -26,19 +26,19 @@ use bytes::Bytes;
 use zablab_core::prng::Prng;
 use zablab_core::process::PortKind;
 use zablab_core::sorted::{SortedMap, SortedSet};
-use zablab_core::types::{ConnId, Mono};
+use zablab_core::types::{ConnId, MonoTime};
 
-use crate::agenda::{Agenda, Auto, Entry, Rank};
+use crate::event_queue::{EventQueue, Priority, QueueEntry, ScheduledStep};
 use crate::fault::Fault;
-use crate::given::Timing;
-use crate::names::{Host, LaneId, LinkId, Side};
-use datagrams::{Datagrams, Place};
+use crate::ids::{HalfConnectionId, Host, LinkId, Side};
+use crate::sim_config::Timing;
+use datagrams::{DatagramChannels, DatagramSlot};
 
-pub use datagrams::{Datagram, Posted};
-pub use ways::Quality;
+pub use datagrams::{Datagram, SentDatagram};
+pub use quality::LinkQuality;
 
 /// The byte chunks of one message. The body of a SNAP has several.
-pub type Parts = Vec<Bytes>;
+pub type MessageChunks = Vec<Bytes>;
 
 /// The number of bytes that the operating system buffers per direction before it blocks the sender.
 /// This is roughly Linux's send and receive buffers combined.
@@ -52,16 +52,16 @@ pub struct Link {
     /// True if this is the datagram channel between two hosts instead of a connection.
     pub datagrams: bool,
     /// The end that opened the connection.
-    pub opener: End,
+    pub opener: LinkEnd,
     /// The end that accepted the connection.
-    pub acceptor: End,
-    to_opener: Lane,
-    to_acceptor: Lane,
+    pub acceptor: LinkEnd,
+    to_opener: HalfConnection,
+    to_acceptor: HalfConnection,
 }
 
 /// One end of a connection.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Hash)]
-pub struct End {
+pub struct LinkEnd {
     /// The host that owns this end.
     pub host: Host,
     /// The owner's connection id. `None` until the connection is accepted, and after a power
@@ -84,42 +84,42 @@ pub enum EndState {
 
 /// One direction of a connection.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Hash)]
-pub struct Lane {
-    items: VecDeque<Item>,
+pub struct HalfConnection {
+    items: VecDeque<InFlightSegment>,
     next_seq: u64,
-    last_due: Mono,
+    last_due: MonoTime,
     sent: u64,
     in_flight: u64,
     taken: u64,
     held: Option<u64>,
     paused: bool,
-    entry: Option<Entry>,
+    entry: Option<QueueEntry>,
     /// The event queue slot of each in-flight datagram.
-    places: SortedMap<u64, Place>,
+    datagram_slots: SortedMap<u64, DatagramSlot>,
 }
 
 /// A segment in flight.
 #[derive(Clone, PartialEq, Eq, Debug, Hash)]
-pub struct Item {
+pub struct InFlightSegment {
     /// The sequence number within the half-connection.
     pub seq: u64,
     /// The send time.
-    pub sent: Mono,
+    pub sent: MonoTime,
     /// The arrival time, unless the segment is held or blocked.
-    pub due: Mono,
+    pub due: MonoTime,
     /// The segment's content.
-    pub cargo: Cargo,
+    pub cargo: Segment,
 }
 
 /// A unit of transmission on a connection.
 #[derive(Clone, PartialEq, Eq, Debug, Hash)]
-pub enum Cargo {
+pub enum Segment {
     /// A connection request (SYN).
     Knock,
     /// The acceptance of a connection request (SYN-ACK).
     Welcome,
     /// An application message.
-    Message(Parts),
+    Message(MessageChunks),
     /// A close or a refusal (FIN or RST).
     Closed,
 }
@@ -156,7 +156,7 @@ pub enum Arrival {
         /// The sender.
         from: Host,
         /// The message bytes.
-        parts: Parts,
+        parts: MessageChunks,
     },
     /// A connection was closed.
     Down {
@@ -184,21 +184,21 @@ pub struct Drained {
 #[derive(Clone, PartialEq, Eq, Debug, Hash)]
 pub struct Net {
     links: SortedMap<LinkId, Link>,
-    ends: SortedMap<(Host, ConnId), LaneId>,
-    cuts: SortedMap<(Host, Host), Mono>,
-    ways: SortedMap<(Host, Host), Quality>,
+    ends: SortedMap<(Host, ConnId), HalfConnectionId>,
+    blocked_links: SortedMap<(Host, Host), MonoTime>,
+    quality_overrides: SortedMap<(Host, Host), LinkQuality>,
     /// The paused hosts, which neither send nor receive.
-    asleep: SortedSet<Host>,
+    paused_hosts: SortedSet<Host>,
     /// The hosts without power, and the time at which each lost it.
-    powerless: SortedMap<Host, Mono>,
+    powered_off: SortedMap<Host, MonoTime>,
     next_link: u64,
-    usual: Quality,
-    give_up_us: u64,
+    default_quality: LinkQuality,
+    send_timeout_us: u64,
     prng: Prng,
     drained: VecDeque<Drained>,
-    lost: Vec<(LaneId, u64)>,
-    touched: Vec<LaneId>,
-    datagrams: Datagrams,
+    lost: Vec<(HalfConnectionId, u64)>,
+    dirty: Vec<HalfConnectionId>,
+    datagrams: DatagramChannels,
 }
 
 impl Net {
@@ -207,22 +207,22 @@ impl Net {
         Net {
             links: SortedMap::new(),
             ends: SortedMap::new(),
-            cuts: SortedMap::new(),
-            ways: SortedMap::new(),
-            asleep: SortedSet::new(),
-            powerless: SortedMap::new(),
+            blocked_links: SortedMap::new(),
+            quality_overrides: SortedMap::new(),
+            paused_hosts: SortedSet::new(),
+            powered_off: SortedMap::new(),
             next_link: 1,
-            usual: Quality {
+            default_quality: LinkQuality {
                 delay_us: timing.delay_us,
                 jitter_us: timing.jitter_us,
                 loss_percent: 0,
             },
-            give_up_us: timing.give_up_ms * 1000,
+            send_timeout_us: timing.give_up_ms * 1000,
             prng: Prng::new(seed),
             drained: VecDeque::new(),
             lost: Vec::new(),
-            touched: Vec::new(),
-            datagrams: Datagrams::default(),
+            dirty: Vec::new(),
+            datagrams: DatagramChannels::default(),
         }
     }
 
@@ -237,7 +237,7 @@ impl Net {
     }
 
     /// Returns the incoming half-connection of the connection `conn` of `host`.
-    pub fn lane_of(&self, host: Host, conn: ConnId) -> Option<LaneId> {
+    pub fn incoming_half(&self, host: Host, conn: ConnId) -> Option<HalfConnectionId> {
         self.ends.get(&(host, conn)).copied()
     }
 
@@ -248,121 +248,121 @@ impl Net {
     }
 
     /// Returns a random number in `0..=max` from the network's own generator.
-    pub(crate) fn draw(&mut self, most: u64) -> u64 {
-        match most {
+    pub(crate) fn random_up_to(&mut self, max: u64) -> u64 {
+        match max {
             0 => 0,
-            most => self.prng.below(most + 1),
+            max => self.prng.below(max + 1),
         }
     }
 
     /// Iterates over the blocked directions as (sender, receiver).
-    pub fn cuts(&self) -> impl Iterator<Item = (Host, Host)> {
-        self.cuts.keys().copied()
+    pub fn blocked_links(&self) -> impl Iterator<Item = (Host, Host)> {
+        self.blocked_links.keys().copied()
     }
 
     /// Returns true if any direction is blocked or any message is held.
-    pub fn is_obstructed(&self) -> bool {
+    pub fn is_disrupted(&self) -> bool {
         let held = |(_, link): (LinkId, &Link)| {
-            link.holds_anything(Side::Opener) || link.holds_anything(Side::Acceptor)
+            link.has_held_messages(Side::Opener) || link.has_held_messages(Side::Acceptor)
         };
-        !self.cuts.is_empty() || self.links().any(held)
+        !self.blocked_links.is_empty() || self.links().any(held)
     }
 
     /// Returns true if traffic from one host to another is blocked.
-    pub fn is_cut(&self, from: Host, to: Host) -> bool {
-        self.cuts.contains_key(&(from, to))
+    pub fn is_blocked(&self, from: Host, to: Host) -> bool {
+        self.blocked_links.contains_key(&(from, to))
     }
 
     /// Opens a connection from `host` to `to`, with the local id `conn`.
-    pub fn open(&mut self, now: Mono, host: Host, conn: ConnId, to: Host, port: PortKind) {
+    pub fn open(&mut self, now: MonoTime, host: Host, conn: ConnId, to: Host, port: PortKind) {
         let id = LinkId(self.next_link);
         self.next_link += 1;
-        let end = |host, conn| End { host, conn, state: EndState::Opening };
+        let end = |host, conn| LinkEnd { host, conn, state: EndState::Opening };
         let link = Link {
             port,
             datagrams: false,
             opener: end(host, Some(conn)),
             acceptor: end(to, None),
-            to_opener: Lane::default(),
-            to_acceptor: Lane::default(),
+            to_opener: HalfConnection::default(),
+            to_acceptor: HalfConnection::default(),
         };
         self.links.insert(id, link);
-        self.ends.insert((host, conn), LaneId { link: id, to: Side::Opener });
-        self.put(now, LaneId { link: id, to: Side::Acceptor }, Cargo::Knock);
+        self.ends.insert((host, conn), HalfConnectionId { link: id, to: Side::Opener });
+        self.enqueue(now, HalfConnectionId { link: id, to: Side::Acceptor }, Segment::Knock);
     }
 
     /// Accepts a connection request, with the local id `conn`.
-    pub fn accept(&mut self, now: Mono, id: LinkId, conn: ConnId) {
+    pub fn accept(&mut self, now: MonoTime, id: LinkId, conn: ConnId) {
         let Some(link) = self.links.get_mut(&id) else { return };
         let host = link.acceptor.host;
-        link.acceptor = End { host, conn: Some(conn), state: EndState::Open };
-        self.ends.insert((host, conn), LaneId { link: id, to: Side::Acceptor });
-        self.put(now, LaneId { link: id, to: Side::Opener }, Cargo::Welcome);
+        link.acceptor = LinkEnd { host, conn: Some(conn), state: EndState::Open };
+        self.ends.insert((host, conn), HalfConnectionId { link: id, to: Side::Acceptor });
+        self.enqueue(now, HalfConnectionId { link: id, to: Side::Opener }, Segment::Welcome);
     }
 
     /// Refuses a connection request.
-    pub fn refuse(&mut self, now: Mono, id: LinkId) {
-        self.put(now, LaneId { link: id, to: Side::Opener }, Cargo::Closed);
-        self.close_end(LaneId { link: id, to: Side::Acceptor });
+    pub fn refuse(&mut self, now: MonoTime, id: LinkId) {
+        self.enqueue(now, HalfConnectionId { link: id, to: Side::Opener }, Segment::Closed);
+        self.close_end(HalfConnectionId { link: id, to: Side::Acceptor });
     }
 
     /// Sends a message, and returns its half-connection, sequence number and receiver. Returns
     /// `None` and silently drops the message if the connection is closed.
     pub fn send(
         &mut self,
-        now: Mono,
+        now: MonoTime,
         host: Host,
         conn: ConnId,
-        parts: Parts,
-    ) -> Option<(LaneId, u64, Host)> {
+        parts: MessageChunks,
+    ) -> Option<(HalfConnectionId, u64, Host)> {
         let own = *self.ends.get(&(host, conn))?;
-        let lane = LaneId { link: own.link, to: own.to.other() };
-        let (seq, to) = self.put(now, lane, Cargo::Message(parts))?;
+        let lane = HalfConnectionId { link: own.link, to: own.to.other() };
+        let (seq, to) = self.enqueue(now, lane, Segment::Message(parts))?;
         Some((lane, seq, to))
     }
 
     /// Closes a connection after all messages that `host` has sent on it.
-    pub fn close(&mut self, now: Mono, host: Host, conn: ConnId) {
+    pub fn close(&mut self, now: MonoTime, host: Host, conn: ConnId) {
         let Some(own) = self.ends.get(&(host, conn)).copied() else { return };
-        self.put(now, LaneId { link: own.link, to: own.to.other() }, Cargo::Closed);
+        self.enqueue(now, HalfConnectionId { link: own.link, to: own.to.other() }, Segment::Closed);
         self.close_end(own);
     }
 
     /// Pauses or resumes reading from a connection.
-    pub fn pause(&mut self, host: Host, conn: ConnId, paused: bool) {
+    pub fn set_reads_paused(&mut self, host: Host, conn: ConnId, paused: bool) {
         let Some(own) = self.ends.get(&(host, conn)).copied() else { return };
         if let Some(link) = self.links.get_mut(&own.link) {
             link.lane_mut(own.to).paused = paused;
-            self.touched.push(own);
+            self.dirty.push(own);
         }
     }
 
     /// Returns a half-connection's entry in the event queue.
-    pub fn scheduled(&self, lane: LaneId) -> Option<Entry> {
+    pub fn scheduled(&self, lane: HalfConnectionId) -> Option<QueueEntry> {
         self.links.get(&lane.link)?.lane(lane.to).entry
     }
 
     /// Delivers the first segment of a half-connection. Returns its sequence number and the event
     /// for the receiver.
-    pub fn arrive(&mut self, lane: LaneId) -> Option<(u64, Option<Arrival>)> {
-        self.touched.push(lane);
+    pub fn arrive(&mut self, lane: HalfConnectionId) -> Option<(u64, Option<Arrival>)> {
+        self.dirty.push(lane);
         let link = self.links.get_mut(&lane.link).filter(|link| !link.datagrams)?;
         let item = link.lane_mut(lane.to).items.pop_front()?;
         let (port, end, from) = (link.port, link.end(lane.to), link.end(lane.to.other()).host);
         let host = end.host;
         let arrival = match item.cargo {
-            Cargo::Knock => Some(Arrival::Knock { host, port, from }),
-            Cargo::Welcome => {
+            Segment::Knock => Some(Arrival::Knock { host, port, from }),
+            Segment::Welcome => {
                 link.end_mut(lane.to).state = EndState::Open;
                 end.conn.map(|conn| Arrival::Up { host, conn, port, from })
             }
-            Cargo::Message(parts) => {
+            Segment::Message(parts) => {
                 link.lane_mut(lane.to).in_flight -= size(&parts);
-                let word = link.drain(lane.to);
-                self.tell_drained(word);
+                let drained = link.drain(lane.to);
+                self.queue_drained(drained);
                 end.conn.map(|conn| Arrival::Message { host, conn, from, parts })
             }
-            Cargo::Closed => {
+            Segment::Closed => {
                 self.close_end(lane);
                 end.conn.map(|conn| Arrival::Down { host, conn, from })
             }
@@ -371,30 +371,30 @@ impl Net {
     }
 
     /// Aborts a connection because the sender on `lane` has timed out.
-    pub fn give_up(&mut self, now: Mono, lane: LaneId) -> Option<Arrival> {
+    pub fn abort_on_timeout(&mut self, now: MonoTime, lane: HalfConnectionId) -> Option<Arrival> {
         let link = self.links.get(&lane.link)?;
         let (own, from) = (link.end(lane.to.other()), link.end(lane.to).host);
-        self.lose_from(lane, 0);
-        self.put(now, lane, Cargo::Closed);
-        self.close_end(LaneId { link: lane.link, to: lane.to.other() });
+        self.drop_from(lane, 0);
+        self.enqueue(now, lane, Segment::Closed);
+        self.close_end(HalfConnectionId { link: lane.link, to: lane.to.other() });
         own.conn.map(|conn| Arrival::Down { host: own.host, conn, from })
     }
 
     /// Closes all connections of a host. Its peers are notified after one network delay.
-    pub fn crash(&mut self, now: Mono, host: Host) {
+    pub fn crash(&mut self, now: MonoTime, host: Host) {
         for conn in self.conns_of(host) {
             self.close(now, host, conn);
         }
     }
 
     /// Applies a network fault or repair.
-    pub fn inject(&mut self, now: Mono, fault: Fault) {
+    pub fn inject(&mut self, now: MonoTime, fault: Fault) {
         match fault {
             Fault::Cut { a, b } => {
-                self.cut(now, a, b);
-                self.cut(now, b, a);
+                self.block(now, a, b);
+                self.block(now, b, a);
             }
-            Fault::CutOneWay { from, to } => self.cut(now, from, to),
+            Fault::CutOneWay { from, to } => self.block(now, from, to),
             Fault::Heal { a, b } => {
                 self.heal(a, b);
                 self.heal(b, a);
@@ -410,108 +410,112 @@ impl Net {
             }
             Fault::Lossy { from, to, percent } => self.quality_mut(from, to).loss_percent = percent,
             Fault::Retime { lane, seq, in_us } => {
-                self.retime(lane, seq, Mono(now.0 + u64::from(in_us)))
+                self.retime(lane, seq, MonoTime(now.0 + u64::from(in_us)))
             }
             _ => self.inject_on_datagrams(now, fault),
         }
     }
 
     /// Resets a connection: drops all in-flight segments and notifies both ends.
-    fn reset(&mut self, now: Mono, id: LinkId) {
+    fn reset(&mut self, now: MonoTime, id: LinkId) {
         if self.links.get(&id).is_some_and(|link| link.datagrams) {
             return;
         }
         for to in [Side::Opener, Side::Acceptor] {
-            let lane = LaneId { link: id, to };
-            self.lose_from(lane, 0);
-            self.put(now, lane, Cargo::Closed);
+            let lane = HalfConnectionId { link: id, to };
+            self.drop_from(lane, 0);
+            self.enqueue(now, lane, Segment::Closed);
         }
     }
 
     /// Drops a message and all later ones, then resets the connection. A datagram is dropped alone.
-    fn lose(&mut self, now: Mono, lane: LaneId, seq: u64) {
-        if self.is_for_datagrams(lane) {
+    fn lose(&mut self, now: MonoTime, lane: HalfConnectionId, seq: u64) {
+        if self.carries_datagrams(lane) {
             return self.drop_datagram(lane, seq);
         }
-        self.lose_from(lane, seq);
-        self.put(now, lane, Cargo::Closed);
-        self.put(now, LaneId { link: lane.link, to: lane.to.other() }, Cargo::Closed);
+        self.drop_from(lane, seq);
+        self.enqueue(now, lane, Segment::Closed);
+        self.enqueue(
+            now,
+            HalfConnectionId { link: lane.link, to: lane.to.other() },
+            Segment::Closed,
+        );
     }
 
     /// Holds a message and all later ones. A datagram is held alone.
-    fn hold(&mut self, lane: LaneId, seq: u64) {
-        if self.is_for_datagrams(lane) {
+    fn hold(&mut self, lane: HalfConnectionId, seq: u64) {
+        if self.carries_datagrams(lane) {
             return self.hold_datagram(lane, seq);
         }
         if let Some(link) = self.links.get_mut(&lane.link) {
             link.lane_mut(lane.to).held = Some(seq);
-            self.touched.push(lane);
+            self.dirty.push(lane);
         }
     }
 
     /// Releases the held messages of a half-connection.
-    fn release(&mut self, lane: LaneId) {
+    fn release(&mut self, lane: HalfConnectionId) {
         self.release_datagrams(lane);
         if let Some(link) = self.links.get_mut(&lane.link) {
             link.lane_mut(lane.to).held = None;
-            self.touched.push(lane);
+            self.dirty.push(lane);
         }
     }
 
     /// Blocks traffic from one host to another.
-    fn cut(&mut self, now: Mono, from: Host, to: Host) {
-        self.cuts.entry((from, to)).or_insert(now);
+    fn block(&mut self, now: MonoTime, from: Host, to: Host) {
+        self.blocked_links.entry((from, to)).or_insert(now);
         self.drop_datagrams(from, to);
-        self.touch_between(from, to);
+        self.mark_dirty_between(from, to);
     }
 
     /// Unblocks traffic from one host to another.
     fn heal(&mut self, from: Host, to: Host) {
-        self.cuts.remove(&(from, to));
-        self.touch_between(from, to);
+        self.blocked_links.remove(&(from, to));
+        self.mark_dirty_between(from, to);
     }
 
     /// Unblocks all links, releases all held messages and restores the default link quality.
     fn heal_all(&mut self) {
-        self.cuts.clear();
-        self.ways.clear();
+        self.blocked_links.clear();
+        self.quality_overrides.clear();
         self.heal_datagrams();
         for (id, link) in &mut self.links {
             for to in [Side::Opener, Side::Acceptor] {
                 link.lane_mut(to).held = None;
-                self.touched.push(LaneId { link: *id, to });
+                self.dirty.push(HalfConnectionId { link: *id, to });
             }
         }
     }
 
     /// Pauses or resumes a host. A paused host receives nothing.
-    pub fn sleep(&mut self, host: Host, asleep: bool) {
-        match asleep {
-            true => self.asleep.insert(host),
-            false => self.asleep.remove(&host),
+    pub fn set_paused(&mut self, host: Host, paused_hosts: bool) {
+        match paused_hosts {
+            true => self.paused_hosts.insert(host),
+            false => self.paused_hosts.remove(&host),
         };
-        self.touch_lanes_of(host);
-        self.touch_datagrams_to(host);
+        self.mark_links_dirty(host);
+        self.mark_datagrams_dirty_to(host);
     }
 
     /// Returns true if a host is paused.
-    pub fn is_asleep(&self, host: Host) -> bool {
-        self.asleep.contains(&host)
+    pub fn is_paused(&self, host: Host) -> bool {
+        self.paused_hosts.contains(&host)
     }
 
     /// Returns true if any host is paused.
-    pub fn has_sleepers(&self) -> bool {
-        !self.asleep.is_empty()
+    pub fn has_paused_hosts(&self) -> bool {
+        !self.paused_hosts.is_empty()
     }
 
     /// Hashes the in-flight segments by their endpoints, ignoring link ids and sequence numbers.
-    pub(crate) fn hash_cargo<H: Hasher>(&self, hasher: &mut H) {
+    pub(crate) fn hash_in_flight<H: Hasher>(&self, hasher: &mut H) {
         let mut links: Vec<&Link> = self.links.values().collect();
         links.sort_by_key(|link| (link.opener.host, link.opener.conn, link.acceptor.host));
         for link in links {
             (link.port, &link.opener, &link.acceptor).hash(hasher);
             for to in [Side::Opener, Side::Acceptor] {
-                let Lane { items, held, paused, .. } = link.lane(to);
+                let HalfConnection { items, held, paused, .. } = link.lane(to);
                 (items.len(), held, paused).hash(hasher);
                 items.iter().for_each(|item| item.cargo.hash(hasher));
             }
@@ -520,26 +524,27 @@ impl Net {
 
     /// Returns the oldest drain notification for a host that is not paused.
     pub fn next_drained(&mut self) -> Option<Drained> {
-        let awake = self.drained.iter().position(|word| !self.asleep.contains(&word.host))?;
+        let awake =
+            self.drained.iter().position(|drained| !self.paused_hosts.contains(&drained.host))?;
         self.drained.remove(awake)
     }
 
     /// Returns the messages that were lost since the last call.
-    pub fn take_lost(&mut self) -> Vec<(LaneId, u64)> {
+    pub fn take_lost(&mut self) -> Vec<(HalfConnectionId, u64)> {
         std::mem::take(&mut self.lost)
     }
 
     /// Updates the event queue for all changed half-connections, and removes fully closed
     /// connections.
-    pub fn reschedule(&mut self, agenda: &mut Agenda) {
+    pub fn reschedule(&mut self, agenda: &mut EventQueue) {
         self.reschedule_datagrams(agenda);
-        while let Some(lane) = self.touched.pop() {
+        while let Some(lane) = self.dirty.pop() {
             let Some(link) = self.links.get(&lane.link) else { continue };
             let entry = self.entry(link, lane);
             let Some(link) = self.links.get_mut(&lane.link) else { continue };
             agenda.replace(&mut link.lane_mut(lane.to).entry, entry);
             // Closing an end drops its incoming segments, so no queue entry remains.
-            if link.is_over() {
+            if link.is_fully_closed() {
                 self.links.remove(&lane.link);
             }
         }
@@ -548,78 +553,84 @@ impl Net {
 
 /// The reason why the first segment of a half-connection cannot be delivered.
 enum Obstacle {
-    Cut(Mono),
+    Blocked(MonoTime),
     Waiting,
 }
 
 impl Net {
-    fn entry(&self, link: &Link, lane: LaneId) -> Option<Entry> {
+    fn entry(&self, link: &Link, lane: HalfConnectionId) -> Option<QueueEntry> {
         if link.datagrams {
             return None;
         }
         let first = link.lane(lane.to).items.front()?;
         let (from, to) = (link.end(lane.to.other()).host, link.end(lane.to).host);
         let (due, what) = match self.obstacle(link, lane.to) {
-            None => (first.due, Auto::Deliver { lane, seq: first.seq }),
+            None => (first.due, ScheduledStep::Deliver { lane, seq: first.seq }),
             Some(Obstacle::Waiting) => return None,
-            Some(Obstacle::Cut(_)) if link.is_closed(lane.to.other()) => return None,
-            Some(Obstacle::Cut(_)) if link.is_forgotten(lane.to.other()) => return None,
-            Some(Obstacle::Cut(_)) if self.asleep.contains(&from) => return None,
-            Some(Obstacle::Cut(since)) => {
-                (Mono(since.max(first.sent).0 + self.give_up_us), Auto::GiveUp { lane })
-            }
+            Some(Obstacle::Blocked(_)) if link.is_closed(lane.to.other()) => return None,
+            Some(Obstacle::Blocked(_)) if link.is_orphaned(lane.to.other()) => return None,
+            Some(Obstacle::Blocked(_)) if self.paused_hosts.contains(&from) => return None,
+            Some(Obstacle::Blocked(since)) => (
+                MonoTime(since.max(first.sent).0 + self.send_timeout_us),
+                ScheduledStep::GiveUp { lane },
+            ),
         };
-        Some(Entry { due, rank: Rank::Message, from, to, what })
+        Some(QueueEntry { due, rank: Priority::Message, from, to, what })
     }
 
     fn obstacle(&self, link: &Link, to: Side) -> Option<Obstacle> {
         let lane = link.lane(to);
         let way = (link.end(to.other()).host, link.end(to).host);
-        if let Some(since) = self.cuts.get(&way).or_else(|| self.powerless.get(&way.1)) {
-            return Some(Obstacle::Cut(*since));
+        if let Some(since) = self.blocked_links.get(&way).or_else(|| self.powered_off.get(&way.1)) {
+            return Some(Obstacle::Blocked(*since));
         }
         let held = match (lane.held, lane.items.front()) {
             (Some(held), Some(first)) => first.seq >= held,
             (Some(_), None) | (None, _) => false,
         };
-        let waits = held || lane.paused || self.asleep.contains(&way.1);
+        let waits = held || lane.paused || self.paused_hosts.contains(&way.1);
         waits.then_some(Obstacle::Waiting)
     }
 
     /// Enqueues a segment unless the receiving end is closed. Returns its sequence number and
     /// receiver.
-    fn put(&mut self, now: Mono, lane: LaneId, cargo: Cargo) -> Option<(u64, Host)> {
-        let delay_us = self.draw_delay(lane) + self.draw_retransmissions(lane);
+    fn enqueue(
+        &mut self,
+        now: MonoTime,
+        lane: HalfConnectionId,
+        cargo: Segment,
+    ) -> Option<(u64, Host)> {
+        let delay_us = self.sample_delay(lane) + self.sample_retransmission_delay(lane);
         let link = self.links.get_mut(&lane.link)?;
         if link.is_closed(lane.to) {
             return None;
         }
         let receiver = link.end(lane.to).host;
         let target = link.lane_mut(lane.to);
-        let due = Mono(now.0 + delay_us).max(target.last_due);
+        let due = MonoTime(now.0 + delay_us).max(target.last_due);
         let seq = target.next_seq;
         target.next_seq += 1;
         target.last_due = due;
         let message = match &cargo {
-            Cargo::Message(parts) => Some(size(parts)),
-            Cargo::Knock | Cargo::Welcome | Cargo::Closed => None,
+            Segment::Message(parts) => Some(size(parts)),
+            Segment::Knock | Segment::Welcome | Segment::Closed => None,
         };
-        target.items.push_back(Item { seq, sent: now, due, cargo });
+        target.items.push_back(InFlightSegment { seq, sent: now, due, cargo });
         if target.items.len() == 1 {
-            self.touched.push(lane);
+            self.dirty.push(lane);
         }
         if let Some(bytes) = message {
             target.sent += bytes;
             target.in_flight += bytes;
-            let word = link.drain(lane.to);
-            self.tell_drained(word);
+            let drained = link.drain(lane.to);
+            self.queue_drained(drained);
         }
         Some((seq, receiver))
     }
 
     /// Closes one end of a connection, and drops the segments in flight to it.
-    fn close_end(&mut self, lane: LaneId) {
-        self.lose_from(lane, 0);
+    fn close_end(&mut self, lane: HalfConnectionId) {
+        self.drop_from(lane, 0);
         let Some(link) = self.links.get_mut(&lane.link) else { return };
         let end = link.end_mut(lane.to);
         end.state = EndState::Closed;
@@ -627,16 +638,16 @@ impl Net {
             let host = end.host;
             self.ends.remove(&(host, conn));
         }
-        self.touched.push(LaneId { link: lane.link, to: lane.to.other() });
+        self.dirty.push(HalfConnectionId { link: lane.link, to: lane.to.other() });
     }
 
-    fn lose_from(&mut self, lane: LaneId, seq: u64) {
-        self.touched.push(lane);
+    fn drop_from(&mut self, lane: HalfConnectionId, seq: u64) {
+        self.dirty.push(lane);
         let Some(link) = self.links.get_mut(&lane.link) else { return };
         let target = link.lane_mut(lane.to);
         let kept = target.items.iter().take_while(|item| item.seq < seq).count();
         for item in target.items.drain(kept..) {
-            if let Cargo::Message(parts) = item.cargo {
+            if let Segment::Message(parts) = item.cargo {
                 target.in_flight -= size(&parts);
                 self.lost.push((lane, item.seq));
             }
@@ -644,31 +655,31 @@ impl Net {
     }
 
     /// Queues a drain notification, merging it with the previous one for the same connection.
-    fn tell_drained(&mut self, word: Option<Drained>) {
-        let Some(word) = word else { return };
+    fn queue_drained(&mut self, drained: Option<Drained>) {
+        let Some(drained) = drained else { return };
         match self.drained.back_mut() {
-            Some(last) if (last.host, last.conn) == (word.host, word.conn) => *last = word,
-            Some(_) | None => self.drained.push_back(word),
+            Some(last) if (last.host, last.conn) == (drained.host, drained.conn) => *last = drained,
+            Some(_) | None => self.drained.push_back(drained),
         }
     }
 
-    fn touch_between(&mut self, from: Host, to: Host) {
+    fn mark_dirty_between(&mut self, from: Host, to: Host) {
         for (id, link) in &self.links {
             for side in [Side::Opener, Side::Acceptor] {
                 if (link.end(side.other()).host, link.end(side).host) == (from, to) {
-                    self.touched.push(LaneId { link: *id, to: side });
+                    self.dirty.push(HalfConnectionId { link: *id, to: side });
                 }
             }
         }
     }
 }
 
-impl Item {
+impl InFlightSegment {
     /// Returns the payload size in bytes.
     pub fn len(&self) -> u64 {
         match &self.cargo {
-            Cargo::Message(parts) => size(parts),
-            Cargo::Knock | Cargo::Welcome | Cargo::Closed => 0,
+            Segment::Message(parts) => size(parts),
+            Segment::Knock | Segment::Welcome | Segment::Closed => 0,
         }
     }
 
@@ -680,7 +691,7 @@ impl Item {
 
 impl Link {
     /// Returns one end of the connection.
-    pub fn end(&self, side: Side) -> End {
+    pub fn end(&self, side: Side) -> LinkEnd {
         match side {
             Side::Opener => self.opener,
             Side::Acceptor => self.acceptor,
@@ -688,7 +699,7 @@ impl Link {
     }
 
     /// Iterates over the segments in flight to one end, in order.
-    pub fn in_flight(&self, to: Side) -> impl Iterator<Item = &Item> {
+    pub fn in_flight(&self, to: Side) -> impl Iterator<Item = &InFlightSegment> {
         self.lane(to).items.iter()
     }
 
@@ -697,7 +708,7 @@ impl Link {
         self.lane(to).held
     }
 
-    fn is_over(&self) -> bool {
+    fn is_fully_closed(&self) -> bool {
         let closed = self.is_closed(Side::Opener) && self.is_closed(Side::Acceptor);
         closed && self.to_opener.entry.is_none() && self.to_acceptor.entry.is_none()
     }
@@ -706,7 +717,7 @@ impl Link {
         self.end(side).state == EndState::Closed
     }
 
-    fn end_mut(&mut self, side: Side) -> &mut End {
+    fn end_mut(&mut self, side: Side) -> &mut LinkEnd {
         match side {
             Side::Opener => &mut self.opener,
             Side::Acceptor => &mut self.acceptor,
@@ -723,14 +734,14 @@ impl Link {
         Some(Drained { host: sender.host, conn, through })
     }
 
-    fn lane(&self, to: Side) -> &Lane {
+    fn lane(&self, to: Side) -> &HalfConnection {
         match to {
             Side::Opener => &self.to_opener,
             Side::Acceptor => &self.to_acceptor,
         }
     }
 
-    fn lane_mut(&mut self, to: Side) -> &mut Lane {
+    fn lane_mut(&mut self, to: Side) -> &mut HalfConnection {
         match to {
             Side::Opener => &mut self.to_opener,
             Side::Acceptor => &mut self.to_acceptor,
@@ -739,7 +750,7 @@ impl Link {
 }
 
 /// Returns the size of a message in bytes.
-pub fn size(parts: &Parts) -> u64 {
+pub fn size(parts: &MessageChunks) -> u64 {
     parts.iter().map(|part| part.len() as u64).sum()
 }
 

@@ -5,14 +5,14 @@ use zablab_core::endpoint::Endpoint;
 use zablab_core::paxos::Paxos;
 use zablab_core::process::PortKind;
 use zablab_core::sorted::SortedSet;
-use zablab_core::types::{ConnId, Mono, ServerId};
+use zablab_core::types::{ConnId, MonoTime, ServerId};
 
-use crate::agenda::Entry;
 use crate::clock::Clock;
 use crate::disk::Disk;
-use crate::given::{Given, ServerGiven};
-use crate::io::{self, Batch, Busy, GivenDiskError, Io, NoConfig};
+use crate::event_queue::QueueEntry;
+use crate::io::{self, ActiveIo, BatchKind, ConfigLoadError, InitialDiskError, IoQueue};
 use crate::paxos::RunningPaxos;
+use crate::sim_config::{InitialServer, SimConfig};
 
 /// A simulated server machine.
 #[derive(Clone, Debug)]
@@ -20,7 +20,7 @@ pub struct Node {
     /// The membership that the server reads at startup. A `myid` fault can make `me` wrong.
     pub(crate) membership: Membership,
     pub(crate) config: Config,
-    pub(crate) running: Running,
+    pub(crate) running: NodeProcess,
     pub(crate) clock: Clock,
     pub(crate) disk: Disk,
     /// The sync latency in µs.
@@ -30,19 +30,19 @@ pub struct Node {
     /// True while reads of the transaction log are stalled.
     pub(crate) holds_reads: bool,
     /// The backup of the disk, if any.
-    pub(crate) copy: Option<Disk>,
+    pub(crate) backup: Option<Disk>,
     /// The number of times that the server has started.
     pub(crate) starts: u32,
-    pub(crate) timer: Option<Entry>,
+    pub(crate) timer: Option<QueueEntry>,
     /// The time at which the timer was set.
-    pub(crate) timer_since: Mono,
-    pub(crate) io_done: Option<Entry>,
-    pub(crate) snapshot_done: Option<Entry>,
+    pub(crate) timer_since: MonoTime,
+    pub(crate) io_done: Option<QueueEntry>,
+    pub(crate) snapshot_done: Option<QueueEntry>,
 }
 
 /// The activity of a server's disk.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum DiskWork {
+pub enum DiskActivity {
     /// All writes are durable.
     Nothing,
     /// A write batch or a read is in progress.
@@ -55,8 +55,8 @@ pub enum DiskWork {
 
 /// The process running on a node, if any.
 #[derive(Clone, Debug)]
-pub(crate) enum Running {
-    Nothing,
+pub(crate) enum NodeProcess {
+    Stopped,
     Server(Box<RunningServer>),
     Paxos(Box<RunningPaxos>),
 }
@@ -65,7 +65,7 @@ pub(crate) enum Running {
 #[derive(Clone, Debug)]
 pub(crate) struct RunningServer {
     pub(crate) process: Endpoint,
-    pub(crate) io: Io,
+    pub(crate) io: IoQueue,
     /// The ports on which the server is listening.
     pub(crate) listening: SortedSet<PortKind>,
     /// The number of connections accepted so far.
@@ -80,30 +80,30 @@ impl Node {
     /// # Errors
     /// Returns an error if no server could have written the initial disk.
     pub(crate) fn new(
-        given: &Given,
+        given: &SimConfig,
         sid: ServerId,
-        server: &ServerGiven,
-    ) -> Result<Node, GivenDiskError> {
+        server: &InitialServer,
+    ) -> Result<Node, InitialDiskError> {
         let mut disk = match &server.paxos {
             Some(paxos) => paxos.disk(),
-            None => io::fill(&server.disk)?,
+            None => io::build_initial_disk(&server.disk)?,
         };
         if given.timing.reconfig {
-            io::put_config(&mut disk)?;
+            io::write_initial_config(&mut disk)?;
         }
         Ok(Node {
             membership: given.membership(sid),
             config: given.config(),
-            running: Running::Nothing,
+            running: NodeProcess::Stopped,
             clock: Clock::new(server.clock_ppm, given.timing.wall),
             disk,
             sync_us: given.timing.sync_us,
             sync_fails: false,
             holds_reads: false,
-            copy: None,
+            backup: None,
             starts: 0,
             timer: None,
-            timer_since: Mono(0),
+            timer_since: MonoTime(0),
             io_done: None,
             snapshot_done: None,
         })
@@ -126,22 +126,25 @@ impl Node {
 
     /// Returns true if a process is running.
     pub fn is_up(&self) -> bool {
-        !matches!(self.running, Running::Nothing)
+        !matches!(self.running, NodeProcess::Stopped)
     }
 
     /// Returns true if the server's own configuration no longer lists it. A removed server keeps
     /// running, but cannot rejoin after a restart.
-    pub fn is_left_out(&self) -> bool {
+    pub fn is_removed(&self) -> bool {
         let ensemble = self.membership.ensemble.as_ref();
         if ensemble.is_some_and(|ensemble| !ensemble.servers.contains_key(&self.membership.me)) {
             return true;
         }
-        matches!(io::read_config(&self.disk, &self.membership), Err(NoConfig::LeftOut { .. }))
+        matches!(
+            io::read_config(&self.disk, &self.membership),
+            Err(ConfigLoadError::Removed { .. })
+        )
     }
 
     /// Returns the backup of the disk, if any.
-    pub fn copy(&self) -> Option<&Disk> {
-        self.copy.as_ref()
+    pub fn backup(&self) -> Option<&Disk> {
+        self.backup.as_ref()
     }
 
     /// Returns the server's disk.
@@ -150,34 +153,34 @@ impl Node {
     }
 
     /// Returns the global times at which the current timer was set and will fire.
-    pub fn timer(&self) -> Option<(Mono, Mono)> {
+    pub fn timer(&self) -> Option<(MonoTime, MonoTime)> {
         self.timer.map(|entry| (self.timer_since, entry.due))
     }
 
     /// Converts a reading of the server's monotonic clock to global time.
-    pub fn in_world(&self, local: Mono) -> Mono {
-        self.clock.due(local)
+    pub fn to_global_time(&self, local: MonoTime) -> MonoTime {
+        self.clock.to_global_time(local)
     }
 
     /// Returns the current activity of the server's disk.
-    pub fn disk_work(&self) -> DiskWork {
+    pub fn disk_activity(&self) -> DiskActivity {
         let io = self.running.server().map(|running| &running.io);
         let paxos_writes = self.running.paxos().is_some_and(|running| running.io.busy().is_some());
         if self.sync_fails {
-            DiskWork::Failing
+            DiskActivity::Failing
         } else if paxos_writes || io.is_some_and(|io| io.busy().is_some()) {
-            DiskWork::UnderWay
-        } else if io.is_some_and(Io::has_queue) || self.disk.unsynced() > 0 {
-            DiskWork::Waiting
+            DiskActivity::UnderWay
+        } else if io.is_some_and(IoQueue::has_queued_jobs) || self.disk.unsynced() > 0 {
+            DiskActivity::Waiting
         } else {
-            DiskWork::Nothing
+            DiskActivity::Nothing
         }
     }
 
     /// Returns true if the log is being truncated.
-    pub(crate) fn is_cutting(&self) -> bool {
+    pub(crate) fn is_truncating(&self) -> bool {
         let busy = self.running.server().and_then(|running| running.io.busy());
-        matches!(busy, Some(Busy::Writes { what: Batch::Cut, .. }))
+        matches!(busy, Some(ActiveIo::Writes { what: BatchKind::Truncate, .. }))
     }
 
     /// Returns the server's clocks.
@@ -186,32 +189,32 @@ impl Node {
     }
 }
 
-impl Running {
+impl NodeProcess {
     pub(crate) fn server(&self) -> Option<&RunningServer> {
         match self {
-            Running::Server(server) => Some(server),
-            Running::Nothing | Running::Paxos(_) => None,
+            NodeProcess::Server(server) => Some(server),
+            NodeProcess::Stopped | NodeProcess::Paxos(_) => None,
         }
     }
 
     pub(crate) fn server_mut(&mut self) -> Option<&mut RunningServer> {
         match self {
-            Running::Server(server) => Some(server),
-            Running::Nothing | Running::Paxos(_) => None,
+            NodeProcess::Server(server) => Some(server),
+            NodeProcess::Stopped | NodeProcess::Paxos(_) => None,
         }
     }
 
     pub(crate) fn paxos(&self) -> Option<&RunningPaxos> {
         match self {
-            Running::Paxos(paxos) => Some(paxos),
-            Running::Nothing | Running::Server(_) => None,
+            NodeProcess::Paxos(paxos) => Some(paxos),
+            NodeProcess::Stopped | NodeProcess::Server(_) => None,
         }
     }
 
     pub(crate) fn paxos_mut(&mut self) -> Option<&mut RunningPaxos> {
         match self {
-            Running::Paxos(paxos) => Some(paxos),
-            Running::Nothing | Running::Server(_) => None,
+            NodeProcess::Paxos(paxos) => Some(paxos),
+            NodeProcess::Stopped | NodeProcess::Server(_) => None,
         }
     }
 }

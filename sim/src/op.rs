@@ -1,7 +1,7 @@
 //! The operations of a simulated client.
 
 use serde::{Deserialize, Serialize};
-use zablab_core::recipes::Wish;
+use zablab_core::recipes::RecipeCommand;
 use zablab_core::types::ServerId;
 use zablab_core::wire::client::Request;
 
@@ -25,7 +25,7 @@ pub enum ClientOp {
     /// Closes the session.
     Close,
     /// Runs a recipe operation, such as acquiring a lock.
-    Recipe(Wish),
+    Recipe(RecipeCommand),
     /// Sends a request. Must not be one that the session sends internally.
     Request(Request),
 }

@@ -7,33 +7,33 @@
 use std::collections::VecDeque;
 
 use zablab_core::paxos::record::{self, RecordError};
-use zablab_core::paxos::{Durable, Paxos, Roles};
-use zablab_core::types::{ServerId, Ticket};
+use zablab_core::paxos::{DurableState, Paxos, Roles};
+use zablab_core::types::{ServerId, WriteSeq};
 
 use crate::disk::{Disk, DiskFull};
 
 /// The maximum number of processes per role.
-pub const OF_A_LETTER_MAX: u32 = 9;
+pub const PROCESSES_PER_ROLE_MAX: u32 = 9;
 /// The offset added to a proposer's digit to form its id.
-const PROPOSERS: i64 = 10;
+const PROPOSER_ID_OFFSET: i64 = 10;
 /// The offset added to a learner's digit to form its id.
-const LEARNERS: i64 = 20;
+const LEARNER_ID_OFFSET: i64 = 20;
 
 /// The initial configuration of a Paxos process.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-pub struct PaxosGiven {
+pub struct InitialPaxosProcess {
     /// The roles of the process.
     pub roles: Roles,
     /// The initial durable state.
-    pub state: Durable,
+    pub state: DurableState,
 }
 
-impl PaxosGiven {
+impl InitialPaxosProcess {
     /// Builds the initial disk.
     pub(crate) fn disk(&self) -> Disk {
         let mut disk = Disk::default();
-        if self.state != Durable::default() {
-            disk.begin(record::replace(&self.state, true));
+        if self.state != DurableState::default() {
+            disk.submit(record::replace(&self.state, true));
             disk.complete().expect("a new disk has unlimited space");
         }
         disk
@@ -41,29 +41,30 @@ impl PaxosGiven {
 }
 
 /// Parses a process name such as `P2` into its id.
-pub fn number_of(name: &str) -> Option<ServerId> {
+pub fn parse_process_name(name: &str) -> Option<ServerId> {
     let mut letters = name.chars();
     let base = match letters.next()? {
         'A' => 0,
-        'P' => PROPOSERS,
-        'L' => LEARNERS,
+        'P' => PROPOSER_ID_OFFSET,
+        'L' => LEARNER_ID_OFFSET,
         _ => return None,
     };
-    let digit = letters.next()?.to_digit(10).filter(|digit| (1..=OF_A_LETTER_MAX).contains(digit));
+    let digit =
+        letters.next()?.to_digit(10).filter(|digit| (1..=PROCESSES_PER_ROLE_MAX).contains(digit));
     letters.next().is_none().then_some(ServerId(base + i64::from(digit?)))
 }
 
 /// Returns the script name of a Paxos process, such as `A1`.
-pub fn called(sid: ServerId) -> String {
-    name_of(sid).unwrap_or_else(|| format!("A{sid}"))
+pub fn process_name(sid: ServerId) -> String {
+    proposer_or_learner_name(sid).unwrap_or_else(|| format!("A{sid}"))
 }
 
 /// Returns the name of a proposer or learner. Returns `None` for other ids, because acceptors share
 /// their ids with servers.
-pub fn name_of(sid: ServerId) -> Option<String> {
+pub fn proposer_or_learner_name(sid: ServerId) -> Option<String> {
     let (letter, n) = match sid.0 {
-        11..=19 => ('P', sid.0 - PROPOSERS),
-        21..=29 => ('L', sid.0 - LEARNERS),
+        11..=19 => ('P', sid.0 - PROPOSER_ID_OFFSET),
+        21..=29 => ('L', sid.0 - LEARNER_ID_OFFSET),
         _ => return None,
     };
     Some(format!("{letter}{n}"))
@@ -82,8 +83,8 @@ pub(crate) struct RunningPaxos {
 /// its last state.
 #[derive(Clone, Debug, Default, Hash)]
 pub(crate) struct RecordIo {
-    queue: VecDeque<(Ticket, Durable, bool)>,
-    busy: Option<(Ticket, Ticket)>,
+    queue: VecDeque<(WriteSeq, DurableState, bool)>,
+    busy: Option<(WriteSeq, WriteSeq)>,
 }
 
 impl RecordIo {
@@ -91,29 +92,29 @@ impl RecordIo {
     ///
     /// # Errors
     /// Returns an error if the record is corrupt. The process must then not start.
-    pub(crate) fn read(disk: &Disk) -> Result<Durable, RecordError> {
+    pub(crate) fn read(disk: &Disk) -> Result<DurableState, RecordError> {
         record::decode(disk.read(&record::file()).as_deref())
     }
 
     /// Queues a write.
-    pub(crate) fn persist(&mut self, ticket: Ticket, state: Durable, sync: bool) {
+    pub(crate) fn persist(&mut self, ticket: WriteSeq, state: DurableState, sync: bool) {
         self.queue.push_back((ticket, state, sync));
     }
 
     /// Returns the first and last write of the batch in progress.
-    pub(crate) fn busy(&self) -> Option<(Ticket, Ticket)> {
+    pub(crate) fn busy(&self) -> Option<(WriteSeq, WriteSeq)> {
         self.busy
     }
 
     /// Starts the next batch, if the disk is idle.
-    pub(crate) fn begin(&mut self, disk: &mut Disk) {
+    pub(crate) fn start_next(&mut self, disk: &mut Disk) {
         if self.busy.is_some() {
             return;
         }
         let sync = self.queue.iter().any(|(_, _, sync)| *sync);
         let (first, last) = (self.queue.front().map(|write| write.0), self.queue.pop_back());
         if let (Some(first), Some((through, state, _))) = (first, last) {
-            disk.begin(record::replace(&state, sync));
+            disk.submit(record::replace(&state, sync));
             self.busy = Some((first, through));
             self.queue.clear();
         }
@@ -135,11 +136,17 @@ mod tests {
 
     #[test]
     fn process_names_round_trip() {
-        assert_eq!(["A1", "P1", "L9"].map(number_of), [1, 11, 29].map(|n| Some(ServerId(n))));
-        assert_eq!(["p1", "P0", "P10", "B1", "P", ""].map(number_of), [None; 6]);
+        assert_eq!(
+            ["A1", "P1", "L9"].map(parse_process_name),
+            [1, 11, 29].map(|n| Some(ServerId(n)))
+        );
+        assert_eq!(["p1", "P0", "P10", "B1", "P", ""].map(parse_process_name), [None; 6]);
         for sid in (11..=19).chain(21..=29).map(ServerId) {
-            assert_eq!(name_of(sid).as_deref().and_then(number_of), Some(sid));
+            assert_eq!(
+                proposer_or_learner_name(sid).as_deref().and_then(parse_process_name),
+                Some(sid)
+            );
         }
-        assert_eq!(name_of(ServerId(1)), None);
+        assert_eq!(proposer_or_learner_name(ServerId(1)), None);
     }
 }

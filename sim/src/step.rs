@@ -5,11 +5,11 @@
 
 use std::sync::Arc;
 
-use zablab_core::paxos::Ask;
+use zablab_core::paxos::PaxosCommand;
 use zablab_core::types::ServerId;
 
 use crate::fault::Fault;
-use crate::names::{ClientId, Host, LaneId};
+use crate::ids::{ClientId, HalfConnectionId, Host};
 use crate::op::ClientOp;
 
 /// One atomic step of a simulation.
@@ -18,7 +18,7 @@ pub enum Step {
     /// Delivers the first segment of a half-connection, or a datagram.
     Deliver {
         /// The half-connection that carries the segment.
-        lane: LaneId,
+        lane: HalfConnectionId,
         /// The segment's sequence number on that half-connection.
         seq: u64,
     },
@@ -26,7 +26,7 @@ pub enum Step {
     /// sender is notified immediately, and the receiver after the link is healed.
     GiveUp {
         /// The blocked half-connection.
-        lane: LaneId,
+        lane: HalfConnectionId,
     },
     /// Fires the earliest timer of a server or client.
     Tick {
@@ -65,6 +65,6 @@ pub enum Step {
         /// The id of the process.
         server: ServerId,
         /// The command to execute.
-        ask: Arc<Ask>,
+        ask: Arc<PaxosCommand>,
     },
 }

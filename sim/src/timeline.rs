@@ -8,8 +8,8 @@ use std::sync::Arc;
 use zablab_core::sorted::SortedMap;
 
 use crate::bugs::BugSet;
-use crate::given::Given;
-use crate::io::GivenDiskError;
+use crate::io::InitialDiskError;
+use crate::sim_config::SimConfig;
 use crate::step::Step;
 use crate::trace::TraceEvent;
 use crate::world::World;
@@ -49,12 +49,12 @@ impl Timeline {
     ///
     /// # Errors
     /// Returns an error if no server could have written one of the initial disks.
-    pub fn new(given: Arc<Given>, bugs: BugSet) -> Result<Timeline, GivenDiskError> {
-        Ok(Timeline::at(World::new(given, bugs)?))
+    pub fn new(given: Arc<SimConfig>, bugs: BugSet) -> Result<Timeline, InitialDiskError> {
+        Ok(Timeline::from_world(World::new(given, bugs)?))
     }
 
     /// Creates a timeline that starts from an existing world.
-    pub fn at(world: World) -> Timeline {
+    pub fn from_world(world: World) -> Timeline {
         Timeline {
             origin: world.clone(),
             branches: vec![Branch { parent: None, steps: Vec::new() }],
@@ -124,7 +124,7 @@ impl Timeline {
 
     /// Discards a branch's own steps after `position`. Returns false without changing anything if
     /// the branch does not exist, or if another branch forks from it after `position`.
-    pub fn forget(&mut self, branch: BranchId, position: usize) -> bool {
+    pub fn truncate(&mut self, branch: BranchId, position: usize) -> bool {
         let later = |(from, at): (BranchId, usize)| from == branch && at > position;
         let leaves = |other: &Branch| other.parent.is_some_and(later);
         if branch.0 >= self.branches.len() || self.branches.iter().any(leaves) {
@@ -149,23 +149,23 @@ impl Timeline {
         branch: BranchId,
         from: usize,
         to: usize,
-        mut look: impl FnMut(&World, Option<&Step>, &[TraceEvent]),
+        mut visit: impl FnMut(&World, Option<&Step>, &[TraceEvent]),
     ) {
         if branch.0 >= self.branches.len() {
             return;
         }
         let (to, from) = (to.min(self.len(branch)), from.min(self.len(branch)));
-        let (at, mut world) = match self.nearest(branch, from) {
+        let (at, mut world) = match self.nearest_checkpoint(branch, from) {
             Some((at, world)) => (at, world.clone()),
             None => (0, self.origin.clone()),
         };
         for step in (at..from).filter_map(|position| self.step_at(branch, position)) {
             world.apply(step);
         }
-        look(&world, None, &[]);
+        visit(&world, None, &[]);
         for step in (from..to).filter_map(|position| self.step_at(branch, position)) {
             let events = world.apply(step);
-            look(&world, Some(step), &events);
+            visit(&world, Some(step), &events);
         }
     }
 
@@ -181,7 +181,7 @@ impl Timeline {
         }
         let position = position.min(self.len(branch));
         let ahead = branch == self.current && position >= self.position;
-        let (at, world) = match self.nearest(branch, position) {
+        let (at, world) = match self.nearest_checkpoint(branch, position) {
             Some((at, _)) if ahead && at <= self.position => (self.position, None),
             Some((at, world)) => (at, Some(world.clone())),
             None if ahead => (self.position, None),
@@ -217,7 +217,7 @@ impl Timeline {
     }
 
     /// Returns the last checkpoint of a branch at or before a position.
-    fn nearest(&self, branch: BranchId, position: usize) -> Option<(usize, &World)> {
+    fn nearest_checkpoint(&self, branch: BranchId, position: usize) -> Option<(usize, &World)> {
         let (mut branch, mut position) = (branch, position);
         loop {
             let start = self.branches[branch.0].parent;
@@ -237,12 +237,12 @@ impl Timeline {
         let events = self.world.apply(step);
         self.position += 1;
         if self.position.is_multiple_of(self.spacing) {
-            self.keep_checkpoint();
+            self.save_checkpoint();
         }
         events
     }
 
-    fn keep_checkpoint(&mut self) {
+    fn save_checkpoint(&mut self) {
         let key = (self.current, self.position);
         if self.checkpoints.contains_key(&key) {
             return;

@@ -10,12 +10,12 @@ use zablab_core::client::CallId;
 use zablab_core::paxos::Value;
 use zablab_core::recipes::Notice;
 use zablab_core::trace::Event;
-use zablab_core::types::{Mono, Path, ServerId, SessionId, Ticket, Zxid};
+use zablab_core::types::{MonoTime, Path, ServerId, SessionId, WriteSeq, Zxid};
 use zablab_core::wire::client::{EventType, OpCode};
 
 use crate::client::Outcome;
-use crate::fault::{Fault, Keep};
-use crate::names::{Host, LaneId};
+use crate::fault::{CrashOutcome, Fault};
+use crate::ids::{HalfConnectionId, Host};
 use crate::op::ClientOp;
 
 /// One event in the trace of a run.
@@ -24,17 +24,17 @@ pub struct TraceEvent {
     /// The 0-based index of the event in the run.
     pub seq: u64,
     /// The global time of the event.
-    pub at: Mono,
+    pub at: MonoTime,
     /// The host of the event, or `None` if it concerns no single host.
     pub host: Option<Host>,
     /// The kind of event and its data.
-    pub what: What,
+    pub what: EventKind,
 }
 
 /// The kind of a trace event, with its data.
 #[derive(Clone, PartialEq, Eq, Debug, Hash, Serialize, Deserialize)]
 #[serde(tag = "event")]
-pub enum What {
+pub enum EventKind {
     /// A fault was injected or repaired.
     FaultInjected(Fault),
     /// A server started from its disk.
@@ -50,7 +50,7 @@ pub enum What {
     /// A server crashed.
     Crashed {
         /// The unsynced writes that survived.
-        keep: Keep,
+        keep: CrashOutcome,
         /// The number of lost content and directory changes.
         lost: u32,
     },
@@ -62,17 +62,17 @@ pub enum What {
     /// A disk made a batch of writes durable.
     DiskSynced {
         /// The last write of the batch.
-        through: Ticket,
+        through: WriteSeq,
     },
     /// A disk sync failed.
     DiskFailed {
         /// The first write of the batch.
-        ticket: Ticket,
+        ticket: WriteSeq,
     },
     /// A disk rejected an invalid operation.
     DiskRefused {
         /// The sequence number of the rejected operation.
-        ticket: Ticket,
+        ticket: WriteSeq,
         /// The error message.
         why: String,
     },
@@ -84,7 +84,7 @@ pub enum What {
     /// A message was sent.
     MessageSent {
         /// The half-connection that carries the message.
-        lane: LaneId,
+        lane: HalfConnectionId,
         /// The message's sequence number on that half-connection.
         #[serde(rename = "number")]
         seq: u64,
@@ -96,7 +96,7 @@ pub enum What {
     /// A message was delivered.
     MessageDelivered {
         /// The half-connection that carried the message.
-        lane: LaneId,
+        lane: HalfConnectionId,
         /// The message's sequence number on that half-connection.
         #[serde(rename = "number")]
         seq: u64,
@@ -106,7 +106,7 @@ pub enum What {
     /// A message was lost.
     MessageLost {
         /// The half-connection that carried the message.
-        lane: LaneId,
+        lane: HalfConnectionId,
         /// The message's sequence number on that half-connection.
         #[serde(rename = "number")]
         seq: u64,
@@ -114,14 +114,14 @@ pub enum What {
     /// A host saw a connection become established.
     ConnectionOpened {
         /// The incoming half-connection.
-        lane: LaneId,
+        lane: HalfConnectionId,
         /// The host at the other end.
         peer: Host,
     },
     /// A host saw a connection close or be refused.
     ConnectionClosed {
         /// The incoming half-connection.
-        lane: LaneId,
+        lane: HalfConnectionId,
         /// The host at the other end.
         peer: Host,
     },

@@ -7,34 +7,35 @@ use std::collections::BTreeSet;
 use ts_rs::{Config, TS};
 use zablab_core::paxos::{Ballot, Proposal, Stage};
 use zablab_core::trace::{Phase, Role};
-use zablab_core::types::{Epoch, Epochs, Mono, ServerId, SessionId, Zxid};
-use zablab_core::view::Alarm;
+use zablab_core::types::{Epoch, Epochs, MonoTime, ServerId, SessionId, Zxid};
+use zablab_core::view::TimerKind;
 use zablab_core::wire::election::{PeerState, Vote};
 
-use crate::formats::messages::{
-    BranchView, DoneForm, ExportForm, Parent, Problem, ProblemKind, Request, ServerShort, Short,
-    Source, Steps, View,
-};
+use crate::ids::Host;
 use crate::invariants::Invariant;
-use crate::names::Host;
-use crate::reel::{
-    Arg, Beat, CallFrame, ClaimFrame, ClientFrame, ClientState, DiskFrame, Family, FaultsFrame,
-    Field, Filled, Flight, FlightEnd, FlightId, Frame, How, LearnerFrame, Mark, MembersFrame,
-    PaxosFrame, PaxosState, ServerFrame, ServerState, SessionFrame, Slot, SlotState, SyncFrame,
-    TallyVote, Tile, TileState, TimerFrame, Told, Tray, TrayOf, TreeFrame, ViolationFrame,
-    WatchFrame, WatchOf, Way, Witness, ZnodeFrame, ZnodeKind,
+use crate::lab::frames::{
+    CallFrame, ClaimFrame, ClientFrame, ClientState, DiskFrame, FaultsFrame, Frame, LearnerFrame,
+    LinkDirection, LogEntry, LogEntryState, MembersFrame, MessageCategory, MessageEnd,
+    MessageFrame, MessageId, MessageOutcome, Narration, NarrationArg, NarrationItem, PacketField,
+    PaxosFrame, PaxosState, QuorumKind, QuorumProgress, QuorumReached, QuorumSlot, QuorumSlotState,
+    ServerFrame, ServerState, SessionFrame, SyncFrame, TallyVote, TimelineMark, TimerFrame,
+    TreeFrame, ViolationFrame, ViolationMessage, WatchFrame, WatchType, ZnodeFrame, ZnodeKind,
+};
+use crate::lab::messages::{
+    BranchView, DoneForm, ExportFormat, Parent, Problem, ProblemKind, Request, ServerShort, Short,
+    Source, StepSelection, View,
 };
 use crate::script::{ForReader, Milestone};
 
 /// The header of the generated file.
-const HEAD: &str = "\
+const HEADER: &str = "\
 // The messages between the web UI and the simulator worker: docs/develop/formats.md, section 3.
 // Generated from the Rust sources. To regenerate:
 //   REWRITE=1 cargo test --profile ci --workspace --lib typescript
 ";
 
 /// Hand-written declarations of the two types that have no Rust equivalent.
-const TAIL: &str = "
+const HANDWRITTEN_TYPES: &str = "
 /** A trace event (docs/develop/formats.md, section 4). The other fields depend on `event`. */
 export type TraceLine = {
   seq: number; at_us: number; host?: Host; event: string; [field: string]: unknown;
@@ -48,7 +49,7 @@ export type Answer =
 
 /// Returns the contents of `types.ts`.
 pub fn types() -> String {
-    let mut file = File { text: HEAD.to_owned(), known: BTreeSet::new() };
+    let mut file = TypeScriptFile { text: HEADER.to_owned(), known: BTreeSet::new() };
     // Declare the basic types before the types that use them.
     file.add::<ServerId>();
     file.add::<Host>();
@@ -62,13 +63,13 @@ pub fn types() -> String {
     file.add::<PeerState>();
     file.add::<Vote>();
     file.add::<Frame>();
-    file.add::<Mark>();
+    file.add::<TimelineMark>();
     file.add::<FaultsFrame>();
-    file.add::<Way>();
+    file.add::<LinkDirection>();
     file.add::<ViolationFrame>();
-    file.add::<Witness>();
+    file.add::<ViolationMessage>();
     file.add::<SyncFrame>();
-    file.add::<Alarm>();
+    file.add::<TimerKind>();
     file.add::<ServerFrame>();
     file.add::<PaxosFrame>();
     file.add::<PaxosState>();
@@ -78,16 +79,16 @@ pub fn types() -> String {
     file.add::<DiskFrame>();
     file.add::<ServerState>();
     file.add::<TallyVote>();
-    file.add::<Tray>();
-    file.add::<TrayOf>();
-    file.add::<Slot>();
-    file.add::<SlotState>();
+    file.add::<QuorumProgress>();
+    file.add::<QuorumKind>();
+    file.add::<QuorumSlot>();
+    file.add::<QuorumSlotState>();
     file.add::<LearnerFrame>();
     file.add::<MembersFrame>();
     file.add::<SessionFrame>();
     file.add::<TimerFrame>();
-    file.add::<Tile>();
-    file.add::<TileState>();
+    file.add::<LogEntry>();
+    file.add::<LogEntryState>();
     file.add::<ClientFrame>();
     file.add::<ClientState>();
     file.add::<CallFrame>();
@@ -96,21 +97,21 @@ pub fn types() -> String {
     file.add::<ZnodeFrame>();
     file.add::<ZnodeKind>();
     file.add::<WatchFrame>();
-    file.add::<WatchOf>();
-    file.add::<FlightId>();
-    file.add::<Flight>();
-    file.add::<Family>();
-    file.add::<Field>();
-    file.add::<FlightEnd>();
-    file.add::<Arg>();
-    file.add::<Beat>();
-    file.add::<Told>();
-    file.add::<Filled>();
-    file.add::<How>();
+    file.add::<WatchType>();
+    file.add::<MessageId>();
+    file.add::<MessageFrame>();
+    file.add::<MessageCategory>();
+    file.add::<PacketField>();
+    file.add::<MessageEnd>();
+    file.add::<NarrationArg>();
+    file.add::<NarrationItem>();
+    file.add::<Narration>();
+    file.add::<QuorumReached>();
+    file.add::<MessageOutcome>();
     file.add::<Request>();
     file.add::<Source>();
-    file.add::<Steps>();
-    file.add::<ExportForm>();
+    file.add::<StepSelection>();
+    file.add::<ExportFormat>();
     file.add::<View>();
     file.add::<ServerShort>();
     file.add::<Short>();
@@ -121,7 +122,7 @@ pub fn types() -> String {
     file.add::<ProblemKind>();
     file.add::<Milestone>();
     file.add::<ForReader>();
-    file.text + TAIL + &invariants()
+    file.text + HANDWRITTEN_TYPES + &invariants()
 }
 
 /// Generates the `INVARIANTS` constant.
@@ -135,14 +136,14 @@ fn invariants() -> String {
 }
 
 /// Simulated time.
-type Micros = Mono;
+type Micros = MonoTime;
 
-struct File {
+struct TypeScriptFile {
     text: String,
     known: BTreeSet<String>,
 }
 
-impl File {
+impl TypeScriptFile {
     fn add<T: TS + 'static>(&mut self) {
         // All transmitted integers are below 2^53, so they fit in a JavaScript number.
         let config = Config::new().with_large_int("number");

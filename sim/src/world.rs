@@ -5,9 +5,9 @@
 
 mod clients;
 mod datagrams;
+mod fault_schedule;
 mod frozen;
 mod paxos;
-mod plan;
 mod servers;
 
 use std::hash::{Hash, Hasher};
@@ -16,119 +16,119 @@ use std::sync::Arc;
 use bytes::Bytes;
 use zablab_core::endpoint::Endpoint;
 use zablab_core::paxos::PaxosView;
-use zablab_core::process::{Effect, Input, Out, Process};
+use zablab_core::process::{Effect, Input, Output, Process};
 use zablab_core::sorted::SortedMap;
 use zablab_core::trace::Role;
-use zablab_core::types::{ConnId, Epoch, Mono, ServerId};
+use zablab_core::types::{ConnId, Epoch, MonoTime, ServerId};
 use zablab_core::view::ServerView;
-use zablab_core::wire::datagram::Push;
+use zablab_core::wire::datagram::AuthFastMessage;
 use zablab_core::wire::election::{PeerState, Vote};
 
-use crate::agenda::{Agenda, Entry};
 use crate::bugs::BugSet;
 use crate::client::Client;
+use crate::event_queue::{EventQueue, QueueEntry};
 use crate::fault::Fault;
 use crate::fingerprint::Fnv;
-use crate::given::Given;
-use crate::invariants::{Checker, Limits, Violation};
-use crate::io::GivenDiskError;
+use crate::ids::{ClientId, HalfConnectionId, Host};
+use crate::invariants::{Checker, TimeLimits, Violation};
+use crate::io::InitialDiskError;
 use crate::link::{self, Arrival, Net};
-use crate::names::{ClientId, Host, LaneId};
 use crate::node::Node;
+use crate::sim_config::SimConfig;
 use crate::step::Step;
-use crate::trace::{TraceEvent, What};
+use crate::trace::{EventKind, TraceEvent};
 
 /// The complete state of a simulation at one instant.
 #[derive(Clone, Debug)]
 pub struct World {
-    given: Arc<Given>,
+    config: Arc<SimConfig>,
     bugs: BugSet,
-    now: Mono,
+    now: MonoTime,
     nodes: SortedMap<ServerId, Node>,
     clients: SortedMap<ClientId, Client>,
     net: Net,
-    agenda: Agenda,
-    plan: plan::Plan,
+    event_queue: EventQueue,
+    fault_schedule: fault_schedule::FaultSchedule,
     checker: Checker,
     /// The last time at which a fault or delay disrupted the ensemble.
-    disturbed: Mono,
+    last_disruption: MonoTime,
     /// The last time at which a step was overdue.
-    late: Mono,
+    last_overdue: MonoTime,
     /// The time of the next check for ongoing disruptions.
-    next_look: Mono,
+    next_disruption_check: MonoTime,
     /// True while any link is slow or lossy.
-    slow_ways: bool,
+    has_slow_links: bool,
     next_call: u64,
     next_event: u64,
     moved_bytes: u64,
     steps: u64,
     events: Vec<TraceEvent>,
     /// The output buffer for servers. It is empty between inputs, and reused to avoid allocations.
-    out: Out<Effect>,
+    out: Output<Effect>,
     /// The hosts whose timers or disk IO may need rescheduling after this step.
-    touched: Vec<Host>,
+    dirty_hosts: Vec<Host>,
     /// The connections whose SNAP the sender's operating system has accepted.
     snapshots_sent: Vec<(ServerId, ConnId)>,
     /// The hosts whose visible state may have changed in the last step.
-    changed: Vec<Host>,
+    changed_hosts: Vec<Host>,
     /// The datagrams that the last step dropped as they were sent. They are kept only for display.
-    lost_at_once: Vec<(LaneId, u64, Bytes)>,
+    dropped_datagrams: Vec<(HalfConnectionId, u64, Bytes)>,
 }
 
 /// The initial capacity of the per-step event list.
-const EVENTS: usize = 12;
+const EVENTS_CAPACITY: usize = 12;
 
 /// The longest delay in µs that does not count as a disruption.
-const CALM_US: u64 = 100_000;
+const DISRUPTION_THRESHOLD_US: u64 = 100_000;
 
 impl World {
     /// Creates the initial world and starts the servers that are configured to be up.
     ///
     /// # Errors
     /// Returns an error if no server could have written one of the initial disks.
-    pub fn new(given: Arc<Given>, bugs: BugSet) -> Result<World, GivenDiskError> {
+    pub fn new(config: Arc<SimConfig>, bugs: BugSet) -> Result<World, InitialDiskError> {
         let mut nodes = SortedMap::new();
-        for (sid, server) in &given.servers {
-            nodes.insert(*sid, Node::new(&given, *sid, server)?);
+        for (sid, server) in &config.servers {
+            nodes.insert(*sid, Node::new(&config, *sid, server)?);
         }
         let mut world = World {
-            given: Arc::clone(&given),
+            config: Arc::clone(&config),
             bugs,
-            now: Mono(0),
+            now: MonoTime(0),
             nodes,
             clients: SortedMap::new(),
-            net: Net::new(&given.timing, given.seed),
-            agenda: Agenda::default(),
-            plan: plan::Plan::default(),
-            checker: Checker::new(given.quorums(), Limits::of(&given.timing))
-                .with_election(given.timing.election)
-                .with_sync_quorum(given.timing.sync_quorum)
-                .with_acceptors(given.acceptors()),
-            disturbed: Mono(0),
-            late: Mono(0),
-            next_look: Mono(0),
-            slow_ways: false,
+            net: Net::new(&config.timing, config.seed),
+            event_queue: EventQueue::default(),
+            fault_schedule: fault_schedule::FaultSchedule::default(),
+            checker: Checker::new(config.quorums(), TimeLimits::from_timing(&config.timing))
+                .with_election(config.timing.election)
+                .with_sync_quorum(config.timing.sync_quorum)
+                .with_acceptors(config.acceptors()),
+            last_disruption: MonoTime(0),
+            last_overdue: MonoTime(0),
+            next_disruption_check: MonoTime(0),
+            has_slow_links: false,
             next_call: 0,
             next_event: 0,
             moved_bytes: 0,
             steps: 0,
             events: Vec::new(),
-            out: Out::new(true),
-            touched: Vec::new(),
+            out: Output::new(true),
+            dirty_hosts: Vec::new(),
             snapshots_sent: Vec::new(),
-            changed: Vec::new(),
-            lost_at_once: Vec::new(),
+            changed_hosts: Vec::new(),
+            dropped_datagrams: Vec::new(),
         };
-        for (sid, _) in given.servers.iter().filter(|(_, server)| server.up) {
+        for (sid, _) in config.servers.iter().filter(|(_, server)| server.up) {
             world.start(*sid);
         }
-        world.settle();
+        world.finish_step();
         Ok(world)
     }
 
     /// Returns the initial configuration.
-    pub fn given(&self) -> &Arc<Given> {
-        &self.given
+    pub fn config(&self) -> &Arc<SimConfig> {
+        &self.config
     }
 
     /// Returns the bugs injected into the servers.
@@ -137,7 +137,7 @@ impl World {
     }
 
     /// Returns the current global time.
-    pub fn now(&self) -> Mono {
+    pub fn now(&self) -> MonoTime {
         self.now
     }
 
@@ -197,11 +197,11 @@ impl World {
     }
 
     /// Runs the end-of-run invariant checks and returns all violations.
-    pub fn end(&mut self) -> &[Violation] {
+    pub fn finish(&mut self) -> &[Violation] {
         self.checker.on_end();
-        self.checker.on_calls(self.clients.values().flat_map(Client::history));
+        self.checker.check_reads(self.clients.values().flat_map(Client::history));
         let access = self.clients.iter().map(|(id, client)| (*id, client.history()));
-        self.checker.on_access(access);
+        self.checker.check_acls(access);
         self.checker.violations()
     }
 
@@ -211,18 +211,18 @@ impl World {
     }
 
     /// Returns the queue of scheduled steps.
-    pub fn agenda(&self) -> &Agenda {
-        &self.agenda
+    pub fn event_queue(&self) -> &EventQueue {
+        &self.event_queue
     }
 
     /// Returns the scheduled steps and their due times, earliest first.
-    pub fn enabled(&self) -> Vec<(Mono, Step)> {
-        self.agenda.iter().map(|entry| (entry.due, entry.step())).collect()
+    pub fn scheduled_steps(&self) -> Vec<(MonoTime, Step)> {
+        self.event_queue.iter().map(|entry| (entry.due, entry.step())).collect()
     }
 
     /// Returns the distinct hosts whose visible state may have changed in the last step.
-    pub fn changed(&self) -> &[Host] {
-        &self.changed
+    pub fn changed_hosts(&self) -> &[Host] {
+        &self.changed_hosts
     }
 
     /// Returns the invariant checker, which also tracks the committed order.
@@ -239,17 +239,17 @@ impl World {
     /// including those of the initial state.
     pub fn take_events(&mut self) -> Vec<TraceEvent> {
         // Events are large, so swap in a new list that is big enough for most steps.
-        std::mem::replace(&mut self.events, Vec::with_capacity(EVENTS))
+        std::mem::replace(&mut self.events, Vec::with_capacity(EVENTS_CAPACITY))
     }
 
     /// Applies one step and returns its trace events. An impossible step changes nothing, so a
     /// schedule can still be replayed after steps are removed from it.
     pub fn apply(&mut self, step: &Step) -> Vec<TraceEvent> {
-        self.changed.clear();
-        self.lost_at_once.clear();
+        self.changed_hosts.clear();
+        self.dropped_datagrams.clear();
         match step {
             Step::Act { .. } | Step::Fault(_) | Step::Ask { .. } => {}
-            Step::Wait { us } => self.now = self.after(*us),
+            Step::Wait { us } => self.now = self.wait_target(*us),
             Step::Deliver { .. }
             | Step::GiveUp { .. }
             | Step::Tick { .. }
@@ -262,79 +262,85 @@ impl World {
         }
         self.steps += 1;
         self.checker.begin_step(self.steps);
-        self.notice_disturbance(step);
-        self.checker.on_time(self.now, self.late);
+        self.track_disruptions(step);
+        self.checker.on_time(self.now, self.last_overdue);
         match step {
             Step::Deliver { lane, seq } => self.deliver(*lane, *seq),
             Step::GiveUp { lane } => {
-                let arrival = self.net.give_up(self.now, *lane);
-                self.tell(*lane, 0, arrival);
+                let arrival = self.net.abort_on_timeout(self.now, *lane);
+                self.dispatch_arrival(*lane, 0, arrival);
             }
             Step::Tick { host: Host::Server(sid) } => self.tick_server(*sid),
             Step::Tick { host: Host::Client(id) } => self.tick_client(*id),
             Step::CompleteIo { server } => self.complete_io(*server),
             Step::CompleteSnapshot { server } => self.complete_snapshot(*server),
-            Step::Planned => self.follow_plan(),
+            Step::Planned => self.inject_scheduled_fault(),
             // A paused host ignores operations and commands.
-            Step::Act { .. } | Step::Ask { .. } if !self.can(step) => {}
-            Step::Act { client, op } => self.act(*client, op),
+            Step::Act { .. } | Step::Ask { .. } if !self.can_apply(step) => {}
+            Step::Act { client, op } => self.run_client_op(*client, op),
             Step::Wait { .. } => {}
             Step::Fault(fault) => self.inject(*fault),
             Step::Ask { server, ask } => self.ask(*server, ask),
         }
-        self.settle();
+        self.finish_step();
         self.take_events()
     }
 
     /// Returns the time `us` from now, capped at the next due step.
-    fn after(&self, us: u64) -> Mono {
-        let then = Mono(self.now.0.saturating_add(us));
-        let due = self.agenda.first().map_or(then, |entry| entry.due);
+    fn wait_target(&self, us: u64) -> MonoTime {
+        let then = MonoTime(self.now.0.saturating_add(us));
+        let due = self.event_queue.first().map_or(then, |entry| entry.due);
         then.min(due).max(self.now)
     }
 
     /// Tracks the last disruption: a fault, or a step that the scheduler left overdue. Ongoing
     /// disruptions, such as partitions and slow disks, are checked once per tick.
-    fn notice_disturbance(&mut self, step: &Step) {
+    fn track_disruptions(&mut self, step: &Step) {
         match step {
             Step::Fault(
                 Fault::Delay { delay_us: us, .. } | Fault::Jitter { jitter_us: us, .. },
-            ) => self.slow_ways |= *us > CALM_US,
+            ) => self.has_slow_links |= *us > DISRUPTION_THRESHOLD_US,
             Step::Fault(Fault::Retime { in_us, .. }) => {
-                self.slow_ways |= u64::from(*in_us) > CALM_US
+                self.has_slow_links |= u64::from(*in_us) > DISRUPTION_THRESHOLD_US
             }
-            Step::Fault(Fault::Lossy { percent, .. }) => self.slow_ways |= *percent > 0,
-            Step::Fault(Fault::HealAll) => self.slow_ways = false,
+            Step::Fault(Fault::Lossy { percent, .. }) => self.has_slow_links |= *percent > 0,
+            Step::Fault(Fault::HealAll) => self.has_slow_links = false,
             _ => {}
         }
-        let overdue = self.agenda.first().is_some_and(|entry| entry.due.0 + CALM_US < self.now.0);
-        if overdue || self.net.has_sleepers() {
-            self.late = self.now;
+        let overdue = self
+            .event_queue
+            .first()
+            .is_some_and(|entry| entry.due.0 + DISRUPTION_THRESHOLD_US < self.now.0);
+        if overdue || self.net.has_paused_hosts() {
+            self.last_overdue = self.now;
         }
-        if matches!(step, Step::Fault(_) | Step::Planned) || self.late == self.now {
-            self.disturbed = self.now;
+        if matches!(step, Step::Fault(_) | Step::Planned) || self.last_overdue == self.now {
+            self.last_disruption = self.now;
         }
-        if self.now < self.next_look {
+        if self.now < self.next_disruption_check {
             return;
         }
-        self.next_look = self.now.plus_ms(u64::from(self.given.timing.tick_time_ms));
+        self.next_disruption_check = self.now.plus_ms(u64::from(self.config.timing.tick_time_ms));
         let is_slow = |node: &Node| {
-            node.sync_us > CALM_US || node.sync_fails || node.holds_reads || node.disk.is_limited()
+            node.sync_us > DISRUPTION_THRESHOLD_US
+                || node.sync_fails
+                || node.holds_reads
+                || node.disk.is_limited()
         };
-        let slow = self.slow_ways || self.nodes.values().any(is_slow);
-        let is_obstructed = self.net.is_obstructed();
-        if is_obstructed || self.slow_ways {
-            self.checker.on_obstructed();
+        let slow = self.has_slow_links || self.nodes.values().any(is_slow);
+        let is_obstructed = self.net.is_disrupted();
+        if is_obstructed || self.has_slow_links {
+            self.checker.on_disruption();
         }
-        if slow || self.given.timing.delay_us > CALM_US || is_obstructed {
-            self.disturbed = self.now;
+        if slow || self.config.timing.delay_us > DISRUPTION_THRESHOLD_US || is_obstructed {
+            self.last_disruption = self.now;
         }
-        self.checker.on_calm(self.disturbed);
+        self.checker.on_stable(self.last_disruption);
     }
 
     /// Returns true if the step is currently possible.
-    pub fn can(&self, step: &Step) -> bool {
-        let lane = |lane: LaneId| self.net.link(lane.link).map(|link| (link, lane.to));
+    pub fn can_apply(&self, step: &Step) -> bool {
+        let lane = |lane: HalfConnectionId| self.net.link(lane.link).map(|link| (link, lane.to));
         match *step {
             Step::Fault(
                 Fault::Hold { lane: on, seq }
@@ -343,11 +349,11 @@ impl World {
                 | Fault::Retime { lane: on, seq, .. },
             ) => lane(on).is_some_and(|(link, to)| link.in_flight(to).any(|item| item.seq == seq)),
             Step::Fault(Fault::Release { lane: on }) => {
-                lane(on).is_some_and(|(link, to)| link.holds_anything(to))
+                lane(on).is_some_and(|(link, to)| link.has_held_messages(to))
             }
             Step::Fault(Fault::Reset { link }) => self.net.link(link).is_some(),
-            Step::Act { client, .. } => !self.net.is_asleep(Host::Client(client)),
-            Step::Ask { server, .. } => !self.net.is_asleep(Host::Server(server)),
+            Step::Act { client, .. } => !self.net.is_paused(Host::Client(client)),
+            Step::Ask { server, .. } => !self.net.is_paused(Host::Server(server)),
             Step::Fault(_) | Step::Wait { .. } => true,
             Step::Deliver { .. }
             | Step::GiveUp { .. }
@@ -366,7 +372,7 @@ impl World {
         self.bugs.hash(&mut hasher);
         for (sid, node) in &self.nodes {
             (sid, node.clock, &node.disk, node.sync_us, node.sync_fails).hash(&mut hasher);
-            (&node.copy, node.membership.me, node.holds_reads).hash(&mut hasher);
+            (&node.backup, node.membership.me, node.holds_reads).hash(&mut hasher);
             (node.starts, node.is_up()).hash(&mut hasher);
             if let Some(running) = node.running.server() {
                 running.process.fingerprint(&mut hasher);
@@ -384,14 +390,14 @@ impl World {
             }
         }
         self.net.hash(&mut hasher);
-        (&self.agenda, &self.plan).hash(&mut hasher);
+        (&self.event_queue, &self.fault_schedule).hash(&mut hasher);
         hasher.finish()
     }
 
     /// Returns the event queue entry that this step would run, if it is scheduled.
-    fn entry(&self, step: &Step) -> Option<Entry> {
+    fn entry(&self, step: &Step) -> Option<QueueEntry> {
         let entry = match step {
-            Step::Deliver { lane, seq } if self.net.is_for_datagrams(*lane) => {
+            Step::Deliver { lane, seq } if self.net.carries_datagrams(*lane) => {
                 self.net.scheduled_datagram(*lane, *seq)
             }
             Step::Deliver { lane, .. } | Step::GiveUp { lane } => self.net.scheduled(*lane),
@@ -399,42 +405,44 @@ impl World {
             Step::Tick { host: Host::Client(id) } => self.clients.get(id)?.timer,
             Step::CompleteIo { server } => self.nodes.get(server)?.io_done,
             Step::CompleteSnapshot { server } => self.nodes.get(server)?.snapshot_done,
-            Step::Planned => self.plan.entry,
+            Step::Planned => self.fault_schedule.entry,
             Step::Act { .. } | Step::Fault(_) | Step::Wait { .. } | Step::Ask { .. } => None,
         };
         entry.filter(|entry| entry.step() == *step)
     }
 
-    fn deliver(&mut self, lane: LaneId, seq: u64) {
+    fn deliver(&mut self, lane: HalfConnectionId, seq: u64) {
         if let Some(datagram) = self.net.take_datagram(lane, seq) {
-            return self.receive(lane, seq, datagram);
+            return self.deliver_datagram(lane, seq, datagram);
         }
         let Some((seq, arrival)) = self.net.arrive(lane) else { return };
-        self.net.reset_if_forgotten(self.now, lane);
-        self.tell(lane, seq, arrival);
+        self.net.reset_if_orphaned(self.now, lane);
+        self.dispatch_arrival(lane, seq, arrival);
     }
 
     /// Dispatches a network arrival to its host.
-    fn tell(&mut self, lane: LaneId, seq: u64, arrival: Option<Arrival>) {
+    fn dispatch_arrival(&mut self, lane: HalfConnectionId, seq: u64, arrival: Option<Arrival>) {
         let Some(arrival) = arrival else { return };
         let host = match &arrival {
-            Arrival::Knock { host, port, from } => return self.knock(lane, *host, *port, *from),
+            Arrival::Knock { host, port, from } => {
+                return self.on_connection_request(lane, *host, *port, *from);
+            }
             Arrival::Up { host, from, .. } => {
-                self.record(Some(*host), What::ConnectionOpened { lane, peer: *from });
+                self.record(Some(*host), EventKind::ConnectionOpened { lane, peer: *from });
                 *host
             }
             Arrival::Message { host, from, .. } => {
-                self.record(Some(*host), What::MessageDelivered { lane, seq, from: *from });
+                self.record(Some(*host), EventKind::MessageDelivered { lane, seq, from: *from });
                 *host
             }
             Arrival::Down { host, from, .. } => {
-                self.record(Some(*host), What::ConnectionClosed { lane, peer: *from });
+                self.record(Some(*host), EventKind::ConnectionClosed { lane, peer: *from });
                 *host
             }
         };
         match host {
-            Host::Server(sid) => self.tell_server(sid, arrival),
-            Host::Client(id) => self.tell_client(id, arrival),
+            Host::Server(sid) => self.deliver_to_server(sid, arrival),
+            Host::Client(id) => self.deliver_to_client(id, arrival),
         }
     }
 
@@ -442,11 +450,11 @@ impl World {
         let bytes = link::size(&parts);
         self.moved_bytes += bytes;
         let Some((lane, seq, to)) = self.net.send(self.now, host, conn, parts) else { return };
-        self.record(Some(host), What::MessageSent { lane, seq, to, bytes });
+        self.record(Some(host), EventKind::MessageSent { lane, seq, to, bytes });
     }
 
     fn inject(&mut self, fault: Fault) {
-        self.record(None, What::FaultInjected(fault));
+        self.record(None, EventKind::FaultInjected(fault));
         match fault {
             Fault::Crash { server, keep } => self.crash(server, keep),
             Fault::PowerOff { server, keep } => {
@@ -461,7 +469,7 @@ impl World {
             }
             Fault::HealAll => {
                 self.net.inject(self.now, fault);
-                self.tell_posted();
+                self.record_sent_datagrams();
                 self.release_reads();
             }
             Fault::Start { server } => self.start(server),
@@ -474,26 +482,26 @@ impl World {
             Fault::FailDisk { server } => {
                 if let Some(node) = self.nodes.get_mut(&server) {
                     node.sync_fails = true;
-                    self.look(Host::Server(server));
+                    self.mark_changed(Host::Server(server));
                 }
             }
-            Fault::FillDisk { server, left } => self.limit_disk(server, Some(u64::from(left))),
-            Fault::FreeDisk { server } => self.limit_disk(server, None),
+            Fault::FillDisk { server, left } => self.set_free_space(server, Some(u64::from(left))),
+            Fault::FreeDisk { server } => self.set_free_space(server, None),
             Fault::FlipByte { server, of, at } => self.flip_byte(server, of, at),
             Fault::Myid { server, says } => self.set_myid(server, says),
             Fault::ZooCfg { server, names } => self.set_zoo_cfg(server, names),
-            Fault::CopyDisk { server } => self.copy_disk(server),
+            Fault::CopyDisk { server } => self.back_up_disk(server),
             Fault::RestoreDisk { server } => self.restore_disk(server),
-            Fault::Pause { host } => self.sleep(host, true),
-            Fault::Resume { host } => self.sleep(host, false),
-            Fault::DropClient { client } => self.drop_client(client),
+            Fault::Pause { host } => self.set_paused(host, true),
+            Fault::Resume { host } => self.set_paused(host, false),
+            Fault::DropClient { client } => self.kill_client(client),
             Fault::Forge { from, to, leader, zxid, round, tag, challenge } => {
                 let vote =
                     Vote { leader, zxid, election_epoch: round, peer_epoch: Epoch::default() };
                 let (tag, challenge) = (tag.0, challenge.0);
                 let state = PeerState::Looking;
-                let push = Push::Notification { tag, state, vote, challenge };
-                self.post(from, to, push.encode());
+                let push = AuthFastMessage::Notification { tag, state, vote, challenge };
+                self.send_datagram(from, to, push.encode());
             }
             Fault::JumpWallClock { server, by_ms } => {
                 if let Some(node) = self.nodes.get_mut(&server) {
@@ -502,75 +510,75 @@ impl World {
             }
             Fault::DriftClock { server, ppm } => {
                 if let Some(node) = self.nodes.get_mut(&server) {
-                    node.clock.drift(self.now, ppm);
-                    self.touch(Host::Server(server));
+                    node.clock.set_drift(self.now, ppm);
+                    self.mark_dirty(Host::Server(server));
                 }
             }
-            Fault::Oversleep { client } => self.oversleep(client),
+            Fault::Oversleep { client } => self.pause_until_expired(client),
             Fault::Trouble { seed, every_us, times } => {
-                self.plan_trouble(seed.into(), every_us, times)
+                self.schedule_chaos(seed.into(), every_us, times)
             }
             _ => {
                 self.net.inject(self.now, fault);
-                self.tell_posted();
+                self.record_sent_datagrams();
             }
         }
     }
 
     /// Pauses or resumes a host. Only a running process can be paused.
-    fn sleep(&mut self, host: Host, asleep: bool) {
+    fn set_paused(&mut self, host: Host, asleep: bool) {
         let runs = match host {
             Host::Server(sid) => self.nodes.get(&sid).is_some_and(Node::is_up),
             Host::Client(id) => self.clients.contains_key(&id),
         };
         if !asleep || runs {
-            self.net.sleep(host, asleep);
-            self.touch(host);
+            self.net.set_paused(host, asleep);
+            self.mark_dirty(host);
         }
     }
 
     /// Finishes a step: delivers drain notifications, starts queued disk IO, and reschedules timers
     /// and messages.
-    fn settle(&mut self) {
+    fn finish_step(&mut self) {
         // This terminates because a host sends only already queued data after `Drained`.
         loop {
-            if let Some(word) = self.net.next_drained() {
-                if let Host::Server(sid) = word.host {
-                    self.drained(sid, word);
+            if let Some(drained) = self.net.next_drained() {
+                if let Host::Server(sid) = drained.host {
+                    self.on_drained(sid, drained);
                 }
             } else if let Some((sid, conn)) = self.snapshots_sent.pop() {
                 self.input(sid, Input::SnapshotSent { conn, whole: true });
-            } else if let Some(host) = self.touched.pop() {
+            } else if let Some(host) = self.dirty_hosts.pop() {
                 match host {
-                    Host::Server(sid) => self.settle_server(sid),
-                    Host::Client(id) => self.settle_client(id),
+                    Host::Server(sid) => self.finish_server_step(sid),
+                    Host::Client(id) => self.reschedule_client(id),
                 }
             } else {
                 break;
             }
         }
         for (lane, seq) in self.net.take_lost() {
-            self.record(None, What::MessageLost { lane, seq });
+            self.record(None, EventKind::MessageLost { lane, seq });
         }
-        self.net.reschedule(&mut self.agenda);
+        self.net.reschedule(&mut self.event_queue);
     }
 
     /// Marks a host's timers and disk IO for rescheduling.
-    fn touch(&mut self, host: Host) {
-        if self.touched.last() != Some(&host) {
-            self.touched.push(host);
+    fn mark_dirty(&mut self, host: Host) {
+        if self.dirty_hosts.last() != Some(&host) {
+            self.dirty_hosts.push(host);
         }
-        self.look(host);
+        self.mark_changed(host);
     }
 
     /// Marks a host's visible state as possibly changed.
-    fn look(&mut self, host: Host) {
-        if !self.changed.contains(&host) {
-            self.changed.push(host);
+    fn mark_changed(&mut self, host: Host) {
+        if !self.changed_hosts.contains(&host) {
+            self.changed_hosts.push(host);
         }
     }
 
-    fn record(&mut self, host: Option<Host>, what: What) {
+    fn record(&mut self, host: Option<Host>, what: EventKind) {
         let event = TraceEvent { seq: self.next_event, at: self.now, host, what };
         self.next_event += 1;
         self.events.push(event);

@@ -1,14 +1,14 @@
 //! Runs a few random schedules as a smoke test. `zablab-sim fuzz` runs many more.
 
 use zablab_sim::bugs::{Bug, BugSet};
-use zablab_sim::formats::messages::{Envelope, More, Request, Source};
 use zablab_sim::formats::zlab;
-use zablab_sim::fuzz::{self, Failure, Faults, Kind, Plan, Report};
+use zablab_sim::fuzz::{self, Failure, FaultSet, FuzzParams, FuzzReport, Kind};
 use zablab_sim::lab::Lab;
+use zablab_sim::lab::messages::{Payload, Request, RequestEnvelope, Source};
 use zablab_sim::script;
 
-fn plan(servers: u32, seed: u64) -> Plan {
-    Plan { servers, seed, bugs: BugSet::default(), faults: Faults::ALL }
+fn plan(servers: u32, seed: u64) -> FuzzParams {
+    FuzzParams { servers, seed, bugs: BugSet::default(), faults: FaultSet::ALL }
 }
 
 #[test]
@@ -24,11 +24,11 @@ fn correct_ensemble_passes_random_schedules() {
 
 #[test]
 fn recovers_from_log_holes_after_power_failure() {
-    let faults = Faults::NONE.with(Kind::LoseSectors).with(Kind::PowerOff);
+    let faults = FaultSet::NONE.with(Kind::LoseSectors).with(Kind::PowerOff);
     let has_hole = |seed| {
-        let report = fuzz::run(Plan { faults, ..plan(3, seed) });
+        let report = fuzz::run(FuzzParams { faults, ..plan(3, seed) });
         assert_eq!(report.failure, None, "seed {seed}");
-        report.coverage.of(Kind::LogHole) > 0
+        report.coverage.hits(Kind::LogHole) > 0
     };
     assert_eq!((1..=200).filter(|seed| has_hole(*seed)).take(3).count(), 3);
 }
@@ -47,23 +47,23 @@ fn schedule_replays_deterministically() {
 
 /// Returns the failures that `bug` causes in 300 schedules. Config file changes are disabled
 /// because schedules that contain them cannot be shrunk.
-fn failures(bug: Bug, servers: u32) -> impl Iterator<Item = (Report, Failure)> {
-    let (bugs, faults) = (BugSet::default().with(bug), Faults::ALL.without(Kind::ZooCfg));
+fn failures(bug: Bug, servers: u32) -> impl Iterator<Item = (FuzzReport, Failure)> {
+    let (bugs, faults) = (BugSet::default().with(bug), FaultSet::ALL.without(Kind::ZooCfg));
     (1..=300).filter_map(move |seed| {
-        let report = fuzz::run(Plan { bugs, faults, ..plan(servers, seed) });
+        let report = fuzz::run(FuzzParams { bugs, faults, ..plan(servers, seed) });
         let failure = report.failure.clone()?;
         Some((report, failure))
     })
 }
 
 /// Returns the first failing schedule for `bug`.
-fn failing(bug: Bug, servers: u32) -> Option<(Report, Failure)> {
+fn first_failure(bug: Bug, servers: u32) -> Option<(FuzzReport, Failure)> {
     failures(bug, servers).next()
 }
 
 #[test]
 fn every_simple_bug_is_caught() {
-    let caught = |bug, servers| failing(bug, servers).map(|(_, failure)| failure.name());
+    let caught = |bug, servers| first_failure(bug, servers).map(|(_, failure)| failure.name());
     assert_eq!(caught(Bug::M32, 3), Some("L4"));
     assert_eq!(caught(Bug::M02, 3), Some("L2"));
     assert_eq!(caught(Bug::M13, 3), Some("L1"));
@@ -73,24 +73,24 @@ fn every_simple_bug_is_caught() {
 #[test]
 fn shrunk_failure_replays_in_cli_and_lab() {
     for bug in [Bug::M01, Bug::M32, Bug::M03] {
-        let (report, failure) = failing(bug, 3).expect("bug is detected");
+        let (report, failure) = first_failure(bug, 3).expect("bug is detected");
         let short = fuzz::shrink(&report).expect("report has a failure").schedule;
         let (before, after) = (report.schedule.steps.len(), short.steps.len());
         assert!(after * 2 < before, "{bug}: {after} of {before} steps");
-        let (again, at) = short.play().expect("shrunk schedule still fails");
+        let (again, at) = short.replay().expect("shrunk schedule still fails");
         assert_eq!((again.name(), at), (failure.name(), after), "{bug}");
         // Replay the file as the command line does.
-        let file = zlab::encode(&short.file().expect("schedule exports")).expect("encodes");
+        let file = zlab::encode(&short.to_zlab().expect("schedule exports")).expect("encodes");
         let opened = script::open(&zlab::decode(&file).expect("decodes")).expect("run opens");
         assert!(opened.same, "{bug}");
         let broken = opened.played.timeline.world().violations();
         assert_eq!(broken.first().map(|violation| violation.invariant.id()), Some(failure.name()));
         // Replay the link as the web UI does.
-        let link = zlab::to_link(&short.file().expect("schedule exports")).expect("encodes");
-        let request = Envelope { id: 1, ask: Request::Open(Source::Zlab(link)) };
-        let answer = Lab::new().answer(request);
+        let link = zlab::to_link(&short.to_zlab().expect("schedule exports")).expect("encodes");
+        let request = RequestEnvelope { id: 1, ask: Request::Open(Source::Zlab(link)) };
+        let answer = Lab::new().respond(request);
         let done = answer.result.expect("run opens");
-        assert_eq!(done.more, More::Value(true), "{bug}");
+        assert_eq!(done.more, Payload::Value(true), "{bug}");
         assert_eq!(done.view.position, after as u64);
     }
 }
@@ -105,6 +105,6 @@ fn shrinks_failure_that_appears_after_healing() {
     assert_eq!((failure.name(), short.failure.name()), ("E6", "E6"));
     let (before, after) = (report.schedule.steps.len(), short.schedule.steps.len());
     assert!(after * 2 < before, "{after} of {before} steps");
-    let (again, at) = short.schedule.play().expect("shrunk schedule still fails");
+    let (again, at) = short.schedule.replay().expect("shrunk schedule still fails");
     assert_eq!((again.name(), at), ("E6", after));
 }

@@ -2,32 +2,33 @@
 
 mod faults;
 
-use zablab_core::types::Mono;
-use zablab_sim::formats::messages::{
-    Answer, Done, Envelope, ExportForm, More, Problem, ProblemKind, Request, Source, Steps,
-};
-use zablab_sim::formats::zlab::Exact;
+use zablab_core::types::MonoTime;
+use zablab_sim::formats::zlab::ExactStep;
+use zablab_sim::ids::HalfConnectionId;
 use zablab_sim::lab::Lab;
-use zablab_sim::names::LaneId;
-use zablab_sim::reel::{Frame, Mark};
+use zablab_sim::lab::frames::{Frame, TimelineMark};
+use zablab_sim::lab::messages::{
+    Done, ExportFormat, Payload, Problem, ProblemKind, Request, RequestEnvelope, Response, Source,
+    StepSelection,
+};
 
 const SCRIPT: &str = "zablab script 1\ngiven servers 3\ngiven clients c1 c2\n";
 
-fn lab_of(script: &str) -> Lab {
+fn open_lab(script: &str) -> Lab {
     let mut lab = Lab::new();
     let done = ask(&mut lab, Request::Open(Source::Script(script.into())));
     assert_eq!((done.frames.len(), done.frames[0].position), (1, 0));
     lab
 }
 
-fn try_ask(lab: &mut Lab, ask: Request) -> Result<Done, Problem> {
-    let answer = lab.answer(Envelope { id: 7, ask });
+fn try_request(lab: &mut Lab, ask: Request) -> Result<Done, Problem> {
+    let answer = lab.respond(RequestEnvelope { id: 7, ask });
     assert_eq!(answer.id, Some(7));
     answer.result
 }
 
 fn ask(lab: &mut Lab, ask: Request) -> Done {
-    try_ask(lab, ask).unwrap_or_else(|problem| panic!("{problem:?}"))
+    try_request(lab, ask).unwrap_or_else(|problem| panic!("{problem:?}"))
 }
 
 fn act(lab: &mut Lab, line: &str) -> Done {
@@ -47,38 +48,38 @@ fn frames(lab: &mut Lab, branch: u64, from: u64, to: u64) -> Vec<Frame> {
     ask(lab, Request::Frames { branch, from, to }).frames
 }
 
-fn is(lab: &mut Lab, predicate: &str) -> bool {
+fn predicate_holds(lab: &mut Lab, predicate: &str) -> bool {
     match ask(lab, Request::Check { predicate: predicate.into() }).more {
-        More::Value(value) => value,
+        Payload::Value(value) => value,
         more => panic!("{more:?}"),
     }
 }
 
-fn export(lab: &mut Lab, form: ExportForm) -> String {
+fn export(lab: &mut Lab, form: ExportFormat) -> String {
     match ask(lab, Request::Export { r#as: form }).more {
-        More::Data(data) => data,
+        Payload::Data(data) => data,
         more => panic!("{more:?}"),
     }
 }
 
 /// Returns a lab with an elected leader, after client c1 has created `/a`.
-fn led(script: &str) -> Lab {
-    let mut lab = lab_of(script);
+fn lab_with_leader(script: &str) -> Lab {
+    let mut lab = open_lab(script);
     act(&mut lab, "start 1..3");
     run_for(&mut lab, 5000);
-    assert!(is(&mut lab, "leads(3)"));
+    assert!(predicate_holds(&mut lab, "leads(3)"));
     act(&mut lab, "c1: connect 1");
     run_for(&mut lab, 200);
     act(&mut lab, "c1: create /a \"x\"");
     run_for(&mut lab, 200);
-    assert!(is(&mut lab, "result(c1) == OK"));
+    assert!(predicate_holds(&mut lab, "result(c1) == OK"));
     lab
 }
 
 #[test]
 fn rewind_and_replay_yields_same_frames() {
     for script in [SCRIPT.to_owned(), format!("{SCRIPT}given chooser random\ngiven seed 5\n")] {
-        let mut lab = lab_of(&script);
+        let mut lab = open_lab(&script);
         act(&mut lab, "start 1..3");
         let first = run_for(&mut lab, 3000);
         let end = first.view.position;
@@ -90,7 +91,7 @@ fn rewind_and_replay_yields_same_frames() {
         }
         // Stepping forward again with the scheduler creates no branch and yields the same frames.
         seek(&mut lab, 0, 3);
-        let again = ask(&mut lab, Request::Step(Steps::Count(end - 3)));
+        let again = ask(&mut lab, Request::Step(StepSelection::Count(end - 3)));
         assert_eq!(again.frames, first.frames);
         assert_eq!((again.view.branches.len(), again.view.position), (1, end));
     }
@@ -98,10 +99,10 @@ fn rewind_and_replay_yields_same_frames() {
 
 #[test]
 fn action_after_rewind_creates_branch() {
-    let mut lab = led(SCRIPT);
+    let mut lab = lab_with_leader(SCRIPT);
     let end = ask(&mut lab, Request::View { server: None }).view.position;
     let main = frames(&mut lab, 0, 0, end);
-    let elected = main.iter().find(|frame| frame.mark == Some(Mark::Established));
+    let elected = main.iter().find(|frame| frame.mark == Some(TimelineMark::Established));
     let at = elected.expect("a leader is established").position;
     seek(&mut lab, 0, at);
     let forked = act(&mut lab, "crash 3");
@@ -110,23 +111,23 @@ fn action_after_rewind_creates_branch() {
     assert_eq!(forked.view.branches[1].step.as_deref(), Some("crash 3"));
     assert_eq!(forked.frames[0].position, at + 1);
     run_for(&mut lab, 5000);
-    assert!(is(&mut lab, "leads(2)"));
+    assert!(predicate_holds(&mut lab, "leads(2)"));
     // The original branch is unchanged, and both branches share the common prefix.
     assert_eq!(frames(&mut lab, 0, 0, end), main);
     assert_eq!(frames(&mut lab, 1, 0, at), main[..at as usize]);
     let back = seek(&mut lab, 0, end);
     assert_eq!((back.view.branch, back.view.position), (0, end));
-    assert!(is(&mut lab, "leads(3)"));
+    assert!(predicate_holds(&mut lab, "leads(3)"));
 }
 
 #[test]
 fn action_between_steps_uses_requested_time() {
-    let mut lab = led(SCRIPT);
+    let mut lab = lab_with_leader(SCRIPT);
     let ask_now = |lab: &mut Lab| ask(lab, Request::View { server: None }).view;
     let before = ask_now(&mut lab);
-    let next = ask(&mut lab, Request::Step(Steps::Count(1))).view.now_us;
+    let next = ask(&mut lab, Request::Step(StepSelection::Count(1))).view.now_us;
     seek(&mut lab, 0, before.position);
-    let (gap, middle) = (next.0 - before.now_us.0, Mono(before.now_us.0.midpoint(next.0)));
+    let (gap, middle) = (next.0 - before.now_us.0, MonoTime(before.now_us.0.midpoint(next.0)));
     assert!(gap > 1, "expected a gap between the steps, found {gap}");
 
     let acted = ask(&mut lab, Request::Act { line: "crash 3".into(), at_us: Some(middle) });
@@ -136,29 +137,29 @@ fn action_between_steps_uses_requested_time() {
     assert_eq!(acted.view.branches[1].step.as_deref(), Some("crash 3"));
     // The time of an action is clamped between the current time and the next step.
     seek(&mut lab, 0, before.position);
-    let late = Some(Mono(next.0 + 1_000_000));
+    let late = Some(MonoTime(next.0 + 1_000_000));
     assert_eq!(
         ask(&mut lab, Request::Act { line: "crash 2".into(), at_us: late }).view.now_us,
         next
     );
     seek(&mut lab, 0, before.position);
-    let early = ask(&mut lab, Request::Act { line: "crash 1".into(), at_us: Some(Mono(0)) });
+    let early = ask(&mut lab, Request::Act { line: "crash 1".into(), at_us: Some(MonoTime(0)) });
     assert_eq!((early.view.now_us, early.frames.len()), (before.now_us, 1));
 
     // The exported link and script reproduce the same point in time.
     seek(&mut lab, 1, before.position + 2);
-    let trace = export(&mut lab, ExportForm::Jsonl);
-    let link = export(&mut lab, ExportForm::Zlab);
-    let script = export(&mut lab, ExportForm::Script);
+    let trace = export(&mut lab, ExportFormat::Jsonl);
+    let link = export(&mut lab, ExportFormat::Zlab);
+    let script = export(&mut lab, ExportFormat::Script);
     let wait = (middle.0 - before.now_us.0) / 1000;
     assert!(script.contains(&format!("\nwait {wait}ms\ncrash 3\n")), "{script}");
     assert_eq!(ask(&mut lab, Request::Open(Source::Zlab(link))).view.now_us, middle);
-    assert_eq!(export(&mut lab, ExportForm::Jsonl), trace);
+    assert_eq!(export(&mut lab, ExportFormat::Jsonl), trace);
 }
 
 #[test]
 fn seek_can_discard_later_steps() {
-    let mut lab = led(SCRIPT);
+    let mut lab = lab_with_leader(SCRIPT);
     let end = ask(&mut lab, Request::View { server: None }).view.position;
     let cut = ask(&mut lab, Request::Seek { branch: 0, position: end - 20, forget: true });
     assert_eq!((cut.view.position, cut.view.length), (end - 20, end - 20));
@@ -168,44 +169,44 @@ fn seek_can_discard_later_steps() {
     seek(&mut lab, 0, end - 30);
     act(&mut lab, "crash 2");
     let before = ask(&mut lab, Request::View { server: None }).view;
-    let refused = try_ask(&mut lab, Request::Seek { branch: 0, position: 10, forget: true });
+    let refused = try_request(&mut lab, Request::Seek { branch: 0, position: 10, forget: true });
     assert_eq!(refused.expect_err("a branch needs these steps").kind, ProblemKind::Run);
     assert_eq!(ask(&mut lab, Request::View { server: None }).view, before);
 }
 
 #[test]
 fn holds_releases_and_delivers_message_by_id() {
-    let mut lab = led(SCRIPT);
+    let mut lab = lab_with_leader(SCRIPT);
     act(&mut lab, "c1: set /a \"y\"");
     let proposal = loop {
-        let done = ask(&mut lab, Request::Step(Steps::Count(1)));
+        let done = ask(&mut lab, Request::Step(StepSelection::Count(1)));
         let sent = done.frames.iter().flat_map(|frame| &frame.sent);
         if let Some(flight) = sent.into_iter().find(|flight| flight.kind == "PROPOSAL") {
             break flight.clone();
         }
     };
     let seq = proposal.id.0.rsplit('.').next().expect("id has a sequence number");
-    let (lane, seq): (LaneId, u64) = (proposal.lane, seq.parse().expect("valid number"));
-    let mut exact = |exact| try_ask(&mut lab, Request::Step(Steps::Step(exact)));
-    let held = exact(Exact::Hold { lane, seq }).expect("message is in flight");
+    let (lane, seq): (HalfConnectionId, u64) = (proposal.lane, seq.parse().expect("valid number"));
+    let mut exact = |exact| try_request(&mut lab, Request::Step(StepSelection::Step(exact)));
+    let held = exact(ExactStep::Hold { lane, seq }).expect("message is in flight");
     assert_eq!(held.frames[0].held.as_deref(), Some(&[proposal.id.clone()][..]));
     assert_eq!(held.frames[0].step.as_deref(), Some(&*format!("hold {}", proposal.id.0)));
-    let waits = exact(Exact::Deliver { lane, seq }).expect_err("message is held");
+    let waits = exact(ExactStep::Deliver { lane, seq }).expect_err("message is held");
     assert_eq!(waits.kind, ProblemKind::Run);
-    let free = exact(Exact::Release { lane }).expect("message is held");
+    let free = exact(ExactStep::Release { lane }).expect("message is held");
     assert_eq!(free.frames[0].held.as_deref(), Some(&[][..]));
-    let came = exact(Exact::Deliver { lane, seq }).expect("message is next in line");
+    let came = exact(ExactStep::Deliver { lane, seq }).expect("message is next in line");
     assert_eq!(came.frames[0].ended[0].id, proposal.id);
-    exact(Exact::Lose { lane, seq }).expect_err("message was already delivered");
+    exact(ExactStep::Lose { lane, seq }).expect_err("message was already delivered");
 }
 
 #[test]
 fn failed_request_leaves_state_unchanged() {
-    let mut lab = led(SCRIPT);
-    let before = export(&mut lab, ExportForm::Jsonl);
+    let mut lab = lab_with_leader(SCRIPT);
+    let before = export(&mut lab, ExportFormat::Jsonl);
     let view = ask(&mut lab, Request::View { server: None }).view;
     let fails = |lab: &mut Lab, ask: Request, kind| {
-        let problem = try_ask(lab, ask.clone()).expect_err("request should fail");
+        let problem = try_request(lab, ask.clone()).expect_err("request should fail");
         assert_eq!(problem.kind, kind, "{ask:?}");
     };
     let (run, syntax) = (ProblemKind::Run, ProblemKind::Syntax);
@@ -216,7 +217,7 @@ fn failed_request_leaves_state_unchanged() {
         ("step deliver 1a.9999", run),
         ("step fly 3", run),
     ] {
-        for at_us in [None, Some(Mono(view.now_us.0 + 100))] {
+        for at_us in [None, Some(MonoTime(view.now_us.0 + 100))] {
             fails(&mut lab, Request::Act { line: line.into(), at_us }, kind);
         }
     }
@@ -228,40 +229,40 @@ fn failed_request_leaves_state_unchanged() {
     fails(&mut lab, Request::Open(Source::Script("nonsense".into())), syntax);
     fails(&mut lab, Request::Open(Source::Zlab("#/lab/z1.AAAA".into())), syntax);
     assert_eq!(ask(&mut lab, Request::View { server: None }).view, view);
-    assert_eq!(export(&mut lab, ExportForm::Jsonl), before);
+    assert_eq!(export(&mut lab, ExportFormat::Jsonl), before);
     fails(&mut Lab::new(), Request::View { server: None }, run);
 }
 
 #[test]
 fn creates_client_on_first_use() {
-    let mut lab = led("zablab script 1\ngiven servers 3\n");
+    let mut lab = lab_with_leader("zablab script 1\ngiven servers 3\n");
     let seen = act(&mut lab, "dave: connect 2");
     assert_eq!(seen.frames[0].clients[0].name, "dave");
     assert_eq!(seen.frames[0].step.as_deref(), Some("dave: connect 2"));
     run_for(&mut lab, 200);
-    assert!(is(&mut lab, "state(dave) == CONNECTED"));
+    assert!(predicate_holds(&mut lab, "state(dave) == CONNECTED"));
 }
 
 #[test]
 fn prediction_does_not_modify_run() {
-    let mut lab = led(SCRIPT);
+    let mut lab = lab_with_leader(SCRIPT);
     act(&mut lab, "crash 3");
     let view = ask(&mut lab, Request::View { server: None }).view;
     let line = "predict q role(2) after leads(1) or leads(2) within 9s as LEADING=wins *=not";
     let answer = ask(&mut lab, Request::Predict { line: line.into() });
-    assert_eq!(answer.more, More::Answer("wins".into()));
+    assert_eq!(answer.more, Payload::Answer("wins".into()));
     assert_eq!(answer.view, view);
-    assert!(is(&mut lab, "count(Established) == 1"));
+    assert!(predicate_holds(&mut lab, "count(Established) == 1"));
     let server = ask(&mut lab, Request::View { server: Some(zablab_core::types::ServerId(1)) });
-    assert!(matches!(server.more, More::Server(Some(view)) if view.me.0 == 1));
-    let text = Answer { id: Some(1), result: Ok(answer) }.encode();
+    assert!(matches!(server.more, Payload::Server(Some(view)) if view.me.0 == 1));
+    let text = Response { id: Some(1), result: Ok(answer) }.encode();
     assert!(text.contains(r#""answer":"wins""#), "{text}");
 }
 
 #[test]
 fn branched_run_round_trips_through_link() {
     for script in [SCRIPT.to_owned(), format!("{SCRIPT}given chooser random\ngiven seed 9\n")] {
-        let mut lab = lab_of(&script);
+        let mut lab = open_lab(&script);
         act(&mut lab, "start 1..3");
         run_for(&mut lab, 3000);
         act(&mut lab, "hold 2 -> 1 COMMIT");
@@ -271,9 +272,9 @@ fn branched_run_round_trips_through_link() {
         act(&mut lab, "cut 1 from 2,3");
         let done = run_for(&mut lab, 500);
         let (branch, position) = (done.view.branch, done.view.position);
-        let events = export(&mut lab, ExportForm::Jsonl);
+        let events = export(&mut lab, ExportFormat::Jsonl);
         let all = frames(&mut lab, branch, 0, position);
-        let link = export(&mut lab, ExportForm::Zlab);
+        let link = export(&mut lab, ExportFormat::Zlab);
         let mut other = Lab::new();
         let short = ask(&mut other, Request::Open(Source::Link(link.clone())));
         let opened = ask(&mut other, Request::Open(Source::Zlab(link)));
@@ -285,11 +286,11 @@ fn branched_run_round_trips_through_link() {
             let mut all = opened.frames.iter().flat_map(|frame| &frame.servers);
             assert_eq!(all.rfind(|one| one.sid == server.sid), Some(server));
         }
-        assert_eq!(opened.more, More::Value(true));
+        assert_eq!(opened.more, Payload::Value(true));
         assert_eq!((opened.view.branch, opened.view.position), (branch, position));
         assert_eq!(opened.view.branches, done.view.branches);
         assert_eq!(opened.frames[1..], all);
-        assert_eq!(export(&mut other, ExportForm::Jsonl), events);
+        assert_eq!(export(&mut other, ExportFormat::Jsonl), events);
         let first = seek(&mut lab, 0, end).view;
         assert_eq!(seek(&mut other, 0, end).view.servers, first.servers);
         assert_eq!(frames(&mut other, 0, 0, end), frames(&mut lab, 0, 0, end));
@@ -298,14 +299,14 @@ fn branched_run_round_trips_through_link() {
 
 #[test]
 fn exported_script_reproduces_run() {
-    let mut lab = led(SCRIPT);
-    let script = export(&mut lab, ExportForm::Script);
-    let events = export(&mut lab, ExportForm::Jsonl);
+    let mut lab = lab_with_leader(SCRIPT);
+    let script = export(&mut lab, ExportFormat::Script);
+    let events = export(&mut lab, ExportFormat::Jsonl);
     let parsed = zablab_sim::script::parse(&script).expect("script parses");
     let played = zablab_sim::script::play(&parsed, true).expect("script passes");
-    let lines: Vec<_> = played.events.iter().map(zablab_sim::formats::json::encode).collect();
+    let lines: Vec<_> = played.events.iter().map(zablab_sim::formats::trace_json::encode).collect();
     assert_eq!(events.lines().collect::<Vec<_>>(), lines);
-    let far = Request::Advance { until_us: Mono(0), max_steps: 5 };
+    let far = Request::Advance { until_us: MonoTime(0), max_steps: 5 };
     assert_eq!(ask(&mut lab, far).frames, []);
 }
 
@@ -322,7 +323,8 @@ fn played_script_opens_at_position_zero() {
     assert!(frames.iter().any(|frame| frame.step.as_deref() == Some("crash 3")));
 
     let wrong = text.replace("crash 3", "run until leads(2) within 1ms");
-    let problem = try_ask(&mut lab, Request::Open(Source::Played(wrong))).expect_err("S3 leads");
+    let problem =
+        try_request(&mut lab, Request::Open(Source::Played(wrong))).expect_err("S3 leads");
     assert_eq!((problem.kind, problem.line), (ProblemKind::Run, Some(7)));
     // The previous run is kept.
     assert_eq!(ask(&mut lab, Request::View { server: None }).view.length, end);
@@ -330,7 +332,7 @@ fn played_script_opens_at_position_zero() {
 
 #[test]
 fn failed_multi_is_narrated_as_failure() {
-    let mut lab = led(SCRIPT);
+    let mut lab = lab_with_leader(SCRIPT);
     act(&mut lab, "c1: multi { check /a version 9; set /a \"y\" }");
     let frames = run_for(&mut lab, 200).frames;
     let last = frames.iter().rev().find(|frame| !frame.noise && !frame.told.is_empty());

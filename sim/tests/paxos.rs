@@ -3,23 +3,23 @@
 
 use std::sync::Arc;
 
-use zablab_core::paxos::Ask;
+use zablab_core::paxos::PaxosCommand;
 use zablab_core::prng::Prng;
 use zablab_core::types::ServerId;
 use zablab_sim::bugs::{Bug, BugSet};
-use zablab_sim::chooser::{Chooser, Random};
+use zablab_sim::ids::Side;
 use zablab_sim::invariants::Invariant;
-use zablab_sim::names::Side;
-use zablab_sim::paxos::number_of;
-use zablab_sim::script::{self, Start};
-use zablab_sim::{Fault, Host, Keep, LaneId, Step, World};
+use zablab_sim::paxos::parse_process_name;
+use zablab_sim::scheduler::{Random, Scheduler};
+use zablab_sim::script::{self, InitialState};
+use zablab_sim::{CrashOutcome, Fault, HalfConnectionId, Host, Step, World};
 
 /// The number of schedules for the correct protocol, enough to trigger each injected bug many
 /// times.
 const SEEDS: u64 = 300;
 const STEPS: u32 = 400;
 /// The maximum number of schedules in which an injected bug must be detected.
-const MISTAKE_SEEDS: u64 = 2_000;
+const BUG_SEEDS: u64 = 2_000;
 
 struct Run {
     world: World,
@@ -28,7 +28,7 @@ struct Run {
 }
 
 fn sid(name: &str) -> ServerId {
-    number_of(name).expect("valid process name")
+    parse_process_name(name).expect("valid process name")
 }
 
 impl Run {
@@ -36,7 +36,7 @@ impl Run {
         let text = "zablab script 1\ngiven paxos acceptors 3\ngiven paxos proposers 2\n\
                     given paxos learners 1\ngiven jitter 20ms\ngiven sync-jitter 5ms\n";
         let script = script::parse(text).expect("script parses");
-        let mut start = Start::of(&script).expect("valid setup");
+        let mut start = InitialState::from_script(&script).expect("valid setup");
         Arc::make_mut(&mut start.given).seed = seed;
         let world = World::new(start.given, bugs).expect("empty disks are valid");
         Run { world, prng: Prng::new(seed), chooser: Random::new(seed) }
@@ -47,15 +47,15 @@ impl Run {
         (len > 0).then(|| all.swap_remove(self.prng.below(len) as usize))
     }
 
-    fn ask(&mut self, name: &str, ask: Ask) {
+    fn ask(&mut self, name: &str, ask: PaxosCommand) {
         self.world.apply(&Step::Ask { server: sid(name), ask: Arc::new(ask) });
     }
 
-    fn message(&mut self) -> Option<(LaneId, u64)> {
+    fn message(&mut self) -> Option<(HalfConnectionId, u64)> {
         let links: Vec<_> = self.world.net().links().collect();
         let under_way = links.iter().flat_map(|(id, link)| {
             [Side::Opener, Side::Acceptor].into_iter().flat_map(move |to| {
-                let lane = LaneId { link: *id, to };
+                let lane = HalfConnectionId { link: *id, to };
                 link.in_flight(to).map(move |item| (lane, item.seq))
             })
         });
@@ -68,8 +68,10 @@ impl Run {
         let (server, other) = (sid(name), self.pick(vec!["A1", "A2", "A3"])?);
         let (a, b) = (Host::Server(server), Host::Server(sid(other)));
         Some(match self.prng.below(10) {
-            0 => Fault::Crash { server, keep: Keep::NOTHING },
-            1 => Fault::Crash { server, keep: Keep { reached: 3, ..Keep::NOTHING } },
+            0 => Fault::Crash { server, keep: CrashOutcome::NOTHING },
+            1 => {
+                Fault::Crash { server, keep: CrashOutcome { reached: 3, ..CrashOutcome::NOTHING } }
+            }
             2 => Fault::Cut { a, b },
             3 => Fault::CutOneWay { from: a, to: b },
             4 | 5 => Fault::HealAll,
@@ -88,11 +90,11 @@ impl Run {
     fn play(&mut self) {
         for _ in 0..STEPS {
             match self.prng.below(40) {
-                0 => self.ask("P1", Ask::Propose { value: "a".into() }),
-                1 => self.ask("P2", Ask::Propose { value: "b".into() }),
+                0 => self.ask("P1", PaxosCommand::Propose { value: "a".into() }),
+                1 => self.ask("P2", PaxosCommand::Propose { value: "b".into() }),
                 2 | 3 => {
                     let reader = self.pick(vec!["A1", "A2", "A3"]).unwrap_or("A1");
-                    self.ask(reader, Ask::Read);
+                    self.ask(reader, PaxosCommand::Read);
                 }
                 4 | 5 => {
                     if let Some(fault) = self.fault() {
@@ -101,7 +103,7 @@ impl Run {
                 }
                 6 => self.start_all(),
                 _ => {
-                    if let Some(step) = self.chooser.choose(self.world.agenda()) {
+                    if let Some(step) = self.chooser.choose(self.world.event_queue()) {
                         self.world.apply(&step);
                     }
                 }
@@ -113,14 +115,16 @@ impl Run {
     fn heal(&mut self) -> bool {
         self.world.apply(&Step::Fault(Fault::HealAll));
         self.start_all();
-        self.ask("P1", Ask::Propose { value: "a".into() });
-        self.ask("P2", Ask::Propose { value: "b".into() });
+        self.ask("P1", PaxosCommand::Propose { value: "a".into() });
+        self.ask("P2", PaxosCommand::Propose { value: "b".into() });
         for _ in 0..STEPS {
             let learned = |name| self.world.paxos(sid(name)).is_some_and(|p| p.learned.is_some());
             if learned("P1") && learned("P2") {
                 return true;
             }
-            let Some(step) = self.world.agenda().first().map(|entry| entry.step()) else { break };
+            let Some(step) = self.world.event_queue().first().map(|entry| entry.step()) else {
+                break;
+            };
             self.world.apply(&step);
         }
         false
@@ -143,7 +147,7 @@ fn detects_every_injected_bug() {
     for (bug, invariant) in
         [(Bug::M44, Invariant::X5), (Bug::M45, Invariant::X1), (Bug::M46, Invariant::X4)]
     {
-        let found = (0..MISTAKE_SEEDS).any(|seed| {
+        let found = (0..BUG_SEEDS).any(|seed| {
             let mut run = Run::new(seed, BugSet::default().with(bug));
             run.play();
             run.world.violations().iter().any(|violation| violation.invariant == invariant)

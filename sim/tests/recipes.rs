@@ -10,8 +10,8 @@ use std::fmt::Write as _;
 
 use zablab_core::recipes::Notice;
 use zablab_core::types::ServerId;
-use zablab_sim::script::{self, Played};
-use zablab_sim::trace::What;
+use zablab_sim::script::{self, CompletedRun};
+use zablab_sim::trace::EventKind;
 use zablab_sim::{Fault, Host};
 
 const CLIENTS: u32 = 50;
@@ -20,7 +20,7 @@ const HOLD_MS: u64 = 200;
 
 /// Connects the clients to three servers and runs `act` on each. Then crashes and restarts a
 /// follower and the leader, crashes two clients, and runs the script `rest`.
-fn play(act: impl Fn(u32) -> String, rest: &str) -> Played {
+fn play(act: impl Fn(u32) -> String, rest: &str) -> CompletedRun {
     let mut text = String::from(
         "zablab script 1\ngiven servers 3\ngiven seed 5\ngiven jitter 3ms\ngiven clients",
     );
@@ -43,9 +43,9 @@ fn play(act: impl Fn(u32) -> String, rest: &str) -> Played {
 }
 
 /// Returns the recipe notices as (time in ms, client, notice).
-fn told(played: &Played) -> Vec<(u64, u32, Notice)> {
+fn notices(played: &CompletedRun) -> Vec<(u64, u32, Notice)> {
     let told = played.events.iter().filter_map(|event| match (&event.what, event.host) {
-        (What::RecipeTold { notice, .. }, Some(Host::Client(id))) => {
+        (EventKind::RecipeTold { notice, .. }, Some(Host::Client(id))) => {
             Some((event.at.as_ms(), id.0, notice.clone()))
         }
         _ => None,
@@ -54,9 +54,11 @@ fn told(played: &Played) -> Vec<(u64, u32, Notice)> {
 }
 
 /// Returns the crash time in ms of each crashed client.
-fn crashed(played: &Played) -> BTreeMap<u32, u64> {
+fn crash_times(played: &CompletedRun) -> BTreeMap<u32, u64> {
     let crashes = played.events.iter().filter_map(|event| match event.what {
-        What::FaultInjected(Fault::DropClient { client }) => Some((client.0, event.at.as_ms())),
+        EventKind::FaultInjected(Fault::DropClient { client }) => {
+            Some((client.0, event.at.as_ms()))
+        }
         _ => None,
     });
     crashes.collect()
@@ -64,10 +66,10 @@ fn crashed(played: &Played) -> BTreeMap<u32, u64> {
 
 /// Returns each holding period as (start, end, client, fencing token). A period ends on release or
 /// crash.
-fn held(played: &Played) -> Vec<(u64, u64, u32, i64)> {
-    let crashed = crashed(played);
+fn holding_periods(played: &CompletedRun) -> Vec<(u64, u64, u32, i64)> {
+    let crashed = crash_times(played);
     let mut held = Vec::new();
-    for (at, client, notice) in told(played) {
+    for (at, client, notice) in notices(played) {
         if let Notice::Held { fence } = notice {
             let end = (at + HOLD_MS).min(crashed.get(&client).copied().unwrap_or(u64::MAX));
             held.push((at, end, client, fence));
@@ -78,12 +80,12 @@ fn held(played: &Played) -> Vec<(u64, u64, u32, i64)> {
 
 /// Asserts that every surviving client acquired the lock once, with at most `limit` concurrent
 /// holders.
-fn assert_shared_by(played: &Played, limit: usize) {
-    let held = held(played);
+fn assert_max_holders(played: &CompletedRun, limit: usize) {
+    let held = holding_periods(played);
     let holders: Vec<u32> = held.iter().map(|(_, _, client, _)| *client).collect();
     let unique: BTreeSet<u32> = holders.iter().copied().collect();
     assert_eq!(holders.len(), unique.len(), "a client acquired the lock twice");
-    let crashed = crashed(played);
+    let crashed = crash_times(played);
     let waiting: Vec<u32> = (1..=CLIENTS)
         .filter(|client| !unique.contains(client) && !crashed.contains_key(client))
         .collect();
@@ -95,23 +97,23 @@ fn assert_shared_by(played: &Played, limit: usize) {
 }
 
 /// Asserts that fencing tokens increase in acquisition order.
-fn assert_fences_rise(played: &Played) {
-    let fences: Vec<i64> = held(played).iter().map(|(.., fence)| *fence).collect();
+fn assert_fencing_tokens_increase(played: &CompletedRun) {
+    let fences: Vec<i64> = holding_periods(played).iter().map(|(.., fence)| *fence).collect();
     assert!(fences.is_sorted(), "{fences:?}");
 }
 
 #[test]
 fn herd_lock_is_mutually_exclusive() {
     let played = play(|_| format!("herd-lock /lock for {HOLD_MS}ms"), "run for 90s\n");
-    assert_shared_by(&played, 1);
-    assert_fences_rise(&played);
+    assert_max_holders(&played, 1);
+    assert_fencing_tokens_increase(&played);
 }
 
 #[test]
 fn fair_lock_is_exclusive_and_fifo() {
     let played = play(|_| format!("lock /lock for {HOLD_MS}ms"), "run for 90s\n");
-    assert_shared_by(&played, 1);
-    assert_fences_rise(&played);
+    assert_max_holders(&played, 1);
+    assert_fencing_tokens_increase(&played);
 }
 
 #[test]
@@ -122,13 +124,16 @@ fn fair_lock_supports_try_and_timeout() {
         _ => "lock /lock for 200ms".to_owned(),
     };
     let played = play(act, "run for 90s\nexpect children(2, /lock) == 0\n");
-    let ends: BTreeSet<u32> = told(&played).iter().map(|(_, client, _)| *client).collect();
-    let crashed = crashed(&played);
+    let ends: BTreeSet<u32> = notices(&played).iter().map(|(_, client, _)| *client).collect();
+    let crashed = crash_times(&played);
     assert!((1..=CLIENTS).all(|client| ends.contains(&client) || crashed.contains_key(&client)));
-    let count = |wanted: &Notice| told(&played).iter().filter(|(.., n)| n == wanted).count();
+    let count = |wanted: &Notice| notices(&played).iter().filter(|(.., n)| n == wanted).count();
     assert!(count(&Notice::Busy) > 0 && count(&Notice::TimedOut) > 0);
-    for (at, _, client, _) in held(&played) {
-        let same = held(&played).iter().filter(|(from, to, ..)| *from <= at && at < *to).count();
+    for (at, _, client, _) in holding_periods(&played) {
+        let same = holding_periods(&played)
+            .iter()
+            .filter(|(from, to, ..)| *from <= at && at < *to)
+            .count();
         assert_eq!(same, 1, "client {client} shares the lock at {at} ms");
     }
 }
@@ -141,8 +146,8 @@ fn write_lock_is_exclusive_and_read_lock_is_shared() {
         format!("{verb} /lock for {HOLD_MS}ms")
     };
     let played = play(act, "run for 90s\n");
-    assert_shared_by(&played, CLIENTS as usize);
-    let held = held(&played);
+    assert_max_holders(&played, CLIENTS as usize);
+    let held = holding_periods(&played);
     let mut most = 0;
     for (at, _, client, _) in &held {
         let others = held.iter().filter(|(from, to, ..)| from <= at && at < to);
@@ -158,14 +163,14 @@ fn write_lock_is_exclusive_and_read_lock_is_shared() {
 fn semaphore_limits_concurrent_leases() {
     let act = |_| format!("acquire /leases number 3 for {HOLD_MS}ms");
     let played = play(act, "run for 90s\n");
-    assert_shared_by(&played, 3);
+    assert_max_holders(&played, 3);
 }
 
 #[test]
 fn elects_one_master_at_a_time() {
     let played = play(|_| format!("run-for-master /master for {HOLD_MS}ms"), "run for 90s\n");
-    assert_shared_by(&played, 1);
-    assert_fences_rise(&played);
+    assert_max_holders(&played, 1);
+    assert_fencing_tokens_increase(&played);
 }
 
 #[test]
@@ -178,8 +183,8 @@ fn deleting_barrier_releases_all_waiters() {
     let waits: String = (2..=CLIENTS).map(|n| format!("c{n}: await /barrier\n")).collect();
     let rest = format!("{waits}run for 5s\n{}", rest.replace(" since start", ""));
     let played = play(act, &rest);
-    let passed: BTreeSet<u32> = told(&played).iter().map(|(_, client, _)| *client).collect();
-    assert_eq!(passed.len() as u32, CLIENTS - 1 - crashed(&played).len() as u32);
+    let passed: BTreeSet<u32> = notices(&played).iter().map(|(_, client, _)| *client).collect();
+    assert_eq!(passed.len() as u32, CLIENTS - 1 - crash_times(&played).len() as u32);
 }
 
 #[test]
@@ -204,8 +209,8 @@ fn double_barrier_synchronizes_enter_and_leave() {
 }
 
 /// Asserts that no item was taken twice or lost, and that no consumer waits on a non-empty queue.
-fn assert_queue_is_exact(played: &Played) {
-    let told = told(played);
+fn assert_no_lost_or_duplicate_items(played: &CompletedRun) {
+    let told = notices(played);
     let count = |is: fn(&Notice) -> bool| told.iter().filter(|(.., notice)| is(notice)).count();
     let taken = told.iter().filter_map(|(.., notice)| match notice {
         Notice::Taken { text, .. } => Some(text),
@@ -219,7 +224,7 @@ fn assert_queue_is_exact(played: &Played) {
     let left = queue.expect("the server is up and has the queue").children as usize;
     let stored = count(|notice| *notice == Notice::Stored);
     let unknown = count(|notice| *notice == Notice::Unknown);
-    let crashed = crashed(played).len();
+    let crashed = crash_times(played).len();
     // An item may be missing if its outcome is unknown or its consumer crashed.
     assert!(taken.len() + left + unknown + crashed >= stored, "{} of {stored}", taken.len());
     // Every surviving client got a result, except for consumers that wait on an empty queue.
@@ -241,9 +246,9 @@ fn every_item_of_a_queue_is_taken_once() {
         .collect();
     let played =
         play(act, &format!("{more}run for 60ms\ncrash 2\nrun for 10s\nstart 2\nrun for 60s\n"));
-    assert_queue_is_exact(&played);
+    assert_no_lost_or_duplicate_items(&played);
     let mut of: BTreeMap<u32, Vec<i32>> = BTreeMap::new();
-    for (_, client, notice) in told(&played) {
+    for (_, client, notice) in notices(&played) {
         if let Notice::Taken { name, .. } = notice {
             let number = name.rsplit('-').next().and_then(|number| number.parse().ok());
             of.entry(client).or_default().push(number.expect("items are numbered"));
@@ -266,7 +271,7 @@ fn bounded_queue_respects_capacity() {
         .collect();
     let played =
         play(act, &format!("{more}run for 60ms\ncrash 2\nrun for 10s\nstart 2\nrun for 90s\n"));
-    assert_queue_is_exact(&played);
+    assert_no_lost_or_duplicate_items(&played);
     // Find the largest number of children that any client observed.
     let most = played.timeline.world().clients().flat_map(|(_, client)| client.history());
     let seen = most.filter_map(|call| match &call.returned {
@@ -287,9 +292,9 @@ fn config_watchers_converge_on_latest_value() {
     let rest = "c1: set /config \"1\"\nrun for 1s\ncrash 2\nc1: set /config \"2\"\nrun for 10s\n\
                 start 2\nc1: set /config \"3\"\nc1: set /config \"4\"\nrun for 60s\n";
     let played = play(act, rest);
-    let crashed = crashed(&played);
+    let crashed = crash_times(&played);
     let mut last = BTreeMap::new();
-    for (_, client, notice) in told(&played) {
+    for (_, client, notice) in notices(&played) {
         if let Notice::Value { text, version } = notice {
             let before = last.insert(client, (text, version));
             assert!(before.is_none_or(|(_, before)| before < version), "version did not increase");
@@ -311,9 +316,9 @@ fn group_members_discover_each_other() {
         .collect();
     let rest = format!("{watch}run for 5s\nc9: crash\nc30: unregister /group\nrun for 60s\n");
     let played = play(act, &rest);
-    let crashed = crashed(&played);
+    let crashed = crash_times(&played);
     let mut last = BTreeMap::new();
-    for (_, client, notice) in told(&played) {
+    for (_, client, notice) in notices(&played) {
         if let Notice::Members { names } = notice {
             last.insert(client, names);
         }

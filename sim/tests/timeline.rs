@@ -5,22 +5,22 @@ use std::sync::Arc;
 use zablab_core::prng::Prng;
 use zablab_core::types::ServerId;
 use zablab_sim::bugs::BugSet;
-use zablab_sim::chooser::{Chooser, Fifo, Random, Recorded};
+use zablab_sim::scheduler::{Fifo, Random, Recorded, Scheduler};
 use zablab_sim::timeline::BranchId;
-use zablab_sim::{Fault, Given, Host, Keep, Step, Timeline, World};
+use zablab_sim::{CrashOutcome, Fault, Host, SimConfig, Step, Timeline, World};
 
 const S1: ServerId = ServerId(1);
 const S2: ServerId = ServerId(2);
 
 fn new_timeline(seed: u64) -> Timeline {
-    Timeline::new(Arc::new(Given::of_voters(3, seed)), BugSet::default())
+    Timeline::new(Arc::new(SimConfig::with_voters(3, seed)), BugSet::default())
         .expect("empty disks are valid")
 }
 
 /// Runs `steps` steps in which a leader is elected, crashes and restarts. Returns the fingerprint
 /// of each state.
-fn script(run: &mut Timeline, steps: usize) -> Vec<u64> {
-    let keep = Keep::NOTHING;
+fn run_scenario(run: &mut Timeline, steps: usize) -> Vec<u64> {
+    let keep = CrashOutcome::NOTHING;
     let faults = [
         (300, Fault::Crash { server: ServerId(3), keep }),
         (500, Fault::CutOneWay { from: Host::Server(S1), to: Host::Server(S2) }),
@@ -33,7 +33,7 @@ fn script(run: &mut Timeline, steps: usize) -> Vec<u64> {
         let fault = faults.iter().find(|(at, _)| *at == number).map(|(_, fault)| *fault);
         let step = match fault {
             Some(fault) => Step::Fault(fault),
-            None => chooser.choose(run.world().agenda()).expect("a timer is always pending"),
+            None => chooser.choose(run.world().event_queue()).expect("a timer is always pending"),
         };
         run.apply(&step);
         prints.push(run.world().fingerprint());
@@ -44,7 +44,7 @@ fn script(run: &mut Timeline, steps: usize) -> Vec<u64> {
 #[test]
 fn seek_restores_same_state_in_any_order() {
     let mut run = new_timeline(1);
-    let prints = script(&mut run, 1200);
+    let prints = run_scenario(&mut run, 1200);
     let mut prng = Prng::new(3);
     let mut moments = vec![0, 1, 1199, 1200, 5000, 64, 63, 65];
     moments.extend((0..60).map(|_| prng.below(1201) as usize));
@@ -59,13 +59,13 @@ fn seek_restores_same_state_in_any_order() {
 #[test]
 fn new_step_after_rewind_creates_branch_with_shared_prefix() {
     let mut run = new_timeline(2);
-    let prints = script(&mut run, 400);
+    let prints = run_scenario(&mut run, 400);
     run.seek(200);
     let next = run.steps(BranchId(0)).nth(200).cloned().expect("run has 400 steps");
     run.apply(&next);
     assert_eq!(run.branches().len(), 1, "repeating a step should not create a branch");
     run.seek(200);
-    let crash = Step::Fault(Fault::Crash { server: S1, keep: Keep::ALL });
+    let crash = Step::Fault(Fault::Crash { server: S1, keep: CrashOutcome::ALL });
     run.apply(&crash);
     assert_eq!((run.branch(), run.position(), run.len(BranchId(1))), (BranchId(1), 201, 201));
     let there = run.world().fingerprint();
@@ -82,11 +82,11 @@ fn new_step_after_rewind_creates_branch_with_shared_prefix() {
 #[test]
 fn the_same_steps_give_the_same_world() {
     let mut run = new_timeline(4);
-    script(&mut run, 600);
+    run_scenario(&mut run, 600);
     let mut again =
-        World::new(Arc::new(Given::of_voters(3, 4)), BugSet::default()).expect("valid setup");
+        World::new(Arc::new(SimConfig::with_voters(3, 4)), BugSet::default()).expect("valid setup");
     let mut recorded = Recorded::new(run.steps(BranchId(0)).cloned());
-    while let Some(step) = recorded.choose(again.agenda()) {
+    while let Some(step) = recorded.choose(again.event_queue()) {
         again.apply(&step);
     }
     assert_eq!(again.fingerprint(), run.world().fingerprint());
@@ -96,8 +96,8 @@ fn the_same_steps_give_the_same_world() {
 #[test]
 fn disabled_step_is_no_op() {
     let mut world =
-        World::new(Arc::new(Given::of_voters(3, 5)), BugSet::default()).expect("valid setup");
-    let step = Fifo.choose(world.agenda()).expect("a step is pending");
+        World::new(Arc::new(SimConfig::with_voters(3, 5)), BugSet::default()).expect("valid setup");
+    let step = Fifo.choose(world.event_queue()).expect("a step is pending");
     world.apply(&step);
     let before = world.fingerprint();
     let events = world.apply(&step);

@@ -5,12 +5,12 @@ use zablab_core::tree::path;
 use zablab_core::types::WallMs;
 use zablab_core::wire::client::{MultiResult, OpCode, Request, Response};
 
-use crate::workload::Ask;
-use crate::workload::play::Expected;
-use crate::workload::talk::Item;
+use crate::workload::ClientMessage;
+use crate::workload::driver::ServerMessage;
+use crate::workload::runner::Expected;
 
 /// An intentional difference from ZooKeeper.
-pub struct Allowed {
+pub struct AllowedDifference {
     /// The name shown in the test statistics.
     pub name: &'static str,
     /// The reason for the difference.
@@ -20,32 +20,34 @@ pub struct Allowed {
     pub source: &'static str,
     /// Returns true if this entry explains a mismatch, given the expected item, Zablab's item and
     /// ZooKeeper's item.
-    pub covers: fn(&Expected, Option<&Item>, Option<&Item>) -> bool,
+    pub covers: fn(&Expected, Option<&ServerMessage>, Option<&ServerMessage>) -> bool,
 }
 
 /// The differences that the comparisons accept.
-pub const ALLOWED: [Allowed; 12] = [
-    Allowed {
+pub const ALLOWED: [AllowedDifference; 12] = [
+    AllowedDifference {
         name: "event zxid",
         why: "since 3.9.0, a watch event header carries the zxid of the change",
         source: "ZOOKEEPER-4655",
         covers: |_, our, their| {
-            let zxid = |item: Option<&Item>| match item {
-                Some(Item::Event { zxid, .. }) => Some(*zxid),
+            let zxid = |item: Option<&ServerMessage>| match item {
+                Some(ServerMessage::Event { zxid, .. }) => Some(*zxid),
                 _ => None,
             };
             without_zxid(our) == without_zxid(their) && zxid(their) == Some(-1)
         },
     },
-    Allowed {
+    AllowedDifference {
         name: "event withheld",
         why: "watch events require READ permission since 3.9.2, and setWatches events since 3.9.6",
         source: "ZOOKEEPER-4799; CVE-2026-59739; NIOServerCnxn#process",
         covers: |expected, our, their| {
-            expected.withheld && our.is_none() && their.is_some_and(|item| is_told(expected, item))
+            expected.withheld
+                && our.is_none()
+                && their.is_some_and(|item| is_expected_event(expected, item))
         },
     },
-    Allowed {
+    AllowedDifference {
         name: "exists without READ",
         why: "since 3.9.2, exists requires READ permission",
         source: "ZOOKEEPER-2590; Programmer's Guide, ZooKeeper access control using ACLs",
@@ -56,7 +58,7 @@ pub const ALLOWED: [Allowed; 12] = [
                 && matches!(their, Some(Ok(Response::Stat(_))))
         },
     },
-    Allowed {
+    AllowedDifference {
         name: "create2 in a multi",
         why: "since 3.8.4, a create2 in a multi returns a create2 result with a stat",
         source: "ZOOKEEPER-4026",
@@ -77,7 +79,7 @@ pub const ALLOWED: [Allowed; 12] = [
                 && our.iter().zip(their).all(same)
         },
     },
-    Allowed {
+    AllowedDifference {
         name: "checkWatches type and owner",
         why: "before 3.9, checkWatches matches a persistent watch for any type, and matches the \
               watches of other clients",
@@ -88,12 +90,12 @@ pub const ALLOWED: [Allowed; 12] = [
                 && result(their) == Some(&Ok(Response::Empty))
         },
     },
-    Allowed {
+    AllowedDifference {
         name: "new watcher types",
         why: "watcher types 4 and 5 of checkWatches and removeWatches were added in 3.9",
         source: "ZOOKEEPER-4472",
         covers: |expected, our, their| {
-            let Some(Ask::Request(
+            let Some(ClientMessage::Request(
                 Request::CheckWatches { kind, .. } | Request::RemoveWatches { kind, .. },
             )) = &expected.ask
             else {
@@ -104,18 +106,18 @@ pub const ALLOWED: [Allowed; 12] = [
                 && result(their) == Some(&Err(-5))
         },
     },
-    Allowed {
+    AllowedDifference {
         name: "empty path as root",
         why: "ZooKeeper reads treat the empty path as the root, which no client relies on",
         source: "Programmer's Guide, The ZooKeeper Data Model; DataTree#getNode",
         covers: |expected, our, their| {
-            let Some(Ask::Request(request)) = &expected.ask else { return false };
-            names_root_by_nothing(request)
+            let Some(ClientMessage::Request(request)) = &expected.ask else { return false };
+            reads_empty_path(request)
                 && result(our) == Some(&Err(-101))
                 && matches!(result(their), Some(Ok(_)))
         },
     },
-    Allowed {
+    AllowedDifference {
         name: "deleteContainer from a client",
         why: "deleteContainer is internal to the server, so Zablab rejects it from clients",
         source: "ContainerManager; PrepRequestProcessor#pRequest2Txn, deleteContainer",
@@ -125,13 +127,13 @@ pub const ALLOWED: [Allowed; 12] = [
                 && result(their) == Some(&Err(-8))
         },
     },
-    Allowed {
+    AllowedDifference {
         name: "initial config mtime",
         why: "no transaction creates the initial config; ZooKeeper reports the time at which each \
               server loaded it, which differs between servers",
         source: "ZKDatabase#initConfigInZKDatabase",
         covers: |expected, our, their| {
-            let Some(Ask::Request(Request::GetData { path, .. })) = &expected.ask else {
+            let Some(ClientMessage::Request(Request::GetData { path, .. })) = &expected.ask else {
                 return false;
             };
             let (Some(Ok(our)), Some(Ok(their))) = (result(our), result(their)) else {
@@ -144,17 +146,17 @@ pub const ALLOWED: [Allowed; 12] = [
             &**path == path::CONFIG && *our == their
         },
     },
-    Allowed {
+    AllowedDifference {
         name: "duplicate config event",
         why: "ZooKeeper writes the config znode once on activation and again when it applies the \
               transaction, so a persistent watch fires twice",
         source: "QuorumPeer#processReconfig; ZKDatabase#initConfigInZKDatabase",
         covers: |expected, our, their| {
-            let Item::Event { path: at, .. } = &expected.item else { return false };
+            let ServerMessage::Event { path: at, .. } = &expected.item else { return false };
             at == path::CONFIG && our.is_none() && their == Some(&expected.item)
         },
     },
-    Allowed {
+    AllowedDifference {
         name: "invalid server entries",
         why: "ZooKeeper accepts port 0, an empty host, a host with a space and a negative server \
               id, although no server can run with them",
@@ -165,13 +167,13 @@ pub const ALLOWED: [Allowed; 12] = [
                 && !matches!(result(their), Some(Err(-5 | -8)))
         },
     },
-    Allowed {
+    AllowedDifference {
         name: "trailing space in a member",
         why: "ZooKeeper parses the space as part of the port, although every other config line may \
               end in a space",
         source: "QuorumPeerConfig#parseDynamicConfig, #parseProperties",
         covers: |expected, our, their| {
-            let Some(Ask::Request(Request::Reconfig(request))) = &expected.ask else {
+            let Some(ClientMessage::Request(Request::Reconfig(request))) = &expected.ask else {
                 return false;
             };
             request.new_members.as_ref().is_some_and(|members| members.ends_with(' '))
@@ -183,7 +185,7 @@ pub const ALLOWED: [Allowed; 12] = [
 
 /// An intentional difference that the random workload never triggers, because `is_avoided` filters
 /// it out or only dedicated tests cover it.
-pub struct LeftOut {
+pub struct ExcludedDifference {
     /// A short name for the difference.
     pub name: &'static str,
     /// The reason for the difference.
@@ -193,43 +195,43 @@ pub struct LeftOut {
 }
 
 /// The differences that are excluded from the random workload.
-pub const LEFT_OUT: [LeftOut; 7] = [
-    LeftOut {
+pub const LEFT_OUT: [ExcludedDifference; 7] = [
+    ExcludedDifference {
         name: "requests that crash ZooKeeper",
         why: "ZooKeeper logs a check outside a multi, and a negative TTL with non-TTL flags, in a \
               form that it cannot recover from; Zablab returns an error",
         source: "PrepRequestProcessor#pRequest2Txn; SerializeUtils#deserializeTxn",
     },
-    LeftOut {
+    ExcludedDifference {
         name: "container flags",
         why: "ZooKeeper treats a container with ephemeral flags as ephemeral until it is applied; \
               before 3.8.4, a multi uses the flags instead of the opcode",
         source: "PrepRequestProcessor#pRequest2TxnCreate; ZOOKEEPER-4026",
     },
-    LeftOut {
+    ExcludedDifference {
         name: "mixed watch modes on a path",
         why: "before 3.9, a client's last watch on a path sets the mode of all its watches there, \
               and persistent watches count as standard ones",
         source: "ZOOKEEPER-4466",
     },
-    LeftOut {
+    ExcludedDifference {
         name: "surrogate pairs",
         why: "ZooKeeper encodes each half of a surrogate pair separately, which is invalid UTF-8",
         source: "BinaryOutputArchive#stringToByteBuffer",
     },
-    LeftOut {
+    ExcludedDifference {
         name: "requests pipelined after setAcl",
         why: "the change record of a setAcl keeps the old ACL, so ZooKeeper checks pipelined \
               requests against it until the setAcl is applied",
         source: "PrepRequestProcessor#pRequest2Txn, setACL",
     },
-    LeftOut {
+    ExcludedDifference {
         name: "SASL with another user's password",
         why: "ZooKeeper's SASL handler remembers the last known user name and authenticates an \
               unknown user with that user's password",
         source: "SaslServerCallbackHandler#handleNameCallback, #handlePasswordCallback",
     },
-    LeftOut {
+    ExcludedDifference {
         name: "SASL with an empty user name",
         why: "ZooKeeper closes the connection without a reply for an empty name, and treats a non- \
               empty first token as empty",
@@ -238,13 +240,13 @@ pub const LEFT_OUT: [LeftOut; 7] = [
 ];
 
 /// Returns true if `item` is the expected watch event, ignoring its zxid.
-pub fn is_told(expected: &Expected, item: &Item) -> bool {
+pub fn is_expected_event(expected: &Expected, item: &ServerMessage) -> bool {
     let event = without_zxid(Some(item));
     event.is_some() && event == without_zxid(Some(&expected.item))
 }
 
 /// Returns true if `request` reads the empty path, which ZooKeeper treats as the root.
-pub fn names_root_by_nothing(request: &Request) -> bool {
+pub fn reads_empty_path(request: &Request) -> bool {
     let is_read = !request.op().is_write() && !matches!(request, Request::Sync { .. });
     let parts = match request {
         Request::MultiRead(ops) => ops.as_slice(),
@@ -260,17 +262,17 @@ fn is_op(expected: &Expected, op: OpCode) -> bool {
     expected.ask.as_ref().is_some_and(|ask| ask.op() == op.to_wire())
 }
 
-fn result(item: Option<&Item>) -> Option<&Result<Response, i32>> {
+fn result(item: Option<&ServerMessage>) -> Option<&Result<Response, i32>> {
     match item {
-        Some(Item::Reply { result, .. }) => Some(result),
+        Some(ServerMessage::Reply { result, .. }) => Some(result),
         _ => None,
     }
 }
 
 /// Returns the type, state and path of a watch event, omitting the zxid.
-fn without_zxid(item: Option<&Item>) -> Option<(i32, i32, &str)> {
+fn without_zxid(item: Option<&ServerMessage>) -> Option<(i32, i32, &str)> {
     match item {
-        Some(Item::Event { kind, state, path, .. }) => Some((*kind, *state, path)),
+        Some(ServerMessage::Event { kind, state, path, .. }) => Some((*kind, *state, path)),
         _ => None,
     }
 }

@@ -8,15 +8,15 @@ use bytes::Bytes;
 use zablab_core::config::ServerConfig;
 use zablab_core::limits::JUTE_MAX_BUFFER;
 use zablab_core::paxos::message::Message;
-use zablab_core::storage::snapshot::{self, BodyDecoder};
-use zablab_core::storage::txnlog::{Next, Scan};
+use zablab_core::storage::snapshot::{self, SnapStreamDecoder};
+use zablab_core::storage::txnlog::{LogScanner, ScanResult};
 use zablab_core::storage::{epoch, in_memory};
 use zablab_core::types::Xid;
 use zablab_core::wire::client::{
     ConnectRequest, ConnectResponse, OpCode, ReplyHeader, Request, RequestHeader, Response,
     WatcherEvent, encode_request,
 };
-use zablab_core::wire::datagram::{Poll, Push};
+use zablab_core::wire::datagram::{AuthFastMessage, PollMessage};
 use zablab_core::wire::election::{InitialMessage, Notification};
 use zablab_core::wire::frame::FrameBuffer;
 use zablab_core::wire::quorum::{
@@ -24,7 +24,8 @@ use zablab_core::wire::quorum::{
     RevalidateRequest,
 };
 use zablab_core::wire::txn;
-use zablab_sim::formats::{json, messages, zlab};
+use zablab_sim::formats::{trace_json, zlab};
+use zablab_sim::lab::messages;
 use zablab_sim::script;
 
 /// A fuzz target's name and entry point.
@@ -129,11 +130,11 @@ pub fn election(bytes: &[u8]) {
         }
     }
     let datagram = Bytes::copy_from_slice(bytes);
-    if let Ok(poll) = Poll::decode(&datagram) {
-        assert_eq!(Poll::decode(&poll.encode()), Ok(poll));
+    if let Ok(poll) = PollMessage::decode(&datagram) {
+        assert_eq!(PollMessage::decode(&poll.encode()), Ok(poll));
     }
-    if let Ok(push) = Push::decode(&datagram) {
-        assert_eq!(Push::decode(&push.encode()), Ok(push));
+    if let Ok(push) = AuthFastMessage::decode(&datagram) {
+        assert_eq!(AuthFastMessage::decode(&push.encode()), Ok(push));
     }
     if let Ok(message) = Message::decode(&datagram) {
         assert_eq!(Message::decode(&message.encode()), Ok(message));
@@ -144,8 +145,8 @@ pub fn election(bytes: &[u8]) {
 pub fn txnlog(bytes: &[u8]) {
     let file = Bytes::copy_from_slice(bytes);
     transaction(file.clone());
-    if let Ok(Some(mut scan)) = Scan::open(in_memory(file)) {
-        while let Ok(Next::Record(record)) = scan.next_record() {
+    if let Ok(Some(mut scan)) = LogScanner::open(in_memory(file)) {
+        while let Ok(ScanResult::Record(record)) = scan.next_record() {
             transaction(record.txn);
         }
     }
@@ -155,7 +156,7 @@ pub fn txnlog(bytes: &[u8]) {
 /// Fuzzes the decoders for snapshot files and SNAP streams.
 pub fn snapshot(bytes: &[u8]) {
     let _ = snapshot::decode_file(in_memory(Bytes::copy_from_slice(bytes)));
-    let mut body = BodyDecoder::default();
+    let mut body = SnapStreamDecoder::default();
     let (first, rest) = bytes.split_at(bytes.len() / 2);
     for chunk in [first, rest] {
         if body.push(&mut Bytes::copy_from_slice(chunk)).is_err() {
@@ -179,14 +180,14 @@ pub fn trace(bytes: &[u8]) {
     let _ = zlab::decode(bytes);
     let text = String::from_utf8_lossy(bytes);
     let _ = zlab::from_link(&text);
-    let _ = messages::Envelope::decode(&text);
+    let _ = messages::RequestEnvelope::decode(&text);
     for line in text.lines() {
-        if let Ok(event) = json::decode(line) {
-            let again = json::decode(&json::encode(&event));
+        if let Ok(event) = trace_json::decode(line) {
+            let again = trace_json::decode(&trace_json::encode(&event));
             assert_eq!(again.ok(), Some(event));
         }
-        if let Ok(act) = script::parse_act(line) {
-            assert_eq!(script::parse_act(&act.to_string()), Ok(act));
+        if let Ok(act) = script::parse_action(line) {
+            assert_eq!(script::parse_action(&act.to_string()), Ok(act));
         }
     }
     let _ = script::parse(&text);

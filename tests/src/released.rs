@@ -3,9 +3,9 @@
 use std::fs;
 use std::path::PathBuf;
 
-use zablab_sim::formats::messages::{Done, Request, Source, View};
 use zablab_sim::formats::zlab;
 use zablab_sim::lab::Lab;
+use zablab_sim::lab::messages::{Done, Request, Source, View};
 use zablab_sim::script;
 
 /// Returns the directory with the files of the release at `commit`.

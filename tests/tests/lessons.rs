@@ -19,8 +19,8 @@ use zablab_core::types::{ServerId, SessionId};
 use zablab_core::wire::client::OpCode;
 use zablab_sim::Host;
 use zablab_sim::formats::zlab;
-use zablab_sim::script::{self, Played};
-use zablab_sim::trace::What;
+use zablab_sim::script::{self, CompletedRun};
+use zablab_sim::trace::EventKind;
 
 /// The maximum length of a link that chat and email clients pass on intact.
 const LINK_LEN_MAX: usize = 2000;
@@ -48,7 +48,7 @@ fn entries(folder: &Path) -> Vec<PathBuf> {
     entries.map(|entry| entry.expect("directory is readable").path()).collect()
 }
 
-fn play(path: &Path, text: &str, check_output: bool) -> Result<Played, String> {
+fn play(path: &Path, text: &str, check_output: bool) -> Result<CompletedRun, String> {
     let script = script::parse(text).map_err(|error| error.to_string())?;
     let played = script::play_with_fingerprints(&script, check_output);
     let played = played.map_err(|error| error.to_string())?;
@@ -60,12 +60,12 @@ fn play(path: &Path, text: &str, check_output: bool) -> Result<Played, String> {
 }
 
 /// Checks that a run round-trips through a link of acceptable length.
-fn share(text: &str, played: &Played) -> Result<(), String> {
+fn check_link_round_trip(text: &str, played: &CompletedRun) -> Result<(), String> {
     let script = script::parse(text).map_err(|error| error.to_string())?;
     let link = zlab::to_link(&script::record(&script, played)).map_err(|e| e.to_string())?;
     let run = zlab::from_link(&link).map_err(|error| error.to_string())?;
     let opened = script::open(&run).map_err(|failure| failure.to_string())?;
-    let world = |played: &Played| played.timeline.world().fingerprint();
+    let world = |played: &CompletedRun| played.timeline.world().fingerprint();
     if !opened.same || world(&opened.played) != world(played) {
         return Err("the link does not reproduce the run".to_owned());
     }
@@ -75,7 +75,12 @@ fn share(text: &str, played: &Played) -> Result<(), String> {
 
 /// Checks or regenerates a lesson's `run.json`, which holds the run's link and milestones so that
 /// the web UI does not have to run the script.
-fn prepare(path: &Path, text: &str, played: &Played, check: bool) -> Result<(), String> {
+fn check_run_json(
+    path: &Path,
+    text: &str,
+    played: &CompletedRun,
+    check: bool,
+) -> Result<(), String> {
     let file = path.with_file_name("run.json");
     if !path.ends_with("script.txt") || !path.with_file_name("en.md").exists() {
         return Ok(());
@@ -95,7 +100,7 @@ fn prepare(path: &Path, text: &str, played: &Played, check: bool) -> Result<(), 
 
 /// Seeks backward in strides, replays forward, and compares each state with its recorded
 /// fingerprint.
-fn rewind(mut played: Played) -> Result<(), String> {
+fn check_rewind(mut played: CompletedRun) -> Result<(), String> {
     let last = played.timeline.position();
     let mut check = |position: usize| {
         played.timeline.seek(position);
@@ -128,9 +133,9 @@ fn every_scenario_passes_and_can_be_rewound_and_shared() {
         let text = fs::read_to_string(&path).expect("the script can be read");
         let done = play(&path, &text, check_output).and_then(|played| {
             check_sync_counters(&played, &mut syncs)?;
-            share(&text, &played)?;
-            prepare(&path, &text, &played, check_output)?;
-            rewind(played)
+            check_link_round_trip(&text, &played)?;
+            check_run_json(&path, &text, &played, check_output)?;
+            check_rewind(played)
         });
         if let Err(why) = done {
             failures.push(format!("{}: {why}", path.display()));
@@ -173,13 +178,13 @@ fn scenarios_pass_without_injected_bug() {
 }
 
 /// Counts the DIFF, TRUNC and SNAP synchronizations in each server's trace since its last start.
-fn syncs_chosen(played: &Played) -> BTreeMap<ServerId, [u64; 3]> {
+fn syncs_chosen(played: &CompletedRun) -> BTreeMap<ServerId, [u64; 3]> {
     let mut chosen = BTreeMap::new();
     for event in &played.events {
         let Some(Host::Server(sid)) = event.host else { continue };
         match event.what {
-            What::Started { .. } => drop(chosen.insert(sid, [0; 3])),
-            What::Core(Event::SyncChosen { mode, .. }) => {
+            EventKind::Started { .. } => drop(chosen.insert(sid, [0; 3])),
+            EventKind::Core(Event::SyncChosen { mode, .. }) => {
                 chosen.entry(sid).or_default()[mode as usize] += 1;
             }
             _ => {}
@@ -189,7 +194,7 @@ fn syncs_chosen(played: &Played) -> BTreeMap<ServerId, [u64; 3]> {
 }
 
 /// Checks each server's DIFF, TRUNC and SNAP counters against the trace, and adds them to `totals`.
-fn check_sync_counters(played: &Played, totals: &mut [u64; 3]) -> Result<(), String> {
+fn check_sync_counters(played: &CompletedRun, totals: &mut [u64; 3]) -> Result<(), String> {
     for (sid, chosen) in syncs_chosen(played) {
         let node = played.timeline.world().node(sid);
         let Some(process) = node.and_then(|node| node.process()) else { continue };
@@ -204,9 +209,9 @@ fn check_sync_counters(played: &Played, totals: &mut [u64; 3]) -> Result<(), Str
 }
 
 /// Returns the session of each create that server 1 applied, in order.
-fn senders(played: &Played) -> Vec<SessionId> {
+fn senders(played: &CompletedRun) -> Vec<SessionId> {
     let creations = played.events.iter().filter_map(|event| match event.what {
-        What::Core(Event::Applied { op, session, .. })
+        EventKind::Core(Event::Applied { op, session, .. })
             if op == OpCode::Create.to_wire() && event.host == Some(Host::Server(ServerId(1))) =>
         {
             Some(session)

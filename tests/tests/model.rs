@@ -8,12 +8,12 @@ use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use bytes::{Buf, Bytes};
 use zablab_core::config::ServerConfig;
 use zablab_core::endpoint::Endpoint;
-use zablab_core::process::{Effect, Input, Out, PortKind, Process};
+use zablab_core::process::{Effect, Input, Output, PortKind, Process};
 use zablab_core::storage::Recovered;
 use zablab_core::tree::Database;
-use zablab_core::types::{ConnId, Mono, Now, Ticket, WallMs};
-use zablab_tests::workload::play::Play;
-use zablab_tests::workload::talk::Server;
+use zablab_core::types::{ConnId, MonoTime, Now, WallMs, WriteSeq};
+use zablab_tests::workload::driver::Server;
+use zablab_tests::workload::runner::WorkloadRunner;
 
 /// The default number of operations.
 const OPERATIONS: u64 = 100_000;
@@ -26,7 +26,7 @@ struct Core {
     now: Now,
     conns: BTreeMap<usize, ConnId>,
     last_conn: u64,
-    aside: Option<ConnId>,
+    retained: Option<ConnId>,
     received: BTreeMap<ConnId, VecDeque<Bytes>>,
     /// The number of bytes sent on each connection. They are drained immediately.
     sent: BTreeMap<ConnId, u64>,
@@ -40,30 +40,30 @@ impl Core {
              znode.container.checkIntervalMs=2000000000\n\
              DigestAuthenticationProvider.superDigest=super:xQJmxLMiHGwaqBvst5y6rkB6HQs=\n";
         let config = ServerConfig::parse(zoo_cfg, None).expect("valid zoo.cfg");
-        let recovered = Recovered::of_snapshot(Database::genesis());
+        let recovered = Recovered::from_snapshot(Database::initial());
         let mut core = Core {
             endpoint: Endpoint::new(config.membership, config.core, recovered, 1),
-            now: Now { mono: Mono(0), wall: WallMs(1_000_000) },
+            now: Now { mono: MonoTime(0), wall: WallMs(1_000_000) },
             conns: BTreeMap::new(),
             last_conn: 0,
-            aside: None,
+            retained: None,
             received: BTreeMap::new(),
             sent: BTreeMap::new(),
             ended: BTreeSet::new(),
         };
-        core.give(Input::Start);
+        core.handle_input(Input::Start);
         core
     }
 
-    fn give(&mut self, input: Input) {
+    fn handle_input(&mut self, input: Input) {
         let mut inputs = VecDeque::from([input]);
         while let Some(next) = inputs.pop_front() {
             // Advance the clock by 1 ms per input so that timestamps differ.
             self.now.mono.0 += 1000;
             self.now.wall.0 += 1;
-            let mut out = Out::new(false);
+            let mut out = Output::new(false);
             self.endpoint.handle(self.now, next, &mut out);
-            let mut durable: Option<Ticket> = None;
+            let mut durable: Option<WriteSeq> = None;
             let mut drained = BTreeSet::new();
             for effect in out.effects {
                 match effect {
@@ -100,13 +100,13 @@ impl Server for Core {
         let conn = ConnId(self.last_conn);
         self.conns.insert(client, conn);
         let remote = String::from("127.0.0.1:40000");
-        self.give(Input::ConnUp { conn, port: PortKind::Client, remote, subject: None });
+        self.handle_input(Input::ConnUp { conn, port: PortKind::Client, remote, subject: None });
         self.send(client, bytes);
     }
 
     fn send(&mut self, client: usize, bytes: &Bytes) {
         let (conn, chunk) = (self.conns[&client], bytes.clone());
-        self.give(Input::Bytes { conn, chunk });
+        self.handle_input(Input::Bytes { conn, chunk });
     }
 
     fn receive(&mut self, client: usize) -> Option<Bytes> {
@@ -114,39 +114,39 @@ impl Server for Core {
         self.received.get_mut(&conn).and_then(VecDeque::pop_front)
     }
 
-    fn hang_up(&mut self, client: usize) {
+    fn disconnect(&mut self, client: usize) {
         let conn = self.conns[&client];
-        self.give(Input::ConnDown { conn });
+        self.handle_input(Input::ConnDown { conn });
     }
 
-    fn put_aside(&mut self, client: usize) {
-        self.aside = Some(self.conns[&client]);
+    fn retain_connection(&mut self, client: usize) {
+        self.retained = Some(self.conns[&client]);
     }
 
     fn old_is_closed(&mut self) -> bool {
-        let old = self.aside.take().expect("a connection was retained");
+        let old = self.retained.take().expect("a connection was retained");
         self.ended.contains(&old) && self.received.get(&old).is_none_or(VecDeque::is_empty)
     }
 
-    fn pass(&mut self, ms: u64) {
+    fn advance_time(&mut self, ms: u64) {
         self.now.mono.0 += ms * 1000;
         self.now.wall.0 += ms as i64;
-        self.give(Input::Tick);
+        self.handle_input(Input::Tick);
     }
 }
 
-fn number(name: &str, default: u64) -> u64 {
+fn env_number(name: &str, default: u64) -> u64 {
     let given = std::env::var(name).ok();
     given.map_or(default, |given| given.parse().unwrap_or_else(|_| panic!("{name}={given}")))
 }
 
 #[test]
 fn the_core_agrees_with_a_naive_model() {
-    let seed = number("ZABLAB_SEED", 1);
-    let mut play = Play::new(seed, CLIENTS, vec![Core::start()], |_, _, _| false);
+    let seed = env_number("ZABLAB_SEED", 1);
+    let mut play = WorkloadRunner::new(seed, CLIENTS, vec![Core::start()], |_, _, _| false);
     play.begin().check(0);
-    let operations = number("ZABLAB_OPERATIONS", OPERATIONS);
-    while play.asked() < operations {
+    let operations = env_number("ZABLAB_OPERATIONS", OPERATIONS);
+    while play.request_count() < operations {
         play.step().check(0);
     }
     println!("{}", play.table());

@@ -9,10 +9,12 @@ use std::path::{Path, PathBuf};
 
 use bytes::Bytes;
 use zablab_core::config::FilesConfig;
-use zablab_core::storage::snapshot::{self, BodyDecoder};
-use zablab_core::storage::txnlog::{Corrupt, Damage, Next, Record, Scan, encode_record};
+use zablab_core::storage::snapshot::{self, SnapStreamDecoder};
+use zablab_core::storage::txnlog::{
+    Damage, LogCorruption, LogScanner, Record, ScanResult, encode_record,
+};
 use zablab_core::storage::{
-    FileId, FileOp, Folder, ReadError, RecoverError, Recovery, in_memory, part_of, recover,
+    FileId, FileOp, ReadError, RecoverError, Recovery, StorageDir, in_memory, recover, slice_at,
 };
 use zablab_core::tree::{Database, Znode};
 use zablab_core::txn::{Txn, TxnHeader};
@@ -23,33 +25,33 @@ use zablab_core::wire::txn;
 
 /// An in-memory data directory.
 #[derive(Clone, Default)]
-struct Folders {
+struct DataDir {
     files: BTreeMap<FileId, Vec<u8>>,
 }
 
-impl Folders {
-    fn load(vector: &str) -> Folders {
-        let mut folders = Folders::default();
+impl DataDir {
+    fn load(vector: &str) -> DataDir {
+        let mut data_dir = DataDir::default();
         for entry in fs::read_dir(path(vector)).unwrap() {
             let entry = entry.unwrap();
             let name = entry.file_name().into_string().unwrap();
             if entry.file_type().unwrap().is_file() && !name.ends_with(".txt") {
-                folders.put(&name, fs::read(entry.path()).unwrap());
+                data_dir.put(&name, fs::read(entry.path()).unwrap());
             }
         }
-        folders
+        data_dir
     }
 
-    fn standalone() -> Folders {
-        Folders::load("datadir-standalone/version-2")
+    fn standalone() -> DataDir {
+        DataDir::load("datadir-standalone/version-2")
     }
 
     /// Loads a log that ZooKeeper cannot replay, together with the empty snapshot from its
     /// directory.
-    fn poison(vector: &str) -> Folders {
-        let mut folders = Folders::load(vector);
-        folders.put("snapshot.0", Folders::standalone().get("snapshot.0").to_vec());
-        folders
+    fn poison(vector: &str) -> DataDir {
+        let mut data_dir = DataDir::load(vector);
+        data_dir.put("snapshot.0", DataDir::standalone().get("snapshot.0").to_vec());
+        data_dir
     }
 
     fn get(&self, name: &str) -> &[u8] {
@@ -71,7 +73,7 @@ impl Folders {
     fn recover(&self) -> Result<Recovery, RecoverError> {
         let list: Vec<FileId> = self.files.keys().cloned().collect();
         let mut read = |file: &FileId, at, len| match self.files.get(file) {
-            Some(content) => Ok(part_of(&Bytes::from(content.clone()), at, len)),
+            Some(content) => Ok(slice_at(&Bytes::from(content.clone()), at, len)),
             None => Err(ReadError { message: "no such file".into() }),
         };
         recover(&list, &mut read, FilesConfig::default())
@@ -82,7 +84,7 @@ impl Folders {
         let list: Vec<FileId> = self.files.keys().cloned().collect();
         let mut read = |file: &FileId, at, len| {
             let content = Bytes::copy_from_slice(&self.files[file]);
-            Ok(part_of(&content, at, len))
+            Ok(slice_at(&content, at, len))
         };
         recover(&list, &mut read, FilesConfig { trusts_logs: true, ..FilesConfig::default() })
     }
@@ -113,7 +115,7 @@ impl Folders {
                     self.files.remove(file).unwrap();
                 }
                 FileOp::Sync(file) => assert!(self.files.contains_key(file)),
-                FileOp::SyncFolder(Folder::Data | Folder::Log | Folder::Config) => {}
+                FileOp::SyncFolder(StorageDir::Data | StorageDir::Log | StorageDir::Config) => {}
             }
         }
     }
@@ -129,20 +131,20 @@ fn path(vector: &str) -> PathBuf {
 }
 
 fn id(name: &str) -> FileId {
-    FileId { folder: Folder::of(name), name: name.into() }
+    FileId { folder: StorageDir::for_file_name(name), name: name.into() }
 }
 
 fn records(log: &[u8]) -> Vec<Record> {
-    let mut scan = Scan::open(in_memory(Bytes::copy_from_slice(log))).unwrap().unwrap();
+    let mut scan = LogScanner::open(in_memory(Bytes::copy_from_slice(log))).unwrap().unwrap();
     let mut records = Vec::new();
-    while let Next::Record(record) = scan.next_record().unwrap() {
+    while let ScanResult::Record(record) = scan.next_record().unwrap() {
         records.push(record);
     }
     records
 }
 
 /// Returns the lines that the independent decoder printed for `file`.
-fn printed(vector: &str, file: &str) -> Vec<String> {
+fn expected_lines(vector: &str, file: &str) -> Vec<String> {
     let text = fs::read_to_string(path(vector)).unwrap();
     let is_title = |line: &str| !line.starts_with(' ');
     let mut lines = text.lines().skip_while(|line| !(is_title(line) && line.contains(file)));
@@ -185,10 +187,10 @@ fn snapshots_match_reference_decoder() {
     let ensemble = ["snapshot.0", "snapshot.100000016", "snapshot.200000006"]
         .map(|name| ("datadir-ensemble-trunc", "", name));
     for (vector, folder, name) in standalone.into_iter().chain(ensemble) {
-        let folders = Folders::load(&format!("{vector}/{folder}"));
-        let file = Bytes::copy_from_slice(folders.get(name));
+        let data_dir = DataDir::load(&format!("{vector}/{folder}"));
+        let file = Bytes::copy_from_slice(data_dir.get(name));
         let decoded = snapshot::decode_file(in_memory(file.clone())).unwrap();
-        let lines = printed(&format!("{vector}/expected-decode.txt"), &format!("{name} "));
+        let lines = expected_lines(&format!("{vector}/expected-decode.txt"), &format!("{name} "));
         let mut want: Vec<&String> = lines.iter().filter(|l| l.starts_with("  node ")).collect();
         let mut have: Vec<String> =
             decoded.state.tree.walk().map(|(path, znode)| znode_line(&path, znode)).collect();
@@ -209,13 +211,13 @@ fn snapshots_match_reference_decoder() {
         if let Some((_, digest)) = decoded.digest {
             assert_eq!(digest, decoded.state.tree.digest());
         }
-        encodes_to_itself(&decoded.state, &file);
+        assert_snapshot_round_trips(&decoded.state, &file);
     }
 }
 
 /// Asserts that `state` round-trips. The order of siblings is unspecified, so the decoded states
 /// are compared instead of the bytes.
-fn encodes_to_itself(state: &Database, file: &Bytes) {
+fn assert_snapshot_round_trips(state: &Database, file: &Bytes) {
     let encoded: Vec<u8> = snapshot::encode_file(state).flatten().collect();
     // The last zxid and its seal are new in 3.9.
     assert_eq!(encoded.len(), file.len() + 8 + 13);
@@ -226,8 +228,8 @@ fn encodes_to_itself(state: &Database, file: &Bytes) {
 
 #[test]
 fn reads_oldest_snapshot_format() {
-    let folders = Folders::load("datadir-handmade");
-    let file = Bytes::copy_from_slice(folders.get("snapshot.5"));
+    let data_dir = DataDir::load("datadir-handmade");
+    let file = Bytes::copy_from_slice(data_dir.get("snapshot.5"));
     let decoded = snapshot::decode_file(in_memory(file.clone())).unwrap();
     assert_eq!(decoded.digest, None);
     for len in 0..file.len() {
@@ -245,9 +247,9 @@ fn records_match_reference_decoder_and_round_trip() {
         ("poison-ttl", "poison-ttl/decode.txt", "log.1"),
         ("poison-check", "poison-check/decode.txt", "log.1"),
     ] {
-        let folders = Folders::load(vector);
-        let file = folders.get(log);
-        let lines = printed(expected, &format!("{log} "));
+        let data_dir = DataDir::load(vector);
+        let file = data_dir.get(log);
+        let lines = expected_lines(expected, &format!("{log} "));
         let lines: Vec<&String> = lines.iter().filter(|line| line.starts_with("  @")).collect();
         let records = records(file);
         assert_eq!(records.len(), lines.len());
@@ -277,8 +279,8 @@ fn records_match_reference_decoder_and_round_trip() {
 
 #[test]
 fn recovers_standalone_data_dir() {
-    let mut folders = Folders::standalone();
-    let Recovery { recovered, files, repairs } = folders.recover().unwrap();
+    let mut data_dir = DataDir::standalone();
+    let Recovery { recovered, files, repairs } = data_dir.recover().unwrap();
     let database = recovered.database;
     assert_eq!(database.last_zxid, Zxid(0x1f));
     assert_eq!(database.tree.digest(), 0x8_e20f_d3ca);
@@ -293,32 +295,32 @@ fn recovers_standalone_data_dir() {
     let after = database.tree.get("/after").unwrap();
     assert_eq!((after.data.as_deref(), after.version), (Some(&b"2"[..]), 1));
     // The repairs only sync existing files.
-    let before = folders.files.clone();
-    folders.run(&repairs);
-    assert!(folders.files == before);
+    let before = data_dir.files.clone();
+    data_dir.run(&repairs);
+    assert!(data_dir.files == before);
 }
 
 #[test]
 fn the_log_alone_gives_the_digest_of_the_snapshot() {
-    let mut folders = Folders::standalone();
-    folders.remove("snapshot.1c");
-    folders.remove("log.1d");
-    let database = folders.state();
+    let mut data_dir = DataDir::standalone();
+    data_dir.remove("snapshot.1c");
+    data_dir.remove("log.1d");
+    let database = data_dir.state();
     assert_eq!(database.last_zxid, Zxid(0x1c));
     assert_eq!(database.tree.digest(), 0x8_6073_03e4);
 }
 
 #[test]
 fn recovers_ensemble_member_data_dir() {
-    let folders = Folders::load("datadir-ensemble-trunc");
-    let recovered = folders.recover().unwrap().recovered;
+    let data_dir = DataDir::load("datadir-ensemble-trunc");
+    let recovered = data_dir.recover().unwrap().recovered;
     assert_eq!(recovered.database.last_zxid, Zxid(0x3_0000_0002));
     assert_eq!(recovered.epochs, Epochs { accepted: Epoch(3), current: Epoch(3) });
     assert_eq!(recovered.database.tree.digest(), 0x4_d6df_47c3);
     assert_eq!(recovered.notes, Vec::<String>::new());
     // Replay from the older snapshots crosses a TRUNC and two epoch changes.
     for newest in ["snapshot.200000006", "snapshot.100000016"] {
-        let mut older = folders.clone();
+        let mut older = data_dir.clone();
         older.remove(newest);
         assert_eq!(older.state().tree.digest(), recovered.database.tree.digest());
     }
@@ -326,7 +328,7 @@ fn recovers_ensemble_member_data_dir() {
 
 #[test]
 fn recovers_handmade_data_dir() {
-    let database = Folders::load("datadir-handmade").state();
+    let database = DataDir::load("datadir-handmade").state();
     assert_eq!(database.last_zxid, Zxid(8));
     let hello = database.tree.get("/hello").unwrap();
     let have = (hello.data.as_deref(), hello.version, hello.mzxid);
@@ -339,21 +341,21 @@ fn recovers_handmade_data_dir() {
 
 #[test]
 fn recovers_logs_with_poisoned_transactions() {
-    let ttl = Folders::poison("poison-ttl").state();
+    let ttl = DataDir::poison("poison-ttl").state();
     assert_eq!(ttl.last_zxid, Zxid(0x14));
     assert_eq!(ttl.tree.get("/ttly"), None);
-    let check = Folders::poison("poison-check").state();
+    let check = DataDir::poison("poison-check").state();
     assert_eq!(check.last_zxid, Zxid(0x3e));
     assert_eq!(check.tree.digest(), 0x5_51a5_0866);
 }
 
 #[test]
 fn a_changed_byte_in_the_last_record_is_corruption() {
-    let mut folders = Folders::standalone();
-    let last = folders.last_record("log.1d");
-    folders.get_mut("log.1d")[usize::try_from(last.offset).unwrap() + 20] ^= 1;
-    let error = folders.recover().unwrap_err();
-    let RecoverError::CorruptLog { file, corrupt: Corrupt { offset, damage } } = error else {
+    let mut data_dir = DataDir::standalone();
+    let last = data_dir.last_record("log.1d");
+    data_dir.get_mut("log.1d")[usize::try_from(last.offset).unwrap() + 20] ^= 1;
+    let error = data_dir.recover().unwrap_err();
+    let RecoverError::CorruptLog { file, corrupt: LogCorruption { offset, damage } } = error else {
         panic!("{error}");
     };
     assert_eq!((file, offset), (id("log.1d"), last.offset));
@@ -362,63 +364,63 @@ fn a_changed_byte_in_the_last_record_is_corruption() {
 
 /// Asserts that recovery drops the last record and truncates the log at `end`, and that a second
 /// recovery needs no repair.
-fn drops_the_last_record(mut folders: Folders, end: u64) {
-    let Recovery { recovered, repairs, .. } = folders.recover().unwrap();
+fn assert_drops_last_record(mut data_dir: DataDir, end: u64) {
+    let Recovery { recovered, repairs, .. } = data_dir.recover().unwrap();
     assert_eq!(recovered.database.last_zxid, Zxid(0x1e));
     assert_eq!(recovered.database.tree.digest(), 0x8_d759_4dcd);
     assert_eq!(recovered.notes.len(), 1, "{:?}", recovered.notes);
     assert!(repairs.contains(&FileOp::SetLen(id("log.1d"), end)));
-    folders.run(&repairs);
-    assert_eq!(folders.get("log.1d").len() as u64, end);
-    assert_eq!(folders.recover().unwrap().recovered.notes, Vec::<String>::new());
-    assert_eq!(folders.state(), recovered.database);
+    data_dir.run(&repairs);
+    assert_eq!(data_dir.get("log.1d").len() as u64, end);
+    assert_eq!(data_dir.recover().unwrap().recovered.notes, Vec::<String>::new());
+    assert_eq!(data_dir.state(), recovered.database);
 }
 
 #[test]
 fn truncates_incomplete_last_record() {
-    let folders = Folders::standalone();
-    let last = folders.last_record("log.1d");
+    let data_dir = DataDir::standalone();
+    let last = data_dir.last_record("log.1d");
     let start = usize::try_from(last.offset).unwrap();
     for kept in 1..12 + last.txn.len() + 1 {
-        let mut cut = folders.clone();
+        let mut cut = data_dir.clone();
         cut.get_mut("log.1d").truncate(start + kept);
         // A remainder of only zeros is indistinguishable from padding.
         if cut.get("log.1d")[start..].iter().any(|byte| *byte != 0) {
-            drops_the_last_record(cut, last.offset);
+            assert_drops_last_record(cut, last.offset);
         }
     }
 }
 
 #[test]
 fn truncates_last_record_with_zeroed_tail() {
-    let folders = Folders::standalone();
-    let last = folders.last_record("log.1d");
+    let data_dir = DataDir::standalone();
+    let last = data_dir.last_record("log.1d");
     let start = usize::try_from(last.offset).unwrap();
     for kept in 8..12 + last.txn.len() + 1 {
-        let mut zeroed = folders.clone();
+        let mut zeroed = data_dir.clone();
         zeroed.get_mut("log.1d")[start + kept..].fill(0);
-        drops_the_last_record(zeroed, last.offset);
+        assert_drops_last_record(zeroed, last.offset);
     }
 }
 
 #[test]
 fn truncates_last_record_with_wrong_terminator() {
-    let mut folders = Folders::standalone();
-    let last = folders.last_record("log.1d");
+    let mut data_dir = DataDir::standalone();
+    let last = data_dir.last_record("log.1d");
     let start = usize::try_from(last.offset).unwrap();
-    folders.get_mut("log.1d")[start + 12 + last.txn.len()] = 0x43;
-    drops_the_last_record(folders, last.offset);
+    data_dir.get_mut("log.1d")[start + 12 + last.txn.len()] = 0x43;
+    assert_drops_last_record(data_dir, last.offset);
 }
 
 #[test]
 fn damage_before_complete_record_is_corruption() {
-    let folders = Folders::standalone();
-    let log = folders.get("log.1d").to_vec();
+    let data_dir = DataDir::standalone();
+    let log = data_dir.get("log.1d").to_vec();
     let records = records(&log);
     let (first, next) = (records[0].offset as usize, records[1].offset as usize);
     for (at, byte) in log.iter().enumerate().take(next).skip(first) {
         for flip in [1, 0x80, *byte] {
-            let mut damaged = folders.clone();
+            let mut damaged = data_dir.clone();
             damaged.get_mut("log.1d")[at] ^= flip;
             if flip == 0 {
                 continue;
@@ -432,10 +434,10 @@ fn damage_before_complete_record_is_corruption() {
 
 #[test]
 fn skips_corrupt_snapshot_covered_by_log() {
-    let mut folders = Folders::standalone();
-    let want = folders.state();
-    folders.get_mut("snapshot.1c")[1000] ^= 1;
-    let recovered = folders.recover().unwrap().recovered;
+    let mut data_dir = DataDir::standalone();
+    let want = data_dir.state();
+    data_dir.get_mut("snapshot.1c")[1000] ^= 1;
+    let recovered = data_dir.recover().unwrap().recovered;
     assert_eq!(recovered.database.tree.digest(), want.tree.digest());
     assert_eq!(recovered.database.last_zxid, want.last_zxid);
     assert!(recovered.notes[0].starts_with("snapshot.1c is damaged"), "{:?}", recovered.notes);
@@ -443,8 +445,8 @@ fn skips_corrupt_snapshot_covered_by_log() {
 
 #[test]
 fn every_changed_byte_of_a_snapshot_is_noticed() {
-    let folders = Folders::standalone();
-    let file = folders.get("snapshot.1c");
+    let data_dir = DataDir::standalone();
+    let file = data_dir.get("snapshot.1c");
     for at in (0..8).chain(16..file.len()) {
         let mut damaged = file.to_vec();
         damaged[at] ^= 1;
@@ -454,104 +456,104 @@ fn every_changed_byte_of_a_snapshot_is_noticed() {
 
 #[test]
 fn rejects_corrupt_snapshot_not_covered_by_log() {
-    let mut folders = Folders::standalone();
-    folders.get_mut("snapshot.1c")[1000] ^= 1;
-    folders.remove("log.1");
-    folders.remove("log.1d");
-    let error = folders.recover().unwrap_err();
+    let mut data_dir = DataDir::standalone();
+    data_dir.get_mut("snapshot.1c")[1000] ^= 1;
+    data_dir.remove("log.1");
+    data_dir.remove("log.1d");
+    let error = data_dir.recover().unwrap_err();
     assert!(matches!(error, RecoverError::SnapshotLost { file, .. } if file == id("snapshot.1c")));
 }
 
 #[test]
 fn a_log_without_a_snapshot_is_refused() {
-    let mut folders = Folders::standalone();
-    folders.remove("snapshot.0");
-    folders.remove("snapshot.1c");
-    let error = folders.recover().unwrap_err();
+    let mut data_dir = DataDir::standalone();
+    data_dir.remove("snapshot.0");
+    data_dir.remove("snapshot.1c");
+    let error = data_dir.recover().unwrap_err();
     assert_eq!(error, RecoverError::NoSnapshot { file: id("log.1") });
 }
 
 #[test]
 fn snapshot_trust_empty_replays_complete_logs() {
-    let mut folders = Folders::standalone();
-    let want = folders.state();
-    folders.remove("snapshot.0");
-    folders.remove("snapshot.1c");
-    let error = folders.recover().unwrap_err().to_string();
+    let mut data_dir = DataDir::standalone();
+    let want = data_dir.state();
+    data_dir.remove("snapshot.0");
+    data_dir.remove("snapshot.1c");
+    let error = data_dir.recover().unwrap_err().to_string();
     assert!(error.contains("snapshot.trust.empty=true"), "{error}");
-    let Recovery { recovered, repairs, .. } = folders.recover_from_logs().unwrap();
+    let Recovery { recovered, repairs, .. } = data_dir.recover_from_logs().unwrap();
     assert_eq!(recovered.database.tree.digest(), want.tree.digest());
     assert_eq!(recovered.database.last_zxid, want.last_zxid);
     // The repairs write a snapshot, so later starts do not need the option.
-    folders.run(&repairs);
-    assert_eq!(folders.state().tree.digest(), want.tree.digest());
-    folders.remove("log.1");
-    assert_eq!(folders.state().last_zxid, want.last_zxid);
+    data_dir.run(&repairs);
+    assert_eq!(data_dir.state().tree.digest(), want.tree.digest());
+    data_dir.remove("log.1");
+    assert_eq!(data_dir.state().last_zxid, want.last_zxid);
     // Without the first log, the history is incomplete.
-    folders.files.retain(|file, _| file.name.starts_with("log."));
-    assert!(matches!(folders.recover_from_logs().unwrap_err(), RecoverError::Gap { .. }));
+    data_dir.files.retain(|file, _| file.name.starts_with("log."));
+    assert!(matches!(data_dir.recover_from_logs().unwrap_err(), RecoverError::Gap { .. }));
 }
 
 #[test]
 fn skips_error_with_repeated_zxid() {
-    let mut folders = Folders::standalone();
-    let want = folders.state();
-    let last = folders.last_record("log.1d");
+    let mut data_dir = DataDir::standalone();
+    let want = data_dir.state();
+    let last = data_dir.last_record("log.1d");
     let header =
         TxnHeader { session: SessionId(1), cxid: Xid(1), zxid: last.zxid, time: WallMs(1) };
     let end = usize::try_from(last.offset).unwrap() + 12 + last.txn.len() + 1;
-    let log = folders.get_mut("log.1d");
+    let log = data_dir.get_mut("log.1d");
     log.truncate(end);
     log.extend_from_slice(&encode_record(&txn::encode(&header, &Txn::Error(-5), None)));
-    assert_eq!(folders.state(), want);
+    assert_eq!(data_dir.state(), want);
     // Any other transaction that repeats a zxid is out of order.
     let session = Txn::CreateSession { timeout_ms: 1 };
-    let log = folders.get_mut("log.1d");
+    let log = data_dir.get_mut("log.1d");
     log.extend_from_slice(&encode_record(&txn::encode(&header, &session, None)));
-    assert!(matches!(folders.recover().unwrap_err(), RecoverError::Gap { .. }));
+    assert!(matches!(data_dir.recover().unwrap_err(), RecoverError::Gap { .. }));
 }
 
 #[test]
 fn transactions_that_were_logged_twice_count_once() {
-    let mut folders = Folders::standalone();
-    let want = folders.state();
-    let last = folders.last_record("log.1d");
+    let mut data_dir = DataDir::standalone();
+    let want = data_dir.state();
+    let last = data_dir.last_record("log.1d");
     let end = usize::try_from(last.offset).unwrap() + 12 + last.txn.len() + 1;
-    let log = folders.get_mut("log.1d");
+    let log = data_dir.get_mut("log.1d");
     log.truncate(end);
     log.extend_from_within(16..);
-    assert_eq!(folders.state(), want);
+    assert_eq!(data_dir.state(), want);
 }
 
 #[test]
 fn a_missing_log_is_a_gap() {
-    let mut folders = Folders::standalone();
-    folders.remove("snapshot.1c");
-    folders.remove("log.1");
+    let mut data_dir = DataDir::standalone();
+    data_dir.remove("snapshot.1c");
+    data_dir.remove("log.1");
     let (last, zxid) = (Zxid(0), Zxid(0x1d));
     let gap = RecoverError::Gap { file: id("log.1d"), offset: 16, last, zxid };
-    assert_eq!(folders.recover().unwrap_err(), gap);
+    assert_eq!(data_dir.recover().unwrap_err(), gap);
 }
 
 #[test]
 fn a_dropped_tail_may_be_followed_by_another_log() {
-    let mut folders = Folders::standalone();
-    let last = folders.last_record("log.1d");
+    let mut data_dir = DataDir::standalone();
+    let last = data_dir.last_record("log.1d");
     let start = usize::try_from(last.offset).unwrap();
-    let mut next = folders.get("log.1d")[..16].to_vec();
+    let mut next = data_dir.get("log.1d")[..16].to_vec();
     next.extend_from_slice(&encode_record(&last.txn));
-    folders.put("log.1f", next);
-    folders.get_mut("log.1d").truncate(start + 30);
-    assert_eq!(folders.state().last_zxid, Zxid(0x1f));
+    data_dir.put("log.1f", next);
+    data_dir.get_mut("log.1d").truncate(start + 30);
+    assert_eq!(data_dir.state().last_zxid, Zxid(0x1f));
 }
 
 #[test]
 fn rejects_inconsistent_epochs() {
-    let folders = Folders::load("datadir-ensemble-trunc");
+    let data_dir = DataDir::load("datadir-ensemble-trunc");
     let with = |name: &str, text: &str| {
-        let mut folders = folders.clone();
-        folders.put(name, text.into());
-        folders.recover()
+        let mut data_dir = data_dir.clone();
+        data_dir.put(name, text.into());
+        data_dir.recover()
     };
     let error = with("acceptedEpoch", "2").unwrap_err();
     assert!(matches!(error, RecoverError::EpochOrder { .. }));
@@ -560,51 +562,51 @@ fn rejects_inconsistent_epochs() {
     // Simulate a crash after writing the history but before updating `currentEpoch`.
     let recovery = with("currentEpoch", "1").unwrap();
     assert_eq!(recovery.recovered.epochs, Epochs { accepted: Epoch(3), current: Epoch(3) });
-    let mut behind = folders.clone();
+    let mut behind = data_dir.clone();
     behind.put("acceptedEpoch", "2".into());
     behind.put("currentEpoch", "2".into());
     let error = behind.recover().unwrap_err();
     let ahead = RecoverError::HistoryAhead { last: Zxid(0x3_0000_0002), accepted: Epoch(2) };
     assert_eq!(error, ahead);
-    let mut lost = folders.clone();
+    let mut lost = data_dir.clone();
     lost.files.retain(|file, _| file.name.ends_with("Epoch"));
     assert!(matches!(lost.recover().unwrap_err(), RecoverError::NoSnapshot { .. }));
 }
 
 #[test]
 fn initial_snapshot_matches_zookeeper() {
-    let mut folders = Folders::default();
-    let Recovery { recovered, repairs, .. } = folders.recover().unwrap();
-    assert_eq!(recovered.database, Database::genesis());
-    folders.run(&repairs);
-    assert_eq!(folders.files.keys().collect::<Vec<_>>(), [&id("snapshot.0")]);
-    let java = Folders::standalone();
-    let [java, ours] = [&java, &folders].map(|folders| folders.get("snapshot.0"));
+    let mut data_dir = DataDir::default();
+    let Recovery { recovered, repairs, .. } = data_dir.recover().unwrap();
+    assert_eq!(recovered.database, Database::initial());
+    data_dir.run(&repairs);
+    assert_eq!(data_dir.files.keys().collect::<Vec<_>>(), [&id("snapshot.0")]);
+    let java = DataDir::standalone();
+    let [java, ours] = [&java, &data_dir].map(|data_dir| data_dir.get("snapshot.0"));
     // The bytes up to the second seal are identical. Zablab appends a third seal.
     assert_eq!(java.len(), 457);
     assert_eq!(ours, [java, &ours[457..]].concat());
     assert_eq!(ours.len(), 457 + 21);
-    assert_eq!(folders.state(), Database::genesis());
+    assert_eq!(data_dir.state(), Database::initial());
 }
 
 #[test]
 fn rejects_file_in_wrong_directory() {
-    let mut folders = Folders::standalone();
-    let log = folders.files.remove(&id("log.1")).unwrap();
-    let file = FileId { folder: Folder::Data, name: "log.1".into() };
-    folders.files.insert(file.clone(), log);
-    assert_eq!(folders.recover().unwrap_err(), RecoverError::Misplaced { file });
+    let mut data_dir = DataDir::standalone();
+    let log = data_dir.files.remove(&id("log.1")).unwrap();
+    let file = FileId { folder: StorageDir::Data, name: "log.1".into() };
+    data_dir.files.insert(file.clone(), log);
+    assert_eq!(data_dir.recover().unwrap_err(), RecoverError::Misplaced { file });
 }
 
 #[test]
 fn decodes_snap_stream_from_any_chunk_size() {
-    let state = Folders::standalone().state();
+    let state = DataDir::standalone().state();
     let stream: Bytes = snapshot::encode_snap_stream(&state).flatten().collect();
     let body: Bytes = snapshot::encode_body(&state).flatten().collect();
     assert_eq!(stream, [&body[..], b"\0\0\0\x0aBenWasHere"].concat());
     let packets = [&stream[..], b"next"].concat();
     for piece_len in [1, 2, 3, 7, 64, 1000, packets.len()] {
-        let mut decoder = BodyDecoder::default();
+        let mut decoder = SnapStreamDecoder::default();
         let mut read = 0;
         let mut got = None;
         while got.is_none() {
@@ -621,7 +623,7 @@ fn decodes_snap_stream_from_any_chunk_size() {
         assert_eq!(got.last_zxid, Zxid::ZERO);
     }
     let mut unsigned = Bytes::from([&body[..], b"\0\0\0\x0aBenWasGone"].concat());
-    assert!(BodyDecoder::default().push(&mut unsigned).is_err());
+    assert!(SnapStreamDecoder::default().push(&mut unsigned).is_err());
 }
 
 #[test]
@@ -634,7 +636,7 @@ fn a_recorded_snap_is_read() {
         assert_eq!(QuorumPacket::decode(&mut buffer).unwrap().unwrap().kind, kind);
     }
     let mut rest = buffer.take(buffer.len());
-    let state = BodyDecoder::default().push(&mut rest).unwrap().unwrap();
+    let state = SnapStreamDecoder::default().push(&mut rest).unwrap().unwrap();
     // The expected digest comes from the next PROPOSAL, which is a createSession.
     assert_eq!(state.tree.digest(), 0x4_2a4b_faa6);
     assert_eq!(state.sessions.iter().next(), Some((&SessionId(0x0100_0016_b3dc_0001), &20_000)));

@@ -7,7 +7,7 @@ use std::path::{Path, PathBuf};
 
 use bytes::Bytes;
 use zablab_core::limits::{JUTE_MAX_BUFFER, JUTE_MAX_BUFFER_PEER};
-use zablab_core::storage::snapshot::{BodyDecoder, encode_snap_stream};
+use zablab_core::storage::snapshot::{SnapStreamDecoder, encode_snap_stream};
 use zablab_core::txn::Acl;
 use zablab_core::types::{SessionId, Xid};
 use zablab_core::wire::client::{
@@ -97,7 +97,7 @@ fn election_streams_round_trip() {
 /// Formats a notification as in the transcripts.
 fn describe_notification(message: &Notification) -> String {
     let vote = &message.vote;
-    let is_for_nobody = vote.leader == Vote::NOBODY;
+    let is_for_nobody = vote.leader == Vote::NO_CANDIDATE;
     let peer_epoch = if is_for_nobody { i64::MIN } else { i64::from(vote.peer_epoch.0) };
     let config = std::str::from_utf8(&message.config).expect("configurations are text");
     format!(
@@ -136,7 +136,7 @@ fn quorum_streams_round_trip() {
             encoded.extend_from_slice(&packet.encode());
             if packet.kind == PacketKind::Snap {
                 let body = SnapBody::take(&mut buffer);
-                assert_eq!(SnapBody::through_state(&body.encode()).sorted(), body.sorted());
+                assert_eq!(SnapBody::round_trip(&body.encode()).sorted(), body.sorted());
                 encoded.extend_from_slice(&body.encode());
             }
             *kinds.entry(packet.kind).or_default() += 1;
@@ -237,7 +237,7 @@ struct SnapNode {
 }
 
 /// A znode and the ACL that its key refers to.
-type NodeWithList = (SnapNode, Option<Vec<Acl>>);
+type NodeWithAcl = (SnapNode, Option<Vec<Acl>>);
 
 impl SnapBody {
     const END: &str = "BenWasHere";
@@ -276,8 +276,8 @@ impl SnapBody {
     }
 
     /// Decodes `bytes` into a database, encodes it again, and returns the resulting records.
-    fn through_state(bytes: &Bytes) -> SnapBody {
-        let mut decoder = BodyDecoder::default();
+    fn round_trip(bytes: &Bytes) -> SnapBody {
+        let mut decoder = SnapStreamDecoder::default();
         let mut state = None;
         for chunk in bytes.chunks(37) {
             let mut chunk = Bytes::copy_from_slice(chunk);
@@ -294,7 +294,7 @@ impl SnapBody {
     }
 
     /// Returns the sessions sorted by id and the znodes sorted by path, with ACL keys resolved.
-    fn sorted(&self) -> (Vec<(SessionId, i32)>, Vec<NodeWithList>) {
+    fn sorted(&self) -> (Vec<(SessionId, i32)>, Vec<NodeWithAcl>) {
         let lists: HashMap<i64, &Vec<Acl>> = self.acls.iter().map(|(k, l)| (*k, l)).collect();
         let mut sessions = self.sessions.clone();
         sessions.sort();
@@ -334,7 +334,7 @@ impl SnapBody {
 
 /// Counters for the kinds of messages in the client streams.
 #[derive(Default, PartialEq, Eq, Debug)]
-struct Seen {
+struct MessageCounts {
     requests: usize,
     null_lists: usize,
     unsupported: usize,
@@ -347,14 +347,14 @@ struct Seen {
 
 #[test]
 fn client_streams_round_trip() {
-    let mut seen = Seen::default();
+    let mut seen = MessageCounts::default();
     for folder in ["client", "client-ensemble"] {
         for stem in recordings(folder, ".c2s.bin") {
             let mut asked = check_requests(&stem, &mut seen);
             check_replies(&stem, &mut asked, &mut seen);
         }
     }
-    let expected = Seen {
+    let expected = MessageCounts {
         requests: 212,
         null_lists: 1,
         unsupported: 2,
@@ -368,11 +368,11 @@ fn client_streams_round_trip() {
 }
 
 /// The pending requests, keyed by xid.
-type Asked = HashMap<Xid, VecDeque<Result<OpCode, RequestError>>>;
+type PendingRequests = HashMap<Xid, VecDeque<Result<OpCode, RequestError>>>;
 
-fn check_requests(stem: &Path, seen: &mut Seen) -> Asked {
+fn check_requests(stem: &Path, seen: &mut MessageCounts) -> PendingRequests {
     let mut buffer = buffered(&read(stem, ".c2s.bin"));
-    let mut asked = Asked::new();
+    let mut asked = PendingRequests::new();
     let why = format!("{}", stem.display());
     let connect = buffer.next_frame(JUTE_MAX_BUFFER).expect(&why).expect(&why);
     let request = ConnectRequest::decode(connect.clone()).expect(&why);
@@ -401,7 +401,7 @@ fn check_requests(stem: &Path, seen: &mut Seen) -> Asked {
     asked
 }
 
-fn check_replies(stem: &Path, asked: &mut Asked, seen: &mut Seen) {
+fn check_replies(stem: &Path, asked: &mut PendingRequests, seen: &mut MessageCounts) {
     let mut buffer = buffered(&read(stem, ".s2c.bin"));
     let why = format!("{}", stem.display());
     // A server rejects a client by closing the connection without a response.

@@ -9,8 +9,8 @@ use std::panic::PanicHookInfo;
 use js_sys::JSON;
 use serde::Deserialize;
 use wasm_bindgen::prelude::{JsError, JsValue, wasm_bindgen};
-use zablab_sim::formats::messages::{Answer, Envelope, MessageError};
 use zablab_sim::lab::Lab;
+use zablab_sim::lab::messages::{MessageError, RequestEnvelope, Response};
 use zablab_sim::script;
 
 thread_local! {
@@ -30,7 +30,7 @@ impl Core {
     /// Creates a simulator with no open run, and installs a panic hook that logs to the console.
     #[wasm_bindgen(constructor)]
     pub fn new() -> Core {
-        std::panic::set_hook(Box::new(note_panic));
+        std::panic::set_hook(Box::new(record_panic));
         Core::default()
     }
 
@@ -47,9 +47,9 @@ impl Core {
     /// Executes `request` and returns the response as a JSON string. A string is about three times
     /// faster to build than objects, and cheaper to post to another thread.
     pub fn answer(&mut self, request: JsValue) -> String {
-        let answer = match read(request) {
-            Ok(request) => self.lab.answer(request),
-            Err(error) => Answer::unread(&error),
+        let answer = match decode_request(request) {
+            Ok(request) => self.lab.respond(request),
+            Err(error) => Response::from_decode_error(&error),
         };
         answer.encode()
     }
@@ -73,16 +73,16 @@ pub fn trace_hash(script: &str, seed: u64) -> Result<String, JsError> {
     Ok(format!("{hash:016x}"))
 }
 
-fn read(request: JsValue) -> Result<Envelope, MessageError> {
+fn decode_request(request: JsValue) -> Result<RequestEnvelope, MessageError> {
     let value = serde_json::Value::deserialize(serde_wasm_bindgen::Deserializer::from(request))
         .map_err(|error| MessageError::Syntax {
             why: error.to_string(),
             id: None,
         })?;
-    Envelope::of_value(&value)
+    RequestEnvelope::from_value(&value)
 }
 
-fn note_panic(info: &PanicHookInfo<'_>) {
+fn record_panic(info: &PanicHookInfo<'_>) {
     LAST_PANIC.with_borrow_mut(|last| *last = Some(info.to_string()));
     // The hook logs to the JavaScript console, which exists only in a browser or Node.
     #[cfg(target_arch = "wasm32")]

@@ -109,7 +109,7 @@ fn rows(text: &str) -> Result<Vec<Row>> {
     Ok(rows)
 }
 
-/// Parses `section, unit): Limit. Consequence.`
+/// Parses `section, unit): ReplayLimit. Consequence.`
 fn row(marked: &str, value: u64) -> Option<Row> {
     let (place, words) = marked.split_once("): ")?;
     let (section, unit) = place.split_once(", ").unwrap_or((place, ""));

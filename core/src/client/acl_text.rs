@@ -7,15 +7,15 @@
 use alloc::string::String;
 use alloc::vec::Vec;
 
-use crate::tree::acl::{ADMIN, CREATE, DELETE, READ, WRITE};
+use crate::tree::acl_cache::{ADMIN, CREATE, DELETE, READ, WRITE};
 use crate::txn::{Acl, Id};
 
-const LETTERS: [(char, i32); 5] =
+const PERMISSION_LETTERS: [(char, i32); 5] =
     [('c', CREATE), ('d', DELETE), ('r', READ), ('w', WRITE), ('a', ADMIN)];
 
 /// Parses an ACL such as `world:anyone:r,digest:bob:fyVm…=:cdrwa`. Returns `None` if it is invalid.
 pub fn parse_acl(text: &str) -> Option<Vec<Acl>> {
-    text.split(',').map(entry).collect()
+    text.split(',').map(parse_entry).collect()
 }
 
 /// Formats an ACL in the syntax that [`parse_acl`] accepts.
@@ -29,17 +29,19 @@ pub fn acl_text(list: &[Acl]) -> String {
         text.push(':');
         text.push_str(&acl.id.id);
         text.push(':');
-        text.extend(LETTERS.iter().filter(|(_, bit)| acl.perms & bit != 0).map(|(c, _)| c));
+        text.extend(
+            PERMISSION_LETTERS.iter().filter(|(_, bit)| acl.perms & bit != 0).map(|(c, _)| c),
+        );
     }
     text
 }
 
-fn entry(text: &str) -> Option<Acl> {
+fn parse_entry(text: &str) -> Option<Acl> {
     let (scheme, rest) = text.trim().split_once(':')?;
     let (id, letters) = rest.rsplit_once(':')?;
     let mut perms = 0;
     for letter in letters.chars() {
-        perms |= LETTERS.iter().find(|(known, _)| *known == letter)?.1;
+        perms |= PERMISSION_LETTERS.iter().find(|(known, _)| *known == letter)?.1;
     }
     Some(Acl { perms, id: Id { scheme: scheme.into(), id: id.into() } })
 }

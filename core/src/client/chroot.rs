@@ -34,7 +34,7 @@ impl Chroot {
     }
 
     /// Converts a client path to a server path by prepending the chroot.
-    pub(super) fn lengthen(&self, path: &mut Path) {
+    pub(super) fn prepend(&self, path: &mut Path) {
         let Some(root) = &self.0 else { return };
         *path = match &**path {
             ROOT => root.clone(),
@@ -48,7 +48,7 @@ impl Chroot {
     }
 
     /// Strips the chroot from a server path. A path outside the chroot is left unchanged.
-    pub(super) fn shorten(&self, path: &mut Path) {
+    pub(super) fn strip(&self, path: &mut Path) {
         let Some(rest) = self.0.as_deref().and_then(|root| path.strip_prefix(root)) else { return };
         if rest.is_empty() || rest.starts_with('/') {
             *path = if rest.is_empty() { Path::from(ROOT) } else { Path::from(rest) };
@@ -56,36 +56,36 @@ impl Chroot {
     }
 
     /// Prepends the chroot to all paths in a request. Returns `None` if any path is invalid.
-    pub(super) fn request(&self, mut req: Request) -> Option<Request> {
-        for (path, is_numbered) in paths_of(&mut req) {
+    pub(super) fn apply_to_request(&self, mut req: Request) -> Option<Request> {
+        for (path, is_sequential) in paths_of(&mut req) {
             // A sequential path is validated with a sequence number appended.
-            let is_well_formed = match is_numbered {
+            let is_well_formed = match is_sequential {
                 true => is_valid(&[path, "0"].concat()),
                 false => is_valid(path),
             };
             if !is_well_formed {
                 return None;
             }
-            self.lengthen(path);
+            self.prepend(path);
         }
         Some(req)
     }
 
     /// Strips the chroot from all paths in a response.
-    pub(super) fn response(&self, reply: &mut Response) {
+    pub(super) fn strip_response(&self, reply: &mut Response) {
         if self.0.is_none() {
             return;
         }
         match reply {
             Response::Create { path }
             | Response::Create2 { path, .. }
-            | Response::Sync { path } => self.shorten(path),
-            Response::Paths(paths) => paths.iter_mut().for_each(|path| self.shorten(path)),
+            | Response::Sync { path } => self.strip(path),
+            Response::Paths(paths) => paths.iter_mut().for_each(|path| self.strip(path)),
             Response::Multi(results) => {
                 for result in results {
                     if let MultiResult::Create { path } | MultiResult::Create2 { path, .. } = result
                     {
-                        self.shorten(path);
+                        self.strip(path);
                     }
                 }
             }
@@ -163,24 +163,24 @@ mod tests {
         let app = Chroot::new("/app").expect("valid chroot");
         for (user, server) in [("/", "/app"), ("/a", "/app/a"), ("/a/b", "/app/a/b")] {
             let mut path = Path::from(user);
-            app.lengthen(&mut path);
+            app.prepend(&mut path);
             assert_eq!(&*path, server);
-            app.shorten(&mut path);
+            app.strip(&mut path);
             assert_eq!(&*path, user);
         }
         let get = |path: &str| Request::GetAcl { path: path.into() };
-        assert_eq!(app.request(get("/a")), Some(get("/app/a")));
+        assert_eq!(app.apply_to_request(get("/a")), Some(get("/app/a")));
         let create = |path: &str, flags| {
             let (path, data, acl) = (path.into(), None, Vec::new());
             Request::Create(CreateRequest { path, data, acl, flags })
         };
-        assert_eq!(app.request(create("/q/", 2)), Some(create("/app/q/", 2)));
+        assert_eq!(app.apply_to_request(create("/q/", 2)), Some(create("/app/q/", 2)));
         for wrong in ["", "a", "/a/", "/a//b", "/a/./b", "/.."] {
-            assert_eq!(app.request(get(wrong)), None, "{wrong}");
-            assert_eq!(Chroot::default().request(create(wrong, 0)), None, "{wrong}");
+            assert_eq!(app.apply_to_request(get(wrong)), None, "{wrong}");
+            assert_eq!(Chroot::default().apply_to_request(create(wrong, 0)), None, "{wrong}");
         }
         let mut beside = Path::from("/apple");
-        app.shorten(&mut beside);
+        app.strip(&mut beside);
         assert_eq!(&*beside, "/apple");
         assert_eq!(Chroot::new("/"), Some(Chroot::default()));
         assert_eq!((Chroot::new("app"), Chroot::new("/app/")), (None, None));

@@ -11,7 +11,7 @@ use alloc::vec::Vec;
 use bytes::Bytes;
 use core::hash::{Hash, Hasher};
 
-use self::search::Search;
+use self::search::RwServerSearch;
 use super::chroot::Chroot;
 use super::watches::{WatchChange, Watches};
 use super::{CallError, CallId, ClientSessionView, Effect, Input, SessionState};
@@ -19,8 +19,8 @@ use crate::limits::{
     AUTH_IDS_MAX, CLIENT_CALLS_MAX, CLIENT_PING_MS, CLIENT_RECONNECT_MS, JUTE_MAX_BUFFER_PEER,
 };
 use crate::prng::Prng;
-use crate::process::{Out, Process};
-use crate::types::{ConnId, Mono, Now, SessionId, Xid, Zxid};
+use crate::process::{Output, Process};
+use crate::types::{ConnId, MonoTime, Now, SessionId, Xid, Zxid};
 use crate::wire::client::{
     AuthRequest, ConnectRequest, ConnectResponse, ErrorCode, EventType, OpCode, PASSWORD_LEN,
     ReplyHeader, Request, Response, WatcherEvent, XID_AUTH, XID_EVENT, XID_PING, XID_SET_WATCHES,
@@ -45,7 +45,7 @@ pub struct Session {
     settings: Settings,
     chroot: Chroot,
     prng: Prng,
-    identity: Identity,
+    identity: SessionInfo,
     last_zxid_seen: Zxid,
     watches: Watches,
     /// The application's credentials, which are sent first on every connection.
@@ -58,13 +58,13 @@ pub struct Session {
     next_conn: u64,
     last_xid: Xid,
     /// The search for a read-write server, while connected to a read-only one.
-    search: Option<Search>,
+    search: Option<RwServerSearch>,
     phase: Phase,
 }
 
 /// The session id, password and timeout. A zero id requests a new session.
 #[derive(Clone, PartialEq, Eq, Debug, Hash)]
-struct Identity {
+struct SessionInfo {
     session: SessionId,
     password: Bytes,
     timeout_ms: u32,
@@ -83,11 +83,11 @@ enum Phase {
     /// Not started.
     Idle,
     /// All servers failed; waiting before the next round of attempts.
-    Waiting { until: Mono },
+    Waiting { until: MonoTime },
     /// The driver is opening a connection.
-    Connecting { link: Link, give_up_at: Mono },
+    Connecting { link: Link, timeout_at: MonoTime },
     /// The connect request has been sent.
-    Handshaking { link: Link, frames: FrameBuffer, give_up_at: Mono },
+    Handshaking { link: Link, frames: FrameBuffer, timeout_at: MonoTime },
     /// The session is established.
     Connected(Connected),
     /// A server reported that the session has expired.
@@ -108,16 +108,16 @@ struct Link {
 struct Connected {
     link: Link,
     frames: FrameBuffer,
-    outstanding: VecDeque<Outstanding>,
+    outstanding: VecDeque<OutstandingRequest>,
     /// The indexes of the credentials that have been sent but not yet acknowledged.
-    proving: VecDeque<usize>,
-    last_sent: Mono,
-    last_heard: Mono,
+    pending_auth: VecDeque<usize>,
+    last_sent: MonoTime,
+    last_received: MonoTime,
 }
 
 /// A request that is awaiting its reply.
 #[derive(Clone, PartialEq, Eq, Debug, Hash)]
-struct Outstanding {
+struct OutstandingRequest {
     xid: Xid,
     op: OpCode,
     /// `None` for the internal closeSession, which is always the last request.
@@ -143,7 +143,7 @@ impl Session {
             settings,
             chroot: Chroot::default(),
             prng,
-            identity: Identity::asking(settings),
+            identity: SessionInfo::unassigned(settings),
             last_zxid_seen: Zxid::ZERO,
             watches: Watches::default(),
             credentials: Vec::new(),
@@ -164,13 +164,13 @@ impl Session {
     pub fn resuming(settings: Settings, seed: u64, session: SessionId) -> Session {
         let password = Bytes::copy_from_slice(&session_password(session));
         let timeout_ms = settings.timeout_ms;
-        let identity = Identity { session, password, timeout_ms };
+        let identity = SessionInfo { session, password, timeout_ms };
         Session { identity, ..Session::new(settings, seed) }
     }
 
     /// Sets the chroot for all of the session's paths.
     #[must_use]
-    pub fn below(self, chroot: Chroot) -> Session {
+    pub fn with_chroot(self, chroot: Chroot) -> Session {
         Session { chroot, ..self }
     }
 
@@ -189,11 +189,11 @@ impl Session {
     }
 }
 
-impl Identity {
+impl SessionInfo {
     /// Returns the placeholder values that request a new session.
-    fn asking(settings: Settings) -> Identity {
+    fn unassigned(settings: Settings) -> SessionInfo {
         let password = Bytes::from_static(&[0; PASSWORD_LEN]);
-        Identity { session: SessionId(0), password, timeout_ms: settings.timeout_ms }
+        SessionInfo { session: SessionId(0), password, timeout_ms: settings.timeout_ms }
     }
 }
 
@@ -202,18 +202,18 @@ impl Process for Session {
     type Effect = Effect;
     type View = ClientSessionView;
 
-    fn handle(&mut self, now: Now, input: Input, out: &mut Out<Effect>) {
+    fn handle(&mut self, now: Now, input: Input, out: &mut Output<Effect>) {
         let now = now.mono;
         match input {
             Input::ConnUp { conn } | Input::ConnDown { conn } | Input::Bytes { conn, .. }
-                if self.search.as_ref().is_some_and(|search| search.is_on(conn)) =>
+                if self.search.as_ref().is_some_and(|search| search.owns_connection(conn)) =>
             {
                 self.on_probe(now, input, out);
             }
             Input::Start => self.start(now, out),
             Input::ConnUp { conn } => {
                 if self.is_current(conn) {
-                    self.shake_hands(now, out);
+                    self.start_handshake(now, out);
                 }
             }
             Input::ConnDown { conn } => {
@@ -235,23 +235,22 @@ impl Process for Session {
                 self.submit(now, call, request, &Chroot::default(), out);
             }
             Input::Forget { mut path, kind } => {
-                self.chroot.lengthen(&mut path);
+                self.chroot.prepend(&mut path);
                 self.watches.forget(kind, &path);
             }
             Input::Close => self.close(now, out),
         }
     }
 
-    fn deadline(&self) -> Option<Mono> {
+    fn deadline(&self) -> Option<MonoTime> {
         match &self.phase {
             Phase::Idle | Phase::Expired | Phase::Closed | Phase::AuthFailed => None,
             Phase::Waiting { until } => Some(*until),
-            Phase::Connecting { give_up_at, .. } | Phase::Handshaking { give_up_at, .. } => {
-                Some(*give_up_at)
-            }
+            Phase::Connecting { timeout_at: give_up_at, .. }
+            | Phase::Handshaking { timeout_at: give_up_at, .. } => Some(*give_up_at),
             Phase::Connected(connected) => {
                 let timeout_ms = self.identity.timeout_ms;
-                let due = connected.ping_at(timeout_ms).min(connected.give_up_at(timeout_ms));
+                let due = connected.ping_at(timeout_ms).min(connected.timeout_at(timeout_ms));
                 Some(self.search.as_ref().map_or(due, |search| search.deadline().min(due)))
             }
         }
@@ -302,8 +301,8 @@ impl Process for Session {
             | Phase::AuthFailed => {}
             Phase::Connecting { link, .. } => link.hash(hasher),
             Phase::Handshaking { link, frames, .. } => (link, frames).hash(hasher),
-            Phase::Connected(Connected { link, frames, outstanding, proving, .. }) => {
-                (link, frames, outstanding, proving).hash(hasher);
+            Phase::Connected(Connected { link, frames, outstanding, pending_auth, .. }) => {
+                (link, frames, outstanding, pending_auth).hash(hasher);
             }
         }
     }
@@ -319,28 +318,28 @@ impl Session {
         }
     }
 
-    fn start(&mut self, now: Mono, out: &mut Out<Effect>) {
+    fn start(&mut self, now: MonoTime, out: &mut Output<Effect>) {
         if matches!(self.phase, Phase::Idle) {
             self.dial(now, out);
         }
     }
 
-    fn dial(&mut self, now: Mono, out: &mut Out<Effect>) {
+    fn dial(&mut self, now: MonoTime, out: &mut Output<Effect>) {
         let link = Link { conn: ConnId::outgoing(self.next_conn), server: self.next_server };
         self.next_conn += 1;
         self.next_server = (self.next_server + 1) % self.settings.server_count;
-        self.phase = Phase::Connecting { link, give_up_at: self.attempt_ends_at(now) };
+        self.phase = Phase::Connecting { link, timeout_at: self.connect_deadline(now) };
         out.push(Effect::Connect { conn: link.conn, server: link.server });
     }
 
     /// Returns the deadline of a connection attempt. The session timeout is divided among the
     /// servers so that all of them are tried before it elapses.
-    fn attempt_ends_at(&self, now: Mono) -> Mono {
+    fn connect_deadline(&self, now: MonoTime) -> MonoTime {
         let servers = self.settings.server_count as u64;
         now.plus_ms((u64::from(self.identity.timeout_ms) / servers).max(1))
     }
 
-    fn shake_hands(&mut self, now: Mono, out: &mut Out<Effect>) {
+    fn start_handshake(&mut self, now: MonoTime, out: &mut Output<Effect>) {
         let Phase::Connecting { link, .. } = self.phase else { return };
         let request = ConnectRequest {
             protocol_version: 0,
@@ -350,8 +349,9 @@ impl Session {
             password: Some(self.identity.password.clone()),
             read_only: Some(self.settings.read_only),
         };
-        let give_up_at = self.attempt_ends_at(now);
-        self.phase = Phase::Handshaking { link, frames: FrameBuffer::default(), give_up_at };
+        let give_up_at = self.connect_deadline(now);
+        self.phase =
+            Phase::Handshaking { link, frames: FrameBuffer::default(), timeout_at: give_up_at };
         out.push(Effect::Send { conn: link.conn, frame: request.encode() });
     }
 
@@ -372,14 +372,14 @@ impl Session {
     }
 
     /// Drops the current connection and tries the next server.
-    fn give_up(&mut self, now: Mono, out: &mut Out<Effect>) {
+    fn reconnect(&mut self, now: MonoTime, out: &mut Output<Effect>) {
         if let Some(link) = self.link() {
             out.push(Effect::Disconnect { conn: link.conn });
         }
         self.connection_lost(now, out);
     }
 
-    fn connection_lost(&mut self, now: Mono, out: &mut Out<Effect>) {
+    fn connection_lost(&mut self, now: MonoTime, out: &mut Output<Effect>) {
         let phase = core::mem::replace(&mut self.phase, Phase::Waiting { until: now });
         let Phase::Connected(connected) = phase else {
             self.failures += 1;
@@ -389,7 +389,7 @@ impl Session {
         if let Some(search) = self.search.take() {
             search.stop(out);
             // A read-only server's session is local, so no other server can resume it.
-            self.identity = Identity::asking(self.settings);
+            self.identity = SessionInfo::unassigned(self.settings);
         }
         let closing = connected.is_closing();
         let lost = connected.outstanding.into_iter().filter_map(|sent| sent.call);
@@ -406,7 +406,7 @@ impl Session {
     }
 
     /// Tries the next server, after a random delay if all servers have failed.
-    fn try_next(&mut self, now: Mono, out: &mut Out<Effect>) {
+    fn try_next(&mut self, now: MonoTime, out: &mut Output<Effect>) {
         if self.failures >= self.settings.server_count {
             self.failures = 0;
             let pause_ms = self.prng.below(CLIENT_RECONNECT_MS) + 1;
@@ -417,20 +417,21 @@ impl Session {
     }
 
     /// Enters a final state and fails all queued calls.
-    fn end(&mut self, phase: Phase, error: CallError, out: &mut Out<Effect>) {
+    fn end(&mut self, phase: Phase, error: CallError, out: &mut Output<Effect>) {
         self.phase = phase;
         if let Some(search) = self.search.take() {
             search.stop(out);
         }
-        let proving = self.credentials.iter_mut().filter_map(|credential| credential.call.take());
+        let pending_auth =
+            self.credentials.iter_mut().filter_map(|credential| credential.call.take());
         let queued = core::mem::take(&mut self.queued).into_iter().map(|(call, _)| call);
-        for call in proving.chain(queued) {
+        for call in pending_auth.chain(queued) {
             out.push(Effect::Returned { call, zxid: None, result: Err(error) });
         }
         out.push(Effect::StateChanged { state: self.state() });
     }
 
-    fn tick(&mut self, now: Mono, out: &mut Out<Effect>) {
+    fn tick(&mut self, now: MonoTime, out: &mut Output<Effect>) {
         match &mut self.phase {
             Phase::Idle | Phase::Expired | Phase::Closed | Phase::AuthFailed => {}
             Phase::Waiting { until } => {
@@ -438,19 +439,20 @@ impl Session {
                     self.dial(now, out);
                 }
             }
-            Phase::Connecting { give_up_at, .. } | Phase::Handshaking { give_up_at, .. } => {
+            Phase::Connecting { timeout_at: give_up_at, .. }
+            | Phase::Handshaking { timeout_at: give_up_at, .. } => {
                 if *give_up_at <= now {
-                    self.give_up(now, out);
+                    self.reconnect(now, out);
                 }
             }
             Phase::Connected(connected) => {
                 let timeout_ms = self.identity.timeout_ms;
-                if connected.give_up_at(timeout_ms) <= now {
-                    self.give_up(now, out);
+                if connected.timeout_at(timeout_ms) <= now {
+                    self.reconnect(now, out);
                 } else if connected.ping_at(timeout_ms) <= now {
                     connected.send(now, XID_PING, &Request::Ping, out);
                 }
-                self.search_on(now, out);
+                self.tick_search(now, out);
             }
         }
     }
@@ -460,17 +462,17 @@ impl Session {
 impl Session {
     fn submit(
         &mut self,
-        now: Mono,
+        now: MonoTime,
         call: CallId,
         request: Request,
         chroot: &Chroot,
-        out: &mut Out<Effect>,
+        out: &mut Output<Effect>,
     ) {
-        assert!(is_for_users(&request), "{:?} is an internal request", request.op());
+        assert!(is_user_request(&request), "{:?} is an internal request", request.op());
         if let Request::Auth(request) = request {
-            return self.prove(now, call, request, out);
+            return self.add_auth(now, call, request, out);
         }
-        let Some(request) = chroot.request(request) else {
+        let Some(request) = chroot.apply_to_request(request) else {
             let result = Err(CallError::BadPath);
             return out.push(Effect::Returned { call, zxid: None, result });
         };
@@ -506,7 +508,13 @@ impl Session {
     }
 
     /// Stores the credentials for all future connections. The call completes on the first reply.
-    fn prove(&mut self, now: Mono, call: CallId, request: AuthRequest, out: &mut Out<Effect>) {
+    fn add_auth(
+        &mut self,
+        now: MonoTime,
+        call: CallId,
+        request: AuthRequest,
+        out: &mut Output<Effect>,
+    ) {
         let error = match &self.phase {
             Phase::Expired => CallError::SessionExpired,
             Phase::Closed => CallError::Closed,
@@ -516,10 +524,10 @@ impl Session {
                 CallError::TooManyCalls { max: AUTH_IDS_MAX }
             }
             _ => {
-                let place = self.credentials.len();
+                let index = self.credentials.len();
                 let credential = Credential { request, call: Some(call) };
                 if let Phase::Connected(connected) = &mut self.phase {
-                    connected.prove(now, place, &credential, out);
+                    connected.add_auth(now, index, &credential, out);
                 }
                 return self.credentials.push(credential);
             }
@@ -527,7 +535,7 @@ impl Session {
         out.push(Effect::Returned { call, zxid: None, result: Err(error) });
     }
 
-    fn close(&mut self, now: Mono, out: &mut Out<Effect>) {
+    fn close(&mut self, now: MonoTime, out: &mut Output<Effect>) {
         match &mut self.phase {
             Phase::Expired | Phase::Closed | Phase::AuthFailed => {}
             Phase::Connected(connected) => {
@@ -550,7 +558,7 @@ impl Session {
 
 /// Handling of server messages.
 impl Session {
-    fn read(&mut self, now: Mono, chunk: Bytes, out: &mut Out<Effect>) {
+    fn read(&mut self, now: MonoTime, chunk: Bytes, out: &mut Output<Effect>) {
         if let Some(frames) = self.frames() {
             frames.push(chunk);
         }
@@ -562,7 +570,7 @@ impl Session {
                 Err(_) => Err(ProtocolError),
             };
             if let Err(ProtocolError) = done {
-                self.give_up(now, out);
+                self.reconnect(now, out);
                 return;
             }
         }
@@ -583,9 +591,9 @@ impl Session {
 
     fn frame(
         &mut self,
-        now: Mono,
+        now: MonoTime,
         frame: Bytes,
-        out: &mut Out<Effect>,
+        out: &mut Output<Effect>,
     ) -> Result<(), ProtocolError> {
         if let Phase::Handshaking { .. } = self.phase {
             let response = ConnectResponse::decode(frame).map_err(|_| ProtocolError)?;
@@ -594,17 +602,22 @@ impl Session {
         }
         let (header, body) = ReplyHeader::decode(frame).map_err(|_| ProtocolError)?;
         if let Phase::Connected(connected) = &mut self.phase {
-            connected.last_heard = now;
+            connected.last_received = now;
         }
         match header.xid {
             XID_PING | XID_SET_WATCHES => Ok(()),
             XID_EVENT => self.event(header, body, out),
-            XID_AUTH => self.proved(header, out),
+            XID_AUTH => self.on_auth_reply(header, out),
             _ => self.reply(header, body, out),
         }
     }
 
-    fn handshake_done(&mut self, now: Mono, response: ConnectResponse, out: &mut Out<Effect>) {
+    fn handshake_done(
+        &mut self,
+        now: MonoTime,
+        response: ConnectResponse,
+        out: &mut Output<Effect>,
+    ) {
         let phase = core::mem::replace(&mut self.phase, Phase::Waiting { until: now });
         let Phase::Handshaking { link, frames, .. } = phase else {
             unreachable!("the caller checked the phase");
@@ -616,18 +629,24 @@ impl Session {
             return;
         }
         let password = response.password.unwrap_or_default();
-        self.identity = Identity { session: response.session, password, timeout_ms };
+        self.identity = SessionInfo { session: response.session, password, timeout_ms };
         let reads_only = response.read_only == Some(true);
         let next = (link.server + 1) % self.settings.server_count;
-        self.search = reads_only.then(|| Search::new(now, next));
+        self.search = reads_only.then(|| RwServerSearch::new(now, next));
         self.failures = 0;
-        let (outstanding, proving) = (VecDeque::new(), VecDeque::new());
-        let mut connected =
-            Connected { link, frames, outstanding, proving, last_sent: now, last_heard: now };
-        for (place, credential) in self.credentials.iter().enumerate() {
-            connected.prove(now, place, credential, out);
+        let (outstanding, pending_auth) = (VecDeque::new(), VecDeque::new());
+        let mut connected = Connected {
+            link,
+            frames,
+            outstanding,
+            pending_auth,
+            last_sent: now,
+            last_received: now,
+        };
+        for (index, credential) in self.credentials.iter().enumerate() {
+            connected.add_auth(now, index, credential, out);
         }
-        for watches in self.watches.set_again(self.last_zxid_seen) {
+        for watches in self.watches.restore_requests(self.last_zxid_seen) {
             connected.send(now, XID_SET_WATCHES, &watches, out);
         }
         out.push(Effect::StateChanged { state: self.connected_to(link.server) });
@@ -642,32 +661,36 @@ impl Session {
         &mut self,
         header: ReplyHeader,
         body: Bytes,
-        out: &mut Out<Effect>,
+        out: &mut Output<Effect>,
     ) -> Result<(), ProtocolError> {
         let event = WatcherEvent::decode(body).map_err(|_| ProtocolError)?;
         let kind = EventType::from_wire(event.kind).ok_or(ProtocolError)?;
         let watchers = self.watches.fire(kind, &event.path);
         if !watchers.is_empty() {
             let (mut path, zxid) = (event.path, known_zxid(header.zxid));
-            self.chroot.shorten(&mut path);
+            self.chroot.strip(&mut path);
             out.push(Effect::WatchEvent { kind, path, zxid, watchers });
         }
         Ok(())
     }
 
     /// Handles the reply to the oldest pending auth request.
-    fn proved(&mut self, header: ReplyHeader, out: &mut Out<Effect>) -> Result<(), ProtocolError> {
+    fn on_auth_reply(
+        &mut self,
+        header: ReplyHeader,
+        out: &mut Output<Effect>,
+    ) -> Result<(), ProtocolError> {
         let Phase::Connected(connected) = &mut self.phase else { return Err(ProtocolError) };
         let conn = connected.link.conn;
-        let place = connected.proving.pop_front().ok_or(ProtocolError)?;
-        let call = self.credentials.get_mut(place).and_then(|credential| credential.call.take());
-        let is_proved = header.err == ErrorCode::Ok.to_wire();
+        let index = connected.pending_auth.pop_front().ok_or(ProtocolError)?;
+        let call = self.credentials.get_mut(index).and_then(|credential| credential.call.take());
+        let is_authenticated = header.err == ErrorCode::Ok.to_wire();
         if let Some(call) = call {
             let refused = CallError::Refused { code: header.err };
-            let result = if is_proved { Ok(Response::Empty) } else { Err(refused) };
+            let result = if is_authenticated { Ok(Response::Empty) } else { Err(refused) };
             out.push(Effect::Returned { call, zxid: None, result });
         }
-        if !is_proved {
+        if !is_authenticated {
             for call in connected.outstanding.drain(..).filter_map(|sent| sent.call) {
                 let result = Err(CallError::ConnectionLoss);
                 out.push(Effect::Returned { call, zxid: None, result });
@@ -682,7 +705,7 @@ impl Session {
         &mut self,
         header: ReplyHeader,
         body: Bytes,
-        out: &mut Out<Effect>,
+        out: &mut Output<Effect>,
     ) -> Result<(), ProtocolError> {
         let Phase::Connected(connected) = &mut self.phase else { return Err(ProtocolError) };
         let awaited = connected.outstanding.front().ok_or(ProtocolError)?;
@@ -693,13 +716,14 @@ impl Session {
         // rest.
         let result = if header.err == ErrorCode::Ok.to_wire() {
             let mut response = Response::decode(awaited.op, body).map_err(|_| ProtocolError)?;
-            self.chroot.response(&mut response);
+            self.chroot.strip_response(&mut response);
             Ok(response)
         } else {
             Err(CallError::Refused { code: header.err })
         };
         let link = connected.link;
-        let Some(Outstanding { op, call, watch, .. }) = connected.outstanding.pop_front() else {
+        let Some(OutstandingRequest { op, call, watch, .. }) = connected.outstanding.pop_front()
+        else {
             unreachable!("the queue is not empty");
         };
         let zxid = known_zxid(header.zxid);
@@ -710,7 +734,7 @@ impl Session {
             return Ok(());
         };
         if let Some(change) = watch {
-            self.watches.replied(change, op, header.err, call);
+            self.watches.on_reply(change, op, header.err, call);
         }
         out.push(Effect::Returned { call, zxid, result });
         Ok(())
@@ -722,33 +746,39 @@ impl Connected {
         self.outstanding.back().is_some_and(|last| last.call.is_none())
     }
 
-    fn ping_at(&self, timeout_ms: u32) -> Mono {
+    fn ping_at(&self, timeout_ms: u32) -> MonoTime {
         self.last_sent.plus_ms(u64::from(timeout_ms / 3).clamp(1, CLIENT_PING_MS))
     }
 
-    fn give_up_at(&self, timeout_ms: u32) -> Mono {
-        self.last_heard.plus_ms((u64::from(timeout_ms) * 2 / 3).max(1))
+    fn timeout_at(&self, timeout_ms: u32) -> MonoTime {
+        self.last_received.plus_ms((u64::from(timeout_ms) * 2 / 3).max(1))
     }
 
     fn request(
         &mut self,
-        now: Mono,
+        now: MonoTime,
         xid: Xid,
         call: Option<CallId>,
         request: &Request,
-        out: &mut Out<Effect>,
+        out: &mut Output<Effect>,
     ) {
-        let watch = WatchChange::of(request);
-        self.outstanding.push_back(Outstanding { xid, op: request.op(), call, watch });
+        let watch = WatchChange::from_request(request);
+        self.outstanding.push_back(OutstandingRequest { xid, op: request.op(), call, watch });
         self.send(now, xid, request, out);
     }
 
-    fn prove(&mut self, now: Mono, place: usize, credential: &Credential, out: &mut Out<Effect>) {
-        self.proving.push_back(place);
+    fn add_auth(
+        &mut self,
+        now: MonoTime,
+        index: usize,
+        credential: &Credential,
+        out: &mut Output<Effect>,
+    ) {
+        self.pending_auth.push_back(index);
         self.send(now, XID_AUTH, &Request::Auth(credential.request.clone()), out);
     }
 
-    fn send(&mut self, now: Mono, xid: Xid, request: &Request, out: &mut Out<Effect>) {
+    fn send(&mut self, now: MonoTime, xid: Xid, request: &Request, out: &mut Output<Effect>) {
         self.last_sent = now;
         out.push(Effect::Send { conn: self.link.conn, frame: encode_request(xid, request) });
     }
@@ -765,7 +795,7 @@ fn known_zxid(zxid: Zxid) -> Option<Zxid> {
     (zxid.to_wire() > 0).then_some(zxid)
 }
 
-fn is_for_users(request: &Request) -> bool {
+fn is_user_request(request: &Request) -> bool {
     match request {
         Request::CreateSession { .. }
         | Request::CloseSession

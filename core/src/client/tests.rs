@@ -6,8 +6,8 @@ use bytes::{Buf, Bytes};
 use proptest::prelude::*;
 
 use super::*;
-use crate::process::{Out, Process};
-use crate::types::{Mono, Now, WallMs, Xid};
+use crate::process::{Output, Process};
+use crate::types::{MonoTime, Now, WallMs, Xid};
 use crate::wire::client::{
     AuthRequest, ConnectRequest, ConnectResponse, ErrorCode, RequestHeader, WatcherEvent, XID_AUTH,
     XID_PING, XID_SET_WATCHES, encode_event, encode_reply,
@@ -19,32 +19,32 @@ const SESSION: SessionId = SessionId(0x0100_0011_c8f2_0000);
 const PASSWORD: &[u8] = &[7; 16];
 
 /// A session under test, with a manual clock and its current connection.
-struct Rig {
+struct Fixture {
     session: Session,
     now_ms: u64,
     conn: ConnId,
     server: usize,
 }
 
-impl Rig {
-    fn new(server_count: usize) -> Rig {
+impl Fixture {
+    fn new(server_count: usize) -> Fixture {
         let session =
             Session::new(Settings { server_count, timeout_ms: TIMEOUT_MS, read_only: false }, 5);
-        Rig { session, now_ms: 0, conn: ConnId(0), server: 0 }
+        Fixture { session, now_ms: 0, conn: ConnId(0), server: 0 }
     }
 
     /// Creates a fixture whose session is established on the first server.
-    fn connected(server_count: usize) -> Rig {
-        let mut rig = Rig::new(server_count);
-        let effects = rig.input(Input::Start);
-        rig.dialed(&effects);
-        rig.take_session(SESSION);
-        rig
+    fn connected(server_count: usize) -> Fixture {
+        let mut fixture = Fixture::new(server_count);
+        let effects = fixture.input(Input::Start);
+        fixture.expect_connect(&effects);
+        fixture.complete_handshake(SESSION);
+        fixture
     }
 
     fn input(&mut self, input: Input) -> Vec<Effect> {
-        let mono = Mono(0).plus_ms(self.now_ms);
-        let mut out = Out::new(false);
+        let mono = MonoTime(0).plus_ms(self.now_ms);
+        let mut out = Output::new(false);
         self.session.handle(Now { mono, wall: WallMs(0) }, input, &mut out);
         out.effects
     }
@@ -68,13 +68,13 @@ impl Rig {
     }
 
     /// Asserts that the only effect is a `Connect`, and records its connection.
-    fn dialed(&mut self, effects: &[Effect]) {
+    fn expect_connect(&mut self, effects: &[Effect]) {
         let [Effect::Connect { conn, server }] = effects else { panic!("{effects:?}") };
         (self.conn, self.server) = (*conn, *server);
     }
 
     /// Completes the handshake with `session` and returns the resulting effects.
-    fn take_session(&mut self, session: SessionId) -> Vec<Effect> {
+    fn complete_handshake(&mut self, session: SessionId) -> Vec<Effect> {
         let effects = self.input(Input::ConnUp { conn: self.conn });
         assert!(matches!(effects[..], [Effect::Send { .. }]), "{effects:?}");
         let response = ConnectResponse {
@@ -142,10 +142,10 @@ fn changed(state: SessionState) -> Effect {
 
 #[test]
 fn handshake_matches_java_client() {
-    let mut rig = Rig::new(1);
-    let effects = rig.input(Input::Start);
-    rig.dialed(&effects);
-    let effects = rig.input(Input::ConnUp { conn: rig.conn });
+    let mut fixture = Fixture::new(1);
+    let effects = fixture.input(Input::Start);
+    fixture.expect_connect(&effects);
+    let effects = fixture.input(Input::ConnUp { conn: fixture.conn });
     let [Effect::Send { frame, .. }] = &effects[..] else { panic!("{effects:?}") };
     let mut recorded = vec![0, 0, 0, 45];
     recorded.extend([0; 12]);
@@ -155,140 +155,140 @@ fn handshake_matches_java_client() {
     recorded.extend([0; 17]);
     assert_eq!(frame[..], recorded);
 
-    let mut rig = Rig::new(1);
-    let effects = rig.input(Input::Start);
-    rig.dialed(&effects);
+    let mut fixture = Fixture::new(1);
+    let effects = fixture.input(Input::Start);
+    fixture.expect_connect(&effects);
     let connected = SessionState::Connected { session: SESSION, server: 0 };
-    assert_eq!(rig.take_session(SESSION), [changed(connected)]);
-    assert_eq!(rig.session.view().timeout_ms, NEGOTIATED_MS);
+    assert_eq!(fixture.complete_handshake(SESSION), [changed(connected)]);
+    assert_eq!(fixture.session.view().timeout_ms, NEGOTIATED_MS);
 }
 
 #[test]
 fn requests_are_sent_and_returned_in_order() {
-    let mut rig = Rig::new(1);
-    assert_eq!(rig.submit(10, sync("/a")), []);
-    let effects = rig.input(Input::Start);
-    rig.dialed(&effects);
-    assert_eq!(rig.submit(11, sync("/b")), []);
-    let effects = rig.take_session(SESSION);
+    let mut fixture = Fixture::new(1);
+    assert_eq!(fixture.submit(10, sync("/a")), []);
+    let effects = fixture.input(Input::Start);
+    fixture.expect_connect(&effects);
+    assert_eq!(fixture.submit(11, sync("/b")), []);
+    let effects = fixture.complete_handshake(SESSION);
     assert_eq!(sent(&effects), [(1, sync("/a")), (2, sync("/b"))]);
-    assert_eq!(sent(&rig.submit(12, get("/c", false))), [(3, get("/c", false))]);
-    assert_eq!(rig.reply(1, 5, 0, &synced("/a")), [returned(10, Some(5), Ok(synced("/a")))]);
-    assert_eq!(rig.reply(2, 5, 0, &synced("/b")), [returned(11, Some(5), Ok(synced("/b")))]);
+    assert_eq!(sent(&fixture.submit(12, get("/c", false))), [(3, get("/c", false))]);
+    assert_eq!(fixture.reply(1, 5, 0, &synced("/a")), [returned(10, Some(5), Ok(synced("/a")))]);
+    assert_eq!(fixture.reply(2, 5, 0, &synced("/b")), [returned(11, Some(5), Ok(synced("/b")))]);
     let refused = Err(CallError::Refused { code: -101 });
-    assert_eq!(rig.reply(3, 6, -101, &Response::Empty), [returned(12, Some(6), refused)]);
-    assert_eq!(rig.session.view().last_zxid_seen, Zxid(6));
+    assert_eq!(fixture.reply(3, 6, -101, &Response::Empty), [returned(12, Some(6), refused)]);
+    assert_eq!(fixture.session.view().last_zxid_seen, Zxid(6));
 }
 
 #[test]
 fn pings_when_idle_and_reconnects_on_timeout() {
-    let mut rig = Rig::connected(2);
-    let effects = rig.deadline();
-    assert_eq!((rig.now_ms, sent(&effects)), (4_000, vec![(-2, Request::Ping)]));
-    rig.now_ms = 5_000;
-    assert_eq!(rig.reply(XID_PING.0, 1, 0, &Response::Empty), []);
-    assert_eq!(sent(&rig.deadline()), [(-2, Request::Ping)]);
-    assert_eq!(rig.now_ms, 8_000);
-    assert_eq!(sent(&rig.deadline()), [(-2, Request::Ping)]);
-    let effects = rig.deadline();
-    assert_eq!(rig.now_ms, 5_000 + 8_000, "two thirds of the timeout after the last byte");
-    assert_eq!(effects[0], Effect::Disconnect { conn: rig.conn });
+    let mut fixture = Fixture::connected(2);
+    let effects = fixture.deadline();
+    assert_eq!((fixture.now_ms, sent(&effects)), (4_000, vec![(-2, Request::Ping)]));
+    fixture.now_ms = 5_000;
+    assert_eq!(fixture.reply(XID_PING.0, 1, 0, &Response::Empty), []);
+    assert_eq!(sent(&fixture.deadline()), [(-2, Request::Ping)]);
+    assert_eq!(fixture.now_ms, 8_000);
+    assert_eq!(sent(&fixture.deadline()), [(-2, Request::Ping)]);
+    let effects = fixture.deadline();
+    assert_eq!(fixture.now_ms, 5_000 + 8_000, "two thirds of the timeout after the last byte");
+    assert_eq!(effects[0], Effect::Disconnect { conn: fixture.conn });
     assert_eq!(effects[1], changed(SessionState::Connecting));
-    let first = rig.server;
-    rig.dialed(&effects[2..]);
-    assert_ne!(rig.server, first);
+    let first = fixture.server;
+    fixture.expect_connect(&effects[2..]);
+    assert_ne!(fixture.server, first);
 }
 
 #[test]
 fn connection_loss_fails_only_sent_requests() {
-    let mut rig = Rig::connected(2);
-    rig.submit(1, sync("/a"));
-    rig.reply(1, 9, 0, &synced("/a"));
-    rig.submit(2, sync("/b"));
-    let effects = rig.down();
+    let mut fixture = Fixture::connected(2);
+    fixture.submit(1, sync("/a"));
+    fixture.reply(1, 9, 0, &synced("/a"));
+    fixture.submit(2, sync("/b"));
+    let effects = fixture.down();
     assert_eq!(effects[0], returned(2, None, Err(CallError::ConnectionLoss)));
-    rig.dialed(&effects[2..]);
-    assert_eq!(rig.submit(3, sync("/c")), []);
+    fixture.expect_connect(&effects[2..]);
+    assert_eq!(fixture.submit(3, sync("/c")), []);
 
-    let effects = rig.input(Input::ConnUp { conn: rig.conn });
+    let effects = fixture.input(Input::ConnUp { conn: fixture.conn });
     let [Effect::Send { frame, .. }] = &effects[..] else { panic!("{effects:?}") };
     let request = ConnectRequest::decode(payload(frame)).expect("valid connect request");
     assert_eq!((request.session, request.last_zxid_seen), (SESSION, Zxid(9)));
     assert_eq!(request.password.as_deref(), Some(PASSWORD));
     assert_eq!(request.timeout_ms, NEGOTIATED_MS as i32);
 
-    let effects = rig.down();
-    rig.dialed(&effects);
-    assert_eq!(sent(&rig.take_session(SESSION)), [(3, sync("/c"))]);
+    let effects = fixture.down();
+    fixture.expect_connect(&effects);
+    assert_eq!(sent(&fixture.complete_handshake(SESSION)), [(3, sync("/c"))]);
 }
 
 #[test]
 fn tries_every_server_before_backing_off() {
-    let mut rig = Rig::new(3);
-    let effects = rig.input(Input::Start);
-    rig.dialed(&effects);
-    let first = rig.server;
+    let mut fixture = Fixture::new(3);
+    let effects = fixture.input(Input::Start);
+    fixture.expect_connect(&effects);
+    let first = fixture.server;
     for step in 1..3 {
-        let effects = rig.down();
-        rig.dialed(&effects);
-        assert_eq!(rig.server, (first + step) % 3);
+        let effects = fixture.down();
+        fixture.expect_connect(&effects);
+        assert_eq!(fixture.server, (first + step) % 3);
     }
-    assert_eq!(rig.down(), []);
-    let effects = rig.deadline();
-    assert!((1..=1_000).contains(&rig.now_ms), "{}", rig.now_ms);
-    rig.dialed(&effects);
-    assert_eq!(rig.server, first);
+    assert_eq!(fixture.down(), []);
+    let effects = fixture.deadline();
+    assert!((1..=1_000).contains(&fixture.now_ms), "{}", fixture.now_ms);
+    fixture.expect_connect(&effects);
+    assert_eq!(fixture.server, first);
 
-    let opened_at = rig.now_ms;
-    let effects = rig.deadline();
-    assert_eq!(rig.now_ms - opened_at, u64::from(TIMEOUT_MS) / 3);
-    assert_eq!(effects[0], Effect::Disconnect { conn: rig.conn });
-    rig.dialed(&effects[1..]);
+    let opened_at = fixture.now_ms;
+    let effects = fixture.deadline();
+    assert_eq!(fixture.now_ms - opened_at, u64::from(TIMEOUT_MS) / 3);
+    assert_eq!(effects[0], Effect::Disconnect { conn: fixture.conn });
+    fixture.expect_connect(&effects[1..]);
 }
 
 #[test]
 fn rejected_session_expires_permanently() {
-    let mut rig = Rig::connected(1);
-    let effects = rig.down();
-    rig.dialed(&effects[1..]);
-    rig.submit(1, sync("/a"));
-    let effects = rig.take_session(SessionId(0));
+    let mut fixture = Fixture::connected(1);
+    let effects = fixture.down();
+    fixture.expect_connect(&effects[1..]);
+    fixture.submit(1, sync("/a"));
+    let effects = fixture.complete_handshake(SessionId(0));
     let expired = Err(CallError::SessionExpired);
     let expected = [
-        Effect::Disconnect { conn: rig.conn },
+        Effect::Disconnect { conn: fixture.conn },
         returned(1, None, expired.clone()),
         changed(SessionState::Expired),
     ];
     assert_eq!(effects, expected);
-    assert_eq!(rig.session.deadline(), None);
-    assert_eq!(rig.submit(2, sync("/a")), [returned(2, None, expired)]);
+    assert_eq!(fixture.session.deadline(), None);
+    assert_eq!(fixture.submit(2, sync("/a")), [returned(2, None, expired)]);
 }
 
 #[test]
 fn watches_fire_once_and_survive_a_reconnect() {
-    let mut rig = Rig::connected(1);
+    let mut fixture = Fixture::connected(1);
     let stat = crate::wire::client::Stat::default();
-    rig.submit(1, get("/a", true));
-    rig.reply(1, 1, 0, &Response::Data { data: None, stat });
-    rig.submit(2, exists("/missing"));
-    rig.reply(2, 1, -101, &Response::Empty);
-    rig.submit(3, children("/a"));
-    rig.reply(3, 1, 0, &Response::Children(Vec::new()));
-    rig.submit(4, get("/b", true));
-    rig.reply(4, 1, -101, &Response::Empty);
-    rig.submit(5, get("/a", false));
-    rig.reply(5, 4, 0, &Response::Data { data: None, stat });
-    assert_eq!(rig.session.view().watches.len(), 3, "a failed read sets no watch");
+    fixture.submit(1, get("/a", true));
+    fixture.reply(1, 1, 0, &Response::Data { data: None, stat });
+    fixture.submit(2, exists("/missing"));
+    fixture.reply(2, 1, -101, &Response::Empty);
+    fixture.submit(3, children("/a"));
+    fixture.reply(3, 1, 0, &Response::Children(Vec::new()));
+    fixture.submit(4, get("/b", true));
+    fixture.reply(4, 1, -101, &Response::Empty);
+    fixture.submit(5, get("/a", false));
+    fixture.reply(5, 4, 0, &Response::Data { data: None, stat });
+    assert_eq!(fixture.session.view().watches.len(), 3, "a failed read sets no watch");
 
-    let effects = rig.down();
-    rig.dialed(&effects[1..]);
-    let effects = rig.take_session(SESSION);
+    let effects = fixture.down();
+    fixture.expect_connect(&effects[1..]);
+    let effects = fixture.complete_handshake(SESSION);
     let [(xid, Request::SetWatches(set))] = &sent(&effects)[..] else { panic!("{effects:?}") };
     assert_eq!((*xid, set.relative_zxid), (XID_SET_WATCHES.0, Zxid(4)));
     assert_eq!(set.data_watches, [Path::from("/a")]);
     assert_eq!(set.exist_watches, [Path::from("/missing")]);
     assert_eq!(set.child_watches, [Path::from("/a")]);
-    assert_eq!(rig.reply(XID_SET_WATCHES.0, 4, 0, &Response::Empty), []);
+    assert_eq!(fixture.reply(XID_SET_WATCHES.0, 4, 0, &Response::Empty), []);
 
     let event = WatcherEvent::new(EventType::NodeDeleted, Path::from("/a"));
     let fired = Effect::WatchEvent {
@@ -297,42 +297,42 @@ fn watches_fire_once_and_survive_a_reconnect() {
         zxid: Some(Zxid(5)),
         watchers: vec![CallId(1), CallId(3)],
     };
-    assert_eq!(rig.bytes(encode_event(Zxid(5), &event)), [fired]);
-    assert_eq!(rig.bytes(encode_event(Zxid(6), &event)), []);
-    assert_eq!(rig.session.view().last_zxid_seen, Zxid(4), "events must not advance it");
+    assert_eq!(fixture.bytes(encode_event(Zxid(5), &event)), [fired]);
+    assert_eq!(fixture.bytes(encode_event(Zxid(6), &event)), []);
+    assert_eq!(fixture.session.view().last_zxid_seen, Zxid(4), "events must not advance it");
 }
 
 #[test]
 fn closing_waits_for_earlier_replies() {
-    let mut rig = Rig::connected(1);
-    rig.submit(1, sync("/a"));
-    assert_eq!(sent(&rig.input(Input::Close)), [(2, Request::CloseSession)]);
-    assert_eq!(rig.input(Input::Close), []);
-    assert_eq!(rig.submit(2, sync("/b")), [returned(2, None, Err(CallError::Closed))]);
-    assert_eq!(rig.reply(1, 1, 0, &synced("/a")), [returned(1, Some(1), Ok(synced("/a")))]);
-    let effects = rig.reply(2, 2, 0, &Response::Empty);
-    let expected = [Effect::Disconnect { conn: rig.conn }, changed(SessionState::Closed)];
+    let mut fixture = Fixture::connected(1);
+    fixture.submit(1, sync("/a"));
+    assert_eq!(sent(&fixture.input(Input::Close)), [(2, Request::CloseSession)]);
+    assert_eq!(fixture.input(Input::Close), []);
+    assert_eq!(fixture.submit(2, sync("/b")), [returned(2, None, Err(CallError::Closed))]);
+    assert_eq!(fixture.reply(1, 1, 0, &synced("/a")), [returned(1, Some(1), Ok(synced("/a")))]);
+    let effects = fixture.reply(2, 2, 0, &Response::Empty);
+    let expected = [Effect::Disconnect { conn: fixture.conn }, changed(SessionState::Closed)];
     assert_eq!(effects, expected);
 }
 
 #[test]
 fn close_while_disconnected_completes_immediately() {
-    let mut rig = Rig::new(1);
-    let effects = rig.input(Input::Start);
-    rig.dialed(&effects);
-    rig.submit(1, sync("/a"));
+    let mut fixture = Fixture::new(1);
+    let effects = fixture.input(Input::Start);
+    fixture.expect_connect(&effects);
+    fixture.submit(1, sync("/a"));
     let expected = [
-        Effect::Disconnect { conn: rig.conn },
+        Effect::Disconnect { conn: fixture.conn },
         returned(1, None, Err(CallError::Closed)),
         changed(SessionState::Closed),
     ];
-    assert_eq!(rig.input(Input::Close), expected);
+    assert_eq!(fixture.input(Input::Close), expected);
 
-    let mut rig = Rig::connected(1);
-    rig.submit(1, sync("/a"));
-    rig.input(Input::Close);
+    let mut fixture = Fixture::connected(1);
+    fixture.submit(1, sync("/a"));
+    fixture.input(Input::Close);
     let lost = returned(1, None, Err(CallError::ConnectionLoss));
-    assert_eq!(rig.down(), [lost, changed(SessionState::Closed)]);
+    assert_eq!(fixture.down(), [lost, changed(SessionState::Closed)]);
 }
 
 #[test]
@@ -341,23 +341,23 @@ fn disconnects_on_protocol_violation() {
     let wrong_body = encode_reply(Xid(1), Zxid(1), 0, &Response::Empty);
     let wrong_length = Bytes::from_static(&[0xff; 4]);
     for chunk in [wrong_xid, wrong_body, wrong_length] {
-        let mut rig = Rig::connected(1);
-        rig.submit(1, sync("/a"));
-        let effects = rig.bytes(chunk);
-        assert_eq!(effects[0], Effect::Disconnect { conn: rig.conn });
+        let mut fixture = Fixture::connected(1);
+        fixture.submit(1, sync("/a"));
+        let effects = fixture.bytes(chunk);
+        assert_eq!(effects[0], Effect::Disconnect { conn: fixture.conn });
         assert_eq!(effects[1], returned(1, None, Err(CallError::ConnectionLoss)));
     }
 }
 
 #[test]
 fn ignores_input_from_stale_connection() {
-    let mut rig = Rig::connected(2);
-    let old = rig.conn;
-    let effects = rig.down();
-    rig.dialed(&effects[1..]);
-    assert_eq!(rig.input(Input::ConnDown { conn: old }), []);
+    let mut fixture = Fixture::connected(2);
+    let old = fixture.conn;
+    let effects = fixture.down();
+    fixture.expect_connect(&effects[1..]);
+    assert_eq!(fixture.input(Input::ConnDown { conn: old }), []);
     let chunk = Bytes::from_static(&[0xff; 8]);
-    assert_eq!(rig.input(Input::Bytes { conn: old, chunk }), []);
+    assert_eq!(fixture.input(Input::Bytes { conn: old, chunk }), []);
 }
 
 proptest! {
@@ -369,11 +369,11 @@ proptest! {
             0..6),
         cut in 1usize..40,
     ) {
-        let mut rig = Rig::new(1);
+        let mut rig = Fixture::new(1);
         let effects = rig.input(Input::Start);
-        rig.dialed(&effects);
+        rig.expect_connect(&effects);
         if shaken {
-            rig.take_session(SESSION);
+            rig.complete_handshake(SESSION);
             rig.submit(1, exists("/a"));
             rig.submit(2, children("/a"));
         } else {
@@ -397,96 +397,101 @@ fn credentials(secret: &'static str) -> Request {
 
 #[test]
 fn sends_credentials_first_on_each_connection() {
-    let mut rig = Rig::new(1);
-    let effects = rig.input(Input::Start);
-    rig.dialed(&effects);
-    assert_eq!(rig.submit(1, get("/a", true)), []);
-    assert_eq!(rig.submit(2, credentials("bob:secret")), []);
-    let first = sent(&rig.take_session(SESSION));
+    let mut fixture = Fixture::new(1);
+    let effects = fixture.input(Input::Start);
+    fixture.expect_connect(&effects);
+    assert_eq!(fixture.submit(1, get("/a", true)), []);
+    assert_eq!(fixture.submit(2, credentials("bob:secret")), []);
+    let first = sent(&fixture.complete_handshake(SESSION));
     assert_eq!(first, [(XID_AUTH.0, credentials("bob:secret")), (1, get("/a", true))]);
     assert_eq!(
-        rig.reply(XID_AUTH.0, 0, 0, &Response::Empty),
+        fixture.reply(XID_AUTH.0, 0, 0, &Response::Empty),
         [returned(2, None, Ok(Response::Empty))]
     );
-    rig.reply(1, 5, 0, &Response::Data { data: None, stat: Default::default() });
-    assert_eq!(sent(&rig.submit(3, credentials("eve:x"))), [(XID_AUTH.0, credentials("eve:x"))]);
+    fixture.reply(1, 5, 0, &Response::Data { data: None, stat: Default::default() });
+    assert_eq!(
+        sent(&fixture.submit(3, credentials("eve:x"))),
+        [(XID_AUTH.0, credentials("eve:x"))]
+    );
 
     // The call completes when any server replies, even on a later connection.
-    let effects = rig.down();
+    let effects = fixture.down();
     assert!(matches!(effects[..], [Effect::StateChanged { .. }, Effect::Connect { .. }]));
-    rig.dialed(&effects[1..]);
-    let again: Vec<i32> = sent(&rig.take_session(SESSION)).iter().map(|(xid, _)| *xid).collect();
+    fixture.expect_connect(&effects[1..]);
+    let again: Vec<i32> =
+        sent(&fixture.complete_handshake(SESSION)).iter().map(|(xid, _)| *xid).collect();
     assert_eq!(again, [XID_AUTH.0, XID_AUTH.0, XID_SET_WATCHES.0]);
-    assert_eq!(rig.reply(XID_AUTH.0, 0, 0, &Response::Empty), []);
+    assert_eq!(fixture.reply(XID_AUTH.0, 0, 0, &Response::Empty), []);
     assert_eq!(
-        rig.reply(XID_AUTH.0, 0, 0, &Response::Empty),
+        fixture.reply(XID_AUTH.0, 0, 0, &Response::Empty),
         [returned(3, None, Ok(Response::Empty))]
     );
 }
 
 #[test]
 fn refused_credentials_end_the_session() {
-    let mut rig = Rig::connected(1);
-    rig.submit(1, sync("/a"));
-    rig.submit(2, credentials("nobody"));
+    let mut fixture = Fixture::connected(1);
+    fixture.submit(1, sync("/a"));
+    fixture.submit(2, credentials("nobody"));
     let code = ErrorCode::AuthFailed.to_wire();
-    let effects = rig.reply(XID_AUTH.0, 0, code, &Response::Empty);
+    let effects = fixture.reply(XID_AUTH.0, 0, code, &Response::Empty);
     assert_eq!(
         effects,
         [
             returned(2, None, Err(CallError::Refused { code })),
             returned(1, None, Err(CallError::ConnectionLoss)),
-            Effect::Disconnect { conn: rig.conn },
+            Effect::Disconnect { conn: fixture.conn },
             changed(SessionState::AuthFailed),
         ]
     );
-    assert_eq!(rig.submit(3, sync("/a")), [returned(3, None, Err(CallError::AuthFailed))]);
-    assert_eq!(rig.session.deadline(), None);
+    assert_eq!(fixture.submit(3, sync("/a")), [returned(3, None, Err(CallError::AuthFailed))]);
+    assert_eq!(fixture.session.deadline(), None);
 }
 
 #[test]
 fn paths_are_relative_to_chroot() {
-    let mut rig = Rig::new(1);
+    let mut fixture = Fixture::new(1);
     let chroot = Chroot::new("/app").expect("valid chroot");
-    rig.session = rig.session.clone().below(chroot);
-    let effects = rig.input(Input::Start);
-    rig.dialed(&effects);
-    rig.take_session(SESSION);
-    assert_eq!(sent(&rig.submit(1, sync("/a"))), [(1, sync("/app/a"))]);
-    assert_eq!(rig.reply(1, 5, 0, &synced("/app/a")), [returned(1, Some(5), Ok(synced("/a")))]);
-    assert_eq!(sent(&rig.submit(2, get("/", true))), [(2, get("/app", true))]);
-    rig.reply(2, 5, 0, &Response::Data { data: None, stat: Default::default() });
+    fixture.session = fixture.session.clone().with_chroot(chroot);
+    let effects = fixture.input(Input::Start);
+    fixture.expect_connect(&effects);
+    fixture.complete_handshake(SESSION);
+    assert_eq!(sent(&fixture.submit(1, sync("/a"))), [(1, sync("/app/a"))]);
+    assert_eq!(fixture.reply(1, 5, 0, &synced("/app/a")), [returned(1, Some(5), Ok(synced("/a")))]);
+    assert_eq!(sent(&fixture.submit(2, get("/", true))), [(2, get("/app", true))]);
+    fixture.reply(2, 5, 0, &Response::Data { data: None, stat: Default::default() });
     let event = WatcherEvent::new(EventType::NodeDataChanged, Path::from("/app"));
-    let effects = rig.bytes(encode_event(Zxid(6), &event));
+    let effects = fixture.bytes(encode_event(Zxid(6), &event));
     let [Effect::WatchEvent { path, watchers, .. }] = &effects[..] else { panic!("{effects:?}") };
     assert_eq!((&**path, &watchers[..]), ("/", &[CallId(2)][..]));
 }
 
 #[test]
 fn unrooted_requests_bypass_chroot() {
-    let mut rig = Rig::new(1);
-    rig.session = rig.session.clone().below(Chroot::new("/app").expect("valid chroot"));
-    let effects = rig.input(Input::Start);
-    rig.dialed(&effects);
-    rig.take_session(SESSION);
+    let mut fixture = Fixture::new(1);
+    fixture.session =
+        fixture.session.clone().with_chroot(Chroot::new("/app").expect("valid chroot"));
+    let effects = fixture.input(Input::Start);
+    fixture.expect_connect(&effects);
+    fixture.complete_handshake(SESSION);
     let unrooted = |call, path| Input::SubmitUnrooted { call: CallId(call), request: sync(path) };
-    assert_eq!(sent(&rig.input(unrooted(1, "/a"))), [(1, sync("/a"))]);
-    assert_eq!(rig.reply(1, 5, 0, &synced("/a")), [returned(1, Some(5), Ok(synced("/a")))]);
-    assert_eq!(rig.input(unrooted(2, "a")), [returned(2, None, Err(CallError::BadPath))]);
+    assert_eq!(sent(&fixture.input(unrooted(1, "/a"))), [(1, sync("/a"))]);
+    assert_eq!(fixture.reply(1, 5, 0, &synced("/a")), [returned(1, Some(5), Ok(synced("/a")))]);
+    assert_eq!(fixture.input(unrooted(2, "a")), [returned(2, None, Err(CallError::BadPath))]);
 }
 
 #[test]
 fn forgotten_watches_are_not_restored() {
-    let mut rig = Rig::connected(1);
+    let mut fixture = Fixture::connected(1);
     for (call, path) in [(1, "/a"), (2, "/b")] {
-        rig.submit(call, get(path, true));
-        rig.reply(call as i32, 1, 0, &Response::Data { data: None, stat: Default::default() });
+        fixture.submit(call, get(path, true));
+        fixture.reply(call as i32, 1, 0, &Response::Data { data: None, stat: Default::default() });
     }
-    let effects = rig.down();
+    let effects = fixture.down();
     let forget = Input::Forget { path: Path::from("/a"), kind: WatcherType::Data };
-    assert_eq!(rig.input(forget), []);
-    rig.dialed(&effects[1..]);
-    let effects = rig.take_session(SESSION);
+    assert_eq!(fixture.input(forget), []);
+    fixture.expect_connect(&effects[1..]);
+    let effects = fixture.complete_handshake(SESSION);
     let [(_, Request::SetWatches(set))] = &sent(&effects)[..] else { panic!("{effects:?}") };
     assert_eq!(set.data_watches, [Path::from("/b")]);
 }

@@ -23,30 +23,32 @@ pub(super) struct Watches {
 #[derive(Clone, PartialEq, Eq, Debug, Hash)]
 pub(super) enum WatchChange {
     /// Adds a one-time watch set by a read.
-    Once(Path),
+    AddOneTime(Path),
     /// Adds a persistent watch.
-    Stays(WatchKind, Path),
+    AddPersistent(WatchKind, Path),
     /// Removes the watches of the given type.
-    Gone(WatcherType, Path),
+    Remove(WatcherType, Path),
 }
 
 impl WatchChange {
     /// Returns the watch change that the request causes if it succeeds.
-    pub(super) fn of(request: &Request) -> Option<WatchChange> {
+    pub(super) fn from_request(request: &Request) -> Option<WatchChange> {
         match request {
             Request::Exists { path, watch: true }
             | Request::GetData { path, watch: true }
             | Request::GetChildren { path, watch: true }
-            | Request::GetChildren2 { path, watch: true } => Some(WatchChange::Once(path.clone())),
+            | Request::GetChildren2 { path, watch: true } => {
+                Some(WatchChange::AddOneTime(path.clone()))
+            }
             Request::AddWatch { path, mode } => {
                 let kind = match AddWatchMode::from_wire(*mode)? {
                     AddWatchMode::Persistent => WatchKind::Persistent,
                     AddWatchMode::PersistentRecursive => WatchKind::Recursive,
                 };
-                Some(WatchChange::Stays(kind, path.clone()))
+                Some(WatchChange::AddPersistent(kind, path.clone()))
             }
             Request::RemoveWatches { path, kind } => {
-                Some(WatchChange::Gone(WatcherType::from_wire(*kind)?, path.clone()))
+                Some(WatchChange::Remove(WatcherType::from_wire(*kind)?, path.clone()))
             }
             _ => None,
         }
@@ -55,17 +57,17 @@ impl WatchChange {
 
 impl Watches {
     /// Applies a watch change according to the reply's error code.
-    pub(super) fn replied(&mut self, change: WatchChange, op: OpCode, err: i32, call: CallId) {
+    pub(super) fn on_reply(&mut self, change: WatchChange, op: OpCode, err: i32, call: CallId) {
         let is_ok = err == ErrorCode::Ok.to_wire();
         match change {
-            WatchChange::Once(path) => {
+            WatchChange::AddOneTime(path) => {
                 if let Some(kind) = kind_of_read(op, err) {
                     self.insert(kind, path, call);
                 }
             }
-            WatchChange::Stays(kind, path) if is_ok => self.insert(kind, path, call),
-            WatchChange::Gone(which, path) if is_ok => self.forget(which, &path),
-            WatchChange::Stays(..) | WatchChange::Gone(..) => {}
+            WatchChange::AddPersistent(kind, path) if is_ok => self.insert(kind, path, call),
+            WatchChange::Remove(which, path) if is_ok => self.forget(which, &path),
+            WatchChange::AddPersistent(..) | WatchChange::Remove(..) => {}
         }
     }
 
@@ -99,11 +101,11 @@ impl Watches {
                 fired.extend(paths.remove(path).into_iter().flatten());
             }
         }
-        fired.extend(self.set_by(WatchKind::Persistent, path));
+        fired.extend(self.watchers(WatchKind::Persistent, path));
         if event != EventType::NodeChildrenChanged {
             let mut above = Some(&**path);
             while let Some(path) = above {
-                fired.extend(self.set_by(WatchKind::Recursive, path));
+                fired.extend(self.watchers(WatchKind::Recursive, path));
                 above = match path.rsplit_once('/') {
                     Some(("", "")) | None => None,
                     Some(("", _)) => Some("/"),
@@ -114,13 +116,13 @@ impl Watches {
         fired.into_iter().collect()
     }
 
-    fn set_by(&self, kind: WatchKind, path: &str) -> impl Iterator<Item = CallId> {
+    fn watchers(&self, kind: WatchKind, path: &str) -> impl Iterator<Item = CallId> {
         let calls = self.by_kind.get(&kind).and_then(|paths| paths.get(path));
         calls.into_iter().flatten().copied()
     }
 
     /// Builds the size-limited `setWatches` requests that restore all watches on a new connection.
-    pub(super) fn set_again(&self, relative_zxid: Zxid) -> Vec<Request> {
+    pub(super) fn restore_requests(&self, relative_zxid: Zxid) -> Vec<Request> {
         let once = SetWatches {
             relative_zxid,
             data_watches: Vec::new(),
@@ -251,12 +253,12 @@ mod tests {
     #[test]
     fn restores_many_watches_in_batches() {
         let mut watches = Watches::default();
-        assert_eq!(watches.set_again(Zxid(7)), []);
+        assert_eq!(watches.restore_requests(Zxid(7)), []);
         let count = 3 * SET_WATCHES_BYTES_MAX / 1000;
         for n in 0..count {
             watches.insert(WatchKind::Exist, path(&format!("/{n:0>999}")), CallId(n as u64));
         }
-        let requests = watches.set_again(Zxid(7));
+        let requests = watches.restore_requests(Zxid(7));
         assert_eq!(requests.len(), 4);
         let exists = |request: &Request| match request {
             Request::SetWatches(watches) if watches.relative_zxid == Zxid(7) => {
@@ -283,12 +285,12 @@ mod tests {
         assert_eq!(fire(EventType::NodeDeleted, "/a/b/c"), [2, 3]);
         assert_eq!(fire(EventType::NodeCreated, "/ab"), [2]);
         assert_eq!(fire(EventType::NodeDeleted, "/"), [2]);
-        let again = watches.set_again(Zxid(7));
+        let again = watches.restore_requests(Zxid(7));
         let [Request::SetWatches2(again)] = &again[..] else { panic!("{again:?}") };
         assert_eq!(again.persistent_watches, [path("/a")]);
         assert_eq!(again.recursive_watches, [path("/"), path("/a")]);
-        let gone = WatchChange::Gone(WatcherType::Any, path("/a"));
-        watches.replied(gone, OpCode::RemoveWatches, 0, CallId(9));
+        let gone = WatchChange::Remove(WatcherType::Any, path("/a"));
+        watches.on_reply(gone, OpCode::RemoveWatches, 0, CallId(9));
         assert_eq!(watches.view().len(), 1);
     }
 }

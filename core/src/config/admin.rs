@@ -10,8 +10,8 @@ use alloc::vec::Vec;
 use core::net::IpAddr;
 
 use super::ensemble::ANY_ADDRESS;
-use super::keys::Keys;
-use super::tls::Side;
+use super::keys::ConfigReader;
+use super::tls::TlsSide;
 use super::{ClientAuth, ConfigError, HostPort, Membership, Store, Tls, TlsContext};
 
 const ADMIN_PORT: u16 = 8080;
@@ -29,7 +29,7 @@ const SNAPSHOT_PAUSE_MS: u64 = 300_000;
 /// The maximum for these durations: Java's `Integer.MAX_VALUE`.
 const MS_MAX: u32 = i32::MAX.unsigned_abs();
 /// Setting any of these keys enables the AdminServer by default.
-const WANT_ADMIN_SERVER: [&str; 5] = [
+const ADMIN_SERVER_KEYS: [&str; 5] = [
     "admin.serverPort",
     "admin.serverAddress",
     "admin.commandURL",
@@ -38,7 +38,7 @@ const WANT_ADMIN_SERVER: [&str; 5] = [
 ];
 const PROMETHEUS: &str = "org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider";
 /// The package of ZooKeeper's metrics providers that do not open a port.
-const PORTLESS: &str = "org.apache.zookeeper.metrics.impl.";
+const BUILTIN_PROVIDER_PACKAGE: &str = "org.apache.zookeeper.metrics.impl.";
 
 /// The configuration of the HTTP monitoring endpoints.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
@@ -77,7 +77,7 @@ pub struct Https {
     pub x509_trust_store: Option<Store>,
 }
 
-impl Keys {
+impl ConfigReader {
     /// Reads the settings of both HTTP endpoints. Must run before `ssl.quorum.*` is consumed.
     pub(super) fn monitoring(
         &mut self,
@@ -85,7 +85,7 @@ impl Keys {
         tls: Option<&Tls>,
         x509_trust_store: Option<Store>,
     ) -> Monitoring {
-        let (clients, own_ports) = (&membership.client_addr, &own_ports(membership, tls));
+        let (clients, own_ports) = (&membership.client_addr, &reserved_ports(membership, tls));
         // If the client port is bound to loopback, default to loopback here too.
         let is_local = clients.host == "localhost"
             || clients.host.parse::<IpAddr>().is_ok_and(|address| address.is_loopback());
@@ -93,12 +93,17 @@ impl Keys {
         let (admin_server, metrics) =
             (self.admin_server(host, x509_trust_store), self.metrics(host));
         Monitoring {
-            admin_server: self.or_closed("AdminServer", admin_server, |it| &it.addr, own_ports),
-            metrics: self.or_closed("metrics", metrics, |addr| addr, own_ports),
+            admin_server: self.disable_on_error(
+                "AdminServer",
+                admin_server,
+                |it| &it.addr,
+                own_ports,
+            ),
+            metrics: self.disable_on_error("metrics", metrics, |addr| addr, own_ports),
         }
     }
 
-    fn or_closed<T>(
+    fn disable_on_error<T>(
         &mut self,
         what: &str,
         read: Result<Option<T>, ConfigError>,
@@ -119,12 +124,14 @@ impl Keys {
         host: &str,
         x509_trust_store: Option<Store>,
     ) -> Result<Option<AdminServer>, ConfigError> {
-        let is_wanted = WANT_ADMIN_SERVER.iter().any(|key| self.properties.contains_key(*key));
+        let is_wanted = ADMIN_SERVER_KEYS.iter().any(|key| self.properties.contains_key(*key));
         let switch = self.take("admin.enableServer");
-        if let Some(given) = switch.as_ref().filter(|it| it.is("false") && it.value != "false") {
-            self.warn_of(given, "is treated as false; ZooKeeper needs it in lower case");
+        if let Some(given) =
+            switch.as_ref().filter(|it| it.value_is("false") && it.value != "false")
+        {
+            self.warn_about(given, "is treated as false; ZooKeeper needs it in lower case");
         }
-        if !switch.map_or(is_wanted, |given| !given.is("false")) {
+        if !switch.map_or(is_wanted, |given| !given.value_is("false")) {
             return Ok(None);
         }
         let url = self.take("admin.commandURL").map_or("commands".into(), |given| given.value);
@@ -155,7 +162,7 @@ impl Keys {
             return Ok(None);
         }
         // Read from a copy, because quorum TLS needs the same keys.
-        let mut context = self.clone().tls_context(Side::Quorum)?;
+        let mut context = self.clone().tls_context(TlsSide::Quorum)?;
         context.client_auth = if needs_certificate { ClientAuth::Need } else { ClientAuth::None };
         context.checks_clients = false;
         Ok(Some(Https { is_forced, context, x509_trust_store }))
@@ -163,11 +170,12 @@ impl Keys {
 
     fn metrics(&mut self, host: &str) -> Result<Option<HostPort>, ConfigError> {
         let class = self.take("metricsProvider.className");
-        let Some(class) = class.filter(|class| !class.value.starts_with(PORTLESS)) else {
+        let Some(class) = class.filter(|class| !class.value.starts_with(BUILTIN_PROVIDER_PACKAGE))
+        else {
             return Ok(None);
         };
         if class.value != PROMETHEUS {
-            return Err(class.bad(PROMETHEUS));
+            return Err(class.invalid_value(PROMETHEUS));
         }
         let asks_for_tls = |key: &String| {
             key == "metricsProvider.httpsPort" || key.starts_with("metricsProvider.ssl.")
@@ -181,18 +189,18 @@ impl Keys {
         }))
     }
 
-    fn http_host(&mut self, key: &str, usual: &str) -> Result<String, ConfigError> {
-        self.take(key).map_or(Ok(usual.into()), |given| given.host())
+    fn http_host(&mut self, key: &str, default: &str) -> Result<String, ConfigError> {
+        self.take(key).map_or(Ok(default.into()), |given| given.host())
     }
 
-    fn http_port(&mut self, key: &str, usual: u16) -> Result<u16, ConfigError> {
+    fn http_port(&mut self, key: &str, default: u16) -> Result<u16, ConfigError> {
         let given = self.integer(key, 0..=u16::MAX.into())?;
-        Ok(given.and_then(|port| port.try_into().ok()).unwrap_or(usual))
+        Ok(given.and_then(|port| port.try_into().ok()).unwrap_or(default))
     }
 }
 
 /// Returns the server's client, quorum and election ports, which may not be open yet.
-fn own_ports(membership: &Membership, tls: Option<&Tls>) -> Vec<u16> {
+fn reserved_ports(membership: &Membership, tls: Option<&Tls>) -> Vec<u16> {
     let own = membership.own.iter().flat_map(|own| own.quorum_addrs().chain(own.election_addrs()));
     let secure = tls.and_then(|tls| tls.addr.as_ref());
     own.chain(secure).chain([&membership.client_addr]).map(|addr| addr.port).collect()

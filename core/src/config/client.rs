@@ -8,10 +8,10 @@ use alloc::string::String;
 use alloc::vec::Vec;
 
 use super::jaas::{JaasFile, JaasSettings};
-use super::keys::Keys;
+use super::keys::ConfigReader;
 use super::properties::{self, NO_LINE, Property};
 use super::table::{JAAS_FILE, PREFIX};
-use super::{ConfigError, JavaOption, Login, Password, Side, TlsContext, protections};
+use super::{ConfigError, JavaOption, Login, Password, TlsContext, TlsSide, security};
 
 const SECURE: &str = "client.secure";
 const KEY_STORE: &str = "ssl.keyStore.location";
@@ -63,7 +63,7 @@ impl ClientConfig {
         file: &str,
         has_tls: bool,
     ) -> Result<ClientConfig, ConfigError> {
-        let mut keys = Keys::parse("")?;
+        let mut keys = ConfigReader::parse("")?;
         let mut jaas_settings = JaasSettings::default();
         for JavaOption { name, value } in options {
             let text = value.as_deref().unwrap_or(UNKNOWN);
@@ -78,12 +78,12 @@ impl ClientConfig {
             keys.add_client_property(property)?;
         }
         keys.refuse_unknown(|key| key == SECURE || key == "sasl.client")?;
-        let allows_sasl = keys.client_switch("sasl.client", true)?;
+        let allows_sasl = keys.client_boolean("sasl.client", true)?;
         keys.refuse_unknown(|key| allows_sasl && (key == JAAS_FILE || key == "sasl.clientconfig"))?;
-        let is_secure = keys.client_switch(SECURE, false)?;
+        let is_secure = keys.client_boolean(SECURE, false)?;
         let tls = if is_secure && !has_tls { Some(keys.client_tls()?) } else { None };
         if let Some(store) = keys.take(TRUST_STORE).filter(|_| !is_secure && !has_tls) {
-            keys.warn_of(&store, "has no effect: TLS needs zookeeper.client.secure=true");
+            keys.warn_about(&store, "has no effect: TLS needs zookeeper.client.secure=true");
         }
         Ok(ClientConfig {
             tls,
@@ -105,27 +105,27 @@ impl ClientConfig {
     }
 }
 
-fn is_for_security(key: &str) -> bool {
+fn is_security_key(key: &str) -> bool {
     key == SECURE || key == JAAS_FILE || key.starts_with("sasl.client") || key.starts_with("ssl.")
 }
 
-impl Keys {
+impl ConfigReader {
     fn add_client_property(&mut self, property: Property) -> Result<(), ConfigError> {
         let key = property.key.strip_prefix(PREFIX).unwrap_or(&property.key);
         let is_read_by_java = (key == property.key) == (key == JAAS_FILE);
         let asks_for_tls = [SECURE, KAFKA_SECURE].iter().any(|it| key.eq_ignore_ascii_case(it))
-            && !protections::is_off(&property.value);
+            && !security::is_off(&property.value);
         if asks_for_tls && !(is_read_by_java && key == SECURE) {
-            return Err(property.bad("zookeeper.client.secure to enable TLS"));
+            return Err(property.invalid_value("zookeeper.client.secure to enable TLS"));
         }
         if is_read_by_java && IGNORED.contains(&key) {
-            self.warn_of(&property, "is ignored by this client");
+            self.warn_about(&property, "is ignored by this client");
         } else if is_read_by_java {
             self.properties.insert(key.into(), property);
         } else if key == JAAS_FILE {
-            return Err(property.bad("the key without the \"zookeeper.\" prefix"));
-        } else if is_for_security(key) {
-            self.warn_of(&property, "is ignored: the \"zookeeper.\" prefix is missing");
+            return Err(property.invalid_value("the key without the \"zookeeper.\" prefix"));
+        } else if is_security_key(key) {
+            self.warn_about(&property, "is ignored: the \"zookeeper.\" prefix is missing");
         }
         Ok(())
     }
@@ -139,12 +139,12 @@ impl Keys {
 
     /// Parses a boolean strictly. Java treats anything but `true` as false, which could silently
     /// disable security.
-    fn client_switch(&mut self, key: &str, default: bool) -> Result<bool, ConfigError> {
+    fn client_boolean(&mut self, key: &str, default: bool) -> Result<bool, ConfigError> {
         match self.take(key) {
             None => Ok(default),
-            Some(property) if property.is("true") => Ok(true),
-            Some(property) if protections::is_off(&property.value) => Ok(false),
-            Some(property) => Err(property.bad("true or false")),
+            Some(property) if property.value_is("true") => Ok(true),
+            Some(property) if security::is_off(&property.value) => Ok(false),
+            Some(property) => Err(property.invalid_value("true or false")),
         }
     }
 
@@ -158,8 +158,8 @@ impl Keys {
             // `TlsContext` requires a key store, so use the trust store as a placeholder.
             self.properties.insert(KEY_STORE.into(), trust_store);
         }
-        let is_fips_mode = self.client_switch("fips-mode", true)?;
-        Ok(ClientTls { context: self.tls_context(Side::Client)?, has_key_store, is_fips_mode })
+        let is_fips_mode = self.client_boolean("fips-mode", true)?;
+        Ok(ClientTls { context: self.tls_context(TlsSide::Client)?, has_key_store, is_fips_mode })
     }
 }
 

@@ -7,13 +7,13 @@ use alloc::string::{String, ToString};
 use core::net::IpAddr;
 
 use super::ensemble::ANY_ADDRESS;
-use super::keys::Keys;
+use super::keys::ConfigReader;
 use super::properties::{Property, java_trim};
 use super::{ConfigError, HostPort, Whitelist, host};
 use crate::sorted::SortedSet;
 use crate::types::ServerId;
 
-impl Keys {
+impl ConfigReader {
     /// Reads a port and its bind address. Returns `None` if the port is unset or 0.
     pub(super) fn port_and_address(
         &mut self,
@@ -24,9 +24,9 @@ impl Keys {
         let Some(property) = self.take(key) else {
             return if address.is_some() { Err(ConfigError::Missing { key }) } else { Ok(None) };
         };
-        let port = property.value.parse().map_err(|_| property.bad("0 to 65535"))?;
+        let port = property.value.parse().map_err(|_| property.invalid_value("0 to 65535"))?;
         if port == 0 {
-            self.warn_of(&property, "is 0, so the port is disabled");
+            self.warn_about(&property, "is 0, so the port is disabled");
             return Ok(None);
         }
         let host = match &address {
@@ -50,7 +50,7 @@ impl Keys {
                 }
                 if word.len() != 4 || !word.bytes().all(|byte| byte.is_ascii_lowercase()) {
                     let form = "expected comma-separated commands of four lowercase letters";
-                    self.warn_of(&property, &format!("has invalid entry {word:?}: {form}"));
+                    self.warn_about(&property, &format!("has invalid entry {word:?}: {form}"));
                 }
                 words.insert(word.to_string());
             }
@@ -66,13 +66,13 @@ impl Property {
         let bare = bare.unwrap_or(&self.value);
         let is_valid = bare.chars().all(|c| c.is_alphanumeric() || ".-_:%".contains(c));
         let host = host::normalize(bare).filter(|_| is_valid);
-        host.ok_or_else(|| self.bad("a host name or IP address"))
+        host.ok_or_else(|| self.invalid_value("a host name or IP address"))
     }
 }
 
 /// Reconciles `clientPort` with the client address in the `server.N` line. If both are set they
 /// must agree, and the `server.N` address is used.
-pub(super) fn agreed_client_addr(
+pub(super) fn resolve_client_addr(
     me: ServerId,
     fixed: Option<HostPort>,
     entry: Option<HostPort>,

@@ -2,7 +2,7 @@
 
 use alloc::string::String;
 
-use super::keys::Keys;
+use super::keys::ConfigReader;
 use super::{ConfigError, FilesConfig, JavaOption};
 
 /// The location and file settings of a server's data.
@@ -25,7 +25,8 @@ impl DataConfig {
     /// # Errors
     /// Fails if the text is not a valid properties file or has no `dataDir`.
     pub fn read(zoo_cfg: &str, options: &[JavaOption]) -> Result<DataConfig, ConfigError> {
-        let mut keys = Keys::with_options(zoo_cfg, options).or_else(|_| Keys::parse(zoo_cfg))?;
+        let mut keys = ConfigReader::with_options(zoo_cfg, options)
+            .or_else(|_| ConfigReader::parse(zoo_cfg))?;
         let data_dir = keys.required("dataDir")?;
         keys.take("autopurge.purgeInterval");
         Ok(DataConfig {

@@ -5,22 +5,22 @@ use alloc::format;
 use alloc::string::String;
 
 use super::ConfigError;
-use super::keys::Keys;
+use super::keys::ConfigReader;
 use crate::limits::SNAPSHOTS_KEPT_MIN;
 
 /// Settings for purging old snapshots and transaction logs.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Hash)]
-pub struct Purging {
+pub struct PurgeConfig {
     /// The number of snapshots to retain (`autopurge.snapRetainCount`).
     pub keep: usize,
     /// The hours between purges (`autopurge.purgeInterval`), or `None` if autopurge is disabled.
     pub interval_hours: Option<u32>,
 }
 
-impl Keys {
+impl ConfigReader {
     /// Reads the autopurge settings. As in ZooKeeper, a retain count below the minimum is raised to
     /// it.
-    pub(super) fn purging(&mut self) -> Result<Purging, ConfigError> {
+    pub(super) fn purging(&mut self) -> Result<PurgeConfig, ConfigError> {
         let all = i64::from(i32::MIN)..=i64::from(i32::MAX);
         let given = self.integer("autopurge.snapRetainCount", all.clone())?;
         let keep = given.map_or(SNAPSHOTS_KEPT_MIN, |count| usize::try_from(count).unwrap_or(0));
@@ -28,7 +28,7 @@ impl Keys {
             self.warn(format!("autopurge.snapRetainCount was raised to {SNAPSHOTS_KEPT_MIN}"));
         }
         let hours = self.integer("autopurge.purgeInterval", all)?.unwrap_or(0);
-        Ok(Purging {
+        Ok(PurgeConfig {
             keep: keep.max(SNAPSHOTS_KEPT_MIN),
             interval_hours: u32::try_from(hours).ok().filter(|hours| *hours > 0),
         })
@@ -37,19 +37,19 @@ impl Keys {
     pub(super) fn data_log_dir(&mut self) -> Option<String> {
         let property = self.take("dataLogDir")?;
         if property.value.is_empty() {
-            self.warn_of(&property, "is empty, so logs are written to the working directory");
+            self.warn_about(&property, "is empty, so logs are written to the working directory");
         }
         Some(property.value)
     }
 
-    pub(super) fn creates_dirs(&mut self) -> Result<bool, ConfigError> {
+    pub(super) fn autocreate_dirs(&mut self) -> Result<bool, ConfigError> {
         self.boolean("datadir.autocreate", true)
     }
 }
 
 #[cfg(test)]
 mod tests {
-    use super::Purging;
+    use super::PurgeConfig;
     use crate::config::ServerConfig;
 
     fn parse(more: &str) -> ServerConfig {
@@ -60,14 +60,14 @@ mod tests {
     #[test]
     fn nothing_is_purged_unless_an_interval_is_given() {
         let usual = parse("");
-        assert_eq!(usual.purging, Purging { keep: 3, interval_hours: None });
+        assert_eq!(usual.purging, PurgeConfig { keep: 3, interval_hours: None });
         assert!(usual.creates_dirs);
         for off in ["0", "-1"] {
             let off = parse(&alloc::format!("autopurge.purgeInterval={off}\n"));
             assert_eq!(off.purging.interval_hours, None);
         }
         let own = parse("autopurge.purgeInterval=24\nautopurge.snapRetainCount=10\n");
-        assert_eq!(own.purging, Purging { keep: 10, interval_hours: Some(24) });
+        assert_eq!(own.purging, PurgeConfig { keep: 10, interval_hours: Some(24) });
         assert_eq!(own.warnings, [""; 0]);
         assert!(!parse("zookeeper.datadir.autocreate=false\n").creates_dirs);
     }

@@ -8,14 +8,14 @@ use core::hash::{Hash, Hasher};
 use sha2::Digest;
 
 use super::ConfigError;
-use super::keys::Keys;
+use super::keys::ConfigReader;
 
 /// An algorithm's name without hyphens, and its hash function. Using function pointers instead of
 /// an enum lets the linker drop them from builds that never read a `zoo.cfg`, such as the
 /// WebAssembly module.
-type Named = (&'static str, fn(&[u8]) -> Vec<u8>);
+type Algorithm = (&'static str, fn(&[u8]) -> Vec<u8>);
 
-const OTHERS: &[Named] = &[
+const ALGORITHMS: &[Algorithm] = &[
     ("MD5", hash::<md5::Md5>),
     ("SHA224", hash::<sha2::Sha224>),
     ("SHA256", hash::<sha2::Sha256>),
@@ -35,7 +35,7 @@ fn hash<D: Digest>(bytes: &[u8]) -> Vec<u8> {
 
 /// A hash function (`DigestAuthenticationProvider.digestAlg`); SHA-1 by default.
 #[derive(Clone, Copy, Eq, Debug, Default)]
-pub struct DigestAlg(Option<&'static Named>);
+pub struct DigestAlg(Option<&'static Algorithm>);
 
 impl DigestAlg {
     /// SHA-1, the only algorithm supported before ZooKeeper 3.7.
@@ -68,16 +68,19 @@ impl Hash for DigestAlg {
     }
 }
 
-impl Keys {
+impl ConfigReader {
     pub(super) fn digest_alg(&mut self) -> Result<DigestAlg, ConfigError> {
         let Some(property) = self.take("DigestAuthenticationProvider.digestAlg") else {
             return Ok(DigestAlg::SHA1);
         };
         let given = property.value.to_ascii_uppercase().replace('-', "");
-        match OTHERS.iter().find(|(name, _)| *name == given) {
+        match ALGORITHMS.iter().find(|(name, _)| *name == given) {
             Some(named) => Ok(DigestAlg(Some(named))),
             None if given == "SHA" || given == "SHA1" => Ok(DigestAlg::SHA1),
-            None => Err(property.bad("SHA1, MD5, or a SHA-2 or SHA-3 variant such as SHA-256")),
+            None => {
+                Err(property
+                    .invalid_value("SHA1, MD5, or a SHA-2 or SHA-3 variant such as SHA-256"))
+            }
         }
     }
 }

@@ -37,7 +37,7 @@ pub fn version_of(path: &str) -> u64 {
 ///
 /// # Errors
 /// Fails if the text is not a valid properties file.
-pub fn path_in(zoo_cfg: &str) -> Result<Option<String>, ConfigError> {
+pub fn dynamic_file_path(zoo_cfg: &str) -> Result<Option<String>, ConfigError> {
     let named = properties::parse(zoo_cfg)?.into_iter().rfind(|it| it.key == DYNAMIC_KEY);
     Ok(named.map(|property| property.value))
 }
@@ -83,18 +83,18 @@ pub fn text(ensemble: &Ensemble, with_version: bool) -> String {
 ///
 /// # Errors
 /// Fails if the text is not a valid properties file.
-pub fn point_to(
+pub fn rewrite_static_config(
     zoo_cfg: &[u8],
     path: &str,
     me: ServerId,
     ensemble: &Ensemble,
 ) -> Result<Vec<u8>, ConfigError> {
     let has_client = ensemble.servers.get(&me).is_some_and(|entry| entry.client.is_some());
-    let goes = |key: &str| {
+    let should_remove = |key: &str| {
         let is_client = key == "clientPort" || key == "clientPortAddress";
         is_dynamic(key) || key == DYNAMIC_KEY || key == "peerType" || (has_client && is_client)
     };
-    let mut rest = properties::without(zoo_cfg, goes)?;
+    let mut rest = properties::remove_keys(zoo_cfg, should_remove)?;
     let path = properties::escape(path);
     rest.extend_from_slice(format!("{DYNAMIC_KEY}={path}\n").as_bytes());
     Ok(rest)
@@ -136,11 +136,12 @@ mod tests {
         let ensemble = parse(TEXT, 5).expect("valid configuration");
         let before = "# mine\ntickTime=2000\nserver.1=a:1:2\nserver.2=\\\n  b:1:2\n\
                       clientPort=3\ndynamicConfigFile=old\npeerType=observer\ndataDir=/d";
-        let after = point_to(before.as_bytes(), "/etc/z.dynamic.5", ServerId(1), &ensemble);
+        let after =
+            rewrite_static_config(before.as_bytes(), "/etc/z.dynamic.5", ServerId(1), &ensemble);
         let expected = "# mine\ntickTime=2000\ndataDir=/d\ndynamicConfigFile=/etc/z.dynamic.5\n";
         assert_eq!(after.as_deref(), Ok(expected.as_bytes()));
-        assert_eq!(path_in(expected), Ok(Some("/etc/z.dynamic.5".into())));
-        let non_member = point_to(b"clientPort=3\n", "d", ServerId(7), &ensemble);
+        assert_eq!(dynamic_file_path(expected), Ok(Some("/etc/z.dynamic.5".into())));
+        let non_member = rewrite_static_config(b"clientPort=3\n", "d", ServerId(7), &ensemble);
         assert_eq!(non_member.as_deref(), Ok(&b"clientPort=3\ndynamicConfigFile=d\n"[..]));
     }
 
@@ -153,7 +154,7 @@ mod tests {
             (b"x=1\\", b"x=1\\\n\n"),
         ];
         for (before, kept) in cases {
-            let after = point_to(before, "d", ServerId(1), &Ensemble::default());
+            let after = rewrite_static_config(before, "d", ServerId(1), &Ensemble::default());
             assert_eq!(after, Ok([kept, b"dynamicConfigFile=d\n"].concat()));
         }
     }

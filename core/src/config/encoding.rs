@@ -9,12 +9,12 @@ use alloc::vec::Vec;
 
 use super::keys::REQUIRE_SASL;
 use super::properties::{self, Origin, Property};
-use super::table::{self, JAAS_FILE, Place};
-use super::{ConfigError, protections};
+use super::table::{self, JAAS_FILE, KeySource};
+use super::{ConfigError, security};
 
 const NOT_ASCII: &str = "ZooKeeper reads this file as ISO 8859-1 and gets a different value; write \
     characters outside ASCII as \\uXXXX escapes";
-const AFTER_MARK: &str = "ZooKeeper ignores a line that begins with a byte-order mark; remove the \
+const AFTER_BOM: &str = "ZooKeeper ignores a line that begins with a byte-order mark; remove the \
     mark or the line";
 
 /// The differences between how ZooKeeper and this server decode a `zoo.cfg`.
@@ -48,21 +48,21 @@ pub fn compare(text: &str, bytes: &[u8]) -> Result<Comparison, ConfigError> {
     // If ZooKeeper cannot parse the file, there is nothing to compare.
     let Ok(java) = properties::parse_as_java(&latin1) else { return Ok(Comparison::default()) };
     let mut comparison = Comparison::default();
-    for property in properties::last_of_each(properties::parse(text)?) {
+    for property in properties::dedup_keep_last(properties::parse(text)?) {
         let Property { key, value, line } = &property;
         if table::find(key).is_none() {
             continue;
         }
         let mut warn = |what| comparison.warnings.push(format!("{}: {key} {what}", Origin(*line)));
         let Some(other) = java.iter().find(|other| other.line == *line && other.key == *key) else {
-            if weakens_after_mark(&property, &java) {
-                return Err(property.unsupported(AFTER_MARK));
+            if weakens_after_bom(&property, &java) {
+                return Err(property.unsupported(AFTER_BOM));
             }
             warn("is applied, but ZooKeeper ignores it: a stray character precedes the key");
             continue;
         };
         if !value.is_ascii() && other.value != *value {
-            if is_identity(key) && protections::grants(key, value) {
+            if is_identity(key) && security::grants(key, value) {
                 return Err(Property { value: "...".into(), ..property }.unsupported(NOT_ASCII));
             }
             warn("is read as UTF-8, but ZooKeeper reads ISO 8859-1; both read \\uXXXX escapes");
@@ -80,23 +80,23 @@ pub fn compare(text: &str, bytes: &[u8]) -> Result<Comparison, ConfigError> {
 }
 
 /// Returns whether a line that ZooKeeper skips (it is missing from `java`) could weaken security.
-fn weakens_after_mark(property: &Property, java: &[Property]) -> bool {
+fn weakens_after_bom(property: &Property, java: &[Property]) -> bool {
     let Property { key, value, .. } = property;
     let in_java = |key: &str| java.iter().rfind(|other| other.key == key);
     let replaces = in_java(key).is_some_and(|other| other.value != *value);
     let restricts =
-        protections::restricts(key) || key == "enforce.auth.schemes" || key.ends_with("Address");
+        security::restricts(key) || key == "enforce.auth.schemes" || key.ends_with("Address");
     if replaces {
-        return restricts || protections::grants(key, value);
+        return restricts || security::grants(key, value);
     }
     if key == REQUIRE_SASL && in_java("enforce.auth.schemes").is_some_and(|it| it.value != "sasl") {
         return true;
     }
     // File-only security settings default to off, and no `-D` option can enable them.
-    match table::find(key).is_some_and(|row| row.place == Place::File) {
-        _ if protections::is_feature(key) => false,
-        true => protections::grants(key, value),
-        false => protections::weakens(key, value),
+    match table::find(key).is_some_and(|row| row.place == KeySource::File) {
+        _ if security::is_feature(key) => false,
+        true => security::grants(key, value),
+        false => security::weakens(key, value),
     }
 }
 
@@ -151,12 +151,12 @@ mod tests {
             ("superUser=jürgen", NOT_ASCII),
             ("X509AuthenticationProvider.superUser=CN=张三", NOT_ASCII),
             ("DigestAuthenticationProvider.superDigest=jürgen:x=", NOT_ASCII),
-            ("\u{feff}skipACL=yes", AFTER_MARK),
-            ("reconfigEnabled=false\n\u{feff}reconfigEnabled=true", AFTER_MARK),
-            ("enforce.auth.schemes=sasl\n\u{feff}enforce.auth.schemes=digest", AFTER_MARK),
-            ("clientPortAddress=::1\n\u{feff}clientPortAddress=::", AFTER_MARK),
-            ("sslQuorum=true\n\u{feff}sslQuorum=false", AFTER_MARK),
-            ("\u{feff}sessionRequireClientSASLAuth=true\nenforce.auth.schemes=x509", AFTER_MARK),
+            ("\u{feff}skipACL=yes", AFTER_BOM),
+            ("reconfigEnabled=false\n\u{feff}reconfigEnabled=true", AFTER_BOM),
+            ("enforce.auth.schemes=sasl\n\u{feff}enforce.auth.schemes=digest", AFTER_BOM),
+            ("clientPortAddress=::1\n\u{feff}clientPortAddress=::", AFTER_BOM),
+            ("sslQuorum=true\n\u{feff}sslQuorum=false", AFTER_BOM),
+            ("\u{feff}sessionRequireClientSASLAuth=true\nenforce.auth.schemes=x509", AFTER_BOM),
         ] {
             assert!(compare_utf8(file).expect_err(file).ends_with(cause), "{file}");
         }

@@ -10,7 +10,7 @@ use core::fmt::{self, Write};
 use super::properties::{self, Property};
 use super::{ConfigError, Ensemble, Hierarchy, HostPort, PeerRole, ServerEntry, host};
 use crate::limits::SERVERS_MAX;
-use crate::quorum::{GroupId, Quorums, Seat};
+use crate::quorum::{GroupId, Quorums, VoterWeight};
 use crate::sorted::SortedMap;
 use crate::types::ServerId;
 
@@ -20,15 +20,15 @@ pub(super) const ANY_ADDRESS: &str = "0.0.0.0";
 /// The expected form of the suffix of `server.N`, `group.N` and `weight.N`.
 const SID_FORM: &str = "a number of 0 or more as N";
 /// Given both `server.1` and `server.01`, ZooKeeper's choice depends on hash table order.
-const ONE_SPELLING: &str = "one line for each id, but another key has the same number";
+const DUPLICATE_ID: &str = "one line for each id, but another key has the same number";
 const ENTRY_FORM: &str = "host:port:port[:participant|observer][;[address:]clientPort]";
 
-type ParseEntry = fn(&str) -> Result<ServerEntry, BadEntry>;
+type ParseEntry = fn(&str) -> Result<ServerEntry, EntryError>;
 
 impl Ensemble {
     /// Returns a server's entry in this configuration, or else in the proposed one, whose quorum
     /// may depend on that server.
-    pub fn line_of<'a>(
+    pub fn server_entry<'a>(
         &'a self,
         next: Option<&'a Ensemble>,
         sid: ServerId,
@@ -70,11 +70,11 @@ impl Ensemble {
 
     fn parse_with(text: &str, parse_entry: ParseEntry) -> Result<Ensemble, ConfigError> {
         let mut ensemble = Ensemble::default();
-        for property in properties::last_of_each(properties::parse(text)?) {
+        for property in properties::dedup_keep_last(properties::parse(text)?) {
             if property.key == "version" {
                 let version = u64::from_str_radix(&property.value, 16);
                 ensemble.version =
-                    version.map_err(|_| property.no_number("a hexadecimal number"))?;
+                    version.map_err(|_| property.invalid_number("a hexadecimal number"))?;
             } else {
                 ensemble.insert_with(&property, parse_entry)?;
             }
@@ -90,7 +90,7 @@ impl Ensemble {
         };
         let seat = |sid: ServerId| {
             let weight = weights.get(&sid).copied().unwrap_or(1);
-            groups.get(&sid).map(|group| (sid, Seat { group: *group, weight }))
+            groups.get(&sid).map(|group| (sid, VoterWeight { group: *group, weight }))
         };
         Quorums::new(self.voters().filter_map(seat).collect())
     }
@@ -107,7 +107,7 @@ impl Ensemble {
     }
 
     /// Returns the first server that has more than one address, if any.
-    pub fn with_several_addresses(&self) -> Option<ServerId> {
+    pub fn first_multi_address_server(&self) -> Option<ServerId> {
         self.servers.iter().find(|(_, entry)| !entry.more.is_empty()).map(|(sid, _)| *sid)
     }
 
@@ -130,13 +130,13 @@ impl Ensemble {
             return hierarchy.insert_weight(number, property).map(|()| true);
         }
         let Some(number) = property.key.strip_prefix("server.") else { return Ok(false) };
-        let sid = parse_sid(number).ok_or_else(|| property.no_number(SID_FORM))?;
+        let sid = parse_sid(number).ok_or_else(|| property.invalid_number(SID_FORM))?;
         let entry = parse_entry(&property.value).map_err(|bad| match bad {
-            BadEntry::Form => property.bad(ENTRY_FORM),
-            BadEntry::Number => property.no_number(ENTRY_FORM),
+            EntryError::Form => property.invalid_value(ENTRY_FORM),
+            EntryError::Number => property.invalid_number(ENTRY_FORM),
         })?;
         if self.servers.insert(sid, entry).is_some() {
-            return Err(property.bad(ONE_SPELLING));
+            return Err(property.invalid_value(DUPLICATE_ID));
         }
         if self.servers.len() > SERVERS_MAX {
             return Err(ConfigError::TooManyServers { max: SERVERS_MAX });
@@ -166,16 +166,16 @@ impl Ensemble {
 impl Hierarchy {
     /// Parses a `group.N=sid:sid:…` line.
     fn insert_group(&mut self, number: &str, property: &Property) -> Result<(), ConfigError> {
-        let group = parse_sid(number).ok_or_else(|| property.no_number(SID_FORM))?;
+        let group = parse_sid(number).ok_or_else(|| property.invalid_number(SID_FORM))?;
         if self.groups.values().any(|other| other.0 == group.0) {
-            return Err(property.bad(ONE_SPELLING));
+            return Err(property.invalid_value(DUPLICATE_ID));
         }
         for sid in property.value.split(':') {
             let sid = parse_sid(sid.trim());
-            let sid =
-                sid.ok_or_else(|| property.no_number("numbers of servers with colons between"))?;
+            let sid = sid
+                .ok_or_else(|| property.invalid_number("numbers of servers with colons between"))?;
             if self.groups.insert(sid, GroupId(group.0)).is_some() {
-                return Err(property.bad("servers that are in no other group"));
+                return Err(property.invalid_value("servers that are in no other group"));
             }
         }
         Ok(())
@@ -183,11 +183,13 @@ impl Hierarchy {
 
     /// Parses a `weight.N=…` line.
     fn insert_weight(&mut self, number: &str, property: &Property) -> Result<(), ConfigError> {
-        let sid = parse_sid(number).ok_or_else(|| property.no_number(SID_FORM))?;
+        let sid = parse_sid(number).ok_or_else(|| property.invalid_number(SID_FORM))?;
         let digits = property.value.bytes().all(|b| b.is_ascii_digit());
         let weight = property.value.parse().ok().filter(|_| digits);
-        let weight = weight.ok_or_else(|| property.no_number("0 to 4294967295"))?;
-        self.weights.insert(sid, weight).map_or(Ok(()), |_| Err(property.bad(ONE_SPELLING)))
+        let weight = weight.ok_or_else(|| property.invalid_number("0 to 4294967295"))?;
+        self.weights
+            .insert(sid, weight)
+            .map_or(Ok(()), |_| Err(property.invalid_value(DUPLICATE_ID)))
     }
 
     /// Writes one line per group, then one line per weight, including the default weight of 1.
@@ -271,7 +273,7 @@ pub(super) fn parse_role(word: &str) -> Option<PeerRole> {
 
 /// The reason that a server entry is invalid. Reconfig maps the variants to different error codes.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum BadEntry {
+pub enum EntryError {
     /// The entry is malformed.
     Form,
     /// A port is out of range or missing entirely, on which ZooKeeper's parser throws an unchecked
@@ -284,31 +286,31 @@ impl ServerEntry {
     ///
     /// # Errors
     /// Fails if the entry is malformed, or its quorum and election ports are equal.
-    pub fn parse(text: &str) -> Result<ServerEntry, BadEntry> {
+    pub fn parse(text: &str) -> Result<ServerEntry, EntryError> {
         let entry = ServerEntry::parse_any_port(text)?;
         // ZooKeeper accepts port 0, and then listens on a port that its peers do not know.
         let addresses = entry.quorum_addrs().chain(entry.election_addrs()).chain(&entry.client);
         let has_port_0 = addresses.map(|address| address.port).min() == Some(0);
-        if has_port_0 { Err(BadEntry::Form) } else { Ok(entry) }
+        if has_port_0 { Err(EntryError::Form) } else { Ok(entry) }
     }
 
-    fn parse_any_port(text: &str) -> Result<ServerEntry, BadEntry> {
-        let (server, client) = match split(text, ';')[..] {
-            [] => return Err(BadEntry::Number),
+    fn parse_any_port(text: &str) -> Result<ServerEntry, EntryError> {
+        let (server, client) = match split_like_java(text, ';')[..] {
+            [] => return Err(EntryError::Number),
             [server] => (server, None),
             [server, client] => (server, Some(parse_client(client)?)),
-            _ => return Err(BadEntry::Form),
+            _ => return Err(EntryError::Form),
         };
         let mut all: Vec<(HostPort, HostPort)> = Vec::new();
         let mut role = None;
-        for address in split(server, '|') {
+        for address in split_like_java(server, '|') {
             let ports = parse_address(address, &mut role)?;
             // Sort by host like ZooKeeper, so that the entry survives a round trip through it.
             let place = all.iter().take_while(|(other, _)| other.host <= ports.0.host).count();
             all.insert(place, ports);
         }
         if all.is_empty() {
-            return Err(BadEntry::Form);
+            return Err(EntryError::Form);
         }
         let (quorum, election) = all.remove(0);
         let role = role.unwrap_or(PeerRole::Participant);
@@ -330,55 +332,55 @@ impl ServerEntry {
 fn parse_address(
     text: &str,
     role: &mut Option<PeerRole>,
-) -> Result<(HostPort, HostPort), BadEntry> {
-    let (host, quorum, election) = match parts(text)?[..] {
+) -> Result<(HostPort, HostPort), EntryError> {
+    let (host, quorum, election) = match split_address(text)?[..] {
         [host, quorum, election] => (host, quorum, election),
         [host, quorum, election, word] => {
-            let named = parse_role(word.trim()).ok_or(BadEntry::Form)?;
+            let named = parse_role(word.trim()).ok_or(EntryError::Form)?;
             if *role.get_or_insert(named) != named {
-                return Err(BadEntry::Form);
+                return Err(EntryError::Form);
             }
             (host, quorum, election)
         }
-        _ => return Err(BadEntry::Form),
+        _ => return Err(EntryError::Form),
     };
     let (quorum, election) = (host_port(host, quorum)?, host_port(host, election)?);
-    if quorum == election { Err(BadEntry::Form) } else { Ok((quorum, election)) }
+    if quorum == election { Err(EntryError::Form) } else { Ok((quorum, election)) }
 }
 
-fn parse_client(text: &str) -> Result<HostPort, BadEntry> {
-    match parts(text)?[..] {
-        [] => Err(BadEntry::Number),
+fn parse_client(text: &str) -> Result<HostPort, EntryError> {
+    match split_address(text)?[..] {
+        [] => Err(EntryError::Number),
         [port] => host_port(ANY_ADDRESS, port),
         [host, port] => host_port(host, port),
-        _ => Err(BadEntry::Form),
+        _ => Err(EntryError::Form),
     }
 }
 
 /// Splits an address at colons, keeping a bracketed host intact.
-fn parts(text: &str) -> Result<Vec<&str>, BadEntry> {
-    let Some(bracketed) = text.strip_prefix('[') else { return Ok(split(text, ':')) };
-    let (host, rest) = bracketed.split_once(']').ok_or(BadEntry::Form)?;
+fn split_address(text: &str) -> Result<Vec<&str>, EntryError> {
+    let Some(bracketed) = text.strip_prefix('[') else { return Ok(split_like_java(text, ':')) };
+    let (host, rest) = bracketed.split_once(']').ok_or(EntryError::Form)?;
     if rest.is_empty() {
         return Ok(Vec::from([host]));
     }
-    let rest = rest.strip_prefix(':').filter(|rest| !rest.is_empty()).ok_or(BadEntry::Form)?;
-    Ok(core::iter::once(host).chain(split(rest, ':')).collect())
+    let rest = rest.strip_prefix(':').filter(|rest| !rest.is_empty()).ok_or(EntryError::Form)?;
+    Ok(core::iter::once(host).chain(split_like_java(rest, ':')).collect())
 }
 
 /// Splits like Java's `String.split`: drops trailing empty fields, unless the text is empty.
-fn split(text: &str, at: char) -> Vec<&str> {
+fn split_like_java(text: &str, at: char) -> Vec<&str> {
     let kept = text.trim_end_matches(at);
     if kept.is_empty() && !text.is_empty() { Vec::new() } else { kept.split(at).collect() }
 }
 
-fn host_port(host: &str, port: &str) -> Result<HostPort, BadEntry> {
-    let port: i32 = port.parse().map_err(|_| BadEntry::Form)?;
-    let port = u16::try_from(port).map_err(|_| BadEntry::Number)?;
+fn host_port(host: &str, port: &str) -> Result<HostPort, EntryError> {
+    let port: i32 = port.parse().map_err(|_| EntryError::Form)?;
+    let port = u16::try_from(port).map_err(|_| EntryError::Number)?;
     if !is_host(host) {
-        return Err(BadEntry::Form);
+        return Err(EntryError::Form);
     }
-    Ok(HostPort { host: host::normalize(host).ok_or(BadEntry::Form)?, port })
+    Ok(HostPort { host: host::normalize(host).ok_or(EntryError::Form)?, port })
 }
 
 /// Splits `host:rest` or `[address]:rest`.
@@ -517,7 +519,10 @@ mod tests {
         );
         let quorums = ensemble.quorums();
         let is_quorum = |sids: &[i64]| {
-            quorums.is_quorum(&crate::policy::Policy::CORRECT, sids.iter().copied().map(ServerId))
+            quorums.is_quorum(
+                &crate::policy::InjectedBugs::CORRECT,
+                sids.iter().copied().map(ServerId),
+            )
         };
         assert!(is_quorum(&[1, 2]) && !is_quorum(&[1, 3]));
     }
@@ -544,7 +549,7 @@ mod tests {
         assert_eq!(Ensemble::parse(text).map(|it| it.voters().count()), Ok(1));
         for line in ["server.01=i:1:2", "group.01=2", "weight.1=1\nweight.01=2"] {
             let error = Ensemble::parse(&format!("{text}\n{line}")).expect_err(line);
-            assert!(error.to_string().ends_with(ONE_SPELLING), "{error}");
+            assert!(error.to_string().ends_with(DUPLICATE_ID), "{error}");
         }
     }
 

@@ -8,21 +8,21 @@ use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 
 use super::properties::{self, NO_LINE, Origin, Property};
-use super::table::{self, Answer, Form, JAAS_FILE, PREFIX, Place, Row};
-use super::{ConfigError, JavaOption, protections, slips};
+use super::table::{self, JAAS_FILE, KeySource, PREFIX, Row, Support, ValueKind};
+use super::{ConfigError, JavaOption, lints, security};
 use crate::sorted::SortedMap;
 
 pub(super) const REQUIRE_SASL: &str = "sessionRequireClientSASLAuth";
 
 /// The properties that have not been consumed yet, and the accumulated warnings.
 #[derive(Clone)]
-pub(super) struct Keys {
+pub(super) struct ConfigReader {
     pub(super) properties: SortedMap<String, Property>,
     warnings: Vec<String>,
 }
 
 /// A line with a known key, and how it deviates from the syntax that ZooKeeper accepts.
-struct Spelling {
+struct KnownLine {
     /// The property, trimmed and without the `zookeeper.` prefix.
     property: Property,
     row: &'static Row,
@@ -44,48 +44,52 @@ enum Deviation {
     JaasLine,
 }
 
-impl Spelling {
-    fn of(written: &Property) -> Option<Spelling> {
+impl KnownLine {
+    fn classify(written: &Property) -> Option<KnownLine> {
         let mut property = written.trimmed();
         let is_padded = property.key != written.key || property.value != written.value;
         let plain = property.key.strip_prefix(PREFIX).map(String::from);
-        let plain = plain.filter(|key| table::find(key).is_some_and(|it| it.place != Place::File));
+        let plain =
+            plain.filter(|key| table::find(key).is_some_and(|it| it.place != KeySource::File));
         let is_prefixed = plain.is_some();
         property.key = plain.unwrap_or(property.key);
         let row = table::find(&property.key)?;
         let deviation = match row.option(&property.key) {
-            _ if !matches!(row.answer, Answer::Served(_)) => None,
+            _ if !matches!(row.answer, Support::Served(_)) => None,
             _ if is_padded => Some(Deviation::Whitespace),
             Some(_) if !is_prefixed && property.key == JAAS_FILE => Some(Deviation::JaasLine),
-            Some(option) if is_prefixed || row.place == Place::Bare => {
+            Some(option) if is_prefixed || row.place == KeySource::Bare => {
                 Some(Deviation::NeedsOption(option))
             }
             _ => None,
         };
-        Some(Spelling { property, row, deviation })
+        Some(KnownLine { property, row, deviation })
     }
 }
 
-impl Keys {
-    pub(super) fn parse(text: &str) -> Result<Keys, ConfigError> {
-        Keys::with_options(text, &[])
+impl ConfigReader {
+    pub(super) fn parse(text: &str) -> Result<ConfigReader, ConfigError> {
+        ConfigReader::with_options(text, &[])
     }
 
     /// Merges the file with the options. As in ZooKeeper, a line overrides an option for the same
     /// key, provided that ZooKeeper would read the line.
-    pub(super) fn with_options(text: &str, options: &[JavaOption]) -> Result<Keys, ConfigError> {
-        let mut keys = Keys { properties: SortedMap::new(), warnings: Vec::new() };
-        let mut passed_over = Vec::new();
+    pub(super) fn with_options(
+        text: &str,
+        options: &[JavaOption],
+    ) -> Result<ConfigReader, ConfigError> {
+        let mut keys = ConfigReader { properties: SortedMap::new(), warnings: Vec::new() };
+        let mut skipped = Vec::new();
         for option in options {
-            passed_over.extend(keys.add_option(option));
+            skipped.extend(keys.add_option(option));
         }
         // Add the lines that ZooKeeper reads first, so that nonstandard lines cannot override them.
         let lines = properties::parse_as_java(text)?;
         let mut nonstandard = Vec::new();
         for written in &lines {
-            match Spelling::of(written) {
-                Some(Spelling { property, row, deviation: None }) => keys.add_line(property, row),
-                Some(Spelling { property, row, deviation: Some(deviation) }) => {
+            match KnownLine::classify(written) {
+                Some(KnownLine { property, row, deviation: None }) => keys.add_line(property, row),
+                Some(KnownLine { property, row, deviation: Some(deviation) }) => {
                     nonstandard.push((property, row, deviation));
                 }
                 None => keys.add_unknown_line(&written.trimmed())?,
@@ -94,13 +98,13 @@ impl Keys {
         let standard = keys.properties.clone();
         for (property, row, deviation) in nonstandard {
             if let Some(other) = standard.get(&property.key) {
-                keys.warn_of(&property, &format!("is overridden by {}", Origin(other.line)));
+                keys.warn_about(&property, &format!("is overridden by {}", Origin(other.line)));
             } else if keys.accept_deviation(&property, &deviation) {
                 keys.add_line(property, row);
             }
         }
-        for (property, why) in passed_over {
-            keys.pass_over(&property, why)?;
+        for (property, why) in skipped {
+            keys.skip_option(&property, why)?;
         }
         keys.check_required_sasl(&lines, options)?;
         Ok(keys)
@@ -113,7 +117,7 @@ impl Keys {
         lines: &[Property],
         options: &[JavaOption],
     ) -> Result<(), ConfigError> {
-        let if_true = |key: &str| self.properties.get(key).filter(|it| it.is("true"));
+        let if_true = |key: &str| self.properties.get(key).filter(|it| it.value_is("true"));
         let schemes = self.properties.get("enforce.auth.schemes");
         let refuses_sasl = if_true("enforce.auth.enabled").is_some()
             && schemes.is_some_and(|it| !it.value.split(',').any(|name| name.trim() == "sasl"));
@@ -134,9 +138,9 @@ impl Keys {
     }
 
     fn add_line(&mut self, mut property: Property, row: &Row) {
-        self.mind_slips(&mut property, row);
+        self.lint_value(&mut property, row);
         if let Some(earlier) = self.properties.insert(property.key.clone(), property.clone()) {
-            self.warn_of(&property, &format!("overrides {}", Origin(earlier.line)));
+            self.warn_about(&property, &format!("overrides {}", Origin(earlier.line)));
         }
     }
 
@@ -147,9 +151,9 @@ impl Keys {
         if (name.starts_with("group") || name.starts_with("weight"))
             && number.parse::<i64>().is_ok()
         {
-            return Err(property.bad("group.N or weight.N as the key"));
+            return Err(property.invalid_value("group.N or weight.N as the key"));
         }
-        self.warn_of_unknown(property);
+        self.warn_unknown_key(property);
         Ok(())
     }
 
@@ -172,19 +176,17 @@ impl Keys {
                 format!("ZooKeeper ignores this line and needs -D{option}")
             }
         };
-        let value = slips::before_comment(&property.value).unwrap_or(&property.value);
+        let value = lints::strip_comment(&property.value).unwrap_or(&property.value);
         let key = &property.key;
         let counts = match deviation {
-            Deviation::CarriageReturn | Deviation::NotPassed if protections::is_feature(key) => {
-                true
-            }
+            Deviation::CarriageReturn | Deviation::NotPassed if security::is_feature(key) => true,
             // In Java, any value other than `true` disables a security setting.
-            Deviation::CarriageReturn => !protections::grants(key, value),
-            _ => !protections::weakens(key, value),
+            Deviation::CarriageReturn => !security::grants(key, value),
+            _ => !security::weakens(key, value),
         };
         let verdict =
             if counts { "is applied, but" } else { "is ignored because it affects security:" };
-        self.warn_of(property, &format!("{verdict} {why}"));
+        self.warn_about(property, &format!("{verdict} {why}"));
         counts
     }
 
@@ -196,24 +198,24 @@ impl Keys {
         let property = Property { key: key.to_string(), value: value.trim().into(), line: NO_LINE };
         let Some(row) = table::find(key) else {
             // Other options belong to the JVM and its libraries.
-            if option.name.starts_with(PREFIX) || table::meant_by(key).is_some() {
-                self.warn_of_unknown(&property);
+            if option.name.starts_with(PREFIX) || table::suggest_key(key).is_some() {
+                self.warn_unknown_key(&property);
             }
             return None;
         };
-        let is_served = matches!(row.answer, Answer::Served(_));
+        let is_served = matches!(row.answer, Support::Served(_));
         let is_misnamed = row.option(key).as_ref() != Some(&option.name);
         let why = match row.place {
             _ if !is_served => None,
-            Place::File => Some("this key can be set only in zoo.cfg"),
-            Place::Both if is_misnamed => Some("the \"zookeeper.\" prefix is missing"),
-            Place::Bare if is_misnamed => Some("remove the \"zookeeper.\" prefix"),
+            KeySource::File => Some("this key can be set only in zoo.cfg"),
+            KeySource::Both if is_misnamed => Some("the \"zookeeper.\" prefix is missing"),
+            KeySource::Bare if is_misnamed => Some("remove the \"zookeeper.\" prefix"),
             _ if option.value.is_none() => {
                 // In Java, this option would override an earlier one.
                 self.properties.remove(key);
                 Some("cannot determine the value without running the script; set it in zoo.cfg")
             }
-            Place::Both | Place::Bare => None,
+            KeySource::Both | KeySource::Bare => None,
         };
         if let Some(why) = why {
             return Some((property, why));
@@ -232,39 +234,39 @@ impl Keys {
         None
     }
 
-    fn pass_over(&mut self, option: &Property, why: &'static str) -> Result<(), ConfigError> {
+    fn skip_option(&mut self, option: &Property, why: &'static str) -> Result<(), ConfigError> {
         let protects = match option.value.as_str() {
-            "?" => protections::restricts(&option.key),
-            _ => protections::is_guard(&option.key) && !option.is("false"),
+            "?" => security::restricts(&option.key),
+            _ => security::is_security_flag(&option.key) && !option.value_is("false"),
         };
         if protects && !self.properties.contains_key(&option.key) {
             return Err(option.unsupported(why));
         }
-        self.warn_of(option, &format!("is ignored: {why}"));
+        self.warn_about(option, &format!("is ignored: {why}"));
         Ok(())
     }
 
     /// Warns about likely mistakes in a value. Text values are kept verbatim, because ZooKeeper may
     /// have stored its data in a directory with exactly that name.
-    fn mind_slips(&mut self, property: &mut Property, row: &Row) {
-        let uncommented = slips::before_comment(&property.value);
+    fn lint_value(&mut self, property: &mut Property, row: &Row) {
+        let uncommented = lints::strip_comment(&property.value);
         // ZooKeeper fails to start if a file-only boolean has a trailing comment.
-        let grants = row.place != Place::File
-            && uncommented.is_some_and(|value| protections::grants(&property.key, value));
-        if row.form == Form::Text || grants {
-            if let Some(slip) = slips::in_text(&property.value) {
-                self.warn_of(property, &format!("is used verbatim: {slip}"));
+        let grants = row.place != KeySource::File
+            && uncommented.is_some_and(|value| security::grants(&property.key, value));
+        if row.form == ValueKind::Text || grants {
+            if let Some(slip) = lints::value_hint(&property.value) {
+                self.warn_about(property, &format!("is used verbatim: {slip}"));
             }
         } else if let Some(value) = uncommented {
             property.value = value.to_string();
             let what = "has a trailing comment, which ZooKeeper would treat as part of the value";
-            self.warn_of(property, what);
+            self.warn_about(property, what);
         }
     }
 
-    fn warn_of_unknown(&mut self, property: &Property) {
-        let hint = slips::in_key(&property.key).map_or(String::new(), |slip| format!(": {slip}"));
-        self.warn_of(property, &format!("is unknown and is ignored{hint}"));
+    fn warn_unknown_key(&mut self, property: &Property) {
+        let hint = lints::key_hint(&property.key).map_or(String::new(), |slip| format!(": {slip}"));
+        self.warn_about(property, &format!("is unknown and is ignored{hint}"));
     }
 
     pub(super) fn warn(&mut self, warning: String) {
@@ -272,7 +274,7 @@ impl Keys {
     }
 
     /// Adds a warning prefixed with the property's location and key.
-    pub(super) fn warn_of(&mut self, property: &Property, what: &str) {
+    pub(super) fn warn_about(&mut self, property: &Property, what: &str) {
         self.warn(format!("{}: {} {what}", Origin(property.line), property.key.escape_debug()));
     }
 
@@ -283,22 +285,30 @@ impl Keys {
 
     pub(super) fn required(&mut self, key: &'static str) -> Result<String, ConfigError> {
         let property = self.take(key).ok_or(ConfigError::Missing { key })?;
-        if property.value.is_empty() { Err(property.bad("a value")) } else { Ok(property.value) }
+        if property.value.is_empty() {
+            Err(property.invalid_value("a value"))
+        } else {
+            Ok(property.value)
+        }
     }
 
     /// Ignores, warns about or rejects each unconsumed key, according to its table row.
-    pub(super) fn answer_the_rest(&mut self) -> Result<(), ConfigError> {
+    pub(super) fn check_unused_keys(&mut self) -> Result<(), ConfigError> {
         let mut rest: Vec<Property> = core::mem::take(&mut self.properties).into_values().collect();
         rest.sort_by_key(|property| property.line);
         for property in rest {
             let Some(row) = table::find(&property.key) else { continue };
             match row.answer {
-                Answer::Harmless => {}
-                Answer::Ignored(done) | Answer::Refused(done)
-                    if property.is(done) || property.value.is_empty() => {}
-                Answer::Ignored(_) => self.warn_of(&property, &format!("is ignored: {}", row.text)),
-                Answer::Refused(_) => return Err(property.unsupported(row.text)),
-                Answer::Served(_) => self.warn_of(&property, "has no effect in this configuration"),
+                Support::Harmless => {}
+                Support::Ignored(done) | Support::Refused(done)
+                    if property.value_is(done) || property.value.is_empty() => {}
+                Support::Ignored(_) => {
+                    self.warn_about(&property, &format!("is ignored: {}", row.text))
+                }
+                Support::Refused(_) => return Err(property.unsupported(row.text)),
+                Support::Served(_) => {
+                    self.warn_about(&property, "has no effect in this configuration")
+                }
             }
         }
         Ok(())

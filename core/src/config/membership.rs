@@ -30,7 +30,7 @@ impl Membership {
     pub fn quorums(&self) -> Quorums {
         let Some(current) = &self.ensemble else { return Quorums::default() };
         match &self.next {
-            Some(next) => current.quorums().and(next.quorums()),
+            Some(next) => current.quorums().with_next(next.quorums()),
             None => current.quorums(),
         }
     }

@@ -5,6 +5,7 @@
 //! `QuorumPeer.QuorumServer`.
 
 mod admin;
+mod auth;
 mod client;
 mod client_port;
 mod data_config;
@@ -16,12 +17,11 @@ mod ensemble;
 pub(crate) mod host;
 mod jaas;
 mod keys;
+mod lints;
 mod membership;
-mod proofs;
 mod properties;
-mod protections;
 mod quorum_auth;
-mod slips;
+mod security;
 mod sockets;
 mod sources;
 mod storage;
@@ -34,16 +34,16 @@ mod zoo_cfg;
 pub use admin::{AdminServer, Https, Monitoring};
 pub use client::{ClientConfig, ClientTls};
 pub use data_config::DataConfig;
-pub use data_dir::Purging;
+pub use data_dir::PurgeConfig;
 pub use digest_alg::DigestAlg;
-pub use ensemble::BadEntry;
+pub use ensemble::EntryError;
 pub use jaas::{JaasSettings, Login, Password};
 pub use membership::Membership;
 pub use quorum_auth::QuorumAuth;
-pub use sockets::{BIND_RETRY_S, LISTEN_BACKLOG, Sockets};
-pub use sources::{JavaOption, Refusal, Sources};
-pub use storage::{FilesConfig, Packing};
-pub use tls::{ClientAuth, PlainPort, QuorumTls, Side, Store, Tls, TlsContext, TlsVersion};
+pub use sockets::{BIND_RETRY_S, LISTEN_BACKLOG, SocketConfig};
+pub use sources::{ConfigLoadError, JavaOption, Sources};
+pub use storage::{Compression, FilesConfig};
+pub use tls::{ClientAuth, PlainPort, QuorumTls, Store, Tls, TlsContext, TlsSide, TlsVersion};
 
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -144,7 +144,7 @@ pub struct Config {
     /// much before writing to its log. Only the simulator changes it.
     pub history_part: u64,
     /// How to sync a learner whose history diverges from the leader's within the committed log.
-    pub cross_epoch: CrossEpoch,
+    pub cross_epoch: CrossEpochSync,
     /// Whether the leader confirms its leadership with a quorum before answering a sync
     /// (`sync.quorum`, a Zablab extension). Otherwise a deposed leader may still answer, as in
     /// ZooKeeper (ZOOKEEPER-1675).
@@ -156,23 +156,23 @@ pub struct Config {
     /// The leader election algorithm.
     pub election: ElectionAlg,
     /// The feature flags for request processing.
-    pub rules: Rules,
+    pub rules: FeatureFlags,
     /// The settings for local and read-only sessions.
-    pub sessions: SessionRules,
+    pub sessions: SessionConfig,
     /// The super user's `digest` id, if configured (`DigestAuthenticationProvider.superDigest`).
     pub super_digest: Option<String>,
     /// The SASL and X.509 authentication settings.
-    pub proofs: Proofs,
+    pub proofs: AuthConfig,
     /// The names that `addauth ensemble` accepts (`ensembleAuthName`); an empty set accepts any.
     /// `None` if no `authProvider.N` adds that scheme.
     pub ensemble_names: Option<SortedSet<String>>,
     /// The settings for deleting expired container and TTL znodes.
-    pub reaping: Reaping,
+    pub reaping: ReaperConfig,
 }
 
 /// Feature flags for request processing. Must be the same on all servers.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Hash, Default)]
-pub struct Rules {
+pub struct FeatureFlags {
     /// Whether TTL znodes are allowed (`extendedTypesEnabled`).
     pub extended_types: bool,
     /// Whether ACLs are stored but not enforced (`skipACL`).
@@ -197,7 +197,7 @@ pub struct Rules {
 
 /// Settings for local and read-only sessions. Must be the same on all servers.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Hash, Default)]
-pub struct SessionRules {
+pub struct SessionConfig {
     /// Whether a server without a leader serves reads to clients that allow read-only mode
     /// (`readonlymode.enabled`).
     pub read_only_mode: bool,
@@ -210,7 +210,7 @@ pub struct SessionRules {
 
 /// Client authentication settings: SASL users, super users and required schemes.
 #[derive(Clone, PartialEq, Eq, Debug, Hash, Default)]
-pub struct Proofs {
+pub struct AuthConfig {
     /// The SASL DIGEST-MD5 users, or `None` if SASL is disabled.
     pub sasl_users: Option<SortedMap<String, Password>>,
     /// The SASL users that are super users (`superUser`, `superUser.N`).
@@ -226,7 +226,7 @@ pub struct Proofs {
 
 /// Settings for deleting expired container and TTL znodes (`znode.container.*`).
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Hash)]
-pub struct Reaping {
+pub struct ReaperConfig {
     /// The interval between scans, in milliseconds (`checkIntervalMs`).
     pub check_interval_ms: u64,
     /// The maximum number of deletions per minute (`maxPerMinute`).
@@ -236,9 +236,9 @@ pub struct Reaping {
     pub max_never_used_ms: u64,
 }
 
-impl Default for Reaping {
-    fn default() -> Reaping {
-        Reaping {
+impl Default for ReaperConfig {
+    fn default() -> ReaperConfig {
+        ReaperConfig {
             check_interval_ms: limits::REAP_INTERVAL_MS,
             max_per_minute: limits::REAPED_PER_MINUTE,
             max_never_used_ms: 0,
@@ -264,7 +264,7 @@ pub enum ElectionAlg {
 
 impl ElectionAlg {
     /// Returns the algorithm for an `electionAlg` value.
-    pub fn of_number(number: u32) -> Option<ElectionAlg> {
+    pub fn from_number(number: u32) -> Option<ElectionAlg> {
         match number {
             0 => Some(ElectionAlg::Polling),
             1 => Some(ElectionAlg::Pushing { challenge: false }),
@@ -278,7 +278,7 @@ impl ElectionAlg {
 /// How to sync a learner whose last zxid falls between two of the leader's transactions, which
 /// happens when histories diverge at an epoch boundary (`sync.cross_epoch`, a Zablab extension).
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Hash, Default)]
-pub enum CrossEpoch {
+pub enum CrossEpochSync {
     /// Send a full snapshot, as ZooKeeper does.
     #[default]
     Snap,
@@ -301,17 +301,17 @@ impl Default for Config {
             commit_log_count: limits::COMMITTED_LOG_LEN,
             autocreate: true,
             log_diff_percent: limits::LOG_DIFF_PERCENT,
-            history_part: limits::HISTORY_PART,
-            cross_epoch: CrossEpoch::default(),
+            history_part: limits::HISTORY_CHUNK_BYTES,
+            cross_epoch: CrossEpochSync::default(),
             sync_quorum: false,
             recover_dropped_votes: true,
             election: ElectionAlg::default(),
-            rules: Rules::default(),
-            sessions: SessionRules::default(),
+            rules: FeatureFlags::default(),
+            sessions: SessionConfig::default(),
             super_digest: None,
-            proofs: Proofs::default(),
+            proofs: AuthConfig::default(),
             ensemble_names: None,
-            reaping: Reaping::default(),
+            reaping: ReaperConfig::default(),
         }
     }
 }
@@ -335,7 +335,7 @@ impl Config {
 
     /// Returns the maximum delay of a session touch on its way to the leader, in milliseconds. The
     /// leader extends session timeouts by this much.
-    pub fn sign_lag_ms(&self) -> u64 {
+    pub fn touch_delay_ms(&self) -> u64 {
         u64::from(self.tick_time_ms / 8).max(1)
     }
 
@@ -361,7 +361,7 @@ pub struct ServerConfig {
     /// Whether missing data directories are created (`datadir.autocreate`).
     pub creates_dirs: bool,
     /// The autopurge settings.
-    pub purging: Purging,
+    pub purging: PurgeConfig,
     /// How long a new client connection may stay idle before its first byte, in milliseconds.
     pub silence_max_ms: u64,
     /// The path of the JAAS file and its section for client users; see [`ServerConfig::add_users`].
@@ -375,7 +375,7 @@ pub struct ServerConfig {
     /// The quorum SASL settings, if enabled.
     pub quorum_auth: Option<QuorumAuth>,
     /// The socket options for listening and connecting.
-    pub sockets: Sockets,
+    pub sockets: SocketConfig,
     /// The enabled four-letter words.
     pub four_letter_whitelist: Whitelist,
     /// The AdminServer and metrics settings.
@@ -388,7 +388,7 @@ pub struct ServerConfig {
 
 /// The contents of the dynamic configuration files; see [`dynamic`].
 #[derive(Clone, PartialEq, Eq, Debug, Hash)]
-pub struct Dynamic {
+pub struct DynamicConfig {
     /// The active configuration. Ignored if `zoo.cfg` itself lists the servers.
     pub current: Ensemble,
     /// The last proposed configuration, if any.

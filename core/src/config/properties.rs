@@ -68,7 +68,7 @@ pub(super) fn parse_as_java(text: &str) -> Result<Vec<Property>, ConfigError> {
 }
 
 /// Keeps only the last property for each key.
-pub(super) fn last_of_each(mut properties: Vec<Property>) -> Vec<Property> {
+pub(super) fn dedup_keep_last(mut properties: Vec<Property>) -> Vec<Property> {
     let mut last_lines = SortedMap::new();
     for property in &properties {
         last_lines.insert(property.key.clone(), property.line);
@@ -97,7 +97,10 @@ pub(super) fn escape(value: &str) -> String {
 
 /// Removes the properties whose key satisfies `should_remove`. All other bytes are preserved, so
 /// the text may use any ASCII-compatible encoding.
-pub(super) fn without(text: &[u8], goes: impl Fn(&str) -> bool) -> Result<Vec<u8>, ConfigError> {
+pub(super) fn remove_keys(
+    text: &[u8],
+    should_remove: impl Fn(&str) -> bool,
+) -> Result<Vec<u8>, ConfigError> {
     let mut left = Vec::with_capacity(text.len());
     let (mut stays, mut continues) = (true, false);
     let (mut rest, mut line) = (text, 1);
@@ -109,7 +112,7 @@ pub(super) fn without(text: &[u8], goes: impl Fn(&str) -> bool) -> Result<Vec<u8
         let plain = plain.trim_start_matches(is_blank);
         let is_comment = !continues && plain.starts_with(['#', '!']);
         if !continues {
-            stays = is_comment || !goes(unescape(split(plain).0, line)?.trim());
+            stays = is_comment || !should_remove(unescape(split(plain).0, line)?.trim());
         }
         continues = !is_comment && ends_with_continuation(plain);
         if stays {

@@ -6,7 +6,7 @@ use alloc::string::String;
 
 use super::ConfigError;
 use super::jaas::{JaasFile, Login, Password};
-use super::keys::Keys;
+use super::keys::ConfigReader;
 use crate::sorted::SortedMap;
 
 const ENABLED: &str = "quorum.auth.enableSasl";
@@ -44,7 +44,7 @@ impl QuorumAuth {
     }
 }
 
-impl Keys {
+impl ConfigReader {
     /// Reads the quorum SASL settings. Returns `None` on a standalone server, which has no peers.
     pub(super) fn quorum_auth(
         &mut self,
@@ -52,7 +52,7 @@ impl Keys {
         has_jaas: bool,
     ) -> Result<Option<QuorumAuth>, ConfigError> {
         let is_enabled = self.boolean(ENABLED, false)?;
-        let proves = self.boolean(LEARNER_REQUIRES, false)?;
+        let learner_requires = self.boolean(LEARNER_REQUIRES, false)?;
         let is_required = self.boolean(SERVER_REQUIRES, false)?;
         let mut section = |key, usual: &str| self.take(key).map_or(usual.into(), |it| it.value);
         let server_section = section("quorum.auth.server.saslLoginContext", "QuorumServer");
@@ -62,8 +62,12 @@ impl Keys {
         }
         // Each step of a rolling upgrade to SASL requires the previous one.
         let steps = [
-            (is_required && !proves, SERVER_REQUIRES, "quorum.auth.learnerRequireSasl=true"),
-            (proves && !is_enabled, LEARNER_REQUIRES, "quorum.auth.enableSasl=true"),
+            (
+                is_required && !learner_requires,
+                SERVER_REQUIRES,
+                "quorum.auth.learnerRequireSasl=true",
+            ),
+            (learner_requires && !is_enabled, LEARNER_REQUIRES, "quorum.auth.enableSasl=true"),
             (is_enabled && !has_jaas, ENABLED, "a JAAS file in java.security.auth.login.config"),
         ];
         if let Some((_, switch, needs)) = steps.into_iter().find(|(lacks, ..)| *lacks) {
@@ -74,7 +78,7 @@ impl Keys {
             users: SortedMap::new(),
             login: None,
             server_section,
-            learner_section: proves.then_some(learner_section),
+            learner_section: learner_requires.then_some(learner_section),
         }))
     }
 }

@@ -2,8 +2,8 @@
 //!
 //! Source: Java's `QuorumCnxManager`, `ServerCnxnFactory`, `MultipleAddresses`.
 
-use super::keys::Keys;
-use super::{ConfigError, Membership, Rules};
+use super::keys::ConfigReader;
+use super::{ConfigError, FeatureFlags, Membership};
 
 /// The default listen backlog (`clientPortListenBacklog`).
 pub const LISTEN_BACKLOG: i32 = 1024;
@@ -14,7 +14,7 @@ const HEAD_START_MS: u32 = 1000;
 
 /// Socket options for the driver.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Sockets {
+pub struct SocketConfig {
     /// Whether the quorum and election ports bind to all interfaces instead of the configured
     /// address (`quorumListenOnAllIPs`).
     pub listens_on_all: bool,
@@ -34,16 +34,16 @@ pub struct Sockets {
     pub client_keep_alive: bool,
 }
 
-impl Keys {
-    pub(super) fn sockets(&mut self) -> Result<Sockets, ConfigError> {
-        let retries = self.unless_negative("electionPortBindRetry")?.unwrap_or(BIND_RETRY_S);
-        let head_start = self.unless_negative("multiAddress.reachabilityCheckTimeoutMs")?;
-        let backlog = self.unless_negative("clientPortListenBacklog")?.filter(|count| *count > 0);
-        Ok(Sockets {
+impl ConfigReader {
+    pub(super) fn sockets(&mut self) -> Result<SocketConfig, ConfigError> {
+        let retries = self.non_negative("electionPortBindRetry")?.unwrap_or(BIND_RETRY_S);
+        let head_start = self.non_negative("multiAddress.reachabilityCheckTimeoutMs")?;
+        let backlog = self.non_negative("clientPortListenBacklog")?.filter(|count| *count > 0);
+        Ok(SocketConfig {
             listens_on_all: self.boolean("quorumListenOnAllIPs", false)?,
             election_bind_retry_s: (retries > 0).then_some(retries),
             head_start_ms: head_start.unwrap_or(HEAD_START_MS),
-            max_cnxns: self.unless_negative("maxCnxns")?.filter(|count| *count > 0),
+            max_cnxns: self.non_negative("maxCnxns")?.filter(|count| *count > 0),
             client_backlog: backlog.map_or(LISTEN_BACKLOG, u32::cast_signed),
             server_keep_alive: self.boolean("tcpKeepAlive", false)?,
             client_keep_alive: self.boolean("clientTcpKeepAlive", false)?,
@@ -51,7 +51,7 @@ impl Keys {
     }
 
     /// Reads a non-negative integer. As in ZooKeeper, a negative value selects the default.
-    fn unless_negative(&mut self, key: &str) -> Result<Option<u32>, ConfigError> {
+    fn non_negative(&mut self, key: &str) -> Result<Option<u32>, ConfigError> {
         let given = self.integer(key, i64::MIN..=i64::from(i32::MAX))?;
         Ok(given.and_then(|number| u32::try_from(number).ok()))
     }
@@ -59,8 +59,11 @@ impl Keys {
 
 /// Rejects multiple addresses unless `multiAddress.enabled` is set, because ZooKeeper cannot parse
 /// them without it.
-pub(super) fn check_addresses(membership: &Membership, rules: Rules) -> Result<(), ConfigError> {
-    match membership.ensemble.as_ref().and_then(|ensemble| ensemble.with_several_addresses()) {
+pub(super) fn check_addresses(
+    membership: &Membership,
+    rules: FeatureFlags,
+) -> Result<(), ConfigError> {
+    match membership.ensemble.as_ref().and_then(|ensemble| ensemble.first_multi_address_server()) {
         Some(sid) if !rules.multi_address => Err(ConfigError::SeveralAddresses { sid }),
         Some(_) | None => Ok(()),
     }
@@ -71,7 +74,7 @@ mod tests {
     use super::*;
     use crate::config::ServerConfig;
 
-    fn sockets(lines: &str) -> Sockets {
+    fn sockets(lines: &str) -> SocketConfig {
         let config = ServerConfig::parse(&format!("dataDir=/d\nclientPort=1\n{lines}"), None);
         config.expect(lines).sockets
     }
@@ -81,7 +84,7 @@ mod tests {
         let lines = "quorumListenOnAllIPs=true\nelectionPortBindRetry=0\nmaxCnxns=7\n\
             multiAddress.reachabilityCheckTimeoutMs=50\nclientPortListenBacklog=9\n\
             tcpKeepAlive=true\nclientTcpKeepAlive=true\n";
-        let expected = Sockets {
+        let expected = SocketConfig {
             listens_on_all: true,
             election_bind_retry_s: None,
             head_start_ms: 50,

@@ -6,7 +6,7 @@ use alloc::vec::Vec;
 use core::fmt;
 use core::net::IpAddr;
 
-use super::{ConfigError, Dynamic};
+use super::{ConfigError, DynamicConfig};
 
 /// The files and options from which a server configuration is built.
 #[derive(Clone, Debug, Default)]
@@ -16,7 +16,7 @@ pub struct Sources<'a> {
     /// The contents of `myid` in `dataDir`, if the file exists.
     pub myid: Option<&'a str>,
     /// The contents of the dynamic configuration files, if any.
-    pub dynamic: Option<Dynamic>,
+    pub dynamic: Option<DynamicConfig>,
     /// The `-D` options in command-line order. A later option overrides an earlier one.
     pub options: &'a [JavaOption],
     /// Resolved addresses for the hosts in [`ConfigError::TwoClientAddresses`], used to check
@@ -36,23 +36,23 @@ pub struct JavaOption {
 
 /// A configuration error together with the preceding warnings, which often explain its cause.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Refusal {
+pub struct ConfigLoadError {
     /// The first error found.
     pub error: Box<ConfigError>,
     /// The warnings collected before the error.
     pub warnings: Vec<String>,
 }
 
-impl From<ConfigError> for Refusal {
-    fn from(error: ConfigError) -> Refusal {
-        Refusal { error: Box::new(error), warnings: Vec::new() }
+impl From<ConfigError> for ConfigLoadError {
+    fn from(error: ConfigError) -> ConfigLoadError {
+        ConfigLoadError { error: Box::new(error), warnings: Vec::new() }
     }
 }
 
-impl fmt::Display for Refusal {
+impl fmt::Display for ConfigLoadError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{}", self.error)?;
-        if let Some(slip) = self.error.slip() {
+        if let Some(slip) = self.error.hint() {
             write!(f, " ({slip})")?;
         }
         self.warnings.iter().try_for_each(|warning| write!(f, "\n  warning: {warning}"))

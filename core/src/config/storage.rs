@@ -1,7 +1,7 @@
 //! Configuration of transaction logs and snapshots.
 
 use super::ConfigError;
-use super::keys::Keys;
+use super::keys::ConfigReader;
 use crate::limits;
 
 /// The largest `preAllocSize`, in KiB: 1 TiB.
@@ -15,7 +15,7 @@ pub struct FilesConfig {
     /// The preallocation size of log files, in bytes. 0 disables preallocation.
     pub preallocate: u64,
     /// The snapshot compression method (`snapshot.compression.method`).
-    pub packing: Option<Packing>,
+    pub packing: Option<Compression>,
     /// Whether to recover from logs alone when there is no snapshot (`snapshot.trust.empty`), as in
     /// a new data directory of ZooKeeper before 3.5.3.
     pub trusts_logs: bool,
@@ -30,49 +30,49 @@ impl Default for FilesConfig {
 /// A snapshot compression method, identified by the file extension. The driver does the
 /// compression.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Hash)]
-pub enum Packing {
+pub enum Compression {
     /// `.gz`: gzip.
     Gzip,
     /// `.snappy`: Snappy with `snappy-java` framing.
     Snappy,
 }
 
-impl Packing {
+impl Compression {
     /// Returns the compression method indicated by a file name.
-    pub fn of(name: &str) -> Option<Packing> {
-        [Packing::Gzip, Packing::Snappy].into_iter().find(|it| name.ends_with(it.suffix()))
+    pub fn from_file_name(name: &str) -> Option<Compression> {
+        [Compression::Gzip, Compression::Snappy].into_iter().find(|it| name.ends_with(it.suffix()))
     }
 
     /// Returns the file extension, including the dot.
     pub fn suffix(self) -> &'static str {
         match self {
-            Packing::Gzip => ".gz",
-            Packing::Snappy => ".snappy",
+            Compression::Gzip => ".gz",
+            Compression::Snappy => ".snappy",
         }
     }
 }
 
-impl Keys {
+impl ConfigReader {
     pub(super) fn files(&mut self) -> Result<FilesConfig, ConfigError> {
         let preallocate = self.integer("preAllocSize", i64::MIN..=PREALLOCATE_KIB_MAX)?;
         Ok(FilesConfig {
             preallocate: preallocate
                 .map_or(limits::LOG_PREALLOCATE, |kib| kib.max(0).unsigned_abs() << 10),
-            packing: self.packing(),
+            packing: self.compression(),
             trusts_logs: self.boolean("snapshot.trust.empty", false)?,
         })
     }
 
     /// Reads the compression method. As in ZooKeeper, an unknown one disables compression, but with
     /// a warning.
-    fn packing(&mut self) -> Option<Packing> {
+    fn compression(&mut self) -> Option<Compression> {
         let property = self.take("snapshot.compression.method")?;
         match property.value.to_ascii_lowercase().as_str() {
-            "gz" => Some(Packing::Gzip),
-            "snappy" => Some(Packing::Snappy),
+            "gz" => Some(Compression::Gzip),
+            "snappy" => Some(Compression::Snappy),
             "" | "checked" => None,
             _ => {
-                self.warn_of(&property, "is neither gz nor snappy; compression is disabled");
+                self.warn_about(&property, "is neither gz nor snappy; compression is disabled");
                 None
             }
         }
@@ -118,7 +118,7 @@ mod tests {
             "preAllocSize=100\nsnapshot.compression.method=GZ\n\
              snapshot.trust.empty=true\nsnapSizeLimitInKb=8",
         );
-        let packing = Some(Packing::Gzip);
+        let packing = Some(Compression::Gzip);
         let files = FilesConfig { preallocate: 102_400, packing, trusts_logs: true };
         assert_eq!((given.files, given.core.snap_bytes), (files, Some(8192)));
         assert!(given.warnings.is_empty());

@@ -20,16 +20,16 @@ pub(super) const JAAS_FILE: &str = "java.security.auth.login.config";
 pub(super) struct Row {
     /// The space-separated keys. A trailing `.N` or `.*` matches any suffix.
     keys: &'static str,
-    pub(super) place: Place,
-    pub(super) form: Form,
-    pub(super) answer: Answer,
+    pub(super) place: KeySource,
+    pub(super) form: ValueKind,
+    pub(super) answer: Support,
     /// The description of a supported key, or what the server does instead for any other key.
     pub(super) text: &'static str,
 }
 
 /// Where ZooKeeper reads a key.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(super) enum Place {
+pub(super) enum KeySource {
     /// Only in `zoo.cfg`. An invalid value prevents startup.
     File,
     /// In `zoo.cfg` or as the system property `-Dzookeeper.KEY`. Java ignores an invalid value.
@@ -40,7 +40,7 @@ pub(super) enum Place {
 
 /// The type of a key's value, which determines how strictly it is parsed.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(super) enum Form {
+pub(super) enum ValueKind {
     /// A number, boolean, address or keyword, in which `#` can only be meant as a comment.
     Word,
     /// A security boolean. A value that might mean "on" is never treated as "off".
@@ -51,7 +51,7 @@ pub(super) enum Form {
 
 /// How the server treats a key.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(super) enum Answer {
+pub(super) enum Support {
     /// The key is supported. Holds the default value shown in the manual.
     Served(&'static str),
     /// The key tunes a component that this server does not have.
@@ -71,9 +71,9 @@ impl Row {
     /// Returns the system property name for a key of this row, if ZooKeeper reads one.
     pub(super) fn option(&self, key: &str) -> Option<String> {
         match self.place {
-            Place::File => None,
-            Place::Both => Some(format!("{PREFIX}{key}")),
-            Place::Bare => Some(String::from(key)),
+            KeySource::File => None,
+            KeySource::Both => Some(format!("{PREFIX}{key}")),
+            KeySource::Bare => Some(String::from(key)),
         }
     }
 }
@@ -83,18 +83,18 @@ fn all() -> impl Iterator<Item = &'static Row> {
 }
 
 /// Returns the prefix of a wildcard key, such as `server.` for `server.N`.
-fn stem(known: &str) -> Option<&str> {
+fn wildcard_prefix(known: &str) -> Option<&str> {
     known.strip_suffix(['N', '*']).filter(|stem| stem.ends_with('.'))
 }
 
 /// Returns the row for a key given without [`PREFIX`].
 pub(super) fn find(key: &str) -> Option<&'static Row> {
-    let is_it = |known| stem(known).map_or(known == key, |stem| key.starts_with(stem));
+    let is_it = |known| wildcard_prefix(known).map_or(known == key, |stem| key.starts_with(stem));
     all().find(|row| row.keys().any(is_it))
 }
 
 /// Suggests the known key that differs from `key` only in case, punctuation or one letter.
-pub(super) fn meant_by(key: &str) -> Option<&'static str> {
+pub(super) fn suggest_key(key: &str) -> Option<&'static str> {
     let letters = |key: &str| {
         key.chars().filter(char::is_ascii_alphabetic).collect::<String>().to_ascii_lowercase()
     };
@@ -102,7 +102,10 @@ pub(super) fn meant_by(key: &str) -> Option<&'static str> {
     let given = given.strip_prefix("zookeeper").unwrap_or(&given);
     let known = all().flat_map(Row::keys);
     let near = known.filter_map(|known| {
-        let slips = slips(given.as_bytes(), letters(stem(known).unwrap_or(known)).as_bytes())?;
+        let slips = edit_distance(
+            given.as_bytes(),
+            letters(wildcard_prefix(known).unwrap_or(known)).as_bytes(),
+        )?;
         Some((slips, known))
     });
     near.min().map(|(_, known)| known)
@@ -110,11 +113,11 @@ pub(super) fn meant_by(key: &str) -> Option<&'static str> {
 
 /// Returns 0 for equal words, 1 for a single substitution, insertion, deletion or transposition,
 /// and `None` otherwise.
-fn slips(left: &[u8], right: &[u8]) -> Option<u8> {
+fn edit_distance(left: &[u8], right: &[u8]) -> Option<u8> {
     match (left, right) {
         ([], []) => Some(0),
         ([a, left @ ..], [b, right @ ..]) | ([left @ .., a], [right @ .., b]) if a == b => {
-            slips(left, right)
+            edit_distance(left, right)
         }
         ([] | [_], [] | [_]) => Some(1),
         ([a, b], [c, d]) if (a, b) == (d, c) => Some(1),

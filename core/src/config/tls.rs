@@ -10,7 +10,7 @@ use alloc::string::String;
 use alloc::vec::Vec;
 
 use super::jaas::Password;
-use super::keys::Keys;
+use super::keys::ConfigReader;
 use super::properties::Property;
 use super::{ConfigError, HostPort};
 use crate::sorted::SortedSet;
@@ -45,7 +45,7 @@ pub struct QuorumTls {
 
 /// Selects client or quorum TLS. Both use the same keys with different prefixes.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Side {
+pub enum TlsSide {
     /// TLS between clients and servers (`ssl.*`).
     Client,
     /// TLS between servers (`ssl.quorum.*`).
@@ -56,7 +56,7 @@ pub enum Side {
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct TlsContext {
     /// Whether these are the client or the quorum settings.
-    pub side: Side,
+    pub side: TlsSide,
     /// The server's private key and certificate chain (`keyStore`).
     pub key_store: Store,
     /// The certificates that are trusted (`trustStore`).
@@ -121,25 +121,25 @@ pub enum TlsVersion {
     V1_3,
 }
 
-impl Side {
+impl TlsSide {
     /// Returns the full configuration key for `name`, including this side's prefix.
     pub fn key(self, name: &str) -> String {
-        format!("{}{name}", self.either("ssl.", "ssl.quorum."))
+        format!("{}{name}", self.select("ssl.", "ssl.quorum."))
     }
 
-    fn either(self, of_client: &'static str, of_quorum: &'static str) -> &'static str {
+    fn select(self, of_client: &'static str, of_quorum: &'static str) -> &'static str {
         match self {
-            Side::Client => of_client,
-            Side::Quorum => of_quorum,
+            TlsSide::Client => of_client,
+            TlsSide::Quorum => of_quorum,
         }
     }
 
     fn reload_key(self) -> &'static str {
-        self.either("client.certReload", "sslQuorumReloadCertFiles")
+        self.select("client.certReload", "sslQuorumReloadCertFiles")
     }
 
     fn owns(self, key: &str) -> bool {
-        let side = if key.starts_with("ssl.quorum.") { Side::Quorum } else { Side::Client };
+        let side = if key.starts_with("ssl.quorum.") { TlsSide::Quorum } else { TlsSide::Client };
         key == self.reload_key() || (key.starts_with("ssl.") && side == self)
     }
 }
@@ -149,31 +149,31 @@ impl TlsContext {
     ///
     /// # Errors
     /// Fails if no trust store is configured.
-    pub fn trusted(&self) -> Result<&Store, ConfigError> {
-        let key = self.side.either("ssl.trustStore.location", "ssl.quorum.trustStore.location");
+    pub fn require_trust_store(&self) -> Result<&Store, ConfigError> {
+        let key = self.side.select("ssl.trustStore.location", "ssl.quorum.trustStore.location");
         self.trust_store.as_ref().ok_or(ConfigError::Missing { key })
     }
 }
 
 impl Store {
     /// Creates a store without a password.
-    pub fn at(location: String) -> Store {
+    pub fn new(location: String) -> Store {
         Store { location, password: Password::new(""), password_path: None }
     }
 }
 
-impl Keys {
+impl ConfigReader {
     /// Reads the client TLS settings. `plain` is whether there is also a plaintext client port.
     pub(super) fn tls(&mut self, plain: bool) -> Result<Option<Tls>, ConfigError> {
         let addr = self.port_and_address("secureClientPort", "secureClientPortAddress")?;
         let unified = self.boolean("client.portUnification", false)?;
         if addr.is_none() && !unified {
-            self.without_tls(Side::Client);
+            self.discard_tls_keys(TlsSide::Client);
             return Ok(None);
         }
-        let context = self.tls_context(Side::Client)?;
+        let context = self.tls_context(TlsSide::Client)?;
         if context.client_auth != ClientAuth::None {
-            context.trusted()?;
+            context.require_trust_store()?;
         }
         if let Some(provider) = self.take("ssl.authProvider")
             && provider.value != "x509"
@@ -192,7 +192,7 @@ impl Keys {
     /// unsupported. Consumes no keys, and must be called before [`ConfigReader::tls`].
     pub(super) fn x509_trust_store(&self) -> Option<Store> {
         let mut keys = self.clone();
-        keys.refuse_missing_checks(Side::Client).ok()?;
+        keys.reject_unsupported_checks(TlsSide::Client).ok()?;
         keys.store("ssl.trustStore").ok()?
     }
 
@@ -204,11 +204,11 @@ impl Keys {
         let calls = self.boolean("sslQuorum", false)?;
         let is_unified = self.boolean("portUnification", false)?;
         if !(has_ensemble && (calls || is_unified)) {
-            self.without_tls(Side::Quorum);
+            self.discard_tls_keys(TlsSide::Quorum);
             return Ok(None);
         }
-        let context = self.tls_context(Side::Quorum)?;
-        context.trusted()?;
+        let context = self.tls_context(TlsSide::Quorum)?;
+        context.require_trust_store()?;
         if is_unified {
             self.warn("portUnification=true: peers without a certificate are accepted".into());
         }
@@ -217,18 +217,18 @@ impl Keys {
 
     /// Silently discards one side's TLS keys when TLS is disabled, since they may be meant for
     /// tools.
-    fn without_tls(&mut self, side: Side) {
+    fn discard_tls_keys(&mut self, side: TlsSide) {
         self.properties.retain(|key, _| !side.owns(key));
     }
 
     /// Reads the TLS context of one side.
-    pub(super) fn tls_context(&mut self, side: Side) -> Result<TlsContext, ConfigError> {
-        self.refuse_missing_checks(side)?;
-        let is_quorum = side == Side::Quorum;
+    pub(super) fn tls_context(&mut self, side: TlsSide) -> Result<TlsContext, ConfigError> {
+        self.reject_unsupported_checks(side)?;
+        let is_quorum = side == TlsSide::Quorum;
         let checks_servers = self.boolean(&side.key("hostnameVerification"), true)?;
         let checks_clients = self.boolean(&side.key("clientHostnameVerification"), is_quorum)?;
-        let key = side.either("ssl.keyStore.location", "ssl.quorum.keyStore.location");
-        let suites = self.filled(&side.key("ciphersuites"));
+        let key = side.select("ssl.keyStore.location", "ssl.quorum.keyStore.location");
+        let suites = self.take_non_empty(&side.key("ciphersuites"));
         Ok(TlsContext {
             side,
             key_store: self.store(&side.key("keyStore"))?.ok_or(ConfigError::Missing { key })?,
@@ -245,31 +245,33 @@ impl Keys {
     }
 
     /// Consumes a key, treating an empty value as unset, as configuration templates often do.
-    fn filled(&mut self, key: &str) -> Option<Property> {
+    fn take_non_empty(&mut self, key: &str) -> Option<Property> {
         self.take(key).filter(|given| !given.value.is_empty())
     }
 
-    fn refuse_missing_checks(&mut self, side: Side) -> Result<(), ConfigError> {
+    fn reject_unsupported_checks(&mut self, side: TlsSide) -> Result<(), ConfigError> {
         for name in ["crl", "ocsp"] {
-            if let Some(given) = self.filled(&side.key(name))
+            if let Some(given) = self.take_non_empty(&side.key(name))
                 && !given.value.eq_ignore_ascii_case("false")
             {
                 return Err(given.unsupported("certificate revocation is not supported"));
             }
         }
-        match self.filled(&side.key("context.supplier.class")) {
+        match self.take_non_empty(&side.key("context.supplier.class")) {
             Some(class) => Err(class.unsupported("custom SSL contexts are not supported")),
             None => Ok(()),
         }
     }
 
-    fn client_auth(&mut self, side: Side) -> Result<ClientAuth, ConfigError> {
-        let Some(given) = self.filled(&side.key("clientAuth")) else { return Ok(ClientAuth::Need) };
+    fn client_auth(&mut self, side: TlsSide) -> Result<ClientAuth, ConfigError> {
+        let Some(given) = self.take_non_empty(&side.key("clientAuth")) else {
+            return Ok(ClientAuth::Need);
+        };
         match given.value.to_ascii_lowercase().as_str() {
             "none" => Ok(ClientAuth::None),
             "want" => Ok(ClientAuth::Want),
             "need" => Ok(ClientAuth::Need),
-            _ => Err(given.bad("need, want or none")),
+            _ => Err(given.invalid_value("need, want or none")),
         }
     }
 
@@ -277,13 +279,13 @@ impl Keys {
     /// files, and Java accepts either format under either type.
     fn store(&mut self, name: &str) -> Result<Option<Store>, ConfigError> {
         let [location, kind, password, path] = ["location", "type", "password", "passwordPath"]
-            .map(|what| self.filled(&format!("{name}.{what}")));
+            .map(|what| self.take_non_empty(&format!("{name}.{what}")));
         let Some(location) = location else { return Ok(None) };
         match kind {
             Some(kind) => match kind.value.to_ascii_lowercase().as_str() {
                 "pem" | "jks" | "pkcs12" | "p12" => {}
                 "bcfks" => return Err(kind.unsupported(CONVERT_BCFKS)),
-                _ => return Err(kind.bad("PEM, JKS or PKCS12")),
+                _ => return Err(kind.invalid_value("PEM, JKS or PKCS12")),
             },
             None if location.value.ends_with(".bcfks") => {
                 return Err(location.unsupported(CONVERT_BCFKS));
@@ -297,12 +299,12 @@ impl Keys {
         }))
     }
 
-    fn tls_versions(&mut self, side: Side) -> Result<SortedSet<TlsVersion>, ConfigError> {
-        let enabled = self.filled(&side.key("enabledProtocols"));
-        let Some(given) = enabled.or(self.filled(&side.key("protocol"))) else {
+    fn tls_versions(&mut self, side: TlsSide) -> Result<SortedSet<TlsVersion>, ConfigError> {
+        let enabled = self.take_non_empty(&side.key("enabledProtocols"));
+        let Some(given) = enabled.or(self.take_non_empty(&side.key("protocol"))) else {
             return Ok(SortedSet::from(ALL_VERSIONS));
         };
-        let wrong = || given.bad("TLSv1.2, TLSv1.3 or both");
+        let wrong = || given.invalid_value("TLSv1.2, TLSv1.3 or both");
         let mut versions = SortedSet::new();
         for name in given.value.split(',').map(str::trim).filter(|name| !name.is_empty()) {
             let is = |known: &str| name.eq_ignore_ascii_case(known);
@@ -313,7 +315,7 @@ impl Keys {
             } else if is("TLS") || is("SSL") {
                 versions.extend(ALL_VERSIONS);
             } else if OLD_VERSIONS.into_iter().any(is) {
-                self.warn_of(&given, &format!("lists obsolete {name}, which is ignored"));
+                self.warn_about(&given, &format!("lists obsolete {name}, which is ignored"));
             } else {
                 return Err(wrong());
             }

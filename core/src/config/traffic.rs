@@ -3,13 +3,13 @@
 use alloc::format;
 
 use super::ConfigError;
-use super::keys::Keys;
-use crate::limits::{CLIENT_SILENCE_MAX_MS, JUTE_MAX_BUFFER, JUTE_MAX_BUFFER_MAX};
+use super::keys::ConfigReader;
+use crate::limits::{JUTE_MAX_BUFFER, JUTE_MAX_BUFFER_MAX, SESSIONLESS_TIMEOUT_MS};
 
 /// The maximum `nio.sessionlessCnxnTimeout`: one day, in milliseconds.
-const SILENCE_MS_MAX: i64 = 24 * 3_600_000;
+const SESSIONLESS_TIMEOUT_MS_MAX: i64 = 24 * 3_600_000;
 
-impl Keys {
+impl ConfigReader {
     /// Reads `jute.maxbuffer`, capping it at the supported maximum.
     pub(super) fn jute_max_buffer(&mut self) -> Result<usize, ConfigError> {
         let given = self.integer("jute.maxbuffer", 1..=i64::from(i32::MAX))?;
@@ -20,9 +20,9 @@ impl Keys {
         Ok(bytes.min(JUTE_MAX_BUFFER_MAX))
     }
 
-    pub(super) fn silence_max_ms(&mut self) -> Result<u64, ConfigError> {
-        let given = self.integer("nio.sessionlessCnxnTimeout", 1..=SILENCE_MS_MAX)?;
-        Ok(given.map_or(CLIENT_SILENCE_MAX_MS, i64::unsigned_abs))
+    pub(super) fn sessionless_timeout_ms(&mut self) -> Result<u64, ConfigError> {
+        let given = self.integer("nio.sessionlessCnxnTimeout", 1..=SESSIONLESS_TIMEOUT_MS_MAX)?;
+        Ok(given.map_or(SESSIONLESS_TIMEOUT_MS, i64::unsigned_abs))
     }
 }
 

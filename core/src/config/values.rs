@@ -7,10 +7,10 @@
 use alloc::format;
 use core::ops::RangeInclusive;
 
-use super::keys::Keys;
+use super::keys::ConfigReader;
 use super::properties::Property;
-use super::table::{self, Place};
-use super::{ConfigError, protections};
+use super::table::{self, KeySource};
+use super::{ConfigError, security};
 
 /// System properties that ZooKeeper reads with `parseInt`, so never as octal or hexadecimal.
 const DECIMAL: [&str; 4] = [
@@ -23,7 +23,7 @@ const DECIMAL: [&str; 4] = [
 const LONG: [&str; 3] =
     ["preAllocSize", "snapSizeLimitInKb", "znode.container.maxNeverUsedIntervalMs"];
 
-impl Keys {
+impl ConfigReader {
     pub(super) fn integer(
         &mut self,
         key: &str,
@@ -48,7 +48,7 @@ impl Keys {
                     Ok(_) | Err(_) => None,
                 };
                 if let Some(remark) = remark {
-                    self.warn_of(&property, &format!("is {number}: {remark}"));
+                    self.warn_about(&property, &format!("is {number}: {remark}"));
                 }
                 return Ok(Some(number));
             }
@@ -58,15 +58,15 @@ impl Keys {
 
     pub(super) fn boolean(&mut self, key: &str, default: bool) -> Result<bool, ConfigError> {
         let Some(property) = self.take(key) else { return Ok(default) };
-        if property.is("true") || property.is("false") {
-            return Ok(property.is("true"));
+        if property.value_is("true") || property.value_is("false") {
+            return Ok(property.value_is("true"));
         }
-        let may_mean_on = protections::is_guard(key) && !protections::is_off(&property.value);
+        let may_mean_on = security::is_security_flag(key) && !security::is_off(&property.value);
         if !is_system_property(key) || may_mean_on {
-            return Err(property.bad("true or false"));
+            return Err(property.invalid_value("true or false"));
         }
         let value = &property.value;
-        self.warn_of(&property, &format!("is false: {value:?} is not a valid boolean"));
+        self.warn_about(&property, &format!("is false: {value:?} is not a valid boolean"));
         Ok(false)
     }
 
@@ -78,23 +78,26 @@ impl Keys {
         expected: &'static str,
     ) -> Result<(), ConfigError> {
         if !is_system_property(&property.key) {
-            return Err(property.bad(expected));
+            return Err(property.invalid_value(expected));
         }
         let value = &property.value;
-        self.warn_of(property, &format!("keeps its default: expected {expected}, not {value:?}"));
+        self.warn_about(
+            property,
+            &format!("keeps its default: expected {expected}, not {value:?}"),
+        );
         Ok(())
     }
 }
 
 impl Property {
     /// Returns whether the value equals `word`, ignoring case.
-    pub(super) fn is(&self, word: &str) -> bool {
+    pub(super) fn value_is(&self, word: &str) -> bool {
         self.value.eq_ignore_ascii_case(word)
     }
 }
 
 fn is_system_property(key: &str) -> bool {
-    table::find(key).is_some_and(|row| row.place != Place::File)
+    table::find(key).is_some_and(|row| row.place != KeySource::File)
 }
 
 fn decode(text: &str, knows_octal: bool) -> Option<i64> {

@@ -8,17 +8,17 @@ use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 
-use super::client_port::agreed_client_addr;
+use super::auth::{SASL_PROVIDER, X509_PROVIDER};
+use super::client_port::resolve_client_addr;
 use super::ensemble::{parse_role, parse_sid};
-use super::keys::Keys;
-use super::proofs::{SASL_PROVIDER, X509_PROVIDER};
+use super::keys::ConfigReader;
 use super::properties::Property;
 use super::sockets::check_addresses;
 use super::table::JAAS_FILE;
 use super::{
-    Config, ConfigError, CrossEpoch, Dynamic, ElectionAlg, Ensemble, HostPort, Membership,
-    PeerRole, PlainPort, Reaping, Refusal, Rules, ServerConfig, ServerEntry, SessionRules, Sources,
-    dynamic,
+    Config, ConfigError, ConfigLoadError, CrossEpochSync, DynamicConfig, ElectionAlg, Ensemble,
+    FeatureFlags, HostPort, Membership, PeerRole, PlainPort, ReaperConfig, ServerConfig,
+    ServerEntry, SessionConfig, Sources, dynamic,
 };
 use crate::limits;
 use crate::types::ServerId;
@@ -52,27 +52,28 @@ impl ServerConfig {
     ///
     /// # Errors
     /// Fails like [`ServerConfig::parse`], and if both `zoo.cfg` and a dynamic file list members.
-    pub fn read(sources: &Sources) -> Result<ServerConfig, Refusal> {
-        let mut keys = Keys::with_options(sources.zoo_cfg, sources.options)?;
-        let config = ServerConfig::of_keys(&mut keys, sources);
-        let config = config.and_then(|config| keys.answer_the_rest().map(|()| config));
+    pub fn read(sources: &Sources) -> Result<ServerConfig, ConfigLoadError> {
+        let mut keys = ConfigReader::with_options(sources.zoo_cfg, sources.options)?;
+        let config = ServerConfig::from_keys(&mut keys, sources);
+        let config = config.and_then(|config| keys.check_unused_keys().map(|()| config));
         let warnings = keys.into_warnings();
         match config {
             Ok(config) => Ok(ServerConfig { warnings, ..config }),
-            Err(error) => Err(Refusal { error: Box::new(error), warnings }),
+            Err(error) => Err(ConfigLoadError { error: Box::new(error), warnings }),
         }
     }
 
-    fn of_keys(keys: &mut Keys, sources: &Sources) -> Result<ServerConfig, ConfigError> {
+    fn from_keys(keys: &mut ConfigReader, sources: &Sources) -> Result<ServerConfig, ConfigError> {
         let data_dir = keys.required("dataDir")?;
         let data_log_dir = keys.data_log_dir().unwrap_or_else(|| data_dir.clone());
         let files = keys.files()?;
-        let silence_max_ms = keys.silence_max_ms()?;
+        let silence_max_ms = keys.sessionless_timeout_ms()?;
         let rules = keys.rules()?;
         let plain_client = keys.port_and_address("clientPort", "clientPortAddress")?;
         keys.check_election_alg()?;
-        let place = keys.place(sources.myid, &data_dir, rules, sources.dynamic.clone())?;
-        let Place { me, ensemble, next, own, client: entry_client } = place;
+        let place =
+            keys.membership_info(sources.myid, &data_dir, rules, sources.dynamic.clone())?;
+        let MembershipInfo { me, ensemble, next, own, client: entry_client } = place;
         let x509_trust_store = keys.x509_trust_store();
         let tls = keys.tls(plain_client.is_some() || entry_client.is_some())?;
         let secure_client = tls.as_ref().and_then(|tls| tls.addr.clone());
@@ -80,7 +81,7 @@ impl ServerConfig {
             Some(PlainPort::None) => secure_client,
             Some(PlainPort::Plain | PlainPort::Unified) | None => plain_client,
         };
-        let client_addr = agreed_client_addr(me, fixed_client, entry_client, &sources.addresses)?;
+        let client_addr = resolve_client_addr(me, fixed_client, entry_client, &sources.addresses)?;
         let mut core = keys.core(rules, ensemble.is_some())?;
         let membership = Membership {
             me,
@@ -113,7 +114,7 @@ impl ServerConfig {
             data_dir,
             data_log_dir,
             files,
-            creates_dirs: keys.creates_dirs()?,
+            creates_dirs: keys.autocreate_dirs()?,
             purging: keys.purging()?,
             silence_max_ms,
             quorum_auth: keys.quorum_auth(has_ensemble, jaas.is_some())?,
@@ -133,12 +134,12 @@ impl ServerConfig {
     /// # Errors
     /// Fails if the text is not a valid properties file or has no `dataDir`.
     pub fn data_dir_of(zoo_cfg: &str) -> Result<String, ConfigError> {
-        Keys::parse(zoo_cfg)?.required("dataDir")
+        ConfigReader::parse(zoo_cfg)?.required("dataDir")
     }
 }
 
 /// This server's id and entry, together with the ensemble configuration.
-struct Place {
+struct MembershipInfo {
     me: ServerId,
     ensemble: Option<Ensemble>,
     next: Option<Ensemble>,
@@ -147,7 +148,7 @@ struct Place {
     client: Option<HostPort>,
 }
 
-impl Keys {
+impl ConfigReader {
     /// Rejects the legacy election algorithms, which exist only in the simulator.
     fn check_election_alg(&mut self) -> Result<(), ConfigError> {
         match self.take("electionAlg") {
@@ -161,23 +162,23 @@ impl Keys {
 
     /// Reads the ensemble and finds this server in it. With at most one participant, the server
     /// runs standalone unless that is disabled.
-    fn place(
+    fn membership_info(
         &mut self,
         myid: Option<&str>,
         data_dir: &str,
-        rules: Rules,
-        dynamic: Option<Dynamic>,
-    ) -> Result<Place, ConfigError> {
+        rules: FeatureFlags,
+        dynamic: Option<DynamicConfig>,
+    ) -> Result<MembershipInfo, ConfigError> {
         let standalone_enabled = !rules.lone_voter;
         let peer_role = match self.take("peerType") {
             Some(property) => {
                 let role = parse_role(&property.value);
-                Some(role.ok_or_else(|| property.bad("participant or observer"))?)
+                Some(role.ok_or_else(|| property.invalid_value("participant or observer"))?)
             }
             None => None,
         };
         let (ensemble, next) = match (self.take(dynamic::DYNAMIC_KEY), dynamic) {
-            (Some(_), Some(Dynamic { current, next })) => {
+            (Some(_), Some(DynamicConfig { current, next })) => {
                 let mut properties = self.properties.values();
                 if let Some(property) = properties.find(|it| dynamic::is_dynamic(&it.key)) {
                     let (key, line) = (property.key.clone(), property.line);
@@ -201,19 +202,19 @@ impl Keys {
             let only = ensemble.servers.into_iter().find(|(sid, _)| !is_secure || me == Some(*sid));
             let client = only.and_then(|(_, entry)| entry.client);
             let (me, ensemble, next, own) = (ServerId(0), None, None, None);
-            return Ok(Place { me, ensemble, next, own, client });
+            return Ok(MembershipInfo { me, ensemble, next, own, client });
         }
         if voters == 0 {
             return Err(ConfigError::NoParticipants);
         }
         let me = self.my_id(myid, data_dir)?;
-        let Some(entry) = ensemble.line_of(next.as_ref(), me) else {
+        let Some(entry) = ensemble.server_entry(next.as_ref(), me) else {
             return Err(ConfigError::MyIdNotListed { me });
         };
         let (client, own) = (entry.client.clone(), Some(entry.clone()));
         self.warn_about_roles(me, entry.role, peer_role, voters);
         self.warn_about_weights(&ensemble);
-        Ok(Place { me, ensemble: Some(ensemble), next, own, client })
+        Ok(MembershipInfo { me, ensemble: Some(ensemble), next, own, client })
     }
 
     fn ensemble(&mut self) -> Result<Ensemble, ConfigError> {
@@ -278,7 +279,7 @@ impl Keys {
     }
 
     /// Reads the core settings. `quorum` is whether the server is part of an ensemble.
-    fn core(&mut self, rules: Rules, quorum: bool) -> Result<Config, ConfigError> {
+    fn core(&mut self, rules: FeatureFlags, quorum: bool) -> Result<Config, ConfigError> {
         let tick_time_ms = self.integer("tickTime", 1..=TICK_TIME_MS_MAX)?.unwrap_or(TICK_TIME_MS);
         let init_limit = self.ticks("initLimit", quorum)?;
         let sync_limit = self.ticks("syncLimit", quorum)?;
@@ -315,7 +316,7 @@ impl Keys {
             commit_log_count: commit_log_count.map_or(limits::COMMITTED_LOG_LEN, narrow),
             autocreate,
             log_diff_percent,
-            history_part: limits::HISTORY_PART,
+            history_part: limits::HISTORY_CHUNK_BYTES,
             cross_epoch,
             sync_quorum,
             recover_dropped_votes: true,
@@ -324,8 +325,8 @@ impl Keys {
             sessions: self.session_rules()?,
             super_digest: self.super_digest(),
             ensemble_names: self.ensemble_names(),
-            proofs: self.proofs()?,
-            reaping: self.reaping()?,
+            proofs: self.auth_config()?,
+            reaping: self.reaper_config()?,
         })
     }
 
@@ -337,7 +338,7 @@ impl Keys {
         match property.value.trim_end_matches(['d', 'D', 'f', 'F']).parse::<f64>() {
             Ok(factor) if factor <= LOG_DIFF_FACTOR_MAX => {
                 if factor > 1.0 {
-                    self.warn_of(&property, "is above 1, for which ZooKeeper uses its default");
+                    self.warn_about(&property, "is above 1, for which ZooKeeper uses its default");
                 }
                 Ok((factor.max(0.0) * 100.0) as u32)
             }
@@ -347,12 +348,12 @@ impl Keys {
         }
     }
 
-    fn rules(&mut self) -> Result<Rules, ConfigError> {
-        Ok(Rules {
+    fn rules(&mut self) -> Result<FeatureFlags, ConfigError> {
+        Ok(FeatureFlags {
             without_digest: !self.boolean("DigestAuthenticationProvider.enabled", true)?,
             digest_alg: self.digest_alg()?,
-            names_sasl: self.provider(SASL_PROVIDER),
-            names_x509: self.provider(X509_PROVIDER),
+            names_sasl: self.take_provider(SASL_PROVIDER),
+            names_x509: self.take_provider(X509_PROVIDER),
             extended_types: self.boolean("extendedTypesEnabled", false)?,
             skip_acl: self.skips_acl(),
             enforce_quota: self.boolean("enforceQuota", false)?,
@@ -362,20 +363,20 @@ impl Keys {
         })
     }
 
-    fn session_rules(&mut self) -> Result<SessionRules, ConfigError> {
-        Ok(SessionRules {
+    fn session_rules(&mut self) -> Result<SessionConfig, ConfigError> {
+        Ok(SessionConfig {
             read_only_mode: self.boolean("readonlymode.enabled", false)?,
             local: self.boolean("localSessionsEnabled", false)?,
             upgrades: self.boolean("localSessionsUpgradingEnabled", false)?,
         })
     }
 
-    fn reaping(&mut self) -> Result<Reaping, ConfigError> {
-        let usual = Reaping::default();
+    fn reaper_config(&mut self) -> Result<ReaperConfig, ConfigError> {
+        let usual = ReaperConfig::default();
         let interval = self.integer("znode.container.checkIntervalMs", 1..=REAPING_MS_MAX)?;
         let rate = self.integer("znode.container.maxPerMinute", 1..=i64::from(u32::MAX))?;
         let unused = self.integer("znode.container.maxNeverUsedIntervalMs", 0..=REAPING_MS_MAX)?;
-        Ok(Reaping {
+        Ok(ReaperConfig {
             check_interval_ms: interval.map_or(usual.check_interval_ms, i64::unsigned_abs),
             max_per_minute: rate.map_or(usual.max_per_minute, narrow),
             max_never_used_ms: unused.map_or(usual.max_never_used_ms, i64::unsigned_abs),
@@ -383,12 +384,12 @@ impl Keys {
     }
 
     /// Reads `sync.cross_epoch`, a Zablab extension.
-    fn cross_epoch(&mut self) -> Result<CrossEpoch, ConfigError> {
-        let Some(property) = self.take("sync.cross_epoch") else { return Ok(CrossEpoch::Snap) };
+    fn cross_epoch(&mut self) -> Result<CrossEpochSync, ConfigError> {
+        let Some(property) = self.take("sync.cross_epoch") else { return Ok(CrossEpochSync::Snap) };
         match property.value.as_str() {
-            "snap" => Ok(CrossEpoch::Snap),
-            "trunc_diff" => Ok(CrossEpoch::TruncDiff),
-            _ => Err(property.bad("snap or trunc_diff")),
+            "snap" => Ok(CrossEpochSync::Snap),
+            "trunc_diff" => Ok(CrossEpochSync::TruncDiff),
+            _ => Err(property.invalid_value("snap or trunc_diff")),
         }
     }
 
@@ -398,7 +399,7 @@ impl Keys {
         match property.value.as_str() {
             "on" => Ok(true),
             "off" => Ok(false),
-            _ => Err(property.bad("on or off")),
+            _ => Err(property.invalid_value("on or off")),
         }
     }
 
@@ -420,12 +421,12 @@ impl Keys {
 }
 
 impl Property {
-    pub(super) fn bad(&self, expected: &'static str) -> ConfigError {
+    pub(super) fn invalid_value(&self, expected: &'static str) -> ConfigError {
         let (key, value, line) = (self.key.clone(), self.value.clone(), self.line);
         ConfigError::BadValue { key, value, line, expected }
     }
 
-    pub(super) fn no_number(&self, expected: &'static str) -> ConfigError {
+    pub(super) fn invalid_number(&self, expected: &'static str) -> ConfigError {
         let (key, value, line) = (self.key.clone(), self.value.clone(), self.line);
         ConfigError::NoNumber { key, value, line, expected }
     }
@@ -517,19 +518,20 @@ mod tests {
         assert!(config.four_letter_whitelist.allows("srvr"), "required by status");
         assert_eq!(config.membership.client_addr.host, "::1");
         assert_eq!(config.core.max_client_cnxns, 0);
-        assert_eq!(config.core.cross_epoch, CrossEpoch::Snap);
+        assert_eq!(config.core.cross_epoch, CrossEpochSync::Snap);
         let classic = parse("dataDir=/d\nclientPort=1\nsync.cross_epoch=trunc_diff", None);
-        assert_eq!(classic.core.cross_epoch, CrossEpoch::TruncDiff);
-        assert_eq!(config.core.rules, Rules::default());
+        assert_eq!(classic.core.cross_epoch, CrossEpochSync::TruncDiff);
+        assert_eq!(config.core.rules, FeatureFlags::default());
         let extended = "dataDir=/d\nclientPort=1\nzookeeper.extendedTypesEnabled=true";
         assert!(parse(extended, None).core.rules.extended_types);
         let reaping = "dataDir=/d\nclientPort=1\nznode.container.checkIntervalMs=500\n\
                        zookeeper.znode.container.maxPerMinute=60\nenforceQuota=true";
         let reaping = parse(reaping, None).core;
-        let expected = Reaping { check_interval_ms: 500, max_per_minute: 60, max_never_used_ms: 0 };
+        let expected =
+            ReaperConfig { check_interval_ms: 500, max_per_minute: 60, max_never_used_ms: 0 };
         assert_eq!((reaping.reaping, reaping.rules.enforce_quota), (expected, true));
         assert_eq!(config.core.reaping.check_interval_ms, 60_000);
-        assert_eq!(config.core.sessions, SessionRules::default());
+        assert_eq!(config.core.sessions, SessionConfig::default());
         let sasl = "dataDir=/d\nclientPort=1\njava.security.auth.login.config=/e/jaas.conf\n\
                     sessionRequireClientSASLAuth=true\nsuperUser=boss\n\
                     authProvider.1=org.apache.zookeeper.server.auth.SASLAuthenticationProvider\n\
@@ -549,7 +551,7 @@ mod tests {
         let sessions = "dataDir=/d\nclientPort=1\nzookeeper.readonlymode.enabled=true\n\
                         localSessionsEnabled=true\nlocalSessionsUpgradingEnabled=TRUE";
         let sessions = parse(sessions, None);
-        let expected = SessionRules { read_only_mode: true, local: true, upgrades: true };
+        let expected = SessionConfig { read_only_mode: true, local: true, upgrades: true };
         assert_eq!(sessions.core.sessions, expected);
         assert!(sessions.four_letter_whitelist.allows("isro"), "required in read-only mode");
         assert!(!config.four_letter_whitelist.allows("isro"));

@@ -9,14 +9,14 @@ use alloc::vec::Vec;
 
 use super::vote_order::{compare, supersedes};
 use super::votes::{Votes, Wait};
-use super::{Ballot, ElectionEffect};
+use super::{ElectionEffect, PeerVote};
 use crate::limits::{FINALIZE_WAIT_MS, NOTIFICATION_INTERVAL_MAX_MS, NOTIFICATION_INTERVAL_MIN_MS};
-use crate::policy::Policy;
-use crate::process::{Effect, Out};
+use crate::policy::InjectedBugs;
+use crate::process::{Effect, Output};
 use crate::quorum::Quorums;
 use crate::sorted::{SortedMap, SortedSet};
-use crate::trace::{Event, Reason, Verdict};
-use crate::types::{ElectionEpoch, Mono, ServerId};
+use crate::trace::{Event, VoteOutcome, VoteReason};
+use crate::types::{ElectionEpoch, MonoTime, ServerId};
 use crate::wire::election::{PeerState, Vote};
 
 /// One server's state in an ongoing Fast Leader Election.
@@ -28,9 +28,9 @@ pub struct FastElection {
     own: Vote,
     votes: Votes,
     /// The quorums of each peer whose configuration differs from the local one.
-    others: SortedMap<ServerId, Quorums>,
+    peer_quorums: SortedMap<ServerId, Quorums>,
     /// The quorums of the configurations used in the most recent epochs.
-    last: Vec<Quorums>,
+    previous_quorums: Vec<Quorums>,
     interval_ms: u64,
     /// The peers that answered as leader or follower, and so did not count this server's vote.
     /// `None` unless [`FastElection::set_recover_dropped_votes`] is on.
@@ -44,16 +44,16 @@ impl FastElection {
         me: ServerId,
         quorums: Quorums,
         own: Vote,
-        now: Mono,
-        out: &mut Out<Effect>,
+        now: MonoTime,
+        out: &mut Output<Effect>,
     ) -> FastElection {
         FastElection {
             me,
             quorums,
             own,
             votes: Votes::start(own, now.plus_ms(NOTIFICATION_INTERVAL_MIN_MS), out),
-            others: SortedMap::new(),
-            last: Vec::new(),
+            peer_quorums: SortedMap::new(),
+            previous_quorums: Vec::new(),
             interval_ms: NOTIFICATION_INTERVAL_MIN_MS,
             dropped_by: None,
         }
@@ -76,7 +76,7 @@ impl FastElection {
     }
 
     /// Returns the voters whose vote in this round equals the proposal.
-    pub fn agreeing(&self) -> Vec<ServerId> {
+    pub fn agreeing_voters(&self) -> Vec<ServerId> {
         self.votes
             .received
             .iter()
@@ -88,16 +88,16 @@ impl FastElection {
     }
 
     /// Resends the proposal, or ends the election, when the deadline expires.
-    pub fn on_timer(&mut self, now: Mono) -> Option<ElectionEffect> {
+    pub fn on_timer(&mut self, now: MonoTime) -> Option<ElectionEffect> {
         match self.votes.wait {
             Wait::Gathering { until } if now >= until => {
                 self.interval_ms = (self.interval_ms * 2).min(NOTIFICATION_INTERVAL_MAX_MS);
-                self.votes.gather(now.plus_ms(self.interval_ms));
+                self.votes.wait_for_votes(now.plus_ms(self.interval_ms));
                 Some(ElectionEffect::Nudge)
             }
             Wait::Finalizing { until } if now >= until => {
                 // Keep collecting votes in case the elected leader's address is unknown.
-                self.votes.gather(now.plus_ms(self.interval_ms));
+                self.votes.wait_for_votes(now.plus_ms(self.interval_ms));
                 Some(ElectionEffect::Elected(self.votes.proposal))
             }
             Wait::Gathering { .. } | Wait::Finalizing { .. } => None,
@@ -105,151 +105,158 @@ impl FastElection {
     }
 
     /// Sets the quorums of the peers whose configuration differs from the local one.
-    pub fn hear_of(&mut self, others: SortedMap<ServerId, Quorums>) {
-        self.others = others;
+    pub fn set_peer_quorums(&mut self, peer_quorums: SortedMap<ServerId, Quorums>) {
+        self.peer_quorums = peer_quorums;
     }
 
     /// Sets the quorums of the most recent epochs that this server took part in.
-    pub fn come_from(&mut self, last: Vec<Quorums>) {
-        self.last = last;
+    pub fn set_previous_quorums(&mut self, previous_quorums: Vec<Quorums>) {
+        self.previous_quorums = previous_quorums;
     }
 
     /// Returns the local quorums, followed by those of connected peers. While configurations
     /// differ, eligibility must not depend on the local one alone, or the best candidate could miss
     /// a quorum.
-    fn everybodys(&self) -> impl Iterator<Item = &Quorums> {
-        core::iter::once(&self.quorums).chain(self.others.values())
+    fn all_quorums(&self) -> impl Iterator<Item = &Quorums> {
+        core::iter::once(&self.quorums).chain(self.peer_quorums.values())
     }
 
     /// Returns whether the proposed candidate is a voter in the local or a connected peer's
     /// configuration. A former configuration is not enough: other servers may not know the
     /// candidate and would wait forever.
-    pub fn knows_its_candidate(&self) -> bool {
+    pub fn is_candidate_known(&self) -> bool {
         let leader = self.votes.proposal.leader;
-        !leader.is_named()
-            || self.quorums.is_voter_from_now_on(leader)
-            || self.others.values().any(|quorums| quorums.is_voter(leader))
+        !leader.is_valid()
+            || self.quorums.is_current_or_next_voter(leader)
+            || self.peer_quorums.values().any(|quorums| quorums.is_voter(leader))
     }
 
     fn is_electable(&self, sid: ServerId) -> bool {
-        self.everybodys().any(|quorums| quorums.is_electable(sid))
+        self.all_quorums().any(|quorums| quorums.is_electable(sid))
     }
 
     /// Processes a notification from `from`, which may be this server.
     pub fn on_notification(
         &mut self,
-        policy: &Policy,
-        now: Mono,
+        policy: &InjectedBugs,
+        now: MonoTime,
         from: ServerId,
-        ballot: Ballot,
-        out: &mut Out<Effect>,
+        ballot: PeerVote,
+        out: &mut Output<Effect>,
     ) -> Vec<ElectionEffect> {
-        let mut asks = Vec::new();
-        let verdict = self.judge(policy, now, from, ballot, &mut asks, out);
+        let mut effects = Vec::new();
+        let verdict = self.process_vote(policy, now, from, ballot, &mut effects, out);
         out.event(|| Event::NotificationReceived {
             from,
             state: ballot.state,
             vote: ballot.vote,
             verdict,
         });
-        asks
+        effects
     }
 
-    fn judge(
+    fn process_vote(
         &mut self,
-        policy: &Policy,
-        now: Mono,
+        policy: &InjectedBugs,
+        now: MonoTime,
         from: ServerId,
-        ballot: Ballot,
-        asks: &mut Vec<ElectionEffect>,
-        out: &mut Out<Effect>,
-    ) -> Verdict {
-        let is_voter = |sid: ServerId| self.everybodys().any(|quorums| quorums.is_voter(sid));
+        ballot: PeerVote,
+        effects: &mut Vec<ElectionEffect>,
+        out: &mut Output<Effect>,
+    ) -> VoteOutcome {
+        let is_voter = |sid: ServerId| self.all_quorums().any(|quorums| quorums.is_voter(sid));
         let is_settled = matches!(ballot.state, PeerState::Following | PeerState::Leading);
         // A server that already has a leader may use a configuration that is not known here yet.
         let is_heard = is_settled && policy.hears_strangers;
         if !(is_heard || is_voter(from) && is_voter(ballot.vote.leader)) {
-            return Verdict::NotVoter;
+            return VoteOutcome::NotVoter;
         }
         match ballot.state {
             // A ZooKeeper server that has lost its data votes with the zxid -1 (ZOOKEEPER-261).
-            PeerState::Looking if ballot.vote.zxid.to_wire() < 0 => Verdict::Ignored,
-            PeerState::Looking => self.judge_looking(policy, now, from, ballot, asks, out),
+            PeerState::Looking if ballot.vote.zxid.to_wire() < 0 => VoteOutcome::Ignored,
+            PeerState::Looking => {
+                self.process_looking_vote(policy, now, from, ballot, effects, out)
+            }
             PeerState::Following | PeerState::Leading => {
                 if let Some(dropped_by) = &mut self.dropped_by {
                     dropped_by.insert(from);
                 }
-                self.judge_established(policy, from, ballot, asks)
+                self.process_established_vote(policy, from, ballot, effects)
             }
-            PeerState::Observing => Verdict::Ignored,
+            PeerState::Observing => VoteOutcome::Ignored,
         }
     }
 
-    fn judge_looking(
+    fn process_looking_vote(
         &mut self,
-        policy: &Policy,
-        now: Mono,
+        policy: &InjectedBugs,
+        now: MonoTime,
         from: ServerId,
-        ballot: Ballot,
-        asks: &mut Vec<ElectionEffect>,
-        out: &mut Out<Effect>,
-    ) -> Verdict {
+        ballot: PeerVote,
+        effects: &mut Vec<ElectionEffect>,
+        out: &mut Output<Effect>,
+    ) -> VoteOutcome {
         let vote = ballot.vote;
         let was_dropped = self.dropped_by.as_mut().is_some_and(|peers| peers.remove(&from));
         let verdict = if vote.election_epoch > self.round() {
-            self.join_round(vote, asks, out);
-            Verdict::JoinedRound
+            self.join_round(vote, effects, out);
+            VoteOutcome::JoinedRound
         } else if vote.election_epoch < self.round() {
-            asks.push(ElectionEffect::SendTo(from));
-            return Verdict::OlderRound;
+            effects.push(ElectionEffect::SendTo(from));
+            return VoteOutcome::OlderRound;
         } else {
             let is_electable = |sid| self.is_electable(sid);
             let (order, reason) = compare(is_electable, &vote, &self.votes.proposal);
             if order.is_gt() {
-                self.votes.propose(vote, reason, asks, out);
-                Verdict::Adopted(reason)
+                self.votes.propose(vote, reason, effects, out);
+                VoteOutcome::Adopted(reason)
             } else {
                 if was_dropped {
-                    asks.push(ElectionEffect::SendTo(from));
+                    effects.push(ElectionEffect::SendTo(from));
                 }
-                Verdict::Kept(reason)
+                VoteOutcome::Kept(reason)
             }
         };
         self.votes.received.insert(from, ballot);
-        self.tally(policy, now, asks, out);
+        self.tally(policy, now, effects, out);
         verdict
     }
 
     /// Joins a newer round and discards the old round's votes. `vote` is compared with this
     /// server's *initial* vote, not with the one adopted in the old round.
-    fn join_round(&mut self, vote: Vote, asks: &mut Vec<ElectionEffect>, out: &mut Out<Effect>) {
+    fn join_round(
+        &mut self,
+        vote: Vote,
+        effects: &mut Vec<ElectionEffect>,
+        out: &mut Output<Effect>,
+    ) {
         self.votes.received.clear();
         self.own.election_epoch = vote.election_epoch;
         let newer = supersedes(|sid| self.is_electable(sid), &vote, &self.own).is_some();
         let best = if newer { vote } else { self.own };
-        self.votes.propose(best, Reason::Round, asks, out);
+        self.votes.propose(best, VoteReason::Round, effects, out);
     }
 
     /// Counts the votes for the proposal, and ends the election or starts `finalizeWait`.
     fn tally(
         &mut self,
-        policy: &Policy,
-        now: Mono,
-        asks: &mut Vec<ElectionEffect>,
-        out: &mut Out<Effect>,
+        policy: &InjectedBugs,
+        now: MonoTime,
+        effects: &mut Vec<ElectionEffect>,
+        out: &mut Output<Effect>,
     ) {
-        let agree = self.agreeing();
+        let agree = self.agreeing_voters();
         if !self.quorums.is_quorum(policy, agree.iter().copied()) {
             if self.votes.is_deciding() || !policy.asks_on_time {
-                self.votes.gather(now.plus_ms(self.interval_ms));
+                self.votes.wait_for_votes(now.plus_ms(self.interval_ms));
             }
             return;
         }
         // A peer with a different configuration may know of more voters.
-        let all = agree.len() == self.quorums.voters().len() && self.others.is_empty();
+        let all = agree.len() == self.quorums.voters().len() && self.peer_quorums.is_empty();
         if all || !policy.waits_for_better_votes {
             // All voters agree, so no better vote can arrive.
-            asks.push(ElectionEffect::Elected(self.votes.proposal));
+            effects.push(ElectionEffect::Elected(self.votes.proposal));
             return;
         }
         self.votes.finalize(agree, now.plus_ms(FINALIZE_WAIT_MS), out);
@@ -258,59 +265,62 @@ impl FastElection {
     /// Processes a vote from a server that already leads or follows. This server joins only if a
     /// quorum agrees and the leader itself confirms, so that stale votes cannot elect a dead
     /// leader.
-    fn judge_established(
+    fn process_established_vote(
         &mut self,
-        policy: &Policy,
+        policy: &InjectedBugs,
         from: ServerId,
-        ballot: Ballot,
-        asks: &mut Vec<ElectionEffect>,
-    ) -> Verdict {
+        ballot: PeerVote,
+        effects: &mut Vec<ElectionEffect>,
+    ) -> VoteOutcome {
         let vote = ballot.vote;
         if vote.election_epoch == self.round() {
             self.votes.received.insert(from, ballot);
-            if self.confirmed(policy, &self.votes.received, &ballot) {
-                self.votes.join(vote, asks);
-                return Verdict::OutOfElection;
+            if self.is_confirmed(policy, &self.votes.received, &ballot) {
+                self.votes.join(vote, effects);
+                return VoteOutcome::OutOfElection;
             }
         }
         self.votes.out_of_election.insert(from, ballot);
-        if self.confirmed(policy, &self.votes.out_of_election, &ballot) {
-            self.votes.join(vote, asks);
+        if self.is_confirmed(policy, &self.votes.out_of_election, &ballot) {
+            self.votes.join(vote, effects);
         }
-        Verdict::OutOfElection
+        VoteOutcome::OutOfElection
     }
 
-    fn confirmed(
+    fn is_confirmed(
         &self,
-        policy: &Policy,
-        votes: &SortedMap<ServerId, Ballot>,
-        claim: &Ballot,
+        policy: &InjectedBugs,
+        votes: &SortedMap<ServerId, PeerVote>,
+        claim: &PeerVote,
     ) -> bool {
-        let is_same = |ballot: &Ballot| same_choice(policy, ballot, claim);
+        let is_same = |ballot: &PeerVote| is_same_leader(policy, ballot, claim);
         let agree = votes.iter().filter(|(_, ballot)| is_same(ballot)).map(|(sid, _)| *sid);
-        let is_quorum = |of: &Quorums| of.is_quorum_in_force(policy, agree.clone());
+        let is_quorum = |of: &Quorums| of.is_active_quorum(policy, agree.clone());
         // Unlike ZooKeeper, ignore a proposed configuration here: a server that alone has seen it
         // could never rejoin. The leader checks its own quorum. A leader with a different
         // configuration may never become established, so a server from the last epoch joins it only
         // if that forms a quorum of the last epoch's configuration.
         let is_later = claim.vote.peer_epoch > self.own.peer_epoch;
         let with_me = agree.clone().filter(|sid| *sid != self.me).chain([self.me]);
-        let would_be = |last: &Quorums| last.is_quorum_in_force(policy, with_me.clone());
-        let by_its_own =
-            |quorums: &Quorums| is_quorum(quorums) && (is_later || self.last.iter().all(would_be));
-        (is_quorum(&self.quorums) || self.others.get(&claim.vote.leader).is_some_and(by_its_own))
+        let would_be =
+            |previous_quorums: &Quorums| previous_quorums.is_active_quorum(policy, with_me.clone());
+        let by_its_own = |quorums: &Quorums| {
+            is_quorum(quorums) && (is_later || self.previous_quorums.iter().all(would_be))
+        };
+        (is_quorum(&self.quorums)
+            || self.peer_quorums.get(&claim.vote.leader).is_some_and(by_its_own))
             && (self.leader_confirms(votes, &claim.vote) || !policy.asks_the_leader)
     }
 
     /// Returns whether `leader` has itself reported the LEADING state.
     pub fn is_led_by(&self, leader: ServerId) -> bool {
-        let leads = |votes: &SortedMap<ServerId, Ballot>| {
+        let leads = |votes: &SortedMap<ServerId, PeerVote>| {
             votes.get(&leader).is_some_and(|ballot| ballot.state == PeerState::Leading)
         };
         leads(&self.votes.received) || leads(&self.votes.out_of_election)
     }
 
-    fn leader_confirms(&self, votes: &SortedMap<ServerId, Ballot>, vote: &Vote) -> bool {
+    fn leader_confirms(&self, votes: &SortedMap<ServerId, PeerVote>, vote: &Vote) -> bool {
         if vote.leader == self.me {
             return vote.election_epoch == self.round();
         }
@@ -320,7 +330,7 @@ impl FastElection {
 
 /// Returns whether two votes choose the same leader. Members of an established ensemble may differ
 /// in zxid and round, so only their leader and epoch are compared (ZOOKEEPER-1805).
-fn same_choice(policy: &Policy, a: &Ballot, b: &Ballot) -> bool {
+fn is_same_leader(policy: &InjectedBugs, a: &PeerVote, b: &PeerVote) -> bool {
     let is_looking = a.state == PeerState::Looking || b.state == PeerState::Looking;
     if is_looking || !policy.joins_by_leader_and_epoch {
         a.vote == b.vote
@@ -332,8 +342,8 @@ fn same_choice(policy: &Policy, a: &Ballot, b: &Ballot) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::policy::Policy;
-    use crate::quorum::{GroupId, Seat};
+    use crate::policy::InjectedBugs;
+    use crate::quorum::{GroupId, VoterWeight};
     use crate::types::{Epoch, Zxid};
 
     fn vote(leader: i64, round: u64, epoch: u32, counter: u32) -> Vote {
@@ -345,36 +355,36 @@ mod tests {
         }
     }
 
-    fn looking(vote: Vote) -> Ballot {
-        Ballot { state: PeerState::Looking, vote }
+    fn looking(vote: Vote) -> PeerVote {
+        PeerVote { state: PeerState::Looking, vote }
     }
 
     fn start(me: i64, servers: i64, own: Vote) -> FastElection {
         let quorums = Quorums::majority((1..=servers).map(ServerId));
-        FastElection::start(ServerId(me), quorums, own, Mono(0), &mut Out::new(false))
+        FastElection::start(ServerId(me), quorums, own, MonoTime(0), &mut Output::new(false))
     }
 
-    fn hear(election: &mut FastElection, from: i64, ballot: Ballot) -> Vec<ElectionEffect> {
-        let out = &mut Out::new(false);
-        election.on_notification(&Policy::CORRECT, Mono(1), ServerId(from), ballot, out)
+    fn receive(election: &mut FastElection, from: i64, ballot: PeerVote) -> Vec<ElectionEffect> {
+        let out = &mut Output::new(false);
+        election.on_notification(&InjectedBugs::CORRECT, MonoTime(1), ServerId(from), ballot, out)
     }
 
     #[test]
     fn quorum_waits_for_better_vote_before_deciding() {
         let own = vote(2, 1, 0, 5);
         let mut election = start(2, 3, own);
-        assert!(hear(&mut election, 2, looking(own)).is_empty());
+        assert!(receive(&mut election, 2, looking(own)).is_empty());
         assert!(!election.votes().is_deciding());
-        assert!(hear(&mut election, 1, looking(own)).is_empty());
+        assert!(receive(&mut election, 1, looking(own)).is_empty());
         assert!(election.votes().is_deciding());
         let until = election.votes().deadline();
-        assert_eq!(until, Mono(1).plus_ms(FINALIZE_WAIT_MS));
-        assert_eq!(election.on_timer(Mono(until.0 - 1)), None);
+        assert_eq!(until, MonoTime(1).plus_ms(FINALIZE_WAIT_MS));
+        assert_eq!(election.on_timer(MonoTime(until.0 - 1)), None);
         let mut interrupted = election.clone();
         assert_eq!(election.on_timer(until), Some(ElectionEffect::Elected(own)));
 
         let better = vote(3, 1, 0, 5);
-        assert_eq!(hear(&mut interrupted, 3, looking(better)), [ElectionEffect::SendToAll]);
+        assert_eq!(receive(&mut interrupted, 3, looking(better)), [ElectionEffect::SendToAll]);
         assert_eq!(interrupted.on_timer(until), Some(ElectionEffect::Nudge));
         assert_eq!(interrupted.votes().proposal, better);
     }
@@ -383,40 +393,40 @@ mod tests {
     fn decides_immediately_when_all_agree() {
         let own = vote(3, 1, 0, 5);
         let mut election = start(3, 3, own);
-        hear(&mut election, 3, looking(own));
-        hear(&mut election, 1, looking(own));
-        assert_eq!(hear(&mut election, 2, looking(own)), [ElectionEffect::Elected(own)]);
+        receive(&mut election, 3, looking(own));
+        receive(&mut election, 1, looking(own));
+        assert_eq!(receive(&mut election, 2, looking(own)), [ElectionEffect::Elected(own)]);
     }
 
     #[test]
     fn newer_round_resets_tally_and_proposal() {
         let mut election = start(1, 3, vote(1, 3, 1, 9));
         // Adopted in round 3, but discarded in round 5.
-        hear(&mut election, 2, looking(vote(2, 3, 2, 9)));
+        receive(&mut election, 2, looking(vote(2, 3, 2, 9)));
         assert_eq!(election.votes().proposal.leader, ServerId(2));
-        hear(&mut election, 3, looking(vote(3, 5, 1, 2)));
+        receive(&mut election, 3, looking(vote(3, 5, 1, 2)));
         assert_eq!(election.votes().proposal, vote(1, 5, 1, 9));
         assert_eq!(election.votes().received.len(), 1);
     }
 
     #[test]
     fn resends_vote_once_to_a_peer_that_dropped_it() {
-        let following = Ballot { state: PeerState::Following, vote: vote(3, 1, 1, 2) };
+        let following = PeerVote { state: PeerState::Following, vote: vote(3, 1, 1, 2) };
         let worse = looking(vote(1, 2, 1, 2));
         for (on, expected) in [(true, &[ElectionEffect::SendTo(ServerId(1))][..]), (false, &[])] {
             let mut election = start(2, 3, vote(2, 2, 1, 9));
             election.set_recover_dropped_votes(on);
-            assert!(hear(&mut election, 1, following).is_empty());
-            assert_eq!(hear(&mut election, 1, worse), expected);
-            assert!(hear(&mut election, 1, worse).is_empty());
+            assert!(receive(&mut election, 1, following).is_empty());
+            assert_eq!(receive(&mut election, 1, worse), expected);
+            assert!(receive(&mut election, 1, worse).is_empty());
         }
     }
 
     #[test]
     fn answers_but_does_not_count_older_round() {
         let mut election = start(2, 3, vote(2, 5, 1, 9));
-        let asks = hear(&mut election, 1, looking(vote(1, 3, 1, 9)));
-        assert_eq!(asks, [ElectionEffect::SendTo(ServerId(1))]);
+        let effects = receive(&mut election, 1, looking(vote(1, 3, 1, 9)));
+        assert_eq!(effects, [ElectionEffect::SendTo(ServerId(1))]);
         assert!(election.votes().received.is_empty());
     }
 
@@ -424,65 +434,65 @@ mod tests {
     fn joins_ensemble_only_after_leader_confirms() {
         let mut election = start(3, 3, vote(3, 1, 0, 9));
         let theirs = vote(2, 7, 2, 1);
-        let follower = Ballot { state: PeerState::Following, vote: theirs };
-        assert!(hear(&mut election, 1, follower).is_empty());
+        let follower = PeerVote { state: PeerState::Following, vote: theirs };
+        assert!(receive(&mut election, 1, follower).is_empty());
         // Members of a running ensemble may report different rounds and zxids (ZOOKEEPER-1805).
-        let leader = Ballot { state: PeerState::Leading, vote: vote(2, 8, 2, 4) };
-        assert_eq!(hear(&mut election, 2, leader), [ElectionEffect::Elected(leader.vote)]);
+        let leader = PeerVote { state: PeerState::Leading, vote: vote(2, 8, 2, 4) };
+        assert_eq!(receive(&mut election, 2, leader), [ElectionEffect::Elected(leader.vote)]);
     }
 
     #[test]
     fn stale_votes_do_not_elect_dead_leader() {
         let mut election = start(4, 5, vote(4, 1, 1, 9));
-        let quoted = Ballot { state: PeerState::Following, vote: vote(3, 2, 1, 1) };
+        let quoted = PeerVote { state: PeerState::Following, vote: vote(3, 2, 1, 1) };
         for sid in [1, 2, 5] {
-            assert!(hear(&mut election, sid, quoted).is_empty());
+            assert!(receive(&mut election, sid, quoted).is_empty());
         }
     }
 
     /// Starts an election in which servers 1 and 2 have weight 1 and server 3 has weight 0.
     fn weighted(me: i64, own: Vote) -> FastElection {
-        let seat = |sid| Seat { group: GroupId(1), weight: u32::from(sid < 3) };
+        let seat = |sid| VoterWeight { group: GroupId(1), weight: u32::from(sid < 3) };
         let quorums = Quorums::new((1..=3).map(|sid| (ServerId(sid), seat(sid))).collect());
-        FastElection::start(ServerId(me), quorums, own, Mono(0), &mut Out::new(false))
+        FastElection::start(ServerId(me), quorums, own, MonoTime(0), &mut Output::new(false))
     }
 
     #[test]
     fn zero_weight_server_is_not_elected_or_counted() {
         let (ahead, own) = (vote(3, 1, 2, 9), vote(2, 1, 0, 5));
         let mut election = weighted(2, own);
-        hear(&mut election, 2, looking(own));
-        assert!(hear(&mut election, 3, looking(ahead)).is_empty());
-        assert!(hear(&mut election, 3, looking(own)).is_empty());
+        receive(&mut election, 2, looking(own));
+        assert!(receive(&mut election, 3, looking(ahead)).is_empty());
+        assert!(receive(&mut election, 3, looking(own)).is_empty());
         assert!(!election.votes().is_deciding(), "a vote with weight 0 must not count");
-        hear(&mut election, 1, looking(own));
+        receive(&mut election, 1, looking(own));
         assert_eq!(election.votes().proposal, own);
 
         let mut weightless = weighted(3, ahead);
-        assert_eq!(hear(&mut weightless, 2, looking(own)), [ElectionEffect::SendToAll]);
+        assert_eq!(receive(&mut weightless, 2, looking(own)), [ElectionEffect::SendToAll]);
         assert_eq!(weightless.votes().proposal, own);
     }
 
     #[test]
     fn drops_removed_candidate_when_it_disconnects() {
         let voters = |count: i64| Quorums::majority((1..=count).map(ServerId));
-        let quorums = voters(2).beside(voters(3));
+        let quorums = voters(2).with_former(voters(3));
         let own = vote(1, 1, 1, 5);
         let mut election =
-            FastElection::start(ServerId(1), quorums, own, Mono(0), &mut Out::new(false));
-        election.hear_of(SortedMap::from([(ServerId(3), voters(3))]));
-        hear(&mut election, 3, looking(vote(3, 1, 1, 5)));
+            FastElection::start(ServerId(1), quorums, own, MonoTime(0), &mut Output::new(false));
+        election.set_peer_quorums(SortedMap::from([(ServerId(3), voters(3))]));
+        receive(&mut election, 3, looking(vote(3, 1, 1, 5)));
         assert_eq!(election.votes().proposal.leader, ServerId(3));
-        assert!(election.knows_its_candidate());
-        election.hear_of(SortedMap::new());
-        assert!(!election.knows_its_candidate(), "server 2 may not know the candidate");
+        assert!(election.is_candidate_known());
+        election.set_peer_quorums(SortedMap::new());
+        assert!(!election.is_candidate_known(), "server 2 may not know the candidate");
     }
 
     #[test]
     fn ignores_non_voters() {
         let mut election = start(1, 3, vote(1, 1, 0, 5));
-        assert!(hear(&mut election, 9, looking(vote(1, 1, 0, 5))).is_empty());
-        assert!(hear(&mut election, 2, looking(vote(9, 1, 7, 9))).is_empty());
+        assert!(receive(&mut election, 9, looking(vote(1, 1, 0, 5))).is_empty());
+        assert!(receive(&mut election, 2, looking(vote(9, 1, 7, 9))).is_empty());
         assert!(election.votes().received.is_empty());
     }
 }

@@ -3,28 +3,28 @@
 //! Servers run [`fast`] over the TCP links in [`connections`]. ZooKeeper's two older algorithms are
 //! available in simulations only: [`polling`], and [`auth_fast`] over [`udp_messenger`].
 
-pub mod courier;
+pub mod auth_fast;
+pub mod connections;
 pub mod fast;
-pub mod mesh;
 pub mod polling;
-pub mod pushing;
+pub mod udp_messenger;
 pub mod vote_order;
 mod votes;
 
 use alloc::vec::Vec;
 
-use crate::process::{Effect, Out};
+use crate::process::{Effect, Output};
 use crate::sorted::SortedMap;
-use crate::types::{Mono, ServerId};
+use crate::types::{MonoTime, ServerId};
 use crate::wire::election::{PeerState, Vote};
+use auth_fast::AuthFastElection;
 use fast::FastElection;
 use polling::PollingElection;
-use pushing::PushingElection;
 use votes::Votes;
 
 /// A vote together with the state of the server that sent it.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Hash)]
-pub struct Ballot {
+pub struct PeerVote {
     /// The sender's state.
     pub state: PeerState,
     /// The sender's vote.
@@ -60,7 +60,7 @@ pub enum Election {
     /// `LeaderElection` (`electionAlg=0`).
     Polling(PollingElection),
     /// `AuthFastLeaderElection` (`electionAlg=1` and `2`).
-    Pushing(PushingElection),
+    Pushing(AuthFastElection),
 }
 
 impl Election {
@@ -83,12 +83,12 @@ impl Election {
     }
 
     /// Returns each voter's latest vote in this round or poll.
-    pub fn received(&self) -> SortedMap<ServerId, Ballot> {
+    pub fn received(&self) -> SortedMap<ServerId, PeerVote> {
         match self {
             Election::Fast(election) => election.votes().received.clone(),
             Election::Polling(election) => {
-                let ballot = |vote| Ballot { state: PeerState::Looking, vote };
-                election.heard().map(|(sid, vote)| (sid, ballot(vote))).collect()
+                let ballot = |vote| PeerVote { state: PeerState::Looking, vote };
+                election.responses().map(|(sid, vote)| (sid, ballot(vote))).collect()
             }
             Election::Pushing(election) => election.votes().received.clone(),
         }
@@ -96,20 +96,20 @@ impl Election {
 
     /// Returns the latest votes of servers that already lead or follow. Empty for the polling
     /// algorithm, whose responses do not include the sender's state.
-    pub fn out_of_election(&self) -> SortedMap<ServerId, Ballot> {
+    pub fn out_of_election(&self) -> SortedMap<ServerId, PeerVote> {
         self.votes().map(|votes| votes.out_of_election.clone()).unwrap_or_default()
     }
 
     /// Returns the voters whose latest vote equals the proposal.
-    pub fn agreeing(&self) -> Vec<ServerId> {
+    pub fn agreeing_voters(&self) -> Vec<ServerId> {
         match self {
-            Election::Fast(election) => election.agreeing(),
+            Election::Fast(election) => election.agreeing_voters(),
             Election::Polling(election) => {
                 let vote = election.proposal();
-                let agrees = election.heard().filter(|(_, heard)| *heard == vote);
+                let agrees = election.responses().filter(|(_, heard)| *heard == vote);
                 agrees.map(|(sid, _)| sid).collect()
             }
-            Election::Pushing(election) => election.agreeing(),
+            Election::Pushing(election) => election.agreeing_voters(),
         }
     }
 
@@ -119,7 +119,7 @@ impl Election {
     }
 
     /// Returns when [`Election::on_timer`] must be called next.
-    pub fn deadline(&self) -> Mono {
+    pub fn deadline(&self) -> MonoTime {
         match self {
             Election::Fast(election) => election.votes().deadline(),
             Election::Polling(election) => election.deadline(),
@@ -128,7 +128,7 @@ impl Election {
     }
 
     /// Handles the expiry of the election's deadline.
-    pub fn on_timer(&mut self, now: Mono, out: &mut Out<Effect>) -> Vec<ElectionEffect> {
+    pub fn on_timer(&mut self, now: MonoTime, out: &mut Output<Effect>) -> Vec<ElectionEffect> {
         match self {
             Election::Fast(election) => election.on_timer(now).into_iter().collect(),
             Election::Polling(election) => election.on_timer(now, out),

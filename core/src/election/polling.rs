@@ -10,10 +10,10 @@ use alloc::vec::Vec;
 
 use super::ElectionEffect;
 use crate::limits::{POLL_PAUSE_MS, POLL_WAIT_MS};
-use crate::process::{Effect, Out};
+use crate::process::{Effect, Output};
 use crate::sorted::{SortedMap, SortedSet};
-use crate::trace::{Event, Reason, Verdict};
-use crate::types::{Mono, ServerId, Zxid};
+use crate::trace::{Event, VoteOutcome, VoteReason};
+use crate::types::{MonoTime, ServerId, Zxid};
 use crate::wire::election::{PeerState, Vote};
 
 /// A candidate and its last zxid.
@@ -35,27 +35,27 @@ pub struct PollingElection {
     /// The request id that responses must echo. It filters out responses from earlier elections.
     xid: i32,
     /// The responses to the current poll, by voter.
-    heard: SortedMap<ServerId, Candidate>,
+    responses: SortedMap<ServerId, Candidate>,
     stage: Stage,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Hash)]
 enum Stage {
     /// Waiting for one voter's response.
-    Asking { whom: ServerId, until: Mono },
+    Asking { whom: ServerId, until: MonoTime },
     /// Waiting for the next poll.
-    Pausing { until: Mono },
+    Pausing { until: MonoTime },
 }
 
 /// The result of one poll.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
-struct Count {
+struct PollResult {
     /// The number of votes for servers that responded themselves.
     valid: usize,
     /// The best candidate among the valid votes.
     best: Option<Candidate>,
     /// The candidate with the most votes, and its vote count.
-    first: Option<(Candidate, usize)>,
+    most_voted: Option<(Candidate, usize)>,
 }
 
 impl PollingElection {
@@ -66,15 +66,15 @@ impl PollingElection {
         voters: SortedSet<ServerId>,
         own: Vote,
         xid: i32,
-        now: Mono,
-        out: &mut Out<Effect>,
+        now: MonoTime,
+        out: &mut Output<Effect>,
     ) -> PollingElection {
         out.milestone(Event::ElectionStarted { round: own.election_epoch });
-        out.event(|| Event::VoteChanged { vote: own, reason: Reason::OwnVote });
+        out.event(|| Event::VoteChanged { vote: own, reason: VoteReason::OwnVote });
         let heard = SortedMap::new();
         // The first poll starts on the first tick, which is due immediately.
         let stage = Stage::Pausing { until: now };
-        PollingElection { me, voters, own, proposal: own, xid, heard, stage }
+        PollingElection { me, voters, own, proposal: own, xid, responses: heard, stage }
     }
 
     /// Returns the vote that this server reports when polled.
@@ -83,51 +83,51 @@ impl PollingElection {
     }
 
     /// Returns the votes received in the current poll.
-    pub fn heard(&self) -> impl Iterator<Item = (ServerId, Vote)> {
-        self.heard.iter().map(|(sid, candidate)| (*sid, self.vote_for(*candidate)))
+    pub fn responses(&self) -> impl Iterator<Item = (ServerId, Vote)> {
+        self.responses.iter().map(|(sid, candidate)| (*sid, self.vote_for(*candidate)))
     }
 
     /// Returns when [`PollingElection::on_timer`] must be called next.
-    pub fn deadline(&self) -> Mono {
+    pub fn deadline(&self) -> MonoTime {
         match self.stage {
             Stage::Asking { until, .. } | Stage::Pausing { until } => until,
         }
     }
 
     /// Skips a voter that did not respond in time, or starts the next poll.
-    pub fn on_timer(&mut self, now: Mono, out: &mut Out<Effect>) -> Vec<ElectionEffect> {
+    pub fn on_timer(&mut self, now: MonoTime, out: &mut Output<Effect>) -> Vec<ElectionEffect> {
         if now < self.deadline() {
             return Vec::new();
         }
         match self.stage {
-            Stage::Asking { whom, .. } => self.ask_after(Some(whom), now, out),
+            Stage::Asking { whom, .. } => self.poll_next(Some(whom), now, out),
             Stage::Pausing { .. } => {
-                self.heard.clear();
-                self.ask_after(None, now, out)
+                self.responses.clear();
+                self.poll_next(None, now, out)
             }
         }
     }
 
     /// Handles a poll response. This server's own vote is counted the same way.
-    pub fn on_answer(
+    pub fn on_response(
         &mut self,
-        now: Mono,
+        now: MonoTime,
         from: ServerId,
         xid: i32,
         candidate: Candidate,
-        out: &mut Out<Effect>,
+        out: &mut Output<Effect>,
     ) -> Vec<ElectionEffect> {
         let Stage::Asking { whom, .. } = self.stage else { return Vec::new() };
         let counts = xid == self.xid && self.voters.contains(&from);
-        let verdict = if counts { Verdict::Noted } else { Verdict::Ignored };
+        let verdict = if counts { VoteOutcome::Noted } else { VoteOutcome::Ignored };
         let vote = self.vote_for(candidate);
         let state = PeerState::Looking;
         out.event(|| Event::NotificationReceived { from, state, vote, verdict });
         if !counts {
             return Vec::new();
         }
-        self.heard.insert(from, candidate);
-        if from == whom { self.ask_after(Some(whom), now, out) } else { Vec::new() }
+        self.responses.insert(from, candidate);
+        if from == whom { self.poll_next(Some(whom), now, out) } else { Vec::new() }
     }
 
     fn vote_for(&self, candidate: Candidate) -> Vote {
@@ -135,45 +135,45 @@ impl PollingElection {
     }
 
     /// Polls the next voter, or counts the votes if none is left.
-    fn ask_after(
+    fn poll_next(
         &mut self,
         last: Option<ServerId>,
-        now: Mono,
-        out: &mut Out<Effect>,
+        now: MonoTime,
+        out: &mut Output<Effect>,
     ) -> Vec<ElectionEffect> {
         let mut rest = self.voters.iter().filter(|sid| last.is_none_or(|last| **sid > last));
         let Some(whom) = rest.next().copied() else { return self.finish_poll(now, out) };
         self.stage = Stage::Asking { whom, until: now.plus_ms(POLL_WAIT_MS) };
         if whom == self.me {
             let Vote { leader, zxid, .. } = self.proposal;
-            return self.on_answer(now, whom, self.xid, Candidate { zxid, leader }, out);
+            return self.on_response(now, whom, self.xid, Candidate { zxid, leader }, out);
         }
         Vec::from([ElectionEffect::Poll { whom, xid: self.xid }])
     }
 
     /// Ends a poll. A candidate with a majority wins; otherwise this server adopts the best vote.
-    fn finish_poll(&mut self, now: Mono, out: &mut Out<Effect>) -> Vec<ElectionEffect> {
+    fn finish_poll(&mut self, now: MonoTime, out: &mut Output<Effect>) -> Vec<ElectionEffect> {
         self.stage = Stage::Pausing { until: now.plus_ms(POLL_PAUSE_MS) };
-        let Count { valid, best, first } = count(&self.heard);
-        let votes = first.map_or(0, |(_, votes)| votes);
+        let PollResult { valid, best, most_voted } = count(&self.responses);
+        let votes = most_voted.map_or(0, |(_, votes)| votes);
         out.event(|| Event::PollEnded { valid: valid as u32, votes: votes as u32 });
-        let (Some(best), Some((winner, _))) = (best, first) else {
+        let (Some(best), Some((winner, _))) = (best, most_voted) else {
             // ZOOKEEPER-569: every vote is for a server that did not respond.
-            self.propose(self.own, Reason::OwnVote, out);
+            self.propose(self.own, VoteReason::OwnVote, out);
             return Vec::new();
         };
         if votes > self.voters.len() / 2 {
             let vote = self.vote_for(winner);
-            self.propose(vote, Reason::Round, out);
+            self.propose(vote, VoteReason::Round, out);
             return Vec::from([ElectionEffect::Elected(vote)]);
         }
         let ahead = self.proposal;
-        let reason = if best.zxid == ahead.zxid { Reason::Sid } else { Reason::Zxid };
+        let reason = if best.zxid == ahead.zxid { VoteReason::Sid } else { VoteReason::Zxid };
         self.propose(self.vote_for(best), reason, out);
         Vec::new()
     }
 
-    fn propose(&mut self, vote: Vote, reason: Reason, out: &mut Out<Effect>) {
+    fn propose(&mut self, vote: Vote, reason: VoteReason, out: &mut Output<Effect>) {
         if vote != self.proposal {
             self.proposal = vote;
             out.event(|| Event::VoteChanged { vote, reason });
@@ -183,7 +183,7 @@ impl PollingElection {
 
 /// Counts the votes for servers that responded. Each candidate is credited with the highest zxid
 /// reported for it.
-fn count(heard: &SortedMap<ServerId, Candidate>) -> Count {
+fn count(heard: &SortedMap<ServerId, Candidate>) -> PollResult {
     let mut table: SortedMap<ServerId, (Zxid, usize)> = SortedMap::new();
     for Candidate { leader, zxid } in heard.values() {
         if heard.contains_key(leader) {
@@ -192,13 +192,13 @@ fn count(heard: &SortedMap<ServerId, Candidate>) -> Count {
             *votes += 1;
         }
     }
-    let mut count = Count::default();
+    let mut count = PollResult::default();
     for (leader, (zxid, votes)) in table {
         let candidate = Candidate { zxid, leader };
         count.valid += votes;
         count.best = count.best.max(Some(candidate));
-        if count.first.is_none_or(|(_, most)| votes > most) {
-            count.first = Some((candidate, votes));
+        if count.most_voted.is_none_or(|(_, most)| votes > most) {
+            count.most_voted = Some((candidate, votes));
         }
     }
     count
@@ -221,7 +221,7 @@ mod tests {
         let Candidate { zxid, leader } = candidate(me, counter);
         let own = Vote { leader, zxid, election_epoch: ElectionEpoch(1), peer_epoch: Epoch(0) };
         let voters = (1..=voters).map(ServerId).collect();
-        PollingElection::start(ServerId(me), voters, own, 5, Mono(0), &mut Out::new(false))
+        PollingElection::start(ServerId(me), voters, own, 5, MonoTime(0), &mut Output::new(false))
     }
 
     fn answer(
@@ -229,7 +229,7 @@ mod tests {
         from: i64,
         candidate: Candidate,
     ) -> Vec<ElectionEffect> {
-        election.on_answer(Mono(1), ServerId(from), 5, candidate, &mut Out::new(false))
+        election.on_response(MonoTime(1), ServerId(from), 5, candidate, &mut Output::new(false))
     }
 
     fn poll(whom: i64) -> ElectionEffect {
@@ -238,26 +238,26 @@ mod tests {
 
     #[test]
     fn polls_in_order_and_adopts_best_vote() {
-        let out = &mut Out::new(false);
+        let out = &mut Output::new(false);
         let mut election = start(1, 5);
-        assert_eq!(election.on_timer(Mono(0), out), [poll(2)]);
+        assert_eq!(election.on_timer(MonoTime(0), out), [poll(2)]);
         assert_eq!(answer(&mut election, 2, candidate(2, 7)), [poll(3)]);
         assert!(answer(&mut election, 3, candidate(3, 7)).is_empty());
         assert_eq!(election.proposal().leader, ServerId(3));
         // One second later, all voters agree.
         let next = election.deadline();
-        assert_eq!(next, Mono(1).plus_ms(POLL_PAUSE_MS));
+        assert_eq!(next, MonoTime(1).plus_ms(POLL_PAUSE_MS));
         assert_eq!(election.on_timer(next, out), [poll(2)]);
         assert_eq!(answer(&mut election, 2, candidate(3, 7)), [poll(3)]);
-        let asks = answer(&mut election, 3, candidate(3, 7));
-        assert_eq!(asks, [ElectionEffect::Elected(election.proposal())]);
+        let effects = answer(&mut election, 3, candidate(3, 7));
+        assert_eq!(effects, [ElectionEffect::Elected(election.proposal())]);
     }
 
     #[test]
     fn no_leader_without_majority() {
-        let out = &mut Out::new(false);
+        let out = &mut Output::new(false);
         let mut election = start_among(5, 1, 5);
-        assert_eq!(election.on_timer(Mono(0), out), [poll(2)]);
+        assert_eq!(election.on_timer(MonoTime(0), out), [poll(2)]);
         answer(&mut election, 2, candidate(3, 7));
         answer(&mut election, 3, candidate(3, 7));
         answer(&mut election, 4, candidate(4, 7));
@@ -268,9 +268,9 @@ mod tests {
 
     #[test]
     fn drops_votes_for_unresponsive_server() {
-        let out = &mut Out::new(false);
+        let out = &mut Output::new(false);
         let mut election = start(1, 5);
-        election.on_timer(Mono(0), out);
+        election.on_timer(MonoTime(0), out);
         answer(&mut election, 2, candidate(3, 7));
         assert_eq!(election.proposal().leader, ServerId(1));
         let late = election.deadline();
@@ -281,10 +281,10 @@ mod tests {
 
     #[test]
     fn votes_for_itself_without_valid_votes() {
-        let out = &mut Out::new(false);
+        let out = &mut Output::new(false);
         let mut election = start(1, 5);
         election.proposal = election.vote_for(candidate(3, 7));
-        election.on_timer(Mono(0), out);
+        election.on_timer(MonoTime(0), out);
         answer(&mut election, 2, candidate(3, 7));
         assert!(election.on_timer(election.deadline(), out).is_empty());
         assert_eq!(election.proposal(), election.own);
@@ -294,16 +294,16 @@ mod tests {
     fn uses_highest_reported_zxid_per_candidate() {
         let heard = [(1, candidate(2, 6)), (2, candidate(2, 7)), (3, candidate(3, 7))];
         let heard = heard.map(|(sid, candidate)| (ServerId(sid), candidate)).into();
-        let Count { valid, best, first } = count(&heard);
+        let PollResult { valid, best, most_voted } = count(&heard);
         assert_eq!((valid, best), (3, Some(candidate(3, 7))));
-        assert_eq!(first, Some((candidate(2, 7), 2)));
+        assert_eq!(most_voted, Some((candidate(2, 7), 2)));
     }
 
     #[test]
     fn most_votes_win_and_lowest_id_breaks_ties() {
         let heard = |votes: [(i64, i64); 3]| {
             let heard = votes.map(|(voter, leader)| (ServerId(voter), candidate(leader, 7)));
-            count(&heard.into()).first.map(|(candidate, votes)| (candidate.leader.0, votes))
+            count(&heard.into()).most_voted.map(|(candidate, votes)| (candidate.leader.0, votes))
         };
         assert_eq!(heard([(1, 1), (2, 3), (3, 3)]), Some((3, 2)));
         assert_eq!(heard([(1, 1), (2, 2), (3, 3)]), Some((1, 1)));
@@ -311,11 +311,11 @@ mod tests {
 
     #[test]
     fn ignores_wrong_xid_and_non_voters() {
-        let out = &mut Out::new(false);
+        let out = &mut Output::new(false);
         let mut election = start(1, 5);
-        election.on_timer(Mono(0), out);
-        assert!(election.on_answer(Mono(1), ServerId(2), 6, candidate(2, 7), out).is_empty());
-        assert!(election.on_answer(Mono(1), ServerId(9), 5, candidate(2, 7), out).is_empty());
-        assert_eq!(election.heard().count(), 1);
+        election.on_timer(MonoTime(0), out);
+        assert!(election.on_response(MonoTime(1), ServerId(2), 6, candidate(2, 7), out).is_empty());
+        assert!(election.on_response(MonoTime(1), ServerId(9), 5, candidate(2, 7), out).is_empty());
+        assert_eq!(election.responses().count(), 1);
     }
 }

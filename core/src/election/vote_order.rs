@@ -2,13 +2,17 @@
 
 use core::cmp::Ordering;
 
-use crate::trace::Reason;
+use crate::trace::VoteReason;
 use crate::types::ServerId;
 use crate::wire::election::Vote;
 
 /// Returns the deciding field if vote `a` beats vote `b`. Votes are ordered by the candidate's
 /// eligibility, then epoch, then zxid, then server id.
-pub fn supersedes(is_electable: impl Fn(ServerId) -> bool, a: &Vote, b: &Vote) -> Option<Reason> {
+pub fn supersedes(
+    is_electable: impl Fn(ServerId) -> bool,
+    a: &Vote,
+    b: &Vote,
+) -> Option<VoteReason> {
     match compare(is_electable, a, b) {
         (Ordering::Greater, reason) => Some(reason),
         (Ordering::Less | Ordering::Equal, _) => None,
@@ -20,37 +24,37 @@ pub(super) fn compare(
     is_electable: impl Fn(ServerId) -> bool,
     a: &Vote,
     b: &Vote,
-) -> (Ordering, Reason) {
+) -> (Ordering, VoteReason) {
     // An observer proposes no candidate, and any real candidate beats that.
-    let named = a.leader.is_named().cmp(&b.leader.is_named());
+    let named = a.leader.is_valid().cmp(&b.leader.is_valid());
     if named.is_ne() {
-        return (named, Reason::Sid);
+        return (named, VoteReason::Sid);
     }
     let by_weight = is_electable(a.leader).cmp(&is_electable(b.leader));
     if by_weight.is_ne() {
-        return (by_weight, Reason::Weight);
+        return (by_weight, VoteReason::Weight);
     }
     let by_epoch = a.peer_epoch.cmp(&b.peer_epoch);
     if by_epoch.is_ne() {
-        return (by_epoch, Reason::Epoch);
+        return (by_epoch, VoteReason::Epoch);
     }
     let by_zxid = a.zxid.cmp(&b.zxid);
     if by_zxid.is_ne() {
-        return (by_zxid, Reason::Zxid);
+        return (by_zxid, VoteReason::Zxid);
     }
     let by_sid = a.leader.cmp(&b.leader);
-    if by_sid.is_ne() { (by_sid, Reason::Sid) } else { (by_sid, Reason::Equal) }
+    if by_sid.is_ne() { (by_sid, VoteReason::Sid) } else { (by_sid, VoteReason::Equal) }
 }
 
 /// Compares votes by zxid, then server id, for the older algorithms whose votes have no epoch.
-pub(super) fn compare_without_epoch(a: &Vote, b: &Vote) -> (Ordering, Reason) {
-    let rank = |vote: &Vote| (vote.leader.is_named(), vote.zxid, vote.leader);
+pub(super) fn compare_without_epoch(a: &Vote, b: &Vote) -> (Ordering, VoteReason) {
+    let rank = |vote: &Vote| (vote.leader.is_valid(), vote.zxid, vote.leader);
     let reason = if a.zxid != b.zxid {
-        Reason::Zxid
+        VoteReason::Zxid
     } else if a.leader != b.leader {
-        Reason::Sid
+        VoteReason::Sid
     } else {
-        Reason::Equal
+        VoteReason::Equal
     };
     (rank(a).cmp(&rank(b)), reason)
 }
@@ -79,14 +83,17 @@ mod tests {
                 assert_eq!(supersedes(is_electable, a, b), None);
             }
         }
-        assert!(supersedes(is_electable, &order[0], &Vote::for_nobody(ElectionEpoch(1))).is_some());
+        assert!(
+            supersedes(is_electable, &order[0], &Vote::without_candidate(ElectionEpoch(1)))
+                .is_some()
+        );
     }
 
     #[test]
     fn older_epoch_can_win_when_epochs_are_ignored() {
         let (longer, newer) = (vote(1, 1, 9), vote(2, 2, 3));
-        assert_eq!(compare(|_| true, &longer, &newer), (Ordering::Less, Reason::Epoch));
-        assert_eq!(compare_without_epoch(&longer, &newer), (Ordering::Greater, Reason::Zxid));
-        assert_eq!(compare_without_epoch(&longer, &longer), (Ordering::Equal, Reason::Equal));
+        assert_eq!(compare(|_| true, &longer, &newer), (Ordering::Less, VoteReason::Epoch));
+        assert_eq!(compare_without_epoch(&longer, &newer), (Ordering::Greater, VoteReason::Zxid));
+        assert_eq!(compare_without_epoch(&longer, &longer), (Ordering::Equal, VoteReason::Equal));
     }
 }

@@ -2,11 +2,11 @@
 
 use alloc::vec::Vec;
 
-use super::{Ballot, ElectionEffect};
-use crate::process::{Effect, Out};
+use super::{ElectionEffect, PeerVote};
+use crate::process::{Effect, Output};
 use crate::sorted::SortedMap;
-use crate::trace::{Event, Reason};
-use crate::types::{Mono, ServerId};
+use crate::trace::{Event, VoteReason};
+use crate::types::{MonoTime, ServerId};
 use crate::wire::election::Vote;
 
 /// This server's proposal, the votes received, and the current deadline.
@@ -15,9 +15,9 @@ pub struct Votes {
     /// The vote that this server currently proposes.
     pub proposal: Vote,
     /// Each voter's latest vote in this round (`recvset`).
-    pub received: SortedMap<ServerId, Ballot>,
+    pub received: SortedMap<ServerId, PeerVote>,
     /// The latest votes of servers that already lead or follow (`outofelection`).
-    pub out_of_election: SortedMap<ServerId, Ballot>,
+    pub out_of_election: SortedMap<ServerId, PeerVote>,
     pub(super) wait: Wait,
 }
 
@@ -25,16 +25,16 @@ pub struct Votes {
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Hash)]
 pub(super) enum Wait {
     /// Waiting for more votes.
-    Gathering { until: Mono },
+    Gathering { until: MonoTime },
     /// A quorum agrees; waiting for a better vote (`finalizeWait`).
-    Finalizing { until: Mono },
+    Finalizing { until: MonoTime },
 }
 
 impl Votes {
     /// Starts a round with this server's own vote.
-    pub(super) fn start(own: Vote, until: Mono, out: &mut Out<Effect>) -> Votes {
+    pub(super) fn start(own: Vote, until: MonoTime, out: &mut Output<Effect>) -> Votes {
         out.milestone(Event::ElectionStarted { round: own.election_epoch });
-        out.event(|| Event::VoteChanged { vote: own, reason: Reason::OwnVote });
+        out.event(|| Event::VoteChanged { vote: own, reason: VoteReason::OwnVote });
         Votes {
             proposal: own,
             received: SortedMap::new(),
@@ -49,7 +49,7 @@ impl Votes {
     }
 
     /// Returns when the current wait ends.
-    pub fn deadline(&self) -> Mono {
+    pub fn deadline(&self) -> MonoTime {
         let (Wait::Gathering { until } | Wait::Finalizing { until }) = self.wait;
         until
     }
@@ -58,23 +58,28 @@ impl Votes {
     pub(super) fn propose(
         &mut self,
         vote: Vote,
-        reason: Reason,
-        asks: &mut Vec<ElectionEffect>,
-        out: &mut Out<Effect>,
+        reason: VoteReason,
+        effects: &mut Vec<ElectionEffect>,
+        out: &mut Output<Effect>,
     ) {
         self.proposal = vote;
         out.event(|| Event::VoteChanged { vote, reason });
-        asks.push(ElectionEffect::SendToAll);
+        effects.push(ElectionEffect::SendToAll);
     }
 
     /// Waits for more votes until `until`.
-    pub(super) fn gather(&mut self, until: Mono) {
+    pub(super) fn wait_for_votes(&mut self, until: MonoTime) {
         self.wait = Wait::Gathering { until };
     }
 
     /// Records that `voters` form a quorum for the proposal, and waits for a better vote until
     /// `until`.
-    pub(super) fn finalize(&mut self, voters: Vec<ServerId>, until: Mono, out: &mut Out<Effect>) {
+    pub(super) fn finalize(
+        &mut self,
+        voters: Vec<ServerId>,
+        until: MonoTime,
+        out: &mut Output<Effect>,
+    ) {
         if !self.is_deciding() {
             let vote = self.proposal;
             out.event(|| Event::QuorumReached { vote, voters });
@@ -82,8 +87,8 @@ impl Votes {
         self.wait = Wait::Finalizing { until };
     }
     /// Ends the election by adopting the vote of an established ensemble.
-    pub(super) fn join(&mut self, vote: Vote, asks: &mut Vec<ElectionEffect>) {
+    pub(super) fn join(&mut self, vote: Vote, effects: &mut Vec<ElectionEffect>) {
         self.proposal = vote;
-        asks.push(ElectionEffect::Elected(vote));
+        effects.push(ElectionEffect::Elected(vote));
     }
 }

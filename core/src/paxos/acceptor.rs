@@ -3,7 +3,7 @@
 //! These functions only update the state; the node persists it before sending a reply. Source:
 //! "Paxos Made Simple", section 2.2, P1a.
 
-use super::{Ballot, Durable, Proposal};
+use super::{Ballot, DurableState, Proposal};
 
 /// The acceptor's decision on a prepare or accept request.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -11,7 +11,7 @@ pub(super) enum Decision {
     /// The request is granted and the state has changed.
     Granted,
     /// The request was already granted: it is a retry or a duplicate.
-    Again,
+    AlreadyGranted,
     /// A higher ballot has been promised.
     Refused {
         /// The promised ballot.
@@ -20,10 +20,10 @@ pub(super) enum Decision {
 }
 
 /// Handles a prepare request (phase 1).
-pub(super) fn prepare(state: &mut Durable, ballot: Ballot) -> Decision {
+pub(super) fn prepare(state: &mut DurableState, ballot: Ballot) -> Decision {
     match state.promised {
         Some(promised) if promised > ballot => Decision::Refused { promised },
-        Some(promised) if promised == ballot => Decision::Again,
+        Some(promised) if promised == ballot => Decision::AlreadyGranted,
         Some(_) | None => {
             state.promised = Some(ballot);
             Decision::Granted
@@ -32,10 +32,10 @@ pub(super) fn prepare(state: &mut Durable, ballot: Ballot) -> Decision {
 }
 
 /// Handles an accept request (phase 2) from a proposer or a repairing reader.
-pub(super) fn accept(state: &mut Durable, proposal: &Proposal) -> Decision {
+pub(super) fn accept(state: &mut DurableState, proposal: &Proposal) -> Decision {
     match state.promised {
         Some(promised) if promised > proposal.ballot => Decision::Refused { promised },
-        Some(_) | None if state.accepted.as_ref() == Some(proposal) => Decision::Again,
+        Some(_) | None if state.accepted.as_ref() == Some(proposal) => Decision::AlreadyGranted,
         Some(_) | None => {
             state.promised = Some(proposal.ballot);
             state.accepted = Some(proposal.clone());
@@ -59,21 +59,21 @@ mod tests {
 
     #[test]
     fn promise_rejects_only_lower_ballots() {
-        let mut state = Durable::default();
+        let mut state = DurableState::default();
         assert_eq!(prepare(&mut state, ballot(2)), Decision::Granted);
-        assert_eq!(prepare(&mut state, ballot(2)), Decision::Again);
+        assert_eq!(prepare(&mut state, ballot(2)), Decision::AlreadyGranted);
         let refused = Decision::Refused { promised: ballot(2) };
         assert_eq!(prepare(&mut state, ballot(1)), refused);
         assert_eq!(accept(&mut state, &proposal(1, "a")), refused);
         assert_eq!(accept(&mut state, &proposal(2, "b")), Decision::Granted);
-        assert_eq!(accept(&mut state, &proposal(2, "b")), Decision::Again);
+        assert_eq!(accept(&mut state, &proposal(2, "b")), Decision::AlreadyGranted);
         assert_eq!(accept(&mut state, &proposal(3, "c")), Decision::Granted);
         assert_eq!((state.promised, state.accepted), (Some(ballot(3)), Some(proposal(3, "c"))));
     }
 
     #[test]
     fn proposer_id_breaks_ties() {
-        let mut state = Durable::default();
+        let mut state = DurableState::default();
         let (low, high) = (ballot(1), Ballot { proposer: ServerId(12), ..ballot(1) });
         assert_eq!(prepare(&mut state, high), Decision::Granted);
         assert_eq!(prepare(&mut state, low), Decision::Refused { promised: high });

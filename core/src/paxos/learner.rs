@@ -24,19 +24,24 @@ impl Learner {
 
     /// Records a value that is known to be chosen. Returns true if no value had been learned
     /// before.
-    pub(super) fn know(&mut self, value: &Value) -> bool {
-        let news = self.learned.is_none();
+    pub(super) fn learn(&mut self, value: &Value) -> bool {
+        let is_new = self.learned.is_none();
         self.learned.get_or_insert_with(|| value.clone());
-        news
+        is_new
     }
 
     /// Records an acceptor's report. Returns true when a majority is reached for the first time.
-    pub(super) fn report(&mut self, from: ServerId, proposal: &Proposal, need: usize) -> bool {
+    pub(super) fn report(
+        &mut self,
+        from: ServerId,
+        proposal: &Proposal,
+        quorum_size: usize,
+    ) -> bool {
         let last = self.reports.entry(from).or_insert_with(|| proposal.clone());
         if last.ballot < proposal.ballot {
             *last = proposal.clone();
         }
         let equal = self.reports.values().filter(|last| last.ballot == proposal.ballot);
-        self.learned.is_none() && equal.count() >= need && self.know(&proposal.value)
+        self.learned.is_none() && equal.count() >= quorum_size && self.learn(&proposal.value)
     }
 }

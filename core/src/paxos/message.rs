@@ -150,7 +150,7 @@ impl Message {
         let [MAGIC, VERSION, kind, fields @ ..] = bytes else {
             return Err(MessageError::NotPaxos);
         };
-        let mut input = Fields { rest: fields, length: bytes.len() };
+        let mut input = FieldReader { rest: fields, length: bytes.len() };
         let message = match kind {
             1 => Message::Prepare { ballot: input.ballot()? },
             2 => Message::Promise { ballot: input.ballot()?, accepted: input.accepted()? },
@@ -190,12 +190,12 @@ fn put_proposal(out: &mut Vec<u8>, proposal: &Proposal) {
 }
 
 /// A cursor that decodes the fields of a message or record in order.
-pub(super) struct Fields<'a> {
+pub(super) struct FieldReader<'a> {
     pub(super) rest: &'a [u8],
     pub(super) length: usize,
 }
 
-impl<'a> Fields<'a> {
+impl<'a> FieldReader<'a> {
     fn take(&mut self, count: usize) -> Result<&'a [u8], MessageError> {
         let split = self.rest.split_at_checked(count);
         let (taken, rest) = split.ok_or(MessageError::Length { length: self.length })?;
@@ -213,7 +213,7 @@ impl<'a> Fields<'a> {
         Ok(Ballot { round, proposer: ServerId(i64::from_be_bytes(self.array()?)) })
     }
 
-    pub(super) fn is_there(&mut self) -> Result<bool, MessageError> {
+    pub(super) fn presence_flag(&mut self) -> Result<bool, MessageError> {
         match self.array()? {
             [0] => Ok(false),
             [1] => Ok(true),
@@ -222,7 +222,7 @@ impl<'a> Fields<'a> {
     }
 
     pub(super) fn accepted(&mut self) -> Result<Option<Proposal>, MessageError> {
-        if self.is_there()? { Ok(Some(self.proposal()?)) } else { Ok(None) }
+        if self.presence_flag()? { Ok(Some(self.proposal()?)) } else { Ok(None) }
     }
 
     fn proposal(&mut self) -> Result<Proposal, MessageError> {

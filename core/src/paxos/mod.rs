@@ -35,12 +35,12 @@ use alloc::string::String;
 use alloc::vec::Vec;
 use bytes::Bytes;
 
-use crate::types::{ServerId, Ticket};
+use crate::types::{ServerId, WriteSeq};
 
 pub use node::{Paxos, PaxosRules};
 pub use proposal::{Ballot, Proposal, Value};
 pub use proposer::Stage;
-pub use reader::Reading;
+pub use reader::ReadStatus;
 
 /// The Paxos roles that a process performs.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Default, Debug)]
@@ -59,7 +59,7 @@ pub struct Roles {
 /// The state that a process must persist across crashes; see [`record`].
 #[derive(Clone, PartialEq, Eq, Hash, Default, Debug)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
-pub struct Durable {
+pub struct DurableState {
     /// The highest round that the proposer has used.
     pub round: u32,
     /// The highest ballot that the acceptor has promised.
@@ -96,24 +96,24 @@ pub enum Input {
     /// All writes up to and including `through` are durable.
     Persisted {
         /// The sequence number of the last durable write.
-        through: Ticket,
+        through: WriteSeq,
     },
     /// A write failed. Failed writes are never retried.
     PersistFailed {
         /// The sequence number of the failed write.
-        ticket: Ticket,
+        ticket: WriteSeq,
         /// The operating system's error message.
         error: String,
     },
     /// The process's deadline has been reached.
     Tick,
     /// A command from the user.
-    Ask(Ask),
+    Ask(PaxosCommand),
 }
 
 /// A user command for a Paxos process. Ignored if it does not fit the process's role or state.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
-pub enum Ask {
+pub enum PaxosCommand {
     /// Runs both phases, retrying with higher ballots and exponential backoff until a majority has
     /// accepted some value.
     Propose {
@@ -146,9 +146,9 @@ pub enum Effect {
     /// Replace the persisted state, after all earlier writes.
     Persist {
         /// The sequence number of the write, which increases by one each time.
-        ticket: Ticket,
+        ticket: WriteSeq,
         /// The state to persist.
-        state: Durable,
+        state: DurableState,
         /// Whether to fsync before reporting completion. False only under bug injection.
         sync: bool,
     },
@@ -181,7 +181,7 @@ pub struct PaxosView {
     /// The chosen value, if this process has learned it.
     pub learned: Option<Value>,
     /// The status of the current read.
-    pub reading: Reading,
+    pub reading: ReadStatus,
     /// The acceptors that have replied to the current read.
     pub answered: Vec<ServerId>,
     /// The number of acceptors that form a majority.

@@ -13,12 +13,15 @@ use super::acceptor::{self, Decision};
 use super::learner::Learner;
 use super::message::{Message, VALUE_MAX};
 use super::proposer::Proposer;
-use super::reader::{Reader, Reading, Rule};
-use super::{Ask, Ballot, Durable, Effect, Input, PaxosConfig, PaxosView, Proposal, Stage, Value};
+use super::reader::{ReadRule, ReadStatus, Reader};
+use super::{
+    Ballot, DurableState, Effect, Input, PaxosCommand, PaxosConfig, PaxosView, Proposal, Stage,
+    Value,
+};
 use crate::prng::Prng;
-use crate::process::{Out, Process};
+use crate::process::{Output, Process};
 use crate::trace::Event;
-use crate::types::{Mono, Now, ServerId, Ticket};
+use crate::types::{MonoTime, Now, ServerId, WriteSeq};
 
 /// Switches for injecting known Paxos bugs. All are true in the correct protocol.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Hash)]
@@ -49,15 +52,15 @@ pub struct Paxos {
     rules: PaxosRules,
     config: PaxosConfig,
     /// The latest state, including writes that are not yet durable.
-    state: Durable,
+    state: DurableState,
     /// The highest round used as a proposer.
     round: u32,
     /// The last write that was issued.
-    issued: Ticket,
+    issued: WriteSeq,
     /// The last write that is durable.
-    durable: Ticket,
+    durable: WriteSeq,
     /// Actions that are waiting for a write to become durable, oldest first.
-    waiting: VecDeque<(Ticket, Then)>,
+    waiting: VecDeque<(WriteSeq, DeferredAction)>,
     proposer: Proposer,
     learner: Learner,
     reader: Reader,
@@ -69,23 +72,23 @@ pub struct Paxos {
 
 /// An action that is deferred until earlier writes are durable.
 #[derive(Clone, PartialEq, Eq, Debug, Hash)]
-enum Then {
+enum DeferredAction {
     /// Send PREPARE for this ballot.
-    Begin(Ballot),
+    SendPrepare(Ballot),
     /// Send an acceptor's reply.
-    Answer { to: ServerId, message: Message },
+    SendReply { to: ServerId, message: Message },
 }
 
 impl Paxos {
     /// Creates a process from its persisted state.
-    pub fn new(config: PaxosConfig, state: Durable, seed: u64, rules: PaxosRules) -> Paxos {
+    pub fn new(config: PaxosConfig, state: DurableState, seed: u64, rules: PaxosRules) -> Paxos {
         Paxos {
             rules,
             config,
             round: state.round,
             state,
-            issued: Ticket(0),
-            durable: Ticket(0),
+            issued: WriteSeq(0),
+            durable: WriteSeq(0),
             waiting: VecDeque::new(),
             proposer: Proposer::default(),
             learner: Learner::default(),
@@ -101,19 +104,19 @@ impl Paxos {
         &self.config
     }
 
-    fn need(&self) -> usize {
+    fn quorum_size(&self) -> usize {
         self.config.acceptors.len() / 2 + usize::from(self.rules.majority_is_more_than_half)
     }
 
-    fn rule(&self) -> Rule {
-        Rule {
+    fn read_rule(&self) -> ReadRule {
+        ReadRule {
             acceptors: self.config.acceptors.len(),
-            need: self.need(),
-            by_number: self.rules.read_compares_numbers,
+            quorum_size: self.quorum_size(),
+            by_ballot: self.rules.read_compares_numbers,
         }
     }
 
-    fn send(&mut self, to: ServerId, message: Message, out: &mut Out<Effect>) {
+    fn send(&mut self, to: ServerId, message: Message, out: &mut Output<Effect>) {
         if to == self.config.me {
             self.inbox.push_back(message);
         } else {
@@ -121,42 +124,42 @@ impl Paxos {
         }
     }
 
-    fn send_all(&mut self, message: &Message, out: &mut Out<Effect>) {
-        for place in 0..self.config.acceptors.len() {
-            self.send(self.config.acceptors[place], message.clone(), out);
+    fn send_to_acceptors(&mut self, message: &Message, out: &mut Output<Effect>) {
+        for index in 0..self.config.acceptors.len() {
+            self.send(self.config.acceptors[index], message.clone(), out);
         }
     }
 
     /// Issues a write of the current state.
-    fn persist(&mut self, sync: bool, out: &mut Out<Effect>) {
+    fn persist(&mut self, sync: bool, out: &mut Output<Effect>) {
         self.issued = self.issued.next();
         out.push(Effect::Persist { ticket: self.issued, state: self.state.clone(), sync });
     }
 
     /// Runs the action once all issued writes are durable.
-    fn when_durable(&mut self, now: Mono, then: Then, out: &mut Out<Effect>) {
+    fn when_durable(&mut self, now: MonoTime, action: DeferredAction, out: &mut Output<Effect>) {
         if self.issued == self.durable {
-            self.carry_out(now, then, out);
+            self.run_deferred(now, action, out);
         } else {
-            self.waiting.push_back((self.issued, then));
+            self.waiting.push_back((self.issued, action));
         }
     }
 
-    fn carry_out(&mut self, now: Mono, then: Then, out: &mut Out<Effect>) {
-        match then {
-            Then::Begin(ballot) => {
+    fn run_deferred(&mut self, now: MonoTime, action: DeferredAction, out: &mut Output<Effect>) {
+        match action {
+            DeferredAction::SendPrepare(ballot) => {
                 if self.proposer.waits_for(ballot) {
                     out.event(|| Event::BallotBegun { ballot });
-                    self.proposer.asked(now);
-                    self.send_all(&Message::Prepare { ballot }, out);
+                    self.proposer.on_prepare_sent(now);
+                    self.send_to_acceptors(&Message::Prepare { ballot }, out);
                 }
             }
-            Then::Answer { to, message } => self.answer(to, message, out),
+            DeferredAction::SendReply { to, message } => self.send_reply(to, message, out),
         }
     }
 
     /// Sends an acceptor's reply. ACCEPTED also goes to all learners.
-    fn answer(&mut self, to: ServerId, message: Message, out: &mut Out<Effect>) {
+    fn send_reply(&mut self, to: ServerId, message: Message, out: &mut Output<Effect>) {
         match &message {
             Message::Promise { ballot, accepted } => {
                 let (ballot, accepted) = (*ballot, accepted.clone());
@@ -169,8 +172,8 @@ impl Paxos {
             Message::Accepted(Proposal { ballot, value }) => {
                 let (ballot, value) = (*ballot, value.clone());
                 out.event(|| Event::ValueAccepted { ballot, value });
-                for place in 0..self.config.learners.len() {
-                    let learner = self.config.learners[place];
+                for index in 0..self.config.learners.len() {
+                    let learner = self.config.learners[index];
                     if learner != to {
                         self.send(learner, message.clone(), out);
                     }
@@ -187,62 +190,70 @@ impl Paxos {
 
 /// Handling of user commands.
 impl Paxos {
-    fn ask(&mut self, now: Mono, command: Ask, out: &mut Out<Effect>) {
+    fn on_command(&mut self, now: MonoTime, command: PaxosCommand, out: &mut Output<Effect>) {
         let roles = self.config.roles;
         let fits = |value: &Value| roles.proposer && value.len() <= VALUE_MAX;
         match command {
-            Ask::Propose { value } if fits(&value) => {
-                self.proposer.automatic(value.clone());
-                self.begin(now, None, value, out);
+            PaxosCommand::Propose { value } if fits(&value) => {
+                self.proposer.set_automatic(value.clone());
+                self.start_attempt(now, None, value, out);
             }
-            Ask::Prepare { round, value } if fits(&value) => {
-                self.proposer.by_hand();
-                self.begin(now, round, value, out);
+            PaxosCommand::Prepare { round, value } if fits(&value) => {
+                self.proposer.set_manual();
+                self.start_attempt(now, round, value, out);
             }
-            Ask::Accept => self.propose(out),
-            Ask::Read if roles.reader => {
+            PaxosCommand::Accept => self.propose(out),
+            PaxosCommand::Read if roles.reader => {
                 let tag = self.prng.next_u64();
                 self.reader.begin(now, tag);
                 out.event(|| Event::ReadBegun);
-                self.send_all(&Message::Read { tag }, out);
+                self.send_to_acceptors(&Message::Read { tag }, out);
             }
-            Ask::Propose { .. } | Ask::Prepare { .. } | Ask::Read => {}
+            PaxosCommand::Propose { .. } | PaxosCommand::Prepare { .. } | PaxosCommand::Read => {}
         }
     }
 
     /// Starts an attempt. The new round is persisted before any PREPARE is sent.
-    fn begin(&mut self, now: Mono, round: Option<u32>, wish: Value, out: &mut Out<Effect>) {
-        let next = self.round.max(self.proposer.heard).checked_add(1);
+    fn start_attempt(
+        &mut self,
+        now: MonoTime,
+        round: Option<u32>,
+        preferred_value: Value,
+        out: &mut Output<Effect>,
+    ) {
+        let next = self.round.max(self.proposer.highest_seen_round).checked_add(1);
         let Some(round) = round.or(next).filter(|round| *round > self.round) else { return };
         self.round = round;
         let ballot = Ballot { round, proposer: self.config.me };
-        self.proposer.begin(ballot, wish);
+        self.proposer.begin(ballot, preferred_value);
         if self.rules.number_is_durable {
             self.state.round = round;
             self.persist(true, out);
         }
-        self.when_durable(now, Then::Begin(ballot), out);
+        self.when_durable(now, DeferredAction::SendPrepare(ballot), out);
     }
 
     /// Starts phase 2, if a majority has promised.
-    fn propose(&mut self, out: &mut Out<Effect>) {
+    fn propose(&mut self, out: &mut Output<Effect>) {
         let Some((proposal, adopted)) = self.proposer.propose() else { return };
         let Proposal { ballot, value } = proposal.clone();
         out.event(|| Event::ValueProposed { ballot, value, adopted });
-        self.send_all(&Message::Accept(proposal), out);
+        self.send_to_acceptors(&Message::Accept(proposal), out);
     }
 
-    fn tick(&mut self, now: Mono, out: &mut Out<Effect>) {
-        let is_due = |deadline: Option<Mono>| deadline.is_some_and(|due| due <= now);
+    fn tick(&mut self, now: MonoTime, out: &mut Output<Effect>) {
+        let is_due = |deadline: Option<MonoTime>| deadline.is_some_and(|due| due <= now);
         if is_due(self.reader.deadline) {
-            self.reader.time_up();
-            self.read_ended(out);
+            self.reader.on_timeout();
+            self.finish_read(out);
         }
         if is_due(self.proposer.deadline) {
             self.proposer.deadline = None;
-            match (self.proposer.stage, self.proposer.wish.clone()) {
-                (Stage::Waiting, Some(wish)) => self.begin(now, None, wish, out),
-                (_, Some(_)) => self.proposer.failed(now, &mut self.prng),
+            match (self.proposer.stage, self.proposer.preferred_value.clone()) {
+                (Stage::Waiting, Some(preferred_value)) => {
+                    self.start_attempt(now, None, preferred_value, out)
+                }
+                (_, Some(_)) => self.proposer.on_failure(now, &mut self.prng),
                 (_, None) => {}
             }
         }
@@ -251,47 +262,55 @@ impl Paxos {
 
 /// Handling of incoming messages.
 impl Paxos {
-    fn message(&mut self, now: Mono, from: ServerId, message: Message, out: &mut Out<Effect>) {
+    fn message(
+        &mut self,
+        now: MonoTime,
+        from: ServerId,
+        message: Message,
+        out: &mut Output<Effect>,
+    ) {
         let is_acceptor = self.config.roles.acceptor;
         match message {
             Message::Prepare { ballot } if is_acceptor => self.prepare(now, from, ballot, out),
             Message::Accept(proposal) if is_acceptor => self.accept(now, from, proposal, out),
             Message::Read { tag } if is_acceptor => {
                 let message = Message::State { tag, accepted: self.state.accepted.clone() };
-                self.when_durable(now, Then::Answer { to: from, message }, out);
+                self.when_durable(now, DeferredAction::SendReply { to: from, message }, out);
             }
             // Ignore replies from processes that are not acceptors.
             _ if !self.config.acceptors.contains(&from) => {}
             Message::Promise { ballot, accepted } => {
-                let need = self.need();
-                if self.proposer.promise(from, ballot, accepted, need) {
-                    let counted = self.proposer.attempt.as_ref().map_or(0, |own| own.promised());
+                let need = self.quorum_size();
+                if self.proposer.on_promise(from, ballot, accepted, need) {
+                    let counted =
+                        self.proposer.attempt.as_ref().map_or(0, |own| own.promise_count());
                     debug_assert!(counted >= need, "a majority has promised");
-                    if self.proposer.wish.is_some() {
+                    if self.proposer.preferred_value.is_some() {
                         self.propose(out);
                     }
                 }
             }
             Message::Accepted(proposal) => self.accepted(from, &proposal, out),
             Message::Nack { ballot, promised } => {
-                self.proposer.heard = self.proposer.heard.max(promised.round);
+                self.proposer.highest_seen_round =
+                    self.proposer.highest_seen_round.max(promised.round);
                 if self.proposer.waits_for(ballot) {
-                    self.proposer.failed(now, &mut self.prng);
+                    self.proposer.on_failure(now, &mut self.prng);
                 }
             }
             Message::State { tag, accepted } => {
-                let waits = self.reader.reading == Reading::Asking && self.reader.tag == tag;
-                let rule = self.rule();
-                if waits && self.reader.answer(from, accepted, &rule) {
-                    self.read_ended(out);
+                let waits = self.reader.reading == ReadStatus::Asking && self.reader.tag == tag;
+                let rule = self.read_rule();
+                if waits && self.reader.on_reply(from, accepted, &rule) {
+                    self.finish_read(out);
                 }
             }
             Message::Prepare { .. } | Message::Accept(_) | Message::Read { .. } => {}
         }
     }
 
-    fn prepare(&mut self, now: Mono, to: ServerId, ballot: Ballot, out: &mut Out<Effect>) {
-        self.proposer.heard = self.proposer.heard.max(ballot.round);
+    fn prepare(&mut self, now: MonoTime, to: ServerId, ballot: Ballot, out: &mut Output<Effect>) {
+        self.proposer.highest_seen_round = self.proposer.highest_seen_round.max(ballot.round);
         let message = match acceptor::prepare(&mut self.state, ballot) {
             Decision::Refused { promised } => Message::Nack { ballot, promised },
             decision => {
@@ -301,12 +320,18 @@ impl Paxos {
                 Message::Promise { ballot, accepted: self.state.accepted.clone() }
             }
         };
-        self.when_durable(now, Then::Answer { to, message }, out);
+        self.when_durable(now, DeferredAction::SendReply { to, message }, out);
     }
 
-    fn accept(&mut self, now: Mono, to: ServerId, proposal: Proposal, out: &mut Out<Effect>) {
+    fn accept(
+        &mut self,
+        now: MonoTime,
+        to: ServerId,
+        proposal: Proposal,
+        out: &mut Output<Effect>,
+    ) {
         let ballot = proposal.ballot;
-        self.proposer.heard = self.proposer.heard.max(ballot.round);
+        self.proposer.highest_seen_round = self.proposer.highest_seen_round.max(ballot.round);
         let message = match acceptor::accept(&mut self.state, &proposal) {
             Decision::Refused { promised } => Message::Nack { ballot, promised },
             decision => {
@@ -316,31 +341,31 @@ impl Paxos {
                 Message::Accepted(proposal)
             }
         };
-        self.when_durable(now, Then::Answer { to, message }, out);
+        self.when_durable(now, DeferredAction::SendReply { to, message }, out);
     }
 
-    fn accepted(&mut self, from: ServerId, proposal: &Proposal, out: &mut Out<Effect>) {
-        let need = self.need();
-        let mut news = self.config.roles.learner && self.learner.report(from, proposal, need);
+    fn accepted(&mut self, from: ServerId, proposal: &Proposal, out: &mut Output<Effect>) {
+        let need = self.quorum_size();
+        let mut is_new = self.config.roles.learner && self.learner.report(from, proposal, need);
         if self.proposer.accepted(from, proposal, need) {
-            news |= self.learner.know(&proposal.value);
+            is_new |= self.learner.learn(&proposal.value);
         }
-        if news {
+        if is_new {
             let Proposal { ballot, value } = proposal.clone();
             out.event(|| Event::ValueLearned { ballot, value });
         }
     }
 
     /// Reports the result of a read and sends repairs to the acceptors that lack the value.
-    fn read_ended(&mut self, out: &mut Out<Effect>) {
+    fn finish_read(&mut self, out: &mut Output<Effect>) {
         let found = match &self.reader.reading {
-            Reading::Found(found) => Some(found.clone()),
-            Reading::Idle | Reading::Asking | Reading::Failed => None,
+            ReadStatus::Found(found) => Some(found.clone()),
+            ReadStatus::Idle | ReadStatus::Asking | ReadStatus::Failed => None,
         };
         let proposal = found.clone();
         out.event(|| Event::ReadEnded { found: proposal });
         let Some(found) = found else { return };
-        for to in self.reader.lacking(&self.rule()) {
+        for to in self.reader.stale_acceptors(&self.read_rule()) {
             let ballot = found.ballot;
             out.event(|| Event::RepairSent { to, ballot });
             self.send(to, Message::Accept(found.clone()), out);
@@ -348,22 +373,29 @@ impl Paxos {
     }
 
     /// Runs the deferred actions whose writes are now durable.
-    fn persisted(&mut self, now: Mono, through: Ticket, out: &mut Out<Effect>) {
+    fn on_persisted(&mut self, now: MonoTime, through: WriteSeq, out: &mut Output<Effect>) {
         self.durable = self.durable.max(through.min(self.issued));
-        while let Some((_, then)) = self.waiting.pop_front_if(|(ticket, _)| *ticket <= self.durable)
+        while let Some((_, action)) =
+            self.waiting.pop_front_if(|(ticket, _)| *ticket <= self.durable)
         {
-            self.carry_out(now, then, out);
+            self.run_deferred(now, action, out);
         }
     }
 
-    fn halt(&mut self, why: String, out: &mut Out<Effect>) {
+    fn halt(&mut self, why: String, out: &mut Output<Effect>) {
         self.halted = true;
         let reason = why.clone();
         out.milestone(Event::Halted { why: reason });
         out.push(Effect::Halt { why });
     }
 
-    fn datagram(&mut self, now: Mono, from: ServerId, bytes: &Bytes, out: &mut Out<Effect>) {
+    fn on_datagram(
+        &mut self,
+        now: MonoTime,
+        from: ServerId,
+        bytes: &Bytes,
+        out: &mut Output<Effect>,
+    ) {
         if let Ok(message) = Message::decode(bytes) {
             self.message(now, from, message, out);
         }
@@ -375,20 +407,20 @@ impl Process for Paxos {
     type Effect = Effect;
     type View = PaxosView;
 
-    fn handle(&mut self, now: Now, input: Input, out: &mut Out<Effect>) {
+    fn handle(&mut self, now: Now, input: Input, out: &mut Output<Effect>) {
         if self.halted {
             return;
         }
         let now = now.mono;
         match input {
             Input::Start => {}
-            Input::Datagram { from, bytes } => self.datagram(now, from, &bytes, out),
-            Input::Persisted { through } => self.persisted(now, through, out),
+            Input::Datagram { from, bytes } => self.on_datagram(now, from, &bytes, out),
+            Input::Persisted { through } => self.on_persisted(now, through, out),
             Input::PersistFailed { ticket, error } => {
                 self.halt(alloc::format!("write {ticket} failed: {error}"), out);
             }
             Input::Tick => self.tick(now, out),
-            Input::Ask(ask) => self.ask(now, ask, out),
+            Input::Ask(on_command) => self.on_command(now, on_command, out),
         }
         // Terminates because each request yields at most one reply, and no exchange is cyclic.
         while let Some(message) = self.inbox.pop_front() {
@@ -396,7 +428,7 @@ impl Process for Paxos {
         }
     }
 
-    fn deadline(&self) -> Option<Mono> {
+    fn deadline(&self) -> Option<MonoTime> {
         let deadlines = [self.proposer.deadline, self.reader.deadline];
         deadlines.into_iter().flatten().min()
     }
@@ -404,7 +436,7 @@ impl Process for Paxos {
     fn view(&self) -> PaxosView {
         let attempt = self.proposer.attempt.as_ref();
         let bound = !matches!(self.proposer.stage, Stage::Idle | Stage::Preparing);
-        let may_propose = attempt.filter(|own| bound && own.promised() >= self.need());
+        let may_propose = attempt.filter(|own| bound && own.promise_count() >= self.quorum_size());
         PaxosView {
             me: self.config.me,
             promised: self.state.promised,
@@ -413,11 +445,11 @@ impl Process for Paxos {
             ballot: attempt.map(|own| own.ballot),
             proposal: may_propose
                 .map(|own| Proposal { ballot: own.ballot, value: own.value().clone() }),
-            counted: attempt.map(|own| own.counted()).unwrap_or_default(),
+            counted: attempt.map(|own| own.responders()).unwrap_or_default(),
             learned: self.learner.learned().cloned(),
             reading: self.reader.reading.clone(),
             answered: self.reader.answered(),
-            need: u32::try_from(self.need()).unwrap_or(u32::MAX),
+            need: u32::try_from(self.quorum_size()).unwrap_or(u32::MAX),
         }
     }
 

@@ -10,14 +10,14 @@ use alloc::vec::Vec;
 use super::{Ballot, Proposal, Value};
 use crate::prng::Prng;
 use crate::sorted::{SortedMap, SortedSet};
-use crate::types::{Mono, ServerId};
+use crate::types::{MonoTime, ServerId};
 
 /// The timeout of one attempt, in milliseconds.
 pub(super) const ATTEMPT_TIMEOUT_MS: u64 = 1_000;
 /// The upper bound of the first backoff, in milliseconds (about two round trips).
-const PAUSE_FIRST_MS: u64 = 50;
+const INITIAL_BACKOFF_MS: u64 = 50;
 /// The maximum number of times that the backoff bound doubles.
-const PAUSE_DOUBLINGS_MAX: u32 = 6;
+const BACKOFF_DOUBLINGS_MAX: u32 = 6;
 
 /// The stage of a proposer's current attempt.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Default, Debug)]
@@ -47,10 +47,10 @@ pub(super) struct Proposer {
     pub(super) stage: Stage,
     pub(super) attempt: Option<Attempt>,
     /// The value to propose in automatic mode, or `None` in manual mode.
-    pub(super) wish: Option<Value>,
+    pub(super) preferred_value: Option<Value>,
     /// The highest round seen in any message.
-    pub(super) heard: u32,
-    pub(super) deadline: Option<Mono>,
+    pub(super) highest_seen_round: u32,
+    pub(super) deadline: Option<MonoTime>,
     failures: u32,
 }
 
@@ -59,7 +59,7 @@ pub(super) struct Proposer {
 pub(super) struct Attempt {
     pub(super) ballot: Ballot,
     /// The value to propose if no promise reports an accepted proposal.
-    wish: Value,
+    preferred_value: Value,
     /// The acceptors that promised, each with its previously accepted proposal.
     promises: SortedMap<ServerId, Option<Proposal>>,
     /// The value sent in phase 2.
@@ -73,17 +73,17 @@ impl Attempt {
     /// the preferred value.
     pub(super) fn value(&self) -> &Value {
         let told = self.promises.values().flatten().max_by_key(|accepted| accepted.ballot);
-        let free = told.map_or(&self.wish, |accepted| &accepted.value);
+        let free = told.map_or(&self.preferred_value, |accepted| &accepted.value);
         self.proposed.as_ref().unwrap_or(free)
     }
 
     /// Returns whether any promise reported an accepted proposal.
-    pub(super) fn is_bound(&self) -> bool {
+    pub(super) fn has_prior_proposal(&self) -> bool {
         self.promises.values().any(Option::is_some)
     }
 
     /// Returns the acceptors that have promised (in phase 1) or accepted (in phase 2).
-    pub(super) fn counted(&self) -> Vec<ServerId> {
+    pub(super) fn responders(&self) -> Vec<ServerId> {
         match self.proposed {
             None => self.promises.keys().copied().collect(),
             Some(_) => self.accepted.iter().copied().collect(),
@@ -91,18 +91,18 @@ impl Attempt {
     }
 
     /// Returns the number of promises received.
-    pub(super) fn promised(&self) -> usize {
+    pub(super) fn promise_count(&self) -> usize {
         self.promises.len()
     }
 }
 
 impl Proposer {
     /// Starts an attempt with the given ballot.
-    pub(super) fn begin(&mut self, ballot: Ballot, wish: Value) {
+    pub(super) fn begin(&mut self, ballot: Ballot, preferred_value: Value) {
         self.stage = Stage::Preparing;
         self.attempt = Some(Attempt {
             ballot,
-            wish,
+            preferred_value,
             promises: SortedMap::new(),
             proposed: None,
             accepted: SortedSet::new(),
@@ -110,25 +110,25 @@ impl Proposer {
     }
 
     /// Starts the attempt's timeout after PREPARE is sent, in automatic mode only.
-    pub(super) fn asked(&mut self, now: Mono) {
-        let by_itself = self.wish.is_some();
-        self.deadline = by_itself.then(|| now.plus_ms(ATTEMPT_TIMEOUT_MS));
+    pub(super) fn on_prepare_sent(&mut self, now: MonoTime) {
+        let is_automatic = self.preferred_value.is_some();
+        self.deadline = is_automatic.then(|| now.plus_ms(ATTEMPT_TIMEOUT_MS));
     }
 
     /// Records a promise. Returns true if it completes a majority.
-    pub(super) fn promise(
+    pub(super) fn on_promise(
         &mut self,
         from: ServerId,
         ballot: Ballot,
         accepted: Option<Proposal>,
-        need: usize,
+        quorum_size: usize,
     ) -> bool {
         let open = matches!(self.stage, Stage::Preparing | Stage::Ready);
         let Some(attempt) = self.attempt.as_mut().filter(|own| open && own.ballot == ballot) else {
             return false;
         };
         attempt.promises.insert(from, accepted);
-        let complete = attempt.promises.len() >= need && self.stage == Stage::Preparing;
+        let complete = attempt.promises.len() >= quorum_size && self.stage == Stage::Preparing;
         if complete {
             self.stage = Stage::Ready;
         }
@@ -138,39 +138,44 @@ impl Proposer {
     /// Enters phase 2. Returns the proposal and whether its value was adopted from a promise.
     pub(super) fn propose(&mut self) -> Option<(Proposal, bool)> {
         let attempt = self.attempt.as_mut().filter(|_| self.stage == Stage::Ready)?;
-        let (value, bound) = (attempt.value().clone(), attempt.is_bound());
+        let (value, bound) = (attempt.value().clone(), attempt.has_prior_proposal());
         attempt.proposed = Some(value.clone());
         self.stage = Stage::Accepting;
         Some((Proposal { ballot: attempt.ballot, value }, bound))
     }
 
     /// Records an acceptance, even a late one. Returns true if it completes a majority.
-    pub(super) fn accepted(&mut self, from: ServerId, proposal: &Proposal, need: usize) -> bool {
+    pub(super) fn accepted(
+        &mut self,
+        from: ServerId,
+        proposal: &Proposal,
+        quorum_size: usize,
+    ) -> bool {
         let Some(attempt) = &mut self.attempt else { return false };
         let is_own = attempt.ballot == proposal.ballot && attempt.proposed.is_some();
         if !is_own || self.stage == Stage::Done {
             return false;
         }
         attempt.accepted.insert(from);
-        if attempt.accepted.len() < need {
+        if attempt.accepted.len() < quorum_size {
             return false;
         }
         self.stage = Stage::Done;
-        self.wish = None;
+        self.preferred_value = None;
         self.deadline = None;
         true
     }
 
     /// Handles a rejection or timeout. Late acceptances are still counted.
-    pub(super) fn failed(&mut self, now: Mono, prng: &mut Prng) {
-        if self.wish.is_none() {
+    pub(super) fn on_failure(&mut self, now: MonoTime, prng: &mut Prng) {
+        if self.preferred_value.is_none() {
             self.stage = Stage::Refused;
             return;
         }
-        let bound_us = (PAUSE_FIRST_MS * 1000) << self.failures.min(PAUSE_DOUBLINGS_MAX);
+        let bound_us = (INITIAL_BACKOFF_MS * 1000) << self.failures.min(BACKOFF_DOUBLINGS_MAX);
         self.failures = self.failures.saturating_add(1);
         self.stage = Stage::Waiting;
-        self.deadline = Some(Mono(now.0 + 1 + prng.below(bound_us)));
+        self.deadline = Some(MonoTime(now.0 + 1 + prng.below(bound_us)));
     }
 
     /// Returns whether the proposer is still waiting for replies to `ballot`.
@@ -180,14 +185,14 @@ impl Proposer {
     }
 
     /// Switches to automatic mode, which retries until a value is chosen.
-    pub(super) fn automatic(&mut self, wish: Value) {
-        self.wish = Some(wish);
+    pub(super) fn set_automatic(&mut self, preferred_value: Value) {
+        self.preferred_value = Some(preferred_value);
         self.failures = 0;
     }
 
     /// Switches to manual mode, in which each phase needs a command.
-    pub(super) fn by_hand(&mut self) {
-        self.wish = None;
+    pub(super) fn set_manual(&mut self) {
+        self.preferred_value = None;
         self.deadline = None;
     }
 }

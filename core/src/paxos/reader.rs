@@ -9,7 +9,7 @@ use alloc::vec::Vec;
 
 use super::Proposal;
 use crate::sorted::SortedMap;
-use crate::types::{Mono, ServerId};
+use crate::types::{MonoTime, ServerId};
 
 /// The timeout of a read, in milliseconds.
 pub(super) const READ_TIMEOUT_MS: u64 = 1_000;
@@ -17,7 +17,7 @@ pub(super) const READ_TIMEOUT_MS: u64 = 1_000;
 /// The status of a quorum read.
 #[derive(Clone, PartialEq, Eq, Hash, Default, Debug)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
-pub enum Reading {
+pub enum ReadStatus {
     /// No read has been started.
     #[default]
     Idle,
@@ -32,19 +32,19 @@ pub enum Reading {
 /// The state of the reader role.
 #[derive(Clone, PartialEq, Eq, Hash, Default, Debug)]
 pub(super) struct Reader {
-    pub(super) reading: Reading,
+    pub(super) reading: ReadStatus,
     /// The id of the current read, which replies echo.
     pub(super) tag: u64,
     /// The reply of each acceptor.
     answers: SortedMap<ServerId, Option<Proposal>>,
-    pub(super) deadline: Option<Mono>,
+    pub(super) deadline: Option<MonoTime>,
 }
 
 impl Reader {
     /// Starts a new read.
-    pub(super) fn begin(&mut self, now: Mono, tag: u64) {
+    pub(super) fn begin(&mut self, now: MonoTime, tag: u64) {
         let deadline = Some(now.plus_ms(READ_TIMEOUT_MS));
-        *self = Reader { reading: Reading::Asking, tag, answers: SortedMap::new(), deadline };
+        *self = Reader { reading: ReadStatus::Asking, tag, answers: SortedMap::new(), deadline };
     }
 
     /// Returns the acceptors that have replied.
@@ -53,11 +53,11 @@ impl Reader {
     }
 
     /// Records an acceptor's reply. Returns true if the read is complete.
-    pub(super) fn answer(
+    pub(super) fn on_reply(
         &mut self,
         from: ServerId,
         accepted: Option<Proposal>,
-        rule: &Rule,
+        rule: &ReadRule,
     ) -> bool {
         self.answers.insert(from, accepted);
         let found = self.majority(rule);
@@ -69,13 +69,13 @@ impl Reader {
     }
 
     /// Fails the read after its timeout.
-    pub(super) fn time_up(&mut self) {
+    pub(super) fn on_timeout(&mut self) {
         self.end(None);
     }
 
     /// Returns the acceptors that replied without the majority's proposal.
-    pub(super) fn lacking(&self, rule: &Rule) -> Vec<ServerId> {
-        let Reading::Found(found) = &self.reading else { return Vec::new() };
+    pub(super) fn stale_acceptors(&self, rule: &ReadRule) -> Vec<ServerId> {
+        let ReadStatus::Found(found) = &self.reading else { return Vec::new() };
         let lacks = |reply: &Option<Proposal>| match reply {
             Some(proposal) => !rule.same(proposal, found),
             None => true,
@@ -85,14 +85,14 @@ impl Reader {
 
     fn end(&mut self, found: Option<Proposal>) {
         self.deadline = None;
-        self.reading = found.map_or(Reading::Failed, Reading::Found);
+        self.reading = found.map_or(ReadStatus::Failed, ReadStatus::Found);
     }
 
     /// Returns the highest proposal that a majority reported.
-    fn majority(&self, rule: &Rule) -> Option<Proposal> {
+    fn majority(&self, rule: &ReadRule) -> Option<Proposal> {
         let answers = || self.answers.values().flatten();
         let has_majority = |proposal: &&Proposal| {
-            answers().filter(|other| rule.same(proposal, other)).count() >= rule.need
+            answers().filter(|other| rule.same(proposal, other)).count() >= rule.quorum_size
         };
         answers().filter(has_majority).max_by_key(|proposal| proposal.ballot).cloned()
     }
@@ -100,17 +100,17 @@ impl Reader {
 
 /// The quorum rule for reads.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Rule {
+pub(super) struct ReadRule {
     /// The total number of acceptors.
     pub(super) acceptors: usize,
     /// The size of a majority.
-    pub(super) need: usize,
+    pub(super) quorum_size: usize,
     /// Whether replies are compared by ballot instead of by value.
-    pub(super) by_number: bool,
+    pub(super) by_ballot: bool,
 }
 
-impl Rule {
+impl ReadRule {
     fn same(&self, a: &Proposal, b: &Proposal) -> bool {
-        if self.by_number { a.ballot == b.ballot } else { a.value == b.value }
+        if self.by_ballot { a.ballot == b.ballot } else { a.value == b.value }
     }
 }

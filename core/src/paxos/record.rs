@@ -9,14 +9,14 @@ use alloc::string::String;
 use alloc::vec::Vec;
 use bytes::Bytes;
 
-use super::Durable;
-use super::message::{Fields, put_accepted, put_ballot};
-use crate::storage::{FileId, FileOp, Folder};
+use super::DurableState;
+use super::message::{FieldReader, put_accepted, put_ballot};
+use crate::storage::{FileId, FileOp, StorageDir};
 
 /// The name of the state file.
 pub const NAME: &str = "paxos";
 const TMP_NAME: &str = "paxos.tmp";
-const HEAD: [u8; 3] = [b'P', b'X', 1];
+const MAGIC: [u8; 3] = [b'P', b'X', 1];
 /// The length of the trailing checksum, in bytes.
 const CRC_LEN: usize = 4;
 
@@ -28,12 +28,12 @@ pub struct RecordError;
 
 /// Returns the id of the state file.
 pub fn file() -> FileId {
-    FileId { folder: Folder::Data, name: String::from(NAME) }
+    FileId { folder: StorageDir::Data, name: String::from(NAME) }
 }
 
 /// Encodes the state as a record.
-pub fn encode(state: &Durable) -> Bytes {
-    let mut out = Vec::from(HEAD);
+pub fn encode(state: &DurableState) -> Bytes {
+    let mut out = Vec::from(MAGIC);
     out.extend(state.round.to_be_bytes());
     out.push(u8::from(state.promised.is_some()));
     if let Some(ballot) = state.promised {
@@ -48,29 +48,29 @@ pub fn encode(state: &Durable) -> Bytes {
 ///
 /// # Errors
 /// Fails if the record is malformed or its checksum does not match.
-pub fn decode(bytes: Option<&[u8]>) -> Result<Durable, RecordError> {
-    let Some(bytes) = bytes else { return Ok(Durable::default()) };
+pub fn decode(bytes: Option<&[u8]>) -> Result<DurableState, RecordError> {
+    let Some(bytes) = bytes else { return Ok(DurableState::default()) };
     let split = bytes.len().checked_sub(CRC_LEN).and_then(|end| bytes.split_at_checked(end));
     let (body, crc) = split.ok_or(RecordError)?;
-    let fields = body.strip_prefix(&HEAD).ok_or(RecordError)?;
+    let fields = body.strip_prefix(&MAGIC).ok_or(RecordError)?;
     if crc32fast::hash(body).to_be_bytes() != crc {
         return Err(RecordError);
     }
-    let mut input = Fields { rest: fields, length: bytes.len() };
-    let read = |input: &mut Fields| {
+    let mut input = FieldReader { rest: fields, length: bytes.len() };
+    let read = |input: &mut FieldReader| {
         let round = u32::from_be_bytes(input.array()?);
-        let promised = if input.is_there()? { Some(input.ballot()?) } else { None };
+        let promised = if input.presence_flag()? { Some(input.ballot()?) } else { None };
         let accepted = input.accepted()?;
         input.end()?;
-        Ok(Durable { round, promised, accepted })
+        Ok(DurableState { round, promised, accepted })
     };
     read(&mut input).map_err(|_: super::message::MessageError| RecordError)
 }
 
 /// Returns the file operations that replace the record. Without `sync` (an injected bug), a crash
 /// may undo them.
-pub fn replace(state: &Durable, sync: bool) -> Vec<FileOp> {
-    let tmp = FileId { folder: Folder::Data, name: String::from(TMP_NAME) };
+pub fn replace(state: &DurableState, sync: bool) -> Vec<FileOp> {
+    let tmp = FileId { folder: StorageDir::Data, name: String::from(TMP_NAME) };
     let mut ops = Vec::from([
         FileOp::Create(tmp.clone()),
         FileOp::WriteAt(tmp.clone(), 0, encode(state)),
@@ -78,7 +78,7 @@ pub fn replace(state: &Durable, sync: bool) -> Vec<FileOp> {
     ]);
     if sync {
         ops.insert(2, FileOp::Sync(tmp));
-        ops.push(FileOp::SyncFolder(Folder::Data));
+        ops.push(FileOp::SyncFolder(StorageDir::Data));
     }
     ops
 }
@@ -92,12 +92,12 @@ mod tests {
     #[test]
     fn records_round_trip_and_detect_corruption() {
         let ballot = Ballot { round: 3, proposer: ServerId(12) };
-        let full = Durable {
+        let full = DurableState {
             round: 7,
             promised: Some(ballot),
             accepted: Some(Proposal { ballot, value: "x".into() }),
         };
-        for state in [Durable::default(), full] {
+        for state in [DurableState::default(), full] {
             let bytes = encode(&state);
             assert_eq!(decode(Some(&bytes)), Ok(state));
             for place in 0..bytes.len() {
@@ -107,12 +107,12 @@ mod tests {
                 assert_eq!(decode(Some(&bytes[..place])), Err(RecordError));
             }
         }
-        assert_eq!(decode(None), Ok(Durable::default()));
+        assert_eq!(decode(None), Ok(DurableState::default()));
     }
 
     #[test]
     fn the_old_record_stays_until_the_new_one_is_durable() {
-        let ops = replace(&Durable::default(), true);
+        let ops = replace(&DurableState::default(), true);
         let sync = ops.iter().position(|op| matches!(op, FileOp::Sync(_)));
         let rename = ops.iter().position(|op| matches!(op, FileOp::Rename(..)));
         assert!(sync < rename && matches!(ops.last(), Some(FileOp::SyncFolder(_))));

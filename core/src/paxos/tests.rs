@@ -7,21 +7,21 @@ use proptest::prelude::*;
 
 use super::message::Message;
 use super::{
-    Ask, Ballot, Durable, Effect, Input, Paxos, PaxosConfig, PaxosRules, PaxosView, Proposal,
-    Reading, Roles, Stage,
+    Ballot, DurableState, Effect, Input, Paxos, PaxosCommand, PaxosConfig, PaxosRules, PaxosView,
+    Proposal, ReadStatus, Roles, Stage,
 };
 use crate::prng::Prng;
-use crate::process::{Out, Process};
+use crate::process::{Output, Process};
 use crate::trace::Event;
-use crate::types::{Mono, Now, ServerId, Ticket, WallMs};
+use crate::types::{MonoTime, Now, ServerId, WallMs, WriteSeq};
 
 /// A test cluster: acceptors and readers 1 to 3, proposers 11 and 12, and learner 21.
-struct Group {
+struct Cluster {
     rules: PaxosRules,
     nodes: BTreeMap<i64, Paxos>,
-    disks: BTreeMap<i64, Durable>,
-    unsynced: BTreeMap<i64, Vec<(Ticket, Durable, bool)>>,
-    post: VecDeque<(i64, i64, Bytes)>,
+    disks: BTreeMap<i64, DurableState>,
+    unsynced: BTreeMap<i64, Vec<(WriteSeq, DurableState, bool)>>,
+    in_flight: VecDeque<(i64, i64, Bytes)>,
     events: Vec<(i64, Event)>,
     now: u64,
 }
@@ -39,14 +39,14 @@ fn config(me: i64) -> PaxosConfig {
     PaxosConfig { me: ServerId(me), roles, acceptors, learners }
 }
 
-impl Group {
-    fn new(rules: PaxosRules) -> Group {
-        let mut group = Group {
+impl Cluster {
+    fn new(rules: PaxosRules) -> Cluster {
+        let mut group = Cluster {
             rules,
             nodes: BTreeMap::new(),
             disks: BTreeMap::new(),
             unsynced: BTreeMap::new(),
-            post: VecDeque::new(),
+            in_flight: VecDeque::new(),
             events: Vec::new(),
             now: 0,
         };
@@ -62,13 +62,13 @@ impl Group {
     }
 
     fn input(&mut self, me: i64, input: Input) {
-        let now = Now { mono: Mono(self.now), wall: WallMs(0) };
-        let mut out = Out::new(true);
+        let now = Now { mono: MonoTime(self.now), wall: WallMs(0) };
+        let mut out = Output::new(true);
         self.nodes.get_mut(&me).expect("the node exists").handle(now, input, &mut out);
         self.events.extend(out.events.into_iter().map(|event| (me, event)));
         for effect in out.effects {
             match effect {
-                Effect::Datagram { to, bytes } => self.post.push_back((me, to.0, bytes)),
+                Effect::Datagram { to, bytes } => self.in_flight.push_back((me, to.0, bytes)),
                 Effect::Persist { ticket, state, sync } => {
                     self.unsynced.entry(me).or_default().push((ticket, state, sync));
                 }
@@ -77,7 +77,7 @@ impl Group {
         }
     }
 
-    fn ask(&mut self, me: i64, ask: Ask) {
+    fn ask(&mut self, me: i64, ask: PaxosCommand) {
         self.input(me, Input::Ask(ask));
         self.sync(me);
     }
@@ -94,7 +94,7 @@ impl Group {
 
     /// Delivers the messages for which `passes` returns true, and drops the rest.
     fn deliver(&mut self, passes: impl Fn(i64, i64, &Message) -> bool) {
-        while let Some((from, to, bytes)) = self.post.pop_front() {
+        while let Some((from, to, bytes)) = self.in_flight.pop_front() {
             let message = Message::decode(&bytes).expect("valid message");
             if passes(from, to, &message) {
                 self.input(to, Input::Datagram { from: ServerId(from), bytes });
@@ -113,35 +113,35 @@ impl Group {
     }
 }
 
-fn prepare(round: u32, value: &str) -> Ask {
-    Ask::Prepare { round: Some(round), value: value.into() }
+fn prepare(round: u32, value: &str) -> PaxosCommand {
+    PaxosCommand::Prepare { round: Some(round), value: value.into() }
 }
 
-fn everything(_: i64, _: i64, _: &Message) -> bool {
+fn deliver_all(_: i64, _: i64, _: &Message) -> bool {
     true
 }
 
 #[test]
 fn a_value_is_chosen_learned_and_kept_by_a_later_proposer() {
-    let mut group = Group::new(PaxosRules::CORRECT);
+    let mut group = Cluster::new(PaxosRules::CORRECT);
     group.ask(12, prepare(1, "one"));
-    group.deliver(everything);
+    group.deliver(deliver_all);
     assert_eq!(group.view(12).stage, Stage::Ready);
-    group.ask(12, Ask::Accept);
-    group.deliver(everything);
+    group.ask(12, PaxosCommand::Accept);
+    group.deliver(deliver_all);
     assert_eq!(group.view(12).stage, Stage::Done);
     assert_eq!(group.view(21).learned.as_deref(), Some("one"));
     group.ask(11, prepare(2, "two"));
-    group.deliver(everything);
+    group.deliver(deliver_all);
     assert_eq!(group.view(11).proposal.map(|own| own.value), Some("one".into()));
-    group.ask(11, Ask::Accept);
-    group.deliver(everything);
+    group.ask(11, PaxosCommand::Accept);
+    group.deliver(deliver_all);
     assert_eq!([1, 2, 3].map(|me| group.accepted(me)), [Some((2, "one")); 3]);
 }
 
 #[test]
 fn proposer_adopts_highest_accepted_proposal() {
-    let mut group = Group::new(PaxosRules::CORRECT);
+    let mut group = Cluster::new(PaxosRules::CORRECT);
     // 12 cannot reach 3, and 11 cannot reach 1.
     let passes = |from: i64, to: i64, _: &Message| {
         !matches!((from, to), (12, 3) | (3, 12) | (11, 1) | (1, 11))
@@ -150,15 +150,15 @@ fn proposer_adopts_highest_accepted_proposal() {
     group.deliver(passes);
     group.ask(11, prepare(2, "v2"));
     group.deliver(passes);
-    group.ask(12, Ask::Accept);
+    group.ask(12, PaxosCommand::Accept);
     group.deliver(passes);
     assert_eq!((group.accepted(1), group.accepted(2)), (Some((1, "v1")), None));
     assert_eq!(group.view(12).stage, Stage::Refused);
-    group.ask(11, Ask::Accept);
+    group.ask(11, PaxosCommand::Accept);
     group.deliver(passes);
     group.ask(12, prepare(3, "v1"));
     group.deliver(passes);
-    group.ask(12, Ask::Accept);
+    group.ask(12, PaxosCommand::Accept);
     group.deliver(passes);
     let accepted = [1, 2, 3].map(|me| group.accepted(me));
     assert_eq!(accepted, [Some((3, "v2")), Some((3, "v2")), Some((2, "v2"))]);
@@ -166,35 +166,35 @@ fn proposer_adopts_highest_accepted_proposal() {
 
 #[test]
 fn messages_wait_for_durable_state() {
-    let mut group = Group::new(PaxosRules::CORRECT);
+    let mut group = Cluster::new(PaxosRules::CORRECT);
     let ballot = Ballot { round: 1, proposer: ServerId(11) };
     let from = ServerId(11);
     let mut datagram = |message: Message| {
         group.input(1, Input::Datagram { from, bytes: message.encode() });
-        assert!(group.post.is_empty());
+        assert!(group.in_flight.is_empty());
     };
     datagram(Message::Prepare { ballot });
     datagram(Message::Accept(Proposal { ballot, value: "x".into() }));
     datagram(Message::Read { tag: 1 });
     datagram(Message::Prepare { ballot: Ballot { round: 0, ..ballot } });
-    group.input(1, Input::Persisted { through: Ticket(1) });
-    assert_eq!(group.post.len(), 1);
-    group.input(1, Input::Persisted { through: Ticket(2) });
+    group.input(1, Input::Persisted { through: WriteSeq(1) });
+    assert_eq!(group.in_flight.len(), 1);
+    group.input(1, Input::Persisted { through: WriteSeq(2) });
     // ACCEPTED goes to the proposer and the learner, followed by STATE and NACK.
-    assert_eq!(group.post.len(), 5);
+    assert_eq!(group.in_flight.len(), 5);
     group.input(11, Input::Ask(prepare(1, "x")));
-    assert_eq!(group.post.len(), 5);
+    assert_eq!(group.in_flight.len(), 5);
     group.sync(11);
-    assert_eq!(group.post.len(), 8);
+    assert_eq!(group.in_flight.len(), 8);
 }
 
 #[test]
 fn ballots_are_not_reused_after_restart() {
     fn rounds(rules: PaxosRules) -> Vec<u32> {
-        let mut group = Group::new(rules);
+        let mut group = Cluster::new(rules);
         for value in ["a", "b"] {
-            group.ask(11, Ask::Prepare { round: None, value: value.into() });
-            group.post.clear();
+            group.ask(11, PaxosCommand::Prepare { round: None, value: value.into() });
+            group.in_flight.clear();
             group.start(11);
         }
         let begun = group.events.iter().filter_map(|(_, event)| match event {
@@ -212,16 +212,16 @@ fn read_finds_majority_value_and_repairs() {
     let accepted = |round, value: &str| {
         let ballot = Ballot { round, proposer: ServerId(11) };
         let accepted = Some(Proposal { ballot, value: value.into() });
-        Durable { round: 0, promised: Some(ballot), accepted }
+        DurableState { round: 0, promised: Some(ballot), accepted }
     };
-    let mut group = Group::new(PaxosRules::CORRECT);
+    let mut group = Cluster::new(PaxosRules::CORRECT);
     for (me, state) in [(1, accepted(1, "v1")), (2, accepted(2, "v2")), (3, accepted(2, "v2"))] {
         group.disks.insert(me, state);
         group.start(me);
     }
-    group.ask(1, Ask::Read);
-    group.deliver(everything);
-    assert!(matches!(group.view(1).reading, Reading::Found(found) if &*found.value == "v2"));
+    group.ask(1, PaxosCommand::Read);
+    group.deliver(deliver_all);
+    assert!(matches!(group.view(1).reading, ReadStatus::Found(found) if &*found.value == "v2"));
     group.sync(1);
     assert_eq!(group.accepted(1), Some((2, "v2")));
 
@@ -230,12 +230,12 @@ fn read_finds_majority_value_and_repairs() {
         group.disks.insert(me, state);
         group.start(me);
     }
-    group.ask(1, Ask::Read);
+    group.ask(1, PaxosCommand::Read);
     group.deliver(|from, to, _| from != 3 && to != 3);
-    assert_eq!(group.view(1).reading, Reading::Asking);
+    assert_eq!(group.view(1).reading, ReadStatus::Asking);
     group.now = 1_000_000;
     group.input(1, Input::Tick);
-    assert_eq!(group.view(1).reading, Reading::Failed);
+    assert_eq!(group.view(1).reading, ReadStatus::Failed);
     assert_eq!(group.accepted(1), Some((1, "v1")));
 }
 
@@ -244,23 +244,23 @@ fn a_process_may_play_all_roles() {
     let roles = Roles { proposer: true, acceptor: true, learner: true, reader: true };
     let me = ServerId(1);
     let config = PaxosConfig { me, roles, acceptors: [me].into(), learners: [me].into() };
-    let mut node = Paxos::new(config, Durable::default(), 1, PaxosRules::CORRECT);
-    let mut out = Out::new(true);
-    node.handle(Now::default(), Input::Ask(Ask::Propose { value: "x".into() }), &mut out);
+    let mut node = Paxos::new(config, DurableState::default(), 1, PaxosRules::CORRECT);
+    let mut out = Output::new(true);
+    node.handle(Now::default(), Input::Ask(PaxosCommand::Propose { value: "x".into() }), &mut out);
     for ticket in 1..=3 {
-        node.handle(Now::default(), Input::Persisted { through: Ticket(ticket) }, &mut out);
+        node.handle(Now::default(), Input::Persisted { through: WriteSeq(ticket) }, &mut out);
     }
     assert_eq!(node.view().learned.as_deref(), Some("x"));
-    node.handle(Now::default(), Input::Ask(Ask::Read), &mut out);
-    assert!(matches!(node.view().reading, Reading::Found(_)));
+    node.handle(Now::default(), Input::Ask(PaxosCommand::Read), &mut out);
+    assert!(matches!(node.view().reading, ReadStatus::Found(_)));
     assert!(!out.effects.iter().any(|effect| matches!(effect, Effect::Datagram { .. })));
 }
 
 #[test]
 fn ignores_non_acceptors_and_invalid_commands() {
-    let mut group = Group::new(PaxosRules::CORRECT);
+    let mut group = Cluster::new(PaxosRules::CORRECT);
     group.ask(11, prepare(1, "x"));
-    group.post.clear();
+    group.in_flight.clear();
     let ballot = Ballot { round: 1, proposer: ServerId(11) };
     for from in [12, 21, 99] {
         let bytes = Message::Promise { ballot, accepted: None }.encode();
@@ -270,7 +270,7 @@ fn ignores_non_acceptors_and_invalid_commands() {
     group.ask(11, prepare(2, &"x".repeat(super::message::VALUE_MAX + 1)));
     group.ask(11, prepare(1, "again"));
     group.ask(1, prepare(1, "not its role"));
-    assert!(group.post.is_empty());
+    assert!(group.in_flight.is_empty());
 }
 
 proptest! {
@@ -279,26 +279,26 @@ proptest! {
     #[test]
     fn at_most_one_value_is_chosen(seed in any::<u64>()) {
         let mut prng = Prng::new(seed);
-        let mut group = Group::new(PaxosRules::CORRECT);
+        let mut group = Cluster::new(PaxosRules::CORRECT);
         for _ in 0..300 {
             group.now += prng.below(100_000);
             let me = ALL[prng.below(6) as usize];
             match prng.below(16) {
-                0 => group.ask(me, Ask::Propose { value: if me == 11 { "a" } else { "b" }.into() }),
-                1 => group.ask(me, Ask::Read),
+                0 => group.ask(me, PaxosCommand::Propose { value: if me == 11 { "a" } else { "b" }.into() }),
+                1 => group.ask(me, PaxosCommand::Read),
                 2 => group.start(me),
                 3 => group.sync(me),
                 4 => group.input(me, Input::Tick),
                 _ => {
-                    let len = group.post.len() as u64;
+                    let len = group.in_flight.len() as u64;
                     if len == 0 { continue; }
                     let place = prng.below(len.min(6)) as usize;
-                    let Some((from, to, bytes)) = group.post.remove(place) else { continue };
+                    let Some((from, to, bytes)) = group.in_flight.remove(place) else { continue };
                     match prng.below(8) {
                         0 => {}
                         fate => {
                             if fate == 1 {
-                                group.post.push_back((from, to, bytes.clone()));
+                                group.in_flight.push_back((from, to, bytes.clone()));
                             }
                             group.input(to, Input::Datagram { from: ServerId(from), bytes });
                             if prng.below(4) > 0 {

@@ -12,68 +12,81 @@ use bytes::Bytes;
 
 use super::{Peer, RoleState};
 use crate::config::{Config, ElectionAlg, Ensemble, Membership, PeerRole};
-use crate::election::courier::Courier;
+use crate::election::auth_fast::AuthFastElection;
+use crate::election::connections::ElectionConnections;
 use crate::election::fast::FastElection;
-use crate::election::mesh::Mesh;
 use crate::election::polling::{Candidate, PollingElection};
-use crate::election::pushing::PushingElection;
-use crate::election::{Ballot, Election, ElectionEffect};
+use crate::election::udp_messenger::UdpMessenger;
+use crate::election::{Election, ElectionEffect, PeerVote};
 use crate::limits::NOTIFICATION_QUEUE_LEN;
-use crate::process::{Effect, Out};
-use crate::server::Turn;
+use crate::process::{Effect, Output};
+use crate::server::Context;
 use crate::sorted::SortedSet;
-use crate::trace::{Event, Phase, Role, Verdict};
-use crate::types::{ConnId, ElectionEpoch, Epoch, Mono, ServerId, Zxid};
-use crate::wire::datagram::{Poll, Push};
+use crate::trace::{Event, Phase, Role, VoteOutcome};
+use crate::types::{ConnId, ElectionEpoch, Epoch, MonoTime, ServerId, Zxid};
+use crate::wire::datagram::{AuthFastMessage, PollMessage};
 use crate::wire::election::{InitialMessage, Notification, PeerState, Vote};
 use crate::zab::leader::Leader;
 use crate::zab::learner::Learner;
 
 /// The transport over which votes are exchanged.
 #[derive(Clone, Debug, Hash)]
-pub(super) enum Carrier {
+pub(super) enum ElectionTransport {
     /// No transport, because the server is standalone.
-    Nothing,
+    Disabled,
     /// TCP connections between all servers.
-    Mesh(Mesh),
+    Tcp(ElectionConnections),
     /// Datagrams with acknowledgement and retransmission.
-    Courier(Courier),
+    Udp(UdpMessenger),
     /// Request and response datagrams.
-    Polls,
+    Polling,
 }
 
-impl Carrier {
-    pub(super) fn new(config: &Config, membership: &Membership) -> Carrier {
+impl ElectionTransport {
+    pub(super) fn new(config: &Config, membership: &Membership) -> ElectionTransport {
         let Membership { me, ensemble, next, own, .. } = membership;
-        let (Some(ensemble), Some(own)) = (ensemble, own) else { return Carrier::Nothing };
+        let (Some(ensemble), Some(own)) = (ensemble, own) else {
+            return ElectionTransport::Disabled;
+        };
         match config.election {
-            ElectionAlg::Fast => Carrier::Mesh(Mesh::new(*me, own, ensemble, next.as_ref())),
-            ElectionAlg::Pushing { challenge } => Carrier::Courier(Courier::new(challenge)),
-            ElectionAlg::Polling => Carrier::Polls,
+            ElectionAlg::Fast => {
+                ElectionTransport::Tcp(ElectionConnections::new(*me, own, ensemble, next.as_ref()))
+            }
+            ElectionAlg::Pushing { challenge } => {
+                ElectionTransport::Udp(UdpMessenger::new(challenge))
+            }
+            ElectionAlg::Polling => ElectionTransport::Polling,
         }
     }
 
     /// Returns whether the transport uses TCP connections.
-    pub(super) fn connects(&self) -> bool {
-        matches!(self, Carrier::Mesh(_))
+    pub(super) fn uses_connections(&self) -> bool {
+        matches!(self, ElectionTransport::Tcp(_))
     }
 
-    pub(super) fn deadline(&self) -> Option<Mono> {
+    pub(super) fn deadline(&self) -> Option<MonoTime> {
         match self {
-            Carrier::Courier(courier) => courier.deadline(),
-            Carrier::Nothing | Carrier::Mesh(_) | Carrier::Polls => None,
+            ElectionTransport::Udp(messenger) => messenger.deadline(),
+            ElectionTransport::Disabled
+            | ElectionTransport::Tcp(_)
+            | ElectionTransport::Polling => None,
         }
     }
 
-    pub(super) fn on_timer(&mut self, now: Mono, round: ElectionEpoch, out: &mut Out<Effect>) {
-        if let Carrier::Courier(courier) = self {
-            courier.on_timer(now, round, out);
+    pub(super) fn on_timer(
+        &mut self,
+        now: MonoTime,
+        round: ElectionEpoch,
+        out: &mut Output<Effect>,
+    ) {
+        if let ElectionTransport::Udp(messenger) = self {
+            messenger.on_timer(now, round, out);
         }
     }
 
-    pub(super) fn on_drained(&mut self, conn: ConnId, through: u64, out: &mut Out<Effect>) {
-        if let Carrier::Mesh(mesh) = self {
-            mesh.on_drained(conn, through, out);
+    pub(super) fn on_drained(&mut self, conn: ConnId, through: u64, out: &mut Output<Effect>) {
+        if let ElectionTransport::Tcp(connections) = self {
+            connections.on_drained(conn, through, out);
         }
     }
 }
@@ -81,38 +94,43 @@ impl Carrier {
 /// Input from the election port.
 impl Peer {
     /// Handles an established outgoing election connection.
-    pub fn on_election_dialed(&mut self, turn: &mut Turn, conn: ConnId) {
-        if let Carrier::Mesh(mesh) = &mut self.carrier {
-            mesh.on_dialed(conn, turn.out);
+    pub fn on_election_connected(&mut self, turn: &mut Context, conn: ConnId) {
+        if let ElectionTransport::Tcp(connections) = &mut self.transport {
+            connections.on_connected(conn, turn.out);
         }
     }
 
     /// Handles the initial message on an incoming election connection.
-    pub fn on_greeting(&mut self, turn: &mut Turn, conn: ConnId, greeting: &InitialMessage) {
-        if let Carrier::Mesh(mesh) = &mut self.carrier {
-            let strangers = turn.members.hears_strangers();
-            mesh.on_greeting(conn, greeting, strangers, turn.opened, turn.out);
+    pub fn on_initial_message(
+        &mut self,
+        turn: &mut Context,
+        conn: ConnId,
+        greeting: &InitialMessage,
+    ) {
+        if let ElectionTransport::Tcp(connections) = &mut self.transport {
+            let allow_unknown = turn.members.accepts_unknown_peers();
+            connections.on_initial_message(conn, greeting, allow_unknown, turn.opened, turn.out);
         }
     }
 
     /// Handles a closed election connection.
-    pub fn on_election_down(&mut self, turn: &mut Turn, conn: ConnId) {
-        let Carrier::Mesh(mesh) = &mut self.carrier else { return };
-        let Some(sid) = mesh.on_down(conn) else { return };
-        turn.members.forget_stranger(sid);
+    pub fn on_election_disconnected(&mut self, turn: &mut Context, conn: ConnId) {
+        let ElectionTransport::Tcp(connections) = &mut self.transport else { return };
+        let Some(sid) = connections.on_disconnected(conn) else { return };
+        turn.members.forget_peer_config(sid);
         if let RoleState::Looking(Election::Fast(election)) = &mut self.role {
-            election.hear_of(turn.members.strangers().quorums());
-            if !election.knows_its_candidate() {
+            election.set_peer_quorums(turn.members.peer_configs().quorums());
+            if !election.is_candidate_known() {
                 // The remaining peers may not know the candidate, so start over.
-                self.look(turn);
+                self.start_election(turn);
             }
         }
     }
 
     /// Reports undecodable input on an election connection.
-    pub fn on_election_error(&self, turn: &mut Turn, conn: ConnId, what: &str, is_fatal: bool) {
-        let Carrier::Mesh(mesh) = &self.carrier else { return };
-        let from = mesh.peer_of(conn).unwrap_or(ServerId::NOBODY);
+    pub fn on_election_error(&self, turn: &mut Context, conn: ConnId, what: &str, is_fatal: bool) {
+        let ElectionTransport::Tcp(connections) = &self.transport else { return };
+        let from = connections.peer_of(conn).unwrap_or(ServerId::NONE);
         match is_fatal {
             true => turn.report_protocol_error(from, Phase::Election, what, false),
             false => turn.report_ignored(from, Phase::Election, what),
@@ -120,49 +138,60 @@ impl Peer {
     }
 
     /// Handles a notification from a peer.
-    pub fn on_notification(&mut self, turn: &mut Turn, conn: ConnId, heard: &Notification) {
-        let Carrier::Mesh(mesh) = &self.carrier else { return };
-        let Some(from) = mesh.peer_of(conn) else { return };
-        self.learn_configs(turn, heard);
-        self.hear_config(turn, from, &heard.config);
+    pub fn on_notification(
+        &mut self,
+        turn: &mut Context,
+        conn: ConnId,
+        notification: &Notification,
+    ) {
+        let ElectionTransport::Tcp(connections) = &self.transport else { return };
+        let Some(from) = connections.peer_of(conn) else { return };
+        self.adopt_newer_configs(turn, notification);
+        self.record_peer_config(turn, from, &notification.config);
         // ZooKeeper reports the round -1 under a designated leader (`QuorumPeer.updateVote`).
-        let round = heard.vote.election_epoch.0.cast_signed().max(0).cast_unsigned();
-        let vote = Vote { election_epoch: ElectionEpoch(round), ..heard.vote };
-        let ballot = Ballot { state: heard.state, vote };
-        self.on_ballot(turn, from, ballot);
+        let round = notification.vote.election_epoch.0.cast_signed().max(0).cast_unsigned();
+        let vote = Vote { election_epoch: ElectionEpoch(round), ..notification.vote };
+        let ballot = PeerVote { state: notification.state, vote };
+        self.on_vote(turn, from, ballot);
         let is_voter = turn.members.quorums().is_voter(from);
         let both_look = ballot.state == PeerState::Looking && self.state() == PeerState::Looking;
-        if both_look && !is_voter && !turn.is_amnesiac() && counts(turn, &heard.config) {
-            self.answer(turn, Vec::from([ElectionEffect::SendTo(from)]));
+        if both_look
+            && !is_voter
+            && !turn.may_have_lost_data()
+            && counts_our_vote(turn, &notification.config)
+        {
+            self.apply_election_effects(turn, Vec::from([ElectionEffect::SendTo(from)]));
         }
     }
 
     /// Handles an election datagram. Invalid datagrams are dropped silently.
-    pub fn on_datagram(&mut self, turn: &mut Turn, from: ServerId, bytes: &Bytes) {
+    pub fn on_datagram(&mut self, turn: &mut Context, from: ServerId, bytes: &Bytes) {
         // A server has no vote to report while it waits for its previous role's writes.
         let Some(vote) = *turn.vote else { return };
-        let mine = Ballot { state: self.state(), vote };
-        match &mut self.carrier {
-            Carrier::Polls => {
-                if let Ok(poll) = Poll::decode(bytes) {
+        let mine = PeerVote { state: self.state(), vote };
+        match &mut self.transport {
+            ElectionTransport::Polling => {
+                if let Ok(poll) = PollMessage::decode(bytes) {
                     self.on_poll(turn, from, poll, mine);
                 }
             }
-            Carrier::Courier(courier) => {
-                let Ok(push) = Push::decode(bytes) else { return };
+            ElectionTransport::Udp(messenger) => {
+                let Ok(push) = AuthFastMessage::decode(bytes) else { return };
                 let now = turn.now.mono;
-                if let Some(ballot) = courier.on_push(now, from, push, mine, turn.prng, turn.out) {
-                    self.on_ballot(turn, from, ballot);
+                if let Some(ballot) =
+                    messenger.on_datagram(now, from, push, mine, turn.prng, turn.out)
+                {
+                    self.on_vote(turn, from, ballot);
                 }
             }
-            Carrier::Nothing | Carrier::Mesh(_) => {}
+            ElectionTransport::Disabled | ElectionTransport::Tcp(_) => {}
         }
     }
 
-    fn on_poll(&mut self, turn: &mut Turn, from: ServerId, poll: Poll, mine: Ballot) {
+    fn on_poll(&mut self, turn: &mut Context, from: ServerId, poll: PollMessage, mine: PeerVote) {
         match poll {
-            Poll::Ask { xid } => {
-                let Ballot { state, vote } = mine;
+            PollMessage::Ask { xid } => {
+                let PeerVote { state, vote } = mine;
                 let zxid = match state {
                     PeerState::Looking => vote.zxid,
                     _ => turn.store.last_logged(),
@@ -170,14 +199,15 @@ impl Peer {
                 let vote = Vote { zxid, ..vote };
                 turn.event(|| Event::NotificationSent { to: from, state, vote });
                 let (sid, leader) = (turn.members.me(), vote.leader);
-                let response = Poll::Answer { xid, sid, leader, zxid };
+                let response = PollMessage::Answer { xid, sid, leader, zxid };
                 turn.push(Effect::Datagram { to: from, bytes: response.encode() });
             }
-            Poll::Answer { xid, sid, leader, zxid } => {
+            PollMessage::Answer { xid, sid, leader, zxid } => {
                 if let RoleState::Looking(Election::Polling(election)) = &mut self.role {
                     let candidate = Candidate { zxid, leader };
-                    let asks = election.on_answer(turn.now.mono, sid, xid, candidate, turn.out);
-                    self.answer(turn, asks);
+                    let effects =
+                        election.on_response(turn.now.mono, sid, xid, candidate, turn.out);
+                    self.apply_election_effects(turn, effects);
                 }
             }
         }
@@ -187,30 +217,30 @@ impl Peer {
 /// Running an election.
 impl Peer {
     /// Starts an election. The server's vote covers its whole log, committed or not.
-    pub(super) fn look(&mut self, turn: &mut Turn) {
+    pub(super) fn start_election(&mut self, turn: &mut Context) {
         turn.store.fast_forward();
         if let Some(leader) = turn.handover.appointed.take() {
-            return self.take_appointed(turn, leader);
+            return self.take_designated_role(turn, leader);
         }
         turn.stats.elections += 1;
         self.round.0 = self.round.max(self.dropped_round).0.saturating_add(1);
         self.enter_looking(turn);
-        if let Carrier::Mesh(mesh) = &mut self.carrier {
+        if let ElectionTransport::Tcp(connections) = &mut self.transport {
             for (sid, entry) in turn.members.former().flat_map(|former| &former.servers) {
-                mesh.know(*sid, &entry.election);
+                connections.add_unknown_peer(*sid, &entry.election);
             }
         }
-        if !matches!(self.carrier, Carrier::Polls) {
-            self.answer(turn, Vec::from([ElectionEffect::SendToAll]));
+        if !matches!(self.transport, ElectionTransport::Polling) {
+            self.apply_election_effects(turn, Vec::from([ElectionEffect::SendToAll]));
         }
-        while let Some((from, ballot)) = self.waiting.pop_front() {
-            self.on_ballot(turn, from, ballot);
+        while let Some((from, ballot)) = self.queued_votes.pop_front() {
+            self.on_vote(turn, from, ballot);
         }
     }
 
     /// Returns the initial vote: for this server, or for no candidate if it is not a voter.
-    fn first_vote(&self, turn: &Turn) -> Vote {
-        match turn.acts_as() {
+    fn initial_vote(&self, turn: &Context) -> Vote {
+        match turn.effective_role() {
             PeerRole::Participant if turn.members.has_vote() => Vote {
                 leader: turn.members.me(),
                 zxid: turn.store.last_logged(),
@@ -221,12 +251,12 @@ impl Peer {
                     ElectionAlg::Polling | ElectionAlg::Pushing { .. } => Epoch(0),
                 },
             },
-            PeerRole::Participant | PeerRole::Observer => Vote::for_nobody(self.round),
+            PeerRole::Participant | PeerRole::Observer => Vote::without_candidate(self.round),
         }
     }
 
-    fn enter_looking(&mut self, turn: &mut Turn) {
-        let (own, me) = (self.first_vote(turn), turn.members.me());
+    fn enter_looking(&mut self, turn: &mut Context) {
+        let (own, me) = (self.initial_vote(turn), turn.members.me());
         let quorums = turn.members.quorums().clone();
         turn.milestone(Event::RoleChanged { role: Role::Looking, leader: None });
         turn.milestone(Event::PhaseEntered { phase: Phase::Election });
@@ -234,8 +264,10 @@ impl Peer {
         self.role = RoleState::Looking(match turn.config.election {
             ElectionAlg::Fast => {
                 let mut election = FastElection::start(me, quorums, own, now, turn.out);
-                election.hear_of(turn.members.strangers().quorums());
-                election.come_from(turn.members.led_by().iter().map(Ensemble::quorums).collect());
+                election.set_peer_quorums(turn.members.peer_configs().quorums());
+                election.set_previous_quorums(
+                    turn.members.epoch_configs().iter().map(Ensemble::quorums).collect(),
+                );
                 election.set_recover_dropped_votes(turn.config.recover_dropped_votes);
                 Election::Fast(election)
             }
@@ -245,31 +277,36 @@ impl Peer {
                 Election::Polling(PollingElection::start(me, voters, own, xid, now, turn.out))
             }
             ElectionAlg::Pushing { .. } => {
-                Election::Pushing(PushingElection::start(quorums, own, now, turn.out))
+                Election::Pushing(AuthFastElection::start(quorums, own, now, turn.out))
             }
         });
         *turn.vote = Some(own);
         self.prepare_read_only(turn);
     }
 
-    fn on_ballot(&mut self, turn: &mut Turn, from: ServerId, ballot: Ballot) {
-        let asks = self.judge(turn, from, ballot);
+    fn on_vote(&mut self, turn: &mut Context, from: ServerId, ballot: PeerVote) {
+        let effects = self.process_vote(turn, from, ballot);
         if matches!(self.role, RoleState::Looking(_)) {
-            self.answer(turn, asks);
+            self.apply_election_effects(turn, effects);
         }
     }
 
     /// Processes a vote, from a peer or this server, according to the current role. Returns the
     /// resulting election effects.
-    fn judge(&mut self, turn: &mut Turn, from: ServerId, ballot: Ballot) -> Vec<ElectionEffect> {
-        let Ballot { state, vote } = ballot;
+    fn process_vote(
+        &mut self,
+        turn: &mut Context,
+        from: ServerId,
+        ballot: PeerVote,
+    ) -> Vec<ElectionEffect> {
+        let PeerVote { state, vote } = ballot;
         let now = turn.now.mono;
         match &mut self.role {
             RoleState::Looking(Election::Fast(_))
-                if state == PeerState::Looking && turn.is_amnesiac() =>
+                if state == PeerState::Looking && turn.may_have_lost_data() =>
             {
                 // A server that may have lost its data does not vote; it waits for a leader.
-                let verdict = Verdict::Ignored;
+                let verdict = VoteOutcome::Ignored;
                 turn.event(|| Event::NotificationReceived { from, state, vote, verdict });
             }
             RoleState::Looking(Election::Fast(election)) => {
@@ -280,8 +317,9 @@ impl Peer {
             }
             RoleState::Leading(_) | RoleState::Learning(_) => {
                 // With datagrams, the ACK has already carried this server's vote.
-                let is_answered = state == PeerState::Looking && self.carrier.connects();
-                let verdict = if is_answered { Verdict::Answered } else { Verdict::Ignored };
+                let is_answered = state == PeerState::Looking && self.transport.uses_connections();
+                let verdict =
+                    if is_answered { VoteOutcome::Answered } else { VoteOutcome::Ignored };
                 turn.event(|| Event::NotificationReceived { from, state, vote, verdict });
                 let is_voter = turn.members.quorums().is_voter(from);
                 if is_answered && is_voter && turn.config.recover_dropped_votes {
@@ -292,10 +330,10 @@ impl Peer {
                 }
             }
             RoleState::New | RoleState::Settling { .. } => {
-                if self.waiting.len() >= NOTIFICATION_QUEUE_LEN {
-                    self.waiting.pop_front();
+                if self.queued_votes.len() >= NOTIFICATION_QUEUE_LEN {
+                    self.queued_votes.pop_front();
                 }
-                self.waiting.push_back((from, ballot));
+                self.queued_votes.push_back((from, ballot));
             }
             RoleState::Looking(Election::Polling(_))
             | RoleState::Standalone(_)
@@ -304,27 +342,31 @@ impl Peer {
         Vec::new()
     }
 
-    pub(super) fn answer(&mut self, turn: &mut Turn, asks: Vec<ElectionEffect>) {
+    pub(super) fn apply_election_effects(
+        &mut self,
+        turn: &mut Context,
+        effects: Vec<ElectionEffect>,
+    ) {
         // A poll can change the vote without producing any effect.
-        self.note_proposal(turn);
-        let mut asks = VecDeque::from(asks);
-        while let Some(ask) = asks.pop_front() {
-            let Some(proposal) = self.note_proposal(turn) else { return };
-            match ask {
+        self.publish_proposal(turn);
+        let mut effects = VecDeque::from(effects);
+        while let Some(effect) = effects.pop_front() {
+            let Some(proposal) = self.publish_proposal(turn) else { return };
+            match effect {
                 ElectionEffect::SendToAll => {
                     // The effects of this server's own vote run first.
-                    for ask in self.notify_voters(turn, proposal).into_iter().rev() {
-                        asks.push_front(ask);
+                    for effect in self.notify_voters(turn, proposal).into_iter().rev() {
+                        effects.push_front(effect);
                     }
-                    self.note_proposal(turn);
+                    self.publish_proposal(turn);
                 }
                 ElectionEffect::SendTo(sid) => self.notify(turn, sid, proposal),
                 ElectionEffect::Nudge if self.has_delivered() => {
-                    asks.push_front(ElectionEffect::SendToAll)
+                    effects.push_front(ElectionEffect::SendToAll)
                 }
                 ElectionEffect::Nudge => self.connect_all(turn),
                 ElectionEffect::Poll { whom, xid } => {
-                    let bytes = Poll::Ask { xid }.encode();
+                    let bytes = PollMessage::Ask { xid }.encode();
                     turn.push(Effect::Datagram { to: whom, bytes });
                 }
                 ElectionEffect::Elected(vote) => self.take_role(turn, vote),
@@ -333,7 +375,7 @@ impl Peer {
     }
 
     /// Copies the election's proposal to the vote that this server reports, and returns it.
-    fn note_proposal(&mut self, turn: &mut Turn) -> Option<Vote> {
+    fn publish_proposal(&mut self, turn: &mut Context) -> Option<Vote> {
         let RoleState::Looking(election) = &self.role else { return None };
         let proposal = election.proposal();
         self.round = proposal.election_epoch;
@@ -343,20 +385,20 @@ impl Peer {
 
     /// Returns whether the send queue to at least one peer is empty.
     fn has_delivered(&self) -> bool {
-        matches!(&self.carrier, Carrier::Mesh(mesh) if mesh.has_delivered())
+        matches!(&self.transport, ElectionTransport::Tcp(connections) if connections.has_delivered())
     }
 
-    fn connect_all(&mut self, turn: &mut Turn) {
-        if let Carrier::Mesh(mesh) = &mut self.carrier {
-            mesh.connect_all(turn.opened, turn.out);
+    fn connect_all(&mut self, turn: &mut Context) {
+        if let ElectionTransport::Tcp(connections) = &mut self.transport {
+            connections.connect_all(turn.opened, turn.out);
         }
     }
 
     /// Sends `vote` to every voter and to every server in a peer's configuration, then counts it
     /// locally like any other vote.
-    fn notify_voters(&mut self, turn: &mut Turn, vote: Vote) -> Vec<ElectionEffect> {
+    fn notify_voters(&mut self, turn: &mut Context, vote: Vote) -> Vec<ElectionEffect> {
         let (me, quorums) = (turn.members.me(), turn.members.quorums());
-        let others = quorums.voters().chain(turn.members.strangers().named());
+        let others = quorums.voters().chain(turn.members.peer_configs().server_ids());
         let others: SortedSet<ServerId> = others.filter(|sid| *sid != me).collect();
         for sid in others.iter().copied() {
             self.notify(turn, sid, vote);
@@ -364,38 +406,38 @@ impl Peer {
         if !turn.members.quorums().is_voter(me) {
             return Vec::new();
         }
-        self.judge(turn, me, Ballot { state: PeerState::Looking, vote })
+        self.process_vote(turn, me, PeerVote { state: PeerState::Looking, vote })
     }
 
-    fn notify(&mut self, turn: &mut Turn, to: ServerId, vote: Vote) {
+    fn notify(&mut self, turn: &mut Context, to: ServerId, vote: Vote) {
         let state = self.state();
-        let config = match self.carrier.connects() {
-            true => Bytes::from(self.goes_by(turn).to_text()),
+        let config = match self.transport.uses_connections() {
+            true => Bytes::from(self.advertised_config(turn).to_text()),
             false => Bytes::new(),
         };
-        match &mut self.carrier {
-            Carrier::Mesh(mesh) => {
+        match &mut self.transport {
+            ElectionTransport::Tcp(connections) => {
                 turn.event(|| Event::NotificationSent { to, state, vote });
                 let proposed = turn.members.next().filter(|_| state == PeerState::Looking);
                 let next = proposed.map(|next| next.to_text().into()).unwrap_or_default();
                 let message = Notification { next, ..Notification::new(state, vote, config) };
-                mesh.send(to, message.encode(), turn.opened, turn.out);
+                connections.send(to, message.encode(), turn.opened, turn.out);
             }
-            Carrier::Courier(courier) => {
-                courier.send(to, Ballot { state, vote }, turn.now.mono, turn.out);
+            ElectionTransport::Udp(messenger) => {
+                messenger.send(to, PeerVote { state, vote }, turn.now.mono, turn.out);
             }
-            Carrier::Nothing | Carrier::Polls => {}
+            ElectionTransport::Disabled | ElectionTransport::Polling => {}
         }
     }
 
     /// Returns the configuration to include in notifications. That is the leader's if the local one
     /// does not list the leader, because peers with the same file could not find it otherwise.
-    fn goes_by<'a>(&self, turn: &'a Turn) -> &'a Ensemble {
+    fn advertised_config<'a>(&self, turn: &'a Context) -> &'a Ensemble {
         let own = turn.members.ensemble();
         let RoleState::Learning(learner) = &self.role else { return own };
-        match own.line_of(turn.members.next(), learner.leader()) {
+        match own.server_entry(turn.members.next(), learner.leader()) {
             Some(_) => own,
-            None => turn.members.strangers().config_of(learner.leader()).unwrap_or(own),
+            None => turn.members.peer_configs().config_of(learner.leader()).unwrap_or(own),
         }
     }
 
@@ -421,66 +463,70 @@ impl Peer {
     /// A proposed configuration is adopted too if it is newer than this server's whole history,
     /// which the server would have to follow anyway. ZooKeeper does not do this, so servers that
     /// have seen the proposal and servers that have not can deadlock without a quorum.
-    fn learn_configs(&mut self, turn: &mut Turn, heard: &Notification) {
+    fn adopt_newer_configs(&mut self, turn: &mut Context, notification: &Notification) {
         if !turn.config.rules.reconfig || !matches!(self.role, RoleState::Looking(_)) {
             return;
         }
-        let mut learned = parsed(&heard.config).is_some_and(|config| turn.activate(config));
+        let mut learned =
+            parse_config(&notification.config).is_some_and(|config| turn.activate(config));
         let last_seen = turn.members.last_seen().version;
         let after = turn.store.last_logged().max(Zxid(last_seen));
-        if let Some(next) = parsed(&heard.next).filter(|next| Zxid(next.version) > after) {
-            turn.see_config(next);
+        if let Some(next) =
+            parse_config(&notification.next).filter(|next| Zxid(next.version) > after)
+        {
+            turn.set_last_seen_config(next);
             learned = true;
         }
         if learned {
-            self.look(turn);
+            self.start_election(turn);
         }
     }
 
     /// Records the configuration that a peer includes in its notifications.
-    fn hear_config(&mut self, turn: &mut Turn, from: ServerId, config: &[u8]) {
+    fn record_peer_config(&mut self, turn: &mut Context, from: ServerId, config: &[u8]) {
         // Skip parsing in the common case that the configurations are identical.
-        let says_the_same = || config == turn.members.ensemble().to_text().as_bytes();
-        if !turn.members.strangers().knows(from) && says_the_same() {
+        let is_identical = || config == turn.members.ensemble().to_text().as_bytes();
+        if !turn.members.peer_configs().contains(from) && is_identical() {
             return;
         }
-        if !turn.members.hear_config(from, parsed(config)) {
+        if !turn.members.record_peer_config(from, parse_config(config)) {
             return;
         }
-        let strangers = turn.members.strangers();
-        if let Carrier::Mesh(mesh) = &mut self.carrier {
-            for sid in strangers.named() {
-                if let Some(line) = strangers.line_of(sid) {
-                    mesh.know(sid, &line.election);
+        let peer_configs = turn.members.peer_configs();
+        if let ElectionTransport::Tcp(connections) = &mut self.transport {
+            for sid in peer_configs.server_ids() {
+                if let Some(line) = peer_configs.entry_of(sid) {
+                    connections.add_unknown_peer(sid, &line.election);
                 }
             }
         }
         if let RoleState::Looking(Election::Fast(election)) = &mut self.role {
-            election.hear_of(strangers.quorums());
+            election.set_peer_quorums(peer_configs.quorums());
         }
     }
 
     /// Updates the election connections after a configuration change.
-    pub(crate) fn keep_up(&mut self, turn: &mut Turn) {
-        let Carrier::Mesh(mesh) = &mut self.carrier else { return };
+    pub(crate) fn update_election_connections(&mut self, turn: &mut Context) {
+        let ElectionTransport::Tcp(connections) = &mut self.transport else { return };
         let Membership { ensemble, next, own, .. } = turn.members.membership();
         if let (Some(current), Some(own)) = (ensemble, own)
             && turn.config.rules.reconfig
-            && mesh.knows() != (current.version, next.as_ref().map(|next| next.version))
+            && connections.config_versions()
+                != (current.version, next.as_ref().map(|next| next.version))
         {
-            mesh.reconfigure(own, current, next.as_ref(), turn.opened, turn.out);
+            connections.reconfigure(own, current, next.as_ref(), turn.opened, turn.out);
         }
     }
 
     /// Takes a role under the leader designated by a reconfiguration, without an election.
-    fn take_appointed(&mut self, turn: &mut Turn, leader: ServerId) {
+    fn take_designated_role(&mut self, turn: &mut Context, leader: ServerId) {
         turn.milestone(Event::LeaderDesignated { leader });
         let zxid = turn.store.last_logged();
         let (election_epoch, peer_epoch) = (self.round, turn.store.epochs().current);
         self.begin_role(turn, Vote { leader, zxid, election_epoch, peer_epoch });
     }
 
-    fn take_role(&mut self, turn: &mut Turn, vote: Vote) {
+    fn take_role(&mut self, turn: &mut Context, vote: Vote) {
         if turn.members.entry_of(vote.leader).is_none() && vote.leader != turn.members.me() {
             // The leader's address is unknown. Either it is outside the configuration and does not
             // advertise one, as before 3.5, or it has disconnected and the election must restart.
@@ -488,7 +534,7 @@ impl Peer {
                 RoleState::Looking(Election::Fast(election))
                     if !election.is_led_by(vote.leader) =>
                 {
-                    return self.look(turn);
+                    return self.start_election(turn);
                 }
                 _ => return,
             }
@@ -499,7 +545,7 @@ impl Peer {
         self.begin_role(turn, vote);
     }
 
-    fn begin_role(&mut self, turn: &mut Turn, vote: Vote) {
+    fn begin_role(&mut self, turn: &mut Context, vote: Vote) {
         *turn.vote = Some(vote);
         if vote.leader == turn.members.me() {
             turn.milestone(Event::RoleChanged { role: Role::Leading, leader: Some(vote.leader) });
@@ -513,12 +559,12 @@ impl Peer {
 
 /// Returns whether a peer with configuration `config` counts this server's vote. Two servers that
 /// do not count each other must not reply, or they would exchange replies forever.
-fn counts(turn: &Turn, config: &[u8]) -> bool {
-    let told = parsed(config).filter(|config| !config.servers.is_empty());
-    told.is_none_or(|config| config.is_voter(turn.members.me()))
+fn counts_our_vote(turn: &Context, config: &[u8]) -> bool {
+    let peer_config = parse_config(config).filter(|config| !config.servers.is_empty());
+    peer_config.is_none_or(|config| config.is_voter(turn.members.me()))
 }
 
-fn parsed(config: &[u8]) -> Option<Ensemble> {
+fn parse_config(config: &[u8]) -> Option<Ensemble> {
     let config = Ensemble::parse_received(core::str::from_utf8(config).ok()?).ok()?;
     Some(config).filter(|config| !config.servers.is_empty())
 }

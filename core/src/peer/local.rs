@@ -4,22 +4,22 @@
 
 use super::{Peer, RoleState};
 use crate::request::Request;
-use crate::server::{Server, Turn};
+use crate::server::{Context, Server};
 use crate::trace::Event;
 use crate::txn::{LogRecord, Txn, TxnHeader};
-use crate::types::{Mono, SessionId, Zxid};
+use crate::types::{MonoTime, SessionId, Zxid};
 use crate::wire::txn;
 
 impl Peer {
     /// Schedules read-only mode at the start of an election, unless the server may have lost its
     /// data.
-    pub(super) fn prepare_read_only(&mut self, turn: &Turn) {
-        let serves = turn.config.sessions.read_only_mode && !turn.is_amnesiac();
+    pub(super) fn prepare_read_only(&mut self, turn: &Context) {
+        let serves = turn.config.sessions.read_only_mode && !turn.may_have_lost_data();
         self.read_only_at = serves.then(|| turn.now.mono.plus_ms(turn.config.read_only_wait_ms()));
     }
 
     /// Leaves read-only mode after an election, which disconnects the read-only clients.
-    pub(super) fn end_read_only(&mut self, turn: &mut Turn) {
+    pub(super) fn end_read_only(&mut self, turn: &mut Context) {
         self.read_only_at = None;
         if turn.clients.is_read_only() {
             turn.clients.stop_serving(turn.out);
@@ -27,31 +27,31 @@ impl Peer {
         }
     }
 
-    pub(super) fn deadline_of_local_sessions(&self, server: &Server) -> Option<Mono> {
+    pub(super) fn local_deadline(&self, server: &Server) -> Option<MonoTime> {
         self.read_only_at.into_iter().chain(server.clients.deadline()).min()
     }
 
     /// Enters read-only mode when it is due, and expires local sessions.
-    pub(super) fn on_local_timer(&mut self, turn: &mut Turn) {
+    pub(super) fn on_local_timer(&mut self, turn: &mut Context) {
         if self.read_only_at.is_some_and(|at| at <= turn.now.mono) {
             self.read_only_at = None;
             turn.clients.start_read_only();
             turn.milestone(Event::ReadOnlyBegan);
         }
         for session in turn.clients.expire_local(turn.now.mono, turn.out) {
-            self.on_local_end(turn, session);
+            self.on_local_session_closed(turn, session);
         }
     }
 
     /// Handles the end of a local session. Only an injected bug logs it: a server must not write to
     /// its log without a leader (ZOOKEEPER-3526).
-    pub(super) fn on_local_end(&self, turn: &mut Turn, session: SessionId) {
+    pub(super) fn on_local_session_closed(&self, turn: &mut Context, session: SessionId) {
         if !matches!(self.role, RoleState::Looking(_)) || turn.policy.read_only_logs_nothing {
             return;
         }
         let last = turn.store.pending().back().map_or(Zxid::ZERO, LogRecord::zxid);
         let zxid = Zxid(last.0 + 1);
-        let Request { session, cxid, .. } = Request::expiry(session);
+        let Request { session, cxid, .. } = Request::expire_session(session);
         let header = TxnHeader { session, cxid, zxid, time: turn.now.wall };
         let txn = Txn::CloseSession { paths: None };
         let encoded = txn::encode(&header, &txn, None);

@@ -19,7 +19,7 @@ fn login(username: &str, password: &str) -> Login {
 /// Delivers the in-flight bytes to `side` one at a time, and leaves its response in `wire`.
 fn deliver(side: &mut impl Handshake, wire: &mut Vec<Bytes>) -> Outcome {
     let bytes = core::mem::take(wire).concat();
-    bytes.into_iter().try_fold(None, |_, byte| side.take(Bytes::from(vec![byte]), wire))
+    bytes.into_iter().try_fold(None, |_, byte| side.on_bytes(Bytes::from(vec![byte]), wire))
 }
 
 /// Runs a full handshake and returns the outcomes for the server and the learner.
@@ -29,7 +29,7 @@ fn exchange(login: &Login, port: PortKind, is_required: bool) -> (Outcome, Outco
     let mut learner = AuthLearner::begin(login, greeting.as_ref(), "c".into(), &mut wire);
     let mut server = AuthServer::new(&users, is_required, port, "n".into());
     assert_eq!(deliver(&mut server, &mut wire), Ok(None));
-    assert_eq!(server.if_silent(), None, "a started handshake must be completed");
+    assert_eq!(server.on_timeout(), None, "a started handshake must be completed");
     assert_eq!(deliver(&mut learner, &mut wire), Ok(None));
     (deliver(&mut server, &mut wire), deliver(&mut learner, &mut wire))
 }
@@ -61,9 +61,9 @@ fn admits_unauthenticated_peer_only_if_auth_is_optional() {
     for (is_required, expected) in [(true, refused), (false, Ok(Some(all)))] {
         let mut server = AuthServer::new(&users, is_required, PortKind::Election, "n".into());
         let mut out = Vec::new();
-        assert_eq!(server.take(GREETING.encode(), &mut out), Ok(None));
-        assert_eq!(server.if_silent(), (!is_required).then(|| GREETING.encode()));
-        assert_eq!(server.take(next.clone(), &mut out), expected);
+        assert_eq!(server.on_bytes(GREETING.encode(), &mut out), Ok(None));
+        assert_eq!(server.on_timeout(), (!is_required).then(|| GREETING.encode()));
+        assert_eq!(server.on_bytes(next.clone(), &mut out), expected);
         assert!(out.is_empty());
     }
 }
@@ -109,7 +109,10 @@ fn rejects_oversized_token_early() {
     let users = users();
     let mut server = AuthServer::new(&users, true, PortKind::Quorum, "n".into());
     let head = packet(AuthStatus::InProgress, "x".repeat(4097)).slice(..16);
-    assert_eq!(server.take(head, &mut Vec::new()), Err(AuthPacketError::BadLength(4097).into()));
+    assert_eq!(
+        server.on_bytes(head, &mut Vec::new()),
+        Err(AuthPacketError::BadLength(4097).into())
+    );
 }
 
 proptest! {
@@ -121,8 +124,8 @@ proptest! {
         let mut server = AuthServer::new(&users, true, PortKind::Quorum, "n".into());
         let mut learner = AuthLearner::begin(&login, None, "c".into(), &mut Vec::new());
         for side in [&mut server as &mut dyn Handshake, &mut learner] {
-            prop_assert!(!matches!(side.take(bytes.clone(), &mut Vec::new()), Ok(Some(_))));
-            prop_assert_eq!(side.if_silent(), None);
+            prop_assert!(!matches!(side.on_bytes(bytes.clone(), &mut Vec::new()), Ok(Some(_))));
+            prop_assert_eq!(side.on_timeout(), None);
         }
     }
 }

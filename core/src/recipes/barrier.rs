@@ -1,7 +1,7 @@
 //! The barrier recipe: clients wait until a znode is deleted. Creating and deleting the znode are
 //! ordinary writes.
 
-use super::{NO_NODE, Notice, Out, Reply, exists_request};
+use super::{NO_NODE, Notice, RecipeOutput, Reply, exists_request};
 use crate::types::Path;
 
 /// The state of one client waiting at a barrier.
@@ -27,32 +27,32 @@ impl Barrier {
         matches!(self.state, State::Idle)
     }
 
-    pub(super) fn ask(&mut self, out: &mut Out) {
+    pub(super) fn start(&mut self, out: &mut RecipeOutput) {
         match self.state {
             State::Idle => self.watch(out),
-            State::Watching | State::Waiting => out.tell(Notice::Busy),
+            State::Watching | State::Waiting => out.notify(Notice::Busy),
         }
     }
 
-    pub(super) fn woken(&mut self, out: &mut Out) {
+    pub(super) fn on_watch_event(&mut self, out: &mut RecipeOutput) {
         if matches!(self.state, State::Waiting) {
             self.watch(out);
         }
     }
 
-    pub(super) fn replied(&mut self, reply: Reply<'_>, out: &mut Out) {
+    pub(super) fn on_reply(&mut self, reply: Reply<'_>, out: &mut RecipeOutput) {
         if !matches!(self.state, State::Watching) {
             return;
         }
         self.state = State::Idle;
         match reply {
             Ok(_) => self.state = State::Waiting,
-            Err(NO_NODE) => out.tell(Notice::Passed),
-            Err(code) => out.tell(Notice::Failed { code }),
+            Err(NO_NODE) => out.notify(Notice::Passed),
+            Err(code) => out.notify(Notice::Failed { code }),
         }
     }
 
-    fn watch(&mut self, out: &mut Out) {
+    fn watch(&mut self, out: &mut RecipeOutput) {
         self.state = State::Watching;
         out.send(exists_request(&self.path));
     }

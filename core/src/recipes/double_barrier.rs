@@ -12,8 +12,8 @@ use alloc::sync::Arc;
 use alloc::vec::Vec;
 
 use super::{
-    CONNECTION_LOSS, NO_NODE, NODE_EXISTS, Notice, Out, Reply, Verb, Wish, below, children_request,
-    create_request, delete_request, exists_request, names_of,
+    CONNECTION_LOSS, NO_NODE, NODE_EXISTS, Notice, RecipeCommand, RecipeOutput, Reply, Verb,
+    child_names, child_path, children_request, create_request, delete_request, exists_request,
 };
 use crate::sorted::sort;
 use crate::types::Path;
@@ -24,7 +24,7 @@ const READY: &str = "ready";
 /// The state of one member of a double barrier.
 #[derive(Clone, Debug, Hash)]
 pub(super) struct DoubleBarrier {
-    folder: Path,
+    parent: Path,
     name: String,
     size: usize,
     state: State,
@@ -47,11 +47,11 @@ enum State {
     Opening,
     Inside,
     /// Listing the remaining members.
-    Looking,
+    Listing,
     /// Deleting this member's znode before waiting for the lowest member.
-    Going(Path),
+    Leaving(Path),
     /// Deleting this member's znode, as the last member.
-    GoingLast,
+    LeavingLast,
     /// Deleting `ready` after the last member has left.
     Closing,
     /// Checking whether the awaited member still exists.
@@ -60,36 +60,36 @@ enum State {
 }
 
 impl DoubleBarrier {
-    pub(super) fn new(folder: Path, owner: u64) -> DoubleBarrier {
-        DoubleBarrier { folder, name: format!("{owner:016x}"), size: 1, state: State::Idle }
+    pub(super) fn new(parent: Path, owner: u64) -> DoubleBarrier {
+        DoubleBarrier { parent, name: format!("{owner:016x}"), size: 1, state: State::Idle }
     }
 
     pub(super) fn is_idle(&self) -> bool {
         matches!(self.state, State::Idle)
     }
 
-    pub(super) fn ask(&mut self, command: &Wish, out: &mut Out) {
+    pub(super) fn on_command(&mut self, command: &RecipeCommand, out: &mut RecipeOutput) {
         match (command.verb, &self.state) {
             (Verb::Enter, State::Idle) => {
                 self.size = command.number.max(1) as usize;
                 self.join(out);
             }
-            (Verb::Leave, State::Inside) => self.look(out),
-            (Verb::Leave, State::Idle) => out.tell(Notice::Left),
-            (_, _) => out.tell(Notice::Busy),
+            (Verb::Leave, State::Inside) => self.list_members(out),
+            (Verb::Leave, State::Idle) => out.notify(Notice::Left),
+            (_, _) => out.notify(Notice::Busy),
         }
     }
 
-    pub(super) fn woken(&mut self, out: &mut Out) {
+    pub(super) fn on_watch_event(&mut self, out: &mut RecipeOutput) {
         match &mut self.state {
             State::Waiting => self.watch(out),
             State::Counting { is_stale } => *is_stale = true,
-            State::WaitingForOther => self.look(out),
+            State::WaitingForOther => self.list_members(out),
             _ => {}
         }
     }
 
-    pub(super) fn replied(&mut self, reply: Reply<'_>, out: &mut Out) {
+    pub(super) fn on_reply(&mut self, reply: Reply<'_>, out: &mut RecipeOutput) {
         match (core::mem::replace(&mut self.state, State::Idle), reply) {
             // After a connection loss, the znode may already exist.
             (State::Joining, Ok(_) | Err(NODE_EXISTS)) => self.watch(out),
@@ -97,10 +97,10 @@ impl DoubleBarrier {
             (State::Watching, Ok(_)) => self.enter(out),
             (State::Watching, Err(NO_NODE)) => {
                 self.state = State::Counting { is_stale: false };
-                out.send(children_request(&self.folder, false));
+                out.send(children_request(&self.parent, false));
             }
             (State::Counting { is_stale }, Ok(response)) => {
-                let names = names_of(response);
+                let names = child_names(response);
                 if is_stale || names.iter().any(|name| &**name == READY) {
                     self.watch(out);
                 } else if names.len() < self.size {
@@ -111,85 +111,91 @@ impl DoubleBarrier {
             }
             (State::Opening, Ok(_) | Err(NODE_EXISTS)) => self.enter(out),
             (State::Opening, Err(CONNECTION_LOSS)) => self.open(out),
-            (State::Looking, Ok(response)) => self.judge(names_of(response), out),
-            (State::Going(lowest), Ok(_) | Err(NO_NODE)) => {
+            (State::Listing, Ok(response)) => self.on_members_listed(child_names(response), out),
+            (State::Leaving(lowest), Ok(_) | Err(NO_NODE)) => {
                 self.state = State::WatchingOther;
                 out.send(exists_request(&lowest));
             }
-            (State::Going(lowest), Err(CONNECTION_LOSS)) => self.go(Some(lowest), out),
-            (State::GoingLast, Ok(_) | Err(NO_NODE)) => self.close(out),
-            (State::GoingLast, Err(CONNECTION_LOSS)) => self.go(None, out),
-            (State::Closing, Ok(_) | Err(NO_NODE)) => out.tell(Notice::Left),
+            (State::Leaving(lowest), Err(CONNECTION_LOSS)) => {
+                self.delete_own_znode(Some(lowest), out)
+            }
+            (State::LeavingLast, Ok(_) | Err(NO_NODE)) => self.close(out),
+            (State::LeavingLast, Err(CONNECTION_LOSS)) => self.delete_own_znode(None, out),
+            (State::Closing, Ok(_) | Err(NO_NODE)) => out.notify(Notice::Left),
             (State::Closing, Err(CONNECTION_LOSS)) => self.close(out),
             (State::WatchingOther, Ok(_)) => self.state = State::WaitingForOther,
-            (State::WatchingOther, Err(NO_NODE)) => self.look(out),
+            (State::WatchingOther, Err(NO_NODE)) => self.list_members(out),
             (
                 state @ (State::Idle | State::Waiting | State::Inside | State::WaitingForOther),
                 _,
             ) => {
                 self.state = state;
             }
-            (_, Err(code)) => out.tell(Notice::Failed { code }),
+            (_, Err(code)) => out.notify(Notice::Failed { code }),
         }
     }
 
-    fn ready(&self) -> Path {
-        below(&self.folder, READY)
+    fn ready_path(&self) -> Path {
+        child_path(&self.parent, READY)
     }
 
-    fn own(&self) -> Path {
-        below(&self.folder, &self.name)
+    fn own_path(&self) -> Path {
+        child_path(&self.parent, &self.name)
     }
 
-    fn join(&mut self, out: &mut Out) {
+    fn join(&mut self, out: &mut RecipeOutput) {
         self.state = State::Joining;
-        out.send(create_request(&self.own(), CreateMode::Ephemeral, ""));
+        out.send(create_request(&self.own_path(), CreateMode::Ephemeral, ""));
     }
 
-    fn watch(&mut self, out: &mut Out) {
+    fn watch(&mut self, out: &mut RecipeOutput) {
         self.state = State::Watching;
-        out.send(exists_request(&self.ready()));
+        out.send(exists_request(&self.ready_path()));
     }
 
-    fn open(&mut self, out: &mut Out) {
+    fn open(&mut self, out: &mut RecipeOutput) {
         self.state = State::Opening;
-        out.send(create_request(&self.ready(), CreateMode::Persistent, ""));
+        out.send(create_request(&self.ready_path(), CreateMode::Persistent, ""));
     }
 
-    fn close(&mut self, out: &mut Out) {
+    fn close(&mut self, out: &mut RecipeOutput) {
         self.state = State::Closing;
-        out.send(delete_request(&self.ready()));
+        out.send(delete_request(&self.ready_path()));
     }
 
-    fn enter(&mut self, out: &mut Out) {
+    fn enter(&mut self, out: &mut RecipeOutput) {
         self.state = State::Inside;
-        out.tell(Notice::Passed);
+        out.notify(Notice::Passed);
     }
 
-    fn look(&mut self, out: &mut Out) {
-        self.state = State::Looking;
-        out.send(children_request(&self.folder, false));
+    fn list_members(&mut self, out: &mut RecipeOutput) {
+        self.state = State::Listing;
+        out.send(children_request(&self.parent, false));
     }
 
-    fn judge(&mut self, names: &[Arc<str>], out: &mut Out) {
+    fn on_members_listed(&mut self, names: &[Arc<str>], out: &mut RecipeOutput) {
         let mut names: Vec<&str> = names.iter().map(|name| &**name).collect();
         names.retain(|name| *name != READY);
         sort(&mut names);
         let is_there = names.contains(&&*self.name);
         match (names.first(), names.last()) {
-            (None, _) | (_, None) => out.tell(Notice::Left),
-            (Some(first), Some(last)) if first == last && is_there => self.go(None, out),
+            (None, _) | (_, None) => out.notify(Notice::Left),
+            (Some(first), Some(last)) if first == last && is_there => {
+                self.delete_own_znode(None, out)
+            }
             (Some(first), Some(last)) if **first == *self.name => {
                 self.state = State::WatchingOther;
-                out.send(exists_request(&below(&self.folder, last)));
+                out.send(exists_request(&child_path(&self.parent, last)));
             }
-            (Some(first), Some(_)) => self.go(Some(below(&self.folder, first)), out),
+            (Some(first), Some(_)) => {
+                self.delete_own_znode(Some(child_path(&self.parent, first)), out)
+            }
         }
     }
 
     /// Deletes this member's znode. Its name is unique, so retrying is safe.
-    fn go(&mut self, lowest: Option<Path>, out: &mut Out) {
-        self.state = lowest.map_or(State::GoingLast, State::Going);
-        out.send(delete_request(&self.own()));
+    fn delete_own_znode(&mut self, lowest: Option<Path>, out: &mut RecipeOutput) {
+        self.state = lowest.map_or(State::LeavingLast, State::Leaving);
+        out.send(delete_request(&self.own_path()));
     }
 }

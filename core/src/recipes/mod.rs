@@ -9,10 +9,10 @@
 mod barrier;
 mod double_barrier;
 mod queue;
-mod single;
+mod sequential_lock;
+mod simple_lock;
 #[cfg(test)]
 mod tests;
-mod waiting_line;
 mod watcher;
 
 use alloc::format;
@@ -24,15 +24,15 @@ use bytes::Bytes;
 
 use crate::client::{CallError, CallId};
 use crate::sorted::SortedMap;
-use crate::tree::acl::{ALL, world_anyone};
+use crate::tree::acl_cache::{ALL, world_anyone};
 use crate::tree::path;
-use crate::types::{Mono, Path};
+use crate::types::{MonoTime, Path};
 use crate::wire::client::{CreateMode, CreateRequest, DeleteRequest, ErrorCode, Request, Response};
 use barrier::Barrier;
 use double_barrier::DoubleBarrier;
 use queue::{Consumer, Producer};
-use single::Single;
-use waiting_line::{Mark, WaitingLine};
+use sequential_lock::{LockKind, SequentialLock};
+use simple_lock::SimpleLock;
 use watcher::Watcher;
 
 macro_rules! verbs {
@@ -129,7 +129,7 @@ enum Recipe {
 /// A command for a recipe, with its arguments.
 #[derive(Clone, PartialEq, Eq, Debug, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
-pub struct Wish {
+pub struct RecipeCommand {
     /// The operation to perform.
     pub verb: Verb,
     /// The recipe's znode, or the parent of its znodes.
@@ -139,22 +139,22 @@ pub struct Wish {
     /// The queue item or registration value.
     pub text: String,
     /// How long to wait for a lock.
-    pub patience: Patience,
+    pub patience: WaitPolicy,
     /// The time after which a lock is released automatically, in milliseconds; 0 for never.
     pub hold_ms: u32,
 }
 
-impl Wish {
+impl RecipeCommand {
     /// Returns the key of the state machine that handles this command.
-    pub fn key(&self) -> Key {
-        Key { recipe: self.verb.recipe(), path: self.path.clone() }
+    pub fn key(&self) -> RecipeKey {
+        RecipeKey { recipe: self.verb.recipe(), path: self.path.clone() }
     }
 }
 
 /// How long to wait for a lock or lease.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
-pub enum Patience {
+pub enum WaitPolicy {
     /// Wait indefinitely.
     Forever,
     /// Fail immediately if the lock is held.
@@ -163,12 +163,12 @@ pub enum Patience {
     Within(u32),
 }
 
-impl Patience {
+impl WaitPolicy {
     /// Returns the deadline of a wait that starts now, if it has a timeout.
-    fn until(self, now: Mono) -> Option<Mono> {
+    fn deadline(self, now: MonoTime) -> Option<MonoTime> {
         match self {
-            Patience::Within(ms) => Some(now.plus_ms(u64::from(ms))),
-            Patience::Forever | Patience::Try => None,
+            WaitPolicy::Within(ms) => Some(now.plus_ms(u64::from(ms))),
+            WaitPolicy::Forever | WaitPolicy::Try => None,
         }
     }
 }
@@ -229,12 +229,12 @@ pub enum Notice {
 
 /// Identifies one of an owner's recipe state machines.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug, Hash)]
-pub struct Key {
+pub struct RecipeKey {
     recipe: Recipe,
     path: Path,
 }
 
-impl Key {
+impl RecipeKey {
     /// Returns the recipe's path.
     pub fn path(&self) -> &Path {
         &self.path
@@ -245,24 +245,24 @@ impl Key {
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Action {
     /// Submit the request to the session, then report its call id with [`Recipes::sent`].
-    Send(Key, Request),
+    Send(RecipeKey, Request),
     /// Deliver the notice to the owner.
-    Tell(Key, Notice),
+    Tell(RecipeKey, Notice),
 }
 
 /// The requests and notices produced by one state machine.
 #[derive(Debug, Default)]
-struct Out {
+struct RecipeOutput {
     requests: Vec<Request>,
     notices: Vec<Notice>,
 }
 
-impl Out {
+impl RecipeOutput {
     fn send(&mut self, request: Request) {
         self.requests.push(request);
     }
 
-    fn tell(&mut self, notice: Notice) {
+    fn notify(&mut self, notice: Notice) {
         self.notices.push(notice);
     }
 }
@@ -273,8 +273,8 @@ type Reply<'a> = Result<&'a Response, i32>;
 /// The state of one recipe.
 #[derive(Clone, Debug, Hash)]
 enum Machine {
-    Line(WaitingLine),
-    Single(Single),
+    Sequential(SequentialLock),
+    SimpleLock(SimpleLock),
     Barrier(Barrier),
     DoubleBarrier(DoubleBarrier),
     Producer(Producer),
@@ -284,58 +284,63 @@ enum Machine {
 
 /// A request that is in flight or whose watch is still set.
 #[derive(Clone, Debug, Hash)]
-struct Sent {
-    key: Key,
+struct SentRequest {
+    key: RecipeKey,
     request: Request,
     /// The create to retry after this request has created its missing parent.
-    then: Option<Request>,
+    retry: Option<Request>,
 }
 
 /// The recipe state machines of one owner, such as a process or thread.
 #[derive(Clone, Debug, Hash)]
 pub struct Recipes {
     owner: u64,
-    machines: SortedMap<Key, Machine>,
-    sent: SortedMap<CallId, Sent>,
+    machines: SortedMap<RecipeKey, Machine>,
+    sent: SortedMap<CallId, SentRequest>,
     /// Requests that were emitted but have no call id yet, oldest first.
-    unnamed: Vec<Sent>,
+    awaiting_call_id: Vec<SentRequest>,
 }
 
 impl Recipes {
     /// Creates an empty set of recipes. `owner` is embedded in znode names and must be unique.
     pub fn new(owner: u64) -> Recipes {
-        Recipes { owner, machines: SortedMap::new(), sent: SortedMap::new(), unnamed: Vec::new() }
+        Recipes {
+            owner,
+            machines: SortedMap::new(),
+            sent: SortedMap::new(),
+            awaiting_call_id: Vec::new(),
+        }
     }
 
     /// Executes a recipe command.
-    pub fn ask(&mut self, now: Mono, command: &Wish) -> Vec<Action> {
+    pub fn ask(&mut self, now: MonoTime, command: &RecipeCommand) -> Vec<Action> {
         let key = command.key();
         let owner = self.owner;
-        let machine = self.machines.entry(key.clone()).or_insert_with(|| make(&key, owner));
-        let mut out = Out::default();
+        let machine = self.machines.entry(key.clone()).or_insert_with(|| new_machine(&key, owner));
+        let mut out = RecipeOutput::default();
         match machine {
-            Machine::Line(line) => line.ask(now, command, &mut out),
-            Machine::Single(single) => single.ask(now, command, &mut out),
-            Machine::Barrier(barrier) => barrier.ask(&mut out),
-            Machine::DoubleBarrier(barrier) => barrier.ask(command, &mut out),
-            Machine::Producer(producer) => producer.ask(command, &mut out),
-            Machine::Consumer(consumer) => consumer.ask(&mut out),
-            Machine::Watcher(watcher) => watcher.ask(&mut out),
+            Machine::Sequential(line) => line.on_command(now, command, &mut out),
+            Machine::SimpleLock(single) => single.on_command(now, command, &mut out),
+            Machine::Barrier(barrier) => barrier.start(&mut out),
+            Machine::DoubleBarrier(barrier) => barrier.on_command(command, &mut out),
+            Machine::Producer(producer) => producer.put(command, &mut out),
+            Machine::Consumer(consumer) => consumer.take(&mut out),
+            Machine::Watcher(watcher) => watcher.start(&mut out),
         }
-        self.hand_out(key, out)
+        self.into_actions(key, out)
     }
 
     /// Assigns a call id to the oldest emitted request.
     pub fn sent(&mut self, call: CallId) {
-        if !self.unnamed.is_empty() {
-            self.sent.insert(call, self.unnamed.remove(0));
+        if !self.awaiting_call_id.is_empty() {
+            self.sent.insert(call, self.awaiting_call_id.remove(0));
         }
     }
 
     /// Handles the result of a call. Calls that no recipe made are ignored.
-    pub fn replied(
+    pub fn on_reply(
         &mut self,
-        now: Mono,
+        now: MonoTime,
         call: CallId,
         result: &Result<Response, CallError>,
     ) -> Vec<Action> {
@@ -354,124 +359,124 @@ impl Recipes {
             Err(_) => Err(ErrorCode::SystemError.to_wire()),
         };
         if reply == Err(CONNECTION_LOSS) && !sent.request.op().is_write() {
-            return self.hand_over(sent);
+            return self.emit_request(sent);
         }
-        if let Some(then) = sent.then.clone()
+        if let Some(retry) = sent.retry.clone()
             && matches!(reply, Ok(_) | Err(NODE_EXISTS | CONNECTION_LOSS))
         {
             // Retry the original create, which will show whether the parent now exists.
-            return self.hand_over(Sent { key: sent.key, request: then, then: None });
+            return self.emit_request(SentRequest { key: sent.key, request: retry, retry: None });
         }
         if let (Request::Create2(create), Err(code)) = (&sent.request, reply)
             && code == NO_NODE
-            && sent.then.is_none()
-            && let Some((folder, _)) = path::split(&create.path).filter(|(at, _)| !at.is_empty())
+            && sent.retry.is_none()
+            && let Some((parent, _)) = path::split(&create.path).filter(|(at, _)| !at.is_empty())
         {
-            let request = create_request(folder, CreateMode::Persistent, "");
-            let then = Some(sent.request);
-            return self.hand_over(Sent { key: sent.key, request, then });
+            let request = create_request(parent, CreateMode::Persistent, "");
+            let retry = Some(sent.request);
+            return self.emit_request(SentRequest { key: sent.key, request, retry });
         }
-        let mut out = Out::default();
+        let mut out = RecipeOutput::default();
         match self.machines.get_mut(&sent.key) {
-            Some(Machine::Line(line)) => line.replied(now, reply, &mut out),
-            Some(Machine::Single(single)) => single.replied(now, reply, &mut out),
-            Some(Machine::Barrier(barrier)) => barrier.replied(reply, &mut out),
-            Some(Machine::DoubleBarrier(barrier)) => barrier.replied(reply, &mut out),
-            Some(Machine::Producer(producer)) => producer.replied(reply, &mut out),
-            Some(Machine::Consumer(consumer)) => consumer.replied(reply, &mut out),
-            Some(Machine::Watcher(watcher)) => watcher.replied(reply, &mut out),
+            Some(Machine::Sequential(line)) => line.on_reply(now, reply, &mut out),
+            Some(Machine::SimpleLock(single)) => single.on_reply(now, reply, &mut out),
+            Some(Machine::Barrier(barrier)) => barrier.on_reply(reply, &mut out),
+            Some(Machine::DoubleBarrier(barrier)) => barrier.on_reply(reply, &mut out),
+            Some(Machine::Producer(producer)) => producer.on_reply(reply, &mut out),
+            Some(Machine::Consumer(consumer)) => consumer.on_reply(reply, &mut out),
+            Some(Machine::Watcher(watcher)) => watcher.on_reply(reply, &mut out),
             None => {}
         }
-        self.hand_out(sent.key, out)
+        self.into_actions(sent.key, out)
     }
 
     /// Handles the firing of the watches that `calls` set.
-    pub fn fired(&mut self, calls: &[CallId]) -> Vec<Action> {
+    pub fn on_watches_fired(&mut self, calls: &[CallId]) -> Vec<Action> {
         let mut actions = Vec::new();
         for call in calls {
-            let Some(Sent { key, .. }) = self.sent.remove(call) else { continue };
-            let mut out = Out::default();
+            let Some(SentRequest { key, .. }) = self.sent.remove(call) else { continue };
+            let mut out = RecipeOutput::default();
             match self.machines.get_mut(&key) {
-                Some(Machine::Line(line)) => line.woken(&mut out),
-                Some(Machine::Single(single)) => single.woken(&mut out),
-                Some(Machine::Barrier(barrier)) => barrier.woken(&mut out),
-                Some(Machine::DoubleBarrier(barrier)) => barrier.woken(&mut out),
-                Some(Machine::Producer(producer)) => producer.woken(&mut out),
-                Some(Machine::Consumer(consumer)) => consumer.woken(&mut out),
-                Some(Machine::Watcher(watcher)) => watcher.woken(&mut out),
+                Some(Machine::Sequential(line)) => line.on_watch_event(&mut out),
+                Some(Machine::SimpleLock(single)) => single.on_watch_event(&mut out),
+                Some(Machine::Barrier(barrier)) => barrier.on_watch_event(&mut out),
+                Some(Machine::DoubleBarrier(barrier)) => barrier.on_watch_event(&mut out),
+                Some(Machine::Producer(producer)) => producer.on_watch_event(&mut out),
+                Some(Machine::Consumer(consumer)) => consumer.on_watch_event(&mut out),
+                Some(Machine::Watcher(watcher)) => watcher.on_watch_event(&mut out),
                 None => {}
             }
-            actions.extend(self.hand_out(key, out));
+            actions.extend(self.into_actions(key, out));
         }
         actions
     }
 
     /// Resets all recipes when the session ends, and reports `Lost` for the active ones.
-    pub fn over(&mut self) -> Vec<Action> {
+    pub fn on_session_ended(&mut self) -> Vec<Action> {
         self.sent.clear();
-        self.unnamed.clear();
+        self.awaiting_call_id.clear();
         let lost = core::mem::take(&mut self.machines);
         let busy = lost.into_iter().filter(|(_, machine)| !is_idle(machine));
         busy.map(|(key, _)| Action::Tell(key, Notice::Lost)).collect()
     }
 
     /// Returns the earliest time at which a wait or hold times out.
-    pub fn deadline(&self) -> Option<Mono> {
+    pub fn deadline(&self) -> Option<MonoTime> {
         let deadlines = self.machines.values().filter_map(|machine| match machine {
-            Machine::Line(line) => line.deadline(),
-            Machine::Single(single) => single.deadline(),
+            Machine::Sequential(line) => line.deadline(),
+            Machine::SimpleLock(single) => single.deadline(),
             _ => None,
         });
         deadlines.min()
     }
 
     /// Handles the timeouts that are due.
-    pub fn tick(&mut self, now: Mono) -> Vec<Action> {
+    pub fn tick(&mut self, now: MonoTime) -> Vec<Action> {
         let mut outs = Vec::new();
         for (key, machine) in &mut self.machines {
-            let mut out = Out::default();
+            let mut out = RecipeOutput::default();
             match machine {
-                Machine::Line(line) if line.deadline().is_some_and(|due| due <= now) => {
+                Machine::Sequential(line) if line.deadline().is_some_and(|due| due <= now) => {
                     line.time_out(&mut out);
                 }
-                Machine::Single(single) if single.deadline().is_some_and(|due| due <= now) => {
+                Machine::SimpleLock(single) if single.deadline().is_some_and(|due| due <= now) => {
                     single.time_out(&mut out);
                 }
                 _ => continue,
             }
             outs.push((key.clone(), out));
         }
-        outs.into_iter().flat_map(|(key, out)| self.hand_out(key, out)).collect()
+        outs.into_iter().flat_map(|(key, out)| self.into_actions(key, out)).collect()
     }
 
-    fn hand_out(&mut self, key: Key, out: Out) -> Vec<Action> {
+    fn into_actions(&mut self, key: RecipeKey, out: RecipeOutput) -> Vec<Action> {
         let mut actions = Vec::new();
         for request in out.requests {
-            let sent = Sent { key: key.clone(), request, then: None };
-            actions.extend(self.hand_over(sent));
+            let sent = SentRequest { key: key.clone(), request, retry: None };
+            actions.extend(self.emit_request(sent));
         }
         actions.extend(out.notices.into_iter().map(|notice| Action::Tell(key.clone(), notice)));
         actions
     }
 
-    fn hand_over(&mut self, sent: Sent) -> Vec<Action> {
+    fn emit_request(&mut self, sent: SentRequest) -> Vec<Action> {
         let action = Action::Send(sent.key.clone(), sent.request.clone());
-        self.unnamed.push(sent);
+        self.awaiting_call_id.push(sent);
         vec![action]
     }
 }
 
-fn make(key: &Key, owner: u64) -> Machine {
-    let line = |mark| Machine::Line(WaitingLine::new(key.path.clone(), mark, owner));
+fn new_machine(key: &RecipeKey, owner: u64) -> Machine {
+    let line = |mark| Machine::Sequential(SequentialLock::new(key.path.clone(), mark, owner));
     let watcher = |what| Machine::Watcher(Watcher::new(key.path.clone(), what));
     match key.recipe {
-        Recipe::FairLock => line(Mark::Lock),
-        Recipe::ReadLock => line(Mark::Read),
-        Recipe::WriteLock => line(Mark::Write),
-        Recipe::Semaphore => line(Mark::Lease),
-        Recipe::Membership => line(Mark::Member),
+        Recipe::FairLock => line(LockKind::Lock),
+        Recipe::ReadLock => line(LockKind::Read),
+        Recipe::WriteLock => line(LockKind::Write),
+        Recipe::Semaphore => line(LockKind::Lease),
+        Recipe::Membership => line(LockKind::Member),
         Recipe::HerdLock | Recipe::Election => {
-            Machine::Single(Single::new(key.path.clone(), owner))
+            Machine::SimpleLock(SimpleLock::new(key.path.clone(), owner))
         }
         Recipe::Barrier => Machine::Barrier(Barrier::new(key.path.clone())),
         Recipe::DoubleBarrier => {
@@ -479,16 +484,16 @@ fn make(key: &Key, owner: u64) -> Machine {
         }
         Recipe::Producer => Machine::Producer(Producer::new(key.path.clone(), owner)),
         Recipe::Consumer => Machine::Consumer(Consumer::new(key.path.clone())),
-        Recipe::Configuration => watcher(watcher::What::Value),
-        Recipe::Members => watcher(watcher::What::Names),
-        Recipe::Discovery => watcher(watcher::What::Values),
+        Recipe::Configuration => watcher(watcher::WatchTarget::Value),
+        Recipe::Members => watcher(watcher::WatchTarget::Names),
+        Recipe::Discovery => watcher(watcher::WatchTarget::Values),
     }
 }
 
 fn is_idle(machine: &Machine) -> bool {
     match machine {
-        Machine::Line(line) => line.is_idle(),
-        Machine::Single(single) => single.is_idle(),
+        Machine::Sequential(line) => line.is_idle(),
+        Machine::SimpleLock(single) => single.is_idle(),
         Machine::Barrier(barrier) => barrier.is_idle(),
         Machine::DoubleBarrier(barrier) => barrier.is_idle(),
         Machine::Producer(producer) => producer.is_idle(),
@@ -534,13 +539,13 @@ fn children_request(path: &Path, watch: bool) -> Request {
     Request::GetChildren2 { path: path.clone(), watch }
 }
 
-fn below(folder: &str, name: &str) -> Path {
-    let folder = if folder == path::ROOT { "" } else { folder };
-    format!("{folder}/{name}").into()
+fn child_path(parent: &str, name: &str) -> Path {
+    let parent = if parent == path::ROOT { "" } else { parent };
+    format!("{parent}/{name}").into()
 }
 
 /// Returns the child names in a `getChildren` response.
-fn names_of(response: &Response) -> &[Arc<str>] {
+fn child_names(response: &Response) -> &[Arc<str>] {
     match response {
         Response::Children2 { children, .. } | Response::Children(children) => children,
         _ => &[],
@@ -548,7 +553,7 @@ fn names_of(response: &Response) -> &[Arc<str>] {
 }
 
 /// Parses the sequence number that follows the last occurrence of `part` in a name.
-fn number_behind(name: &str, part: &str) -> Option<i32> {
+fn sequence_number(name: &str, part: &str) -> Option<i32> {
     let at = name.rfind(part)? + part.len();
     name.get(at..)?.parse().ok()
 }
@@ -558,6 +563,6 @@ fn is_before(number: i32, other: i32) -> bool {
     number.wrapping_sub(other) < 0
 }
 
-fn text_of(data: Option<&Bytes>) -> String {
+fn data_to_string(data: Option<&Bytes>) -> String {
     String::from_utf8_lossy(data.map_or(&[], |data| data)).into_owned()
 }

@@ -14,8 +14,8 @@ use alloc::vec::Vec;
 use bytes::Bytes;
 
 use super::{
-    CONNECTION_LOSS, NO_NODE, Notice, Out, Reply, Wish, below, children_request, create_request,
-    delete_request, is_before, names_of, number_behind, text_of,
+    CONNECTION_LOSS, NO_NODE, Notice, RecipeCommand, RecipeOutput, Reply, child_names, child_path,
+    children_request, create_request, data_to_string, delete_request, is_before, sequence_number,
 };
 use crate::sorted::sort_by;
 use crate::types::Path;
@@ -29,10 +29,10 @@ const ITEM: &str = "item-";
 /// The state machine that adds items to a queue.
 #[derive(Clone, Debug, Hash)]
 pub(super) struct Producer {
-    folder: Path,
+    parent: Path,
     owner: u64,
     /// The number of puts started, which makes item names unique.
-    begun: u64,
+    puts_started: u64,
     /// The pending items, each with the queue's capacity (0 if unbounded). The first is in
     /// progress.
     items: VecDeque<(String, u32)>,
@@ -48,37 +48,37 @@ enum ProducerState {
     /// Syncing after a connection loss, so that the next read is current.
     Syncing,
     /// Checking whether the item was added.
-    Finding,
+    Verifying,
     /// The queue is full.
     Waiting,
     /// Creating the queue's parent znode.
-    Founding,
+    CreatingParent,
 }
 
 impl Producer {
-    pub(super) fn new(folder: Path, owner: u64) -> Producer {
+    pub(super) fn new(parent: Path, owner: u64) -> Producer {
         let (items, state) = (VecDeque::new(), ProducerState::Idle);
-        Producer { folder, owner, begun: 0, items, state }
+        Producer { parent, owner, puts_started: 0, items, state }
     }
 
     pub(super) fn is_idle(&self) -> bool {
         matches!(self.state, ProducerState::Idle)
     }
 
-    pub(super) fn ask(&mut self, command: &Wish, out: &mut Out) {
+    pub(super) fn put(&mut self, command: &RecipeCommand, out: &mut RecipeOutput) {
         self.items.push_back((command.text.clone(), command.number));
         if self.is_idle() {
             self.next(out);
         }
     }
 
-    pub(super) fn woken(&mut self, out: &mut Out) {
+    pub(super) fn on_watch_event(&mut self, out: &mut RecipeOutput) {
         if matches!(self.state, ProducerState::Waiting) {
             self.count(out);
         }
     }
 
-    pub(super) fn replied(&mut self, reply: Reply<'_>, out: &mut Out) {
+    pub(super) fn on_reply(&mut self, reply: Reply<'_>, out: &mut RecipeOutput) {
         match (core::mem::replace(&mut self.state, ProducerState::Idle), reply) {
             (ProducerState::Counting, Ok(Response::Children2 { children, stat })) => {
                 // The parent's data version counts the items that were added.
@@ -90,74 +90,74 @@ impl Producer {
                 }
             }
             (ProducerState::Counting, Err(NO_NODE)) => {
-                self.state = ProducerState::Founding;
-                out.send(create_request(&self.folder, CreateMode::Persistent, ""));
+                self.state = ProducerState::CreatingParent;
+                out.send(create_request(&self.parent, CreateMode::Persistent, ""));
             }
-            (ProducerState::Founding, _) => self.count(out),
+            (ProducerState::CreatingParent, _) => self.count(out),
             (ProducerState::Adding, Ok(Response::Multi(results))) => {
                 let error = results.iter().find_map(|result| match result {
                     MultiResult::Error(code) if *code != ErrorCode::Ok.to_wire() => Some(*code),
                     _ => None,
                 });
                 match error {
-                    None => self.done(Notice::Stored, out),
+                    None => self.finish(Notice::Stored, out),
                     Some(code) if code == ErrorCode::BadVersion.to_wire() => self.count(out),
-                    Some(code) => self.done(Notice::Failed { code }, out),
+                    Some(code) => self.finish(Notice::Failed { code }, out),
                 }
             }
-            (ProducerState::Adding, Ok(_)) => self.done(Notice::Stored, out),
+            (ProducerState::Adding, Ok(_)) => self.finish(Notice::Stored, out),
             (ProducerState::Adding, Err(CONNECTION_LOSS)) => {
                 self.state = ProducerState::Syncing;
-                out.send(Request::Sync { path: self.folder.clone() });
+                out.send(Request::Sync { path: self.parent.clone() });
             }
             (ProducerState::Syncing, _) => {
-                self.state = ProducerState::Finding;
-                out.send(children_request(&self.folder, false));
+                self.state = ProducerState::Verifying;
+                out.send(children_request(&self.parent, false));
             }
-            (ProducerState::Finding, Ok(response)) => {
+            (ProducerState::Verifying, Ok(response)) => {
                 let name = self.name();
-                let is_there = names_of(response).iter().any(|child| child.starts_with(&name));
+                let is_there = child_names(response).iter().any(|child| child.starts_with(&name));
                 // A missing item was either never added or has already been taken.
-                self.done(if is_there { Notice::Stored } else { Notice::Unknown }, out);
+                self.finish(if is_there { Notice::Stored } else { Notice::Unknown }, out);
             }
             (state @ (ProducerState::Idle | ProducerState::Waiting), _) => self.state = state,
             (_, Ok(_)) => {}
-            (_, Err(code)) => self.done(Notice::Failed { code }, out),
+            (_, Err(code)) => self.finish(Notice::Failed { code }, out),
         }
     }
 
-    fn next(&mut self, out: &mut Out) {
+    fn next(&mut self, out: &mut RecipeOutput) {
         let Some((_, capacity)) = self.items.front() else { return };
         let is_bounded = *capacity > 0;
-        self.begun += 1;
+        self.puts_started += 1;
         if is_bounded { self.count(out) } else { self.add(None, out) }
     }
 
-    fn done(&mut self, notice: Notice, out: &mut Out) {
+    fn finish(&mut self, notice: Notice, out: &mut RecipeOutput) {
         self.items.pop_front();
-        out.tell(notice);
+        out.notify(notice);
         self.next(out);
     }
 
-    fn count(&mut self, out: &mut Out) {
+    fn count(&mut self, out: &mut RecipeOutput) {
         self.state = ProducerState::Counting;
-        out.send(children_request(&self.folder, true));
+        out.send(children_request(&self.parent, true));
     }
 
     fn name(&self) -> String {
-        format!("_c_{:016x}-{}-{ITEM}", self.owner, self.begun)
+        format!("_c_{:016x}-{}-{ITEM}", self.owner, self.puts_started)
     }
 
     /// Adds the item. For a bounded queue, the parent must still have the given version.
-    fn add(&mut self, version: Option<i32>, out: &mut Out) {
+    fn add(&mut self, version: Option<i32>, out: &mut RecipeOutput) {
         let text = self.items.front().map_or("", |(text, _)| text);
-        let path = below(&self.folder, &self.name());
+        let path = child_path(&self.parent, &self.name());
         let create = create_request(&path, CreateMode::PersistentSequential, text);
         self.state = ProducerState::Adding;
         let (Some(version), Request::Create2(create)) = (version, &create) else {
             return out.send(create);
         };
-        let path = || self.folder.clone();
+        let path = || self.parent.clone();
         out.send(Request::Multi(vec![
             MultiOp::Check(CheckVersionRequest { path: path(), version }),
             MultiOp::SetData(SetDataRequest { path: path(), data: Some(Bytes::new()), version }),
@@ -169,7 +169,7 @@ impl Producer {
 /// The state machine that takes items from a queue.
 #[derive(Clone, Debug, Hash)]
 pub(super) struct Consumer {
-    folder: Path,
+    parent: Path,
     /// The number of items still to take.
     wanted: u32,
     state: ConsumerState,
@@ -181,12 +181,12 @@ enum ConsumerState {
     Listing,
     Reading {
         name: String,
-        later: Vec<String>,
+        remaining: Vec<String>,
     },
     Deleting {
         name: String,
         text: String,
-        later: Vec<String>,
+        remaining: Vec<String>,
     },
     /// Syncing after a connection loss, so that the next read is current.
     Syncing {
@@ -194,83 +194,85 @@ enum ConsumerState {
         text: String,
     },
     /// Checking whether the item still exists.
-    Finding {
+    Verifying {
         name: String,
         text: String,
     },
     Waiting,
     /// Creating the queue's parent znode.
-    Founding,
+    CreatingParent,
 }
 
 impl Consumer {
-    pub(super) fn new(folder: Path) -> Consumer {
-        Consumer { folder, wanted: 0, state: ConsumerState::Idle }
+    pub(super) fn new(parent: Path) -> Consumer {
+        Consumer { parent, wanted: 0, state: ConsumerState::Idle }
     }
 
     pub(super) fn is_idle(&self) -> bool {
         matches!(self.state, ConsumerState::Idle)
     }
 
-    pub(super) fn ask(&mut self, out: &mut Out) {
+    pub(super) fn take(&mut self, out: &mut RecipeOutput) {
         self.wanted += 1;
         if self.is_idle() {
             self.list(out);
         }
     }
 
-    pub(super) fn woken(&mut self, out: &mut Out) {
+    pub(super) fn on_watch_event(&mut self, out: &mut RecipeOutput) {
         if matches!(self.state, ConsumerState::Waiting) {
             self.list(out);
         }
     }
 
-    pub(super) fn replied(&mut self, reply: Reply<'_>, out: &mut Out) {
+    pub(super) fn on_reply(&mut self, reply: Reply<'_>, out: &mut RecipeOutput) {
         match (core::mem::replace(&mut self.state, ConsumerState::Idle), reply) {
             (ConsumerState::Listing, Ok(response)) => {
-                self.try_each(sorted(names_of(response)), out)
+                self.try_each(sorted_items(child_names(response)), out)
             }
             (ConsumerState::Listing, Err(NO_NODE)) => {
-                self.state = ConsumerState::Founding;
-                out.send(create_request(&self.folder, CreateMode::Persistent, ""));
+                self.state = ConsumerState::CreatingParent;
+                out.send(create_request(&self.parent, CreateMode::Persistent, ""));
             }
-            (ConsumerState::Founding, _) => self.list(out),
-            (ConsumerState::Reading { name, later }, Ok(Response::Data { data, .. })) => {
-                let text = text_of(data.as_ref());
-                self.delete(name, text, later, out);
+            (ConsumerState::CreatingParent, _) => self.list(out),
+            (ConsumerState::Reading { name, remaining }, Ok(Response::Data { data, .. })) => {
+                let text = data_to_string(data.as_ref());
+                self.delete(name, text, remaining, out);
             }
             // Another consumer took the item first.
-            (ConsumerState::Reading { later, .. }, Err(NO_NODE))
-            | (ConsumerState::Deleting { later, .. }, Err(NO_NODE)) => self.try_next(later, out),
+            (ConsumerState::Reading { remaining, .. }, Err(NO_NODE))
+            | (ConsumerState::Deleting { remaining, .. }, Err(NO_NODE)) => {
+                self.try_next(remaining, out)
+            }
             (ConsumerState::Deleting { name, text, .. }, Ok(_)) => {
-                self.done(Notice::Taken { name, text }, out);
+                self.finish(Notice::Taken { name, text }, out);
             }
             (ConsumerState::Deleting { name, text, .. }, Err(CONNECTION_LOSS)) => {
                 self.state = ConsumerState::Syncing { name, text };
-                out.send(Request::Sync { path: self.folder.clone() });
+                out.send(Request::Sync { path: self.parent.clone() });
             }
             (ConsumerState::Syncing { name, text }, _) => {
-                let path = below(&self.folder, &name);
-                self.state = ConsumerState::Finding { name, text };
+                let path = child_path(&self.parent, &name);
+                self.state = ConsumerState::Verifying { name, text };
                 out.send(Request::GetData { path, watch: false });
             }
-            (ConsumerState::Finding { name, text }, Ok(_)) => {
+            (ConsumerState::Verifying { name, text }, Ok(_)) => {
                 self.delete(name, text, Vec::new(), out);
             }
             // It is unknown which consumer took the item.
-            (ConsumerState::Finding { .. }, Err(NO_NODE)) => self.done(Notice::Unknown, out),
+            (ConsumerState::Verifying { .. }, Err(NO_NODE)) => self.finish(Notice::Unknown, out),
             (state @ (ConsumerState::Idle | ConsumerState::Waiting), _) => self.state = state,
             (_, Ok(_)) => {}
-            (_, Err(code)) => self.done(Notice::Failed { code }, out),
+            (_, Err(code)) => self.finish(Notice::Failed { code }, out),
         }
     }
 
-    fn list(&mut self, out: &mut Out) {
+    fn list(&mut self, out: &mut RecipeOutput) {
         self.state = ConsumerState::Listing;
-        out.send(children_request(&self.folder, true));
+        out.send(children_request(&self.parent, true));
     }
 
-    fn try_each(&mut self, names: Vec<String>, out: &mut Out) {
+    fn try_each(&mut self, names: Vec<String>, out: &mut RecipeOutput) {
         if names.is_empty() {
             self.state = ConsumerState::Waiting;
         } else {
@@ -279,21 +281,27 @@ impl Consumer {
     }
 
     /// Tries the oldest remaining item, or lists the queue again if none is left.
-    fn try_next(&mut self, mut names: Vec<String>, out: &mut Out) {
+    fn try_next(&mut self, mut names: Vec<String>, out: &mut RecipeOutput) {
         let Some(name) = names.pop() else { return self.list(out) };
-        let path = below(&self.folder, &name);
-        self.state = ConsumerState::Reading { name, later: names };
+        let path = child_path(&self.parent, &name);
+        self.state = ConsumerState::Reading { name, remaining: names };
         out.send(Request::GetData { path, watch: false });
     }
 
-    fn delete(&mut self, name: String, text: String, later: Vec<String>, out: &mut Out) {
-        out.send(delete_request(&below(&self.folder, &name)));
-        self.state = ConsumerState::Deleting { name, text, later };
+    fn delete(
+        &mut self,
+        name: String,
+        text: String,
+        remaining: Vec<String>,
+        out: &mut RecipeOutput,
+    ) {
+        out.send(delete_request(&child_path(&self.parent, &name)));
+        self.state = ConsumerState::Deleting { name, text, remaining };
     }
 
-    fn done(&mut self, notice: Notice, out: &mut Out) {
+    fn finish(&mut self, notice: Notice, out: &mut RecipeOutput) {
         self.wanted -= 1;
-        out.tell(notice);
+        out.notify(notice);
         if self.wanted > 0 {
             self.list(out);
         }
@@ -301,8 +309,8 @@ impl Consumer {
 }
 
 /// Returns the item names, newest first.
-fn sorted(names: &[Arc<str>]) -> Vec<String> {
-    let numbered = |name: &Arc<str>| Some((number_behind(name, ITEM)?, name.to_string()));
+fn sorted_items(names: &[Arc<str>]) -> Vec<String> {
+    let numbered = |name: &Arc<str>| Some((sequence_number(name, ITEM)?, name.to_string()));
     let mut items: Vec<(i32, String)> = names.iter().filter_map(numbered).collect();
     sort_by(&mut items, |(a, _), (b, _)| is_before(*b, *a));
     items.into_iter().map(|(_, name)| name).collect()

@@ -9,7 +9,8 @@ use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 
 use super::{
-    NO_NODE, Notice, Out, Reply, below, children_request, exists_request, names_of, text_of,
+    NO_NODE, Notice, RecipeOutput, Reply, child_names, child_path, children_request,
+    data_to_string, exists_request,
 };
 use crate::sorted::sort;
 use crate::types::Path;
@@ -17,7 +18,7 @@ use crate::wire::client::{Request, Response};
 
 /// The part of a znode to watch.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Hash)]
-pub(super) enum What {
+pub(super) enum WatchTarget {
     /// The znode's data.
     Value,
     /// The names of the znode's children.
@@ -30,7 +31,7 @@ pub(super) enum What {
 #[derive(Clone, Debug, Hash)]
 pub(super) struct Watcher {
     path: Path,
-    what: What,
+    target: WatchTarget,
     state: State,
 }
 
@@ -41,7 +42,7 @@ enum State {
     Reading,
     /// Reading the data of the remaining children.
     Collecting {
-        left: VecDeque<String>,
+        remaining: VecDeque<String>,
         found: Vec<String>,
         is_stale: bool,
     },
@@ -51,21 +52,21 @@ enum State {
 }
 
 impl Watcher {
-    pub(super) fn new(path: Path, what: What) -> Watcher {
-        Watcher { path, what, state: State::Idle }
+    pub(super) fn new(path: Path, target: WatchTarget) -> Watcher {
+        Watcher { path, target, state: State::Idle }
     }
 
     pub(super) fn is_idle(&self) -> bool {
         matches!(self.state, State::Idle)
     }
 
-    pub(super) fn ask(&mut self, out: &mut Out) {
+    pub(super) fn start(&mut self, out: &mut RecipeOutput) {
         if self.is_idle() {
             self.read(out);
         }
     }
 
-    pub(super) fn woken(&mut self, out: &mut Out) {
+    pub(super) fn on_watch_event(&mut self, out: &mut RecipeOutput) {
         match &mut self.state {
             State::Waiting => self.read(out),
             // Report the current result first, then read again.
@@ -74,22 +75,22 @@ impl Watcher {
         }
     }
 
-    pub(super) fn replied(&mut self, reply: Reply<'_>, out: &mut Out) {
+    pub(super) fn on_reply(&mut self, reply: Reply<'_>, out: &mut RecipeOutput) {
         match (core::mem::replace(&mut self.state, State::Idle), reply) {
             (State::Reading, Ok(Response::Data { data, stat })) => {
                 self.state = State::Waiting;
-                let (text, version) = (text_of(data.as_ref()), stat.version);
-                out.tell(Notice::Value { text, version });
+                let (text, version) = (data_to_string(data.as_ref()), stat.version);
+                out.notify(Notice::Value { text, version });
             }
             (State::Reading, Ok(response)) => {
                 let mut names: Vec<String> =
-                    names_of(response).iter().map(|name| name.to_string()).collect();
+                    child_names(response).iter().map(|name| name.to_string()).collect();
                 sort(&mut names);
-                if self.what == What::Values {
+                if self.target == WatchTarget::Values {
                     self.collect(names.into(), Vec::new(), false, out);
                 } else {
                     self.state = State::Waiting;
-                    out.tell(Notice::Members { names });
+                    out.notify(Notice::Members { names });
                 }
             }
             (State::Reading, Err(NO_NODE)) => {
@@ -99,45 +100,48 @@ impl Watcher {
             (State::Missing, Ok(_)) => self.read(out),
             (State::Missing, Err(NO_NODE)) => {
                 self.state = State::Waiting;
-                out.tell(Notice::Absent);
+                out.notify(Notice::Absent);
             }
-            (State::Collecting { left, mut found, is_stale }, Ok(Response::Data { data, .. })) => {
-                found.push(text_of(data.as_ref()));
-                self.collect(left, found, is_stale, out);
+            (
+                State::Collecting { remaining, mut found, is_stale },
+                Ok(Response::Data { data, .. }),
+            ) => {
+                found.push(data_to_string(data.as_ref()));
+                self.collect(remaining, found, is_stale, out);
             }
             // The child was deleted in the meantime; the child watch will report that.
-            (State::Collecting { left, found, is_stale }, Err(NO_NODE)) => {
-                self.collect(left, found, is_stale, out);
+            (State::Collecting { remaining, found, is_stale }, Err(NO_NODE)) => {
+                self.collect(remaining, found, is_stale, out);
             }
             (state @ (State::Idle | State::Waiting), _) => self.state = state,
             (_, Ok(_)) => {}
-            (_, Err(code)) => out.tell(Notice::Failed { code }),
+            (_, Err(code)) => out.notify(Notice::Failed { code }),
         }
     }
 
-    fn read(&mut self, out: &mut Out) {
+    fn read(&mut self, out: &mut RecipeOutput) {
         self.state = State::Reading;
-        out.send(match self.what {
-            What::Value => Request::GetData { path: self.path.clone(), watch: true },
-            What::Names | What::Values => children_request(&self.path, true),
+        out.send(match self.target {
+            WatchTarget::Value => Request::GetData { path: self.path.clone(), watch: true },
+            WatchTarget::Names | WatchTarget::Values => children_request(&self.path, true),
         });
     }
 
     fn collect(
         &mut self,
-        mut left: VecDeque<String>,
+        mut remaining: VecDeque<String>,
         mut found: Vec<String>,
         is_stale: bool,
-        out: &mut Out,
+        out: &mut RecipeOutput,
     ) {
-        if let Some(name) = left.pop_front() {
-            let path = below(&self.path, &name);
-            self.state = State::Collecting { left, found, is_stale };
+        if let Some(name) = remaining.pop_front() {
+            let path = child_path(&self.path, &name);
+            self.state = State::Collecting { remaining, found, is_stale };
             return out.send(Request::GetData { path, watch: false });
         }
         sort(&mut found);
         self.state = State::Waiting;
-        out.tell(Notice::Members { names: found });
+        out.notify(Notice::Members { names: found });
         if is_stale {
             self.read(out);
         }

@@ -9,7 +9,7 @@ use alloc::vec::Vec;
 use core::{fmt, mem};
 
 use super::Request;
-use super::access::client_info;
+use super::acl::client_info;
 use crate::client::acl_text;
 use crate::tree::apply::Applied;
 use crate::txn::TxnHeader;
@@ -61,7 +61,7 @@ impl Audit {
 
     /// Records all pending writes as `Invoked` when the server leaves its role, because they may
     /// still be committed without it.
-    pub fn give_up(&mut self) {
+    pub fn abandon_pending(&mut self) {
         let lost = mem::take(&mut self.submitted).into_values().flatten();
         self.records.extend(lost.flat_map(|request| records(&request, Outcome::Invoked)));
     }
@@ -105,7 +105,7 @@ impl Audit {
         self.records.extend(applied.changes.iter().map(|change| Record {
             session: Some(session),
             znode: Some(change.path.clone()),
-            ..Record::of_server("ephemeralZNodeDeletionOnSessionCloseOrExpire", Outcome::Success)
+            ..Record::for_server("ephemeralZNodeDeletionOnSessionCloseOrExpire", Outcome::Success)
         }));
         let too_late = self.submitted.remove(&session).unwrap_or_default();
         self.records.extend(too_late.iter().flat_map(|it| records(it, Outcome::Failure)));
@@ -115,14 +115,14 @@ impl Audit {
 /// Returns one record for the request, or one per modifying operation of a multi that has not
 /// failed.
 fn records(request: &Request, outcome: Outcome) -> Vec<Record> {
-    let whole = Record::of_client(request, outcome);
+    let whole = Record::for_client(request, outcome);
     let Ok(asked) = client::Request::decode(request.op.to_wire(), request.body.clone()) else {
         return Vec::from([whole]);
     };
     let mut whole = Record { znode: asked.path().cloned(), ..whole };
     match &asked {
         client::Request::Multi(parts) if outcome != Outcome::Failure => {
-            return parts.iter().filter_map(|part| whole.of_part(part)).collect();
+            return parts.iter().filter_map(|part| whole.for_multi_op(part)).collect();
         }
         client::Request::Create(create)
         | client::Request::Create2(create)
@@ -165,11 +165,11 @@ fn znode_type(create: &CreateRequest) -> Option<&'static str> {
 
 impl Record {
     /// Creates a record for a server-initiated operation.
-    pub fn of_server(operation: &'static str, outcome: Outcome) -> Record {
+    pub fn for_server(operation: &'static str, outcome: Outcome) -> Record {
         Record { operation, outcome, ..Record::default() }
     }
 
-    fn of_client(request: &Request, outcome: Outcome) -> Record {
+    fn for_client(request: &Request, outcome: Outcome) -> Record {
         let named = request.auth.iter().filter(|id| id.scheme != "super");
         let users = named.map(|id| client_info(id).user).filter(|user| !user.trim().is_empty());
         Record {
@@ -182,7 +182,7 @@ impl Record {
         }
     }
 
-    fn of_part(&self, part: &MultiOp) -> Option<Record> {
+    fn for_multi_op(&self, part: &MultiOp) -> Option<Record> {
         let znode_type = match part {
             MultiOp::Create(create)
             | MultiOp::Create2(create)
@@ -244,7 +244,7 @@ mod tests {
             origin: Origin::ClientOf(ServerId(1)),
         });
         assert!(audit.take().is_empty());
-        audit.give_up();
+        audit.abandon_pending();
         let lines: Vec<String> = audit.take().iter().map(Record::to_string).collect();
         let expected = "session=0x1f\tuser=a\u{fffd}b\u{fffd},::1\tip=::1\toperation=delete\t\
                         znode=/a\tresult=invoked";

@@ -6,11 +6,11 @@
 //! validates writes and expires sessions, except those in [`local`]. See [`handshake`] for session
 //! establishment and [`backpressure`] for throttling.
 
+mod auth;
+mod backpressure;
 mod handshake;
 mod inspect;
 mod local;
-mod pace;
-mod prove;
 
 use alloc::collections::VecDeque;
 use alloc::string::String;
@@ -19,26 +19,26 @@ use alloc::vec::Vec;
 use bytes::Bytes;
 use core::iter;
 
+use self::auth::NonceGenerator;
+use self::backpressure::Backpressure;
 use self::handshake::refuse;
-use self::pace::Pace;
-use self::prove::Nonces;
-use crate::config::{Config, Membership, Proofs, Rules, SessionRules};
+use crate::config::{AuthConfig, Config, FeatureFlags, Membership, SessionConfig};
 use crate::conn_map::ConnMap;
-use crate::process::{Effect, Out};
-use crate::request::access::{Access, first_identities};
-use crate::request::read::{Read, ReadContext, expected_len, read, work_of};
+use crate::process::{Effect, Output};
+use crate::request::acl::{AclChecker, initial_identities};
+use crate::request::read::{ReadContext, ReadOutcome, estimate_reply_size, read, read_cost};
 use crate::request::sasl::Exchange;
 use crate::request::sessions::SessionTracker;
 use crate::request::{Origin, Request};
 use crate::sorted::{SortedMap, SortedSet};
 use crate::trace::Event;
-use crate::tree::acl::READ;
+use crate::tree::acl_cache::READ;
 use crate::tree::apply::Applied;
-use crate::tree::watch::{Fired, Watch, WatchTable};
+use crate::tree::watch::{TriggeredWatch, Watch, WatchTable};
 use crate::tree::{Database, PageMap};
 use crate::txn::{Id, TxnHeader};
-use crate::types::{ConnId, Mono, Now, ServerId, SessionId, Xid, Zxid};
-use crate::view::{ClientTimes, ClientView, Stats};
+use crate::types::{ConnId, MonoTime, Now, ServerId, SessionId, Xid, Zxid};
+use crate::view::{ClientView, ConnectionStats, Stats};
 use crate::wire::client::{
     self, AddWatchMode, ErrorCode, OpCode, RequestError, RequestHeader, Response, encode_event,
     reply_message,
@@ -51,7 +51,7 @@ use crate::wire::quorum::RevalidateRequest;
 const NO_ZXID: Zxid = Zxid(u64::MAX);
 
 /// The server state needed to process client requests.
-pub struct Scene<'a> {
+pub struct ClientContext<'a> {
     /// The current monotonic and wall-clock time.
     pub now: Now,
     /// The applied database state.
@@ -63,7 +63,7 @@ pub struct Scene<'a> {
     /// The server's request and packet statistics.
     pub stats: &'a mut Stats,
     /// The output buffer for effects.
-    pub out: &'a mut Out<Effect>,
+    pub out: &'a mut Output<Effect>,
 }
 
 /// Client-facing correctness switches. All are true unless a bug is injected.
@@ -79,7 +79,7 @@ pub struct ClientRules {
 
 /// An action that the server's current role must take for a client.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Upstream {
+pub enum UpstreamAction {
     /// Forward a write or sync to the leader.
     Submit(Request),
     /// Ask the leader whether an existing session is still valid.
@@ -97,14 +97,14 @@ pub struct Clients {
     min_timeout_ms: i32,
     max_timeout_ms: i32,
     max_per_address: u32,
-    rules: Rules,
-    sessions: SessionRules,
+    rules: FeatureFlags,
+    sessions: SessionConfig,
     super_digest: Option<String>,
-    proofs: Proofs,
+    auth_config: AuthConfig,
     ensemble_names: Option<SortedSet<String>>,
     /// `None` until the driver supplies a key; SASL logins fail without one.
-    nonces: Option<Nonces>,
-    service: Service,
+    nonces: Option<NonceGenerator>,
+    service: ServiceLevel,
     connections: ConnMap<Connection>,
     /// The number of connections per IP address.
     by_address: PageMap<Arc<str>, u32>,
@@ -120,7 +120,7 @@ pub struct Clients {
     outstanding: usize,
     outstanding_bytes: u64,
     /// Whether any connection is throttled by the global limits instead of its own queue.
-    held_up: bool,
+    throttled: bool,
     /// The most recently allocated session id, if any.
     last_session: Option<SessionId>,
     #[cfg(feature = "audit")]
@@ -129,7 +129,7 @@ pub struct Clients {
 
 /// The level of service that the server currently offers to clients.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Hash)]
-enum Service {
+enum ServiceLevel {
     /// The server is not serving clients.
     None,
     /// The server serves reads from its local state while looking for a leader.
@@ -144,56 +144,56 @@ struct Connection {
     /// The identities in authentication order, followed by the IP address. Never shrinks.
     auth: Vec<Id>,
     sasl: Exchange,
-    attachment: Attachment,
-    waiting: VecDeque<Waiting>,
-    pace: Pace,
+    session_state: SessionState,
+    waiting: VecDeque<PendingRequest>,
+    backpressure: Backpressure,
     received: u64,
     sent: u64,
     last_xid: Xid,
     last_zxid: Zxid,
-    times: ClientTimes,
+    times: ConnectionStats,
 }
 
 /// The state of a connection's session handshake.
 #[derive(Clone, Copy, Debug, Hash)]
-enum Attachment {
+enum SessionState {
     New,
     /// The createSession transaction is pending.
-    Creating(Offer),
+    Creating(SessionParams),
     /// Waiting for the leader to revalidate the session.
-    Revalidating(Offer),
-    Open(Offer),
+    Revalidating(SessionParams),
+    Open(SessionParams),
 }
 
 #[derive(Clone, Copy, Debug, Hash)]
-struct Offer {
+struct SessionParams {
     session: SessionId,
     timeout_ms: i32,
     /// Clients before 3.4 send no read-only flag and expect none.
-    knows_read_only: bool,
+    supports_read_only: bool,
 }
 
 /// A request that has not been answered yet.
 #[derive(Clone, Debug, Hash)]
-struct Waiting {
+struct PendingRequest {
     xid: Xid,
     op: i32,
-    since: Mono,
+    received_at: MonoTime,
     /// The approximate memory used by the request and its future reply, in bytes.
     size: u64,
     /// The number of identities that the connection had when the request arrived.
     identity_count: usize,
-    on: On,
+    wait_reason: WaitReason,
 }
 
 #[derive(Clone, Debug, Hash)]
-enum On {
+enum WaitReason {
     /// Waiting for the request's transaction to commit.
     Commit,
     /// Waiting for the leader's reply to the sync.
     Sync(Response),
     /// Waiting only for earlier requests on the same connection.
-    Nothing(Result<client::Request, ErrorCode>),
+    EarlierRequests(Result<client::Request, ErrorCode>),
 }
 
 impl Clients {
@@ -205,25 +205,25 @@ impl Clients {
             max_timeout_ms: config.max_session_timeout_ms,
             max_per_address: config.max_client_cnxns,
             rules: config.rules,
-            sessions: SessionRules {
+            sessions: SessionConfig {
                 local: config.sessions.local && membership.ensemble.is_some(),
                 ..config.sessions
             },
             super_digest: config.super_digest.clone(),
-            proofs: config.proofs.clone(),
+            auth_config: config.proofs.clone(),
             ensemble_names: config.ensemble_names.clone(),
             nonces: None,
-            service: Service::None,
+            service: ServiceLevel::None,
             connections: ConnMap::default(),
             by_address: PageMap::new(),
             by_session: PageMap::new(),
             attaching: PageMap::new(),
             revalidating: SortedMap::new(),
-            local: SessionTracker::new(config.tick_time_ms, iter::empty(), Mono(0)),
+            local: SessionTracker::new(config.tick_time_ms, iter::empty(), MonoTime(0)),
             watches: WatchTable::default(),
             outstanding: 0,
             outstanding_bytes: 0,
-            held_up: false,
+            throttled: false,
             last_session: None,
             #[cfg(feature = "audit")]
             audit: super::audit::Audit::default(),
@@ -232,19 +232,19 @@ impl Clients {
 
     /// Returns whether the server is serving both reads and writes.
     pub fn is_serving(&self) -> bool {
-        self.service == Service::Full
+        self.service == ServiceLevel::Full
     }
 
     /// Starts serving reads and writes.
     pub fn start_serving(&mut self) {
-        self.service = Service::Full;
+        self.service = ServiceLevel::Full;
     }
 
     /// Stops serving and disconnects all clients, which then reconnect to any available server.
-    pub fn stop_serving(&mut self, out: &mut Out<Effect>) {
-        self.service = Service::None;
+    pub fn stop_serving(&mut self, out: &mut Output<Effect>) {
+        self.service = ServiceLevel::None;
         #[cfg(feature = "audit")]
-        self.audit.give_up();
+        self.audit.abandon_pending();
         self.by_session.clear();
         self.local.clear();
         self.attaching.clear();
@@ -252,7 +252,7 @@ impl Clients {
         self.watches = WatchTable::default();
         self.outstanding = 0;
         self.outstanding_bytes = 0;
-        self.held_up = false;
+        self.throttled = false;
         self.by_address.clear();
         for (&conn, _) in core::mem::take(&mut self.connections).iter() {
             out.push(Effect::Disconnect { conn });
@@ -271,16 +271,19 @@ impl Clients {
 
     /// Returns a summary of each connection for monitoring.
     pub fn view(&self) -> Vec<ClientView> {
-        self.connections.iter().map(|(conn, connection)| self.view_one(*conn, connection)).collect()
+        self.connections
+            .iter()
+            .map(|(conn, connection)| self.connection_view(*conn, connection))
+            .collect()
     }
 
     /// Registers a new client connection. `subject` is the subject of its TLS certificate.
-    pub fn on_up(
+    pub fn on_connected(
         &mut self,
         conn: ConnId,
         remote: String,
         subject: Option<String>,
-        out: &mut Out<Effect>,
+        out: &mut Output<Effect>,
     ) {
         let address = host_of(&remote);
         let same = self.by_address.get(address).copied().unwrap_or(0);
@@ -289,74 +292,79 @@ impl Clients {
             return;
         }
         self.by_address.insert(address.into(), same + 1);
-        let auth = first_identities(address, subject, self.proofs.x509_super.as_deref());
+        let auth = initial_identities(address, subject, self.auth_config.x509_super.as_deref());
         let connection = Connection {
             remote,
             auth,
             sasl: Exchange::default(),
-            attachment: Attachment::New,
+            session_state: SessionState::New,
             waiting: VecDeque::new(),
-            pace: Pace::default(),
+            backpressure: Backpressure::default(),
             received: 0,
             sent: 0,
             last_xid: Xid(0),
             last_zxid: Zxid::ZERO,
-            times: ClientTimes::default(),
+            times: ConnectionStats::default(),
         };
         self.connections.insert(conn, connection);
     }
 
     /// Removes a closed connection. Its session stays alive until it times out.
-    pub fn on_down(&mut self, conn: ConnId, out: &mut Out<Effect>) {
+    pub fn on_disconnected(&mut self, conn: ConnId, out: &mut Output<Effect>) {
         let Some(connection) = self.connections.remove(&conn) else { return };
         let address = host_of(&connection.remote);
         match self.by_address.get_mut(address) {
             Some(same @ 2..) => *same -= 1,
             _ => _ = self.by_address.remove(address),
         }
-        self.forget_waiting(&connection, out);
-        let (map, offer) = match connection.attachment {
-            Attachment::New => return,
-            Attachment::Creating(offer) | Attachment::Revalidating(offer) => {
-                (&mut self.attaching, offer)
+        self.discard_pending(&connection, out);
+        let (map, params) = match connection.session_state {
+            SessionState::New => return,
+            SessionState::Creating(params) | SessionState::Revalidating(params) => {
+                (&mut self.attaching, params)
             }
-            Attachment::Open(offer) => (&mut self.by_session, offer),
+            SessionState::Open(params) => (&mut self.by_session, params),
         };
-        if map.get(&offer.session) == Some(&conn) {
-            map.remove(&offer.session);
+        if map.get(&params.session) == Some(&conn) {
+            map.remove(&params.session);
         }
         self.watches.remove_conn(conn);
     }
 
     /// Handles a complete frame from a client.
-    pub fn on_frame(&mut self, scene: &mut Scene, conn: ConnId, frame: Bytes) -> Vec<Upstream> {
+    pub fn on_frame(
+        &mut self,
+        ctx: &mut ClientContext,
+        conn: ConnId,
+        frame: Bytes,
+    ) -> Vec<UpstreamAction> {
         let Some(connection) = self.connections.get_mut(&conn) else { return Vec::new() };
         connection.received += 1;
-        scene.stats.packets_received += 1;
-        match connection.attachment {
-            Attachment::New => self.on_connect(scene, conn, frame),
+        ctx.stats.packets_received += 1;
+        match connection.session_state {
+            SessionState::New => self.on_connect(ctx, conn, frame),
             // Frames are held back until the session is established.
-            Attachment::Creating(_) | Attachment::Revalidating(_) => Vec::new(),
-            Attachment::Open(offer) => self.on_request(scene, conn, offer, frame),
+            SessionState::Creating(_) | SessionState::Revalidating(_) => Vec::new(),
+            SessionState::Open(params) => self.on_request(ctx, conn, params, frame),
         }
     }
 
     /// Fires the watches of an applied transaction, then replies to the requesting client.
-    pub fn on_applied(&mut self, scene: &mut Scene, header: &TxnHeader, applied: &Applied) {
+    pub fn on_applied(&mut self, ctx: &mut ClientContext, header: &TxnHeader, applied: &Applied) {
         #[cfg(feature = "audit")]
         self.audit.on_applied(header, applied);
-        if scene.rules.events_first {
-            self.fire_watches(scene, header.zxid, applied);
+        if ctx.rules.events_first {
+            self.fire_watches(ctx, header.zxid, applied);
         }
-        self.answer_applied(scene, header, applied);
-        if !scene.rules.events_first {
-            self.fire_watches(scene, header.zxid, applied);
+        self.reply_to_write(ctx, header, applied);
+        if !ctx.rules.events_first {
+            self.fire_watches(ctx, header.zxid, applied);
         }
     }
 
-    fn answer_applied(&mut self, scene: &mut Scene, header: &TxnHeader, applied: &Applied) {
+    fn reply_to_write(&mut self, ctx: &mut ClientContext, header: &TxnHeader, applied: &Applied) {
         if applied.op == OpCode::CreateSession {
-            self.on_session_created(scene, header.session);
+            self.on_session_created(ctx, header.session);
             return;
         }
         let Some(conn) = self.by_session.get(&header.session).copied() else { return };
@@ -364,62 +372,63 @@ impl Clients {
         // On SessionMoved, close the old connection without replying.
         if applied.error == ErrorCode::SessionMoved.to_wire() {
             if asked.is_some() {
-                self.disconnect(conn, scene.out);
+                self.disconnect(conn, ctx.out);
             }
             return;
         }
         if let Some(waiting) = asked {
-            self.reply(scene, conn, &waiting, of_write(applied));
+            self.reply(ctx, conn, &waiting, write_response(applied));
         }
         if applied.op == OpCode::CloseSession {
-            self.disconnect(conn, scene.out);
+            self.disconnect(conn, ctx.out);
             return;
         }
-        self.answer_reads(scene, conn);
+        self.answer_reads(ctx, conn);
     }
 
     /// Replies to the session's oldest sync, once all transactions committed before it are applied.
-    pub fn on_synced(&mut self, scene: &mut Scene, session: SessionId, cxid: Xid) {
+    pub fn on_synced(&mut self, ctx: &mut ClientContext, session: SessionId, cxid: Xid) {
         let Some(conn) = self.by_session.get(&session).copied() else { return };
-        let is_meant = |it: &Waiting| it.xid == cxid && matches!(it.on, On::Sync(_));
-        let waiting = self.dequeue(conn, is_meant);
+        let is_match =
+            |it: &PendingRequest| it.xid == cxid && matches!(it.wait_reason, WaitReason::Sync(_));
+        let waiting = self.dequeue(conn, is_match);
         if let Some(waiting) = waiting
-            && let On::Sync(response) = &waiting.on
+            && let WaitReason::Sync(response) = &waiting.wait_reason
         {
-            self.reply(scene, conn, &waiting, Ok(response.clone()));
+            self.reply(ctx, conn, &waiting, Ok(response.clone()));
         }
-        self.answer_reads(scene, conn);
+        self.answer_reads(ctx, conn);
     }
 
     fn on_request(
         &mut self,
-        scene: &mut Scene,
+        ctx: &mut ClientContext,
         conn: ConnId,
-        offer: Offer,
+        params: SessionParams,
         frame: Bytes,
-    ) -> Vec<Upstream> {
-        let session = offer.session;
+    ) -> Vec<UpstreamAction> {
+        let session = params.session;
         let is_local = self.local.is_alive(session);
         let mut upstream = Vec::with_capacity(2);
-        upstream.extend(self.touch(scene.now.mono, offer));
+        upstream.extend(self.touch(ctx.now.mono, params));
         let Ok((RequestHeader { xid, op }, body)) = RequestHeader::decode(frame) else {
-            self.disconnect(conn, scene.out);
+            self.disconnect(conn, ctx.out);
             return upstream;
         };
         if op == OpCode::Sasl.to_wire() {
-            self.on_sasl(scene, conn, xid, body);
+            self.on_sasl(ctx, conn, xid, body);
             return upstream;
         }
         if op != OpCode::Auth.to_wire() && self.lacks_required_identity(conn) {
-            self.refuse_unauthenticated(scene, conn, xid, op);
+            self.refuse_unauthenticated(ctx, conn, xid, op);
             return upstream;
         }
         let decoded = match client::Request::decode(op, body.clone()) {
             Err(RequestError::Unimplemented { .. }) if OpCode::from_wire(op).is_none() => {
                 let code = ErrorCode::Unimplemented.to_wire();
                 let reply = reply_message(xid, NO_ZXID, code, &Response::Empty);
-                self.send(scene, conn, reply);
-                self.disconnect(conn, scene.out);
+                self.send(ctx, conn, reply);
+                self.disconnect(conn, ctx.out);
                 return upstream;
             }
             // Reject server-internal operations, and `check` outside a multi.
@@ -432,40 +441,42 @@ impl Clients {
             Err(error) => Err(error.code()),
         };
         let decoded = self.admit(op, is_local, decoded);
-        if is_local && decoded.as_ref().is_ok_and(local::asks_for_ephemeral) {
-            upstream.push(self.upgrade(scene, offer));
+        if is_local && decoded.as_ref().is_ok_and(local::creates_ephemeral) {
+            upstream.push(self.upgrade(ctx, params));
         }
         let path = || decoded.as_ref().ok().and_then(|request| request.path().cloned());
-        scene.out.event(|| Event::Requested { session, xid, op, path: path() });
+        ctx.out.event(|| Event::Requested { session, xid, op, path: path() });
         if op == OpCode::Auth.to_wire() {
             match &decoded {
-                Ok(client::Request::Auth(auth)) => self.on_auth(scene, conn, xid, auth),
-                Ok(_) | Err(_) => self.refuse_malformed(conn, "addauth", scene.out),
+                Ok(client::Request::Auth(auth)) => self.on_auth(ctx, conn, xid, auth),
+                Ok(_) | Err(_) => self.refuse_malformed(conn, "addauth", ctx.out),
             }
             return upstream;
         }
         let is_malformed = decoded.is_err();
-        let on = match (&decoded, OpCode::from_wire(op)) {
+        let wait_reason = match (&decoded, OpCode::from_wire(op)) {
             (Ok(client::Request::Sync { path }), _) => {
-                On::Sync(Response::Sync { path: path.clone() })
+                WaitReason::Sync(Response::Sync { path: path.clone() })
             }
             (Ok(client::Request::CloseSession), _) if is_local => {
-                upstream.push(Upstream::EndLocal(session));
-                On::Nothing(decoded)
+                upstream.push(UpstreamAction::EndLocal(session));
+                WaitReason::EarlierRequests(decoded)
             }
-            (Ok(request), _) if request.op().is_write() => On::Commit,
+            (Ok(request), _) if request.op().is_write() => WaitReason::Commit,
             // A write with a malformed body still consumes a zxid.
-            (Err(ErrorCode::MarshallingError), Some(op)) if op.is_write() => On::Commit,
-            (Ok(_) | Err(_), _) => On::Nothing(decoded),
+            (Err(ErrorCode::MarshallingError), Some(op)) if op.is_write() => WaitReason::Commit,
+            (Ok(_) | Err(_), _) => WaitReason::EarlierRequests(decoded),
         };
         let Some(connection) = self.connections.get(&conn) else { return upstream };
         let mut size = body.len() as u64;
-        if let On::Nothing(Ok(request)) = &on
+        if let WaitReason::EarlierRequests(Ok(request)) = &wait_reason
             && !connection.waiting.is_empty()
         {
-            size += expected_len(request, scene.database);
+            size += estimate_reply_size(request, ctx.database);
         }
-        if let (On::Commit | On::Sync(_), Some(op)) = (&on, OpCode::from_wire(op)) {
+        if let (WaitReason::Commit | WaitReason::Sync(_), Some(op)) =
+            (&wait_reason, OpCode::from_wire(op))
+        {
             let (auth, origin) = (connection.auth.clone(), Origin::ClientOf(self.me));
             size += auth.iter().map(Id::encoded_len).sum::<usize>() as u64;
             let request = Request { session, cxid: xid, op, body, auth, origin };
@@ -474,85 +485,97 @@ impl Clients {
             // A ZooKeeper 3.9 leader assigns the previous zxid to a write that it cannot parse, and
             // then stops committing. Send a truncated multi, which returns the same error with a
             // new zxid.
-            upstream.push(Upstream::Submit(match is_malformed {
+            upstream.push(UpstreamAction::Submit(match is_malformed {
                 true => Request { op: OpCode::Multi, body: Bytes::new(), ..request },
                 false => request,
             }));
         }
-        let (since, identity_count) = (scene.now.mono, connection.auth.len());
-        self.enqueue(conn, Waiting { xid, op, since, size, identity_count, on });
-        self.answer_reads(scene, conn);
+        let (received_at, identity_count) = (ctx.now.mono, connection.auth.len());
+        self.enqueue(
+            conn,
+            PendingRequest { xid, op, received_at, size, identity_count, wait_reason },
+        );
+        self.answer_reads(ctx, conn);
         upstream
     }
 
-    fn disconnect(&mut self, conn: ConnId, out: &mut Out<Effect>) {
-        self.on_down(conn, out);
+    fn disconnect(&mut self, conn: ConnId, out: &mut Output<Effect>) {
+        self.on_disconnected(conn, out);
         out.push(Effect::Disconnect { conn });
     }
 
-    fn fire_watches(&mut self, scene: &mut Scene, zxid: Zxid, applied: &Applied) {
+    fn fire_watches(&mut self, ctx: &mut ClientContext, zxid: Zxid, applied: &Applied) {
         for change in &applied.changes {
             for same in self.watches.fire(change).chunk_by(|a, b| a.kind == b.kind) {
-                self.tell_watchers(scene, zxid, same);
+                self.notify_watchers(ctx, zxid, same);
             }
         }
     }
 
     /// Sends one event to all its watchers.
-    fn tell_watchers(&mut self, scene: &mut Scene, zxid: Zxid, watchers: &[Fired]) {
-        let [Fired { kind, path, acl, .. }, ..] = watchers else { return };
+    fn notify_watchers(
+        &mut self,
+        ctx: &mut ClientContext,
+        zxid: Zxid,
+        watchers: &[TriggeredWatch],
+    ) {
+        let [TriggeredWatch { kind, path, acl, .. }, ..] = watchers else { return };
         let event = WatcherEvent::new(*kind, path.clone());
         let (kind, frame) = (event.kind, encode_event(zxid, &event));
-        for &Fired { conn, .. } in watchers {
+        for &TriggeredWatch { conn, .. } in watchers {
             // Notify only connections that have READ permission (as in ZooKeeper 3.9.2 and later).
-            if self.access(conn).check_list(acl.as_deref().unwrap_or_default(), READ).is_ok() {
+            if self.acl_checker(conn).check_acl(acl.as_deref().unwrap_or_default(), READ).is_ok() {
                 let session = self.session_of(conn);
-                scene.out.event(|| Event::WatchFired { session, kind, path: path.clone(), zxid });
-                self.send(scene, conn, frame.clone());
+                ctx.out.event(|| Event::WatchFired { session, kind, path: path.clone(), zxid });
+                self.send(ctx, conn, frame.clone());
             }
         }
     }
 
     /// Dequeues the connection's oldest request if it is the write that produced this transaction.
-    fn take_write(&mut self, conn: ConnId, header: &TxnHeader) -> Option<Waiting> {
-        let is_meant = |it: &Waiting| it.xid == header.cxid && matches!(it.on, On::Commit);
-        let waiting = self.dequeue(conn, is_meant)?;
+    fn take_write(&mut self, conn: ConnId, header: &TxnHeader) -> Option<PendingRequest> {
+        let is_match = |it: &PendingRequest| {
+            it.xid == header.cxid && matches!(it.wait_reason, WaitReason::Commit)
+        };
+        let waiting = self.dequeue(conn, is_match)?;
         self.connections.get_mut(&conn)?.last_zxid = header.zxid;
         Some(waiting)
     }
 
     /// Answers all queued reads that are not blocked by an earlier write.
-    fn answer_reads(&mut self, scene: &mut Scene, conn: ConnId) {
-        let is_read = |waiting: &Waiting| matches!(waiting.on, On::Nothing(_));
+    fn answer_reads(&mut self, ctx: &mut ClientContext, conn: ConnId) {
+        let is_read = |waiting: &PendingRequest| {
+            matches!(waiting.wait_reason, WaitReason::EarlierRequests(_))
+        };
         while let Some(waiting) = self.dequeue(conn, is_read) {
-            let On::Nothing(request) = &waiting.on else { break };
+            let WaitReason::EarlierRequests(request) = &waiting.wait_reason else { break };
             if let (Ok(request), Some(connection)) = (request, self.connections.get_mut(&conn)) {
-                connection.pace.on_work(work_of(request, scene.database));
+                connection.backpressure.on_work(read_cost(request, ctx.database));
             }
             let response = match request {
                 Ok(request) => self
-                    .read(scene, conn, request, waiting.identity_count)
+                    .read(ctx, conn, request, waiting.identity_count)
                     .map_err(ErrorCode::to_wire),
                 Err(code) => Err(code.to_wire()),
             };
             let closes = matches!(request, Ok(client::Request::CloseSession));
-            self.reply(scene, conn, &waiting, response);
+            self.reply(ctx, conn, &waiting, response);
             if closes {
-                self.end_local(scene, conn);
+                self.close_local_session(ctx, conn);
                 return;
             }
         }
-        self.resume(conn, scene.out);
+        self.resume(conn, ctx.out);
     }
 
     fn read(
         &mut self,
-        scene: &mut Scene,
+        ctx: &mut ClientContext,
         conn: ConnId,
         request: &client::Request,
         identity_count: usize,
     ) -> Result<Response, ErrorCode> {
-        if let Some(answer) = self.set_or_ask_watches(scene, conn, request) {
+        if let Some(answer) = self.handle_watch_request(ctx, conn, request) {
             return answer;
         }
         if let client::Request::Ping | client::Request::CloseSession = request {
@@ -561,7 +584,7 @@ impl Clients {
         let session = self.session_of(conn);
         let auth = self.earlier_identities(conn, identity_count);
         let context = ReadContext { session, auth: &auth, rules: self.rules };
-        let Read { result, watches } = read(request, &context, scene.database);
+        let ReadOutcome { result, watches } = read(request, &context, ctx.database);
         for watch in watches {
             self.watches.add(watch, conn);
         }
@@ -569,9 +592,9 @@ impl Clients {
     }
 
     /// Handles a watch management request. Returns `None` for any other request.
-    fn set_or_ask_watches(
+    fn handle_watch_request(
         &mut self,
-        scene: &mut Scene,
+        ctx: &mut ClientContext,
         conn: ConnId,
         request: &client::Request,
     ) -> Option<Result<Response, ErrorCode>> {
@@ -579,15 +602,13 @@ impl Clients {
         let done =
             |found: bool| if found { Ok(Response::Empty) } else { Err(ErrorCode::NoWatcher) };
         let missed = match request {
-            client::Request::SetWatches(set) if !scene.rules.tells_missed => {
-                watches.set_all(set, conn);
+            client::Request::SetWatches(set) if !ctx.rules.tells_missed => {
+                watches.set_watches_unchecked(set, conn);
                 Vec::new()
             }
-            client::Request::SetWatches(set) => {
-                watches.set_watches(set, &scene.database.tree, conn)
-            }
+            client::Request::SetWatches(set) => watches.set_watches(set, &ctx.database.tree, conn),
             client::Request::SetWatches2(set) => {
-                watches.set_watches2(set, &scene.database.tree, conn)
+                watches.set_watches2(set, &ctx.database.tree, conn)
             }
             client::Request::AddWatch { path, mode } => {
                 let watch = match AddWatchMode::from_wire(*mode) {
@@ -608,14 +629,14 @@ impl Clients {
             }
             _ => return None,
         };
-        let tree = &scene.database.tree;
+        let tree = &ctx.database.tree;
         for (kind, path) in missed {
             // Missed events need READ like any other (CVE-2026-59739). A deleted znode has no ACL,
             // and `exists` reports its absence to every client.
-            let may_read = |znode| self.access(conn).check(tree, znode, READ).is_ok();
+            let may_read = |znode| self.acl_checker(conn).check(tree, znode, READ).is_ok();
             if tree.get(&path).is_none_or(may_read) {
                 // The event may stand for several transactions, so it carries no zxid.
-                self.send(scene, conn, encode_event(NO_ZXID, &WatcherEvent::new(kind, path)));
+                self.send(ctx, conn, encode_event(NO_ZXID, &WatcherEvent::new(kind, path)));
             }
         }
         Some(Ok(Response::Empty))
@@ -623,66 +644,66 @@ impl Clients {
 
     fn reply(
         &mut self,
-        scene: &mut Scene,
+        ctx: &mut ClientContext,
         conn: ConnId,
-        waiting: &Waiting,
+        waiting: &PendingRequest,
         response: Result<Response, i32>,
     ) {
         let own = self.connections.get(&conn).map(|connection| connection.last_zxid);
-        let zxid = own.filter(|_| !scene.rules.last_applied).unwrap_or(scene.last_processed);
+        let zxid = own.filter(|_| !ctx.rules.last_applied).unwrap_or(ctx.last_processed);
         let (xid, op) = (waiting.xid, waiting.op);
         let (error, body) = match response {
             Ok(body) => (0, body),
             Err(code) => (code, Response::Empty),
         };
         let session = self.session_of(conn);
-        scene.out.event(|| Event::Replied { session, xid, op, zxid, error });
-        let took_us = scene.now.mono.0.saturating_sub(waiting.since.0);
+        ctx.out.event(|| Event::Replied { session, xid, op, zxid, error });
+        let took_us = ctx.now.mono.0.saturating_sub(waiting.received_at.0);
         if xid != XID_PING {
-            count_latency(scene.stats, took_us);
+            record_latency(ctx.stats, took_us);
         }
         if let Some(connection) = self.connections.get_mut(&conn) {
-            connection.times.count(xid, op, scene.now.mono, took_us);
+            connection.times.record_reply(xid, op, ctx.now.mono, took_us);
             connection.last_xid = xid;
             connection.last_zxid = zxid;
         }
-        self.send(scene, conn, reply_message(xid, zxid, error, &body));
+        self.send(ctx, conn, reply_message(xid, zxid, error, &body));
     }
 
-    fn send(&mut self, scene: &mut Scene, conn: ConnId, message: impl Into<Message>) {
+    fn send(&mut self, ctx: &mut ClientContext, conn: ConnId, message: impl Into<Message>) {
         let message = message.into();
         if let Some(connection) = self.connections.get_mut(&conn) {
             connection.sent += 1;
-            connection.pace.on_sent(message.size());
-            scene.stats.packets_sent += 1;
-            scene.out.push(Effect::Send { conn, message });
+            connection.backpressure.on_sent(message.size());
+            ctx.stats.packets_sent += 1;
+            ctx.out.push(Effect::Send { conn, message });
         }
     }
 
     /// Returns the ACL checker for the connection's identities.
-    fn access(&self, conn: ConnId) -> Access<'_> {
+    fn acl_checker(&self, conn: ConnId) -> AclChecker<'_> {
         let auth = self.connections.get(&conn).map_or(&[][..], |connection| &connection.auth);
-        Access { auth, rules: self.rules }
+        AclChecker { auth, rules: self.rules }
     }
 
     fn session_of(&self, conn: ConnId) -> SessionId {
-        match self.connections.get(&conn).map(|connection| connection.attachment) {
-            Some(Attachment::Open(offer)) => offer.session,
-            Some(Attachment::New | Attachment::Creating(_) | Attachment::Revalidating(_))
+        match self.connections.get(&conn).map(|connection| connection.session_state) {
+            Some(SessionState::Open(params)) => params.session,
+            Some(SessionState::New | SessionState::Creating(_) | SessionState::Revalidating(_))
             | None => SessionId(0),
         }
     }
 
-    fn view_one(&self, conn: ConnId, connection: &Connection) -> ClientView {
-        let offer = match connection.attachment {
-            Attachment::Open(offer) => Some(offer),
-            Attachment::New | Attachment::Creating(_) | Attachment::Revalidating(_) => None,
+    fn connection_view(&self, conn: ConnId, connection: &Connection) -> ClientView {
+        let params = match connection.session_state {
+            SessionState::Open(params) => Some(params),
+            SessionState::New | SessionState::Creating(_) | SessionState::Revalidating(_) => None,
         };
         ClientView {
             conn,
             remote: connection.remote.clone(),
-            session: offer.map(|offer| offer.session),
-            timeout_ms: offer.map_or(0, |offer| offer.timeout_ms),
+            session: params.map(|params| params.session),
+            timeout_ms: params.map_or(0, |params| params.timeout_ms),
             outstanding: connection.waiting.len() as u64,
             received: connection.received,
             sent: connection.sent,
@@ -697,7 +718,7 @@ fn watcher_type(raw: i32) -> Result<WatcherType, ErrorCode> {
     WatcherType::from_wire(raw).ok_or(ErrorCode::MarshallingError)
 }
 
-fn of_write(applied: &Applied) -> Result<Response, i32> {
+fn write_response(applied: &Applied) -> Result<Response, i32> {
     if applied.error == 0 { Ok(applied.result.clone()) } else { Err(applied.error) }
 }
 
@@ -706,7 +727,7 @@ fn host_of(remote: &str) -> &str {
     host.trim_start_matches('[').trim_end_matches(']')
 }
 
-fn count_latency(stats: &mut Stats, latency_us: u64) {
+fn record_latency(stats: &mut Stats, latency_us: u64) {
     let first = stats.requests == 0;
     stats.requests += 1;
     stats.latency_min_us = if first { latency_us } else { stats.latency_min_us.min(latency_us) };

@@ -4,11 +4,11 @@
 //! leader, [`pipeline`], [`prep`] and [`reconfig`] turn writes into transactions. [`acl`] handles
 //! authorization, [`sasl`] authentication, and [`sessions`] session expiry.
 
-pub mod access;
+pub mod acl;
 #[cfg(feature = "audit")]
 pub mod audit;
 pub mod clients;
-pub mod distinguished;
+pub mod distinguished_name;
 pub mod pipeline;
 pub mod prep;
 pub mod read;
@@ -56,7 +56,7 @@ pub enum Origin {
 
 impl Request {
     /// Creates the request that closes an expired session.
-    pub fn expiry(session: SessionId) -> Request {
+    pub fn expire_session(session: SessionId) -> Request {
         Request {
             session,
             cxid: Xid(0),
@@ -68,7 +68,7 @@ impl Request {
     }
 
     /// Creates the request that deletes an expired container or TTL znode.
-    pub fn reaping(path: Path) -> Request {
+    pub fn delete_container(path: Path) -> Request {
         Request {
             session: SessionId(0),
             cxid: Xid(0),

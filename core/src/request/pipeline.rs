@@ -8,19 +8,19 @@
 use alloc::format;
 use alloc::vec::Vec;
 
-use crate::config::Rules;
-use crate::limits::CLOSING_LIST_MAX;
-use crate::policy::Policy;
-use crate::process::{Effect, Out};
+use crate::config::FeatureFlags;
+use crate::limits::CLOSE_SESSION_PATHS_BYTES_MAX;
+use crate::policy::InjectedBugs;
+use crate::process::{Effect, Output};
 use crate::request::prep::{PrepContext, prep};
 use crate::request::reaper::Reaper;
-use crate::request::reconfig::EnsembleNow;
+use crate::request::reconfig::EnsembleState;
 use crate::request::sessions::SessionTracker;
 use crate::request::{Origin, Request};
 use crate::trace::Event;
-use crate::tree::{Database, OverQuota};
+use crate::tree::{Database, QuotaViolation};
 use crate::txn::{LogRecord, Txn, TxnHeader};
-use crate::types::{Mono, Now, Path, ServerId, SessionId, Xid, Zxid};
+use crate::types::{MonoTime, Now, Path, ServerId, SessionId, Xid, Zxid};
 use crate::wire::client::{self, CreateMode, ErrorCode, OpCode};
 use crate::wire::txn;
 
@@ -31,7 +31,7 @@ pub struct Pipeline {
     /// [`Pipeline::with_overlay`].
     prepared: Database,
     last_proposed: Zxid,
-    rules: Rules,
+    rules: FeatureFlags,
     /// This server's id if local sessions are enabled, in which case a valid session may be missing
     /// from the tracker.
     local_sessions: Option<ServerId>,
@@ -39,12 +39,12 @@ pub struct Pipeline {
     /// The tracker of global sessions.
     pub sessions: SessionTracker,
     /// The maximum total length of the paths listed in a closeSession transaction, in bytes.
-    closing_list_max: usize,
+    max_close_session_bytes: usize,
     /// The `jute.maxbuffer` that ZooKeeper followers are assumed to have.
     jute_max_buffer: Option<usize>,
     /// A leader-local sequence counter that replaces the parent's cversion. Set only by bug
     /// injection.
-    next_number: Option<i32>,
+    next_sequence: Option<i32>,
 }
 
 impl Pipeline {
@@ -54,10 +54,10 @@ impl Pipeline {
         mut database: Database,
         last: Zxid,
         sessions: SessionTracker,
-        rules: Rules,
+        rules: FeatureFlags,
         reaper: Reaper,
     ) -> Pipeline {
-        database.tree.lift();
+        database.tree.detach_base();
         Pipeline {
             prepared: database,
             last_proposed: last,
@@ -65,9 +65,9 @@ impl Pipeline {
             local_sessions: None,
             reaper,
             sessions,
-            closing_list_max: CLOSING_LIST_MAX,
+            max_close_session_bytes: CLOSE_SESSION_PATHS_BYTES_MAX,
             jute_max_buffer: None,
-            next_number: None,
+            next_sequence: None,
         }
     }
 
@@ -84,9 +84,9 @@ impl Pipeline {
     }
 
     /// Applies the given bug injection settings.
-    pub fn with_policy(mut self, policy: &Policy) -> Pipeline {
-        self.closing_list_max = policy.closing_list_max;
-        self.next_number = (!policy.numbers_by_the_tree).then_some(0);
+    pub fn with_policy(mut self, policy: &InjectedBugs) -> Pipeline {
+        self.max_close_session_bytes = policy.closing_list_max;
+        self.next_sequence = (!policy.numbers_by_the_tree).then_some(0);
         self
     }
 
@@ -96,21 +96,21 @@ impl Pipeline {
     }
 
     /// Returns whether the epoch's zxid counter is exhausted (ZOOKEEPER-1277).
-    pub fn is_used_up(&self) -> bool {
+    pub fn is_zxid_exhausted(&self) -> bool {
         self.last_proposed.counter() >= Zxid::COUNTER_MAX
     }
 
     /// Returns the earliest time at which a session, container or TTL znode may expire.
-    pub fn deadline(&self) -> Option<Mono> {
+    pub fn deadline(&self) -> Option<MonoTime> {
         let reaping = self.reaper.deadline(&self.prepared.tree);
         self.sessions.deadline().into_iter().chain(reaping).min()
     }
 
     /// Returns the delete request for the next expired container or TTL znode. Call this
     /// repeatedly, submitting each request, until it returns `None`.
-    pub fn take_reaped(&mut self, now: Now, applied: &Database) -> Option<Request> {
-        let due = self.on_top_of(applied, |it| it.reaper.take_due(now, &it.prepared.tree));
-        due.map(Request::reaping)
+    pub fn next_reap_request(&mut self, now: Now, applied: &Database) -> Option<Request> {
+        let due = self.with_overlay(applied, |it| it.reaper.take_due(now, &it.prepared.tree));
+        due.map(Request::delete_container)
     }
 
     /// Converts a request into a transaction. A failed request also consumes a zxid. Must not be
@@ -120,18 +120,18 @@ impl Pipeline {
         now: Now,
         request: &Request,
         applied: &Database,
-        members: Option<EnsembleNow<'_>>,
-        out: &mut Out<Effect>,
+        members: Option<EnsembleState<'_>>,
+        out: &mut Output<Effect>,
     ) -> LogRecord {
         let zxid = Zxid(self.last_proposed.0 + 1);
         let header =
             TxnHeader { session: request.session, cxid: request.cxid, zxid, time: now.wall };
-        self.on_top_of(applied, |pipeline| {
-            let mut over = Vec::new();
+        self.with_overlay(applied, |pipeline| {
+            let mut quota_violations = Vec::new();
             let txn = pipeline
-                .decide(now, request, &header, members, &mut over)
+                .build_txn(now, request, &header, members, &mut quota_violations)
                 .unwrap_or_else(|code| Txn::Error(code.to_wire()));
-            for exceeded in over {
+            for exceeded in quota_violations {
                 out.milestone(Event::QuotaExceeded(exceeded));
             }
             pipeline.record(header, txn)
@@ -140,17 +140,17 @@ impl Pipeline {
 
     /// Runs `work` with the prepared tree, which stores only modified znodes, overlaid on
     /// `applied`.
-    fn on_top_of<T>(&mut self, applied: &Database, work: impl FnOnce(&mut Pipeline) -> T) -> T {
+    fn with_overlay<T>(&mut self, applied: &Database, work: impl FnOnce(&mut Pipeline) -> T) -> T {
         let next = Zxid(self.last_proposed.0 + 1);
-        self.prepared.tree.lay_over(&applied.tree, applied.last_zxid, next);
+        self.prepared.tree.attach_base(&applied.tree, applied.last_zxid, next);
         let done = work(self);
-        self.prepared.tree.lift();
+        self.prepared.tree.detach_base();
         done
     }
 
     /// Creates a no-op transaction, whose commit confirms that this server is still the leader.
     /// Must not be called once the counter [is exhausted](Pipeline::is_zxid_exhausted).
-    pub fn nothing(&mut self, now: Now) -> LogRecord {
+    pub fn prepare_noop(&mut self, now: Now) -> LogRecord {
         let zxid = Zxid(self.last_proposed.0 + 1);
         let header = TxnHeader { session: SessionId(0), cxid: Xid(0), zxid, time: now.wall };
         self.record(header, Txn::Error(ErrorCode::Ok.to_wire()))
@@ -175,13 +175,13 @@ impl Pipeline {
         LogRecord { header, txn, digest, encoded }
     }
 
-    fn decide(
+    fn build_txn(
         &mut self,
         now: Now,
         request: &Request,
         header: &TxnHeader,
-        members: Option<EnsembleNow<'_>>,
-        over: &mut Vec<OverQuota>,
+        members: Option<EnsembleState<'_>>,
+        quota_violations: &mut Vec<QuotaViolation>,
     ) -> Result<Txn, ErrorCode> {
         let op = request.op;
         let mut is_local = false;
@@ -196,13 +196,13 @@ impl Pipeline {
         }
         let mut decoded = client::Request::decode(op.to_wire(), request.body.clone())
             .map_err(|error| error.code())?;
-        self.number(&mut decoded);
+        self.assign_local_sequence(&mut decoded);
         if op == OpCode::CloseSession {
             self.sessions.set_closing(request.session);
         }
         let (header, auth, rules) = (*header, &request.auth[..], self.rules);
         let context = PrepContext { header, auth, rules, is_local, members };
-        let mut txn = prep(&decoded, &context, &self.prepared, over);
+        let mut txn = prep(&decoded, &context, &self.prepared, quota_violations);
         // A ZooKeeper follower disconnects on packets larger than twice `jute.maxbuffer`. A request
         // larger than this server's limit implies that the followers have a higher one.
         let is_too_long = self
@@ -215,7 +215,7 @@ impl Pipeline {
         if let Txn::CloseSession { paths } = &mut txn {
             // Without the list, each server looks up the ephemerals in its own tree, as before 3.6.
             let len = |paths: &Vec<Path>| paths.iter().map(|path| path.len()).sum::<usize>();
-            paths.take_if(|paths| is_too_long || len(paths) > self.closing_list_max);
+            paths.take_if(|paths| is_too_long || len(paths) > self.max_close_session_bytes);
         }
         if let Txn::CreateSession { timeout_ms } = txn {
             // Track the session now, not on apply: a follower may apply it first, and the client's
@@ -233,7 +233,8 @@ impl Pipeline {
     /// See [`SessionTracker::check`].
     fn is_local(&mut self, request: &Request, server: ServerId) -> Result<bool, ErrorCode> {
         let Request { session, op, .. } = request;
-        let may_be = self.local_sessions.is_some_and(|me| server == me || !session.is_made_by(me));
+        let may_be =
+            self.local_sessions.is_some_and(|me| server == me || !session.is_created_by(me));
         if may_be && *op != OpCode::CloseSession && !self.sessions.contains(*session) {
             return Ok(true);
         }
@@ -241,7 +242,7 @@ impl Pipeline {
     }
 
     /// Injected bug: numbers sequential znodes from a leader-local counter.
-    fn number(&mut self, request: &mut client::Request) {
+    fn assign_local_sequence(&mut self, request: &mut client::Request) {
         let (client::Request::Create(create) | client::Request::Create2(create)) = request else {
             return;
         };
@@ -250,7 +251,7 @@ impl Pipeline {
             Some(CreateMode::EphemeralSequential) => CreateMode::Ephemeral,
             _ => return,
         };
-        if let Some(sequence) = &mut self.next_number {
+        if let Some(sequence) = &mut self.next_sequence {
             create.path = format!("{}{sequence:010}", create.path).into();
             create.flags = plain.to_wire();
             *sequence += 1;
@@ -263,22 +264,23 @@ mod tests {
     use super::*;
     use crate::limits::JUTE_MAX_BUFFER;
     use crate::tree::{AclKey, Znode};
-    use crate::types::{Epoch, Mono, WallMs};
+    use crate::types::{Epoch, MonoTime, WallMs};
     use crate::wire::frame::FrameBuffer;
     use crate::wire::quorum::{PacketKind, QuorumPacket};
 
     /// The bug injection settings for mutation M42.
-    const UNLIMITED: Policy = Policy { closing_list_max: usize::MAX, ..Policy::CORRECT };
+    const UNLIMITED: InjectedBugs =
+        InjectedBugs { closing_list_max: usize::MAX, ..InjectedBugs::CORRECT };
 
     const SESSION: SessionId = SessionId(7);
-    const NOW: Now = Now { mono: Mono(0), wall: WallMs(0) };
+    const NOW: Now = Now { mono: MonoTime(0), wall: WallMs(0) };
 
     /// Builds a tree in which one session's ephemeral paths together exceed the packet size limit.
     fn with_long_ephemerals() -> Database {
-        let mut database = Database::genesis();
+        let mut database = Database::initial();
         database.sessions.insert(SESSION, 4000);
         for number in 0..3 {
-            let path = format!("/{number}{}", "x".repeat(CLOSING_LIST_MAX * 9 / 10));
+            let path = format!("/{number}{}", "x".repeat(CLOSE_SESSION_PATHS_BYTES_MAX * 9 / 10));
             let znode = Znode::new(None, AclKey::OPEN, Zxid(1), WallMs(0), SESSION.0);
             database.tree.insert_loaded(path.into(), znode).expect("the parent exists");
         }
@@ -287,15 +289,21 @@ mod tests {
 
     /// Expires the session. Returns the PROPOSAL as a follower decodes it, and the number of
     /// remaining ephemerals.
-    fn end_session(policy: &Policy) -> (Option<QuorumPacket>, u64) {
+    fn end_session(policy: &InjectedBugs) -> (Option<QuorumPacket>, u64) {
         let sessions = SessionTracker::new(2000, [(SESSION, 4000)].into_iter(), NOW.mono);
         let last = Zxid::new(Epoch(1), 1);
-        let reaper = Reaper::new(crate::config::Reaping::default(), Mono(0));
+        let reaper = Reaper::new(crate::config::ReaperConfig::default(), MonoTime(0));
         let applied = with_long_ephemerals();
-        let pipeline = Pipeline::new(applied.clone(), last, sessions, Rules::default(), reaper);
+        let pipeline =
+            Pipeline::new(applied.clone(), last, sessions, FeatureFlags::default(), reaper);
         let mut pipeline = pipeline.with_policy(policy);
-        let record =
-            pipeline.prepare(NOW, &Request::expiry(SESSION), &applied, None, &mut Out::new(false));
+        let record = pipeline.prepare(
+            NOW,
+            &Request::expire_session(SESSION),
+            &applied,
+            None,
+            &mut Output::new(false),
+        );
         let (kind, zxid) = (PacketKind::Proposal, record.zxid());
         let packet = QuorumPacket { kind, zxid, data: Some(record.encoded), auth: None };
         let mut stream = FrameBuffer::default();
@@ -308,7 +316,7 @@ mod tests {
     /// restart, unless its `jute.maxbuffer` was raised.
     #[test]
     fn close_session_txn_fits_in_a_packet() {
-        let (read, left) = end_session(&crate::policy::Policy::CORRECT);
+        let (read, left) = end_session(&crate::policy::InjectedBugs::CORRECT);
         let read = read.expect("the packet is decodable");
         let record =
             txn::decode(read.data.expect("a PROPOSAL has a record")).expect("valid record");

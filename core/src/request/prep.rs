@@ -9,12 +9,12 @@ use alloc::format;
 use alloc::vec::Vec;
 use bytes::Bytes;
 
-use crate::config::Rules;
-use crate::limits::AUTH_LISTS_BYTES_MAX;
-use crate::request::access::{Access, fix_up_acl};
-use crate::request::reconfig::{EnsembleNow, data_of, next_ensemble};
-use crate::tree::acl::{ADMIN, CREATE, DELETE, READ, WRITE};
-use crate::tree::{Database, OverQuota, Owner, Znode, path};
+use crate::config::FeatureFlags;
+use crate::limits::AUTH_ACL_BYTES_MAX;
+use crate::request::acl::{AclChecker, fix_up_acl};
+use crate::request::reconfig::{EnsembleState, config_znode_data, next_ensemble};
+use crate::tree::acl_cache::{ADMIN, CREATE, DELETE, READ, WRITE};
+use crate::tree::{Database, Owner, QuotaViolation, Znode, path};
 use crate::txn::{Acl, CreateKind, CreateTxn, Id, Txn, TxnHeader};
 use crate::types::Path;
 use crate::wire::client::{
@@ -30,17 +30,17 @@ pub struct PrepContext<'a> {
     /// The identities of the connection.
     pub auth: &'a [Id],
     /// The server's request processing settings.
-    pub rules: Rules,
+    pub rules: FeatureFlags,
     /// Whether the request comes from a local session.
     pub is_local: bool,
     /// The ensemble's membership, or `None` on a standalone server.
-    pub members: Option<EnsembleNow<'a>>,
+    pub members: Option<EnsembleState<'a>>,
 }
 
 impl PrepContext<'_> {
     /// Checks that the connection has one of `perms` on the znode.
     fn check(&self, prepared: &Database, znode: &Znode, perms: i32) -> Result<(), ErrorCode> {
-        Access { auth: self.auth, rules: self.rules }.check(&prepared.tree, znode, perms)
+        AclChecker { auth: self.auth, rules: self.rules }.check(&prepared.tree, znode, perms)
     }
 }
 
@@ -53,26 +53,28 @@ pub fn prep(
     request: &Request,
     context: &PrepContext<'_>,
     prepared: &Database,
-    over: &mut Vec<OverQuota>,
+    quota_violations: &mut Vec<QuotaViolation>,
 ) -> Txn {
     let made = match request {
         Request::CreateSession { timeout_ms } => Ok(Txn::CreateSession { timeout_ms: *timeout_ms }),
         Request::CloseSession => Ok(close_session(context, prepared)),
-        Request::Create(create) => prep_create(create, CreateKind::Create, context, prepared, over),
+        Request::Create(create) => {
+            prep_create(create, CreateKind::Create, context, prepared, quota_violations)
+        }
         Request::Create2(create) => {
-            prep_create(create, CreateKind::Create2, context, prepared, over)
+            prep_create(create, CreateKind::Create2, context, prepared, quota_violations)
         }
         Request::Delete(delete) => prep_delete(delete, context, prepared),
-        Request::SetData(set) => prep_set_data(set, context, prepared, over),
+        Request::SetData(set) => prep_set_data(set, context, prepared, quota_violations),
         Request::SetAcl(set) => prep_set_acl(set, context, prepared),
-        Request::DeleteContainer { path } => prep_reaping(path, prepared),
+        Request::DeleteContainer { path } => prep_delete_container(path, prepared),
         Request::CreateContainer(create) => {
-            prep_create(create, CreateKind::Container, context, prepared, over)
+            prep_create(create, CreateKind::Container, context, prepared, quota_violations)
         }
         Request::CreateTtl(CreateTtlRequest { create, ttl_ms }) => {
-            prep_create(create, CreateKind::Ttl(*ttl_ms), context, prepared, over)
+            prep_create(create, CreateKind::Ttl(*ttl_ms), context, prepared, quota_violations)
         }
-        Request::Multi(ops) => Ok(prep_multi(ops, context, prepared, over)),
+        Request::Multi(ops) => Ok(prep_multi(ops, context, prepared, quota_violations)),
         Request::Reconfig(reconfig) => prep_reconfig(reconfig, context, prepared),
         // ZooKeeper 3.8.0 logs a standalone check in a form that it cannot read on restart.
         Request::Check(_)
@@ -112,7 +114,7 @@ fn prep_multi(
     ops: &[MultiOp],
     context: &PrepContext<'_>,
     prepared: &Database,
-    over: &mut Vec<OverQuota>,
+    quota_violations: &mut Vec<QuotaViolation>,
 ) -> Txn {
     let mut attempt = prepared.clone(); // later operations see earlier ones
     let mut parts = Vec::with_capacity(ops.len());
@@ -123,9 +125,9 @@ fn prep_multi(
             parts.push(error_txn(ErrorCode::RuntimeInconsistency));
             continue;
         }
-        let part = prep_part(op, context, &attempt, over).and_then(|part| {
-            lists_len += longer_by(op, &part);
-            if lists_len > AUTH_LISTS_BYTES_MAX { Err(ErrorCode::InvalidAcl) } else { Ok(part) }
+        let part = prep_multi_op(op, context, &attempt, quota_violations).and_then(|part| {
+            lists_len += acl_size_increase(op, &part);
+            if lists_len > AUTH_ACL_BYTES_MAX { Err(ErrorCode::InvalidAcl) } else { Ok(part) }
         });
         let part = match part {
             Ok(part) => {
@@ -143,7 +145,7 @@ fn prep_multi(
 }
 
 /// Returns how many bytes longer the stored ACL is than the ACL in the request.
-fn longer_by(op: &MultiOp, part: &Txn) -> usize {
+fn acl_size_increase(op: &MultiOp, part: &Txn) -> usize {
     let (MultiOp::Create(sent)
     | MultiOp::Create2(sent)
     | MultiOp::CreateContainer(sent)
@@ -155,25 +157,27 @@ fn longer_by(op: &MultiOp, part: &Txn) -> usize {
     Acl::list_len(&made.acl).saturating_sub(Acl::list_len(&sent.acl))
 }
 
-fn prep_part(
+fn prep_multi_op(
     op: &MultiOp,
     context: &PrepContext<'_>,
     prepared: &Database,
-    over: &mut Vec<OverQuota>,
+    quota_violations: &mut Vec<QuotaViolation>,
 ) -> Result<Txn, ErrorCode> {
     match op {
-        MultiOp::Create(create) => prep_create(create, CreateKind::Create, context, prepared, over),
+        MultiOp::Create(create) => {
+            prep_create(create, CreateKind::Create, context, prepared, quota_violations)
+        }
         MultiOp::Create2(create) => {
-            prep_create(create, CreateKind::Create2, context, prepared, over)
+            prep_create(create, CreateKind::Create2, context, prepared, quota_violations)
         }
         MultiOp::Delete(delete) => prep_delete(delete, context, prepared),
-        MultiOp::SetData(set) => prep_set_data(set, context, prepared, over),
+        MultiOp::SetData(set) => prep_set_data(set, context, prepared, quota_violations),
         MultiOp::Check(check) => prep_check(check, context, prepared),
         MultiOp::CreateContainer(create) => {
-            prep_create(create, CreateKind::Container, context, prepared, over)
+            prep_create(create, CreateKind::Container, context, prepared, quota_violations)
         }
         MultiOp::CreateTtl(CreateTtlRequest { create, ttl_ms }) => {
-            prep_create(create, CreateKind::Ttl(*ttl_ms), context, prepared, over)
+            prep_create(create, CreateKind::Ttl(*ttl_ms), context, prepared, quota_violations)
         }
     }
 }
@@ -183,7 +187,7 @@ fn prep_create(
     kind: CreateKind,
     context: &PrepContext<'_>,
     prepared: &Database,
-    over: &mut Vec<OverQuota>,
+    quota_violations: &mut Vec<QuotaViolation>,
 ) -> Result<Txn, ErrorCode> {
     let mode = create_mode(request.flags, kind, context.rules)?;
     if context.is_local && mode.is_ephemeral() {
@@ -211,7 +215,7 @@ fn prep_create(
         return Err(ErrorCode::NoChildrenForEphemerals);
     }
     let bytes = request.data.as_ref().map_or(0, Bytes::len) as i64;
-    check_quota(context, prepared, &path, (1, bytes), over)?;
+    check_quota(context, prepared, &path, (1, bytes), quota_violations)?;
     Ok(Txn::Create(CreateTxn {
         path,
         data: request.data.clone(),
@@ -226,7 +230,7 @@ fn prep_create(
 /// Decodes the create flags and checks that they are valid for the operation.
 ///
 /// ZooKeeper accepts a createTTL with non-TTL flags and then crashes.
-fn create_mode(flags: i32, kind: CreateKind, rules: Rules) -> Result<CreateMode, ErrorCode> {
+fn create_mode(flags: i32, kind: CreateKind, rules: FeatureFlags) -> Result<CreateMode, ErrorCode> {
     let mode = CreateMode::from_wire(flags).ok_or(ErrorCode::BadArguments)?;
     if (mode.is_ttl() || matches!(kind, CreateKind::Ttl(_))) && !rules.extended_types {
         return Err(ErrorCode::Unimplemented);
@@ -264,7 +268,7 @@ fn prep_delete(
 }
 
 /// Prepares a deleteContainer. The leader issues this request itself, so no ACL is checked.
-fn prep_reaping(path: &Path, prepared: &Database) -> Result<Txn, ErrorCode> {
+fn prep_delete_container(path: &Path, prepared: &Database) -> Result<Txn, ErrorCode> {
     let znode = find(prepared, path)?;
     if znode.children > 0 {
         return Err(ErrorCode::NotEmpty);
@@ -279,13 +283,13 @@ fn prep_set_data(
     request: &SetDataRequest,
     context: &PrepContext<'_>,
     prepared: &Database,
-    over: &mut Vec<OverQuota>,
+    quota_violations: &mut Vec<QuotaViolation>,
 ) -> Result<Txn, ErrorCode> {
     check_session(context, prepared)?;
     let znode = find_valid(prepared, &request.path)?;
     context.check(prepared, znode, WRITE)?;
     let bytes = request.data.as_ref().map_or(0, Bytes::len) as i64 - znode.data_len() as i64;
-    check_quota(context, prepared, &request.path, (0, bytes), over)?;
+    check_quota(context, prepared, &request.path, (0, bytes), quota_violations)?;
     let version = next_version(znode.version, request.version)?;
     let (path, data) = (request.path.clone(), request.data.clone());
     Ok(Txn::SetData { path, data, version, reconfig: false })
@@ -300,7 +304,7 @@ fn prep_reconfig(
     let PrepContext { header, rules, members, .. } = *context;
     let next = next_ensemble(request, header.zxid, rules, members)?;
     context.check(prepared, find(prepared, path::CONFIG)?, WRITE)?;
-    let data = Some(data_of(&next));
+    let data = Some(config_znode_data(&next));
     Ok(Txn::SetData { path: path::CONFIG.into(), data, version: -1, reconfig: true })
 }
 
@@ -340,14 +344,14 @@ fn check_quota(
     prepared: &Database,
     path: &str,
     (count, bytes): (i64, i64),
-    over: &mut Vec<OverQuota>,
+    quota_violations: &mut Vec<QuotaViolation>,
 ) -> Result<(), ErrorCode> {
     if !context.rules.enforce_quota {
         return Ok(());
     }
-    for exceeded in prepared.tree.over_quota(path, count, bytes) {
+    for exceeded in prepared.tree.check_quota(path, count, bytes) {
         let is_refused = exceeded.hard;
-        over.push(exceeded);
+        quota_violations.push(exceeded);
         if is_refused {
             return Err(ErrorCode::QuotaExceeded);
         }

@@ -7,17 +7,17 @@ use alloc::sync::Arc;
 use alloc::vec::Vec;
 use bytes::Bytes;
 
-use crate::config::Rules;
-use crate::limits::{ANSWER_BYTES_MAX, ZNODE_WORK};
-use crate::request::access::{Access, client_info};
-use crate::tree::acl::READ;
+use crate::config::FeatureFlags;
+use crate::limits::{REPLY_BYTES_MAX, ZNODE_WORK};
+use crate::request::acl::{AclChecker, client_info};
+use crate::tree::acl_cache::READ;
 use crate::tree::{Database, Watch, Znode};
 use crate::txn::{Acl, Id};
 use crate::types::{Path, SessionId};
 use crate::wire::client::{ErrorCode, ReadOp, ReadResult, Request, Response};
 
 /// The assumed length of a child name when estimating the size of a reply, in bytes.
-const NAME_LEN: usize = 32;
+const ESTIMATED_NAME_LEN: usize = 32;
 
 /// The session and identities of the client that issued a read.
 #[derive(Clone, Copy, Debug)]
@@ -27,25 +27,25 @@ pub struct ReadContext<'a> {
     /// The identities of the connection, with the IP address last.
     pub auth: &'a [Id],
     /// The server's request processing settings.
-    pub rules: Rules,
+    pub rules: FeatureFlags,
 }
 
 impl ReadContext<'_> {
-    fn access(&self) -> Access<'_> {
-        Access { auth: self.auth, rules: self.rules }
+    fn acl_checker(&self) -> AclChecker<'_> {
+        AclChecker { auth: self.auth, rules: self.rules }
     }
 
     /// Returns the znode if it exists and the connection has READ permission.
     fn readable<'d>(&self, database: &'d Database, path: &str) -> Result<&'d Znode, ErrorCode> {
         let znode = find(database, path)?;
-        self.access().check(&database.tree, znode, READ)?;
+        self.acl_checker().check(&database.tree, znode, READ)?;
         Ok(znode)
     }
 }
 
 /// The outcome of a read request.
 #[derive(Clone, PartialEq, Eq, Debug, Hash)]
-pub struct Read {
+pub struct ReadOutcome {
     /// The response or error code.
     pub result: Result<Response, ErrorCode>,
     /// The watches to register.
@@ -53,7 +53,7 @@ pub struct Read {
 }
 
 /// Executes a read request. Other requests fail with [`ErrorCode::Unimplemented`].
-pub fn read(request: &Request, context: &ReadContext<'_>, database: &Database) -> Read {
+pub fn read(request: &Request, context: &ReadContext<'_>, database: &Database) -> ReadOutcome {
     match request {
         // ZooKeeper rejects NUL characters in `exists`, but not in other reads.
         Request::Exists { path, .. } if path.contains('\0') => {
@@ -63,7 +63,7 @@ pub fn read(request: &Request, context: &ReadContext<'_>, database: &Database) -
             let found = context.readable(database, path);
             // `exists` also watches a missing znode, so that clients can wait for its creation.
             let watch = *watch && !matches!(found, Err(ErrorCode::NoAuth));
-            Read {
+            ReadOutcome {
                 result: found.map(|znode| Response::Stat(znode.stat())),
                 watches: watch.then(|| Watch::Data(path.clone())).into_iter().collect(),
             }
@@ -77,20 +77,20 @@ pub fn read(request: &Request, context: &ReadContext<'_>, database: &Database) -
         Request::GetAcl { path } => unwatched(get_acl(context, database, path)),
         Request::GetChildren { path, watch } => {
             let found = context.readable(database, path);
-            let result = found.and_then(|_| Ok(Response::Children(names(database, path)?)));
+            let result = found.and_then(|_| Ok(Response::Children(child_names(database, path)?)));
             watched(result, *watch, || Watch::Child(path.clone()))
         }
         Request::GetChildren2 { path, watch } => {
             let found = context.readable(database, path);
             let result = found.and_then(|znode| {
-                let children = names(database, path)?;
+                let children = child_names(database, path)?;
                 Ok(Response::Children2 { children, stat: znode.stat() })
             });
             watched(result, *watch, || Watch::Child(path.clone()))
         }
         Request::GetAllChildrenNumber { path } => {
             unwatched(context.readable(database, path).map(|_| {
-                let number = database.tree.descendants(path);
+                let number = database.tree.descendant_count(path);
                 Response::Number(i32::try_from(number).unwrap_or(i32::MAX))
             }))
         }
@@ -100,7 +100,7 @@ pub fn read(request: &Request, context: &ReadContext<'_>, database: &Database) -
         Request::WhoAmI => {
             unwatched(Ok(Response::Identities(context.auth.iter().map(client_info).collect())))
         }
-        Request::MultiRead(ops) => read_all(ops, context, database),
+        Request::MultiRead(ops) => multi_read(ops, context, database),
         Request::CreateSession { .. }
         | Request::CloseSession
         | Request::Create(_)
@@ -126,20 +126,24 @@ pub fn read(request: &Request, context: &ReadContext<'_>, database: &Database) -
 }
 
 /// Adds the requested watch to the result, unless the read failed.
-fn watched(result: Result<Response, ErrorCode>, watch: bool, make: impl FnOnce() -> Watch) -> Read {
+fn watched(
+    result: Result<Response, ErrorCode>,
+    watch: bool,
+    make: impl FnOnce() -> Watch,
+) -> ReadOutcome {
     let watches = (watch && result.is_ok()).then(make).into_iter().collect();
-    Read { result, watches }
+    ReadOutcome { result, watches }
 }
 
-fn unwatched(result: Result<Response, ErrorCode>) -> Read {
-    Read { result, watches: Vec::new() }
+fn unwatched(result: Result<Response, ErrorCode>) -> ReadOutcome {
+    ReadOutcome { result, watches: Vec::new() }
 }
 
 /// Executes a multiRead. Each operation fails independently. No watches are set, because ZooKeeper
 /// drops the watch flag when it decodes the request.
-fn read_all(ops: &[ReadOp], context: &ReadContext<'_>, database: &Database) -> Read {
+fn multi_read(ops: &[ReadOp], context: &ReadContext<'_>, database: &Database) -> ReadOutcome {
     let mut results = Vec::with_capacity(ops.len());
-    let mut room = ANSWER_BYTES_MAX;
+    let mut remaining = REPLY_BYTES_MAX;
     for op in ops {
         let result = match read(&op.clone().into(), context, database).result {
             Ok(Response::Data { data, stat }) => ReadResult::Data { data, stat },
@@ -147,10 +151,10 @@ fn read_all(ops: &[ReadOp], context: &ReadContext<'_>, database: &Database) -> R
             Ok(_) => ReadResult::Error(ErrorCode::RuntimeInconsistency.to_wire()),
             Err(code) => ReadResult::Error(code.to_wire()),
         };
-        let Some(left) = room.checked_sub(result.encoded_len()) else {
+        let Some(left) = remaining.checked_sub(result.encoded_len()) else {
             return unwatched(Err(ErrorCode::MarshallingError));
         };
-        room = left;
+        remaining = left;
         results.push(result);
     }
     unwatched(Ok(Response::MultiRead(results)))
@@ -162,19 +166,19 @@ fn get_acl(
     path: &Path,
 ) -> Result<Response, ErrorCode> {
     let znode = find(database, path)?;
-    let acl = context.access().shown(&database.tree, znode)?;
+    let acl = context.acl_checker().visible_acl(&database.tree, znode)?;
     Ok(Response::Acl { acl, stat: znode.stat() })
 }
 
-fn names(database: &Database, path: &str) -> Result<Vec<Arc<str>>, ErrorCode> {
-    within_answer(database.tree.children(path).map(Arc::from))
+fn child_names(database: &Database, path: &str) -> Result<Vec<Arc<str>>, ErrorCode> {
+    collect_within_limit(database.tree.children(path).map(Arc::from))
 }
 
 /// Collects the strings, or fails if they exceed the maximum reply size.
-fn within_answer(texts: impl Iterator<Item = Arc<str>>) -> Result<Vec<Arc<str>>, ErrorCode> {
-    let mut room = ANSWER_BYTES_MAX;
+fn collect_within_limit(texts: impl Iterator<Item = Arc<str>>) -> Result<Vec<Arc<str>>, ErrorCode> {
+    let mut remaining = REPLY_BYTES_MAX;
     let counted = texts.map(|text| {
-        room = room.checked_sub(4 + text.len())?;
+        remaining = remaining.checked_sub(4 + text.len())?;
         Some(text)
     });
     counted.collect::<Option<Vec<_>>>().ok_or(ErrorCode::MarshallingError)
@@ -188,12 +192,12 @@ fn ephemerals(
 ) -> Result<Vec<Path>, ErrorCode> {
     let all = database.tree.ephemerals_of(session);
     let is_all = matches!(prefix.trim(), "" | "/");
-    within_answer(all.filter(|path| is_all || path.starts_with(prefix)).cloned())
+    collect_within_limit(all.filter(|path| is_all || path.starts_with(prefix)).cloned())
 }
 
 /// Returns the cost of a read in addition to its reply size; see
-/// [`CLIENT_TURN_MAX`](crate::limits::CLIENT_TURN_MAX).
-pub fn work_of(request: &Request, database: &Database) -> u64 {
+/// [`CLIENT_WORK_BUDGET`](crate::limits::CLIENT_TURN_MAX).
+pub fn read_cost(request: &Request, database: &Database) -> u64 {
     let looked_at = match request {
         Request::GetAllChildrenNumber { .. } => database.tree.node_count(),
         Request::GetEphemerals { .. } => database.tree.ephemeral_count(),
@@ -203,9 +207,9 @@ pub fn work_of(request: &Request, database: &Database) -> u64 {
 }
 
 /// Estimates the reply size of a queued read in bytes, including its processing cost.
-pub fn expected_len(request: &Request, database: &Database) -> u64 {
+pub fn estimate_reply_size(request: &Request, database: &Database) -> u64 {
     let data_len = |znode: &Znode| znode.data.as_ref().map_or(0, Bytes::len);
-    let names_len = |znode: &Znode| znode.children as usize * NAME_LEN;
+    let names_len = |znode: &Znode| znode.children as usize * ESTIMATED_NAME_LEN;
     let acl_len = |znode: &Znode| database.tree.acls().get(znode.acl).map_or(0, Acl::list_len);
     let of = |path: &Path, len: &dyn Fn(&Znode) -> usize| {
         database.tree.get(path).map_or(0, |znode| len(znode) as u64)
@@ -223,7 +227,7 @@ pub fn expected_len(request: &Request, database: &Database) -> u64 {
             });
             lens.sum()
         }
-        other => work_of(other, database),
+        other => read_cost(other, database),
     }
 }
 

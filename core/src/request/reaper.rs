@@ -4,37 +4,37 @@
 //! millions of candidates, so a scan runs in small batches between client requests. Source:
 //! ZooKeeper's `ContainerManager`.
 
-use crate::config::Reaping;
-use crate::limits::{REAP_LOOKS, REAP_PAUSE_MS};
+use crate::config::ReaperConfig;
+use crate::limits::{REAP_BATCH_SIZE, REAP_PAUSE_MS};
 use crate::tree::{DataTree, Owner, Znode};
-use crate::types::{Mono, Now, Path, WallMs};
+use crate::types::{MonoTime, Now, Path, WallMs};
 
 /// Schedules the deletion of container and TTL znodes on a leader or standalone server.
 #[derive(Clone, Debug, Hash)]
 pub struct Reaper {
-    rules: Reaping,
+    rules: ReaperConfig,
     /// The time at which the next scan starts or the current scan continues.
-    next: Mono,
+    next: MonoTime,
     /// The scan in progress, if any.
-    search: Option<Search>,
+    scan: Option<Scan>,
 }
 
 /// A scan over the container and TTL znodes in path order.
 #[derive(Clone, Debug, Hash)]
-struct Search {
-    began: Mono,
+struct Scan {
+    started_at: MonoTime,
     /// The last path that was examined.
     last: Path,
 }
 
 impl Reaper {
     /// Creates a reaper whose first scan starts after one check interval.
-    pub fn new(rules: Reaping, now: Mono) -> Reaper {
-        Reaper { rules, next: now.plus_ms(rules.check_interval_ms), search: None }
+    pub fn new(rules: ReaperConfig, now: MonoTime) -> Reaper {
+        Reaper { rules, next: now.plus_ms(rules.check_interval_ms), scan: None }
     }
 
     /// Returns the time of the next check, or `None` if the tree has no container or TTL znodes.
-    pub fn deadline(&self, tree: &DataTree) -> Option<Mono> {
+    pub fn deadline(&self, tree: &DataTree) -> Option<MonoTime> {
         tree.has_reapable().then_some(self.next)
     }
 
@@ -44,27 +44,27 @@ impl Reaper {
         if now.mono < self.next {
             return None;
         }
-        let Search { began, last } =
-            self.search.take().unwrap_or_else(|| Search { began: now.mono, last: "".into() });
+        let Scan { started_at, last } =
+            self.scan.take().unwrap_or_else(|| Scan { started_at: now.mono, last: "".into() });
         let (mut looked, mut reached) = (0, None);
-        for (path, znode) in tree.reapable_after(&last).take(REAP_LOOKS) {
+        for (path, znode) in tree.reapable_after(&last).take(REAP_BATCH_SIZE) {
             looked += 1;
-            if is_over(znode, now.wall, self.rules) {
+            if is_expired(znode, now.wall, self.rules) {
                 let due = path.clone();
-                self.next = Mono(now.mono.0 + self.pause_us());
-                self.search = Some(Search { began, last: due.clone() });
+                self.next = MonoTime(now.mono.0 + self.pause_us());
+                self.scan = Some(Scan { started_at, last: due.clone() });
                 return Some(due);
             }
             reached = Some(path);
         }
-        match reached.filter(|_| looked == REAP_LOOKS) {
+        match reached.filter(|_| looked == REAP_BATCH_SIZE) {
             Some(last) => {
                 self.next = now.mono.plus_ms(REAP_PAUSE_MS);
-                self.search = Some(Search { began, last: last.clone() });
+                self.scan = Some(Scan { started_at, last: last.clone() });
             }
             // Scan at a fixed rate, as ZooKeeper does, unless this scan overran the interval.
             None => {
-                let next = began.plus_ms(self.rules.check_interval_ms);
+                let next = started_at.plus_ms(self.rules.check_interval_ms);
                 self.next = next.max(now.mono.plus_ms(REAP_PAUSE_MS));
             }
         }
@@ -78,7 +78,7 @@ impl Reaper {
 }
 
 /// Returns whether a container or TTL znode is eligible for deletion.
-fn is_over(znode: &Znode, now: WallMs, rules: Reaping) -> bool {
+fn is_expired(znode: &Znode, now: WallMs, rules: ReaperConfig) -> bool {
     let age_ms = now.0.saturating_sub(znode.mtime.0);
     let is_unused_for = |ms: u64| ms > 0 && i64::try_from(ms).is_ok_and(|ms| age_ms > ms);
     znode.children == 0
@@ -95,15 +95,15 @@ mod tests {
     use crate::tree::AclKey;
     use crate::types::Zxid;
 
-    const RULES: Reaping =
-        Reaping { check_interval_ms: 1000, max_per_minute: 600, max_never_used_ms: 0 };
+    const RULES: ReaperConfig =
+        ReaperConfig { check_interval_ms: 1000, max_per_minute: 600, max_never_used_ms: 0 };
 
     fn at(ms: u64) -> Now {
-        Now { mono: Mono(ms * 1000), wall: WallMs(ms as i64) }
+        Now { mono: MonoTime(ms * 1000), wall: WallMs(ms as i64) }
     }
 
     fn tree(znodes: &[(&str, Owner, i32)]) -> DataTree {
-        let mut tree = DataTree::fresh();
+        let mut tree = DataTree::initial();
         for (path, owner, cversion) in znodes {
             let owner = owner.encode().expect("valid TTL");
             let znode = Znode::new(None, AclKey::OPEN, Zxid(1), WallMs(0), owner);
@@ -113,19 +113,19 @@ mod tests {
         tree
     }
 
-    fn taken(reaper: &mut Reaper, ms: u64, tree: &DataTree) -> Option<String> {
+    fn take_one(reaper: &mut Reaper, ms: u64, tree: &DataTree) -> Option<String> {
         let due = reaper.take_due(at(ms), tree).map(|path| path.to_string());
         assert_eq!(reaper.take_due(at(ms), tree), None, "at most one deletion per interval");
         due
     }
 
     /// Runs the first scan to completion and returns each deletion with its time.
-    fn all_taken(rules: Reaping, tree: &DataTree) -> Vec<(u64, String)> {
-        let mut reaper = Reaper::new(rules, Mono(0));
+    fn run_scan(rules: ReaperConfig, tree: &DataTree) -> Vec<(u64, String)> {
+        let mut reaper = Reaper::new(rules, MonoTime(0));
         let mut all = Vec::new();
-        while all.is_empty() || reaper.search.is_some() {
+        while all.is_empty() || reaper.scan.is_some() {
             let due_at = reaper.deadline(tree).expect("reapable znodes exist").0.div_ceil(1000);
-            all.extend(taken(&mut reaper, due_at, tree).map(|path| (due_at, path)));
+            all.extend(take_one(&mut reaper, due_at, tree).map(|path| (due_at, path)));
         }
         all
     }
@@ -142,17 +142,21 @@ mod tests {
             ("/parent", Owner::Ttl(1), 1),
             ("/parent/a", Owner::Session(crate::types::SessionId(5)), 0),
         ]);
-        let mut reaper = Reaper::new(RULES, Mono(0));
-        assert_eq!(reaper.deadline(&tree), Some(Mono(1_000_000)));
-        assert_eq!(taken(&mut reaper, 999, &tree), None);
-        assert_eq!(taken(&mut reaper, 1000, &tree).as_deref(), Some("/emptied"));
-        assert_eq!(reaper.deadline(&tree), Some(Mono(1_100_000)), "600 per minute");
-        assert_eq!(taken(&mut reaper, 1100, &tree).as_deref(), Some("/old"));
-        assert_eq!(taken(&mut reaper, 1200, &tree).as_deref(), Some("/young"), "now expired");
-        assert_eq!(taken(&mut reaper, 1300, &tree), None);
-        assert_eq!(reaper.deadline(&tree), Some(Mono(2_000_000)), "a second after the last search");
-        let rules = Reaping { max_never_used_ms: 1000, ..RULES };
-        let all = all_taken(rules, &tree);
+        let mut reaper = Reaper::new(RULES, MonoTime(0));
+        assert_eq!(reaper.deadline(&tree), Some(MonoTime(1_000_000)));
+        assert_eq!(take_one(&mut reaper, 999, &tree), None);
+        assert_eq!(take_one(&mut reaper, 1000, &tree).as_deref(), Some("/emptied"));
+        assert_eq!(reaper.deadline(&tree), Some(MonoTime(1_100_000)), "600 per minute");
+        assert_eq!(take_one(&mut reaper, 1100, &tree).as_deref(), Some("/old"));
+        assert_eq!(take_one(&mut reaper, 1200, &tree).as_deref(), Some("/young"), "now expired");
+        assert_eq!(take_one(&mut reaper, 1300, &tree), None);
+        assert_eq!(
+            reaper.deadline(&tree),
+            Some(MonoTime(2_000_000)),
+            "a second after the last search"
+        );
+        let rules = ReaperConfig { max_never_used_ms: 1000, ..RULES };
+        let all = run_scan(rules, &tree);
         let expected =
             [(1000, "/emptied"), (1100, "/never-used"), (1200, "/old"), (1300, "/young")];
         assert_eq!(all, expected.map(|(at, path)| (at, path.to_owned())));
@@ -161,17 +165,17 @@ mod tests {
     #[test]
     fn no_deadline_without_reapable_znodes() {
         let tree = tree(&[("/a", Owner::Persistent, 1)]);
-        assert_eq!(Reaper::new(RULES, Mono(0)).deadline(&tree), None);
+        assert_eq!(Reaper::new(RULES, MonoTime(0)).deadline(&tree), None);
     }
 
     #[test]
     fn keeps_container_reused_during_scan() {
         let emptied = [("/a", Owner::Container, 1), ("/b", Owner::Container, 1)];
-        let mut reaper = Reaper::new(RULES, Mono(0));
-        assert_eq!(taken(&mut reaper, 1000, &tree(&emptied)).as_deref(), Some("/a"));
+        let mut reaper = Reaper::new(RULES, MonoTime(0));
+        assert_eq!(take_one(&mut reaper, 1000, &tree(&emptied)).as_deref(), Some("/a"));
         let used = tree(&[emptied[0], emptied[1], ("/b/c", Owner::Persistent, 0)]);
-        assert_eq!(taken(&mut reaper, 1100, &used), None);
-        assert_eq!(taken(&mut reaper, 2000, &used).as_deref(), Some("/a"), "still in the tree");
+        assert_eq!(take_one(&mut reaper, 1100, &used), None);
+        assert_eq!(take_one(&mut reaper, 2000, &used).as_deref(), Some("/a"), "still in the tree");
     }
 
     /// Builds a tree of `count` containers; `is_emptied` selects those that once had children.
@@ -184,12 +188,12 @@ mod tests {
 
     #[test]
     fn scans_in_bounded_batches() {
-        let tree = containers(10 * REAP_LOOKS, |_| false);
-        let mut reaper = Reaper::new(RULES, Mono(0));
+        let tree = containers(10 * REAP_BATCH_SIZE, |_| false);
+        let mut reaper = Reaper::new(RULES, MonoTime(0));
         let mut turns = Vec::new();
-        while turns.is_empty() || reaper.search.is_some() {
+        while turns.is_empty() || reaper.scan.is_some() {
             let due_at = reaper.deadline(&tree).expect("reapable znodes exist").as_ms();
-            assert_eq!(taken(&mut reaper, due_at, &tree), None);
+            assert_eq!(take_one(&mut reaper, due_at, &tree), None);
             turns.push(due_at);
         }
         let expected: Vec<u64> = (0..=10).map(|turn| 1000 + turn * REAP_PAUSE_MS).collect();
@@ -198,9 +202,9 @@ mod tests {
 
     #[test]
     fn respects_max_per_minute() {
-        let tree = containers(10 * REAP_LOOKS, |number| number % 100 == 99);
-        let all = all_taken(Reaping { max_per_minute: 10_000, ..RULES }, &tree);
-        assert_eq!(all.len(), REAP_LOOKS / 10);
+        let tree = containers(10 * REAP_BATCH_SIZE, |number| number % 100 == 99);
+        let all = run_scan(ReaperConfig { max_per_minute: 10_000, ..RULES }, &tree);
+        assert_eq!(all.len(), REAP_BATCH_SIZE / 10);
         assert!(all.windows(2).all(|pair| pair[1].0 - pair[0].0 == 6), "{all:?}");
     }
 }

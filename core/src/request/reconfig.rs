@@ -8,14 +8,16 @@ use alloc::vec::Vec;
 use bytes::Bytes;
 use core::net::IpAddr;
 
-use crate::config::{BadEntry, ConfigError, Ensemble, HostPort, Rules, ServerEntry, dynamic};
-use crate::policy::Policy;
+use crate::config::{
+    ConfigError, Ensemble, EntryError, FeatureFlags, HostPort, ServerEntry, dynamic,
+};
+use crate::policy::InjectedBugs;
 use crate::types::{ServerId, Zxid};
 use crate::wire::client::{ErrorCode, ReconfigRequest};
 
 /// The leader's view of the ensemble when it receives a reconfig request.
 #[derive(Clone, Copy, Debug)]
-pub struct EnsembleNow<'a> {
+pub struct EnsembleState<'a> {
     /// The active configuration.
     pub current: &'a Ensemble,
     /// The proposed configuration that is not yet committed, if any.
@@ -32,13 +34,13 @@ pub struct EnsembleNow<'a> {
 pub fn next_ensemble(
     request: &ReconfigRequest,
     zxid: Zxid,
-    rules: Rules,
-    members: Option<EnsembleNow<'_>>,
+    rules: FeatureFlags,
+    members: Option<EnsembleState<'_>>,
 ) -> Result<Ensemble, ErrorCode> {
     if !rules.reconfig {
         return Err(ErrorCode::ReconfigDisabled);
     }
-    let EnsembleNow { current, next, synced } = members.ok_or(ErrorCode::Unimplemented)?;
+    let EnsembleState { current, next, synced } = members.ok_or(ErrorCode::Unimplemented)?;
     if next.is_some() {
         return Err(ErrorCode::ReconfigInProgress);
     }
@@ -46,10 +48,10 @@ pub fn next_ensemble(
         return Err(ErrorCode::BadVersion);
     }
     let mut ensemble = match &request.new_members {
-        Some(members) => all_anew(members, rules)?,
-        None => changed(current, request)?,
+        Some(members) => parse_new_members(members, rules)?,
+        None => apply_incremental(current, request)?,
     };
-    if !rules.multi_address && ensemble.with_several_addresses().is_some() {
+    if !rules.multi_address && ensemble.first_multi_address_server().is_some() {
         return Err(ErrorCode::BadArguments);
     }
     ensemble.version = zxid.0;
@@ -57,18 +59,18 @@ pub fn next_ensemble(
     if voters < if rules.lone_voter { 1 } else { 2 } {
         return Err(ErrorCode::BadArguments);
     }
-    if !ensemble.quorums().is_quorum(&Policy::CORRECT, synced.iter().copied()) {
+    if !ensemble.quorums().is_quorum(&InjectedBugs::CORRECT, synced.iter().copied()) {
         return Err(ErrorCode::NewConfigNoQuorum);
     }
     Ok(ensemble)
 }
 
 /// Serializes the configuration as the data of `/zookeeper/config`.
-pub fn data_of(ensemble: &Ensemble) -> Bytes {
+pub fn config_znode_data(ensemble: &Ensemble) -> Bytes {
     Bytes::from(ensemble.to_text())
 }
 
-fn all_anew(members: &str, rules: Rules) -> Result<Ensemble, ErrorCode> {
+fn parse_new_members(members: &str, rules: FeatureFlags) -> Result<Ensemble, ErrorCode> {
     let text = members.replace(',', "\n");
     let ensemble = dynamic::parse_members(&text).map_err(|error| match error {
         ConfigError::NoNumber { .. }
@@ -79,32 +81,32 @@ fn all_anew(members: &str, rules: Rules) -> Result<Ensemble, ErrorCode> {
     let voters = ensemble.voters().count();
     let has_observers = ensemble.servers.len() > voters;
     // ZooKeeper rejects these cases with an unhandled exception.
-    let is_odd = match voters {
+    let is_invalid = match voters {
         0 => rules.lone_voter || has_observers,
         1 => !rules.lone_voter && has_observers,
         _ => false,
     };
-    if is_odd { Err(ErrorCode::MarshallingError) } else { Ok(ensemble) }
+    if is_invalid { Err(ErrorCode::MarshallingError) } else { Ok(ensemble) }
 }
 
-fn changed(current: &Ensemble, request: &ReconfigRequest) -> Result<Ensemble, ErrorCode> {
+fn apply_incremental(current: &Ensemble, request: &ReconfigRequest) -> Result<Ensemble, ErrorCode> {
     if current.hierarchy.is_some() {
         return Err(ErrorCode::BadArguments);
     }
     let mut ensemble = current.clone();
-    for leaving in request.leaving.iter().flat_map(|list| items(list, ',')) {
-        ensemble.servers.remove(&number(leaving)?);
+    for leaving in request.leaving.iter().flat_map(|list| split_list(list, ',')) {
+        ensemble.servers.remove(&parse_server_id(leaving)?);
     }
-    for joining in request.joining.iter().flat_map(|list| items(list, ',')) {
-        let parts: Vec<&str> = items(joining, '=').collect();
+    for joining in request.joining.iter().flat_map(|list| split_list(list, ',')) {
+        let parts: Vec<&str> = split_list(joining, '=').collect();
         let [key, value] = parts[..] else { return Err(ErrorCode::BadArguments) };
-        let sid = number(key.rsplit('.').next().unwrap_or(key))?;
+        let sid = parse_server_id(key.rsplit('.').next().unwrap_or(key))?;
         let entry = ServerEntry::parse(value).map_err(|bad| match bad {
-            BadEntry::Form => ErrorCode::BadArguments,
-            BadEntry::Number => ErrorCode::MarshallingError,
+            EntryError::Form => ErrorCode::BadArguments,
+            EntryError::Number => ErrorCode::MarshallingError,
         })?;
         let collides =
-            |(other, at): (&ServerId, &ServerEntry)| *other != sid && overlap(&entry, at);
+            |(other, at): (&ServerId, &ServerEntry)| *other != sid && addresses_overlap(&entry, at);
         // ZooKeeper accepts a negative server id, but no server can run with one.
         if sid.0 < 0 || entry.client.is_none() || ensemble.servers.iter().any(collides) {
             return Err(ErrorCode::BadArguments);
@@ -117,17 +119,17 @@ fn changed(current: &Ensemble, request: &ReconfigRequest) -> Result<Ensemble, Er
     Ok(ensemble)
 }
 
-fn items(list: &str, between: char) -> impl Iterator<Item = &str> {
-    list.split(between).map(str::trim).filter(|it| !it.is_empty())
+fn split_list(list: &str, separator: char) -> impl Iterator<Item = &str> {
+    list.split(separator).map(str::trim).filter(|it| !it.is_empty())
 }
 
 /// Parses a server id. ZooKeeper reports an invalid number as a marshalling error.
-fn number(text: &str) -> Result<ServerId, ErrorCode> {
+fn parse_server_id(text: &str) -> Result<ServerId, ErrorCode> {
     text.parse().map(ServerId).map_err(|_| ErrorCode::MarshallingError)
 }
 
 /// Returns whether two servers share an address, ignoring wildcard and loopback addresses.
-fn overlap(one: &ServerEntry, other: &ServerEntry) -> bool {
+fn addresses_overlap(one: &ServerEntry, other: &ServerEntry) -> bool {
     fn all(entry: &ServerEntry) -> impl Iterator<Item = &HostPort> {
         let all = entry.quorum_addrs().chain(entry.election_addrs()).chain(&entry.client);
         all.filter(|at| match at.host.parse::<IpAddr>() {
@@ -148,7 +150,7 @@ mod tests {
         Ensemble::parse(text).expect("valid configuration")
     }
 
-    fn asked(joining: &str, leaving: &str) -> ReconfigRequest {
+    fn incremental_request(joining: &str, leaving: &str) -> ReconfigRequest {
         let given = |text: &str| (!text.is_empty()).then(|| String::from(text));
         ReconfigRequest {
             joining: given(joining),
@@ -158,11 +160,15 @@ mod tests {
         }
     }
 
-    fn anew(members: &str) -> ReconfigRequest {
-        ReconfigRequest { new_members: Some(members.into()), from_config: -1, ..asked("", "") }
+    fn bulk_request(members: &str) -> ReconfigRequest {
+        ReconfigRequest {
+            new_members: Some(members.into()),
+            from_config: -1,
+            ..incremental_request("", "")
+        }
     }
 
-    const ON: Rules = Rules {
+    const RECONFIG_ENABLED: FeatureFlags = FeatureFlags {
         reconfig: true,
         lone_voter: false,
         digest_alg: crate::config::DigestAlg::SHA1,
@@ -175,18 +181,19 @@ mod tests {
         names_x509: false,
     };
 
-    fn tried(request: &ReconfigRequest) -> Result<String, ErrorCode> {
+    fn try_reconfig(request: &ReconfigRequest) -> Result<String, ErrorCode> {
         let all = [1, 2, 3, 4].map(ServerId);
         let current = current();
-        let members = EnsembleNow { current: &current, next: None, synced: &all };
-        let made = next_ensemble(request, Zxid(0x1_0000_0007), ON, Some(members))?;
+        let members = EnsembleState { current: &current, next: None, synced: &all };
+        let made = next_ensemble(request, Zxid(0x1_0000_0007), RECONFIG_ENABLED, Some(members))?;
         Ok(made.to_text())
     }
 
     #[test]
     fn servers_join_leave_and_change() {
-        let request = asked("server.4=d:1:2:observer;[::]:9, server.2 = b:5:6;3", "1,");
-        let made = tried(&request).expect("valid configuration");
+        let request =
+            incremental_request("server.4=d:1:2:observer;[::]:9, server.2 = b:5:6;3", "1,");
+        let made = try_reconfig(&request).expect("valid configuration");
         assert_eq!(
             made,
             "server.2=b:5:6:participant;0.0.0.0:3\nserver.3=c:1:2:participant;0.0.0.0:3\n\
@@ -194,10 +201,13 @@ mod tests {
         );
         for host in ["127.0.0.1", "localhost", "[::1]", "0.0.0.0"] {
             let twice = [4, 5].map(|sid| alloc::format!("server.{sid}={host}:1:2:observer;3"));
-            assert!(tried(&asked(&twice.join(","), "")).is_ok(), "{host} may be shared");
+            assert!(
+                try_reconfig(&incremental_request(&twice.join(","), "")).is_ok(),
+                "{host} may be shared"
+            );
         }
-        let request = anew("server.1=a:1:2;3,server.4=d:1:2;3\nversion=5");
-        let made = tried(&request).expect("valid configuration");
+        let request = bulk_request("server.1=a:1:2;3,server.4=d:1:2;3\nversion=5");
+        let made = try_reconfig(&request).expect("valid configuration");
         assert_eq!(
             made,
             "server.1=a:1:2:participant;0.0.0.0:3\nserver.4=d:1:2:participant;0.0.0.0:3\n\
@@ -209,9 +219,10 @@ mod tests {
     fn multiple_addresses_must_be_enabled_and_unique() {
         let (current, synced) = (current(), [1, 2, 3].map(ServerId));
         let joins = |line, multi_address| {
-            let members = EnsembleNow { current: &current, next: None, synced: &synced };
-            let rules = Rules { multi_address, ..ON };
-            next_ensemble(&asked(line, ""), Zxid(0x1_0000_0007), rules, Some(members)).map(drop)
+            let members = EnsembleState { current: &current, next: None, synced: &synced };
+            let rules = FeatureFlags { multi_address, ..RECONFIG_ENABLED };
+            next_ensemble(&incremental_request(line, ""), Zxid(0x1_0000_0007), rules, Some(members))
+                .map(drop)
         };
         assert_eq!(joins("server.4=d:1:2|e:1:2;3", true), Ok(()));
         assert_eq!(joins("server.4=d:1:2|e:1:2;3", false), Err(ErrorCode::BadArguments));
@@ -222,38 +233,49 @@ mod tests {
     fn invalid_requests_return_expected_codes() {
         let bad = Err(ErrorCode::BadArguments);
         for joining in ["server.4", "server.4=d:1", "server.4=d:1:2", "server.4=a:1:7;3"] {
-            assert_eq!(tried(&asked(joining, "")), bad, "{joining}");
+            assert_eq!(try_reconfig(&incremental_request(joining, "")), bad, "{joining}");
         }
-        assert_eq!(tried(&asked("server.-4=d:1:2;3", "")), bad, "negative server id");
-        assert_eq!(tried(&asked("", "1,2")), bad, "only one voter");
+        assert_eq!(
+            try_reconfig(&incremental_request("server.-4=d:1:2;3", "")),
+            bad,
+            "negative server id"
+        );
+        assert_eq!(try_reconfig(&incremental_request("", "1,2")), bad, "only one voter");
         for joining in ["server.4=d:1:70000;3", "server.4=d:1:2;-1", "server.4=;"] {
-            assert_eq!(tried(&asked(joining, "")), Err(ErrorCode::MarshallingError), "{joining}");
+            assert_eq!(
+                try_reconfig(&incremental_request(joining, "")),
+                Err(ErrorCode::MarshallingError),
+                "{joining}"
+            );
         }
         for more in ["version=x", "group.1=1:x", "group.1=1:2:9", "server.x=d:1:2;3"] {
-            let members = anew(&alloc::format!("server.1=a:1:2;3,server.2=b:1:2;3,{more}"));
-            assert_eq!(tried(&members), Err(ErrorCode::MarshallingError), "{more}");
+            let members = bulk_request(&alloc::format!("server.1=a:1:2;3,server.2=b:1:2;3,{more}"));
+            assert_eq!(try_reconfig(&members), Err(ErrorCode::MarshallingError), "{more}");
         }
-        assert_eq!(tried(&asked("", "x")), Err(ErrorCode::MarshallingError));
-        assert_eq!(tried(&anew("server.1=a:1:2;3\nclientPort=3")), bad);
-        assert_eq!(tried(&anew("server.1=a:1:2;3")), bad);
-        let lone = anew("server.1=a:1:2;3,server.2=a:4:5:observer;6");
-        assert_eq!(tried(&lone), Err(ErrorCode::MarshallingError));
-        let absent = anew("server.1=a:1:2;3,server.7=d:1:2;3");
-        assert_eq!(tried(&absent), Err(ErrorCode::NewConfigNoQuorum));
-        let old = ReconfigRequest { from_config: 7, ..asked("", "1") };
-        assert_eq!(tried(&old), Err(ErrorCode::BadVersion));
-        let known = ReconfigRequest { from_config: 0x1_0000_0000, ..asked("", "1") };
-        assert!(tried(&known).is_ok());
+        assert_eq!(try_reconfig(&incremental_request("", "x")), Err(ErrorCode::MarshallingError));
+        assert_eq!(try_reconfig(&bulk_request("server.1=a:1:2;3\nclientPort=3")), bad);
+        assert_eq!(try_reconfig(&bulk_request("server.1=a:1:2;3")), bad);
+        let lone = bulk_request("server.1=a:1:2;3,server.2=a:4:5:observer;6");
+        assert_eq!(try_reconfig(&lone), Err(ErrorCode::MarshallingError));
+        let absent = bulk_request("server.1=a:1:2;3,server.7=d:1:2;3");
+        assert_eq!(try_reconfig(&absent), Err(ErrorCode::NewConfigNoQuorum));
+        let old = ReconfigRequest { from_config: 7, ..incremental_request("", "1") };
+        assert_eq!(try_reconfig(&old), Err(ErrorCode::BadVersion));
+        let known = ReconfigRequest { from_config: 0x1_0000_0000, ..incremental_request("", "1") };
+        assert!(try_reconfig(&known).is_ok());
     }
 
     #[test]
     fn rejects_concurrent_disabled_and_standalone_reconfig() {
         let (current, all) = (current(), [1, 2, 3].map(ServerId));
-        let request = asked("", "1");
-        let under_way = EnsembleNow { current: &current, next: Some(&current), synced: &all };
+        let request = incremental_request("", "1");
+        let under_way = EnsembleState { current: &current, next: Some(&current), synced: &all };
         let tried = |rules, members| next_ensemble(&request, Zxid(9), rules, members);
-        assert_eq!(tried(ON, Some(under_way)), Err(ErrorCode::ReconfigInProgress));
-        assert_eq!(tried(Rules::default(), Some(under_way)), Err(ErrorCode::ReconfigDisabled));
-        assert_eq!(tried(ON, None), Err(ErrorCode::Unimplemented));
+        assert_eq!(tried(RECONFIG_ENABLED, Some(under_way)), Err(ErrorCode::ReconfigInProgress));
+        assert_eq!(
+            tried(FeatureFlags::default(), Some(under_way)),
+            Err(ErrorCode::ReconfigDisabled)
+        );
+        assert_eq!(tried(RECONFIG_ENABLED, None), Err(ErrorCode::Unimplemented));
     }
 }

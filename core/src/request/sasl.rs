@@ -23,7 +23,7 @@ use crate::config::Password;
 use crate::sorted::SortedMap;
 
 /// The realm and digest URI that ZooKeeper uses on the client port.
-const CLIENTS: Service = Service { realm: "zk-sasl-md5", uri: "zookeeper/zk-sasl-md5" };
+const CLIENT_SERVICE: Service = Service { realm: "zk-sasl-md5", uri: "zookeeper/zk-sasl-md5" };
 
 /// The maximum number of peer-supplied characters quoted in a log message.
 const QUOTED_CHARS_MAX: usize = 64;
@@ -96,20 +96,20 @@ impl Exchange {
     ///
     /// # Errors
     /// Returns the reason that authentication failed, which ends the exchange.
-    pub fn take(
+    pub fn evaluate(
         &mut self,
         users: &SortedMap<String, Password>,
         token: &[u8],
         nonce: impl FnOnce() -> String,
     ) -> Result<Step, SaslError> {
-        self.take_for(&CLIENTS, users, token, nonce)
+        self.evaluate_for(&CLIENT_SERVICE, users, token, nonce)
     }
 
     /// Processes the client's next token for the given service.
     ///
     /// # Errors
     /// See [`Exchange::evaluate`].
-    pub fn take_for(
+    pub fn evaluate_for(
         &mut self,
         service: &Service,
         users: &SortedMap<String, Password>,
@@ -132,7 +132,7 @@ impl Exchange {
 }
 
 /// Derives a nonce from a secret key and a counter value, which must not be reused.
-pub fn nonce_of(secret: &[u8; 32], number: u64) -> String {
+pub fn derive_nonce(secret: &[u8; 32], number: u64) -> String {
     let mut hash = sha1_smol::Sha1::from(secret);
     hash.update(&number.to_be_bytes());
     STANDARD.encode(hash.digest().bytes())
@@ -166,38 +166,41 @@ fn verify_response(
     nonce: &str,
     token: &[u8],
 ) -> Result<Step, SaslError> {
-    let given = Directives::parse(token)?;
-    given.check_optional("charset", |charset| charset == "utf-8")?;
-    given.check("realm", |realm| realm == service.realm)?;
-    given.check("nonce", |echoed| echoed == nonce)?;
-    given.check("nc", |count| count == "00000001")?; // each challenge is answered once
+    let directives = Directives::parse(token)?;
+    directives.check_optional("charset", |charset| charset == "utf-8")?;
+    directives.check("realm", |realm| realm == service.realm)?;
+    directives.check("nonce", |echoed| echoed == nonce)?;
+    directives.check("nc", |count| count == "00000001")?; // each challenge is answered once
     // Java reads the nonce count from this directive.
-    given.check_optional("nonce-count", |count| i32::from_str_radix(count, 16) == Ok(1))?;
-    given.check_optional("qop", |qop| qop == "auth")?;
-    given.check_optional("maxbuf", |size| size.parse::<i32>().is_ok())?;
-    given.check("digest-uri", |uri| uri.eq_ignore_ascii_case(service.uri))?;
+    directives.check_optional("nonce-count", |count| i32::from_str_radix(count, 16) == Ok(1))?;
+    directives.check_optional("qop", |qop| qop == "auth")?;
+    directives.check_optional("maxbuf", |size| size.parse::<i32>().is_ok())?;
+    directives.check("digest-uri", |uri| uri.eq_ignore_ascii_case(service.uri))?;
     // As in Java, the name is UTF-8 whether or not the response has a charset directive.
-    let username = given.text("username")?;
-    let is_client = service.uri == CLIENTS.uri;
-    given.check("username", |name| !name.is_empty() && (!is_client || is_principal(name)))?;
-    given.check_optional("authzid", |authzid| authzid == username)?;
-    let proof = Proof {
+    let username = directives.text("username")?;
+    let is_client = service.uri == CLIENT_SERVICE.uri;
+    directives.check("username", |name| !name.is_empty() && (!is_client || is_principal(name)))?;
+    directives.check_optional("authzid", |authzid| authzid == username)?;
+    let proof = DigestInput {
         username,
         realm: service.realm,
         password: users.get(username).ok_or(SaslError::Refused)?.reveal(),
         nonce,
-        cnonce: given.required("cnonce")?,
-        uri: given.required("digest-uri")?,
-        authzid: given.get("authzid"),
+        cnonce: directives.required("cnonce")?,
+        uri: directives.required("digest-uri")?,
+        authzid: directives.get("authzid"),
     };
-    if !is_same(given.required("response")?, proof.response("AUTHENTICATE").as_bytes()) {
+    if !constant_time_eq(
+        directives.required("response")?,
+        proof.response("AUTHENTICATE").as_bytes(),
+    ) {
         return Err(SaslError::Refused);
     }
     Ok(Step { token: format!("rspauth={}", proof.response("")), user: Some(username.into()) })
 }
 
 /// The inputs to the digest, which both sides know.
-struct Proof<'a> {
+struct DigestInput<'a> {
     username: &'a str,
     realm: &'a str,
     password: &'a str,
@@ -207,20 +210,20 @@ struct Proof<'a> {
     authzid: Option<&'a [u8]>,
 }
 
-impl Proof<'_> {
+impl DigestInput<'_> {
     /// Computes the `response` directive, or `rspauth` if `method` is empty (RFC 2831, sections
     /// 2.1.2.1 and 2.1.3).
     fn response(&self, method: &str) -> String {
-        let secret = [self.username, self.realm, self.password].map(encoded).join(&b':');
+        let secret = [self.username, self.realm, self.password].map(encode_credential).join(&b':');
         let mut a1 = Vec::from(&Md5::digest(secret)[..]);
         for part in [Some(self.nonce.as_bytes()), Some(self.cnonce), self.authzid] {
             let Some(part) = part else { continue };
             a1.push(b':');
             a1.extend_from_slice(part);
         }
-        let (a1, a2) = (hex(&a1), hex(&join(&[method.as_bytes(), self.uri])));
+        let (a1, a2) = (md5_hex(&a1), md5_hex(&join(&[method.as_bytes(), self.uri])));
         let nonce = self.nonce.as_bytes();
-        hex(&join(&[a1.as_bytes(), nonce, b"00000001", self.cnonce, b"auth", a2.as_bytes()]))
+        md5_hex(&join(&[a1.as_bytes(), nonce, b"00000001", self.cnonce, b"auth", a2.as_bytes()]))
     }
 }
 
@@ -228,7 +231,7 @@ fn join(parts: &[&[u8]]) -> Vec<u8> {
     parts.join(&b':')
 }
 
-fn hex(bytes: &[u8]) -> String {
+fn md5_hex(bytes: &[u8]) -> String {
     let mut text = String::new();
     for byte in Md5::digest(bytes) {
         write!(text, "{byte:02x}").expect("writing to a String cannot fail");
@@ -237,13 +240,13 @@ fn hex(bytes: &[u8]) -> String {
 }
 
 /// Encodes a name or password for hashing: ISO 8859-1 if possible, otherwise UTF-8.
-fn encoded(text: &str) -> Vec<u8> {
+fn encode_credential(text: &str) -> Vec<u8> {
     let latin: Option<Vec<u8>> = text.chars().map(|letter| u8::try_from(letter).ok()).collect();
     latin.unwrap_or_else(|| Vec::from(text))
 }
 
 /// Compares two byte strings in constant time.
-fn is_same(one: &[u8], other: &[u8]) -> bool {
+fn constant_time_eq(one: &[u8], other: &[u8]) -> bool {
     one.len() == other.len() && one.iter().zip(other).fold(0, |sum, (a, b)| sum | (a ^ b)) == 0
 }
 
@@ -252,8 +255,8 @@ mod tests {
     use super::*;
     use proptest::prelude::*;
 
-    const REALM: &str = CLIENTS.realm;
-    const URI: &str = CLIENTS.uri;
+    const REALM: &str = CLIENT_SERVICE.realm;
+    const URI: &str = CLIENT_SERVICE.uri;
     const NONCE: &str = "OA6MG9tEQGm2hh";
 
     fn users() -> SortedMap<String, Password> {
@@ -263,20 +266,20 @@ mod tests {
 
     fn challenged() -> Exchange {
         let mut exchange = Exchange::default();
-        let step = exchange.take(&users(), b"", || NONCE.into()).expect("challenge");
+        let step = exchange.evaluate(&users(), b"", || NONCE.into()).expect("challenge");
         let expected = "realm=\"zk-sasl-md5\",nonce=\"OA6MG9tEQGm2hh\",charset=utf-8,\
                         algorithm=md5-sess";
         assert_eq!(step, Step { token: expected.into(), user: None });
         exchange
     }
 
-    fn proof<'a>(username: &'a str, password: &'a str) -> Proof<'a> {
+    fn digest_input<'a>(username: &'a str, password: &'a str) -> DigestInput<'a> {
         let (cnonce, uri) = (&b"OA6MHXh6VqTrRk"[..], URI.as_bytes());
         let authzid = None;
-        Proof { username, realm: REALM, password, nonce: NONCE, cnonce, uri, authzid }
+        DigestInput { username, realm: REALM, password, nonce: NONCE, cnonce, uri, authzid }
     }
 
-    fn token(proof: &Proof<'_>) -> String {
+    fn token(proof: &DigestInput<'_>) -> String {
         format!(
             "charset=utf-8,username=\"{}\",realm=\"zk-sasl-md5\",nonce=\"{NONCE}\",nc=00000001,\
              cnonce=\"OA6MHXh6VqTrRk\",digest-uri=\"{URI}\",maxbuf=65536,response={},qop=auth",
@@ -288,7 +291,7 @@ mod tests {
     /// The two examples of RFC 2831, section 4.
     #[test]
     fn digests_match_rfc_examples() {
-        let imap = Proof {
+        let imap = DigestInput {
             username: "chris",
             realm: "elwood.innosoft.com",
             password: "secret",
@@ -300,7 +303,7 @@ mod tests {
         assert_eq!(imap.response("AUTHENTICATE"), "d388dad90d4bbd760a152321f2143af7");
         assert_eq!(imap.response(""), "ea40f60335c427b5527b84dbabcdfffd");
         let uri = b"acap/elwood.innosoft.com";
-        let acap = Proof { nonce: "OA9BSXrbuRhWay", cnonce: b"OA9BSuZWMSpW8m", uri, ..imap };
+        let acap = DigestInput { nonce: "OA9BSXrbuRhWay", cnonce: b"OA9BSuZWMSpW8m", uri, ..imap };
         assert_eq!(acap.response("AUTHENTICATE"), "6084c6db3fede7352c551284490fd0fc");
         assert_eq!(acap.response(""), "2f0b3d7c3c2e486600ef710726aa2eae");
     }
@@ -309,12 +312,12 @@ mod tests {
     fn accepts_correct_password() {
         for (username, password) in [("bob", "bobsecret"), ("jürgen", "größe"), ("愛", "密碼")]
         {
-            let proof = proof(username, password);
+            let proof = digest_input(username, password);
             let mut exchange = challenged();
-            let step = exchange.take(&users(), token(&proof).as_bytes(), String::new);
+            let step = exchange.evaluate(&users(), token(&proof).as_bytes(), String::new);
             let expected = format!("rspauth={}", proof.response(""));
             assert_eq!(step, Ok(Step { token: expected, user: Some(username.into()) }));
-            assert_eq!(exchange.take(&users(), b"", String::new), Err(SaslError::Over));
+            assert_eq!(exchange.evaluate(&users(), b"", String::new), Err(SaslError::Over));
         }
     }
 
@@ -322,13 +325,17 @@ mod tests {
     fn rejects_invalid_responses() {
         let refuse = |token: &str| {
             let mut exchange = challenged();
-            let error = exchange.take(&users(), token.as_bytes(), String::new);
-            assert_eq!(exchange.take(&users(), b"", String::new), Err(SaslError::Over), "{token}");
+            let error = exchange.evaluate(&users(), token.as_bytes(), String::new);
+            assert_eq!(
+                exchange.evaluate(&users(), b"", String::new),
+                Err(SaslError::Over),
+                "{token}"
+            );
             error.expect_err(token)
         };
-        let good = token(&proof("bob", "bobsecret"));
-        assert_eq!(refuse(&token(&proof("bob", "wrong"))), SaslError::Refused);
-        assert_eq!(refuse(&token(&proof("eve", "bobsecret"))), SaslError::Refused);
+        let good = token(&digest_input("bob", "bobsecret"));
+        assert_eq!(refuse(&token(&digest_input("bob", "wrong"))), SaslError::Refused);
+        assert_eq!(refuse(&token(&digest_input("eve", "bobsecret"))), SaslError::Refused);
         for (from, to, directive) in [
             ("nc=00000001", "nc=00000002", "nc"),
             (NONCE, "another", "nonce"),
@@ -356,7 +363,7 @@ mod tests {
         }
         assert_eq!(refuse(""), SaslError::Directive { directive: "realm" });
         let mut eager = Exchange::default();
-        let first = eager.take(&users(), good.as_bytes(), String::new);
+        let first = eager.evaluate(&users(), good.as_bytes(), String::new);
         assert_eq!(first, Err(SaslError::InitialResponse));
     }
 
@@ -364,8 +371,8 @@ mod tests {
     fn omitting_the_charset_does_not_change_the_password() {
         let users = [(String::from("bob"), Password::new("secret-€"))].into();
         let login = |password| {
-            let token = token(&proof("bob", password)).replace("charset=utf-8,", "");
-            challenged().take(&users, token.as_bytes(), String::new).map(|step| step.user)
+            let token = token(&digest_input("bob", password)).replace("charset=utf-8,", "");
+            challenged().evaluate(&users, token.as_bytes(), String::new).map(|step| step.user)
         };
         assert_eq!(login(""), Err(SaslError::Refused));
         assert_eq!(login("secret-?"), Err(SaslError::Refused));
@@ -375,27 +382,35 @@ mod tests {
     #[test]
     fn an_empty_user_name_is_refused_even_if_it_is_defined() {
         let users = [(String::new(), Password::new("secret"))].into();
-        let error = challenged().take(&users, token(&proof("", "secret")).as_bytes(), String::new);
+        let error = challenged().evaluate(
+            &users,
+            token(&digest_input("", "secret")).as_bytes(),
+            String::new,
+        );
         assert_eq!(error, Err(SaslError::Directive { directive: "username" }));
     }
 
     #[test]
     fn a_user_name_in_latin_1_is_refused() {
-        let token = encoded(&token(&proof("jürgen", "größe")).replace("charset=utf-8,", ""));
-        let error = challenged().take(&users(), &token, String::new);
+        let token = encode_credential(
+            &token(&digest_input("jürgen", "größe")).replace("charset=utf-8,", ""),
+        );
+        let error = challenged().evaluate(&users(), &token, String::new);
         assert_eq!(error, Err(SaslError::Directive { directive: "username" }));
     }
 
     #[test]
     fn directive_names_ignore_case_and_empty_list_elements_are_skipped() {
-        let token = token(&proof("bob", "bobsecret")).replace(",username=", ", ,\r\n UserName = ");
-        let step = challenged().take(&users(), token.as_bytes(), String::new);
+        let token =
+            token(&digest_input("bob", "bobsecret")).replace(",username=", ", ,\r\n UserName = ");
+        let step = challenged().evaluate(&users(), token.as_bytes(), String::new);
         assert_eq!(step.map(|step| step.user), Ok(Some("bob".into())));
     }
 
     #[test]
     fn user_names_are_escaped_and_truncated_for_the_log() {
-        let describe = |name: &str| describe_user(&users(), token(&proof(name, "")).as_bytes());
+        let describe =
+            |name: &str| describe_user(&users(), token(&digest_input(name, "")).as_bytes());
         assert_eq!(describe("bob").as_deref(), Some("user \"bob\""));
         assert_eq!(describe("a\n\u{1b}").as_deref(), Some(r#"unknown user "a\n\u{1b}""#));
         assert_eq!(quote(&"x".repeat(65)), format!("\"{}\"...", "x".repeat(64)));
@@ -403,15 +418,15 @@ mod tests {
 
     #[test]
     fn nonces_differ_by_secret_and_number() {
-        let nonce = nonce_of(&[0; 32], 1);
+        let nonce = derive_nonce(&[0; 32], 1);
         assert_eq!(nonce.len(), 28);
-        assert!(nonce != nonce_of(&[0; 32], 2) && nonce != nonce_of(&[1; 32], 1));
+        assert!(nonce != derive_nonce(&[0; 32], 2) && nonce != derive_nonce(&[1; 32], 1));
     }
 
     proptest! {
         #[test]
         fn arbitrary_tokens_do_not_panic(token in proptest::collection::vec(any::<u8>(), 0..80)) {
-            let _ = challenged().take(&users(), &token, String::new);
+            let _ = challenged().evaluate(&users(), &token, String::new);
         }
 
         #[test]

@@ -8,7 +8,7 @@ use alloc::vec::Vec;
 
 use crate::sorted::SortedMap;
 use crate::tree::PageMap;
-use crate::types::{Mono, ServerId, SessionId};
+use crate::types::{MonoTime, ServerId, SessionId};
 use crate::wire::client::ErrorCode;
 use crate::wire::quorum::RevalidateRequest;
 
@@ -18,13 +18,13 @@ pub struct SessionTracker {
     tick_ms: u64,
     /// Extra time added to each timeout, in milliseconds, to allow for delayed session touches.
     grace_ms: u64,
-    sessions: PageMap<SessionId, Tracked>,
+    sessions: PageMap<SessionId, TrackedSession>,
     /// Sessions grouped by expiry time, in milliseconds since startup.
     buckets: SortedMap<u64, PageMap<SessionId, ()>>,
 }
 
 #[derive(Clone, Debug, Hash)]
-struct Tracked {
+struct TrackedSession {
     timeout_ms: i32,
     bucket: u64,
     /// The server that the session's client is connected to.
@@ -39,7 +39,7 @@ impl SessionTracker {
     pub fn new(
         tick_ms: u32,
         known: impl Iterator<Item = (SessionId, i32)>,
-        now: Mono,
+        now: MonoTime,
     ) -> SessionTracker {
         SessionTracker::with_grace(tick_ms, 0, known, now)
     }
@@ -49,7 +49,7 @@ impl SessionTracker {
         tick_ms: u32,
         grace_ms: u64,
         known: impl Iterator<Item = (SessionId, i32)>,
-        now: Mono,
+        now: MonoTime,
     ) -> SessionTracker {
         let mut tracker = SessionTracker {
             tick_ms: u64::from(tick_ms.max(1)),
@@ -64,16 +64,16 @@ impl SessionTracker {
     }
 
     /// Starts tracking a new session.
-    pub fn add(&mut self, session: SessionId, timeout_ms: i32, now: Mono) {
+    pub fn add(&mut self, session: SessionId, timeout_ms: i32, now: MonoTime) {
         self.remove(session);
         let bucket = self.bucket(timeout_ms, now);
-        let tracked = Tracked { timeout_ms, bucket, owner: None, closing: false };
+        let tracked = TrackedSession { timeout_ms, bucket, owner: None, closing: false };
         self.sessions.insert(session, tracked);
         self.buckets.entry(bucket).or_default().insert(session, ());
     }
 
     /// Extends a session's expiry time and sets its timeout to `timeout_ms`.
-    pub fn touch(&mut self, session: SessionId, timeout_ms: i32, now: Mono) {
+    pub fn touch(&mut self, session: SessionId, timeout_ms: i32, now: MonoTime) {
         let bucket = self.bucket(timeout_ms, now);
         let Some(tracked) = self.sessions.get_mut(&session) else { return };
         if tracked.closing {
@@ -85,12 +85,12 @@ impl SessionTracker {
             return;
         }
         tracked.bucket = bucket;
-        self.leave_bucket(session, old);
+        self.remove_from_bucket(session, old);
         self.buckets.entry(bucket).or_default().insert(session, ());
     }
 
     /// Extends a session's expiry time using its current timeout.
-    pub fn refresh(&mut self, session: SessionId, now: Mono) {
+    pub fn refresh(&mut self, session: SessionId, now: MonoTime) {
         if let Some(timeout_ms) = self.sessions.get(&session).map(|tracked| tracked.timeout_ms) {
             self.touch(session, timeout_ms, now);
         }
@@ -99,7 +99,7 @@ impl SessionTracker {
     /// Stops tracking a session.
     pub fn remove(&mut self, session: SessionId) {
         if let Some(tracked) = self.sessions.remove(&session) {
-            self.leave_bucket(session, tracked.bucket);
+            self.remove_from_bucket(session, tracked.bucket);
         }
     }
 
@@ -132,11 +132,16 @@ impl SessionTracker {
     }
 
     /// Touches a session whose client reconnected to `owner`. Returns whether the session is alive.
-    pub fn take_up(&mut self, asked: &RevalidateRequest, owner: ServerId, now: Mono) -> bool {
-        let is_alive = self.is_alive(asked.session);
+    pub fn revalidate(
+        &mut self,
+        request: &RevalidateRequest,
+        owner: ServerId,
+        now: MonoTime,
+    ) -> bool {
+        let is_alive = self.is_alive(request.session);
         if is_alive {
-            self.set_owner(asked.session, owner);
-            self.touch(asked.session, asked.timeout_ms, now);
+            self.set_owner(request.session, owner);
+            self.touch(request.session, request.timeout_ms, now);
         }
         is_alive
     }
@@ -161,17 +166,17 @@ impl SessionTracker {
         if let Some(tracked) = self.sessions.get_mut(&session) {
             tracked.closing = true;
             let bucket = tracked.bucket;
-            self.leave_bucket(session, bucket);
+            self.remove_from_bucket(session, bucket);
         }
     }
 
     /// Returns the earliest time at which a session may expire.
-    pub fn deadline(&self) -> Option<Mono> {
-        self.buckets.keys().next().map(|ms| Mono(ms * 1000))
+    pub fn deadline(&self) -> Option<MonoTime> {
+        self.buckets.keys().next().map(|ms| MonoTime(ms * 1000))
     }
 
     /// Returns the expired sessions. They remain tracked as closing until the close is committed.
-    pub fn expire(&mut self, now: Mono) -> Vec<SessionId> {
+    pub fn expire(&mut self, now: MonoTime) -> Vec<SessionId> {
         let mut expired = Vec::new();
         while self.deadline().is_some_and(|first| first <= now)
             && let Some((_, due)) = self.buckets.pop_first()
@@ -191,12 +196,12 @@ impl SessionTracker {
         self.sessions.get(&session).filter(|tracked| !tracked.closing).map(|t| t.bucket)
     }
 
-    fn bucket(&self, timeout_ms: i32, now: Mono) -> u64 {
+    fn bucket(&self, timeout_ms: i32, now: MonoTime) -> u64 {
         let timeout_ms = u64::try_from(timeout_ms).unwrap_or(0) + self.grace_ms;
         ((now.as_ms() + timeout_ms) / self.tick_ms + 1) * self.tick_ms
     }
 
-    fn leave_bucket(&mut self, session: SessionId, bucket: u64) {
+    fn remove_from_bucket(&mut self, session: SessionId, bucket: u64) {
         if let Some(sessions) = self.buckets.get_mut(&bucket) {
             sessions.remove(&session);
             if sessions.is_empty() {
@@ -214,8 +219,8 @@ mod tests {
     const ONE: ServerId = ServerId(1);
     const TWO: ServerId = ServerId(2);
 
-    fn at_ms(ms: u64) -> Mono {
-        Mono(ms * 1000)
+    fn at_ms(ms: u64) -> MonoTime {
+        MonoTime(ms * 1000)
     }
 
     #[test]

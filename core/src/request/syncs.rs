@@ -6,20 +6,22 @@ use crate::types::{SessionId, Xid, Zxid};
 
 /// A FIFO queue of pending sync requests.
 #[derive(Clone, Debug, Default, Hash)]
-pub struct WaitingSyncs {
+pub struct PendingSyncs {
     queue: VecDeque<(Zxid, SessionId, Xid)>,
 }
 
-impl WaitingSyncs {
+impl PendingSyncs {
     /// Queues a sync that waits for all transactions up to `wait_for`.
-    pub fn push(&mut self, behind: Zxid, session: SessionId, cxid: Xid) {
-        self.queue.push_back((behind, session, cxid));
+    pub fn push(&mut self, wait_for: Zxid, session: SessionId, cxid: Xid) {
+        self.queue.push_back((wait_for, session, cxid));
     }
 
     /// Dequeues the oldest sync if it waits only for transactions before `first_unapplied`, or if
     /// there are no unapplied transactions.
-    pub fn pop_before(&mut self, open: Option<Zxid>) -> Option<(SessionId, Xid)> {
-        let is_done = |(behind, ..): &mut (Zxid, _, _)| open.is_none_or(|open| *behind < open);
+    pub fn pop_before(&mut self, first_unapplied: Option<Zxid>) -> Option<(SessionId, Xid)> {
+        let is_done = |(wait_for, ..): &mut (Zxid, _, _)| {
+            first_unapplied.is_none_or(|first_unapplied| *wait_for < first_unapplied)
+        };
         self.queue.pop_front_if(is_done).map(|(_, session, cxid)| (session, cxid))
     }
 }

@@ -5,7 +5,7 @@
 use crate::config::Config;
 use crate::limits::{BACKOFF_MAX_MS, BACKOFF_MIN_MS, BACKOFF_RESET_MS, SERVERS_MAX};
 use crate::sorted::SortedMap;
-use crate::types::{Mono, ServerId};
+use crate::types::{MonoTime, ServerId};
 
 /// The current backoff of each server that recently violated the protocol.
 #[derive(Clone, Debug, Default, Hash)]
@@ -16,12 +16,12 @@ pub struct Backoff {
 #[derive(Clone, Copy, Debug, Hash)]
 struct Delay {
     ms: u64,
-    until: Mono,
+    until: MonoTime,
 }
 
 impl Backoff {
     /// Records a protocol error of `sid` and returns the delay in ms, which doubles each time.
-    pub fn record(&mut self, sid: ServerId, now: Mono, config: &Config) -> u64 {
+    pub fn record(&mut self, sid: ServerId, now: MonoTime, config: &Config) -> u64 {
         self.delays.retain(|_, delay| now < delay.until.plus_ms(BACKOFF_RESET_MS));
         let previous = self.delays.get(&sid).map(|delay| delay.ms);
         if previous.is_none() && self.delays.len() >= SERVERS_MAX {
@@ -35,7 +35,7 @@ impl Backoff {
     }
 
     /// Returns when the backoff for `sid` ends, or `None` if there is none.
-    pub fn until(&self, sid: ServerId, now: Mono) -> Option<Mono> {
+    pub fn until(&self, sid: ServerId, now: MonoTime) -> Option<MonoTime> {
         self.delays.get(&sid).map(|delay| delay.until).filter(|until| now < *until)
     }
 }

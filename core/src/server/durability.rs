@@ -6,17 +6,17 @@
 
 use alloc::collections::VecDeque;
 
-use crate::process::{Effect, Out};
+use crate::process::{Effect, Output};
 use crate::storage::Write;
-use crate::types::{Epochs, Ticket, Zxid};
+use crate::types::{Epochs, WriteSeq, Zxid};
 
 /// The progress of a server's ordered disk writes.
 #[derive(Clone, Debug, Hash)]
 pub struct Durability {
-    issued: Ticket,
-    durable: Ticket,
+    last_issued: WriteSeq,
+    durable: WriteSeq,
     /// The effect of each write that is not durable yet.
-    under_way: VecDeque<(Ticket, Change)>,
+    pending: VecDeque<(WriteSeq, Change)>,
     /// The durable acceptedEpoch and currentEpoch.
     epochs: Epochs,
     last_logged: Zxid,
@@ -37,9 +37,9 @@ impl Durability {
     /// Creates the tracker from the recovered state.
     pub fn new(epochs: Epochs, last_logged: Zxid) -> Durability {
         Durability {
-            issued: Ticket(0),
-            durable: Ticket(0),
-            under_way: VecDeque::new(),
+            last_issued: WriteSeq(0),
+            durable: WriteSeq(0),
+            pending: VecDeque::new(),
             epochs,
             last_logged,
             last_durable: last_logged,
@@ -62,14 +62,14 @@ impl Durability {
     }
 
     /// Overrides the last logged zxid without writing anything. Used by injected bugs.
-    pub fn claim(&mut self, zxid: Zxid) {
+    pub fn set_last_logged(&mut self, zxid: Zxid) {
         self.last_logged = zxid;
     }
 
     /// Resets the end of the log to `zxid`, the position that a reload found on disk.
-    pub fn find(&mut self, zxid: Zxid) {
+    pub fn reset_log_end(&mut self, zxid: Zxid) {
         (self.last_logged, self.last_durable) = (zxid, zxid);
-        for (_, change) in &mut self.under_way {
+        for (_, change) in &mut self.pending {
             if let Change::Log(end) = change {
                 *end = zxid;
             }
@@ -77,17 +77,17 @@ impl Durability {
     }
 
     /// Returns the sequence number of the most recent write.
-    pub fn issued(&self) -> Ticket {
-        self.issued
+    pub fn last_issued(&self) -> WriteSeq {
+        self.last_issued
     }
 
     /// Returns whether all writes up to `ticket` are durable.
-    pub fn is_durable(&self, ticket: Ticket) -> bool {
+    pub fn is_durable(&self, ticket: WriteSeq) -> bool {
         ticket <= self.durable
     }
 
     /// Submits a write to the driver and returns its sequence number.
-    pub fn persist(&mut self, write: Write, out: &mut Out<Effect>) -> Ticket {
+    pub fn persist(&mut self, write: Write, out: &mut Output<Effect>) -> WriteSeq {
         let change = match &write {
             Write::Append { zxid, .. } => Change::Log(*zxid),
             Write::Truncate { after } => Change::Log(*after),
@@ -96,27 +96,27 @@ impl Durability {
             Write::SetCurrentEpoch(epoch, _) => Change::Current(*epoch),
             Write::SetNextConfig(_) | Write::SetConfig(_) => Change::Barrier,
         };
-        let ticket = self.take_ticket(change);
+        let ticket = self.next_seq(change);
         out.push(Effect::Persist { ticket, write });
         ticket
     }
 
     /// Requests a reload from disk after all earlier writes.
-    pub fn reload(&mut self, out: &mut Out<Effect>) -> Ticket {
-        let ticket = self.take_ticket(Change::Barrier);
+    pub fn reload(&mut self, out: &mut Output<Effect>) -> WriteSeq {
+        let ticket = self.next_seq(Change::Barrier);
         out.push(Effect::Reload { ticket });
         ticket
     }
 
     /// Marks all writes up to `through` as durable.
-    pub fn on_persisted(&mut self, through: Ticket) {
-        assert!(through <= self.issued, "the driver reported a write that was never issued");
+    pub fn on_persisted(&mut self, through: WriteSeq) {
+        assert!(through <= self.last_issued, "the driver reported a write that was never issued");
         self.durable = self.durable.max(through);
-        while let Some((ticket, change)) = self.under_way.front().copied() {
+        while let Some((ticket, change)) = self.pending.front().copied() {
             if ticket > through {
                 break;
             }
-            self.under_way.pop_front();
+            self.pending.pop_front();
             match change {
                 Change::Log(zxid) => self.last_durable = zxid,
                 Change::Accepted(epoch) => self.epochs.accepted = epoch,
@@ -126,12 +126,12 @@ impl Durability {
         }
     }
 
-    fn take_ticket(&mut self, change: Change) -> Ticket {
+    fn next_seq(&mut self, change: Change) -> WriteSeq {
         if let Change::Log(zxid) = change {
             self.last_logged = zxid;
         }
-        self.issued = self.issued.next();
-        self.under_way.push_back((self.issued, change));
-        self.issued
+        self.last_issued = self.last_issued.next();
+        self.pending.push_back((self.last_issued, change));
+        self.last_issued
     }
 }

@@ -3,26 +3,26 @@
 use super::backoff::Backoff;
 use crate::sorted::SortedMap;
 use crate::tree::PageMap;
-use crate::types::{Epoch, Mono, ServerId, SessionId, Zxid};
+use crate::types::{Epoch, MonoTime, ServerId, SessionId, Zxid};
 
 /// Recently touched sessions, with their timeouts in ms.
-pub type Signs = PageMap<SessionId, i32>;
+pub type TouchedSessions = PageMap<SessionId, i32>;
 
 /// Session touches that may have been lost with the connection to the leader.
 #[derive(Clone, Debug, Default, Hash)]
-pub struct Untold {
+pub struct UnsentTouches {
     /// When the touches were due to be sent.
-    pub since: Mono,
+    pub since: MonoTime,
     /// The touched sessions.
-    pub signs: Signs,
+    pub signs: TouchedSessions,
 }
 
-impl Untold {
+impl UnsentTouches {
     /// Returns the touches unless they are older than one tick. Stale touches would only prolong
     /// the sessions of dead clients.
-    pub fn still_at(self, now: Mono, tick_time_ms: u32) -> Signs {
+    pub fn into_recent(self, now: MonoTime, tick_time_ms: u32) -> TouchedSessions {
         let is_recent = now < self.since.plus_ms(tick_time_ms.into());
-        if is_recent { self.signs } else { Signs::new() }
+        if is_recent { self.signs } else { TouchedSessions::new() }
     }
 }
 
@@ -39,7 +39,7 @@ pub struct Handover {
     /// The epoch of the last failed synchronization, and the number of consecutive failures in it.
     pub(crate) failed_syncs: (Epoch, u32),
     /// Session touches that the previous leader may not have received.
-    pub untold: Untold,
+    pub untold: UnsentTouches,
     /// The zxid counter for this server's first epoch as leader. Set only by simulations.
     pub first_counter: Option<u32>,
 }

@@ -7,15 +7,15 @@
 use alloc::collections::VecDeque;
 use alloc::vec::Vec;
 
+use crate::committed_log::CommittedLog;
 use crate::limits::CATCH_UP_LOG_LEN;
-use crate::recent::Recent;
 use crate::txn::LogRecord;
 use crate::types::Zxid;
 
 /// The recently applied and the pending transactions.
 #[derive(Clone, Debug, Hash)]
 pub struct History {
-    applied: Recent,
+    applied: CommittedLog,
     pending: VecDeque<LogRecord>,
     window: usize,
 }
@@ -24,7 +24,7 @@ impl History {
     /// Creates the history from the transactions that recovery replayed. `window` is the maximum
     /// number of applied transactions to keep.
     pub fn new(recent: Vec<LogRecord>, window: usize) -> History {
-        let mut applied = Recent::new(window);
+        let mut applied = CommittedLog::new(window);
         recent.into_iter().for_each(|record| applied.push(record));
         History { applied, pending: VecDeque::new(), window }
     }
@@ -35,8 +35,8 @@ impl History {
     }
 
     /// Switches between the normal and the larger catch-up capacity of `committedLog`.
-    pub fn set_wide(&mut self, is_wide: bool) {
-        let least = if is_wide { CATCH_UP_LOG_LEN } else { 0 };
+    pub fn set_catch_up_capacity(&mut self, enabled: bool) {
+        let least = if enabled { CATCH_UP_LOG_LEN } else { 0 };
         self.applied.set_count_max(self.window.max(least));
     }
 
@@ -63,11 +63,11 @@ impl History {
 
     /// Moves the next pending transaction into `committedLog` and returns it, unless it is after
     /// `limit`. If `contiguous` is set, a gap clears `committedLog` first.
-    pub fn take_through(&mut self, limit: Zxid, whole: bool) -> Option<&LogRecord> {
+    pub fn pop_pending(&mut self, limit: Zxid, contiguous: bool) -> Option<&LogRecord> {
         let record = self.pending.pop_front_if(|record| record.zxid() <= limit)?;
         if let Some(last) = self.applied.records().back()
             && !record.zxid().follows(last.zxid())
-            && whole
+            && contiguous
         {
             // Only a log written by ZooKeeper can have a gap, because it may skip a counter after a
             // failed append. A DIFF must not span the gap.
@@ -78,13 +78,13 @@ impl History {
     }
 
     /// Discards the transactions that are logged but not applied.
-    pub fn forget_pending(&mut self) {
+    pub fn clear_pending(&mut self) {
         self.pending.clear();
     }
 
     /// Removes the transactions after `zxid` from `committedLog`.
-    pub fn forget_after(&mut self, zxid: Zxid) {
-        self.applied.forget_after(zxid);
+    pub fn truncate_after(&mut self, zxid: Zxid) {
+        self.applied.truncate_after(zxid);
     }
 
     /// Replaces the history, after SNAP or after the reload that follows TRUNC.

@@ -10,16 +10,16 @@
 use alloc::boxed::Box;
 use alloc::vec::Vec;
 
-use super::Turn;
-use super::strangers::Strangers;
+use super::Context;
+use super::peer_configs::PeerConfigs;
 use crate::config::{Ensemble, Membership, PeerRole, ServerEntry};
-use crate::policy::Policy;
+use crate::policy::InjectedBugs;
 use crate::process::{Effect, PortKind};
 use crate::quorum::Quorums;
-use crate::storage::{ConfigInForce, Write};
+use crate::storage::{ActiveConfig, Write};
 use crate::trace::Event;
 use crate::txn::{LogRecord, Txn};
-use crate::types::{Epoch, ServerId, Ticket, Zxid};
+use crate::types::{Epoch, ServerId, WriteSeq, Zxid};
 
 /// The ensemble's membership and quorum system, as this server knows them.
 #[derive(Clone, Debug, Hash)]
@@ -29,19 +29,19 @@ pub struct Members {
     quorums: Quorums,
     /// The configurations of the last established epoch and of later epochs that were not
     /// established.
-    led_by: Vec<Ensemble>,
+    epoch_configs: Vec<Ensemble>,
     /// The configurations of peers that differ from the local one.
-    strangers: Strangers,
+    peer_configs: PeerConfigs,
     /// Whether dynamic reconfiguration is enabled (`reconfigEnabled`).
-    may_change: bool,
+    reconfig_enabled: bool,
     /// Whether this server has been a member of a committed configuration. If not, the file on disk
     /// is still the operator's initial configuration.
     was_member: bool,
-    policy: Policy,
+    policy: InjectedBugs,
 }
 
 /// Returns the configuration in a transaction, if it is a reconfiguration.
-pub fn brought_by(record: &LogRecord) -> Option<Ensemble> {
+pub fn reconfig_of(record: &LogRecord) -> Option<Ensemble> {
     let Txn::SetData { data, reconfig: true, .. } = &record.txn else { return None };
     let text = core::str::from_utf8(data.as_deref()?).ok()?;
     Ensemble::parse_received(text).ok()
@@ -51,24 +51,24 @@ impl Members {
     /// Creates the membership state from the configuration files.
     pub fn new(
         membership: Membership,
-        may_change: bool,
-        policy: Policy,
+        reconfig_enabled: bool,
+        policy: InjectedBugs,
         led_by: Vec<Ensemble>,
     ) -> Members {
         let was_member = membership.ensemble.as_ref().is_some_and(|ensemble| ensemble.version > 0);
         let mut members = Members {
             quorums: Quorums::default(),
             membership,
-            led_by: Vec::new(),
-            strangers: Strangers::default(),
-            may_change,
+            epoch_configs: Vec::new(),
+            peer_configs: PeerConfigs::default(),
+            reconfig_enabled,
             was_member,
             policy,
         };
-        if members.heeds_former() {
-            members.led_by = led_by;
+        if members.uses_former_configs() {
+            members.epoch_configs = led_by;
         }
-        members.count_anew();
+        members.update_quorums();
         members
     }
 
@@ -107,8 +107,8 @@ impl Members {
     /// Looks up a server's entry in the active or proposed configuration, then in the peers' and
     /// the former configurations.
     pub fn entry_of(&self, sid: ServerId) -> Option<&ServerEntry> {
-        let named = self.ensemble().line_of(self.next(), sid);
-        let named = named.or_else(|| self.strangers.line_of(sid));
+        let named = self.ensemble().server_entry(self.next(), sid);
+        let named = named.or_else(|| self.peer_configs.entry_of(sid));
         named.or_else(|| self.former().find_map(|former| former.servers.get(&sid)))
     }
 
@@ -147,7 +147,7 @@ impl Members {
     /// permanently.
     pub fn former(&self) -> impl Iterator<Item = &Ensemble> {
         let own = self.membership.ensemble.as_ref().map(Ensemble::quorums);
-        self.led_by.iter().filter(move |former| {
+        self.epoch_configs.iter().filter(move |former| {
             let former = former.quorums();
             own.as_ref()
                 .is_some_and(|own| former != *own && former.is_quorum(&self.policy, own.voters()))
@@ -155,62 +155,62 @@ impl Members {
     }
 
     /// Returns the configurations used in the most recent epochs.
-    pub fn led_by(&self) -> &[Ensemble] {
-        &self.led_by
+    pub fn epoch_configs(&self) -> &[Ensemble] {
+        &self.epoch_configs
     }
 
-    fn heeds_former(&self) -> bool {
-        !self.may_change && self.policy.hears_strangers
+    fn uses_former_configs(&self) -> bool {
+        !self.reconfig_enabled && self.policy.hears_strangers
     }
 
-    fn count_anew(&mut self) {
+    fn update_quorums(&mut self) {
         let own = self.membership.quorums();
-        self.quorums = self.former().map(Ensemble::quorums).fold(own, Quorums::beside);
+        self.quorums = self.former().map(Ensemble::quorums).fold(own, Quorums::with_former);
     }
 }
 
 /// Peers with a different configuration.
 impl Members {
     /// Returns the configurations of peers that differ from the local one.
-    pub fn strangers(&self) -> &Strangers {
-        &self.strangers
+    pub fn peer_configs(&self) -> &PeerConfigs {
+        &self.peer_configs
     }
 
     /// Returns whether servers outside the local configuration are accepted.
-    pub fn hears_strangers(&self) -> bool {
-        self.may_change || self.policy.hears_strangers
+    pub fn accepts_unknown_peers(&self) -> bool {
+        self.reconfig_enabled || self.policy.hears_strangers
     }
 
     /// Records the configuration that a peer reported, and returns whether anything changed.
     /// Ignored with dynamic reconfiguration, where the higher version wins.
-    pub fn hear_config(&mut self, from: ServerId, heard: Option<Ensemble>) -> bool {
-        if !self.heeds_former() {
+    pub fn record_peer_config(&mut self, from: ServerId, reported: Option<Ensemble>) -> bool {
+        if !self.uses_former_configs() {
             return false;
         }
         let Some(own) = &self.membership.ensemble else { return false };
-        self.strangers.hear(&self.policy, from, own, heard)
+        self.peer_configs.record(&self.policy, from, own, reported)
     }
 
     /// Forgets the configuration of a disconnected peer.
-    pub fn forget_stranger(&mut self, sid: ServerId) {
-        self.strangers.forget(sid);
+    pub fn forget_peer_config(&mut self, sid: ServerId) {
+        self.peer_configs.forget(sid);
     }
 }
 
 /// Configuration changes and their persistence.
-impl Turn<'_> {
+impl Context<'_> {
     /// Returns whether this voter started without any history and may have lost it
     /// ([`crate::config::Config::autocreate`]). Such a server does not vote until it has
     /// synchronized with an established leader.
-    pub fn is_amnesiac(&self) -> bool {
+    pub fn may_have_lost_data(&self) -> bool {
         !self.config.autocreate && self.store.is_empty() && self.members.is_voter()
     }
 
     /// Returns the role in which this server currently participates. A server that votes only in
     /// the proposed configuration is already needed for its quorum; in ZooKeeper such an observer
     /// does not vote, which can block the quorum forever.
-    pub fn acts_as(&self) -> PeerRole {
-        if self.is_amnesiac() {
+    pub fn effective_role(&self) -> PeerRole {
+        if self.may_have_lost_data() {
             PeerRole::Observer
         } else if self.members.has_vote() {
             PeerRole::Participant
@@ -221,29 +221,30 @@ impl Turn<'_> {
 
     /// Persists currentEpoch together with the configuration of the epoch's leader. They are
     /// written atomically, so a crash cannot separate them.
-    pub fn adopt_epoch(&mut self, epoch: Epoch, led_by: Option<Ensemble>) -> Ticket {
+    pub fn adopt_epoch(&mut self, epoch: Epoch, led_by: Option<Ensemble>) -> WriteSeq {
         let members = &mut *self.members;
-        let new = led_by.filter(|by| members.heeds_former() && !members.led_by.contains(by));
-        members.led_by.extend(new);
-        members.count_anew();
-        let led_by = members.led_by.clone();
+        let new = led_by
+            .filter(|by| members.uses_former_configs() && !members.epoch_configs.contains(by));
+        members.epoch_configs.extend(new);
+        members.update_quorums();
+        let led_by = members.epoch_configs.clone();
         self.persist(Write::SetCurrentEpoch(epoch, led_by))
     }
 
     /// Drops the former configurations once `epoch` is established, because a quorum of its
     /// configuration now has every committed transaction.
-    pub fn succeed(&mut self, epoch: Epoch, by: Option<Ensemble>) {
-        if self.members.led_by.len() > 1 {
-            self.members.led_by = by.into_iter().collect();
-            self.members.count_anew();
-            let led_by = self.members.led_by.clone();
+    pub fn on_epoch_established(&mut self, epoch: Epoch, by: Option<Ensemble>) {
+        if self.members.epoch_configs.len() > 1 {
+            self.members.epoch_configs = by.into_iter().collect();
+            self.members.update_quorums();
+            let led_by = self.members.epoch_configs.clone();
             self.persist(Write::SetCurrentEpoch(epoch, led_by));
         }
     }
 
     /// Records a proposed configuration and persists it before any write that depends on it.
-    pub fn see_config(&mut self, seen: Ensemble) {
-        if !self.members.may_change || *self.members.last_seen() == seen {
+    pub fn set_last_seen_config(&mut self, seen: Ensemble) {
+        if !self.members.reconfig_enabled || *self.members.last_seen() == seen {
             return;
         }
         let version = Zxid(seen.version);
@@ -253,20 +254,20 @@ impl Turn<'_> {
         }
         self.persist(Write::SetNextConfig(next.clone()));
         self.members.membership.next = next;
-        self.members.count_anew();
+        self.members.update_quorums();
         self.milestone(Event::ConfigSeen { version });
     }
 
     /// Records the proposed configuration in `record`, if any, before the record is logged.
-    pub fn see_config_of(&mut self, record: &LogRecord) {
-        if let Some(seen) = brought_by(record) {
-            self.see_config(seen);
+    pub fn record_proposed_config(&mut self, record: &LogRecord) {
+        if let Some(seen) = reconfig_of(record) {
+            self.set_last_seen_config(seen);
         }
     }
 
     /// Activates a configuration. Returns whether the membership changed, not just the version.
     pub fn activate(&mut self, config: Ensemble) -> bool {
-        if !self.members.may_change || config.version <= self.members.ensemble().version {
+        if !self.members.reconfig_enabled || config.version <= self.members.ensemble().version {
             return false;
         }
         let (me, version) = (self.members.me(), config.version);
@@ -274,8 +275,8 @@ impl Turn<'_> {
         self.members.was_member |= config.servers.contains_key(&me);
         if self.members.was_member {
             let file = self.members.membership.file.clone();
-            let in_force = ConfigInForce { ensemble: config.clone(), me, file };
-            self.persist(Write::SetConfig(Box::new(in_force)));
+            let active = ActiveConfig { ensemble: config.clone(), me, file };
+            self.persist(Write::SetConfig(Box::new(active)));
         } else if is_done {
             // A joining server restarts from the operator's file, which has an entry for it.
             self.persist(Write::SetNextConfig(None));
@@ -284,28 +285,28 @@ impl Turn<'_> {
             self.members.membership.next = None;
         }
         let before = self.members.membership.ensemble.replace(config);
-        self.members.count_anew();
-        self.show_config();
+        self.members.update_quorums();
+        self.update_config_znode();
         self.milestone(Event::ConfigActivated { version: Zxid(version) });
         let after = self.members.ensemble();
         let is_other = before.is_none_or(|before| {
             before.servers != after.servers || before.hierarchy != after.hierarchy
         });
-        self.take_own_line();
+        self.apply_own_entry();
         is_other
     }
 
     /// Writes the active configuration to `/zookeeper/config`. No transaction does this for the
     /// initial configuration, or for one learned during an election.
-    pub fn show_config(&mut self) {
+    pub fn update_config_znode(&mut self) {
         if let Some(ensemble) = &self.members.membership.ensemble {
-            self.store.show_config(ensemble.to_text(), Zxid(ensemble.version));
+            self.store.update_config_znode(ensemble.to_text(), Zxid(ensemble.version));
         }
     }
 
     /// Updates this server's ports and role from the configuration. A server that was removed keeps
     /// its ports and follows without voting.
-    fn take_own_line(&mut self) {
+    fn apply_own_entry(&mut self) {
         let Some(own) = self.members.membership.own.clone() else { return };
         let named = self.members.ensemble().servers.get(&self.members.me());
         let role = PeerRole::Participant;

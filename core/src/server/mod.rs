@@ -10,31 +10,31 @@ pub mod durability;
 pub mod handover;
 pub mod history;
 pub mod members;
+pub mod peer_configs;
 pub mod store;
-pub mod strangers;
 
 use alloc::boxed::Box;
 use alloc::format;
 use alloc::string::String;
 
 use crate::config::{Config, Membership};
-use crate::policy::Policy;
+use crate::policy::InjectedBugs;
 use crate::prng::Prng;
-use crate::process::{Effect, Out};
-use crate::request::clients::{ClientRules, Clients, Scene};
+use crate::process::{Effect, Output};
+use crate::request::clients::{ClientContext, ClientRules, Clients};
 use crate::request::sessions::SessionTracker;
-use crate::request::syncs::WaitingSyncs;
+use crate::request::syncs::PendingSyncs;
 use crate::storage::{Recovered, Write};
 use crate::trace::{Event, Phase};
 use crate::tree::Database;
 use crate::txn::LogRecord;
-use crate::types::{ConnId, Epoch, Now, ServerId, Ticket, Zxid};
+use crate::types::{ConnId, Epoch, Now, ServerId, WriteSeq, Zxid};
 use crate::view::Stats;
 use crate::wire::election::Vote;
 use crate::wire::quorum::RevalidateReply;
 use handover::Handover;
 use members::Members;
-use store::{Done, Store};
+use store::{AppliedTxn, Store};
 
 /// The part of a server that outlives its roles.
 #[derive(Clone, Debug, Hash)]
@@ -42,7 +42,7 @@ pub struct Server {
     /// The static configuration.
     pub config: Config,
     /// The injected-bug settings.
-    pub policy: Policy,
+    pub policy: InjectedBugs,
     /// The ensemble's membership.
     pub members: Members,
     /// The log, recent history and tree.
@@ -61,13 +61,13 @@ pub struct Server {
 }
 
 /// The state that a handler needs to process one input.
-pub struct Turn<'a> {
+pub struct Context<'a> {
     /// The current monotonic and wall-clock time.
     pub now: Now,
     /// The static configuration.
     pub config: &'a Config,
     /// The injected-bug settings.
-    pub policy: &'a Policy,
+    pub policy: &'a InjectedBugs,
     /// The ensemble's membership.
     pub members: &'a mut Members,
     /// The log, recent history and tree.
@@ -85,7 +85,7 @@ pub struct Turn<'a> {
     /// The number of outgoing connections opened so far, from which their ids are derived.
     pub opened: &'a mut u64,
     /// The output for effects and trace events.
-    pub out: &'a mut Out<Effect>,
+    pub out: &'a mut Output<Effect>,
 }
 
 impl Server {
@@ -95,7 +95,7 @@ impl Server {
         config: Config,
         recovered: Recovered,
         seed: u64,
-        policy: Policy,
+        policy: InjectedBugs,
     ) -> Server {
         let mut prng = Prng::new(seed);
         let clients = Clients::new(&config, &membership);
@@ -122,8 +122,8 @@ impl Server {
     }
 
     /// Returns the context for processing one input.
-    pub fn turn<'a>(&'a mut self, now: Now, out: &'a mut Out<Effect>) -> Turn<'a> {
-        Turn {
+    pub fn context<'a>(&'a mut self, now: Now, out: &'a mut Output<Effect>) -> Context<'a> {
+        Context {
             now,
             config: &self.config,
             policy: &self.policy,
@@ -141,7 +141,7 @@ impl Server {
 }
 
 /// Effects and trace events.
-impl Turn<'_> {
+impl Context<'_> {
     /// Emits an effect.
     pub fn push(&mut self, effect: Effect) {
         self.out.push(effect);
@@ -158,27 +158,27 @@ impl Turn<'_> {
     }
 
     /// Persists a write after all earlier ones, and returns its sequence number.
-    pub fn persist(&mut self, write: Write) -> Ticket {
+    pub fn persist(&mut self, write: Write) -> WriteSeq {
         self.store.persist(write, self.out)
     }
 
     /// Allocates an id for an outgoing connection.
-    pub fn take_conn(&mut self) -> ConnId {
+    pub fn next_conn_id(&mut self) -> ConnId {
         *self.opened += 1;
         ConnId::outgoing(*self.opened)
     }
 
     /// Checks an invariant. On a violation the server discards this input's effects and halts.
-    pub fn must(&mut self, holds: bool, else_what: impl FnOnce() -> String) {
-        self.store.must(holds, else_what);
+    pub fn check_invariant(&mut self, holds: bool, describe: impl FnOnce() -> String) {
+        self.store.check_invariant(holds, describe);
     }
 }
 
 /// Reporting of peers' protocol errors.
-impl Turn<'_> {
+impl Context<'_> {
     /// Returns whether this simulated server has an injected bug. Such a server neither tolerates
     /// irregular packets nor backs off, so that the invariants can detect the bug's consequences.
-    pub(crate) fn plays_known_bug(&self) -> bool {
+    pub(crate) fn has_injected_bug(&self) -> bool {
         !self.policy.checks_itself
     }
 
@@ -196,7 +196,7 @@ impl Turn<'_> {
         what: &str,
         backs_off: bool,
     ) {
-        if self.plays_known_bug() {
+        if self.has_injected_bug() {
             return;
         }
         let mut why = format!("{what}; closing the connection");
@@ -209,7 +209,7 @@ impl Turn<'_> {
 }
 
 /// Log and tree operations shared by all roles.
-impl Turn<'_> {
+impl Context<'_> {
     /// Starts serving clients in `epoch`.
     pub fn enter_epoch(&mut self, epoch: Epoch) {
         self.store.enter_epoch(epoch);
@@ -222,12 +222,12 @@ impl Turn<'_> {
     }
 
     /// Appends a transaction to the log.
-    pub fn append(&mut self, record: LogRecord) -> Ticket {
+    pub fn append(&mut self, record: LogRecord) -> WriteSeq {
         self.store.append(record, self.out)
     }
 
     /// Replaces the database with a snapshot, on disk and in memory.
-    pub fn install(&mut self, state: Database) {
+    pub fn install_snapshot(&mut self, state: Database) {
         self.persist(Write::InstallSnapshot { state: Box::new(state.clone()) });
         self.store.replace(state);
     }
@@ -238,7 +238,7 @@ impl Turn<'_> {
         &mut self,
         committed: Zxid,
         mut tracker: Option<&mut SessionTracker>,
-        syncs: &mut WaitingSyncs,
+        syncs: &mut PendingSyncs,
     ) {
         let limit = committed.min(self.store.last_durable());
         loop {
@@ -246,7 +246,7 @@ impl Turn<'_> {
             let torn = (!self.policy.snapshot_holds_its_zxid)
                 .then(|| self.store.database().sessions.clone());
             let Some(done) = self.store.apply_next(limit) else { break };
-            let Done { header, op, ends_session, applied } = done;
+            let AppliedTxn { header, op, ends_session, applied } = done;
             if let Some(sessions) = torn {
                 let state = Database { sessions, ..self.store.database().clone() };
                 self.store.take_snapshot_if_due(|_| state, self.config, self.prng, self.out);
@@ -256,17 +256,17 @@ impl Turn<'_> {
             }
             let (zxid, session, error) = (header.zxid, header.session, applied.error);
             self.event(|| Event::Applied { zxid, op, session, error });
-            let (clients, mut scene) = self.scene();
+            let (clients, mut scene) = self.client_context();
             clients.on_applied(&mut scene, &header, &applied);
         }
     }
 
     /// Answers the local sync requests whose preceding transactions are all applied. A committed
     /// transaction that is not yet durable locally still blocks them.
-    pub fn answer_syncs(&mut self, syncs: &mut WaitingSyncs) {
+    pub fn answer_syncs(&mut self, syncs: &mut PendingSyncs) {
         let open = self.store.pending().front().map(LogRecord::zxid);
         while let Some((session, cxid)) = syncs.pop_before(open) {
-            let (clients, mut scene) = self.scene();
+            let (clients, mut scene) = self.client_context();
             clients.on_synced(&mut scene, session, cxid);
         }
     }
@@ -290,10 +290,10 @@ impl Turn<'_> {
 }
 
 /// Access to the client connections.
-impl Turn<'_> {
+impl Context<'_> {
     /// Returns the client connections and the context needed to serve them.
-    pub fn scene(&mut self) -> (&mut Clients, Scene<'_>) {
-        let scene = Scene {
+    pub fn client_context(&mut self) -> (&mut Clients, ClientContext<'_>) {
+        let scene = ClientContext {
             now: self.now,
             database: self.store.database(),
             last_processed: self.store.last_processed(),
@@ -310,7 +310,7 @@ impl Turn<'_> {
 
     /// Handles the leader's reply to a session revalidation.
     pub fn on_revalidated(&mut self, reply: &RevalidateReply) {
-        let (clients, mut scene) = self.scene();
+        let (clients, mut scene) = self.client_context();
         clients.on_revalidated(&mut scene, reply);
     }
 }

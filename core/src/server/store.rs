@@ -13,14 +13,14 @@ use alloc::vec::Vec;
 use super::durability::Durability;
 use super::history::History;
 use crate::config::Config;
-use crate::policy::Policy;
+use crate::policy::InjectedBugs;
 use crate::prng::Prng;
-use crate::process::{Effect, Out};
+use crate::process::{Effect, Output};
 use crate::storage::{Recovered, Write};
 use crate::trace::Event;
 use crate::tree::{Applied, Database};
 use crate::txn::{LogRecord, Txn, TxnHeader};
-use crate::types::{Epoch, Epochs, Ticket, Zxid};
+use crate::types::{Epoch, Epochs, WriteSeq, Zxid};
 use crate::wire::txn::without_create2_parts;
 
 /// The log, recent history and tree of one server.
@@ -31,18 +31,18 @@ pub struct Store {
     /// The tree and sessions as of the last applied transaction.
     database: Database,
     /// The zxid of the oldest snapshot on disk. The log cannot be truncated to an earlier zxid.
-    oldest: Zxid,
+    oldest_snapshot: Zxid,
     /// The most recently established epoch, as `(e,0)`.
     established: Zxid,
-    snapshots: Snapshots,
-    policy: Policy,
+    snapshots: SnapshotSchedule,
+    policy: InjectedBugs,
     /// The first invariant violation since the last input.
-    broken: Option<String>,
+    violation: Option<String>,
 }
 
 /// A transaction that was just applied to the tree.
 #[derive(Clone, Debug)]
-pub struct Done {
+pub struct AppliedTxn {
     /// The transaction's header.
     pub header: TxnHeader,
     /// The transaction's opcode.
@@ -55,14 +55,14 @@ pub struct Done {
 
 /// Tracks when the next background snapshot is due.
 #[derive(Clone, Debug, Hash)]
-struct Snapshots {
+struct SnapshotSchedule {
     /// The number and total size of the transactions applied since the last snapshot.
     since: (u64, u64),
     due_after: (u64, u64),
     running: bool,
 }
 
-impl Snapshots {
+impl SnapshotSchedule {
     fn on_applied(&mut self, record: &LogRecord) {
         self.since.0 += 1;
         self.since.1 += record.encoded.len() as u64;
@@ -75,18 +75,23 @@ impl Snapshots {
 
 impl Store {
     /// Creates the store from the recovered state.
-    pub fn new(config: &Config, policy: Policy, recovered: Recovered, prng: &mut Prng) -> Store {
-        let Recovered { database, epochs, recent, oldest, .. } = recovered;
-        let due_after = snapshot_distance(config, prng);
+    pub fn new(
+        config: &Config,
+        policy: InjectedBugs,
+        recovered: Recovered,
+        prng: &mut Prng,
+    ) -> Store {
+        let Recovered { database, epochs, recent, oldest: oldest_snapshot, .. } = recovered;
+        let due_after = snapshot_thresholds(config, prng);
         Store {
             disk: Durability::new(epochs, database.last_zxid),
             history: History::new(recent, config.commit_log_count),
             database,
-            oldest,
+            oldest_snapshot,
             established: Zxid::ZERO,
-            snapshots: Snapshots { since: (0, 0), due_after, running: false },
+            snapshots: SnapshotSchedule { since: (0, 0), due_after, running: false },
             policy,
-            broken: None,
+            violation: None,
         }
     }
 
@@ -106,8 +111,8 @@ impl Store {
     }
 
     /// Returns the zxid of the oldest snapshot on disk, which is the limit for truncation.
-    pub fn oldest(&self) -> Zxid {
-        self.oldest
+    pub fn oldest_snapshot(&self) -> Zxid {
+        self.oldest_snapshot
     }
 
     /// Returns the durable acceptedEpoch and currentEpoch.
@@ -126,12 +131,12 @@ impl Store {
     }
 
     /// Returns the sequence number of the most recent write.
-    pub fn issued(&self) -> Ticket {
-        self.disk.issued()
+    pub fn last_issued(&self) -> WriteSeq {
+        self.disk.last_issued()
     }
 
     /// Returns whether all writes up to `ticket` are durable.
-    pub fn is_durable(&self, ticket: Ticket) -> bool {
+    pub fn is_durable(&self, ticket: WriteSeq) -> bool {
         self.disk.is_durable(ticket)
     }
 
@@ -151,23 +156,23 @@ impl Store {
     }
 
     /// Writes the active configuration to `/zookeeper/config`.
-    pub(super) fn show_config(&mut self, text: String, version: Zxid) {
-        self.database.tree.show_config(text.into(), version);
+    pub(super) fn update_config_znode(&mut self, text: String, version: Zxid) {
+        self.database.tree.update_config_znode(text.into(), version);
     }
 
     /// Switches between the normal and the larger catch-up capacity of `committedLog`.
-    pub fn keep_more(&mut self, is_wide: bool) {
-        self.history.set_wide(is_wide);
+    pub fn set_catch_up_capacity(&mut self, enabled: bool) {
+        self.history.set_catch_up_capacity(enabled);
     }
 }
 
 /// Disk writes.
 impl Store {
     /// Persists a write after all earlier ones, and returns its sequence number.
-    pub fn persist(&mut self, write: Write, out: &mut Out<Effect>) -> Ticket {
+    pub fn persist(&mut self, write: Write, out: &mut Output<Effect>) -> WriteSeq {
         if let Write::SetCurrentEpoch(epoch, _) = &write {
             let accepted = self.epochs().accepted;
-            self.must(*epoch <= accepted, || {
+            self.check_invariant(*epoch <= accepted, || {
                 format!("epoch {epoch} is adopted, and only {accepted} was promised")
             });
         }
@@ -175,9 +180,9 @@ impl Store {
     }
 
     /// Appends a transaction to the log.
-    pub fn append(&mut self, record: LogRecord, out: &mut Out<Effect>) -> Ticket {
+    pub fn append(&mut self, record: LogRecord, out: &mut Output<Effect>) -> WriteSeq {
         let (zxid, last) = (record.zxid(), self.last_logged());
-        self.must(zxid.follows(last), || {
+        self.check_invariant(zxid.follows(last), || {
             format!("transaction {zxid} is logged behind {last}, which leaves a gap")
         });
         // ZooKeeper 3.8.0 must be able to replay the log.
@@ -191,12 +196,12 @@ impl Store {
     }
 
     /// Requests a reload from disk after all earlier writes.
-    pub fn reload(&mut self, out: &mut Out<Effect>) -> Ticket {
+    pub fn reload(&mut self, out: &mut Output<Effect>) -> WriteSeq {
         self.disk.reload(out)
     }
 
     /// Marks all writes up to `through` as durable.
-    pub fn on_persisted(&mut self, through: Ticket) {
+    pub fn on_persisted(&mut self, through: WriteSeq) {
         self.disk.on_persisted(through);
     }
 
@@ -206,25 +211,25 @@ impl Store {
         if recovered.oldest > written || found < written {
             // The snapshots needed to truncate there have been purged, or the log has no such
             // record. The learner decides whether it can continue.
-            self.disk.find(found);
+            self.disk.reset_log_end(found);
         } else {
-            self.must(found == written, || {
+            self.check_invariant(found == written, || {
                 format!("the disk holds a history up to {found} and not to {written}")
             });
         }
-        self.oldest = recovered.oldest;
+        self.oldest_snapshot = recovered.oldest;
         self.replace_in_memory(recovered.database, recovered.recent);
     }
 
     /// Replaces the in-memory state with a snapshot that is being installed on disk.
     pub(super) fn replace(&mut self, state: Database) {
-        self.oldest = state.last_zxid;
+        self.oldest_snapshot = state.last_zxid;
         self.replace_in_memory(state, Vec::new());
     }
 
     /// Replaces the in-memory state without persisting it. Used by an injected bug.
-    pub fn take_over(&mut self, state: Database) {
-        self.claim(state.last_zxid);
+    pub fn replace_without_persisting(&mut self, state: Database) {
+        self.set_last_logged(state.last_zxid);
         self.replace_in_memory(state, Vec::new());
     }
 
@@ -234,65 +239,65 @@ impl Store {
     }
 
     /// Overrides the last logged zxid without writing anything. Used by injected bugs.
-    pub fn claim(&mut self, zxid: Zxid) {
-        self.disk.claim(zxid);
+    pub fn set_last_logged(&mut self, zxid: Zxid) {
+        self.disk.set_last_logged(zxid);
     }
 }
 
 /// Applying transactions to the tree.
 impl Store {
     /// Applies the next pending transaction, unless it is after `limit`.
-    pub(super) fn apply_next(&mut self, limit: Zxid) -> Option<Done> {
+    pub(super) fn apply_next(&mut self, limit: Zxid) -> Option<AppliedTxn> {
         let whole = self.policy.window_has_what_was_synced;
-        let record = self.history.take_through(limit, whole)?;
+        let record = self.history.pop_pending(limit, whole)?;
         self.snapshots.on_applied(record);
         let (header, op) = (record.header, record.txn.op().to_wire());
         let ends_session = matches!(record.txn, Txn::CloseSession { .. });
         let applied = self.database.apply(&header, &record.txn);
         let durable = self.last_durable();
-        self.must(header.zxid <= durable, || {
+        self.check_invariant(header.zxid <= durable, || {
             format!("transaction {} is applied, and the disk has only {durable}", header.zxid)
         });
-        Some(Done { header, op, ends_session, applied })
+        Some(AppliedTxn { header, op, ends_session, applied })
     }
 
     /// Applies all logged transactions, committed or not, so that the zxid that this server reports
     /// matches its disk (ZOOKEEPER-2845). Must be called only between roles.
     pub fn fast_forward(&mut self) {
-        self.keep_more(false);
+        self.set_catch_up_capacity(false);
         if !self.policy.takes_in_the_log || !self.policy.waits_for_the_log_writer {
-            return self.forget_the_rest();
+            return self.discard_unapplied();
         }
-        while let Some(record) = self.history.take_through(Zxid(u64::MAX), true) {
+        while let Some(record) = self.history.pop_pending(Zxid(u64::MAX), true) {
             self.database.apply(&record.header, &record.txn);
         }
     }
 
     /// Applies all durable transactions, committed or not, while no clients are served. This does
     /// the work of [`Store::fast_forward`] early, to bound the pending queue.
-    pub fn take_in_durable(&mut self) {
-        while let Some(record) = self.history.take_through(self.disk.last_durable(), true) {
+    pub fn apply_durable(&mut self) {
+        while let Some(record) = self.history.pop_pending(self.disk.last_durable(), true) {
             self.snapshots.on_applied(record);
             self.database.apply(&record.header, &record.txn);
         }
     }
 
     /// Discards the unapplied transactions instead of fast-forwarding. Used by injected bugs.
-    fn forget_the_rest(&mut self) {
+    fn discard_unapplied(&mut self) {
         while self.policy.takes_in_the_log
-            && let Some(record) = self.history.take_through(self.disk.last_durable(), true)
+            && let Some(record) = self.history.pop_pending(self.disk.last_durable(), true)
         {
             self.database.apply(&record.header, &record.txn);
         }
         if !self.history.pending().is_empty() {
-            self.history.forget_pending();
-            self.claim(self.database.last_zxid);
+            self.history.clear_pending();
+            self.set_last_logged(self.database.last_zxid);
         }
     }
 
     /// Removes the transactions after `zxid` from `committedLog`. Used by an injected bug.
-    pub fn leave_out_of_window(&mut self, zxid: Zxid) {
-        self.history.forget_after(zxid);
+    pub fn truncate_committed_log(&mut self, zxid: Zxid) {
+        self.history.truncate_after(zxid);
     }
 
     /// Requests a background snapshot of `state` if one is due.
@@ -301,13 +306,13 @@ impl Store {
         state: impl FnOnce(&Database) -> Database,
         config: &Config,
         prng: &mut Prng,
-        out: &mut Out<Effect>,
+        out: &mut Output<Effect>,
     ) {
         if !self.snapshots.is_due() {
             return;
         }
-        let due_after = snapshot_distance(config, prng);
-        self.snapshots = Snapshots { since: (0, 0), due_after, running: true };
+        let due_after = snapshot_thresholds(config, prng);
+        self.snapshots = SnapshotSchedule { since: (0, 0), due_after, running: true };
         out.push(Effect::Snapshot { state: Box::new(state(&self.database)) });
     }
 
@@ -321,29 +326,29 @@ impl Store {
 /// Invariant checks.
 impl Store {
     /// Records an invariant violation unless `holds` is true.
-    pub fn must(&mut self, holds: bool, else_what: impl FnOnce() -> String) {
-        if !holds && self.policy.checks_itself && self.broken.is_none() {
-            self.broken = Some(else_what());
+    pub fn check_invariant(&mut self, holds: bool, describe: impl FnOnce() -> String) {
+        if !holds && self.policy.checks_itself && self.violation.is_none() {
+            self.violation = Some(describe());
         }
     }
 
     /// Checks that a transaction is durable before it is acknowledged.
-    pub fn must_be_durable(&mut self, zxid: Zxid) {
+    pub fn check_durable(&mut self, zxid: Zxid) {
         let durable = self.last_durable();
-        self.must(zxid <= durable, || {
+        self.check_invariant(zxid <= durable, || {
             format!("transaction {zxid} is acknowledged, and the disk has only {durable}")
         });
     }
 
     /// Takes the invariant violation recorded during the current input, if any.
-    pub fn take_broken(&mut self) -> Option<String> {
-        self.broken.take()
+    pub fn take_violation(&mut self) -> Option<String> {
+        self.violation.take()
     }
 }
 
 /// Returns the transaction count and byte size at which the next snapshot is due. Both are between
 /// half and all of their limit, randomized so that servers do not snapshot simultaneously.
-fn snapshot_distance(config: &Config, prng: &mut Prng) -> (u64, u64) {
+fn snapshot_thresholds(config: &Config, prng: &mut Prng) -> (u64, u64) {
     let half = (config.snap_count / 2).max(1);
     let count = half + prng.below(half);
     let Some(bytes) = config.snap_bytes else { return (count, u64::MAX) };

@@ -7,9 +7,9 @@ use proptest::prelude::*;
 
 /// A hasher that records each write.
 #[derive(Default)]
-struct Written(Vec<Vec<u8>>);
+struct RecordingHasher(Vec<Vec<u8>>);
 
-impl Hasher for Written {
+impl Hasher for RecordingHasher {
     fn finish(&self) -> u64 {
         0
     }
@@ -19,8 +19,8 @@ impl Hasher for Written {
     }
 }
 
-fn written(of: &impl Hash) -> Vec<Vec<u8>> {
-    let mut written = Written::default();
+fn hash_writes(of: &impl Hash) -> Vec<Vec<u8>> {
+    let mut written = RecordingHasher::default();
     of.hash(&mut written);
     written.0
 }
@@ -121,7 +121,7 @@ proptest! {
         let behind = (Bound::Excluded(probe), Bound::Unbounded);
         prop_assert!(map.range(behind).eq(model.range(behind)));
         prop_assert_eq!(format!("{map:?} {map:#?}"), format!("{model:?} {model:#?}"));
-        prop_assert_eq!(written(&map), written(&model));
+        prop_assert_eq!(hash_writes(&map), hash_writes(&model));
         prop_assert_eq!(&map, &map.iter().rev().map(|(key, value)| (*key, *value)).collect());
         let (keys, values) = (map.clone().into_keys(), map.clone().into_values());
         prop_assert!(keys.zip(values).eq(model.clone()));
@@ -147,7 +147,7 @@ proptest! {
         set.retain(|item| *item != probe);
         model.retain(|item| *item != probe);
         prop_assert_eq!(format!("{set:?} {set:#?}"), format!("{model:?} {model:#?}"));
-        prop_assert_eq!(written(&set), written(&model));
+        prop_assert_eq!(hash_writes(&set), hash_writes(&model));
         prop_assert_eq!(&set, &steps.iter().map(|(item, _)| *item).filter(|item| {
             model.contains(item)
         }).collect());

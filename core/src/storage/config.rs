@@ -10,12 +10,16 @@ use alloc::vec::Vec;
 use bytes::Bytes;
 
 use super::ops::FileOp;
-use super::read::{ReadFile, read_whole};
-use super::{ConfigInForce, FileId, Folder};
+use super::read::{ReadFile, read_to_end};
+use super::{ActiveConfig, FileId, StorageDir};
 use crate::config::{Ensemble, dynamic};
 
 /// Plans the replacement or removal of the proposed configuration file.
-pub(super) fn next_ops(next: Option<&Ensemble>, read: &mut ReadFile<'_>, ops: &mut Vec<FileOp>) {
+pub(super) fn next_config_ops(
+    next: Option<&Ensemble>,
+    read: &mut ReadFile<'_>,
+    ops: &mut Vec<FileOp>,
+) {
     match next {
         Some(next) => {
             let text = dynamic::text(next, true);
@@ -30,17 +34,17 @@ pub(super) fn next_ops(next: Option<&Ensemble>, read: &mut ReadFile<'_>, ops: &m
 ///
 /// # Errors
 /// Fails if `zoo.cfg` cannot be read or parsed.
-pub(super) fn in_force_ops(
-    config: &ConfigInForce,
+pub(super) fn activate_config_ops(
+    config: &ActiveConfig,
     read: &mut ReadFile<'_>,
     ops: &mut Vec<FileOp>,
 ) -> Result<(), String> {
     let unreadable = |why: &dyn ToString| why.to_string();
-    let before = read_whole(&FileId::config(""), read).map_err(|error| unreadable(&error))?;
-    let ConfigInForce { ensemble, me, file } = config;
+    let before = read_to_end(&FileId::config(""), read).map_err(|error| unreadable(&error))?;
+    let ActiveConfig { ensemble, me, file } = config;
     let suffix = dynamic::suffix(ensemble.version);
     let path = alloc::format!("{file}{suffix}");
-    let after = dynamic::point_to(&before, &path, *me, ensemble);
+    let after = dynamic::rewrite_static_config(&before, &path, *me, ensemble);
     let after = after.map_err(|error| unreadable(&error))?;
     replace(&suffix, Bytes::from(dynamic::text(ensemble, false)), ops);
     replace("", Bytes::from(after), ops);
@@ -54,13 +58,13 @@ fn replace(suffix: &str, content: Bytes, ops: &mut Vec<FileOp>) {
     ops.push(FileOp::WriteAt(tmp.clone(), 0, content));
     ops.push(FileOp::Sync(tmp.clone()));
     ops.push(FileOp::Rename(tmp, FileId::config(suffix).name));
-    ops.push(FileOp::SyncFolder(Folder::Config));
+    ops.push(FileOp::SyncFolder(StorageDir::Config));
 }
 
 fn remove_next(read: &mut ReadFile<'_>, ops: &mut Vec<FileOp>) {
     let next = FileId::config(dynamic::NEXT_SUFFIX);
     if read(&next, 0, 1).is_ok() {
         ops.push(FileOp::Remove(next));
-        ops.push(FileOp::SyncFolder(Folder::Config));
+        ops.push(FileOp::SyncFolder(StorageDir::Config));
     }
 }

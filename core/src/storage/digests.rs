@@ -56,7 +56,7 @@ impl DigestCheck {
     }
 
     /// Returns the last zxid in a fuzzy snapshot, if the replay has not reached it yet.
-    pub fn unreached(&self) -> Option<Zxid> {
+    pub fn pending_snapshot_zxid(&self) -> Option<Zxid> {
         self.pending.map(|(zxid, _)| zxid)
     }
 

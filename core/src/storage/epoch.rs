@@ -33,7 +33,7 @@ pub fn encode(epoch: Epoch) -> Bytes {
 }
 
 /// Encodes an epoch file followed by the recent leaders' configurations.
-pub fn encode_led(epoch: Epoch, led_by: &[Ensemble]) -> Bytes {
+pub fn encode_with_configs(epoch: Epoch, led_by: &[Ensemble]) -> Bytes {
     let texts: Vec<String> = led_by.iter().map(Ensemble::to_text).collect();
     match &texts[..] {
         [] => encode(epoch),
@@ -89,7 +89,7 @@ mod tests {
             Ensemble::parse(&format!("{lines}version=0")).expect("valid configuration")
         };
         for led_by in [vec![], vec![of(&[1])], vec![of(&[1, 2, 3]), of(&[1])]] {
-            let file = encode_led(Epoch(7), &led_by);
+            let file = encode_with_configs(Epoch(7), &led_by);
             assert_eq!((decode(&file), super::led_by(&file)), (Ok(Epoch(7)), led_by));
         }
         assert_eq!(led_by(b"7"), []);

@@ -4,7 +4,7 @@ use super::epoch::EpochError;
 use super::names::FileId;
 use super::read::ReadError;
 use super::snapshot::SnapshotError;
-use super::txnlog::{Corrupt, ScanError};
+use super::txnlog::{LogCorruption, ScanError};
 use crate::types::{Epoch, Epochs, Zxid};
 use crate::wire::txn::TxnError;
 
@@ -82,7 +82,7 @@ pub enum RecoverError {
         /// The file.
         file: FileId,
         /// The offset and type of the damage.
-        corrupt: Corrupt,
+        corrupt: LogCorruption,
     },
     /// A record is complete, but cannot be decoded as a transaction.
     #[error("{file}, record {zxid} at byte {offset}: {error}")]
@@ -173,7 +173,7 @@ pub enum RecoverError {
 }
 
 impl RecoverError {
-    pub(super) fn of_log(file: &FileId, error: ScanError) -> RecoverError {
+    pub(super) fn from_scan_error(file: &FileId, error: ScanError) -> RecoverError {
         let file = file.clone();
         match error {
             ScanError::Corrupt(corrupt) => RecoverError::CorruptLog { file, corrupt },

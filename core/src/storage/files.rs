@@ -16,10 +16,10 @@ use bytes::Bytes;
 use super::epoch::{self, ACCEPTED_EPOCH, CURRENT_EPOCH};
 use super::error::RecoverError;
 use super::listing::Listing;
-use super::names::{FileId, Folder};
+use super::names::{FileId, StorageDir};
 use super::ops::{FileOp, epoch_ops, rename_tmp};
 use super::read::ReadFile;
-use super::replay::{Limit, load};
+use super::replay::{ReplayLimit, load};
 use super::{Write, config, txnlog};
 use crate::config::{Ensemble, FilesConfig};
 use crate::tree::Database;
@@ -75,7 +75,7 @@ pub enum WriteError {
 
 /// Plans writes to the logs, snapshots and epoch files. Created by [`super::recover()`] at startup.
 #[derive(Clone, PartialEq, Eq, Debug, Hash)]
-pub struct Files {
+pub struct StorageWriter {
     config: FilesConfig,
     listing: Listing,
     epochs: Epochs,
@@ -96,14 +96,14 @@ struct LogWriter {
     allocated: u64,
 }
 
-impl Files {
+impl StorageWriter {
     pub(super) fn new(
         config: FilesConfig,
         listing: Listing,
         epochs: Epochs,
         last_zxid: Zxid,
-    ) -> Files {
-        Files { config, listing, epochs, last_zxid, writer: None, unsynced: None }
+    ) -> StorageWriter {
+        StorageWriter { config, listing, epochs, last_zxid, writer: None, unsynced: None }
     }
 
     /// Appends the operations for `write` to `ops`. Appends become durable with the next
@@ -138,12 +138,11 @@ impl Files {
                 Ok(())
             }
             Write::SetNextConfig(next) => {
-                config::next_ops(next.as_ref(), read, ops);
+                config::next_config_ops(next.as_ref(), read, ops);
                 Ok(())
             }
-            Write::SetConfig(config) => {
-                config::in_force_ops(config, read, ops).map_err(|why| WriteError::Config { why })
-            }
+            Write::SetConfig(config) => config::activate_config_ops(config, read, ops)
+                .map_err(|why| WriteError::Config { why }),
         }
     }
 
@@ -164,13 +163,13 @@ impl Files {
     /// Forgets the snapshots and logs that are not in `files`, which a purge may have removed.
     ///
     /// `files` must list both data directories, as for [`super::recover()`].
-    pub fn keep_those_of(&mut self, files: &[FileId]) {
+    pub fn retain_files(&mut self, files: &[FileId]) {
         self.listing.snapshots.retain(|(_, file)| files.contains(file));
         self.listing.logs.retain(|(_, file)| files.contains(file));
     }
 
     /// Returns whether a snapshot old enough for truncating to `after` still exists.
-    pub fn reaches_back_to(&self, after: Zxid) -> bool {
+    pub fn can_truncate_to(&self, after: Zxid) -> bool {
         self.listing.snapshots.first().is_some_and(|(oldest, _)| *oldest <= after)
     }
 
@@ -231,7 +230,7 @@ impl Files {
         let file = FileId::log(zxid);
         ops.push(FileOp::Create(file.clone()));
         ops.push(FileOp::WriteAt(file.clone(), 0, txnlog::encode_header()));
-        ops.push(FileOp::SyncFolder(Folder::Log));
+        ops.push(FileOp::SyncFolder(StorageDir::Log));
         self.listing.logs.insert((zxid, file.clone()));
         LogWriter { file, end: txnlog::HEADER_LEN, allocated: txnlog::HEADER_LEN }
     }
@@ -243,8 +242,8 @@ impl Files {
         ops: &mut Vec<FileOp>,
     ) -> Result<(), WriteError> {
         let have = self.epochs;
-        let falls = want.accepted < have.accepted || want.current < have.current;
-        if falls || want.current > want.accepted {
+        let decreases = want.accepted < have.accepted || want.current < have.current;
+        if decreases || want.current > want.accepted {
             return Err(WriteError::EpochOrder { have, want });
         }
         // Sync the log before writing the epoch that depends on it (ZOOKEEPER-4643).
@@ -253,7 +252,7 @@ impl Files {
             epoch_ops(ACCEPTED_EPOCH, epoch::encode(want.accepted), ops);
         }
         if let Some(led_by) = led_by {
-            epoch_ops(CURRENT_EPOCH, epoch::encode_led(want.current, led_by), ops);
+            epoch_ops(CURRENT_EPOCH, epoch::encode_with_configs(want.current, led_by), ops);
         }
         self.epochs = want;
         Ok(())
@@ -266,14 +265,14 @@ impl Files {
         ops: &mut Vec<FileOp>,
     ) -> Result<(), WriteError> {
         // Load the remaining history first, to verify that recovery will succeed.
-        let loaded = load(&self.listing, Limit::AtMost(after), None, read)
+        let loaded = load(&self.listing, ReplayLimit::AtMost(after), None, read)
             .map_err(|why| WriteError::Truncate { after, why })?;
         // Name the marker after an existing transaction, so that recovery can require it.
         let after = loaded.database.last_zxid;
         self.sync(ops);
         ops.push(FileOp::Create(FileId::truncating(after)));
-        ops.push(FileOp::SyncFolder(Folder::Data));
-        self.listing.finish_truncate(after, &loaded.cuts, ops);
+        ops.push(FileOp::SyncFolder(StorageDir::Data));
+        self.listing.finish_truncate(after, &loaded.truncations, ops);
         self.writer = None;
         self.last_zxid = after;
         Ok(())
@@ -282,14 +281,14 @@ impl Files {
     fn install(&mut self, state: &Database, ops: &mut Vec<FileOp>) {
         let zxid = state.last_zxid;
         self.sync(ops);
-        let packing = self.config.packing;
+        let compression = self.config.packing;
         // Create the marker only after the temporary snapshot is complete and durable. From then
         // on, recovery finishes the installation.
-        ops.push(FileOp::SyncFolder(Folder::Data));
+        ops.push(FileOp::SyncFolder(StorageDir::Data));
         ops.push(FileOp::Create(FileId::syncing(zxid)));
-        ops.push(FileOp::SyncFolder(Folder::Data));
-        ops.push(rename_tmp(zxid, packing));
-        self.listing.finish_install(zxid, FileId::snapshot(zxid, packing), ops);
+        ops.push(FileOp::SyncFolder(StorageDir::Data));
+        ops.push(rename_tmp(zxid, compression));
+        self.listing.finish_install(zxid, FileId::snapshot(zxid, compression), ops);
         self.writer = None;
         self.last_zxid = zxid;
     }

@@ -3,7 +3,7 @@
 
 use alloc::vec::Vec;
 
-use super::names::{FileId, Folder};
+use super::names::{FileId, StorageDir};
 use super::ops::FileOp;
 use super::txnlog;
 use crate::sorted::SortedSet;
@@ -26,18 +26,19 @@ impl Listing {
     pub(super) fn finish_truncate(
         &mut self,
         after: Zxid,
-        cuts: &[(FileId, u64)],
+        truncations: &[(FileId, u64)],
         ops: &mut Vec<FileOp>,
     ) {
         remove_if(&mut self.snapshots, |zxid| zxid > after, ops);
-        ops.push(FileOp::SyncFolder(Folder::Data));
+        ops.push(FileOp::SyncFolder(StorageDir::Data));
         remove_if(&mut self.logs, |zxid| zxid > after, ops);
-        ops.push(FileOp::SyncFolder(Folder::Log));
+        ops.push(FileOp::SyncFolder(StorageDir::Log));
         let remains = |file: &FileId| file.log_start().is_some_and(|first| first <= after);
-        let cuts: Vec<_> = cuts.iter().filter(|(file, _)| remains(file)).cloned().collect();
-        self.cut(&cuts, ops);
+        let truncations: Vec<_> =
+            truncations.iter().filter(|(file, _)| remains(file)).cloned().collect();
+        self.truncate_logs(&truncations, ops);
         ops.push(FileOp::Remove(FileId::truncating(after)));
-        ops.push(FileOp::SyncFolder(Folder::Data));
+        ops.push(FileOp::SyncFolder(StorageDir::Data));
     }
 
     /// Completes an installation once the snapshot has been renamed to `file`. Also used by
@@ -48,27 +49,27 @@ impl Listing {
     pub(super) fn finish_install(&mut self, zxid: Zxid, file: FileId, ops: &mut Vec<FileOp>) {
         let aside =
             |(_, old): &(Zxid, FileId)| FileOp::Rename(old.clone(), old.replaced_name(zxid));
-        ops.push(FileOp::SyncFolder(Folder::Data));
+        ops.push(FileOp::SyncFolder(StorageDir::Data));
         ops.extend(self.logs.iter().rev().map(aside));
         self.logs = SortedSet::new();
-        ops.push(FileOp::SyncFolder(Folder::Log));
+        ops.push(FileOp::SyncFolder(StorageDir::Log));
         ops.extend(self.snapshots.iter().rev().filter(|(_, old)| *old != file).map(aside));
         self.snapshots = SortedSet::from([(zxid, file)]);
-        ops.push(FileOp::SyncFolder(Folder::Data));
+        ops.push(FileOp::SyncFolder(StorageDir::Data));
         ops.push(FileOp::Remove(FileId::syncing(zxid)));
-        ops.push(FileOp::SyncFolder(Folder::Data));
+        ops.push(FileOp::SyncFolder(StorageDir::Data));
     }
 
     /// Truncates logs to the given lengths, and removes those that would have no records left.
-    pub(super) fn cut(&mut self, cuts: &[(FileId, u64)], ops: &mut Vec<FileOp>) {
-        for (file, length) in cuts {
+    pub(super) fn truncate_logs(&mut self, truncations: &[(FileId, u64)], ops: &mut Vec<FileOp>) {
+        for (file, length) in truncations {
             if *length > txnlog::HEADER_LEN {
                 ops.push(FileOp::SetLen(file.clone(), *length));
                 ops.push(FileOp::Sync(file.clone()));
             } else {
                 self.logs.retain(|(_, log)| log != file);
                 ops.push(FileOp::Remove(file.clone()));
-                ops.push(FileOp::SyncFolder(Folder::Log));
+                ops.push(FileOp::SyncFolder(StorageDir::Log));
             }
         }
     }
@@ -76,11 +77,11 @@ impl Listing {
 
 fn remove_if(
     files: &mut SortedSet<(Zxid, FileId)>,
-    goes: impl Fn(Zxid) -> bool,
+    should_remove: impl Fn(Zxid) -> bool,
     ops: &mut Vec<FileOp>,
 ) {
-    for (_, file) in files.iter().rev().filter(|(zxid, _)| goes(*zxid)) {
+    for (_, file) in files.iter().rev().filter(|(zxid, _)| should_remove(*zxid)) {
         ops.push(FileOp::Remove(file.clone()));
     }
-    files.retain(|(zxid, _)| !goes(*zxid));
+    files.retain(|(zxid, _)| !should_remove(*zxid));
 }

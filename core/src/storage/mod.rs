@@ -12,11 +12,11 @@ mod digests;
 pub mod epoch;
 mod error;
 pub mod files;
+pub mod history;
 mod listing;
-mod log_after;
+mod log_reader;
 pub mod names;
 mod ops;
-pub mod past;
 pub mod purge;
 mod read;
 pub mod recover;
@@ -36,13 +36,13 @@ use crate::types::{Epoch, Epochs, ServerId, Zxid};
 
 pub use digests::DigestCheck;
 pub use error::RecoverError;
-pub use files::{Files, WriteError};
-pub use log_after::{LogPart, LogPlace, LogWanted, log_after};
-pub use names::{FileId, Folder};
+pub use files::{StorageWriter, WriteError};
+pub use log_reader::{LogChunk, LogPosition, LogRequest, read_log_chunk};
+pub use names::{FileId, StorageDir};
 pub use ops::{FileOp, install_ops, snapshot_ops};
-pub use purge::Purge;
-pub use read::{ReadError, ReadFile, in_memory, part_of};
-pub use recover::{Recovery, Verified, recover, recover_verified};
+pub use purge::PurgePlan;
+pub use read::{ReadError, ReadFile, in_memory, slice_at};
+pub use recover::{Recovery, VerifiedRecovery, recover, recover_verified};
 
 /// A change to persistent state. Writes are applied in sequence number order.
 #[derive(Clone, Debug)]
@@ -75,12 +75,12 @@ pub enum Write {
     /// Writes the proposed configuration to `zoo.cfg.dynamic.next`, or removes that file.
     SetNextConfig(Option<Ensemble>),
     /// Writes the active configuration to `zoo.cfg.dynamic.<version>` and points `zoo.cfg` to it.
-    SetConfig(Box<ConfigInForce>),
+    SetConfig(Box<ActiveConfig>),
 }
 
 /// The data needed to persist a newly activated configuration.
 #[derive(Clone, PartialEq, Eq, Debug, Hash)]
-pub struct ConfigInForce {
+pub struct ActiveConfig {
     /// The configuration.
     pub ensemble: Ensemble,
     /// The id of this server.
@@ -112,7 +112,7 @@ pub struct Recovered {
 impl Recovered {
     /// Returns the state that recovery would produce from a disk with only a snapshot of
     /// `database`.
-    pub fn of_snapshot(database: Database) -> Recovered {
+    pub fn from_snapshot(database: Database) -> Recovered {
         let oldest = database.last_zxid;
         let epochs = Epochs { accepted: oldest.epoch(), current: oldest.epoch() };
         let (recent, notes) = (Vec::new(), Vec::new());

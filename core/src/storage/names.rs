@@ -6,7 +6,7 @@ use alloc::format;
 use alloc::string::String;
 
 use super::epoch::{ACCEPTED_EPOCH, CURRENT_EPOCH};
-use crate::config::Packing;
+use crate::config::Compression;
 use crate::config::dynamic::STATIC_FILE;
 use crate::types::Zxid;
 
@@ -26,7 +26,7 @@ const TMP_SUFFIX: &str = ".tmp";
 /// The directory of a file: `version-2` under `dataDir` or `dataLogDir`, or the configuration
 /// directory.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Hash)]
-pub enum Folder {
+pub enum StorageDir {
     /// Snapshots, epoch files and markers.
     Data,
     /// Transaction logs.
@@ -35,11 +35,11 @@ pub enum Folder {
     Config,
 }
 
-impl Folder {
+impl StorageDir {
     /// Returns the directory that a file with this name belongs in. Used by drivers whose data and
     /// log directories are the same.
-    pub fn of(name: &str) -> Folder {
-        if name.starts_with("log.") { Folder::Log } else { Folder::Data }
+    pub fn for_file_name(name: &str) -> StorageDir {
+        if name.starts_with("log.") { StorageDir::Log } else { StorageDir::Data }
     }
 }
 
@@ -47,7 +47,7 @@ impl Folder {
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug, Hash)]
 pub struct FileId {
     /// The directory that contains the file.
-    pub folder: Folder,
+    pub folder: StorageDir,
     /// The file name, without the directory.
     pub name: String,
 }
@@ -55,35 +55,37 @@ pub struct FileId {
 impl FileId {
     /// Returns the zxid of the first record, if this file is a log.
     pub fn log_start(&self) -> Option<Zxid> {
-        match Kind::of(&self.name) {
-            Kind::Log(zxid) => Some(zxid),
+        match FileKind::from_name(&self.name) {
+            FileKind::Log(zxid) => Some(zxid),
             _ => None,
         }
     }
 
     /// Returns the zxid of the last transaction, if this file is a snapshot.
     pub fn snapshot_end(&self) -> Option<Zxid> {
-        match Kind::of(&self.name) {
-            Kind::Snapshot(zxid) => Some(zxid),
+        match FileKind::from_name(&self.name) {
+            FileKind::Snapshot(zxid) => Some(zxid),
             _ => None,
         }
     }
 
     /// Returns whether recovery reads or removes files with this name.
     pub fn is_data_file(&self) -> bool {
-        Kind::of(&self.name) != Kind::Other
+        FileKind::from_name(&self.name) != FileKind::Other
     }
 
     /// Returns the zxid of the snapshot that replaced this file, if it is a `replaced.*` file.
     pub fn replaced_by(&self) -> Option<Zxid> {
         let (zxid, old_name) = self.name.strip_prefix(REPLACED_PREFIX)?.split_once('.')?;
-        parse_hex(zxid).filter(|_| matches!(Kind::of(old_name), Kind::Log(_) | Kind::Snapshot(_)))
+        parse_hex(zxid).filter(|_| {
+            matches!(FileKind::from_name(old_name), FileKind::Log(_) | FileKind::Snapshot(_))
+        })
     }
 
     /// Returns how ZooKeeper would classify a file with an unknown suffix, such as `log.5.bak`.
-    pub(super) fn without_suffix(&self) -> Option<Kind> {
+    pub(super) fn without_suffix(&self) -> Option<FileKind> {
         let (at, _) = self.name.match_indices('.').nth(1)?;
-        (!self.is_data_file()).then(|| Kind::of(&self.name[..at]))
+        (!self.is_data_file()).then(|| FileKind::from_name(&self.name[..at]))
     }
 
     /// Returns whether the name has ZooKeeper's suffix for unfinished files.
@@ -93,22 +95,22 @@ impl FileId {
 
     /// Returns the id of `zoo.cfg` with `suffix` appended. The driver maps it to the real path.
     pub fn config(suffix: &str) -> FileId {
-        FileId { folder: Folder::Config, name: format!("{STATIC_FILE}{suffix}") }
+        FileId { folder: StorageDir::Config, name: format!("{STATIC_FILE}{suffix}") }
     }
 
     fn data(name: impl Into<String>) -> FileId {
-        FileId { folder: Folder::Data, name: name.into() }
+        FileId { folder: StorageDir::Data, name: name.into() }
     }
 
     /// Returns the id of the snapshot at `zxid`.
-    pub(super) fn snapshot(zxid: Zxid, packing: Option<Packing>) -> FileId {
-        let suffix = packing.map_or("", Packing::suffix);
+    pub(super) fn snapshot(zxid: Zxid, compression: Option<Compression>) -> FileId {
+        let suffix = compression.map_or("", Compression::suffix);
         FileId::data(format!("snapshot.{:x}{suffix}", zxid.0))
     }
 
     /// Returns the temporary id of a snapshot that is being written.
-    pub(super) fn snapshot_tmp(zxid: Zxid, packing: Option<Packing>) -> FileId {
-        let suffix = packing.map_or("", Packing::suffix);
+    pub(super) fn snapshot_tmp(zxid: Zxid, compression: Option<Compression>) -> FileId {
+        let suffix = compression.map_or("", Compression::suffix);
         FileId::data(format!("{TMP_PREFIX}{:x}{suffix}", zxid.0))
     }
 
@@ -134,7 +136,7 @@ impl FileId {
 
     /// Returns the id of the log whose first record is `zxid`.
     pub(super) fn log(zxid: Zxid) -> FileId {
-        FileId { folder: Folder::Log, name: format!("log.{:x}", zxid.0) }
+        FileId { folder: StorageDir::Log, name: format!("log.{:x}", zxid.0) }
     }
 }
 
@@ -146,7 +148,7 @@ impl core::fmt::Display for FileId {
 
 /// The type of a file in the data directories, as determined by its name.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub(super) enum Kind {
+pub(super) enum FileKind {
     Snapshot(Zxid),
     Log(Zxid),
     AcceptedEpoch,
@@ -159,36 +161,36 @@ pub(super) enum Kind {
     Other,
 }
 
-impl Kind {
-    pub(super) fn of(name: &str) -> Kind {
+impl FileKind {
+    pub(super) fn from_name(name: &str) -> FileKind {
         if name == ACCEPTED_EPOCH {
-            return Kind::AcceptedEpoch;
+            return FileKind::AcceptedEpoch;
         }
         if name == CURRENT_EPOCH {
-            return Kind::CurrentEpoch;
+            return FileKind::CurrentEpoch;
         }
         let epoch_tmp = name.strip_suffix(TMP_SUFFIX);
         if epoch_tmp.is_some_and(|name| name == ACCEPTED_EPOCH || name == CURRENT_EPOCH) {
-            return Kind::Temporary;
+            return FileKind::Temporary;
         }
         if name.starts_with(TMP_PREFIX) {
-            return Kind::Temporary;
+            return FileKind::Temporary;
         }
         let zxid = |prefix| name.strip_prefix(prefix).and_then(parse_hex);
         if let Some(zxid) = zxid("log.") {
-            return Kind::Log(zxid);
+            return FileKind::Log(zxid);
         }
         if let Some(zxid) = zxid(SYNCING_PREFIX) {
-            return Kind::Syncing(zxid);
+            return FileKind::Syncing(zxid);
         }
         if let Some(zxid) = zxid(TRUNCATING_PREFIX) {
-            return Kind::Truncating(zxid);
+            return FileKind::Truncating(zxid);
         }
-        let suffix = Packing::of(name).map_or("", Packing::suffix);
+        let suffix = Compression::from_file_name(name).map_or("", Compression::suffix);
         let plain = name.strip_suffix(suffix).unwrap_or(name);
         match plain.strip_prefix("snapshot.").and_then(parse_hex) {
-            Some(zxid) => Kind::Snapshot(zxid),
-            None => Kind::Other,
+            Some(zxid) => FileKind::Snapshot(zxid),
+            None => FileKind::Other,
         }
     }
 }

@@ -6,9 +6,9 @@ use alloc::string::String;
 use alloc::vec::Vec;
 use bytes::Bytes;
 
-use super::names::{FileId, Folder};
+use super::names::{FileId, StorageDir};
 use super::snapshot;
-use crate::config::Packing;
+use crate::config::Compression;
 use crate::tree::Database;
 use crate::types::Zxid;
 
@@ -28,7 +28,7 @@ pub enum FileOp {
     /// Deletes the file.
     Remove(FileId),
     /// Makes creations, renames and removals in the directory durable.
-    SyncFolder(Folder),
+    SyncFolder(StorageDir),
 }
 
 /// Returns the operations that write `state` as a durable snapshot. They are independent of the log
@@ -38,19 +38,19 @@ pub enum FileOp {
 /// that is ahead of the log, and truncation to the lost transactions would be impossible.
 pub fn snapshot_ops(
     state: &Database,
-    packing: Option<Packing>,
+    compression: Option<Compression>,
 ) -> impl Iterator<Item = FileOp> + '_ {
-    let last = [rename_tmp(state.last_zxid, packing), FileOp::SyncFolder(Folder::Data)];
-    install_ops(state, packing).chain(last)
+    let last = [rename_tmp(state.last_zxid, compression), FileOp::SyncFolder(StorageDir::Data)];
+    install_ops(state, compression).chain(last)
 }
 
 /// Returns the operations that write the snapshot for a `Write::InstallSnapshot` in advance, under
 /// a temporary name. The bytes are encoded lazily, so the tree is never held in memory twice.
 pub fn install_ops(
     state: &Database,
-    packing: Option<Packing>,
+    compression: Option<Compression>,
 ) -> impl Iterator<Item = FileOp> + '_ {
-    let file = FileId::snapshot_tmp(state.last_zxid, packing);
+    let file = FileId::snapshot_tmp(state.last_zxid, compression);
     let create = FileOp::Create(file.clone());
     let sync = FileOp::Sync(file.clone());
     let writes = snapshot::encode_file(state).scan(0, move |offset, piece| {
@@ -61,8 +61,11 @@ pub fn install_ops(
     [create].into_iter().chain(writes).chain([sync])
 }
 
-pub(super) fn rename_tmp(zxid: Zxid, packing: Option<Packing>) -> FileOp {
-    FileOp::Rename(FileId::snapshot_tmp(zxid, packing), FileId::snapshot(zxid, packing).name)
+pub(super) fn rename_tmp(zxid: Zxid, compression: Option<Compression>) -> FileOp {
+    FileOp::Rename(
+        FileId::snapshot_tmp(zxid, compression),
+        FileId::snapshot(zxid, compression).name,
+    )
 }
 
 /// Plans the atomic replacement of an epoch file: write a temporary file, sync, rename, and sync
@@ -73,5 +76,5 @@ pub(super) fn epoch_ops(name: &str, text: Bytes, ops: &mut Vec<FileOp>) {
     ops.push(FileOp::WriteAt(tmp.clone(), 0, text));
     ops.push(FileOp::Sync(tmp.clone()));
     ops.push(FileOp::Rename(tmp, name.into()));
-    ops.push(FileOp::SyncFolder(Folder::Data));
+    ops.push(FileOp::SyncFolder(StorageDir::Data));
 }

@@ -8,7 +8,7 @@ use alloc::vec::Vec;
 
 use simd_adler32::Adler32;
 
-use super::names::{FileId, Folder, Kind};
+use super::names::{FileId, FileKind, StorageDir};
 use super::ops::FileOp;
 use super::snapshot::SEAL_LEN;
 use crate::limits::REPLACED_KEPT;
@@ -16,7 +16,7 @@ use crate::types::Zxid;
 
 /// The files that a purge will delete, oldest first.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-pub struct Purge {
+pub struct PurgePlan {
     /// The snapshots to delete.
     pub snapshots: Vec<FileId>,
     /// The logs to delete, which only the deleted snapshots need.
@@ -26,25 +26,33 @@ pub struct Purge {
     pub oldest: Option<Zxid>,
 }
 
-impl Purge {
+impl PurgePlan {
     /// Plans a purge that retains `keep` intact snapshots. `files` must list both data directories.
     /// `is_intact` is called only for the newest snapshots; a corrupt one does not count towards
     /// `keep`.
-    pub fn plan(files: &[FileId], keep: usize, is_whole: &mut dyn FnMut(&FileId) -> bool) -> Purge {
+    pub fn plan(
+        files: &[FileId],
+        keep: usize,
+        is_intact: &mut dyn FnMut(&FileId) -> bool,
+    ) -> PurgePlan {
         let (mut snapshots, mut logs) = (Vec::new(), Vec::new());
-        for file in files.iter().filter(|file| file.folder == Folder::of(&file.name)) {
-            match Kind::of(&file.name) {
-                Kind::Snapshot(zxid) => snapshots.push((zxid, file)),
-                Kind::Log(zxid) => logs.push((zxid, file)),
+        for file in files.iter().filter(|file| file.folder == StorageDir::for_file_name(&file.name))
+        {
+            match FileKind::from_name(&file.name) {
+                FileKind::Snapshot(zxid) => snapshots.push((zxid, file)),
+                FileKind::Log(zxid) => logs.push((zxid, file)),
                 // Recovery needs all files to finish the interrupted operation.
-                Kind::Syncing(_) | Kind::Truncating(_) => return Purge::default(),
-                Kind::AcceptedEpoch | Kind::CurrentEpoch | Kind::Temporary | Kind::Other => {}
+                FileKind::Syncing(_) | FileKind::Truncating(_) => return PurgePlan::default(),
+                FileKind::AcceptedEpoch
+                | FileKind::CurrentEpoch
+                | FileKind::Temporary
+                | FileKind::Other => {}
             }
         }
         snapshots.sort_unstable();
         logs.sort_unstable();
-        let Some(oldest) = oldest_kept(&snapshots, keep.max(1), is_whole) else {
-            return Purge::default();
+        let Some(oldest) = oldest_kept(&snapshots, keep.max(1), is_intact) else {
+            return PurgePlan::default();
         };
         // A fuzzy ZooKeeper snapshot is consistent only after replaying the later transactions,
         // which start in the newest log that begins at or before it.
@@ -53,7 +61,7 @@ impl Purge {
             let older = files.into_iter().take_while(|(zxid, _)| *zxid < than);
             older.map(|(_, file)| file.clone()).collect()
         };
-        Purge {
+        PurgePlan {
             snapshots: older(snapshots, oldest),
             logs: older(logs, first_log.unwrap_or(Zxid::ZERO)),
             oldest: Some(oldest),
@@ -69,8 +77,8 @@ impl Purge {
     pub fn ops(&self) -> impl Iterator<Item = FileOp> + '_ {
         let snapshots = self.snapshots.iter().cloned().map(FileOp::Remove);
         let logs = self.logs.iter().cloned().map(FileOp::Remove);
-        let snapshots = snapshots.chain([FileOp::SyncFolder(Folder::Data)]);
-        snapshots.chain(logs).chain([FileOp::SyncFolder(Folder::Log)])
+        let snapshots = snapshots.chain([FileOp::SyncFolder(StorageDir::Data)]);
+        snapshots.chain(logs).chain([FileOp::SyncFolder(StorageDir::Log)])
     }
 }
 
@@ -89,11 +97,11 @@ pub fn excess_replaced(files: &[FileId], just_installed: Option<Zxid>) -> Vec<Fi
 fn oldest_kept(
     snapshots: &[(Zxid, &FileId)],
     keep: usize,
-    is_whole: &mut dyn FnMut(&FileId) -> bool,
+    is_intact: &mut dyn FnMut(&FileId) -> bool,
 ) -> Option<Zxid> {
     let mut kept: Vec<Zxid> = Vec::new();
     for (zxid, file) in snapshots.iter().rev() {
-        if kept.last() != Some(zxid) && is_whole(file) {
+        if kept.last() != Some(zxid) && is_intact(file) {
             kept.push(*zxid);
         }
         if kept.len() == keep {
@@ -106,19 +114,19 @@ fn oldest_kept(
 /// Verifies a snapshot's final checksum, which covers all preceding bytes, without parsing or
 /// buffering the file.
 #[derive(Clone)]
-pub struct SealCheck {
+pub struct SnapshotVerifier {
     sum: Adler32,
     /// The most recent bytes, which may turn out to be the final checksum.
     last: Vec<u8>,
 }
 
-impl Default for SealCheck {
-    fn default() -> SealCheck {
-        SealCheck { sum: Adler32::new(), last: Vec::new() }
+impl Default for SnapshotVerifier {
+    fn default() -> SnapshotVerifier {
+        SnapshotVerifier { sum: Adler32::new(), last: Vec::new() }
     }
 }
 
-impl SealCheck {
+impl SnapshotVerifier {
     /// Feeds the next chunk of the file.
     pub fn push(&mut self, piece: &[u8]) {
         self.last.extend_from_slice(piece);
@@ -128,7 +136,7 @@ impl SealCheck {
     }
 
     /// Returns whether the input ends with a valid checksum of all preceding bytes.
-    pub fn is_sealed(&self) -> bool {
+    pub fn is_valid(&self) -> bool {
         self.last == super::snapshot::encode_seal(self.sum.finish())
     }
 }
@@ -143,13 +151,15 @@ mod tests {
 
     fn files(names: &str) -> Vec<FileId> {
         let names = names.split_whitespace();
-        names.map(|name| FileId { folder: Folder::of(name), name: name.into() }).collect()
+        names
+            .map(|name| FileId { folder: StorageDir::for_file_name(name), name: name.into() })
+            .collect()
     }
 
     /// Returns the files that a purge deletes, given that the `damaged` snapshots are corrupt.
     fn purged(names: &str, keep: usize, damaged: &str) -> String {
-        let mut is_whole = |file: &FileId| !damaged.split_whitespace().any(|it| it == file.name);
-        let purge = Purge::plan(&files(names), keep, &mut is_whole);
+        let mut is_intact = |file: &FileId| !damaged.split_whitespace().any(|it| it == file.name);
+        let purge = PurgePlan::plan(&files(names), keep, &mut is_intact);
         let gone = purge.snapshots.iter().chain(&purge.logs).map(FileId::to_string);
         gone.collect::<Vec<String>>().join(" ")
     }
@@ -212,11 +222,11 @@ mod tests {
 
     #[test]
     fn final_checksum_detects_corruption() {
-        let bytes: Vec<u8> = encode_file(&Database::genesis()).flatten().collect();
+        let bytes: Vec<u8> = encode_file(&Database::initial()).flatten().collect();
         let sealed = |bytes: &[u8], piece: usize| {
-            let mut check = SealCheck::default();
+            let mut check = SnapshotVerifier::default();
             bytes.chunks(piece).for_each(|piece| check.push(piece));
-            check.is_sealed()
+            check.is_valid()
         };
         for piece in [1, 7, 100, bytes.len()] {
             assert!(sealed(&bytes, piece));

@@ -12,15 +12,15 @@ use alloc::vec::Vec;
 use super::Recovered;
 use super::epoch::{self, ACCEPTED_EPOCH, CURRENT_EPOCH};
 use super::error::RecoverError;
-use super::files::Files;
+use super::files::StorageWriter;
 use super::listing::Listing;
-use super::names::{FileId, Folder, Kind};
+use super::names::{FileId, FileKind, StorageDir};
 use super::ops::{FileOp, epoch_ops, snapshot_ops};
-use super::read::{ReadFile, read_whole};
-use super::replay::{Limit, Loaded, Replay, load};
+use super::read::{ReadFile, read_to_end};
+use super::replay::{Replay, ReplayLimit, ReplayResult, load};
 use super::snapshot;
-use super::txnlog::{Next, Scan, ScanError};
-use crate::config::{FilesConfig, Packing};
+use super::txnlog::{LogScanner, ScanError, ScanResult};
+use crate::config::{Compression, FilesConfig};
 use crate::sorted::SortedSet;
 use crate::types::{Epoch, Epochs, Zxid};
 
@@ -33,7 +33,7 @@ pub struct Recovery {
     /// The recovered state.
     pub recovered: Recovered,
     /// The planner for all subsequent writes.
-    pub files: Files,
+    pub files: StorageWriter,
     /// Operations that must run before any other write. They truncate a torn tail, finish an
     /// interrupted change, and sync the recovered files, which may exist only in the page cache.
     pub repairs: Vec<FileOp>,
@@ -42,7 +42,7 @@ pub struct Recovery {
 /// The result of [`recover_verified`].
 #[derive(Clone, Debug)]
 #[non_exhaustive]
-pub struct Verified {
+pub struct VerifiedRecovery {
     /// The state to start with.
     pub recovery: Recovery,
     /// Warnings about possibly missing transactions that a crash could also explain. They do not
@@ -75,7 +75,7 @@ pub fn recover_verified(
     files: &[FileId],
     read: &mut ReadFile<'_>,
     config: FilesConfig,
-) -> Result<Verified, RecoverError> {
+) -> Result<VerifiedRecovery, RecoverError> {
     recover_with(files, read, config, true)
 }
 
@@ -84,8 +84,8 @@ fn recover_with(
     read: &mut ReadFile<'_>,
     config: FilesConfig,
     verify: bool,
-) -> Result<Verified, RecoverError> {
-    let mut found = Found::sort(files)?;
+) -> Result<VerifiedRecovery, RecoverError> {
+    let mut found = DataFiles::classify(files)?;
     let stored_accepted = read_epoch(found.accepted.as_ref(), read)?;
     let stored_current = read_epoch(found.current.as_ref(), read)?;
     let (accepted, current) = (stored_accepted.epoch(), stored_current.epoch());
@@ -93,22 +93,26 @@ fn recover_with(
         Some((current, accepted)) => found.take_abandoned(Epochs { accepted, current }, read),
         None => Vec::new(),
     };
-    let led_by = found.current.as_ref().and_then(|file| read_whole(file, read).ok());
+    let led_by = found.current.as_ref().and_then(|file| read_to_end(file, read).ok());
     let led_by = led_by.map(|text| epoch::led_by(&text)).unwrap_or_default();
     // A pending synchronization has raised acceptedEpoch, and may append records of any epoch.
     let synced_before = current.filter(|_| accepted == current);
     let mut loaded = match found.marker {
-        Some(Marker::Truncating(after)) => load(&found.listing, Limit::Exactly(after), None, read)?,
-        Some(Marker::Syncing(zxid)) => load(&found.installed(zxid)?, Limit::None, None, read)?,
-        None if found.listing.snapshots.is_empty() => {
-            found.load_logs(config, stored_current == Stored::NoEpoch, read)?
+        Some(Marker::Truncating(after)) => {
+            load(&found.listing, ReplayLimit::Exactly(after), None, read)?
         }
-        None => load(&found.listing, Limit::None, synced_before, read)?,
+        Some(Marker::Syncing(zxid)) => {
+            load(&found.installed_listing(zxid)?, ReplayLimit::None, None, read)?
+        }
+        None if found.listing.snapshots.is_empty() => {
+            found.load_logs(config, stored_current == StoredEpoch::NoEpoch, read)?
+        }
+        None => load(&found.listing, ReplayLimit::None, synced_before, read)?,
     };
     let last = loaded.database.last_zxid;
     if verify && found.marker.is_none() {
         check_names(files, &found.listing, &loaded)?;
-        if let Some(error) = loaded.objection.take() {
+        if let Some(error) = loaded.verification_error.take() {
             return Err(error);
         }
     }
@@ -138,33 +142,40 @@ fn recover_with(
         (ACCEPTED_EPOCH, epochs.accepted, stored_accepted),
         (CURRENT_EPOCH, epochs.current, stored_current),
     ] {
-        if stored == Stored::NoEpoch || epoch != stored.epoch().unwrap_or_default() {
+        if stored == StoredEpoch::NoEpoch || epoch != stored.epoch().unwrap_or_default() {
             notes.push(format!("{name} set to {epoch}, the epoch of transaction {last}"));
             // The new epoch's leader configuration is unknown, so keep the stored ones.
             let led_by = if name == CURRENT_EPOCH { &led_by[..] } else { &[] };
-            epoch_ops(name, epoch::encode_led(epoch, led_by), &mut repairs);
+            epoch_ops(name, epoch::encode_with_configs(epoch, led_by), &mut repairs);
         }
     }
     let oldest = found.listing.snapshots.first().map_or(Zxid::ZERO, |(zxid, _)| *zxid);
-    let files = Files::new(config, found.listing, epochs, last);
+    let files = StorageWriter::new(config, found.listing, epochs, last);
     let recent = loaded.recent.records().iter().cloned().collect();
     let recovered = Recovered { database: loaded.database, epochs, led_by, recent, oldest, notes };
-    Ok(Verified { recovery: Recovery { recovered, files, repairs }, warnings: loaded.warnings })
+    Ok(VerifiedRecovery {
+        recovery: Recovery { recovered, files, repairs },
+        warnings: loaded.warnings,
+    })
 }
 
 /// Rejects files that the replay ignored but that may contain newer transactions.
-fn check_names(files: &[FileId], listing: &Listing, loaded: &Loaded) -> Result<(), RecoverError> {
-    let oldest_read = loaded.used.iter().find_map(FileId::log_start).unwrap_or(Zxid::ZERO);
+fn check_names(
+    files: &[FileId],
+    listing: &Listing,
+    loaded: &ReplayResult,
+) -> Result<(), RecoverError> {
+    let oldest_read = loaded.files_read.iter().find_map(FileId::log_start).unwrap_or(Zxid::ZERO);
     let logs_at = |zxid: Zxid| listing.logs.iter().filter(move |(first, _)| *first == zxid);
     for file in files {
         let why = match (file.log_start(), file.without_suffix()) {
             (Some(first), _) if first >= oldest_read => logs_at(first)
                 .find(|(_, other)| other != file)
                 .map(|(_, other)| format!("has the same zxid in its name as {other}")),
-            (_, Some(Kind::Log(first))) if first >= oldest_read => {
+            (_, Some(FileKind::Log(first))) if first >= oldest_read => {
                 logs_at(first).next().is_none().then(|| "is a log with an unknown suffix".into())
             }
-            (_, Some(Kind::Snapshot(zxid))) if !file.has_tmp_suffix() => {
+            (_, Some(FileKind::Snapshot(zxid))) if !file.has_tmp_suffix() => {
                 let is_ahead = zxid > loaded.database.last_zxid;
                 is_ahead.then(|| "is a snapshot with an unknown suffix".into())
             }
@@ -188,7 +199,7 @@ enum Marker {
 
 /// The files in the data directories, classified by type.
 #[derive(Default)]
-struct Found {
+struct DataFiles {
     listing: Listing,
     accepted: Option<FileId>,
     current: Option<FileId>,
@@ -196,35 +207,35 @@ struct Found {
     temporary: SortedSet<FileId>,
 }
 
-impl Found {
-    fn sort(files: &[FileId]) -> Result<Found, RecoverError> {
-        let mut found = Found::default();
+impl DataFiles {
+    fn classify(files: &[FileId]) -> Result<DataFiles, RecoverError> {
+        let mut found = DataFiles::default();
         for file in files {
-            let kind = Kind::of(&file.name);
-            if kind != Kind::Other && file.folder != Folder::of(&file.name) {
+            let kind = FileKind::from_name(&file.name);
+            if kind != FileKind::Other && file.folder != StorageDir::for_file_name(&file.name) {
                 return Err(RecoverError::Misplaced { file: file.clone() });
             }
             match kind {
-                Kind::Snapshot(zxid) => {
+                FileKind::Snapshot(zxid) => {
                     found.listing.snapshots.insert((zxid, file.clone()));
                 }
-                Kind::Log(zxid) => {
+                FileKind::Log(zxid) => {
                     found.listing.logs.insert((zxid, file.clone()));
                 }
-                Kind::AcceptedEpoch => found.accepted = Some(file.clone()),
-                Kind::CurrentEpoch => found.current = Some(file.clone()),
-                Kind::Syncing(zxid) => found.mark(Marker::Syncing(zxid))?,
-                Kind::Truncating(zxid) => found.mark(Marker::Truncating(zxid))?,
-                Kind::Temporary => {
+                FileKind::AcceptedEpoch => found.accepted = Some(file.clone()),
+                FileKind::CurrentEpoch => found.current = Some(file.clone()),
+                FileKind::Syncing(zxid) => found.set_marker(Marker::Syncing(zxid))?,
+                FileKind::Truncating(zxid) => found.set_marker(Marker::Truncating(zxid))?,
+                FileKind::Temporary => {
                     found.temporary.insert(file.clone());
                 }
-                Kind::Other => {}
+                FileKind::Other => {}
             }
         }
         Ok(found)
     }
 
-    fn mark(&mut self, marker: Marker) -> Result<(), RecoverError> {
+    fn set_marker(&mut self, marker: Marker) -> Result<(), RecoverError> {
         if let Some(first) = self.marker.replace(marker) {
             let (first, second) = (first.file(), marker.file());
             return Err(RecoverError::TwoMarkers { first, second });
@@ -248,8 +259,8 @@ impl Found {
 
     /// Returns the listing after an interrupted installation completes: only the installed
     /// snapshot, under its temporary or final name.
-    fn installed(&self, zxid: Zxid) -> Result<Listing, RecoverError> {
-        let tmp = self.unfinished(zxid).map(|(tmp, _)| tmp);
+    fn installed_listing(&self, zxid: Zxid) -> Result<Listing, RecoverError> {
+        let tmp = self.temporary_snapshot(zxid).map(|(tmp, _)| tmp);
         let named = || self.listing.snapshots.iter().find(|(end, _)| *end == zxid);
         let file = tmp.or_else(|| named().map(|(_, file)| file.clone()));
         let file = file.ok_or(RecoverError::NotInstalled { marker: FileId::syncing(zxid) })?;
@@ -257,9 +268,10 @@ impl Found {
     }
 
     /// Returns the temporary file of the snapshot at `zxid` and its compression, if it exists.
-    fn unfinished(&self, zxid: Zxid) -> Option<(FileId, Option<Packing>)> {
-        let packings = [None, Some(Packing::Gzip), Some(Packing::Snappy)].into_iter();
-        let mut files = packings.map(|packing| (FileId::snapshot_tmp(zxid, packing), packing));
+    fn temporary_snapshot(&self, zxid: Zxid) -> Option<(FileId, Option<Compression>)> {
+        let packings = [None, Some(Compression::Gzip), Some(Compression::Snappy)].into_iter();
+        let mut files =
+            packings.map(|compression| (FileId::snapshot_tmp(zxid, compression), compression));
         files.find(|(tmp, _)| self.temporary.contains(tmp))
     }
 
@@ -271,67 +283,75 @@ impl Found {
         config: FilesConfig,
         never_synced: bool,
         read: &mut ReadFile<'_>,
-    ) -> Result<Loaded, RecoverError> {
-        let mut holding = None;
+    ) -> Result<ReplayResult, RecoverError> {
+        let mut non_empty_log = None;
         for (_, file) in &self.listing.logs {
-            let failed = |error| RecoverError::of_log(file, error);
-            let scan = Scan::open(|at, len| read(file, at, len)).map_err(failed)?;
+            let failed = |error| RecoverError::from_scan_error(file, error);
+            let scan = LogScanner::open(|at, len| read(file, at, len)).map_err(failed)?;
             match scan.map(|mut scan| scan.next_record()) {
-                None | Some(Ok(Next::End | Next::Torn(_))) => {}
+                None | Some(Ok(ScanResult::End | ScanResult::Torn(_))) => {}
                 Some(Err(ScanError::Read(error))) => return Err(failed(error.into())),
-                Some(Ok(Next::Record(_)) | Err(ScanError::Corrupt(_))) => {
-                    holding = Some(file);
+                Some(Ok(ScanResult::Record(_)) | Err(ScanError::Corrupt(_))) => {
+                    non_empty_log = Some(file);
                     break;
                 }
             }
         }
         let epoch = self.accepted.as_ref().or(self.current.as_ref());
-        let found = holding.or(epoch.filter(|_| !never_synced));
+        let found = non_empty_log.or(epoch.filter(|_| !never_synced));
         if let Some(file) = found.filter(|_| !config.trusts_logs) {
             return Err(RecoverError::NoSnapshot { file: file.clone() });
         }
-        let mut replay = Replay::from_nothing(match holding {
+        let mut replay = Replay::from_empty_tree(match non_empty_log {
             Some(_) => "there is no snapshot: all of the history is read from the logs",
             None => "the disk is empty: a new history begins",
         });
-        replay.logs(&self.listing, read)?;
+        replay.replay_logs(&self.listing, read)?;
         replay.end()
     }
 
     /// Appends the repair operations to `ops`. Each step is safe to interrupt and repeat.
-    fn repair(&mut self, loaded: &Loaded, packing: Option<Packing>, ops: &mut Vec<FileOp>) {
+    fn repair(
+        &mut self,
+        loaded: &ReplayResult,
+        compression: Option<Compression>,
+        ops: &mut Vec<FileOp>,
+    ) {
         let epochs = self.accepted.iter().chain(self.current.iter());
-        ops.extend(loaded.used.iter().chain(epochs).cloned().map(FileOp::Sync));
-        ops.push(FileOp::SyncFolder(Folder::Data));
-        ops.push(FileOp::SyncFolder(Folder::Log));
+        ops.extend(loaded.files_read.iter().chain(epochs).cloned().map(FileOp::Sync));
+        ops.push(FileOp::SyncFolder(StorageDir::Data));
+        ops.push(FileOp::SyncFolder(StorageDir::Log));
         match self.marker {
             Some(Marker::Truncating(after)) => {
-                self.listing.finish_truncate(after, &loaded.cuts, ops);
+                self.listing.finish_truncate(after, &loaded.truncations, ops);
             }
             Some(Marker::Syncing(zxid)) => {
-                let unfinished = self.unfinished(zxid);
-                let packing = match unfinished {
-                    Some((tmp, packing)) => {
-                        let name = FileId::snapshot(zxid, packing).name;
+                let unfinished = self.temporary_snapshot(zxid);
+                let compression = match unfinished {
+                    Some((tmp, compression)) => {
+                        let name = FileId::snapshot(zxid, compression).name;
                         self.temporary.remove(&tmp);
                         ops.push(FileOp::Rename(tmp, name));
-                        packing
+                        compression
                     }
-                    None => loaded.used.first().and_then(|file| Packing::of(&file.name)),
+                    None => loaded
+                        .files_read
+                        .first()
+                        .and_then(|file| Compression::from_file_name(&file.name)),
                 };
-                self.listing.finish_install(zxid, FileId::snapshot(zxid, packing), ops);
+                self.listing.finish_install(zxid, FileId::snapshot(zxid, compression), ops);
             }
-            None => self.listing.cut(&loaded.cuts, ops),
+            None => self.listing.truncate_logs(&loaded.truncations, ops),
         }
         if !self.temporary.is_empty() {
             ops.extend(self.temporary.iter().cloned().map(FileOp::Remove));
-            ops.push(FileOp::SyncFolder(Folder::Data));
+            ops.push(FileOp::SyncFolder(StorageDir::Data));
         }
         if self.listing.snapshots.is_empty() {
             // Write an initial snapshot, so that a missing one indicates corruption from now on.
             let last = loaded.database.last_zxid;
-            ops.extend(snapshot_ops(&loaded.database, packing));
-            self.listing.snapshots.insert((last, FileId::snapshot(last, packing)));
+            ops.extend(snapshot_ops(&loaded.database, compression));
+            self.listing.snapshots.insert((last, FileId::snapshot(last, compression)));
         }
     }
 }
@@ -347,32 +367,34 @@ impl Marker {
 
 /// The contents of an epoch file.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Stored {
+enum StoredEpoch {
     Missing,
     /// The file contains [`NO_EPOCH`], which counts as epoch 0.
     NoEpoch,
     Epoch(Epoch),
 }
 
-impl Stored {
+impl StoredEpoch {
     fn epoch(self) -> Option<Epoch> {
         match self {
-            Stored::Missing => None,
-            Stored::NoEpoch => Some(Epoch(0)),
-            Stored::Epoch(epoch) => Some(epoch),
+            StoredEpoch::Missing => None,
+            StoredEpoch::NoEpoch => Some(Epoch(0)),
+            StoredEpoch::Epoch(epoch) => Some(epoch),
         }
     }
 }
 
-fn read_epoch(file: Option<&FileId>, read: &mut ReadFile<'_>) -> Result<Stored, RecoverError> {
-    let Some(file) = file else { return Ok(Stored::Missing) };
-    let text = read_whole(file, read);
+fn read_epoch(file: Option<&FileId>, read: &mut ReadFile<'_>) -> Result<StoredEpoch, RecoverError> {
+    let Some(file) = file else { return Ok(StoredEpoch::Missing) };
+    let text = read_to_end(file, read);
     let text = text.map_err(|error| RecoverError::Read { file: file.clone(), error })?;
     if text == NO_EPOCH {
-        return Ok(Stored::NoEpoch);
+        return Ok(StoredEpoch::NoEpoch);
     }
     let epoch = epoch::decode(&text);
-    epoch.map(Stored::Epoch).map_err(|error| RecoverError::BadEpoch { file: file.clone(), error })
+    epoch
+        .map(StoredEpoch::Epoch)
+        .map_err(|error| RecoverError::BadEpoch { file: file.clone(), error })
 }
 
 /// Validates and returns both epochs. A missing file defaults to the last transaction's epoch.

@@ -14,32 +14,34 @@ use super::listing::Listing;
 use super::names::FileId;
 use super::read::ReadFile;
 use super::snapshot::{self, Snapshot, SnapshotError};
-use super::txnlog::{Corrupt, Damage, HEADER_LEN, Next, Record, Scan, ScanError, UnsyncedTail};
+use super::txnlog::{
+    Damage, HEADER_LEN, LogCorruption, LogScanner, Record, ScanError, ScanResult, UnsyncedTail,
+};
+use crate::committed_log::CommittedLog;
 use crate::limits::COMMITTED_LOG_LEN;
-use crate::recent::Recent;
 use crate::tree::Database;
 use crate::types::{Epoch, Zxid};
 use crate::wire::txn;
 
 /// The result of loading a snapshot and replaying the logs.
-pub(super) struct Loaded {
+pub(super) struct ReplayResult {
     pub(super) database: Database,
     /// The most recently replayed transactions.
-    pub(super) recent: Recent,
+    pub(super) recent: CommittedLog,
     pub(super) notes: Vec<String>,
     /// The lengths to truncate logs to, which remove torn tails and records past the limit.
-    pub(super) cuts: Vec<(FileId, u64)>,
+    pub(super) truncations: Vec<(FileId, u64)>,
     /// The files that were read.
-    pub(super) used: Vec<FileId>,
+    pub(super) files_read: Vec<FileId>,
     /// See [`super::VerifiedRecovery::warnings`].
     pub(super) warnings: Vec<String>,
     /// An error that only [`super::recover_verified`] treats as fatal.
-    pub(super) objection: Option<RecoverError>,
+    pub(super) verification_error: Option<RecoverError>,
 }
 
 /// The point at which a replay stops.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Limit {
+pub(super) enum ReplayLimit {
     /// Replay to the end of the logs.
     None,
     /// Stop at the last transaction at or before this zxid.
@@ -48,11 +50,11 @@ pub(super) enum Limit {
     Exactly(Zxid),
 }
 
-impl Limit {
+impl ReplayLimit {
     fn includes(self, zxid: Zxid) -> bool {
         match self {
-            Limit::None => true,
-            Limit::AtMost(last) | Limit::Exactly(last) => zxid <= last,
+            ReplayLimit::None => true,
+            ReplayLimit::AtMost(last) | ReplayLimit::Exactly(last) => zxid <= last,
         }
     }
 }
@@ -64,38 +66,38 @@ impl Limit {
 /// Returns a [`RecoverError`] if the files are corrupt or incomplete.
 pub(super) fn load(
     listing: &Listing,
-    limit: Limit,
+    limit: ReplayLimit,
     synced_before: Option<Epoch>,
     read: &mut ReadFile<'_>,
-) -> Result<Loaded, RecoverError> {
-    let mut replay = Replay::begin(listing, limit, read)?;
+) -> Result<ReplayResult, RecoverError> {
+    let mut replay = Replay::from_snapshot(listing, limit, read)?;
     replay.synced_before = synced_before;
-    replay.logs(listing, read)?;
+    replay.replay_logs(listing, read)?;
     replay.end()
 }
 
 /// The number of recent transactions that are remembered for detecting duplicate records.
-const REPEATED_MAX: usize = 100_000;
+const DUPLICATE_WINDOW: usize = 100_000;
 
 /// The state of a log replay.
 pub(super) struct Replay {
-    loaded: Loaded,
+    loaded: ReplayResult,
     /// The zxid in the snapshot's name, after which the log is replayed.
     base: Zxid,
-    limit: Limit,
+    limit: ReplayLimit,
     synced_before: Option<Epoch>,
     digests: DigestCheck,
     /// The log that the last applied record came from, and the last zxid before that log.
-    entered: Option<(FileId, Zxid)>,
+    current_log: Option<(FileId, Zxid)>,
     /// Corrupt snapshots newer than `base` whose zxid the replay has not reached yet.
-    lost: Vec<(Zxid, FileId, SnapshotError)>,
+    corrupt_snapshots: Vec<(Zxid, FileId, SnapshotError)>,
     /// The zxid counter and CRC-32 of each recently applied record.
     replayed: Vec<u64>,
 }
 
 /// A log file with the starting zxids of itself and its successor.
 #[derive(Clone, Copy)]
-struct Log<'a> {
+struct LogFile<'a> {
     file: &'a FileId,
     /// The zxid in the log's name.
     first: Zxid,
@@ -107,64 +109,65 @@ impl Replay {
     fn new(database: Database, digest: Option<(Zxid, u64)>, notes: Vec<String>) -> Replay {
         Replay {
             base: database.last_zxid,
-            limit: Limit::None,
+            limit: ReplayLimit::None,
             synced_before: None,
             digests: DigestCheck::new(&database, digest),
-            entered: None,
-            lost: Vec::new(),
+            current_log: None,
+            corrupt_snapshots: Vec::new(),
             replayed: Vec::new(),
-            loaded: Loaded {
+            loaded: ReplayResult {
                 database,
-                recent: Recent::new(COMMITTED_LOG_LEN),
+                recent: CommittedLog::new(COMMITTED_LOG_LEN),
                 notes,
-                cuts: Vec::new(),
-                used: Vec::new(),
+                truncations: Vec::new(),
+                files_read: Vec::new(),
                 warnings: Vec::new(),
-                objection: None,
+                verification_error: None,
             },
         }
     }
 
-    fn begin(
+    fn from_snapshot(
         listing: &Listing,
-        limit: Limit,
+        limit: ReplayLimit,
         read: &mut ReadFile<'_>,
     ) -> Result<Replay, RecoverError> {
-        let mut lost = Vec::new();
+        let mut corrupt_snapshots = Vec::new();
         let mut notes = Vec::new();
         for (base, file) in listing.snapshots.iter().rev().filter(|(zxid, _)| limit.includes(*zxid))
         {
             match snapshot::decode_file(|at, len| read(file, at, len)) {
                 Ok(Snapshot { mut state, digest }) => {
                     state.last_zxid = *base;
-                    lost.retain(|(zxid, _, _)| zxid > base);
-                    let mut replay = Replay { limit, lost, ..Replay::new(state, digest, notes) };
-                    replay.loaded.used.push(file.clone());
+                    corrupt_snapshots.retain(|(zxid, _, _)| zxid > base);
+                    let mut replay =
+                        Replay { limit, corrupt_snapshots, ..Replay::new(state, digest, notes) };
+                    replay.loaded.files_read.push(file.clone());
                     return Ok(replay);
                 }
                 Err(error) => {
                     notes.push(format!("{file} is damaged and was passed over: {error}"));
-                    lost.push((*base, file.clone(), error));
+                    corrupt_snapshots.push((*base, file.clone(), error));
                 }
             }
         }
-        match (lost.into_iter().next(), limit) {
+        match (corrupt_snapshots.into_iter().next(), limit) {
             (Some((_, file, error)), _) => Err(RecoverError::NoValidSnapshot { file, error }),
-            (None, Limit::AtMost(after) | Limit::Exactly(after)) => {
+            (None, ReplayLimit::AtMost(after) | ReplayLimit::Exactly(after)) => {
                 Err(RecoverError::NotFound { after, last: Zxid::ZERO })
             }
-            (None, Limit::None) => unreachable!("the caller checked that a snapshot exists"),
+            (None, ReplayLimit::None) => unreachable!("the caller checked that a snapshot exists"),
         }
     }
 
     /// Starts a replay from an empty tree.
-    pub(super) fn from_nothing(note: &str) -> Replay {
-        Replay::new(Database::genesis(), None, [note.into()].into())
+    pub(super) fn from_empty_tree(note: &str) -> Replay {
+        Replay::new(Database::initial(), None, [note.into()].into())
     }
 
     /// Replays the newest log that can contain the first record after the snapshot, and all later
     /// logs.
-    pub(super) fn logs(
+    pub(super) fn replay_logs(
         &mut self,
         listing: &Listing,
         read: &mut ReadFile<'_>,
@@ -175,15 +178,15 @@ impl Replay {
             candidates.iter().rposition(|(first, _)| first.0 <= self.base.0.saturating_add(1));
         for (at, (first, file)) in candidates.iter().enumerate().skip(from.unwrap_or(0)) {
             let next = candidates.get(at + 1).map(|(next, _)| *next);
-            self.log(Log { file, first: *first, next }, read)?;
+            self.log(LogFile { file, first: *first, next }, read)?;
         }
         Ok(())
     }
 
-    fn log(&mut self, log: Log<'_>, read: &mut ReadFile<'_>) -> Result<(), RecoverError> {
+    fn log(&mut self, log: LogFile<'_>, read: &mut ReadFile<'_>) -> Result<(), RecoverError> {
         let file = log.file;
-        let failed = |error| RecoverError::of_log(file, error);
-        let opened = Scan::open(|at, len| read(file, at, len));
+        let failed = |error| RecoverError::from_scan_error(file, error);
+        let opened = LogScanner::open(|at, len| read(file, at, len));
         let mut scan = match opened {
             Ok(Some(scan)) => scan,
             Ok(None) => return self.log_without_header(log, None, read),
@@ -192,27 +195,30 @@ impl Replay {
             }
             Err(error) => return Err(failed(error)),
         };
-        self.loaded.used.push(file.clone());
+        self.loaded.files_read.push(file.clone());
         let mut last_read = None;
         let end = loop {
             let end = scan.offset();
             match scan.next_record() {
-                Ok(Next::Record(record)) if !self.limit.includes(record.zxid) => break end,
-                Ok(Next::Record(record)) => {
+                Ok(ScanResult::Record(record)) if !self.limit.includes(record.zxid) => break end,
+                Ok(ScanResult::Record(record)) => {
                     if last_read.replace(record.zxid).is_none() && record.zxid != log.first {
                         let why = format!("starts with transaction {}", record.zxid);
-                        self.object(RecoverError::Misnamed { file: file.clone(), why });
+                        self.set_verification_error(RecoverError::Misnamed {
+                            file: file.clone(),
+                            why,
+                        });
                     }
                     self.record(file, record)?;
                 }
-                Ok(Next::End) if end == HEADER_LEN => {
+                Ok(ScanResult::End) if end == HEADER_LEN => {
                     self.warn_if_newest_is_empty(log);
                     break end;
                 }
-                Ok(Next::End) if self.limit != Limit::None => break end,
-                Ok(Next::End) => return Ok(()),
-                Ok(Next::Torn(damage)) => {
-                    self.note_torn(file, end, damage);
+                Ok(ScanResult::End) if self.limit != ReplayLimit::None => break end,
+                Ok(ScanResult::End) => return Ok(()),
+                Ok(ScanResult::Torn(damage)) => {
+                    self.note_torn_tail(file, end, damage);
                     if log.next.is_none() && !damage.is_zero_fill() {
                         self.loaded.warnings.push(format!(
                             "{file} ends in a damaged record at byte {end} ({damage}), which is \
@@ -223,7 +229,7 @@ impl Replay {
                 }
                 Err(ScanError::Corrupt(corrupt)) => {
                     let tail = scan.unsynced_tail(corrupt).map_err(|error| failed(error.into()))?;
-                    self.discard(log, last_read, corrupt, tail)?;
+                    self.discard_tail(log, last_read, corrupt, tail)?;
                     break end;
                 }
                 Err(error) => return Err(failed(error)),
@@ -232,39 +238,39 @@ impl Replay {
         if last_read.is_none() {
             self.check_log_without_records(log);
         }
-        self.loaded.cuts.push((file.clone(), end));
+        self.loaded.truncations.push((file.clone(), end));
         Ok(())
     }
 
     /// Handles a log without a valid header, which a crash can explain only for the newest log.
     fn log_without_header(
         &mut self,
-        log: Log<'_>,
-        corrupt: Option<Corrupt>,
+        log: LogFile<'_>,
+        corrupt: Option<LogCorruption>,
         read: &mut ReadFile<'_>,
     ) -> Result<(), RecoverError> {
         let file = log.file;
-        let failed = |error| RecoverError::of_log(file, error);
+        let failed = |error| RecoverError::from_scan_error(file, error);
         let blank = RecoverError::BlankLog { file: file.clone() };
         if let Some(corrupt) = corrupt {
-            let scan = Scan::behind_header(|at, len| read(file, at, len));
+            let scan = LogScanner::skip_header(|at, len| read(file, at, len));
             let tail = scan.unsynced_tail(corrupt).map_err(|error| failed(error.into()))?;
-            self.discard(log, None, corrupt, tail)?;
+            self.discard_tail(log, None, corrupt, tail)?;
         }
         if log.next.is_some() {
             return Err(blank);
         }
         let after_header = read(file, HEADER_LEN, 1).map_err(|error| failed(error.into()))?;
         if !after_header.is_empty() || log.first <= self.base {
-            self.object(blank);
+            self.set_verification_error(blank);
         }
         self.check_log_without_records(log);
         self.warn_if_newest_is_empty(log);
-        self.loaded.cuts.push((file.clone(), 0));
+        self.loaded.truncations.push((file.clone(), 0));
         Ok(())
     }
 
-    fn warn_if_newest_is_empty(&mut self, log: Log<'_>) {
+    fn warn_if_newest_is_empty(&mut self, log: LogFile<'_>) {
         if log.next.is_none() {
             self.loaded.warnings.push(format!(
                 "{} has no transaction: either the server failed while creating it, or the \
@@ -275,20 +281,20 @@ impl Replay {
     }
 
     /// Checks that the name of an empty log does not imply missing transactions.
-    fn check_log_without_records(&mut self, log: Log<'_>) {
+    fn check_log_without_records(&mut self, log: LogFile<'_>) {
         let (file, last) = (log.file.clone(), self.loaded.database.last_zxid);
         if log.first > last && !log.first.follows(last) {
-            self.object(RecoverError::Unreached { file, zxid: log.first, last });
+            self.set_verification_error(RecoverError::Unreached { file, zxid: log.first, last });
         }
     }
 
     /// Discards a log from `corrupt` onward, or fails if there is evidence that this part was
     /// synced.
-    fn discard(
+    fn discard_tail(
         &mut self,
-        log: Log<'_>,
+        log: LogFile<'_>,
         last_read: Option<Zxid>,
-        corrupt: Corrupt,
+        corrupt: LogCorruption,
         tail: Option<UnsyncedTail>,
     ) -> Result<(), RecoverError> {
         let (file, last) = (log.file, self.loaded.database.last_zxid);
@@ -297,11 +303,11 @@ impl Replay {
         let is_end = log.next.is_none_or(|next| next.0 == last.0.wrapping_add(1));
         let is_synced = |(first, _): (Zxid, Zxid)| Some(first.epoch()) < self.synced_before;
         let tail = tail.filter(|tail| !tail.zxids.is_some_and(is_synced));
-        let Some(tail) = tail.filter(|_| self.limit == Limit::None && is_end && !in_snapshot)
+        let Some(tail) = tail.filter(|_| self.limit == ReplayLimit::None && is_end && !in_snapshot)
         else {
             return Err(RecoverError::CorruptLog { file: file.clone(), corrupt });
         };
-        self.note_torn(file, corrupt.offset, corrupt.damage);
+        self.note_torn_tail(file, corrupt.offset, corrupt.damage);
         if log.next.is_none() {
             let rest = tail.zxids.map_or(String::new(), |(_, zxid)| {
                 format!(", including {} complete records up to {zxid}", tail.records)
@@ -316,13 +322,13 @@ impl Replay {
         Ok(())
     }
 
-    fn note_torn(&mut self, file: &FileId, end: u64, damage: Damage) {
+    fn note_torn_tail(&mut self, file: &FileId, end: u64, damage: Damage) {
         let note = format!("{file} was not written to its end ({damage}); cut at byte {end}");
         self.loaded.notes.push(note);
     }
 
-    fn object(&mut self, error: RecoverError) {
-        self.loaded.objection.get_or_insert(error);
+    fn set_verification_error(&mut self, error: RecoverError) {
+        self.loaded.verification_error.get_or_insert(error);
     }
 
     fn record(&mut self, file: &FileId, record: Record) -> Result<(), RecoverError> {
@@ -336,8 +342,8 @@ impl Replay {
         if zxid <= last && self.replayed.contains(&sum) {
             return Ok(());
         }
-        if self.replayed.len() == 2 * REPEATED_MAX {
-            self.replayed.drain(..REPEATED_MAX);
+        if self.replayed.len() == 2 * DUPLICATE_WINDOW {
+            self.replayed.drain(..DUPLICATE_WINDOW);
         }
         self.replayed.push(sum);
         if !zxid.follows(last) {
@@ -346,44 +352,48 @@ impl Replay {
         // Copy the bytes so that the record does not keep the whole log buffer alive.
         let record = txn::decode(Bytes::copy_from_slice(&txn))
             .map_err(|error| RecoverError::BadTxn { file: file.clone(), offset, zxid, error })?;
-        if self.entered.as_ref().is_none_or(|(entered, _)| entered != file) {
-            self.entered = Some((file.clone(), last));
+        if self.current_log.as_ref().is_none_or(|(current_log, _)| current_log != file) {
+            self.current_log = Some((file.clone(), last));
             self.digests.start_log(last, zxid);
         }
         self.loaded.database.apply(&record.header, &record.txn);
         assert_eq!(self.loaded.database.last_zxid, zxid);
         // A NEWLEADER zxid never appears in a log, so a later digest must verify that state.
-        let is_checked = |lost: Zxid| lost.counter() == 0 && lost < zxid && record.digest.is_some();
-        self.lost.retain(|(lost, _, _)| *lost != zxid && !is_checked(*lost));
+        let is_checked = |corrupt_snapshots: Zxid| {
+            corrupt_snapshots.counter() == 0 && corrupt_snapshots < zxid && record.digest.is_some()
+        };
+        self.corrupt_snapshots.retain(|(corrupt_snapshots, _, _)| {
+            *corrupt_snapshots != zxid && !is_checked(*corrupt_snapshots)
+        });
         if self.digests.reveals_gap(&self.loaded.database, &record)
-            && let Some((file, last)) = self.entered.clone()
+            && let Some((file, last)) = self.current_log.clone()
         {
-            self.object(RecoverError::DigestGap { file, last, zxid });
+            self.set_verification_error(RecoverError::DigestGap { file, last, zxid });
         }
         self.loaded.recent.push(record);
         Ok(())
     }
 
-    pub(super) fn end(self) -> Result<Loaded, RecoverError> {
-        let Replay { mut loaded, limit, lost, digests, .. } = self;
+    pub(super) fn end(self) -> Result<ReplayResult, RecoverError> {
+        let Replay { mut loaded, limit, corrupt_snapshots, digests, .. } = self;
         let last = loaded.database.last_zxid;
-        if let Limit::Exactly(after) = limit
+        if let ReplayLimit::Exactly(after) = limit
             && after != last
         {
             return Err(RecoverError::NotFound { after, last });
         }
-        for (zxid, file, error) in lost {
+        for (zxid, file, error) in corrupt_snapshots {
             if zxid.counter() != 0 {
                 return Err(RecoverError::SnapshotLost { file, error, last });
             }
-            loaded.objection = Some(RecoverError::SnapshotLost { file, error, last });
+            loaded.verification_error = Some(RecoverError::SnapshotLost { file, error, last });
         }
-        if let Some((zxid, file)) = digests.unreached().zip(loaded.used.first()) {
+        if let Some((zxid, file)) = digests.pending_snapshot_zxid().zip(loaded.files_read.first()) {
             let error = RecoverError::Unreached { file: file.clone(), zxid, last };
             // A ZooKeeper follower can apply a transaction before logging it, and gets it from the
             // leader again. Epoch 0 is that of a standalone server.
             if zxid.epoch() == Epoch(0) {
-                loaded.objection.get_or_insert(error);
+                loaded.verification_error.get_or_insert(error);
             } else {
                 loaded.warnings.push(format!("{error}"));
             }

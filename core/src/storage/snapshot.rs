@@ -9,7 +9,7 @@ use alloc::vec::Vec;
 use bytes::Bytes;
 use simd_adler32::Adler32;
 
-use super::read::{ReadError, Window};
+use super::read::{BufferedFile, ReadError};
 use crate::limits::{JUTE_MAX_BUFFER_PEER, READ_LEN};
 use crate::tree::{AclKey, DataTree, Database, LoadError, Znode};
 use crate::txn::Acl;
@@ -24,7 +24,7 @@ const END: &str = "/";
 /// The signature that terminates a SNAP transfer.
 const SIGNATURE: &str = "BenWasHere";
 /// The target chunk size in bytes. A large value can exceed it.
-const PIECE_LEN: usize = 64 << 10;
+const CHUNK_LEN: usize = 64 << 10;
 /// The encoded size of a session: id and timeout.
 const SESSION_LEN: usize = 12;
 /// The encoded size of the fields after a znode's data: ACL id and `StatPersisted`.
@@ -37,10 +37,10 @@ pub fn encode_body(state: &Database) -> impl Iterator<Item = Bytes> + '_ {
     let mut head = Some(encode_head(state));
     let mut znodes = Some(state.tree.entries());
     core::iter::from_fn(move || {
-        let mut out = head.take().unwrap_or_else(|| Writer::with_capacity(2 * PIECE_LEN));
+        let mut out = head.take().unwrap_or_else(|| Writer::with_capacity(2 * CHUNK_LEN));
         let mut written = 0;
         let walk = znodes.as_mut()?;
-        while written < PIECE_LEN {
+        while written < CHUNK_LEN {
             let Some((path, znode)) = walk.next() else {
                 out.ustring(END);
                 znodes = None;
@@ -160,17 +160,17 @@ pub enum SnapshotError {
 pub fn decode_file(
     read: impl FnMut(u64, usize) -> Result<Bytes, ReadError>,
 ) -> Result<Snapshot, SnapshotError> {
-    let mut file = Window::new(read);
-    let start = file.from(0, HEADER.len())?;
+    let mut file = BufferedFile::new(read);
+    let start = file.read_at(0, HEADER.len())?;
     if !start.starts_with(&HEADER[..8]) || start.len() < HEADER.len() {
         return Err(SnapshotError::Header);
     }
     let mut sum = Adler32::new();
     sum.write(&start[..HEADER.len()]);
     let mut at = HEADER.len() as u64;
-    let mut body = Body::new(at);
+    let mut body = BodyParser::new(at);
     let state = loop {
-        let part = file.from(at, 1)?;
+        let part = file.read_at(at, 1)?;
         if part.is_empty() {
             return Err(SnapshotError::CutOff { offset: at });
         }
@@ -184,9 +184,9 @@ pub fn decode_file(
         }
     };
     // A valid trailer is much shorter than this.
-    let trailer = file.from(at, READ_LEN)?;
-    let mut seals = Seals { trailer, begins: at, at: 0, sum };
-    seals.part_ends(0)?;
+    let trailer = file.read_at(at, READ_LEN)?;
+    let mut seals = TrailerReader { trailer, file_offset: at, at: 0, sum };
+    seals.verify_section(0)?;
     let digest = match seals.rest().len() {
         0 => return Ok(Snapshot { state, digest: None }),
         // With `digest.enabled=false`, the last zxid is not preceded by a digest.
@@ -194,7 +194,7 @@ pub fn decode_file(
         _ => seals.digest()?,
     };
     if !seals.rest().is_empty() {
-        seals.part_ends(seals.at + 8)?;
+        seals.verify_section(seals.at + 8)?;
     }
     if !seals.rest().is_empty() {
         return Err(SnapshotError::Seal { offset: seals.offset(seals.at) });
@@ -205,20 +205,24 @@ pub fn decode_file(
 /// A streaming decoder for a SNAP transfer. Accepts arbitrary chunk boundaries and buffers at most
 /// one incomplete item.
 #[derive(Clone, Debug, Hash, PartialEq, Eq)]
-pub struct BodyDecoder {
-    body: Body,
+pub struct SnapStreamDecoder {
+    body: BodyParser,
     /// The decoded state, held until the signature arrives.
     state: Option<Database>,
-    signature: Gather,
+    signature: ItemBuffer,
 }
 
-impl Default for BodyDecoder {
+impl Default for SnapStreamDecoder {
     fn default() -> Self {
-        BodyDecoder { body: Body::new(0), state: None, signature: Gather::default() }
+        SnapStreamDecoder {
+            body: BodyParser::new(0),
+            state: None,
+            signature: ItemBuffer::default(),
+        }
     }
 }
 
-impl BodyDecoder {
+impl SnapStreamDecoder {
     /// Consumes bytes from the front of `chunk`. Returns the state once `BenWasHere` has been read,
     /// leaving the next packet's bytes in `chunk`. The state's `last_zxid` is zero and must be set
     /// from the SNAP packet.
@@ -245,11 +249,11 @@ impl BodyDecoder {
 /// Reassembles an item that may span several chunks. An item within a single chunk is not copied;
 /// otherwise each byte is copied once.
 #[derive(Clone, Debug, Default, Hash, PartialEq, Eq)]
-struct Gather {
+struct ItemBuffer {
     pending: Vec<u8>,
 }
 
-impl Gather {
+impl ItemBuffer {
     /// Removes and returns the next item if it is complete. Given a prefix of the item, `min_len`
     /// returns a lower bound on its length; the item is complete when that bound is met.
     fn next(
@@ -289,12 +293,12 @@ enum Section {
     Sessions {
         left: u32,
     },
-    ListCount,
+    AclCount,
     /// Expecting an ACL's id and entry count.
-    ListHead {
+    AclHeader {
         left: u32,
     },
-    ListEntries {
+    AclEntries {
         left: u32,
         key: AclKey,
         entries: u32,
@@ -304,9 +308,9 @@ enum Section {
 
 /// Decodes sessions, ACLs and znodes one item at a time.
 #[derive(Clone, Debug, Hash, PartialEq, Eq)]
-struct Body {
+struct BodyParser {
     section: Section,
-    gather: Gather,
+    item_buffer: ItemBuffer,
     /// The offset of the next item.
     offset: u64,
     /// The entries of the ACL that is being decoded.
@@ -314,11 +318,11 @@ struct Body {
     state: Database,
 }
 
-impl Body {
-    fn new(offset: u64) -> Body {
-        Body {
+impl BodyParser {
+    fn new(offset: u64) -> BodyParser {
+        BodyParser {
             section: Section::SessionCount,
-            gather: Gather::default(),
+            item_buffer: ItemBuffer::default(),
             offset,
             list: Vec::new(),
             state: Database { tree: DataTree::empty(), ..Database::default() },
@@ -329,10 +333,10 @@ impl Body {
     fn push(&mut self, chunk: &mut Bytes) -> Result<Option<Database>, SnapshotError> {
         loop {
             let (section, offset) = (self.section, self.offset);
-            let item = self.gather.next(chunk, |have| section.need(have, offset))?;
+            let item = self.item_buffer.next(chunk, |have| section.min_len(have, offset))?;
             let Some(item) = item else { return Ok(None) };
             let len = item.len() as u64;
-            let ended = self.take(item)?;
+            let ended = self.decode_item(item)?;
             self.offset += len;
             if ended {
                 let finished = self.state.tree.finish_load();
@@ -343,51 +347,51 @@ impl Body {
     }
 
     /// Decodes one item into the state. Returns true if it was the terminator.
-    fn take(&mut self, item: Bytes) -> Result<bool, SnapshotError> {
+    fn decode_item(&mut self, item: Bytes) -> Result<bool, SnapshotError> {
         let offset = self.offset;
         let mut input = Reader::new(item, JUTE_MAX_BUFFER_PEER);
         let field = |error| SnapshotError::Field { offset, error };
         match self.section {
             Section::SessionCount => {
                 let left = count(input.int().map_err(field)?, offset)?;
-                self.section = sessions_or_lists(left);
+                self.section = next_session_section(left);
             }
             Section::Sessions { left } => {
                 let session = SessionId(input.long().map_err(field)?);
                 self.state.sessions.insert(session, input.int().map_err(field)?);
-                self.section = sessions_or_lists(left - 1);
+                self.section = next_session_section(left - 1);
             }
-            Section::ListCount => {
+            Section::AclCount => {
                 let left = count(input.int().map_err(field)?, offset)?;
-                self.section = lists_or_znodes(left);
+                self.section = next_acl_section(left);
             }
-            Section::ListHead { left } => {
+            Section::AclHeader { left } => {
                 let key = AclKey(input.long().map_err(field)?);
                 let entries = count(input.int().map_err(field)?, offset)?;
-                self.section = Section::ListEntries { left, key, entries };
-                self.end_list()?;
+                self.section = Section::AclEntries { left, key, entries };
+                self.finish_acl()?;
             }
-            Section::ListEntries { left, key, entries } => {
+            Section::AclEntries { left, key, entries } => {
                 self.list.push(Acl::read(&mut input).map_err(field)?);
-                self.section = Section::ListEntries { left, key, entries: entries - 1 };
-                self.end_list()?;
+                self.section = Section::AclEntries { left, key, entries: entries - 1 };
+                self.finish_acl()?;
             }
-            Section::Znodes => return self.take_znode(&mut input),
+            Section::Znodes => return self.decode_znode(&mut input),
         }
         Ok(false)
     }
 
     /// Stores the current ACL once all its entries have been read.
-    fn end_list(&mut self) -> Result<(), SnapshotError> {
-        let Section::ListEntries { left, key, entries: 0 } = self.section else { return Ok(()) };
+    fn finish_acl(&mut self) -> Result<(), SnapshotError> {
+        let Section::AclEntries { left, key, entries: 0 } = self.section else { return Ok(()) };
         let list = core::mem::take(&mut self.list);
         let loaded = self.state.tree.acls_mut().load(key, list);
         loaded.map_err(|error| SnapshotError::Tree { offset: self.offset, error })?;
-        self.section = lists_or_znodes(left - 1);
+        self.section = next_acl_section(left - 1);
         Ok(())
     }
 
-    fn take_znode(&mut self, input: &mut Reader) -> Result<bool, SnapshotError> {
+    fn decode_znode(&mut self, input: &mut Reader) -> Result<bool, SnapshotError> {
         let offset = self.offset;
         let field = |error| SnapshotError::Field { offset, error };
         let path = input.java_text().map_err(field)?;
@@ -401,27 +405,27 @@ impl Body {
     }
 }
 
-fn sessions_or_lists(left: u32) -> Section {
-    if left > 0 { Section::Sessions { left } } else { Section::ListCount }
+fn next_session_section(left: u32) -> Section {
+    if left > 0 { Section::Sessions { left } } else { Section::AclCount }
 }
 
-fn lists_or_znodes(left: u32) -> Section {
-    if left > 0 { Section::ListHead { left } } else { Section::Znodes }
+fn next_acl_section(left: u32) -> Section {
+    if left > 0 { Section::AclHeader { left } } else { Section::Znodes }
 }
 
 impl Section {
     /// Returns a lower bound on the next item's length, given its prefix; see [`ItemBuffer::next`].
-    fn need(self, have: &[u8], offset: u64) -> Result<usize, SnapshotError> {
+    fn min_len(self, have: &[u8], offset: u64) -> Result<usize, SnapshotError> {
         // Returns the end of the length-prefixed buffer at `at`, as far as it is known.
         let after_buffer = |at: usize| match read_length(have, at) {
             None => Ok(at + 4),
             Some(length) => Ok(at + 4 + buffer_len(length, offset)?),
         };
         match self {
-            Section::SessionCount | Section::ListCount => Ok(4),
+            Section::SessionCount | Section::AclCount => Ok(4),
             Section::Sessions { left: _ } => Ok(SESSION_LEN),
-            Section::ListHead { left: _ } => Ok(8 + 4),
-            Section::ListEntries { left: _, key: _, entries: _ } => {
+            Section::AclHeader { left: _ } => Ok(8 + 4),
+            Section::AclEntries { left: _, key: _, entries: _ } => {
                 let scheme_end = after_buffer(4)?;
                 if have.len() < scheme_end { Ok(scheme_end) } else { after_buffer(scheme_end) }
             }
@@ -459,26 +463,26 @@ fn count(raw: i32, offset: u64) -> Result<u32, SnapshotError> {
 }
 
 /// Verifies the snapshot trailer, in which each checksum covers all preceding bytes.
-struct Seals {
+struct TrailerReader {
     trailer: Bytes,
     /// The file offset of the trailer.
-    begins: u64,
+    file_offset: u64,
     /// The offset within the trailer of the next section.
     at: usize,
     sum: Adler32,
 }
 
-impl Seals {
+impl TrailerReader {
     fn rest(&self) -> &[u8] {
         &self.trailer[self.at..]
     }
 
     fn offset(&self, at: usize) -> u64 {
-        self.begins + at as u64
+        self.file_offset + at as u64
     }
 
     /// Verifies the checksum that follows the section ending at `end`.
-    fn part_ends(&mut self, end: usize) -> Result<(), SnapshotError> {
+    fn verify_section(&mut self, end: usize) -> Result<(), SnapshotError> {
         let cut_off = SnapshotError::CutOff { offset: self.offset(self.trailer.len()) };
         let part = self.trailer.get(self.at..end).ok_or(cut_off.clone())?;
         self.sum.write(part);
@@ -514,13 +518,13 @@ impl Seals {
             Ok((Some(digest).filter(|_| zxid > Zxid::ZERO), input.offset()))
         };
         let (digest, len) = read().map_err(|error| SnapshotError::Field { offset, error })?;
-        self.part_ends(self.at + len)?;
+        self.verify_section(self.at + len)?;
         Ok(digest)
     }
 }
 
 fn encode_head(state: &Database) -> Writer {
-    let mut out = Writer::with_capacity(PIECE_LEN);
+    let mut out = Writer::with_capacity(CHUNK_LEN);
     let as_count = |len: usize| i32::try_from(len).expect("session and ACL counts fit in i32");
     out.int(as_count(state.sessions.len()));
     for (session, timeout_ms) in state.sessions.iter() {

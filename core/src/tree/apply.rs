@@ -11,7 +11,7 @@ use alloc::vec::Vec;
 use bytes::Bytes;
 
 use super::Database;
-use super::acl::AclKey;
+use super::acl_cache::AclKey;
 use super::path;
 use super::znode::{Owner, Znode};
 use crate::limits::COPY_OUT_MAX;
@@ -166,7 +166,7 @@ impl Database {
         };
         if let Some(existing) = self.tree.get(path) {
             let acl = existing.acl;
-            self.tree.change(parent, on_parent);
+            self.tree.update(parent, on_parent);
             if acl != AclKey::OPEN && self.tree.acls().get(acl).is_none() {
                 // A fuzzy snapshot contained the znode but not its ACL.
                 self.tree.set_acl(path, &create.acl, |_| {});
@@ -179,7 +179,8 @@ impl Database {
         let Some(acl) = self.tree.create(path, znode, &create.acl, on_parent) else {
             return Err(ErrorCode::NoNode.to_wire());
         };
-        let (acl, parent_acl) = (self.tree.acls().shared(acl), self.tree.acls().shared(parent_acl));
+        let (acl, parent_acl) =
+            (self.tree.acls().get_shared(acl), self.tree.acls().get_shared(parent_acl));
         changes.push(Change { kind: ChangeKind::Created, path: path.clone(), acl, parent_acl });
         Ok(match create.kind {
             CreateKind::Create => Response::Create { path: path.clone() },
@@ -193,8 +194,8 @@ impl Database {
         let (parent, _) = path::split(path).ok_or(ErrorCode::BadArguments.to_wire())?;
         // Update pzxid even if the znode is missing, because a parent in a fuzzy snapshot may be
         // older than its children. It may also be newer, so never decrease pzxid.
-        self.tree.change(parent, |parent| parent.pzxid = parent.pzxid.max(zxid));
-        let list = |path: &str| self.tree.acls().shared(self.tree.get(path)?.acl);
+        self.tree.update(parent, |parent| parent.pzxid = parent.pzxid.max(zxid));
+        let list = |path: &str| self.tree.acls().get_shared(self.tree.get(path)?.acl);
         let (acl, parent_acl) = (list(path), list(parent));
         if !self.tree.remove(path) {
             return Err(ErrorCode::NoNode.to_wire());
@@ -217,7 +218,7 @@ impl Database {
             znode.mtime = header.time;
         });
         let znode = self.tree.get(path).ok_or(ErrorCode::NoNode.to_wire())?;
-        let (stat, acl) = (znode.stat(), self.tree.acls().shared(znode.acl));
+        let (stat, acl) = (znode.stat(), self.tree.acls().get_shared(znode.acl));
         let (kind, path) = (ChangeKind::DataChanged, path.clone());
         changes.push(Change { kind, path, acl, parent_acl: None });
         Ok(Response::Stat(stat))
@@ -291,7 +292,7 @@ mod tests {
     #[test]
     fn deletes_nested_ephemerals_on_session_close() {
         let session = SessionId(7);
-        let mut database = Database::genesis();
+        let mut database = Database::initial();
         let make = |path: &str| {
             Txn::Create(CreateTxn {
                 path: path.into(),

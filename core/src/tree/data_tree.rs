@@ -8,12 +8,12 @@ use core::cmp::Ordering;
 
 use bytes::Bytes;
 
-use super::acl::{AclCache, AclKey, READ, world_anyone};
+use super::acl_cache::{AclCache, AclKey, READ, world_anyone};
 use super::load::LoadError;
 use super::node::Node;
 use super::overlay::Overlay;
 use super::page_map::{PageMap, SearchKey};
-use super::path::{self, limited_by, stored};
+use super::path::{self, subtree_of_limits, to_internal};
 use super::path_map::PathKey;
 use super::znode::{Owner, Znode};
 use crate::types::{Path, SessionId, WallMs, Zxid};
@@ -26,7 +26,7 @@ pub struct DataTree {
     /// The paths of containers and TTL nodes.
     reapable: PageMap<Path, ()>,
     /// The roots of the subtrees that have a quota.
-    limited: PageMap<Path, ()>,
+    quota_roots: PageMap<Path, ()>,
     acls: AclCache,
     digest: u64,
     data_size: u64,
@@ -39,7 +39,7 @@ impl DataTree {
     }
 
     /// Creates the initial tree, with the root and the built-in znodes.
-    pub fn fresh() -> DataTree {
+    pub fn initial() -> DataTree {
         let mut tree = DataTree::empty();
         for path in ["", path::ZOOKEEPER, path::QUOTA] {
             let znode = built_in(AclKey::OPEN);
@@ -52,13 +52,13 @@ impl DataTree {
     /// Makes this tree an overlay that reads unchanged znodes from `other`, until
     /// [`DataTree::detach_base`]. `other` has applied the transactions up to `applied`, and `next`
     /// is the zxid of the changes that follow.
-    pub(crate) fn lay_over(&mut self, other: &DataTree, applied: Zxid, next: Zxid) {
-        self.nodes.lay_over(&other.nodes, applied, next);
+    pub(crate) fn attach_base(&mut self, other: &DataTree, applied: Zxid, next: Zxid) {
+        self.nodes.attach_base(&other.nodes, applied, next);
     }
 
     /// Drops the reference to the base tree, keeping only this overlay's changes.
-    pub(crate) fn lift(&mut self) {
-        self.nodes.lift();
+    pub(crate) fn detach_base(&mut self) {
+        self.nodes.detach_base();
     }
 
     /// Returns the znode at `path`. The root is `/` or the empty string.
@@ -68,20 +68,20 @@ impl DataTree {
 
     /// Returns the sorted names of the children of `path`; empty if the znode does not exist.
     pub fn children<'a>(&'a self, path: &'a str) -> impl Iterator<Item = &'a str> {
-        let parent = stored(path);
-        let below = self.nodes.iter_from(parent).map(|(key, _)| key);
-        let children = below.take_while(move |key| key.parent == parent);
+        let parent = to_internal(path);
+        let iter_descendants = self.nodes.iter_from(parent).map(|(key, _)| key);
+        let children = iter_descendants.take_while(move |key| key.parent == parent);
         children.filter(|key| !key.is_root()).map(|key| key.name)
     }
 
     /// Returns the number of descendants of `path`, in time linear in that number.
-    pub fn descendants(&self, path: &str) -> u64 {
-        self.below(path).count() as u64
+    pub fn descendant_count(&self, path: &str) -> u64 {
+        self.iter_descendants(path).count() as u64
     }
 
     /// Returns all descendants of `path`, starting with its children.
-    pub(super) fn below(&self, path: &str) -> impl Iterator<Item = &Znode> {
-        let parent = alloc::string::String::from(stored(path));
+    pub(super) fn iter_descendants(&self, path: &str) -> impl Iterator<Item = &Znode> {
+        let parent = alloc::string::String::from(to_internal(path));
         let inside = join(&parent, "");
         let children = self.nodes.iter_from(&parent);
         let children = children.take_while(move |(key, _)| key.parent == parent);
@@ -142,8 +142,8 @@ impl DataTree {
     }
 
     /// Returns the roots of the subtrees that have limits under `/zookeeper/quota`.
-    pub(super) fn limited(&self) -> &PageMap<Path, ()> {
-        &self.limited
+    pub(super) fn quota_roots(&self) -> &PageMap<Path, ()> {
+        &self.quota_roots
     }
 
     /// Returns the tree's digest, the sum of the CRC-32s of all znodes outside `/zookeeper/`. It is
@@ -185,14 +185,14 @@ impl DataTree {
             parent.znode.children += 1;
         }
         self.acls.acquire_key(znode.acl);
-        self.put(&path, Znode { children: 0, ..znode });
+        self.insert_node(&path, Znode { children: 0, ..znode });
         Ok(())
     }
 
     /// Sets every ACL's reference count to one, to simulate a bug
     /// ([`crate::policy::InjectedBugs::counts_users_of_lists`]).
-    pub fn miscount_lists(&mut self) {
-        self.acls.miscount();
+    pub fn corrupt_acl_ref_counts(&mut self) {
+        self.acls.corrupt_ref_counts();
     }
 
     /// Finishes loading a snapshot: removes unused ACLs and adds `/zookeeper/config`, which
@@ -212,7 +212,7 @@ impl DataTree {
             self.add_config();
         }
         // Quota usage is not in any transaction, so a fuzzy snapshot may have stale values.
-        for (subtree, ()) in self.limited.clone().iter() {
+        for (subtree, ()) in self.quota_roots.clone().iter() {
             self.recount(subtree);
         }
         Ok(())
@@ -228,16 +228,16 @@ impl DataTree {
         on_parent: impl FnOnce(&mut Znode),
     ) -> Option<AclKey> {
         let (parent, _) = path::split(path)?;
-        let is_counted = self.change(parent, |parent| {
+        let is_counted = self.update(parent, |parent| {
             parent.children += 1;
             on_parent(parent);
         });
         is_counted.then(|| {
             let acl = self.acls.acquire(acl);
             let bytes = znode.data_len() as i64;
-            self.put(path, Znode { acl, ..znode });
-            self.count_if_quota(path);
-            self.account(path, 1, bytes);
+            self.insert_node(path, Znode { acl, ..znode });
+            self.recount_if_quota_node(path);
+            self.update_usage(path, 1, bytes);
             acl
         })
     }
@@ -256,18 +256,18 @@ impl DataTree {
         let mut doomed = alloc::vec![Path::from(path)];
         while let Some(path) = doomed.pop() {
             doomed.extend(self.children(&path).map(|name| join(&path, name)));
-            let bytes = self.take(&path) as i64;
-            self.account(&path, -1, -bytes);
+            let bytes = self.remove_node(&path) as i64;
+            self.update_usage(&path, -1, -bytes);
         }
         true
     }
 
     /// Updates a znode's stat. Returns false if the znode does not exist.
-    pub(super) fn change(&mut self, path: &str, change: impl FnOnce(&mut Znode)) -> bool {
+    pub(super) fn update(&mut self, path: &str, change: impl FnOnce(&mut Znode)) -> bool {
         let Some(node) = self.node_mut(path) else { return false };
         let before = node.digest();
         change(&mut node.znode);
-        let after = node.renew_digest(path);
+        let after = node.update_digest(path);
         self.digest = self.digest.wrapping_sub(before).wrapping_add(after);
         true
     }
@@ -280,8 +280,8 @@ impl DataTree {
         change: impl FnOnce(&mut Znode),
     ) {
         if let Some(grown) = self.write_data(path, data, change) {
-            self.count_if_quota(path);
-            self.account(path, 0, grown);
+            self.recount_if_quota_node(path);
+            self.update_usage(path, 0, grown);
         }
     }
 
@@ -297,7 +297,7 @@ impl DataTree {
         let grown = data.as_ref().map_or(0, Bytes::len) as i64 - node.znode.data_len() as i64;
         node.set_data(path, data);
         change(&mut node.znode);
-        let after = node.renew_digest(path);
+        let after = node.update_digest(path);
         self.data_size = self.data_size.wrapping_add_signed(grown);
         self.digest = self.digest.wrapping_sub(before).wrapping_add(after);
         Some(grown)
@@ -314,7 +314,7 @@ impl DataTree {
         // Acquire before releasing, so that an unchanged ACL keeps its key.
         let acl = self.acls.acquire(acl);
         self.acls.release(before);
-        self.change(path, |znode| {
+        self.update(path, |znode| {
             znode.acl = acl;
             change(znode);
         })
@@ -323,12 +323,12 @@ impl DataTree {
     /// Writes the active configuration to `/zookeeper/config` unless that already has the same or a
     /// newer one. The znode starts empty, and a static file may have changed since. The mtime is 0
     /// because there is no transaction, so servers with equal files get equal znodes.
-    pub fn show_config(&mut self, data: Bytes, version: Zxid) {
-        let says_less = |znode: &Znode| {
+    pub fn update_config_znode(&mut self, data: Bytes, version: Zxid) {
+        let is_outdated = |znode: &Znode| {
             let says = znode.data.as_deref().unwrap_or_default();
             says.is_empty() || version > znode.mzxid || (version == znode.mzxid && says != data)
         };
-        if self.get(path::CONFIG).is_some_and(says_less) {
+        if self.get(path::CONFIG).is_some_and(is_outdated) {
             self.write_data(path::CONFIG, Some(data), |znode| {
                 (znode.version, znode.mzxid, znode.mtime) = (-1, version, WallMs(0));
             });
@@ -337,9 +337,9 @@ impl DataTree {
 
     fn add_config(&mut self) {
         let acl = self.acls.acquire(&[world_anyone(READ)]);
-        self.change(path::ZOOKEEPER, |parent| parent.children += 1);
+        self.update(path::ZOOKEEPER, |parent| parent.children += 1);
         // Java sets this znode's ACL with version -1.
-        self.put(&path::CONFIG.into(), Znode { aversion: -1, ..built_in(acl) });
+        self.insert_node(&path::CONFIG.into(), Znode { aversion: -1, ..built_in(acl) });
     }
 
     fn node_mut(&mut self, path: &str) -> Option<&mut Node> {
@@ -347,7 +347,7 @@ impl DataTree {
     }
 
     /// Inserts a znode and updates the indexes. The parent's child count must already include it.
-    fn put(&mut self, path: &Path, znode: Znode) {
+    fn insert_node(&mut self, path: &Path, znode: Znode) {
         match znode.owner() {
             Owner::Session(session) => {
                 self.ephemerals.insert((session, path.clone()), ());
@@ -357,8 +357,8 @@ impl DataTree {
             }
             Owner::Persistent => {}
         }
-        if let Some(subtree) = limited_by(path) {
-            self.limited.insert(subtree.into(), ());
+        if let Some(subtree) = subtree_of_limits(path) {
+            self.quota_roots.insert(subtree.into(), ());
         }
         let node = Node::new(path, znode);
         self.digest = self.digest.wrapping_add(node.digest());
@@ -367,7 +367,7 @@ impl DataTree {
     }
 
     /// Removes one znode and updates the indexes. Returns the length of its data.
-    fn take(&mut self, path: &str) -> usize {
+    fn remove_node(&mut self, path: &str) -> usize {
         let key = PathKey::of(path).expect("valid znode path");
         let Some(node) = self.nodes.remove(key) else { return 0 };
         match node.znode.owner() {
@@ -379,8 +379,8 @@ impl DataTree {
             }
             Owner::Persistent => {}
         }
-        if let Some(subtree) = limited_by(path) {
-            self.limited.remove(subtree);
+        if let Some(subtree) = subtree_of_limits(path) {
+            self.quota_roots.remove(subtree);
         }
         self.acls.release(node.znode.acl);
         self.digest = self.digest.wrapping_sub(node.digest());
@@ -393,7 +393,7 @@ impl DataTree {
 impl PartialEq for DataTree {
     fn eq(&self, other: &DataTree) -> bool {
         let same = |a: &Znode, b: &Znode| {
-            self.acls.shown(a.acl) == other.acls.shown(b.acl)
+            self.acls.client_acl(a.acl) == other.acls.client_acl(b.acl)
                 && *a == Znode { acl: a.acl, ..b.clone() }
         };
         self.node_count() == other.node_count()
@@ -412,7 +412,7 @@ fn join(parent: &str, name: &str) -> Path {
 }
 
 fn size(path: &str, znode: &Znode) -> u64 {
-    (path::shown(path).len() + znode.data_len()) as u64
+    (path::to_external(path).len() + znode.data_len()) as u64
 }
 
 /// A borrowed search key for the index of ephemerals.
@@ -437,7 +437,7 @@ mod tests {
 
     #[test]
     fn initial_tree_matches_java() {
-        let tree = DataTree::fresh();
+        let tree = DataTree::initial();
         assert_eq!(tree.digest(), 0x51c6_d660);
         assert_eq!(tree.node_count(), 4);
         assert_eq!(tree.data_size(), 44);
@@ -456,7 +456,7 @@ mod tests {
 
     #[test]
     fn invalid_paths_are_not_found() {
-        let tree = DataTree::fresh();
+        let tree = DataTree::initial();
         for path in ["zookeeper", "/zookeeper/", "//zookeeper", "//", "/zookeeper//quota", "x"] {
             assert_eq!(tree.get(path), None, "{path}");
             assert_eq!(tree.children(path).count(), 0, "{path}");
@@ -465,7 +465,7 @@ mod tests {
 
     #[test]
     fn children_exclude_siblings_with_common_prefix() {
-        let mut tree = DataTree::fresh();
+        let mut tree = DataTree::initial();
         for path in ["/a", "/a/x", "/a/x/y", "/a-", "/a-/z", "/a/x-"] {
             load(&mut tree, path, built_in(AclKey::OPEN)).expect("parent exists");
         }
@@ -473,7 +473,7 @@ mod tests {
         assert!(tree.children("/a").eq(["x", "x-"]));
         assert_eq!(tree.get("/a").expect("znode exists").children, 2);
         let below =
-            ["/", "", "/a", "/a/x", "/a-", "/a/x/y", "/nope"].map(|at| tree.descendants(at));
+            ["/", "", "/a", "/a/x", "/a-", "/a/x/y", "/nope"].map(|at| tree.descendant_count(at));
         assert_eq!(below, [9, 9, 3, 1, 1, 0, 0]);
     }
 
@@ -500,7 +500,7 @@ mod tests {
 
     #[test]
     fn acl_keys_are_stable_while_referenced() {
-        let mut tree = DataTree::fresh();
+        let mut tree = DataTree::initial();
         let (zxid, time) = (Zxid(1), WallMs(1));
         let znode = || Znode::new(None, AclKey::OPEN, zxid, time, 0);
         tree.create(&"/a".into(), znode(), &[world_anyone(31)], |_| {}).expect("root exists");

@@ -3,7 +3,7 @@
 //! The state is identical on every server after the same transaction. Requests are validated
 //! elsewhere, before they become transactions.
 
-pub mod acl;
+pub mod acl_cache;
 pub mod apply;
 pub mod data_tree;
 mod load;
@@ -21,14 +21,14 @@ use core::hash::{Hash, Hasher};
 
 use crate::types::{SessionId, Zxid};
 
-pub use acl::{AclCache, AclKey};
+pub use acl_cache::{AclCache, AclKey};
 pub use apply::{Applied, Change, ChangeKind};
 pub use data_tree::DataTree;
 pub use load::LoadError;
 pub use page_map::PageMap;
 pub use path_map::PathKey;
-pub use quota::{Counted, Figures, OverQuota};
-pub use watch::{Fired, Watch, WatchTable};
+pub use quota::{QuotaResource, QuotaStats, QuotaViolation};
+pub use watch::{TriggeredWatch, Watch, WatchTable};
 pub use znode::{Owner, Znode};
 
 /// The tree and sessions as of one transaction. Cloning is cheap, because pages are copy-on-write.
@@ -44,8 +44,8 @@ pub struct Database {
 
 impl Database {
     /// Returns the initial state of a new ensemble: the built-in znodes and no sessions.
-    pub fn genesis() -> Database {
-        Database { tree: DataTree::fresh(), ..Database::default() }
+    pub fn initial() -> Database {
+        Database { tree: DataTree::initial(), ..Database::default() }
     }
 }
 

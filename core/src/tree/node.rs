@@ -5,7 +5,7 @@
 use bytes::Bytes;
 use crc32fast::Hasher;
 
-use super::path::stored;
+use super::path::to_internal;
 use super::znode::Znode;
 
 /// A znode and its cached digest, which must be updated after every change to its stat or data.
@@ -21,7 +21,7 @@ pub(super) struct Node {
 impl Node {
     pub(super) fn new(path: &str, znode: Znode) -> Node {
         let mut node = Node { prefix_crc: prefix_crc(path, &znode), digest: 0, znode };
-        node.renew_digest(path);
+        node.update_digest(path);
         node
     }
 
@@ -36,7 +36,7 @@ impl Node {
     }
 
     /// Recomputes the znode's digest after a change, and returns it.
-    pub(super) fn renew_digest(&mut self, path: &str) -> u64 {
+    pub(super) fn update_digest(&mut self, path: &str) -> u64 {
         if !path.starts_with("/zookeeper/") {
             let mut crc = Hasher::new_with_initial(self.prefix_crc);
             crc.update(&stat_bytes(&self.znode));
@@ -48,7 +48,7 @@ impl Node {
 
 fn prefix_crc(path: &str, znode: &Znode) -> u32 {
     let mut crc = Hasher::new();
-    crc.update(stored(path).as_bytes());
+    crc.update(to_internal(path).as_bytes());
     crc.update(znode.data.as_deref().unwrap_or_default());
     crc.finalize()
 }

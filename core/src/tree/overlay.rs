@@ -11,7 +11,7 @@ use super::path_map::{PathKey, PathMap};
 use crate::types::Zxid;
 
 /// The number of changes that may accumulate before those already in the base are swept.
-const UNSWEPT: usize = 1024;
+const SWEEP_THRESHOLD: usize = 1024;
 
 /// An ordered map that is cheap to clone and can overlay another one.
 #[derive(Clone, Debug)]
@@ -36,10 +36,10 @@ impl<V> Default for Overlay<V> {
 impl<V: Clone> Overlay<V> {
     /// Uses `other` as the base and records new changes under `writer`. `other` must have started
     /// from the same state and received the same changes up to `applied`.
-    pub(super) fn lay_over(&mut self, other: &Self, applied: Zxid, writer: Zxid) {
+    pub(super) fn attach_base(&mut self, other: &Self, applied: Zxid, writer: Zxid) {
         self.base = other.base.clone();
         self.writer = Some(writer);
-        if self.changes.len() >= UNSWEPT + 2 * self.swept_len {
+        if self.changes.len() >= SWEEP_THRESHOLD + 2 * self.swept_len {
             let all = core::mem::take(&mut self.changes);
             for (key, change) in all.iter_from("").filter(|(_, (zxid, _))| *zxid > applied) {
                 self.changes.insert(key, change.clone());
@@ -49,7 +49,7 @@ impl<V: Clone> Overlay<V> {
     }
 
     /// Drops the reference to the base. The map must not be read until a base is attached again.
-    pub(super) fn lift(&mut self) {
+    pub(super) fn detach_base(&mut self) {
         self.base = PathMap::default();
     }
 
@@ -144,13 +144,13 @@ mod tests {
         let texts: Vec<String> = (0..7000).map(|n| n.to_string()).collect();
         for lag in [0, 1, 50, 3000] {
             let (mut base, mut over) = (Overlay::default(), Overlay::default());
-            let (mut model, mut under_way) = (BTreeMap::new(), VecDeque::new());
+            let (mut model, mut pending) = (BTreeMap::new(), VecDeque::new());
             let (mut prng, mut applied) = (Prng::new(1), 0);
             for zxid in 1..30_000 {
                 // Some keys recur while their change is still pending, others much later.
                 let n = prng.below(if zxid % 3 == 0 { 20 } else { 20_000 }) as usize;
                 let key = PathKey { parent: &texts[n / 3], name: &texts[n % 3] };
-                over.lay_over(&base, Zxid(applied), Zxid(zxid));
+                over.attach_base(&base, Zxid(applied), Zxid(zxid));
                 write(&mut over, key, zxid);
                 match model.remove(&key) {
                     Some(_) if zxid.is_multiple_of(2) => {}
@@ -159,12 +159,12 @@ mod tests {
                 assert_eq!((over.get(key), over.len()), (model.get(&key), model.len()));
                 let wanted = model.range(PathKey { name: "", ..key }..).map(|(key, it)| (*key, it));
                 assert!(over.iter_from(key.parent).take(9).eq(wanted.take(9)));
-                assert!(over.changes.len() <= UNSWEPT + 2 * lag);
-                over.lift();
-                under_way.push_back(key);
-                if under_way.len() > lag {
+                assert!(over.changes.len() <= SWEEP_THRESHOLD + 2 * lag);
+                over.detach_base();
+                pending.push_back(key);
+                if pending.len() > lag {
                     applied += 1;
-                    write(&mut base, under_way.pop_front().expect("queue is not empty"), applied);
+                    write(&mut base, pending.pop_front().expect("queue is not empty"), applied);
                 }
             }
         }

@@ -85,7 +85,7 @@ impl<K, V> PageMap<K, V> {
                     let at = search(entries, key).ok()?;
                     return Some((&entries[at].0, &entries[at].1));
                 }
-                Page::Branch(children) => page = &children[child_of(children, key)].1,
+                Page::Branch(children) => page = &children[child_index(children, key)].1,
             }
         }
     }
@@ -116,7 +116,7 @@ impl<K, V> PageMap<K, V> {
                     return iter;
                 }
                 Page::Branch(children) => {
-                    let at = child_of(children, start);
+                    let at = child_index(children, start);
                     iter.branches.push(children[at + 1..].iter());
                     page = &children[at].1;
                 }
@@ -136,7 +136,7 @@ impl<K: Clone, V: Clone> PageMap<K, V> {
                     return Some(&mut entries[at].1);
                 }
                 Page::Branch(children) => {
-                    let at = child_of(children, key);
+                    let at = child_index(children, key);
                     page = Arc::make_mut(&mut children[at].1);
                 }
             }
@@ -217,7 +217,7 @@ impl<K: Clone, V: Clone> Page<K, V> {
                 }
             },
             Page::Branch(children) => {
-                let at = child_of(children, &key);
+                let at = child_index(children, &key);
                 let (before, right) = Page::insert(Arc::make_mut(&mut children[at].1), key, value);
                 let Some(right) = right else { return (before, None) };
                 children.insert(at + 1, (right.first_key().clone(), right));
@@ -230,17 +230,17 @@ impl<K: Clone, V: Clone> Page<K, V> {
     }
 
     /// Splits an overfull page after its first `split_at` entries and returns the right half.
-    fn split_if_over(&mut self, cut: usize) -> Option<Arc<Self>> {
+    fn split_if_over(&mut self, split_at: usize) -> Option<Arc<Self>> {
         if self.len() <= PAGE_MAX {
             return None;
         }
         Some(Arc::new(match self {
             Page::Leaf(entries) => {
                 // Reallocate the left half too, because shrinking a block may not free memory.
-                let left = entries.drain(..cut).collect();
+                let left = entries.drain(..split_at).collect();
                 Page::Leaf(mem::replace(entries, left))
             }
-            Page::Branch(children) => Page::Branch(children.split_off(cut)),
+            Page::Branch(children) => Page::Branch(children.split_off(split_at)),
         }))
     }
 
@@ -252,10 +252,10 @@ impl<K: Clone, V: Clone> Page<K, V> {
                 Some(entries.remove(at).1)
             }
             Page::Branch(children) => {
-                let at = child_of(children, key);
+                let at = child_index(children, key);
                 let removed = Page::remove(Arc::make_mut(&mut children[at].1), key);
                 if children[at].1.len() < PAGE_MIN {
-                    join_with_neighbour(children, at);
+                    merge_with_neighbor(children, at);
                 }
                 removed
             }
@@ -278,7 +278,7 @@ impl<K: Clone, V: Clone> Page<K, V> {
 }
 
 /// Merges the child at `at` with a neighbor, and splits the result if it is too large.
-fn join_with_neighbour<K: Clone, V: Clone>(children: &mut Vec<Child<K, V>>, at: usize) {
+fn merge_with_neighbor<K: Clone, V: Clone>(children: &mut Vec<Child<K, V>>, at: usize) {
     if children.len() < 2 {
         return; // only the root can have one child, which then replaces it
     }
@@ -296,7 +296,7 @@ fn search<K, V, Q: SearchKey<K> + ?Sized>(entries: &[(K, V)], key: &Q) -> Result
 }
 
 /// Returns the index of the child whose range contains `key`.
-fn child_of<K, C, Q: SearchKey<K> + ?Sized>(children: &[(K, C)], key: &Q) -> usize {
+fn child_index<K, C, Q: SearchKey<K> + ?Sized>(children: &[(K, C)], key: &Q) -> usize {
     children[1..].partition_point(|(bound, _)| key.compare(bound) != Ordering::Less)
 }
 

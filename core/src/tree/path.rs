@@ -24,7 +24,7 @@ pub fn is_valid(path: &str) -> bool {
     }
     let Some(relative) = path.strip_prefix('/') else { return false };
     let mut names = relative.as_bytes().split(|byte| *byte == b'/');
-    names.all(|name| !matches!(name, b"" | b"." | b"..")) && !path.chars().any(is_refused)
+    names.all(|name| !matches!(name, b"" | b"." | b"..")) && !path.chars().any(is_forbidden)
 }
 
 /// Returns whether `path` is one of the four built-in znodes, which cannot be deleted.
@@ -46,30 +46,30 @@ pub fn split(path: &str) -> Option<(&str, &str)> {
 }
 
 /// Returns the internal form of a path, in which the root is the empty string.
-pub(super) fn stored(path: &str) -> &str {
+pub(super) fn to_internal(path: &str) -> &str {
     if path == ROOT { "" } else { path }
 }
 
 /// Returns the client-facing form of a path, in which the root is `/`.
-pub fn shown(path: &str) -> &str {
+pub fn to_external(path: &str) -> &str {
     if path.is_empty() { ROOT } else { path }
 }
 
 /// Returns whether ZooKeeper forbids `c` in a path. That includes all characters outside the BMP,
 /// because Java checks each half of their surrogate pairs.
-fn is_refused(c: char) -> bool {
+fn is_forbidden(c: char) -> bool {
     matches!(c,
         '\0'..='\u{1f}' | '\u{7f}'..='\u{9f}' | '\u{e000}'..='\u{f8ff}'
         | '\u{fff0}'..='\u{ffff}' | '\u{10000}'..)
 }
 
 /// Returns the subtree whose limits znode is `path`. The root cannot have a quota.
-pub(super) fn limited_by(path: &str) -> Option<&str> {
+pub(super) fn subtree_of_limits(path: &str) -> Option<&str> {
     subtree_of(path, LIMITS)
 }
 
 /// Returns the subtree whose stats znode is `path`.
-pub(super) fn counted_by(path: &str) -> Option<&str> {
+pub(super) fn subtree_of_stats(path: &str) -> Option<&str> {
     subtree_of(path, STATS)
 }
 

@@ -3,7 +3,7 @@
 //! Siblings are adjacent and share one copy of their parent's path, and every parent precedes its
 //! children. Cloning is cheap.
 
-use super::name::{Name, Wanted};
+use super::name::{Name, NameRef};
 use super::page_map::PageMap;
 use super::path;
 use crate::types::Path;
@@ -18,7 +18,7 @@ pub struct PathKey<'a> {
 impl<'a> PathKey<'a> {
     /// Splits `path`, or returns `None` if it is malformed.
     pub(super) fn of(path: &'a str) -> Option<PathKey<'a>> {
-        let is_root = path::stored(path).is_empty();
+        let is_root = path::to_internal(path).is_empty();
         let (parent, name) = if is_root { ("", "") } else { path::split(path)? };
         Some(PathKey { parent, name })
     }
@@ -58,11 +58,11 @@ impl<V: Clone> PathMap<V> {
     }
 
     pub(super) fn get(&self, key: PathKey<'_>) -> Option<&V> {
-        self.by_parent.get(key.parent)?.get(&Wanted::new(key.name))
+        self.by_parent.get(key.parent)?.get(&NameRef::new(key.name))
     }
 
     pub(super) fn get_mut(&mut self, key: PathKey<'_>) -> Option<&mut V> {
-        self.by_parent.get_mut(key.parent)?.get_mut(&Wanted::new(key.name))
+        self.by_parent.get_mut(key.parent)?.get_mut(&NameRef::new(key.name))
     }
 
     /// Inserts a value and returns the previous one, if any.
@@ -79,7 +79,7 @@ impl<V: Clone> PathMap<V> {
 
     pub(super) fn remove(&mut self, key: PathKey<'_>) -> Option<V> {
         let siblings = self.by_parent.get_mut(key.parent)?;
-        let removed = siblings.remove(&Wanted::new(key.name))?;
+        let removed = siblings.remove(&NameRef::new(key.name))?;
         if siblings.is_empty() {
             self.by_parent.remove(key.parent);
         }

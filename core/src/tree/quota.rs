@@ -13,12 +13,12 @@ use core::fmt;
 use bytes::Bytes;
 
 use super::data_tree::DataTree;
-use super::path::{self, LIMITS, STATS, counted_by, limited_by};
+use super::path::{self, LIMITS, STATS, subtree_of_limits, subtree_of_stats};
 use crate::types::Path;
 
 /// The content of a limits or stats znode, such as `count=2,bytes=4`. The value -1 means no limit.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Figures {
+pub struct QuotaStats {
     /// The number of znodes, including the subtree's root.
     pub count: i64,
     /// The total size of the znodes' data, in bytes.
@@ -29,13 +29,14 @@ pub struct Figures {
     pub bytes_hard: i64,
 }
 
-impl Figures {
-    const UNLIMITED: Figures = Figures { count: -1, bytes: -1, count_hard: -1, bytes_hard: -1 };
+impl QuotaStats {
+    const UNLIMITED: QuotaStats =
+        QuotaStats { count: -1, bytes: -1, count_hard: -1, bytes_hard: -1 };
 
     /// Parses the format that the CLI and the server write, ignoring unknown keys. Returns `None`
     /// if it is malformed.
-    pub fn parse(data: &[u8]) -> Option<Figures> {
-        let mut figures = Figures::UNLIMITED;
+    pub fn parse(data: &[u8]) -> Option<QuotaStats> {
+        let mut figures = QuotaStats::UNLIMITED;
         let text = core::str::from_utf8(data).ok()?;
         for pair in text.split([',', ';']).filter(|pair| !pair.is_empty()) {
             // A stray `=` precedes the hard limits, for compatibility with older servers.
@@ -53,8 +54,8 @@ impl Figures {
     }
 
     /// Encodes the usage in the format of a stats znode.
-    fn used(self) -> Bytes {
-        let Figures { count, bytes, .. } = self;
+    fn encode_usage(self) -> Bytes {
+        let QuotaStats { count, bytes, .. } = self;
         Bytes::from(format!("count={count},bytes={bytes}").into_bytes())
     }
 }
@@ -62,11 +63,11 @@ impl Figures {
 /// A violation of a subtree's quota.
 #[derive(Clone, PartialEq, Eq, Debug, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
-pub struct OverQuota {
+pub struct QuotaViolation {
     /// The root of the subtree.
     pub path: Path,
     /// The resource whose limit is exceeded.
-    pub of: Counted,
+    pub of: QuotaResource,
     /// The usage that the request would result in.
     pub used: i64,
     /// The configured limit.
@@ -78,7 +79,7 @@ pub struct OverQuota {
 /// A resource that a quota limits.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
-pub enum Counted {
+pub enum QuotaResource {
     /// The number of znodes.
     Count,
     /// The total size of the data.
@@ -86,30 +87,30 @@ pub enum Counted {
 }
 
 /// Formats the violation as ZooKeeper logs it in `ZooKeeperServer.checkQuota`.
-impl fmt::Display for OverQuota {
+impl fmt::Display for QuotaViolation {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let OverQuota { path, of, used, limit, hard } = self;
+        let QuotaViolation { path, of, used, limit, hard } = self;
         let kind = if *hard { "hard" } else { "soft" };
         let (what, which) = match of {
-            Counted::Count => ("count", "CountLimit"),
-            Counted::Bytes => ("bytes", "ByteLimit"),
+            QuotaResource::Count => ("count", "CountLimit"),
+            QuotaResource::Bytes => ("bytes", "ByteLimit"),
         };
         write!(f, "Quota exceeded: {path} [current {what}={used}, {kind}{which}={limit}]")
     }
 }
 
-fn beside(subtree: &str, name: &str) -> String {
+fn quota_path(subtree: &str, name: &str) -> String {
     [path::QUOTA, subtree, name].concat()
 }
 
 impl DataTree {
     /// Returns the limits that adding `count` znodes and `bytes` bytes at `path` would exceed,
     /// count first. Only the innermost quota applies, and only if it has a stats znode.
-    pub fn over_quota(&self, path: &str, count: i64, bytes: i64) -> Vec<OverQuota> {
-        let Some(subtree) = self.limited_subtree(path) else { return Vec::new() };
+    pub fn check_quota(&self, path: &str, count: i64, bytes: i64) -> Vec<QuotaViolation> {
+        let Some(subtree) = self.find_quota_root(path) else { return Vec::new() };
         let figures = |name: &str| {
-            let znode = self.get(&beside(subtree, name))?;
-            Figures::parse(znode.data.as_deref().unwrap_or_default())
+            let znode = self.get(&quota_path(subtree, name))?;
+            QuotaStats::parse(znode.data.as_deref().unwrap_or_default())
         };
         let (Some(limits), Some(used)) = (figures(LIMITS), figures(STATS)) else {
             return Vec::new();
@@ -118,23 +119,27 @@ impl DataTree {
             let hard = enforced > -1;
             let (used, limit) = (used.saturating_add(more), if hard { enforced } else { soft });
             let is_over = more != 0 && limit > -1 && used > limit;
-            is_over.then(|| OverQuota { path: subtree.clone(), of, used, limit, hard })
+            is_over.then(|| QuotaViolation { path: subtree.clone(), of, used, limit, hard })
         };
-        let count = over(Counted::Count, used.count, count, limits.count, limits.count_hard);
-        let bytes = over(Counted::Bytes, used.bytes, bytes, limits.bytes, limits.bytes_hard);
+        let count = over(QuotaResource::Count, used.count, count, limits.count, limits.count_hard);
+        let bytes = over(QuotaResource::Bytes, used.bytes, bytes, limits.bytes, limits.bytes_hard);
         count.into_iter().chain(bytes).collect()
     }
 
     /// Updates the quota usage after a znode was created, deleted or modified.
-    pub(super) fn account(&mut self, path: &str, count: i64, bytes: i64) {
-        let Some(subtree) = self.limited_subtree(path).cloned() else { return };
-        let stats = beside(&subtree, STATS);
+    pub(super) fn update_usage(&mut self, path: &str, count: i64, bytes: i64) {
+        let Some(subtree) = self.find_quota_root(path).cloned() else { return };
+        let stats = quota_path(&subtree, STATS);
         let Some(znode) = self.get(&stats) else { return };
-        match Figures::parse(znode.data.as_deref().unwrap_or_default()) {
+        match QuotaStats::parse(znode.data.as_deref().unwrap_or_default()) {
             Some(used) => {
                 let count = used.count.saturating_add(count);
                 let bytes = used.bytes.saturating_add(bytes);
-                self.write_data(&stats, Some(Figures { count, bytes, ..used }.used()), |_| {});
+                self.write_data(
+                    &stats,
+                    Some(QuotaStats { count, bytes, ..used }.encode_usage()),
+                    |_| {},
+                );
             }
             None => self.recount(&subtree),
         }
@@ -143,9 +148,9 @@ impl DataTree {
     /// Recounts a subtree if `path` is its limits or stats znode. Java recounts only for the stats
     /// znode and accepts values that a client writes there, which would then differ after a
     /// restart.
-    pub(super) fn count_if_quota(&mut self, path: &str) {
-        if let Some(subtree) = counted_by(path).or(limited_by(path))
-            && self.limited().contains_key(subtree)
+    pub(super) fn recount_if_quota_node(&mut self, path: &str) {
+        if let Some(subtree) = subtree_of_stats(path).or(subtree_of_limits(path))
+            && self.quota_roots().contains_key(subtree)
         {
             self.recount(subtree);
         }
@@ -153,25 +158,25 @@ impl DataTree {
 
     /// Recomputes a subtree's usage, if it has a stats znode.
     pub(super) fn recount(&mut self, subtree: &str) {
-        let stats = beside(subtree, STATS);
+        let stats = quota_path(subtree, STATS);
         if self.get(&stats).is_none() {
             return;
         }
         let top = self.get(subtree).map_or((0, 0), |znode| (1, znode.data_len() as i64));
-        let below = self.below(subtree);
+        let below = self.iter_descendants(subtree);
         let (count, bytes) = below
             .fold(top, |(count, bytes), znode| (count + 1_i64, bytes + znode.data_len() as i64));
-        let used = Figures { count, bytes, ..Figures::UNLIMITED };
-        self.write_data(&stats, Some(used.used()), |_| {});
+        let used = QuotaStats { count, bytes, ..QuotaStats::UNLIMITED };
+        self.write_data(&stats, Some(used.encode_usage()), |_| {});
     }
 
-    fn limited_subtree(&self, path: &str) -> Option<&Path> {
-        if self.limited().is_empty() {
+    fn find_quota_root(&self, path: &str) -> Option<&Path> {
+        if self.quota_roots().is_empty() {
             return None;
         }
         let mut at = path;
         loop {
-            if let Some((subtree, ())) = self.limited().get_key_value(at) {
+            if let Some((subtree, ())) = self.quota_roots().get_key_value(at) {
                 return Some(subtree);
             }
             at = path::split(at)?.0;
@@ -189,9 +194,9 @@ mod tests {
 
     #[test]
     fn parses_cli_format() {
-        let parse = |text: &str| Figures::parse(text.as_bytes());
+        let parse = |text: &str| QuotaStats::parse(text.as_bytes());
         let figures = |count, bytes, count_hard, bytes_hard| {
-            Some(Figures { count, bytes, count_hard, bytes_hard })
+            Some(QuotaStats { count, bytes, count_hard, bytes_hard })
         };
         assert_eq!(parse("count=2,bytes=100"), figures(2, 100, -1, -1));
         assert_eq!(
@@ -203,12 +208,12 @@ mod tests {
         for text in ["count", "count=", "count=x", "count=1,bytes=99999999999999999999", "\u{e9}"] {
             assert_eq!(parse(text), None, "{text}");
         }
-        assert_eq!(Figures::parse(&[0xff]), None);
+        assert_eq!(QuotaStats::parse(&[0xff]), None);
     }
 
     #[test]
     fn hard_limit_overrides_soft_limit() {
-        let mut tree = crate::tree::Database::genesis().tree;
+        let mut tree = crate::tree::Database::initial().tree;
         let create = |tree: &mut DataTree, path: &str, data: &str| {
             let data = Some(Bytes::copy_from_slice(data.as_bytes()));
             let znode = Znode::new(data, AclKey::OPEN, Zxid(1), WallMs(0), 0);
@@ -219,7 +224,7 @@ mod tests {
         create(&mut tree, "/zookeeper/quota/a/zookeeper_limits", "count=2,bytes=4");
         create(&mut tree, "/zookeeper/quota/a/zookeeper_stats", "count=1,bytes=3");
         let over = |tree: &DataTree, count, bytes| {
-            let over = tree.over_quota("/a/b", count, bytes);
+            let over = tree.check_quota("/a/b", count, bytes);
             over.iter().map(|over| (over.to_string(), over.hard)).collect::<Vec<_>>()
         };
         assert_eq!(over(&tree, 1, 1), []);
@@ -235,10 +240,10 @@ mod tests {
 
     #[test]
     fn root_cannot_have_quota() {
-        assert_eq!(limited_by("/zookeeper/quota/a/b/zookeeper_limits"), Some("/a/b"));
+        assert_eq!(subtree_of_limits("/zookeeper/quota/a/b/zookeeper_limits"), Some("/a/b"));
         for path in ["/zookeeper/quota/zookeeper_limits", "/a/zookeeper_limits", "/zookeeper/quota"]
         {
-            assert_eq!(limited_by(path), None, "{path}");
+            assert_eq!(subtree_of_limits(path), None, "{path}");
         }
     }
 }

@@ -33,7 +33,7 @@ pub enum Watch {
 
 /// A watch event for one connection.
 #[derive(Clone, PartialEq, Eq, Debug, Hash)]
-pub struct Fired {
+pub struct TriggeredWatch {
     /// The connection to notify.
     pub conn: ConnId,
     /// The event type.
@@ -50,13 +50,13 @@ pub struct WatchTable {
     /// The watchers of each path. No entry is empty.
     by_path: BTreeMap<Path, Watchers>,
     /// The watches of each connection that has any.
-    by_conn: BTreeMap<ConnId, OfConn>,
+    by_conn: BTreeMap<ConnId, ConnWatches>,
     /// The number of entries with a recursive watch. If it is zero, ancestors are not searched.
     recursive: usize,
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-struct OfConn {
+struct ConnWatches {
     /// The watched paths; never empty.
     paths: PageMap<Path, ()>,
     /// The number of watches on those paths.
@@ -67,40 +67,40 @@ struct OfConn {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 enum Watchers {
     /// A single watcher, the common case, stored without allocation.
-    One((ConnId, Kinds)),
+    One((ConnId, WatchKinds)),
     /// Zero or several watchers. The box keeps the enum small.
     #[expect(clippy::box_collection, reason = "keeps the common single-watcher case small")]
-    Many(Box<Vec<(ConnId, Kinds)>>),
+    Many(Box<Vec<(ConnId, WatchKinds)>>),
 }
 
 const _: () = assert!(size_of::<Watchers>() == 16);
 
 impl Watchers {
-    fn nobody() -> Watchers {
+    fn empty() -> Watchers {
         Watchers::Many(Box::default())
     }
 
-    fn is_nobody(&self) -> bool {
+    fn is_empty(&self) -> bool {
         self.as_slice().is_empty()
     }
 
-    fn as_slice(&self) -> &[(ConnId, Kinds)] {
+    fn as_slice(&self) -> &[(ConnId, WatchKinds)] {
         match self {
             Watchers::One(one) => core::slice::from_ref(one),
             Watchers::Many(many) => many,
         }
     }
 
-    fn get(&self, conn: ConnId) -> Kinds {
+    fn get(&self, conn: ConnId) -> WatchKinds {
         let found = self.as_slice().binary_search_by_key(&conn, |(watcher, _)| *watcher);
-        found.map_or(Kinds::NONE, |at| self.as_slice()[at].1)
+        found.map_or(WatchKinds::NONE, |at| self.as_slice()[at].1)
     }
 
     /// Sets a connection's watch kinds, removing the watcher if the set is empty.
-    fn set(&mut self, conn: ConnId, kinds: Kinds) {
+    fn set(&mut self, conn: ConnId, kinds: WatchKinds) {
         let mut many = self.take();
         match many.binary_search_by_key(&conn, |(watcher, _)| *watcher) {
-            Ok(at) if kinds == Kinds::NONE => _ = many.remove(at),
+            Ok(at) if kinds == WatchKinds::NONE => _ = many.remove(at),
             Ok(at) => many[at].1 = kinds,
             Err(at) => many.insert(at, (conn, kinds)),
         }
@@ -108,21 +108,21 @@ impl Watchers {
     }
 
     /// Removes the given watch kinds from all watchers.
-    fn lose(&mut self, kinds: Kinds) {
+    fn remove_kinds(&mut self, kinds: WatchKinds) {
         let mut many = self.take();
         many.iter_mut().for_each(|(_, has)| *has = has.without(kinds));
-        many.retain(|(_, has)| *has != Kinds::NONE);
+        many.retain(|(_, has)| *has != WatchKinds::NONE);
         self.put(many);
     }
 
-    fn take(&mut self) -> Vec<(ConnId, Kinds)> {
+    fn take(&mut self) -> Vec<(ConnId, WatchKinds)> {
         match self {
             Watchers::One(one) => Vec::from([*one]),
             Watchers::Many(many) => core::mem::take(many),
         }
     }
 
-    fn put(&mut self, many: Vec<(ConnId, Kinds)>) {
+    fn put(&mut self, many: Vec<(ConnId, WatchKinds)>) {
         *self = match many[..] {
             [one] => Watchers::One(one),
             _ => Watchers::Many(Box::new(many)),
@@ -132,54 +132,55 @@ impl Watchers {
 
 /// A bit set of watch kinds. It is never 0, so that [`Watchers`] needs no separate discriminant.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-struct Kinds(NonZeroU8);
+struct WatchKinds(NonZeroU8);
 
-impl Kinds {
-    const NONE: Kinds = Kinds::new(0);
-    const DATA: Kinds = Kinds::new(1);
-    const CHILD: Kinds = Kinds::new(2);
-    const PERSISTENT: Kinds = Kinds::new(4);
-    const RECURSIVE: Kinds = Kinds::new(8);
+impl WatchKinds {
+    const NONE: WatchKinds = WatchKinds::new(0);
+    const DATA: WatchKinds = WatchKinds::new(1);
+    const CHILD: WatchKinds = WatchKinds::new(2);
+    const PERSISTENT: WatchKinds = WatchKinds::new(4);
+    const RECURSIVE: WatchKinds = WatchKinds::new(8);
     /// The kinds that fire on the znode's own events.
-    const OF_ZNODE: Kinds = Kinds::new(1 | 4 | 8);
+    const DATA_EVENTS: WatchKinds = WatchKinds::new(1 | 4 | 8);
     /// The kinds that fire on child events and on the znode's deletion.
-    const OF_CHILDREN: Kinds = Kinds::new(2 | 4);
-    const ALL: Kinds = Kinds::new(1 | 2 | 4 | 8);
+    const CHILD_EVENTS: WatchKinds = WatchKinds::new(2 | 4);
+    const ALL: WatchKinds = WatchKinds::new(1 | 2 | 4 | 8);
     /// A marker bit that keeps the value nonzero.
     const MARK: NonZeroU8 = NonZeroU8::new(0x80).expect("0x80 is nonzero");
 
-    const fn new(bits: u8) -> Kinds {
-        Kinds(Kinds::MARK.saturating_add(bits))
+    const fn new(bits: u8) -> WatchKinds {
+        WatchKinds(WatchKinds::MARK.saturating_add(bits))
     }
 
     const fn bits(self) -> u8 {
-        self.0.get() - Kinds::MARK.get()
+        self.0.get() - WatchKinds::MARK.get()
     }
 
-    fn meets(self, other: Kinds) -> bool {
+    fn intersects(self, other: WatchKinds) -> bool {
         self.bits() & other.bits() != 0
     }
 
-    fn with(self, other: Kinds) -> Kinds {
-        Kinds::new(self.bits() | other.bits())
+    fn with(self, other: WatchKinds) -> WatchKinds {
+        WatchKinds::new(self.bits() | other.bits())
     }
 
-    fn without(self, other: Kinds) -> Kinds {
-        Kinds::new(self.bits() & !other.bits())
+    fn without(self, other: WatchKinds) -> WatchKinds {
+        WatchKinds::new(self.bits() & !other.bits())
     }
 
     /// Returns the number of watches as Java counts them, with data and child watches separate.
     fn count(self) -> u64 {
-        u64::from(self.meets(Kinds::OF_ZNODE)) + u64::from(self.meets(Kinds::OF_CHILDREN))
+        u64::from(self.intersects(WatchKinds::DATA_EVENTS))
+            + u64::from(self.intersects(WatchKinds::CHILD_EVENTS))
     }
 
-    fn of(kind: WatcherType) -> Kinds {
+    fn of(kind: WatcherType) -> WatchKinds {
         match kind {
-            WatcherType::Children => Kinds::CHILD,
-            WatcherType::Data => Kinds::DATA,
-            WatcherType::Any => Kinds::ALL,
-            WatcherType::Persistent => Kinds::PERSISTENT,
-            WatcherType::PersistentRecursive => Kinds::RECURSIVE,
+            WatcherType::Children => WatchKinds::CHILD,
+            WatcherType::Data => WatchKinds::DATA,
+            WatcherType::Any => WatchKinds::ALL,
+            WatcherType::Persistent => WatchKinds::PERSISTENT,
+            WatcherType::PersistentRecursive => WatchKinds::RECURSIVE,
         }
     }
 }
@@ -188,10 +189,10 @@ impl WatchTable {
     /// Sets a watch. Setting the same watch again has no effect.
     pub fn add(&mut self, watch: Watch, conn: ConnId) {
         let (path, kind) = match watch {
-            Watch::Data(path) => (path, Kinds::DATA),
-            Watch::Child(path) => (path, Kinds::CHILD),
-            Watch::Persistent(path) => (path, Kinds::PERSISTENT),
-            Watch::Recursive(path) => (path, Kinds::RECURSIVE),
+            Watch::Data(path) => (path, WatchKinds::DATA),
+            Watch::Child(path) => (path, WatchKinds::CHILD),
+            Watch::Persistent(path) => (path, WatchKinds::PERSISTENT),
+            Watch::Recursive(path) => (path, WatchKinds::RECURSIVE),
         };
         let path = self.by_path.get_key_value(&path).map_or(path, |(stored, _)| stored.clone());
         let before = self.kinds(&path, conn);
@@ -201,35 +202,37 @@ impl WatchTable {
     /// Returns the events that `change` triggers and removes the one-shot watches that fired. The
     /// znode's events precede its parent's, each sorted by connection. A connection gets one event
     /// per znode, however many of its watches match.
-    pub fn fire(&mut self, change: &Change) -> Vec<Fired> {
+    pub fn fire(&mut self, change: &Change) -> Vec<TriggeredWatch> {
         if self.by_path.is_empty() {
             return Vec::new();
         }
         let (path, mut fired) = (&change.path, Vec::new());
-        let (own, parent_is_told) = match change.kind {
+        let (own, notifies_parent) = match change.kind {
             ChangeKind::Created => (EventType::NodeCreated, true),
             ChangeKind::Deleted => (EventType::NodeDeleted, true),
             ChangeKind::DataChanged => (EventType::NodeDataChanged, false),
         };
-        let mut told = self.take(path, Kinds::OF_ZNODE, Kinds::DATA);
+        let mut told = self.take(path, WatchKinds::DATA_EVENTS, WatchKinds::DATA);
         if self.recursive > 0 {
-            self.add_watchers_above(path, &mut told);
+            self.add_recursive_watchers(path, &mut told);
         }
         if change.kind == ChangeKind::Deleted {
-            let mut more = self.take(path, Kinds::OF_CHILDREN, Kinds::CHILD);
+            let mut more = self.take(path, WatchKinds::CHILD_EVENTS, WatchKinds::CHILD);
             more.retain(|conn| told.binary_search(conn).is_err());
             told.extend(more);
         }
-        let event = |conn| Fired { conn, kind: own, path: path.clone(), acl: change.acl.clone() };
+        let event =
+            |conn| TriggeredWatch { conn, kind: own, path: path.clone(), acl: change.acl.clone() };
         fired.extend(told.into_iter().map(event));
-        if parent_is_told && let Some((parent, _)) = path::split(path) {
-            let parent = path::shown(parent);
+        if notifies_parent && let Some((parent, _)) = path::split(path) {
+            let parent = path::to_external(parent);
             let kind = EventType::NodeChildrenChanged;
-            let told = self.take(parent, Kinds::OF_CHILDREN, Kinds::CHILD);
+            let told = self.take(parent, WatchKinds::CHILD_EVENTS, WatchKinds::CHILD);
             if !told.is_empty() {
                 let path = Path::from(parent);
                 let acl = &change.parent_acl;
-                let event = |conn| Fired { conn, kind, path: path.clone(), acl: acl.clone() };
+                let event =
+                    |conn| TriggeredWatch { conn, kind, path: path.clone(), acl: acl.clone() };
                 fired.extend(told.into_iter().map(event));
             }
         }
@@ -293,7 +296,7 @@ impl WatchTable {
     }
 
     /// Restores watches without checking for missed events. Used by an injected bug.
-    pub fn set_all(&mut self, request: &SetWatches, conn: ConnId) {
+    pub fn set_watches_unchecked(&mut self, request: &SetWatches, conn: ConnId) {
         for path in request.data_watches.iter().chain(&request.exist_watches) {
             self.add(Watch::Data(path.clone()), conn);
         }
@@ -304,13 +307,13 @@ impl WatchTable {
 
     /// Returns whether `conn` has a watch of this kind on `path`.
     pub fn contains(&self, path: &str, kind: WatcherType, conn: ConnId) -> bool {
-        self.kinds(path, conn).meets(Kinds::of(kind))
+        self.kinds(path, conn).intersects(WatchKinds::of(kind))
     }
 
     /// Removes the connection's watches of this kind on `path`. Returns false if there were none.
     pub fn remove(&mut self, path: &Path, kind: WatcherType, conn: ConnId) -> bool {
         let before = self.kinds(path, conn);
-        let after = before.without(Kinds::of(kind));
+        let after = before.without(WatchKinds::of(kind));
         self.set(path, conn, before, after);
         before != after
     }
@@ -319,7 +322,7 @@ impl WatchTable {
     pub fn remove_conn(&mut self, conn: ConnId) {
         let paths = self.by_conn.get(&conn).map(|of_conn| of_conn.paths.clone());
         for (path, ()) in paths.unwrap_or_default().iter() {
-            self.set(path, conn, self.kinds(path, conn), Kinds::NONE);
+            self.set(path, conn, self.kinds(path, conn), WatchKinds::NONE);
         }
     }
 
@@ -335,41 +338,44 @@ impl WatchTable {
     }
 
     /// Returns the connections that watch the data of each path.
-    pub fn on_data(&self) -> impl Iterator<Item = (&Path, Vec<ConnId>)> {
+    pub fn data_watchers(&self) -> impl Iterator<Item = (&Path, Vec<ConnId>)> {
         self.by_path.iter().filter_map(|(path, watchers)| {
-            let told = watchers.as_slice().iter().filter(|(_, has)| has.meets(Kinds::OF_ZNODE));
+            let told = watchers
+                .as_slice()
+                .iter()
+                .filter(|(_, has)| has.intersects(WatchKinds::DATA_EVENTS));
             let told: Vec<ConnId> = told.map(|(conn, _)| *conn).collect();
             (!told.is_empty()).then_some((path, told))
         })
     }
 
-    fn kinds(&self, path: &str, conn: ConnId) -> Kinds {
-        self.by_path.get(path).map_or(Kinds::NONE, |watchers| watchers.get(conn))
+    fn kinds(&self, path: &str, conn: ConnId) -> WatchKinds {
+        self.by_path.get(path).map_or(WatchKinds::NONE, |watchers| watchers.get(conn))
     }
 
     /// Changes a connection's watch kinds on `path` from `before` to `after`.
-    fn set(&mut self, path: &Path, conn: ConnId, before: Kinds, after: Kinds) {
+    fn set(&mut self, path: &Path, conn: ConnId, before: WatchKinds, after: WatchKinds) {
         if before == after {
             return;
         }
-        let watchers = self.by_path.entry(path.clone()).or_insert_with(Watchers::nobody);
+        let watchers = self.by_path.entry(path.clone()).or_insert_with(Watchers::empty);
         watchers.set(conn, after);
-        if watchers.is_nobody() {
+        if watchers.is_empty() {
             self.by_path.remove(path);
         }
-        if before == Kinds::NONE {
+        if before == WatchKinds::NONE {
             self.by_conn.entry(conn).or_default().paths.insert(path.clone(), ());
         }
-        self.note(path, conn, before, after);
+        self.update_index(path, conn, before, after);
     }
 
     /// Updates the counters and the per-connection index after a change of watch kinds.
-    fn note(&mut self, path: &str, conn: ConnId, before: Kinds, after: Kinds) {
-        self.recursive += usize::from(after.meets(Kinds::RECURSIVE));
-        self.recursive -= usize::from(before.meets(Kinds::RECURSIVE));
+    fn update_index(&mut self, path: &str, conn: ConnId, before: WatchKinds, after: WatchKinds) {
+        self.recursive += usize::from(after.intersects(WatchKinds::RECURSIVE));
+        self.recursive -= usize::from(before.intersects(WatchKinds::RECURSIVE));
         let Some(of_conn) = self.by_conn.get_mut(&conn) else { return };
         of_conn.count = of_conn.count + after.count() - before.count();
-        if after == Kinds::NONE {
+        if after == WatchKinds::NONE {
             of_conn.paths.remove(path);
         }
         if of_conn.paths.is_empty() {
@@ -378,28 +384,28 @@ impl WatchTable {
     }
 
     /// Returns the sorted watchers of `path` that match `kinds`, and removes the kinds in `once`.
-    fn take(&mut self, path: &str, kinds: Kinds, once: Kinds) -> Vec<ConnId> {
+    fn take(&mut self, path: &str, kinds: WatchKinds, once: WatchKinds) -> Vec<ConnId> {
         let Some(watchers) = self.by_path.get_mut(path) else { return Vec::new() };
-        let told = watchers.as_slice().iter().filter(|(_, has)| has.meets(kinds)).copied();
+        let told = watchers.as_slice().iter().filter(|(_, has)| has.intersects(kinds)).copied();
         let told = told.collect::<Vec<_>>();
-        watchers.lose(once);
-        if watchers.is_nobody() {
+        watchers.remove_kinds(once);
+        if watchers.is_empty() {
             self.by_path.remove(path);
         }
         for (conn, has) in &told {
-            self.note(path, *conn, *has, has.without(once));
+            self.update_index(path, *conn, *has, has.without(once));
         }
         told.into_iter().map(|(conn, _)| conn).collect()
     }
 
     /// Adds the recursive watchers of the ancestors of `path`, keeping the list sorted and unique.
-    fn add_watchers_above(&self, path: &str, told: &mut Vec<ConnId>) {
+    fn add_recursive_watchers(&self, path: &str, told: &mut Vec<ConnId>) {
         let mut below = path;
         while let Some((parent, _)) = path::split(below) {
-            let watchers = self.by_path.get(path::shown(parent));
+            let watchers = self.by_path.get(path::to_external(parent));
             let watchers = watchers.map_or(&[][..], Watchers::as_slice);
             for (conn, has) in watchers {
-                if has.meets(Kinds::RECURSIVE)
+                if has.intersects(WatchKinds::RECURSIVE)
                     && let Err(at) = told.binary_search(conn)
                 {
                     told.insert(at, *conn);
@@ -440,7 +446,7 @@ mod tests {
         fired.iter().map(|f| (f.conn.0, f.kind.to_wire(), f.path.to_string())).collect()
     }
 
-    fn told(events: &[(u64, i32, &str)]) -> Vec<(u64, i32, String)> {
+    fn notified(events: &[(u64, i32, &str)]) -> Vec<(u64, i32, String)> {
         events.iter().map(|(conn, kind, path)| (*conn, *kind, path.to_string())).collect()
     }
 
@@ -454,7 +460,7 @@ mod tests {
             (data("/a"), A),
         ]);
         let events = fire(&mut table, ChangeKind::Created, "/a/b");
-        assert_eq!(events, told(&[(1, 1, "/a/b"), (2, 1, "/a/b"), (1, 4, "/a")]));
+        assert_eq!(events, notified(&[(1, 1, "/a/b"), (2, 1, "/a/b"), (1, 4, "/a")]));
         assert_eq!(table.count(), 2);
     }
 
@@ -463,24 +469,24 @@ mod tests {
         let mut table =
             table(&[(child("/a"), A), (data("/a"), A), (child("/a"), B), (child("/"), B)]);
         let events = fire(&mut table, ChangeKind::Deleted, "/a");
-        assert_eq!(events, told(&[(1, 2, "/a"), (2, 2, "/a"), (2, 4, "/")]));
+        assert_eq!(events, notified(&[(1, 2, "/a"), (2, 2, "/a"), (2, 4, "/")]));
         assert_eq!(table, WatchTable::default());
     }
 
     #[test]
     fn set_data_fires_only_data_watches() {
         let mut table = table(&[(child("/a"), A), (data("/a"), B), (child("/"), A)]);
-        assert_eq!(fire(&mut table, ChangeKind::DataChanged, "/a"), told(&[(2, 3, "/a")]));
+        assert_eq!(fire(&mut table, ChangeKind::DataChanged, "/a"), notified(&[(2, 3, "/a")]));
         assert_eq!(table.count(), 2);
-        assert_eq!(fire(&mut table, ChangeKind::DataChanged, "/"), told(&[]));
+        assert_eq!(fire(&mut table, ChangeKind::DataChanged, "/"), notified(&[]));
     }
 
     #[test]
     fn duplicate_watch_fires_once() {
         let mut table = table(&[(data("/a"), A), (data("/a"), A)]);
         assert_eq!(table.count_of(A), 1);
-        assert_eq!(fire(&mut table, ChangeKind::DataChanged, "/a"), told(&[(1, 3, "/a")]));
-        assert_eq!(fire(&mut table, ChangeKind::DataChanged, "/a"), told(&[]));
+        assert_eq!(fire(&mut table, ChangeKind::DataChanged, "/a"), notified(&[(1, 3, "/a")]));
+        assert_eq!(fire(&mut table, ChangeKind::DataChanged, "/a"), notified(&[]));
     }
 
     #[test]
@@ -489,12 +495,12 @@ mod tests {
         assert_eq!((table.count(), table.count_of(A)), (3, 2));
         table.remove_conn(A);
         assert_eq!((table.count(), table.count_of(A), table.count_of(B)), (1, 0, 1));
-        assert_eq!(fire(&mut table, ChangeKind::Deleted, "/a"), told(&[(2, 2, "/a")]));
+        assert_eq!(fire(&mut table, ChangeKind::Deleted, "/a"), notified(&[(2, 2, "/a")]));
     }
 
     /// Builds a tree in which `/old` has mzxid 5 and pzxid 6, and `/new` has 15 and 16.
     fn tree() -> DataTree {
-        let mut tree = Database::genesis().tree;
+        let mut tree = Database::initial().tree;
         for (path, mzxid) in [("/old", 5), ("/new", 15)] {
             let open = crate::tree::AclKey::OPEN;
             let znode = Znode::new(None, open, Zxid(mzxid), WallMs(0), 0);
@@ -563,7 +569,7 @@ mod tests {
             (ChangeKind::Deleted, "/a/b", &[(1, 4, "/a")]),
             (ChangeKind::Deleted, "/a", &[(1, 2, "/a")]),
         ] {
-            assert_eq!(fire(&mut table, kind, path), told(expected), "{kind:?} {path}");
+            assert_eq!(fire(&mut table, kind, path), notified(expected), "{kind:?} {path}");
             assert_eq!(table, kept);
         }
     }
@@ -580,7 +586,7 @@ mod tests {
             (ChangeKind::DataChanged, "/ab", &[(2, 3, "/ab")]),
             (ChangeKind::DataChanged, "/", &[(2, 3, "/")]),
         ] {
-            assert_eq!(fire(&mut table, kind, path), told(expected), "{kind:?} {path}");
+            assert_eq!(fire(&mut table, kind, path), notified(expected), "{kind:?} {path}");
             assert_eq!(table, kept);
         }
     }
@@ -596,9 +602,9 @@ mod tests {
             (data("/a"), B),
         ]);
         let events = fire(&mut table, ChangeKind::Deleted, "/a");
-        assert_eq!(events, told(&[(1, 2, "/a"), (2, 2, "/a")]));
+        assert_eq!(events, notified(&[(1, 2, "/a"), (2, 2, "/a")]));
         let events = fire(&mut table, ChangeKind::DataChanged, "/a");
-        assert_eq!(events, told(&[(1, 3, "/a")]), "the one-shot watch of B has fired");
+        assert_eq!(events, notified(&[(1, 3, "/a")]), "the one-shot watch of B has fired");
         assert_eq!((table.count_of(A), table.count_of(B)), (3, 0));
     }
 

@@ -4,7 +4,7 @@
 
 use bytes::Bytes;
 
-use super::acl::AclKey;
+use super::acl_cache::AclKey;
 use crate::types::{SessionId, WallMs, Zxid};
 use crate::wire::client::Stat;
 

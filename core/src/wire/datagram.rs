@@ -40,7 +40,7 @@ pub enum DatagramError {
 
 /// A message of `LeaderElection`.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Hash)]
-pub enum Poll {
+pub enum PollMessage {
     /// Requests the recipient's vote.
     Ask {
         /// The request id, which the response echoes.
@@ -59,7 +59,7 @@ pub enum Poll {
     },
 }
 
-impl Poll {
+impl PollMessage {
     /// The length of a request, in bytes.
     pub const ASK_LEN: usize = 4;
     /// The length of a response, in bytes.
@@ -67,10 +67,10 @@ impl Poll {
 
     /// Encodes the message as a datagram.
     pub fn encode(&self) -> Bytes {
-        let mut out = Writer::with_capacity(Poll::ANSWER_LEN);
+        let mut out = Writer::with_capacity(PollMessage::ANSWER_LEN);
         match *self {
-            Poll::Ask { xid } => out.int(xid),
-            Poll::Answer { xid, sid, leader, zxid } => {
+            PollMessage::Ask { xid } => out.int(xid),
+            PollMessage::Answer { xid, sid, leader, zxid } => {
                 out.int(xid);
                 out.long(sid.0);
                 out.long(leader.0);
@@ -84,12 +84,12 @@ impl Poll {
     ///
     /// # Errors
     /// [`DatagramError`] if the length is invalid.
-    pub fn decode(bytes: &Bytes) -> Result<Poll, DatagramError> {
+    pub fn decode(bytes: &Bytes) -> Result<PollMessage, DatagramError> {
         let length = bytes.len();
         let mut input = Reader::new(bytes.clone(), length);
         match length {
-            Poll::ASK_LEN => Ok(Poll::Ask { xid: input.int()? }),
-            Poll::ANSWER_LEN => Ok(Poll::Answer {
+            PollMessage::ASK_LEN => Ok(PollMessage::Ask { xid: input.int()? }),
+            PollMessage::ANSWER_LEN => Ok(PollMessage::Answer {
                 xid: input.int()?,
                 sid: ServerId(input.long()?),
                 leader: ServerId(input.long()?),
@@ -103,7 +103,7 @@ impl Poll {
 /// A message of `AuthFastLeaderElection`. A tag identifies one notification and is echoed in all
 /// related messages.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Hash)]
-pub enum Push {
+pub enum AuthFastMessage {
     /// Requests a challenge for a notification.
     ChallengeRequest {
         /// The notification's tag.
@@ -142,7 +142,7 @@ pub enum Push {
     },
 }
 
-impl Push {
+impl AuthFastMessage {
     /// The length of every message, in bytes.
     pub const LEN: usize = 48;
 
@@ -154,33 +154,39 @@ impl Push {
     /// Returns the name of the message type in ZooKeeper's source.
     pub fn name(&self) -> &'static str {
         match self {
-            Push::ChallengeRequest { .. } => "CREQUEST",
-            Push::Challenge { .. } => "CHALLENGE",
-            Push::Notification { .. } => "NOTIFICATION",
-            Push::Ack { .. } => "ACK",
+            AuthFastMessage::ChallengeRequest { .. } => "CREQUEST",
+            AuthFastMessage::Challenge { .. } => "CHALLENGE",
+            AuthFastMessage::Notification { .. } => "NOTIFICATION",
+            AuthFastMessage::Ack { .. } => "ACK",
         }
     }
 
     /// Encodes the message as a datagram. Unused fields are 0.
     pub fn encode(&self) -> Bytes {
         let (kind, tag, state) = match *self {
-            Push::ChallengeRequest { tag, state } => (Push::CHALLENGE_REQUEST, tag, state),
-            Push::Challenge { tag, state, .. } => (Push::CHALLENGE, tag, state),
-            Push::Notification { tag, state, .. } => (Push::NOTIFICATION, tag, state),
-            Push::Ack { tag, state, .. } => (Push::ACK, tag, state),
+            AuthFastMessage::ChallengeRequest { tag, state } => {
+                (AuthFastMessage::CHALLENGE_REQUEST, tag, state)
+            }
+            AuthFastMessage::Challenge { tag, state, .. } => {
+                (AuthFastMessage::CHALLENGE, tag, state)
+            }
+            AuthFastMessage::Notification { tag, state, .. } => {
+                (AuthFastMessage::NOTIFICATION, tag, state)
+            }
+            AuthFastMessage::Ack { tag, state, .. } => (AuthFastMessage::ACK, tag, state),
         };
-        let mut out = Writer::with_capacity(Push::LEN);
+        let mut out = Writer::with_capacity(AuthFastMessage::LEN);
         out.int(kind);
         out.long(tag as i64);
         out.int(state.to_wire());
         let longs = match *self {
-            Push::ChallengeRequest { .. } => [0; 4],
-            Push::Challenge { challenge, .. } => [challenge as i64, 0, 0, 0],
-            Push::Notification { vote, challenge, .. } => {
+            AuthFastMessage::ChallengeRequest { .. } => [0; 4],
+            AuthFastMessage::Challenge { challenge, .. } => [challenge as i64, 0, 0, 0],
+            AuthFastMessage::Notification { vote, challenge, .. } => {
                 let round = vote.election_epoch.0 as i64;
                 [vote.leader.0, vote.zxid.to_wire(), round, challenge as i64]
             }
-            Push::Ack { vote, .. } => {
+            AuthFastMessage::Ack { vote, .. } => {
                 [vote.leader.0, vote.zxid.to_wire(), vote.election_epoch.0 as i64, 0]
             }
         };
@@ -192,9 +198,9 @@ impl Push {
     ///
     /// # Errors
     /// [`DatagramError`] if the length, type or state is invalid.
-    pub fn decode(bytes: &Bytes) -> Result<Push, DatagramError> {
+    pub fn decode(bytes: &Bytes) -> Result<AuthFastMessage, DatagramError> {
         let length = bytes.len();
-        if length != Push::LEN {
+        if length != AuthFastMessage::LEN {
             return Err(DatagramError::Length { length });
         }
         let mut input = Reader::new(bytes.clone(), length);
@@ -203,15 +209,21 @@ impl Push {
         let state = input.int()?;
         let state = PeerState::from_wire(state).ok_or(DatagramError::State { state })?;
         match kind {
-            Push::CHALLENGE_REQUEST => Ok(Push::ChallengeRequest { tag, state }),
-            Push::CHALLENGE => Ok(Push::Challenge { tag, state, challenge: input.long()? as u64 }),
-            Push::NOTIFICATION => Ok(Push::Notification {
+            AuthFastMessage::CHALLENGE_REQUEST => {
+                Ok(AuthFastMessage::ChallengeRequest { tag, state })
+            }
+            AuthFastMessage::CHALLENGE => {
+                Ok(AuthFastMessage::Challenge { tag, state, challenge: input.long()? as u64 })
+            }
+            AuthFastMessage::NOTIFICATION => Ok(AuthFastMessage::Notification {
                 tag,
                 state,
                 vote: vote(&mut input)?,
                 challenge: input.long()? as u64,
             }),
-            Push::ACK => Ok(Push::Ack { tag, state, vote: vote(&mut input)? }),
+            AuthFastMessage::ACK => {
+                Ok(AuthFastMessage::Ack { tag, state, vote: vote(&mut input)? })
+            }
             kind => Err(DatagramError::Kind { kind }),
         }
     }
@@ -240,14 +252,14 @@ mod tests {
         })
     }
 
-    fn push() -> impl Strategy<Value = Push> {
+    fn push() -> impl Strategy<Value = AuthFastMessage> {
         let head = (any::<u64>(), proptest::sample::select(PeerState::ALL));
         (head, any::<u64>(), vote_of(), 0..4).prop_map(|((tag, state), challenge, vote, kind)| {
             match kind {
-                0 => Push::ChallengeRequest { tag, state },
-                1 => Push::Challenge { tag, state, challenge },
-                2 => Push::Notification { tag, state, vote, challenge },
-                _ => Push::Ack { tag, state, vote },
+                0 => AuthFastMessage::ChallengeRequest { tag, state },
+                1 => AuthFastMessage::Challenge { tag, state, challenge },
+                2 => AuthFastMessage::Notification { tag, state, vote, challenge },
+                _ => AuthFastMessage::Ack { tag, state, vote },
             }
         })
     }
@@ -256,29 +268,29 @@ mod tests {
         #[test]
         fn auth_fast_message_round_trips(push in push()) {
             let bytes = push.encode();
-            prop_assert_eq!(bytes.len(), Push::LEN);
-            prop_assert_eq!(Push::decode(&bytes), Ok(push));
+            prop_assert_eq!(bytes.len(), AuthFastMessage::LEN);
+            prop_assert_eq!(AuthFastMessage::decode(&bytes), Ok(push));
         }
 
         #[test]
         fn poll_round_trips(xid in any::<i32>(), sid in any::<i64>(), zxid in any::<i64>()) {
             let zxid = Zxid::from_wire(zxid);
-            let answer = Poll::Answer { xid, sid: ServerId(sid), leader: ServerId(!sid), zxid };
-            for poll in [Poll::Ask { xid }, answer] {
-                prop_assert_eq!(Poll::decode(&poll.encode()), Ok(poll));
+            let answer = PollMessage::Answer { xid, sid: ServerId(sid), leader: ServerId(!sid), zxid };
+            for poll in [PollMessage::Ask { xid }, answer] {
+                prop_assert_eq!(PollMessage::decode(&poll.encode()), Ok(poll));
             }
         }
 
         #[test]
         fn decoding_never_panics(bytes in proptest::collection::vec(any::<u8>(), 0..60)) {
             let bytes = Bytes::from(bytes);
-            let _ = (Poll::decode(&bytes), Push::decode(&bytes));
+            let _ = (PollMessage::decode(&bytes), AuthFastMessage::decode(&bytes));
         }
     }
 
     #[test]
     fn encoding_is_stable() {
-        let answer = Poll::Answer {
+        let answer = PollMessage::Answer {
             xid: 1,
             sid: ServerId(2),
             leader: ServerId(3),
@@ -286,7 +298,8 @@ mod tests {
         };
         let expected = b"\0\0\0\x01\0\0\0\0\0\0\0\x02\0\0\0\0\0\0\0\x03\0\0\0\0\0\0\0\x04";
         assert_eq!(answer.encode().as_ref(), expected);
-        let challenge = Push::Challenge { tag: 7, state: PeerState::Looking, challenge: 9 };
+        let challenge =
+            AuthFastMessage::Challenge { tag: 7, state: PeerState::Looking, challenge: 9 };
         let head = b"\0\0\0\x01\0\0\0\0\0\0\0\x07\0\0\0\0\0\0\0\0\0\0\0\x09";
         assert_eq!(&challenge.encode()[..24], head);
         assert!(challenge.encode()[24..].iter().all(|byte| *byte == 0));
@@ -295,15 +308,15 @@ mod tests {
     #[test]
     fn rejects_invalid_datagrams() {
         assert_eq!(
-            Poll::decode(&Bytes::from_static(b"12345")),
+            PollMessage::decode(&Bytes::from_static(b"12345")),
             Err(DatagramError::Length { length: 5 })
         );
-        let mut bytes = [0; Push::LEN];
+        let mut bytes = [0; AuthFastMessage::LEN];
         bytes[3] = 4;
-        let decoded = Push::decode(&Bytes::copy_from_slice(&bytes));
+        let decoded = AuthFastMessage::decode(&Bytes::copy_from_slice(&bytes));
         assert_eq!(decoded, Err(DatagramError::Kind { kind: 4 }));
         bytes[15] = 9;
-        let decoded = Push::decode(&Bytes::copy_from_slice(&bytes));
+        let decoded = AuthFastMessage::decode(&Bytes::copy_from_slice(&bytes));
         assert_eq!(decoded, Err(DatagramError::State { state: 9 }));
     }
 }

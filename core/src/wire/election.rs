@@ -43,13 +43,13 @@ pub struct Vote {
 
 impl Vote {
     /// The placeholder candidate in the votes of non-voters.
-    pub const NOBODY: ServerId = ServerId(i64::MIN);
+    pub const NO_CANDIDATE: ServerId = ServerId(i64::MIN);
 
     /// Returns the vote that an observer sends while LOOKING. On the wire its candidate, zxid and
     /// epoch are `i64::MIN`; here the epoch is 0, because epochs are unsigned.
-    pub const fn for_nobody(round: ElectionEpoch) -> Vote {
+    pub const fn without_candidate(round: ElectionEpoch) -> Vote {
         Vote {
-            leader: Vote::NOBODY,
+            leader: Vote::NO_CANDIDATE,
             zxid: Zxid::from_wire(i64::MIN),
             election_epoch: round,
             peer_epoch: Epoch(0),
@@ -174,7 +174,7 @@ impl InitialMessage {
         match self {
             InitialMessage::Sid { .. } => {}
             InitialMessage::V1 { .. } | InitialMessage::V2 { .. } => {
-                out.ustring(&join(self.addresses()));
+                out.ustring(&join_addresses(self.addresses()));
             }
         }
         out.finish()
@@ -208,9 +208,9 @@ impl InitialMessage {
         let sid = ServerId(input.long()?);
         let text = input.text()?;
         if version == InitialMessage::VERSION_1 {
-            return Ok(Some(InitialMessage::V1 { sid, address: parse(&text)? }));
+            return Ok(Some(InitialMessage::V1 { sid, address: parse_address(&text)? }));
         }
-        let addresses = text.split('|').map(parse).collect::<Result<_, _>>()?;
+        let addresses = text.split('|').map(parse_address).collect::<Result<_, _>>()?;
         Ok(Some(InitialMessage::V2 { sid, addresses }))
     }
 }
@@ -218,7 +218,7 @@ impl InitialMessage {
 /// The valid lengths of the address list.
 const ADDR_LENS: core::ops::RangeInclusive<usize> = 1..=ELECTION_ADDR_MAX;
 
-fn join(addresses: &[HostPort]) -> String {
+fn join_addresses(addresses: &[HostPort]) -> String {
     let mut text = String::new();
     for address in addresses {
         if !text.is_empty() {
@@ -238,7 +238,7 @@ fn join(addresses: &[HostPort]) -> String {
     text
 }
 
-fn parse(text: &str) -> Result<HostPort, ElectionError> {
+fn parse_address(text: &str) -> Result<HostPort, ElectionError> {
     let bad = || ElectionError::BadAddress { address: String::from(text) };
     let (host, port) = text.rsplit_once(':').ok_or_else(bad)?;
     let port = port.parse::<u16>().map_err(|_| bad())?;
@@ -285,7 +285,7 @@ impl Notification {
         out.long(self.vote.leader.0);
         out.long(self.vote.zxid.to_wire());
         out.long(self.vote.election_epoch.0 as i64);
-        let no_candidate = self.vote.leader == Vote::NOBODY;
+        let no_candidate = self.vote.leader == Vote::NO_CANDIDATE;
         out.long(if no_candidate { i64::MIN } else { i64::from(self.vote.peer_epoch.0) });
         out.int(Notification::VERSION);
         out.buffer(Some(&self.config));
@@ -335,7 +335,7 @@ impl Notification {
 /// Validates a candidate's epoch. It is 0 if negative or if there is no candidate, as in
 /// [`Vote::without_candidate`].
 fn peer_epoch(leader: ServerId, epoch: i64) -> Result<Epoch, ElectionError> {
-    if leader == Vote::NOBODY || epoch < 0 {
+    if leader == Vote::NO_CANDIDATE || epoch < 0 {
         return Ok(Epoch(0));
     }
     let number = u32::try_from(epoch).map_err(|_| ElectionError::BadEpoch { epoch })?;
@@ -388,7 +388,7 @@ mod tests {
 
     #[test]
     fn observer_vote_ignores_epoch() {
-        let vote = Vote::for_nobody(ElectionEpoch(4));
+        let vote = Vote::without_candidate(ElectionEpoch(4));
         let sent = Notification::new(PeerState::Observing, vote, Bytes::new());
         let mut payload = sent.encode().slice(4..).to_vec();
         assert_eq!(payload[28..36], i64::MIN.to_be_bytes());

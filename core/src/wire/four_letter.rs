@@ -10,6 +10,6 @@ const WORDS: [&[u8; 4]; 18] = [
 pub const SET_TRACE_MASK: &[u8; 4] = b"stmk";
 
 /// Returns whether the first four bytes of a connection are a four-letter word.
-pub fn four_letter_word(first: [u8; 4]) -> bool {
+pub fn is_four_letter_word(first: [u8; 4]) -> bool {
     WORDS.contains(&&first)
 }

@@ -11,7 +11,7 @@ use alloc::vec::Vec;
 use bytes::{Buf, Bytes};
 
 use super::message::Message;
-use crate::limits::SHARED_MIN;
+use crate::limits::ZERO_COPY_BYTES_MIN;
 
 /// An error from decoding a jute record. Offsets are relative to the start of the record.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Hash, thiserror::Error)]
@@ -293,7 +293,7 @@ impl Writer {
     /// Writes a buffer. The first large buffer of a message is shared instead of copied.
     pub fn shared_buffer(&mut self, value: Option<&Bytes>) {
         match value {
-            Some(value) if value.len() >= SHARED_MIN && self.out.shared.is_none() => {
+            Some(value) if value.len() >= ZERO_COPY_BYTES_MIN && self.out.shared.is_none() => {
                 self.length(value.len());
                 self.out.shared = Some((self.out.own.len(), value.clone()));
             }
@@ -302,8 +302,8 @@ impl Writer {
     }
 
     /// Returns the capacity needed to write `value` with [`Writer::shared_buffer`].
-    pub fn room_for(value: Option<&Bytes>) -> usize {
-        value.map(Bytes::len).filter(|len| *len < SHARED_MIN).unwrap_or(0)
+    pub fn capacity_for(value: Option<&Bytes>) -> usize {
+        value.map(Bytes::len).filter(|len| *len < ZERO_COPY_BYTES_MIN).unwrap_or(0)
     }
 
     /// Writes a non-null string.

@@ -50,4 +50,4 @@ pub mod quorum_auth;
 pub mod records;
 pub mod txn;
 
-pub use four_letter::{SET_TRACE_MASK, four_letter_word};
+pub use four_letter::{SET_TRACE_MASK, is_four_letter_word};

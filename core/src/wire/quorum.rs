@@ -145,7 +145,7 @@ impl QuorumPacket {
     /// Encodes the packet as a [`Message`], without copying a large payload.
     pub fn to_message(&self) -> Message {
         let ids: usize = self.auth.iter().flatten().map(Id::encoded_len).sum();
-        let mut out = Writer::with_capacity(20 + Writer::room_for(self.data.as_ref()) + ids);
+        let mut out = Writer::with_capacity(20 + Writer::capacity_for(self.data.as_ref()) + ids);
         out.int(self.kind.to_wire());
         out.long(self.zxid.to_wire());
         out.shared_buffer(self.data.as_ref());
@@ -488,7 +488,7 @@ mod tests {
             assert_eq!(QuorumPacket::decode(&mut buffer), Ok(Some(packet)));
             message.parts().1.map(|shared| shared.as_ptr())
         };
-        let much = Bytes::from_static(&[7; crate::limits::SHARED_MIN]);
+        let much = Bytes::from_static(&[7; crate::limits::ZERO_COPY_BYTES_MIN]);
         assert_eq!(shared_of(&much), Some(much.as_ptr()));
         assert_eq!(shared_of(&much.slice(1..)), None);
     }

@@ -10,7 +10,7 @@ use super::jute::Writer;
 /// The magic number that distinguishes an auth packet from notifications and quorum packets.
 const MAGIC: i64 = 0x5f24_3501_3501_edcc;
 /// The size of the header: magic number, status and token length.
-const HEAD_LEN: usize = 16;
+const HEADER_LEN: usize = 16;
 /// The maximum size of a DIGEST-MD5 token, in bytes (RFC 2831, section 2.1.2).
 pub const TOKEN_LEN_MAX: usize = 4096;
 
@@ -52,7 +52,7 @@ pub enum AuthPacketError {
 impl QuorumAuthPacket {
     /// Encodes the packet.
     pub fn encode(&self) -> Bytes {
-        let mut out = Writer::with_capacity(HEAD_LEN + self.token.len());
+        let mut out = Writer::with_capacity(HEADER_LEN + self.token.len());
         out.long(MAGIC);
         out.int(self.status.to_wire());
         out.buffer(Some(&self.token));
@@ -67,7 +67,7 @@ impl QuorumAuthPacket {
         if buffer.peek().iter().zip(MAGIC.to_be_bytes()).any(|(given, magic)| *given != magic) {
             return Err(AuthPacketError::NoMagic);
         }
-        let Some(mut head) = buffer.peek().get(size_of_val(&MAGIC)..HEAD_LEN) else {
+        let Some(mut head) = buffer.peek().get(size_of_val(&MAGIC)..HEADER_LEN) else {
             return Ok(None);
         };
         let (status, length) = (head.get_i32(), head.get_i32());
@@ -78,10 +78,10 @@ impl QuorumAuthPacket {
             Err(_) if length == -1 => 0,
             Ok(_) | Err(_) => return Err(AuthPacketError::BadLength(length)),
         };
-        if buffer.len() < HEAD_LEN + token_len {
+        if buffer.len() < HEADER_LEN + token_len {
             return Ok(None);
         }
-        let token = buffer.take(HEAD_LEN + token_len).split_off(HEAD_LEN);
+        let token = buffer.take(HEADER_LEN + token_len).split_off(HEADER_LEN);
         Ok(Some(QuorumAuthPacket { status, token }))
     }
 }

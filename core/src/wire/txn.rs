@@ -171,7 +171,7 @@ impl Txn {
 
     /// Returns whether this transaction is allowed inside a multi.
     pub fn is_multi_part(&self) -> bool {
-        may_be_part(self.op())
+        is_allowed_in_multi(self.op())
     }
 }
 
@@ -321,7 +321,7 @@ fn read_multi(input: &mut Reader) -> Result<Vec<Txn>, TxnError> {
     })?;
     let mut txns = Vec::new();
     for (op, data) in parts.unwrap_or_default() {
-        if !OpCode::from_wire(op).is_some_and(may_be_part) {
+        if !OpCode::from_wire(op).is_some_and(is_allowed_in_multi) {
             return Err(TxnError::BadPart { op });
         }
         txns.push(read(op, &mut Reader::new(data, JUTE_MAX_BUFFER_PEER))?);
@@ -329,7 +329,7 @@ fn read_multi(input: &mut Reader) -> Result<Vec<Txn>, TxnError> {
     Ok(txns)
 }
 
-fn may_be_part(op: OpCode) -> bool {
+fn is_allowed_in_multi(op: OpCode) -> bool {
     matches!(
         op,
         OpCode::Create

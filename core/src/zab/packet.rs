@@ -8,8 +8,8 @@ use bytes::Bytes;
 
 use crate::config::Ensemble;
 use crate::process::Effect;
-use crate::server::Turn;
-use crate::trace::{Event, Leave, SyncMode};
+use crate::server::Context;
+use crate::trace::{Event, RoleExitReason, SyncMode};
 use crate::txn::LogRecord;
 use crate::types::{ConnId, Epoch, ServerId, Zxid};
 use crate::wire::quorum::{
@@ -18,7 +18,7 @@ use crate::wire::quorum::{
 };
 use crate::wire::txn;
 
-impl Turn<'_> {
+impl Context<'_> {
     /// Sends a packet and records a trace event. Returns the encoded size in bytes.
     pub(super) fn send(&mut self, conn: ConnId, to: ServerId, packet: &QuorumPacket) -> u64 {
         let (kind, zxid) = (packet.kind, packet.zxid);
@@ -37,7 +37,7 @@ pub fn describe(packet: &QuorumPacket) -> String {
     format!("{kind} with zxid {} and {len} bytes of data", packet.zxid)
 }
 
-fn bare(kind: PacketKind, zxid: Zxid) -> QuorumPacket {
+fn without_data(kind: PacketKind, zxid: Zxid) -> QuorumPacket {
     QuorumPacket { kind, zxid, data: None, auth: None }
 }
 
@@ -95,7 +95,7 @@ pub fn sync_header(mode: SyncMode, to: Zxid) -> QuorumPacket {
         SyncMode::Trunc => PacketKind::Trunc,
         SyncMode::Snap => PacketKind::Snap,
     };
-    bare(kind, to)
+    without_data(kind, to)
 }
 
 /// Builds NEWLEADER, which marks the end of the initial history.
@@ -106,7 +106,7 @@ pub fn new_leader(epoch: Epoch, ensemble: &Ensemble) -> QuorumPacket {
 
 /// Builds UPTODATE, which allows the learner to serve clients.
 pub fn up_to_date() -> QuorumPacket {
-    bare(PacketKind::UpToDate, QuorumPacket::NO_ZXID)
+    without_data(PacketKind::UpToDate, QuorumPacket::NO_ZXID)
 }
 
 /// Builds a PROPOSAL for a transaction.
@@ -121,12 +121,12 @@ pub fn inform(zxid: Zxid, encoded: Bytes) -> QuorumPacket {
 
 /// Builds an ACK for a proposal, or with `(e,0)` for NEWLEADER and UPTODATE.
 pub fn ack(zxid: Zxid) -> QuorumPacket {
-    bare(PacketKind::Ack, zxid)
+    without_data(PacketKind::Ack, zxid)
 }
 
 /// Builds a COMMIT for a proposal that a quorum has acknowledged.
 pub fn commit(zxid: Zxid) -> QuorumPacket {
-    bare(PacketKind::Commit, zxid)
+    without_data(PacketKind::Commit, zxid)
 }
 
 /// Builds COMMITANDACTIVATE, which commits a reconfiguration and names the designated leader.
@@ -145,9 +145,9 @@ pub fn inform_and_activate(zxid: Zxid, encoded: &Bytes, designated: ServerId) ->
 ///
 /// # Errors
 /// `ProtocolError` if the packet contains no server id.
-pub fn designated_of(packet: &QuorumPacket) -> Result<ServerId, Leave> {
+pub fn designated_leader(packet: &QuorumPacket) -> Result<ServerId, RoleExitReason> {
     let data = packet.data.as_deref().unwrap_or_default();
-    let sid = data.first_chunk::<8>().ok_or(Leave::ProtocolError)?;
+    let sid = data.first_chunk::<8>().ok_or(RoleExitReason::ProtocolError)?;
     Ok(ServerId(i64::from_be_bytes(*sid)))
 }
 
@@ -155,8 +155,8 @@ pub fn designated_of(packet: &QuorumPacket) -> Result<ServerId, Leave> {
 ///
 /// # Errors
 /// `ProtocolError` if the packet is too short.
-pub fn split_inform(packet: &QuorumPacket) -> Result<(ServerId, QuorumPacket), Leave> {
-    let designated = designated_of(packet)?;
+pub fn split_inform(packet: &QuorumPacket) -> Result<(ServerId, QuorumPacket), RoleExitReason> {
+    let designated = designated_leader(packet)?;
     let record = packet.data.as_ref().map(|data| data.slice(size_of::<i64>()..));
     let inform = QuorumPacket { kind: PacketKind::Inform, data: record, ..packet.clone() };
     Ok((designated, inform))
@@ -164,7 +164,7 @@ pub fn split_inform(packet: &QuorumPacket) -> Result<(ServerId, QuorumPacket), L
 
 /// Builds the leader's PING.
 pub fn ping(last_proposed: Zxid) -> QuorumPacket {
-    bare(PacketKind::Ping, last_proposed)
+    without_data(PacketKind::Ping, last_proposed)
 }
 
 /// Builds a learner's ping reply, which echoes the zxid and lists the touched sessions.
@@ -173,8 +173,8 @@ pub fn pong(zxid: Zxid, touched: PingData) -> QuorumPacket {
 }
 
 /// Builds REVALIDATE, which asks the leader whether a session is still valid.
-pub fn revalidate(asked: &RevalidateRequest) -> QuorumPacket {
-    with_data(PacketKind::Revalidate, QuorumPacket::NO_ZXID, asked.encode())
+pub fn revalidate(request: &RevalidateRequest) -> QuorumPacket {
+    with_data(PacketKind::Revalidate, QuorumPacket::NO_ZXID, request.encode())
 }
 
 /// Builds the leader's reply to REVALIDATE.
@@ -184,5 +184,5 @@ pub fn revalidate_reply(reply: &RevalidateReply) -> QuorumPacket {
 
 /// Builds SYNC, which the leader sends after all commits that preceded the sync request.
 pub fn sync() -> QuorumPacket {
-    bare(PacketKind::Sync, Zxid::ZERO)
+    without_data(PacketKind::Sync, Zxid::ZERO)
 }

@@ -8,7 +8,7 @@ use super::*;
 /// Returns a snapshot and the first two transactions of an epoch. The snapshot contains both, but
 /// its zxid precedes them.
 fn fuzzy_snapshot() -> (Database, Vec<LogRecord>) {
-    let mut database = Database::genesis();
+    let mut database = Database::initial();
     let record = |counter: u32| {
         let zxid = Zxid::new(Epoch(1), counter);
         let header = TxnHeader { session: SessionId(7), cxid: Xid(0), zxid, time: WallMs(1) };
@@ -30,7 +30,7 @@ fn fuzzy_snapshot() -> (Database, Vec<LogRecord>) {
 #[test]
 fn fuzzy_snapshot_is_stored_after_applying_later_transactions() {
     let (snapshot, records) = fuzzy_snapshot();
-    let (mut server, conn) = Server::calling();
+    let (mut server, conn) = Server::connected_to_leader();
     server.begin_epoch(conn);
     server.packet(conn, PacketKind::Snap, OLD_2, None);
     server.bytes(conn, encode_snap_stream(&snapshot).flatten().collect());

@@ -19,20 +19,20 @@ fn rejoin(server: &mut Server, delay_ms: u64) -> (ConnId, Zxid) {
     let mut effects = Vec::new();
     for (sid, host, state) in [(2, "two", PeerState::Following), (3, "three", PeerState::Leading)] {
         let conn = server.accept(PortKind::Election);
-        server.bytes(conn, greeting(sid, host));
+        server.bytes(conn, initial_message(sid, host));
         effects.extend(server.bytes(conn, Notification::new(state, vote, Bytes::new()).encode()));
     }
     effects.extend(server.wait_ms(delay_ms - 1));
     assert_eq!(dialed(&effects, PortKind::Quorum), []);
     let conn = dialed(&server.wait_ms(1), PortKind::Quorum)[0].0;
-    server.up(conn, PortKind::Quorum);
+    server.open_connection(conn, PortKind::Quorum);
     (conn, packets(&server.begin_epoch(conn), conn)[0].zxid)
 }
 
 #[test]
 fn a_learner_backs_off_and_then_asks_for_a_snapshot() {
     let (mut server, conn) = Server::synchronizing();
-    assert_eq!(hung_up(&server.packet(conn, PacketKind::Commit, OLD_2, None)), [conn]);
+    assert_eq!(closed_connections(&server.packet(conn, PacketKind::Commit, OLD_2, None)), [conn]);
     let report = "3 Synchronization COMMIT with zxid 0x2 and 0 bytes of data, local history ends \
                   at 0x0; closing the connection and backing off for 250 ms";
     assert_eq!(reports(&server), [report]);
@@ -41,57 +41,57 @@ fn a_learner_backs_off_and_then_asks_for_a_snapshot() {
     assert_eq!(reported, Zxid::ZERO);
     let mut too_long = QuorumPacket::new(PacketKind::Diff, OLD_2, None).encode().to_vec();
     too_long[12] = 0x7f;
-    assert_eq!(hung_up(&server.bytes(conn, too_long.into())), [conn]);
+    assert_eq!(closed_connections(&server.bytes(conn, too_long.into())), [conn]);
     assert!(reports(&server)[1].starts_with("3 Synchronization a packet of type 13 with zxid 0x2"));
 
     let (conn, reported) = rejoin(&mut server, 500);
     assert_eq!(reported, QuorumPacket::NO_ZXID);
-    assert_eq!(hung_up(&server.packet(conn, PacketKind::Diff, OLD_2, None)), [conn]);
+    assert_eq!(closed_connections(&server.packet(conn, PacketKind::Diff, OLD_2, None)), [conn]);
 }
 
 #[test]
 fn trunc_beyond_the_end_of_the_log_changes_nothing() {
-    let (mut server, conn) = Server::calling();
+    let (mut server, conn) = Server::connected_to_leader();
     server.begin_epoch(conn);
     let effects = server.packet(conn, PacketKind::Trunc, QuorumPacket::NO_ZXID, None);
-    assert_eq!((hung_up(&effects), server.view().last_logged), (vec![conn], Zxid::ZERO));
+    assert_eq!((closed_connections(&effects), server.view().last_logged), (vec![conn], Zxid::ZERO));
 }
 
 #[test]
 fn a_leader_delays_a_learner_that_violated_the_protocol() {
     let (mut server, _) = Server::established();
-    let conn = server.bring_up(1);
-    assert_eq!(hung_up(&server.packet(conn, PacketKind::Ack, FIRST, None)), [conn]);
+    let conn = server.sync_learner(1);
+    assert_eq!(closed_connections(&server.packet(conn, PacketKind::Ack, FIRST, None)), [conn]);
     assert!(reports(&server)[0].starts_with("1 Broadcast ACK with zxid 0x100000001"));
     let conn = server.accept(PortKind::Quorum);
-    let effects = server.packet(conn, PacketKind::FollowerInfo, Zxid::ZERO, info(1));
+    let effects = server.packet(conn, PacketKind::FollowerInfo, Zxid::ZERO, learner_info(1));
     assert_eq!(kinds(&effects, conn), []);
     assert_eq!(kinds(&server.wait_ms(1000), conn), [PacketKind::LeaderInfo]);
 }
 
 #[test]
 fn a_packet_of_an_unknown_type_is_skipped_after_the_handshake() {
-    let mut unknown = QuorumPacket::new(PacketKind::Ack, FIRST, info(1)).encode().to_vec();
+    let mut unknown = QuorumPacket::new(PacketKind::Ack, FIRST, learner_info(1)).encode().to_vec();
     unknown[3] = 99;
     let unknown = Bytes::from(unknown);
     for (mut server, conn) in [Server::established(), Server::synchronizing()] {
-        assert_eq!(hung_up(&server.bytes(conn, unknown.slice(..20))), []);
-        assert_eq!(hung_up(&server.bytes(conn, unknown.slice(20..))), []);
-        assert_eq!(hung_up(&server.packet(conn, PacketKind::Ping, BEGIN, None)), []);
+        assert_eq!(closed_connections(&server.bytes(conn, unknown.slice(..20))), []);
+        assert_eq!(closed_connections(&server.bytes(conn, unknown.slice(20..))), []);
+        assert_eq!(closed_connections(&server.packet(conn, PacketKind::Ping, BEGIN, None)), []);
         let [report] = &reports(&server)[..] else { panic!("{:?}", server.events) };
         assert!(report.ends_with("a packet of type 99 with zxid 0x100000001; ignored"));
     }
     let (mut server, _) = Server::established();
     let stranger = server.accept(PortKind::Quorum);
-    assert_eq!(hung_up(&server.bytes(stranger, unknown)), [stranger]);
+    assert_eq!(closed_connections(&server.bytes(stranger, unknown)), [stranger]);
 }
 
 #[test]
 fn a_notification_with_an_unknown_state_is_skipped() {
     let (mut server, _) = Server::start(1);
     let conn = server.accept(PortKind::Election);
-    server.bytes(conn, greeting(3, "three"));
-    let vote = Vote::for_nobody(ElectionEpoch(1));
+    server.bytes(conn, initial_message(3, "three"));
+    let vote = Vote::without_candidate(ElectionEpoch(1));
     let mut bad = Notification::new(PeerState::Looking, vote, Bytes::new()).encode().to_vec();
     bad[7] = 9;
     server.bytes(conn, bad.into());

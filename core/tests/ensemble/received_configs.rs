@@ -11,9 +11,9 @@ use super::*;
 fn before_newleader() -> (Server, ConnId) {
     let (mut server, _) = Server::start_with(&format!("{ZOO_CFG}reconfigEnabled=true\n"), 1);
     let election = server.accept(PortKind::Election);
-    server.bytes(election, greeting(3, "three"));
+    server.bytes(election, initial_message(3, "three"));
     let conn = dialed(&server.elect(election), PortKind::Quorum)[0].0;
-    server.up(conn, PortKind::Quorum);
+    server.open_connection(conn, PortKind::Quorum);
     server.begin_epoch(conn);
     server.packet(conn, PacketKind::Diff, Zxid::ZERO, None);
     (server, conn)
@@ -43,7 +43,7 @@ fn a_configuration_with_port_0_is_activated_and_can_be_read_back() {
     assert_eq!(kinds(&effects, conn), [PacketKind::Ack]);
     let leader = Bytes::copy_from_slice(&3_i64.to_be_bytes());
     let effects = server.packet(conn, PacketKind::CommitAndActivate, FIRST, Some(leader));
-    assert_eq!(hung_up(&effects), []);
+    assert_eq!(closed_connections(&effects), []);
     let stored = effects.iter().find_map(|effect| match effect {
         Effect::Persist { write: Write::SetConfig(config), .. } => Some(&config.ensemble),
         _ => None,
@@ -58,11 +58,11 @@ fn a_configuration_with_port_0_is_activated_and_can_be_read_back() {
 fn an_unreadable_configuration_is_never_acknowledged() {
     let line = "server.-4=four:2888:3888:participant";
     let (_, conn, effects) = propose(line);
-    assert_eq!((kinds(&effects, conn), hung_up(&effects)), (vec![], vec![conn]));
+    assert_eq!((kinds(&effects, conn), closed_connections(&effects)), (vec![], vec![conn]));
 
     let (mut server, conn) = before_newleader();
     let effects = server.packet(conn, PacketKind::NewLeader, BEGIN, Some(config_with(line)));
-    assert_eq!((kinds(&effects, conn), hung_up(&effects)), (vec![], vec![conn]));
+    assert_eq!((kinds(&effects, conn), closed_connections(&effects)), (vec![], vec![conn]));
     assert!(format!("{:?}", server.events).contains("server.-4"), "{:?}", server.events);
 }
 
@@ -71,7 +71,7 @@ fn an_unreadable_configuration_is_never_acknowledged() {
 fn pending_reconfig_is_sent_after_newleader() {
     use PacketKind::{Commit, CommitAndActivate, Diff, NewLeader, Proposal, UpToDate};
     let mut server = Server::leading_with(&format!("{ZOO_CFG}reconfigEnabled=true\nskipACL=yes\n"));
-    let follower = server.bring_up(2);
+    let follower = server.sync_learner(2);
     server.packet(follower, PacketKind::Ack, BEGIN, None);
     let joining = Some("server.4=four:2888:3888:observer;2181".into());
     let reconfig = ReconfigRequest { joining, leaving: None, new_members: None, from_config: -1 };
@@ -82,8 +82,8 @@ fn pending_reconfig_is_sent_after_newleader() {
     }
 
     let conn = server.accept(PortKind::Quorum);
-    server.packet(conn, PacketKind::FollowerInfo, Zxid::ZERO, info(1));
-    assert_eq!(kinds(&server.promise(conn), conn), [Diff, Proposal, NewLeader, Proposal]);
+    server.packet(conn, PacketKind::FollowerInfo, Zxid::ZERO, learner_info(1));
+    assert_eq!(kinds(&server.ack_epoch(conn), conn), [Diff, Proposal, NewLeader, Proposal]);
     let effects = server.packet(follower, PacketKind::Ack, Zxid::new(Epoch(1), 2), None);
     assert_eq!(kinds(&effects, conn), []);
     let effects = server.packet(conn, PacketKind::Ack, BEGIN, None);

@@ -22,8 +22,8 @@ fn ack(server: &mut Server, conn: ConnId, zxid: Zxid) -> Vec<Effect> {
 /// Connects a learner whose log ends at `last`, and returns the packets up to NEWLEADER.
 fn join(server: &mut Server, sid: i64, last: Zxid) -> (ConnId, Vec<PacketKind>) {
     let conn = server.accept(PortKind::Quorum);
-    server.packet(conn, PacketKind::FollowerInfo, Zxid::ZERO, info(sid));
-    (conn, kinds(&server.promise_from(conn, last), conn))
+    server.packet(conn, PacketKind::FollowerInfo, Zxid::ZERO, learner_info(sid));
+    (conn, kinds(&server.ack_epoch_at(conn, last), conn))
 }
 
 /// Sends NEWLEADER and UPTODATE to a learner.
@@ -38,7 +38,7 @@ fn forward(server: &mut Server, conn: ConnId, op: i32, body: Bytes, ids: Vec<Id>
     let data = Some(RequestData { session: SESSION, cxid: Xid(1), op, body }.encode());
     let packet = QuorumPacket { kind: PacketKind::Request, zxid: NO_ZXID, data, auth: Some(ids) };
     let effects = server.bytes(conn, packet.encode());
-    assert_eq!(hung_up(&effects), []);
+    assert_eq!(closed_connections(&effects), []);
     let record = packets(&effects, conn).remove(0).data.expect("a proposal");
     txn::decode(record).expect("a transaction")
 }
@@ -57,7 +57,7 @@ fn create(path: &str, scheme: &str, id: &str, flags: i32) -> Request {
 
 #[test]
 fn acks_of_a_diff_are_ignored_in_every_phase() {
-    let long = Long::new(2);
+    let long = LargeHistory::new(2);
     let recovered = Recovered { recent: long.records.clone(), ..long.recovered() };
     let mut server = Server::leading_on(recovered, ZOO_CFG);
     for sid in [2, 1] {
@@ -95,7 +95,7 @@ fn commits_of_proposals_before_newleader_wait_for_uptodate() {
 #[test]
 fn sync_limit_starts_with_the_ack_of_newleader() {
     let (mut server, follower) = Server::established();
-    let conn = server.bring_up(1);
+    let conn = server.sync_learner(1);
     server.connect_client();
     ack(&mut server, follower, FIRST);
     for _ in 0..11 {
@@ -103,13 +103,13 @@ fn sync_limit_starts_with_the_ack_of_newleader() {
         server.packet(follower, PacketKind::Ping, BEGIN, None);
     }
     ack(&mut server, conn, BEGIN);
-    assert_eq!(hung_up(&server.wait_ms(1000)), []);
+    assert_eq!(closed_connections(&server.wait_ms(1000)), []);
 }
 
 #[test]
 fn a_follower_that_is_listed_as_an_observer_gets_proposals_and_no_vote() {
     let mut server = Server::leading_with(&format!("{ZOO_CFG}server.4=four:2888:3888:observer\n"));
-    let (follower, conn) = (server.bring_up(2), server.bring_up(4));
+    let (follower, conn) = (server.sync_learner(2), server.sync_learner(4));
     ack(&mut server, follower, BEGIN);
     ack(&mut server, conn, BEGIN);
     assert_eq!(kinds(&server.connect_client(), conn), [PacketKind::Proposal]);
@@ -121,18 +121,22 @@ fn a_follower_that_is_listed_as_an_observer_gets_proposals_and_no_vote() {
 fn a_follower_without_data_gets_a_snapshot_and_does_not_establish_the_epoch() {
     let mut server = Server::leading();
     let empty = server.accept(PortKind::Quorum);
-    let effects = server.packet(empty, PacketKind::FollowerInfo, zxid(u32::MAX, 0), info(1));
+    let effects =
+        server.packet(empty, PacketKind::FollowerInfo, zxid(u32::MAX, 0), learner_info(1));
     assert_eq!(kinds(&effects, empty), []);
     let follower = server.accept(PortKind::Quorum);
-    let effects = server.packet(follower, PacketKind::FollowerInfo, Zxid::ZERO, info(2));
+    let effects = server.packet(follower, PacketKind::FollowerInfo, Zxid::ZERO, learner_info(2));
     assert_eq!(packets(&effects, empty)[0].zxid, BEGIN);
-    assert!(server.promise_from(empty, NO_ZXID).is_empty());
-    assert_eq!(kinds(&server.promise(follower), empty), [PacketKind::Snap, PacketKind::NewLeader]);
+    assert!(server.ack_epoch_at(empty, NO_ZXID).is_empty());
+    assert_eq!(
+        kinds(&server.ack_epoch(follower), empty),
+        [PacketKind::Snap, PacketKind::NewLeader]
+    );
 }
 
 /// Encodes a notification with arbitrary values for leader, zxid, round and epoch.
 fn notification(state: PeerState, numbers: [i64; 4]) -> Bytes {
-    let vote = Vote::for_nobody(ElectionEpoch(0));
+    let vote = Vote::without_candidate(ElectionEpoch(0));
     let mut bytes = Notification::new(state, vote, Bytes::new()).encode().to_vec();
     bytes[8..40].copy_from_slice(&numbers.map(i64::to_be_bytes).concat());
     bytes.into()
@@ -142,10 +146,10 @@ fn notification(state: PeerState, numbers: [i64; 4]) -> Bytes {
 fn a_vote_with_the_zxid_minus_one_is_not_adopted() {
     let (mut server, _) = Server::start(1);
     let conn = server.accept(PortKind::Election);
-    server.bytes(conn, greeting(3, "three"));
+    server.bytes(conn, initial_message(3, "three"));
     for epoch in [-1, 5] {
         let effects = server.bytes(conn, notification(PeerState::Looking, [3, -1, 1, epoch]));
-        assert_eq!(hung_up(&effects), []);
+        assert_eq!(closed_connections(&effects), []);
         assert_eq!(server.view().vote.map(|vote| vote.leader), Some(ServerId(1)));
     }
 }
@@ -155,7 +159,7 @@ fn a_designated_leader_with_the_round_minus_one_is_joined() {
     let (mut server, _) = Server::start(1);
     for (sid, state) in [(2, PeerState::Following), (3, PeerState::Leading)] {
         let conn = server.accept(PortKind::Election);
-        server.bytes(conn, greeting(sid, "peer"));
+        server.bytes(conn, initial_message(sid, "peer"));
         server.bytes(conn, notification(state, [3, 9, -1, -1]));
     }
     assert_eq!((server.view().role, server.view().round), (Role::Following, ElectionEpoch(0)));
@@ -163,10 +167,10 @@ fn a_designated_leader_with_the_round_minus_one_is_joined() {
 
 #[test]
 fn proposals_that_a_snapshot_contains_are_skipped() {
-    let (mut server, conn) = Server::calling();
+    let (mut server, conn) = Server::connected_to_leader();
     server.begin_epoch(conn);
     server.packet(conn, PacketKind::Snap, zxid(1, 2), None);
-    server.bytes(conn, encode_snap_stream(&Database::genesis()).flatten().collect());
+    server.bytes(conn, encode_snap_stream(&Database::initial()).flatten().collect());
     for counter in 1..=3 {
         server.propose_session(conn, zxid(1, counter), SessionId(counter.into()));
     }
@@ -182,19 +186,19 @@ fn proposals_that_a_snapshot_contains_are_skipped() {
 fn trunc_to_a_missing_record_continues_only_at_the_start_of_an_epoch() {
     for (after, continues) in [(BEGIN, true), (zxid(0, 9), false)] {
         let at = |last_zxid| {
-            let state = Database { last_zxid, ..Database::genesis() };
+            let state = Database { last_zxid, ..Database::initial() };
             Recovered {
                 oldest: Zxid::ZERO,
                 epochs: Default::default(),
-                ..Recovered::of_snapshot(state)
+                ..Recovered::from_snapshot(state)
             }
         };
-        let (mut server, conn) = Server::calling_with(at(FIRST));
+        let (mut server, conn) = Server::connected_to_leader_with(at(FIRST));
         server.begin_epoch(conn);
         server.packet(conn, PacketKind::Trunc, after, None);
         server.propose(conn, FIRST);
-        let ticket = Ticket(3);
-        server.give(Input::Reloaded { ticket, recovered: Box::new(at(OLD_2)) });
+        let ticket = WriteSeq(3);
+        server.handle_input(Input::Reloaded { ticket, recovered: Box::new(at(OLD_2)) });
         assert_eq!(server.view().last_durable, OLD_2);
         match continues {
             true => finish_sync(&mut server, conn),
@@ -273,8 +277,8 @@ fn create2_in_a_multi_reaches_zookeeper_as_create() {
 
     ack(&mut server, conn, sent.zxid());
     let late = server.accept(PortKind::Quorum);
-    server.packet(late, PacketKind::FollowerInfo, Zxid::ZERO, info(1));
-    let diff = packets(&server.promise_from(late, FIRST), late);
+    server.packet(late, PacketKind::FollowerInfo, Zxid::ZERO, learner_info(1));
+    let diff = packets(&server.ack_epoch_at(late, FIRST), late);
     assert_eq!(diff[1].data, Some(sent.encoded));
 }
 

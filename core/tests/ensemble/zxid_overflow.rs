@@ -8,8 +8,8 @@ use super::*;
 const STANDALONE: &str = "dataDir=/data\nclientPort=2181\ntickTime=2000\n";
 
 fn standalone_at(last_zxid: Zxid) -> Server {
-    let state = Database { last_zxid, ..Database::genesis() };
-    Server::start_on(Recovered::of_snapshot(state), STANDALONE, 1).0
+    let state = Database { last_zxid, ..Database::initial() };
+    Server::start_on(Recovered::from_snapshot(state), STANDALONE, 1).0
 }
 
 fn writes(effects: &[Effect]) -> Vec<String> {
@@ -40,24 +40,24 @@ fn leader_sends_snapshot_across_overflow() {
     let recent = standalone.endpoint.history().applied().iter().cloned().collect();
     let state = standalone.endpoint.database().clone();
     let epochs = Epochs { accepted: Epoch(1), current: Epoch(1) };
-    let recovered = Recovered { recent, epochs, ..Recovered::of_snapshot(state) };
+    let recovered = Recovered { recent, epochs, ..Recovered::from_snapshot(state) };
     let (mut server, effects) = Server::start_on(recovered, ZOO_CFG, 3);
     let voter = dialed(&effects, PortKind::Election)[0].0;
-    server.up(voter, PortKind::Election);
+    server.open_connection(voter, PortKind::Election);
     let vote = server.view().vote.expect("a vote");
     server.bytes(voter, Notification::new(PeerState::Looking, vote, Bytes::new()).encode());
     server.wait_ms(1000);
     let conn = server.accept(PortKind::Quorum);
-    server.packet(conn, PacketKind::FollowerInfo, Zxid::ZERO, info(2));
-    let sent = packets(&server.promise_from(conn, Zxid(0xffff_ffff)), conn);
+    server.packet(conn, PacketKind::FollowerInfo, Zxid::ZERO, learner_info(2));
+    let sent = packets(&server.ack_epoch_at(conn, Zxid(0xffff_ffff)), conn);
     let sent: Vec<_> = sent.iter().map(|packet| (packet.kind, packet.zxid)).collect();
     assert_eq!(sent, [(PacketKind::Snap, BEGIN), (PacketKind::NewLeader, Zxid::new(Epoch(2), 0))]);
 }
 
 #[test]
 fn a_follower_accepts_the_overflow_in_a_diff() {
-    let state = Database { last_zxid: Zxid(0xffff_ffff), ..Database::genesis() };
-    let (mut server, conn) = Server::calling_with(Recovered::of_snapshot(state));
+    let state = Database { last_zxid: Zxid(0xffff_ffff), ..Database::initial() };
+    let (mut server, conn) = Server::connected_to_leader_with(Recovered::from_snapshot(state));
     let epoch = Zxid::new(Epoch(2), 0);
     server.packet(conn, PacketKind::LeaderInfo, epoch, None);
     server.packet(conn, PacketKind::Diff, BEGIN, None);
@@ -75,8 +75,8 @@ fn log_provides_no_diff_across_overflow() {
         txn::record(header, Txn::CreateSession { timeout_ms: 4000 }, None)
     };
     let zxids = [Zxid(0xffff_fffe), Zxid(0xffff_ffff), BEGIN, FIRST];
-    let log = Long { records: zxids.map(record).into(), database: Database::genesis() };
-    let first_part = |from| log.read(&LogWanted { from, place: None, len: 1, limit: Some(1000) });
+    let log = LargeHistory { records: zxids.map(record).into(), database: Database::initial() };
+    let first_part = |from| log.read(&LogRequest { from, place: None, len: 1, limit: Some(1000) });
     assert_eq!(first_part(zxids[0]), None);
     assert_eq!(first_part(BEGIN).map(|part| part.records.len()), Some(2));
 }

@@ -14,7 +14,7 @@ struct Outcome {
 }
 
 fn send(server: &mut Server, chunk: Bytes) -> Outcome {
-    let mut out = Out::new(false);
+    let mut out = Output::new(false);
     server.endpoint.handle(server.now, Input::Bytes { conn: CLIENT, chunk }, &mut out);
     let reasons = out.events.iter().filter_map(|event| match event {
         Event::ClientRefused { why, .. } => Some(why.clone()),
@@ -22,7 +22,7 @@ fn send(server: &mut Server, chunk: Bytes) -> Outcome {
     });
     Outcome {
         code: replies(&out.effects, CLIENT).first().map(|frame| header(frame).err),
-        is_closed: is_hung_up(&out.effects, CLIENT),
+        is_closed: is_disconnected(&out.effects, CLIENT),
         reasons: reasons.collect(),
     }
 }
@@ -45,7 +45,7 @@ fn connected(lines: &str, subject: Option<&str>) -> Server {
     config.add_users(jaas).expect("a valid JAAS file");
     let mut server = Server::with_config(config.core);
     let (remote, subject) = (String::from("127.0.0.1:40000"), subject.map(String::from));
-    server.give(Input::ConnUp { conn: CLIENT, port: PortKind::Client, remote, subject });
+    server.handle_input(Input::ConnUp { conn: CLIENT, port: PortKind::Client, remote, subject });
     let written = server.bytes(CLIENT, connect_request(SessionId(0), None).encode());
     server.sync_disk(&written);
     server
@@ -156,12 +156,17 @@ fn addauth_does_not_apply_to_a_read_that_arrived_before_it() {
 #[test]
 fn a_wrong_session_password_is_a_failed_login_and_other_refusals_are_not() {
     let refusals = |request: ConnectRequest| {
-        let (mut server, mut out) = (Server::start(), Out::new(false));
+        let (mut server, mut out) = (Server::start(), Output::new(false));
         let remote = String::from("10.0.0.5:41234");
-        server.give(Input::ConnUp { conn: CLIENT, port: PortKind::Client, remote, subject: None });
+        server.handle_input(Input::ConnUp {
+            conn: CLIENT,
+            port: PortKind::Client,
+            remote,
+            subject: None,
+        });
         let input = Input::Bytes { conn: CLIENT, chunk: request.encode() };
         server.endpoint.handle(server.now, input, &mut out);
-        assert!(is_hung_up(&out.effects, CLIENT));
+        assert!(is_disconnected(&out.effects, CLIENT));
         out.events
     };
     let wrong = connect_request(SessionId(7), Some(Bytes::from_static(&[1; 16])));

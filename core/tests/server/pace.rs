@@ -1,6 +1,6 @@
 //! Tests of client backpressure: read throttling and the limits on buffered replies.
 
-use zablab_core::limits::{ANSWER_BYTES_MAX, CLIENT_UNREAD_MAX, CLIENT_WAITING_BYTES_MAX};
+use zablab_core::limits::{CLIENT_UNREAD_MAX, CLIENT_WAITING_BYTES_MAX, REPLY_BYTES_MAX};
 use zablab_core::trace::Event;
 use zablab_core::wire::client::{MultiOp, ReadOp};
 
@@ -12,18 +12,18 @@ const LARGE: usize = 100_000;
 /// has read.
 fn with_large_znode() -> (Server, u64) {
     let mut server = Server::start();
-    let connected = server.call(CLIENT, &connect_request(SessionId(0), None));
-    let mut sent = length(&server.sync_disk(&connected));
+    let connected = server.send_connect(CLIENT, &connect_request(SessionId(0), None));
+    let mut sent = bytes_sent(&server.sync_disk(&connected));
     let Request::Create(request) = create("/large") else { unreachable!("expected a create") };
     let data = Some(Bytes::from(vec![7; LARGE]));
     let request = Request::Create(CreateRequest { data, ..request });
     let written = server.bytes(CLIENT, encode_request(Xid(1), &request));
-    sent += length(&server.sync_disk(&written));
-    server.give(Input::Drained { conn: CLIENT, through: sent });
+    sent += bytes_sent(&server.sync_disk(&written));
+    server.handle_input(Input::Drained { conn: CLIENT, through: sent });
     (server, sent)
 }
 
-fn length(effects: &[Effect]) -> u64 {
+fn bytes_sent(effects: &[Effect]) -> u64 {
     replies(effects, CLIENT).iter().map(|frame| frame.len() as u64).sum()
 }
 
@@ -44,11 +44,16 @@ fn is_paused(effects: &[Effect]) -> bool {
 fn queues_requests_until_session_is_established() {
     let mut server = Server::start();
     let remote = String::from("127.0.0.1:40000");
-    server.give(Input::ConnUp { conn: CLIENT, port: PortKind::Client, remote, subject: None });
+    server.handle_input(Input::ConnUp {
+        conn: CLIENT,
+        port: PortKind::Client,
+        remote,
+        subject: None,
+    });
     let connect = connect_request(SessionId(0), None).encode();
     let [first, second] = [2, 3].map(|xid| encode_request(Xid(xid), &exists("/")));
     let called = server.bytes(CLIENT, [&connect[..], &first[..7]].concat().into());
-    assert!(!is_hung_up(&called, CLIENT) && is_paused(&called));
+    assert!(!is_disconnected(&called, CLIENT) && is_paused(&called));
     // Bytes that were read before the pause are still delivered.
     server.bytes(CLIENT, [&first[7..], &second].concat().into());
 
@@ -69,11 +74,11 @@ fn sends_replies_at_rate_client_reads_them() {
     assert!(is_paused(&effects));
     let mut answered = Vec::new();
     while !replies(&effects, CLIENT).is_empty() {
-        let unread = length(&effects);
+        let unread = bytes_sent(&effects);
         assert!(unread <= CLIENT_UNREAD_MAX + LARGE as u64 + 200, "{unread} bytes are buffered");
         sent += unread;
         answered.extend(xids(&effects));
-        effects = server.give(Input::Drained { conn: CLIENT, through: sent });
+        effects = server.handle_input(Input::Drained { conn: CLIENT, through: sent });
     }
     assert_eq!(answered, wanted);
     assert!(xids(&server.bytes(CLIENT, get_large(502))) == [502], "reads should resume");
@@ -103,12 +108,12 @@ fn session_expires_if_client_stops_reading() {
     let (mut server, _) = with_large_znode();
     let chunk = (2..32).flat_map(get_large).collect::<Vec<u8>>();
     server.bytes(CLIENT, chunk.into());
-    server.now.mono = Mono(9_000_000);
+    server.now.mono = MonoTime(9_000_000);
     let ping = server.bytes(CLIENT, encode_request(XID_PING, &Request::Ping));
     assert!(replies(&ping, CLIENT).is_empty());
-    server.now.mono = Mono(14_000_000);
-    let expired = server.give(Input::Tick);
-    assert!(is_hung_up(&server.sync_disk(&expired), CLIENT));
+    server.now.mono = MonoTime(14_000_000);
+    let expired = server.handle_input(Input::Tick);
+    assert!(is_disconnected(&server.sync_disk(&expired), CLIENT));
 }
 
 #[test]
@@ -117,9 +122,9 @@ fn slow_reader_keeps_its_session() {
     let chunk = (2..32).flat_map(get_large).collect::<Vec<u8>>();
     server.bytes(CLIENT, chunk.into());
     for second in 1..60 {
-        server.now.mono = Mono(second * 1_000_000);
-        server.give(Input::Drained { conn: CLIENT, through: sent + second * 1000 });
-        let effects = server.give(Input::Tick);
+        server.now.mono = MonoTime(second * 1_000_000);
+        server.handle_input(Input::Drained { conn: CLIENT, through: sent + second * 1000 });
+        let effects = server.handle_input(Input::Tick);
         assert!(!effects.iter().any(|effect| matches!(effect, Effect::Persist { .. })));
     }
 }
@@ -127,7 +132,7 @@ fn slow_reader_keeps_its_session() {
 #[test]
 fn oversized_reply_fails_with_marshalling_error() {
     let read = ReadOp::GetData { path: "/large".into(), watch: false };
-    let fits = ANSWER_BYTES_MAX / (LARGE + 100);
+    let fits = REPLY_BYTES_MAX / (LARGE + 100);
     for (count, code) in [(fits, ErrorCode::Ok), (fits + 10, ErrorCode::MarshallingError)] {
         let request = Request::MultiRead(vec![read.clone(); count]);
         let (mut server, _) = with_large_znode();
@@ -175,10 +180,10 @@ fn limits_expansion_of_auth_acl() {
 fn reports_oversized_frame() {
     let mut server = Server::start();
     server.connect();
-    let mut out = Out::new(false);
+    let mut out = Output::new(false);
     let chunk = Bytes::from_static(&[0, 0x10, 0, 0]);
     server.endpoint.handle(server.now, Input::Bytes { conn: CLIENT, chunk }, &mut out);
-    assert!(is_hung_up(&out.effects, CLIENT));
+    assert!(is_disconnected(&out.effects, CLIENT));
     let [Event::ClientRefused { conn: CLIENT, why }] = &out.events[..] else {
         panic!("{:?}", out.events)
     };

@@ -8,7 +8,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use bytes::Bytes;
 use zablab_core::prng::Prng;
 use zablab_core::storage::txnlog::SECTOR_LEN;
-use zablab_core::storage::{FileId, FileOp, Folder, ReadError, part_of};
+use zablab_core::storage::{FileId, FileOp, ReadError, StorageDir, slice_at};
 
 /// The kind of crash, which determines how much unsynced data is lost.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -42,7 +42,7 @@ enum Entry {
 }
 
 #[derive(Clone, Default)]
-struct FolderState {
+struct DirState {
     durable: BTreeMap<String, usize>,
     pending: Vec<Entry>,
 }
@@ -51,8 +51,8 @@ struct FolderState {
 #[derive(Clone, Default)]
 pub struct Disk {
     inodes: Vec<Inode>,
-    data: FolderState,
-    log: FolderState,
+    data: DirState,
+    log: DirState,
 }
 
 impl Change {
@@ -106,7 +106,7 @@ impl Entry {
     }
 }
 
-impl FolderState {
+impl DirState {
     fn names(&self) -> BTreeMap<String, usize> {
         let mut names = self.durable.clone();
         self.pending.iter().for_each(|entry| entry.apply(&mut names));
@@ -117,7 +117,7 @@ impl FolderState {
 impl Disk {
     /// Lists all files, including those with unsynced directory entries.
     pub fn list(&self) -> Vec<FileId> {
-        let folders = [(Folder::Data, &self.data), (Folder::Log, &self.log)];
+        let folders = [(StorageDir::Data, &self.data), (StorageDir::Log, &self.log)];
         let names = folders.into_iter().flat_map(|(folder, state)| {
             state.names().into_keys().map(move |name| FileId { folder, name })
         });
@@ -133,7 +133,7 @@ impl Disk {
         let Inode { durable, pending } = &self.inodes[*inode];
         let mut content = durable.clone();
         pending.iter().for_each(|change| change.apply(&mut content));
-        Ok(part_of(&content.into(), at, len))
+        Ok(slice_at(&content.into(), at, len))
     }
 
     /// Executes one file operation.
@@ -144,7 +144,7 @@ impl Disk {
                 None => {
                     self.inodes.push(Inode::default());
                     let link = Entry::Link(file.name.clone(), self.inodes.len() - 1);
-                    self.folder_mut(file.folder).pending.push(link);
+                    self.dir_mut(file.folder).pending.push(link);
                 }
             },
             FileOp::WriteAt(file, at, bytes) => {
@@ -155,22 +155,22 @@ impl Disk {
                 self.change(file, Change::SetLen(usize::try_from(*len).unwrap()));
             }
             FileOp::Sync(file) => {
-                let inode = self.must_find(file);
+                let inode = self.expect_inode(file);
                 let Inode { durable, pending } = &mut self.inodes[inode];
                 pending.drain(..).for_each(|change| change.apply(durable));
             }
             FileOp::Rename(file, to) => {
-                let inode = self.must_find(file);
+                let inode = self.expect_inode(file);
                 let rename = Entry::Rename(file.name.clone(), to.clone(), inode);
-                self.folder_mut(file.folder).pending.push(rename);
+                self.dir_mut(file.folder).pending.push(rename);
             }
             FileOp::Remove(file) => {
-                self.must_find(file);
+                self.expect_inode(file);
                 let unlink = Entry::Unlink(file.name.clone());
-                self.folder_mut(file.folder).pending.push(unlink);
+                self.dir_mut(file.folder).pending.push(unlink);
             }
             FileOp::SyncFolder(folder) => {
-                let FolderState { durable, pending } = self.folder_mut(*folder);
+                let DirState { durable, pending } = self.dir_mut(*folder);
                 pending.drain(..).for_each(|entry| entry.apply(durable));
             }
         }
@@ -195,7 +195,7 @@ impl Disk {
                 Change::Write(at, torn).apply(durable);
             }
         }
-        for FolderState { durable, pending } in [&mut self.data, &mut self.log] {
+        for DirState { durable, pending } in [&mut self.data, &mut self.log] {
             let kept = rng.index(pending.len() + 1);
             for (at, entry) in pending.drain(..).enumerate() {
                 let stays = match crash {
@@ -210,7 +210,7 @@ impl Disk {
     }
 
     fn change(&mut self, file: &FileId, change: Change) {
-        let inode = self.must_find(file);
+        let inode = self.expect_inode(file);
         self.inodes[inode].pending.push(change);
     }
 
@@ -218,23 +218,23 @@ impl Disk {
         self.folder(file.folder).names().get(&file.name).copied()
     }
 
-    fn must_find(&self, file: &FileId) -> usize {
+    fn expect_inode(&self, file: &FileId) -> usize {
         self.find(file).unwrap_or_else(|| panic!("file {file} does not exist"))
     }
 
-    fn folder(&self, folder: Folder) -> &FolderState {
+    fn folder(&self, folder: StorageDir) -> &DirState {
         match folder {
-            Folder::Data => &self.data,
-            Folder::Log => &self.log,
-            Folder::Config => unreachable!("these tests do not write config files"),
+            StorageDir::Data => &self.data,
+            StorageDir::Log => &self.log,
+            StorageDir::Config => unreachable!("these tests do not write config files"),
         }
     }
 
-    fn folder_mut(&mut self, folder: Folder) -> &mut FolderState {
+    fn dir_mut(&mut self, folder: StorageDir) -> &mut DirState {
         match folder {
-            Folder::Data => &mut self.data,
-            Folder::Log => &mut self.log,
-            Folder::Config => unreachable!("these tests do not write config files"),
+            StorageDir::Data => &mut self.data,
+            StorageDir::Log => &mut self.log,
+            StorageDir::Config => unreachable!("these tests do not write config files"),
         }
     }
 }

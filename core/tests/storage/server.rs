@@ -9,8 +9,8 @@ use zablab_core::config::FilesConfig;
 use zablab_core::prng::Prng;
 use zablab_core::storage::txnlog::encode_record;
 use zablab_core::storage::{
-    FileId, FileOp, Files, RecoverError, Recovery, Write, install_ops, recover, recover_verified,
-    snapshot_ops,
+    FileId, FileOp, RecoverError, Recovery, StorageWriter, Write, install_ops, recover,
+    recover_verified, snapshot_ops,
 };
 use zablab_core::tree::Database;
 use zablab_core::txn::{CreateKind, CreateTxn, Txn, TxnHeader};
@@ -21,7 +21,7 @@ use super::disk::{Crash, Disk};
 
 /// An action that a test applies to the server.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Act {
+pub enum Action {
     /// Appends a few records without syncing.
     Append,
     /// Syncs the log, which ends a batch.
@@ -61,7 +61,7 @@ impl State {
         Epochs { current, ..self.epochs }
     }
 
-    fn is(&self, database: &Database, epochs: Epochs) -> bool {
+    fn matches(&self, database: &Database, epochs: Epochs) -> bool {
         summary(&self.database) == summary(database) && self.recovered_epochs() == epochs
     }
 }
@@ -95,13 +95,13 @@ pub fn one_byte_repairs(bytes: &[u8]) -> bool {
 pub struct Server {
     pub disk: Disk,
     config: FilesConfig,
-    files: Option<Files>,
+    files: Option<StorageWriter>,
     rng: Prng,
     /// The states that the disk may hold, oldest first. The first one is durable.
     states: Vec<State>,
     background: Option<(Zxid, VecDeque<FileOp>)>,
     /// The number of file operations until the next crash, and the kind of crash.
-    fuel: Option<(usize, Crash)>,
+    crash_countdown: Option<(usize, Crash)>,
     /// The number of file operations executed so far.
     pub ops_run: usize,
     /// Whether recovery refused a lost sector that looks like corruption, which ends the run.
@@ -113,7 +113,7 @@ struct Crashed(Crash);
 
 impl Server {
     pub fn new(preallocate: u64, seed: u64) -> Server {
-        let database = Database::genesis();
+        let database = Database::initial();
         let history = vec![database.clone()];
         let genesis = State { database, epochs: Epochs::default(), history };
         Server {
@@ -123,14 +123,14 @@ impl Server {
             rng: Prng::new(seed),
             states: vec![genesis],
             background: None,
-            fuel: None,
+            crash_countdown: None,
             ops_run: 0,
             is_refused: false,
         }
     }
 
     /// Starts the server, applies all actions, and finishes with a crash and recovery.
-    pub fn run(&mut self, acts: &[Act]) {
+    pub fn run(&mut self, acts: &[Action]) {
         self.start();
         for act in acts {
             if self.is_refused {
@@ -150,7 +150,7 @@ impl Server {
         self.disk.crash(crash, &mut rng);
         // The server may crash again while recovery repairs the files.
         let again = self.rng.index(3) == 0;
-        self.fuel = again.then(|| (self.rng.index(12), Crash::PowerAnyOrder));
+        self.crash_countdown = again.then(|| (self.rng.index(12), Crash::PowerAnyOrder));
         self.start();
     }
 
@@ -186,7 +186,8 @@ impl Server {
         let read = &mut |file: &FileId, at, len| disk.read(file, at, len);
         let refusal = recover_verified(&disk.list(), read, self.config).err();
         assert!(matches!(refusal, None | Some(RecoverError::BlankLog { .. })), "{refusal:?}");
-        let found = self.states.iter().rposition(|s| s.is(&recovered.database, recovered.epochs));
+        let found =
+            self.states.iter().rposition(|s| s.matches(&recovered.database, recovered.epochs));
         let Some(found) = found else {
             panic!(
                 "recovered {:?} {:?}\nof {:#?}\nfrom {:?}",
@@ -210,21 +211,21 @@ impl Server {
         self.states.drain(..found);
         self.states[0].epochs = recovered.epochs;
         self.files = Some(files);
-        self.fuel = None;
+        self.crash_countdown = None;
         Ok(())
     }
 
-    fn apply_action(&mut self, act: Act) -> Result<(), Crashed> {
+    fn apply_action(&mut self, act: Action) -> Result<(), Crashed> {
         match act {
-            Act::Append => {
+            Action::Append => {
                 for _ in 0..=self.rng.index(3) {
                     self.append()?;
                 }
                 Ok(())
             }
-            Act::Sync => self.sync(),
-            Act::Truncate => {
-                self.end_background()?;
+            Action::Sync => self.sync(),
+            Action::Truncate => {
+                self.finish_background_snapshot()?;
                 let keep = self.rng.index(self.last().history.len().max(1));
                 let after = self.last().history[keep].last_zxid;
                 self.write(Write::Truncate { after }, |state| {
@@ -232,42 +233,42 @@ impl Server {
                     state.database = state.history[keep].clone();
                 })
             }
-            Act::Accept => {
+            Action::Accept => {
                 let accepted = Epoch(self.last().epochs.accepted.0 + 1 + self.rng.index(2) as u32);
                 let write = Write::SetAcceptedEpoch(accepted);
                 self.write(write, |state| state.epochs.accepted = accepted)
             }
-            Act::Adopt => {
+            Action::Adopt => {
                 let current = self.last().epochs.accepted;
                 let write = Write::SetCurrentEpoch(current, Vec::new());
                 self.write(write, |state| state.epochs.current = current)
             }
-            Act::Install => {
-                self.end_background()?;
-                let database = self.foreign_state();
+            Action::Install => {
+                self.finish_background_snapshot()?;
+                let database = self.random_leader_state();
                 let write = Write::InstallSnapshot { state: Box::new(database.clone()) };
                 self.write(write, |state| {
                     state.history = vec![database.clone()];
                     state.database = database;
                 })
             }
-            Act::Snapshot => {
-                self.end_background()?;
+            Action::Snapshot => {
+                self.finish_background_snapshot()?;
                 self.sync()?;
                 let database = &self.last().database;
                 let ops = snapshot_ops(database, None).collect();
                 self.background = Some((database.last_zxid, ops));
                 Ok(())
             }
-            Act::Reload => {
-                self.end_background()?;
+            Action::Reload => {
+                self.finish_background_snapshot()?;
                 self.sync()?;
                 assert_eq!(self.states.len(), 1);
                 self.load()
             }
-            Act::Crash(crash) => Err(Crashed(crash)),
-            Act::CrashAfter(ops, crash) => {
-                self.fuel = Some((ops, crash));
+            Action::Crash(crash) => Err(Crashed(crash)),
+            Action::CrashAfter(ops, crash) => {
+                self.crash_countdown = Some((ops, crash));
                 Ok(())
             }
         }
@@ -317,10 +318,10 @@ impl Server {
 
     /// Returns a snapshot that a leader might send, ahead of or behind the local state, in any
     /// epoch up to `acceptedEpoch`.
-    fn foreign_state(&mut self) -> Database {
+    fn random_leader_state(&mut self) -> Database {
         let epoch = Epoch(self.rng.index(self.last().epochs.accepted.0 as usize + 1) as u32);
         let zxid = Zxid::new(epoch, self.rng.index(12) as u32);
-        let mut database = Database::genesis();
+        let mut database = Database::initial();
         let header = TxnHeader { session: SessionId(8), cxid: Xid(1), zxid, time: WallMs(1) };
         let txn = self.create(zxid);
         database.apply(&header, &txn);
@@ -345,7 +346,7 @@ impl Server {
             self.run_op(op)?;
         }
         if !matches!(write, Write::Append { .. }) {
-            self.all_durable();
+            self.mark_all_durable();
         }
         Ok(())
     }
@@ -356,11 +357,11 @@ impl Server {
         for op in &ops {
             self.run_op(op)?;
         }
-        self.all_durable();
+        self.mark_all_durable();
         Ok(())
     }
 
-    fn all_durable(&mut self) {
+    fn mark_all_durable(&mut self) {
         let last = self.states.len() - 1;
         self.states.drain(..last);
     }
@@ -379,10 +380,10 @@ impl Server {
     }
 
     fn run_one(&mut self, op: &FileOp) -> Result<(), Crashed> {
-        match &mut self.fuel {
+        match &mut self.crash_countdown {
             Some((0, crash)) => {
                 let crash = *crash;
-                self.fuel = None;
+                self.crash_countdown = None;
                 return Err(Crashed(crash));
             }
             Some((left, _)) => *left -= 1,
@@ -406,7 +407,7 @@ impl Server {
         }
     }
 
-    fn end_background(&mut self) -> Result<(), Crashed> {
+    fn finish_background_snapshot(&mut self) -> Result<(), Crashed> {
         while self.background.is_some() {
             self.background_step()?;
         }

@@ -5,7 +5,7 @@
 
 mod clients;
 mod ensemble;
-mod layout;
+mod json_format;
 mod server;
 mod snapshot;
 
@@ -15,11 +15,11 @@ use axum::response::{Html, IntoResponse, Response};
 use serde_json::{Value, json};
 use zablab_core::config::AdminServer;
 
-use self::Action::{Always, Refused, Serving};
-use self::snapshot::Snapshots;
-use super::status::Question::{self, State};
+use self::Action::{Always, Serving, Unsupported};
+use self::snapshot::SnapshotHandler;
+use super::status::StatusQuery::{self, State};
 use super::status::{NOT_SERVING, Status};
-use super::web::{Call, Site};
+use super::web::{Handler, HttpRequest};
 use crate::inbox::Inbox;
 
 /// How a command is handled.
@@ -28,112 +28,130 @@ enum Action {
     /// Available in every server state.
     Always(fn(&Status) -> Value),
     /// Available only while the server is serving clients.
-    Serving(Question, fn(&Status) -> Value),
+    Serving(StatusQuery, fn(&Status) -> Value),
     SetTraceMask,
     Snapshot,
     /// Not supported, for the given reason.
-    Refused(&'static str),
+    Unsupported(&'static str),
 }
 
 /// The AdminServer commands of ZooKeeper 3.9, with their aliases.
 const COMMANDS: [(&[&str], Action); 28] = [
     (&["configuration", "conf", "config"], Serving(State, server::configuration)),
-    (&["connection_stat_reset", "crst"], Serving(Question::ResetClients, nothing)),
-    (&["connections", "cons"], Serving(Question::Clients, clients::connections)),
+    (&["connection_stat_reset", "crst"], Serving(StatusQuery::ResetClients, empty_response)),
+    (&["connections", "cons"], Serving(StatusQuery::Clients, clients::connections)),
     (&["dirs"], Serving(State, server::directories)),
-    (&["dump"], Serving(Question::Database, clients::sessions)),
+    (&["dump"], Serving(StatusQuery::Database, clients::sessions)),
     (&["environment", "env", "envi"], Always(server::environment)),
     (&["get_trace_mask", "gtmk"], Always(server::trace_mask)),
-    (&["hash"], Serving(Question::Digests, server::digests)),
-    (&["initial_configuration", "icfg"], Refused("Not supported: zoo.cfg may contain passwords")),
+    (&["hash"], Serving(StatusQuery::Digests, server::digests)),
+    (
+        &["initial_configuration", "icfg"],
+        Unsupported("Not supported: zoo.cfg may contain passwords"),
+    ),
     (&["is_read_only", "isro"], Serving(State, server::read_only)),
     (&["last_snapshot", "lsnp"], Serving(State, server::last_snapshot)),
     (&["leader", "lead"], Serving(State, ensemble::leader)),
     (&["monitor", "mntr"], Always(server::monitor)),
-    (&["observer_connection_stat_reset", "orst"], Refused("Not supported: no per-observer stats")),
+    (
+        &["observer_connection_stat_reset", "orst"],
+        Unsupported("Not supported: no per-observer stats"),
+    ),
     (&["observers", "obsr"], Serving(State, ensemble::observers)),
-    (&["restore", "rest"], Refused("Stop the servers and restore their data directories instead")),
-    (&["ruok"], Serving(State, nothing)),
+    (
+        &["restore", "rest"],
+        Unsupported("Stop the servers and restore their data directories instead"),
+    ),
+    (&["ruok"], Serving(State, empty_response)),
     (&["server_stats", "srvr"], Serving(State, server::stats)),
     (&["set_trace_mask", "stmk"], Action::SetTraceMask),
     (&["snapshot", "snap"], Action::Snapshot),
-    (&["stat_reset", "srst"], Serving(Question::ResetStats, nothing)),
+    (&["stat_reset", "srst"], Serving(StatusQuery::ResetStats, empty_response)),
     (&["stats", "stat"], Serving(State, clients::stats)),
-    (&["system_properties", "sysp"], Refused("Not supported without a JVM; use environment")),
+    (&["system_properties", "sysp"], Unsupported("Not supported without a JVM; use environment")),
     (&["voting_view"], Serving(State, ensemble::voting_view)),
-    (&["watch_summary", "wchs"], Serving(Question::Watches, clients::watch_summary)),
-    (&["watches", "wchc"], Serving(Question::Watches, clients::watches)),
-    (&["watches_by_path", "wchp"], Serving(Question::Watches, clients::watches_by_path)),
+    (&["watch_summary", "wchs"], Serving(StatusQuery::Watches, clients::watch_summary)),
+    (&["watches", "wchc"], Serving(StatusQuery::Watches, clients::watches)),
+    (&["watches_by_path", "wchp"], Serving(StatusQuery::Watches, clients::watches_by_path)),
     (&["zabstate"], Always(ensemble::zab_state)),
 ];
 
 /// The HTTP status and error message of a failed command.
 #[derive(Debug)]
-struct Refusal(StatusCode, String);
+struct CommandError(StatusCode, String);
 
 /// The HTTP handler for a server's AdminServer commands.
 #[derive(Debug)]
 pub struct Commands {
     url: String,
-    snapshots: Snapshots,
+    snapshots: SnapshotHandler,
     inbox: Inbox,
 }
 
-impl Site for Commands {
-    fn answer(&self, call: &Call) -> Response {
+impl Handler for Commands {
+    fn handle(&self, call: &HttpRequest) -> Response {
         let name = match call.head.uri.path().strip_prefix(&self.url) {
-            Some("" | "/") => return Html(self.links()).into_response(),
+            Some("" | "/") => return Html(self.index_page()).into_response(),
             rest => rest.and_then(|rest| rest.strip_prefix('/')),
         };
         let Some(name) = name else { return StatusCode::NOT_FOUND.into_response() };
         let done = match COMMANDS.iter().find(|(names, _)| names.contains(&name)) {
             Some((names, action)) => self.run(names[0], *action, call),
-            None => Err(Refusal(StatusCode::OK, format!("Unknown command: {name}"))),
+            None => Err(CommandError(StatusCode::OK, format!("Unknown command: {name}"))),
         };
-        done.unwrap_or_else(|Refusal(code, why)| respond(code, name, json!({ "error": why })))
+        done.unwrap_or_else(|CommandError(code, why)| respond(code, name, json!({ "error": why })))
     }
 }
 
 impl Commands {
     /// Creates a handler that queries the server through `inbox`.
     pub fn new(config: &AdminServer, inbox: Inbox) -> Commands {
-        Commands { url: config.command_url.clone(), snapshots: Snapshots::new(config), inbox }
+        Commands { url: config.command_url.clone(), snapshots: SnapshotHandler::new(config), inbox }
     }
 
-    fn links(&self) -> String {
-        let served = COMMANDS.iter().filter(|(_, action)| !matches!(action, Refused(_)));
+    fn index_page(&self) -> String {
+        let served = COMMANDS.iter().filter(|(_, action)| !matches!(action, Unsupported(_)));
         let link = |name| format!("<a href=\"{}/{name}\">{name}</a>\n<br/>\n", self.url);
         served.map(|(names, _)| link(names[0])).collect()
     }
 
-    fn run(&self, name: &str, action: Action, call: &Call) -> Result<Response, Refusal> {
+    fn run(
+        &self,
+        name: &str,
+        action: Action,
+        call: &HttpRequest,
+    ) -> Result<Response, CommandError> {
         let fields = match action {
-            Always(report) => report(&self.ask(State)?),
-            Serving(question, report) => match self.ask(question)? {
-                status if status.serves() => report(&status),
-                _ => return Err(Refusal(StatusCode::OK, NOT_SERVING.into())),
+            Always(report) => report(&self.query_status(State)?),
+            Serving(question, report) => match self.query_status(question)? {
+                status if status.is_serving() => report(&status),
+                _ => return Err(CommandError(StatusCode::OK, NOT_SERVING.into())),
             },
-            Action::SetTraceMask => match trace_mask(call) {
-                Ok(mask) => server::trace_mask(&self.ask(Question::SetTraceMask(mask))?),
+            Action::SetTraceMask => match parse_trace_mask(call) {
+                Ok(mask) => {
+                    server::trace_mask(&self.query_status(StatusQuery::SetTraceMask(mask))?)
+                }
                 Err(why) => json!({ "error": why }),
             },
-            Action::Snapshot => return self.snapshots.send(call, self.ask(Question::Database)?),
-            Refused(why) => return Err(Refusal(StatusCode::NOT_IMPLEMENTED, why.into())),
+            Action::Snapshot => {
+                return self.snapshots.send(call, self.query_status(StatusQuery::Database)?);
+            }
+            Unsupported(why) => return Err(CommandError(StatusCode::NOT_IMPLEMENTED, why.into())),
         };
         Ok(respond(StatusCode::OK, name, fields))
     }
 
-    fn ask(&self, question: Question) -> Result<Status, Refusal> {
-        let stopped = |_| Refusal(StatusCode::SERVICE_UNAVAILABLE, NOT_SERVING.into());
-        self.inbox.ask(question).blocking_recv().map_err(stopped)
+    fn query_status(&self, question: StatusQuery) -> Result<Status, CommandError> {
+        let stopped = |_| CommandError(StatusCode::SERVICE_UNAVAILABLE, NOT_SERVING.into());
+        self.inbox.query_status(question).blocking_recv().map_err(stopped)
     }
 }
 
-fn nothing(_: &Status) -> Value {
+fn empty_response(_: &Status) -> Value {
     json!({})
 }
 
-fn trace_mask(call: &Call) -> Result<i64, String> {
+fn parse_trace_mask(call: &HttpRequest) -> Result<i64, String> {
     let wanted = "setTraceMask requires long traceMask argument";
     let given = call.parameter("traceMask").ok_or(wanted)?;
     given.parse().map_err(|_| format!("{wanted}, got {given}"))
@@ -144,5 +162,6 @@ fn respond(code: StatusCode, command: &str, mut fields: Value) -> Response {
     if fields.get("error").is_none() {
         fields["error"] = Value::Null;
     }
-    (code, [(CONTENT_TYPE, "application/json")], layout::text(&fields)).into_response()
+    (code, [(CONTENT_TYPE, "application/json")], json_format::to_pretty_string(&fields))
+        .into_response()
 }

@@ -10,7 +10,7 @@ use std::sync::{Mutex, PoisonError};
 use std::time::Duration;
 
 use serde_json::Value;
-use zablab_core::tree::OverQuota;
+use zablab_core::tree::QuotaViolation;
 
 /// The driver's metrics for one server process.
 #[derive(Debug)]
@@ -48,7 +48,7 @@ pub struct Summary {
 
 /// The values of a [`Summary`] at one point in time; all zero if it has no samples.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Durations {
+pub struct SummaryValues {
     /// The number of samples.
     pub count: u64,
     /// The sum of all samples.
@@ -64,7 +64,7 @@ pub struct Durations {
 pub struct Mean(f64);
 
 /// The size of the length prefix of each client response.
-const LENGTH_FIELD: usize = 4;
+const LENGTH_PREFIX_SIZE: usize = 4;
 
 impl Counters {
     /// Creates counters with no samples.
@@ -84,7 +84,7 @@ impl Counters {
     }
 
     /// Counts a quota violation if the quota is a hard limit.
-    pub fn count_quota_error(&self, over: &OverQuota) {
+    pub fn count_quota_error(&self, over: &QuotaViolation) {
         if let (true, Some(namespace)) = (over.hard, over.path.split('/').nth(1)) {
             let mut errors = self.quota_errors.lock().unwrap_or_else(PoisonError::into_inner);
             *errors.entry(namespace.to_owned()).or_default() += 1;
@@ -109,14 +109,14 @@ impl Counters {
     }
 
     /// Records bytes received from a client.
-    pub fn received(&self, bytes: usize) {
+    pub fn record_received(&self, bytes: usize) {
         self.bytes_received.fetch_add(bytes as u64, Relaxed);
     }
 
     /// Records a client response whose size includes the length prefix. Must only be called from
     /// the core thread.
-    pub fn responded(&self, message: usize) {
-        let size = message.saturating_sub(LENGTH_FIELD);
+    pub fn record_response(&self, message: usize) {
+        let size = message.saturating_sub(LENGTH_PREFIX_SIZE);
         self.response_bytes.fetch_add(size as u64, Relaxed);
         let size = size as i64;
         self.response_last.store(size, Relaxed);
@@ -139,8 +139,8 @@ impl Summary {
     }
 
     /// Adds a sample, truncated to whole milliseconds as in ZooKeeper.
-    pub fn add(&self, took: Duration) {
-        let ms = u64::try_from(took.as_millis()).unwrap_or(u64::MAX);
+    pub fn add(&self, elapsed: Duration) {
+        let ms = u64::try_from(elapsed.as_millis()).unwrap_or(u64::MAX);
         self.count.fetch_add(1, Relaxed);
         self.sum_ms.fetch_add(ms, Relaxed);
         self.min_ms.fetch_min(ms, Relaxed);
@@ -148,10 +148,10 @@ impl Summary {
     }
 
     /// Returns the current values of the summary.
-    pub fn read(&self) -> Durations {
+    pub fn read(&self) -> SummaryValues {
         let count = self.count.load(Relaxed);
         let min_ms = if count == 0 { 0 } else { self.min_ms.load(Relaxed) };
-        Durations {
+        SummaryValues {
             count,
             sum_ms: self.sum_ms.load(Relaxed),
             min_ms,

@@ -15,7 +15,7 @@ pub fn list() -> Vec<(&'static str, String)> {
     let memory = fs::read_to_string("/proc/meminfo").unwrap_or_default();
     vec![
         ("zookeeper.version", full_version()),
-        ("host.name", file("/proc/sys/kernel/hostname")),
+        ("host.name", read_trimmed("/proc/sys/kernel/hostname")),
         ("java.version", UNKNOWN.into()),
         ("java.vendor", UNKNOWN.into()),
         ("java.home", UNKNOWN.into()),
@@ -23,15 +23,15 @@ pub fn list() -> Vec<(&'static str, String)> {
         ("java.library.path", UNKNOWN.into()),
         ("java.io.tmpdir", env::temp_dir().display().to_string()),
         ("java.compiler", UNKNOWN.into()),
-        ("os.name", file("/proc/sys/kernel/ostype")),
+        ("os.name", read_trimmed("/proc/sys/kernel/ostype")),
         ("os.arch", architecture().into()),
-        ("os.version", file("/proc/sys/kernel/osrelease")),
-        ("user.name", variable("USER")),
-        ("user.home", variable("HOME")),
+        ("os.version", read_trimmed("/proc/sys/kernel/osrelease")),
+        ("user.name", env_var("USER")),
+        ("user.home", env_var("HOME")),
         ("user.dir", folder.unwrap_or_else(|_| UNKNOWN.into())),
-        ("os.memory.free", megabytes(&memory, "MemAvailable:")),
-        ("os.memory.max", megabytes(&memory, "MemTotal:")),
-        ("os.memory.total", megabytes(&memory, "MemTotal:")),
+        ("os.memory.free", meminfo_megabytes(&memory, "MemAvailable:")),
+        ("os.memory.max", meminfo_megabytes(&memory, "MemTotal:")),
+        ("os.memory.total", meminfo_megabytes(&memory, "MemTotal:")),
     ]
 }
 
@@ -43,16 +43,16 @@ fn architecture() -> &'static str {
     }
 }
 
-fn file(path: &str) -> String {
+fn read_trimmed(path: &str) -> String {
     fs::read_to_string(path).map_or_else(|_| UNKNOWN.into(), |text| text.trim().to_owned())
 }
 
-fn variable(name: &str) -> String {
+fn env_var(name: &str) -> String {
     env::var(name).unwrap_or_else(|_| UNKNOWN.into())
 }
 
 /// Formats the `/proc/meminfo` entry `key`, which is in KiB, as megabytes.
-fn megabytes(memory: &str, key: &str) -> String {
+fn meminfo_megabytes(memory: &str, key: &str) -> String {
     let line = memory.lines().find_map(|line| line.strip_prefix(key));
     let kib = line.and_then(|line| line.split_whitespace().next()?.parse::<u64>().ok());
     kib.map_or_else(|| UNKNOWN.into(), |kib| format!("{}MB", kib / 1024))
@@ -65,9 +65,9 @@ mod tests {
     #[test]
     fn reports_memory_in_megabytes() {
         let memory = "MemTotal:       24589012 kB\nMemAvailable:   23000000 kB\n";
-        assert_eq!(megabytes(memory, "MemTotal:"), "24012MB");
-        assert_eq!(megabytes(memory, "MemAvailable:"), "22460MB");
-        assert_eq!(megabytes("", "MemTotal:"), "<NA>");
+        assert_eq!(meminfo_megabytes(memory, "MemTotal:"), "24012MB");
+        assert_eq!(meminfo_megabytes(memory, "MemAvailable:"), "22460MB");
+        assert_eq!(meminfo_megabytes("", "MemTotal:"), "<NA>");
     }
 
     #[test]

@@ -11,16 +11,16 @@ use std::fmt::{self, Write};
 use serde_json::Value;
 use zablab_core::config::{PeerRole, Whitelist};
 
-use super::status::{NOT_SERVING, Question, Status};
+use super::status::{NOT_SERVING, Status, StatusQuery};
 use super::version::full_version;
 use super::{environment, metrics};
 
 /// As in ZooKeeper, the connection that sent the command counts as a client connection.
-const ASKERS: usize = 1;
+const COMMAND_CONNECTIONS: usize = 1;
 
 /// The four-letter commands that need the server's state.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Word {
+pub enum FourLetterCommand {
     /// Prints a summary of the server.
     Srvr,
     /// Prints the `srvr` summary and the client connections.
@@ -57,120 +57,126 @@ pub enum Word {
     Hash,
 }
 
-impl Word {
+impl FourLetterCommand {
     /// Returns the status query for this command. `argument` is the value that followed it.
-    pub fn question(self, argument: i64) -> Question {
+    pub fn query(self, argument: i64) -> StatusQuery {
         match self {
-            Word::Cons => Question::Clients,
-            Word::Dump => Question::Database,
-            Word::Wchs | Word::Wchc | Word::Wchp => Question::Watches,
-            Word::Hash => Question::Digests,
-            Word::Crst => Question::ResetClients,
-            Word::Srst => Question::ResetStats,
-            Word::Stmk => Question::SetTraceMask(argument),
-            _ => Question::State,
+            FourLetterCommand::Cons => StatusQuery::Clients,
+            FourLetterCommand::Dump => StatusQuery::Database,
+            FourLetterCommand::Wchs | FourLetterCommand::Wchc | FourLetterCommand::Wchp => {
+                StatusQuery::Watches
+            }
+            FourLetterCommand::Hash => StatusQuery::Digests,
+            FourLetterCommand::Crst => StatusQuery::ResetClients,
+            FourLetterCommand::Srst => StatusQuery::ResetStats,
+            FourLetterCommand::Stmk => StatusQuery::SetTraceMask(argument),
+            _ => StatusQuery::State,
         }
     }
 }
 
 /// How the server responds to a four-letter command.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Answer {
+pub enum Dispatch {
     /// Respond with fixed text.
     Text(String),
     /// Query the server's status and pass it to [`render`].
-    Ask(Word),
+    Query(FourLetterCommand),
     /// Send no response because the command is unknown.
-    Nothing,
+    Unknown,
 }
 
 /// Resolves a four-letter command and checks it against the whitelist.
-pub fn answer(word: [u8; 4], whitelist: &Whitelist) -> Answer {
+pub fn resolve_command(word: [u8; 4], whitelist: &Whitelist) -> Dispatch {
     let name = String::from_utf8_lossy(&word);
     if !whitelist.allows(&name) {
         let text = format!("{name} is not executed because it is not in the whitelist.\n");
-        return Answer::Text(text);
+        return Dispatch::Text(text);
     }
     match &word {
-        b"ruok" => Answer::Text("imok".into()),
-        b"srvr" => Answer::Ask(Word::Srvr),
-        b"stat" => Answer::Ask(Word::Stat),
-        b"mntr" => Answer::Ask(Word::Mntr),
-        b"conf" => Answer::Ask(Word::Conf),
-        b"isro" => Answer::Ask(Word::Isro),
-        b"cons" => Answer::Ask(Word::Cons),
-        b"dump" => Answer::Ask(Word::Dump),
-        b"envi" => Answer::Ask(Word::Envi),
-        b"wchs" => Answer::Ask(Word::Wchs),
-        b"wchc" => Answer::Ask(Word::Wchc),
-        b"wchp" => Answer::Ask(Word::Wchp),
-        b"dirs" => Answer::Ask(Word::Dirs),
-        b"crst" => Answer::Ask(Word::Crst),
-        b"srst" => Answer::Ask(Word::Srst),
-        b"gtmk" => Answer::Ask(Word::Gtmk),
-        b"stmk" => Answer::Ask(Word::Stmk),
-        b"hash" => Answer::Ask(Word::Hash),
-        _ => Answer::Nothing,
+        b"ruok" => Dispatch::Text("imok".into()),
+        b"srvr" => Dispatch::Query(FourLetterCommand::Srvr),
+        b"stat" => Dispatch::Query(FourLetterCommand::Stat),
+        b"mntr" => Dispatch::Query(FourLetterCommand::Mntr),
+        b"conf" => Dispatch::Query(FourLetterCommand::Conf),
+        b"isro" => Dispatch::Query(FourLetterCommand::Isro),
+        b"cons" => Dispatch::Query(FourLetterCommand::Cons),
+        b"dump" => Dispatch::Query(FourLetterCommand::Dump),
+        b"envi" => Dispatch::Query(FourLetterCommand::Envi),
+        b"wchs" => Dispatch::Query(FourLetterCommand::Wchs),
+        b"wchc" => Dispatch::Query(FourLetterCommand::Wchc),
+        b"wchp" => Dispatch::Query(FourLetterCommand::Wchp),
+        b"dirs" => Dispatch::Query(FourLetterCommand::Dirs),
+        b"crst" => Dispatch::Query(FourLetterCommand::Crst),
+        b"srst" => Dispatch::Query(FourLetterCommand::Srst),
+        b"gtmk" => Dispatch::Query(FourLetterCommand::Gtmk),
+        b"stmk" => Dispatch::Query(FourLetterCommand::Stmk),
+        b"hash" => Dispatch::Query(FourLetterCommand::Hash),
+        _ => Dispatch::Unknown,
     }
 }
 
 /// Renders the output of a command. `requester` is the address of the connection that sent it,
 /// which is listed as a client.
-pub fn render(word: Word, status: &Status, asker: &str) -> String {
+pub fn render(word: FourLetterCommand, status: &Status, requester: &str) -> String {
     match word {
-        Word::Isro => status.view.isro().into(),
-        Word::Envi => written(surroundings),
-        Word::Gtmk | Word::Stmk => status.trace_mask.to_string(),
-        _ if !status.serves() => format!("{NOT_SERVING}\n"),
-        Word::Srvr => written(|text| server(text, status, None)),
-        Word::Stat => written(|text| server(text, status, Some(asker))),
-        Word::Mntr => written(|text| monitor(text, status)),
-        Word::Conf => written(|text| configuration(text, status)),
-        Word::Cons => written(|text| lists::connections(text, status, asker)),
-        Word::Dump => written(|text| lists::dump(text, status)),
-        Word::Wchs => written(|text| lists::watches_summed_up(text, status)),
-        Word::Wchc => written(|text| lists::watches_by_session(text, status)),
-        Word::Wchp => written(|text| lists::watches_by_path(text, status)),
-        Word::Dirs => written(|text| directories(text, status)),
-        Word::Hash => written(|text| digests(text, status)),
-        Word::Crst => "Connection stats reset.\n".into(),
-        Word::Srst => "Server stats reset.\n".into(),
+        FourLetterCommand::Isro => status.view.isro().into(),
+        FourLetterCommand::Envi => write_to_string(write_environment),
+        FourLetterCommand::Gtmk | FourLetterCommand::Stmk => status.trace_mask.to_string(),
+        _ if !status.is_serving() => format!("{NOT_SERVING}\n"),
+        FourLetterCommand::Srvr => write_to_string(|text| write_server_stats(text, status, None)),
+        FourLetterCommand::Stat => {
+            write_to_string(|text| write_server_stats(text, status, Some(requester)))
+        }
+        FourLetterCommand::Mntr => write_to_string(|text| write_metrics(text, status)),
+        FourLetterCommand::Conf => write_to_string(|text| write_configuration(text, status)),
+        FourLetterCommand::Cons => {
+            write_to_string(|text| lists::connections(text, status, requester))
+        }
+        FourLetterCommand::Dump => write_to_string(|text| lists::dump(text, status)),
+        FourLetterCommand::Wchs => write_to_string(|text| lists::watch_summary(text, status)),
+        FourLetterCommand::Wchc => write_to_string(|text| lists::watches_by_session(text, status)),
+        FourLetterCommand::Wchp => write_to_string(|text| lists::watches_by_path(text, status)),
+        FourLetterCommand::Dirs => write_to_string(|text| write_directory_sizes(text, status)),
+        FourLetterCommand::Hash => write_to_string(|text| digests(text, status)),
+        FourLetterCommand::Crst => "Connection stats reset.\n".into(),
+        FourLetterCommand::Srst => "Server stats reset.\n".into(),
     }
 }
 
-fn written(write: impl FnOnce(&mut String) -> fmt::Result) -> String {
+fn write_to_string(write: impl FnOnce(&mut String) -> fmt::Result) -> String {
     let mut text = String::new();
     write(&mut text).expect("writing to a String cannot fail");
     text
 }
 
-fn server(text: &mut String, status: &Status, stat_for: Option<&str>) -> fmt::Result {
+fn write_server_stats(text: &mut String, status: &Status, stat_for: Option<&str>) -> fmt::Result {
     let view = &status.view;
     let stats = &view.stats;
     writeln!(text, "Zookeeper version: {}", full_version())?;
     if view.read_only {
         writeln!(text, "READ-ONLY mode; serving only read-only clients")?;
     }
-    if let Some(asker) = stat_for {
+    if let Some(requester) = stat_for {
         writeln!(text, "Clients:")?;
         for client in &view.clients {
             let (queued, received, sent) = (client.outstanding, client.received, client.sent);
             let remote = &client.remote;
             writeln!(text, " /{remote}[1](queued={queued},recved={received},sent={sent})")?;
         }
-        writeln!(text, " /{asker}[0](queued=0,recved=1,sent=0)")?;
+        writeln!(text, " /{requester}[0](queued=0,recved=1,sent=0)")?;
         writeln!(text)?;
     }
     let (min, avg, max) = status.latency();
     writeln!(text, "Latency min/avg/max: {min}/{avg}/{max}")?;
     writeln!(text, "Received: {}", stats.packets_received)?;
     writeln!(text, "Sent: {}", stats.packets_sent)?;
-    writeln!(text, "Connections: {}", view.clients.len() + ASKERS)?;
+    writeln!(text, "Connections: {}", view.clients.len() + COMMAND_CONNECTIONS)?;
     writeln!(text, "Outstanding: {}", status.outstanding())?;
     writeln!(text, "Zxid: {}", view.last_processed)?;
     writeln!(text, "Mode: {}", status.mode())?;
     writeln!(text, "Node count: {}", status.node_count())?;
-    if status.leads() {
+    if status.is_leader() {
         let (last, min) = (stats.proposal_size_last, stats.proposal_size_min);
         let max = stats.proposal_size_max;
         writeln!(text, "Proposal sizes last/min/max: {last}/{min}/{max}")?;
@@ -178,18 +184,20 @@ fn server(text: &mut String, status: &Status, stat_for: Option<&str>) -> fmt::Re
     Ok(())
 }
 
-fn monitor(text: &mut String, status: &Status) -> fmt::Result {
-    metrics::flat(status, ASKERS).iter().try_for_each(|(key, value)| match value {
-        Value::String(words) => writeln!(text, "zk_{key}\t{words}"),
-        number => writeln!(text, "zk_{key}\t{number}"),
+fn write_metrics(text: &mut String, status: &Status) -> fmt::Result {
+    metrics::collect_flat(status, COMMAND_CONNECTIONS).iter().try_for_each(|(key, value)| {
+        match value {
+            Value::String(words) => writeln!(text, "zk_{key}\t{words}"),
+            number => writeln!(text, "zk_{key}\t{number}"),
+        }
     })
 }
 
-fn configuration(text: &mut String, status: &Status) -> fmt::Result {
+fn write_configuration(text: &mut String, status: &Status) -> fmt::Result {
     let config = &status.config;
     let (core, membership) = (&config.core, &status.membership);
-    let [data_dir, data_log_dir] = status.folders();
-    let [data_size, log_size] = status.folder_sizes();
+    let [data_dir, data_log_dir] = status.data_dirs();
+    let [data_size, log_size] = status.data_dir_sizes();
     let (plain, secure) = status.client_ports();
     writeln!(text, "clientPort={plain}")?;
     writeln!(text, "secureClientPort={secure}")?;
@@ -215,12 +223,12 @@ fn configuration(text: &mut String, status: &Status) -> fmt::Result {
     write!(text, "membership: \n{}", ensemble.to_text())
 }
 
-fn directories(text: &mut String, status: &Status) -> fmt::Result {
-    let [data_size, log_size] = status.folder_sizes();
+fn write_directory_sizes(text: &mut String, status: &Status) -> fmt::Result {
+    let [data_size, log_size] = status.data_dir_sizes();
     writeln!(text, "datadir_size: {data_size}\nlogdir_size: {log_size}")
 }
 
-fn surroundings(text: &mut String) -> fmt::Result {
+fn write_environment(text: &mut String) -> fmt::Result {
     writeln!(text, "Environment:")?;
     environment::list().iter().try_for_each(|(key, value)| writeln!(text, "{key}={value}"))
 }

@@ -15,15 +15,16 @@ use axum::response::{Html, IntoResponse, Response};
 use tokio::runtime::Handle;
 use zablab_core::config::HostPort;
 
-use super::ask;
+use super::client;
 use super::page::{self, Page};
-use super::web::{Call, Site, WebServer};
+use super::web::{Handler, HttpRequest, WebServer};
 use crate::descriptors::HTTP_CONNECTIONS_MAX;
-use crate::net::{BoundPort, Door};
+use crate::net::{AcceptMode, BoundPort};
 
 /// The idle timeout of a connection; equal to the AdminServer's default.
-const IDLE: Duration = Duration::from_secs(30);
-const FOREIGN_HOST: &str = "invalid Host header: use localhost or an IP address in the URL\n";
+const IDLE_TIMEOUT: Duration = Duration::from_secs(30);
+const INVALID_HOST_MESSAGE: &str =
+    "invalid Host header: use localhost or an IP address in the URL\n";
 
 /// An entry in the server list.
 #[derive(Clone, Debug)]
@@ -41,7 +42,7 @@ pub struct ServerLink {
 /// Serves the web UI, if available, and the server list at `/servers` until the process exits.
 pub async fn serve(port: BoundPort, page: Option<Page>, servers: Vec<ServerLink>) {
     let site = LocalEnsemble { page, servers, runtime: Handle::current() };
-    WebServer::new(Box::new(site), Door::Plain, IDLE).serve(port).await;
+    WebServer::new(Box::new(site), AcceptMode::Plain, IDLE_TIMEOUT).serve(port).await;
 }
 
 struct LocalEnsemble {
@@ -50,8 +51,8 @@ struct LocalEnsemble {
     runtime: Handle,
 }
 
-impl Site for LocalEnsemble {
-    fn answer(&self, call: &Call) -> Response {
+impl Handler for LocalEnsemble {
+    fn handle(&self, call: &HttpRequest) -> Response {
         let head = &call.head;
         self.runtime.block_on(async { page::guard(head.uri.clone(), self.route(head).await).await })
     }
@@ -66,7 +67,7 @@ impl Site for LocalEnsemble {
 impl LocalEnsemble {
     async fn route(&self, head: &Parts) -> Response {
         if !has_allowed_host(head) {
-            return (StatusCode::FORBIDDEN, FOREIGN_HOST).into_response();
+            return (StatusCode::FORBIDDEN, INVALID_HOST_MESSAGE).into_response();
         }
         if ![Method::GET, Method::HEAD].contains(&head.method) {
             return (StatusCode::METHOD_NOT_ALLOWED, [(ALLOW, "GET,HEAD")]).into_response();
@@ -100,9 +101,9 @@ fn is_allowed(authority: &Authority) -> bool {
 async fn server_list(servers: &[ServerLink]) -> String {
     let mut rows = String::new();
     for server in servers {
-        let mode = ask::mode(&server.client).await.unwrap_or("not serving".into());
+        let mode = client::query_mode(&server.client).await.unwrap_or("not serving".into());
         let ServerLink { id, pid, client, log } = server;
-        let log = escaped(&log.display().to_string());
+        let log = escape_html(&log.display().to_string());
         writeln!(
             rows,
             "<tr><td>{id}<td>{mode}<td>{pid}<td><code>{client}</code><td><code>{log}</code>"
@@ -116,7 +117,7 @@ async fn server_list(servers: &[ServerLink]) -> String {
     )
 }
 
-fn escaped(text: &str) -> String {
+fn escape_html(text: &str) -> String {
     text.replace('&', "&amp;").replace('<', "&lt;")
 }
 

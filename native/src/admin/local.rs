@@ -17,12 +17,12 @@ use tokio::time::{sleep, timeout};
 use tracing::info;
 use zablab_core::config::{HostPort, PlainPort, ServerConfig};
 
-use super::ask::{ANSWER_FOR, reachable};
-use super::status::{Question, Status};
+use super::client::{RESPONSE_TIMEOUT, connect_address};
+use super::status::{Status, StatusQuery};
 use crate::inbox::Inbox;
 
 /// The delay after a failed `accept`.
-const PAUSE: Duration = Duration::from_millis(100);
+const ACCEPT_RETRY_DELAY: Duration = Duration::from_millis(100);
 
 /// Serves status reports to authorized users until the process exits.
 pub async fn serve(data_dir: PathBuf, inbox: Inbox) {
@@ -32,11 +32,11 @@ pub async fn serve(data_dir: PathBuf, inbox: Inbox) {
     };
     loop {
         let Ok((mut stream, _)) = listener.accept().await else {
-            sleep(PAUSE).await;
+            sleep(ACCEPT_RETRY_DELAY).await;
             continue;
         };
         if stream.peer_cred().is_ok_and(|peer| [0, geteuid().as_raw()].contains(&peer.uid()))
-            && let Ok(status) = inbox.ask(Question::State).await
+            && let Ok(status) = inbox.query_status(StatusQuery::State).await
         {
             // The client may have disconnected.
             let _ = stream.write_all(report(&status).as_bytes()).await;
@@ -46,18 +46,18 @@ pub async fn serve(data_dir: PathBuf, inbox: Inbox) {
 
 /// Returns the status report of process `pid`: the [`port_line`], followed by its mode if it is
 /// serving clients.
-pub async fn ask(data_dir: &Path, pid: u32) -> Option<String> {
+pub async fn query_status(data_dir: &Path, pid: u32) -> Option<String> {
     let mut stream = UnixStream::connect(socket_name(data_dir).ok()?).await.ok()?;
     // Any process can bind an abstract socket name, so verify the peer's pid.
     stream.peer_cred().ok()?.pid().filter(|peer| peer.cast_unsigned() == pid)?;
     let mut report = String::new();
-    let length = timeout(ANSWER_FOR, stream.read_to_string(&mut report)).await.ok()?.ok()?;
+    let length = timeout(RESPONSE_TIMEOUT, stream.read_to_string(&mut report)).await.ok()?.ok()?;
     (length > 0).then_some(report)
 }
 
 /// Formats the client address as `zkServer.sh status` prints it.
 pub fn port_line(config: &ServerConfig, client_addr: &HostPort) -> String {
-    let HostPort { host, port } = reachable(client_addr);
+    let HostPort { host, port } = connect_address(client_addr);
     let is_secure = is_tls_only(config);
     format!("Client port found: {port}. Client address: {host}. Client SSL: {is_secure}.")
 }
@@ -69,7 +69,7 @@ pub fn is_tls_only(config: &ServerConfig) -> bool {
 
 fn report(status: &Status) -> String {
     let port = port_line(&status.config, &status.membership.client_addr);
-    if status.listens && status.serves() {
+    if status.is_listening && status.is_serving() {
         format!("{port}\nMode: {}", status.mode())
     } else {
         port

@@ -13,7 +13,7 @@ use serde_json::Value;
 use zablab_core::config::PeerRole;
 use zablab_core::trace::Role;
 
-use super::counters::{Durations, Mean};
+use super::counters::{Mean, SummaryValues};
 use super::status::Status;
 use super::version::full_version;
 
@@ -29,29 +29,29 @@ pub enum Metric {
     /// One counter per key. The keys are untrusted client input.
     CounterSet(BTreeMap<String, u64>),
     /// A summary of durations.
-    Summary(Durations),
+    Summary(SummaryValues),
 }
 
-type Named = Vec<(&'static str, Metric)>;
+type MetricList = Vec<(&'static str, Metric)>;
 
 /// Collects the metrics for the server's current role, starting with the version.
 /// `extra_connections` is the number of client port connections that the core does not count.
-pub fn measure(status: &Status, askers: usize) -> Named {
-    let mut all = identity(status);
-    all.extend(clients(status, askers));
-    all.extend(tree(status));
-    all.extend(process(status));
-    if status.leads() {
-        all.extend(leader(status));
+pub fn collect(status: &Status, extra_connections: usize) -> MetricList {
+    let mut all = server_metrics(status);
+    all.extend(client_metrics(status, extra_connections));
+    all.extend(tree_metrics(status));
+    all.extend(process_metrics(status));
+    if status.is_leader() {
+        all.extend(leader_metrics(status));
     }
-    all.extend(work(status));
+    all.extend(activity_metrics(status));
     all
 }
 
 /// Collects the metrics as key-value pairs, expanding each summary into five pairs.
-pub fn flat(status: &Status, askers: usize) -> Vec<(String, Value)> {
+pub fn collect_flat(status: &Status, extra_connections: usize) -> Vec<(String, Value)> {
     let mut pairs = Vec::new();
-    for (name, metric) in measure(status, askers) {
+    for (name, metric) in collect(status, extra_connections) {
         match metric {
             Metric::Text(text) => pairs.push((name.to_owned(), text.into())),
             Metric::Gauge(number) => pairs.push((name.to_owned(), number)),
@@ -60,7 +60,7 @@ pub fn flat(status: &Status, askers: usize) -> Vec<(String, Value)> {
                 let pair = |(key, count): (String, u64)| (format!("{key}_{name}"), count.into());
                 pairs.extend(counts.into_iter().map(pair));
             }
-            Metric::Summary(Durations { count, sum_ms, min_ms, max_ms }) => {
+            Metric::Summary(SummaryValues { count, sum_ms, min_ms, max_ms }) => {
                 pairs.push((format!("avg_{name}"), Mean::of(sum_ms, count).into()));
                 let parts = [("min", min_ms), ("max", max_ms), ("cnt", count), ("sum", sum_ms)];
                 pairs.extend(parts.map(|(part, number)| (format!("{part}_{name}"), number.into())));
@@ -74,7 +74,7 @@ fn gauge(name: &'static str, number: impl Into<Value>) -> (&'static str, Metric)
     (name, Metric::Gauge(number.into()))
 }
 
-fn identity(status: &Status) -> Named {
+fn server_metrics(status: &Status) -> MetricList {
     let mut named = vec![
         ("version", Metric::Text(full_version())),
         ("server_state", Metric::Text(status.mode().into())),
@@ -92,7 +92,7 @@ fn identity(status: &Status) -> Named {
     named
 }
 
-fn clients(status: &Status, askers: usize) -> Named {
+fn client_metrics(status: &Status, extra_connections: usize) -> MetricList {
     let (view, counters) = (&status.view, &status.counters);
     let (min_latency, avg_latency, max_latency) = status.latency();
     let [last_size, min_size, max_size] = counters.response_sizes();
@@ -102,7 +102,7 @@ fn clients(status: &Status, askers: usize) -> Named {
         gauge("max_latency", max_latency),
         gauge("packets_received", view.stats.packets_received),
         gauge("packets_sent", view.stats.packets_sent),
-        gauge("num_alive_connections", view.clients.len() + askers),
+        gauge("num_alive_connections", view.clients.len() + extra_connections),
         gauge("outstanding_requests", status.outstanding()),
         gauge("last_client_response_size", last_size),
         gauge("min_client_response_size", min_size),
@@ -112,7 +112,7 @@ fn clients(status: &Status, askers: usize) -> Named {
     ]
 }
 
-fn tree(status: &Status) -> Named {
+fn tree_metrics(status: &Status) -> MetricList {
     let view = &status.view;
     vec![
         gauge("znode_count", status.node_count()),
@@ -124,7 +124,7 @@ fn tree(status: &Status) -> Named {
     ]
 }
 
-fn process(status: &Status) -> Named {
+fn process_metrics(status: &Status) -> MetricList {
     let mut named = vec![gauge("uptime", status.uptime_ms)];
     let _inspection = crate::descriptors::lock_inspection();
     let open = fs::read_dir("/proc/self/fd").ok().map(Iterator::count);
@@ -134,17 +134,17 @@ fn process(status: &Status) -> Named {
     named
 }
 
-fn leader(status: &Status) -> Named {
+fn leader_metrics(status: &Status) -> MetricList {
     let (view, stats) = (&status.view, &status.view.stats);
-    let followers = || status.synced(PeerRole::Participant);
-    let non_voting = followers().filter(|follower| !status.votes(follower.sid));
+    let followers = || status.synced_learners(PeerRole::Participant);
+    let non_voting = followers().filter(|follower| !status.is_voter(follower.sid));
     let mut named = vec![
         gauge("learners", view.learners.len()),
         // The old name of `learners`, which Telegraf's documentation still uses.
         gauge("followers", view.learners.len()),
         gauge("synced_followers", followers().count()),
         gauge("synced_non_voting_followers", non_voting.count()),
-        gauge("synced_observers", status.synced(PeerRole::Observer).count()),
+        gauge("synced_observers", status.synced_learners(PeerRole::Observer).count()),
         gauge("pending_syncs", status.pending_syncs),
         gauge("last_proposal_size", stats.proposal_size_last),
         gauge("min_proposal_size", stats.proposal_size_min),
@@ -154,7 +154,7 @@ fn leader(status: &Status) -> Named {
     named
 }
 
-fn work(status: &Status) -> Named {
+fn activity_metrics(status: &Status) -> MetricList {
     let (stats, counters) = (&status.view.stats, &status.counters);
     vec![
         ("looking_count", Metric::Counter(stats.elections)),

@@ -4,7 +4,7 @@
 //! format it: [`four_letter`] for the client port, [`ports`] for HTTP, and [`local`] for `zablab
 //! status`. [`http`] and [`page`] serve the web UI of `zablab up`.
 
-pub mod ask;
+pub mod client;
 mod commands;
 mod counters;
 mod environment;
@@ -21,5 +21,5 @@ pub mod version;
 mod web;
 
 pub use counters::Counters;
-pub use reporter::{Reporter, Sockets};
-pub use status::{Question, Status};
+pub use reporter::{Reporter, SocketState};
+pub use status::{Status, StatusQuery};

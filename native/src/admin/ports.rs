@@ -13,7 +13,7 @@ use super::commands::Commands;
 use super::prometheus::Exporter;
 use super::web::WebServer;
 use crate::inbox::Inbox;
-use crate::net::{self, Acceptor, Door};
+use crate::net::{self, AcceptMode, Acceptor};
 
 /// Longer than a typical scrape interval, so that scrapes can reuse a connection.
 ///
@@ -28,13 +28,14 @@ pub async fn open(monitoring: &Monitoring, inbox: &Inbox) {
         None => info!("the AdminServer is disabled (see admin.enableServer)"),
     }
     if let Some(addr) = &monitoring.metrics {
-        let server = WebServer::new(Box::new(Exporter(inbox.clone())), Door::Plain, METRICS_IDLE);
+        let server =
+            WebServer::new(Box::new(Exporter(inbox.clone())), AcceptMode::Plain, METRICS_IDLE);
         listen("metrics", addr, server).await;
     }
 }
 
 async fn open_admin_server(admin: &AdminServer, inbox: &Inbox) {
-    let door = match admin.https.as_ref().map_or(Ok(Door::Plain), door) {
+    let door = match admin.https.as_ref().map_or(Ok(AcceptMode::Plain), accept_mode) {
         Ok(door) => door,
         Err(error) => return warn!("the port of the AdminServer stays closed: {error}"),
     };
@@ -43,20 +44,20 @@ async fn open_admin_server(admin: &AdminServer, inbox: &Inbox) {
     listen("AdminServer", &admin.addr, WebServer::new(commands, door, idle)).await;
 }
 
-fn door(https: &Https) -> Result<Door, String> {
+fn accept_mode(https: &Https) -> Result<AcceptMode, String> {
     let acceptor = Arc::new(Acceptor::load(&https.context)?);
-    Ok(if https.is_forced { Door::Secure(acceptor) } else { Door::Either(acceptor) })
+    Ok(if https.is_forced { AcceptMode::Tls(acceptor) } else { AcceptMode::Unified(acceptor) })
 }
 
-async fn listen(what: &str, addr: &HostPort, server: Arc<WebServer>) {
+async fn listen(name: &str, addr: &HostPort, server: Arc<WebServer>) {
     match net::bind(addr, LISTEN_BACKLOG).await {
         Ok(listener) => {
             let addr = HostPort { port: listener.number(), ..addr.clone() };
-            info!("listening on {addr} ({what}), bound to {listener}");
+            info!("listening on {addr} ({name}), bound to {listener}");
             tokio::spawn(server.serve(listener));
         }
         Err(error) => {
-            warn!("the port of the {what} stays closed: cannot listen on {addr}: {error}");
+            warn!("the port of the {name} stays closed: cannot listen on {addr}: {error}");
         }
     }
 }

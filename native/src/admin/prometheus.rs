@@ -5,10 +5,10 @@ use axum::http::StatusCode;
 use axum::http::header::CONTENT_TYPE;
 use axum::response::{IntoResponse, Response};
 
-use super::counters::Durations;
-use super::metrics::{Metric, measure};
-use super::status::{Question, Status};
-use super::web::{Call, Site};
+use super::counters::SummaryValues;
+use super::metrics::{Metric, collect};
+use super::status::{Status, StatusQuery};
+use super::web::{Handler, HttpRequest};
 use crate::inbox::Inbox;
 
 const TEXT_FORMAT: &str = "text/plain; version=0.0.4; charset=utf-8";
@@ -17,19 +17,19 @@ const TEXT_FORMAT: &str = "text/plain; version=0.0.4; charset=utf-8";
 #[derive(Debug)]
 pub struct Exporter(pub Inbox);
 
-impl Site for Exporter {
-    fn answer(&self, call: &Call) -> Response {
+impl Handler for Exporter {
+    fn handle(&self, call: &HttpRequest) -> Response {
         if call.head.uri.path() != "/metrics" {
             return StatusCode::NOT_FOUND.into_response();
         }
-        match self.0.ask(Question::State).blocking_recv() {
-            Ok(status) => ([(CONTENT_TYPE, TEXT_FORMAT)], exposition(&status)).into_response(),
+        match self.0.query_status(StatusQuery::State).blocking_recv() {
+            Ok(status) => ([(CONTENT_TYPE, TEXT_FORMAT)], render_metrics(&status)).into_response(),
             Err(_) => StatusCode::SERVICE_UNAVAILABLE.into_response(),
         }
     }
 }
 
-pub(super) fn exposition(status: &Status) -> String {
+pub(super) fn render_metrics(status: &Status) -> String {
     let family = |(name, metric)| {
         let (kind, samples) = match metric {
             Metric::Text(_) => return None,
@@ -43,11 +43,11 @@ pub(super) fn exposition(status: &Status) -> String {
                 };
                 ("counter", counts.into_iter().map(sample).collect::<Vec<_>>().join("\n"))
             }
-            Metric::Summary(Durations { count, sum_ms, .. }) => {
+            Metric::Summary(SummaryValues { count, sum_ms, .. }) => {
                 ("summary", format!("{name}_count {count}\n{name}_sum {sum_ms}"))
             }
         };
         Some(format!("# HELP {name} {name}\n# TYPE {name} {kind}\n{samples}\n"))
     };
-    measure(status, 0).into_iter().filter_map(family).collect()
+    collect(status, 0).into_iter().filter_map(family).collect()
 }

@@ -8,10 +8,10 @@ use zablab_core::config::ServerConfig;
 use zablab_core::endpoint::Endpoint;
 use zablab_core::process::Process;
 use zablab_core::trace::{Event, Role};
-use zablab_core::types::{ConnId, Mono, Now, Zxid};
+use zablab_core::types::{ConnId, MonoTime, Now, Zxid};
 
 use super::counters::Counters;
-use super::status::{Details, Question, Status};
+use super::status::{Details, Status, StatusQuery};
 
 /// ZooKeeper's default trace mask. The mask has no effect in this server.
 const TRACE_MASK: i64 = 306;
@@ -25,15 +25,15 @@ pub struct Reporter {
     config: Arc<ServerConfig>,
     counters: Arc<Counters>,
     /// The current role and the time it was entered.
-    role: (Role, Mono),
+    role: (Role, MonoTime),
     trace_mask: i64,
 }
 
 /// Socket state that is known to the driver but not to the core.
 #[derive(Debug)]
-pub struct Sockets {
+pub struct SocketState {
     /// Whether the initial ports have been opened.
-    pub listens: bool,
+    pub is_listening: bool,
     /// The connections that use TLS.
     pub secure: BTreeSet<ConnId>,
 }
@@ -41,11 +41,11 @@ pub struct Sockets {
 impl Reporter {
     /// Creates a reporter for a server that has not started yet.
     pub fn new(config: Arc<ServerConfig>, counters: Arc<Counters>) -> Reporter {
-        Reporter { config, counters, role: (Role::Settling, Mono(0)), trace_mask: TRACE_MASK }
+        Reporter { config, counters, role: (Role::Settling, MonoTime(0)), trace_mask: TRACE_MASK }
     }
 
     /// Updates the role timings and quota counters from a core event.
-    pub fn note(&mut self, now: Mono, event: &Event) {
+    pub fn record_event(&mut self, now: MonoTime, event: &Event) {
         if let Event::QuotaExceeded(over) = event {
             self.counters.count_quota_error(over);
         }
@@ -62,30 +62,32 @@ impl Reporter {
     }
 
     /// Executes a status query and returns the resulting status.
-    pub fn answer(
+    pub fn handle_query(
         &mut self,
-        question: Question,
+        query: StatusQuery,
         endpoint: &mut Endpoint,
         now: Now,
-        sockets: Sockets,
+        sockets: SocketState,
     ) -> Status {
         let mut details = Details::default();
-        match question {
-            Question::State => {}
-            Question::Clients => details.times = endpoint.client_times().into_iter().collect(),
-            Question::Database => {
-                details.times = endpoint.client_times().into_iter().collect();
+        match query {
+            StatusQuery::State => {}
+            StatusQuery::Clients => {
+                details.times = endpoint.connection_stats().into_iter().collect()
+            }
+            StatusQuery::Database => {
+                details.times = endpoint.connection_stats().into_iter().collect();
                 details.database = Some(endpoint.database().clone());
             }
-            Question::Watches => details.watches = endpoint.data_watches(),
-            Question::Digests => details.digests = digests(endpoint),
-            Question::ResetClients | Question::ResetStats if !serves(endpoint) => {}
-            Question::ResetClients => endpoint.reset_client_times(),
-            Question::ResetStats => {
+            StatusQuery::Watches => details.watches = endpoint.data_watches(),
+            StatusQuery::Digests => details.digests = recent_digests(endpoint),
+            StatusQuery::ResetClients | StatusQuery::ResetStats if !is_serving(endpoint) => {}
+            StatusQuery::ResetClients => endpoint.reset_connection_stats(),
+            StatusQuery::ResetStats => {
                 endpoint.reset_stats();
                 self.counters.reset_response_sizes();
             }
-            Question::SetTraceMask(mask) => self.trace_mask = mask,
+            StatusQuery::SetTraceMask(mask) => self.trace_mask = mask,
         }
         let (role, since) = self.role;
         Status {
@@ -98,18 +100,18 @@ impl Reporter {
             leader_uptime_ms: (role == Role::Leading).then(|| now.mono.as_ms() - since.as_ms()),
             wall: now.wall,
             trace_mask: self.trace_mask,
-            listens: sockets.listens,
+            is_listening: sockets.is_listening,
             secure: sockets.secure,
             details,
         }
     }
 }
 
-fn serves(endpoint: &Endpoint) -> bool {
+fn is_serving(endpoint: &Endpoint) -> bool {
     endpoint.is_serving() || endpoint.view().read_only
 }
 
-fn digests(endpoint: &Endpoint) -> Vec<(Zxid, i64)> {
+fn recent_digests(endpoint: &Endpoint) -> Vec<(Zxid, i64)> {
     let applied = endpoint.history().applied().iter();
     let listed = applied.filter(|record| record.zxid().0.is_multiple_of(DIGEST_INTERVAL));
     listed.filter_map(|record| Some((record.zxid(), record.digest?.cast_signed()))).collect()

@@ -9,18 +9,18 @@ use zablab_core::config::{Membership, PeerRole, PlainPort, ServerConfig};
 use zablab_core::trace::{Phase, Role};
 use zablab_core::tree::Database;
 use zablab_core::types::{ConnId, Path, ServerId, SessionId, WallMs, Zxid};
-use zablab_core::view::{ClientTimes, ClientView, LearnerView, ServerView};
+use zablab_core::view::{ClientView, ConnectionStats, LearnerView, ServerView};
 use zablab_core::wire::client::OpCode;
 
 use super::counters::{Counters, Mean};
-use crate::storage::VERSION_FOLDER;
+use crate::storage::VERSION_DIR;
 
 /// The response to most commands while the server is not serving clients.
 pub const NOT_SERVING: &str = "This ZooKeeper instance is not currently serving requests";
 
 /// A query to the core thread, which responds with a [`Status`].
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Question {
+pub enum StatusQuery {
     /// Requests the basic state without details.
     State,
     /// Requests per-connection statistics.
@@ -61,7 +61,7 @@ pub struct Status {
     /// The trace mask set by `stmk`.
     pub trace_mask: i64,
     /// Whether the initial ports have been opened.
-    pub listens: bool,
+    pub is_listening: bool,
     /// The connections that use TLS.
     pub secure: BTreeSet<ConnId>,
     /// Additional state, populated only if the query requested it.
@@ -72,7 +72,7 @@ pub struct Status {
 #[derive(Clone, Debug, Default)]
 pub struct Details {
     /// Statistics for each client connection.
-    pub times: BTreeMap<ConnId, ClientTimes>,
+    pub times: BTreeMap<ConnId, ConnectionStats>,
     /// The sessions that have a data watch on each path. Child watches are omitted, as in
     /// ZooKeeper.
     pub watches: Vec<(Path, Vec<SessionId>)>,
@@ -84,12 +84,12 @@ pub struct Details {
 
 impl Status {
     /// Returns whether the server is serving clients, including in read-only mode.
-    pub fn serves(&self) -> bool {
+    pub fn is_serving(&self) -> bool {
         self.view.serving || self.view.read_only
     }
 
     /// Returns whether this server is the leader.
-    pub fn leads(&self) -> bool {
+    pub fn is_leader(&self) -> bool {
         self.view.role == Role::Leading
     }
 
@@ -134,12 +134,12 @@ impl Status {
     }
 
     /// Returns the synced learners that have the given role.
-    pub fn synced(&self, role: PeerRole) -> impl Iterator<Item = &LearnerView> {
+    pub fn synced_learners(&self, role: PeerRole) -> impl Iterator<Item = &LearnerView> {
         self.view.learners.iter().filter(move |learner| learner.synced && learner.role == role)
     }
 
     /// Returns whether server `sid` is a voter in the active configuration.
-    pub fn votes(&self, sid: ServerId) -> bool {
+    pub fn is_voter(&self, sid: ServerId) -> bool {
         self.membership.ensemble.as_ref().is_some_and(|ensemble| ensemble.is_voter(sid))
     }
 
@@ -153,16 +153,16 @@ impl Status {
     }
 
     /// Returns the snapshot directory and the transaction log directory.
-    pub fn folders(&self) -> [PathBuf; 2] {
+    pub fn data_dirs(&self) -> [PathBuf; 2] {
         let ServerConfig { data_dir, data_log_dir, .. } = &*self.config;
-        [data_dir, data_log_dir].map(|dir| PathBuf::from(dir).join(VERSION_FOLDER))
+        [data_dir, data_log_dir].map(|dir| PathBuf::from(dir).join(VERSION_DIR))
     }
 
     /// Returns the total size in bytes of the snapshot directory and of the log directory.
     /// Unreadable files are skipped.
-    pub fn folder_sizes(&self) -> [u64; 2] {
+    pub fn data_dir_sizes(&self) -> [u64; 2] {
         let _inspection = crate::descriptors::lock_inspection();
-        self.folders().map(|folder| {
+        self.data_dirs().map(|folder| {
             let entries = fs::read_dir(folder).into_iter().flatten().flatten();
             entries.filter_map(|entry| entry.metadata().ok()).map(|file| file.len()).sum()
         })
@@ -171,19 +171,21 @@ impl Status {
 
 impl Details {
     /// Returns the statistics of a client connection.
-    pub fn times_of(&self, client: &ClientView) -> ClientTimes {
+    pub fn client_times(&self, client: &ClientView) -> ConnectionStats {
         self.times.get(&client.conn).copied().unwrap_or_default()
     }
 
     /// Returns the ephemeral znodes, grouped by owning session.
     pub fn ephemerals(&self) -> BTreeMap<SessionId, Vec<&Path>> {
-        grouped(self.database.iter().flat_map(|database| database.tree.ephemerals()))
+        group_by_key(self.database.iter().flat_map(|database| database.tree.ephemerals()))
     }
 
     /// Returns the watched paths, grouped by session.
     pub fn watches_by_session(&self) -> BTreeMap<SessionId, Vec<&Path>> {
         let watches = self.watches.iter();
-        grouped(watches.flat_map(|(path, sessions)| sessions.iter().map(move |id| (*id, path))))
+        group_by_key(
+            watches.flat_map(|(path, sessions)| sessions.iter().map(move |id| (*id, path))),
+        )
     }
 
     /// Returns the number of watching connections, watched paths and watches.
@@ -194,7 +196,7 @@ impl Details {
 }
 
 /// Groups the values by key.
-pub fn grouped<K: Ord, V>(pairs: impl Iterator<Item = (K, V)>) -> BTreeMap<K, Vec<V>> {
+pub fn group_by_key<K: Ord, V>(pairs: impl Iterator<Item = (K, V)>) -> BTreeMap<K, Vec<V>> {
     let mut groups: BTreeMap<K, Vec<V>> = BTreeMap::new();
     for (key, value) in pairs {
         groups.entry(key).or_default().push(value);
@@ -203,7 +205,7 @@ pub fn grouped<K: Ord, V>(pairs: impl Iterator<Item = (K, V)>) -> BTreeMap<K, Ve
 }
 
 /// Returns the abbreviation that ZooKeeper's `FinalRequestProcessor` uses for an operation.
-pub fn operation(op: Option<i32>) -> &'static str {
+pub fn op_abbreviation(op: Option<i32>) -> &'static str {
     let Some(op) = op.and_then(OpCode::from_wire) else { return "NA" };
     match op {
         OpCode::Ping => "PING",

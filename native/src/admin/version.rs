@@ -3,11 +3,11 @@
 /// The compatible Apache ZooKeeper release, followed by the Zablab version.
 pub const VERSION: &str = concat!("3.9.0-zablab-", env!("CARGO_PKG_VERSION"));
 /// The substring that distinguishes a Zablab version from a ZooKeeper version.
-pub const BRAND: &str = "-zablab-";
+pub const VERSION_MARKER: &str = "-zablab-";
 /// The reported build date. It is a constant so that builds are reproducible.
-const BUILT: &str = "2026-11-23 00:00 UTC";
+const BUILD_DATE: &str = "2026-11-23 00:00 UTC";
 
 /// Returns the version followed by the build date, which clients expect.
 pub fn full_version() -> String {
-    format!("{VERSION}, built on {BUILT}")
+    format!("{VERSION}, built on {BUILD_DATE}")
 }

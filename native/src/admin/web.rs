@@ -23,38 +23,38 @@ use tokio::time::{sleep, timeout};
 use tracing::{debug, warn};
 
 use crate::descriptors;
-use crate::net::{BoundPort, Door, Stream};
+use crate::net::{AcceptMode, BoundPort, Stream};
 
 /// Each request occupies a thread and takes time on the core thread.
 ///
 /// Operators see (monitoring): Concurrent requests on each HTTP port. Further requests wait.
-const ANSWERS_MAX: usize = 2;
+const MAX_CONCURRENT_REQUESTS: usize = 2;
 /// The size of each per-connection buffer.
 ///
 /// Operators see (monitoring, bytes): Size of the request line and headers of an HTTP request. The
 /// response is 431.
-const BUFFER: usize = 64 * 1024;
+const BUFFER_SIZE: usize = 64 * 1024;
 /// The delay after a failed `accept`. The usual cause, file descriptor exhaustion, is slow to
 /// clear.
-const ACCEPT_PAUSE: Duration = Duration::from_millis(100);
+const ACCEPT_RETRY_DELAY: Duration = Duration::from_millis(100);
 /// How long to drain unread request data after responding. Closing immediately would reset the
 /// connection, and the client could lose the response.
-const LINGER_FOR: Duration = Duration::from_secs(1);
+const LINGER_TIMEOUT: Duration = Duration::from_secs(1);
 
 /// A handler for the HTTP requests on one port.
-pub trait Site: Send + Sync {
+pub trait Handler: Send + Sync {
     /// Handles a request. Runs on a thread that is allowed to block.
-    fn answer(&self, call: &Call) -> Response;
+    fn handle(&self, call: &HttpRequest) -> Response;
 
     /// Returns the maximum number of concurrent requests.
     fn concurrency(&self) -> usize {
-        ANSWERS_MAX
+        MAX_CONCURRENT_REQUESTS
     }
 }
 
 /// An HTTP request and information about its client.
 #[derive(Debug)]
-pub struct Call {
+pub struct HttpRequest {
     /// The method, URI and headers.
     pub head: Parts,
     /// The client's IP address.
@@ -65,7 +65,7 @@ pub struct Call {
     pub chain: Vec<CertificateDer<'static>>,
 }
 
-impl Call {
+impl HttpRequest {
     /// Returns a query parameter. Values are not percent-decoded because all supported values are
     /// numbers or plain words.
     pub fn parameter(&self, name: &str) -> Option<&str> {
@@ -76,17 +76,21 @@ impl Call {
 
 /// An HTTP server that passes requests to a [`Handler`].
 pub struct WebServer {
-    site: Box<dyn Site>,
-    door: Door,
+    handler: Box<dyn Handler>,
+    accept_mode: AcceptMode,
     idle: Duration,
-    turns: Arc<Semaphore>,
+    permits: Arc<Semaphore>,
 }
 
 impl WebServer {
     /// Creates a server that closes a connection after `idle` without sending any data.
-    pub fn new(site: Box<dyn Site>, door: Door, idle: Duration) -> Arc<WebServer> {
-        let turns = Arc::new(Semaphore::new(site.concurrency()));
-        Arc::new(WebServer { site, door, idle, turns })
+    pub fn new(
+        handler: Box<dyn Handler>,
+        accept_mode: AcceptMode,
+        idle: Duration,
+    ) -> Arc<WebServer> {
+        let permits = Arc::new(Semaphore::new(handler.concurrency()));
+        Arc::new(WebServer { handler, accept_mode, idle, permits })
     }
 
     /// Accepts connections until the process exits.
@@ -98,7 +102,7 @@ impl WebServer {
                 Ok(accepted) => accepted,
                 Err(error) => {
                     warn!("cannot accept an HTTP connection: {error}");
-                    sleep(ACCEPT_PAUSE).await;
+                    sleep(ACCEPT_RETRY_DELAY).await;
                     continue;
                 }
             };
@@ -110,7 +114,7 @@ impl WebServer {
                 // Wait for the task to finish so that its file descriptor is released.
                 let _ = oldest.await;
             }
-            let talk = Arc::clone(&self).talk(socket, remote.ip().to_canonical());
+            let talk = Arc::clone(&self).handle_connection(socket, remote.ip().to_canonical());
             open.push_back(tokio::spawn(async move {
                 match talk.await {
                     Err(error) if error.kind() == io::ErrorKind::PermissionDenied => {
@@ -123,32 +127,37 @@ impl WebServer {
         }
     }
 
-    async fn talk(self: Arc<Self>, socket: TcpStream, from: IpAddr) -> io::Result<()> {
+    async fn handle_connection(self: Arc<Self>, socket: TcpStream, from: IpAddr) -> io::Result<()> {
         socket.set_nodelay(true)?;
-        let stream = timeout(self.idle, self.door.let_in(socket, from)).await??;
+        let stream = timeout(self.idle, self.accept_mode.accept(socket, from)).await??;
         let service = service_fn(|request: Request<Incoming>| {
             let (subject, chain) = (stream.subject().map(String::from), stream.chain());
-            Arc::clone(&self).answer(Call { head: request.into_parts().0, from, subject, chain })
+            Arc::clone(&self).handle(HttpRequest {
+                head: request.into_parts().0,
+                from,
+                subject,
+                chain,
+            })
         });
-        let (ours, hypers) = tokio::io::duplex(BUFFER);
+        let (ours, hypers) = tokio::io::duplex(BUFFER_SIZE);
         let mut builder = http1::Builder::new();
-        builder.max_buf_size(BUFFER).half_close(true);
+        builder.max_buf_size(BUFFER_SIZE).half_close(true);
         let connection = builder.serve_connection(TokioIo::new(hypers), service);
         // Hyper's response to a bad request must still be relayed after the connection future
         // fails.
         let http = async { Ok(connection.await) };
-        let (spoken, ()) = tokio::try_join!(http, relay(&stream, ours, self.idle))?;
-        spoken.map_err(io::Error::other)
+        let (result, ()) = tokio::try_join!(http, relay(&stream, ours, self.idle))?;
+        result.map_err(io::Error::other)
     }
 
-    async fn answer(self: Arc<Self>, call: Call) -> io::Result<Response> {
+    async fn handle(self: Arc<Self>, call: HttpRequest) -> io::Result<Response> {
         if ![Method::GET, Method::HEAD, Method::POST].contains(&call.head.method) {
             return Ok(StatusCode::METHOD_NOT_ALLOWED.into_response());
         }
-        let turn = Arc::clone(&self.turns).acquire_owned().await.map_err(io::Error::other)?;
+        let permit = Arc::clone(&self.permits).acquire_owned().await.map_err(io::Error::other)?;
         let answer = spawn_blocking(move || {
-            let _turn = turn;
-            self.site.answer(&call)
+            let _permit = permit;
+            self.handler.handle(&call)
         });
         Ok(answer.await?)
     }
@@ -159,7 +168,7 @@ impl WebServer {
 async fn relay(stream: &Stream, pipe: DuplexStream, idle: Duration) -> io::Result<()> {
     let (mut answers, mut requests) = tokio::io::split(pipe);
     let inward = async {
-        let mut buffer = BytesMut::with_capacity(BUFFER);
+        let mut buffer = BytesMut::with_capacity(BUFFER_SIZE);
         while matches!(stream.read(&mut buffer).await, Ok(1..))
             && requests.write_all(&buffer).await.is_ok()
         {
@@ -170,9 +179,9 @@ async fn relay(stream: &Stream, pipe: DuplexStream, idle: Duration) -> io::Resul
     };
     let outward = async {
         loop {
-            let mut buffer = BytesMut::with_capacity(BUFFER);
+            let mut buffer = BytesMut::with_capacity(BUFFER_SIZE);
             if timeout(idle, answers.read_buf(&mut buffer)).await?? == 0 {
-                return timeout(idle, stream.finish()).await?;
+                return timeout(idle, stream.shutdown()).await?;
             }
             timeout(idle, stream.write_all(buffer.freeze())).await??;
         }
@@ -181,5 +190,5 @@ async fn relay(stream: &Stream, pipe: DuplexStream, idle: Duration) -> io::Resul
         failed = inward => failed,
         ended = outward => ended,
     }?;
-    timeout(LINGER_FOR, stream.throw_away()).await?
+    timeout(LINGER_TIMEOUT, stream.drain()).await?
 }

@@ -71,7 +71,7 @@ pub enum Workload {
         reads: u8,
     },
     /// Create znodes under a single parent.
-    Create(Pace),
+    Create(LoadArgs),
     /// Build a large tree and read it back.
     Tree(Tree),
     /// Open new sessions.
@@ -113,12 +113,12 @@ impl Workload {
 
 /// The rate and duration of a load.
 #[derive(Debug, Args)]
-pub struct Pace {
+pub struct LoadArgs {
     /// Duration of the measurement.
-    #[arg(long, value_name = "SECONDS", default_value = "10", value_parser = some_seconds)]
+    #[arg(long, value_name = "SECONDS", default_value = "10", value_parser = parse_positive_seconds)]
     pub duration: Duration,
     /// Duration of the warm-up before the measurement.
-    #[arg(long, value_name = "SECONDS", default_value = "1", value_parser = seconds)]
+    #[arg(long, value_name = "SECONDS", default_value = "1", value_parser = parse_seconds)]
     pub warmup: Duration,
     /// Maximum number of in-flight requests per connection.
     #[arg(long, value_name = "N", default_value_t = 32)]
@@ -134,7 +134,7 @@ pub struct Pace {
 #[derive(Debug, Args)]
 pub struct Access {
     #[command(flatten)]
-    pub pace: Pace,
+    pub pace: LoadArgs,
     /// Number of znodes; each request picks one at random.
     #[arg(long, value_name = "N", default_value_t = 1000)]
     #[arg(value_parser = value_parser!(u32).range(1..))]
@@ -168,20 +168,20 @@ pub struct Failover {
     #[arg(long)]
     pub command: Option<String>,
     /// How long to write before stopping the leader.
-    #[arg(long, value_name = "SECONDS", default_value = "1", value_parser = seconds)]
+    #[arg(long, value_name = "SECONDS", default_value = "1", value_parser = parse_seconds)]
     pub before: Duration,
     /// How long to write after stopping the leader; extended until the outage ends.
-    #[arg(long, value_name = "SECONDS", default_value = "10", value_parser = some_seconds)]
+    #[arg(long, value_name = "SECONDS", default_value = "10", value_parser = parse_positive_seconds)]
     pub duration: Duration,
 }
 
-fn seconds(text: &str) -> Result<Duration, String> {
+fn parse_seconds(text: &str) -> Result<Duration, String> {
     match text.parse() {
-        Ok(seconds @ 0.0..=SECONDS_MAX) => Ok(Duration::from_secs_f64(seconds)),
+        Ok(parse_seconds @ 0.0..=SECONDS_MAX) => Ok(Duration::from_secs_f64(parse_seconds)),
         _ => Err(format!("expected a number of seconds from 0 to {SECONDS_MAX}")),
     }
 }
 
-fn some_seconds(text: &str) -> Result<Duration, String> {
-    Some(seconds(text)?).filter(|time| !time.is_zero()).ok_or("must be greater than 0".into())
+fn parse_positive_seconds(text: &str) -> Result<Duration, String> {
+    Some(parse_seconds(text)?).filter(|time| !time.is_zero()).ok_or("must be greater than 0".into())
 }

@@ -25,26 +25,26 @@ use zablab_core::wire::frame::FrameBuffer;
 use crate::net;
 
 /// The number of keep-alive timer ticks per session timeout.
-const BEATS: u32 = 12;
+const TICKS_PER_TIMEOUT: u32 = 12;
 /// Idle ticks before a ping is sent: a third of the session timeout, as in ZooKeeper's client.
-const PING_BEATS: u32 = BEATS / 3;
+const PING_TICKS: u32 = TICKS_PER_TIMEOUT / 3;
 /// Idle ticks before the connection times out.
-const SILENT_BEATS_MAX: u32 = 2 * PING_BEATS;
+const MAX_IDLE_TICKS: u32 = 2 * PING_TICKS;
 /// The size of the read buffer, and the target size of a batched write.
-const BATCH: usize = 64 << 10;
+const BATCH_SIZE: usize = 64 << 10;
 
 /// An error on a benchmark connection.
 #[derive(Debug, thiserror::Error)]
 pub enum Error {
     /// The connection was lost or could not be established.
     #[error("{0}: {1}")]
-    Lost(HostPort, io::Error),
+    ConnectionLost(HostPort, io::Error),
     /// The server replied with an error code.
     #[error("{:?} failed: {}", .0, code_name(*.1))]
-    Refused(OpCode, i32),
+    ErrorReply(OpCode, i32),
     /// The server violated the protocol.
     #[error("{0}: {1}")]
-    Wrong(HostPort, String),
+    Protocol(HostPort, String),
     /// The session has expired.
     #[error("session expired")]
     Expired,
@@ -53,7 +53,7 @@ pub enum Error {
 impl Error {
     /// Returns whether the server replied with `NoNode`.
     pub fn is_no_node(&self) -> bool {
-        matches!(self, Error::Refused(_, code) if *code == ErrorCode::NoNode.to_wire())
+        matches!(self, Error::ErrorReply(_, code) if *code == ErrorCode::NoNode.to_wire())
     }
 }
 
@@ -80,13 +80,13 @@ pub struct Connection {
     /// The connect request that resumes this session on another connection.
     pub session: ConnectRequest,
     unsent: BytesMut,
-    room: BytesMut,
+    read_buffer: BytesMut,
     frames: FrameBuffer,
     sent: Xid,
     answered: Xid,
     /// A single timer for all requests; a timer per request would cost more than the request.
-    beat: Pin<Box<Sleep>>,
-    silent_beats: u32,
+    timer: Pin<Box<Sleep>>,
+    idle_ticks: u32,
 }
 
 impl Connection {
@@ -94,33 +94,34 @@ impl Connection {
     pub async fn open(
         server: &HostPort,
         session: ConnectRequest,
-        patience: Duration,
+        connect_timeout: Duration,
     ) -> Result<Connection, Error> {
-        let lost = |error| Error::Lost(server.clone(), error);
+        let lost = |error| Error::ConnectionLost(server.clone(), error);
         let opening = async {
             let connection = Connection {
                 server: server.clone(),
                 socket: net::open(server).await.map_err(lost)?.0,
                 unsent: session.encode().into(),
                 session,
-                room: BytesMut::new(),
+                read_buffer: BytesMut::new(),
                 frames: FrameBuffer::default(),
                 sent: Xid(0),
                 answered: Xid(0),
-                beat: Box::pin(sleep(patience)),
-                silent_beats: 0,
+                timer: Box::pin(sleep(connect_timeout)),
+                idle_ticks: 0,
             };
-            connection.shake_hands().await
+            connection.handshake().await
         };
-        timeout(patience, opening).await.map_err(|_| lost(io::ErrorKind::TimedOut.into()))?
+        timeout(connect_timeout, opening).await.map_err(|_| lost(io::ErrorKind::TimedOut.into()))?
     }
 
-    async fn shake_hands(mut self) -> Result<Connection, Error> {
+    async fn handshake(mut self) -> Result<Connection, Error> {
         let hint = "handshake failed (no leader, TLS required, or maxClientCnxns reached)";
         let granted = loop {
-            self.exchange().await.map_err(|_| self.lost(hung_up(hint)))?;
+            self.exchange().await.map_err(|_| self.lost(eof_error(hint)))?;
             if let Some(frame) = self.next_frame()? {
-                break ConnectResponse::decode(frame).map_err(|error| self.wrong(error))?;
+                break ConnectResponse::decode(frame)
+                    .map_err(|error| self.protocol_error(error))?;
             }
         };
         let ConnectResponse { timeout_ms: timeout_ms @ 1.., session, password, .. } = granted
@@ -128,19 +129,19 @@ impl Connection {
             return Err(Error::Expired);
         };
         self.session = ConnectRequest { timeout_ms, session, password, ..self.session };
-        self.wind_up();
+        self.reset_timer();
         Ok(self)
     }
 
     /// Queues a request for the next [`Connection::exchange`].
     pub fn send(&mut self, request: &Request) {
-        self.sent = after(self.sent);
+        self.sent = next_xid(self.sent);
         self.unsent.extend_from_slice(&encode_request(self.sent, request));
     }
 
     /// Returns whether a full batch is queued.
     pub fn is_full(&self) -> bool {
-        self.unsent.len() >= BATCH
+        self.unsent.len() >= BATCH_SIZE
     }
 
     /// Writes queued requests until data arrives or a full queue has space again. Cancel safe.
@@ -149,7 +150,7 @@ impl Connection {
     }
 
     fn poll_exchange(&mut self, context: &mut Context<'_>) -> Poll<io::Result<()>> {
-        while self.beat.as_mut().poll(context).is_ready() {
+        while self.timer.as_mut().poll(context).is_ready() {
             self.keep_alive()?;
         }
         let was_full = self.is_full();
@@ -158,13 +159,13 @@ impl Connection {
         {
             self.unsent.advance(n);
         }
-        self.room.reserve(BATCH);
-        let read = pin!(self.socket.read_buf(&mut self.room)).poll(context)?;
+        self.read_buffer.reserve(BATCH_SIZE);
+        let read = pin!(self.socket.read_buf(&mut self.read_buffer)).poll(context)?;
         match read {
-            Poll::Ready(0) => Err(hung_up("connection closed by the server"))?,
+            Poll::Ready(0) => Err(eof_error("connection closed by the server"))?,
             Poll::Ready(_) => {
-                self.silent_beats = 0;
-                self.frames.push(self.room.split().freeze());
+                self.idle_ticks = 0;
+                self.frames.push(self.read_buffer.split().freeze());
             }
             Poll::Pending if was_full && !self.is_full() => {}
             Poll::Pending => return Poll::Pending,
@@ -173,33 +174,35 @@ impl Connection {
     }
 
     fn keep_alive(&mut self) -> io::Result<()> {
-        self.wind_up();
-        self.silent_beats += 1;
-        match self.silent_beats {
-            PING_BEATS => self.unsent.extend_from_slice(&encode_request(XID_PING, &Request::Ping)),
-            SILENT_BEATS_MAX.. => return Err(io::ErrorKind::TimedOut.into()),
+        self.reset_timer();
+        self.idle_ticks += 1;
+        match self.idle_ticks {
+            PING_TICKS => self.unsent.extend_from_slice(&encode_request(XID_PING, &Request::Ping)),
+            MAX_IDLE_TICKS.. => return Err(io::ErrorKind::TimedOut.into()),
             _ => {}
         }
         Ok(())
     }
 
-    fn wind_up(&mut self) {
+    fn reset_timer(&mut self) {
         let timeout = Duration::from_millis(self.session.timeout_ms.unsigned_abs().into());
-        self.beat.as_mut().reset(Instant::now() + timeout / BEATS);
+        self.timer.as_mut().reset(Instant::now() + timeout / TICKS_PER_TIMEOUT);
     }
 
     /// Returns the reply to the oldest pending request, which is of type `op`, if it has arrived.
     pub fn reply(&mut self, op: OpCode) -> Result<Option<Response>, Error> {
-        let Some((header, body)) = self.message(after(self.answered))? else { return Ok(None) };
+        let Some((header, body)) = self.next_message(next_xid(self.answered))? else {
+            return Ok(None);
+        };
         self.answered = header.xid;
         if header.err != ErrorCode::Ok.to_wire() {
-            return Err(Error::Refused(op, header.err));
+            return Err(Error::ErrorReply(op, header.err));
         }
         if header.zxid < self.session.last_zxid_seen {
-            return Err(self.wrong("reply zxid is lower than the last zxid seen"));
+            return Err(self.protocol_error("reply zxid is lower than the last zxid seen"));
         }
         self.session.last_zxid_seen = header.zxid;
-        Response::decode(op, body).map(Some).map_err(|error| self.wrong(error))
+        Response::decode(op, body).map(Some).map_err(|error| self.protocol_error(error))
     }
 
     /// Sends a request and waits for its reply. No other request may be in flight.
@@ -216,8 +219,8 @@ impl Connection {
     /// Waits for a watch notification. No request may be in flight.
     pub async fn event(&mut self) -> Result<WatcherEvent, Error> {
         loop {
-            if let Some((_, body)) = self.message(XID_EVENT)? {
-                return WatcherEvent::decode(body).map_err(|error| self.wrong(error));
+            if let Some((_, body)) = self.next_message(XID_EVENT)? {
+                return WatcherEvent::decode(body).map_err(|error| self.protocol_error(error));
             }
             self.exchange().await?;
         }
@@ -227,44 +230,45 @@ impl Connection {
     pub async fn close(mut self) -> Result<(), Error> {
         match self.call(&Request::CloseSession).await {
             // The server may close the connection before sending its reply.
-            Ok(_) | Err(Error::Lost(..)) => Ok(()),
+            Ok(_) | Err(Error::ConnectionLost(..)) => Ok(()),
             Err(error) => Err(error),
         }
     }
 
     /// Creates a protocol error attributed to this connection's server.
-    pub fn wrong(&self, what: impl ToString) -> Error {
-        Error::Wrong(self.server.clone(), what.to_string())
+    pub fn protocol_error(&self, what: impl ToString) -> Error {
+        Error::Protocol(self.server.clone(), what.to_string())
     }
 
     fn lost(&self, why: io::Error) -> Error {
-        Error::Lost(self.server.clone(), why)
+        Error::ConnectionLost(self.server.clone(), why)
     }
 
-    fn message(&mut self, due: Xid) -> Result<Option<(ReplyHeader, Bytes)>, Error> {
+    fn next_message(&mut self, due: Xid) -> Result<Option<(ReplyHeader, Bytes)>, Error> {
         while let Some(frame) = self.next_frame()? {
-            let (header, body) = ReplyHeader::decode(frame).map_err(|error| self.wrong(error))?;
+            let (header, body) =
+                ReplyHeader::decode(frame).map_err(|error| self.protocol_error(error))?;
             match header.xid {
                 xid if xid == due => return Ok(Some((header, body))),
                 XID_PING => {}
-                XID_EVENT => return Err(self.wrong("unexpected watch notification")),
-                _ => return Err(self.wrong("received a reply out of order")),
+                XID_EVENT => return Err(self.protocol_error("unexpected watch notification")),
+                _ => return Err(self.protocol_error("received a reply out of order")),
             }
         }
         Ok(None)
     }
 
     fn next_frame(&mut self) -> Result<Option<Bytes>, Error> {
-        self.frames.next_frame(JUTE_MAX_BUFFER_PEER).map_err(|error| self.wrong(error))
+        self.frames.next_frame(JUTE_MAX_BUFFER_PEER).map_err(|error| self.protocol_error(error))
     }
 }
 
-fn hung_up(text: &str) -> io::Error {
+fn eof_error(text: &str) -> io::Error {
     io::Error::new(io::ErrorKind::UnexpectedEof, text)
 }
 
 /// Returns the next xid, wrapping to 1 because negative xids are reserved.
-fn after(xid: Xid) -> Xid {
+fn next_xid(xid: Xid) -> Xid {
     Xid(xid.0.checked_add(1).unwrap_or(1))
 }
 
@@ -278,7 +282,7 @@ mod tests {
 
     /// Returns the error for the second request, when the server answers the first at zxid 5 and
     /// then sends `second`.
-    async fn error_of(second: Bytes) -> String {
+    async fn second_reply_error(second: Bytes) -> String {
         let listener = TcpListener::bind("127.0.0.1:0").await.expect("failed to bind");
         let port = listener.local_addr().expect("no local address").port();
         tokio::spawn(async move {
@@ -290,7 +294,7 @@ mod tests {
                 password: None,
                 read_only: None,
             };
-            for reply in [granted.encode(), number(1, 5), second] {
+            for reply in [granted.encode(), number_reply(1, 5), second] {
                 let length = socket.read_u32().await?;
                 socket.read_exact(&mut vec![0; length as usize]).await?;
                 socket.write_all(&reply).await?;
@@ -305,7 +309,7 @@ mod tests {
         connection.call(&request).await.expect_err("the reply should be rejected").to_string()
     }
 
-    fn number(xid: i32, zxid: u64) -> Bytes {
+    fn number_reply(xid: i32, zxid: u64) -> Bytes {
         encode_reply(Xid(xid), Zxid(zxid), 0, &Response::Number(7))
     }
 
@@ -313,16 +317,16 @@ mod tests {
     async fn reports_invalid_replies() {
         let empty = |code| encode_reply(Xid(2), Zxid(5), code, &Response::Empty);
         for (reply, named) in [
-            (number(3, 5), "out of order"),
-            (number(2, 4), "lower than"),
-            (number(-1, 5), "unexpected watch"),
+            (number_reply(3, 5), "out of order"),
+            (number_reply(2, 4), "lower than"),
+            (number_reply(-1, 5), "unexpected watch"),
             (empty(0), "malformed response body"),
             (empty(-102), "failed: NoAuth"),
             (empty(-999), "failed: error -999"),
             (Bytes::from_static(b"HTTP"), "frame of"),
             (Bytes::new(), "closed by the server"),
         ] {
-            let error = error_of(reply).await;
+            let error = second_reply_error(reply).await;
             assert!(error.contains(named), "{error}");
         }
     }

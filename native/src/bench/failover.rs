@@ -12,9 +12,9 @@ use zablab_core::types::Epoch;
 
 use super::args::Failover;
 use super::connection::{Connection, Error};
-use super::pool::{CHORE_DEPTH, Client, Next, Pool};
+use super::pool::{Client, NextAction, Pool, UNMEASURED_DEPTH};
 use super::report::Report;
-use super::run::{Run, show};
+use super::run::{Run, print_status};
 use super::znodes::Op;
 
 /// An acknowledged `create`.
@@ -49,26 +49,26 @@ pub async fn failover(run: &Arc<Run>, args: &Failover, report: &mut Report) {
             Ok(history)
         }
     });
-    let course = async {
+    let scenario = async {
         sleep(args.before).await;
         if !run.is_stopped() {
-            end_leader(run, args).await;
+            stop_leader(run, args).await;
         }
         end.get_or_init(|| Instant::now() + args.duration);
         std::future::pending().await
     };
     let start = Instant::now();
     let histories = tokio::select! {
-        histories = run.measure(report, run.all(writers)) => histories,
-        never = course => never,
+        histories = run.measure(report, run.join_all(writers)) => histories,
+        never = scenario => never,
     };
     summarize(start, &histories, report);
     verify(run, &histories, report).await;
 }
 
-async fn end_leader(run: &Run, args: &Failover) {
+async fn stop_leader(run: &Run, args: &Failover) {
     let Some(command) = &args.command else {
-        return show(&format!("Stop the leader within {:?}.\n", args.duration));
+        return print_status(&format!("Stop the leader within {:?}.\n", args.duration));
     };
     // Standard output is reserved for the report.
     match Command::new("sh").args(["-c", command]).stdout(io::stderr()).status().await {
@@ -89,7 +89,7 @@ async fn write(
     // Write latency is measured from the first attempt.
     let mut since = Instant::now();
     while !history.has_recovered && !run.is_stopped() {
-        let znode = run.znodes.fresh();
+        let znode = run.znodes.next_index();
         match connection.call(&run.znodes.request(Op::Create, znode)).await {
             Ok(_) => {
                 let (at, epoch) = (Instant::now(), connection.session.last_zxid_seen.epoch());
@@ -98,7 +98,7 @@ async fn write(
                 run.meter().latencies.record(at - since);
                 since = at;
             }
-            Err(Error::Lost(server, why)) if since.elapsed() < run.servers.timeout() => {
+            Err(Error::ConnectionLost(server, why)) if since.elapsed() < run.servers.timeout() => {
                 history.lost_connections += 1;
                 connection = run.servers.resume(connection.session, &server, why).await?;
             }
@@ -113,14 +113,16 @@ fn summarize(start: Instant, histories: &[History], report: &mut Report) {
     // The outage can only be measured once it has ended.
     if histories.iter().any(|history| history.has_recovered) {
         let outage = longest_gap(acks().map(|ack| ack.at).chain([start]).collect());
-        report.rounded("outage_ms", outage.as_secs_f64() * 1e3, 1);
+        report.add_rounded("outage_ms", outage.as_secs_f64() * 1e3, 1);
     }
     let epochs: BTreeSet<_> = acks().map(|ack| ack.epoch).collect();
     let lost_connections: u64 = histories.iter().map(|history| history.lost_connections).sum();
     report.add("new_epochs", epochs.len().saturating_sub(1));
     report.add("lost_connections", lost_connections);
     if epochs.len() == 1 && lost_connections == 0 {
-        show("No connection was lost and the epoch did not change. Was the leader stopped?\n");
+        print_status(
+            "No connection was lost and the epoch did not change. Was the leader stopped?\n",
+        );
     }
 }
 
@@ -131,7 +133,7 @@ fn longest_gap(mut times: Vec<Instant>) -> Duration {
 
 /// Checks that every acknowledged znode exists on each available server.
 async fn verify(run: &Arc<Run>, histories: &[History], report: &mut Report) {
-    run.meter().begin("verifying");
+    run.meter().begin_phase("verifying");
     let mut missed = Vec::new();
     for server in 0..run.servers.addresses.len() {
         // The old leader may still be down.
@@ -150,8 +152,9 @@ async fn verify(run: &Arc<Run>, histories: &[History], report: &mut Report) {
 
 async fn count_missing(client: Client, histories: &[History]) -> Result<u64, Error> {
     let mut acks = histories.iter().flat_map(|history| &history.acks);
-    let gets = |now| acks.next().map_or(Next::Done, |ack| Next::Send(Op::Get, ack.znode, now));
-    let client = client.sync().await?.drive(CHORE_DEPTH, gets).await?;
+    let gets =
+        |now| acks.next().map_or(NextAction::Done, |ack| NextAction::Send(Op::Get, ack.znode, now));
+    let client = client.sync().await?.drive(UNMEASURED_DEPTH, gets).await?;
     client.connection.close().await?;
     Ok(client.missed)
 }

@@ -16,7 +16,7 @@ use super::znodes::Op;
 /// The index of the watched znode.
 const WATCHED: u64 = 0;
 /// Gives the watcher tasks time to start waiting before the measurement begins.
-const SETTLE: Duration = Duration::from_millis(2);
+const SETTLE_DELAY: Duration = Duration::from_millis(2);
 
 pub async fn fanout(run: &Arc<Run>, rounds: u32, report: &mut Report) -> Result<(), Error> {
     report.add("rounds", rounds);
@@ -27,28 +27,29 @@ pub async fn fanout(run: &Arc<Run>, rounds: u32, report: &mut Report) -> Result<
     let mut last = Latencies::new();
     let all_rounds = async {
         for _ in (0..rounds).take_while(|_| !run.is_stopped()) {
-            last.record(round(run, &mut writer, &mut pool).await?);
+            last.record(run_round(run, &mut writer, &mut pool).await?);
         }
         writer.close().await
     };
     let ended = run.measure(report, all_rounds).await;
-    report.percentiles("last_watcher_ms", &last);
+    report.add_percentiles("last_watcher_ms", &last);
     pool.close().await;
     ended
 }
 
 /// Updates the znode and returns the time until the last watcher is notified.
-async fn round(run: &Run, writer: &mut Connection, pool: &mut Pool) -> Result<Duration, Error> {
-    pool.each(|_, client| set_watch(client)).await;
-    let hearing = async { Ok(run.all(pool.clients.drain(..).map(hear)).await) };
+async fn run_round(run: &Run, writer: &mut Connection, pool: &mut Pool) -> Result<Duration, Error> {
+    pool.for_each_client(|_, client| set_watch(client)).await;
+    let notifications =
+        async { Ok(run.join_all(pool.clients.drain(..).map(await_notification)).await) };
     let changing = async {
-        sleep(SETTLE).await;
+        sleep(SETTLE_DELAY).await;
         let sent = Instant::now();
         writer.call(&run.znodes.request(Op::Set, WATCHED)).await.map(|_| sent)
     };
-    let (heard, sent) = tokio::try_join!(biased; hearing, changing)?;
+    let (notified, sent) = tokio::try_join!(biased; notifications, changing)?;
     let mut last = Duration::ZERO;
-    for (client, when) in heard {
+    for (client, when) in notified {
         run.meter().latencies.record(when - sent);
         last = last.max(when - sent);
         pool.clients.push(client);
@@ -62,12 +63,12 @@ async fn set_watch(mut client: Client) -> Result<Client, Error> {
     Ok(client)
 }
 
-async fn hear(mut client: Client) -> Result<(Client, Instant), Error> {
+async fn await_notification(mut client: Client) -> Result<(Client, Instant), Error> {
     let due = WatcherEvent::new(EventType::NodeDataChanged, client.run.znodes.path(WATCHED));
     let event = timeout(client.run.servers.timeout(), client.connection.event()).await;
     match event.ok().transpose()? {
         Some(event) if event == due => Ok((client, Instant::now())),
-        Some(_) => Err(client.connection.wrong("received the wrong watch notification")),
-        None => Err(client.connection.wrong("timed out waiting for a watch notification")),
+        Some(_) => Err(client.connection.protocol_error("received the wrong watch notification")),
+        None => Err(client.connection.protocol_error("timed out waiting for a watch notification")),
     }
 }

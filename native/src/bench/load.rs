@@ -7,8 +7,8 @@ use std::time::{Duration, Instant};
 use tokio::sync::Notify;
 use zablab_core::prng::Prng;
 
-use super::args::{Access, Pace, Tree};
-use super::pool::{Next, Pool};
+use super::args::{Access, LoadArgs, Tree};
+use super::pool::{NextAction, Pool};
 use super::report::Report;
 use super::run::Run;
 use super::znodes::Op;
@@ -21,12 +21,12 @@ enum Mix {
 }
 
 impl Mix {
-    fn draw(self, run: &Run, prng: &mut Prng, due: Instant) -> Next {
+    fn next_request(self, run: &Run, prng: &mut Prng, due: Instant) -> NextAction {
         match self {
-            Mix::Creates => Next::Send(Op::Create, run.znodes.fresh(), due),
+            Mix::Creates => NextAction::Send(Op::Create, run.znodes.next_index(), due),
             Mix::Access { znodes, reads_percent } => {
                 let op = if prng.below(100) < reads_percent { Op::Get } else { Op::Set };
-                Next::Send(op, prng.below(znodes), due)
+                NextAction::Send(op, prng.below(znodes), due)
             }
         }
     }
@@ -39,11 +39,11 @@ pub async fn access(run: &Arc<Run>, args: &Access, reads: u8, report: &mut Repor
     let (mut pool, znodes) = (Pool::open(run).await, args.znodes.into());
     pool.create(znodes, args.pace.depth).await;
     pool.sync().await;
-    load(pool, Mix::Access { znodes, reads_percent: reads.into() }, &args.pace, report).await;
+    run_load(pool, Mix::Access { znodes, reads_percent: reads.into() }, &args.pace, report).await;
 }
 
-pub async fn create(run: &Arc<Run>, pace: &Pace, report: &mut Report) {
-    load(Pool::open(run).await, Mix::Creates, pace, report).await;
+pub async fn create(run: &Arc<Run>, pace: &LoadArgs, report: &mut Report) {
+    run_load(Pool::open(run).await, Mix::Creates, pace, report).await;
 }
 
 pub async fn tree(run: &Arc<Run>, args: &Tree, report: &mut Report) {
@@ -53,21 +53,21 @@ pub async fn tree(run: &Arc<Run>, args: &Tree, report: &mut Report) {
     let mut pool = Pool::open(run).await;
     run.measure(report, pool.create(args.znodes.into(), args.depth)).await;
     pool.sync().await;
-    run.meter().begin("reading");
-    pool.sweep(Op::Get, 0..args.znodes.into(), args.depth).await;
+    run.meter().begin_phase("reading");
+    pool.apply_to_range(Op::Get, 0..args.znodes.into(), args.depth).await;
     if !run.is_stopped() {
-        report.rounded("reads_per_second", run.meter().per_second(), 0);
+        report.add_rounded("reads_per_second", run.meter().per_second(), 0);
     }
     pool.close().await;
 }
 
-async fn load(mut pool: Pool, mix: Mix, pace: &Pace, report: &mut Report) {
+async fn run_load(mut pool: Pool, mix: Mix, pace: &LoadArgs, report: &mut Report) {
     report.add("depth", pace.depth);
     if let Some(rate) = pace.rate {
         report.add("rate", rate);
     }
     let run = pool.run.clone();
-    run.meter().begin("warming up");
+    run.meter().begin_phase("warming up");
     send_for(pace.warmup, &mut pool, mix, pace).await;
     run.measure(report, send_for(pace.duration, &mut pool, mix, pace)).await;
     pool.close().await;
@@ -75,24 +75,24 @@ async fn load(mut pool: Pool, mix: Mix, pace: &Pace, report: &mut Report) {
 
 /// Sends every request that is scheduled within `time`, however late. Skipping late requests would
 /// hide the highest latencies (coordinated omission).
-async fn send_for(time: Duration, pool: &mut Pool, mix: Mix, pace: &Pace) {
+async fn send_for(time: Duration, pool: &mut Pool, mix: Mix, pace: &LoadArgs) {
     let (start, clients) = (Instant::now(), pool.clients.len() as u64);
     let end = start + time;
     let schedule = pace.rate.map(|rate| Schedule { start, end, rate });
     if let Some(schedule) = schedule {
-        let alarms: Vec<_> = pool.clients.iter().map(|client| client.alarm.clone()).collect();
+        let wakers: Vec<_> = pool.clients.iter().map(|client| client.wakeup.clone()).collect();
         let run = pool.run.clone();
-        thread::spawn(move || schedule.ring(&alarms, &run));
+        thread::spawn(move || schedule.wake_clients(&wakers, &run));
     }
-    pool.each(|place, client| {
+    pool.for_each_client(|place, client| {
         let (run, mut turn) = (client.run.clone(), place as u64);
         let mut prng = Prng::new(turn);
         client.drive(pace.depth, move |now| match schedule.map_or(now, |it| it.due(turn)) {
-            due if run.is_stopped() || due.min(now) >= end => Next::Done,
-            due if due > now => Next::Wait,
+            due if run.is_stopped() || due.min(now) >= end => NextAction::Done,
+            due if due > now => NextAction::Wait,
             due => {
                 turn += clients;
-                mix.draw(&run, &mut prng, due)
+                mix.next_request(&run, &mut prng, due)
             }
         })
     })
@@ -115,8 +115,8 @@ impl Schedule {
     /// Wakes each client when its request is due, and all clients at the end. Runs on a dedicated
     /// thread because tokio's timers can be a millisecond late, which would be counted as server
     /// latency.
-    fn ring(self, alarms: &[Arc<Notify>], run: &Run) {
-        for (turn, alarm) in (0..).zip(alarms.iter().cycle()) {
+    fn wake_clients(self, wakers: &[Arc<Notify>], run: &Run) {
+        for (turn, alarm) in (0..).zip(wakers.iter().cycle()) {
             let due = self.due(turn).min(self.end);
             thread::sleep(due.saturating_duration_since(Instant::now()));
             if due == self.end || run.is_stopped() {
@@ -124,6 +124,6 @@ impl Schedule {
             }
             alarm.notify_one();
         }
-        alarms.iter().for_each(|alarm| alarm.notify_one());
+        wakers.iter().for_each(|alarm| alarm.notify_one());
     }
 }

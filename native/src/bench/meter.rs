@@ -43,7 +43,7 @@ impl Meter {
         Meter { phase: "preparing", start, latencies, errors: BTreeMap::new() }
     }
 
-    pub fn begin(&mut self, phase: &'static str) {
+    pub fn begin_phase(&mut self, phase: &'static str) {
         (self.phase, self.latencies, self.start) = (phase, Latencies::new(), Instant::now());
     }
 

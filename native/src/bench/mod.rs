@@ -36,9 +36,9 @@ use crate::descriptors;
 use crate::failure::Failure;
 use args::Workload;
 use connection::{Connection, Error};
-use pool::{CHORE_DEPTH, Client, Next};
+use pool::{Client, NextAction, UNMEASURED_DEPTH};
 use report::Report;
-use run::{Run, show};
+use run::{Run, print_status};
 use servers::Servers;
 use usage::Usage;
 use znodes::{Op, Znodes};
@@ -47,7 +47,7 @@ use znodes::{Op, Znodes};
 const NO_SERVER: u8 = 3;
 /// The conventional exit code after Ctrl-C.
 const INTERRUPTED: u8 = 130;
-const PROGRESS_PAUSE: Duration = Duration::from_millis(250);
+const PROGRESS_INTERVAL: Duration = Duration::from_millis(250);
 
 /// Runs the command.
 ///
@@ -58,13 +58,14 @@ pub fn bench(args: &BenchArgs) -> Result<(), Failure> {
     with_default(NoSubscriber::new(), descriptors::raise_limit);
     let mut runtime = tokio::runtime::Builder::new_multi_thread();
     let runtime = runtime.worker_threads(args.threads.into()).enable_all().build();
-    runtime.map_err(Failure::general)?.block_on(conduct(args))
+    runtime.map_err(Failure::general)?.block_on(run_benchmark(args))
 }
 
-async fn conduct(args: &BenchArgs) -> Result<(), Failure> {
+async fn run_benchmark(args: &BenchArgs) -> Result<(), Failure> {
     let (run, mut signals) = prepare(args).await?;
     let mut report = Report::default();
-    let is_interrupted = attend(&run, &mut signals, run_workload(&run, args, &mut report)).await?;
+    let is_interrupted =
+        supervise(&run, &mut signals, run_workload(&run, args, &mut report)).await?;
     if is_interrupted {
         report.add("interrupted", true);
     }
@@ -87,7 +88,7 @@ async fn prepare(args: &BenchArgs) -> Result<(Arc<Run>, UnboundedReceiver<()>), 
         return Err(Failure::config(format!("--pids: no running process {pid} in /proc")));
     }
     let servers = Servers { addresses: hosts.servers, timeout_ms: args.timeout };
-    let found = servers.any(Duration::ZERO).await;
+    let found = servers.open_any(Duration::ZERO).await;
     let connection =
         found.map_err(|error| Failure { code: NO_SERVER, message: error.to_string() })?;
     // Before this point there is nothing to clean up, so the default signal handling is fine.
@@ -121,7 +122,7 @@ async fn create_root(mut connection: Connection, parent: &str) -> Result<Path, E
     let request = znodes::create(name.as_str().into(), None, CreateMode::PersistentSequential);
     let root = connection.call(&request).await.and_then(|response| match response {
         Response::Create { path } if path.starts_with(&name) => Ok(path),
-        _ => Err(connection.wrong("create returned an unexpected path")),
+        _ => Err(connection.protocol_error("create returned an unexpected path")),
     });
     // Return the created path even if closing the session fails.
     let _ = connection.close().await;
@@ -129,7 +130,7 @@ async fn create_root(mut connection: Connection, parent: &str) -> Result<Path, E
 }
 
 /// Shows progress and handles signals until `work` completes. Returns whether it was interrupted.
-async fn attend(
+async fn supervise(
     run: &Run,
     signals: &mut UnboundedReceiver<()>,
     work: impl Future<Output = ()>,
@@ -138,23 +139,23 @@ async fn attend(
     loop {
         tokio::select! {
             () = &mut work => break,
-            () = sleep(PROGRESS_PAUSE), if io::stderr().is_terminal() => {
+            () = sleep(PROGRESS_INTERVAL), if io::stderr().is_terminal() => {
                 // Release the meter's lock before writing to a possibly slow terminal.
                 let line = run.meter().progress();
-                show(&line);
+                print_status(&line);
             }
             _ = signals.recv() => {
                 if std::mem::replace(&mut is_interrupted, true) {
-                    show("");
+                    print_status("");
                     let message = format!("{} was not deleted", run.znodes.root);
                     return Err(Failure { code: INTERRUPTED, message });
                 }
-                show("Stopping; interrupt again to quit immediately.\n");
+                print_status("Stopping; interrupt again to quit immediately.\n");
                 run.stop();
             }
         }
     }
-    show("");
+    print_status("");
     Ok(is_interrupted)
 }
 
@@ -173,23 +174,24 @@ async fn run_workload(run: &Arc<Run>, args: &BenchArgs, report: &mut Report) {
         Workload::Fanout { rounds } => {
             fanout::fanout(run, *rounds, report).await.unwrap_or_else(|error| run.fail(error));
         }
-        Workload::Failover(course) => failover::failover(run, course, report).await,
+        Workload::Failover(failover_args) => failover::failover(run, failover_args, report).await,
     }
     if args.keep {
         report.add("kept", &*run.znodes.root);
-    } else if let Err(error) = remove(run).await {
+    } else if let Err(error) = delete_znodes(run).await {
         run.count_error(format!("cannot delete {}: {error}", run.znodes.root));
     }
 }
 
 /// Deletes the run's znodes, children first, through any available server.
-async fn remove(run: &Arc<Run>) -> Result<(), Error> {
-    run.meter().begin("removing");
-    let connection = run.servers.any(run.servers.timeout()).await?;
+async fn delete_znodes(run: &Arc<Run>) -> Result<(), Error> {
+    run.meter().begin_phase("removing");
+    let connection = run.servers.open_any(run.servers.timeout()).await?;
     // A session's writes are applied in order, and children have higher indexes than their parents.
     let mut all = (0..run.znodes.count()).rev();
-    let deletes = |now| all.next().map_or(Next::Done, |znode| Next::Send(Op::Delete, znode, now));
-    let mut client = Client::new(run.clone(), connection).drive(CHORE_DEPTH, deletes).await?;
+    let deletes =
+        |now| all.next().map_or(NextAction::Done, |znode| NextAction::Send(Op::Delete, znode, now));
+    let mut client = Client::new(run.clone(), connection).drive(UNMEASURED_DEPTH, deletes).await?;
     let deleted = client.connection.call(&znodes::delete(run.znodes.root.clone())).await;
     client.connection.close().await.unwrap_or_else(|error| run.count_error(error));
     deleted.map(drop).or_else(|error| if error.is_no_node() { Ok(()) } else { Err(error) })

@@ -11,16 +11,16 @@ use zablab_core::wire::client::{OpCode, Request};
 
 use super::connection::{Connection, Error};
 use super::run::Run;
-use super::znodes::{Op, Seen};
+use super::znodes::{Op, ResponseValidator};
 
 /// The pipeline depth for work that is not measured, such as cleanup.
-pub const CHORE_DEPTH: u16 = 512;
+pub const UNMEASURED_DEPTH: u16 = 512;
 /// More concurrent connection attempts could overflow the listen backlog, which defaults to 50 in
 /// Java.
-const OPENING_MAX: usize = 32;
+const MAX_CONCURRENT_CONNECTS: usize = 32;
 
 /// The next action of a connection.
-pub enum Next {
+pub enum NextAction {
     /// Send a request for the given znode and measure its latency from the given instant.
     Send(Op, u64, Instant),
     /// Wait until [`Client::wakeup`] is notified.
@@ -32,17 +32,17 @@ pub enum Next {
 pub struct Client {
     pub run: Arc<Run>,
     pub connection: Connection,
-    pub alarm: Arc<Notify>,
+    pub wakeup: Arc<Notify>,
     /// The number of requests that failed with `NoNode`.
     pub missed: u64,
-    waiting: VecDeque<(OpCode, u64, Instant)>,
-    seen: Seen,
+    in_flight: VecDeque<(OpCode, u64, Instant)>,
+    seen: ResponseValidator,
 }
 
 impl Client {
     pub fn new(run: Arc<Run>, connection: Connection) -> Client {
-        let (alarm, waiting, seen) = Default::default();
-        Client { run, connection, alarm, missed: 0, waiting, seen }
+        let (wakeup, in_flight, seen) = Default::default();
+        Client { run, connection, wakeup, missed: 0, in_flight, seen }
     }
 
     /// Sends `sync` so that this client's server catches up with writes made through other servers.
@@ -56,51 +56,51 @@ impl Client {
     pub async fn drive(
         mut self,
         depth: u16,
-        mut source: impl FnMut(Instant) -> Next,
+        mut source: impl FnMut(Instant) -> NextAction,
     ) -> Result<Client, Error> {
         let mut latencies = Vec::new();
         loop {
             let now = Instant::now();
-            while self.waiting.len() < depth.into() && !self.connection.is_full() {
+            while self.in_flight.len() < depth.into() && !self.connection.is_full() {
                 match source(now) {
-                    Next::Send(op, znode, since) => {
+                    NextAction::Send(op, znode, since) => {
                         let request = self.run.znodes.request(op, znode);
                         self.connection.send(&request);
-                        self.waiting.push_back((request.op(), znode, since));
+                        self.in_flight.push_back((request.op(), znode, since));
                     }
-                    Next::Done if self.waiting.is_empty() => return Ok(self),
-                    Next::Done | Next::Wait => break,
+                    NextAction::Done if self.in_flight.is_empty() => return Ok(self),
+                    NextAction::Done | NextAction::Wait => break,
                 }
             }
             tokio::select! {
                 biased;
                 exchanged = self.connection.exchange() => exchanged?,
-                () = self.alarm.notified() => continue,
+                () = self.wakeup.notified() => continue,
             }
-            self.take_replies(&mut latencies)?;
+            self.process_replies(&mut latencies)?;
             let mut meter = self.run.meter();
             latencies.drain(..).for_each(|time| meter.latencies.record(time));
         }
     }
 
-    fn take_replies(&mut self, latencies: &mut Vec<Duration>) -> Result<(), Error> {
+    fn process_replies(&mut self, latencies: &mut Vec<Duration>) -> Result<(), Error> {
         let now = Instant::now();
-        while let Some(&(op, znode, since)) = self.waiting.front() {
+        while let Some(&(op, znode, since)) = self.in_flight.front() {
             match self.connection.reply(op) {
                 Ok(None) => break,
                 Ok(Some(response)) => match self.seen.check(&self.run.znodes, znode, &response) {
                     Ok(()) => latencies.push(now - since),
-                    Err(what) => self.run.count_error(self.connection.wrong(what)),
+                    Err(what) => self.run.count_error(self.connection.protocol_error(what)),
                 },
                 // The znode's `create` was rejected or lost with its connection.
                 Err(error) if op == OpCode::Delete && error.is_no_node() => {}
-                Err(error @ Error::Refused(..)) => {
+                Err(error @ Error::ErrorReply(..)) => {
                     self.missed += u64::from(error.is_no_node());
                     self.run.count_error(error);
                 }
                 Err(error) => return Err(error),
             }
-            self.waiting.pop_front();
+            self.in_flight.pop_front();
         }
         Ok(())
     }
@@ -113,7 +113,10 @@ pub struct Pool {
 }
 
 impl Pool {
-    pub fn of(run: &Arc<Run>, connections: impl IntoIterator<Item = Connection>) -> Pool {
+    pub fn from_connections(
+        run: &Arc<Run>,
+        connections: impl IntoIterator<Item = Connection>,
+    ) -> Pool {
         let clients = connections.into_iter().map(|it| Client::new(run.clone(), it)).collect();
         Pool { run: run.clone(), clients }
     }
@@ -122,36 +125,37 @@ impl Pool {
     pub async fn open(run: &Arc<Run>) -> Pool {
         let mut connections = Vec::new();
         while connections.len() < run.connections && !run.is_stopped() {
-            let opening = (connections.len()..run.connections).take(OPENING_MAX).map(|n| {
-                let run = run.clone();
-                async move { run.servers.open(n).await }
-            });
-            connections.extend(run.all(opening).await);
+            let opening =
+                (connections.len()..run.connections).take(MAX_CONCURRENT_CONNECTS).map(|n| {
+                    let run = run.clone();
+                    async move { run.servers.open(n).await }
+                });
+            connections.extend(run.join_all(opening).await);
         }
-        Pool::of(run, connections)
+        Pool::from_connections(run, connections)
     }
 
     /// Runs `work` on all clients concurrently, passing each client's index in the pool.
-    pub async fn each<F>(&mut self, mut work: impl FnMut(usize, Client) -> F)
+    pub async fn for_each_client<F>(&mut self, mut work: impl FnMut(usize, Client) -> F)
     where
         F: Future<Output = Result<Client, Error>> + Send + 'static,
     {
         let tasks = self.clients.drain(..).enumerate().map(|(n, client)| work(n, client));
-        self.clients = self.run.all(tasks).await;
+        self.clients = self.run.join_all(tasks).await;
     }
 
     pub async fn sync(&mut self) {
-        self.each(|_, client| client.sync()).await;
+        self.for_each_client(|_, client| client.sync()).await;
     }
 
     /// Performs `op` once on each znode in the range.
-    pub async fn sweep(&mut self, op: Op, znodes: Range<u64>, depth: u16) {
+    pub async fn apply_to_range(&mut self, op: Op, znodes: Range<u64>, depth: u16) {
         let (next, end) = (Arc::new(AtomicU64::new(znodes.start)), znodes.end);
-        self.each(|_, client| {
+        self.for_each_client(|_, client| {
             let (run, next) = (client.run.clone(), next.clone());
             client.drive(depth, move |now| match next.fetch_add(1, Relaxed) {
-                znode if znode < end && !run.is_stopped() => Next::Send(op, znode, now),
-                _ => Next::Done,
+                znode if znode < end && !run.is_stopped() => NextAction::Send(op, znode, now),
+                _ => NextAction::Done,
             })
         })
         .await;
@@ -160,11 +164,11 @@ impl Pool {
     /// Creates `count` znodes, parents first.
     pub async fn create(&mut self, count: u64, depth: u16) {
         for level in self.run.znodes.levels(count) {
-            self.sweep(Op::Create, level, depth).await;
+            self.apply_to_range(Op::Create, level, depth).await;
         }
     }
 
     pub async fn close(self) {
-        self.run.all(self.clients.into_iter().map(|client| client.connection.close())).await;
+        self.run.join_all(self.clients.into_iter().map(|client| client.connection.close())).await;
     }
 }

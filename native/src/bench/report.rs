@@ -21,13 +21,13 @@ impl Report {
     }
 
     /// Adds a number rounded to `decimals` places. Non-finite numbers are skipped.
-    pub fn rounded(&mut self, name: &'static str, number: f64, decimals: usize) {
+    pub fn add_rounded(&mut self, name: &'static str, number: f64, decimals: usize) {
         let text = format!("{number:.decimals$}");
         self.0.extend(text.parse().ok().map(|value| (name, value, text)));
     }
 
     /// Adds the latency percentiles, unless there are no samples.
-    pub fn percentiles(&mut self, name: &'static str, latencies: &Latencies) {
+    pub fn add_percentiles(&mut self, name: &'static str, latencies: &Latencies) {
         let all = PERCENTILES.iter().filter_map(|(name, at)| Some((*name, latencies.ms(*at)?)));
         let texts: Vec<_> = all.clone().map(|(name, ms)| format!("{name} {ms:.3}")).collect();
         if !texts.is_empty() {

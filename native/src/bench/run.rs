@@ -54,7 +54,7 @@ impl Run {
     }
 
     /// Runs the tasks concurrently and returns the results of those that succeed.
-    pub async fn all<T: Send + 'static>(
+    pub async fn join_all<T: Send + 'static>(
         &self,
         tasks: impl Iterator<Item: Future<Output = Result<T, Error>> + Send + 'static>,
     ) -> Vec<T> {
@@ -72,7 +72,7 @@ impl Run {
     pub async fn measure<T>(&self, report: &mut Report, work: impl Future<Output = T>) -> T {
         let usage = || (Usage::of(&[std::process::id()]), Usage::of(&self.pids));
         let (own_before, servers_before) = usage();
-        self.meter().begin("measuring");
+        self.meter().begin_phase("measuring");
         let result = work.await;
         let meter = self.meter();
         let (seconds, count) = (meter.start.elapsed().as_secs_f64(), meter.latencies.count());
@@ -81,29 +81,29 @@ impl Run {
         if count == 0 {
             return result;
         }
-        report.rounded("seconds", seconds, 3);
-        report.rounded("ops_per_second", count as f64 / seconds, 0);
-        report.percentiles("latency_ms", &meter.latencies);
+        report.add_rounded("seconds", seconds, 3);
+        report.add_rounded("ops_per_second", count as f64 / seconds, 0);
+        report.add_percentiles("latency_ms", &meter.latencies);
         if let Some((now, before)) = own.zip(own_before)
             && let Some(cpu_us) = now.cpu_us_since(before)
         {
-            report.rounded("client_cpu_us_per_op", cpu_us / count as f64, 2);
-            report.rounded("client_cores", cpu_us / 1e6 / seconds, 2);
+            report.add_rounded("client_cpu_us_per_op", cpu_us / count as f64, 2);
+            report.add_rounded("client_cores", cpu_us / 1e6 / seconds, 2);
         }
         if let Some((now, before)) = servers.zip(servers_before).filter(|_| !self.pids.is_empty()) {
             if let Some(cpu_us) = now.cpu_us_since(before) {
-                report.rounded("server_cpu_us_per_op", cpu_us / count as f64, 2);
+                report.add_rounded("server_cpu_us_per_op", cpu_us / count as f64, 2);
             }
             let growth = now.resident_bytes - before.resident_bytes;
-            report.rounded("server_rss_mib", now.resident_bytes / f64::from(1 << 20), 1);
-            report.rounded("server_rss_bytes_per_op", growth / count as f64, 1);
+            report.add_rounded("server_rss_mib", now.resident_bytes / f64::from(1 << 20), 1);
+            report.add_rounded("server_rss_bytes_per_op", growth / count as f64, 1);
         }
         result
     }
 }
 
 /// Writes `text` to standard error, replacing the progress line.
-pub fn show(text: &str) {
+pub fn print_status(text: &str) {
     let erase = if io::stderr().is_terminal() { "\r\x1b[K" } else { "" };
     // Ignore write errors: cleanup must run even if the terminal is closed.
     let _ = write!(io::stderr(), "{erase}{text}");

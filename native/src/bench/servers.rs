@@ -11,7 +11,7 @@ use zablab_core::wire::client::ConnectRequest;
 use super::connection::{Connection, Error, new_session};
 
 /// The delay between connection attempts. It can lengthen a measured outage by this amount.
-const RETRY_PAUSE: Duration = Duration::from_millis(10);
+const RETRY_DELAY: Duration = Duration::from_millis(10);
 
 /// A non-empty list of servers.
 pub struct Servers {
@@ -31,8 +31,8 @@ impl Servers {
 
     /// Opens a new session on any server, retrying for up to `retry_timeout`. Every server is tried
     /// at least once.
-    pub async fn any(&self, patience: Duration) -> Result<Connection, Error> {
-        self.find(0, new_session(self.timeout_ms), patience).await
+    pub async fn open_any(&self, retry_timeout: Duration) -> Result<Connection, Error> {
+        self.connect_any(0, new_session(self.timeout_ms), retry_timeout).await
     }
 
     /// Resumes a session whose connection to `server` failed with `why`. A server that closed the
@@ -49,28 +49,30 @@ impl Servers {
         while matches!(why.kind(), UnexpectedEof | ConnectionReset | BrokenPipe)
             && Instant::now() < end
         {
-            sleep(RETRY_PAUSE).await;
+            sleep(RETRY_DELAY).await;
             match self.connect(own, session.clone()).await {
-                Err(Error::Lost(_, again)) => why = again,
+                Err(Error::ConnectionLost(_, again)) => why = again,
                 opened => return opened,
             }
         }
-        self.find(own + 1, session, self.timeout()).await
+        self.connect_any(own + 1, session, self.timeout()).await
     }
 
-    async fn find(
+    async fn connect_any(
         &self,
         first: usize,
         session: ConnectRequest,
-        patience: Duration,
+        retry_timeout: Duration,
     ) -> Result<Connection, Error> {
         let (start, mut tried) = (Instant::now(), 0);
         loop {
             let opened = self.connect(first + tried, session.clone()).await;
             tried += 1;
             match opened {
-                Err(Error::Lost(..)) if tried % self.addresses.len() != 0 => {}
-                Err(Error::Lost(..)) if start.elapsed() < patience => sleep(RETRY_PAUSE).await,
+                Err(Error::ConnectionLost(..)) if tried % self.addresses.len() != 0 => {}
+                Err(Error::ConnectionLost(..)) if start.elapsed() < retry_timeout => {
+                    sleep(RETRY_DELAY).await
+                }
                 opened => return opened,
             }
         }

@@ -11,9 +11,9 @@ use super::run::Run;
 pub async fn sessions(run: &Arc<Run>, count: u32, hold: bool, report: &mut Report) {
     report.add("hold", hold);
     let share = |first| (first..count as usize).step_by(run.connections);
-    let callers = (0..run.connections).map(|first| open(run.clone(), share(first), hold));
-    let held = run.measure(report, run.all(callers)).await;
-    let mut pool = Pool::of(run, held.into_iter().flatten());
+    let tasks = (0..run.connections).map(|first| open(run.clone(), share(first), hold));
+    let held = run.measure(report, run.join_all(tasks)).await;
+    let mut pool = Pool::from_connections(run, held.into_iter().flatten());
     // Check that every held session still responds.
     pool.sync().await;
     pool.close().await;

@@ -9,14 +9,14 @@ use std::sync::atomic::{AtomicU64, Ordering::Relaxed};
 
 use bytes::Bytes;
 use zablab_core::prng::Prng;
-use zablab_core::tree::acl;
+use zablab_core::tree::acl_cache;
 use zablab_core::types::{Path, Zxid};
 use zablab_core::wire::client::{
     CreateMode, CreateRequest, DeleteRequest, Request, Response, SetDataRequest,
 };
 
 /// The number of znodes for which each connection tracks the last seen `mzxid`.
-const REMEMBERED: usize = 1024;
+const TRACKED_ZNODES: usize = 1024;
 
 /// An operation on a znode.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -47,7 +47,7 @@ impl Znodes {
     }
 
     /// Allocates an unused znode index.
-    pub fn fresh(&self) -> u64 {
+    pub fn next_index(&self) -> u64 {
         self.end.fetch_add(1, Relaxed)
     }
 
@@ -88,7 +88,7 @@ impl Znodes {
 }
 
 pub fn create(path: Path, data: Option<Bytes>, mode: CreateMode) -> Request {
-    let acl = vec![acl::world_anyone(acl::ALL)];
+    let acl = vec![acl_cache::world_anyone(acl_cache::ALL)];
     Request::Create(CreateRequest { path, data, acl, flags: mode.to_wire() })
 }
 
@@ -98,12 +98,12 @@ pub fn delete(path: Path) -> Request {
 
 /// Checks the responses on one connection against the zxids it has already seen.
 #[derive(Default)]
-pub struct Seen {
+pub struct ResponseValidator {
     newest: Zxid,
-    of_znode: Vec<Zxid>,
+    mzxids: Vec<Zxid>,
 }
 
-impl Seen {
+impl ResponseValidator {
     /// Validates a response for the given znode.
     pub fn check(&mut self, all: &Znodes, znode: u64, it: &Response) -> Result<(), &'static str> {
         match it {
@@ -116,16 +116,18 @@ impl Seen {
             Response::Stat(stat) if stat.mzxid <= self.newest => {
                 Err("setData returned a stale mzxid")
             }
-            Response::Data { stat, .. } | Response::Stat(stat) => self.see(znode, stat.mzxid),
+            Response::Data { stat, .. } | Response::Stat(stat) => {
+                self.record_mzxid(znode, stat.mzxid)
+            }
             _ => Ok(()),
         }
     }
 
-    fn see(&mut self, znode: u64, change: Zxid) -> Result<(), &'static str> {
+    fn record_mzxid(&mut self, znode: u64, change: Zxid) -> Result<(), &'static str> {
         self.newest = self.newest.max(change);
-        let Ok(at @ ..REMEMBERED) = usize::try_from(znode) else { return Ok(()) };
-        self.of_znode.resize(REMEMBERED, Zxid::ZERO);
-        if change < std::mem::replace(&mut self.of_znode[at], change) {
+        let Ok(at @ ..TRACKED_ZNODES) = usize::try_from(znode) else { return Ok(()) };
+        self.mzxids.resize(TRACKED_ZNODES, Zxid::ZERO);
+        if change < std::mem::replace(&mut self.mzxids[at], change) {
             return Err("getData returned a stale mzxid");
         }
         Ok(())
@@ -151,7 +153,7 @@ mod tests {
 
     #[test]
     fn detects_wrong_and_stale_responses() {
-        let (all, mut seen) = (Znodes::new("/r".into(), None, 4), Seen::default());
+        let (all, mut seen) = (Znodes::new("/r".into(), None, 4), ResponseValidator::default());
         let stat = |zxid| Stat { mzxid: Zxid(zxid), ..Stat::default() };
         let got = |n, zxid| Response::Data { data: Some(all.data.slice(..n)), stat: stat(zxid) };
         for (znode, response, is_right) in [

@@ -19,8 +19,8 @@ use tracing::level_filters::LevelFilter;
 use tracing::warn;
 use zablab_core::config::BIND_RETRY_S;
 
-use crate::admin::version::BRAND;
-use crate::admin::{ask, local};
+use crate::admin::version::VERSION_MARKER;
+use crate::admin::{client, local};
 use crate::config_file;
 use crate::data_dir::DataDir;
 use crate::driver::ANNOUNCEMENT;
@@ -34,10 +34,10 @@ use crate::{logging, storage};
 const NOT_RUNNING: &str = "Error contacting service. It is probably not running.";
 /// How long `start` waits for the server to open its ports. A server that is still loading its data
 /// after this time is considered started.
-const START_FOR: Duration = Duration::from_secs(30);
+const START_TIMEOUT: Duration = Duration::from_secs(30);
 /// How long `stop` waits after SIGTERM, and again after SIGKILL.
-const STOP_FOR: Duration = Duration::from_secs(10);
-const PAUSE: Duration = Duration::from_millis(50);
+const STOP_TIMEOUT: Duration = Duration::from_secs(10);
+const POLL_INTERVAL: Duration = Duration::from_millis(50);
 
 /// Starts a server in the background.
 ///
@@ -48,10 +48,10 @@ pub fn start(config_path: &Path, log: LevelFilter) -> Result<(), Failure> {
     let config = config_file::load(config_path)?;
     print_unterminated("Starting zookeeper ... ")?;
     let dirs = preflight::data_dirs(&config);
-    let is_served = || ask::is_served(&config.membership.client_addr);
-    if let Some(pid) = storage::lasting_holder(dirs[0], is_served) {
+    let is_served = || client::is_serving(&config.membership.client_addr);
+    if let Some(pid) = storage::holder_after_wait(dirs[0], is_served) {
         println!("already running as process {pid}.");
-        return Err(Failure::said());
+        return Err(Failure::already_reported());
     }
     launch(config_path, log).map_err(|failure| {
         match in_use::data_users(&dirs).first() {
@@ -91,7 +91,7 @@ pub fn restart(config_path: &Path, log: LevelFilter) -> Result<(), Failure> {
     preflight::require_valid_certificates(config_path, &config)?;
     let server = Server::locate(config_path)?;
     if let Some(running) =
-        in_use::read_pid_file(&server.pid_file)?.filter(|process| server.is(*process))
+        in_use::read_pid_file(&server.pid_file)?.filter(|process| server.matches_process(*process))
     {
         let users = in_use::data_users(&server.dirs());
         if let Some(other) = users.iter().find(|user| user.process != running) {
@@ -113,14 +113,14 @@ pub fn restart(config_path: &Path, log: LevelFilter) -> Result<(), Failure> {
 /// its place.
 pub fn status(config_path: &Path) -> Result<(), Failure> {
     eprintln!("Using config: {}", config_path.display());
-    let dir = DataDir::configured(config_path)?;
+    let dir = DataDir::from_config(config_path)?;
     let runtime = runtime()?;
-    let ask_holder = |pid| runtime.block_on(local::ask(&dir.data, pid));
+    let ask_holder = |pid| runtime.block_on(local::query_status(&dir.data, pid));
     let Some(report) = storage::holder(&dir.data).and_then(ask_holder) else {
         return status_by_port(config_path, &dir, &runtime);
     };
     println!("{report}");
-    if ask::mode_in(&report).is_none() {
+    if client::parse_mode(&report).is_none() {
         println!("{NOT_RUNNING}");
         return Err(Failure::general("the server is running but serves no clients; see its log"));
     }
@@ -142,19 +142,19 @@ pub fn print_command(config_path: &Path) -> Result<(), Failure> {
 /// another user's server.
 fn status_by_port(config_path: &Path, dir: &DataDir, runtime: &Runtime) -> Result<(), Failure> {
     let config = config_file::load(config_path)?;
-    let addr = ask::reachable(&config.membership.client_addr);
+    let addr = client::connect_address(&config.membership.client_addr);
     println!("{}", local::port_line(&config, &addr));
     let is_tls_only = local::is_tls_only(&config);
     let is_other_zookeeper = in_use::is_other_zookeeper(addr.port, &[&dir.data, &dir.logs]);
     let can_ask = !is_tls_only && !is_other_zookeeper;
-    let answer = can_ask.then(|| runtime.block_on(ask::ask(&addr, "srvr")));
+    let answer = can_ask.then(|| runtime.block_on(client::send_command(&addr, "srvr")));
     let answer = answer.and_then(Result::ok).unwrap_or_default();
-    let is_zablab = answer.contains(BRAND);
+    let is_zablab = answer.contains(VERSION_MARKER);
     let is_other = is_other_zookeeper || (is_zablab && storage::is_free(&dir.data));
     let check = || preflight::check(config_path, Purpose::Report).map(drop);
-    if let Some(mode) = ask::mode_in(&answer).filter(|_| !is_other) {
+    if let Some(mode) = client::parse_mode(&answer).filter(|_| !is_other) {
         println!("Mode: {mode}");
-        return if is_zablab { Ok(()) } else { check().map_err(could_not_start) };
+        return if is_zablab { Ok(()) } else { check().map_err(startup_check_error) };
     }
     let holder = storage::holder(&dir.data);
     let user = match holder {
@@ -176,13 +176,13 @@ fn status_by_port(config_path: &Path, dir: &DataDir, runtime: &Runtime) -> Resul
         let ports = Port::all(&config);
         let check_ports = |()| ports.iter().filter(|it| !it.is_bound()).try_for_each(Port::check);
         notes.extend(
-            check().and_then(check_ports).err().map(|failure| could_not_start(failure).message),
+            check().and_then(check_ports).err().map(|failure| startup_check_error(failure).message),
         );
     }
     Err(Failure::general(notes.join("; ")))
 }
 
-fn could_not_start(failure: Failure) -> Failure {
+fn startup_check_error(failure: Failure) -> Failure {
     Failure { message: format!("Zablab would not start: {}", failure.message), ..failure }
 }
 
@@ -197,7 +197,7 @@ struct Server {
 
 impl Server {
     fn locate(config_path: &Path) -> Result<Server, Failure> {
-        let dir = DataDir::configured(config_path)?;
+        let dir = DataDir::from_config(config_path)?;
         let named = ScriptVariables::read(config_path, &dir.data).pid_file;
         // The server may have been started without `ZOOPIDFILE`.
         let default = Some(default_pid_file(&dir.data));
@@ -215,36 +215,39 @@ impl Server {
     fn is_locked_by(&self, process: Process) -> bool {
         let lock: Vec<_> = storage::lock_path(&self.dir.data).canonicalize().into_iter().collect();
         storage::holder(&self.dir.data) == Some(process.0)
-            && process.find_written(&lock).map_or(!process.is_absent(), |file| file.is_some())
+            && process
+                .find_open_for_writing(&lock)
+                .map_or(!process.is_absent(), |file| file.is_some())
     }
 
     /// Returns whether `process` is this server.
-    fn is(&self, process: Process) -> bool {
+    fn matches_process(&self, process: Process) -> bool {
         self.is_locked_by(process)
             || in_use::data_users(&self.dirs()).iter().any(|user| user.process == process)
     }
 
     /// Stops the server and returns whether a pid file existed.
     fn stop(&self) -> Result<bool, Failure> {
-        let running = in_use::read_pid_file(&self.pid_file)?.filter(|process| self.is(*process));
+        let running =
+            in_use::read_pid_file(&self.pid_file)?.filter(|process| self.matches_process(*process));
         if let Some(process) = running {
             self.terminate(process)?;
         }
         if let Some(pid) = storage::holder(&self.dir.data) {
             let dir = self.dir.data.display();
-            return Err(self.not_stopped(format!("{dir} is locked by process {pid}")));
+            return Err(self.not_stopped_error(format!("{dir} is locked by process {pid}")));
         }
         if let Some(user) = in_use::data_users(&self.dirs()).first() {
-            return Err(self.not_stopped(user));
+            return Err(self.not_stopped_error(user));
         }
         if running.is_none() {
-            in_use::refuse_unidentified_zookeeper(&self.pid_file)
+            in_use::require_no_unidentified_zookeeper(&self.pid_file)
                 .map_err(|failure| Failure::general(failure.message))?;
             if let Some(port) = self.ports.iter().find(|port| port.is_bound())
                 && !in_use::is_other_zookeeper(port.addr.port, &self.dirs())
                 && !self.is_other_zablab()
             {
-                return Err(self.not_stopped(format!("a process listens on {}", port.addr)));
+                return Err(self.not_stopped_error(format!("a process listens on {}", port.addr)));
             }
         }
         match fs::remove_file(&self.pid_file) {
@@ -258,11 +261,12 @@ impl Server {
     /// it uses a different data directory.
     fn is_other_zablab(&self) -> bool {
         let (Some(port), Ok(runtime)) = (self.ports.first(), runtime()) else { return false };
-        let answer = runtime.block_on(ask::ask(&ask::reachable(&port.addr), "srvr"));
-        answer.is_ok_and(|answer| answer.contains(BRAND))
+        let answer =
+            runtime.block_on(client::send_command(&client::connect_address(&port.addr), "srvr"));
+        answer.is_ok_and(|answer| answer.contains(VERSION_MARKER))
     }
 
-    fn not_stopped(&self, evidence: impl Display) -> Failure {
+    fn not_stopped_error(&self, evidence: impl Display) -> Failure {
         Failure::general(format!(
             "{evidence}; {} does not identify that process as this server, so stop it the way it \
              was started",
@@ -281,12 +285,12 @@ impl Server {
             for signal in signals {
                 process.signal(*signal).map_err(Failure::general)?;
             }
-            let deadline = Instant::now() + STOP_FOR;
+            let deadline = Instant::now() + STOP_TIMEOUT;
             while Instant::now() < deadline {
                 if !is_running() {
                     return Ok(());
                 }
-                sleep(PAUSE);
+                sleep(POLL_INTERVAL);
             }
         }
         Err(Failure::general(format!("{process} is still running after SIGKILL")))
@@ -338,7 +342,7 @@ fn launch(config_path: &Path, level: LevelFilter) -> Result<(), Failure> {
 /// Spawns the server in its own process group so that it does not receive terminal signals.
 fn spawn(config_path: &Path, log_file: &Path, level: LevelFilter) -> Result<Child, Failure> {
     // For output that bypasses the log, such as a panic.
-    let errors = logging::append_to(log_file);
+    let errors = logging::open_for_append(log_file);
     let errors = errors.map_err(|error| file_error("write", log_file, &error))?;
     let program = std::env::current_exe().map_err(Failure::general)?;
     Command::new(&program)
@@ -366,7 +370,7 @@ fn await_announcement(server: &mut Child) -> Result<(), String> {
         // The receiver is gone after a timeout.
         let _ = sender.send(text);
     });
-    match announced.recv_timeout(START_FOR).as_deref().map(str::trim_end) {
+    match announced.recv_timeout(START_TIMEOUT).as_deref().map(str::trim_end) {
         Ok(ANNOUNCEMENT) | Err(_) => Ok(()),
         Ok("") => {
             let status = server.wait().map_err(|error| error.to_string())?;

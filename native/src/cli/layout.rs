@@ -9,9 +9,9 @@ use super::UpArgs;
 use crate::in_use;
 
 /// The offset of a server's quorum port from its client port.
-const QUORUM_PORTS_ABOVE: u16 = 1000;
+const QUORUM_PORT_OFFSET: u16 = 1000;
 /// The offset of a server's election port from its client port.
-const ELECTION_PORTS_ABOVE: u16 = 2000;
+const ELECTION_PORT_OFFSET: u16 = 2000;
 /// A local ensemble listens only on the loopback interface.
 pub const HOST: &str = "127.0.0.1";
 
@@ -29,23 +29,23 @@ pub struct Member {
     /// The port for leader election.
     pub election_port: u16,
     /// The directory that holds `zoo.cfg`, `data` and `server.log`.
-    pub folder: PathBuf,
+    pub dir: PathBuf,
 }
 
 impl Member {
     /// Returns the path of the server's `zoo.cfg`.
     pub fn config_path(&self) -> PathBuf {
-        self.folder.join("zoo.cfg")
+        self.dir.join("zoo.cfg")
     }
 
     /// Returns the directory for snapshots, transaction logs and `myid`.
     pub fn data_dir(&self) -> PathBuf {
-        self.folder.join("data")
+        self.dir.join("data")
     }
 
     /// Returns the path of the server's log file.
     pub fn log_path(&self) -> PathBuf {
-        self.folder.join("server.log")
+        self.dir.join("server.log")
     }
 
     /// Returns the server's ports, each with its name.
@@ -68,7 +68,7 @@ pub fn members(args: &UpArgs) -> Result<Vec<Member>, String> {
         return Err("observers require at least two voting servers".into());
     }
     let data = std::path::absolute(&args.data).map_err(|error| error.to_string())?;
-    let highest = u32::from(args.client_port) + u32::from(ELECTION_PORTS_ABOVE) + u32::from(count);
+    let highest = u32::from(args.client_port) + u32::from(ELECTION_PORT_OFFSET) + u32::from(count);
     if highest > u32::from(u16::MAX) + 1 {
         return Err(format!(
             "client port {} is too high: a port would exceed 65535",
@@ -81,9 +81,9 @@ pub fn members(args: &UpArgs) -> Result<Vec<Member>, String> {
             id,
             observer: id > args.servers,
             client_port,
-            quorum_port: client_port + QUORUM_PORTS_ABOVE,
-            election_port: client_port + ELECTION_PORTS_ABOVE,
-            folder: data.join(format!("server-{id}")),
+            quorum_port: client_port + QUORUM_PORT_OFFSET,
+            election_port: client_port + ELECTION_PORT_OFFSET,
+            dir: data.join(format!("server-{id}")),
         }
     };
     Ok((1..=count).map(member).collect())
@@ -100,18 +100,18 @@ pub fn write(members: &[Member]) -> Result<(), String> {
     for member in members {
         let data_dir = member.data_dir();
         let made = fs::create_dir_all(&data_dir);
-        made.map_err(|error| named(&data_dir, &error))?;
+        made.map_err(|error| path_error(&data_dir, &error))?;
         for (path, text) in [
             (member.config_path(), zoo_cfg(member, members)),
             (data_dir.join("myid"), format!("{}\n", member.id)),
         ] {
-            fs::write(&path, text).map_err(|error| named(&path, &error))?;
+            fs::write(&path, text).map_err(|error| path_error(&path, &error))?;
         }
     }
     Ok(())
 }
 
-fn named(path: &Path, error: &io::Error) -> String {
+fn path_error(path: &Path, error: &io::Error) -> String {
     format!("{}: {error}", path.display())
 }
 

@@ -212,7 +212,7 @@ pub fn run(cli: Cli) -> Result<(), Failure> {
         Command::Up(args) => up::up(&args, cli.log),
         Command::Purge(args) => purge::purge(&args),
         Command::Dump(args) => dump::dump(&args),
-        Command::Cli(args) => talk(args),
+        Command::Cli(args) => run_client(args),
         Command::Bench(args) => bench::bench(&args),
     }
 }
@@ -242,7 +242,7 @@ impl ClientArgs {
     }
 }
 
-fn talk(mut args: ClientArgs) -> Result<(), Failure> {
+fn run_client(mut args: ClientArgs) -> Result<(), Failure> {
     args.take_zk_cli_options().map_err(Failure::config)?;
     // `--ca` is only accepted together with `--tls`.
     let files = args.ca.map(|ca| ClientFiles { ca, cert: args.cert, key: args.key });
@@ -257,11 +257,11 @@ fn talk(mut args: ClientArgs) -> Result<(), Failure> {
         .map(Connector::load)
         .or_else(|| security.tls.as_ref().map(Connector::from_properties));
     let connector = connector.transpose().map_err(Failure::config)?;
-    let setup = shell::Setup {
+    let setup = shell::ShellOptions {
         server: args.server,
         timeout_ms: args.timeout,
         read_only: args.read_only,
-        patient: args.wait_for_connection,
+        wait_for_connection: args.wait_for_connection,
         json: args.json,
         tls: connector.map(Arc::new),
         login: security.login.map(Arc::new),

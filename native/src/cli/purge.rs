@@ -43,7 +43,7 @@ pub fn purge(args: &PurgeArgs) -> Result<(), Failure> {
 }
 
 fn purge_one(path: &Path, args: &PurgeArgs) -> Result<(), Failure> {
-    let dir = DataDir::named(path, args.logs.as_deref())?;
+    let dir = DataDir::resolve(path, args.logs.as_deref())?;
     let keep = match args.keep {
         Some(keep) => keep as usize,
         None => dir.keep.clone()?.unwrap_or(SNAPSHOTS_KEPT_MIN),
@@ -54,23 +54,23 @@ fn purge_one(path: &Path, args: &PurgeArgs) -> Result<(), Failure> {
     }
     let (mut disk, name) = (dir.disk(), dir.data.display());
     let planned = PlannedPurge::new(&disk, keep).map_err(Failure::data)?;
-    let room = planned.room(&disk) as f64 / 1e6;
-    let (verb, gone) = match args.dry_run {
+    let size_mb = planned.bytes_freed(&disk) as f64 / 1e6;
+    let (verb, purged) = match args.dry_run {
         true => ("would be removed", planned),
-        false => ("removed", planned.carry_out(&mut disk).map_err(Failure::data)?),
+        false => ("removed", planned.execute(&mut disk).map_err(Failure::data)?),
     };
-    for file in gone.files() {
+    for file in purged.files() {
         println!("{}", disk.path(file).display());
     }
     if let Some(summary) = replaced_summary(&disk, &disk.list().map_err(Failure::data)?) {
         println!("{name}: {summary}");
     }
-    let count = gone.files().count();
-    match gone.purge.oldest {
+    let count = purged.files().count();
+    match purged.purge.oldest {
         Some(oldest) if count > 0 => println!(
-            "{name}: {count} files, {room:.1} MB, {verb}; keeping {keep} snapshots from {oldest}"
+            "{name}: {count} files, {size_mb:.1} MB, {verb}; keeping {keep} snapshots from {oldest}"
         ),
-        None if count > 0 => println!("{name}: {count} files, {room:.1} MB, {verb}"),
+        None if count > 0 => println!("{name}: {count} files, {size_mb:.1} MB, {verb}"),
         Some(_) => println!("{name}: nothing to remove"),
         None => println!("{name}: nothing to remove, there are fewer than {keep} valid snapshots"),
     }

@@ -16,9 +16,9 @@ use zablab_core::endpoint::Endpoint;
 
 use super::ServeArgs;
 use crate::admin::version::VERSION;
-use crate::admin::{Counters, ask, local, ports};
+use crate::admin::{Counters, client, local, ports};
 use crate::config_file;
-use crate::driver::{Driver, Ended};
+use crate::driver::{Driver, ExitReason};
 use crate::failure::Failure;
 use crate::in_use::{self, Port};
 use crate::inbox::{Event, Inbox, inbox};
@@ -31,9 +31,9 @@ use crate::storage::{self, DataLock, Disk, LogThread};
 /// `zkServer-initialize.sh` creates it in `dataDir`, while ZooKeeper looks for it in `dataLogDir`.
 const INITIALIZE: &str = "initialize";
 /// The operating system's source of random bytes.
-const RANDOMNESS: &str = "/dev/urandom";
+const RANDOM_DEVICE: &str = "/dev/urandom";
 /// The number of threads for TLS handshakes and HTTP, which would otherwise delay the core thread.
-const SIDE_THREADS: usize = 2;
+const AUXILIARY_THREADS: usize = 2;
 
 /// Runs the server until it receives a termination signal or hits a fatal error.
 ///
@@ -46,12 +46,12 @@ pub fn serve(path: &Path, args: &ServeArgs) -> Result<(), Failure> {
     let runtime = runtime()?;
     let Preflight { mut config, network, variables } =
         preflight::run(path, Purpose::Serve, runtime.handle().clone())?;
-    let nonce_key = secret()?;
+    let nonce_key = random_key()?;
     require_exclusive_use(&config, &variables.pid_file)?;
     let (data_dir, log_dir) = (Path::new(&config.data_dir), Path::new(&config.data_log_dir));
     let disk = Disk::new(data_dir, log_dir).map_err(Failure::data)?;
     let mut disk = disk.with_config(PathBuf::from(&config.membership.file));
-    let _locks = lock_both(data_dir, log_dir, &config.membership.client_addr)?;
+    let _locks = lock_data_dirs(data_dir, log_dir, &config.membership.client_addr)?;
     let initialize = [data_dir, log_dir].map(|dir| dir.join(INITIALIZE));
     if initialize.iter().any(|file| file.exists()) {
         info!("found the {INITIALIZE} file: this server can vote with an empty database");
@@ -70,18 +70,22 @@ pub fn serve(path: &Path, args: &ServeArgs) -> Result<(), Failure> {
         let failed = |error| format!("cannot remove {}: {error}", file.display());
         fs::remove_file(file).map_err(failed).map_err(Failure::data)?;
     }
-    let mut endpoint =
-        Endpoint::new(config.membership.clone(), config.core.clone(), recovery.recovered, random());
+    let mut endpoint = Endpoint::new(
+        config.membership.clone(),
+        config.core.clone(),
+        recovery.recovered,
+        random_seed(),
+    );
     endpoint.set_nonce_key(nonce_key);
 
     endpoint.set_whitelist(&config.four_letter_whitelist);
-    let audit = config.audits.then(|| AuditLog::begin(&variables.log_dir)).transpose()?;
+    let audit = config.audits.then(|| AuditLog::open(&variables.log_dir)).transpose()?;
 
     let (inbox, events) = inbox();
     let files = recovery.files;
     if let Some(hours) = config.purging.interval_hours {
         let interval = Duration::from_secs(u64::from(hours) * 3600);
-        storage::purge_every(interval, disk.another(), config.purging.keep);
+        storage::spawn_autopurge(interval, disk.clone_handle(), config.purging.keep);
     }
     let log = LogThread::start(disk, files, files_config, inbox.clone(), Arc::clone(&counters));
     stop_on_signal(&runtime, inbox.clone())?;
@@ -92,17 +96,17 @@ pub fn serve(path: &Path, args: &ServeArgs) -> Result<(), Failure> {
     runtime.block_on(ports::open(&config.monitoring, &inbox));
     let config = Arc::new(config);
     let driver = Driver::new(endpoint, config, network, counters, (inbox, events), log);
-    let driver = if args.announce { driver.announcing() } else { driver };
-    let driver = driver.auditing(audit);
+    let driver = if args.announce { driver.with_announcement() } else { driver };
+    let driver = driver.with_audit_log(audit);
     let core_thread = thread::Builder::new().name("core".into()).spawn(move || driver.run());
     let ended = core_thread.map_err(Failure::general)?.join();
     runtime.shutdown_background();
     match ended {
-        Ok(Ended::Stopped) => {
+        Ok(ExitReason::Stopped) => {
             info!("stopped");
             Ok(())
         }
-        Ok(Ended::Failed(why)) => Err(Failure::general(why)),
+        Ok(ExitReason::Failed(why)) => Err(Failure::general(why)),
         Err(_) => unreachable!("panics abort the process"),
     }
 }
@@ -110,8 +114,8 @@ pub fn serve(path: &Path, args: &ServeArgs) -> Result<(), Failure> {
 /// Fails if another process is using the data directories or one of the ports. Creates no files.
 fn require_exclusive_use(config: &ServerConfig, pid_file: &Path) -> Result<(), Failure> {
     for dir in preflight::data_dirs(config) {
-        let is_served = || ask::is_served(&config.membership.client_addr);
-        if let Some(pid) = storage::lasting_holder(dir, is_served) {
+        let is_served = || client::is_serving(&config.membership.client_addr);
+        if let Some(pid) = storage::holder_after_wait(dir, is_served) {
             let dir = dir.display();
             return Err(Failure::data(format!("{dir} is in use by another server, process {pid}")));
         }
@@ -130,12 +134,13 @@ fn abort_on_panic() {
     }));
 }
 
-fn lock_both(
+fn lock_data_dirs(
     data_dir: &Path,
     log_dir: &Path,
     client_addr: &HostPort,
 ) -> Result<Vec<DataLock>, Failure> {
-    let take = |dir| DataLock::take(dir, || ask::is_served(client_addr)).map_err(Failure::data);
+    let take =
+        |dir| DataLock::acquire(dir, || client::is_serving(client_addr)).map_err(Failure::data);
     let mut locks = vec![take(data_dir)?];
     if !is_same_file(log_dir, data_dir) {
         locks.push(take(log_dir)?);
@@ -145,7 +150,7 @@ fn lock_both(
 
 fn runtime() -> Result<Runtime, Failure> {
     let mut builder = Builder::new_multi_thread();
-    builder.worker_threads(SIDE_THREADS).thread_name("side").enable_all();
+    builder.worker_threads(AUXILIARY_THREADS).thread_name("side").enable_all();
     builder.build().map_err(Failure::general)
 }
 
@@ -161,7 +166,7 @@ fn stop_on_signal(runtime: &Runtime, inbox: Inbox) -> Result<(), Failure> {
             _ = terminate.recv() => {}
             _ = interrupt.recv() => {}
         }
-        inbox.tell(Event::Stop);
+        inbox.send(Event::Stop);
     });
     Ok(())
 }
@@ -171,19 +176,19 @@ fn stop_with_parent(inbox: Inbox) {
     thread::spawn(move || {
         let mut byte = [0];
         while matches!(std::io::stdin().read(&mut byte), Ok(1..)) {}
-        inbox.tell(Event::Stop);
+        inbox.send(Event::Stop);
     });
 }
 
 /// Generates a cryptographically random key.
-fn secret() -> Result<[u8; 32], Failure> {
+fn random_key() -> Result<[u8; 32], Failure> {
     let mut secret = [0; 32];
-    let read = fs::File::open(RANDOMNESS).and_then(|mut file| file.read_exact(&mut secret));
-    read.map_err(|error| Failure::general(format!("cannot read {RANDOMNESS}: {error}")))?;
+    let read = fs::File::open(RANDOM_DEVICE).and_then(|mut file| file.read_exact(&mut secret));
+    read.map_err(|error| Failure::general(format!("cannot read {RANDOM_DEVICE}: {error}")))?;
     Ok(secret)
 }
 
 /// Returns a random seed, using `RandomState` because it is the only source of randomness in `std`.
-fn random() -> u64 {
+fn random_seed() -> u64 {
     RandomState::new().build_hasher().finish()
 }

@@ -24,7 +24,7 @@ use zablab_core::config::{HostPort, LISTEN_BACKLOG};
 
 use super::UpArgs;
 use super::layout::{self, HOST, Member};
-use crate::admin::ask;
+use crate::admin::client;
 use crate::admin::http::{self, ServerLink};
 use crate::admin::page::{self, Page};
 use crate::failure::Failure;
@@ -44,9 +44,9 @@ const POLL_INTERVAL: Duration = Duration::from_millis(100);
 pub fn up(args: &UpArgs, log: LevelFilter) -> Result<(), Failure> {
     let members = layout::members(args).map_err(Failure::config)?;
     for member in &members {
-        let is_served = || ask::is_served(&client_addr(member));
-        if let Some(pid) = storage::lasting_holder(&member.data_dir(), is_served) {
-            let directory = member.folder.display();
+        let is_served = || client::is_serving(&client_addr(member));
+        if let Some(pid) = storage::holder_after_wait(&member.data_dir(), is_served) {
+            let directory = member.dir.display();
             return Err(Failure::data(format!("{directory} is in use by process {pid}")));
         }
     }
@@ -166,7 +166,7 @@ impl Servers {
                 )));
             }
             if process.listens.load(Ordering::Relaxed)
-                && let Some(mode) = ask::mode(&client_addr(&process.member)).await
+                && let Some(mode) = client::query_mode(&client_addr(&process.member)).await
             {
                 let Process { member, pid, .. } = process;
                 let (id, port, log) = (member.id, member.client_port, member.log_path());

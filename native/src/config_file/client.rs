@@ -31,7 +31,8 @@ pub fn load(
     has_tls: bool,
 ) -> Result<ClientSecurity, String> {
     let named = env::var_os("ZOOCFGDIR").filter(|it| !it.is_empty()).map(PathBuf::from);
-    let (options, own_options, warnings) = java_options::of_client(directory.or(named).as_deref());
+    let (options, own_options, warnings) =
+        java_options::client_options(directory.or(named).as_deref());
     let properties = file.map(read).transpose()?.unwrap_or_default();
     let config = ClientConfig::read(&options, &properties, has_tls);
     let config = config.map_err(|error| format!("invalid client configuration: {error}"))?;

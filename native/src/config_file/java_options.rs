@@ -12,7 +12,7 @@ use std::{env, fs};
 
 use zablab_core::config::JavaOption;
 
-use super::shell_words::{Token, UNKNOWN, Words, is_blank, is_of_name};
+use super::shell_words::{Token, Tokenizer, UNKNOWN, is_blank, is_name_char};
 use crate::process::is_same_file;
 use crate::text;
 
@@ -34,7 +34,7 @@ const VALUE_MAX: usize = 128 << 10;
 
 /// Returns the server's JVM options for `zoo_cfg`, and warnings about anything that could not be
 /// read.
-pub fn beside(zoo_cfg: &Path) -> (Vec<JavaOption>, Vec<String>) {
+pub fn server_options(zoo_cfg: &Path) -> (Vec<JavaOption>, Vec<String>) {
     let (options, _, warnings) = collect(SERVER_FLAGS, &script_directories(zoo_cfg));
     (options, warnings)
 }
@@ -70,7 +70,7 @@ fn script_directories(zoo_cfg: &Path) -> Vec<PathBuf> {
 
 /// Returns the JVM options that `zkCli.sh` would use with this configuration directory, the subset
 /// that comes from `CLIENT_JVMFLAGS`, and any warnings.
-pub fn of_client(directory: Option<&Path>) -> (Vec<JavaOption>, Vec<JavaOption>, Vec<String>) {
+pub fn client_options(directory: Option<&Path>) -> (Vec<JavaOption>, Vec<JavaOption>, Vec<String>) {
     let (options, shell, warnings) =
         collect(CLIENT_FLAGS, directory.map(Path::to_owned).as_slice());
     (options, shell.script_options(&CLIENT_FLAGS[..1]), warnings)
@@ -98,7 +98,7 @@ fn collect(
                 if path.ends_with(SCRIPTS[0]) {
                     debian_flags = literal.get(DEBIAN_FLAGS).unwrap_or_default();
                 }
-                shell.read(&as_intended(&bytes))
+                shell.read(&normalize_script(&bytes))
             }
             Err(error) if error.kind() == ErrorKind::NotFound => continue,
             Err(error) => {
@@ -115,7 +115,7 @@ fn collect(
 
 /// Normalizes a script: converts line endings to LF, and replaces non-ASCII whitespace, such as a
 /// no-break space, before an option or variable name with a space.
-fn as_intended(script: &[u8]) -> String {
+fn normalize_script(script: &[u8]) -> String {
     let text = text::decode(script).replace("\r\n", "\n").replace('\r', "\n");
     let plain = text.char_indices().map(|(at, c)| {
         let (before, after) = (&text[..at], &text[at + c.len_utf8()..]);
@@ -155,9 +155,9 @@ impl Shell {
     /// Applies a script's assignments and returns warnings about other constructs that may set
     /// options.
     fn read(&mut self, script: &str) -> Vec<String> {
-        let mut words = Words::new(script);
+        let mut words = Tokenizer::new(script);
         let (mut is_export, mut is_unset) = (false, false);
-        let mut unread = Vec::new();
+        let mut warnings = Vec::new();
         let (mut depth, mut is_chained, mut is_argument) = (0_u32, false, false);
         let (mut subshells, mut is_in_function) = (0_u32, false);
         // The previous values of the variables assigned by the current command.
@@ -185,7 +185,7 @@ impl Shell {
                 Token::Condition => (is_chained, is_argument) = (true, false),
                 Token::Word(word) => match word.as_str() {
                     "{" => (depth, is_argument) = (depth + 1, false),
-                    _ if is_argument => unread.extend(stray_option(&word)),
+                    _ if is_argument => warnings.extend(stray_option(&word)),
                     "if" | "case" | "for" | "while" | "until" => depth += 1,
                     "fi" | "esac" | "done" | "}" => {
                         depth = depth.saturating_sub(1);
@@ -198,10 +198,10 @@ impl Shell {
                     name if is_unset => _ = self.assign(&format!("{name}="), is_certain),
                     "" | "then" | "else" | "do" | "declare" | "readonly" | "typeset" => {}
                     "." | "source" | "eval" => {
-                        unread.push(format!("\"{word}\" is not run, so it changes no -D option"));
+                        warnings.push(format!("\"{word}\" is not run, so it changes no -D option"));
                         is_argument = true;
                     }
-                    _ if is_export && word.chars().all(is_of_name) => {}
+                    _ if is_export && word.chars().all(is_name_char) => {}
                     _ => match self.assign(&word, is_certain) {
                         Some(old) => replaced.push(old),
                         None => {
@@ -209,24 +209,24 @@ impl Shell {
                             if self.is_literal && !is_export {
                                 self.variables.extend(replaced.drain(..).rev());
                             }
-                            unread.extend(stray_option(&word));
+                            warnings.extend(stray_option(&word));
                             is_argument = true;
                         }
                     },
                 },
             }
         }
-        unread.extend(self.flags.iter().filter(|name| self.has_gap(name)).map(|name| {
+        warnings.extend(self.flags.iter().filter(|name| self.has_unknown_part(name)).map(|name| {
             format!("ignoring the part of {name} that comes from a command or an unset variable")
         }));
-        unread
+        warnings
     }
 
     /// Applies `word` if it is an assignment, and returns the variable's name and previous value.
     fn assign(&mut self, word: &str, is_certain: bool) -> Option<(String, String)> {
         let (left, value) = word.split_once('=')?;
         let name = left.strip_suffix('+').unwrap_or(left);
-        if name.is_empty() || !name.chars().all(is_of_name) {
+        if name.is_empty() || !name.chars().all(is_name_char) {
             return None;
         }
         let old = self.get(name).unwrap_or_default();
@@ -234,7 +234,7 @@ impl Shell {
         let new = match new.len() {
             VALUE_MAX.. => String::from(UNKNOWN),
             _ if is_certain => new,
-            _ => either(&old, &new),
+            _ => merge_alternatives(&old, &new),
         };
         self.variables.insert(name.to_owned(), new);
         Some((name.to_owned(), old))
@@ -245,7 +245,7 @@ impl Shell {
         self.variables.get(name).cloned().or_else(|| is_flags.then(String::new))
     }
 
-    fn has_gap(&self, name: &str) -> bool {
+    fn has_unknown_part(&self, name: &str) -> bool {
         let flags = self.get(name).unwrap_or_default();
         flags.split_whitespace().any(|word| word.starts_with(UNKNOWN))
     }
@@ -311,7 +311,7 @@ fn stray_option(word: &str) -> Option<String> {
 }
 
 /// Merges two possible values of a variable, marking words that occur in only one as unknown.
-fn either(old: &str, new: &str) -> String {
+fn merge_alternatives(old: &str, new: &str) -> String {
     let has = |value: &str, word: &str| value.split_whitespace().any(|other| other == word);
     let added = new.split_whitespace().filter(|word| !has(old, word));
     let marked = old.split_whitespace().chain(added).map(|word| {
@@ -327,9 +327,9 @@ mod tests {
     /// Evaluates a script and returns its options, with `?` for unknown values, and its warnings.
     fn read(script: &str) -> (String, Vec<String>) {
         let mut shell = Shell { flags: SERVER_FLAGS, ..Shell::default() };
-        let unread = shell.read(&script.replace("\r\n", "\n"));
+        let warnings = shell.read(&script.replace("\r\n", "\n"));
         let text = |it: &JavaOption| format!("{}={}", it.name, it.value.as_deref().unwrap_or("?"));
-        (shell.options().iter().map(text).collect::<Vec<_>>().join(" "), unread)
+        (shell.options().iter().map(text).collect::<Vec<_>>().join(" "), warnings)
     }
 
     #[test]

@@ -13,7 +13,7 @@ pub const UNKNOWN: char = '\0';
 pub type Lookup<'a> = &'a dyn Fn(&str) -> Option<String>;
 
 /// A tokenizer over the remaining text of a script.
-pub struct Words<'a> {
+pub struct Tokenizer<'a> {
     chars: Peekable<Chars<'a>>,
     /// The delimiters of the here-documents that begin after the current line.
     delimiters: Vec<String>,
@@ -35,9 +35,9 @@ pub enum Token {
     End,
 }
 
-impl Words<'_> {
-    pub fn new(script: &str) -> Words<'_> {
-        Words { chars: script.chars().peekable(), delimiters: Vec::new() }
+impl Tokenizer<'_> {
+    pub fn new(script: &str) -> Tokenizer<'_> {
+        Tokenizer { chars: script.chars().peekable(), delimiters: Vec::new() }
     }
 
     pub fn next(&mut self, lookup: Lookup) -> Option<Token> {
@@ -51,7 +51,7 @@ impl Words<'_> {
                 self.chars.next();
                 for delimiter in std::mem::take(&mut self.delimiters) {
                     while self.chars.peek().is_some()
-                        && self.up_to('\n').trim_start_matches('\t') != delimiter
+                        && self.read_until('\n').trim_start_matches('\t') != delimiter
                     {
                     }
                 }
@@ -90,14 +90,14 @@ impl Words<'_> {
         while let Some(c) = self.chars.next_if(|c| quoted || !ends(*c)) {
             match c {
                 '"' => quoted = !quoted,
-                '\'' if !quoted => word += &self.up_to('\''),
+                '\'' if !quoted => word += &self.read_until('\''),
                 '\\' => match self.chars.next() {
                     Some('\n') | None => {}
                     Some(next) if quoted && !"\"\\$`".contains(next) => word.extend([c, next]),
                     Some(next) => word.push(next),
                 },
                 '`' => {
-                    self.up_to('`');
+                    self.read_until('`');
                     word.push(UNKNOWN);
                 }
                 '$' => word += &self.expansion(lookup),
@@ -111,7 +111,7 @@ impl Words<'_> {
     fn expansion(&mut self, lookup: Lookup) -> String {
         let value = match self.chars.next_if(|c| matches!(c, '(' | '{')) {
             Some('{') => {
-                let inner = self.enclosed('{', '}');
+                let inner = self.read_enclosed('{', '}');
                 match inner.split_once(":-") {
                     Some((name, default)) => {
                         let value = lookup(name).filter(|value| !value.is_empty());
@@ -126,10 +126,10 @@ impl Words<'_> {
                 }
             }
             Some(_) => {
-                self.enclosed('(', ')');
+                self.read_enclosed('(', ')');
                 None
             }
-            None => match self.take_while(is_of_name) {
+            None => match self.take_while(is_name_char) {
                 name if name.is_empty() => Some(String::from('$')),
                 name => lookup(&name),
             },
@@ -137,7 +137,7 @@ impl Words<'_> {
         value.unwrap_or_else(|| String::from(UNKNOWN))
     }
 
-    fn enclosed(&mut self, open: char, close: char) -> String {
+    fn read_enclosed(&mut self, open: char, close: char) -> String {
         let mut depth = 1;
         let is_inside = |c: &char| {
             depth += i64::from(*c == open) - i64::from(*c == close);
@@ -146,7 +146,7 @@ impl Words<'_> {
         self.chars.by_ref().take_while(is_inside).collect()
     }
 
-    fn up_to(&mut self, end: char) -> String {
+    fn read_until(&mut self, end: char) -> String {
         self.chars.by_ref().take_while(|c| *c != end).collect()
     }
 
@@ -156,7 +156,7 @@ impl Words<'_> {
 }
 
 /// Returns whether `c` is valid in a variable name.
-pub fn is_of_name(c: char) -> bool {
+pub fn is_name_char(c: char) -> bool {
     c.is_ascii_alphanumeric() || c == '_'
 }
 

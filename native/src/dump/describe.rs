@@ -6,13 +6,13 @@ use base64::engine::general_purpose::STANDARD;
 use jiff::Timestamp;
 use serde_json::{Map, Value, json};
 use zablab_core::client::acl_text;
-use zablab_core::tree::path::shown;
+use zablab_core::tree::path::to_external;
 use zablab_core::tree::{Database, Owner, Znode};
 use zablab_core::txn::{Acl, CreateKind, LogRecord, Txn};
 use zablab_core::types::WallMs;
 use zablab_core::wire::client::ErrorCode;
 
-use crate::shell::answer::{acl_json, data_json, push_stat, stat_json};
+use crate::shell::output::{acl_json, data_json, push_stat, stat_json};
 
 /// The maximum length of a value in text output.
 const PREVIEW_LEN: usize = 80;
@@ -43,7 +43,7 @@ fn time_text(time: WallMs) -> String {
 
 /// Formats a transaction as text.
 pub fn txn_text(txn: &Txn) -> String {
-    let name = name(txn);
+    let name = txn_name(txn);
     match txn {
         Txn::CreateSession { timeout_ms } => format!("{name} {timeout_ms} ms"),
         Txn::CloseSession { paths } => {
@@ -79,7 +79,7 @@ pub fn txn_text(txn: &Txn) -> String {
 pub fn txn_json(txn: &Txn) -> Map<String, Value> {
     let mut object = Map::new();
     let mut put = |name: &str, value: Value| drop(object.insert(name.into(), value));
-    put("type", json!(name(txn)));
+    put("type", json!(txn_name(txn)));
     match txn {
         Txn::CreateSession { timeout_ms } => put("timeout", json!(timeout_ms)),
         Txn::CloseSession { paths } => {
@@ -121,14 +121,14 @@ pub fn txn_json(txn: &Txn) -> Map<String, Value> {
 pub fn znode_lines(path: &str, znode: &Znode, database: &Database) -> Vec<String> {
     let mut stat = String::new();
     push_stat(&mut stat, Some(&znode.stat()));
-    let mut lines = vec![shown(path).to_string()];
+    let mut lines = vec![to_external(path).to_string()];
     lines.extend(stat.lines().map(|line| format!("  {line}")));
     match znode.owner() {
         Owner::Persistent | Owner::Session(_) => {}
         Owner::Container => lines.push("  container".into()),
         Owner::Ttl(ms) => lines.push(format!("  ttl = {ms} ms")),
     }
-    lines.push(format!("  acl = {}", acl_text(&list(znode, database))));
+    lines.push(format!("  acl = {}", acl_text(&znode_acl(znode, database))));
     lines.push(format!("  data = {}", data_text(znode.data.as_deref())));
     lines
 }
@@ -137,7 +137,7 @@ pub fn znode_lines(path: &str, znode: &Znode, database: &Database) -> Vec<String
 pub fn znode_json(path: &str, znode: &Znode, database: &Database) -> Map<String, Value> {
     let mut object = Map::new();
     let mut put = |name: &str, value: Value| drop(object.insert(name.into(), value));
-    put("path", json!(shown(path)));
+    put("path", json!(to_external(path)));
     put_data(znode.data.as_deref(), &mut put);
     put("stat", stat_json(&znode.stat()));
     match znode.owner() {
@@ -145,13 +145,13 @@ pub fn znode_json(path: &str, znode: &Znode, database: &Database) -> Map<String,
         Owner::Container => put("container", json!(true)),
         Owner::Ttl(ms) => put("ttl", json!(ms)),
     }
-    put("acl", acl_json(&list(znode, database)));
+    put("acl", acl_json(&znode_acl(znode, database)));
     object
 }
 
 /// Returns a znode's ACL, which may be missing in a fuzzy snapshot written by ZooKeeper.
-fn list(znode: &Znode, database: &Database) -> Vec<Acl> {
-    database.tree.acls().shown(znode.acl).unwrap_or_default()
+fn znode_acl(znode: &Znode, database: &Database) -> Vec<Acl> {
+    database.tree.acls().client_acl(znode.acl).unwrap_or_default()
 }
 
 fn put_data(data: Option<&[u8]>, put: &mut impl FnMut(&str, Value)) {
@@ -181,7 +181,7 @@ fn error_text(code: i32) -> String {
     ErrorCode::from_wire(code).map_or(code.to_string(), |known| format!("{code} ({known:?})"))
 }
 
-fn name(txn: &Txn) -> &'static str {
+fn txn_name(txn: &Txn) -> &'static str {
     match txn {
         Txn::CreateSession { .. } => "createSession",
         Txn::CloseSession { .. } => "closeSession",

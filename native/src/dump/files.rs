@@ -5,16 +5,18 @@ use std::io::ErrorKind;
 
 use bytes::Bytes;
 use serde_json::{Value, json};
-use zablab_core::storage::past::{logs, snapshots};
+use zablab_core::storage::history::{logs, snapshots};
 use zablab_core::storage::snapshot::{self, Snapshot};
-use zablab_core::storage::txnlog::{Corrupt, HEADER_LEN, Next, Record, Scan, ScanError};
-use zablab_core::storage::{FileId, ReadError, Verified};
+use zablab_core::storage::txnlog::{
+    HEADER_LEN, LogCorruption, LogScanner, Record, ScanError, ScanResult,
+};
+use zablab_core::storage::{FileId, ReadError, VerifiedRecovery};
 use zablab_core::types::Zxid;
 use zablab_core::wire::txn;
 
-use super::Kind;
+use super::FileKind;
 use super::describe::{header_json, header_text, txn_json, txn_text, znode_json, znode_lines};
-use super::sheet::Sheet;
+use super::output::Output;
 use crate::config_file;
 use crate::data_dir::DataDir;
 use crate::failure::Failure;
@@ -23,29 +25,30 @@ use crate::storage::{Disk, inspect_live, replaced_summary};
 
 /// Dumps a data directory. Without `print_contents`, only verifies the files and checks that a
 /// server would start on them.
-pub fn dir(dir: &DataDir, whole: bool, sheet: &mut Sheet) -> Result<(), Failure> {
+pub fn dir(dir: &DataDir, print_contents: bool, output: &mut Output) -> Result<(), Failure> {
     let disk = dir.disk();
     let files = disk.list().map_err(Failure::data)?;
     for (_, file) in snapshots(&files) {
-        self::file(&disk, &file, Kind::Snapshot, false, sheet)?;
+        self::file(&disk, &file, FileKind::Snapshot, false, output)?;
     }
     let mut previous: Option<Zxid> = None;
     for (first, file) in logs(&files) {
         // `check_startup` determines whether the server needs the missing transactions.
-        if let Some(last) = previous.filter(|last| !whole && first > *last && !first.follows(*last))
+        if let Some(last) =
+            previous.filter(|last| !print_contents && first > *last && !first.follows(*last))
         {
             let note = format!("no log has the transactions between {last} and {first}");
-            sheet.put(|| note.clone(), || json!({ "note": note }))?;
+            output.print(|| note.clone(), || json!({ "note": note }))?;
         }
-        previous = match log(&disk, &file, whole, sheet) {
-            Err(_) if is_removed(&disk, &file) => note_removed(&file, sheet).map(|()| None)?,
+        previous = match dump_log(&disk, &file, print_contents, output) {
+            Err(_) if is_removed(&disk, &file) => report_removed(&file, output).map(|()| None)?,
             summary => summary?.last(),
         };
     }
-    if let Some(note) = replaced_summary(&disk, &files).filter(|_| !whole) {
-        sheet.put(|| note.clone(), || json!({ "note": note }))?;
+    if let Some(note) = replaced_summary(&disk, &files).filter(|_| !print_contents) {
+        output.print(|| note.clone(), || json!({ "note": note }))?;
     }
-    if whole { Ok(()) } else { start(dir, sheet) }
+    if print_contents { Ok(()) } else { check_startup(dir, output) }
 }
 
 /// Returns whether a listed file has since been removed, for example by a running server's purge.
@@ -53,27 +56,31 @@ fn is_removed(disk: &Disk, file: &FileId) -> bool {
     disk.path(file).symlink_metadata().is_err_and(|error| error.kind() == ErrorKind::NotFound)
 }
 
-fn note_removed(file: &FileId, sheet: &mut Sheet) -> Result<(), Failure> {
+fn report_removed(file: &FileId, output: &mut Output) -> Result<(), Failure> {
     let note = format!("{file} was removed after the directory was listed");
-    sheet.put(|| note.clone(), || json!({ "note": note }))
+    output.print(|| note.clone(), || json!({ "note": note }))
 }
 
 /// Reports whether a server would start on the directory, by running the same recovery.
-pub fn start(dir: &DataDir, sheet: &mut Sheet) -> Result<(), Failure> {
+pub fn check_startup(dir: &DataDir, output: &mut Output) -> Result<(), Failure> {
     let name = dir.data.display().to_string();
     let config = dir.config.as_deref().and_then(|path| config_file::load(path).ok());
     let standalone = config.is_some_and(|config| config.membership.ensemble.is_none());
     let (recovered, warnings) = match inspect_live(&dir.disk(), dir.files, standalone) {
-        Ok(Verified { recovery, warnings, .. }) => (recovery.recovered, warnings),
+        Ok(VerifiedRecovery { recovery, warnings, .. }) => (recovery.recovered, warnings),
         Err(error) => {
-            return sheet.damage(&name, None, &format_args!("the server cannot start: {error}"));
+            return output.report_corruption(
+                &name,
+                None,
+                &format_args!("the server cannot start: {error}"),
+            );
         }
     };
     for note in &recovered.notes {
-        sheet.put(|| format!("{name}: recovery note: {note}"), || json!({ "note": note }))?;
+        output.print(|| format!("{name}: recovery note: {note}"), || json!({ "note": note }))?;
     }
     for warning in &warnings {
-        sheet.damage(&name, None, warning)?;
+        output.report_corruption(&name, None, warning)?;
     }
     if let Some(Err(failure)) = dir.config.as_ref().map(|path| check(path, Purpose::Report)) {
         let message =
@@ -88,7 +95,7 @@ pub fn start(dir: &DataDir, sheet: &mut Sheet) -> Result<(), Failure> {
     };
     let text =
         || format!("{name}: {verdict} at {last}, acceptedEpoch {accepted}, currentEpoch {current}");
-    sheet.put(text, || {
+    output.print(text, || {
         let epochs = json!({ "accepted": accepted.0, "current": current.0 });
         json!({ "dir": name, "starts": true, "zxid": last.to_string(), "epochs": epochs })
     })
@@ -98,32 +105,32 @@ pub fn start(dir: &DataDir, sheet: &mut Sheet) -> Result<(), Failure> {
 pub fn file(
     disk: &Disk,
     file: &FileId,
-    kind: Kind,
-    whole: bool,
-    sheet: &mut Sheet,
+    kind: FileKind,
+    print_contents: bool,
+    output: &mut Output,
 ) -> Result<(), Failure> {
     match kind {
-        Kind::Log => match log(disk, file, whole, sheet)?.incomplete {
+        FileKind::Log => match dump_log(disk, file, print_contents, output)?.incomplete {
             // Without the rest of the directory, there is no way to tell that this is harmless.
-            Some((offset, why)) => sheet.damage(&file.name, Some(offset), &why),
+            Some((offset, why)) => output.report_corruption(&file.name, Some(offset), &why),
             None => Ok(()),
         },
-        Kind::Snapshot => dump_snapshot(disk, file, whole, sheet),
+        FileKind::Snapshot => dump_snapshot(disk, file, print_contents, output),
     }
 }
 
 fn dump_snapshot(
     disk: &Disk,
     file: &FileId,
-    whole: bool,
-    sheet: &mut Sheet,
+    print_contents: bool,
+    output: &mut Output,
 ) -> Result<(), Failure> {
     let mut reader = disk.reader();
     let Snapshot { state, digest } =
         match snapshot::decode_file(|at, len| reader.read(file, at, len)) {
             Ok(snapshot) => snapshot,
-            Err(_) if is_removed(disk, file) => return note_removed(file, sheet),
-            Err(error) => return sheet.damage(&file.name, None, &error),
+            Err(_) if is_removed(disk, file) => return report_removed(file, output),
+            Err(error) => return output.report_corruption(&file.name, None, &error),
         };
     let (znodes, sessions) = (state.tree.node_count(), state.sessions.len());
     let digest = digest.map(|(zxid, digest)| (zxid.to_string(), format!("{digest:#x}")));
@@ -134,7 +141,7 @@ fn dump_snapshot(
         };
         format!("{file}: {znodes} znodes, {sessions} sessions{digest}")
     };
-    sheet.put(summary, || {
+    output.print(summary, || {
         let digest =
             digest.as_ref().map(|(zxid, digest)| json!({ "zxid": zxid, "digest": digest }));
         json!({
@@ -143,28 +150,31 @@ fn dump_snapshot(
             "znodes": znodes, "sessions": sessions, "digest": digest,
         })
     })?;
-    if whole { content(&state, sheet) } else { Ok(()) }
+    if print_contents { dump_database(&state, output) } else { Ok(()) }
 }
 
 /// Prints every session and znode in the database.
-pub fn content(state: &zablab_core::tree::Database, sheet: &mut Sheet) -> Result<(), Failure> {
+pub fn dump_database(
+    state: &zablab_core::tree::Database,
+    output: &mut Output,
+) -> Result<(), Failure> {
     for (session, timeout) in state.sessions.iter() {
         let ephemerals = state.tree.ephemerals_of(*session).count();
-        sheet.put(
+        output.print(
             || format!("session {session}, timeout {timeout} ms, {ephemerals} ephemerals"),
             || json!({ "session": session.to_string(), "timeout": timeout }),
         )?;
     }
     for (path, znode) in state.tree.walk() {
         let json = || Value::Object(znode_json(&path, znode, state));
-        sheet.put_lines(|| znode_lines(&path, znode, state), json)?;
+        output.print_lines(|| znode_lines(&path, znode, state), json)?;
     }
     Ok(())
 }
 
 /// A summary of a transaction log.
 #[derive(Default)]
-struct Summary {
+struct LogSummary {
     first: Option<Zxid>,
     last: Zxid,
     count: u64,
@@ -172,19 +182,24 @@ struct Summary {
     incomplete: Option<(u64, String)>,
 }
 
-impl Summary {
+impl LogSummary {
     fn last(&self) -> Option<Zxid> {
         self.first.map(|_| self.last)
     }
 }
 
-fn log(disk: &Disk, file: &FileId, whole: bool, sheet: &mut Sheet) -> Result<Summary, Failure> {
-    let mut summary = Summary::default();
-    let Some(mut scan) = open(disk, file, sheet)? else {
+fn dump_log(
+    disk: &Disk,
+    file: &FileId,
+    print_contents: bool,
+    output: &mut Output,
+) -> Result<LogSummary, Failure> {
+    let mut summary = LogSummary::default();
+    let Some(mut scan) = open_log(disk, file, output)? else {
         if is_zeroed(disk, file) {
-            sheet.damage(&file.name, Some(0), &ZEROED)?;
+            output.report_corruption(&file.name, Some(0), &ZEROED)?;
         } else {
-            sheet.put(
+            output.print(
                 || format!("{file}: empty"),
                 || json!({ "file": file.name, "kind": "log", "count": 0 }),
             )?;
@@ -193,7 +208,7 @@ fn log(disk: &Disk, file: &FileId, whole: bool, sheet: &mut Sheet) -> Result<Sum
     };
     let end = loop {
         match scan.next_record() {
-            Ok(Next::Record(record)) => {
+            Ok(ScanResult::Record(record)) => {
                 let (zxid, before) = (record.zxid, summary.last());
                 if let Some(last) = before.filter(|last| zxid > *last && !zxid.follows(*last)) {
                     let why = format!("{zxid} does not follow {last}");
@@ -202,14 +217,14 @@ fn log(disk: &Disk, file: &FileId, whole: bool, sheet: &mut Sheet) -> Result<Sum
                 summary.first.get_or_insert(zxid);
                 summary.last = summary.last.max(zxid);
                 summary.count += 1;
-                self::record(file, &record, whole, sheet)?;
+                self::record(file, &record, print_contents, output)?;
             }
-            Ok(Next::End) => break scan.offset(),
-            Ok(Next::Torn(damage)) => {
+            Ok(ScanResult::End) => break scan.offset(),
+            Ok(ScanResult::Torn(damage)) => {
                 let end = scan.offset();
                 // A crash during a write leaves such a record, and recovery truncates it.
                 let torn = format!("the last record is incomplete: {damage}");
-                sheet.put(
+                output.print(
                     || format!("{file}, byte {end}: {torn}"),
                     || json!({ "file": file.name, "offset": end, "torn": damage.to_string() }),
                 )?;
@@ -218,27 +233,27 @@ fn log(disk: &Disk, file: &FileId, whole: bool, sheet: &mut Sheet) -> Result<Sum
                 }
                 break end;
             }
-            Err(ScanError::Read(error)) => return Err(unreadable(disk, file, &error)),
-            Err(ScanError::Corrupt(Corrupt { offset, damage })) => {
+            Err(ScanError::Read(error)) => return Err(read_error(disk, file, &error)),
+            Err(ScanError::Corrupt(LogCorruption { offset, damage })) => {
                 // A running server may have been writing the record while it was read.
-                let mut again = Scan::behind_header(parts(disk, file));
-                again.go_to(offset);
-                if let Ok(Next::Record(_)) = again.next_record() {
-                    again.go_to(offset);
+                let mut again = LogScanner::skip_header(range_reader(disk, file));
+                again.seek(offset);
+                if let Ok(ScanResult::Record(_)) = again.next_record() {
+                    again.seek(offset);
                     scan = again;
                     continue;
                 }
-                sheet.damage(&file.name, Some(offset), &damage)?;
-                if !scan.pass_damage().map_err(|error| unreadable(disk, file, &error))? {
+                output.report_corruption(&file.name, Some(offset), &damage)?;
+                if !scan.skip_damage().map_err(|error| read_error(disk, file, &error))? {
                     break offset;
                 }
             }
         }
     };
-    if whole {
+    if print_contents {
         return Ok(summary);
     }
-    let Summary { first, last, count, .. } = summary;
+    let LogSummary { first, last, count, .. } = summary;
     let length = fs::metadata(disk.path(file)).map_or(end, |found| found.len());
     let text = || match first {
         Some(first) => {
@@ -246,7 +261,7 @@ fn log(disk: &Disk, file: &FileId, whole: bool, sheet: &mut Sheet) -> Result<Sum
         }
         None => format!("{file}: no transactions"),
     };
-    sheet.put(text, || {
+    output.print(text, || {
         json!({
             "file": file.name, "kind": "log", "count": count, "end": end, "length": length,
             "first": first.map(|first| first.to_string()),
@@ -266,41 +281,46 @@ pub const TRUNCATED: &str = "the file may have been truncated or changed";
 pub fn is_zeroed(disk: &Disk, file: &FileId) -> bool {
     // A running server may have written the header since it was read.
     fs::metadata(disk.path(file)).is_ok_and(|found| found.len() > HEADER_LEN)
-        && !matches!(Scan::open(parts(disk, file)), Ok(Some(_)))
+        && !matches!(LogScanner::open(range_reader(disk, file)), Ok(Some(_)))
 }
 
 /// A function that reads a byte range of a file.
-pub type Parts<'a> = Box<dyn FnMut(u64, usize) -> Result<Bytes, ReadError> + 'a>;
+pub type RangeReader<'a> = Box<dyn FnMut(u64, usize) -> Result<Bytes, ReadError> + 'a>;
 
-fn parts<'a>(disk: &'a Disk, file: &'a FileId) -> Parts<'a> {
+fn range_reader<'a>(disk: &'a Disk, file: &'a FileId) -> RangeReader<'a> {
     let mut reader = disk.reader();
     Box::new(move |at, len| reader.read(file, at, len))
 }
 
 /// Opens a log for scanning, skipping a corrupt header. Returns `None` if the log has no records.
-pub fn open<'a>(
+pub fn open_log<'a>(
     disk: &'a Disk,
     file: &'a FileId,
-    sheet: &mut Sheet,
-) -> Result<Option<Scan<Parts<'a>>>, Failure> {
-    match Scan::open(parts(disk, file)) {
+    output: &mut Output,
+) -> Result<Option<LogScanner<RangeReader<'a>>>, Failure> {
+    match LogScanner::open(range_reader(disk, file)) {
         Ok(scan) => Ok(scan),
-        Err(ScanError::Read(error)) => Err(unreadable(disk, file, &error)),
-        Err(ScanError::Corrupt(Corrupt { offset, damage })) => {
-            sheet.damage(&file.name, Some(offset), &damage)?;
-            Ok(Some(Scan::behind_header(parts(disk, file))))
+        Err(ScanError::Read(error)) => Err(read_error(disk, file, &error)),
+        Err(ScanError::Corrupt(LogCorruption { offset, damage })) => {
+            output.report_corruption(&file.name, Some(offset), &damage)?;
+            Ok(Some(LogScanner::skip_header(range_reader(disk, file))))
         }
     }
 }
 
-fn record(file: &FileId, record: &Record, whole: bool, sheet: &mut Sheet) -> Result<(), Failure> {
+fn record(
+    file: &FileId,
+    record: &Record,
+    print_contents: bool,
+    output: &mut Output,
+) -> Result<(), Failure> {
     match txn::decode(record.txn.clone()) {
         Err(error) => {
             let why = format!("record {}: {error}", record.zxid);
-            sheet.damage(&file.name, Some(record.offset), &why)
+            output.report_corruption(&file.name, Some(record.offset), &why)
         }
-        Ok(_) if !whole => Ok(()),
-        Ok(decoded) => sheet.put(
+        Ok(_) if !print_contents => Ok(()),
+        Ok(decoded) => output.print(
             || format!("{} {}", header_text(&decoded), txn_text(&decoded.txn)),
             || {
                 let mut object = header_json(&decoded);
@@ -316,6 +336,6 @@ fn record(file: &FileId, record: &Record, whole: bool, sheet: &mut Sheet) -> Res
 }
 
 /// Creates the error for a file that cannot be read.
-pub fn unreadable(disk: &Disk, file: &FileId, error: &ReadError) -> Failure {
+pub fn read_error(disk: &Disk, file: &FileId, error: &ReadError) -> Failure {
     Failure::data(format!("{}: {error}", disk.path(file).display()))
 }

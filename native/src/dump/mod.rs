@@ -5,8 +5,8 @@
 
 mod describe;
 mod files;
+mod output;
 mod repair;
-mod sheet;
 mod znode;
 
 use std::fs::File;
@@ -14,10 +14,10 @@ use std::io::Read;
 use std::path::{Path, PathBuf};
 
 use clap::Args;
-use zablab_core::storage::{FileId, Folder};
+use zablab_core::storage::{FileId, StorageDir};
 use zablab_core::types::Zxid;
 
-use self::sheet::Sheet;
+use self::output::Output;
 use crate::data_dir::DataDir;
 use crate::failure::Failure;
 use crate::storage::{self, Disk};
@@ -57,7 +57,7 @@ pub struct DumpArgs {
     #[arg(long, value_name = "ZNODE", conflicts_with = "repair_to")]
     pub path: Option<String>,
     /// Print the state as of this transaction.
-    #[arg(long, value_name = "ZXID", value_parser = zxid, conflicts_with = "repair_to")]
+    #[arg(long, value_name = "ZXID", value_parser = parse_zxid, conflicts_with = "repair_to")]
     pub at: Option<Zxid>,
     /// Write a repaired copy to this new directory and report what was left out.
     #[arg(long, value_name = "DIR")]
@@ -71,14 +71,14 @@ pub struct DumpArgs {
 }
 
 /// The file or data directory that an argument refers to.
-enum Named {
-    File(Box<Disk>, FileId, Kind),
+enum Target {
+    File(Box<Disk>, FileId, FileKind),
     Dir(DataDir),
 }
 
 /// The type of a data file.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-enum Kind {
+enum FileKind {
     Log,
     Snapshot,
 }
@@ -97,27 +97,27 @@ pub fn dump(args: &DumpArgs) -> Result<(), Failure> {
     {
         return Err(Failure::config(format!("invalid znode path {path:?}")));
     }
-    let mut sheet = Sheet::new(args.json, args.check || args.repair_to.is_some());
+    let mut output = Output::new(args.json, args.check || args.repair_to.is_some());
     for path in &args.of {
         match name(path, args.logs.as_deref())? {
-            Named::File(disk, file, kind) => {
+            Target::File(disk, file, kind) => {
                 if let Some(folder) = &args.repair_to {
                     let file = (&*disk, &file, kind);
-                    repair::file(file, folder, args.keep_changed, &mut sheet)?;
+                    repair::file(file, folder, args.keep_changed, &mut output)?;
                 } else if args.path.is_some() || args.at.is_some() {
                     let why = "--path and --at require a data directory";
                     return Err(Failure::config(format!("{}: {why}", path.display())));
                 } else {
-                    files::file(&disk, &file, kind, !args.check, &mut sheet)?;
+                    files::file(&disk, &file, kind, !args.check, &mut output)?;
                 }
             }
-            Named::Dir(dir) => of_dir(&dir, args, &mut sheet)?,
+            Target::Dir(dir) => run_on_dir(&dir, args, &mut output)?,
         }
     }
-    sheet.end()
+    output.finish()
 }
 
-fn of_dir(dir: &DataDir, args: &DumpArgs, sheet: &mut Sheet) -> Result<(), Failure> {
+fn run_on_dir(dir: &DataDir, args: &DumpArgs, sheet: &mut Output) -> Result<(), Failure> {
     if args.repair_to.is_some() {
         dir.require_unused()?;
     }
@@ -126,22 +126,22 @@ fn of_dir(dir: &DataDir, args: &DumpArgs, sheet: &mut Sheet) -> Result<(), Failu
     }
     match (&args.repair_to, args.path.as_deref(), args.at) {
         (Some(folder), ..) => repair::dir(dir, folder, args.keep_changed, sheet),
-        (None, Some(path), None) => znode::history(dir, path, sheet),
+        (None, Some(path), None) => znode::print_history(dir, path, sheet),
         (None, Some(path), Some(at)) => znode::state(dir, path, at, sheet),
-        (None, None, Some(at)) => znode::tree(dir, at, sheet),
+        (None, None, Some(at)) => znode::print_tree(dir, at, sheet),
         (None, None, None) => files::dir(dir, !args.check, sheet),
     }
 }
 
 /// Identifies a data file by its magic number or name. Any other file is treated as a configuration
 /// file.
-fn name(path: &Path, logs: Option<&Path>) -> Result<Named, Failure> {
+fn name(path: &Path, logs: Option<&Path>) -> Result<Target, Failure> {
     if path.is_dir() {
-        return DataDir::named(path, logs).map(Named::Dir);
+        return DataDir::resolve(path, logs).map(Target::Dir);
     }
     let unreadable = |error| Failure::data(format!("{}: {error}", path.display()));
     let name = path.file_name().unwrap_or_default().to_string_lossy().into_owned();
-    let id = FileId { folder: Folder::of(&name), name };
+    let id = FileId { folder: StorageDir::for_file_name(&name), name };
     if id.is_data_file() && path.exists() && !path.is_file() {
         return Err(Failure::data(format!("{}: not a regular file", path.display())));
     }
@@ -149,19 +149,19 @@ fn name(path: &Path, logs: Option<&Path>) -> Result<Named, Failure> {
     let opened = File::open(path).and_then(|mut file| file.read(&mut magic));
     opened.map_err(unreadable)?;
     let kind = match &magic {
-        b"ZKLG" => Kind::Log,
-        b"ZKSN" => Kind::Snapshot,
-        _ if id.log_start().is_some() => Kind::Log,
-        _ if id.snapshot_end().is_some() => Kind::Snapshot,
-        _ => return DataDir::named(path, logs).map(Named::Dir),
+        b"ZKLG" => FileKind::Log,
+        b"ZKSN" => FileKind::Snapshot,
+        _ if id.log_start().is_some() => FileKind::Log,
+        _ if id.snapshot_end().is_some() => FileKind::Snapshot,
+        _ => return DataDir::resolve(path, logs).map(Target::Dir),
     };
     let folder = path.parent().filter(|folder| !folder.as_os_str().is_empty());
-    let disk = Disk::of_folder(folder.unwrap_or(Path::new(".")));
-    Ok(Named::File(Box::new(disk), id, kind))
+    let disk = Disk::for_dir(folder.unwrap_or(Path::new(".")));
+    Ok(Target::File(Box::new(disk), id, kind))
 }
 
 /// Parses a zxid in the hexadecimal form that Zablab and ZooKeeper print.
-fn zxid(text: &str) -> Result<Zxid, String> {
+fn parse_zxid(text: &str) -> Result<Zxid, String> {
     let digits = text.strip_prefix("0x").ok_or("expected a hex zxid such as 0x200000005")?;
     let number = u64::from_str_radix(digits, 16);
     number.map(Zxid).map_err(|error| error.to_string())

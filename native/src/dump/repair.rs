@@ -11,19 +11,19 @@ use std::path::{Path, PathBuf};
 
 use serde_json::json;
 use zablab_core::storage::epoch::{self, ACCEPTED_EPOCH, CURRENT_EPOCH};
-use zablab_core::storage::past::{Counts, final_name, logs, snapshots};
+use zablab_core::storage::history::{ValidHistory, final_name, logs, snapshots};
 use zablab_core::storage::txnlog::{
-    Corrupt, HEADER_LEN, Next, Record, ScanError, encode_header, encode_record,
+    HEADER_LEN, LogCorruption, Record, ScanError, ScanResult, encode_header, encode_record,
 };
-use zablab_core::storage::{DigestCheck, FileId, FileOp, Folder, RecoverError, snapshot};
+use zablab_core::storage::{DigestCheck, FileId, FileOp, RecoverError, StorageDir, snapshot};
 use zablab_core::tree::Database;
 use zablab_core::txn::LogRecord;
 use zablab_core::types::{Epoch, Zxid};
 use zablab_core::wire::txn;
 
-use super::Kind;
-use super::files::{TRUNCATED, ZEROED, is_zeroed, open, start, unreadable};
-use super::sheet::Sheet;
+use super::FileKind;
+use super::files::{TRUNCATED, ZEROED, check_startup, is_zeroed, open_log, read_error};
+use super::output::Output;
 use crate::data_dir::DataDir;
 use crate::failure::Failure;
 use crate::storage::{Disk, copy_owner, create_dirs, create_new, inspect};
@@ -36,49 +36,50 @@ const EPOCH_FILE_MAX: usize = 1 << 20;
 /// decoded but have a wrong checksum are kept.
 pub fn dir(
     dir: &DataDir,
-    folder: &Path,
-    keeps_changed: bool,
-    sheet: &mut Sheet,
+    destination: &Path,
+    keep_changed: bool,
+    output: &mut Output,
 ) -> Result<(), Failure> {
-    sheet.tolerate();
-    let copy = new_folder(folder, &[&dir.data, &dir.logs])?;
+    output.allow_corruption();
+    let copy = validate_destination(destination, &[&dir.data, &dir.logs])?;
     let copy = DataDir { data: copy.clone(), logs: copy, config: None, ..dir.clone() };
     let disk = dir.disk();
     let files = disk.list().map_err(Failure::data)?;
-    let counts = Counts::of(&files);
-    let (snapshot, state, digests) = load_base_snapshot(&disk, &files, &counts, sheet)?;
+    let counts = ValidHistory::from_files(&files);
+    let (snapshot, state, digests) = load_base_snapshot(&disk, &files, &counts, output)?;
     let zxid = state.last_zxid;
-    create_like(&copy.data, &dir.data)?;
+    create_dir_like(&copy.data, &dir.data)?;
     let mut target = Disk::new(&copy.data, &copy.logs).map_err(Failure::data)?;
-    let named = FileId { folder: Folder::Data, name: final_name(&snapshot.name).into() };
+    let named = FileId { folder: StorageDir::Data, name: final_name(&snapshot.name).into() };
     copy_file(&disk.path(&snapshot), &target.path(&named))?;
-    target.run([FileOp::SyncFolder(Folder::Data)]).map_err(Failure::data)?;
-    let mut history = History::new(target, Some((state, digests)), keeps_changed);
-    if !matches!(counts, Counts::Snapshot(..)) {
+    target.run([FileOp::SyncFolder(StorageDir::Data)]).map_err(Failure::data)?;
+    let mut history = HistoryCopier::new(target, Some((state, digests)), keep_changed);
+    if !matches!(counts, ValidHistory::Snapshot(..)) {
         let logs = logs(&files);
         let firsts = logs.iter().map(|(first, _)| *first);
         let from = firsts.filter(|first| first.0 <= zxid.0.saturating_add(1)).max();
         for (_, file) in logs.iter().filter(|(first, _)| Some(*first) >= from) {
-            history.copy(&disk, file, counts.limit(), sheet)?;
+            history.copy(&disk, file, counts.limit(), output)?;
         }
         history.check_other_files(&files, &snapshot, counts.limit());
     }
-    history.doubt = history.doubt.take().or_else(|| doubt_of_recovery(dir, &files));
-    history.tell(sheet)?;
+    history.suspected_loss =
+        history.suspected_loss.take().or_else(|| recovery_warning(dir, &files));
+    history.report(output)?;
     let greatest = logs(&files).last().map_or(zxid, |(first, _)| zxid.max(*first));
     let last = history.last.max(history.lost_last).max(greatest);
-    epochs(&disk, &mut history.disk, &files, last.epoch(), sheet)?;
+    copy_epoch_files(&disk, &mut history.disk, &files, last.epoch(), output)?;
     let myid = dir.data.join("myid");
     if myid.exists() {
         copy_file(&myid, &copy.data.join("myid"))?;
     }
-    sheet.judge();
-    start(&copy, sheet)
+    output.deny_corruption();
+    check_startup(&copy, output)
 }
 
 /// Returns recovery's reason to suspect data loss, based on missing files and on files that the
 /// copy ignores.
-fn doubt_of_recovery(dir: &DataDir, files: &[FileId]) -> Option<String> {
+fn recovery_warning(dir: &DataDir, files: &[FileId]) -> Option<String> {
     // Skip the epoch files: a corrupt one would abort the inspection before it reads the history.
     let is_history = |file: &&FileId| ![ACCEPTED_EPOCH, CURRENT_EPOCH].contains(&&*file.name);
     let files: Vec<_> = files.iter().filter(is_history).cloned().collect();
@@ -96,28 +97,28 @@ fn doubt_of_recovery(dir: &DataDir, files: &[FileId]) -> Option<String> {
 
 /// Writes a repaired copy of a single log.
 pub fn file(
-    (disk, file, kind): (&Disk, &FileId, Kind),
-    folder: &Path,
-    keeps_changed: bool,
-    sheet: &mut Sheet,
+    (disk, file, kind): (&Disk, &FileId, FileKind),
+    destination: &Path,
+    keep_changed: bool,
+    output: &mut Output,
 ) -> Result<(), Failure> {
-    if kind == Kind::Snapshot {
+    if kind == FileKind::Snapshot {
         let why = "a snapshot cannot be repaired; pass its data directory, whose older \
                    snapshots and logs may contain the same data";
         return Err(Failure::config(format!("{file}: {why}")));
     }
-    sheet.tolerate();
+    output.allow_corruption();
     let source = disk.path(file);
-    let copy = new_folder(folder, &[source.parent().unwrap_or(Path::new("."))])?;
-    create_like(&copy, &source.with_file_name("."))?;
-    let mut history = History::new(Disk::of_folder(&copy), None, keeps_changed);
-    history.copy(disk, file, Zxid(u64::MAX), sheet)?;
-    history.tell(sheet)
+    let copy = validate_destination(destination, &[source.parent().unwrap_or(Path::new("."))])?;
+    create_dir_like(&copy, &source.with_file_name("."))?;
+    let mut history = HistoryCopier::new(Disk::for_dir(&copy), None, keep_changed);
+    history.copy(disk, file, Zxid(u64::MAX), output)?;
+    history.report(output)
 }
 
 /// Creates the destination directory with the owner and mode of the original. Files created in it
 /// inherit that owner.
-fn create_like(copy: &Path, original: &Path) -> Result<(), Failure> {
+fn create_dir_like(copy: &Path, original: &Path) -> Result<(), Failure> {
     let create = || {
         let is_new = !copy.exists();
         create_dirs(copy)?;
@@ -143,33 +144,37 @@ fn copy_file(from: &Path, to: &Path) -> Result<(), Failure> {
 
 /// Checks that the destination is new or empty and is outside the source directories, and returns
 /// its absolute path.
-fn new_folder(folder: &Path, sources: &[&Path]) -> Result<PathBuf, Failure> {
-    let refused = |why| Err(Failure::config(format!("{}: {why}", folder.display())));
-    if fs::read_dir(folder).is_ok_and(|mut entries| entries.next().is_some()) || folder.is_file() {
+fn validate_destination(destination: &Path, sources: &[&Path]) -> Result<PathBuf, Failure> {
+    let refused = |why| Err(Failure::config(format!("{}: {why}", destination.display())));
+    if fs::read_dir(destination).is_ok_and(|mut entries| entries.next().is_some())
+        || destination.is_file()
+    {
         return refused("the destination directory must be new or empty");
     }
-    let folder = std::path::absolute(folder).map_err(Failure::config)?;
-    let existing = folder.ancestors().find_map(|folder| folder.canonicalize().ok());
+    let destination = std::path::absolute(destination).map_err(Failure::config)?;
+    let existing = destination.ancestors().find_map(|destination| destination.canonicalize().ok());
     let is_within = |source: &&Path| {
         let source = source.canonicalize().ok();
-        source.zip(existing.as_ref()).is_some_and(|(source, folder)| folder.starts_with(source))
+        source
+            .zip(existing.as_ref())
+            .is_some_and(|(source, destination)| destination.starts_with(source))
     };
     if sources.iter().any(is_within) {
         return refused("the destination must not be within the original directory");
     }
-    Ok(folder)
+    Ok(destination)
 }
 
 /// Loads the newest valid snapshot.
 fn load_base_snapshot(
     disk: &Disk,
     files: &[FileId],
-    counts: &Counts,
-    sheet: &mut Sheet,
+    counts: &ValidHistory,
+    output: &mut Output,
 ) -> Result<(FileId, Database, DigestCheck), Failure> {
     let candidates = match counts {
-        Counts::Snapshot(zxid, file) => vec![(*zxid, file.clone())],
-        Counts::All | Counts::Through(_) => snapshots(files),
+        ValidHistory::Snapshot(zxid, file) => vec![(*zxid, file.clone())],
+        ValidHistory::All | ValidHistory::Through(_) => snapshots(files),
     };
     let mut reader = disk.reader();
     let within = candidates.into_iter().rev().filter(|(zxid, _)| *zxid <= counts.limit());
@@ -180,26 +185,28 @@ fn load_base_snapshot(
                 let digests = DigestCheck::new(&state, snapshot.digest);
                 return Ok((file, state, digests));
             }
-            Err(error) => sheet.damage(&file.name, None, &format_args!("left out: {error}"))?,
+            Err(error) => {
+                output.report_corruption(&file.name, None, &format_args!("left out: {error}"))?
+            }
         }
     }
     Err(Failure::general("cannot repair the directory: no valid snapshot found"))
 }
 
 /// Copies transactions into the repaired directory.
-struct History {
+struct HistoryCopier {
     disk: Disk,
     /// The log being written, and its length.
     log: Option<(FileId, u64)>,
     last: Zxid,
     /// Whether the next transaction is the first and may have any zxid.
-    begins: bool,
-    keeps_changed: bool,
+    accepts_any_zxid: bool,
+    keep_changed: bool,
     /// The number of transactions that could not be copied; `lost_last` is the last of them.
     lost: u64,
     lost_last: Zxid,
     /// The location of the first transaction that could not be copied, and the reason.
-    hole: Option<(FileId, u64, String)>,
+    first_gap: Option<(FileId, u64, String)>,
     /// The tree after `last`, unless a single log is copied.
     tree: Option<(Database, DigestCheck)>,
     /// Corruption that may hide transactions after `last`, unless a later record shows otherwise.
@@ -207,26 +214,26 @@ struct History {
     /// An empty log, which counts as corruption if another log follows it.
     empty_log: Option<FileId>,
     /// The reason why transactions may be missing in addition to those counted in `lost`.
-    doubt: Option<String>,
+    suspected_loss: Option<String>,
 }
 
-impl History {
+impl HistoryCopier {
     /// Creates a copier that continues from a snapshot or, without one, starts at any zxid.
-    fn new(disk: Disk, tree: Option<(Database, DigestCheck)>, keeps_changed: bool) -> History {
+    fn new(disk: Disk, tree: Option<(Database, DigestCheck)>, keep_changed: bool) -> HistoryCopier {
         let last = tree.as_ref().map(|(state, _)| state.last_zxid);
-        History {
+        HistoryCopier {
             disk,
             log: None,
             last: last.unwrap_or(Zxid::ZERO),
-            begins: last.is_none(),
-            keeps_changed,
+            accepts_any_zxid: last.is_none(),
+            keep_changed,
             lost: 0,
             lost_last: Zxid::ZERO,
-            hole: None,
+            first_gap: None,
             tree,
             damage: None,
             empty_log: None,
-            doubt: None,
+            suspected_loss: None,
         }
     }
 
@@ -236,9 +243,9 @@ impl History {
         source: &Disk,
         file: &FileId,
         through: Zxid,
-        sheet: &mut Sheet,
+        output: &mut Output,
     ) -> Result<(), Failure> {
-        let Some(mut scan) = open(source, file, sheet)? else {
+        let Some(mut scan) = open_log(source, file, output)? else {
             // An empty file is harmless only as the start of the next log.
             if is_zeroed(source, file) {
                 self.damage = Some(format!("{file}: {ZEROED}"));
@@ -255,50 +262,52 @@ impl History {
         self.log = None;
         loop {
             match scan.next_record() {
-                Ok(Next::Record(record)) if record.zxid > through => break,
-                Ok(Next::Record(record)) => self.take(file, &record)?,
-                Ok(Next::Torn(damage)) if !damage.is_zero_fill() => {
+                Ok(ScanResult::Record(record)) if record.zxid > through => break,
+                Ok(ScanResult::Record(record)) => self.copy_record(file, &record)?,
+                Ok(ScanResult::Torn(damage)) if !damage.is_zero_fill() => {
                     self.damage = Some(format!("{file}, byte {}: {TRUNCATED}", scan.offset()));
                     break;
                 }
-                Ok(Next::End | Next::Torn(_)) => break,
-                Err(ScanError::Read(error)) => return Err(unreadable(source, file, &error)),
-                Err(ScanError::Corrupt(Corrupt { offset, damage })) => {
-                    sheet.damage(&file.name, Some(offset), &damage)?;
+                Ok(ScanResult::End | ScanResult::Torn(_)) => break,
+                Err(ScanError::Read(error)) => return Err(read_error(source, file, &error)),
+                Err(ScanError::Corrupt(LogCorruption { offset, damage })) => {
+                    output.report_corruption(&file.name, Some(offset), &damage)?;
                     self.damage = Some(format!("{file}, byte {offset}: {damage}"));
-                    let unreadable = |error| unreadable(source, file, &error);
-                    let changed = match self.keeps_changed {
-                        true => scan.take_changed().map_err(unreadable)?,
+                    let unreadable = |error| read_error(source, file, &error);
+                    let changed = match self.keep_changed {
+                        true => scan.read_unchecked().map_err(unreadable)?,
                         false => None,
                     };
                     if let Some(record) = changed {
-                        self.take(file, &record)?;
-                    } else if !scan.pass_damage().map_err(unreadable)? {
+                        self.copy_record(file, &record)?;
+                    } else if !scan.skip_damage().map_err(unreadable)? {
                         break;
                     }
                 }
             }
         }
         let Some((log, _)) = self.log.take() else { return Ok(()) };
-        self.disk.run([FileOp::Sync(log), FileOp::SyncFolder(Folder::Log)]).map_err(Failure::data)
+        self.disk
+            .run([FileOp::Sync(log), FileOp::SyncFolder(StorageDir::Log)])
+            .map_err(Failure::data)
     }
 
-    fn take(&mut self, file: &FileId, record: &Record) -> Result<(), Failure> {
+    fn copy_record(&mut self, file: &FileId, record: &Record) -> Result<(), Failure> {
         // Corruption before the start of a new epoch may hide the end of the previous epoch.
         let damage = self.damage.take();
-        let skips = match self.begins {
+        let skips = match self.accepts_any_zxid {
             true => record.offset > HEADER_LEN,
             false => record.zxid.0 > self.last.0.saturating_add(1),
         };
-        if skips && self.doubt.is_none() {
-            self.doubt = damage;
+        if skips && self.suspected_loss.is_none() {
+            self.suspected_loss = damage;
         }
         if record.zxid <= self.last || record.is_repeated_error(self.last) {
             return Ok(());
         }
         let why = match txn::decode(record.txn.clone()) {
-            _ if self.hole.is_some() => None,
-            _ if !self.begins && !record.zxid.follows(self.last) => {
+            _ if self.first_gap.is_some() => None,
+            _ if !self.accepts_any_zxid && !record.zxid.follows(self.last) => {
                 Some(format!("{} does not follow {}", record.zxid, self.last))
             }
             Ok(decoded) if self.apply(&decoded) => return self.write(record),
@@ -308,7 +317,7 @@ impl History {
             Err(error) => Some(error.to_string()),
         };
         if let Some(why) = why {
-            self.hole = Some((file.clone(), record.offset, why));
+            self.first_gap = Some((file.clone(), record.offset, why));
         }
         self.lost += 1;
         self.lost_last = record.zxid;
@@ -330,21 +339,22 @@ impl History {
         let last = self.last;
         let logs = logs(files).into_iter().filter(|(first, _)| !first.follows(last));
         let digests = self.tree.as_ref().map(|(_, digests)| *digests);
-        let fuzzy = digests.and_then(|digests| Some((digests.unreached()?, base.clone())));
+        let fuzzy =
+            digests.and_then(|digests| Some((digests.pending_snapshot_zxid()?, base.clone())));
         let named = snapshots(files).into_iter().chain(logs).chain(fuzzy);
         let beyond = named.filter(|(zxid, _)| last < *zxid && *zxid <= limit).max();
         let beyond =
             beyond.map(|(zxid, file)| format!("{file} shows that the history reached {zxid}"));
         let since = digests.and_then(|digests| digests.differs_since());
         let differs = since.map(|since| format!("the digests do not match the tree since {since}"));
-        self.doubt = beyond.or(self.doubt.take()).or(differs);
+        self.suspected_loss = beyond.or(self.suspected_loss.take()).or(differs);
     }
 
     fn write(&mut self, record: &Record) -> Result<(), Failure> {
         let mut ops = Vec::new();
         let (log, end) = self.log.take().unwrap_or_else(|| {
             let name = format!("log.{:x}", record.zxid.0);
-            let log = FileId { folder: Folder::Log, name };
+            let log = FileId { folder: StorageDir::Log, name };
             ops.push(FileOp::Create(log.clone()));
             ops.push(FileOp::WriteAt(log.clone(), 0, encode_header()));
             (log, HEADER_LEN)
@@ -354,19 +364,19 @@ impl History {
         ops.push(FileOp::WriteAt(log.clone(), end, framed));
         self.disk.run(ops).map_err(Failure::data)?;
         self.log = Some((log, end + length));
-        (self.last, self.begins) = (record.zxid, false);
+        (self.last, self.accepts_any_zxid) = (record.zxid, false);
         Ok(())
     }
 
-    fn tell(&self, sheet: &mut Sheet) -> Result<(), Failure> {
+    fn report(&self, output: &mut Output) -> Result<(), Failure> {
         let last = self.last;
-        let doubt = self.doubt.as_ref().or(self.damage.as_ref());
-        if self.hole.is_some() || doubt.is_some() {
-            sheet.fails();
+        let suspected_loss = self.suspected_loss.as_ref().or(self.damage.as_ref());
+        if self.first_gap.is_some() || suspected_loss.is_some() {
+            output.fails();
         }
-        let Some((file, offset, why)) = &self.hole else {
-            if let Some(why) = doubt {
-                return sheet.put(
+        let Some((file, offset, why)) = &self.first_gap else {
+            if let Some(why) = suspected_loss {
+                return output.print(
                     || {
                         format!(
                             "the copy ends with {last}, and transactions may be missing ({why})"
@@ -375,20 +385,21 @@ impl History {
                     || json!({ "leftOut": null, "last": last.to_string(), "why": why }),
                 );
             }
-            return sheet.put(
+            return output.print(
                 || format!("no transaction was left out; the last one is {last}"),
                 || json!({ "leftOut": 0, "last": last.to_string() }),
             );
         };
         let (lost, lost_last) = (self.lost, self.lost_last);
-        let more = doubt.map_or(String::new(), |why| format!("; more may be missing ({why})"));
+        let more =
+            suspected_loss.map_or(String::new(), |why| format!("; more may be missing ({why})"));
         let text = || {
             format!(
                 "the copy ends with {last}: {lost} later transactions, up to {lost_last}, were \
                  left out ({file}, byte {offset}: {why}){more}"
             )
         };
-        sheet.put(text, || {
+        output.print(text, || {
             json!({
                 "leftOut": lost, "last": last.to_string(), "lastLeftOut": lost_last.to_string(),
                 "file": file.name, "offset": offset, "why": why,
@@ -399,12 +410,12 @@ impl History {
 
 /// Copies both epoch files. The value of a corrupt file is unknown, so it is replaced with the
 /// highest epoch found in any file.
-fn epochs(
+fn copy_epoch_files(
     source: &Disk,
     target: &mut Disk,
     files: &[FileId],
     greatest: Epoch,
-    sheet: &mut Sheet,
+    output: &mut Output,
 ) -> Result<(), Failure> {
     let mut reader = source.reader();
     let mut least = Epoch(0);
@@ -412,11 +423,11 @@ fn epochs(
         let Some(file) = files.iter().find(|file| file.name == name) else { continue };
         // `currentEpoch` may contain a configuration after its first line.
         let bytes = reader.read(file, 0, EPOCH_FILE_MAX);
-        let bytes = bytes.map_err(|error| unreadable(source, file, &error))?;
+        let bytes = bytes.map_err(|error| read_error(source, file, &error))?;
         let known = epoch::decode(&bytes);
         if let Err(error) = &known {
             let why = format!("{error}; the copy has {}", greatest.max(least));
-            sheet.damage(name, None, &why)?;
+            output.report_corruption(name, None, &why)?;
         }
         let epoch = known.as_ref().map_or(greatest, |epoch| *epoch).max(least);
         least = epoch;
@@ -425,7 +436,7 @@ fn epochs(
             FileOp::Create(file.clone()),
             FileOp::WriteAt(file.clone(), 0, bytes),
             FileOp::Sync(file.clone()),
-            FileOp::SyncFolder(Folder::Data),
+            FileOp::SyncFolder(StorageDir::Data),
         ];
         target.run(ops).map_err(Failure::data)?;
     }
@@ -452,7 +463,7 @@ mod tests {
         let data = temp.path().join("data/version-2");
         let write = |name: &str, bytes: &[u8]| fs::write(data.join(name), bytes);
         fs::create_dir_all(&data).expect("the directory is writable");
-        let mut state = Database::genesis();
+        let mut state = Database::initial();
         let snapshot: Vec<u8> = snapshot::encode_file(&state).flatten().collect();
         write("snapshot.0", &snapshot).expect("the directory is writable");
         for epoch in 1..=3 {
@@ -473,11 +484,11 @@ mod tests {
             write(&format!("log.{:x}", zxid.0), &log).expect("the directory is writable");
         }
         change(&data);
-        let original = DataDir::named(&data, None).expect("invalid data directory");
-        let (mut check, mut repair) = (Sheet::new(true, true), Sheet::new(true, true));
+        let original = DataDir::resolve(&data, None).expect("invalid data directory");
+        let (mut check, mut repair) = (Output::new(true, true), Output::new(true, true));
         files::dir(&original, false, &mut check).expect("the files are readable");
         dir(&original, &temp.path().join("copy"), false, &mut repair).expect("there is a snapshot");
-        [check, repair].map(|sheet| sheet.end().map_or_else(|failure| failure.code, |()| 0))
+        [check, repair].map(|output| output.finish().map_or_else(|failure| failure.code, |()| 0))
     }
 
     #[test]

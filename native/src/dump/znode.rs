@@ -3,28 +3,28 @@
 
 use serde_json::{Value, json};
 use zablab_core::storage::FileId;
-use zablab_core::storage::past::{Past, snapshots};
+use zablab_core::storage::history::{HistoricalState, snapshots};
 use zablab_core::tree::{Database, Znode};
 use zablab_core::txn::LogRecord;
 use zablab_core::types::Zxid;
 
 use super::describe::{data_text, header_json, header_text, znode_json, znode_lines};
-use super::files::content;
-use super::sheet::Sheet;
+use super::files::dump_database;
+use super::output::Output;
 use crate::data_dir::DataDir;
 use crate::failure::Failure;
 
 /// Prints a znode as of the last transaction up to `at`.
-pub fn state(dir: &DataDir, path: &str, at: Zxid, sheet: &mut Sheet) -> Result<(), Failure> {
-    let state = past(dir, at, sheet)?;
+pub fn state(dir: &DataDir, path: &str, at: Zxid, output: &mut Output) -> Result<(), Failure> {
+    let state = past(dir, at, output)?;
     let last = state.last_zxid;
     let Some(znode) = state.tree.get(path) else {
         let json = || json!({ "path": path, "at": last.to_string(), "exists": false });
-        sheet.put(|| format!("{path} did not exist at {last}"), json)?;
-        sheet.fails();
+        output.print(|| format!("{path} did not exist at {last}"), json)?;
+        output.fails();
         return Ok(());
     };
-    sheet.put_lines(
+    output.print_lines(
         || znode_lines(path, znode, &state),
         || {
             let mut object = znode_json(path, znode, &state);
@@ -36,21 +36,21 @@ pub fn state(dir: &DataDir, path: &str, at: Zxid, sheet: &mut Sheet) -> Result<(
 }
 
 /// Prints every session and znode as of the last transaction up to `at`.
-pub fn tree(dir: &DataDir, at: Zxid, sheet: &mut Sheet) -> Result<(), Failure> {
-    let state = past(dir, at, sheet)?;
+pub fn print_tree(dir: &DataDir, at: Zxid, output: &mut Output) -> Result<(), Failure> {
+    let state = past(dir, at, output)?;
     let (last, znodes) = (state.last_zxid, state.tree.node_count());
-    sheet.put(
+    output.print(
         || format!("after {last}: {znodes} znodes, {} sessions", state.sessions.len()),
         || json!({ "at": last.to_string(), "znodes": znodes, "sessions": state.sessions.len() }),
     )?;
-    content(&state, sheet)
+    dump_database(&state, output)
 }
 
-fn past(dir: &DataDir, at: Zxid, sheet: &mut Sheet) -> Result<Database, Failure> {
+fn past(dir: &DataDir, at: Zxid, output: &mut Output) -> Result<Database, Failure> {
     let disk = dir.disk();
     let files = disk.list().map_err(Failure::data)?;
     let mut reader = disk.reader();
-    let past = Past::at(&files, at, &mut |file, at, len| reader.read(file, at, len));
+    let past = HistoricalState::at(&files, at, &mut |file, at, len| reader.read(file, at, len));
     let past =
         past.map_err(|error| Failure::general(format!("{}: {error}", dir.data.display())))?;
     let (last, exact_from) = (past.database.last_zxid, past.exact_from);
@@ -60,13 +60,13 @@ fn past(dir: &DataDir, at: Zxid, sheet: &mut Sheet) -> Result<Database, Failure>
             "{file} is a fuzzy snapshot: the state at {last} may include changes up to \
              {exact_from}"
         );
-        sheet.put(|| why.clone(), || json!({ "note": why }))?;
+        output.print(|| why.clone(), || json!({ "note": why }))?;
     }
     Ok(past.database)
 }
 
 /// Prints each transaction that changed the znode, with the resulting state.
-pub fn history(dir: &DataDir, path: &str, sheet: &mut Sheet) -> Result<(), Failure> {
+pub fn print_history(dir: &DataDir, path: &str, output: &mut Output) -> Result<(), Failure> {
     let disk = dir.disk();
     let files = disk.list().map_err(Failure::data)?;
     let mut reader = disk.reader();
@@ -77,48 +77,48 @@ pub fn history(dir: &DataDir, path: &str, sheet: &mut Sheet) -> Result<(), Failu
         if reached.is_some_and(|reached| zxid <= reached) {
             continue;
         }
-        let mut past = match Past::of_snapshot(zxid, &file, &mut read) {
+        let mut past = match HistoricalState::from_snapshot(zxid, &file, &mut read) {
             Ok(past) => past,
             Err(error) => {
-                sheet.damage(&file.name, None, &error)?;
+                output.report_corruption(&file.name, None, &error)?;
                 continue;
             }
         };
-        let found = Seen::of(&past.database, path);
+        let found = ZnodeVersion::of(&past.database, path);
         if found != before {
             let state = past.database.tree.get(path);
             let what = if found.is_some() { "holds it" } else { "does not hold it" };
-            let data = data_of(state);
-            sheet.put(
+            let data = data_summary(state);
+            output.print(
                 || format!("{file} {what}{data}"),
                 || {
                     let mut object = serde_json::Map::new();
                     object.insert("snapshot".into(), json!(zxid.to_string()));
-                    told(object, what, path, &past.database)
+                    change_json(object, what, path, &past.database)
                 },
             )?;
         }
         before = found;
         let mut printed = Ok(());
         let mut each = |state: &Database, record: &LogRecord| {
-            let now = Seen::of(state, path);
+            let now = ZnodeVersion::of(state, path);
             if now == before || printed.is_err() {
                 return;
             }
-            let what = became(before.as_ref(), now.as_ref());
-            printed = sheet.put(
-                || format!("{} {what}{}", header_text(record), data_of(state.tree.get(path))),
-                || told(header_json(record), what, path, state),
+            let what = describe_change(before.as_ref(), now.as_ref());
+            printed = output.print(
+                || format!("{} {what}{}", header_text(record), data_summary(state.tree.get(path))),
+                || change_json(header_json(record), what, path, state),
             );
             before = now;
         };
-        let ended = past.go_on(&files, Zxid(u64::MAX), &mut read, &mut each);
+        let ended = past.replay_through(&files, Zxid(u64::MAX), &mut read, &mut each);
         printed?;
         reached = Some(past.database.last_zxid);
         if let Err(error) = ended {
             // The cause is corruption, or a leader's snapshot that replaced ZooKeeper's history.
             let last = past.database.last_zxid;
-            sheet.damage(
+            output.report_corruption(
                 &dir.data.display().to_string(),
                 None,
                 &format_args!("after {last} the history is available only from snapshots: {error}"),
@@ -133,20 +133,24 @@ pub fn history(dir: &DataDir, path: &str, sheet: &mut Sheet) -> Result<(), Failu
 
 /// Identifies a state of a znode by its last change of each kind.
 #[derive(Clone, PartialEq, Eq, Debug)]
-struct Seen {
+struct ZnodeVersion {
     created: Zxid,
     data_set: Zxid,
     acl_version: i32,
 }
 
-impl Seen {
-    fn of(state: &Database, path: &str) -> Option<Seen> {
+impl ZnodeVersion {
+    fn of(state: &Database, path: &str) -> Option<ZnodeVersion> {
         let znode = state.tree.get(path)?;
-        Some(Seen { created: znode.czxid, data_set: znode.mzxid, acl_version: znode.aversion })
+        Some(ZnodeVersion {
+            created: znode.czxid,
+            data_set: znode.mzxid,
+            acl_version: znode.aversion,
+        })
     }
 }
 
-fn became(before: Option<&Seen>, now: Option<&Seen>) -> &'static str {
+fn describe_change(before: Option<&ZnodeVersion>, now: Option<&ZnodeVersion>) -> &'static str {
     match (before, now) {
         (_, None) => "deleted",
         (None, Some(_)) => "created",
@@ -156,13 +160,13 @@ fn became(before: Option<&Seen>, now: Option<&Seen>) -> &'static str {
     }
 }
 
-fn data_of(znode: Option<&Znode>) -> String {
+fn data_summary(znode: Option<&Znode>) -> String {
     let state =
         |znode: &Znode| format!(" {} version {}", data_text(znode.data.as_deref()), znode.version);
     znode.map(state).unwrap_or_default()
 }
 
-fn told(
+fn change_json(
     mut object: serde_json::Map<String, Value>,
     what: &str,
     path: &str,

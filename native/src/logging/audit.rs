@@ -19,7 +19,7 @@ const FILE: &str = "zookeeper_audit.log";
 /// The number of rotated files to keep, as in ZooKeeper.
 ///
 /// Operators see (disks): Rotated audit log files, of 16 MiB each. The oldest is removed.
-const OLDER_MAX: u32 = 10;
+const MAX_ROTATED_FILES: u32 = 10;
 
 /// The audit log of a running server.
 #[derive(Debug)]
@@ -39,7 +39,7 @@ impl AuditLog {
     ///
     /// # Errors
     /// Fails if the file cannot be opened for writing.
-    pub fn begin(log_dir: &Path) -> Result<AuditLog, Failure> {
+    pub fn open(log_dir: &Path) -> Result<AuditLog, Failure> {
         let path = AuditLog::path(log_dir);
         let file = storage::create_dirs(log_dir).and_then(|()| LogFile::open(&path));
         let file = file.map_err(|error| {
@@ -47,8 +47,8 @@ impl AuditLog {
         })?;
         info!("writing the audit log to {}", path.display());
         let user = env::var("USER").unwrap_or_else(|_| rustix::process::getuid().to_string());
-        let mut log = AuditLog { file: file.keeping(OLDER_MAX), user };
-        log.write(vec![Record::of_server("serverStart", Outcome::Success)]);
+        let mut log = AuditLog { file: file.with_max_rotated_files(MAX_ROTATED_FILES), user };
+        log.write(vec![Record::for_server("serverStart", Outcome::Success)]);
         Ok(log)
     }
 
@@ -70,8 +70,8 @@ impl AuditLog {
 
     /// Records the operations that are still pending, and the server's stop.
     pub fn finish(mut self, audit: &mut Audit) {
-        audit.give_up();
+        audit.abandon_pending();
         self.write(audit.take());
-        self.write(vec![Record::of_server("serverStop", Outcome::Invoked)]);
+        self.write(vec![Record::for_server("serverStop", Outcome::Invoked)]);
     }
 }

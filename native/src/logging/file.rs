@@ -15,7 +15,7 @@ use crate::storage;
 /// `zablab.log.1`, and three rotated files are kept.
 const LENGTH_MAX: u64 = 16 << 20;
 /// The number of rotated files to keep, for a total of at most 64 MiB.
-const OLDER_MAX: u32 = 3;
+const MAX_ROTATED_FILES: u32 = 3;
 
 /// A log file that is rotated when it reaches its size limit.
 #[derive(Debug)]
@@ -25,7 +25,7 @@ pub struct LogFile {
     /// The last known length of the file.
     length: u64,
     length_max: u64,
-    older_max: u32,
+    max_rotated_files: u32,
 }
 
 impl LogFile {
@@ -34,33 +34,39 @@ impl LogFile {
     /// # Errors
     /// Fails if the file cannot be opened for writing.
     pub fn open(path: &Path) -> io::Result<LogFile> {
-        LogFile::bounded(path, LENGTH_MAX)
+        LogFile::with_max_length(path, LENGTH_MAX)
     }
 
-    fn bounded(path: &Path, length_max: u64) -> io::Result<LogFile> {
-        let file = append_to(path)?;
+    fn with_max_length(path: &Path, length_max: u64) -> io::Result<LogFile> {
+        let file = open_for_append(path)?;
         let length = file.metadata()?.len();
-        Ok(LogFile { path: path.to_owned(), file, length, length_max, older_max: OLDER_MAX })
+        Ok(LogFile {
+            path: path.to_owned(),
+            file,
+            length,
+            length_max,
+            max_rotated_files: MAX_ROTATED_FILES,
+        })
     }
 
     /// Sets the number of rotated files to keep.
     #[must_use]
-    pub fn keeping(self, older_max: u32) -> LogFile {
-        LogFile { older_max, ..self }
+    pub fn with_max_rotated_files(self, max_rotated_files: u32) -> LogFile {
+        LogFile { max_rotated_files, ..self }
     }
 
     /// Renames the active file to `NAME.1`, `NAME.1` to `NAME.2` and so on, discarding the oldest,
     /// and opens a new file.
     fn rotate(&mut self) -> io::Result<()> {
-        for number in (1..self.older_max).rev() {
-            rename_if_there(&self.older(number), &self.older(number + 1))?;
+        for number in (1..self.max_rotated_files).rev() {
+            rename_if_exists(&self.rotated_path(number), &self.rotated_path(number + 1))?;
         }
-        rename_if_there(&self.path, &self.older(1))?;
-        self.file = append_to(&self.path)?;
+        rename_if_exists(&self.path, &self.rotated_path(1))?;
+        self.file = open_for_append(&self.path)?;
         Ok(())
     }
 
-    fn older(&self, number: u32) -> PathBuf {
+    fn rotated_path(&self, number: u32) -> PathBuf {
         let mut path = self.path.clone().into_os_string();
         path.push(format!(".{number}"));
         PathBuf::from(path)
@@ -93,13 +99,13 @@ impl Write for LogFile {
 ///
 /// # Errors
 /// Fails if the file cannot be opened for writing.
-pub fn append_to(path: &Path) -> io::Result<File> {
+pub fn open_for_append(path: &Path) -> io::Result<File> {
     // The file usually exists already. The open below reports any other error.
     let _ = storage::create_new(path);
     OpenOptions::new().create(true).append(true).open(path)
 }
 
-fn rename_if_there(from: &Path, to: &Path) -> io::Result<()> {
+fn rename_if_exists(from: &Path, to: &Path) -> io::Result<()> {
     match fs::rename(from, to) {
         Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(()),
         renamed => renamed,
@@ -120,7 +126,7 @@ mod tests {
         let dir = TempDir::new();
         let path = dir.path().join("a.log");
         fs::write(&path, "before\n").expect("write failed");
-        let mut log = LogFile::bounded(&path, 20).expect("log IO failed");
+        let mut log = LogFile::with_max_length(&path, 20).expect("log IO failed");
         for number in 10..=40 {
             let line = format!("line {number}\n");
             log.write_all(line.as_bytes()).expect("log IO failed");
@@ -128,28 +134,28 @@ mod tests {
         let names: Vec<_> = fs::read_dir(dir.path()).expect("read_dir failed").collect();
         assert_eq!(names.len(), 4);
         assert_eq!(read(&path), "line 39\nline 40\n");
-        assert_eq!(read(&log.older(1)), "line 37\nline 38\n");
-        assert_eq!(read(&log.older(3)), "line 33\nline 34\n");
+        assert_eq!(read(&log.rotated_path(1)), "line 37\nline 38\n");
+        assert_eq!(read(&log.rotated_path(3)), "line 33\nline 34\n");
     }
 
     #[test]
     fn does_not_rotate_after_external_truncation() {
         let dir = TempDir::new();
         let path = dir.path().join("a.log");
-        let mut log = LogFile::bounded(&path, 20).expect("log IO failed");
+        let mut log = LogFile::with_max_length(&path, 20).expect("log IO failed");
         log.write_all(b"0123456789abcdef").expect("log IO failed");
         File::options().write(true).open(&path).and_then(|file| file.set_len(0)).expect("a file");
         log.write_all(b"0123456789").expect("log IO failed");
         assert_eq!(read(&path), "0123456789");
-        assert!(!log.older(1).exists());
+        assert!(!log.rotated_path(1).exists());
     }
 
     #[test]
     fn truncates_when_rotation_fails() {
         let dir = TempDir::new();
         let path = dir.path().join("a.log");
-        let mut log = LogFile::bounded(&path, 20).expect("log IO failed");
-        for folder in [log.older(2), log.older(3)] {
+        let mut log = LogFile::with_max_length(&path, 20).expect("log IO failed");
+        for folder in [log.rotated_path(2), log.rotated_path(3)] {
             fs::create_dir(&folder).expect("mkdir failed");
             fs::write(folder.join("x"), "").expect("write failed");
         }

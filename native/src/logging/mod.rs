@@ -5,7 +5,7 @@
 
 mod audit;
 mod file;
-mod flood;
+mod rate_limit;
 
 use std::io::{self, IsTerminal};
 use std::path::Path;
@@ -16,14 +16,14 @@ use tracing_subscriber::fmt::writer::BoxMakeWriter;
 
 pub use self::audit::AuditLog;
 use self::file::LogFile;
-pub use self::file::append_to;
-use self::flood::Flood;
+pub use self::file::open_for_append;
+use self::rate_limit::RateLimitedFormat;
 
 /// Initializes logging at `level`, to the file at `path` or to standard error.
 ///
 /// # Errors
 /// Fails if the file cannot be opened for writing.
-pub fn begin(level: LevelFilter, path: Option<&Path>) -> io::Result<()> {
+pub fn init(level: LevelFilter, path: Option<&Path>) -> io::Result<()> {
     let (writer, ansi) = match path {
         Some(path) => (BoxMakeWriter::new(Mutex::new(LogFile::open(path)?)), false),
         None => (BoxMakeWriter::new(io::stderr), io::stderr().is_terminal()),
@@ -34,7 +34,7 @@ pub fn begin(level: LevelFilter, path: Option<&Path>) -> io::Result<()> {
         // Otherwise a full disk is reported on standard error, which panics if it is on the same
         // disk.
         .log_internal_errors(false)
-        .event_format(Flood::new(format))
+        .event_format(RateLimitedFormat::new(format))
         .with_max_level(level)
         .with_writer(writer)
         .init();

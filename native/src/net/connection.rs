@@ -21,10 +21,10 @@ use zablab_core::types::ConnId;
 use zablab_core::wire::message::Message;
 
 use super::outbox::Outbox;
-use super::reader::{Reader, is_over};
+use super::reader::{Reader, permit_expired};
 use super::stream::Prelude;
-use super::writer::{Item, Maker, Progress, Writer};
-use super::{FLUSH_FOR, GREETING_FOR, Stream};
+use super::writer::{Progress, SnapshotEncoder, WriteItem, Writer};
+use super::{FLUSH_TIMEOUT, PEER_IDLE_TIMEOUT, Stream};
 use crate::admin::Counters;
 use crate::inbox::Inbox;
 
@@ -38,7 +38,7 @@ pub struct Connection {
     reading: watch::Sender<bool>,
     reader: JoinHandle<()>,
     /// The writer task and its queue, started on demand. Most connections never need one.
-    writer: Option<(JoinHandle<()>, mpsc::UnboundedSender<Item>)>,
+    writer: Option<(JoinHandle<()>, mpsc::UnboundedSender<WriteItem>)>,
     inbox: Inbox,
     progress: Arc<Progress>,
     pending: Outbox,
@@ -49,38 +49,38 @@ pub struct Connection {
 
 /// The result of flushing a connection.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Flushed {
+pub enum FlushResult {
     /// All data was written. Holds the total number of bytes written on this connection.
-    All(u64),
+    Complete(u64),
     /// The writer task holds the remaining data and will report its progress.
-    Rest,
+    Partial,
     /// The queued data exceeds the connection's limit.
     TooSlow,
     /// The connection is closed.
-    Gone,
+    Closed,
 }
 
 /// The state shared by all connections of a server.
 #[derive(Clone, Copy, Debug)]
-pub struct Around<'a> {
+pub struct ConnectionContext<'a> {
     /// The queue for events to the core thread.
     pub inbox: &'a Inbox,
     /// The counters for bytes received from clients.
     pub counters: &'a Arc<Counters>,
     /// The idle timeout for a client that has not been identified yet.
-    pub silence_max: Duration,
+    pub idle_timeout: Duration,
 }
 
 impl Connection {
     /// Starts reading from an established connection. Must be called on a single-threaded runtime.
     pub fn start(
-        around: Around<'_>,
+        context: ConnectionContext<'_>,
         conn: ConnId,
         port: PortKind,
         mut stream: Stream,
         remote: SocketAddr,
     ) -> Connection {
-        let Around { inbox, counters, silence_max } = around;
+        let ConnectionContext { inbox, counters, idle_timeout } = context;
         let Prelude { received, has_greeted } = stream.take_prelude();
         let stream = Arc::new(stream);
         let progress = Arc::new(Progress::default());
@@ -91,7 +91,7 @@ impl Connection {
             stream: Arc::clone(&stream),
             may_read,
             inbox: inbox.clone(),
-            silence_max: if is_client { silence_max } else { GREETING_FOR },
+            idle_timeout: if is_client { idle_timeout } else { PEER_IDLE_TIMEOUT },
         };
         let counted = is_client.then(|| Arc::clone(counters));
         Connection {
@@ -133,43 +133,43 @@ impl Connection {
     /// Queues the body of a SNAP packet, which is serialized on another thread when it reaches the
     /// front of the queue.
     pub fn send_snapshot(&mut self, make: impl FnOnce(mpsc::Sender<Bytes>) + Send + 'static) {
-        self.hand_over_pending();
-        self.hand_over(Item::Snapshot(Maker(Box::new(make))));
+        self.enqueue_pending();
+        self.enqueue_to_writer(WriteItem::Snapshot(SnapshotEncoder(Box::new(make))));
     }
 
     /// Writes as much queued data as possible without blocking.
-    pub fn flush(&mut self) -> Flushed {
+    pub fn flush(&mut self) -> FlushResult {
         if self.progress.items.load(Ordering::Acquire) == 0 {
-            while !self.pending.pieces().is_empty() {
-                match self.stream.try_write(self.pending.pieces()) {
+            while !self.pending.buffers().is_empty() {
+                match self.stream.try_write(self.pending.buffers()) {
                     Ok(n) => self.progress.drained.fetch_add(n, Ordering::Relaxed),
                     Err(error) if error.kind() == io::ErrorKind::WouldBlock => break,
-                    Err(_) => return Flushed::Gone,
+                    Err(_) => return FlushResult::Closed,
                 };
             }
         }
         let drained = self.progress.drained.load(Ordering::Relaxed);
-        if self.pending.pieces().is_empty() {
+        if self.pending.buffers().is_empty() {
             self.pending.shrink();
             if self.progress.items.load(Ordering::Acquire) > 0 || self.stream.is_flushed() {
-                return Flushed::All(drained);
+                return FlushResult::Complete(drained);
             }
             // The TLS session still has buffered data for the socket.
-            self.hand_over(Item::Pieces(VecDeque::new()));
-            return Flushed::Rest;
+            self.enqueue_to_writer(WriteItem::Buffers(VecDeque::new()));
+            return FlushResult::Partial;
         }
-        self.hand_over_pending();
+        self.enqueue_pending();
         let limit = match self.port {
             PortKind::Client => CLIENT_QUEUE_BYTES_MAX,
             PortKind::Quorum | PortKind::Election => LEARNER_QUEUE_BYTES_MAX,
         };
-        if self.queued - drained > limit { Flushed::TooSlow } else { Flushed::Rest }
+        if self.queued - drained > limit { FlushResult::TooSlow } else { FlushResult::Partial }
     }
 
     /// Records that the core has identified the peer.
-    pub fn set_known(&self) {
-        if let Some(place) = self.stream.place() {
-            place.set_known();
+    pub fn mark_identified(&self) {
+        if let Some(place) = self.stream.permit() {
+            place.mark_identified();
         }
     }
 
@@ -180,29 +180,29 @@ impl Connection {
 
     /// Sends the queued data and then closes the connection, in the background.
     pub fn close(mut self) {
-        self.hand_over_pending();
-        self.hand_over(Item::Close);
+        self.enqueue_pending();
+        self.enqueue_to_writer(WriteItem::Close);
         self.reader.abort();
         if let Some((mut writer, _)) = self.writer.take() {
             let stream = Arc::clone(&self.stream);
             tokio::spawn(async move {
                 tokio::select! {
-                    _ = timeout(FLUSH_FOR, &mut writer) => {}
-                    () = is_over(&stream, Instant::now() + FLUSH_FOR) => {}
+                    _ = timeout(FLUSH_TIMEOUT, &mut writer) => {}
+                    () = permit_expired(&stream, Instant::now() + FLUSH_TIMEOUT) => {}
                 }
                 writer.abort();
             });
         }
     }
 
-    fn hand_over_pending(&mut self) {
-        if !self.pending.pieces().is_empty() {
-            let pieces = std::mem::take(self.pending.pieces());
-            self.hand_over(Item::Pieces(pieces));
+    fn enqueue_pending(&mut self) {
+        if !self.pending.buffers().is_empty() {
+            let pieces = std::mem::take(self.pending.buffers());
+            self.enqueue_to_writer(WriteItem::Buffers(pieces));
         }
     }
 
-    fn hand_over(&mut self, item: Item) {
+    fn enqueue_to_writer(&mut self, item: WriteItem) {
         self.progress.items.fetch_add(1, Ordering::AcqRel);
         let (_, backlog) = self.writer.get_or_insert_with(|| {
             let (backlog, items) = mpsc::unbounded_channel();
@@ -236,22 +236,22 @@ mod tests {
     use zablab_core::process::Input;
 
     use super::*;
-    use crate::inbox::{Event, Events, inbox};
-    use crate::net::Callers;
+    use crate::inbox::{Event, EventReceiver, inbox};
+    use crate::net::ConnectionLimiter;
 
     const CONN: ConnId = ConnId(1);
 
     struct Pair {
         ours: Connection,
         theirs: TcpStream,
-        events: Events,
+        events: EventReceiver,
     }
 
     async fn pair() -> Pair {
-        pair_within(Duration::from_secs(10)).await
+        pair_with_timeout(Duration::from_secs(10)).await
     }
 
-    async fn pair_within(silence_max: Duration) -> Pair {
+    async fn pair_with_timeout(idle_timeout: Duration) -> Pair {
         let listener = TcpListener::bind("127.0.0.1:0").await.expect("a free port");
         let addr = listener.local_addr().expect("no local address");
         let theirs = TcpStream::connect(addr).await.expect("connect failed");
@@ -259,15 +259,15 @@ mod tests {
         let (inbox, events) = inbox();
         let counters = Arc::new(Counters::new());
         let port = PortKind::Client;
-        let place = Callers::new(100, 0).admit(port, remote.ip()).expect("a free slot");
-        let stream = Stream::from(stream).at(place);
-        let around = Around { inbox: &inbox, counters: &counters, silence_max };
-        let ours = Connection::start(around, CONN, port, stream, remote);
+        let place = ConnectionLimiter::new(100, 0).admit(port, remote.ip()).expect("a free slot");
+        let stream = Stream::from(stream).with_permit(place);
+        let context = ConnectionContext { inbox: &inbox, counters: &counters, idle_timeout };
+        let ours = Connection::start(context, CONN, port, stream, remote);
         Pair { ours, theirs, events }
     }
 
     /// Returns the next input from the connection's tasks.
-    async fn next(mut events: Events) -> (Input, Events) {
+    async fn next_input(mut events: EventReceiver) -> (Input, EventReceiver) {
         let mut batch = Vec::new();
         events.wait(&mut batch).await;
         match batch.pop() {
@@ -278,23 +278,24 @@ mod tests {
 
     #[tokio::test]
     async fn closes_idle_unidentified_connection() {
-        let Pair { ours, mut theirs, events } = pair_within(Duration::from_millis(20)).await;
-        let (input, events) = next(events).await;
+        let Pair { ours, mut theirs, events } = pair_with_timeout(Duration::from_millis(20)).await;
+        let (input, events) = next_input(events).await;
         assert!(matches!(input, Input::ConnDown { conn: CONN }), "{input:?}");
         drop(ours);
         assert_eq!(theirs.read(&mut [0]).await.expect("read failed"), 0);
         drop(events);
         for is_known in [false, true] {
-            let Pair { ours, mut theirs, events } = pair_within(Duration::from_millis(500)).await;
+            let Pair { ours, mut theirs, events } =
+                pair_with_timeout(Duration::from_millis(500)).await;
             theirs.write_all(b"a").await.expect("write failed");
-            let (input, events) = next(events).await;
+            let (input, events) = next_input(events).await;
             assert!(matches!(input, Input::Bytes { .. }), "{input:?}");
             if is_known {
-                ours.set_known();
+                ours.mark_identified();
             }
             tokio::time::sleep(Duration::from_millis(600)).await;
             theirs.write_all(b"b").await.expect("write failed");
-            let (input, _events) = next(events).await;
+            let (input, _events) = next_input(events).await;
             // The idle timeout does not apply to an identified connection.
             assert_eq!(matches!(input, Input::Bytes { .. }), is_known, "{input:?}");
         }
@@ -304,10 +305,10 @@ mod tests {
     async fn reports_data_then_disconnect() {
         let Pair { ours, mut theirs, events } = pair().await;
         theirs.write_all(b"hello").await.expect("write failed");
-        let (input, events) = next(events).await;
+        let (input, events) = next_input(events).await;
         assert!(matches!(input, Input::Bytes { conn: CONN, chunk } if chunk == "hello"));
         drop(theirs);
-        let (input, _) = next(events).await;
+        let (input, _) = next_input(events).await;
         assert!(matches!(input, Input::ConnDown { conn: CONN }));
         drop(ours);
     }
@@ -323,7 +324,7 @@ mod tests {
         }
         assert!(events.is_empty());
         ours.set_reading(true);
-        let (input, _) = next(events).await;
+        let (input, _) = next_input(events).await;
         assert!(matches!(input, Input::Bytes { chunk, .. } if chunk == "later"));
     }
 
@@ -333,12 +334,12 @@ mod tests {
         let large = Bytes::from(vec![b'x'; 8 << 20]);
         ours.send(Bytes::from_static(b"first"));
         ours.send(large.clone());
-        assert_eq!(ours.flush(), Flushed::Rest);
+        assert_eq!(ours.flush(), FlushResult::Partial);
         ours.send_snapshot(|pieces| {
             pieces.blocking_send(Bytes::from_static(b"made")).expect("send failed");
         });
         ours.send(Bytes::from_static(b"last"));
-        assert_eq!(ours.flush(), Flushed::Rest);
+        assert_eq!(ours.flush(), FlushResult::Partial);
         ours.close();
         let mut all = Vec::new();
         theirs.read_to_end(&mut all).await.expect("read failed");
@@ -363,15 +364,15 @@ mod tests {
     async fn reports_too_slow_when_peer_stops_reading() {
         let Pair { mut ours, theirs, events: _ } = pair().await;
         let piece = Bytes::from(vec![0; 1 << 20]);
-        let mut flushed = Flushed::All(0);
+        let mut flushed = FlushResult::Complete(0);
         for _ in 0..2 * (CLIENT_QUEUE_BYTES_MAX >> 20) {
             ours.send(piece.clone());
             flushed = ours.flush();
-            if flushed == Flushed::TooSlow {
+            if flushed == FlushResult::TooSlow {
                 break;
             }
         }
-        assert_eq!(flushed, Flushed::TooSlow);
+        assert_eq!(flushed, FlushResult::TooSlow);
         drop(theirs);
     }
 }

@@ -17,23 +17,23 @@ use zablab_core::types::ConnId;
 use zablab_core::wire::election::InitialMessage;
 
 use super::port::resolve;
-use super::{Connector, HANDSHAKE_FOR, Stream, sasl};
+use super::{Connector, HANDSHAKE_TIMEOUT, Stream, sasl};
 use crate::inbox::{Event, Inbox};
 
 /// The retry delays in milliseconds for a refused quorum connection. The leader and its followers
 /// finish an election at the same time, so a follower often connects just before the port is open.
-const QUORUM_PAUSES_MS: [u64; 4] = [1, 2, 4, 8];
+const QUORUM_RETRY_DELAYS_MS: [u64; 4] = [1, 2, 4, 8];
 /// The delay before also trying a host's next address (Happy Eyeballs, RFC 8305).
-const NEXT_ADDRESS_AFTER: Duration = Duration::from_millis(250);
+const CONNECTION_ATTEMPT_DELAY: Duration = Duration::from_millis(250);
 
 /// The parameters of an outgoing connection.
 #[derive(Debug)]
-pub struct Call {
+pub struct Dialer {
     pub(super) port: PortKind,
     /// All addresses of the target server.
     pub(super) addrs: Vec<HostPort>,
     /// How long to wait for one address before also trying the next.
-    pub(super) head_start: Duration,
+    pub(super) attempt_delay: Duration,
     pub(super) keep_alive: bool,
     pub(super) connector: Option<Arc<Connector>>,
     pub(super) login: Option<Login>,
@@ -42,51 +42,58 @@ pub struct Call {
 }
 
 /// The configured address that accepted the connection, the socket, and its remote address.
-type Answer = (HostPort, TcpStream, SocketAddr);
+type Connected = (HostPort, TcpStream, SocketAddr);
 
-impl Call {
-    /// Opens the connection and reports [`Event::Up`] or [`Input::ConnDown`] to the core thread.
+impl Dialer {
+    /// Opens the connection and reports [`Event::Connected`] or [`Input::ConnDown`] to the core thread.
     pub async fn run(self, conn: ConnId, inbox: Inbox) {
         let port = self.port;
-        if let Some((addr, socket, remote)) = self.first_answer().await {
-            match self.shake_hands(socket, &addr.host).await {
-                Ok(stream) => return inbox.tell(Event::Up { conn, port, stream, remote }),
+        if let Some((addr, socket, remote)) = self.connect_any().await {
+            match self.handshake(socket, &addr.host).await {
+                Ok(stream) => return inbox.send(Event::Connected { conn, port, stream, remote }),
                 Err(error) => warn!("the handshake with {addr} ({port:?} port) failed: {error}"),
             }
         }
-        inbox.tell(Event::Input(Input::ConnDown { conn }));
+        inbox.send(Event::Input(Input::ConnDown { conn }));
     }
 
     /// Connects to the first address that accepts. The attempts overlap, because an unreachable
     /// network often drops packets instead of refusing the connection.
-    async fn first_answer(&self) -> Option<Answer> {
-        let mut calls = JoinSet::new();
+    async fn connect_any(&self) -> Option<Connected> {
+        let mut attempts = JoinSet::new();
         for addr in &self.addrs {
-            calls.spawn(ring(addr.clone(), self.port));
-            if let Ok(Some(Ok(Some(answer)))) = timeout(self.head_start, calls.join_next()).await {
+            attempts.spawn(try_connect(addr.clone(), self.port));
+            if let Ok(Some(Ok(Some(answer)))) =
+                timeout(self.attempt_delay, attempts.join_next()).await
+            {
                 return Some(answer);
             }
         }
         loop {
-            if let Ok(Some(answer)) = calls.join_next().await? {
+            if let Ok(Some(answer)) = attempts.join_next().await? {
                 return Some(answer);
             }
         }
     }
 
-    async fn shake_hands(&self, socket: TcpStream, host: &str) -> io::Result<Stream> {
+    async fn handshake(&self, socket: TcpStream, host: &str) -> io::Result<Stream> {
         SockRef::from(&socket).set_keepalive(self.keep_alive)?;
         let stream = match &self.connector {
-            Some(connector) => connector.secure(socket, host).await?,
+            Some(connector) => connector.connect(socket, host).await?,
             None => socket.into(),
         };
         let Some(login) = &self.login else { return Ok(stream) };
-        timeout(HANDSHAKE_FOR, sasl::prove(stream, login, self.greeting.as_ref())).await?
+        timeout(
+            HANDSHAKE_TIMEOUT,
+            sasl::authenticate_outgoing(stream, login, self.greeting.as_ref()),
+        )
+        .await?
     }
 }
 
-async fn ring(addr: HostPort, port: PortKind) -> Option<Answer> {
-    let opened = timeout(Duration::from_millis(ELECTION_CONNECT_MS), open_soon(&addr, port)).await;
+async fn try_connect(addr: HostPort, port: PortKind) -> Option<Connected> {
+    let opened =
+        timeout(Duration::from_millis(ELECTION_CONNECT_MS), open_with_retries(&addr, port)).await;
     match opened.unwrap_or_else(|elapsed| Err(elapsed.into())) {
         Ok((socket, remote)) => Some((addr, socket, remote)),
         Err(error) => {
@@ -96,8 +103,8 @@ async fn ring(addr: HostPort, port: PortKind) -> Option<Answer> {
     }
 }
 
-async fn open_soon(addr: &HostPort, port: PortKind) -> io::Result<(TcpStream, SocketAddr)> {
-    let mut pauses = QUORUM_PAUSES_MS.into_iter().filter(|_| port == PortKind::Quorum);
+async fn open_with_retries(addr: &HostPort, port: PortKind) -> io::Result<(TcpStream, SocketAddr)> {
+    let mut pauses = QUORUM_RETRY_DELAYS_MS.into_iter().filter(|_| port == PortKind::Quorum);
     loop {
         match (open(addr).await, pauses.next()) {
             (Err(error), Some(ms)) if error.kind() == io::ErrorKind::ConnectionRefused => {
@@ -125,7 +132,7 @@ pub async fn open(addr: &HostPort) -> io::Result<(TcpStream, SocketAddr)> {
                 Some(Err(error)) => first_error = first_error.or(Some(error)),
                 None => return Err(first_error.unwrap_or_else(|| io::ErrorKind::NotFound.into())),
             },
-            () = sleep(NEXT_ADDRESS_AFTER), if addresses.len() > 0 => {}
+            () = sleep(CONNECTION_ATTEMPT_DELAY), if addresses.len() > 0 => {}
         }
     }
 }

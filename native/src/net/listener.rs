@@ -18,8 +18,8 @@ use zablab_core::process::PortKind;
 use zablab_core::types::ConnId;
 
 use super::{
-    ACCEPT_PAUSE, BIND_RETRY_PAUSE, BoundPort, Callers, Door, HANDSHAKE_FOR, Place, Stream, bind,
-    sasl,
+    ACCEPT_RETRY_DELAY, AcceptMode, BIND_RETRY_DELAY, BoundPort, ConnectionLimiter,
+    HANDSHAKE_TIMEOUT, Permit, Stream, bind, sasl,
 };
 use crate::inbox::{Event, Inbox};
 
@@ -35,14 +35,14 @@ pub struct Listener {
     pub(super) keep_alive: bool,
     /// One permit per connection, if this port has its own connection limit.
     pub(super) limit: Option<Arc<Semaphore>>,
-    pub(super) door: Door,
+    pub(super) accept_mode: AcceptMode,
     pub(super) auth: Option<Arc<QuorumAuth>>,
     /// The process-wide connection limits.
-    pub(super) callers: Arc<Callers>,
+    pub(super) limiter: Arc<ConnectionLimiter>,
     /// The id of the next accepted connection.
-    pub(super) names: Arc<AtomicU64>,
+    pub(super) next_conn_id: Arc<AtomicU64>,
     /// The runtime on which handshakes run.
-    pub(super) handshakes: Handle,
+    pub(super) handshake_runtime: Handle,
 }
 
 impl Listener {
@@ -57,12 +57,12 @@ impl Listener {
         let mut has_warned = false;
         while let Err(why) = listener.open(&mut closed, &mut open, &inbox).await {
             if open.is_empty() && listener.retry_s.is_some_and(has_tried_for) {
-                return inbox.tell(Event::Fatal(why));
+                return inbox.send(Event::Fatal(why));
             }
             if has_tried_for(BIND_RETRY_S) && !std::mem::replace(&mut has_warned, true) {
                 warn!("{why}; retrying");
             }
-            sleep(BIND_RETRY_PAUSE).await;
+            sleep(BIND_RETRY_DELAY).await;
         }
         open.join_all().await;
     }
@@ -78,10 +78,10 @@ impl Listener {
         for addr in std::mem::take(closed) {
             match bind(&addr, self.backlog).await {
                 Ok(socket) => {
-                    let protection = self.protection();
+                    let protection = self.security_label();
                     info!("listening on {addr} ({port:?} port{protection}), bound to {socket}");
                     if open.is_empty() {
-                        inbox.tell(Event::Listening);
+                        inbox.send(Event::Listening);
                     }
                     open.spawn(Arc::clone(self).accept(socket, addr, inbox.clone()));
                 }
@@ -94,12 +94,12 @@ impl Listener {
         outcome
     }
 
-    fn protection(&self) -> &'static str {
-        match (&self.door, &self.auth) {
-            (Door::Plain, None) => "",
-            (Door::Plain, Some(_)) => " with SASL",
-            (Door::Secure(_) | Door::Either(_), None) => " with TLS",
-            (Door::Secure(_) | Door::Either(_), Some(_)) => " with TLS and SASL",
+    fn security_label(&self) -> &'static str {
+        match (&self.accept_mode, &self.auth) {
+            (AcceptMode::Plain, None) => "",
+            (AcceptMode::Plain, Some(_)) => " with SASL",
+            (AcceptMode::Tls(_) | AcceptMode::Unified(_), None) => " with TLS",
+            (AcceptMode::Tls(_) | AcceptMode::Unified(_), Some(_)) => " with TLS and SASL",
         }
     }
 
@@ -110,46 +110,54 @@ impl Listener {
                     // Keep the IPv6 zone, so that a ZooKeeper leader evaluates `ip` ACLs the same
                     // way.
                     remote.set_ip(remote.ip().to_canonical());
-                    self.callers.wait_for_evictions(self.port).await;
+                    self.limiter.wait_for_evictions(self.port).await;
                     match self.admit(&socket, remote) {
-                        Ok(place) => self.receive(socket, remote, place, &inbox),
+                        Ok(place) => self.handle_connection(socket, remote, place, &inbox),
                         Err(error) => info!("connection from {remote} is refused: {error}"),
                     }
                 }
                 Err(error) => {
                     warn!("cannot accept on {addr}: {error}");
-                    sleep(ACCEPT_PAUSE).await;
+                    sleep(ACCEPT_RETRY_DELAY).await;
                 }
             }
         }
     }
 
-    fn admit(&self, socket: &TcpStream, remote: SocketAddr) -> io::Result<Place> {
+    fn admit(&self, socket: &TcpStream, remote: SocketAddr) -> io::Result<Permit> {
         socket.set_nodelay(true)?;
         SockRef::from(socket).set_keepalive(self.keep_alive)?;
         let permit = self.limit.clone().map(Semaphore::try_acquire_owned).transpose();
         let permit = permit.map_err(|_| io::Error::other("the port has reached maxCnxns"))?;
-        let place = self.callers.admit(self.port, remote.ip());
+        let place = self.limiter.admit(self.port, remote.ip());
         let full = || io::Error::other("out of file descriptors (see ulimit -n)");
-        Ok(place.ok_or_else(full)?.with(permit))
+        Ok(place.ok_or_else(full)?.with_port_permit(permit))
     }
 
     /// Passes a connection to the core after the handshakes that this port requires.
-    fn receive(self: &Arc<Self>, socket: TcpStream, remote: SocketAddr, place: Place, to: &Inbox) {
-        if let (Door::Plain, None) = (&self.door, &self.auth) {
-            return to.tell(self.up(Stream::from(socket).at(place), remote));
+    fn handle_connection(
+        self: &Arc<Self>,
+        socket: TcpStream,
+        remote: SocketAddr,
+        place: Permit,
+        to: &Inbox,
+    ) {
+        if let (AcceptMode::Plain, None) = (&self.accept_mode, &self.auth) {
+            return to.send(self.connected_event(Stream::from(socket).with_permit(place), remote));
         }
         let (listener, inbox) = (Arc::clone(self), to.clone());
-        self.handshakes.spawn(async move {
+        self.handshake_runtime.spawn(async move {
             let let_in = tokio::select! {
                 biased;
-                let_in = listener.shake_hands(socket, remote) => let_in,
-                () = place.is_over(Instant::now() + HANDSHAKE_FOR) => {
+                let_in = listener.handshake(socket, remote) => let_in,
+                () = place.expired(Instant::now() + HANDSHAKE_TIMEOUT) => {
                     Err(io::Error::new(io::ErrorKind::TimedOut, "handshake timed out"))
                 }
             };
             match let_in {
-                Ok(stream) => inbox.tell(listener.up(stream.at(place), remote)),
+                Ok(stream) => {
+                    inbox.send(listener.connected_event(stream.with_permit(place), remote))
+                }
                 Err(error) => {
                     let port = listener.port;
                     let line =
@@ -164,16 +172,16 @@ impl Listener {
         });
     }
 
-    async fn shake_hands(&self, socket: TcpStream, remote: SocketAddr) -> io::Result<Stream> {
-        let stream = self.door.let_in(socket, remote.ip()).await?;
+    async fn handshake(&self, socket: TcpStream, remote: SocketAddr) -> io::Result<Stream> {
+        let stream = self.accept_mode.accept(socket, remote.ip()).await?;
         match &self.auth {
-            Some(auth) => sasl::examine(stream, auth, self.port).await,
+            Some(auth) => sasl::authenticate_incoming(stream, auth, self.port).await,
             None => Ok(stream),
         }
     }
 
-    fn up(&self, stream: Stream, remote: SocketAddr) -> Event {
-        let conn = ConnId(self.names.fetch_add(1, Ordering::Relaxed));
-        Event::Up { conn, port: self.port, stream, remote }
+    fn connected_event(&self, stream: Stream, remote: SocketAddr) -> Event {
+        let conn = ConnId(self.next_conn_id.fetch_add(1, Ordering::Relaxed));
+        Event::Connected { conn, port: self.port, stream, remote }
     }
 }

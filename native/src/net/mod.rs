@@ -4,9 +4,9 @@
 //! and the core's output is already framed. A connection's tasks run on the core thread, which also
 //! writes to the socket directly as long as that does not block.
 
-mod callers;
 mod connection;
 mod dial;
+mod limiter;
 mod listener;
 mod network;
 mod outbox;
@@ -19,38 +19,40 @@ mod tls;
 mod tls_error;
 mod writer;
 
-pub use callers::{Callers, Place};
-pub use connection::{Around, Connection, Flushed};
+pub use connection::{Connection, ConnectionContext, FlushResult};
 pub use dial::open;
+pub use limiter::{ConnectionLimiter, Permit};
 pub use network::Network;
 pub use port::{BoundPort, bind};
 pub use stream::Stream;
-pub use tls::{Acceptor, ClientFiles, Connector, Door, require_valid_dates, verify_client_chain};
+pub use tls::{
+    AcceptMode, Acceptor, ClientFiles, Connector, require_valid_dates, verify_client_chain,
+};
 
 use std::time::Duration;
 
 /// The maximum number of bytes per read.
 pub const READ_CHUNK_MAX: usize = 128 * 1024;
 /// The delay between attempts to bind a port.
-const BIND_RETRY_PAUSE: Duration = Duration::from_millis(200);
+const BIND_RETRY_DELAY: Duration = Duration::from_millis(200);
 /// The handshake timeout; equal to Netty's default.
 ///
 /// Operators see (clients, s): Timeout of a TLS handshake, or of a SASL handshake between servers.
 /// The connection is closed.
-const HANDSHAKE_FOR: Duration = Duration::from_secs(10);
+const HANDSHAKE_TIMEOUT: Duration = Duration::from_secs(10);
 /// The delay after a failed `accept`. The usual cause, file descriptor exhaustion, is slow to
 /// clear.
-const ACCEPT_PAUSE: Duration = Duration::from_millis(100);
+const ACCEPT_RETRY_DELAY: Duration = Duration::from_millis(100);
 /// The idle timeout of an unidentified connection on the quorum and election ports.
 ///
 /// Operators see (servers, s): Idle time on a quorum or election port before the peer has
 /// identified itself. The connection is closed.
-const GREETING_FOR: Duration = Duration::from_secs(10);
+const PEER_IDLE_TIMEOUT: Duration = Duration::from_secs(10);
 /// A connection must be identified within this multiple of its idle timeout, even if it keeps
 /// sending data.
-const PATIENCE: u32 = 3;
+const IDENTIFY_TIMEOUT_FACTOR: u32 = 3;
 /// How long a closing connection may take to send its queued data.
-const FLUSH_FOR: Duration = Duration::from_secs(5);
+const FLUSH_TIMEOUT: Duration = Duration::from_secs(5);
 /// How long to read and discard data after closing the write side. Closing a socket with unread
 /// data sends a reset, which can make the peer lose the last reply.
-const LINGER_FOR: Duration = Duration::from_secs(1);
+const LINGER_TIMEOUT: Duration = Duration::from_secs(1);

@@ -9,29 +9,29 @@ use tokio::runtime::Handle;
 use tokio::sync::Semaphore;
 use zablab_core::config::{
     BIND_RETRY_S, HostPort, LISTEN_BACKLOG, Membership, PlainPort, QuorumAuth, ServerConfig,
-    ServerEntry, Sockets, Tls,
+    ServerEntry, SocketConfig, Tls,
 };
 use zablab_core::process::PortKind;
 use zablab_core::wire::election::InitialMessage;
 
-use super::callers::Callers;
-use super::dial::Call;
+use super::dial::Dialer;
+use super::limiter::ConnectionLimiter;
 use super::listener::Listener;
-use super::tls::{Acceptor, Connector, Door};
+use super::tls::{AcceptMode, Acceptor, Connector};
 use crate::descriptors::Budget;
 
 /// The settings and shared state for accepting and opening connections.
 #[derive(Debug)]
 pub struct Network {
-    sockets: Sockets,
+    sockets: SocketConfig,
     client_tls: Option<(Tls, Arc<Acceptor>)>,
     /// The accept mode of the quorum and election ports.
-    peer_door: Door,
+    peer_accept_mode: AcceptMode,
     connector: Option<Arc<Connector>>,
     auth: Option<Arc<QuorumAuth>>,
-    callers: Arc<Callers>,
-    names: Arc<AtomicU64>,
-    handshakes: Handle,
+    limiter: Arc<ConnectionLimiter>,
+    next_conn_id: Arc<AtomicU64>,
+    handshake_runtime: Handle,
 }
 
 impl Network {
@@ -43,7 +43,7 @@ impl Network {
     pub fn load(
         config: &ServerConfig,
         descriptors: usize,
-        handshakes: Handle,
+        handshake_runtime: Handle,
     ) -> Result<Network, String> {
         let budget = Budget::new(config, descriptors)?;
         let acceptor = |context| Acceptor::load(context).map(Arc::new);
@@ -51,22 +51,22 @@ impl Network {
             Some(tls) => Some((tls.clone(), acceptor(&tls.context)?)),
             None => None,
         };
-        let peer_door = match &config.quorum_tls {
-            Some(tls) if tls.is_unified => Door::Either(acceptor(&tls.context)?),
-            Some(tls) => Door::Secure(acceptor(&tls.context)?),
-            None => Door::Plain,
+        let peer_accept_mode = match &config.quorum_tls {
+            Some(tls) if tls.is_unified => AcceptMode::Unified(acceptor(&tls.context)?),
+            Some(tls) => AcceptMode::Tls(acceptor(&tls.context)?),
+            None => AcceptMode::Plain,
         };
         let calling = config.quorum_tls.as_ref().filter(|tls| tls.calls);
-        let connector = calling.map(|tls| Connector::to_peers(&tls.context)).transpose()?;
+        let connector = calling.map(|tls| Connector::for_peers(&tls.context)).transpose()?;
         Ok(Network {
             sockets: config.sockets,
             client_tls,
-            peer_door,
+            peer_accept_mode,
             connector: connector.map(Arc::new),
             auth: config.quorum_auth.clone().map(Arc::new),
-            callers: Callers::new(budget.for_clients, budget.for_servers),
-            names: Arc::new(AtomicU64::new(1)),
-            handshakes,
+            limiter: ConnectionLimiter::new(budget.for_clients, budget.for_servers),
+            next_conn_id: Arc::new(AtomicU64::new(1)),
+            handshake_runtime,
         })
     }
 
@@ -74,28 +74,32 @@ impl Network {
     /// a TLS listener.
     pub fn listeners(&self, port: PortKind, addr: HostPort, members: &Membership) -> Vec<Listener> {
         if port != PortKind::Client {
-            return vec![self.for_servers(port, all_addrs(members.own.iter(), addr))];
+            return vec![self.peer_listener(port, all_addrs(members.own.iter(), addr))];
         }
         let Some((tls, acceptor)) = &self.client_tls else {
-            return vec![self.for_clients(addr, Door::Plain)];
+            return vec![self.client_listener(addr, AcceptMode::Plain)];
         };
         let plain = match tls.plain {
             PlainPort::None => None,
-            PlainPort::Plain => Some((addr, Door::Plain)),
-            PlainPort::Unified => Some((addr, Door::Either(Arc::clone(acceptor)))),
+            PlainPort::Plain => Some((addr, AcceptMode::Plain)),
+            PlainPort::Unified => Some((addr, AcceptMode::Unified(Arc::clone(acceptor)))),
         };
-        let secure = tls.addr.clone().map(|addr| (addr, Door::Secure(Arc::clone(acceptor))));
-        plain.into_iter().chain(secure).map(|(addr, door)| self.for_clients(addr, door)).collect()
+        let secure = tls.addr.clone().map(|addr| (addr, AcceptMode::Tls(Arc::clone(acceptor))));
+        plain
+            .into_iter()
+            .chain(secure)
+            .map(|(addr, accept_mode)| self.client_listener(addr, accept_mode))
+            .collect()
     }
 
     /// Returns a dialer for the server at `addr`.
-    pub fn call(&self, port: PortKind, addr: HostPort, members: &Membership) -> Call {
+    pub fn dialer(&self, port: PortKind, addr: HostPort, members: &Membership) -> Dialer {
         let ensembles = members.ensemble.iter().chain(&members.next);
         let greeter = members.own.as_ref().filter(|_| port == PortKind::Election);
-        Call {
+        Dialer {
             port,
             addrs: all_addrs(ensembles.flat_map(|ensemble| ensemble.servers.values()), addr),
-            head_start: Duration::from_millis(self.sockets.head_start_ms.into()),
+            attempt_delay: Duration::from_millis(self.sockets.head_start_ms.into()),
             keep_alive: self.sockets.server_keep_alive,
             connector: self.connector.clone(),
             login: self.auth.as_ref().and_then(|auth| auth.login.clone()),
@@ -103,7 +107,7 @@ impl Network {
         }
     }
 
-    fn for_clients(&self, addr: HostPort, door: Door) -> Listener {
+    fn client_listener(&self, addr: HostPort, accept_mode: AcceptMode) -> Listener {
         Listener {
             port: PortKind::Client,
             addrs: vec![addr],
@@ -111,15 +115,15 @@ impl Network {
             backlog: self.sockets.client_backlog,
             keep_alive: self.sockets.client_keep_alive,
             limit: self.sockets.max_cnxns.map(|max| Arc::new(Semaphore::new(max as usize))),
-            door,
+            accept_mode,
             auth: None,
-            callers: Arc::clone(&self.callers),
-            names: Arc::clone(&self.names),
-            handshakes: self.handshakes.clone(),
+            limiter: Arc::clone(&self.limiter),
+            next_conn_id: Arc::clone(&self.next_conn_id),
+            handshake_runtime: self.handshake_runtime.clone(),
         }
     }
 
-    fn for_servers(&self, port: PortKind, mut addrs: Vec<HostPort>) -> Listener {
+    fn peer_listener(&self, port: PortKind, mut addrs: Vec<HostPort>) -> Listener {
         if self.sockets.listens_on_all {
             for addr in &mut addrs {
                 addr.host = Ipv4Addr::UNSPECIFIED.to_string();
@@ -137,11 +141,11 @@ impl Network {
             backlog: LISTEN_BACKLOG,
             keep_alive: self.sockets.server_keep_alive,
             limit: None,
-            door: self.peer_door.clone(),
+            accept_mode: self.peer_accept_mode.clone(),
             auth: self.auth.clone(),
-            callers: Arc::clone(&self.callers),
-            names: Arc::clone(&self.names),
-            handshakes: self.handshakes.clone(),
+            limiter: Arc::clone(&self.limiter),
+            next_conn_id: Arc::clone(&self.next_conn_id),
+            handshake_runtime: self.handshake_runtime.clone(),
         }
     }
 }

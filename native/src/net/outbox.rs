@@ -9,58 +9,60 @@ use bytes::{Bytes, BytesMut};
 use zablab_core::wire::message::Message;
 
 /// Below this size, copying the data is cheaper than writing it as a separate buffer.
-const JOIN_BELOW: usize = 4 << 10;
+const COALESCE_THRESHOLD: usize = 4 << 10;
 /// The allocation size of the coalescing buffer.
 const BLOCK_LEN: usize = 16 << 10;
 /// The queue capacity that an idle connection retains.
-const PIECES_KEPT_MAX: usize = 8;
+const IDLE_QUEUE_CAPACITY: usize = 8;
 
 /// An ordered queue of outgoing bytes.
 #[derive(Debug, Default)]
 pub struct Outbox {
     /// The buffers that are ready to be written; none is empty.
-    pieces: VecDeque<Bytes>,
+    buffers: VecDeque<Bytes>,
     /// Coalesced data that follows the queued buffers.
-    joined: BytesMut,
+    coalesced: BytesMut,
 }
 
 impl Outbox {
     pub fn push(&mut self, message: Message) {
         let (before, shared, after) = message.parts();
-        if shared.is_none() && before.len() >= JOIN_BELOW {
-            return self.pieces().push_back(message.into_bytes());
+        if shared.is_none() && before.len() >= COALESCE_THRESHOLD {
+            return self.buffers().push_back(message.into_bytes());
         }
-        self.join(before);
+        self.coalesce(before);
         match shared {
-            Some(value) if value.len() >= JOIN_BELOW => self.pieces().push_back(value.clone()),
-            Some(value) => self.join(value),
+            Some(value) if value.len() >= COALESCE_THRESHOLD => {
+                self.buffers().push_back(value.clone())
+            }
+            Some(value) => self.coalesce(value),
             None => {}
         }
-        self.join(after);
+        self.coalesce(after);
     }
 
     /// Returns all queued buffers. The caller removes the data that it writes.
-    pub fn pieces(&mut self) -> &mut VecDeque<Bytes> {
-        if !self.joined.is_empty() {
-            self.pieces.push_back(self.joined.split().freeze());
+    pub fn buffers(&mut self) -> &mut VecDeque<Bytes> {
+        if !self.coalesced.is_empty() {
+            self.buffers.push_back(self.coalesced.split().freeze());
         }
-        &mut self.pieces
+        &mut self.buffers
     }
 
     /// Releases unused capacity.
     pub fn shrink(&mut self) {
-        self.pieces().shrink_to(PIECES_KEPT_MAX);
-        self.joined = BytesMut::new();
+        self.buffers().shrink_to(IDLE_QUEUE_CAPACITY);
+        self.coalesced = BytesMut::new();
     }
 
-    fn join(&mut self, bytes: &[u8]) {
-        if self.joined.len() + bytes.len() > self.joined.capacity() {
+    fn coalesce(&mut self, bytes: &[u8]) {
+        if self.coalesced.len() + bytes.len() > self.coalesced.capacity() {
             // Allocate only what the first message needs: a watch can notify thousands of
             // connections with one message each.
-            let room = if self.pieces().is_empty() { 0 } else { BLOCK_LEN };
-            self.joined = BytesMut::with_capacity(room.max(bytes.len()));
+            let room = if self.buffers().is_empty() { 0 } else { BLOCK_LEN };
+            self.coalesced = BytesMut::with_capacity(room.max(bytes.len()));
         }
-        self.joined.extend_from_slice(bytes);
+        self.coalesced.extend_from_slice(bytes);
     }
 }
 
@@ -72,7 +74,15 @@ mod tests {
 
     #[test]
     fn preserves_order_for_all_message_sizes() {
-        let sizes = [0, 1, JOIN_BELOW - 1, JOIN_BELOW, BLOCK_LEN - 8, BLOCK_LEN, 3 * BLOCK_LEN];
+        let sizes = [
+            0,
+            1,
+            COALESCE_THRESHOLD - 1,
+            COALESCE_THRESHOLD,
+            BLOCK_LEN - 8,
+            BLOCK_LEN,
+            3 * BLOCK_LEN,
+        ];
         let (mut outbox, mut wanted) = (Outbox::default(), Vec::new());
         for (own, shared) in sizes.iter().flat_map(|own| sizes.map(|shared| (*own, shared))) {
             let mut out = Writer::default();
@@ -84,14 +94,14 @@ mod tests {
             }
         }
         outbox.shrink();
-        assert!(outbox.pieces().iter().all(|piece| !piece.is_empty()));
-        assert_eq!(outbox.pieces().make_contiguous().concat(), wanted);
+        assert!(outbox.buffers().iter().all(|piece| !piece.is_empty()));
+        assert_eq!(outbox.buffers().make_contiguous().concat(), wanted);
     }
 
     #[test]
     fn coalesces_small_messages() {
         let mut outbox = Outbox::default();
         (0..100).for_each(|_| outbox.push(Bytes::from_static(b"small").into()));
-        assert_eq!(outbox.pieces().len(), 2);
+        assert_eq!(outbox.buffers().len(), 2);
     }
 }

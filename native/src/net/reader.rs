@@ -13,7 +13,7 @@ use tracing::debug;
 use zablab_core::process::Input;
 use zablab_core::types::ConnId;
 
-use super::{PATIENCE, READ_CHUNK_MAX, Stream};
+use super::{IDENTIFY_TIMEOUT_FACTOR, READ_CHUNK_MAX, Stream};
 use crate::admin::Counters;
 use crate::inbox::{Event, Inbox};
 
@@ -29,7 +29,7 @@ pub struct Reader {
     pub may_read: watch::Receiver<bool>,
     pub inbox: Inbox,
     /// The idle timeout until the core has identified the peer.
-    pub silence_max: Duration,
+    pub idle_timeout: Duration,
 }
 
 impl Reader {
@@ -40,13 +40,13 @@ impl Reader {
         if let Err(error) = self.read_all(counters).await {
             debug!("connection {} ended: {error}", self.conn);
         }
-        self.inbox.tell(Event::Input(Input::ConnDown { conn: self.conn }));
+        self.inbox.send(Event::Input(Input::ConnDown { conn: self.conn }));
     }
 
     async fn read_all(&mut self, counters: Option<Arc<Counters>>) -> io::Result<()> {
         let is_client = counters.is_some();
-        let unknown_until = Instant::now() + self.silence_max * PATIENCE;
-        let mut silent_until = Instant::now() + self.silence_max;
+        let identify_deadline = Instant::now() + self.idle_timeout * IDENTIFY_TIMEOUT_FACTOR;
+        let mut idle_deadline = Instant::now() + self.idle_timeout;
         loop {
             let Ok(_) = self.may_read.wait_for(|may_read| *may_read).await else {
                 return Ok(());
@@ -55,7 +55,7 @@ impl Reader {
                 biased;
                 ready = self.stream.readable() => ready?,
                 _ = self.may_read.changed() => continue,
-                () = is_over(&self.stream, silent_until) => {
+                () = permit_expired(&self.stream, idle_deadline) => {
                     return Err(io::ErrorKind::TimedOut.into());
                 }
             }
@@ -64,9 +64,9 @@ impl Reader {
                 Err(error) if error.kind() == io::ErrorKind::WouldBlock => continue,
                 chunk => chunk?,
             };
-            silent_until = unknown_until.min(Instant::now() + self.silence_max);
+            idle_deadline = identify_deadline.min(Instant::now() + self.idle_timeout);
             if let Some(counters) = &counters {
-                counters.received(chunk.len());
+                counters.record_received(chunk.len());
             }
             let is_full = chunk.len() >= READ_CHUNK_MAX;
             self.inbox.chunk(self.conn, chunk).await;
@@ -84,17 +84,17 @@ impl Reader {
         buffer.reserve(READ_CHUNK_MAX);
         let len = self.stream.try_read_buf(buffer)?;
         if len < buffer.capacity() {
-            self.stream.expect_no_more();
+            self.stream.clear_read_readiness();
         }
         let is_little = len < READ_CHUNK_MAX / 2;
         Ok(if is_little { Bytes::copy_from_slice(buffer) } else { std::mem::take(buffer).freeze() })
     }
 }
 
-/// Completes when an unidentified connection must be closed; see [`super::Place::is_over`].
-pub async fn is_over(stream: &Stream, at: Instant) {
-    match stream.place() {
-        Some(place) => place.is_over(at).await,
+/// Completes when an unidentified connection must be closed; see [`super::Place::permit_expired`].
+pub async fn permit_expired(stream: &Stream, at: Instant) {
+    match stream.permit() {
+        Some(place) => place.expired(at).await,
         None => pending().await,
     }
 }

@@ -11,7 +11,7 @@ use rustls::crypto::ring;
 use tokio::time::timeout;
 use zablab_core::config::{Login, QuorumAuth};
 use zablab_core::process::PortKind;
-use zablab_core::quorum_auth::{AuthLearner, AuthServer, BEGINS_WITHIN_MS, Handshake};
+use zablab_core::quorum_auth::{AUTH_START_TIMEOUT_MS, AuthLearner, AuthServer, Handshake};
 use zablab_core::wire::election::InitialMessage;
 
 use super::stream::{Prelude, Stream};
@@ -20,14 +20,18 @@ use super::stream::{Prelude, Stream};
 const READ_CHUNK: usize = 1024;
 
 /// Authenticates an incoming connection. The caller must apply a timeout.
-pub async fn examine(stream: Stream, auth: &QuorumAuth, port: PortKind) -> io::Result<Stream> {
+pub async fn authenticate_incoming(
+    stream: Stream,
+    auth: &QuorumAuth,
+    port: PortKind,
+) -> io::Result<Stream> {
     let server = AuthServer::new(&auth.users, auth.is_required, port, nonce()?);
     let received = run(&stream, server).await?;
-    Ok(stream.after(Prelude { received, has_greeted: false }))
+    Ok(stream.with_prelude(Prelude { received, has_greeted: false }))
 }
 
 /// Authenticates this server on an outgoing connection. The caller must apply a timeout.
-pub async fn prove(
+pub async fn authenticate_outgoing(
     stream: Stream,
     login: &Login,
     greeting: Option<&InitialMessage>,
@@ -36,26 +40,26 @@ pub async fn prove(
     let learner = AuthLearner::begin(login, greeting, nonce()?, &mut out);
     stream.write_all(out.concat().into()).await?;
     let received = run(&stream, learner).await?;
-    Ok(stream.after(Prelude { received, has_greeted: greeting.is_some() }))
+    Ok(stream.with_prelude(Prelude { received, has_greeted: greeting.is_some() }))
 }
 
 async fn run(stream: &Stream, mut handshake: impl Handshake) -> io::Result<Bytes> {
-    let patience = Duration::from_millis(BEGINS_WITHIN_MS);
+    let first_packet_timeout = Duration::from_millis(AUTH_START_TIMEOUT_MS);
     loop {
-        let chunk = match handshake.if_silent() {
+        let chunk = match handshake.on_timeout() {
             None => next_chunk(stream).await?,
-            Some(received) => match timeout(patience, next_chunk(stream)).await {
+            Some(received) => match timeout(first_packet_timeout, next_chunk(stream)).await {
                 Ok(Ok(chunk)) => chunk,
                 Ok(Err(_)) | Err(_) => return Ok(received),
             },
         };
         let mut out = Vec::new();
-        let outcome = handshake.take(chunk, &mut out);
+        let outcome = handshake.on_bytes(chunk, &mut out);
         let written = stream.write_all(out.concat().into()).await;
         // A refused peer may have closed the connection already; the refusal is the error to log.
         let outcome = outcome.map_err(|error| match handshake.refused_user() {
-            Some(user) => refusal(format!("{error} ({user})")),
-            None => refusal(error),
+            Some(user) => auth_error(format!("{error} ({user})")),
+            None => auth_error(error),
         })?;
         written?;
         if let Some(received) = outcome {
@@ -67,12 +71,12 @@ async fn run(stream: &Stream, mut handshake: impl Handshake) -> io::Result<Bytes
 async fn next_chunk(stream: &Stream) -> io::Result<Bytes> {
     let mut buffer = BytesMut::with_capacity(READ_CHUNK);
     match stream.read(&mut buffer).await? {
-        0 => Err(refusal("the peer closed the connection during the SASL handshake")),
+        0 => Err(auth_error("the peer closed the connection during the SASL handshake")),
         _ => Ok(buffer.freeze()),
     }
 }
 
-fn refusal(why: impl Display) -> io::Error {
+fn auth_error(why: impl Display) -> io::Error {
     io::Error::new(io::ErrorKind::PermissionDenied, format!("quorum.auth: {why}"))
 }
 

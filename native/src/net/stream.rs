@@ -16,20 +16,20 @@ use socket2::SockRef;
 use tokio::io::Interest;
 use tokio::net::TcpStream;
 
-use super::Place;
+use super::Permit;
 use super::tls_error::to_io_error;
 
 /// The maximum number of buffers per vectored write.
-const PIECES_MAX: usize = 1024;
-const HANGS_UP: &str = "the peer closed the connection during the TLS handshake";
+const MAX_IO_SLICES: usize = 1024;
+const HANDSHAKE_EOF_MESSAGE: &str = "the peer closed the connection during the TLS handshake";
 
 /// A bidirectional byte stream, plaintext or TLS.
 #[derive(Debug)]
 pub struct Stream {
     socket: TcpStream,
-    tls: Option<Box<Secured>>,
+    tls: Option<Box<TlsState>>,
     /// The permit of an incoming connection, released after the socket is closed.
-    place: Option<Place>,
+    permit: Option<Permit>,
     prelude: Prelude,
 }
 
@@ -43,16 +43,16 @@ pub struct Prelude {
 }
 
 #[derive(Debug)]
-struct Secured {
+struct TlsState {
     session: Mutex<Session>,
     subject: Option<String>,
 }
 
 impl Stream {
-    /// Creates a TLS stream. [`Stream::shake_hands`] must be called before any other IO.
-    pub fn secured(socket: TcpStream, session: impl Into<Session>) -> Stream {
+    /// Creates a TLS stream. [`Stream::handshake`] must be called before any other IO.
+    pub fn new_tls(socket: TcpStream, session: impl Into<Session>) -> Stream {
         let session = Mutex::new(session.into());
-        let tls = Some(Box::new(Secured { session, subject: None }));
+        let tls = Some(Box::new(TlsState { session, subject: None }));
         Stream { tls, ..socket.into() }
     }
 
@@ -60,7 +60,7 @@ impl Stream {
     ///
     /// # Errors
     /// Fails on a socket error or a TLS error. The peer is notified of a TLS error by an alert.
-    pub async fn shake_hands(&self) -> io::Result<()> {
+    pub async fn handshake(&self) -> io::Result<()> {
         loop {
             self.send(VecDeque::new()).await?;
             if self.session().is_none_or(|session| !session.is_handshaking()) {
@@ -69,8 +69,10 @@ impl Stream {
             self.socket.readable().await?;
             let Some(mut session) = self.session() else { return Ok(()) };
             match session.read_tls(&mut &*self) {
-                Ok(0) => return Err(io::Error::new(io::ErrorKind::UnexpectedEof, HANGS_UP)),
-                read => is_done(read)?,
+                Ok(0) => {
+                    return Err(io::Error::new(io::ErrorKind::UnexpectedEof, HANDSHAKE_EOF_MESSAGE));
+                }
+                read => ignore_would_block(read)?,
             }
             if let Err(error) = session.process_new_packets() {
                 // Try to send the alert. If that would block, the peer only sees the connection
@@ -92,7 +94,7 @@ impl Stream {
     }
 
     /// Sets the subject of the client's certificate.
-    pub fn of(mut self, subject: String) -> Stream {
+    pub fn with_subject(mut self, subject: String) -> Stream {
         if let Some(tls) = &mut self.tls {
             tls.subject = Some(subject);
         }
@@ -100,12 +102,12 @@ impl Stream {
     }
 
     /// Attaches the permit of an incoming connection.
-    pub fn at(self, place: Place) -> Stream {
-        Stream { place: Some(place), ..self }
+    pub fn with_permit(self, place: Permit) -> Stream {
+        Stream { permit: Some(place), ..self }
     }
 
     /// Attaches the data exchanged during the SASL handshake.
-    pub fn after(self, prelude: Prelude) -> Stream {
+    pub fn with_prelude(self, prelude: Prelude) -> Stream {
         Stream { prelude, ..self }
     }
 
@@ -115,8 +117,8 @@ impl Stream {
     }
 
     /// Returns the connection's permit, or `None` for an outgoing connection.
-    pub fn place(&self) -> Option<&Place> {
-        self.place.as_ref()
+    pub fn permit(&self) -> Option<&Permit> {
+        self.permit.as_ref()
     }
 
     /// Returns the subject of the client's verified certificate.
@@ -131,7 +133,7 @@ impl Stream {
 
     /// Clears read readiness after a short read, to save a system call. Must be called on the
     /// thread that polls the socket, or a readiness event since that read could be lost.
-    pub fn expect_no_more(&self) {
+    pub fn clear_read_readiness(&self) {
         if self.tls.is_none() {
             let _ = self
                 .socket
@@ -219,10 +221,10 @@ impl Stream {
         if bytes.is_empty() { Ok(()) } else { self.send([bytes].into()).await }
     }
 
-    async fn send(&self, mut pieces: VecDeque<Bytes>) -> io::Result<()> {
-        while !pieces.is_empty() || !self.is_flushed() {
+    async fn send(&self, mut buffers: VecDeque<Bytes>) -> io::Result<()> {
+        while !buffers.is_empty() || !self.is_flushed() {
             self.writable().await?;
-            is_done(self.try_write(&mut pieces))?;
+            ignore_would_block(self.try_write(&mut buffers))?;
         }
         Ok(())
     }
@@ -231,12 +233,12 @@ impl Stream {
     ///
     /// # Errors
     /// Fails on a socket error.
-    pub async fn throw_away(&self) -> io::Result<()> {
+    pub async fn drain(&self) -> io::Result<()> {
         loop {
             self.socket.readable().await?;
             match self.socket.try_read(&mut [0; 4096]) {
                 Ok(0) => return Ok(()),
-                read => is_done(read)?,
+                read => ignore_would_block(read)?,
             }
             // Yield periodically so that an always-ready socket cannot monopolize the thread.
             tokio::task::coop::consume_budget().await;
@@ -248,10 +250,10 @@ impl Stream {
     ///
     /// # Errors
     /// Returns `WouldBlock` if nothing could be written, or a socket error.
-    pub fn try_write(&self, pieces: &mut VecDeque<Bytes>) -> io::Result<u64> {
+    pub fn try_write(&self, buffers: &mut VecDeque<Bytes>) -> io::Result<u64> {
         let Some(mut session) = self.session() else {
-            let written = self.socket.try_write_vectored(&slices(pieces))?;
-            return taken_out(pieces, written);
+            let written = self.socket.try_write_vectored(&slices(buffers))?;
+            return advance_buffers(buffers, written);
         };
         let mut taken = 0;
         loop {
@@ -261,11 +263,11 @@ impl Stream {
                 }
                 flushed => flushed?,
             }
-            if pieces.is_empty() {
+            if buffers.is_empty() {
                 return Ok(taken);
             }
-            let written = session.writer().write_vectored(&slices(pieces))?;
-            taken += taken_out(pieces, written)?;
+            let written = session.writer().write_vectored(&slices(buffers))?;
+            taken += advance_buffers(buffers, written)?;
         }
     }
 
@@ -278,7 +280,7 @@ impl Stream {
     ///
     /// # Errors
     /// Fails on a socket error.
-    pub async fn finish(&self) -> io::Result<()> {
+    pub async fn shutdown(&self) -> io::Result<()> {
         if let Some(mut session) = self.session() {
             session.send_close_notify();
         }
@@ -295,7 +297,7 @@ impl Stream {
 
 impl From<TcpStream> for Stream {
     fn from(socket: TcpStream) -> Stream {
-        Stream { socket, tls: None, place: None, prelude: Prelude::default() }
+        Stream { socket, tls: None, permit: None, prelude: Prelude::default() }
     }
 }
 
@@ -322,7 +324,7 @@ impl Write for &Stream {
 }
 
 /// Converts `WouldBlock` to success and propagates all other errors.
-fn is_done<T>(tried: io::Result<T>) -> io::Result<()> {
+fn ignore_would_block<T>(tried: io::Result<T>) -> io::Result<()> {
     match tried {
         Err(error) if error.kind() != io::ErrorKind::WouldBlock => Err(error),
         Ok(_) | Err(_) => Ok(()),
@@ -340,23 +342,23 @@ fn flush(session: &mut Session, mut stream: &Stream) -> io::Result<()> {
 }
 
 /// Returns the first buffers of the queue as slices for a vectored write.
-fn slices(pieces: &VecDeque<Bytes>) -> Vec<IoSlice<'_>> {
-    pieces.iter().take(PIECES_MAX).map(|piece| IoSlice::new(piece)).collect()
+fn slices(buffers: &VecDeque<Bytes>) -> Vec<IoSlice<'_>> {
+    buffers.iter().take(MAX_IO_SLICES).map(|piece| IoSlice::new(piece)).collect()
 }
 
-fn taken_out(pieces: &mut VecDeque<Bytes>, written: usize) -> io::Result<u64> {
+fn advance_buffers(buffers: &mut VecDeque<Bytes>, written: usize) -> io::Result<u64> {
     if written == 0 {
         return Err(io::ErrorKind::WriteZero.into());
     }
     let mut left = written;
     while left > 0 {
-        let first = pieces.front_mut().expect("wrote more bytes than were queued");
+        let first = buffers.front_mut().expect("wrote more bytes than were queued");
         if first.len() > left {
             first.advance(left);
             break;
         }
         left -= first.len();
-        pieces.pop_front();
+        buffers.pop_front();
     }
     Ok(written as u64)
 }

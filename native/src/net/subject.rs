@@ -4,7 +4,7 @@
 //! are compared byte by byte.
 
 /// The attribute types that have a keyword (RFC 2253, section 2.3), by DER-encoded OID.
-const WORDS: [(&[u8], &str); 9] = [
+const KEYWORDS: [(&[u8], &str); 9] = [
     (&[0x55, 4, 3], "CN"),
     (&[0x55, 4, 6], "C"),
     (&[0x55, 4, 7], "L"),
@@ -18,7 +18,7 @@ const WORDS: [(&[u8], &str); 9] = [
 /// The string types whose bytes are shown as UTF-8 regardless of their encoding: UTF8String,
 /// PrintableString, T61String, IA5String, GeneralString and BMPString. Other types are shown in
 /// hex.
-const TEXT: [u8; 6] = [0x0c, 0x13, 0x14, 0x16, 0x1b, 0x1e];
+const STRING_TAGS: [u8; 6] = [0x0c, 0x13, 0x14, 0x16, 0x1b, 0x1e];
 const SEQUENCE: u8 = 0x30;
 const SET: u8 = 0x31;
 const OBJECT_IDENTIFIER: u8 = 0x06;
@@ -30,10 +30,10 @@ const ESCAPED: &str = ",=+<>#;\"\\";
 pub fn rfc2253(mut subject: &[u8]) -> Option<String> {
     let mut names = Vec::new();
     while !subject.is_empty() {
-        let mut set = Value::take_of(&mut subject, SET)?.content;
+        let mut set = DerValue::take_tagged(&mut subject, SET)?.content;
         let mut parts = Vec::new();
         while !set.is_empty() {
-            let pair = Value::take_of(&mut set, SEQUENCE)?.content;
+            let pair = DerValue::take_tagged(&mut set, SEQUENCE)?.content;
             parts.push(attribute(pair)?);
         }
         names.push(parts.join("+"));
@@ -44,19 +44,19 @@ pub fn rfc2253(mut subject: &[u8]) -> Option<String> {
 
 /// Returns the keyword of an attribute type, given the DER contents of its OID.
 pub fn keyword(id: &[u8]) -> Option<&'static str> {
-    WORDS.iter().find(|(known, _)| *known == id).map(|(_, word)| *word)
+    KEYWORDS.iter().find(|(known, _)| *known == id).map(|(_, word)| *word)
 }
 
 /// Formats an attribute as `type=value`.
 fn attribute(mut pair: &[u8]) -> Option<String> {
-    let id = Value::take_of(&mut pair, OBJECT_IDENTIFIER)?.content;
-    let value = Value::take(&mut pair).filter(|_| pair.is_empty())?;
+    let id = DerValue::take_tagged(&mut pair, OBJECT_IDENTIFIER)?.content;
+    let value = DerValue::take(&mut pair).filter(|_| pair.is_empty())?;
     match keyword(id) {
-        Some(word) if TEXT.contains(&value.tag) => {
+        Some(word) if STRING_TAGS.contains(&value.tag) => {
             Some(format!("{word}={}", escaped(&String::from_utf8_lossy(value.content))))
         }
         Some(word) => Some(format!("{word}={}", hex(value.whole))),
-        None => Some(format!("{}={}", dotted(id)?, hex(value.whole))),
+        None => Some(format!("{}={}", dotted_oid(id)?, hex(value.whole))),
     }
 }
 
@@ -84,7 +84,7 @@ fn hex(bytes: &[u8]) -> String {
 }
 
 /// Formats an OID in dotted-decimal notation (X.690, section 8.19).
-fn dotted(id: &[u8]) -> Option<String> {
+fn dotted_oid(id: &[u8]) -> Option<String> {
     let mut numbers = Vec::new();
     let mut number: u64 = 0;
     for byte in id {
@@ -106,15 +106,15 @@ fn dotted(id: &[u8]) -> Option<String> {
 }
 
 /// A DER tag-length-value element.
-struct Value<'a> {
+struct DerValue<'a> {
     tag: u8,
     content: &'a [u8],
     /// The complete encoding, including tag and length.
     whole: &'a [u8],
 }
 
-impl<'a> Value<'a> {
-    fn take(from: &mut &'a [u8]) -> Option<Value<'a>> {
+impl<'a> DerValue<'a> {
+    fn take(from: &mut &'a [u8]) -> Option<DerValue<'a>> {
         let all = *from;
         let (&tag, rest) = all.split_first()?;
         let (&first, mut rest) = rest.split_first()?;
@@ -130,11 +130,11 @@ impl<'a> Value<'a> {
         };
         let (content, after) = rest.split_at_checked(length)?;
         *from = after;
-        Some(Value { tag, content, whole: &all[..all.len() - after.len()] })
+        Some(DerValue { tag, content, whole: &all[..all.len() - after.len()] })
     }
 
-    fn take_of(from: &mut &'a [u8], tag: u8) -> Option<Value<'a>> {
-        Value::take(from).filter(|value| value.tag == tag)
+    fn take_tagged(from: &mut &'a [u8], tag: u8) -> Option<DerValue<'a>> {
+        DerValue::take(from).filter(|value| value.tag == tag)
     }
 }
 

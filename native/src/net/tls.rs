@@ -18,7 +18,7 @@ mod trust;
 
 pub use checks::require_valid_dates;
 pub use client::{ClientFiles, Connector};
-pub use server::{Acceptor, Door, verify_client_chain};
+pub use server::{AcceptMode, Acceptor, verify_client_chain};
 
 #[cfg(test)]
 mod tests;

@@ -26,11 +26,13 @@ fn describe(error: &Error) -> String {
         Error::InvalidMessage(InvalidMessage::InvalidContentType) => {
             "the peer is not using TLS".into()
         }
-        Error::InvalidMessage(what) => format!("invalid TLS message: {}", words(what)),
+        Error::InvalidMessage(what) => format!("invalid TLS message: {}", variant_name(what)),
         Error::AlertReceived(AlertDescription::UnknownCA) => {
             "the peer does not trust the issuer of our certificate (TLS alert: unknown CA)".into()
         }
-        Error::AlertReceived(alert) => format!("the peer sent the TLS alert: {}", words(alert)),
+        Error::AlertReceived(alert) => {
+            format!("the peer sent the TLS alert: {}", variant_name(alert))
+        }
         Error::PeerIncompatible(
             PeerIncompatible::Tls12NotOffered
             | PeerIncompatible::Tls12NotOfferedOrEnabled
@@ -38,8 +40,10 @@ fn describe(error: &Error) -> String {
             | PeerIncompatible::ServerDoesNotSupportTls12Or13
             | PeerIncompatible::ServerTlsVersionIsDisabledByOurConfig,
         ) => "the peer supports none of the enabled TLS protocol versions".into(),
-        Error::PeerIncompatible(what) => format!("the peer is incompatible: {}", words(what)),
-        Error::PeerMisbehaved(what) => format!("the peer violated TLS: {}", words(what)),
+        Error::PeerIncompatible(what) => {
+            format!("the peer is incompatible: {}", variant_name(what))
+        }
+        Error::PeerMisbehaved(what) => format!("the peer violated TLS: {}", variant_name(what)),
         Error::InappropriateMessage { .. } | Error::InappropriateHandshakeMessage { .. } => {
             "the peer sent an unexpected TLS message".into()
         }
@@ -62,7 +66,7 @@ pub fn describe_certificate_error(error: &CertificateError) -> String {
             format!("certificate is not valid before {}", date_of(*not_before))
         }
         CertificateError::Other(reason) => reason.to_string(),
-        error => words(error),
+        error => variant_name(error),
     }
 }
 
@@ -76,16 +80,16 @@ pub fn date(seconds: i64) -> String {
 }
 
 /// Returns the name of an enum variant as lowercase words, without its fields.
-fn words(variant: &impl fmt::Debug) -> String {
-    let (mut words, mut after_uppercase) = (String::new(), true);
+fn variant_name(variant: &impl fmt::Debug) -> String {
+    let (mut variant_name, mut after_uppercase) = (String::new(), true);
     for letter in format!("{variant:?}").chars().take_while(char::is_ascii_alphanumeric) {
         if letter.is_ascii_uppercase() && !after_uppercase {
-            words.push(' ');
+            variant_name.push(' ');
         }
         after_uppercase = letter.is_ascii_uppercase();
-        words.push(letter.to_ascii_lowercase());
+        variant_name.push(letter.to_ascii_lowercase());
     }
-    words
+    variant_name
 }
 
 #[cfg(test)]

@@ -12,28 +12,28 @@ use tracing::debug;
 use zablab_core::process::Input;
 use zablab_core::types::ConnId;
 
-use super::{LINGER_FOR, Stream};
+use super::{LINGER_TIMEOUT, Stream};
 use crate::inbox::{Event, Inbox};
 
 /// The number of snapshot chunks that are serialized ahead of being sent.
-const PIECES_AHEAD: usize = 16;
+const SNAPSHOT_QUEUE_CAPACITY: usize = 16;
 /// Snapshot progress is reported after this many bytes, so that the core knows the learner is
 /// alive.
-const SNAPSHOT_REPORT: usize = 1 << 20;
+const SNAPSHOT_PROGRESS_INTERVAL: usize = 1 << 20;
 
 /// A unit of work for the writer task.
 #[derive(Debug)]
-pub enum Item {
-    Pieces(VecDeque<Bytes>),
+pub enum WriteItem {
+    Buffers(VecDeque<Bytes>),
     /// A snapshot, serialized in chunks off the core thread when it is sent, because it can be as
     /// large as the whole tree.
-    Snapshot(Maker),
+    Snapshot(SnapshotEncoder),
     Close,
 }
 
-pub struct Maker(pub Box<dyn FnOnce(mpsc::Sender<Bytes>) + Send>);
+pub struct SnapshotEncoder(pub Box<dyn FnOnce(mpsc::Sender<Bytes>) + Send>);
 
-impl std::fmt::Debug for Maker {
+impl std::fmt::Debug for SnapshotEncoder {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         f.write_str("SnapshotEncoder")
     }
@@ -53,7 +53,7 @@ pub struct Progress {
 pub struct Writer {
     pub conn: ConnId,
     pub stream: Arc<Stream>,
-    pub items: mpsc::UnboundedReceiver<Item>,
+    pub items: mpsc::UnboundedReceiver<WriteItem>,
     pub progress: Arc<Progress>,
     pub inbox: Inbox,
 }
@@ -62,39 +62,39 @@ impl Writer {
     pub async fn run(mut self) {
         if let Err(error) = self.write_all().await {
             debug!("connection {} ended: {error}", self.conn);
-            self.inbox.tell(Event::Input(Input::ConnDown { conn: self.conn }));
+            self.inbox.send(Event::Input(Input::ConnDown { conn: self.conn }));
         }
     }
 
     async fn write_all(&mut self) -> io::Result<()> {
         while let Some(item) = self.items.recv().await {
             match item {
-                Item::Pieces(pieces) => self.write(pieces, true).await?,
-                Item::Snapshot(maker) => self.write_snapshot(maker).await?,
-                Item::Close => return self.close().await,
+                WriteItem::Buffers(pieces) => self.write(pieces, true).await?,
+                WriteItem::Snapshot(maker) => self.write_snapshot(maker).await?,
+                WriteItem::Close => return self.close().await,
             }
             self.progress.items.fetch_sub(1, Ordering::AcqRel);
             let through = self.progress.drained.load(Ordering::Relaxed);
-            self.inbox.tell(Event::Input(Input::Drained { conn: self.conn, through }));
+            self.inbox.send(Event::Input(Input::Drained { conn: self.conn, through }));
         }
         Ok(())
     }
 
-    async fn write_snapshot(&self, Maker(make): Maker) -> io::Result<()> {
+    async fn write_snapshot(&self, SnapshotEncoder(make): SnapshotEncoder) -> io::Result<()> {
         let sent = |whole| Event::Input(Input::SnapshotSent { conn: self.conn, whole });
-        let (pieces, mut made) = mpsc::channel(PIECES_AHEAD);
+        let (pieces, mut made) = mpsc::channel(SNAPSHOT_QUEUE_CAPACITY);
         let making = tokio::task::spawn_blocking(move || make(pieces));
         let mut unreported = 0;
         while let Some(piece) = made.recv().await {
             unreported += piece.len();
             self.write([piece].into(), false).await?;
-            if unreported >= SNAPSHOT_REPORT {
+            if unreported >= SNAPSHOT_PROGRESS_INTERVAL {
                 unreported = 0;
-                self.inbox.tell(sent(false));
+                self.inbox.send(sent(false));
             }
         }
         making.await.map_err(io::Error::other)?;
-        self.inbox.tell(sent(true));
+        self.inbox.send(sent(true));
         Ok(())
     }
 
@@ -106,7 +106,7 @@ impl Writer {
                     let through = self.progress.drained.fetch_add(n, Ordering::Relaxed) + n;
                     if !pieces.is_empty() {
                         // Report partial progress so that a slow reader is not considered dead.
-                        self.inbox.tell(Event::Input(Input::Drained { conn: self.conn, through }));
+                        self.inbox.send(Event::Input(Input::Drained { conn: self.conn, through }));
                     }
                 }
                 Ok(_) => {}
@@ -117,9 +117,9 @@ impl Writer {
         Ok(())
     }
 
-    /// Shuts down the write side and waits for the peer to close; see [`LINGER_FOR`].
+    /// Shuts down the write side and waits for the peer to close; see [`LINGER_TIMEOUT`].
     async fn close(&self) -> io::Result<()> {
-        self.stream.finish().await?;
-        timeout(LINGER_FOR, self.stream.throw_away()).await.unwrap_or(Ok(()))
+        self.stream.shutdown().await?;
+        timeout(LINGER_TIMEOUT, self.stream.drain()).await.unwrap_or(Ok(()))
     }
 }

@@ -9,7 +9,7 @@ use zablab_core::types::Path;
 use zablab_core::wire::client::{ErrorCode, Request, Response, Stat};
 
 use super::connection::Connection;
-use super::trouble::Trouble;
+use super::error::CliError;
 
 /// The root that a request's paths are relative to.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -26,102 +26,106 @@ impl Connection {
     ///
     /// # Errors
     /// Fails if the request fails. The error includes `path`.
-    pub async fn ask_about(&self, path: &str, request: Request) -> Result<Response, Trouble> {
-        self.ask_at(Root::Chroot, path, request).await
+    pub async fn request_for_path(
+        &self,
+        path: &str,
+        request: Request,
+    ) -> Result<Response, CliError> {
+        self.request_with_root(Root::Chroot, path, request).await
     }
 
     /// Sends a request for the znode at `path`, relative to `root`.
     ///
     /// # Errors
     /// Fails if the request fails. The error includes `path`.
-    pub async fn ask_at(
+    pub async fn request_with_root(
         &self,
         root: Root,
         path: &str,
         request: Request,
-    ) -> Result<Response, Trouble> {
+    ) -> Result<Response, CliError> {
         let answer = match root {
             Root::Chroot => self.call(request).await,
             Root::Server => self.call_unrooted(request).await,
         };
-        answer.map_err(|error| Trouble::of(error, Some(path)))
+        answer.map_err(|error| CliError::from_call_error(error, Some(path)))
     }
 
     /// Returns a znode's sorted child names and its stat.
     ///
     /// # Errors
-    /// See [`Connection::ask_about`].
+    /// See [`Connection::request_for_path`].
     pub async fn children(
         &self,
         root: Root,
         path: &str,
         watch: bool,
-    ) -> Result<(Vec<Arc<str>>, Stat), Trouble> {
+    ) -> Result<(Vec<Arc<str>>, Stat), CliError> {
         let request = Request::GetChildren2 { path: path.into(), watch };
-        match self.ask_at(root, path, request).await? {
+        match self.request_with_root(root, path, request).await? {
             Response::Children2 { mut children, stat } => {
                 children.sort();
                 Ok((children, stat))
             }
-            other => Err(odd(&other)),
+            other => Err(unexpected_response(&other)),
         }
     }
 
     /// Returns a znode's data and stat.
     ///
     /// # Errors
-    /// See [`Connection::ask_about`].
+    /// See [`Connection::request_for_path`].
     pub async fn data(
         &self,
         root: Root,
         path: &str,
         watch: bool,
-    ) -> Result<(Option<Bytes>, Stat), Trouble> {
+    ) -> Result<(Option<Bytes>, Stat), CliError> {
         let request = Request::GetData { path: path.into(), watch };
-        match self.ask_at(root, path, request).await? {
+        match self.request_with_root(root, path, request).await? {
             Response::Data { data, stat } => Ok((data, stat)),
-            other => Err(odd(&other)),
+            other => Err(unexpected_response(&other)),
         }
     }
 
     /// Returns a znode's ACL and stat.
     ///
     /// # Errors
-    /// See [`Connection::ask_about`].
-    pub async fn acl(&self, path: &str) -> Result<(Vec<Acl>, Stat), Trouble> {
-        match self.ask_about(path, Request::GetAcl { path: path.into() }).await? {
+    /// See [`Connection::request_for_path`].
+    pub async fn acl(&self, path: &str) -> Result<(Vec<Acl>, Stat), CliError> {
+        match self.request_for_path(path, Request::GetAcl { path: path.into() }).await? {
             Response::Acl { acl, stat } => Ok((acl, stat)),
-            other => Err(odd(&other)),
+            other => Err(unexpected_response(&other)),
         }
     }
 
     /// Returns a znode's stat, or `None` if it does not exist. A watch is set in either case.
     ///
     /// # Errors
-    /// See [`Connection::ask_about`].
+    /// See [`Connection::request_for_path`].
     pub async fn exists(
         &self,
         root: Root,
         path: &str,
         watch: bool,
-    ) -> Result<Option<Stat>, Trouble> {
+    ) -> Result<Option<Stat>, CliError> {
         let request = Request::Exists { path: path.into(), watch };
-        match self.ask_at(root, path, request).await {
+        match self.request_with_root(root, path, request).await {
             Ok(Response::Stat(stat)) => Ok(Some(stat)),
-            Ok(other) => Err(odd(&other)),
-            Err(trouble) if is_missing(&trouble) => Ok(None),
-            Err(trouble) => Err(trouble),
+            Ok(other) => Err(unexpected_response(&other)),
+            Err(error) if is_no_node(&error) => Ok(None),
+            Err(error) => Err(error),
         }
     }
 
     /// Sends a write request whose response is a stat.
     ///
     /// # Errors
-    /// See [`Connection::ask_about`].
-    pub async fn write(&self, root: Root, path: &str, request: Request) -> Result<Stat, Trouble> {
-        match self.ask_at(root, path, request).await? {
+    /// See [`Connection::request_for_path`].
+    pub async fn write(&self, root: Root, path: &str, request: Request) -> Result<Stat, CliError> {
+        match self.request_with_root(root, path, request).await? {
             Response::Stat(stat) => Ok(stat),
-            other => Err(odd(&other)),
+            other => Err(unexpected_response(&other)),
         }
     }
 
@@ -129,23 +133,23 @@ impl Connection {
     ///
     /// # Errors
     /// Fails on a session error or a server error.
-    pub async fn ask(&self, request: Request) -> Result<Response, Trouble> {
-        self.call(request).await.map_err(|error: CallError| Trouble::of(error, None))
+    pub async fn send_request(&self, request: Request) -> Result<Response, CliError> {
+        self.call(request).await.map_err(|error: CallError| CliError::from_call_error(error, None))
     }
 }
 
 /// Returns whether the error is `NoNode`.
-pub fn is_missing(trouble: &Trouble) -> bool {
-    matches!(trouble, Trouble::Refused { code, .. } if *code == ErrorCode::NoNode.to_wire())
+pub fn is_no_node(error: &CliError) -> bool {
+    matches!(error, CliError::Refused { code, .. } if *code == ErrorCode::NoNode.to_wire())
 }
 
 /// Creates the error for a response whose type does not match the request.
-pub fn odd(response: &Response) -> Trouble {
-    Trouble::Failed(format!("unexpected response type: {response:?}"))
+pub fn unexpected_response(response: &Response) -> CliError {
+    CliError::Failed(format!("unexpected response type: {response:?}"))
 }
 
 /// Joins a parent path and a child name.
-pub fn below(path: &str, name: &str) -> Path {
+pub fn child_path(path: &str, name: &str) -> Path {
     match path {
         "/" => ["/", name].concat().into(),
         _ => [path, "/", name].concat().into(),

@@ -1,37 +1,37 @@
 //! The shell's command table, parsing and dispatch.
 
-use super::answer::Answer;
 use super::connection::Connection;
-use super::quota::Quota;
-use super::read::Read;
-use super::reconfig::Reconfig;
-use super::spec::{Spec, spec};
-use super::trouble::Trouble;
-use super::watching::Watching;
-use super::words::{Arguments, sort};
-use super::write::Change;
-use super::{older, quota, read, reconfig, watching, write};
+use super::error::CliError;
+use super::output::CommandOutput;
+use super::quota::QuotaCommand;
+use super::read::ReadCommand;
+use super::reconfig::ReconfigCommand;
+use super::spec::{CommandSpec, spec};
+use super::watch::WatchCommand;
+use super::words::{Arguments, parse_arguments};
+use super::write::WriteCommand;
+use super::{deprecated, quota, read, reconfig, watch, write};
 
 /// A parsed command.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Command {
     /// A command that reads znodes.
-    Read(Read),
+    Read(ReadCommand),
     /// A command that modifies znodes.
-    Change(Change),
+    Write(WriteCommand),
     /// A command that manages quotas.
-    Quota(Quota),
+    Quota(QuotaCommand),
     /// A command that adds or removes watches.
-    Watching(Watching),
+    Watch(WatchCommand),
     /// The command that reconfigures the ensemble.
-    Reconfig(Reconfig),
+    Reconfig(ReconfigCommand),
     /// A command built into the shell.
-    Own(Own),
+    Builtin(Builtin),
 }
 
 /// A built-in command that the shell handles locally.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Own {
+pub enum Builtin {
     /// Shows recent commands.
     History,
     /// Reruns the command with this history index.
@@ -50,22 +50,26 @@ pub enum Own {
     Help(Option<String>),
 }
 
-const OWN: &[Spec] = &[
+const BUILTIN_SPECS: &[CommandSpec] = &[
     spec("close", "", "close the session"),
-    Spec { words: 0..=1, ..spec("connect", "[host:port]", "open a new session") },
+    CommandSpec { words: 0..=1, ..spec("connect", "[host:port]", "open a new session") },
     spec("exit", "", "close the session and exit"),
-    Spec { words: 0..=1, ..spec("help", "[command]", "list or describe commands") },
+    CommandSpec { words: 0..=1, ..spec("help", "[command]", "list or describe commands") },
     spec("history", "", "show recent commands"),
-    Spec { words: 0..=1, ..spec("printwatches", "on|off", "toggle printing of watch events") },
+    CommandSpec {
+        words: 0..=1,
+        ..spec("printwatches", "on|off", "toggle printing of watch events")
+    },
     spec("quit", "", "close the session and exit"),
-    Spec { words: 1..=1, ..spec("redo", "cmdno", "rerun a command from the history") },
+    CommandSpec { words: 1..=1, ..spec("redo", "cmdno", "rerun a command from the history") },
     spec("version", "", "print the client version"),
 ];
 
 /// Returns all commands, sorted by name.
-pub fn all() -> Vec<&'static Spec> {
-    let groups = [OWN, read::SPECS, write::SPECS, quota::SPECS, watching::SPECS, reconfig::SPECS];
-    let mut all: Vec<&Spec> = groups.into_iter().flatten().collect();
+pub fn all() -> Vec<&'static CommandSpec> {
+    let groups =
+        [BUILTIN_SPECS, read::SPECS, write::SPECS, quota::SPECS, watch::SPECS, reconfig::SPECS];
+    let mut all: Vec<&CommandSpec> = groups.into_iter().flatten().collect();
     all.sort_by_key(|spec| spec.name);
     all
 }
@@ -75,59 +79,59 @@ impl Command {
     /// deprecated.
     ///
     /// # Errors
-    /// Returns [`Trouble::Usage`] if the command is unknown or its arguments are invalid.
-    pub fn parse(words: &[String], remark: impl FnOnce(&str)) -> Result<Command, Trouble> {
+    /// Returns [`CliError::Usage`] if the command is unknown or its arguments are invalid.
+    pub fn parse(words: &[String], warn: impl FnOnce(&str)) -> Result<Command, CliError> {
         let [name, rest @ ..] = words else {
-            return Err(Trouble::Usage("No command entered".into()));
+            return Err(CliError::Usage("No command entered".into()));
         };
         let all = all();
-        let spec = all.iter().find(|spec| spec.name == older::name_today(name));
-        let unknown = || Trouble::Usage(format!("Command not found {name}"));
+        let spec = all.iter().find(|spec| spec.name == deprecated::current_name(name));
+        let unknown = || CliError::Usage(format!("Command not found {name}"));
         let spec = spec.ok_or_else(unknown)?;
-        let mut arguments = sort(rest, spec.flags).map_err(Trouble::Usage)?;
-        if let Some(text) = older::bring_up_to_date(name, spec, &mut arguments) {
-            remark(&text);
+        let mut arguments = parse_arguments(rest, spec.flags).map_err(CliError::Usage)?;
+        if let Some(text) = deprecated::rewrite_deprecated(name, spec, &mut arguments) {
+            warn(&text);
         }
         if !spec.words.contains(&arguments.words.len()) {
-            return Err(spec.misused());
+            return Err(spec.usage_error());
         }
         if let Some(command) = read::parse(spec, &arguments)? {
             return Ok(Command::Read(command));
         }
         if let Some(command) = write::parse(spec, &arguments)? {
-            return Ok(Command::Change(command));
+            return Ok(Command::Write(command));
         }
         if let Some(command) = quota::parse(spec, &arguments)? {
             return Ok(Command::Quota(command));
         }
-        if let Some(command) = watching::parse(spec, &arguments)? {
-            return Ok(Command::Watching(command));
+        if let Some(command) = watch::parse(spec, &arguments)? {
+            return Ok(Command::Watch(command));
         }
         if let Some(command) = reconfig::parse(spec, &arguments)? {
             return Ok(Command::Reconfig(command));
         }
-        own(spec, &arguments).map(Command::Own)
+        parse_builtin(spec, &arguments).map(Command::Builtin)
     }
 }
 
-fn own(spec: &Spec, arguments: &Arguments) -> Result<Own, Trouble> {
+fn parse_builtin(spec: &CommandSpec, arguments: &Arguments) -> Result<Builtin, CliError> {
     let first = arguments.words.first();
     Ok(match spec.name {
-        "close" => Own::Close,
-        "connect" => Own::Connect(first.cloned()),
-        "help" => Own::Help(first.cloned()),
-        "history" => Own::History,
-        "printwatches" => Own::PrintWatches(match first.map(String::as_str) {
+        "close" => Builtin::Close,
+        "connect" => Builtin::Connect(first.cloned()),
+        "help" => Builtin::Help(first.cloned()),
+        "history" => Builtin::History,
+        "printwatches" => Builtin::PrintWatches(match first.map(String::as_str) {
             None => None,
             Some("on") => Some(true),
             Some("off") => Some(false),
-            Some(_) => return Err(spec.misused()),
+            Some(_) => return Err(spec.usage_error()),
         }),
-        "quit" | "exit" => Own::Quit,
-        "redo" => Own::Redo(arguments.word(0).parse().map_err(|_| {
-            Trouble::Usage(format!("invalid command number '{}'", arguments.word(0)))
+        "quit" | "exit" => Builtin::Quit,
+        "redo" => Builtin::Redo(arguments.word(0).parse().map_err(|_| {
+            CliError::Usage(format!("invalid command number '{}'", arguments.word(0)))
         })?),
-        "version" => Own::Version,
+        "version" => Builtin::Version,
         name => unreachable!("no parser for command {name}"),
     })
 }
@@ -137,29 +141,29 @@ impl Command {
     ///
     /// # Errors
     /// Fails if a request fails.
-    pub async fn run(&self, connection: &Connection) -> Option<Result<Answer, Trouble>> {
+    pub async fn run(&self, connection: &Connection) -> Option<Result<CommandOutput, CliError>> {
         Some(match self {
             Command::Read(command) => command.run(connection).await,
-            Command::Change(command) => command.run(connection).await,
+            Command::Write(command) => command.run(connection).await,
             Command::Quota(command) => command.run(connection).await,
-            Command::Watching(command) => command.run(connection).await,
+            Command::Watch(command) => command.run(connection).await,
             Command::Reconfig(command) => command.run(connection).await,
-            Command::Own(_) => return None,
+            Command::Builtin(_) => return None,
         })
     }
 }
 
 #[cfg(test)]
 mod tests {
-    use super::super::answer::Form;
+    use super::super::output::DataFormat;
     use super::super::words::split;
     use super::*;
 
-    fn parse(line: &str) -> Result<Command, Trouble> {
+    fn parse(line: &str) -> Result<Command, CliError> {
         Command::parse(&split(line).expect("unbalanced quotes"), |_| {})
     }
 
-    fn refused(line: &str) -> String {
+    fn parse_error(line: &str) -> String {
         let trouble = parse(line).expect_err("parsing should fail");
         assert_eq!(trouble.exit_code(), 2, "{line}");
         trouble.to_string()
@@ -173,7 +177,7 @@ mod tests {
                 .collect();
             // Some commands also need an option or a number; this only checks that a parser exists.
             let _ = Command::parse(&words, |_| {});
-            assert!(spec.help().starts_with(&spec.line()), "{}", spec.name);
+            assert!(spec.help().starts_with(&spec.usage_line()), "{}", spec.name);
             let too_many = [words, vec!["/b".to_owned(); 8]].concat();
             assert!(Command::parse(&too_many, |_| {}).is_err(), "{}", spec.name);
         }
@@ -185,13 +189,21 @@ mod tests {
 
     #[test]
     fn parses_commands() {
-        let get = Read::Get { path: "/a".into(), watch: true, stat: true, form: Form::Base64 };
+        let get = ReadCommand::Get {
+            path: "/a".into(),
+            watch: true,
+            stat: true,
+            form: DataFormat::Base64,
+        };
         assert_eq!(parse("get -sw /a -b"), Ok(Command::Read(get)));
-        let delete = Change::Delete { path: "/a".into(), version: 3 };
-        assert_eq!(parse("delete /a -v 3"), Ok(Command::Change(delete)));
-        assert_eq!(parse("redo 4"), Ok(Command::Own(Own::Redo(4))));
-        assert_eq!(parse("printwatches off"), Ok(Command::Own(Own::PrintWatches(Some(false)))));
-        assert_eq!(parse("connect"), Ok(Command::Own(Own::Connect(None))));
+        let delete = WriteCommand::Delete { path: "/a".into(), version: 3 };
+        assert_eq!(parse("delete /a -v 3"), Ok(Command::Write(delete)));
+        assert_eq!(parse("redo 4"), Ok(Command::Builtin(Builtin::Redo(4))));
+        assert_eq!(
+            parse("printwatches off"),
+            Ok(Command::Builtin(Builtin::PrintWatches(Some(false))))
+        );
+        assert_eq!(parse("connect"), Ok(Command::Builtin(Builtin::Connect(None))));
     }
 
     #[test]
@@ -212,18 +224,18 @@ mod tests {
             assert!(said.contains("has been deprecated"), "{older}: {said}");
         }
         for line in ["get /a /b", "delete /a /b", "delete -v 1 /a 2", "ls / watch more"] {
-            refused(line);
+            parse_error(line);
         }
     }
 
     #[test]
     fn rejects_invalid_commands() {
-        assert_eq!(refused(""), "No command entered");
-        assert_eq!(refused("frobnicate"), "Command not found frobnicate");
-        assert_eq!(refused("ls"), "ls [-s] [-w] [-R] path");
-        assert_eq!(refused("ls -z /a"), "Unrecognized option: -z");
-        assert_eq!(refused("set /a two words"), "set [-s] [-v version] [-b] path data");
-        assert_eq!(refused("delete -v x /a"), "delete -v: invalid number 'x'");
-        assert_eq!(refused("redo x"), "invalid command number 'x'");
+        assert_eq!(parse_error(""), "No command entered");
+        assert_eq!(parse_error("frobnicate"), "Command not found frobnicate");
+        assert_eq!(parse_error("ls"), "ls [-s] [-w] [-R] path");
+        assert_eq!(parse_error("ls -z /a"), "Unrecognized option: -z");
+        assert_eq!(parse_error("set /a two words"), "set [-s] [-v version] [-b] path data");
+        assert_eq!(parse_error("delete -v x /a"), "delete -v: invalid number 'x'");
+        assert_eq!(parse_error("redo x"), "invalid command number 'x'");
     }
 }

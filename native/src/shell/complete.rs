@@ -11,18 +11,18 @@ use rustyline::{Context, Helper};
 use tokio::runtime::Handle;
 use tokio::time::timeout;
 
-use super::Current;
-use super::calls::{Root, below};
+use super::CurrentSession;
+use super::calls::{Root, child_path};
 use super::command::all;
 use super::words::{LastWord, last_word, split};
 
 /// How long path completion waits for the server.
-const CHILDREN_FOR: Duration = Duration::from_secs(2);
+const COMPLETION_TIMEOUT: Duration = Duration::from_secs(2);
 
 /// The line editor's completion helper.
 pub struct Completion {
     /// The current session.
-    pub current: Current,
+    pub current: CurrentSession,
     /// The runtime that drives the session.
     pub runtime: Handle,
 }
@@ -63,10 +63,10 @@ impl Completion {
         let (parent, prefix) = text.rsplit_once('/').unwrap_or(("", text));
         let parent = if parent.is_empty() { "/" } else { parent };
         let children = connection.children(Root::Chroot, parent, false);
-        let names = self.runtime.block_on(async { timeout(CHILDREN_FOR, children).await });
+        let names = self.runtime.block_on(async { timeout(COMPLETION_TIMEOUT, children).await });
         let Ok(Ok((names, _))) = names else { return Vec::new() };
         let fitting = names.iter().filter(|name| name.starts_with(prefix));
-        fitting.map(|name| quoted(&below(parent, name))).collect()
+        fitting.map(|name| quoted(&child_path(parent, name))).collect()
     }
 }
 

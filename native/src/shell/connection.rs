@@ -18,8 +18,8 @@ use zablab_core::client::{
     CallError, CallId, ConnectString, Effect, Input, Session, SessionState, Settings, WatchView,
 };
 use zablab_core::config::{HostPort, Login};
-use zablab_core::process::{Out, Process};
-use zablab_core::types::{ConnId, Mono, Now, Path, WallMs, Zxid};
+use zablab_core::process::{Output, Process};
+use zablab_core::types::{ConnId, MonoTime, Now, Path, WallMs, Zxid};
 use zablab_core::wire::client::{EventType, Request, Response, WatcherType};
 
 use super::handshake::{self, HandshakeError};
@@ -28,13 +28,13 @@ use crate::net::{Connector, Stream, open};
 /// The size of the read buffer.
 const READ_CHUNK: usize = 64 * 1024;
 /// How long to wait for the session to close, so that its ephemeral znodes are deleted.
-const CLOSE_FOR: Duration = Duration::from_secs(2);
+const CLOSE_TIMEOUT: Duration = Duration::from_secs(2);
 /// The task's wakeup interval when it has no deadline.
-const IDLE: Duration = Duration::from_secs(3600);
+const IDLE_WAKEUP_INTERVAL: Duration = Duration::from_secs(3600);
 
 /// The settings for opening a session.
 #[derive(Clone, Debug)]
-pub struct Target {
+pub struct SessionOptions {
     /// The server addresses and chroot.
     pub hosts: ConnectString,
     /// The requested session timeout in milliseconds.
@@ -43,7 +43,7 @@ pub struct Target {
     pub read_only: bool,
     /// Whether calls wait up to the session timeout for a connection, instead of failing after each
     /// server was tried once.
-    pub patient: bool,
+    pub wait_for_connection: bool,
     /// The TLS connector, if TLS is enabled.
     pub tls: Option<Arc<Connector>>,
     /// The SASL credentials that each connection logs in with.
@@ -52,7 +52,7 @@ pub struct Target {
 
 /// An asynchronous notification from the session.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Notice {
+pub enum Notification {
     /// A watch fired.
     Watch {
         /// The event type.
@@ -69,16 +69,16 @@ pub enum Notice {
 /// A handle to a session. If it is dropped without being closed, the session is left to expire.
 #[derive(Debug)]
 pub struct Connection {
-    asks: mpsc::UnboundedSender<Ask>,
+    requests: mpsc::UnboundedSender<DriverRequest>,
     state: watch::Receiver<SessionState>,
     chroot: String,
 }
 
-type Answer = oneshot::Sender<Result<Response, CallError>>;
+type ReplySender = oneshot::Sender<Result<Response, CallError>>;
 
 #[derive(Debug)]
-enum Ask {
-    Call { call: Call, answer: Answer },
+enum DriverRequest {
+    Call { call: Call, answer: ReplySender },
     Forget { path: Path, kind: WatcherType },
     Watches(oneshot::Sender<Vec<WatchView>>),
     Close,
@@ -93,8 +93,11 @@ struct Call {
 
 impl Connection {
     /// Opens a session. `notify` receives each notification before any later call returns.
-    pub fn open(target: Target, notify: impl Fn(Notice) + Send + 'static) -> Connection {
-        let (asks, asked) = mpsc::unbounded_channel();
+    pub fn open(
+        target: SessionOptions,
+        notify: impl Fn(Notification) + Send + 'static,
+    ) -> Connection {
+        let (requests, asked) = mpsc::unbounded_channel();
         let (happened, happenings) = mpsc::unbounded_channel();
         let (state_sender, state) = watch::channel(SessionState::Connecting);
         let chroot = target.hosts.chroot.path().to_owned();
@@ -108,14 +111,16 @@ impl Connection {
             read_only: target.read_only,
         };
         let driver = Driver {
-            session: Session::new(settings, seed).below(hosts.chroot),
+            session: Session::new(settings, seed).with_chroot(hosts.chroot),
             servers: hosts.servers,
             tls: target.tls,
             login: target.login,
-            causes: BTreeMap::new(),
-            wait: target.patient.then(|| Duration::from_millis(target.timeout_ms.into())),
+            last_errors: BTreeMap::new(),
+            wait: target
+                .wait_for_connection
+                .then(|| Duration::from_millis(target.timeout_ms.into())),
             began: Instant::now(),
-            links: BTreeMap::new(),
+            sockets: BTreeMap::new(),
             happened,
             calls: BTreeMap::new(),
             last_call: 0,
@@ -125,7 +130,7 @@ impl Connection {
             notify: Box::new(notify),
         };
         tokio::spawn(driver.run(asked, happenings));
-        Connection { asks, state, chroot }
+        Connection { requests, state, chroot }
     }
 
     /// Returns the state of the session.
@@ -173,37 +178,37 @@ impl Connection {
     async fn send(&self, call: Call) -> Result<Response, CallError> {
         let (answer, answered) = oneshot::channel();
         // The task runs for as long as this handle exists.
-        let _ = self.asks.send(Ask::Call { call, answer });
+        let _ = self.requests.send(DriverRequest::Call { call, answer });
         answered.await.unwrap_or(Err(CallError::Closed))
     }
 
     /// Removes watches locally, without contacting the server.
-    pub fn forget(&self, path: Path, kind: WatcherType) {
-        let _ = self.asks.send(Ask::Forget { path, kind });
+    pub fn remove_watches_locally(&self, path: Path, kind: WatcherType) {
+        let _ = self.requests.send(DriverRequest::Forget { path, kind });
     }
 
     /// Returns the session's watches, with absolute server paths.
     pub async fn watches(&self) -> Vec<WatchView> {
         let (answer, answered) = oneshot::channel();
-        let _ = self.asks.send(Ask::Watches(answer));
+        let _ = self.requests.send(DriverRequest::Watches(answer));
         answered.await.unwrap_or_default()
     }
 
     /// Closes the session and waits briefly for the server to confirm.
     pub async fn close(&self) {
         let mut state = self.state.clone();
-        let _ = self.asks.send(Ask::Close);
+        let _ = self.requests.send(DriverRequest::Close);
         let ended = state.wait_for(|state| {
             use SessionState::{AuthFailed, Closed, Expired};
             matches!(state, Closed | Expired | AuthFailed)
         });
-        let _ = timeout(CLOSE_FOR, ended).await;
+        let _ = timeout(CLOSE_TIMEOUT, ended).await;
     }
 }
 
 /// An event from a socket task.
 #[derive(Debug)]
-enum Happened {
+enum SocketEvent {
     Up,
     Bytes(Bytes),
     Down,
@@ -211,13 +216,13 @@ enum Happened {
     Failed(HostPort, HandshakeError),
 }
 
-type Happenings = mpsc::UnboundedSender<(ConnId, Happened)>;
+type SocketEventSender = mpsc::UnboundedSender<(ConnId, SocketEvent)>;
 
 /// A call that is waiting for a connection.
 #[derive(Debug)]
-struct Held {
+struct HeldCall {
     call: Call,
-    answer: Answer,
+    answer: ReplySender,
     /// The value of `failures` at which every server has been tried since this call was made.
     tried_at: u64,
     /// The call's deadline, if it waits for a connection instead of trying each server once.
@@ -230,78 +235,78 @@ struct Driver {
     tls: Option<Arc<Connector>>,
     login: Option<Arc<Login>>,
     /// The last connection error of each server, printed when a call gives up.
-    causes: BTreeMap<String, String>,
+    last_errors: BTreeMap<String, String>,
     /// How long calls wait for a connection, if waiting is enabled.
     wait: Option<Duration>,
     began: Instant,
-    links: BTreeMap<ConnId, Link>,
-    happened: Happenings,
-    calls: BTreeMap<CallId, Answer>,
+    sockets: BTreeMap<ConnId, SocketTask>,
+    happened: SocketEventSender,
+    calls: BTreeMap<CallId, ReplySender>,
     last_call: u64,
-    held: VecDeque<Held>,
+    held: VecDeque<HeldCall>,
     /// The number of failed connection attempts.
     failures: u64,
     state: watch::Sender<SessionState>,
-    notify: Box<dyn Fn(Notice) + Send>,
+    notify: Box<dyn Fn(Notification) + Send>,
 }
 
 impl Driver {
     async fn run(
         mut self,
-        mut asked: mpsc::UnboundedReceiver<Ask>,
-        mut happenings: mpsc::UnboundedReceiver<(ConnId, Happened)>,
+        mut asked: mpsc::UnboundedReceiver<DriverRequest>,
+        mut happenings: mpsc::UnboundedReceiver<(ConnId, SocketEvent)>,
     ) {
         self.handle_input(Input::Start);
         loop {
             let wake = self.wake_at();
             tokio::select! {
                 ask = asked.recv() => match ask {
-                    Some(ask) => self.take(ask),
+                    Some(ask) => self.handle_request(ask),
                     None => return,
                 },
-                Some((conn, happened)) = happenings.recv() => self.hear(conn, happened),
+                Some((conn, happened)) = happenings.recv() => self.handle_socket_event(conn, happened),
                 () = sleep_until(wake) => {
                     if self.session.deadline().is_some_and(|at| at <= self.now().mono) {
                         self.handle_input(Input::Tick);
                     }
                 }
             }
-            self.give_up_held();
+            self.expire_held_calls();
         }
     }
 
     fn now(&self) -> Now {
         let micros = u64::try_from(self.began.elapsed().as_micros()).unwrap_or(u64::MAX);
-        Now { mono: Mono(micros), wall: WallMs(0) }
+        Now { mono: MonoTime(micros), wall: WallMs(0) }
     }
 
     fn wake_at(&self) -> Instant {
         let due = self.session.deadline().map(|at| self.began + Duration::from_micros(at.0));
         let given_up = self.held.iter().filter_map(|held| held.until).min();
-        let never = Instant::now() + IDLE;
+        let never = Instant::now() + IDLE_WAKEUP_INTERVAL;
         due.into_iter().chain(given_up).min().unwrap_or(never)
     }
 
-    fn take(&mut self, ask: Ask) {
+    fn handle_request(&mut self, ask: DriverRequest) {
         match ask {
-            Ask::Call { call, answer } => {
+            DriverRequest::Call { call, answer } => {
                 if matches!(*self.state.borrow(), SessionState::Connecting) {
                     let tried_at = self.failures + self.servers.len() as u64;
                     let until = self.wait.map(|wait| Instant::now() + wait);
-                    self.held.push_back(Held { call, answer, tried_at, until });
+                    self.held.push_back(HeldCall { call, answer, tried_at, until });
                 } else {
                     self.submit(call, answer);
                 }
             }
-            Ask::Forget { path, kind } => self.handle_input(Input::Forget { path, kind }),
-            Ask::Watches(answer) => {
+            DriverRequest::Forget { path, kind } => self.handle_input(Input::Forget { path, kind }),
+            DriverRequest::Watches(answer) => {
                 let _ = answer.send(self.session.view().watches);
             }
-            Ask::Close => self.handle_input(Input::Close),
+            DriverRequest::Close => self.handle_input(Input::Close),
         }
     }
 
-    fn submit(&mut self, call: Call, answer: Answer) {
+    fn submit(&mut self, call: Call, answer: ReplySender) {
         // Skip a call that was cancelled before it was sent.
         if answer.is_closed() {
             return;
@@ -320,24 +325,24 @@ impl Driver {
         });
     }
 
-    fn hear(&mut self, conn: ConnId, happened: Happened) {
+    fn handle_socket_event(&mut self, conn: ConnId, happened: SocketEvent) {
         // Ignore events that were already queued when the connection was closed.
-        if !self.links.contains_key(&conn) {
+        if !self.sockets.contains_key(&conn) {
             return;
         }
         let input = match happened {
-            Happened::Up => Input::ConnUp { conn },
-            Happened::Bytes(chunk) => Input::Bytes { conn, chunk },
-            Happened::Down => {
-                self.unlink(conn);
+            SocketEvent::Up => Input::ConnUp { conn },
+            SocketEvent::Bytes(chunk) => Input::Bytes { conn, chunk },
+            SocketEvent::Down => {
+                self.remove_socket(conn);
                 Input::ConnDown { conn }
             }
-            Happened::Failed(addr, HandshakeError::Io(error)) => {
+            SocketEvent::Failed(addr, HandshakeError::Io(error)) => {
                 debug!("{addr}: {error}");
-                self.causes.insert(addr.to_string(), error.to_string());
-                return self.hear(conn, Happened::Down);
+                self.last_errors.insert(addr.to_string(), error.to_string());
+                return self.handle_socket_event(conn, SocketEvent::Down);
             }
-            Happened::Failed(addr, error @ HandshakeError::Sasl(_)) => {
+            SocketEvent::Failed(addr, error @ HandshakeError::Sasl(_)) => {
                 warn!("{addr}: {error}");
                 return self.fail_login();
             }
@@ -347,20 +352,20 @@ impl Driver {
 
     /// Ends the session permanently, because it must not continue unauthenticated.
     fn fail_login(&mut self) {
-        self.links.clear();
-        self.session.handle(self.now(), Input::Close, &mut Out::new(false));
+        self.sockets.clear();
+        self.session.handle(self.now(), Input::Close, &mut Output::new(false));
         self.apply_effect(Effect::StateChanged { state: SessionState::AuthFailed });
     }
 
-    fn unlink(&mut self, conn: ConnId) {
-        self.links.remove(&conn);
+    fn remove_socket(&mut self, conn: ConnId) {
+        self.sockets.remove(&conn);
         if matches!(*self.state.borrow(), SessionState::Connecting) {
             self.failures += 1;
         }
     }
 
     fn handle_input(&mut self, input: Input) {
-        let mut out = Out::new(false);
+        let mut out = Output::new(false);
         self.session.handle(self.now(), input, &mut out);
         for effect in out.effects {
             self.apply_effect(effect);
@@ -372,11 +377,12 @@ impl Driver {
             Effect::Connect { conn, server } => {
                 let addr = self.servers[server].clone();
                 let (tls, happened) = (self.tls.clone(), self.happened.clone());
-                self.links.insert(conn, Link::start(conn, addr, tls, self.login.clone(), happened));
+                self.sockets
+                    .insert(conn, SocketTask::start(conn, addr, tls, self.login.clone(), happened));
             }
-            Effect::Disconnect { conn } => self.unlink(conn),
+            Effect::Disconnect { conn } => self.remove_socket(conn),
             Effect::Send { conn, frame } => {
-                if let Some(link) = self.links.get(&conn) {
+                if let Some(link) = self.sockets.get(&conn) {
                     // The socket task reports a closed connection itself.
                     let _ = link.frames.send(frame);
                 }
@@ -387,14 +393,14 @@ impl Driver {
                 }
             }
             Effect::WatchEvent { kind, path, zxid, .. } => {
-                (self.notify)(Notice::Watch { kind, path, zxid });
+                (self.notify)(Notification::Watch { kind, path, zxid });
             }
             Effect::StateChanged { state } => {
-                (self.notify)(Notice::State(state));
+                (self.notify)(Notification::State(state));
                 self.state.send_replace(state);
                 if state != SessionState::Connecting {
-                    self.causes.clear();
-                    for Held { call, answer, .. } in std::mem::take(&mut self.held) {
+                    self.last_errors.clear();
+                    for HeldCall { call, answer, .. } in std::mem::take(&mut self.held) {
                         self.submit(call, answer);
                     }
                 }
@@ -402,13 +408,13 @@ impl Driver {
         }
     }
 
-    fn give_up_held(&mut self) {
+    fn expire_held_calls(&mut self) {
         let (now, failures) = (Instant::now(), self.failures);
         let held = std::mem::take(&mut self.held).into_iter();
-        let keep = |held: Held| {
+        let keep = |held: HeldCall| {
             let over = held.until.map_or(held.tried_at <= failures, |until| until <= now);
             if over {
-                for (addr, cause) in std::mem::take(&mut self.causes) {
+                for (addr, cause) in std::mem::take(&mut self.last_errors) {
                     warn!("{addr}: {cause}");
                 }
                 let _ = held.answer.send(Err(CallError::ConnectionLoss));
@@ -422,59 +428,61 @@ impl Driver {
 
 /// A handle to a socket task, which is aborted on drop.
 #[derive(Debug)]
-struct Link {
+struct SocketTask {
     frames: mpsc::UnboundedSender<Bytes>,
     task: JoinHandle<()>,
 }
 
-impl Link {
+impl SocketTask {
     fn start(
         conn: ConnId,
         addr: HostPort,
         tls: Option<Arc<Connector>>,
         login: Option<Arc<Login>>,
-        happened: Happenings,
-    ) -> Link {
+        happened: SocketEventSender,
+    ) -> SocketTask {
         let (frames, queue) = mpsc::unbounded_channel();
         let task = tokio::spawn(async move {
             let end =
-                match talk(conn, &addr, tls.as_deref(), login.as_deref(), queue, &happened).await {
-                    Ok(()) => Happened::Down,
-                    Err(error) => Happened::Failed(addr, error),
+                match run_socket(conn, &addr, tls.as_deref(), login.as_deref(), queue, &happened)
+                    .await
+                {
+                    Ok(()) => SocketEvent::Down,
+                    Err(error) => SocketEvent::Failed(addr, error),
                 };
             let _ = happened.send((conn, end));
         });
-        Link { frames, task }
+        SocketTask { frames, task }
     }
 }
 
-impl Drop for Link {
+impl Drop for SocketTask {
     fn drop(&mut self) {
         self.task.abort();
     }
 }
 
-async fn talk(
+async fn run_socket(
     conn: ConnId,
     addr: &HostPort,
     tls: Option<&Connector>,
     login: Option<&Login>,
     mut queue: mpsc::UnboundedReceiver<Bytes>,
-    happened: &Happenings,
+    happened: &SocketEventSender,
 ) -> Result<(), HandshakeError> {
     let (socket, _) = open(addr).await?;
     let stream = match tls {
         None => socket.into(),
-        Some(connector) => connector.secure(socket, &addr.host).await.map_err(explain_tls)?,
+        Some(connector) => connector.connect(socket, &addr.host).await.map_err(explain_tls)?,
     };
-    let _ = happened.send((conn, Happened::Up));
+    let _ = happened.send((conn, SocketEvent::Up));
     let Some(request) = queue.recv().await else { return Ok(()) };
     // The search for a read-write server sends a four-letter word instead of a connect request.
     if request == "isro" {
         stream.write_all(request).await?;
     } else {
         let response = handshake::run(&stream, request, login).await?;
-        let _ = happened.send((conn, Happened::Bytes(response)));
+        let _ = happened.send((conn, SocketEvent::Bytes(response)));
     }
     let ended = tokio::select! {
         read = read(conn, &stream, happened) => read,
@@ -496,13 +504,13 @@ fn explain_tls(error: io::Error) -> io::Error {
     io::Error::new(error.kind(), format!("TLS: {error}{hint}"))
 }
 
-async fn read(conn: ConnId, stream: &Stream, happened: &Happenings) -> io::Result<()> {
+async fn read(conn: ConnId, stream: &Stream, happened: &SocketEventSender) -> io::Result<()> {
     loop {
         stream.readable().await?;
         let mut chunk = BytesMut::with_capacity(READ_CHUNK);
         match stream.try_read_buf(&mut chunk) {
             Ok(0) => return Ok(()),
-            Ok(_) => _ = happened.send((conn, Happened::Bytes(chunk.freeze()))),
+            Ok(_) => _ = happened.send((conn, SocketEvent::Bytes(chunk.freeze()))),
             Err(error) if error.kind() == io::ErrorKind::WouldBlock => {}
             Err(error) => return Err(error),
         }

@@ -53,9 +53,10 @@ pub async fn run(
     let has_session = ConnectResponse::decode(response.clone()).is_ok_and(|it| it.timeout_ms > 0);
     if let Some(login) = login.filter(|_| has_session) {
         let challenge = send_token(stream, &[], &mut frames).await?;
-        let answer = Response::to(&challenge, &SERVICE, login, &nonce()?).map_err(refused)?;
+        let answer =
+            Response::from_challenge(&challenge, &SERVICE, login, &nonce()?).map_err(sasl_error)?;
         let proof = send_token(stream, answer.token.as_bytes(), &mut frames).await?;
-        answer.check(&proof).map_err(refused)?;
+        answer.check(&proof).map_err(sasl_error)?;
     }
     let mut framed = Writer::frame(response.len());
     framed.raw(&response);
@@ -73,12 +74,12 @@ async fn send_token(
     request.int(OpCode::Sasl.to_wire());
     request.buffer(Some(token));
     let reply = exchange(stream, request.finish_frame(), frames).await?;
-    let (header, body) = ReplyHeader::decode(reply).map_err(refused)?;
+    let (header, body) = ReplyHeader::decode(reply).map_err(sasl_error)?;
     if header.err != ErrorCode::Ok.to_wire() {
-        return Err(refused("the server refused the user name or the password"));
+        return Err(sasl_error("the server refused the user name or the password"));
     }
     let token = Reader::new(body, JUTE_MAX_BUFFER).buffer().ok().flatten();
-    token.ok_or_else(|| refused("the server has no SASL users, or rejected this user"))
+    token.ok_or_else(|| sasl_error("the server has no SASL users, or rejected this user"))
 }
 
 /// Sends one frame and returns the next one.
@@ -97,7 +98,7 @@ async fn exchange(stream: &Stream, frame: Bytes, frames: &mut FrameBuffer) -> io
     }
 }
 
-fn refused(why: impl Display) -> HandshakeError {
+fn sasl_error(why: impl Display) -> HandshakeError {
     HandshakeError::Sasl(why.to_string())
 }
 

@@ -4,22 +4,22 @@
 //! Session management is in the core's [`zablab_core::client::Session`]. This module parses
 //! commands, sends their requests and prints the results.
 
-pub mod answer;
 mod calls;
 mod command;
 mod complete;
 mod connection;
+mod console;
+mod deprecated;
+mod error;
 mod handshake;
-mod older;
+pub mod output;
 mod prompt;
 mod quota;
 mod read;
 mod reconfig;
-mod screen;
 mod spec;
 pub mod time;
-mod trouble;
-mod watching;
+mod watch;
 mod words;
 mod write;
 
@@ -32,26 +32,26 @@ use tokio::time::{sleep, timeout};
 use zablab_core::client::{ConnectString, SessionState};
 use zablab_core::config::Login;
 
-use self::answer::Answer;
-use self::command::{Command, Own};
+use self::command::{Builtin, Command};
 use self::complete::Completion;
-use self::connection::{Connection, Target};
-use self::prompt::{Prompt, Typed};
-use self::screen::Screen;
-use self::trouble::Trouble;
+use self::connection::{Connection, SessionOptions};
+use self::console::Console;
+use self::error::CliError;
+use self::output::CommandOutput;
+use self::prompt::{Prompt, ReadResult};
 use crate::admin::version::VERSION;
 use crate::net::Connector;
 
 /// How long to wait for the initial connection before showing the prompt.
-const GREET_FOR: Duration = Duration::from_millis(500);
+const INITIAL_CONNECT_WAIT: Duration = Duration::from_millis(500);
 /// The interval at which the session state is polled while connecting.
-const PAUSE: Duration = Duration::from_millis(10);
+const POLL_INTERVAL: Duration = Duration::from_millis(10);
 /// The number of previous commands that `history` shows.
 const HISTORY_SHOWN: usize = 10;
 
 /// The options of the command-line client.
 #[derive(Clone, Debug)]
-pub struct Setup {
+pub struct ShellOptions {
     /// The connect string.
     pub server: String,
     /// The requested session timeout in milliseconds.
@@ -59,7 +59,7 @@ pub struct Setup {
     /// Whether a read-only server is acceptable.
     pub read_only: bool,
     /// Whether to wait for a connection up to the session timeout.
-    pub patient: bool,
+    pub wait_for_connection: bool,
     /// Whether to print JSON.
     pub json: bool,
     /// The TLS connector, if TLS is enabled.
@@ -72,9 +72,9 @@ pub struct Setup {
 
 /// The current session, which the `connect` command replaces.
 #[derive(Clone, Debug)]
-struct Current(Arc<RwLock<Arc<Connection>>>);
+struct CurrentSession(Arc<RwLock<Arc<Connection>>>);
 
-impl Current {
+impl CurrentSession {
     fn read(&self) -> RwLockReadGuard<'_, Arc<Connection>> {
         self.0.read().unwrap_or_else(PoisonError::into_inner)
     }
@@ -92,7 +92,7 @@ impl Current {
 ///
 /// # Errors
 /// Fails if the connect string is invalid or the terminal cannot be used.
-pub fn run(setup: Setup) -> Result<u8, String> {
+pub fn run(setup: ShellOptions) -> Result<u8, String> {
     let hosts = ConnectString::parse(&setup.server).map_err(|error| error.to_string())?;
     let mut builder = tokio::runtime::Builder::new_multi_thread();
     let runtime = builder.worker_threads(1).enable_all().build();
@@ -110,30 +110,30 @@ pub fn run(setup: Setup) -> Result<u8, String> {
 
 /// The outcome of one command line.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-struct Ended {
+struct Outcome {
     code: u8,
     quits: bool,
 }
 
 struct Shell {
-    setup: Setup,
+    setup: ShellOptions,
     is_interactive: bool,
-    screen: Arc<Screen>,
-    current: Current,
+    screen: Arc<Console>,
+    current: CurrentSession,
     /// All command lines so far, including the current one, indexed by command number.
     history: Vec<String>,
 }
 
 impl Shell {
-    fn new(setup: Setup, hosts: ConnectString) -> Shell {
+    fn new(setup: ShellOptions, hosts: ConnectString) -> Shell {
         let is_one = !setup.words.is_empty();
         let out = io::stdout().is_terminal();
         let is_interactive = !is_one && out && io::stdin().is_terminal();
         // A script with text output sees connection loss as command errors, so omit state events.
-        let tells_states = !is_one && (is_interactive || setup.json);
-        let screen = Arc::new(Screen::new(setup.json, tells_states, out));
+        let prints_states = !is_one && (is_interactive || setup.json);
+        let screen = Arc::new(Console::new(setup.json, prints_states, out));
         let connection = open(&setup, hosts, &screen);
-        let current = Current(Arc::new(RwLock::new(Arc::new(connection))));
+        let current = CurrentSession(Arc::new(RwLock::new(Arc::new(connection))));
         Shell { setup, is_interactive, screen, current, history: Vec::new() }
     }
 
@@ -144,7 +144,7 @@ impl Shell {
             return Ok(self.execute(&words).await.code);
         }
         let mut prompt = match self.is_interactive {
-            false => Prompt::input(),
+            false => Prompt::stdin(),
             true => {
                 self.greet().await?;
                 let (current, runtime) = (self.current.clone(), tokio::runtime::Handle::current());
@@ -156,10 +156,10 @@ impl Shell {
         let mut code = 0;
         loop {
             match prompt.next(self.prompt()).await {
-                Typed::End => break,
-                Typed::Interrupted => {}
-                Typed::Line(line) if line.trim().is_empty() => {}
-                Typed::Line(line) => {
+                ReadResult::End => break,
+                ReadResult::Interrupted => {}
+                ReadResult::Line(line) if line.trim().is_empty() => {}
+                ReadResult::Line(line) => {
                     let ended = self.execute_line(line).await;
                     // As in `zkCli.sh`, `quit` keeps the exit code of the command before it.
                     if ended.quits {
@@ -176,22 +176,22 @@ impl Shell {
     async fn greet(&self) -> Result<(), String> {
         let server = &self.setup.server;
         self.screen.print_stderr(&format!("Connecting to {server}"));
-        let patience = match self.setup.patient {
+        let max_wait = match self.setup.wait_for_connection {
             true => Duration::from_millis(self.setup.timeout_ms.into()),
-            false => GREET_FOR,
+            false => INITIAL_CONNECT_WAIT,
         };
-        if !self.connects_within(patience).await && self.setup.patient {
+        if !self.connects_within(max_wait).await && self.setup.wait_for_connection {
             return Err(format!("cannot connect to {server}"));
         }
         self.screen.print_stderr("Type help to list commands, Tab to complete, Ctrl-D to exit.");
         Ok(())
     }
 
-    async fn connects_within(&self, patience: Duration) -> bool {
+    async fn connects_within(&self, max_wait: Duration) -> bool {
         let connection = self.current.get();
-        let connected = timeout(patience, async {
+        let connected = timeout(max_wait, async {
             while !connection.is_connected() {
-                sleep(PAUSE).await;
+                sleep(POLL_INTERVAL).await;
             }
         });
         connected.await.is_ok()
@@ -208,52 +208,52 @@ impl Shell {
         format!("[zk: {}({state}) {}] ", self.setup.server, self.history.len())
     }
 
-    async fn execute_line(&mut self, line: String) -> Ended {
+    async fn execute_line(&mut self, line: String) -> Outcome {
         self.history.push(line.clone());
         match words::split(&line) {
             Ok(words) => self.execute(&words).await,
-            Err(wrong) => self.failed(&Trouble::Usage(wrong)),
+            Err(wrong) => self.report_error(&CliError::Usage(wrong)),
         }
     }
 
-    async fn execute(&mut self, words: &[String]) -> Ended {
+    async fn execute(&mut self, words: &[String]) -> Outcome {
         let mut command = match Command::parse(words, |text| self.screen.print_stderr(text)) {
             Ok(command) => command,
-            Err(trouble) => return self.failed(&trouble),
+            Err(error) => return self.report_error(&error),
         };
-        if let Command::Own(Own::Redo(number)) = command {
+        if let Command::Builtin(Builtin::Redo(number)) = command {
             command = match self.redo(number) {
                 Ok(command) => command,
-                Err(trouble) => return self.failed(&trouble),
+                Err(error) => return self.report_error(&error),
             };
         }
         let connection = self.current.get();
         let result = match &command {
-            Command::Own(Own::Quit) => return Ended { code: 0, quits: true },
-            Command::Own(own) => self.run_builtin(own).await,
-            _ if !connection.is_alive() => Err(Trouble::NotConnected),
-            asking => self.interruptible(asking, &connection).await,
+            Command::Builtin(Builtin::Quit) => return Outcome { code: 0, quits: true },
+            Command::Builtin(own) => self.run_builtin(own).await,
+            _ if !connection.is_alive() => Err(CliError::NotConnected),
+            asking => self.run_interruptible(asking, &connection).await,
         };
         match result {
             Ok(answer) => {
                 self.screen.print_output(&answer);
-                Ended { code: 0, quits: false }
+                Outcome { code: 0, quits: false }
             }
-            Err(trouble) => self.failed(&trouble),
+            Err(error) => self.report_error(&error),
         }
     }
 
-    fn failed(&self, trouble: &Trouble) -> Ended {
+    fn report_error(&self, trouble: &CliError) -> Outcome {
         self.screen.print_error(trouble);
-        Ended { code: trouble.exit_code(), quits: false }
+        Outcome { code: trouble.exit_code(), quits: false }
     }
 
     /// Runs a command. At an interactive prompt, Ctrl-C cancels the wait instead of exiting.
-    async fn interruptible(
+    async fn run_interruptible(
         &self,
         command: &Command,
         connection: &Connection,
-    ) -> Result<Answer, Trouble> {
+    ) -> Result<CommandOutput, CliError> {
         let interrupted = async {
             match self.is_interactive {
                 true => signal::ctrl_c().await,
@@ -261,80 +261,88 @@ impl Shell {
             }
         };
         tokio::select! {
-            result = command.run(connection) => result.unwrap_or(Ok(Answer::Done)),
+            result = command.run(connection) => result.unwrap_or(Ok(CommandOutput::Done)),
             _ = interrupted => {
-                Err(Trouble::Failed("Interrupted; the outcome is unknown".into()))
+                Err(CliError::Failed("Interrupted; the outcome is unknown".into()))
             }
         }
     }
 
     /// Returns the command with this number, which replaces the `redo` in the history.
-    fn redo(&mut self, number: usize) -> Result<Command, Trouble> {
+    fn redo(&mut self, number: usize) -> Result<Command, CliError> {
         let present = self.history.len() - 1;
-        let out_of_range = || Trouble::Usage("Command index out of range".into());
+        let out_of_range = || CliError::Usage("Command index out of range".into());
         let line = self.history[..present].get(number).cloned().ok_or_else(out_of_range)?;
-        let words = words::split(&line).map_err(Trouble::Usage)?;
+        let words = words::split(&line).map_err(CliError::Usage)?;
         let command = Command::parse(&words, |text| self.screen.print_stderr(text))?;
-        if matches!(command, Command::Own(Own::Redo(_))) {
-            return Err(Trouble::Usage("No redoing redos".into()));
+        if matches!(command, Command::Builtin(Builtin::Redo(_))) {
+            return Err(CliError::Usage("No redoing redos".into()));
         }
         self.history[present] = line;
         Ok(command)
     }
 
-    async fn run_builtin(&mut self, own: &Own) -> Result<Answer, Trouble> {
+    async fn run_builtin(&mut self, own: &Builtin) -> Result<CommandOutput, CliError> {
         match own {
-            Own::Quit | Own::Redo(_) => Ok(Answer::Done),
-            Own::Version => {
-                Ok(Answer::Text("version", format!("ZooKeeper CLI version: zablab {VERSION}")))
-            }
-            Own::History => {
+            Builtin::Quit | Builtin::Redo(_) => Ok(CommandOutput::Done),
+            Builtin::Version => Ok(CommandOutput::Text(
+                "version",
+                format!("ZooKeeper CLI version: zablab {VERSION}"),
+            )),
+            Builtin::History => {
                 let first = self.history.len().saturating_sub(HISTORY_SHOWN + 1);
                 let shown = self.history.iter().enumerate().skip(first);
                 let lines = shown.map(|(number, line)| format!("{number} - {line}")).collect();
-                Ok(Answer::Lines("history", lines))
+                Ok(CommandOutput::Lines("history", lines))
             }
-            Own::PrintWatches(None) => {
-                let is = if self.screen.tells_watches() { "on" } else { "off" };
-                Ok(Answer::Text("printwatches", format!("printwatches is {is}")))
+            Builtin::PrintWatches(None) => {
+                let is = if self.screen.prints_watches() { "on" } else { "off" };
+                Ok(CommandOutput::Text("printwatches", format!("printwatches is {is}")))
             }
-            Own::PrintWatches(Some(tells)) => {
-                self.screen.set_tells_watches(*tells);
-                Ok(Answer::Done)
+            Builtin::PrintWatches(Some(tells)) => {
+                self.screen.set_prints_watches(*tells);
+                Ok(CommandOutput::Done)
             }
-            Own::Close => {
+            Builtin::Close => {
                 self.current.get().close().await;
-                Ok(Answer::Done)
+                Ok(CommandOutput::Done)
             }
-            Own::Connect(server) => {
+            Builtin::Connect(server) => {
                 let server = server.clone().unwrap_or_else(|| self.setup.server.clone());
                 let hosts = ConnectString::parse(&server);
-                let hosts = hosts.map_err(|error| Trouble::Usage(error.to_string()))?;
+                let hosts = hosts.map_err(|error| CliError::Usage(error.to_string()))?;
                 self.current.get().close().await;
                 self.setup.server = server;
                 self.current.set(open(&self.setup, hosts, &self.screen));
                 // Wait briefly so that the next prompt shows the connected state.
-                self.connects_within(GREET_FOR).await;
-                Ok(Answer::Done)
+                self.connects_within(INITIAL_CONNECT_WAIT).await;
+                Ok(CommandOutput::Done)
             }
-            Own::Help(None) => {
+            Builtin::Help(None) => {
                 let all = command::all();
-                let lines = all.iter().map(|spec| format!("\t{}", spec.line())).collect();
-                Ok(Answer::Lines("help", lines))
+                let lines = all.iter().map(|spec| format!("\t{}", spec.usage_line())).collect();
+                Ok(CommandOutput::Lines("help", lines))
             }
-            Own::Help(Some(name)) => {
+            Builtin::Help(Some(name)) => {
                 let all = command::all();
                 let spec = all.iter().find(|spec| spec.name == name);
-                let unknown = || Trouble::Usage(format!("Command not found {name}"));
-                Ok(Answer::Text("help", spec.ok_or_else(unknown)?.help()))
+                let unknown = || CliError::Usage(format!("Command not found {name}"));
+                Ok(CommandOutput::Text("help", spec.ok_or_else(unknown)?.help()))
             }
         }
     }
 }
 
-fn open(setup: &Setup, hosts: ConnectString, screen: &Arc<Screen>) -> Connection {
-    let Setup { timeout_ms, read_only, patient, .. } = *setup;
+fn open(setup: &ShellOptions, hosts: ConnectString, screen: &Arc<Console>) -> Connection {
+    let ShellOptions { timeout_ms, read_only, wait_for_connection, .. } = *setup;
     let (screen, tls) = (Arc::clone(screen), setup.tls.clone());
-    let target = Target { hosts, timeout_ms, read_only, patient, tls, login: setup.login.clone() };
+    let target = SessionOptions {
+        hosts,
+        timeout_ms,
+        read_only,
+        wait_for_connection,
+        tls,
+        login: setup.login.clone(),
+    };
     Connection::open(target, move |notice| screen.print_notification(&notice))
 }

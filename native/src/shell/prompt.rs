@@ -16,16 +16,16 @@ use rustyline::{CompletionType, Config, Editor};
 use tokio::sync::mpsc;
 
 use super::complete::Completion;
-use super::screen::Screen;
+use super::console::Console;
 
 /// The maximum number of lines in the history.
 const HISTORY_MAX: usize = 1000;
 /// Commands with this prefix contain credentials and are not saved in the history file.
-const SECRET: &str = "addauth";
+const SECRET_COMMAND_PREFIX: &str = "addauth";
 
 /// The result of reading a line.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Typed {
+pub enum ReadResult {
     /// A line of input.
     Line(String),
     /// The user cancelled the line with Ctrl-C.
@@ -38,8 +38,8 @@ pub enum Typed {
 #[derive(Debug)]
 pub struct Prompt {
     /// Requests the next line by sending the prompt text.
-    asks: blocking::Sender<String>,
-    lines: mpsc::UnboundedReceiver<Typed>,
+    requests: blocking::Sender<String>,
+    lines: mpsc::UnboundedReceiver<ReadResult>,
 }
 
 impl Prompt {
@@ -47,7 +47,7 @@ impl Prompt {
     ///
     /// # Errors
     /// Fails if the terminal cannot be initialized.
-    pub fn editor(completion: Completion, screen: &Arc<Screen>) -> Result<Prompt, ReadlineError> {
+    pub fn editor(completion: Completion, screen: &Arc<Console>) -> Result<Prompt, ReadlineError> {
         let config = Config::builder().max_history_size(HISTORY_MAX)?;
         let config = config.completion_type(CompletionType::List).build();
         let history = MemHistory::with_config(&config);
@@ -69,26 +69,28 @@ impl Prompt {
                     let _ = editor.add_history_entry(line.as_str());
                     let _ = file.as_deref().map(|file| append(file, &line));
                 }
-                Typed::Line(line)
+                ReadResult::Line(line)
             }
-            Err(ReadlineError::Interrupted) => Typed::Interrupted,
-            Err(_) => Typed::End,
+            Err(ReadlineError::Interrupted) => ReadResult::Interrupted,
+            Err(_) => ReadResult::End,
         }))
     }
 
     /// Creates a reader for standard input that shows no prompt.
-    pub fn input() -> Prompt {
+    pub fn stdin() -> Prompt {
         Prompt::start(|_| {
             let mut line = Vec::new();
             match io::stdin().lock().read_until(b'\n', &mut line) {
-                Ok(1..) => Typed::Line(String::from_utf8_lossy(&line).trim_ascii_end().to_owned()),
-                Ok(0) | Err(_) => Typed::End,
+                Ok(1..) => {
+                    ReadResult::Line(String::from_utf8_lossy(&line).trim_ascii_end().to_owned())
+                }
+                Ok(0) | Err(_) => ReadResult::End,
             }
         })
     }
 
-    fn start(mut read: impl FnMut(&str) -> Typed + Send + 'static) -> Prompt {
-        let (asks, asked) = blocking::channel::<String>();
+    fn start(mut read: impl FnMut(&str) -> ReadResult + Send + 'static) -> Prompt {
+        let (requests, asked) = blocking::channel::<String>();
         let (sender, lines) = mpsc::unbounded_channel();
         thread::spawn(move || {
             while let Ok(prompt) = asked.recv() {
@@ -97,14 +99,14 @@ impl Prompt {
                 }
             }
         });
-        Prompt { asks, lines }
+        Prompt { requests, lines }
     }
 
     /// Reads the next line.
-    pub async fn next(&mut self, prompt: String) -> Typed {
-        match self.asks.send(prompt) {
-            Ok(()) => self.lines.recv().await.unwrap_or(Typed::End),
-            Err(_) => Typed::End,
+    pub async fn next(&mut self, prompt: String) -> ReadResult {
+        match self.requests.send(prompt) {
+            Ok(()) => self.lines.recv().await.unwrap_or(ReadResult::End),
+            Err(_) => ReadResult::End,
         }
     }
 }
@@ -130,7 +132,7 @@ fn load(file: &Path) -> Vec<String> {
 
 /// Appends a line to the history file, which only its owner can read.
 fn append(file: &Path, line: &str) -> io::Result<()> {
-    if line.trim_start().starts_with(SECRET) {
+    if line.trim_start().starts_with(SECRET_COMMAND_PREFIX) {
         return Ok(());
     }
     if let Some(folder) = file.parent() {

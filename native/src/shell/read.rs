@@ -5,16 +5,16 @@ use zablab_core::tree::path::{CONFIG, ROOT};
 use zablab_core::types::Path;
 use zablab_core::wire::client::{Request, Response};
 
-use super::answer::{Answer, Form};
-use super::calls::{Root, below, is_missing, odd};
+use super::calls::{Root, child_path, is_no_node, unexpected_response};
 use super::connection::Connection;
-use super::spec::{Spec, spec};
-use super::trouble::Trouble;
+use super::error::CliError;
+use super::output::{CommandOutput, DataFormat};
+use super::spec::{CommandSpec, spec};
 use super::words::{Arguments, Flag};
 
 /// A read command.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Read {
+pub enum ReadCommand {
     /// Lists the children of a znode.
     Ls {
         /// The path of the znode.
@@ -40,7 +40,7 @@ pub enum Read {
         /// Whether to print the stat.
         stat: bool,
         /// The output format of the data.
-        form: Form,
+        form: DataFormat,
     },
     /// Prints the stat of a znode.
     Stat {
@@ -88,13 +88,13 @@ const STAT: Flag = Flag::plain("s", "also print the stat");
 const WATCH: Flag = Flag::plain("w", "watch for changes");
 
 /// The syntax of the read commands.
-pub const SPECS: &[Spec] = &[
-    Spec {
+pub const SPECS: &[CommandSpec] = &[
+    CommandSpec {
         flags: &[STAT, WATCH, Flag::plain("R", "list all descendants")],
         words: 1..=1,
         ..spec("ls", "[-s] [-w] [-R] path", "list the children of a znode")
     },
-    Spec {
+    CommandSpec {
         flags: &[
             STAT,
             WATCH,
@@ -104,27 +104,27 @@ pub const SPECS: &[Spec] = &[
         words: 1..=1,
         ..spec("get", "[-s] [-w] [-b] [-x] path", "print the data of a znode")
     },
-    Spec {
+    CommandSpec {
         flags: &[WATCH],
         words: 1..=1,
         ..spec("stat", "[-w] path", "print the stat of a znode")
     },
-    Spec {
+    CommandSpec {
         flags: &[STAT],
         words: 1..=1,
         ..spec("getAcl", "[-s] path", "print the ACL of a znode")
     },
-    Spec { words: 1..=1, ..spec("sync", "path", "wait until the server has caught up") },
-    Spec {
+    CommandSpec { words: 1..=1, ..spec("sync", "path", "wait until the server has caught up") },
+    CommandSpec {
         flags: &[Flag::plain("c", "print version and connect string"), WATCH, STAT],
         ..spec("config", "[-c] [-w] [-s]", "print the configuration of the ensemble")
     },
     spec("whoami", "", "print the identities of this connection"),
-    Spec {
+    CommandSpec {
         words: 0..=1,
         ..spec("getEphemerals", "path", "print the ephemeral znodes of this session")
     },
-    Spec {
+    CommandSpec {
         words: 1..=1,
         ..spec("getAllChildrenNumber", "path", "count the descendants of a znode")
     },
@@ -134,68 +134,70 @@ pub const SPECS: &[Spec] = &[
 ///
 /// # Errors
 /// Never fails; the signature matches the other command parsers.
-pub fn parse(spec: &Spec, arguments: &Arguments) -> Result<Option<Read>, Trouble> {
+pub fn parse(spec: &CommandSpec, arguments: &Arguments) -> Result<Option<ReadCommand>, CliError> {
     let path = || Path::from(arguments.word(0));
     let (watch, stat) = (arguments.has("w"), arguments.has("s"));
     Ok(Some(match spec.name {
-        "ls" if arguments.has("R") => Read::Tree { path: path(), watch },
-        "ls" => Read::Ls { path: path(), watch, stat },
+        "ls" if arguments.has("R") => ReadCommand::Tree { path: path(), watch },
+        "ls" => ReadCommand::Ls { path: path(), watch, stat },
         "get" => {
             let form = match () {
-                () if arguments.has("x") => Form::Hex,
-                () if arguments.has("b") => Form::Base64,
-                () => Form::Plain,
+                () if arguments.has("x") => DataFormat::Hex,
+                () if arguments.has("b") => DataFormat::Base64,
+                () => DataFormat::Plain,
             };
-            Read::Get { path: path(), watch, stat, form }
+            ReadCommand::Get { path: path(), watch, stat, form }
         }
-        "stat" => Read::Stat { path: path(), watch },
-        "getAcl" => Read::GetAcl { path: path(), stat },
-        "sync" => Read::Sync { path: path() },
-        "config" => Read::Config { hosts: arguments.has("c"), watch, stat },
-        "whoami" => Read::WhoAmI,
+        "stat" => ReadCommand::Stat { path: path(), watch },
+        "getAcl" => ReadCommand::GetAcl { path: path(), stat },
+        "sync" => ReadCommand::Sync { path: path() },
+        "config" => ReadCommand::Config { hosts: arguments.has("c"), watch, stat },
+        "whoami" => ReadCommand::WhoAmI,
         "getEphemerals" => {
             let prefix = arguments.words.first().map_or(ROOT, String::as_str).into();
-            Read::Ephemerals { prefix }
+            ReadCommand::Ephemerals { prefix }
         }
-        "getAllChildrenNumber" => Read::Descendants { path: path() },
+        "getAllChildrenNumber" => ReadCommand::Descendants { path: path() },
         _ => return Ok(None),
     }))
 }
 
-impl Read {
+impl ReadCommand {
     /// Executes the command against the server.
     ///
     /// # Errors
     /// Fails if a request fails.
-    pub async fn run(&self, connection: &Connection) -> Result<Answer, Trouble> {
+    pub async fn run(&self, connection: &Connection) -> Result<CommandOutput, CliError> {
         match self {
-            Read::Ls { path, watch, stat: wanted } => {
+            ReadCommand::Ls { path, watch, stat: wanted } => {
                 let (children, stat) = connection.children(Root::Chroot, path, *watch).await?;
-                Ok(Answer::Children(children, wanted.then_some(stat)))
+                Ok(CommandOutput::Children(children, wanted.then_some(stat)))
             }
-            Read::Tree { path, watch } => tree(connection, path, *watch).await.map(Answer::Tree),
-            Read::Get { path, watch, stat: wanted, form } => {
+            ReadCommand::Tree { path, watch } => {
+                list_subtree(connection, path, *watch).await.map(CommandOutput::Tree)
+            }
+            ReadCommand::Get { path, watch, stat: wanted, form } => {
                 let (data, stat) = connection.data(Root::Chroot, path, *watch).await?;
-                Ok(Answer::Data(data, *form, wanted.then_some(stat)))
+                Ok(CommandOutput::Data(data, *form, wanted.then_some(stat)))
             }
-            Read::Stat { path, watch } => {
+            ReadCommand::Stat { path, watch } => {
                 // Unlike in `exists`, a missing znode is an error here.
                 let request = Request::Exists { path: path.clone(), watch: *watch };
-                match connection.ask_about(path, request).await? {
-                    Response::Stat(stat) => Ok(Answer::Stat(stat)),
-                    other => Err(odd(&other)),
+                match connection.request_for_path(path, request).await? {
+                    Response::Stat(stat) => Ok(CommandOutput::Stat(stat)),
+                    other => Err(unexpected_response(&other)),
                 }
             }
-            Read::GetAcl { path, stat: wanted } => {
+            ReadCommand::GetAcl { path, stat: wanted } => {
                 let (acl, stat) = connection.acl(path).await?;
-                Ok(Answer::Acl(acl, wanted.then_some(stat)))
+                Ok(CommandOutput::Acl(acl, wanted.then_some(stat)))
             }
-            Read::Sync { path } => {
+            ReadCommand::Sync { path } => {
                 let request = Request::Sync { path: path.clone() };
-                connection.ask_about(path, request).await?;
-                Ok(Answer::Text("sync", "Sync is OK".into()))
+                connection.request_for_path(path, request).await?;
+                Ok(CommandOutput::Text("sync", "Sync is OK".into()))
             }
-            Read::Config { hosts, watch, stat: wanted } => {
+            ReadCommand::Config { hosts, watch, stat: wanted } => {
                 // The configuration znode is outside the chroot.
                 let (data, stat) = connection.data(Root::Server, CONFIG, *watch).await?;
                 let data = match hosts {
@@ -205,27 +207,27 @@ impl Read {
                         Some(client_hosts(&String::from_utf8_lossy(&text)).into())
                     }
                 };
-                Ok(Answer::Data(data, Form::Plain, wanted.then_some(stat)))
+                Ok(CommandOutput::Data(data, DataFormat::Plain, wanted.then_some(stat)))
             }
-            Read::WhoAmI => match connection.ask(Request::WhoAmI).await? {
-                Response::Identities(infos) => Ok(Answer::Identities(infos)),
-                other => Err(odd(&other)),
+            ReadCommand::WhoAmI => match connection.send_request(Request::WhoAmI).await? {
+                Response::Identities(infos) => Ok(CommandOutput::Identities(infos)),
+                other => Err(unexpected_response(&other)),
             },
-            Read::Ephemerals { prefix } => {
+            ReadCommand::Ephemerals { prefix } => {
                 let request = Request::GetEphemerals { prefix: prefix.clone() };
-                match connection.ask_about(prefix, request).await? {
+                match connection.request_for_path(prefix, request).await? {
                     Response::Paths(mut paths) => {
                         paths.sort();
-                        Ok(Answer::Paths(paths))
+                        Ok(CommandOutput::Paths(paths))
                     }
-                    other => Err(odd(&other)),
+                    other => Err(unexpected_response(&other)),
                 }
             }
-            Read::Descendants { path } => {
+            ReadCommand::Descendants { path } => {
                 let request = Request::GetAllChildrenNumber { path: path.clone() };
-                match connection.ask_about(path, request).await? {
-                    Response::Number(number) => Ok(Answer::Number(number)),
-                    other => Err(odd(&other)),
+                match connection.request_for_path(path, request).await? {
+                    Response::Number(number) => Ok(CommandOutput::Number(number)),
+                    other => Err(unexpected_response(&other)),
                 }
             }
         }
@@ -237,7 +239,11 @@ impl Read {
 ///
 /// # Errors
 /// Fails if the root znode does not exist or a request fails.
-pub async fn tree(connection: &Connection, path: &Path, watch: bool) -> Result<Vec<Path>, Trouble> {
+pub async fn list_subtree(
+    connection: &Connection,
+    path: &Path,
+    watch: bool,
+) -> Result<Vec<Path>, CliError> {
     connection.data(Root::Chroot, path, watch).await?;
     let mut found = vec![path.clone()];
     // A stack of the znodes whose children have not been listed yet.
@@ -245,10 +251,10 @@ pub async fn tree(connection: &Connection, path: &Path, watch: bool) -> Result<V
     while let Some(parent) = waiting.pop() {
         let names = match connection.children(Root::Chroot, &parent, watch).await {
             Ok((names, _)) => names,
-            Err(trouble) if is_missing(&trouble) => continue,
-            Err(trouble) => return Err(trouble),
+            Err(error) if is_no_node(&error) => continue,
+            Err(error) => return Err(error),
         };
-        let paths: Vec<Path> = names.iter().map(|name| below(&parent, name)).collect();
+        let paths: Vec<Path> = names.iter().map(|name| child_path(&parent, name)).collect();
         found.extend(paths.iter().cloned());
         waiting.extend(paths.into_iter().rev());
     }

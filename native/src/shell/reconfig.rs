@@ -6,11 +6,11 @@ use zablab_core::config::dynamic::parse_members;
 use zablab_core::tree::path::CONFIG;
 use zablab_core::wire::client::{ReconfigRequest, Request, Response};
 
-use super::answer::Answer;
-use super::calls::odd;
+use super::calls::unexpected_response;
 use super::connection::Connection;
-use super::spec::{Spec, spec};
-use super::trouble::Trouble;
+use super::error::CliError;
+use super::output::CommandOutput;
+use super::spec::{CommandSpec, spec};
 use super::words::{Arguments, Flag};
 use crate::text;
 
@@ -19,7 +19,7 @@ const ANY_VERSION: i64 = -1;
 
 /// A reconfiguration command.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Reconfig {
+pub struct ReconfigCommand {
     members: Members,
     /// The expected version of the active configuration.
     from: i64,
@@ -35,21 +35,21 @@ enum Members {
     /// The path of a file that contains the complete new membership.
     File(String),
     /// An incremental change that adds, updates or removes servers.
-    Changed { joining: Option<String>, leaving: Option<String> },
+    Incremental { joining: Option<String>, leaving: Option<String> },
 }
 
 const USAGE: &str = "[-s] [-v version] [[-file path] | [-members serverID=host:port1:port2;port3\
     [,...]*]] | [-add serverId=host:port1:port2;port3[,...]]* [-remove serverId[,...]*]";
 
 /// The syntax of the `reconfig` command.
-pub const SPECS: &[Spec] = &[Spec {
+pub const SPECS: &[CommandSpec] = &[CommandSpec {
     flags: &[
         Flag::plain("s", "print the stat of the new configuration"),
-        Flag::valued("v", "version", "expected version of the active configuration, in hex"),
-        Flag::valued("file", "path", "read the new membership from this file"),
-        Flag::valued("members", "servers", "the complete new membership"),
-        Flag::valued("add", "servers", "servers to add or update"),
-        Flag::valued("remove", "ids", "ids of the servers to remove"),
+        Flag::with_value("v", "version", "expected version of the active configuration, in hex"),
+        Flag::with_value("file", "path", "read the new membership from this file"),
+        Flag::with_value("members", "servers", "the complete new membership"),
+        Flag::with_value("add", "servers", "servers to add or update"),
+        Flag::with_value("remove", "ids", "ids of the servers to remove"),
     ],
     ..spec("reconfig", USAGE, "change the ensemble's membership")
 }];
@@ -58,7 +58,10 @@ pub const SPECS: &[Spec] = &[Spec {
 ///
 /// # Errors
 /// Fails if the options conflict or the version is invalid.
-pub fn parse(spec: &Spec, arguments: &Arguments) -> Result<Option<Reconfig>, Trouble> {
+pub fn parse(
+    spec: &CommandSpec,
+    arguments: &Arguments,
+) -> Result<Option<ReconfigCommand>, CliError> {
     if spec.name != "reconfig" {
         return Ok(None);
     }
@@ -72,53 +75,53 @@ pub fn parse(spec: &Spec, arguments: &Arguments) -> Result<Option<Reconfig>, Tro
         (None, Some(members), None, None) => Members::All(members),
         (Some(_), Some(_), _, _) => {
             let text = "Can't use -file and -members together (conflicting non-incremental modes)";
-            return Err(Trouble::Usage(text.into()));
+            return Err(CliError::Usage(text.into()));
         }
-        (None, None, None, None) => return Err(spec.misused()),
-        (None, None, joining, leaving) => Members::Changed { joining, leaving },
+        (None, None, None, None) => return Err(spec.usage_error()),
+        (None, None, joining, leaving) => Members::Incremental { joining, leaving },
         _ => {
             let text = "Can't use -file or -members together with -add or -remove (mixing \
                         incremental and non-incremental modes is not allowed)";
-            return Err(Trouble::Usage(text.into()));
+            return Err(CliError::Usage(text.into()));
         }
     };
     let from = match arguments.value("v") {
         Some(text) => i64::from_str_radix(text, 16)
-            .map_err(|_| Trouble::Usage(format!("reconfig -v: invalid hex version '{text}'")))?,
+            .map_err(|_| CliError::Usage(format!("reconfig -v: invalid hex version '{text}'")))?,
         None => ANY_VERSION,
     };
-    Ok(Some(Reconfig { members, from, stat: arguments.has("s") }))
+    Ok(Some(ReconfigCommand { members, from, stat: arguments.has("s") }))
 }
 
-impl Reconfig {
+impl ReconfigCommand {
     /// Executes the command against the server.
     ///
     /// # Errors
     /// Fails if the reconfiguration is rejected. After a connection loss, the outcome is unknown.
-    pub async fn run(&self, connection: &Connection) -> Result<Answer, Trouble> {
+    pub async fn run(&self, connection: &Connection) -> Result<CommandOutput, CliError> {
         let (joining, leaving, new_members) = match &self.members {
             Members::All(members) => (None, None, Some(members.clone())),
-            Members::File(path) => (None, None, Some(members_in(path).await?)),
-            Members::Changed { joining, leaving } => (joining.clone(), leaving.clone(), None),
+            Members::File(path) => (None, None, Some(read_members(path).await?)),
+            Members::Incremental { joining, leaving } => (joining.clone(), leaving.clone(), None),
         };
         let from_config = self.from;
         let request = ReconfigRequest { joining, leaving, new_members, from_config };
-        match connection.ask_about(CONFIG, Request::Reconfig(request)).await? {
+        match connection.request_for_path(CONFIG, Request::Reconfig(request)).await? {
             Response::Data { data, stat } => {
                 let text = String::from_utf8_lossy(&data.unwrap_or_default()).into_owned();
-                Ok(Answer::Reconfigured(text, self.stat.then_some(stat)))
+                Ok(CommandOutput::Reconfigured(text, self.stat.then_some(stat)))
             }
-            other => Err(odd(&other)),
+            other => Err(unexpected_response(&other)),
         }
     }
 }
 
 /// Reads the members from a dynamic configuration file, in the format of a reconfig request.
-async fn members_in(path: &str) -> Result<String, Trouble> {
+async fn read_members(path: &str) -> Result<String, CliError> {
     let read = tokio::fs::read(path).await;
     let bytes =
-        read.map_err(|error| Trouble::Failed(format!("Error processing {path}: {error}")))?;
-    let wrong = |error| Trouble::Failed(format!("Error processing {path}: {error}"));
+        read.map_err(|error| CliError::Failed(format!("Error processing {path}: {error}")))?;
+    let wrong = |error| CliError::Failed(format!("Error processing {path}: {error}"));
     let ensemble = parse_members(&text::decode(&bytes)).map_err(wrong)?;
     Ok(ensemble.to_text())
 }
@@ -130,7 +133,7 @@ mod tests {
     use super::*;
     use crate::testing::TempDir;
 
-    fn parse(line: &str) -> Result<Reconfig, String> {
+    fn parse(line: &str) -> Result<ReconfigCommand, String> {
         match Command::parse(&split(line).expect("unbalanced quotes"), |_| {}) {
             Ok(Command::Reconfig(reconfig)) => Ok(reconfig),
             Ok(other) => panic!("{line}: {other:?}"),
@@ -142,11 +145,11 @@ mod tests {
     fn parses_incremental_and_full_reconfig() {
         let some = parse("reconfig -remove 3 -add Server.5=H:1:2;3 -add server.6=h:4:5;6 -v 1f");
         let joining = Some("server.5=h:1:2;3,server.6=h:4:5;6".into());
-        let members = Members::Changed { joining, leaving: Some("3".into()) };
-        assert_eq!(some, Ok(Reconfig { members, from: 0x1f, stat: false }));
+        let members = Members::Incremental { joining, leaving: Some("3".into()) };
+        assert_eq!(some, Ok(ReconfigCommand { members, from: 0x1f, stat: false }));
         let all = parse("reconfig -s -members server.1=a:1:2;3,server.2=b:1:2;3");
         let members = Members::All("server.1=a:1:2;3,server.2=b:1:2;3".into());
-        assert_eq!(all, Ok(Reconfig { members, from: -1, stat: true }));
+        assert_eq!(all, Ok(ReconfigCommand { members, from: -1, stat: true }));
         for (line, said) in [
             ("reconfig", "reconfig [-s] [-v version] [[-file path]"),
             ("reconfig -file x -members y", "Can't use -file and -members together"),
@@ -165,13 +168,13 @@ mod tests {
         let path = path.to_str().expect("non-UTF-8 path");
         std::fs::write(path, b"# gr\xf6\xdfer\nserver.2=b:1:2;3\nserver.1=a:1:2;3\n")
             .expect("write failed");
-        let members = members_in(path).await.expect("invalid file");
+        let members = read_members(path).await.expect("invalid file");
         assert!(
             members.starts_with("server.1=a:1:2:participant;0.0.0.0:3\nserver.2="),
             "{members}"
         );
         std::fs::write(path, "clientPort=5\n").expect("write failed");
-        let trouble = members_in(path).await.expect_err("the file has no members");
+        let trouble = read_members(path).await.expect_err("the file has no members");
         assert!(trouble.to_string().contains("clientPort"), "{trouble}");
     }
 }

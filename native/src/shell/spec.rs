@@ -2,12 +2,12 @@
 
 use std::ops::RangeInclusive;
 
-use super::trouble::Trouble;
+use super::error::CliError;
 use super::words::Flag;
 
 /// The name, syntax and help text of a command.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Spec {
+pub struct CommandSpec {
     /// The command name.
     pub name: &'static str,
     /// The argument synopsis, as `zkCli.sh` prints it.
@@ -21,24 +21,24 @@ pub struct Spec {
 }
 
 /// Creates the spec of a command with no options or arguments.
-pub const fn spec(name: &'static str, usage: &'static str, about: &'static str) -> Spec {
-    Spec { name, usage, about, flags: &[], words: 0..=0 }
+pub const fn spec(name: &'static str, usage: &'static str, about: &'static str) -> CommandSpec {
+    CommandSpec { name, usage, about, flags: &[], words: 0..=0 }
 }
 
-impl Spec {
+impl CommandSpec {
     /// Returns the one-line usage text.
-    pub fn line(&self) -> String {
+    pub fn usage_line(&self) -> String {
         [self.name, " ", self.usage].concat().trim_end().to_owned()
     }
 
     /// Returns a usage error for this command.
-    pub fn misused(&self) -> Trouble {
-        Trouble::Usage(self.line())
+    pub fn usage_error(&self) -> CliError {
+        CliError::Usage(self.usage_line())
     }
 
     /// Returns the command's full help text.
     pub fn help(&self) -> String {
-        let mut lines = vec![self.line(), format!("    {}", self.about)];
+        let mut lines = vec![self.usage_line(), format!("    {}", self.about)];
         lines.extend(self.flags.iter().map(|flag| {
             let name = match flag.value {
                 Some(value) => format!("-{} {value}", flag.name),
@@ -53,8 +53,12 @@ impl Spec {
     ///
     /// # Errors
     /// Fails if `text` is not an integer or is out of range.
-    pub fn number<N: std::str::FromStr>(&self, flag: &str, text: &str) -> Result<N, Trouble> {
-        let wrong = |_| Trouble::Usage(format!("{} -{flag}: invalid number '{text}'", self.name));
+    pub fn parse_number<N: std::str::FromStr>(
+        &self,
+        flag: &str,
+        text: &str,
+    ) -> Result<N, CliError> {
+        let wrong = |_| CliError::Usage(format!("{} -{flag}: invalid number '{text}'", self.name));
         text.parse().map_err(wrong)
     }
 }

@@ -23,7 +23,7 @@ impl Flag {
     }
 
     /// Creates an option that takes a value.
-    pub const fn valued(name: &'static str, value: &'static str, about: &'static str) -> Flag {
+    pub const fn with_value(name: &'static str, value: &'static str, about: &'static str) -> Flag {
         Flag { name, value: Some(value), about }
     }
 }
@@ -100,7 +100,7 @@ pub fn last_word(line: &str) -> LastWord {
 ///
 /// # Errors
 /// Fails if an option is unknown or lacks its value.
-pub fn sort(words: &[String], known: &[Flag]) -> Result<Arguments, String> {
+pub fn parse_arguments(words: &[String], known: &[Flag]) -> Result<Arguments, String> {
     let mut arguments = Arguments::default();
     let mut words = words.iter();
     while let Some(word) = words.next() {
@@ -222,10 +222,10 @@ mod tests {
         const KNOWN: [Flag; 4] = [
             Flag::plain("s", ""),
             Flag::plain("w", ""),
-            Flag::valued("v", "version", ""),
-            Flag::valued("add", "server", ""),
+            Flag::with_value("v", "version", ""),
+            Flag::with_value("add", "server", ""),
         ];
-        let sorted = |line: &str| sort(&words(line), &KNOWN);
+        let sorted = |line: &str| parse_arguments(&words(line), &KNOWN);
         let read = |line: &str| {
             let sorted = sorted(line).expect("known options");
             let value = |name| sorted.value(name).unwrap_or("-").to_owned();

@@ -13,20 +13,20 @@ use zablab_core::wire::client::{
     Request, Response, SetAclRequest, SetDataRequest,
 };
 
-use super::answer::Answer;
-use super::calls::{Root, below, odd};
+use super::calls::{Root, child_path, unexpected_response};
 use super::connection::Connection;
-use super::read::tree;
-use super::spec::{Spec, spec};
-use super::trouble::Trouble;
+use super::error::CliError;
+use super::output::CommandOutput;
+use super::read::list_subtree;
+use super::spec::{CommandSpec, spec};
 use super::words::{Arguments, Flag};
 
 /// The expected version that matches any version.
 pub const ANY_VERSION: i32 = -1;
 /// The default ACL of a new znode (`OPEN_ACL_UNSAFE`).
-const OPEN: &str = "world:anyone:cdrwa";
+const OPEN_ACL: &str = "world:anyone:cdrwa";
 /// The default number of znodes that `deleteall` deletes per transaction.
-const BATCH: usize = 1000;
+const DEFAULT_BATCH_SIZE: usize = 1000;
 /// A decoder that, like Java's `Base64.getDecoder`, requires no padding and ignores unused bits.
 const BASE64: GeneralPurpose = GeneralPurpose::new(
     &alphabet::STANDARD,
@@ -37,7 +37,7 @@ const BASE64: GeneralPurpose = GeneralPurpose::new(
 
 /// A command that modifies znodes or the session's credentials.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Change {
+pub enum WriteCommand {
     /// Creates a znode.
     Create {
         /// The create request.
@@ -95,56 +95,56 @@ pub enum Change {
 }
 
 /// The syntax of the write commands.
-pub const SPECS: &[Spec] = &[
-    Spec {
+pub const SPECS: &[CommandSpec] = &[
+    CommandSpec {
         flags: &[
             Flag::plain("s", "sequential: append a counter to the name"),
             Flag::plain("e", "ephemeral: delete when this session ends"),
             Flag::plain("c", "container: delete when its last child is deleted"),
-            Flag::valued("t", "ttl", "delete if unmodified for this many ms"),
+            Flag::with_value("t", "ttl", "delete if unmodified for this many ms"),
         ],
         words: 1..=3,
         ..spec("create", "[-s] [-e] [-c] [-t ttl] path [data] [acl]", "create a znode")
     },
-    Spec {
+    CommandSpec {
         flags: &[
             Flag::plain("s", "print the stat"),
-            Flag::valued("v", "version", "expected data version"),
+            Flag::with_value("v", "version", "expected data version"),
             Flag::plain("b", "the data is base64-encoded"),
         ],
         words: 2..=2,
         ..spec("set", "[-s] [-v version] [-b] path data", "set the data of a znode")
     },
-    Spec {
-        flags: &[Flag::valued("v", "version", "expected data version")],
+    CommandSpec {
+        flags: &[Flag::with_value("v", "version", "expected data version")],
         words: 1..=1,
         ..spec("delete", "[-v version] path", "delete a znode that has no children")
     },
-    Spec {
-        flags: &[Flag::valued("b", "batch", "deletes per transaction; 0 disables batching")],
+    CommandSpec {
+        flags: &[Flag::with_value("b", "batch", "deletes per transaction; 0 disables batching")],
         words: 1..=1,
         ..spec("deleteall", "path [-b batch size]", "delete a znode and its descendants")
     },
-    Spec {
+    CommandSpec {
         flags: &[
             Flag::plain("s", "print the stat"),
-            Flag::valued("v", "version", "expected ACL version"),
+            Flag::with_value("v", "version", "expected ACL version"),
             Flag::plain("R", "apply to all descendants too"),
         ],
         words: 2..=2,
         ..spec("setAcl", "[-s] [-v version] [-R] path acl", "set the ACL of a znode")
     },
-    Spec { words: 1..=2, ..spec("addauth", "scheme auth", "authenticate this session") },
+    CommandSpec { words: 1..=2, ..spec("addauth", "scheme auth", "authenticate this session") },
 ];
 
 /// Parses a write command. Returns `None` if `spec` is for another command.
 ///
 /// # Errors
 /// Fails if the options conflict or a value is invalid.
-pub fn parse(spec: &Spec, arguments: &Arguments) -> Result<Option<Change>, Trouble> {
+pub fn parse(spec: &CommandSpec, arguments: &Arguments) -> Result<Option<WriteCommand>, CliError> {
     let path = || Path::from(arguments.word(0));
     let version = || match arguments.value("v") {
-        Some(text) => spec.number("v", text),
+        Some(text) => spec.parse_number("v", text),
         None => Ok(ANY_VERSION),
     };
     Ok(Some(match spec.name {
@@ -154,21 +154,21 @@ pub fn parse(spec: &Spec, arguments: &Arguments) -> Result<Option<Change>, Troub
             let data = match arguments.has("b") {
                 false => Bytes::copy_from_slice(text.as_bytes()),
                 true => {
-                    let wrong = |_| Trouble::Usage(format!("{text} is not base64"));
+                    let wrong = |_| CliError::Usage(format!("{text} is not base64"));
                     BASE64.decode(text).map_err(wrong)?.into()
                 }
             };
-            Change::Set { path: path(), data, version: version()?, stat: arguments.has("s") }
+            WriteCommand::Set { path: path(), data, version: version()?, stat: arguments.has("s") }
         }
-        "delete" => Change::Delete { path: path(), version: version()? },
+        "delete" => WriteCommand::Delete { path: path(), version: version()? },
         "deleteall" => {
             let batch = match arguments.value("b") {
-                Some(text) => spec.number("b", text)?,
-                None => BATCH,
+                Some(text) => spec.parse_number("b", text)?,
+                None => DEFAULT_BATCH_SIZE,
             };
-            Change::DeleteAll { path: path(), batch }
+            WriteCommand::DeleteAll { path: path(), batch }
         }
-        "setAcl" => Change::SetAcl {
+        "setAcl" => WriteCommand::SetAcl {
             path: path(),
             acl: acl(arguments.word(1))?,
             version: version()?,
@@ -178,33 +178,33 @@ pub fn parse(spec: &Spec, arguments: &Arguments) -> Result<Option<Change>, Troub
         "addauth" => {
             let auth = arguments.words.get(1);
             let auth = auth.map(|auth| Bytes::copy_from_slice(auth.as_bytes()));
-            Change::AddAuth { scheme: arguments.word(0).to_owned(), auth }
+            WriteCommand::AddAuth { scheme: arguments.word(0).to_owned(), auth }
         }
         _ => return Ok(None),
     }))
 }
 
-fn create(spec: &Spec, arguments: &Arguments) -> Result<Change, Trouble> {
-    let usage = |text: &str| Err(Trouble::Usage(text.into()));
-    let [numbered, ephemeral, container, timed] =
+fn create(spec: &CommandSpec, arguments: &Arguments) -> Result<WriteCommand, CliError> {
+    let usage = |text: &str| Err(CliError::Usage(text.into()));
+    let [sequential, ephemeral, container, has_ttl] =
         ["s", "e", "c", "t"].map(|flag| arguments.has(flag));
-    if container && (ephemeral || numbered) {
+    if container && (ephemeral || sequential) {
         return usage(
             "-c cannot be combined with -s or -e. Containers cannot be ephemeral or sequential.",
         );
     }
-    if timed && ephemeral {
+    if has_ttl && ephemeral {
         return usage("TTLs cannot be used with Ephemeral znodes");
     }
-    if timed && container {
+    if has_ttl && container {
         return usage("TTLs cannot be used with Container znodes");
     }
-    let ttl_ms = arguments.value("t").map(|text| spec.number("t", text)).transpose()?;
+    let ttl_ms = arguments.value("t").map(|text| spec.parse_number("t", text)).transpose()?;
     if ttl_ms.is_some_and(|ms| Owner::Ttl(ms).encode().is_none()) {
         let text = format!("ttl must be positive and cannot be larger than: {TTL_MAX_MS}");
         return usage(&text);
     }
-    let mode = match (numbered, ephemeral, timed) {
+    let mode = match (sequential, ephemeral, has_ttl) {
         _ if container => CreateMode::Container,
         (true, true, _) => CreateMode::EphemeralSequential,
         (false, true, _) => CreateMode::Ephemeral,
@@ -214,19 +214,19 @@ fn create(spec: &Spec, arguments: &Arguments) -> Result<Change, Trouble> {
         (false, false, false) => CreateMode::Persistent,
     };
     let data = arguments.words.get(1).map(|data| Bytes::copy_from_slice(data.as_bytes()));
-    let acl = acl(arguments.words.get(2).map_or(OPEN, String::as_str))?;
+    let acl = acl(arguments.words.get(2).map_or(OPEN_ACL, String::as_str))?;
     let create = CreateRequest { path: arguments.word(0).into(), data, acl, flags: mode.to_wire() };
-    Ok(Change::Create { create, mode, ttl_ms: ttl_ms.unwrap_or(0) })
+    Ok(WriteCommand::Create { create, mode, ttl_ms: ttl_ms.unwrap_or(0) })
 }
 
 /// Parses an ACL. Unlike `zkCli.sh`, which skips invalid entries, this rejects the whole ACL,
 /// because the remaining entries could grant too much or too little access.
-fn acl(text: &str) -> Result<Vec<Acl>, Trouble> {
+fn acl(text: &str) -> Result<Vec<Acl>, CliError> {
     let wrong = || {
         let entry = text.split(',').find(|entry| parse_acl(entry).is_none()).unwrap_or(text);
         let perms = entry.split_once(':').and_then(|(_, rest)| rest.rsplit_once(':'));
         let letter = perms.and_then(|(_, perms)| perms.chars().find(|c| !"cdrwa".contains(*c)));
-        Trouble::Usage(match letter {
+        CliError::Usage(match letter {
             Some(letter) => format!("Unknown perm type: {letter}"),
             None => format!("{entry} does not have the form scheme:id:perm"),
         })
@@ -234,14 +234,14 @@ fn acl(text: &str) -> Result<Vec<Acl>, Trouble> {
     parse_acl(text).ok_or_else(wrong)
 }
 
-impl Change {
+impl WriteCommand {
     /// Executes the command against the server.
     ///
     /// # Errors
     /// Fails if a request fails.
-    pub async fn run(&self, connection: &Connection) -> Result<Answer, Trouble> {
+    pub async fn run(&self, connection: &Connection) -> Result<CommandOutput, CliError> {
         match self {
-            Change::Create { create, mode, ttl_ms } => {
+            WriteCommand::Create { create, mode, ttl_ms } => {
                 let (path, create) = (&create.path, create.clone());
                 let request = match mode {
                     CreateMode::Container => Request::CreateContainer(create),
@@ -250,66 +250,70 @@ impl Change {
                     }
                     _ => Request::Create(create),
                 };
-                match connection.ask_about(path, request).await? {
+                match connection.request_for_path(path, request).await? {
                     Response::Create { path } | Response::Create2 { path, .. } => {
-                        Ok(Answer::Created(path))
+                        Ok(CommandOutput::Created(path))
                     }
-                    other => Err(odd(&other)),
+                    other => Err(unexpected_response(&other)),
                 }
             }
-            Change::Set { path, data, version, stat: wanted } => {
+            WriteCommand::Set { path, data, version, stat: wanted } => {
                 let (data, version) = (Some(data.clone()), *version);
                 let set = SetDataRequest { path: path.clone(), data, version };
                 let stat = connection.write(Root::Chroot, path, Request::SetData(set)).await?;
-                Ok(if *wanted { Answer::Stat(stat) } else { Answer::Done })
+                Ok(if *wanted { CommandOutput::Stat(stat) } else { CommandOutput::Done })
             }
-            Change::Delete { path, version } => {
+            WriteCommand::Delete { path, version } => {
                 delete(connection, path, *version).await?;
-                Ok(Answer::Done)
+                Ok(CommandOutput::Done)
             }
-            Change::DeleteAll { path, batch } => delete_all(connection, path, *batch).await,
-            Change::SetAcl { path, acl, version, stat: wanted, all: false } => {
+            WriteCommand::DeleteAll { path, batch } => delete_all(connection, path, *batch).await,
+            WriteCommand::SetAcl { path, acl, version, stat: wanted, all: false } => {
                 let set = SetAclRequest { path: path.clone(), acl: acl.clone(), version: *version };
                 let stat = connection.write(Root::Chroot, path, Request::SetAcl(set)).await?;
-                Ok(if *wanted { Answer::Stat(stat) } else { Answer::Done })
+                Ok(if *wanted { CommandOutput::Stat(stat) } else { CommandOutput::Done })
             }
-            Change::SetAcl { path, acl, version, all: true, .. } => {
+            WriteCommand::SetAcl { path, acl, version, all: true, .. } => {
                 let mut failed = Vec::new();
-                for path in tree(connection, path, false).await? {
+                for path in list_subtree(connection, path, false).await? {
                     let (acl, version) = (acl.clone(), *version);
                     let set = SetAclRequest { path: path.clone(), acl, version };
                     match connection.write(Root::Chroot, &path, Request::SetAcl(set)).await {
                         Ok(_) => {}
-                        Err(trouble @ Trouble::Refused { .. }) => failed.push(trouble.to_string()),
-                        Err(trouble) => return Err(trouble),
+                        Err(error @ CliError::Refused { .. }) => failed.push(error.to_string()),
+                        Err(error) => return Err(error),
                     }
                 }
                 match failed.is_empty() {
-                    true => Ok(Answer::Done),
-                    false => Err(Trouble::Failed(failed.join("\n"))),
+                    true => Ok(CommandOutput::Done),
+                    false => Err(CliError::Failed(failed.join("\n"))),
                 }
             }
-            Change::AddAuth { scheme, auth } => {
+            WriteCommand::AddAuth { scheme, auth } => {
                 let auth = AuthRequest { scheme: scheme.clone(), auth: auth.clone() };
-                connection.ask(Request::Auth(auth)).await?;
-                Ok(Answer::Done)
+                connection.send_request(Request::Auth(auth)).await?;
+                Ok(CommandOutput::Done)
             }
         }
     }
 }
 
-async fn delete(connection: &Connection, path: &Path, version: i32) -> Result<(), Trouble> {
+async fn delete(connection: &Connection, path: &Path, version: i32) -> Result<(), CliError> {
     let request = Request::Delete(DeleteRequest { path: path.clone(), version });
-    connection.ask_about(path, request).await.map(drop)
+    connection.request_for_path(path, request).await.map(drop)
 }
 
 /// Deletes a znode and all its descendants, deepest first.
-async fn delete_all(connection: &Connection, top: &Path, batch: usize) -> Result<Answer, Trouble> {
+async fn delete_all(
+    connection: &Connection,
+    top: &Path,
+    batch: usize,
+) -> Result<CommandOutput, CliError> {
     let mut paths = vec![top.clone()];
     let mut at = 0;
     while let Some(parent) = paths.get(at).cloned() {
         let (names, _) = connection.children(Root::Chroot, &parent, false).await?;
-        paths.extend(names.iter().map(|name| below(&parent, name)));
+        paths.extend(names.iter().map(|name| child_path(&parent, name)));
         at += 1;
     }
     paths.reverse();
@@ -317,22 +321,22 @@ async fn delete_all(connection: &Connection, top: &Path, batch: usize) -> Result
         for path in &paths {
             delete(connection, path, ANY_VERSION).await?;
         }
-        return Ok(Answer::Done);
+        return Ok(CommandOutput::Done);
     }
     for some in paths.chunks(batch) {
         let delete = |path: &Path| {
             MultiOp::Delete(DeleteRequest { path: path.clone(), version: ANY_VERSION })
         };
         let request = Request::Multi(some.iter().map(delete).collect());
-        let results = match connection.ask_about(top, request).await? {
+        let results = match connection.request_for_path(top, request).await? {
             Response::Multi(results) => results,
-            other => return Err(odd(&other)),
+            other => return Err(unexpected_response(&other)),
         };
         if results.iter().any(|result| matches!(result, MultiResult::Error(_))) {
-            return Err(Trouble::Failed("Failed to delete some node(s) in the subtree!".into()));
+            return Err(CliError::Failed("Failed to delete some node(s) in the subtree!".into()));
         }
     }
-    Ok(Answer::Done)
+    Ok(CommandOutput::Done)
 }
 
 #[cfg(test)]
@@ -343,12 +347,12 @@ mod tests {
 
     fn parse(line: &str) -> Result<Command, String> {
         let words = split(line).expect("unbalanced quotes");
-        Command::parse(&words, |_| {}).map_err(|trouble| trouble.to_string())
+        Command::parse(&words, |_| {}).map_err(|error| error.to_string())
     }
 
     fn created(line: &str) -> (CreateRequest, i64) {
         match parse(line) {
-            Ok(Command::Change(Change::Create { create, ttl_ms, .. })) => (create, ttl_ms),
+            Ok(Command::Write(WriteCommand::Create { create, ttl_ms, .. })) => (create, ttl_ms),
             other => panic!("{line}: {other:?}"),
         }
     }

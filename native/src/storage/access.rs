@@ -7,8 +7,8 @@ use std::os::unix::fs::{MetadataExt, OpenOptionsExt, PermissionsExt, fchown};
 use std::path::Path;
 
 /// The permission bits for owner, group and others.
-const ACCESS: u32 = 0o777;
-const OF_GROUP: u32 = 0o070;
+const PERMISSION_BITS: u32 = 0o777;
+const GROUP_BITS: u32 = 0o070;
 
 /// Creates a file with the mode of `model`, and with its owner and group as far as this process is
 /// permitted. An existing file at `path` is removed first.
@@ -23,10 +23,10 @@ pub fn create_like(path: &Path, model: &Path) -> io::Result<File> {
     let wanted = fs::metadata(model)?;
     let file = OpenOptions::new().write(true).create_new(true).mode(0o600).open(path)?;
     let made = file.metadata()?;
-    let mut mode = wanted.mode() & ACCESS;
+    let mut mode = wanted.mode() & PERMISSION_BITS;
     if made.gid() != wanted.gid() && fchown(&file, None, Some(wanted.gid())).is_err() {
         // The file keeps a different group, which must not get access.
-        mode &= !OF_GROUP;
+        mode &= !GROUP_BITS;
     }
     if made.uid() != wanted.uid() {
         // Only root can change the owner. Otherwise the server's user owns the file, and it can
@@ -54,7 +54,7 @@ mod tests {
             create_like(&path, &model).expect("write failed");
             let (made, wanted) = (fs::metadata(&path), fs::metadata(&model));
             let (made, wanted) = (made.expect("stat failed"), wanted.expect("stat failed"));
-            assert_eq!(made.mode() & ACCESS, mode);
+            assert_eq!(made.mode() & PERMISSION_BITS, mode);
             assert_eq!((made.uid(), made.gid(), made.len()), (wanted.uid(), wanted.gid(), 0));
         }
     }

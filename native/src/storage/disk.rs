@@ -7,25 +7,25 @@ use std::path::{Path, PathBuf};
 use std::time::Instant;
 
 use tracing::warn;
-use zablab_core::config::Packing;
+use zablab_core::config::Compression;
 use zablab_core::config::dynamic::STATIC_FILE;
-use zablab_core::storage::{FileId, FileOp, Folder};
+use zablab_core::storage::{FileId, FileOp, StorageDir};
 
+use super::compression::Compressor;
 use super::owner::{create_dirs, create_new};
-use super::packing::Packer;
-use super::{SYNC_WARN, create_like};
+use super::{SYNC_WARN_THRESHOLD, create_like};
 
 /// The subdirectory of `dataDir` and `dataLogDir` that holds the current file format version.
-pub const VERSION_FOLDER: &str = "version-2";
-/// The lock file in `dataDir` used by [`Disk::keep_apart`].
+pub const VERSION_DIR: &str = "version-2";
+/// The lock file in `dataDir` used by [`Disk::lock_files`].
 const FILES_LOCK: &str = "zablab.files.lock";
 
 /// A failed file system operation.
 #[derive(Debug, thiserror::Error)]
-#[error("cannot {what} {}: {source}", path.display())]
+#[error("cannot {operation} {}: {source}", path.display())]
 pub struct DiskError {
     /// The operation that was attempted.
-    pub what: &'static str,
+    pub operation: &'static str,
     /// The path that the operation was applied to.
     pub path: PathBuf,
     /// The underlying IO error.
@@ -41,7 +41,7 @@ pub struct Disk {
     config: PathBuf,
     open: Option<(FileId, File)>,
     /// The compressed file being written, from its creation until its sync.
-    packer: Option<(FileId, Packer)>,
+    compressor: Option<(FileId, Compressor)>,
 }
 
 impl Disk {
@@ -53,7 +53,7 @@ impl Disk {
         let disk = Disk::at(data_dir, data_log_dir);
         disk.require_log_dir()?;
         for dir in [&disk.data, &disk.log] {
-            create_dirs(dir).map_err(failed("create the directory", dir.clone()))?;
+            create_dirs(dir).map_err(disk_error("create the directory", dir.clone()))?;
         }
         Ok(disk)
     }
@@ -65,13 +65,13 @@ impl Disk {
         if self.log.exists() || !self.data.with_file_name(FILES_LOCK).exists() {
             return Ok(());
         }
-        let files = Disk::of_folder(&self.data).list().unwrap_or_default();
+        let files = Disk::for_dir(&self.data).list().unwrap_or_default();
         if !files.iter().any(|file| file.snapshot_end().is_some()) {
             return Ok(());
         }
         let why = "dataDir has snapshots whose logs should be there; mount or move the logs, or \
                    create the directory to start without them";
-        Err(failed("find", self.log.clone())(io::Error::other(why)))
+        Err(disk_error("find", self.log.clone())(io::Error::other(why)))
     }
 
     /// Sets the path of the configuration file. The dynamic configuration files are stored next to
@@ -82,13 +82,13 @@ impl Disk {
     }
 
     /// Returns an independent handle to the same directories, for use on another thread.
-    pub fn another(&self) -> Disk {
+    pub fn clone_handle(&self) -> Disk {
         Disk {
             data: self.data.clone(),
             log: self.log.clone(),
             config: self.config.clone(),
             open: None,
-            packer: None,
+            compressor: None,
         }
     }
 
@@ -115,12 +115,16 @@ impl Disk {
     ) -> Result<Vec<FileId>, DiskError> {
         let mut files = Vec::new();
         for name in names(&self.data)? {
-            let folder = if self.data == self.log { Folder::of(&name) } else { Folder::Data };
+            let folder = if self.data == self.log {
+                StorageDir::for_file_name(&name)
+            } else {
+                StorageDir::Data
+            };
             files.push(FileId { folder, name });
         }
         if self.data != self.log {
             let logs = names(&self.log)?.into_iter();
-            files.extend(logs.map(|name| FileId { folder: Folder::Log, name }));
+            files.extend(logs.map(|name| FileId { folder: StorageDir::Log, name }));
         }
         Ok(files)
     }
@@ -136,25 +140,25 @@ impl Disk {
     /// Creates a handle without checking that the directories exist.
     pub fn at(data_dir: &Path, data_log_dir: &Path) -> Disk {
         Disk {
-            data: data_dir.join(VERSION_FOLDER),
-            log: data_log_dir.join(VERSION_FOLDER),
+            data: data_dir.join(VERSION_DIR),
+            log: data_log_dir.join(VERSION_DIR),
             config: data_dir.join(STATIC_FILE),
             open: None,
-            packer: None,
+            compressor: None,
         }
     }
 
     fn write(&mut self, file: &FileId, offset: u64, bytes: &[u8]) -> Result<(), DiskError> {
         let path = self.path(file);
-        if let Some((_, packer)) = self.packer.as_mut().filter(|(id, _)| id == file) {
+        if let Some((_, compressor)) = self.compressor.as_mut().filter(|(id, _)| id == file) {
             // The offset can be ignored because snapshots are written sequentially.
-            return packer.write(bytes).map_err(failed("write", path));
+            return compressor.write(bytes).map_err(disk_error("write", path));
         }
-        self.open(file)?.write_all_at(bytes, offset).map_err(failed("write", path))?;
+        self.open(file)?.write_all_at(bytes, offset).map_err(disk_error("write", path))?;
         // `recover_verified` relies on this sync to distinguish a zeroed log from an interrupted
         // creation.
         if offset == 0 && file.log_start().is_some() {
-            self.sync_so_far(file)?;
+            self.sync_data(file)?;
         }
         Ok(())
     }
@@ -165,19 +169,19 @@ impl Disk {
             FileOp::Create(file) => {
                 let path = self.path(&file);
                 let created = match file.folder {
-                    Folder::Config => create_like(&path, &self.config),
+                    StorageDir::Config => create_like(&path, &self.config),
                     // A log that recovery did not see must never be overwritten.
-                    Folder::Log => create_new(&path),
+                    StorageDir::Log => create_new(&path),
                     // This is a temporary file. Remove it first so that a symlink's target is not
                     // modified.
-                    Folder::Data => remove(&path).and_then(|()| create_new(&path)),
+                    StorageDir::Data => remove(&path).and_then(|()| create_new(&path)),
                 };
-                let created = created.map_err(failed("create", path.clone()))?;
-                match Packing::of(&file.name) {
+                let created = created.map_err(disk_error("create", path.clone()))?;
+                match Compression::from_file_name(&file.name) {
                     Some(packing) => {
-                        let packer =
-                            Packer::new(created, packing).map_err(failed("write", path))?;
-                        self.packer = Some((file, packer));
+                        let compressor =
+                            Compressor::new(created, packing).map_err(disk_error("write", path))?;
+                        self.compressor = Some((file, compressor));
                     }
                     None => self.open = Some((file, created)),
                 }
@@ -185,48 +189,48 @@ impl Disk {
             }
             FileOp::SetLen(file, len) => {
                 let path = self.path(&file);
-                self.open(&file)?.set_len(len).map_err(failed("set the length of", path))
+                self.open(&file)?.set_len(len).map_err(disk_error("set the length of", path))
             }
             FileOp::Sync(file) => {
                 let path = self.path(&file);
-                if let Some((_, packer)) = self.packer.take_if(|(id, _)| *id == file) {
-                    let written = packer.finish().map_err(failed("write", path))?;
+                if let Some((_, compressor)) = self.compressor.take_if(|(id, _)| *id == file) {
+                    let written = compressor.finish().map_err(disk_error("write", path))?;
                     self.open = Some((file.clone(), written));
                 }
-                self.sync_so_far(&file)
+                self.sync_data(&file)
             }
             FileOp::Rename(file, name) => {
                 self.open = None;
                 let from = self.path(&file);
                 let to = self.path(&FileId { folder: file.folder, name });
-                fs::rename(&from, to).map_err(failed("rename", from))
+                fs::rename(&from, to).map_err(disk_error("rename", from))
             }
             FileOp::Remove(file) => {
                 self.open = None;
                 let path = self.path(&file);
                 // Closes a compressed file that was not finished, to free its space.
-                self.packer.take_if(|(id, _)| *id == file);
-                remove(&path).map_err(failed("remove", path))
+                self.compressor.take_if(|(id, _)| *id == file);
+                remove(&path).map_err(disk_error("remove", path))
             }
             FileOp::SyncFolder(folder) => {
                 let path = self.folder(folder).to_path_buf();
-                File::open(&path).and_then(|dir| dir.sync_all()).map_err(failed("sync", path))
+                File::open(&path).and_then(|dir| dir.sync_all()).map_err(disk_error("sync", path))
             }
         }
     }
 
     /// Syncs the data written to a file so far. Unlike [`FileOp::Sync`], this does not finish a
     /// compressed stream.
-    pub(super) fn sync_so_far(&mut self, file: &FileId) -> Result<(), DiskError> {
+    pub(super) fn sync_data(&mut self, file: &FileId) -> Result<(), DiskError> {
         let (path, began) = (self.path(file), Instant::now());
         let synced = match &self.open {
             Some((id, opened)) if id == file => opened.sync_data(),
             // Open read-only, because recovery syncs files that may not be writable.
             Some(_) | None => File::open(&path).and_then(|opened| opened.sync_data()),
         };
-        synced.map_err(failed("sync", path))?;
+        synced.map_err(disk_error("sync", path))?;
         let took = began.elapsed();
-        if took > SYNC_WARN {
+        if took > SYNC_WARN_THRESHOLD {
             warn!("syncing {file} took {} ms", took.as_millis());
         }
         Ok(())
@@ -237,7 +241,7 @@ impl Disk {
         if self.open.as_ref().is_none_or(|(id, _)| id != file) {
             let path = self.path(file);
             let opened =
-                OpenOptions::new().write(true).open(&path).map_err(failed("open", path))?;
+                OpenOptions::new().write(true).open(&path).map_err(disk_error("open", path))?;
             self.open = Some((file.clone(), opened));
         }
         let (_, opened) = self.open.as_ref().expect("the file was opened above");
@@ -245,7 +249,7 @@ impl Disk {
     }
 
     /// Creates a handle for a single directory with any name.
-    pub fn of_folder(folder: &Path) -> Disk {
+    pub fn for_dir(folder: &Path) -> Disk {
         Disk { data: folder.to_owned(), log: folder.to_owned(), ..Disk::at(folder, folder) }
     }
 
@@ -254,7 +258,7 @@ impl Disk {
     ///
     /// # Errors
     /// Fails if the lock file cannot be opened or locked.
-    pub fn keep_apart(&self) -> Result<File, DiskError> {
+    pub fn lock_files(&self) -> Result<File, DiskError> {
         let path = self.data.with_file_name(FILES_LOCK);
         let opened = match create_new(&path) {
             // Only NFS needs write access for a lock, so another user's file is usable too.
@@ -264,12 +268,12 @@ impl Disk {
             created => created,
         };
         let locked = opened.and_then(|file| file.lock().map(|()| file));
-        locked.map_err(failed("lock", path))
+        locked.map_err(disk_error("lock", path))
     }
 
     /// Returns the disk space used by `files`, in bytes. Preallocated logs use less than their
     /// length.
-    pub fn space<'a>(&self, files: impl IntoIterator<Item = &'a FileId>) -> u64 {
+    pub fn disk_usage<'a>(&self, files: impl IntoIterator<Item = &'a FileId>) -> u64 {
         let found = files.into_iter().filter_map(|file| self.path(file).symlink_metadata().ok());
         found.map(|found| found.blocks() * 512).sum()
     }
@@ -277,8 +281,8 @@ impl Disk {
     /// Returns the path of a file.
     pub fn path(&self, file: &FileId) -> PathBuf {
         match file.folder {
-            Folder::Config => self.config_path(&file.name),
-            Folder::Data | Folder::Log => self.folder(file.folder).join(&file.name),
+            StorageDir::Config => self.config_path(&file.name),
+            StorageDir::Data | StorageDir::Log => self.folder(file.folder).join(&file.name),
         }
     }
 
@@ -290,12 +294,12 @@ impl Disk {
         PathBuf::from(path)
     }
 
-    fn folder(&self, folder: Folder) -> &Path {
+    fn folder(&self, folder: StorageDir) -> &Path {
         match folder {
-            Folder::Data => &self.data,
-            Folder::Log => &self.log,
+            StorageDir::Data => &self.data,
+            StorageDir::Log => &self.log,
             // A bare file name is relative to the working directory.
-            Folder::Config => match self.config.parent() {
+            StorageDir::Config => match self.config.parent() {
                 Some(folder) if !folder.as_os_str().is_empty() => folder,
                 Some(_) | None => Path::new("."),
             },
@@ -304,19 +308,19 @@ impl Disk {
 }
 
 fn names(folder: &Path) -> Result<Vec<String>, DiskError> {
-    let unreadable = |error| failed("read", folder.to_path_buf())(error);
+    let unreadable = |error| disk_error("read", folder.to_path_buf())(error);
     let mut names = Vec::new();
     for entry in fs::read_dir(folder).map_err(unreadable)? {
         let entry = entry.map_err(unreadable)?;
         // Data files always have UTF-8 names.
         let Ok(name) = entry.file_name().into_string() else { continue };
-        let file = FileId { folder: Folder::of(&name), name };
+        let file = FileId { folder: StorageDir::for_file_name(&name), name };
         let is_file = entry.file_type().map_err(unreadable)?.is_file();
         match if is_file { Ok(()) } else { require_regular_file(&entry.path()) } {
             Ok(()) => names.push(file.name),
             // A purge may have removed a link meanwhile.
             Err(error) if file.is_data_file() && entry.path().symlink_metadata().is_ok() => {
-                return Err(failed("read", entry.path())(error));
+                return Err(disk_error("read", entry.path())(error));
             }
             Err(_) => {}
         }
@@ -346,8 +350,8 @@ fn remove(path: &Path) -> io::Result<()> {
     }
 }
 
-fn failed(what: &'static str, path: PathBuf) -> impl FnOnce(io::Error) -> DiskError {
-    move |source| DiskError { what, path, source }
+fn disk_error(what: &'static str, path: PathBuf) -> impl FnOnce(io::Error) -> DiskError {
+    move |source| DiskError { operation: what, path, source }
 }
 
 #[cfg(test)]
@@ -358,7 +362,7 @@ mod tests {
     use crate::testing::TempDir;
 
     fn log(name: &str) -> FileId {
-        FileId { folder: Folder::Log, name: name.into() }
+        FileId { folder: StorageDir::Log, name: name.into() }
     }
 
     fn disk(dir: &TempDir) -> Disk {
@@ -386,7 +390,7 @@ mod tests {
             FileOp::Rename(log("log.1"), "log.3".into()),
             FileOp::Remove(log("log.2")),
             FileOp::Remove(log("log.2")),
-            FileOp::SyncFolder(Folder::Log),
+            FileOp::SyncFolder(StorageDir::Log),
         ];
         disk.run(ops).expect("an operation failed");
         assert_eq!(disk.list().expect("list failed"), [log("log.3")]);
@@ -407,7 +411,7 @@ mod tests {
         let large = Bytes::from(vec![b'x'; 128 << 10]);
         for suffix in ["gz", "snappy"] {
             let snapshot = |name: &str| FileId {
-                folder: Folder::Data,
+                folder: StorageDir::Data,
                 name: format!("{name}snapshot.1.{suffix}"),
             };
             let tmp = snapshot("tmp.");
@@ -447,7 +451,7 @@ mod tests {
     fn shared_directory_is_listed_once() {
         let dir = TempDir::new();
         let mut disk = Disk::new(dir.path(), dir.path()).expect("the directory is there");
-        let snapshot = FileId { folder: Folder::Data, name: "snapshot.0".into() };
+        let snapshot = FileId { folder: StorageDir::Data, name: "snapshot.0".into() };
         disk.run([FileOp::Create(log("log.1")), FileOp::Create(snapshot.clone())])
             .expect("create failed");
         assert_eq!(disk.list().expect("list failed"), [log("log.1"), snapshot]);

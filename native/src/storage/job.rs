@@ -2,7 +2,7 @@
 
 use zablab_core::storage::Write;
 use zablab_core::tree::Database;
-use zablab_core::types::{Ticket, Zxid};
+use zablab_core::types::{WriteSeq, Zxid};
 
 /// A job for the log thread. Jobs are processed in order.
 #[derive(Debug)]
@@ -10,14 +10,14 @@ pub enum Job {
     /// Makes a write durable.
     Write {
         /// The sequence number of the write.
-        ticket: Ticket,
+        ticket: WriteSeq,
         /// The write to persist.
         write: Write,
     },
     /// Reloads the database from disk, as at startup.
     Reload {
         /// The sequence number of the reload.
-        ticket: Ticket,
+        ticket: WriteSeq,
     },
     /// Writes a snapshot in the background.
     Snapshot {

@@ -16,13 +16,13 @@ use tracing::info;
 use super::owner::create_new;
 
 /// The name of the lock file in `dataDir`.
-const NAME: &str = "zablab.lock";
+const LOCK_FILE: &str = "zablab.lock";
 /// How long to wait for the previous server to exit.
 ///
 /// Operators see (disks, s): Time that a server waits for the previous process to release the data
 /// directory. The server does not start.
-const ENDING_FOR: Duration = Duration::from_secs(8);
-const PAUSE: Duration = Duration::from_millis(20);
+const RELEASE_TIMEOUT: Duration = Duration::from_secs(8);
+const POLL_INTERVAL: Duration = Duration::from_millis(20);
 
 /// The data directory lock, held for as long as the server runs.
 #[derive(Debug)]
@@ -36,17 +36,17 @@ impl DataLock {
     ///
     /// # Errors
     /// Fails if another process holds the lock or an IO error occurs.
-    pub fn take(data_dir: &Path, is_served: impl FnOnce() -> bool) -> Result<DataLock, String> {
+    pub fn acquire(data_dir: &Path, is_served: impl FnOnce() -> bool) -> Result<DataLock, String> {
         let path = lock_path(data_dir);
         let failed = |error: io::Error| format!("cannot lock {}: {error}", path.display());
         let mut file = open_or_create(data_dir).map_err(failed)?;
-        let locked = patiently(data_dir, is_served, || match file.try_lock() {
+        let locked = retry_until_released(data_dir, is_served, || match file.try_lock() {
             Ok(()) => Some(Ok(())),
             Err(TryLockError::WouldBlock) => None,
             Err(TryLockError::Error(error)) => Some(Err(failed(error))),
         });
         locked.unwrap_or_else(|| {
-            let (dir, pid) = (data_dir.display(), name_of_holder(data_dir));
+            let (dir, pid) = (data_dir.display(), holder_label(data_dir));
             Err(format!("{dir} is in use by another server, process {pid}"))
         })?;
         file.set_len(0).and_then(|()| write!(file, "{}", std::process::id())).map_err(failed)?;
@@ -56,7 +56,7 @@ impl DataLock {
 
 /// Returns the path of a directory's lock file.
 pub fn lock_path(data_dir: &Path) -> PathBuf {
-    data_dir.join(NAME)
+    data_dir.join(LOCK_FILE)
 }
 
 /// Opens the lock file. A new file gets the directory's owner, so that starting as root does not
@@ -73,7 +73,7 @@ fn open_or_create(data_dir: &Path) -> io::Result<File> {
 
 /// Returns the pid of the process that holds a data directory's lock, if any.
 pub fn holder(data_dir: &Path) -> Option<u32> {
-    let mut file = File::open(data_dir.join(NAME)).ok()?;
+    let mut file = File::open(data_dir.join(LOCK_FILE)).ok()?;
     match file.try_lock_shared() {
         Err(TryLockError::WouldBlock) => {
             let mut pid = String::new();
@@ -86,7 +86,7 @@ pub fn holder(data_dir: &Path) -> Option<u32> {
 
 /// Returns whether the data directory is unlocked, or `false` if that cannot be determined.
 pub fn is_free(data_dir: &Path) -> bool {
-    match File::open(data_dir.join(NAME)) {
+    match File::open(data_dir.join(LOCK_FILE)) {
         Ok(file) => file.try_lock_shared().is_ok(),
         Err(error) => error.kind() == io::ErrorKind::NotFound,
     }
@@ -94,37 +94,38 @@ pub fn is_free(data_dir: &Path) -> bool {
 
 /// Like [`holder`], but first waits a few seconds for the holder to exit. See [`DataLock::take`]
 /// for `is_served`.
-pub fn lasting_holder(data_dir: &Path, is_served: impl FnOnce() -> bool) -> Option<u32> {
+pub fn holder_after_wait(data_dir: &Path, is_served: impl FnOnce() -> bool) -> Option<u32> {
     let is_free = || holder(data_dir).is_none().then_some(());
-    match patiently(data_dir, is_served, is_free) {
+    match retry_until_released(data_dir, is_served, is_free) {
         Some(()) => None,
         None => holder(data_dir),
     }
 }
 
 /// Retries `attempt` until it returns a value or the wait for the lock holder times out.
-fn patiently<T>(
+fn retry_until_released<T>(
     data_dir: &Path,
     is_served: impl FnOnce() -> bool,
-    mut ask: impl FnMut() -> Option<T>,
+    mut attempt: impl FnMut() -> Option<T>,
 ) -> Option<T> {
-    let answer = ask();
+    let answer = attempt();
     if answer.is_some() || is_served() {
         return answer;
     }
-    let (dir, pid, seconds) = (data_dir.display(), name_of_holder(data_dir), ENDING_FOR.as_secs());
+    let (dir, pid, seconds) =
+        (data_dir.display(), holder_label(data_dir), RELEASE_TIMEOUT.as_secs());
     info!("{dir} is still in use by process {pid}, waiting up to {seconds} s for it to exit");
-    let give_up = Instant::now() + ENDING_FOR;
+    let give_up = Instant::now() + RELEASE_TIMEOUT;
     loop {
-        let answer = ask();
+        let answer = attempt();
         if answer.is_some() || Instant::now() >= give_up {
             return answer;
         }
-        sleep(PAUSE);
+        sleep(POLL_INTERVAL);
     }
 }
 
-fn name_of_holder(data_dir: &Path) -> String {
+fn holder_label(data_dir: &Path) -> String {
     holder(data_dir).map_or("unknown".into(), |pid| pid.to_string())
 }
 
@@ -137,26 +138,26 @@ mod tests {
     fn only_one_server_at_a_time() {
         let dir = TempDir::new();
         assert_eq!(holder(dir.path()), None);
-        let lock = DataLock::take(dir.path(), || false).expect("the lock should be free");
+        let lock = DataLock::acquire(dir.path(), || false).expect("the lock should be free");
         assert_eq!(holder(dir.path()), Some(std::process::id()));
-        let refused = DataLock::take(dir.path(), || true).expect_err("the lock should be held");
+        let refused = DataLock::acquire(dir.path(), || true).expect_err("the lock should be held");
         assert!(refused.contains(&std::process::id().to_string()), "{refused}");
         drop(lock);
         assert_eq!(holder(dir.path()), None);
-        DataLock::take(dir.path(), || false).expect("the lock should be free again");
+        DataLock::acquire(dir.path(), || false).expect("the lock should be free again");
     }
 
     #[test]
     fn waits_for_exiting_server() {
         let dir = TempDir::new();
-        let lock = DataLock::take(dir.path(), || false).expect("the lock should be free");
+        let lock = DataLock::acquire(dir.path(), || false).expect("the lock should be free");
         std::thread::scope(|scope| {
             scope.spawn(|| {
                 sleep(Duration::from_millis(300));
                 drop(lock);
             });
-            DataLock::take(dir.path(), || false).expect("the lock should be released");
+            DataLock::acquire(dir.path(), || false).expect("the lock should be released");
         });
-        assert_eq!(lasting_holder(dir.path(), || false), None);
+        assert_eq!(holder_after_wait(dir.path(), || false), None);
     }
 }

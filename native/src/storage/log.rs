@@ -16,8 +16,8 @@ use tracing::warn;
 use zablab_core::config::FilesConfig;
 use zablab_core::process::Input;
 use zablab_core::storage::txnlog::{BATCH_BYTES_MAX, BATCH_MAX};
-use zablab_core::storage::{FileId, Files, Write, install_ops};
-use zablab_core::types::{Ticket, Zxid};
+use zablab_core::storage::{FileId, StorageWriter, Write, install_ops};
+use zablab_core::types::{WriteSeq, Zxid};
 
 use super::purge::limit_replaced;
 use super::snapshot::SnapshotThread;
@@ -41,15 +41,15 @@ impl LogThread {
     /// Starts the log thread and the snapshot thread.
     pub fn start(
         disk: Disk,
-        files: Files,
+        files: StorageWriter,
         config: FilesConfig,
         inbox: Inbox,
         counters: Arc<Counters>,
     ) -> LogThread {
         let (jobs, queue) = mpsc::channel();
-        let reader = disk.another();
+        let reader = disk.clone_handle();
         let snapshots = {
-            let (disk, counters) = (disk.another(), Arc::clone(&counters));
+            let (disk, counters) = (disk.clone_handle(), Arc::clone(&counters));
             SnapshotThread::start(disk, config.packing, jobs.clone(), counters)
         };
         let log = Log {
@@ -57,10 +57,10 @@ impl LogThread {
             files,
             config,
             queue,
-            ahead: VecDeque::new(),
+            pending: VecDeque::new(),
             snapshots,
             snapshots_running: 0,
-            apart: None,
+            files_lock: None,
             inbox,
             counters,
         };
@@ -76,7 +76,7 @@ impl LogThread {
 
     /// Returns a handle for reading the files concurrently with the log thread.
     pub fn reader(&self) -> Disk {
-        self.reader.another()
+        self.reader.clone_handle()
     }
 
     /// Stops the thread after all queued writes are durable.
@@ -88,38 +88,38 @@ impl LogThread {
 
 struct Log {
     disk: Disk,
-    files: Files,
+    files: StorageWriter,
     config: FilesConfig,
     queue: Receiver<Vec<Job>>,
     /// Jobs that have been received but not yet processed.
-    ahead: VecDeque<Job>,
+    pending: VecDeque<Job>,
     snapshots: SnapshotThread,
     snapshots_running: usize,
     /// The file lock, held while a batch truncates or replaces the history; see
-    /// [`Disk::keep_apart`].
-    apart: Option<File>,
+    /// [`Disk::lock_files`].
+    files_lock: Option<File>,
     inbox: Inbox,
     counters: Arc<Counters>,
 }
 
 /// A failed write or reload.
-struct Failed {
-    ticket: Ticket,
+struct PersistError {
+    ticket: WriteSeq,
     error: String,
 }
 
-fn failed<E: ToString>(ticket: Ticket) -> impl FnOnce(E) -> Failed {
-    move |error| Failed { ticket, error: error.to_string() }
+fn persist_error<E: ToString>(ticket: WriteSeq) -> impl FnOnce(E) -> PersistError {
+    move |error| PersistError { ticket, error: error.to_string() }
 }
 
 impl Log {
     fn run(mut self) {
-        if let Err(Failed { ticket, error }) = self.work() {
-            self.inbox.tell(Event::Input(Input::PersistFailed { ticket, error }));
+        if let Err(PersistError { ticket, error }) = self.process_jobs() {
+            self.inbox.send(Event::Input(Input::PersistFailed { ticket, error }));
         }
     }
 
-    fn work(&mut self) -> Result<(), Failed> {
+    fn process_jobs(&mut self) -> Result<(), PersistError> {
         loop {
             let Some(job) = self.next() else { return Ok(()) };
             match job {
@@ -137,28 +137,28 @@ impl Log {
 
     /// Waits for the next job. Returns `None` if the queue is closed.
     fn next(&mut self) -> Option<Job> {
-        while self.ahead.is_empty() {
-            self.ahead.extend(self.queue.recv().ok()?);
+        while self.pending.is_empty() {
+            self.pending.extend(self.queue.recv().ok()?);
         }
-        self.ahead.pop_front()
+        self.pending.pop_front()
     }
 
     /// Returns the next job if it is a write and is already queued.
-    fn next_write(&mut self) -> Option<(Ticket, Write)> {
-        if self.ahead.is_empty() {
-            self.ahead.extend(self.queue.try_iter().flatten());
+    fn next_write(&mut self) -> Option<(WriteSeq, Write)> {
+        if self.pending.is_empty() {
+            self.pending.extend(self.queue.try_iter().flatten());
         }
-        match self.ahead.pop_front()? {
+        match self.pending.pop_front()? {
             Job::Write { ticket, write } => Some((ticket, write)),
             other => {
-                self.ahead.push_front(other);
+                self.pending.push_front(other);
                 None
             }
         }
     }
 
     /// Persists this write and the writes queued after it with a single sync and acknowledgement.
-    fn write_batch(&mut self, ticket: Ticket, write: Write) -> Result<(), Failed> {
+    fn write_batch(&mut self, ticket: WriteSeq, write: Write) -> Result<(), PersistError> {
         let mut next = Some((ticket, write));
         let mut through = ticket;
         let mut records = Vec::new();
@@ -184,32 +184,38 @@ impl Log {
         let mut ops = Vec::new();
         self.files.sync(&mut ops);
         let began = Instant::now();
-        self.disk.run(ops).map_err(failed(ticket))?;
-        self.apart = None;
+        self.disk.run(ops).map_err(persist_error(ticket))?;
+        self.files_lock = None;
         self.counters.fsync.add(began.elapsed());
-        self.inbox.tell(Event::Input(Input::Persisted { through }));
+        self.inbox.send(Event::Input(Input::Persisted { through }));
         Ok(())
     }
 
     /// Appends `records` to the log and clears the vector.
-    fn append(&mut self, ticket: Ticket, records: &mut Vec<(Zxid, Bytes)>) -> Result<(), Failed> {
+    fn append(
+        &mut self,
+        ticket: WriteSeq,
+        records: &mut Vec<(Zxid, Bytes)>,
+    ) -> Result<(), PersistError> {
         let mut ops = Vec::new();
-        self.files.append(records, &mut ops).map_err(failed(ticket))?;
+        self.files.append(records, &mut ops).map_err(persist_error(ticket))?;
         records.clear();
-        self.disk.run(ops).map_err(failed(ticket))
+        self.disk.run(ops).map_err(persist_error(ticket))
     }
 
-    fn write(&mut self, ticket: Ticket, write: &Write) -> Result<(), Failed> {
+    fn write(&mut self, ticket: WriteSeq, write: &Write) -> Result<(), PersistError> {
         // Truncation and snapshot installation both remove files.
         if let Write::Truncate { .. } | Write::InstallSnapshot { .. } = write {
             self.wait_for_snapshots();
-            self.see_what_was_purged().map_err(failed(ticket))?;
+            self.lock_and_refresh_files().map_err(persist_error(ticket))?;
         }
         if let Write::InstallSnapshot { state } = write {
-            self.disk.run(install_ops(state, self.config.packing)).map_err(failed(ticket))?;
+            self.disk
+                .run(install_ops(state, self.config.packing))
+                .map_err(persist_error(ticket))?;
         }
         if let Write::Truncate { after } = write
-            && !self.files.reaches_back_to(*after)
+            && !self.files.can_truncate_to(*after)
         {
             warn!("cannot truncate the log to {after}: older snapshots have been removed");
             return Ok(());
@@ -217,9 +223,9 @@ impl Log {
         let mut reader = self.disk.reader();
         let mut read = |file: &FileId, at, len| reader.read(file, at, len);
         let mut ops = Vec::new();
-        self.files.plan(write, &mut read, &mut ops).map_err(failed(ticket))?;
+        self.files.plan(write, &mut read, &mut ops).map_err(persist_error(ticket))?;
         drop(reader);
-        self.disk.run(ops).map_err(failed(ticket))?;
+        self.disk.run(ops).map_err(persist_error(ticket))?;
         if let Write::InstallSnapshot { state } = write
             && let Err(error) = limit_replaced(&mut self.disk, state.last_zxid)
         {
@@ -229,36 +235,36 @@ impl Log {
     }
 
     /// Takes the file lock to block purges, and drops already purged files from the file list.
-    fn see_what_was_purged(&mut self) -> Result<(), DiskError> {
-        if self.apart.is_none() {
-            self.apart = Some(self.disk.keep_apart()?);
+    fn lock_and_refresh_files(&mut self) -> Result<(), DiskError> {
+        if self.files_lock.is_none() {
+            self.files_lock = Some(self.disk.lock_files()?);
         }
-        self.files.keep_those_of(&self.disk.list()?);
+        self.files.retain_files(&self.disk.list()?);
         Ok(())
     }
 
-    fn reload(&mut self, ticket: Ticket) -> Result<(), Failed> {
+    fn reload(&mut self, ticket: WriteSeq) -> Result<(), PersistError> {
         self.wait_for_snapshots();
         let began = Instant::now();
-        let recovery = open(&mut self.disk, self.config).map_err(failed(ticket))?;
+        let recovery = open(&mut self.disk, self.config).map_err(persist_error(ticket))?;
         self.counters.db_init.add(began.elapsed());
         self.files = recovery.files;
         let recovered = recovery.recovered;
         let recovered = Box::new(recovered);
-        self.inbox.tell(Event::Input(Input::Reloaded { ticket, recovered }));
+        self.inbox.send(Event::Input(Input::Reloaded { ticket, recovered }));
         Ok(())
     }
 
     fn wait_for_snapshots(&mut self) {
         while self.snapshots_running > 0 {
             let ended = |job: &Job| matches!(job, Job::SnapshotEnded { .. });
-            let job = self.ahead.iter().position(ended).and_then(|at| self.ahead.remove(at));
+            let job = self.pending.iter().position(ended).and_then(|at| self.pending.remove(at));
             if let Some(Job::SnapshotEnded { zxid, result }) = job {
                 self.snapshot_ended(zxid, result);
                 continue;
             }
             let Ok(more) = self.queue.recv() else { return };
-            self.ahead.extend(more);
+            self.pending.extend(more);
         }
     }
 
@@ -271,7 +277,7 @@ impl Log {
             }
             Err(error) => Input::SnapshotFailed { zxid, error },
         };
-        self.inbox.tell(Event::Input(input));
+        self.inbox.send(Event::Input(input));
     }
 }
 
@@ -283,13 +289,13 @@ mod tests {
     use zablab_core::wire::txn;
 
     use super::*;
-    use crate::inbox::{Events, inbox};
+    use crate::inbox::{EventReceiver, inbox};
     use crate::testing::TempDir;
 
     const CONFIG: FilesConfig =
         FilesConfig { preallocate: 1 << 16, packing: None, trusts_logs: false };
 
-    fn start(dir: &TempDir) -> (LogThread, Events, Database) {
+    fn start(dir: &TempDir) -> (LogThread, EventReceiver, Database) {
         let mut disk = Disk::new(dir.path(), dir.path()).expect("failed to open the directory");
         let recovery = open(&mut disk, CONFIG).expect("recovery failed");
         let (inbox, events) = inbox();
@@ -304,10 +310,10 @@ mod tests {
         let header = TxnHeader { session, cxid: Xid(0), zxid, time: WallMs(0) };
         let txn = Txn::CreateSession { timeout_ms: 4000 };
         let record = txn::encode(&header, &txn, None);
-        Job::Write { ticket: Ticket(n), write: Write::Append { zxid, record } }
+        Job::Write { ticket: WriteSeq(n), write: Write::Append { zxid, record } }
     }
 
-    async fn next_input(events: &mut Events) -> Input {
+    async fn next_input(events: &mut EventReceiver) -> Input {
         let mut batch = Vec::new();
         events.wait(&mut batch).await;
         assert_eq!(batch.len(), 1, "{batch:?}");
@@ -324,7 +330,7 @@ mod tests {
         log.queue((1..=2500).map(append).collect());
         for through in [1000, 2000, 2500] {
             match next_input(&mut events).await {
-                Input::Persisted { through: Ticket(have) } => assert_eq!(have, through),
+                Input::Persisted { through: WriteSeq(have) } => assert_eq!(have, through),
                 other => panic!("{other:?}"),
             }
         }
@@ -340,11 +346,11 @@ mod tests {
         let dir = TempDir::new();
         let (log, mut events, _) = start(&dir);
         let accept = Write::SetAcceptedEpoch(Epoch(3));
-        let accept = Job::Write { ticket: Ticket(2), write: accept };
-        log.queue(vec![append(1), accept, Job::Reload { ticket: Ticket(3) }]);
-        assert!(matches!(next_input(&mut events).await, Input::Persisted { through: Ticket(2) }));
+        let accept = Job::Write { ticket: WriteSeq(2), write: accept };
+        log.queue(vec![append(1), accept, Job::Reload { ticket: WriteSeq(3) }]);
+        assert!(matches!(next_input(&mut events).await, Input::Persisted { through: WriteSeq(2) }));
         match next_input(&mut events).await {
-            Input::Reloaded { ticket: Ticket(3), recovered } => {
+            Input::Reloaded { ticket: WriteSeq(3), recovered } => {
                 assert_eq!(recovered.database.last_zxid, Zxid(1));
                 assert_eq!(recovered.epochs.accepted, Epoch(3));
             }
@@ -360,12 +366,12 @@ mod tests {
         state.last_zxid = Zxid(1);
         let cut = Write::Truncate { after: Zxid(1) };
         log.queue(vec![append(1), Job::Snapshot { state }, append(2)]);
-        log.queue(vec![Job::Write { ticket: Ticket(3), write: cut }]);
+        log.queue(vec![Job::Write { ticket: WriteSeq(3), write: cut }]);
         let mut snapshot_done = false;
         loop {
             match next_input(&mut events).await {
                 Input::SnapshotDone { zxid: Zxid(1) } => snapshot_done = true,
-                Input::Persisted { through: Ticket(3) } => break,
+                Input::Persisted { through: WriteSeq(3) } => break,
                 Input::Persisted { .. } => {}
                 other => panic!("{other:?}"),
             }
@@ -385,7 +391,7 @@ mod tests {
         for n in 1..=5 {
             let state = Box::new(Database { last_zxid: Zxid(n), ..genesis.clone() });
             log.queue(vec![Job::Write {
-                ticket: Ticket(n),
+                ticket: WriteSeq(n),
                 write: Write::InstallSnapshot { state },
             }]);
         }
@@ -403,7 +409,7 @@ mod tests {
         log.queue(vec![append(1), append(2)]);
         log.queue(vec![append(3)]);
         match next_input(&mut events).await {
-            Input::PersistFailed { ticket: Ticket(1), error } => {
+            Input::PersistFailed { ticket: WriteSeq(1), error } => {
                 assert!(error.starts_with("cannot create "), "{error}");
             }
             other => panic!("{other:?}"),

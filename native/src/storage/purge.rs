@@ -1,8 +1,8 @@
 //! Removes old snapshots and logs, either periodically in the server or through `zablab purge`.
 //!
-//! The core's [`Purge`] selects the files. A purge must not overlap with a log truncation or
+//! The core's [`PurgePlan`] selects the files. A purge must not overlap with a log truncation or
 //! snapshot installation, because together they could remove the whole history; see
-//! [`Disk::keep_apart`]. The log thread lists the remaining files when it needs them.
+//! [`Disk::lock_files`]. The log thread lists the remaining files when it needs them.
 
 use std::collections::BTreeMap;
 use std::thread;
@@ -10,8 +10,8 @@ use std::time::Duration;
 
 use tracing::{info, warn};
 use zablab_core::limits::READ_LEN;
-use zablab_core::storage::purge::{SealCheck, excess_replaced};
-use zablab_core::storage::{FileId, FileOp, Purge};
+use zablab_core::storage::purge::{SnapshotVerifier, excess_replaced};
+use zablab_core::storage::{FileId, FileOp, PurgePlan};
 use zablab_core::types::Zxid;
 
 use super::recovery::replaced_summary;
@@ -21,13 +21,13 @@ use super::{Disk, DiskError};
 #[derive(Debug)]
 pub struct PlannedPurge {
     /// The snapshots and logs to remove.
-    pub purge: Purge,
+    pub purge: PurgePlan,
     /// The `replaced.*` files to remove.
     pub replaced: Vec<FileId>,
     /// The number of snapshots to keep.
     keep: usize,
     /// The snapshots that have been checked, and whether each is valid.
-    seen: BTreeMap<FileId, bool>,
+    validated: BTreeMap<FileId, bool>,
 }
 
 impl PlannedPurge {
@@ -36,15 +36,15 @@ impl PlannedPurge {
     /// # Errors
     /// Fails if a directory cannot be read.
     pub fn new(disk: &Disk, keep: usize) -> Result<PlannedPurge, DiskError> {
-        let (files, mut seen) = (disk.list()?, BTreeMap::new());
-        let mut purge = Purge::plan(&files, keep, &mut |_| true);
+        let (files, mut validated) = (disk.list()?, BTreeMap::new());
+        let mut purge = PurgePlan::plan(&files, keep, &mut |_| true);
         // Validate snapshots only if there is something to remove.
         if !purge.is_empty() {
-            purge = Purge::plan(&files, keep, &mut |file| {
-                *seen.entry(file.clone()).or_insert_with(|| is_whole(disk, file))
+            purge = PurgePlan::plan(&files, keep, &mut |file| {
+                *validated.entry(file.clone()).or_insert_with(|| is_valid_snapshot(disk, file))
             });
         }
-        Ok(PlannedPurge { purge, replaced: excess_replaced(&files, None), keep, seen })
+        Ok(PlannedPurge { purge, replaced: excess_replaced(&files, None), keep, validated })
     }
 
     /// Returns all files to remove.
@@ -53,8 +53,8 @@ impl PlannedPurge {
     }
 
     /// Returns the disk space that the purge frees, in bytes.
-    pub fn room(&self, disk: &Disk) -> u64 {
-        disk.space(self.files())
+    pub fn bytes_freed(&self, disk: &Disk) -> u64 {
+        disk.disk_usage(self.files())
     }
 
     /// Removes the files and returns the plan that was actually executed.
@@ -62,17 +62,17 @@ impl PlannedPurge {
     /// # Errors
     /// Fails at the first operation that fails. The remaining files still form a valid data
     /// directory.
-    pub fn carry_out(mut self, disk: &mut Disk) -> Result<PlannedPurge, DiskError> {
+    pub fn execute(mut self, disk: &mut Disk) -> Result<PlannedPurge, DiskError> {
         if self.files().next().is_none() {
             return Ok(self);
         }
         // Snapshots were validated without the lock so as not to block the server. Plan again under
         // the lock, ignoring snapshots written since.
-        let _apart = disk.keep_apart()?;
+        let _lock = disk.lock_files()?;
         let files = disk.list()?;
         if !self.purge.is_empty() {
-            let mut is_whole = |file: &FileId| self.seen.get(file).copied().unwrap_or(false);
-            self.purge = Purge::plan(&files, self.keep, &mut is_whole);
+            let mut is_whole = |file: &FileId| self.validated.get(file).copied().unwrap_or(false);
+            self.purge = PurgePlan::plan(&files, self.keep, &mut is_whole);
         }
         self.replaced = excess_replaced(&files, None);
         disk.run(self.replaced.iter().cloned().map(FileOp::Remove).chain(self.purge.ops()))?;
@@ -94,12 +94,12 @@ pub(super) fn limit_replaced(disk: &mut Disk, installed: Zxid) -> Result<(), Dis
 }
 
 /// Spawns a thread that purges immediately and then once per `interval`, until the process exits.
-pub fn purge_every(interval: Duration, mut disk: Disk, keep: usize) {
+pub fn spawn_autopurge(interval: Duration, mut disk: Disk, keep: usize) {
     let run = move || {
         loop {
             let planned = PlannedPurge::new(&disk, keep);
-            match planned.and_then(|planned| planned.carry_out(&mut disk)) {
-                Ok(gone) if gone.files().next().is_none() => {}
+            match planned.and_then(|planned| planned.execute(&mut disk)) {
+                Ok(purged) if purged.files().next().is_none() => {}
                 Ok(PlannedPurge { purge, replaced, .. }) => info!(
                     "removed {} old snapshots and {} logs, and {} replaced.* files",
                     purge.snapshots.len(),
@@ -115,11 +115,11 @@ pub fn purge_every(interval: Duration, mut disk: Disk, keep: usize) {
     thread.expect("failed to spawn the purge thread");
 }
 
-fn is_whole(disk: &Disk, file: &FileId) -> bool {
-    let (mut reader, mut check, mut at) = (disk.reader(), SealCheck::default(), 0);
+fn is_valid_snapshot(disk: &Disk, file: &FileId) -> bool {
+    let (mut reader, mut check, mut at) = (disk.reader(), SnapshotVerifier::default(), 0);
     while let Ok(piece) = reader.read(file, at, READ_LEN) {
         if piece.is_empty() {
-            return check.is_sealed();
+            return check.is_valid();
         }
         check.push(&piece);
         at += piece.len() as u64;
@@ -148,7 +148,7 @@ mod tests {
         let dir = TempDir::new();
         let mut disk = Disk::new(dir.path(), dir.path()).expect("write failed");
         for zxid in 1..=5 {
-            let state = Database { last_zxid: Zxid(zxid), ..Database::genesis() };
+            let state = Database { last_zxid: Zxid(zxid), ..Database::initial() };
             disk.run(snapshot_ops(&state, None)).expect("write failed");
         }
         let newest = dir.path().join("version-2/snapshot.5");
@@ -157,10 +157,10 @@ mod tests {
         std::fs::write(&newest, bytes).expect("write failed");
         let planned = PlannedPurge::new(&disk, 3).expect("IO failed");
         assert_eq!(planned.purge.oldest, Some(Zxid(2)));
-        assert!(planned.room(&disk) > 0);
+        assert!(planned.bytes_freed(&disk) > 0);
         assert_eq!(names(&disk).len(), 5, "a plan removes nothing");
-        let gone = planned.carry_out(&mut disk).expect("IO failed");
-        assert_eq!(gone.purge.snapshots.len(), 1);
+        let purged = planned.execute(&mut disk).expect("IO failed");
+        assert_eq!(purged.purge.snapshots.len(), 1);
         assert_eq!(names(&disk), ["snapshot.2", "snapshot.3", "snapshot.4", "snapshot.5"]);
         assert!(PlannedPurge::new(&disk, 3).expect("IO failed").purge.is_empty());
         std::fs::remove_file(&newest).expect("missing file");

@@ -5,12 +5,12 @@ use std::io::{self, ErrorKind, Read};
 use std::os::unix::fs::FileExt;
 
 use bytes::Bytes;
-use zablab_core::config::Packing;
-use zablab_core::storage::{FileId, Folder, ReadError};
+use zablab_core::config::Compression;
+use zablab_core::storage::{FileId, ReadError, StorageDir};
 
 use super::Disk;
+use super::compression::decompress;
 use super::disk::require_regular_file;
-use super::packing::unpack;
 use crate::text;
 
 /// A file reader that keeps the last file open for subsequent reads.
@@ -22,7 +22,7 @@ pub struct Reader<'a> {
 enum Source {
     Plain(File),
     /// A decompressing stream, and the number of bytes consumed from it.
-    Packed(Box<dyn Read>, u64),
+    Compressed(Box<dyn Read>, u64),
 }
 
 impl Disk {
@@ -43,7 +43,7 @@ impl Reader<'_> {
     }
 
     fn read_range(&mut self, file: &FileId, at: u64, len: usize) -> io::Result<Bytes> {
-        if file.folder == Folder::Config {
+        if file.folder == StorageDir::Config {
             // Normalize the encoding, because the core edits `zoo.cfg` line by line.
             let whole = text::ascii_compatible(&fs::read(self.disk.path(file))?);
             let before = usize::try_from(at).unwrap_or(usize::MAX);
@@ -51,13 +51,13 @@ impl Reader<'_> {
         }
         let is_ahead = |source: &Source| match source {
             Source::Plain(_) => true,
-            Source::Packed(_, taken) => *taken <= at,
+            Source::Compressed(_, taken) => *taken <= at,
         };
         if self.open.as_ref().is_none_or(|(id, source)| id != file || !is_ahead(source)) {
             require_regular_file(&self.disk.path(file))?;
             let opened = File::open(self.disk.path(file))?;
-            let source = match Packing::of(&file.name) {
-                Some(packing) => Source::Packed(unpack(opened, packing)?, 0),
+            let source = match Compression::from_file_name(&file.name) {
+                Some(packing) => Source::Compressed(decompress(opened, packing)?, 0),
                 None => Source::Plain(opened),
             };
             self.open = Some((file.clone(), source));
@@ -73,7 +73,7 @@ impl Reader<'_> {
                     part.truncate(read);
                 }
             }
-            Source::Packed(stream, taken) => {
+            Source::Compressed(stream, taken) => {
                 io::copy(&mut stream.take(at - *taken), &mut io::sink())?;
                 stream.take(len as u64).read_to_end(&mut part)?;
                 *taken = at + part.len() as u64;

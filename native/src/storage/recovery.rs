@@ -6,14 +6,16 @@ use std::time::{Duration, Instant};
 use tracing::{info, warn};
 use zablab_core::config::FilesConfig;
 use zablab_core::storage::epoch::{ACCEPTED_EPOCH, CURRENT_EPOCH};
-use zablab_core::storage::{FileId, FileOp, RecoverError, Recovery, Verified, recover_verified};
+use zablab_core::storage::{
+    FileId, FileOp, RecoverError, Recovery, VerifiedRecovery, recover_verified,
+};
 
 use super::disk::{Disk, DiskError};
 
 /// The maximum number of times that [`inspect_live`] reads files that keep changing.
 const LIVE_ATTEMPTS: usize = 5;
 /// The delay between attempts, which lets a running server finish creating a log.
-const LIVE_PAUSE: Duration = Duration::from_millis(300);
+const LIVE_RETRY_DELAY: Duration = Duration::from_millis(300);
 
 /// An error that prevents the data directory from being opened.
 #[derive(Debug, thiserror::Error)]
@@ -39,7 +41,7 @@ pub fn inspect(
     files: &[FileId],
     config: FilesConfig,
     standalone: bool,
-) -> Result<Verified, RecoverError> {
+) -> Result<VerifiedRecovery, RecoverError> {
     let (dropped, files): (Vec<_>, Vec<_>) = files.iter().cloned().partition(|file| {
         let is_epoch = [ACCEPTED_EPOCH, CURRENT_EPOCH].contains(&&*file.name);
         standalone && is_epoch && disk.path(file).metadata().is_ok_and(|found| found.len() == 0)
@@ -66,7 +68,7 @@ pub fn inspect_live(
     disk: &Disk,
     config: FilesConfig,
     standalone: bool,
-) -> Result<Verified, OpenError> {
+) -> Result<VerifiedRecovery, OpenError> {
     let mut seen = Vec::new();
     loop {
         let outcome = inspect(disk, &disk.list_before_start()?, config, standalone);
@@ -78,7 +80,7 @@ pub fn inspect_live(
             Some(problem) => seen.push(problem),
             None => return Ok(outcome?),
         }
-        sleep(LIVE_PAUSE);
+        sleep(LIVE_RETRY_DELAY);
     }
 }
 
@@ -101,9 +103,9 @@ pub fn open_standalone(disk: &mut Disk, config: FilesConfig) -> Result<Recovery,
 
 fn open_as(disk: &mut Disk, config: FilesConfig, standalone: bool) -> Result<Recovery, OpenError> {
     let began = Instant::now();
-    let _apart = disk.keep_apart()?;
+    let _lock = disk.lock_files()?;
     let files = disk.list()?;
-    let Verified { recovery, warnings, .. } = inspect(disk, &files, config, standalone)?;
+    let VerifiedRecovery { recovery, warnings, .. } = inspect(disk, &files, config, standalone)?;
     for note in recovery.recovered.notes.iter().chain(&replaced_summary(disk, &files)) {
         info!("recovery: {note}");
     }
@@ -127,7 +129,7 @@ fn open_as(disk: &mut Disk, config: FilesConfig, standalone: bool) -> Result<Rec
 /// Returns a summary of the `replaced.*` files among `files`, if there are any.
 pub fn replaced_summary(disk: &Disk, files: &[FileId]) -> Option<String> {
     let replaced: Vec<_> = files.iter().filter(|file| file.replaced_by().is_some()).collect();
-    let (count, megabytes) = (replaced.len(), disk.space(replaced) as f64 / 1e6);
+    let (count, megabytes) = (replaced.len(), disk.disk_usage(replaced) as f64 / 1e6);
     (count > 0).then(|| {
         format!("{count} replaced.* files use {megabytes:.1} MB; the server does not need them")
     })
@@ -139,7 +141,7 @@ mod tests {
     use std::os::unix::fs::symlink;
     use std::path::PathBuf;
 
-    use zablab_core::storage::Folder;
+    use zablab_core::storage::StorageDir;
     use zablab_core::storage::txnlog::{encode_header, encode_record};
     use zablab_core::txn::{Txn, TxnHeader};
     use zablab_core::types::{SessionId, WallMs, Xid, Zxid};
@@ -149,20 +151,20 @@ mod tests {
     use crate::testing::TempDir;
 
     /// Initializes a data directory, and returns it with the path of its not yet created first log.
-    fn started(dir: &TempDir) -> (Disk, PathBuf) {
+    fn initialized_disk(dir: &TempDir) -> (Disk, PathBuf) {
         let mut disk = Disk::new(dir.path(), dir.path()).expect("the directory is writable");
         open(&mut disk, FilesConfig::default()).expect("the directory is empty");
         (disk, dir.path().join("version-2/log.1"))
     }
 
-    fn refusal(disk: &mut Disk) -> String {
+    fn open_error(disk: &mut Disk) -> String {
         open_standalone(disk, FilesConfig::default()).expect_err("a file is unusable").to_string()
     }
 
     #[test]
     fn a_linked_log_is_read_and_never_overwritten() {
         let dir = TempDir::new();
-        let ((mut disk, log), moved) = (started(&dir), dir.path().join("moved"));
+        let ((mut disk, log), moved) = (initialized_disk(&dir), dir.path().join("moved"));
         let header =
             TxnHeader { session: SessionId(1), cxid: Xid(0), zxid: Zxid(1), time: WallMs(0) };
         let record = txn::encode(&header, &Txn::CreateSession { timeout_ms: 4000 }, None);
@@ -171,7 +173,7 @@ mod tests {
         symlink(&moved, log).expect("the directory is writable");
         let recovery = open(&mut disk, FilesConfig::default()).expect("the link leads to a log");
         assert_eq!(recovery.recovered.database.last_zxid, Zxid(1));
-        let create = FileOp::Create(FileId { folder: Folder::Log, name: "log.1".into() });
+        let create = FileOp::Create(FileId { folder: StorageDir::Log, name: "log.1".into() });
         disk.run([create]).expect_err("the name exists");
         assert_eq!(fs::read(moved).expect("missing file"), bytes);
     }
@@ -179,12 +181,12 @@ mod tests {
     #[test]
     fn startup_fails_if_data_file_is_not_regular() {
         let dir = TempDir::new();
-        let (mut disk, log) = started(&dir);
+        let (mut disk, log) = initialized_disk(&dir);
         for name in ["log.1", "snapshot.5", CURRENT_EPOCH] {
             let path = log.with_file_name(name);
             for target in ["missing", ".", "/dev/null"] {
                 symlink(target, &path).expect("the directory is writable");
-                assert!(refusal(&mut disk).contains(name), "{name} -> {target}");
+                assert!(open_error(&mut disk).contains(name), "{name} -> {target}");
                 fs::remove_file(&path).expect("missing file");
             }
         }
@@ -206,13 +208,13 @@ mod tests {
     #[test]
     fn startup_fails_on_corrupt_snapshot_of_current_epoch() {
         let dir = TempDir::new();
-        let (mut disk, log) = started(&dir);
+        let (mut disk, log) = initialized_disk(&dir);
         let write = |name, text| fs::write(log.with_file_name(name), text).expect("write failed");
         write("snapshot.200000000", "damaged");
-        assert!(refusal(&mut disk).contains("snapshot.200000000"));
+        assert!(open_error(&mut disk).contains("snapshot.200000000"));
         write(ACCEPTED_EPOCH, "2");
         write(CURRENT_EPOCH, "2");
-        assert!(refusal(&mut disk).contains("snapshot.200000000"));
+        assert!(open_error(&mut disk).contains("snapshot.200000000"));
         write(CURRENT_EPOCH, "1");
         open(&mut disk, FilesConfig::default()).expect("the synchronization was interrupted");
     }
@@ -220,12 +222,12 @@ mod tests {
     #[test]
     fn failed_startup_removes_no_files() {
         let dir = TempDir::new();
-        let (mut disk, log) = started(&dir);
+        let (mut disk, log) = initialized_disk(&dir);
         for (name, len) in [("log.1", 4096), (CURRENT_EPOCH, 0), ("tmp.snapshot.1", 1)] {
             fs::write(log.with_file_name(name), vec![0; len]).expect("the directory is writable");
         }
         let before = disk.list().expect("list failed");
-        assert!(refusal(&mut disk).contains("log.1"));
+        assert!(open_error(&mut disk).contains("log.1"));
         assert_eq!(disk.list().expect("list failed"), before);
         fs::remove_file(log).expect("missing file");
         open_standalone(&mut disk, FilesConfig::default()).expect("the rest is harmless");

@@ -9,7 +9,7 @@ use std::thread;
 use std::time::Instant;
 
 use tracing::{info, warn};
-use zablab_core::config::Packing;
+use zablab_core::config::Compression;
 use zablab_core::storage::{FileOp, snapshot_ops};
 use zablab_core::tree::Database;
 
@@ -30,7 +30,7 @@ impl SnapshotThread {
     /// Starts the thread. The completion of each snapshot is reported as [`Job::SnapshotEnded`].
     pub fn start(
         mut disk: Disk,
-        packing: Option<Packing>,
+        packing: Option<Compression>,
         log: Sender<Vec<Job>>,
         counters: Arc<Counters>,
     ) -> SnapshotThread {
@@ -65,14 +65,14 @@ impl SnapshotThread {
 }
 
 /// Writes a snapshot. On failure, removes the temporary file to free space for the log.
-fn write(disk: &mut Disk, state: &Database, packing: Option<Packing>) -> Result<(), DiskError> {
+fn write(disk: &mut Disk, state: &Database, packing: Option<Compression>) -> Result<(), DiskError> {
     let mut temporary = None;
     let ops = snapshot_ops(state, packing).inspect(|op| {
         if let FileOp::Create(file) = op {
             temporary = Some(file.clone());
         }
     });
-    let written = run_synced_in_parts(disk, ops);
+    let written = run_with_incremental_sync(disk, ops);
     if written.is_err()
         && let Err(error) = disk.run(temporary.map(FileOp::Remove))
     {
@@ -81,7 +81,7 @@ fn write(disk: &mut Disk, state: &Database, packing: Option<Packing>) -> Result<
     written
 }
 
-fn run_synced_in_parts(
+fn run_with_incremental_sync(
     disk: &mut Disk,
     ops: impl Iterator<Item = FileOp>,
 ) -> Result<(), DiskError> {
@@ -89,7 +89,7 @@ fn run_synced_in_parts(
     for op in ops {
         if let FileOp::WriteAt(file, _, piece) = &op {
             if unsynced >= UNSYNCED_MAX {
-                disk.sync_so_far(file)?;
+                disk.sync_data(file)?;
                 unsynced = 0;
             }
             unsynced += piece.len();
@@ -102,7 +102,7 @@ fn run_synced_in_parts(
 #[cfg(test)]
 mod tests {
     use zablab_core::storage::snapshot::decode_file;
-    use zablab_core::storage::{FileId, Folder};
+    use zablab_core::storage::{FileId, StorageDir};
     use zablab_core::tree::{AclKey, Znode};
     use zablab_core::types::{WallMs, Zxid};
 
@@ -115,13 +115,13 @@ mod tests {
         let mut disk = Disk::new(dir.path(), dir.path()).expect("the directory is writable");
         let obstacle = dir.path().join("version-2/snapshot.0");
         std::fs::create_dir(&obstacle).expect("the directory is writable");
-        write(&mut disk, &Database::genesis(), None).expect_err("the name is taken");
+        write(&mut disk, &Database::initial(), None).expect_err("the name is taken");
         assert!(!obstacle.with_file_name("tmp.snapshot.0").exists());
     }
 
     #[test]
     fn incrementally_synced_snapshot_is_valid() {
-        let mut state = Database::genesis();
+        let mut state = Database::initial();
         for path in ["/a", "/b", "/c"] {
             let data = Some(vec![7; UNSYNCED_MAX].into());
             let znode = Znode::new(data, AclKey::OPEN, Zxid::ZERO, WallMs(0), 0);
@@ -130,9 +130,9 @@ mod tests {
         let dir = TempDir::new();
         let mut disk = Disk::new(dir.path(), dir.path()).expect("failed to open the directory");
         for name in ["snapshot.0", "snapshot.0.gz", "snapshot.0.snappy"] {
-            write(&mut disk, &state, Packing::of(name)).expect("write failed");
+            write(&mut disk, &state, Compression::from_file_name(name)).expect("write failed");
             let (file, mut reader) =
-                (FileId { folder: Folder::Data, name: name.into() }, disk.reader());
+                (FileId { folder: StorageDir::Data, name: name.into() }, disk.reader());
             let read =
                 decode_file(|at, len| reader.read(&file, at, len)).expect("invalid snapshot");
             assert!(read.state == state, "{name}");

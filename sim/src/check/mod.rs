@@ -23,14 +23,14 @@ use zablab_core::trace::{Event, Role};
 use zablab_core::types::{Epoch, ServerId};
 
 use crate::bugs::BugSet;
-use crate::fault::{Fault, Keep};
-use crate::fuzz::{Failure, unexplained_end};
-use crate::given::{Given, Timing};
-use crate::link::Cargo;
-use crate::names::{ClientId, Host};
+use crate::fault::{CrashOutcome, Fault};
+use crate::fuzz::{Failure, unexpected_stop};
+use crate::ids::{ClientId, Host};
+use crate::link::Segment;
 use crate::op::ClientOp;
+use crate::sim_config::{SimConfig, Timing};
 use crate::step::Step;
-use crate::trace::{TraceEvent, What};
+use crate::trace::{EventKind, TraceEvent};
 use crate::world::World;
 
 /// The bounds of a search.
@@ -68,7 +68,7 @@ impl Default for Bounds {
 
 /// The statistics and result of a search.
 #[derive(Clone, Debug, Default)]
-pub struct Search {
+pub struct SearchResult {
     /// The number of distinct states visited.
     pub states: u64,
     /// The number of transitions taken.
@@ -88,8 +88,8 @@ pub struct Search {
 }
 
 /// Returns the initial state of a search.
-pub fn start(bounds: &Bounds) -> World {
-    let mut given = Given::of_voters(bounds.servers, 1);
+pub fn initial_world(bounds: &Bounds) -> World {
+    let mut given = SimConfig::with_voters(bounds.servers, 1);
     given.timing = Timing { delay_us: 0, sync_us: 0, ..Timing::default() };
     for server in given.servers.values_mut() {
         server.up = false;
@@ -101,7 +101,7 @@ pub fn start(bounds: &Bounds) -> World {
 }
 
 /// A state on the depth-first search stack.
-struct State {
+struct SearchNode {
     world: World,
     crashes: u32,
     writes: u32,
@@ -113,13 +113,13 @@ struct State {
 
 /// Searches until the state space is exhausted, a failure is found, or the state limit is reached.
 /// Calls `progress` every 65,536 states.
-pub fn search(bounds: &Bounds, mut progress: impl FnMut(&Search)) -> Search {
-    let mut search = Search::default();
+pub fn search(bounds: &Bounds, mut progress: impl FnMut(&SearchResult)) -> SearchResult {
+    let mut search = SearchResult::default();
     let mut seen = BTreeSet::new();
     let mut taken: Vec<Step> = Vec::new();
     let mut path = Vec::new();
-    let first = State {
-        world: start(bounds),
+    let first = SearchNode {
+        world: initial_world(bounds),
         crashes: bounds.crashes,
         writes: bounds.writes,
         choices: Vec::new(),
@@ -127,8 +127,8 @@ pub fn search(bounds: &Bounds, mut progress: impl FnMut(&Search)) -> Search {
     };
     let starts = first.world.nodes().map(|(server, _)| Step::Fault(Fault::Start { server }));
     let starts: Vec<Step> = starts.collect();
-    let mut walker = Walker { bounds, search: &mut search, seen: &mut seen, taken: &mut taken };
-    match walker.go(&first, &starts) {
+    let mut walker = Explorer { bounds, search: &mut search, seen: &mut seen, taken: &mut taken };
+    match walker.transition(&first, &starts) {
         Ok(next) => path.extend(next),
         Err(failure) => walker.search.failure = Some((failure, walker.taken.clone())),
     }
@@ -143,7 +143,7 @@ pub fn search(bounds: &Bounds, mut progress: impl FnMut(&Search)) -> Search {
             continue;
         };
         let before = walker.search.states;
-        match walker.go(state, &[step]) {
+        match walker.transition(state, &[step]) {
             Ok(next) => path.extend(next),
             Err(failure) => walker.search.failure = Some((failure, walker.taken.clone())),
         }
@@ -155,17 +155,21 @@ pub fn search(bounds: &Bounds, mut progress: impl FnMut(&Search)) -> Search {
     search
 }
 
-struct Walker<'a> {
+struct Explorer<'a> {
     bounds: &'a Bounds,
-    search: &'a mut Search,
+    search: &'a mut SearchResult,
     seen: &'a mut BTreeSet<u64>,
     taken: &'a mut Vec<Step>,
 }
 
-impl Walker<'_> {
+impl Explorer<'_> {
     /// Applies `steps` to a state, followed by all forced steps. Returns the resulting state if it
     /// has not been visited before.
-    fn go(&mut self, from: &State, steps: &[Step]) -> Result<Option<State>, Failure> {
+    fn transition(
+        &mut self,
+        from: &SearchNode,
+        steps: &[Step],
+    ) -> Result<Option<SearchNode>, Failure> {
         self.search.transitions += 1;
         let (mut crashes, mut writes) = (from.crashes, from.writes);
         let mut world = from.world.clone();
@@ -175,12 +179,12 @@ impl Walker<'_> {
                 Step::Act { .. } => writes -= 1,
                 _ => {}
             }
-            if self.take(&mut world, step)? {
+            if self.apply_step(&mut world, step)? {
                 return Ok(None);
             }
         }
-        while let Some(step) = self.at_once(&world) {
-            if self.take(&mut world, &step)? {
+        while let Some(step) = self.forced_step(&world) {
+            if self.apply_step(&mut world, &step)? {
                 return Ok(None);
             }
         }
@@ -193,45 +197,47 @@ impl Walker<'_> {
         self.search.states += 1;
         let choices = choices(&world, crashes, writes);
         self.search.ends += u64::from(choices.is_empty());
-        Ok(Some(State { world, crashes, writes, choices, taken: self.taken.len() }))
+        Ok(Some(SearchNode { world, crashes, writes, choices, taken: self.taken.len() }))
     }
 
     /// Applies one step. Returns true if it exceeded the bounds.
-    fn take(&mut self, world: &mut World, step: &Step) -> Result<bool, Failure> {
+    fn apply_step(&mut self, world: &mut World, step: &Step) -> Result<bool, Failure> {
         let events = world.apply_frozen(step);
         self.taken.push(step.clone());
         if let Some(violation) = world.violations().first() {
             return Err(Failure::Broken(violation.clone()));
         }
-        if let Some(failure) = unexplained_end(world, &events) {
+        if let Some(failure) = unexpected_stop(world, &events) {
             return Err(failure);
         }
-        let beyond = events.iter().any(|event| self.is_beyond(event));
+        let beyond = events.iter().any(|event| self.exceeds_bounds(event));
         self.search.cut += u64::from(beyond);
         Ok(beyond)
     }
 
-    fn is_beyond(&self, event: &TraceEvent) -> bool {
-        let most = Epoch(self.bounds.epochs);
-        matches!(&event.what, What::Core(Event::EpochProposed { epoch }) if *epoch > most)
+    fn exceeds_bounds(&self, event: &TraceEvent) -> bool {
+        let max_epoch = Epoch(self.bounds.epochs);
+        matches!(&event.what, EventKind::Core(Event::EpochProposed { epoch }) if *epoch > max_epoch)
     }
 
     /// Returns a step that is taken without branching (see the reductions in the module docs).
-    fn at_once(&self, world: &World) -> Option<Step> {
-        let quick = world.agenda().iter().map(|entry| entry.step()).find(|step| match step {
+    fn forced_step(&self, world: &World) -> Option<Step> {
+        let quick = world.event_queue().iter().map(|entry| entry.step()).find(|step| match step {
             Step::Deliver { lane, .. } => {
                 let Some(link) = world.net().link(lane.link) else { return false };
                 let client = matches!(link.opener.host, Host::Client(_));
                 let cargo = link.in_flight(lane.to).next().map(|item| &item.cargo);
-                let opens = matches!(cargo, Some(Cargo::Knock | Cargo::Welcome));
+                let opens = matches!(cargo, Some(Segment::Knock | Segment::Welcome));
                 client || opens || self.bounds.coarse && link.port == PortKind::Election
             }
-            Step::Tick { host: Host::Server(sid) } => redials(world, *sid),
+            Step::Tick { host: Host::Server(sid) } => can_reconnect(world, *sid),
             _ => false,
         });
         let decides = || {
             let mut up = world.nodes().map(|(sid, _)| sid);
-            let sid = up.find(|sid| decides(world, *sid)).filter(|_| self.bounds.coarse)?;
+            let sid = up
+                .find(|sid| is_finalizing_election(world, *sid))
+                .filter(|_| self.bounds.coarse)?;
             Some(Step::Tick { host: Host::Server(sid) })
         };
         quick.or_else(decides)
@@ -245,9 +251,9 @@ fn choices(world: &World, crashes: u32, writes: u32) -> Vec<Step> {
         if !node.is_up() {
             choices.push(Step::Fault(Fault::Start { server }));
         } else if crashes > 0 {
-            let reached = (1..=node.disk().under_way() as u32)
-                .map(|reached| Keep { reached, ..Keep::NOTHING });
-            let keeps = [Keep::NOTHING, Keep::ALL].into_iter().chain(reached);
+            let reached = (1..=node.disk().pending_ops() as u32)
+                .map(|reached| CrashOutcome { reached, ..CrashOutcome::NOTHING });
+            let keeps = [CrashOutcome::NOTHING, CrashOutcome::ALL].into_iter().chain(reached);
             choices.extend(keeps.map(|keep| Step::Fault(Fault::Crash { server, keep })));
         }
     }
@@ -260,24 +266,26 @@ fn choices(world: &World, crashes: u32, writes: u32) -> Vec<Step> {
             choices.push(Step::Act { client, op: Arc::new(op) });
         }
     }
-    choices.extend(world.agenda().iter().map(|entry| entry.step()).filter(|step| match step {
-        Step::Deliver { .. } | Step::CompleteIo { .. } => true,
-        Step::Tick { host: Host::Server(sid) } => decides(world, *sid),
-        _ => false,
-    }));
+    choices.extend(world.event_queue().iter().map(|entry| entry.step()).filter(
+        |step| match step {
+            Step::Deliver { .. } | Step::CompleteIo { .. } => true,
+            Step::Tick { host: Host::Server(sid) } => is_finalizing_election(world, *sid),
+            _ => false,
+        },
+    ));
     choices
 }
 
 /// Returns true if a server has a quorum of votes and is only waiting for a better vote.
-fn decides(world: &World, sid: ServerId) -> bool {
+fn is_finalizing_election(world: &World, sid: ServerId) -> bool {
     let process = world.node(sid).and_then(|node| node.process());
-    process.is_some_and(|process| process.role() == Role::Looking && process.goes_on_by_timer())
+    process.is_some_and(|process| process.role() == Role::Looking && process.advances_on_timer())
 }
 
 /// Returns true if a learner is waiting to reconnect to its leader, and the leader is listening.
-fn redials(world: &World, sid: ServerId) -> bool {
+fn can_reconnect(world: &World, sid: ServerId) -> bool {
     let process = world.node(sid).and_then(|node| node.process());
-    let Some(process) = process.filter(|process| process.goes_on_by_timer()) else { return false };
+    let Some(process) = process.filter(|process| process.advances_on_timer()) else { return false };
     let leader = process.leader().and_then(|leader| world.node(leader));
     let running = leader.and_then(|leader| leader.running.server());
     running.is_some_and(|running| running.listening.contains(&PortKind::Quorum))

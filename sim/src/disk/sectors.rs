@@ -8,8 +8,8 @@ use bytes::Bytes;
 use zablab_core::sorted::SortedSet;
 use zablab_core::storage::FileOp;
 
-use super::{Change, Disk, Inode, changes_something};
-use crate::fault::Keep;
+use super::{Change, Disk, Inode, is_mutation};
+use crate::fault::CrashOutcome;
 
 /// The unit that a disk writes atomically, in bytes. A page cache page spans several sectors.
 const SECTOR_LEN: u64 = 512;
@@ -23,7 +23,7 @@ impl Disk {
     /// lost sector keeps its old content, or reads as zeros if it had none. Names and lengths
     /// survive.
     pub fn lose_sectors(&mut self, mask: u32, syncs: u32) -> u32 {
-        let queues = [std::mem::take(&mut self.under_way), std::mem::take(&mut self.background)];
+        let queues = [std::mem::take(&mut self.pending_ops), std::mem::take(&mut self.background)];
         let unreached: u32 = queues.into_iter().map(|ops| self.run_until_sync(ops, syncs)).sum();
         let dirty: SortedSet<(Inode, u64)> = self.unsynced.iter().flat_map(sectors_of).collect();
         let numbered = (0..u32::BITS).cycle().zip(dirty);
@@ -32,7 +32,7 @@ impl Disk {
         let is_hit = |change: &&Change| sectors_of(change).any(|sector| lost.contains(&sector));
         let damaged = self.unsynced.iter().filter(is_hit).count() as u32;
         let before = self.contents.clone();
-        self.crash(Keep::ALL);
+        self.crash(CrashOutcome::ALL);
         for (inode, sector) in lost {
             let (Some(old), Some(content)) = (before.get(&inode), self.contents.get_mut(&inode))
             else {
@@ -51,8 +51,10 @@ impl Disk {
     /// Returns true if the current batch writes to several sectors of a transaction log, so that a
     /// power failure could leave a hole.
     pub(crate) fn is_writing_several_log_sectors(&self) -> bool {
-        let mut sectors = self.under_way.iter().flat_map(|op| match op {
-            FileOp::WriteAt(file, at, bytes) if file.log_start().is_some() => span(*at, bytes),
+        let mut sectors = self.pending_ops.iter().flat_map(|op| match op {
+            FileOp::WriteAt(file, at, bytes) if file.log_start().is_some() => {
+                sector_range(*at, bytes)
+            }
             _ => 0..0,
         });
         sectors.next().is_some_and(|first| sectors.any(|sector| sector != first))
@@ -66,25 +68,25 @@ impl Disk {
                 let Some(left) = syncs.checked_sub(1) else { break };
                 syncs = left;
             }
-            if self.carry_out(op).is_err() {
+            if self.execute(op).is_err() {
                 break;
             }
         }
-        ops.into_iter().filter(changes_something).count() as u32
+        ops.into_iter().filter(is_mutation).count() as u32
     }
 }
 
 /// Returns the sectors that a change makes dirty.
 fn sectors_of(change: &Change) -> impl Iterator<Item = (Inode, u64)> + use<> {
     let write = match change {
-        Change::Write(inode, at, bytes) => Some((*inode, span(*at, bytes))),
+        Change::Write(inode, at, bytes) => Some((*inode, sector_range(*at, bytes))),
         Change::SetLen(..) | Change::Link(..) | Change::Rename(..) | Change::Unlink(_) => None,
     };
     write.into_iter().flat_map(|(inode, sectors)| sectors.map(move |sector| (inode, sector)))
 }
 
 /// Returns the range of sectors that a write at offset `at` touches.
-fn span(at: u64, bytes: &Bytes) -> Range<u64> {
+fn sector_range(at: u64, bytes: &Bytes) -> Range<u64> {
     match bytes.len() as u64 {
         0 => 0..0,
         len => at / SECTOR_LEN..(at + len).div_ceil(SECTOR_LEN),
@@ -93,12 +95,12 @@ fn span(at: u64, bytes: &Bytes) -> Range<u64> {
 
 #[cfg(test)]
 mod tests {
-    use zablab_core::storage::{FileId, Folder};
+    use zablab_core::storage::{FileId, StorageDir};
 
     use super::*;
 
     fn file(name: &str) -> FileId {
-        FileId { folder: Folder::Log, name: name.into() }
+        FileId { folder: StorageDir::Log, name: name.into() }
     }
 
     fn write(name: &str, at: u64, byte: u8, len: usize) -> FileOp {
@@ -114,8 +116,8 @@ mod tests {
     /// Returns a disk whose file `a` has 600 durable bytes of value 1.
     fn disk() -> Disk {
         let mut disk = Disk::default();
-        disk.begin([FileOp::Create(file("a")), write("a", 0, 1, 600)]);
-        disk.begin([FileOp::Sync(file("a")), FileOp::SyncFolder(Folder::Log)]);
+        disk.submit([FileOp::Create(file("a")), write("a", 0, 1, 600)]);
+        disk.submit([FileOp::Sync(file("a")), FileOp::SyncFolder(StorageDir::Log)]);
         assert_eq!(disk.complete(), Ok(()));
         disk
     }
@@ -128,7 +130,7 @@ mod tests {
             (0b101, vec![(1, 600), (0, 424), (2, 512), (0, 64)]),
         ] {
             let mut disk = disk();
-            disk.begin([write("a", 600, 2, 1000), FileOp::Sync(file("a"))]);
+            disk.submit([write("a", 600, 2, 1000), FileOp::Sync(file("a"))]);
             assert_eq!(disk.lose_sectors(mask, 0), 1);
             assert_eq!(runs(&disk, "a"), expected, "mask {mask:#b}");
         }
@@ -137,7 +139,7 @@ mod tests {
     #[test]
     fn an_overwritten_sector_keeps_its_old_content() {
         let mut disk = disk();
-        disk.begin([write("a", 0, 2, 600), FileOp::Sync(file("a"))]);
+        disk.submit([write("a", 0, 2, 600), FileOp::Sync(file("a"))]);
         disk.lose_sectors(0b01, 0);
         assert_eq!(runs(&disk, "a"), [(1, 512), (2, 88)]);
     }
@@ -145,8 +147,8 @@ mod tests {
     #[test]
     fn sectors_of_a_completed_sync_are_never_lost() {
         let mut disk = disk();
-        disk.begin([write("a", 600, 2, 10), FileOp::Sync(file("a"))]);
-        disk.begin([write("a", 610, 3, 10), FileOp::Sync(file("a")), write("a", 620, 4, 10)]);
+        disk.submit([write("a", 600, 2, 10), FileOp::Sync(file("a"))]);
+        disk.submit([write("a", 610, 3, 10), FileOp::Sync(file("a")), write("a", 620, 4, 10)]);
         assert_eq!(disk.lose_sectors(u32::MAX, 1), 2);
         assert_eq!(runs(&disk, "a"), [(1, 600), (2, 10), (0, 10)]);
     }
@@ -154,8 +156,8 @@ mod tests {
     #[test]
     fn a_background_file_loses_sectors_too() {
         let mut disk = disk();
-        disk.begin([write("a", 600, 2, 10), FileOp::Sync(file("a"))]);
-        disk.begin_background([FileOp::Create(file("b")), write("b", 0, 3, 600)]);
+        disk.submit([write("a", 600, 2, 10), FileOp::Sync(file("a"))]);
+        disk.submit_background([FileOp::Create(file("b")), write("b", 0, 3, 600)]);
         disk.lose_sectors(0b010, 0);
         assert_eq!(runs(&disk, "a"), [(1, 600), (2, 10)]);
         assert_eq!(runs(&disk, "b"), [(0, 512), (3, 88)]);

@@ -2,9 +2,8 @@
 //!
 //! The formats are specified in `docs/develop/formats.md`. See [`crate::script`] for scripts.
 
-pub mod json;
-pub mod messages;
+pub mod trace_json;
 pub mod zlab;
 
 /// JavaScript's `Number.MAX_SAFE_INTEGER`.
-const SAFE_INTEGER_MAX: u64 = (1 << 53) - 1;
+pub(crate) const SAFE_INTEGER_MAX: u64 = (1 << 53) - 1;

@@ -9,7 +9,7 @@ mod text;
 use miniz_oxide::deflate::compress_to_vec;
 use miniz_oxide::inflate::decompress_to_vec_with_limit;
 
-pub use moves::{Exact, Move, NoStep};
+pub use moves::{ExactStep, Move, ParseStepError};
 pub use share_link::{LINK_PREFIX, from_link, to_link};
 
 use crate::script::ParseError;
@@ -28,16 +28,16 @@ pub const MOVES_MAX: usize = 200_000;
 /// Maximum number of branches in a run.
 pub const BRANCHES_MAX: usize = 256;
 /// Maximum number of steps across all `auto` moves.
-pub const AUTO_MAX: u64 = 2_000_000;
+pub const AUTO_STEPS_MAX: u64 = 2_000_000;
 
 /// Length of the header: magic, version and content length.
 const HEADER_LEN: usize = 9;
 /// The deflate level. Level 9 shortens links by a few percent and costs only milliseconds.
-const LEVEL: u8 = 9;
+const DEFLATE_LEVEL: u8 = 9;
 
 /// A recorded run that can be replayed.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Run {
+pub struct RecordedRun {
     /// The Zablab version that recorded the run.
     pub core: String,
     /// The `given` lines that define the initial state.
@@ -45,7 +45,7 @@ pub struct Run {
     /// The recorded branches. The first one starts at the initial state.
     pub branches: Vec<Branch>,
     /// The position that was displayed when the run was saved.
-    pub cursor: Place,
+    pub cursor: BranchPosition,
     /// The selection in the lab, in a format defined by the page.
     pub select: Option<String>,
     /// The tab that was open in the lab.
@@ -60,7 +60,7 @@ pub struct Run {
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Branch {
     /// The fork point in an earlier branch, or `None` for the first branch.
-    pub from: Option<Place>,
+    pub from: Option<BranchPosition>,
     /// The moves after the fork point.
     pub moves: Vec<Move>,
 }
@@ -75,7 +75,7 @@ impl Branch {
 
 /// A position in a branch.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Place {
+pub struct BranchPosition {
     /// The branch index.
     pub branch: usize,
     /// The number of units since the branch's fork point.
@@ -118,14 +118,14 @@ pub enum ZlabError {
 ///
 /// # Errors
 /// Returns [`ZlabError::TooLong`] if the run exceeds the size limits.
-pub fn encode(run: &Run) -> Result<Vec<u8>, ZlabError> {
+pub fn encode(run: &RecordedRun) -> Result<Vec<u8>, ZlabError> {
     let content = text::write(run);
-    within(content.len(), CONTENT_LEN_MAX)?;
+    check_len(content.len(), CONTENT_LEN_MAX)?;
     let mut file = MAGIC.to_vec();
     file.push(VERSION);
     file.extend((content.len() as u32).to_be_bytes());
-    file.extend(compress_to_vec(content.as_bytes(), LEVEL));
-    within(file.len(), FILE_LEN_MAX)?;
+    file.extend(compress_to_vec(content.as_bytes(), DEFLATE_LEVEL));
+    check_len(file.len(), FILE_LEN_MAX)?;
     Ok(file)
 }
 
@@ -133,8 +133,8 @@ pub fn encode(run: &Run) -> Result<Vec<u8>, ZlabError> {
 ///
 /// # Errors
 /// Fails if the file is too large, corrupt, or has an unsupported version.
-pub fn decode(file: &[u8]) -> Result<Run, ZlabError> {
-    within(file.len(), FILE_LEN_MAX)?;
+pub fn decode(file: &[u8]) -> Result<RecordedRun, ZlabError> {
+    check_len(file.len(), FILE_LEN_MAX)?;
     let (header, deflated) = file.split_at_checked(HEADER_LEN).ok_or(ZlabError::NotZlab)?;
     let [m0, m1, m2, m3, version, l0, l1, l2, l3] = *header else { return Err(ZlabError::NotZlab) };
     if [m0, m1, m2, m3] != MAGIC {
@@ -144,7 +144,7 @@ pub fn decode(file: &[u8]) -> Result<Run, ZlabError> {
         return Err(ZlabError::Version { version });
     }
     let len = u32::from_be_bytes([l0, l1, l2, l3]) as usize;
-    within(len, CONTENT_LEN_MAX)?;
+    check_len(len, CONTENT_LEN_MAX)?;
     let content = decompress_to_vec_with_limit(deflated, len).map_err(|_| ZlabError::Damaged)?;
     if content.len() != len {
         return Err(ZlabError::Damaged);
@@ -153,7 +153,7 @@ pub fn decode(file: &[u8]) -> Result<Run, ZlabError> {
     Ok(text::read(&content)?)
 }
 
-fn within(len: usize, max: usize) -> Result<(), ZlabError> {
+fn check_len(len: usize, max: usize) -> Result<(), ZlabError> {
     if len <= max { Ok(()) } else { Err(ZlabError::TooLong { len, max }) }
 }
 
@@ -163,40 +163,40 @@ mod tests {
     use zablab_core::types::ServerId;
 
     use super::*;
-    use crate::names::{ClientId, Host, LaneId, LinkId, Side};
-    use crate::script::{Command, parse, parse_act};
+    use crate::ids::{ClientId, HalfConnectionId, Host, LinkId, Side};
+    use crate::script::{Command, parse, parse_action};
 
-    fn example() -> Run {
+    fn example() -> RecordedRun {
         let given =
             parse("zablab script 1\ngiven servers 5\ngiven seed 7\n").expect("valid script text");
         let given = given.lines.into_iter().filter_map(|line| match line.command {
             Command::Given(given) => Some(given),
             _ => None,
         });
-        let lane = LaneId { link: LinkId(12), to: Side::Opener };
-        let act = |line| Move::Act(parse_act(line).expect("valid script text"));
+        let lane = HalfConnectionId { link: LinkId(12), to: Side::Opener };
+        let act = |line| Move::Act(parse_action(line).expect("valid script text"));
         let steps = [
-            Exact::Deliver { lane, seq: 3 },
-            Exact::GiveUp { lane },
-            Exact::Tick { host: Host::Server(ServerId(2)) },
-            Exact::Tick { host: Host::Client(ClientId(1)) },
-            Exact::CompleteIo { server: ServerId(1) },
-            Exact::CompleteSnapshot { server: ServerId(1) },
-            Exact::Hold { lane, seq: 4 },
-            Exact::Lose { lane, seq: 5 },
-            Exact::Release { lane },
-            Exact::Reset { link: LinkId(12) },
+            ExactStep::Deliver { lane, seq: 3 },
+            ExactStep::GiveUp { lane },
+            ExactStep::Tick { host: Host::Server(ServerId(2)) },
+            ExactStep::Tick { host: Host::Client(ClientId(1)) },
+            ExactStep::CompleteIo { server: ServerId(1) },
+            ExactStep::CompleteSnapshot { server: ServerId(1) },
+            ExactStep::Hold { lane, seq: 4 },
+            ExactStep::Lose { lane, seq: 5 },
+            ExactStep::Release { lane },
+            ExactStep::Reset { link: LinkId(12) },
         ];
         let mut moves = vec![act("start 1..5"), Move::Auto(153), act("crash 3"), Move::Auto(2)];
         moves.extend(steps.into_iter().map(Move::Step));
         let first = Branch { from: None, moves };
-        let from = Some(Place { branch: 0, position: 17 });
+        let from = Some(BranchPosition { branch: 0, position: 17 });
         let second = Branch { from, moves: vec![act("c: create \"/猫 #\" \"\\n\"")] };
-        Run {
+        RecordedRun {
             core: "0.1.0".into(),
             given: given.collect(),
             branches: vec![first, second],
-            cursor: Place { branch: 1, position: 1 },
+            cursor: BranchPosition { branch: 1, position: 1 },
             select: Some("server 1".into()),
             tab: Some("votes".into()),
             lesson: None,
@@ -231,7 +231,9 @@ mod tests {
     fn content_keeps_legacy_spellings() {
         let mut run = example();
         run.given.push(Given::Window(3));
-        run.branches[1].moves.push(Move::Act(parse_act("partition 1->2").expect("a valid action")));
+        run.branches[1]
+            .moves
+            .push(Move::Act(parse_action("partition 1->2").expect("a valid action")));
         let content = text::write(&run);
         for line in ["given window 3", "cut 1->2", "step lose 12o.5"] {
             assert!(content.lines().any(|found| found == line), "{line} in {content}");
@@ -250,7 +252,7 @@ mod tests {
         let mut lie = MAGIC.to_vec();
         lie.push(VERSION);
         lie.extend(10_u32.to_be_bytes());
-        lie.extend(compress_to_vec(&vec![0; 1 << 20], LEVEL));
+        lie.extend(compress_to_vec(&vec![0; 1 << 20], DEFLATE_LEVEL));
         assert_eq!(decode(&lie), Err(ZlabError::Damaged));
         assert!(matches!(decode(&vec![0; FILE_LEN_MAX + 1]), Err(ZlabError::TooLong { .. })));
         assert_eq!(decode(b"ZLAB\x02\0\0\0\0"), Err(ZlabError::Version { version: 2 }));

@@ -6,20 +6,20 @@ use std::str::FromStr;
 use zablab_core::config::PeerRole;
 use zablab_core::sorted::{SortedMap, SortedSet};
 use zablab_core::storage::in_memory;
-use zablab_core::storage::txnlog::{Next, Scan};
-use zablab_core::trace::{Event, Leave, Refusal, SyncMode};
+use zablab_core::storage::txnlog::{LogScanner, ScanResult};
+use zablab_core::trace::{Event, LearnerRejection, RoleExitReason, SyncMode};
 use zablab_core::types::{ServerId, SessionId, Zxid};
 use zablab_core::wire::quorum::PacketKind;
 
 use super::Failure;
 use crate::disk::Disk;
 use crate::fault::Fault;
-use crate::given::Given;
-use crate::names::Host;
+use crate::ids::Host;
 use crate::node::Node;
-use crate::script::acts::DRAWN;
+use crate::script::actions::DRAWN;
 use crate::script::spelling::current_fault_name;
-use crate::trace::{TraceEvent, What};
+use crate::sim_config::SimConfig;
+use crate::trace::{EventKind, TraceEvent};
 use crate::world::World;
 
 macro_rules! kinds {
@@ -97,28 +97,28 @@ kinds! {
 
 /// The set of faults that are enabled in a schedule.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Hash)]
-pub struct Faults(u64);
+pub struct FaultSet(u64);
 
-impl Faults {
+impl FaultSet {
     /// All faults are enabled.
-    pub const ALL: Faults = Faults(u64::MAX);
+    pub const ALL: FaultSet = FaultSet(u64::MAX);
     /// No faults are enabled.
-    pub const NONE: Faults = Faults(0);
+    pub const NONE: FaultSet = FaultSet(0);
 
     /// Returns this set with `fault` enabled.
     #[must_use]
-    pub fn with(self, fault: Kind) -> Faults {
-        Faults(self.0 | bit(fault))
+    pub fn with(self, fault: Kind) -> FaultSet {
+        FaultSet(self.0 | bit(fault))
     }
 
     /// Returns this set with `fault` disabled.
     #[must_use]
-    pub fn without(self, fault: Kind) -> Faults {
-        Faults(self.0 & !bit(fault))
+    pub fn without(self, fault: Kind) -> FaultSet {
+        FaultSet(self.0 & !bit(fault))
     }
 
     /// Returns true if `fault` is enabled.
-    pub fn has(self, fault: Kind) -> bool {
+    pub fn contains(self, fault: Kind) -> bool {
         self.0 & bit(fault) != 0
     }
 }
@@ -130,29 +130,29 @@ fn bit(fault: Kind) -> u64 {
 
 /// The error returned when parsing an unknown fault name.
 #[derive(Clone, PartialEq, Eq, Debug, thiserror::Error)]
-#[error("unknown fault {name:?}; expected one of all, none, {}", names())]
-pub struct NoSuchFault {
+#[error("unknown fault {name:?}; expected one of all, none, {}", all_fault_names())]
+pub struct UnknownFault {
     /// The unknown name.
     pub name: String,
 }
 
-fn names() -> String {
+fn all_fault_names() -> String {
     Kind::faults().map(Kind::label).map(current_fault_name).collect::<Vec<_>>().join(", ")
 }
 
-impl FromStr for Faults {
-    type Err = NoSuchFault;
+impl FromStr for FaultSet {
+    type Err = UnknownFault;
 
     /// Parses a comma-separated list of fault names, `all` or `none`.
-    fn from_str(list: &str) -> Result<Faults, NoSuchFault> {
-        list.split(',').try_fold(Faults::NONE, |faults, name| match name {
-            "all" => Ok(Faults::ALL),
+    fn from_str(list: &str) -> Result<FaultSet, UnknownFault> {
+        list.split(',').try_fold(FaultSet::NONE, |faults, name| match name {
+            "all" => Ok(FaultSet::ALL),
             "none" => Ok(faults),
             _ => match Kind::faults()
                 .find(|fault| [fault.label(), current_fault_name(fault.label())].contains(&name))
             {
                 Some(fault) => Ok(faults.with(fault)),
-                None => Err(NoSuchFault { name: name.to_owned() }),
+                None => Err(UnknownFault { name: name.to_owned() }),
             },
         })
     }
@@ -164,19 +164,19 @@ pub struct Coverage {
     counts: SortedMap<Kind, u64>,
     /// The servers that have started at least once. Their next synchronization counts as a rejoin.
     started: SortedSet<ServerId>,
-    returning: SortedSet<ServerId>,
+    restarted: SortedSet<ServerId>,
     observers: SortedSet<ServerId>,
     /// The server that each session was last attached to.
-    homes: SortedMap<SessionId, ServerId>,
+    session_servers: SortedMap<SessionId, ServerId>,
     /// The version of the most recently activated configuration.
-    in_force: Zxid,
+    active_config_version: Zxid,
     /// For each leader, the learner for which it last read its log.
-    read_for: SortedMap<ServerId, ServerId>,
+    last_log_read: SortedMap<ServerId, ServerId>,
 }
 
 impl Coverage {
     /// Creates the counters for a new run with this configuration.
-    pub(super) fn of_run(given: &Given) -> Coverage {
+    pub(super) fn new(given: &SimConfig) -> Coverage {
         let mut coverage = Coverage::default();
         for (sid, server) in &given.servers {
             if server.role == PeerRole::Observer {
@@ -190,12 +190,12 @@ impl Coverage {
     }
 
     /// Returns the hit count of a coverage point.
-    pub fn of(&self, kind: Kind) -> u64 {
+    pub fn hits(&self, kind: Kind) -> u64 {
         self.counts.get(&kind).copied().unwrap_or(0)
     }
 
     /// Adds the counts of another run.
-    pub fn add(&mut self, other: &Coverage) {
+    pub fn merge(&mut self, other: &Coverage) {
         for (kind, count) in &other.counts {
             *self.counts.entry(*kind).or_default() += count;
         }
@@ -210,33 +210,33 @@ impl Coverage {
                 Some(Host::Client(_)) | None => None,
             };
             match &event.what {
-                What::Core(core) => {
+                EventKind::Core(core) => {
                     if let Some(server) = server {
-                        self.count_core(server, core);
+                        self.record_core_event(server, core);
                     }
                 }
-                What::Started { .. } => {
+                EventKind::Started { .. } => {
                     let again = server.filter(|sid| !self.started.insert(*sid));
-                    self.returning.extend(again);
+                    self.restarted.extend(again);
                 }
-                What::Crashed { lost, .. } => {
-                    self.add_one(cause);
+                EventKind::Crashed { lost, .. } => {
+                    self.increment(cause);
                     if *lost > 0 {
-                        self.add_one(Kind::LostWrite);
+                        self.increment(Kind::LostWrite);
                     }
                     // Do not mistake a flipped byte for a hole.
-                    let intact = server.filter(|sid| world.checker().vouches_for(*sid));
+                    let intact = server.filter(|sid| world.checker().is_disk_trusted(*sid));
                     let disk = intact.and_then(|sid| world.node(sid)).map(Node::disk);
                     if cause == Kind::LoseSectors && disk.is_some_and(has_log_hole) {
-                        self.add_one(Kind::LogHole);
+                        self.increment(Kind::LogHole);
                     }
                 }
-                What::FaultInjected(Fault::PowerOff { .. }) => cause = Kind::PowerOff,
-                What::FaultInjected(Fault::LoseSectors { .. }) => cause = Kind::LoseSectors,
-                What::DiskFailed { .. } => self.add_one(Kind::FailDisk),
-                What::FaultInjected(fault) => {
-                    if let Some(kind) = kind_of(*fault) {
-                        self.add_one(kind);
+                EventKind::FaultInjected(Fault::PowerOff { .. }) => cause = Kind::PowerOff,
+                EventKind::FaultInjected(Fault::LoseSectors { .. }) => cause = Kind::LoseSectors,
+                EventKind::DiskFailed { .. } => self.increment(Kind::FailDisk),
+                EventKind::FaultInjected(fault) => {
+                    if let Some(kind) = coverage_point(*fault) {
+                        self.increment(kind);
                     }
                 }
                 _ => {}
@@ -244,48 +244,52 @@ impl Coverage {
         }
     }
 
-    fn count_core(&mut self, server: ServerId, event: &Event) {
+    fn record_core_event(&mut self, server: ServerId, event: &Event) {
         match event {
             Event::LogRead { learner, .. } => {
-                self.read_for.insert(server, *learner);
+                self.last_log_read.insert(server, *learner);
             }
             Event::SyncChosen { learner, mode, entries, .. } => match mode {
                 // An empty DIFF does not count.
                 SyncMode::Diff if *entries == 0 => {}
-                SyncMode::Diff if self.read_for.remove(&server) == Some(*learner) => {
-                    self.add_one(Kind::LogDiff);
+                SyncMode::Diff if self.last_log_read.remove(&server) == Some(*learner) => {
+                    self.increment(Kind::LogDiff);
                 }
-                SyncMode::Diff => self.add_one(Kind::Diff),
-                SyncMode::Trunc => self.add_one(Kind::Trunc),
-                SyncMode::Snap => self.add_one(Kind::Snap),
+                SyncMode::Diff => self.increment(Kind::Diff),
+                SyncMode::Trunc => self.increment(Kind::Trunc),
+                SyncMode::Snap => self.increment(Kind::Snap),
             },
-            Event::LearnerRefused { why: Refusal::MoreRecent, .. } => self.add_one(Kind::Refused),
-            Event::Established { epoch } if epoch.0 > 1 => self.add_one(Kind::EpochChange),
-            Event::RoleLeft { why: Leave::CounterUsedUp, .. } => self.add_one(Kind::Rollover),
-            Event::ConfigActivated { version } if *version > self.in_force => {
-                self.in_force = *version;
-                self.add_one(Kind::Reconfig);
+            Event::LearnerRefused { why: LearnerRejection::MoreRecent, .. } => {
+                self.increment(Kind::Refused)
             }
-            Event::SessionExpired { .. } => self.add_one(Kind::Expiry),
+            Event::Established { epoch } if epoch.0 > 1 => self.increment(Kind::EpochChange),
+            Event::RoleLeft { why: RoleExitReason::CounterUsedUp, .. } => {
+                self.increment(Kind::Rollover)
+            }
+            Event::ConfigActivated { version } if *version > self.active_config_version => {
+                self.active_config_version = *version;
+                self.increment(Kind::Reconfig);
+            }
+            Event::SessionExpired { .. } => self.increment(Kind::Expiry),
             Event::SessionAttached { session, .. } => {
-                let before = self.homes.insert(*session, server);
+                let before = self.session_servers.insert(*session, server);
                 if before.is_some_and(|before| before != server) {
-                    self.add_one(Kind::Move);
+                    self.increment(Kind::Move);
                 }
             }
             Event::PacketReceived { kind: PacketKind::UpToDate, .. } => {
-                if self.returning.remove(&server) {
-                    self.add_one(Kind::Rejoin);
+                if self.restarted.remove(&server) {
+                    self.increment(Kind::Rejoin);
                 }
                 if self.observers.contains(&server) {
-                    self.add_one(Kind::Observer);
+                    self.increment(Kind::Observer);
                 }
             }
             _ => {}
         }
     }
 
-    pub(super) fn add_one(&mut self, kind: Kind) {
+    pub(super) fn increment(&mut self, kind: Kind) {
         *self.counts.entry(kind).or_default() += 1;
     }
 }
@@ -294,9 +298,9 @@ impl Coverage {
 fn has_log_hole(disk: &Disk) -> bool {
     let logs = disk.files().filter(|file| file.log_start().is_some());
     logs.filter_map(|file| disk.read(file)).any(|content| {
-        let mut scan = Scan::behind_header(in_memory(content));
-        while let Ok(Next::Record(_)) = scan.next_record() {}
-        scan.pass_damage() == Ok(true)
+        let mut scan = LogScanner::skip_header(in_memory(content));
+        while let Ok(ScanResult::Record(_)) = scan.next_record() {}
+        scan.skip_damage() == Ok(true)
     })
 }
 
@@ -305,7 +309,7 @@ const SLOW_SYNC_US: u64 = 10_000;
 
 /// Returns the coverage point for a fault. Crashes and failed syncs are counted when they take
 /// effect, and faults from the action table when they are generated. Repairs are not counted.
-fn kind_of(fault: Fault) -> Option<Kind> {
+fn coverage_point(fault: Fault) -> Option<Kind> {
     match fault {
         Fault::Cut { .. } => Some(Kind::Cut),
         Fault::Reset { .. } => Some(Kind::Reset),
@@ -324,15 +328,16 @@ fn kind_of(fault: Fault) -> Option<Kind> {
 
 /// Returns a failure if a server stopped in the last step although its disk was not failing,
 /// corrupt or full.
-pub(crate) fn unexplained_end(world: &World, events: &[TraceEvent]) -> Option<Failure> {
-    let failed = |event: &TraceEvent| matches!(event.what, What::DiskFailed { .. });
+pub(crate) fn unexpected_stop(world: &World, events: &[TraceEvent]) -> Option<Failure> {
+    let failed = |event: &TraceEvent| matches!(event.what, EventKind::DiskFailed { .. });
     if events.iter().any(failed) {
         return None;
     }
     events.iter().find_map(|event| match (&event.what, event.host) {
-        (What::StartRefused { why } | What::Stopped { why }, Some(Host::Server(server)))
-            if world.checker().vouches_for(server) && !is_excused(world, server) =>
-        {
+        (
+            EventKind::StartRefused { why } | EventKind::Stopped { why },
+            Some(Host::Server(server)),
+        ) if world.checker().is_disk_trusted(server) && !may_stop(world, server) => {
             Some(Failure::Gone { server, why: why.clone() })
         }
         _ => None,
@@ -340,6 +345,6 @@ pub(crate) fn unexplained_end(world: &World, events: &[TraceEvent]) -> Option<Fa
 }
 
 /// Returns true if the server's disk is full or the server was removed from the ensemble.
-fn is_excused(world: &World, server: ServerId) -> bool {
-    world.node(server).is_some_and(|node| node.disk().is_limited() || node.is_left_out())
+fn may_stop(world: &World, server: ServerId) -> bool {
+    world.node(server).is_some_and(|node| node.disk().is_limited() || node.is_removed())
 }

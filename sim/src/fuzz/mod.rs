@@ -9,38 +9,38 @@
 //! and TigerBeetle's simulator.
 
 mod coverage;
-mod growth;
 mod healing;
-mod load;
+mod rolling_restart;
 mod schedule;
 mod shrink;
 mod swarm;
-mod whom;
+mod targets;
+mod workload;
 
 use std::fmt;
 
 use zablab_core::prng::Prng;
 use zablab_core::types::ServerId;
 
-pub(crate) use coverage::unexplained_end;
-pub use coverage::{Coverage, Faults, Kind, NoSuchFault};
-pub use schedule::{Schedule, Unsayable};
-pub use shrink::{Shrunk, shrink};
+pub(crate) use coverage::unexpected_stop;
+pub use coverage::{Coverage, FaultSet, Kind, UnknownFault};
+pub use schedule::{Schedule, UnrepresentableStep};
+pub use shrink::{ShrinkResult, shrink};
 
 use crate::bugs::BugSet;
-use crate::chooser::{Chooser, Fifo, Random};
 use crate::fault::Fault;
 use crate::invariants::Violation;
+use crate::scheduler::{Fifo, Random, Scheduler};
 use crate::script::ast::Given;
 use crate::step::Step;
 use crate::world::World;
 use healing::Healing;
-use load::Load;
 use swarm::Swarm;
+use workload::Workload;
 
 /// The parameters of a fuzzer run. Equal parameters produce identical runs.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Plan {
+pub struct FuzzParams {
     /// The number of servers, including observers.
     pub servers: u32,
     /// The seed for all random choices.
@@ -48,14 +48,14 @@ pub struct Plan {
     /// The bugs injected into the servers.
     pub bugs: BugSet,
     /// The enabled faults.
-    pub faults: Faults,
+    pub faults: FaultSet,
 }
 
 /// The result of a fuzzer run.
 #[derive(Clone, Debug)]
-pub struct Report {
+pub struct FuzzReport {
     /// The parameters of the run.
-    pub plan: Plan,
+    pub plan: FuzzParams,
     /// The initial configuration and the executed steps.
     pub schedule: Schedule,
     /// The coverage counters of the run.
@@ -124,83 +124,85 @@ impl fmt::Display for Failure {
 }
 
 /// Runs one schedule to completion or to its first failure.
-pub fn run(plan: Plan) -> Report {
-    let (mut run, given) = Run::new(&plan);
-    let mut failure = run.window().err();
+pub fn run(plan: FuzzParams) -> FuzzReport {
+    let (mut run, given) = FuzzRun::new(&plan);
+    let mut failure = run.run_fault_phase().err();
     let mut healing = None;
     if failure.is_none() {
         let begin = healing.insert(Healing { from: run.play.steps.len(), load: run.load });
         failure = begin.play(&mut run.play, usize::MAX).err();
     }
     let schedule = Schedule { given, steps: run.play.steps };
-    Report { plan, schedule, coverage: run.play.coverage, failure, healing }
+    FuzzReport { plan, schedule, coverage: run.play.coverage, failure, healing }
 }
 
-struct Run {
-    play: Play,
+struct FuzzRun {
+    play: Execution,
     prng: Prng,
     chooser: Random,
     swarm: Swarm,
-    load: Load,
+    load: Workload,
 }
 
 /// A world, with the steps executed so far and their coverage.
-struct Play {
+struct Execution {
     world: World,
     steps: Vec<Step>,
     coverage: Coverage,
 }
 
-impl Play {
+impl Execution {
     /// Applies a step, and returns any failure that it causes.
-    fn take(&mut self, step: Step) -> Result<(), Failure> {
+    fn apply(&mut self, step: Step) -> Result<(), Failure> {
         let events = self.world.apply(&step);
         self.steps.push(step);
         self.coverage.record_events(&self.world, &events);
-        schedule::failure_of(&self.world)
-            .or_else(|| coverage::unexplained_end(&self.world, &events))
+        schedule::first_violation(&self.world)
+            .or_else(|| coverage::unexpected_stop(&self.world, &events))
             .map_or(Ok(()), Err)
     }
 }
 
-impl Run {
+impl FuzzRun {
     /// Creates a run, and returns it with its initial configuration.
-    fn new(plan: &Plan) -> (Run, Vec<Given>) {
+    fn new(plan: &FuzzParams) -> (FuzzRun, Vec<Given>) {
         let mut prng = Prng::new(plan.seed);
-        let swarm = Swarm::draw(&mut prng, plan);
-        let load = Load::draw(&mut prng, plan);
-        let mut given = swarm.given(&mut prng, plan);
+        let swarm = Swarm::generate(&mut prng, plan);
+        let load = Workload::generate(&mut prng, plan);
+        let mut given = swarm.initial_config(&mut prng, plan);
         given.push(Given::Clients(load.names()));
         let chooser = Random::new(prng.next_u64());
         let world = Schedule { given: given.clone(), steps: Vec::new() }.world();
-        let coverage = Coverage::of_run(world.given());
-        let play = Play { world, steps: Vec::new(), coverage };
-        (Run { play, prng, chooser, swarm, load }, given)
+        let coverage = Coverage::new(world.config());
+        let play = Execution { world, steps: Vec::new(), coverage };
+        (FuzzRun { play, prng, chooser, swarm, load }, given)
     }
 
     /// Runs the fault phase, which mixes client operations with faults.
-    fn window(&mut self) -> Result<(), Failure> {
+    fn run_fault_phase(&mut self) -> Result<(), Failure> {
         let servers: Vec<ServerId> = self.play.world.nodes().map(|(sid, _)| sid).collect();
-        for server in self.swarm.starters(&mut self.prng, &servers) {
-            self.play.take(Step::Fault(Fault::Start { server }))?;
+        for server in self.swarm.initial_servers(&mut self.prng, &servers) {
+            self.play.apply(Step::Fault(Fault::Start { server }))?;
         }
         for step in self.load.connect_all(&mut self.prng, &self.play.world) {
-            self.play.take(step)?;
+            self.play.apply(step)?;
         }
-        while self.play.world.steps() < self.swarm.window_steps {
-            let Play { world, coverage, .. } = &mut self.play;
+        while self.play.world.steps() < self.swarm.fault_phase_steps {
+            let Execution { world, coverage, .. } = &mut self.play;
             let fault = self.swarm.next_fault(&mut self.prng, world, coverage);
             let step = match fault.map(Step::Fault) {
                 Some(fault) => Some(fault),
-                None => match self.load.next_act(&mut self.prng, &self.play.world) {
+                None => match self.load.next_operation(&mut self.prng, &self.play.world) {
                     Some(act) => Some(act),
-                    None if self.swarm.is_punctual() => Fifo.choose(self.play.world.agenda()),
-                    None => self.chooser.choose(self.play.world.agenda()),
+                    None if self.swarm.requires_timely_delivery() => {
+                        Fifo.choose(self.play.world.event_queue())
+                    }
+                    None => self.chooser.choose(self.play.world.event_queue()),
                 },
             };
             // If all servers are down there is no step. A later iteration may start one.
             if let Some(step) = step {
-                self.play.take(step)?;
+                self.play.apply(step)?;
             }
         }
         Ok(())

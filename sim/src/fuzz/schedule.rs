@@ -3,15 +3,15 @@
 use zablab_core::sorted::SortedMap;
 
 use super::Failure;
-use super::coverage::unexplained_end;
-use crate::chooser::{Chooser, Fifo};
-use crate::formats::json::TraceHash;
-use crate::formats::zlab::{self, Branch, Move, Place};
-use crate::names::ClientId;
-use crate::reel::words;
-use crate::script::acts::Act;
+use super::coverage::unexpected_stop;
+use crate::formats::trace_json::TraceHash;
+use crate::formats::zlab::{self, Branch, BranchPosition, Move};
+use crate::ids::ClientId;
+use crate::lab::frames::step_text;
+use crate::scheduler::{Fifo, Scheduler};
+use crate::script::actions::Action;
 use crate::script::ast::Given;
-use crate::script::{Command, Line, Script, Start};
+use crate::script::{Command, InitialState, Line, Script};
 use crate::step::Step;
 use crate::world::World;
 
@@ -27,7 +27,7 @@ pub struct Schedule {
 /// The error returned when a step has no representation in a `.zlab` file.
 #[derive(Clone, PartialEq, Eq, Debug, thiserror::Error)]
 #[error("cannot represent step {step} in a .zlab file")]
-pub struct Unsayable {
+pub struct UnrepresentableStep {
     /// The step, in `Debug` format.
     pub step: String,
 }
@@ -41,20 +41,22 @@ impl Schedule {
         let command = |given: &Given| Command::Given(given.clone());
         let line = |given| Line { number: 1, command: command(given), expected: None };
         let script = Script { lines: self.given.iter().map(line).collect() };
-        let start = Start::of(&script).expect("a generated configuration is valid");
+        let start = InitialState::from_script(&script).expect("a generated configuration is valid");
         World::new(start.given, start.bugs).expect("the generated disks are a valid initial state")
     }
 
     /// Replays the schedule. Returns the first failure and the number of steps up to it.
-    pub fn play(&self) -> Option<(Failure, usize)> {
+    pub fn replay(&self) -> Option<(Failure, usize)> {
         let mut world = self.world();
         for (number, step) in (1..).zip(&self.steps) {
             let events = world.apply(step);
-            if let Some(failure) = failure_of(&world).or_else(|| unexplained_end(&world, &events)) {
+            if let Some(failure) =
+                first_violation(&world).or_else(|| unexpected_stop(&world, &events))
+            {
                 return Some((failure, number));
             }
         }
-        let violation = world.end().first().cloned();
+        let violation = world.finish().first().cloned();
         violation.map(|violation| (Failure::Broken(violation), self.steps.len()))
     }
 
@@ -75,29 +77,31 @@ impl Schedule {
     ///
     /// # Errors
     /// Returns the first step that the file format cannot represent.
-    pub fn file(&self) -> Result<zlab::Run, Unsayable> {
+    pub fn to_zlab(&self) -> Result<zlab::RecordedRun, UnrepresentableStep> {
         let names = self.names();
         let mut world = self.world();
         let mut hash = TraceHash::default();
         world.take_events().iter().for_each(|event| hash.add(event));
         let mut moves = Vec::new();
         for step in &self.steps {
-            match (moves.last_mut(), Fifo.choose(world.agenda()).as_ref() == Some(step)) {
+            match (moves.last_mut(), Fifo.choose(world.event_queue()).as_ref() == Some(step)) {
                 (Some(Move::Auto(steps)), true) => *steps += 1,
                 (_, true) => moves.push(Move::Auto(1)),
                 (_, false) => {
-                    let exact = words::exact(step).map(Move::Step);
-                    let said = exact.or_else(|| Act::of_step(step, &names).map(Move::Act));
-                    moves.push(said.ok_or_else(|| Unsayable { step: format!("{step:?}") })?);
+                    let exact = step_text::to_exact_step(step).map(Move::Step);
+                    let said = exact.or_else(|| Action::from_step(step, &names).map(Move::Act));
+                    moves.push(
+                        said.ok_or_else(|| UnrepresentableStep { step: format!("{step:?}") })?,
+                    );
                 }
             }
             world.apply(step).iter().for_each(|event| hash.add(event));
         }
         let branch = Branch { from: None, moves };
-        Ok(zlab::Run {
+        Ok(zlab::RecordedRun {
             core: env!("CARGO_PKG_VERSION").to_owned(),
             given: self.given.clone(),
-            cursor: Place { branch: 0, position: branch.units() },
+            cursor: BranchPosition { branch: 0, position: branch.units() },
             branches: vec![branch],
             select: None,
             tab: None,
@@ -117,6 +121,6 @@ impl Schedule {
 }
 
 /// Returns the first invariant violation so far.
-pub(super) fn failure_of(world: &World) -> Option<Failure> {
+pub(super) fn first_violation(world: &World) -> Option<Failure> {
     world.violations().first().cloned().map(Failure::Broken)
 }

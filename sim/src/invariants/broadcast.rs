@@ -11,31 +11,31 @@ use zablab_core::trace::Event;
 use zablab_core::types::{Epoch, ServerId, Zxid};
 use zablab_core::wire::quorum::PacketKind;
 
-use super::facts::{Change, Facts, Tenure};
-use super::histories::{Conflict, History};
-use super::{Invariant, Report, oracle};
+use super::histories::{History, LogConflict};
+use super::shadow::{DurableChange, LeaderTerm, ShadowState};
+use super::{Invariant, ViolationLog, oracle};
 
 /// Tracks the leader of each epoch.
 #[derive(Clone, Debug, Default, Hash)]
-pub(super) struct Broadcast {
+pub(super) struct BroadcastChecker {
     /// The leadership term that was established in each epoch (`Est(e)`).
-    established: SortedMap<Epoch, Tenure>,
+    established: SortedMap<Epoch, LeaderTerm>,
     /// The ACKEPOCHs that were sent as promises, as (sender, leader, epoch).
     promises: SortedSet<(ServerId, ServerId, Epoch)>,
     /// The servers whose promises a leader received in each term.
-    promised_to: SortedMap<Tenure, SortedSet<ServerId>>,
+    promised_to: SortedMap<LeaderTerm, SortedSet<ServerId>>,
     /// The first term that collected a quorum of promises for each epoch.
-    holders: SortedMap<Epoch, Tenure>,
+    first_with_quorum: SortedMap<Epoch, LeaderTerm>,
 }
 
-impl Broadcast {
+impl BroadcastChecker {
     /// Checks an event against the shadow state before the event.
     pub(super) fn before_event(
         &mut self,
-        facts: &Facts,
+        facts: &ShadowState,
         id: ServerId,
         event: &Event,
-        report: &mut Report,
+        report: &mut ViolationLog,
     ) {
         match event {
             Event::PacketSent { to, kind: PacketKind::AckEpoch, .. } => {
@@ -44,17 +44,17 @@ impl Broadcast {
                 }
             }
             Event::PacketReceived { from, kind: PacketKind::AckEpoch, .. } => {
-                self.promise_received(facts, id, *from, report);
+                self.on_promise_received(facts, id, *from, report);
             }
             Event::Established { epoch } => {
-                self.one_leader(facts, id, *epoch, report);
-                leader_complete(facts, id, *epoch, report);
+                self.check_single_leader(facts, id, *epoch, report);
+                check_leader_completeness(facts, id, *epoch, report);
             }
-            Event::Committed { zxid } if facts.server(id).decides() => {
-                commit_continues(facts, id, *zxid, report);
+            Event::Committed { zxid } if facts.server(id).decides_commits() => {
+                check_commit_extends_order(facts, id, *zxid, report);
             }
-            Event::Applied { zxid, .. } => applied(facts, id, *zxid, report),
-            Event::Replied { .. } => answers_from_adopted(facts, id, report),
+            Event::Applied { zxid, .. } => check_applied(facts, id, *zxid, report),
+            Event::Replied { .. } => check_reply_after_sync(facts, id, report),
             _ => {}
         }
     }
@@ -62,47 +62,47 @@ impl Broadcast {
     /// Checks an event against the shadow state after the event.
     pub(super) fn after_event(
         &mut self,
-        facts: &Facts,
+        facts: &ShadowState,
         id: ServerId,
         event: &Event,
-        report: &mut Report,
+        report: &mut ViolationLog,
     ) {
         match event {
             Event::Established { .. }
             | Event::PacketReceived { kind: PacketKind::UpToDate, .. } => {
-                delivered(facts, id, facts.server(id).delivered, report);
-                committed_held(facts, id, report);
+                check_delivered(facts, id, facts.server(id).delivered, report);
+                check_committed_on_quorum(facts, id, report);
             }
             Event::Applied { .. } if facts.server(id).serving => {
-                delivered(facts, id, facts.server(id).delivered, report);
+                check_delivered(facts, id, facts.server(id).delivered, report);
             }
-            Event::Committed { .. } => committed_held(facts, id, report),
+            Event::Committed { .. } => check_committed_on_quorum(facts, id, report),
             _ => {}
         }
     }
 
     /// Checks a durable change, since a truncation or snapshot may remove committed transactions.
-    pub(super) fn durable(
+    pub(super) fn on_durable(
         &mut self,
-        facts: &Facts,
+        facts: &ShadowState,
         id: ServerId,
-        change: Change,
-        report: &mut Report,
+        change: DurableChange,
+        report: &mut ViolationLog,
     ) {
         let (before, after) = (change.before.history, change.after.history);
         if before != after && facts.histories.parent(after) != before {
-            committed_held(facts, id, report);
+            check_committed_on_quorum(facts, id, report);
         }
     }
 
     /// Checks a recovery. `explained` is true if the recovered state matches the server's writes.
     pub(super) fn on_recovered(
         &mut self,
-        facts: &Facts,
+        facts: &ShadowState,
         id: ServerId,
         explained: bool,
         recovered: &Recovered,
-        report: &mut Report,
+        report: &mut ViolationLog,
     ) {
         if !explained {
             let last = recovered.database.last_zxid;
@@ -111,57 +111,57 @@ impl Broadcast {
                 "server {id} recovered a history up to {last:?} with acceptedEpoch {accepted} \
                  and currentEpoch {current}, which matches no prefix of its writes"
             );
-            report.broken(Invariant::Z17, [id], why);
+            report.violation(Invariant::Z17, [id], why);
         }
-        committed_held(facts, id, report);
+        check_committed_on_quorum(facts, id, report);
     }
 
     /// Checks Z15 for the log: an append leaves no gap (ZOOKEEPER-4925).
     pub(super) fn before_write(
         &mut self,
-        facts: &Facts,
+        facts: &ShadowState,
         id: ServerId,
         write: &Write,
-        report: &mut Report,
+        report: &mut ViolationLog,
     ) {
         let Write::Append { zxid, .. } = write else { return };
         let last = facts.histories.last(facts.server(id).issued().history);
         if !oracle::is_successor(*zxid, last) {
             let why = format!("server {id} has a gap in its log: {zxid:?} follows {last:?}");
-            report.broken_over(Invariant::Z15, &[id], *zxid, why);
+            report.violation_at(Invariant::Z15, &[id], *zxid, why);
         }
     }
 
     /// Reports Z13 or Z14 for an appended record that conflicts with another log.
-    pub(super) fn log_conflict(
+    pub(super) fn report_log_conflict(
         &mut self,
-        facts: &Facts,
+        facts: &ShadowState,
         id: ServerId,
-        conflict: Conflict,
-        report: &mut Report,
+        conflict: LogConflict,
+        report: &mut ViolationLog,
     ) {
         let history = facts.server(id).issued().history;
         let zxid = facts.histories.last(history);
         match conflict {
-            Conflict::Content => {
+            LogConflict::Content => {
                 let why = format!(
                     "server {id} logged {zxid:?} with different content than an earlier log"
                 );
-                report.broken_over(Invariant::Z14, &[id], zxid, why);
+                report.violation_at(Invariant::Z14, &[id], zxid, why);
             }
-            Conflict::Before { first } => {
+            LogConflict::Predecessor { first } => {
                 let before = facts.histories.last(facts.histories.parent(history));
                 let why = format!(
                     "server {id} logged {zxid:?} after {before:?}, but in another log it follows \
                      {first:?}"
                 );
-                report.broken_over(Invariant::Z13, &[id], zxid, why);
+                report.violation_at(Invariant::Z13, &[id], zxid, why);
             }
         }
     }
 
     /// Checks Z3 at the end of the run by comparing the full histories of all pairs of servers.
-    pub(super) fn end(&mut self, facts: &Facts, report: &mut Report) {
+    pub(super) fn check_at_end(&mut self, facts: &ShadowState, report: &mut ViolationLog) {
         for (i, one) in facts.servers() {
             for (j, other) in facts.servers().filter(|(j, _)| i < *j) {
                 let (a, b) = (one.delivered, other.delivered);
@@ -171,35 +171,41 @@ impl Broadcast {
                         "server {i} delivered up to {a:?} and server {j} up to {b:?}, and \
                          neither history is a prefix of the other"
                     );
-                    report.broken(Invariant::Z3, [i, j], why);
+                    report.violation(Invariant::Z3, [i, j], why);
                 }
             }
         }
     }
 
     /// Checks Z1: an epoch has at most one established leader.
-    fn one_leader(&mut self, facts: &Facts, id: ServerId, epoch: Epoch, report: &mut Report) {
+    fn check_single_leader(
+        &mut self,
+        facts: &ShadowState,
+        id: ServerId,
+        epoch: Epoch,
+        report: &mut ViolationLog,
+    ) {
         let Some(leading) = &facts.server(id).leading else {
             return;
         };
-        let first = *self.established.entry(epoch).or_insert(leading.tenure);
-        if first != leading.tenure {
+        let first = *self.established.entry(epoch).or_insert(leading.term);
+        if first != leading.term {
             let other = first.server;
             let why = format!(
                 "server {id} was established as leader of epoch {epoch}, which already had \
                  leader {other}"
             );
-            report.broken(Invariant::Z1, [id, other], why);
+            report.violation(Invariant::Z1, [id, other], why);
         }
     }
 
     /// Checks Z2: at most one leader collects a quorum of promises per epoch (ZOOKEEPER-1291).
-    fn promise_received(
+    fn on_promise_received(
         &mut self,
-        facts: &Facts,
+        facts: &ShadowState,
         id: ServerId,
         from: ServerId,
-        report: &mut Report,
+        report: &mut ViolationLog,
     ) {
         let Some(leading) = &facts.server(id).leading else {
             return;
@@ -208,7 +214,7 @@ impl Broadcast {
         if !self.promises.contains(&(from, id, epoch)) {
             return;
         }
-        let promised = self.promised_to.entry(leading.tenure).or_insert([id].into());
+        let promised = self.promised_to.entry(leading.term).or_insert([id].into());
         promised.insert(from);
         // While configuration files differ, a quorum of the leader's own configuration is not
         // enough.
@@ -219,20 +225,25 @@ impl Broadcast {
         if !is_enough {
             return;
         }
-        let first = *self.holders.entry(epoch).or_insert(leading.tenure);
-        if first != leading.tenure {
+        let first = *self.first_with_quorum.entry(epoch).or_insert(leading.term);
+        if first != leading.term {
             let other = first.server;
             let why = format!(
                 "leader {id} collected a quorum of promises for epoch {epoch}, but leader \
                  {other} already had one in another term"
             );
-            report.broken(Invariant::Z2, [id, other], why);
+            report.violation(Invariant::Z2, [id, other], why);
         }
     }
 }
 
 /// Checks Z11: a new leader has all transactions committed in earlier epochs.
-fn leader_complete(facts: &Facts, id: ServerId, epoch: Epoch, report: &mut Report) {
+fn check_leader_completeness(
+    facts: &ShadowState,
+    id: ServerId,
+    epoch: Epoch,
+    report: &mut ViolationLog,
+) {
     let Some(initial) = facts.initial(id, epoch) else {
         return;
     };
@@ -240,58 +251,63 @@ fn leader_complete(facts: &Facts, id: ServerId, epoch: Epoch, report: &mut Repor
     // transactions committed in later epochs.
     let earlier = facts.committed_before(epoch);
     if !facts.histories.is_prefix(earlier, initial) {
-        let shared = facts.committed_part(initial);
+        let shared = facts.committed_prefix(initial);
         let (shared, all) = (facts.histories.last(shared), facts.histories.last(earlier));
         let why = format!(
             "leader {id} of epoch {epoch} has the committed transactions only up to {shared:?}, \
              but {all:?} was already committed"
         );
-        report.broken_over(Invariant::Z11, &[id], all, why);
+        report.violation_at(Invariant::Z11, &[id], all, why);
     }
 }
 
 /// Checks Z3 at the leader: a commit must extend the committed order.
-fn commit_continues(facts: &Facts, id: ServerId, zxid: Zxid, report: &mut Report) {
+fn check_commit_extends_order(
+    facts: &ShadowState,
+    id: ServerId,
+    zxid: Zxid,
+    report: &mut ViolationLog,
+) {
     let Some(history) = facts.logged(id, zxid) else {
         return;
     };
     let order = facts.committed();
     if !facts.is_committed(history) && !facts.histories.is_prefix(order, history) {
-        let shared = facts.histories.last(facts.committed_part(history));
+        let shared = facts.histories.last(facts.committed_prefix(history));
         let last = facts.histories.last(order);
         let why = format!(
             "leader {id} committed {zxid:?} in a history that diverges after {shared:?}, but \
              {last:?} was already committed"
         );
-        report.broken(Invariant::Z3, [id], why);
+        report.violation(Invariant::Z3, [id], why);
     }
 }
 
 /// Checks Z3 and Z4 for the data tree: transactions are applied in log order, each once.
-fn applied(facts: &Facts, id: ServerId, zxid: Zxid, report: &mut Report) {
+fn check_applied(facts: &ShadowState, id: ServerId, zxid: Zxid, report: &mut ViolationLog) {
     let Some(history) = facts.logged(id, zxid) else {
         let why = format!("server {id} applied {zxid:?}, which no server ever logged");
-        report.broken(Invariant::Z4, [id], why);
+        report.violation(Invariant::Z4, [id], why);
         return;
     };
     let tree = facts.server(id).tree;
     if facts.histories.is_prefix(history, tree) {
         let why = format!("server {id} applied {zxid:?} again");
-        report.broken(Invariant::Z4, [id], why);
+        report.violation(Invariant::Z4, [id], why);
     } else if facts.histories.parent(history) != tree {
         let last = facts.histories.last(tree);
         let before = facts.histories.last(facts.histories.parent(history));
         let why = format!(
             "server {id} applied {zxid:?} after {last:?}, but its predecessor is {before:?}"
         );
-        report.broken(Invariant::Z3, [id], why);
+        report.violation(Invariant::Z3, [id], why);
     }
 }
 
 /// Checks the part of Z16 that needs no tree comparison: a server replies only after applying the
 /// whole history that it adopted (ZOOKEEPER-3023). Both histories are prefixes of the committed
 /// order, so comparing their lengths is enough.
-fn answers_from_adopted(facts: &Facts, id: ServerId, report: &mut Report) {
+fn check_reply_after_sync(facts: &ShadowState, id: ServerId, report: &mut ViolationLog) {
     let server = facts.server(id);
     let Some(following) = server.following.filter(|_| server.serving) else { return };
     let (leader, epoch) = (following.leader, following.epoch);
@@ -302,12 +318,12 @@ fn answers_from_adopted(facts: &Facts, id: ServerId, report: &mut Report) {
             "server {id} replied to a client at {have:?}, before applying the initial history \
              (up to {need:?}) of epoch {epoch} from leader {leader}"
         );
-        report.broken_over(Invariant::Z16, &[id, leader], need, why);
+        report.violation_at(Invariant::Z16, &[id, leader], need, why);
     }
 }
 
 /// Checks Z3 and Z4 for the history that is visible to clients.
-fn delivered(facts: &Facts, id: ServerId, history: History, report: &mut Report) {
+fn check_delivered(facts: &ShadowState, id: ServerId, history: History, report: &mut ViolationLog) {
     if facts.is_committed(history) {
         return;
     }
@@ -318,20 +334,20 @@ fn delivered(facts: &Facts, id: ServerId, history: History, report: &mut Report)
             "server {id} delivered {zxid:?} before any leader committed it (last committed: \
              {last:?})"
         );
-        report.broken_over(Invariant::Z4, &[id], zxid, why);
+        report.violation_at(Invariant::Z4, &[id], zxid, why);
     } else {
-        let shared = facts.histories.last(facts.committed_part(history));
+        let shared = facts.histories.last(facts.committed_prefix(history));
         let why = format!(
             "server {id} delivered {zxid:?} in a history that diverges after {shared:?}, but \
              {last:?} was already committed"
         );
-        report.broken_over(Invariant::Z3, &[id], zxid, why);
+        report.violation_at(Invariant::Z3, &[id], zxid, why);
     }
 }
 
 /// Checks Z10 and reports a violation at server `id`. All histories are paths in one tree, so each
 /// disk holds a prefix of the committed order and only lengths need comparing.
-fn committed_held(facts: &Facts, id: ServerId, report: &mut Report) {
+fn check_committed_on_quorum(facts: &ShadowState, id: ServerId, report: &mut ViolationLog) {
     let order = facts.committed();
     let holds = |history: History| facts.histories.is_prefix(order, history);
     let holding = facts
@@ -344,6 +360,6 @@ fn committed_held(facts: &Facts, id: ServerId, report: &mut Report) {
         let why = format!(
             "{last:?} was committed, but is durable only on servers {holding:?} of {voters} voters"
         );
-        report.broken_over(Invariant::Z10, &[id], last, why);
+        report.violation_at(Invariant::Z10, &[id], last, why);
     }
 }

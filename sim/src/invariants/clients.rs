@@ -14,31 +14,31 @@ use zablab_core::tree::Database;
 use zablab_core::types::{ServerId, SessionId, Xid, Zxid};
 use zablab_core::wire::client::{CreateMode, OpCode, Request, Response};
 
-use super::backlog::Backlog;
-use super::facts::Facts;
 use super::histories::History;
-use super::{Invariant, Report};
+use super::pending_map::PendingMap;
+use super::shadow::ShadowState;
+use super::{Invariant, ViolationLog};
 use crate::client::Outcome;
-use crate::names::ClientId;
+use crate::ids::ClientId;
 
 /// The number of digits in the suffix of a sequential znode.
-const NUMBER_LEN: usize = 10;
+const SEQUENCE_DIGITS: usize = 10;
 
 /// Tracks the requests and replies of all clients.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Clients {
+pub(super) struct ClientChecker {
     /// The pending calls.
-    open: Backlog<CallId, Open>,
+    open: PendingMap<CallId, PendingCall>,
     /// The latest committed write that was acknowledged to a client.
-    told: Option<(CallId, History)>,
+    last_acknowledged: Option<(CallId, History)>,
     /// The highest zxid of a successful write, and its call.
     newest: Option<(Zxid, CallId)>,
     /// The current session of each client.
-    sessions: SortedMap<ClientId, Session>,
+    sessions: SortedMap<ClientId, SessionProgress>,
     /// Whether the leader confirms its leadership with a quorum before answering a sync.
     sync_quorum: bool,
     /// The session and xid of each uncommitted proposal.
-    proposed: Backlog<Zxid, (SessionId, Xid)>,
+    proposed: PendingMap<Zxid, (SessionId, Xid)>,
     /// The last committed request of each session.
     done: SortedMap<SessionId, (Xid, Zxid)>,
     /// The local sessions that have ended.
@@ -46,12 +46,12 @@ pub(super) struct Clients {
     /// The zxid of the closeSession transaction of each closed session.
     ended: SortedMap<SessionId, Zxid>,
     /// The suffix of each sequential znode, keyed by parent path and zxid.
-    numbers: SortedMap<String, SortedMap<Zxid, (u32, CallId)>>,
+    sequence_numbers: SortedMap<String, SortedMap<Zxid, (u32, CallId)>>,
 }
 
 /// A call that has not returned yet.
 #[derive(Clone, Debug, Hash)]
-struct Open {
+struct PendingCall {
     client: ClientId,
     is_write: bool,
     is_sync: bool,
@@ -62,7 +62,7 @@ struct Open {
 
 /// The replies that a client has seen in its current session.
 #[derive(Clone, Copy, Debug, Default, Hash)]
-struct Session {
+struct SessionProgress {
     id: Option<SessionId>,
     /// The last call that was answered, and the zxid of its reply.
     last: Option<(CallId, Zxid)>,
@@ -70,13 +70,23 @@ struct Session {
     last_write: Option<(CallId, Zxid)>,
 }
 
-impl Clients {
+impl ClientChecker {
     /// Feeds the checker state to a hasher.
-    pub(super) fn hash<H: Hasher>(&self, facts: &Facts, hasher: &mut H) {
-        let Clients { open, told, newest, sessions, sync_quorum: _, proposed, done, .. } = self;
-        let told = told.map(|(call, history)| (call, facts.histories.digest(history)));
-        (open, told, newest, sessions).hash(hasher);
-        (proposed, done, &self.ended, &self.ended_local, &self.numbers).hash(hasher);
+    pub(super) fn hash<H: Hasher>(&self, facts: &ShadowState, hasher: &mut H) {
+        let ClientChecker {
+            open,
+            last_acknowledged,
+            newest,
+            sessions,
+            sync_quorum: _,
+            proposed,
+            done,
+            ..
+        } = self;
+        let last_acknowledged =
+            last_acknowledged.map(|(call, history)| (call, facts.histories.digest(history)));
+        (open, last_acknowledged, newest, sessions).hash(hasher);
+        (proposed, done, &self.ended, &self.ended_local, &self.sequence_numbers).hash(hasher);
     }
 
     /// Sets whether the leader confirms its leadership with a quorum on each sync.
@@ -85,8 +95,8 @@ impl Clients {
     }
 
     /// Records the start of a call.
-    pub(super) fn called(&mut self, client: ClientId, call: CallId, request: &Request) {
-        let open = Open {
+    pub(super) fn on_call(&mut self, client: ClientId, call: CallId, request: &Request) {
+        let open = PendingCall {
             client,
             is_write: is_write(request),
             is_sync: matches!(request, Request::Sync { .. }),
@@ -97,29 +107,29 @@ impl Clients {
     }
 
     /// Records that a client connected. A new session resets what the client has seen.
-    pub(super) fn connected(&mut self, client: ClientId, session: SessionId) {
+    pub(super) fn on_connected(&mut self, client: ClientId, session: SessionId) {
         let seen = self.sessions.entry(client).or_default();
         if seen.id != Some(session) {
-            *seen = Session { id: Some(session), ..Session::default() };
+            *seen = SessionProgress { id: Some(session), ..SessionProgress::default() };
         }
     }
 
     /// Checks a completed call.
-    pub(super) fn returned(
+    pub(super) fn on_return(
         &mut self,
-        facts: &Facts,
+        facts: &ShadowState,
         call: CallId,
         outcome: &Outcome,
-        report: &mut Report,
+        report: &mut ViolationLog,
     ) {
         let Some(open) = self.open.remove(&call) else { return };
         let Some(zxid) = outcome.zxid else { return };
         let Ok(response) = &outcome.result else {
-            return self.in_session(&open, call, zxid, false, report);
+            return self.check_session_order(&open, call, zxid, false, report);
         };
-        self.in_session(&open, call, zxid, open.is_write, report);
+        self.check_session_order(&open, call, zxid, open.is_write, report);
         if open.is_sync {
-            self.synced(&open, call, zxid, report);
+            self.check_sync(&open, call, zxid, report);
         }
         if !open.is_write {
             return;
@@ -127,7 +137,7 @@ impl Clients {
         if let Response::Create { path } | Response::Create2 { path, .. } = response
             && open.is_sequential
         {
-            self.numbered(path, zxid, call, report);
+            self.check_sequence_number(path, zxid, call, report);
         }
         if let Some((earlier, other)) = open.after.filter(|(earlier, _)| *earlier >= zxid) {
             let (call, other) = (call.0, other.0);
@@ -135,7 +145,7 @@ impl Clients {
                 "call {call} began after call {other} succeeded at {earlier:?}, but was \
                  committed as {zxid:?}"
             );
-            report.broken(Invariant::K1, [], why);
+            report.violation(Invariant::K1, [], why);
         }
         self.newest = self.newest.max(Some((zxid, call)));
         let order = facts.committed();
@@ -146,18 +156,21 @@ impl Clients {
                 "write {zxid:?} of call {call} was acknowledged, but no leader committed it \
                  (last committed: {last:?})"
             );
-            report.broken_over(Invariant::K6, &[], zxid, why);
+            report.violation_at(Invariant::K6, &[], zxid, why);
             return;
         };
         let len = facts.histories.len(history);
-        if self.told.is_none_or(|(_, told)| facts.histories.len(told) < len) {
-            self.told = Some((call, history));
+        if self
+            .last_acknowledged
+            .is_none_or(|(_, last_acknowledged)| facts.histories.len(last_acknowledged) < len)
+        {
+            self.last_acknowledged = Some((call, history));
         }
     }
 
     /// Checks K5. Without `sync_quorum`, a deposed leader may still answer a sync (ZOOKEEPER-1675),
     /// and may then miss writes, but only those of a later epoch.
-    fn synced(&self, open: &Open, call: CallId, zxid: Zxid, report: &mut Report) {
+    fn check_sync(&self, open: &PendingCall, call: CallId, zxid: Zxid, report: &mut ViolationLog) {
         let Some((before, other)) = open.after.filter(|(before, _)| *before > zxid) else { return };
         if self.sync_quorum || before.epoch() == zxid.epoch() {
             let (call, other) = (call.0, other.0);
@@ -165,19 +178,25 @@ impl Clients {
                 "sync call {call} returned at {zxid:?}, but began after call {other} succeeded \
                  at {before:?}"
             );
-            report.broken(Invariant::K5, [], why);
+            report.violation(Invariant::K5, [], why);
         }
     }
 
     /// Checks K11: sequential suffixes increase in zxid order.
-    fn numbered(&mut self, path: &str, zxid: Zxid, call: CallId, report: &mut Report) {
+    fn check_sequence_number(
+        &mut self,
+        path: &str,
+        zxid: Zxid,
+        call: CallId,
+        report: &mut ViolationLog,
+    ) {
         let Some((parent, name)) = path.rsplit_once('/') else { return };
-        let digits = name.len().checked_sub(NUMBER_LEN).and_then(|at| name.get(at..));
+        let digits = name.len().checked_sub(SEQUENCE_DIGITS).and_then(|at| name.get(at..));
         let Some(number) = digits.and_then(|digits| digits.parse().ok()) else { return };
-        let numbers = self.numbers.entry(parent.to_owned()).or_default();
-        let before = numbers.range(..zxid).next_back().map(|(_, earlier)| *earlier);
-        let after = numbers.range(zxid..).next().map(|(_, later)| *later);
-        numbers.insert(zxid, (number, call));
+        let sequence_numbers = self.sequence_numbers.entry(parent.to_owned()).or_default();
+        let before = sequence_numbers.range(..zxid).next_back().map(|(_, earlier)| *earlier);
+        let after = sequence_numbers.range(zxid..).next().map(|(_, later)| *later);
+        sequence_numbers.insert(zxid, (number, call));
         // The signed counter wraps around to negative values after `i32::MAX`.
         let falls = |lower: u32, upper: u32| lower >= upper && lower < i32::MAX as u32;
         let earlier = before.filter(|(earlier, _)| falls(*earlier, number));
@@ -187,18 +206,18 @@ impl Clients {
                 "sequence numbers under {parent}/ do not increase in zxid order: call {call} got \
                  {number} at {zxid:?}, and call {of} got {other}"
             );
-            report.broken(Invariant::K11, [], why);
+            report.violation(Invariant::K11, [], why);
         }
     }
 
     /// Checks K2 and K4: replies within a session are in FIFO order with non-decreasing zxids.
-    fn in_session(
+    fn check_session_order(
         &mut self,
-        open: &Open,
+        open: &PendingCall,
         call: CallId,
         zxid: Zxid,
         done: bool,
-        report: &mut Report,
+        report: &mut ViolationLog,
     ) {
         let seen = self.sessions.entry(open.client).or_default();
         let client = open.client.0;
@@ -209,14 +228,14 @@ impl Clients {
                     "client {client} received the reply to call {call} after the reply to call \
                      {last}"
                 );
-                report.broken(Invariant::K2, [], why);
+                report.violation(Invariant::K2, [], why);
             }
             if before > zxid {
                 let why = format!(
                     "client {client} saw {before:?} in call {last}, and then the older {zxid:?} \
                      in call {call} of the same session"
                 );
-                report.broken(Invariant::K4, [], why);
+                report.violation(Invariant::K4, [], why);
             }
         }
         seen.last = Some((call, zxid));
@@ -229,13 +248,17 @@ impl Clients {
                 "client {client} sent call {last} before call {call}, but they were committed as \
                  {before:?} and {zxid:?}"
             );
-            report.broken(Invariant::K2, [], why);
+            report.violation(Invariant::K2, [], why);
         }
         seen.last_write = Some((call, zxid));
     }
 
     /// Checks K8 after recovery: every ephemeral znode has a live session.
-    pub(super) fn recovered(id: ServerId, state: &Database, report: &mut Report) {
+    pub(super) fn check_recovered_ephemerals(
+        id: ServerId,
+        state: &Database,
+        report: &mut ViolationLog,
+    ) {
         let orphan = state.tree.ephemerals().find(|(owner, _)| !state.sessions.contains_key(owner));
         if let Some((owner, path)) = orphan {
             let last = state.last_zxid;
@@ -243,17 +266,17 @@ impl Clients {
                 "server {id} recovered ephemeral znode {path}, but its session {owner} does not \
                  exist at {last:?}"
             );
-            report.broken(Invariant::K8, [id], why);
+            report.violation(Invariant::K8, [id], why);
         }
     }
 
     /// Tracks server events, and checks K6: a new leader has every acknowledged write.
     pub(super) fn before_event(
         &mut self,
-        facts: &Facts,
+        facts: &ShadowState,
         id: ServerId,
         event: &Event,
-        report: &mut Report,
+        report: &mut ViolationLog,
     ) {
         let epoch = match event {
             Event::Established { epoch } => epoch,
@@ -264,8 +287,8 @@ impl Clients {
                 return;
             }
             Event::Committed { zxid } => {
-                return if facts.server(id).decides() {
-                    self.committed(id, *zxid, report)
+                return if facts.server(id).decides_commits() {
+                    self.check_commit_order(id, *zxid, report)
                 };
             }
             Event::Applied { zxid, op, session, error: 0 } => {
@@ -279,33 +302,35 @@ impl Clients {
                 return;
             }
             Event::Replied { session, op, zxid, error: 0, .. } => {
-                return self.answered(id, *session, *op, *zxid, report);
+                return self.check_session_alive(id, *session, *op, *zxid, report);
             }
             _ => return,
         };
-        let Some((call, told)) = self.told else {
+        let Some((call, last_acknowledged)) = self.last_acknowledged else {
             return;
         };
         let Some(initial) = facts.initial(id, *epoch) else {
             return;
         };
         // A leader may be established late, after a later epoch has begun.
-        if facts.histories.last(told).epoch() < *epoch && !facts.histories.is_prefix(told, initial)
+        if facts.histories.last(last_acknowledged).epoch() < *epoch
+            && !facts.histories.is_prefix(last_acknowledged, initial)
         {
             let call = call.0;
-            let (told, last) = (facts.histories.last(told), facts.histories.last(initial));
+            let (last_acknowledged, last) =
+                (facts.histories.last(last_acknowledged), facts.histories.last(initial));
             let why = format!(
-                "write {told:?} of call {call} was acknowledged, but leader {id} of epoch \
+                "write {last_acknowledged:?} of call {call} was acknowledged, but leader {id} of epoch \
                  {epoch} does not have it (its history ends with {last:?})"
             );
-            report.broken_over(Invariant::K6, &[id], told, why);
+            report.violation_at(Invariant::K6, &[id], last_acknowledged, why);
         }
     }
 }
 
-impl Clients {
+impl ClientChecker {
     /// Checks K7: a session's requests are committed in order, each at most once.
-    fn committed(&mut self, id: ServerId, zxid: Zxid, report: &mut Report) {
+    fn check_commit_order(&mut self, id: ServerId, zxid: Zxid, report: &mut ViolationLog) {
         let Some((session, xid)) = self.proposed.remove(&zxid) else { return };
         let (last, other) = *self.done.entry(session).or_insert((xid, zxid));
         // A deposed leader may learn late that a quorum has acknowledged its proposal.
@@ -318,18 +343,25 @@ impl Clients {
                 "leader {id} committed xid {xid} of session {session} as {zxid:?}, but xid \
                  {last} was committed as {other:?}"
             );
-            report.broken(Invariant::K7, [id], why);
+            report.violation(Invariant::K7, [id], why);
         }
     }
 
     /// Checks K9: no request succeeds in a session that has ended.
-    fn answered(&self, id: ServerId, session: SessionId, op: i32, zxid: Zxid, report: &mut Report) {
+    fn check_session_alive(
+        &self,
+        id: ServerId,
+        session: SessionId,
+        op: i32,
+        zxid: Zxid,
+        report: &mut ViolationLog,
+    ) {
         if self.ended_local.contains(&session) {
             let why = format!(
                 "server {id} answered a request of local session {session} after the session had \
                  ended"
             );
-            return report.broken(Invariant::K9, [id], why);
+            return report.violation(Invariant::K9, [id], why);
         }
         let end = self.ended.get(&session).filter(|end| **end <= zxid);
         if let Some(end) = end.filter(|_| op != OpCode::CloseSession.to_wire()) {
@@ -337,7 +369,7 @@ impl Clients {
                 "server {id} answered a request of session {session} at {zxid:?}, but the \
                  session was closed at {end:?}"
             );
-            report.broken(Invariant::K9, [id], why);
+            report.violation(Invariant::K9, [id], why);
         }
     }
 }

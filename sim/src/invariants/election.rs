@@ -9,16 +9,16 @@
 use zablab_core::config::ElectionAlg;
 use zablab_core::quorum::Quorums;
 use zablab_core::sorted::SortedMap;
-use zablab_core::trace::{Event, Reason};
+use zablab_core::trace::{Event, VoteReason};
 use zablab_core::types::ServerId;
 use zablab_core::wire::election::{PeerState, Vote};
 
-use super::facts::Facts;
-use super::{Invariant, Report, oracle};
+use super::shadow::ShadowState;
+use super::{Invariant, ViolationLog, oracle};
 
 /// Tracks the elections in progress.
 #[derive(Clone, Debug, Default, Hash)]
-pub(super) struct Elections {
+pub(super) struct ElectionChecker {
     by_server: SortedMap<ServerId, Election>,
 }
 
@@ -27,18 +27,18 @@ pub(super) struct Elections {
 struct Election {
     /// All notifications from each sender. Earlier votes are kept because they still count if the
     /// sender has announced LEADING during the finalize wait.
-    heard: SortedMap<ServerId, Vec<(PeerState, Vote)>>,
+    received: SortedMap<ServerId, Vec<(PeerState, Vote)>>,
     vote: Option<Vote>,
 }
 
-impl Elections {
+impl ElectionChecker {
     /// Checks an election event.
     pub(super) fn on_event(
         &mut self,
-        facts: &Facts,
+        facts: &ShadowState,
         id: ServerId,
         event: &Event,
-        report: &mut Report,
+        report: &mut ViolationLog,
     ) {
         match event {
             Event::ElectionStarted { .. } => {
@@ -46,7 +46,7 @@ impl Elections {
             }
             Event::NotificationReceived { from, state, vote, .. } => {
                 if let Some(election) = self.by_server.get_mut(&id) {
-                    let said = election.heard.entry(*from).or_default();
+                    let said = election.received.entry(*from).or_default();
                     if said.last() != Some(&(*state, *vote)) {
                         said.push((*state, *vote));
                     }
@@ -58,14 +58,14 @@ impl Elections {
                     && facts.election != ElectionAlg::Polling
                     && !facts.files_differ
                 {
-                    only_better(facts.quorums_of(id), id, before, *vote, *reason, report);
+                    check_vote_improves(facts.quorums_of(id), id, before, *vote, *reason, report);
                 }
             }
             Event::Elected { vote } => {
                 let Some(election) = self.by_server.remove(&id) else { return };
                 match facts.election {
-                    ElectionAlg::Fast => election.decided(facts, id, *vote, report),
-                    older => election.decided_as_of_old(facts, id, *vote, older, report),
+                    ElectionAlg::Fast => election.check_decision(facts, id, *vote, report),
+                    older => election.check_legacy_decision(facts, id, *vote, older, report),
                 }
             }
             _ => {}
@@ -76,18 +76,24 @@ impl Elections {
 impl Election {
     /// Checks E3: a decision needs a quorum of equal votes, or a quorum for a leader that has
     /// itself announced LEADING.
-    fn decided(&self, facts: &Facts, id: ServerId, vote: Vote, report: &mut Report) {
-        let who = |is_so: &dyn Fn(&(PeerState, Vote)) -> bool| {
-            let those = self.heard.iter().filter(|(_, said)| said.iter().any(is_so));
+    fn check_decision(
+        &self,
+        facts: &ShadowState,
+        id: ServerId,
+        vote: Vote,
+        report: &mut ViolationLog,
+    ) {
+        let senders = |predicate: &dyn Fn(&(PeerState, Vote)) -> bool| {
+            let those = self.received.iter().filter(|(_, said)| said.iter().any(predicate));
             those.map(|(sid, _)| *sid).collect::<Vec<_>>()
         };
         // A decision by vote count must include the server's own vote.
-        let voted = who(&|(_, said)| *said == vote);
+        let voted = senders(&|(_, said)| *said == vote);
         let votes = facts.quorums_of(id).is_voter(id);
         if facts.is_quorum_of(id, voted.iter().copied()) && (!votes || voted.contains(&id)) {
             return;
         }
-        let following = who(&|(state, said)| match state {
+        let following = senders(&|(state, said)| match state {
             PeerState::Looking => *said == vote,
             PeerState::Following | PeerState::Leading => {
                 (said.leader, said.peer_epoch) == (vote.leader, vote.peer_epoch)
@@ -95,7 +101,7 @@ impl Election {
             PeerState::Observing => false,
         });
         let leader = vote.leader;
-        let leading = who(&|(state, _)| *state == PeerState::Leading);
+        let leading = senders(&|(state, _)| *state == PeerState::Leading);
         let confirmed = leader == id || leading.contains(&leader);
         // A quorum of the leader's configuration also counts, in case the files differ.
         let is_quorum =
@@ -107,7 +113,7 @@ impl Election {
         } else {
             return;
         };
-        report.broken(Invariant::E3, [id, leader], why);
+        report.violation(Invariant::E3, [id, leader], why);
     }
 }
 
@@ -115,44 +121,44 @@ impl Election {
 impl Election {
     /// Checks E3: a quorum voted for the candidate, or all voters have pushed their votes, which
     /// makes the candidate the best one.
-    fn decided_as_of_old(
+    fn check_legacy_decision(
         &self,
-        facts: &Facts,
+        facts: &ShadowState,
         id: ServerId,
         vote: Vote,
         algorithm: ElectionAlg,
-        report: &mut Report,
+        report: &mut ViolationLog,
     ) {
         let pushed = algorithm != ElectionAlg::Polling;
         let names = |(_, said): &(PeerState, Vote)| {
             said.leader == vote.leader && (!pushed || said.zxid == vote.zxid)
         };
-        let naming = self.heard.iter().filter(|(_, said)| said.iter().any(names));
-        let all = facts.quorums.voters().all(|voter| self.heard.contains_key(&voter));
+        let naming = self.received.iter().filter(|(_, said)| said.iter().any(names));
+        let all = facts.quorums.voters().all(|voter| self.received.contains_key(&voter));
         if facts.is_quorum(naming.map(|(sid, _)| *sid)) || (pushed && all) {
             return;
         }
         let leader = vote.leader;
         let why = format!("server {id} elected {leader} without a quorum of votes");
-        report.broken(Invariant::E3, [id, leader], why);
+        report.violation(Invariant::E3, [id, leader], why);
     }
 }
 
 /// Checks E2: within one round, a server changes its vote only to a better one.
-fn only_better(
+fn check_vote_improves(
     quorums: &Quorums,
     id: ServerId,
     before: Vote,
     vote: Vote,
-    reason: Reason,
-    report: &mut Report,
+    reason: VoteReason,
+    report: &mut ViolationLog,
 ) {
     let same_round = before.election_epoch == vote.election_epoch;
     let worse = !oracle::is_better_vote(quorums, &vote, &before);
-    if same_round && worse && !matches!(reason, Reason::OwnVote | Reason::Round) {
+    if same_round && worse && !matches!(reason, VoteReason::OwnVote | VoteReason::Round) {
         let (from, to) = (before.leader, vote.leader);
         let why =
             format!("server {id} changed its vote from {from} to {to}, which ranks no higher");
-        report.broken(Invariant::E2, [id], why);
+        report.violation(Invariant::E2, [id], why);
     }
 }

@@ -25,11 +25,11 @@ impl History {
 
 /// A disagreement between two logs about a transaction.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(super) enum Conflict {
+pub(super) enum LogConflict {
     /// The same zxid has different content.
     Content,
     /// The same transaction has a different predecessor.
-    Before {
+    Predecessor {
         /// The predecessor in the first log that contained the transaction.
         first: Zxid,
     },
@@ -51,17 +51,17 @@ struct Node {
     /// True if the preceding transactions are only in a snapshot, so the real parent is unknown.
     after_snapshot: bool,
     /// The next node with the same zxid. Set only after a conflict.
-    twin: Option<History>,
+    next_same_zxid: Option<History>,
 }
 
 /// The tree of all histories.
 #[derive(Clone, Debug)]
-pub(super) struct Histories {
+pub(super) struct HistoryTree {
     nodes: Vec<Node>,
     first_of: SortedMap<Zxid, History>,
 }
 
-impl Histories {
+impl HistoryTree {
     /// Creates a tree that contains only the empty history.
     pub(super) fn new() -> Self {
         let root = Node {
@@ -73,10 +73,10 @@ impl Histories {
             len: 0,
             digest: 0,
             after_snapshot: false,
-            twin: None,
+            next_same_zxid: None,
         };
         let first_of = SortedMap::from([(Zxid::ZERO, History::EMPTY)]);
-        Histories { nodes: vec![root], first_of }
+        HistoryTree { nodes: vec![root], first_of }
     }
 
     /// Returns the last zxid of a history.
@@ -112,26 +112,30 @@ impl Histories {
     /// Returns the first `len` transactions of a history, or `None` if it is shorter.
     fn prefix_of_len(&self, history: History, len: usize) -> Option<History> {
         let shorter = self.len(history).checked_sub(len)?;
-        if let Some(at) = self.in_run(history, shorter) {
+        if let Some(at) = self.contiguous_ancestor(history, shorter) {
             return Some(at);
         }
-        let at = self.longest(history, |beginning| self.len(beginning) <= len);
+        let at = self.longest_prefix(history, |beginning| self.len(beginning) <= len);
         (self.len(at) == len).then_some(at)
     }
 
     /// Removes the last `shorter` transactions in O(1), if their nodes are stored contiguously.
-    fn in_run(&self, history: History, shorter: usize) -> Option<History> {
+    fn contiguous_ancestor(&self, history: History, shorter: usize) -> Option<History> {
         let at = (history.0 as usize).checked_sub(shorter)?;
         (at >= self.node(history).run.0 as usize).then_some(History(at as u32))
     }
 
     /// Returns the longest prefix that satisfies `predicate`, in O(log n) calls. The predicate must
     /// hold for the empty history, and for every prefix of a history for which it holds.
-    pub(super) fn longest(&self, history: History, is_so: impl Fn(History) -> bool) -> History {
+    pub(super) fn longest_prefix(
+        &self,
+        history: History,
+        predicate: impl Fn(History) -> bool,
+    ) -> History {
         let mut at = history;
-        while !is_so(at) {
+        while !predicate(at) {
             let Node { parent, jump, .. } = *self.node(at);
-            at = if is_so(jump) { parent } else { jump };
+            at = if predicate(jump) { parent } else { jump };
         }
         at
     }
@@ -141,18 +145,18 @@ impl Histories {
         let last = self.last(history);
         if last.epoch() == zxid.epoch() && last >= zxid {
             let shorter = (last.counter() - zxid.counter()) as usize;
-            let at = self.in_run(history, shorter).filter(|at| self.last(*at) == zxid);
+            let at = self.contiguous_ancestor(history, shorter).filter(|at| self.last(*at) == zxid);
             if at.is_some() {
                 return at;
             }
         }
-        let at = self.cut(history, zxid);
+        let at = self.truncate(history, zxid);
         (self.last(at) == zxid).then_some(at)
     }
 
     /// Removes all transactions after `zxid`. Assumes increasing zxids, which Z15 checks.
-    pub(super) fn cut(&self, history: History, zxid: Zxid) -> History {
-        self.longest(history, |beginning| self.last(beginning) <= zxid)
+    pub(super) fn truncate(&self, history: History, zxid: Zxid) -> History {
+        self.longest_prefix(history, |beginning| self.last(beginning) <= zxid)
     }
 
     /// Returns the first recorded history that ends with `zxid`.
@@ -166,7 +170,7 @@ impl Histories {
         history: History,
         zxid: Zxid,
         content: u64,
-    ) -> (History, Option<Conflict>) {
+    ) -> (History, Option<LogConflict>) {
         let Some(first) = self.first_with(zxid) else {
             return (self.add(history, zxid, Some(content), false), None);
         };
@@ -178,21 +182,21 @@ impl Histories {
                 node.content = Some(content);
                 return (at, None);
             }
-            let Some(twin) = node.twin else { break };
-            at = twin;
+            let Some(next_same_zxid) = node.next_same_zxid else { break };
+            at = next_same_zxid;
         }
         let conflict = if self.node(first).content == Some(content) {
-            Conflict::Before { first: self.last(self.parent(first)) }
+            LogConflict::Predecessor { first: self.last(self.parent(first)) }
         } else {
-            Conflict::Content
+            LogConflict::Content
         };
         let fork = self.add(history, zxid, Some(content), false);
-        self.nodes[at.0 as usize].twin = Some(fork);
+        self.nodes[at.0 as usize].next_same_zxid = Some(fork);
         (fork, Some(conflict))
     }
 
     /// Returns the history that a snapshot at `zxid` represents.
-    pub(super) fn of_snapshot(&mut self, zxid: Zxid) -> History {
+    pub(super) fn for_snapshot(&mut self, zxid: Zxid) -> History {
         match self.first_with(zxid) {
             Some(history) => history,
             None => self.add(History::EMPTY, zxid, None, true),
@@ -205,29 +209,34 @@ impl Histories {
     }
 
     /// Returns true if the predecessor of the history's last transaction is unknown.
-    pub(super) fn begins_unknown(&self, history: History) -> bool {
+    pub(super) fn has_unknown_predecessor(&self, history: History) -> bool {
         self.node(history).after_snapshot
     }
 
     /// Reconstructs the history of an unknown disk from its recovered records and oldest snapshot.
-    pub(super) fn of_disk(&mut self, last: Zxid, oldest: Zxid, recent: &[LogRecord]) -> History {
+    pub(super) fn for_recovered_disk(
+        &mut self,
+        last: Zxid,
+        oldest: Zxid,
+        recent: &[LogRecord],
+    ) -> History {
         let Some(first) = recent.first() else {
-            return self.of_snapshot(last);
+            return self.for_snapshot(last);
         };
-        let (zxid, content) = (first.zxid(), hash_of(&first.encoded));
+        let (zxid, content) = (first.zxid(), hash_record(&first.encoded));
         let start = match self.first_with(zxid) {
             Some(history) if self.node(history).content == Some(content) => history,
             // Consecutive zxids of one epoch have nothing between them. Across epochs there may be
             // records that recovery did not retain.
             _ if zxid.epoch() == oldest.epoch() && super::oracle::is_successor(zxid, oldest) => {
-                let snapshot = self.of_snapshot(oldest);
+                let snapshot = self.for_snapshot(oldest);
                 self.append(snapshot, zxid, content).0
             }
             Some(_) => self.append(History::EMPTY, zxid, content).0,
             None => self.add(History::EMPTY, zxid, Some(content), true),
         };
         recent[1..].iter().fold(start, |history, record| {
-            self.append(history, record.zxid(), hash_of(&record.encoded)).0
+            self.append(history, record.zxid(), hash_record(&record.encoded)).0
         })
     }
 
@@ -239,7 +248,7 @@ impl Histories {
             if at == History::EMPTY || node.zxid != record.zxid() {
                 return false;
             }
-            if node.content.is_some_and(|known| known != hash_of(&record.encoded)) {
+            if node.content.is_some_and(|known| known != hash_record(&record.encoded)) {
                 return false;
             }
             if node.after_snapshot {
@@ -262,10 +271,11 @@ impl Histories {
         let mut hasher = Fnv::default();
         (self.digest(parent), zxid, content).hash(&mut hasher);
         let digest = hasher.finish();
-        let jump = self.jump_behind(parent);
+        let jump = self.jump_for_child(parent);
         let run = if parent.0 + 1 == history.0 { self.node(parent).run } else { history };
-        let twin = None;
-        let node = Node { zxid, content, parent, jump, run, len, digest, after_snapshot, twin };
+        let next_same_zxid = None;
+        let node =
+            Node { zxid, content, parent, jump, run, len, digest, after_snapshot, next_same_zxid };
         self.nodes.push(node);
         self.first_of.entry(zxid).or_insert(history);
         history
@@ -273,7 +283,7 @@ impl Histories {
 
     /// Returns the skip pointer for a child of `parent`. If the parent's next two jumps have equal
     /// length, it spans both; otherwise it points to the parent.
-    fn jump_behind(&self, parent: History) -> History {
+    fn jump_for_child(&self, parent: History) -> History {
         let near = self.node(parent).jump;
         let far = self.node(near).jump;
         let (len, near_len, far_len) = (self.len(parent), self.len(near), self.len(far));
@@ -286,7 +296,7 @@ impl Histories {
 }
 
 /// Hashes a record with 64-bit FNV-1a. Transactions with equal zxid and hash are considered equal.
-pub(super) fn hash_of(bytes: &[u8]) -> u64 {
+pub(super) fn hash_record(bytes: &[u8]) -> u64 {
     bytes.iter().fold(0xcbf2_9ce4_8422_2325, |hash, byte| {
         (hash ^ u64::from(*byte)).wrapping_mul(0x0100_0000_01b3)
     })
@@ -308,14 +318,14 @@ mod tests {
         /// Copies the next transaction from another log, if this log is a prefix of it.
         Copy { log: usize, from: usize },
         /// Truncates a log to its first `keep` transactions.
-        Cut { log: usize, keep: usize },
+        Truncate { log: usize, keep: usize },
     }
 
     fn op() -> impl Strategy<Value = Op> {
         prop_oneof![
             (0..3usize).prop_map(|log| Op::Propose { log }),
             (0..3usize, 0..3usize).prop_map(|(log, from)| Op::Copy { log, from }),
-            (0..3usize, 0..9usize).prop_map(|(log, keep)| Op::Cut { log, keep }),
+            (0..3usize, 0..9usize).prop_map(|(log, keep)| Op::Truncate { log, keep }),
         ]
     }
 
@@ -332,16 +342,16 @@ mod tests {
 
     #[test]
     fn recovered_log_links_to_snapshot_only_if_contiguous() {
-        let mut histories = Histories::new();
+        let mut histories = HistoryTree::new();
         let snapshot = Zxid::new(Epoch(2), 3);
         let disk = records(&[(2, 4), (2, 5)]);
-        let log = histories.of_disk(disk[1].zxid(), snapshot, &disk);
-        assert_eq!(histories.last(histories.cut(log, snapshot)), snapshot);
+        let log = histories.for_recovered_disk(disk[1].zxid(), snapshot, &disk);
+        assert_eq!(histories.last(histories.truncate(log, snapshot)), snapshot);
         // Recovery retained only the records that follow (6,1) on another server.
         let kept = records(&[(7, 1), (7, 2)]);
-        let long = histories.of_disk(kept[1].zxid(), snapshot, &kept);
-        let before = histories.of_snapshot(Zxid::new(Epoch(6), 1));
-        let content = hash_of(&kept[0].encoded);
+        let long = histories.for_recovered_disk(kept[1].zxid(), snapshot, &kept);
+        let before = histories.for_snapshot(Zxid::new(Epoch(6), 1));
+        let content = hash_record(&kept[0].encoded);
         let (other, conflict) = histories.append(before, kept[0].zxid(), content);
         assert_eq!((conflict, histories.parent(long)), (None, other));
     }
@@ -350,7 +360,7 @@ mod tests {
         /// The tree gives the same answers as comparing the logs as plain lists.
         #[test]
         fn agrees_with_lists(ops in proptest::collection::vec(op(), 0..80)) {
-            let mut histories = Histories::new();
+            let mut histories = HistoryTree::new();
             let mut lists: [Vec<Zxid>; 3] = Default::default();
             let mut logs = [History::EMPTY; 3];
             for (i, op) in (1..).zip(ops) {
@@ -363,10 +373,10 @@ mod tests {
                         let Some(zxid) = lists[from].get(lists[log].len()) else { continue };
                         (log, *zxid)
                     }
-                    Op::Cut { log, keep } => {
+                    Op::Truncate { log, keep } => {
                         lists[log].truncate(keep);
                         let last = lists[log].last().copied().unwrap_or_default();
-                        logs[log] = histories.cut(logs[log], last);
+                        logs[log] = histories.truncate(logs[log], last);
                         continue;
                     }
                 };

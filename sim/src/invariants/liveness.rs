@@ -7,13 +7,13 @@
 
 use zablab_core::limits::NOTIFICATION_INTERVAL_MAX_MS;
 use zablab_core::sorted::{SortedMap, SortedSet};
-use zablab_core::trace::{Event, Leave, Refusal};
-use zablab_core::types::{Mono, ServerId, SessionId, Xid};
+use zablab_core::trace::{Event, LearnerRejection, RoleExitReason};
+use zablab_core::types::{MonoTime, ServerId, SessionId, Xid};
 
-use super::backlog::Backlog;
-use super::facts::Facts;
-use super::{Invariant, Report};
-use crate::given::Timing;
+use super::pending_map::PendingMap;
+use super::shadow::ShadowState;
+use super::{Invariant, ViolationLog};
+use crate::sim_config::Timing;
 
 /// The factor applied to all time limits, in percent. It allows for 10% clock drift in either
 /// direction, and for tick granularity.
@@ -26,7 +26,7 @@ const ELECTION_WAITS: u64 = 2;
 
 /// The server timeouts that the time-based invariants depend on.
 #[derive(Clone, Copy, Debug)]
-pub struct Limits {
+pub struct TimeLimits {
     /// tickTime, in ms.
     pub tick_ms: u64,
     /// initLimit.
@@ -35,10 +35,10 @@ pub struct Limits {
     pub sync_ticks: u64,
 }
 
-impl Limits {
+impl TimeLimits {
     /// Extracts the timeouts from the simulation's timing settings.
-    pub fn of(timing: &Timing) -> Limits {
-        Limits {
+    pub fn from_timing(timing: &Timing) -> TimeLimits {
+        TimeLimits {
             tick_ms: u64::from(timing.tick_time_ms),
             init_ticks: u64::from(timing.init_limit),
             sync_ticks: u64::from(timing.sync_limit),
@@ -46,7 +46,7 @@ impl Limits {
     }
 
     /// Returns the time in ms within which all servers of an undisturbed ensemble must be serving.
-    pub fn calm_ms(&self) -> u64 {
+    pub fn recovery_limit_ms(&self) -> u64 {
         let ticks = 2 * (2 * self.init_ticks + self.sync_ticks);
         let waits = ELECTION_WAITS * NOTIFICATION_INTERVAL_MAX_MS;
         (waits + ticks * self.tick_ms) * SLACK_PERCENT / 100
@@ -55,54 +55,54 @@ impl Limits {
 
 /// Tracks the timestamps that the time-based invariants need.
 #[derive(Clone, Debug)]
-pub(super) struct Liveness {
-    limits: Limits,
-    now: Mono,
+pub(super) struct LivenessChecker {
+    limits: TimeLimits,
+    now: MonoTime,
     /// The time since which all timers and messages have been on time.
-    punctual_since: Mono,
+    on_time_since: MonoTime,
     /// The time of the last zxid rollover, which legitimately forces a new election.
-    new_epoch: Mono,
+    last_rollover: MonoTime,
     up: SortedSet<ServerId>,
     /// The time at which each leader last received a packet from each learner.
-    heard: SortedMap<ServerId, SortedMap<ServerId, Mono>>,
+    last_contact: SortedMap<ServerId, SortedMap<ServerId, MonoTime>>,
     /// The time at which each leader was established.
-    established: SortedMap<ServerId, Mono>,
+    established: SortedMap<ServerId, MonoTime>,
     /// The shortest timeout that each session was ever granted, in ms.
     timeouts: SortedMap<SessionId, u64>,
     /// The last activity and the timeout in ms of each local session.
-    local: SortedMap<(ServerId, SessionId), (Mono, u64)>,
+    local: SortedMap<(ServerId, SessionId), (MonoTime, u64)>,
     /// The time of each session's last request that a leader received directly from the client.
-    touched: SortedMap<(ServerId, SessionId), Mono>,
+    touched: SortedMap<(ServerId, SessionId), MonoTime>,
     /// The arrival time of each pending request, by server and session.
-    asked: SortedMap<(ServerId, SessionId), Backlog<Xid, Mono>>,
+    pending_requests: SortedMap<(ServerId, SessionId), PendingMap<Xid, MonoTime>>,
     /// The arrival time and the server of each session's last answered request.
-    answered: SortedMap<SessionId, (Mono, ServerId)>,
+    answered: SortedMap<SessionId, (MonoTime, ServerId)>,
     /// The last time at which communication between servers was disrupted.
-    obstructed: Mono,
+    last_disruption: MonoTime,
 }
 
-impl Liveness {
-    pub(super) fn new(limits: Limits) -> Liveness {
-        Liveness {
+impl LivenessChecker {
+    pub(super) fn new(limits: TimeLimits) -> LivenessChecker {
+        LivenessChecker {
             limits,
-            now: Mono(0),
-            punctual_since: Mono(0),
-            new_epoch: Mono(0),
+            now: MonoTime(0),
+            on_time_since: MonoTime(0),
+            last_rollover: MonoTime(0),
             up: SortedSet::new(),
-            heard: SortedMap::new(),
+            last_contact: SortedMap::new(),
             established: SortedMap::new(),
             timeouts: SortedMap::new(),
             local: SortedMap::new(),
             touched: SortedMap::new(),
-            asked: SortedMap::new(),
+            pending_requests: SortedMap::new(),
             answered: SortedMap::new(),
-            obstructed: Mono(0),
+            last_disruption: MonoTime(0),
         }
     }
 
     /// Records that communication between servers is currently disrupted.
-    pub(super) fn on_obstructed(&mut self) {
-        self.obstructed = self.now;
+    pub(super) fn on_disruption(&mut self) {
+        self.last_disruption = self.now;
     }
 
     pub(super) fn on_up(&mut self, id: ServerId) {
@@ -114,36 +114,43 @@ impl Liveness {
     }
 
     /// Records the current time, and the time since which all steps have been on time.
-    pub(super) fn on_time(&mut self, now: Mono, punctual_since: Mono) {
+    pub(super) fn on_time(&mut self, now: MonoTime, on_time_since: MonoTime) {
         self.now = now;
-        self.punctual_since = punctual_since;
+        self.on_time_since = on_time_since;
     }
 
     /// Checks E5 and E6 if the world has been undisturbed for long enough.
-    pub(super) fn on_calm(&mut self, facts: &Facts, since: Mono, report: &mut Report) {
-        let since = since.max(self.new_epoch);
-        let limit_ms = self.limits.calm_ms();
+    pub(super) fn on_stable(
+        &mut self,
+        facts: &ShadowState,
+        since: MonoTime,
+        report: &mut ViolationLog,
+    ) {
+        let since = since.max(self.last_rollover);
+        let limit_ms = self.limits.recovery_limit_ms();
         if self.now >= since.plus_ms(limit_ms) {
-            self.all_is_well(facts, limit_ms, report);
+            self.check_ensemble_recovered(facts, limit_ms, report);
         }
     }
 
     /// Checks an event against the shadow state before the event.
     pub(super) fn on_event(
         &mut self,
-        facts: &Facts,
+        facts: &ShadowState,
         id: ServerId,
         event: &Event,
-        report: &mut Report,
+        report: &mut ViolationLog,
     ) {
-        self.local_session(id, event, report);
+        self.check_local_session(id, event, report);
         match event {
             Event::Requested { session, xid, .. } => {
-                self.asked.entry((id, *session)).or_default().insert(*xid, self.now);
+                self.pending_requests.entry((id, *session)).or_default().insert(*xid, self.now);
             }
             Event::Replied { session, xid, .. } => {
-                let asked = self.asked.get_mut(&(id, *session));
-                if let Some(at) = asked.and_then(|asked| asked.remove(xid)) {
+                let pending_requests = self.pending_requests.get_mut(&(id, *session));
+                if let Some(at) =
+                    pending_requests.and_then(|pending_requests| pending_requests.remove(xid))
+                {
                     let last = self.answered.entry(*session).or_insert((at, id));
                     *last = (*last).max((at, id));
                 }
@@ -155,10 +162,10 @@ impl Liveness {
                 self.established.insert(id, self.now);
             }
             Event::PacketReceived { from, .. } if facts.server(id).leading.is_some() => {
-                self.heard.entry(id).or_default().insert(*from, self.now);
+                self.last_contact.entry(id).or_default().insert(*from, self.now);
             }
             Event::Replied { .. } if facts.server(id).leading.is_some() => {
-                self.hears_of_a_quorum(facts, id, report);
+                self.check_quorum_contact(facts, id, report);
             }
             Event::SessionAttached { session, timeout_ms, .. } => {
                 let timeout_ms = u64::try_from(*timeout_ms).unwrap_or(0);
@@ -168,28 +175,30 @@ impl Liveness {
             Event::Requested { session, .. } if facts.server(id).leading.is_some() => {
                 self.touched.insert((id, *session), self.now);
             }
-            Event::SessionExpired { session } if facts.server(id).decides() => {
+            Event::SessionExpired { session } if facts.server(id).decides_commits() => {
                 self.check_expiry(id, *session, report);
             }
             Event::SessionExpired { session } => {
                 let why = format!("server {id} expired session {session}, but is not the leader");
-                report.broken(Invariant::K9, [id], why);
+                report.violation(Invariant::K9, [id], why);
             }
-            Event::RoleLeft { why: Leave::CounterUsedUp, .. } => self.new_epoch = self.now,
-            Event::RoleLeft { why: Leave::ProtocolError, .. } => {
+            Event::RoleLeft { why: RoleExitReason::CounterUsedUp, .. } => {
+                self.last_rollover = self.now
+            }
+            Event::RoleLeft { why: RoleExitReason::ProtocolError, .. } => {
                 let why = format!("server {id} left its leader because of a protocol error");
-                report.broken(Invariant::E6, [id], why);
+                report.violation(Invariant::E6, [id], why);
             }
-            Event::LearnerRefused { learner, why: Refusal::ProtocolError } => {
+            Event::LearnerRefused { learner, why: LearnerRejection::ProtocolError } => {
                 let why = format!("leader {id} rejected learner {learner} for a protocol error");
-                report.broken(Invariant::E6, [id, *learner], why);
+                report.violation(Invariant::E6, [id, *learner], why);
             }
             _ => {}
         }
     }
 
     /// Checks K9 for local sessions: the owning server must not expire one before its timeout.
-    fn local_session(&mut self, id: ServerId, event: &Event, report: &mut Report) {
+    fn check_local_session(&mut self, id: ServerId, event: &Event, report: &mut ViolationLog) {
         let timeout = |timeout_ms: i32| u64::try_from(timeout_ms).unwrap_or(0);
         match event {
             Event::LocalSessionBegun { session, timeout_ms } => {
@@ -201,24 +210,24 @@ impl Liveness {
                 }
             }
             Event::Requested { session, .. } => {
-                if let Some((heard, _)) = self.local.get_mut(&(id, *session)) {
-                    *heard = self.now;
+                if let Some((last_contact, _)) = self.local.get_mut(&(id, *session)) {
+                    *last_contact = self.now;
                 }
             }
             Event::LocalSessionUpgraded { session } => {
                 self.local.remove(&(id, *session));
             }
             Event::LocalSessionEnded { session, expired } => {
-                let Some((heard, timeout_ms)) = self.local.remove(&(id, *session)) else {
+                let Some((last_contact, timeout_ms)) = self.local.remove(&(id, *session)) else {
                     let why = format!("server {id} ended unknown local session {session}");
-                    return report.broken(Invariant::K9, [id], why);
+                    return report.violation(Invariant::K9, [id], why);
                 };
-                if *expired && self.now < heard.plus_ms(timeout_ms * 100 / SLACK_PERCENT) {
+                if *expired && self.now < last_contact.plus_ms(timeout_ms * 100 / SLACK_PERCENT) {
                     let why = format!(
                         "server {id} expired local session {session} before its timeout of \
                          {timeout_ms} ms"
                     );
-                    report.broken(Invariant::K9, [id], why);
+                    report.violation(Invariant::K9, [id], why);
                 }
             }
             _ => {}
@@ -226,65 +235,76 @@ impl Liveness {
     }
 
     /// Checks E5 and E6 after a long undisturbed period.
-    fn all_is_well(&self, facts: &Facts, limit_ms: u64, report: &mut Report) {
+    fn check_ensemble_recovered(
+        &self,
+        facts: &ShadowState,
+        limit_ms: u64,
+        report: &mut ViolationLog,
+    ) {
         if !facts.can_lead(self.up.iter().copied()) {
             return;
         }
-        let leads = |id: &&ServerId| facts.server(**id).leading.is_some() && facts.serves(**id);
+        let leads = |id: &&ServerId| facts.server(**id).leading.is_some() && facts.is_serving(**id);
         let Some(leader) = self.up.iter().find(leads).copied() else {
             let up: Vec<ServerId> = self.up.iter().copied().collect();
             let why = format!("servers {up:?} are up, but have no leader after {limit_ms} ms");
-            return report.broken(Invariant::E5, [], why);
+            return report.violation(Invariant::E5, [], why);
         };
         let epoch = facts.server(leader).durable.epochs.current;
-        for id in self.up.iter().filter(|id| !facts.serves(**id)) {
+        for id in self.up.iter().filter(|id| !facts.is_serving(**id)) {
             // A server with a higher acceptedEpoch cannot join until an election includes it.
             if facts.server(*id).durable.epochs.accepted <= epoch {
                 let why = format!("server {id} did not join leader {leader} within {limit_ms} ms");
-                report.broken(Invariant::E6, [*id, leader], why);
+                report.violation(Invariant::E6, [*id, leader], why);
             }
         }
     }
 
     /// Checks Q1: a leader that has lost contact with its quorum does not answer clients.
-    fn hears_of_a_quorum(&self, facts: &Facts, id: ServerId, report: &mut Report) {
+    fn check_quorum_contact(&self, facts: &ShadowState, id: ServerId, report: &mut ViolationLog) {
         // A learner that is synchronizing may also be silent for initLimit.
         let ticks = self.limits.init_ticks + self.limits.sync_ticks + 2;
         let limit_ms = ticks * self.limits.tick_ms * SLACK_PERCENT / 100;
-        if self.now < self.punctual_since.plus_ms(limit_ms) {
+        if self.now < self.on_time_since.plus_ms(limit_ms) {
             return;
         }
-        let heard = self.heard.get(&id).into_iter().flatten();
-        let recent = heard.filter(|(_, at)| at.plus_ms(limit_ms) >= self.now).map(|(sid, _)| *sid);
+        let last_contact = self.last_contact.get(&id).into_iter().flatten();
+        let recent =
+            last_contact.filter(|(_, at)| at.plus_ms(limit_ms) >= self.now).map(|(sid, _)| *sid);
         if !facts.is_quorum_of(id, recent.chain([id])) {
             let why = format!("leader {id} answered a client after {limit_ms} ms without a quorum");
-            report.broken(Invariant::Q1, [id], why);
+            report.violation(Invariant::Q1, [id], why);
         }
     }
 
     /// Checks K9: a session lasts for its timeout after the last request that any server answered,
     /// even if that server has crashed since. Requests to a partitioned server do not count.
-    fn outlives_its_last_answer(&self, id: ServerId, session: SessionId, report: &mut Report) {
+    fn check_timeout_since_last_reply(
+        &self,
+        id: ServerId,
+        session: SessionId,
+        report: &mut ViolationLog,
+    ) {
         let answered = self.answered.get(&session).copied();
         let (Some((at, by)), Some(timeout_ms)) = (answered, self.timeouts.get(&session)) else {
             return;
         };
         // The world checks for partitions only once per tick.
-        let obstructed = self.obstructed.max(self.punctual_since);
-        let was_heard = obstructed.plus_ms(2 * self.limits.tick_ms) < at;
+        let last_disruption = self.last_disruption.max(self.on_time_since);
+        let was_heard = last_disruption.plus_ms(2 * self.limits.tick_ms) < at;
         if was_heard && self.now < at.plus_ms(timeout_ms * 100 / SLACK_PERCENT) {
             let why = format!(
                 "leader {id} expired session {session} less than its timeout of {timeout_ms} ms \
                  after a request that server {by} answered"
             );
-            report.broken(Invariant::K9, [id, by], why);
+            report.violation(Invariant::K9, [id, by], why);
         }
     }
 
     /// Checks K9: a session lasts for its timeout after the current leader was established, and
     /// after that leader last received a request of the session.
-    fn check_expiry(&mut self, id: ServerId, session: SessionId, report: &mut Report) {
-        self.outlives_its_last_answer(id, session, report);
+    fn check_expiry(&mut self, id: ServerId, session: SessionId, report: &mut ViolationLog) {
+        self.check_timeout_since_last_reply(id, session, report);
         let touched = self.touched.remove(&(id, session));
         let (Some(since), Some(timeout_ms)) =
             (self.established.get(&id), self.timeouts.get(&session))
@@ -301,7 +321,7 @@ impl Liveness {
                 "leader {id} expired session {session} less than its timeout of {timeout_ms} ms \
                  after {what}"
             );
-            report.broken(Invariant::K9, [id], why);
+            report.violation(Invariant::K9, [id], why);
         }
     }
 }

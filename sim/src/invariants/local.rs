@@ -8,47 +8,54 @@
 use std::fmt::Display;
 
 use zablab_core::config::ElectionAlg;
-use zablab_core::trace::{Event, Reason};
+use zablab_core::trace::{Event, VoteReason};
 use zablab_core::types::{Epoch, ServerId, Zxid};
 use zablab_core::wire::election::Vote;
 use zablab_core::wire::quorum::PacketKind;
 
-use super::facts::{Change, Facts, Following};
 use super::histories::History;
-use super::{Invariant, Report};
+use super::shadow::{DurableChange, LearnerShadow, ShadowState};
+use super::{Invariant, ViolationLog};
 
 /// Checks an event against the shadow state before the event.
-pub(super) fn on_event(facts: &Facts, id: ServerId, event: &Event, report: &mut Report) {
+pub(super) fn on_event(
+    facts: &ShadowState,
+    id: ServerId,
+    event: &Event,
+    report: &mut ViolationLog,
+) {
     match event {
         Event::PacketSent { to, kind, zxid } => packet(facts, id, *to, *kind, *zxid, report),
         // Check only the first vote of a round. Later the server may adopt a peer's stale vote for
         // it from before its log was truncated, which is harmless.
-        Event::VoteChanged { vote, reason: Reason::OwnVote } if vote.leader == id => {
-            own_vote(facts, id, *vote, report);
+        Event::VoteChanged { vote, reason: VoteReason::OwnVote } if vote.leader == id => {
+            check_own_vote(facts, id, *vote, report);
         }
         Event::Acked { zxid, by } if *by == id && zxid.counter() == 0 => {
             let to = &"itself";
-            adopted_durable(facts, id, Some(id), zxid.epoch(), to, report);
+            check_newleader_ack_durable(facts, id, Some(id), zxid.epoch(), to, report);
         }
-        Event::Acked { zxid, by } if *by == id => ack_durable(facts, id, &"itself", *zxid, report),
-        Event::Committed { zxid } => commit_justified(facts, id, *zxid, report),
-        Event::ElectionStarted { .. } => quiet_log(facts, id, report),
+        Event::Acked { zxid, by } if *by == id => {
+            check_ack_durable(facts, id, &"itself", *zxid, report)
+        }
+        Event::Committed { zxid } => check_commit_has_quorum(facts, id, *zxid, report),
+        Event::ElectionStarted { .. } => check_no_pending_writes(facts, id, report),
         _ => {}
     }
 }
 
 /// Checks L3 at startup, because the order of writes within a batch is visible only after a crash.
-pub(super) fn started(facts: &Facts, id: ServerId, report: &mut Report) {
+pub(super) fn check_start(facts: &ShadowState, id: ServerId, report: &mut ViolationLog) {
     let server = facts.server(id);
     let Some(adopting) = server.adopting else { return };
     let disk = server.durable;
     if disk.epochs.current == adopting.epoch {
-        history_of_epoch(facts, id, adopting, disk.history, report);
+        check_has_initial_history(facts, id, adopting, disk.history, report);
     }
 }
 
 /// Checks L9: no log write is pending when an election starts (ZOOKEEPER-4712, 4541).
-fn quiet_log(facts: &Facts, id: ServerId, report: &mut Report) {
+fn check_no_pending_writes(facts: &ShadowState, id: ServerId, report: &mut ViolationLog) {
     let server = facts.server(id);
     let (durable, issued) = (server.durable.history, server.issued().history);
     if durable != issued {
@@ -57,41 +64,43 @@ fn quiet_log(facts: &Facts, id: ServerId, report: &mut Report) {
             "server {id} started an election while log writes up to {last:?} from its previous \
              role were pending"
         );
-        report.broken_over(Invariant::L9, &[id], last, why);
+        report.violation_at(Invariant::L9, &[id], last, why);
     }
 }
 
 fn packet(
-    facts: &Facts,
+    facts: &ShadowState,
     id: ServerId,
     to: ServerId,
     kind: PacketKind,
     zxid: Zxid,
-    report: &mut Report,
+    report: &mut ViolationLog,
 ) {
     let following = facts.server(id).following;
     match kind {
-        PacketKind::LeaderInfo => promise_durable(facts, id, zxid.epoch(), "LEADERINFO", report),
+        PacketKind::LeaderInfo => {
+            check_promise_durable(facts, id, zxid.epoch(), "LEADERINFO", report)
+        }
         PacketKind::AckEpoch => {
             if let Some(following) = following {
-                promise_durable(facts, id, following.epoch, "ACKEPOCH", report);
+                check_promise_durable(facts, id, following.epoch, "ACKEPOCH", report);
             }
-            promise_kept(facts, id, "ACKEPOCH", report);
-            last_zxid_true(facts, id, zxid, report);
+            check_promise_kept(facts, id, "ACKEPOCH", report);
+            check_reported_zxid(facts, id, zxid, report);
         }
         PacketKind::Ack if zxid.counter() == 0 => {
-            promise_kept(facts, id, "ACK", report);
+            check_promise_kept(facts, id, "ACK", report);
             let leader = following.map(|following| following.leader);
-            adopted_durable(facts, id, leader, zxid.epoch(), &to, report);
+            check_newleader_ack_durable(facts, id, leader, zxid.epoch(), &to, report);
         }
         PacketKind::Ack => {
-            promise_kept(facts, id, "ACK", report);
-            ack_durable(facts, id, &to, zxid, report);
+            check_promise_kept(facts, id, "ACK", report);
+            check_ack_durable(facts, id, &to, zxid, report);
         }
         PacketKind::Commit
         | PacketKind::CommitAndActivate
         | PacketKind::Inform
-        | PacketKind::InformAndActivate => commit_sent(facts, id, to, zxid, report),
+        | PacketKind::InformAndActivate => check_commit_sent(facts, id, to, zxid, report),
         PacketKind::Request
         | PacketKind::Proposal
         | PacketKind::Ping
@@ -108,26 +117,32 @@ fn packet(
 }
 
 /// Checks L1: acceptedEpoch is durable before LEADERINFO or ACKEPOCH is sent (ZOOKEEPER-1291).
-fn promise_durable(facts: &Facts, id: ServerId, epoch: Epoch, packet: &str, report: &mut Report) {
+fn check_promise_durable(
+    facts: &ShadowState,
+    id: ServerId,
+    epoch: Epoch,
+    packet: &str,
+    report: &mut ViolationLog,
+) {
     let have = facts.server(id).durable.epochs.accepted;
     if have < epoch {
         let why = format!(
             "server {id} sent {packet} for epoch {epoch} before its acceptedEpoch was durable \
              (on disk: {have})"
         );
-        report.broken(Invariant::L1, [id], why);
+        report.violation(Invariant::L1, [id], why);
     }
 }
 
 /// Checks L2: the epoch and its initial history are durable before NEWLEADER is acknowledged
 /// (ZOOKEEPER-3911, 4646).
-fn adopted_durable(
-    facts: &Facts,
+fn check_newleader_ack_durable(
+    facts: &ShadowState,
     id: ServerId,
     leader: Option<ServerId>,
     epoch: Epoch,
     to: &dyn Display,
-    report: &mut Report,
+    report: &mut ViolationLog,
 ) {
     let disk = facts.server(id).durable;
     let histories = &facts.histories;
@@ -148,12 +163,18 @@ fn adopted_durable(
             "server {id} acknowledged NEWLEADER of epoch {epoch} to {to} before the epoch's \
              history up to {need:?} was durable (last durable zxid: {have:?})"
         );
-        report.broken_over(Invariant::L2, &[id], need, why);
+        report.violation_at(Invariant::L2, &[id], need, why);
     }
 }
 
 /// Checks L4: a transaction is durable before it is acknowledged.
-fn ack_durable(facts: &Facts, id: ServerId, to: &dyn Display, zxid: Zxid, report: &mut Report) {
+fn check_ack_durable(
+    facts: &ShadowState,
+    id: ServerId,
+    to: &dyn Display,
+    zxid: Zxid,
+    report: &mut ViolationLog,
+) {
     let history = facts.server(id).durable.history;
     if facts.histories.up_to(history, zxid).is_none() {
         let have = facts.histories.last(history);
@@ -161,13 +182,18 @@ fn ack_durable(facts: &Facts, id: ServerId, to: &dyn Display, zxid: Zxid, report
             "server {id} acknowledged {zxid:?} to {to} before its log record was durable (last \
              durable zxid: {have:?})"
         );
-        report.broken(Invariant::L4, [id], why);
+        report.violation(Invariant::L4, [id], why);
     }
 }
 
 /// Checks L5 when the leader commits. ACKs arrive in log order, so each one also covers all earlier
 /// transactions.
-fn commit_justified(facts: &Facts, id: ServerId, zxid: Zxid, report: &mut Report) {
+fn check_commit_has_quorum(
+    facts: &ShadowState,
+    id: ServerId,
+    zxid: Zxid,
+    report: &mut ViolationLog,
+) {
     let Some(leading) = &facts.server(id).leading else {
         return;
     };
@@ -179,7 +205,7 @@ fn commit_justified(facts: &Facts, id: ServerId, zxid: Zxid, report: &mut Report
             "leader {id} committed {zxid:?} before a quorum of {voters} voters acknowledged it \
              (only {acked:?} did)"
         );
-        report.broken(Invariant::L5, [id], why);
+        report.violation(Invariant::L5, [id], why);
     }
     let Some(history) = facts.logged(id, zxid) else {
         return;
@@ -188,13 +214,19 @@ fn commit_justified(facts: &Facts, id: ServerId, zxid: Zxid, report: &mut Report
     if !facts.is_committed(before) && facts.histories.is_prefix(facts.committed(), before) {
         let before = facts.histories.last(before);
         let why = format!("leader {id} committed {zxid:?} before its predecessor {before:?}");
-        report.broken(Invariant::L5, [id], why);
+        report.violation(Invariant::L5, [id], why);
     }
 }
 
 /// Checks L5 when the leader sends a COMMIT. COMMITs of older epochs are sent during
 /// synchronization and are exempt.
-fn commit_sent(facts: &Facts, id: ServerId, to: ServerId, zxid: Zxid, report: &mut Report) {
+fn check_commit_sent(
+    facts: &ShadowState,
+    id: ServerId,
+    to: ServerId,
+    zxid: Zxid,
+    report: &mut ViolationLog,
+) {
     let Some(leading) = &facts.server(id).leading else {
         return;
     };
@@ -203,12 +235,12 @@ fn commit_sent(facts: &Facts, id: ServerId, to: ServerId, zxid: Zxid, report: &m
     }
     if !facts.logged(id, zxid).is_some_and(|history| facts.is_committed(history)) {
         let why = format!("leader {id} sent COMMIT of {zxid:?} to {to} before it committed it");
-        report.broken(Invariant::L5, [id, to], why);
+        report.violation(Invariant::L5, [id, to], why);
     }
 }
 
 /// Checks L7: a server acknowledges nothing to a leader whose epoch is below its promise.
-fn promise_kept(facts: &Facts, id: ServerId, packet: &str, report: &mut Report) {
+fn check_promise_kept(facts: &ShadowState, id: ServerId, packet: &str, report: &mut ViolationLog) {
     let server = facts.server(id);
     let Some(following) = server.following else {
         return;
@@ -220,24 +252,24 @@ fn promise_kept(facts: &Facts, id: ServerId, packet: &str, report: &mut Report) 
             "server {id} sent {packet} to leader {leader} of epoch {epoch} \
              after it had promised epoch {promised}"
         );
-        report.broken(Invariant::L7, [id, leader], why);
+        report.violation(Invariant::L7, [id, leader], why);
     }
 }
 
 /// Checks L8: ACKEPOCH reports the last zxid of the log (ZOOKEEPER-2355, 2845, 3642).
-fn last_zxid_true(facts: &Facts, id: ServerId, zxid: Zxid, report: &mut Report) {
+fn check_reported_zxid(facts: &ShadowState, id: ServerId, zxid: Zxid, report: &mut ViolationLog) {
     let disk = facts.histories.last(facts.server(id).issued().history);
     if zxid != disk {
         let why = format!(
             "server {id} reported {zxid:?} as its last transaction in ACKEPOCH, \
              but its log ends with {disk:?}"
         );
-        report.broken_over(Invariant::L8, &[id], disk, why);
+        report.violation_at(Invariant::L8, &[id], disk, why);
     }
 }
 
 /// Checks L8: a server's vote for itself matches its disk.
-fn own_vote(facts: &Facts, id: ServerId, vote: Vote, report: &mut Report) {
+fn check_own_vote(facts: &ShadowState, id: ServerId, vote: Vote, report: &mut ViolationLog) {
     let disk = facts.server(id).issued();
     let last = facts.histories.last(disk.history);
     // The legacy algorithms do not include the epoch in a vote.
@@ -249,16 +281,16 @@ fn own_vote(facts: &Facts, id: ServerId, vote: Vote, report: &mut Report) {
             "server {id} voted for itself with {zxid:?} in epoch {epoch}, \
              but its disk has {last:?} in epoch {current}"
         );
-        report.broken_over(Invariant::L8, &[id], last, why);
+        report.violation_at(Invariant::L8, &[id], last, why);
     }
 }
 
 /// Checks L3 and L6 for a change that has just become durable.
 pub(super) fn check_durable_change(
-    facts: &Facts,
+    facts: &ShadowState,
     id: ServerId,
-    change: Change,
-    report: &mut Report,
+    change: DurableChange,
+    report: &mut ViolationLog,
 ) {
     let (before, after) = (change.before.epochs, change.after.epochs);
     for (file, old, new) in [
@@ -267,7 +299,7 @@ pub(super) fn check_durable_change(
     ] {
         if new < old {
             let why = format!("server {id} decreased {file} from {old} to {new}");
-            report.broken(Invariant::L6, [id], why);
+            report.violation(Invariant::L6, [id], why);
         }
     }
     if after.current > after.accepted {
@@ -276,28 +308,38 @@ pub(super) fn check_durable_change(
             "server {id} wrote currentEpoch {current}, which exceeds its durable acceptedEpoch \
              {accepted}"
         );
-        report.broken(Invariant::L6, [id], why);
+        report.violation(Invariant::L6, [id], why);
     }
-    log_within_promise(facts, id, change, report);
+    check_log_within_accepted_epoch(facts, id, change, report);
     if before.current != after.current {
-        epoch_after_history(facts, id, change, report);
+        check_epoch_after_history(facts, id, change, report);
     }
 }
 
 /// Checks L6 for the log. L3 makes a late follower log transactions of the new epoch before it
 /// writes `currentEpoch`, so the log is bounded by `acceptedEpoch` instead.
-fn log_within_promise(facts: &Facts, id: ServerId, change: Change, report: &mut Report) {
+fn check_log_within_accepted_epoch(
+    facts: &ShadowState,
+    id: ServerId,
+    change: DurableChange,
+    report: &mut ViolationLog,
+) {
     let last = facts.histories.last(change.after.history);
     let accepted = change.after.epochs.accepted;
     if change.before.history != change.after.history && last.epoch() > accepted {
         let why =
             format!("server {id} logged {last:?}, but its durable acceptedEpoch is {accepted}");
-        report.broken(Invariant::L6, [id], why);
+        report.violation(Invariant::L6, [id], why);
     }
 }
 
 /// Checks L3: an epoch's history is durable before its currentEpoch (ZOOKEEPER-4643, 1282).
-fn epoch_after_history(facts: &Facts, id: ServerId, change: Change, report: &mut Report) {
+fn check_epoch_after_history(
+    facts: &ShadowState,
+    id: ServerId,
+    change: DurableChange,
+    report: &mut ViolationLog,
+) {
     let Some(following) = facts.server(id).following else {
         return;
     };
@@ -305,15 +347,15 @@ fn epoch_after_history(facts: &Facts, id: ServerId, change: Change, report: &mut
     if following.epoch != epoch {
         return;
     }
-    history_of_epoch(facts, id, following, change.after.history, report);
+    check_has_initial_history(facts, id, following, change.after.history, report);
 }
 
-fn history_of_epoch(
-    facts: &Facts,
+fn check_has_initial_history(
+    facts: &ShadowState,
     id: ServerId,
-    following: Following,
+    following: LearnerShadow,
     history: History,
-    report: &mut Report,
+    report: &mut ViolationLog,
 ) {
     let epoch = following.epoch;
     let Some(initial) = facts.initial(following.leader, epoch) else {
@@ -326,6 +368,6 @@ fn history_of_epoch(
             "server {id} wrote currentEpoch {epoch} before the epoch's history up to {need:?} \
              was durable (last durable zxid: {have:?})"
         );
-        report.broken_over(Invariant::L3, &[id, following.leader], need, why);
+        report.violation_at(Invariant::L3, &[id, following.leader], need, why);
     }
 }

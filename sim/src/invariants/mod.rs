@@ -15,18 +15,18 @@
 //!
 //! Sources: Junqueira, Reed and Serafini 2011, and Apache ZooKeeper's TLA+ specifications.
 
-mod access;
-mod backlog;
+mod acl;
 mod broadcast;
 mod clients;
 mod election;
-mod facts;
 mod histories;
 mod liveness;
 mod local;
 mod oracle;
 mod paxos;
+mod pending_map;
 mod reads;
+mod shadow;
 mod streams;
 #[cfg(test)]
 mod tests;
@@ -38,27 +38,27 @@ use std::hash::{Hash, Hasher};
 
 use zablab_core::client::CallId;
 use zablab_core::config::{ElectionAlg, Membership};
-use zablab_core::paxos::{Ballot, Durable, Value};
+use zablab_core::paxos::{Ballot, DurableState, Value};
 use zablab_core::quorum::Quorums;
 use zablab_core::storage::{Recovered, Write};
 use zablab_core::trace::Event;
 use zablab_core::tree::Database;
-use zablab_core::types::{Mono, Path, ServerId, SessionId, Ticket, Zxid};
+use zablab_core::types::{MonoTime, Path, ServerId, SessionId, WriteSeq, Zxid};
 use zablab_core::wire::client::Request;
 
 use crate::client::{Call, Outcome};
-use crate::names::ClientId;
-use broadcast::Broadcast;
-use clients::Clients;
-use election::Elections;
-use facts::Facts;
+use crate::ids::ClientId;
+use broadcast::BroadcastChecker;
+use clients::ClientChecker;
+use election::ElectionChecker;
 use histories::History;
-use liveness::Liveness;
-use streams::Streams;
-use trees::Trees;
-use watches::Watches;
+use liveness::LivenessChecker;
+use shadow::ShadowState;
+use streams::StreamChecker;
+use trees::TreeChecker;
+use watches::WatchChecker;
 
-pub use liveness::Limits;
+pub use liveness::TimeLimits;
 
 macro_rules! invariants {
     ($($name:ident $text:literal),* $(,)?) => {
@@ -183,13 +183,13 @@ impl fmt::Display for Violation {
 
 /// Collects the first violation of each invariant.
 #[derive(Clone, Debug, Default)]
-struct Report {
+struct ViolationLog {
     step: u64,
     found: Vec<Violation>,
 }
 
-impl Report {
-    fn broken<const N: usize>(
+impl ViolationLog {
+    fn violation<const N: usize>(
         &mut self,
         invariant: Invariant,
         servers: [ServerId; N],
@@ -199,7 +199,13 @@ impl Report {
     }
 
     /// Records a violation that concerns a specific missing or misplaced transaction.
-    fn broken_over(&mut self, invariant: Invariant, servers: &[ServerId], zxid: Zxid, why: String) {
+    fn violation_at(
+        &mut self,
+        invariant: Invariant,
+        servers: &[ServerId],
+        zxid: Zxid,
+        why: String,
+    ) {
         self.add(invariant, servers, Some(zxid), why);
     }
 
@@ -231,32 +237,32 @@ impl Report {
 /// [`Checker::on_durable`] must be called before the server is notified.
 #[derive(Clone, Debug)]
 pub struct Checker {
-    facts: Facts,
-    broadcast: Broadcast,
-    clients: Clients,
-    elections: Elections,
-    streams: Streams,
-    trees: Trees,
-    watches: Watches,
-    liveness: Liveness,
-    paxos: paxos::Paxos,
-    report: Report,
+    facts: ShadowState,
+    broadcast: BroadcastChecker,
+    clients: ClientChecker,
+    elections: ElectionChecker,
+    streams: StreamChecker,
+    trees: TreeChecker,
+    watches: WatchChecker,
+    liveness: LivenessChecker,
+    paxos: paxos::PaxosChecker,
+    report: ViolationLog,
 }
 
 impl Checker {
     /// Creates a checker for an ensemble with these voters. Any other server is an observer.
-    pub fn new(quorums: Quorums, limits: Limits) -> Self {
+    pub fn new(quorums: Quorums, limits: TimeLimits) -> Self {
         Checker {
-            facts: Facts::new(quorums),
-            broadcast: Broadcast::default(),
-            clients: Clients::default(),
-            elections: Elections::default(),
-            streams: Streams::default(),
-            trees: Trees::default(),
-            watches: Watches::default(),
-            liveness: Liveness::new(limits),
-            paxos: paxos::Paxos::default(),
-            report: Report::default(),
+            facts: ShadowState::new(quorums),
+            broadcast: BroadcastChecker::default(),
+            clients: ClientChecker::default(),
+            elections: ElectionChecker::default(),
+            streams: StreamChecker::default(),
+            trees: TreeChecker::default(),
+            watches: WatchChecker::default(),
+            liveness: LivenessChecker::new(limits),
+            paxos: paxos::PaxosChecker::default(),
+            report: ViolationLog::default(),
         }
     }
 
@@ -310,27 +316,29 @@ impl Checker {
     }
 
     /// Returns the number of committed transactions.
-    pub fn committed(&self) -> usize {
+    pub fn committed_count(&self) -> usize {
         self.facts.committed_len()
     }
 
     /// Returns true if a server's log is committed up to and including `zxid`.
     pub fn is_committed(&self, server: ServerId, zxid: Zxid) -> bool {
-        let history = self.facts.knows(server).then(|| self.facts.logged(server, zxid)).flatten();
+        let history =
+            self.facts.has_server(server).then(|| self.facts.logged(server, zxid)).flatten();
         history.is_some_and(|history| self.facts.is_committed(history))
     }
 
     /// Returns the number of known transactions before `zxid` in a server's log.
-    pub fn before(&self, server: ServerId, zxid: Zxid) -> usize {
-        let history = self.facts.knows(server).then(|| self.facts.logged(server, zxid)).flatten();
+    pub fn count_before(&self, server: ServerId, zxid: Zxid) -> usize {
+        let history =
+            self.facts.has_server(server).then(|| self.facts.logged(server, zxid)).flatten();
         history.map_or(0, |history| self.facts.histories.len(history).saturating_sub(1))
     }
 
     /// Returns the first durable transaction at or after `zxid` on a server's disk.
-    pub fn durable_from(&self, server: ServerId, zxid: Zxid) -> Option<Zxid> {
+    pub fn first_durable_from(&self, server: ServerId, zxid: Zxid) -> Option<Zxid> {
         let histories = &self.facts.histories;
         let mut history =
-            self.facts.knows(server).then(|| self.facts.server(server).durable.history)?;
+            self.facts.has_server(server).then(|| self.facts.server(server).durable.history)?;
         let mut first = None;
         while history != History::EMPTY && histories.last(history) >= zxid {
             first = Some(histories.last(history));
@@ -351,8 +359,8 @@ impl Checker {
 
     /// Returns true if the server's recovery must match its recorded writes. This is false before
     /// its first start, and after its disk was tampered with.
-    pub fn vouches_for(&self, server: ServerId) -> bool {
-        self.facts.knows(server) && self.facts.server(server).known
+    pub fn is_disk_trusted(&self, server: ServerId) -> bool {
+        self.facts.has_server(server) && self.facts.server(server).known
     }
 
     /// Sets the step number for violations that the following hooks report.
@@ -362,19 +370,19 @@ impl Checker {
 
     /// Reports the current time, and the time since which no step has run significantly late. The
     /// latter matters because a paused server cannot notice its timeouts.
-    pub fn on_time(&mut self, now: Mono, punctual_since: Mono) {
-        self.liveness.on_time(now, punctual_since);
+    pub fn on_time(&mut self, now: MonoTime, on_time_since: MonoTime) {
+        self.liveness.on_time(now, on_time_since);
     }
 
     /// Called periodically while communication between servers is disrupted.
-    pub fn on_obstructed(&mut self) {
-        self.liveness.on_obstructed();
+    pub fn on_disruption(&mut self) {
+        self.liveness.on_disruption();
     }
 
     /// Called periodically with the start of the current stable period, in which all messages
     /// arrive promptly and no server starts or stops.
-    pub fn on_calm(&mut self, since: Mono) {
-        self.liveness.on_calm(&self.facts, since, &mut self.report);
+    pub fn on_stable(&mut self, since: MonoTime) {
+        self.liveness.on_stable(&self.facts, since, &mut self.report);
     }
 
     /// Called when a server starts, with its recovered state. Any state is valid at the first
@@ -382,43 +390,43 @@ impl Checker {
     pub fn on_start(&mut self, server: ServerId, recovered: &Recovered) {
         self.liveness.on_up(server);
         let explained = self.facts.start(server, recovered);
-        local::started(&self.facts, server, &mut self.report);
-        Clients::recovered(server, &recovered.database, &mut self.report);
+        local::check_start(&self.facts, server, &mut self.report);
+        ClientChecker::check_recovered_ephemerals(server, &recovered.database, &mut self.report);
         self.broadcast.on_recovered(&self.facts, server, explained, recovered, &mut self.report);
     }
 
     /// Called with the configuration that a server starts with.
     pub fn on_config(&mut self, server: ServerId, membership: &Membership, may_change: bool) {
-        self.facts.configured(server, membership, may_change);
+        self.facts.on_config(server, membership, may_change);
     }
 
     /// Called when a running server receives the result of a `Reload`.
     pub fn on_reload(&mut self, server: ServerId, recovered: &Recovered) {
-        self.facts.enter(server);
+        self.facts.register(server);
         let explained = self.facts.reload(server, recovered);
         self.broadcast.on_recovered(&self.facts, server, explained, recovered, &mut self.report);
     }
 
     /// Called when a server issues a write (`Effect::Persist`).
-    pub fn on_persist_issued(&mut self, server: ServerId, ticket: Ticket, write: &Write) {
-        self.facts.enter(server);
+    pub fn on_persist_issued(&mut self, server: ServerId, ticket: WriteSeq, write: &Write) {
+        self.facts.register(server);
         self.broadcast.before_write(&self.facts, server, write, &mut self.report);
         if let Some(conflict) = self.facts.issue(server, ticket, write) {
-            self.broadcast.log_conflict(&self.facts, server, conflict, &mut self.report);
+            self.broadcast.report_log_conflict(&self.facts, server, conflict, &mut self.report);
         }
     }
 
     /// Called when a server's writes up to `through` have become durable.
-    pub fn on_durable(&mut self, server: ServerId, through: Ticket) {
+    pub fn on_durable(&mut self, server: ServerId, through: WriteSeq) {
         while let Some(change) = self.facts.next_durable(server, through) {
             local::check_durable_change(&self.facts, server, change, &mut self.report);
-            self.broadcast.durable(&self.facts, server, change, &mut self.report);
+            self.broadcast.on_durable(&self.facts, server, change, &mut self.report);
         }
     }
 
     /// Called when a server continues after its writes up to `through` failed, which only an
     /// injected bug does.
-    pub fn on_failed(&mut self, server: ServerId, through: Ticket) {
+    pub fn on_failed(&mut self, server: ServerId, through: WriteSeq) {
         self.facts.fail(server, through);
     }
 
@@ -449,7 +457,7 @@ impl Checker {
 
     /// Called for each trace event of a server.
     pub fn on_event(&mut self, server: ServerId, event: &Event) {
-        self.facts.enter(server);
+        self.facts.register(server);
         let known = self.report.found.len();
         local::on_event(&self.facts, server, event, &mut self.report);
         self.broadcast.before_event(&self.facts, server, event, &mut self.report);
@@ -463,17 +471,17 @@ impl Checker {
     }
 
     /// Called when a Paxos process starts, with its durable state.
-    pub fn on_paxos_start(&mut self, process: ServerId, state: &Durable) {
-        self.paxos.start(process, state, &mut self.report);
+    pub fn on_paxos_start(&mut self, process: ServerId, state: &DurableState) {
+        self.paxos.on_start(process, state, &mut self.report);
     }
 
     /// Called when a Paxos process issues a write.
-    pub fn on_paxos_issued(&mut self, process: ServerId, ticket: Ticket, state: &Durable) {
-        self.paxos.issued(process, ticket, state);
+    pub fn on_paxos_issued(&mut self, process: ServerId, ticket: WriteSeq, state: &DurableState) {
+        self.paxos.on_write_issued(process, ticket, state);
     }
 
     /// Called when a Paxos process's writes up to `through` have become durable.
-    pub fn on_paxos_durable(&mut self, process: ServerId, through: Ticket) {
+    pub fn on_paxos_durable(&mut self, process: ServerId, through: WriteSeq) {
         self.paxos.durable(process, through);
     }
 
@@ -486,30 +494,30 @@ impl Checker {
 
     /// Called with a server's state after it has applied a transaction or started serving.
     pub fn on_state(&mut self, server: ServerId, database: &Database) {
-        self.trees.stands(&self.facts, server, database, &mut self.report);
+        self.trees.check_state(&self.facts, server, database, &mut self.report);
     }
 
     /// Called when a client sends a request.
     pub fn on_client_call(&mut self, client: ClientId, call: CallId, request: &Request) {
-        self.clients.called(client, call, request);
-        self.watches.called(client, call, request);
+        self.clients.on_call(client, call, request);
+        self.watches.on_call(client, call, request);
     }
 
     /// Called when a client starts afresh, without a session or watches.
-    pub fn on_client_begun(&mut self, client: ClientId) {
-        self.watches.begun(client);
+    pub fn on_client_reset(&mut self, client: ClientId) {
+        self.watches.on_client_reset(client);
     }
 
     /// Called when a client has established or resumed a session.
     pub fn on_client_connected(&mut self, client: ClientId, session: SessionId) {
-        self.clients.connected(client, session);
-        self.watches.connected(client);
+        self.clients.on_connected(client, session);
+        self.watches.on_connected(client);
     }
 
     /// Called when a client's call returns.
     pub fn on_client_return(&mut self, client: ClientId, call: CallId, outcome: &Outcome) {
-        self.clients.returned(&self.facts, call, outcome, &mut self.report);
-        self.watches.returned(client, call, outcome, &mut self.report);
+        self.clients.on_return(&self.facts, call, outcome, &mut self.report);
+        self.watches.on_return(client, call, outcome, &mut self.report);
     }
 
     /// Called when a client receives a watch notification. `zxid` is the notification's zxid, and
@@ -521,23 +529,23 @@ impl Checker {
         zxid: Option<Zxid>,
         watchers: &[CallId],
     ) {
-        self.watches.told(client, path, zxid, watchers, &mut self.report);
+        self.watches.on_notification(client, path, zxid, watchers, &mut self.report);
     }
 
     /// Checks the read invariants over all client calls, at the end of the run.
-    pub fn on_calls<'a>(&mut self, calls: impl Iterator<Item = &'a Call>) {
-        reads::end(calls, &mut self.report);
+    pub fn check_reads<'a>(&mut self, calls: impl Iterator<Item = &'a Call>) {
+        reads::check_at_end(calls, &mut self.report);
     }
 
     /// Checks the ACL invariant over all clients and their calls, at the end of the run.
-    pub fn on_access<'a>(&mut self, clients: impl Iterator<Item = (ClientId, &'a [Call])>) {
-        access::check_at_end(clients, &mut self.report);
+    pub fn check_acls<'a>(&mut self, clients: impl Iterator<Item = (ClientId, &'a [Call])>) {
+        acl::check_at_end(clients, &mut self.report);
     }
 
     /// Runs the end-of-run checks, which recompute the incrementally checked properties from
     /// scratch.
     pub fn on_end(&mut self) {
-        self.broadcast.end(&self.facts, &mut self.report);
-        self.watches.end(&mut self.report);
+        self.broadcast.check_at_end(&self.facts, &mut self.report);
+        self.watches.check_at_end(&mut self.report);
     }
 }

@@ -15,7 +15,7 @@ use zablab_core::wire::election::Vote;
 /// candidate with weight beats one without. Epoch, zxid and server id break the remaining ties.
 pub(super) fn is_better_vote(quorums: &Quorums, vote: &Vote, other: &Vote) -> bool {
     let rank = |vote: &Vote| {
-        let candidate = (vote.leader != ServerId::NOBODY, has_weight(quorums, vote.leader));
+        let candidate = (vote.leader != ServerId::NONE, has_weight(quorums, vote.leader));
         (candidate, vote.peer_epoch.0, vote.zxid.0, vote.leader.0)
     };
     rank(vote) > rank(other)
@@ -23,7 +23,7 @@ pub(super) fn is_better_vote(quorums: &Quorums, vote: &Vote, other: &Vote) -> bo
 
 fn has_weight(quorums: &Quorums, sid: ServerId) -> bool {
     quorums.seats().any(|(voter, seat)| voter == sid && seat.weight > 0)
-        || quorums.joined().any(|other| has_weight(other, sid))
+        || quorums.joint_quorums().any(|other| has_weight(other, sid))
 }
 
 /// Returns true if the servers are a quorum of the active configuration and of each joint one.
@@ -31,7 +31,7 @@ pub(super) fn is_quorum(
     quorums: &Quorums,
     servers: impl Iterator<Item = ServerId> + Clone,
 ) -> bool {
-    let mut all = std::iter::once(quorums).chain(quorums.joined());
+    let mut all = std::iter::once(quorums).chain(quorums.joint_quorums());
     all.all(|config| is_active_quorum(config, servers.clone()))
 }
 
@@ -95,7 +95,7 @@ fn is_in_network(address: &str, network: &str) -> Option<bool> {
 
 #[cfg(test)]
 mod tests {
-    use zablab_core::quorum::{GroupId, Seat};
+    use zablab_core::quorum::{GroupId, VoterWeight};
     use zablab_core::types::{ElectionEpoch, Epoch};
 
     use super::*;
@@ -106,7 +106,8 @@ mod tests {
 
     /// Builds quorums from (server id, group, weight) tuples.
     fn grouped(seats: &[(i64, i64, u32)]) -> Quorums {
-        let seat = |&(sid, group, weight)| (ServerId(sid), Seat { group: GroupId(group), weight });
+        let seat =
+            |&(sid, group, weight)| (ServerId(sid), VoterWeight { group: GroupId(group), weight });
         Quorums::new(seats.iter().map(seat).collect())
     }
 
@@ -119,7 +120,7 @@ mod tests {
             election_epoch: ElectionEpoch(1),
             peer_epoch: Epoch(epoch),
         };
-        let nobody = Vote::for_nobody(ElectionEpoch(1));
+        let nobody = Vote::without_candidate(ElectionEpoch(1));
         let rising =
             [nobody, vote(4, 9, 9), vote(1, 1, 3), vote(3, 1, 3), vote(2, 1, 9), vote(1, 2, 1)];
         for (i, a) in rising.iter().enumerate() {
@@ -138,7 +139,7 @@ mod tests {
         let groups = grouped(&[(1, 1, 3), (2, 1, 1), (3, 2, 1), (4, 3, 1), (5, 4, 0)]);
         assert!(is_quorum(&groups, ids(&[1, 3])));
         assert!(!is_quorum(&groups, ids(&[2, 3, 5])));
-        let joint = four.and(Quorums::majority(ids(&[4, 5, 6])));
+        let joint = four.with_next(Quorums::majority(ids(&[4, 5, 6])));
         assert!(is_active_quorum(&joint, ids(&[1, 2, 3])) && !is_quorum(&joint, ids(&[1, 2, 3])));
         assert!(is_quorum(&joint, ids(&[1, 2, 4, 5])));
     }

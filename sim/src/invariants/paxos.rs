@@ -6,40 +6,40 @@
 
 use std::collections::VecDeque;
 
-use zablab_core::paxos::{Ballot, Durable, Proposal, Value};
+use zablab_core::paxos::{Ballot, DurableState, Proposal, Value};
 use zablab_core::sorted::{SortedMap, SortedSet};
 use zablab_core::trace::Event;
-use zablab_core::types::{ServerId, Ticket};
+use zablab_core::types::{ServerId, WriteSeq};
 
-use super::{Invariant, Report};
+use super::{Invariant, ViolationLog};
 
 /// Tracks the state of all Paxos processes.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Paxos {
+pub(super) struct PaxosChecker {
     acceptors: SortedSet<ServerId>,
-    shadows: SortedMap<ServerId, Shadow>,
+    shadows: SortedMap<ServerId, ProcessShadow>,
     /// The first value proposed in each ballot.
     proposed: SortedMap<Ballot, Value>,
     /// The ballots that proposers have started.
-    begun: SortedSet<Ballot>,
+    started_ballots: SortedSet<Ballot>,
     /// The acceptors that have accepted each proposal.
-    holders: SortedMap<Proposal, SortedSet<ServerId>>,
+    accepted_by: SortedMap<Proposal, SortedSet<ServerId>>,
     /// The proposals accepted by a majority, in the order in which they were chosen.
     chosen: Vec<Proposal>,
 }
 
 /// The disk state and the replies of one Paxos process.
 #[derive(Clone, Debug, Default)]
-struct Shadow {
-    durable: Durable,
-    pending: VecDeque<(Ticket, Durable)>,
+struct ProcessShadow {
+    durable: DurableState,
+    pending: VecDeque<(WriteSeq, DurableState)>,
     /// The highest ballot that the acceptor has promised in a reply.
     promised: Option<Ballot>,
     /// The highest ballot that the acceptor has reported as accepted.
     accepted: Option<Ballot>,
 }
 
-impl Paxos {
+impl PaxosChecker {
     /// Sets the acceptors.
     pub(super) fn set_acceptors(&mut self, acceptors: impl Iterator<Item = ServerId>) {
         self.acceptors = acceptors.collect();
@@ -56,40 +56,45 @@ impl Paxos {
 
     /// Checks a starting process's durable state. At the first start, any accepted proposal on its
     /// disk counts as previously proposed and accepted.
-    pub(super) fn start(&mut self, id: ServerId, state: &Durable, report: &mut Report) {
+    pub(super) fn on_start(
+        &mut self,
+        id: ServerId,
+        state: &DurableState,
+        report: &mut ViolationLog,
+    ) {
         let shadow = self.shadows.entry(id).or_default();
         if let Some(said) = shadow.promised.filter(|said| state.promised < Some(*said)) {
             let why = format!(
                 "acceptor {id} promised {}, but recovered {} after a restart",
-                shown(Some(said)),
-                shown(state.promised)
+                format_ballot(Some(said)),
+                format_ballot(state.promised)
             );
-            report.broken(Invariant::X1, [id], why);
+            report.violation(Invariant::X1, [id], why);
         }
         let accepted = state.accepted.as_ref().map(|proposal| proposal.ballot);
         if let Some(said) = shadow.accepted.filter(|said| accepted < Some(*said)) {
             let why = format!(
                 "acceptor {id} reported accepting {}, but recovered {} after a restart",
-                shown(Some(said)),
-                shown(accepted)
+                format_ballot(Some(said)),
+                format_ballot(accepted)
             );
-            report.broken(Invariant::X1, [id], why);
+            report.violation(Invariant::X1, [id], why);
         }
         shadow.durable = state.clone();
         shadow.pending.clear();
         if let Some(accepted) = &state.accepted {
             self.proposed.entry(accepted.ballot).or_insert_with(|| accepted.value.clone());
-            self.hold(id, accepted, report);
+            self.record_acceptance(id, accepted, report);
         }
     }
 
     /// Records a write that a process has issued.
-    pub(super) fn issued(&mut self, id: ServerId, ticket: Ticket, state: &Durable) {
+    pub(super) fn on_write_issued(&mut self, id: ServerId, ticket: WriteSeq, state: &DurableState) {
         self.shadows.entry(id).or_default().pending.push_back((ticket, state.clone()));
     }
 
     /// Marks a process's writes up to `through` as durable.
-    pub(super) fn durable(&mut self, id: ServerId, through: Ticket) {
+    pub(super) fn durable(&mut self, id: ServerId, through: WriteSeq) {
         let shadow = self.shadows.entry(id).or_default();
         while let Some((_, state)) = shadow.pending.pop_front_if(|(ticket, _)| *ticket <= through) {
             shadow.durable = state;
@@ -97,121 +102,127 @@ impl Paxos {
     }
 
     /// Checks a trace event of a Paxos process.
-    pub(super) fn on_event(&mut self, id: ServerId, event: &Event, report: &mut Report) {
+    pub(super) fn on_event(&mut self, id: ServerId, event: &Event, report: &mut ViolationLog) {
         match event {
-            Event::BallotBegun { ballot } if !self.begun.insert(*ballot) => {
-                let number = shown(Some(*ballot));
+            Event::BallotBegun { ballot } if !self.started_ballots.insert(*ballot) => {
+                let number = format_ballot(Some(*ballot));
                 let why = format!("proposer {id} reused ballot {number}");
-                report.broken(Invariant::X4, [id], why);
+                report.violation(Invariant::X4, [id], why);
             }
-            Event::PromiseGiven { ballot, .. } => self.promises(id, *ballot, report),
+            Event::PromiseGiven { ballot, .. } => self.check_promise(id, *ballot, report),
             Event::ValueProposed { ballot, value, .. } => {
-                self.proposes(id, *ballot, value, report);
+                self.check_proposal(id, *ballot, value, report);
             }
             Event::ValueAccepted { ballot, value } => {
                 let proposal = Proposal { ballot: *ballot, value: value.clone() };
-                self.accepts(id, &proposal, report);
+                self.check_accept(id, &proposal, report);
             }
             Event::ReadEnded { found: Some(found) }
                 if self.chosen.iter().all(|chosen| chosen.value != found.value) =>
             {
                 let value = &found.value;
                 let why = format!("reader {id} returned {value:?}, which was not chosen");
-                report.broken(Invariant::X5, [id], why);
+                report.violation(Invariant::X5, [id], why);
             }
             _ => {}
         }
     }
 
-    fn promises(&mut self, id: ServerId, ballot: Ballot, report: &mut Report) {
+    fn check_promise(&mut self, id: ServerId, ballot: Ballot, report: &mut ViolationLog) {
         let shadow = self.shadows.entry(id).or_default();
-        let number = shown(Some(ballot));
+        let number = format_ballot(Some(ballot));
         if shadow.durable.promised < Some(ballot) {
             let why = format!("acceptor {id} promised {number} before the promise was durable");
-            report.broken(Invariant::X1, [id], why);
+            report.violation(Invariant::X1, [id], why);
         }
         shadow.promised = shadow.promised.max(Some(ballot));
     }
 
-    fn proposes(&mut self, id: ServerId, ballot: Ballot, value: &Value, report: &mut Report) {
-        let number = shown(Some(ballot));
+    fn check_proposal(
+        &mut self,
+        id: ServerId,
+        ballot: Ballot,
+        value: &Value,
+        report: &mut ViolationLog,
+    ) {
+        let number = format_ballot(Some(ballot));
         let first = self.proposed.entry(ballot).or_insert_with(|| value.clone());
         if first != value {
             let why = format!("both {first:?} and {value:?} were proposed in ballot {number}");
-            report.broken(Invariant::X4, [id], why);
+            report.violation(Invariant::X4, [id], why);
         }
         let earlier =
             self.chosen.iter().find(|chosen| chosen.ballot < ballot && chosen.value != *value);
         if let Some(earlier) = earlier {
-            let (was, is) = (&earlier.value, shown(Some(earlier.ballot)));
+            let (was, is) = (&earlier.value, format_ballot(Some(earlier.ballot)));
             let why = format!(
                 "{was:?} was chosen in ballot {is}, but {value:?} was proposed in ballot {number}"
             );
-            report.broken(Invariant::X2, [id], why);
+            report.violation(Invariant::X2, [id], why);
         }
     }
 
-    fn accepts(&mut self, id: ServerId, proposal: &Proposal, report: &mut Report) {
+    fn check_accept(&mut self, id: ServerId, proposal: &Proposal, report: &mut ViolationLog) {
         let shadow = self.shadows.entry(id).or_default();
-        let number = shown(Some(proposal.ballot));
+        let number = format_ballot(Some(proposal.ballot));
         let on_disk = shadow.durable.accepted.as_ref().map(|accepted| accepted.ballot);
         if on_disk < Some(proposal.ballot) {
             let why = format!("acceptor {id} reported accepting {number} before it was durable");
-            report.broken(Invariant::X1, [id], why);
+            report.violation(Invariant::X1, [id], why);
         }
         if shadow.promised > Some(proposal.ballot) && shadow.accepted < Some(proposal.ballot) {
             let why = format!(
                 "acceptor {id} accepted {number} after promising {}",
-                shown(shadow.promised)
+                format_ballot(shadow.promised)
             );
-            report.broken(Invariant::X1, [id], why);
+            report.violation(Invariant::X1, [id], why);
         }
         shadow.accepted = shadow.accepted.max(Some(proposal.ballot));
-        self.hold(id, proposal, report);
+        self.record_acceptance(id, proposal, report);
     }
 
     /// Records an acceptance, and marks the proposal as chosen once it has a majority.
-    fn hold(&mut self, id: ServerId, proposal: &Proposal, report: &mut Report) {
+    fn record_acceptance(&mut self, id: ServerId, proposal: &Proposal, report: &mut ViolationLog) {
         if !self.acceptors.contains(&id) {
             return;
         }
-        let holders = self.holders.entry(proposal.clone()).or_default();
-        holders.insert(id);
-        let majority = holders.len() * 2 > self.acceptors.len();
+        let accepted_by = self.accepted_by.entry(proposal.clone()).or_default();
+        accepted_by.insert(id);
+        let majority = accepted_by.len() * 2 > self.acceptors.len();
         if majority && !self.chosen.contains(proposal) {
-            self.chooses(id, proposal, report);
+            self.check_chosen(id, proposal, report);
             self.chosen.push(proposal.clone());
         }
     }
 
-    fn chooses(&self, id: ServerId, proposal: &Proposal, report: &mut Report) {
+    fn check_chosen(&self, id: ServerId, proposal: &Proposal, report: &mut ViolationLog) {
         let Proposal { ballot, value } = proposal;
-        let number = shown(Some(*ballot));
+        let number = format_ballot(Some(*ballot));
         if self.proposed.get(ballot) != Some(value) {
             let why = format!("{value:?} was chosen in ballot {number}, but never proposed");
-            report.broken(Invariant::X3, [id], why);
+            report.violation(Invariant::X3, [id], why);
         }
         if let Some(other) = self.chosen.iter().find(|chosen| chosen.value != *value) {
-            let (was, is) = (&other.value, shown(Some(other.ballot)));
+            let (was, is) = (&other.value, format_ballot(Some(other.ballot)));
             let why =
                 format!("{was:?} was chosen in ballot {is}, and then {value:?} in ballot {number}");
-            report.broken(Invariant::X3, [id], why);
+            report.violation(Invariant::X3, [id], why);
         }
         // A higher ballot may have been proposed before this one was chosen.
         let later = self.proposed.range(*ballot..).find(|(_, proposed)| *proposed != value);
         if let Some((later, proposed)) = later.filter(|(later, _)| *later > ballot) {
-            let later = shown(Some(*later));
+            let later = format_ballot(Some(*later));
             let why = format!(
                 "{value:?} was chosen in ballot {number}, but {proposed:?} was proposed in \
                  ballot {later}"
             );
-            report.broken(Invariant::X2, [id], why);
+            report.violation(Invariant::X2, [id], why);
         }
     }
 }
 
 /// Formats a ballot as `(round,proposer)`.
-fn shown(ballot: Option<Ballot>) -> String {
+fn format_ballot(ballot: Option<Ballot>) -> String {
     match ballot {
         Some(Ballot { round, proposer }) => format!("({round},{proposer})"),
         None => "no ballot".to_owned(),

@@ -13,22 +13,22 @@ use zablab_core::types::{Path, Zxid};
 use zablab_core::wire::client::{Request, Response};
 use zablab_core::wire::records::Stat;
 
-use super::{Invariant, Report};
+use super::{Invariant, ViolationLog};
 use crate::client::Call;
 
 /// A znode's value, and the call that wrote or first read it.
-struct Value {
+struct ObservedValue {
     data: Option<Bytes>,
     call: CallId,
 }
 
 /// The values of each znode, keyed by the zxid that wrote them.
 #[derive(Default)]
-struct Values {
-    of: SortedMap<Path, SortedMap<Zxid, Value>>,
+struct ValueHistory {
+    by_path: SortedMap<Path, SortedMap<Zxid, ObservedValue>>,
 }
 
-impl Values {
+impl ValueHistory {
     /// Records an observed value, and checks that it matches any earlier observation.
     fn add(
         &mut self,
@@ -36,24 +36,24 @@ impl Values {
         zxid: Zxid,
         data: &Option<Bytes>,
         call: CallId,
-        report: &mut Report,
+        report: &mut ViolationLog,
     ) {
-        let values = self.of.entry(path.clone()).or_default();
-        let fresh = Value { data: data.clone(), call };
+        let values = self.by_path.entry(path.clone()).or_default();
+        let fresh = ObservedValue { data: data.clone(), call };
         let known = values.entry(zxid).or_insert(fresh);
         if known.data != *data {
             let (one, other) = (known.call.0, call.0);
             let why = format!(
                 "calls {one} and {other} observed different values of {path} for zxid {zxid:?}"
             );
-            report.broken(Invariant::K3, [], why);
+            report.violation(Invariant::K3, [], why);
         }
     }
 }
 
 /// Checks K3 and K10 at the end of the run.
-pub(super) fn end<'a>(calls: impl Iterator<Item = &'a Call>, report: &mut Report) {
-    let mut values = Values::default();
+pub(super) fn check_at_end<'a>(calls: impl Iterator<Item = &'a Call>, report: &mut ViolationLog) {
+    let mut values = ValueHistory::default();
     // Each read as (path, call, reply zxid, stat).
     let mut reads = Vec::new();
     for call in calls {
@@ -81,7 +81,7 @@ pub(super) fn end<'a>(calls: impl Iterator<Item = &'a Call>, report: &mut Report
             _ => {}
         }
     }
-    stats_go_together(&reads, report);
+    check_stats(&reads, report);
     for (path, call, zxid, stat) in reads {
         let newest = stat.czxid.max(stat.mzxid).max(stat.pzxid);
         if newest > zxid {
@@ -89,22 +89,22 @@ pub(super) fn end<'a>(calls: impl Iterator<Item = &'a Call>, report: &mut Report
                 "call {} read {path} as modified at {newest:?}, but the reply zxid is {zxid:?}",
                 call.0
             );
-            report.broken(Invariant::K3, [], why);
+            report.violation(Invariant::K3, [], why);
         }
-        let written = values.of.get(path).and_then(|values| values.range(..=zxid).next_back());
+        let written = values.by_path.get(path).and_then(|values| values.range(..=zxid).next_back());
         if let Some((last, value)) = written.filter(|(last, _)| **last > stat.mzxid) {
             let why = format!(
                 "call {} read {path} at {zxid:?} with mzxid {:?}, but call {} observed a newer \
                  value written at {last:?}",
                 call.0, stat.mzxid, value.call.0
             );
-            report.broken(Invariant::K3, [], why);
+            report.violation(Invariant::K3, [], why);
         }
     }
 }
 
 /// Checks K10: each stat is self-consistent, and a znode's version increases with its mzxid.
-fn stats_go_together(reads: &[(&Path, CallId, Zxid, Stat)], report: &mut Report) {
+fn check_stats(reads: &[(&Path, CallId, Zxid, Stat)], report: &mut ViolationLog) {
     // The observed versions of each znode, keyed by mzxid.
     let mut versions: SortedMap<_, SortedMap<Zxid, (i32, CallId)>> = SortedMap::new();
     for (path, call, _, stat) in reads {
@@ -115,14 +115,14 @@ fn stats_go_together(reads: &[(&Path, CallId, Zxid, Stat)], report: &mut Report)
                 "call {number} read {path} with czxid {made:?}, which is later than its mzxid \
                  {set:?} or pzxid {child:?}"
             );
-            report.broken(Invariant::K10, [], why);
+            report.violation(Invariant::K10, [], why);
         }
         if stat.ephemeral_owner.0 > 0 && stat.num_children > 0 {
             let (owner, count) = (stat.ephemeral_owner, stat.num_children);
             let why = format!(
                 "call {number} read ephemeral znode {path} of session {owner} with {count} children"
             );
-            report.broken(Invariant::K10, [], why);
+            report.violation(Invariant::K10, [], why);
         }
         let known = versions.entry((path, stat.czxid)).or_default();
         let before = known.range(..stat.mzxid).next_back().map(|(_, (version, of))| (version, of));
@@ -139,7 +139,7 @@ fn stats_go_together(reads: &[(&Path, CallId, Zxid, Stat)], report: &mut Report)
                 "call {number} read version {version} of {path} with mzxid {set:?}, which is \
                  inconsistent with the stat that call {of} read"
             );
-            report.broken(Invariant::K10, [], why);
+            report.violation(Invariant::K10, [], why);
         }
         known.insert(stat.mzxid, (stat.version, *call));
     }

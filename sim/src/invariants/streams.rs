@@ -9,50 +9,53 @@ use zablab_core::trace::{Event, SyncMode};
 use zablab_core::types::{ServerId, Zxid};
 use zablab_core::wire::quorum::PacketKind;
 
-use super::facts::Facts;
-use super::{Invariant, Report};
+use super::shadow::ShadowState;
+use super::{Invariant, ViolationLog};
 
 /// Tracks the packets that each leader has sent to each learner.
 #[derive(Clone, Debug, Default, Hash)]
-pub(super) struct Streams {
-    by_pair: SortedMap<(ServerId, ServerId), Stream>,
+pub(super) struct StreamChecker {
+    by_pair: SortedMap<(ServerId, ServerId), LearnerStream>,
 }
 
 /// The last proposal and the last commit sent to one learner.
 #[derive(Clone, Copy, Debug, Hash)]
-struct Stream {
+struct LearnerStream {
     proposed: Zxid,
     committed: Zxid,
 }
 
-impl Streams {
+impl StreamChecker {
     /// Checks an event against the shadow state before the event.
     pub(super) fn on_event(
         &mut self,
-        facts: &Facts,
+        facts: &ShadowState,
         id: ServerId,
         event: &Event,
-        report: &mut Report,
+        report: &mut ViolationLog,
     ) {
         match event {
             Event::SyncChosen { learner, peer_last, mode, to, .. } => {
                 let from = if *mode == SyncMode::Diff { *peer_last } else { *to };
-                self.by_pair.insert((id, *learner), Stream { proposed: from, committed: from });
+                self.by_pair
+                    .insert((id, *learner), LearnerStream { proposed: from, committed: from });
             }
-            Event::PacketSent { to, kind, zxid } => self.sent(facts, id, *to, *kind, *zxid, report),
-            Event::Proposed { zxid, .. } => own_epoch(facts, id, *zxid, report),
+            Event::PacketSent { to, kind, zxid } => {
+                self.check_packet(facts, id, *to, *kind, *zxid, report)
+            }
+            Event::Proposed { zxid, .. } => check_proposal_epoch(facts, id, *zxid, report),
             _ => {}
         }
     }
 
-    fn sent(
+    fn check_packet(
         &mut self,
-        facts: &Facts,
+        facts: &ShadowState,
         id: ServerId,
         to: ServerId,
         kind: PacketKind,
         zxid: Zxid,
-        report: &mut Report,
+        report: &mut ViolationLog,
     ) {
         let informs = matches!(kind, PacketKind::Inform | PacketKind::InformAndActivate);
         let proposes = informs || kind == PacketKind::Proposal;
@@ -68,7 +71,7 @@ impl Streams {
                 let why = format!(
                     "leader {id} skipped a proposal for learner {to}: sent {zxid:?} after {last:?}"
                 );
-                report.broken(Invariant::Z15, [id, to], why);
+                report.violation(Invariant::Z15, [id, to], why);
             }
         }
         if commits {
@@ -76,22 +79,22 @@ impl Streams {
             if zxid > stream.proposed {
                 let why =
                     format!("leader {id} sent learner {to} COMMIT {zxid:?} without its proposal");
-                report.broken(Invariant::Z15, [id, to], why);
+                report.violation(Invariant::Z15, [id, to], why);
             } else if has_hole(last) {
                 let why = format!(
                     "leader {id} skipped a COMMIT for learner {to}: sent {zxid:?} after {last:?}"
                 );
-                report.broken(Invariant::Z15, [id, to], why);
+                report.violation(Invariant::Z15, [id, to], why);
             }
         }
     }
 }
 
 /// Checks Z8: a leader proposes only zxids of its own epoch (ZOOKEEPER-1277).
-fn own_epoch(facts: &Facts, id: ServerId, zxid: Zxid, report: &mut Report) {
+fn check_proposal_epoch(facts: &ShadowState, id: ServerId, zxid: Zxid, report: &mut ViolationLog) {
     let epoch = facts.server(id).leading.as_ref().and_then(|leading| leading.epoch);
     if let Some(epoch) = epoch.filter(|epoch| *epoch != zxid.epoch()) {
         let why = format!("leader {id} of epoch {epoch} proposed {zxid:?}");
-        report.broken(Invariant::Z8, [id], why);
+        report.violation(Invariant::Z8, [id], why);
     }
 }

@@ -11,39 +11,39 @@ use zablab_core::sorted::SortedMap;
 use zablab_core::tree::Database;
 use zablab_core::types::{ServerId, Zxid};
 
-use super::facts::Facts;
-use super::{Invariant, Report};
+use super::shadow::ShadowState;
+use super::{Invariant, ViolationLog};
 use crate::fingerprint::Fnv;
 
 /// Records the first state that a serving server had at each zxid.
 #[derive(Clone, Debug, Default, Hash)]
-pub(super) struct Trees {
-    first: SortedMap<Zxid, (State, ServerId)>,
+pub(super) struct TreeChecker {
+    first: SortedMap<Zxid, (StateDigest, ServerId)>,
 }
 
 /// The digests of a server's tree and sessions.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Hash)]
-struct State {
+struct StateDigest {
     tree: u64,
     sessions: u64,
 }
 
-impl State {
-    fn of(database: &Database) -> State {
+impl StateDigest {
+    fn of(database: &Database) -> StateDigest {
         let mut sessions = Fnv::default();
         database.sessions.iter().for_each(|session| session.hash(&mut sessions));
-        State { tree: database.tree.digest(), sessions: sessions.finish() }
+        StateDigest { tree: database.tree.digest(), sessions: sessions.finish() }
     }
 }
 
-impl Trees {
+impl TreeChecker {
     /// Checks a server's state after it has applied a transaction or started serving.
-    pub(super) fn stands(
+    pub(super) fn check_state(
         &mut self,
-        facts: &Facts,
+        facts: &ShadowState,
         id: ServerId,
         database: &Database,
-        report: &mut Report,
+        report: &mut ViolationLog,
     ) {
         let (server, zxid) = (facts.server(id), database.last_zxid);
         // A server with a diverged history is reported by the other invariants.
@@ -51,7 +51,7 @@ impl Trees {
         if !server.serving || !is_known {
             return;
         }
-        let state = State::of(database);
+        let state = StateDigest::of(database);
         let (first, other) = *self.first.entry(zxid).or_insert((state, id));
         if first != state {
             let what = if first.tree == state.tree { "sessions" } else { "trees" };
@@ -59,7 +59,7 @@ impl Trees {
                 "servers {id} and {other} both applied all transactions up to {zxid:?}, but \
                  their {what} differ"
             );
-            report.broken(Invariant::Z16, [id, other], why);
+            report.violation(Invariant::Z16, [id, other], why);
         }
     }
 }

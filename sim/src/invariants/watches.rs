@@ -12,113 +12,113 @@ use zablab_core::types::{Path, Zxid};
 use zablab_core::wire::client::{ErrorCode, Request, Response};
 use zablab_core::wire::records::Stat;
 
-use super::{Invariant, Report};
+use super::{Invariant, ViolationLog};
 use crate::client::Outcome;
-use crate::names::ClientId;
+use crate::ids::ClientId;
 
 /// Tracks the watches of all clients and the znode states that they have seen.
 #[derive(Clone, Debug, Default, Hash)]
-pub(super) struct Watches {
+pub(super) struct WatchChecker {
     /// The pending calls whose replies will reveal the state of a znode.
-    open: SortedMap<CallId, (ClientId, Look)>,
-    clients: SortedMap<ClientId, Seen>,
+    open: SortedMap<CallId, (ClientId, ZnodeAccess)>,
+    clients: SortedMap<ClientId, ClientWatches>,
 }
 
 /// A request whose reply reveals the state of a znode.
 #[derive(Clone, PartialEq, Eq, Debug, Hash)]
-struct Look {
+struct ZnodeAccess {
     path: Path,
-    watch: Option<Kind>,
+    watch: Option<WatchKind>,
     /// True for `exists`, which also sets a watch on a missing znode.
     exists: bool,
 }
 
 /// The kind of a watch.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Hash)]
-enum Kind {
+enum WatchKind {
     Data,
     Children,
 }
 
 /// The watches of one client, and its latest reply and notification.
 #[derive(Clone, Debug, Default, Hash)]
-struct Seen {
+struct ClientWatches {
     /// The last reply on the current connection, and its zxid.
     reply: Option<(CallId, Zxid)>,
     /// The zxid of the last notification on the current connection.
     event: Option<Zxid>,
     /// The watches that have not fired.
-    set: SortedMap<CallId, Set>,
+    set: SortedMap<CallId, ActiveWatch>,
     /// The calls that set persistent watches, which remain after firing.
-    lasting: Vec<CallId>,
+    persistent: Vec<CallId>,
 }
 
 /// A watch that has not fired.
 #[derive(Clone, Debug, Hash)]
-struct Set {
+struct ActiveWatch {
     path: Path,
-    kind: Kind,
+    kind: WatchKind,
     /// The znode state returned by the call that set the watch, if the reply included it.
-    saw: Option<State>,
+    initial_state: Option<ZnodeState>,
     /// The first call that revealed a later state.
-    shown_by: Option<CallId>,
+    revealed_by: Option<CallId>,
 }
 
 /// A znode's state as seen by a watch: its czxid, and its mzxid or pzxid depending on the watch
 /// kind. `None` if the znode does not exist.
-type State = Option<(Zxid, Zxid)>;
+type ZnodeState = Option<(Zxid, Zxid)>;
 
-fn state_of(stat: &Stat, kind: Kind) -> State {
+fn state_of(stat: &Stat, kind: WatchKind) -> ZnodeState {
     match kind {
-        Kind::Data => Some((stat.czxid, stat.mzxid)),
-        Kind::Children => Some((stat.czxid, stat.pzxid)),
+        WatchKind::Data => Some((stat.czxid, stat.mzxid)),
+        WatchKind::Children => Some((stat.czxid, stat.pzxid)),
     }
 }
 
-impl Look {
-    fn of(request: &Request) -> Option<Look> {
+impl ZnodeAccess {
+    fn of(request: &Request) -> Option<ZnodeAccess> {
         let (path, watch, exists) = match request {
-            Request::Exists { path, watch } => (path, watch.then_some(Kind::Data), true),
-            Request::GetData { path, watch } => (path, watch.then_some(Kind::Data), false),
+            Request::Exists { path, watch } => (path, watch.then_some(WatchKind::Data), true),
+            Request::GetData { path, watch } => (path, watch.then_some(WatchKind::Data), false),
             Request::GetChildren { path, watch } | Request::GetChildren2 { path, watch } => {
-                (path, watch.then_some(Kind::Children), false)
+                (path, watch.then_some(WatchKind::Children), false)
             }
             Request::SetData(set) => (&set.path, None, false),
             _ => return None,
         };
-        Some(Look { path: path.clone(), watch, exists })
+        Some(ZnodeAccess { path: path.clone(), watch, exists })
     }
 }
 
-impl Watches {
+impl WatchChecker {
     /// Records the start of a call.
-    pub(super) fn called(&mut self, client: ClientId, call: CallId, request: &Request) {
-        if let Some(look) = Look::of(request) {
+    pub(super) fn on_call(&mut self, client: ClientId, call: CallId, request: &Request) {
+        if let Some(look) = ZnodeAccess::of(request) {
             self.open.insert(call, (client, look));
         } else if matches!(request, Request::AddWatch { .. }) {
-            self.clients.entry(client).or_default().lasting.push(call);
+            self.clients.entry(client).or_default().persistent.push(call);
         }
     }
 
     /// Forgets all state of a client that starts afresh.
-    pub(super) fn begun(&mut self, client: ClientId) {
+    pub(super) fn on_client_reset(&mut self, client: ClientId) {
         self.clients.remove(&client);
     }
 
     /// Records a new connection. The client's watches are kept, even if its local session has
     /// ended.
-    pub(super) fn connected(&mut self, client: ClientId) {
+    pub(super) fn on_connected(&mut self, client: ClientId) {
         let seen = self.clients.entry(client).or_default();
         (seen.reply, seen.event) = (None, None);
     }
 
     /// Checks a completed call, and records any watch that it set.
-    pub(super) fn returned(
+    pub(super) fn on_return(
         &mut self,
         client: ClientId,
         call: CallId,
         outcome: &Outcome,
-        report: &mut Report,
+        report: &mut ViolationLog,
     ) {
         let look = self.open.remove(&call).map(|(_, look)| look);
         let seen = self.clients.entry(client).or_default();
@@ -138,22 +138,25 @@ impl Watches {
         };
         let says = stat.is_some() || !is_there;
         if says {
-            seen.shown(client, call, &look.path, stat, report);
+            seen.check_revealed_state(client, call, &look.path, stat, report);
         }
         if let Some(kind) = look.watch.filter(|_| is_there || look.exists) {
-            let saw = says.then(|| stat.and_then(|stat| state_of(stat, kind)));
-            seen.set.insert(call, Set { path: look.path, kind, saw, shown_by: None });
+            let initial_state = says.then(|| stat.and_then(|stat| state_of(stat, kind)));
+            seen.set.insert(
+                call,
+                ActiveWatch { path: look.path, kind, initial_state, revealed_by: None },
+            );
         }
     }
 
     /// Checks a watch notification against W1, W2 and W3.
-    pub(super) fn told(
+    pub(super) fn on_notification(
         &mut self,
         client: ClientId,
         path: &Path,
         zxid: Option<Zxid>,
         watchers: &[CallId],
-        report: &mut Report,
+        report: &mut ViolationLog,
     ) {
         let seen = self.clients.entry(client).or_default();
         let client = client.0;
@@ -165,7 +168,7 @@ impl Watches {
                 "client {client} was notified of {zxid:?} on {path} after call {call} returned \
                  at {last:?}"
             );
-            report.broken(Invariant::W1, [], why);
+            report.violation(Invariant::W1, [], why);
         }
         if let (Some(zxid), Some(last)) = (zxid, seen.event)
             && zxid < last
@@ -173,20 +176,20 @@ impl Watches {
             let why = format!(
                 "client {client} was notified of {zxid:?} on {path} out of order, after {last:?}"
             );
-            report.broken(Invariant::W2, [], why);
+            report.violation(Invariant::W2, [], why);
         }
         seen.event = zxid.or(seen.event);
-        for call in watchers.iter().filter(|call| !seen.lasting.contains(call)) {
+        for call in watchers.iter().filter(|call| !seen.persistent.contains(call)) {
             let number = call.0;
             let Some(set) = seen.set.remove(call) else {
                 let why = format!(
                     "client {client} was notified of {path} by the watch of call {number}, which \
                      is not active"
                 );
-                report.broken(Invariant::W3, [], why);
+                report.violation(Invariant::W3, [], why);
                 continue;
             };
-            let last = set.saw.flatten().map(|(made, changed)| made.max(changed));
+            let last = set.initial_state.flatten().map(|(made, changed)| made.max(changed));
             if let (Some(zxid), Some(last)) = (zxid, last)
                 && zxid <= last
             {
@@ -194,51 +197,54 @@ impl Watches {
                     "client {client} was notified of {zxid:?} on {path} by the watch of call \
                      {number}, which had already seen {last:?}"
                 );
-                report.broken(Invariant::W3, [], why);
+                report.violation(Invariant::W3, [], why);
             }
         }
     }
 
     /// Checks W4 at the end of the run.
-    pub(super) fn end(&self, report: &mut Report) {
+    pub(super) fn check_at_end(&self, report: &mut ViolationLog) {
         for (client, seen) in &self.clients {
             for (call, set) in &seen.set {
-                let Some(shown_by) = set.shown_by else { continue };
-                let (client, call, shown_by, path) = (client.0, call.0, shown_by.0, &set.path);
+                let Some(revealed_by) = set.revealed_by else { continue };
+                let (client, call, revealed_by, path) =
+                    (client.0, call.0, revealed_by.0, &set.path);
                 let why = format!(
                     "client {client} was never notified of a change to {path} that call {call} \
-                     watched and call {shown_by} observed"
+                     watched and call {revealed_by} observed"
                 );
-                report.broken(Invariant::W4, [], why);
+                report.violation(Invariant::W4, [], why);
             }
         }
     }
 }
 
-impl Seen {
+impl ClientWatches {
     /// Checks W1 for a reply that reveals a znode's state or absence.
-    fn shown(
+    fn check_revealed_state(
         &mut self,
         client: ClientId,
         call: CallId,
         path: &Path,
         stat: Option<&Stat>,
-        report: &mut Report,
+        report: &mut ViolationLog,
     ) {
         for (watch, set) in &mut self.set {
             // Older states are covered by K3 and K4.
             let now = stat.and_then(|stat| state_of(stat, set.kind));
-            let is_later = |saw: State| now > saw || now.is_none() && saw.is_some();
-            if set.path != *path || !set.saw.is_some_and(is_later) {
+            let is_later = |initial_state: ZnodeState| {
+                now > initial_state || now.is_none() && initial_state.is_some()
+            };
+            if set.path != *path || !set.initial_state.is_some_and(is_later) {
                 continue;
             }
-            set.shown_by.get_or_insert(call);
+            set.revealed_by.get_or_insert(call);
             let (client, watch, call) = (client.0, watch.0, call.0);
             let why = format!(
                 "call {call} showed client {client} a change to {path} before the watch of call \
                  {watch} fired"
             );
-            report.broken(Invariant::W1, [], why);
+            report.violation(Invariant::W1, [], why);
         }
     }
 }

@@ -1,32 +1,32 @@
 //! Exports a run as a share link, a script or a JSON trace.
 
-use super::cannot;
-use super::run::Run;
-use crate::formats::json;
-use crate::formats::messages::Problem;
-use crate::formats::zlab::{self, Branch, Move, Place};
-use crate::reel::words;
+use super::interactive_run::InteractiveRun;
+use super::run_error;
+use crate::formats::trace_json;
+use crate::formats::zlab::{self, Branch, BranchPosition, Move};
+use crate::lab::frames::step_text;
+use crate::lab::messages::Problem;
 use crate::script::HEADER;
-use crate::script::acts::Act;
+use crate::script::actions::Action;
 use crate::script::ast::Given;
 use crate::script::spelling::to_legacy;
 use crate::step::Step;
 use crate::timeline::BranchId;
 
 /// Returns a share link with all branches and the cursor at the current position.
-pub(super) fn link(run: &Run) -> Result<String, Problem> {
+pub(super) fn share_link(run: &InteractiveRun) -> Result<String, Problem> {
     let timeline = &run.timeline;
     let mut branches = Vec::new();
     for (number, branch) in timeline.branches().iter().enumerate() {
-        let notes = run.notes[number].iter().map(|note| note.auto);
+        let notes = run.step_infos[number].iter().map(|note| note.auto);
         let moves = moves(run, branch.steps.iter().zip(notes))?;
-        let from = branch.parent.map(|(of, at)| place(run, of, at));
+        let from = branch.parent.map(|(of, at)| branch_position(run, of, at));
         branches.push(Branch { from, moves });
     }
-    let file = zlab::Run {
+    let file = zlab::RecordedRun {
         core: env!("CARGO_PKG_VERSION").to_owned(),
         given: given(run),
-        cursor: place(run, timeline.branch(), timeline.position()),
+        cursor: branch_position(run, timeline.branch(), timeline.position()),
         branches,
         select: None,
         tab: None,
@@ -37,11 +37,11 @@ pub(super) fn link(run: &Run) -> Result<String, Problem> {
 }
 
 /// Returns a script that reproduces the run up to the current position.
-pub(super) fn script(run: &Run) -> Result<String, Problem> {
+pub(super) fn script(run: &InteractiveRun) -> Result<String, Problem> {
     let timeline = &run.timeline;
     let (branch, position) = (timeline.branch(), timeline.position());
     let steps = timeline.steps(branch).take(position);
-    let moves = moves(run, steps.zip(run.autos(branch)))?;
+    let moves = moves(run, steps.zip(run.scheduled_flags(branch)))?;
     let mut text = format!("{HEADER}\n");
     for given in given(run) {
         text += &format!("given {given}\n");
@@ -51,7 +51,7 @@ pub(super) fn script(run: &Run) -> Result<String, Problem> {
             Move::Auto(steps) => format!("step {steps}\n"),
             Move::Act(act) => format!("{act}\n"),
             Move::Step(exact) => {
-                return Err(cannot(format!("cannot express \"{exact}\" as a script action")));
+                return Err(run_error(format!("cannot express \"{exact}\" as a script action")));
             }
         };
     }
@@ -59,23 +59,23 @@ pub(super) fn script(run: &Run) -> Result<String, Problem> {
 }
 
 /// Returns the trace up to the current position as JSON lines.
-pub(super) fn lines(run: &Run) -> String {
-    let lines = run.events();
-    lines.iter().fold(String::new(), |text, event| text + &json::encode(event) + "\n")
+pub(super) fn trace_lines(run: &InteractiveRun) -> String {
+    let trace_lines = run.events();
+    trace_lines.iter().fold(String::new(), |text, event| text + &trace_json::encode(event) + "\n")
 }
 
 /// Returns the `given` settings and the positions of the current branch's manual steps as JSON.
 /// The page uses them to repeat the branch with different settings.
-pub(super) fn schedule(run: &Run) -> String {
+pub(super) fn schedule(run: &InteractiveRun) -> String {
     let given: Vec<String> = given(run).iter().map(to_legacy).collect();
-    let steps = (1..).zip(run.autos(run.timeline.branch()));
+    let steps = (1..).zip(run.scheduled_flags(run.timeline.branch()));
     let chosen: Vec<u64> = steps.filter(|(_, auto)| !auto).map(|(position, _)| position).collect();
     serde_json::json!({ "given": given, "chosen": chosen }).to_string()
 }
 
 /// Returns the `given` lines, including one that names all clients in id order.
-fn given(run: &Run) -> Vec<Given> {
-    let names: Vec<String> = run.names().into_values().collect();
+fn given(run: &InteractiveRun) -> Vec<Given> {
+    let names: Vec<String> = run.client_names().into_values().collect();
     let clients = (!names.is_empty()).then_some(Given::Clients(names));
     let others = run.given.iter().filter(|given| !matches!(given, Given::Clients(_)));
     clients.into_iter().chain(others.cloned()).collect()
@@ -83,10 +83,10 @@ fn given(run: &Run) -> Vec<Given> {
 
 /// Converts steps to moves, one unit per step.
 fn moves<'a>(
-    run: &Run,
+    run: &InteractiveRun,
     steps: impl Iterator<Item = (&'a Step, bool)>,
 ) -> Result<Vec<Move>, Problem> {
-    let names = run.names();
+    let names = run.client_names();
     let mut moves = Vec::new();
     for (step, auto) in steps {
         if auto {
@@ -96,20 +96,21 @@ fn moves<'a>(
             }
             continue;
         }
-        let exact = words::exact(step).map(Move::Step);
-        let step = exact.or_else(|| Act::of_step(step, &names).map(Move::Act));
-        moves.push(step.ok_or_else(|| cannot("cannot export the run: a step has no text form"))?);
+        let exact = step_text::to_exact_step(step).map(Move::Step);
+        let step = exact.or_else(|| Action::from_step(step, &names).map(Move::Act));
+        moves
+            .push(step.ok_or_else(|| run_error("cannot export the run: a step has no text form"))?);
     }
     Ok(moves)
 }
 
 /// Converts an absolute position to a position within the branch that owns that step.
-fn place(run: &Run, branch: BranchId, position: usize) -> Place {
+fn branch_position(run: &InteractiveRun, branch: BranchId, position: usize) -> BranchPosition {
     let mut branch = branch;
-    while position < run.start(branch)
+    while position < run.fork_position(branch)
         && let Some((parent, _)) = run.timeline.branches()[branch.0].parent
     {
         branch = parent;
     }
-    Place { branch: branch.0, position: (position - run.start(branch)) as u64 }
+    BranchPosition { branch: branch.0, position: (position - run.fork_position(branch)) as u64 }
 }

@@ -4,23 +4,25 @@
 //! `messages` module defines the requests and responses; `zablab-wasm` transports them.
 
 mod export;
+pub mod frames;
+mod interactive_run;
 mod lesson_answers;
+pub mod messages;
 mod open;
-mod run;
 
-use zablab_core::types::{Mono, ServerId};
+use zablab_core::types::{MonoTime, ServerId};
 
 use crate::bugs::Bug;
-use crate::formats::messages::{
-    Answer, BranchView, Done, Envelope, ExportForm, More, Parent, Problem, ProblemKind, Request,
-    ServerShort, Short, Source, Steps, View,
+use crate::formats::zlab::{ExactStep, ZlabError};
+use crate::lab::frames::Frame;
+use crate::lab::messages::{
+    BranchView, Done, ExportFormat, Parent, Payload, Problem, ProblemKind, Request,
+    RequestEnvelope, Response, ServerShort, Short, Source, StepSelection, View,
 };
-use crate::formats::zlab::{Exact, ZlabError};
-use crate::reel::Frame;
-use crate::script::{Failure, parse_act};
+use crate::script::{Failure, parse_action};
 use crate::step::Step;
 use crate::timeline::BranchId;
-use run::Run;
+use interactive_run::InteractiveRun;
 
 /// Maximum number of clients in a run. The page draws each one.
 pub const CLIENTS_MAX: usize = 256;
@@ -30,19 +32,19 @@ pub const FRAMES_MAX: u64 = 100_000;
 /// The state behind the lab page: the open run, if any.
 #[derive(Debug, Default)]
 pub struct Lab {
-    run: Option<Run>,
+    run: Option<InteractiveRun>,
 }
 
 /// The frames and the request-specific payload that a request produced.
 #[derive(Debug)]
-struct Made {
+struct Output {
     frames: Vec<Frame>,
-    more: More,
+    more: Payload,
 }
 
-impl Made {
-    fn only(more: More) -> Made {
-        Made { frames: Vec::new(), more }
+impl Output {
+    fn without_frames(more: Payload) -> Output {
+        Output { frames: Vec::new(), more }
     }
 }
 
@@ -53,8 +55,8 @@ impl Lab {
     }
 
     /// Executes a request and returns the response with the request's id.
-    pub fn answer(&mut self, request: Envelope) -> Answer {
-        Answer { id: Some(request.id), result: self.handle(request.ask) }
+    pub fn respond(&mut self, request: RequestEnvelope) -> Response {
+        Response { id: Some(request.id), result: self.handle(request.ask) }
     }
 
     /// Executes a request.
@@ -66,7 +68,7 @@ impl Lab {
             Request::Open(source) => {
                 let (run, made) = match source {
                     Source::Script(text) => open::script(&text)?,
-                    Source::Played(text) => open::played(&text)?,
+                    Source::Played(text) => open::script_run_to_end(&text)?,
                     Source::Zlab(link) => open::link(&link, true)?,
                     Source::Link(link) => open::link(&link, false)?,
                 };
@@ -74,86 +76,93 @@ impl Lab {
                 made
             }
             ask => {
-                let run = self.run.as_mut().ok_or_else(|| cannot("no run is open"))?;
-                carry_out(run, ask)?
+                let run = self.run.as_mut().ok_or_else(|| run_error("no run is open"))?;
+                execute(run, ask)?
             }
         };
-        let run = self.run.as_ref().ok_or_else(|| cannot("no run is open"))?;
+        let run = self.run.as_ref().ok_or_else(|| run_error("no run is open"))?;
         Ok(Done { view: view(run), frames: made.frames, more: made.more })
     }
 }
 
-fn carry_out(run: &mut Run, ask: Request) -> Result<Made, Problem> {
+fn execute(run: &mut InteractiveRun, ask: Request) -> Result<Output, Problem> {
     match ask {
         // `Lab::handle` executes `open` itself.
-        Request::Open(_) => Ok(Made::only(More::Nothing)),
+        Request::Open(_) => Ok(Output::without_frames(Payload::Nothing)),
         Request::Advance { until_us, max_steps } => run.advance(until_us, max_steps),
-        Request::Step(Steps::Count(count)) => {
-            let made = run.advance(Mono(u64::MAX), count)?;
+        Request::Step(StepSelection::Count(count)) => {
+            let made = run.advance(MonoTime(u64::MAX), count)?;
             match made.frames.is_empty() && count > 0 {
-                true => Err(cannot("no more steps are possible")),
+                true => Err(run_error("no more steps are possible")),
                 false => Ok(made),
             }
         }
-        Request::Step(Steps::Step(exact)) => run.exact(exact, None),
+        Request::Step(StepSelection::Step(exact)) => run.take_exact_step(exact, None),
         Request::Act { line, at_us } => match line.strip_prefix("step ") {
             Some(step) => {
-                let exact = Exact::try_from(step.to_owned());
-                run.exact(exact.map_err(|error| cannot(error.to_string()))?, at_us)
+                let exact = ExactStep::try_from(step.to_owned());
+                run.take_exact_step(exact.map_err(|error| run_error(error.to_string()))?, at_us)
             }
-            None => run.act(&parse_act(&line).map_err(|error| Problem::from(&error))?, at_us),
+            None => run.act(&parse_action(&line).map_err(|error| Problem::from(&error))?, at_us),
         },
         Request::Seek { branch, position, forget } => {
-            let (branch, position) = place(run, branch, position)?;
+            let (branch, position) = resolve_position(run, branch, position)?;
             run.seek(branch, position, forget)
         }
         Request::Frames { branch, from, to } => {
-            let (branch, to) = place(run, branch, to)?;
+            let (branch, to) = resolve_position(run, branch, to)?;
             let from = usize::try_from(from).unwrap_or(usize::MAX).min(to);
             if (to - from) as u64 > FRAMES_MAX {
-                return Err(cannot(format!("cannot return more than {FRAMES_MAX} frames")));
+                return Err(run_error(format!("cannot return more than {FRAMES_MAX} frames")));
             }
-            Ok(Made { frames: run.frames(branch, from, to), ..Made::only(More::Nothing) })
+            Ok(Output {
+                frames: run.frames(branch, from, to),
+                ..Output::without_frames(Payload::Nothing)
+            })
         }
-        Request::View { server: None } => Ok(Made::only(More::Nothing)),
-        Request::View { server: Some(sid) } => server(run, sid).map(Made::only),
-        Request::Predict { line } => {
-            Ok(Made::only(More::Answer(lesson_answers::answer_question(run, &line)?)))
-        }
-        Request::Check { predicate } => {
-            Ok(Made::only(More::Value(lesson_answers::check_predicate(run, &predicate)?)))
-        }
+        Request::View { server: None } => Ok(Output::without_frames(Payload::Nothing)),
+        Request::View { server: Some(sid) } => server(run, sid).map(Output::without_frames),
+        Request::Predict { line } => Ok(Output::without_frames(Payload::Answer(
+            lesson_answers::answer_question(run, &line)?,
+        ))),
+        Request::Check { predicate } => Ok(Output::without_frames(Payload::Value(
+            lesson_answers::check_predicate(run, &predicate)?,
+        ))),
         Request::Export { r#as: form } => {
             let data = match form {
-                ExportForm::Zlab => export::link(run)?,
-                ExportForm::Script => export::script(run)?,
-                ExportForm::Jsonl => export::lines(run),
-                ExportForm::Schedule => export::schedule(run),
+                ExportFormat::Zlab => export::share_link(run)?,
+                ExportFormat::Script => export::script(run)?,
+                ExportFormat::Jsonl => export::trace_lines(run),
+                ExportFormat::Schedule => export::schedule(run),
             };
-            Ok(Made::only(More::Data(data)))
+            Ok(Output::without_frames(Payload::Data(data)))
         }
     }
 }
 
-fn place(run: &Run, branch: u64, position: u64) -> Result<(BranchId, usize), Problem> {
+fn resolve_position(
+    run: &InteractiveRun,
+    branch: u64,
+    position: u64,
+) -> Result<(BranchId, usize), Problem> {
     let id = usize::try_from(branch).ok().filter(|id| *id < run.timeline.branches().len());
-    let id = BranchId(id.ok_or_else(|| cannot(format!("unknown branch {branch}")))?);
+    let id = BranchId(id.ok_or_else(|| run_error(format!("unknown branch {branch}")))?);
     let within = usize::try_from(position).ok().filter(|at| *at <= run.timeline.len(id));
     let position = within.ok_or_else(|| {
-        cannot(format!("branch {branch} has only {} steps", run.timeline.len(id)))
+        run_error(format!("branch {branch} has only {} steps", run.timeline.len(id)))
     })?;
     Ok((id, position))
 }
 
-fn server(run: &Run, sid: ServerId) -> Result<More, Problem> {
+fn server(run: &InteractiveRun, sid: ServerId) -> Result<Payload, Problem> {
     let world = run.timeline.world();
     if world.node(sid).is_none() {
-        return Err(cannot(format!("there is no server {sid}")));
+        return Err(run_error(format!("there is no server {sid}")));
     }
-    Ok(More::Server(world.view(sid).map(Box::new)))
+    Ok(Payload::Server(world.view(sid).map(Box::new)))
 }
 
-fn view(run: &Run) -> View {
+fn view(run: &InteractiveRun) -> View {
     let (timeline, world) = (&run.timeline, run.timeline.world());
     let server = |(sid, _)| {
         let view = world.view(sid);
@@ -162,9 +171,9 @@ fn view(run: &Run) -> View {
     let branch = |number: usize| {
         let line = &timeline.branches()[number];
         let parent = line.parent.map(|(of, at)| Parent { branch: of.0 as u64, at: at as u64 });
-        let is_deed = |step: &&Step| !matches!(step, Step::Wait { .. });
-        let first = line.steps.iter().find(is_deed).filter(|_| parent.is_some());
-        let step = first.map(|step| crate::reel::step_words(step, &run.names()));
+        let is_action = |step: &&Step| !matches!(step, Step::Wait { .. });
+        let first = line.steps.iter().find(is_action).filter(|_| parent.is_some());
+        let step = first.map(|step| crate::lab::frames::format_step(step, &run.client_names()));
         BranchView { parent, length: timeline.len(BranchId(number)) as u64, step }
     };
     View {
@@ -179,13 +188,13 @@ fn view(run: &Run) -> View {
 }
 
 /// Returns the error for a request that the run cannot execute in its current state.
-fn cannot(message: impl Into<String>) -> Problem {
+fn run_error(message: impl Into<String>) -> Problem {
     Problem { kind: ProblemKind::Run, message: message.into(), line: None, column: None }
 }
 
 impl From<Failure> for Problem {
     fn from(failure: Failure) -> Problem {
-        cannot(failure.to_string())
+        run_error(failure.to_string())
     }
 }
 

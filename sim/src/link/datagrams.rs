@@ -8,18 +8,18 @@
 use bytes::Bytes;
 use zablab_core::process::PortKind;
 use zablab_core::sorted::{SortedMap, SortedSet};
-use zablab_core::types::Mono;
+use zablab_core::types::MonoTime;
 
-use super::{Cargo, End, EndState, Item, Lane, Link, Net};
-use crate::agenda::{Agenda, Auto, Entry, Rank};
+use super::{EndState, HalfConnection, InFlightSegment, Link, LinkEnd, Net, Segment};
+use crate::event_queue::{EventQueue, Priority, QueueEntry, ScheduledStep};
 use crate::fault::Fault;
-use crate::names::{Host, LaneId, LinkId, Side};
+use crate::ids::{HalfConnectionId, Host, LinkId, Side};
 
 /// The scheduling state of one in-flight datagram.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Hash)]
-pub(super) struct Place {
+pub(super) struct DatagramSlot {
     held: bool,
-    entry: Option<Entry>,
+    entry: Option<QueueEntry>,
 }
 
 /// A received datagram.
@@ -35,9 +35,9 @@ pub struct Datagram {
 
 /// A record of a sent datagram.
 #[derive(Clone, PartialEq, Eq, Debug, Hash)]
-pub struct Posted {
+pub struct SentDatagram {
     /// The half-connection that carries the datagram.
-    pub lane: LaneId,
+    pub lane: HalfConnectionId,
     /// The datagram's sequence number on that half-connection.
     pub seq: u64,
     /// The sender.
@@ -52,61 +52,61 @@ pub struct Posted {
 
 /// The state of all datagram channels.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Hash)]
-pub(super) struct Datagrams {
+pub(super) struct DatagramChannels {
     /// The link for each pair of hosts.
     links: SortedMap<(Host, Host), LinkId>,
-    touched: Vec<(LaneId, u64)>,
-    posted: Vec<Posted>,
+    touched: Vec<(HalfConnectionId, u64)>,
+    posted: Vec<SentDatagram>,
     /// The directions in which every datagram is duplicated.
-    doubled: SortedSet<(Host, Host)>,
+    duplicating_links: SortedSet<(Host, Host)>,
 }
 
 impl Net {
     /// Sends a datagram.
-    pub fn post(&mut self, now: Mono, from: Host, to: Host, bytes: Bytes) {
+    pub fn send_datagram(&mut self, now: MonoTime, from: Host, to: Host, bytes: Bytes) {
         let lane = self.datagram_lane(from, to);
-        if self.datagrams.doubled.contains(&(from, to)) {
-            self.launch(now, lane, bytes.clone());
+        if self.datagrams.duplicating_links.contains(&(from, to)) {
+            self.enqueue_datagram(now, lane, bytes.clone());
         }
-        self.launch(now, lane, bytes);
+        self.enqueue_datagram(now, lane, bytes);
     }
 
     /// Returns the datagrams that were sent since the last call, in order.
-    pub fn take_posted(&mut self) -> Vec<Posted> {
+    pub fn take_sent_datagrams(&mut self) -> Vec<SentDatagram> {
         std::mem::take(&mut self.datagrams.posted)
     }
 
     /// Applies the faults that affect only datagrams.
-    pub(super) fn inject_on_datagrams(&mut self, now: Mono, fault: Fault) {
+    pub(super) fn inject_on_datagrams(&mut self, now: MonoTime, fault: Fault) {
         match fault {
             Fault::Duplicate { lane, seq } => self.duplicate(now, lane, seq),
-            Fault::Double { from, to } => _ = self.datagrams.doubled.insert((from, to)),
+            Fault::Double { from, to } => _ = self.datagrams.duplicating_links.insert((from, to)),
             _ => {}
         }
     }
 
     /// Iterates over the directions in which every datagram is duplicated.
-    pub fn doubled(&self) -> impl Iterator<Item = (Host, Host)> {
-        self.datagrams.doubled.iter().copied()
+    pub fn duplicating_links(&self) -> impl Iterator<Item = (Host, Host)> {
+        self.datagrams.duplicating_links.iter().copied()
     }
 
     /// Marks a datagram for rescheduling.
-    pub(super) fn touch_datagram(&mut self, lane: LaneId, seq: u64) {
+    pub(super) fn mark_datagram_dirty(&mut self, lane: HalfConnectionId, seq: u64) {
         self.datagrams.touched.push((lane, seq));
     }
 
     /// Returns true if the half-connection carries datagrams.
-    pub fn is_for_datagrams(&self, lane: LaneId) -> bool {
+    pub fn carries_datagrams(&self, lane: HalfConnectionId) -> bool {
         self.link(lane.link).is_some_and(|link| link.datagrams)
     }
 
     /// Returns a datagram's entry in the event queue.
-    pub fn scheduled_datagram(&self, lane: LaneId, seq: u64) -> Option<Entry> {
-        self.link(lane.link)?.lane(lane.to).places.get(&seq)?.entry
+    pub fn scheduled_datagram(&self, lane: HalfConnectionId, seq: u64) -> Option<QueueEntry> {
+        self.link(lane.link)?.lane(lane.to).datagram_slots.get(&seq)?.entry
     }
 
     /// Removes a datagram from the network and returns it for delivery.
-    pub fn take_datagram(&mut self, lane: LaneId, seq: u64) -> Option<Datagram> {
+    pub fn take_datagram(&mut self, lane: HalfConnectionId, seq: u64) -> Option<Datagram> {
         let link = self.links.get_mut(&lane.link).filter(|link| link.datagrams)?;
         let (from, to) = (link.end(lane.to.other()).host, link.end(lane.to).host);
         let way = link.lane_mut(lane.to);
@@ -114,35 +114,35 @@ impl Net {
         let item = way.items.remove(place)?;
         self.datagrams.touched.push((lane, seq));
         match item.cargo {
-            Cargo::Message(parts) => {
+            Segment::Message(parts) => {
                 let bytes = parts.into_iter().next().unwrap_or_default();
                 Some(Datagram { from, to, bytes })
             }
-            Cargo::Knock | Cargo::Welcome | Cargo::Closed => None,
+            Segment::Knock | Segment::Welcome | Segment::Closed => None,
         }
     }
 
     /// Sends a second copy of an in-flight datagram.
-    fn duplicate(&mut self, now: Mono, lane: LaneId, seq: u64) {
+    fn duplicate(&mut self, now: MonoTime, lane: HalfConnectionId, seq: u64) {
         let link = self.links.get(&lane.link).filter(|link| link.datagrams);
         let item = link.and_then(|link| link.in_flight(lane.to).find(|item| item.seq == seq));
-        if let Some(Cargo::Message(parts)) = item.map(|item| &item.cargo) {
+        if let Some(Segment::Message(parts)) = item.map(|item| &item.cargo) {
             let bytes = parts.first().cloned().unwrap_or_default();
-            self.launch(now, lane, bytes);
+            self.enqueue_datagram(now, lane, bytes);
         }
     }
 
     /// Drops an in-flight datagram.
-    pub(super) fn drop_datagram(&mut self, lane: LaneId, seq: u64) {
+    pub(super) fn drop_datagram(&mut self, lane: HalfConnectionId, seq: u64) {
         if self.take_datagram(lane, seq).is_some() {
             self.lost.push((lane, seq));
         }
     }
 
     /// Holds an in-flight datagram until it is released.
-    pub(super) fn hold_datagram(&mut self, lane: LaneId, seq: u64) {
+    pub(super) fn hold_datagram(&mut self, lane: HalfConnectionId, seq: u64) {
         let Some(link) = self.links.get_mut(&lane.link) else { return };
-        if let Some(place) = link.lane_mut(lane.to).places.get_mut(&seq) {
+        if let Some(place) = link.lane_mut(lane.to).datagram_slots.get_mut(&seq) {
             place.held = true;
             self.datagrams.touched.push((lane, seq));
         }
@@ -150,18 +150,18 @@ impl Net {
 
     /// Releases all held datagrams and turns off duplication.
     pub(super) fn heal_datagrams(&mut self) {
-        self.datagrams.doubled = SortedSet::new();
+        self.datagrams.duplicating_links = SortedSet::new();
         for id in self.datagrams.links.values().copied().collect::<Vec<_>>() {
             for to in [Side::Opener, Side::Acceptor] {
-                self.release_datagrams(LaneId { link: id, to });
+                self.release_datagrams(HalfConnectionId { link: id, to });
             }
         }
     }
 
     /// Releases the held datagrams of one half-connection.
-    pub(super) fn release_datagrams(&mut self, lane: LaneId) {
+    pub(super) fn release_datagrams(&mut self, lane: HalfConnectionId) {
         let Some(link) = self.links.get_mut(&lane.link) else { return };
-        for (seq, place) in &mut link.lane_mut(lane.to).places {
+        for (seq, place) in &mut link.lane_mut(lane.to).datagram_slots {
             place.held = false;
             self.datagrams.touched.push((lane, *seq));
         }
@@ -170,22 +170,22 @@ impl Net {
     /// Drops all datagrams in flight from one host to another.
     pub(super) fn drop_datagrams(&mut self, from: Host, to: Host) {
         let Some(id) = self.datagrams.links.get(&(from.min(to), from.max(to))) else { return };
-        let lane = LaneId { link: *id, to: side_of(from, to) };
+        let lane = HalfConnectionId { link: *id, to: receiving_side(from, to) };
         let Some(link) = self.links.get(id) else { return };
-        let under_way: Vec<u64> = link.in_flight(lane.to).map(|item| item.seq).collect();
-        for seq in under_way {
+        let in_flight: Vec<u64> = link.in_flight(lane.to).map(|item| item.seq).collect();
+        for seq in in_flight {
             self.drop_datagram(lane, seq);
         }
     }
 
     /// Marks all datagrams in flight to a host for rescheduling.
-    pub(super) fn touch_datagrams_to(&mut self, host: Host) {
+    pub(super) fn mark_datagrams_dirty_to(&mut self, host: Host) {
         for id in self.datagrams.links.values() {
             let Some(link) = self.links.get(id) else { continue };
             for to in [Side::Opener, Side::Acceptor] {
                 if link.end(to).host == host {
                     let seqs = link.in_flight(to).map(|item| item.seq);
-                    let lane = LaneId { link: *id, to };
+                    let lane = HalfConnectionId { link: *id, to };
                     self.datagrams.touched.extend(seqs.map(|seq| (lane, seq)));
                 }
             }
@@ -193,70 +193,70 @@ impl Net {
     }
 
     /// Updates the event queue for all changed datagrams.
-    pub(super) fn reschedule_datagrams(&mut self, agenda: &mut Agenda) {
+    pub(super) fn reschedule_datagrams(&mut self, agenda: &mut EventQueue) {
         while let Some((lane, seq)) = self.datagrams.touched.pop() {
             let Some(link) = self.links.get_mut(&lane.link) else { continue };
             let (from, to) = (link.end(lane.to.other()).host, link.end(lane.to).host);
             let way = link.lane_mut(lane.to);
             let due = way.items.iter().find(|item| item.seq == seq).map(|item| item.due);
-            let Some(place) = way.places.get_mut(&seq) else { continue };
-            let what = Auto::Deliver { lane, seq };
-            let waits = place.held || self.asleep.contains(&to);
-            let entry = due.filter(|_| !waits).map(|due| Entry {
+            let Some(place) = way.datagram_slots.get_mut(&seq) else { continue };
+            let what = ScheduledStep::Deliver { lane, seq };
+            let waits = place.held || self.paused_hosts.contains(&to);
+            let entry = due.filter(|_| !waits).map(|due| QueueEntry {
                 due,
-                rank: Rank::Message,
+                rank: Priority::Message,
                 from,
                 to,
                 what,
             });
             agenda.replace(&mut place.entry, entry);
             if due.is_none() {
-                way.places.remove(&seq);
+                way.datagram_slots.remove(&seq);
             }
         }
     }
 
     /// Returns the datagram half-connection from one host to another, creating its link if needed.
-    fn datagram_lane(&mut self, from: Host, to: Host) -> LaneId {
+    fn datagram_lane(&mut self, from: Host, to: Host) -> HalfConnectionId {
         let pair = (from.min(to), from.max(to));
         let link = *self.datagrams.links.entry(pair).or_insert_with(|| {
             let id = LinkId(self.next_link);
             self.next_link += 1;
-            let end = |host| End { host, conn: None, state: EndState::Open };
+            let end = |host| LinkEnd { host, conn: None, state: EndState::Open };
             let link = Link {
                 // ZooKeeper servers use datagrams only for elections.
                 port: PortKind::Election,
                 datagrams: true,
                 opener: end(pair.0),
                 acceptor: end(pair.1),
-                to_opener: Lane::default(),
-                to_acceptor: Lane::default(),
+                to_opener: HalfConnection::default(),
+                to_acceptor: HalfConnection::default(),
             };
             self.links.insert(id, link);
             id
         });
-        LaneId { link, to: side_of(from, to) }
+        HalfConnectionId { link, to: receiving_side(from, to) }
     }
 
     /// Enqueues one datagram. It may be reordered, and is dropped if the direction is blocked.
-    fn launch(&mut self, now: Mono, lane: LaneId, bytes: Bytes) {
-        let (delay_us, is_lost) = (self.draw_delay(lane), self.draw_loss(lane));
+    fn enqueue_datagram(&mut self, now: MonoTime, lane: HalfConnectionId, bytes: Bytes) {
+        let (delay_us, is_lost) = (self.sample_delay(lane), self.sample_loss(lane));
         let Some(link) = self.links.get_mut(&lane.link) else { return };
         let way = (link.end(lane.to.other()).host, link.end(lane.to).host);
         let target = link.lane_mut(lane.to);
         let seq = target.next_seq;
         target.next_seq += 1;
-        let due = Mono(now.0 + delay_us);
+        let due = MonoTime(now.0 + delay_us);
         let ((from, to), len) = (way, bytes.len() as u64);
-        let cargo = Cargo::Message(vec![bytes.clone()]);
-        target.items.push_back(Item { seq, sent: now, due, cargo });
-        target.places.insert(seq, Place::default());
+        let cargo = Segment::Message(vec![bytes.clone()]);
+        target.items.push_back(InFlightSegment { seq, sent: now, due, cargo });
+        target.datagram_slots.insert(seq, DatagramSlot::default());
         self.datagrams.touched.push((lane, seq));
-        let lost = (is_lost || self.is_cut(from, to)).then_some(bytes);
+        let lost = (is_lost || self.is_blocked(from, to)).then_some(bytes);
         if lost.is_some() {
             self.drop_datagram(lane, seq);
         }
-        self.datagrams.posted.push(Posted { lane, seq, from, to, bytes: len, lost });
+        self.datagrams.posted.push(SentDatagram { lane, seq, from, to, bytes: len, lost });
     }
 }
 
@@ -264,18 +264,18 @@ impl Link {
     /// Returns true if a message in the direction `to` is held, or is queued after a held message.
     pub fn is_held(&self, to: Side, seq: u64) -> bool {
         match self.datagrams {
-            true => self.lane(to).places.get(&seq).is_some_and(|place| place.held),
+            true => self.lane(to).datagram_slots.get(&seq).is_some_and(|place| place.held),
             false => self.held(to).is_some_and(|first| seq >= first),
         }
     }
 
     /// Returns true if any message in the direction `to` is held.
-    pub fn holds_anything(&self, to: Side) -> bool {
-        self.held(to).is_some() || self.lane(to).places.values().any(|place| place.held)
+    pub fn has_held_messages(&self, to: Side) -> bool {
+        self.held(to).is_some() || self.lane(to).datagram_slots.values().any(|place| place.held)
     }
 }
 
 /// Returns the receiving side of the datagram link between two hosts.
-fn side_of(from: Host, to: Host) -> Side {
+fn receiving_side(from: Host, to: Host) -> Side {
     if to < from { Side::Opener } else { Side::Acceptor }
 }

@@ -6,28 +6,28 @@ use zablab_core::types::ServerId;
 
 const A: Host = Host::Server(ServerId(1));
 const B: Host = Host::Server(ServerId(2));
-const CALL: ConnId = ConnId::outgoing(1);
-const ANSWER: ConnId = ConnId(1);
+const A_CONN: ConnId = ConnId::outgoing(1);
+const B_CONN: ConnId = ConnId(1);
 
 /// A network with its event queue. `next` delivers the earliest segment.
-struct Bench {
+struct TestNetwork {
     net: Net,
-    agenda: Agenda,
-    now: Mono,
+    agenda: EventQueue,
+    now: MonoTime,
 }
 
-impl Bench {
-    fn new() -> Bench {
+impl TestNetwork {
+    fn new() -> TestNetwork {
         let net = Net::new(&Timing { give_up_ms: 1000, ..Timing::default() }, 1);
-        Bench { net, agenda: Agenda::default(), now: Mono(0) }
+        TestNetwork { net, agenda: EventQueue::default(), now: MonoTime(0) }
     }
 
     /// Creates a network with an established connection from A to B.
-    fn connected() -> Bench {
-        let mut bench = Bench::new();
-        bench.net.open(bench.now, A, CALL, B, PortKind::Election);
+    fn connected() -> TestNetwork {
+        let mut bench = TestNetwork::new();
+        bench.net.open(bench.now, A, A_CONN, B, PortKind::Election);
         assert!(matches!(bench.next(), Some(Arrival::Knock { .. })));
-        bench.net.accept(bench.now, LinkId(1), ANSWER);
+        bench.net.accept(bench.now, LinkId(1), B_CONN);
         assert!(matches!(bench.next(), Some(Arrival::Up { .. })));
         bench
     }
@@ -37,12 +37,12 @@ impl Bench {
         let entry = *self.agenda.first()?;
         self.now = self.now.max(entry.due);
         match entry.what {
-            Auto::Deliver { lane, .. } => self.net.arrive(lane)?.1,
-            Auto::GiveUp { lane } => self.net.give_up(self.now, lane),
-            Auto::Tick { .. }
-            | Auto::CompleteIo { .. }
-            | Auto::CompleteSnapshot { .. }
-            | Auto::Planned => None,
+            ScheduledStep::Deliver { lane, .. } => self.net.arrive(lane)?.1,
+            ScheduledStep::GiveUp { lane } => self.net.abort_on_timeout(self.now, lane),
+            ScheduledStep::Tick { .. }
+            | ScheduledStep::CompleteIo { .. }
+            | ScheduledStep::CompleteSnapshot { .. }
+            | ScheduledStep::Planned => None,
         }
     }
 
@@ -71,21 +71,21 @@ impl Bench {
 
 #[test]
 fn messages_arrive_in_order_after_their_delay() {
-    let mut bench = Bench::connected();
-    bench.send(A, CALL, "one");
-    bench.send(A, CALL, "two");
+    let mut bench = TestNetwork::connected();
+    bench.send(A, A_CONN, "one");
+    bench.send(A, A_CONN, "two");
     let sent = bench.now;
     bench.expect_text("one");
     bench.expect_text("two");
-    assert_eq!(bench.now, Mono(sent.0 + 10_000));
+    assert_eq!(bench.now, MonoTime(sent.0 + 10_000));
     assert_eq!(bench.next(), None);
 }
 
 #[test]
 fn close_arrives_after_sent_messages() {
-    let mut bench = Bench::connected();
-    bench.send(A, CALL, "last");
-    bench.net.close(bench.now, A, CALL);
+    let mut bench = TestNetwork::connected();
+    bench.send(A, A_CONN, "last");
+    bench.net.close(bench.now, A, A_CONN);
     bench.expect_text("last");
     bench.expect_down(B);
     assert_eq!((bench.next(), bench.net.links().count()), (None, 0));
@@ -93,30 +93,30 @@ fn close_arrives_after_sent_messages() {
 
 #[test]
 fn refusal_takes_one_round_trip() {
-    let mut bench = Bench::new();
-    bench.net.open(bench.now, A, CALL, B, PortKind::Quorum);
+    let mut bench = TestNetwork::new();
+    bench.net.open(bench.now, A, A_CONN, B, PortKind::Quorum);
     bench.next();
     bench.net.refuse(bench.now, LinkId(1));
     bench.expect_down(A);
-    assert_eq!(bench.now, Mono(20_000));
+    assert_eq!(bench.now, MonoTime(20_000));
     assert_eq!((bench.next(), bench.net.links().count()), (None, 0));
 }
 
 #[test]
 fn short_partition_delays_and_long_one_leaves_half_open() {
-    let mut bench = Bench::connected();
+    let mut bench = TestNetwork::connected();
     bench.inject(Fault::CutOneWay { from: A, to: B });
-    bench.send(A, CALL, "late");
+    bench.send(A, A_CONN, "late");
     bench.inject(Fault::Heal { a: A, b: B });
     bench.expect_text("late");
     bench.inject(Fault::CutOneWay { from: A, to: B });
-    bench.send(A, CALL, "never");
-    bench.send(B, ANSWER, "back");
+    bench.send(A, A_CONN, "never");
+    bench.send(B, B_CONN, "back");
     bench.expect_text("back");
     bench.expect_down(A);
     assert_eq!(bench.net.take_lost().len(), 1);
     // B's end is half-open, so its messages are silently dropped.
-    bench.send(B, ANSWER, "lost");
+    bench.send(B, B_CONN, "lost");
     assert_eq!(bench.next(), None);
     bench.net.heal_all();
     bench.expect_down(B);
@@ -124,11 +124,12 @@ fn short_partition_delays_and_long_one_leaves_half_open() {
 
 #[test]
 fn losing_message_keeps_earlier_messages() {
-    let mut bench = Bench::connected();
-    bench.send(A, CALL, "one");
+    let mut bench = TestNetwork::connected();
+    bench.send(A, A_CONN, "one");
     let parts = vec![Bytes::from_static(b"two")];
-    let (lane, seq, _) = bench.net.send(bench.now, A, CALL, parts).expect("the connection is open");
-    bench.send(A, CALL, "three");
+    let (lane, seq, _) =
+        bench.net.send(bench.now, A, A_CONN, parts).expect("the connection is open");
+    bench.send(A, A_CONN, "three");
     bench.inject(Fault::Lose { lane, seq });
     bench.expect_text("one");
     bench.expect_down(B);
@@ -138,8 +139,8 @@ fn losing_message_keeps_earlier_messages() {
 
 #[test]
 fn crash_notifies_peer_and_drops_in_flight_messages() {
-    let mut bench = Bench::connected();
-    bench.send(A, CALL, "undelivered");
+    let mut bench = TestNetwork::connected();
+    bench.send(A, A_CONN, "undelivered");
     bench.net.crash(bench.now, B);
     bench.expect_down(A);
     assert_eq!(bench.next(), None);
@@ -147,10 +148,11 @@ fn crash_notifies_peer_and_drops_in_flight_messages() {
 
 #[test]
 fn held_message_blocks_later_messages() {
-    let mut bench = Bench::connected();
-    bench.send(A, CALL, "one");
+    let mut bench = TestNetwork::connected();
+    bench.send(A, A_CONN, "one");
     let parts = vec![Bytes::from_static(b"two")];
-    let (lane, seq, _) = bench.net.send(bench.now, A, CALL, parts).expect("the connection is open");
+    let (lane, seq, _) =
+        bench.net.send(bench.now, A, A_CONN, parts).expect("the connection is open");
     bench.inject(Fault::Hold { lane, seq });
     bench.expect_text("one");
     assert_eq!(bench.next(), None);
@@ -160,43 +162,43 @@ fn held_message_blocks_later_messages() {
 
 #[test]
 fn socket_buffer_drains_as_bytes_arrive() {
-    let mut bench = Bench::connected();
+    let mut bench = TestNetwork::connected();
     let big = Bytes::from(vec![0; SOCKET_BUFFER as usize]);
-    bench.net.send(bench.now, A, CALL, vec![big]);
-    bench.send(A, CALL, "more");
-    let through = |bench: &mut Bench| bench.net.next_drained().map(|word| word.through);
+    bench.net.send(bench.now, A, A_CONN, vec![big]);
+    bench.send(A, A_CONN, "more");
+    let through = |bench: &mut TestNetwork| bench.net.next_drained().map(|word| word.through);
     assert_eq!(through(&mut bench), Some(SOCKET_BUFFER));
     bench.next();
     assert_eq!(through(&mut bench), Some(SOCKET_BUFFER + 4));
 }
 
 /// Delivers all scheduled datagrams and returns their payloads in order.
-fn drain(bench: &mut Bench) -> Vec<String> {
+fn drain(bench: &mut TestNetwork) -> Vec<String> {
     let mut texts = Vec::new();
     loop {
         bench.net.reschedule(&mut bench.agenda);
         let Some(entry) = bench.agenda.first().copied() else { return texts };
         bench.now = bench.now.max(entry.due);
-        let Auto::Deliver { lane, seq } = entry.what else { panic!("{entry:?}") };
+        let ScheduledStep::Deliver { lane, seq } = entry.what else { panic!("{entry:?}") };
         let datagram =
             bench.net.take_datagram(lane, seq).expect("a scheduled datagram is in flight");
         texts.push(String::from_utf8_lossy(&datagram.bytes).into_owned());
     }
 }
 
-fn post(bench: &mut Bench, text: &'static str) -> (LaneId, u64) {
-    bench.net.post(bench.now, A, B, Bytes::from_static(text.as_bytes()));
-    let posted = bench.net.take_posted();
+fn send_datagram(bench: &mut TestNetwork, text: &'static str) -> (HalfConnectionId, u64) {
+    bench.net.send_datagram(bench.now, A, B, Bytes::from_static(text.as_bytes()));
+    let posted = bench.net.take_sent_datagrams();
     posted.last().map(|posted| (posted.lane, posted.seq)).expect("a datagram was just sent")
 }
 
 #[test]
 fn datagrams_can_be_reordered_and_duplicated() {
-    let mut bench = Bench::new();
+    let mut bench = TestNetwork::new();
     bench.inject(Fault::Delay { from: A, to: B, delay_us: 30_000 });
-    post(&mut bench, "slow");
+    send_datagram(&mut bench, "slow");
     bench.inject(Fault::Delay { from: A, to: B, delay_us: 10_000 });
-    let (lane, seq) = post(&mut bench, "fast");
+    let (lane, seq) = send_datagram(&mut bench, "fast");
     bench.inject(Fault::Duplicate { lane, seq });
     assert_eq!(drain(&mut bench), ["fast", "fast", "slow"]);
     assert!(bench.net.take_lost().is_empty());
@@ -204,10 +206,10 @@ fn datagrams_can_be_reordered_and_duplicated() {
 
 #[test]
 fn losing_or_holding_datagram_affects_no_other() {
-    let mut bench = Bench::new();
-    let (lane, lost) = post(&mut bench, "lost");
-    let (_, held) = post(&mut bench, "held");
-    post(&mut bench, "other");
+    let mut bench = TestNetwork::new();
+    let (lane, lost) = send_datagram(&mut bench, "lost");
+    let (_, held) = send_datagram(&mut bench, "held");
+    send_datagram(&mut bench, "other");
     bench.inject(Fault::Lose { lane, seq: lost });
     bench.inject(Fault::Hold { lane, seq: held });
     assert_eq!(bench.net.take_lost(), [(lane, lost)]);
@@ -217,24 +219,24 @@ fn losing_or_holding_datagram_affects_no_other() {
     assert_eq!(drain(&mut bench), ["held"]);
     bench.inject(Fault::Lose { lane, seq: held });
     bench.inject(Fault::Duplicate { lane, seq: lost });
-    assert!(bench.net.take_lost().is_empty() && bench.net.take_posted().is_empty());
+    assert!(bench.net.take_lost().is_empty() && bench.net.take_sent_datagrams().is_empty());
 }
 
 #[test]
 fn one_way_partition_drops_new_and_in_flight_datagrams() {
-    let mut bench = Bench::new();
-    let (lane, under_way) = post(&mut bench, "under way");
-    bench.net.post(bench.now, B, A, Bytes::from_static(b"back"));
-    let back = bench.net.take_posted()[0].lane;
+    let mut bench = TestNetwork::new();
+    let (lane, under_way) = send_datagram(&mut bench, "under way");
+    bench.net.send_datagram(bench.now, B, A, Bytes::from_static(b"back"));
+    let back = bench.net.take_sent_datagrams()[0].lane;
     assert_eq!((back.link, back.to), (lane.link, lane.to.other()));
     bench.inject(Fault::CutOneWay { from: A, to: B });
-    let (_, late) = post(&mut bench, "sent while cut");
+    let (_, late) = send_datagram(&mut bench, "sent while cut");
     assert_eq!(bench.net.take_lost(), [(lane, under_way), (lane, late)]);
-    bench.net.post(bench.now, A, B, Bytes::from_static(b"unheard"));
-    assert_eq!(bench.net.take_posted()[0].lost.as_deref(), Some(&b"unheard"[..]));
+    bench.net.send_datagram(bench.now, A, B, Bytes::from_static(b"unheard"));
+    assert_eq!(bench.net.take_sent_datagrams()[0].lost.as_deref(), Some(&b"unheard"[..]));
     assert_eq!(drain(&mut bench), ["back"]);
     bench.inject(Fault::Heal { a: A, b: B });
-    post(&mut bench, "healed");
+    send_datagram(&mut bench, "healed");
     bench.inject(Fault::Reset { link: lane.link });
     bench.net.crash(bench.now, A);
     assert_eq!(drain(&mut bench), ["healed"]);
@@ -242,23 +244,23 @@ fn one_way_partition_drops_new_and_in_flight_datagrams() {
 
 #[test]
 fn duplication_lasts_until_healed() {
-    let mut bench = Bench::new();
+    let mut bench = TestNetwork::new();
     bench.inject(Fault::Double { from: A, to: B });
-    post(&mut bench, "there");
-    bench.net.post(bench.now, B, A, Bytes::from_static(b"back"));
-    assert_eq!(bench.net.take_posted().len(), 1, "only one direction is doubled");
+    send_datagram(&mut bench, "there");
+    bench.net.send_datagram(bench.now, B, A, Bytes::from_static(b"back"));
+    assert_eq!(bench.net.take_sent_datagrams().len(), 1, "only one direction is doubled");
     assert_eq!(drain(&mut bench), ["there", "there", "back"]);
     bench.inject(Fault::HealAll);
-    post(&mut bench, "healed");
+    send_datagram(&mut bench, "healed");
     assert_eq!(drain(&mut bench), ["healed"]);
 }
 
 #[test]
 fn power_failure_keeps_connection_with_reused_id() {
-    let mut bench = Bench::connected();
+    let mut bench = TestNetwork::connected();
     // A closes, restarts, and opens a connection with the same id before B has noticed.
-    bench.net.close(bench.now, A, CALL);
-    bench.net.open(bench.now, A, CALL, B, PortKind::Election);
+    bench.net.close(bench.now, A, A_CONN);
+    bench.net.open(bench.now, A, A_CONN, B, PortKind::Election);
     bench.net.power_off(bench.now, B);
-    assert_eq!(bench.net.conns_of(A), [CALL]);
+    assert_eq!(bench.net.conns_of(A), [A_CONN]);
 }

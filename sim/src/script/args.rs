@@ -6,12 +6,12 @@ use std::fmt::{self, Display, Formatter, Write as _};
 use zablab_core::types::{ServerId, Zxid};
 
 use crate::clock::PPM_MAX;
-use crate::fault::{Keep, Stored};
+use crate::fault::{CorruptionTarget, CrashOutcome};
 use crate::paxos;
 
 /// A set of servers.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Sids {
+pub enum ServerSelector {
     /// Every server.
     All,
     /// All voting servers.
@@ -35,7 +35,7 @@ pub enum HostName {
 
 /// A direction between two hosts.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Way {
+pub struct Direction {
     /// The sender.
     pub from: HostName,
     /// The receiver.
@@ -57,7 +57,7 @@ pub enum MessageKind {
 
 /// A direction between two servers.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct ServerWay {
+pub struct ServerDirection {
     /// The sender.
     pub from: ServerId,
     /// The receiver.
@@ -66,7 +66,7 @@ pub struct ServerWay {
 
 /// The size and direction of a clock jump.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Jump {
+pub struct ClockJump {
     /// Whether the clock jumps backward.
     pub back: bool,
     /// The size of the jump.
@@ -75,20 +75,20 @@ pub struct Jump {
 
 /// An integer in the range `MIN..=MAX`.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Within<const MIN: i32, const MAX: i32>(pub i32);
+pub struct Bounded<const MIN: i32, const MAX: i32>(pub i32);
 
 /// A packet loss rate in percent. Use a partition for 100 percent.
-pub type Percent = Within<0, 99>;
+pub type Percent = Bounded<0, 99>;
 /// A clock drift in parts per million.
-pub type Ppm = Within<{ -PPM_MAX }, PPM_MAX>;
+pub type Ppm = Bounded<{ -PPM_MAX }, PPM_MAX>;
 /// The number of random faults to schedule.
-pub type Times = Within<1, 100>;
+pub type FaultCount = Bounded<1, 100>;
 
 /// A client, by its name.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct ClientName(pub HostName);
 
-impl<const MIN: i32, const MAX: i32> Display for Within<MIN, MAX> {
+impl<const MIN: i32, const MAX: i32> Display for Bounded<MIN, MAX> {
     fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
         self.0.fmt(f)
     }
@@ -100,37 +100,37 @@ impl Display for ClientName {
     }
 }
 
-impl Sids {
+impl ServerSelector {
     /// Returns the set that contains only `server`.
-    pub(crate) fn one(server: ServerId) -> Sids {
-        Sids::List(vec![(server, server)])
+    pub(crate) fn one(server: ServerId) -> ServerSelector {
+        ServerSelector::List(vec![(server, server)])
     }
 }
 
-impl Jump {
+impl ClockJump {
     /// Returns the jump in milliseconds, negative for a backward jump.
     pub(super) fn ms(self) -> i64 {
         (self.by.0 / 1000) as i64 * if self.back { -1 } else { 1 }
     }
 
-    pub(super) fn of_ms(ms: i64) -> Jump {
-        Jump { back: ms < 0, by: Duration(ms.unsigned_abs().saturating_mul(1000)) }
+    pub(super) fn from_ms(ms: i64) -> ClockJump {
+        ClockJump { back: ms < 0, by: Duration(ms.unsigned_abs().saturating_mul(1000)) }
     }
 }
 
-impl Display for Sids {
+impl Display for ServerSelector {
     fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
         match self {
-            Sids::All => f.write_str("all"),
-            Sids::Voters => f.write_str("voters"),
-            Sids::Observers => f.write_str("observers"),
-            Sids::Up => f.write_str("up"),
-            Sids::List(items) => {
+            ServerSelector::All => f.write_str("all"),
+            ServerSelector::Voters => f.write_str("voters"),
+            ServerSelector::Observers => f.write_str("observers"),
+            ServerSelector::Up => f.write_str("up"),
+            ServerSelector::List(items) => {
                 for (index, (first, last)) in items.iter().enumerate() {
                     f.write_str(if index == 0 { "" } else { "," })?;
-                    write!(f, "{}", Named(*first))?;
+                    write!(f, "{}", DisplayId(*first))?;
                     if first != last {
-                        write!(f, "..{}", Named(*last))?;
+                        write!(f, "..{}", DisplayId(*last))?;
                     }
                 }
                 Ok(())
@@ -142,13 +142,13 @@ impl Display for Sids {
 impl Display for HostName {
     fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
         match self {
-            HostName::Server(sid) => write!(f, "{}", Named(*sid)),
+            HostName::Server(sid) => write!(f, "{}", DisplayId(*sid)),
             HostName::Client(name) => f.write_str(name),
         }
     }
 }
 
-impl Display for Way {
+impl Display for Direction {
     fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
         write!(f, "{}->{}", self.from, self.to)
     }
@@ -165,11 +165,11 @@ impl Display for MessageKind {
 }
 
 /// Displays a server by its id, and a Paxos proposer or learner by its name.
-pub(super) struct Named(pub(super) ServerId);
+pub(super) struct DisplayId(pub(super) ServerId);
 
-impl Display for Named {
+impl Display for DisplayId {
     fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
-        match paxos::name_of(self.0) {
+        match paxos::proposer_or_learner_name(self.0) {
             Some(name) => f.write_str(&name),
             None => write!(f, "{}", self.0),
         }
@@ -203,13 +203,13 @@ impl Display for Duration {
     }
 }
 
-impl Display for Stored {
+impl Display for CorruptionTarget {
     fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
         match self {
-            Stored::Record(zxid) => write!(f, "record {}", Pair(*zxid)),
-            Stored::Snapshot(zxid) => write!(f, "snapshot {}", Pair(*zxid)),
-            Stored::AcceptedEpoch => f.write_str("accepted-epoch"),
-            Stored::CurrentEpoch => f.write_str("current-epoch"),
+            CorruptionTarget::Record(zxid) => write!(f, "record {}", Pair(*zxid)),
+            CorruptionTarget::Snapshot(zxid) => write!(f, "snapshot {}", Pair(*zxid)),
+            CorruptionTarget::AcceptedEpoch => f.write_str("accepted-epoch"),
+            CorruptionTarget::CurrentEpoch => f.write_str("current-epoch"),
         }
     }
 }
@@ -233,24 +233,26 @@ impl Display for Quoted<'_> {
     }
 }
 
-impl Display for ServerWay {
+impl Display for ServerDirection {
     fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
         write!(f, "{}->{}", self.from, self.to)
     }
 }
 
-impl Display for Jump {
+impl Display for ClockJump {
     fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
         write!(f, "{}{}", if self.back { "back " } else { "" }, self.by)
     }
 }
 
-impl Display for Keep {
+impl Display for CrashOutcome {
     fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
         match *self {
-            Keep::NOTHING => f.write_str("nothing"),
-            Keep::ALL => f.write_str("all"),
-            Keep { reached, data, torn, names } => write!(f, "{reached},{data},{torn},{names}"),
+            CrashOutcome::NOTHING => f.write_str("nothing"),
+            CrashOutcome::ALL => f.write_str("all"),
+            CrashOutcome { reached, data, torn, names } => {
+                write!(f, "{reached},{data},{torn},{names}")
+            }
         }
     }
 }

@@ -2,14 +2,14 @@
 //!
 //! Comments and blank lines are not kept, so expected output is rewritten in the source text.
 
-use zablab_core::config::{CrossEpoch, ElectionAlg};
+use zablab_core::config::{CrossEpochSync, ElectionAlg};
 use zablab_core::paxos::{Ballot, Proposal};
 use zablab_core::quorum::GroupId;
 use zablab_core::types::{Epoch, ServerId, Zxid};
 
-pub use super::acts::Act;
-pub use super::args::{HostName, MessageKind, Sids, Way};
-pub use super::client_act::{ClientAct, Data, Part, Read, Write};
+pub use super::actions::Action;
+pub use super::args::{Direction, HostName, MessageKind, ServerSelector};
+pub use super::client_action::{ClientAction, Data, MultiPart, Read, Write};
 pub use super::reconfig::Reconfig;
 use super::vocabulary::{ClientFn, NodeFn, PaxosFn, ServerFn};
 
@@ -28,12 +28,12 @@ pub struct Line {
     /// The command on this line.
     pub command: Command,
     /// The expected output, or `None` if the output is not checked.
-    pub expected: Option<Block>,
+    pub expected: Option<OutputBlock>,
 }
 
 /// A block of expected output.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Block {
+pub struct OutputBlock {
     /// The line number of the `----` separator (1-based).
     pub number: u32,
     /// The expected output lines.
@@ -46,7 +46,7 @@ pub enum Command {
     /// Defines part of the initial state.
     Given(Given),
     /// Performs an action.
-    Act(Act),
+    Act(Action),
     /// Lets the scheduler take this many steps.
     Step(u32),
     /// Runs until a predicate holds.
@@ -72,7 +72,7 @@ pub enum Command {
     /// Asserts that a predicate holds.
     Expect(Predicate),
     /// Defines a lesson question, which is answered by running a copy ahead.
-    Predict(Predict),
+    Predict(Prediction),
     /// Defines a lesson task: a predicate that is false now and must hold before the next mark.
     Goal {
         /// The goal's name.
@@ -90,7 +90,7 @@ pub enum Given {
     /// The number of servers, with ids starting at 1.
     Servers(u32),
     /// The servers that are observers.
-    Observers(Sids),
+    Observers(ServerSelector),
     /// A single server in standalone mode.
     Standalone,
     /// The client names, in id order.
@@ -98,7 +98,7 @@ pub enum Given {
     /// The seed for all random choices.
     Seed(u64),
     /// The scheduler that picks the next step.
-    Chooser(ChooserKind),
+    Chooser(SchedulerKind),
     /// `tickTime`, in microseconds.
     Tick(u64),
     /// `initLimit`, in ticks.
@@ -126,7 +126,7 @@ pub enum Given {
     /// The approximate size in bytes of each chunk sent to a learner during synchronization.
     HistoryPart(u32),
     /// How to synchronize a learner whose history diverges within the leader's `committedLog`.
-    CrossEpoch(CrossEpoch),
+    CrossEpoch(CrossEpochSync),
     /// Whether a client's `sync` requires a quorum.
     SyncQuorum(bool),
     /// Whether elections make up for votes that were dropped outside an election.
@@ -144,21 +144,21 @@ pub enum Given {
     /// Whether ACL checks are skipped.
     SkipAcl(bool),
     /// Servers that are waiting to join and appear only in their own configuration.
-    Joining(Sids),
+    Joining(ServerSelector),
     /// The servers' group in a hierarchical quorum.
-    Group(Sids, GroupId),
+    Group(ServerSelector, GroupId),
     /// The servers' voting weight within their group.
-    Weight(Sids, u32),
+    Weight(ServerSelector, u32),
     /// The servers' clock drift, in parts per million.
-    ClockPpm(Sids, i32),
+    ClockPpm(ServerSelector, i32),
     /// The `acceptedEpoch` on the servers' disks.
-    AcceptedEpoch(Sids, Epoch),
+    AcceptedEpoch(ServerSelector, Epoch),
     /// The `currentEpoch` on the servers' disks.
-    CurrentEpoch(Sids, Epoch),
+    CurrentEpoch(ServerSelector, Epoch),
     /// Records in the servers' transaction logs.
     Log {
         /// The servers whose logs contain the records.
-        at: Sids,
+        at: ServerSelector,
         /// The first zxid.
         first: Zxid,
         /// The last zxid, which must be in the same epoch.
@@ -167,21 +167,21 @@ pub enum Given {
         txn: Option<GivenTxn>,
     },
     /// A snapshot on disk that covers the log up to this zxid.
-    Snapshot(Sids, Zxid),
+    Snapshot(ServerSelector, Zxid),
     /// The initial election round (not persisted).
-    Round(Sids, u64),
+    Round(ServerSelector, u64),
     /// The initial zxid counter (not persisted).
-    Counter(Sids, u32),
+    Counter(ServerSelector, u32),
     /// The initial zxid range of the `committedLog` (not persisted).
-    CommitLog(Sids, Zxid, Zxid),
+    CommitLog(ServerSelector, Zxid, Zxid),
     /// A bug to inject, by name.
     Bug(String),
     /// Runs this many Paxos processes of one kind instead of ZooKeeper servers.
     Paxos(PaxosKind, u32),
     /// The ballot that acceptors have promised, on disk.
-    Promised(Sids, Ballot),
+    Promised(ServerSelector, Ballot),
     /// The proposal that acceptors have accepted, on disk. Implies a promise of its ballot.
-    Accepted(Sids, Proposal),
+    Accepted(ServerSelector, Proposal),
 }
 
 /// The transaction in a `given log` record.
@@ -212,7 +212,7 @@ pub enum PaxosKind {
 
 /// The schedulers that a script can select.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum ChooserKind {
+pub enum SchedulerKind {
     /// Takes the step that is due first.
     Fifo,
     /// Takes a random step.
@@ -221,7 +221,7 @@ pub enum ChooserKind {
 
 /// A lesson question, defined by a `predict` line.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Predict {
+pub struct Prediction {
     /// The question's name.
     pub name: String,
     /// The term whose value determines the answer.
@@ -250,7 +250,7 @@ pub enum Predicate {
         /// The variable's name.
         variable: String,
         /// The servers that the variable ranges over.
-        set: Sids,
+        set: ServerSelector,
         /// The predicate evaluated for each server.
         body: Box<Predicate>,
     },

@@ -10,9 +10,9 @@ use zablab_core::wire::client::ErrorCode;
 
 use super::ast::{Pattern, Term};
 use super::value::Value;
-use crate::formats::json;
-use crate::names::Host;
-use crate::trace::{TraceEvent, What};
+use crate::formats::trace_json;
+use crate::ids::Host;
+use crate::trace::{EventKind, TraceEvent};
 
 /// Every event name with its top-level fields. Nested fields are addressed with dots.
 pub const EVENTS: &[(&str, &[&str])] = &[
@@ -100,7 +100,7 @@ pub const EVENTS: &[(&str, &[&str])] = &[
 ];
 
 /// The events that appear in a script's output.
-const SHOWN: &[&str] = &[
+const OUTPUT_EVENTS: &[&str] = &[
     "VoteChanged",
     "Elected",
     "RoleLeft",
@@ -135,7 +135,7 @@ pub fn fields_of(event: &str) -> Option<&'static [&'static str]> {
 
 /// A trace event flattened into named fields.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Row {
+pub struct FlatEvent {
     /// The host that emitted the event.
     pub host: Option<Host>,
     /// The event name.
@@ -144,11 +144,11 @@ pub struct Row {
     pub fields: Vec<(String, Value)>,
 }
 
-impl Row {
+impl FlatEvent {
     /// Flattens a trace event.
-    pub fn of(event: &TraceEvent) -> Row {
-        let mut row = Row { host: event.host, event: String::new(), fields: Vec::new() };
-        let Json::Object(object) = json::value(event) else { return row };
+    pub fn from_event(event: &TraceEvent) -> FlatEvent {
+        let mut row = FlatEvent { host: event.host, event: String::new(), fields: Vec::new() };
+        let Json::Object(object) = trace_json::value(event) else { return row };
         for (key, value) in object {
             match key.as_str() {
                 "v" | "seq" | "at_us" | "host" => {}
@@ -156,8 +156,8 @@ impl Row {
                 _ => flatten(&key, &value, &mut row.fields),
             }
         }
-        if let What::ClientReturned { outcome, .. } = &event.what {
-            row.fields.push(("result".into(), result_word(outcome.code())));
+        if let EventKind::ClientReturned { outcome, .. } = &event.what {
+            row.fields.push(("result".into(), result_name(outcome.code())));
         }
         row
     }
@@ -169,7 +169,7 @@ impl Row {
                 let value = self.field(&test.field);
                 let one = test.values.iter().any(|term| match bound(term) {
                     Some(bound) => value == bound,
-                    None => value.is(term),
+                    None => value.matches_literal(term),
                 });
                 one == test.equal
             })
@@ -187,8 +187,8 @@ impl Row {
     }
 
     /// Formats the event for a script's output, or returns `None` if it is not shown there.
-    pub fn shown(&self, name_of: &dyn Fn(Host) -> String) -> Option<String> {
-        if !SHOWN.contains(&self.event.as_str()) {
+    pub fn output_line(&self, name_of: &dyn Fn(Host) -> String) -> Option<String> {
+        if !OUTPUT_EVENTS.contains(&self.event.as_str()) {
             return None;
         }
         let host = self.host.map_or("-".to_owned(), name_of);
@@ -201,7 +201,7 @@ impl Row {
 }
 
 /// Returns ZooKeeper's name for an error code.
-pub(super) fn result_word(code: i32) -> Value {
+pub(super) fn result_name(code: i32) -> Value {
     match ErrorCode::from_wire(code) {
         Some(code) => Value::Word(format!("{code:?}").to_ascii_uppercase()),
         None => Value::Word("SYSTEMERROR".to_owned()),

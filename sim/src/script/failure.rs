@@ -1,10 +1,10 @@
 //! Errors that occur while running a syntactically valid script.
 
-use super::given::StartError;
+use super::initial_state::InitialStateError;
 use super::value::Value;
 use super::{EVENTS_MAX, MOVED_BYTES_MAX, STEPS_MAX};
 use crate::invariants::Violation;
-use crate::io::GivenDiskError;
+use crate::io::InitialDiskError;
 use crate::world::World;
 
 /// The reason that a script line failed.
@@ -13,10 +13,10 @@ use crate::world::World;
 pub enum Failure {
     /// The `given` lines are inconsistent.
     #[error(transparent)]
-    Start(#[from] StartError),
+    Start(#[from] InitialStateError),
     /// The `given` lines describe a disk state that no server could have written.
     #[error(transparent)]
-    Disk(#[from] GivenDiskError),
+    Disk(#[from] InitialDiskError),
     /// The line refers to a server or client that does not exist.
     #[error("there is no {name}")]
     Unknown {
@@ -30,19 +30,19 @@ pub enum Failure {
     #[error("cannot tear a write: no disk write is in progress")]
     NoWrite,
     /// An `expect` predicate is false.
-    #[error("expectation failed{}", listed(.values))]
+    #[error("expectation failed{}", indented_lines(.values))]
     NotTrue {
         /// The value of each function call in the predicate.
         values: Vec<String>,
     },
     /// A `run until` predicate did not hold before the timeout.
-    #[error("timed out waiting for the condition{}", listed(.values))]
+    #[error("timed out waiting for the condition{}", indented_lines(.values))]
     NotReached {
         /// The value of each function call in the predicate.
         values: Vec<String>,
     },
     /// The event queue is empty, so the run cannot continue.
-    #[error("no more steps are possible{}", listed(.values))]
+    #[error("no more steps are possible{}", indented_lines(.values))]
     Stuck {
         /// The value of each function call in the awaited predicate.
         values: Vec<String>,
@@ -105,7 +105,7 @@ pub enum Failure {
 ///
 /// # Errors
 /// Returns the limit that was reached.
-pub(crate) fn check_length(world: &World) -> Result<(), Failure> {
+pub(crate) fn check_run_limits(world: &World) -> Result<(), Failure> {
     match world {
         _ if world.steps() >= STEPS_MAX => Err(Failure::TooLong),
         _ if world.event_count() >= EVENTS_MAX => Err(Failure::TooManyEvents),
@@ -114,6 +114,6 @@ pub(crate) fn check_length(world: &World) -> Result<(), Failure> {
     }
 }
 
-fn listed(values: &[String]) -> String {
+fn indented_lines(values: &[String]) -> String {
     values.iter().fold(String::new(), |text, value| text + "\n  " + value)
 }

@@ -4,7 +4,7 @@
 
 use serde::Serialize;
 
-use super::ast::{Command, Predict};
+use super::ast::{Command, Prediction};
 
 /// A mark, question or task, and its position in the run.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
@@ -46,7 +46,7 @@ pub enum ForReader {
 
 impl ForReader {
     /// Returns the name and kind of the milestone that a command defines, if any.
-    pub(super) fn of(command: &Command) -> Option<(&str, ForReader)> {
+    pub(super) fn from_command(command: &Command) -> Option<(&str, ForReader)> {
         match command {
             Command::Mark(name) => Some((name, ForReader::Mark)),
             Command::Predict(predict) => {
@@ -61,7 +61,7 @@ impl ForReader {
     }
 }
 
-fn answers(predict: &Predict) -> Vec<String> {
+fn answers(predict: &Prediction) -> Vec<String> {
     let mut answers: Vec<String> = Vec::new();
     for (_, answer) in &predict.map {
         if !answers.contains(answer) {

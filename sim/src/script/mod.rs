@@ -3,31 +3,31 @@
 //! `docs/develop/formats.md` specifies the grammar. [`mod@parse`] parses scripts, `Display` prints them,
 //! [`predicate`] evaluates predicates, and [`run`] executes a script on a [`crate::World`].
 
-mod acting;
-pub mod acts;
+pub mod actions;
 mod args;
 pub mod ast;
-mod client_act;
-mod client_ops;
-mod demand;
+mod client_action;
+mod client_requests;
 mod error;
 pub mod events;
+mod execute_action;
 mod failure;
-mod field_words;
-pub mod given;
-mod lex;
-mod lot;
+mod field_values;
+pub mod initial_state;
+mod lexer;
+mod message_rules;
 mod milestone;
 pub mod parse;
+mod parse_args;
 mod parse_client;
 mod parse_predicate;
-mod phrases;
 pub mod predicate;
 mod print;
+mod random_args;
 mod reconfig;
 mod recording;
-mod rules;
-pub mod run;
+mod request_budget;
+pub mod runner;
 pub mod spelling;
 pub mod value;
 pub mod vocabulary;
@@ -35,21 +35,21 @@ pub mod vocabulary;
 #[cfg(test)]
 mod tests;
 
-pub(crate) use acting::{Actor, carry_out, faults_of};
 pub use ast::{Command, Line, Predicate, Script};
-pub(crate) use demand::Demand;
 pub use error::ParseError;
+pub(crate) use execute_action::{ActionTarget, execute_action, faults_of};
 pub use failure::Failure;
-pub(crate) use failure::check_length;
-pub use given::{Start, StartError};
-pub(crate) use lot::Lot;
+pub(crate) use failure::check_run_limits;
+pub use initial_state::{InitialState, InitialStateError};
+pub(crate) use message_rules::MessageRules;
 pub use milestone::{ForReader, Milestone};
-pub use parse::{parse, parse_act, parse_predicate, parse_predict};
-pub(crate) use recording::run_of;
-pub use recording::{Opened, open, record};
-pub(crate) use rules::MessageRules;
-pub(crate) use run::{Driver, Picker, Player, moves_of};
-pub use run::{Played, RunError, play, play_with_fingerprints, rewrite, trace_hash};
+pub use parse::{parse, parse_action, parse_predicate, parse_predict};
+pub(crate) use random_args::RandomArgs;
+pub(crate) use recording::build_recording;
+pub use recording::{Replay, open, record};
+pub(crate) use request_budget::RequestBudget;
+pub use runner::{CompletedRun, RunError, play, play_with_fingerprints, rewrite, trace_hash};
+pub(crate) use runner::{SchedulingState, ScriptRunner, ScriptScheduler, record_moves};
 
 /// The first line of every script.
 pub const HEADER: &str = "zablab script 1";

@@ -2,25 +2,28 @@
 //!
 //! The parser does not check that servers exist; that happens when the script runs.
 
-use zablab_core::config::{CrossEpoch, ElectionAlg};
-use zablab_core::paxos::{Ask, Ballot, Proposal};
+use zablab_core::config::{CrossEpochSync, ElectionAlg};
+use zablab_core::paxos::{Ballot, PaxosCommand, Proposal};
 use zablab_core::quorum::GroupId;
 use zablab_core::sorted::SortedSet;
 use zablab_core::types::Epoch;
 
 use crate::clock::PPM_MAX;
-use crate::paxos::{OF_A_LETTER_MAX, number_of};
+use crate::paxos::{PROCESSES_PER_ROLE_MAX, parse_process_name};
 
-use super::acts::{self, Act};
+use super::actions::{self, Action};
 use super::ast::{
-    Block, ChooserKind, Command, Given, GivenTxn, Line, PaxosKind, Predicate, Predict, Script,
+    Command, Given, GivenTxn, Line, OutputBlock, PaxosKind, Predicate, Prediction, SchedulerKind,
+    Script,
 };
-use super::demand::{Demand, Excess};
 use super::error::ParseError;
-use super::lex::{Token, Tokens};
-use super::parse_client::client_act;
+use super::lexer::{Token, Tokens};
+use super::parse_args::{
+    optional_string, repeat_count, server_set, server_set_and_colon, sid, zxid,
+};
+use super::parse_client::client_action;
 use super::parse_predicate::{literal, pattern, predicate, term};
-use super::phrases::{repeat, sid, sids, sids_colon, text, zxid};
+use super::request_budget::{BudgetExceeded, RequestBudget};
 use super::spelling::current_keyword;
 use super::{HEADER, LINES_MAX, REPEAT_MAX, SCRIPT_LEN_MAX, SERVERS_MAX};
 
@@ -45,7 +48,7 @@ pub fn parse(text: &str) -> Result<Script, ParseError> {
     }
     let mut script = Script::default();
     let mut marks = SortedSet::from(["start".to_string()]);
-    let mut demand = Demand::default();
+    let mut demand = RequestBudget::default();
     let mut at = 1;
     while let Some(text) = lines.get(at) {
         let number = line_number(at);
@@ -61,12 +64,13 @@ pub fn parse(text: &str) -> Result<Script, ParseError> {
         if let Some((column, name)) = tokens.since.iter().find(|(_, name)| !marks.contains(name)) {
             return Err(ParseError::new(number, *column, "an earlier mark", format!("\"{name}\"")));
         }
-        check_place(number, &command, &script, &mut marks)?;
+        check_line_order(number, &command, &script, &mut marks)?;
         if let Command::Act(act) = &command {
-            let more = |excess: Excess| ParseError::new(number, 1, excess.to_string(), "more");
+            let more =
+                |excess: BudgetExceeded| ParseError::new(number, 1, excess.to_string(), "more");
             demand.add(act).map_err(more)?;
         }
-        let expected = block(&lines, &mut at);
+        let expected = output_block(&lines, &mut at);
         script.lines.push(Line { number, command, expected });
     }
     Ok(script)
@@ -76,7 +80,7 @@ pub fn parse(text: &str) -> Result<Script, ParseError> {
 ///
 /// # Errors
 /// Fails if the text is not a valid action. The error's line number is 1.
-pub fn parse_act(text: &str) -> Result<Act, ParseError> {
+pub fn parse_action(text: &str) -> Result<Action, ParseError> {
     let mut tokens = Tokens::new(1, text)?;
     match command(&mut tokens)? {
         Command::Act(act) => Ok(act),
@@ -91,7 +95,7 @@ pub fn parse_act(text: &str) -> Result<Act, ParseError> {
 pub fn parse_predicate(text: &str) -> Result<Predicate, ParseError> {
     let mut tokens = Tokens::new(1, text)?;
     let predicate = predicate(&mut tokens)?;
-    tokens.done()?;
+    tokens.expect_end()?;
     Ok(predicate)
 }
 
@@ -99,7 +103,7 @@ pub fn parse_predicate(text: &str) -> Result<Predicate, ParseError> {
 ///
 /// # Errors
 /// Fails if the text is not a valid `predict` line. The error's line number is 1.
-pub fn parse_predict(text: &str) -> Result<Predict, ParseError> {
+pub fn parse_predict(text: &str) -> Result<Prediction, ParseError> {
     let mut tokens = Tokens::new(1, text)?;
     match command(&mut tokens)? {
         Command::Predict(predict) => Ok(predict),
@@ -112,7 +116,7 @@ fn line_number(index: usize) -> u32 {
 }
 
 /// Checks the rules that span lines: `given` lines come first, and mark names are unique.
-fn check_place(
+fn check_line_order(
     number: u32,
     command: &Command,
     before: &Script,
@@ -130,7 +134,7 @@ fn check_place(
     Ok(())
 }
 
-fn block(lines: &[&str], at: &mut usize) -> Option<Block> {
+fn output_block(lines: &[&str], at: &mut usize) -> Option<OutputBlock> {
     if lines.get(*at).map(|text| text.trim_end()) != Some("----") {
         return None;
     }
@@ -144,21 +148,21 @@ fn block(lines: &[&str], at: &mut usize) -> Option<Block> {
         }
         output.push(text.trim_end().to_string());
     }
-    Some(Block { number, lines: output })
+    Some(OutputBlock { number, lines: output })
 }
 
 fn command(tokens: &mut Tokens) -> Result<Command, ParseError> {
     if matches!(tokens.peek_second(), Some(Token::Sign(":"))) {
         let client = tokens.word("a client's name")?;
         tokens.sign(":")?;
-        if let Some(at) = number_of(&client) {
-            let ask = paxos_ask(tokens)?;
-            tokens.done()?;
-            return Ok(Command::Act(Act::Paxos { at, ask }));
+        if let Some(at) = parse_process_name(&client) {
+            let ask = paxos_request(tokens)?;
+            tokens.expect_end()?;
+            return Ok(Command::Act(Action::Paxos { at, ask }));
         }
-        let op = client_act(tokens)?;
-        tokens.done()?;
-        return Ok(Command::Act(Act::Client { client, op }));
+        let op = client_action(tokens)?;
+        tokens.expect_end()?;
+        return Ok(Command::Act(Action::Client { client, op }));
     }
     let word = tokens.word("a command")?;
     let word = current_keyword(&word);
@@ -173,7 +177,7 @@ fn command(tokens: &mut Tokens) -> Result<Command, ParseError> {
         "goal" => Command::Goal { name: tokens.word("a name")?, predicate: predicate(tokens)? },
         _ => Command::Act(act(word, tokens)?),
     };
-    tokens.done()?;
+    tokens.expect_end()?;
     Ok(command)
 }
 
@@ -184,7 +188,7 @@ fn run(tokens: &mut Tokens) -> Result<Command, ParseError> {
     tokens.keyword("until")?;
     if tokens.take_word("event") {
         let pattern = pattern(tokens)?;
-        let times = if tokens.take_word("times") { repeat(tokens)? } else { 1 };
+        let times = if tokens.take_word("times") { repeat_count(tokens)? } else { 1 };
         let within_us = within(tokens)?;
         return Ok(Command::RunUntilEvent { pattern, times, within_us });
     }
@@ -197,7 +201,7 @@ fn within(tokens: &mut Tokens) -> Result<u64, ParseError> {
     tokens.duration_us()
 }
 
-fn predict(tokens: &mut Tokens) -> Result<Predict, ParseError> {
+fn predict(tokens: &mut Tokens) -> Result<Prediction, ParseError> {
     let name = tokens.word("a name")?;
     let (term, _) = term(tokens)?;
     tokens.keyword("after")?;
@@ -206,12 +210,12 @@ fn predict(tokens: &mut Tokens) -> Result<Predict, ParseError> {
     let mut map = Vec::new();
     if tokens.take_word("as") {
         while map.is_empty() || !tokens.is_done() {
-            let value = if tokens.take_sign("*") { None } else { Some(literal(tokens)?) };
+            let value = if tokens.take_punct("*") { None } else { Some(literal(tokens)?) };
             tokens.sign("=")?;
             map.push((value, tokens.word("an answer")?));
         }
     }
-    Ok(Predict { name, term, after, within_us, map })
+    Ok(Prediction { name, term, after, within_us, map })
 }
 
 fn given(tokens: &mut Tokens) -> Result<Given, ParseError> {
@@ -221,7 +225,7 @@ fn given(tokens: &mut Tokens) -> Result<Given, ParseError> {
             let n = tokens.number("a number of servers", 1, i128::from(SERVERS_MAX))?;
             Ok(Given::Servers(u32::try_from(n).expect("the range was checked")))
         }
-        "observers" => Ok(Given::Observers(sids(tokens)?)),
+        "observers" => Ok(Given::Observers(server_set(tokens)?)),
         "standalone" => Ok(Given::Standalone),
         "clients" => {
             let mut names = vec![tokens.word("a client's name")?];
@@ -235,9 +239,9 @@ fn given(tokens: &mut Tokens) -> Result<Given, ParseError> {
             Ok(Given::Seed(u64::try_from(seed).expect("the range was checked")))
         }
         "scheduler" => match tokens.word("fifo or random")?.as_str() {
-            "fifo" => Ok(Given::Chooser(ChooserKind::Fifo)),
-            "random" => Ok(Given::Chooser(ChooserKind::Random)),
-            _ => tokens.error_before("fifo or random"),
+            "fifo" => Ok(Given::Chooser(SchedulerKind::Fifo)),
+            "random" => Ok(Given::Chooser(SchedulerKind::Random)),
+            _ => tokens.error_at_previous("fifo or random"),
         },
         "tick" => Ok(Given::Tick(tokens.duration_us()?)),
         "init-limit" => Ok(Given::InitLimit(tokens.number_u32("ticks", 1)?)),
@@ -249,9 +253,9 @@ fn given(tokens: &mut Tokens) -> Result<Given, ParseError> {
         "snap-count" => Ok(Given::SnapCount(tokens.number_u32("transactions", 1)?)),
         "commit-log-count" => Ok(Given::Window(tokens.number_u32("transactions", 1)?)),
         "cross-epoch" => match tokens.word("snap or trunc-diff")?.as_str() {
-            "snap" => Ok(Given::CrossEpoch(CrossEpoch::Snap)),
-            "trunc-diff" => Ok(Given::CrossEpoch(CrossEpoch::TruncDiff)),
-            _ => tokens.error_before("snap or trunc-diff"),
+            "snap" => Ok(Given::CrossEpoch(CrossEpochSync::Snap)),
+            "trunc-diff" => Ok(Given::CrossEpoch(CrossEpochSync::TruncDiff)),
+            _ => tokens.error_at_previous("snap or trunc-diff"),
         },
         "log-diff" => Ok(Given::LogDiff(tokens.number_u32("percent", 0)?)),
         "sync-chunk-size" => Ok(Given::HistoryPart(tokens.number_u32("bytes", 1)?)),
@@ -261,20 +265,20 @@ fn given(tokens: &mut Tokens) -> Result<Given, ParseError> {
         "local-sessions-upgrading" => Ok(Given::LocalSessionsUpgrading(on_off(tokens)?)),
         "reconfig" => Ok(Given::Reconfig(on_off(tokens)?)),
         "skip-acl" => Ok(Given::SkipAcl(on_off(tokens)?)),
-        "joining" => Ok(Given::Joining(sids(tokens)?)),
+        "joining" => Ok(Given::Joining(server_set(tokens)?)),
         "sync-quorum" => Ok(Given::SyncQuorum(on_off(tokens)?)),
         "recover-dropped-votes" => Ok(Given::RecoverDroppedVotes(on_off(tokens)?)),
         "election-alg" => {
             let number = tokens.number_u32("an algorithm", 0)?;
-            match ElectionAlg::of_number(number) {
+            match ElectionAlg::from_number(number) {
                 Some(algorithm) => Ok(Given::ElectionAlg(algorithm)),
-                None => tokens.error_before("0, 1, 2 or 3"),
+                None => tokens.error_at_previous("0, 1, 2 or 3"),
             }
         }
         "fsync-time" => Ok(Given::SyncTime(tokens.duration_us()?)),
         "paxos" => given_paxos(tokens),
         "bug" => Ok(Given::Bug(tokens.word("a bug id, such as M32")?)),
-        _ => given_at(&what, tokens),
+        _ => given_for_servers(&what, tokens),
     }
 }
 
@@ -282,66 +286,66 @@ fn on_off(tokens: &mut Tokens) -> Result<bool, ParseError> {
     match tokens.word("on or off")?.as_str() {
         "on" => Ok(true),
         "off" => Ok(false),
-        _ => tokens.error_before("on or off"),
+        _ => tokens.error_at_previous("on or off"),
     }
 }
 
 /// Parses a `given` setting that applies to a set of servers.
-fn given_at(what: &str, tokens: &mut Tokens) -> Result<Given, ParseError> {
+fn given_for_servers(what: &str, tokens: &mut Tokens) -> Result<Given, ParseError> {
     match what {
         "group" => {
-            let at = sids_colon(tokens)?;
+            let at = server_set_and_colon(tokens)?;
             let group = tokens.number_u32("a group id", 0)?;
             Ok(Given::Group(at, GroupId(i64::from(group))))
         }
         "weight" => {
-            let at = sids_colon(tokens)?;
+            let at = server_set_and_colon(tokens)?;
             Ok(Given::Weight(at, tokens.number_u32("a weight", 0)?))
         }
         "clock-ppm" => {
-            let at = sids_colon(tokens)?;
+            let at = server_set_and_colon(tokens)?;
             let ppm = tokens.number("a drift in ppm", (-PPM_MAX).into(), PPM_MAX.into())?;
             Ok(Given::ClockPpm(at, i32::try_from(ppm).expect("the range was checked")))
         }
         "accepted-epoch" => {
-            let at = sids_colon(tokens)?;
+            let at = server_set_and_colon(tokens)?;
             Ok(Given::AcceptedEpoch(at, epoch(tokens)?))
         }
         "current-epoch" => {
-            let at = sids_colon(tokens)?;
+            let at = server_set_and_colon(tokens)?;
             Ok(Given::CurrentEpoch(at, epoch(tokens)?))
         }
         "log" => given_log(tokens),
         "snapshot" => {
-            let at = sids_colon(tokens)?;
+            let at = server_set_and_colon(tokens)?;
             Ok(Given::Snapshot(at, zxid(tokens)?))
         }
         "round" => {
-            let at = sids_colon(tokens)?;
+            let at = server_set_and_colon(tokens)?;
             let round = tokens.number("a round", 0, i128::from(i64::MAX))?;
             Ok(Given::Round(at, u64::try_from(round).expect("the range was checked")))
         }
         "counter" => {
-            let at = sids_colon(tokens)?;
+            let at = server_set_and_colon(tokens)?;
             Ok(Given::Counter(at, tokens.number_u32("a counter", 0)?))
         }
         "commit-log" => {
-            let at = sids_colon(tokens)?;
+            let at = server_set_and_colon(tokens)?;
             let first = zxid(tokens)?;
             tokens.sign("..")?;
             Ok(Given::CommitLog(at, first, zxid(tokens)?))
         }
         "promised" => {
-            let at = sids_colon(tokens)?;
+            let at = server_set_and_colon(tokens)?;
             Ok(Given::Promised(at, ballot(tokens)?))
         }
         "accepted" => {
-            let at = sids_colon(tokens)?;
+            let at = server_set_and_colon(tokens)?;
             let ballot = ballot(tokens)?;
             let value = tokens.string()?.as_str().into();
             Ok(Given::Accepted(at, Proposal { ballot, value }))
         }
-        _ => tokens.error_before(
+        _ => tokens.error_at_previous(
             "one of servers observers standalone clients seed scheduler tick init-limit sync-limit \
              delay jitter fsync-time fsync-jitter tcp-timeout snap-count commit-log-count \
              autocreate log-diff sync-chunk-size cross-epoch read-only-mode local-sessions \
@@ -358,9 +362,9 @@ fn given_paxos(tokens: &mut Tokens) -> Result<Given, ParseError> {
         "proposers" => PaxosKind::Proposers,
         "learners" => PaxosKind::Learners,
         "peers" => PaxosKind::Peers,
-        _ => return tokens.error_before("acceptors, proposers, learners or peers"),
+        _ => return tokens.error_at_previous("acceptors, proposers, learners or peers"),
     };
-    let n = tokens.number("a number of processes", 1, i128::from(OF_A_LETTER_MAX))?;
+    let n = tokens.number("a number of processes", 1, i128::from(PROCESSES_PER_ROLE_MAX))?;
     Ok(Given::Paxos(kind, u32::try_from(n).expect("the range was checked")))
 }
 
@@ -373,17 +377,17 @@ fn ballot(tokens: &mut Tokens) -> Result<Ballot, ParseError> {
     Ok(Ballot { round, proposer })
 }
 
-fn paxos_ask(tokens: &mut Tokens) -> Result<Ask, ParseError> {
+fn paxos_request(tokens: &mut Tokens) -> Result<PaxosCommand, ParseError> {
     match tokens.word("prepare, accept, propose or read")?.as_str() {
         "prepare" => {
             let named = matches!(tokens.peek(), Some(Token::Number(..)));
             let round = if named { Some(tokens.number_u32("a round", 1)?) } else { None };
-            Ok(Ask::Prepare { round, value: tokens.string()?.as_str().into() })
+            Ok(PaxosCommand::Prepare { round, value: tokens.string()?.as_str().into() })
         }
-        "accept" => Ok(Ask::Accept),
-        "propose" => Ok(Ask::Propose { value: tokens.string()?.as_str().into() }),
-        "read" => Ok(Ask::Read),
-        _ => tokens.error_before("prepare, accept, propose or read"),
+        "accept" => Ok(PaxosCommand::Accept),
+        "propose" => Ok(PaxosCommand::Propose { value: tokens.string()?.as_str().into() }),
+        "read" => Ok(PaxosCommand::Read),
+        _ => tokens.error_at_previous("prepare, accept, propose or read"),
     }
 }
 
@@ -393,9 +397,9 @@ fn epoch(tokens: &mut Tokens) -> Result<Epoch, ParseError> {
 }
 
 fn given_log(tokens: &mut Tokens) -> Result<Given, ParseError> {
-    let at = sids_colon(tokens)?;
+    let at = server_set_and_colon(tokens)?;
     let first = zxid(tokens)?;
-    if tokens.take_sign("..") {
+    if tokens.take_punct("..") {
         let at_last = tokens.clone();
         let last = zxid(tokens)?;
         let same_epoch = first.epoch() == last.epoch();
@@ -415,32 +419,32 @@ fn given_txn(tokens: &mut Tokens) -> Result<GivenTxn, ParseError> {
     let what = tokens.word("create, set, delete or session")?;
     match what.as_str() {
         "create" => {
-            let (path, text) = (tokens.path()?, text(tokens)?);
+            let (path, text) = (tokens.path()?, optional_string(tokens)?);
             let is_numbered = tokens.take_word("number");
-            let number = if is_numbered { Some(child_number(tokens)?) } else { None };
+            let number = if is_numbered { Some(sequence_number(tokens)?) } else { None };
             Ok(GivenTxn::Create(path, text, number))
         }
         "set" => Ok(GivenTxn::Set(tokens.path()?, tokens.string()?)),
         "delete" => Ok(GivenTxn::Delete(tokens.path()?)),
         "session" => Ok(GivenTxn::Session(tokens.word("a client's name")?, tokens.duration_us()?)),
-        _ => tokens.error_before("create, set, delete or session"),
+        _ => tokens.error_at_previous("create, set, delete or session"),
     }
 }
 
-fn act(word: &str, tokens: &mut Tokens) -> Result<Act, ParseError> {
-    Act::read(word, tokens)?.map_or_else(
+fn act(word: &str, tokens: &mut Tokens) -> Result<Action, ParseError> {
+    Action::read(word, tokens)?.map_or_else(
         || {
-            tokens.error_before(format!(
+            tokens.error_at_previous(format!(
                 "one of given {} step run mark expect expect-violation predict goal, or the name \
                  of a client or Paxos process and \":\"",
-                acts::words()
+                actions::keywords()
             ))
         },
         Ok,
     )
 }
 
-fn child_number(tokens: &mut Tokens) -> Result<i32, ParseError> {
+fn sequence_number(tokens: &mut Tokens) -> Result<i32, ParseError> {
     // Leave room for the parent's `cversion`, which becomes one higher.
     let n = tokens.number("a sequence number", 0, i128::from(i32::MAX) - 1)?;
     Ok(i32::try_from(n).expect("the range was checked"))

@@ -1,61 +1,61 @@
 //! Parses client operations.
 
 use zablab_core::client::parse_acl;
-use zablab_core::recipes::{Patience, Verb, Wish};
+use zablab_core::recipes::{RecipeCommand, Verb, WaitPolicy};
 use zablab_core::txn::Acl;
 
 use super::VALUE_LEN_MAX;
-use super::ast::{ClientAct, Data, Part, Read, Write};
+use super::ast::{ClientAction, Data, MultiPart, Read, Write};
 use super::error::ParseError;
-use super::lex::{Token, Tokens};
-use super::phrases::{repeat, sids, text};
+use super::lexer::{Token, Tokens};
+use super::parse_args::{optional_string, repeat_count, server_set};
 use super::reconfig;
 
-pub(super) fn client_act(tokens: &mut Tokens) -> Result<ClientAct, ParseError> {
+pub(super) fn client_action(tokens: &mut Tokens) -> Result<ClientAction, ParseError> {
     let word = tokens.word("a client operation")?;
     match word.as_str() {
         "connect" => {
-            let to = sids(tokens)?;
+            let to = server_set(tokens)?;
             let asks = tokens.take_word("timeout");
             let timeout_us = if asks { Some(tokens.duration_us()?) } else { None };
             let read_only = tokens.take_word("read-only");
-            Ok(ClientAct::Connect { to, timeout_us, read_only })
+            Ok(ClientAction::Connect { to, timeout_us, read_only })
         }
-        "disconnect" => Ok(ClientAct::Disconnect),
-        "crash" => Ok(ClientAct::Crash),
-        "pause" => Ok(ClientAct::Pause),
-        "resume" => Ok(ClientAct::Resume),
-        "close" => Ok(ClientAct::Close),
-        "sync" => Ok(ClientAct::Sync(tokens.path()?)),
-        "reconfig" => Ok(ClientAct::Reconfig(reconfig::parse(tokens)?)),
+        "disconnect" => Ok(ClientAction::Disconnect),
+        "crash" => Ok(ClientAction::Crash),
+        "pause" => Ok(ClientAction::Pause),
+        "resume" => Ok(ClientAction::Resume),
+        "close" => Ok(ClientAction::Close),
+        "sync" => Ok(ClientAction::Sync(tokens.path()?)),
+        "reconfig" => Ok(ClientAction::Reconfig(reconfig::parse(tokens)?)),
         "auth" => {
             let scheme = tokens.word("a scheme, such as digest")?;
-            Ok(ClientAct::Auth { scheme, secret: tokens.string()? })
+            Ok(ClientAction::Auth { scheme, secret: tokens.string()? })
         }
         "get-acl" => {
             let path = tokens.path()?;
-            Ok(ClientAct::Read { what: Read::Acl, path, watch: false, times: 1 })
+            Ok(ClientAction::Read { what: Read::Acl, path, watch: false, times: 1 })
         }
         "set-acl" => {
             let (path, acl) = (tokens.path()?, acl(tokens)?);
-            Ok(ClientAct::SetAcl { path, acl, version: optional_version(tokens)? })
+            Ok(ClientAction::SetAcl { path, acl, version: optional_version(tokens)? })
         }
         "add-watch" => {
             let path = tokens.path()?;
-            Ok(ClientAct::AddWatch { path, recursive: tokens.take_word("recursive") })
+            Ok(ClientAction::AddWatch { path, recursive: tokens.take_word("recursive") })
         }
-        "remove-watches" => Ok(ClientAct::RemoveWatches(tokens.path()?)),
+        "remove-watches" => Ok(ClientAction::RemoveWatches(tokens.path()?)),
         "get" => read(Read::Get, tokens),
         "exists" => read(Read::Exists, tokens),
         "children" => read(Read::Children, tokens),
         "multi" => multi(tokens),
         "create" | "set" | "delete" => {
             let write = write(&word, tokens)?;
-            let times = if tokens.take_word("times") { repeat(tokens)? } else { 1 };
-            Ok(ClientAct::Write { write, times })
+            let times = if tokens.take_word("times") { repeat_count(tokens)? } else { 1 };
+            Ok(ClientAction::Write { write, times })
         }
         _ if verb(&word).is_some() => recipe(&word, tokens),
-        _ => tokens.error_before(
+        _ => tokens.error_at_previous(
             "a recipe operation or one of connect disconnect crash pause resume close create set \
              delete multi get exists children sync auth get-acl set-acl add-watch remove-watches \
              reconfig",
@@ -67,29 +67,29 @@ fn verb(word: &str) -> Option<Verb> {
     Verb::ALL.iter().copied().find(|verb| verb.name() == word)
 }
 
-fn recipe(word: &str, tokens: &mut Tokens) -> Result<ClientAct, ParseError> {
-    let Some(verb) = verb(word) else { return tokens.error_before("a recipe operation") };
+fn recipe(word: &str, tokens: &mut Tokens) -> Result<ClientAction, ParseError> {
+    let Some(verb) = verb(word) else { return tokens.error_at_previous("a recipe operation") };
     let path = tokens.path()?.as_str().into();
-    let mut ask = Wish {
+    let mut ask = RecipeCommand {
         verb,
         path,
         number: 0,
-        text: text(tokens)?,
-        patience: Patience::Forever,
+        text: optional_string(tokens)?,
+        patience: WaitPolicy::Forever,
         hold_ms: 0,
     };
     if tokens.take_word("number") {
         ask.number = tokens.number_u32("a number", 1)?;
     }
     if tokens.take_word("try") {
-        ask.patience = Patience::Try;
+        ask.patience = WaitPolicy::Try;
     } else if tokens.take_word("within") {
-        ask.patience = Patience::Within(milliseconds(tokens)?);
+        ask.patience = WaitPolicy::Within(milliseconds(tokens)?);
     }
     if tokens.take_word("for") {
         ask.hold_ms = milliseconds(tokens)?;
     }
-    Ok(ClientAct::Recipe(ask))
+    Ok(ClientAction::Recipe(ask))
 }
 
 fn milliseconds(tokens: &mut Tokens) -> Result<u32, ParseError> {
@@ -97,13 +97,13 @@ fn milliseconds(tokens: &mut Tokens) -> Result<u32, ParseError> {
     Ok(u32::try_from(ms).expect("a duration is at most an hour"))
 }
 
-fn read(what: Read, tokens: &mut Tokens) -> Result<ClientAct, ParseError> {
+fn read(what: Read, tokens: &mut Tokens) -> Result<ClientAction, ParseError> {
     let (path, watch) = (tokens.path()?, tokens.take_word("watch"));
-    let times = if tokens.take_word("times") { repeat(tokens)? } else { 1 };
-    Ok(ClientAct::Read { what, path, watch, times })
+    let times = if tokens.take_word("times") { repeat_count(tokens)? } else { 1 };
+    Ok(ClientAction::Read { what, path, watch, times })
 }
 
-fn multi(tokens: &mut Tokens) -> Result<ClientAct, ParseError> {
+fn multi(tokens: &mut Tokens) -> Result<ClientAction, ParseError> {
     tokens.sign("{")?;
     let mut parts = Vec::new();
     loop {
@@ -111,12 +111,12 @@ fn multi(tokens: &mut Tokens) -> Result<ClientAct, ParseError> {
         if word == "check" {
             let path = tokens.path()?;
             tokens.keyword("version")?;
-            parts.push(Part::Check(path, version(tokens)?));
+            parts.push(MultiPart::Check(path, version(tokens)?));
         } else {
-            parts.push(Part::Write(write(&word, tokens)?));
+            parts.push(MultiPart::Write(write(&word, tokens)?));
         }
-        if tokens.take_sign("}") {
-            return Ok(ClientAct::Multi(parts));
+        if tokens.take_punct("}") {
+            return Ok(ClientAction::Multi(parts));
         }
         tokens.sign(";")?;
     }
@@ -137,7 +137,7 @@ fn write(word: &str, tokens: &mut Tokens) -> Result<Write, ParseError> {
             Ok(Write::Set { path, data, version: optional_version(tokens)? })
         }
         "delete" => Ok(Write::Delete { path: tokens.path()?, version: optional_version(tokens)? }),
-        _ => tokens.error_before("create, set or delete"),
+        _ => tokens.error_at_previous("create, set or delete"),
     }
 }
 
@@ -159,7 +159,7 @@ fn acl(tokens: &mut Tokens) -> Result<Vec<Acl>, ParseError> {
     let text = tokens.string()?;
     match parse_acl(&text) {
         Some(acl) => Ok(acl),
-        None => tokens.error_before("an ACL, such as \"world:anyone:cdrwa\""),
+        None => tokens.error_at_previous("an ACL, such as \"world:anyone:cdrwa\""),
     }
 }
 

@@ -3,15 +3,17 @@
 //! See [`super::parse`] for commands and actions.
 
 use super::DEPTH_MAX;
-use super::ast::{Call, Comparison, FieldTest, Pattern, Predicate, ServerArg, Sids, Term};
+use super::ast::{
+    Call, Comparison, FieldTest, Pattern, Predicate, ServerArg, ServerSelector, Term,
+};
 use super::error::ParseError;
 use super::events::fields_of;
-use super::field_words::words_of;
-use super::lex::{Token, Tokens};
-use super::phrases::{sid, sids, zxid};
+use super::field_values::allowed_symbols;
+use super::lexer::{Token, Tokens};
+use super::parse_args::{server_set, sid, zxid};
 use super::spelling::current_keyword;
-use super::vocabulary::{ClientFn, Kind, NodeFn, PaxosFn, ServerFn, same_word};
-use crate::paxos::number_of;
+use super::vocabulary::{ClientFn, NodeFn, PaxosFn, ServerFn, ValueType, eq_ignoring_separators};
+use crate::paxos::parse_process_name;
 
 /// Parses a predicate.
 pub(super) fn predicate(tokens: &mut Tokens) -> Result<Predicate, ParseError> {
@@ -19,7 +21,7 @@ pub(super) fn predicate(tokens: &mut Tokens) -> Result<Predicate, ParseError> {
 }
 
 /// Parses a term and returns its type, or `None` for a literal that fits several types.
-pub(super) fn term(tokens: &mut Tokens) -> Result<(Term, Option<Kind>), ParseError> {
+pub(super) fn term(tokens: &mut Tokens) -> Result<(Term, Option<ValueType>), ParseError> {
     match (tokens.peek(), tokens.peek_second()) {
         (Some(Token::Word(_)), Some(Token::Sign("("))) => {
             let call = call(tokens)?;
@@ -31,7 +33,7 @@ pub(super) fn term(tokens: &mut Tokens) -> Result<(Term, Option<Kind>), ParseErr
             Ok((Term::None, None))
         }
         (Some(Token::Word(word)), _) if tokens.scope.contains(word) => {
-            Ok((Term::Variable(tokens.word("a variable")?), Some(Kind::Int)))
+            Ok((Term::Variable(tokens.word("a variable")?), Some(ValueType::Int)))
         }
         _ => Ok((literal(tokens)?, None)),
     }
@@ -45,7 +47,7 @@ pub(super) fn literal(tokens: &mut Tokens) -> Result<Term, ParseError> {
         }
         Some(Token::Str(_)) => Ok(Term::Str(tokens.string()?)),
         Some(Token::Path(_)) => Ok(Term::Str(tokens.path()?)),
-        Some(Token::Word(word)) => match number_of(word) {
+        Some(Token::Word(word)) => match parse_process_name(word) {
             Some(process) => {
                 tokens.take();
                 Ok(Term::Int(i128::from(process.0)))
@@ -67,7 +69,7 @@ fn pair(tokens: &mut Tokens) -> Result<Term, ParseError> {
     } else if matches!(tokens.peek(), Some(Token::Str(_))) {
         Term::Proposal(first, tokens.string()?)
     } else if let Some(Token::Word(name)) = tokens.peek()
-        && let Some(process) = number_of(name)
+        && let Some(process) = parse_process_name(name)
     {
         tokens.take();
         Term::Pair(first, i128::from(process.0))
@@ -82,7 +84,7 @@ fn pair(tokens: &mut Tokens) -> Result<Term, ParseError> {
 pub(super) fn pattern(tokens: &mut Tokens) -> Result<Pattern, ParseError> {
     let event = tokens.word("an event's name")?;
     let Some(known) = fields_of(&event) else {
-        return tokens.error_before("the name of an event in the trace");
+        return tokens.error_at_previous("the name of an event in the trace");
     };
     let mut fields = Vec::new();
     let mut since = None;
@@ -102,9 +104,9 @@ pub(super) fn pattern(tokens: &mut Tokens) -> Result<Pattern, ParseError> {
 fn field_test(tokens: &mut Tokens, event: &str, known: &[&str]) -> Result<FieldTest, ParseError> {
     let mut field = tokens.word("a field's name")?;
     if field != "server" && !known.contains(&field.as_str()) {
-        return tokens.error_before(format!("one of server {}", known.join(" ")));
+        return tokens.error_at_previous(format!("one of server {}", known.join(" ")));
     }
-    while tokens.take_sign(".") {
+    while tokens.take_punct(".") {
         field.push('.');
         match tokens.peek() {
             Some(Token::Number(index, unit)) if unit.is_empty() => {
@@ -114,13 +116,13 @@ fn field_test(tokens: &mut Tokens, event: &str, known: &[&str]) -> Result<FieldT
             _ => field.push_str(&tokens.word("a field's name")?),
         }
     }
-    let equal = tokens.take_sign("=");
-    if !equal && !tokens.take_sign("!=") {
+    let equal = tokens.take_punct("=");
+    if !equal && !tokens.take_punct("!=") {
         return tokens.error("\"=\" or \"!=\"");
     }
-    let words = words_of(event, &field);
+    let words = allowed_symbols(event, &field);
     let mut values = vec![field_value(tokens, words)?];
-    while tokens.take_sign("|") {
+    while tokens.take_punct("|") {
         values.push(field_value(tokens, words)?);
     }
     Ok(FieldTest { field, equal, values })
@@ -141,11 +143,11 @@ fn field_value(
         (Term::Word(_), Some([])) => at_value.error("a number or a pair"),
         (_, None | Some([])) => Ok(value),
         (Term::Word(word) | Term::Str(word), Some(words))
-            if words.iter().any(|known| same_word(known, word)) =>
+            if words.iter().any(|known| eq_ignoring_separators(known, word)) =>
         {
             Ok(value)
         }
-        (_, Some(words)) => at_value.error(Kind::Word(words).describe()),
+        (_, Some(words)) => at_value.error(ValueType::Word(words).describe()),
     }
 }
 
@@ -175,7 +177,7 @@ fn not(tokens: &mut Tokens, depth: u32) -> Result<Predicate, ParseError> {
     if let (Some(Token::Word(word)), Some(Token::Sign("("))) = (tokens.peek(), tokens.peek_second())
         && matches!(word.as_str(), "all" | "any")
     {
-        return each(tokens, depth);
+        return quantifier(tokens, depth);
     }
     if matches!(tokens.peek(), Some(Token::Sign("("))) && !starts_pair(tokens) {
         tokens.sign("(")?;
@@ -194,7 +196,7 @@ fn starts_pair(tokens: &Tokens) -> bool {
     matches!(ahead.peek(), Some(Token::Sign(",")))
 }
 
-fn each(tokens: &mut Tokens, depth: u32) -> Result<Predicate, ParseError> {
+fn quantifier(tokens: &mut Tokens, depth: u32) -> Result<Predicate, ParseError> {
     let all = tokens.take_word("all");
     if !all {
         tokens.keyword("any")?;
@@ -203,10 +205,10 @@ fn each(tokens: &mut Tokens, depth: u32) -> Result<Predicate, ParseError> {
     let variable = tokens.word("a variable's name")?;
     let is_name = variable.chars().all(|c| c.is_ascii_lowercase());
     if !is_name || matches!(variable.as_str(), "none" | "not" | "and" | "or") {
-        return tokens.error_before("a variable's name in lower-case letters");
+        return tokens.error_at_previous("a variable's name in lower-case letters");
     }
     tokens.keyword("in")?;
-    let set = if tokens.take_word("up") { Sids::Up } else { sids(tokens)? };
+    let set = if tokens.take_word("up") { ServerSelector::Up } else { server_set(tokens)? };
     tokens.sign(":")?;
     tokens.scope.push(variable.clone());
     let body = Box::new(or(tokens, depth + 1)?);
@@ -220,7 +222,7 @@ fn comparison(tokens: &mut Tokens) -> Result<Predicate, ParseError> {
     let at_sign = tokens.clone();
     let Some(comparison) = take_comparison(tokens) else {
         return match (left, left_kind) {
-            (Term::Call(call), Some(Kind::Bool)) => Ok(Predicate::Truth(call)),
+            (Term::Call(call), Some(ValueType::Bool)) => Ok(Predicate::Truth(call)),
             _ => tokens.error("a comparison such as \"==\""),
         };
     };
@@ -229,8 +231,8 @@ fn comparison(tokens: &mut Tokens) -> Result<Predicate, ParseError> {
     let ordered = !matches!(comparison, Comparison::Equal | Comparison::NotEqual);
     let fits = match (left_kind, right_kind) {
         (Some(a), Some(b)) => (a == b).then_some(a),
-        (Some(kind), None) => fits(&right, kind).then_some(kind),
-        (None, Some(kind)) => fits(&left, kind).then_some(kind),
+        (Some(kind), None) => literal_has_type(&right, kind).then_some(kind),
+        (None, Some(kind)) => literal_has_type(&left, kind).then_some(kind),
         (None, None) => None,
     };
     match fits {
@@ -238,10 +240,14 @@ fn comparison(tokens: &mut Tokens) -> Result<Predicate, ParseError> {
             Some(kind) => at_right.error(kind.describe()),
             None => at_right.error("a function on one side"),
         },
-        Some(Kind::Bool) => at_right.error("a non-Boolean function"),
-        Some(Kind::Word(_) | Kind::Str | Kind::Vote | Kind::Ballot | Kind::Proposal) if ordered => {
-            at_sign.error("\"==\" or \"!=\" for values of this type")
-        }
+        Some(ValueType::Bool) => at_right.error("a non-Boolean function"),
+        Some(
+            ValueType::Word(_)
+            | ValueType::Str
+            | ValueType::Vote
+            | ValueType::Ballot
+            | ValueType::Proposal,
+        ) if ordered => at_sign.error("\"==\" or \"!=\" for values of this type"),
         Some(_) => Ok(Predicate::Compare(left, comparison, right)),
     }
 }
@@ -255,33 +261,35 @@ fn take_comparison(tokens: &mut Tokens) -> Option<Comparison> {
         ("<", Comparison::Less),
         (">", Comparison::Greater),
     ];
-    all.into_iter().find(|(sign, _)| tokens.take_sign(sign)).map(|(_, comparison)| comparison)
+    all.into_iter().find(|(sign, _)| tokens.take_punct(sign)).map(|(_, comparison)| comparison)
 }
 
 /// Returns true if the literal can be compared with a term of type `kind`.
-fn fits(literal: &Term, kind: Kind) -> bool {
+fn literal_has_type(literal: &Term, kind: ValueType) -> bool {
     match (literal, kind) {
-        (Term::None, _) => kind != Kind::Bool,
-        (Term::Int(_), Kind::Int) => true,
-        (Term::Str(_), Kind::Str) => true,
-        (Term::Word(word), Kind::Word(words)) => words.iter().any(|known| same_word(known, word)),
-        (Term::Pair(epoch, _), Kind::Zxid) => u32::try_from(*epoch).is_ok(),
-        (Term::Pair(..) | Term::Vote(..), Kind::Vote) => true,
-        (Term::Int(_) | Term::Pair(..), Kind::Ballot) => true,
-        (Term::Proposal(..), Kind::Proposal) => true,
+        (Term::None, _) => kind != ValueType::Bool,
+        (Term::Int(_), ValueType::Int) => true,
+        (Term::Str(_), ValueType::Str) => true,
+        (Term::Word(word), ValueType::Word(words)) => {
+            words.iter().any(|known| eq_ignoring_separators(known, word))
+        }
+        (Term::Pair(epoch, _), ValueType::Zxid) => u32::try_from(*epoch).is_ok(),
+        (Term::Pair(..) | Term::Vote(..), ValueType::Vote) => true,
+        (Term::Int(_) | Term::Pair(..), ValueType::Ballot) => true,
+        (Term::Proposal(..), ValueType::Proposal) => true,
         _ => false,
     }
 }
 
-fn kind_of(call: &Call) -> Kind {
+fn kind_of(call: &Call) -> ValueType {
     match call {
         Call::Server(function, _) => function.kind(),
         Call::Node(function, _, _) => function.kind(),
         Call::Client(function, _) => function.kind(),
-        Call::TreesEqual(_) | Call::Broken(_) => Kind::Bool,
-        Call::Count(_) | Call::Time | Call::Steps => Kind::Int,
+        Call::TreesEqual(_) | Call::Broken(_) => ValueType::Bool,
+        Call::Count(_) | Call::Time | Call::Steps => ValueType::Int,
         Call::Paxos(function, _) => function.kind(),
-        Call::Chosen => Kind::Str,
+        Call::Chosen => ValueType::Str,
     }
 }
 
@@ -321,7 +329,7 @@ fn call(tokens: &mut Tokens) -> Result<Call, ParseError> {
 
 fn servers(tokens: &mut Tokens) -> Result<Vec<ServerArg>, ParseError> {
     let mut servers = vec![server(tokens)?];
-    while tokens.take_sign(",") {
+    while tokens.take_punct(",") {
         servers.push(server(tokens)?);
     }
     Ok(servers)

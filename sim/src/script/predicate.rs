@@ -3,7 +3,7 @@
 //! The parser has already checked the types. [`super::run`] decides when to evaluate.
 
 use zablab_core::client::{SessionState, acl_text};
-use zablab_core::paxos::{PaxosView, Proposal, Reading};
+use zablab_core::paxos::{PaxosView, Proposal, ReadStatus};
 use zablab_core::process::Process;
 use zablab_core::sorted::{SortedMap, sort};
 use zablab_core::trace::{Phase, Role};
@@ -12,66 +12,66 @@ use zablab_core::types::{Epoch, ServerId, SessionId, Zxid};
 use zablab_core::view::ServerView;
 use zablab_core::wire::client::Response;
 
-use super::ast::{Call, Comparison, Pattern, Predicate, ServerArg, Sids, Term};
-use super::events::{Row, result_word};
-use super::given::members;
+use super::ast::{Call, Comparison, Pattern, Predicate, ServerArg, ServerSelector, Term};
+use super::events::{FlatEvent, result_name};
+use super::initial_state::resolve_servers;
 use super::value::{Value, zxid_literal};
 use super::vocabulary::{ClientFn, NodeFn, PaxosFn, ServerFn};
 use crate::client::Outcome;
-use crate::names::ClientId;
+use crate::ids::ClientId;
 use crate::world::World;
 
 /// The state that predicates are evaluated against.
 #[derive(Clone, Copy)]
-pub struct Scene<'a> {
+pub struct EvalContext<'a> {
     /// The current world.
     pub world: &'a World,
     /// All events so far.
-    pub rows: &'a [Row],
+    pub rows: &'a [FlatEvent],
     /// The number of events that preceded each mark.
     pub marks: &'a SortedMap<String, usize>,
     /// The client ids by name.
     pub clients: &'a SortedMap<String, ClientId>,
 }
 
-impl Scene<'_> {
+impl EvalContext<'_> {
     /// Returns true if the predicate holds.
     pub fn holds(&self, predicate: &Predicate) -> bool {
-        Bound { scene: self, variables: Vec::new() }.holds(predicate)
+        Evaluator { context: self, variables: Vec::new() }.holds(predicate)
     }
 
     /// Evaluates a term.
     pub fn value(&self, term: &Term) -> Value {
-        Bound { scene: self, variables: Vec::new() }.value(term)
+        Evaluator { context: self, variables: Vec::new() }.value(term)
     }
 
     /// Lists the value of each function call in a predicate, for failure messages.
     pub fn explain(&self, predicate: &Predicate) -> Vec<String> {
         let mut lines = Vec::new();
-        Bound { scene: self, variables: Vec::new() }.explain(predicate, &mut lines);
+        Evaluator { context: self, variables: Vec::new() }.explain(predicate, &mut lines);
         lines
     }
 
     /// Counts the events that match a pattern, starting at its `since` mark.
     pub fn count(&self, pattern: &Pattern) -> usize {
-        Bound { scene: self, variables: Vec::new() }.count(pattern)
+        Evaluator { context: self, variables: Vec::new() }.count(pattern)
     }
 }
 
 /// An evaluation context plus the variables bound by `all` and `any`, innermost last.
-struct Bound<'a> {
-    scene: &'a Scene<'a>,
+struct Evaluator<'a> {
+    context: &'a EvalContext<'a>,
     variables: Vec<(String, ServerId)>,
 }
 
-impl Bound<'_> {
+impl Evaluator<'_> {
     fn holds(&mut self, predicate: &Predicate) -> bool {
         match predicate {
             Predicate::Or(parts) => parts.iter().any(|part| self.holds(part)),
             Predicate::And(parts) => parts.iter().all(|part| self.holds(part)),
             Predicate::Not(inner) => !self.holds(inner),
             Predicate::Each { all, variable, set, body } => {
-                let servers = servers_of(self.scene.world, set);
+                let servers = resolve_server_set(self.context.world, set);
                 let mut each = |sid| {
                     self.variables.push((variable.clone(), sid));
                     let holds = self.holds(body);
@@ -101,8 +101,8 @@ impl Bound<'_> {
 
     fn equal(&self, left: &Term, right: &Term) -> bool {
         match (is_literal(left), is_literal(right)) {
-            (true, _) => self.value(right).is(left),
-            (false, true) => self.value(left).is(right),
+            (true, _) => self.value(right).matches_literal(left),
+            (false, true) => self.value(left).matches_literal(right),
             (false, false) => self.value(left) == self.value(right),
         }
     }
@@ -141,24 +141,24 @@ impl Bound<'_> {
 
     fn call(&self, call: &Call) -> Value {
         match call {
-            Call::Server(function, server) => self.of_server(*function, self.server(server)),
+            Call::Server(function, server) => self.eval_server_fn(*function, self.server(server)),
             Call::Node(function, server, path) => {
-                self.of_node(*function, self.server(server), path)
+                self.eval_znode_fn(*function, self.server(server), path)
             }
-            Call::Client(function, client) => self.of_client(*function, client),
+            Call::Client(function, client) => self.eval_client_fn(*function, client),
             Call::TreesEqual(servers) => Value::Bool(self.trees_equal(servers)),
             Call::Count(pattern) => Value::Int(self.count(pattern) as i128),
-            Call::Time => Value::Int(i128::from(self.scene.world.now().as_ms())),
+            Call::Time => Value::Int(i128::from(self.context.world.now().as_ms())),
             Call::Paxos(function, process) => {
-                let view = self.scene.world.paxos(self.server(process));
-                view.map_or(Value::None, |view| of_paxos(*function, view))
+                let view = self.context.world.paxos(self.server(process));
+                view.map_or(Value::None, |view| eval_paxos_fn(*function, view))
             }
-            Call::Chosen => text(self.scene.world.checker().chosen()),
+            Call::Chosen => text(self.context.world.checker().chosen()),
             Call::Broken(id) => {
-                let mut broken = self.scene.world.violations().iter();
+                let mut broken = self.context.world.violations().iter();
                 Value::Bool(broken.any(|violation| violation.invariant.id() == id))
             }
-            Call::Steps => Value::Int(i128::from(self.scene.world.steps())),
+            Call::Steps => Value::Int(i128::from(self.context.world.steps())),
         }
     }
 
@@ -170,14 +170,14 @@ impl Bound<'_> {
         }
     }
 
-    fn of_server(&self, function: ServerFn, sid: ServerId) -> Value {
+    fn eval_server_fn(&self, function: ServerFn, sid: ServerId) -> Value {
         if function == ServerFn::Config {
-            let process = self.scene.world.node(sid).and_then(|node| node.process());
+            let process = self.context.world.node(sid).and_then(|node| node.process());
             let ensemble = process.and_then(|process| process.membership().ensemble.as_ref());
             return ensemble.map_or(Value::None, |ensemble| Value::Zxid(Zxid(ensemble.version)));
         }
-        match (function, self.scene.world.view(sid)) {
-            (_, Some(view)) => of_view(function, &view),
+        match (function, self.context.world.view(sid)) {
+            (_, Some(view)) => eval_view_fn(function, &view),
             (ServerFn::Up | ServerFn::Leads | ServerFn::Serving | ServerFn::ReadOnly, None) => {
                 Value::Bool(false)
             }
@@ -187,10 +187,10 @@ impl Bound<'_> {
     }
 
     fn database(&self, sid: ServerId) -> Option<&Database> {
-        Some(self.scene.world.node(sid)?.process()?.database())
+        Some(self.context.world.node(sid)?.process()?.database())
     }
 
-    fn of_node(&self, function: NodeFn, sid: ServerId, path: &str) -> Value {
+    fn eval_znode_fn(&self, function: NodeFn, sid: ServerId, path: &str) -> Value {
         let node = self.database(sid).and_then(|database| database.tree.get(path));
         let Some(node) = node else {
             return if function == NodeFn::Exists { Value::Bool(false) } else { Value::None };
@@ -214,8 +214,8 @@ impl Bound<'_> {
         }
     }
 
-    fn of_client(&self, function: ClientFn, name: &str) -> Value {
-        let client = self.scene.clients.get(name).and_then(|id| self.scene.world.client(*id));
+    fn eval_client_fn(&self, function: ClientFn, name: &str) -> Value {
+        let client = self.context.clients.get(name).and_then(|id| self.context.world.client(*id));
         let Some(client) = client else {
             return match function {
                 ClientFn::State => Value::Word("DISCONNECTED".to_owned()),
@@ -232,16 +232,16 @@ impl Bound<'_> {
             |call: &'_ crate::client::Call| call.returned.clone().map(|(_, done)| done);
         let mut done = client.history().iter().rev().filter_map(outcome_of);
         match function {
-            ClientFn::State => Value::Word(state_word(client.state()).to_owned()),
-            ClientFn::Result => done.next().map_or(Value::None, |last| result_word(last.code())),
+            ClientFn::State => Value::Word(state_name(client.state()).to_owned()),
+            ClientFn::Result => done.next().map_or(Value::None, |last| result_name(last.code())),
             ClientFn::Value => done.find_map(|outcome| data_of(&outcome)).unwrap_or(Value::None),
             ClientFn::Pending => Value::Int(client.pending() as i128),
             ClientFn::Oks => Value::Int(done.filter(|outcome| outcome.code() == 0).count() as i128),
             ClientFn::ResultZxid => {
                 done.find_map(|outcome| outcome.zxid).map_or(Value::None, Value::Zxid)
             }
-            ClientFn::Created => done.find_map(|done| created_of(&done)).unwrap_or(Value::None),
-            ClientFn::Names => done.find_map(|done| names_of(&done)).unwrap_or(Value::None),
+            ClientFn::Created => done.find_map(|done| created_path(&done)).unwrap_or(Value::None),
+            ClientFn::Names => done.find_map(|done| child_names(&done)).unwrap_or(Value::None),
             ClientFn::Timeout => match client.session().map(Process::view) {
                 Some(view) if view.session != SessionId(0) => {
                     Value::Int(i128::from(view.timeout_ms))
@@ -260,8 +260,8 @@ impl Bound<'_> {
     }
 
     fn count(&self, pattern: &Pattern) -> usize {
-        let since = pattern.since.as_ref().and_then(|mark| self.scene.marks.get(mark));
-        let rows = self.scene.rows.get(since.copied().unwrap_or(0)..).unwrap_or(&[]);
+        let since = pattern.since.as_ref().and_then(|mark| self.context.marks.get(mark));
+        let rows = self.context.rows.get(since.copied().unwrap_or(0)..).unwrap_or(&[]);
         let bound = |term: &Term| match term {
             Term::Variable(_) => Some(self.value(term)),
             _ => None,
@@ -276,7 +276,7 @@ impl Bound<'_> {
             }
             Predicate::Not(inner) => self.explain(inner, lines),
             Predicate::Each { variable, set, body, .. } => {
-                for sid in servers_of(self.scene.world, set) {
+                for sid in resolve_server_set(self.context.world, set) {
                     lines.push(format!("{variable} = {sid}:"));
                     self.variables.push((variable.clone(), sid));
                     self.explain(body, lines);
@@ -296,15 +296,15 @@ impl Bound<'_> {
 }
 
 /// Resolves a server set to ids, evaluating `up` in the current state.
-pub(super) fn servers_of(world: &World, set: &Sids) -> Vec<ServerId> {
-    let mut servers = members(set, &world.given().servers);
-    if *set == Sids::Up {
+pub(super) fn resolve_server_set(world: &World, set: &ServerSelector) -> Vec<ServerId> {
+    let mut servers = resolve_servers(set, &world.config().servers);
+    if *set == ServerSelector::Up {
         servers.retain(|sid| world.node(*sid).is_some_and(|node| node.is_up()));
     }
     servers
 }
 
-fn of_view(function: ServerFn, view: &ServerView) -> Value {
+fn eval_view_fn(function: ServerFn, view: &ServerView) -> Value {
     let count = |n: u64| Value::Int(i128::from(n));
     match function {
         ServerFn::Up => Value::Bool(true),
@@ -340,7 +340,7 @@ fn of_view(function: ServerFn, view: &ServerView) -> Value {
     }
 }
 
-fn of_paxos(function: PaxosFn, view: PaxosView) -> Value {
+fn eval_paxos_fn(function: PaxosFn, view: PaxosView) -> Value {
     let proposal = |proposal: Option<Proposal>| proposal.map_or(Value::None, Value::Proposal);
     match function {
         PaxosFn::Promised => view.promised.map_or(Value::None, Value::Ballot),
@@ -349,15 +349,15 @@ fn of_paxos(function: PaxosFn, view: PaxosView) -> Value {
         PaxosFn::Stage => Value::Word(format!("{:?}", view.stage).to_ascii_uppercase()),
         PaxosFn::Learned => text(view.learned.as_ref()),
         PaxosFn::Read => match view.reading {
-            Reading::Found(found) => text(Some(&found.value)),
-            Reading::Idle | Reading::Asking | Reading::Failed => Value::None,
+            ReadStatus::Found(found) => text(Some(&found.value)),
+            ReadStatus::Idle | ReadStatus::Asking | ReadStatus::Failed => Value::None,
         },
         PaxosFn::Reading => {
             let word = match view.reading {
-                Reading::Idle => "IDLE",
-                Reading::Asking => "ASKING",
-                Reading::Found(_) => "FOUND",
-                Reading::Failed => "FAILED",
+                ReadStatus::Idle => "IDLE",
+                ReadStatus::Asking => "ASKING",
+                ReadStatus::Found(_) => "FOUND",
+                ReadStatus::Failed => "FAILED",
             };
             Value::Word(word.to_owned())
         }
@@ -384,7 +384,7 @@ fn data_of(outcome: &Outcome) -> Option<Value> {
     }
 }
 
-fn created_of(outcome: &Outcome) -> Option<Value> {
+fn created_path(outcome: &Outcome) -> Option<Value> {
     match &outcome.result {
         Ok(Response::Create { path } | Response::Create2 { path, .. }) => {
             Some(Value::Str(path.to_string()))
@@ -393,7 +393,7 @@ fn created_of(outcome: &Outcome) -> Option<Value> {
     }
 }
 
-fn names_of(outcome: &Outcome) -> Option<Value> {
+fn child_names(outcome: &Outcome) -> Option<Value> {
     match &outcome.result {
         Ok(Response::Children(names) | Response::Children2 { children: names, .. }) => {
             let mut names = names.clone();
@@ -404,7 +404,7 @@ fn names_of(outcome: &Outcome) -> Option<Value> {
     }
 }
 
-pub(crate) fn state_word(state: Option<SessionState>) -> &'static str {
+pub(crate) fn state_name(state: Option<SessionState>) -> &'static str {
     match state {
         None | Some(SessionState::Connecting) => "DISCONNECTED",
         Some(SessionState::Connected { .. }) => "CONNECTED",

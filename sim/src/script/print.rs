@@ -4,15 +4,15 @@
 
 use std::fmt::{self, Display, Formatter};
 
-use zablab_core::config::{CrossEpoch, ElectionAlg};
+use zablab_core::config::{CrossEpochSync, ElectionAlg};
 use zablab_core::paxos::Ballot;
 use zablab_core::quorum::GroupId;
 
 use super::HEADER;
-use super::args::{Duration, Named, Pair, Quoted};
+use super::args::{DisplayId, Duration, Pair, Quoted};
 use super::ast::{
-    Call, ChooserKind, Command, Comparison, Given, GivenTxn, Pattern, PaxosKind, Predicate, Script,
-    ServerArg, Term,
+    Call, Command, Comparison, Given, GivenTxn, Pattern, PaxosKind, Predicate, SchedulerKind,
+    Script, ServerArg, Term,
 };
 
 impl Display for Script {
@@ -81,8 +81,8 @@ impl Display for Given {
             Given::Standalone => write!(f, "standalone"),
             Given::Clients(names) => write!(f, "clients {}", names.join(" ")),
             Given::Seed(seed) => write!(f, "seed {seed}"),
-            Given::Chooser(ChooserKind::Fifo) => write!(f, "scheduler fifo"),
-            Given::Chooser(ChooserKind::Random) => write!(f, "scheduler random"),
+            Given::Chooser(SchedulerKind::Fifo) => write!(f, "scheduler fifo"),
+            Given::Chooser(SchedulerKind::Random) => write!(f, "scheduler random"),
             Given::Tick(us) => write!(f, "tick {}", Duration(*us)),
             Given::InitLimit(n) => write!(f, "init-limit {n}"),
             Given::SyncLimit(n) => write!(f, "sync-limit {n}"),
@@ -92,8 +92,8 @@ impl Display for Given {
             Given::GiveUp(us) => write!(f, "tcp-timeout {}", Duration(*us)),
             Given::SnapCount(n) => write!(f, "snap-count {n}"),
             Given::Window(n) => write!(f, "commit-log-count {n}"),
-            Given::CrossEpoch(CrossEpoch::Snap) => write!(f, "cross-epoch snap"),
-            Given::CrossEpoch(CrossEpoch::TruncDiff) => write!(f, "cross-epoch trunc-diff"),
+            Given::CrossEpoch(CrossEpochSync::Snap) => write!(f, "cross-epoch snap"),
+            Given::CrossEpoch(CrossEpochSync::TruncDiff) => write!(f, "cross-epoch trunc-diff"),
             Given::Autocreate(on) => write!(f, "autocreate {}", on_off(*on)),
             Given::LogDiff(percent) => write!(f, "log-diff {percent}"),
             Given::HistoryPart(bytes) => write!(f, "sync-chunk-size {bytes}"),
@@ -147,9 +147,9 @@ impl Display for Given {
                 };
                 write!(f, "paxos {kind} {n}")
             }
-            Given::Promised(at, ballot) => write!(f, "promised {at}: {}", Number(*ballot)),
+            Given::Promised(at, ballot) => write!(f, "promised {at}: {}", DisplayBallot(*ballot)),
             Given::Accepted(at, proposal) => {
-                let (number, value) = (Number(proposal.ballot), Quoted(&proposal.value));
+                let (number, value) = (DisplayBallot(proposal.ballot), Quoted(&proposal.value));
                 write!(f, "accepted {at}: {number} {value}")
             }
         }
@@ -173,9 +173,9 @@ impl Display for GivenTxn {
 impl Display for Predicate {
     fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
         match self {
-            Predicate::Or(parts) => joined(f, parts, " or "),
-            Predicate::And(parts) => joined(f, parts, " and "),
-            Predicate::Not(inner) => write!(f, "not {}", Inner(inner)),
+            Predicate::Or(parts) => write_joined(f, parts, " or "),
+            Predicate::And(parts) => write_joined(f, parts, " and "),
+            Predicate::Not(inner) => write!(f, "not {}", Parenthesized(inner)),
             Predicate::Each { all, variable, set, body } => {
                 let name = if *all { "all" } else { "any" };
                 write!(f, "{name}({variable} in {set}: {body})")
@@ -196,18 +196,18 @@ impl Display for Predicate {
     }
 }
 
-fn joined(f: &mut Formatter<'_>, parts: &[Predicate], between: &str) -> fmt::Result {
+fn write_joined(f: &mut Formatter<'_>, parts: &[Predicate], between: &str) -> fmt::Result {
     for (index, part) in parts.iter().enumerate() {
         f.write_str(if index == 0 { "" } else { between })?;
-        write!(f, "{}", Inner(part))?;
+        write!(f, "{}", Parenthesized(part))?;
     }
     Ok(())
 }
 
 /// Displays a nested predicate, in parentheses where precedence requires them.
-struct Inner<'a>(&'a Predicate);
+struct Parenthesized<'a>(&'a Predicate);
 
-impl Display for Inner<'_> {
+impl Display for Parenthesized<'_> {
     fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
         match self.0 {
             Predicate::Or(_) | Predicate::And(_) => write!(f, "({})", self.0),
@@ -262,7 +262,7 @@ impl Display for Call {
 impl Display for ServerArg {
     fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
         match self {
-            ServerArg::Sid(sid) => write!(f, "{}", Named(*sid)),
+            ServerArg::Sid(sid) => write!(f, "{}", DisplayId(*sid)),
             ServerArg::Variable(name) => f.write_str(name),
         }
     }
@@ -286,10 +286,10 @@ impl Display for Pattern {
 }
 
 /// Displays a Paxos ballot as `(round,proposer)`.
-struct Number(Ballot);
+struct DisplayBallot(Ballot);
 
-impl Display for Number {
+impl Display for DisplayBallot {
     fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
-        write!(f, "({},{})", self.0.round, Named(self.0.proposer))
+        write!(f, "({},{})", self.0.round, DisplayId(self.0.proposer))
     }
 }

@@ -9,11 +9,11 @@ use zablab_core::config::dynamic::parse_members;
 use zablab_core::types::{ServerId, Zxid};
 use zablab_core::wire::client::{ReconfigRequest, Request};
 
-use super::args::Sids;
+use super::args::ServerSelector;
 use super::error::ParseError;
-use super::lex::Tokens;
-use super::phrases::{sids, zxid};
-use crate::given::entry_of;
+use super::lexer::Tokens;
+use super::parse_args::{server_set, zxid};
+use crate::sim_config::server_entry;
 
 /// A change to the ensemble's membership.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
@@ -35,33 +35,34 @@ pub(super) fn parse(tokens: &mut Tokens) -> Result<Reconfig, ParseError> {
     let anew = tokens.take_word("members");
     let mut list = |first: bool, word: &str| {
         let is_there = first || tokens.take_word(word);
-        if is_there { numbers(tokens) } else { Ok(Vec::new()) }
+        if is_there { server_ids(tokens) } else { Ok(Vec::new()) }
     };
     let joining = list(anew, "joining")?;
     let observing = list(false, "observing")?;
     let leaving = if anew { Vec::new() } else { list(false, "leaving")? };
     let from = if tokens.take_word("from") { Some(zxid(tokens)?) } else { None };
     if joining.is_empty() && observing.is_empty() && leaving.is_empty() {
-        return tokens.error_before("members, joining, observing or leaving");
+        return tokens.error_at_previous("members, joining, observing or leaving");
     }
     Ok(Reconfig { anew, joining, observing, leaving, from })
 }
 
-fn numbers(tokens: &mut Tokens) -> Result<Vec<ServerId>, ParseError> {
-    match sids(tokens)? {
-        Sids::List(items) => {
+fn server_ids(tokens: &mut Tokens) -> Result<Vec<ServerId>, ParseError> {
+    match server_set(tokens)? {
+        ServerSelector::List(items) => {
             Ok(items.into_iter().flat_map(|(first, last)| first.0..=last.0).map(ServerId).collect())
         }
-        Sids::All | Sids::Voters | Sids::Observers | Sids::Up => {
-            tokens.error_before("a list of server ids")
-        }
+        ServerSelector::All
+        | ServerSelector::Voters
+        | ServerSelector::Observers
+        | ServerSelector::Up => tokens.error_at_previous("a list of server ids"),
     }
 }
 
 impl Reconfig {
     /// Builds the ZooKeeper `reconfig` request.
     pub(crate) fn request(&self) -> Request {
-        let line = |sid: &ServerId, role| format!("server.{sid}={}", entry_of(*sid, role));
+        let line = |sid: &ServerId, role| format!("server.{sid}={}", server_entry(*sid, role));
         let voters = self.joining.iter().map(|sid| line(sid, PeerRole::Participant));
         let observers = self.observing.iter().map(|sid| line(sid, PeerRole::Observer));
         let lines: Vec<String> = voters.chain(observers).collect();
@@ -76,7 +77,7 @@ impl Reconfig {
     }
 
     /// Converts a request to its script form. Returns `None` if its server list is invalid.
-    pub(crate) fn of(request: &ReconfigRequest) -> Option<Reconfig> {
+    pub(crate) fn from_request(request: &ReconfigRequest) -> Option<Reconfig> {
         let anew = request.new_members.is_some();
         let lines = request.new_members.as_ref().or(request.joining.as_ref());
         let lines = lines.map_or(String::new(), |lines| lines.replace(',', "\n"));

@@ -2,40 +2,40 @@
 //!
 //! See [`crate::formats::zlab`] for the file encoding.
 
-use super::acting::carry_out;
 use super::ast::{Command, Line, Script};
+use super::execute_action::execute_action;
 use super::failure::Failure;
-use super::given::Start;
-use super::run::{Played, Player};
-use crate::formats::json::TraceHash;
-use crate::formats::zlab::{Branch, Move, Place, Run};
+use super::initial_state::InitialState;
+use super::runner::{CompletedRun, ScriptRunner};
+use crate::formats::trace_json::TraceHash;
+use crate::formats::zlab::{Branch, BranchPosition, Move, RecordedRun};
 use crate::trace::TraceEvent;
 
 /// The result of replaying a recorded run.
 #[derive(Clone, Debug)]
-pub struct Opened {
+pub struct Replay {
     /// The run up to the cursor.
-    pub played: Played,
+    pub played: CompletedRun,
     /// Whether the replayed trace matches the recorded hash.
     pub same: bool,
 }
 
 /// Records a finished script as a single branch with the cursor at its end.
-pub fn record(script: &Script, played: &Played) -> Run {
-    run_of(script, played.moves.clone(), hash(&played.events))
+pub fn record(script: &Script, played: &CompletedRun) -> RecordedRun {
+    build_recording(script, played.moves.clone(), hash(&played.events))
 }
 
 /// Builds a single-branch recording from a script's `given` lines, its moves and a trace hash.
-pub(crate) fn run_of(script: &Script, moves: Vec<Move>, hash: u64) -> Run {
+pub(crate) fn build_recording(script: &Script, moves: Vec<Move>, hash: u64) -> RecordedRun {
     let given = script.lines.iter().filter_map(|line| match &line.command {
         Command::Given(given) => Some(given.clone()),
         _ => None,
     });
     let branch = Branch { from: None, moves };
-    Run {
+    RecordedRun {
         core: env!("CARGO_PKG_VERSION").to_owned(),
         given: given.collect(),
-        cursor: Place { branch: 0, position: branch.units() },
+        cursor: BranchPosition { branch: 0, position: branch.units() },
         branches: vec![branch],
         select: None,
         tab: None,
@@ -48,8 +48,8 @@ pub(crate) fn run_of(script: &Script, moves: Vec<Move>, hash: u64) -> Run {
 ///
 /// # Errors
 /// Fails if the initial state is invalid or an action cannot be executed.
-pub fn open(run: &Run) -> Result<Opened, Failure> {
-    let moves = path(run);
+pub fn open(run: &RecordedRun) -> Result<Replay, Failure> {
+    let moves = moves_to_cursor(run);
     let command = |command| Line { number: 1, command, expected: None };
     let given = run.given.iter().cloned().map(Command::Given);
     // Client ids are assigned in order of appearance, so the initial state needs the actions.
@@ -58,19 +58,19 @@ pub fn open(run: &Run) -> Result<Opened, Failure> {
         Move::Auto(_) | Move::Step(_) => None,
     });
     let script = Script { lines: given.chain(acts).map(command).collect() };
-    let start = Start::of(&script).map_err(|(_, error)| Failure::from(error))?;
-    let mut player = Player::new(start)?;
+    let start = InitialState::from_script(&script).map_err(|(_, error)| Failure::from(error))?;
+    let mut player = ScriptRunner::new(start)?;
     for step in &moves {
         match step {
-            Move::Auto(steps) => (0..*steps).try_for_each(|_| player.choose())?,
-            Move::Act(act) => carry_out(&mut player, act)?,
+            Move::Auto(steps) => (0..*steps).try_for_each(|_| player.take_scheduled_step())?,
+            Move::Act(act) => execute_action(&mut player, act)?,
             Move::Step(exact) => player.apply(&exact.step()),
         }
     }
     let mut played = player.finish();
     played.moves = moves;
     let same = hash(&played.events) == run.hash;
-    Ok(Opened { played, same })
+    Ok(Replay { played, same })
 }
 
 fn hash(events: &[TraceEvent]) -> u64 {
@@ -80,11 +80,11 @@ fn hash(events: &[TraceEvent]) -> u64 {
 }
 
 /// Returns the moves that lead from the initial state to the cursor.
-fn path(run: &Run) -> Vec<Move> {
+fn moves_to_cursor(run: &RecordedRun) -> Vec<Move> {
     let mut pieces = Vec::new();
     let mut place = Some(run.cursor);
     while let Some((at, branch)) = place.and_then(|at| Some((at, run.branches.get(at.branch)?))) {
-        pieces.push(beginning(branch, at.position));
+        pieces.push(branch_prefix(branch, at.position));
         // A branch can only fork from an earlier one, so the loop terminates.
         place = branch.from.filter(|from| from.branch < at.branch);
     }
@@ -92,7 +92,7 @@ fn path(run: &Run) -> Vec<Move> {
 }
 
 /// Returns the moves that make up the first `units` units of a branch.
-fn beginning(branch: &Branch, units: u64) -> Vec<Move> {
+fn branch_prefix(branch: &Branch, units: u64) -> Vec<Move> {
     let mut left = units;
     let mut moves = Vec::new();
     for step in &branch.moves {

@@ -55,8 +55,8 @@ pub fn to_legacy(item: &impl ToString) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::formats::zlab::Exact;
-    use crate::fuzz::{Faults, Kind};
+    use crate::formats::zlab::ExactStep;
+    use crate::fuzz::{FaultSet, Kind};
     use crate::script::{Command, HEADER, parse};
 
     /// One line for each entry of [`KEYWORDS`], with `_` in place of the keyword.
@@ -106,8 +106,8 @@ mod tests {
     #[test]
     fn both_spellings_parse_to_the_same_step() {
         for (legacy, current) in [("lose 3a.1", "drop 3a.1"), ("give-up 3a", "tcp-timeout 3a")] {
-            let step = Exact::try_from(legacy.to_owned()).expect(legacy);
-            assert_eq!(Exact::try_from(current.to_owned()), Ok(step));
+            let step = ExactStep::try_from(legacy.to_owned()).expect(legacy);
+            assert_eq!(ExactStep::try_from(current.to_owned()), Ok(step));
             assert_eq!((String::from(step), step.to_string()), (legacy.into(), current.into()));
         }
     }
@@ -116,7 +116,7 @@ mod tests {
     fn both_names_select_the_same_fault() {
         for fault in Kind::faults() {
             for name in [fault.label(), current_fault_name(fault.label())] {
-                assert_eq!(name.parse(), Ok(Faults::NONE.with(fault)), "{name}");
+                assert_eq!(name.parse(), Ok(FaultSet::NONE.with(fault)), "{name}");
             }
         }
         for (legacy, _) in FAULT_NAMES {

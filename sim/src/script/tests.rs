@@ -2,7 +2,7 @@
 
 use proptest::prelude::*;
 
-use super::{HEADER, ParseError, Script, parse, parse_act, parse_predicate, play, rewrite};
+use super::{HEADER, ParseError, Script, parse, parse_action, parse_predicate, play, rewrite};
 
 /// One example of each `given` line, in canonical form.
 const GIVEN: &[&str] = &[
@@ -59,7 +59,7 @@ const GIVEN: &[&str] = &[
     "given accepted 3: (2,P1) \"v 1\"",
 ];
 
-const ACTS: &[&str] = &[
+const ACTIONS: &[&str] = &[
     "start 1..3,5",
     "crash 1",
     "crash 1,2 keep all",
@@ -164,7 +164,7 @@ fn script_of(lines: &[&str]) -> String {
 
 #[test]
 fn canonical_lines_round_trip() {
-    for lines in [GIVEN, ACTS, CHECKS] {
+    for lines in [GIVEN, ACTIONS, CHECKS] {
         let text = script_of(lines);
         let script = parse(&text).unwrap_or_else(|error| panic!("{error}"));
         assert_eq!(script.to_string(), text);
@@ -173,7 +173,7 @@ fn canonical_lines_round_trip() {
 
 #[test]
 fn abbreviations_print_in_canonical_form() {
-    let read = |line: &str| parse_act(line).map(|act| act.to_string());
+    let read = |line: &str| parse_action(line).map(|act| act.to_string());
     assert_eq!(read("c: create /a"), Ok("c: create \"/a\" \"\"".into()));
     assert_eq!(read("crash 1 keep nothing  # it is gone"), Ok("crash 1".into()));
     assert_eq!(read("deliver 5->4 *"), Ok("deliver 5->4".into()));
@@ -253,30 +253,30 @@ fn depth_is_limited() {
 }
 
 /// Runs a script and returns its outputs or its error message.
-fn played(lines: &str) -> Result<Vec<Vec<String>>, String> {
+fn run_script(lines: &str) -> Result<Vec<Vec<String>>, String> {
     let script = parse(&format!("{HEADER}\n{lines}")).map_err(|error| error.to_string())?;
-    let played = play(&script, true).map_err(|error| error.to_string())?;
-    Ok(played.outputs.into_values().collect())
+    let run_script = play(&script, true).map_err(|error| error.to_string())?;
+    Ok(run_script.outputs.into_values().collect())
 }
 
 #[test]
 fn failing_lines_report_the_cause() {
-    let not_true = played("start 1\nexpect role(1) == LEADING and all(s in 2: up(s))");
+    let not_true = run_script("start 1\nexpect role(1) == LEADING and all(s in 2: up(s))");
     let why = "line 3: expectation failed\n  role(1) is LOOKING\n  s = 2:\n  up(s) is false";
     assert_eq!(not_true, Err(why.into()));
-    let late = played("start 1\nrun until leads(1) within 1s");
+    let late = run_script("start 1\nrun until leads(1) within 1s");
     assert_eq!(
         late,
         Err("line 3: timed out waiting for the condition\n  leads(1) is false".into())
     );
-    let events = played("start 1,2\nrun until event Elected times 3 within 2s");
+    let events = run_script("start 1,2\nrun until event Elected times 3 within 2s");
     assert_eq!(events, Err("line 3: timed out after 2 of 3 events".into()));
-    let nothing = played("run until up(1) within 1s");
+    let nothing = run_script("run until up(1) within 1s");
     assert_eq!(nothing, Err("line 2: no more steps are possible\n  up(1) is false".into()));
-    assert_eq!(played("start 4"), Err("line 2: there is no server 4".into()));
+    assert_eq!(run_script("start 4"), Err("line 2: there is no server 4".into()));
     let deliver = Err("line 2: no matching message is ready for delivery".into());
-    assert_eq!(played("deliver 1->2"), deliver);
-    let output = played("start 1\n----\nS2 Elected\n\n");
+    assert_eq!(run_script("deliver 1->2"), deliver);
+    let output = run_script("start 1\n----\nS2 Elected\n\n");
     let found = "S1 VoteChanged reason=OwnVote vote=(1,(0,0))";
     assert_eq!(
         output,
@@ -286,17 +286,17 @@ fn failing_lines_report_the_cause() {
 
 #[test]
 fn goals_are_reached_between_marks() {
-    let early = played("goal idle not up(1)\n");
+    let early = run_script("goal idle not up(1)\n");
     assert!(early.is_err_and(|why| why.contains("goal idle is already satisfied")));
-    let missed = played("goal run up(1)\nmark next\nstart 1");
+    let missed = run_script("goal run up(1)\nmark next\nstart 1");
     assert!(missed.is_err_and(|why| why.contains("goal run was not reached")));
-    assert!(played("goal run up(1)\nstart 1\ncrash 1\nmark next").is_ok());
+    assert!(run_script("goal run up(1)\nstart 1\ncrash 1\nmark next").is_ok());
 }
 
 #[test]
 fn prediction_does_not_modify_the_run() {
     let question = "predict q role(2) after leads(2) within 5s as LEADING=wins *=loses";
-    let outputs = played(&format!("start 1,2\n{question}\nexpect role(2) == LOOKING"));
+    let outputs = run_script(&format!("start 1,2\n{question}\nexpect role(2) == LOOKING"));
     assert_eq!(outputs.map(|lines| lines[1].clone()), Ok(vec!["q wins".to_owned()]));
 }
 
@@ -306,12 +306,12 @@ fn invariant_violation_fails_unless_expected() {
                run until all(s in 1..3: serving(s)) within 20s\n\
                c: connect 3\nrun until state(c) == CONNECTED within 5s\nc: create /a\n\
                run until result(c) == OK within 1s\n";
-    let broken = played(bug);
+    let broken = run_script(bug);
     assert!(broken.as_ref().is_err_and(|why| why.contains("violated at step")), "{broken:?}");
     let expected =
         bug.replace("start 1..3", "start 1..3\nexpect-violation L4\nexpect-violation Z10");
-    assert_eq!(played(&expected).map(|_| ()), Ok(()));
-    let kept = played("start 1\nexpect-violation Z1");
+    assert_eq!(run_script(&expected).map(|_| ()), Ok(()));
+    let kept = run_script("start 1\nexpect-violation Z1");
     assert_eq!(kept, Err("line 3: expected a violation of invariant Z1, but none occurred".into()));
 }
 
@@ -323,10 +323,10 @@ fn given_lines_set_initial_server_state() {
                  expect current_epoch(1) == 1 and last_logged(2) == (1,4)\n\
                  expect min_committed(1) == (1,3) and min_committed(2) == (1,3)\n\
                  expect applied(1) == (1,4) and exists(1, /1-4) and trees_equal(1,2)";
-    assert_eq!(played(lines).map(|_| ()), Ok(()));
-    let twice = played("given log 1: (1,2)..(1,4)\ngiven log 1: (1,4)\nstart 1");
+    assert_eq!(run_script(lines).map(|_| ()), Ok(()));
+    let twice = run_script("given log 1: (1,2)..(1,4)\ngiven log 1: (1,4)\nstart 1");
     assert!(twice.is_err_and(|why| why.contains("zxids must increase")));
-    let parent = played("given log 1: (1,1) create /a/b\nstart 1");
+    let parent = run_script("given log 1: (1,1) create /a/b\nstart 1");
     assert!(parent.is_err_and(|why| why.contains("its parent is missing")));
 }
 
@@ -340,7 +340,7 @@ fn rewrite_changes_only_output_blocks() {
 }
 
 fn any_line() -> impl Strategy<Value = String> {
-    let known = [GIVEN, ACTS, CHECKS].concat();
+    let known = [GIVEN, ACTIONS, CHECKS].concat();
     prop_oneof![
         ".{0,60}",
         "[a-z(),.:>0-9=\"/ #-]{0,60}",
@@ -369,7 +369,7 @@ proptest! {
     #[test]
     fn shuffled_scripts_round_trip(
         given in any_order(GIVEN),
-        acts in any_order(ACTS),
+        acts in any_order(ACTIONS),
         checks in any_order(CHECKS),
     ) {
         let text = script_of(&[given, acts, checks].concat());

@@ -6,7 +6,7 @@ use zablab_core::paxos::{Ballot, Proposal};
 use zablab_core::types::{Epoch, Zxid};
 
 use super::ast::Term;
-use super::vocabulary::same_word;
+use super::vocabulary::eq_ignoring_separators;
 use crate::paxos;
 
 /// The value of a term.
@@ -39,13 +39,17 @@ pub enum Value {
 
 impl Value {
     /// Returns true if this value matches the literal.
-    pub fn is(&self, literal: &Term) -> bool {
+    pub fn matches_literal(&self, literal: &Term) -> bool {
         match (self, literal) {
             (Value::None, Term::None) => true,
             (Value::Int(n), Term::Int(literal)) => n == literal,
             (Value::Str(text), Term::Str(literal)) => text == literal,
-            (Value::Bool(is), Term::Word(literal)) => same_word(&is.to_string(), literal),
-            (Value::Word(word) | Value::Str(word), Term::Word(literal)) => same_word(word, literal),
+            (Value::Bool(matches_literal), Term::Word(literal)) => {
+                eq_ignoring_separators(&matches_literal.to_string(), literal)
+            }
+            (Value::Word(word) | Value::Str(word), Term::Word(literal)) => {
+                eq_ignoring_separators(word, literal)
+            }
             (Value::Zxid(zxid), Term::Pair(..)) => zxid_literal(literal) == Some(*zxid),
             (Value::Vote { leader, zxid }, Term::Pair(candidate, counter)) => {
                 leader == candidate && i128::from(zxid.counter()) == *counter
@@ -70,7 +74,7 @@ impl fmt::Display for Value {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Value::None => f.write_str("none"),
-            Value::Bool(is) => write!(f, "{is}"),
+            Value::Bool(matches_literal) => write!(f, "{matches_literal}"),
             Value::Int(n) => write!(f, "{n}"),
             Value::Str(text) if is_name(text) => f.write_str(text),
             Value::Str(text) => write!(f, "{text:?}"),
@@ -78,7 +82,7 @@ impl fmt::Display for Value {
             Value::Zxid(zxid) => write!(f, "{zxid:?}"),
             Value::Vote { leader, zxid } => write!(f, "({leader},{zxid:?})"),
             Value::Ballot(ballot) => {
-                write!(f, "({},{})", ballot.round, paxos::called(ballot.proposer))
+                write!(f, "({},{})", ballot.round, paxos::process_name(ballot.proposer))
             }
             Value::Proposal(proposal) => {
                 write!(f, "({},{:?})", proposal.ballot.round, proposal.value)

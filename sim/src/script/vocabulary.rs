@@ -4,7 +4,7 @@
 
 /// The type of a term.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Kind {
+pub enum ValueType {
     /// A Boolean.
     Bool,
     /// An integer.
@@ -23,18 +23,18 @@ pub enum Kind {
     Proposal,
 }
 
-impl Kind {
+impl ValueType {
     /// Describes the type for use in error messages.
     pub fn describe(self) -> String {
         match self {
-            Kind::Bool => "a bool".into(),
-            Kind::Int => "a number".into(),
-            Kind::Str => "a string".into(),
-            Kind::Zxid => "a zxid such as (1,4)".into(),
-            Kind::Vote => "a vote such as (3,(1,9)) or (3,9)".into(),
-            Kind::Word(words) => format!("one of {}", words.join(" ")),
-            Kind::Ballot => "a ballot such as 2 or (2,P1)".into(),
-            Kind::Proposal => "a proposal such as (2,\"x\")".into(),
+            ValueType::Bool => "a bool".into(),
+            ValueType::Int => "a number".into(),
+            ValueType::Str => "a string".into(),
+            ValueType::Zxid => "a zxid such as (1,4)".into(),
+            ValueType::Vote => "a vote such as (3,(1,9)) or (3,9)".into(),
+            ValueType::Word(words) => format!("one of {}", words.join(" ")),
+            ValueType::Ballot => "a ballot such as 2 or (2,P1)".into(),
+            ValueType::Proposal => "a proposal such as (2,\"x\")".into(),
         }
     }
 }
@@ -119,7 +119,7 @@ pub const STAGES: &[&str] =
 pub const READINGS: &[&str] = &["IDLE", "ASKING", "FOUND", "FAILED"];
 
 /// Compares two words, ignoring case, `_` and `-`.
-pub fn same_word(left: &str, right: &str) -> bool {
+pub fn eq_ignoring_separators(left: &str, right: &str) -> bool {
     letters(left).eq(letters(right))
 }
 
@@ -151,7 +151,7 @@ macro_rules! functions {
             }
 
             /// Returns the function's result type.
-            pub fn kind(self) -> Kind {
+            pub fn kind(self) -> ValueType {
                 match self { $($enum::$variant => $kind,)* }
             }
         }
@@ -162,126 +162,126 @@ functions! {
     /// Functions of a server's state.
     ServerFn:
     /// Whether the server is running.
-    Up "up" Kind::Bool;
+    Up "up" ValueType::Bool;
     /// Whether the server is an established leader.
-    Leads "leads" Kind::Bool;
+    Leads "leads" ValueType::Bool;
     /// Whether the server is serving clients.
-    Serving "serving" Kind::Bool;
+    Serving "serving" ValueType::Bool;
     /// The server's role.
-    Role "role" Kind::Word(ROLES);
+    Role "role" ValueType::Word(ROLES);
     /// The server's Zab phase.
-    Phase "phase" Kind::Word(PHASES);
+    Phase "phase" ValueType::Word(PHASES);
     /// The id of the server's leader.
-    Leader "leader" Kind::Int;
+    Leader "leader" ValueType::Int;
     /// The server's epoch, if it is in the broadcast phase.
-    Epoch "epoch" Kind::Int;
+    Epoch "epoch" ValueType::Int;
     /// The server's `acceptedEpoch`.
-    AcceptedEpoch "accepted_epoch" Kind::Int;
+    AcceptedEpoch "accepted_epoch" ValueType::Int;
     /// The server's `currentEpoch`.
-    CurrentEpoch "current_epoch" Kind::Int;
+    CurrentEpoch "current_epoch" ValueType::Int;
     /// The server's election round.
-    Round "round" Kind::Int;
+    Round "round" ValueType::Int;
     /// The server's current vote.
-    Vote "vote" Kind::Vote;
+    Vote "vote" ValueType::Vote;
     /// The zxid of the last logged transaction.
-    LastLogged "last_logged" Kind::Zxid;
+    LastLogged "last_logged" ValueType::Zxid;
     /// The zxid of the last durable transaction.
-    LastDurable "last_durable" Kind::Zxid;
+    LastDurable "last_durable" ValueType::Zxid;
     /// The zxid of the last transaction applied to the tree.
-    Applied "applied" Kind::Zxid;
+    Applied "applied" ValueType::Zxid;
     /// The last processed zxid, as reported to clients.
-    LastProcessed "last_processed" Kind::Zxid;
+    LastProcessed "last_processed" ValueType::Zxid;
     /// The first zxid in the `committedLog`.
-    MinCommitted "min_committed" Kind::Zxid;
+    MinCommitted "min_committed" ValueType::Zxid;
     /// The last zxid in the `committedLog`.
-    MaxCommitted "max_committed" Kind::Zxid;
+    MaxCommitted "max_committed" ValueType::Zxid;
     /// The number of outstanding proposals.
-    Outstanding "outstanding" Kind::Int;
+    Outstanding "outstanding" ValueType::Int;
     /// Whether the server is in read-only mode.
-    ReadOnly "read_only" Kind::Bool;
+    ReadOnly "read_only" ValueType::Bool;
     /// The number of znodes.
-    Nodes "nodes" Kind::Int;
+    Nodes "nodes" ValueType::Int;
     /// The number of sessions.
-    Sessions "sessions" Kind::Int;
+    Sessions "sessions" ValueType::Int;
     /// The number of watches.
-    Watches "watches" Kind::Int;
+    Watches "watches" ValueType::Int;
     /// The number of ephemeral znodes.
-    Ephemerals "ephemerals" Kind::Int;
+    Ephemerals "ephemerals" ValueType::Int;
     /// The version of the active configuration.
-    Config "config" Kind::Zxid;
+    Config "config" ValueType::Zxid;
 }
 
 functions! {
     /// Functions of a znode in a server's tree.
     NodeFn:
     /// Whether the znode exists.
-    Exists "exists" Kind::Bool;
+    Exists "exists" ValueType::Bool;
     /// The znode's data.
-    Data "data" Kind::Str;
+    Data "data" ValueType::Str;
     /// The znode's data version.
-    Version "version" Kind::Int;
+    Version "version" ValueType::Int;
     /// The number of children.
-    Children "children" Kind::Int;
+    Children "children" ValueType::Int;
     /// The zxid that created the znode.
-    Czxid "czxid" Kind::Zxid;
+    Czxid "czxid" ValueType::Zxid;
     /// The zxid that last modified the znode's data.
-    Mzxid "mzxid" Kind::Zxid;
+    Mzxid "mzxid" ValueType::Zxid;
     /// The zxid that last modified the znode's children.
-    Pzxid "pzxid" Kind::Zxid;
+    Pzxid "pzxid" ValueType::Zxid;
     /// The znode's creation time.
-    Ctime "ctime" Kind::Int;
+    Ctime "ctime" ValueType::Int;
     /// The time at which the znode's data was last modified.
-    Mtime "mtime" Kind::Int;
+    Mtime "mtime" ValueType::Int;
     /// The child version, as reported to clients.
-    Cversion "cversion" Kind::Int;
+    Cversion "cversion" ValueType::Int;
     /// The ACL version.
-    Aversion "aversion" Kind::Int;
+    Aversion "aversion" ValueType::Int;
     /// The id of the session that owns an ephemeral znode.
-    EphemeralOwner "ephemeral_owner" Kind::Int;
+    EphemeralOwner "ephemeral_owner" ValueType::Int;
     /// The length of the znode's data in bytes.
-    DataLength "data_length" Kind::Int;
+    DataLength "data_length" ValueType::Int;
 }
 
 functions! {
     /// Functions of a client's state.
     ClientFn:
     /// The client's session state.
-    State "state" Kind::Word(CLIENT_STATES);
+    State "state" ValueType::Word(CLIENT_STATES);
     /// The result code of the last completed operation.
-    Result "result" Kind::Word(RESULTS);
+    Result "result" ValueType::Word(RESULTS);
     /// The data returned by the last `get`.
-    Value "value" Kind::Str;
+    Value "value" ValueType::Str;
     /// The number of pending operations.
-    Pending "pending" Kind::Int;
+    Pending "pending" ValueType::Int;
     /// The number of successful operations.
-    Oks "successes" Kind::Int;
+    Oks "successes" ValueType::Int;
     /// The zxid in the last reply.
-    ResultZxid "result_zxid" Kind::Zxid;
+    ResultZxid "result_zxid" ValueType::Zxid;
     /// The path returned by the last `create`.
-    Created "created" Kind::Str;
+    Created "created" ValueType::Str;
     /// The names returned by the last `children`.
-    Names "child_names" Kind::Str;
+    Names "child_names" ValueType::Str;
     /// The negotiated session timeout.
-    Timeout "timeout" Kind::Int;
+    Timeout "timeout" ValueType::Int;
 }
 
 functions! {
     /// Functions of a Paxos process's state.
     PaxosFn:
     /// The ballot that the acceptor has promised.
-    Promised "promised" Kind::Ballot;
+    Promised "promised" ValueType::Ballot;
     /// The proposal that the acceptor has accepted.
-    Accepted "accepted" Kind::Proposal;
+    Accepted "accepted" ValueType::Proposal;
     /// The proposer's current or planned proposal.
-    Proposal "proposal" Kind::Proposal;
+    Proposal "proposal" ValueType::Proposal;
     /// The proposer's stage in the current ballot.
-    Stage "stage" Kind::Word(STAGES);
+    Stage "stage" ValueType::Word(STAGES);
     /// The value that the process has learned.
-    Learned "learned" Kind::Str;
+    Learned "learned" ValueType::Str;
     /// The value returned by the process's read.
-    Read "read" Kind::Str;
+    Read "read" ValueType::Str;
     /// The status of the process's read.
-    Reading "reading" Kind::Word(READINGS);
+    Reading "reading" ValueType::Word(READINGS);
 }
 
 #[cfg(test)]
@@ -290,9 +290,9 @@ mod tests {
 
     #[test]
     fn comparison_ignores_case_and_separators() {
-        assert!(same_word("NEWLEADER", "NewLeader"));
-        assert!(same_word("up_to_date", "UpToDate"));
-        assert!(!same_word("DIFF", "TRUNCDIFF"));
+        assert!(eq_ignoring_separators("NEWLEADER", "NewLeader"));
+        assert!(eq_ignoring_separators("up_to_date", "UpToDate"));
+        assert!(!eq_ignoring_separators("DIFF", "TRUNCDIFF"));
     }
 
     #[test]

@@ -3,45 +3,45 @@
 use std::sync::Arc;
 
 use zablab_core::client::{CallId, Effect, Input, SessionState};
-use zablab_core::process::{Out, PortKind, Process};
+use zablab_core::process::{Output, PortKind, Process};
 use zablab_core::recipes::{Action, Recipes};
 use zablab_core::types::{Now, ServerId, WallMs};
 use zablab_core::wire::client::Request;
 
 use super::World;
-use crate::agenda::Entry;
 use crate::client::Outcome;
+use crate::event_queue::QueueEntry;
+use crate::ids::{ClientId, Host};
 use crate::link::Arrival;
-use crate::names::{ClientId, Host};
 use crate::op::ClientOp;
-use crate::trace::What;
+use crate::trace::EventKind;
 
 impl World {
     /// Performs a client operation.
-    pub(super) fn act(&mut self, id: ClientId, op: &Arc<ClientOp>) {
+    pub(super) fn run_client_op(&mut self, id: ClientId, op: &Arc<ClientOp>) {
         let host = Host::Client(id);
         match &**op {
             ClientOp::Request(request) => self.call(id, request),
             ClientOp::Recipe(ask) => {
-                self.record(Some(host), What::ClientActed { op: Arc::clone(op) });
+                self.record(Some(host), EventKind::ClientActed { op: Arc::clone(op) });
                 let now = self.now;
                 if let Some(client) =
                     self.clients.get_mut(&id).filter(|client| client.recipes.is_some())
                 {
-                    client.wishes(ask);
+                    client.record_recipe_request(ask);
                 }
                 self.with_recipes(id, |recipes| recipes.ask(now, ask));
             }
             ClientOp::Connect { servers, timeout_ms, read_only } => {
-                self.record(Some(host), What::ClientActed { op: Arc::clone(op) });
+                self.record(Some(host), EventKind::ClientActed { op: Arc::clone(op) });
                 self.connect(id, servers, (*timeout_ms, *read_only));
             }
             ClientOp::Disconnect => {
-                self.record(Some(host), What::ClientActed { op: Arc::clone(op) });
-                self.stay_away(id);
+                self.record(Some(host), EventKind::ClientActed { op: Arc::clone(op) });
+                self.disconnect_client(id);
             }
             ClientOp::Close => {
-                self.record(Some(host), What::ClientActed { op: Arc::clone(op) });
+                self.record(Some(host), EventKind::ClientActed { op: Arc::clone(op) });
                 self.client_input(id, Input::Close);
             }
         }
@@ -55,7 +55,7 @@ impl World {
         self.with_recipes(id, |recipes| recipes.tick(now));
     }
 
-    pub(super) fn tell_client(&mut self, id: ClientId, arrival: Arrival) {
+    pub(super) fn deliver_to_client(&mut self, id: ClientId, arrival: Arrival) {
         match arrival {
             Arrival::Knock { .. } => {}
             Arrival::Up { conn, .. } => self.client_input(id, Input::ConnUp { conn }),
@@ -69,40 +69,40 @@ impl World {
     }
 
     /// Kills a client process.
-    pub(super) fn drop_client(&mut self, id: ClientId) {
+    pub(super) fn kill_client(&mut self, id: ClientId) {
         let Some(client) = self.clients.get_mut(&id) else { return };
-        client.drop_process();
+        client.kill();
         self.net.crash(self.now, Host::Client(id));
-        self.net.sleep(Host::Client(id), false);
-        self.touch(Host::Client(id));
+        self.net.set_paused(Host::Client(id), false);
+        self.mark_dirty(Host::Client(id));
     }
 
     /// Reschedules a client's timer after it has handled its inputs.
-    pub(super) fn settle_client(&mut self, id: ClientId) {
+    pub(super) fn reschedule_client(&mut self, id: ClientId) {
         let Some(client) = self.clients.get_mut(&id) else { return };
-        let deadline = client.deadline().filter(|_| !self.net.is_asleep(Host::Client(id)));
-        let entry = deadline.map(|due| Entry::timer(due, Host::Client(id)));
-        self.agenda.replace(&mut client.timer, entry);
+        let deadline = client.deadline().filter(|_| !self.net.is_paused(Host::Client(id)));
+        let entry = deadline.map(|due| QueueEntry::timer(due, Host::Client(id)));
+        self.event_queue.replace(&mut client.timer, entry);
     }
 
     /// Connects a client. `options` holds the requested session timeout in ms and the read-only
     /// flag.
-    fn connect(&mut self, id: ClientId, servers: &[ServerId], asked: (u32, bool)) {
+    fn connect(&mut self, id: ClientId, servers: &[ServerId], options: (u32, bool)) {
         let client = self.clients.entry(id).or_default();
         client.away = false;
         if client.needs_session() {
-            let seed = self.given.seed ^ (u64::from(id.0) << 40) ^ self.next_call;
-            let resumed = self.given.clients.get(&id).filter(|_| !client.has_begun());
-            self.checker.on_client_begun(id);
-            client.begin(id, servers, asked, seed, resumed.map(|given| given.session));
+            let seed = self.config.seed ^ (u64::from(id.0) << 40) ^ self.next_call;
+            let resumed = self.config.clients.get(&id).filter(|_| !client.has_had_session());
+            self.checker.on_client_reset(id);
+            client.start_session(id, servers, options, seed, resumed.map(|given| given.session));
             self.client_input(id, Input::Start);
-        } else if let Some(conn) = client.wanted.take() {
+        } else if let Some(conn) = client.deferred_conn.take() {
             // Fail the deferred connection attempt, so that the session tries the next server.
             self.client_input(id, Input::ConnDown { conn });
         }
     }
 
-    fn stay_away(&mut self, id: ClientId) {
+    fn disconnect_client(&mut self, id: ClientId) {
         let Some(client) = self.clients.get_mut(&id) else { return };
         client.away = true;
         let conns = self.net.conns_of(Host::Client(id));
@@ -110,7 +110,7 @@ impl World {
         for conn in conns {
             self.client_input(id, Input::ConnDown { conn });
         }
-        self.touch(Host::Client(id));
+        self.mark_dirty(Host::Client(id));
     }
 
     fn call(&mut self, id: ClientId, request: &Request) {
@@ -118,11 +118,11 @@ impl World {
         if client.session.is_none() {
             return;
         }
-        let call = self.name_call();
+        let call = self.next_call_id();
         self.submit(id, call, request);
     }
 
-    fn name_call(&mut self) -> CallId {
+    fn next_call_id(&mut self) -> CallId {
         let call = CallId(self.next_call);
         self.next_call += 1;
         call
@@ -130,29 +130,29 @@ impl World {
 
     fn submit(&mut self, id: ClientId, call: CallId, request: &Request) {
         let Some(client) = self.clients.get_mut(&id) else { return };
-        client.called(call, request.clone(), self.now);
+        client.record_call(call, request.clone(), self.now);
         let op = request.op();
         self.checker.on_client_call(id, call, request);
-        self.record(Some(Host::Client(id)), What::ClientCalled { call, op });
+        self.record(Some(Host::Client(id)), EventKind::ClientCalled { call, op });
         self.client_input(id, Input::Submit { call, request: request.clone() });
     }
 
     /// Passes an event to a client's recipes and executes the resulting actions.
-    fn with_recipes(&mut self, id: ClientId, happens: impl FnOnce(&mut Recipes) -> Vec<Action>) {
+    fn with_recipes(&mut self, id: ClientId, handle: impl FnOnce(&mut Recipes) -> Vec<Action>) {
         let Some(client) = self.clients.get_mut(&id) else { return };
         let Some(recipes) = &mut client.recipes else { return };
-        let actions = happens(recipes);
+        let actions = handle(recipes);
         // Assign all call ids before sending, because a reply may trigger further requests.
         let mut requests = Vec::new();
         for action in actions {
             match action {
-                Action::Send(_, request) => requests.push((self.name_call(), request)),
+                Action::Send(_, request) => requests.push((self.next_call_id(), request)),
                 Action::Tell(key, notice) => {
                     if let Some(client) = self.clients.get_mut(&id) {
-                        client.told(&key, &notice);
+                        client.on_recipe_notice(&key, &notice);
                     }
                     let path = key.path().clone();
-                    self.record(Some(Host::Client(id)), What::RecipeTold { path, notice });
+                    self.record(Some(Host::Client(id)), EventKind::RecipeTold { path, notice });
                 }
             }
         }
@@ -163,67 +163,70 @@ impl World {
         for (call, request) in requests {
             self.submit(id, call, &request);
         }
-        self.touch(Host::Client(id));
+        self.mark_dirty(Host::Client(id));
     }
 
     fn client_input(&mut self, id: ClientId, input: Input) {
         let now = Now { mono: self.now, wall: WallMs(self.now.as_ms() as i64) };
         let Some(client) = self.clients.get_mut(&id) else { return };
         let Some(session) = &mut client.session else { return };
-        let mut out = Out::new(false);
+        let mut out = Output::new(false);
         session.handle(now, input, &mut out);
         for effect in out.effects {
-            self.run_client(id, effect);
+            self.run_client_effect(id, effect);
         }
-        self.touch(Host::Client(id));
+        self.mark_dirty(Host::Client(id));
     }
 
-    fn run_client(&mut self, id: ClientId, effect: Effect) {
+    fn run_client_effect(&mut self, id: ClientId, effect: Effect) {
         let host = Host::Client(id);
         let Some(client) = self.clients.get_mut(&id) else { return };
         match effect {
-            Effect::Connect { conn, server } => match client.dialled(server) {
-                _ if client.away => client.wanted = Some(conn),
+            Effect::Connect { conn, server } => match client.resolve_server(server) {
+                _ if client.away => client.deferred_conn = Some(conn),
                 Some(sid) => {
                     self.net.open(self.now, host, conn, Host::Server(sid), PortKind::Client);
                 }
                 None => {}
             },
             Effect::Disconnect { conn } => {
-                client.wanted.take_if(|wanted| *wanted == conn);
+                client.deferred_conn.take_if(|wanted| *wanted == conn);
                 self.net.close(self.now, host, conn);
             }
             Effect::Send { conn, frame } => self.send(host, conn, vec![frame]),
             Effect::Returned { call, zxid, result } => {
                 let outcome = Outcome { zxid, result };
-                client.returned(call, outcome.clone(), self.now);
+                client.record_response(call, outcome.clone(), self.now);
                 self.checker.on_client_return(id, call, &outcome);
                 let result = outcome.result.clone();
-                self.record(Some(host), What::ClientReturned { call, outcome: Box::new(outcome) });
+                self.record(
+                    Some(host),
+                    EventKind::ClientReturned { call, outcome: Box::new(outcome) },
+                );
                 let now = self.now;
-                self.with_recipes(id, |recipes| recipes.replied(now, call, &result));
+                self.with_recipes(id, |recipes| recipes.on_reply(now, call, &result));
             }
             Effect::WatchEvent { kind, path, zxid, watchers } => {
                 self.checker.on_client_event(id, &path, zxid, &watchers);
-                self.record(Some(host), What::ClientNotified { kind, path, zxid });
-                self.with_recipes(id, |recipes| recipes.fired(&watchers));
+                self.record(Some(host), EventKind::ClientNotified { kind, path, zxid });
+                self.with_recipes(id, |recipes| recipes.on_watches_fired(&watchers));
             }
             Effect::StateChanged { state } => {
                 let what = match state {
-                    SessionState::Connecting => What::ClientDisconnected,
+                    SessionState::Connecting => EventKind::ClientDisconnected,
                     SessionState::Connected { session, server }
                     | SessionState::ConnectedReadOnly { session, server } => {
                         let Some(server) = client.server(server) else { return };
                         self.checker.on_client_connected(id, session);
-                        What::ClientConnected { session, server }
+                        EventKind::ClientConnected { session, server }
                     }
-                    SessionState::Expired => What::ClientExpired,
-                    SessionState::Closed | SessionState::AuthFailed => What::ClientClosed,
+                    SessionState::Expired => EventKind::ClientExpired,
+                    SessionState::Closed | SessionState::AuthFailed => EventKind::ClientClosed,
                 };
-                let is_over = matches!(what, What::ClientExpired | What::ClientClosed);
+                let is_over = matches!(what, EventKind::ClientExpired | EventKind::ClientClosed);
                 self.record(Some(host), what);
                 if is_over {
-                    self.with_recipes(id, Recipes::over);
+                    self.with_recipes(id, Recipes::on_session_ended);
                 }
             }
         }

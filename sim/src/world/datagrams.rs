@@ -6,46 +6,52 @@ use zablab_core::process::Input;
 use zablab_core::types::ServerId;
 
 use super::World;
-use crate::link::{Datagram, Posted};
-use crate::names::{Host, LaneId};
-use crate::trace::What;
+use crate::ids::{HalfConnectionId, Host};
+use crate::link::{Datagram, SentDatagram};
+use crate::trace::EventKind;
 
 impl World {
     /// Sends a datagram from one server to another.
-    pub(super) fn post(&mut self, from: ServerId, to: ServerId, bytes: Bytes) {
-        self.net.post(self.now, Host::Server(from), Host::Server(to), bytes);
-        self.tell_posted();
+    pub(super) fn send_datagram(&mut self, from: ServerId, to: ServerId, bytes: Bytes) {
+        self.net.send_datagram(self.now, Host::Server(from), Host::Server(to), bytes);
+        self.record_sent_datagrams();
     }
 
     /// Records trace events for the datagrams that were sent.
-    pub(super) fn tell_posted(&mut self) {
-        for Posted { lane, seq, from, to, bytes, lost } in self.net.take_posted() {
-            self.record(Some(from), What::MessageSent { lane, seq, to, bytes });
-            self.lost_at_once.extend(lost.map(|said| (lane, seq, said)));
+    pub(super) fn record_sent_datagrams(&mut self) {
+        for SentDatagram { lane, seq, from, to, bytes, lost } in self.net.take_sent_datagrams() {
+            self.record(Some(from), EventKind::MessageSent { lane, seq, to, bytes });
+            self.dropped_datagrams.extend(lost.map(|payload| (lane, seq, payload)));
         }
     }
 
     /// Returns the payload of a datagram that the last step dropped as it was sent.
-    pub fn lost_at_once(&self, lane: LaneId, seq: u64) -> Option<&Bytes> {
-        let lost = self.lost_at_once.iter().find(|(way, number, _)| (*way, *number) == (lane, seq));
-        lost.map(|(_, _, said)| said)
+    pub fn dropped_datagram(&self, lane: HalfConnectionId, seq: u64) -> Option<&Bytes> {
+        let lost =
+            self.dropped_datagrams.iter().find(|(way, number, _)| (*way, *number) == (lane, seq));
+        lost.map(|(_, _, payload)| payload)
     }
 
     /// Delivers a datagram, or drops it if no process is running on the receiver.
-    pub(super) fn receive(&mut self, lane: LaneId, seq: u64, datagram: Datagram) {
+    pub(super) fn deliver_datagram(
+        &mut self,
+        lane: HalfConnectionId,
+        seq: u64,
+        datagram: Datagram,
+    ) {
         let Datagram { from, to, bytes } = datagram;
         match (from, to) {
             (Host::Server(sender), Host::Server(sid))
                 if self.nodes.get(&sid).is_some_and(|node| node.is_up()) =>
             {
-                self.record(Some(to), What::MessageDelivered { lane, seq, from });
+                self.record(Some(to), EventKind::MessageDelivered { lane, seq, from });
                 if self.is_paxos(sid) {
-                    self.tell_paxos(sid, paxos::Input::Datagram { from: sender, bytes });
+                    self.paxos_input(sid, paxos::Input::Datagram { from: sender, bytes });
                 } else {
                     self.input(sid, Input::Datagram { from: sender, bytes });
                 }
             }
-            _ => self.record(None, What::MessageLost { lane, seq }),
+            _ => self.record(None, EventKind::MessageLost { lane, seq }),
         }
     }
 }

@@ -6,16 +6,16 @@
 use std::hash::{Hash, Hasher};
 
 use zablab_core::process::Process;
-use zablab_core::types::Mono;
+use zablab_core::types::MonoTime;
 
 use super::World;
 use crate::fingerprint::Fnv;
-use crate::names::Host;
+use crate::ids::Host;
 use crate::step::Step;
 use crate::trace::TraceEvent;
 
 /// The frozen global time. It is large enough that advancing a server's clock cannot underflow.
-const FROZEN_AT: Mono = Mono(1 << 50);
+const FROZEN_AT: MonoTime = MonoTime(1 << 50);
 
 impl World {
     /// Freezes the global clock. Must be called before any server starts.
@@ -31,8 +31,8 @@ impl World {
             && let Some(timer) = node.timer
         {
             node.clock.skip(timer.due.0.saturating_sub(self.now.0));
-            self.touch(Host::Server(*sid));
-            self.settle();
+            self.mark_dirty(Host::Server(*sid));
+            self.finish_step();
         }
         let events = self.apply(step);
         debug_assert_eq!(self.now, FROZEN_AT, "time advanced in a frozen world");
@@ -55,7 +55,7 @@ impl World {
         for (id, client) in &self.clients {
             (id, client.state()).hash(&mut hasher);
         }
-        self.net.hash_cargo(&mut hasher);
+        self.net.hash_in_flight(&mut hasher);
         self.checker.hash(&mut hasher);
         hasher.finish()
     }

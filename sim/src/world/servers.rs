@@ -4,31 +4,37 @@ use bytes::Bytes;
 use zablab_core::config::Ensemble;
 use zablab_core::endpoint::Endpoint;
 use zablab_core::paxos;
-use zablab_core::process::{Effect, Input, Out, PortKind, Process};
+use zablab_core::process::{Effect, Input, Output, PortKind, Process};
 use zablab_core::sorted::SortedSet;
 use zablab_core::storage::{Write, snapshot};
 use zablab_core::trace::Event;
-use zablab_core::types::{Mono, ServerId};
+use zablab_core::types::{MonoTime, ServerId};
 use zablab_core::wire::quorum::PacketKind;
 
 use super::World;
-use crate::agenda::{Auto, Entry};
 use crate::bugs::Bug;
-use crate::fault::{Keep, Named, Stored};
-use crate::given::{self, Preset};
-use crate::io::{self, Batch, Busy, Io, Part};
+use crate::event_queue::{QueueEntry, ScheduledStep};
+use crate::fault::{CorruptionTarget, CrashOutcome, ServerSet};
+use crate::ids::{HalfConnectionId, Host};
+use crate::io::{self, ActiveIo, BatchKind, IoQueue, LogReadRequest};
 use crate::link::{Arrival, Drained};
-use crate::names::{Host, LaneId};
-use crate::node::{Node, Running, RunningServer};
-use crate::trace::What;
+use crate::node::{Node, NodeProcess, RunningServer};
+use crate::sim_config::{self, Preset};
+use crate::trace::EventKind;
 
 /// The duration of a snapshot as a multiple of the sync latency, since a snapshot is much larger.
-const SNAPSHOT_SYNCS: u64 = 5;
+const SNAPSHOT_LATENCY_FACTOR: u64 = 5;
 
 /// Server inputs and effects.
 impl World {
     /// Accepts or refuses an incoming connection request.
-    pub(super) fn knock(&mut self, lane: LaneId, host: Host, port: PortKind, from: Host) {
+    pub(super) fn on_connection_request(
+        &mut self,
+        lane: HalfConnectionId,
+        host: Host,
+        port: PortKind,
+        from: Host,
+    ) {
         let listener = match host {
             Host::Server(sid) => {
                 self.nodes.get_mut(&sid).and_then(|node| node.running.server_mut())
@@ -41,18 +47,18 @@ impl World {
         };
         let conn = running.next_conn();
         self.net.accept(self.now, lane.link, conn);
-        self.record(Some(host), What::ConnectionOpened { lane, peer: from });
+        self.record(Some(host), EventKind::ConnectionOpened { lane, peer: from });
         if let Host::Server(sid) = host {
-            let (remote, subject) = (caller_name(from, lane), None);
+            let (remote, subject) = (opener_address(from, lane), None);
             self.input(sid, Input::ConnUp { conn, port, remote, subject });
         }
     }
 
-    pub(super) fn tell_server(&mut self, sid: ServerId, arrival: Arrival) {
+    pub(super) fn deliver_to_server(&mut self, sid: ServerId, arrival: Arrival) {
         match arrival {
             Arrival::Knock { .. } => {}
             Arrival::Up { conn, port, from, .. } => {
-                let (remote, subject) = (callee_name(from, port), None);
+                let (remote, subject) = (acceptor_address(from, port), None);
                 self.input(sid, Input::ConnUp { conn, port, remote, subject });
             }
             Arrival::Message { conn, parts, .. } => {
@@ -64,13 +70,13 @@ impl World {
         }
     }
 
-    pub(super) fn drained(&mut self, sid: ServerId, word: Drained) {
-        self.input(sid, Input::Drained { conn: word.conn, through: word.through });
+    pub(super) fn on_drained(&mut self, sid: ServerId, drained: Drained) {
+        self.input(sid, Input::Drained { conn: drained.conn, through: drained.through });
     }
 
     pub(super) fn tick_server(&mut self, sid: ServerId) {
         if self.is_paxos(sid) {
-            self.tell_paxos(sid, paxos::Input::Tick);
+            self.paxos_input(sid, paxos::Input::Tick);
         } else {
             self.input(sid, Input::Tick);
         }
@@ -80,7 +86,7 @@ impl World {
     pub(super) fn input(&mut self, sid: ServerId, input: Input) {
         let Some(node) = self.nodes.get_mut(&sid) else { return };
         let Some(running) = node.running.server_mut() else { return };
-        let mut out = std::mem::replace(&mut self.out, Out::new(true));
+        let mut out = std::mem::replace(&mut self.out, Output::new(true));
         running.process.handle(node.clock.read(self.now), input, &mut out);
         for effect in &out.effects {
             if let Effect::Persist { ticket, write } = effect {
@@ -91,19 +97,19 @@ impl World {
         for event in out.events.drain(..) {
             moved |= changes_state(&event);
             self.checker.on_event(sid, &event);
-            self.record(Some(Host::Server(sid)), What::Core(event));
+            self.record(Some(Host::Server(sid)), EventKind::Core(event));
         }
         if moved && let Some(process) = self.nodes.get(&sid).and_then(Node::process) {
             self.checker.on_state(sid, process.database());
         }
         for effect in out.effects.drain(..) {
-            self.run(sid, effect);
+            self.run_server_effect(sid, effect);
         }
         self.out = out;
-        self.touch(Host::Server(sid));
+        self.mark_dirty(Host::Server(sid));
     }
 
-    fn run(&mut self, sid: ServerId, effect: Effect) {
+    fn run_server_effect(&mut self, sid: ServerId, effect: Effect) {
         let host = Host::Server(sid);
         let Some(node) = self.nodes.get_mut(&sid) else { return };
         let Some(running) = node.running.server_mut() else { return };
@@ -116,28 +122,30 @@ impl World {
             }
             Effect::Connect { conn, port, addr } => {
                 // An unknown address behaves like a host that is not listening.
-                let to = given::server_at(&addr).map_or(ServerId(-1), |(to, _)| to);
+                let to = sim_config::server_at(&addr).map_or(ServerId(-1), |(to, _)| to);
                 self.net.open(self.now, host, conn, Host::Server(to), port);
             }
             Effect::Disconnect { conn } => self.net.close(self.now, host, conn),
             Effect::Send { conn, message } => self.send(host, conn, vec![message.into_bytes()]),
-            Effect::Datagram { to, bytes } => self.post(sid, to, bytes),
+            Effect::Datagram { to, bytes } => self.send_datagram(sid, to, bytes),
             Effect::SendSnapshot { conn, state } => {
                 let parts = snapshot::encode_snap_stream(&state).collect();
                 self.send(host, conn, parts);
                 self.snapshots_sent.push((sid, conn));
             }
             Effect::Persist { ticket, write: Write::InstallSnapshot { state } }
-                if self.bugs.has(Bug::M12) =>
+                if self.bugs.contains(Bug::M12) =>
             {
                 running.io.add_snapshot(ticket, *state);
             }
             Effect::Persist { ticket, write } => running.io.persist(ticket, write),
             Effect::Reload { ticket } => running.io.reload(ticket),
-            Effect::ReadLog { conn, wanted } => running.io.read_log(Part { conn, wanted }),
-            Effect::Snapshot { state } => running.io.want_snapshot(*state),
-            Effect::PauseReads { conn } => self.net.pause(host, conn, true),
-            Effect::ResumeReads { conn } => self.net.pause(host, conn, false),
+            Effect::ReadLog { conn, wanted } => {
+                running.io.read_log(LogReadRequest { conn, wanted })
+            }
+            Effect::Snapshot { state } => running.io.request_snapshot(*state),
+            Effect::PauseReads { conn } => self.net.set_reads_paused(host, conn, true),
+            Effect::ResumeReads { conn } => self.net.set_reads_paused(host, conn, false),
             // Handshake limits are not simulated, because only servers and clients connect.
             Effect::Known { .. } => {}
             // Only `isro` is simulated. Read-only clients send it to find a read-write server.
@@ -162,44 +170,44 @@ impl World {
         }
         let Some(node) = self.nodes.get_mut(&sid) else { return };
         // Clear the entry so that the next operation gets its own latency.
-        self.agenda.replace(&mut node.io_done, None);
+        self.event_queue.replace(&mut node.io_done, None);
         let Some(running) = node.running.server_mut() else { return };
         match running.io.busy() {
             None => {}
-            Some(Busy::Writes { first, through, what }) => {
+            Some(ActiveIo::Writes { first, through, what }) => {
                 let failed = if std::mem::take(&mut node.sync_fails) {
-                    node.disk.fail();
-                    running.io.give_up();
+                    node.disk.fail_sync();
+                    running.io.abandon_batch();
                     Some(String::from("the sync failed"))
                 } else {
                     running.io.finish(&mut node.disk).err().map(|full| full.to_string())
                 };
                 let Some(error) = failed else {
                     self.checker.on_durable(sid, through);
-                    self.record(Some(Host::Server(sid)), What::DiskSynced { through });
+                    self.record(Some(Host::Server(sid)), EventKind::DiskSynced { through });
                     return self.input(sid, Input::Persisted { through });
                 };
-                self.record(Some(Host::Server(sid)), What::DiskFailed { ticket: first });
-                if self.stops_on_failed(what) {
+                self.record(Some(Host::Server(sid)), EventKind::DiskFailed { ticket: first });
+                if self.reports_failure(what) {
                     self.input(sid, Input::PersistFailed { ticket: first, error });
                 } else {
                     self.checker.on_failed(sid, through);
                     self.input(sid, Input::Persisted { through });
                 }
             }
-            Some(Busy::Reload(ticket)) => match running.io.finish_reload(&mut node.disk) {
+            Some(ActiveIo::Reload(ticket)) => match running.io.finish_reload(&mut node.disk) {
                 Ok(recovered) => {
                     self.checker.on_reload(sid, &recovered);
                     let recovered = Box::new(recovered);
                     self.input(sid, Input::Reloaded { ticket, recovered });
                 }
-                Err(why) => self.refuse(sid, ticket, why.to_string()),
+                Err(why) => self.reject_disk_op(sid, ticket, why.to_string()),
             },
-            Some(Busy::ReadLog(part)) => {
+            Some(ActiveIo::ReadLog(part)) => {
                 let found = running.io.finish_read();
                 if node.holds_reads {
                     running.io.held_reads.push_back((part.conn, found));
-                    return self.touch(Host::Server(sid));
+                    return self.mark_dirty(Host::Server(sid));
                 }
                 self.input(sid, Input::LogRead { conn: part.conn, part: found });
             }
@@ -213,19 +221,19 @@ impl World {
             if let Some(node) = self.nodes.get_mut(&sid) {
                 node.holds_reads = false;
             }
-            self.touch(Host::Server(sid));
+            self.mark_dirty(Host::Server(sid));
         }
     }
 
     /// Completes a server's background snapshot.
     pub(super) fn complete_snapshot(&mut self, sid: ServerId) {
         let Some(node) = self.nodes.get_mut(&sid) else { return };
-        self.agenda.replace(&mut node.snapshot_done, None);
+        self.event_queue.replace(&mut node.snapshot_done, None);
         let Some(running) = node.running.server_mut() else { return };
         let Some((zxid, written)) = running.io.finish_snapshot(&mut node.disk) else { return };
         match written {
             Ok(()) => {
-                self.record(Some(Host::Server(sid)), What::SnapshotWritten { zxid });
+                self.record(Some(Host::Server(sid)), EventKind::SnapshotWritten { zxid });
                 self.input(sid, Input::SnapshotDone { zxid });
             }
             Err(full) => {
@@ -236,35 +244,35 @@ impl World {
     }
 
     /// Returns true if a failure of this kind of batch is reported to the server, which then halts.
-    fn stops_on_failed(&self, batch: Batch) -> bool {
+    fn reports_failure(&self, batch: BatchKind) -> bool {
         match batch {
-            Batch::Epochs => !self.bugs.has(Bug::M15),
-            Batch::Records => !self.bugs.has(Bug::M17),
-            Batch::Cut => !self.bugs.has(Bug::M10),
-            Batch::Config | Batch::Installs => true,
+            BatchKind::Epochs => !self.bugs.contains(Bug::M15),
+            BatchKind::Records => !self.bugs.contains(Bug::M17),
+            BatchKind::Truncate => !self.bugs.contains(Bug::M10),
+            BatchKind::Config | BatchKind::InstallSnapshot => true,
         }
     }
 
     /// Sets the free space on a server's disk. `None` means unlimited.
-    pub(super) fn limit_disk(&mut self, sid: ServerId, room: Option<u64>) {
+    pub(super) fn set_free_space(&mut self, sid: ServerId, room: Option<u64>) {
         let Some(node) = self.nodes.get_mut(&sid) else { return };
-        node.disk.limit(room);
-        self.look(Host::Server(sid));
+        node.disk.set_free_space(room);
+        self.mark_changed(Host::Server(sid));
     }
 
     /// Corrupts one byte on a server's disk.
-    pub(super) fn flip_byte(&mut self, sid: ServerId, of: Stored, at: u32) {
+    pub(super) fn flip_byte(&mut self, sid: ServerId, of: CorruptionTarget, at: u32) {
         let Some(node) = self.nodes.get_mut(&sid) else { return };
-        let Some((file, at)) = io::find(&node.disk, of, at) else { return };
-        if node.disk.flip(&file, at) {
+        let Some((file, at)) = io::locate_byte(&node.disk, of, at) else { return };
+        if node.disk.flip_byte(&file, at) {
             self.checker.on_damaged(sid);
-            self.look(Host::Server(sid));
+            self.mark_changed(Host::Server(sid));
         }
     }
 
     /// Changes a server's `myid`, provided that the new id belongs to a configured server.
     pub(super) fn set_myid(&mut self, sid: ServerId, says: ServerId) {
-        if self.given.standalone || !self.given.servers.contains_key(&says) {
+        if self.config.standalone || !self.config.servers.contains_key(&says) {
             return;
         }
         if let Some(node) = self.nodes.get_mut(&sid) {
@@ -274,49 +282,50 @@ impl World {
 
     /// Replaces the server list that a server reads at its next start. With reconfiguration
     /// enabled, the dynamic configuration file takes precedence.
-    pub(super) fn set_zoo_cfg(&mut self, sid: ServerId, names: Named) {
-        let servers = self.given.servers.iter().filter(|(sid, _)| names.has(**sid));
-        let lines = servers.map(|(sid, server)| (*sid, given::entry_of(*sid, server.role)));
+    pub(super) fn set_zoo_cfg(&mut self, sid: ServerId, names: ServerSet) {
+        let servers = self.config.servers.iter().filter(|(sid, _)| names.contains(**sid));
+        let lines =
+            servers.map(|(sid, server)| (*sid, sim_config::server_entry(*sid, server.role)));
         let ensemble = Ensemble { servers: lines.collect(), ..Ensemble::default() };
-        if let Some(node) = self.nodes.get_mut(&sid).filter(|_| !self.given.standalone) {
+        if let Some(node) = self.nodes.get_mut(&sid).filter(|_| !self.config.standalone) {
             node.membership.ensemble = Some(ensemble);
         }
     }
 
     /// Backs up the durable state of a server's disk.
-    pub(super) fn copy_disk(&mut self, sid: ServerId) {
+    pub(super) fn back_up_disk(&mut self, sid: ServerId) {
         let Some(node) = self.nodes.get_mut(&sid) else { return };
-        node.copy = Some(node.disk.copy());
+        node.backup = Some(node.disk.durable_copy());
     }
 
     /// Restores a stopped server's disk from its backup.
     pub(super) fn restore_disk(&mut self, sid: ServerId) {
         let Some(node) = self.nodes.get_mut(&sid).filter(|node| !node.is_up()) else { return };
-        let Some(copy) = node.copy.clone() else { return };
+        let Some(copy) = node.backup.clone() else { return };
         node.disk = copy;
         self.checker.on_replaced(sid);
-        self.look(Host::Server(sid));
+        self.mark_changed(Host::Server(sid));
     }
 
-    fn refuse(&mut self, sid: ServerId, ticket: zablab_core::types::Ticket, why: String) {
-        self.record(Some(Host::Server(sid)), What::DiskRefused { ticket, why: why.clone() });
+    fn reject_disk_op(&mut self, sid: ServerId, ticket: zablab_core::types::WriteSeq, why: String) {
+        self.record(Some(Host::Server(sid)), EventKind::DiskRefused { ticket, why: why.clone() });
         self.input(sid, Input::PersistFailed { ticket, error: why });
     }
 
     /// Finishes a server's step: halts the process if requested, starts queued disk IO, and
     /// reschedules its timers.
-    pub(super) fn settle_server(&mut self, sid: ServerId) {
-        if self.net.is_asleep(Host::Server(sid)) {
-            return self.schedule(sid);
+    pub(super) fn finish_server_step(&mut self, sid: ServerId) {
+        if self.net.is_paused(Host::Server(sid)) {
+            return self.reschedule_server(sid);
         }
-        if self.is_paxos(sid) && self.settle_paxos(sid) {
+        if self.is_paxos(sid) && self.finish_paxos_step(sid) {
             return;
         }
         let Some(node) = self.nodes.get_mut(&sid) else { return };
         if let Some(running) = node.running.server_mut() {
             if let Some(why) = running.halted.take() {
                 self.stop(sid, why);
-                self.touch(Host::Server(sid));
+                self.mark_dirty(Host::Server(sid));
                 return;
             }
             if !node.holds_reads
@@ -324,17 +333,17 @@ impl World {
             {
                 return self.input(sid, Input::LogRead { conn, part });
             }
-            if let Err(refused) = running.io.begin(&mut node.disk) {
-                self.refuse(sid, refused.ticket, refused.why.to_string());
+            if let Err(refused) = running.io.start_next(&mut node.disk) {
+                self.reject_disk_op(sid, refused.ticket, refused.why.to_string());
                 return;
             }
         }
-        self.schedule(sid);
+        self.reschedule_server(sid);
     }
 
-    fn schedule(&mut self, sid: ServerId) {
+    fn reschedule_server(&mut self, sid: ServerId) {
         let host = Host::Server(sid);
-        let asleep = self.net.is_asleep(host);
+        let asleep = self.net.is_paused(host);
         let Some(node) = self.nodes.get_mut(&sid) else { return };
         let running = node.running.server().filter(|_| !asleep);
         let paxos = node.running.paxos().filter(|_| !asleep);
@@ -342,11 +351,11 @@ impl World {
             Some(paxos) => paxos.process.deadline(),
             None => running.and_then(|running| running.process.deadline()),
         };
-        let timer = deadline.map(|local| Entry::timer(node.clock.due(local), host));
+        let timer = deadline.map(|local| QueueEntry::timer(node.clock.to_global_time(local), host));
         if timer != node.timer {
             node.timer_since = self.now;
         }
-        self.agenda.replace(&mut node.timer, timer);
+        self.event_queue.replace(&mut node.timer, timer);
         // An operation keeps the completion time that was chosen when it started.
         let writes = match paxos {
             Some(paxos) => paxos.io.busy().is_some(),
@@ -354,21 +363,21 @@ impl World {
         };
         let io_done = writes.then(|| {
             let fresh = || {
-                let jitter_us = self.net.draw(self.given.timing.sync_jitter_us);
-                let due = Mono(self.now.0 + node.sync_us + jitter_us);
-                Entry::io(due, sid, Auto::CompleteIo { server: sid })
+                let jitter_us = self.net.random_up_to(self.config.timing.sync_jitter_us);
+                let due = MonoTime(self.now.0 + node.sync_us + jitter_us);
+                QueueEntry::io(due, sid, ScheduledStep::CompleteIo { server: sid })
             };
             node.io_done.unwrap_or_else(fresh)
         });
-        self.agenda.replace(&mut node.io_done, io_done);
+        self.event_queue.replace(&mut node.io_done, io_done);
         let snapshot_done = running.and_then(|running| running.io.snapshot()).map(|_| {
             let fresh = || {
-                let due = Mono(self.now.0 + node.sync_us * SNAPSHOT_SYNCS);
-                Entry::io(due, sid, Auto::CompleteSnapshot { server: sid })
+                let due = MonoTime(self.now.0 + node.sync_us * SNAPSHOT_LATENCY_FACTOR);
+                QueueEntry::io(due, sid, ScheduledStep::CompleteSnapshot { server: sid })
             };
             node.snapshot_done.unwrap_or_else(fresh)
         });
-        self.agenda.replace(&mut node.snapshot_done, snapshot_done);
+        self.event_queue.replace(&mut node.snapshot_done, snapshot_done);
     }
 }
 
@@ -382,7 +391,7 @@ impl World {
         }
         let Some(node) = self.nodes.get_mut(&sid).filter(|node| !node.is_up()) else { return };
         self.moved_bytes += node.disk.size();
-        let started = Io::start(&mut node.disk, self.bugs).map_err(|why| why.to_string());
+        let started = IoQueue::start(&mut node.disk, self.bugs).map_err(|why| why.to_string());
         let started = started.and_then(|(io, recovered)| {
             let read = io::read_config(&node.disk, &node.membership);
             Ok((io, recovered, read.map_err(|why| why.to_string())?))
@@ -390,18 +399,18 @@ impl World {
         let (io, mut recovered, membership) = match started {
             Ok(started) => started,
             Err(why) => {
-                self.record(Some(host), What::StartRefused { why });
+                self.record(Some(host), EventKind::StartRefused { why });
                 return;
             }
         };
         node.starts += 1;
         node.clock.restart(self.now);
         self.checker.on_start(sid, &recovered);
-        self.checker.on_config(sid, &membership, self.given.timing.reconfig);
+        self.checker.on_config(sid, &membership, self.config.timing.reconfig);
         let notes = recovered.notes.clone();
-        let seed = seed_of(self.given.seed, sid, node.starts);
+        let seed = process_seed(self.config.seed, sid, node.starts);
         let preset = match node.starts {
-            1 => self.given.servers[&sid].preset,
+            1 => self.config.servers[&sid].preset,
             _ => Preset::default(),
         };
         if let Some((first, last)) = preset.commit_log {
@@ -422,8 +431,8 @@ impl World {
         }
         let listening = SortedSet::new();
         let running = RunningServer { process, io, listening, accepted: 0, halted: None };
-        node.running = Running::Server(Box::new(running));
-        self.record(Some(host), What::Started { notes });
+        node.running = NodeProcess::Server(Box::new(running));
+        self.record(Some(host), EventKind::Started { notes });
         self.input(sid, Input::Start);
     }
 
@@ -440,15 +449,15 @@ impl World {
         let Some(node) = self.nodes.get_mut(&sid).filter(|node| node.is_up()) else { return };
         let lost = node.disk.lose_sectors(mask, syncs);
         // No unsynced changes remain, so there is no prefix to keep.
-        let keep = Keep::NOTHING;
-        self.go_down(sid, keep);
-        self.record(Some(Host::Server(sid)), What::Crashed { keep, lost });
+        let keep = CrashOutcome::NOTHING;
+        self.terminate(sid, keep);
+        self.record(Some(Host::Server(sid)), EventKind::Crashed { keep, lost });
     }
 
     /// Crashes a server process.
-    pub(super) fn crash(&mut self, sid: ServerId, keep: Keep) {
-        if let Some(lost) = self.go_down(sid, keep) {
-            self.record(Some(Host::Server(sid)), What::Crashed { keep, lost });
+    pub(super) fn crash(&mut self, sid: ServerId, keep: CrashOutcome) {
+        if let Some(lost) = self.terminate(sid, keep) {
+            self.record(Some(Host::Server(sid)), EventKind::Crashed { keep, lost });
         }
     }
 
@@ -456,27 +465,27 @@ impl World {
         let Some(node) = self.nodes.get_mut(&sid).filter(|node| !node.is_up()) else { return };
         node.disk.wipe();
         self.checker.on_wiped(sid);
-        self.look(Host::Server(sid));
+        self.mark_changed(Host::Server(sid));
     }
 
     /// Halts a process at its own request. The operating system still writes all buffered data.
     pub(super) fn stop(&mut self, sid: ServerId, why: String) {
-        if self.go_down(sid, Keep::ALL).is_some() {
-            self.record(Some(Host::Server(sid)), What::Stopped { why });
+        if self.terminate(sid, CrashOutcome::ALL).is_some() {
+            self.record(Some(Host::Server(sid)), EventKind::Stopped { why });
         }
     }
 
     /// Terminates a process. Returns the number of lost disk changes, or `None` if it was not
     /// running.
-    fn go_down(&mut self, sid: ServerId, keep: Keep) -> Option<u32> {
+    fn terminate(&mut self, sid: ServerId, keep: CrashOutcome) -> Option<u32> {
         let node = self.nodes.get_mut(&sid)?;
         node.is_up().then_some(())?;
-        node.running = Running::Nothing;
+        node.running = NodeProcess::Stopped;
         let lost = node.disk.crash(keep);
         self.net.crash(self.now, Host::Server(sid));
-        self.net.sleep(Host::Server(sid), false);
+        self.net.set_paused(Host::Server(sid), false);
         self.checker.on_crash(sid);
-        self.touch(Host::Server(sid));
+        self.mark_dirty(Host::Server(sid));
         Some(lost)
     }
 }
@@ -492,16 +501,16 @@ fn changes_state(event: &Event) -> bool {
 }
 
 /// Derives a process's seed, which differs for each server and each start.
-pub(super) fn seed_of(seed: u64, sid: ServerId, starts: u32) -> u64 {
+pub(super) fn process_seed(seed: u64, sid: ServerId, starts: u32) -> u64 {
     let place = (sid.0 as u64) << 32 | u64::from(starts);
     seed.wrapping_add(place.wrapping_mul(0x9e37_79b9_7f4a_7c15))
 }
 
 /// Returns the peer address that the opener of a connection sees.
-fn callee_name(host: Host, port: PortKind) -> String {
+fn acceptor_address(host: Host, port: PortKind) -> String {
     match host {
         Host::Server(sid) => {
-            let addr = given::address(sid, port);
+            let addr = sim_config::address(sid, port);
             format!("{}:{}", addr.host, addr.port)
         }
         Host::Client(_) => unreachable!("clients do not accept connections"),
@@ -509,10 +518,10 @@ fn callee_name(host: Host, port: PortKind) -> String {
 }
 
 /// Returns the peer address that the acceptor of a connection sees, with an ephemeral port.
-fn caller_name(host: Host, lane: LaneId) -> String {
+fn opener_address(host: Host, lane: HalfConnectionId) -> String {
     let port = 32_768 + lane.link.0 % 28_000;
     match host {
-        Host::Server(sid) => format!("{}:{port}", given::address(sid, PortKind::Client).host),
-        Host::Client(id) => format!("{}:{port}", given::client_address(id)),
+        Host::Server(sid) => format!("{}:{port}", sim_config::address(sid, PortKind::Client).host),
+        Host::Client(id) => format!("{}:{port}", sim_config::client_address(id)),
     }
 }

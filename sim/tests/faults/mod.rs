@@ -1,8 +1,8 @@
 //! Tests of the faults that the web UI injects: their effects, how frames report them, and that
 //! share links preserve them.
 
-use zablab_sim::reel::FaultsFrame;
-use zablab_sim::script::acts::FORMS;
+use zablab_sim::lab::frames::FaultsFrame;
+use zablab_sim::script::actions::FORMS;
 use zablab_sim::script::spelling::to_legacy;
 
 use super::*;
@@ -14,17 +14,17 @@ fn faults(done: &Done) -> FaultsFrame {
 }
 
 /// Asserts that the run's share link replays identically and without invariant violations.
-fn assert_sound(lab: &mut Lab) {
-    let link = export(lab, ExportForm::Zlab);
+fn assert_replays_cleanly(lab: &mut Lab) {
+    let link = export(lab, ExportFormat::Zlab);
     let opened = ask(&mut Lab::new(), Request::Open(Source::Zlab(link)));
-    assert!(matches!(opened.more, More::Value(true)));
+    assert!(matches!(opened.more, Payload::Value(true)));
     assert_eq!(opened.frames.iter().find_map(|frame| frame.broken.first()), None);
 }
 
 #[test]
 fn acts_of_the_page_are_up_to_date() {
     let mut fresh = String::from(
-        "// Generated from sim/src/script/acts.rs: each action's keyword, and its arguments'\n\
+        "// Generated from sim/src/script/actions.rs: each action's keyword, and its arguments'\n\
          // prefixes, names and types. To regenerate this file:\n\
          //   REWRITE=1 cargo test --profile ci --workspace --test lab acts_of_the_page\n\
          export const FORMS = {\n",
@@ -54,7 +54,7 @@ fn manual_documents_every_action() {
 
 #[test]
 fn crashed_paused_and_partitioned_servers_are_unavailable() {
-    let mut lab = lab_of("zablab script 1\ngiven servers 6\ngiven observers 6\n");
+    let mut lab = open_lab("zablab script 1\ngiven servers 6\ngiven observers 6\n");
     let mut after = |line| {
         let FaultsFrame { away, tolerated, quorum, .. } = faults(&act(&mut lab, line));
         (away.iter().map(|sid| sid.0).collect::<Vec<_>>(), tolerated, quorum)
@@ -68,40 +68,40 @@ fn crashed_paused_and_partitioned_servers_are_unavailable() {
 
 #[test]
 fn packet_loss_delays_tcp_and_drops_datagrams() {
-    let mut lab = led(SCRIPT);
+    let mut lab = lab_with_leader(SCRIPT);
     assert_eq!(faults(&act(&mut lab, "lossy 1->3 50")).lasting[0].value, 50);
     act(&mut lab, "c1: set /a \"y\" times 5");
     run_for(&mut lab, 150);
-    assert!(is(&mut lab, "version(3,/a) < 5"));
+    assert!(predicate_holds(&mut lab, "version(3,/a) < 5"));
     assert_eq!(faults(&act(&mut lab, "lossy 1->3 0")).lasting, []);
     run_for(&mut lab, 7000);
-    assert!(is(&mut lab, "version(3,/a) == 5"));
-    assert_sound(&mut lab);
+    assert!(predicate_holds(&mut lab, "version(3,/a) == 5"));
+    assert_replays_cleanly(&mut lab);
 
-    let mut lab = lab_of(PAXOS);
+    let mut lab = open_lab(PAXOS);
     act(&mut lab, "lossy P1->A1 99");
     act(&mut lab, "P1: propose \"x\"");
     run_for(&mut lab, 5000);
-    assert!(is(&mut lab, "chosen() == \"x\" and promised(A1) == none"));
-    assert_sound(&mut lab);
+    assert!(predicate_holds(&mut lab, "chosen() == \"x\" and promised(A1) == none"));
+    assert_replays_cleanly(&mut lab);
 }
 
 #[test]
 fn jitter_delays_datagrams_within_bound() {
-    let mut lab = lab_of(PAXOS);
+    let mut lab = open_lab(PAXOS);
     act(&mut lab, "jitter P1->A1 1s");
     act(&mut lab, "P1: prepare \"x\"");
     run_for(&mut lab, 15);
-    assert!(is(&mut lab, "promised(A1) == none and promised(A2) == 1"));
+    assert!(predicate_holds(&mut lab, "promised(A1) == none and promised(A2) == 1"));
     run_for(&mut lab, 1020);
-    assert!(is(&mut lab, "promised(A1) == 1"));
-    assert_sound(&mut lab);
+    assert!(predicate_holds(&mut lab, "promised(A1) == 1"));
+    assert_replays_cleanly(&mut lab);
 }
 
 #[test]
 fn retimed_message_keeps_fifo_order() {
     for (moved, in_us, expected) in [(1, 2000, [2, 2, 10]), (1, 30_000, [10, 30, 30])] {
-        let mut lab = led(SCRIPT);
+        let mut lab = lab_with_leader(SCRIPT);
         let asked = act(&mut lab, "c1: get /a times 3");
         let sent: Vec<_> = asked.frames.iter().flat_map(|frame| &frame.sent).collect();
         let name = serde_json::to_string(&sent[moved].id).expect("id serializes");
@@ -112,64 +112,64 @@ fn retimed_message_keeps_fifo_order() {
             end.map(|frame| (frame.at_us.0 - asked.view.now_us.0) / 1000)
         });
         assert_eq!(ms.collect::<Vec<_>>(), expected);
-        assert_sound(&mut lab);
+        assert_replays_cleanly(&mut lab);
     }
 }
 
 #[test]
 fn torn_record_is_discarded_on_restart() {
-    let mut lab = led(SCRIPT);
-    let idle = try_ask(&mut lab, Request::Act { line: "tear 3".into(), at_us: None });
+    let mut lab = lab_with_leader(SCRIPT);
+    let idle = try_request(&mut lab, Request::Act { line: "tear 3".into(), at_us: None });
     assert!(idle.expect_err("disk is idle").message.contains("no disk write is in progress"));
     act(&mut lab, "slow-disk 3 1s");
     act(&mut lab, "c1: create /b");
     run_for(&mut lab, 25);
-    assert!(is(&mut lab, "last_logged(3) == (1,3)"));
+    assert!(predicate_holds(&mut lab, "last_logged(3) == (1,3)"));
     act(&mut lab, "tear 3");
     act(&mut lab, "start 3");
-    assert!(is(&mut lab, "last_logged(3) == (1,2)"));
-    assert!(export(&mut lab, ExportForm::Jsonl).contains("\"notes\":[\""), "no recovery note");
-    assert_sound(&mut lab);
+    assert!(predicate_holds(&mut lab, "last_logged(3) == (1,2)"));
+    assert!(export(&mut lab, ExportFormat::Jsonl).contains("\"notes\":[\""), "no recovery note");
+    assert_replays_cleanly(&mut lab);
 }
 
 #[test]
 fn long_client_pause_expires_session() {
-    let mut lab = led(SCRIPT);
+    let mut lab = lab_with_leader(SCRIPT);
     act(&mut lab, "c1: create /e ephemeral");
     run_for(&mut lab, 200);
     act(&mut lab, "oversleep c1");
     run_for(&mut lab, 60_000);
-    assert!(is(&mut lab, "state(c1) == EXPIRED and not exists(3,/e)"));
-    assert_sound(&mut lab);
+    assert!(predicate_holds(&mut lab, "state(c1) == EXPIRED and not exists(3,/e)"));
+    assert_replays_cleanly(&mut lab);
 }
 
 #[test]
 fn forced_election_succeeds_despite_clock_drift() {
-    let mut lab = led(SCRIPT);
+    let mut lab = lab_with_leader(SCRIPT);
     assert_eq!(faults(&act(&mut lab, "drift-clock 3 -100000")).lasting[0].value, -100_000);
     act(&mut lab, "elect");
     run_for(&mut lab, 30_000);
-    assert!(is(&mut lab, "epoch(1) == 2 and epoch(2) == 2 and epoch(3) == 2"));
-    assert_sound(&mut lab);
+    assert!(predicate_holds(&mut lab, "epoch(1) == 2 and epoch(2) == 2 and epoch(3) == 2"));
+    assert_replays_cleanly(&mut lab);
 }
 
 #[test]
 fn chaos_is_deterministic_and_terminates() {
     let trace = |seed: u32| {
-        let mut lab = led(SCRIPT);
+        let mut lab = lab_with_leader(SCRIPT);
         assert!(faults(&act(&mut lab, &format!("trouble seed {seed} every 10s times 6"))).trouble);
         let after = faults(&run_for(&mut lab, 160_000));
         assert!(!after.trouble && after.away.is_empty(), "{after:?}");
-        assert!(is(&mut lab, "trees_equal(1,2,3)"));
-        assert_sound(&mut lab);
-        export(&mut lab, ExportForm::Jsonl)
+        assert!(predicate_holds(&mut lab, "trees_equal(1,2,3)"));
+        assert_replays_cleanly(&mut lab);
+        export(&mut lab, ExportFormat::Jsonl)
     };
     let first = trace(0);
     assert!(first == trace(0) && (1..5).all(|seed| trace(seed) != first));
 
-    let mut lab = led(SCRIPT);
+    let mut lab = lab_with_leader(SCRIPT);
     act(&mut lab, "trouble seed 1 every 10s times 6");
     assert!(!faults(&act(&mut lab, "calm")).trouble);
     assert!(run_for(&mut lab, 30_000).frames.iter().all(|frame| frame.faults.is_none()));
-    assert_sound(&mut lab);
+    assert_replays_cleanly(&mut lab);
 }

@@ -5,19 +5,22 @@ use std::collections::BTreeMap;
 
 use zablab_core::trace::{Phase, Role};
 use zablab_core::types::{Epoch, ServerId, Zxid};
-use zablab_sim::names::Host;
-use zablab_sim::reel::{Arg, Beat, ClientFrame, ClientState, Frame, ServerFrame, TileState, Told};
+use zablab_sim::ids::Host;
+use zablab_sim::lab::frames::{
+    ClientFrame, ClientState, Frame, LogEntryState, Narration, NarrationArg, NarrationItem,
+    ServerFrame,
+};
 
 /// Tracks server and client state across frames to verify the narration.
 #[derive(Default)]
-pub struct Beside {
+pub struct NarrationChecker {
     servers: BTreeMap<ServerId, ServerFrame>,
     clients: Vec<ClientFrame>,
     /// The number of sentences checked against the state.
     pub compared: usize,
 }
 
-impl Beside {
+impl NarrationChecker {
     /// Applies a frame and checks its narration. Returns an error for the first false sentence.
     pub fn step(&mut self, frame: &Frame) -> Result<(), String> {
         self.servers.extend(frame.servers.iter().map(|server| (server.sid, server.clone())));
@@ -26,7 +29,7 @@ impl Beside {
             self.clients.push(client.clone());
         }
         for told in &frame.told {
-            let Told::Beat(beat) = told else { continue };
+            let Narration::Beat(beat) = told else { continue };
             let Some(is_true) = self.is_true(beat) else { continue };
             self.compared += 1;
             if !is_true {
@@ -38,11 +41,11 @@ impl Beside {
 
     /// Returns whether `beat` matches the state, or `None` if it cannot be checked or its server is
     /// down.
-    fn is_true(&self, beat: &Beat) -> Option<bool> {
+    fn is_true(&self, beat: &NarrationItem) -> Option<bool> {
         let tells = beat.tells.as_str();
         let sid = match beat.host {
             Host::Server(sid) => sid,
-            Host::Client(_) => return self.of_client(beat),
+            Host::Client(_) => return self.check_client_item(beat),
         };
         let up = self.servers.get(&sid)?.up.as_ref()?;
         let follows = || {
@@ -60,9 +63,10 @@ impl Beside {
             "logged" => Some(up.last_logged >= zxid(beat)?),
             "acked.sent" => Some(up.last_durable >= zxid(beat)?),
             "learned" => Some(up.last_processed >= zxid(beat)?),
-            "committed" | "committed.self" => {
-                Some(up.role == Role::Leading && self.on_disk(zxid(beat)?) >= number(beat, "have")?)
-            }
+            "committed" | "committed.self" => Some(
+                up.role == Role::Leading
+                    && self.count_persisted(zxid(beat)?) >= number(beat, "have")?,
+            ),
             _ if tells.starts_with("vote.adopted") => {
                 Some(up.vote.map(|vote| vote.leader) == Some(server(beat, "leader")?))
             }
@@ -70,7 +74,7 @@ impl Beside {
         }
     }
 
-    fn of_client(&self, beat: &Beat) -> Option<bool> {
+    fn check_client_item(&self, beat: &NarrationItem) -> Option<bool> {
         let client = self.clients.iter().find(|client| client.host == beat.host)?;
         let connected = || {
             let server = server(beat, "server")?;
@@ -80,41 +84,42 @@ impl Beside {
     }
 
     /// Counts the servers that have `zxid` on disk.
-    fn on_disk(&self, zxid: Zxid) -> u32 {
+    fn count_persisted(&self, zxid: Zxid) -> u32 {
         let has = |server: &&ServerFrame| {
             let tile = server.log.iter().find(|tile| tile.zxid == zxid);
-            tile.is_some_and(|tile| !matches!(tile.state, TileState::Memory | TileState::Torn))
-                || server.up.as_ref().is_some_and(|up| up.last_durable >= zxid)
+            tile.is_some_and(|tile| {
+                !matches!(tile.state, LogEntryState::Memory | LogEntryState::Torn)
+            }) || server.up.as_ref().is_some_and(|up| up.last_durable >= zxid)
         };
         self.servers.values().filter(has).count() as u32
     }
 }
 
-fn arg<'a>(beat: &'a Beat, name: &str) -> Option<&'a Arg> {
+fn arg<'a>(beat: &'a NarrationItem, name: &str) -> Option<&'a NarrationArg> {
     beat.args.iter().find(|(known, _)| *known == name).map(|(_, arg)| arg)
 }
 
-fn number(beat: &Beat, name: &str) -> Option<u32> {
+fn number(beat: &NarrationItem, name: &str) -> Option<u32> {
     match arg(beat, name)? {
-        Arg::Number(number) => Some(*number),
+        NarrationArg::Number(number) => Some(*number),
         _ => None,
     }
 }
 
-fn epoch(beat: &Beat) -> Option<Epoch> {
+fn epoch(beat: &NarrationItem) -> Option<Epoch> {
     number(beat, "epoch").map(Epoch)
 }
 
-fn zxid(beat: &Beat) -> Option<Zxid> {
+fn zxid(beat: &NarrationItem) -> Option<Zxid> {
     match arg(beat, "zxid")? {
-        Arg::Zxid(zxid) => Some(*zxid),
+        NarrationArg::Zxid(zxid) => Some(*zxid),
         _ => None,
     }
 }
 
-fn server(beat: &Beat, name: &str) -> Option<ServerId> {
+fn server(beat: &NarrationItem, name: &str) -> Option<ServerId> {
     match arg(beat, name)? {
-        Arg::Hosts(hosts) => match hosts.as_slice() {
+        NarrationArg::Hosts(hosts) => match hosts.as_slice() {
             [Host::Server(sid)] => Some(*sid),
             _ => None,
         },

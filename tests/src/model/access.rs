@@ -1,11 +1,11 @@
 //! ACL checks and authentication in the reference model.
 
-use zablab_core::request::access::digest_id;
+use zablab_core::request::acl::digest_id;
 use zablab_core::txn::{Acl, Id};
 use zablab_core::types::Zxid;
 use zablab_core::wire::client::{AuthRequest, ClientInfo, ErrorCode, Response};
 
-use super::{ClientId, Outcome, World};
+use super::{ClientId, Model, Outcome};
 
 pub(super) const READ: i32 = 1;
 pub(super) const WRITE: i32 = 2;
@@ -20,10 +20,10 @@ pub(super) fn anyone(perms: i32) -> Acl {
 }
 
 /// Returns true if `list` grants any of `perms` to any identity in `auth`.
-pub(super) fn may(auth: &[Id], list: &[Acl], perms: i32) -> bool {
+pub(super) fn is_permitted(auth: &[Id], list: &[Acl], perms: i32) -> bool {
     let named = |id: &Id| match id.scheme.as_str() {
         "world" => true,
-        "ip" => auth.iter().any(|mine| mine.scheme == "ip" && is_address(&id.id, &mine.id)),
+        "ip" => auth.iter().any(|mine| mine.scheme == "ip" && ip_matches(&id.id, &mine.id)),
         _ => auth.contains(id),
     };
     auth.iter().any(|id| id.scheme == "super")
@@ -32,7 +32,7 @@ pub(super) fn may(auth: &[Id], list: &[Acl], perms: i32) -> bool {
 
 /// Returns true if `address` is in `network`. Supports only the forms that the workload uses for
 /// 127.0.0.1.
-fn is_address(network: &str, address: &str) -> bool {
+fn ip_matches(network: &str, address: &str) -> bool {
     match network.split_once('/') {
         None => network == address,
         Some((network, "8")) => network.split('.').next() == address.split('.').next(),
@@ -40,35 +40,35 @@ fn is_address(network: &str, address: &str) -> bool {
     }
 }
 
-impl World {
+impl Model {
     pub(super) fn check(&self, client: ClientId, path: &str, perms: i32) -> Result<(), ErrorCode> {
         let list = &self.node(path)?.acl;
-        if may(self.auth(client), list, perms) { Ok(()) } else { Err(ErrorCode::NoAuth) }
+        if is_permitted(self.auth(client), list, perms) { Ok(()) } else { Err(ErrorCode::NoAuth) }
     }
 
     pub(super) fn authenticate(&mut self, client: ClientId, request: &AuthRequest) -> Outcome {
         let secret = request.auth.as_deref().map(String::from_utf8_lossy);
-        let proved = match (request.scheme.as_str(), secret) {
+        let identities = match (request.scheme.as_str(), secret) {
             ("ip", _) => Some(Vec::new()),
             ("digest", Some(secret)) => {
                 let id = digest_id(&secret);
-                let boss = Id { scheme: "super".into(), id: "".into() };
-                let boss = (id == self.super_digest).then_some(boss);
-                let mut proved = vec![Id { scheme: "digest".into(), id: id.into() }];
-                proved.extend(boss);
-                Some(proved)
+                let super_id = Id { scheme: "super".into(), id: "".into() };
+                let super_id = (id == self.super_digest).then_some(super_id);
+                let mut identities = vec![Id { scheme: "digest".into(), id: id.into() }];
+                identities.extend(super_id);
+                Some(identities)
             }
             _ => None,
         };
-        let closes = proved.is_none();
+        let closes = identities.is_none();
         let auth = &mut self.client_mut(client).auth;
-        for id in proved.iter().flatten() {
+        for id in identities.iter().flatten() {
             if !auth.contains(id) {
                 auth.insert(auth.len() - 1, id.clone());
             }
         }
-        let reply = proved.map(|_| Response::Empty).ok_or(ErrorCode::AuthFailed);
-        Outcome { told: Vec::new(), reply, zxid: Zxid::ZERO.to_wire(), closes }
+        let reply = identities.map(|_| Response::Empty).ok_or(ErrorCode::AuthFailed);
+        Outcome { notifications: Vec::new(), reply, zxid: Zxid::ZERO.to_wire(), closes }
     }
 
     /// Validates and expands a requested ACL into the one that is stored.
@@ -97,7 +97,7 @@ impl World {
     }
 
     /// Returns the ACL of a znode, with digests masked unless the client has ADMIN permission.
-    pub(super) fn shown(&self, client: ClientId, path: &str) -> Result<Vec<Acl>, ErrorCode> {
+    pub(super) fn visible_acl(&self, client: ClientId, path: &str) -> Result<Vec<Acl>, ErrorCode> {
         self.check(client, path, READ | ADMIN)?;
         let mut list = self.node(path)?.acl.clone();
         if self.check(client, path, ADMIN).is_err() {
@@ -108,7 +108,7 @@ impl World {
         Ok(list)
     }
 
-    pub(super) fn who(&self, client: ClientId) -> Vec<ClientInfo> {
+    pub(super) fn client_infos(&self, client: ClientId) -> Vec<ClientInfo> {
         let info = |id: &Id| {
             let user = if id.scheme == "digest" { user_of(&id.id) } else { &id.id };
             ClientInfo { scheme: id.scheme.clone().into(), user: user.to_owned() }

@@ -27,7 +27,7 @@ const NO_ZXID: i64 = -1;
 
 /// The model state: all znodes, sessions and clients.
 #[derive(Clone, Debug)]
-pub struct World {
+pub struct Model {
     nodes: BTreeMap<String, Rc<Node>>,
     clients: BTreeMap<ClientId, Client>,
     zxid: i64,
@@ -56,12 +56,12 @@ struct Client {
     session: SessionId,
     /// The authenticated identities, with the `ip` identity last.
     auth: Vec<Id>,
-    watches: BTreeSet<(String, Kind)>,
+    watches: BTreeSet<(String, WatchKind)>,
 }
 
 /// A kind of watch.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
-enum Kind {
+enum WatchKind {
     Data,
     Child,
     Persistent,
@@ -70,7 +70,7 @@ enum Kind {
 
 /// A watch event.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Told {
+pub struct Notification {
     /// The client that is notified.
     pub client: ClientId,
     /// The event type.
@@ -87,7 +87,7 @@ pub struct Told {
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Outcome {
     /// The watch events, in order. All of them precede the reply.
-    pub told: Vec<Told>,
+    pub notifications: Vec<Notification>,
     /// The response or error code.
     pub reply: Result<Response, ErrorCode>,
     /// The zxid in the reply's header.
@@ -96,15 +96,15 @@ pub struct Outcome {
     pub closes: bool,
 }
 
-impl Default for World {
-    fn default() -> World {
-        World::new()
+impl Default for Model {
+    fn default() -> Model {
+        Model::new()
     }
 }
 
-impl World {
+impl Model {
     /// Creates the state of a new server, with only the built-in znodes and no clients.
-    pub fn new() -> World {
+    pub fn new() -> Model {
         let node = |acl: Vec<Acl>| Node {
             data: Some(Bytes::new()),
             acl,
@@ -122,7 +122,7 @@ impl World {
         }
         let config = Node { aversion: -1, ..node(vec![access::anyone(access::READ)]) };
         nodes.insert("/zookeeper/config".to_owned(), Rc::new(config));
-        World {
+        Model {
             nodes,
             clients: BTreeMap::new(),
             zxid: 0,
@@ -156,20 +156,20 @@ impl World {
     }
 
     /// Returns true if the client has a persistent or recursive watch on `path`.
-    pub fn has_lasting_watch(&self, client: ClientId, path: &str) -> bool {
+    pub fn has_persistent_watch(&self, client: ClientId, path: &str) -> bool {
         let watches = &self.clients[&client].watches;
-        watches
-            .iter()
-            .any(|(on, kind)| on == path && matches!(kind, Kind::Persistent | Kind::Recursive))
+        watches.iter().any(|(on, kind)| {
+            on == path && matches!(kind, WatchKind::Persistent | WatchKind::Recursive)
+        })
     }
 
     /// Returns true if the client has watches of different modes (one-time, persistent, recursive)
     /// on the same path.
-    pub fn mixes_watches(&self, client: ClientId) -> bool {
-        let mode = |kind: &Kind| match kind {
-            Kind::Data | Kind::Child => 0,
-            Kind::Persistent => 1,
-            Kind::Recursive => 2,
+    pub fn has_mixed_watch_modes(&self, client: ClientId) -> bool {
+        let mode = |kind: &WatchKind| match kind {
+            WatchKind::Data | WatchKind::Child => 0,
+            WatchKind::Persistent => 1,
+            WatchKind::Recursive => 2,
         };
         let watches = self.clients.get(&client).map(|client| &client.watches);
         let watches: Vec<_> = watches.into_iter().flatten().collect();
@@ -228,7 +228,7 @@ impl World {
     }
 
     /// Expires the session of a disconnected client and returns the resulting watch events.
-    pub fn expire(&mut self, client: ClientId) -> Vec<Told> {
+    pub fn expire(&mut self, client: ClientId) -> Vec<Notification> {
         self.zxid += 1;
         let session = self.clients[&client].session;
         self.clients.remove(&client);
@@ -240,18 +240,18 @@ impl World {
         if let Request::Auth(auth) = request {
             return self.authenticate(client, auth);
         }
-        let mut told = Vec::new();
+        let mut notifications = Vec::new();
         let reply = if request.op().is_write() {
             self.zxid += 1;
-            self.write(client, request, &mut told)
+            self.write(client, request, &mut notifications)
         } else {
-            match self.watch_request(client, request, &mut told) {
+            match self.watch_request(client, request, &mut notifications) {
                 Some(reply) => reply,
                 None => self.read(client, request),
             }
         };
         let closes = matches!(request, Request::CloseSession);
-        Outcome { told, reply, zxid: self.zxid, closes }
+        Outcome { notifications, reply, zxid: self.zxid, closes }
     }
 
     /// Returns the outcome of a request with a malformed body. A malformed write still consumes a
@@ -259,13 +259,13 @@ impl World {
     pub fn malformed(&mut self, op: OpCode) -> Outcome {
         self.zxid += i64::from(op.is_write());
         let reply = Err(ErrorCode::MarshallingError);
-        Outcome { told: Vec::new(), reply, zxid: self.zxid, closes: false }
+        Outcome { notifications: Vec::new(), reply, zxid: self.zxid, closes: false }
     }
 
     /// Returns the outcome of a request with an unknown opcode.
     pub fn unknown(&mut self) -> Outcome {
         let reply = Err(ErrorCode::Unimplemented);
-        Outcome { told: Vec::new(), reply, zxid: NO_ZXID, closes: true }
+        Outcome { notifications: Vec::new(), reply, zxid: NO_ZXID, closes: true }
     }
 
     fn client_mut(&mut self, client: ClientId) -> &mut Client {

@@ -3,9 +3,9 @@
 use zablab_core::wire::client::{ErrorCode, ReadOp, ReadResult, Request, Response};
 
 use super::access::READ;
-use super::{ClientId, Kind, World};
+use super::{ClientId, Model, WatchKind};
 
-impl World {
+impl Model {
     pub(super) fn read(
         &mut self,
         client: ClientId,
@@ -14,11 +14,11 @@ impl World {
         let (path, children) = match request {
             Request::Ping => return Ok(Response::Empty),
             Request::Sync { path } => return Ok(Response::Sync { path: path.clone() }),
-            Request::WhoAmI => return Ok(Response::Identities(self.who(client))),
-            Request::MultiRead(ops) => return Ok(self.read_all(client, ops)),
+            Request::WhoAmI => return Ok(Response::Identities(self.client_infos(client))),
+            Request::MultiRead(ops) => return Ok(self.multi_read(client, ops)),
             Request::GetEphemerals { prefix } => return Ok(self.ephemerals(client, prefix)),
             Request::GetAcl { path } => {
-                let acl = self.shown(client, path)?;
+                let acl = self.visible_acl(client, path)?;
                 return Ok(Response::Acl { acl, stat: self.stat(path) });
             }
             Request::Exists { path, .. } if path.contains('\0') => {
@@ -27,7 +27,7 @@ impl World {
             Request::Exists { path, watch } => {
                 let reply = self.check(client, path, READ);
                 if *watch && reply != Err(ErrorCode::NoAuth) {
-                    self.watch(client, path, Kind::Data);
+                    self.watch(client, path, WatchKind::Data);
                 }
                 reply?;
                 return Ok(Response::Stat(self.stat(path)));
@@ -45,25 +45,25 @@ impl World {
         let stat = self.stat(path);
         Ok(match request {
             Request::GetData { watch, .. } => {
-                self.watch_if(*watch, client, path, Kind::Data);
+                self.watch_if(*watch, client, path, WatchKind::Data);
                 Response::Data { data: self.nodes[&**path].data.clone(), stat }
             }
             Request::GetChildren { watch, .. } => {
-                self.watch_if(*watch, client, path, Kind::Child);
+                self.watch_if(*watch, client, path, WatchKind::Child);
                 Response::Children(children)
             }
             Request::GetChildren2 { watch, .. } => {
-                self.watch_if(*watch, client, path, Kind::Child);
+                self.watch_if(*watch, client, path, WatchKind::Child);
                 Response::Children2 { children, stat }
             }
             _ => {
-                let below = self.paths().filter(|other| is_below(other, path));
+                let below = self.paths().filter(|other| is_descendant(other, path));
                 Response::Number(below.count() as i32)
             }
         })
     }
 
-    fn read_all(&mut self, client: ClientId, ops: &[ReadOp]) -> Response {
+    fn multi_read(&mut self, client: ClientId, ops: &[ReadOp]) -> Response {
         let mut results = Vec::new();
         for op in ops {
             // A multiRead ignores the watch flag.
@@ -89,7 +89,7 @@ impl World {
         Response::Paths(mine.map(|(path, _)| path.as_str().into()).collect())
     }
 
-    fn watch_if(&mut self, wanted: bool, client: ClientId, path: &str, kind: Kind) {
+    fn watch_if(&mut self, wanted: bool, client: ClientId, path: &str, kind: WatchKind) {
         if wanted {
             self.watch(client, path, kind);
         }
@@ -97,7 +97,7 @@ impl World {
 }
 
 /// Returns true if `path` is a descendant of `top`.
-pub(super) fn is_below(path: &str, top: &str) -> bool {
+pub(super) fn is_descendant(path: &str, top: &str) -> bool {
     match top {
         "" => false,
         "/" => path != "/",

@@ -9,35 +9,35 @@ use zablab_core::wire::client::{
 };
 
 use super::access::{ADMIN, CREATE, DELETE, READ, WRITE};
-use super::{ClientId, Node, Told, World, parent_of};
+use super::{ClientId, Model, Node, Notification, parent_of};
 
 /// The maximum TTL, which is 40 bits of milliseconds.
 const TTL_MAX_MS: i64 = (1 << 40) - 1;
 
-impl World {
+impl Model {
     pub(super) fn write(
         &mut self,
         client: ClientId,
         request: &Request,
-        told: &mut Vec<Told>,
+        notifications: &mut Vec<Notification>,
     ) -> Result<Response, ErrorCode> {
         match request {
             Request::Create(create)
             | Request::Create2(create)
             | Request::CreateContainer(create) => {
-                self.create(client, request.op(), create, None, told)
+                self.create(client, request.op(), create, None, notifications)
             }
             Request::CreateTtl(ttl) => {
-                self.create(client, request.op(), &ttl.create, Some(ttl.ttl_ms), told)
+                self.create(client, request.op(), &ttl.create, Some(ttl.ttl_ms), notifications)
             }
-            Request::Delete(delete) => self.delete(client, delete, told),
-            Request::SetData(set) => self.set_data(client, set, told),
+            Request::Delete(delete) => self.delete(client, delete, notifications),
+            Request::SetData(set) => self.set_data(client, set, notifications),
             Request::SetAcl(set) => self.set_acl(client, set),
             Request::Check(check) => self.check_version(client, check),
-            Request::Multi(ops) => Ok(Response::Multi(self.multi(client, ops, told))),
+            Request::Multi(ops) => Ok(Response::Multi(self.multi(client, ops, notifications))),
             Request::CloseSession => {
                 let session = self.clients[&client].session;
-                told.extend(self.end_session(session));
+                notifications.extend(self.end_session(session));
                 self.clients.remove(&client);
                 Ok(Response::Empty)
             }
@@ -50,13 +50,13 @@ impl World {
         &mut self,
         client: ClientId,
         ops: &[MultiOp],
-        told: &mut Vec<Told>,
+        notifications: &mut Vec<Notification>,
     ) -> Vec<MultiResult> {
         let mut attempt = self.clone();
         let (mut results, mut events) = (Vec::new(), Vec::new());
         for (at, op) in ops.iter().enumerate() {
             match attempt.write(client, &op.clone().into(), &mut events) {
-                Ok(reply) => results.push(part_of(op, reply)),
+                Ok(reply) => results.push(to_multi_result(op, reply)),
                 Err(code) => {
                     let error = |part: usize| match part.cmp(&at) {
                         std::cmp::Ordering::Less => ErrorCode::Ok,
@@ -69,7 +69,7 @@ impl World {
             }
         }
         *self = attempt;
-        told.extend(events);
+        notifications.extend(events);
         results
     }
 
@@ -79,7 +79,7 @@ impl World {
         op: OpCode,
         create: &CreateRequest,
         ttl_ms: Option<i64>,
-        told: &mut Vec<Told>,
+        notifications: &mut Vec<Notification>,
     ) -> Result<Response, ErrorCode> {
         let fits = match create.flags {
             0..=4 => ttl_ms.is_none(),
@@ -97,7 +97,7 @@ impl World {
             2 | 3 | 6 => format!("{}{number:010}", create.path),
             _ => create.path.to_string(),
         };
-        if !is_path(&path) {
+        if !is_valid_path(&path) {
             return Err(ErrorCode::BadArguments);
         }
         if self.nodes.contains_key(&path) {
@@ -124,7 +124,7 @@ impl World {
         let above = self.node_mut(parent);
         above.creates += 1;
         above.pzxid = zxid;
-        self.fire(EventType::NodeCreated, &path, &acl, told);
+        self.fire(EventType::NodeCreated, &path, &acl, notifications);
         Ok(match op {
             OpCode::Create => Response::Create { path: path.into() },
             _ => Response::Create2 { stat: self.stat(&path), path: path.into() },
@@ -135,7 +135,7 @@ impl World {
         &mut self,
         client: ClientId,
         delete: &DeleteRequest,
-        told: &mut Vec<Told>,
+        notifications: &mut Vec<Notification>,
     ) -> Result<Response, ErrorCode> {
         let path = &*delete.path;
         let built_in = ["/", "/zookeeper", "/zookeeper/quota", "/zookeeper/config"];
@@ -144,45 +144,45 @@ impl World {
         }
         let parent = parent_of(path).ok_or(ErrorCode::BadArguments)?;
         self.check(client, parent, DELETE)?;
-        expect(delete.version, self.node(path)?.version)?;
+        expect_version(delete.version, self.node(path)?.version)?;
         if !self.children(path).is_empty() {
             return Err(ErrorCode::NotEmpty);
         }
-        self.remove(path, told);
+        self.remove(path, notifications);
         Ok(Response::Empty)
     }
 
-    fn remove(&mut self, path: &str, told: &mut Vec<Told>) {
+    fn remove(&mut self, path: &str, notifications: &mut Vec<Notification>) {
         let node = self.nodes.remove(path).expect("znode exists");
         let zxid = self.zxid;
         self.node_mut(parent_of(path).expect("znode has a parent")).pzxid = zxid;
-        self.fire(EventType::NodeDeleted, path, &node.acl, told);
+        self.fire(EventType::NodeDeleted, path, &node.acl, notifications);
     }
 
     fn set_data(
         &mut self,
         client: ClientId,
         set: &SetDataRequest,
-        told: &mut Vec<Told>,
+        notifications: &mut Vec<Notification>,
     ) -> Result<Response, ErrorCode> {
-        let path = valid(&set.path)?;
+        let path = validate_path(&set.path)?;
         self.check(client, path, WRITE)?;
-        expect(set.version, self.node(path)?.version)?;
+        expect_version(set.version, self.node(path)?.version)?;
         let zxid = self.zxid;
         let node = self.node_mut(path);
         node.data = set.data.clone();
         node.version += 1;
         node.mzxid = zxid;
         let acl = node.acl.clone();
-        self.fire(EventType::NodeDataChanged, path, &acl, told);
+        self.fire(EventType::NodeDataChanged, path, &acl, notifications);
         Ok(Response::Stat(self.stat(path)))
     }
 
     fn set_acl(&mut self, client: ClientId, set: &SetAclRequest) -> Result<Response, ErrorCode> {
-        let path = valid(&set.path)?;
+        let path = validate_path(&set.path)?;
         let acl = self.fix_up_acl(client, &set.acl)?;
         self.check(client, path, ADMIN)?;
-        expect(set.version, self.node(path)?.aversion)?;
+        expect_version(set.version, self.node(path)?.aversion)?;
         let node = self.node_mut(path);
         node.acl = acl;
         node.aversion += 1;
@@ -194,25 +194,25 @@ impl World {
         client: ClientId,
         check: &CheckVersionRequest,
     ) -> Result<Response, ErrorCode> {
-        let path = valid(&check.path)?;
+        let path = validate_path(&check.path)?;
         self.check(client, path, READ)?;
-        expect(check.version, self.node(path)?.version)?;
+        expect_version(check.version, self.node(path)?.version)?;
         Ok(Response::Empty)
     }
 
     /// Deletes the ephemeral znodes of `session` and returns the resulting watch events.
-    pub(super) fn end_session(&mut self, session: SessionId) -> Vec<Told> {
+    pub(super) fn end_session(&mut self, session: SessionId) -> Vec<Notification> {
         let mine = self.nodes.iter().filter(|(_, node)| node.session == Some(session));
         let mine: Vec<String> = mine.map(|(path, _)| path.clone()).collect();
-        let mut told = Vec::new();
+        let mut notifications = Vec::new();
         for path in mine {
-            self.remove(&path, &mut told);
+            self.remove(&path, &mut notifications);
         }
-        told
+        notifications
     }
 }
 
-fn part_of(op: &MultiOp, reply: Response) -> MultiResult {
+fn to_multi_result(op: &MultiOp, reply: Response) -> MultiResult {
     match reply {
         Response::Create { path } => MultiResult::Create { path },
         Response::Create2 { path, stat } => MultiResult::Create2 { path, stat },
@@ -222,16 +222,16 @@ fn part_of(op: &MultiOp, reply: Response) -> MultiResult {
     }
 }
 
-fn expect(wanted: i32, version: i32) -> Result<(), ErrorCode> {
+fn expect_version(wanted: i32, version: i32) -> Result<(), ErrorCode> {
     if wanted == -1 || wanted == version { Ok(()) } else { Err(ErrorCode::BadVersion) }
 }
 
-fn valid(path: &str) -> Result<&str, ErrorCode> {
-    if is_path(path) { Ok(path) } else { Err(ErrorCode::BadArguments) }
+fn validate_path(path: &str) -> Result<&str, ErrorCode> {
+    if is_valid_path(path) { Ok(path) } else { Err(ErrorCode::BadArguments) }
 }
 
 /// Returns true if `path` is a valid znode path.
-fn is_path(path: &str) -> bool {
+fn is_valid_path(path: &str) -> bool {
     let refused = |c: char| {
         let code = c as u32;
         c.is_control() || (0xe000..=0xf8ff).contains(&code) || code >= 0xfff0

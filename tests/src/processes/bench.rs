@@ -6,7 +6,7 @@ use std::process::{Child, Command, Stdio};
 
 use serde_json::{Value, json};
 
-use super::ensemble::{Ensemble, SERVING_FOR};
+use super::ensemble::{Ensemble, STARTUP_TIMEOUT};
 use super::tools::{finish, free_ports, wait_for, zablab};
 
 fn start(hosts: &str, words: &str, more: &[&str]) -> Child {
@@ -18,7 +18,7 @@ fn start(hosts: &str, words: &str, more: &[&str]) -> Child {
 
 /// Waits for the benchmark, asserts its exit code, and returns its JSON report or else its standard
 /// error.
-fn ended(bench: Child, code: i32) -> Value {
+fn wait_for_report(bench: Child, code: i32) -> Value {
     let output = bench.wait_with_output().expect("child process handle");
     assert_eq!(output.status.code(), Some(code), "{output:?}");
     let said = String::from_utf8_lossy(&output.stderr);
@@ -28,11 +28,11 @@ fn ended(bench: Child, code: i32) -> Value {
 fn cli(hosts: &str, line: &str) -> String {
     let mut cli = Command::new(zablab());
     cli.args(["cli", "--server", hosts]).args(line.split(' '));
-    finish(cli, "", SERVING_FOR).trim().to_owned()
+    finish(cli, "", STARTUP_TIMEOUT).trim().to_owned()
 }
 
 fn pid(ensemble: &Ensemble, id: u16) -> String {
-    let lock = fs::read_to_string(ensemble.server_folder(id).join("data/zablab.lock"));
+    let lock = fs::read_to_string(ensemble.server_dir(id).join("data/zablab.lock"));
     lock.expect("lock file exists").trim().to_owned()
 }
 
@@ -50,7 +50,7 @@ fn every_workload_reports_counts_and_cleans_up() {
         ("sessions --count 10 --hold", Some(10)),
         ("fanout --rounds 4", Some(12)),
     ] {
-        let report = ended(start(&hosts, words, &["--pids", &leader]), 0);
+        let report = wait_for_report(start(&hosts, words, &["--pids", &leader]), 0);
         if let Some(ops) = ops {
             assert_eq!(report["ops"], ops, "{report}");
             assert!(report["server_rss_mib"].as_f64() > Some(1.0), "{report}");
@@ -62,7 +62,7 @@ fn every_workload_reports_counts_and_cleans_up() {
     let look = format!("{:?} cli --server {hosts} stat /f/zablab-bench-0000000000/4", zablab());
     let kill = format!("until {look}; do sleep 0.05; done; kill -9 {leader}");
     let words = "failover --before 0 --duration 0.1 --command";
-    let report = ended(start(&format!("{hosts}/f"), words, &[&kill]), 0);
+    let report = wait_for_report(start(&format!("{hosts}/f"), words, &[&kill]), 0);
     assert_eq!([&report["lost_writes"], &report["verified_servers"]], [0, 2], "{report}");
     assert!(report["new_epochs"].as_u64() > Some(0) && report["outage_ms"].is_f64(), "{report}");
     cli(&hosts, "delete /f");
@@ -78,21 +78,22 @@ fn detects_lost_write_and_removes_only_own_znodes() {
 
     let lose = format!("{:?} cli --server {app} delete /zablab-bench-0000000000/1", zablab());
     let lose = format!("until {lose}; do sleep 0.05; done");
-    let report = ended(start(&app, "failover --before 0 --duration 0.05 --command", &[&lose]), 1);
+    let report =
+        wait_for_report(start(&app, "failover --before 0 --duration 0.05 --command", &[&lose]), 1);
     assert_eq!(report["lost_writes"], 1);
     assert_eq!(report["errors"], json!({"GetData failed: NoNode": 1}));
 
-    let report = ended(start(&app, "tree --znodes 3 --flat --keep", &[]), 0);
+    let report = wait_for_report(start(&app, "tree --znodes 3 --flat --keep", &[]), 0);
     let kept = report["kept"].as_str().expect("report has a kept path");
     assert_eq!(cli(&hosts, &format!("ls {kept}")), "[0, 1, 2]");
 
     let count = || cli(&hosts, "getAllChildrenNumber /app").parse::<u32>().expect("a number");
     let bench = start(&app, "create --warmup 0 --duration 100 --rate 1000", &[]);
-    wait_for(SERVING_FOR, || (count() > 10).then_some(())).expect("znodes should be created");
+    wait_for(STARTUP_TIMEOUT, || (count() > 10).then_some(())).expect("znodes should be created");
     let mut interrupt = Command::new("sh");
     interrupt.args(["-c", &format!("kill -INT {}", bench.id())]);
-    finish(interrupt, "", SERVING_FOR);
-    assert_eq!(ended(bench, 130)["interrupted"], true);
+    finish(interrupt, "", STARTUP_TIMEOUT);
+    assert_eq!(wait_for_report(bench, 130)["interrupted"], true);
 
     let nobody = format!("127.0.0.1:{}", free_ports(1));
     for (hosts, words, code, said) in [
@@ -105,7 +106,7 @@ fn detects_lost_write_and_removes_only_own_znodes() {
         (&app, "get --pids 0", 2, "no running process 0"),
         (&nobody, "get", 3, "refused"),
     ] {
-        let output = ended(start(hosts, words, &[]), code).to_string();
+        let output = wait_for_report(start(hosts, words, &[]), code).to_string();
         assert!(output.contains(said), "{words}: {output}");
     }
     assert_eq!(count(), 4);

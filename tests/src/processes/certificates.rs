@@ -7,12 +7,12 @@ use rcgen::{
     BasicConstraints, CertificateParams, DistinguishedName, DnType, IsCa, Issuer, KeyPair,
 };
 
-use super::tools::Folder;
+use super::tools::TempDir;
 
 /// A root CA and the certificates that it has signed, in a temporary directory. Each identity has
 /// `NAME.crt`, `NAME.key` and a combined `NAME.pem`; the root certificate is `root.crt`.
 pub struct Certificates {
-    folder: Folder,
+    folder: TempDir,
     root: Issuer<'static, KeyPair>,
 }
 
@@ -23,7 +23,7 @@ impl Certificates {
         let mut params = CertificateParams::default();
         params.is_ca = IsCa::Ca(BasicConstraints::Unconstrained);
         let root = params.self_signed(&key).expect("self-signing succeeds");
-        let folder = Folder::new();
+        let folder = TempDir::new();
         fs::write(folder.path().join("root.crt"), root.pem()).expect("directory is writable");
         Certificates { folder, root: Issuer::new(params, key) }
     }

@@ -4,7 +4,7 @@ use std::fs;
 use std::process::Command;
 
 use super::control::Standalone;
-use super::tools::{Folder, free_ports, zablab};
+use super::tools::{TempDir, free_ports, zablab};
 
 /// Runs the client with these `CLIENT_JVMFLAGS`, and returns its exit code and output.
 fn cli(port: u16, flags: &str, words: &[&str]) -> (Option<i32>, String) {
@@ -15,13 +15,13 @@ fn cli(port: u16, flags: &str, words: &[&str]) -> (Option<i32>, String) {
 }
 
 #[track_caller]
-fn assert_ends((code, said): (Option<i32>, String), expected: i32, text: &str) {
+fn assert_exit((code, said): (Option<i32>, String), expected: i32, text: &str) {
     assert!(code == Some(expected) && said.contains(text), "{code:?}: {said}");
 }
 
 #[test]
 fn the_client_logs_in_with_sasl_or_fails() {
-    let folder = Folder::new();
+    let folder = TempDir::new();
     let (jaas, module) =
         (folder.path().join("jaas.conf"), "org.apache.zookeeper.server.auth.DigestLoginModule");
     let text = format!(
@@ -37,19 +37,19 @@ fn the_client_logs_in_with_sasl_or_fails() {
         let flags = format!("-Djava.security.auth.login.config={} {more}", jaas.display());
         cli(server.port, &flags, &["whoami"])
     };
-    assert_ends(whoami("-Dpassword=secret"), 0, "sasl: bob");
-    assert_ends(whoami("-Dpassword=wrong"), 3, "SASL authentication failed");
-    assert_ends(
+    assert_exit(whoami("-Dpassword=secret"), 0, "sasl: bob");
+    assert_exit(whoami("-Dpassword=wrong"), 3, "SASL authentication failed");
+    assert_exit(
         whoami("-Dpassword=secret -Dzookeeper.sasl.clientconfig=Other"),
         2,
         "no section Other",
     );
-    assert_ends(whoami("-Dzookeeper.sasl.client=false"), 0, "ip: 127.0.0.1");
+    assert_exit(whoami("-Dzookeeper.sasl.client=false"), 0, "ip: 127.0.0.1");
 }
 
 #[test]
 fn client_connects_with_tls_or_fails_with_hint() {
-    let (certificates, secure) = (super::tls::everybody(), free_ports(1));
+    let (certificates, secure) = (super::tls::issue_test_certificates(), free_ports(1));
     let lines = format!("secureClientPort={secure}\nsecureClientPortAddress=127.0.0.1\n");
     let server = Standalone::new(&(certificates.server_lines() + &lines));
     server.expect("start", 0);
@@ -62,8 +62,8 @@ fn client_connects_with_tls_or_fails_with_hint() {
     fs::write(file("client.properties"), stores).expect("the directory is writable");
     let words = ["-client-configuration", &file("client.properties"), "whoami"];
     let flags = "-Dzookeeper.client.secure=true";
-    assert_ends(cli(secure, flags, &words), 0, "x509: CN=bob");
-    assert_ends(cli(secure, "", &["whoami"]), 3, "this port needs TLS");
-    assert_ends(cli(server.port, flags, &words), 3, "may not be a TLS port");
-    assert_ends(cli(server.port, flags, &["whoami"]), 2, "trustStore.location is missing");
+    assert_exit(cli(secure, flags, &words), 0, "x509: CN=bob");
+    assert_exit(cli(secure, "", &["whoami"]), 3, "this port needs TLS");
+    assert_exit(cli(server.port, flags, &words), 3, "may not be a TLS port");
+    assert_exit(cli(server.port, flags, &["whoami"]), 2, "trustStore.location is missing");
 }

@@ -6,15 +6,15 @@ use std::process::Command;
 use std::time::Duration;
 
 use super::control::Standalone;
-use super::ensemble::{Ensemble, SERVING_FOR};
+use super::ensemble::{Ensemble, STARTUP_TIMEOUT};
 use super::tools::{finish, four_letter, mode, run_to_failure, wait_for, zablab};
 
-const FOR: Duration = Duration::from_secs(60);
+const TIMEOUT: Duration = Duration::from_secs(60);
 
-fn ask(port: u16, commands: &str) -> String {
+fn run_cli(port: u16, commands: &str) -> String {
     let mut cli = Command::new(zablab());
     cli.args(["cli", "--server", &format!("127.0.0.1:{port}")]);
-    finish(cli, commands, FOR)
+    finish(cli, commands, TIMEOUT)
 }
 
 fn utf_16(text: &str) -> Vec<u8> {
@@ -28,7 +28,7 @@ fn reconfig_preserves_comments_in_any_encoding() {
     let mut saved = Vec::new();
     for id in ensemble.ids() {
         ensemble.kill(id);
-        let folder = ensemble.server_folder(id);
+        let folder = ensemble.server_dir(id);
         let text = fs::read_to_string(folder.join("zoo.cfg")).expect("zoo.cfg exists");
         let text = text + "reconfigEnabled=true\nskipACL=yes\n";
         let (bytes, kept) = match id {
@@ -42,11 +42,11 @@ fn reconfig_preserves_comments_in_any_encoding() {
     }
     ensemble.ids().for_each(|id| ensemble.spawn(id));
     let change = format!("reconfig -add {}\n", ensemble.member(4, "observer"));
-    assert!(ask(ensemble.port(ensemble.leader()), &change).contains("server.4="));
+    assert!(run_cli(ensemble.port(ensemble.leader()), &change).contains("server.4="));
     for (id, folder, bytes, kept) in saved {
         let read = |name| fs::read(folder.join(name)).expect("file exists");
         let is_new = |text: &Vec<u8>| String::from_utf8_lossy(text).contains("dynamicConfigFile=");
-        let new = wait_for(SERVING_FOR, || Some(read("zoo.cfg")).filter(is_new));
+        let new = wait_for(STARTUP_TIMEOUT, || Some(read("zoo.cfg")).filter(is_new));
         assert!(new.expect("zoo.cfg is rewritten").starts_with(kept), "server {id}");
         assert_eq!(read("zoo.cfg.bak"), bytes);
         ensemble.kill(id);
@@ -64,11 +64,11 @@ fn reads_jvm_options_from_environment_and_java_env() {
     start.arg("start").arg(server.config());
     start.env("SERVER_JVMFLAGS", "-Dzookeeper.4lw.commands.whitelist=ruok");
     start.env("JVMFLAGS", "-Dzookeeper.extendedTypesEnabled=true");
-    finish(start, "", FOR);
+    finish(start, "", TIMEOUT);
     assert_eq!(four_letter(server.port, "ruok").as_deref(), Some("imok"));
     assert!(mode(server.port).is_some(), "srvr should always be allowed");
     let commands = "addauth digest bob:secret\ncreate -t 60000 /a x auth::cdrwa\ngetAcl /a\n";
-    let said = ask(server.port, commands);
+    let said = run_cli(server.port, commands);
     assert!(said.contains("bob:huAluaVu3uER4LIpielGv9Qqk5x3YVDr6I2R/mXf2wE="), "{said}");
 }
 
@@ -79,7 +79,7 @@ fn accepts_host_aliases_and_shows_warnings_with_errors() {
     let write = |text: String| fs::write(server.config(), text).expect("file is writable");
     let refusal = |text| {
         write(text);
-        run_to_failure(Command::new(zablab()).arg("serve").arg(server.config()), FOR)
+        run_to_failure(Command::new(zablab()).arg("serve").arg(server.config()), TIMEOUT)
     };
     let said = refusal(text.replace("dataDir", "datadir"));
     assert!(said.contains("dataDir is missing\n  warning: line 2: datadir "), "{said}");
@@ -97,5 +97,5 @@ fn standalone_server_ignores_ensemble_settings() {
     fs::create_dir(&folder).expect("directory is created");
     fs::write(folder.join("acceptedEpoch"), "").expect("directory is writable");
     server.expect("start", 0);
-    assert!(ask(server.port, "create /a 1\nget /a\n").ends_with("1\n"));
+    assert!(run_cli(server.port, "create /a 1\nget /a\n").ends_with("1\n"));
 }

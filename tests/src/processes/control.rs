@@ -6,13 +6,13 @@ use std::path::PathBuf;
 use std::process::{Command, Output};
 
 use super::certificates::Certificates;
-use super::ensemble::{Ensemble, SERVING_FOR};
-use super::tools::{Folder, finish, four_letter, free_ports, wait_for, zablab};
+use super::ensemble::{Ensemble, STARTUP_TIMEOUT};
+use super::tools::{TempDir, finish, four_letter, free_ports, wait_for, zablab};
 
 /// A standalone server that runs in the background through `zablab start`.
 pub struct Standalone {
     /// The directory that holds `zoo.cfg` and `data`.
-    pub folder: Folder,
+    pub folder: TempDir,
     /// The client port.
     pub port: u16,
 }
@@ -24,7 +24,7 @@ impl Standalone {
     }
 
     fn on(port: u16, more: &str) -> Standalone {
-        let folder = Folder::new();
+        let folder = TempDir::new();
         let data = folder.path().join("data");
         fs::create_dir(&data).expect("directory is created");
         let text = format!(
@@ -51,7 +51,7 @@ impl Standalone {
     pub fn cli(&self, commands: &str) -> String {
         let mut cli = Command::new(zablab());
         cli.args(["cli", "--server", &format!("127.0.0.1:{}", self.port)]);
-        finish(cli, commands, SERVING_FOR)
+        finish(cli, commands, STARTUP_TIMEOUT)
     }
 
     /// Runs a service command, asserts its exit code, and returns its standard output.
@@ -159,7 +159,7 @@ fn status_names_each_servers_role() {
     let ensemble = Ensemble::start(3);
     let leader = ensemble.leader();
     for id in ensemble.ids() {
-        let config = ensemble.server_folder(id).join("zoo.cfg");
+        let config = ensemble.server_dir(id).join("zoo.cfg");
         let output = Command::new(zablab()).arg("status").arg(config).output();
         let output = output.expect("the binary starts");
         let mode = if id == leader { "Mode: leader\n" } else { "Mode: follower\n" };
@@ -188,14 +188,14 @@ fn server_removed_by_reconfig_reports_status() {
     let (leader, gone) = (ensemble.leader(), ensemble.follower());
     let mut cli = Command::new(zablab());
     cli.args(["cli", "--server", &ensemble.hosts([leader])]);
-    finish(cli, &format!("reconfig -remove {gone}\n"), SERVING_FOR);
+    finish(cli, &format!("reconfig -remove {gone}\n"), STARTUP_TIMEOUT);
     let knows =
         |conf: &String| conf.contains("server.") && !conf.contains(&format!("server.{gone}="));
-    let conf = wait_for(SERVING_FOR, || four_letter(ensemble.port(gone), "conf").filter(knows));
+    let conf = wait_for(STARTUP_TIMEOUT, || four_letter(ensemble.port(gone), "conf").filter(knows));
     assert!(conf.expect("removed server keeps following").contains("quorumPort="));
     let mut status = Command::new(zablab());
-    status.arg("status").arg(ensemble.server_folder(gone).join("zoo.cfg"));
-    assert!(finish(status, "", SERVING_FOR).contains("Mode: follower\n"));
+    status.arg("status").arg(ensemble.server_dir(gone).join("zoo.cfg"));
+    assert!(finish(status, "", STARTUP_TIMEOUT).contains("Mode: follower\n"));
     assert_eq!(ensemble.metric(leader, "zk_quorum_size"), 2);
     assert_eq!(ensemble.metric(leader, "zk_synced_non_voting_followers"), 1);
 }
@@ -205,10 +205,10 @@ fn notifies_systemd_when_ready() {
     let server = Standalone::new("");
     let path = server.folder.path().join("notify");
     let systemd = UnixDatagram::bind(&path).expect("socket binds");
-    systemd.set_read_timeout(Some(SERVING_FOR)).expect("socket option is set");
+    systemd.set_read_timeout(Some(STARTUP_TIMEOUT)).expect("socket option is set");
     let mut start = Command::new(zablab());
     start.arg("start").arg(server.config()).env("NOTIFY_SOCKET", path);
-    finish(start, "", SERVING_FOR);
+    finish(start, "", STARTUP_TIMEOUT);
     let mut message = [0; 16];
     let length = systemd.recv(&mut message).expect("notification arrives");
     assert_eq!(&message[..length], b"READY=1");

@@ -8,20 +8,20 @@ use std::process::{Child, Command, Stdio};
 use std::sync::mpsc::{self, Receiver, RecvTimeoutError};
 use std::time::{Duration, Instant};
 
-use super::tools::{Folder, four_letter, free_ports, mode, wait_for, zablab};
+use super::tools::{TempDir, four_letter, free_ports, mode, wait_for, zablab};
 
 /// How long servers may take to start serving, allowing for an election on a busy machine.
-pub const SERVING_FOR: Duration = Duration::from_secs(90);
-const END_FOR: Duration = Duration::from_secs(20);
+pub const STARTUP_TIMEOUT: Duration = Duration::from_secs(90);
+const SHUTDOWN_TIMEOUT: Duration = Duration::from_secs(20);
 
 /// A running test ensemble.
 pub struct Ensemble {
-    folder: Folder,
+    folder: TempDir,
     servers: u16,
     client_port: u16,
     up: Option<Child>,
     /// The servers that the test started directly, rather than through `up`.
-    again: Vec<Child>,
+    respawned: Vec<Child>,
     pids: BTreeMap<u16, u32>,
 }
 
@@ -29,12 +29,12 @@ impl Ensemble {
     /// Starts `servers` servers and waits until all are serving.
     pub fn start(servers: u16) -> Ensemble {
         let mut ensemble = Ensemble {
-            folder: Folder::new(),
+            folder: TempDir::new(),
             servers,
             // The extra port is for the web UI.
             client_port: free_ports(servers + 1),
             up: None,
-            again: Vec::new(),
+            respawned: Vec::new(),
             pids: BTreeMap::new(),
         };
         ensemble.up();
@@ -46,12 +46,12 @@ impl Ensemble {
         let mut ensemble = Ensemble::start(servers);
         ensemble.end();
         for id in ensemble.ids() {
-            let path = ensemble.server_folder(id).join("zoo.cfg");
+            let path = ensemble.server_dir(id).join("zoo.cfg");
             let text = fs::read_to_string(&path).expect("zoo.cfg exists");
             fs::write(&path, text + lines).expect("directory is writable");
             ensemble.spawn(id);
         }
-        let serving = wait_for(SERVING_FOR, || {
+        let serving = wait_for(STARTUP_TIMEOUT, || {
             let serves = |id| four_letter(ensemble.port(id), "isro").is_some_and(|is| is == "rw");
             ensemble.ids().all(serves).then_some(())
         });
@@ -90,7 +90,7 @@ impl Ensemble {
     /// Waits for a leader and returns its id.
     pub fn leader(&self) -> u16 {
         let leads = |id: &u16| mode(self.port(*id)).as_deref() == Some("leader");
-        wait_for(SERVING_FOR, || self.ids().find(leads)).expect("a leader should be elected")
+        wait_for(STARTUP_TIMEOUT, || self.ids().find(leads)).expect("a leader should be elected")
     }
 
     /// Returns the id of a follower.
@@ -110,22 +110,22 @@ impl Ensemble {
     /// Kills server `id` with SIGKILL.
     pub fn kill(&mut self, id: u16) {
         let pid = self.pids.remove(&id).expect("server is running");
-        if let Some(at) = self.again.iter().position(|child| child.id() == pid) {
-            let mut child = self.again.remove(at);
+        if let Some(at) = self.respawned.iter().position(|child| child.id() == pid) {
+            let mut child = self.respawned.remove(at);
             child.kill().expect("child process handle");
             child.wait().expect("child process handle");
         } else {
             signal("KILL", pid);
         }
         let gone = || mode(self.port(id)).is_none().then_some(());
-        wait_for(END_FOR, gone).expect("killed server should stop responding");
+        wait_for(SHUTDOWN_TIMEOUT, gone).expect("killed server should stop responding");
     }
 
     /// Restarts a killed server and waits until it is serving.
     pub fn serve(&mut self, id: u16) {
         self.spawn(id);
         let port = self.port(id);
-        let serves = wait_for(SERVING_FOR, || mode(port));
+        let serves = wait_for(STARTUP_TIMEOUT, || mode(port));
         serves.unwrap_or_else(|| panic!("server {id} did not resume serving"));
     }
 
@@ -133,7 +133,7 @@ impl Ensemble {
     pub fn join(&mut self, lines: &str) -> u16 {
         self.servers += 1;
         let id = self.servers;
-        let data = self.server_folder(id).join("data");
+        let data = self.server_dir(id).join("data");
         fs::create_dir_all(&data).expect("directory is writable");
         fs::write(data.join("myid"), format!("{id}\n")).expect("directory is writable");
         let mut text = format!(
@@ -147,7 +147,7 @@ impl Ensemble {
             let (line, _) = line.split_once(';').expect("line has a client address");
             text = format!("{text}{line}\n");
         }
-        fs::write(self.server_folder(id).join("zoo.cfg"), text).expect("directory is writable");
+        fs::write(self.server_dir(id).join("zoo.cfg"), text).expect("directory is writable");
         self.spawn(id);
         id
     }
@@ -162,13 +162,13 @@ impl Ensemble {
     /// Waits until server `id` reports the mode `wanted`.
     pub fn wait_for_mode(&self, id: u16, wanted: &str) {
         let is_so = || (mode(self.port(id)).as_deref() == Some(wanted)).then_some(());
-        wait_for(SERVING_FOR, is_so).unwrap_or_else(|| panic!("server {id} is not {wanted}"));
+        wait_for(STARTUP_TIMEOUT, is_so).unwrap_or_else(|| panic!("server {id} is not {wanted}"));
     }
 
     /// Asserts that server `id` fails to start, and returns its standard error.
-    pub fn refused(&self, id: u16) -> String {
+    pub fn expect_start_failure(&self, id: u16) -> String {
         let mut serve = Command::new(zablab());
-        serve.arg("serve").arg(self.server_folder(id).join("zoo.cfg"));
+        serve.arg("serve").arg(self.server_dir(id).join("zoo.cfg"));
         let output = serve.output().expect("the binary starts");
         assert!(!output.status.success(), "server {id} should fail to start");
         String::from_utf8_lossy(&output.stderr).into_owned()
@@ -176,31 +176,31 @@ impl Ensemble {
 
     /// Starts a stopped server without waiting for it.
     pub fn spawn(&mut self, id: u16) {
-        let config = self.server_folder(id).join("zoo.cfg");
-        let log = fs::File::create(self.server_folder(id).join("again.log"));
+        let config = self.server_dir(id).join("zoo.cfg");
+        let log = fs::File::create(self.server_dir(id).join("again.log"));
         let log = log.expect("directory is writable");
         let mut serve = Command::new(zablab());
         serve.arg("serve").arg(config).stdin(Stdio::null()).stdout(Stdio::null()).stderr(log);
         let child = serve.spawn().expect("the binary starts");
         self.pids.insert(id, child.id());
-        self.again.push(child);
+        self.respawned.push(child);
     }
 
     /// Deletes all data of a killed server except `myid`.
     pub fn wipe(&self, id: u16) {
         assert!(!self.pids.contains_key(&id), "cannot wipe a running server");
-        let data = self.server_folder(id).join("data").join("version-2");
+        let data = self.server_dir(id).join("data").join("version-2");
         fs::remove_dir_all(data).expect("data directory exists");
     }
 
     /// Returns the log output of a server that the test started directly.
     pub fn log(&self, id: u16) -> String {
-        let path = self.server_folder(id).join("again.log");
+        let path = self.server_dir(id).join("again.log");
         fs::read_to_string(path).expect("server was started by the test")
     }
 
     /// Returns the directory that holds the server's `zoo.cfg`, data and log output.
-    pub fn server_folder(&self, id: u16) -> PathBuf {
+    pub fn server_dir(&self, id: u16) -> PathBuf {
         self.folder.path().join(format!("server-{id}"))
     }
 
@@ -214,8 +214,8 @@ impl Ensemble {
         let mut up = command.spawn().expect("the binary starts");
         let stdout = up.stdout.take().expect("stdout is piped");
         self.up = Some(up);
-        let lines = lines_of(BufReader::new(stdout));
-        let end = Instant::now() + SERVING_FOR;
+        let lines = spawn_line_reader(BufReader::new(stdout));
+        let end = Instant::now() + STARTUP_TIMEOUT;
         loop {
             let left = end.saturating_duration_since(Instant::now());
             let line = match lines.recv_timeout(left) {
@@ -226,7 +226,7 @@ impl Ensemble {
             if line.starts_with("ready http://127.0.0.1:") {
                 break;
             }
-            if let Some((id, pid)) = server_line(&line) {
+            if let Some((id, pid)) = parse_server_line(&line) {
                 self.pids.insert(id, pid);
             }
         }
@@ -235,7 +235,7 @@ impl Ensemble {
     }
 
     fn end(&mut self) {
-        for mut child in self.again.drain(..) {
+        for mut child in self.respawned.drain(..) {
             // The process may already have exited. The test itself checks for that.
             let _ = child.kill();
             let _ = child.wait();
@@ -243,7 +243,7 @@ impl Ensemble {
         self.pids.clear();
         let Some(mut up) = self.up.take() else { return };
         signal("TERM", up.id());
-        if wait_for(END_FOR, || up.try_wait().ok().flatten()).is_none() {
+        if wait_for(SHUTDOWN_TIMEOUT, || up.try_wait().ok().flatten()).is_none() {
             let _ = up.kill();
             let _ = up.wait();
             assert!(std::thread::panicking(), "zablab up did not exit after SIGTERM");
@@ -262,14 +262,14 @@ impl Drop for Ensemble {
 
 /// Parses the server id and pid from a line like `server 1: leader     pid 4711    127.0.0.1:2181
 /// …`.
-pub fn server_line(line: &str) -> Option<(u16, u32)> {
+pub fn parse_server_line(line: &str) -> Option<(u16, u32)> {
     let (id, rest) = line.strip_prefix("server ")?.split_once(": ")?;
     let (_, rest) = rest.split_once(" pid ")?;
     Some((id.parse().ok()?, rest.split_whitespace().next()?.parse().ok()?))
 }
 
 /// Returns a channel that yields the lines of `reader` and closes at end of file.
-pub fn lines_of(reader: impl BufRead + Send + 'static) -> Receiver<String> {
+pub fn spawn_line_reader(reader: impl BufRead + Send + 'static) -> Receiver<String> {
     let (sender, lines) = mpsc::channel();
     std::thread::spawn(move || {
         for line in reader.lines().map_while(Result::ok) {

@@ -9,7 +9,7 @@ mod client_security;
 mod configuration;
 mod container;
 mod control;
-mod crowds;
+mod descriptor_limits;
 mod ensemble;
 mod interop;
 mod monitoring;

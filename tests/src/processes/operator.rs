@@ -7,9 +7,9 @@ use std::process::Command;
 use std::time::Duration;
 
 use super::control::Standalone;
-use super::tools::{Folder, wait_for, zablab};
+use super::tools::{TempDir, wait_for, zablab};
 
-const FOR: Duration = Duration::from_secs(60);
+const TIMEOUT: Duration = Duration::from_secs(60);
 
 /// Runs a `zablab` command and returns its exit code and standard output.
 fn run(command: &str, arguments: &[&Path], options: &[&str]) -> (Option<i32>, String) {
@@ -38,7 +38,8 @@ fn purge_removes_old_files_and_keeps_recoverable_state() {
     let data = server.folder.path().join("data");
     let creates: String = (0..300).map(|n| format!("create /n{n} {n}\n")).collect();
     server.cli(&creates);
-    let many = wait_for(FOR, || Some(files(&data, "snapshot.")).filter(|files| files.len() > 8));
+    let many =
+        wait_for(TIMEOUT, || Some(files(&data, "snapshot.")).filter(|files| files.len() > 8));
     let many = many.expect("snapshots should accumulate").len();
     let (code, printed) = run("purge", &[&server.config()], &["--dry-run"]);
     assert_eq!(code, Some(0), "{printed}");
@@ -54,7 +55,8 @@ fn purge_removes_old_files_and_keeps_recoverable_state() {
     let text = fs::read_to_string(server.config()).expect("file exists");
     fs::write(server.config(), text + "autopurge.purgeInterval=1\n").expect("file is writable");
     server.expect("restart", 0);
-    wait_for(FOR, || (files(&data, "snapshot.").len() == 3).then_some(())).expect("3 snapshots");
+    wait_for(TIMEOUT, || (files(&data, "snapshot.").len() == 3).then_some(()))
+        .expect("3 snapshots");
     // Autopurge removes the logs after the snapshots; this command waits for its lock.
     assert_eq!(run("purge", &[&data], &[]).0, Some(0));
     let (code, printed) = run("dump", &[&data], &["--check"]);
@@ -65,7 +67,7 @@ fn purge_removes_old_files_and_keeps_recoverable_state() {
 #[test]
 fn dump_shows_history_and_repairs_corrupt_directory() {
     // Declared first so that it is dropped after the server that later runs in it.
-    let copies = Folder::new();
+    let copies = TempDir::new();
     let server = Standalone::new("preAllocSize=64\n");
     server.expect("start", 0);
     let data = server.folder.path().join("data");

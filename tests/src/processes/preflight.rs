@@ -15,13 +15,13 @@ use super::tools::{free_ports, mode, root, zablab};
 const MAIN_CLASS: &str = "org.apache.zookeeper.server.quorum.QuorumPeerMain";
 
 /// A shell that blocks on input and stands in for another process.
-struct Other(Child);
+struct OtherProcess(Child);
 
-impl Other {
-    fn spawn(arguments: &[&str], dir: &Path, output: Stdio) -> Other {
+impl OtherProcess {
+    fn spawn(arguments: &[&str], dir: &Path, output: Stdio) -> OtherProcess {
         let mut shell = Command::new("/bin/sh");
         shell.args(["-c", "read line"]).args(arguments).current_dir(dir);
-        Other(shell.stdin(Stdio::piped()).stdout(output).spawn().expect("the shell starts"))
+        OtherProcess(shell.stdin(Stdio::piped()).stdout(output).spawn().expect("the shell starts"))
     }
 
     fn is_running(&mut self) -> bool {
@@ -29,7 +29,7 @@ impl Other {
     }
 }
 
-impl Drop for Other {
+impl Drop for OtherProcess {
     fn drop(&mut self) {
         let _ = self.0.kill().and_then(|()| self.0.wait());
     }
@@ -105,7 +105,7 @@ fn no_command_touches_a_log_that_another_process_writes() {
     let server = Standalone::new("");
     append_config(&server, &format!("dataLogDir={}/logs\n", dir(&server).display()));
     let log = File::options().append(true).open(write(&server, "logs/version-2/log.1", "ZK"));
-    let writer = Other::spawn(&[], dir(&server), log.expect("file exists").into());
+    let writer = OtherProcess::spawn(&[], dir(&server), log.expect("file exists").into());
     assert_refused(
         &server,
         &ALL_COMMANDS,
@@ -117,7 +117,8 @@ fn no_command_touches_a_log_that_another_process_writes() {
 fn an_idle_zookeeper_on_other_ports_is_found_and_stopped() {
     let server = Standalone::new("");
     write(&server, "other.cfg", "dataDir=elsewhere\ndataLogDir=data\nclientPort=1\n");
-    let mut zookeeper = Other::spawn(&[MAIN_CLASS, "other.cfg"], dir(&server), Stdio::null());
+    let mut zookeeper =
+        OtherProcess::spawn(&[MAIN_CLASS, "other.cfg"], dir(&server), Stdio::null());
     let pid = zookeeper.0.id().to_string();
     assert_refused(&server, &ALL_COMMANDS, &format!("in use by ZooKeeper process {pid}"));
     let pid_file = write(&server, "data/zookeeper_server.pid", &pid);
@@ -145,7 +146,7 @@ fn a_bound_port_is_found_before_any_file_changes() {
 fn ignores_reused_pid_and_read_only_process() {
     let server = Standalone::new("");
     write(&server, "other.cfg", "dataDir=elsewhere\n");
-    let mut other = Other::spawn(&[MAIN_CLASS, "other.cfg"], dir(&server), Stdio::null());
+    let mut other = OtherProcess::spawn(&[MAIN_CLASS, "other.cfg"], dir(&server), Stdio::null());
     let _reader = File::open(write(&server, "data/version-2/notes", "")).expect("file exists");
     for command in ["stop", "restart"] {
         write(&server, "data/zookeeper_server.pid", &other.0.id().to_string());
@@ -159,7 +160,7 @@ fn a_zookeeper_with_other_data_on_the_port_is_not_this_server() {
     let server = Standalone::new("");
     write(&server, "other.cfg", "dataDir=elsewhere\n");
     let port = OwnedFd::from(TcpListener::bind(("127.0.0.1", server.port)).expect("port is free"));
-    let mut other = Other::spawn(&[MAIN_CLASS, "other.cfg"], dir(&server), port.into());
+    let mut other = OtherProcess::spawn(&[MAIN_CLASS, "other.cfg"], dir(&server), port.into());
     assert_outcome(run(&server, "stop", &[]), 0, "no zookeeper to stop");
     assert_outcome(run(&server, "status", &[]), 1, "does not use");
     assert!(other.is_running());

@@ -8,7 +8,7 @@ use super::ensemble::Ensemble;
 use super::tools::{finish, zablab};
 use crate::released::folder;
 
-const FOR: Duration = Duration::from_secs(60);
+const TIMEOUT: Duration = Duration::from_secs(60);
 
 #[test]
 fn ensemble_starts_on_data_from_released_version() {
@@ -18,7 +18,7 @@ fn ensemble_starts_on_data_from_released_version() {
     for id in ensemble.ids() {
         ensemble.kill(id);
         ensemble.wipe(id);
-        let data = ensemble.server_folder(id).join("data/version-2");
+        let data = ensemble.server_dir(id).join("data/version-2");
         fs::create_dir(&data).expect("directory is writable");
         for file in fs::read_dir(released.join(format!("server-{id}"))).expect("file exists") {
             let file = file.expect("entry is readable");
@@ -29,7 +29,7 @@ fn ensemble_starts_on_data_from_released_version() {
     let read = |file: &str| fs::read_to_string(released.join(file)).expect("file exists");
     let mut cli = Command::new(zablab());
     cli.args(["cli", "--json", "--wait-for-connection", "--server", &ensemble.all_hosts()]);
-    let output = finish(cli, &read("commands.txt"), FOR);
+    let output = finish(cli, &read("commands.txt"), TIMEOUT);
     let answers: Vec<&str> = output.lines().filter(|line| !line.contains("\"event\"")).collect();
     assert_eq!(answers, read("answers.jsonl").lines().collect::<Vec<_>>());
 }

@@ -6,11 +6,11 @@ use std::sync::mpsc::Receiver;
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
-use super::ensemble::{Ensemble, lines_of};
-use super::tools::{Folder, four_letter, free_ports, wait_for, zablab};
+use super::ensemble::{Ensemble, spawn_line_reader};
+use super::tools::{TempDir, four_letter, free_ports, wait_for, zablab};
 
 /// The timeout for one command, long enough to cover an election.
-const COMMAND_FOR: Duration = Duration::from_secs(60);
+const COMMAND_TIMEOUT: Duration = Duration::from_secs(60);
 
 /// A `zablab cli` process with JSON output.
 struct Client {
@@ -28,17 +28,17 @@ impl Client {
         let mut child = command.spawn().expect("the binary starts");
         let stdin = child.stdin.take().expect("stdin is piped");
         let stdout = child.stdout.take().expect("stdout is piped");
-        let lines = lines_of(BufReader::new(stdout));
+        let lines = spawn_line_reader(BufReader::new(stdout));
         Client { child, stdin, lines, events: Vec::new() }
     }
 
     fn next(&mut self) -> String {
-        let line = self.lines.recv_timeout(COMMAND_FOR);
+        let line = self.lines.recv_timeout(COMMAND_TIMEOUT);
         line.unwrap_or_else(|_| panic!("timed out after {:?}", self.events))
     }
 
     /// Runs `command` and returns its result. Watch events that arrive first are saved.
-    fn ask(&mut self, command: &str) -> String {
+    fn run_command(&mut self, command: &str) -> String {
         writeln!(self.stdin, "{command}").expect("stdin is open");
         loop {
             let line = self.next();
@@ -52,7 +52,7 @@ impl Client {
 
     /// Runs `command` and asserts that its result contains all `words`.
     fn expect(&mut self, command: &str, words: &[&str]) {
-        let answer = self.ask(command);
+        let answer = self.run_command(command);
         for word in words {
             assert!(answer.contains(word), "{command}: {word} is not in {answer}");
         }
@@ -71,13 +71,14 @@ impl Client {
 
     fn end(mut self) -> i32 {
         drop(self.stdin);
-        let ended = wait_for(COMMAND_FOR, || self.child.try_wait().expect("child process handle"));
+        let ended =
+            wait_for(COMMAND_TIMEOUT, || self.child.try_wait().expect("child process handle"));
         ended.and_then(|status| status.code()).expect("client should exit at end of input")
     }
 }
 
 /// Returns the server with the most connections. The `stat` query adds one to every server.
-fn server_of_the_client(ensemble: &Ensemble) -> u16 {
+fn connected_server(ensemble: &Ensemble) -> u16 {
     let clients = |id: &u16| {
         let stat = four_letter(ensemble.port(*id), "stat").expect("server responds");
         stat.lines().filter(|line| line.starts_with(" /")).count()
@@ -147,7 +148,7 @@ fn every_command_works_and_session_survives_failover() {
     client.expect("removewatches -d /a/5", &["[\"DataWatchRemoved\"]"]);
     client.expect("removewatches -d /a/5", &["NOWATCHER"]);
     client.events.clear();
-    ensemble.kill(server_of_the_client(&ensemble));
+    ensemble.kill(connected_server(&ensemble));
     client.await_event(&["Disconnected"]);
     client.await_event(&["SyncConnected"]);
     client.expect("getEphemerals", &["[\"/a/e-0000000000\"]"]);
@@ -201,7 +202,7 @@ fn single_command_sets_exit_code() {
 #[test]
 fn a_terminal_gets_a_prompt() {
     let ensemble = Ensemble::start(1);
-    let (hosts, state) = (ensemble.all_hosts(), Folder::new());
+    let (hosts, state) = (ensemble.all_hosts(), TempDir::new());
     // Use script(1) to provide a terminal.
     let client = format!("{} cli --server {hosts}", zablab().display());
     let mut command = Command::new("script");
@@ -225,7 +226,7 @@ fn a_terminal_gets_a_prompt() {
     });
     let mut seen = 0;
     let mut see = |words: &str| {
-        let found = wait_for(COMMAND_FOR, || {
+        let found = wait_for(COMMAND_TIMEOUT, || {
             let shown = shown.lock().expect("lock is not poisoned");
             shown[seen..].find(words).map(|at| seen + at + words.len())
         });
@@ -258,7 +259,7 @@ fn a_terminal_gets_a_prompt() {
     see("get -w /greeting");
     see(&prompt(3));
     type_in("\u{4}");
-    let ended = wait_for(COMMAND_FOR, || child.try_wait().expect("child process handle"));
+    let ended = wait_for(COMMAND_TIMEOUT, || child.try_wait().expect("child process handle"));
     assert_eq!(ended.and_then(|status| status.code()), Some(0));
     let history = std::fs::read_to_string(state.path().join("zablab").join("history"));
     let expected = "create /greeting hello\nget -w /greeting\nget -w /greeting\n";

@@ -6,11 +6,11 @@ use std::time::Duration;
 
 use super::certificates::Certificates;
 use super::ensemble::Ensemble;
-use super::tools::{Folder, free_ports, root, run_to_failure, wait_for, zablab};
+use super::tools::{TempDir, free_ports, root, run_to_failure, wait_for, zablab};
 
-const FOR: Duration = Duration::from_secs(120);
+const TIMEOUT: Duration = Duration::from_secs(120);
 
-pub fn everybody() -> Certificates {
+pub fn issue_test_certificates() -> Certificates {
     let certificates = Certificates::new();
     for name in ["server", "bob", "boss"] {
         certificates.add(name);
@@ -21,7 +21,7 @@ pub fn everybody() -> Certificates {
 /// Covers a certificate in one or two files, no certificate, and an untrusted server.
 #[test]
 fn cli_connects_over_tls() {
-    let (certificates, stranger) = (everybody(), Certificates::new());
+    let (certificates, stranger) = (issue_test_certificates(), Certificates::new());
     let secure = free_ports(1);
     let lines = certificates.server_lines() + &format!("secureClientPort={secure}\n");
     let ensemble = Ensemble::configured(1, &lines);
@@ -55,19 +55,19 @@ fn cli_connects_over_tls() {
     assert!(said.contains("bob.crt: no private key found"), "{said}");
     let mut plain = Command::new(zablab());
     plain.args(["cli", "--server", &ensemble.all_hosts(), "--cert", &file("bob.pem"), "ls", "/"]);
-    assert!(run_to_failure(&mut plain, FOR).contains("--tls"), "a certificate needs TLS");
+    assert!(run_to_failure(&mut plain, TIMEOUT).contains("--tls"), "a certificate needs TLS");
 }
 
 #[test]
 fn a_server_without_its_certificate_does_not_start() {
-    let certificates = everybody();
-    let folder = Folder::new();
+    let certificates = issue_test_certificates();
+    let folder = TempDir::new();
     let config = folder.path().join("zoo.cfg");
     let start = |lines: &str| {
         let data = folder.path().join("data");
         let text = format!("dataDir={}\nclientPort=1\nsecureClientPort=2\n{lines}", data.display());
         fs::write(&config, text).expect("directory is writable");
-        run_to_failure(Command::new(zablab()).arg("serve").arg(&config), FOR)
+        run_to_failure(Command::new(zablab()).arg("serve").arg(&config), TIMEOUT)
     };
     let said = start(&certificates.server_lines().replace("server.pem", "server.crt"));
     assert!(said.contains("server.crt: no private key found"), "{said}");
@@ -81,7 +81,7 @@ fn a_server_without_its_certificate_does_not_start() {
 /// The key store and trust store are replaced with those of another root CA while the server runs.
 #[test]
 fn renewed_certificates_are_used_without_a_restart() {
-    let (old, new) = (everybody(), everybody());
+    let (old, new) = (issue_test_certificates(), issue_test_certificates());
     let lines = old.server_lines() + "client.portUnification=true\nclient.certReload=true\n";
     let ensemble = Ensemble::configured(1, &lines);
     let is_served = |certificates: &Certificates| {
@@ -94,6 +94,6 @@ fn renewed_certificates_are_used_without_a_restart() {
     for name in ["server.pem", "root.crt"] {
         fs::copy(new.path().join(name), old.path().join(name)).expect("directory is writable");
     }
-    wait_for(FOR, || is_served(&new).then_some(())).expect("new certificates are loaded");
+    wait_for(TIMEOUT, || is_served(&new).then_some(())).expect("new certificates are loaded");
     assert!(!is_served(&old), "the old root CA should no longer be trusted");
 }

@@ -10,9 +10,9 @@ use std::sync::atomic::{AtomicU16, AtomicU32, Ordering};
 use std::time::{Duration, Instant};
 
 /// The interval between two polls in [`wait_for`].
-const PAUSE: Duration = Duration::from_millis(50);
+const POLL_INTERVAL: Duration = Duration::from_millis(50);
 /// The timeout for a four-letter word.
-const WORD_FOR: Duration = Duration::from_secs(5);
+const COMMAND_TIMEOUT: Duration = Duration::from_secs(5);
 
 /// Returns the workspace root directory.
 pub fn root() -> PathBuf {
@@ -50,17 +50,17 @@ pub fn build(selection: &[&str]) -> PathBuf {
 }
 
 /// A child process that is killed when dropped.
-pub struct Client(Child);
+pub struct ChildProcess(Child);
 
-impl Client {
+impl ChildProcess {
     /// Spawns `command` and returns the process with its stdin and stdout, if they are piped.
     ///
     /// # Panics
     /// Panics if the command cannot be spawned.
-    pub fn start(command: &mut Command) -> (Client, Option<ChildStdin>, Option<ChildStdout>) {
+    pub fn start(command: &mut Command) -> (ChildProcess, Option<ChildStdin>, Option<ChildStdout>) {
         let mut child = command.spawn().unwrap_or_else(|error| panic!("{command:?}: {error}"));
         let (stdin, stdout) = (child.stdin.take(), child.stdout.take());
-        (Client(child), stdin, stdout)
+        (ChildProcess(child), stdin, stdout)
     }
 
     /// Waits for the process to exit.
@@ -73,7 +73,7 @@ impl Client {
     }
 }
 
-impl Drop for Client {
+impl Drop for ChildProcess {
     fn drop(&mut self) {
         // The process has usually exited already.
         let _ = self.0.kill();
@@ -86,7 +86,7 @@ impl Drop for Client {
 /// # Panics
 /// Panics if the command fails or takes longer than `limit`.
 pub fn finish(mut command: Command, input: &str, limit: Duration) -> String {
-    let folder = Folder::new();
+    let folder = TempDir::new();
     let path = folder.path().join("output");
     let output = fs::File::create(&path).expect("directory is writable");
     let both = output.try_clone().expect("file handle is cloned");
@@ -131,14 +131,14 @@ pub fn wait_for<T>(limit: Duration, mut ask: impl FnMut() -> Option<T>) -> Optio
         if answer.is_some() || Instant::now() > end {
             return answer;
         }
-        std::thread::sleep(PAUSE);
+        std::thread::sleep(POLL_INTERVAL);
     }
 }
 
 /// Sends a four-letter word and returns the response, or `None` if the connection fails.
 pub fn four_letter(port: u16, word: &str) -> Option<String> {
     let mut stream = TcpStream::connect(("127.0.0.1", port)).ok()?;
-    stream.set_read_timeout(Some(WORD_FOR)).ok()?;
+    stream.set_read_timeout(Some(COMMAND_TIMEOUT)).ok()?;
     stream.write_all(word.as_bytes()).ok()?;
     let mut answer = String::new();
     stream.read_to_string(&mut answer).ok()?;
@@ -170,17 +170,17 @@ pub fn free_ports(count: u16) -> u16 {
 }
 
 /// A temporary directory that is deleted when dropped.
-pub struct Folder(PathBuf);
+pub struct TempDir(PathBuf);
 
-impl Folder {
+impl TempDir {
     /// Creates an empty temporary directory.
-    pub fn new() -> Folder {
+    pub fn new() -> TempDir {
         static COUNT: AtomicU32 = AtomicU32::new(0);
         let count = COUNT.fetch_add(1, Ordering::Relaxed);
         let name = format!("zablab-test-{}-{count}", std::process::id());
         let path = std::env::temp_dir().join(name);
         fs::create_dir_all(&path).expect("temporary directory is created");
-        Folder(path)
+        TempDir(path)
     }
 
     /// Returns the path of the directory.
@@ -189,7 +189,7 @@ impl Folder {
     }
 }
 
-impl Drop for Folder {
+impl Drop for TempDir {
     fn drop(&mut self) {
         // Keep the logs after a failure.
         if !std::thread::panicking() {

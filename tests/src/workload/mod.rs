@@ -4,15 +4,15 @@
 //! therefore regenerated, up to a limit, until the [`Model`] predicts success. The rest are used
 //! unchanged and include invalid paths, wrong versions, invalid ACLs and truncated bodies.
 
-mod draw;
-pub mod play;
-pub mod talk;
+pub mod driver;
+mod generate;
+pub mod runner;
 
 use bytes::Bytes;
 use zablab_core::prng::Prng;
 use zablab_core::wire::client::{ErrorCode, MultiResult, OpCode, ReadResult, Request, Response};
 
-use crate::model::{ClientId, World};
+use crate::model::{ClientId, Model};
 
 /// The maximum number of attempts to generate a successful request.
 const TRIES: u32 = 12;
@@ -27,20 +27,20 @@ pub const SUPER: ClientId = 0;
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Step {
     /// The client sends a request.
-    Ask(ClientId, Ask),
+    ClientMessage(ClientId, ClientMessage),
     /// The client resumes its session on a new connection while the old one is still open.
-    Renew(ClientId),
+    ReplaceConnection(ClientId),
     /// The client closes its connection and resumes its session on a new one.
-    Return(ClientId),
+    Reconnect(ClientId),
     /// An extra client sends a connect request that the server must reject.
-    Intrude(Intruder),
+    ConnectInvalid(InvalidConnect),
     /// The client disconnects until its session expires.
     Expire(ClientId),
 }
 
 /// A message from a client, which may be invalid.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Ask {
+pub enum ClientMessage {
     /// A well-formed request.
     Request(Request),
     /// A request whose body is invalid for its opcode.
@@ -51,13 +51,13 @@ pub enum Ask {
 
 /// The reason why a connect request is invalid.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Intruder {
+pub enum InvalidConnect {
     /// The request has the wrong password for an existing session.
-    Password(ClientId),
+    WrongPassword(ClientId),
     /// The session does not exist.
-    Session,
+    UnknownSession,
     /// The client has seen a higher zxid than the server.
-    Future,
+    FutureZxid,
 }
 
 /// The operations and their relative weights.
@@ -111,15 +111,15 @@ impl Workload {
     }
 
     /// Generates the next step for the given model state.
-    pub fn next(&mut self, world: &World) -> Step {
+    pub fn next(&mut self, world: &Model) -> Step {
         if self.turn.1 == 0 {
             self.turn = (self.rng.index(self.clients), 1 + self.rng.index(PIPELINE_MAX));
             match self.rng.below(400) {
-                0..2 => return Step::Renew(self.turn.0),
-                2..5 => return Step::Return(self.turn.0),
-                5 => return Step::Intrude(Intruder::Password(self.turn.0)),
-                6 => return Step::Intrude(Intruder::Session),
-                7 => return Step::Intrude(Intruder::Future),
+                0..2 => return Step::ReplaceConnection(self.turn.0),
+                2..5 => return Step::Reconnect(self.turn.0),
+                5 => return Step::ConnectInvalid(InvalidConnect::WrongPassword(self.turn.0)),
+                6 => return Step::ConnectInvalid(InvalidConnect::UnknownSession),
+                7 => return Step::ConnectInvalid(InvalidConnect::FutureZxid),
                 8 if self.turn.0 != SUPER && self.rng.below(20) == 0 => {
                     return Step::Expire(self.turn.0);
                 }
@@ -128,32 +128,32 @@ impl Workload {
         }
         let client = self.turn.0;
         self.turn.1 -= 1;
-        Step::Ask(client, self.ask(client, world))
+        Step::ClientMessage(client, self.generate_message(client, world))
     }
 
-    fn ask(&mut self, client: ClientId, world: &World) -> Ask {
+    fn generate_message(&mut self, client: ClientId, world: &Model) -> ClientMessage {
         if client == SUPER && !world.auth(client).iter().any(|id| id.scheme == "super") {
-            return Ask::Request(self.super_user());
+            return ClientMessage::Request(self.super_user());
         }
         if self.rng.below(2000) == 0 {
-            return Ask::Unknown([0, 10, 23, 99, 999, -2, i32::MAX][self.rng.index(7)]);
+            return ClientMessage::Unknown([0, 10, 23, 99, 999, -2, i32::MAX][self.rng.index(7)]);
         }
-        let insists = self.rng.below(4) > 0;
+        let must_succeed = self.rng.below(4) > 0;
         let op = self.op(world);
-        if !insists && self.rng.below(12) == 0 {
+        if !must_succeed && self.rng.below(12) == 0 {
             return self.malformed(op, client, world);
         }
-        let mut request = self.draw(op, client, world);
+        let mut request = self.generate_request(op, client, world);
         for _ in 1..TRIES {
-            if !insists || succeeds(client, &request, world) {
+            if !must_succeed || succeeds(client, &request, world) {
                 break;
             }
-            request = self.draw(op, client, world);
+            request = self.generate_request(op, client, world);
         }
-        Ask::Request(request)
+        ClientMessage::Request(request)
     }
 
-    fn op(&mut self, world: &World) -> OpCode {
+    fn op(&mut self, world: &Model) -> OpCode {
         let total = OPS.iter().map(|(_, weight)| weight).sum();
         let mut at = self.rng.below(total);
         let drawn = OPS.iter().find(|(_, weight)| {
@@ -167,18 +167,18 @@ impl Workload {
     }
 
     /// Generates a request with a truncated body.
-    fn malformed(&mut self, op: OpCode, client: ClientId, world: &World) -> Ask {
-        let request = self.draw(op, client, world);
+    fn malformed(&mut self, op: OpCode, client: ClientId, world: &Model) -> ClientMessage {
+        let request = self.generate_request(op, client, world);
         let body = request.encode();
         if body.is_empty() || op == OpCode::Auth {
-            return Ask::Request(request);
+            return ClientMessage::Request(request);
         }
-        Ask::Malformed(op, body.slice(..self.rng.index(body.len())))
+        ClientMessage::Malformed(op, body.slice(..self.rng.index(body.len())))
     }
 }
 
 /// Returns true if the model predicts that `request` succeeds.
-fn succeeds(client: ClientId, request: &Request, world: &World) -> bool {
+fn succeeds(client: ClientId, request: &Request, world: &Model) -> bool {
     is_success(&world.clone().request(client, request).reply)
 }
 

@@ -10,11 +10,11 @@ use zablab_core::wire::client::{
     WatcherEvent, XID_EVENT, encode_reply, encode_request, session_password,
 };
 use zablab_tests::allowed::ALLOWED;
-use zablab_tests::workload::Ask;
-use zablab_tests::workload::play::Expected;
-use zablab_tests::workload::talk::Item;
+use zablab_tests::workload::ClientMessage;
+use zablab_tests::workload::driver::ServerMessage;
+use zablab_tests::workload::runner::Expected;
 
-use crate::recording::{Asked, Recording, When, header};
+use crate::recording::{RecordedRequest, Recording, ReplyPoint, header};
 use crate::servers::Servers;
 
 /// An extra session whose failing writes consume the zxids of unrecorded transactions, such as
@@ -23,7 +23,7 @@ const FILLER: SessionId = SessionId(1);
 const FILLER_CONN: ConnId = ConnId(99);
 
 /// A replay of recorded clients against a set of servers.
-pub struct Play {
+pub struct Replay {
     servers: Servers,
     clients: Vec<Client>,
     /// The transaction timestamps found in the recordings.
@@ -37,26 +37,26 @@ struct Client {
     conn: ConnId,
     is_connected: bool,
     /// The requests sent so far, keyed by xid.
-    asked: BTreeMap<Xid, Ask>,
+    asked: BTreeMap<Xid, ClientMessage>,
 }
 
 impl Client {
-    fn next(&self) -> Option<&Asked> {
+    fn next(&self) -> Option<&RecordedRequest> {
         self.recording.requests.front().filter(|_| self.is_connected)
     }
 }
 
-impl Play {
+impl Replay {
     /// Returns an empty database that has only the filler session.
     pub fn genesis() -> Database {
-        let mut database = Database::genesis();
+        let mut database = Database::initial();
         database.sessions.insert(FILLER, 40_000);
         database
     }
 
     /// Loads the recordings of `clients` from `folder`. Each client is given with its server, in
     /// connection order.
-    pub fn new(servers: Servers, folder: &str, clients: &[(&'static str, ServerId)]) -> Play {
+    pub fn new(servers: Servers, folder: &str, clients: &[(&'static str, ServerId)]) -> Replay {
         let load = |(at, (name, server)): (usize, &(&'static str, ServerId))| {
             let recording = Recording::load(folder, name);
             let conn = ConnId(1 + at as u64);
@@ -68,13 +68,13 @@ impl Play {
         for client in &clients {
             client.recording.add_times(&mut times);
         }
-        Play { servers, clients, times, fillers: 0 }
+        Replay { servers, clients, times, fillers: 0 }
     }
 
     /// Sends the next message, filling zxid gaps with failing writes. Returns false when nothing is
     /// left.
     pub fn step(&mut self) -> bool {
-        self.advance(Play::fill)
+        self.advance(Replay::fill_zxid_gap)
     }
 
     /// Sends the next message, advancing time to fill zxid gaps. Returns false when nothing is
@@ -83,14 +83,15 @@ impl Play {
         self.advance(|play| play.servers.tick())
     }
 
-    fn advance(&mut self, make_progress: impl Fn(&mut Play)) -> bool {
+    fn advance(&mut self, make_progress: impl Fn(&mut Replay)) -> bool {
         let last = self.servers.database().last_zxid;
-        let is_due = |when: When| when == When::Now || when == When::Read(last);
+        let is_due = |when: ReplyPoint| when == ReplyPoint::Now || when == ReplyPoint::Read(last);
         let next = Zxid(last.0 + 1);
-        let position = |is: &dyn Fn(When) -> bool| {
+        let position = |is: &dyn Fn(ReplyPoint) -> bool| {
             self.clients.iter().position(|client| client.next().is_some_and(|it| is(it.when)))
         };
-        if let Some(at) = position(&is_due).or_else(|| position(&|when| when == When::Write(next)))
+        if let Some(at) =
+            position(&is_due).or_else(|| position(&|when| when == ReplyPoint::Write(next)))
         {
             self.send_next(at);
             return true;
@@ -127,9 +128,9 @@ impl Play {
 
     fn send_next(&mut self, at: usize) {
         let client = &mut self.clients[at];
-        let Asked { xid, ask, frame, when } =
+        let RecordedRequest { xid, ask, frame, when } =
             client.recording.requests.pop_front().expect("a request is pending");
-        if let When::Write(zxid) = when
+        if let ReplyPoint::Write(zxid) = when
             && let Some(time) = self.times.get(&zxid)
         {
             self.servers.wall = *time;
@@ -138,7 +139,7 @@ impl Play {
         self.servers.send(client.server, client.conn, frame);
     }
 
-    fn fill(&mut self) {
+    fn fill_zxid_gap(&mut self) {
         let server = self.clients[0].server;
         if self.fillers == 0 {
             let connect = ConnectRequest {
@@ -210,15 +211,15 @@ impl Play {
 }
 
 /// Decodes `frame`, and returns it with its bytes after sorting any lists of children or paths.
-fn sorted(client: &Client, frame: &Bytes) -> (Item, Bytes) {
+fn sorted(client: &Client, frame: &Bytes) -> (ServerMessage, Bytes) {
     let (header, body) = ReplyHeader::decode(frame.clone()).expect("a reply");
     let (xid, zxid) = (header.xid.0, header.zxid.to_wire());
     if header.xid == XID_EVENT {
         let WatcherEvent { kind, state, path } = WatcherEvent::decode(body).expect("an event");
-        return (Item::Event { kind, state, path: path.to_string(), zxid }, frame.clone());
+        return (ServerMessage::Event { kind, state, path: path.to_string(), zxid }, frame.clone());
     }
     let length = body.len();
-    let reply = |result| Item::Reply { xid, zxid, result, length };
+    let reply = |result| ServerMessage::Reply { xid, zxid, result, length };
     let op = client.asked.get(&header.xid).and_then(|ask| OpCode::from_wire(ask.op()));
     let Some(op) = op.filter(|_| header.err == 0) else {
         return (reply(Err(header.err)), frame.clone());

@@ -10,7 +10,7 @@ use zablab_core::wire::client::{
     ConnectRequest, ConnectResponse, MultiResult, OpCode, ReadResult, ReplyHeader, Request,
     RequestHeader, Response, Stat, XID_EVENT, encode_request,
 };
-use zablab_tests::workload::Ask;
+use zablab_tests::workload::ClientMessage;
 
 /// Requests that got a closed connection instead of a reply, with the zxids of their transactions.
 const UNANSWERED: [(&str, Xid, Zxid); 1] = [("10-follower", Xid(5), Zxid(0x1_0000_0007))];
@@ -22,7 +22,7 @@ pub struct Recording {
     /// The connect request, including its length prefix.
     pub connect: Bytes,
     /// The requests that follow the connect request, in order.
-    pub requests: VecDeque<Asked>,
+    pub requests: VecDeque<RecordedRequest>,
     /// All replies and watch events, without length prefixes.
     pub received: Vec<Bytes>,
     /// True if the server closed the connection. If false, the client may simply have left first.
@@ -30,20 +30,20 @@ pub struct Recording {
 }
 
 /// A recorded request.
-pub struct Asked {
+pub struct RecordedRequest {
     /// The xid of the request.
     pub xid: Xid,
     /// The decoded request.
-    pub ask: Ask,
+    pub ask: ClientMessage,
     /// The encoded request, including its length prefix.
     pub frame: Bytes,
     /// The point in the history at which the request was answered.
-    pub when: When,
+    pub when: ReplyPoint,
 }
 
 /// The point in the transaction history at which a request was answered.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum When {
+pub enum ReplyPoint {
     /// The request became the transaction with this zxid.
     Write(Zxid),
     /// The request was a read, served when this was the last zxid.
@@ -74,18 +74,23 @@ impl Recording {
                 (Some(reply), None) => {
                     assert_eq!(reply.xid, request.xid, "{name}");
                     let op = OpCode::from_wire(request.op);
-                    When::of(reply.zxid, !reads_only && op.is_some_and(OpCode::is_write))
+                    ReplyPoint::of(reply.zxid, !reads_only && op.is_some_and(OpCode::is_write))
                 }
-                (None, Some((_, _, zxid))) => When::Write(*zxid),
+                (None, Some((_, _, zxid))) => ReplyPoint::Write(*zxid),
                 (reply, _) => panic!("{name} {}: answered by {reply:?}", request.xid),
             };
             let ask = ask(request.op, body);
-            Asked { xid: request.xid, ask, frame: later_form(name, &frame), when }
+            RecordedRequest {
+                xid: request.xid,
+                ask,
+                frame: upgrade_remove_watches(name, &frame),
+                when,
+            }
         });
-        let requests: VecDeque<Asked> = requests.collect();
+        let requests: VecDeque<RecordedRequest> = requests.collect();
         let closes = requests
             .back()
-            .is_some_and(|last| matches!(last.ask, Ask::Request(Request::CloseSession)));
+            .is_some_and(|last| matches!(last.ask, ClientMessage::Request(Request::CloseSession)));
         let is_ended = closes || transcript.contains("EOFError");
         Recording { name, connect, requests, received, is_ended }
     }
@@ -102,14 +107,15 @@ impl Recording {
     /// Returns the zxid of the first remaining request that has one.
     pub fn first_zxid(&self) -> Option<Zxid> {
         self.requests.iter().find_map(|request| match request.when {
-            When::Write(zxid) | When::Read(zxid) => Some(zxid),
-            When::Now => None,
+            ReplyPoint::Write(zxid) | ReplyPoint::Read(zxid) => Some(zxid),
+            ReplyPoint::Now => None,
         })
     }
 
     /// Adds the transaction timestamps from the recorded stats to `times`.
     pub fn add_times(&self, times: &mut BTreeMap<Zxid, WallMs>) {
-        let asks: BTreeMap<Xid, &Ask> = self.requests.iter().map(|it| (it.xid, &it.ask)).collect();
+        let asks: BTreeMap<Xid, &ClientMessage> =
+            self.requests.iter().map(|it| (it.xid, &it.ask)).collect();
         for frame in self.received.iter().skip(1) {
             let (header, body) = ReplyHeader::decode(frame.clone()).expect("a reply");
             let op = asks.get(&header.xid).and_then(|ask| OpCode::from_wire(ask.op()));
@@ -123,12 +129,12 @@ impl Recording {
     }
 }
 
-impl When {
-    fn of(zxid: Zxid, is_write: bool) -> When {
+impl ReplyPoint {
+    fn of(zxid: Zxid, is_write: bool) -> ReplyPoint {
         match zxid {
-            Zxid(0 | u64::MAX) => When::Now,
-            zxid if is_write => When::Write(zxid),
-            zxid => When::Read(zxid),
+            Zxid(0 | u64::MAX) => ReplyPoint::Now,
+            zxid if is_write => ReplyPoint::Write(zxid),
+            zxid => ReplyPoint::Read(zxid),
         }
     }
 }
@@ -165,17 +171,17 @@ fn framed(payload: &Bytes) -> Bytes {
     frame.freeze()
 }
 
-fn ask(op: i32, body: Bytes) -> Ask {
+fn ask(op: i32, body: Bytes) -> ClientMessage {
     match (Request::decode(op, body.clone()), OpCode::from_wire(op)) {
-        (Ok(request), _) => Ask::Request(request),
-        (Err(_), Some(op)) => Ask::Malformed(op, body),
-        (Err(_), None) => Ask::Unknown(op),
+        (Ok(request), _) => ClientMessage::Request(request),
+        (Err(_), Some(op)) => ClientMessage::Malformed(op, body),
+        (Err(_), None) => ClientMessage::Unknown(op),
     }
 }
 
 /// Rewrites one recorded removeWatches for 3.9, where a persistent watch has its own watcher type.
 /// In 3.8.0 it was removed with the child type.
-fn later_form(name: &str, frame: &Bytes) -> Bytes {
+fn upgrade_remove_watches(name: &str, frame: &Bytes) -> Bytes {
     let (request, body) = RequestHeader::decode(frame.clone()).expect("a request");
     if (name, request.xid) != ("02-watches", Xid(14)) {
         return framed(frame);

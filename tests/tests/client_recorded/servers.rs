@@ -6,15 +6,15 @@ use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use bytes::Bytes;
 use zablab_core::config::ServerConfig;
 use zablab_core::endpoint::Endpoint;
-use zablab_core::process::{Effect, Input, Out, PortKind, Process};
+use zablab_core::process::{Effect, Input, Output, PortKind, Process};
 use zablab_core::storage::Recovered;
 use zablab_core::storage::snapshot::encode_snap_stream;
 use zablab_core::tree::Database;
-use zablab_core::types::{ConnId, Mono, Now, ServerId, WallMs};
+use zablab_core::types::{ConnId, MonoTime, Now, ServerId, WallMs};
 use zablab_core::view::ServerView;
 
 /// One end of a connection: the server id and its connection id.
-type End = (ServerId, ConnId);
+type ConnEnd = (ServerId, ConnId);
 
 /// The first id for accepted server-to-server connections. Client connections have lower ids.
 const ACCEPTED: u64 = 1000;
@@ -28,12 +28,12 @@ pub struct Servers {
     /// The server that listens on each port.
     ports: BTreeMap<u16, (ServerId, PortKind)>,
     /// Both directions of each connection between servers.
-    links: BTreeMap<End, End>,
-    open: BTreeSet<End>,
+    links: BTreeMap<ConnEnd, ConnEnd>,
+    open: BTreeSet<ConnEnd>,
     accepted: u64,
-    sent: BTreeMap<End, u64>,
+    sent: BTreeMap<ConnEnd, u64>,
     queue: VecDeque<(ServerId, Input)>,
-    mono: Mono,
+    mono: MonoTime,
     /// The current wall-clock time.
     pub wall: WallMs,
     received: BTreeMap<ConnId, Vec<Bytes>>,
@@ -45,11 +45,11 @@ impl Servers {
         let me = config.membership.me;
         let seed = me.0.unsigned_abs();
         self.nodes.insert(me, Endpoint::new(config.membership, config.core, recovered, seed));
-        self.give(me, Input::Start);
+        self.handle_input(me, Input::Start);
     }
 
     /// Advances time until every server is serving, at least in read-only mode.
-    pub fn serve(&mut self) {
+    pub fn run_until_serving(&mut self) {
         for _ in 0..TICKS_MAX {
             let serves = |view: ServerView| view.serving || view.read_only;
             if self.nodes.values().map(Process::view).all(serves) {
@@ -69,7 +69,7 @@ impl Servers {
         let is_due = |node: &Endpoint| node.deadline().is_some_and(|at| at <= next);
         let due = self.nodes.iter().filter(|(_, node)| is_due(node)).map(|(me, _)| *me);
         for me in due.collect::<Vec<_>>() {
-            self.give(me, Input::Tick);
+            self.handle_input(me, Input::Tick);
         }
     }
 
@@ -88,13 +88,16 @@ impl Servers {
     pub fn connect(&mut self, me: ServerId, conn: ConnId, frame: Bytes) {
         self.open.insert((me, conn));
         let remote = String::from("127.0.0.1:40000");
-        self.give(me, Input::ConnUp { conn, port: PortKind::Client, remote, subject: None });
+        self.handle_input(
+            me,
+            Input::ConnUp { conn, port: PortKind::Client, remote, subject: None },
+        );
         self.send(me, conn, frame);
     }
 
     /// Delivers bytes from a client.
     pub fn send(&mut self, me: ServerId, conn: ConnId, chunk: Bytes) {
-        self.give(me, Input::Bytes { conn, chunk });
+        self.handle_input(me, Input::Bytes { conn, chunk });
     }
 
     /// Returns all frames that a client has received, without length prefixes.
@@ -108,13 +111,13 @@ impl Servers {
     }
 
     /// Handles `input` and all inputs that result from it.
-    fn give(&mut self, me: ServerId, input: Input) {
+    fn handle_input(&mut self, me: ServerId, input: Input) {
         self.queue.push_back((me, input));
         while let Some((me, input)) = self.queue.pop_front() {
-            if !self.is_news(me, &input) {
+            if !self.should_deliver(me, &input) {
                 continue;
             }
-            let mut out = Out::new(false);
+            let mut out = Output::new(false);
             let now = Now { mono: self.mono, wall: self.wall };
             self.nodes.get_mut(&me).expect("server is running").handle(now, input, &mut out);
             for effect in out.effects {
@@ -124,7 +127,7 @@ impl Servers {
     }
 
     /// Returns false for an input on a closed connection, which must be dropped.
-    fn is_news(&mut self, me: ServerId, input: &Input) -> bool {
+    fn should_deliver(&mut self, me: ServerId, input: &Input) -> bool {
         match input {
             Input::ConnUp { conn, .. }
             | Input::Bytes { conn, .. }
@@ -170,7 +173,7 @@ impl Servers {
         }
     }
 
-    fn dial(&mut self, from: End, kind: PortKind, port: u16) {
+    fn dial(&mut self, from: ConnEnd, kind: PortKind, port: u16) {
         self.open.insert(from);
         let listener = self.ports.get(&port).filter(|(_, listens)| *listens == kind);
         let Some((other, _)) = listener.copied() else {
@@ -186,7 +189,7 @@ impl Servers {
         }
     }
 
-    fn deliver(&mut self, from: End, chunk: Bytes) {
+    fn deliver(&mut self, from: ConnEnd, chunk: Bytes) {
         let through = self.sent.entry(from).or_default();
         *through += chunk.len() as u64;
         self.queue.push_back((from.0, Input::Drained { conn: from.1, through: *through }));

@@ -11,15 +11,16 @@ use crate::shell::Result;
 const LAYERS: [(&str, &str); 2] = [
     (
         "core/src",
-        "limits sorted prng types json policy txn quorum config wire recent tree conn_map storage \
-         paxos::proposal trace process client election view request server standalone zab peer \
-         streams endpoint quorum_auth paxos recipes",
+        "limits sorted prng types json policy txn quorum config wire committed_log tree conn_map \
+         storage paxos::proposal trace process client election view request server standalone zab \
+         peer streams endpoint quorum_auth paxos recipes",
     ),
     (
         "sim/src",
-        "fingerprint clock bugs datagram op names fault step agenda disk chooser client paxos given trace link \
-         invariants io node world timeline formats::json script formats::zlab script::run \
-         script::recording reel formats fuzz check lab typescript",
+        "fingerprint clock bugs datagram op ids fault step event_queue disk scheduler client paxos \
+         sim_config trace link invariants io node world timeline formats::trace_json script \
+         formats::zlab script::runner script::recording formats lab::frames fuzz check lab \
+         typescript",
     ),
 ];
 

@@ -9,21 +9,21 @@ use bytes::Bytes;
 use super::{Phase, Session};
 use crate::client::{Effect, Input};
 use crate::limits::{CLIENT_SEARCH_MAX_MS, CLIENT_SEARCH_MIN_MS, CLIENT_SEARCH_WAIT_MS};
-use crate::process::Out;
-use crate::types::{ConnId, Mono};
+use crate::process::Output;
+use crate::types::{ConnId, MonoTime};
 
 /// The probe command, and the reply of a read-write server.
 const ISRO: &[u8] = b"isro";
-const WRITES: &[u8] = b"rw";
+const READ_WRITE_REPLY: &[u8] = b"rw";
 
 /// The state of the search for a read-write server.
 #[derive(Clone, Debug, Hash)]
-pub(super) struct Search {
+pub(super) struct RwServerSearch {
     pause_ms: u64,
     /// The next server to probe. `due` is the time of that probe, or the timeout of the current
     /// one.
     server: usize,
-    due: Mono,
+    due: MonoTime,
     probe: Option<Probe>,
 }
 
@@ -35,23 +35,23 @@ struct Probe {
     answer: Vec<u8>,
 }
 
-impl Search {
+impl RwServerSearch {
     /// Creates a search that probes `server` first.
-    pub(super) fn new(now: Mono, server: usize) -> Search {
+    pub(super) fn new(now: MonoTime, server: usize) -> RwServerSearch {
         let pause_ms = CLIENT_SEARCH_MIN_MS;
-        Search { pause_ms, server, due: now.plus_ms(pause_ms), probe: None }
+        RwServerSearch { pause_ms, server, due: now.plus_ms(pause_ms), probe: None }
     }
 
-    pub(super) fn deadline(&self) -> Mono {
+    pub(super) fn deadline(&self) -> MonoTime {
         self.due
     }
 
-    pub(super) fn is_on(&self, conn: ConnId) -> bool {
+    pub(super) fn owns_connection(&self, conn: ConnId) -> bool {
         self.probe.as_ref().is_some_and(|probe| probe.conn == conn)
     }
 
     /// Stops the search and closes any probe connection.
-    pub(super) fn stop(self, out: &mut Out<Effect>) {
+    pub(super) fn stop(self, out: &mut Output<Effect>) {
         if let Some(probe) = self.probe {
             out.push(Effect::Disconnect { conn: probe.conn });
         }
@@ -60,7 +60,7 @@ impl Search {
 
 impl Session {
     /// Starts the next probe or times out the current one, if the deadline has passed.
-    pub(super) fn search_on(&mut self, now: Mono, out: &mut Out<Effect>) {
+    pub(super) fn tick_search(&mut self, now: MonoTime, out: &mut Output<Effect>) {
         let Some(search) = self.search.as_mut().filter(|search| search.due <= now) else { return };
         if let Some(probe) = search.probe.take() {
             out.push(Effect::Disconnect { conn: probe.conn });
@@ -75,7 +75,7 @@ impl Session {
     }
 
     /// Handles an input from the probe connection.
-    pub(super) fn on_probe(&mut self, now: Mono, input: Input, out: &mut Out<Effect>) {
+    pub(super) fn on_probe(&mut self, now: MonoTime, input: Input, out: &mut Output<Effect>) {
         let Some(probe) = self.search.as_mut().and_then(|search| search.probe.as_mut()) else {
             return;
         };
@@ -84,16 +84,16 @@ impl Session {
                 out.push(Effect::Send { conn, frame: Bytes::from_static(ISRO) });
             }
             Input::Bytes { conn, chunk } => {
-                probe.answer.extend(chunk.iter().take(WRITES.len()));
-                if probe.answer.len() < WRITES.len() {
+                probe.answer.extend(chunk.iter().take(READ_WRITE_REPLY.len()));
+                if probe.answer.len() < READ_WRITE_REPLY.len() {
                     return;
                 }
-                let (server, writes) = (probe.server, probe.answer.starts_with(WRITES));
+                let (server, writes) = (probe.server, probe.answer.starts_with(READ_WRITE_REPLY));
                 out.push(Effect::Disconnect { conn });
                 self.pause_search(now);
                 if writes && matches!(self.phase, Phase::Connected(_)) {
                     self.next_server = server;
-                    self.give_up(now, out);
+                    self.reconnect(now, out);
                 }
             }
             Input::ConnDown { .. } => self.pause_search(now),
@@ -106,7 +106,7 @@ impl Session {
         }
     }
 
-    fn pause_search(&mut self, now: Mono) {
+    fn pause_search(&mut self, now: MonoTime) {
         if let Some(search) = &mut self.search {
             search.probe = None;
             search.due = now.plus_ms(search.pause_ms);

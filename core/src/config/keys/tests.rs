@@ -18,10 +18,13 @@ fn read(lines: &str, options: &[&str]) -> Result<ServerConfig, String> {
 
 /// Asserts that the input is equivalent to `clean` and produces `warning` (none if empty).
 #[track_caller]
-fn assert_means(lines: &str, options: &[&str], clean: &str, warning: &str) {
+fn assert_equivalent(lines: &str, options: &[&str], clean: &str, warning: &str) {
     let (found, clean) = (read(lines, options).expect(lines), read(clean, &[]).expect(clean));
-    let said = found.warnings.join("\n");
-    assert!(said.contains(warning) && said.is_empty() == warning.is_empty(), "{lines}: {said}");
+    let message = found.warnings.join("\n");
+    assert!(
+        message.contains(warning) && message.is_empty() == warning.is_empty(),
+        "{lines}: {message}"
+    );
     assert_eq!(ServerConfig { warnings: clean.warnings.clone(), ..found }, clean, "{lines}");
 }
 
@@ -58,7 +61,7 @@ fn numbers_and_booleans_are_parsed_like_java() {
         ("skipACL=true", "", "only \"yes\""),
     ];
     for (lines, clean, warning) in cases {
-        assert_means(lines, &[], clean, warning);
+        assert_equivalent(lines, &[], clean, warning);
     }
 }
 
@@ -79,7 +82,7 @@ fn common_mistakes_produce_warnings() {
         ("authProvider.1=org.example.Ldap", "", "custom Java providers are not supported"),
     ];
     for (lines, clean, warning) in cases {
-        assert_means(lines, &[], clean, warning);
+        assert_equivalent(lines, &[], clean, warning);
     }
     for folder in ["/l # logs", "/l#logs", "\"/l\"", "${HOME}/l", "~/l", "/l;", ""] {
         let config = read(&format!("dataLogDir={folder}"), &[]).expect("accepted by ZooKeeper");
@@ -100,8 +103,8 @@ fn errors_include_likely_cause() {
         ("DigestAuthenticationProvider.digestAlg=RipeMD160", "expected SHA1"),
     ];
     for (lines, expected) in cases {
-        let said = read(lines, &[]).expect_err(lines);
-        assert!(said.contains(expected), "{said}");
+        let message = read(lines, &[]).expect_err(lines);
+        assert!(message.contains(expected), "{message}");
     }
 }
 
@@ -120,7 +123,7 @@ fn option_precedence_matches_zookeeper() {
         ("", &["zookeeper.skipAcl=yes"], "", "did you mean skipACL?"),
     ];
     for (lines, options, clean, warning) in cases {
-        assert_means(lines, options, clean, warning);
+        assert_equivalent(lines, options, clean, warning);
     }
     for protection in ["zookeeper.sslQuorum=true", "zookeeper.enforce.auth.enabled"] {
         assert!(read("", &[protection]).expect_err(protection).starts_with("option -D: "));

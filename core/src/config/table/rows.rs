@@ -4,7 +4,7 @@
 //! that reads each system property for where they are read. If the guide lists an option under a
 //! different name, both names are included.
 
-use super::{Answer, Form, Place, Row};
+use super::{KeySource, Row, Support, ValueKind};
 
 macro_rules! sections {
     ($($title:literal {
@@ -12,9 +12,9 @@ macro_rules! sections {
     })*) => {
         &[$(($title, &[$(Row {
             keys: $keys,
-            place: Place::$place,
-            form: Form::$form,
-            answer: Answer::$answer $(($value))?,
+            place: KeySource::$place,
+            form: ValueKind::$form,
+            answer: Support::$answer $(($value))?,
             text: $text,
         }),*])),*]
     };

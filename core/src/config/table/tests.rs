@@ -31,7 +31,7 @@ const VALUES: [&str; 6] = [
 ];
 
 /// Parses the base configuration plus one line, and returns the warnings separately.
-fn with(line: &str) -> Result<(ServerConfig, Vec<String>), ConfigError> {
+fn parse_with(line: &str) -> Result<(ServerConfig, Vec<String>), ConfigError> {
     let mut config = ServerConfig::parse(&format!("{EVERYTHING}{line}"), Some("1"))?;
     let warnings = std::mem::take(&mut config.warnings);
     Ok((config, warnings))
@@ -40,7 +40,8 @@ fn with(line: &str) -> Result<(ServerConfig, Vec<String>), ConfigError> {
 /// Returns every key with its row, using one example for each wildcard key. The metrics TLS keys
 /// are excluded: they are unsupported, but still have the effect of closing the metrics port.
 fn keys() -> impl Iterator<Item = (String, &'static Row)> {
-    let member = |known| stem(known).map_or(String::from(known), |stem| format!("{stem}1"));
+    let member =
+        |known| wildcard_prefix(known).map_or(String::from(known), |stem| format!("{stem}1"));
     let rows = all().filter(|row| !row.keys.starts_with("metricsProvider.httpsPort"));
     rows.flat_map(move |row| row.keys().map(move |known| (member(known), row)))
 }
@@ -54,11 +55,12 @@ fn no_row_shadows_another() {
 
 #[test]
 fn only_supported_keys_affect_the_config() {
-    let (usual, warnings) = with("").expect("valid configuration");
+    let (usual, warnings) = parse_with("").expect("valid configuration");
     assert_eq!(warnings, [""; 0]);
     let is_wrong = |(key, row): &(String, &Row)| {
-        let differs = |value| with(&format!("{key}={value}")).map_or(true, |it| it.0 != usual);
-        let is_read = matches!(row.answer, Answer::Served(_) | Answer::Refused(_));
+        let differs =
+            |value| parse_with(&format!("{key}={value}")).map_or(true, |it| it.0 != usual);
+        let is_read = matches!(row.answer, Support::Served(_) | Support::Refused(_));
         VALUES.into_iter().any(differs) != is_read
     };
     assert_eq!(keys().filter(is_wrong).map(|(key, _)| key).collect::<Vec<_>>(), [""; 0]);
@@ -67,16 +69,16 @@ fn only_supported_keys_affect_the_config() {
 #[test]
 fn unsupported_keys_report_their_row_text() {
     for (key, row) in keys() {
-        let said = |value| with(&format!("{key}={value}")).map(|(_, said)| said.join("\n"));
+        let said = |value| parse_with(&format!("{key}={value}")).map(|(_, said)| said.join("\n"));
         let quiet = match row.answer {
-            Answer::Served(_) => continue,
-            Answer::Harmless => "7",
-            Answer::Ignored(done) => {
+            Support::Served(_) => continue,
+            Support::Harmless => "7",
+            Support::Ignored(done) => {
                 let expected = format!("{key} is ignored: {}", row.text);
                 assert!(said("7").is_ok_and(|said| said.ends_with(&expected)), "{key}");
                 done
             }
-            Answer::Refused(done) => {
+            Support::Refused(done) => {
                 assert!(said("true").is_err_and(|it| it.to_string().ends_with(row.text)), "{key}");
                 done
             }
@@ -85,15 +87,17 @@ fn unsupported_keys_report_their_row_text() {
     }
 }
 
-fn head(answer: Answer) -> &'static str {
+fn table_header(answer: Support) -> &'static str {
     match answer {
-        Answer::Served(_) => "| Key | Meaning | Default | `-D` |\n| --- | --- | --- | --- |",
-        Answer::Harmless => "These are accepted without a warning.\n\n| Key | Why |\n| --- | --- |",
-        Answer::Ignored(_) => {
+        Support::Served(_) => "| Key | Meaning | Default | `-D` |\n| --- | --- | --- | --- |",
+        Support::Harmless => {
+            "These are accepted without a warning.\n\n| Key | Why |\n| --- | --- |"
+        }
+        Support::Ignored(_) => {
             "The server starts and logs a warning that says what it does instead.\n\n\
              | Key | Instead | No warning with |\n| --- | --- | --- |"
         }
-        Answer::Refused(_) => {
+        Support::Refused(_) => {
             "These keys request unsupported security features. If the corresponding TLS is \
              enabled, the server does not start.\n\n\
              | Key | Why | Accepted with |\n| --- | --- | --- |"
@@ -104,12 +108,12 @@ fn head(answer: Answer) -> &'static str {
 fn line(row: &Row) -> String {
     let keys: Vec<String> = row.keys().map(|key| format!("`{key}`")).collect();
     let rest = match (row.answer, row.place) {
-        (Answer::Served(default), Place::File) => format!(" {default} | |"),
-        (Answer::Served(default), Place::Both) => format!(" {default} | yes |"),
-        (Answer::Served(default), Place::Bare) => format!(" {default} | bare |"),
-        (Answer::Harmless, _) => String::new(),
-        (Answer::Ignored("") | Answer::Refused(""), _) => String::from(" |"),
-        (Answer::Ignored(done) | Answer::Refused(done), _) => format!(" `{done}` |"),
+        (Support::Served(default), KeySource::File) => format!(" {default} | |"),
+        (Support::Served(default), KeySource::Both) => format!(" {default} | yes |"),
+        (Support::Served(default), KeySource::Bare) => format!(" {default} | bare |"),
+        (Support::Harmless, _) => String::new(),
+        (Support::Ignored("") | Support::Refused(""), _) => String::from(" |"),
+        (Support::Ignored(done) | Support::Refused(done), _) => format!(" `{done}` |"),
     };
     format!("| {} | {} |{rest}\n", keys.join(", "), row.text.replace('|', "\\|"))
 }
@@ -120,8 +124,8 @@ fn the_manual_has_the_table_of_keys() {
     let (prose, _) = page.split_once(MARKER).expect("the page contains the marker");
     let mut fresh = format!("{prose}{MARKER}");
     for (title, rows) in rows::SECTIONS {
-        let first = head(rows[0].answer);
-        assert!(rows.iter().all(|row| head(row.answer) == first), "mixed rows in {title}");
+        let first = table_header(rows[0].answer);
+        assert!(rows.iter().all(|row| table_header(row.answer) == first), "mixed rows in {title}");
         let _infallible = writeln!(fresh, "\n## {title}\n\n{first}");
         fresh.extend(rows.iter().map(line));
     }

@@ -23,7 +23,7 @@ fn secure_port_alone_is_the_client_address() {
     assert_eq!(config.warnings, Vec::<String>::new());
     let Tls { plain, context, .. } = config.tls.expect("TLS is enabled");
     assert_eq!((plain, context.client_auth), (PlainPort::None, ClientAuth::Need));
-    assert_eq!(context.key_store, Store::at("/k.pem".into()));
+    assert_eq!(context.key_store, Store::new("/k.pem".into()));
     assert!(!context.checks_clients && !context.reverse_lookup && !context.reloads);
     assert_eq!(context.versions.len(), 2);
 }
@@ -41,9 +41,9 @@ fn reads_zookeeper_tls_keys() {
     assert_eq!(config.warnings, Vec::<String>::new());
     assert_eq!(config.core.proofs.x509_super.as_deref(), Some("CN=boss"));
     let context = TlsContext {
-        side: Side::Client,
-        key_store: Store { password_path: Some("/p".into()), ..Store::at("/k".into()) },
-        trust_store: Some(Store { password: Password::new("x"), ..Store::at("/t".into()) }),
+        side: TlsSide::Client,
+        key_store: Store { password_path: Some("/p".into()), ..Store::new("/k".into()) },
+        trust_store: Some(Store { password: Password::new("x"), ..Store::new("/t".into()) }),
         client_auth: ClientAuth::Want,
         checks_servers: true,
         checks_clients: true,
@@ -108,7 +108,7 @@ fn rejects_unsupported_or_incomplete_settings() {
         assert_eq!(said, format!("line 5: {line}: {why}"));
     }
     let between = format!("{ENSEMBLE}sslQuorum=true\n");
-    for (side, text) in [(Side::Client, SECURE), (Side::Quorum, &between)] {
+    for (side, text) in [(TlsSide::Client, SECURE), (TlsSide::Quorum, &between)] {
         for key in ["keyStore.location", "trustStore.location"].map(|name| side.key(name)) {
             let without = text.replace(&key, "#");
             assert_eq!(parse(&without).expect_err(&key), format!("{key} is missing"));

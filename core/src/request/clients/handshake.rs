@@ -10,8 +10,8 @@ use alloc::vec;
 use alloc::vec::Vec;
 use bytes::Bytes;
 
-use super::{Attachment, Clients, Offer, Scene, Service, Upstream};
-use crate::process::{Effect, Out};
+use super::{ClientContext, Clients, ServiceLevel, SessionParams, SessionState, UpstreamAction};
+use crate::process::{Effect, Output};
 use crate::request::{Origin, Request};
 use crate::trace::Event;
 use crate::tree::Database;
@@ -25,7 +25,7 @@ impl Clients {
     /// If the client connected more than once, only the last reply counts. Its requests must reach
     /// the leader after the last REVALIDATE. Otherwise that REVALIDATE could take session ownership
     /// back from the client's next server and let a stale request through.
-    pub fn on_revalidated(&mut self, scene: &mut Scene, reply: &RevalidateReply) {
+    pub fn on_revalidated(&mut self, scene: &mut ClientContext, reply: &RevalidateReply) {
         let Some(left) = self.revalidating.get_mut(&reply.session) else { return };
         *left -= 1;
         if *left > 0 {
@@ -36,37 +36,49 @@ impl Clients {
         if reply.valid {
             self.attach(scene, conn, offer, true);
         } else {
-            self.turn_away(scene, conn, offer.knows_read_only, "the session is over");
+            self.reject_expired(scene, conn, offer.supports_read_only, "the session is over");
         }
     }
 
     pub(super) fn on_connect(
         &mut self,
-        scene: &mut Scene,
+        scene: &mut ClientContext,
         conn: ConnId,
         frame: Bytes,
-    ) -> Vec<Upstream> {
+    ) -> Vec<UpstreamAction> {
         let request = match ConnectRequest::decode(frame) {
-            Ok(_) if self.service == Service::None => {
-                return self.turn_out(conn, "not serving", scene.out);
+            Ok(_) if self.service == ServiceLevel::None => {
+                return self.reject_connection(conn, "not serving", scene.out);
             }
             Ok(request) => request,
-            Err(_) => return self.turn_out(conn, "no connect request", scene.out),
+            Err(_) => return self.reject_connection(conn, "no connect request", scene.out),
         };
-        if self.service == Service::ReadOnly && request.read_only != Some(true) {
-            return self.turn_out(conn, "only reads are served, and it may write", scene.out);
+        if self.service == ServiceLevel::ReadOnly && request.read_only != Some(true) {
+            return self.reject_connection(
+                conn,
+                "only reads are served, and it may write",
+                scene.out,
+            );
         }
         if request.last_zxid_seen > scene.last_processed {
             // The client has seen a later zxid, so reads from this server would go back in time.
-            return self.turn_out(conn, "the client has seen a later zxid", scene.out);
+            return self.reject_connection(conn, "the client has seen a later zxid", scene.out);
         }
         let timeout_ms = request.timeout_ms.clamp(self.min_timeout_ms, self.max_timeout_ms);
         let knows_read_only = request.read_only.is_some();
         if request.session == SessionId(0) {
-            let session = self.take_session(scene.now, scene.database);
-            return self.begin(scene, conn, Offer { session, timeout_ms, knows_read_only });
+            let session = self.allocate_session_id(scene.now, scene.database);
+            return self.start_session(
+                scene,
+                conn,
+                SessionParams { session, timeout_ms, supports_read_only: knows_read_only },
+            );
         }
-        let offer = Offer { session: request.session, timeout_ms, knows_read_only };
+        let offer = SessionParams {
+            session: request.session,
+            timeout_ms,
+            supports_read_only: knows_read_only,
+        };
         let password = request.password.unwrap_or_default();
         if password[..] != session_password(offer.session) {
             let what = format!("resuming session {}", offer.session);
@@ -79,9 +91,14 @@ impl Clients {
     }
 
     /// Starts a new session. A global session needs a transaction; a local session does not.
-    fn begin(&mut self, scene: &mut Scene, conn: ConnId, offer: Offer) -> Vec<Upstream> {
-        let Offer { session, timeout_ms, .. } = offer;
-        if self.begins_local() {
+    fn start_session(
+        &mut self,
+        scene: &mut ClientContext,
+        conn: ConnId,
+        offer: SessionParams,
+    ) -> Vec<UpstreamAction> {
+        let SessionParams { session, timeout_ms, .. } = offer;
+        if self.creates_local_sessions() {
             self.local.add(session, timeout_ms, scene.now.mono);
             scene.out.event(|| Event::LocalSessionBegun { session, timeout_ms });
             self.attach(scene, conn, offer, false);
@@ -89,24 +106,29 @@ impl Clients {
         }
         self.attaching.insert(session, conn);
         let Some(connection) = self.connections.get_mut(&conn) else { return Vec::new() };
-        connection.attachment = Attachment::Creating(offer);
+        connection.session_state = SessionState::Creating(offer);
         vec![self.create_session(session, timeout_ms)]
     }
 
     /// Resumes an existing session, which may have been created on another server.
-    fn resume_session(&mut self, scene: &mut Scene, conn: ConnId, offer: Offer) -> Vec<Upstream> {
-        let Offer { session, timeout_ms, knows_read_only } = offer;
+    fn resume_session(
+        &mut self,
+        scene: &mut ClientContext,
+        conn: ConnId,
+        offer: SessionParams,
+    ) -> Vec<UpstreamAction> {
+        let SessionParams { session, timeout_ms, supports_read_only: knows_read_only } = offer;
         if self.local.is_alive(session) {
             self.local.touch(session, timeout_ms, scene.now.mono);
             self.attach(scene, conn, offer, true);
             return Vec::new();
         }
-        if self.service == Service::ReadOnly {
-            if self.is_over(session, scene.database) {
-                self.turn_away(scene, conn, knows_read_only, "the session is over");
+        if self.service == ServiceLevel::ReadOnly {
+            if self.is_known_expired(session, scene.database) {
+                self.reject_expired(scene, conn, knows_read_only, "the session is over");
                 return Vec::new();
             }
-            return self.turn_out(conn, "only a leader knows whether it lives", scene.out);
+            return self.reject_connection(conn, "only a leader knows whether it lives", scene.out);
         }
         // Close the session's older connections. A delayed request on one of them must not follow
         // the REVALIDATE, or the leader would treat it as the client's next request.
@@ -116,15 +138,15 @@ impl Clients {
         }
         self.attaching.insert(session, conn);
         if let Some(connection) = self.connections.get_mut(&conn) {
-            connection.attachment = Attachment::Revalidating(offer);
+            connection.session_state = SessionState::Revalidating(offer);
         }
         *self.revalidating.entry(session).or_default() += 1;
-        vec![Upstream::Revalidate(RevalidateRequest { session, timeout_ms })]
+        vec![UpstreamAction::Revalidate(RevalidateRequest { session, timeout_ms })]
     }
 
     /// Builds the createSession request for a global session.
-    pub(super) fn create_session(&self, session: SessionId, timeout_ms: i32) -> Upstream {
-        Upstream::Submit(Request {
+    pub(super) fn create_session(&self, session: SessionId, timeout_ms: i32) -> UpstreamAction {
+        UpstreamAction::Submit(Request {
             session,
             cxid: Xid(0),
             op: OpCode::CreateSession,
@@ -134,27 +156,35 @@ impl Clients {
         })
     }
 
-    pub(super) fn on_session_created(&mut self, scene: &mut Scene, session: SessionId) {
+    pub(super) fn on_session_created(&mut self, scene: &mut ClientContext, session: SessionId) {
         if let Some((conn, offer)) = self.take_attaching(session) {
             self.attach(scene, conn, offer, false);
         }
     }
 
-    fn take_attaching(&mut self, session: SessionId) -> Option<(ConnId, Offer)> {
+    fn take_attaching(&mut self, session: SessionId) -> Option<(ConnId, SessionParams)> {
         let conn = self.attaching.remove(&session)?;
-        match self.connections.get(&conn)?.attachment {
-            Attachment::Creating(offer) | Attachment::Revalidating(offer) => Some((conn, offer)),
-            Attachment::New | Attachment::Open(_) => None,
+        match self.connections.get(&conn)?.session_state {
+            SessionState::Creating(offer) | SessionState::Revalidating(offer) => {
+                Some((conn, offer))
+            }
+            SessionState::New | SessionState::Open(_) => None,
         }
     }
 
-    fn attach(&mut self, scene: &mut Scene, conn: ConnId, offer: Offer, renewed: bool) {
-        let Offer { session, timeout_ms, knows_read_only } = offer;
+    fn attach(
+        &mut self,
+        scene: &mut ClientContext,
+        conn: ConnId,
+        offer: SessionParams,
+        renewed: bool,
+    ) {
+        let SessionParams { session, timeout_ms, supports_read_only: knows_read_only } = offer;
         if let Some(older) = self.by_session.get(&session).copied() {
             self.disconnect(older, scene.out);
         }
         if let Some(connection) = self.connections.get_mut(&conn) {
-            connection.attachment = Attachment::Open(offer);
+            connection.session_state = SessionState::Open(offer);
             connection.times.established = scene.now.wall;
             connection.times.last_op = Some(OpCode::CreateSession.to_wire());
             connection.times.last_cxid = Some(Xid(0));
@@ -167,19 +197,25 @@ impl Clients {
             timeout_ms,
             session,
             password: Some(Bytes::copy_from_slice(&session_password(session))),
-            read_only: knows_read_only.then_some(self.service == Service::ReadOnly),
+            read_only: knows_read_only.then_some(self.service == ServiceLevel::ReadOnly),
         };
         self.send(scene, conn, response.encode());
         self.resume(conn, scene.out);
     }
 
     /// Sends a session-expired response and closes the connection.
-    fn turn_away(&mut self, scene: &mut Scene, conn: ConnId, knows_read_only: bool, why: &str) {
+    fn reject_expired(
+        &mut self,
+        scene: &mut ClientContext,
+        conn: ConnId,
+        knows_read_only: bool,
+        why: &str,
+    ) {
         self.send_expired(scene, conn, knows_read_only);
-        self.turn_out(conn, why, scene.out);
+        self.reject_connection(conn, why, scene.out);
     }
 
-    fn send_expired(&mut self, scene: &mut Scene, conn: ConnId, knows_read_only: bool) {
+    fn send_expired(&mut self, scene: &mut ClientContext, conn: ConnId, knows_read_only: bool) {
         let response = ConnectResponse {
             protocol_version: 0,
             timeout_ms: 0,
@@ -190,15 +226,20 @@ impl Clients {
         self.send(scene, conn, response.encode());
     }
 
-    fn turn_out(&mut self, conn: ConnId, why: &str, out: &mut Out<Effect>) -> Vec<Upstream> {
-        self.on_down(conn, out);
+    fn reject_connection(
+        &mut self,
+        conn: ConnId,
+        why: &str,
+        out: &mut Output<Effect>,
+    ) -> Vec<UpstreamAction> {
+        self.on_disconnected(conn, out);
         refuse(conn, why, out);
         Vec::new()
     }
 
     /// Allocates a session id. The first id after startup is derived from the clock, with the
     /// server id in the top byte.
-    fn take_session(&mut self, now: Now, database: &Database) -> SessionId {
+    fn allocate_session_id(&mut self, now: Now, database: &Database) -> SessionId {
         let first = || {
             let clock = now.wall.0.cast_unsigned() << 24 >> 8 & 0x00ff_ffff_ffff_ffff;
             SessionId(clock.cast_signed() | self.me.0 << 56)
@@ -220,7 +261,7 @@ fn is_reserved(session: SessionId) -> bool {
     session.0 == 0 || session.0 == i64::MIN
 }
 
-pub(super) fn refuse(conn: ConnId, why: &str, out: &mut Out<Effect>) {
+pub(super) fn refuse(conn: ConnId, why: &str, out: &mut Output<Effect>) {
     out.milestone(Event::ClientRefused { conn, why: String::from(why) });
     out.push(Effect::Disconnect { conn });
 }

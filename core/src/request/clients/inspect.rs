@@ -4,11 +4,11 @@ use alloc::vec::Vec;
 
 use super::Clients;
 use crate::types::{ConnId, Path, SessionId};
-use crate::view::ClientTimes;
+use crate::view::ConnectionStats;
 
 impl Clients {
     /// Returns the latency and last-operation statistics of each connection.
-    pub fn times(&self) -> Vec<(ConnId, ClientTimes)> {
+    pub fn connection_stats(&self) -> Vec<(ConnId, ConnectionStats)> {
         self.connections.iter().map(|(conn, connection)| (*conn, connection.times)).collect()
     }
 
@@ -17,16 +17,16 @@ impl Clients {
         let sessions = |watchers: Vec<ConnId>| {
             watchers.into_iter().map(|conn| self.session_of(conn)).collect::<Vec<SessionId>>()
         };
-        let watched = self.watches.on_data();
+        let watched = self.watches.data_watchers();
         watched.map(|(path, watchers)| (path.clone(), sessions(watchers))).collect()
     }
 
     /// Resets each connection's packet counters and latency statistics.
-    pub fn reset_times(&mut self) {
-        self.connections.change_all(|_, connection| {
+    pub fn reset_connection_stats(&mut self) {
+        self.connections.for_each_mut(|_, connection| {
             (connection.received, connection.sent) = (0, 0);
             let established = connection.times.established;
-            connection.times = ClientTimes { established, ..ClientTimes::default() };
+            connection.times = ConnectionStats { established, ..ConnectionStats::default() };
         });
     }
 }

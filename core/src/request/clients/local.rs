@@ -9,31 +9,31 @@
 
 use alloc::vec::Vec;
 
-use super::{Clients, Offer, Scene, Service, Upstream};
-use crate::process::{Effect, Out};
+use super::{ClientContext, Clients, ServiceLevel, SessionParams, UpstreamAction};
+use crate::process::{Effect, Output};
 use crate::trace::Event;
 use crate::tree::Database;
-use crate::types::{ConnId, Mono, SessionId};
+use crate::types::{ConnId, MonoTime, SessionId};
 use crate::wire::client::{CreateMode, CreateRequest, ErrorCode, MultiOp, OpCode, Request};
 
 impl Clients {
     /// Enters read-only mode, which accepts only clients that allow a read-only server.
     pub fn start_read_only(&mut self) {
-        self.service = Service::ReadOnly;
+        self.service = ServiceLevel::ReadOnly;
     }
 
     /// Returns whether the server is in read-only mode.
     pub fn is_read_only(&self) -> bool {
-        self.service == Service::ReadOnly
+        self.service == ServiceLevel::ReadOnly
     }
 
     /// Returns the earliest time at which a local session may expire.
-    pub fn deadline(&self) -> Option<Mono> {
+    pub fn deadline(&self) -> Option<MonoTime> {
         self.local.deadline()
     }
 
     /// Expires the local sessions that have timed out and returns their ids.
-    pub fn expire_local(&mut self, now: Mono, out: &mut Out<Effect>) -> Vec<SessionId> {
+    pub fn expire_local(&mut self, now: MonoTime, out: &mut Output<Effect>) -> Vec<SessionId> {
         let expired = self.local.expire(now);
         for session in expired.iter().copied() {
             self.local.remove(session);
@@ -46,8 +46,8 @@ impl Clients {
     }
 
     /// Returns whether new sessions are created as local sessions.
-    pub(super) fn begins_local(&self) -> bool {
-        self.service == Service::ReadOnly || self.sessions.local
+    pub(super) fn creates_local_sessions(&self) -> bool {
+        self.service == ServiceLevel::ReadOnly || self.sessions.local
     }
 
     /// Returns the number of local sessions.
@@ -59,8 +59,8 @@ impl Clients {
     /// learns of a global session before its client does, so an unknown id allocated by this server
     /// has expired. With local sessions enabled, every unknown session counts as expired, as in
     /// ZooKeeper.
-    pub(super) fn is_over(&self, session: SessionId, database: &Database) -> bool {
-        let is_lost = self.sessions.local || session.is_made_by(self.me);
+    pub(super) fn is_known_expired(&self, session: SessionId, database: &Database) -> bool {
+        let is_lost = self.sessions.local || session.is_created_by(self.me);
         is_lost && !database.sessions.contains_key(&session)
     }
 
@@ -73,25 +73,29 @@ impl Clients {
         decoded: Result<Request, ErrorCode>,
     ) -> Result<Request, ErrorCode> {
         let needs_leader = OpCode::from_wire(op).is_some_and(needs_leader);
-        if self.service == Service::ReadOnly && needs_leader {
+        if self.service == ServiceLevel::ReadOnly && needs_leader {
             return Err(ErrorCode::NotReadOnly);
         }
-        if is_local && !self.sessions.upgrades && decoded.as_ref().is_ok_and(asks_for_ephemeral) {
+        if is_local && !self.sessions.upgrades && decoded.as_ref().is_ok_and(creates_ephemeral) {
             return Err(ErrorCode::EphemeralOnLocalSession);
         }
         decoded
     }
 
     /// Upgrades a local session to a global session.
-    pub(super) fn upgrade(&mut self, scene: &mut Scene, offer: Offer) -> Upstream {
-        let Offer { session, timeout_ms, .. } = offer;
+    pub(super) fn upgrade(
+        &mut self,
+        scene: &mut ClientContext,
+        offer: SessionParams,
+    ) -> UpstreamAction {
+        let SessionParams { session, timeout_ms, .. } = offer;
         self.local.remove(session);
         scene.out.event(|| Event::LocalSessionUpgraded { session });
         self.create_session(session, timeout_ms)
     }
 
     /// Removes a local session after its closeSession request has been answered.
-    pub(super) fn end_local(&mut self, scene: &mut Scene, conn: ConnId) {
+    pub(super) fn close_local_session(&mut self, scene: &mut ClientContext, conn: ConnId) {
         let session = self.session_of(conn);
         self.local.remove(session);
         scene.out.event(|| Event::LocalSessionEnded { session, expired: false });
@@ -100,7 +104,7 @@ impl Clients {
 }
 
 /// Returns whether the request creates an ephemeral znode.
-pub(super) fn asks_for_ephemeral(request: &Request) -> bool {
+pub(super) fn creates_ephemeral(request: &Request) -> bool {
     let is_ephemeral = |create: &CreateRequest| {
         CreateMode::from_wire(create.flags).is_some_and(CreateMode::is_ephemeral)
     };

@@ -6,7 +6,7 @@ use alloc::format;
 use alloc::string::String;
 
 use super::directives::Directives;
-use super::{Proof, SaslError, Service, is_same};
+use super::{DigestInput, SaslError, Service, constant_time_eq};
 use crate::config::Login;
 
 /// The client's response to a DIGEST-MD5 challenge.
@@ -23,24 +23,24 @@ impl Response {
     ///
     /// # Errors
     /// Fails if the challenge is malformed or is for a different service.
-    pub fn to(
+    pub fn from_challenge(
         challenge: &[u8],
         service: &Service,
         login: &Login,
         cnonce: &str,
     ) -> Result<Response, SaslError> {
         let Service { realm, uri } = *service;
-        let given = Directives::parse(challenge)?;
-        given.check("realm", |offered| offered == realm)?;
-        given.check("charset", |charset| charset == "utf-8")?;
-        given.check("algorithm", |algorithm| algorithm == "md5-sess")?;
-        given.check_optional("qop", |list| list.split(',').any(|qop| qop.trim() == "auth"))?;
-        given.check_optional("maxbuf", |size| size.parse::<i32>().is_ok())?;
-        let proof = Proof {
+        let directives = Directives::parse(challenge)?;
+        directives.check("realm", |offered| offered == realm)?;
+        directives.check("charset", |charset| charset == "utf-8")?;
+        directives.check("algorithm", |algorithm| algorithm == "md5-sess")?;
+        directives.check_optional("qop", |list| list.split(',').any(|qop| qop.trim() == "auth"))?;
+        directives.check_optional("maxbuf", |size| size.parse::<i32>().is_ok())?;
+        let proof = DigestInput {
             username: &login.username,
             realm,
             password: login.password.reveal(),
-            nonce: given.text("nonce")?,
+            nonce: directives.text("nonce")?,
             cnonce: cnonce.as_bytes(),
             uri: uri.as_bytes(),
             authzid: None,
@@ -60,7 +60,7 @@ impl Response {
     /// Fails if the token does not prove that the server knows the password.
     pub fn check(&self, token: &[u8]) -> Result<(), SaslError> {
         match Directives::parse(token)?.get("rspauth") {
-            Some(given) if is_same(given, self.rspauth.as_bytes()) => Ok(()),
+            Some(directives) if constant_time_eq(directives, self.rspauth.as_bytes()) => Ok(()),
             Some(_) | None => Err(SaslError::Directive { directive: "rspauth" }),
         }
     }

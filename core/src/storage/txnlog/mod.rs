@@ -10,7 +10,7 @@ use alloc::vec::Vec;
 use bytes::Bytes;
 use simd_adler32::Adler32;
 
-use super::read::{ReadError, Window, is_zero};
+use super::read::{BufferedFile, ReadError, is_zero};
 use crate::limits::READ_LEN;
 use crate::types::Zxid;
 
@@ -30,13 +30,13 @@ const ERROR: [u8; 4] = (-1_i32).to_be_bytes();
 /// The log file header: magic `ZKLG`, version 2, database id 0.
 const HEADER: [u8; 16] = *b"ZKLG\0\0\0\x02\0\0\0\0\0\0\0\0";
 /// The length of a record's header: checksum (8 bytes) and length (4 bytes).
-const RECORD_HEAD: usize = 12;
+const RECORD_HEADER_LEN: usize = 12;
 /// The last byte of a record, which shows that the record was completely written.
 const TERMINATOR: u8 = b'B';
 /// The length of a `TxnHeader`: session, cxid, zxid, time, type.
 const TXN_HEADER_LEN: usize = 32;
 /// The offset of the zxid in a `TxnHeader`.
-const ZXID_AT: usize = 12;
+const ZXID_OFFSET: usize = 12;
 
 /// Returns the header of a log file.
 pub fn encode_header() -> Bytes {
@@ -53,7 +53,8 @@ pub fn encode_record(txn: &[u8]) -> Bytes {
 
 /// Frames several transactions as consecutive log records.
 pub(super) fn encode_records<'a>(txns: impl Iterator<Item = &'a [u8]> + Clone) -> Bytes {
-    let mut out = Vec::with_capacity(txns.clone().map(|txn| RECORD_HEAD + txn.len() + 1).sum());
+    let mut out =
+        Vec::with_capacity(txns.clone().map(|txn| RECORD_HEADER_LEN + txn.len() + 1).sum());
     for txn in txns {
         let length = i32::try_from(txn.len()).expect("the writer refuses records of 2 GiB");
         out.extend_from_slice(&checksum_of(txn).to_be_bytes());
@@ -138,7 +139,7 @@ impl Damage {
 /// [`LogScanner::unsynced_tail`] explains it.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Hash, thiserror::Error)]
 #[error("at byte {offset}: {damage}")]
-pub struct Corrupt {
+pub struct LogCorruption {
     /// The byte offset of the damaged record.
     pub offset: u64,
     /// The type of damage.
@@ -150,7 +151,7 @@ pub struct Corrupt {
 pub enum ScanError {
     /// The log is damaged.
     #[error(transparent)]
-    Corrupt(#[from] Corrupt),
+    Corrupt(#[from] LogCorruption),
     /// The file could not be read.
     #[error(transparent)]
     Read(#[from] ReadError),
@@ -158,7 +159,7 @@ pub enum ScanError {
 
 /// The result of reading the next log record.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Next {
+pub enum ScanResult {
     /// A valid record.
     Record(Record),
     /// The end of the log. Only zeros follow.
@@ -170,42 +171,42 @@ pub enum Next {
 /// Reads the records of a log sequentially. `R` reads `len` bytes at an offset, or fewer at end of
 /// file.
 #[derive(Clone, Debug)]
-pub struct Scan<R> {
-    file: Window<R>,
+pub struct LogScanner<R> {
+    file: BufferedFile<R>,
     offset: u64,
     last: Zxid,
 }
 
-impl<R: FnMut(u64, usize) -> Result<Bytes, ReadError>> Scan<R> {
+impl<R: FnMut(u64, usize) -> Result<Bytes, ReadError>> LogScanner<R> {
     /// Opens a log at its first record. Returns `None` if the header never reached the disk: the
     /// file is empty, all zeros, or a partial header followed by zeros.
     ///
     /// # Errors
     /// Returns [`Damage::Header`] if the file is not a version 2 log, or a read error.
-    pub fn open(read: R) -> Result<Option<Scan<R>>, ScanError> {
-        let mut file = Window::new(read);
-        let start = file.from(0, HEADER.len())?;
+    pub fn open(read: R) -> Result<Option<LogScanner<R>>, ScanError> {
+        let mut file = BufferedFile::new(read);
+        let start = file.read_at(0, HEADER.len())?;
         if start.starts_with(&HEADER[..8]) && start.len() >= HEADER.len() {
-            return Ok(Some(Scan { file, offset: HEADER_LEN, last: Zxid::ZERO }));
+            return Ok(Some(LogScanner { file, offset: HEADER_LEN, last: Zxid::ZERO }));
         }
         let same = start.iter().zip(HEADER).take_while(|(have, want)| *have == want).count();
         if file.is_zero_from(same as u64)? {
             return Ok(None);
         }
-        Err(Corrupt { offset: 0, damage: Damage::Header }.into())
+        Err(LogCorruption { offset: 0, damage: Damage::Header }.into())
     }
 
     /// Opens a log without validating its header, for inspecting damaged files.
-    pub fn behind_header(read: R) -> Scan<R> {
-        Scan { file: Window::new(read), offset: HEADER_LEN, last: Zxid::ZERO }
+    pub fn skip_header(read: R) -> LogScanner<R> {
+        LogScanner { file: BufferedFile::new(read), offset: HEADER_LEN, last: Zxid::ZERO }
     }
 
     /// Skips to the next valid record with a later zxid. Returns false if there is none.
     ///
     /// # Errors
     /// Fails if the file cannot be read.
-    pub fn pass_damage(&mut self) -> Result<bool, ReadError> {
-        let next = self.next_whole_record()?;
+    pub fn skip_damage(&mut self) -> Result<bool, ReadError> {
+        let next = self.find_next_valid_record()?;
         self.offset = next.unwrap_or(self.offset);
         Ok(next.is_some())
     }
@@ -214,23 +215,23 @@ impl<R: FnMut(u64, usize) -> Result<Bytes, ReadError>> Scan<R> {
     ///
     /// # Errors
     /// Fails if the file cannot be read.
-    pub fn take_changed(&mut self) -> Result<Option<Record>, ReadError> {
+    pub fn read_unchecked(&mut self) -> Result<Option<Record>, ReadError> {
         let offset = self.offset;
-        let start = self.file.from(offset, RECORD_HEAD)?;
-        let Some(head) = start.first_chunk::<RECORD_HEAD>() else { return Ok(None) };
+        let start = self.file.read_at(offset, RECORD_HEADER_LEN)?;
+        let Some(head) = start.first_chunk::<RECORD_HEADER_LEN>() else { return Ok(None) };
         let Some(txn_len) = txn_len(split_head(*head).1) else { return Ok(None) };
-        let end = offset + (RECORD_HEAD + txn_len) as u64;
+        let end = offset + (RECORD_HEADER_LEN + txn_len) as u64;
         if self.file.byte(end)? != Some(TERMINATOR) {
             return Ok(None);
         }
-        let whole = self.file.from(offset, RECORD_HEAD + txn_len)?;
-        let txn = whole.slice(RECORD_HEAD..RECORD_HEAD + txn_len);
+        let whole = self.file.read_at(offset, RECORD_HEADER_LEN + txn_len)?;
+        let txn = whole.slice(RECORD_HEADER_LEN..RECORD_HEADER_LEN + txn_len);
         self.offset = end + 1;
         Ok(Some(Record { zxid: zxid_of(&txn), offset, txn }))
     }
 
     /// Moves to the start of a record, given its [`Record::offset`].
-    pub fn go_to(&mut self, offset: u64) {
+    pub fn seek(&mut self, offset: u64) {
         self.offset = offset;
     }
 
@@ -249,22 +250,22 @@ impl<R: FnMut(u64, usize) -> Result<Bytes, ReadError>> Scan<R> {
     ///
     /// # Errors
     /// Returns [`LogCorruption`] for any other damage, or a read error.
-    pub fn next_record(&mut self) -> Result<Next, ScanError> {
+    pub fn next_record(&mut self) -> Result<ScanResult, ScanError> {
         let offset = self.offset;
         match self.parse()? {
             Ok(txn) => {
                 let record = Record { zxid: zxid_of(&txn), offset, txn };
-                self.offset += (RECORD_HEAD + record.txn.len() + 1) as u64;
+                self.offset += (RECORD_HEADER_LEN + record.txn.len() + 1) as u64;
                 self.last = record.zxid;
-                Ok(Next::Record(record))
+                Ok(ScanResult::Record(record))
             }
-            Err(_) if self.file.is_zero_from(offset)? => Ok(Next::End),
+            Err(_) if self.file.is_zero_from(offset)? => Ok(ScanResult::End),
             Err(damage) => {
                 let whole = matches!(damage, Damage::Checksum { .. });
-                if whole || self.next_whole_record()?.is_some() {
-                    return Err(Corrupt { offset, damage }.into());
+                if whole || self.find_next_valid_record()?.is_some() {
+                    return Err(LogCorruption { offset, damage }.into());
                 }
-                Ok(Next::Torn(damage))
+                Ok(ScanResult::Torn(damage))
             }
         }
     }
@@ -272,15 +273,18 @@ impl<R: FnMut(u64, usize) -> Result<Bytes, ReadError>> Scan<R> {
     /// Validates the record at the current offset and returns its transaction.
     fn parse(&mut self) -> Result<Result<Bytes, Damage>, ReadError> {
         let at = self.offset;
-        let start = self.file.from(at, RECORD_HEAD)?;
-        let Some(head) = start.first_chunk::<RECORD_HEAD>() else {
-            return Ok(Err(Damage::CutOff { need: RECORD_HEAD as u64, have: start.len() as u64 }));
+        let start = self.file.read_at(at, RECORD_HEADER_LEN)?;
+        let Some(head) = start.first_chunk::<RECORD_HEADER_LEN>() else {
+            return Ok(Err(Damage::CutOff {
+                need: RECORD_HEADER_LEN as u64,
+                have: start.len() as u64,
+            }));
         };
         let (written, length) = split_head(*head);
         let Some(txn_len) = txn_len(length) else { return Ok(Err(Damage::Length { length })) };
-        let end = at + (RECORD_HEAD + txn_len) as u64;
+        let end = at + (RECORD_HEADER_LEN + txn_len) as u64;
         let Some(byte) = self.file.byte(end)? else {
-            let have = self.file.left_from(at)?;
+            let have = self.file.remaining_from(at)?;
             return Ok(Err(Damage::CutOff { need: end + 1 - at, have }));
         };
         if byte != TERMINATOR {
@@ -288,13 +292,13 @@ impl<R: FnMut(u64, usize) -> Result<Bytes, ReadError>> Scan<R> {
         }
         // Verify large records in chunks first, so that a corrupt length cannot exhaust memory.
         if txn_len > READ_LEN {
-            let computed = self.checksum(at + RECORD_HEAD as u64, txn_len)?;
+            let computed = self.checksum(at + RECORD_HEADER_LEN as u64, txn_len)?;
             if computed != written {
                 return Ok(Err(Damage::Checksum { written, computed }));
             }
         }
-        let start = self.file.from(at, RECORD_HEAD + txn_len)?;
-        let txn = start.slice(RECORD_HEAD..start.len().min(RECORD_HEAD + txn_len));
+        let start = self.file.read_at(at, RECORD_HEADER_LEN + txn_len)?;
+        let txn = start.slice(RECORD_HEADER_LEN..start.len().min(RECORD_HEADER_LEN + txn_len));
         let computed = checksum_of(&txn);
         Ok(if computed == written { Ok(txn) } else { Err(Damage::Checksum { written, computed }) })
     }
@@ -302,7 +306,7 @@ impl<R: FnMut(u64, usize) -> Result<Bytes, ReadError>> Scan<R> {
     fn checksum(&mut self, mut at: u64, mut len: usize) -> Result<u64, ReadError> {
         let mut sum = Adler32::new();
         while len > 0 {
-            let part = self.file.from(at, len.min(READ_LEN))?;
+            let part = self.file.read_at(at, len.min(READ_LEN))?;
             if part.is_empty() {
                 break;
             }
@@ -315,11 +319,11 @@ impl<R: FnMut(u64, usize) -> Result<Bytes, ReadError>> Scan<R> {
     }
 
     /// Returns the offset of the next valid record with a later zxid, if there is one.
-    fn next_whole_record(&mut self) -> Result<Option<u64>, ReadError> {
-        const LEN_MIN: usize = RECORD_HEAD + TXN_HEADER_LEN;
+    fn find_next_valid_record(&mut self) -> Result<Option<u64>, ReadError> {
+        const LEN_MIN: usize = RECORD_HEADER_LEN + TXN_HEADER_LEN;
         let mut at = self.offset + 1;
         loop {
-            let part = self.file.from(at, LEN_MIN)?;
+            let part = self.file.read_at(at, LEN_MIN)?;
             let Some(places) = (part.len() + 1).checked_sub(LEN_MIN).filter(|places| *places > 0)
             else {
                 return Ok(None);
@@ -329,7 +333,9 @@ impl<R: FnMut(u64, usize) -> Result<Bytes, ReadError>> Scan<R> {
                     // The high half of the checksum field is zero, which rules out most offsets
                     // without computing a checksum. This keeps the search linear on real files.
                     let start = &part[place..];
-                    if start.starts_with(&[0; 4]) && self.is_later(at + place as u64, start)? {
+                    if start.starts_with(&[0; 4])
+                        && self.is_later_record(at + place as u64, start)?
+                    {
                         return Ok(Some(at + place as u64));
                     }
                 }
@@ -340,8 +346,10 @@ impl<R: FnMut(u64, usize) -> Result<Bytes, ReadError>> Scan<R> {
 
     /// Returns whether a valid record with a later zxid starts at `at`, whose first bytes are
     /// `start`.
-    fn is_later(&mut self, at: u64, start: &[u8]) -> Result<bool, ReadError> {
-        let Some((head, txn)) = start.split_first_chunk::<RECORD_HEAD>() else { return Ok(false) };
+    fn is_later_record(&mut self, at: u64, start: &[u8]) -> Result<bool, ReadError> {
+        let Some((head, txn)) = start.split_first_chunk::<RECORD_HEADER_LEN>() else {
+            return Ok(false);
+        };
         let (written, length) = split_head(*head);
         let Some(txn_len) = txn_len(length) else { return Ok(false) };
         if zxid_of(txn) <= self.last {
@@ -351,14 +359,14 @@ impl<R: FnMut(u64, usize) -> Result<Bytes, ReadError>> Scan<R> {
             let is_whole = *byte == TERMINATOR;
             return Ok(is_whole && checksum_of(&txn[..txn_len]) == written);
         }
-        let begin = at + RECORD_HEAD as u64;
+        let begin = at + RECORD_HEADER_LEN as u64;
         let is_whole = self.file.byte(begin + txn_len as u64)? == Some(TERMINATOR);
         Ok(is_whole && self.checksum(begin, txn_len)? == written)
     }
 }
 
 /// Splits a record header into its checksum and length.
-fn split_head(head: [u8; RECORD_HEAD]) -> (u64, i32) {
+fn split_head(head: [u8; RECORD_HEADER_LEN]) -> (u64, i32) {
     let [c0, c1, c2, c3, c4, c5, c6, c7, l0, l1, l2, l3] = head;
     let written = u64::from_be_bytes([c0, c1, c2, c3, c4, c5, c6, c7]);
     (written, i32::from_be_bytes([l0, l1, l2, l3]))
@@ -371,6 +379,6 @@ fn txn_len(length: i32) -> Option<usize> {
 
 /// Extracts the zxid from an encoded transaction of at least [`TXN_HEADER_LEN`] bytes.
 fn zxid_of(txn: &[u8]) -> Zxid {
-    let bytes = txn[ZXID_AT..ZXID_AT + 8].try_into().expect("the slice has 8 bytes");
+    let bytes = txn[ZXID_OFFSET..ZXID_OFFSET + 8].try_into().expect("the slice has 8 bytes");
     Zxid(u64::from_be_bytes(bytes))
 }

@@ -7,8 +7,8 @@
 use bytes::Bytes;
 
 use super::{
-    BATCH_BYTES_MAX, BATCH_MAX, Corrupt, Damage, Next, RECORD_HEAD, SECTOR_LEN, Scan, ScanError,
-    split_head, txn_len,
+    BATCH_BYTES_MAX, BATCH_MAX, Damage, LogCorruption, LogScanner, RECORD_HEADER_LEN, SECTOR_LEN,
+    ScanError, ScanResult, split_head, txn_len,
 };
 use crate::storage::read::{ReadError, is_zero};
 use crate::types::Zxid;
@@ -27,24 +27,27 @@ pub struct UnsyncedTail {
     pub zxids: Option<(Zxid, Zxid)>,
 }
 
-impl<R: FnMut(u64, usize) -> Result<Bytes, ReadError>> Scan<R> {
+impl<R: FnMut(u64, usize) -> Result<Bytes, ReadError>> LogScanner<R> {
     /// Checks whether sectors lost from the last batch explain `corrupt`, which the scan has just
     /// reported. They do if the record overlaps a zeroed sector and the rest of the log fits into
     /// one batch. Consumes the scan.
     ///
     /// # Errors
     /// Fails if the file cannot be read.
-    pub fn unsynced_tail(mut self, corrupt: Corrupt) -> Result<Option<UnsyncedTail>, ReadError> {
+    pub fn unsynced_tail(
+        mut self,
+        corrupt: LogCorruption,
+    ) -> Result<Option<UnsyncedTail>, ReadError> {
         if !self.is_lost_sector(corrupt)? {
             return Ok(None);
         }
         let before = self.last;
         let mut tail = UnsyncedTail { records: 0, zxids: None };
-        while self.pass_damage()? {
+        while self.skip_damage()? {
             loop {
                 let record = match self.next_record() {
-                    Ok(Next::Record(record)) => record,
-                    Ok(Next::End | Next::Torn(_)) | Err(ScanError::Corrupt(_)) => break,
+                    Ok(ScanResult::Record(record)) => record,
+                    Ok(ScanResult::End | ScanResult::Torn(_)) | Err(ScanError::Corrupt(_)) => break,
                     Err(ScanError::Read(error)) => return Err(error),
                 };
                 tail.records += 1;
@@ -54,7 +57,7 @@ impl<R: FnMut(u64, usize) -> Result<Bytes, ReadError>> Scan<R> {
                 let same_epoch = before != Zxid::ZERO && record.zxid.epoch() == before.epoch();
                 let distance = if same_epoch { record.zxid.0.saturating_sub(before.0) } else { 0 };
                 // A batch ends with the record that reaches the size limit.
-                let span = BATCH_BYTES_MAX + BATCH_MAX * (RECORD_HEAD + 1);
+                let span = BATCH_BYTES_MAX + BATCH_MAX * (RECORD_HEADER_LEN + 1);
                 if tail.records >= BATCH_MAX
                     || distance > BATCH_MAX as u64
                     || record.offset - corrupt.offset > span as u64
@@ -66,19 +69,22 @@ impl<R: FnMut(u64, usize) -> Result<Bytes, ReadError>> Scan<R> {
         Ok(Some(tail))
     }
 
-    fn is_lost_sector(&mut self, Corrupt { offset, damage }: Corrupt) -> Result<bool, ReadError> {
-        let txn_at = offset + RECORD_HEAD as u64;
+    fn is_lost_sector(
+        &mut self,
+        LogCorruption { offset, damage }: LogCorruption,
+    ) -> Result<bool, ReadError> {
+        let txn_at = offset + RECORD_HEADER_LEN as u64;
         if self.has_zeroed_sector(offset, offset, txn_at)? {
             return Ok(true);
         }
-        let start = self.file.from(offset, RECORD_HEAD)?;
+        let start = self.file.read_at(offset, RECORD_HEADER_LEN)?;
         let len = start.first_chunk().and_then(|head| txn_len(split_head(*head).1));
         let Some(len) = len else { return Ok(false) };
         let end = txn_at + len as u64;
         match damage {
             // A damaged length can point past the following records, into preallocated zeros.
             Damage::Terminator { .. } => Ok(self.has_zeroed_sector(offset, end, end + 1)?
-                && self.next_whole_record()?.is_none_or(|next| next > end)),
+                && self.find_next_valid_record()?.is_none_or(|next| next > end)),
             // A znode's data can contain a sector of zeros that was never lost.
             Damage::Checksum { written, computed } => Ok(self
                 .has_zeroed_sector(offset, txn_at, end)?
@@ -93,7 +99,7 @@ impl<R: FnMut(u64, usize) -> Result<Bytes, ReadError>> Scan<R> {
         for sector in from / SECTOR_LEN..to.div_ceil(SECTOR_LEN) {
             let (start, end) = ((sector * SECTOR_LEN).max(record), (sector + 1) * SECTOR_LEN);
             let len = (end - start) as usize;
-            let bytes = self.file.from(start, len)?;
+            let bytes = self.file.read_at(start, len)?;
             if end > record + LEADING_ZEROS && is_zero(&bytes[..len.min(bytes.len())]) {
                 return Ok(true);
             }
@@ -128,7 +134,7 @@ impl<R: FnMut(u64, usize) -> Result<Bytes, ReadError>> Scan<R> {
         if growth == 0 || growth.abs() > i64::from(u8::MAX) {
             return Ok(false);
         }
-        let end = record + RECORD_HEAD as u64 + len;
+        let end = record + RECORD_HEADER_LEN as u64 + len;
         for distance in (1..=len).filter(|distance| low * distance % ADLER_MODULUS == high) {
             let at = end - distance;
             let original = self.file.byte(at)?.map(|byte| i64::from(byte) - growth);

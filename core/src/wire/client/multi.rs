@@ -7,7 +7,7 @@ use alloc::vec::Vec;
 use bytes::Bytes;
 
 use super::codes::OpCode;
-use super::reply::{ResponseError, names};
+use super::reply::{ResponseError, read_names};
 use super::request::{
     CheckVersionRequest, CreateRequest, CreateTtlRequest, DeleteRequest, Request, RequestError,
     SetDataRequest,
@@ -17,7 +17,7 @@ use crate::wire::jute::{JuteError, Reader, Writer};
 use crate::wire::records::Stat;
 
 /// The size of the `MultiHeader` before each operation and at the end: type, done flag and error.
-const HEAD_LEN: usize = 9;
+const HEADER_LEN: usize = 9;
 
 /// One operation of a multi.
 #[derive(Clone, PartialEq, Eq, Debug, Hash)]
@@ -144,7 +144,7 @@ impl ReadResult {
             }
             ReadResult::Error(_) => 4,
         };
-        HEAD_LEN + body_len
+        HEADER_LEN + body_len
     }
 }
 
@@ -175,12 +175,12 @@ impl From<ReadOp> for Request {
 
 /// Reads a `MultiHeader` and returns the next opcode, or `None` at the end. Loops over it terminate
 /// because each call consumes bytes of a bounded frame.
-fn read_head(input: &mut Reader) -> Result<Option<i32>, JuteError> {
+fn read_header(input: &mut Reader) -> Result<Option<i32>, JuteError> {
     let (op, done, _) = (input.int()?, input.boolean()?, input.int()?);
     Ok((!done).then_some(op))
 }
 
-fn write_head(op: OpCode, err: i32, out: &mut Writer) {
+fn write_header(op: OpCode, err: i32, out: &mut Writer) {
     out.int(op.to_wire());
     out.boolean(false);
     out.int(err);
@@ -194,7 +194,7 @@ fn write_end(out: &mut Writer) {
 
 pub(super) fn read_multi(input: &mut Reader) -> Result<Vec<MultiOp>, RequestError> {
     let mut ops = Vec::new();
-    while let Some(op) = read_head(input)? {
+    while let Some(op) = read_header(input)? {
         ops.push(match op {
             1 => MultiOp::Create(CreateRequest::read(input)?),
             2 => MultiOp::Delete(DeleteRequest::read(input)?),
@@ -211,7 +211,7 @@ pub(super) fn read_multi(input: &mut Reader) -> Result<Vec<MultiOp>, RequestErro
 
 pub(super) fn write_multi(ops: &[MultiOp], out: &mut Writer) {
     for op in ops {
-        write_head(op.op(), -1, out);
+        write_header(op.op(), -1, out);
         match op {
             MultiOp::Create(create)
             | MultiOp::Create2(create)
@@ -227,7 +227,7 @@ pub(super) fn write_multi(ops: &[MultiOp], out: &mut Writer) {
 
 pub(super) fn read_multi_read(input: &mut Reader) -> Result<Vec<ReadOp>, RequestError> {
     let mut ops = Vec::new();
-    while let Some(op) = read_head(input)? {
+    while let Some(op) = read_header(input)? {
         ops.push(match op {
             4 => ReadOp::GetData { path: input.text()?, watch: input.boolean()? },
             8 => ReadOp::GetChildren { path: input.text()?, watch: input.boolean()? },
@@ -243,7 +243,7 @@ pub(super) fn write_multi_read(ops: &[ReadOp], out: &mut Writer) {
             ReadOp::GetData { path, watch } => (OpCode::GetData, path, watch),
             ReadOp::GetChildren { path, watch } => (OpCode::GetChildren, path, watch),
         };
-        write_head(op, -1, out);
+        write_header(op, -1, out);
         out.ustring(path);
         out.boolean(*watch);
     }
@@ -252,7 +252,7 @@ pub(super) fn write_multi_read(ops: &[ReadOp], out: &mut Writer) {
 
 pub(super) fn read_results(input: &mut Reader) -> Result<Vec<MultiResult>, ResponseError> {
     let mut results = Vec::new();
-    while let Some(op) = read_head(input)? {
+    while let Some(op) = read_header(input)? {
         results.push(match op {
             1 => MultiResult::Create { path: input.text()? },
             2 => MultiResult::Delete,
@@ -276,7 +276,7 @@ pub(super) fn write_results(results: &[MultiResult], out: &mut Writer) {
             MultiResult::Check => (OpCode::Check, 0),
             MultiResult::Error(err) => (OpCode::Error, *err),
         };
-        write_head(op, err, out);
+        write_header(op, err, out);
         match result {
             MultiResult::Create { path } => out.ustring(path),
             MultiResult::Create2 { path, stat } => {
@@ -291,12 +291,14 @@ pub(super) fn write_results(results: &[MultiResult], out: &mut Writer) {
     write_end(out);
 }
 
-pub(super) fn read_read_results(input: &mut Reader) -> Result<Vec<ReadResult>, ResponseError> {
+pub(super) fn read_multi_read_results(
+    input: &mut Reader,
+) -> Result<Vec<ReadResult>, ResponseError> {
     let mut results = Vec::new();
-    while let Some(op) = read_head(input)? {
+    while let Some(op) = read_header(input)? {
         results.push(match op {
             4 => ReadResult::Data { data: input.buffer()?, stat: Stat::read(input)? },
-            8 => ReadResult::Children(names(input)?),
+            8 => ReadResult::Children(read_names(input)?),
             -1 => ReadResult::Error(input.int()?),
             _ => return Err(ResponseError::BadMultiResult { op }),
         });
@@ -304,20 +306,20 @@ pub(super) fn read_read_results(input: &mut Reader) -> Result<Vec<ReadResult>, R
     Ok(results)
 }
 
-pub(super) fn write_read_results(results: &[ReadResult], out: &mut Writer) {
+pub(super) fn write_multi_read_results(results: &[ReadResult], out: &mut Writer) {
     for result in results {
         match result {
             ReadResult::Data { data, stat } => {
-                write_head(OpCode::GetData, 0, out);
+                write_header(OpCode::GetData, 0, out);
                 out.buffer(data.as_deref());
                 stat.write(out);
             }
             ReadResult::Children(children) => {
-                write_head(OpCode::GetChildren, 0, out);
+                write_header(OpCode::GetChildren, 0, out);
                 out.vector(children, |out, name| out.ustring(name));
             }
             ReadResult::Error(err) => {
-                write_head(OpCode::Error, *err, out);
+                write_header(OpCode::Error, *err, out);
                 out.int(*err);
             }
         }

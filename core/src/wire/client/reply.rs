@@ -7,7 +7,8 @@ use bytes::Bytes;
 
 use super::codes::{ErrorCode, EventType, OpCode};
 use super::multi::{
-    MultiResult, ReadResult, read_read_results, read_results, write_read_results, write_results,
+    MultiResult, ReadResult, read_multi_read_results, read_results, write_multi_read_results,
+    write_results,
 };
 use super::{STATE_SYNC_CONNECTED, XID_EVENT};
 use crate::limits::{JUTE_MAX_BUFFER_MAX, JUTE_MAX_BUFFER_PEER};
@@ -226,19 +227,19 @@ impl Response {
             OpCode::GetAcl => {
                 Response::Acl { acl: Acl::read_list(input)?, stat: Stat::read(input)? }
             }
-            OpCode::GetChildren => Response::Children(names(input)?),
+            OpCode::GetChildren => Response::Children(read_names(input)?),
             OpCode::GetChildren2 => {
-                Response::Children2 { children: names(input)?, stat: Stat::read(input)? }
+                Response::Children2 { children: read_names(input)?, stat: Stat::read(input)? }
             }
             OpCode::Sync => Response::Sync { path: input.text()? },
-            OpCode::GetEphemerals => Response::Paths(names(input)?),
+            OpCode::GetEphemerals => Response::Paths(read_names(input)?),
             OpCode::GetAllChildrenNumber => Response::Number(input.int()?),
             OpCode::WhoAmI => Response::Identities(
                 input.vector(Id::LEN_MIN, ClientInfo::read)?.unwrap_or_default(),
             ),
             OpCode::AddWatch => Response::Code(input.int()?),
             OpCode::Multi => Response::Multi(read_results(input)?),
-            OpCode::MultiRead => Response::MultiRead(read_read_results(input)?),
+            OpCode::MultiRead => Response::MultiRead(read_multi_read_results(input)?),
             OpCode::Error
             | OpCode::CreateSession
             | OpCode::Check
@@ -279,14 +280,14 @@ impl Response {
                 out.ustring(&info.user);
             }),
             Response::Multi(results) => write_results(results, out),
-            Response::MultiRead(results) => write_read_results(results, out),
+            Response::MultiRead(results) => write_multi_read_results(results, out),
         }
     }
 
     /// Estimates the encoded size, so that a large response needs only one allocation.
     fn len_hint(&self) -> usize {
         match self {
-            Response::Data { data, .. } => Writer::room_for(data.as_ref()) + 4 + Stat::LEN,
+            Response::Data { data, .. } => Writer::capacity_for(data.as_ref()) + 4 + Stat::LEN,
             Response::Children(children)
             | Response::Paths(children)
             | Response::Children2 { children, .. } => {
@@ -316,7 +317,7 @@ impl ClientInfo {
     }
 }
 
-pub(super) fn names(input: &mut Reader) -> Result<Vec<Arc<str>>, JuteError> {
+pub(super) fn read_names(input: &mut Reader) -> Result<Vec<Arc<str>>, JuteError> {
     Ok(input.vector(4, Reader::text)?.unwrap_or_default())
 }
 

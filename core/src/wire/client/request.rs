@@ -541,9 +541,9 @@ impl SetWatches {
     fn read(input: &mut Reader) -> Result<SetWatches, JuteError> {
         Ok(SetWatches {
             relative_zxid: Zxid::from_wire(input.long()?),
-            data_watches: paths(input)?,
-            exist_watches: paths(input)?,
-            child_watches: paths(input)?,
+            data_watches: read_paths(input)?,
+            exist_watches: read_paths(input)?,
+            child_watches: read_paths(input)?,
         })
     }
 
@@ -559,8 +559,8 @@ impl SetWatches2 {
     fn read(input: &mut Reader) -> Result<SetWatches2, JuteError> {
         Ok(SetWatches2 {
             once: SetWatches::read(input)?,
-            persistent_watches: paths(input)?,
-            recursive_watches: paths(input)?,
+            persistent_watches: read_paths(input)?,
+            recursive_watches: read_paths(input)?,
         })
     }
 
@@ -632,7 +632,7 @@ impl AuthRequest {
 }
 
 /// Reads a list of paths, treating null as empty.
-fn paths(input: &mut Reader) -> Result<Vec<Path>, JuteError> {
+fn read_paths(input: &mut Reader) -> Result<Vec<Path>, JuteError> {
     Ok(input.vector(4, Reader::text)?.unwrap_or_default())
 }
 

@@ -5,18 +5,18 @@
 
 use alloc::vec::Vec;
 
-use super::learners::{Handler, Learners, Progress};
+use super::learners::{LearnerHandler, LearnerState, Learners};
 use crate::config::PeerRole;
 use crate::process::Effect;
-use crate::server::Turn;
-use crate::trace::{Event, Refusal};
-use crate::types::{ConnId, Epoch, Mono, ServerId, Zxid};
+use crate::server::Context;
+use crate::trace::{Event, LearnerRejection};
+use crate::types::{ConnId, Epoch, MonoTime, ServerId, Zxid};
 use crate::wire::quorum::{AckEpoch, LearnerInfo, PacketKind, QuorumPacket};
 use crate::zab::packet;
 
 /// The contents of a learner's ACKEPOCH.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Promise {
+pub(super) struct EpochAck {
     pub(super) sid: ServerId,
     pub(super) votes: bool,
     /// The learner's last logged zxid.
@@ -28,7 +28,7 @@ pub(super) struct Promise {
 
 /// A learner whose server id has been accepted.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Newcomer {
+pub(super) struct AdmittedLearner {
     pub(super) conn: ConnId,
     pub(super) sid: ServerId,
     pub(super) votes: bool,
@@ -36,21 +36,21 @@ pub(super) struct Newcomer {
     pub(super) accepted: Option<Epoch>,
 }
 
-impl Newcomer {
+impl AdmittedLearner {
     /// Sends LEADERINFO with the new epoch.
-    pub(super) fn tell_epoch(&self, turn: &mut Turn, epoch: Epoch) {
+    pub(super) fn send_leader_info(&self, turn: &mut Context, epoch: Epoch) {
         turn.send(self.conn, self.sid, &packet::leader_info(epoch));
     }
 }
 
-impl Promise {
+impl EpochAck {
     /// Rejects a learner whose history is more recent than the leader's, because it may contain
     /// committed transactions that the leader lacks.
-    pub(super) fn check_history(&self, turn: &Turn) -> Result<(), Refusal> {
+    pub(super) fn check_history(&self, turn: &Context) -> Result<(), LearnerRejection> {
         let own = (turn.store.epochs().current, turn.store.last_logged());
         let is_more_recent = self.current.is_some_and(|current| (current, self.last) > own);
         match is_more_recent && turn.policy.refuses_more_recent {
-            true => Err(Refusal::MoreRecent),
+            true => Err(LearnerRejection::MoreRecent),
             false => Ok(()),
         }
     }
@@ -59,33 +59,35 @@ impl Promise {
 /// Learner identification.
 impl Learners {
     /// Handles FOLLOWERINFO or OBSERVERINFO. Returns the learner if it is admitted immediately.
-    pub(super) fn on_info(
+    pub(super) fn on_learner_info(
         &mut self,
-        turn: &mut Turn,
+        turn: &mut Context,
         conn: ConnId,
         packet: &QuorumPacket,
-    ) -> Result<Option<Newcomer>, Refusal> {
+    ) -> Result<Option<AdmittedLearner>, LearnerRejection> {
         let info = packet.require_data().and_then(LearnerInfo::decode);
-        let info = info.map_err(|_| Refusal::ProtocolError)?;
+        let info = info.map_err(|_| LearnerRejection::ProtocolError)?;
         let handler = self.get(conn)?;
-        if handler.progress != Progress::Connected {
-            return Err(Refusal::ProtocolError);
+        if handler.progress != LearnerState::Connected {
+            return Err(LearnerRejection::ProtocolError);
         }
         handler.sid = info.sid;
         let (kind, zxid) = (packet.kind, packet.zxid);
         turn.event(|| Event::PacketReceived { from: info.sid, kind, zxid });
         let members = &turn.members;
-        let named = members.ensemble().servers.get(&info.sid).map(|entry| entry.role);
-        if info.sid == members.me() || (named.is_none() && !members.hears_strangers()) {
-            return Err(Refusal::Unknown);
+        let configured_role = members.ensemble().servers.get(&info.sid).map(|entry| entry.role);
+        if info.sid == members.me()
+            || (configured_role.is_none() && !members.accepts_unknown_peers())
+        {
+            return Err(LearnerRejection::Unknown);
         }
         if info.config_version > members.ensemble().version.cast_signed() {
-            return Err(Refusal::NewerConfig);
+            return Err(LearnerRejection::NewerConfig);
         }
         // A learner that sends OBSERVERINFO never votes, whatever its configured role
         // (ZOOKEEPER-261). Other learners acknowledge proposals, and the quorum check decides whose
         // ACKs count.
-        handler.role = match (kind, named) {
+        handler.role = match (kind, configured_role) {
             (PacketKind::ObserverInfo, _) => PeerRole::Observer,
             (_, Some(role)) if !turn.config.rules.reconfig => role,
             (_, Some(_) | None) => PeerRole::Participant,
@@ -94,8 +96,9 @@ impl Learners {
             PacketKind::ObserverInfo => PeerRole::Observer,
             _ => PeerRole::Participant,
         });
-        handler.progress = Progress::Doubted { accepted: zxid.epoch(), since: turn.now.mono };
-        Ok(if self.may_admit(turn, conn, info.sid) { self.believe(conn) } else { None })
+        handler.progress =
+            LearnerState::AwaitingAdmission { accepted: zxid.epoch(), since: turn.now.mono };
+        Ok(if self.may_admit(turn, conn, info.sid) { self.admit(conn) } else { None })
     }
 
     /// Handles ACKEPOCH.
@@ -103,76 +106,82 @@ impl Learners {
         &mut self,
         conn: ConnId,
         packet: &QuorumPacket,
-    ) -> Result<Promise, Refusal> {
+    ) -> Result<EpochAck, LearnerRejection> {
         let ack = packet.require_data().and_then(AckEpoch::decode).ok();
         let handler = self.get(conn)?;
-        let ack = ack.filter(|_| handler.progress == Progress::Informed);
-        let current = ack.ok_or(Refusal::ProtocolError)?.current_epoch;
+        let ack = ack.filter(|_| handler.progress == LearnerState::Admitted);
+        let current = ack.ok_or(LearnerRejection::ProtocolError)?.current_epoch;
         let last = packet.zxid;
         // A learner without a database cannot confirm the leader's history (ZOOKEEPER-261).
         let current = current.filter(|_| last != QuorumPacket::NO_ZXID);
-        handler.progress = Progress::Promised { last };
-        Ok(Promise { sid: handler.sid, votes: handler.votes(), last, current })
+        handler.progress = LearnerState::EpochAcked { last };
+        Ok(EpochAck { sid: handler.sid, votes: handler.votes(), last, current })
     }
 
     /// Admits the next learner that no longer has to wait.
-    pub(super) fn believe_next(&mut self, turn: &Turn) -> Option<Newcomer> {
-        let next = self.doubted().find(|(conn, sid, _)| self.may_admit(turn, *conn, *sid));
-        self.believe(next?.0)
+    pub(super) fn admit_next(&mut self, turn: &Context) -> Option<AdmittedLearner> {
+        let next =
+            self.awaiting_admission().find(|(conn, sid, _)| self.may_admit(turn, *conn, *sid));
+        self.admit(next?.0)
     }
 
     /// Returns whether server `sid` has neither another connection nor an active backoff.
-    fn may_admit(&self, turn: &Turn, conn: ConnId, sid: ServerId) -> bool {
-        self.other_of(conn, sid).is_none()
+    fn may_admit(&self, turn: &Context, conn: ConnId, sid: ServerId) -> bool {
+        self.other_connection(conn, sid).is_none()
             && turn.handover.backoff.until(sid, turn.now.mono).is_none()
     }
 
-    fn believe(&mut self, conn: ConnId) -> Option<Newcomer> {
-        let handler = self.by.get_mut(&conn)?;
-        let Progress::Doubted { accepted, .. } = handler.progress else { return None };
-        handler.progress = Progress::Informed;
+    fn admit(&mut self, conn: ConnId) -> Option<AdmittedLearner> {
+        let handler = self.handlers.get_mut(&conn)?;
+        let LearnerState::AwaitingAdmission { accepted, .. } = handler.progress else {
+            return None;
+        };
+        handler.progress = LearnerState::Admitted;
         let accepted = Some(accepted).filter(|accepted| *accepted <= Epoch::MAX);
-        Some(Newcomer { conn, sid: handler.sid, votes: handler.votes(), accepted })
+        Some(AdmittedLearner { conn, sid: handler.sid, votes: handler.votes(), accepted })
     }
 
     /// Returns the admitted connection of server `sid` other than `conn`, if any.
-    fn other_of(&self, conn: ConnId, sid: ServerId) -> Option<ConnId> {
-        let is_other = |(other, handler): &(&ConnId, &Handler)| {
-            **other != conn && handler.sid == sid && handler.is_believed()
+    fn other_connection(&self, conn: ConnId, sid: ServerId) -> Option<ConnId> {
+        let is_other = |(other, handler): &(&ConnId, &LearnerHandler)| {
+            **other != conn && handler.sid == sid && handler.is_admitted()
         };
-        self.by.iter().find(is_other).map(|(other, _)| *other)
+        self.handlers.iter().find(is_other).map(|(other, _)| *other)
     }
 
     /// Returns the connections that await admission, with the claimed server id and the time at
     /// which the wait began.
-    fn doubted(&self) -> impl Iterator<Item = (ConnId, ServerId, Mono)> {
-        self.by.iter().filter_map(|(conn, handler)| match handler.progress {
-            Progress::Doubted { since, .. } => Some((*conn, handler.sid, since)),
+    fn awaiting_admission(&self) -> impl Iterator<Item = (ConnId, ServerId, MonoTime)> {
+        self.handlers.iter().filter_map(|(conn, handler)| match handler.progress {
+            LearnerState::AwaitingAdmission { since, .. } => Some((*conn, handler.sid, since)),
             _ => None,
         })
     }
 
     /// Rejects all other connections that claim to be server `sid`. Called when a packet on `conn`
     /// shows that the server's existing connection is alive.
-    pub(super) fn refuse_who_claims(&mut self, turn: &mut Turn, sid: ServerId, conn: ConnId) {
-        let claims = |(claimant, claimed, _): &(ConnId, ServerId, Mono)| {
-            *claimed == sid && *claimant != conn && self.other_of(*claimant, sid) == Some(conn)
+    pub(super) fn reject_duplicates(&mut self, turn: &mut Context, sid: ServerId, conn: ConnId) {
+        let claims = |(claimant, claimed, _): &(ConnId, ServerId, MonoTime)| {
+            *claimed == sid
+                && *claimant != conn
+                && self.other_connection(*claimant, sid) == Some(conn)
         };
-        let claimants: Vec<ConnId> = self.doubted().filter(claims).map(|(it, ..)| it).collect();
+        let claimants: Vec<ConnId> =
+            self.awaiting_admission().filter(claims).map(|(it, ..)| it).collect();
         for claimant in claimants {
-            self.refuse(turn, claimant, Refusal::Unknown);
+            self.refuse(turn, claimant, LearnerRejection::Unknown);
         }
     }
 
     /// Closes a server's old connection if it has been silent for a tick since the server
     /// reconnected.
-    pub(super) fn drop_who_is_claimed(&mut self, turn: &mut Turn) {
-        let patience_ms = u64::from(turn.config.tick_time_ms);
-        for (conn, sid, since) in self.doubted().collect::<Vec<_>>() {
-            if turn.now.mono >= since.plus_ms(patience_ms)
-                && let Some(older) = self.other_of(conn, sid)
+    pub(super) fn close_superseded_connections(&mut self, turn: &mut Context) {
+        let timeout_ms = u64::from(turn.config.tick_time_ms);
+        for (conn, sid, since) in self.awaiting_admission().collect::<Vec<_>>() {
+            if turn.now.mono >= since.plus_ms(timeout_ms)
+                && let Some(older) = self.other_connection(conn, sid)
             {
-                self.on_down(older);
+                self.on_disconnected(older);
                 turn.push(Effect::Disconnect { conn: older });
             }
         }

@@ -10,22 +10,22 @@ use core::cmp::Reverse;
 
 use bytes::Bytes;
 
-use super::Ends;
-use super::learners::{Learners, Progress, Target};
+use super::PacketError;
+use super::learners::{LearnerState, Learners, SyncTarget};
 use crate::config::Ensemble;
 use crate::process::Effect;
 use crate::request::Request;
 use crate::request::pipeline::Pipeline;
 use crate::request::reaper::Reaper;
-use crate::request::reconfig::EnsembleNow;
+use crate::request::reconfig::EnsembleState;
 use crate::request::sessions::SessionTracker;
-use crate::request::syncs::WaitingSyncs;
-use crate::server::Turn;
-use crate::server::members::brought_by;
+use crate::request::syncs::PendingSyncs;
+use crate::server::Context;
+use crate::server::members::reconfig_of;
 use crate::server::store::Store;
-use crate::trace::{Event, Leave, Phase, Refusal};
+use crate::trace::{Event, LearnerRejection, Phase, RoleExitReason};
 use crate::txn::LogRecord;
-use crate::types::{ConnId, Epoch, ServerId, Ticket, Xid, Zxid};
+use crate::types::{ConnId, Epoch, ServerId, WriteSeq, Xid, Zxid};
 use crate::wire::client::OpCode;
 use crate::wire::quorum::{PingData, QuorumPacket, RevalidateReply, RevalidateRequest};
 use crate::zab::packet;
@@ -39,18 +39,18 @@ pub struct Broadcast {
     pub pipeline: Pipeline,
     last_committed: Zxid,
     /// The leader's own ACKs. Like a follower's, each counts only once its write is durable.
-    own_acks: VecDeque<(Ticket, Zxid)>,
+    own_acks: VecDeque<(WriteSeq, Zxid)>,
     /// Sync requests from learners, each waiting for all earlier proposals to commit.
     learner_syncs: VecDeque<(Zxid, ConnId)>,
     /// Sync requests from local clients.
-    own_syncs: WaitingSyncs,
+    own_syncs: PendingSyncs,
     /// Set when the active configuration requires a different leader.
-    hands_over: Option<HandOver>,
+    transfer: Option<LeadershipTransfer>,
 }
 
 /// A leadership transfer caused by a reconfiguration. No later transaction is committed.
 #[derive(Clone, Copy, Debug, Hash)]
-struct HandOver {
+struct LeadershipTransfer {
     /// The last committed zxid. The leader steps down once it has applied this transaction.
     after: Zxid,
     /// The designated leader, or `None` if an election decides.
@@ -59,41 +59,41 @@ struct HandOver {
 
 impl Broadcast {
     /// Establishes the epoch: commits the initial history, sends UPTODATE and starts serving.
-    pub(super) fn begin(turn: &mut Turn, learners: &Learners, epoch: Epoch) -> Broadcast {
+    pub(super) fn begin(turn: &mut Context, learners: &Learners, epoch: Epoch) -> Broadcast {
         let own = turn.members.ensemble().clone();
-        turn.succeed(epoch, Some(own));
+        turn.on_epoch_established(epoch, Some(own));
         turn.milestone(Event::Established { epoch });
         turn.milestone(Event::PhaseEntered { phase: Phase::Broadcast });
-        let mut hands_over = None;
+        let mut transfer = None;
         if let Some(config) = turn.members.next().cloned() {
             // Complete a reconfiguration that an earlier leader started (ZOOKEEPER-1324).
-            if !leads_by(turn, &config) {
-                hands_over = Some(HandOver { after: Zxid::new(epoch, 0), to: None });
+            if !can_keep_leading(turn, &config) {
+                transfer = Some(LeadershipTransfer { after: Zxid::new(epoch, 0), to: None });
             }
             turn.activate(config);
         }
         turn.enter_epoch(epoch);
-        turn.show_config();
-        for (conn, handler) in learners.by.iter().filter(|(_, handler)| handler.is_ready()) {
+        turn.update_config_znode();
+        for (conn, handler) in learners.handlers.iter().filter(|(_, handler)| handler.is_ready()) {
             turn.send(*conn, handler.sid, &packet::up_to_date());
         }
         // This must come last: once the pipeline has copied the tree, only transactions may modify
         // it.
-        Broadcast::new(turn, epoch, hands_over)
+        Broadcast::new(turn, epoch, transfer)
     }
 
-    fn new(turn: &Turn, epoch: Epoch, hands_over: Option<HandOver>) -> Broadcast {
+    fn new(turn: &Context, epoch: Epoch, transfer: Option<LeadershipTransfer>) -> Broadcast {
         let (database, config) = (turn.store.database(), turn.config);
         let renews = turn.policy.renews_sessions;
         let granted = |timeout_ms: i32| if renews { timeout_ms } else { 0 };
         let known = database.sessions.iter().map(|(sid, timeout)| (*sid, granted(*timeout)));
-        let (tick_ms, lag_ms, now) = (config.tick_time_ms, config.sign_lag_ms(), turn.now.mono);
+        let (tick_ms, lag_ms, now) = (config.tick_time_ms, config.touch_delay_ms(), turn.now.mono);
         let sessions = SessionTracker::with_grace(tick_ms, lag_ms, known, now);
         let first = Zxid::new(epoch, 0).max(database.last_zxid);
         let reaper = Reaper::new(config.reaping, now);
         let mut pipeline = Pipeline::new(database.clone(), first, sessions, config.rules, reaper)
             .with_policy(turn.policy);
-        if !turn.plays_known_bug() {
+        if !turn.has_injected_bug() {
             pipeline = pipeline.with_jute_max_buffer(config.jute_max_buffer);
         }
         if config.sessions.local {
@@ -105,8 +105,8 @@ impl Broadcast {
             last_committed: first,
             own_acks: VecDeque::new(),
             learner_syncs: VecDeque::new(),
-            own_syncs: WaitingSyncs::default(),
-            hands_over,
+            own_syncs: PendingSyncs::default(),
+            transfer,
         }
     }
 
@@ -121,25 +121,25 @@ impl Broadcast {
     }
 
     /// Returns the zxid of the oldest uncommitted proposal.
-    pub(super) fn first_open(&self, store: &Store) -> Option<Zxid> {
+    pub(super) fn first_uncommitted(&self, store: &Store) -> Option<Zxid> {
         let mut open = store.pending().iter().map(LogRecord::zxid);
         open.find(|zxid| *zxid > self.last_committed)
     }
 
     /// Returns the zxid and epoch that learners are synchronized to.
-    pub(super) fn target(&self) -> Target {
-        Target { epoch: self.epoch, committed: self.last_committed, established: true }
+    pub(super) fn target(&self) -> SyncTarget {
+        SyncTarget { epoch: self.epoch, committed: self.last_committed, established: true }
     }
 
     /// Steps down if the active configuration requires a different leader.
     ///
     /// # Errors
     /// `Reconfigured`, once all committed transactions are applied locally.
-    pub(super) fn hand_over(&self, turn: &mut Turn) -> Result<(), Leave> {
-        match self.hands_over {
-            Some(HandOver { after, to }) if turn.store.last_processed() >= after => {
+    pub(super) fn step_down_if_replaced(&self, turn: &mut Context) -> Result<(), RoleExitReason> {
+        match self.transfer {
+            Some(LeadershipTransfer { after, to }) if turn.store.last_processed() >= after => {
                 turn.handover.appointed = to;
-                Err(Leave::Reconfigured)
+                Err(RoleExitReason::Reconfigured)
             }
             Some(_) | None => Ok(()),
         }
@@ -154,24 +154,24 @@ impl Broadcast {
     /// `CounterUsedUp` if the zxid counter would overflow into the epoch.
     pub(super) fn submit(
         &mut self,
-        turn: &mut Turn,
+        turn: &mut Context,
         learners: &mut Learners,
         request: &Request,
         from: Option<ConnId>,
-    ) -> Result<(), Leave> {
+    ) -> Result<(), RoleExitReason> {
         let is_sync = request.op == OpCode::Sync;
         let proposes = !is_sync || turn.config.sync_quorum;
-        if proposes && self.pipeline.is_used_up() && turn.policy.steps_down_at_rollover {
-            return Err(Leave::CounterUsedUp);
+        if proposes && self.pipeline.is_zxid_exhausted() && turn.policy.steps_down_at_rollover {
+            return Err(RoleExitReason::CounterUsedUp);
         }
         if is_sync {
-            let proof = turn.config.sync_quorum.then(|| self.pipeline.nothing(turn.now));
-            let behind = self.pipeline.last_proposed();
+            let noop_txn = turn.config.sync_quorum.then(|| self.pipeline.prepare_noop(turn.now));
+            let after_zxid = self.pipeline.last_proposed();
             match from {
-                Some(conn) => self.learner_syncs.push_back((behind, conn)),
-                None => self.own_syncs.push(behind, request.session, request.cxid),
+                Some(conn) => self.learner_syncs.push_back((after_zxid, conn)),
+                None => self.own_syncs.push(after_zxid, request.session, request.cxid),
             }
-            if let Some(record) = proof {
+            if let Some(record) = noop_txn {
                 self.propose(turn, learners, record);
             }
             self.release_syncs(turn, learners);
@@ -182,7 +182,7 @@ impl Broadcast {
             _ => Vec::new(),
         };
         let (current, next) = (turn.members.ensemble(), turn.members.next());
-        let members = Some(EnsembleNow { current, next, synced: &synced });
+        let members = Some(EnsembleState { current, next, synced: &synced });
         let applied = turn.store.database();
         let record = self.pipeline.prepare(turn.now, request, applied, members, turn.out);
         self.propose(turn, learners, record);
@@ -192,17 +192,17 @@ impl Broadcast {
     /// Handles REQUEST, a client request forwarded by a learner.
     pub(super) fn on_request(
         &mut self,
-        turn: &mut Turn,
+        turn: &mut Context,
         learners: &mut Learners,
         conn: ConnId,
         packet: &QuorumPacket,
-    ) -> Result<(), Ends> {
+    ) -> Result<(), PacketError> {
         let learner = learners.get(conn)?;
         let request = Request::from_packet(packet, learner.sid).filter(|_| learner.is_ready());
-        let mut request = request.ok_or(Refusal::ProtocolError)?;
+        let mut request = request.ok_or(LearnerRejection::ProtocolError)?;
         let is_expiry = request.op == OpCode::CloseSession && request.cxid == Xid(0);
         if is_expiry && !turn.policy.only_the_leader_expires {
-            request = Request::expiry(request.session);
+            request = Request::expire_session(request.session);
         }
         Ok(self.submit(turn, learners, &request, Some(conn))?)
     }
@@ -210,24 +210,29 @@ impl Broadcast {
     /// Handles REVALIDATE, which a learner sends when a client reconnects with an existing session.
     pub(super) fn on_revalidate(
         &mut self,
-        turn: &mut Turn,
+        turn: &mut Context,
         learners: &mut Learners,
         conn: ConnId,
         packet: &QuorumPacket,
-    ) -> Result<(), Refusal> {
-        let asked = packet.require_data().and_then(RevalidateRequest::decode);
-        let asked = asked.map_err(|_| Refusal::ProtocolError)?;
+    ) -> Result<(), LearnerRejection> {
+        let request = packet.require_data().and_then(RevalidateRequest::decode);
+        let request = request.map_err(|_| LearnerRejection::ProtocolError)?;
         let sid = learners.get(conn)?.sid;
-        let valid = self.pipeline.sessions.take_up(&asked, sid, turn.now.mono);
-        let reply = RevalidateReply { session: asked.session, valid };
+        let valid = self.pipeline.sessions.revalidate(&request, sid, turn.now.mono);
+        let reply = RevalidateReply { session: request.session, valid };
         turn.send(conn, sid, &packet::revalidate_reply(&reply));
         Ok(())
     }
 
     /// Handles a ping reply by touching the sessions that were active since the previous ping.
-    pub(super) fn on_ping(&mut self, turn: &Turn, packet: &QuorumPacket) -> Result<(), Refusal> {
-        let signs = PingData::decode(packet.data.clone().unwrap_or_default());
-        for (session, timeout_ms) in signs.map_err(|_| Refusal::ProtocolError)?.touched {
+    pub(super) fn on_ping(
+        &mut self,
+        turn: &Context,
+        packet: &QuorumPacket,
+    ) -> Result<(), LearnerRejection> {
+        let ping_data = PingData::decode(packet.data.clone().unwrap_or_default());
+        for (session, timeout_ms) in ping_data.map_err(|_| LearnerRejection::ProtocolError)?.touched
+        {
             self.pipeline.sessions.touch(session, timeout_ms, turn.now.mono);
         }
         Ok(())
@@ -237,16 +242,16 @@ impl Broadcast {
     ///
     /// # Errors
     /// `CounterUsedUp` if the zxid counter is exhausted.
-    pub(super) fn end_what_is_over(
+    pub(super) fn expire_sessions_and_nodes(
         &mut self,
-        turn: &mut Turn,
+        turn: &mut Context,
         learners: &mut Learners,
-    ) -> Result<(), Leave> {
+    ) -> Result<(), RoleExitReason> {
         for session in self.pipeline.sessions.expire(turn.now.mono) {
             turn.milestone(Event::SessionExpired { session });
-            self.submit(turn, learners, &Request::expiry(session), None)?;
+            self.submit(turn, learners, &Request::expire_session(session), None)?;
         }
-        while let Some(request) = self.pipeline.take_reaped(turn.now, turn.store.database()) {
+        while let Some(request) = self.pipeline.next_reap_request(turn.now, turn.store.database()) {
             self.submit(turn, learners, &request, None)?;
         }
         Ok(())
@@ -255,17 +260,17 @@ impl Broadcast {
 
 /// Proposals and their ACKs.
 impl Broadcast {
-    fn propose(&mut self, turn: &mut Turn, learners: &mut Learners, record: LogRecord) {
+    fn propose(&mut self, turn: &mut Context, learners: &mut Learners, record: LogRecord) {
         let zxid = record.zxid();
         let (op, header) = (record.txn.op().to_wire(), record.header);
         let (session, cxid) = (header.session, header.cxid);
         turn.event(|| Event::Proposed { zxid, op, session, cxid });
         turn.count_proposal(record.encoded.len());
         let packet = packet::proposal(&record);
-        turn.see_config_of(&record);
+        turn.record_proposed_config(&record);
         let ticket = turn.append(record);
         let message = packet.to_message();
-        for (conn, handler) in &mut learners.by {
+        for (conn, handler) in &mut learners.handlers {
             let is_late = !turn.policy.proposes_to_all_asked && !handler.is_ready();
             if !handler.is_forwarded() || is_late || !handler.gets_proposals() {
                 continue;
@@ -285,14 +290,14 @@ impl Broadcast {
     }
 
     /// Counts the leader's own ACKs for the proposals that are now durable.
-    pub(super) fn on_persisted(&mut self, turn: &mut Turn, learners: &mut Learners) {
+    pub(super) fn on_persisted(&mut self, turn: &mut Context, learners: &mut Learners) {
         let in_order = turn.policy.commits_in_order;
-        let is_durable = |store: &Store, ticket: Ticket| store.is_durable(ticket);
+        let is_durable = |store: &Store, ticket: WriteSeq| store.is_durable(ticket);
         while let Some((_, zxid)) = match in_order {
             true => self.own_acks.pop_front_if(|(ticket, _)| is_durable(turn.store, *ticket)),
             false => self.own_acks.pop_back_if(|(ticket, _)| is_durable(turn.store, *ticket)),
         } {
-            turn.store.must_be_durable(zxid);
+            turn.store.check_durable(zxid);
             self.count_ack(turn, learners, turn.members.me(), zxid);
         }
         self.apply_committed(turn, learners);
@@ -301,20 +306,20 @@ impl Broadcast {
     /// Handles an ACK. The zxid `(e,0)` acknowledges NEWLEADER or UPTODATE, any other a proposal.
     pub(super) fn on_ack(
         &mut self,
-        turn: &mut Turn,
+        turn: &mut Context,
         learners: &mut Learners,
         conn: ConnId,
         packet: &QuorumPacket,
-    ) -> Result<(), Refusal> {
+    ) -> Result<(), LearnerRejection> {
         let (zxid, learner) = (packet.zxid, learners.get(conn)?);
         if !learner.is_forwarded() || zxid > self.last_proposed() {
-            return Err(Refusal::ProtocolError);
+            return Err(LearnerRejection::ProtocolError);
         }
         if zxid == Zxid::new(self.epoch, 0) {
             if learner.is_ready() {
                 return Ok(());
             }
-            learner.progress = Progress::Ready;
+            learner.progress = LearnerState::Ready;
             turn.send(conn, learner.sid, &packet::up_to_date());
             for commit in learner.deferred_commits.take().into_iter().flatten() {
                 turn.send(conn, learner.sid, &commit);
@@ -328,8 +333,8 @@ impl Broadcast {
             }
         } else {
             let is_new = zxid > learner.last_acked && !learner.acks_earlier_epoch(zxid, self.epoch);
-            if turn.plays_known_bug() && !(is_new && learner.is_ready()) {
-                return Err(Refusal::ProtocolError);
+            if turn.has_injected_bug() && !(is_new && learner.is_ready()) {
+                return Err(LearnerRejection::ProtocolError);
             }
             if !is_new {
                 return Ok(());
@@ -354,12 +359,12 @@ impl Broadcast {
     }
 
     /// Records that voter `by` has persisted all proposals up to `zxid`, and commits if possible.
-    fn count_ack(&mut self, turn: &mut Turn, learners: &mut Learners, by: ServerId, zxid: Zxid) {
+    fn count_ack(&mut self, turn: &mut Context, learners: &mut Learners, by: ServerId, zxid: Zxid) {
         turn.event(|| Event::Acked { zxid, by });
         let acked = learners.acked.entry(by).or_insert(zxid);
         *acked = (*acked).max(zxid);
         // A reconfiguration changes the quorum, so later proposals must be counted again.
-        while self.commit_counted(turn, learners, zxid) {}
+        while self.try_commit(turn, learners, zxid) {}
     }
 }
 
@@ -367,8 +372,8 @@ impl Broadcast {
 impl Broadcast {
     /// Commits the proposals that a quorum has acknowledged, stopping after a reconfiguration.
     /// Returns whether it committed a reconfiguration.
-    fn commit_counted(&mut self, turn: &mut Turn, learners: &mut Learners, zxid: Zxid) -> bool {
-        if self.hands_over.is_some() {
+    fn try_commit(&mut self, turn: &mut Context, learners: &mut Learners, zxid: Zxid) -> bool {
+        if self.transfer.is_some() {
             return false;
         }
         let before = self.last_committed;
@@ -386,11 +391,11 @@ impl Broadcast {
             }
             self.last_committed = zxid;
             let encoded = record.encoded.clone();
-            let config = brought_by(record).filter(|_| turn.config.rules.reconfig);
+            let config = reconfig_of(record).filter(|_| turn.config.rules.reconfig);
             (is_any, is_config) = (true, config.is_some());
-            turn.must(zxid > before, || format!("{zxid} is committed behind {before}"));
+            turn.check_invariant(zxid > before, || format!("{zxid} is committed behind {before}"));
             match config {
-                Some(config) => self.put_in_force(turn, learners, zxid, encoded, config),
+                Some(config) => self.activate_config(turn, learners, zxid, encoded, config),
                 None => announce_commit(turn, learners, zxid, encoded, None),
             }
         }
@@ -402,17 +407,17 @@ impl Broadcast {
 
     /// Activates a configuration that quorums of both the old and the new ensemble have
     /// acknowledged, and announces the designated leader.
-    fn put_in_force(
+    fn activate_config(
         &mut self,
-        turn: &mut Turn,
+        turn: &mut Context,
         learners: &mut Learners,
         zxid: Zxid,
         encoded: Bytes,
         config: Ensemble,
     ) {
-        let designated = designated(turn, learners, &config, zxid);
+        let designated = designated_leader(turn, learners, &config, zxid);
         if designated != turn.members.me() {
-            self.hands_over = Some(HandOver { after: zxid, to: Some(designated) });
+            self.transfer = Some(LeadershipTransfer { after: zxid, to: Some(designated) });
         }
         announce_commit(turn, learners, zxid, encoded, Some(designated));
         turn.activate(config);
@@ -425,20 +430,20 @@ impl Broadcast {
 
     /// Applies committed transactions that are durable locally, and answers the sync requests that
     /// waited for them.
-    fn apply_committed(&mut self, turn: &mut Turn, learners: &Learners) {
-        learners.set_window(turn.store);
+    fn apply_committed(&mut self, turn: &mut Context, learners: &Learners) {
+        learners.resize_committed_log(turn.store);
         let tracker = Some(&mut self.pipeline.sessions);
         turn.apply_through(self.last_committed, tracker, &mut self.own_syncs);
         self.release_syncs(turn, learners);
         turn.maybe_snapshot();
     }
 
-    fn release_syncs(&mut self, turn: &mut Turn, learners: &Learners) {
+    fn release_syncs(&mut self, turn: &mut Context, learners: &Learners) {
         let committed = self.last_committed;
         while let Some((_, conn)) =
-            self.learner_syncs.pop_front_if(|(behind, _)| *behind <= committed)
+            self.learner_syncs.pop_front_if(|(after_zxid, _)| *after_zxid <= committed)
         {
-            if let Some(handler) = learners.by.get(&conn) {
+            if let Some(handler) = learners.handlers.get(&conn) {
                 turn.send(conn, handler.sid, &packet::sync());
             }
         }
@@ -447,7 +452,7 @@ impl Broadcast {
 }
 
 fn announce_commit(
-    turn: &mut Turn,
+    turn: &mut Context,
     learners: &mut Learners,
     zxid: Zxid,
     encoded: Bytes,
@@ -462,7 +467,7 @@ fn announce_commit(
         }
         None => (packet::commit(zxid), packet::inform(zxid, encoded)),
     };
-    for (conn, handler) in &mut learners.by {
+    for (conn, handler) in &mut learners.handlers {
         let is_late = !turn.policy.commits_to_all_asked && !handler.is_ready();
         if handler.is_forwarded() && !is_late {
             let packet = if handler.gets_proposals() { &to_voters } else { &to_observers };
@@ -476,7 +481,7 @@ fn announce_commit(
 
 /// Returns whether this server can keep leading under `config`: it must be a voter with an
 /// unchanged quorum address.
-fn leads_by(turn: &Turn, config: &Ensemble) -> bool {
+fn can_keep_leading(turn: &Context, config: &Ensemble) -> bool {
     let me = turn.members.me();
     let named = config.servers.get(&me);
     config.is_voter(me) && named.is_some_and(|entry| entry.quorum == turn.members.my_entry().quorum)
@@ -484,9 +489,14 @@ fn leads_by(turn: &Turn, config: &Ensemble) -> bool {
 
 /// Returns the leader for a newly committed configuration: this server if possible, otherwise the
 /// voter with the highest acknowledged zxid.
-fn designated(turn: &Turn, learners: &Learners, config: &Ensemble, zxid: Zxid) -> ServerId {
+fn designated_leader(
+    turn: &Context,
+    learners: &Learners,
+    config: &Ensemble,
+    zxid: Zxid,
+) -> ServerId {
     let me = turn.members.me();
-    if leads_by(turn, config) {
+    if can_keep_leading(turn, config) {
         return me;
     }
     let voters = learners

@@ -5,12 +5,12 @@
 //! send queue cannot overflow, however long the history or slow the learner. ZooKeeper instead
 //! queues all new proposals behind the DIFF or SNAP.
 
-use super::bring_up::committed_records;
-use super::learners::{Awaits, CatchUp, Learners, Progress, Target};
+use super::learner_sync::committed_records;
+use super::learners::{CatchUp, LearnerState, Learners, SyncTarget, WaitingFor};
 use crate::process::Effect;
-use crate::server::Turn;
-use crate::storage::{LogPart, LogWanted};
-use crate::trace::Refusal;
+use crate::server::Context;
+use crate::storage::{LogChunk, LogRequest};
+use crate::trace::LearnerRejection;
 use crate::txn::LogRecord;
 use crate::types::{ConnId, Zxid};
 use crate::zab::packet;
@@ -18,74 +18,80 @@ use crate::zab::packet;
 impl Learners {
     /// Starts the chunked transfer after the DIFF packet. The first record of `part` is the
     /// learner's last transaction.
-    pub(super) fn begin_parts(
+    pub(super) fn start_catch_up(
         &mut self,
-        turn: &mut Turn,
-        target: &Target,
+        turn: &mut Context,
+        target: &SyncTarget,
         conn: ConnId,
-        part: &LogPart,
+        part: &LogChunk,
         before: u64,
     ) {
         let last = part.records.first().map_or(Zxid::ZERO, LogRecord::zxid);
-        let catch_up = CatchUp { last, place: None, sent: before, awaits: Awaits::Log };
+        let catch_up = CatchUp { last, log_position: None, sent: before, awaits: WaitingFor::Log };
         self.set_catch_up(conn, catch_up);
-        self.send_part(turn, target, conn, Some(part));
+        self.send_chunk(turn, target, conn, Some(part));
     }
 
     /// Waits for a snapshot up to `last` to be flushed before sending the remaining transactions.
     pub(super) fn await_snapshot(&mut self, conn: ConnId, last: Zxid, before: u64) {
-        let awaits = Awaits::Snapshot;
-        self.set_catch_up(conn, CatchUp { last, place: None, sent: before, awaits });
+        let awaits = WaitingFor::Snapshot;
+        self.set_catch_up(conn, CatchUp { last, log_position: None, sent: before, awaits });
     }
 
     /// Handles a flush of the first `through` bytes to a learner. A learner that reads data counts
     /// as alive even if it sends nothing.
     pub(super) fn on_drained(
         &mut self,
-        turn: &mut Turn,
-        target: &Target,
+        turn: &mut Context,
+        target: &SyncTarget,
         conn: ConnId,
         through: u64,
     ) {
-        let Some(handler) = self.by.get_mut(&conn) else { return };
+        let Some(handler) = self.handlers.get_mut(&conn) else { return };
         match handler.progress {
-            Progress::CatchingUp(catch_up) => {
+            LearnerState::CatchingUp(catch_up) => {
                 handler.last_heard = turn.now.mono;
-                if catch_up.awaits == Awaits::Sent && through >= catch_up.sent {
-                    self.go_on(turn, target, conn, catch_up);
+                if catch_up.awaits == WaitingFor::Sent && through >= catch_up.sent {
+                    self.continue_catch_up(turn, target, conn, catch_up);
                 }
             }
-            Progress::Synchronizing => handler.last_heard = turn.now.mono,
-            Progress::Connected
-            | Progress::Doubted { .. }
-            | Progress::Informed
-            | Progress::Promised { .. }
-            | Progress::Reading { .. }
-            | Progress::Ready => {}
+            LearnerState::Synchronizing => handler.last_heard = turn.now.mono,
+            LearnerState::Connected
+            | LearnerState::AwaitingAdmission { .. }
+            | LearnerState::Admitted
+            | LearnerState::EpochAcked { .. }
+            | LearnerState::ReadingLog { .. }
+            | LearnerState::Ready => {}
         }
     }
 
     /// Handles a flushed chunk of a snapshot. `whole` is true for the last chunk.
     pub(super) fn on_snapshot_sent(
         &mut self,
-        turn: &mut Turn,
-        target: &Target,
+        turn: &mut Context,
+        target: &SyncTarget,
         conn: ConnId,
         whole: bool,
     ) {
-        let Some(handler) = self.by.get_mut(&conn) else { return };
+        let Some(handler) = self.handlers.get_mut(&conn) else { return };
         handler.last_heard = turn.now.mono;
-        if let Progress::CatchingUp(catch_up) = handler.progress
-            && catch_up.awaits == Awaits::Snapshot
+        if let LearnerState::CatchingUp(catch_up) = handler.progress
+            && catch_up.awaits == WaitingFor::Snapshot
             && whole
         {
-            self.go_on(turn, target, conn, catch_up);
+            self.continue_catch_up(turn, target, conn, catch_up);
         }
     }
 
     /// Sends the next chunk. If `committedLog` covers it, it is the last one and forwarding starts.
-    fn go_on(&mut self, turn: &mut Turn, target: &Target, conn: ConnId, catch_up: CatchUp) {
-        let CatchUp { last, place, .. } = catch_up;
+    fn continue_catch_up(
+        &mut self,
+        turn: &mut Context,
+        target: &SyncTarget,
+        conn: ConnId,
+        catch_up: CatchUp,
+    ) {
+        let CatchUp { last, log_position: place, .. } = catch_up;
         // The first zxid of an epoch does not identify its predecessor.
         let is_next = |first: Zxid| first.epoch() == last.epoch() && first.follows(last);
         let reaches_back = |first: &LogRecord| first.zxid() <= last || is_next(first.zxid());
@@ -94,30 +100,30 @@ impl Learners {
         {
             let records = committed_records(turn, target);
             let next = records.partition_point(|record| record.zxid() <= last);
-            return self.send_rest(turn, target, conn, &records[next..]);
+            return self.finish_sync(turn, target, conn, &records[next..]);
         }
-        self.set_catch_up(conn, CatchUp { awaits: Awaits::Log, ..catch_up });
+        self.set_catch_up(conn, CatchUp { awaits: WaitingFor::Log, ..catch_up });
         let len = turn.config.history_part;
-        let wanted = LogWanted { from: last, place, len, limit: None };
+        let wanted = LogRequest { from: last, place, len, limit: None };
         turn.push(Effect::ReadLog { conn, wanted });
     }
 
     /// Sends the committed records of a log chunk, except the first, which the learner already has.
-    pub(super) fn send_part(
+    pub(super) fn send_chunk(
         &mut self,
-        turn: &mut Turn,
-        target: &Target,
+        turn: &mut Context,
+        target: &SyncTarget,
         conn: ConnId,
-        part: Option<&LogPart>,
+        part: Option<&LogChunk>,
     ) {
-        let Some(handler) = self.by.get(&conn) else { return };
-        let Progress::CatchingUp(mut catch_up) = handler.progress else { return };
+        let Some(handler) = self.handlers.get(&conn) else { return };
+        let LearnerState::CatchingUp(mut catch_up) = handler.progress else { return };
         let new = part.map(|part| &part.records[1..]).unwrap_or_default();
         let new = &new[..new.partition_point(|record| record.zxid() <= target.committed)];
         let (Some(last), Some(part)) = (new.last(), part) else {
             // The next transactions are no longer in the log: a snapshot replaced them or the file
             // was deleted. The learner reconnects and receives a snapshot.
-            return self.refuse(turn, conn, Refusal::TooSlow);
+            return self.refuse(turn, conn, LearnerRejection::TooSlow);
         };
         for record in new {
             for packet in [packet::proposal(record), packet::commit(record.zxid())] {
@@ -126,14 +132,14 @@ impl Learners {
         }
         catch_up.last = last.zxid();
         let is_whole = new.len() + 1 == part.records.len();
-        catch_up.place = is_whole.then_some(part.last);
-        catch_up.awaits = Awaits::Sent;
+        catch_up.log_position = is_whole.then_some(part.last);
+        catch_up.awaits = WaitingFor::Sent;
         self.set_catch_up(conn, catch_up);
     }
 
     fn set_catch_up(&mut self, conn: ConnId, catch_up: CatchUp) {
-        if let Some(handler) = self.by.get_mut(&conn) {
-            handler.progress = Progress::CatchingUp(catch_up);
+        if let Some(handler) = self.handlers.get_mut(&conn) {
+            handler.progress = LearnerState::CatchingUp(catch_up);
         }
     }
 }

@@ -7,14 +7,14 @@ use alloc::collections::VecDeque;
 use alloc::vec::Vec;
 
 use crate::config::PeerRole;
-use crate::limits::{INTRODUCTION_MAX, QUORUM_PACKET_MAX};
+use crate::limits::{HANDSHAKE_MESSAGE_MAX, QUORUM_PACKET_MAX};
 use crate::process::Effect;
-use crate::server::Turn;
+use crate::server::Context;
 use crate::server::store::Store;
 use crate::sorted::SortedMap;
-use crate::storage::LogPlace;
-use crate::trace::{Event, Refusal};
-use crate::types::{ConnId, Epoch, Mono, ServerId, Ticket, Zxid};
+use crate::storage::LogPosition;
+use crate::trace::{Event, LearnerRejection};
+use crate::types::{ConnId, Epoch, MonoTime, ServerId, WriteSeq, Zxid};
 use crate::view::LearnerView;
 use crate::wire::quorum::QuorumPacket;
 use crate::zab::packet;
@@ -22,28 +22,28 @@ use crate::zab::packet;
 /// All learners of a leader.
 #[derive(Clone, Debug, Default, Hash)]
 pub(super) struct Learners {
-    pub(super) by: SortedMap<ConnId, Handler>,
+    pub(super) handlers: SortedMap<ConnId, LearnerHandler>,
     /// The highest zxid that each voter has acknowledged. ACKs are cumulative because the channel
     /// is FIFO.
     pub(super) acked: SortedMap<ServerId, Zxid>,
     /// Learners whose registration is deferred until a write is durable. Used only by an injected
     /// bug.
-    pub(super) late: VecDeque<(Ticket, ConnId)>,
+    pub(super) deferred_registrations: VecDeque<(WriteSeq, ConnId)>,
 }
 
 /// The state of one learner connection.
 #[derive(Clone, Debug, Hash)]
-pub(super) struct Handler {
+pub(super) struct LearnerHandler {
     pub(super) sid: ServerId,
     pub(super) role: PeerRole,
-    pub(super) progress: Progress,
+    pub(super) progress: LearnerState,
     /// When the learner last sent a packet or read data.
-    pub(super) last_heard: Mono,
+    pub(super) last_heard: MonoTime,
     /// When the learner last sent a packet.
-    last_said: Mono,
+    last_packet_at: MonoTime,
     pub(super) last_acked: Zxid,
     /// The oldest unacknowledged proposal, and when the wait for its ACK began.
-    pub(super) unacked: Option<(Zxid, Mono)>,
+    pub(super) unacked: Option<(Zxid, MonoTime)>,
     /// The role that the learner reported, if it [may be ZooKeeper](packet::is_from_zookeeper).
     pub(super) zookeeper_role: Option<PeerRole>,
     /// Commits deferred until UPTODATE, for a ZooKeeper learner that cannot handle them earlier.
@@ -51,18 +51,18 @@ pub(super) struct Handler {
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Hash)]
-pub(super) enum Progress {
+pub(super) enum LearnerState {
     /// Waiting for FOLLOWERINFO or OBSERVERINFO.
     Connected,
     /// The claimed server id has another connection or an active backoff. The learner is admitted
     /// when that ends, or rejected if the other connection proves to be alive.
-    Doubted { accepted: Epoch, since: Mono },
+    AwaitingAdmission { accepted: Epoch, since: MonoTime },
     /// Admitted, and waiting for ACKEPOCH.
-    Informed,
+    Admitted,
     /// ACKEPOCH was received with this last zxid; synchronization has not started.
-    Promised { last: Zxid },
+    EpochAcked { last: Zxid },
     /// The transaction log is being read for this learner.
-    Reading { last: Zxid },
+    ReadingLog { last: Zxid },
     /// Receiving missing transactions in chunks. New proposals are not forwarded yet.
     CatchingUp(CatchUp),
     /// NEWLEADER was sent. All new proposals and commits are forwarded.
@@ -77,15 +77,15 @@ pub(super) struct CatchUp {
     /// The last zxid sent to the learner.
     pub(super) last: Zxid,
     /// The position of that transaction in the log, if it was read from there.
-    pub(super) place: Option<LogPlace>,
+    pub(super) log_position: Option<LogPosition>,
     /// The bytes sent on this connection, excluding the snapshot.
     pub(super) sent: u64,
-    pub(super) awaits: Awaits,
+    pub(super) awaits: WaitingFor,
 }
 
 /// The event that must occur before the next chunk is sent.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Hash)]
-pub(super) enum Awaits {
+pub(super) enum WaitingFor {
     /// The send queue has drained.
     Sent,
     /// The snapshot has been flushed.
@@ -96,7 +96,7 @@ pub(super) enum Awaits {
 
 /// The zxid and epoch that learners are synchronized to.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Target {
+pub(super) struct SyncTarget {
     /// The leader's epoch.
     pub(super) epoch: Epoch,
     /// The last committed zxid, which may not be applied locally yet.
@@ -105,15 +105,15 @@ pub(super) struct Target {
     pub(super) established: bool,
 }
 
-impl Handler {
+impl LearnerHandler {
     /// Returns whether new proposals and commits are forwarded to this learner.
     pub(super) fn is_forwarded(&self) -> bool {
-        matches!(self.progress, Progress::Synchronizing | Progress::Ready)
+        matches!(self.progress, LearnerState::Synchronizing | LearnerState::Ready)
     }
 
     /// Returns whether the learner has acknowledged NEWLEADER.
     pub(super) fn is_ready(&self) -> bool {
-        self.progress == Progress::Ready
+        self.progress == LearnerState::Ready
     }
 
     /// Returns whether the learner acknowledges proposals. With reconfiguration enabled this
@@ -134,7 +134,7 @@ impl Handler {
     }
 
     /// Sends a packet that may carry a transaction. Returns its size in bytes.
-    pub(super) fn send(&self, turn: &mut Turn, conn: ConnId, packet: &QuorumPacket) -> u64 {
+    pub(super) fn send(&self, turn: &mut Context, conn: ConnId, packet: &QuorumPacket) -> u64 {
         turn.send(conn, self.sid, self.adapt(packet).as_ref().unwrap_or(packet))
     }
 
@@ -144,56 +144,61 @@ impl Handler {
         self.is_forwarded() && zxid.epoch() < epoch
     }
 
-    pub(super) fn is_believed(&self) -> bool {
-        !matches!(self.progress, Progress::Connected | Progress::Doubted { .. })
+    pub(super) fn is_admitted(&self) -> bool {
+        !matches!(self.progress, LearnerState::Connected | LearnerState::AwaitingAdmission { .. })
     }
 }
 
 /// Connection management.
 impl Learners {
     /// Registers a new learner connection.
-    pub(super) fn on_up(&mut self, conn: ConnId, now: Mono) {
-        let handler = Handler {
-            sid: ServerId::NOBODY,
+    pub(super) fn on_connected(&mut self, conn: ConnId, now: MonoTime) {
+        let handler = LearnerHandler {
+            sid: ServerId::NONE,
             role: PeerRole::Observer,
-            progress: Progress::Connected,
+            progress: LearnerState::Connected,
             last_heard: now,
-            last_said: now,
+            last_packet_at: now,
             last_acked: Zxid::ZERO,
             unacked: None,
             zookeeper_role: None,
             deferred_commits: None,
         };
-        self.by.insert(conn, handler);
+        self.handlers.insert(conn, handler);
     }
 
     /// Removes a closed connection.
-    pub(super) fn on_down(&mut self, conn: ConnId) {
-        self.by.remove(&conn);
+    pub(super) fn on_disconnected(&mut self, conn: ConnId) {
+        self.handlers.remove(&conn);
     }
 
     /// Removes all connections and returns their ids.
     pub(super) fn take_all(&mut self) -> impl Iterator<Item = ConnId> + use<> {
-        core::mem::take(&mut self.by).into_keys()
+        core::mem::take(&mut self.handlers).into_keys()
     }
 
     /// Closes a learner's connection and logs the reason.
-    pub(super) fn refuse(&mut self, turn: &mut Turn, conn: ConnId, why: Refusal) {
-        if let Some(handler) = self.by.get(&conn) {
+    pub(super) fn refuse(&mut self, turn: &mut Context, conn: ConnId, why: LearnerRejection) {
+        if let Some(handler) = self.handlers.get(&conn) {
             turn.milestone(Event::LearnerRefused { learner: handler.sid, why });
-            self.on_down(conn);
+            self.on_disconnected(conn);
             turn.push(Effect::Disconnect { conn });
         }
     }
 
     /// Records the arrival of a packet. Returns false if the connection is unknown.
-    pub(super) fn hear(&mut self, turn: &mut Turn, conn: ConnId, packet: &QuorumPacket) -> bool {
-        let Some(handler) = self.by.get_mut(&conn) else { return false };
+    pub(super) fn record_packet(
+        &mut self,
+        turn: &mut Context,
+        conn: ConnId,
+        packet: &QuorumPacket,
+    ) -> bool {
+        let Some(handler) = self.handlers.get_mut(&conn) else { return false };
         handler.last_heard = turn.now.mono;
-        handler.last_said = turn.now.mono;
+        handler.last_packet_at = turn.now.mono;
         let from = handler.sid;
-        if from.is_named() {
-            self.refuse_who_claims(turn, from, conn);
+        if from.is_valid() {
+            self.reject_duplicates(turn, from, conn);
             let (kind, zxid) = (packet.kind, packet.zxid);
             turn.event(|| Event::PacketReceived { from, kind, zxid });
         }
@@ -202,66 +207,66 @@ impl Learners {
 
     /// Returns the maximum size of the learner's next packet. Before it acknowledges NEWLEADER, a
     /// learner is untrusted and sends only short handshake packets.
-    pub(super) fn packet_max(&self, conn: ConnId) -> usize {
-        if self.ready_on(conn).is_some() { QUORUM_PACKET_MAX } else { INTRODUCTION_MAX }
+    pub(super) fn max_packet_len(&self, conn: ConnId) -> usize {
+        if self.ready_learner(conn).is_some() { QUORUM_PACKET_MAX } else { HANDSHAKE_MESSAGE_MAX }
     }
 
     /// Returns the server id of the learner on `conn`, if it has acknowledged NEWLEADER.
-    pub(super) fn ready_on(&self, conn: ConnId) -> Option<ServerId> {
-        self.by.get(&conn).filter(|handler| handler.is_ready()).map(|handler| handler.sid)
+    pub(super) fn ready_learner(&self, conn: ConnId) -> Option<ServerId> {
+        self.handlers.get(&conn).filter(|handler| handler.is_ready()).map(|handler| handler.sid)
     }
 
     /// Returns whether the learner on `conn` has not sent its server id yet.
-    pub(super) fn is_nobodys(&self, conn: ConnId) -> bool {
-        self.by.get(&conn).is_some_and(|handler| !handler.sid.is_named())
+    pub(super) fn is_unidentified(&self, conn: ConnId) -> bool {
+        self.handlers.get(&conn).is_some_and(|handler| !handler.sid.is_valid())
     }
 
     /// Returns the handler of the connection on which a packet arrived.
-    pub(super) fn get(&mut self, conn: ConnId) -> Result<&mut Handler, Refusal> {
-        self.by.get_mut(&conn).ok_or(Refusal::ProtocolError)
+    pub(super) fn get(&mut self, conn: ConnId) -> Result<&mut LearnerHandler, LearnerRejection> {
+        self.handlers.get_mut(&conn).ok_or(LearnerRejection::ProtocolError)
     }
 }
 
 /// Liveness and quorum tracking.
 impl Learners {
     /// Sends PING to every synchronized learner.
-    pub(super) fn ping(&self, turn: &mut Turn, last_proposed: Zxid) {
-        for (conn, handler) in self.by.iter().filter(|(_, handler)| handler.is_ready()) {
+    pub(super) fn ping(&self, turn: &mut Context, last_proposed: Zxid) {
+        for (conn, handler) in self.handlers.iter().filter(|(_, handler)| handler.is_ready()) {
             turn.send(*conn, handler.sid, &packet::ping(last_proposed));
         }
     }
 
     /// Disconnects learners that have timed out, or that answer pings but do not acknowledge
     /// proposals.
-    pub(super) fn drop_silent(&mut self, turn: &mut Turn) {
+    pub(super) fn disconnect_timed_out(&mut self, turn: &mut Context) {
         let now = turn.now.mono;
         let (init_ms, sync_ms) = (turn.config.init_limit_ms(), turn.config.sync_limit_ms());
-        let is_late = |handler: &Handler| {
+        let is_late = |handler: &LearnerHandler| {
             let limit_ms = if handler.is_ready() { sync_ms } else { init_ms };
             let is_silent = now >= handler.last_heard.plus_ms(limit_ms);
-            let withholds = handler.unacked.is_some_and(|(_, at)| now >= at.plus_ms(sync_ms));
-            is_silent || (withholds && handler.is_ready())
+            let is_ack_overdue = handler.unacked.is_some_and(|(_, at)| now >= at.plus_ms(sync_ms));
+            is_silent || (is_ack_overdue && handler.is_ready())
         };
-        let timed_out = self.by.iter().filter(|(_, handler)| is_late(handler));
+        let timed_out = self.handlers.iter().filter(|(_, handler)| is_late(handler));
         for conn in timed_out.map(|(conn, _)| *conn).collect::<Vec<_>>() {
-            self.refuse(turn, conn, Refusal::TooSlow);
+            self.refuse(turn, conn, LearnerRejection::TooSlow);
         }
     }
 
     /// Returns whether a quorum is still connected. As in ZooKeeper, a synchronizing learner counts
     /// for up to initLimit, so a quick reconnect does not trigger an election.
-    pub(super) fn has_quorum(&self, turn: &Turn) -> bool {
+    pub(super) fn has_quorum(&self, turn: &Context) -> bool {
         let init_ms = turn.config.init_limit_ms();
-        let counts = |handler: &&Handler| {
-            turn.now.mono < handler.last_said.plus_ms(init_ms) && handler.is_believed()
+        let counts = |handler: &&LearnerHandler| {
+            turn.now.mono < handler.last_packet_at.plus_ms(init_ms) && handler.is_admitted()
         };
-        let voters = self.by.values().filter(counts).filter(|handler| handler.votes());
+        let voters = self.handlers.values().filter(counts).filter(|handler| handler.votes());
         turn.members.is_quorum(voters.map(|handler| handler.sid).chain([turn.members.me()]))
     }
 
     /// Returns the learners that acknowledge proposals, whether or not they are voters.
     pub(super) fn connected(&self) -> impl Iterator<Item = ServerId> + Clone {
-        let forwarded = self.by.values();
+        let forwarded = self.handlers.values();
         let forwarded = forwarded.filter(|handler| handler.is_forwarded() && handler.votes());
         forwarded.map(|handler| handler.sid)
     }
@@ -273,15 +278,16 @@ impl Learners {
 
     /// Enlarges `committedLog` while a learner catches up. Otherwise entries could be evicted
     /// faster than the learner receives them.
-    pub(super) fn set_window(&self, store: &mut Store) {
-        let catches_up = |handler: &Handler| matches!(handler.progress, Progress::CatchingUp(_));
-        store.keep_more(self.by.values().any(catches_up));
+    pub(super) fn resize_committed_log(&self, store: &mut Store) {
+        let catches_up =
+            |handler: &LearnerHandler| matches!(handler.progress, LearnerState::CatchingUp(_));
+        store.set_catch_up_capacity(self.handlers.values().any(catches_up));
     }
 
     /// Returns a view of each identified learner, for monitoring.
     pub(super) fn views(&self) -> Vec<LearnerView> {
-        let named = self.by.values().filter(|handler| handler.sid.is_named());
-        let view = |handler: &Handler| LearnerView {
+        let named = self.handlers.values().filter(|handler| handler.sid.is_valid());
+        let view = |handler: &LearnerHandler| LearnerView {
             sid: handler.sid,
             role: handler.role,
             synced: handler.is_ready(),

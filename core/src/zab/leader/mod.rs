@@ -5,10 +5,10 @@
 //! is in [`learners`]. Source: ZooKeeper's `Leader`, `LearnerHandler`.
 
 mod admission;
-mod bring_up;
 pub mod broadcast;
 mod catch_up;
 mod discovery;
+mod learner_sync;
 mod learners;
 mod sync_plan;
 mod synchronization;
@@ -19,19 +19,19 @@ use alloc::vec::Vec;
 use crate::process::{Effect, PortKind};
 use crate::request::Request;
 use crate::request::sessions::SessionTracker;
-use crate::server::Turn;
-use crate::server::handover::Untold;
+use crate::server::Context;
+use crate::server::handover::UnsentTouches;
 use crate::server::store::Store;
-use crate::storage::LogPart;
-use crate::trace::{Leave, Phase, Refusal};
-use crate::types::{ConnId, Mono, ServerId, Zxid};
-use crate::view::{Awaited, LearnerView};
+use crate::storage::LogChunk;
+use crate::trace::{LearnerRejection, Phase, RoleExitReason};
+use crate::types::{ConnId, MonoTime, ServerId, Zxid};
+use crate::view::{LearnerView, PendingQuorum};
 use crate::wire::quorum::{PacketKind, QuorumPacket};
 use crate::zab::packet;
-use admission::Newcomer;
+use admission::AdmittedLearner;
 use broadcast::Broadcast;
 use discovery::Discovery;
-use learners::{Learners, Target};
+use learners::{Learners, SyncTarget};
 use synchronization::Synchronization;
 
 /// A server in the LEADING state.
@@ -39,10 +39,10 @@ use synchronization::Synchronization;
 pub struct Leader {
     phase: LeaderPhase,
     learners: Learners,
-    next_half_tick: Mono,
+    next_half_tick: MonoTime,
     half_ticks: u64,
     /// No session expires before this time.
-    ends_from: Mono,
+    no_expiry_before: MonoTime,
 }
 
 /// The leader's current Zab phase.
@@ -57,31 +57,31 @@ enum LeaderPhase {
 }
 
 /// An error caused by a learner's packet.
-enum Ends {
+enum PacketError {
     /// Closes the learner's connection.
-    Connection(Refusal),
+    Connection(LearnerRejection),
     /// Makes the leader step down.
-    Leadership(Leave),
+    Leadership(RoleExitReason),
 }
 
-impl From<Refusal> for Ends {
-    fn from(why: Refusal) -> Ends {
-        Ends::Connection(why)
+impl From<LearnerRejection> for PacketError {
+    fn from(why: LearnerRejection) -> PacketError {
+        PacketError::Connection(why)
     }
 }
 
-impl From<Leave> for Ends {
-    fn from(why: Leave) -> Ends {
-        Ends::Leadership(why)
+impl From<RoleExitReason> for PacketError {
+    fn from(why: RoleExitReason) -> PacketError {
+        PacketError::Leadership(why)
     }
 }
 
 impl Leader {
     /// Starts leading after an election: opens the quorum port and begins discovery.
-    pub fn start(turn: &mut Turn) -> Leader {
+    pub fn start(turn: &mut Context) -> Leader {
         let discovery = Discovery::begin(turn);
         // A new leader gives every session its full timeout, so pending touches can be dropped.
-        turn.handover.untold = Untold::default();
+        turn.handover.untold = UnsentTouches::default();
         let addr = turn.members.my_entry().quorum.clone();
         turn.push(Effect::Listen { port: PortKind::Quorum, addr });
         let mut leader = Leader {
@@ -89,14 +89,14 @@ impl Leader {
             learners: Learners::default(),
             next_half_tick: turn.now.mono.plus_ms(turn.config.half_tick_ms()),
             half_ticks: 0,
-            ends_from: turn.now.mono,
+            no_expiry_before: turn.now.mono,
         };
-        leader.go_on(turn);
+        leader.advance(turn);
         leader
     }
 
     /// Stops leading: disconnects all learners and closes the quorum port.
-    pub fn stop(&mut self, turn: &mut Turn) {
+    pub fn stop(&mut self, turn: &mut Context) {
         for conn in self.learners.take_all() {
             turn.push(Effect::Disconnect { conn });
         }
@@ -104,22 +104,27 @@ impl Leader {
     }
 
     /// Dispatches a learner's packet according to the current phase.
-    fn take(&mut self, turn: &mut Turn, conn: ConnId, packet: &QuorumPacket) -> Result<(), Ends> {
+    fn dispatch(
+        &mut self,
+        turn: &mut Context,
+        conn: ConnId,
+        packet: &QuorumPacket,
+    ) -> Result<(), PacketError> {
         use LeaderPhase::{Broadcast, Discovery, Synchronization};
         use PacketKind as Kind;
         let learners = &mut self.learners;
         match (&mut self.phase, packet.kind) {
             (_, Kind::FollowerInfo | Kind::ObserverInfo) => {
-                if let Some(learner) = learners.on_info(turn, conn, packet)? {
-                    self.welcome(turn, &learner);
+                if let Some(learner) = learners.on_learner_info(turn, conn, packet)? {
+                    self.on_learner_admitted(turn, &learner);
                 }
             }
             (Discovery(discovery), Kind::AckEpoch) => {
-                discovery.on_promise(turn, &learners.on_ack_epoch(conn, packet)?)?;
+                discovery.on_epoch_ack(turn, &learners.on_ack_epoch(conn, packet)?)?;
             }
             (Synchronization(_) | Broadcast(_), Kind::AckEpoch) => {
                 learners.on_ack_epoch(conn, packet)?;
-                self.bring_up(turn, conn, packet);
+                self.sync_learner(turn, conn, packet);
             }
             (Synchronization(phase), Kind::Ack) => phase.on_ack(turn, learners, conn, packet)?,
             (Broadcast(phase), Kind::Ack) => phase.on_ack(turn, learners, conn, packet)?,
@@ -146,23 +151,23 @@ impl Leader {
                 | Kind::Snap
                 | Kind::LeaderInfo
                 | Kind::InformAndActivate,
-            ) => return Err(Refusal::ProtocolError.into()),
+            ) => return Err(LearnerRejection::ProtocolError.into()),
         }
-        self.go_on(turn);
+        self.advance(turn);
         Ok(())
     }
 
     /// Advances through the phases as far as the received packets and durable writes allow.
-    fn go_on(&mut self, turn: &mut Turn) {
+    fn advance(&mut self, turn: &mut Context) {
         let learners = &mut self.learners;
         if let LeaderPhase::Discovery(discovery) = &mut self.phase
-            && let Some(epoch) = discovery.go_on(turn, learners)
+            && let Some(epoch) = discovery.advance(turn, learners)
         {
             let next = Synchronization::begin(turn, learners, epoch);
             self.phase = LeaderPhase::Synchronization(next);
         }
         if let LeaderPhase::Synchronization(synchronization) = &self.phase
-            && synchronization.is_over(turn)
+            && synchronization.is_complete(turn)
         {
             let next = Broadcast::begin(turn, learners, synchronization.epoch);
             self.phase = LeaderPhase::Broadcast(Box::new(next));
@@ -173,17 +178,17 @@ impl Leader {
 /// Learner connections.
 impl Leader {
     /// Handles a new learner connection.
-    pub fn on_up(&mut self, turn: &Turn, conn: ConnId) {
-        self.learners.on_up(conn, turn.now.mono);
+    pub fn on_connected(&mut self, turn: &Context, conn: ConnId) {
+        self.learners.on_connected(conn, turn.now.mono);
     }
 
     /// Handles the loss of a learner connection.
-    pub fn on_lost(&mut self, turn: &mut Turn, conn: ConnId) {
-        if self.learners.is_nobodys(conn) && !turn.policy.keeps_accepting {
+    pub fn on_disconnected(&mut self, turn: &mut Context, conn: ConnId) {
+        if self.learners.is_unidentified(conn) && !turn.policy.keeps_accepting {
             turn.push(Effect::Unlisten { port: PortKind::Quorum });
         }
-        self.learners.on_down(conn);
-        self.welcome_who_is_left(turn);
+        self.learners.on_disconnected(conn);
+        self.admit_waiting_learners(turn);
     }
 
     /// Handles a packet from a learner.
@@ -192,66 +197,66 @@ impl Leader {
     /// Returns the reason if the leader must step down.
     pub fn on_packet(
         &mut self,
-        turn: &mut Turn,
+        turn: &mut Context,
         conn: ConnId,
         packet: &QuorumPacket,
-    ) -> Result<(), Leave> {
-        if !self.learners.hear(turn, conn, packet) {
+    ) -> Result<(), RoleExitReason> {
+        if !self.learners.record_packet(turn, conn, packet) {
             return Ok(());
         }
-        match self.take(turn, conn, packet) {
+        match self.dispatch(turn, conn, packet) {
             Ok(()) => {}
-            Err(Ends::Connection(Refusal::ProtocolError)) => {
-                self.report(turn, conn, &packet::describe(packet));
-                self.learners.refuse(turn, conn, Refusal::ProtocolError);
+            Err(PacketError::Connection(LearnerRejection::ProtocolError)) => {
+                self.report_protocol_error(turn, conn, &packet::describe(packet));
+                self.learners.refuse(turn, conn, LearnerRejection::ProtocolError);
             }
-            Err(Ends::Connection(why)) => self.learners.refuse(turn, conn, why),
-            Err(Ends::Leadership(why)) => return Err(why),
+            Err(PacketError::Connection(why)) => self.learners.refuse(turn, conn, why),
+            Err(PacketError::Leadership(why)) => return Err(why),
         }
-        self.hand_over(turn)
+        self.step_down_if_replaced(turn)
     }
 
     /// Reports a learner's protocol violation. The backoff applies only after NEWLEADER was sent,
     /// so that one forged packet cannot lock a server out.
-    pub fn report(&self, turn: &mut Turn, conn: ConnId, what: &str) {
-        if let Some(handler) = self.learners.by.get(&conn) {
+    pub fn report_protocol_error(&self, turn: &mut Context, conn: ConnId, what: &str) {
+        if let Some(handler) = self.learners.handlers.get(&conn) {
             turn.report_protocol_error(handler.sid, self.phase(), what, handler.is_forwarded());
         }
     }
 
     /// Returns the server id of the learner on `conn`, if it has acknowledged NEWLEADER.
     pub fn ready_learner(&self, conn: ConnId) -> Option<ServerId> {
-        self.learners.ready_on(conn)
+        self.learners.ready_learner(conn)
     }
 
     /// Returns the maximum size of the next packet on `conn`.
-    pub fn packet_max(&self, conn: ConnId) -> usize {
-        self.learners.packet_max(conn)
+    pub fn max_packet_len(&self, conn: ConnId) -> usize {
+        self.learners.max_packet_len(conn)
     }
 
     /// Handles a flush of the first `through` bytes to a learner.
-    pub fn on_drained(&mut self, turn: &mut Turn, conn: ConnId, through: u64) {
+    pub fn on_drained(&mut self, turn: &mut Context, conn: ConnId, through: u64) {
         if let Some(target) = self.target(turn) {
             self.learners.on_drained(turn, &target, conn, through);
         }
     }
 
     /// Handles a flushed chunk of a snapshot. `whole` is true for the last chunk.
-    pub fn on_snapshot_sent(&mut self, turn: &mut Turn, conn: ConnId, whole: bool) {
+    pub fn on_snapshot_sent(&mut self, turn: &mut Context, conn: ConnId, whole: bool) {
         if let Some(target) = self.target(turn) {
             self.learners.on_snapshot_sent(turn, &target, conn, whole);
         }
     }
 
     /// Handles a chunk of the transaction log that was read for a learner.
-    pub fn on_log_read(&mut self, turn: &mut Turn, conn: ConnId, part: Option<LogPart>) {
+    pub fn on_log_read(&mut self, turn: &mut Context, conn: ConnId, part: Option<LogChunk>) {
         if let Some(target) = self.target(turn) {
             self.learners.on_log_read(turn, &target, conn, part);
         }
     }
 
     /// Returns the zxid and epoch that learners are synchronized to, or `None` during discovery.
-    fn target(&self, turn: &Turn) -> Option<Target> {
+    fn target(&self, turn: &Context) -> Option<SyncTarget> {
         match &self.phase {
             LeaderPhase::Discovery(_) => None,
             LeaderPhase::Synchronization(phase) => Some(phase.target(turn)),
@@ -259,7 +264,7 @@ impl Leader {
         }
     }
 
-    fn bring_up(&mut self, turn: &mut Turn, conn: ConnId, ack_epoch: &QuorumPacket) {
+    fn sync_learner(&mut self, turn: &mut Context, conn: ConnId, ack_epoch: &QuorumPacket) {
         if let Some(target) = self.target(turn) {
             self.learners.synchronize(turn, &target, conn, ack_epoch.zxid);
         }
@@ -267,19 +272,19 @@ impl Leader {
 
     /// Sends LEADERINFO to an admitted learner, or counts its acceptedEpoch if no epoch is chosen
     /// yet.
-    fn welcome(&mut self, turn: &mut Turn, learner: &Newcomer) {
+    fn on_learner_admitted(&mut self, turn: &mut Context, learner: &AdmittedLearner) {
         match &mut self.phase {
-            LeaderPhase::Discovery(discovery) => discovery.welcome(turn, learner),
-            LeaderPhase::Synchronization(phase) => learner.tell_epoch(turn, phase.epoch),
-            LeaderPhase::Broadcast(phase) => learner.tell_epoch(turn, phase.epoch),
+            LeaderPhase::Discovery(discovery) => discovery.on_learner_admitted(turn, learner),
+            LeaderPhase::Synchronization(phase) => learner.send_leader_info(turn, phase.epoch),
+            LeaderPhase::Broadcast(phase) => learner.send_leader_info(turn, phase.epoch),
         }
-        self.go_on(turn);
+        self.advance(turn);
     }
 
     /// Admits waiting learners whose previous connection or backoff has ended.
-    fn welcome_who_is_left(&mut self, turn: &mut Turn) {
-        while let Some(learner) = self.learners.believe_next(turn) {
-            self.welcome(turn, &learner);
+    fn admit_waiting_learners(&mut self, turn: &mut Context) {
+        while let Some(learner) = self.learners.admit_next(turn) {
+            self.on_learner_admitted(turn, &learner);
         }
     }
 }
@@ -290,58 +295,58 @@ impl Leader {
     ///
     /// # Errors
     /// Returns the reason if the leader must step down.
-    pub fn on_persisted(&mut self, turn: &mut Turn) -> Result<(), Leave> {
+    pub fn on_persisted(&mut self, turn: &mut Context) -> Result<(), RoleExitReason> {
         if let Some(target) = self.target(turn) {
             self.learners.register_late(turn, &target);
         }
-        self.go_on(turn);
+        self.advance(turn);
         match &mut self.phase {
             LeaderPhase::Discovery(_) | LeaderPhase::Synchronization(_) => {
-                self.learners.set_window(turn.store);
+                self.learners.resize_committed_log(turn.store);
             }
             LeaderPhase::Broadcast(broadcast) => broadcast.on_persisted(turn, &mut self.learners),
         }
-        self.hand_over(turn)
+        self.step_down_if_replaced(turn)
     }
 
     /// Returns when [`Leader::on_timer`] must be called next.
-    pub fn deadline(&self) -> Mono {
+    pub fn deadline(&self) -> MonoTime {
         self.expiry().map_or(self.next_half_tick, |expiry| expiry.min(self.next_half_tick))
     }
 
     /// Returns when the leader next pings its learners and checks their timeouts.
-    pub fn next_half_tick(&self) -> Mono {
+    pub fn next_half_tick(&self) -> MonoTime {
         self.next_half_tick
     }
 
     /// Returns when the next session may expire or the next znode may be reaped.
-    pub fn expiry(&self) -> Option<Mono> {
-        Some(self.broadcast()?.pipeline.deadline()?.max(self.ends_from))
+    pub fn expiry(&self) -> Option<MonoTime> {
+        Some(self.broadcast()?.pipeline.deadline()?.max(self.no_expiry_before))
     }
 
     /// Expires sessions and, every half tick, pings learners and checks timeouts.
     ///
     /// # Errors
     /// Returns the reason if the leader must step down.
-    pub fn on_timer(&mut self, turn: &mut Turn) -> Result<(), Leave> {
+    pub fn on_timer(&mut self, turn: &mut Context) -> Result<(), RoleExitReason> {
         let (now, half_tick_ms) = (turn.now.mono, turn.config.half_tick_ms());
         if now >= self.next_half_tick.plus_ms(half_tick_ms) {
             // The process was paused. Delay expiry so that queued session touches are read first.
-            self.ends_from = now.plus_ms(half_tick_ms);
+            self.no_expiry_before = now.plus_ms(half_tick_ms);
         }
-        if now >= self.ends_from
+        if now >= self.no_expiry_before
             && let LeaderPhase::Broadcast(broadcast) = &mut self.phase
         {
-            broadcast.end_what_is_over(turn, &mut self.learners)?;
+            broadcast.expire_sessions_and_nodes(turn, &mut self.learners)?;
         }
         if now < self.next_half_tick {
             return Ok(());
         }
         self.half_ticks += 1;
         self.next_half_tick = now.plus_ms(half_tick_ms);
-        self.learners.drop_silent(turn);
-        self.learners.drop_who_is_claimed(turn);
-        self.welcome_who_is_left(turn);
+        self.learners.disconnect_timed_out(turn);
+        self.learners.close_superseded_connections(turn);
+        self.admit_waiting_learners(turn);
         if !turn.policy.registers_with_reading {
             self.on_persisted(turn)?;
         }
@@ -351,17 +356,17 @@ impl Leader {
             LeaderPhase::Broadcast(broadcast) => {
                 self.learners.ping(turn, broadcast.last_proposed());
                 let stays = !turn.policy.steps_down_without_quorum;
-                let looks = self.half_ticks.is_multiple_of(2) && !stays;
-                let is_lost = looks && !self.learners.has_quorum(turn);
-                return if is_lost { Err(Leave::QuorumLost) } else { Ok(()) };
+                let should_check = self.half_ticks.is_multiple_of(2) && !stays;
+                let is_lost = should_check && !self.learners.has_quorum(turn);
+                return if is_lost { Err(RoleExitReason::QuorumLost) } else { Ok(()) };
             }
         };
-        if now >= until { Err(Leave::NoQuorumInTime) } else { Ok(()) }
+        if now >= until { Err(RoleExitReason::NoQuorumInTime) } else { Ok(()) }
     }
 
     /// Steps down if the active configuration requires a different leader.
-    fn hand_over(&self, turn: &mut Turn) -> Result<(), Leave> {
-        self.broadcast().map_or(Ok(()), |broadcast| broadcast.hand_over(turn))
+    fn step_down_if_replaced(&self, turn: &mut Context) -> Result<(), RoleExitReason> {
+        self.broadcast().map_or(Ok(()), |broadcast| broadcast.step_down_if_replaced(turn))
     }
 }
 
@@ -371,7 +376,7 @@ impl Leader {
     ///
     /// # Errors
     /// `CounterUsedUp` if the zxid counter is exhausted.
-    pub fn submit(&mut self, turn: &mut Turn, request: &Request) -> Result<(), Leave> {
+    pub fn submit(&mut self, turn: &mut Context, request: &Request) -> Result<(), RoleExitReason> {
         match &mut self.phase {
             // Clients are not served before the broadcast phase.
             LeaderPhase::Discovery(_) | LeaderPhase::Synchronization(_) => Ok(()),
@@ -410,13 +415,17 @@ impl Leader {
     }
 
     /// Returns the quorum that the leader is waiting for and the servers counted so far.
-    pub fn awaited(&self, me: ServerId, store: &Store) -> Option<(Awaited, Vec<ServerId>)> {
+    pub fn pending_quorum(
+        &self,
+        me: ServerId,
+        store: &Store,
+    ) -> Option<(PendingQuorum, Vec<ServerId>)> {
         match &self.phase {
-            LeaderPhase::Discovery(discovery) => discovery.awaited(me),
-            LeaderPhase::Synchronization(synchronization) => Some(synchronization.awaited()),
+            LeaderPhase::Discovery(discovery) => discovery.pending_quorum(me),
+            LeaderPhase::Synchronization(synchronization) => Some(synchronization.pending_quorum()),
             LeaderPhase::Broadcast(broadcast) => {
-                let zxid = broadcast.first_open(store)?;
-                Some((Awaited::Acks { zxid }, self.learners.acks_of(zxid)))
+                let zxid = broadcast.first_uncommitted(store)?;
+                Some((PendingQuorum::Acks { zxid }, self.learners.acks_of(zxid)))
             }
         }
     }

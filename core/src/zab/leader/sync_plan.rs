@@ -7,7 +7,7 @@
 //! Zab guarantees that the learner has that transaction: a transaction of epoch e is logged only
 //! after the initial history of e, which every later leader has.
 
-use crate::config::CrossEpoch;
+use crate::config::CrossEpochSync;
 use crate::trace::SyncMode;
 use crate::txn::LogRecord;
 use crate::types::Zxid;
@@ -30,7 +30,7 @@ pub struct SyncPlan {
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct SyncRules {
     /// How to synchronize a learner that diverged within the range of `committedLog`.
-    pub cross_epoch: CrossEpoch,
+    pub cross_epoch: CrossEpochSync,
     /// Whether DIFF requires the learner's last zxid to be in the leader's history. False only with
     /// an injected bug.
     pub by_membership: bool,
@@ -46,7 +46,7 @@ pub fn plan(peer: Zxid, applied: Zxid, records: &[LogRecord], rules: SyncRules) 
     let none = records.len();
     if peer == QuorumPacket::NO_ZXID {
         // The learner has no database, or requests a snapshot.
-        return whole_tree(applied, records);
+        return snapshot_plan(applied, records);
     }
     if peer == last {
         return SyncPlan { mode: SyncMode::Diff, to: last, from: none };
@@ -64,17 +64,19 @@ pub fn plan(peer: Zxid, applied: Zxid, records: &[LogRecord], rules: SyncRules) 
                 SyncPlan { mode: SyncMode::Diff, to: last, from: at }
             }
             // The zxid `(e,0)` gives no information about earlier transactions.
-            Some(common) if rules.cross_epoch == CrossEpoch::TruncDiff && peer.counter() != 0 => {
+            Some(common)
+                if rules.cross_epoch == CrossEpochSync::TruncDiff && peer.counter() != 0 =>
+            {
                 SyncPlan { mode: SyncMode::Trunc, to: common, from: at }
             }
-            Some(_) | None => whole_tree(applied, records),
+            Some(_) | None => snapshot_plan(applied, records),
         },
     }
 }
 
 /// Prepends the log records `older` to the in-memory records `window`. Returns `window` alone if
 /// there is a gap between them. `applied` is the leader's last applied zxid.
-pub fn with_older(
+pub fn prepend_older(
     mut older: Vec<LogRecord>,
     window: Vec<LogRecord>,
     applied: Zxid,
@@ -94,7 +96,7 @@ pub fn with_older(
 
 /// Returns a SNAP plan that includes every committed record, applied or not. The snapshot replaces
 /// the learner's log, which may hold one of the quorum's copies of those records.
-pub fn whole_tree(applied: Zxid, records: &[LogRecord]) -> SyncPlan {
+pub fn snapshot_plan(applied: Zxid, records: &[LogRecord]) -> SyncPlan {
     let to = records.last().map_or(applied, LogRecord::zxid);
     SyncPlan { mode: SyncMode::Snap, to, from: records.len() }
 }
@@ -121,23 +123,23 @@ mod tests {
     }
 
     fn plan(peer: Zxid, applied: Zxid, records: &[LogRecord]) -> SyncPlan {
-        let rules = SyncRules { cross_epoch: CrossEpoch::Snap, by_membership: true };
+        let rules = SyncRules { cross_epoch: CrossEpochSync::Snap, by_membership: true };
         super::plan(peer, applied, records, rules)
     }
 
-    fn classic(peer: Zxid, applied: Zxid, records: &[LogRecord]) -> SyncPlan {
-        let rules = SyncRules { cross_epoch: CrossEpoch::TruncDiff, by_membership: true };
+    fn plan_with_trunc_diff(peer: Zxid, applied: Zxid, records: &[LogRecord]) -> SyncPlan {
+        let rules = SyncRules { cross_epoch: CrossEpochSync::TruncDiff, by_membership: true };
         super::plan(peer, applied, records, rules)
     }
 
     #[test]
     fn trunc_diff_truncates_to_last_common_zxid() {
         let window = window(&[z(7, 3), z(8, 1), z(8, 2)]);
-        let chosen = classic(z(7, 4), z(8, 2), &window);
+        let chosen = plan_with_trunc_diff(z(7, 4), z(8, 2), &window);
         assert_eq!(chosen, SyncPlan { mode: SyncMode::Trunc, to: z(7, 3), from: 1 });
         // Without a common transaction, or with the zxid (e,0), the leader falls back to SNAP.
-        assert_eq!(classic(z(7, 2), z(8, 2), &window).mode, SyncMode::Snap);
-        assert_eq!(classic(z(8, 0), z(8, 2), &window).mode, SyncMode::Snap);
+        assert_eq!(plan_with_trunc_diff(z(7, 2), z(8, 2), &window).mode, SyncMode::Snap);
+        assert_eq!(plan_with_trunc_diff(z(8, 0), z(8, 2), &window).mode, SyncMode::Snap);
     }
 
     #[test]
@@ -174,16 +176,16 @@ mod tests {
     fn prepends_log_records_only_without_gap() {
         let zxids = |records: &[LogRecord]| records.iter().map(LogRecord::zxid).collect::<Vec<_>>();
         let recent = || window(&[z(5, 4), z(5, 5)]);
-        let whole = with_older(window(&[z(5, 2), z(5, 3), z(5, 4)]), recent(), z(5, 5));
+        let whole = prepend_older(window(&[z(5, 2), z(5, 3), z(5, 4)]), recent(), z(5, 5));
         assert_eq!(zxids(&whole), [z(5, 2), z(5, 3), z(5, 4), z(5, 5)]);
         assert_eq!(plan(z(5, 2), z(5, 5), &whole).mode, SyncMode::Diff);
-        let gap = with_older(window(&[z(5, 1), z(5, 2)]), recent(), z(5, 5));
+        let gap = prepend_older(window(&[z(5, 1), z(5, 2)]), recent(), z(5, 5));
         assert_eq!(zxids(&gap), [z(5, 4), z(5, 5)]);
         // Right after a snapshot committedLog is empty, and unapplied log records are uncommitted.
-        let alone = with_older(window(&[z(5, 4), z(5, 5), z(5, 6)]), Vec::new(), z(5, 5));
+        let alone = prepend_older(window(&[z(5, 4), z(5, 5), z(5, 6)]), Vec::new(), z(5, 5));
         assert_eq!(zxids(&alone), [z(5, 4), z(5, 5)]);
-        assert!(with_older(window(&[z(5, 3), z(5, 4)]), Vec::new(), z(5, 5)).is_empty());
-        assert!(with_older(Vec::new(), Vec::new(), z(5, 5)).is_empty());
+        assert!(prepend_older(window(&[z(5, 3), z(5, 4)]), Vec::new(), z(5, 5)).is_empty());
+        assert!(prepend_older(Vec::new(), Vec::new(), z(5, 5)).is_empty());
     }
 
     #[test]

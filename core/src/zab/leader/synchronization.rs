@@ -5,13 +5,13 @@
 
 use alloc::vec::Vec;
 
-use super::Ends;
-use super::learners::{Learners, Progress, Target};
-use crate::server::Turn;
+use super::PacketError;
+use super::learners::{LearnerState, Learners, SyncTarget};
+use crate::server::Context;
 use crate::sorted::SortedSet;
-use crate::trace::{Event, Phase, Refusal};
-use crate::types::{ConnId, Epoch, Mono, ServerId, Zxid};
-use crate::view::Awaited;
+use crate::trace::{Event, LearnerRejection, Phase};
+use crate::types::{ConnId, Epoch, MonoTime, ServerId, Zxid};
+use crate::view::PendingQuorum;
 use crate::wire::quorum::QuorumPacket;
 
 /// The leader's state during synchronization.
@@ -20,12 +20,16 @@ pub(super) struct Synchronization {
     pub(super) epoch: Epoch,
     acked: SortedSet<ServerId>,
     /// The deadline for reaching a quorum (`initLimit`).
-    pub(super) until: Mono,
+    pub(super) until: MonoTime,
 }
 
 impl Synchronization {
     /// Starts synchronizing every learner that has acknowledged the epoch.
-    pub(super) fn begin(turn: &mut Turn, learners: &mut Learners, epoch: Epoch) -> Synchronization {
+    pub(super) fn begin(
+        turn: &mut Context,
+        learners: &mut Learners,
+        epoch: Epoch,
+    ) -> Synchronization {
         turn.milestone(Event::CurrentEpochSet { epoch });
         let last = turn.store.last_logged();
         turn.milestone(Event::HistoryAdopted { epoch, last });
@@ -33,10 +37,11 @@ impl Synchronization {
         let until = turn.now.mono.plus_ms(turn.config.init_limit_ms());
         let acked = SortedSet::from([turn.members.me()]);
         let phase = Synchronization { epoch, acked, until };
-        let promised = learners.by.iter().filter_map(|(conn, handler)| match handler.progress {
-            Progress::Promised { last } => Some((*conn, last)),
-            _ => None,
-        });
+        let promised =
+            learners.handlers.iter().filter_map(|(conn, handler)| match handler.progress {
+                LearnerState::EpochAcked { last } => Some((*conn, last)),
+                _ => None,
+            });
         let target = phase.target(turn);
         for (conn, last) in promised.collect::<Vec<_>>() {
             learners.synchronize(turn, &target, conn, last);
@@ -46,27 +51,27 @@ impl Synchronization {
 
     /// Returns the sync target. The whole history counts as committed, which it will be once the
     /// epoch is established.
-    pub(super) fn target(&self, turn: &Turn) -> Target {
+    pub(super) fn target(&self, turn: &Context) -> SyncTarget {
         let committed = turn.store.database().last_zxid;
-        Target { epoch: self.epoch, committed, established: false }
+        SyncTarget { epoch: self.epoch, committed, established: false }
     }
 
     /// Handles an ACK of NEWLEADER, which means that the learner has persisted the initial history.
     pub(super) fn on_ack(
         &mut self,
-        turn: &Turn,
+        turn: &Context,
         learners: &mut Learners,
         conn: ConnId,
         packet: &QuorumPacket,
-    ) -> Result<(), Ends> {
+    ) -> Result<(), PacketError> {
         let learner = learners.get(conn)?;
-        if learner.acks_earlier_epoch(packet.zxid, self.epoch) && !turn.plays_known_bug() {
+        if learner.acks_earlier_epoch(packet.zxid, self.epoch) && !turn.has_injected_bug() {
             return Ok(());
         }
         if packet.zxid != Zxid::new(self.epoch, 0) || !learner.is_forwarded() {
-            return Err(Refusal::ProtocolError.into());
+            return Err(LearnerRejection::ProtocolError.into());
         }
-        learner.progress = Progress::Ready;
+        learner.progress = LearnerState::Ready;
         if learner.votes() || !turn.policy.only_voters_count {
             self.acked.insert(learner.sid);
         }
@@ -74,12 +79,12 @@ impl Synchronization {
     }
 
     /// Returns whether a quorum has acknowledged NEWLEADER, which commits the initial history.
-    pub(super) fn is_over(&self, turn: &Turn) -> bool {
+    pub(super) fn is_complete(&self, turn: &Context) -> bool {
         turn.members.is_quorum(self.acked.iter().copied())
     }
 
     /// Returns the quorum that this phase is waiting for and the servers counted so far.
-    pub(super) fn awaited(&self) -> (Awaited, Vec<ServerId>) {
-        (Awaited::Synced { epoch: self.epoch }, self.acked.iter().copied().collect())
+    pub(super) fn pending_quorum(&self) -> (PendingQuorum, Vec<ServerId>) {
+        (PendingQuorum::Synced { epoch: self.epoch }, self.acked.iter().copied().collect())
     }
 }

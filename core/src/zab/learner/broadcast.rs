@@ -6,16 +6,16 @@ use alloc::boxed::Box;
 use alloc::collections::VecDeque;
 use alloc::format;
 
-use super::Link;
-use super::news::{Acks, Commit, News, log};
+use super::LeaderConnection;
+use super::txn_update::{AckQueue, Commit, TxnUpdate, log};
 use crate::config::PeerRole;
 use crate::request::Request;
 use crate::request::sessions::SessionTracker;
-use crate::request::syncs::WaitingSyncs;
-use crate::server::Turn;
-use crate::server::members::brought_by;
-use crate::trace::{Event, Leave};
-use crate::types::{Epoch, Mono, SessionId, Xid, Zxid};
+use crate::request::syncs::PendingSyncs;
+use crate::server::Context;
+use crate::server::members::reconfig_of;
+use crate::trace::{Event, RoleExitReason};
+use crate::types::{Epoch, MonoTime, SessionId, Xid, Zxid};
 use crate::wire::client::OpCode;
 
 /// The state of a learner during broadcast.
@@ -27,24 +27,24 @@ pub(super) struct Broadcast {
     syncs: VecDeque<(SessionId, Xid)>,
     /// Sync requests that the leader has answered. Each waits until all earlier commits are
     /// applied.
-    answered_syncs: WaitingSyncs,
+    answered_syncs: PendingSyncs,
     /// A local session tracker. Used only by the injected bug in which followers expire sessions.
     sessions: Option<Box<SessionTracker>>,
 }
 
 impl Broadcast {
     /// Applies the synchronized transactions and starts serving in `epoch`.
-    pub(super) fn begin(turn: &mut Turn, epoch: Epoch, committed: Zxid) -> Broadcast {
+    pub(super) fn begin(turn: &mut Context, epoch: Epoch, committed: Zxid) -> Broadcast {
         let mut broadcast = Broadcast {
             committed,
             syncs: VecDeque::new(),
-            answered_syncs: WaitingSyncs::default(),
+            answered_syncs: PendingSyncs::default(),
             sessions: None,
         };
         let before = turn.store.database().last_zxid;
         broadcast.apply_committed(turn);
         if !turn.policy.window_has_what_was_synced {
-            turn.store.leave_out_of_window(before);
+            turn.store.truncate_committed_log(before);
         }
         turn.enter_epoch(epoch);
         if !turn.policy.only_the_leader_expires {
@@ -63,15 +63,15 @@ impl Broadcast {
 
     /// Handles PROPOSAL, COMMIT or INFORM. An observer sends no ACKs, because it receives only
     /// committed transactions.
-    pub(super) fn on_news(
+    pub(super) fn on_update(
         &mut self,
-        turn: &mut Turn,
-        leader: Link,
+        turn: &mut Context,
+        leader: LeaderConnection,
         role: PeerRole,
-        acks: &mut Acks,
-        news: News,
-    ) -> Result<(), Leave> {
-        match (news.proposed, news.committed) {
+        acks: &mut AckQueue,
+        update: TxnUpdate,
+    ) -> Result<(), RoleExitReason> {
+        match (update.proposed, update.committed) {
             (Some(record), None) => acks.log(turn, leader, record),
             (record, Some(commit)) => {
                 if let Some(record) = record {
@@ -87,35 +87,35 @@ impl Broadcast {
     /// immediately; its commit names the designated leader, which avoids an election.
     pub(super) fn commit(
         &mut self,
-        turn: &mut Turn,
-        leader: Link,
+        turn: &mut Context,
+        leader: LeaderConnection,
         role: PeerRole,
         Commit { zxid, designated }: Commit,
-    ) -> Result<(), Leave> {
+    ) -> Result<(), RoleExitReason> {
         let next = turn.store.history().count_through(self.committed);
         let record = turn.store.pending().get(next).filter(|record| record.zxid() == zxid);
-        let record = record.ok_or(Leave::ProtocolError)?;
-        let config = designated.map(|_| brought_by(record).ok_or(Leave::ProtocolError));
+        let record = record.ok_or(RoleExitReason::ProtocolError)?;
+        let config = designated.map(|_| reconfig_of(record).ok_or(RoleExitReason::ProtocolError));
         let config = config.transpose()?;
         let before = core::mem::replace(&mut self.committed, zxid);
-        turn.must(zxid > before, || format!("{zxid} is committed behind {before}"));
+        turn.check_invariant(zxid > before, || format!("{zxid} is committed behind {before}"));
         turn.event(|| Event::Committed { zxid });
         turn.stats.commits += 1;
         self.apply_committed(turn);
         if let Some(config) = config
             && turn.activate(config)
-            && (designated != Some(leader.sid) || turn.acts_as() != role)
+            && (designated != Some(leader.sid) || turn.effective_role() != role)
         {
             let is_known = |sid: &_| turn.members.entry_of(*sid).is_some();
             turn.handover.appointed = designated.filter(is_known);
-            return Err(Leave::Reconfigured);
+            return Err(RoleExitReason::Reconfigured);
         }
         Ok(())
     }
 
     /// Applies committed transactions that are durable locally, and answers the sync requests that
     /// waited for them.
-    pub(super) fn apply_committed(&mut self, turn: &mut Turn) {
+    pub(super) fn apply_committed(&mut self, turn: &mut Context) {
         let tracker = self.sessions.as_deref_mut();
         turn.apply_through(self.committed, tracker, &mut self.answered_syncs);
         turn.maybe_snapshot();
@@ -125,7 +125,12 @@ impl Broadcast {
 /// Local clients.
 impl Broadcast {
     /// Forwards a client request to the leader.
-    pub(super) fn submit(&mut self, turn: &mut Turn, leader: Link, request: &Request) {
+    pub(super) fn submit(
+        &mut self,
+        turn: &mut Context,
+        leader: LeaderConnection,
+        request: &Request,
+    ) {
         if request.op == OpCode::Sync {
             self.syncs.push_back((request.session, request.cxid));
         }
@@ -138,7 +143,7 @@ impl Broadcast {
     }
 
     /// Handles SYNC, the leader's reply to the oldest sync request.
-    pub(super) fn on_sync_answer(&mut self, turn: &mut Turn) {
+    pub(super) fn on_sync_reply(&mut self, turn: &mut Context) {
         if let Some((session, cxid)) = self.syncs.pop_front() {
             self.answered_syncs.push(self.committed, session, cxid);
             self.apply_committed(turn);
@@ -146,23 +151,23 @@ impl Broadcast {
     }
 
     /// Returns when the next locally tracked session may expire.
-    pub(super) fn expiry(&self) -> Option<Mono> {
+    pub(super) fn expiry(&self) -> Option<MonoTime> {
         self.sessions.as_ref().and_then(|sessions| sessions.deadline())
     }
 
     /// Touches a session in the local tracker, if there is one.
-    pub(super) fn touch(&mut self, session: SessionId, timeout_ms: i32, now: Mono) {
+    pub(super) fn touch(&mut self, session: SessionId, timeout_ms: i32, now: MonoTime) {
         if let Some(sessions) = &mut self.sessions {
             sessions.touch(session, timeout_ms, now);
         }
     }
 
     /// Expires the locally tracked sessions that have timed out.
-    pub(super) fn expire_sessions(&mut self, turn: &mut Turn, leader: Link) {
+    pub(super) fn expire_sessions(&mut self, turn: &mut Context, leader: LeaderConnection) {
         let expired = self.sessions.as_mut().map(|sessions| sessions.expire(turn.now.mono));
         for session in expired.into_iter().flatten() {
             turn.milestone(Event::SessionExpired { session });
-            leader.send(turn, &Request::expiry(session).to_packet());
+            leader.send(turn, &Request::expire_session(session).to_packet());
         }
     }
 }

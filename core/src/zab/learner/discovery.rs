@@ -2,15 +2,15 @@
 //!
 //! Source: ZooKeeper's `Learner.connectToLeader`, `registerWithLeader`; Zab's phase 1.
 
-use super::Link;
+use super::LeaderConnection;
 use super::synchronization::Synchronization;
 use crate::config::PeerRole;
 use crate::limits::{LEARNER_CONNECT_TRIES, LEARNER_RETRY_MS};
 use crate::process::{Effect, PortKind};
-use crate::server::Turn;
+use crate::server::Context;
 use crate::storage::Write;
-use crate::trace::{Event, Leave};
-use crate::types::{Epoch, Mono, Ticket};
+use crate::trace::{Event, RoleExitReason};
+use crate::types::{Epoch, MonoTime, WriteSeq};
 use crate::wire::quorum::{LearnerInfo, PROTOCOL_VERSION, PacketKind, QuorumPacket};
 use crate::zab::packet;
 
@@ -18,16 +18,16 @@ use crate::zab::packet;
 #[derive(Clone, Debug, Hash)]
 pub(super) enum Discovery {
     /// Connecting to the leader. `retry_at` is set between attempts.
-    Connecting { tries: u32, retry_at: Option<Mono>, until: Mono },
+    Connecting { tries: u32, retry_at: Option<MonoTime>, until: MonoTime },
     /// FOLLOWERINFO or OBSERVERINFO was sent; waiting for LEADERINFO.
-    Introduced { tries: u32, until: Mono },
+    Registered { tries: u32, until: MonoTime },
     /// Persisting acceptedEpoch. ACKEPOCH is sent once it is durable.
-    Promising { epoch: Epoch, ticket: Ticket },
+    PersistingEpoch { epoch: Epoch, ticket: WriteSeq },
 }
 
 impl Discovery {
     /// Connects to the leader, after a delay if it violated the protocol recently.
-    pub(super) fn begin(turn: &mut Turn, leader: &mut Link) -> Discovery {
+    pub(super) fn begin(turn: &mut Context, leader: &mut LeaderConnection) -> Discovery {
         if let Some(retry_at) = turn.handover.backoff.until(leader.sid, turn.now.mono) {
             let until = retry_at.plus_ms(turn.config.init_limit_ms());
             return Discovery::Connecting { tries: 0, retry_at: Some(retry_at), until };
@@ -38,9 +38,14 @@ impl Discovery {
     }
 
     /// Sends FOLLOWERINFO or OBSERVERINFO with this server's id and acceptedEpoch.
-    pub(super) fn introduce(&mut self, turn: &mut Turn, leader: Link, role: PeerRole) {
+    pub(super) fn register(
+        &mut self,
+        turn: &mut Context,
+        leader: LeaderConnection,
+        role: PeerRole,
+    ) {
         if let Discovery::Connecting { tries, until, .. } = *self {
-            *self = Discovery::Introduced { tries, until };
+            *self = Discovery::Registered { tries, until };
         }
         let kind = match role {
             PeerRole::Participant => PacketKind::FollowerInfo,
@@ -56,21 +61,21 @@ impl Discovery {
     }
 
     /// Handles a failed or closed connection by scheduling a retry, if any are left.
-    pub(super) fn on_down(&mut self, turn: &Turn) -> Result<(), Leave> {
+    pub(super) fn on_disconnected(&mut self, turn: &Context) -> Result<(), RoleExitReason> {
         let now = turn.now.mono;
         // A newly elected leader may not be listening yet. The connection is then refused, or a
         // proxy accepts and closes it. The latter also happens if the leader has died, so those
         // retries get no more time than refused connections.
         let (tries, until) = match *self {
             Discovery::Connecting { tries, until, .. } => (tries, until),
-            Discovery::Introduced { tries, until } => {
+            Discovery::Registered { tries, until } => {
                 let all = u64::from(LEARNER_CONNECT_TRIES) * LEARNER_RETRY_MS;
                 (tries, until.min(now.plus_ms(all)))
             }
-            Discovery::Promising { .. } => return Err(Leave::LeaderLost),
+            Discovery::PersistingEpoch { .. } => return Err(RoleExitReason::LeaderLost),
         };
         if tries >= LEARNER_CONNECT_TRIES || now >= until {
-            return Err(Leave::LeaderUnreachable);
+            return Err(RoleExitReason::LeaderUnreachable);
         }
         *self =
             Discovery::Connecting { tries, retry_at: Some(now.plus_ms(LEARNER_RETRY_MS)), until };
@@ -78,49 +83,55 @@ impl Discovery {
     }
 
     /// Returns the time of the next retry or of the connect timeout.
-    pub(super) fn deadline(&self) -> Option<Mono> {
+    pub(super) fn deadline(&self) -> Option<MonoTime> {
         match self {
             Discovery::Connecting { retry_at, until, .. } => {
                 Some(retry_at.map_or(*until, |retry_at| retry_at.min(*until)))
             }
-            Discovery::Introduced { .. } | Discovery::Promising { .. } => None,
+            Discovery::Registered { .. } | Discovery::PersistingEpoch { .. } => None,
         }
     }
 
     /// Returns whether the learner is waiting to retry the connection.
-    pub(super) fn is_redialing(&self) -> bool {
+    pub(super) fn is_reconnecting(&self) -> bool {
         matches!(self, Discovery::Connecting { retry_at: Some(_), .. })
     }
 
     /// Retries the connection, or fails if the leader has timed out.
-    pub(super) fn on_timer(&mut self, turn: &mut Turn, leader: &mut Link) -> Result<(), Leave> {
+    pub(super) fn on_timer(
+        &mut self,
+        turn: &mut Context,
+        leader: &mut LeaderConnection,
+    ) -> Result<(), RoleExitReason> {
         match self {
             Discovery::Connecting { tries, retry_at, until } => {
                 if turn.now.mono >= *until {
-                    return Err(Leave::LeaderUnreachable);
+                    return Err(RoleExitReason::LeaderUnreachable);
                 }
                 *tries += 1;
                 *retry_at = connect(turn, leader, *tries);
                 Ok(())
             }
-            Discovery::Introduced { .. } | Discovery::Promising { .. } => Err(Leave::LeaderSilent),
+            Discovery::Registered { .. } | Discovery::PersistingEpoch { .. } => {
+                Err(RoleExitReason::LeaderSilent)
+            }
         }
     }
 
     /// Handles LEADERINFO. The new acceptedEpoch is persisted before ACKEPOCH is sent.
     pub(super) fn on_leader_info(
         &mut self,
-        turn: &mut Turn,
-        leader: Link,
+        turn: &mut Context,
+        leader: LeaderConnection,
         packet: &QuorumPacket,
-    ) -> Result<Option<Synchronization>, Leave> {
-        let Discovery::Introduced { .. } = self else { return Err(Leave::ProtocolError) };
+    ) -> Result<Option<Synchronization>, RoleExitReason> {
+        let Discovery::Registered { .. } = self else { return Err(RoleExitReason::ProtocolError) };
         let (epoch, accepted) = (packet.zxid.epoch(), turn.store.epochs().accepted);
         if epoch > Epoch::MAX {
-            return Err(Leave::ProtocolError);
+            return Err(RoleExitReason::ProtocolError);
         }
         if epoch < accepted && turn.policy.keeps_promises {
-            return Err(Leave::OldEpoch);
+            return Err(RoleExitReason::OldEpoch);
         }
         if epoch <= accepted {
             // The epoch was already accepted: synchronize, but do not count toward the quorum
@@ -128,13 +139,17 @@ impl Discovery {
             return Ok(Some(Synchronization::begin(turn, leader, epoch, None)));
         }
         let ticket = turn.persist(Write::SetAcceptedEpoch(epoch));
-        *self = Discovery::Promising { epoch, ticket };
+        *self = Discovery::PersistingEpoch { epoch, ticket };
         Ok(self.on_persisted(turn, leader))
     }
 
     /// Sends ACKEPOCH and starts synchronization once acceptedEpoch is durable.
-    pub(super) fn on_persisted(&self, turn: &mut Turn, leader: Link) -> Option<Synchronization> {
-        let Discovery::Promising { epoch, ticket } = *self else { return None };
+    pub(super) fn on_persisted(
+        &self,
+        turn: &mut Context,
+        leader: LeaderConnection,
+    ) -> Option<Synchronization> {
+        let Discovery::PersistingEpoch { epoch, ticket } = *self else { return None };
         if !turn.store.is_durable(ticket) && turn.policy.promise_waits_for_sync {
             return None;
         }
@@ -145,17 +160,18 @@ impl Discovery {
 }
 
 /// Connects to the leader. Returns the time of the next attempt if its address is unknown.
-fn connect(turn: &mut Turn, leader: &mut Link, tries: u32) -> Option<Mono> {
+fn connect(turn: &mut Context, leader: &mut LeaderConnection, tries: u32) -> Option<MonoTime> {
     let members = &turn.members;
     // Every second attempt uses the address that the leader advertises, in case it has moved.
-    let own_word = members.strangers().own_word_of(leader.sid).filter(|_| tries.is_multiple_of(2));
-    let own_word = own_word.filter(|entry| !entry.quorum.is_wildcard());
-    let Some(entry) = own_word.or_else(|| members.entry_of(leader.sid)) else {
+    let advertised =
+        members.peer_configs().advertised_entry(leader.sid).filter(|_| tries.is_multiple_of(2));
+    let advertised = advertised.filter(|entry| !entry.quorum.is_wildcard());
+    let Some(entry) = advertised.or_else(|| members.entry_of(leader.sid)) else {
         // The only peers that knew the leader's address have disconnected.
         return Some(turn.now.mono.plus_ms(LEARNER_RETRY_MS));
     };
     let addr = entry.quorum.clone();
-    leader.conn = turn.take_conn();
+    leader.conn = turn.next_conn_id();
     turn.push(Effect::Connect { conn: leader.conn, port: PortKind::Quorum, addr });
     None
 }

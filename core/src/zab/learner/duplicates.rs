@@ -5,14 +5,14 @@
 //! - Since 3.9.0, `PrepRequestProcessor` answers a write that it cannot parse with an error
 //!   transaction that reuses the previous zxid, which is `(e,0)` at the start of an epoch.
 
-use super::news::record_of;
+use super::txn_update::decode_record;
 use crate::txn::Txn;
 use crate::types::Zxid;
 use crate::wire::quorum::{PacketKind, QuorumPacket};
 
 /// Detects redundant packets on one connection to the leader.
 #[derive(Clone, Copy, Debug, Hash, Default)]
-pub(super) struct Duplicates {
+pub(super) struct DuplicateFilter {
     /// The zxids that the learner is known to hold when synchronization begins, inclusive.
     held: Option<(Zxid, Zxid)>,
     /// The zxid of the last error transaction that was skipped.
@@ -21,7 +21,7 @@ pub(super) struct Duplicates {
     commit: Option<Zxid>,
 }
 
-impl Duplicates {
+impl DuplicateFilter {
     /// Records that synchronization starts from `base`. A snapshot contains all earlier
     /// transactions. A log is only known to contain those of `base`'s epoch: it may have diverged
     /// in an earlier one.
@@ -31,14 +31,15 @@ impl Duplicates {
     }
 
     /// Returns whether `packet` must be skipped. `last_held` is the learner's last zxid.
-    pub(super) fn skips(&mut self, packet: &QuorumPacket, last_held: Zxid) -> bool {
+    pub(super) fn should_skip(&mut self, packet: &QuorumPacket, last_held: Zxid) -> bool {
         let zxid = packet.zxid;
         let is_held = self.held.is_some_and(|(first, last)| (first..=last).contains(&zxid));
         match packet.kind {
             PacketKind::Proposal | PacketKind::Inform | PacketKind::InformAndActivate => {
                 let is_reused =
                     zxid == last_held || (zxid.counter() == 0 && !zxid.follows(last_held));
-                let is_error = || record_of(packet).is_ok_and(|it| matches!(it.txn, Txn::Error(_)));
+                let is_error =
+                    || decode_record(packet).is_ok_and(|it| matches!(it.txn, Txn::Error(_)));
                 if is_reused && is_error() {
                     self.error = Some(zxid);
                     return true;

@@ -4,46 +4,46 @@
 //! A learner acknowledges only durable state. Source: ZooKeeper's `Learner`, `Follower` and
 //! `Observer`.
 
-mod adoption;
+mod awaiting_up_to_date;
 mod broadcast;
 mod discovery;
 mod duplicates;
-mod news;
-mod signs;
 mod synchronization;
+mod touches;
+mod txn_update;
 
 use alloc::format;
 
 use crate::config::{Config, PeerRole};
 use crate::process::Effect;
 use crate::request::Request;
-use crate::server::Turn;
-use crate::trace::{Event, Leave, Phase};
+use crate::server::Context;
+use crate::trace::{Event, Phase, RoleExitReason};
 use crate::tree::Database;
-use crate::types::{ConnId, Mono, ServerId, SessionId, Ticket, Zxid};
-use crate::view::Alarm;
+use crate::types::{ConnId, MonoTime, ServerId, SessionId, WriteSeq, Zxid};
+use crate::view::TimerKind;
 use crate::wire::quorum::{PacketKind, QuorumPacket, RevalidateReply, RevalidateRequest};
 use crate::zab::packet;
-use adoption::Adoption;
+use awaiting_up_to_date::AwaitingUpToDate;
 use broadcast::Broadcast;
 use discovery::Discovery;
-use duplicates::Duplicates;
-use news::{Acks, News};
-use signs::SignsOfLife;
+use duplicates::DuplicateFilter;
 use synchronization::Synchronization;
+use touches::SessionTouches;
+use txn_update::{AckQueue, TxnUpdate};
 
 /// A server in the FOLLOWING or OBSERVING state.
 #[derive(Clone, Debug, Hash)]
 pub struct Learner {
     phase: LearnerPhase,
-    leader: Link,
+    leader: LeaderConnection,
     /// The configured role, or observer if the server has lost its history.
     role: PeerRole,
     /// When data last arrived from the leader.
-    last_heard: Mono,
-    acks: Acks,
-    signs: SignsOfLife,
-    duplicates: Duplicates,
+    last_heard: MonoTime,
+    acks: AckQueue,
+    touches: SessionTouches,
+    duplicates: DuplicateFilter,
 }
 
 /// The learner's current Zab phase.
@@ -54,45 +54,49 @@ enum LearnerPhase {
     /// Receiving the missing history, up to NEWLEADER.
     Synchronization(Synchronization),
     /// Persisting the history, acknowledging NEWLEADER and waiting for UPTODATE.
-    Adoption(Adoption),
+    AwaitingUpToDate(AwaitingUpToDate),
     /// Serving clients.
     Broadcast(Broadcast),
 }
 
 /// The connection to the leader.
 #[derive(Clone, Copy, Debug, Hash)]
-struct Link {
+struct LeaderConnection {
     sid: ServerId,
     conn: ConnId,
 }
 
-impl Link {
-    fn send(self, turn: &mut Turn, packet: &QuorumPacket) {
+impl LeaderConnection {
+    fn send(self, turn: &mut Context, packet: &QuorumPacket) {
         turn.send(self.conn, self.sid, packet);
     }
 }
 
 impl Learner {
     /// Starts following or observing `leader` after an election.
-    pub fn start(turn: &mut Turn, leader: ServerId) -> Learner {
+    pub fn start(turn: &mut Context, leader: ServerId) -> Learner {
         turn.milestone(Event::PhaseEntered { phase: Phase::Discovery });
-        let role = turn.acts_as();
-        let signs = SignsOfLife::begin(turn);
-        let mut leader = Link { sid: leader, conn: ConnId(0) };
+        let role = turn.effective_role();
+        let touches = SessionTouches::begin(turn);
+        let mut leader = LeaderConnection { sid: leader, conn: ConnId(0) };
         let phase = LearnerPhase::Discovery(Discovery::begin(turn, &mut leader));
-        let (acks, duplicates) = (Acks::default(), Duplicates::default());
-        Learner { phase, leader, role, last_heard: turn.now.mono, acks, signs, duplicates }
+        let (acks, duplicates) = (AckQueue::default(), DuplicateFilter::default());
+        Learner { phase, leader, role, last_heard: turn.now.mono, acks, touches, duplicates }
     }
 
     /// Stops the learner and disconnects from the leader.
-    pub fn stop(&mut self, turn: &mut Turn) {
-        self.signs.leave_untold(turn);
+    pub fn stop(&mut self, turn: &mut Context) {
+        self.touches.save_unconfirmed(turn);
         turn.push(Effect::Disconnect { conn: self.leader.conn });
     }
 
     /// Dispatches a packet from the leader according to the current phase.
-    fn take(&mut self, turn: &mut Turn, packet: &QuorumPacket) -> Result<(), Leave> {
-        use LearnerPhase::{Adoption, Broadcast, Discovery, Synchronization};
+    fn dispatch(
+        &mut self,
+        turn: &mut Context,
+        packet: &QuorumPacket,
+    ) -> Result<(), RoleExitReason> {
+        use LearnerPhase::{AwaitingUpToDate, Broadcast, Discovery, Synchronization};
         use PacketKind as Kind;
         let (leader, role, acks) = (self.leader, self.role, &mut self.acks);
         match (&mut self.phase, packet.kind) {
@@ -103,39 +107,42 @@ impl Learner {
             }
             (Synchronization(phase), Kind::Diff | Kind::Trunc | Kind::Snap) => {
                 phase.on_header(turn, packet)?;
-                if !turn.plays_known_bug() {
+                if !turn.has_injected_bug() {
                     self.duplicates.start_from(phase.last(), packet.kind == Kind::Snap);
                 }
             }
             (Synchronization(phase), Kind::NewLeader) => {
-                self.phase = Adoption(phase.adopt(turn, leader, acks, packet)?);
+                self.phase = AwaitingUpToDate(phase.on_new_leader(turn, leader, acks, packet)?);
             }
-            (Adoption(phase), Kind::UpToDate) => {
-                self.phase = Broadcast(phase.finish(turn, leader, role, acks, &mut self.signs)?);
+            (AwaitingUpToDate(phase), Kind::UpToDate) => {
+                self.phase =
+                    Broadcast(phase.finish(turn, leader, role, acks, &mut self.touches)?);
                 turn.handover.failed_syncs = Default::default();
             }
-            (Synchronization(phase), kind) if News::is_in(kind) => {
-                phase.on_news(turn, leader, News::read(packet)?)?;
+            (Synchronization(phase), kind) if TxnUpdate::is_carried_by(kind) => {
+                phase.on_update(turn, leader, TxnUpdate::decode(packet)?)?;
             }
-            (Adoption(phase), kind) if News::is_in(kind) => phase.on_news(News::read(packet)?)?,
-            (Broadcast(phase), kind) if News::is_in(kind) => {
-                phase.on_news(turn, leader, role, acks, News::read(packet)?)?;
+            (AwaitingUpToDate(phase), kind) if TxnUpdate::is_carried_by(kind) => {
+                phase.on_update(TxnUpdate::decode(packet)?)?
             }
-            (Synchronization(_) | Adoption(_), Kind::Ping) => {}
+            (Broadcast(phase), kind) if TxnUpdate::is_carried_by(kind) => {
+                phase.on_update(turn, leader, role, acks, TxnUpdate::decode(packet)?)?;
+            }
+            (Synchronization(_) | AwaitingUpToDate(_), Kind::Ping) => {}
             (Broadcast(_), Kind::Ping) => {
-                leader.send(turn, &packet::pong(packet.zxid, self.signs.take_new()));
+                leader.send(turn, &packet::pong(packet.zxid, self.touches.take_pending()));
             }
             (Broadcast(_), Kind::Revalidate) => {
                 let reply = packet.require_data().and_then(RevalidateReply::decode);
-                turn.on_revalidated(&reply.map_err(|_| Leave::ProtocolError)?);
+                turn.on_revalidated(&reply.map_err(|_| RoleExitReason::ProtocolError)?);
             }
-            (Broadcast(phase), Kind::Sync) if phase.awaits_sync() => phase.on_sync_answer(turn),
+            (Broadcast(phase), Kind::Sync) if phase.awaits_sync() => phase.on_sync_reply(turn),
             // These carry no history, and ZooKeeper's learners ignore them too.
-            (Synchronization(_) | Adoption(_), Kind::Revalidate | Kind::Sync)
+            (Synchronization(_) | AwaitingUpToDate(_), Kind::Revalidate | Kind::Sync)
             | (Broadcast(_), Kind::Sync | Kind::UpToDate) => {
                 turn.report_ignored(leader.sid, self.phase(), &packet::describe(packet));
             }
-            _ => return Err(Leave::ProtocolError),
+            _ => return Err(RoleExitReason::ProtocolError),
         }
         Ok(())
     }
@@ -144,15 +151,15 @@ impl Learner {
 /// The connection to the leader.
 impl Learner {
     /// Returns whether `conn` is the connection to the leader.
-    pub fn is_on(&self, conn: ConnId) -> bool {
+    pub fn is_leader_connection(&self, conn: ConnId) -> bool {
         self.leader.conn == conn
     }
 
     /// Registers with the leader once the connection is established.
-    pub fn on_up(&mut self, turn: &mut Turn) {
+    pub fn on_connected(&mut self, turn: &mut Context) {
         self.last_heard = turn.now.mono;
         if let LearnerPhase::Discovery(discovery) = &mut self.phase {
-            discovery.introduce(turn, self.leader, self.role);
+            discovery.register(turn, self.leader, self.role);
         }
     }
 
@@ -160,22 +167,22 @@ impl Learner {
     ///
     /// # Errors
     /// Returns the reason if the learner must stop.
-    pub fn on_down(&mut self, turn: &Turn) -> Result<(), Leave> {
+    pub fn on_disconnected(&mut self, turn: &Context) -> Result<(), RoleExitReason> {
         match &mut self.phase {
-            LearnerPhase::Discovery(discovery) => discovery.on_down(turn),
+            LearnerPhase::Discovery(discovery) => discovery.on_disconnected(turn),
             LearnerPhase::Synchronization(_)
-            | LearnerPhase::Adoption(_)
-            | LearnerPhase::Broadcast(_) => Err(Leave::LeaderLost),
+            | LearnerPhase::AwaitingUpToDate(_)
+            | LearnerPhase::Broadcast(_) => Err(RoleExitReason::LeaderLost),
         }
     }
 
     /// Records that data arrived from the leader.
-    pub fn on_heard(&mut self, now: Mono) {
+    pub fn on_leader_activity(&mut self, now: MonoTime) {
         self.last_heard = now;
     }
 
     /// Returns whether the leader, which pings twice per tick, has been silent for a full tick.
-    pub fn is_out_of_touch(&self, turn: &Turn) -> bool {
+    pub fn is_leader_silent(&self, turn: &Context) -> bool {
         turn.now.mono >= self.last_heard.plus_ms(u64::from(turn.config.tick_time_ms))
     }
 
@@ -183,11 +190,15 @@ impl Learner {
     ///
     /// # Errors
     /// Returns the reason if the learner must stop.
-    pub fn on_packet(&mut self, turn: &mut Turn, packet: &QuorumPacket) -> Result<(), Leave> {
+    pub fn on_packet(
+        &mut self,
+        turn: &mut Context,
+        packet: &QuorumPacket,
+    ) -> Result<(), RoleExitReason> {
         let (from, kind, zxid) = (self.leader.sid, packet.kind, packet.zxid);
         turn.event(|| Event::PacketReceived { from, kind, zxid });
         if let LearnerPhase::Synchronization(synchronization) = &mut self.phase
-            && synchronization.puts_off(packet)
+            && synchronization.defer_if_truncating(packet)
         {
             return Ok(());
         }
@@ -195,47 +206,47 @@ impl Learner {
     }
 
     /// Dispatches a packet unless it is a duplicate, and reports protocol errors.
-    fn process(&mut self, turn: &mut Turn, packet: &QuorumPacket) -> Result<(), Leave> {
-        let last_held = self.last_held(turn);
-        if self.duplicates.skips(packet, last_held) {
+    fn process(&mut self, turn: &mut Context, packet: &QuorumPacket) -> Result<(), RoleExitReason> {
+        let last_held = self.last_received(turn);
+        if self.duplicates.should_skip(packet, last_held) {
             if let (PacketKind::Proposal, LearnerPhase::Broadcast(_)) = (packet.kind, &self.phase)
                 && packet.zxid <= last_held
             {
                 // ZooKeeper's leader expects an ACK for every proposal.
-                self.acks.give(turn, self.leader, turn.store.issued(), packet.zxid);
+                self.acks.enqueue(turn, self.leader, turn.store.last_issued(), packet.zxid);
             }
             return Ok(());
         }
-        match self.take(turn, packet) {
-            Err(Leave::ProtocolError) => {
+        match self.dispatch(turn, packet) {
+            Err(RoleExitReason::ProtocolError) => {
                 let mut what = packet::describe(packet);
                 if packet.kind == PacketKind::NewLeader
-                    && let Err(error) = synchronization::config_of(packet)
+                    && let Err(error) = synchronization::parse_config(packet)
                 {
                     what = format!("{what} (unsupported configuration: {error})");
                 }
                 Err(self.reject(turn, &format!("{what}, local history ends at {last_held}")))
             }
-            Err(Leave::CannotCut) => {
+            Err(RoleExitReason::CannotCut) => {
                 count_failed_sync(turn);
-                Err(Leave::CannotCut)
+                Err(RoleExitReason::CannotCut)
             }
             outcome => outcome,
         }
     }
 
     /// Reports the leader's protocol violation and returns the exit reason.
-    pub fn reject(&self, turn: &mut Turn, what: &str) -> Leave {
+    pub fn reject(&self, turn: &mut Context, what: &str) -> RoleExitReason {
         turn.report_protocol_error(self.leader.sid, self.phase(), what, true);
         count_failed_sync(turn);
-        Leave::ProtocolError
+        RoleExitReason::ProtocolError
     }
 
     /// Returns the last received zxid, logged or buffered.
-    fn last_held(&self, turn: &Turn) -> Zxid {
+    fn last_received(&self, turn: &Context) -> Zxid {
         match &self.phase {
             LearnerPhase::Synchronization(synchronization) => synchronization.last(),
-            LearnerPhase::Adoption(adoption) => adoption.last(),
+            LearnerPhase::AwaitingUpToDate(adoption) => adoption.last(),
             LearnerPhase::Discovery(_) | LearnerPhase::Broadcast(_) => turn.store.last_logged(),
         }
     }
@@ -244,20 +255,24 @@ impl Learner {
     ///
     /// # Errors
     /// `ProtocolError` if no snapshot was expected.
-    pub fn on_snapshot(&mut self, turn: &mut Turn, database: Database) -> Result<(), Leave> {
+    pub fn on_snapshot(
+        &mut self,
+        turn: &mut Context,
+        database: Database,
+    ) -> Result<(), RoleExitReason> {
         let outcome = match &mut self.phase {
             LearnerPhase::Synchronization(phase) => phase.on_snapshot(turn, database),
-            LearnerPhase::Discovery(_) | LearnerPhase::Adoption(_) | LearnerPhase::Broadcast(_) => {
-                Err(Leave::ProtocolError)
-            }
+            LearnerPhase::Discovery(_)
+            | LearnerPhase::AwaitingUpToDate(_)
+            | LearnerPhase::Broadcast(_) => Err(RoleExitReason::ProtocolError),
         };
         outcome.map_err(|_| self.reject(turn, "a snapshot"))
     }
 }
 
 /// Counts a failed attempt to follow the leader of the accepted epoch.
-fn count_failed_sync(turn: &mut Turn) {
-    if turn.plays_known_bug() {
+fn count_failed_sync(turn: &mut Context) {
+    if turn.has_injected_bug() {
         return;
     }
     let (epoch, (counted, count)) = (turn.store.epochs().accepted, turn.handover.failed_syncs);
@@ -268,12 +283,12 @@ fn count_failed_sync(turn: &mut Turn) {
 /// Timers and disk completions.
 impl Learner {
     /// Returns when [`Learner::on_timer`] must be called next.
-    pub fn deadline(&self, config: &Config) -> Mono {
+    pub fn deadline(&self, config: &Config) -> MonoTime {
         match &self.phase {
             LearnerPhase::Discovery(discovery) => {
                 discovery.deadline().unwrap_or(self.last_heard.plus_ms(config.init_limit_ms()))
             }
-            LearnerPhase::Synchronization(_) | LearnerPhase::Adoption(_) => {
+            LearnerPhase::Synchronization(_) | LearnerPhase::AwaitingUpToDate(_) => {
                 self.last_heard.plus_ms(config.init_limit_ms())
             }
             LearnerPhase::Broadcast(broadcast) => {
@@ -284,14 +299,14 @@ impl Learner {
     }
 
     /// Returns the kind of timer that fires at the next deadline.
-    pub fn alarm(&self, config: &Config) -> Alarm {
+    pub fn timer_kind(&self, config: &Config) -> TimerKind {
         match &self.phase {
             LearnerPhase::Broadcast(phase) if phase.expiry() == Some(self.deadline(config)) => {
-                Alarm::Expire
+                TimerKind::Expire
             }
-            LearnerPhase::Broadcast(_) => Alarm::Silence,
-            _ if self.is_redialing() => Alarm::Redial,
-            _ => Alarm::Join,
+            LearnerPhase::Broadcast(_) => TimerKind::Silence,
+            _ if self.is_reconnecting() => TimerKind::Redial,
+            _ => TimerKind::Join,
         }
     }
 
@@ -299,7 +314,7 @@ impl Learner {
     ///
     /// # Errors
     /// Returns the reason if the learner must stop.
-    pub fn on_timer(&mut self, turn: &mut Turn) -> Result<(), Leave> {
+    pub fn on_timer(&mut self, turn: &mut Context) -> Result<(), RoleExitReason> {
         if let LearnerPhase::Broadcast(broadcast) = &mut self.phase {
             broadcast.expire_sessions(turn, self.leader);
         }
@@ -309,13 +324,13 @@ impl Learner {
         match &mut self.phase {
             LearnerPhase::Discovery(discovery) => discovery.on_timer(turn, &mut self.leader),
             LearnerPhase::Synchronization(_)
-            | LearnerPhase::Adoption(_)
-            | LearnerPhase::Broadcast(_) => Err(Leave::LeaderSilent),
+            | LearnerPhase::AwaitingUpToDate(_)
+            | LearnerPhase::Broadcast(_) => Err(RoleExitReason::LeaderSilent),
         }
     }
 
     /// Handles completed disk writes and sends the ACKs that waited for them.
-    pub fn on_persisted(&mut self, turn: &mut Turn) {
+    pub fn on_persisted(&mut self, turn: &mut Context) {
         self.acks.release(turn, self.leader);
         match &mut self.phase {
             LearnerPhase::Discovery(discovery) => {
@@ -324,12 +339,12 @@ impl Learner {
                 }
             }
             LearnerPhase::Synchronization(synchronization) => {
-                if synchronization.take_in_parts(turn, self.leader) {
+                if synchronization.apply_durable_chunks(turn, self.leader) {
                     // Reads were paused locally, so the silence does not count against the leader.
                     self.last_heard = turn.now.mono;
                 }
             }
-            LearnerPhase::Adoption(adoption) => adoption.acknowledge(turn, self.leader),
+            LearnerPhase::AwaitingUpToDate(adoption) => adoption.acknowledge(turn, self.leader),
             LearnerPhase::Broadcast(broadcast) => broadcast.apply_committed(turn),
         }
     }
@@ -338,7 +353,11 @@ impl Learner {
     ///
     /// # Errors
     /// Returns the reason if the learner must stop.
-    pub fn on_reloaded(&mut self, turn: &mut Turn, ticket: Ticket) -> Result<(), Leave> {
+    pub fn on_reloaded(
+        &mut self,
+        turn: &mut Context,
+        ticket: WriteSeq,
+    ) -> Result<(), RoleExitReason> {
         if let LearnerPhase::Synchronization(synchronization) = &mut self.phase {
             let deferred = synchronization.on_reloaded(turn, ticket);
             for packet in deferred.inspect_err(|_| count_failed_sync(turn))? {
@@ -352,20 +371,20 @@ impl Learner {
 /// Local clients.
 impl Learner {
     /// Forwards a client request to the leader.
-    pub fn submit(&mut self, turn: &mut Turn, request: &Request) {
+    pub fn submit(&mut self, turn: &mut Context, request: &Request) {
         if let LearnerPhase::Broadcast(broadcast) = &mut self.phase {
             broadcast.submit(turn, self.leader, request);
         }
     }
 
     /// Asks the leader to revalidate the session of a reconnecting client.
-    pub fn revalidate(&mut self, turn: &mut Turn, asked: &RevalidateRequest) {
-        self.leader.send(turn, &packet::revalidate(asked));
+    pub fn revalidate(&mut self, turn: &mut Context, request: &RevalidateRequest) {
+        self.leader.send(turn, &packet::revalidate(request));
     }
 
     /// Records client activity on a session, to be reported to the leader.
-    pub fn on_sign(&mut self, turn: &mut Turn, session: SessionId, timeout_ms: i32) {
-        self.signs.add(turn, self.leader, session, timeout_ms);
+    pub fn on_touch(&mut self, turn: &mut Context, session: SessionId, timeout_ms: i32) {
+        self.touches.add(turn, self.leader, session, timeout_ms);
         if let LearnerPhase::Broadcast(broadcast) = &mut self.phase {
             broadcast.touch(session, timeout_ms, turn.now.mono);
         }
@@ -388,7 +407,9 @@ impl Learner {
     pub fn phase(&self) -> Phase {
         match self.phase {
             LearnerPhase::Discovery(_) => Phase::Discovery,
-            LearnerPhase::Synchronization(_) | LearnerPhase::Adoption(_) => Phase::Synchronization,
+            LearnerPhase::Synchronization(_) | LearnerPhase::AwaitingUpToDate(_) => {
+                Phase::Synchronization
+            }
             LearnerPhase::Broadcast(_) => Phase::Broadcast,
         }
     }
@@ -399,12 +420,12 @@ impl Learner {
             LearnerPhase::Broadcast(broadcast) => Some(broadcast.committed()),
             LearnerPhase::Discovery(_)
             | LearnerPhase::Synchronization(_)
-            | LearnerPhase::Adoption(_) => None,
+            | LearnerPhase::AwaitingUpToDate(_) => None,
         }
     }
 
     /// Returns whether the learner is waiting to retry its connection to the leader.
-    pub fn is_redialing(&self) -> bool {
-        matches!(&self.phase, LearnerPhase::Discovery(discovery) if discovery.is_redialing())
+    pub fn is_reconnecting(&self) -> bool {
+        matches!(&self.phase, LearnerPhase::Discovery(discovery) if discovery.is_reconnecting())
     }
 }

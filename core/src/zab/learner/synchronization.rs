@@ -10,18 +10,18 @@ use alloc::collections::VecDeque;
 use alloc::string::String;
 use alloc::vec::Vec;
 
-use super::Link;
-use super::adoption::Adoption;
-use super::news::{Acks, News, check_next};
+use super::LeaderConnection;
+use super::awaiting_up_to_date::AwaitingUpToDate;
+use super::txn_update::{AckQueue, TxnUpdate, check_next};
 use crate::config::{ConfigError, Ensemble};
-use crate::limits::{FAILED_SYNCS_MAX, HISTORY_PARTS_MAX};
+use crate::limits::{FAILED_SYNCS_MAX, HISTORY_CHUNKS_MAX};
 use crate::process::Effect;
-use crate::server::Turn;
+use crate::server::Context;
 use crate::storage::Write;
-use crate::trace::{Event, Leave, Phase, SyncMode};
+use crate::trace::{Event, Phase, RoleExitReason, SyncMode};
 use crate::tree::Database;
 use crate::txn::LogRecord;
-use crate::types::{Epoch, Ticket, Zxid};
+use crate::types::{Epoch, WriteSeq, Zxid};
 use crate::wire::quorum::{PacketKind, QuorumPacket};
 use crate::zab::packet;
 
@@ -38,14 +38,14 @@ pub(super) struct Synchronization {
     incoming: Option<Database>,
     snapshot_zxid: Zxid,
     /// Set while the log is truncated and the database reloaded. Packets are deferred meanwhile.
-    reloading: Option<Ticket>,
-    put_off: Vec<QuorumPacket>,
+    reloading: Option<WriteSeq>,
+    deferred: Vec<QuorumPacket>,
     committed: Vec<LogRecord>,
     /// The total size of `committed`, in bytes.
-    aside: u64,
+    buffered_bytes: u64,
     proposed: VecDeque<LogRecord>,
     /// The last write of each logged chunk that is not durable yet.
-    parts: VecDeque<Ticket>,
+    pending_chunks: VecDeque<WriteSeq>,
 }
 
 impl Synchronization {
@@ -56,8 +56,8 @@ impl Synchronization {
     /// failures the learner reports the zxid -1 to force a snapshot; such an ACKEPOCH does not
     /// count toward a quorum.
     pub(super) fn begin(
-        turn: &mut Turn,
-        leader: Link,
+        turn: &mut Context,
+        leader: LeaderConnection,
         epoch: Epoch,
         current: Option<Epoch>,
     ) -> Synchronization {
@@ -76,11 +76,11 @@ impl Synchronization {
             incoming: None,
             snapshot_zxid: Zxid::ZERO,
             reloading: None,
-            put_off: Vec::new(),
+            deferred: Vec::new(),
             committed: Vec::new(),
-            aside: 0,
+            buffered_bytes: 0,
             proposed: VecDeque::new(),
-            parts: VecDeque::new(),
+            pending_chunks: VecDeque::new(),
         }
     }
 
@@ -90,9 +90,9 @@ impl Synchronization {
     }
 
     /// Queues `packet` if a truncation is in progress. Returns whether it was queued.
-    pub(super) fn puts_off(&mut self, packet: &QuorumPacket) -> bool {
+    pub(super) fn defer_if_truncating(&mut self, packet: &QuorumPacket) -> bool {
         if self.reloading.is_some() {
-            self.put_off.push(packet.clone());
+            self.deferred.push(packet.clone());
         }
         self.reloading.is_some()
     }
@@ -100,26 +100,26 @@ impl Synchronization {
     /// Handles DIFF, TRUNC or SNAP, which selects the synchronization mode.
     pub(super) fn on_header(
         &mut self,
-        turn: &mut Turn,
+        turn: &mut Context,
         packet: &QuorumPacket,
-    ) -> Result<(), Leave> {
+    ) -> Result<(), RoleExitReason> {
         let mode = match packet.kind {
             PacketKind::Diff => SyncMode::Diff,
             PacketKind::Trunc => SyncMode::Trunc,
             _ => SyncMode::Snap,
         };
         if mode == SyncMode::Diff && !turn.policy.counts_what_is_logged {
-            turn.store.claim(packet.zxid);
+            turn.store.set_last_logged(packet.zxid);
         }
         let is_possible = match mode {
             SyncMode::Snap => packet.zxid.epoch() <= self.epoch,
             SyncMode::Diff => !self.wants_snapshot,
             SyncMode::Trunc => {
-                !self.wants_snapshot && (packet.zxid <= self.last || turn.plays_known_bug())
+                !self.wants_snapshot && (packet.zxid <= self.last || turn.has_injected_bug())
             }
         };
         if self.mode.replace(mode).is_some() || !is_possible {
-            return Err(Leave::ProtocolError);
+            return Err(RoleExitReason::ProtocolError);
         }
         match mode {
             SyncMode::Diff => {}
@@ -130,8 +130,8 @@ impl Synchronization {
             SyncMode::Trunc => {
                 // The oldest snapshot contains uncommitted transactions, so truncation is
                 // impossible. The disk is unchanged, and the leader sends a snapshot on reconnect.
-                if packet.zxid < turn.store.oldest() {
-                    return Err(Leave::CannotCut);
+                if packet.zxid < turn.store.oldest_snapshot() {
+                    return Err(RoleExitReason::CannotCut);
                 }
                 self.last = packet.zxid;
                 turn.persist(Write::Truncate { after: packet.zxid });
@@ -144,42 +144,42 @@ impl Synchronization {
     /// Completes a truncation after the database was reloaded. Returns the deferred packets.
     pub(super) fn on_reloaded(
         &mut self,
-        turn: &mut Turn,
-        ticket: Ticket,
-    ) -> Result<Vec<QuorumPacket>, Leave> {
+        turn: &mut Context,
+        ticket: WriteSeq,
+    ) -> Result<Vec<QuorumPacket>, RoleExitReason> {
         if self.reloading != Some(ticket) {
             return Ok(Vec::new());
         }
         self.reloading = None;
-        if self.last < turn.store.oldest() {
+        if self.last < turn.store.oldest_snapshot() {
             // The required snapshots were purged after the check in `on_header`.
-            return Err(Leave::CannotCut);
+            return Err(RoleExitReason::CannotCut);
         }
         let after = turn.store.database().last_zxid;
         // A ZooKeeper leader uses `(e,0)` for the last transaction before its epoch. Any other zxid
         // that is not in the log means that this server would miss a transaction.
         if after < self.last && self.last.counter() != 0 {
-            return Err(Leave::CannotCut);
+            return Err(RoleExitReason::CannotCut);
         }
         turn.milestone(Event::Truncated { after });
-        Ok(core::mem::take(&mut self.put_off))
+        Ok(core::mem::take(&mut self.deferred))
     }
 
     /// Buffers the snapshot that follows SNAP.
     pub(super) fn on_snapshot(
         &mut self,
-        turn: &mut Turn,
+        turn: &mut Context,
         mut database: Database,
-    ) -> Result<(), Leave> {
+    ) -> Result<(), RoleExitReason> {
         if self.mode != Some(SyncMode::Snap) || self.incoming.is_some() {
-            return Err(Leave::ProtocolError);
+            return Err(RoleExitReason::ProtocolError);
         }
         database.last_zxid = self.snapshot_zxid;
         if !turn.policy.counts_users_of_lists {
-            database.tree.miscount_lists();
+            database.tree.corrupt_acl_ref_counts();
         }
         if !turn.policy.keeps_snap_aside {
-            turn.store.take_over(database.clone());
+            turn.store.replace_without_persisting(database.clone());
         }
         self.incoming = Some(database);
         Ok(())
@@ -187,25 +187,25 @@ impl Synchronization {
 
     /// Buffers a proposal or commit received before NEWLEADER. Reconfigurations are not activated
     /// here, because NEWLEADER carries the resulting configuration.
-    pub(super) fn on_news(
+    pub(super) fn on_update(
         &mut self,
-        turn: &mut Turn,
-        leader: Link,
-        news: News,
-    ) -> Result<(), Leave> {
+        turn: &mut Context,
+        leader: LeaderConnection,
+        update: TxnUpdate,
+    ) -> Result<(), RoleExitReason> {
         if self.mode.is_none() {
-            return Err(Leave::ProtocolError);
+            return Err(RoleExitReason::ProtocolError);
         }
-        if let Some(record) = news.proposed {
+        if let Some(record) = update.proposed {
             check_next(&mut self.last, &record)?;
             self.proposed.push_back(record);
         }
-        if let Some(commit) = news.committed {
+        if let Some(commit) = update.committed {
             let record = self.proposed.pop_front_if(|record| record.zxid() == commit.zxid);
-            let record = record.ok_or(Leave::ProtocolError)?;
-            self.aside += record.encoded.len() as u64;
+            let record = record.ok_or(RoleExitReason::ProtocolError)?;
+            self.buffered_bytes += record.encoded.len() as u64;
             self.committed.push(record);
-            self.log_part(turn, leader);
+            self.flush_chunk(turn, leader);
         }
         Ok(())
     }
@@ -214,11 +214,11 @@ impl Synchronization {
     /// are applied to the received snapshot, otherwise appended to the log. Logging a prefix of the
     /// committed history early is safe under any future leader, because only currentEpoch asserts
     /// that the history is complete, and it is written last.
-    fn log_part(&mut self, turn: &mut Turn, leader: Link) {
-        if self.aside < turn.config.history_part {
+    fn flush_chunk(&mut self, turn: &mut Context, leader: LeaderConnection) {
+        if self.buffered_bytes < turn.config.history_part {
             return;
         }
-        self.aside = 0;
+        self.buffered_bytes = 0;
         let records = core::mem::take(&mut self.committed);
         if self.mode == Some(SyncMode::Snap) {
             if let Some(state) = &mut self.incoming {
@@ -231,22 +231,26 @@ impl Synchronization {
         for record in records {
             turn.append(record);
         }
-        self.parts.push_back(turn.store.issued());
-        if self.parts.len() == HISTORY_PARTS_MAX {
+        self.pending_chunks.push_back(turn.store.last_issued());
+        if self.pending_chunks.len() == HISTORY_CHUNKS_MAX {
             turn.push(Effect::PauseReads { conn: leader.conn });
         }
     }
 
     /// Applies the durable chunks to the tree, which is not serving clients, and resumes reading.
     /// Returns whether reads from the leader were paused.
-    pub(super) fn take_in_parts(&mut self, turn: &mut Turn, leader: Link) -> bool {
-        if self.parts.is_empty() || self.reloading.is_some() {
+    pub(super) fn apply_durable_chunks(
+        &mut self,
+        turn: &mut Context,
+        leader: LeaderConnection,
+    ) -> bool {
+        if self.pending_chunks.is_empty() || self.reloading.is_some() {
             return false;
         }
-        let is_full = self.parts.len() >= HISTORY_PARTS_MAX;
-        self.parts.retain(|ticket| !turn.store.is_durable(*ticket));
-        turn.store.take_in_durable();
-        if is_full && self.parts.len() < HISTORY_PARTS_MAX {
+        let is_full = self.pending_chunks.len() >= HISTORY_CHUNKS_MAX;
+        self.pending_chunks.retain(|ticket| !turn.store.is_durable(*ticket));
+        turn.store.apply_durable();
+        if is_full && self.pending_chunks.len() < HISTORY_CHUNKS_MAX {
             turn.push(Effect::ResumeReads { conn: leader.conn });
         }
         is_full
@@ -254,14 +258,14 @@ impl Synchronization {
 
     /// Handles NEWLEADER: persists the initial history, the configuration and then currentEpoch.
     /// The ACK is sent when all are durable.
-    pub(super) fn adopt(
+    pub(super) fn on_new_leader(
         &mut self,
-        turn: &mut Turn,
-        leader: Link,
-        acks: &mut Acks,
+        turn: &mut Context,
+        leader: LeaderConnection,
+        acks: &mut AckQueue,
         packet: &QuorumPacket,
-    ) -> Result<Adoption, Leave> {
-        if self.parts.len() >= HISTORY_PARTS_MAX {
+    ) -> Result<AwaitingUpToDate, RoleExitReason> {
+        if self.pending_chunks.len() >= HISTORY_CHUNKS_MAX {
             turn.push(Effect::ResumeReads { conn: leader.conn });
         }
         let epoch = self.epoch;
@@ -271,17 +275,17 @@ impl Synchronization {
             Some(SyncMode::Snap) => self.incoming.is_some(),
         };
         if packet.zxid != Zxid::new(epoch, 0) || !is_complete {
-            return Err(Leave::ProtocolError);
+            return Err(RoleExitReason::ProtocolError);
         }
-        let config = match config_of(packet) {
+        let config = match parse_config(packet) {
             Ok(config) => config,
             // With its old configuration this server would compute the wrong quorums.
-            Err(_) if turn.config.rules.reconfig => return Err(Leave::ProtocolError),
+            Err(_) if turn.config.rules.reconfig => return Err(RoleExitReason::ProtocolError),
             Err(_) => None,
         };
         if let Some(config) = &config {
             // A previously seen configuration that is not in this history will never be activated.
-            turn.see_config(config.clone());
+            turn.set_last_seen_config(config.clone());
         }
         if !turn.policy.history_precedes_epoch {
             turn.adopt_epoch(epoch, config.clone());
@@ -292,7 +296,7 @@ impl Synchronization {
                 self.committed.clear();
             }
             let zxid = state.last_zxid;
-            turn.install(state);
+            turn.install_snapshot(state);
             turn.milestone(Event::SnapshotInstalled { zxid });
         }
         let mut proposed = core::mem::take(&mut self.proposed);
@@ -312,7 +316,8 @@ impl Synchronization {
         if turn.policy.history_precedes_epoch && turn.policy.adopts_before_ack {
             turn.adopt_epoch(epoch, config.clone());
         }
-        let mut adoption = Adoption::new(epoch, turn.store.issued(), self.last, proposed, config);
+        let mut adoption =
+            AwaitingUpToDate::new(epoch, turn.store.last_issued(), self.last, proposed, config);
         adoption.acknowledge(turn, leader);
         Ok(adoption)
     }
@@ -334,7 +339,7 @@ fn complete_if_fuzzy(snapshot: &Database, committed: &[LogRecord]) -> Option<Dat
 }
 
 /// Parses the configuration in NEWLEADER. Servers before 3.5 send none.
-pub(super) fn config_of(packet: &QuorumPacket) -> Result<Option<Ensemble>, ConfigError> {
+pub(super) fn parse_config(packet: &QuorumPacket) -> Result<Option<Ensemble>, ConfigError> {
     let text = String::from_utf8_lossy(packet.data.as_deref().unwrap_or_default());
     Ok(Some(Ensemble::parse_received(&text)?).filter(|ensemble| !ensemble.servers.is_empty()))
 }

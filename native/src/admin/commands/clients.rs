@@ -4,20 +4,22 @@ use std::collections::BTreeMap;
 
 use serde_json::{Value, json};
 use zablab_core::types::{Path, SessionId};
-use zablab_core::view::{ClientTimes, ClientView};
+use zablab_core::view::{ClientView, ConnectionStats};
 
 use super::server;
-use crate::admin::status::{Status, grouped, operation};
+use crate::admin::status::{Status, group_by_key, op_abbreviation};
 
 /// The value of Java's `SelectionKey.OP_READ`, reported as `interest_ops`.
-const READS: u8 = 1;
+const OP_READ: u8 = 1;
 
 pub fn connections(status: &Status) -> Value {
-    with_connections(json!({}), status, |client| in_full(client, &status.details.times_of(client)))
+    with_connections(json!({}), status, |client| {
+        connection_details(client, &status.details.client_times(client))
+    })
 }
 
 pub fn stats(status: &Status) -> Value {
-    with_connections(server::stats(status), status, in_brief)
+    with_connections(server::stats(status), status, connection_summary)
 }
 
 fn with_connections(
@@ -33,22 +35,22 @@ fn with_connections(
     fields
 }
 
-fn in_brief(client: &ClientView) -> Value {
+fn connection_summary(client: &ClientView) -> Value {
     json!({
         "remote_socket_address": client.remote,
-        "interest_ops": READS,
+        "interest_ops": OP_READ,
         "outstanding_requests": client.outstanding,
         "packets_received": client.received,
         "packets_sent": client.sent,
     })
 }
 
-fn in_full(client: &ClientView, times: &ClientTimes) -> Value {
-    let mut fields = in_brief(client);
+fn connection_details(client: &ClientView, times: &ConnectionStats) -> Value {
+    let mut fields = connection_summary(client);
     fields["session_id"] = client.session.map_or(0, |session| session.0).into();
     fields["session_timeout"] = client.timeout_ms.into();
     fields["established"] = times.established.0.into();
-    fields["last_operation"] = operation(times.last_op).into();
+    fields["last_operation"] = op_abbreviation(times.last_op).into();
     fields["last_cxid"] = times.last_cxid.map_or(-1, |cxid| cxid.0).into();
     fields["last_zxid"] = client.last_zxid.to_wire().into();
     fields["last_response_time"] = times.last_reply_ms.into();
@@ -63,8 +65,8 @@ pub fn sessions(status: &Status) -> Value {
     let sessions = status.view.sessions.iter();
     let ends = sessions.filter_map(|session| Some((session.expires_at_ms?, session.id.0)));
     json!({
-        "expiry_time_to_session_ids": grouped(ends),
-        "session_id_to_ephemeral_paths": by_session(&status.details.ephemerals()),
+        "expiry_time_to_session_ids": group_by_key(ends),
+        "session_id_to_ephemeral_paths": paths_by_session(&status.details.ephemerals()),
     })
 }
 
@@ -74,7 +76,7 @@ pub fn watch_summary(status: &Status) -> Value {
 }
 
 pub fn watches(status: &Status) -> Value {
-    json!({ "session_id_to_watched_paths": by_session(&status.details.watches_by_session()) })
+    json!({ "session_id_to_watched_paths": paths_by_session(&status.details.watches_by_session()) })
 }
 
 pub fn watches_by_path(status: &Status) -> Value {
@@ -84,7 +86,7 @@ pub fn watches_by_path(status: &Status) -> Value {
     json!({ "path_to_session_ids": paths })
 }
 
-fn by_session(paths: &BTreeMap<SessionId, Vec<&Path>>) -> Value {
+fn paths_by_session(paths: &BTreeMap<SessionId, Vec<&Path>>) -> Value {
     let texts = |paths: &[&Path]| paths.iter().map(ToString::to_string).collect::<Value>();
     paths.iter().map(|(session, paths)| (session.0.to_string(), texts(paths))).collect()
 }

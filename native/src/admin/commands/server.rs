@@ -4,7 +4,7 @@ use std::fs::{self, DirEntry};
 use std::os::unix::fs::MetadataExt;
 
 use serde_json::{Value, json};
-use zablab_core::storage::{FileId, Folder};
+use zablab_core::storage::{FileId, StorageDir};
 use zablab_core::wire::txn::DIGEST_VERSION;
 
 use crate::admin::version::full_version;
@@ -12,7 +12,7 @@ use crate::admin::{Status, environment, metrics};
 
 pub fn configuration(status: &Status) -> Value {
     let core = &status.config.core;
-    let [data_dir, data_log_dir] = status.folders();
+    let [data_dir, data_log_dir] = status.data_dirs();
     json!({
         "client_port": status.client_ports().0,
         "data_dir": data_dir.to_string_lossy(),
@@ -27,7 +27,7 @@ pub fn configuration(status: &Status) -> Value {
 }
 
 pub fn directories(status: &Status) -> Value {
-    let [data, logs] = status.folder_sizes();
+    let [data, logs] = status.data_dir_sizes();
     json!({ "datadir_size": data, "logdir_size": logs })
 }
 
@@ -53,10 +53,10 @@ pub fn read_only(status: &Status) -> Value {
 
 pub fn last_snapshot(status: &Status) -> Value {
     let snapshot = |entry: DirEntry| {
-        let file = FileId { folder: Folder::Data, name: entry.file_name().into_string().ok()? };
+        let file = FileId { folder: StorageDir::Data, name: entry.file_name().into_string().ok()? };
         Some((file.snapshot_end()?.to_wire(), entry.metadata().ok()?.mtime()))
     };
-    let [data_dir, _] = status.folders();
+    let [data_dir, _] = status.data_dirs();
     let _inspection = crate::descriptors::lock_inspection();
     let entries = fs::read_dir(data_dir).into_iter().flatten().flatten();
     let (zxid, seconds) = entries.filter_map(snapshot).max().unwrap_or((-1, -1));
@@ -64,14 +64,14 @@ pub fn last_snapshot(status: &Status) -> Value {
 }
 
 pub fn monitor(status: &Status) -> Value {
-    metrics::flat(status, 0).into_iter().collect()
+    metrics::collect_flat(status, 0).into_iter().collect()
 }
 
 pub fn stats(status: &Status) -> Value {
     let (view, stats) = (&status.view, &status.view.stats);
     let (min_latency, avg_latency, max_latency) = status.latency();
-    let [data_dir_size, log_dir_size] = status.folder_sizes();
-    let responses = sizes(status.counters.response_sizes());
+    let [data_dir_size, log_dir_size] = status.data_dir_sizes();
+    let responses = buffer_stats(status.counters.response_sizes());
     let mut fields = json!({
         "version": full_version(),
         "read_only": view.read_only,
@@ -93,13 +93,16 @@ pub fn stats(status: &Status) -> Value {
         "client_response": responses,
         "node_count": status.node_count(),
     });
-    if status.leads() {
-        fields["proposal_stats"] =
-            sizes([stats.proposal_size_last, stats.proposal_size_min, stats.proposal_size_max]);
+    if status.is_leader() {
+        fields["proposal_stats"] = buffer_stats([
+            stats.proposal_size_last,
+            stats.proposal_size_min,
+            stats.proposal_size_max,
+        ]);
     }
     fields
 }
 
-fn sizes([last, min, max]: [i64; 3]) -> Value {
+fn buffer_stats([last, min, max]: [i64; 3]) -> Value {
     json!({ "last_buffer_size": last, "min_buffer_size": min, "max_buffer_size": max })
 }

@@ -14,100 +14,101 @@ use futures_util::stream;
 use tokio::sync::mpsc;
 use tracing::{info, warn};
 use zablab_core::config::{AdminServer, Config, Store};
-use zablab_core::request::access::{Access, first_identities, identities};
+use zablab_core::request::acl::{AclChecker, authenticate, initial_identities};
 use zablab_core::storage::snapshot::encode_file;
-use zablab_core::tree::acl::{ADMIN, CREATE, DELETE, READ, WRITE};
+use zablab_core::tree::acl_cache::{ADMIN, CREATE, DELETE, READ, WRITE};
 use zablab_core::tree::path::ROOT;
 use zablab_core::tree::{DataTree, Database};
 use zablab_core::txn::Id;
 use zablab_core::wire::client::AuthRequest;
 
-use super::Refusal;
+use super::CommandError;
 use crate::admin::status::{NOT_SERVING, Status};
-use crate::admin::web::Call;
+use crate::admin::web::HttpRequest;
 use crate::net::verify_client_chain;
 
 /// The rate-limited handler for the `snapshot` command.
 #[derive(Debug)]
-pub struct Snapshots {
+pub struct SnapshotHandler {
     is_enabled: bool,
     x509_trust_store: Option<Store>,
-    pause: Duration,
-    last: Mutex<Option<Instant>>,
+    min_interval: Duration,
+    last_sent: Mutex<Option<Instant>>,
 }
 
-impl Snapshots {
-    pub fn new(config: &AdminServer) -> Snapshots {
-        let pause = Duration::from_millis(config.snapshot_pause_ms);
+impl SnapshotHandler {
+    pub fn new(config: &AdminServer) -> SnapshotHandler {
+        let min_interval = Duration::from_millis(config.snapshot_pause_ms);
         let x509_trust_store = config.https.as_ref().and_then(|it| it.x509_trust_store.clone());
-        Snapshots {
+        SnapshotHandler {
             is_enabled: config.gives_snapshots,
             x509_trust_store,
-            pause,
-            last: Mutex::new(None),
+            min_interval,
+            last_sent: Mutex::new(None),
         }
     }
 
     /// Authorizes the request and streams a snapshot. Errors never use HTTP status 200, so that a
     /// script cannot mistake an error response for a backup.
-    pub fn send(&self, call: &Call, status: Status) -> Result<Response, Refusal> {
+    pub fn send(&self, call: &HttpRequest, status: Status) -> Result<Response, CommandError> {
         if !self.is_enabled {
-            return refuse(StatusCode::SERVICE_UNAVAILABLE, "Requires admin.snapshot.enabled=true");
+            return reject(StatusCode::SERVICE_UNAVAILABLE, "Requires admin.snapshot.enabled=true");
         }
         // Without a leader, the tree may contain uncommitted transactions.
         let Some(database) = status.details.database.filter(|_| status.view.serving) else {
-            return refuse(StatusCode::SERVICE_UNAVAILABLE, NOT_SERVING);
+            return reject(StatusCode::SERVICE_UNAVAILABLE, NOT_SERVING);
         };
         authorize(call, &status.config.core, self.x509_trust_store.as_ref(), &database.tree)?;
         if call.parameter("streaming").is_some_and(|word| !word.eq_ignore_ascii_case("true")) {
-            return refuse(StatusCode::NOT_IMPLEMENTED, "Only streaming=true is supported");
+            return reject(StatusCode::NOT_IMPLEMENTED, "Only streaming=true is supported");
         }
-        self.take_turn()?;
+        self.check_rate_limit()?;
         info!("sending a snapshot at zxid {} to {}", database.last_zxid, call.from);
-        Ok(download(database))
+        Ok(stream_snapshot(database))
     }
 
-    fn take_turn(&self) -> Result<(), Refusal> {
-        let mut last = self.last.lock().unwrap_or_else(PoisonError::into_inner);
-        if last.is_some_and(|last| last.elapsed() < self.pause) {
+    fn check_rate_limit(&self) -> Result<(), CommandError> {
+        let mut last_sent = self.last_sent.lock().unwrap_or_else(PoisonError::into_inner);
+        if last_sent.is_some_and(|last_sent| last_sent.elapsed() < self.min_interval) {
             let why = "Rate limit exceeded (see admin.rateLimiterIntervalInMS)";
-            return refuse(StatusCode::TOO_MANY_REQUESTS, why);
+            return reject(StatusCode::TOO_MANY_REQUESTS, why);
         }
-        *last = Some(Instant::now());
+        *last_sent = Some(Instant::now());
         Ok(())
     }
 }
 
-fn refuse<T>(code: StatusCode, why: &str) -> Result<T, Refusal> {
-    Err(Refusal(code, why.into()))
+fn reject<T>(code: StatusCode, why: &str) -> Result<T, CommandError> {
+    Err(CommandError(code, why.into()))
 }
 
 fn authorize(
-    call: &Call,
+    call: &HttpRequest,
     config: &Config,
     x509_trust_store: Option<&Store>,
     tree: &DataTree,
-) -> Result<(), Refusal> {
+) -> Result<(), CommandError> {
     let deny = |code, message, reason: &str| {
         warn!("snapshot request from {} failed authorization: {reason}", call.from);
-        refuse(code, message)
+        reject(code, message)
     };
     let Some(header) = call.head.headers.get(AUTHORIZATION) else {
         let message = "Auth info is missing for the command";
         return deny(StatusCode::UNAUTHORIZED, message, "no Authorization header");
     };
     let x509_super = config.proofs.x509_super.as_deref();
-    let distrust = call.subject.as_ref().and_then(|_| verify(call, x509_trust_store).err());
-    let subject = call.subject.clone().filter(|_| distrust.is_none());
-    let peer = first_identities(&call.from.to_string(), subject, x509_super);
-    let auth = match authenticate(header.as_bytes(), &peer, config) {
+    let verify_error =
+        call.subject.as_ref().and_then(|_| verify_client_certificate(call, x509_trust_store).err());
+    let subject = call.subject.clone().filter(|_| verify_error.is_none());
+    let peer = initial_identities(&call.from.to_string(), subject, x509_super);
+    let auth = match authenticate_header(header.as_bytes(), &peer, config) {
         Ok(auth) => auth,
         Err(reason) => {
-            let reason = distrust.map_or(reason.into(), |why| format!("{reason} ({why})"));
+            let reason = verify_error.map_or(reason.into(), |why| format!("{reason} ({why})"));
             return deny(StatusCode::UNAUTHORIZED, "Not authenticated", &reason);
         }
     };
-    let access = Access { auth: &auth, rules: config.rules };
+    let access = AclChecker { auth: &auth, rules: config.rules };
     let may = |perm| tree.get(ROOT).is_some_and(|root| access.check(tree, root, perm).is_ok());
     if [READ, WRITE, CREATE, DELETE, ADMIN].into_iter().all(may) {
         Ok(())
@@ -118,7 +119,10 @@ fn authorize(
 
 /// Verifies the client certificate against `ssl.trustStore`. The TLS handshake used
 /// `ssl.quorum.trustStore`, which is not trusted for client identities.
-fn verify(call: &Call, trust_store: Option<&Store>) -> Result<(), String> {
+fn verify_client_certificate(
+    call: &HttpRequest,
+    trust_store: Option<&Store>,
+) -> Result<(), String> {
     let store = trust_store.ok_or("x509 requires a supported ssl.trustStore configuration")?;
     verify_client_chain(&call.chain, store)
         .map_err(|error| format!("ssl.trustStore.location={}: {error}", store.location))
@@ -129,7 +133,11 @@ fn verify(call: &Call, trust_store: Option<&Store>) -> Result<(), String> {
 /// header are used.
 ///
 /// The schemes required on the client port are also required here, except for the super user.
-fn authenticate(header: &[u8], peer: &[Id], config: &Config) -> Result<Vec<Id>, &'static str> {
+fn authenticate_header(
+    header: &[u8],
+    peer: &[Id],
+    config: &Config,
+) -> Result<Vec<Id>, &'static str> {
     let header = str::from_utf8(header).map_err(|_| "the header is not UTF-8")?;
     let (scheme, secret) = header.split_once(' ').unzip();
     if secret.is_some_and(|secret| secret.contains(' ')) {
@@ -142,7 +150,7 @@ fn authenticate(header: &[u8], peer: &[Id], config: &Config) -> Result<Vec<Id>, 
         scheme => {
             let secret = secret.map(|secret| Bytes::copy_from_slice(secret.as_bytes()));
             let request = AuthRequest { scheme: scheme.to_owned(), auth: secret };
-            identities(&request, config.super_digest.as_deref(), config.rules).unwrap_or_default()
+            authenticate(&request, config.super_digest.as_deref(), config.rules).unwrap_or_default()
         }
     };
     if auth.is_empty() {
@@ -160,7 +168,7 @@ fn authenticate(header: &[u8], peer: &[Id], config: &Config) -> Result<Vec<Id>, 
 
 /// Builds a response that streams the snapshot. The snapshot is encoded twice, first to compute its
 /// size, so that it is never held in memory in full.
-fn download(database: Database) -> Response {
+fn stream_snapshot(database: Database) -> Response {
     let size: usize = encode_file(&database).map(|piece| piece.len()).sum();
     let headers = [
         ("content-type", "application/octet-stream".to_owned()),
@@ -182,11 +190,11 @@ mod tests {
 
     #[test]
     fn authenticates_only_with_header_scheme() {
-        let peer = first_identities("10.0.0.1", Some("CN=boss".into()), Some("CN=boss"));
+        let peer = initial_identities("10.0.0.1", Some("CN=boss".into()), Some("CN=boss"));
         let schemes = |header: &str, names_x509| {
             let mut config = Config::default();
             config.rules.names_x509 = names_x509;
-            let auth = authenticate(header.as_bytes(), &peer, &config).ok()?;
+            let auth = authenticate_header(header.as_bytes(), &peer, &config).ok()?;
             Some(auth.iter().map(|id| id.scheme.as_str()).collect::<Vec<_>>().join(" "))
         };
         assert_eq!(schemes("digest a:b", true).as_deref(), Some("digest"));

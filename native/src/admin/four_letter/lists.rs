@@ -5,32 +5,32 @@ use std::fmt::{self, Write};
 use zablab_core::config::ServerConfig;
 use zablab_core::trace::Role;
 use zablab_core::types::{SessionId, WallMs};
-use zablab_core::view::{ClientTimes, ClientView};
+use zablab_core::view::{ClientView, ConnectionStats};
 
-use crate::admin::status::{Status, grouped, operation};
-use crate::shell::time::date;
+use crate::admin::status::{Status, group_by_key, op_abbreviation};
+use crate::shell::time::format_date;
 
 /// Writes the output of `cons`.
-pub fn connections(text: &mut String, status: &Status, asker: &str) -> fmt::Result {
+pub fn connections(text: &mut String, status: &Status, requester: &str) -> fmt::Result {
     for client in &status.view.clients {
         let ClientView { remote, outstanding, received, sent, .. } = client;
         write!(text, " /{remote}[1](queued={outstanding},recved={received},sent={sent}")?;
         if let Some(session) = client.session {
-            connected(text, client, session, &status.details.times_of(client))?;
+            write_session_stats(text, client, session, &status.details.client_times(client))?;
         }
         writeln!(text, ")")?;
     }
-    writeln!(text, " /{asker}[0](queued=0,recved=1,sent=0)")?;
+    writeln!(text, " /{requester}[0](queued=0,recved=1,sent=0)")?;
     writeln!(text)
 }
 
-fn connected(
+fn write_session_stats(
     text: &mut String,
     client: &ClientView,
     session: SessionId,
-    times: &ClientTimes,
+    times: &ConnectionStats,
 ) -> fmt::Result {
-    let (operation, timeout_ms) = (operation(times.last_op), client.timeout_ms);
+    let (operation, timeout_ms) = (op_abbreviation(times.last_op), client.timeout_ms);
     write!(text, ",sid={session},lop={operation},est={}", times.established.0)?;
     write!(text, ",to={timeout_ms}")?;
     if let Some(cxid) = times.last_cxid {
@@ -49,7 +49,7 @@ pub fn dump(text: &mut String, status: &Status) -> fmt::Result {
     let sessions = &status.view.sessions;
     if matches!(status.view.role, Role::Leading | Role::Standalone) {
         let ends = sessions.iter().map(|it| (it.expires_at_ms.unwrap_or(0), it.id.to_string()));
-        buckets(text, "Session", status, ends)?;
+        write_expiry_buckets(text, "Session", status, ends)?;
     } else {
         writeln!(text, "Global Sessions({}):", sessions.len())?;
         for session in sessions {
@@ -69,33 +69,38 @@ pub fn dump(text: &mut String, status: &Status) -> fmt::Result {
     let ends = status.view.clients.iter().map(|client| {
         let session = client.session.unwrap_or(SessionId(0));
         let what = format!("ip: /{} sessionId: {session}", client.remote);
-        (silent_until_ms(status, client), what)
+        (connection_expiry_ms(status, client), what)
     });
-    buckets(text, "Connections", status, ends)
+    write_expiry_buckets(text, "Connections", status, ends)
 }
 
 /// Returns when an idle connection would expire, in milliseconds since startup. As in ZooKeeper,
 /// the time is rounded up to a multiple of the sessionless connection timeout.
-fn silent_until_ms(status: &Status, client: &ClientView) -> u64 {
+fn connection_expiry_ms(status: &Status, client: &ClientView) -> u64 {
     let ServerConfig { silence_max_ms: step, .. } = *status.config;
     let timeout_ms = client.session.map_or(step, |_| client.timeout_ms.unsigned_abs().into());
-    let until = status.details.times_of(client).last_reply_ms + timeout_ms;
+    let until = status.details.client_times(client).last_reply_ms + timeout_ms;
     (until / step + 1) * step
 }
 
 /// Writes the entries grouped by expiry time, like ZooKeeper's `ExpiryQueue`.
-fn buckets(
+fn write_expiry_buckets(
     text: &mut String,
     what: &str,
     status: &Status,
     ends: impl Iterator<Item = (u64, String)>,
 ) -> fmt::Result {
-    let sets = grouped(ends);
+    let sets = group_by_key(ends);
     let count: usize = sets.values().map(Vec::len).sum();
     writeln!(text, "{what} Sets ({})/({count}):", sets.len())?;
     for (at_ms, set) in sets {
         let from_now = at_ms as i64 - status.uptime_ms as i64;
-        writeln!(text, "{} expire at {}:", set.len(), date(WallMs(status.wall.0 + from_now)))?;
+        writeln!(
+            text,
+            "{} expire at {}:",
+            set.len(),
+            format_date(WallMs(status.wall.0 + from_now))
+        )?;
         for one in set {
             writeln!(text, "\t{one}")?;
         }
@@ -104,7 +109,7 @@ fn buckets(
 }
 
 /// Writes the output of `wchs`.
-pub fn watches_summed_up(text: &mut String, status: &Status) -> fmt::Result {
+pub fn watch_summary(text: &mut String, status: &Status) -> fmt::Result {
     let (connections, paths, total) = status.details.watch_summary();
     writeln!(text, "{connections} connections watching {paths} paths")?;
     writeln!(text, "Total watches:{total}")

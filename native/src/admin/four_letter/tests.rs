@@ -9,7 +9,7 @@ use zablab_core::tree::Database;
 use zablab_core::types::{
     ConnId, ElectionEpoch, Epoch, Epochs, ServerId, SessionId, WallMs, Xid, Zxid,
 };
-use zablab_core::view::{ClientTimes, ClientView, LearnerView, ServerView, SessionView, Stats};
+use zablab_core::view::{ClientView, ConnectionStats, LearnerView, ServerView, SessionView, Stats};
 
 use super::*;
 use crate::admin::counters::{Counters, Mean};
@@ -93,7 +93,7 @@ fn status(zoo_cfg: &str, view: ServerView) -> Status {
     let config = ServerConfig::parse(zoo_cfg, Some("2")).expect("a valid configuration");
     let leader_uptime_ms = (view.role == Role::Leading).then_some(43_767);
     let counters = Arc::new(Counters::new());
-    let times = ClientTimes {
+    let times = ConnectionStats {
         established: WallMs(1_795_382_361_000),
         last_op: Some(5),
         last_cxid: Some(Xid(0x1f)),
@@ -118,19 +118,20 @@ fn status(zoo_cfg: &str, view: ServerView) -> Status {
         details: Details {
             times: [(ConnId(7), times)].into(),
             watches: vec![watch("/a", &[1, 2]), watch("/b", &[1])],
-            database: Some(Database::genesis()),
+            database: Some(Database::initial()),
             digests: vec![(Zxid(0x80), -5)],
         },
         trace_mask: 306,
         pending_syncs: 4,
-        listens: true,
+        is_listening: true,
         secure: BTreeSet::new(),
     }
 }
 
 #[test]
 fn srvr_output_on_leader() {
-    let text = render(Word::Srvr, &status(ENSEMBLE, view(Role::Leading)), "127.0.0.1:1");
+    let text =
+        render(FourLetterCommand::Srvr, &status(ENSEMBLE, view(Role::Leading)), "127.0.0.1:1");
     let version = full_version();
     let expected = format!(
         "Zookeeper version: {version}\nLatency min/avg/max: 4/41.8571/98\n\
@@ -143,7 +144,8 @@ fn srvr_output_on_leader() {
 
 #[test]
 fn stat_lists_clients_and_requester() {
-    let text = render(Word::Stat, &status(STANDALONE, view(Role::Standalone)), "127.0.0.1:9");
+    let text =
+        render(FourLetterCommand::Stat, &status(STANDALONE, view(Role::Standalone)), "127.0.0.1:9");
     let expected = "Clients:\n /127.0.0.1:57502[1](queued=2,recved=5,sent=3)\n \
         /127.0.0.1:9[0](queued=0,recved=1,sent=0)\n\nLatency min/avg/max: ";
     assert!(text.contains(expected), "{text}");
@@ -153,11 +155,11 @@ fn stat_lists_clients_and_requester() {
 #[test]
 fn mntr_uses_only_zookeeper_keys() {
     let leader = status(ENSEMBLE, view(Role::Leading));
-    leader.counters.responded(20);
-    leader.counters.responded(342);
+    leader.counters.record_response(20);
+    leader.counters.record_response(342);
     leader.counters.fsync.add(Duration::from_micros(2_500));
     leader.counters.fsync.add(Duration::from_micros(3_900));
-    let text = render(Word::Mntr, &leader, "127.0.0.1:1");
+    let text = render(FourLetterCommand::Mntr, &leader, "127.0.0.1:1");
     let java = include_str!("../../../../tests/vectors/fourletter/mntr-leader.txt");
     let java_keys: BTreeSet<&str> = java.lines().filter_map(|l| l.split('\t').next()).collect();
     let mut keys = BTreeSet::new();
@@ -191,23 +193,25 @@ fn mntr_uses_only_zookeeper_keys() {
 
 #[test]
 fn counts_hard_quota_errors_per_namespace() {
-    use zablab_core::tree::{Counted, OverQuota};
+    use zablab_core::tree::{QuotaResource, QuotaViolation};
     let status = status(STANDALONE, view(Role::Standalone));
     for (path, hard) in [("/app", true), ("/app/a", true), ("/soft", false), ("/\"\\", true)] {
-        let over = OverQuota { path: path.into(), of: Counted::Count, used: 2, limit: 1, hard };
+        let over =
+            QuotaViolation { path: path.into(), of: QuotaResource::Count, used: 2, limit: 1, hard };
         status.counters.count_quota_error(&over);
     }
     let name = "quota_exceeded_error_per_namespace";
-    let mut pairs = crate::admin::metrics::flat(&status, 0);
+    let mut pairs = crate::admin::metrics::collect_flat(&status, 0);
     pairs.retain(|(key, _)| key.ends_with(name));
     assert_eq!(pairs, [(format!("\"\\_{name}"), 1.into()), (format!("app_{name}"), 2.into())]);
     let samples = format!("{name}{{key=\"\\\"\\\\\"}} 1\n{name}{{key=\"app\"}} 2\n");
-    assert!(crate::admin::prometheus::exposition(&status).contains(&samples));
+    assert!(crate::admin::prometheus::render_metrics(&status).contains(&samples));
 }
 
 #[test]
 fn a_standalone_server_has_no_peer_state() {
-    let text = render(Word::Mntr, &status(STANDALONE, view(Role::Standalone)), "127.0.0.1:1");
+    let text =
+        render(FourLetterCommand::Mntr, &status(STANDALONE, view(Role::Standalone)), "127.0.0.1:1");
     assert!(text.contains("zk_server_state\tstandalone\n"), "{text}");
     for key in ["zk_peer_state", "zk_quorum_size", "zk_learners", "zk_leader_uptime"] {
         assert!(!text.contains(key), "{key} in\n{text}");
@@ -216,7 +220,8 @@ fn a_standalone_server_has_no_peer_state() {
 
 #[test]
 fn conf_ends_with_ensemble_membership() {
-    let text = render(Word::Conf, &status(ENSEMBLE, view(Role::Following)), "127.0.0.1:1");
+    let text =
+        render(FourLetterCommand::Conf, &status(ENSEMBLE, view(Role::Following)), "127.0.0.1:1");
     let begin = "clientPort=2182\nsecureClientPort=-1\ndataDir=/nowhere/data/version-2\n\
         dataDirSize=0\ndataLogDir=/nowhere/data/version-2\ndataLogSize=0\ntickTime=2000\n\
         maxClientCnxns=60\nminSessionTimeout=4000\nmaxSessionTimeout=40000\n";
@@ -232,29 +237,34 @@ fn only_isro_reports_state_while_not_serving() {
     let mut looking = view(Role::Looking);
     looking.serving = false;
     let looking = status(ENSEMBLE, looking);
-    for word in [Word::Srvr, Word::Stat, Word::Mntr, Word::Conf] {
+    for word in [
+        FourLetterCommand::Srvr,
+        FourLetterCommand::Stat,
+        FourLetterCommand::Mntr,
+        FourLetterCommand::Conf,
+    ] {
         assert_eq!(render(word, &looking, "127.0.0.1:1"), format!("{NOT_SERVING}\n"), "{word:?}");
     }
-    assert_eq!(render(Word::Isro, &looking, "127.0.0.1:1"), "null");
+    assert_eq!(render(FourLetterCommand::Isro, &looking, "127.0.0.1:1"), "null");
     let mut reading = view(Role::Looking);
     (reading.serving, reading.read_only) = (false, true);
     let reading = status(ENSEMBLE, reading);
-    assert_eq!(render(Word::Isro, &reading, "127.0.0.1:1"), "ro");
-    let text = render(Word::Srvr, &reading, "127.0.0.1:1");
+    assert_eq!(render(FourLetterCommand::Isro, &reading, "127.0.0.1:1"), "ro");
+    let text = render(FourLetterCommand::Srvr, &reading, "127.0.0.1:1");
     assert!(text.contains("\nREAD-ONLY mode; serving only read-only clients\nLatency"), "{text}");
     assert!(text.contains("\nMode: read-only\n"), "{text}");
     let following = status(ENSEMBLE, view(Role::Following));
-    assert_eq!(render(Word::Isro, &following, "127.0.0.1:1"), "rw");
+    assert_eq!(render(FourLetterCommand::Isro, &following, "127.0.0.1:1"), "rw");
 }
 
 #[test]
 fn rejects_commands_not_in_whitelist() {
     let only_srvr = Whitelist::Words(SortedSet::from(["srvr".to_owned()]));
-    assert_eq!(answer(*b"srvr", &only_srvr), Answer::Ask(Word::Srvr));
+    assert_eq!(resolve_command(*b"srvr", &only_srvr), Dispatch::Query(FourLetterCommand::Srvr));
     let refused = "ruok is not executed because it is not in the whitelist.\n";
-    assert_eq!(answer(*b"ruok", &only_srvr), Answer::Text(refused.into()));
-    assert_eq!(answer(*b"ruok", &Whitelist::All), Answer::Text("imok".into()));
-    assert_eq!(answer(*b"zzzz", &Whitelist::All), Answer::Nothing);
+    assert_eq!(resolve_command(*b"ruok", &only_srvr), Dispatch::Text(refused.into()));
+    assert_eq!(resolve_command(*b"ruok", &Whitelist::All), Dispatch::Text("imok".into()));
+    assert_eq!(resolve_command(*b"zzzz", &Whitelist::All), Dispatch::Unknown);
 }
 
 #[test]
@@ -275,17 +285,20 @@ fn listing_commands_match_zookeeper_output() {
     let status = status(STANDALONE, view);
     let rendered = |word| render(word, &status, "127.0.0.1:9");
     assert_eq!(
-        rendered(Word::Cons),
+        rendered(FourLetterCommand::Cons),
         " /127.0.0.1:57502[1](queued=2,recved=5,sent=3,sid=0x1,lop=SETD,est=1795382361000,\
          to=4000,lcxid=0x1f,lzxid=0x100000007,lresp=43000,llat=1,minlat=0,avglat=3,maxlat=9)\n \
          /127.0.0.1:9[0](queued=0,recved=1,sent=0)\n\n"
     );
-    assert_eq!(rendered(Word::Wchs), "2 connections watching 2 paths\nTotal watches:3\n");
-    assert_eq!(rendered(Word::Wchc), "0x1\n\t/a\n\t/b\n0x2\n\t/a\n\n");
-    assert_eq!(rendered(Word::Wchp), "/a\n\t0x1\n\t0x2\n/b\n\t0x1\n\n");
-    assert_eq!(rendered(Word::Gtmk), "306");
-    assert_eq!(rendered(Word::Hash), "80: -5\n");
-    let dump = rendered(Word::Dump);
+    assert_eq!(
+        rendered(FourLetterCommand::Wchs),
+        "2 connections watching 2 paths\nTotal watches:3\n"
+    );
+    assert_eq!(rendered(FourLetterCommand::Wchc), "0x1\n\t/a\n\t/b\n0x2\n\t/a\n\n");
+    assert_eq!(rendered(FourLetterCommand::Wchp), "/a\n\t0x1\n\t0x2\n/b\n\t0x1\n\n");
+    assert_eq!(rendered(FourLetterCommand::Gtmk), "306");
+    assert_eq!(rendered(FourLetterCommand::Hash), "80: -5\n");
+    let dump = rendered(FourLetterCommand::Dump);
     let lines: Vec<&str> = dump.lines().collect();
     assert_eq!(lines[..2], ["SessionTracker dump:", "Session Sets (1)/(1):"]);
     assert!(lines[2].starts_with("1 expire at ") && lines[2].ends_with("2026:"), "{dump}");
@@ -297,7 +310,8 @@ fn listing_commands_match_zookeeper_output() {
 
 #[test]
 fn dump_on_learner_lists_global_sessions() {
-    let dump = render(Word::Dump, &status(ENSEMBLE, view(Role::Following)), "127.0.0.1:9");
+    let dump =
+        render(FourLetterCommand::Dump, &status(ENSEMBLE, view(Role::Following)), "127.0.0.1:9");
     let expected =
         "SessionTracker dump:\nGlobal Sessions(1):\n0x1\t4000ms\nephemeral nodes dump:\n";
     assert!(dump.starts_with(expected), "{dump}");

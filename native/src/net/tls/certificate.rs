@@ -26,7 +26,7 @@ use crate::net::tls_error::date;
 /// The extensions that path validation interprets, and that may therefore be critical: key usage,
 /// subject alternative name, basic constraints, name constraints, certificate policies, policy
 /// mappings, policy constraints, extended key usage, inhibit anyPolicy. Each is 2.5.29.N.
-const INTERPRETED: [u8; 9] = [15, 17, 19, 30, 32, 33, 36, 37, 54];
+const KNOWN_EXTENSIONS: [u8; 9] = [15, 17, 19, 30, 32, 33, 36, 37, 54];
 const NETSCAPE_CERT_TYPE: &str = "2.16.840.1.113730.1.1";
 /// Obsolete extended key usages that Java treats as `serverAuth`.
 const SERVER_GATED_CRYPTO: [&str; 2] = ["2.16.840.1.113730.4.1", "1.3.6.1.4.1.311.10.3.3"];
@@ -47,7 +47,7 @@ pub enum Role {
 /// A certificate error that has no dedicated TLS alert.
 #[derive(Debug, thiserror::Error)]
 #[error("{subject}: {reason}")]
-struct Refusal {
+struct Rejection {
     subject: String,
     reason: String,
     is_unsupported: bool,
@@ -56,7 +56,7 @@ struct Refusal {
 /// Returns whether the certificate was rejected because of a feature that only Java supports.
 pub fn is_unsupported(error: &CertificateError) -> bool {
     let CertificateError::Other(OtherError(other)) = error else { return false };
-    other.downcast_ref::<Refusal>().is_some_and(|refusal| refusal.is_unsupported)
+    other.downcast_ref::<Rejection>().is_some_and(|refusal| refusal.is_unsupported)
 }
 
 /// A parsed certificate.
@@ -90,7 +90,7 @@ impl<'a> Certificate<'a> {
 
     /// Returns the quoted subject with control characters escaped, for use in messages.
     pub fn name(&self) -> String {
-        format!("\"{}\"", printable(&self.subject_text().unwrap_or_default()))
+        format!("\"{}\"", escape_control_chars(&self.subject_text().unwrap_or_default()))
     }
 
     /// Returns the subject's public key.
@@ -109,7 +109,7 @@ impl<'a> Certificate<'a> {
     }
 
     fn error(&self, reason: String, is_unsupported: bool) -> CertificateError {
-        let refusal = Refusal { subject: self.name(), reason, is_unsupported };
+        let refusal = Rejection { subject: self.name(), reason, is_unsupported };
         CertificateError::Other(OtherError(Arc::new(refusal)))
     }
 
@@ -130,7 +130,7 @@ impl<'a> Certificate<'a> {
     /// Returns the most specific common name of the subject.
     pub fn common_name(&self) -> Option<String> {
         let is_common = |it: &&AttributeTypeAndValue<'_>| *it.attr_type() == OID_X509_COMMON_NAME;
-        text(self.subject().iter().filter_map(|part| part.iter().find(is_common)).last()?)
+        attribute_text(self.subject().iter().filter_map(|part| part.iter().find(is_common)).last()?)
     }
 
     /// Returns whether the subject and the issuer are the same name.
@@ -167,12 +167,11 @@ impl<'a> Certificate<'a> {
     }
 
     /// Rejects certificates that Java cannot parse, and unknown critical extensions.
-    pub fn check_form(&self) -> Result<(), CertificateError> {
+    pub fn check_well_formed(&self) -> Result<(), CertificateError> {
         let mut seen = HashSet::new();
         for extension in self.extensions() {
             let id = extension.oid.to_id_string();
-            let is_interpreted =
-                matches!(extension.oid.as_bytes(), [0x55, 29, last] if INTERPRETED.contains(last));
+            let is_interpreted = matches!(extension.oid.as_bytes(), [0x55, 29, last] if KNOWN_EXTENSIONS.contains(last));
             if extension.critical && !is_interpreted {
                 return Err(self.refusal(format!("unsupported critical extension {id}")));
             }
@@ -243,7 +242,7 @@ impl<'a> Certificate<'a> {
 
     /// Checks that signatures made with the subject's key can be verified.
     pub fn check_key(&self) -> Result<(), CertificateError> {
-        let id = element(self.public_key().raw, 0)?;
+        let id = sequence_element(self.public_key().raw, 0)?;
         let is_known = ALL_VERIFICATION_ALGS.iter().any(|it| *it.public_key_alg_id() == *id);
         let is_usable = match self.public_key().parsed() {
             Ok(PublicKey::RSA(key)) => {
@@ -261,7 +260,7 @@ impl<'a> Certificate<'a> {
     /// Checks that the key of `issuer` has signed this certificate.
     pub fn check_signed_by(&self, issuer: &Certificate<'_>) -> Result<(), CertificateError> {
         issuer.check_key()?;
-        let id = element(self.der, 1)?;
+        let id = sequence_element(self.der, 1)?;
         let all = ALL_VERIFICATION_ALGS.iter().copied();
         let algorithms: Vec<_> = all.filter(|it| *it.signature_alg_id() == *id).collect();
         if algorithms.is_empty() {
@@ -292,7 +291,7 @@ impl<'a> Certificate<'a> {
 
 /// Decodes an attribute value of any string type. A `BMPString` with characters outside the Basic
 /// Multilingual Plane cannot be decoded.
-pub fn text(attribute: &AttributeTypeAndValue<'_>) -> Option<String> {
+pub fn attribute_text(attribute: &AttributeTypeAndValue<'_>) -> Option<String> {
     let width = match attribute.attr_value().tag() {
         Tag::T61String | Tag::GeneralString => 1,
         Tag::BmpString => 2,
@@ -304,13 +303,13 @@ pub fn text(attribute: &AttributeTypeAndValue<'_>) -> Option<String> {
 }
 
 /// Escapes control characters so that a name cannot forge log lines.
-pub fn printable(text: &str) -> String {
+pub fn escape_control_chars(text: &str) -> String {
     let escape = |c: char| if c.is_control() { c.escape_default().to_string() } else { c.into() };
     text.chars().map(escape).collect()
 }
 
 /// Returns the contents of element `index` of a DER sequence.
-fn element(sequence: &[u8], index: usize) -> Result<&[u8], CertificateError> {
+fn sequence_element(sequence: &[u8], index: usize) -> Result<&[u8], CertificateError> {
     let elements = Vec::<AnyRef<'_>>::from_der(sequence).unwrap_or_default();
     elements.get(index).map(|it| it.value()).ok_or(CertificateError::BadEncoding)
 }

@@ -2,7 +2,7 @@
 
 use rustls::pki_types::{CertificateDer, UnixTime};
 use tracing::warn;
-use zablab_core::config::{Side, TlsContext};
+use zablab_core::config::{TlsContext, TlsSide};
 
 use super::certificate::{Certificate, Role, is_unsupported};
 use super::context::{self, store_error};
@@ -76,13 +76,13 @@ fn describe_dates(certificate: &Certificate<'_>, now: UnixTime) -> Option<String
 }
 
 /// Logs a warning for each setting or certificate that makes some handshakes fail.
-pub fn warn_of_problems(tls: &TlsContext) {
+pub fn log_warnings(tls: &TlsContext) {
     for warning in warnings(tls, UnixTime::now()) {
         warn!("{warning}");
     }
 }
 
-/// Returns the warnings that [`warn_of_problems`] logs.
+/// Returns the warnings that [`log_warnings`] logs.
 pub fn warnings(tls: &TlsContext, now: UnixTime) -> Vec<String> {
     let mut warnings = context::suite_warnings(tls);
     warnings.extend(date_problems(tls, now).into_iter().map(|problem| problem.message));
@@ -91,8 +91,8 @@ pub fn warnings(tls: &TlsContext, now: UnixTime) -> Vec<String> {
         warnings.extend(unusable.map(|reason| store_error(tls, "trustStore", store, reason)));
     }
     // Clients have their own trust stores, but their certificates probably resemble the server's.
-    if tls.side == Side::Client
-        && let Some((reason, true)) = own_refusal(tls, Role::Server, now)
+    if tls.side == TlsSide::Client
+        && let Some((reason, true)) = own_certificate_error(tls, Role::Server, now)
     {
         warnings.push(format!("{reason}; client certificates of this kind are refused"));
     }
@@ -106,7 +106,9 @@ pub fn warnings(tls: &TlsContext, now: UnixTime) -> Vec<String> {
 /// warning, because ZooKeeper starts despite them and peers may have different trust stores.
 pub fn check_own_certificate(tls: &TlsContext) -> Result<(), String> {
     let now = UnixTime::now();
-    match own_refusal(tls, Role::Server, now).or_else(|| own_refusal(tls, Role::Client, now)) {
+    match own_certificate_error(tls, Role::Server, now)
+        .or_else(|| own_certificate_error(tls, Role::Client, now))
+    {
         Some((reason, true)) => return Err(reason),
         Some((reason, false)) => warn!("{reason}"),
         None => {}
@@ -116,7 +118,7 @@ pub fn check_own_certificate(tls: &TlsContext) -> Result<(), String> {
 
 /// Returns why the local trust store rejects the local certificate, and whether Java might accept
 /// it.
-fn own_refusal(tls: &TlsContext, role: Role, now: UnixTime) -> Option<(String, bool)> {
+fn own_certificate_error(tls: &TlsContext, role: Role, now: UnixTime) -> Option<(String, bool)> {
     let (identity, trust) = (context::identity(tls).ok()?, context::trust(tls).ok()?);
     let (leaf, intermediates) = identity.cert.split_first()?;
     let error = trust.validate(leaf, intermediates, now, role).err()?;

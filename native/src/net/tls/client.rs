@@ -14,10 +14,10 @@ use tokio::time::timeout;
 use zablab_core::config::{ClientTls, Store, TlsContext};
 
 use super::host::HostCheck;
-use super::reload::Current;
-use super::trust::Trust;
+use super::reload::Reloadable;
+use super::trust::TrustVerifier;
 use super::{checks, context, store};
-use crate::net::HANDSHAKE_FOR;
+use crate::net::HANDSHAKE_TIMEOUT;
 use crate::net::stream::Stream;
 
 /// The PEM files of a client.
@@ -34,7 +34,7 @@ pub struct ClientFiles {
 /// Performs TLS handshakes on outgoing connections.
 #[derive(Debug)]
 pub struct Connector {
-    config: Current<ClientConfig>,
+    config: Reloadable<ClientConfig>,
     host_check: HostCheck,
 }
 
@@ -47,17 +47,17 @@ impl Connector {
         let builder = ClientConfig::builder_with_provider(Arc::new(ring::default_provider()));
         let builder = builder.with_safe_default_protocol_versions();
         let builder = builder.map_err(|error| error.to_string())?;
-        let trust = of_file(&files.ca, |ca| Trust::new(store::certificates(ca)?))?;
+        let trust = read_store(&files.ca, |ca| TrustVerifier::new(store::certificates(ca)?))?;
         let identity = match (&files.cert, &files.key) {
             (None, _) => None,
-            (Some(both), None) => Some(of_file(both, store::identity)?),
+            (Some(both), None) => Some(read_store(both, store::identity)?),
             (Some(cert), Some(key)) => {
-                let chain = of_file(cert, store::certificates)?;
-                Some(of_file(key, |key| store::identity_with(chain, key))?)
+                let chain = read_store(cert, store::certificates)?;
+                Some(read_store(key, |key| store::identity_with(chain, key))?)
             }
         };
-        let config = Current::fixed(client_config(builder, trust, identity));
-        Ok(Connector { config, host_check: HostCheck::AsCalled })
+        let config = Reloadable::fixed(client_config(builder, trust, identity));
+        Ok(Connector { config, host_check: HostCheck::DialedHost })
     }
 
     /// Creates a client's connector from the `zookeeper.ssl.*` properties.
@@ -71,41 +71,41 @@ impl Connector {
         let host_check = if tls.is_fips_mode && tls.context.checks_servers {
             HostCheck::Https
         } else {
-            HostCheck::of_servers(&tls.context)
+            HostCheck::for_servers(&tls.context)
         };
-        Ok(Connector { config: Current::fixed(config), host_check })
+        Ok(Connector { config: Reloadable::fixed(config), host_check })
     }
 
     /// Creates a server's connector for connections to its peers.
     ///
     /// # Errors
     /// The error names the invalid file or configuration key.
-    pub fn to_peers(tls: &TlsContext) -> Result<Connector, String> {
-        let config = Current::load(tls, |tls| {
+    pub fn for_peers(tls: &TlsContext) -> Result<Connector, String> {
+        let config = Reloadable::load(tls, |tls| {
             let builder = context::builder(tls, ClientConfig::builder_with_provider)?;
             checks::check_own_certificate(tls)?;
             Ok(client_config(builder, context::trust(tls)?, Some(context::identity(tls)?)))
         })?;
-        Ok(Connector { config, host_check: HostCheck::of_servers(tls) })
+        Ok(Connector { config, host_check: HostCheck::for_servers(tls) })
     }
 
     /// Performs the TLS handshake and verifies the server's certificate against `host`.
     ///
     /// # Errors
     /// Fails on a socket error, a TLS error or a timeout.
-    pub async fn secure(&self, socket: TcpStream, host: &str) -> io::Result<Stream> {
+    pub async fn connect(&self, socket: TcpStream, host: &str) -> io::Result<Stream> {
         let address = socket.peer_addr()?.ip().to_canonical();
         // The name is used only for SNI, which does not accept every resolvable host name.
         let name = ServerName::try_from(host.to_owned()).unwrap_or(address.into());
         let session = ClientConnection::new(self.config.get(), name);
-        let stream = Stream::secured(socket, session.map_err(io::Error::other)?);
+        let stream = Stream::new_tls(socket, session.map_err(io::Error::other)?);
         let handshake = async {
-            stream.shake_hands().await?;
+            stream.handshake().await?;
             let certificate = stream.certificate().ok_or(io::ErrorKind::PermissionDenied)?;
             self.host_check.verify(&certificate, host, address).await
         };
         // Callers treat `InvalidData` as a TLS failure that a retry cannot fix.
-        timeout(HANDSHAKE_FOR, handshake).await?.map_err(|error| match error.kind() {
+        timeout(HANDSHAKE_TIMEOUT, handshake).await?.map_err(|error| match error.kind() {
             io::ErrorKind::PermissionDenied => io::Error::new(io::ErrorKind::InvalidData, error),
             _ => error,
         })?;
@@ -113,16 +113,16 @@ impl Connector {
     }
 }
 
-/// Builds the rustls configuration. [`Trust`] does not check host names; [`Connector::secure`] does
+/// Builds the rustls configuration. [`TrustVerifier`] does not check host names; [`Connector::secure`] does
 /// so before any data is sent.
 fn client_config(
     builder: ConfigBuilder<ClientConfig, WantsVerifier>,
-    trust: Trust,
+    trust: TrustVerifier,
     identity: Option<CertifiedKey>,
 ) -> ClientConfig {
     let builder = builder.dangerous().with_custom_certificate_verifier(Arc::new(trust));
     let mut config = match identity {
-        Some(identity) => builder.with_client_cert_resolver(context::shown(identity)),
+        Some(identity) => builder.with_client_cert_resolver(context::cert_resolver(identity)),
         None => builder.with_no_client_auth(),
     };
     // A resumed session would skip the validation of the certificate.
@@ -130,7 +130,7 @@ fn client_config(
     config
 }
 
-fn of_file<T>(path: &Path, read: impl FnOnce(&Store) -> Result<T, String>) -> Result<T, String> {
-    let store = Store::at(path.display().to_string());
+fn read_store<T>(path: &Path, read: impl FnOnce(&Store) -> Result<T, String>) -> Result<T, String> {
+    let store = Store::new(path.display().to_string());
     read(&store).map_err(|error| format!("{}: {error}", store.location))
 }

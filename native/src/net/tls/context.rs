@@ -12,7 +12,7 @@ use rustls::{
 use zablab_core::config::{Store, TlsContext, TlsVersion};
 
 use super::store;
-use super::trust::Trust;
+use super::trust::TrustVerifier;
 
 /// Returns a client or server configuration builder with the protocol versions and cipher suites
 /// set.
@@ -23,7 +23,8 @@ pub fn builder<S: ConfigSide>(
     let [protocols, suites] = ["enabledProtocols", "ciphersuites"].map(|name| tls.side.key(name));
     let provider = provider(tls.cipher_suites.as_deref());
     let provider = provider.map_err(|error| format!("{suites}: {error}"))?;
-    let versions: Vec<&SupportedProtocolVersion> = tls.versions.iter().map(known).collect();
+    let versions: Vec<&SupportedProtocolVersion> =
+        tls.versions.iter().map(protocol_version).collect();
     // This fails if only one version is enabled and all configured suites belong to the other.
     let builder = begin(Arc::new(provider)).with_protocol_versions(&versions);
     builder.map_err(|error| format!("{protocols} with {suites}: {error}"))
@@ -36,21 +37,21 @@ pub fn identity(tls: &TlsContext) -> Result<CertifiedKey, String> {
 }
 
 /// Returns a certificate resolver that always presents `identity`.
-pub fn shown(identity: CertifiedKey) -> Arc<SingleCertAndKey> {
+pub fn cert_resolver(identity: CertifiedKey) -> Arc<SingleCertAndKey> {
     Arc::new(identity.into())
 }
 
 /// Loads the trust store.
-pub fn trust(tls: &TlsContext) -> Result<Trust, String> {
-    let store = tls.trusted().map_err(|error| error.to_string())?;
-    let trust = store::certificates(store).and_then(Trust::new);
+pub fn trust(tls: &TlsContext) -> Result<TrustVerifier, String> {
+    let store = tls.require_trust_store().map_err(|error| error.to_string())?;
+    let trust = store::certificates(store).and_then(TrustVerifier::new);
     trust.map_err(|error| store_error(tls, "trustStore", store, &error))
 }
 
 /// Loads the trust store, returning `None` if it is readable but has no usable certificate.
-pub fn remaining_trust(tls: &TlsContext) -> Result<Option<Trust>, String> {
-    let store = tls.trusted().map_err(|error| error.to_string())?;
-    let trust = store::certificates_or_none(store).map(|it| Trust::new(it).ok());
+pub fn trust_or_none(tls: &TlsContext) -> Result<Option<TrustVerifier>, String> {
+    let store = tls.require_trust_store().map_err(|error| error.to_string())?;
+    let trust = store::certificates_or_none(store).map(|it| TrustVerifier::new(it).ok());
     trust.map_err(|error| store_error(tls, "trustStore", store, &error))
 }
 
@@ -60,7 +61,7 @@ pub fn store_error(tls: &TlsContext, name: &str, store: &Store, error: &str) -> 
 }
 
 /// Converts a TLS version to its rustls equivalent.
-pub fn known(version: &TlsVersion) -> &'static SupportedProtocolVersion {
+pub fn protocol_version(version: &TlsVersion) -> &'static SupportedProtocolVersion {
     match version {
         TlsVersion::V1_2 => &version::TLS12,
         TlsVersion::V1_3 => &version::TLS13,
@@ -96,7 +97,8 @@ fn versions_without_suite(tls: &TlsContext, identity: &CertifiedKey) -> Vec<TlsV
     let suites = provider(tls.cipher_suites.as_deref()).map(|it| it.cipher_suites);
     let (suites, algorithm) = (suites.unwrap_or_default(), identity.key.algorithm());
     let has_suite = |version: &TlsVersion| {
-        let mut of_version = suites.iter().filter(|suite| suite.version() == known(version));
+        let mut of_version =
+            suites.iter().filter(|suite| suite.version() == protocol_version(version));
         of_version.any(|suite| suite.usable_for_signature_algorithm(algorithm))
     };
     tls.versions.iter().copied().filter(|version| !has_suite(version)).collect()

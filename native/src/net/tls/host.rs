@@ -12,7 +12,7 @@ use rustls::pki_types::CertificateDer;
 use x509_parser::extensions::GeneralName;
 use zablab_core::config::TlsContext;
 
-use super::certificate::{Certificate, printable};
+use super::certificate::{Certificate, escape_control_chars};
 use super::names::{describe, ip_address};
 
 /// The host name verification policy.
@@ -21,12 +21,12 @@ pub enum HostCheck {
     /// No verification.
     None,
     /// The certificate must match the host that was dialed.
-    AsCalled,
+    DialedHost,
     /// The certificate must match the dialed host by the JDK's HTTPS rules, which ZooKeeper's
     /// client applies in FIPS mode.
     Https,
     /// The certificate must match the host or its address, as in ZooKeeper.
-    ByKey {
+    Configured {
         /// The configuration key that enabled verification.
         key: String,
         /// Whether to use reverse DNS for a host that is known only by its address.
@@ -36,18 +36,18 @@ pub enum HostCheck {
 
 impl HostCheck {
     /// Returns the policy for client certificates.
-    pub fn of_clients(tls: &TlsContext) -> HostCheck {
-        HostCheck::by_key(tls, "clientHostnameVerification", tls.checks_clients)
+    pub fn for_clients(tls: &TlsContext) -> HostCheck {
+        HostCheck::from_config(tls, "clientHostnameVerification", tls.checks_clients)
     }
 
     /// Returns the policy for server certificates.
-    pub fn of_servers(tls: &TlsContext) -> HostCheck {
-        HostCheck::by_key(tls, "hostnameVerification", tls.checks_servers)
+    pub fn for_servers(tls: &TlsContext) -> HostCheck {
+        HostCheck::from_config(tls, "hostnameVerification", tls.checks_servers)
     }
 
-    fn by_key(tls: &TlsContext, name: &str, is_on: bool) -> HostCheck {
+    fn from_config(tls: &TlsContext, name: &str, is_on: bool) -> HostCheck {
         let (key, reverse_lookup) = (tls.side.key(name), tls.reverse_lookup);
-        if is_on { HostCheck::ByKey { key, reverse_lookup } } else { HostCheck::None }
+        if is_on { HostCheck::Configured { key, reverse_lookup } } else { HostCheck::None }
     }
 
     /// Verifies that the certificate matches `host`, whose IP address is `address`.
@@ -60,21 +60,22 @@ impl HostCheck {
         let certificate =
             Certificate::parse(certificate).map_err(|_| io::ErrorKind::InvalidData)?;
         let is_of = |host: &str| match self {
-            HostCheck::Https => is_https_certificate_of(&certificate, host),
-            _ => is_certificate_of(&certificate, host),
+            HostCheck::Https => matches_host_https(&certificate, host),
+            _ => matches_host(&certificate, host),
         };
-        let (asker, known_as) = match self {
+        let (error_prefix, known_as) = match self {
             HostCheck::None => return Ok(()),
             _ if is_of(host) => return Ok(()),
-            HostCheck::AsCalled => ("invalid peer certificate", None),
+            HostCheck::DialedHost => ("invalid peer certificate", None),
             HostCheck::Https => ("ssl.hostnameVerification with fips-mode=true", None),
-            HostCheck::ByKey { key, .. } if host.parse::<IpAddr>().is_err() => {
+            HostCheck::Configured { key, .. } if host.parse::<IpAddr>().is_err() => {
                 (key.as_str(), Some(address.to_string()))
             }
-            HostCheck::ByKey { key, reverse_lookup: true } => {
-                (key.as_str(), tokio::task::spawn_blocking(move || name_of(address)).await?)
-            }
-            HostCheck::ByKey { key, reverse_lookup: false } => (key.as_str(), None),
+            HostCheck::Configured { key, reverse_lookup: true } => (
+                key.as_str(),
+                tokio::task::spawn_blocking(move || confirmed_host_name(address)).await?,
+            ),
+            HostCheck::Configured { key, reverse_lookup: false } => (key.as_str(), None),
         };
         if known_as.as_deref().is_some_and(is_of) {
             return Ok(());
@@ -82,17 +83,22 @@ impl HostCheck {
         let or = known_as.map(|other| format!(" or {other}")).unwrap_or_default();
         let mut names: Vec<String> = host_names(&certificate).map(describe).collect();
         if names.is_empty() {
-            names.push(format!("CN={}", printable(&certificate.common_name().unwrap_or_default())));
+            names.push(format!(
+                "CN={}",
+                escape_control_chars(&certificate.common_name().unwrap_or_default())
+            ));
         }
-        let why =
-            format!("{asker}: not a certificate of {host}{or}; valid for {}", names.join(", "));
+        let why = format!(
+            "{error_prefix}: not a certificate of {host}{or}; valid for {}",
+            names.join(", ")
+        );
         Err(io::Error::new(io::ErrorKind::PermissionDenied, why))
     }
 }
 
 /// Performs a forward-confirmed reverse DNS lookup. The confirmation is needed because the owner of
 /// an address can give it any name.
-fn name_of(address: IpAddr) -> Option<String> {
+fn confirmed_host_name(address: IpAddr) -> Option<String> {
     let name = dns_lookup::lookup_addr(&address).ok()?;
     let leads_back = (name.as_str(), 0).to_socket_addrs().ok()?.any(|found| found.ip() == address);
     leads_back.then_some(name)
@@ -112,7 +118,7 @@ fn host_names<'c, 'a>(
 
 /// Returns whether the certificate matches `host`. An address matches only `iPAddress` names, and a
 /// host name only `dNSName` names. The common name is used if there are neither.
-fn is_certificate_of(certificate: &Certificate<'_>, host: &str) -> bool {
+fn matches_host(certificate: &Certificate<'_>, host: &str) -> bool {
     if host_names(certificate).next().is_none() {
         return certificate.common_name().is_some_and(|name| matches(&name, host));
     }
@@ -128,9 +134,9 @@ fn is_certificate_of(certificate: &Certificate<'_>, host: &str) -> bool {
 /// Returns whether the certificate matches `host` by HTTPS rules. The common name never matches an
 /// address, and is used for a host name only if there is no `dNSName`. A wildcard must be in the
 /// first of several labels.
-fn is_https_certificate_of(certificate: &Certificate<'_>, host: &str) -> bool {
+fn matches_host_https(certificate: &Certificate<'_>, host: &str) -> bool {
     if host.parse::<IpAddr>().is_ok() {
-        return host_names(certificate).next().is_some() && is_certificate_of(certificate, host);
+        return host_names(certificate).next().is_some() && matches_host(certificate, host);
     }
     let is_match = |name: &str| {
         let has_stray_star = name.split_once('.').map_or(name, |(_, rest)| rest).contains('*');
@@ -151,8 +157,8 @@ fn matches(name: &str, host: &str) -> bool {
         return name.parse() == Ok(address);
     }
     let [name, host] = [name, host].map(|it| it.trim_end_matches('.').to_ascii_lowercase());
-    let Some((before, behind)) = name.split_once('*') else { return name == host };
-    let starred = host.strip_prefix(before).and_then(|rest| rest.strip_suffix(behind));
+    let Some((before, after)) = name.split_once('*') else { return name == host };
+    let starred = host.strip_prefix(before).and_then(|rest| rest.strip_suffix(after));
     starred.is_some_and(|starred| !starred.contains('.'))
 }
 

@@ -12,7 +12,7 @@ use x509_parser::asn1_rs::Tag;
 use x509_parser::extensions::{GeneralName, GeneralSubtree, NameConstraints, ParsedExtension};
 use x509_parser::x509::{AttributeTypeAndValue, X509Name};
 
-use super::certificate::{Certificate, printable, text};
+use super::certificate::{Certificate, attribute_text, escape_control_chars};
 use crate::net::subject::keyword;
 
 /// An attribute's OID, its string type if significant, and its value.
@@ -60,7 +60,8 @@ pub fn check_name_constraints(
     let Some(constraints) = constraints_of(issuer)? else { return Ok(()) };
     let constrained = below.iter().enumerate().filter(|(at, it)| *at == 0 || !it.is_self_issued());
     for (_, certificate) in constrained {
-        let emails: Vec<String> = certificate.subject().iter_email().filter_map(text).collect();
+        let emails: Vec<String> =
+            certificate.subject().iter_email().filter_map(attribute_text).collect();
         let mut names = certificate.alternative_names().to_vec();
         if names.is_empty() {
             names.extend(emails.iter().map(|email| GeneralName::RFC822Name(email)));
@@ -200,9 +201,9 @@ pub fn ip_address(octets: &[u8]) -> Option<IpAddr> {
 /// Formats a name in OpenSSL's notation, for use in messages.
 pub fn describe(name: &GeneralName<'_>) -> String {
     match name {
-        GeneralName::DNSName(name) => format!("DNS:{}", printable(name)),
-        GeneralName::RFC822Name(name) => format!("email:{}", printable(name)),
-        GeneralName::URI(name) => format!("URI:{}", printable(name)),
+        GeneralName::DNSName(name) => format!("DNS:{}", escape_control_chars(name)),
+        GeneralName::RFC822Name(name) => format!("email:{}", escape_control_chars(name)),
+        GeneralName::URI(name) => format!("URI:{}", escape_control_chars(name)),
         GeneralName::IPAddress(octets) => {
             ip_address(octets).map_or("an invalid IP address".into(), |it| format!("IP:{it}"))
         }

@@ -61,7 +61,7 @@ impl<'s, 'a> Search<'s, 'a> {
             if self.has_signed(anchor, last) {
                 match check_anchor(anchor, last).and_then(|()| check_path(path, anchor, self.now)) {
                     Ok(()) => return true,
-                    Err(error) => self.note(error),
+                    Err(error) => self.record_error(error),
                 }
             }
         }
@@ -77,12 +77,12 @@ impl<'s, 'a> Search<'s, 'a> {
             return false;
         }
         self.checks_left -= 1;
-        issued.check_signed_by(issuer).map_err(|error| self.note(error)).is_ok()
+        issued.check_signed_by(issuer).map_err(|error| self.record_error(error)).is_ok()
     }
 
     /// Records an error unless a more specific one is known. A bad signature often means only that
     /// another CA has the same name.
-    fn note(&mut self, error: CertificateError) {
+    fn record_error(&mut self, error: CertificateError) {
         if matches!(self.error, CertificateError::UnknownIssuer | CertificateError::BadSignature) {
             self.error = error;
         }
@@ -118,7 +118,7 @@ fn check_path(
     anchor: &Certificate<'_>,
     now: UnixTime,
 ) -> Result<(), CertificateError> {
-    path.iter().try_for_each(|certificate| certificate.check_form())?;
+    path.iter().try_for_each(|certificate| certificate.check_well_formed())?;
     // Check from the anchor down, so that only a genuine CA can trigger costly name constraint
     // checks.
     for (index, issuer) in path.iter().enumerate().skip(1).rev() {

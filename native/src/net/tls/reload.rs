@@ -12,7 +12,7 @@ use tracing::{info, warn};
 use zablab_core::config::TlsContext;
 
 /// The interval at which the files are checked for changes.
-const PAUSE: Duration = Duration::from_secs(1);
+const POLL_INTERVAL: Duration = Duration::from_secs(1);
 
 type Load<T> = fn(&TlsContext) -> Result<T, String>;
 /// The contents of each file, or `None` if it is unreadable.
@@ -20,26 +20,26 @@ type Contents = Vec<Option<Vec<u8>>>;
 
 /// The value most recently loaded from valid stores.
 #[derive(Debug)]
-pub struct Current<T>(watch::Receiver<Arc<T>>);
+pub struct Reloadable<T>(watch::Receiver<Arc<T>>);
 
-impl<T: Send + Sync + 'static> Current<T> {
+impl<T: Send + Sync + 'static> Reloadable<T> {
     /// Creates a value that is never reloaded.
-    pub fn fixed(value: T) -> Current<T> {
-        Current(watch::channel(Arc::new(value)).1)
+    pub fn fixed(value: T) -> Reloadable<T> {
+        Reloadable(watch::channel(Arc::new(value)).1)
     }
 
     /// Loads the value and, if reloading is enabled, reloads it whenever a file changes.
-    pub fn load(tls: &TlsContext, load: Load<T>) -> Result<Current<T>, String> {
-        if tls.reloads { Current::watch(tls, load) } else { load(tls).map(Current::fixed) }
+    pub fn load(tls: &TlsContext, load: Load<T>) -> Result<Reloadable<T>, String> {
+        if tls.reloads { Reloadable::watch(tls, load) } else { load(tls).map(Reloadable::fixed) }
     }
 
     /// Loads the value and reloads it whenever a file changes.
-    pub fn watch(tls: &TlsContext, load: Load<T>) -> Result<Current<T>, String> {
+    pub fn watch(tls: &TlsContext, load: Load<T>) -> Result<Reloadable<T>, String> {
         let (mut watcher, current) = Watcher::new(tls, load)?;
         let watch = move || {
             while !watcher.latest.is_closed() {
-                watcher.look();
-                thread::sleep(PAUSE);
+                watcher.poll();
+                thread::sleep(POLL_INTERVAL);
             }
         };
         let spawned = thread::Builder::new().name("stores".into()).spawn(watch);
@@ -52,7 +52,7 @@ impl<T: Send + Sync + 'static> Current<T> {
     }
 }
 
-/// Keeps a [`Current`] up to date.
+/// Keeps a [`Reloadable`] up to date.
 pub struct Watcher<T> {
     tls: TlsContext,
     load: Load<T>,
@@ -62,16 +62,16 @@ pub struct Watcher<T> {
 
 impl<T> Watcher<T> {
     /// Performs the initial load.
-    pub fn new(tls: &TlsContext, load: Load<T>) -> Result<(Watcher<T>, Current<T>), String> {
+    pub fn new(tls: &TlsContext, load: Load<T>) -> Result<(Watcher<T>, Reloadable<T>), String> {
         // Read the contents before loading, so that a change in between is not missed.
         let seen = contents(tls);
         let (latest, current) = watch::channel(Arc::new(load(tls)?));
-        Ok((Watcher { tls: tls.clone(), load, seen, latest }, Current(current)))
+        Ok((Watcher { tls: tls.clone(), load, seen, latest }, Reloadable(current)))
     }
 
     /// Reloads the value if a file has changed. A partially written file is retried when it changes
     /// again.
-    pub fn look(&mut self) {
+    pub fn poll(&mut self) {
         let now = contents(&self.tls);
         if now == self.seen {
             return;

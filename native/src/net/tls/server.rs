@@ -8,12 +8,12 @@ use rustls::pki_types::{CertificateDer, UnixTime};
 use rustls::server::NoServerSessionStorage;
 use rustls::{ServerConfig, ServerConnection};
 use tokio::net::TcpStream;
-use zablab_core::config::{ClientAuth, Side, Store, TlsContext};
+use zablab_core::config::{ClientAuth, Store, TlsContext, TlsSide};
 
 use super::certificate::{Certificate, Role};
 use super::host::HostCheck;
-use super::reload::Current;
-use super::trust::Trust;
+use super::reload::Reloadable;
+use super::trust::TrustVerifier;
 use super::{checks, context, store};
 use crate::net::stream::Stream;
 use crate::net::tls_error::describe_certificate_error;
@@ -25,34 +25,34 @@ const HANDSHAKE_RECORD: u8 = 22;
 /// Performs TLS handshakes on incoming connections.
 #[derive(Debug)]
 pub struct Acceptor {
-    config: Current<ServerConfig>,
+    config: Reloadable<ServerConfig>,
     /// The current on-disk trust store, if `config` is not reloaded. ZooKeeper 3.9 rereads it for
     /// every client, so removing a certificate takes effect without a restart.
-    latest_trust: Option<Current<Option<Trust>>>,
+    latest_trust: Option<Reloadable<Option<TrustVerifier>>>,
     host_check: HostCheck,
 }
 
 /// The kinds of connection that a port accepts.
 #[derive(Clone, Debug)]
-pub enum Door {
+pub enum AcceptMode {
     /// Plaintext only.
     Plain,
     /// TLS only.
-    Secure(Arc<Acceptor>),
+    Tls(Arc<Acceptor>),
     /// Plaintext or TLS, detected from the first byte (port unification).
-    Either(Arc<Acceptor>),
+    Unified(Arc<Acceptor>),
 }
 
-impl Door {
+impl AcceptMode {
     /// Performs the TLS handshake if this mode requires one. The caller must apply a timeout.
     ///
     /// # Errors
     /// Fails on a socket error, a TLS error or a rejected certificate.
-    pub async fn let_in(&self, socket: TcpStream, address: IpAddr) -> io::Result<Stream> {
+    pub async fn accept(&self, socket: TcpStream, address: IpAddr) -> io::Result<Stream> {
         match self {
-            Door::Plain => Ok(socket.into()),
-            Door::Secure(acceptor) => acceptor.secure(socket, address).await,
-            Door::Either(acceptor) => acceptor.either(socket, address).await,
+            AcceptMode::Plain => Ok(socket.into()),
+            AcceptMode::Tls(acceptor) => acceptor.accept_tls(socket, address).await,
+            AcceptMode::Unified(acceptor) => acceptor.accept_unified(socket, address).await,
         }
     }
 }
@@ -63,27 +63,27 @@ impl Acceptor {
     /// # Errors
     /// The error names the invalid file or configuration key.
     pub fn load(tls: &TlsContext) -> Result<Acceptor, String> {
-        let config = Current::load(tls, server_config)?;
+        let config = Reloadable::load(tls, server_config)?;
         let is_watched =
-            tls.side == Side::Client && !tls.reloads && tls.client_auth != ClientAuth::None;
+            tls.side == TlsSide::Client && !tls.reloads && tls.client_auth != ClientAuth::None;
         let latest_trust =
-            is_watched.then(|| Current::watch(tls, context::remaining_trust)).transpose()?;
-        Ok(Acceptor { config, latest_trust, host_check: HostCheck::of_clients(tls) })
+            is_watched.then(|| Reloadable::watch(tls, context::trust_or_none)).transpose()?;
+        Ok(Acceptor { config, latest_trust, host_check: HostCheck::for_clients(tls) })
     }
 
-    async fn either(&self, socket: TcpStream, address: IpAddr) -> io::Result<Stream> {
+    async fn accept_unified(&self, socket: TcpStream, address: IpAddr) -> io::Result<Stream> {
         let mut first = [0];
         match socket.peek(&mut first).await? {
             0 => Err(io::ErrorKind::UnexpectedEof.into()),
-            _ if first == [HANDSHAKE_RECORD] => self.secure(socket, address).await,
+            _ if first == [HANDSHAKE_RECORD] => self.accept_tls(socket, address).await,
             _ => Ok(socket.into()),
         }
     }
 
-    async fn secure(&self, socket: TcpStream, address: IpAddr) -> io::Result<Stream> {
+    async fn accept_tls(&self, socket: TcpStream, address: IpAddr) -> io::Result<Stream> {
         let session = ServerConnection::new(self.config.get()).map_err(io::Error::other)?;
-        let stream = Stream::secured(socket, session);
-        stream.shake_hands().await?;
+        let stream = Stream::new_tls(socket, session);
+        stream.handshake().await?;
         // The handshake has verified that the certificate is trusted and that the client has its
         // key.
         let Some(certificate) = stream.certificate() else { return Ok(stream) };
@@ -101,7 +101,7 @@ impl Acceptor {
         self.host_check.verify(&certificate, &address.to_string(), address).await?;
         let no_name = || io::Error::other("cannot parse the certificate subject");
         let subject = Certificate::parse(&certificate).ok().and_then(|it| it.subject_text());
-        Ok(stream.of(subject.ok_or_else(no_name)?))
+        Ok(stream.with_subject(subject.ok_or_else(no_name)?))
     }
 }
 
@@ -110,10 +110,10 @@ impl Acceptor {
 /// # Errors
 /// Fails if the store cannot be read or does not trust the chain.
 pub fn verify_client_chain(chain: &[CertificateDer<'_>], trusted: &Store) -> Result<(), String> {
-    verify_chain(chain, &store::certificates(trusted).and_then(Trust::new)?)
+    verify_chain(chain, &store::certificates(trusted).and_then(TrustVerifier::new)?)
 }
 
-fn verify_chain(chain: &[CertificateDer<'_>], trust: &Trust) -> Result<(), String> {
+fn verify_chain(chain: &[CertificateDer<'_>], trust: &TrustVerifier) -> Result<(), String> {
     let (leaf, intermediates) = chain.split_first().ok_or("no client certificate")?;
     let outcome = trust.validate(leaf, intermediates, UnixTime::now(), Role::Client);
     outcome.map_err(|error| describe_certificate_error(&error))
@@ -123,19 +123,18 @@ fn server_config(tls: &TlsContext) -> Result<ServerConfig, String> {
     let builder = context::builder(tls, ServerConfig::builder_with_provider)?;
     let builder = match tls.client_auth {
         ClientAuth::None => builder.with_no_client_auth(),
-        ClientAuth::Want => {
-            builder.with_client_cert_verifier(Arc::new(context::trust(tls)?.or_nobody()))
-        }
+        ClientAuth::Want => builder
+            .with_client_cert_verifier(Arc::new(context::trust(tls)?.allow_unauthenticated())),
         ClientAuth::Need => builder.with_client_cert_verifier(Arc::new(context::trust(tls)?)),
     };
     let identity = context::identity(tls)?;
     context::check_suites(tls, &identity)?;
-    let mut config = builder.with_cert_resolver(context::shown(identity));
+    let mut config = builder.with_cert_resolver(context::cert_resolver(identity));
     // A resumed session would skip validation of a certificate that has since expired. Also, a peer
     // that only asks to be connected back closes immediately, and an unread session ticket would
     // reset its connection before its greeting is read.
     config.session_storage = Arc::new(NoServerSessionStorage {});
     config.send_tls13_tickets = 0;
-    checks::warn_of_problems(tls);
+    checks::log_warnings(tls);
     Ok(config)
 }

@@ -70,12 +70,12 @@ pub fn certificates_or_none(store: &Store) -> Result<Chain, String> {
 
 /// Reads the private key and certificate chain of a key store.
 pub fn identity(store: &Store) -> Result<CertifiedKey, String> {
-    certified(first_key(store)?)
+    certified_key(first_key(store)?)
 }
 
 /// Reads the private key of a key store and pairs it with `chain`.
 pub fn identity_with(chain: Chain, store: &Store) -> Result<CertifiedKey, String> {
-    certified(KeyEntry { chain, ..first_key(store)? })
+    certified_key(KeyEntry { chain, ..first_key(store)? })
 }
 
 fn first_key(store: &Store) -> Result<KeyEntry, String> {
@@ -90,7 +90,7 @@ fn first_key(store: &Store) -> Result<KeyEntry, String> {
 
 /// Pairs a key with its chain and checks that they match. The check in rustls does not support
 /// version 1 certificates.
-fn certified(KeyEntry { chain, key, .. }: KeyEntry) -> Result<CertifiedKey, String> {
+fn certified_key(KeyEntry { chain, key, .. }: KeyEntry) -> Result<CertifiedKey, String> {
     let own = Certificate::parse(chain.first().ok_or(NO_CERTIFICATE)?);
     let own = own.map_err(|_| "cannot parse the first certificate")?.key();
     let key = key.map(|key| with_public_point(&key, &own).unwrap_or(key))?;

@@ -14,23 +14,23 @@ use rustls::pki_types::{CertificateDer, PrivateKeyDer, ServerName, UnixTime};
 use rustls::sign::CertifiedKey;
 use rustls::{ClientConfig, ClientConnection, RootCertStore, StreamOwned};
 use tokio::net::{TcpListener, TcpStream};
-use zablab_core::config::{ClientAuth, Password, Side, Store, TlsContext, TlsVersion};
+use zablab_core::config::{ClientAuth, Password, Store, TlsContext, TlsSide, TlsVersion};
 use zablab_core::process::{Input, PortKind};
 use zablab_core::types::ConnId;
 
-use super::context::known;
+use super::context::protocol_version;
 use super::reload::Watcher;
 use super::*;
 use crate::admin::Counters;
-use crate::inbox::{Event, Events, inbox};
-use crate::net::{Around, Connection, Stream};
+use crate::inbox::{Event, EventReceiver, inbox};
+use crate::net::{Connection, ConnectionContext, Stream};
 use crate::testing::TempDir;
 
 /// A certificate authority for tests.
 struct Authority {
     pem: String,
     issuer: Issuer<'static, KeyPair>,
-    folder: TempDir,
+    dir: TempDir,
 }
 
 impl Authority {
@@ -39,7 +39,7 @@ impl Authority {
         let mut params = CertificateParams::default();
         params.is_ca = IsCa::Ca(BasicConstraints::Unconstrained);
         let pem = params.self_signed(&key).expect("signing failed").pem();
-        Authority { pem, issuer: Issuer::new(params, key), folder: TempDir::new() }
+        Authority { pem, issuer: Issuer::new(params, key), dir: TempDir::new() }
     }
 
     /// Issues a certificate for `name` and `address`, and returns it with its key in PEM format.
@@ -54,9 +54,9 @@ impl Authority {
     }
 
     fn file(&self, name: &str, content: &str) -> Store {
-        let path: PathBuf = self.folder.path().join(name);
+        let path: PathBuf = self.dir.path().join(name);
         fs::write(&path, content).expect("write failed");
-        Store::at(path.display().to_string())
+        Store::new(path.display().to_string())
     }
 
     /// Returns a server configuration with a newly issued certificate.
@@ -72,7 +72,7 @@ impl Authority {
         let root = CertificateDer::from_pem_slice(self.pem.as_bytes()).expect("PEM");
         roots.add(root).expect("a root");
         let builder = ClientConfig::builder_with_provider(Arc::new(ring::default_provider()))
-            .with_protocol_versions(&[known(&version)])
+            .with_protocol_versions(&[protocol_version(&version)])
             .expect("unsupported setting")
             .with_root_certificates(roots);
         match identity {
@@ -88,7 +88,7 @@ impl Authority {
 
 fn with_stores(key_store: Store, trust_store: Store) -> TlsContext {
     TlsContext {
-        side: Side::Client,
+        side: TlsSide::Client,
         key_store,
         trust_store: Some(trust_store),
         client_auth: ClientAuth::Need,
@@ -102,29 +102,29 @@ fn with_stores(key_store: Store, trust_store: Store) -> TlsContext {
 }
 
 /// Accepts one connection from a client that runs `call` on its own thread.
-async fn let_in<T: Send + 'static>(
-    door: &Door,
+async fn accept_one<T: Send + 'static>(
+    door: &AcceptMode,
     call: impl FnOnce(StdStream) -> T + Send + 'static,
 ) -> (io::Result<Stream>, thread::JoinHandle<T>) {
     let listener = TcpListener::bind("127.0.0.1:0").await.expect("a free port");
     let addr = listener.local_addr().expect("no local address");
-    let caller = thread::spawn(move || call(StdStream::connect(addr).expect("connect failed")));
+    let client = thread::spawn(move || call(StdStream::connect(addr).expect("connect failed")));
     let (socket, remote) = listener.accept().await.expect("accept failed");
-    (door.let_in(socket, remote.ip()).await, caller)
+    (door.accept(socket, remote.ip()).await, client)
 }
 
-fn speak(config: ClientConfig, socket: StdStream) -> StreamOwned<ClientConnection, StdStream> {
+fn tls_client(config: ClientConfig, socket: StdStream) -> StreamOwned<ClientConnection, StdStream> {
     let name = ServerName::from(IpAddr::from(Ipv4Addr::LOCALHOST));
     let session = ClientConnection::new(Arc::new(config), name).expect("a session");
     StreamOwned::new(session, socket)
 }
 
-fn door(tls: &TlsContext) -> Door {
-    Door::Secure(Arc::new(Acceptor::load(tls).expect("invalid stores")))
+fn tls_mode(tls: &TlsContext) -> AcceptMode {
+    AcceptMode::Tls(Arc::new(Acceptor::load(tls).expect("invalid stores")))
 }
 
 /// Collects received data until there are `count` bytes.
-async fn received(mut events: Events, count: usize) -> (Vec<u8>, Events) {
+async fn received(mut events: EventReceiver, count: usize) -> (Vec<u8>, EventReceiver) {
     let mut all = Vec::new();
     while all.len() < count {
         let mut batch = Vec::new();
@@ -142,14 +142,14 @@ async fn received(mut events: Events, count: usize) -> (Vec<u8>, Events) {
 
 #[tokio::test]
 async fn transfers_large_payloads_with_both_versions() {
-    const MUCH: usize = 8 << 20;
+    const PAYLOAD_SIZE: usize = 8 << 20;
     let authority = Authority::new();
-    let door = door(&authority.server());
+    let door = tls_mode(&authority.server());
     for version in [TlsVersion::V1_2, TlsVersion::V1_3] {
         let config = authority.client(Some(&authority.identity("bob", "10.0.0.1")), version);
-        let (stream, caller) = let_in(&door, move |socket| {
-            let mut stream = speak(config, socket);
-            stream.write_all(&vec![b'c'; MUCH]).expect("write failed");
+        let (stream, client) = accept_one(&door, move |socket| {
+            let mut stream = tls_client(config, socket);
+            stream.write_all(&vec![b'c'; PAYLOAD_SIZE]).expect("write failed");
             stream.flush().expect("write failed");
             let mut all = Vec::new();
             // This fails unless the server sends a TLS `close_notify`.
@@ -163,20 +163,21 @@ async fn transfers_large_payloads_with_both_versions() {
         let remote = "127.0.0.1:1".parse().expect("an address");
         let (conn, port) = (ConnId(1), PortKind::Client);
         let silence_max = Duration::from_secs(10);
-        let around = Around { inbox: &inbox, counters: &counters, silence_max };
+        let around =
+            ConnectionContext { inbox: &inbox, counters: &counters, idle_timeout: silence_max };
         let mut ours = Connection::start(around, conn, port, stream, remote);
-        let (all, events) = received(events, MUCH).await;
-        assert!(all.len() == MUCH && all.iter().all(|byte| *byte == b'c'));
+        let (all, events) = received(events, PAYLOAD_SIZE).await;
+        assert!(all.len() == PAYLOAD_SIZE && all.iter().all(|byte| *byte == b'c'));
         ours.send(Bytes::from_static(b"first"));
-        ours.send(Bytes::from(vec![b's'; MUCH]));
+        ours.send(Bytes::from(vec![b's'; PAYLOAD_SIZE]));
         // The flush may be complete or partial, depending on the socket buffer.
         ours.flush();
         ours.send(Bytes::from_static(b"last"));
         ours.flush();
         ours.close();
-        let all = tokio::task::spawn_blocking(|| caller.join()).await.expect("join failed");
+        let all = tokio::task::spawn_blocking(|| client.join()).await.expect("join failed");
         let all = all.expect("the client panicked");
-        assert_eq!(all.len(), 5 + MUCH + 4);
+        assert_eq!(all.len(), 5 + PAYLOAD_SIZE + 4);
         assert!(all.starts_with(b"firsts") && all.ends_with(b"slast"));
         drop(events);
     }
@@ -184,9 +185,11 @@ async fn transfers_large_payloads_with_both_versions() {
 
 /// Returns a client that writes and then reads. With TLS 1.3, a client sees a rejection only when
 /// it reads.
-fn outcome(config: ClientConfig) -> impl FnOnce(StdStream) -> Result<(), String> + Send + 'static {
+fn probe_client(
+    config: ClientConfig,
+) -> impl FnOnce(StdStream) -> Result<(), String> + Send + 'static {
     move |socket| {
-        let mut stream = speak(config, socket);
+        let mut stream = tls_client(config, socket);
         let mut byte = [0];
         let write = stream.write_all(b"x").and_then(|()| stream.flush());
         write.and_then(|()| stream.read(&mut byte)).map(drop).map_err(|error| error.to_string())
@@ -218,13 +221,13 @@ async fn accepts_only_trusted_clients() {
     ];
     for (tls, identity, expected) in cases {
         let config = authority.client(identity.map(String::as_str), TlsVersion::V1_3);
-        let (let_in, caller) = let_in(&door(tls), outcome(config)).await;
+        let (let_in, client) = accept_one(&tls_mode(tls), probe_client(config)).await;
         match (let_in, expected) {
             (Ok(stream), Ok(subject)) => assert_eq!(stream.subject(), subject),
             (Err(error), Err(why)) => assert!(error.to_string().starts_with(why), "{error}"),
             (let_in, _) => panic!("{expected:?}, but {let_in:?}"),
         }
-        tokio::task::spawn_blocking(|| caller.join())
+        tokio::task::spawn_blocking(|| client.join())
             .await
             .expect("join failed")
             .expect("no panic")
@@ -236,20 +239,20 @@ async fn accepts_only_trusted_clients() {
 async fn unified_port_detects_tls_from_first_byte() {
     let authority = Authority::new();
     let tls = authority.server();
-    let either = Door::Either(Arc::new(Acceptor::load(&tls).expect("invalid stores")));
+    let either = AcceptMode::Unified(Arc::new(Acceptor::load(&tls).expect("invalid stores")));
     let plain = |mut socket: StdStream| socket.write_all(b"ruok").map(|()| socket);
-    let (stream, _caller) = let_in(&either, plain).await;
+    let (stream, _caller) = accept_one(&either, plain).await;
     assert_eq!(stream.expect("plaintext is accepted").subject(), None);
     let bob = authority.client(Some(&authority.identity("bob", "127.0.0.1")), TlsVersion::V1_3);
-    let (stream, caller) = let_in(&either, outcome(bob)).await;
+    let (stream, client) = accept_one(&either, probe_client(bob)).await;
     assert!(stream.expect("TLS is accepted").subject().is_some());
-    caller.join().expect("no panic").ok();
-    let (refused, _caller) = let_in(&door(&tls), plain).await;
+    client.join().expect("no panic").ok();
+    let (refused, _caller) = accept_one(&tls_mode(&tls), plain).await;
     let error = refused.expect_err("only TLS is accepted").to_string();
     assert_eq!(error, "the peer is not using TLS");
-    let (gone, caller) = let_in(&either, drop).await;
+    let (gone, client) = accept_one(&either, drop).await;
     assert_eq!(gone.expect_err("no data was sent").kind(), io::ErrorKind::UnexpectedEof);
-    caller.join().expect("no panic");
+    client.join().expect("no panic");
 }
 
 #[test]
@@ -276,9 +279,9 @@ fn reports_invalid_store_files() {
     assert_eq!(with_keys(&both), "the private key does not match the first certificate");
     let cut = certificate.replace("-----END", "");
     assert!(with_keys(&cut).starts_with("invalid PEM"), "{}", with_keys(&cut));
-    let missing = TlsContext { key_store: Store::at("/nowhere/k.pem".into()), ..good.clone() };
+    let missing = TlsContext { key_store: Store::new("/nowhere/k.pem".into()), ..good.clone() };
     assert!(error(&missing).starts_with("ssl.keyStore.location=/nowhere/k.pem: No such file"));
-    let trust_store = Some(Store::at("/nowhere/t.pem".into()));
+    let trust_store = Some(Store::new("/nowhere/t.pem".into()));
     let missing = TlsContext { trust_store, ..good.clone() };
     assert!(error(&missing).starts_with("ssl.trustStore.location=/nowhere/t.pem: No such file"));
     let suites =
@@ -297,18 +300,18 @@ fn reports_invalid_store_files() {
 
 fn vector(name: &str) -> Store {
     let location = format!("{}/../tests/vectors/stores/{name}", env!("CARGO_MANIFEST_DIR"));
-    Store { password: Password::new("secret"), ..Store::at(location) }
+    Store { password: Password::new("secret"), ..Store::new(location) }
 }
 
 /// Connects one server to another as `host`. Returns the authenticated subject, or the errors of
 /// both sides.
-async fn call(from: &TlsContext, to: &TlsContext, host: &str) -> Result<String, String> {
+async fn connect_peers(from: &TlsContext, to: &TlsContext, host: &str) -> Result<String, String> {
     let listener = TcpListener::bind("127.0.0.1:0").await.expect("a free port");
     let addr = listener.local_addr().expect("no local address");
     let calling = TcpStream::connect(addr).await.expect("connect failed");
     let (called, remote) = listener.accept().await.expect("accept failed");
-    let (connector, door) = (Connector::to_peers(from).expect("invalid stores"), door(to));
-    match tokio::join!(connector.secure(calling, host), door.let_in(called, remote.ip())) {
+    let (connector, door) = (Connector::for_peers(from).expect("invalid stores"), tls_mode(to));
+    match tokio::join!(connector.connect(calling, host), door.accept(called, remote.ip())) {
         (Ok(_), Ok(stream)) => Ok(stream.subject().expect("no client certificate").to_owned()),
         (calling, called) => Err(format!("{:?} {:?}", calling.err(), called.err())),
     }
@@ -328,11 +331,11 @@ async fn v1_certificate_requires_trusted_root() {
             ..with_stores(vector("version-1.pem"), vector(root))
         };
         let right = trusting("root.pem");
-        assert_eq!(call(&right, &right, "localhost").await.as_deref(), Ok("CN=localhost"));
+        assert_eq!(connect_peers(&right, &right, "localhost").await.as_deref(), Ok("CN=localhost"));
         for (root, why) in [("other-root.pem", "bad signature"), ("members.jks", "unknown issuer")]
         {
-            assert_refused(call(&right, &trusting(root), "localhost").await, why);
-            assert_refused(call(&trusting(root), &right, "localhost").await, why);
+            assert_refused(connect_peers(&right, &trusting(root), "localhost").await, why);
+            assert_refused(connect_peers(&trusting(root), &right, "localhost").await, why);
         }
     }
 }
@@ -350,14 +353,14 @@ async fn accepts_directly_trusted_certificate() {
         (with_stores(store.clone(), store.clone()), with_stores(signed, store))
     };
     let (root, signed) = own(IsCa::Ca(BasicConstraints::Unconstrained), 4000);
-    call(&root, &root, "localhost").await.expect("a self-signed CA is trusted");
-    call(&signed, &root, "localhost").await.expect("an authority signs others");
+    connect_peers(&root, &root, "localhost").await.expect("a self-signed CA is trusted");
+    connect_peers(&signed, &root, "localhost").await.expect("an authority signs others");
     let (leaf, signed) = own(IsCa::NoCa, 4000);
-    call(&leaf, &leaf, "localhost").await.expect("a self-signed leaf is trusted");
-    assert_refused(call(&signed, &leaf, "localhost").await, "unknown issuer");
+    connect_peers(&leaf, &leaf, "localhost").await.expect("a self-signed leaf is trusted");
+    assert_refused(connect_peers(&signed, &leaf, "localhost").await, "unknown issuer");
     let (old, _) = own(IsCa::NoCa, 2000);
     assert_refused(
-        call(&old, &old, "localhost").await,
+        connect_peers(&old, &old, "localhost").await,
         "certificate expired on 2000-01-01T00:00:00Z",
     );
 }
@@ -370,8 +373,8 @@ async fn rejects_certificate_with_wrong_key() {
         let chain = context::identity(&tls).expect("invalid key store").cert;
         let key = store::identity(&vector("version-1.pem")).expect("invalid key store").key;
         let mut config = authority.client(None, version);
-        config.client_auth_cert_resolver = context::shown(CertifiedKey::new(chain, key));
-        let (refused, _caller) = let_in(&door(&tls), outcome(config)).await;
+        config.client_auth_cert_resolver = context::cert_resolver(CertifiedKey::new(chain, key));
+        let (refused, _caller) = accept_one(&tls_mode(&tls), probe_client(config)).await;
         let said = refused.expect_err("the key does not match").to_string();
         assert!(said.contains("bad signature"), "{said}");
     }
@@ -380,7 +383,7 @@ async fn rejects_certificate_with_wrong_key() {
 #[tokio::test]
 async fn verifies_peer_host_names() {
     let checking = |tls| TlsContext {
-        side: Side::Quorum,
+        side: TlsSide::Quorum,
         checks_servers: true,
         checks_clients: true,
         reverse_lookup: true,
@@ -388,21 +391,21 @@ async fn verifies_peer_host_names() {
     };
     // This certificate has a common name but no alternative names.
     let named = checking(with_stores(vector("java8.jks"), vector("members.jks")));
-    call(&named, &named, "localhost").await.expect("the common name matches");
-    call(&named, &named, "127.0.0.1").await.expect("reverse DNS matches");
+    connect_peers(&named, &named, "localhost").await.expect("the common name matches");
+    connect_peers(&named, &named, "127.0.0.1").await.expect("reverse DNS matches");
     let why = "ssl.quorum.hostnameVerification: not a certificate of";
-    assert_refused(call(&named, &named, "other").await, why);
+    assert_refused(connect_peers(&named, &named, "other").await, why);
     let no_lookup = TlsContext { reverse_lookup: false, ..named.clone() };
-    assert_refused(call(&no_lookup, &named, "127.0.0.1").await, why);
+    assert_refused(connect_peers(&no_lookup, &named, "127.0.0.1").await, why);
     let of_caller = "ssl.quorum.clientHostnameVerification: not a certificate of 127.0.0.1";
-    assert_refused(call(&named, &no_lookup, "localhost").await, of_caller);
+    assert_refused(connect_peers(&named, &no_lookup, "localhost").await, of_caller);
     let authority = Authority::new();
     let by_address = checking(authority.server());
-    call(&by_address, &by_address, "other").await.expect("the address matches");
+    connect_peers(&by_address, &by_address, "other").await.expect("the address matches");
     // The common name is ignored when there are alternative names.
     let key_store = authority.file("far.pem", &authority.identity("localhost", "10.0.0.1"));
     let far = TlsContext { key_store, ..by_address.clone() };
-    assert_refused(call(&by_address, &far, "localhost").await, why);
+    assert_refused(connect_peers(&by_address, &far, "localhost").await, why);
 }
 
 #[tokio::test]
@@ -414,21 +417,21 @@ async fn an_address_does_not_match_a_dns_name() {
         vec![rcgen::SanType::DnsName("127.0.0.1".try_into().expect("ASCII"))];
     let pem = params.signed_by(&key, &authority.issuer).expect("signing failed").pem();
     let key_store = authority.file("dns.pem", &(pem + &key.serialize_pem()));
-    let refused = call(&tls, &TlsContext { key_store, ..tls.clone() }, "127.0.0.1").await;
+    let refused = connect_peers(&tls, &TlsContext { key_store, ..tls.clone() }, "127.0.0.1").await;
     assert_refused(refused, "not a certificate of 127.0.0.1; valid for DNS:127.0.0.1");
 }
 
 #[tokio::test]
 async fn sessions_are_not_resumed() {
     let authority = Authority::new();
-    let door = door(&authority.server());
+    let door = tls_mode(&authority.server());
     for version in [TlsVersion::V1_2, TlsVersion::V1_3] {
         let config = authority.client(Some(&authority.identity("bob", "10.0.0.1")), version);
         for _ in 0..2 {
             // Clones share the session cache.
             let config = config.clone();
-            let (stream, client) = let_in(&door, move |socket| {
-                let mut stream = speak(config, socket);
+            let (stream, client) = accept_one(&door, move |socket| {
+                let mut stream = tls_client(config, socket);
                 stream.read_exact(&mut [0]).expect("the server sends a byte");
                 stream.conn.handshake_kind()
             })
@@ -480,7 +483,7 @@ fn expiry_is_reported_with_file_subject_and_date() {
 #[test]
 fn unsupported_algorithms_fail_startup() {
     let sha512 = with_stores(vector("ecdsa-sha512.pem"), vector("ecdsa-sha512-root.pem"));
-    let error = Connector::to_peers(&sha512).expect_err("no other server would accept it");
+    let error = Connector::for_peers(&sha512).expect_err("no other server would accept it");
     assert!(error.contains("signature algorithm ecdsa-with-SHA512 is not supported"), "{error}");
     let p521 = with_stores(vector("version-1.pem"), vector("p521-root.pem"));
     let error = Acceptor::load(&p521).expect_err("no client would be accepted");
@@ -493,12 +496,12 @@ fn reloads_store_only_when_fully_written() {
     let watched = Watcher::new(&authority.server(), context::identity);
     let (mut watcher, current) = watched.expect("invalid stores");
     let (first, renewed) = (current.get(), authority.identity("renewed", "127.0.0.1"));
-    watcher.look();
+    watcher.poll();
     authority.file("server.pem", &renewed[..renewed.len() / 2]);
-    watcher.look();
+    watcher.poll();
     assert!(Arc::ptr_eq(&current.get(), &first));
     authority.file("server.pem", &renewed);
-    watcher.look();
+    watcher.poll();
     let expected = CertificateDer::from_pem_slice(renewed.as_bytes()).expect("invalid PEM");
     assert_eq!(current.get().cert, [expected]);
 }
@@ -508,10 +511,10 @@ async fn without_reloading_only_removals_from_the_trust_store_apply() {
     let [kept, removed, added] = [(); 3].map(|()| Authority::new());
     let tls = kept.server();
     kept.file("roots.pem", &format!("{}{}", kept.pem, removed.pem));
-    let door = door(&tls);
+    let door = tls_mode(&tls);
     let is_accepted = async |issuer: &Authority| {
         let config = kept.client(Some(&issuer.identity("bob", "10.0.0.1")), TlsVersion::V1_3);
-        let_in(&door, outcome(config)).await.0.is_ok()
+        accept_one(&door, probe_client(config)).await.0.is_ok()
     };
     assert!(is_accepted(&removed).await);
     kept.file("roots.pem", &format!("{}{}", kept.pem, added.pem));
@@ -552,8 +555,11 @@ async fn a_client_verifies_the_host_according_to_fips_mode() {
         let key = KeyPair::generate().expect("a key");
         let pem = params.signed_by(&key, &authority.issuer).expect("signing failed").pem();
         let key_store = authority.file("named.pem", &(pem + &key.serialize_pem()));
-        let door =
-            door(&TlsContext { key_store, client_auth: ClientAuth::None, ..authority.server() });
+        let door = tls_mode(&TlsContext {
+            key_store,
+            client_auth: ClientAuth::None,
+            ..authority.server()
+        });
         let roots = authority.file("roots.pem", &authority.pem).location;
         for (mode, expected) in ["", "zookeeper.fips-mode=false"].into_iter().zip(expected) {
             let file = format!(
@@ -567,7 +573,7 @@ async fn a_client_verifies_the_host_according_to_fips_mode() {
             let client = TcpStream::connect(address).await.expect("connect failed");
             let (server, remote) = listener.accept().await.expect("a connection");
             let (outcome, _) =
-                tokio::join!(connector.secure(client, host), door.let_in(server, remote.ip()));
+                tokio::join!(connector.connect(client, host), door.accept(server, remote.ip()));
             assert_eq!(outcome.is_ok(), expected, "{common} {alternative:?} for {host} {mode}");
         }
     }

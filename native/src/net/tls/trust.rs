@@ -12,7 +12,7 @@ use crate::net::tls_error::describe_certificate_error;
 
 /// The certificates of a trust store, as a verifier for rustls.
 #[derive(Debug)]
-pub struct Trust {
+pub struct TrustVerifier {
     certificates: Vec<CertificateDer<'static>>,
     /// The certificates that may sign others.
     anchors: Vec<CertificateDer<'static>>,
@@ -23,12 +23,12 @@ pub struct Trust {
     is_mandatory: bool,
 }
 
-impl Trust {
+impl TrustVerifier {
     /// Creates a verifier that trusts `certificates`.
     ///
     /// # Errors
     /// Fails if a certificate is malformed or none has a supported key.
-    pub fn new(certificates: Vec<CertificateDer<'static>>) -> Result<Trust, String> {
+    pub fn new(certificates: Vec<CertificateDer<'static>>) -> Result<TrustVerifier, String> {
         let (mut anchors, mut issuers, mut unusable) = (Vec::new(), Vec::new(), Vec::new());
         for (certificate, number) in certificates.iter().zip(1..) {
             let parsed = Certificate::parse(certificate)
@@ -47,12 +47,19 @@ impl Trust {
             return Err(format!("no usable certificate: {}", unusable.join("; ")));
         }
         let algorithms = ring::default_provider().signature_verification_algorithms;
-        Ok(Trust { certificates, anchors, issuers, unusable, algorithms, is_mandatory: true })
+        Ok(TrustVerifier {
+            certificates,
+            anchors,
+            issuers,
+            unusable,
+            algorithms,
+            is_mandatory: true,
+        })
     }
 
     /// Makes client certificates optional.
-    pub fn or_nobody(self) -> Trust {
-        Trust { is_mandatory: false, ..self }
+    pub fn allow_unauthenticated(self) -> TrustVerifier {
+        TrustVerifier { is_mandatory: false, ..self }
     }
 
     /// Returns an error message for each certificate in the store whose key is not supported.
@@ -87,38 +94,38 @@ impl Trust {
     }
 }
 
-impl ServerCertVerifier for Trust {
+impl ServerCertVerifier for TrustVerifier {
     fn verify_server_cert(
         &self,
-        own: &CertificateDer<'_>,
-        between: &[CertificateDer<'_>],
+        end_entity: &CertificateDer<'_>,
+        intermediates: &[CertificateDer<'_>],
         _name: &ServerName<'_>,
         _ocsp: &[u8],
         now: UnixTime,
     ) -> Result<ServerCertVerified, Error> {
-        self.validate(own, between, now, Role::Server)?;
+        self.validate(end_entity, intermediates, now, Role::Server)?;
         Ok(ServerCertVerified::assertion())
     }
 
     fn verify_tls12_signature(
         &self,
         message: &[u8],
-        own: &CertificateDer<'_>,
+        end_entity: &CertificateDer<'_>,
         signed: &DigitallySignedStruct,
     ) -> Result<HandshakeSignatureValid, Error> {
         let known = self.algorithms.mapping.iter().find(|(scheme, _)| *scheme == signed.scheme);
         let (_, algorithms) = known.ok_or(CertificateError::BadSignature)?;
-        Certificate::parse(own)?.verify(algorithms, message, signed.signature())?;
+        Certificate::parse(end_entity)?.verify(algorithms, message, signed.signature())?;
         Ok(HandshakeSignatureValid::assertion())
     }
 
     fn verify_tls13_signature(
         &self,
         message: &[u8],
-        own: &CertificateDer<'_>,
+        end_entity: &CertificateDer<'_>,
         signed: &DigitallySignedStruct,
     ) -> Result<HandshakeSignatureValid, Error> {
-        let key = Certificate::parse(own)?.key();
+        let key = Certificate::parse(end_entity)?.key();
         verify_tls13_signature_with_raw_key(message, &key, signed, &self.algorithms)
     }
 
@@ -127,7 +134,7 @@ impl ServerCertVerifier for Trust {
     }
 }
 
-impl ClientCertVerifier for Trust {
+impl ClientCertVerifier for TrustVerifier {
     fn client_auth_mandatory(&self) -> bool {
         self.is_mandatory
     }
@@ -138,30 +145,30 @@ impl ClientCertVerifier for Trust {
 
     fn verify_client_cert(
         &self,
-        own: &CertificateDer<'_>,
-        between: &[CertificateDer<'_>],
+        end_entity: &CertificateDer<'_>,
+        intermediates: &[CertificateDer<'_>],
         now: UnixTime,
     ) -> Result<ClientCertVerified, Error> {
-        self.validate(own, between, now, Role::Client)?;
+        self.validate(end_entity, intermediates, now, Role::Client)?;
         Ok(ClientCertVerified::assertion())
     }
 
     fn verify_tls12_signature(
         &self,
         message: &[u8],
-        own: &CertificateDer<'_>,
+        end_entity: &CertificateDer<'_>,
         signed: &DigitallySignedStruct,
     ) -> Result<HandshakeSignatureValid, Error> {
-        ServerCertVerifier::verify_tls12_signature(self, message, own, signed)
+        ServerCertVerifier::verify_tls12_signature(self, message, end_entity, signed)
     }
 
     fn verify_tls13_signature(
         &self,
         message: &[u8],
-        own: &CertificateDer<'_>,
+        end_entity: &CertificateDer<'_>,
         signed: &DigitallySignedStruct,
     ) -> Result<HandshakeSignatureValid, Error> {
-        ServerCertVerifier::verify_tls13_signature(self, message, own, signed)
+        ServerCertVerifier::verify_tls13_signature(self, message, end_entity, signed)
     }
 
     fn supported_verify_schemes(&self) -> Vec<SignatureScheme> {

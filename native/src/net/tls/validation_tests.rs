@@ -8,7 +8,7 @@ use rcgen::{
 use rustls::pki_types::{CertificateDer, UnixTime};
 
 use super::certificate::Role;
-use super::trust::Trust;
+use super::trust::TrustVerifier;
 use crate::net::tls_error::describe_certificate_error;
 
 const NETSCAPE_CERT_TYPE: &[u64] = &[2, 16, 840, 1, 113_730, 1, 1];
@@ -37,7 +37,7 @@ fn ca(common: &str, edit: impl FnOnce(&mut CertificateParams)) -> CertificatePar
     })
 }
 
-fn add(params: &mut CertificateParams, id: &[u64], content: &[u8], is_critical: bool) {
+fn add_extension(params: &mut CertificateParams, id: &[u64], content: &[u8], is_critical: bool) {
     let mut extension = CustomExtension::from_oid_content(id, content.to_vec());
     extension.set_criticality(is_critical);
     params.custom_extensions.push(extension);
@@ -60,7 +60,7 @@ fn issue(from_root: Vec<CertificateParams>) -> Vec<CertificateDer<'static>> {
 
 /// Validates a chain whose last certificate is trusted.
 fn validate(chain: &[CertificateDer<'static>], role: Role) -> Result<(), String> {
-    let trust = Trust::new(chain[chain.len() - 1..].to_vec()).expect("a root");
+    let trust = TrustVerifier::new(chain[chain.len() - 1..].to_vec()).expect("a root");
     let outcome = trust.validate(&chain[0], &chain[1..], UnixTime::now(), role);
     outcome.map_err(|error| describe_certificate_error(&error))
 }
@@ -87,7 +87,7 @@ fn leaves_that_java_accepts_are_accepted() {
     check(vec![root(), ca("zk1", |_| {})], None);
     let any = leaf(|it| it.extended_key_usages = vec![ExtendedKeyUsagePurpose::Any]);
     check(vec![root(), any], None);
-    check(vec![root(), leaf(|it| add(it, POLICIES, ONE_POLICY, true))], None);
+    check(vec![root(), leaf(|it| add_extension(it, POLICIES, ONE_POLICY, true))], None);
 }
 
 #[test]
@@ -95,7 +95,7 @@ fn the_usage_of_a_leaf_is_enforced() {
     let encrypts = leaf(|it| it.key_usages = vec![KeyUsagePurpose::KeyEncipherment]);
     check(vec![root(), encrypts], Some("\"CN=zk1.example\": its key usage lacks digitalSignature"));
     let for_servers = leaf(|it| it.extended_key_usages = vec![ExtendedKeyUsagePurpose::ServerAuth]);
-    let netscape_server = leaf(|it| add(it, NETSCAPE_CERT_TYPE, &[3, 2, 6, 0x40], false));
+    let netscape_server = leaf(|it| add_extension(it, NETSCAPE_CERT_TYPE, &[3, 2, 6, 0x40], false));
     for (params, reason) in
         [(for_servers, "lacks clientAuth"), (netscape_server, "lacks SSL client")]
     {
@@ -107,18 +107,18 @@ fn the_usage_of_a_leaf_is_enforced() {
 
 #[test]
 fn malformed_leaves_are_refused() {
-    let unknown = leaf(|it| add(it, &[1, 2, 3], &[5, 0], true));
+    let unknown = leaf(|it| add_extension(it, &[1, 2, 3], &[5, 0], true));
     check(vec![root(), unknown], Some("unsupported critical extension 1.2.3"));
-    let twice = leaf(|it| (0..2).for_each(|_| add(it, &[1, 2, 3], &[5, 0], false)));
+    let twice = leaf(|it| (0..2).for_each(|_| add_extension(it, &[1, 2, 3], &[5, 0], false)));
     check(vec![root(), twice], Some("duplicate extension"));
     let unnamed = leaf(|it| it.distinguished_name = DistinguishedName::new());
     check(vec![root(), unnamed], Some("empty subject"));
     let unnamed_ca = ca("", |it| {
         it.distinguished_name = DistinguishedName::new();
-        add(it, &[2, 5, 29, 17], &[0x30, 3, 0x82, 1, b'a'], true);
+        add_extension(it, &[2, 5, 29, 17], &[0x30, 3, 0x82, 1, b'a'], true);
     });
     check(vec![root(), unnamed_ca, leaf(|_| {})], Some("its issuer is empty"));
-    let other_key = leaf(|it| add(it, &[2, 5, 29, 35], &[0x30, 3, 0x80, 1, 7], false));
+    let other_key = leaf(|it| add_extension(it, &[2, 5, 29, 35], &[0x30, 3, 0x80, 1, 7], false));
     check(vec![root(), other_key], Some("authority key identifier"));
 }
 
@@ -197,11 +197,14 @@ fn name_constraints_are_enforced() {
 fn a_required_policy_is_enforced() {
     let requiring = || {
         ca("a", |it| {
-            add(it, POLICIES, ONE_POLICY, false);
-            add(it, &[2, 5, 29, 36], &[0x30, 3, 0x80, 1, 0], false);
+            add_extension(it, POLICIES, ONE_POLICY, false);
+            add_extension(it, &[2, 5, 29, 36], &[0x30, 3, 0x80, 1, 0], false);
         })
     };
-    check(vec![root(), requiring(), leaf(|it| add(it, POLICIES, ONE_POLICY, false))], None);
+    check(
+        vec![root(), requiring(), leaf(|it| add_extension(it, POLICIES, ONE_POLICY, false))],
+        None,
+    );
     check(vec![root(), requiring(), leaf(|_| {})], Some("requires a policy"));
 }
 

@@ -7,11 +7,11 @@ use std::time::Instant;
 use clap::Args;
 use serde_json::{Value, json};
 use zablab_sim::bugs::Bug;
-use zablab_sim::check::{self, Bounds, Search};
-use zablab_sim::script::acts::Names;
+use zablab_sim::check::{self, Bounds, SearchResult};
+use zablab_sim::script::actions::ClientNames;
 
 use crate::failure_trace::print_steps;
-use crate::{round_seconds, set_of};
+use crate::{bug_set, round_seconds};
 
 /// Arguments of `check`.
 #[derive(Debug, Args)]
@@ -49,7 +49,7 @@ pub(crate) struct Options {
 pub(crate) fn main(options: &Options) -> ExitCode {
     let &Options { servers, crashes, epochs, writes, states, explore_elections, json, .. } =
         options;
-    let bugs = set_of(&options.bugs);
+    let bugs = bug_set(&options.bugs);
     let bounds =
         Bounds { servers, crashes, epochs, writes, states, coarse: !explore_elections, bugs };
     let begin = Instant::now();
@@ -60,20 +60,20 @@ pub(crate) fn main(options: &Options) -> ExitCode {
     });
     let seconds = begin.elapsed().as_secs_f64();
     match json {
-        true => println!("{}", as_json(&bounds, &search, seconds)),
-        false => print(&bounds, &search, seconds),
+        true => println!("{}", to_json(&bounds, &search, seconds)),
+        false => print_summary(&bounds, &search, seconds),
     }
     ExitCode::from(u8::from(search.failure.is_some()))
 }
 
-fn print(bounds: &Bounds, search: &Search, seconds: f64) {
+fn print_summary(bounds: &Bounds, search: &SearchResult, seconds: f64) {
     let Bounds { servers, crashes, epochs, writes, coarse, .. } = bounds;
     let election = if *coarse { "atomic elections" } else { "interleaved elections" };
     println!(
         "{servers} servers, {crashes} crashes, {epochs} epochs, {writes} writes, {election}, \
          clocks frozen"
     );
-    let Search { states, transitions, known, cut, ends, depth, whole, failure } = search;
+    let SearchResult { states, transitions, known, cut, ends, depth, whole, failure } = search;
     println!(
         "{states} states in {seconds:.1} s; {transitions} transitions, {known} to known states"
     );
@@ -81,14 +81,14 @@ fn print(bounds: &Bounds, search: &Search, seconds: f64) {
     match failure {
         Some((failure, steps)) => {
             println!("\n{failure}\nafter these {} steps:", steps.len());
-            print_steps(check::start(bounds), steps, &Names::new(), steps.len());
+            print_steps(check::initial_world(bounds), steps, &ClientNames::new(), steps.len());
         }
         None if *whole => println!("search complete: no invariant violation within the bounds"),
         None => println!("state limit reached: no invariant violation found"),
     }
 }
 
-fn as_json(bounds: &Bounds, search: &Search, seconds: f64) -> Value {
+fn to_json(bounds: &Bounds, search: &SearchResult, seconds: f64) -> Value {
     let violation = search
         .failure
         .as_ref()

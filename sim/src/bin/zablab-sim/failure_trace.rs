@@ -3,13 +3,13 @@
 use std::collections::BTreeMap;
 
 use zablab_sim::World;
-use zablab_sim::link::Cargo;
-use zablab_sim::reel::{Camera, Flight, step_text};
-use zablab_sim::script::acts::Names;
+use zablab_sim::lab::frames::{FrameBuilder, MessageFrame, step_text};
+use zablab_sim::link::Segment;
+use zablab_sim::script::actions::ClientNames;
 use zablab_sim::step::Step;
 
 /// Replays `steps` on `world` and prints the last `count` of them, numbered from the start.
-pub(crate) fn print_steps(world: World, steps: &[Step], clients: &Names, count: usize) {
+pub(crate) fn print_steps(world: World, steps: &[Step], clients: &ClientNames, count: usize) {
     let lines = describe_steps(world, steps, clients);
     for (index, line) in lines.iter().enumerate().skip(lines.len().saturating_sub(count)) {
         println!("{:>6} {line}", index + 1);
@@ -17,14 +17,14 @@ pub(crate) fn print_steps(world: World, steps: &[Step], clients: &Names, count: 
 }
 
 /// Returns one line per step, with a comment that names the messages delivered or dropped.
-fn describe_steps(mut world: World, steps: &[Step], clients: &Names) -> Vec<String> {
+fn describe_steps(mut world: World, steps: &[Step], clients: &ClientNames) -> Vec<String> {
     world.take_events();
-    let mut frame_builder = Camera::new(&world, 0, clients);
+    let mut frame_builder = FrameBuilder::new(&world, 0, clients);
     let mut in_flight = BTreeMap::new();
     let describe = |step| {
         let segment = describe_segment(&world, step);
         let events = world.apply(step);
-        let frame = frame_builder.look(&world, step, &events);
+        let frame = frame_builder.next_frame(&world, step, &events);
         in_flight.extend(frame.sent.iter().map(|sent| (sent.id.clone(), describe_message(sent))));
         let ended: Vec<_> =
             frame.ended.iter().filter_map(|end| in_flight.remove(&end.id)).collect();
@@ -42,16 +42,16 @@ fn describe_segment(world: &World, step: &Step) -> Option<String> {
     let Step::Deliver { lane, seq } = step else { return None };
     let link = world.net().link(lane.link)?;
     let kind = match link.in_flight(lane.to).find(|item| item.seq == *seq)?.cargo {
-        Cargo::Knock => "SYN",
-        Cargo::Welcome => "SYN-ACK",
-        Cargo::Closed => "connection closed",
-        Cargo::Message(_) => "message",
+        Segment::Knock => "SYN",
+        Segment::Welcome => "SYN-ACK",
+        Segment::Closed => "connection closed",
+        Segment::Message(_) => "message",
     };
     Some(format!("{kind} {}->{}", link.end(lane.to.other()).host, link.end(lane.to).host))
 }
 
-fn describe_message(message: &Flight) -> String {
-    let Flight { kind, zxid, from, to, .. } = message;
+fn describe_message(message: &MessageFrame) -> String {
+    let MessageFrame { kind, zxid, from, to, .. } = message;
     match zxid {
         Some(zxid) => format!("{kind} ({},{}) {from}->{to}", zxid.epoch(), zxid.counter()),
         None => format!("{kind} {from}->{to}"),
@@ -62,8 +62,8 @@ fn describe_message(message: &Flight) -> String {
 mod tests {
     use zablab_sim::bugs::BugSet;
     use zablab_sim::check::{self, Bounds};
-    use zablab_sim::formats::zlab::Exact;
-    use zablab_sim::script::parse_act;
+    use zablab_sim::formats::zlab::ExactStep;
+    use zablab_sim::script::parse_action;
 
     use super::*;
 
@@ -72,12 +72,15 @@ mod tests {
         let bugs = BugSet::default().with("M32".parse().expect("a known bug"));
         let bounds = Bounds { bugs, ..Bounds::default() };
         let (_, steps) = check::search(&bounds, |_| {}).failure.expect("the bug is found");
-        let lines = describe_steps(check::start(&bounds), &steps, &Names::new());
+        let lines = describe_steps(check::initial_world(&bounds), &steps, &ClientNames::new());
         assert_eq!(lines[0], "start 1");
         assert!(lines.iter().any(|line| line.contains("# NEWLEADER (1,0) s")), "{lines:#?}");
         for line in &lines {
             let text = line.split('#').next().unwrap_or_default().trim_end();
-            assert!(parse_act(text).is_ok() || Exact::try_from(text.to_owned()).is_ok(), "{line}");
+            assert!(
+                parse_action(text).is_ok() || ExactStep::try_from(text.to_owned()).is_ok(),
+                "{line}"
+            );
         }
     }
 }

@@ -15,12 +15,14 @@ use clap::Args;
 use serde_json::{Value, json};
 use zablab_sim::bugs::Bug;
 use zablab_sim::fingerprint::Fnv;
-use zablab_sim::formats::{json, zlab};
-use zablab_sim::fuzz::{self, Coverage, Faults, Kind, Plan, Report, Schedule, Shrunk};
+use zablab_sim::formats::{trace_json, zlab};
+use zablab_sim::fuzz::{
+    self, Coverage, FaultSet, FuzzParams, FuzzReport, Kind, Schedule, ShrinkResult,
+};
 use zablab_sim::script::spelling::current_fault_name;
 
 use crate::failure_trace::print_steps;
-use crate::{round_seconds, set_of};
+use crate::{bug_set, round_seconds};
 
 /// Number of trailing steps printed for a failing schedule.
 const STEPS_SHOWN: usize = 40;
@@ -53,7 +55,7 @@ pub(crate) struct Options {
     bugs: Vec<Bug>,
     /// Faults to inject: all, none, or a comma-separated list of names.
     #[arg(long, value_name = "LIST", default_value = "all")]
-    faults: Faults,
+    faults: FaultSet,
     /// Number of worker threads.
     #[arg(long, value_name = "N", default_value_t = 1)]
     #[arg(value_parser = clap::value_parser!(u16).range(1..=256))]
@@ -63,11 +65,11 @@ pub(crate) struct Options {
     min_coverage: u64,
     /// Directory for the first failing schedule, saved as a `.zlab` file for `replay` and the lab.
     /// The schedule is shrunk first, unless it changes zoo.cfg.
-    #[arg(long, value_name = "DIR", default_value = ".", value_parser = folder)]
+    #[arg(long, value_name = "DIR", default_value = ".", value_parser = parse_directory)]
     out: PathBuf,
     /// Base URL of the lab, used to print a link to the failure. No request is sent to it.
     #[arg(long, alias = "page", value_name = "URL", default_value = "http://127.0.0.1:8080/")]
-    #[arg(value_parser = page)]
+    #[arg(value_parser = parse_lab_url)]
     lab_url: String,
     /// Print the result as JSON.
     #[arg(long)]
@@ -81,23 +83,23 @@ pub(crate) struct Options {
     hash: bool,
 }
 
-fn folder(path: &str) -> Result<PathBuf, String> {
+fn parse_directory(path: &str) -> Result<PathBuf, String> {
     let path = PathBuf::from(path);
     if path.is_dir() { Ok(path) } else { Err("no such directory".to_owned()) }
 }
 
 /// Validates the lab's URL and strips its fragment.
-fn page(url: &str) -> Result<String, String> {
+fn parse_lab_url(url: &str) -> Result<String, String> {
     if !url.starts_with("http://") && !url.starts_with("https://") {
         return Err("expected a URL starting with http:// or https://".to_owned());
     }
-    Ok(url.split_once('#').map_or(url, |(page, _)| page).to_owned())
+    Ok(url.split_once('#').map_or(url, |(parse_lab_url, _)| parse_lab_url).to_owned())
 }
 
 impl Options {
-    fn plan(&self, seed: u64) -> Plan {
-        let bugs = set_of(&self.bugs);
-        Plan { servers: self.servers, seed, bugs, faults: self.faults }
+    fn plan(&self, seed: u64) -> FuzzParams {
+        let bugs = bug_set(&self.bugs);
+        FuzzParams { servers: self.servers, seed, bugs, faults: self.faults }
     }
 }
 
@@ -111,8 +113,10 @@ pub(crate) fn main(options: &Options) -> Result<ExitCode, String> {
     let begin = Instant::now();
     let tally = run_all(options, begin);
     let seconds = begin.elapsed().as_secs_f64();
-    let found = tally.failed.as_ref().map(|report| Found::of(report, options)).transpose()?;
-    let missing: Vec<Kind> = Kind::all().filter(|kind| short(*kind, &tally, options)).collect();
+    let found =
+        tally.failed.as_ref().map(|report| Counterexample::save(report, options)).transpose()?;
+    let missing: Vec<Kind> =
+        Kind::all().filter(|kind| is_under_covered(*kind, &tally, options)).collect();
     let summary = Summary { options, tally: &tally, seconds, found: found.as_ref() };
     match options.json {
         true => println!("{}", summary.json()),
@@ -135,27 +139,27 @@ pub(crate) fn main(options: &Options) -> Result<ExitCode, String> {
 }
 
 /// Returns true if an enabled coverage point was hit less often than required.
-fn short(kind: Kind, tally: &Tally, options: &Options) -> bool {
-    let off = Kind::faults().any(|fault| fault == kind) && !options.faults.has(kind);
-    !off && tally.coverage.of(kind) < options.min_coverage
+fn is_under_covered(kind: Kind, tally: &Totals, options: &Options) -> bool {
+    let off = Kind::faults().any(|fault| fault == kind) && !options.faults.contains(kind);
+    !off && tally.coverage.hits(kind) < options.min_coverage
 }
 
 /// Results of all schedules up to the first failure, accumulated in seed order.
 #[derive(Default)]
-struct Tally {
+struct Totals {
     coverage: Coverage,
     lengths: Vec<usize>,
     /// Combined hash of the traces, in seed order.
     hash: Fnv,
-    failed: Option<Report>,
+    failed: Option<FuzzReport>,
 }
 
-impl Tally {
-    fn add(&mut self, report: Report, hash: u64) {
+impl Totals {
+    fn add(&mut self, report: FuzzReport, hash: u64) {
         if self.failed.is_some() {
             return;
         }
-        self.coverage.add(&report.coverage);
+        self.coverage.merge(&report.coverage);
         self.hash.write_u64(hash);
         self.lengths.push(report.schedule.steps.len());
         if report.failure.is_some() {
@@ -175,40 +179,40 @@ impl Tally {
 }
 
 /// Distributes seeds to worker threads and collects their reports in seed order.
-fn run_all(options: &Options, begin: Instant) -> Tally {
+fn run_all(options: &Options, begin: Instant) -> Totals {
     let (next, stop) = (AtomicU64::new(0), AtomicBool::new(false));
-    let mut tally = Tally::default();
+    let mut tally = Totals::default();
     std::thread::scope(|scope| {
         let (sender, receiver) = mpsc::channel();
         for _ in 0..options.jobs {
             let (sender, next, stop) = (sender.clone(), &next, &stop);
-            scope.spawn(move || work(options, begin, next, stop, &sender));
+            scope.spawn(move || run_worker(options, begin, next, stop, &sender));
         }
         drop(sender);
-        let (mut early, mut said) = (BTreeMap::new(), begin);
+        let (mut pending, mut last_progress) = (BTreeMap::new(), begin);
         loop {
             match receiver.recv_timeout(PROGRESS_EVERY) {
-                Ok((run, done)) => _ = early.insert(run, done),
+                Ok((run, done)) => _ = pending.insert(run, done),
                 Err(RecvTimeoutError::Timeout) => {}
                 Err(RecvTimeoutError::Disconnected) => break,
             }
-            while let Some((report, hash)) = early.remove(&(tally.lengths.len() as u64)) {
+            while let Some((report, hash)) = pending.remove(&(tally.lengths.len() as u64)) {
                 tally.add(report, hash);
                 if tally.failed.is_some() {
                     stop.store(true, Ordering::Relaxed);
                     break;
                 }
             }
-            if !options.json && said.elapsed() >= PROGRESS_EVERY {
-                said = Instant::now();
-                progress(&tally, begin.elapsed().as_secs_f64());
+            if !options.json && last_progress.elapsed() >= PROGRESS_EVERY {
+                last_progress = Instant::now();
+                print_progress(&tally, begin.elapsed().as_secs_f64());
             }
         }
     });
     tally
 }
 
-fn progress(tally: &Tally, seconds: f64) {
+fn print_progress(tally: &Totals, seconds: f64) {
     let runs = tally.lengths.len();
     eprintln!(
         "{runs} schedules, {} steps, {seconds:.0} s, {:.0} schedules/s",
@@ -217,12 +221,12 @@ fn progress(tally: &Tally, seconds: f64) {
     );
 }
 
-fn work(
+fn run_worker(
     options: &Options,
     begin: Instant,
     next: &AtomicU64,
     stop: &AtomicBool,
-    reports: &Sender<(u64, (Report, u64))>,
+    reports: &Sender<(u64, (FuzzReport, u64))>,
 ) {
     while !stop.load(Ordering::Relaxed) {
         let run = next.fetch_add(1, Ordering::Relaxed);
@@ -248,16 +252,16 @@ fn work(
 }
 
 /// A failing schedule that has been shrunk and saved.
-struct Found<'a> {
-    report: &'a Report,
-    short: Shrunk,
+struct Counterexample<'a> {
+    report: &'a FuzzReport,
+    is_under_covered: ShrinkResult,
     file: PathBuf,
     /// The URL that opens the schedule in the lab at its last step.
-    address: String,
+    url: String,
 }
 
-impl Found<'_> {
-    fn of<'a>(report: &'a Report, options: &Options) -> Result<Found<'a>, String> {
+impl Counterexample<'_> {
+    fn save<'a>(report: &'a FuzzReport, options: &Options) -> Result<Counterexample<'a>, String> {
         let failure = report.failure.as_ref().ok_or("the schedule did not fail")?;
         if !options.json {
             eprintln!("seed {}: {failure}; shrinking the schedule", report.plan.seed);
@@ -265,14 +269,19 @@ impl Found<'_> {
         let short = fuzz::shrink(report).ok_or("the schedule did not fail")?;
         let name = format!("zablab-{}-{}.zlab", failure.name(), report.plan.seed);
         let file = options.out.join(name);
-        let link = write(&file, &short.schedule)?;
-        Ok(Found { report, short, file, address: format!("{}{link}", options.lab_url) })
+        let link = write_schedule(&file, &short.schedule)?;
+        Ok(Counterexample {
+            report,
+            is_under_covered: short,
+            file,
+            url: format!("{}{link}", options.lab_url),
+        })
     }
 }
 
 /// Writes the schedule as a `.zlab` file and returns its share link.
-fn write(path: &Path, schedule: &Schedule) -> Result<String, String> {
-    let run = schedule.file().map_err(|error| error.to_string())?;
+fn write_schedule(path: &Path, schedule: &Schedule) -> Result<String, String> {
+    let run = schedule.to_zlab().map_err(|error| error.to_string())?;
     let bytes = zlab::encode(&run).map_err(|error| error.to_string())?;
     fs::write(path, bytes).map_err(|error| format!("cannot write {}: {error}", path.display()))?;
     zlab::to_link(&run).map_err(|error| error.to_string())
@@ -280,9 +289,9 @@ fn write(path: &Path, schedule: &Schedule) -> Result<String, String> {
 
 struct Summary<'a> {
     options: &'a Options,
-    tally: &'a Tally,
+    tally: &'a Totals,
     seconds: f64,
-    found: Option<&'a Found<'a>>,
+    found: Option<&'a Counterexample<'a>>,
 }
 
 impl Summary<'_> {
@@ -290,13 +299,13 @@ impl Summary<'_> {
         let (runs, seconds) = (self.tally.lengths.len(), self.seconds);
         println!("{runs} schedules in {seconds:.1} s, median {} steps", self.tally.median());
         for kind in Kind::all() {
-            println!("{:>10} {}", self.tally.coverage.of(kind), current_fault_name(kind.label()));
+            println!("{:>10} {}", self.tally.coverage.hits(kind), current_fault_name(kind.label()));
         }
         if self.options.hash {
             println!("trace hash {:016x}", self.tally.hash.finish());
         }
         let Some(found) = self.found else { return };
-        let short = &found.short;
+        let short = &found.is_under_covered;
         let (seed, length) = (found.report.plan.seed, short.schedule.steps.len());
         println!("\nseed {seed}: {}", short.failure);
         if self.options.trace {
@@ -310,21 +319,21 @@ impl Summary<'_> {
             healing => format!(", the last {healing} of them heal all faults"),
         };
         println!("\nshrunk from {before} to {length} steps{healing}: {}", found.file.display());
-        println!("open it in the lab: {}", found.address);
+        println!("open it in the lab: {}", found.url);
     }
 
     fn json(&self) -> Value {
-        let coverage = Kind::all().map(|kind| (kind.label(), self.tally.coverage.of(kind)));
+        let coverage = Kind::all().map(|kind| (kind.label(), self.tally.coverage.hits(kind)));
         let violation = self.found.map(|found| {
             json!({
-                "invariant": found.short.failure.name(),
+                "invariant": found.is_under_covered.failure.name(),
                 "seed": found.report.plan.seed,
-                "steps": found.short.schedule.steps.len(),
-                "healing": found.short.healing,
+                "steps": found.is_under_covered.schedule.steps.len(),
+                "healing": found.is_under_covered.healing,
                 "file": found.file.display().to_string(),
-                "what": found.short.failure.to_string(),
+                "what": found.is_under_covered.failure.to_string(),
                 "before": found.report.schedule.steps.len(),
-                "address": found.address,
+                "address": found.url,
             })
         });
         json!({
@@ -347,5 +356,5 @@ fn print_trace(schedule: &Schedule) {
     for step in &schedule.steps {
         events.extend(world.apply(step));
     }
-    events.iter().for_each(|event| println!("{}", json::encode(event)));
+    events.iter().for_each(|event| println!("{}", trace_json::encode(event)));
 }

@@ -29,7 +29,7 @@ struct Cli {
 #[derive(Debug, Subcommand)]
 enum Command {
     /// Run random schedules until one fails.
-    #[command(after_help = format!("{}\n\n{}\n\n{EXIT_CODES}", faults(), bugs()))]
+    #[command(after_help = format!("{}\n\n{}\n\n{EXIT_CODES}", faults_help(), bugs_help()))]
     Fuzz(fuzz::Options),
     /// Replay a `.zlab` file up to its cursor and report invariant violations.
     #[command(after_help = EXIT_CODES)]
@@ -38,7 +38,7 @@ enum Command {
     #[command(after_help = EXIT_CODES)]
     Run(run::Options),
     /// Explore every state within bounds, with clocks frozen.
-    #[command(after_help = format!("{}\n\n{EXIT_CODES}", bugs()))]
+    #[command(after_help = format!("{}\n\n{EXIT_CODES}", bugs_help()))]
     Check(check::Options),
 }
 
@@ -61,16 +61,16 @@ fn main() -> ExitCode {
     })
 }
 
-fn faults() -> String {
-    format!("Faults:\n  {}", wrapped(Kind::faults().map(Kind::label).map(current_fault_name)))
+fn faults_help() -> String {
+    format!("Faults:\n  {}", wrap_list(Kind::faults().map(Kind::label).map(current_fault_name)))
 }
 
-fn bugs() -> String {
-    format!("Bugs:\n  {}", wrapped(Bug::ALL.iter().map(|bug| bug.name())))
+fn bugs_help() -> String {
+    format!("Bugs:\n  {}", wrap_list(Bug::ALL.iter().map(|bug| bug.name())))
 }
 
 /// Joins words with commas and wraps them into indented lines.
-fn wrapped<'a>(words: impl Iterator<Item = &'a str>) -> String {
+fn wrap_list<'a>(words: impl Iterator<Item = &'a str>) -> String {
     let mut lines = vec![String::new()];
     for word in words {
         let last = lines.len() - 1;
@@ -87,7 +87,7 @@ fn wrapped<'a>(words: impl Iterator<Item = &'a str>) -> String {
     lines.join("\n  ")
 }
 
-fn set_of(bugs: &[Bug]) -> BugSet {
+fn bug_set(bugs: &[Bug]) -> BugSet {
     bugs.iter().fold(BugSet::default(), |set, bug| set.with(*bug))
 }
 

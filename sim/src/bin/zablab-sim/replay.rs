@@ -6,8 +6,8 @@ use std::process::ExitCode;
 
 use clap::Args;
 use serde_json::json;
-use zablab_sim::formats::{json, zlab};
-use zablab_sim::script::{self, Opened};
+use zablab_sim::formats::{trace_json, zlab};
+use zablab_sim::script::{self, Replay};
 
 /// Arguments of `replay`.
 #[derive(Debug, Args)]
@@ -27,16 +27,16 @@ pub(crate) fn main(options: &Options) -> Result<ExitCode, String> {
     let at = |error: &dyn std::fmt::Display| format!("{}: {error}", options.file.display());
     let file = fs::read(&options.file).map_err(|error| at(&error))?;
     let run = zlab::decode(&file).map_err(|error| at(&error))?;
-    let Opened { played, same } = script::open(&run).map_err(|error| at(&error))?;
+    let Replay { played, same } = script::open(&run).map_err(|error| at(&error))?;
     if options.trace {
-        played.events.iter().for_each(|event| println!("{}", json::encode(event)));
+        played.events.iter().for_each(|event| println!("{}", trace_json::encode(event)));
     }
     if !same {
         eprintln!("replay differs from the trace recorded by version {}", run.core);
     }
     let mut world = played.timeline.world().clone();
     let (steps, ms) = (world.steps(), world.now().as_ms());
-    let violation = world.end().first().cloned();
+    let violation = world.finish().first().cloned();
     if options.json {
         let violation = violation.as_ref().map(|violation| {
             json!({

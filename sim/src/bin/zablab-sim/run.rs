@@ -6,9 +6,9 @@ use std::process::ExitCode;
 
 use clap::Args;
 use zablab_sim::TraceEvent;
-use zablab_sim::formats::zlab::Run;
-use zablab_sim::formats::{json, zlab};
-use zablab_sim::script::{self, Played, Script};
+use zablab_sim::formats::zlab::RecordedRun;
+use zablab_sim::formats::{trace_json, zlab};
+use zablab_sim::script::{self, CompletedRun, Script};
 
 /// Arguments of `run`.
 #[derive(Debug, Args)]
@@ -40,7 +40,7 @@ pub(crate) fn main(options: &Options) -> Result<ExitCode, String> {
             eprintln!("{}: skipped: a practice template, which the lab fills in", path.display());
             continue;
         }
-        match scripts(path) {
+        match find_scripts(path) {
             found if found.is_empty() => {
                 return Err(format!("{}: no scripts found", path.display()));
             }
@@ -52,7 +52,7 @@ pub(crate) fn main(options: &Options) -> Result<ExitCode, String> {
     }
     for path in paths {
         let is_zlab = path.extension().is_some_and(|extension| extension == "zlab");
-        match if is_zlab { open(&path, options) } else { play(&path, options) } {
+        match if is_zlab { run_zlab_file(&path, options) } else { run_script(&path, options) } {
             Ok(summary) => eprintln!("{}: {summary}", path.display()),
             Err(why) => {
                 failed = true;
@@ -64,13 +64,13 @@ pub(crate) fn main(options: &Options) -> Result<ExitCode, String> {
 }
 
 /// Returns `path` if it is a file, or all scripts under the directory, sorted by name.
-fn scripts(path: &Path) -> Vec<PathBuf> {
+fn find_scripts(path: &Path) -> Vec<PathBuf> {
     let Ok(entries) = fs::read_dir(path) else { return vec![path.to_owned()] };
     let mut paths: Vec<PathBuf> = entries.filter_map(|entry| Some(entry.ok()?.path())).collect();
     paths.retain(|path| path.is_dir() || path.extension().is_some_and(|it| it == "txt"));
     paths.retain(|path| !is_template(path));
     paths.sort();
-    paths.iter().flat_map(|path| scripts(path)).collect()
+    paths.iter().flat_map(|path| find_scripts(path)).collect()
 }
 
 /// Returns true for a lesson's `practice.txt` with `# draw` placeholders. Such a template is not a
@@ -80,17 +80,17 @@ fn is_template(path: &Path) -> bool {
     path.ends_with("practice.txt") && fs::read_to_string(path).is_ok_and(draws)
 }
 
-fn play(path: &Path, options: &Options) -> Result<String, String> {
+fn run_script(path: &Path, options: &Options) -> Result<String, String> {
     let text = fs::read_to_string(path).map_err(|error| error.to_string())?;
     let script = script::parse(&text).map_err(|error| error.to_string())?;
     let played = match script::play(&script, !options.rewrite) {
         Ok(played) => played,
         Err(error) => {
-            print(&error.events, options);
+            print_trace(&error.events, options);
             return Err(error.to_string());
         }
     };
-    print(&played.events, options);
+    print_trace(&played.events, options);
     if options.rewrite {
         rewrite(path, &text, &script, &played)?;
     }
@@ -98,11 +98,11 @@ fn play(path: &Path, options: &Options) -> Result<String, String> {
     Ok(summary(&played))
 }
 
-fn open(path: &Path, options: &Options) -> Result<String, String> {
+fn run_zlab_file(path: &Path, options: &Options) -> Result<String, String> {
     let file = fs::read(path).map_err(|error| error.to_string())?;
     let run = zlab::decode(&file).map_err(|error| error.to_string())?;
     let opened = script::open(&run).map_err(|failure| failure.to_string())?;
-    print(&opened.played.events, options);
+    print_trace(&opened.played.events, options);
     print_link(options, || run.clone())?;
     match opened.same {
         true => Ok(summary(&opened.played)),
@@ -110,23 +110,23 @@ fn open(path: &Path, options: &Options) -> Result<String, String> {
     }
 }
 
-fn summary(played: &Played) -> String {
+fn summary(played: &CompletedRun) -> String {
     let world = played.timeline.world();
     format!("{} steps, {} ms simulated", played.timeline.position(), world.now().as_ms())
 }
 
-fn rewrite(path: &Path, text: &str, script: &Script, played: &Played) -> Result<(), String> {
+fn rewrite(path: &Path, text: &str, script: &Script, played: &CompletedRun) -> Result<(), String> {
     let rewritten = script::rewrite(text, script, played);
     fs::write(path, rewritten).map_err(|error| error.to_string())
 }
 
-fn print(events: &[TraceEvent], options: &Options) {
+fn print_trace(events: &[TraceEvent], options: &Options) {
     if options.trace {
-        events.iter().for_each(|event| println!("{}", json::encode(event)));
+        events.iter().for_each(|event| println!("{}", trace_json::encode(event)));
     }
 }
 
-fn print_link(options: &Options, run: impl FnOnce() -> Run) -> Result<(), String> {
+fn print_link(options: &Options, run: impl FnOnce() -> RecordedRun) -> Result<(), String> {
     if options.link {
         println!("{}", zlab::to_link(&run()).map_err(|error| error.to_string())?);
     }

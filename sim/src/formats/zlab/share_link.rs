@@ -3,7 +3,7 @@
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 
-use super::{FILE_LEN_MAX, Run, ZlabError, decode, encode, within};
+use super::{FILE_LEN_MAX, RecordedRun, ZlabError, check_len, decode, encode};
 
 /// The prefix of a share link.
 pub const LINK_PREFIX: &str = "#/lab/z1.";
@@ -12,7 +12,7 @@ pub const LINK_PREFIX: &str = "#/lab/z1.";
 ///
 /// # Errors
 /// Returns [`ZlabError::TooLong`] if the run exceeds the size limits.
-pub fn to_link(run: &Run) -> Result<String, ZlabError> {
+pub fn to_link(run: &RecordedRun) -> Result<String, ZlabError> {
     Ok(format!("{LINK_PREFIX}{}", URL_SAFE_NO_PAD.encode(encode(run)?)))
 }
 
@@ -20,8 +20,8 @@ pub fn to_link(run: &Run) -> Result<String, ZlabError> {
 ///
 /// # Errors
 /// Fails if the link is malformed or the file in it cannot be decoded.
-pub fn from_link(link: &str) -> Result<Run, ZlabError> {
+pub fn from_link(link: &str) -> Result<RecordedRun, ZlabError> {
     let payload = link.strip_prefix(LINK_PREFIX).ok_or(ZlabError::NotLink)?;
-    within(payload.len(), FILE_LEN_MAX / 3 * 4 + 4)?;
+    check_len(payload.len(), FILE_LEN_MAX / 3 * 4 + 4)?;
     decode(&URL_SAFE_NO_PAD.decode(payload).map_err(|_| ZlabError::NotLink)?)
 }

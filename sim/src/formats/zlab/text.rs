@@ -2,17 +2,17 @@
 
 use std::fmt::Write as _;
 
-use super::{AUTO_MAX, BRANCHES_MAX, Branch, MOVES_MAX, Move, Place, Run};
+use super::{AUTO_STEPS_MAX, BRANCHES_MAX, Branch, BranchPosition, MOVES_MAX, Move, RecordedRun};
 use crate::script::ast::{Command, Given};
 use crate::script::spelling::to_legacy;
-use crate::script::{Demand, HEADER, LINE_LEN_MAX, ParseError, parse};
+use crate::script::{HEADER, LINE_LEN_MAX, ParseError, RequestBudget, parse};
 
 /// The first line of the content.
-const FIRST: &str = "zablab run 1";
+const CONTENT_HEADER: &str = "zablab run 1";
 
 /// Formats a run as text. Line breaks in strings from the page become spaces.
-pub(super) fn write(run: &Run) -> String {
-    let mut text = format!("{FIRST}\ncore {}\n", one_line(&run.core));
+pub(super) fn write(run: &RecordedRun) -> String {
+    let mut text = format!("{CONTENT_HEADER}\ncore {}\n", one_line(&run.core));
     let mut line = |what: std::fmt::Arguments<'_>| {
         // Writing to a string cannot fail.
         let _ = text.write_fmt(what);
@@ -24,7 +24,7 @@ pub(super) fn write(run: &Run) -> String {
     for branch in &run.branches {
         match branch.from {
             None => line(format_args!("branch")),
-            Some(Place { branch, position }) => {
+            Some(BranchPosition { branch, position }) => {
                 line(format_args!("branch from {branch} at {position}"));
             }
         }
@@ -47,18 +47,18 @@ fn one_line(text: &str) -> String {
 }
 
 /// Parses the decompressed content of a `.zlab` file.
-pub(super) fn read(text: &str) -> Result<Run, ParseError> {
+pub(super) fn read(text: &str) -> Result<RecordedRun, ParseError> {
     let mut lines = Lines { lines: text.split_terminator('\n').collect(), at: 0 };
-    if lines.take() != Some(FIRST) {
-        return lines.error_before(FIRST);
+    if lines.take() != Some(CONTENT_HEADER) {
+        return lines.error_at_previous(CONTENT_HEADER);
     }
     let core = lines.value("core")?;
     let given = lines.given()?;
     let branches = lines.branches()?;
     let cursor = lines.value("cursor")?;
-    let cursor = match cursor.split_once(' ').and_then(|(branch, at)| place(branch, at)) {
-        Some(cursor) if exists(&branches, cursor) => cursor,
-        Some(_) | None => return lines.error_before("an existing branch and position"),
+    let cursor = match cursor.split_once(' ').and_then(|(branch, at)| parse_position(branch, at)) {
+        Some(cursor) if position_exists(&branches, cursor) => cursor,
+        Some(_) | None => return lines.error_at_previous("an existing branch and position"),
     };
     let select = lines.optional("select")?;
     let tab = lines.optional("tab")?;
@@ -66,11 +66,11 @@ pub(super) fn read(text: &str) -> Result<Run, ParseError> {
     let hash = lines.value("hash")?;
     let hash = match u64::from_str_radix(&hash, 16) {
         Ok(number) if format!("{number:016x}") == hash => number,
-        Ok(_) | Err(_) => return lines.error_before("16 hex digits"),
+        Ok(_) | Err(_) => return lines.error_at_previous("16 hex digits"),
     };
     match lines.take() {
-        None => Ok(Run { core, given, branches, cursor, select, tab, lesson, hash }),
-        Some(_) => lines.error_before("the end of the file"),
+        None => Ok(RecordedRun { core, given, branches, cursor, select, tab, lesson, hash }),
+        Some(_) => lines.error_at_previous("the end of the file"),
     }
 }
 
@@ -91,7 +91,7 @@ impl<'a> Lines<'a> {
     }
 
     /// Returns an error for the most recently consumed line.
-    fn error_before<T>(&self, expected: &str) -> Result<T, ParseError> {
+    fn error_at_previous<T>(&self, expected: &str) -> Result<T, ParseError> {
         let found = self.lines.get(self.at.saturating_sub(1));
         let found = found.map_or("the end of the file".to_owned(), |line| {
             format!("\"{}\"", line.chars().take(LINE_LEN_MAX).collect::<String>())
@@ -111,7 +111,7 @@ impl<'a> Lines<'a> {
             {
                 Ok(Some(value.to_owned()))
             }
-            Some(_) | None => self.error_before(&format!("\"{name}\" and a value")),
+            Some(_) | None => self.error_at_previous(&format!("\"{name}\" and a value")),
         }
     }
 
@@ -120,7 +120,7 @@ impl<'a> Lines<'a> {
             Some(value) => Ok(value),
             None => {
                 self.at += 1;
-                self.error_before(&format!("\"{name}\""))
+                self.error_at_previous(&format!("\"{name}\""))
             }
         }
     }
@@ -135,7 +135,7 @@ impl<'a> Lines<'a> {
                     Command::Given(given) => Some(given),
                     _ => None,
                 })),
-                Err(error) => return self.error_before(&error.expected),
+                Err(error) => return self.error_at_previous(&error.expected),
             }
         }
         Ok(all)
@@ -143,55 +143,64 @@ impl<'a> Lines<'a> {
 
     fn branches(&mut self) -> Result<Vec<Branch>, ParseError> {
         let mut branches: Vec<Branch> = Vec::new();
-        let (mut moves, mut auto, mut demand) = (0, 0, Demand::default());
+        let (mut moves, mut auto, mut demand) = (0, 0, RequestBudget::default());
         while let Some(line) = self.peek().filter(|line| !line.starts_with("cursor ")) {
             self.at += 1;
             if line == "branch" || line.starts_with("branch ") {
                 if branches.len() == BRANCHES_MAX {
-                    return self.error_before(&format!("at most {BRANCHES_MAX} branches"));
+                    return self.error_at_previous(&format!("at most {BRANCHES_MAX} branches"));
                 }
-                let from = self.from(line, &branches)?;
-                branches.push(Branch { from, moves: Vec::new() });
+                let parse_fork_point = self.parse_fork_point(line, &branches)?;
+                branches.push(Branch { from: parse_fork_point, moves: Vec::new() });
                 continue;
             }
             let (Some(step), Some(branch)) = (Move::parse(line), branches.last_mut()) else {
-                return self.error_before("\"branch\", a move or \"cursor\"");
+                return self.error_at_previous("\"branch\", a move or \"cursor\"");
             };
             moves += 1;
             auto += match step {
-                Move::Auto(steps) => steps.min(AUTO_MAX + 1),
+                Move::Auto(steps) => steps.min(AUTO_STEPS_MAX + 1),
                 Move::Act(_) | Move::Step(_) => 0,
             };
-            if moves > MOVES_MAX || auto > AUTO_MAX {
-                return self
-                    .error_before(&format!("at most {MOVES_MAX} moves and {AUTO_MAX} steps"));
+            if moves > MOVES_MAX || auto > AUTO_STEPS_MAX {
+                return self.error_at_previous(&format!(
+                    "at most {MOVES_MAX} moves and {AUTO_STEPS_MAX} steps"
+                ));
             }
             if let Move::Act(act) = &step
                 && let Err(excess) = demand.add(act)
             {
-                return self.error_before(&excess.to_string());
+                return self.error_at_previous(&excess.to_string());
             }
             branch.moves.push(step);
         }
         Ok(branches)
     }
 
-    fn from(&self, line: &str, before: &[Branch]) -> Result<Option<Place>, ParseError> {
+    fn parse_fork_point(
+        &self,
+        line: &str,
+        before: &[Branch],
+    ) -> Result<Option<BranchPosition>, ParseError> {
         if before.is_empty() {
-            return if line == "branch" { Ok(None) } else { self.error_before("\"branch\"") };
+            return if line == "branch" { Ok(None) } else { self.error_at_previous("\"branch\"") };
         }
         let parts = line.strip_prefix("branch from ").and_then(|rest| rest.split_once(" at "));
-        match parts.and_then(|(branch, position)| place(branch, position)) {
-            Some(from) if exists(before, from) => Ok(Some(from)),
-            Some(_) | None => self.error_before("\"branch from\" and an earlier branch position"),
+        match parts.and_then(|(branch, position)| parse_position(branch, position)) {
+            Some(parse_fork_point) if position_exists(before, parse_fork_point) => {
+                Ok(Some(parse_fork_point))
+            }
+            Some(_) | None => {
+                self.error_at_previous("\"branch from\" and an earlier branch position")
+            }
         }
     }
 }
 
-fn place(branch: &str, position: &str) -> Option<Place> {
-    Some(Place { branch: branch.parse().ok()?, position: position.parse().ok()? })
+fn parse_position(branch: &str, position: &str) -> Option<BranchPosition> {
+    Some(BranchPosition { branch: branch.parse().ok()?, position: position.parse().ok()? })
 }
 
-fn exists(branches: &[Branch], place: Place) -> bool {
+fn position_exists(branches: &[Branch], place: BranchPosition) -> bool {
     branches.get(place.branch).is_some_and(|branch| place.position <= branch.units())
 }

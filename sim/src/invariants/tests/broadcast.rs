@@ -7,18 +7,18 @@ use zablab_core::trace::{Event, Role};
 use zablab_core::types::{Epoch, ServerId, SessionId, Xid, Zxid};
 use zablab_core::wire::quorum::PacketKind;
 
-use super::{Run, after_one_write, record, z};
+use super::{TestRun, after_one_write, record, z};
 
 #[test]
 fn z1_two_leaders_of_one_epoch() {
-    let mut run = Run::new();
+    let mut run = TestRun::new();
     run.lead(3, 1);
     run.adopt(3, 1);
     run.establish(3, 1);
     run.lead(2, 1);
     run.adopt(2, 1);
     run.establish(2, 1);
-    run.breaks(expect![[r#"
+    run.assert_violations(expect![[r#"
         Z1 violated at step 19: server 2 was established as leader of epoch 1, which
             already had leader 3
     "#]]);
@@ -27,7 +27,7 @@ fn z1_two_leaders_of_one_epoch() {
 /// M13: the leader loses its own promise in a crash, and so reuses the epoch.
 #[test]
 fn z2_one_epoch_promised_to_two_leaders() {
-    let mut run = Run::new();
+    let mut run = TestRun::new();
     for follower in [2, 1] {
         run.role(3, Role::Looking);
         run.role(3, Role::Leading);
@@ -40,7 +40,7 @@ fn z2_one_epoch_promised_to_two_leaders() {
         run.crash(3);
         run.start(3, Zxid::ZERO, 0, 0);
     }
-    run.breaks(expect![[r#"
+    run.assert_violations(expect![[r#"
         Z2 violated at step 23: leader 3 collected a quorum of promises for epoch 1, but
             leader 3 already had one in another term
     "#]]);
@@ -49,17 +49,17 @@ fn z2_one_epoch_promised_to_two_leaders() {
 /// An epoch may be announced twice if no server promised it the first time.
 #[test]
 fn z2_allows_reusing_epoch_without_promises() {
-    let mut run = Run::new();
+    let mut run = TestRun::new();
     run.lead(3, 1);
     run.sent(3, 2, PacketKind::LeaderInfo, z(1, 0));
     run.crash(3);
     run.elect(2, 1, 1, Zxid::ZERO);
-    run.breaks(expect![[""]]);
+    run.assert_violations(expect![[""]]);
 }
 
 #[test]
 fn z3_detects_skipped_transaction() {
-    let mut run = Run::new();
+    let mut run = TestRun::new();
     run.elect(3, 2, 1, Zxid::ZERO);
     for zxid in [z(1, 1), z(1, 2)] {
         for id in [3, 2] {
@@ -69,7 +69,7 @@ fn z3_detects_skipped_transaction() {
         run.commit(3, zxid);
     }
     run.apply(2, z(1, 2));
-    run.breaks(expect![[r#"
+    run.assert_violations(expect![[r#"
         Z3 violated at step 39: server 2 applied (1,2) after (0,0), but its predecessor
             is (1,1)
     "#]]);
@@ -87,7 +87,7 @@ fn z3_detects_diverging_commits() {
     run.acked(1, 1, z(2, 1));
     run.commit(1, z(2, 1));
     run.apply(1, z(2, 1));
-    run.breaks(expect![[r#"
+    run.assert_violations(expect![[r#"
         Z11 violated at step 46: leader 1 of epoch 2 has the committed transactions only
             up to (0,0), but (1,1) was already committed
         L5 violated at step 48: leader 1 committed (2,1) before a quorum of 3 voters
@@ -103,7 +103,7 @@ fn z4_delivered_before_it_is_committed() {
     run.append(3, z(1, 2));
     run.append(2, z(1, 2));
     run.apply(2, z(1, 2));
-    run.breaks(expect![[r#"
+    run.assert_violations(expect![[r#"
         Z4 violated at step 41: server 2 delivered (1,2) before any leader committed it
             (last committed: (1,1))
     "#]]);
@@ -113,7 +113,7 @@ fn z4_delivered_before_it_is_committed() {
 fn z4_delivered_twice() {
     let mut run = after_one_write();
     run.apply(2, z(1, 1));
-    run.breaks(expect![[r#"
+    run.assert_violations(expect![[r#"
         Z4 violated at step 37: server 2 applied (1,1) again
     "#]]);
 }
@@ -122,7 +122,7 @@ fn z4_delivered_twice() {
 fn z4_never_proposed() {
     let mut run = after_one_write();
     run.apply(2, z(1, 2));
-    run.breaks(expect![[r#"
+    run.assert_violations(expect![[r#"
         Z4 violated at step 37: server 2 applied (1,2), which no server ever logged
     "#]]);
 }
@@ -130,8 +130,8 @@ fn z4_never_proposed() {
 #[test]
 fn z10_detects_truncated_committed_transaction() {
     let mut run = after_one_write();
-    run.cut(2, Zxid::ZERO);
-    run.breaks(expect![[r#"
+    run.truncate(2, Zxid::ZERO);
+    run.assert_violations(expect![[r#"
         Z10 violated at step 38: (1,1) was committed, but is durable only on servers [3]
             of 3 voters
     "#]]);
@@ -144,7 +144,7 @@ fn z10_ignores_wiped_disk() {
     run.crash(2);
     run.checker.on_wiped(ServerId(2));
     run.start(2, Zxid::ZERO, 0, 0);
-    run.breaks(expect![[""]]);
+    run.assert_violations(expect![[""]]);
 }
 
 #[test]
@@ -153,7 +153,7 @@ fn z11_detects_leader_missing_committed_transaction() {
     run.lead(1, 2);
     run.adopt(1, 2);
     run.establish(1, 2);
-    run.breaks(expect![[r#"
+    run.assert_violations(expect![[r#"
         Z11 violated at step 44: leader 1 of epoch 2 has the committed transactions only
             up to (0,0), but (1,1) was already committed
     "#]]);
@@ -161,13 +161,13 @@ fn z11_detects_leader_missing_committed_transaction() {
 
 #[test]
 fn z13_detects_different_predecessors() {
-    let mut run = Run::new();
+    let mut run = TestRun::new();
     run.accept(1, 2);
     run.accept(2, 2);
     run.append(1, z(1, 1));
     run.append(1, z(2, 1));
     run.append(2, z(2, 1));
-    run.breaks(expect![[r#"
+    run.assert_violations(expect![[r#"
         Z13 violated at step 12: server 2 logged (2,1) after (0,0), but in another log
             it follows (1,1)
     "#]]);
@@ -175,12 +175,12 @@ fn z13_detects_different_predecessors() {
 
 #[test]
 fn z14_detects_zxid_with_different_content() {
-    let mut run = Run::new();
+    let mut run = TestRun::new();
     run.accept(1, 1);
     run.accept(2, 1);
     run.append(1, z(1, 1));
     run.persist(2, Write::Append { zxid: z(1, 1), record: Bytes::from_static(b"another") });
-    run.breaks(expect![[r#"
+    run.assert_violations(expect![[r#"
         Z14 violated at step 10: server 2 logged (1,1) with different content than an
             earlier log
     "#]]);
@@ -190,7 +190,7 @@ fn z14_detects_zxid_with_different_content() {
 fn z15_detects_log_gap() {
     let mut run = after_one_write();
     run.append(3, z(1, 3));
-    run.breaks(expect![[r#"
+    run.assert_violations(expect![[r#"
         Z15 violated at step 37: server 3 has a gap in its log: (1,3) follows (1,1)
     "#]]);
 }
@@ -198,7 +198,7 @@ fn z15_detects_log_gap() {
 /// Similar to M02: the follower serves after UPTODATE without applying the synchronized history.
 #[test]
 fn z16_detects_reply_before_history_is_applied() {
-    let mut run = Run::new();
+    let mut run = TestRun::new();
     run.elect(3, 1, 1, Zxid::ZERO);
     run.write(3, 1, z(1, 1));
     run.lead(3, 2);
@@ -210,7 +210,7 @@ fn z16_detects_reply_before_history_is_applied() {
     run.up_to_date(2, 3);
     let (session, xid) = (SessionId(5), Xid(1));
     run.event(2, Event::Replied { session, xid, op: 4, zxid: z(2, 0), error: 0 });
-    run.breaks(expect![[r#"
+    run.assert_violations(expect![[r#"
         Z16 violated at step 60: server 2 replied to a client at (0,0), before applying
             the initial history (up to (1,1)) of epoch 2 from leader 3
     "#]]);
@@ -218,12 +218,12 @@ fn z16_detects_reply_before_history_is_applied() {
 
 #[test]
 fn z17_detects_lost_durable_write() {
-    let mut run = Run::new();
+    let mut run = TestRun::new();
     run.accept(1, 1);
     run.append(1, z(1, 1));
     run.crash(1);
     run.start(1, Zxid::ZERO, 1, 0);
-    run.breaks(expect![[r#"
+    run.assert_violations(expect![[r#"
         Z17 violated at step 9: server 1 recovered a history up to (0,0) with
             acceptedEpoch 1 and currentEpoch 0, which matches no prefix of its writes
     "#]]);
@@ -232,13 +232,13 @@ fn z17_detects_lost_durable_write() {
 /// Writes survive a crash in order, so the second cannot survive without the first.
 #[test]
 fn z17_detects_writes_surviving_out_of_order() {
-    let mut run = Run::new();
+    let mut run = TestRun::new();
     run.accept(1, 1);
     run.issue(1, record(z(1, 1)));
     run.issue(1, Write::SetCurrentEpoch(Epoch(1), Vec::new()));
     run.crash(1);
     run.start(1, Zxid::ZERO, 1, 1);
-    run.breaks(expect![[r#"
+    run.assert_violations(expect![[r#"
         Z17 violated at step 9: server 1 recovered a history up to (0,0) with
             acceptedEpoch 1 and currentEpoch 1, which matches no prefix of its writes
     "#]]);
@@ -248,14 +248,14 @@ fn z17_detects_writes_surviving_out_of_order() {
 /// in a later epoch under another leader.
 #[test]
 fn z11_allows_late_established_leader() {
-    let mut run = Run::new();
+    let mut run = TestRun::new();
     run.lead(3, 1);
     run.promise(2, 3, 1, Zxid::ZERO);
     run.adopt(3, 1);
     run.follow(2, 3, 1);
     run.elect(1, 2, 2, Zxid::ZERO);
     run.write(1, 2, z(2, 1));
-    run.told(z(2, 1));
+    run.acknowledge_write(z(2, 1));
     run.establish(3, 1);
-    run.breaks(expect![[""]]);
+    run.assert_violations(expect![[""]]);
 }

@@ -4,17 +4,17 @@ use expect_test::expect;
 use zablab_core::client::CallId;
 use zablab_core::trace::Event;
 use zablab_core::tree::{AclKey, Database, Znode};
-use zablab_core::types::{ConnId, Mono, ServerId, SessionId, WallMs, Xid, Zxid};
+use zablab_core::types::{ConnId, MonoTime, ServerId, SessionId, WallMs, Xid, Zxid};
 use zablab_core::wire::client::{CreateMode, CreateRequest, OpCode, Request, Response};
 
-use super::{CREATE, Run, after_one_write, recovered, z};
-use crate::names::ClientId;
+use super::{CREATE, TestRun, after_one_write, recovered, z};
+use crate::ids::ClientId;
 
 #[test]
 fn k6_detects_acknowledged_uncommitted_write() {
     let mut run = after_one_write();
-    run.told(z(1, 2));
-    run.breaks(expect![[r#"
+    run.acknowledge_write(z(1, 2));
+    run.assert_violations(expect![[r#"
         K6 violated at step 37: write (1,2) of call 7 was acknowledged, but no leader
             committed it (last committed: (1,1))
     "#]]);
@@ -24,12 +24,12 @@ fn k6_detects_acknowledged_uncommitted_write() {
 #[test]
 fn k6_detects_lost_acknowledged_write() {
     let mut run = after_one_write();
-    run.told(z(1, 1));
-    run.cut(2, Zxid::ZERO);
+    run.acknowledge_write(z(1, 1));
+    run.truncate(2, Zxid::ZERO);
     run.lead(2, 2);
     run.adopt(2, 2);
     run.establish(2, 2);
-    run.breaks(expect![[r#"
+    run.assert_violations(expect![[r#"
         Z10 violated at step 39: (1,1) was committed, but is durable only on servers [3]
             of 3 voters
         Z11 violated at step 47: leader 2 of epoch 2 has the committed transactions only
@@ -40,7 +40,7 @@ fn k6_detects_lost_acknowledged_write() {
 }
 
 /// Returns a run with two committed writes, (1,1) and (1,2).
-fn after_two_writes() -> Run {
+fn after_two_writes() -> TestRun {
     let mut run = after_one_write();
     run.write(3, 2, z(1, 2));
     run
@@ -49,11 +49,11 @@ fn after_two_writes() -> Run {
 #[test]
 fn k1_detects_non_linearizable_writes() {
     let mut run = after_two_writes();
-    run.called(1, 7);
-    run.answered(7, z(1, 2));
-    run.called(2, 8);
-    run.answered(8, z(1, 1));
-    run.breaks(expect![[r#"
+    run.start_write(1, 7);
+    run.finish_write(7, z(1, 2));
+    run.start_write(2, 8);
+    run.finish_write(8, z(1, 1));
+    run.assert_violations(expect![[r#"
         K1 violated at step 50: call 8 began after call 7 succeeded at (1,2), but was
             committed as (1,1)
     "#]]);
@@ -62,21 +62,21 @@ fn k1_detects_non_linearizable_writes() {
 #[test]
 fn k1_allows_any_order_of_concurrent_writes() {
     let mut run = after_two_writes();
-    run.called(1, 7);
-    run.called(2, 8);
-    run.answered(7, z(1, 2));
-    run.answered(8, z(1, 1));
-    run.breaks(expect![[""]]);
+    run.start_write(1, 7);
+    run.start_write(2, 8);
+    run.finish_write(7, z(1, 2));
+    run.finish_write(8, z(1, 1));
+    run.assert_violations(expect![[""]]);
 }
 
 #[test]
 fn k2_detects_reordered_replies() {
     let mut run = after_two_writes();
-    run.called(1, 7);
-    run.called(1, 8);
-    run.answered(8, z(1, 2));
-    run.answered(7, z(1, 2));
-    run.breaks(expect![[r#"
+    run.start_write(1, 7);
+    run.start_write(1, 8);
+    run.finish_write(8, z(1, 2));
+    run.finish_write(7, z(1, 2));
+    run.assert_violations(expect![[r#"
         K2 violated at step 50: client 1 received the reply to call 7 after the reply to
             call 8
     "#]]);
@@ -85,11 +85,11 @@ fn k2_detects_reordered_replies() {
 #[test]
 fn k2_detects_reordered_writes() {
     let mut run = after_two_writes();
-    run.called(1, 7);
-    run.called(1, 8);
-    run.answered(7, z(1, 2));
-    run.answered(8, z(1, 1));
-    run.breaks(expect![[r#"
+    run.start_write(1, 7);
+    run.start_write(1, 8);
+    run.finish_write(7, z(1, 2));
+    run.finish_write(8, z(1, 1));
+    run.assert_violations(expect![[r#"
         K4 violated at step 50: client 1 saw (1,2) in call 7, and then the older (1,1)
             in call 8 of the same session
         K2 violated at step 50: client 1 sent call 7 before call 8, but they were
@@ -104,11 +104,11 @@ fn k4_detects_decreasing_zxid() {
     let (client, read) = (ClientId(1), Request::Sync { path: "/a".into() });
     run.checker.on_client_connected(client, SessionId(5));
     run.checker.on_client_call(client, CallId(7), &read);
-    run.answered(7, z(1, 2));
+    run.finish_write(7, z(1, 2));
     run.checker.on_client_connected(client, SessionId(5));
     run.checker.on_client_call(client, CallId(8), &read);
-    run.answered(8, z(1, 1));
-    run.breaks(expect![[r#"
+    run.finish_write(8, z(1, 1));
+    run.assert_violations(expect![[r#"
         K4 violated at step 50: client 1 saw (1,2) in call 7, and then the older (1,1)
             in call 8 of the same session
     "#]]);
@@ -121,22 +121,22 @@ fn k4_allows_lower_zxid_in_new_session() {
     for (session, call, zxid) in [(5, 7, z(1, 2)), (6, 8, z(1, 1))] {
         run.checker.on_client_connected(client, SessionId(session));
         run.checker.on_client_call(client, CallId(call), &read);
-        run.answered(call, zxid);
+        run.finish_write(call, zxid);
     }
-    run.breaks(expect![[""]]);
+    run.assert_violations(expect![[""]]);
 }
 
 #[test]
 fn k8_detects_orphaned_ephemeral() {
-    let mut run = Run::new();
-    let mut state = Database::genesis();
+    let mut run = TestRun::new();
+    let mut state = Database::initial();
     let znode = Znode::new(None, AclKey(-1), z(1, 1), WallMs(0), 5);
     state.tree.insert_loaded("/e".into(), znode).expect("the parent exists");
     let mut disk = recovered(z(1, 1), 1, 1);
     disk.database = Database { last_zxid: z(1, 1), ..state };
     run.crash(1);
     run.next().on_start(ServerId(1), &disk);
-    run.breaks(expect![[r#"
+    run.assert_violations(expect![[r#"
         K8 violated at step 5: server 1 recovered ephemeral znode /e, but its session
             0x5 does not exist at (1,1)
         Z17 violated at step 5: server 1 recovered a history up to (1,1) with
@@ -147,11 +147,11 @@ fn k8_detects_orphaned_ephemeral() {
 #[test]
 fn k5_detects_stale_sync() {
     let mut run = after_two_writes();
-    run.called(1, 7);
-    run.answered(7, z(1, 2));
+    run.start_write(1, 7);
+    run.finish_write(7, z(1, 2));
     run.checker.on_client_call(ClientId(2), CallId(8), &Request::Sync { path: "/".into() });
-    run.returned(2, 8, z(1, 1), Response::Sync { path: "/".into() });
-    run.breaks(expect![[r#"
+    run.finish_call(2, 8, z(1, 1), Response::Sync { path: "/".into() });
+    run.assert_violations(expect![[r#"
         K5 violated at step 50: sync call 8 returned at (1,1), but began after call 7
             succeeded at (1,2)
     "#]]);
@@ -165,13 +165,13 @@ fn k5_allows_deposed_leader_only_without_sync_quorum() {
         run.elect(2, 3, 2, z(1, 1));
         run.write(2, 3, z(2, 1));
         run.checker = run.checker.with_sync_quorum(sync_quorum);
-        run.called(1, 7);
-        run.answered(7, z(2, 1));
+        run.start_write(1, 7);
+        run.finish_write(7, z(2, 1));
         run.checker.on_client_call(ClientId(2), CallId(8), &Request::Sync { path: "/".into() });
-        run.returned(2, 8, z(1, 1), Response::Sync { path: "/".into() });
+        run.finish_call(2, 8, z(1, 1), Response::Sync { path: "/".into() });
         match sync_quorum {
-            false => run.breaks(expect![[""]]),
-            true => run.breaks(expect![[r#"
+            false => run.assert_violations(expect![[""]]),
+            true => run.assert_violations(expect![[r#"
                 K5 violated at step 71: sync call 8 returned at (1,1), but began after call 7
                     succeeded at (2,1)
             "#]]),
@@ -187,7 +187,7 @@ fn k7_detects_duplicate_commit() {
         run.event(3, Event::Proposed { zxid, op: CREATE, session, cxid });
         run.write(3, 2, zxid);
     }
-    run.breaks(expect![[r#"
+    run.assert_violations(expect![[r#"
         K7 violated at step 58: leader 3 committed xid 4 of session 0x5 as (1,3), but
             xid 4 was committed as (1,2)
     "#]]);
@@ -197,7 +197,7 @@ fn k7_detects_duplicate_commit() {
 fn k9_detects_expiry_by_follower() {
     let mut run = after_one_write();
     run.event(2, Event::SessionExpired { session: SessionId(5) });
-    run.breaks(expect![[r#"
+    run.assert_violations(expect![[r#"
         K9 violated at step 37: server 2 expired session 0x5, but is not the leader
     "#]]);
 }
@@ -210,11 +210,11 @@ fn k9_detects_early_expiry() {
         3,
         Event::SessionAttached { session, conn: ConnId(1), timeout_ms: 10_000, renewed: false },
     );
-    run.next().on_time(Mono(20_000_000), Mono(0));
+    run.next().on_time(MonoTime(20_000_000), MonoTime(0));
     run.event(3, Event::Requested { session, xid: Xid(1), op: CREATE, path: None });
-    run.next().on_time(Mono(25_000_000), Mono(0));
+    run.next().on_time(MonoTime(25_000_000), MonoTime(0));
     run.event(3, Event::SessionExpired { session });
-    run.breaks(expect![[r#"
+    run.assert_violations(expect![[r#"
         K9 violated at step 41: leader 3 expired session 0x5 less than its timeout of
             10000 ms after its last request
     "#]]);
@@ -232,34 +232,34 @@ fn k9_detects_reply_in_closed_session() {
     run.event(3, Event::Applied { zxid, op, session, error: 0 });
     run.event(3, Event::Replied { session, xid: Xid(1), op, zxid, error: 0 });
     run.event(3, Event::Replied { session, xid: Xid(2), op: CREATE, zxid, error: 0 });
-    run.breaks(expect![[r#"
+    run.assert_violations(expect![[r#"
         K9 violated at step 46: server 3 answered a request of session 0x5 at (1,2), but
             the session was closed at (1,2)
     "#]]);
 }
 
 /// Starts a sequential create. The client id equals the call id.
-fn ask_name(run: &mut Run, call: u32) {
+fn call_sequential_create(run: &mut TestRun, call: u32) {
     let flags = CreateMode::PersistentSequential.to_wire();
     let create = CreateRequest { path: "/n-".into(), data: None, acl: Vec::new(), flags };
     run.checker.on_client_call(ClientId(call), CallId(call.into()), &Request::Create(create));
 }
 
-fn get_name(run: &mut Run, call: u32, zxid: Zxid, path: &str) {
-    run.returned(call, call.into(), zxid, Response::Create { path: path.into() });
+fn return_sequential_create(run: &mut TestRun, call: u32, zxid: Zxid, path: &str) {
+    run.finish_call(call, call.into(), zxid, Response::Create { path: path.into() });
 }
 
 #[test]
 fn k11_detects_reused_sequence_number() {
     let mut run = after_two_writes();
-    ask_name(&mut run, 7);
-    ask_name(&mut run, 8);
-    get_name(&mut run, 8, z(1, 2), "/n-0000000001");
-    get_name(&mut run, 7, z(1, 1), "/n-0000000000");
+    call_sequential_create(&mut run, 7);
+    call_sequential_create(&mut run, 8);
+    return_sequential_create(&mut run, 8, z(1, 2), "/n-0000000001");
+    return_sequential_create(&mut run, 7, z(1, 1), "/n-0000000000");
     run.write(3, 2, z(1, 3));
-    ask_name(&mut run, 9);
-    get_name(&mut run, 9, z(1, 3), "/m-0000000001");
-    run.breaks(expect![[r#"
+    call_sequential_create(&mut run, 9);
+    return_sequential_create(&mut run, 9, z(1, 3), "/m-0000000001");
+    run.assert_violations(expect![[r#"
         K11 violated at step 63: sequence numbers under / do not increase in zxid order:
             call 9 got 1 at (1,3), and call 8 got 1
     "#]]);

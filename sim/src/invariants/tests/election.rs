@@ -3,14 +3,14 @@
 use super::*;
 
 /// Returns the invariants violated when server 1 changes its vote. A vote is (leader, epoch, zxid).
-fn broken_by_change(from: (i64, u32, Zxid), to: (i64, u32, Zxid)) -> Vec<Invariant> {
-    let mut run = Run::new();
+fn violations_for_vote_change(from: (i64, u32, Zxid), to: (i64, u32, Zxid)) -> Vec<Invariant> {
+    let mut run = TestRun::new();
     let round = ElectionEpoch(1);
     run.event(1, Event::ElectionStarted { round });
     for (leader, epoch, zxid) in [from, to] {
         let (leader, peer_epoch) = (ServerId(leader), Epoch(epoch));
         let vote = Vote { leader, zxid, election_epoch: round, peer_epoch };
-        run.event(1, Event::VoteChanged { vote, reason: Reason::Zxid });
+        run.event(1, Event::VoteChanged { vote, reason: VoteReason::Zxid });
     }
     run.checker.violations().iter().map(|violation| violation.invariant).collect()
 }
@@ -22,7 +22,7 @@ fn e2_detects_change_to_worse_vote() {
         ((3, 1, z(1, 5)), (2, 1, z(1, 9))),
         ((2, 1, z(1, 5)), (3, 1, z(1, 5))),
     ] {
-        assert_eq!(broken_by_change(worse, better), []);
-        assert_eq!(broken_by_change(better, worse), [Invariant::E2]);
+        assert_eq!(violations_for_vote_change(worse, better), []);
+        assert_eq!(violations_for_vote_change(better, worse), [Invariant::E2]);
     }
 }

@@ -1,7 +1,7 @@
 //! Tests for the checker: a correct run has no violations, and each faulty run has the expected
 //! ones.
 
-mod access;
+mod acl;
 mod broadcast;
 mod clients;
 mod election;
@@ -15,23 +15,23 @@ use expect_test::{Expect, expect};
 use zablab_core::client::CallId;
 use zablab_core::quorum::Quorums;
 use zablab_core::storage::{Recovered, Write};
-use zablab_core::trace::{Event, Reason, Role};
+use zablab_core::trace::{Event, Role, VoteReason};
 use zablab_core::tree::Database;
-use zablab_core::types::{ElectionEpoch, Epoch, Epochs, ServerId, SessionId, Ticket, Zxid};
+use zablab_core::types::{ElectionEpoch, Epoch, Epochs, ServerId, SessionId, WriteSeq, Zxid};
 use zablab_core::wire::client::{Request, Response};
 use zablab_core::wire::election::Vote;
 use zablab_core::wire::quorum::PacketKind;
 
-use super::{Checker, Invariant, Limits};
+use super::{Checker, Invariant, TimeLimits};
 use crate::client::Outcome;
-use crate::names::ClientId;
+use crate::ids::ClientId;
 
 const CREATE: i32 = 1;
 const VOTERS: [i64; 3] = [1, 2, 3];
-const LIMITS: Limits = Limits { tick_ms: 2000, init_ticks: 10, sync_ticks: 5 };
+const LIMITS: TimeLimits = TimeLimits { tick_ms: 2000, init_ticks: 10, sync_ticks: 5 };
 
 /// A hand-written run in which every hook call is a separate step.
-struct Run {
+struct TestRun {
     checker: Checker,
     step: u64,
     ticket: u64,
@@ -52,11 +52,11 @@ fn recovered(last: Zxid, accepted: u32, current: u32) -> Recovered {
     }
 }
 
-impl Run {
+impl TestRun {
     /// Creates three running voters with empty disks.
-    fn new() -> Run {
+    fn new() -> TestRun {
         let checker = Checker::new(Quorums::majority(VOTERS.map(ServerId)), LIMITS);
-        let mut run = Run { checker, step: 0, ticket: 0 };
+        let mut run = TestRun { checker, step: 0, ticket: 0 };
         for id in VOTERS {
             run.start(id, Zxid::ZERO, 0, 0);
         }
@@ -87,12 +87,12 @@ impl Run {
 
     fn issue(&mut self, id: i64, write: Write) {
         self.ticket += 1;
-        let ticket = Ticket(self.ticket);
+        let ticket = WriteSeq(self.ticket);
         self.next().on_persist_issued(ServerId(id), ticket, &write);
     }
 
     fn sync(&mut self, id: i64) {
-        let through = Ticket(self.ticket);
+        let through = WriteSeq(self.ticket);
         self.next().on_durable(ServerId(id), through);
     }
 
@@ -113,7 +113,7 @@ impl Run {
         self.persist(id, record(zxid));
     }
 
-    fn cut(&mut self, id: i64, after: Zxid) {
+    fn truncate(&mut self, id: i64, after: Zxid) {
         self.persist(id, Write::Truncate { after });
     }
 
@@ -192,24 +192,24 @@ impl Run {
         self.apply(follower, zxid);
     }
 
-    fn told(&mut self, zxid: Zxid) {
-        self.called(1, 7);
-        self.answered(7, zxid);
+    fn acknowledge_write(&mut self, zxid: Zxid) {
+        self.start_write(1, 7);
+        self.finish_write(7, zxid);
     }
 
     /// Starts a client write.
-    fn called(&mut self, client: u32, call: u64) {
+    fn start_write(&mut self, client: u32, call: u64) {
         let write = Request::Multi(Vec::new());
         self.checker.on_client_call(ClientId(client), CallId(call), &write);
     }
 
     /// Completes a write successfully.
-    fn answered(&mut self, call: u64, zxid: Zxid) {
-        self.returned(1, call, zxid, Response::Empty);
+    fn finish_write(&mut self, call: u64, zxid: Zxid) {
+        self.finish_call(1, call, zxid, Response::Empty);
     }
 
     /// Completes a client call successfully with `response`.
-    fn returned(&mut self, client: u32, call: u64, zxid: Zxid, response: Response) {
+    fn finish_call(&mut self, client: u32, call: u64, zxid: Zxid, response: Response) {
         let outcome = Outcome { zxid: Some(zxid), result: Ok(response) };
         self.next().on_client_return(ClientId(client), CallId(call), &outcome);
     }
@@ -221,20 +221,20 @@ impl Run {
     fn vote(&mut self, id: i64, zxid: Zxid, epoch: u32) {
         let (leader, peer_epoch) = (ServerId(id), Epoch(epoch));
         let vote = Vote { leader, zxid, election_epoch: ElectionEpoch(1), peer_epoch };
-        self.event(id, Event::VoteChanged { vote, reason: Reason::OwnVote });
+        self.event(id, Event::VoteChanged { vote, reason: VoteReason::OwnVote });
     }
 
     /// Ends the run and compares its violations with `expected`.
-    fn breaks(mut self, expected: Expect) {
+    fn assert_violations(mut self, expected: Expect) {
         self.next().on_end();
         let lines =
-            self.checker.violations().iter().map(|violation| wrapped(&violation.to_string()));
+            self.checker.violations().iter().map(|violation| wrap_text(&violation.to_string()));
         expected.assert_eq(&lines.collect::<String>());
     }
 }
 
 /// Wraps text at 80 columns, indenting the continuation lines.
-fn wrapped(text: &str) -> String {
+fn wrap_text(text: &str) -> String {
     let mut lines = String::new();
     let mut column = 0;
     for word in text.split(' ') {
@@ -258,11 +258,11 @@ fn record(zxid: Zxid) -> Write {
 /// Runs correct elections, writes, lost and surviving log tails, TRUNC, SNAP and a disk wipe.
 #[test]
 fn correct_run_has_no_violations() {
-    let mut run = Run::new();
+    let mut run = TestRun::new();
     run.vote(3, Zxid::ZERO, 0);
     run.elect(3, 2, 1, Zxid::ZERO);
     run.write(3, 2, z(1, 1));
-    run.told(z(1, 1));
+    run.acknowledge_write(z(1, 1));
     // The leader logs another transaction that no follower receives, and all servers crash.
     run.append(3, z(1, 2));
     run.issue(3, record(z(1, 3)));
@@ -284,7 +284,7 @@ fn correct_run_has_no_violations() {
     run.start(3, z(1, 3), 1, 1);
     run.vote(3, z(1, 3), 1);
     run.promise(3, 2, 2, z(1, 3));
-    run.cut(3, z(1, 1));
+    run.truncate(3, z(1, 1));
     run.checker.on_reload(ServerId(3), &recovered(z(1, 1), 2, 1));
     run.event(3, Event::Truncated { after: z(1, 1) });
     run.append(3, z(2, 1));
@@ -301,13 +301,13 @@ fn correct_run_has_no_violations() {
     run.follow(1, 2, 2);
     run.up_to_date(1, 2);
     run.write(2, 1, z(2, 2));
-    run.told(z(2, 2));
-    run.breaks(expect![[""]]);
+    run.acknowledge_write(z(2, 2));
+    run.assert_violations(expect![[""]]);
 }
 
 /// Returns a run with one committed write. Server 3 leads epoch 1, and server 2 follows.
-fn after_one_write() -> Run {
-    let mut run = Run::new();
+fn after_one_write() -> TestRun {
+    let mut run = TestRun::new();
     run.elect(3, 2, 1, Zxid::ZERO);
     run.write(3, 2, z(1, 1));
     run
@@ -316,7 +316,7 @@ fn after_one_write() -> Run {
 /// Each invariant is reported once, at its first violation, and has an id and a description.
 #[test]
 fn keeps_first_violation_of_each_invariant() {
-    let mut run = Run::new();
+    let mut run = TestRun::new();
     run.adopt(1, 1);
     run.accept(2, 2);
     run.accept(2, 1);

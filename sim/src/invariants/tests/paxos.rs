@@ -1,21 +1,21 @@
 //! Tests for the Paxos invariants X1 to X5.
 
 use expect_test::{Expect, expect};
-use zablab_core::paxos::{Ballot, Durable, Proposal};
+use zablab_core::paxos::{Ballot, DurableState, Proposal};
 use zablab_core::quorum::Quorums;
 use zablab_core::trace::Event;
-use zablab_core::types::{ServerId, Ticket};
+use zablab_core::types::{ServerId, WriteSeq};
 
-use super::{LIMITS, wrapped};
+use super::{LIMITS, wrap_text};
 use crate::invariants::Checker;
 
 const P1: i64 = 11;
 const P2: i64 = 12;
 
 /// A hand-written run with three acceptors and two proposers.
-struct Run {
+struct PaxosRun {
     checker: Checker,
-    disks: [Durable; 3],
+    disks: [DurableState; 3],
     ticket: u64,
     step: u64,
 }
@@ -24,11 +24,11 @@ fn ballot(round: u32, proposer: i64) -> Ballot {
     Ballot { round, proposer: ServerId(proposer) }
 }
 
-impl Run {
-    fn new() -> Run {
+impl PaxosRun {
+    fn new() -> PaxosRun {
         let checker = Checker::new(Quorums::default(), LIMITS)
             .with_acceptors([1, 2, 3].map(ServerId).into_iter());
-        let mut run = Run { checker, disks: Default::default(), ticket: 0, step: 0 };
+        let mut run = PaxosRun { checker, disks: Default::default(), ticket: 0, step: 0 };
         (1..=3).for_each(|id| run.restart(id, |_| {}));
         run
     }
@@ -40,20 +40,20 @@ impl Run {
     }
 
     /// Restarts an acceptor after applying `damage` to its disk.
-    fn restart(&mut self, id: i64, damage: impl Fn(&mut Durable)) {
+    fn restart(&mut self, id: i64, damage: impl Fn(&mut DurableState)) {
         let state = &mut self.disks[id as usize - 1];
         damage(state);
         self.checker.on_paxos_start(ServerId(id), state);
     }
 
     /// Applies a change to an acceptor's disk, and makes it durable if `synced` is set.
-    fn write(&mut self, id: i64, synced: bool, change: impl Fn(&mut Durable)) {
+    fn write(&mut self, id: i64, synced: bool, change: impl Fn(&mut DurableState)) {
         self.ticket += 1;
         let state = &mut self.disks[id as usize - 1];
         change(state);
-        self.checker.on_paxos_issued(ServerId(id), Ticket(self.ticket), state);
+        self.checker.on_paxos_issued(ServerId(id), WriteSeq(self.ticket), state);
         if synced {
-            self.checker.on_paxos_durable(ServerId(id), Ticket(self.ticket));
+            self.checker.on_paxos_durable(ServerId(id), WriteSeq(self.ticket));
         }
     }
 
@@ -85,14 +85,14 @@ impl Run {
         self.event(id, Event::ReadEnded { found });
     }
 
-    fn breaks(self, expected: Expect) {
-        let lines = self.checker.violations().iter().map(|broken| wrapped(&broken.to_string()));
+    fn assert_violations(self, expected: Expect) {
+        let lines = self.checker.violations().iter().map(|broken| wrap_text(&broken.to_string()));
         expected.assert_eq(&lines.collect::<String>());
     }
 }
 
 /// Runs both Paxos phases correctly on the given acceptors.
-fn choose(run: &mut Run, number: Ballot, value: &str, acceptors: [i64; 2]) {
+fn choose(run: &mut PaxosRun, number: Ballot, value: &str, acceptors: [i64; 2]) {
     run.begin(number);
     acceptors.into_iter().for_each(|id| run.promise(id, number));
     run.propose(number, value);
@@ -101,22 +101,22 @@ fn choose(run: &mut Run, number: Ballot, value: &str, acceptors: [i64; 2]) {
 
 #[test]
 fn correct_run_has_no_violations() {
-    let mut run = Run::new();
+    let mut run = PaxosRun::new();
     choose(&mut run, ballot(1, P2), "v", [1, 2]);
     assert_eq!(run.checker.chosen().map(|value| &**value), Some("v"));
     run.restart(2, |_| {});
     run.read(3, ballot(1, P2), "v");
     choose(&mut run, ballot(2, P1), "v", [2, 3]);
     run.read(1, ballot(2, P1), "v");
-    run.breaks(expect![[""]]);
+    run.assert_violations(expect![[""]]);
 }
 
 #[test]
 fn x1_detects_promise_lost_in_restart() {
-    let mut run = Run::new();
+    let mut run = PaxosRun::new();
     run.promise(2, ballot(2, P1));
     run.restart(2, |state| state.promised = None);
-    run.breaks(expect![["
+    run.assert_violations(expect![["
         X1 violated at step 1: acceptor 2 promised (2,11), but recovered no ballot after
             a restart
     "]]);
@@ -124,18 +124,18 @@ fn x1_detects_promise_lost_in_restart() {
 
 #[test]
 fn x1_detects_reply_before_durable() {
-    let mut run = Run::new();
+    let mut run = PaxosRun::new();
     run.write(1, false, |state| state.promised = Some(ballot(1, P1)));
     let event = Event::PromiseGiven { to: ServerId(P1), ballot: ballot(1, P1), accepted: None };
     run.event(1, event);
-    run.breaks(expect![["
+    run.assert_violations(expect![["
         X1 violated at step 1: acceptor 1 promised (1,11) before the promise was durable
     "]]);
 
-    let mut run = Run::new();
+    let mut run = PaxosRun::new();
     run.propose(ballot(1, P1), "v");
     run.event(1, Event::ValueAccepted { ballot: ballot(1, P1), value: "v".into() });
-    run.breaks(expect![["
+    run.assert_violations(expect![["
         X1 violated at step 2: acceptor 1 reported accepting (1,11) before it was
             durable
     "]]);
@@ -143,30 +143,30 @@ fn x1_detects_reply_before_durable() {
 
 #[test]
 fn x1_detects_accept_below_promise() {
-    let mut run = Run::new();
+    let mut run = PaxosRun::new();
     run.promise(1, ballot(2, P1));
     run.propose(ballot(1, P2), "v");
     run.accept(1, ballot(1, P2), "v");
-    run.breaks(expect![["
+    run.assert_violations(expect![["
         X1 violated at step 3: acceptor 1 accepted (1,12) after promising (2,11)
     "]]);
 }
 
 #[test]
 fn x2_detects_later_proposal_with_different_value() {
-    let mut run = Run::new();
+    let mut run = PaxosRun::new();
     choose(&mut run, ballot(1, P2), "v", [1, 2]);
     run.propose(ballot(2, P1), "w");
-    run.breaks(expect![[r#"
+    run.assert_violations(expect![[r#"
         X2 violated at step 7: "v" was chosen in ballot (1,12), but "w" was proposed in
             ballot (2,11)
     "#]]);
 
     // The conflicting proposal is made before the value is chosen.
-    let mut run = Run::new();
+    let mut run = PaxosRun::new();
     run.propose(ballot(2, P1), "w");
     choose(&mut run, ballot(1, P2), "v", [1, 2]);
-    run.breaks(expect![[r#"
+    run.assert_violations(expect![[r#"
         X2 violated at step 7: "v" was chosen in ballot (1,12), but "w" was proposed in
             ballot (2,11)
     "#]]);
@@ -174,50 +174,50 @@ fn x2_detects_later_proposal_with_different_value() {
 
 #[test]
 fn x3_detects_second_or_unproposed_chosen_value() {
-    let mut run = Run::new();
+    let mut run = PaxosRun::new();
     choose(&mut run, ballot(1, P2), "v", [1, 2]);
     run.propose(ballot(2, P1), "w");
     run.accept(2, ballot(2, P1), "w");
     run.accept(3, ballot(2, P1), "w");
-    run.breaks(expect![[r#"
+    run.assert_violations(expect![[r#"
         X2 violated at step 7: "v" was chosen in ballot (1,12), but "w" was proposed in
             ballot (2,11)
         X3 violated at step 9: "v" was chosen in ballot (1,12), and then "w" in ballot
             (2,11)
     "#]]);
 
-    let mut run = Run::new();
+    let mut run = PaxosRun::new();
     run.accept(1, ballot(1, P1), "v");
     run.accept(2, ballot(1, P1), "v");
-    run.breaks(expect![[r#"
+    run.assert_violations(expect![[r#"
         X3 violated at step 2: "v" was chosen in ballot (1,11), but never proposed
     "#]]);
 }
 
 #[test]
 fn x4_detects_reused_ballot() {
-    let mut run = Run::new();
+    let mut run = PaxosRun::new();
     run.begin(ballot(1, P1));
     run.begin(ballot(1, P1));
-    run.breaks(expect![["
+    run.assert_violations(expect![["
         X4 violated at step 2: proposer 11 reused ballot (1,11)
     "]]);
 
-    let mut run = Run::new();
+    let mut run = PaxosRun::new();
     run.propose(ballot(1, P1), "v");
     run.propose(ballot(1, P1), "w");
-    run.breaks(expect![[r#"
+    run.assert_violations(expect![[r#"
         X4 violated at step 2: both "v" and "w" were proposed in ballot (1,11)
     "#]]);
 }
 
 #[test]
 fn x5_detects_read_of_unchosen_value() {
-    let mut run = Run::new();
+    let mut run = PaxosRun::new();
     run.propose(ballot(1, P1), "v");
     run.accept(1, ballot(1, P1), "v");
     run.read(3, ballot(1, P1), "v");
-    run.breaks(expect![[r#"
+    run.assert_violations(expect![[r#"
         X5 violated at step 3: reader 3 returned "v", which was not chosen
     "#]]);
 }

@@ -3,11 +3,11 @@
 use bytes::Bytes;
 use expect_test::expect;
 use zablab_core::client::CallId;
-use zablab_core::types::{Mono, SessionId, WallMs, Zxid};
+use zablab_core::types::{MonoTime, SessionId, WallMs, Zxid};
 use zablab_core::wire::client::{Request, Response, SetDataRequest};
 use zablab_core::wire::records::Stat;
 
-use super::{Run, z};
+use super::{TestRun, z};
 use crate::client::{Call, Outcome};
 
 fn stat(mzxid: Zxid) -> Stat {
@@ -22,8 +22,8 @@ fn call(id: u64, request: Request, zxid: Zxid, response: Response) -> Call {
         session: 1,
         request,
         read_only: false,
-        called: Mono(0),
-        returned: Some((Mono(1), outcome)),
+        called: MonoTime(0),
+        returned: Some((MonoTime(1), outcome)),
     }
 }
 
@@ -41,9 +41,9 @@ fn get(id: u64, zxid: Zxid, mzxid: Zxid, value: &'static str) -> Call {
     call(id, request, zxid, Response::Data { data, stat: stat(mzxid) })
 }
 
-fn after(calls: &[Call]) -> Run {
-    let mut run = Run::new();
-    run.next().on_calls(calls.iter());
+fn check_calls(calls: &[Call]) -> TestRun {
+    let mut run = TestRun::new();
+    run.next().check_reads(calls.iter());
     run
 }
 
@@ -57,13 +57,13 @@ fn accepts_reads_of_written_values() {
         get(4, z(1, 2), z(1, 1), "x"),
         get(5, z(1, 3), z(1, 3), "y"),
     ];
-    after(&calls).breaks(expect![[""]]);
+    check_calls(&calls).assert_violations(expect![[""]]);
 }
 
 #[test]
 fn k3_detects_value_never_written() {
     let calls = [set(1, z(1, 1), "x"), get(2, z(1, 1), z(1, 1), "y")];
-    after(&calls).breaks(expect![[r#"
+    check_calls(&calls).assert_violations(expect![[r#"
         K3 violated at step 4: calls 1 and 2 observed different values of /a for zxid
             (1,1)
     "#]]);
@@ -72,7 +72,7 @@ fn k3_detects_value_never_written() {
 #[test]
 fn k3_detects_overwritten_value() {
     let calls = [set(1, z(1, 1), "x"), set(2, z(1, 2), "y"), get(3, z(1, 2), z(1, 1), "x")];
-    after(&calls).breaks(expect![[r#"
+    check_calls(&calls).assert_violations(expect![[r#"
         K3 violated at step 4: call 3 read /a at (1,2) with mzxid (1,1), but call 2
             observed a newer value written at (1,2)
     "#]]);
@@ -81,7 +81,7 @@ fn k3_detects_overwritten_value() {
 #[test]
 fn k3_detects_value_newer_than_reply() {
     let calls = [get(1, z(1, 1), z(1, 2), "y")];
-    after(&calls).breaks(expect![[r#"
+    check_calls(&calls).assert_violations(expect![[r#"
         K3 violated at step 4: call 1 read /a as modified at (1,2), but the reply zxid
             is (1,1)
     "#]]);
@@ -95,7 +95,7 @@ fn exists(id: u64, zxid: Zxid, stat: Stat) -> Call {
 #[test]
 fn k10_detects_mzxid_before_czxid() {
     let stat = Stat { czxid: z(1, 2), pzxid: z(1, 2), ..stat(z(1, 1)) };
-    after(&[exists(1, z(1, 2), stat)]).breaks(expect![[r#"
+    check_calls(&[exists(1, z(1, 2), stat)]).assert_violations(expect![[r#"
         K10 violated at step 4: call 1 read /a with czxid (1,2), which is later than its
             mzxid (1,1) or pzxid (1,2)
     "#]]);
@@ -104,7 +104,7 @@ fn k10_detects_mzxid_before_czxid() {
 #[test]
 fn k10_detects_ephemeral_with_children() {
     let stat = Stat { ephemeral_owner: SessionId(5), num_children: 1, ..stat(z(1, 1)) };
-    after(&[exists(1, z(1, 1), stat)]).breaks(expect![[r#"
+    check_calls(&[exists(1, z(1, 1), stat)]).assert_violations(expect![[r#"
         K10 violated at step 4: call 1 read ephemeral znode /a of session 0x5 with 1
             children
     "#]]);
@@ -114,8 +114,8 @@ fn k10_detects_ephemeral_with_children() {
 fn k10_detects_non_increasing_version() {
     let read =
         |id, counter, version| exists(id, z(1, counter), Stat { version, ..stat(z(1, counter)) });
-    after(&[read(1, 3, 2), read(2, 1, 0), read(3, 2, 1)]).breaks(expect![[""]]);
-    after(&[read(1, 3, 2), read(2, 1, 0), read(3, 2, 2)]).breaks(expect![[r#"
+    check_calls(&[read(1, 3, 2), read(2, 1, 0), read(3, 2, 1)]).assert_violations(expect![[""]]);
+    check_calls(&[read(1, 3, 2), read(2, 1, 0), read(3, 2, 2)]).assert_violations(expect![[r#"
         K10 violated at step 4: call 3 read version 2 of /a with mzxid (1,2), which is
             inconsistent with the stat that call 1 read
     "#]]);

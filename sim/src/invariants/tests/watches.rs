@@ -7,21 +7,21 @@ use zablab_core::types::{ServerId, SessionId, Zxid};
 use zablab_core::wire::client::{Request, Response};
 use zablab_core::wire::records::Stat;
 
-use super::{Run, after_one_write, z};
-use crate::names::ClientId;
+use super::{TestRun, after_one_write, z};
+use crate::ids::ClientId;
 
 const CLIENT: ClientId = ClientId(1);
 
-impl Run {
+impl TestRun {
     /// Simulates a read of `/a` that returns `set` as both the mzxid and the reply zxid.
     fn read(&mut self, call: u64, watch: bool, set: Zxid) {
         let request = Request::GetData { path: "/a".into(), watch };
         self.checker.on_client_call(CLIENT, CallId(call), &request);
         let stat = Stat { czxid: z(1, 1), mzxid: set, pzxid: z(1, 1), ..Stat::default() };
-        self.returned(1, call, set, Response::Data { data: None, stat });
+        self.finish_call(1, call, set, Response::Data { data: None, stat });
     }
 
-    fn is_told(&mut self, zxid: Zxid, watchers: &[u64]) {
+    fn notify(&mut self, zxid: Zxid, watchers: &[u64]) {
         let watchers: Vec<CallId> = watchers.iter().copied().map(CallId).collect();
         self.next().on_client_event(CLIENT, &"/a".into(), Some(zxid), &watchers);
     }
@@ -33,28 +33,28 @@ impl Run {
 
 #[test]
 fn correct_watches_have_no_violations() {
-    let mut run = Run::new();
+    let mut run = TestRun::new();
     run.connected();
     run.read(1, true, z(1, 1));
     run.read(2, true, z(1, 1));
-    run.is_told(z(1, 3), &[1, 2]);
+    run.notify(z(1, 3), &[1, 2]);
     run.read(3, true, z(1, 3));
     run.connected();
-    run.is_told(z(1, 5), &[3]);
+    run.notify(z(1, 5), &[3]);
     run.read(4, false, z(1, 4));
     run.read(5, false, z(1, 6));
-    run.breaks(expect![[""]]);
+    run.assert_violations(expect![[""]]);
 }
 
 #[test]
 fn w1_detects_notification_after_reply() {
-    let mut run = Run::new();
+    let mut run = TestRun::new();
     run.connected();
     run.read(1, true, z(1, 1));
     run.checker.on_client_call(CLIENT, CallId(2), &Request::Sync { path: "/a".into() });
-    run.returned(1, 2, z(1, 2), Response::Sync { path: "/a".into() });
-    run.is_told(z(1, 2), &[1]);
-    run.breaks(expect![[r#"
+    run.finish_call(1, 2, z(1, 2), Response::Sync { path: "/a".into() });
+    run.notify(z(1, 2), &[1]);
+    run.assert_violations(expect![[r#"
         W1 violated at step 7: client 1 was notified of (1,2) on /a after call 2
             returned at (1,2)
     "#]]);
@@ -62,12 +62,12 @@ fn w1_detects_notification_after_reply() {
 
 #[test]
 fn w1_w4_detect_missing_notification() {
-    let mut run = Run::new();
+    let mut run = TestRun::new();
     run.connected();
     run.read(1, true, z(1, 1));
     run.connected();
     run.read(2, false, z(1, 2));
-    run.breaks(expect![[r#"
+    run.assert_violations(expect![[r#"
         W1 violated at step 7: call 2 showed client 1 a change to /a before the watch of
             call 1 fired
         W4 violated at step 8: client 1 was never notified of a change to /a that call 1
@@ -77,12 +77,12 @@ fn w1_w4_detect_missing_notification() {
 
 #[test]
 fn w2_detects_reordered_notifications() {
-    let mut run = Run::new();
+    let mut run = TestRun::new();
     run.connected();
     run.read(1, true, z(1, 1));
-    run.is_told(z(1, 3), &[1]);
-    run.is_told(z(1, 2), &[]);
-    run.breaks(expect![[r#"
+    run.notify(z(1, 3), &[1]);
+    run.notify(z(1, 2), &[]);
+    run.assert_violations(expect![[r#"
         W2 violated at step 7: client 1 was notified of (1,2) on /a out of order, after
             (1,3)
     "#]]);
@@ -90,12 +90,12 @@ fn w2_detects_reordered_notifications() {
 
 #[test]
 fn w3_detects_notification_for_seen_change() {
-    let mut run = Run::new();
+    let mut run = TestRun::new();
     run.connected();
     run.read(1, true, z(1, 2));
     run.connected();
-    run.is_told(z(1, 2), &[1]);
-    run.breaks(expect![[r#"
+    run.notify(z(1, 2), &[1]);
+    run.assert_violations(expect![[r#"
         W3 violated at step 7: client 1 was notified of (1,2) on /a by the watch of call
             1, which had already seen (1,2)
     "#]]);
@@ -103,12 +103,12 @@ fn w3_detects_notification_for_seen_change() {
 
 #[test]
 fn w3_detects_watch_firing_twice() {
-    let mut run = Run::new();
+    let mut run = TestRun::new();
     run.connected();
     run.read(1, true, z(1, 1));
-    run.is_told(z(1, 2), &[1]);
-    run.is_told(z(1, 3), &[1]);
-    run.breaks(expect![[r#"
+    run.notify(z(1, 2), &[1]);
+    run.notify(z(1, 3), &[1]);
+    run.assert_violations(expect![[r#"
         W3 violated at step 7: client 1 was notified of /a by the watch of call 1, which
             is not active
     "#]]);
@@ -117,13 +117,13 @@ fn w3_detects_watch_firing_twice() {
 #[test]
 fn z16_detects_diverged_replicas() {
     let mut run = after_one_write();
-    let state = Database { last_zxid: z(1, 1), ..Database::genesis() };
+    let state = Database { last_zxid: z(1, 1), ..Database::initial() };
     let mut other = state.clone();
     other.sessions.insert(SessionId(5), 4000);
     run.next().on_state(ServerId(3), &state);
     run.next().on_state(ServerId(1), &other);
     run.next().on_state(ServerId(2), &other);
-    run.breaks(expect![[r#"
+    run.assert_violations(expect![[r#"
         Z16 violated at step 39: servers 2 and 3 both applied all transactions up to
             (1,1), but their sessions differ
     "#]]);

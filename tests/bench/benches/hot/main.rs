@@ -9,7 +9,7 @@ use criterion::{BatchSize, Criterion};
 use mimalloc::MiMalloc;
 use zablab_core::storage::{in_memory, snapshot};
 use zablab_core::tree::Database;
-use zablab_core::tree::acl::{self, world_anyone};
+use zablab_core::tree::acl_cache::{self, world_anyone};
 use zablab_core::txn::{CreateKind, CreateTxn, LogRecord, Txn, TxnHeader};
 use zablab_core::types::{Epoch, Path, SessionId, WallMs, Xid, Zxid};
 use zablab_core::wire::client::{CreateMode, CreateRequest, Request, SetDataRequest};
@@ -28,12 +28,12 @@ const ZNODES: u32 = 10 * BATCH;
 
 fn main() {
     let mut criterion = Criterion::default().sample_size(20).configure_from_args();
-    requests(&mut criterion, "standalone/get", 1, get);
-    requests(&mut criterion, "standalone/set", 1, set);
-    requests(&mut criterion, "standalone/create", 1, |n| create(ZNODES + n));
-    requests(&mut criterion, "ensemble/set", 3, set);
-    transactions(&mut criterion);
-    snapshots(&mut criterion);
+    bench_requests(&mut criterion, "standalone/get", 1, get);
+    bench_requests(&mut criterion, "standalone/set", 1, set);
+    bench_requests(&mut criterion, "standalone/create", 1, |n| create(ZNODES + n));
+    bench_requests(&mut criterion, "ensemble/set", 3, set);
+    bench_transactions(&mut criterion);
+    bench_snapshots(&mut criterion);
     criterion.final_summary();
 }
 
@@ -55,7 +55,12 @@ fn measured<S, R>(state: &mut S, work: &impl Fn(&mut S) -> R) -> R {
     black_box(work(state))
 }
 
-fn requests(criterion: &mut Criterion, name: &str, count: usize, request: fn(u32) -> Request) {
+fn bench_requests(
+    criterion: &mut Criterion,
+    name: &str,
+    count: usize,
+    request: fn(u32) -> Request,
+) {
     let prepare = || {
         let mut servers = Servers::start(count);
         let creates = servers.encode((0..ZNODES).map(create));
@@ -65,8 +70,8 @@ fn requests(criterion: &mut Criterion, name: &str, count: usize, request: fn(u32
     bench(criterion, name, prepare, |(frames, servers)| servers.serve(frames));
 }
 
-fn transactions(criterion: &mut Criterion) {
-    let creates = || records(ZNODES, BATCH, created);
+fn bench_transactions(criterion: &mut Criterion) {
+    let creates = || records(ZNODES, BATCH, create_txn);
     let sets = || {
         records(ZNODES, BATCH, |n| Txn::SetData {
             path: path(n - ZNODES),
@@ -89,7 +94,7 @@ fn transactions(criterion: &mut Criterion) {
     });
 }
 
-fn snapshots(criterion: &mut Criterion) {
+fn bench_snapshots(criterion: &mut Criterion) {
     let encode = |tree: &mut Database| snapshot::encode_file(tree).collect::<Vec<_>>();
     bench(criterion, "snapshot/encode", || tree(BATCH), encode);
     let file = || Bytes::from(encode(&mut tree(BATCH)).concat());
@@ -117,15 +122,15 @@ fn set(n: u32) -> Request {
 }
 
 fn create(n: u32) -> Request {
-    let (acl, flags) = (vec![world_anyone(acl::ALL)], CreateMode::Persistent.to_wire());
+    let (acl, flags) = (vec![world_anyone(acl_cache::ALL)], CreateMode::Persistent.to_wire());
     Request::Create(CreateRequest { path: path(n), data: data(), acl, flags })
 }
 
-fn created(n: u32) -> Txn {
+fn create_txn(n: u32) -> Txn {
     Txn::Create(CreateTxn {
         path: path(n),
         data: data(),
-        acl: vec![world_anyone(acl::ALL)],
+        acl: vec![world_anyone(acl_cache::ALL)],
         kind: CreateKind::Create,
         ephemeral: false,
         parent_cversion: n.cast_signed() + 1,
@@ -142,8 +147,8 @@ fn records(first: u32, count: u32, make: fn(u32) -> Txn) -> Vec<LogRecord> {
 }
 
 fn tree(znodes: u32) -> Database {
-    let mut tree = Database::genesis();
-    apply(&mut tree, &records(0, znodes, created));
+    let mut tree = Database::initial();
+    apply(&mut tree, &records(0, znodes, create_txn));
     tree
 }
 

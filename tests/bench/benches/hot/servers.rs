@@ -6,11 +6,11 @@ use std::collections::VecDeque;
 use bytes::Bytes;
 use zablab_core::config::ServerConfig;
 use zablab_core::endpoint::Endpoint;
-use zablab_core::process::{Effect, Input, Out, PortKind, Process};
+use zablab_core::process::{Effect, Input, Output, PortKind, Process};
 use zablab_core::storage::Recovered;
 use zablab_core::trace::Role;
 use zablab_core::tree::Database;
-use zablab_core::types::{ConnId, Mono, Now, SessionId, WallMs, Xid, Zxid};
+use zablab_core::types::{ConnId, MonoTime, Now, SessionId, WallMs, Xid, Zxid};
 use zablab_core::wire::client::{ConnectRequest, ReplyHeader, Request, encode_request};
 
 const STANDALONE: &str =
@@ -18,13 +18,13 @@ const STANDALONE: &str =
 const CLIENT: ConnId = ConnId(1);
 
 /// One end of a connection: the server's index and its connection id.
-type End = (usize, ConnId);
+type ConnEnd = (usize, ConnId);
 
 /// One direction of a connection.
-struct Way {
-    from: End,
+struct HalfConnection {
+    from: ConnEnd,
     /// The receiving end, or `None` for the client.
-    to: Option<End>,
+    to: Option<ConnEnd>,
     sent: u64,
 }
 
@@ -32,8 +32,8 @@ pub struct Servers {
     endpoints: Vec<Endpoint>,
     now: Now,
     inputs: VecDeque<(usize, Input)>,
-    ways: Vec<Way>,
-    out: Out<Effect>,
+    half_connections: Vec<HalfConnection>,
+    out: Output<Effect>,
     /// The index of the leader, to which the client is connected.
     leader: usize,
     last_xid: Xid,
@@ -45,20 +45,20 @@ impl Servers {
     pub fn start(count: usize) -> Servers {
         let mut servers = Servers {
             endpoints: (0..count).map(|place| endpoint(place, count)).collect(),
-            now: Now { mono: Mono(0), wall: WallMs(1_000_000) },
+            now: Now { mono: MonoTime(0), wall: WallMs(1_000_000) },
             inputs: (0..count).map(|place| (place, Input::Start)).collect(),
-            ways: Vec::new(),
-            out: Out::new(false),
+            half_connections: Vec::new(),
+            out: Output::new(false),
             leader: 0,
             last_xid: Xid(0),
             reply: None,
         };
-        servers.settle();
+        servers.run_until_idle();
         while !servers.endpoints.iter().all(Endpoint::is_serving) {
             assert!(servers.now.mono.as_ms() < 60_000, "no leader within a minute");
             servers.now.mono = servers.now.mono.plus_ms(100);
             servers.inputs.extend((0..count).map(|place| (place, Input::Tick)));
-            servers.settle();
+            servers.run_until_idle();
         }
         servers.connect_client();
         servers
@@ -76,7 +76,7 @@ impl Servers {
     /// Sends the requests one at a time and asserts that each succeeds.
     pub fn serve(&mut self, frames: &[Bytes]) {
         for frame in frames {
-            let reply = self.ask(frame.clone()).slice(size_of::<u32>()..);
+            let reply = self.round_trip(frame.clone()).slice(size_of::<u32>()..);
             assert_eq!(ReplyHeader::decode(reply).expect("valid reply").0.err, 0);
         }
     }
@@ -93,17 +93,17 @@ impl Servers {
             password: None,
             read_only: Some(false),
         };
-        self.ask(request.encode());
+        self.round_trip(request.encode());
     }
 
-    fn ask(&mut self, chunk: Bytes) -> Bytes {
+    fn round_trip(&mut self, chunk: Bytes) -> Bytes {
         self.inputs.push_back((self.leader, Input::Bytes { conn: CLIENT, chunk }));
-        self.settle();
+        self.run_until_idle();
         self.reply.take().expect("every request is answered")
     }
 
-    fn settle(&mut self) {
-        let mut out = std::mem::replace(&mut self.out, Out::new(false));
+    fn run_until_idle(&mut self) {
+        let mut out = std::mem::replace(&mut self.out, Output::new(false));
         while let Some((place, input)) = self.inputs.pop_front() {
             self.endpoints[place].handle(self.now, input, &mut out);
             out.effects.drain(..).for_each(|effect| self.run(place, effect));
@@ -119,7 +119,7 @@ impl Servers {
             }
             Effect::Connect { conn, port, addr } => {
                 let callee = (0..self.endpoints.len()).find(|other| addr.host == host(*other));
-                let accepted = ConnId(CLIENT.0 + 1 + self.ways.len() as u64);
+                let accepted = ConnId(CLIENT.0 + 1 + self.half_connections.len() as u64);
                 let callee = (callee.expect("address is an ensemble member"), accepted);
                 self.open(callee, Some((place, conn)), port);
                 self.open((place, conn), Some(callee), port);
@@ -136,13 +136,13 @@ impl Servers {
         }
     }
 
-    fn open(&mut self, from: End, to: Option<End>, port: PortKind) {
-        self.ways.push(Way { from, to, sent: 0 });
+    fn open(&mut self, from: ConnEnd, to: Option<ConnEnd>, port: PortKind) {
+        self.half_connections.push(HalfConnection { from, to, sent: 0 });
         let (conn, remote) = (from.1, "127.0.0.1:50000".into());
         self.inputs.push_back((from.0, Input::ConnUp { conn, port, remote, subject: None }));
     }
 
-    fn send(&mut self, from: End, chunk: Bytes) {
+    fn send(&mut self, from: ConnEnd, chunk: Bytes) {
         let way = self.way(from);
         way.sent += chunk.len() as u64;
         let (to, through) = (way.to, way.sent);
@@ -153,8 +153,8 @@ impl Servers {
         }
     }
 
-    fn way(&mut self, from: End) -> &mut Way {
-        self.ways.iter_mut().rfind(|way| way.from == from).expect("connection exists")
+    fn way(&mut self, from: ConnEnd) -> &mut HalfConnection {
+        self.half_connections.iter_mut().rfind(|way| way.from == from).expect("connection exists")
     }
 }
 
@@ -168,5 +168,5 @@ fn endpoint(place: usize, count: usize) -> Endpoint {
         zoo_cfg.extend((0..count).map(|at| format!("server.{}={}:2888:3888\n", at + 1, host(at))));
     }
     let config = ServerConfig::parse(&zoo_cfg, Some(&(place + 1).to_string())).expect("valid cfg");
-    Endpoint::new(config.membership, config.core, Recovered::of_snapshot(Database::genesis()), 1)
+    Endpoint::new(config.membership, config.core, Recovered::from_snapshot(Database::initial()), 1)
 }

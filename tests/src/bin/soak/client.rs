@@ -6,16 +6,16 @@ use std::time::{Duration, Instant};
 
 use bytes::Bytes;
 use zablab_core::client::{CallError, CallId, Effect, Input, Session, SessionState, Settings};
-use zablab_core::process::{Out, Process};
-use zablab_core::types::{ConnId, Mono, Now, WallMs, Zxid};
+use zablab_core::process::{Output, Process};
+use zablab_core::types::{ConnId, MonoTime, Now, WallMs, Zxid};
 use zablab_core::wire::client::{Request, Response};
 
 /// The timeout for connecting to a local server.
-const CONNECT_FOR: Duration = Duration::from_secs(1);
+const CONNECT_TIMEOUT: Duration = Duration::from_secs(1);
 /// The timeout for a reply, long enough to cover elections.
-const ANSWER_FOR: Duration = Duration::from_secs(60);
+const REPLY_TIMEOUT: Duration = Duration::from_secs(60);
 /// The maximum time that one poll blocks.
-const TURN_FOR: Duration = Duration::from_millis(500);
+const POLL_INTERVAL: Duration = Duration::from_millis(500);
 
 /// A blocking client that opens a new session whenever its session expires.
 pub struct Client {
@@ -62,23 +62,23 @@ impl Client {
     }
 
     /// Sends `request` and waits for the reply. After a connection loss, the outcome is unknown.
-    pub fn ask(&mut self, request: Request) -> Answer {
-        if self.is_over() {
-            self.renew();
+    pub fn send_request(&mut self, request: Request) -> Answer {
+        if self.is_session_closed() {
+            self.open_new_session();
         }
         self.last_call += 1;
         let call = CallId(self.last_call);
         self.input(Input::Submit { call, request });
-        let give_up = Instant::now() + ANSWER_FOR;
+        let give_up = Instant::now() + REPLY_TIMEOUT;
         while Instant::now() < give_up {
             if let Some((answered, answer)) = self.answer.take()
                 && answered == call
             {
                 return answer;
             }
-            self.turn(Instant::now() + TURN_FOR);
+            self.poll(Instant::now() + POLL_INTERVAL);
         }
-        self.renew();
+        self.open_new_session();
         Answer { zxid: Zxid::ZERO, result: Err(CallError::ConnectionLoss) }
     }
 
@@ -89,23 +89,23 @@ impl Client {
     }
 
     /// Waits for `pause` while keeping the session alive.
-    pub fn rest(&mut self, pause: Duration) {
+    pub fn idle(&mut self, pause: Duration) {
         let end = Instant::now() + pause;
         while Instant::now() < end {
-            self.turn(end);
+            self.poll(end);
         }
     }
 
     /// Closes the session and, if connected, waits for the server to confirm.
     pub fn close(mut self) {
         self.input(Input::Close);
-        let give_up = Instant::now() + CONNECT_FOR;
-        while !self.is_over() && self.link.is_some() && Instant::now() < give_up {
-            self.turn(give_up);
+        let give_up = Instant::now() + CONNECT_TIMEOUT;
+        while !self.is_session_closed() && self.link.is_some() && Instant::now() < give_up {
+            self.poll(give_up);
         }
     }
 
-    fn is_over(&self) -> bool {
+    fn is_session_closed(&self) -> bool {
         match self.session.state() {
             SessionState::Connecting
             | SessionState::Connected { .. }
@@ -114,7 +114,7 @@ impl Client {
         }
     }
 
-    fn renew(&mut self) {
+    fn open_new_session(&mut self) {
         self.session = Session::new(self.settings, self.seed.wrapping_add(self.sessions));
         self.sessions += 1;
         (self.link, self.answer) = (None, None);
@@ -123,11 +123,11 @@ impl Client {
 
     fn now(&self) -> Now {
         let micros = u64::try_from(self.began.elapsed().as_micros()).unwrap_or(u64::MAX);
-        Now { mono: Mono(micros), wall: WallMs(0) }
+        Now { mono: MonoTime(micros), wall: WallMs(0) }
     }
 
     /// Reads at most one chunk, blocking until `until` or the session's next deadline.
-    fn turn(&mut self, until: Instant) {
+    fn poll(&mut self, until: Instant) {
         let deadline = self.session.deadline();
         let due = deadline.map(|due| self.began + Duration::from_micros(due.0));
         let wake = due.map_or(until, |due| due.min(until));
@@ -139,13 +139,13 @@ impl Client {
                 let conn = *conn;
                 let read = stream.set_read_timeout(Some(wait));
                 match read.and_then(|()| stream.read(&mut self.buffer)) {
-                    Ok(0) => self.lose(conn),
+                    Ok(0) => self.on_connection_lost(conn),
                     Ok(len) => {
                         let chunk = Bytes::copy_from_slice(&self.buffer[..len]);
                         self.input(Input::Bytes { conn, chunk });
                     }
                     Err(error) if is_timeout(error.kind()) => {}
-                    Err(_) => self.lose(conn),
+                    Err(_) => self.on_connection_lost(conn),
                 }
             }
         }
@@ -154,7 +154,7 @@ impl Client {
         }
     }
 
-    fn lose(&mut self, conn: ConnId) {
+    fn on_connection_lost(&mut self, conn: ConnId) {
         self.link = None;
         self.input(Input::ConnDown { conn });
     }
@@ -162,7 +162,7 @@ impl Client {
     fn input(&mut self, input: Input) {
         let mut next = Some(input);
         while let Some(input) = next.take() {
-            let mut out = Out::new(false);
+            let mut out = Output::new(false);
             self.session.handle(self.now(), input, &mut out);
             for effect in out.effects {
                 // Each input opens or closes at most one connection.
@@ -175,11 +175,11 @@ impl Client {
     fn effect(&mut self, effect: Effect) -> Option<Input> {
         match effect {
             Effect::Connect { conn, server } => {
-                let stream = TcpStream::connect_timeout(&self.servers[server], CONNECT_FOR);
+                let stream = TcpStream::connect_timeout(&self.servers[server], CONNECT_TIMEOUT);
                 let ready = stream.and_then(|stream| {
                     stream.set_nodelay(true)?;
                     // A paused server does not read, so writes need a timeout.
-                    stream.set_write_timeout(Some(CONNECT_FOR))?;
+                    stream.set_write_timeout(Some(CONNECT_TIMEOUT))?;
                     Ok(stream)
                 });
                 let Ok(stream) = ready else { return Some(Input::ConnDown { conn }) };

@@ -20,15 +20,15 @@ const FILLER: &str = "data/filler";
 
 /// A kind of server fault.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Kind {
+pub enum FaultKind {
     /// The server is killed with SIGKILL and restarted later.
     Kill,
     /// The server is paused with SIGSTOP.
     Pause,
     /// The server is partitioned from all other servers.
-    Cut,
+    Partition,
     /// Either the incoming or the outgoing traffic of the server is blocked.
-    CutOneWay,
+    OneWayPartition,
     /// The server loses power, and with it any unsynced data.
     PowerFailure,
     /// The server's disk is full.
@@ -37,19 +37,19 @@ pub enum Kind {
     Wipe,
 }
 
-impl Kind {
+impl FaultKind {
     /// The faults that do not need the network proxies.
-    pub const OF_PROCESSES: &[Kind] = &[Kind::Kill, Kind::Pause];
+    pub const PROCESS_FAULTS: &[FaultKind] = &[FaultKind::Kill, FaultKind::Pause];
 
     fn name(self) -> &'static str {
         match self {
-            Kind::Kill => "kills",
-            Kind::Pause => "pauses",
-            Kind::Cut => "partitions",
-            Kind::CutOneWay => "one-way partitions",
-            Kind::PowerFailure => "power failures",
-            Kind::FullDisk => "full disks",
-            Kind::Wipe => "wiped followers",
+            FaultKind::Kill => "kills",
+            FaultKind::Pause => "pauses",
+            FaultKind::Partition => "partitions",
+            FaultKind::OneWayPartition => "one-way partitions",
+            FaultKind::PowerFailure => "power failures",
+            FaultKind::FullDisk => "full disks",
+            FaultKind::Wipe => "wiped followers",
         }
     }
 }
@@ -62,44 +62,44 @@ pub struct Fault {
     /// The target's index among the healthy servers, or `None` for the leader.
     pub victim: Option<u64>,
     /// The kind of fault.
-    pub kind: Kind,
+    pub kind: FaultKind,
     /// The duration of the fault.
-    pub lasts: Duration,
+    pub duration: Duration,
     /// The seed for any further random choices.
     pub seed: u64,
 }
 
 /// An endless generator of random faults.
 #[derive(Clone, Debug)]
-pub struct Faults {
+pub struct FaultGenerator {
     prng: Prng,
-    kinds: Vec<Kind>,
+    kinds: Vec<FaultKind>,
 }
 
-impl Faults {
+impl FaultGenerator {
     /// Creates a generator for faults of the given `kinds`.
-    pub fn new(seed: u64, kinds: &[Kind]) -> Faults {
-        Faults { prng: Prng::new(seed), kinds: kinds.to_vec() }
+    pub fn new(seed: u64, kinds: &[FaultKind]) -> FaultGenerator {
+        FaultGenerator { prng: Prng::new(seed), kinds: kinds.to_vec() }
     }
 
     /// Generates the next fault.
-    pub fn draw(&mut self) -> Fault {
+    pub fn next_fault(&mut self) -> Fault {
         let kind = self.kinds[self.prng.below(self.kinds.len() as u64) as usize];
         let mut ms = |from, to| Duration::from_millis(from + self.prng.below(to - from));
         let after = ms(1000, 3500);
         // A fault is either too short to cause an election or long enough to force one.
         let lasts = if ms(0, 2).is_zero() { ms(100, 1000) } else { ms(4000, 7000) };
         let victim = (self.prng.below(3) > 0).then(|| self.prng.below(1000));
-        Fault { after, victim, kind, lasts, seed: self.prng.next_u64() }
+        Fault { after, victim, kind, duration: lasts, seed: self.prng.next_u64() }
     }
 }
 
 /// Injects faults and clears them when they expire.
-pub struct Trouble {
-    faults: Faults,
+pub struct FaultInjector {
+    faults: FaultGenerator,
     next: (Instant, Fault),
     /// The active faults, each with its end time and server id.
-    open: Vec<(Instant, u16, Fault)>,
+    active: Vec<(Instant, u16, Fault)>,
     network: Network,
     /// The server whose disk is small enough to be filled.
     small_disk: Option<u16>,
@@ -112,15 +112,19 @@ pub struct Trouble {
     expulsions: Expulsions,
 }
 
-impl Trouble {
+impl FaultInjector {
     /// Creates an injector and schedules the first fault.
-    pub fn new(mut faults: Faults, network: Network, small_disk: Option<u16>) -> Trouble {
-        let first = faults.draw();
+    pub fn new(
+        mut faults: FaultGenerator,
+        network: Network,
+        small_disk: Option<u16>,
+    ) -> FaultInjector {
+        let first = faults.next_fault();
         let next = (Instant::now() + first.after, first);
-        Trouble {
+        FaultInjector {
             faults,
             next,
-            open: Vec::new(),
+            active: Vec::new(),
             network,
             small_disk,
             starting: Vec::new(),
@@ -156,16 +160,19 @@ impl Trouble {
             if verdict == Verdict::Stalled {
                 stalled_since.get_or_insert_with(&last_write);
             } else if let Some(since) = stalled_since.take() {
-                report.say(format!("no write was acknowledged for {:.1?}", since.elapsed()));
+                report.log(format!("no write was acknowledged for {:.1?}", since.elapsed()));
             }
             match verdict {
                 Verdict::Available if Instant::now() >= until => return Ok(()),
-                Verdict::Available => self.go_on(servers, report)?,
+                Verdict::Available => self.tick(servers, report)?,
                 Verdict::Stalled => {}
                 Verdict::Unavailable => {
-                    let faults: Vec<_> = self.open.iter().map(|(_, id, f)| (id, f.kind)).collect();
+                    let faults: Vec<_> =
+                        self.active.iter().map(|(_, id, f)| (id, f.kind)).collect();
                     let limit = OUTAGE_MAX.as_secs();
-                    report.wrong(format!("no write for {limit} s despite a quorum: {faults:?}"));
+                    report.record_failure(format!(
+                        "no write for {limit} s despite a quorum: {faults:?}"
+                    ));
                     return Ok(());
                 }
             }
@@ -188,7 +195,7 @@ impl Trouble {
 
     fn check_expulsions(&mut self, servers: &Servers, report: &Report) {
         let now = Instant::now();
-        for (_, id, _) in &self.open {
+        for (_, id, _) in &self.active {
             self.expulsions.mark_faulty(*id, now);
         }
         for link in self.expulsions.suspects(self.network.take_closed(), now) {
@@ -200,7 +207,7 @@ impl Trouble {
                 // A 3.8.0 follower fails on a COMMIT that follows NEWLEADER (ZOOKEEPER-4394).
                 report.count("disconnects between ZooKeeper servers");
             } else {
-                report.wrong(format!(
+                report.record_failure(format!(
                     "healthy server {learner} lost leader {leader} of epoch {epoch} {:.1?} ago, \
                      {:.1?} after connecting",
                     now - closed,
@@ -212,7 +219,7 @@ impl Trouble {
 
     /// Returns the servers that count against the number of tolerated failures.
     fn failed(&self) -> impl Iterator<Item = u16> {
-        self.open.iter().map(|(_, id, _)| *id).chain(self.wiped)
+        self.active.iter().map(|(_, id, _)| *id).chain(self.wiped)
     }
 
     fn unaffected(&self, servers: &Servers) -> Vec<u16> {
@@ -226,15 +233,15 @@ impl Trouble {
     ///
     /// # Errors
     /// Fails if a server cannot be started or its files cannot be changed.
-    pub fn go_on(&mut self, servers: &mut Servers, report: &Report) -> io::Result<()> {
+    pub fn tick(&mut self, servers: &mut Servers, report: &Report) -> io::Result<()> {
         let now = Instant::now();
-        self.look_for_ended(servers, report);
-        self.end(servers, |until| until <= now)?;
+        self.check_unexpected_exits(servers, report);
+        self.end_faults(servers, |until| until <= now)?;
         let (at, fault) = self.next;
         if at > now {
             return Ok(());
         }
-        let next = self.faults.draw();
+        let next = self.faults.next_fault();
         self.next = (now + next.after, next);
         self.wiped.take_if(|id| servers.mode(*id).is_some());
         let (healthy, failed) = (self.unaffected(servers), self.failed().count());
@@ -245,12 +252,12 @@ impl Trouble {
         let mut followers = healthy.clone();
         followers.retain(|id| Some(*id) != leader);
         let victim = match (fault.kind, fault.victim) {
-            (Kind::FullDisk, _) => self.small_disk,
+            (FaultKind::FullDisk, _) => self.small_disk,
             // Only followers lose power, because a leader counts its own ACK without sending
             // anything. ZooKeeper is excluded because it refuses to start on some torn records.
-            (Kind::PowerFailure, _) => followers.into_iter().find(|id| servers.is_zablab(*id)),
+            (FaultKind::PowerFailure, _) => followers.into_iter().find(|id| servers.is_zablab(*id)),
             // Wiping a replica is safe only if all servers are up to date.
-            (Kind::Wipe, place) => {
+            (FaultKind::Wipe, place) => {
                 let all_serve = failed == 0 && healthy.iter().all(|id| servers.mode(*id).is_some());
                 all_serve.then(|| followers[place.unwrap_or(0) as usize % followers.len()])
             }
@@ -260,10 +267,10 @@ impl Trouble {
         let Some(id) = victim.filter(|id| healthy.contains(id)) else { return Ok(()) };
         report.count(fault.kind.name());
         let role = if Some(id) == leader { "leader" } else { "server" };
-        report.say(format!("{:?} of {role} {id} for {:?}", fault.kind, fault.lasts));
-        self.begin(servers, id, fault, report)?;
+        report.log(format!("{:?} of {role} {id} for {:?}", fault.kind, fault.duration));
+        self.inject(servers, id, fault, report)?;
         self.availability.restart(Instant::now());
-        self.open.push((Instant::now() + fault.lasts, id, fault));
+        self.active.push((Instant::now() + fault.duration, id, fault));
         Ok(())
     }
 
@@ -271,16 +278,16 @@ impl Trouble {
     ///
     /// # Errors
     /// See [`FaultInjector::tick`].
-    pub fn mend(&mut self, servers: &mut Servers, report: &Report) -> io::Result<()> {
-        self.look_for_ended(servers, report);
-        self.end(servers, |_| true)?;
+    pub fn clear_all(&mut self, servers: &mut Servers, report: &Report) -> io::Result<()> {
+        self.check_unexpected_exits(servers, report);
+        self.end_faults(servers, |_| true)?;
         // The caller waits until all servers serve, and may then remove some from the ensemble.
         self.starting.clear();
         self.wiped = None;
         Ok(())
     }
 
-    fn begin(
+    fn inject(
         &self,
         servers: &mut Servers,
         id: u16,
@@ -288,15 +295,15 @@ impl Trouble {
         report: &Report,
     ) -> io::Result<()> {
         match fault.kind {
-            Kind::Kill => servers.kill(id),
-            Kind::Wipe => {
+            FaultKind::Kill => servers.kill(id),
+            FaultKind::Wipe => {
                 servers.kill(id);
                 servers.replace_disk(id, fault.seed.is_multiple_of(2))?;
             }
-            Kind::Pause => servers.pause(id, true),
-            Kind::Cut => self.network.isolate(id, (true, true)),
-            Kind::CutOneWay => self.network.isolate(id, one_way(fault)),
-            Kind::PowerFailure => {
+            FaultKind::Pause => servers.pause(id, true),
+            FaultKind::Partition => self.network.isolate(id, (true, true)),
+            FaultKind::OneWayPartition => self.network.isolate(id, blocked_directions(fault)),
+            FaultKind::PowerFailure => {
                 self.network.isolate(id, (false, true));
                 let synced = log_end(&servers.folder(id))?;
                 std::thread::sleep(LAST_WRITES);
@@ -305,12 +312,12 @@ impl Trouble {
                 self.network.isolate(id, (false, false));
                 if let Some(synced) = synced {
                     let mut prng = Prng::new(fault.seed);
-                    if power::fail(&servers.folder(id), &synced, &mut prng)? > 0 {
+                    if power::drop_unsynced_tail(&servers.folder(id), &synced, &mut prng)? > 0 {
                         report.count("torn logs");
                     }
                 }
             }
-            Kind::FullDisk => {
+            FaultKind::FullDisk => {
                 let mut filler = fs::File::create(servers.folder(id).join(FILLER))?;
                 // Write until the disk is full.
                 while filler.write_all(&[1; 1 << 16]).is_ok() {}
@@ -319,19 +326,25 @@ impl Trouble {
         Ok(())
     }
 
-    fn end(&mut self, servers: &mut Servers, is_over: impl Fn(Instant) -> bool) -> io::Result<()> {
-        for (until, id, fault) in std::mem::take(&mut self.open) {
+    fn end_faults(
+        &mut self,
+        servers: &mut Servers,
+        is_over: impl Fn(Instant) -> bool,
+    ) -> io::Result<()> {
+        for (until, id, fault) in std::mem::take(&mut self.active) {
             self.expulsions.mark_faulty(id, Instant::now());
             match fault.kind {
-                _ if !is_over(until) => self.open.push((until, id, fault)),
-                Kind::Kill | Kind::PowerFailure => self.restart(servers, id)?,
-                Kind::Wipe => {
+                _ if !is_over(until) => self.active.push((until, id, fault)),
+                FaultKind::Kill | FaultKind::PowerFailure => self.restart(servers, id)?,
+                FaultKind::Wipe => {
                     self.restart(servers, id)?;
                     self.wiped = Some(id);
                 }
-                Kind::Pause => servers.pause(id, false),
-                Kind::Cut | Kind::CutOneWay => self.network.isolate(id, (false, false)),
-                Kind::FullDisk => {
+                FaultKind::Pause => servers.pause(id, false),
+                FaultKind::Partition | FaultKind::OneWayPartition => {
+                    self.network.isolate(id, (false, false))
+                }
+                FaultKind::FullDisk => {
                     fs::remove_file(servers.folder(id).join(FILLER))?;
                     // The server has exited or is about to, unless it had nothing to write.
                     servers.kill(id);
@@ -348,20 +361,20 @@ impl Trouble {
     }
 
     /// Reports every server that exited for a reason other than a full disk.
-    fn look_for_ended(&self, servers: &mut Servers, report: &Report) {
+    fn check_unexpected_exits(&self, servers: &mut Servers, report: &Report) {
         for (id, line) in servers.take_exited() {
             let is_full = |(_, hit, fault): &(Instant, u16, Fault)| {
-                *hit == id && fault.kind == Kind::FullDisk
+                *hit == id && fault.kind == FaultKind::FullDisk
             };
-            if !self.open.iter().any(is_full) {
-                report.wrong(format!("server {id} exited unexpectedly: {line}"));
+            if !self.active.iter().any(is_full) {
+                report.record_failure(format!("server {id} exited unexpectedly: {line}"));
             }
         }
     }
 }
 
 /// Returns which directions to block, as (incoming, outgoing).
-fn one_way(fault: Fault) -> (bool, bool) {
+fn blocked_directions(fault: Fault) -> (bool, bool) {
     let hears_nothing = fault.seed.is_multiple_of(2);
     (hears_nothing, !hears_nothing)
 }
@@ -373,12 +386,12 @@ mod tests {
     #[test]
     fn faults_are_determined_by_seed() {
         let some = |seed| {
-            let mut faults = Faults::new(seed, Kind::OF_PROCESSES);
-            (0..100).map(|_| faults.draw()).collect::<Vec<Fault>>()
+            let mut faults = FaultGenerator::new(seed, FaultKind::PROCESS_FAULTS);
+            (0..100).map(|_| faults.next_fault()).collect::<Vec<Fault>>()
         };
         assert_eq!(some(1), some(1));
         assert_ne!(some(1), some(2));
-        let kills = some(3).iter().filter(|fault| fault.kind == Kind::Kill).count();
+        let kills = some(3).iter().filter(|fault| fault.kind == FaultKind::Kill).count();
         assert!((30..70).contains(&kills), "{kills} of 100");
     }
 }

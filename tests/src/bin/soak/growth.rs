@@ -11,16 +11,16 @@ use crate::options::Options;
 use crate::report::Report;
 use crate::servers::Servers;
 use crate::trees;
-use crate::writers::{Common, Writers};
+use crate::writers::{SharedState, Writers};
 
 /// The ensemble sizes in one round, which ends at its starting size.
 const SIZES: [usize; 4] = [5, 7, 5, 3];
 /// The highest server id.
-pub const NUMBERS: u16 = 7;
+pub const MAX_SERVER_ID: u16 = 7;
 /// The number of clients that write continuously.
 const WRITERS: u64 = 4;
 /// How long all servers may take to resume serving after a step.
-const WHOLE_FOR: Duration = Duration::from_secs(40);
+const READY_TIMEOUT: Duration = Duration::from_secs(40);
 
 /// A change to the ensemble. All servers must be serving again before the next step.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -36,7 +36,7 @@ pub enum Step {
 }
 
 /// Generates one round of steps and updates `members`, whose size is the same afterwards.
-pub fn round(prng: &mut Prng, members: &mut Vec<u16>) -> Vec<Step> {
+pub fn plan_round(prng: &mut Prng, members: &mut Vec<u16>) -> Vec<Step> {
     let before = members.len();
     // An ensemble of 5 or 7 servers starts at a different point in the same cycle.
     let begin = SIZES.iter().position(|size| *size == before).map_or(0, |at| at + 1);
@@ -45,7 +45,8 @@ pub fn round(prng: &mut Prng, members: &mut Vec<u16>) -> Vec<Step> {
     for size in sizes.copied() {
         let mut restarted = members.clone();
         if size > members.len() {
-            let mut free: Vec<u16> = (1..=NUMBERS).filter(|id| !members.contains(id)).collect();
+            let mut free: Vec<u16> =
+                (1..=MAX_SERVER_ID).filter(|id| !members.contains(id)).collect();
             shuffle(prng, &mut free);
             free.truncate(size - members.len());
             members.extend(&free);
@@ -84,14 +85,16 @@ fn shuffle(prng: &mut Prng, items: &mut [u16]) {
 ///
 /// # Errors
 /// Fails if a server cannot be started or its directory cannot be written.
-pub fn play(steps: &[Step], servers: &mut Servers, common: &Common) -> io::Result<()> {
+pub fn apply_steps(steps: &[Step], servers: &mut Servers, common: &SharedState) -> io::Result<()> {
     for step in steps {
-        common.report.say(format!("{step:?}"));
-        take(servers, step)?;
+        common.report.log(format!("{step:?}"));
+        apply_step(servers, step)?;
         common.report.count("ensemble changes");
-        wait_until_whole(servers, &common.report);
+        expect_all_serving(servers, &common.report);
         if matches!(step, Step::Join { .. } | Step::Leave { .. }) {
-            common.in_quiet(|| trees::compare(&common.report, &servers.healthy_addresses(), None));
+            common.with_writers_paused(|| {
+                trees::compare(&common.report, &servers.healthy_addresses(), None)
+            });
         }
     }
     Ok(())
@@ -102,25 +105,25 @@ pub fn play(steps: &[Step], servers: &mut Servers, common: &Common) -> io::Resul
 /// # Errors
 /// Fails if a server cannot be started or its directory cannot be written.
 pub fn run(options: &Options, report: &Arc<Report>) -> io::Result<()> {
-    let mut servers = Servers::new(options, NUMBERS, "sync.quorum=on\n")?;
+    let mut servers = Servers::new(options, MAX_SERVER_ID, "sync.quorum=on\n")?;
     for id in 1..=3 {
         servers.configure(id, &[1, 2, 3])?;
         servers.start(id)?;
     }
-    wait_until_whole(&mut servers, report);
-    let common = Arc::new(Common::new(Arc::clone(report), options));
+    expect_all_serving(&mut servers, report);
+    let common = Arc::new(SharedState::new(Arc::clone(report), options));
     let writers = Writers::start(&common, &servers.addresses(), WRITERS, options.seed);
     let (mut prng, mut members) = (Prng::new(options.seed), vec![1, 2, 3]);
     for _ in 0..options.rounds {
-        play(&round(&mut prng, &mut members), &mut servers, &common)?;
-        report.say(report.counts());
+        apply_steps(&plan_round(&mut prng, &mut members), &mut servers, &common)?;
+        report.log(report.counts());
     }
     let must_be = writers.finish();
     trees::compare(report, &servers.healthy_addresses(), Some(&must_be));
     Ok(())
 }
 
-fn take(servers: &mut Servers, step: &Step) -> io::Result<()> {
+fn apply_step(servers: &mut Servers, step: &Step) -> io::Result<()> {
     match step {
         Step::Join { new, list } => {
             for id in new {
@@ -148,12 +151,15 @@ fn take(servers: &mut Servers, step: &Step) -> io::Result<()> {
 }
 
 /// Waits until all servers serve under one leader, and reports a failure on timeout.
-pub fn wait_until_whole(servers: &mut Servers, report: &Report) {
-    if !servers.wait_until_whole(WHOLE_FOR) {
-        report.wrong(format!("not all servers are serving after {} s", WHOLE_FOR.as_secs()));
+pub fn expect_all_serving(servers: &mut Servers, report: &Report) {
+    if !servers.wait_until_all_serving(READY_TIMEOUT) {
+        report.record_failure(format!(
+            "not all servers are serving after {} s",
+            READY_TIMEOUT.as_secs()
+        ));
     }
     for (id, line) in servers.take_exited() {
-        report.wrong(format!("server {id} exited unexpectedly: {line}"));
+        report.record_failure(format!("server {id} exited unexpectedly: {line}"));
     }
 }
 
@@ -165,7 +171,7 @@ mod tests {
     fn round_is_deterministic_and_restores_ensemble_size() {
         let rounds = |seed, first: &[u16]| {
             let (mut prng, mut members) = (Prng::new(seed), first.to_vec());
-            (0..3).flat_map(|_| round(&mut prng, &mut members)).collect::<Vec<Step>>()
+            (0..3).flat_map(|_| plan_round(&mut prng, &mut members)).collect::<Vec<Step>>()
         };
         assert_eq!(rounds(1, &[1, 2, 3]), rounds(1, &[1, 2, 3]));
         assert_ne!(rounds(1, &[1, 2, 3]), rounds(2, &[1, 2, 3]));

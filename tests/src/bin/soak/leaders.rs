@@ -8,11 +8,11 @@ use std::sync::{Arc, Mutex};
 use std::thread::JoinHandle;
 use std::time::{Duration, Instant};
 
-use crate::report::{Report, locked};
+use crate::report::{Report, lock_ignoring_poison};
 use crate::servers::{Mode, mode};
 
 /// The interval between two polls.
-const PAUSE: Duration = Duration::from_millis(40);
+const POLL_INTERVAL: Duration = Duration::from_millis(40);
 
 /// An observed leader and its epoch.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -26,50 +26,52 @@ pub struct Leadership {
 }
 
 /// Polls all servers in the background to record leader changes.
-pub struct Leaders {
+pub struct LeaderMonitor {
     seen: Arc<Mutex<Vec<Leadership>>>,
-    over: Arc<AtomicBool>,
+    stopped: Arc<AtomicBool>,
     threads: Vec<JoinHandle<()>>,
 }
 
-impl Leaders {
+impl LeaderMonitor {
     /// Starts polling `servers`, each given as (id, client address, directory).
-    pub fn watch(report: &Arc<Report>, servers: Vec<(u16, SocketAddr, PathBuf)>) -> Leaders {
-        let (seen, over) = (Arc::new(Mutex::new(Vec::new())), Arc::new(AtomicBool::new(false)));
+    pub fn watch(report: &Arc<Report>, servers: Vec<(u16, SocketAddr, PathBuf)>) -> LeaderMonitor {
+        let (seen, stopped) = (Arc::new(Mutex::new(Vec::new())), Arc::new(AtomicBool::new(false)));
         let watcher = |(id, address, folder): (u16, SocketAddr, PathBuf)| {
-            let (seen, over, report) = (Arc::clone(&seen), Arc::clone(&over), Arc::clone(report));
+            let (seen, stopped, report) =
+                (Arc::clone(&seen), Arc::clone(&stopped), Arc::clone(report));
             std::thread::spawn(move || {
-                while !over.load(Ordering::SeqCst) {
+                while !stopped.load(Ordering::SeqCst) {
                     if let Some(Mode::Leader(epoch)) = mode(address, &folder) {
-                        see(&report, &seen, epoch, id);
+                        record_leader(&report, &seen, epoch, id);
                     }
-                    std::thread::sleep(PAUSE);
+                    std::thread::sleep(POLL_INTERVAL);
                 }
             })
         };
         let threads = servers.into_iter().map(watcher).collect();
-        Leaders { seen, over, threads }
+        LeaderMonitor { seen, stopped, threads }
     }
 
     /// Stops polling and returns the observed leaders, sorted by epoch.
     pub fn finish(self) -> Vec<Leadership> {
-        self.over.store(true, Ordering::SeqCst);
+        self.stopped.store(true, Ordering::SeqCst);
         for thread in self.threads {
             // The threads only poll and record, so their results can be ignored.
             let _ = thread.join();
         }
-        let mut seen = locked(&self.seen).clone();
+        let mut seen = lock_ignoring_poison(&self.seen).clone();
         seen.sort_by_key(|leadership| leadership.epoch);
         seen
     }
 }
 
-fn see(report: &Report, seen: &Mutex<Vec<Leadership>>, epoch: u32, leader: u16) {
-    let mut seen = locked(seen);
+fn record_leader(report: &Report, seen: &Mutex<Vec<Leadership>>, epoch: u32, leader: u16) {
+    let mut seen = lock_ignoring_poison(seen);
     match seen.iter().find(|known| known.epoch == epoch) {
         Some(known) if known.leader != leader => {
             let other = known.leader;
-            report.wrong(format!("servers {other} and {leader} both lead in epoch {epoch}"));
+            report
+                .record_failure(format!("servers {other} and {leader} both lead in epoch {epoch}"));
         }
         Some(_) => {}
         None => {

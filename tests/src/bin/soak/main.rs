@@ -5,22 +5,22 @@
 #![forbid(unsafe_code)]
 
 mod availability;
-mod bare;
-mod chapters;
 mod client;
-mod crowd;
+mod client_burst;
 mod expulsions;
 mod faults;
 mod growth;
+mod idle_client;
 mod leaders;
 mod network;
 mod options;
+mod phases;
 mod power;
+mod raw_session;
 mod readers;
 mod report;
 mod servers;
 mod sessions;
-mod silent;
 mod trees;
 mod usage;
 mod writers;
@@ -46,17 +46,17 @@ fn main() -> ExitCode {
         }
     };
     let report = Arc::new(Report::new());
-    report.say(format!("{:?}, seed {}, {}", options.plan, options.seed, options.folder.display()));
+    report.log(format!("{:?}, seed {}, {}", options.plan, options.seed, options.folder.display()));
     let ran = match options.plan {
-        Plan::Faults => chapters::run(&options, &report),
+        Plan::Faults => phases::run(&options, &report),
         Plan::Growth => growth::run(&options, &report),
         Plan::Sessions => sessions::run(&options, &report),
     };
     if let Err(error) = ran {
-        report.wrong(format!("cannot continue the soak test: {error}"));
+        report.record_failure(format!("cannot continue the soak test: {error}"));
     }
     if !report.finish() {
-        report.say(format!("files and logs are in {}", options.folder.display()));
+        report.log(format!("files and logs are in {}", options.folder.display()));
         return ExitCode::FAILURE;
     }
     // The files are not needed after a successful run, and a failed cleanup is not a server

@@ -17,20 +17,20 @@ use zablab_core::wire::frame::FrameBuffer;
 use zablab_core::wire::quorum::{PacketKind, QuorumPacket};
 
 use crate::client::is_timeout;
-use crate::report::locked;
+use crate::report::lock_ignoring_poison;
 
 /// The timeout for a proxy's connection to a local server.
-const CONNECT_FOR: Duration = Duration::from_secs(1);
+const CONNECT_TIMEOUT: Duration = Duration::from_secs(1);
 /// A leader opens its quorum port only after the election, and a learner retries a refused
 /// connection 5 times, 100 ms apart. A proxy cannot refuse, so it retries for the learner.
 const QUORUM_RETRIES: (u32, Duration) = (25, Duration::from_millis(20));
 /// How often a forwarding thread checks whether its connection was reset.
-const READ_FOR: Duration = Duration::from_secs(1);
+const POLL_INTERVAL: Duration = Duration::from_secs(1);
 
 /// All links between servers, keyed by (source id, destination id).
 #[derive(Clone, Default)]
 pub struct Network {
-    ways: Arc<BTreeMap<(u16, u16), Arc<Way>>>,
+    links: Arc<BTreeMap<(u16, u16), Arc<Link>>>,
     /// The proxy port through which the first server reaches the second one's election port.
     election_ports: Arc<Mutex<BTreeMap<(u16, u16), u16>>>,
     closed: Arc<Mutex<Vec<ClosedLink>>>,
@@ -62,9 +62,9 @@ pub struct ClosedLink {
 
 /// The state of the link in one direction between two servers.
 #[derive(Default)]
-struct Way {
-    stopped: Mutex<bool>,
-    goes_on: Condvar,
+struct Link {
+    blocked: Mutex<bool>,
+    unblocked: Condvar,
     /// The number of resets. Connections opened before the latest reset are closed.
     resets: AtomicU64,
 }
@@ -73,8 +73,8 @@ impl Network {
     /// Creates links between all pairs of `servers`.
     pub fn new(servers: &[u16]) -> Network {
         let pairs = servers.iter().flat_map(|from| servers.iter().map(move |to| (*from, *to)));
-        let ways = pairs.filter(|(from, to)| from != to).map(|way| (way, Arc::default()));
-        Network { ways: Arc::new(ways.collect()), ..Network::default() }
+        let links = pairs.filter(|(from, to)| from != to).map(|way| (way, Arc::default()));
+        Network { links: Arc::new(links.collect()), ..Network::default() }
     }
 
     /// Starts a proxy through which server `from` reaches `address` on server `to`, and returns its
@@ -86,7 +86,7 @@ impl Network {
         let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, 0))?;
         let port = listener.local_addr()?.port();
         if kind == Port::Election {
-            locked(&self.election_ports).insert((from, to), port);
+            lock_ignoring_poison(&self.election_ports).insert((from, to), port);
         }
         let network = self.clone();
         // The thread runs until the process exits.
@@ -101,21 +101,21 @@ impl Network {
 
     /// Returns the learner connections that have closed since the last call.
     pub fn take_closed(&self) -> Vec<ClosedLink> {
-        std::mem::take(&mut locked(&self.closed))
+        std::mem::take(&mut lock_ignoring_poison(&self.closed))
     }
 
     /// Relays an accepted connection to `address` until either side closes it.
     fn relay(&self, source: TcpStream, (from, to): (u16, u16), kind: Port, address: SocketAddr) {
         let opened = Instant::now();
-        let (there, back) = (Arc::clone(&self.ways[&(from, to)]), &self.ways[&(to, from)]);
+        let (there, back) = (Arc::clone(&self.links[&(from, to)]), &self.links[&(to, from)]);
         let resets = [&there, back].map(|way| way.resets.load(Ordering::SeqCst));
         // The TCP handshake needs both directions.
-        if !there.pass(resets[0]) || !back.pass(resets[1]) {
+        if !there.wait_until_unblocked(resets[0]) || !back.wait_until_unblocked(resets[1]) {
             return;
         }
         let Some(target) = connect(address, kind) else { return };
         let (Ok(reader), Ok(writer)) = (source.try_clone(), target.try_clone()) else { return };
-        let return_port = locked(&self.election_ports)[&(to, from)];
+        let return_port = lock_ignoring_poison(&self.election_ports)[&(to, from)];
         let (hello_sender, hello) = mpsc::channel();
         std::thread::spawn(move || {
             pump(reader, writer, &there, resets[0], |first| match kind {
@@ -135,39 +135,40 @@ impl Network {
         if let (Ok(Some(_)), Some(epoch)) = (hello.try_recv(), epoch) {
             let closed = Instant::now();
             let link = ClosedLink { learner: from, leader: to, epoch, opened, closed };
-            locked(&self.closed).push(link);
+            lock_ignoring_poison(&self.closed).push(link);
         }
     }
 
     /// Blocks or unblocks the incoming and outgoing links of server `id`.
-    pub fn isolate(&self, id: u16, (to_it, from_it): (bool, bool)) {
-        for ((from, to), way) in self.ways.iter() {
+    pub fn isolate(&self, id: u16, (block_incoming, block_outgoing): (bool, bool)) {
+        for ((from, to), way) in self.links.iter() {
             if *to == id || *from == id {
-                *locked(&way.stopped) = if *to == id { to_it } else { from_it };
-                way.goes_on.notify_all();
+                *lock_ignoring_poison(&way.blocked) =
+                    if *to == id { block_incoming } else { block_outgoing };
+                way.unblocked.notify_all();
             }
         }
     }
 
     /// Closes all connections of server `id` and drops their in-flight data.
     pub fn reset(&self, id: u16) {
-        for ((from, to), way) in self.ways.iter() {
+        for ((from, to), way) in self.links.iter() {
             if [from, to].contains(&&id) {
                 way.resets.fetch_add(1, Ordering::SeqCst);
-                way.goes_on.notify_all();
+                way.unblocked.notify_all();
             }
         }
     }
 }
 
-impl Way {
+impl Link {
     /// Waits until the link is unblocked. Returns false if the connection was reset in the
     /// meantime.
-    fn pass(&self, resets: u64) -> bool {
-        let mut stopped = locked(&self.stopped);
-        while *stopped && self.resets.load(Ordering::SeqCst) == resets {
-            let waited = self.goes_on.wait_timeout(stopped, READ_FOR);
-            stopped = waited.unwrap_or_else(std::sync::PoisonError::into_inner).0;
+    fn wait_until_unblocked(&self, resets: u64) -> bool {
+        let mut blocked = lock_ignoring_poison(&self.blocked);
+        while *blocked && self.resets.load(Ordering::SeqCst) == resets {
+            let waited = self.unblocked.wait_timeout(blocked, POLL_INTERVAL);
+            blocked = waited.unwrap_or_else(std::sync::PoisonError::into_inner).0;
         }
         self.resets.load(Ordering::SeqCst) == resets
     }
@@ -176,7 +177,7 @@ impl Way {
 fn connect(address: SocketAddr, kind: Port) -> Option<TcpStream> {
     let (retries, pause) = QUORUM_RETRIES;
     for _ in 0..retries {
-        match TcpStream::connect_timeout(&address, CONNECT_FOR) {
+        match TcpStream::connect_timeout(&address, CONNECT_TIMEOUT) {
             Err(_) if kind == Port::Quorum => std::thread::sleep(pause),
             result => return result.ok(),
         }
@@ -209,27 +210,29 @@ fn epoch_in(first: &Bytes, kind: PacketKind) -> Option<u32> {
 fn pump(
     mut from: TcpStream,
     mut to: TcpStream,
-    way: &Way,
+    way: &Link,
     resets: u64,
     on_first: impl FnOnce(Bytes) -> Bytes,
 ) {
     let mut on_first = Some(on_first);
     let mut buffer = vec![0; 64 * 1024];
     let _ = to.set_nodelay(true);
-    let _ = from.set_read_timeout(Some(READ_FOR));
+    let _ = from.set_read_timeout(Some(POLL_INTERVAL));
     loop {
         let len = match from.read(&mut buffer) {
             Ok(len) if len > 0 => len,
             Err(error) if is_timeout(error.kind()) => 0,
             // A close is also forwarded only after the link is unblocked.
             Ok(_) | Err(_) => {
-                way.pass(resets);
+                way.wait_until_unblocked(resets);
                 break;
             }
         };
         let chunk = &buffer[..len];
         let first = on_first.take_if(|_| len > 0).map(|edit| edit(Bytes::copy_from_slice(chunk)));
-        if !way.pass(resets) || to.write_all(first.as_deref().unwrap_or(chunk)).is_err() {
+        if !way.wait_until_unblocked(resets)
+            || to.write_all(first.as_deref().unwrap_or(chunk)).is_err()
+        {
             break;
         }
     }

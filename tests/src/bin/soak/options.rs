@@ -91,14 +91,16 @@ impl Options {
         while let Some(option) = arguments.next() {
             let value = arguments.next().ok_or_else(|| format!("{option} needs a value"))?;
             match option.as_str() {
-                "--plan" => options.plan = plan_of(&value)?,
+                "--plan" => options.plan = parse_plan(&value)?,
                 "--servers" => options.servers = servers(&value)?,
-                "--minutes" => options.minutes = number(&option, &value)?,
-                "--clients" => options.clients = number(&option, &value)?,
-                "--seed" => options.seed = number(&option, &value)?,
-                "--rounds" => options.rounds = number(&option, &value)?,
+                "--minutes" => options.minutes = parse_number(&option, &value)?,
+                "--clients" => options.clients = parse_number(&option, &value)?,
+                "--seed" => options.seed = parse_number(&option, &value)?,
+                "--rounds" => options.rounds = parse_number(&option, &value)?,
                 "--line" => options.lines += &format!("{value}\n"),
-                "--interval" => options.interval = Duration::from_millis(number(&option, &value)?),
+                "--interval" => {
+                    options.interval = Duration::from_millis(parse_number(&option, &value)?)
+                }
                 "--zookeeper" => {
                     let (ids, zookeeper) = ZooKeeper::parse(&value)?;
                     options.zookeeper.extend(ids.into_iter().map(|id| (id, zookeeper.clone())));
@@ -128,7 +130,7 @@ impl Options {
     }
 }
 
-fn plan_of(name: &str) -> Result<Plan, String> {
+fn parse_plan(name: &str) -> Result<Plan, String> {
     match name {
         "faults" => Ok(Plan::Faults),
         "growth" => Ok(Plan::Growth),
@@ -146,7 +148,7 @@ fn servers(count: &str) -> Result<u16, String> {
     }
 }
 
-fn number<T: FromStr>(option: &str, value: &str) -> Result<T, String> {
+fn parse_number<T: FromStr>(option: &str, value: &str) -> Result<T, String> {
     value.parse().map_err(|_| format!("{option}: expected an integer, found {value}"))
 }
 

@@ -61,7 +61,7 @@ fn end_of_records(log: &[u8]) -> usize {
 ///
 /// # Errors
 /// Fails if the log cannot be written.
-pub fn fail(folder: &Path, synced: &LogEnd, prng: &mut Prng) -> io::Result<u64> {
+pub fn drop_unsynced_tail(folder: &Path, synced: &LogEnd, prng: &mut Prng) -> io::Result<u64> {
     // If the log has rolled, the end of the old file may already be synced.
     let Some(now) = log_end(folder)?.filter(|now| now.path == synced.path) else { return Ok(0) };
     if now.end <= synced.end {
@@ -95,7 +95,8 @@ mod tests {
         let mut lost = 0;
         for seed in 0..20 {
             fs::write(data.join("log.1"), &log).expect("log is written");
-            lost += fail(&folder, &synced, &mut Prng::new(seed)).expect("log is writable");
+            lost += drop_unsynced_tail(&folder, &synced, &mut Prng::new(seed))
+                .expect("log is writable");
             let left = fs::read(data.join("log.1")).expect("log exists");
             assert_eq!(left[..synced.end as usize], log[..synced.end as usize]);
             assert_ne!(left, log);

@@ -10,62 +10,62 @@ const SHOWN_MAX: usize = 50;
 
 /// The counters and failures of a run, shared by all threads.
 pub struct Report {
-    began: Instant,
+    started: Instant,
     counts: Mutex<BTreeMap<&'static str, u64>>,
-    wrongs: Mutex<Vec<String>>,
+    failures: Mutex<Vec<String>>,
 }
 
 impl Report {
     /// Creates an empty report and starts its clock.
     pub fn new() -> Report {
-        let (counts, wrongs) = (Mutex::default(), Mutex::default());
-        Report { began: Instant::now(), counts, wrongs }
+        let (counts, failures) = (Mutex::default(), Mutex::default());
+        Report { started: Instant::now(), counts, failures }
     }
 
     /// Increments the counter named `what`.
     pub fn count(&self, what: &'static str) {
-        *locked(&self.counts).entry(what).or_default() += 1;
+        *lock_ignoring_poison(&self.counts).entry(what).or_default() += 1;
     }
 
     /// Prints `line`, prefixed with the elapsed time.
-    pub fn say(&self, line: impl AsRef<str>) {
-        println!("{:>7.1} s  {}", self.began.elapsed().as_secs_f64(), line.as_ref());
+    pub fn log(&self, line: impl AsRef<str>) {
+        println!("{:>7.1} s  {}", self.started.elapsed().as_secs_f64(), line.as_ref());
     }
 
     /// Records a failed check.
-    pub fn wrong(&self, what: String) {
-        let mut wrongs = locked(&self.wrongs);
-        if wrongs.len() < SHOWN_MAX {
-            self.say(format!("FAILED: {what}"));
+    pub fn record_failure(&self, what: String) {
+        let mut failures = lock_ignoring_poison(&self.failures);
+        if failures.len() < SHOWN_MAX {
+            self.log(format!("FAILED: {what}"));
         }
-        wrongs.push(what);
+        failures.push(what);
     }
 
     /// Returns the time since the run started.
     pub fn elapsed(&self) -> Duration {
-        self.began.elapsed()
+        self.started.elapsed()
     }
 
     /// Formats all counters on one line.
     pub fn counts(&self) -> String {
-        let counts = locked(&self.counts);
+        let counts = lock_ignoring_poison(&self.counts);
         let counts: Vec<String> = counts.iter().map(|(what, n)| format!("{what} {n}")).collect();
         counts.join(", ")
     }
 
     /// Prints the summary and returns true if no check failed.
     pub fn finish(&self) -> bool {
-        self.say(self.counts());
-        let wrongs = locked(&self.wrongs);
-        match wrongs.first() {
-            None => self.say("all checks passed"),
-            Some(first) => self.say(format!("{} checks FAILED, first: {first}", wrongs.len())),
+        self.log(self.counts());
+        let failures = lock_ignoring_poison(&self.failures);
+        match failures.first() {
+            None => self.log("all checks passed"),
+            Some(first) => self.log(format!("{} checks FAILED, first: {first}", failures.len())),
         }
-        wrongs.is_empty()
+        failures.is_empty()
     }
 }
 
 /// Locks `mutex`, ignoring poisoning: the counters of a panicked thread are still useful.
-pub fn locked<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
+pub fn lock_ignoring_poison<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
     mutex.lock().unwrap_or_else(PoisonError::into_inner)
 }

@@ -25,9 +25,9 @@ const INIT_LIMIT: u32 = 8;
 /// The ports available to servers, below the operating system's ephemeral port range.
 const PORTS: std::ops::Range<u16> = 12_000..30_000;
 /// The timeout for a four-letter word.
-const WORD_FOR: Duration = Duration::from_millis(300);
+const COMMAND_TIMEOUT: Duration = Duration::from_millis(300);
 /// The timeout for a graceful shutdown.
-const END_FOR: Duration = Duration::from_secs(10);
+const SHUTDOWN_TIMEOUT: Duration = Duration::from_secs(10);
 const NO_AUTOCREATE: &str = "db.autocreate=false\n";
 
 /// All servers of a run, keyed by server id.
@@ -39,7 +39,7 @@ pub struct Servers {
     lines: String,
     ports: BTreeMap<u16, Ports>,
     /// The proxy ports through which one server reaches another, if proxies are enabled.
-    ways: BTreeMap<(u16, u16), Ports>,
+    proxy_ports: BTreeMap<(u16, u16), Ports>,
     running: BTreeMap<u16, Process>,
 }
 
@@ -87,16 +87,16 @@ impl Servers {
             ports.insert(id, own);
         }
         fs::create_dir_all(&folder)?;
-        let (ways, running) = (BTreeMap::new(), BTreeMap::new());
+        let (proxy_ports, running) = (BTreeMap::new(), BTreeMap::new());
         let lines = format!("{lines}{more}");
-        Ok(Servers { binary, zookeeper, folder, lines, ports, ways, running })
+        Ok(Servers { binary, zookeeper, folder, lines, ports, proxy_ports, running })
     }
 
     /// Routes all server-to-server traffic through proxies that can be blocked.
     ///
     /// # Errors
     /// Fails if no ports are free.
-    pub fn connect(&mut self) -> io::Result<Network> {
+    pub fn enable_proxies(&mut self) -> io::Result<Network> {
         let ids: Vec<u16> = self.ports.keys().copied().collect();
         let network = Network::new(&ids);
         for (from, to) in ids.iter().flat_map(|from| ids.iter().map(move |to| (*from, *to))) {
@@ -106,7 +106,7 @@ impl Servers {
                 let Ports { client, quorum, election } = self.ports[&to];
                 let quorum = open(Port::Quorum, quorum)?;
                 let election = open(Port::Election, election)?;
-                self.ways.insert((from, to), Ports { client, quorum, election });
+                self.proxy_ports.insert((from, to), Ports { client, quorum, election });
             }
         }
         Ok(network)
@@ -168,7 +168,7 @@ impl Servers {
             self.lines
         );
         for member in members {
-            let way = self.ways.get(&(id, *member)).unwrap_or(&self.ports[member]);
+            let way = self.proxy_ports.get(&(id, *member)).unwrap_or(&self.ports[member]);
             let Ports { quorum, election, .. } = way;
             // Writing to a string cannot fail.
             let _ = writeln!(text, "server.{member}=127.0.0.1:{quorum}:{election}");
@@ -210,7 +210,7 @@ impl Servers {
     pub fn stop(&mut self, id: u16) {
         if let Some(process) = self.running.get_mut(&id) {
             signal("TERM", process.child.id());
-            let give_up = Instant::now() + END_FOR;
+            let give_up = Instant::now() + SHUTDOWN_TIMEOUT;
             while matches!(process.child.try_wait(), Ok(None)) && Instant::now() < give_up {
                 std::thread::sleep(Duration::from_millis(10));
             }
@@ -254,7 +254,7 @@ impl Servers {
 
     /// Returns true if the server responds on its client port.
     pub fn responds(&self, id: u16) -> bool {
-        word(self.address(id), "ruok").is_some_and(|answer| answer == "imok")
+        four_letter_word(self.address(id), "ruok").is_some_and(|answer| answer == "imok")
     }
 
     /// Returns the role of server `id`, or `None` if it is not serving.
@@ -290,7 +290,7 @@ impl Servers {
     }
 
     /// Waits until all running servers serve under one leader. Returns false on timeout.
-    pub fn wait_until_whole(&self, limit: Duration) -> bool {
+    pub fn wait_until_all_serving(&self, limit: Duration) -> bool {
         let give_up = Instant::now() + limit;
         let is_whole = || {
             let mut leaders = 0;
@@ -325,7 +325,7 @@ impl Drop for Servers {
 /// Returns the role of the server at `address`, or `None` if it is not serving. A leader's epoch is
 /// read from `folder`.
 pub fn mode(address: SocketAddr, folder: &Path) -> Option<Mode> {
-    let answer = word(address, "srvr")?;
+    let answer = four_letter_word(address, "srvr")?;
     let mode = answer.lines().find_map(|line| line.strip_prefix("Mode: "))?;
     if mode != "leader" {
         return Some(Mode::Other);
@@ -336,9 +336,9 @@ pub fn mode(address: SocketAddr, folder: &Path) -> Option<Mode> {
 }
 
 /// Sends a four-letter word and returns the response.
-fn word(address: SocketAddr, word: &str) -> Option<String> {
-    let mut stream = TcpStream::connect_timeout(&address, WORD_FOR).ok()?;
-    stream.set_read_timeout(Some(WORD_FOR)).ok()?;
+fn four_letter_word(address: SocketAddr, word: &str) -> Option<String> {
+    let mut stream = TcpStream::connect_timeout(&address, COMMAND_TIMEOUT).ok()?;
+    stream.set_read_timeout(Some(COMMAND_TIMEOUT)).ok()?;
     stream.write_all(word.as_bytes()).ok()?;
     let mut answer = String::new();
     stream.read_to_string(&mut answer).ok()?;

@@ -11,49 +11,49 @@ use std::time::{Duration, Instant};
 
 use bytes::Bytes;
 use zablab_core::prng::Prng;
-use zablab_core::tree::acl::{ALL, world_anyone};
+use zablab_core::tree::acl_cache::{ALL, world_anyone};
 use zablab_core::wire::client::{CreateMode, CreateRequest, Request, Response};
 
 use crate::client::Client;
-use crate::faults::{Faults, Kind, Trouble};
-use crate::leaders::{Leaders, Leadership};
+use crate::faults::{FaultGenerator, FaultInjector, FaultKind};
+use crate::idle_client::{ClientBehavior, LastHeartbeat, run_until_idle};
+use crate::leaders::{LeaderMonitor, Leadership};
 use crate::network::Network;
 use crate::options::Options;
-use crate::report::{Report, locked};
+use crate::report::{Report, lock_ignoring_poison};
 use crate::servers::Servers;
-use crate::silent::{Habit, Life, live};
 
 const SERVERS: u16 = 5;
 /// The parent of all ephemeral znodes.
-const FOLDER: &str = "/silent";
+const PARENT_PATH: &str = "/silent";
 /// How long the ensemble may take to start serving.
-const WHOLE_FOR: Duration = Duration::from_secs(60);
+const READY_TIMEOUT: Duration = Duration::from_secs(60);
 /// The maximum delay between a session's timeout and its expiry.
-const LATE_MAX: Duration = Duration::from_millis(2500);
+const EXPIRY_DELAY_MAX: Duration = Duration::from_millis(2500);
 /// The interval at which each server is polled for the ephemeral znodes.
-const PAUSE: Duration = Duration::from_millis(40);
+const POLL_INTERVAL: Duration = Duration::from_millis(40);
 /// The maximum session timeout.
 const TIMEOUT_MAX: Duration = Duration::from_secs(6);
 
 /// A planned session and its delay after the previous one.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-struct Round {
+struct PlannedSession {
     after: Duration,
     /// The index of the session's server among the healthy servers.
     server: u64,
-    habit: Habit,
+    habit: ClientBehavior,
 }
 
-fn plan(seed: u64, rounds: u64) -> Vec<Round> {
+fn plan(seed: u64, rounds: u64) -> Vec<PlannedSession> {
     let mut prng = Prng::new(seed);
     let mut ms = |from, to| Duration::from_millis(from + prng.below(to - from));
-    let round = |_| Round {
+    let round = |_| PlannedSession {
         after: ms(100, 900),
         server: ms(0, 1000).as_millis() as u64,
-        habit: Habit {
+        habit: ClientBehavior {
             timeout: ms(1000, TIMEOUT_MAX.as_millis() as u64),
             alive_for: ms(0, 6000),
-            hangs_up: ms(0, 2).is_zero(),
+            disconnects: ms(0, 2).is_zero(),
         },
     };
     (0..rounds).map(round).collect()
@@ -70,67 +70,69 @@ pub fn run(options: &Options, report: &Arc<Report>) -> io::Result<()> {
         servers.configure(*id, &members)?;
         servers.start(*id)?;
     }
-    if !servers.wait_until_whole(WHOLE_FOR) {
-        report.wrong("timed out waiting for the servers to start".to_owned());
+    if !servers.wait_until_all_serving(READY_TIMEOUT) {
+        report.record_failure("timed out waiting for the servers to start".to_owned());
         return Ok(());
     }
     let watched = members.iter().map(|id| (*id, servers.address(*id), servers.folder(*id)));
-    let leaders = Leaders::watch(report, watched.collect());
-    make_folder(&servers.addresses());
-    let eyes = Eyes::open(&servers.addresses());
-    let faults = Faults::new(options.seed, Kind::OF_PROCESSES);
-    let mut trouble = Trouble::new(faults, Network::default(), None);
+    let leaders = LeaderMonitor::watch(report, watched.collect());
+    create_parent(&servers.addresses());
+    let monitor = DeletionMonitor::open(&servers.addresses());
+    let faults = FaultGenerator::new(options.seed, FaultKind::PROCESS_FAULTS);
+    let mut injector = FaultInjector::new(faults, Network::default(), None);
     let mut lives = Vec::new();
     for (number, round) in (0..).zip(plan(options.seed, options.rounds)) {
         let begin = Instant::now() + round.after;
         while Instant::now() < begin {
-            trouble.go_on(&mut servers, report)?;
+            injector.tick(&mut servers, report)?;
             std::thread::sleep(Duration::from_millis(10));
         }
         let healthy = servers.healthy();
         let address = servers.address(healthy[round.server as usize % healthy.len()]);
-        let path = format!("{FOLDER}/{number}");
-        lives.push(std::thread::spawn(move || live(address, &path, round.habit)));
+        let path = format!("{PARENT_PATH}/{number}");
+        lives.push(std::thread::spawn(move || run_until_idle(address, &path, round.habit)));
         if number % 20 == 19 {
-            report.say(format!("{} sessions begun, {}", number + 1, report.counts()));
+            report.log(format!("{} sessions begun, {}", number + 1, report.counts()));
         }
     }
     // Keep injecting faults until the last sessions have gone idle.
     while lives.iter().any(|life| !life.is_finished()) {
-        trouble.go_on(&mut servers, report)?;
+        injector.tick(&mut servers, report)?;
         std::thread::sleep(Duration::from_millis(10));
     }
-    trouble.mend(&mut servers, report)?;
-    std::thread::sleep(TIMEOUT_MAX + 2 * LATE_MAX);
-    let gone = eyes.close();
+    injector.clear_all(&mut servers, report)?;
+    std::thread::sleep(TIMEOUT_MAX + 2 * EXPIRY_DELAY_MAX);
+    let gone = monitor.close();
     let leaders = leaders.finish();
     for (number, life) in lives.into_iter().enumerate() {
         match life.join() {
-            Ok(Ok(life)) => judge(report, number, life, gone.get(&number.to_string()), &leaders),
+            Ok(Ok(life)) => {
+                check_expiry(report, number, life, gone.get(&number.to_string()), &leaders)
+            }
             // The session's server was under a fault.
             Ok(Err(_)) => report.count("sessions not established"),
-            Err(_) => report.wrong("a client panicked".to_owned()),
+            Err(_) => report.record_failure("a client panicked".to_owned()),
         }
     }
     Ok(())
 }
 
 /// Checks that a session expired on time. A new leader restarts the timeout of every session.
-fn judge(
+fn check_expiry(
     report: &Report,
     number: usize,
-    life: Life,
+    life: LastHeartbeat,
     gone: Option<&Instant>,
     leaders: &[Leadership],
 ) {
     let Some(gone) = gone else {
-        return report.wrong(format!("session {number} did not expire: {life:?}"));
+        return report.record_failure(format!("session {number} did not expire: {life:?}"));
     };
     let lived = gone.saturating_duration_since(life.sent);
     if lived < life.timeout {
         let (lived, timeout) = (lived.as_millis(), life.timeout.as_millis());
         let what = format!("session {number} expired early, after {lived} of {timeout} ms");
-        return report.wrong(what);
+        return report.record_failure(what);
     }
     let changes = leaders.iter().map(|leadership| leadership.since).filter(|since| since < gone);
     let changed = changes.max().filter(|since| *since > life.answered);
@@ -139,68 +141,72 @@ fn judge(
         None => "sessions expired",
     });
     let late = gone.saturating_duration_since(changed.unwrap_or(life.answered) + life.timeout);
-    if late > LATE_MAX {
+    if late > EXPIRY_DELAY_MAX {
         let of = if changed.is_some() { "a new leader" } else { "the last reply" };
         let (late, timeout) = (late.as_millis(), life.timeout.as_millis());
         let what = format!("session {number} expired {late} ms late ({timeout} ms from {of})");
-        report.wrong(what);
+        report.record_failure(what);
     }
 }
 
-fn make_folder(servers: &[SocketAddr]) {
+fn create_parent(servers: &[SocketAddr]) {
     let mut client = Client::new(servers, TIMEOUT_MAX, 0);
     let create = Request::Create(CreateRequest {
-        path: FOLDER.into(),
+        path: PARENT_PATH.into(),
         data: Some(Bytes::new()),
         acl: vec![world_anyone(ALL)],
         flags: CreateMode::Persistent.to_wire(),
     });
-    while client.ask(create.clone()).result.is_err() {}
+    while client.send_request(create.clone()).result.is_err() {}
     client.close();
 }
 
 /// Polls the ephemeral znodes through every server, because any one of them may be paused.
-struct Eyes {
+struct DeletionMonitor {
     gone: Arc<Mutex<BTreeMap<String, Instant>>>,
-    over: Arc<AtomicBool>,
+    stopped: Arc<AtomicBool>,
     threads: Vec<JoinHandle<()>>,
 }
 
-impl Eyes {
-    fn open(servers: &[SocketAddr]) -> Eyes {
+impl DeletionMonitor {
+    fn open(servers: &[SocketAddr]) -> DeletionMonitor {
         let gone = Arc::new(Mutex::new(BTreeMap::new()));
-        let over = Arc::new(AtomicBool::new(false));
+        let stopped = Arc::new(AtomicBool::new(false));
         let eye = |address: &SocketAddr| {
-            let (address, gone, over) = (*address, Arc::clone(&gone), Arc::clone(&over));
-            std::thread::spawn(move || look(address, &gone, &over))
+            let (address, gone, stopped) = (*address, Arc::clone(&gone), Arc::clone(&stopped));
+            std::thread::spawn(move || poll_deletions(address, &gone, &stopped))
         };
-        Eyes { threads: servers.iter().map(eye).collect(), gone, over }
+        DeletionMonitor { threads: servers.iter().map(eye).collect(), gone, stopped }
     }
 
     /// Stops polling and returns the time at which each znode was first seen to be deleted.
     fn close(self) -> BTreeMap<String, Instant> {
-        self.over.store(true, Ordering::SeqCst);
+        self.stopped.store(true, Ordering::SeqCst);
         for thread in self.threads {
             // The threads only poll and record, so their results can be ignored.
             let _ = thread.join();
         }
-        locked(&self.gone).clone()
+        lock_ignoring_poison(&self.gone).clone()
     }
 }
 
-fn look(address: SocketAddr, gone: &Mutex<BTreeMap<String, Instant>>, over: &AtomicBool) {
+fn poll_deletions(
+    address: SocketAddr,
+    gone: &Mutex<BTreeMap<String, Instant>>,
+    stopped: &AtomicBool,
+) {
     let mut client = Client::new(&[address], TIMEOUT_MAX, 0);
     let mut there: BTreeSet<String> = BTreeSet::new();
-    while !over.load(Ordering::SeqCst) {
-        let children = Request::GetChildren { path: FOLDER.into(), watch: false };
-        if let Ok(Response::Children(names)) = client.ask(children).result {
+    while !stopped.load(Ordering::SeqCst) {
+        let children = Request::GetChildren { path: PARENT_PATH.into(), watch: false };
+        if let Ok(Response::Children(names)) = client.send_request(children).result {
             let now = Instant::now();
             let names: BTreeSet<String> = names.iter().map(ToString::to_string).collect();
             for name in there.difference(&names) {
-                locked(gone).entry(name.clone()).or_insert(now);
+                lock_ignoring_poison(gone).entry(name.clone()).or_insert(now);
             }
             there = names;
         }
-        client.rest(PAUSE);
+        client.idle(POLL_INTERVAL);
     }
 }

@@ -12,7 +12,7 @@ use zablab_core::wire::records::Stat;
 
 use crate::client::Client;
 use crate::report::Report;
-use crate::writers::FOLDER;
+use crate::writers::ROOT_PATH;
 
 /// The session timeout of the reading client.
 const TIMEOUT: Duration = Duration::from_secs(10);
@@ -42,15 +42,17 @@ pub fn compare(
         let tree = match read(*address) {
             Ok(tree) => tree,
             Err(error) => {
-                report.wrong(format!("cannot read the tree of server {id}: {error}"));
+                report.record_failure(format!("cannot read the tree of server {id}: {error}"));
                 continue;
             }
         };
         match &first {
             Some((other, expected)) => {
-                if let Some(path) = difference(expected, &tree) {
+                if let Some(path) = first_difference(expected, &tree) {
                     let (a, b) = (expected.get(path), tree.get(path));
-                    report.wrong(format!("{path} is {a:?} on server {other}, {b:?} on {id}"));
+                    report.record_failure(format!(
+                        "{path} is {a:?} on server {other}, {b:?} on {id}"
+                    ));
                 }
             }
             None => {
@@ -67,21 +69,23 @@ pub fn compare(
 /// Checks that `tree` contains exactly the writers' expected znodes.
 fn check(report: &Report, id: u16, tree: &Tree, must_be: &BTreeMap<String, String>) {
     let is_written = |path: &&String| {
-        path.strip_prefix(FOLDER).is_some_and(|below| below.matches('/').count() == 2)
+        path.strip_prefix(ROOT_PATH).is_some_and(|below| below.matches('/').count() == 2)
     };
     for (path, value) in must_be {
         let found = tree.get(path).and_then(|znode| znode.data.as_deref());
         if found != Some(value.as_bytes()) {
-            report.wrong(format!("{path} on server {id} differs from the acknowledged value"));
+            report.record_failure(format!(
+                "{path} on server {id} differs from the acknowledged value"
+            ));
         }
     }
     for path in tree.keys().filter(is_written).filter(|path| !must_be.contains_key(*path)) {
-        report.wrong(format!("unexpected znode {path} on server {id}"));
+        report.record_failure(format!("unexpected znode {path} on server {id}"));
     }
 }
 
 /// Returns the first path at which two trees differ.
-fn difference<'a>(one: &'a Tree, other: &'a Tree) -> Option<&'a String> {
+fn first_difference<'a>(one: &'a Tree, other: &'a Tree) -> Option<&'a String> {
     let differs = |path: &&String| one.get(*path) != other.get(*path);
     one.keys().chain(other.keys()).find(differs)
 }
@@ -89,7 +93,7 @@ fn difference<'a>(one: &'a Tree, other: &'a Tree) -> Option<&'a String> {
 /// Reads the whole tree of one server.
 fn read(address: SocketAddr) -> Result<Tree, CallError> {
     let mut client = Client::new(&[address], TIMEOUT, 0);
-    client.ask(Request::Sync { path: "/".into() }).result?;
+    client.send_request(Request::Sync { path: "/".into() }).result?;
     let (mut tree, mut waiting) = (Tree::new(), vec![String::from("/")]);
     while let Some(path) = waiting.pop() {
         match znode(&mut client, &path) {
@@ -110,9 +114,10 @@ fn read(address: SocketAddr) -> Result<Tree, CallError> {
 }
 
 fn znode(client: &mut Client, path: &str) -> Result<(Znode, Vec<String>), CallError> {
-    let data = client.ask(Request::GetData { path: path.into(), watch: false }).result?;
-    let acl = client.ask(Request::GetAcl { path: path.into() }).result?;
-    let names = client.ask(Request::GetChildren { path: path.into(), watch: false }).result?;
+    let data = client.send_request(Request::GetData { path: path.into(), watch: false }).result?;
+    let acl = client.send_request(Request::GetAcl { path: path.into() }).result?;
+    let names =
+        client.send_request(Request::GetChildren { path: path.into(), watch: false }).result?;
     let (Response::Data { data, stat }, Response::Acl { acl, .. }, Response::Children(names)) =
         (data, acl, names)
     else {

@@ -10,13 +10,13 @@ use crate::report::Report;
 use crate::servers::Servers;
 
 /// The minimum number of phases needed for the check.
-const CHAPTERS_MIN: usize = 6;
+const PHASES_MIN: usize = 6;
 /// The fixed allowance for memory in KiB and for open files.
-const FREE: Needs = Needs { memory: 32 << 10, files: 32 };
+const ALLOWANCE: Resources = Resources { memory: 32 << 10, files: 32 };
 
 /// The resources used by a server process.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
-struct Needs {
+struct Resources {
     /// Resident memory in KiB.
     memory: u64,
     /// Open files and sockets.
@@ -26,50 +26,54 @@ struct Needs {
 /// The peak resource usage after each phase.
 #[derive(Default)]
 pub struct Usage {
-    chapters: Vec<Needs>,
+    phases: Vec<Resources>,
 }
 
 impl Usage {
     /// Records the peak usage across all Zablab servers.
-    pub fn look(&mut self, servers: &Servers, report: &Report) {
-        let all = servers.zablab_pids().into_iter().filter_map(needs_of);
-        let most = all.fold(Needs::default(), max_usage);
-        let Needs { memory, files } = most;
-        report.say(format!("peak usage per server: {} MiB, {files} open files", memory >> 10));
-        self.chapters.push(most);
+    pub fn sample(&mut self, servers: &Servers, report: &Report) {
+        let all = servers.zablab_pids().into_iter().filter_map(process_resources);
+        let most = all.fold(Resources::default(), max_usage);
+        let Resources { memory, files } = most;
+        report.log(format!("peak usage per server: {} MiB, {files} open files", memory >> 10));
+        self.phases.push(most);
     }
 
     /// Reports a failure if usage grew beyond the allowed margin.
-    pub fn judge(&self, report: &Report) {
-        let chapters = self.chapters.len();
-        if chapters < CHAPTERS_MIN {
-            return report.say(format!("skipping the leak check: only {chapters} phases ran"));
+    pub fn check_for_leaks(&self, report: &Report) {
+        let phases = self.phases.len();
+        if phases < PHASES_MIN {
+            return report.log(format!("skipping the leak check: only {phases} phases ran"));
         }
-        let (first, last) = self.chapters.split_at(chapters / 2);
+        let (first, last) = self.phases.split_at(phases / 2);
         let [first, last] =
-            [first, last].map(|part| part.iter().copied().fold(Needs::default(), max_usage));
-        if grows(first.memory, last.memory, FREE.memory) {
-            report.wrong(format!("memory grew from {} to {} KiB", first.memory, last.memory));
+            [first, last].map(|part| part.iter().copied().fold(Resources::default(), max_usage));
+        if exceeds_margin(first.memory, last.memory, ALLOWANCE.memory) {
+            report.record_failure(format!(
+                "memory grew from {} to {} KiB",
+                first.memory, last.memory
+            ));
         }
-        if grows(first.files, last.files, FREE.files) {
-            report.wrong(format!("open files grew from {} to {}", first.files, last.files));
+        if exceeds_margin(first.files, last.files, ALLOWANCE.files) {
+            report
+                .record_failure(format!("open files grew from {} to {}", first.files, last.files));
         }
     }
 }
 
-fn max_usage(one: Needs, other: Needs) -> Needs {
-    Needs { memory: one.memory.max(other.memory), files: one.files.max(other.files) }
+fn max_usage(one: Resources, other: Resources) -> Resources {
+    Resources { memory: one.memory.max(other.memory), files: one.files.max(other.files) }
 }
 
-fn grows(first: u64, last: u64, free: u64) -> bool {
+fn exceeds_margin(first: u64, last: u64, free: u64) -> bool {
     last > first + first / 2 + free
 }
 
 /// Returns the usage of process `pid`, or `None` if it has exited or procfs is unavailable.
-fn needs_of(pid: u32) -> Option<Needs> {
+fn process_resources(pid: u32) -> Option<Resources> {
     let status = fs::read_to_string(format!("/proc/{pid}/status")).ok()?;
     let memory = status.lines().find_map(|line| line.strip_prefix("VmRSS:"))?;
     let memory = memory.trim().strip_suffix(" kB")?.parse().ok()?;
     let files = fs::read_dir(format!("/proc/{pid}/fd")).ok()?.count() as u64;
-    Some(Needs { memory, files })
+    Some(Resources { memory, files })
 }

@@ -13,7 +13,7 @@ use std::time::{Duration, Instant};
 
 use zablab_core::client::CallError;
 use zablab_core::prng::Prng;
-use zablab_core::tree::acl::{ALL, world_anyone};
+use zablab_core::tree::acl_cache::{ALL, world_anyone};
 use zablab_core::types::{Path, Zxid};
 use zablab_core::wire::client::{
     CreateMode, CreateRequest, DeleteRequest, ErrorCode, Request, Response, SetDataRequest,
@@ -21,19 +21,19 @@ use zablab_core::wire::client::{
 
 use crate::client::{Answer, Client};
 use crate::options::Options;
-use crate::report::{Report, locked};
+use crate::report::{Report, lock_ignoring_poison};
 
 /// The common ancestor of all writers' znodes.
-pub const FOLDER: &str = "/soak";
+pub const ROOT_PATH: &str = "/soak";
 /// The session timeout of a writer.
 const TIMEOUT: Duration = Duration::from_secs(6);
 /// The maximum number of znodes per writer, which bounds the tree size.
-const KEPT: usize = 200;
+const ZNODES_MAX: usize = 200;
 /// The maximum size of a value in bytes.
 const VALUE_MAX: u64 = 2000;
 
 /// The state shared by all writers and readers.
-pub struct Common {
+pub struct SharedState {
     /// The report that collects counters and failures.
     pub report: Arc<Report>,
     /// Whether `sync` needs a quorum. A deposed ZooKeeper leader may answer one by itself.
@@ -45,38 +45,38 @@ pub struct Common {
     /// The highest zxid of any acknowledged write.
     acknowledged: AtomicU64,
     /// Held exclusively to pause all writers.
-    quiet: RwLock<()>,
+    pause_lock: RwLock<()>,
     /// Set to stop the writers.
-    over: AtomicBool,
+    stopped: AtomicBool,
 }
 
-impl Common {
+impl SharedState {
     /// Creates the shared state for a new run.
-    pub fn new(report: Arc<Report>, options: &Options) -> Common {
-        Common {
+    pub fn new(report: Arc<Report>, options: &Options) -> SharedState {
+        SharedState {
             report,
             has_quorum_sync: options.zookeeper.is_empty(),
             interval: options.interval,
             last_write: Mutex::new(Instant::now()),
             acknowledged: AtomicU64::new(0),
-            quiet: RwLock::new(()),
-            over: AtomicBool::new(false),
+            pause_lock: RwLock::new(()),
+            stopped: AtomicBool::new(false),
         }
     }
 
     /// Returns the time of the last acknowledged write.
     pub fn last_write(&self) -> Instant {
-        *locked(&self.last_write)
+        *lock_ignoring_poison(&self.last_write)
     }
 
     /// Returns true if the clients should stop.
-    pub fn is_over(&self) -> bool {
-        self.over.load(Ordering::SeqCst)
+    pub fn is_stopped(&self) -> bool {
+        self.stopped.load(Ordering::SeqCst)
     }
 
     /// Runs `work` while all writers are paused.
-    pub fn in_quiet<T>(&self, work: impl FnOnce() -> T) -> T {
-        let _quiet = self.quiet.write();
+    pub fn with_writers_paused<T>(&self, work: impl FnOnce() -> T) -> T {
+        let _quiet = self.pause_lock.write();
         work()
     }
 
@@ -90,29 +90,34 @@ impl Common {
     fn acknowledge(&self, latest: Zxid, zxid: Zxid) {
         if zxid <= latest {
             let what = format!("write got zxid {zxid} after {latest} was acknowledged");
-            self.report.wrong(what);
+            self.report.record_failure(what);
         }
         self.acknowledged.fetch_max(zxid.0, Ordering::SeqCst);
-        *locked(&self.last_write) = Instant::now();
+        *lock_ignoring_poison(&self.last_write) = Instant::now();
         self.report.count("acknowledged writes");
     }
 }
 
 /// The writer threads of a run.
 pub struct Writers {
-    common: Arc<Common>,
+    common: Arc<SharedState>,
     threads: Vec<JoinHandle<Writer>>,
 }
 
 impl Writers {
     /// Starts `count` writing clients.
-    pub fn start(common: &Arc<Common>, servers: &[SocketAddr], count: u64, seed: u64) -> Writers {
+    pub fn start(
+        common: &Arc<SharedState>,
+        servers: &[SocketAddr],
+        count: u64,
+        seed: u64,
+    ) -> Writers {
         let writer = |number| {
             let seed = seed.wrapping_mul(1000).wrapping_add(number);
             let mut writer = Writer {
                 common: Arc::clone(common),
                 client: Client::new(servers, TIMEOUT, seed),
-                folder: format!("{FOLDER}/{number}"),
+                folder: format!("{ROOT_PATH}/{number}"),
                 prng: Prng::new(seed),
                 known: BTreeMap::new(),
                 next: 0,
@@ -127,12 +132,12 @@ impl Writers {
 
     /// Stops the writers and returns the expected data of each znode, keyed by path.
     pub fn finish(self) -> BTreeMap<String, String> {
-        self.common.over.store(true, Ordering::SeqCst);
+        self.common.stopped.store(true, Ordering::SeqCst);
         let mut all = BTreeMap::new();
         for thread in self.threads {
             match thread.join() {
                 Ok(writer) => all.extend(writer.finish()),
-                Err(_) => self.common.report.wrong("a writer panicked".to_owned()),
+                Err(_) => self.common.report.record_failure("a writer panicked".to_owned()),
             }
         }
         all
@@ -141,7 +146,7 @@ impl Writers {
 
 /// A writing client and the expected state of its znodes.
 struct Writer {
-    common: Arc<Common>,
+    common: Arc<SharedState>,
     client: Client,
     folder: String,
     prng: Prng,
@@ -161,14 +166,14 @@ struct Change {
 
 impl Writer {
     fn run(&mut self) {
-        for folder in [FOLDER.to_owned(), self.folder.clone()] {
-            self.make_folder(&folder);
+        for folder in [ROOT_PATH.to_owned(), self.folder.clone()] {
+            self.ensure_path(&folder);
         }
-        while !self.common.is_over() {
+        while !self.common.is_stopped() {
             let common = Arc::clone(&self.common);
-            self.client.rest(common.interval);
-            let _noise = common.quiet.read();
-            let change = self.draw();
+            self.client.idle(common.interval);
+            let _not_paused = common.pause_lock.read();
+            let change = self.next_change();
             self.write(change);
         }
     }
@@ -182,10 +187,10 @@ impl Writer {
 
     /// Creates `path`. It may already exist, created by another writer or by an unacknowledged
     /// attempt.
-    fn make_folder(&mut self, path: &str) {
-        while !self.common.is_over() {
+    fn ensure_path(&mut self, path: &str) {
+        while !self.common.is_stopped() {
             let exists = ErrorCode::NodeExists.to_wire();
-            match self.client.ask(create(path, "")).result {
+            match self.client.send_request(create(path, "")).result {
                 Ok(_) => return,
                 Err(CallError::Refused { code }) if code == exists => return,
                 Err(_) => {}
@@ -194,7 +199,7 @@ impl Writer {
     }
 
     /// Chooses the next write. The oldest znode is deleted only when the limit is reached.
-    fn draw(&mut self) -> Change {
+    fn next_change(&mut self) -> Change {
         let oldest = self.known.first_key_value().map(|(number, version)| (*number, *version));
         match (self.prng.below(10), oldest) {
             (0..4, Some(_)) => {
@@ -203,7 +208,7 @@ impl Writer {
                 let after = Some(*version + 1);
                 Change { number: *number, before: Some(*version), after }
             }
-            (_, Some((number, version))) if self.known.len() >= KEPT => {
+            (_, Some((number, version))) if self.known.len() >= ZNODES_MAX => {
                 Change { number, before: Some(version), after: None }
             }
             _ => {
@@ -215,26 +220,26 @@ impl Writer {
 
     fn write(&mut self, change: Change) {
         let latest = self.common.latest();
-        let Answer { zxid, result } = self.client.ask(self.request(change));
+        let Answer { zxid, result } = self.client.send_request(self.request(change));
         match result {
             Ok(_) => {
                 self.common.acknowledge(latest, zxid);
-                self.learn(change.number, change.after);
+                self.record_version(change.number, change.after);
             }
-            Err(CallError::Refused { code }) if !is_of_session(code) => {
+            Err(CallError::Refused { code }) if !is_session_error(code) => {
                 let what = format!("{}: {change:?} failed with error {code}", self.folder);
-                self.common.report.wrong(what);
-                let found = self.look(change.number);
-                self.learn(change.number, found);
+                self.common.report.record_failure(what);
+                let found = self.read_version(change.number);
+                self.record_version(change.number, found);
             }
             Err(_) => {
                 self.common.report.count("unacknowledged writes");
-                let found = self.look(change.number);
+                let found = self.read_version(change.number);
                 if found != change.before && found != change.after {
                     let what = format!("{}: {change:?}, but found {found:?}", self.folder);
-                    self.common.report.wrong(what);
+                    self.common.report.record_failure(what);
                 }
-                self.learn(change.number, found);
+                self.record_version(change.number, found);
             }
         }
     }
@@ -254,7 +259,7 @@ impl Writer {
         }
     }
 
-    fn learn(&mut self, number: u64, version: Option<i32>) {
+    fn record_version(&mut self, number: u64, version: Option<i32>) {
         match version {
             Some(version) => _ = self.known.insert(number, version),
             // The create failed, so reuse its index to avoid a gap.
@@ -274,15 +279,16 @@ impl Writer {
     }
 
     /// Returns the version of a znode after all earlier requests, or `None` if it does not exist.
-    fn look(&mut self, number: u64) -> Option<i32> {
+    fn read_version(&mut self, number: u64) -> Option<i32> {
         let path: Path = format!("{}/{number}", self.folder).into();
         let no_node = ErrorCode::NoNode.to_wire();
         loop {
             let (latest, sessions) = (self.common.latest(), self.client.sessions());
-            if self.client.ask(self.barrier()).result.is_err() {
+            if self.client.send_request(self.barrier()).result.is_err() {
                 continue;
             }
-            let read = self.client.ask(Request::Exists { path: path.clone(), watch: false });
+            let read =
+                self.client.send_request(Request::Exists { path: path.clone(), watch: false });
             let version = match read.result {
                 Ok(Response::Stat(stat)) => Some(stat.version),
                 Err(CallError::Refused { code }) if code == no_node => None,
@@ -293,7 +299,7 @@ impl Writer {
             }
             if read.zxid < latest {
                 let what = format!("stale read after barrier: {} < {latest}", read.zxid);
-                self.common.report.wrong(what);
+                self.common.report.record_failure(what);
             }
             return version;
         }
@@ -301,7 +307,7 @@ impl Writer {
 }
 
 /// Returns true if `code` means that the session expired or moved, leaving the outcome unknown.
-fn is_of_session(code: i32) -> bool {
+fn is_session_error(code: i32) -> bool {
     let codes = [ErrorCode::SessionExpired, ErrorCode::SessionMoved];
     codes.iter().any(|of_session| of_session.to_wire() == code)
 }

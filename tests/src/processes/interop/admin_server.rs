@@ -8,19 +8,19 @@ use std::process::{ChildStdin, Command, Stdio};
 use serde_json::Value;
 
 use super::commands::java_server;
-use crate::processes::ensemble::{Ensemble, SERVING_FOR};
+use crate::processes::ensemble::{Ensemble, STARTUP_TIMEOUT};
 use crate::processes::monitoring::http::{command, curl, url};
-use crate::processes::tools::{Client, four_letter, free_ports, wait_for, zablab};
+use crate::processes::tools::{ChildProcess, four_letter, free_ports, wait_for, zablab};
 
 /// The commands whose responses must be identical.
 const EQUAL: &str =
     "ruok isro lead obsr wchs hash dump gtmk stmk stmk?traceMask=x crst srst nonsense";
 /// The commands whose responses must have the same fields.
-const ALIKE: &str = "conf cons dirs envi lsnp srvr stat voting_view wchp zabstate";
+const SAME_FIELDS: &str = "conf cons dirs envi lsnp srvr stat voting_view wchp zabstate";
 const EQUAL_METRICS: &str = "znode_count ephemerals_count watch_count global_sessions peer_state \
     quorum_size approximate_data_size";
 /// The ZooKeeper fields that Zablab does not report.
-const LEFT_OUT: &str = "all_reachable_addresses all_reachable_addresses_or_all auth_failed_count \
+const UNSUPPORTED_FIELDS: &str = "all_reachable_addresses all_reachable_addresses_or_all auth_failed_count \
     empty fsync_threshold_exceed_count non_mtlslocal_conn_count non_mtlsremote_conn_count \
     provider_null reachable_address reachable_or_one wildcard_addresses";
 
@@ -28,7 +28,8 @@ const LEFT_OUT: &str = "all_reachable_addresses all_reachable_addresses_or_all a
 fn shape(value: &Value, path: &str) -> BTreeSet<String> {
     let kind = match value {
         Value::Object(fields) => {
-            let kept = fields.iter().filter(|(key, _)| LEFT_OUT.split(' ').all(|it| it != *key));
+            let kept =
+                fields.iter().filter(|(key, _)| UNSUPPORTED_FIELDS.split(' ').all(|it| it != *key));
             return kept.flat_map(|(key, value)| shape(value, &format!("{path}.{key}"))).collect();
         }
         Value::Array(items) => {
@@ -46,7 +47,7 @@ fn shape(value: &Value, path: &str) -> BTreeSet<String> {
 /// Stops server `id`, enables its AdminServer, and returns the admin port.
 fn stop_and_configure(ensemble: &mut Ensemble, id: u16) -> u16 {
     ensemble.kill(id);
-    let (path, port) = (ensemble.server_folder(id).join("zoo.cfg"), free_ports(1));
+    let (path, port) = (ensemble.server_dir(id).join("zoo.cfg"), free_ports(1));
     let text = fs::read_to_string(&path).expect("zoo.cfg exists");
     let lines = format!("admin.serverAddress=127.0.0.1\nadmin.serverPort={port}");
     fs::write(path, text.replace("admin.enableServer=false", &lines)).expect("file is writable");
@@ -55,15 +56,15 @@ fn stop_and_configure(ensemble: &mut Ensemble, id: u16) -> u16 {
 
 /// Starts a long-running client with an ephemeral znode and a watch, and writes enough to record a
 /// digest.
-fn client(ensemble: &Ensemble, id: u16, admin: u16) -> (Client, ChildStdin) {
+fn client(ensemble: &Ensemble, id: u16, admin: u16) -> (ChildProcess, ChildStdin) {
     let mut cli = Command::new(zablab());
     cli.args(["cli", "-server", &ensemble.hosts([id])]).stdin(Stdio::piped());
-    let (client, input, _) = Client::start(cli.stdout(Stdio::null()).stderr(Stdio::null()));
+    let (client, input, _) = ChildProcess::start(cli.stdout(Stdio::null()).stderr(Stdio::null()));
     let mut input = input.expect("stream is piped");
     let writes = format!("set /{id} x\n").repeat(70);
     writeln!(input, "create -e /{id}\n{writes}get /zookeeper watch").expect("stdin is open");
     let watches = || (command(admin, "wchs")["num_paths"] == 1).then_some(());
-    wait_for(SERVING_FOR, watches).expect("the watch is set");
+    wait_for(STARTUP_TIMEOUT, watches).expect("the watch is set");
     (client, input)
 }
 
@@ -76,15 +77,15 @@ fn admin_server_matches_zookeeper() {
     ensemble.serve(ids[0]);
     let javas = stop_and_configure(&mut ensemble, ids[1]);
     let mut java = java_server(&[]);
-    java.arg(ensemble.server_folder(ids[1]).join("zoo.cfg"));
-    let _java = Client::start(java.stdout(Stdio::null()).stderr(Stdio::null()));
+    java.arg(ensemble.server_dir(ids[1]).join("zoo.cfg"));
+    let _java = ChildProcess::start(java.stdout(Stdio::null()).stderr(Stdio::null()));
     ensemble.wait_for_mode(ids[1], "follower");
     let _clients = [client(&ensemble, ids[0], ours), client(&ensemble, ids[1], javas)];
     let both = |name| (command(ours, name), command(javas, name));
     let agree = || Some(both("zabstate")).filter(|(a, b)| a["last_zxid"] == b["last_zxid"]);
-    wait_for(SERVING_FOR, agree).expect("both servers should catch up");
+    wait_for(STARTUP_TIMEOUT, agree).expect("both servers should catch up");
 
-    for name in ALIKE.split(' ') {
+    for name in SAME_FIELDS.split(' ') {
         let (ours, javas) = both(name);
         assert_eq!(shape(&ours, name), shape(&javas, name));
     }

@@ -6,13 +6,13 @@ use std::time::Duration;
 use super::clients::kazoo;
 use crate::processes::control::Standalone;
 
-const FOR: Duration = Duration::from_secs(60);
+const TIMEOUT: Duration = Duration::from_secs(60);
 
 #[test]
 fn audit_log_records_users_and_operations() {
     let server = Standalone::new("audit.enable=true\n");
     server.expect("start", 0);
-    kazoo("audit.py", &[&format!("127.0.0.1:{}", server.port)], FOR);
+    kazoo("audit.py", &[&format!("127.0.0.1:{}", server.port)], TIMEOUT);
     server.expect("stop", 0);
     let log = fs::read_to_string(server.folder.path().join("data/zookeeper_audit.log"));
     let log = log.expect("audit log exists");

@@ -7,7 +7,7 @@ use super::clients::zk_cli;
 use crate::processes::ensemble::Ensemble;
 use crate::processes::tools::{finish, zablab};
 
-const COMMAND_FOR: Duration = Duration::from_secs(60);
+const COMMAND_TIMEOUT: Duration = Duration::from_secs(60);
 
 /// The commands sent to both clients. The last ones delete everything, so that both clients start
 /// from the same state. Commands whose usage or options differ between ZooKeeper versions are
@@ -96,8 +96,8 @@ fn output_matches_zk_cli() {
     let theirs = zk_cli(&ensemble.all_hosts(), COMMON);
     let mut client = Command::new(zablab());
     client.args(["cli", "--wait-for-connection", "--server", &ensemble.all_hosts()]);
-    let ours = finish(client, &(COMMON.join("\n") + "\nquit\n"), COMMAND_FOR);
-    let (theirs, ours) = (Printed::read(&theirs), Printed::read(&ours));
+    let ours = finish(client, &(COMMON.join("\n") + "\nquit\n"), COMMAND_TIMEOUT);
+    let (theirs, ours) = (CliOutput::read(&theirs), CliOutput::read(&ours));
     assert_eq!(theirs.results.join("\n"), ours.results.join("\n"));
     assert_eq!(theirs.events, ours.events);
     assert!(ours.results.len() > 100, "too few output lines");
@@ -105,14 +105,14 @@ fn output_matches_zk_cli() {
 }
 
 /// A client's output, without the parts that vary between sessions.
-struct Printed {
+struct CliOutput {
     results: Vec<String>,
     /// Watch events, kept separate because `zkCli.sh` prints them from another thread.
     events: Vec<String>,
 }
 
-impl Printed {
-    fn read(text: &str) -> Printed {
+impl CliOutput {
+    fn read(text: &str) -> CliOutput {
         let (mut results, mut events) = (Vec::new(), Vec::new());
         for line in text.lines() {
             if line.starts_with("WatchedEvent") {
@@ -122,10 +122,10 @@ impl Printed {
                     events.push(event.to_owned());
                 }
             } else if !is_greeting(line) {
-                results.push(timeless(line));
+                results.push(normalize_line(line));
             }
         }
-        Printed { results, events }
+        CliOutput { results, events }
     }
 }
 
@@ -136,7 +136,7 @@ fn is_greeting(line: &str) -> bool {
 }
 
 /// Removes Java class names, zxids and timestamps from `line`.
-fn timeless(line: &str) -> String {
+fn normalize_line(line: &str) -> String {
     let line = match line.strip_prefix("org.apache.commons.cli.") {
         Some(rest) => rest.split_once(": ").map_or(rest, |(_, message)| message),
         None => line,

@@ -7,7 +7,7 @@ use std::time::Duration;
 use super::commands;
 use crate::processes::tools;
 
-const CLI_FOR: Duration = Duration::from_secs(60);
+const CLI_TIMEOUT: Duration = Duration::from_secs(60);
 
 /// Runs a kazoo script from `tests/process`, which makes its own assertions, and returns its
 /// output.
@@ -19,7 +19,7 @@ pub fn kazoo(script: &str, arguments: &[&str], limit: Duration) -> String {
 
 /// Pipes `commands` into `zkCli.sh` and returns its output.
 pub fn zk_cli(hosts: &str, commands: &[&str]) -> String {
-    type_into(commands::zk_cli(), hosts, commands)
+    run_with_commands(commands::zk_cli(), hosts, commands)
 }
 
 /// Runs `zkCli.sh` over TLS with the certificate `name` from `folder`; see
@@ -36,12 +36,12 @@ pub fn zk_cli_as(name: &str, folder: &Path, hosts: &str, commands: &[&str]) -> S
     ];
     let options = properties.map(|property| format!("-Dzookeeper.{property}")).join(" ");
     command.env("JAVA_TOOL_OPTIONS", options);
-    type_into(command, hosts, commands)
+    run_with_commands(command, hosts, commands)
 }
 
-fn type_into(mut command: Command, hosts: &str, commands: &[&str]) -> String {
+fn run_with_commands(mut command: Command, hosts: &str, commands: &[&str]) -> String {
     command.args(["-waitforconnection", "-server", hosts]);
     let mut input = commands.join("\n");
     input.push_str("\nquit\n");
-    tools::finish(command, &input, CLI_FOR)
+    tools::finish(command, &input, CLI_TIMEOUT)
 }

@@ -7,17 +7,17 @@ use std::time::Duration;
 
 use super::clients::kazoo;
 use super::commands;
-use crate::processes::ensemble::{Ensemble, lines_of};
-use crate::processes::tools::Client;
+use crate::processes::ensemble::{Ensemble, spawn_line_reader};
+use crate::processes::tools::ChildProcess;
 
 const NUMBERS: usize = 1000;
-const FOR: Duration = Duration::from_secs(180);
+const TIMEOUT: Duration = Duration::from_secs(180);
 /// The maximum time between two acknowledgements, including an election.
-const ACK_FOR: Duration = Duration::from_secs(60);
+const ACK_TIMEOUT: Duration = Duration::from_secs(60);
 
 /// A client that writes a sequence of numbers and counts the acknowledgements.
 pub struct Writer {
-    client: Client,
+    client: ChildProcess,
     lines: Receiver<String>,
     count: usize,
     acknowledged: usize,
@@ -28,15 +28,15 @@ impl Writer {
     pub fn start(hosts: &str, count: usize) -> Writer {
         let mut command = commands::python("write_numbers.py");
         command.args([hosts, &count.to_string()]);
-        let (client, _, stdout) = Client::start(command.stdout(Stdio::piped()));
+        let (client, _, stdout) = ChildProcess::start(command.stdout(Stdio::piped()));
         let stdout = stdout.expect("stdout is piped");
-        Writer { client, lines: lines_of(BufReader::new(stdout)), count, acknowledged: 0 }
+        Writer { client, lines: spawn_line_reader(BufReader::new(stdout)), count, acknowledged: 0 }
     }
 
     /// Waits until `count` writes have been acknowledged.
     pub fn until_acknowledged(&mut self, count: usize) {
         while self.acknowledged < count {
-            let line = self.lines.recv_timeout(ACK_FOR);
+            let line = self.lines.recv_timeout(ACK_TIMEOUT);
             let line = line.unwrap_or_else(|error| {
                 panic!("after {} acknowledgements: {error}", self.acknowledged)
             });
@@ -48,13 +48,13 @@ impl Writer {
     /// Waits until all writes have been acknowledged.
     pub fn finish(mut self) {
         self.until_acknowledged(self.count);
-        self.client.finish(FOR);
+        self.client.finish(TIMEOUT);
     }
 }
 
 /// Asserts that every server in `hosts` has all `count` numbers.
 pub fn check_numbers(hosts: &str, count: usize) {
-    kazoo("check_numbers.py", &[hosts, &count.to_string()], FOR);
+    kazoo("check_numbers.py", &[hosts, &count.to_string()], TIMEOUT);
 }
 
 /// The client reconnects automatically. Every acknowledged number must be on the surviving servers,

@@ -5,20 +5,20 @@ use std::time::Duration;
 use super::clients::{kazoo, zk_cli};
 use crate::processes::ensemble::Ensemble;
 
-const FOR: Duration = Duration::from_secs(120);
+const TIMEOUT: Duration = Duration::from_secs(120);
 
 /// Covers create, get, conditional set, children, watches, ephemeral and sequential znodes, and
 /// multi.
 #[test]
 fn kazoo_basic_operations_work_on_ensemble() {
     let ensemble = Ensemble::start(3);
-    kazoo("basics.py", &[&ensemble.all_hosts()], FOR);
+    kazoo("basics.py", &[&ensemble.all_hosts()], TIMEOUT);
 }
 
 #[test]
 fn kazoo_basic_operations_work_on_standalone_server() {
     let ensemble = Ensemble::start(1);
-    kazoo("basics.py", &[&ensemble.all_hosts()], FOR);
+    kazoo("basics.py", &[&ensemble.all_hosts()], TIMEOUT);
 }
 
 /// Covers the basic operations with `zkCli.sh`, whose `deleteall` uses a multi.

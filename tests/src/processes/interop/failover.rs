@@ -7,20 +7,20 @@ use std::sync::mpsc::Receiver;
 use std::time::{Duration, Instant};
 
 use super::commands;
-use crate::processes::ensemble::{Ensemble, lines_of};
-use crate::processes::tools::{self, Client};
+use crate::processes::ensemble::{Ensemble, spawn_line_reader};
+use crate::processes::tools::{self, ChildProcess};
 
 /// The timeout for one command, long enough to cover an election.
-const COMMAND_FOR: Duration = Duration::from_secs(60);
+const COMMAND_TIMEOUT: Duration = Duration::from_secs(60);
 /// A local command whose output marks the end of the previous command's output.
-const MARK: &str = "version";
-const MARKED: &str = "ZooKeeper CLI version: ";
+const MARKER_COMMAND: &str = "version";
+const MARKER_OUTPUT: &str = "ZooKeeper CLI version: ";
 /// The number of writes in flight when the leader is killed.
 const BURST: usize = 40;
 
 /// An interactive `zkCli.sh` process.
 struct ZkCli {
-    client: Client,
+    client: ChildProcess,
     stdin: ChildStdin,
     lines: Receiver<String>,
     /// The watch events that the test has not consumed yet.
@@ -34,15 +34,15 @@ impl ZkCli {
         command.args(["-waitforconnection", "-server", hosts]);
         // Use one pipe so that errors stay in order with the other output.
         command.stderr(writer.try_clone().expect("pipe is cloned")).stdout(writer);
-        let (client, stdin, _) = Client::start(&mut command);
+        let (client, stdin, _) = ChildProcess::start(&mut command);
         let stdin = stdin.expect("stdin is piped");
-        let lines = lines_of(BufReader::new(reader));
+        let lines = spawn_line_reader(BufReader::new(reader));
         let mut client = ZkCli { client, stdin, lines, events: VecDeque::new() };
-        client.ask("sync /");
+        client.run_command("sync /");
         client
     }
 
-    fn type_in(&mut self, command: &str) {
+    fn send_line(&mut self, command: &str) {
         writeln!(self.stdin, "{command}").expect("stdin is open");
     }
 
@@ -62,12 +62,12 @@ impl ZkCli {
     }
 
     /// Returns the output up to the next marker.
-    fn until_marked(&mut self) -> Vec<String> {
-        let end = Instant::now() + COMMAND_FOR;
+    fn read_until_marker(&mut self) -> Vec<String> {
+        let end = Instant::now() + COMMAND_TIMEOUT;
         let mut printed = Vec::new();
         loop {
             match self.next(end) {
-                Some(line) if line.starts_with(MARKED) => return printed,
+                Some(line) if line.starts_with(MARKER_OUTPUT) => return printed,
                 Some(line) => printed.push(line),
                 None => panic!("timed out after {printed:#?} and {:#?}", self.events),
             }
@@ -75,20 +75,20 @@ impl ZkCli {
     }
 
     /// Runs `command` and returns its output.
-    fn ask(&mut self, command: &str) -> Vec<String> {
-        self.type_in(command);
-        self.type_in(MARK);
-        self.until_marked()
+    fn run_command(&mut self, command: &str) -> Vec<String> {
+        self.send_line(command);
+        self.send_line(MARKER_COMMAND);
+        self.read_until_marker()
     }
 
     /// Asserts that `command` prints exactly `lines`.
     fn expect(&mut self, command: &str, lines: &[&str]) {
-        assert_eq!(self.ask(command), lines, "{command}");
+        assert_eq!(self.run_command(command), lines, "{command}");
     }
 
     /// Asserts that the output of `command` includes `lines` in order.
     fn expect_among(&mut self, command: &str, lines: &[&str]) {
-        let printed = self.ask(command);
+        let printed = self.run_command(command);
         let mut rest = printed.iter();
         for line in lines {
             assert!(rest.any(|printed| printed == line), "{command}: no {line:?} in {printed:#?}");
@@ -97,7 +97,7 @@ impl ZkCli {
 
     /// Asserts that `command` prints a list of exactly `names`, in any order.
     fn expect_list(&mut self, command: &str, names: &[&str]) {
-        let printed = self.ask(command);
+        let printed = self.run_command(command);
         let list = printed.last().and_then(|list| list.strip_prefix('[')?.strip_suffix(']'));
         let list = list.unwrap_or_else(|| panic!("{command}: no list in {printed:#?}"));
         let mut found: Vec<&str> = list.split(", ").collect();
@@ -107,7 +107,7 @@ impl ZkCli {
 
     /// Waits for `event`, discarding any earlier events.
     fn await_event(&mut self, event: &str) {
-        let end = Instant::now() + COMMAND_FOR;
+        let end = Instant::now() + COMMAND_TIMEOUT;
         let event = format!("WatchedEvent {event}");
         let mut missed = Vec::new();
         loop {
@@ -116,22 +116,22 @@ impl ZkCli {
                 Some(other) => missed.push(other),
                 None if Instant::now() > end => panic!("no {event} after {missed:#?}"),
                 // Events are only collected while reading up to a marker.
-                None => assert_eq!(self.ask("printwatches"), ["printwatches is on"]),
+                None => assert_eq!(self.run_command("printwatches"), ["printwatches is on"]),
             }
         }
     }
 
     fn quit(mut self) {
-        self.type_in("quit");
-        self.client.finish(COMMAND_FOR);
+        self.send_line("quit");
+        self.client.finish(COMMAND_TIMEOUT);
     }
 }
 
 /// Runs a command in a separate `zablab cli` session and returns its output.
-fn outside(ensemble: &Ensemble, words: &[&str]) -> String {
+fn run_in_other_session(ensemble: &Ensemble, words: &[&str]) -> String {
     let mut client = Command::new(tools::zablab());
     client.args(["cli", "--wait-for-connection", "--server", &ensemble.all_hosts()]).args(words);
-    tools::finish(client, "", COMMAND_FOR)
+    tools::finish(client, "", COMMAND_TIMEOUT)
 }
 
 #[test]
@@ -163,7 +163,7 @@ fn zk_cli_session_survives_leader_failover() {
     client.expect("sync /s", &["Sync is OK"]);
     client.expect_list("getEphemerals /s", &["/s/e-0000000001", "/s/eph"]);
     client.expect("getAllChildrenNumber /s", &["5"]);
-    let configuration = client.ask("config");
+    let configuration = client.run_command("config");
     assert_eq!(configuration.len(), 4, "three servers and a version: {configuration:#?}");
     client.expect("addWatch -m PERSISTENT /s/log", &[]);
     client.expect("get -w /s/data", &["two"]);
@@ -174,14 +174,14 @@ fn zk_cli_session_survives_leader_failover() {
     // Send a burst of writes. Some get no reply because the leader is killed.
     let leader = ensemble.leader();
     for _ in 0..BURST {
-        client.type_in("create -s /s/log/n- x");
+        client.send_line("create -s /s/log/n- x");
     }
-    client.type_in(MARK);
-    let end = Instant::now() + COMMAND_FOR;
+    client.send_line(MARKER_COMMAND);
+    let end = Instant::now() + COMMAND_TIMEOUT;
     let first = client.next(end).expect("the first write is acknowledged");
     ensemble.kill(leader);
     let mut acknowledged = Vec::new();
-    for line in [first].into_iter().chain(client.until_marked()) {
+    for line in [first].into_iter().chain(client.read_until_marker()) {
         match line.strip_prefix("Created /s/log/") {
             Some(name) => acknowledged.push(name.to_owned()),
             None => assert_eq!(line, "KeeperErrorCode = ConnectionLoss for /s/log/n-"),
@@ -192,22 +192,22 @@ fn zk_cli_session_survives_leader_failover() {
     let new_leader = ensemble.leader();
     assert_ne!(new_leader, leader);
 
-    let kept = client.ask("ls /s/log").pop().expect("a list is printed");
+    let kept = client.run_command("ls /s/log").pop().expect("a list is printed");
     for name in &acknowledged {
         assert!(kept.contains(name.as_str()), "{name} of {acknowledged:?} is not in {kept}");
     }
     client.expect_list("getEphemerals", &["/s/e-0000000001", "/s/eph"]);
-    assert!(outside(&ensemble, &["get", "/s/eph"]).contains("mine"));
+    assert!(run_in_other_session(&ensemble, &["get", "/s/eph"]).contains("mine"));
     // The client resent its credentials to the new server.
     client.expect_among("whoami", &["digest: bob", "ip: 127.0.0.1"]);
     client.expect("get /s/mine", &["d"]);
     client.expect_among("listquota /s", &["absolute path is /zookeeper/quota/s/zookeeper_limits"]);
     // It also restored its one-time and persistent watches, but not the removed one.
-    outside(&ensemble, &["set", "/s/data", "three"]);
+    run_in_other_session(&ensemble, &["set", "/s/data", "three"]);
     client.await_event("state:SyncConnected type:NodeDataChanged path:/s/data");
-    outside(&ensemble, &["set", "/s/data", "four"]);
+    run_in_other_session(&ensemble, &["set", "/s/data", "four"]);
     for value in ["x", "y"] {
-        outside(&ensemble, &["set", "/s/log", value]);
+        run_in_other_session(&ensemble, &["set", "/s/log", value]);
         client.await_event("state:SyncConnected type:NodeDataChanged path:/s/log");
     }
     client.expect("set /s/mine e", &[]);
@@ -223,5 +223,5 @@ fn zk_cli_session_survives_leader_failover() {
     client.expect("deleteall /s/log", &[]);
     client.expect_list("ls /s", &["data", "e-0000000001", "eph", "late", "mine"]);
     client.quit();
-    assert_eq!(outside(&ensemble, &["ls", "/s"]), "[data, mine]\n");
+    assert_eq!(run_in_other_session(&ensemble, &["ls", "/s"]), "[data, mine]\n");
 }

@@ -9,13 +9,13 @@ use super::crashes::{Writer, check_numbers};
 use crate::processes::ensemble::Ensemble;
 use crate::processes::tools::{finish, zablab};
 
-const FOR: Duration = Duration::from_secs(120);
+const TIMEOUT: Duration = Duration::from_secs(120);
 const NUMBERS: usize = 3000;
 const LINES: &str = "reconfigEnabled=true\nskipACL=yes\n";
 
 /// Runs `reconfig.py` and returns the active configuration that it reads afterwards.
-fn change(ensemble: &Ensemble, verb: &str, what: &str) -> String {
-    kazoo("reconfig.py", &[&ensemble.all_hosts(), verb, what], FOR)
+fn reconfigure(ensemble: &Ensemble, verb: &str, what: &str) -> String {
+    kazoo("reconfig.py", &[&ensemble.all_hosts(), verb, what], TIMEOUT)
 }
 
 /// A server joins as an observer and becomes a voter. Then a follower and the leader are removed.
@@ -27,12 +27,12 @@ fn members_join_change_their_role_and_leave_under_load() {
     writer.until_acknowledged(NUMBERS / 10);
 
     let joiner = ensemble.join(LINES);
-    let config = change(&ensemble, "joining", &ensemble.member(joiner, "observer"));
+    let config = reconfigure(&ensemble, "joining", &ensemble.member(joiner, "observer"));
     assert!(config.contains(&ensemble.member(joiner, "observer")), "{config}");
     ensemble.wait_for_mode(joiner, "observer");
     writer.until_acknowledged(NUMBERS / 5);
 
-    let config = change(&ensemble, "joining", &ensemble.member(joiner, "participant"));
+    let config = reconfigure(&ensemble, "joining", &ensemble.member(joiner, "participant"));
     assert!(config.contains(&ensemble.member(joiner, "participant")), "{config}");
     ensemble.wait_for_mode(joiner, "follower");
     writer.until_acknowledged(NUMBERS / 3);
@@ -41,7 +41,7 @@ fn members_join_change_their_role_and_leave_under_load() {
     let gone = gone.expect("another follower exists");
     let mut cli = Command::new(zablab());
     cli.args(["cli", "--server", &ensemble.all_hosts(), "reconfig", "-remove", &gone.to_string()]);
-    let config = finish(cli, "", FOR);
+    let config = finish(cli, "", TIMEOUT);
     let (said, config) = config.split_once('\n').expect("multi-line output");
     assert_eq!(said, "Committed new configuration:");
     assert!(!config.contains(&format!("server.{gone}=")), "{config}");
@@ -50,7 +50,7 @@ fn members_join_change_their_role_and_leave_under_load() {
 
     // The departing leader designates its successor.
     let old = ensemble.leader();
-    let config = change(&ensemble, "leaving", &old.to_string());
+    let config = reconfigure(&ensemble, "leaving", &old.to_string());
     assert!(!config.contains(&format!("server.{old}=")), "{config}");
     ensemble.kill(old);
     let leader = ensemble.leader();
@@ -64,7 +64,7 @@ fn members_join_change_their_role_and_leave_under_load() {
         ensemble.kill(*id);
     }
     for id in &members {
-        let zoo_cfg = fs::read_to_string(ensemble.server_folder(*id).join("zoo.cfg"));
+        let zoo_cfg = fs::read_to_string(ensemble.server_dir(*id).join("zoo.cfg"));
         let zoo_cfg = zoo_cfg.expect("zoo.cfg exists");
         let is_there = |text| zoo_cfg.contains(text);
         assert!(is_there("dynamicConfigFile=") && !is_there("server."), "{zoo_cfg}");
@@ -72,6 +72,6 @@ fn members_join_change_their_role_and_leave_under_load() {
     }
     check_numbers(&ensemble.hosts(members), NUMBERS);
     // A removed server no longer finds itself in its own configuration.
-    let why = ensemble.refused(old);
+    let why = ensemble.expect_start_failure(old);
     assert!(why.contains(&format!("server.{old} is not configured")), "{why}");
 }

@@ -3,16 +3,16 @@
 use std::process::Command;
 
 use super::commands::java_with_netty;
-use crate::processes::peers::trio::{IDS, JAAS, Trio};
-use crate::processes::peers::{change_over, sasl, stores, tls};
+use crate::processes::peers::trio::{IDS, JAAS, ThreeServerEnsemble};
+use crate::processes::peers::{enable_security_by_rolling_restart, sasl, stores, tls};
 
 /// The ids of the ZooKeeper servers in each mix. Server 3 leads first, then a server of the other
 /// implementation.
 const MIXES: [&[u16]; 2] = [&[3], &[1, 2]];
 
 /// Returns three stopped servers, of which those in `java` are ZooKeeper.
-fn mixed(java: &[u16]) -> Trio {
-    java.iter().fold(Trio::new(), |trio, id| trio.with_command(*id, zookeeper))
+fn mixed(java: &[u16]) -> ThreeServerEnsemble {
+    java.iter().fold(ThreeServerEnsemble::new(), |trio, id| trio.with_command(*id, zookeeper))
 }
 
 /// Returns the command that runs a ZooKeeper server with these `zoo.cfg` lines.
@@ -33,7 +33,7 @@ fn zookeeper(lines: &str) -> Command {
 }
 
 /// Tests DIFF and SNAP synchronization, first for a follower and then for the former leader.
-fn live_together(trio: &mut Trio, lines: &str) {
+fn check_diff_and_snap_sync(trio: &mut ThreeServerEnsemble, lines: &str) {
     trio.start(lines);
     for id in [1, 3] {
         // Missing more transactions than `committedLog` holds forces a SNAP.
@@ -45,7 +45,7 @@ fn live_together(trio: &mut Trio, lines: &str) {
             trio.write(leader, missed);
             trio.serve(id, lines);
             assert!(trio.metric(leader, way) > before, "{way} from {leader} to {id}");
-            trio.assert_agreed();
+            trio.assert_all_replicated();
         }
     }
 }
@@ -54,7 +54,7 @@ fn live_together(trio: &mut Trio, lines: &str) {
 fn a_java_server_leads_and_follows_with_tls_and_sasl() {
     let mut trio = mixed(&[3]);
     let lines = tls() + &sasl(&trio);
-    live_together(&mut trio, &lines);
+    check_diff_and_snap_sync(&mut trio, &lines);
 }
 
 #[test]
@@ -67,7 +67,7 @@ fn each_mix_works_with_tls_and_sasl() {
         for (tls, has_sasl) in [(&*tls(), false), (&signed, false), ("", true), (&tls(), true)] {
             let mut trio = mixed(java);
             let lines = if has_sasl { sasl(&trio) + tls } else { tls.to_owned() };
-            live_together(&mut trio, &lines);
+            check_diff_and_snap_sync(&mut trio, &lines);
         }
     }
 }
@@ -76,7 +76,7 @@ fn each_mix_works_with_tls_and_sasl() {
 #[ignore = "starts Java 24 times"]
 fn each_mix_enables_security_by_rolling_restart() {
     for java in MIXES {
-        change_over(|| mixed(java));
+        enable_security_by_rolling_restart(|| mixed(java));
     }
 }
 
@@ -87,6 +87,6 @@ fn each_mix_works_with_multiple_addresses() {
         let mut trio = mixed(java);
         let servers = IDS.map(|id| trio.line(id, &["127.0.0.2", "127.0.0.1"])).concat();
         let lines = servers + "multiAddress.enabled=true\n" + &sasl(&trio);
-        live_together(&mut trio, &lines);
+        check_diff_and_snap_sync(&mut trio, &lines);
     }
 }

@@ -8,14 +8,14 @@ use std::time::Duration;
 
 use super::commands;
 use crate::processes::certificates::Certificates;
-use crate::processes::ensemble::{Ensemble, lines_of};
-use crate::processes::tools::{self, Client};
+use crate::processes::ensemble::{Ensemble, spawn_line_reader};
+use crate::processes::tools::{self, ChildProcess};
 
-const FOR: Duration = Duration::from_secs(120);
+const TIMEOUT: Duration = Duration::from_secs(120);
 
 #[test]
 fn netty_session_survives_leader_failover() {
-    outlive_the_leader(Ensemble::start(3), &[]);
+    check_session_survives_failover(Ensemble::start(3), &[]);
 }
 
 /// Clients must present a certificate, and the servers also use TLS between themselves.
@@ -31,19 +31,22 @@ fn tls_session_survives_leader_failover() {
         stores.replace("ssl.", "ssl.quorum.")
     );
     let own = stores.replace("server.pem", "bob.pem") + "client.secure=true";
-    outlive_the_leader(Ensemble::configured(3, &lines), &own.lines().collect::<Vec<_>>());
+    check_session_survives_failover(
+        Ensemble::configured(3, &lines),
+        &own.lines().collect::<Vec<_>>(),
+    );
 }
 
-fn outlive_the_leader(mut ensemble: Ensemble, properties: &[&str]) {
+fn check_session_survives_failover(mut ensemble: Ensemble, properties: &[&str]) {
     let mut java = commands::java_with_netty();
     java.args(properties.iter().map(|property| format!("-Dzookeeper.{property}")));
     java.arg("-Dzookeeper.clientCnxnSocket=org.apache.zookeeper.ClientCnxnSocketNetty");
     java.arg(tools::root().join("tests/process/Netty.java")).arg(ensemble.all_hosts());
     java.stdin(Stdio::piped()).stdout(Stdio::piped());
-    let (client, stdin, stdout) = Client::start(&mut java);
-    let lines = lines_of(BufReader::new(stdout.expect("stream is piped")));
-    assert_eq!(lines.recv_timeout(FOR).as_deref(), Ok("ready"));
+    let (client, stdin, stdout) = ChildProcess::start(&mut java);
+    let lines = spawn_line_reader(BufReader::new(stdout.expect("stream is piped")));
+    assert_eq!(lines.recv_timeout(TIMEOUT).as_deref(), Ok("ready"));
     ensemble.kill(ensemble.leader());
     stdin.expect("stream is piped").write_all(b"\n").expect("stdin is open");
-    client.finish(FOR);
+    client.finish(TIMEOUT);
 }

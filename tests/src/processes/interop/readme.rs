@@ -11,12 +11,12 @@ use std::process::{Child, Command, Stdio};
 use std::time::Duration;
 
 use super::commands::{kazoo_python, zk_cli};
-use crate::processes::ensemble::{SERVING_FOR, lines_of, server_line, signal};
+use crate::processes::ensemble::{STARTUP_TIMEOUT, parse_server_line, signal, spawn_line_reader};
 use crate::processes::tools::{
-    Folder, build, finish, four_letter, free_ports, mode, root, wait_for, zablab,
+    TempDir, build, finish, four_letter, free_ports, mode, root, wait_for, zablab,
 };
 
-const COMMAND_FOR: Duration = Duration::from_secs(300);
+const COMMAND_TIMEOUT: Duration = Duration::from_secs(300);
 /// The client ports and process ids of servers 1 to 3 in the README's sample output.
 const SAMPLE: [(&str, &str); 3] = [("2181", "4101"), ("2182", "4102"), ("2183", "4103")];
 /// The README's placeholder for a configuration of the reader's own.
@@ -81,12 +81,12 @@ struct Reader {
     pids: BTreeMap<&'static str, u32>,
     /// All Python code so far. Later blocks use the client of the first one.
     python: String,
-    directory: Folder,
+    directory: TempDir,
 }
 
 impl Reader {
     fn new() -> Reader {
-        let (directory, first_port) = (Folder::new(), free_ports(5));
+        let (directory, first_port) = (TempDir::new(), free_ports(5));
         let path = directory.path();
         fs::create_dir_all(path.join("path/to")).expect("the directory is writable");
         symlink(root().join("lessons"), path.join("lessons")).expect("a new link");
@@ -116,7 +116,7 @@ impl Reader {
 
     fn run_python(&mut self, code: &str) {
         self.python += &self.with_ports(code);
-        finish(kazoo_python(), &format!("{}zk.stop()\n", self.python), COMMAND_FOR);
+        finish(kazoo_python(), &format!("{}zk.stop()\n", self.python), COMMAND_TIMEOUT);
     }
 
     fn run_shell(&mut self, line: &str, input: &str) {
@@ -138,21 +138,22 @@ impl Reader {
                 let server = SAMPLE.iter().position(|(_, pid)| *pid == sample).expect("a server");
                 let port = self.first_port + server as u16;
                 let is_gone = || four_letter(port, "srvr").is_none().then_some(());
-                wait_for(SERVING_FOR, is_gone).expect("killed server should stop responding");
+                wait_for(STARTUP_TIMEOUT, is_gone).expect("killed server should stop responding");
             }
             [program, ref arguments @ ..] if program.ends_with("/zkCli.sh") => {
                 let mut cli = zk_cli();
                 cli.args(arguments);
-                let printed = finish(cli, input, COMMAND_FOR);
+                let printed = finish(cli, input, COMMAND_TIMEOUT);
                 assert!(printed.contains("type:NodeDataChanged"), "{printed}");
             }
             [_, "serve", config] => self.serve(&line, config),
             [_, "fuzz", .., "--bug", _] | [_, "replay", _] => {
                 // These commands are meant to show an invariant violation, which gives exit code 1.
-                let printed = finish(self.shell(&format!("{line}; [ $? = 1 ]")), "", COMMAND_FOR);
+                let printed =
+                    finish(self.shell(&format!("{line}; [ $? = 1 ]")), "", COMMAND_TIMEOUT);
                 assert!(printed.contains(" at step "), "{line}: {printed}");
             }
-            _ => _ = finish(self.shell(&line), input, COMMAND_FOR),
+            _ => _ = finish(self.shell(&line), input, COMMAND_TIMEOUT),
         }
     }
 
@@ -165,11 +166,11 @@ impl Reader {
         let (port, http) = (self.first_port, self.first_port + 3);
         let line = format!("exec bin/zablab up --client-port {port} --http {http}");
         let mut up = self.shell(&line).stdout(Stdio::piped()).spawn().expect("sh starts");
-        let lines = lines_of(BufReader::new(up.stdout.take().expect("stdout is piped")));
+        let lines = spawn_line_reader(BufReader::new(up.stdout.take().expect("stdout is piped")));
         self.terminals.push(Terminal(up));
         loop {
-            let line = lines.recv_timeout(SERVING_FOR).expect("up becomes ready");
-            if let Some((id, pid)) = server_line(&line) {
+            let line = lines.recv_timeout(STARTUP_TIMEOUT).expect("up becomes ready");
+            if let Some((id, pid)) = parse_server_line(&line) {
                 self.pids.insert(SAMPLE[usize::from(id) - 1].1, pid);
             } else if line == format!("ready http://127.0.0.1:{http}/") {
                 return;
@@ -183,7 +184,7 @@ impl Reader {
         let text = fs::read_to_string(self.directory.path().join(config)).expect("file exists");
         let port = text.lines().find_map(|line| line.strip_prefix("clientPort=")?.parse().ok());
         let port = port.expect("the configuration has a clientPort");
-        wait_for(SERVING_FOR, || mode(port)).unwrap_or_else(|| panic!("{line} did not start"));
+        wait_for(STARTUP_TIMEOUT, || mode(port)).unwrap_or_else(|| panic!("{line} did not start"));
         // The reader ends this one with Ctrl-C before trying `start` on the same file.
         if config != OWN_CONFIG {
             self.terminals.push(terminal);

@@ -10,14 +10,14 @@ use super::commands;
 use crate::processes::ensemble::Ensemble;
 use crate::processes::tools;
 
-const FOR: Duration = Duration::from_secs(120);
+const TIMEOUT: Duration = Duration::from_secs(120);
 
 /// Covers locks, semaphores, barriers, elections, queues, counters, parties, watches, caches,
 /// partitioners, ACLs, and pipelined reads, writes and syncs.
 #[test]
 fn kazoo_recipes_work() {
     let ensemble = Ensemble::start(3);
-    let printed = kazoo("recipes.py", &[&ensemble.all_hosts()], FOR);
+    let printed = kazoo("recipes.py", &[&ensemble.all_hosts()], TIMEOUT);
     assert!(printed.contains("\nunder_way "), "{printed}");
 }
 
@@ -27,7 +27,7 @@ fn curator_recipes_work() {
     let ensemble = Ensemble::start(3);
     let mut java = commands::curator();
     java.arg(tools::root().join("tests/process/Curator.java")).arg(ensemble.all_hosts());
-    let printed = tools::finish(java, "", FOR);
+    let printed = tools::finish(java, "", TIMEOUT);
     assert!(printed.contains("all recipes"), "{printed}");
 }
 
@@ -35,7 +35,7 @@ fn curator_recipes_work() {
 #[test]
 fn kazoo_course_examples_tolerate_failures() {
     let ensemble = Ensemble::start(3);
-    let printed = kazoo("production.py", &[&ensemble.all_hosts()], FOR);
+    let printed = kazoo("production.py", &[&ensemble.all_hosts()], TIMEOUT);
     assert!(printed.contains("6 failures borne"), "{printed}");
 }
 
@@ -44,7 +44,7 @@ fn curator_course_examples_tolerate_failures() {
     let ensemble = Ensemble::start(3);
     let mut java = commands::curator();
     java.arg(tools::root().join("tests/process/Production.java")).arg(ensemble.all_hosts());
-    let printed = tools::finish(java, "", FOR);
+    let printed = tools::finish(java, "", TIMEOUT);
     assert!(printed.contains("6 failures borne"), "{printed}");
 }
 
@@ -80,7 +80,7 @@ fn c_client_basic_operations_work() {
     write!(script, ") | {} {}", cli.display(), ensemble.all_hosts()).expect("infallible");
     let mut shell = Command::new("/bin/sh");
     shell.args(["-c", &script]);
-    let printed = tools::finish(shell, "", FOR);
+    let printed = tools::finish(shell, "", TIMEOUT);
     for expected in [
         "Watcher SESSION_EVENT state = CONNECTED_STATE",
         "\tname = /c",

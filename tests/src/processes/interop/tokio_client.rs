@@ -6,10 +6,10 @@ use std::time::Duration;
 
 use super::commands;
 use crate::processes::ensemble::Ensemble;
-use crate::processes::tools::Client;
+use crate::processes::tools::ChildProcess;
 
 /// How long the client may take to exit after its last output.
-const END_FOR: Duration = Duration::from_secs(20);
+const EXIT_TIMEOUT: Duration = Duration::from_secs(20);
 
 /// Covers all kinds of znodes and watches, multi, ACLs, and the crate's lock recipe.
 #[test]
@@ -17,7 +17,7 @@ fn rust_client_works_across_leader_failover() {
     let mut ensemble = Ensemble::start(3);
     let mut command = commands::tokio_client();
     command.arg(ensemble.all_hosts()).stdin(Stdio::piped()).stdout(Stdio::piped());
-    let (client, stdin, stdout) = Client::start(&mut command);
+    let (client, stdin, stdout) = ChildProcess::start(&mut command);
     let mut stdin = stdin.expect("stdin is piped");
     let lines = BufReader::new(stdout.expect("stdout is piped")).lines();
     let mut said = Vec::new();
@@ -32,5 +32,5 @@ fn rust_client_works_across_leader_failover() {
         said.push(line);
     }
     assert_eq!(said, ["kill the leader", "all of it"]);
-    client.finish(END_FOR);
+    client.finish(EXIT_TIMEOUT);
 }

@@ -10,11 +10,11 @@ use crate::processes::ensemble::Ensemble;
 use crate::processes::tools::{four_letter, free_ports};
 
 /// The integer metrics that both agents collect from every server.
-const OF_ALL: &str = "approximate_data_size ephemerals_count max_file_descriptor_count max_latency \
+const COMMON_METRICS: &str = "approximate_data_size ephemerals_count max_file_descriptor_count max_latency \
     min_latency num_alive_connections open_file_descriptor_count outstanding_requests \
     packets_received packets_sent watch_count znode_count";
-const OF_A_LEADER: [&str; 3] = ["followers", "synced_followers", "pending_syncs"];
-const OF_ALERTS: &str = "znode_count num_alive_connections approximate_data_size watch_count \
+const LEADER_METRICS: [&str; 3] = ["followers", "synced_followers", "pending_syncs"];
+const ALERT_METRICS: &str = "znode_count num_alive_connections approximate_data_size watch_count \
     election_time_count open_file_descriptor_count fsynctime_sum snapshottime_sum avg_latency";
 
 /// Telegraf discards the whole response if any line has an unexpected format.
@@ -30,7 +30,9 @@ fn telegraf(port: u16, mode: &str) {
     }
     assert_eq!(fields["server_state"], mode);
     assert!(fields["version"].starts_with("3.9.") && fields["avg_latency"].parse::<f64>().is_ok());
-    for key in OF_ALL.split(' ').chain(OF_A_LEADER.into_iter().filter(|_| mode == "leader")) {
+    for key in
+        COMMON_METRICS.split(' ').chain(LEADER_METRICS.into_iter().filter(|_| mode == "leader"))
+    {
         assert!(fields.get(key).is_some_and(|it| it.parse::<i64>().is_ok()), "{key}: {answer}");
     }
 }
@@ -96,7 +98,7 @@ fn prometheus_exports_metrics_for_standard_alerts() {
         .map(|line| line.split_once(' ').expect(line))
         .map(|(name, value)| (name, value.parse().expect(name)))
         .collect();
-    for name in OF_ALERTS.split(' ') {
+    for name in ALERT_METRICS.split(' ') {
         assert!(samples.contains_key(name), "{name}: {text}");
     }
     assert!(text.contains("# TYPE znode_count gauge\nznode_count 6\n"), "{text}");

@@ -6,7 +6,7 @@ use std::net::{TcpListener, TcpStream};
 use super::http::{PROMETHEUS, curl, url};
 use crate::processes::certificates::Certificates;
 use crate::processes::control::Standalone;
-use crate::processes::tools::{Folder, free_ports};
+use crate::processes::tools::{TempDir, free_ports};
 
 /// Starts a server and returns it with its AdminServer port.
 fn started(lines: &str) -> (Standalone, u16) {
@@ -69,7 +69,7 @@ fn snapshot_requires_root_acl_and_is_restorable() {
     server.cli(&format!(
         "create /a {large}\naddauth digest root:secret\nsetAcl / auth::cdrwa,world:anyone:cdrw\n"
     ));
-    let folder = Folder::new();
+    let folder = TempDir::new();
     let file = folder.path().join("download").display().to_string();
     let download = |auth: &str| {
         let header = format!("Authorization:{auth}");

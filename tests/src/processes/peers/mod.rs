@@ -1,11 +1,11 @@
 //! Tests of server-to-server connections: TLS, SASL and addresses.
 
 mod sockets;
-mod strangers;
 pub mod trio;
+mod unauthenticated;
 
 use super::tools::root;
-use trio::{IDS, Trio};
+use trio::{IDS, ThreeServerEnsemble};
 
 /// ZooKeeper's procedure for enabling quorum TLS without downtime. Each step is a rolling restart.
 const TLS_STEPS: [&str; 3] =
@@ -31,11 +31,11 @@ pub fn tls() -> String {
     stores("java8.jks", "members.jks") + &TLS_STEPS.concat()
 }
 
-pub fn sasl(trio: &Trio) -> String {
+pub fn sasl(trio: &ThreeServerEnsemble) -> String {
     trio.jaas("secret") + &SASL_STEPS.concat()
 }
 
-pub fn change_over(new_trio: impl Fn() -> Trio) {
+pub fn enable_security_by_rolling_restart(new_trio: impl Fn() -> ThreeServerEnsemble) {
     for steps in [TLS_STEPS, SASL_STEPS] {
         let mut trio = new_trio();
         let mut lines = stores("java17.p12", "members.jks") + &trio.jaas("secret");
@@ -48,11 +48,11 @@ pub fn change_over(new_trio: impl Fn() -> Trio) {
                 trio.serve(id, &lines);
             }
         }
-        trio.assert_agreed();
+        trio.assert_all_replicated();
     }
 }
 
 #[test]
 fn rolling_restart_enables_tls_and_sasl() {
-    change_over(Trio::new);
+    enable_security_by_rolling_restart(ThreeServerEnsemble::new);
 }

@@ -2,13 +2,13 @@
 
 use std::net::{TcpListener, TcpStream};
 
-use super::trio::{IDS, Trio};
-use crate::processes::ensemble::SERVING_FOR;
+use super::trio::{IDS, ThreeServerEnsemble};
+use crate::processes::ensemble::STARTUP_TIMEOUT;
 use crate::processes::tools::{mode, wait_for};
 
 #[test]
 fn listen_on_all_ips_accepts_any_own_address() {
-    let mut trio = Trio::new();
+    let mut trio = ThreeServerEnsemble::new();
     for id in [2, 3] {
         trio.spawn(id, &(trio.line(id, &["127.0.1.1"]) + "quorumListenOnAllIPs=true\n"));
     }
@@ -17,7 +17,7 @@ fn listen_on_all_ips_accepts_any_own_address() {
 
 #[test]
 fn multi_address_uses_reachable_address() {
-    let mut trio = Trio::new();
+    let mut trio = ThreeServerEnsemble::new();
     // No server listens on the first advertised network. Each listens on one that the others do not
     // know.
     let others = IDS.map(|id| trio.line(id, &["127.0.0.2", "127.0.0.4"])).concat();
@@ -26,12 +26,12 @@ fn multi_address_uses_reachable_address() {
         trio.spawn(id, &format!("multiAddress.enabled=true\n{others}{own}"));
     }
     trio.write(trio.leader(), 1);
-    trio.assert_agreed();
+    trio.assert_all_replicated();
 }
 
 #[test]
 fn election_port_bind_retry_zero_retries_forever() {
-    let mut trio = Trio::new();
+    let mut trio = ThreeServerEnsemble::new();
     let taken = TcpListener::bind(("127.0.0.1", trio.ports(2)[2])).expect("port is free");
     trio.spawn(2, "electionPortBindRetry=0\n");
     // The server logs this message when it exceeds the default number of retries.
@@ -42,11 +42,11 @@ fn election_port_bind_retry_zero_retries_forever() {
 
 #[test]
 fn enforces_max_cnxns() {
-    let mut trio = Trio::new();
+    let mut trio = ThreeServerEnsemble::new();
     trio.spawn(3, "maxCnxns=2\nnio.sessionlessCnxnTimeout=600000\n");
     trio.spawn(2, "");
     let ([port, ..], [other, ..]) = (trio.ports(3), trio.ports(2));
-    wait_for(SERVING_FOR, || mode(other)).expect("two servers should form a quorum");
+    wait_for(STARTUP_TIMEOUT, || mode(other)).expect("two servers should form a quorum");
     let [first, _second] = [(); 2].map(|()| TcpStream::connect(("127.0.0.1", port)));
     assert_eq!(mode(port), None);
     drop(first);

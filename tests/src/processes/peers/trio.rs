@@ -5,9 +5,9 @@ use std::fs;
 use std::path::PathBuf;
 use std::process::{Command, Stdio};
 
-use crate::processes::ensemble::SERVING_FOR;
+use crate::processes::ensemble::STARTUP_TIMEOUT;
 use crate::processes::tools::{
-    Client, Folder, finish, four_letter, free_ports, mode, wait_for, zablab,
+    ChildProcess, TempDir, finish, four_letter, free_ports, mode, wait_for, zablab,
 };
 
 pub const IDS: [u16; 3] = [1, 2, 3];
@@ -17,24 +17,30 @@ pub const JAAS: &str = "java.security.auth.login.config";
 type ServerCommand = fn(&str) -> Command;
 
 /// Three servers and the number of znodes written to them.
-pub struct Trio {
-    running: BTreeMap<u16, Client>,
+pub struct ThreeServerEnsemble {
+    running: BTreeMap<u16, ChildProcess>,
     /// Servers that run another implementation.
     commands: BTreeMap<u16, ServerCommand>,
     port: u16,
     written: usize,
-    folder: Folder,
+    folder: TempDir,
 }
 
-impl Trio {
+impl ThreeServerEnsemble {
     /// Creates the ensemble without starting any server.
-    pub fn new() -> Trio {
-        let (running, folder) = (BTreeMap::new(), Folder::new());
-        Trio { running, commands: BTreeMap::new(), port: free_ports(4), written: 0, folder }
+    pub fn new() -> ThreeServerEnsemble {
+        let (running, folder) = (BTreeMap::new(), TempDir::new());
+        ThreeServerEnsemble {
+            running,
+            commands: BTreeMap::new(),
+            port: free_ports(4),
+            written: 0,
+            folder,
+        }
     }
 
     /// Runs server `id` with `command` instead of `zablab serve`.
-    pub fn with_command(mut self, id: u16, command: ServerCommand) -> Trio {
+    pub fn with_command(mut self, id: u16, command: ServerCommand) -> ThreeServerEnsemble {
         self.commands.insert(id, command);
         self
     }
@@ -95,7 +101,7 @@ impl Trio {
             command = other(lines);
         }
         command.arg(home.join("zoo.cfg")).stdin(Stdio::null()).stdout(Stdio::null()).stderr(log);
-        self.running.insert(id, Client::start(&mut command).0);
+        self.running.insert(id, ChildProcess::start(&mut command).0);
     }
 
     /// Starts server `id` and waits until all running servers are serving.
@@ -112,7 +118,7 @@ impl Trio {
     /// Waits until all running servers are serving, and returns the leader's id.
     pub fn leader(&self) -> u16 {
         let modes = || self.running.keys().map(|id| Some((*id, mode(self.port + id)?)));
-        let leader = wait_for(SERVING_FOR, || {
+        let leader = wait_for(STARTUP_TIMEOUT, || {
             let all: Vec<_> = modes().collect::<Option<_>>()?;
             all.into_iter().find_map(|(id, mode)| (mode == "leader").then_some(id))
         });
@@ -122,14 +128,14 @@ impl Trio {
 
     /// Creates `count` znodes through server `id`.
     pub fn write(&mut self, id: u16, count: usize) {
-        self.type_into(id, &format!("create -s /n- {}\n", "x".repeat(500)).repeat(count));
+        self.run_cli(id, &format!("create -s /n- {}\n", "x".repeat(500)).repeat(count));
         self.written += count;
     }
 
     /// Asserts that every running server has all the znodes that were written.
-    pub fn assert_agreed(&self) {
+    pub fn assert_all_replicated(&self) {
         for id in self.running.keys() {
-            let listed = self.type_into(*id, "sync /\nls /\n");
+            let listed = self.run_cli(*id, "sync /\nls /\n");
             assert_eq!(listed.matches("n-0").count(), self.written, "server {id}");
         }
     }
@@ -144,14 +150,14 @@ impl Trio {
     /// Waits until the log of server `id` contains `part`.
     pub fn wait_for_line(&self, id: u16, part: &str) {
         let log = || fs::read_to_string(self.home(id).join("log")).expect("log exists");
-        let is_there = wait_for(SERVING_FOR, || log().contains(part).then_some(()));
+        let is_there = wait_for(STARTUP_TIMEOUT, || log().contains(part).then_some(()));
         assert!(is_there.is_some(), "{part} not found in\n{}", log());
     }
 
-    fn type_into(&self, id: u16, commands: &str) -> String {
+    fn run_cli(&self, id: u16, commands: &str) -> String {
         let mut client = Command::new(zablab());
         client.args(["cli", "--server", &format!("127.0.0.1:{}", self.port + id)]);
-        finish(client, commands, SERVING_FOR)
+        finish(client, commands, STARTUP_TIMEOUT)
     }
 
     fn home(&self, id: u16) -> PathBuf {

@@ -21,29 +21,30 @@ pub(super) fn read(bytes: &[u8], password: &str) -> Result<Entries, String> {
     if sha1(&[&password, WHITENER, content]) != *checksum {
         return Err(WRONG_PASSWORD.into());
     }
-    let mut rest = Fields(content);
+    let mut rest = JksReader(content);
     rest.entries(&password).ok_or_else(|| {
         format!("invalid JKS file: malformed field near byte {}", content.len() - rest.0.len())
     })
 }
 
 /// A reader over the remaining bytes of a JKS file.
-struct Fields<'a>(&'a [u8]);
+struct JksReader<'a>(&'a [u8]);
 
-impl<'a> Fields<'a> {
+impl<'a> JksReader<'a> {
     fn entries(&mut self, password: &[u8]) -> Option<Entries> {
-        let _magic = self.number(4)?;
-        let version = self.number(4).filter(|version| matches!(version, 1 | 2))?;
+        let _magic = self.read_uint(4)?;
+        let version = self.read_uint(4).filter(|version| matches!(version, 1 | 2))?;
         let mut entries = Entries::default();
-        for _ in 0..self.number(4)? {
-            let (tag, alias, _date) = (self.number(4)?, self.sized(2)?, self.0.split_off(..8)?);
+        for _ in 0..self.read_uint(4)? {
+            let (tag, alias, _date) =
+                (self.read_uint(4)?, self.read_prefixed(2)?, self.0.split_off(..8)?);
             match tag {
                 TRUSTED_CERTIFICATE => entries.trusted.push(self.certificate(version)?),
                 PRIVATE_KEY => {
                     let alias = String::from_utf8_lossy(alias).into_owned();
-                    let key = decrypt(self.sized(4)?, password)
+                    let key = decrypt(self.read_prefixed(4)?, password)
                         .ok_or(format!("the key {alias:?} does not use the store's password"));
-                    let chain = (0..self.number(4)?).map(|_| self.certificate(version));
+                    let chain = (0..self.read_uint(4)?).map(|_| self.certificate(version));
                     entries.keys.push(KeyEntry {
                         alias,
                         chain: chain.collect::<Option<_>>()?,
@@ -58,20 +59,20 @@ impl<'a> Fields<'a> {
 
     fn certificate(&mut self, version: usize) -> Option<CertificateDer<'static>> {
         if version == 2 {
-            let _type = self.sized(2)?;
+            let _type = self.read_prefixed(2)?;
         }
-        Some(self.sized(4)?.to_vec().into())
+        Some(self.read_prefixed(4)?.to_vec().into())
     }
 
     /// Reads a byte string with a `width`-byte length prefix.
-    fn sized(&mut self, width: usize) -> Option<&'a [u8]> {
-        let len = self.number(width)?;
+    fn read_prefixed(&mut self, width: usize) -> Option<&'a [u8]> {
+        let len = self.read_uint(width)?;
         self.0.split_off(..len)
     }
 
-    fn number(&mut self, width: usize) -> Option<usize> {
+    fn read_uint(&mut self, width: usize) -> Option<usize> {
         let bytes = self.0.split_off(..width)?;
-        Some(bytes.iter().fold(0, |number, byte| number << 8 | usize::from(*byte)))
+        Some(bytes.iter().fold(0, |read_uint, byte| read_uint << 8 | usize::from(*byte)))
     }
 }
 

@@ -12,7 +12,7 @@ const BEGIN: &str = "-----BEGIN";
 const END: &str = "-----END";
 /// The header of a key encrypted in OpenSSL's legacy (pre-PKCS #8) format.
 const OLD_ENCRYPTION: &str = "Proc-Type: 4,ENCRYPTED";
-const CONVERT: &str = "the private key uses an unsupported encryption scheme; convert it with \
+const UNSUPPORTED_ENCRYPTION: &str = "the private key uses an unsupported encryption scheme; convert it with \
     \"openssl pkcs8 -topk8 -v1 PBE-SHA1-3DES -in KEY.pem -out NEW.pem\", which ZooKeeper reads too";
 /// Other certificate labels that ZooKeeper accepts.
 const OTHER_LABELS: [&str; 2] = ["TRUSTED CERTIFICATE-", "X509 CERTIFICATE-"];
@@ -23,15 +23,15 @@ pub(super) fn read(
     password: impl FnOnce() -> Result<String, String>,
 ) -> Result<Entries, String> {
     if text.contains(OLD_ENCRYPTION) {
-        return Err(CONVERT.into());
+        return Err(UNSUPPORTED_ENCRYPTION.into());
     }
     let relabel = |text: String, label| text.replace(label, "CERTIFICATE-");
-    let text = OTHER_LABELS.into_iter().fold(tidied(text), relabel);
+    let text = OTHER_LABELS.into_iter().fold(normalize(text), relabel);
     let sections = CertificateDer::pem_slice_iter(text.as_bytes());
     let chain: Result<Chain, _> = sections.map(|it| it.map(without_trust_settings)).collect();
     let chain = chain.map_err(|error| format!("invalid PEM: {error}"))?;
     let key =
-        PrivateKeyDer::from_pem_slice(text.as_bytes()).or_else(|_| decrypted(&text, password));
+        PrivateKeyDer::from_pem_slice(text.as_bytes()).or_else(|_| decrypt_key(&text, password));
     Ok(Entries {
         trusted: chain.clone(),
         keys: vec![KeyEntry { alias: String::new(), chain, key }],
@@ -46,7 +46,7 @@ fn without_trust_settings(section: CertificateDer<'static>) -> CertificateDer<'s
 
 /// Trims each line and starts each section on a new line. As in ZooKeeper, commented-out sections
 /// are skipped.
-fn tidied(text: &str) -> String {
+fn normalize(text: &str) -> String {
     let text = text.replace('\u{feff}', "");
     let is_comment = |section: &str| section.split_once(END).is_some_and(|it| it.0.contains('#'));
     let sections = text.split(BEGIN).skip(1).filter(|section| !is_comment(section));
@@ -54,7 +54,7 @@ fn tidied(text: &str) -> String {
     text.split(['\r', '\n']).flat_map(|line| [line.trim(), "\n"]).collect()
 }
 
-fn decrypted(
+fn decrypt_key(
     text: &str,
     password: impl FnOnce() -> Result<String, String>,
 ) -> Result<PrivateKeyDer<'static>, String> {
@@ -67,6 +67,9 @@ fn decrypted(
     }
     let encrypted = EncryptedPrivateKeyInfoRef::try_from(section.secret_der()).ok();
     let encrypted = encrypted.filter(|it| it.encryption_algorithm.pbes2().is_some());
-    let key = encrypted.ok_or(CONVERT)?.decrypt(password()?).map_err(|_| WRONG_PASSWORD)?;
+    let key = encrypted
+        .ok_or(UNSUPPORTED_ENCRYPTION)?
+        .decrypt(password()?)
+        .map_err(|_| WRONG_PASSWORD)?;
     Ok(PrivateKeyDer::Pkcs8(key.as_bytes().to_vec().into()))
 }

@@ -8,15 +8,15 @@ use crate::testing::TempDir;
 
 fn vector(name: &str, password: &str) -> Store {
     let location = format!("{}/../tests/vectors/stores/{name}", env!("CARGO_MANIFEST_DIR"));
-    Store { password: Password::new(password), ..Store::at(location) }
+    Store { password: Password::new(password), ..Store::new(location) }
 }
 
 fn bytes(name: &str) -> Vec<u8> {
     fs::read(vector(name, "").location).expect(name)
 }
 
-fn file(folder: &TempDir, content: &[u8]) -> String {
-    let path = folder.path().join("file");
+fn file(dir: &TempDir, content: &[u8]) -> String {
+    let path = dir.path().join("file");
     fs::write(&path, content).expect("write failed");
     path.display().to_string()
 }
@@ -69,11 +69,11 @@ fn reads_openssl_trusted_certificate() {
 
 #[test]
 fn skips_commented_out_certificate() {
-    let folder = TempDir::new();
+    let dir = TempDir::new();
     let [kept, other] = ["root.pem", "p521-root.pem"].map(|name| text::decode(&bytes(name)));
     let removed: String = other.lines().flat_map(|line| ["# ", line, "\n"]).collect();
     for content in [format!("{removed}{kept}"), format!("# a root\n{kept}{removed}")] {
-        let read = certificates(&Store::at(file(&folder, content.as_bytes())));
+        let read = certificates(&Store::new(file(&dir, content.as_bytes())));
         assert_eq!(read, certificates(&vector("root.pem", "")));
     }
 }
@@ -90,10 +90,10 @@ fn reports_reason_for_unusable_key() {
 
 #[test]
 fn password_file_overrides_password() {
-    let folder = TempDir::new();
+    let dir = TempDir::new();
     let with = |name, path| identity(&Store { password_path: Some(path), ..vector(name, "wrong") });
     for content in ["secret", "secret\n", "\u{feff}secret\r\n"] {
-        with("java8.jks", file(&folder, content.as_bytes())).expect(content);
+        with("java8.jks", file(&dir, content.as_bytes())).expect(content);
     }
     let said = with("java8.jks", "/nowhere".into()).expect_err("the file is missing");
     assert!(said.starts_with("cannot read passwordPath /nowhere: No such file"), "{said}");
@@ -102,7 +102,7 @@ fn password_file_overrides_password() {
 
 #[test]
 fn reads_pem_with_any_encoding_and_line_endings() {
-    let (folder, text) = (TempDir::new(), text::decode(&bytes("version-1.pem")));
+    let (dir, text) = (TempDir::new(), text::decode(&bytes("version-1.pem")));
     let clean = identity(&vector("version-1.pem", "")).expect("invalid PEM").cert;
     let variants: [Vec<u8>; 6] = [
         format!("\u{feff}{}", text.replace('\n', "\r\n")).into(),
@@ -113,21 +113,21 @@ fn reads_pem_with_any_encoding_and_line_endings() {
         [b"# \xd6\xa4\xca\xe9\n", text.as_bytes()].concat(),
     ];
     for (number, variant) in variants.iter().enumerate() {
-        let read = identity(&Store::at(file(&folder, variant)));
+        let read = identity(&Store::new(file(&dir, variant)));
         assert_eq!(read.map(|identity| identity.cert).as_ref(), Ok(&clean), "{number}");
     }
 }
 
 #[test]
 fn a_damaged_store_is_refused() {
-    let folder = TempDir::new();
+    let dir = TempDir::new();
     for (name, step) in [("java8.jks", 1), ("openssl.p12", 53)] {
         let whole = bytes(name);
         for at in (0..whole.len()).step_by(step) {
             let mut changed = whole.clone();
             changed[at] ^= 0xff;
             for damaged in [&changed, &whole[..at]] {
-                let store = Store { location: file(&folder, damaged), ..vector(name, "secret") };
+                let store = Store { location: file(&dir, damaged), ..vector(name, "secret") };
                 assert!(identity(&store).is_err(), "{name} at {at}");
             }
         }

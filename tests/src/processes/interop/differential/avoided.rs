@@ -2,20 +2,20 @@
 
 use zablab_core::wire::client::{CreateMode, MultiOp, OpCode, Request, SetWatches};
 
-use crate::allowed::names_root_by_nothing;
-use crate::model::{ClientId, World};
-use crate::workload::Ask;
+use crate::allowed::reads_empty_path;
+use crate::model::{ClientId, Model};
+use crate::workload::ClientMessage;
 
 /// Returns true if a request would crash ZooKeeper or make the two servers' states diverge.
-pub fn is_avoided(client: ClientId, ask: &Ask, world: &World) -> bool {
-    let Ask::Request(request) = ask else {
+pub fn is_avoided(client: ClientId, ask: &ClientMessage, world: &Model) -> bool {
+    let ClientMessage::Request(request) = ask else {
         // ZooKeeper 3.8.0 logs even a malformed check, and then cannot read its log.
         return ask.op() == OpCode::Check.to_wire();
     };
     // Before 3.9, a client's last watch on a path sets the mode of all of them (ZOOKEEPER-4466).
     let mut after = world.clone();
     after.request(client, request);
-    if names_root_by_nothing(request) || after.mixes_watches(client) {
+    if reads_empty_path(request) || after.has_mixed_watch_modes(client) {
         return true;
     }
     match request {
@@ -31,20 +31,20 @@ pub fn is_avoided(client: ClientId, ask: &Ask, world: &World) -> bool {
         // Persistent watches have their own types since 3.9. Before that, they match the other
         // types.
         Request::CheckWatches { path, kind } | Request::RemoveWatches { path, kind } => {
-            *kind != 3 && world.has_lasting_watch(client, path)
+            *kind != 3 && world.has_persistent_watch(client, path)
         }
         // ZooKeeper echoes these paths as invalid UTF-8, encoding each surrogate separately.
         Request::Sync { path } => has_surrogates(path),
         Request::SetWatches(set) => echoes_surrogates(set),
         Request::SetWatches2(set) => echoes_surrogates(&set.once),
         // Before 3.8.4, a multi uses the create flags instead of the opcode.
-        Request::Multi(ops) => ops.iter().any(|op| !is_plain_part(op)),
+        Request::Multi(ops) => ops.iter().any(|op| !flags_match_opcode(op)),
         _ => false,
     }
 }
 
 /// Returns true if the opcode and the create flags of `op` agree.
-fn is_plain_part(op: &MultiOp) -> bool {
+fn flags_match_opcode(op: &MultiOp) -> bool {
     let container = CreateMode::Container.to_wire();
     match op {
         MultiOp::Create(create) | MultiOp::Create2(create) => {

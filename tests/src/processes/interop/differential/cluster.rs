@@ -13,15 +13,15 @@ use zablab_core::wire::client::{
     XID_EVENT, XID_PING, encode_request,
 };
 
-use super::sockets::{ANSWER_FOR, Program, SERVING_FOR, read_frame};
+use super::sockets::{Implementation, REPLY_TIMEOUT, STARTUP_TIMEOUT, read_frame};
 use crate::processes::interop::commands::java_server;
-use crate::processes::tools::{Folder, free_ports, mode, wait_for, zablab};
-use crate::workload::talk::Item;
+use crate::processes::tools::{TempDir, free_ports, mode, wait_for, zablab};
+use crate::workload::driver::ServerMessage;
 
 /// The ids of the running servers. Any other member exists only in the configuration.
 pub const RUNNING: [u16; 3] = [1, 2, 3];
 /// The server that the clients use.
-pub const ANCHOR: u16 = 1;
+pub const CLIENT_SERVER: u16 = 1;
 /// The initial leader. Server 1 starts only after it is elected.
 pub const FIRST_LEADER: u16 = 3;
 /// The exclusive upper bound for server ids. Ports are reserved for every id.
@@ -29,12 +29,12 @@ pub const IDS_END: u16 = 9;
 
 /// A running ensemble and its clients.
 pub struct Cluster {
-    program: Program,
+    program: Implementation,
     /// The base client port. Quorum and election ports are 1000 and 2000 higher.
     port: u16,
     processes: Vec<Child>,
     clients: Vec<Client>,
-    folder: Folder,
+    folder: TempDir,
 }
 
 struct Client {
@@ -46,20 +46,20 @@ struct Client {
 
 /// A reply and the watch events that preceded it.
 #[derive(Clone, PartialEq, Debug)]
-pub struct Told {
+pub struct ReplyWithEvents {
     /// The events before the reply, without their zxids.
-    pub before: Vec<Item>,
+    pub before: Vec<ServerMessage>,
     /// The zxid and the result of the reply.
     pub reply: (Zxid, Result<Response, i32>),
 }
 
 impl Cluster {
     /// Starts the servers, waits until they are serving, and connects `clients` clients.
-    pub fn start(program: Program, lines: &str, clients: usize) -> Cluster {
-        let (folder, port) = (Folder::new(), free_ports(IDS_END));
+    pub fn start(program: Implementation, lines: &str, clients: usize) -> Cluster {
+        let (folder, port) = (TempDir::new(), free_ports(IDS_END));
         let mut cluster =
             Cluster { program, port, processes: Vec::new(), clients: Vec::new(), folder };
-        let (first, others) = (ANCHOR, [2, FIRST_LEADER]);
+        let (first, others) = (CLIENT_SERVER, [2, FIRST_LEADER]);
         for id in others {
             cluster.spawn(id, lines);
         }
@@ -79,13 +79,13 @@ impl Cluster {
     }
 
     /// Replaces the port placeholders in `text` with this ensemble's port numbers.
-    pub fn filled(&self, text: &str) -> String {
+    pub fn expand_ports(&self, text: &str) -> String {
         let ports = self.ports();
         ports.iter().fold(text.to_owned(), |text, (name, port)| text.replace(name, port))
     }
 
     /// Replaces this ensemble's port numbers in `text` with placeholders.
-    pub fn named(&self, text: &str) -> String {
+    pub fn mask_ports(&self, text: &str) -> String {
         let ports = self.ports();
         ports.iter().fold(text.to_owned(), |text, (name, port)| text.replace(port, name))
     }
@@ -100,7 +100,7 @@ impl Cluster {
     /// Waits until server `id` reports the mode `wanted`.
     pub fn wait_for_mode(&self, id: u16, wanted: &str) {
         let mut last = None;
-        let is_so = wait_for(SERVING_FOR, || {
+        let is_so = wait_for(STARTUP_TIMEOUT, || {
             last = mode(self.port + id);
             (last.as_deref() == Some(wanted)).then_some(())
         });
@@ -111,12 +111,12 @@ impl Cluster {
     /// Waits until one of the servers in `among` is the leader, and returns its id.
     pub fn wait_for_leader(&self, among: &[u16]) -> u16 {
         let leads = |id: &&u16| mode(self.port + **id).as_deref() == Some("leader");
-        let leader = wait_for(SERVING_FOR, || among.iter().find(leads));
+        let leader = wait_for(STARTUP_TIMEOUT, || among.iter().find(leads));
         *leader.unwrap_or_else(|| panic!("{:?}: no leader in {among:?}", self.program))
     }
 
     /// Sends `request` and returns the reply, or `None` if the server closes the connection.
-    pub fn ask(&mut self, client: usize, request: &Request) -> Option<Told> {
+    pub fn send_request(&mut self, client: usize, request: &Request) -> Option<ReplyWithEvents> {
         let Client { stream, xid, .. } = &mut self.clients[client];
         *xid += 1;
         let xid = match request {
@@ -133,7 +133,7 @@ impl Cluster {
             if header.xid == XID_EVENT {
                 let event = WatcherEvent::decode(body).expect("an event");
                 let WatcherEvent { kind, state, path } = event;
-                before.push(Item::Event { kind, state, path: path.to_string(), zxid: -1 });
+                before.push(ServerMessage::Event { kind, state, path: path.to_string(), zxid: -1 });
                 continue;
             }
             assert_eq!(header.xid, xid, "{:?}: {request:?}", self.program);
@@ -141,7 +141,7 @@ impl Cluster {
                 0 => Ok(Response::decode(request.op(), body).expect("a response")),
                 code => Err(code),
             };
-            return Some(Told { before, reply: (header.zxid, result) });
+            return Some(ReplyWithEvents { before, reply: (header.zxid, result) });
         }
     }
 
@@ -150,7 +150,7 @@ impl Cluster {
         let program = self.program;
         for at in 0..self.clients.len() {
             let session = self.clients[at].session;
-            let again = wait_for(SERVING_FOR, || {
+            let again = wait_for(STARTUP_TIMEOUT, || {
                 self.clients[at].stream = self.open();
                 self.clients[at].try_connect(program)
             });
@@ -159,10 +159,10 @@ impl Cluster {
     }
 
     fn open(&self) -> TcpStream {
-        let open = || TcpStream::connect(("127.0.0.1", self.port + ANCHOR)).ok();
-        let stream = wait_for(SERVING_FOR, open).expect("the first server listens");
+        let open = || TcpStream::connect(("127.0.0.1", self.port + CLIENT_SERVER)).ok();
+        let stream = wait_for(STARTUP_TIMEOUT, open).expect("the first server listens");
         stream.set_nodelay(true).expect("socket option is set");
-        stream.set_read_timeout(Some(ANSWER_FOR)).expect("socket option is set");
+        stream.set_read_timeout(Some(REPLY_TIMEOUT)).expect("socket option is set");
         stream
     }
 
@@ -173,7 +173,7 @@ impl Cluster {
         fs::write(data.join("myid"), id.to_string()).expect("directory is writable");
         let config = folder.join("zoo.cfg");
         let members = RUNNING.map(|id| format!("server.{}\n", member(id, ""))).concat();
-        let members = self.filled(&members);
+        let members = self.expand_ports(&members);
         let text = format!(
             "tickTime=500\ninitLimit=40\nsyncLimit=20\nmaxSessionTimeout=600000\n\
              maxClientCnxns=0\nadmin.enableServer=false\ndataDir={}\n{lines}\n{members}",
@@ -183,13 +183,13 @@ impl Cluster {
         let log = fs::File::create(folder.join("server.log")).expect("directory is writable");
         let errors = log.try_clone().expect("file handle is cloned");
         let mut command = match self.program {
-            Program::Zablab => {
+            Implementation::Zablab => {
                 let mut command = Command::new(zablab());
                 command.arg("serve");
                 command
             }
             // The JVM is short-lived, so disable the optimizing compiler.
-            Program::ZooKeeper => java_server(&[
+            Implementation::ZooKeeper => java_server(&[
                 "-XX:TieredStopAtLevel=1".to_owned(),
                 "-XX:+UseSerialGC".to_owned(),
                 "-Dzookeeper.forceSync=no".to_owned(),
@@ -210,12 +210,12 @@ pub fn member(id: u16, role: &str) -> String {
 }
 
 impl Client {
-    fn connect(&mut self, program: Program) {
+    fn connect(&mut self, program: Implementation) {
         self.session = self.try_connect(program).expect("new session is accepted");
     }
 
     /// Sends a connect request and returns the session id, or `None` if there is no response.
-    fn try_connect(&mut self, program: Program) -> Option<SessionId> {
+    fn try_connect(&mut self, program: Implementation) -> Option<SessionId> {
         const TIMEOUT_MS: i32 = 600_000;
         let request = ConnectRequest {
             protocol_version: 0,
@@ -245,9 +245,9 @@ impl Drop for Cluster {
 
 /// Normalizes zxids so that histories that differ only in their epoch numbers compare equal.
 #[derive(Default)]
-pub struct Epochs(BTreeMap<i64, usize>);
+pub struct EpochNormalizer(BTreeMap<i64, usize>);
 
-impl Epochs {
+impl EpochNormalizer {
     /// Returns the index of the zxid's epoch in order of appearance, and its counter.
     pub fn name(&mut self, zxid: i64) -> (usize, i64) {
         let (epoch, counter) = (zxid >> 32, zxid & 0xffff_ffff);

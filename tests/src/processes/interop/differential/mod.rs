@@ -10,21 +10,21 @@
 mod avoided;
 mod cluster;
 mod pair;
-mod proofs;
 mod quotas;
 mod reaping;
 mod reconfig;
+mod sasl;
 mod sockets;
 
 use std::collections::BTreeMap;
 
-use sockets::{Program, Sockets};
+use sockets::{Implementation, ServerProcess};
 use zablab_core::wire::client::{OpCode, Request};
 
 use crate::allowed::{self, ALLOWED};
-use crate::workload::Ask;
-use crate::workload::play::{Expected, Play, Round};
-use crate::workload::talk::Item;
+use crate::workload::ClientMessage;
+use crate::workload::driver::ServerMessage;
+use crate::workload::runner::{Expected, Round, WorkloadRunner};
 
 /// The default number of operations.
 const OPERATIONS: u64 = 10_000;
@@ -34,24 +34,25 @@ const OURS: usize = 0;
 const THEIRS: usize = 1;
 
 /// Effectively disables the deletion of containers and TTL znodes during a test.
-const SELDOM_REAPED: &str = "znode.container.checkIntervalMs=2000000000";
+const NO_CONTAINER_CLEANUP: &str = "znode.container.checkIntervalMs=2000000000";
 
 /// The number of times that each allowed difference occurred.
-type Met = BTreeMap<&'static str, u64>;
+type DifferenceCounts = BTreeMap<&'static str, u64>;
 
 #[test]
 fn responses_match_zookeeper() {
     let (seed, operations) = (given("ZABLAB_SEED", 1), given("ZABLAB_OPERATIONS", OPERATIONS));
-    let servers = [Program::Zablab, Program::ZooKeeper]
-        .map(|program| Sockets::start(program, &[SELDOM_REAPED]));
+    let servers = [Implementation::Zablab, Implementation::ZooKeeper]
+        .map(|program| ServerProcess::start(program, &[NO_CONTAINER_CLEANUP]));
     let avoids = |client, ask: &_, world: &_| avoided::is_avoided(client, ask, world);
-    let play = Play::new(seed, CLIENTS, servers.into(), avoids);
+    let play = WorkloadRunner::new(seed, CLIENTS, servers.into(), avoids);
     // ZooKeeper checks pipelined requests against the old ACL until a setAcl is applied.
-    let mut play = play.waiting_for(|ask| matches!(ask, Ask::Request(Request::SetAcl(_))));
-    let mut met = Met::new();
+    let mut play =
+        play.ending_batch_on(|ask| matches!(ask, ClientMessage::Request(Request::SetAcl(_))));
+    let mut met = DifferenceCounts::new();
     let mut differences = Vec::new();
     check(&play.begin(), &mut met, &mut differences);
-    while play.asked() < operations && differences.is_empty() {
+    while play.request_count() < operations && differences.is_empty() {
         check(&play.step(), &mut met, &mut differences);
     }
     println!("{}", play.table());
@@ -77,12 +78,13 @@ fn given(name: &str, default: u64) -> u64 {
 }
 
 /// Compares both servers' responses in `round` and records any differences.
-fn check(round: &Round, met: &mut Met, differences: &mut Vec<String>) {
+fn check(round: &Round, met: &mut DifferenceCounts, differences: &mut Vec<String>) {
     round.check(OURS);
     for client in 0..CLIENTS {
         let expected = &round.expected[client];
         if let Err(what) = compare(expected, round, client, met) {
-            differences.push(format!("client {client}: {what}\nin the round {}", round.what));
+            differences
+                .push(format!("client {client}: {what}\nin the round {}", round.description));
         }
     }
 }
@@ -91,13 +93,14 @@ fn compare(
     expected: &[Expected],
     round: &Round,
     client: usize,
-    met: &mut Met,
+    met: &mut DifferenceCounts,
 ) -> Result<(), String> {
-    let mut ours = round.told[OURS][client].iter();
-    let mut theirs = round.told[THEIRS][client].iter().peekable();
+    let mut ours = round.received[OURS][client].iter();
+    let mut theirs = round.received[THEIRS][client].iter().peekable();
     for expected in expected {
         // Some 3.8 builds include the fix that withholds the event.
-        if expected.withheld && !theirs.peek().is_some_and(|item| allowed::is_told(expected, item))
+        if expected.withheld
+            && !theirs.peek().is_some_and(|item| allowed::is_expected_event(expected, item))
         {
             continue;
         }
@@ -112,6 +115,6 @@ fn compare(
         };
         *met.entry(row.name).or_default() += 1;
     }
-    let rest: Vec<&Item> = theirs.collect();
+    let rest: Vec<&ServerMessage> = theirs.collect();
     if rest.is_empty() { Ok(()) } else { Err(format!("ZooKeeper only: {rest:?}")) }
 }

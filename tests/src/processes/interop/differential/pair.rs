@@ -3,18 +3,18 @@
 //! The only allowed difference that can occur here is the zxid of a watch event, which is not
 //! compared.
 
-use zablab_core::tree::acl::{ALL, world_anyone};
+use zablab_core::tree::acl_cache::{ALL, world_anyone};
 use zablab_core::types::{Path, Xid};
 use zablab_core::wire::client::{CreateMode, CreateRequest, Request, Response};
 
-use super::sockets::{Program, Sockets};
+use super::sockets::{Implementation, ServerProcess};
 use super::{OURS, THEIRS};
-use crate::workload::Ask;
-use crate::workload::talk::{Item, Server, Talk};
+use crate::workload::ClientMessage;
+use crate::workload::driver::{ClientDriver, Server, ServerMessage};
 
 /// A Zablab server and a ZooKeeper server that receive the same requests.
 pub struct Pair {
-    talks: [Talk<Sockets>; 2],
+    talks: [ClientDriver<ServerProcess>; 2],
     clients: usize,
     xid: i32,
     /// The number of requests that both servers answered.
@@ -27,8 +27,8 @@ impl Pair {
     /// Starts both servers with the extra `zoo.cfg` lines in `more`, and connects `clients`
     /// clients.
     pub fn start(more: &[&str], clients: usize) -> Pair {
-        let talk = |program| Talk::new(Sockets::start(program, more), clients);
-        let talks = [Program::Zablab, Program::ZooKeeper].map(talk);
+        let talk = |program| ClientDriver::new(ServerProcess::start(program, more), clients);
+        let talks = [Implementation::Zablab, Implementation::ZooKeeper].map(talk);
         let mut pair = Pair { talks, clients, xid: 0, asked: 0, succeeded: 0 };
         for client in 0..clients {
             pair.connect(client);
@@ -48,16 +48,16 @@ impl Pair {
     /// Panics if the servers send different messages to any client.
     pub fn ask(&mut self, client: usize, request: Request) -> Result<Response, i32> {
         self.xid += 1;
-        let ask = Ask::Request(request);
+        let ask = ClientMessage::Request(request);
         let asks = [(ask.xid(self.xid), ask)];
-        let ends = matches!(asks[0].1, Ask::Request(Request::CloseSession));
+        let ends = matches!(asks[0].1, ClientMessage::Request(Request::CloseSession));
         let told = self.talks.each_mut().map(|talk| talk.round(client, &asks, ends));
-        let told = told.map(|told| told.into_iter().map(comparable).collect::<Vec<_>>());
+        let told = told.map(|told| told.into_iter().map(normalize_events).collect::<Vec<_>>());
         assert_eq!(told[OURS], told[THEIRS], "Zablab (left) and ZooKeeper differ after {asks:?}");
         let mine = told[OURS][client].iter();
         let xid = asks[0].0.0;
         let mut replies = mine.filter_map(|item| match item {
-            Item::Reply { xid: of, result, .. } if *of == xid => Some(result.clone()),
+            ServerMessage::Reply { xid: of, result, .. } if *of == xid => Some(result.clone()),
             _ => None,
         });
         let reply = replies.next().expect("a request is answered");
@@ -74,7 +74,7 @@ impl Pair {
         mode: CreateMode,
         data: &str,
     ) -> Result<Response, i32> {
-        let request = create_of(path.into(), mode, data);
+        let request = create_request(path.into(), mode, data);
         self.ask(
             client,
             match mode {
@@ -88,32 +88,36 @@ impl Pair {
     ///
     /// # Panics
     /// Panics if the events differ or do not arrive within several seconds.
-    pub fn hear(&mut self, client: usize) -> Vec<Item> {
-        self.hear_after(client, &[])
+    pub fn wait_for_events(&mut self, client: usize) -> Vec<ServerMessage> {
+        self.send_and_wait_for_events(client, &[])
     }
 
     /// Sends `request` from client 0 and waits for the watch events that a timer then triggers. The
     /// timer may fire before or after the next reply, so only the events are compared.
-    pub fn cause(&mut self, request: Request, listener: usize) -> Vec<Item> {
+    pub fn trigger_events(&mut self, request: Request, listener: usize) -> Vec<ServerMessage> {
         self.xid += 1;
-        let ask = Ask::Request(request);
-        self.hear_after(listener, &[(ask.xid(self.xid), ask)])
+        let ask = ClientMessage::Request(request);
+        self.send_and_wait_for_events(listener, &[(ask.xid(self.xid), ask)])
     }
 
-    fn hear_after(&mut self, client: usize, asks: &[(Xid, Ask)]) -> Vec<Item> {
+    fn send_and_wait_for_events(
+        &mut self,
+        client: usize,
+        asks: &[(Xid, ClientMessage)],
+    ) -> Vec<ServerMessage> {
         const PAUSE_MS: u64 = 50;
         const PAUSES: u32 = 200;
         let told = self.talks.each_mut().map(|talk| {
             let mut told = talk.round(0, asks, false).swap_remove(client);
             for _ in 0..PAUSES {
-                talk.settle(client, &mut told);
-                if told.iter().any(|item| matches!(item, Item::Event { .. })) {
+                talk.ping_and_drain(client, &mut told);
+                if told.iter().any(|item| matches!(item, ServerMessage::Event { .. })) {
                     break;
                 }
-                talk.server.pass(PAUSE_MS);
+                talk.server.advance_time(PAUSE_MS);
             }
-            told.retain(|item| matches!(item, Item::Event { .. }));
-            comparable(told)
+            told.retain(|item| matches!(item, ServerMessage::Event { .. }));
+            normalize_events(told)
         });
         let [ours, theirs] = told;
         assert_eq!(ours, theirs, "Zablab (left) and ZooKeeper differ");
@@ -122,41 +126,46 @@ impl Pair {
     }
 
     /// Waits for `ms` milliseconds and asserts that no client receives a watch event.
-    pub fn pass(&mut self, ms: u64) {
-        self.talks[OURS].server.pass(ms);
+    pub fn expect_no_events_for(&mut self, ms: u64) {
+        self.talks[OURS].server.advance_time(ms);
         for talk in &mut self.talks {
             for client in 0..self.clients {
                 let mut told = Vec::new();
-                talk.settle(client, &mut told);
-                assert!(!told.iter().any(|item| matches!(item, Item::Event { .. })), "{told:?}");
+                talk.ping_and_drain(client, &mut told);
+                assert!(
+                    !told.iter().any(|item| matches!(item, ServerMessage::Event { .. })),
+                    "{told:?}"
+                );
             }
         }
     }
 
     /// Returns both servers, for sending raw frames.
-    pub fn servers(&mut self) -> [&mut Sockets; 2] {
+    pub fn servers(&mut self) -> [&mut ServerProcess; 2] {
         self.talks.each_mut().map(|talk| &mut talk.server)
     }
 }
 
 /// Returns a request that creates a znode with an open ACL.
-pub fn create_of(path: Path, mode: CreateMode, data: &str) -> CreateRequest {
+pub fn create_request(path: Path, mode: CreateMode, data: &str) -> CreateRequest {
     let acl = vec![world_anyone(ALL)];
     CreateRequest { path, data: Some(data.to_owned().into()), acl, flags: mode.to_wire() }
 }
 
 /// Clears the zxids of watch events and sorts them, because a session's ephemerals are deleted in
 /// unspecified order.
-fn comparable(mut told: Vec<Item>) -> Vec<Item> {
+fn normalize_events(mut told: Vec<ServerMessage>) -> Vec<ServerMessage> {
     for item in &mut told {
         match item {
-            Item::Event { zxid, .. } => *zxid = -1,
-            Item::Reply { .. } | Item::Session(..) | Item::End => {}
+            ServerMessage::Event { zxid, .. } => *zxid = -1,
+            ServerMessage::Reply { .. } | ServerMessage::Session(..) | ServerMessage::Closed => {}
         }
     }
     told.sort_by_key(|item| match item {
-        Item::Event { path, kind, .. } => (0, path.clone(), *kind),
-        Item::Reply { .. } | Item::Session(..) | Item::End => (1, String::new(), 0),
+        ServerMessage::Event { path, kind, .. } => (0, path.clone(), *kind),
+        ServerMessage::Reply { .. } | ServerMessage::Session(..) | ServerMessage::Closed => {
+            (1, String::new(), 0)
+        }
     });
     told
 }

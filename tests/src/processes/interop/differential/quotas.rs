@@ -12,8 +12,8 @@ use zablab_core::wire::client::{
     CreateMode, DeleteRequest, ErrorCode, MultiOp, MultiResult, Request, Response, SetDataRequest,
 };
 
-use super::SELDOM_REAPED;
-use super::pair::{Pair, create_of};
+use super::NO_CONTAINER_CLEANUP;
+use super::pair::{Pair, create_request};
 
 const REQUESTS: u64 = 3_000;
 const CLIENTS: usize = 2;
@@ -26,7 +26,7 @@ const MODES: [CreateMode; 3] =
 
 #[test]
 fn quota_enforcement_matches_zookeeper() {
-    let mut pair = Pair::start(&[SELDOM_REAPED, "enforceQuota=true"], CLIENTS);
+    let mut pair = Pair::start(&[NO_CONTAINER_CLEANUP, "enforceQuota=true"], CLIENTS);
     let mut rng = Prng::new(1);
     let mut with_quota = BTreeSet::new();
     let mut refused = 0;
@@ -125,7 +125,7 @@ fn read(pair: &mut Pair, path: &str) -> Result<Response, i32> {
 fn multi(pair: &mut Pair, client: usize, path: &str, rng: &mut Prng) -> Result<Response, i32> {
     let data = text(rng);
     let part = match rng.below(2) {
-        0 => MultiOp::Create(create_of(path.into(), CreateMode::Persistent, &data)),
+        0 => MultiOp::Create(create_request(path.into(), CreateMode::Persistent, &data)),
         _ => {
             let data = Some(data.into());
             MultiOp::SetData(SetDataRequest { path: path.into(), data, version: -1 })

@@ -4,8 +4,8 @@ use zablab_core::wire::client::{
     CreateMode, CreateTtlRequest, DeleteRequest, EventType, Request, Response, SetDataRequest,
 };
 
-use super::pair::{Pair, create_of};
-use crate::workload::talk::Item;
+use super::pair::{Pair, create_request};
+use crate::workload::driver::ServerMessage;
 
 /// The interval between two cleanup passes, in ms.
 const INTERVAL_MS: u64 = 400;
@@ -19,7 +19,7 @@ fn container_and_ttl_cleanup_matches_zookeeper() {
         pair.ask(1, Request::Exists { path: path.into(), watch: true })
     };
     let delete = |pair: &mut Pair, path: &str| {
-        pair.cause(Request::Delete(DeleteRequest { path: path.into(), version: -1 }), 1)
+        pair.trigger_events(Request::Delete(DeleteRequest { path: path.into(), version: -1 }), 1)
     };
     // Containers that never had a child, still have one, will lose theirs, and are nested.
     for container in ["/fresh", "/full", "/empty", "/outer", "/outer/inner"] {
@@ -31,7 +31,7 @@ fn container_and_ttl_cleanup_matches_zookeeper() {
     for container in ["/fresh", "/full", "/empty"] {
         exists(&mut pair, container).expect("znode exists");
     }
-    pair.pass(3 * INTERVAL_MS);
+    pair.expect_no_events_for(3 * INTERVAL_MS);
     assert_eq!(deleted(&delete(&mut pair, "/empty/child")), ["/empty"]);
     exists(&mut pair, "/outer").expect("znode exists");
     // The inner container is deleted first, which leaves the outer one empty.
@@ -40,7 +40,7 @@ fn container_and_ttl_cleanup_matches_zookeeper() {
 
     // A modification restarts the TTL, and a child prevents deletion.
     let with_ttl = |pair: &mut Pair, at: &str, ttl_ms, mode| {
-        let create = create_of(at.into(), mode, "");
+        let create = create_request(at.into(), mode, "");
         let made = pair.ask(0, Request::CreateTtl(CreateTtlRequest { create, ttl_ms }));
         let Ok(Response::Create2 { path, .. }) = made else { panic!("{made:?}") };
         path
@@ -48,32 +48,32 @@ fn container_and_ttl_cleanup_matches_zookeeper() {
     let mode = CreateMode::PersistentWithTtl;
     with_ttl(&mut pair, "/short", 300, mode);
     exists(&mut pair, "/short").expect("znode exists");
-    assert_eq!(deleted(&pair.hear(1)), ["/short"]);
+    assert_eq!(deleted(&pair.wait_for_events(1)), ["/short"]);
     with_ttl(&mut pair, "/parent", 300, mode);
     pair.create(0, "/parent/child", CreateMode::Persistent, "").expect("create succeeds");
     exists(&mut pair, "/parent").expect("znode exists");
-    pair.pass(3 * INTERVAL_MS);
+    pair.expect_no_events_for(3 * INTERVAL_MS);
     with_ttl(&mut pair, "/touched", 3000, mode);
     exists(&mut pair, "/touched").expect("znode exists");
-    pair.pass(2000);
+    pair.expect_no_events_for(2000);
     let set = SetDataRequest { path: path("/touched"), data: None, version: -1 };
     pair.ask(0, Request::SetData(set)).expect("setData succeeds");
     exists(&mut pair, "/touched").expect("TTL was restarted");
-    pair.pass(2000);
-    assert_eq!(deleted(&pair.hear(1)), ["/touched"]);
+    pair.expect_no_events_for(2000);
+    assert_eq!(deleted(&pair.wait_for_events(1)), ["/touched"]);
     assert_eq!(deleted(&delete(&mut pair, "/parent/child")), ["/parent"]);
     let made = with_ttl(&mut pair, "/s-", 300, CreateMode::PersistentSequentialWithTtl);
     exists(&mut pair, &made).expect("znode exists");
-    assert_eq!(deleted(&pair.hear(1)), [&*made]);
+    assert_eq!(deleted(&pair.wait_for_events(1)), [&*made]);
     for left in ["/", "/full", "/fresh"] {
         pair.ask(1, Request::GetChildren2 { path: path(left), watch: false }).expect("exists");
     }
 }
 
-fn deleted(told: &[Item]) -> Vec<&str> {
+fn deleted(told: &[ServerMessage]) -> Vec<&str> {
     let gone = EventType::NodeDeleted.to_wire();
     let path = |item| match item {
-        &Item::Event { kind, ref path, .. } if kind == gone => Some(path.as_str()),
+        &ServerMessage::Event { kind, ref path, .. } if kind == gone => Some(path.as_str()),
         _ => None,
     };
     told.iter().filter_map(path).collect()

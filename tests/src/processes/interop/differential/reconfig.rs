@@ -13,14 +13,17 @@ use zablab_core::tree::path::CONFIG;
 use zablab_core::types::{Path, WallMs, Zxid};
 use zablab_core::wire::client::{AuthRequest, ErrorCode, ReconfigRequest, Request, Response};
 
-use super::cluster::{ANCHOR, Cluster, Epochs, FIRST_LEADER, IDS_END, RUNNING, Told, member};
+use super::cluster::{
+    CLIENT_SERVER, Cluster, EpochNormalizer, FIRST_LEADER, IDS_END, RUNNING, ReplyWithEvents,
+    member,
+};
 use super::pair::Pair;
-use super::sockets::Program;
+use super::sockets::Implementation;
 use super::{OURS, THEIRS, given};
 use crate::allowed::ALLOWED;
-use crate::workload::Ask;
-use crate::workload::play::Expected;
-use crate::workload::talk::Item;
+use crate::workload::ClientMessage;
+use crate::workload::driver::ServerMessage;
+use crate::workload::runner::Expected;
 
 /// The default number of random reconfigurations.
 const RECONFIGS: u64 = 60;
@@ -32,7 +35,7 @@ const CLIENTS: usize = 2;
 
 /// Servers that never run. Adding all of them leaves no quorum, so an otherwise valid request fails
 /// with `NewConfigNoQuorum` and changes nothing.
-const NOBODY: [u16; 4] = [5, 6, 7, 8];
+const OFFLINE_IDS: [u16; 4] = [5, 6, 7, 8];
 
 /// Invalid or unusual values for `joining`.
 const JOINING: [&str; 51] = [
@@ -115,7 +118,7 @@ const MEMBERS: [&str; 19] = [
 
 /// The config version that a reconfig request is conditional on.
 #[derive(Clone, Copy, Debug)]
-enum From {
+enum BaseVersion {
     Any,
     Current,
     Before,
@@ -124,7 +127,7 @@ enum From {
 
 struct Ensembles {
     clusters: [Cluster; 2],
-    epochs: [Epochs; 2],
+    epochs: [EpochNormalizer; 2],
     /// The active and the previous config version of each ensemble.
     versions: [[i64; 2]; 2],
     /// The current members, mapped to whether they vote.
@@ -140,21 +143,21 @@ fn reconfig_matches_zookeeper() {
     let mut both = Ensembles::start();
 
     // Only the super user may reconfigure.
-    let who = both.clients_reconfigure(WATCHER, &joining(&member(4, "")), From::Any);
+    let who = both.reconfigure_as(WATCHER, &joining(&member(4, "")), BaseVersion::Any);
     assert_eq!(who, Err(ErrorCode::NoAuth.to_wire()));
     let auth = Some("super:admin".into());
-    both.ask(SUPER, &Request::Auth(AuthRequest { scheme: "digest".into(), auth }));
+    both.request_both(SUPER, &Request::Auth(AuthRequest { scheme: "digest".into(), auth }));
     both.watch();
 
-    both.ask_what_is_odd();
+    both.compare_unusual_requests();
     (both.asked, both.succeeded) = (0, 0);
     for _ in 0..reconfigs / 2 {
-        both.draw(&mut rng, 2, FIRST_LEADER);
+        both.apply_random_change(&mut rng, 2, FIRST_LEADER);
     }
     both.change_to_groups();
     let leader = both.remove_the_leader(rng.below(2) == 0);
     for _ in 0..reconfigs / 2 {
-        both.draw(&mut rng, FIRST_LEADER, leader);
+        both.apply_random_change(&mut rng, FIRST_LEADER, leader);
     }
     println!("{} of {} succeeded", both.succeeded, both.asked);
     assert!(2 * both.succeeded >= both.asked, "{} of {} succeeded", both.succeeded, both.asked);
@@ -183,8 +186,8 @@ fn joining(servers: &str) -> ReconfigRequest {
 }
 
 /// Returns the member lines of the servers that never run.
-fn nobody(separator: &str) -> String {
-    let lines = NOBODY.map(|id| format!("server.{}", member(id, "")));
+fn offline_members(separator: &str) -> String {
+    let lines = OFFLINE_IDS.map(|id| format!("server.{}", member(id, "")));
     lines.join(separator)
 }
 
@@ -192,23 +195,23 @@ impl Ensembles {
     fn start() -> Ensembles {
         let lines = "reconfigEnabled=true\n\
             DigestAuthenticationProvider.superDigest=super:xQJmxLMiHGwaqBvst5y6rkB6HQs=";
-        let clusters =
-            [Program::Zablab, Program::ZooKeeper].map(|it| Cluster::start(it, lines, CLIENTS));
+        let clusters = [Implementation::Zablab, Implementation::ZooKeeper]
+            .map(|it| Cluster::start(it, lines, CLIENTS));
         let members = RUNNING.map(|id| (id, true)).into();
-        let epochs = [Epochs::default(), Epochs::default()];
+        let epochs = [EpochNormalizer::default(), EpochNormalizer::default()];
         let versions = [[0; 2]; 2];
         Ensembles { clusters, epochs, versions, members, asked: 0, succeeded: 0 }
     }
 
     /// Sends `request` to both ensembles. Returns `None` if both close the connection.
-    fn ask(&mut self, client: usize, request: &Request) -> Option<Told> {
+    fn request_both(&mut self, client: usize, request: &Request) -> Option<ReplyWithEvents> {
         let told = [OURS, THEIRS].map(|at| {
-            let told = self.clusters[at].ask(client, &self.filled(at, request))?;
-            Some(self.comparable(at, told))
+            let told = self.clusters[at].send_request(client, &self.expand_ports(at, request))?;
+            Some(self.normalize_reply(at, told))
         });
         let [ours, mut theirs] = told;
         if let Some(theirs) = &mut theirs {
-            let is_again = |event: &Item| {
+            let is_again = |event: &ServerMessage| {
                 let expected = Expected { item: event.clone(), withheld: false, ask: None };
                 ALLOWED.iter().any(|row| (row.covers)(&expected, None, Some(event)))
             };
@@ -218,9 +221,10 @@ impl Ensembles {
         ours
     }
 
-    fn filled(&self, at: usize, request: &Request) -> Request {
+    fn expand_ports(&self, at: usize, request: &Request) -> Request {
         let Request::Reconfig(reconfig) = request else { return request.clone() };
-        let fill = |text: &Option<String>| text.as_ref().map(|it| self.clusters[at].filled(it));
+        let fill =
+            |text: &Option<String>| text.as_ref().map(|it| self.clusters[at].expand_ports(it));
         Request::Reconfig(ReconfigRequest {
             joining: fill(&reconfig.joining),
             leaving: fill(&reconfig.leaving),
@@ -231,7 +235,7 @@ impl Ensembles {
 
     /// Normalizes ports and epochs and clears `mtime`, which ZooKeeper takes from the local clock
     /// until the transaction is applied.
-    fn comparable(&mut self, at: usize, mut told: Told) -> Told {
+    fn normalize_reply(&mut self, at: usize, mut told: ReplyWithEvents) -> ReplyWithEvents {
         let Ensembles { clusters, epochs, versions, .. } = self;
         let mut name = |zxid: Zxid| {
             let (epoch, counter) = epochs[at].name(zxid.to_wire());
@@ -248,7 +252,7 @@ impl Ensembles {
             }
             let version = name(Zxid::from_wire(version));
             // ZooKeeper returns the lines in hash order.
-            let members = clusters[at].named(members);
+            let members = clusters[at].mask_ports(members);
             let mut lines: Vec<&str> = members.lines().collect();
             lines.sort_unstable();
             *data = format!("{}\nversion={version}", lines.join("\n")).into();
@@ -260,15 +264,16 @@ impl Ensembles {
     /// Sets a persistent watch on the config znode and reads the current config.
     fn watch(&mut self) {
         let config = || Path::from(CONFIG);
-        self.ask(WATCHER, &Request::AddWatch { path: config(), mode: 0 }).expect("a reply");
-        self.look();
+        self.request_both(WATCHER, &Request::AddWatch { path: config(), mode: 0 })
+            .expect("a reply");
+        self.compare_configs();
     }
 
     /// Compares both configs and any pending watch events, and updates `members`.
-    fn look(&mut self) {
-        self.ask(WATCHER, &Request::Ping).expect("a reply");
+    fn compare_configs(&mut self) {
+        self.request_both(WATCHER, &Request::Ping).expect("a reply");
         let read = Request::GetData { path: CONFIG.into(), watch: true };
-        let told = self.ask(SUPER, &read).expect("a reply");
+        let told = self.request_both(SUPER, &read).expect("a reply");
         let Ok(Response::Data { data: Some(data), .. }) = &told.reply.1 else { panic!("{told:?}") };
         let text = String::from_utf8(data.to_vec()).expect("valid UTF-8");
         let servers = text.lines().filter_map(|line| line.strip_prefix("server.")?.split_once('='));
@@ -277,11 +282,11 @@ impl Ensembles {
         self.members = parsed.collect();
     }
 
-    fn clients_reconfigure(
+    fn reconfigure_as(
         &mut self,
         client: usize,
         request: &ReconfigRequest,
-        from: From,
+        from: BaseVersion,
     ) -> Result<(), i32> {
         let [ours, theirs] = self.send_reconfig(client, request, from);
         assert_eq!(
@@ -291,46 +296,54 @@ impl Ensembles {
         ours.reply.1.map(|_| ())
     }
 
-    fn send_reconfig(&mut self, client: usize, request: &ReconfigRequest, from: From) -> [Told; 2] {
+    fn send_reconfig(
+        &mut self,
+        client: usize,
+        request: &ReconfigRequest,
+        from: BaseVersion,
+    ) -> [ReplyWithEvents; 2] {
         [OURS, THEIRS].map(|at| {
             let from_config = match from {
-                From::Any => -1,
-                From::Current => self.versions[at][0],
-                From::Before => self.versions[at][1],
-                From::Other(version) => version,
+                BaseVersion::Any => -1,
+                BaseVersion::Current => self.versions[at][0],
+                BaseVersion::Before => self.versions[at][1],
+                BaseVersion::Other(version) => version,
             };
             let request = Request::Reconfig(ReconfigRequest { from_config, ..request.clone() });
-            let request = self.filled(at, &request);
-            let told = self.clusters[at].ask(client, &request).expect("a reply");
-            self.comparable(at, told)
+            let request = self.expand_ports(at, &request);
+            let told = self.clusters[at].send_request(client, &request).expect("a reply");
+            self.normalize_reply(at, told)
         })
     }
 
     /// Reconfigures both ensembles as the super user, then compares their configs.
-    fn change(&mut self, request: &ReconfigRequest, from: From) -> Result<(), i32> {
-        let reply = self.clients_reconfigure(SUPER, request, from);
+    fn change(&mut self, request: &ReconfigRequest, from: BaseVersion) -> Result<(), i32> {
+        let reply = self.reconfigure_as(SUPER, request, from);
         self.asked += 1;
         self.succeeded += u64::from(reply.is_ok());
-        self.look();
+        self.compare_configs();
         reply
     }
 
-    fn ask_what_is_odd(&mut self) {
+    fn compare_unusual_requests(&mut self) {
         let no_quorum = ErrorCode::NewConfigNoQuorum.to_wire();
         let mut differences = Vec::new();
-        let servers: String =
-            RUNNING.map(|id| format!("server.{}\n", member(id, ""))).concat() + &nobody("\n");
-        assert_eq!(self.change(&joining(&nobody(",")), From::Any), Err(no_quorum));
-        let joined = JOINING.map(|odd| (odd, joining(&format!("{odd},{}", nobody(",")))));
+        let servers: String = RUNNING.map(|id| format!("server.{}\n", member(id, ""))).concat()
+            + &offline_members("\n");
+        assert_eq!(self.change(&joining(&offline_members(",")), BaseVersion::Any), Err(no_quorum));
+        let joined = JOINING.map(|odd| (odd, joining(&format!("{odd},{}", offline_members(",")))));
         let left = LEAVING.map(|odd| {
-            (odd, ReconfigRequest { leaving: Some(odd.to_owned()), ..joining(&nobody(",")) })
+            (
+                odd,
+                ReconfigRequest { leaving: Some(odd.to_owned()), ..joining(&offline_members(",")) },
+            )
         });
         let all = MEMBERS.map(|odd| {
             let new_members = Some(format!("{servers}\n{odd}"));
             (odd, ReconfigRequest { new_members, from_config: -1, ..ReconfigRequest::default() })
         });
         for (odd, request) in joined.into_iter().chain(left).chain(all) {
-            let [ours, theirs] = self.send_reconfig(SUPER, &request, From::Any);
+            let [ours, theirs] = self.send_reconfig(SUPER, &request, BaseVersion::Any);
             assert!(ours.before.is_empty() && theirs.before.is_empty(), "unexpected events");
             if ours != theirs && !is_allowed(request, &ours, &theirs) {
                 differences.push(format!("{odd}: ours {ours:?}, theirs {theirs:?}"));
@@ -340,7 +353,7 @@ impl Ensembles {
     }
 
     /// Applies a random reconfiguration. `free` is a running server whose role may change.
-    fn draw(&mut self, rng: &mut Prng, free: u16, leader: u16) {
+    fn apply_random_change(&mut self, rng: &mut Prng, free: u16, leader: u16) {
         let absent = |rng: &mut Prng| 4 + rng.below(u64::from(IDS_END - 4)) as u16;
         let request = match rng.below(20) {
             0..6 => {
@@ -364,7 +377,7 @@ impl Ensembles {
                 let joiner = absent(rng);
                 ReconfigRequest { leaving, ..joining(&line(rng, joiner)) }
             }
-            13..17 => anew(rng, [ANCHOR, leader], free),
+            13..17 => replace_members(rng, [CLIENT_SERVER, leader], free),
             17 => rng.pick(&[
                 ReconfigRequest::default(),
                 joining(""),
@@ -372,14 +385,14 @@ impl Ensembles {
                 ReconfigRequest { new_members: Some(String::new()), ..joining("") },
                 ReconfigRequest { new_members: Some(String::new()), ..joining(&member(4, "")) },
             ]),
-            18 => joining(&nobody(",")),
+            18 => joining(&offline_members(",")),
             _ => joining(rng.pick(&JOINING[..7])),
         };
         let from = match rng.below(12) {
-            0 => From::Before,
-            1 => From::Other(rng.pick(&[0, -2, 1, i64::MIN, i64::MAX])),
-            2..5 => From::Current,
-            _ => From::Any,
+            0 => BaseVersion::Before,
+            1 => BaseVersion::Other(rng.pick(&[0, -2, 1, i64::MIN, i64::MAX])),
+            2..5 => BaseVersion::Current,
+            _ => BaseVersion::Any,
         };
         let _ = self.change(&request, from);
         let mode = if self.members.get(&free) == Some(&false) { "observer" } else { "follower" };
@@ -396,10 +409,10 @@ impl Ensembles {
             ..joining("")
         };
         let groups = "group.1=1:2\ngroup.2=3\nweight.1=2";
-        self.change(&anew(groups), From::Any).expect("reconfig succeeds");
-        let one = self.change(&joining(&format!("server.{}", member(4, ""))), From::Any);
+        self.change(&anew(groups), BaseVersion::Any).expect("reconfig succeeds");
+        let one = self.change(&joining(&format!("server.{}", member(4, ""))), BaseVersion::Any);
         assert_eq!(one, Err(ErrorCode::BadArguments.to_wire()));
-        self.change(&anew(""), From::Any).expect("reconfig succeeds");
+        self.change(&anew(""), BaseVersion::Any).expect("reconfig succeeds");
         // A former observer does not count toward a quorum until it is a follower.
         for cluster in &self.clusters {
             for follower in RUNNING.into_iter().filter(|id| *id != FIRST_LEADER) {
@@ -417,10 +430,10 @@ impl Ensembles {
         let request = Request::Reconfig(request);
         for at in [OURS, THEIRS] {
             // The connection may be closed before the reply arrives.
-            let request = self.filled(at, &request);
-            let told = self.clusters[at].ask(SUPER, &request);
+            let request = self.expand_ports(at, &request);
+            let told = self.clusters[at].send_request(SUPER, &request);
             if let Some(told) = told {
-                let reply = self.comparable(at, told).reply;
+                let reply = self.normalize_reply(at, told).reply;
                 assert!(reply.1.is_ok(), "{reply:?}");
             }
         }
@@ -436,7 +449,7 @@ impl Ensembles {
             cluster.reconnect();
         }
         let auth = Some("super:admin".into());
-        self.ask(SUPER, &Request::Auth(AuthRequest { scheme: "digest".into(), auth }));
+        self.request_both(SUPER, &Request::Auth(AuthRequest { scheme: "digest".into(), auth }));
         self.watch();
         // The test continues in the same way whichever server leads.
         2
@@ -444,15 +457,12 @@ impl Ensembles {
 }
 
 /// Returns true if the two replies differ in an intentional way.
-fn is_allowed(request: ReconfigRequest, ours: &Told, theirs: &Told) -> bool {
-    let item = |Told { reply: (zxid, result), .. }: &Told| Item::Reply {
-        xid: 0,
-        zxid: zxid.to_wire(),
-        result: result.clone(),
-        length: 0,
+fn is_allowed(request: ReconfigRequest, ours: &ReplyWithEvents, theirs: &ReplyWithEvents) -> bool {
+    let item = |ReplyWithEvents { reply: (zxid, result), .. }: &ReplyWithEvents| {
+        ServerMessage::Reply { xid: 0, zxid: zxid.to_wire(), result: result.clone(), length: 0 }
     };
     let (ours, theirs) = (item(ours), item(theirs));
-    let ask = Some(Ask::Request(Request::Reconfig(request)));
+    let ask = Some(ClientMessage::Request(Request::Reconfig(request)));
     let expected = Expected { item: ours.clone(), withheld: false, ask };
     ALLOWED.iter().any(|row| (row.covers)(&expected, Some(&ours), Some(&theirs)))
 }
@@ -466,7 +476,7 @@ fn line(rng: &mut Prng, id: u16) -> String {
 }
 
 /// Returns a random non-incremental reconfig in which `voters` remain voters.
-fn anew(rng: &mut Prng, voters: [u16; 2], free: u16) -> ReconfigRequest {
+fn replace_members(rng: &mut Prng, voters: [u16; 2], free: u16) -> ReconfigRequest {
     let mut lines: Vec<String> =
         voters.iter().map(|id| format!("server.{}", member(*id, ""))).collect();
     if rng.below(4) > 0 {

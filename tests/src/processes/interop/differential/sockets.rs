@@ -11,21 +11,21 @@ use std::time::Duration;
 use bytes::Bytes;
 
 use crate::processes::interop::commands::java_server;
-use crate::processes::tools::{Folder, free_ports, mode, wait_for, zablab};
-use crate::workload::talk::Server;
+use crate::processes::tools::{TempDir, free_ports, mode, wait_for, zablab};
+use crate::workload::driver::Server;
 
 /// How long a server may take to start serving, allowing for a JVM on a busy machine.
-pub const SERVING_FOR: Duration = Duration::from_secs(60);
+pub const STARTUP_TIMEOUT: Duration = Duration::from_secs(60);
 /// The timeout for one reply.
-pub const ANSWER_FOR: Duration = Duration::from_secs(20);
+pub const REPLY_TIMEOUT: Duration = Duration::from_secs(20);
 /// How long to wait for ZooKeeper to close a connection that has been replaced.
-const CLOSED_FOR: Duration = Duration::from_secs(2);
+const CLOSE_TIMEOUT: Duration = Duration::from_secs(2);
 /// The maximum accepted frame length.
 const FRAME_MAX: usize = 4 << 20;
 
 /// A server implementation.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Program {
+pub enum Implementation {
     /// The Zablab server.
     Zablab,
     /// Apache ZooKeeper.
@@ -33,21 +33,21 @@ pub enum Program {
 }
 
 /// A running server process and its client connections.
-pub struct Sockets {
-    program: Program,
+pub struct ServerProcess {
+    program: Implementation,
     process: Child,
     port: u16,
     connections: BTreeMap<usize, TcpStream>,
-    aside: Option<TcpStream>,
-    _folder: Folder,
+    retained: Option<TcpStream>,
+    _folder: TempDir,
 }
 
-impl Sockets {
+impl ServerProcess {
     /// Starts a server with an empty data directory and waits until it is serving.
     ///
     /// `more` holds extra `zoo.cfg` lines. ZooKeeper also receives them as system properties.
-    pub fn start(program: Program, more: &[&str]) -> Sockets {
-        let (folder, port) = (Folder::new(), free_ports(1));
+    pub fn start(program: Implementation, more: &[&str]) -> ServerProcess {
+        let (folder, port) = (TempDir::new(), free_ports(1));
         let config = folder.path().join("zoo.cfg");
         let data = folder.path().join("data");
         fs::create_dir(&data).expect("directory is created");
@@ -56,12 +56,12 @@ impl Sockets {
         let log = fs::File::create(log).expect("directory is writable");
         let errors = log.try_clone().expect("file handle is cloned");
         let mut command = match program {
-            Program::Zablab => {
+            Implementation::Zablab => {
                 let mut command = Command::new(zablab());
                 command.arg("serve");
                 command
             }
-            Program::ZooKeeper => {
+            Implementation::ZooKeeper => {
                 let given = more.iter().filter(|line| !line.starts_with("authProvider"));
                 let given = given.map(|line| format!("-D{line}"));
                 let fixed = [
@@ -80,8 +80,9 @@ impl Sockets {
         command.stdin(Stdio::null()).stdout(log).stderr(errors);
         let process = command.spawn().expect("the server starts");
         let connections = BTreeMap::new();
-        let sockets = Sockets { program, process, port, connections, aside: None, _folder: folder };
-        let serves = wait_for(SERVING_FOR, || mode(port));
+        let sockets =
+            ServerProcess { program, process, port, connections, retained: None, _folder: folder };
+        let serves = wait_for(STARTUP_TIMEOUT, || mode(port));
         assert!(serves.is_some(), "{program:?} did not start serving");
         sockets
     }
@@ -104,7 +105,7 @@ fn zoo_cfg(port: u16, data: &Path, more: &[&str]) -> String {
 }
 
 /// Reads the next frame, or returns `None` if the server has closed the connection.
-pub fn read_frame(stream: &mut TcpStream, program: Program) -> Option<Bytes> {
+pub fn read_frame(stream: &mut TcpStream, program: Implementation) -> Option<Bytes> {
     let mut length = [0; 4];
     match stream.read_exact(&mut length) {
         Ok(()) => {}
@@ -122,7 +123,7 @@ pub fn read_frame(stream: &mut TcpStream, program: Program) -> Option<Bytes> {
     Some(frame.into())
 }
 
-impl Server for Sockets {
+impl Server for ServerProcess {
     fn name(&self) -> String {
         format!("{:?}", self.program)
     }
@@ -130,7 +131,7 @@ impl Server for Sockets {
     fn open(&mut self, client: usize, bytes: &Bytes) {
         let stream = TcpStream::connect(("127.0.0.1", self.port)).expect("server is listening");
         stream.set_nodelay(true).expect("socket option is set");
-        stream.set_read_timeout(Some(ANSWER_FOR)).expect("socket option is set");
+        stream.set_read_timeout(Some(REPLY_TIMEOUT)).expect("socket option is set");
         self.connections.insert(client, stream);
         self.send(client, bytes);
     }
@@ -145,30 +146,30 @@ impl Server for Sockets {
         read_frame(self.connection(client), program)
     }
 
-    fn hang_up(&mut self, client: usize) {
+    fn disconnect(&mut self, client: usize) {
         self.connections.remove(&client);
     }
 
-    fn put_aside(&mut self, client: usize) {
-        self.aside = self.connections.remove(&client);
+    fn retain_connection(&mut self, client: usize) {
+        self.retained = self.connections.remove(&client);
     }
 
     fn old_is_closed(&mut self) -> bool {
-        let mut old = self.aside.take().expect("a connection was retained");
-        if self.program == Program::Zablab {
+        let mut old = self.retained.take().expect("a connection was retained");
+        if self.program == Implementation::Zablab {
             return read_frame(&mut old, self.program).is_none();
         }
         // ZooKeeper loses track of a session's connection if the previous one closes late.
-        old.set_read_timeout(Some(CLOSED_FOR)).expect("socket option is set");
+        old.set_read_timeout(Some(CLOSE_TIMEOUT)).expect("socket option is set");
         !matches!(old.read(&mut [0]), Ok(1..))
     }
 
-    fn pass(&mut self, ms: u64) {
+    fn advance_time(&mut self, ms: u64) {
         std::thread::sleep(Duration::from_millis(ms));
     }
 }
 
-impl Drop for Sockets {
+impl Drop for ServerProcess {
     fn drop(&mut self) {
         // The process may already have exited, which the test itself detects.
         let _ = self.process.kill();

@@ -1,0 +1,278 @@
+//! `AuthFastLeaderElection` (`electionAlg=1`, or `2` with challenges). Votes are pushed as in
+//! [`super::fast`], but over datagrams that [`super::udp_messenger`] retransmits until they are
+//! acknowledged.
+//!
+//! Votes are ordered by zxid, then by server id; they do not include the candidate's epoch. A
+//! server that already leads or follows reports this in its ACKs. Source:
+//! `AuthFastLeaderElection.lookForLeader` in releases before 3.6. Unlike there, a server keeps
+//! counting votes during `finalizeWait`.
+
+use alloc::vec::Vec;
+
+use super::vote_order::compare_without_epoch;
+use super::votes::{Votes, Wait};
+use super::{ElectionEffect, PeerVote};
+use crate::limits::PUSH_FINALIZE_WAIT_MS;
+use crate::policy::InjectedBugs;
+use crate::process::{Effect, Output};
+use crate::quorum::Quorums;
+use crate::sorted::SortedMap;
+use crate::trace::{Event, VoteOutcome, VoteReason};
+use crate::types::{MonoTime, ServerId};
+use crate::wire::election::{PeerState, Vote};
+
+/// One server's state in an ongoing `AuthFastLeaderElection`.
+#[derive(Clone, Debug, Hash)]
+pub struct AuthFastElection {
+    quorums: Quorums,
+    votes: Votes,
+}
+
+impl AuthFastElection {
+    /// Starts a round. `own` holds this server's id and last logged zxid. An observer proposes no
+    /// candidate.
+    pub fn start(
+        quorums: Quorums,
+        own: Vote,
+        now: MonoTime,
+        out: &mut Output<Effect>,
+    ) -> AuthFastElection {
+        AuthFastElection { quorums, votes: Votes::start(own, next_deadline(now), out) }
+    }
+
+    /// Returns the votes received so far.
+    pub fn votes(&self) -> &Votes {
+        &self.votes
+    }
+
+    /// Returns the voters that vote for the proposed candidate in this round.
+    pub fn agreeing_voters(&self) -> Vec<ServerId> {
+        voters_for(&self.votes.received, &self.votes.proposal).collect()
+    }
+
+    /// Ends the election or resends the proposal when the deadline expires. A server that has
+    /// received no peer's vote does not resend.
+    pub fn on_timer(&mut self, now: MonoTime) -> Option<ElectionEffect> {
+        match self.votes.wait {
+            Wait::Gathering { until } if now >= until => {
+                self.votes.wait_for_votes(next_deadline(now));
+                let alone = self.votes.received.len() <= 1 && self.votes.out_of_election.is_empty();
+                (!alone).then_some(ElectionEffect::SendToAll)
+            }
+            Wait::Finalizing { until } if now >= until => {
+                Some(ElectionEffect::Elected(self.votes.proposal))
+            }
+            Wait::Gathering { .. } | Wait::Finalizing { .. } => None,
+        }
+    }
+
+    /// Processes a vote from `from`, which may be this server.
+    pub fn on_notification(
+        &mut self,
+        policy: &InjectedBugs,
+        now: MonoTime,
+        from: ServerId,
+        ballot: PeerVote,
+        out: &mut Output<Effect>,
+    ) -> Vec<ElectionEffect> {
+        let mut effects = Vec::new();
+        let is_voter = |sid: &ServerId| self.quorums.is_voter(*sid);
+        let verdict = if !is_voter(&from) || !is_voter(&ballot.vote.leader) {
+            VoteOutcome::NotVoter
+        } else {
+            match ballot.state {
+                PeerState::Looking => {
+                    self.process_looking_vote(policy, now, from, ballot, &mut effects, out)
+                }
+                PeerState::Following | PeerState::Leading => {
+                    self.process_established_vote(policy, from, ballot, &mut effects)
+                }
+                PeerState::Observing => VoteOutcome::Ignored,
+            }
+        };
+        let PeerVote { state, vote } = ballot;
+        out.event(|| Event::NotificationReceived { from, state, vote, verdict });
+        effects
+    }
+
+    fn process_looking_vote(
+        &mut self,
+        policy: &InjectedBugs,
+        now: MonoTime,
+        from: ServerId,
+        ballot: PeerVote,
+        effects: &mut Vec<ElectionEffect>,
+        out: &mut Output<Effect>,
+    ) -> VoteOutcome {
+        let vote = ballot.vote;
+        let (round, mine) = (self.votes.proposal.election_epoch, self.votes.proposal);
+        if vote.election_epoch < round {
+            return VoteOutcome::Ignored;
+        }
+        let (order, reason) = compare_without_epoch(&vote, &mine);
+        let better = order.is_gt();
+        let verdict = if vote.election_epoch > round {
+            // Unlike in FastLeaderElection, the vote adopted in the old round is kept.
+            self.votes.received.clear();
+            let best = if better { vote } else { mine };
+            let joined = Vote { election_epoch: vote.election_epoch, ..best };
+            self.votes.propose(joined, VoteReason::Round, effects, out);
+            VoteOutcome::JoinedRound
+        } else if better {
+            self.votes.propose(vote, reason, effects, out);
+            VoteOutcome::Adopted(reason)
+        } else {
+            VoteOutcome::Kept(reason)
+        };
+        self.votes.received.insert(from, ballot);
+        self.tally(policy, now, effects, out);
+        verdict
+    }
+
+    /// Ends the election if all voters have voted, or starts `finalizeWait` if a quorum agrees.
+    fn tally(
+        &mut self,
+        policy: &InjectedBugs,
+        now: MonoTime,
+        effects: &mut Vec<ElectionEffect>,
+        out: &mut Output<Effect>,
+    ) {
+        if self.votes.received.len() == self.quorums.voters().len() {
+            effects.push(ElectionEffect::Elected(self.votes.proposal));
+            return;
+        }
+        let voters = self.agreeing_voters();
+        if !self.quorums.is_quorum(policy, voters.iter().copied()) {
+            self.votes.wait_for_votes(next_deadline(now));
+            return;
+        }
+        if !self.votes.is_deciding() {
+            self.votes.finalize(voters, now.plus_ms(PUSH_FINALIZE_WAIT_MS), out);
+        }
+    }
+
+    /// Processes a vote from a server that already leads or follows, and joins its leader once a
+    /// quorum of such servers agrees.
+    fn process_established_vote(
+        &mut self,
+        policy: &InjectedBugs,
+        from: ServerId,
+        ballot: PeerVote,
+        effects: &mut Vec<ElectionEffect>,
+    ) -> VoteOutcome {
+        self.votes.out_of_election.insert(from, ballot);
+        let agreeing_voters = voters_for(&self.votes.out_of_election, &ballot.vote);
+        if self.quorums.is_quorum(policy, agreeing_voters) {
+            self.votes.join(ballot.vote, effects);
+        }
+        VoteOutcome::OutOfElection
+    }
+}
+
+/// Returns the next deadline. Every vote or timeout restarts the wait.
+fn next_deadline(now: MonoTime) -> MonoTime {
+    now.plus_ms(2 * PUSH_FINALIZE_WAIT_MS)
+}
+
+/// Returns the servers whose vote has the same candidate and zxid as `vote`.
+fn voters_for<'a>(
+    ballots: &'a SortedMap<ServerId, PeerVote>,
+    vote: &'a Vote,
+) -> impl Iterator<Item = ServerId> + Clone + 'a {
+    let same =
+        move |ballot: &PeerVote| (ballot.vote.leader, ballot.vote.zxid) == (vote.leader, vote.zxid);
+    ballots.iter().filter(move |(_, ballot)| same(ballot)).map(|(sid, _)| *sid)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::policy::InjectedBugs;
+    use crate::types::{ElectionEpoch, Epoch, Zxid};
+
+    fn vote(leader: i64, round: u64, zxid: (u32, u32)) -> Vote {
+        Vote {
+            leader: ServerId(leader),
+            zxid: Zxid::new(Epoch(zxid.0), zxid.1),
+            election_epoch: ElectionEpoch(round),
+            peer_epoch: Epoch(0),
+        }
+    }
+
+    fn looking(vote: Vote) -> PeerVote {
+        PeerVote { state: PeerState::Looking, vote }
+    }
+
+    fn start(servers: i64, own: Vote) -> AuthFastElection {
+        let quorums = Quorums::majority((1..=servers).map(ServerId));
+        AuthFastElection::start(quorums, own, MonoTime(0), &mut Output::new(false))
+    }
+
+    fn receive(
+        election: &mut AuthFastElection,
+        from: i64,
+        ballot: PeerVote,
+    ) -> Vec<ElectionEffect> {
+        let out = &mut Output::new(false);
+        election.on_notification(&InjectedBugs::CORRECT, MonoTime(1), ServerId(from), ballot, out)
+    }
+
+    #[test]
+    fn better_vote_interrupts_finalize_wait() {
+        let own = vote(2, 1, (1, 5));
+        let mut election = start(5, own);
+        for sid in [1, 2, 3] {
+            assert!(receive(&mut election, sid, looking(own)).is_empty());
+        }
+        let until = MonoTime(1).plus_ms(PUSH_FINALIZE_WAIT_MS);
+        assert_eq!(election.votes().deadline(), until);
+        assert_eq!(election.clone().on_timer(until), Some(ElectionEffect::Elected(own)));
+        let better = vote(1, 1, (1, 6));
+        assert_eq!(receive(&mut election, 4, looking(better)), [ElectionEffect::SendToAll]);
+        assert!(!election.votes().is_deciding());
+        assert_eq!(election.votes().proposal, better);
+    }
+
+    #[test]
+    fn decides_when_all_have_voted() {
+        let own = vote(3, 1, (1, 5));
+        let mut election = start(3, own);
+        receive(&mut election, 3, looking(own));
+        receive(&mut election, 1, looking(vote(1, 1, (1, 5))));
+        let effects = receive(&mut election, 2, looking(vote(2, 1, (1, 4))));
+        assert_eq!(effects, [ElectionEffect::Elected(own)]);
+    }
+
+    #[test]
+    fn keeps_vote_in_newer_round_and_ignores_older_round() {
+        let mut election = start(5, vote(1, 3, (1, 5)));
+        receive(&mut election, 4, looking(vote(4, 3, (1, 9))));
+        receive(&mut election, 5, looking(vote(5, 5, (1, 2))));
+        assert_eq!(election.votes().proposal, vote(4, 5, (1, 9)));
+        assert_eq!(election.votes().received.len(), 1);
+        assert!(receive(&mut election, 2, looking(vote(2, 4, (1, 99)))).is_empty());
+        assert_eq!(election.votes().received.len(), 1);
+    }
+
+    #[test]
+    fn joins_ensemble_after_quorum_of_votes() {
+        let mut election = start(3, vote(3, 1, (1, 9)));
+        let theirs = vote(2, 7, (1, 5));
+        let follower = PeerVote { state: PeerState::Following, vote: theirs };
+        assert!(receive(&mut election, 1, follower).is_empty());
+        let leader = PeerVote { state: PeerState::Leading, vote: theirs };
+        assert_eq!(receive(&mut election, 2, leader), [ElectionEffect::Elected(theirs)]);
+    }
+
+    #[test]
+    fn does_not_resend_without_peer_votes() {
+        let own = vote(1, 1, (0, 0));
+        let mut election = start(3, own);
+        receive(&mut election, 1, looking(own));
+        assert_eq!(election.on_timer(election.votes().deadline()), None);
+        receive(&mut election, 2, looking(vote(1, 1, (0, 0))));
+        assert!(election.votes().is_deciding());
+        receive(&mut election, 2, looking(vote(2, 1, (0, 0))));
+        assert_eq!(election.on_timer(election.votes().deadline()), Some(ElectionEffect::SendToAll));
+    }
+}

@@ -1,0 +1,319 @@
+//! Recipes built on sequential ephemeral znodes: fair lock, read-write lock, semaphore and group
+//! membership.
+//!
+//! An owner waits while too many znodes precede its own. Waiters watch only their predecessor,
+//! except for semaphores, which watch all children. Znode names include the owner's id, so that an
+//! owner can find its znode after a connection loss instead of creating a second one. Source:
+//! Curator's `LockInternals` and its protection mode.
+
+use alloc::format;
+use alloc::string::String;
+use alloc::sync::Arc;
+
+use super::{
+    CONNECTION_LOSS, NO_NODE, Notice, RecipeCommand, RecipeOutput, Reply, Verb, WaitPolicy,
+    child_names, child_path, children_request, create_request, delete_request, exists_request,
+    is_before, sequence_number,
+};
+use crate::types::{MonoTime, Path};
+use crate::wire::client::{CreateMode, Request, Response};
+
+/// The kind of lock that a sequential znode requests.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Hash)]
+pub(super) enum LockKind {
+    /// An exclusive fair lock.
+    Lock,
+    /// A shared read lock.
+    Read,
+    /// An exclusive write lock.
+    Write,
+    /// A semaphore lease.
+    Lease,
+    /// A group membership, which never waits.
+    Member,
+}
+
+impl LockKind {
+    fn name_prefix(self) -> &'static str {
+        match self {
+            LockKind::Lock => "lock-",
+            LockKind::Read => "read-",
+            LockKind::Write => "write-",
+            LockKind::Lease => "lease-",
+            LockKind::Member => "member-",
+        }
+    }
+}
+
+/// One owner's state for a lock built on sequential znodes.
+#[derive(Clone, Debug, Hash)]
+pub(super) struct SequentialLock {
+    parent: Path,
+    kind: LockKind,
+    /// The name prefix of this owner's znodes.
+    owner_prefix: String,
+    /// The maximum number of concurrent holders.
+    limit: u32,
+    text: String,
+    /// The reentrant hold count.
+    count: u32,
+    wait_policy: WaitPolicy,
+    hold_ms: u32,
+    /// The deadline of the current wait or hold.
+    timeout_at: Option<MonoTime>,
+    /// The notice to report after deleting the znode, if the acquisition has been canceled.
+    cancel_notice: Option<Notice>,
+    state: State,
+}
+
+#[derive(Clone, Debug, Hash)]
+enum State {
+    Idle,
+    /// Creating the sequential znode.
+    Creating,
+    /// Syncing after a connection loss, so that the next read is current.
+    Syncing,
+    /// Checking whether the create succeeded.
+    Verifying,
+    /// Listing the children to find the predecessors.
+    Listing(Path),
+    /// Checking whether the predecessor still exists, and setting a watch.
+    Watching(Path),
+    Waiting(Path),
+    Held(Path),
+    Releasing(Path, Notice),
+}
+
+impl SequentialLock {
+    pub(super) fn new(parent: Path, kind: LockKind, owner: u64) -> SequentialLock {
+        SequentialLock {
+            parent,
+            kind,
+            owner_prefix: format!("_c_{owner:016x}-"),
+            limit: 1,
+            text: String::new(),
+            count: 0,
+            wait_policy: WaitPolicy::Forever,
+            hold_ms: 0,
+            timeout_at: None,
+            cancel_notice: None,
+            state: State::Idle,
+        }
+    }
+
+    pub(super) fn is_idle(&self) -> bool {
+        matches!(self.state, State::Idle)
+    }
+
+    pub(super) fn deadline(&self) -> Option<MonoTime> {
+        self.timeout_at
+    }
+
+    pub(super) fn on_command(
+        &mut self,
+        now: MonoTime,
+        command: &RecipeCommand,
+        out: &mut RecipeOutput,
+    ) {
+        let is_leaving = matches!(
+            command.verb,
+            Verb::Unlock | Verb::ReadUnlock | Verb::WriteUnlock | Verb::Release | Verb::Unregister
+        );
+        match (is_leaving, &self.state) {
+            (false, State::Idle) => {
+                self.limit = command.number.max(1);
+                self.text.clone_from(&command.text);
+                self.wait_policy = command.patience;
+                self.hold_ms = command.hold_ms;
+                self.timeout_at = command.patience.deadline(now);
+                self.cancel_notice = None;
+                self.create_znode(out);
+            }
+            (false, State::Held(name)) => {
+                let fence = self.number(name);
+                self.count += 1;
+                out.notify(Notice::Held { fence });
+            }
+            // Already waiting or releasing, and an owner may have only one znode.
+            (false, _) => out.notify(Notice::Busy),
+            (true, State::Idle) => out.notify(Notice::Released),
+            (true, State::Held(name)) if self.count <= 1 => {
+                self.release(name.clone(), Notice::Released, out);
+            }
+            (true, State::Held(_)) => {
+                self.count -= 1;
+                out.notify(Notice::Released);
+            }
+            (true, _) => self.cancel(Notice::Released, out),
+        }
+    }
+
+    pub(super) fn time_out(&mut self, out: &mut RecipeOutput) {
+        self.timeout_at = None;
+        match &self.state {
+            State::Held(name) => self.release(name.clone(), Notice::Released, out),
+            _ => self.cancel(Notice::TimedOut, out),
+        }
+    }
+
+    /// Rechecks the lock after a watch fires.
+    pub(super) fn on_watch_event(&mut self, out: &mut RecipeOutput) {
+        if let State::Waiting(name) = &self.state {
+            self.list_children(name.clone(), out);
+        }
+    }
+
+    pub(super) fn on_reply(&mut self, now: MonoTime, reply: Reply<'_>, out: &mut RecipeOutput) {
+        match core::mem::replace(&mut self.state, State::Idle) {
+            State::Creating => match reply {
+                Ok(Response::Create2 { path, .. }) => self.on_created(now, path.clone(), out),
+                Err(CONNECTION_LOSS) => {
+                    self.state = State::Syncing;
+                    out.send(Request::Sync { path: self.parent.clone() });
+                }
+                other => self.fail(other, out),
+            },
+            State::Syncing => {
+                self.state = State::Verifying;
+                out.send(children_request(&self.parent, false));
+            }
+            State::Verifying => match reply {
+                Ok(response) => match self.find_own_znode(child_names(response)) {
+                    Some(name) => self.on_created(now, name, out),
+                    None => self.create_znode(out),
+                },
+                Err(NO_NODE) => self.create_znode(out),
+                other => self.fail(other, out),
+            },
+            State::Listing(name) => match reply {
+                Ok(response) => self.try_acquire(now, name, child_names(response), out),
+                other => self.fail(other, out),
+            },
+            State::Watching(name) => match reply {
+                Ok(_) if self.cancel_notice.is_none() => self.state = State::Waiting(name),
+                // The predecessor was deleted in the meantime, or the wait was canceled.
+                Ok(_) | Err(NO_NODE) => self.list_children(name, out),
+                other => self.fail(other, out),
+            },
+            State::Releasing(name, notice) => match reply {
+                Ok(_) | Err(NO_NODE) => out.notify(notice),
+                Err(CONNECTION_LOSS) => self.release(name, notice, out),
+                other => self.fail(other, out),
+            },
+            // No request is in flight in these states.
+            state @ (State::Idle | State::Waiting(_) | State::Held(_)) => self.state = state,
+        }
+    }
+
+    fn create_znode(&mut self, out: &mut RecipeOutput) {
+        self.state = State::Creating;
+        let name =
+            child_path(&self.parent, &[&*self.owner_prefix, self.kind.name_prefix()].concat());
+        out.send(create_request(&name, CreateMode::EphemeralSequential, &self.text));
+    }
+
+    fn find_own_znode(&self, names: &[Arc<str>]) -> Option<Path> {
+        let is_mine = |name: &&Arc<str>| {
+            name.starts_with(&*self.owner_prefix) && name.contains(self.kind.name_prefix())
+        };
+        names.iter().find(is_mine).map(|name| child_path(&self.parent, name))
+    }
+
+    fn on_created(&mut self, now: MonoTime, name: Path, out: &mut RecipeOutput) {
+        match (self.kind, self.cancel_notice.take()) {
+            (_, Some(notice)) => self.release(name, notice, out),
+            (LockKind::Member, None) => self.on_acquired(now, name, out),
+            (_, None) => self.list_children(name, out),
+        }
+    }
+
+    fn list_children(&mut self, name: Path, out: &mut RecipeOutput) {
+        self.state = State::Listing(name);
+        // A semaphore watches all children, because any holder may release next.
+        out.send(children_request(&self.parent, self.kind == LockKind::Lease));
+    }
+
+    /// Acquires the lock if no znode blocks it, and otherwise waits for the predecessor.
+    fn try_acquire(
+        &mut self,
+        now: MonoTime,
+        own: Path,
+        names: &[Arc<str>],
+        out: &mut RecipeOutput,
+    ) {
+        let Some(number) = sequence_number(&own, self.kind.name_prefix()) else {
+            return self.fail(Err(NO_NODE), out);
+        };
+        if !names.iter().any(|name| own.ends_with(&**name)) {
+            // Another client deleted this owner's znode.
+            out.notify(Notice::Lost);
+            return;
+        }
+        let ahead =
+            names.iter().filter_map(|name| Some((name, self.blocking_sequence(name, number)?)));
+        let count = ahead.clone().count();
+        let nearest = ahead.max_by_key(|(_, other)| other.wrapping_sub(number));
+        let nearest = nearest.map(|(name, _)| child_path(&self.parent, name));
+        if let Some(notice) = self.cancel_notice.take() {
+            self.release(own, notice, out);
+        } else if count < self.limit as usize {
+            self.on_acquired(now, own, out);
+        } else if self.wait_policy == WaitPolicy::Try {
+            self.release(own, Notice::Busy, out);
+        } else if self.kind == LockKind::Lease {
+            self.state = State::Waiting(own);
+        } else {
+            self.state = State::Watching(own);
+            if let Some(nearest) = nearest {
+                out.send(exists_request(&nearest));
+            }
+        }
+    }
+
+    /// Returns the sequence number of `name` if that znode blocks the one with sequence `number`.
+    fn blocking_sequence(&self, name: &str, number: i32) -> Option<i32> {
+        let words: &[&str] = match self.kind {
+            // The owner of the write lock may also take the read lock.
+            LockKind::Read if name.starts_with(&*self.owner_prefix) => return None,
+            LockKind::Read => &["write-"],
+            LockKind::Write => &["read-", "write-"],
+            LockKind::Lock => &["lock-"],
+            LockKind::Lease => &["lease-"],
+            LockKind::Member => return None,
+        };
+        let other = words.iter().find_map(|word| sequence_number(name, word))?;
+        is_before(other, number).then_some(other)
+    }
+
+    fn on_acquired(&mut self, now: MonoTime, name: Path, out: &mut RecipeOutput) {
+        self.timeout_at = (self.hold_ms > 0).then(|| now.plus_ms(u64::from(self.hold_ms)));
+        self.count = 1;
+        let fence = self.number(&name);
+        self.state = State::Held(name);
+        out.notify(Notice::Held { fence });
+    }
+
+    /// Cancels the acquisition and deletes the znode as soon as its name is known.
+    fn cancel(&mut self, notice: Notice, out: &mut RecipeOutput) {
+        match &self.state {
+            State::Waiting(name) => self.release(name.clone(), notice, out),
+            _ => self.cancel_notice = Some(notice),
+        }
+    }
+
+    fn release(&mut self, name: Path, notice: Notice, out: &mut RecipeOutput) {
+        self.timeout_at = None;
+        self.count = 0;
+        out.send(delete_request(&name));
+        self.state = State::Releasing(name, notice);
+    }
+
+    fn fail(&mut self, reply: Reply<'_>, out: &mut RecipeOutput) {
+        self.timeout_at = None;
+        out.notify(Notice::Failed { code: reply.err().unwrap_or(NO_NODE) });
+    }
+
+    fn number(&self, name: &str) -> i64 {
+        sequence_number(name, self.kind.name_prefix()).map_or(0, i64::from)
+    }
+}

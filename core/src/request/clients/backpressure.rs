@@ -1,0 +1,202 @@
+//! Backpressure: pauses reading from client connections that have too much pending work.
+//!
+//! A client may pipeline any number of requests, but the server's memory stays bounded. Further
+//! requests are left in the socket while the session is being established, too many requests are
+//! pending, or too many replies are unread. This also ensures fairness: each client gets a limited
+//! amount of work until the OS has accepted its replies. Source: ZooKeeper's
+//! `ZooKeeperServer.shouldThrottle` and `ServerCnxn.disableRecv`.
+
+use core::hash::{Hash, Hasher};
+
+use super::{Clients, Connection, PendingRequest, SessionParams, SessionState, UpstreamAction};
+use crate::limits::{
+    CLIENT_OUTSTANDING_MAX, CLIENT_UNREAD_MAX, CLIENT_WAITING_BYTES_MAX, CLIENT_WORK_BUDGET,
+    MESSAGE_WORK, OUTSTANDING_BYTES_MAX, OUTSTANDING_MAX,
+};
+use crate::process::{Effect, Output};
+use crate::types::{ConnId, MonoTime};
+
+/// The flow control state of one connection.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Backpressure {
+    /// Whether reading from the socket is paused.
+    paused: bool,
+    /// The total size of the pending requests, in bytes.
+    pending_bytes: u64,
+    /// The total bytes sent on the connection, and how many of them the OS has accepted.
+    sent: u64,
+    drained: u64,
+    /// The work done for the connection since its last drain; see [`CLIENT_WORK_BUDGET`].
+    work_since_drain: u64,
+}
+
+impl Backpressure {
+    /// Accounts for a sent message of `length` bytes.
+    pub(super) fn on_sent(&mut self, length: usize) {
+        self.sent += length as u64;
+        self.on_work(length as u64 + MESSAGE_WORK);
+    }
+
+    /// Accounts for the work of preparing a reply.
+    pub(super) fn on_work(&mut self, work: u64) {
+        self.work_since_drain = self.work_since_drain.saturating_add(work);
+    }
+
+    fn unread(&self) -> u64 {
+        self.sent - self.drained
+    }
+}
+
+/// Hashes only the pending amounts, because the cumulative totals do not affect behavior.
+impl Hash for Backpressure {
+    fn hash<H: Hasher>(&self, state: &mut H) {
+        (self.paused, self.pending_bytes, self.unread(), self.work_since_drain).hash(state);
+    }
+}
+
+impl Connection {
+    fn is_attaching(&self) -> bool {
+        matches!(self.session_state, SessionState::Creating(_) | SessionState::Revalidating(_))
+    }
+
+    /// Returns whether the connection has reached its work budget or `1 / divisor` of a queue
+    /// limit.
+    fn exceeds_limits(&self, divisor: u64) -> bool {
+        self.waiting.len() as u64 >= CLIENT_OUTSTANDING_MAX as u64 / divisor
+            || self.backpressure.pending_bytes >= CLIENT_WAITING_BYTES_MAX / divisor
+            || self.backpressure.unread() >= CLIENT_UNREAD_MAX / divisor
+            || self.backpressure.work_since_drain >= CLIENT_WORK_BUDGET
+    }
+}
+
+impl Clients {
+    /// Returns whether the connection's next frame must wait because of backpressure.
+    pub fn is_throttled(&self, conn: ConnId) -> bool {
+        let Some(connection) = self.connections.get(&conn) else { return false };
+        match connection.session_state {
+            // The frame may be a four-letter word, which is never throttled.
+            SessionState::New => false,
+            SessionState::Creating(_) | SessionState::Revalidating(_) => true,
+            SessionState::Open(_) => {
+                connection.backpressure.paused
+                    || connection.exceeds_limits(1)
+                    || self.exceeds_limits(1)
+            }
+        }
+    }
+
+    /// Returns whether the connection has a global session, whose expiry the leader decides.
+    pub fn has_global_session(&self, conn: ConnId) -> bool {
+        let attachment = self.connections.get(&conn).map(|connection| connection.session_state);
+        matches!(attachment, Some(SessionState::Open(it)) if !self.local.is_alive(it.session))
+    }
+
+    /// Pauses reading from a connection whose frame must wait. If `global` is set, reading resumes
+    /// together with all other globally throttled connections.
+    pub fn pause(&mut self, conn: ConnId, global: bool, out: &mut Output<Effect>) {
+        self.throttled |= global || self.exceeds_limits(1);
+        if let Some(connection) = self.connections.get_mut(&conn)
+            && !connection.backpressure.paused
+        {
+            connection.backpressure.paused = true;
+            out.push(Effect::PauseReads { conn });
+        }
+    }
+
+    /// Records that the OS has accepted the connection's output up to byte offset `through`. For a
+    /// paused connection this also touches the session, because its pings are stuck behind its
+    /// requests.
+    pub fn on_drained(
+        &mut self,
+        now: MonoTime,
+        conn: ConnId,
+        through: u64,
+        out: &mut Output<Effect>,
+    ) -> Option<UpstreamAction> {
+        let connection = self.connections.get_mut(&conn)?;
+        connection.backpressure.drained = through.min(connection.backpressure.sent);
+        connection.backpressure.work_since_drain = 0;
+        if !connection.backpressure.paused {
+            return None;
+        }
+        let attachment = connection.session_state;
+        self.resume(conn, out);
+        match attachment {
+            SessionState::Open(params) => self.touch(now, params),
+            SessionState::New | SessionState::Creating(_) | SessionState::Revalidating(_) => None,
+        }
+    }
+
+    /// Touches a local session directly, or returns the action that touches a global session.
+    pub(super) fn touch(&mut self, now: MonoTime, params: SessionParams) -> Option<UpstreamAction> {
+        let SessionParams { session, timeout_ms, .. } = params;
+        if self.local.is_alive(session) {
+            self.local.touch(session, timeout_ms, now);
+            return None;
+        }
+        Some(UpstreamAction::Touch(session, timeout_ms))
+    }
+
+    /// Appends a request to the connection's queue.
+    pub(super) fn enqueue(&mut self, conn: ConnId, waiting: PendingRequest) {
+        let Some(connection) = self.connections.get_mut(&conn) else { return };
+        self.outstanding += 1;
+        self.outstanding_bytes += waiting.size;
+        connection.backpressure.pending_bytes += waiting.size;
+        connection.waiting.push_back(waiting);
+    }
+
+    /// Removes and returns the connection's oldest request if it satisfies `is_match`.
+    pub(super) fn dequeue(
+        &mut self,
+        conn: ConnId,
+        is_match: impl FnOnce(&PendingRequest) -> bool,
+    ) -> Option<PendingRequest> {
+        let connection = self.connections.get_mut(&conn)?;
+        let waiting = connection.waiting.pop_front_if(|waiting| is_match(waiting))?;
+        self.outstanding -= 1;
+        self.outstanding_bytes -= waiting.size;
+        connection.backpressure.pending_bytes -= waiting.size;
+        Some(waiting)
+    }
+
+    /// Subtracts a closed connection's pending requests from the global totals.
+    pub(super) fn discard_pending(&mut self, connection: &Connection, out: &mut Output<Effect>) {
+        self.outstanding -= connection.waiting.len();
+        self.outstanding_bytes -= connection.backpressure.pending_bytes;
+        self.resume_all(out);
+    }
+
+    /// Resumes reading from the connection once its backlog is below half of the limits.
+    pub(super) fn resume(&mut self, conn: ConnId, out: &mut Output<Effect>) {
+        if self.throttled {
+            return self.resume_all(out);
+        }
+        if let Some(connection) = self.connections.get_mut(&conn) {
+            resume_one(conn, connection, out);
+        }
+    }
+
+    /// Resumes the connections that were throttled by the global limits or by an unresponsive
+    /// leader, once the total backlog is below half of the limits.
+    pub fn resume_all(&mut self, out: &mut Output<Effect>) {
+        if !self.throttled || self.exceeds_limits(2) {
+            return;
+        }
+        self.throttled = false;
+        self.connections.for_each_mut(|conn, connection| resume_one(conn, connection, out));
+    }
+
+    fn exceeds_limits(&self, divisor: u64) -> bool {
+        self.outstanding as u64 >= OUTSTANDING_MAX as u64 / divisor
+            || self.outstanding_bytes >= OUTSTANDING_BYTES_MAX / divisor
+    }
+}
+
+fn resume_one(conn: ConnId, connection: &mut Connection, out: &mut Output<Effect>) {
+    if connection.backpressure.paused && !connection.is_attaching() && !connection.exceeds_limits(2)
+    {
+        connection.backpressure.paused = false;
+        out.push(Effect::ResumeReads { conn });
+    }
+}

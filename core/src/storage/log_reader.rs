@@ -1,0 +1,238 @@
+//! Reads a range of the transaction log at runtime, to sync a learner that is further behind than
+//! the in-memory committed log.
+//!
+//! The newest log may be appended to concurrently. An unfinished record looks like a torn write and
+//! ends the read. Source: ZooKeeper's `FileTxnLog.read` and `ZKDatabase.getProposalsFromTxnLog`.
+
+use alloc::vec::Vec;
+use bytes::Bytes;
+
+use super::names::{FileId, StorageDir};
+use super::read::ReadFile;
+use super::txnlog::{LogScanner, ScanResult};
+use crate::sorted::sort;
+use crate::txn::LogRecord;
+use crate::types::Zxid;
+use crate::wire::txn;
+
+/// A request for a range of the transaction log.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Hash)]
+pub struct LogRequest {
+    /// The zxid of the first record.
+    pub from: Zxid,
+    /// The position of the first record, if known from the previous chunk.
+    pub place: Option<LogPosition>,
+    /// The approximate chunk size in bytes. Records are added until it is reached.
+    pub len: u64,
+    /// The maximum number of bytes from the first record to the end of the log, if limited.
+    pub limit: Option<u64>,
+}
+
+/// The position of a record: its log file and byte offset.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Hash)]
+pub struct LogPosition {
+    log: Zxid,
+    offset: u64,
+}
+
+/// A chunk of consecutive records from the transaction log.
+#[derive(Clone, PartialEq, Eq, Debug, Hash)]
+pub struct LogChunk {
+    /// The records, starting with the requested one and including at least one more if any exist.
+    pub records: Vec<LogRecord>,
+    /// The position of the last record.
+    pub last: LogPosition,
+    /// Whether the last record is the end of the log.
+    pub ends: bool,
+}
+
+/// Reads a chunk of the log. Returns `None` if the log cannot be used for a DIFF: it lacks the
+/// first record, exceeds the size limit, has a gap or a counter overflow, or cannot be read.
+pub fn read_log_chunk(
+    files: &[FileId],
+    wanted: &LogRequest,
+    read: &mut ReadFile<'_>,
+) -> Option<LogChunk> {
+    let LogRequest { from, place, len, limit } = *wanted;
+    let mut logs: Vec<(Zxid, &FileId)> = files
+        .iter()
+        .filter(|file| file.folder == StorageDir::Log)
+        .filter_map(|file| Some((file.log_start()?, file)))
+        .collect();
+    sort(&mut logs);
+    let first = match place {
+        Some(place) => logs.iter().position(|(start, _)| *start == place.log)?,
+        None => logs.iter().rposition(|(start, _)| *start <= from)?,
+    };
+    // ZooKeeper keeps its old logs when it syncs via a snapshot. If the next record starts a new
+    // epoch, only that snapshot's name reveals the missing transactions.
+    let snapshots: Vec<Zxid> = files.iter().filter_map(FileId::snapshot_end).collect();
+    let is_gap = |last: Zxid, next: Zxid| {
+        let is_between = |zxid: &Zxid| last < *zxid && *zxid < next;
+        !next.follows(last) || (next.epoch() != last.epoch() && snapshots.iter().any(is_between))
+    };
+    let (mut part, mut last, mut size): (Option<LogChunk>, _, _) = (None, None, 0);
+    for (log, file) in &logs[first..] {
+        let Some(mut scan) = LogScanner::open(|at, len| read(file, at, len)).ok()? else {
+            // Only the newest log may still lack its header.
+            return part.filter(|_| logs.last() == Some(&(*log, *file)));
+        };
+        if let Some(place) = place.filter(|place| place.log == *log) {
+            scan.seek(place.offset);
+        }
+        while let ScanResult::Record(record) = scan.next_record().ok()? {
+            if last.is_some_and(|last| record.is_repeated_error(last)) {
+                continue;
+            }
+            let is_next = match last {
+                None if record.zxid < from => continue,
+                None => record.zxid == from,
+                // ZooKeeper followers cannot commit a standalone server's `(epoch, 0)` transaction.
+                Some(last) => !is_gap(last, record.zxid) && record.zxid.counter() != 0,
+            };
+            let is_full = size >= len && part.as_ref().is_some_and(|part| part.records.len() > 1);
+            size += record.txn.len() as u64;
+            if !is_next || limit.is_some_and(|limit| size > limit) {
+                return None;
+            }
+            last = Some(record.zxid);
+            let place = LogPosition { log: *log, offset: record.offset };
+            if is_full {
+                part.as_mut()?.ends = false;
+                if limit.is_none() {
+                    return part;
+                }
+                continue;
+            }
+            // Copy the bytes so that the record does not keep the whole read buffer alive.
+            let record = txn::decode(Bytes::copy_from_slice(&record.txn)).ok()?;
+            let part =
+                part.get_or_insert(LogChunk { records: Vec::new(), last: place, ends: true });
+            part.records.push(record);
+            part.last = place;
+        }
+    }
+    part
+}
+
+#[cfg(test)]
+mod tests {
+    use alloc::collections::BTreeMap;
+
+    use super::*;
+    use crate::storage::txnlog::{encode_header, encode_record};
+    use crate::storage::{ReadError, slice_at};
+    use crate::txn::{Txn, TxnHeader};
+    use crate::types::{Epoch, SessionId, WallMs, Xid};
+
+    fn z(epoch: u32, counter: u32) -> Zxid {
+        Zxid::new(Epoch(epoch), counter)
+    }
+
+    fn record(zxid: Zxid) -> Bytes {
+        let header = TxnHeader { session: SessionId(1), cxid: Xid(1), zxid, time: WallMs(0) };
+        encode_record(&txn::encode(&header, &Txn::CreateSession { timeout_ms: 4000 }, None))
+    }
+
+    /// Builds logs with these records, each followed by preallocated zeros.
+    fn logs(of: &[&[Zxid]]) -> BTreeMap<FileId, Vec<u8>> {
+        let log = |zxids: &&[Zxid]| {
+            let records = zxids.iter().flat_map(|zxid| record(*zxid));
+            (
+                FileId::log(zxids[0]),
+                encode_header().into_iter().chain(records).chain([0; 99]).collect(),
+            )
+        };
+        of.iter().map(log).collect()
+    }
+
+    fn part(disk: &BTreeMap<FileId, Vec<u8>>, wanted: &LogRequest) -> Option<LogChunk> {
+        let files: Vec<FileId> = disk.keys().cloned().collect();
+        let mut read = |file: &FileId, at, len| {
+            let missing = || ReadError { message: "no such file".into() };
+            disk.get(file).map(|it| slice_at(&it.clone().into(), at, len)).ok_or_else(missing)
+        };
+        read_log_chunk(&files, wanted, &mut read)
+    }
+
+    fn zxids(part: &LogChunk) -> Vec<Zxid> {
+        part.records.iter().map(LogRecord::zxid).collect()
+    }
+
+    fn read(disk: &BTreeMap<FileId, Vec<u8>>, from: Zxid, limit: u64) -> Option<Vec<Zxid>> {
+        let wanted = LogRequest { from, place: None, len: u64::MAX, limit: Some(limit) };
+        part(disk, &wanted).inspect(|part| assert!(part.ends)).as_ref().map(zxids)
+    }
+
+    #[test]
+    fn reads_from_requested_zxid_to_end() {
+        let disk = logs(&[&[z(1, 1), z(1, 2)], &[z(1, 3)], &[z(2, 1), z(2, 2)]]);
+        let all = [z(1, 2), z(1, 3), z(2, 1), z(2, 2)];
+        assert_eq!(read(&disk, z(1, 2), 1000), Some(all.into()));
+        assert_eq!(read(&disk, z(1, 3), 1000), Some(all[1..].into()));
+        assert_eq!(read(&disk, z(2, 2), 1000), Some(all[3..].into()));
+    }
+
+    #[test]
+    fn returns_none_for_missing_or_oversized_range() {
+        let disk = logs(&[&[z(1, 2), z(1, 3)], &[z(2, 1)]]);
+        for absent in [z(0, 9), z(1, 1), z(1, 4), z(2, 2)] {
+            assert_eq!(read(&disk, absent, 1000), None, "{absent}");
+        }
+        let gap = logs(&[&[z(1, 2), z(1, 3)], &[z(1, 5)]]);
+        assert_eq!(read(&gap, z(1, 2), 1000), None);
+        let one = record(z(1, 2)).len() as u64;
+        assert_eq!(read(&disk, z(1, 2), 2 * one), None, "three records exceed the limit");
+        assert_eq!(read(&disk, z(1, 3), 2 * one), Some([z(1, 3), z(2, 1)].into()));
+    }
+
+    #[test]
+    fn a_snapshot_between_two_records_is_a_gap() {
+        let history = logs(&[&[z(1, 1), z(1, 2)], &[z(3, 1)]]);
+        for (snapshot, is_gap) in
+            [(z(1, 2), false), (z(1, 9), true), (z(2, 5), true), (z(3, 0), true), (z(3, 1), false)]
+        {
+            let mut disk = history.clone();
+            disk.insert(FileId::snapshot(snapshot, None), Vec::new());
+            assert_eq!(read(&disk, z(1, 1), 1000).is_none(), is_gap, "{snapshot}");
+            assert_eq!(read(&disk, z(3, 1), 1000), Some([z(3, 1)].into()));
+        }
+    }
+
+    #[test]
+    fn skips_torn_tail_and_rejects_corruption() {
+        let mut disk = logs(&[&[z(1, 1), z(1, 2), z(1, 3)]]);
+        let bytes = disk.values_mut().next().expect("a log");
+        let last = bytes.len() - 99 - 1;
+        bytes[last] = 0;
+        assert_eq!(read(&disk, z(1, 1), 1000), Some([z(1, 1), z(1, 2)].into()));
+        let bytes = disk.values_mut().next().expect("a log");
+        bytes[40] ^= 1;
+        assert_eq!(read(&disk, z(1, 1), 1000), None);
+        assert_eq!(read(&BTreeMap::new(), z(1, 1), 1000), None);
+    }
+    #[test]
+    fn chunks_are_contiguous() {
+        let disk = logs(&[&[z(1, 1), z(1, 2), z(1, 3)], &[z(1, 4)], &[z(2, 1), z(2, 2)]]);
+        let mut wanted = LogRequest { from: z(1, 2), place: None, len: 1, limit: Some(1000) };
+        let mut all = [z(1, 2)].to_vec();
+        loop {
+            let part = part(&disk, &wanted).expect("the chunk is readable");
+            assert_eq!(part.records[0].zxid(), wanted.from);
+            assert!(part.records.len() == 2 || part.ends);
+            all.extend(zxids(&part).into_iter().skip(1));
+            if part.ends {
+                break;
+            }
+            wanted = LogRequest {
+                from: *all.last().expect("not empty"),
+                place: Some(part.last),
+                len: 1,
+                limit: None,
+            };
+        }
+        assert_eq!(all, [z(1, 2), z(1, 3), z(1, 4), z(2, 1), z(2, 2)]);
+        let too_long = LogRequest { from: z(1, 2), place: None, len: 1, limit: Some(100) };
+        assert_eq!(part(&disk, &too_long), None);
+    }
+}

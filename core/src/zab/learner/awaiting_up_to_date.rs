@@ -1,0 +1,139 @@
+//! The learner's state between NEWLEADER and UPTODATE, when it has adopted the epoch but the leader
+//! has not established it yet.
+//!
+//! Source: `Learner.syncWithLeader`.
+
+use alloc::collections::VecDeque;
+
+use super::LeaderConnection;
+use super::broadcast::Broadcast;
+use super::touches::SessionTouches;
+use super::txn_update::{AckQueue, Commit, TxnUpdate, check_next, log};
+use crate::config::{Ensemble, PeerRole, ServerEntry};
+use crate::server::Context;
+use crate::trace::{Event, Phase, RoleExitReason};
+use crate::txn::LogRecord;
+use crate::types::{Epoch, WriteSeq, Zxid};
+use crate::zab::packet;
+
+/// The state of a learner that is waiting for UPTODATE.
+#[derive(Clone, Debug, Hash)]
+pub(super) struct AwaitingUpToDate {
+    epoch: Epoch,
+    /// The write that must be durable before NEWLEADER is acknowledged; `None` once the ACK is
+    /// sent.
+    ack_waits_for: Option<WriteSeq>,
+    /// The last received zxid, logged or buffered.
+    last: Zxid,
+    /// Proposals to log and acknowledge after UPTODATE.
+    proposed: VecDeque<LogRecord>,
+    /// Buffered COMMITs, which may refer to proposals received before NEWLEADER.
+    commits: VecDeque<Commit>,
+    /// The configuration from NEWLEADER, which UPTODATE activates or confirms.
+    config: Option<Ensemble>,
+}
+
+impl AwaitingUpToDate {
+    /// Creates the state. NEWLEADER is acknowledged once all writes up to `ticket` are durable.
+    pub(super) fn new(
+        epoch: Epoch,
+        ticket: WriteSeq,
+        last: Zxid,
+        proposed: VecDeque<LogRecord>,
+        config: Option<Ensemble>,
+    ) -> AwaitingUpToDate {
+        let commits = VecDeque::new();
+        AwaitingUpToDate { epoch, ack_waits_for: Some(ticket), last, proposed, commits, config }
+    }
+
+    /// Returns the last received zxid, logged or buffered.
+    pub(super) fn last(&self) -> Zxid {
+        self.last
+    }
+
+    /// Acknowledges NEWLEADER if the history and currentEpoch are durable.
+    pub(super) fn acknowledge(&mut self, turn: &mut Context, leader: LeaderConnection) {
+        let waits = turn.policy.newleader_ack_waits_for_sync;
+        let is_ready = |ticket: &mut WriteSeq| !waits || turn.store.is_durable(*ticket);
+        if self.ack_waits_for.take_if(is_ready).is_some() {
+            let epoch = self.epoch;
+            turn.milestone(Event::CurrentEpochSet { epoch });
+            leader.send(turn, &packet::ack(Zxid::new(epoch, 0)));
+        }
+    }
+
+    /// Buffers a proposal or commit until UPTODATE.
+    pub(super) fn on_update(&mut self, update: TxnUpdate) -> Result<(), RoleExitReason> {
+        if let Some(record) = update.proposed {
+            check_next(&mut self.last, &record)?;
+            self.proposed.push_back(record);
+        }
+        self.commits.extend(update.committed);
+        Ok(())
+    }
+
+    /// Handles UPTODATE: logs the buffered proposals, applies the buffered commits and enters the
+    /// broadcast phase.
+    pub(super) fn finish(
+        &mut self,
+        turn: &mut Context,
+        leader: LeaderConnection,
+        role: PeerRole,
+        acks: &mut AckQueue,
+        touches: &mut SessionTouches,
+    ) -> Result<Broadcast, RoleExitReason> {
+        if self.ack_waits_for.is_some() {
+            return Err(RoleExitReason::ProtocolError);
+        }
+        let epoch = self.epoch;
+        self.activate_config(turn, leader, role)?;
+        leader.send(turn, &packet::ack(Zxid::new(epoch, 0)));
+        if !turn.policy.adopts_before_ack {
+            turn.adopt_epoch(epoch, None);
+        }
+        turn.milestone(Event::PhaseEntered { phase: Phase::Broadcast });
+        touches.send_pending(turn, leader);
+        // Every transaction logged so far was committed before NEWLEADER.
+        let committed = turn.store.last_logged().max(Zxid::new(epoch, 0));
+        let mut broadcast = Broadcast::begin(turn, epoch, committed);
+        for record in core::mem::take(&mut self.proposed) {
+            match role {
+                PeerRole::Participant => acks.log(turn, leader, record)?,
+                PeerRole::Observer => _ = log(turn, record)?,
+            }
+        }
+        for commit in core::mem::take(&mut self.commits) {
+            broadcast.commit(turn, leader, role, commit)?;
+        }
+        Ok(broadcast)
+    }
+
+    /// Activates the configuration received with NEWLEADER.
+    fn activate_config(
+        &mut self,
+        turn: &mut Context,
+        leader: LeaderConnection,
+        role: PeerRole,
+    ) -> Result<(), RoleExitReason> {
+        let (acts_as, entry) = (turn.effective_role(), turn.members.entry_of(leader.sid).cloned());
+        let config = self.config.take();
+        turn.on_epoch_established(self.epoch, config.clone());
+        if let Some(config) = config
+            && turn.activate(config)
+        {
+            // No leader was designated, so a change of leader or role requires an election.
+            let address = |entry: &ServerEntry| entry.quorum.clone();
+            let ensemble = turn.members.ensemble();
+            let named = ensemble.servers.get(&leader.sid).map(address);
+            let leads = ensemble.is_voter(leader.sid) && named == entry.as_ref().map(address);
+            if !leads || turn.effective_role() != acts_as {
+                return Err(RoleExitReason::Reconfigured);
+            }
+        }
+        if role != turn.effective_role() {
+            return Err(RoleExitReason::Synced);
+        }
+        turn.update_config_znode();
+        Ok(())
+    }
+}

@@ -1,0 +1,401 @@
+//! Command results, formatted as `zkCli.sh` prints them or as JSON.
+//!
+//! In JSON, each command prints a one-line object with a `result`, `error` or `event` field. Zxids
+//! and session ids are hexadecimal strings, because most JSON parsers would round 64-bit numbers.
+
+use std::fmt::Write;
+use std::sync::Arc;
+
+use base64::Engine;
+use base64::engine::general_purpose::STANDARD;
+use bytes::Bytes;
+use serde_json::{Map, Value, json};
+use zablab_core::client::acl_text;
+use zablab_core::tree::QuotaStats;
+use zablab_core::txn::Acl;
+use zablab_core::types::{Path, Zxid};
+use zablab_core::wire::client::{ClientInfo, Stat};
+
+use super::time::format_date;
+
+/// The result of a successful command.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum CommandOutput {
+    /// No output.
+    Done,
+    /// A line of text, with its JSON field name.
+    Text(&'static str, String),
+    /// Several lines of text, with their JSON field name.
+    Lines(&'static str, Vec<String>),
+    /// The path of a created znode.
+    Created(Path),
+    /// The names of a znode's children.
+    Children(Vec<Arc<str>>, Option<Stat>),
+    /// A list of paths, printed one per line.
+    Tree(Vec<Path>),
+    /// A list of paths, printed on one line.
+    Paths(Vec<Path>),
+    /// The data of a znode.
+    Data(Option<Bytes>, DataFormat, Option<Stat>),
+    /// The stat of a znode.
+    Stat(Stat),
+    /// The ACL of a znode.
+    Acl(Vec<Acl>, Option<Stat>),
+    /// The quota limits and usage of a subtree.
+    Quota {
+        /// The root of the subtree.
+        path: Path,
+        /// The path of the znode that stores the limits.
+        limits_path: Path,
+        /// The quota limits.
+        limits: QuotaStats,
+        /// The current usage.
+        used: Option<QuotaStats>,
+    },
+    /// A numeric result.
+    Number(i32),
+    /// The path whose watches were removed, and the resulting event types.
+    Removed(Path, Vec<&'static str>),
+    /// The new configuration of the ensemble.
+    Reconfigured(String, Option<Stat>),
+    /// The authenticated identities of the connection.
+    Identities(Vec<ClientInfo>),
+}
+
+/// The output format for znode data.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum DataFormat {
+    /// Plain text.
+    Plain,
+    /// Base64-encoded text.
+    Base64,
+    /// A hex dump with an ASCII column.
+    Hex,
+}
+
+impl CommandOutput {
+    /// Returns the text for standard output, including line endings.
+    pub fn text(&self) -> String {
+        let mut text = String::new();
+        match self {
+            CommandOutput::Done | CommandOutput::Created(_) => {}
+            CommandOutput::Text(_, line) => push_line(&mut text, line),
+            CommandOutput::Lines(_, lines) => {
+                lines.iter().for_each(|line| push_line(&mut text, line))
+            }
+            CommandOutput::Children(children, stat) => {
+                push_line(&mut text, &format!("[{}]", children.join(", ")));
+                push_stat(&mut text, stat.as_ref());
+            }
+            CommandOutput::Tree(paths) => paths.iter().for_each(|path| push_line(&mut text, path)),
+            CommandOutput::Paths(paths) => push_line(&mut text, &format!("[{}]", paths.join(", "))),
+            CommandOutput::Data(data, form, stat) => {
+                push_line(&mut text, &format_data(data.as_deref().unwrap_or(b"null"), *form));
+                push_stat(&mut text, stat.as_ref());
+            }
+            CommandOutput::Stat(stat) => push_stat(&mut text, Some(stat)),
+            CommandOutput::Acl(list, stat) => {
+                for acl in list {
+                    let (who, letters) = (&acl.id, permission_letters(acl));
+                    push_line(&mut text, &format!("'{},'{}\n: {letters}", who.scheme, who.id));
+                }
+                push_stat(&mut text, stat.as_ref());
+            }
+            CommandOutput::Quota { path, limits, used, .. } => {
+                push_line(&mut text, &format!("Output quota for {path} {}", limits_text(limits)));
+                if let Some(QuotaStats { count, bytes, .. }) = used {
+                    push_line(
+                        &mut text,
+                        &format!("Output stat for {path} count={count},bytes={bytes}"),
+                    );
+                }
+            }
+            CommandOutput::Number(number) => push_line(&mut text, &number.to_string()),
+            CommandOutput::Removed(path, event_types) => {
+                event_types
+                    .iter()
+                    .for_each(|kind| text.push_str(&format_watch_event(kind, Some(path), None)));
+            }
+            CommandOutput::Reconfigured(config, stat) => {
+                push_line(&mut text, &format!("Committed new configuration:\n{config}"));
+                push_stat(&mut text, stat.as_ref());
+            }
+            CommandOutput::Identities(infos) => {
+                push_line(&mut text, "Auth scheme: User");
+                infos.iter().for_each(|ClientInfo { scheme, user }| {
+                    push_line(&mut text, &format!("{scheme}: {user}"));
+                });
+            }
+        }
+        text
+    }
+
+    /// Returns the message that `zkCli.sh` prints to standard error, if any.
+    pub fn stderr_message(&self) -> Option<String> {
+        match self {
+            CommandOutput::Created(path) => Some(format!("Created {path}")),
+            CommandOutput::Quota { limits_path, .. } => {
+                Some(format!("absolute path is {limits_path}"))
+            }
+            _ => None,
+        }
+    }
+
+    /// Converts the result to a JSON object.
+    pub fn json(&self) -> Value {
+        let mut result = Map::new();
+        let mut put = |name: &str, value: Value| result.insert(name.into(), value);
+        match self {
+            CommandOutput::Done => {}
+            CommandOutput::Text(name, text) => drop(put(name, json!(text))),
+            CommandOutput::Lines(name, lines) => drop(put(name, json!(lines))),
+            CommandOutput::Created(path) => drop(put("path", json!(**path))),
+            CommandOutput::Children(names, stat) => {
+                let names: Vec<&str> = names.iter().map(|name| &**name).collect();
+                put("children", json!(names));
+                stat.map(|stat| put("stat", stat_json(&stat)));
+            }
+            CommandOutput::Tree(paths) | CommandOutput::Paths(paths) => {
+                let paths: Vec<&str> = paths.iter().map(|path| &**path).collect();
+                put("paths", json!(paths));
+            }
+            CommandOutput::Data(data, _, stat) => {
+                let (value, encoding) = data_json(data.as_deref());
+                put("data", value);
+                put("encoding", json!(encoding));
+                stat.map(|stat| put("stat", stat_json(&stat)));
+            }
+            CommandOutput::Stat(stat) => drop(put("stat", stat_json(stat))),
+            CommandOutput::Acl(list, stat) => {
+                put("acl", acl_json(list));
+                stat.map(|stat| put("stat", stat_json(&stat)));
+            }
+            CommandOutput::Quota { path, limits, used, .. } => {
+                put("path", json!(**path));
+                put(
+                    "limits",
+                    json!({
+                        "count": limits.count, "bytes": limits.bytes,
+                        "countHardLimit": limits.count_hard, "byteHardLimit": limits.bytes_hard,
+                    }),
+                );
+                used.map(|used| {
+                    put("used", json!({ "count": used.count, "bytes": used.bytes }));
+                });
+            }
+            CommandOutput::Number(number) => drop(put("number", json!(number))),
+            CommandOutput::Removed(path, event_types) => {
+                put("path", json!(**path));
+                put("removed", json!(event_types));
+            }
+            CommandOutput::Reconfigured(config, stat) => {
+                put("config", json!(config));
+                stat.map(|stat| put("stat", stat_json(&stat)));
+            }
+            CommandOutput::Identities(infos) => {
+                let info = |info: &ClientInfo| json!({ "scheme": info.scheme, "user": info.user });
+                put("identities", infos.iter().map(info).collect());
+            }
+        }
+        json!({ "result": result })
+    }
+}
+
+/// Serializes limits in the format of the quota znode. The extra `=` keeps it readable by servers
+/// that support only soft limits.
+pub fn limits_text(limits: &QuotaStats) -> String {
+    let QuotaStats { count, bytes, count_hard, bytes_hard } = limits;
+    format!("count={count},bytes={bytes}=;byteHardLimit={bytes_hard};countHardLimit={count_hard}")
+}
+
+/// Formats a watch event as `zkCli.sh` prints it, including the blank lines.
+pub fn format_watch_event(kind: &str, path: Option<&str>, zxid: Option<Zxid>) -> String {
+    format_event(kind, "SyncConnected", path, zxid)
+}
+
+/// Formats an event with the given session state as `zkCli.sh` prints it.
+pub fn format_event(kind: &str, state: &str, path: Option<&str>, zxid: Option<Zxid>) -> String {
+    let (path, zxid) = (path.unwrap_or("null"), zxid.map_or(-1, Zxid::to_wire));
+    format!("\nWATCHER::\n\nWatchedEvent state:{state} type:{kind} path:{path} zxid: {zxid}\n")
+}
+
+fn push_line(text: &mut String, line: &str) {
+    text.push_str(line);
+    text.push('\n');
+}
+
+/// Converts data to JSON and returns it with its encoding: base64 if it is not valid UTF-8.
+pub fn data_json(data: Option<&[u8]>) -> (Value, &'static str) {
+    match data.map(|data| (data, str::from_utf8(data))) {
+        None => (Value::Null, "utf-8"),
+        Some((_, Ok(text))) => (json!(text), "utf-8"),
+        Some((data, Err(_))) => (json!(STANDARD.encode(data)), "base64"),
+    }
+}
+
+/// Converts an ACL to JSON.
+pub fn acl_json(list: &[Acl]) -> Value {
+    let entry = |acl: &Acl| {
+        let (scheme, id) = (&acl.id.scheme, &acl.id.id);
+        json!({ "scheme": scheme.as_str(), "id": id.as_str(), "perms": permission_letters(acl) })
+    };
+    list.iter().map(entry).collect()
+}
+
+fn permission_letters(acl: &Acl) -> String {
+    let text = acl_text(std::slice::from_ref(acl));
+    text.rsplit(':').next().unwrap_or_default().to_owned()
+}
+
+/// Appends a stat to `text`, one field per line.
+pub fn push_stat(text: &mut String, stat: Option<&Stat>) {
+    let Some(stat) = stat else { return };
+    for (name, value) in [
+        ("cZxid", stat.czxid.to_string()),
+        ("ctime", format_date(stat.ctime)),
+        ("mZxid", stat.mzxid.to_string()),
+        ("mtime", format_date(stat.mtime)),
+        ("pZxid", stat.pzxid.to_string()),
+        ("cversion", stat.cversion.to_string()),
+        ("dataVersion", stat.version.to_string()),
+        ("aclVersion", stat.aversion.to_string()),
+        ("ephemeralOwner", format!("{:#x}", stat.ephemeral_owner.0)),
+        ("dataLength", stat.data_length.to_string()),
+        ("numChildren", stat.num_children.to_string()),
+    ] {
+        push_line(text, &format!("{name} = {value}"));
+    }
+}
+
+/// Converts a stat to JSON.
+pub fn stat_json(stat: &Stat) -> Value {
+    json!({
+        "czxid": stat.czxid.to_string(),
+        "mzxid": stat.mzxid.to_string(),
+        "ctime": stat.ctime.0,
+        "mtime": stat.mtime.0,
+        "version": stat.version,
+        "cversion": stat.cversion,
+        "aversion": stat.aversion,
+        "ephemeralOwner": format!("{:#x}", stat.ephemeral_owner.0),
+        "dataLength": stat.data_length,
+        "numChildren": stat.num_children,
+        "pzxid": stat.pzxid.to_string(),
+    })
+}
+
+fn format_data(data: &[u8], form: DataFormat) -> String {
+    match form {
+        DataFormat::Plain => String::from_utf8_lossy(data).into_owned(),
+        DataFormat::Base64 => STANDARD.encode(data),
+        DataFormat::Hex => hex_dump(data),
+    }
+}
+
+/// Formats data as a hex dump with 16 bytes per row.
+fn hex_dump(data: &[u8]) -> String {
+    let numbers = "|  0  1  2  3  4  5  6  7  8  9  a  b  c  d  e  f |";
+    let (frame, line) = ("+".to_owned() + &"-".repeat(49) + "+", "-".repeat(16));
+    let mut text = format!("         {frame}\n         {numbers}\n+--------{frame}{line}+");
+    for (row, bytes) in data.chunks(16).enumerate() {
+        let hex: String = bytes.iter().map(|byte| format!(" {byte:02x}")).collect();
+        let shown = |&byte: &u8| match byte {
+            b' '..=b'~' => char::from(byte),
+            _ => '.',
+        };
+        let ascii: String = bytes.iter().map(shown).collect();
+        // Writing to a `String` cannot fail.
+        let _ = write!(text, "\n|{:08x}|{hex:<48} |{ascii:<16}|", row * 16);
+    }
+    text + &format!("\n+--------{frame}{line}+")
+}
+
+#[cfg(test)]
+mod tests {
+    use zablab_core::client::parse_acl;
+    use zablab_core::types::{SessionId, WallMs};
+
+    use super::*;
+
+    fn stat() -> Stat {
+        Stat {
+            czxid: Zxid(0x1_0000_0002),
+            mzxid: Zxid(0x1_0000_0003),
+            ctime: WallMs(0),
+            mtime: WallMs(1000),
+            ephemeral_owner: SessionId(0x0100_0011_c8f2_0000),
+            data_length: 3,
+            ..Stat::default()
+        }
+    }
+
+    #[test]
+    fn results_are_printed_as_in_zk_cli() {
+        let names = || vec!["a".into(), "b".into()];
+        assert_eq!(CommandOutput::Children(names(), None).text(), "[a, b]\n");
+        let text = CommandOutput::Children(names(), Some(stat())).text();
+        let lines: Vec<&str> = text.lines().collect();
+        assert_eq!(lines[..2], ["[a, b]", "cZxid = 0x100000002"]);
+        assert_eq!(
+            lines[9..],
+            ["ephemeralOwner = 0x1000011c8f20000", "dataLength = 3", "numChildren = 0"]
+        );
+        let data = |data: Option<&'static [u8]>, form| {
+            CommandOutput::Data(data.map(Bytes::from_static), form, None).text()
+        };
+        assert_eq!(data(None, DataFormat::Plain), "null\n");
+        assert_eq!(data(Some(b"hi"), DataFormat::Plain), "hi\n");
+        assert_eq!(data(Some(b"hi"), DataFormat::Base64), "aGk=\n");
+        let acl = parse_acl("world:anyone:rc,digest:bob:x=:w").expect("a valid ACL");
+        let printed = "'world,'anyone\n: cr\n'digest,'bob:x=\n: w\n";
+        assert_eq!(CommandOutput::Acl(acl, None).text(), printed);
+        assert_eq!(CommandOutput::Created("/a".into()).text(), "");
+        assert_eq!(CommandOutput::Created("/a".into()).stderr_message(), Some("Created /a".into()));
+    }
+
+    #[test]
+    fn formats_hex_dump() {
+        let expected = "         +-------------------------------------------------+\n\
+            \x20        |  0  1  2  3  4  5  6  7  8  9  a  b  c  d  e  f |\n\
+            +--------+-------------------------------------------------+----------------+\n\
+            |00000000| 68 69 0a                                        |hi.             |\n\
+            +--------+-------------------------------------------------+----------------+";
+        assert_eq!(hex_dump(b"hi\n"), expected);
+        assert_eq!(hex_dump(&[0; 17]).lines().count(), 6);
+    }
+
+    #[test]
+    fn quotas_are_printed_as_in_zk_cli() {
+        let figures = |text: &[u8]| QuotaStats::parse(text).expect("figures");
+        let limits = figures(b"count=5,bytes=-1=;byteHardLimit=-1;countHardLimit=7");
+        assert_eq!(limits_text(&limits), "count=5,bytes=-1=;byteHardLimit=-1;countHardLimit=7");
+        let used = Some(figures(b"count=3,bytes=2"));
+        let limits_path = "/zookeeper/quota/a/zookeeper_limits".into();
+        let text = CommandOutput::Quota { path: "/a".into(), limits_path, limits, used }.text();
+        let expected = "Output quota for /a count=5,bytes=-1=;byteHardLimit=-1;countHardLimit=7\n\
+                        Output stat for /a count=3,bytes=2\n";
+        assert_eq!(text, expected);
+    }
+
+    #[test]
+    fn json_output_is_lossless() {
+        let json = |answer: CommandOutput| answer.json()["result"].clone();
+        let data = |data: &'static [u8]| {
+            json(CommandOutput::Data(
+                Some(Bytes::from_static(data)),
+                DataFormat::Plain,
+                Some(stat()),
+            ))
+        };
+        assert_eq!(data(b"hi")["data"], "hi");
+        assert_eq!(data(b"hi")["encoding"], "utf-8");
+        assert_eq!(data(b"\xff")["data"], "/w==");
+        assert_eq!(data(b"\xff")["encoding"], "base64");
+        assert_eq!(data(b"")["data"], "");
+        assert_eq!(data(b"")["stat"]["ephemeralOwner"], "0x1000011c8f20000");
+        assert_eq!(data(b"")["stat"]["czxid"], "0x100000002");
+        assert_eq!(json(CommandOutput::Data(None, DataFormat::Plain, None))["data"], Value::Null);
+        assert_eq!(json(CommandOutput::Done), json!({}));
+        assert_eq!(json(CommandOutput::Created("/a".into()))["path"], "/a");
+    }
+}

@@ -1,0 +1,337 @@
+//! Encodes trace events as JSON lines and hashes traces. See `docs/develop/formats.md`.
+//!
+//! [`zablab_core::json`] defines which integers are encoded as strings.
+
+mod decimal;
+mod writer;
+
+use std::hash::Hasher;
+
+use serde::{Deserialize, Serialize, Serializer};
+use zablab_core::types::{MonoTime, ServerId};
+
+use crate::fingerprint::Fnv;
+use crate::ids::{ClientId, HalfConnectionId, Host, LinkId, Side};
+use crate::trace::{EventKind, TraceEvent};
+use decimal::Decimal;
+pub(crate) use writer::to_text;
+
+/// The format version written in every line.
+const VERSION: u8 = 1;
+/// Maximum line length in bytes. Fits the largest znode value encoded as an array of numbers.
+pub const LINE_LEN_MAX: usize = 4 << 20;
+
+/// An error from decoding a trace line.
+#[derive(Debug, thiserror::Error)]
+pub enum JsonError {
+    /// The line exceeds [`LINE_LEN_MAX`].
+    #[error("line too long: {len} bytes, the limit is {LINE_LEN_MAX}")]
+    TooLong {
+        /// The line length in bytes.
+        len: usize,
+    },
+    /// The line has an unsupported format version.
+    #[error("unsupported version {version}, expected {VERSION}")]
+    Version {
+        /// The version found in the line.
+        version: u8,
+    },
+    /// The line is not valid JSON or does not describe a trace event.
+    #[error(transparent)]
+    Syntax(#[from] serde_json::Error),
+}
+
+#[derive(Serialize, Deserialize)]
+struct EventLine<W> {
+    v: u8,
+    seq: u64,
+    at_us: u64,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    host: Option<Host>,
+    #[serde(flatten)]
+    what: W,
+}
+
+fn event_line(event: &TraceEvent) -> EventLine<&EventKind> {
+    let TraceEvent { seq, at, host, what } = event;
+    EventLine { v: VERSION, seq: *seq, at_us: at.0, host: *host, what }
+}
+
+/// Encodes an event as a JSON line, without the trailing newline.
+pub fn encode(event: &TraceEvent) -> String {
+    to_text(&event_line(event))
+}
+
+/// Converts an event to a JSON value, so that its fields can be looked up by name.
+pub fn value(event: &TraceEvent) -> serde_json::Value {
+    to_value(&event_line(event))
+}
+
+/// Converts through text, because `serde_json::to_value` would add a second copy of every
+/// `Serialize` implementation to the WebAssembly module.
+pub(crate) fn to_value(value: &impl Serialize) -> serde_json::Value {
+    serde_json::from_str(&to_text(value)).expect("the serializer produces valid JSON")
+}
+
+/// Converts an event to a JSON value in which integers outside JavaScript's safe range are null.
+/// The only such integer is the leader id of an empty vote.
+pub fn js_safe_value(event: &TraceEvent) -> serde_json::Value {
+    let mut value = value(event);
+    nullify_unsafe_integers(&mut value);
+    value
+}
+
+/// Replaces every integer outside JavaScript's safe range with null.
+pub fn nullify_unsafe_integers(value: &mut serde_json::Value) {
+    match value {
+        serde_json::Value::Number(number) => {
+            let size = number.as_i64().map(i64::unsigned_abs).or(number.as_u64());
+            if size.is_some_and(|size| size > super::SAFE_INTEGER_MAX) {
+                *value = serde_json::Value::Null;
+            }
+        }
+        serde_json::Value::Array(items) => items.iter_mut().for_each(nullify_unsafe_integers),
+        serde_json::Value::Object(fields) => fields.values_mut().for_each(nullify_unsafe_integers),
+        serde_json::Value::Null | serde_json::Value::Bool(_) | serde_json::Value::String(_) => {}
+    }
+}
+
+/// Decodes a JSON line into a trace event.
+///
+/// # Errors
+/// Fails if the line is too long, malformed, or has an unsupported version.
+pub fn decode(line: &str) -> Result<TraceEvent, JsonError> {
+    if line.len() > LINE_LEN_MAX {
+        return Err(JsonError::TooLong { len: line.len() });
+    }
+    let EventLine { v, seq, at_us, host, what } =
+        serde_json::from_str::<EventLine<EventKind>>(line)?;
+    if v != VERSION {
+        return Err(JsonError::Version { version: v });
+    }
+    Ok(TraceEvent { seq, at: MonoTime(at_us), host, what })
+}
+
+/// A hash over the JSON lines of a trace, including each line's newline.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+pub struct TraceHash(Fnv);
+
+impl TraceHash {
+    /// Feeds one event into the hash.
+    pub fn add(&mut self, event: &TraceEvent) {
+        writer::to_hash(&event_line(event), &mut self.0);
+        self.0.write(b"\n");
+    }
+
+    /// Returns the hash with `events` added.
+    pub fn with(mut self, events: &[TraceEvent]) -> TraceHash {
+        events.iter().for_each(|event| self.add(event));
+        self
+    }
+
+    /// Returns the hash of the events added so far.
+    pub fn value(&self) -> u64 {
+        self.0.finish()
+    }
+}
+
+/// An error from parsing the name of a host or half-connection.
+#[derive(Clone, PartialEq, Eq, Debug, thiserror::Error)]
+#[error("invalid name {name:?}: expected a name like {event_line}")]
+pub struct ParseNameError {
+    name: String,
+    event_line: &'static str,
+}
+
+impl Serialize for Host {
+    fn serialize<S: Serializer>(&self, out: S) -> Result<S::Ok, S::Error> {
+        let (letter, number) = match self {
+            Host::Server(sid) => (b's', sid.0),
+            Host::Client(id) => (b'c', id.0.into()),
+        };
+        out.serialize_str(Decimal::new().prepend_signed(number).prepend(letter).as_str())
+    }
+}
+
+impl TryFrom<String> for Host {
+    type Error = ParseNameError;
+
+    fn try_from(name: String) -> Result<Host, ParseNameError> {
+        let server = name.strip_prefix('s').and_then(|sid| sid.parse().ok());
+        let client = name.strip_prefix('c').and_then(|id| id.parse().ok());
+        let host = server.map(|sid| Host::Server(ServerId(sid)));
+        let host = host.or(client.map(|id| Host::Client(ClientId(id))));
+        host.ok_or(ParseNameError { name, event_line: "s1 or c1" })
+    }
+}
+
+fn lane_name(lane: HalfConnectionId) -> Decimal {
+    let end = match lane.to {
+        Side::Acceptor => b'a',
+        Side::Opener => b'o',
+    };
+    let mut name = Decimal::new();
+    name.prepend(end).prepend_unsigned(lane.link.0);
+    name
+}
+
+impl Serialize for HalfConnectionId {
+    fn serialize<S: Serializer>(&self, out: S) -> Result<S::Ok, S::Error> {
+        out.serialize_str(lane_name(*self).as_str())
+    }
+}
+
+impl From<HalfConnectionId> for String {
+    fn from(lane: HalfConnectionId) -> String {
+        lane_name(lane).as_str().to_owned()
+    }
+}
+
+impl TryFrom<String> for HalfConnectionId {
+    type Error = ParseNameError;
+
+    fn try_from(name: String) -> Result<HalfConnectionId, ParseNameError> {
+        let ends = [("a", Side::Acceptor), ("o", Side::Opener)];
+        let found = ends.into_iter().find_map(|(end, to)| {
+            let link = name.strip_suffix(end)?.parse().ok()?;
+            Some(HalfConnectionId { link: LinkId(link), to })
+        });
+        found.ok_or(ParseNameError { name, event_line: "12a or 12o" })
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use bytes::Bytes;
+    use proptest::prelude::*;
+    use zablab_core::client::{CallError, CallId};
+    use zablab_core::trace::{Event, Role, VoteOutcome, VoteReason};
+    use zablab_core::types::{
+        ConnId, ElectionEpoch, Epoch, ServerId, SessionId, WriteSeq, Xid, Zxid,
+    };
+    use zablab_core::wire::client::{OpCode, Response};
+    use zablab_core::wire::election::{PeerState, Vote};
+    use zablab_core::wire::quorum::PacketKind;
+    use zablab_core::wire::records::Stat;
+
+    use super::*;
+    use crate::client::Outcome;
+    use crate::fault::{CorruptionTarget, CrashOutcome, Fault};
+
+    fn event_at(host: Option<Host>, what: EventKind) -> TraceEvent {
+        TraceEvent { seq: 412, at: MonoTime(260_000), host, what }
+    }
+
+    fn examples() -> Vec<EventKind> {
+        let zxid = Zxid::new(Epoch(1), 4);
+        let vote = Vote {
+            leader: ServerId(3),
+            zxid,
+            election_epoch: ElectionEpoch(u64::MAX),
+            peer_epoch: Epoch(1),
+        };
+        let lane = HalfConnectionId { link: LinkId(12), to: Side::Opener };
+        let session = SessionId(i64::MIN + 1);
+        let data = Response::Data {
+            data: Some(Bytes::from_static(&[0, 255])),
+            stat: Stat { czxid: zxid, ..Stat::default() },
+        };
+        let done = Outcome { zxid: Some(zxid), result: Ok(data) };
+        let (from, to) = (ServerId(1), ServerId(2));
+        let verdict = VoteOutcome::Adopted(VoteReason::Zxid);
+        vec![
+            EventKind::Core(Event::PacketSent { to, kind: PacketKind::NewLeader, zxid }),
+            EventKind::Core(Event::NotificationReceived {
+                from,
+                state: PeerState::Looking,
+                vote,
+                verdict,
+            }),
+            EventKind::Core(Event::QuorumReached { vote, voters: vec![from, to] }),
+            EventKind::Core(Event::RoleChanged { role: Role::Looking, leader: None }),
+            EventKind::Core(Event::Appended { zxid, ticket: WriteSeq(1 << 60) }),
+            EventKind::Core(Event::Requested {
+                session,
+                xid: Xid(-1),
+                op: 4,
+                path: Some("/a".into()),
+            }),
+            EventKind::Core(Event::ClientRefused { conn: ConnId::outgoing(1), why: "\"\n".into() }),
+            EventKind::FaultInjected(Fault::HealAll),
+            EventKind::FaultInjected(Fault::Crash { server: to, keep: CrashOutcome::ALL }),
+            EventKind::FaultInjected(Fault::Hold { lane, seq: 3 }),
+            EventKind::FaultInjected(Fault::FlipByte {
+                server: to,
+                of: CorruptionTarget::Record(zxid),
+                at: 40,
+            }),
+            EventKind::FaultInjected(Fault::Pause { host: Host::Client(ClientId(1)) }),
+            EventKind::FaultInjected(Fault::Myid { server: to, says: from }),
+            EventKind::FaultInjected(Fault::ZooCfg {
+                server: to,
+                names: [from, to].into_iter().collect(),
+            }),
+            EventKind::Started { notes: vec!["torn tail".into()] },
+            EventKind::MessageSent { lane, seq: 7, to: Host::Client(ClientId(1)), bytes: 9 },
+            EventKind::ClientCalled { call: CallId(1), op: OpCode::GetData },
+            EventKind::ClientReturned {
+                call: CallId(1),
+                outcome: Box::new(Outcome { zxid: None, result: Err(CallError::ConnectionLoss) }),
+            },
+            EventKind::ClientReturned { call: CallId(1), outcome: Box::new(done) },
+        ]
+    }
+
+    #[test]
+    fn events_round_trip() {
+        for what in examples() {
+            for host in [None, Some(Host::Server(ServerId(3))), Some(Host::Client(ClientId(1)))] {
+                let event = event_at(host, what.clone());
+                let line = encode(&event);
+                assert!(!line.contains('\n'), "{line}");
+                let again = decode(&line).unwrap_or_else(|error| panic!("{error}: {line}"));
+                assert_eq!(again, event, "{line}");
+            }
+        }
+    }
+
+    #[test]
+    fn line_matches_documented_format() {
+        let zxid = Zxid::new(Epoch(1), 1);
+        let packet = Event::PacketSent { to: ServerId(1), kind: PacketKind::Proposal, zxid };
+        let event = event_at(Some(Host::Server(ServerId(3))), EventKind::Core(packet));
+        let begin = r#"{"v":1,"seq":412,"at_us":260000,"host":"s3","event":"PacketSent","#;
+        let end = r#""to":1,"kind":"Proposal","zxid":{"epoch":1,"counter":1}}"#;
+        assert_eq!(encode(&event), format!("{begin}{end}"));
+    }
+
+    #[test]
+    fn rejects_unknown_version_and_malformed_lines() {
+        let line = encode(&event_at(None, EventKind::Stopped { why: String::new() }));
+        let version = decode(&line.replace("\"v\":1", "\"v\":2"));
+        assert!(matches!(version, Err(JsonError::Version { version: 2 })));
+        assert!(matches!(decode("{}"), Err(JsonError::Syntax(_))));
+        let long = " ".repeat(LINE_LEN_MAX + 1);
+        assert!(matches!(decode(&long), Err(JsonError::TooLong { .. })));
+    }
+
+    proptest! {
+        #[test]
+        fn decode_never_panics(
+            line in prop_oneof![
+                ".{0,80}",
+                (0..examples().len(), 0..200usize, "[ -~]{0,3}").prop_map(|(which, place, junk)| {
+                    let line = encode(&event_at(None, examples().swap_remove(which)));
+                    let place = (0..=place.min(line.len())).rev();
+                    let place = place.into_iter().find(|p| line.is_char_boundary(*p));
+                    let (left, right) = line.split_at(place.unwrap_or(0));
+                    format!("{left}{junk}{right}")
+                }),
+            ]
+        ) {
+            if let Ok(event) = decode(&line) {
+                prop_assert_eq!(decode(&encode(&event)).map_err(|e| e.to_string()), Ok(event));
+            }
+        }
+    }
+}

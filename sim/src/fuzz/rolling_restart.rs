@@ -1,0 +1,117 @@
+//! Grows and shrinks a statically configured ensemble by rolling restarts, as an operator would.
+//! New servers start first, then the others restart one by one with a new `zoo.cfg`. Each step
+//! waits until all running servers follow one leader. Meanwhile, one server at a time may crash.
+//!
+//! Partitions and message delays are deliberately excluded. Quorums of two configurations need not
+//! intersect, so those faults can cause a split brain, as in ZooKeeper (`docs/run/operations.md`).
+
+use zablab_core::prng::Prng;
+use zablab_core::types::ServerId;
+
+use super::targets;
+use crate::fault::{CrashOutcome, Fault, ServerSet};
+use crate::world::World;
+
+/// Stability is checked with probability 1/N per step, because the check costs more than a step.
+const CHECK_ONE_IN: u64 = 16;
+
+/// The remaining membership changes of a run.
+#[derive(Clone, Debug)]
+pub(super) struct RollingRestart {
+    /// The initial number of servers.
+    initial_size: u32,
+    /// The sizes of the remaining configurations, in reverse order.
+    sizes: Vec<u32>,
+    /// The servers whose `zoo.cfg` still needs to be rewritten, in reverse order.
+    todo: Vec<ServerId>,
+    names: ServerSet,
+}
+
+impl RollingRestart {
+    /// Generates a plan that grows the ensemble to `max_size` servers and then shrinks it again.
+    pub(super) fn generate(prng: &mut Prng, max_size: u32) -> RollingRestart {
+        let mut steps: Vec<u32> = (3..=max_size).step_by(2).collect();
+        if steps.len() < 2 {
+            steps = vec![max_size - 1, max_size];
+        }
+        let initial_size = steps[prng.below(steps.len() as u64) as usize];
+        let up = steps.iter().copied().filter(|size| *size > initial_size);
+        let down = steps.iter().copied().rev();
+        let mut sizes: Vec<u32> = up.chain(down.filter(|size| *size < max_size)).collect();
+        sizes.reverse();
+        RollingRestart { initial_size, sizes, todo: Vec::new(), names: first_servers(initial_size) }
+    }
+
+    /// Returns the id range of the servers that are not in the initial configuration.
+    pub(super) fn joining_range(&self, max_size: u32) -> Option<(ServerId, ServerId)> {
+        let (from, to) = (i64::from(self.initial_size) + 1, i64::from(max_size));
+        (from <= to).then_some((ServerId(from), ServerId(to)))
+    }
+
+    /// Returns true if the server is in the initial configuration.
+    pub(super) fn is_initial_member(&self, sid: ServerId) -> bool {
+        first_servers(self.initial_size).contains(sid)
+    }
+
+    /// Returns the operator's next actions in reverse order, or `None` while the ensemble is
+    /// unstable.
+    pub(super) fn next(&mut self, prng: &mut Prng, world: &World) -> Option<Vec<Fault>> {
+        if prng.below(CHECK_ONE_IN) > 0 || !is_stable(world) {
+            return None;
+        }
+        if self.todo.is_empty() {
+            let size = self.sizes.pop()?;
+            let before = std::mem::replace(&mut self.names, first_servers(size));
+            self.todo = restart_order(prng, before, self.names);
+        }
+        let server = self.todo.pop()?;
+        let names = self.names;
+        let mut actions = vec![Fault::ZooCfg { server, names }];
+        if world.node(server)?.is_up() {
+            actions.push(Fault::Crash { server, keep: CrashOutcome::ALL });
+        }
+        if names.contains(server) {
+            actions.insert(0, Fault::Start { server });
+        }
+        Some(actions)
+    }
+
+    /// Returns true if another server may crash without exceeding the tolerated failures.
+    pub(super) fn tolerates_crash(world: &World) -> bool {
+        targets::startable(world)
+            .filter(|sid| world.node(*sid).is_some_and(|node| node.starts > 0))
+            .count()
+            < 2
+    }
+}
+
+fn first_servers(size: u32) -> ServerSet {
+    (1..=i64::from(size)).map(ServerId).collect()
+}
+
+/// Returns the restart order, reversed. New servers go first, then the remaining ones, then those
+/// being removed. Each group is shuffled.
+fn restart_order(prng: &mut Prng, before: ServerSet, after: ServerSet) -> Vec<ServerId> {
+    let mut shuffled = |whom: Vec<ServerId>| {
+        let mut whom = whom;
+        for at in (1..whom.len()).rev() {
+            whom.swap(at, prng.below(at as u64 + 1) as usize);
+        }
+        whom
+    };
+    let mut all = shuffled(before.iter().filter(|sid| !after.contains(*sid)).collect());
+    all.extend(shuffled(before.iter().filter(|sid| after.contains(*sid)).collect()));
+    all.extend(shuffled(after.iter().filter(|sid| !before.contains(*sid)).collect()));
+    all
+}
+
+/// Returns true if all running servers serve under one leader and no member is down.
+fn is_stable(world: &World) -> bool {
+    let mut leaders = world
+        .nodes()
+        .filter_map(|(_, node)| node.process())
+        .map(|process| process.leader().filter(|_| process.is_serving()));
+    let Some(Some(leader)) = leaders.next() else { return false };
+    leaders.all(|other| other == Some(leader))
+        && targets::startable(world).all(|sid| world.node(sid).is_some_and(|node| node.starts == 0))
+}

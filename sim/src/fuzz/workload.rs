@@ -1,0 +1,241 @@
+//! The client workload of a random schedule, and the check that no acknowledged write is lost.
+
+use std::sync::Arc;
+
+use bytes::Bytes;
+use zablab_core::prng::Prng;
+use zablab_core::sorted::SortedSet;
+use zablab_core::txn::{Acl, Id};
+use zablab_core::types::{Path, ServerId};
+use zablab_core::wire::client::{
+    CheckVersionRequest, CreateMode, CreateRequest, DeleteRequest, MultiOp, Request, Response,
+    SetDataRequest,
+};
+
+use super::coverage::Kind;
+use super::{Failure, FuzzParams, targets};
+use crate::client::{Call, Client};
+use crate::fault::Fault;
+use crate::ids::ClientId;
+use crate::op::ClientOp;
+use crate::script::ast::Reconfig;
+use crate::step::Step;
+use crate::world::World;
+
+/// Znodes with this prefix are created once and never deleted.
+const PERMANENT_PREFIX: &str = "/kept-";
+/// The number of znodes that all clients modify.
+const SHARED_ZNODES: u64 = 3;
+
+/// If reconfiguration is enabled, a request is a reconfig with probability 1/N.
+const RECONFIG_ONE_IN: u64 = 12;
+
+/// The client workload of one run.
+#[derive(Clone, Debug)]
+pub(super) struct Workload {
+    clients: u32,
+    servers: Vec<ServerId>,
+    /// A step is a client operation with probability 1/N.
+    operation_one_in: u64,
+    /// An operation connects, disconnects or closes the session with probability 1/N.
+    session_one_in: u64,
+    timeout_ticks: u32,
+    /// Whether clients may exit without closing their sessions.
+    may_kill_clients: bool,
+    next_name: u64,
+}
+
+impl Workload {
+    pub(super) fn generate(prng: &mut Prng, plan: &FuzzParams) -> Workload {
+        Workload {
+            clients: 1 + prng.below(4) as u32,
+            servers: (1..=i64::from(plan.servers)).map(ServerId).collect(),
+            may_kill_clients: plan.faults.contains(Kind::DropClient),
+            operation_one_in: [4, 10, 30, 100][prng.below(4) as usize],
+            session_one_in: [10, 40, 200][prng.below(3) as usize],
+            timeout_ticks: 2 + prng.below(6) as u32,
+            next_name: 0,
+        }
+    }
+
+    /// Returns the client names: the regular clients, followed by one client per server for the
+    /// final writes after healing.
+    pub(super) fn names(&self) -> Vec<String> {
+        let count = self.clients + self.servers.len() as u32;
+        (1..=count).map(|number| format!("c{number}")).collect()
+    }
+
+    /// Returns the clients that perform the final writes, each with its server.
+    fn final_writers(&self, world: &World) -> impl Iterator<Item = (ClientId, ServerId)> {
+        let is_there = |sid: ServerId| targets::members(world).any(|(member, _)| member == sid);
+        let all = (self.clients + 1..).map(ClientId).zip(self.servers.iter().copied());
+        all.filter(move |(_, sid)| is_there(*sid))
+    }
+
+    /// Returns the steps that connect every regular client.
+    pub(super) fn connect_all(&self, prng: &mut Prng, world: &World) -> Vec<Step> {
+        (1..=self.clients).map(|id| self.connect(prng, world, ClientId(id))).collect()
+    }
+
+    /// Randomly returns the next client operation, or `None` if this step has none.
+    pub(super) fn next_operation(&mut self, prng: &mut Prng, world: &World) -> Option<Step> {
+        if prng.below(self.operation_one_in) > 0 {
+            return None;
+        }
+        let client = ClientId(1 + prng.below(u64::from(self.clients)) as u32);
+        let needs_session = world.client(client).is_none_or(|client| client.needs_session());
+        if needs_session {
+            return Some(self.connect(prng, world, client));
+        }
+        if prng.below(self.session_one_in) > 0 {
+            let op = ClientOp::Request(self.request(prng, world));
+            return Some(Step::Act { client, op: Arc::new(op) });
+        }
+        match prng.below(4) {
+            0 if self.may_kill_clients => Some(Step::Fault(Fault::DropClient { client })),
+            1 => Some(Step::Act { client, op: Arc::new(ClientOp::Disconnect) }),
+            2 => Some(Step::Act { client, op: Arc::new(ClientOp::Close) }),
+            _ => Some(self.connect(prng, world, client)),
+        }
+    }
+
+    /// Returns the next steps of the idle final-write clients. Each client writes through its own
+    /// server and retries until one write succeeds.
+    pub(super) fn final_writes(&mut self, world: &World) -> Vec<Step> {
+        let mut steps = Vec::new();
+        let clients: Vec<(ClientId, ServerId)> = self.final_writers(world).collect();
+        for (id, sid) in clients {
+            let client = world.client(id);
+            if client.is_none_or(Client::needs_session) {
+                let timeout_ms = self.timeout_ms(world);
+                let op = ClientOp::Connect { servers: vec![sid], timeout_ms, read_only: false };
+                steps.push(Step::Act { client: id, op: Arc::new(op) });
+            }
+            if client.is_none_or(|client| client.pending() == 0 && !has_written(client)) {
+                let op = ClientOp::Request(self.create_permanent_znode());
+                steps.push(Step::Act { client: id, op: Arc::new(op) });
+            }
+        }
+        steps
+    }
+
+    /// Returns true if a final write has succeeded through every server.
+    pub(super) fn final_writes_done(&self, world: &World) -> bool {
+        self.final_writers(world).all(|(id, _)| world.client(id).is_some_and(has_written))
+    }
+
+    fn timeout_ms(&self, world: &World) -> u32 {
+        world.config().timing.tick_time_ms * self.timeout_ticks
+    }
+
+    fn connect(&self, prng: &mut Prng, world: &World, client: ClientId) -> Step {
+        let mut servers = self.servers.clone();
+        let turn = prng.below(servers.len() as u64) as usize;
+        servers.rotate_left(turn);
+        let timeout_ms = self.timeout_ms(world);
+        let read_only = world.config().timing.sessions.read_only_mode && prng.below(2) == 0;
+        let op = ClientOp::Connect { servers, timeout_ms, read_only };
+        Step::Act { client, op: Arc::new(op) }
+    }
+
+    fn request(&mut self, prng: &mut Prng, world: &World) -> Request {
+        if world.config().timing.reconfig && prng.below(RECONFIG_ONE_IN) == 0 {
+            return self.reconfig(prng);
+        }
+        let shared = path(&format!("/shared-{}", prng.below(SHARED_ZNODES)));
+        let watch = prng.below(2) == 0;
+        let version = if prng.below(3) == 0 { prng.below(5) as i32 } else { -1 };
+        let value = Bytes::from(prng.below(1000).to_string());
+        match prng.below(13) {
+            0..=2 => self.create_permanent_znode(),
+            3 => create(shared, value, CreateMode::Persistent),
+            4 => {
+                let name = self.name();
+                create(path(&format!("/e-{name}")), value, CreateMode::Ephemeral)
+            }
+            5 => {
+                let name = ["/seq-", "/lock-"][prng.below(2) as usize];
+                create(path(name), value, CreateMode::PersistentSequential)
+            }
+            6 => Request::SetData(SetDataRequest { path: shared, data: Some(value), version }),
+            7 => Request::Delete(DeleteRequest { path: shared, version }),
+            8 => Request::Multi(vec![
+                MultiOp::Check(CheckVersionRequest { path: shared.clone(), version }),
+                MultiOp::SetData(SetDataRequest { path: shared, data: Some(value), version: -1 }),
+            ]),
+            9 => Request::GetData { path: shared, watch },
+            10 => Request::Exists { path: shared, watch },
+            11 => Request::GetChildren2 { path: path("/"), watch },
+            _ => Request::Sync { path: shared },
+        }
+    }
+
+    /// Generates a reconfig that adds a voter or observer, removes a server, or replaces the
+    /// membership with all servers but one.
+    fn reconfig(&self, prng: &mut Prng) -> Request {
+        let one = self.servers[prng.below(self.servers.len() as u64) as usize];
+        let others = || self.servers.iter().copied().filter(|sid| *sid != one).collect();
+        let mut reconfig = Reconfig::default();
+        match prng.below(6) {
+            0 | 1 => reconfig.joining = vec![one],
+            2 => reconfig.observing = vec![one],
+            3 | 4 => reconfig.leaving = vec![one],
+            _ => reconfig = Reconfig { anew: true, joining: others(), ..reconfig },
+        }
+        reconfig.request()
+    }
+
+    fn create_permanent_znode(&mut self) -> Request {
+        let name = self.name();
+        create(
+            path(&format!("{PERMANENT_PREFIX}{name}")),
+            Bytes::from_static(b"kept"),
+            CreateMode::Persistent,
+        )
+    }
+
+    fn name(&mut self) -> u64 {
+        self.next_name += 1;
+        self.next_name
+    }
+}
+
+fn has_written(client: &Client) -> bool {
+    client.history().iter().any(|call| created_path(call).is_some())
+}
+
+/// Checks that every acknowledged create of a never-deleted znode is visible on every server.
+///
+/// # Errors
+/// Returns the first missing znode.
+pub(super) fn check_no_lost_writes(world: &World) -> Result<(), Failure> {
+    let calls = world.clients().flat_map(|(_, client)| client.history());
+    let made: SortedSet<&Path> = calls.filter_map(created_path).collect();
+    for path in made.into_iter().filter(|path| path.starts_with(PERMANENT_PREFIX)) {
+        for (server, node) in targets::members(world) {
+            let tree = node.process().map(|process| &process.database().tree);
+            if tree.and_then(|tree| tree.get(path)).is_none() {
+                return Err(Failure::Lost { server, path: path.to_string() });
+            }
+        }
+    }
+    Ok(())
+}
+
+/// Returns the path that a successful create call created.
+fn created_path(call: &Call) -> Option<&Path> {
+    match &call.returned.as_ref()?.1.result {
+        Ok(Response::Create { path } | Response::Create2 { path, .. }) => Some(path),
+        _ => None,
+    }
+}
+
+fn create(path: Path, data: Bytes, mode: CreateMode) -> Request {
+    let anyone = Id { scheme: "world".into(), id: "anyone".into() };
+    let acl = vec![Acl { perms: 31, id: anyone }];
+    Request::Create(CreateRequest { path, data: Some(data), acl, flags: mode.to_wire() })
+}
+
+fn path(text: &str) -> Path {
+    Path::from(text)
+}

@@ -1,0 +1,630 @@
+//! The shadow state of all servers, which all invariants read. It is updated in O(1) per step.
+//!
+//! Writes are recorded when a server issues them, and become durable when the simulated disk
+//! completes them. This module only tracks state; the checks are in the other modules.
+
+use std::collections::VecDeque;
+use std::hash::{Hash, Hasher};
+
+use zablab_core::config::{ElectionAlg, Ensemble, Membership};
+use zablab_core::quorum::Quorums;
+use zablab_core::sorted::SortedMap;
+use zablab_core::storage::{Recovered, Write};
+use zablab_core::trace::{Event, Role};
+use zablab_core::types::{Epoch, Epochs, ServerId, WriteSeq, Zxid};
+use zablab_core::wire::quorum::PacketKind;
+
+use super::histories::{History, HistoryTree, LogConflict, hash_record};
+use super::oracle;
+
+/// The protocol-level contents of a disk.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+pub(super) struct DurableState {
+    /// The acceptedEpoch and currentEpoch.
+    pub(super) epochs: Epochs,
+    /// The history stored in the snapshot and the log.
+    pub(super) history: History,
+}
+
+/// One leadership term: a period in which one server was LEADING.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Hash)]
+pub(super) struct LeaderTerm {
+    /// The leader.
+    pub(super) server: ServerId,
+    /// The index of the term on that server, counted across restarts.
+    pub(super) number: u32,
+}
+
+/// The shadow state of a leader.
+#[derive(Clone, Debug, Hash)]
+pub(super) struct LeaderShadow {
+    /// The current leadership term.
+    pub(super) term: LeaderTerm,
+    /// The epoch, once the leader has chosen one.
+    pub(super) epoch: Option<Epoch>,
+    /// The last zxid that each server has acknowledged.
+    pub(super) acked: SortedMap<ServerId, Zxid>,
+}
+
+/// The shadow state of a learner.
+#[derive(Clone, Copy, Debug, Hash)]
+pub(super) struct LearnerShadow {
+    /// The learner's leader.
+    pub(super) leader: ServerId,
+    /// The epoch from the leader's LEADERINFO.
+    pub(super) epoch: Epoch,
+    /// True if the epoch exceeded the learner's acceptedEpoch, which makes its ACKEPOCH a promise.
+    pub(super) promising: bool,
+}
+
+/// The shadow state of one server.
+#[derive(Clone, Debug, Default)]
+pub(super) struct ServerShadow {
+    /// True if recovery must match the recorded writes. False before the first start, and after the
+    /// disk was tampered with.
+    pub(super) known: bool,
+    /// The number of leadership terms so far.
+    term_count: u32,
+    /// The state that survives any crash.
+    pub(super) durable: DurableState,
+    /// The disk state after each write that is issued but not yet durable.
+    pending: VecDeque<(WriteSeq, DurableState)>,
+    /// The history on the disk when it was wiped. Losing it is not a protocol violation.
+    pub(super) wiped: History,
+    /// The highest epoch that the server ever promised durably, even if its disk was lost since.
+    pub(super) promised: Epoch,
+    /// True while the server is STANDALONE.
+    standalone: bool,
+    /// Set while the server is the leader.
+    pub(super) leading: Option<LeaderShadow>,
+    /// Set once the server has received LEADERINFO from its current leader.
+    pub(super) following: Option<LearnerShadow>,
+    /// True during synchronization, when transactions enter the tree as they become durable.
+    catching_up: bool,
+    /// The leader that the server last followed, whose history its currentEpoch may refer to.
+    /// Survives crashes, and is cleared when the server becomes leader.
+    pub(super) adopting: Option<LearnerShadow>,
+    /// The transactions applied to the data tree.
+    pub(super) tree: History,
+    /// The delivered transactions (`del_i`), which clients may have seen.
+    pub(super) delivered: History,
+    /// True from establishment (UPTODATE for a learner) until the role ends.
+    pub(super) serving: bool,
+    /// The quorums of the server's active and proposed configurations. `None` while it uses the
+    /// initial configuration.
+    quorums: Option<Quorums>,
+    /// The version and quorums of the active configuration, if reconfiguration is enabled.
+    config: (u64, Quorums),
+    /// The version and quorums of a proposed configuration that the server has seen.
+    next: Option<(u64, Quorums)>,
+}
+
+impl ServerShadow {
+    /// Returns the disk state once all issued writes are durable, which is what a reload would
+    /// find.
+    pub(super) fn issued(&self) -> DurableState {
+        self.pending.back().map_or(self.durable, |(_, disk)| *disk)
+    }
+
+    /// Returns true if the server decides commits itself, as a leader or standalone server.
+    pub(super) fn decides_commits(&self) -> bool {
+        self.leading.is_some() || self.standalone
+    }
+
+    fn leave_role(&mut self) {
+        self.standalone = false;
+        self.leading = None;
+        self.following = None;
+        self.catching_up = false;
+        self.serving = false;
+    }
+}
+
+/// A change to a disk that has become durable.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct DurableChange {
+    /// The disk state before the change.
+    pub(super) before: DurableState,
+    /// The disk state after the change.
+    pub(super) after: DurableState,
+}
+
+/// The shadow state of all servers, and the committed order.
+#[derive(Clone, Debug)]
+pub(super) struct ShadowState {
+    /// The leader election algorithm.
+    pub(super) election: ElectionAlg,
+    /// The quorums of the latest configuration that is active on any server. With differing static
+    /// files, those of the last leader.
+    pub(super) quorums: Quorums,
+    initial_quorums: Quorums,
+    /// The version of the latest active configuration.
+    active_config: u64,
+    /// True once any server has started with a static configuration other than the initial one.
+    pub(super) files_differ: bool,
+    /// Every configuration that was proposed, by version.
+    configs: SortedMap<u64, Quorums>,
+    /// All histories that any log has ever held.
+    pub(super) histories: HistoryTree,
+    /// The committed order (`C`, also `G`). Index n holds its first n transactions.
+    committed: Vec<History>,
+    /// Every server that was ever started.
+    servers: SortedMap<ServerId, ServerShadow>,
+    /// The history with which a leader began an epoch (`I_e`).
+    initial: SortedMap<(ServerId, Epoch), History>,
+}
+
+impl ShadowState {
+    /// Creates the state before any server has started.
+    pub(super) fn new(quorums: Quorums) -> Self {
+        ShadowState {
+            election: ElectionAlg::Fast,
+            initial_quorums: quorums.clone(),
+            quorums,
+            active_config: 0,
+            files_differ: false,
+            configs: SortedMap::new(),
+            histories: HistoryTree::new(),
+            committed: vec![History::EMPTY],
+            servers: SortedMap::new(),
+            initial: SortedMap::new(),
+        }
+    }
+
+    /// Feeds the state to a hasher. Histories are hashed by content, not by index.
+    pub(super) fn hash<H: Hasher>(&self, hasher: &mut H) {
+        let ShadowState { histories, servers, initial, active_config, .. } = self;
+        active_config.hash(hasher);
+        let digest = |history: History| histories.digest(history);
+        (histories.digest_of_all(), digest(self.committed())).hash(hasher);
+        for (id, server) in servers {
+            let ServerShadow {
+                known,
+                term_count,
+                standalone,
+                serving,
+                leading,
+                following,
+                adopting,
+                ..
+            } = server;
+            (id, known, term_count, standalone, serving, leading, following, adopting).hash(hasher);
+            (&server.config, &server.quorums).hash(hasher);
+            let ServerShadow { durable, pending, wiped, tree, delivered, promised, .. } = server;
+            (durable.epochs, digest(durable.history), promised).hash(hasher);
+            for (ticket, disk) in pending {
+                (ticket, disk.epochs, digest(disk.history)).hash(hasher);
+            }
+            (digest(*wiped), digest(*tree), digest(*delivered)).hash(hasher);
+        }
+        for (of, history) in initial {
+            (of, digest(*history)).hash(hasher);
+        }
+    }
+
+    /// Returns true if the distinct `servers` are a quorum of the active configuration.
+    pub(super) fn is_quorum(&self, servers: impl Iterator<Item = ServerId> + Clone) -> bool {
+        oracle::is_quorum(&self.quorums, servers)
+    }
+
+    /// Returns the quorums that a server uses: those of its active configuration, joined with the
+    /// proposed one if it has seen one.
+    pub(super) fn quorums_of(&self, server: ServerId) -> &Quorums {
+        let own = self.servers.get(&server).and_then(|server| server.quorums.as_ref());
+        let given = if self.files_differ { &self.initial_quorums } else { &self.quorums };
+        own.unwrap_or(given)
+    }
+
+    /// Returns true if the distinct `servers` are a quorum for `server`.
+    pub(super) fn is_quorum_of(
+        &self,
+        server: ServerId,
+        servers: impl Iterator<Item = ServerId> + Clone,
+    ) -> bool {
+        oracle::is_quorum(self.quorums_of(server), servers)
+    }
+
+    /// Returns true if the servers in `up` are a quorum of the active configuration and of each of
+    /// their own. While files differ, the configurations of stopped servers count too, because the
+    /// last leader may have used one of them.
+    pub(super) fn can_lead(&self, up: impl Iterator<Item = ServerId> + Clone) -> bool {
+        let suits = |id: ServerId| self.is_quorum_of(id, up.clone());
+        let others = self.servers.keys().copied().filter(|_| self.files_differ);
+        self.is_quorum(up.clone()) && up.clone().chain(others).all(suits)
+    }
+
+    /// Records the configurations that a server starts with. `may_change` is true if
+    /// reconfiguration is enabled.
+    pub(super) fn on_config(&mut self, id: ServerId, membership: &Membership, may_change: bool) {
+        let Membership { ensemble, next, .. } = membership;
+        let own = ensemble.as_ref().map(Ensemble::quorums).unwrap_or_default();
+        if !may_change {
+            let is_other = own != self.initial_quorums;
+            self.files_differ |= is_other;
+            self.server_mut(id).quorums = Some(own).filter(|_| is_other);
+            return;
+        }
+        let version = ensemble.as_ref().map_or(0, |ensemble| ensemble.version);
+        let server = self.server_mut(id);
+        server.quorums = Some(membership.quorums());
+        server.config = (version, own);
+        server.next = next.as_ref().map(|next| (next.version, next.quorums()));
+        self.record_configs(ensemble.iter().chain(next));
+    }
+
+    /// Records the quorums of each configuration version. Version 0 is skipped, because it is
+    /// written by the operator and can differ between servers.
+    fn record_configs<'a>(&mut self, configs: impl Iterator<Item = &'a Ensemble>) {
+        let agreed = configs.filter(|config| config.version > 0);
+        self.configs.extend(agreed.map(|config| (config.version, config.quorums())));
+    }
+
+    /// Records that a server has seen or activated a configuration.
+    fn apply_config(&mut self, id: ServerId, version: u64, is_active: bool) {
+        let Some(quorums) = self.configs.get(&version).cloned() else { return };
+        if is_active && version > self.active_config {
+            self.active_config = version;
+            self.quorums = quorums.clone();
+        }
+        let server = self.server_mut(id);
+        match is_active {
+            true => server.config = (version, quorums),
+            false => server.next = Some((version, quorums)),
+        }
+        let (current, active_config) = &server.config;
+        server.next = server.next.take().filter(|(next, _)| next > current);
+        let next = server.next.as_ref().map(|(_, quorums)| quorums.clone());
+        server.quorums = Some(match next {
+            Some(next) => active_config.clone().with_next(next),
+            None => active_config.clone(),
+        });
+    }
+
+    /// Returns a server's shadow state. The hooks ensure that every server has an entry.
+    pub(super) fn server(&self, server: ServerId) -> &ServerShadow {
+        self.servers.get(&server).expect("the first hook registers the server")
+    }
+
+    /// Iterates over the shadow states of all servers.
+    pub(super) fn servers(&self) -> impl Iterator<Item = (ServerId, &ServerShadow)> + Clone {
+        self.servers.iter().map(|(id, server)| (*id, server))
+    }
+
+    /// Returns the whole committed order.
+    pub(super) fn committed(&self) -> History {
+        *self.committed.last().expect("the committed order contains the empty history")
+    }
+
+    /// Returns true if `history` is a prefix of the committed order.
+    pub(super) fn is_committed(&self, history: History) -> bool {
+        self.committed.get(self.histories.len(history)) == Some(&history)
+    }
+
+    /// Returns true if the server was ever started.
+    pub(super) fn has_server(&self, server: ServerId) -> bool {
+        self.servers.contains_key(&server)
+    }
+
+    /// Returns the number of committed transactions.
+    pub(super) fn committed_len(&self) -> usize {
+        self.committed.len() - 1
+    }
+
+    /// Returns the transactions committed in epochs before `epoch`.
+    pub(super) fn committed_before(&self, epoch: Epoch) -> History {
+        self.histories.truncate(self.committed(), Zxid::new(epoch, 0))
+    }
+
+    /// Returns the longest committed prefix of a history.
+    pub(super) fn committed_prefix(&self, history: History) -> History {
+        self.histories.longest_prefix(history, |beginning| self.is_committed(beginning))
+    }
+
+    /// Returns the history with which `leader` began `epoch`, if it did.
+    pub(super) fn initial(&self, leader: ServerId, epoch: Epoch) -> Option<History> {
+        self.initial.get(&(leader, epoch)).copied()
+    }
+
+    /// Returns the prefix of a server's log that ends with `zxid`. Observers may apply transactions
+    /// without logging them, so this falls back to the first log that contained `zxid`.
+    pub(super) fn logged(&self, server: ServerId, zxid: Zxid) -> Option<History> {
+        let own = self.histories.up_to(self.server(server).issued().history, zxid);
+        own.or_else(|| self.histories.first_with(zxid))
+    }
+
+    /// Returns the predecessor of `zxid` in a server's history, or `None` if it is unknown.
+    pub(super) fn predecessor(&self, server: ServerId, zxid: Zxid) -> Option<Zxid> {
+        let history = self.logged(server, zxid)?;
+        let known = !self.histories.has_unknown_predecessor(history);
+        known.then(|| self.histories.last(self.histories.parent(history)))
+    }
+
+    /// Returns true while the server is serving clients.
+    pub(super) fn is_serving(&self, server: ServerId) -> bool {
+        self.server(server).serving
+    }
+
+    /// Creates an entry for the server if it has none.
+    pub(super) fn register(&mut self, server: ServerId) {
+        self.servers.entry(server).or_default();
+    }
+
+    fn server_mut(&mut self, server: ServerId) -> &mut ServerShadow {
+        self.servers.entry(server).or_default()
+    }
+
+    /// Records a server start. Returns false if no crash could have produced the recovered state.
+    pub(super) fn start(&mut self, id: ServerId, recovered: &Recovered) -> bool {
+        let histories = &mut self.histories;
+        let server = self.servers.entry(id).or_default();
+        let last = recovered.database.last_zxid;
+        let possible = server.pending.iter().map(|(_, disk)| *disk).rev();
+        let found = possible.chain([server.durable]).map(epoch_repair(last)).find(|disk| {
+            disk.epochs == recovered.epochs
+                && histories.last(disk.history) == last
+                && histories.ends_with(disk.history, &recovered.recent)
+        });
+        let disk = found.unwrap_or_else(|| DurableState {
+            epochs: recovered.epochs,
+            history: histories.for_recovered_disk(last, recovered.oldest, &recovered.recent),
+        });
+        let explained = found.is_some() || !server.known;
+        server.known = true;
+        server.promised = server.promised.max(disk.epochs.accepted);
+        server.durable = disk;
+        server.pending.clear();
+        server.tree = disk.history;
+        explained
+    }
+
+    /// Records a reload by a running server. Returns false if it differs from the durable state.
+    pub(super) fn reload(&mut self, id: ServerId, recovered: &Recovered) -> bool {
+        let server = self.servers.entry(id).or_default();
+        let disk = server.durable;
+        server.tree = disk.history;
+        epoch_repair(recovered.database.last_zxid)(disk).epochs == recovered.epochs
+            && self.histories.last(disk.history) == recovered.database.last_zxid
+            && self.histories.ends_with(disk.history, &recovered.recent)
+    }
+
+    /// Records an issued write. Returns the conflict if an appended record disagrees with another
+    /// log.
+    pub(super) fn issue(
+        &mut self,
+        id: ServerId,
+        ticket: WriteSeq,
+        write: &Write,
+    ) -> Option<LogConflict> {
+        let server = self.servers.entry(id).or_default();
+        let mut disk = server.issued();
+        let mut conflict = None;
+        match write {
+            Write::Append { zxid, record } => {
+                (disk.history, conflict) =
+                    self.histories.append(disk.history, *zxid, hash_record(record));
+            }
+            Write::Truncate { after } => {
+                disk.history = self.histories.truncate(disk.history, *after)
+            }
+            Write::SetAcceptedEpoch(epoch) => disk.epochs.accepted = *epoch,
+            Write::SetCurrentEpoch(epoch, _) => disk.epochs.current = *epoch,
+            Write::InstallSnapshot { state } if server.leading.is_some() => {
+                disk.history = self.histories.jump(disk.history, state.last_zxid);
+            }
+            Write::InstallSnapshot { state } => {
+                disk.history = self.histories.for_snapshot(state.last_zxid);
+            }
+            Write::SetNextConfig(_) | Write::SetConfig(_) => {}
+        }
+        server.pending.push_back((ticket, disk));
+        let config = match write {
+            Write::SetNextConfig(config) => config.as_ref(),
+            Write::SetConfig(active_config) => Some(&active_config.ensemble),
+            _ => None,
+        };
+        self.record_configs(config.into_iter());
+        conflict
+    }
+
+    /// Marks the next pending write up to `through` as durable. Returns `None` if there is none.
+    pub(super) fn next_durable(
+        &mut self,
+        id: ServerId,
+        through: WriteSeq,
+    ) -> Option<DurableChange> {
+        let server = self.server_mut(id);
+        let (ticket, after) = *server.pending.front()?;
+        if ticket > through {
+            return None;
+        }
+        server.pending.pop_front();
+        server.promised = server.promised.max(after.epochs.accepted);
+        let before = std::mem::replace(&mut server.durable, after);
+        Some(DurableChange { before, after })
+    }
+
+    /// Discards the pending writes up to `through`, which the disk has lost.
+    pub(super) fn fail(&mut self, id: ServerId, through: WriteSeq) {
+        self.server_mut(id).pending.retain(|(ticket, _)| *ticket > through);
+    }
+
+    /// Records a crash. The next start reveals which pending writes survived.
+    pub(super) fn crash(&mut self, id: ServerId) {
+        self.server_mut(id).leave_role();
+    }
+
+    /// Records that a stopped server's disk was wiped.
+    pub(super) fn wipe(&mut self, id: ServerId) {
+        let votes = self.quorums.is_voter(id);
+        let server = self.server_mut(id);
+        server.wiped = server.durable.history;
+        server.durable = DurableState::default();
+        server.pending.clear();
+        // No quorum depends on the promise of a non-voter.
+        if !votes {
+            server.promised = Epoch(0);
+        }
+    }
+
+    /// Records that durable data was corrupted, so recovery may find only part of it.
+    pub(super) fn damage(&mut self, id: ServerId) {
+        let server = self.server_mut(id);
+        server.wiped = server.durable.history;
+        server.known = false;
+    }
+
+    /// Records that a stopped server's disk was replaced.
+    pub(super) fn replace(&mut self, id: ServerId) {
+        self.wipe(id);
+        self.server_mut(id).known = false;
+    }
+
+    /// Updates the shadow state from an event, after the event has been checked.
+    pub(super) fn on_event(&mut self, id: ServerId, event: &Event) {
+        match event {
+            Event::RoleChanged { role, .. } => self.role_changed(id, *role),
+            Event::RoleLeft { .. } | Event::Halted { .. } => self.server_mut(id).leave_role(),
+            // Between roles the whole log is applied to the tree, even without an election.
+            Event::LeaderDesignated { .. } => {
+                let server = self.server_mut(id);
+                server.tree = server.issued().history;
+            }
+            Event::ConfigSeen { version } => self.apply_config(id, version.0, false),
+            Event::ConfigActivated { version } => self.apply_config(id, version.0, true),
+            Event::EpochProposed { epoch } => {
+                let history = self.server(id).issued().history;
+                self.initial.insert((id, *epoch), history);
+                if let Some(leading) = &mut self.server_mut(id).leading {
+                    leading.epoch = Some(*epoch);
+                }
+            }
+            Event::HistoryAdopted { epoch, .. } if self.server(id).leading.is_some() => {
+                let history = self.server(id).issued().history;
+                self.initial.insert((id, *epoch), history);
+                self.server_mut(id).tree = history;
+            }
+            Event::Established { epoch } => {
+                if let Some(history) = self.initial(id, *epoch) {
+                    self.commit_all(history);
+                }
+                if self.files_differ {
+                    self.quorums = self.quorums_of(id).clone();
+                }
+                self.start_serving(id);
+            }
+            Event::PacketReceived { from, kind: PacketKind::LeaderInfo, zxid } => {
+                let server = self.server_mut(id);
+                let epoch = zxid.epoch();
+                // Compare with the durable epoch, because this step may already have issued the
+                // promise.
+                let promising = epoch > server.durable.epochs.accepted;
+                server.following = Some(LearnerShadow { leader: *from, epoch, promising });
+                server.adopting = server.following;
+                server.catching_up = true;
+            }
+            Event::HistoryAdopted { .. } => self.server_mut(id).catching_up = false,
+            Event::Synced { last_logged, .. } if self.server(id).catching_up => {
+                if let Some(history) = self.logged(id, *last_logged) {
+                    self.server_mut(id).tree = history;
+                }
+            }
+            Event::PacketReceived { kind: PacketKind::UpToDate, .. } => self.start_serving(id),
+            Event::Acked { zxid, by } => {
+                if let Some(leading) = &mut self.server_mut(id).leading {
+                    let last = leading.acked.entry(*by).or_default();
+                    *last = (*last).max(*zxid);
+                }
+            }
+            Event::Committed { zxid } => self.commit(id, *zxid),
+            Event::Applied { zxid, .. } => {
+                if let Some(history) = self.logged(id, *zxid) {
+                    // The quorum of a standalone server is its own disk.
+                    let ServerShadow { standalone, durable, .. } = self.server(id);
+                    if *standalone && self.histories.is_prefix(history, durable.history) {
+                        self.commit(id, *zxid);
+                    }
+                    let server = self.server_mut(id);
+                    server.tree = history;
+                    if server.serving {
+                        server.delivered = history;
+                    }
+                }
+            }
+            Event::Truncated { after } => {
+                let tree = self.histories.truncate(self.server(id).tree, *after);
+                self.server_mut(id).tree = tree;
+            }
+            Event::SnapshotInstalled { zxid } => {
+                let tree = self.histories.for_snapshot(*zxid);
+                self.server_mut(id).tree = tree;
+            }
+            _ => {}
+        }
+    }
+
+    fn role_changed(&mut self, id: ServerId, role: Role) {
+        let server = self.server_mut(id);
+        server.leave_role();
+        match role {
+            Role::Leading => {
+                server.term_count += 1;
+                let term = LeaderTerm { server: id, number: server.term_count };
+                server.leading = Some(LeaderShadow { term, epoch: None, acked: SortedMap::new() });
+                // The server now writes its own epochs, which are unrelated to its former leader's.
+                server.adopting = None;
+            }
+            Role::Standalone => {
+                server.standalone = true;
+                let history = server.durable.history;
+                self.commit_all(history);
+                self.start_serving(id);
+            }
+            // Between roles the whole log is applied to the tree (ZOOKEEPER-2845).
+            Role::Looking => server.tree = server.issued().history,
+            Role::Settling | Role::Following | Role::Observing | Role::Halted => {}
+        }
+    }
+
+    fn start_serving(&mut self, id: ServerId) {
+        let server = self.server_mut(id);
+        server.serving = true;
+        server.delivered = server.tree;
+    }
+
+    /// Extends the committed order if a leader commits its next transaction. Commits on learners
+    /// only repeat the leader's decision and are ignored.
+    fn commit(&mut self, id: ServerId, zxid: Zxid) {
+        if !self.server(id).decides_commits() {
+            return;
+        }
+        let Some(history) = self.logged(id, zxid) else {
+            return;
+        };
+        if self.histories.parent(history) == self.committed() && history != History::EMPTY {
+            self.committed.push(history);
+        }
+    }
+
+    /// Commits the whole history of a newly established leader, if it extends the committed order.
+    fn commit_all(&mut self, history: History) {
+        if !self.histories.is_prefix(self.committed(), history) {
+            return;
+        }
+        let mut rest = Vec::new();
+        let mut at = history;
+        while at != self.committed() {
+            rest.push(at);
+            at = self.histories.parent(at);
+        }
+        self.committed.extend(rest.into_iter().rev());
+    }
+}
+
+/// Returns a function that applies recovery's epoch repair. A crash between adopting a history and
+/// writing currentEpoch leaves currentEpoch too low, and recovery raises it to the history's epoch.
+fn epoch_repair(last: Zxid) -> impl Fn(DurableState) -> DurableState {
+    move |mut disk| {
+        disk.epochs.current = disk.epochs.current.max(last.epoch().min(disk.epochs.accepted));
+        disk
+    }
+}

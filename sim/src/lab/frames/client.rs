@@ -1,0 +1,110 @@
+//! Builds the frame of a client.
+
+use zablab_core::client::{SessionState, WatchKind};
+use zablab_core::process::Process;
+use zablab_core::types::{Path, ServerId, SessionId};
+use zablab_core::wire::client::Response;
+
+use super::COMPLETED_CALLS_MAX;
+use super::frame::{CallFrame, ClaimFrame, ClientFrame, ClientState, WatchFrame, WatchType};
+use super::message_decoder::{error_name, op_name};
+use super::znodes;
+use crate::client::{Call, Client, RecipeClaim};
+use crate::ids::{ClientId, Host};
+use crate::script::actions::{ClientNames, client_name};
+use crate::world::World;
+
+/// Builds a client's frame. A client that has not performed any operation is shown as disconnected.
+pub(super) fn client_frame(world: &World, id: ClientId, names: &ClientNames) -> ClientFrame {
+    let blank = ClientFrame {
+        host: Host::Client(id),
+        name: client_name(id, names),
+        state: ClientState::Disconnected,
+        paused: world.net().is_paused(Host::Client(id)),
+        read_only: false,
+        server: None,
+        session: None,
+        pending: Vec::new(),
+        done: Vec::new(),
+        claims: Vec::new(),
+        watches: Vec::new(),
+    };
+    let Some(client) = world.client(id) else { return blank };
+    let view = client.session().map(Process::view);
+    let session = view.as_ref().map(|view| view.session);
+    let watches = view.into_iter().flat_map(|view| view.watches);
+    let watch = |watch: zablab_core::client::WatchView| WatchFrame {
+        path: watch.path.to_string(),
+        kind: match watch.kind {
+            WatchKind::Data => WatchType::Data,
+            WatchKind::Exist => WatchType::Exists,
+            WatchKind::Child => WatchType::Child,
+            WatchKind::Persistent => WatchType::Persistent,
+            WatchKind::Recursive => WatchType::Recursive,
+        },
+    };
+    ClientFrame {
+        state: match client.state() {
+            None | Some(SessionState::Connecting) => ClientState::Disconnected,
+            Some(SessionState::Connected { .. } | SessionState::ConnectedReadOnly { .. }) => {
+                ClientState::Connected
+            }
+            Some(SessionState::Expired) => ClientState::Expired,
+            Some(SessionState::Closed | SessionState::AuthFailed) => ClientState::Closed,
+        },
+        read_only: matches!(client.state(), Some(SessionState::ConnectedReadOnly { .. })),
+        server: server(world, id),
+        session: session.filter(|session| *session != SessionId(0)),
+        pending: client.pending_calls().map(call).collect(),
+        done: recent_calls(client),
+        claims: client.claims().map(claim).collect(),
+        watches: watches.map(watch).collect(),
+        ..blank
+    }
+}
+
+/// Returns the server that the client is connected or connecting to.
+fn server(world: &World, id: ClientId) -> Option<ServerId> {
+    let host = Host::Client(id);
+    let newest = world.net().conns_of(host).into_iter().next_back()?;
+    let lane = world.net().incoming_half(host, newest)?;
+    match world.net().link(lane.link)?.acceptor.host {
+        Host::Server(sid) => Some(sid),
+        Host::Client(_) => None,
+    }
+}
+
+fn claim((path, RecipeClaim { verb, held }): (&Path, RecipeClaim)) -> ClaimFrame {
+    ClaimFrame { verb: verb.name(), path: path.to_string(), held }
+}
+
+fn recent_calls(client: &Client) -> Vec<CallFrame> {
+    let ended = client.history().iter().rev().filter(|call| call.returned.is_some());
+    let mut newest: Vec<CallFrame> = ended.take(COMPLETED_CALLS_MAX).map(call).collect();
+    newest.reverse();
+    newest
+}
+
+fn call(call: &Call) -> CallFrame {
+    let outcome = call.returned.as_ref().map(|(_, outcome)| outcome);
+    CallFrame {
+        call: call.id.0.to_string(),
+        op: op_name(call.request.op().to_wire()),
+        path: call.request.path().map(|path| path.to_string()),
+        result: outcome.map(|outcome| error_name(outcome.code())),
+        zxid: outcome.and_then(|outcome| outcome.zxid),
+        found: outcome.and_then(|outcome| read_result_text(outcome.result.as_ref().ok()?)),
+    }
+}
+
+fn read_result_text(response: &Response) -> Option<String> {
+    match response {
+        Response::Data { data, .. } => data.as_deref().map(znodes::display_text),
+        Response::Children(names) | Response::Children2 { children: names, .. } => {
+            let mut names: Vec<&str> = names.iter().map(|name| &**name).collect();
+            names.sort_unstable();
+            Some(znodes::display_text(names.join(" ").as_bytes()))
+        }
+        _ => None,
+    }
+}

@@ -1,0 +1,141 @@
+//! Summarizes the active faults and the ensemble's fault tolerance.
+
+use serde::Serialize;
+use zablab_core::config::ElectionAlg;
+use zablab_core::policy::InjectedBugs;
+use zablab_core::quorum::Quorums;
+use zablab_core::types::ServerId;
+
+use crate::ids::Host;
+use crate::step::Step;
+use crate::world::World;
+
+/// The active faults and their effect on the quorum.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
+pub struct FaultsFrame {
+    /// The voting servers, or the acceptors in Paxos.
+    pub voters: Vec<ServerId>,
+    /// The voters that are down, paused, or unreachable from the best-connected server.
+    pub away: Vec<ServerId>,
+    /// The number of voter failures that the ensemble always tolerates.
+    pub tolerated: u32,
+    /// Whether the available voters form a quorum.
+    pub quorum: bool,
+    /// Whether more random faults are scheduled.
+    pub trouble: bool,
+    /// Whether votes or Paxos messages are sent as datagrams.
+    pub datagrams: bool,
+    /// The other active faults. Blocked links and held messages are listed in the frame itself.
+    #[cfg_attr(feature = "ts", ts(inline))]
+    pub lasting: Vec<ActiveFault>,
+}
+
+/// An active fault on a host or on one direction of a link.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
+pub struct ActiveFault {
+    /// The name of the fault in the action table.
+    pub act: &'static str,
+    /// The affected host, or the sender for a link fault.
+    pub host: Host,
+    /// The receiver, for a link fault.
+    pub to: Option<Host>,
+    /// The fault's numeric parameter, if it has one. Times are in microseconds.
+    pub value: i64,
+    /// The parameter's value without the fault.
+    pub usual: i64,
+}
+
+/// Updates `shown` after a step. Returns the new value if it changed.
+pub(super) fn update(world: &World, step: &Step, shown: &mut FaultsFrame) -> Option<FaultsFrame> {
+    let has_stopped = |host: &Host| matches!(host, Host::Server(sid) if !is_running(world, *sid));
+    let may_differ = matches!(step, Step::Fault(_) | Step::Planned)
+        || !world.checker().quorums().voters().eq(shown.voters.iter().copied())
+        || world.changed_hosts().iter().any(has_stopped)
+        || shown.trouble != world.has_pending_chaos();
+    let now = may_differ.then(|| faults_frame(world)).filter(|now| now != shown)?;
+    shown.clone_from(&now);
+    Some(now)
+}
+
+pub(super) fn faults_frame(world: &World) -> FaultsFrame {
+    let is_paxos = world.config().acceptors().next().is_some();
+    let acceptors = is_paxos.then(|| Quorums::majority(world.config().acceptors()));
+    let quorums = acceptors.as_ref().unwrap_or(world.checker().quorums());
+    let voters: Vec<ServerId> = quorums.voters().collect();
+    // Voter sets are bit masks. There are at most nine voters.
+    let members = |set: u32| {
+        (0..).zip(&voters).filter(move |(bit, _)| set >> bit & 1 == 1).map(|(_, sid)| *sid)
+    };
+    let is_fatal = |set: u32| !quorums.is_quorum(&InjectedBugs::CORRECT, members(!set));
+    let all = (1 << voters.len()) - 1;
+    let mut away: u32 = all;
+    for (sid, given) in &world.config().servers {
+        let may_lead =
+            given.paxos.as_ref().map_or(voters.contains(sid), |paxos| paxos.roles.proposer);
+        let missed = (0..).zip(&voters).filter(|(_, voter)| !can_communicate(world, *sid, **voter));
+        let missed: u32 = missed.map(|(bit, _)| 1 << bit).sum();
+        if may_lead
+            && (is_fatal(missed), missed.count_ones()) <= (is_fatal(away), away.count_ones())
+        {
+            away = missed;
+        }
+    }
+    let fewest_fatal = (0..=all).filter(|set| is_fatal(*set)).map(u32::count_ones).min();
+    FaultsFrame {
+        away: members(away).collect(),
+        tolerated: fewest_fatal.unwrap_or(0).saturating_sub(1),
+        quorum: !is_fatal(away),
+        trouble: world.has_pending_chaos(),
+        datagrams: is_paxos || world.config().timing.election != ElectionAlg::Fast,
+        lasting: active_faults(world),
+        voters,
+    }
+}
+
+fn is_running(world: &World, sid: ServerId) -> bool {
+    world.node(sid).is_some_and(|node| node.is_up()) && !world.net().is_paused(Host::Server(sid))
+}
+
+/// Returns true if both servers are running and can reach each other.
+fn can_communicate(world: &World, one: ServerId, other: ServerId) -> bool {
+    let (net, a, b) = (world.net(), Host::Server(one), Host::Server(other));
+    is_running(world, one)
+        && is_running(world, other)
+        && !net.is_blocked(a, b)
+        && !net.is_blocked(b, a)
+}
+
+fn active_faults(world: &World) -> Vec<ActiveFault> {
+    let (net, timing) = (world.net(), &world.config().timing);
+    let mut all = Vec::new();
+    let mut note = |act, host, to, value: i64, usual: i64| {
+        if value != usual {
+            all.push(ActiveFault { act, host, to, value, usual });
+        }
+    };
+    for (sid, node) in world.nodes() {
+        let host = Host::Server(sid);
+        note("Pause", host, None, net.is_paused(host).into(), 0);
+        note("SlowDisk", host, None, node.sync_us as i64, timing.sync_us as i64);
+        note("FillDisk", host, None, node.disk.is_limited().into(), 0);
+        note("HoldReads", host, None, node.holds_reads.into(), 0);
+        note("CopyDisk", host, None, node.backup.is_some().into(), 0);
+        note("JumpClock", host, None, node.clock.ahead_ms(timing.wall).saturating_mul(1000), 0);
+        note("DriftClock", host, None, node.clock.ppm().into(), 0);
+    }
+    for host in world.clients().map(|(id, _)| Host::Client(id)) {
+        note("Pause", host, None, net.is_paused(host).into(), 0);
+    }
+    let usual = net.default_quality();
+    for (from, to, way) in net.quality_overrides() {
+        note("Delay", from, Some(to), way.delay_us as i64, usual.delay_us as i64);
+        note("Jitter", from, Some(to), way.jitter_us as i64, usual.jitter_us as i64);
+        note("Lossy", from, Some(to), way.loss_percent.into(), 0);
+    }
+    for (from, to) in net.duplicating_links() {
+        note("Double", from, Some(to), 1, 0);
+    }
+    all
+}

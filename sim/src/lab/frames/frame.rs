@@ -1,0 +1,624 @@
+//! The frame types. Their JSON form is declared in the web UI's `types.ts`.
+//!
+//! The sibling modules compute the values.
+
+use serde::Serialize;
+use zablab_core::paxos::{Ballot, Proposal, ReadStatus, Stage};
+use zablab_core::trace::{Phase, Role};
+use zablab_core::types::{ElectionEpoch, Epoch, Epochs, MonoTime, ServerId, SessionId, Zxid};
+use zablab_core::view::TimerKind;
+use zablab_core::wire::election::{PeerState, Vote};
+
+use super::faults::FaultsFrame;
+use super::narration_item::Narration;
+use super::znodes::TreeFrame;
+use crate::ids::{HalfConnectionId, Host};
+
+/// The changes made by one step. Frame 0 contains the full initial state.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
+pub struct Frame {
+    /// The number of steps executed, including this one.
+    pub position: u64,
+    /// Simulated time, in microseconds.
+    pub at_us: MonoTime,
+    /// The step in the syntax of docs/develop/formats.md, section 2. Null for the initial frame.
+    pub step: Option<String>,
+    /// The narration of the step, in order. May be empty.
+    pub told: Vec<Narration>,
+    /// True if the narration covers only routine events, such as heartbeats and failed attempts.
+    pub noise: bool,
+    /// The step's marker on the timeline, if any.
+    pub mark: Option<TimelineMark>,
+    /// The full state of each server that changed.
+    pub servers: Vec<ServerFrame>,
+    /// The changes to the servers' data trees.
+    pub trees: Vec<TreeFrame>,
+    /// The full state of each client that changed.
+    pub clients: Vec<ClientFrame>,
+    /// The quorums that were reached in this step.
+    pub filled: Vec<QuorumReached>,
+    /// The active faults and the fault tolerance, if they changed.
+    pub faults: Option<FaultsFrame>,
+    /// All blocked link directions, if they changed.
+    pub cuts: Option<Vec<LinkDirection>>,
+    /// The messages sent in this step.
+    pub sent: Vec<MessageFrame>,
+    /// The messages delivered or lost in this step.
+    pub ended: Vec<MessageEnd>,
+    /// All held messages, including those queued after a held one, if they changed.
+    pub held: Option<Vec<MessageId>>,
+    /// The invariant violations detected in this step.
+    pub broken: Vec<ViolationFrame>,
+    /// The synchronization modes that leaders chose for learners in this step.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "ts", ts(optional))]
+    pub syncs: Option<Vec<SyncFrame>>,
+    /// The Paxos ballots that were chosen in this step, even if no process has learned that yet.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "ts", ts(optional))]
+    pub chosen: Option<Vec<Ballot>>,
+}
+
+/// The kind of a marker on the timeline.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
+#[serde(rename_all = "lowercase")]
+#[allow(missing_docs, reason = "the variant names are protocol terms")]
+pub enum TimelineMark {
+    Elected,
+    Established,
+    Committed,
+    Crashed,
+    Started,
+    Cut,
+    Healed,
+    /// Any other fault.
+    Disturbed,
+    Watch,
+    Expired,
+    Truncated,
+    Halted,
+    Broken,
+}
+
+/// One direction of the link between two hosts.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
+pub struct LinkDirection {
+    /// The sender.
+    pub from: Host,
+    /// The receiver.
+    pub to: Host,
+}
+
+/// An invariant violation.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
+pub struct ViolationFrame {
+    /// The invariant's id, such as `Z10`.
+    pub invariant: String,
+    /// A description of the violation.
+    pub message: String,
+    /// The servers involved. The violation was detected on the first one.
+    pub servers: Vec<ServerId>,
+    /// The messages involved, most relevant first.
+    pub witnesses: Vec<ViolationMessage>,
+    /// The transaction involved, if any.
+    pub record: Option<Zxid>,
+}
+
+/// A pattern that identifies a message involved in a violation. Null fields match any value.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
+pub struct ViolationMessage {
+    /// The message's role. `early`: the violating step sent it prematurely. `wrong`: that step
+    /// should not have sent it. `asked`: the last matching message received, which that step
+    /// answers.
+    #[cfg_attr(feature = "ts", ts(type = "\"early\" | \"wrong\" | \"asked\""))]
+    pub is: &'static str,
+    /// The packet name, as in a message frame's `kind`.
+    pub kind: String,
+    /// The sender.
+    pub from: ServerId,
+    /// The receiver.
+    pub to: Option<ServerId>,
+    /// The zxid in the message.
+    pub zxid: Option<Zxid>,
+}
+
+/// A leader's choice of DIFF, TRUNC or SNAP.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
+pub struct SyncFrame {
+    /// The leader that chose the mode.
+    pub leader: ServerId,
+    /// The learner being synchronized.
+    pub learner: ServerId,
+    /// The synchronization mode and the reason for it.
+    #[cfg_attr(
+        feature = "ts",
+        ts(type = "`diff.${'same' | 'window' | 'log'}` | `trunc.${'ahead' | 'other'}` \
+                   | `snap.${'empty' | 'unknown' | 'uncut' | 'old' | 'other'}`")
+    )]
+    pub why: &'static str,
+    /// The learner's last transaction.
+    pub last: Zxid,
+    /// The oldest zxid in the leader's `committedLog`.
+    pub oldest: Zxid,
+    /// The last zxid to send (DIFF, SNAP), or the last zxid to keep (TRUNC).
+    pub to: Zxid,
+    /// The number of transactions sent immediately.
+    pub entries: u32,
+}
+
+/// The state of a server.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
+pub struct ServerFrame {
+    /// The server id.
+    pub sid: ServerId,
+    /// True if the server is configured as an observer.
+    pub observer: bool,
+    /// The process state, or null while the server is down.
+    pub up: Option<ServerState>,
+    /// The disk's activity: `writing` during a sync, `unsynced` while one is needed, and `failed`
+    /// if the next one will fail.
+    pub disk: DiskFrame,
+    /// The most recent log entries, oldest first. For a stopped server they are read from its disk.
+    pub log: Vec<LogEntry>,
+    /// The number of older entries omitted from `log`.
+    pub earlier: u64,
+    /// The first durable record that can no longer be read from the disk.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "ts", ts(optional))]
+    pub damaged: Option<Zxid>,
+    /// Set for a Paxos process, in which case `up` is null.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "ts", ts(optional))]
+    pub paxos: Option<PaxosFrame>,
+}
+
+/// The state of a Paxos process.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
+pub struct PaxosFrame {
+    /// The name used in scripts, such as `A1`, `P2` or `L1`.
+    pub name: String,
+    /// True if the process is an acceptor.
+    pub acceptor: bool,
+    /// True if the process is a proposer.
+    pub proposer: bool,
+    /// True if the process is a learner.
+    pub learner: bool,
+    /// The process state, or null while the process is down.
+    pub up: Option<PaxosState>,
+}
+
+/// The state of a running Paxos process. The fields mirror the core's `PaxosView`.
+#[allow(missing_docs, reason = "documented in PaxosView")]
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
+pub struct PaxosState {
+    pub promised: Option<Ballot>,
+    pub accepted: Option<Proposal>,
+    pub stage: Stage,
+    pub ballot: Option<Ballot>,
+    pub proposal: Option<Proposal>,
+    pub counted: Vec<ServerId>,
+    pub need: u32,
+    pub learned: Option<String>,
+    #[cfg_attr(
+        feature = "ts",
+        ts(type = "\"Idle\" | \"Asking\" | { Found: Proposal } | \"Failed\"")
+    )]
+    pub reading: ReadStatus,
+    pub answered: Vec<ServerId>,
+    /// The next timer, if one is set.
+    pub timer: Option<TimerFrame>,
+}
+
+/// The activity of a server's disk.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
+#[serde(rename_all = "lowercase")]
+#[allow(missing_docs, reason = "documented on ServerFrame::disk")]
+pub enum DiskFrame {
+    Idle,
+    Writing,
+    Unsynced,
+    Failed,
+}
+
+/// The state of a running server. The fields mirror the core's `ServerView`.
+#[allow(missing_docs, reason = "most fields are documented in ServerView")]
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
+pub struct ServerState {
+    pub role: Role,
+    pub phase: Phase,
+    pub leader: Option<ServerId>,
+    pub serving: bool,
+    pub read_only: bool,
+    /// The ensemble membership known to this server, or null if reconfiguration is disabled.
+    pub members: Option<MembersFrame>,
+    pub epochs: Epochs,
+    pub round: ElectionEpoch,
+    pub vote: Option<Vote>,
+    pub last_logged: Zxid,
+    pub last_durable: Zxid,
+    pub last_applied: Zxid,
+    pub last_processed: Zxid,
+    pub min_committed_log: Zxid,
+    pub max_committed_log: Zxid,
+    /// The latest known vote of each voter, including this server's own.
+    pub tally: Vec<TallyVote>,
+    /// The progress towards the quorum that this server is waiting for, if any.
+    pub tray: Option<QuorumProgress>,
+    pub learners: Vec<LearnerFrame>,
+    pub sessions: Vec<SessionFrame>,
+    pub nodes: u64,
+    pub watches: u64,
+    /// The kind and due time of all pending timers, unordered.
+    pub timers: Vec<(TimerKind, MonoTime)>,
+    /// The next timer, if one is set.
+    pub timer: Option<TimerFrame>,
+}
+
+/// A server's active configuration.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
+pub struct MembersFrame {
+    /// The configuration version: the zxid of the last reconfiguration.
+    pub version: Zxid,
+    /// The ids of the voters.
+    pub voters: Vec<ServerId>,
+    /// The ids of the observers.
+    pub observers: Vec<ServerId>,
+}
+
+/// A vote that a server has received.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
+pub struct TallyVote {
+    /// The server that cast the vote.
+    pub voter: ServerId,
+    /// The state that the voter announced.
+    pub state: PeerState,
+    /// The vote, including the proposed leader.
+    pub vote: Vote,
+    /// False for an out-of-election vote, sent by a server that is leading or following.
+    pub counted: bool,
+}
+
+/// A server's progress towards a quorum.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
+pub struct QuorumProgress {
+    /// The kind of quorum: `votes` for a candidate, `promises` for an epoch (ACKEPOCH), `synced`
+    /// (ACK of NEWLEADER) or `acks` of a proposal.
+    pub of: QuorumKind,
+    /// The candidate, when counting votes.
+    pub candidate: Option<ServerId>,
+    /// The epoch being promised or synchronized, or null until one is chosen.
+    pub epoch: Option<Epoch>,
+    /// The zxid of the proposal, when counting ACKs.
+    pub zxid: Option<Zxid>,
+    /// The status of each voter.
+    pub slots: Vec<QuorumSlot>,
+    /// The number of voters counted so far.
+    pub have: u32,
+    /// The number of voters required for a quorum.
+    pub need: u32,
+}
+
+/// A quorum that was reached in this step, so the server is no longer waiting for it.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
+pub struct QuorumReached {
+    /// The server that was waiting for the quorum.
+    pub sid: ServerId,
+    /// The final progress, including the voter that completed the quorum.
+    pub tray: QuorumProgress,
+}
+
+impl QuorumProgress {
+    /// Returns true if both track the same quorum.
+    pub(super) fn tracks_same_quorum(&self, other: &QuorumProgress) -> bool {
+        let of = |tray: &QuorumProgress| (tray.of, tray.candidate, tray.epoch, tray.zxid);
+        of(self) == of(other)
+    }
+}
+
+/// The kind of quorum that a server is waiting for.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
+#[serde(rename_all = "lowercase")]
+#[allow(missing_docs, reason = "documented on QuorumProgress::of")]
+pub enum QuorumKind {
+    Votes,
+    Promises,
+    Synced,
+    Acks,
+}
+
+/// One voter's contribution to a quorum.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
+pub struct QuorumSlot {
+    /// The voter's server id.
+    pub sid: ServerId,
+    /// The voter's status. `in`: counted. `expected`: its response is pending. `open`: not asked
+    /// yet. `down`, `cut`: currently stopped or unreachable.
+    pub state: QuorumSlotState,
+}
+
+/// The status of a voter in a pending quorum.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
+#[serde(rename_all = "lowercase")]
+#[allow(missing_docs, reason = "documented on QuorumSlot::state")]
+pub enum QuorumSlotState {
+    In,
+    Expected,
+    Open,
+    Down,
+    Cut,
+}
+
+/// A learner, as its leader sees it.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
+pub struct LearnerFrame {
+    /// The learner's server id.
+    pub sid: ServerId,
+    /// True once the learner has acknowledged NEWLEADER.
+    pub synced: bool,
+    /// The last zxid that the learner acknowledged.
+    pub last_acked: Zxid,
+}
+
+/// A session in a server's session table.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
+pub struct SessionFrame {
+    /// The session id.
+    pub id: SessionId,
+    /// The session timeout in ms.
+    pub timeout_ms: i32,
+    /// The number of ephemeral znodes that the session owns.
+    pub ephemerals: u64,
+    /// The time at which the session expires unless it is touched. Null unless this server is
+    /// responsible for expiring it.
+    pub expires_us: Option<MonoTime>,
+}
+
+/// A pending timer.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
+pub struct TimerFrame {
+    /// The time at which the timer was set, in microseconds.
+    pub since_us: MonoTime,
+    /// The time at which the timer fires, in microseconds.
+    pub due_us: MonoTime,
+}
+
+/// An entry in a server's transaction log.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
+pub struct LogEntry {
+    /// The transaction's zxid.
+    pub zxid: Zxid,
+    /// The operation, such as `create`, `set`, `delete`, `session`, `close` or `multi`.
+    pub op: String,
+    /// The znode path, or null unless the transaction affects exactly one znode.
+    pub path: Option<String>,
+    /// The entry's state on this server.
+    pub state: LogEntryState,
+}
+
+/// The progress of a log entry from write to apply.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
+#[serde(rename_all = "lowercase")]
+pub enum LogEntryState {
+    /// Submitted to the disk, but not yet durable.
+    Memory,
+    /// Durable on this server.
+    Disk,
+    /// Durable on this server and committed, but this server has not learned of the commit.
+    Acked,
+    /// Known by this server to be committed.
+    Committed,
+    /// Committed and applied to the data tree.
+    Applied,
+    /// Truncated from the log.
+    Truncated,
+    /// Only partly on disk because of a torn write.
+    Torn,
+    /// A snapshot that covers all transactions up to this zxid.
+    Snapshot,
+}
+
+/// The state of a client.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
+pub struct ClientFrame {
+    /// The client's host id, as used in events and messages.
+    pub host: Host,
+    /// The client's name in the script.
+    pub name: String,
+    /// The session state.
+    pub state: ClientState,
+    /// True while the client process is paused.
+    pub paused: bool,
+    /// True while the client is connected to a server in read-only mode.
+    pub read_only: bool,
+    /// The server that the client is connected or connecting to.
+    pub server: Option<ServerId>,
+    /// The session id, once one is assigned.
+    pub session: Option<SessionId>,
+    /// The pending calls, oldest first.
+    pub pending: Vec<CallFrame>,
+    /// The most recent completed calls (at most 8), oldest first.
+    pub done: Vec<CallFrame>,
+    /// The recipe resources that the client holds or is waiting for.
+    pub claims: Vec<ClaimFrame>,
+    /// The client's active watches.
+    pub watches: Vec<WatchFrame>,
+}
+
+/// The state of a client's session.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
+#[allow(missing_docs, reason = "named after ZooKeeper's client states")]
+pub enum ClientState {
+    Disconnected,
+    Connected,
+    Expired,
+    Closed,
+}
+
+/// A client request and its result.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
+pub struct CallFrame {
+    /// The call id, unique across all clients.
+    pub call: String,
+    /// The operation name.
+    pub op: String,
+    /// The znode path, if the request has one.
+    pub path: Option<String>,
+    /// `OK` or the error name, or null while the call is pending.
+    pub result: Option<String>,
+    /// The zxid in the reply's header.
+    pub zxid: Option<Zxid>,
+    /// The result of a read as text: the znode's data or the names of its children.
+    pub found: Option<String>,
+}
+
+/// A recipe resource, such as a lock or lease, that a client has requested.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
+pub struct ClaimFrame {
+    /// The recipe operation as written in scripts, such as `lock`, `acquire` or `run-for-master`.
+    #[cfg_attr(feature = "ts", ts(type = "string"))]
+    pub verb: &'static str,
+    /// The recipe's znode path.
+    pub path: String,
+    /// True once the client has acquired the resource.
+    pub held: bool,
+}
+
+/// A client's active watch.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
+pub struct WatchFrame {
+    /// The watched znode path.
+    pub path: String,
+    /// The kind of watch.
+    pub kind: WatchType,
+}
+
+/// The kind of a watch.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
+#[serde(rename_all = "lowercase")]
+#[allow(missing_docs, reason = "named after ZooKeeper's watch types")]
+pub enum WatchType {
+    Data,
+    Exists,
+    Child,
+    Persistent,
+    Recursive,
+}
+
+/// A message id such as `12a.7`: the half-connection and the sequence number (docs/develop/formats.md,
+/// section 2).
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug, Hash, Serialize)]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
+pub struct MessageId(pub String);
+
+impl MessageId {
+    /// Creates the id of a message.
+    pub fn new(lane: HalfConnectionId, seq: u64) -> MessageId {
+        MessageId(format!("{}.{seq}", String::from(lane)))
+    }
+}
+
+/// A message in flight.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
+pub struct MessageFrame {
+    /// The message id.
+    pub id: MessageId,
+    /// The half-connection id, such as `12a`.
+    #[cfg_attr(feature = "ts", ts(type = "string"))]
+    pub lane: HalfConnectionId,
+    /// The sender.
+    pub from: Host,
+    /// The receiver.
+    pub to: Host,
+    /// The message's category.
+    pub family: MessageCategory,
+    /// A label of at most three letters, such as `N`, `FI`, `P`, `cr` or `OK`.
+    pub letters: String,
+    /// The packet name, such as `NOTIFICATION`, `PROPOSAL`, `create` or `reply`.
+    pub kind: String,
+    /// True for replies, which the UI draws as outlines.
+    pub reply: bool,
+    /// True if the UI hides the message unless heartbeats are shown.
+    pub quiet: bool,
+    /// The zxid in the message, if it refers to a transaction or an epoch.
+    pub zxid: Option<Zxid>,
+    /// The proposed leader, if the message carries a vote.
+    pub ballot: Option<ServerId>,
+    /// The decoded fields for the inspector, named as in ZooKeeper.
+    pub fields: Vec<PacketField>,
+    /// The message size in bytes.
+    pub bytes: u64,
+}
+
+/// The category of a message.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
+#[serde(rename_all = "lowercase")]
+#[allow(missing_docs, reason = "the variant names are self-explanatory")]
+pub enum MessageCategory {
+    Election,
+    Sync,
+    Broadcast,
+    Client,
+    Heartbeat,
+    Link,
+}
+
+/// A field of a packet.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
+pub struct PacketField {
+    /// The field's name in ZooKeeper.
+    pub name: String,
+    /// The field's value as text.
+    pub value: String,
+}
+
+/// The delivery or loss of a message.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
+pub struct MessageEnd {
+    /// The message id.
+    pub id: MessageId,
+    /// Whether the message was delivered or lost.
+    pub how: MessageOutcome,
+}
+
+/// The outcome of a message.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
+#[serde(rename_all = "lowercase")]
+#[allow(missing_docs, reason = "the variant names are self-explanatory")]
+pub enum MessageOutcome {
+    Delivered,
+    Lost,
+}

@@ -1,0 +1,352 @@
+//! Builds a [`Frame`] after every step by diffing the world against its previous state.
+
+use zablab_core::paxos::Ballot;
+use zablab_core::sorted::{SortedMap, SortedSet};
+use zablab_core::trace::Role;
+use zablab_core::types::ServerId;
+
+use super::faults::{self, FaultsFrame};
+use super::frame::{
+    ClientFrame, Frame, LinkDirection, LogEntry, MessageEnd, MessageFrame, MessageId,
+    MessageOutcome, QuorumReached,
+};
+use super::frame::{LogEntryState, ServerFrame, ViolationFrame};
+use super::message_decoder::{describe, describe_datagram};
+use super::narration_item::Narration;
+use super::step_context::{PreviousState, StepContext};
+use super::step_text::format_step;
+use super::znodes::{self, Trees};
+use super::{
+    client, learner_sync, log_entries, narration, server, step_context, timeline_marks, violations,
+};
+use crate::ids::{ClientId, HalfConnectionId, Host, Side};
+use crate::link::{Link, Segment};
+use crate::script::actions::ClientNames;
+use crate::step::Step;
+use crate::trace::{EventKind, TraceEvent};
+use crate::world::World;
+
+/// Builds frames from the last observed state of a run. It must see every step, or be recreated.
+#[derive(Clone, Debug)]
+pub struct FrameBuilder {
+    names: ClientNames,
+    position: u64,
+    servers: SortedMap<ServerId, ServerFrame>,
+    /// The log entries read from the disks of stopped servers.
+    disks: SortedMap<ServerId, Vec<LogEntry>>,
+    clients: SortedMap<ClientId, ClientFrame>,
+    trees: Trees,
+    faults: FaultsFrame,
+    blocked_links: Vec<LinkDirection>,
+    held_messages: Vec<MessageId>,
+    committed: usize,
+    violations: usize,
+    chosen: usize,
+}
+
+impl FrameBuilder {
+    /// Creates a builder for a world that is `position` steps into its run. The clients in `names`
+    /// are shown immediately, and all others from their first operation.
+    pub fn new(world: &World, position: u64, names: &ClientNames) -> FrameBuilder {
+        let mut builder = FrameBuilder {
+            names: names.clone(),
+            position,
+            servers: SortedMap::new(),
+            disks: SortedMap::new(),
+            clients: SortedMap::new(),
+            trees: SortedMap::new(),
+            faults: faults::faults_frame(world),
+            blocked_links: blocked_links(world),
+            held_messages: held_messages(world),
+            committed: world.checker().committed_count(),
+            violations: world.violations().len(),
+            chosen: world.checker().chosen_ballots().len(),
+        };
+        for (sid, node) in world.nodes() {
+            if !node.is_up() {
+                builder.disks.insert(sid, log_entries::read_disk(node.disk()));
+            }
+        }
+        for (sid, _) in world.nodes() {
+            builder.refresh_server(world, sid);
+        }
+        znodes::diff_all(world, &mut builder.trees);
+        let acted = world.clients().map(|(id, _)| id);
+        for id in names.keys().copied().chain(acted).collect::<SortedSet<_>>() {
+            builder.clients.insert(id, client::client_frame(world, id, names));
+        }
+        builder
+    }
+
+    /// Returns a full frame of the last observed state. `events` are the events of the initial
+    /// state.
+    pub fn full_frame(&self, world: &World, events: &[TraceEvent]) -> Frame {
+        let (told, noise) = self.narrate(events, &SortedMap::new(), &[], &[]);
+        Frame {
+            position: self.position,
+            at_us: world.now(),
+            step: None,
+            told,
+            noise,
+            mark: timeline_marks::mark(events, self.committed > 0, self.violations > 0),
+            servers: self.servers.values().cloned().collect(),
+            trees: znodes::diff_all(world, &mut SortedMap::new()),
+            clients: self.clients.values().cloned().collect(),
+            filled: Vec::new(),
+            faults: Some(self.faults.clone()),
+            cuts: Some(self.blocked_links.clone()),
+            sent: in_flight_messages(world),
+            ended: Vec::new(),
+            held: Some(self.held_messages.clone()),
+            broken: violations(world, 0),
+            syncs: None,
+            chosen: chosen(world, 0),
+        }
+    }
+
+    /// Sets a client's display name for subsequent frames.
+    pub fn name(&mut self, id: ClientId, name: &str) {
+        self.names.insert(id, name.to_owned());
+    }
+
+    /// Returns the frame for the next step, given that step's trace events.
+    pub fn next_frame(&mut self, world: &World, step: &Step, events: &[TraceEvent]) -> Frame {
+        self.position += 1;
+        let cuts = update_if_changed(&mut self.blocked_links, blocked_links(world));
+        let held = update_if_changed(&mut self.held_messages, held_messages(world));
+        let committed = world.checker().committed_count();
+        let grew = committed > std::mem::replace(&mut self.committed, committed);
+        let faults = faults::update(world, step, &mut self.faults);
+        let broken = violations(world, self.violations);
+        self.violations += broken.len();
+        let chosen = chosen(world, self.chosen);
+        self.chosen += chosen.as_ref().map_or(0, Vec::len);
+        let (sent, ended) = message_changes(world, events);
+        let before = self.previous_states(world);
+        let connected = step_context::connected(&self.clients);
+        let servers = self.servers(world, cuts.is_some(), grew);
+        let clients = self.clients(world);
+        let filled = step_context::quorums_reached(events, &before, &self.servers);
+        let (told, noise) = self.narrate(events, &before, &connected, &filled);
+        Frame {
+            position: self.position,
+            at_us: world.now(),
+            step: Some(format_step(step, &self.names)),
+            told,
+            noise,
+            mark: timeline_marks::mark(events, grew, !broken.is_empty()),
+            servers,
+            trees: znodes::diff_changed(world, &mut self.trees),
+            clients,
+            filled,
+            faults,
+            cuts,
+            sent,
+            ended,
+            held,
+            broken,
+            syncs: learner_sync::sync_frames(events, &self.servers),
+            chosen,
+        }
+    }
+
+    /// Returns the previous state of the servers that the step may have changed.
+    fn previous_states(&self, world: &World) -> SortedMap<ServerId, PreviousState> {
+        let servers = world.changed_hosts().iter().filter_map(|host| match host {
+            Host::Server(sid) => Some((*sid, PreviousState::of(self.servers.get(sid)?))),
+            Host::Client(_) => None,
+        });
+        servers.collect()
+    }
+
+    fn narrate(
+        &self,
+        events: &[TraceEvent],
+        before: &SortedMap<ServerId, PreviousState>,
+        connected: &[ClientId],
+        filled: &[QuorumReached],
+    ) -> (Vec<Narration>, bool) {
+        let (servers, clients) = (&self.servers, &self.clients);
+        let cuts = &self.blocked_links;
+        narration::narrate_step(&StepContext {
+            events,
+            before,
+            servers,
+            clients,
+            connected,
+            quorums_reached: filled,
+            blocked_links: cuts,
+        })
+    }
+
+    fn servers(&mut self, world: &World, cut: bool, grew: bool) -> Vec<ServerFrame> {
+        let mut seen = SortedSet::new();
+        let mut moved = cut;
+        for host in world.changed_hosts() {
+            let Host::Server(sid) = *host else { continue };
+            let Some(node) = world.node(sid) else { continue };
+            if node.is_up() {
+                self.disks.remove(&sid);
+            } else {
+                self.disks.insert(sid, log_entries::read_disk(node.disk()));
+            }
+            let before = self.role(sid);
+            if self.refresh_server(world, sid) {
+                seen.insert(sid);
+            }
+            moved |= before != self.role(sid);
+        }
+        // Quorum progress depends on other servers' roles and links, and log states on their
+        // commits.
+        let waits = |frame: &ServerFrame| frame.up.as_ref().is_some_and(|up| up.tray.is_some());
+        let lags =
+            |tile: &LogEntry| matches!(tile.state, LogEntryState::Disk | LogEntryState::Memory);
+        let depends =
+            |frame: &ServerFrame| (moved && waits(frame)) || (grew && frame.log.iter().any(lags));
+        let others: Vec<ServerId> =
+            self.servers.values().filter(|frame| depends(frame)).map(|frame| frame.sid).collect();
+        for sid in others {
+            if self.refresh_server(world, sid) {
+                seen.insert(sid);
+            }
+        }
+        seen.iter().filter_map(|sid| self.servers.get(sid).cloned()).collect()
+    }
+
+    fn clients(&mut self, world: &World) -> Vec<ClientFrame> {
+        let mut seen = Vec::new();
+        for host in world.changed_hosts() {
+            let Host::Client(id) = *host else { continue };
+            let now = client::client_frame(world, id, &self.names);
+            if self.clients.get(&id) != Some(&now) {
+                self.clients.insert(id, now.clone());
+                seen.push(now);
+            }
+        }
+        seen
+    }
+
+    /// Returns a server's last observed role, or `None` if it was down.
+    fn role(&self, sid: ServerId) -> Option<Role> {
+        self.servers.get(&sid)?.up.as_ref().map(|up| up.role)
+    }
+
+    /// Rebuilds a server's frame. Returns true if it changed.
+    fn refresh_server(&mut self, world: &World, sid: ServerId) -> bool {
+        let Some(node) = world.node(sid) else { return false };
+        let read = self.disks.get(&sid).map_or(&[][..], Vec::as_slice);
+        let now = server::server_frame(world, sid, node, read);
+        if self.servers.get(&sid) == Some(&now) {
+            return false;
+        }
+        self.servers.insert(sid, now);
+        true
+    }
+}
+
+/// Stores `now` in `last` and returns it, if the two differ.
+fn update_if_changed<T: PartialEq + Clone>(last: &mut T, now: T) -> Option<T> {
+    (*last != now).then(|| {
+        *last = now.clone();
+        now
+    })
+}
+
+fn blocked_links(world: &World) -> Vec<LinkDirection> {
+    world.net().blocked_links().map(|(from, to)| LinkDirection { from, to }).collect()
+}
+
+fn half_connections(world: &World) -> impl Iterator<Item = (HalfConnectionId, &Link)> {
+    world.net().links().flat_map(|(id, link)| {
+        [Side::Opener, Side::Acceptor].map(|to| (HalfConnectionId { link: id, to }, link))
+    })
+}
+
+fn held_messages(world: &World) -> Vec<MessageId> {
+    let mut ids = Vec::new();
+    for (lane, link) in half_connections(world) {
+        let waiting = link.in_flight(lane.to).filter(|item| link.is_held(lane.to, item.seq));
+        let messages = waiting.filter(|item| matches!(item.cargo, Segment::Message(_)));
+        ids.extend(messages.map(|item| MessageId::new(lane, item.seq)));
+    }
+    ids
+}
+
+fn in_flight_messages(world: &World) -> Vec<MessageFrame> {
+    let items = half_connections(world).flat_map(|(lane, link)| {
+        link.in_flight(lane.to).filter_map(move |item| message_frame(world, link, lane, item.seq))
+    });
+    items.collect()
+}
+
+fn violations(world: &World, known: usize) -> Vec<ViolationFrame> {
+    world.violations().iter().skip(known).map(violations::violation_frame).collect()
+}
+
+fn chosen(world: &World, known: usize) -> Option<Vec<Ballot>> {
+    let all = world.checker().chosen_ballots();
+    (all.len() > known).then(|| all.skip(known).collect())
+}
+
+/// Returns the messages that a step sent, and those that it delivered or lost. Messages that were
+/// both sent and ended in the step are omitted, except for datagrams that were dropped when sent.
+fn message_changes(world: &World, events: &[TraceEvent]) -> (Vec<MessageFrame>, Vec<MessageEnd>) {
+    let (mut sent, mut ended) = (Vec::new(), Vec::new());
+    let mut unseen = SortedSet::new();
+    for event in events {
+        match event.what {
+            EventKind::MessageSent { lane, seq, .. } => {
+                let link = world.net().link(lane.link);
+                match link.and_then(|link| message_frame(world, link, lane, seq)) {
+                    Some(flight) => sent.push(flight),
+                    None => {
+                        unseen.insert((lane, seq));
+                    }
+                }
+            }
+            EventKind::MessageDelivered { lane, seq, .. } => {
+                ended.push((lane, seq, MessageOutcome::Delivered));
+            }
+            EventKind::MessageLost { lane, seq } => ended.push((lane, seq, MessageOutcome::Lost)),
+            _ => {}
+        }
+    }
+    let seen = ended.into_iter().filter(|(lane, seq, _)| !unseen.contains(&(*lane, *seq)));
+    let end = |(lane, seq, how)| MessageEnd { id: MessageId::new(lane, seq), how };
+    (sent, seen.map(end).collect())
+}
+
+/// Describes a message that is in flight or was dropped when sent. Returns `None` for control
+/// segments and unknown messages.
+fn message_frame(
+    world: &World,
+    link: &Link,
+    lane: HalfConnectionId,
+    seq: u64,
+) -> Option<MessageFrame> {
+    let item = link.in_flight(lane.to).find(|item| item.seq == seq);
+    let parts = match item.map(|item| &item.cargo) {
+        Some(Segment::Message(parts)) => parts.as_slice(),
+        Some(_) => return None,
+        None => std::slice::from_ref(world.dropped_datagram(lane, seq)?),
+    };
+    let described = match link.datagrams {
+        true => describe_datagram(parts),
+        false => describe(link.port, lane.to, seq, parts),
+    };
+    Some(MessageFrame {
+        id: MessageId::new(lane, seq),
+        lane,
+        from: link.end(lane.to.other()).host,
+        to: link.end(lane.to).host,
+        family: described.family,
+        letters: described.letters,
+        kind: described.kind,
+        reply: described.reply,
+        quiet: described.quiet,
+        zxid: described.zxid,
+        ballot: described.ballot,
+        fields: described.fields,
+        bytes: parts.iter().map(|part| part.len() as u64).sum(),
+    })
+}

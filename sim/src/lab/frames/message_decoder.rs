@@ -1,0 +1,546 @@
+//! Decodes messages for display, using the same codecs as the servers.
+//!
+//! [`super::frame_builder`] adds the sender and receiver.
+
+use bytes::Bytes;
+use zablab_core::paxos::message::Message;
+use zablab_core::paxos::{Ballot, Proposal};
+use zablab_core::process::PortKind;
+use zablab_core::txn::{LogRecord, Txn};
+use zablab_core::types::{ServerId, Zxid};
+use zablab_core::wire::client::{
+    ConnectRequest, ConnectResponse, CreateTtlRequest, ErrorCode, EventType, OpCode,
+    ReconfigRequest, ReplyHeader, Request, RequestHeader, SetWatches2, WatcherEvent, XID_EVENT,
+    XID_PING,
+};
+use zablab_core::wire::datagram::{AuthFastMessage, PollMessage};
+use zablab_core::wire::election::{InitialMessage, Notification, PeerState, Vote};
+use zablab_core::wire::frame::FrameBuffer;
+use zablab_core::wire::quorum::{
+    AckEpoch, LeaderInfo, LearnerInfo, PacketKind, PingData, QuorumPacket, RequestData,
+    RevalidateReply, RevalidateRequest,
+};
+use zablab_core::wire::txn;
+
+use super::frame::{MessageCategory, PacketField};
+use crate::datagram::DatagramPayload;
+use crate::ids::Side;
+use crate::paxos;
+
+/// The sequence number of a connection's first message. Number 0 is the handshake segment.
+const FIRST_MESSAGE_SEQ: u64 = 1;
+/// The maximum number of characters of client data that the inspector shows.
+const DATA_PREVIEW_MAX: usize = 64;
+/// The size in bytes of the length prefix of each client protocol frame.
+const LENGTH_PREFIX_LEN: usize = 4;
+
+/// A decoded message, as shown in the inspector.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub(super) struct MessageInfo {
+    pub(super) family: MessageCategory,
+    pub(super) letters: String,
+    pub(super) kind: String,
+    pub(super) reply: bool,
+    pub(super) quiet: bool,
+    pub(super) zxid: Option<Zxid>,
+    pub(super) ballot: Option<ServerId>,
+    pub(super) fields: Vec<PacketField>,
+}
+
+impl MessageInfo {
+    fn new(family: MessageCategory, letters: &str, kind: impl Into<String>) -> MessageInfo {
+        MessageInfo {
+            family,
+            letters: letters.to_owned(),
+            kind: kind.into(),
+            reply: false,
+            quiet: false,
+            zxid: None,
+            ballot: None,
+            fields: Vec::new(),
+        }
+    }
+
+    fn reply(mut self) -> MessageInfo {
+        self.reply = true;
+        self
+    }
+
+    fn quiet(mut self) -> MessageInfo {
+        self.quiet = true;
+        self
+    }
+
+    fn with_zxid(mut self, zxid: Zxid) -> MessageInfo {
+        self.zxid = Some(zxid);
+        self.with("zxid", format_zxid(zxid))
+    }
+
+    fn with(mut self, name: &str, value: impl Into<String>) -> MessageInfo {
+        self.fields.push(PacketField { name: name.to_owned(), value: value.into() });
+        self
+    }
+}
+
+/// Decodes a message, given its port kind, direction and sequence number.
+pub(super) fn describe(port: PortKind, to: Side, seq: u64, parts: &[Bytes]) -> MessageInfo {
+    let info = match (port, to) {
+        (PortKind::Election, Side::Acceptor) if seq == FIRST_MESSAGE_SEQ => initial_message(parts),
+        (PortKind::Election, _) => notification(parts),
+        (PortKind::Quorum, _) => packet(parts, to),
+        (PortKind::Client, Side::Acceptor) if seq == FIRST_MESSAGE_SEQ => connect_request(parts),
+        (PortKind::Client, Side::Acceptor) => request(parts),
+        (PortKind::Client, Side::Opener) if seq == FIRST_MESSAGE_SEQ => connect_response(parts),
+        (PortKind::Client, Side::Opener) => client_reply(parts),
+    };
+    // Only an injected bug can produce a message that fails to decode.
+    info.unwrap_or_else(|| MessageInfo::new(MessageCategory::Link, "?", "UNKNOWN").quiet())
+}
+
+/// Decodes a datagram.
+pub(super) fn describe_datagram(parts: &[Bytes]) -> MessageInfo {
+    match parts.first().and_then(DatagramPayload::decode) {
+        Some(DatagramPayload::Paxos(message)) => paxos_message(&message),
+        Some(content @ DatagramPayload::Poll(poll)) => poll_message(content.name(), poll),
+        Some(content @ DatagramPayload::Push(push)) => push_message(content.name(), push),
+        None => MessageInfo::new(MessageCategory::Link, "?", "UNKNOWN").quiet(),
+    }
+}
+
+fn poll_message(name: &str, poll: PollMessage) -> MessageInfo {
+    let new = |letters| MessageInfo::new(MessageCategory::Election, letters, name);
+    match poll {
+        PollMessage::Ask { xid } => new("PL").with("xid", xid.to_string()),
+        PollMessage::Answer { xid, sid, leader, zxid } => {
+            let mut info = new("V").reply().with("xid", xid.to_string());
+            info.ballot = Some(leader);
+            info.with("sid", sid.to_string()).with("leader", leader.to_string()).with_zxid(zxid)
+        }
+    }
+}
+
+fn push_message(name: &str, push: AuthFastMessage) -> MessageInfo {
+    let new = |letters, tag: u64, state: PeerState| {
+        let info = MessageInfo::new(MessageCategory::Election, letters, name);
+        info.with("tag", tag.to_string()).with("state", format!("{state:?}").to_ascii_uppercase())
+    };
+    let voting = |mut info: MessageInfo, vote: Vote| {
+        info.ballot = vote.leader.is_valid().then_some(vote.leader);
+        let info = info.with("leader", vote.leader.to_string()).with_zxid(vote.zxid);
+        info.with("electionEpoch", vote.election_epoch.to_string())
+    };
+    match push {
+        AuthFastMessage::ChallengeRequest { tag, state } => new("CQ", tag, state),
+        AuthFastMessage::Challenge { tag, state, challenge } => {
+            new("CH", tag, state).reply().with("challenge", format!("{challenge:#x}"))
+        }
+        AuthFastMessage::Notification { tag, state, vote, challenge } => {
+            voting(new("N", tag, state), vote).with("challenge", format!("{challenge:#x}"))
+        }
+        AuthFastMessage::Ack { tag, state, vote } => voting(new("A", tag, state).reply(), vote),
+    }
+}
+
+fn paxos_message(message: &Message) -> MessageInfo {
+    let number =
+        |ballot: &Ballot| format!("({},{})", ballot.round, paxos::process_name(ballot.proposer));
+    let accepted = |info: MessageInfo, accepted: &Option<Proposal>| match accepted {
+        Some(Proposal { ballot, value }) => {
+            info.with("accepted", number(ballot)).with("value", value.to_string())
+        }
+        None => info.with("accepted", "none"),
+    };
+    let new = |family, letters| MessageInfo::new(family, letters, message.name());
+    match message {
+        Message::Prepare { ballot } => {
+            new(MessageCategory::Election, "PR").with("ballot", number(ballot))
+        }
+        Message::Promise { ballot, accepted: before } => {
+            let promise = new(MessageCategory::Election, "PM").reply();
+            accepted(promise.with("ballot", number(ballot)), before)
+        }
+        Message::Nack { ballot, promised } => new(MessageCategory::Election, "NK")
+            .reply()
+            .with("ballot", number(ballot))
+            .with("promised", number(promised)),
+        Message::Accept(Proposal { ballot, value }) => new(MessageCategory::Broadcast, "AC")
+            .with("ballot", number(ballot))
+            .with("value", value.to_string()),
+        Message::Accepted(Proposal { ballot, value }) => new(MessageCategory::Broadcast, "AD")
+            .reply()
+            .with("ballot", number(ballot))
+            .with("value", value.to_string()),
+        Message::Read { .. } => new(MessageCategory::Client, "RD"),
+        Message::State { accepted: has, .. } => {
+            accepted(new(MessageCategory::Client, "ST").reply(), has)
+        }
+    }
+}
+
+/// Formats a zxid as `(epoch,counter)`.
+fn format_zxid(zxid: Zxid) -> String {
+    format!("({},{})", zxid.epoch(), zxid.counter())
+}
+
+fn buffer(parts: &[Bytes]) -> FrameBuffer {
+    let mut buffer = FrameBuffer::default();
+    parts.iter().for_each(|part| buffer.push(part.clone()));
+    buffer
+}
+
+/// Returns the body of a client protocol frame, without its length prefix.
+fn frame_body(parts: &[Bytes]) -> Option<Bytes> {
+    let mut buffer = buffer(parts);
+    let all = buffer.take(buffer.len());
+    (all.len() >= LENGTH_PREFIX_LEN).then(|| all.slice(LENGTH_PREFIX_LEN..))
+}
+
+fn initial_message(parts: &[Bytes]) -> Option<MessageInfo> {
+    let greeting = InitialMessage::decode(&mut buffer(parts)).ok()??;
+    let info = MessageInfo::new(MessageCategory::Election, "HI", "INITIAL").quiet();
+    Some(info.with("sid", greeting.sid().to_string()))
+}
+
+fn notification(parts: &[Bytes]) -> Option<MessageInfo> {
+    let mut buffer = buffer(parts);
+    let Notification { state, vote, version, config: _, next: _ } =
+        Notification::decode(&mut buffer).ok()??;
+    let info = MessageInfo::new(MessageCategory::Election, "N", "NOTIFICATION");
+    // A leader or follower sends a notification only as a reply.
+    let mut info = if state == PeerState::Looking { info } else { info.reply() };
+    info = info.with("state", format!("{state:?}").to_ascii_uppercase());
+    if vote.leader.is_valid() {
+        info.ballot = Some(vote.leader);
+        info = info.with("leader", vote.leader.to_string()).with_zxid(vote.zxid);
+        info = info.with("peerEpoch", vote.peer_epoch.to_string());
+    }
+    let info = info.with("electionEpoch", vote.election_epoch.to_string());
+    Some(info.with("version", version.to_string()))
+}
+
+fn packet(parts: &[Bytes], to: Side) -> Option<MessageInfo> {
+    let mut buffer = buffer(parts);
+    // A snapshot body either fails to decode as a packet or leaves trailing bytes.
+    let packet = QuorumPacket::decode(&mut buffer).ok().flatten().filter(|_| buffer.is_empty());
+    let Some(packet) = packet else {
+        return Some(MessageInfo::new(MessageCategory::Sync, "SN", "SNAPSHOT"));
+    };
+    let (family, letters) = packet_label(&packet);
+    let mut info = MessageInfo::new(family, letters, packet_name(packet.kind));
+    // The leader is the acceptor of a quorum connection.
+    let by_leader = to == Side::Opener;
+    info.reply = match packet.kind {
+        PacketKind::Ack | PacketKind::AckEpoch | PacketKind::Sync => true,
+        PacketKind::Ping => !by_leader,
+        PacketKind::Revalidate => by_leader,
+        _ => false,
+    };
+    info.quiet = packet.kind == PacketKind::Ping;
+    if packet.zxid != QuorumPacket::NO_ZXID && packet.kind != PacketKind::Sync {
+        info = info.with_zxid(packet.zxid);
+    }
+    Some(match &packet.data {
+        Some(data) => packet_data(info, packet.kind, by_leader, data.clone()),
+        None => info,
+    })
+}
+
+/// Returns the name of a quorum packet, such as `ACKEPOCH`.
+pub(super) fn packet_name(kind: PacketKind) -> String {
+    format!("{kind:?}").to_ascii_uppercase()
+}
+
+fn packet_label(packet: &QuorumPacket) -> (MessageCategory, &'static str) {
+    match packet.kind {
+        PacketKind::FollowerInfo => (MessageCategory::Sync, "FI"),
+        PacketKind::ObserverInfo => (MessageCategory::Sync, "OI"),
+        PacketKind::LeaderInfo => (MessageCategory::Sync, "LI"),
+        PacketKind::AckEpoch => (MessageCategory::Sync, "AE"),
+        PacketKind::Diff => (MessageCategory::Sync, "DF"),
+        PacketKind::Trunc => (MessageCategory::Sync, "TR"),
+        PacketKind::Snap => (MessageCategory::Sync, "SN"),
+        PacketKind::NewLeader => (MessageCategory::Sync, "NL"),
+        PacketKind::UpToDate => (MessageCategory::Sync, "UP"),
+        // A zxid with counter 0 acknowledges NEWLEADER or UPTODATE.
+        PacketKind::Ack if packet.zxid.counter() == 0 => (MessageCategory::Sync, "A"),
+        PacketKind::Ack => (MessageCategory::Broadcast, "A"),
+        PacketKind::Request => (MessageCategory::Broadcast, "RQ"),
+        PacketKind::Proposal => (MessageCategory::Broadcast, "P"),
+        PacketKind::Commit | PacketKind::CommitAndActivate => (MessageCategory::Broadcast, "C"),
+        PacketKind::Inform | PacketKind::InformAndActivate => (MessageCategory::Broadcast, "IN"),
+        PacketKind::Sync => (MessageCategory::Broadcast, "SY"),
+        PacketKind::Revalidate => (MessageCategory::Broadcast, "RV"),
+        PacketKind::Ping => (MessageCategory::Heartbeat, "."),
+    }
+}
+
+fn packet_data(
+    described: MessageInfo,
+    kind: PacketKind,
+    by_leader: bool,
+    data: Bytes,
+) -> MessageInfo {
+    match kind {
+        PacketKind::CommitAndActivate | PacketKind::InformAndActivate => {
+            let leader = data.first_chunk::<8>().map(|sid| i64::from_be_bytes(*sid));
+            match leader {
+                Some(leader) => described.with("designatedLeader", leader.to_string()),
+                None => described,
+            }
+        }
+        PacketKind::Proposal | PacketKind::Inform => match txn::decode(data) {
+            Ok(record) => record_fields(described, &record),
+            Err(_) => described,
+        },
+        PacketKind::Request => match RequestData::decode(data) {
+            Ok(request) => {
+                let described = described
+                    .with("sessionId", request.session.to_string())
+                    .with("cxid", request.cxid.to_string())
+                    .with("type", op_name(request.op));
+                match Request::decode(request.op, request.body) {
+                    Ok(request) => request_fields(described, &request),
+                    Err(_) => described,
+                }
+            }
+            Err(_) => described,
+        },
+        PacketKind::FollowerInfo | PacketKind::ObserverInfo => match LearnerInfo::decode(data) {
+            Ok(info) => described
+                .with("serverid", info.sid.to_string())
+                .with("protocolVersion", format!("{:#x}", info.protocol_version))
+                .with("configVersion", info.config_version.to_string()),
+            Err(_) => described,
+        },
+        PacketKind::LeaderInfo => match LeaderInfo::decode(data) {
+            Ok(info) => described.with("protocolVersion", format!("{:#x}", info.protocol_version)),
+            Err(_) => described,
+        },
+        PacketKind::AckEpoch => match AckEpoch::decode(data) {
+            Ok(ack) => {
+                let epoch = ack.current_epoch.map_or("-1".to_owned(), |epoch| epoch.to_string());
+                described.with("currentEpoch", epoch)
+            }
+            Err(_) => described,
+        },
+        PacketKind::Ping => match PingData::decode(data) {
+            Ok(ping) => described.with("sessions", ping.touched.len().to_string()),
+            Err(_) => described,
+        },
+        PacketKind::Revalidate if by_leader => match RevalidateReply::decode(data) {
+            Ok(reply) => described
+                .with("sessionId", reply.session.to_string())
+                .with("valid", reply.valid.to_string()),
+            Err(_) => described,
+        },
+        PacketKind::Revalidate => match RevalidateRequest::decode(data) {
+            Ok(asked) => described
+                .with("sessionId", asked.session.to_string())
+                .with("timeout", asked.timeout_ms.to_string()),
+            Err(_) => described,
+        },
+        _ => described.with("data", format!("{} bytes", data.len())),
+    }
+}
+
+fn record_fields(info: MessageInfo, record: &LogRecord) -> MessageInfo {
+    let header = record.header;
+    let info = info
+        .with("clientId", header.session.to_string())
+        .with("cxid", header.cxid.to_string())
+        .with("type", txn_name(&record.txn));
+    match (txn_path(&record.txn), &record.txn) {
+        (Some(path), Txn::Create(create)) => {
+            info.with("path", path).with("data", data_text(create.data.as_ref()))
+        }
+        (Some(path), Txn::SetData { data, version, .. }) => info
+            .with("path", path)
+            .with("data", data_text(data.as_ref()))
+            .with("version", version.to_string()),
+        (Some(path), _) => info.with("path", path),
+        (None, Txn::CreateSession { timeout_ms }) => info.with("timeOut", timeout_ms.to_string()),
+        (None, Txn::Error(code)) => info.with("err", error_name(*code)),
+        (None, _) => info,
+    }
+}
+
+fn connect_request(parts: &[Bytes]) -> Option<MessageInfo> {
+    let asked = ConnectRequest::decode(frame_body(parts)?).ok()?;
+    let info = MessageInfo::new(MessageCategory::Client, "CN", "connect")
+        .with("sessionId", asked.session.to_string())
+        .with("timeOut", asked.timeout_ms.to_string());
+    Some(info.with("lastZxidSeen", format_zxid(asked.last_zxid_seen)))
+}
+
+fn connect_response(parts: &[Bytes]) -> Option<MessageInfo> {
+    let response = ConnectResponse::decode(frame_body(parts)?).ok()?;
+    // A timeout of 0 means that the session was rejected.
+    let letters = if response.timeout_ms > 0 { "OK" } else { "ERR" };
+    let info = MessageInfo::new(MessageCategory::Client, letters, "connectResponse").reply();
+    let info = info.with("sessionId", response.session.to_string());
+    Some(info.with("timeOut", response.timeout_ms.to_string()))
+}
+
+fn request(parts: &[Bytes]) -> Option<MessageInfo> {
+    let (header, body) = RequestHeader::decode(frame_body(parts)?).ok()?;
+    if header.xid == XID_PING {
+        return Some(MessageInfo::new(MessageCategory::Heartbeat, ".", "ping").quiet());
+    }
+    let kind = op_name(header.op);
+    let family = MessageInfo::new(MessageCategory::Client, request_label(header.op), kind);
+    let info = family.with("xid", header.xid.to_string());
+    Some(match Request::decode(header.op, body) {
+        Ok(request) => request_fields(info, &request),
+        Err(_) => info,
+    })
+}
+
+fn request_fields(info: MessageInfo, request: &Request) -> MessageInfo {
+    let info = match request.path() {
+        Some(path) => info.with("path", path.to_string()),
+        None => info,
+    };
+    match request {
+        Request::Create(create)
+        | Request::Create2(create)
+        | Request::CreateContainer(create)
+        | Request::CreateTtl(CreateTtlRequest { create, .. }) => info
+            .with("data", data_text(create.data.as_ref()))
+            .with("flags", create.flags.to_string()),
+        Request::SetAcl(set) => info.with("version", set.version.to_string()),
+        Request::MultiRead(ops) => info.with("ops", ops.len().to_string()),
+        Request::GetEphemerals { prefix } => info.with("prefixPath", prefix.to_string()),
+        Request::Auth(auth) => info.with("scheme", auth.scheme.clone()),
+        Request::AddWatch { mode, .. } => info.with("mode", mode.to_string()),
+        Request::CheckWatches { kind, .. } | Request::RemoveWatches { kind, .. } => {
+            info.with("type", kind.to_string())
+        }
+        Request::SetData(set) => {
+            info.with("data", data_text(set.data.as_ref())).with("version", set.version.to_string())
+        }
+        Request::Delete(delete) => info.with("version", delete.version.to_string()),
+        Request::Exists { watch, .. }
+        | Request::GetData { watch, .. }
+        | Request::GetChildren { watch, .. }
+        | Request::GetChildren2 { watch, .. } => info.with("watch", watch.to_string()),
+        Request::Multi(ops) => info.with("ops", ops.len().to_string()),
+        Request::Reconfig(reconfig) => {
+            let ReconfigRequest { joining, leaving, new_members, from_config } = reconfig;
+            let fields = [
+                ("joiningServers", joining),
+                ("leavingServers", leaving),
+                ("newMembers", new_members),
+            ];
+            let mut info = info;
+            for (name, text) in fields {
+                if let Some(text) = text {
+                    info = info.with(name, text.clone());
+                }
+            }
+            info.with("curConfigId", from_config.to_string())
+        }
+        Request::CreateSession { timeout_ms } => info.with("timeOut", timeout_ms.to_string()),
+        Request::SetWatches(watches) | Request::SetWatches2(SetWatches2 { once: watches, .. }) => {
+            info.with("relativeZxid", format_zxid(watches.relative_zxid))
+        }
+        Request::CloseSession
+        | Request::Check(_)
+        | Request::GetAcl { .. }
+        | Request::GetAllChildrenNumber { .. }
+        | Request::DeleteContainer { .. }
+        | Request::WhoAmI
+        | Request::Sync { .. }
+        | Request::Ping => info,
+    }
+}
+
+fn client_reply(parts: &[Bytes]) -> Option<MessageInfo> {
+    let (header, body) = ReplyHeader::decode(frame_body(parts)?).ok()?;
+    if header.xid == XID_PING {
+        return Some(MessageInfo::new(MessageCategory::Heartbeat, ".", "ping").reply().quiet());
+    }
+    if header.xid == XID_EVENT {
+        let event = WatcherEvent::decode(body).ok()?;
+        let kind = EventType::from_wire(event.kind).map(|kind| format!("{kind:?}"));
+        let info = MessageInfo::new(MessageCategory::Client, "W", "watch event");
+        // A notification for a change missed while disconnected has no zxid.
+        let is_of_change = header.zxid.to_wire() > 0;
+        let info = if is_of_change { info.with_zxid(header.zxid) } else { info };
+        let info = info.with("type", kind.unwrap_or_else(|| event.kind.to_string()));
+        return Some(info.with("path", event.path.to_string()));
+    }
+    let letters = if header.err == ErrorCode::Ok.to_wire() { "OK" } else { "ERR" };
+    let info = MessageInfo::new(MessageCategory::Client, letters, "reply").reply();
+    let info = info.with("xid", header.xid.to_string()).with_zxid(header.zxid);
+    Some(info.with("err", error_name(header.err)))
+}
+
+fn request_label(op: i32) -> &'static str {
+    match OpCode::from_wire(op) {
+        Some(OpCode::Create | OpCode::Create2) => "cr",
+        Some(OpCode::SetData) => "set",
+        Some(OpCode::GetData) => "get",
+        Some(OpCode::Exists) => "ex",
+        Some(OpCode::GetChildren | OpCode::GetChildren2) => "ls",
+        Some(OpCode::Delete) => "del",
+        Some(OpCode::Sync) => "sy",
+        Some(OpCode::Multi) => "mul",
+        Some(OpCode::CloseSession) => "CL",
+        Some(OpCode::SetWatches | OpCode::SetWatches2) => "sw",
+        Some(_) | None => "rq",
+    }
+}
+
+/// Returns the user-facing name of an operation.
+pub(super) fn op_name(op: i32) -> String {
+    match OpCode::from_wire(op) {
+        Some(OpCode::Create | OpCode::Create2) => "create".to_owned(),
+        Some(OpCode::SetData) => "set".to_owned(),
+        Some(OpCode::GetData) => "get".to_owned(),
+        Some(OpCode::GetChildren | OpCode::GetChildren2) => "children".to_owned(),
+        Some(OpCode::CreateSession) => "session".to_owned(),
+        Some(OpCode::CloseSession) => "close".to_owned(),
+        Some(op) => {
+            let name = format!("{op:?}");
+            let (first, rest) = name.split_at(1);
+            first.to_ascii_lowercase() + rest
+        }
+        None => op.to_string(),
+    }
+}
+
+/// Returns the user-facing name of a transaction's operation.
+pub(super) fn txn_name(txn: &Txn) -> String {
+    op_name(txn.op().to_wire())
+}
+
+/// Returns a transaction's znode path, if it affects exactly one znode.
+pub(super) fn txn_path(txn: &Txn) -> Option<String> {
+    match txn {
+        Txn::Create(create) => Some(create.path.to_string()),
+        Txn::Delete { path, .. }
+        | Txn::SetData { path, .. }
+        | Txn::SetAcl { path, .. }
+        | Txn::Check { path, .. } => Some(path.to_string()),
+        Txn::CreateSession { .. } | Txn::CloseSession { .. } | Txn::Error(_) | Txn::Multi(_) => {
+            None
+        }
+    }
+}
+
+/// Returns the client-facing name of an error code, or `OK` for success.
+pub(super) fn error_name(code: i32) -> String {
+    ErrorCode::from_wire(code)
+        .map_or_else(|| code.to_string(), |code| format!("{code:?}").to_ascii_uppercase())
+}
+
+/// Formats znode data as quoted text, truncating long values.
+fn data_text(data: Option<&Bytes>) -> String {
+    let Some(data) = data else { return "null".to_owned() };
+    let text = String::from_utf8_lossy(data);
+    let mut short: String = text.chars().take(DATA_PREVIEW_MAX).collect();
+    if short.len() < text.len() {
+        short.push('…');
+    }
+    format!("\"{short}\"")
+}

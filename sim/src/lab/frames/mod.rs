@@ -1,0 +1,43 @@
+//! Converts a run into frames for the web UI: one [`Frame`] of changes per step.
+//!
+//! A [`FrameBuilder`] compares the world after each step with its previous state. Frames derive
+//! only from the world's state (server views, disks, in-flight bytes), so the same run and position
+//! always produce the same frame. Everything that requires protocol knowledge is computed here or
+//! in the core: quorum progress, message decoding, log entry states and narration.
+//!
+//! Rendering and the translated sentences belong to the web UI.
+
+mod client;
+mod faults;
+mod frame;
+mod frame_builder;
+mod learner_sync;
+mod log_entries;
+mod message_decoder;
+mod narration;
+mod narration_item;
+mod quorum_progress;
+mod server;
+mod step_context;
+pub(crate) mod step_text;
+mod timeline_marks;
+mod violations;
+mod znodes;
+
+pub use faults::FaultsFrame;
+pub use frame::{
+    CallFrame, ClaimFrame, ClientFrame, ClientState, DiskFrame, Frame, LearnerFrame, LinkDirection,
+    LogEntry, LogEntryState, MembersFrame, MessageCategory, MessageEnd, MessageFrame, MessageId,
+    MessageOutcome, PacketField, PaxosFrame, PaxosState, QuorumKind, QuorumProgress, QuorumReached,
+    QuorumSlot, QuorumSlotState, ServerFrame, ServerState, SessionFrame, SyncFrame, TallyVote,
+    TimelineMark, TimerFrame, ViolationFrame, ViolationMessage, WatchFrame, WatchType,
+};
+pub use frame_builder::FrameBuilder;
+pub use narration_item::{Narration, NarrationArg, NarrationItem};
+pub use step_text::{format_step, step_text};
+pub use znodes::{DATA_MAX, TreeFrame, ZNODES_MAX, ZnodeFrame, ZnodeKind};
+
+/// The maximum number of log entries per server in a frame.
+pub const LOG_ENTRIES_MAX: usize = 24;
+/// The maximum number of completed calls per client in a frame.
+pub const COMPLETED_CALLS_MAX: usize = 8;

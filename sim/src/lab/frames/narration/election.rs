@@ -1,0 +1,186 @@
+//! Narrates leader election: each vote, its reason, and the progress towards a quorum.
+
+use zablab_core::trace::{Event, VoteOutcome, VoteReason};
+use zablab_core::types::ServerId;
+use zablab_core::wire::election::Vote;
+
+use super::EventNarration;
+use crate::ids::Host;
+use crate::lab::frames::frame::QuorumKind;
+use crate::lab::frames::narration_item::{NarrationArg, NarrationItem};
+use crate::lab::frames::step_context::StepContext;
+
+pub(super) fn narrate(scene: &StepContext<'_>, sid: ServerId, event: &Event) -> EventNarration {
+    let host = Host::Server(sid);
+    match event {
+        Event::NotificationReceived { from, vote, verdict, .. } if *from != sid => {
+            narrate_notification(scene, sid, *from, vote, *verdict)
+        }
+        Event::VoteChanged { vote, reason: VoteReason::OwnVote } => {
+            narrate_own_vote(scene, sid, vote)
+        }
+        Event::VoteChanged { .. }
+            if scene.has_event(host, &|event| is_from_another(event, sid)) =>
+        {
+            EventNarration::Omitted
+        }
+        Event::VoteChanged { .. } => EventNarration::Verbatim,
+        // The narration of the deciding vote already covers the quorum.
+        Event::QuorumReached { .. } => match narrate_vote_count(scene, sid) {
+            Some(_) if scene.has_event(host, &|event| is_from_another(event, sid)) => {
+                EventNarration::Omitted
+            }
+            item => item.map_or(EventNarration::Verbatim, EventNarration::from),
+        },
+        Event::Elected { vote } => narrate_elected(scene, sid, vote),
+        // A server also receives its own vote, which is not narrated.
+        _ => EventNarration::Omitted,
+    }
+}
+
+fn is_from_another(event: &Event, sid: ServerId) -> bool {
+    matches!(event, Event::NotificationReceived { from, .. } if *from != sid)
+}
+
+/// Narrates a server's first vote in a round.
+fn narrate_own_vote(scene: &StepContext<'_>, sid: ServerId, vote: &Vote) -> EventNarration {
+    let host = Host::Server(sid);
+    if !vote.leader.is_valid() {
+        return NarrationItem::new("vote.none", host).into();
+    }
+    match scene.quorum_progress(sid, QuorumKind::Votes) {
+        // `LeaderElection` counts even the server's own vote only when a poll is answered.
+        Some(tray) if vote.leader == sid && tray.have > 0 => {
+            NarrationItem::new("vote.own", host).with_quorum(tray).into()
+        }
+        _ => EventNarration::Verbatim,
+    }
+}
+
+fn narrate_notification(
+    scene: &StepContext<'_>,
+    sid: ServerId,
+    from: ServerId,
+    vote: &Vote,
+    verdict: VoteOutcome,
+) -> EventNarration {
+    let host = Host::Server(sid);
+    let item = |key: &str| NarrationItem::new(key, host).server("from", from);
+    let candidate = Host::Server(vote.leader);
+    let whom = if vote.leader == from {
+        NarrationArg::Itself(candidate)
+    } else {
+        NarrationArg::Hosts(vec![candidate])
+    };
+    let about = |key: &str| {
+        let item = item(key).with("whom", whom.clone()).server("leader", vote.leader);
+        with_compared_votes(item, scene, sid, vote)
+    };
+    match verdict {
+        VoteOutcome::Adopted(reason) => {
+            let adopted = about(&format!("vote.adopted.{}", reason_key(reason)));
+            EventNarration::with_optional(adopted, narrate_vote_count(scene, sid))
+        }
+        VoteOutcome::Kept(VoteReason::Equal) => {
+            let same = item("vote.same").server("leader", vote.leader);
+            EventNarration::with_optional(same, narrate_vote_count(scene, sid))
+        }
+        VoteOutcome::Kept(reason) => {
+            let kept = about(&format!("vote.kept.{}", reason_key(reason)));
+            // The vote is stale if its sender has changed it since.
+            let now = scene.vote(from).map(|now| now.leader).filter(|now| *now != vote.leader);
+            let stale =
+                now.filter(|now| now.is_valid()).map(|now| item("vote.stale").server("now", now));
+            EventNarration::with_optional(kept, stale)
+        }
+        VoteOutcome::OutOfElection if vote.leader == sid => item("vote.news.self").into(),
+        VoteOutcome::OutOfElection => item("vote.news").server("leader", vote.leader).into(),
+        VoteOutcome::Answered => match scene.vote(sid).map(|vote| vote.leader) {
+            Some(leader) if leader == sid => item("vote.answered.self").into(),
+            Some(leader) if leader == from => item("vote.answered.you").into(),
+            Some(leader) if leader.is_valid() => {
+                item("vote.answered").server("leader", leader).into()
+            }
+            _ => EventNarration::Routine,
+        },
+        VoteOutcome::Ignored => EventNarration::Routine,
+        VoteOutcome::JoinedRound
+            if vote.leader.is_valid()
+                && vote.leader != sid
+                && let Some(now) = scene.vote(sid)
+                && now.leader.is_valid() =>
+        {
+            let key = if now.leader == sid { "vote.joined.own" } else { "vote.joined" };
+            EventNarration::with_optional(about(key), narrate_vote_count(scene, sid))
+        }
+        VoteOutcome::JoinedRound
+        | VoteOutcome::Noted
+        | VoteOutcome::OlderRound
+        | VoteOutcome::NotVoter => EventNarration::Verbatim,
+    }
+}
+
+/// Adds the compared votes as arguments: the received one and the server's previous one.
+fn with_compared_votes(
+    item: NarrationItem,
+    scene: &StepContext<'_>,
+    sid: ServerId,
+    vote: &Vote,
+) -> NarrationItem {
+    let item = item.epoch("epoch", vote.peer_epoch).zxid("zxid", vote.zxid);
+    let item = item.with("round", NarrationArg::Text(vote.election_epoch.0.to_string()));
+    let own = scene.before.get(&sid).and_then(|before| before.vote);
+    let own = own.filter(|own| own.leader.is_valid()).or_else(|| scene.vote(sid));
+    match own {
+        Some(own) => item
+            .server("ownLeader", own.leader)
+            .epoch("ownEpoch", own.peer_epoch)
+            .zxid("ownZxid", own.zxid),
+        None => item,
+    }
+}
+
+/// Narrates the vote count for the server's candidate, or a newly reached quorum.
+fn narrate_vote_count(scene: &StepContext<'_>, sid: ServerId) -> Option<NarrationItem> {
+    let host = Host::Server(sid);
+    let tray = scene.quorum_progress(sid, QuorumKind::Votes)?;
+    let is_new = scene.has_event(host, &|event| matches!(event, Event::QuorumReached { .. }));
+    let key = match (tray.have < tray.need, is_new && tray.is_majority()) {
+        (true, _) => "votes.count",
+        (false, true) => "votes.quorum",
+        (false, false) => return None,
+    };
+    Some(NarrationItem::new(key, host).server("leader", tray.candidate?).with_quorum(tray))
+}
+
+fn narrate_elected(scene: &StepContext<'_>, sid: ServerId, vote: &Vote) -> EventNarration {
+    let host = Host::Server(sid);
+    let was_told = |event: &Event| {
+        matches!(event, Event::NotificationReceived { verdict: VoteOutcome::OutOfElection, .. })
+    };
+    if scene.has_event(host, &|event| matches!(event, Event::PollEnded { .. })) {
+        return EventNarration::Verbatim;
+    }
+    match (vote.leader == sid, scene.has_event(host, &was_told)) {
+        (true, true) => NarrationItem::new("elected.self.known", host).into(),
+        (true, false) => NarrationItem::new("elected.self", host).into(),
+        (false, true) => {
+            NarrationItem::new("elected.joins", host).server("leader", vote.leader).into()
+        }
+        (false, false) => {
+            NarrationItem::new("elected.other", host).server("leader", vote.leader).into()
+        }
+    }
+}
+
+fn reason_key(reason: VoteReason) -> &'static str {
+    match reason {
+        VoteReason::Weight => "Weight",
+        VoteReason::Epoch => "Epoch",
+        VoteReason::Zxid => "Zxid",
+        VoteReason::Sid => "Sid",
+        VoteReason::Equal => "Equal",
+        VoteReason::OwnVote => "OwnVote",
+        VoteReason::Round => "Round",
+    }
+}

@@ -1,0 +1,190 @@
+//! Selects the narration for a step. Each event is shown with its default text, summarized in a
+//! narration item, marked as routine, or omitted.
+//!
+//! A narration item is a message key with arguments. The web UI's sentence for a key must be true
+//! whenever the key is emitted.
+
+mod client;
+mod disk;
+mod election;
+mod epoch;
+mod paxos;
+mod write;
+
+use zablab_core::trace::Event;
+use zablab_core::types::ServerId;
+use zablab_core::wire::client::OpCode;
+use zablab_core::wire::quorum::PacketKind;
+
+use super::narration_item::{Narration, NarrationArg, NarrationItem};
+use super::step_context::StepContext;
+use crate::fault::Fault;
+use crate::ids::Host;
+use crate::trace::{EventKind, TraceEvent};
+
+/// How an event is narrated.
+enum EventNarration {
+    /// The event is replaced by these narration items.
+    Items(Vec<NarrationItem>),
+    /// The event is shown with its default text.
+    Verbatim,
+    /// The event is shown with its default text, but only if the user enables routine events.
+    Routine,
+    /// The event is omitted, because it is uninformative or other events of the step cover it.
+    Omitted,
+}
+
+impl EventNarration {
+    fn with_optional(item: NarrationItem, then: Option<NarrationItem>) -> EventNarration {
+        let mut items = vec![item];
+        items.extend(then);
+        EventNarration::Items(items)
+    }
+}
+
+impl From<NarrationItem> for EventNarration {
+    fn from(item: NarrationItem) -> EventNarration {
+        EventNarration::Items(vec![item])
+    }
+}
+
+/// Returns a step's narration, and whether it consists only of a routine event.
+pub(super) fn narrate_step(scene: &StepContext<'_>) -> (Vec<Narration>, bool) {
+    let mut narration = Vec::new();
+    let mut aside = None;
+    for event in scene.events {
+        match narrate_event(scene, event) {
+            EventNarration::Items(items) => {
+                narration.extend(items.into_iter().map(Narration::Beat))
+            }
+            EventNarration::Verbatim => narration.push(Narration::Event(event.clone())),
+            EventNarration::Routine => aside = Some(event),
+            EventNarration::Omitted => {}
+        }
+    }
+    match aside {
+        Some(event) if narration.is_empty() => (vec![Narration::Event(event.clone())], true),
+        _ => (narration, false),
+    }
+}
+
+fn narrate_event(scene: &StepContext<'_>, event: &TraceEvent) -> EventNarration {
+    match (&event.what, event.host) {
+        (EventKind::Core(core), Some(Host::Server(sid))) => narrate_server_event(scene, sid, core),
+        (what, Some(Host::Client(id))) => client::narrate(scene, id, what),
+        (EventKind::FaultInjected(fault), _) => narrate_fault(scene, fault),
+        (EventKind::Started { notes }, Some(Host::Server(sid))) => {
+            disk::narrate_start(scene, sid, notes)
+        }
+        (EventKind::StartRefused { why } | EventKind::DiskRefused { why, .. }, Some(host)) => {
+            disk::narrate_rejection(host, why)
+        }
+        // The server's own `Halted` event already gives the same reason.
+        (EventKind::Stopped { .. }, Some(host)) if scene.has_event(host, &is_halted) => {
+            EventNarration::Omitted
+        }
+        // The process's reaction, if any, appears in separate events.
+        (
+            EventKind::MessageDelivered { .. } | EventKind::DiskSynced { .. },
+            Some(Host::Server(sid)),
+        ) => paxos::narrate_stage_change(scene, sid),
+        (
+            EventKind::DiskSynced { .. }
+            | EventKind::MessageSent { .. }
+            | EventKind::MessageDelivered { .. }
+            | EventKind::ConnectionOpened { .. }
+            | EventKind::ConnectionClosed { .. },
+            _,
+        ) => EventNarration::Omitted,
+        (EventKind::MessageLost { .. }, _) => EventNarration::Routine,
+        (_, _) => EventNarration::Verbatim,
+    }
+}
+
+fn is_halted(event: &Event) -> bool {
+    matches!(event, Event::Halted { .. })
+}
+
+/// Narrates an injected fault. A crash or start is omitted if its effect is narrated in the same
+/// step.
+fn narrate_fault(scene: &StepContext<'_>, fault: &Fault) -> EventNarration {
+    let begins = |event: &TraceEvent| {
+        matches!(
+            event.what,
+            EventKind::Crashed { .. } | EventKind::Started { .. } | EventKind::StartRefused { .. }
+        )
+    };
+    match fault {
+        Fault::Crash { .. } | Fault::Start { .. } if scene.events.iter().any(begins) => {
+            EventNarration::Omitted
+        }
+        Fault::Cut { a, b } => narrate_partition(scene, *a, *b),
+        _ => EventNarration::Verbatim,
+    }
+}
+
+/// Narrates a partition. It is injected one pair at a time, so this describes its current extent.
+fn narrate_partition(scene: &StepContext<'_>, one: Host, other: Host) -> EventNarration {
+    let those = scene.partitioned_from(one);
+    let is_with_one = |host: &Host| {
+        let unreachable = scene.partitioned_from(*host);
+        those.iter().all(|that| unreachable.contains(that))
+    };
+    let these: Vec<Host> = scene.partitioned_from(other).into_iter().filter(is_with_one).collect();
+    if these.is_empty() || those.is_empty() {
+        return EventNarration::Verbatim;
+    }
+    let item = NarrationItem::new("cut", one).with("these", NarrationArg::Hosts(these));
+    item.with("those", NarrationArg::Hosts(those)).into()
+}
+
+fn narrate_server_event(scene: &StepContext<'_>, sid: ServerId, event: &Event) -> EventNarration {
+    match event {
+        Event::NotificationReceived { .. }
+        | Event::VoteChanged { .. }
+        | Event::QuorumReached { .. }
+        | Event::Elected { .. } => election::narrate(scene, sid, event),
+        Event::EpochProposed { .. }
+        | Event::AcceptedEpochSet { .. }
+        | Event::CurrentEpochSet { .. }
+        | Event::HistoryAdopted { .. }
+        | Event::SyncChosen { .. }
+        | Event::Established { .. } => epoch::narrate(scene, sid, event),
+        Event::PacketReceived { from, kind, zxid } => match kind {
+            PacketKind::FollowerInfo
+            | PacketKind::ObserverInfo
+            | PacketKind::AckEpoch
+            | PacketKind::Ack
+            | PacketKind::UpToDate => epoch::narrate_packet(scene, sid, *from, *kind, *zxid),
+            PacketKind::Trunc | PacketKind::Snap | PacketKind::Sync => EventNarration::Verbatim,
+            _ => EventNarration::Routine,
+        },
+        Event::Requested { op, .. } | Event::Replied { op, .. } if *op == OpCode::Ping as i32 => {
+            EventNarration::Omitted
+        }
+        Event::Requested { .. }
+        | Event::Proposed { .. }
+        | Event::Appended { .. }
+        | Event::Synced { .. }
+        | Event::Acked { .. }
+        | Event::Committed { .. }
+        | Event::Applied { .. }
+        | Event::Replied { .. } => write::narrate(scene, sid, event),
+        Event::NotificationSent { .. }
+        | Event::ElectionStarted { .. }
+        | Event::RoleChanged { .. }
+        | Event::PhaseEntered { .. }
+        | Event::PacketSent { .. } => EventNarration::Omitted,
+        // Not routine: this refusal is what prevents the client from seeing older state.
+        Event::ClientRefused { why, .. } if why.ends_with("a later zxid") => {
+            EventNarration::Verbatim
+        }
+        Event::LogRead { .. }
+        | Event::NotificationAcked { .. }
+        | Event::SessionAttached { .. }
+        | Event::ClientRefused { .. } => EventNarration::Routine,
+        Event::Halted { why } => disk::narrate_halt(sid, why),
+        // Show all other events by default, including those added in future.
+        _ => EventNarration::Verbatim,
+    }
+}

@@ -1,0 +1,75 @@
+//! Computes a server's progress towards a quorum, and the status of each voter.
+//!
+//! The core reports the counted voters and the quorum size. The world adds which voters are down or
+//! unreachable.
+
+use zablab_core::trace::Role;
+use zablab_core::types::ServerId;
+use zablab_core::view::{PendingQuorum, ServerView};
+
+use super::frame::{MembersFrame, QuorumKind, QuorumProgress, QuorumSlot, QuorumSlotState};
+use crate::ids::Host;
+use crate::world::World;
+
+/// Returns the quorum that a server is waiting for, if any. `members` is set if reconfiguration is
+/// enabled.
+pub(super) fn quorum_progress(
+    world: &World,
+    view: &ServerView,
+    members: Option<&MembersFrame>,
+) -> Option<QuorumProgress> {
+    let awaited = view.awaited.as_ref()?;
+    let state = |sid: ServerId| {
+        if awaited.counted.contains(&sid) {
+            QuorumSlotState::In
+        } else if world.role(sid).is_none() {
+            QuorumSlotState::Down
+        } else if is_unreachable(world, view.me, sid) {
+            QuorumSlotState::Cut
+        } else if is_response_expected(world, view, sid) {
+            QuorumSlotState::Expected
+        } else {
+            QuorumSlotState::Open
+        }
+    };
+    let voters =
+        members.map_or_else(|| world.config().voters().collect(), |now| now.voters.clone());
+    let slots: Vec<QuorumSlot> =
+        voters.into_iter().map(|sid| QuorumSlot { sid, state: state(sid) }).collect();
+    let have = slots.iter().filter(|slot| slot.state == QuorumSlotState::In).count() as u32;
+    let tray = |of| {
+        let (candidate, epoch, zxid) = (None, None, None);
+        QuorumProgress { of, candidate, epoch, zxid, slots, have, need: awaited.need }
+    };
+    Some(match awaited.what {
+        PendingQuorum::Votes { candidate } => {
+            QuorumProgress { candidate: Some(candidate), ..tray(QuorumKind::Votes) }
+        }
+        PendingQuorum::Promises { epoch } => QuorumProgress { epoch, ..tray(QuorumKind::Promises) },
+        PendingQuorum::Synced { epoch } => {
+            QuorumProgress { epoch: Some(epoch), ..tray(QuorumKind::Synced) }
+        }
+        PendingQuorum::Acks { zxid } => {
+            QuorumProgress { zxid: Some(zxid), ..tray(QuorumKind::Acks) }
+        }
+    })
+}
+
+/// Returns true if either direction between two servers is blocked, which prevents a round trip.
+fn is_unreachable(world: &World, a: ServerId, b: ServerId) -> bool {
+    let (a, b) = (Host::Server(a), Host::Server(b));
+    world.net().is_blocked(a, b) || world.net().is_blocked(b, a)
+}
+
+/// Returns true if the voter has been asked, so its response may arrive at any moment.
+fn is_response_expected(world: &World, view: &ServerView, sid: ServerId) -> bool {
+    match view.awaited.as_ref().map(|awaited| awaited.what) {
+        Some(PendingQuorum::Votes { .. }) => world.role(sid) == Some(Role::Looking),
+        Some(
+            PendingQuorum::Promises { .. }
+            | PendingQuorum::Synced { .. }
+            | PendingQuorum::Acks { .. },
+        ) => view.learners.iter().any(|learner| learner.sid == sid),
+        None => false,
+    }
+}

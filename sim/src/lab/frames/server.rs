@@ -1,0 +1,129 @@
+//! Builds the frame of a server from its view, its disk and its most recent log entries.
+
+use zablab_core::config::PeerRole;
+use zablab_core::endpoint::Endpoint;
+use zablab_core::types::{MonoTime, ServerId, Zxid};
+use zablab_core::view::{ServerView, TallyView};
+
+use super::frame::{
+    DiskFrame, LearnerFrame, LogEntry, LogEntryState, MembersFrame, PaxosFrame, PaxosState,
+    ServerFrame, ServerState, SessionFrame, TallyVote, TimerFrame,
+};
+use super::{log_entries, quorum_progress};
+use crate::node::{DiskActivity, Node};
+use crate::paxos::{RecordIo, process_name};
+use crate::world::World;
+
+/// Builds a server's frame. For a stopped server, `read` is the result of
+/// [`log_entries::read_disk`].
+pub(super) fn server_frame(
+    world: &World,
+    sid: ServerId,
+    node: &Node,
+    read: &[LogEntry],
+) -> ServerFrame {
+    let view = world.view(sid);
+    let (mut log, earlier) = match &view {
+        Some(view) => log_entries::running_entries(world, sid, node, view.last_durable),
+        None => log_entries::stopped_entries(world, sid, node, read),
+    };
+    let damaged = log_entries::first_corrupt_record(world, sid, node.disk());
+    if damaged.is_some() {
+        // A corrupt record scans like a torn write, but must not be shown as one.
+        log.pop_if(|tile| tile.state == LogEntryState::Torn);
+    }
+    let disk = match node.disk_activity() {
+        DiskActivity::Nothing => DiskFrame::Idle,
+        DiskActivity::UnderWay => DiskFrame::Writing,
+        DiskActivity::Waiting => DiskFrame::Unsynced,
+        DiskActivity::Failing => DiskFrame::Failed,
+    };
+    let observer = world.config().servers[&sid].role == PeerRole::Observer;
+    let up = view.map(|view| state(world, node, view));
+    let paxos = paxos(world, sid, node);
+    ServerFrame { sid, observer, up, disk, log, earlier, damaged, paxos }
+}
+
+fn paxos(world: &World, sid: ServerId, node: &Node) -> Option<PaxosFrame> {
+    let roles = world.config().servers.get(&sid)?.paxos.as_ref()?.roles;
+    // Show the durable state while a write is pending, because no reply has been sent yet.
+    let running = node.running.paxos().filter(|running| running.io.busy().is_some());
+    let durable = running.and_then(|_| RecordIo::read(&node.disk).ok());
+    let up = world.paxos(sid).map(|view| PaxosState {
+        promised: durable.as_ref().map_or(view.promised, |durable| durable.promised),
+        accepted: durable.map_or(view.accepted, |durable| durable.accepted),
+        stage: view.stage,
+        ballot: view.ballot,
+        proposal: view.proposal,
+        counted: view.counted,
+        need: view.need,
+        learned: view.learned.map(|value| value.to_string()),
+        reading: view.reading,
+        answered: view.answered,
+        timer: node.timer().map(|(since_us, due_us)| TimerFrame { since_us, due_us }),
+    });
+    let (acceptor, proposer, learner) = (roles.acceptor, roles.proposer, roles.learner);
+    Some(PaxosFrame { name: process_name(sid), acceptor, proposer, learner, up })
+}
+
+fn members(world: &World, node: &Node) -> Option<MembersFrame> {
+    let ensemble = node.process()?.membership().ensemble.as_ref()?;
+    world.config().timing.reconfig.then_some(())?;
+    let all = ensemble.servers.keys().copied();
+    Some(MembersFrame {
+        version: Zxid(ensemble.version),
+        voters: ensemble.voters().collect(),
+        observers: all.filter(|sid| !ensemble.is_voter(*sid)).collect(),
+    })
+}
+
+fn state(world: &World, node: &Node, view: ServerView) -> ServerState {
+    let counted = |counted| {
+        move |TallyView { voter, state, vote }: TallyView| TallyVote { voter, state, vote, counted }
+    };
+    let members = members(world, node);
+    let tray = quorum_progress::quorum_progress(world, &view, members.as_ref());
+    let tally = view.tally.into_iter().map(counted(true));
+    let tally = tally.chain(view.out_of_election.into_iter().map(counted(false)));
+    let learner = |learner: zablab_core::view::LearnerView| LearnerFrame {
+        sid: learner.sid,
+        synced: learner.synced,
+        last_acked: learner.last_acked,
+    };
+    let session = |session: zablab_core::view::SessionView| SessionFrame {
+        id: session.id,
+        timeout_ms: session.timeout_ms,
+        ephemerals: session.ephemerals,
+        expires_us: session.expires_at_ms.map(|ms| node.to_global_time(MonoTime(ms * 1000))),
+    };
+    let mut timers = node.process().map(Endpoint::timers).unwrap_or_default();
+    for (_, due) in &mut timers {
+        *due = node.to_global_time(*due);
+    }
+    ServerState {
+        role: view.role,
+        phase: view.phase,
+        leader: view.leader,
+        serving: view.serving,
+        read_only: view.read_only,
+        members,
+        epochs: view.epochs,
+        round: view.round,
+        // An observer's vote names no candidate.
+        vote: view.vote.filter(|vote| vote.leader.is_valid()),
+        last_logged: view.last_logged,
+        last_durable: view.last_durable,
+        last_applied: view.last_applied,
+        last_processed: view.last_processed,
+        min_committed_log: view.min_committed_log,
+        max_committed_log: view.max_committed_log,
+        tally: tally.collect(),
+        tray,
+        learners: view.learners.into_iter().map(learner).collect(),
+        sessions: view.sessions.into_iter().map(session).collect(),
+        nodes: view.node_count,
+        watches: view.watch_count,
+        timers,
+        timer: node.timer().map(|(since_us, due_us)| TimerFrame { since_us, due_us }),
+    }
+}

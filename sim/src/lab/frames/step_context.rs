@@ -1,0 +1,213 @@
+//! The context for narrating a step: its events, and the state before and after it.
+
+use zablab_core::paxos::Stage;
+use zablab_core::sorted::SortedMap;
+use zablab_core::trace::{Event, Role};
+use zablab_core::types::{Epochs, ServerId, Zxid};
+use zablab_core::wire::election::Vote;
+use zablab_core::wire::quorum::PacketKind;
+
+use super::frame::{
+    ClientFrame, ClientState, LinkDirection, LogEntry, LogEntryState, QuorumKind, QuorumProgress,
+    QuorumReached, QuorumSlotState, ServerFrame,
+};
+use super::narration_item::{NarrationArg, NarrationItem};
+use crate::ids::{ClientId, Host};
+use crate::trace::{EventKind, TraceEvent};
+
+/// The events of a step and the state around it, as input to the narration.
+pub(super) struct StepContext<'a> {
+    pub(super) events: &'a [TraceEvent],
+    /// The previous state of the servers that the step affected.
+    pub(super) before: &'a SortedMap<ServerId, PreviousState>,
+    pub(super) servers: &'a SortedMap<ServerId, ServerFrame>,
+    pub(super) clients: &'a SortedMap<ClientId, ClientFrame>,
+    /// The clients that were connected before the step.
+    pub(super) connected: &'a [ClientId],
+    /// The quorums that were reached in the step.
+    pub(super) quorums_reached: &'a [QuorumReached],
+    /// The currently blocked link directions.
+    pub(super) blocked_links: &'a [LinkDirection],
+}
+
+/// The parts of a server's state before a step that the narration needs.
+#[derive(Clone, Debug, Default)]
+pub(super) struct PreviousState {
+    pub(super) vote: Option<Vote>,
+    pub(super) tray: Option<QuorumProgress>,
+    pub(super) last_logged: Zxid,
+    pub(super) last_applied: Zxid,
+    /// The proposer stage, for a Paxos process.
+    pub(super) stage: Option<Stage>,
+}
+
+impl PreviousState {
+    pub(super) fn of(frame: &ServerFrame) -> PreviousState {
+        let paxos = frame.paxos.as_ref().and_then(|paxos| paxos.up.as_ref());
+        let stage = paxos.map(|up| up.stage);
+        let Some(up) = &frame.up else {
+            return PreviousState { stage, ..PreviousState::default() };
+        };
+        PreviousState {
+            vote: up.vote,
+            tray: up.tray.clone(),
+            last_logged: up.last_logged,
+            last_applied: up.last_applied,
+            stage,
+        }
+    }
+}
+
+impl StepContext<'_> {
+    /// Iterates over the core's trace events on a host, in order.
+    pub(super) fn core_events(&self, host: Host) -> impl DoubleEndedIterator<Item = &Event> {
+        self.events.iter().filter_map(move |event| match &event.what {
+            EventKind::Core(core) if event.host == Some(host) => Some(core),
+            _ => None,
+        })
+    }
+
+    // Takes `dyn Fn` instead of a generic to keep the WebAssembly module small.
+    pub(super) fn has_event(&self, host: Host, is: &dyn Fn(&Event) -> bool) -> bool {
+        self.core_events(host).any(is)
+    }
+
+    /// Returns the recipients of the packets of this kind that `host` sent.
+    pub(super) fn recipients(&self, host: Host, packet: PacketKind) -> Vec<Host> {
+        let sent = self.core_events(host).filter_map(|event| match event {
+            Event::PacketSent { to, kind, .. } if *kind == packet => Some(Host::Server(*to)),
+            _ => None,
+        });
+        let mut hosts = Vec::new();
+        for host in sent {
+            if !hosts.contains(&host) {
+                hosts.push(host);
+            }
+        }
+        hosts
+    }
+
+    /// Returns the servers that are partitioned from `one` in both directions.
+    pub(super) fn partitioned_from(&self, one: Host) -> Vec<Host> {
+        let is_cut = |from, to| self.blocked_links.contains(&LinkDirection { from, to });
+        let others = self.servers.keys().map(|sid| Host::Server(*sid));
+        others.filter(|other| is_cut(one, *other) && is_cut(*other, one)).collect()
+    }
+
+    pub(super) fn role(&self, sid: ServerId) -> Option<Role> {
+        Some(self.servers.get(&sid)?.up.as_ref()?.role)
+    }
+
+    pub(super) fn is_leader(&self, sid: ServerId) -> bool {
+        self.role(sid) == Some(Role::Leading)
+    }
+
+    /// Returns a server's current vote.
+    pub(super) fn vote(&self, sid: ServerId) -> Option<Vote> {
+        self.servers.get(&sid)?.up.as_ref()?.vote
+    }
+
+    /// Returns a server's acceptedEpoch and currentEpoch.
+    pub(super) fn epochs(&self, sid: ServerId) -> Option<Epochs> {
+        Some(self.servers.get(&sid)?.up.as_ref()?.epochs)
+    }
+
+    /// Returns the number of servers on which a transaction is durable.
+    pub(super) fn durable_replica_count(&self, zxid: Zxid) -> u32 {
+        let has = |server: &&ServerFrame| {
+            let is_it = |tile: &&LogEntry| tile.zxid == zxid;
+            let tile = server.log.iter().rev().find(is_it).map(|tile| tile.state);
+            tile.is_some_and(|state| !matches!(state, LogEntryState::Memory | LogEntryState::Torn))
+                || server.up.as_ref().is_some_and(|up| up.last_durable >= zxid)
+        };
+        self.servers.values().filter(has).count() as u32
+    }
+
+    pub(super) fn was_connected(&self, id: ClientId) -> bool {
+        self.connected.contains(&id)
+    }
+
+    /// Returns a transaction's znode path, if it has one.
+    pub(super) fn path_of(&self, sid: ServerId, zxid: Zxid) -> Option<&str> {
+        let log = &self.servers.get(&sid)?.log;
+        log.iter().rev().find(|tile| tile.zxid == zxid)?.path.as_deref()
+    }
+
+    /// Returns the quorum of this kind that a server is waiting for or has just reached.
+    pub(super) fn quorum_progress(&self, sid: ServerId, of: QuorumKind) -> Option<&QuorumProgress> {
+        let filled =
+            self.quorums_reached.iter().find(|filled| filled.sid == sid).map(|filled| &filled.tray);
+        let now = || self.servers.get(&sid)?.up.as_ref()?.tray.as_ref();
+        filled
+            .filter(|quorum_progress| quorum_progress.of == of)
+            .or_else(now)
+            .filter(|quorum_progress| quorum_progress.of == of)
+    }
+}
+
+impl QuorumProgress {
+    /// Returns true if the quorum is reached with more than half of the voters. A weighted quorum
+    /// can be smaller, and must not be narrated as a majority.
+    pub(super) fn is_majority(&self) -> bool {
+        self.have >= self.need && 2 * self.have as usize > self.slots.len()
+    }
+}
+
+impl NarrationItem {
+    /// Adds the `have`, `need` and `all` arguments of a quorum.
+    pub(super) fn with_quorum(self, tray: &QuorumProgress) -> NarrationItem {
+        let number = |count: usize| NarrationArg::Number(u32::try_from(count).unwrap_or(u32::MAX));
+        let have = self
+            .with("have", NarrationArg::Number(tray.have))
+            .with("need", NarrationArg::Number(tray.need));
+        have.with("all", number(tray.slots.len()))
+    }
+}
+
+/// Returns the quorums that a step completed, by adding its responses to the previous progress.
+pub(super) fn quorums_reached(
+    events: &[TraceEvent],
+    before: &SortedMap<ServerId, PreviousState>,
+    servers: &SortedMap<ServerId, ServerFrame>,
+) -> Vec<QuorumReached> {
+    let complete = before.iter().filter_map(|(sid, before)| {
+        let mut tray = before.tray.clone()?;
+        let now = servers.get(sid)?.up.as_ref()?.tray.as_ref();
+        if now.is_some_and(|now| now.tracks_same_quorum(&tray)) || tray.have >= tray.need {
+            return None;
+        }
+        for came in events.iter().filter_map(|event| responding_voter(event, *sid)) {
+            let slot = tray.slots.iter_mut().find(|slot| slot.sid == came);
+            if let Some(slot) = slot.filter(|slot| slot.state != QuorumSlotState::In) {
+                slot.state = QuorumSlotState::In;
+                tray.have += 1;
+            }
+        }
+        (tray.have >= tray.need).then_some(QuorumReached { sid: *sid, tray })
+    });
+    complete.collect()
+}
+
+/// Returns the voter whose response server `sid` counted in this event.
+fn responding_voter(event: &TraceEvent, sid: ServerId) -> Option<ServerId> {
+    if event.host != Some(Host::Server(sid)) {
+        return None;
+    }
+    match &event.what {
+        EventKind::Core(Event::PacketReceived { from, kind, .. }) if *kind != PacketKind::Ping => {
+            Some(*from)
+        }
+        EventKind::Core(Event::Acked { by, .. }) => Some(*by),
+        // A server's own durable epoch write counts as its response.
+        EventKind::Core(Event::AcceptedEpochSet { .. } | Event::CurrentEpochSet { .. }) => {
+            Some(sid)
+        }
+        _ => None,
+    }
+}
+
+/// Returns the ids of the connected clients.
+pub(super) fn connected(clients: &SortedMap<ClientId, ClientFrame>) -> Vec<ClientId> {
+    let connected = clients.iter().filter(|(_, one)| one.state == ClientState::Connected);
+    connected.map(|(id, _)| *id).collect()
+}

@@ -1,0 +1,41 @@
+//! Formats a step as text, in `.zlab` step syntax or as a script action.
+
+use crate::fault::Fault;
+use crate::formats::zlab::ExactStep;
+use crate::script::actions::{Action, ClientNames};
+use crate::script::spelling::to_legacy;
+use crate::step::Step;
+
+/// Formats a step in the syntax of `docs/develop/formats.md`: an exact step (section 2) or an action
+/// (section 1.3).
+/// The keyword has its legacy spelling, which the page parses.
+pub fn format_step(step: &Step, names: &ClientNames) -> String {
+    to_legacy(&step_text(step, names))
+}
+
+/// Formats a step for people, as a script action or an exact step.
+pub fn step_text(step: &Step, names: &ClientNames) -> String {
+    match to_exact_step(step) {
+        Some(exact) => exact.to_string(),
+        None => Action::from_step(step, names).map_or_else(String::new, |act| act.to_string()),
+    }
+}
+
+/// Converts a step to its exact `.zlab` form. Returns `None` for steps that are written as actions.
+pub(crate) fn to_exact_step(step: &Step) -> Option<ExactStep> {
+    Some(match *step {
+        Step::Deliver { lane, seq } => ExactStep::Deliver { lane, seq },
+        Step::GiveUp { lane } => ExactStep::GiveUp { lane },
+        Step::Tick { host } => ExactStep::Tick { host },
+        Step::CompleteIo { server } => ExactStep::CompleteIo { server },
+        Step::CompleteSnapshot { server } => ExactStep::CompleteSnapshot { server },
+        Step::Fault(Fault::Hold { lane, seq }) => ExactStep::Hold { lane, seq },
+        Step::Fault(Fault::Lose { lane, seq }) => ExactStep::Lose { lane, seq },
+        Step::Fault(Fault::Release { lane }) => ExactStep::Release { lane },
+        Step::Fault(Fault::Reset { link }) => ExactStep::Reset { link },
+        Step::Fault(Fault::Duplicate { lane, seq }) => ExactStep::Duplicate { lane, seq },
+        Step::Fault(Fault::Retime { lane, seq, in_us }) => ExactStep::Retime { lane, seq, in_us },
+        Step::Planned => ExactStep::Planned,
+        Step::Act { .. } | Step::Fault(_) | Step::Wait { .. } | Step::Ask { .. } => return None,
+    })
+}

@@ -1,0 +1,68 @@
+//! Selects the timeline marker for a step.
+
+use zablab_core::trace::Event;
+
+use super::frame::TimelineMark;
+use crate::fault::Fault;
+use crate::ids::Host;
+use crate::trace::{EventKind, TraceEvent};
+
+/// Returns a step's timeline marker. `grew` is true if the step committed a transaction.
+pub(super) fn mark(events: &[TraceEvent], grew: bool, violated: bool) -> Option<TimelineMark> {
+    let of_events = events.iter().filter_map(event_mark);
+    let all = of_events.chain(violated.then_some(TimelineMark::Broken));
+    all.chain(grew.then_some(TimelineMark::Committed)).max_by_key(|mark| priority(*mark))
+}
+
+fn event_mark(event: &TraceEvent) -> Option<TimelineMark> {
+    Some(match &event.what {
+        EventKind::Crashed { .. } => TimelineMark::Crashed,
+        EventKind::Started { .. } => TimelineMark::Started,
+        EventKind::Stopped { .. } | EventKind::StartRefused { .. } => TimelineMark::Halted,
+        EventKind::FaultInjected(Fault::Cut { .. } | Fault::CutOneWay { .. }) => TimelineMark::Cut,
+        EventKind::FaultInjected(Fault::Heal { .. } | Fault::HealAll) => TimelineMark::Healed,
+        // These faults either produce their own marker or are repairs.
+        EventKind::FaultInjected(
+            Fault::Crash { .. }
+            | Fault::PowerOff { .. }
+            | Fault::LoseSectors { .. }
+            | Fault::Start { .. }
+            | Fault::Resume { .. }
+            | Fault::Release { .. }
+            | Fault::FreeDisk { .. }
+            | Fault::CopyDisk { .. },
+        ) => return None,
+        EventKind::FaultInjected(_) => TimelineMark::Disturbed,
+        EventKind::ClientNotified { .. } => TimelineMark::Watch,
+        EventKind::ClientExpired => TimelineMark::Expired,
+        // Every server finishes the election, but only the leader gets a marker.
+        EventKind::Core(Event::Elected { vote })
+            if event.host == Some(Host::Server(vote.leader)) =>
+        {
+            TimelineMark::Elected
+        }
+        EventKind::Core(Event::Established { .. }) => TimelineMark::Established,
+        EventKind::Core(Event::SessionExpired { .. }) => TimelineMark::Expired,
+        EventKind::Core(Event::Truncated { .. }) => TimelineMark::Truncated,
+        _ => return None,
+    })
+}
+
+/// Returns a marker's priority. A step with several markers shows the highest.
+fn priority(mark: TimelineMark) -> u8 {
+    match mark {
+        TimelineMark::Broken => 12,
+        TimelineMark::Halted => 11,
+        TimelineMark::Crashed => 10,
+        TimelineMark::Established => 9,
+        TimelineMark::Elected => 8,
+        TimelineMark::Expired => 7,
+        TimelineMark::Truncated => 6,
+        TimelineMark::Watch => 5,
+        TimelineMark::Committed => 4,
+        TimelineMark::Started => 3,
+        TimelineMark::Cut => 2,
+        TimelineMark::Healed => 1,
+        TimelineMark::Disturbed => 0,
+    }
+}

@@ -1,0 +1,489 @@
+//! An interactive run: a branching timeline plus the scheduler state at every step.
+//!
+//! The scheduler and the message rules are stateful. Their state is saved after every step, so that
+//! seeking back and continuing reproduces the same run.
+
+use std::sync::Arc;
+
+use zablab_core::sorted::SortedMap;
+use zablab_core::types::MonoTime;
+
+use super::{CLIENTS_MAX, Output, run_error};
+use crate::formats::trace_json::TraceHash;
+use crate::formats::zlab::{BRANCHES_MAX, ExactStep};
+use crate::ids::ClientId;
+use crate::lab::frames::{Frame, FrameBuilder};
+use crate::lab::messages::{Payload, Problem};
+use crate::script::ast::{Action, Given};
+use crate::script::events::FlatEvent;
+use crate::script::{
+    ActionTarget, MessageRules, RequestBudget, SchedulingState, ScriptRunner, check_run_limits,
+    execute_action,
+};
+use crate::step::Step;
+use crate::timeline::{BranchId, Timeline};
+use crate::trace::TraceEvent;
+use crate::world::World;
+
+/// A run that the page can step, rewind and branch.
+#[derive(Debug)]
+pub(super) struct InteractiveRun {
+    /// The `given` lines that define the initial state.
+    pub(super) given: Vec<Given>,
+    /// The events emitted before the first step.
+    pub(super) initial_events: Vec<TraceEvent>,
+    pub(super) timeline: Timeline,
+    /// Per-step metadata for each branch, parallel to [`crate::timeline::Branch::steps`].
+    pub(super) step_infos: Vec<Vec<StepInfo>>,
+    clients: SortedMap<String, ClientId>,
+    /// The number of clients that exist from the start.
+    initial_client_count: usize,
+    /// The scheduling state before the first step.
+    first: Arc<SchedulingState>,
+    driver: Arc<SchedulingState>,
+    /// `None` while a recording is replayed, because frames cost more than the steps.
+    frame_builder: Option<FrameBuilder>,
+    /// The total client requests across all branches.
+    request_budget: RequestBudget,
+}
+
+/// Metadata about one step of a branch.
+#[derive(Clone, Debug)]
+pub(super) struct StepInfo {
+    /// Whether the scheduler picked the step.
+    pub(super) auto: bool,
+    /// The scheduling state after the step.
+    after: Arc<SchedulingState>,
+    /// The trace hash after the step, so that creating a link needs no replay.
+    hash: TraceHash,
+}
+
+impl InteractiveRun {
+    /// Creates a run at position 0. The events of `world` must already have been taken.
+    pub(super) fn new(
+        given: Vec<Given>,
+        world: World,
+        initial_events: Vec<TraceEvent>,
+        clients: SortedMap<String, ClientId>,
+        driver: SchedulingState,
+    ) -> InteractiveRun {
+        let driver = Arc::new(driver);
+        let client_names = clients.iter().map(|(name, id)| (*id, name.clone())).collect();
+        InteractiveRun {
+            given,
+            initial_events,
+            frame_builder: Some(FrameBuilder::new(&world, 0, &client_names)),
+            timeline: Timeline::from_world(world),
+            step_infos: vec![Vec::new()],
+            initial_client_count: clients.len(),
+            clients,
+            first: Arc::clone(&driver),
+            driver,
+            request_budget: RequestBudget::default(),
+        }
+    }
+
+    /// Returns the client names by id.
+    pub(super) fn client_names(&self) -> SortedMap<ClientId, String> {
+        self.clients.iter().map(|(name, id)| (*id, name.clone())).collect()
+    }
+
+    /// Returns the frame of the initial state.
+    pub(super) fn initial_frame(&self) -> Frame {
+        let origin = self.timeline.origin();
+        self.frame_builder_at(origin, 0).full_frame(origin, &self.initial_events)
+    }
+
+    /// Returns a full frame of the current position.
+    pub(super) fn current_frame(&self) -> Frame {
+        let world = self.timeline.world();
+        self.frame_builder_at(world, self.timeline.position()).full_frame(world, &[])
+    }
+
+    /// Lets the scheduler take up to `max_steps` steps that are due by `until`.
+    pub(super) fn advance(&mut self, until: MonoTime, max_steps: u64) -> Result<Output, Problem> {
+        let mut made = Output::without_frames(Payload::Nothing);
+        for _ in 0..max_steps {
+            let due = self.timeline.world().event_queue().first().map(|entry| entry.due);
+            if due.is_none_or(|due| due > until) {
+                break;
+            }
+            match self.check_limits() {
+                Err(problem) if made.frames.is_empty() => return Err(problem),
+                Err(_) => break,
+                Ok(()) => {}
+            }
+            let mut driver = SchedulingState::clone(&self.driver);
+            let Some(step) = driver.scheduler.choose(self.timeline.world().event_queue()) else {
+                break;
+            };
+            self.set_scheduling(driver);
+            self.take_step(&step, true, &mut made)?;
+        }
+        Ok(made)
+    }
+
+    /// Takes one specific step, at time `at` unless another step is due earlier.
+    pub(super) fn take_exact_step(
+        &mut self,
+        take_exact_step: ExactStep,
+        at: Option<MonoTime>,
+    ) -> Result<Output, Problem> {
+        let step = take_exact_step.step();
+        if !self.timeline.world().can_apply(&step) {
+            // The error omits the step, because internal message ids mean nothing to a user.
+            return Err(run_error("this step is not possible in the current state"));
+        }
+        let mut made = Output::without_frames(Payload::Nothing);
+        if let Some(wait_step) = self.wait_step(at) {
+            self.take_step(&wait_step, false, &mut made)?;
+        }
+        self.take_step(&step, false, &mut made)?;
+        Ok(made)
+    }
+
+    /// Returns the step that advances the clock to `until`, if that time is in the future.
+    fn wait_step(&self, until: Option<MonoTime>) -> Option<Step> {
+        let us = until?.0.saturating_sub(self.timeline.world().now().0);
+        (us > 0).then_some(Step::Wait { us })
+    }
+
+    /// Performs an action now, or at time `at` unless another step is due earlier. The action is
+    /// tried on a copy first, so a failure leaves the run unchanged.
+    pub(super) fn act(&mut self, act: &Action, at: Option<MonoTime>) -> Result<Output, Problem> {
+        let fresh = self.new_clients(act)?;
+        let mut request_budget = self.request_budget;
+        request_budget.add(act).map_err(|excess| run_error(excess.to_string()))?;
+        let mut clients = self.clients.clone();
+        clients.extend(fresh.iter().cloned());
+        let mut trial = DryRun {
+            world: self.timeline.world().clone(),
+            clients,
+            rules: self.driver.rules.clone(),
+            steps: Vec::new(),
+        };
+        if let Some(wait_step) = self.wait_step(at) {
+            trial.apply(&wait_step);
+        }
+        let waited = trial.steps.len();
+        execute_action(&mut trial, act)?;
+        if trial.steps.len() == waited {
+            // The action only adds a rule for future messages, so drop the wait.
+            trial.steps.clear();
+        }
+        self.check_limits()?;
+        self.request_budget = request_budget;
+        for (name, id) in fresh {
+            if let Some(frame_builder) = &mut self.frame_builder {
+                frame_builder.name(id, &name);
+            }
+            self.clients.insert(name, id);
+        }
+        let mut driver = SchedulingState::clone(&self.driver);
+        driver.rules = trial.rules;
+        self.set_scheduling(driver);
+        let mut made = Output::without_frames(Payload::Nothing);
+        for step in &trial.steps {
+            self.apply(step, false, &mut made);
+        }
+        if trial.steps.is_empty() {
+            self.save_scheduling();
+        }
+        Ok(made)
+    }
+
+    /// Moves to a position. With `forget`, also discards the branch's later steps.
+    pub(super) fn seek(
+        &mut self,
+        branch: BranchId,
+        position: usize,
+        forget: bool,
+    ) -> Result<Output, Problem> {
+        if forget {
+            if !self.timeline.truncate(branch, position) {
+                return Err(run_error("cannot discard steps that another branch forks from"));
+            }
+            let own = self.timeline.branches()[branch.0].steps.len();
+            self.step_infos[branch.0].truncate(own);
+        }
+        self.timeline.go_to(branch, position);
+        self.restore_position_state();
+        Ok(Output::without_frames(Payload::Nothing))
+    }
+
+    /// Returns the frames of a range of a branch without changing the current position.
+    pub(super) fn frames(&self, branch: BranchId, from: usize, to: usize) -> Vec<Frame> {
+        let mut frames = Vec::new();
+        let mut frame_builder = None;
+        self.timeline.replay(branch, from, to, |world, step, events| {
+            let frame_builder =
+                frame_builder.get_or_insert_with(|| self.frame_builder_at(world, from));
+            if let Some(step) = step {
+                frames.push(frame_builder.next_frame(world, step, events));
+            }
+        });
+        frames
+    }
+
+    /// Returns all events up to the current position.
+    pub(super) fn events(&self) -> Vec<TraceEvent> {
+        let mut all = self.initial_events.clone();
+        let (branch, position) = (self.timeline.branch(), self.timeline.position());
+        self.timeline.replay(branch, 0, position, |_, _, events| all.extend_from_slice(events));
+        all
+    }
+
+    /// Returns a script runner on a copy of the current state. The event history is loaded only if
+    /// `with_events` is set, because that replays the run.
+    pub(super) fn script_runner(&self, with_events: bool) -> ScriptRunner {
+        let events = if with_events { self.events() } else { Vec::new() };
+        let rows = events.iter().map(FlatEvent::from_event).collect();
+        let world = self.timeline.world().clone();
+        ScriptRunner::resume_from(
+            world,
+            self.clients.clone(),
+            SchedulingState::clone(&self.driver),
+            rows,
+        )
+    }
+
+    /// Stops building frames until the next [`InteractiveRun::jump`].
+    pub(super) fn suspend_frames(&mut self) {
+        self.frame_builder = None;
+    }
+
+    /// Returns the trace hash at the current position.
+    pub(super) fn hash(&self) -> TraceHash {
+        match self.owner(self.timeline.branch(), self.timeline.position()) {
+            Some((owner, place)) => self.step_infos[owner.0][place].hash,
+            None => TraceHash::default().with(&self.initial_events),
+        }
+    }
+
+    /// Moves to a position while replaying a recording; see [`super::open`].
+    pub(super) fn jump(&mut self, branch: BranchId, position: usize) {
+        self.timeline.go_to(branch, position);
+        self.restore_position_state();
+    }
+
+    /// Creates an empty branch at the current position and switches to it.
+    pub(super) fn fork(&mut self) {
+        self.timeline.fork();
+        self.step_infos.push(Vec::new());
+    }
+
+    /// Takes the step that the scheduler picks.
+    pub(super) fn take_scheduled_step(&mut self) -> Result<(), Problem> {
+        let before = self.timeline.position();
+        self.advance(MonoTime(u64::MAX), 1)?;
+        match self.timeline.position() == before {
+            true => Err(run_error("no more steps are possible")),
+            false => Ok(()),
+        }
+    }
+
+    /// Replays a recorded step. A step that is not enabled has no effect.
+    pub(super) fn replay_step(&mut self, step: &Step) -> Result<(), Problem> {
+        self.take_step(step, false, &mut Output::without_frames(Payload::Nothing))
+    }
+
+    /// Replays an action without a dry run, since cloning the world costs as much as dozens of
+    /// steps. Its clients must already exist, and the run must be discarded if it fails.
+    pub(super) fn replay_action(&mut self, act: &Action) -> Result<(), Problem> {
+        self.request_budget.add(act).map_err(|excess| run_error(excess.to_string()))?;
+        self.check_limits()?;
+        execute_action(self, act)?;
+        self.save_scheduling();
+        Ok(())
+    }
+
+    /// Returns, for each step from the start to the end of `branch`, whether the scheduler picked
+    /// it.
+    pub(super) fn scheduled_flags(&self, branch: BranchId) -> impl Iterator<Item = bool> {
+        (0..self.timeline.len(branch)).map(move |place| {
+            let owner = self.owner(branch, place + 1);
+            owner.is_some_and(|(owner, place)| self.step_infos[owner.0][place].auto)
+        })
+    }
+
+    fn take_step(&mut self, step: &Step, auto: bool, made: &mut Output) -> Result<(), Problem> {
+        self.check_limits()?;
+        self.apply_with_rules(step, auto, made);
+        Ok(())
+    }
+
+    /// Applies a step, followed by the steps that the message rules trigger.
+    fn apply_with_rules(&mut self, step: &Step, auto: bool, made: &mut Output) {
+        let mut steps = vec![(step.clone(), auto)];
+        while let Some((step, auto)) = steps.pop() {
+            let events = self.apply(&step, auto, made);
+            let mut driver = SchedulingState::clone(&self.driver);
+            let wanted = driver.rules.triggered_steps(self.timeline.world(), &events);
+            if driver != *self.driver {
+                self.set_scheduling(driver);
+                self.save_scheduling();
+            }
+            steps.extend(wanted.into_iter().map(|step| (step, false)));
+        }
+    }
+
+    /// Applies a single step, ignoring the message rules.
+    fn apply(&mut self, step: &Step, auto: bool, made: &mut Output) -> Vec<TraceEvent> {
+        let branches = self.timeline.branches().len();
+        let before = self.hash();
+        let events = self.timeline.apply(step);
+        if self.timeline.branches().len() > branches {
+            self.step_infos.push(Vec::new());
+        }
+        let branch = self.timeline.branch();
+        let (owner, place) =
+            self.owner(branch, self.timeline.position()).expect("a step was taken");
+        if let Some(known) = self.step_infos[owner.0].get(place) {
+            // This step was taken before. Restore the scheduler state saved then, which is the
+            // state that a share link reproduces.
+            Arc::make_mut(&mut self.driver).scheduler = known.after.scheduler.clone();
+            if owner == branch {
+                self.save_scheduling();
+            }
+        } else {
+            let after = Arc::clone(&self.driver);
+            self.step_infos[owner.0].push(StepInfo { auto, after, hash: before.with(&events) });
+        }
+        if let Some(frame_builder) = &mut self.frame_builder {
+            made.frames.push(frame_builder.next_frame(self.timeline.world(), step, &events));
+        }
+        events
+    }
+
+    fn set_scheduling(&mut self, driver: SchedulingState) {
+        if driver != *self.driver {
+            self.driver = Arc::new(driver);
+        }
+    }
+
+    /// Saves the current scheduling state for the current position.
+    fn save_scheduling(&mut self) {
+        let (branch, position) = (self.timeline.branch(), self.timeline.position());
+        match self.owner(branch, position) {
+            Some((owner, place)) => {
+                self.step_infos[owner.0][place].after = Arc::clone(&self.driver)
+            }
+            None => self.first = Arc::clone(&self.driver),
+        }
+    }
+
+    fn restore_position_state(&mut self) {
+        let (branch, position) = (self.timeline.branch(), self.timeline.position());
+        self.driver = match self.owner(branch, position) {
+            Some((owner, place)) => Arc::clone(&self.step_infos[owner.0][place].after),
+            None => Arc::clone(&self.first),
+        };
+        self.frame_builder = Some(self.frame_builder_at(self.timeline.world(), position));
+    }
+
+    fn frame_builder_at(&self, world: &World, position: usize) -> FrameBuilder {
+        let client_names = self.client_names();
+        let initial_client_count = client_names
+            .iter()
+            .take(self.initial_client_count)
+            .map(|(id, name)| (*id, name.clone()))
+            .collect();
+        let mut frame_builder = FrameBuilder::new(world, position as u64, &initial_client_count);
+        for (id, name) in &client_names {
+            frame_builder.name(*id, name);
+        }
+        frame_builder
+    }
+
+    /// Returns the branch that owns step number `position` of `branch`, and the step's index there.
+    fn owner(&self, branch: BranchId, position: usize) -> Option<(BranchId, usize)> {
+        let mut branch = branch;
+        let last = position.checked_sub(1)?;
+        while last < self.fork_position(branch) {
+            branch = self.timeline.branches()[branch.0].parent?.0;
+        }
+        Some((branch, last - self.fork_position(branch)))
+    }
+
+    /// Returns the number of steps before the branch's fork point.
+    pub(super) fn fork_position(&self, branch: BranchId) -> usize {
+        self.timeline.branches()[branch.0].parent.map_or(0, |(_, at)| at)
+    }
+
+    /// Checks that the limits allow another step, which may create a branch.
+    fn check_limits(&self) -> Result<(), Problem> {
+        check_run_limits(self.timeline.world())?;
+        let at_end = self.timeline.position() == self.timeline.len(self.timeline.branch());
+        if !at_end && self.timeline.branches().len() >= BRANCHES_MAX {
+            return Err(run_error(format!("cannot create more than {BRANCHES_MAX} branches")));
+        }
+        Ok(())
+    }
+
+    /// Returns the clients that an action mentions for the first time, with their new ids.
+    fn new_clients(&self, act: &Action) -> Result<Vec<(String, ClientId)>, Problem> {
+        let mut fresh: Vec<(String, ClientId)> = Vec::new();
+        for name in act.clients() {
+            let known =
+                self.clients.contains_key(name) || fresh.iter().any(|(other, _)| other == name);
+            if known {
+                continue;
+            }
+            let number = self.clients.len() + fresh.len() + 1;
+            if number > CLIENTS_MAX {
+                return Err(run_error(format!("cannot create more than {CLIENTS_MAX} clients")));
+            }
+            fresh.push((name.to_owned(), ClientId(number as u32)));
+        }
+        Ok(fresh)
+    }
+}
+
+impl ActionTarget for InteractiveRun {
+    fn world(&self) -> &World {
+        self.timeline.world()
+    }
+
+    fn clients(&self) -> &SortedMap<String, ClientId> {
+        &self.clients
+    }
+
+    fn rules(&mut self) -> &mut MessageRules {
+        &mut Arc::make_mut(&mut self.driver).rules
+    }
+
+    fn apply(&mut self, step: &Step) {
+        self.apply_with_rules(step, false, &mut Output::without_frames(Payload::Nothing));
+    }
+}
+
+/// A copy of the run's state for a dry run of an action.
+struct DryRun {
+    world: World,
+    clients: SortedMap<String, ClientId>,
+    rules: MessageRules,
+    steps: Vec<Step>,
+}
+
+impl ActionTarget for DryRun {
+    fn world(&self) -> &World {
+        &self.world
+    }
+
+    fn clients(&self) -> &SortedMap<String, ClientId> {
+        &self.clients
+    }
+
+    fn rules(&mut self) -> &mut MessageRules {
+        &mut self.rules
+    }
+
+    fn apply(&mut self, step: &Step) {
+        let mut steps = vec![step.clone()];
+        while let Some(step) = steps.pop() {
+            let events = self.world.apply(&step);
+            steps.extend(self.rules.triggered_steps(&self.world, &events));
+            self.steps.push(step);
+        }
+    }
+}

@@ -1,0 +1,633 @@
+//! The requests that the page sends to the simulator's web worker, and the responses. See
+//! `docs/develop/formats.md`.
+//!
+//! [`crate::lab`] executes the requests, and [`crate::script`] parses the script lines in them.
+
+mod decode;
+
+use serde::{Deserialize, Serialize, Serializer};
+use zablab_core::trace::{Phase, Role};
+use zablab_core::types::{ElectionEpoch, Epochs, MonoTime, ServerId, Zxid};
+use zablab_core::view::ServerView;
+use zablab_core::wire::election::Vote;
+
+use crate::formats::trace_json::{nullify_unsafe_integers, to_text, to_value};
+use crate::formats::zlab::ExactStep;
+use crate::lab::frames::Frame;
+use crate::script::ParseError;
+
+/// The protocol version.
+pub const VERSION: u64 = 1;
+/// Maximum request size in bytes. Fits the longest fully escaped script or the longest link.
+pub const REQUEST_LEN_MAX: usize = 2 << 20;
+
+/// A request and its id.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct RequestEnvelope {
+    /// The request id, chosen by the page and echoed in the response.
+    pub id: u64,
+    /// The request itself.
+    pub ask: Request,
+}
+
+/// A request from the page to the simulator.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
+#[serde(tag = "do", rename_all = "lowercase")]
+pub enum Request {
+    /// Opens a run.
+    Open(Source),
+    /// Lets the scheduler take steps.
+    Advance {
+        /// The simulated time to stop at, in microseconds.
+        until_us: MonoTime,
+        /// The maximum number of steps to take.
+        max_steps: u64,
+    },
+    /// Takes a given number of steps, or one specific step.
+    Step(StepSelection),
+    /// Performs an action. Acting at an earlier position creates a branch.
+    Act {
+        /// A script action, or a `step` line of the `.zlab` format.
+        line: String,
+        /// The simulated time to act at, in microseconds, unless another step is due earlier.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        #[cfg_attr(feature = "ts", ts(optional))]
+        at_us: Option<MonoTime>,
+    },
+    /// Moves to a position on a branch.
+    Seek {
+        /// The branch index.
+        branch: u64,
+        /// The number of steps from the start of the run.
+        position: u64,
+        /// Whether to discard the branch's later steps, which the page has not shown yet.
+        #[serde(default, skip_serializing_if = "is_false")]
+        #[cfg_attr(feature = "ts", ts(optional, as = "Option<bool>"))]
+        forget: bool,
+    },
+    /// Returns the frames of a range of a branch without changing the current position.
+    Frames {
+        /// The branch index.
+        branch: u64,
+        /// The start position (exclusive).
+        from: u64,
+        /// The end position (inclusive).
+        to: u64,
+    },
+    /// Returns the state at the current position.
+    View {
+        /// The server to describe in detail. If absent, only the summary is returned.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        #[cfg_attr(feature = "ts", ts(optional))]
+        server: Option<ServerId>,
+    },
+    /// Computes the answer to a lesson question on a copy of the run.
+    Predict {
+        /// A `predict` line of a script.
+        line: String,
+    },
+    /// Evaluates a predicate at the current position.
+    Check {
+        /// The predicate, in script syntax.
+        predicate: String,
+    },
+    /// Exports the run.
+    Export {
+        /// The export format.
+        r#as: ExportFormat,
+    },
+}
+
+/// The source that a run is opened from.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
+#[serde(rename_all = "lowercase")]
+#[serde(try_from = "decode::SourceFields")]
+pub enum Source {
+    /// A script. Only its initial state is used.
+    Script(String),
+    /// A script that is run to its end and then rewound to the start. Expectations are not checked.
+    Played(String),
+    /// A share link. The run is opened at its cursor.
+    Zlab(String),
+    /// A share link, opened without its intermediate frames. The page fetches those with `frames`.
+    Link(String),
+}
+
+/// The steps to take in a `step` request.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
+#[serde(rename_all = "lowercase")]
+#[serde(try_from = "decode::StepFields")]
+pub enum StepSelection {
+    /// This many steps, picked by the scheduler.
+    Count(u64),
+    /// One specific step.
+    Step(#[cfg_attr(feature = "ts", ts(type = "string"))] ExactStep),
+}
+
+/// The format that a run is exported in.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
+#[serde(rename_all = "lowercase")]
+pub enum ExportFormat {
+    /// A share link, which encodes a `.zlab` file.
+    Zlab,
+    /// A script that reproduces the run.
+    Script,
+    /// The trace up to the current position, as JSON lines.
+    Jsonl,
+    /// The JSON object `{given, chosen}`: the `given` settings, and the positions on the current
+    /// branch of the steps that the scheduler did not pick.
+    Schedule,
+}
+
+/// The response to a request.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Response {
+    /// The request id, or `None` if it could not be parsed.
+    pub id: Option<u64>,
+    /// The result of the request.
+    pub result: Result<Done, Problem>,
+}
+
+/// The result of a successful request.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Done {
+    /// A summary of the run after the request.
+    pub view: View,
+    /// The frames that the request produced or asked for. `open` returns all frames from 0 to the
+    /// current position; with a `link` source, it returns only frame 0 and a full frame of the
+    /// current position.
+    pub frames: Vec<Frame>,
+    /// The request-specific part of the result.
+    pub more: Payload,
+}
+
+/// The request-specific part of a successful response.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum Payload {
+    /// No extra data.
+    Nothing,
+    /// For `view` with a server: its detailed state, or `None` if it is down.
+    Server(Option<Box<ServerView>>),
+    /// For `predict`: the name of the correct answer.
+    Answer(String),
+    /// For `check`: the value of the predicate. For `open` with a link: whether the replayed trace
+    /// matches the recorded hash.
+    Value(bool),
+    /// For `export`: the exported text.
+    Data(String),
+}
+
+/// A summary of a run.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
+pub struct View {
+    /// Simulated time, in microseconds.
+    pub now_us: MonoTime,
+    /// The index of the current branch.
+    pub branch: u64,
+    /// The current position, in steps from the start of the run.
+    pub position: u64,
+    /// The length of the current branch, in steps from the start of the run.
+    pub length: u64,
+    /// All servers, ordered by id.
+    pub servers: Vec<ServerShort>,
+    /// All branches, ordered by index.
+    pub branches: Vec<BranchView>,
+    /// The names of the injected bugs.
+    pub bugs: Vec<&'static str>,
+}
+
+/// A summary of a branch.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
+pub struct BranchView {
+    /// The fork point, or null for the first branch.
+    pub parent: Option<Parent>,
+    /// The length in steps from the start of the run.
+    pub length: u64,
+    /// The branch's first step after the fork point, as text.
+    pub step: Option<String>,
+}
+
+/// The point at which a branch forks from its parent.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
+pub struct Parent {
+    /// The index of the parent branch.
+    pub branch: u64,
+    /// The position of the fork, in steps from the start of the run.
+    pub at: u64,
+}
+
+/// A summary of a server.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
+pub struct ServerShort {
+    /// The server id.
+    pub sid: ServerId,
+    /// The server's protocol state, or `None` if it is down.
+    pub up: Option<Short>,
+}
+
+/// The protocol state of a running server: a subset of the fields of [`ServerView`].
+#[allow(missing_docs, reason = "the fields are documented in ServerView")]
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
+pub struct Short {
+    pub role: Role,
+    pub phase: Phase,
+    pub leader: Option<ServerId>,
+    pub epochs: Epochs,
+    pub round: ElectionEpoch,
+    pub vote: Option<Vote>,
+    pub last_logged: Zxid,
+    pub last_applied: Zxid,
+}
+
+/// The error returned for a failed request.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
+pub struct Problem {
+    /// The error category.
+    pub kind: ProblemKind,
+    /// A human-readable description.
+    pub message: String,
+    /// The line of a syntax error (1-based).
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "ts", ts(optional))]
+    pub line: Option<u32>,
+    /// The column of a syntax error (1-based, in characters).
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "ts", ts(optional))]
+    pub column: Option<u32>,
+}
+
+/// The category of a request error.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
+#[serde(rename_all = "lowercase")]
+pub enum ProblemKind {
+    /// The request is malformed or has an unsupported version.
+    Request,
+    /// A script, action, predicate or link in the request is invalid.
+    Syntax,
+    /// The request cannot be executed in the current state of the run.
+    Run,
+}
+
+/// An error from decoding a request.
+#[derive(Debug, thiserror::Error)]
+#[non_exhaustive]
+pub enum MessageError {
+    /// The request exceeds [`REQUEST_LEN_MAX`].
+    #[error("request too long: {len} bytes, the limit is {REQUEST_LEN_MAX}")]
+    TooLong {
+        /// The request length in bytes.
+        len: usize,
+    },
+    /// The request has an unsupported protocol version.
+    #[error("unsupported version {version}, expected {VERSION}")]
+    Version {
+        /// The version found in the request.
+        version: u64,
+        /// The request id, if present.
+        id: Option<u64>,
+    },
+    /// The request is not valid JSON or has missing or mistyped fields.
+    #[error("{why}")]
+    Syntax {
+        /// The parser's error message.
+        why: String,
+        /// The request id, if present.
+        id: Option<u64>,
+    },
+    /// A numeric field exceeds its limit.
+    #[error("{field} is {value}; the limit is {max}")]
+    TooGreat {
+        /// The field name.
+        field: &'static str,
+        /// The value found.
+        value: u64,
+        /// The largest allowed value.
+        max: u64,
+        /// The request id, if present and valid.
+        id: Option<u64>,
+    },
+}
+
+impl RequestEnvelope {
+    /// Encodes the request as JSON.
+    pub fn encode(&self) -> String {
+        let form = Versioned { v: VERSION, id: self.id, body: &self.ask };
+        to_text(&form)
+    }
+
+    /// Decodes a request and checks its limits. Script lines in the request are not parsed.
+    ///
+    /// # Errors
+    /// Returns a [`MessageError`], which [`Answer::unread`] converts to a response.
+    pub fn decode(text: &str) -> Result<RequestEnvelope, MessageError> {
+        if text.len() > REQUEST_LEN_MAX {
+            return Err(MessageError::TooLong { len: text.len() });
+        }
+        match serde_json::from_str(text) {
+            Ok(value) => RequestEnvelope::from_value(&value),
+            Err(error) => Err(MessageError::Syntax { why: error.to_string(), id: None }),
+        }
+    }
+
+    /// Decodes a request from a JSON value and checks its limits, like [`RequestEnvelope::decode`].
+    ///
+    /// # Errors
+    /// Returns a [`MessageError`], which [`Answer::unread`] converts to a response.
+    pub fn from_value(value: &serde_json::Value) -> Result<RequestEnvelope, MessageError> {
+        decode::decode_request(value)
+    }
+}
+
+impl Response {
+    /// Creates the error response for a request that could not be decoded.
+    pub fn from_decode_error(error: &MessageError) -> Response {
+        let id = match error {
+            MessageError::TooLong { .. } => None,
+            MessageError::Version { id, .. }
+            | MessageError::Syntax { id, .. }
+            | MessageError::TooGreat { id, .. } => *id,
+        };
+        let message = error.to_string();
+        let problem = Problem { kind: ProblemKind::Request, message, line: None, column: None };
+        Response { id, result: Err(problem) }
+    }
+
+    /// Encodes the response as JSON.
+    pub fn encode(&self) -> String {
+        to_text(self)
+    }
+}
+
+impl Serialize for Response {
+    fn serialize<S: Serializer>(&self, out: S) -> Result<S::Ok, S::Error> {
+        let (ok, done, error) = match &self.result {
+            Ok(done) => (true, Some(done.into()), None),
+            Err(problem) => (false, None, Some(problem)),
+        };
+        Versioned { v: VERSION, id: self.id, body: ResponseBody { ok, done, error } }.serialize(out)
+    }
+}
+
+impl From<&ServerView> for Short {
+    fn from(view: &ServerView) -> Short {
+        Short {
+            role: view.role,
+            phase: view.phase,
+            leader: view.leader,
+            epochs: view.epochs,
+            round: view.round,
+            // Observers have no vote to show.
+            vote: view.vote.filter(|vote| vote.leader.is_valid()),
+            last_logged: view.last_logged,
+            last_applied: view.last_applied,
+        }
+    }
+}
+
+impl From<&ParseError> for Problem {
+    fn from(error: &ParseError) -> Problem {
+        Problem {
+            kind: ProblemKind::Syntax,
+            message: error.to_string(),
+            line: Some(error.line),
+            column: Some(error.column),
+        }
+    }
+}
+
+#[derive(Serialize)]
+struct Versioned<I, B> {
+    v: u64,
+    id: I,
+    #[serde(flatten)]
+    body: B,
+}
+
+#[derive(Serialize)]
+struct ResponseBody<'a> {
+    ok: bool,
+    #[serde(flatten)]
+    done: Option<DoneForm<'a>>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    error: Option<&'a Problem>,
+}
+
+/// The JSON fields of a successful response. A `null` field is distinct from an absent one.
+#[derive(Serialize)]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
+#[cfg_attr(feature = "ts", ts(rename = "Done"))]
+pub(crate) struct DoneForm<'a> {
+    view: &'a View,
+    frames: &'a [Frame],
+    #[serde(skip_serializing_if = "Option::is_none", serialize_with = "serialize_js_safe")]
+    #[cfg_attr(feature = "ts", ts(optional, type = "unknown"))]
+    server: Option<Option<&'a ServerView>>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "ts", ts(optional))]
+    answer: Option<&'a str>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "ts", ts(optional))]
+    value: Option<bool>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "ts", ts(optional))]
+    data: Option<&'a str>,
+}
+
+impl<'a> From<&'a Done> for DoneForm<'a> {
+    fn from(done: &'a Done) -> DoneForm<'a> {
+        let Done { view, frames, more } = done;
+        let form = DoneForm { view, frames, server: None, answer: None, value: None, data: None };
+        match more {
+            Payload::Nothing => form,
+            Payload::Server(server) => DoneForm { server: Some(server.as_deref()), ..form },
+            Payload::Answer(answer) => DoneForm { answer: Some(answer), ..form },
+            Payload::Value(value) => DoneForm { value: Some(*value), ..form },
+            Payload::Data(data) => DoneForm { data: Some(data), ..form },
+        }
+    }
+}
+
+/// Serializes a server view, replacing integers outside JavaScript's safe range with null.
+fn serialize_js_safe<S: Serializer>(
+    server: &Option<Option<&ServerView>>,
+    out: S,
+) -> Result<S::Ok, S::Error> {
+    let mut value = to_value(server);
+    nullify_unsafe_integers(&mut value);
+    value.serialize(out)
+}
+
+fn is_false(flag: &bool) -> bool {
+    !flag
+}
+
+#[cfg(test)]
+mod tests {
+    use proptest::prelude::*;
+
+    use super::*;
+    use crate::formats::SAFE_INTEGER_MAX;
+    use crate::ids::{HalfConnectionId, LinkId, Side};
+    use crate::script::STEPS_MAX;
+
+    fn requests() -> Vec<Request> {
+        let lane = HalfConnectionId { link: LinkId(12), to: Side::Acceptor };
+        let position = SAFE_INTEGER_MAX;
+        vec![
+            Request::Open(Source::Script("zablab script 1\n# \"\u{1f40d}\"\n".into())),
+            Request::Open(Source::Played("zablab script 1\n".into())),
+            Request::Open(Source::Zlab("#/lab/z1.AAAA".into())),
+            Request::Open(Source::Link("#/lab/z1.AAAA".into())),
+            Request::Advance { until_us: MonoTime(5_000_000), max_steps: STEPS_MAX },
+            Request::Step(StepSelection::Count(3)),
+            Request::Step(StepSelection::Step(ExactStep::Deliver { lane, seq: 7 })),
+            Request::Act { line: "c: create /a \"x\"".into(), at_us: None },
+            Request::Act { line: "crash 1".into(), at_us: Some(MonoTime(7)) },
+            Request::Seek { branch: 1, position, forget: false },
+            Request::Seek { branch: 1, position: 3, forget: true },
+            Request::Frames { branch: 0, from: 3, to: 9 },
+            Request::View { server: None },
+            Request::View { server: Some(ServerId(3)) },
+            Request::Predict { line: "predict q1 role(3) after up(3) within 5s".into() },
+            Request::Check { predicate: "role(3) == LEADING".into() },
+            Request::Export { r#as: ExportFormat::Zlab },
+            Request::Export { r#as: ExportFormat::Script },
+            Request::Export { r#as: ExportFormat::Jsonl },
+        ]
+    }
+
+    #[test]
+    fn requests_round_trip() {
+        for ask in requests() {
+            let request = RequestEnvelope { id: 7, ask };
+            let text = request.encode();
+            let again =
+                RequestEnvelope::decode(&text).unwrap_or_else(|error| panic!("{error}: {text}"));
+            assert_eq!(again, request, "{text}");
+            let value = serde_json::from_str(&text).expect("valid JSON");
+            let again = RequestEnvelope::from_value(&value)
+                .unwrap_or_else(|error| panic!("{error}: {text}"));
+            assert_eq!(again, request, "{text}");
+        }
+    }
+
+    #[test]
+    fn messages_match_documented_format() {
+        let texts: Vec<String> = requests()
+            .into_iter()
+            .map(|ask| RequestEnvelope { id: 7, ask }.encode())
+            .filter(|text| {
+                text.contains("step")
+                    || text.contains("seek")
+                    || text.contains("frames")
+                    || text.contains("xpor")
+                    || text.contains("crash")
+            })
+            .collect();
+        let expected = [
+            r#"{"v":1,"id":7,"do":"advance","until_us":5000000,"max_steps":2000000}"#,
+            r#"{"v":1,"id":7,"do":"step","count":3}"#,
+            r#"{"v":1,"id":7,"do":"step","step":"deliver 12a.7"}"#,
+            r#"{"v":1,"id":7,"do":"act","line":"crash 1","at_us":7}"#,
+            r#"{"v":1,"id":7,"do":"seek","branch":1,"position":9007199254740991}"#,
+            r#"{"v":1,"id":7,"do":"seek","branch":1,"position":3,"forget":true}"#,
+            r#"{"v":1,"id":7,"do":"frames","branch":0,"from":3,"to":9}"#,
+            r#"{"v":1,"id":7,"do":"export","as":"zlab"}"#,
+            r#"{"v":1,"id":7,"do":"export","as":"script"}"#,
+            r#"{"v":1,"id":7,"do":"export","as":"jsonl"}"#,
+        ];
+        assert_eq!(texts, expected);
+        let branches = vec![BranchView { parent: None, length: 2, step: None }];
+        let (servers, bugs) = (Vec::new(), vec!["M02"]);
+        let view = View {
+            now_us: MonoTime(5),
+            branch: 0,
+            position: 1,
+            length: 2,
+            servers,
+            branches,
+            bugs,
+        };
+        let done = Done { view, frames: Vec::new(), more: Payload::Server(None) };
+        let branches = r#"[{"parent":null,"length":2,"step":null}]"#;
+        let view = format!(
+            r#"{{"now_us":5,"branch":0,"position":1,"length":2,"servers":[],"branches":{branches},"bugs":["M02"]}}"#
+        );
+        let expected =
+            format!(r#"{{"v":1,"id":7,"ok":true,"view":{view},"frames":[],"server":null}}"#);
+        assert_eq!(Response { id: Some(7), result: Ok(done) }.encode(), expected);
+    }
+
+    #[test]
+    fn invalid_requests_get_error_responses() {
+        let answered = |text: &str| {
+            let error = RequestEnvelope::decode(text).expect_err("the request is invalid");
+            let Response { id, result } = Response::from_decode_error(&error);
+            (id, result.expect_err("the response is an error").message)
+        };
+        let version = answered(r#"{"v":2,"id":7,"do":"fly"}"#);
+        assert_eq!(version, (Some(7), "unsupported version 2, expected 1".into()));
+        let great = answered(r#"{"v":1,"id":7,"do":"step","count":2000001}"#);
+        assert_eq!(great, (Some(7), "count is 2000001; the limit is 2000000".into()));
+        for (body, expected) in [
+            (r#""do":"fly""#, "unknown variant `fly`, expected one of `open`"),
+            (r#""do":"seek","branch":-1,"position":0"#, "seek.branch: invalid value: integer `-1`"),
+            (r#""do":"seek","branch":0"#, "seek: missing field `position`"),
+            (r#""do":"step","step":"deliver 12x.7""#, "step.step: invalid step"),
+            (r#""do":"step","count":1.5"#, "step.count: invalid type: floating point"),
+            (r#""do":"seek","branch":0,"position":0,"forget":1"#, "seek.forget: invalid type"),
+            (r#""do":"view","server":"3""#, "view.server: invalid type: string"),
+            (r#""do":"export","as":"pdf""#, "export.as: unknown variant `pdf`"),
+            (r#""do":"act","line":7"#, "act.line: invalid type: integer `7`, expected a string"),
+            (r#""do":"open""#, "open: expected exactly one of"),
+            (r#""do":"open","script":"","zlab":"""#, "open: expected exactly one of"),
+            (r#""line":"crash 1""#, "missing field `do`"),
+        ] {
+            let (id, message) = answered(&format!(r#"{{"v":1,"id":7,{body}}}"#));
+            assert_eq!(id, Some(7), "{body}");
+            assert!(message.starts_with(expected), "{body}: {message}");
+        }
+        assert_eq!(answered(r#"{"v":1,"id":9007199254740992,"do":"view"}"#).0, None);
+        assert_eq!(answered("[]").0, None);
+        assert_eq!(answered(&" ".repeat(REQUEST_LEN_MAX + 1)).0, None);
+    }
+
+    #[test]
+    fn null_and_unknown_fields_are_ignored() {
+        let decode = |body| RequestEnvelope::decode(&format!(r#"{{"v":1,"id":7,"x":1,{body}}}"#));
+        let seek = decode(r#""do":"seek","branch":0,"position":2,"forget":null"#).expect("valid");
+        assert_eq!(seek.ask, Request::Seek { branch: 0, position: 2, forget: false });
+        let open = decode(r#""do":"open","script":null,"link":"z""#).expect("valid");
+        assert_eq!(open.ask, Request::Open(Source::Link("z".into())));
+    }
+
+    proptest! {
+        #[test]
+        fn decode_never_panics(
+            which in 0..requests().len(),
+            at in any::<prop::sample::Index>(),
+            junk in prop_oneof![".{0,3}", "[0-9\",:{}]{0,3}"],
+        ) {
+            let text = RequestEnvelope { id: 7, ask: requests().swap_remove(which) }.encode();
+            let places: Vec<usize> = text.char_indices().map(|(place, _)| place).collect();
+            let (left, right) = text.split_at(*at.get(&places));
+            for text in [format!("{left}{junk}{right}"), format!("{left}{junk}"), junk.clone()] {
+                if let Ok(request) = RequestEnvelope::decode(&text) {
+                    let again = RequestEnvelope::decode(&request.encode()).map_err(|e| e.to_string());
+                    prop_assert_eq!(again, Ok(request));
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,161 @@
+//! Decodes a JSON object into a request and checks its limits.
+
+use serde::Deserialize;
+use serde::de::DeserializeOwned;
+use serde_json::{Map, Value};
+use zablab_core::types::{MonoTime, ServerId};
+
+use super::{
+    ExportFormat, MessageError, REQUEST_LEN_MAX, Request, RequestEnvelope, Source, StepSelection,
+    VERSION,
+};
+use crate::formats::SAFE_INTEGER_MAX;
+use crate::formats::zlab::ExactStep;
+use crate::script::STEPS_MAX;
+
+/// The largest allowed value of each numeric field.
+const LIMITS: [(&str, u64); 9] = [
+    ("id", SAFE_INTEGER_MAX),
+    ("until_us", SAFE_INTEGER_MAX),
+    ("at_us", SAFE_INTEGER_MAX),
+    ("branch", SAFE_INTEGER_MAX),
+    ("position", SAFE_INTEGER_MAX),
+    ("from", SAFE_INTEGER_MAX),
+    ("to", SAFE_INTEGER_MAX),
+    ("max_steps", STEPS_MAX),
+    ("count", STEPS_MAX),
+];
+
+#[derive(Deserialize)]
+struct Version {
+    v: u64,
+}
+
+#[derive(Deserialize)]
+struct Header {
+    id: u64,
+    r#do: String,
+}
+
+/// [`Request`] as an externally tagged enum. With its internal tag, serde would buffer the
+/// fields, and errors could not name the invalid one.
+#[derive(Deserialize)]
+#[serde(remote = "Request", rename_all = "lowercase")]
+enum RequestDef {
+    Open(Source),
+    Advance {
+        until_us: MonoTime,
+        max_steps: u64,
+    },
+    Step(StepSelection),
+    Act {
+        line: String,
+        at_us: Option<MonoTime>,
+    },
+    Seek {
+        branch: u64,
+        position: u64,
+        #[serde(default)]
+        forget: bool,
+    },
+    Frames {
+        branch: u64,
+        from: u64,
+        to: u64,
+    },
+    View {
+        server: Option<ServerId>,
+    },
+    Predict {
+        line: String,
+    },
+    Check {
+        predicate: String,
+    },
+    Export {
+        r#as: ExportFormat,
+    },
+}
+
+#[derive(Deserialize)]
+#[serde(transparent)]
+struct TaggedRequest(#[serde(with = "RequestDef")] Request);
+
+/// The fields of an `open` request, exactly one of which must be present.
+#[derive(Deserialize)]
+pub(super) struct SourceFields {
+    script: Option<String>,
+    played: Option<String>,
+    zlab: Option<String>,
+    link: Option<String>,
+}
+
+impl TryFrom<SourceFields> for Source {
+    type Error = &'static str;
+
+    fn try_from(fields: SourceFields) -> Result<Source, Self::Error> {
+        match (fields.script, fields.played, fields.zlab, fields.link) {
+            (Some(script), None, None, None) => Ok(Source::Script(script)),
+            (None, Some(script), None, None) => Ok(Source::Played(script)),
+            (None, None, Some(link), None) => Ok(Source::Zlab(link)),
+            (None, None, None, Some(link)) => Ok(Source::Link(link)),
+            _ => Err("expected exactly one of `script`, `played`, `zlab`, `link`"),
+        }
+    }
+}
+
+/// The fields of a `step` request, exactly one of which must be present.
+#[derive(Deserialize)]
+pub(super) struct StepFields {
+    count: Option<u64>,
+    step: Option<ExactStep>,
+}
+
+impl TryFrom<StepFields> for StepSelection {
+    type Error = &'static str;
+
+    fn try_from(fields: StepFields) -> Result<StepSelection, Self::Error> {
+        match (fields.count, fields.step) {
+            (Some(count), None) => Ok(StepSelection::Count(count)),
+            (None, Some(step)) => Ok(StepSelection::Step(step)),
+            _ => Err("expected exactly one of `count`, `step`"),
+        }
+    }
+}
+
+/// Decodes a request. Unknown fields are ignored, and `null` fields count as absent.
+pub(super) fn decode_request(value: &Value) -> Result<RequestEnvelope, MessageError> {
+    let id = value["id"].as_u64().filter(|id| *id <= SAFE_INTEGER_MAX);
+    let Value::Object(fields) = value else {
+        return Err(MessageError::Syntax { why: "expected a JSON object".to_owned(), id });
+    };
+    let Version { v: version } = deserialize(value, id)?;
+    if version != VERSION {
+        return Err(MessageError::Version { version, id });
+    }
+    check_limits(fields, id)?;
+    let header: Header = deserialize(value, id)?;
+    let mut fields = fields.clone();
+    fields.retain(|_, value| !value.is_null());
+    let tagged = Value::from_iter([(header.r#do, Value::Object(fields))]);
+    let TaggedRequest(request) = deserialize(&tagged, id)?;
+    Ok(RequestEnvelope { id: header.id, ask: request })
+}
+
+/// Deserializes `value`, with the path of the invalid field in the error message.
+fn deserialize<T: DeserializeOwned>(value: &Value, id: Option<u64>) -> Result<T, MessageError> {
+    serde_path_to_error::deserialize(value)
+        .map_err(|error| MessageError::Syntax { why: error.to_string(), id })
+}
+
+fn check_limits(fields: &Map<String, Value>, id: Option<u64>) -> Result<(), MessageError> {
+    for (field, max) in LIMITS {
+        if let Some(value) = fields.get(field).and_then(Value::as_u64).filter(|n| *n > max) {
+            return Err(MessageError::TooGreat { field, value, max, id });
+        }
+    }
+    match fields.values().filter_map(Value::as_str).map(str::len).max() {
+        Some(len) if len > REQUEST_LEN_MAX => Err(MessageError::TooLong { len }),
+        _ => Ok(()),
+    }
+}

@@ -1,0 +1,87 @@
+//! Link quality: the delay, jitter and packet loss from one host to another.
+
+use zablab_core::types::MonoTime;
+
+use super::Net;
+use crate::ids::{HalfConnectionId, Host};
+
+/// The initial TCP retransmission timeout in µs, which doubles with each retry. This is Linux's
+/// minimum (`TCP_RTO_MIN`).
+const RETRANSMIT_US: u64 = 200_000;
+
+/// The delay, jitter and packet loss of one direction of a link.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Hash)]
+pub struct LinkQuality {
+    /// The base delay in µs.
+    pub delay_us: u64,
+    /// The maximum random extra delay in µs.
+    pub jitter_us: u64,
+    /// The packet loss rate in percent.
+    pub loss_percent: u32,
+}
+
+impl Net {
+    /// Returns the quality of the links that no fault has changed.
+    pub fn default_quality(&self) -> LinkQuality {
+        self.default_quality
+    }
+
+    /// Iterates over the directions that a fault has changed, as (sender, receiver, quality).
+    pub fn quality_overrides(&self) -> impl Iterator<Item = (Host, Host, LinkQuality)> {
+        self.quality_overrides.iter().map(|((from, to), quality)| (*from, *to, *quality))
+    }
+
+    pub(super) fn quality_mut(&mut self, from: Host, to: Host) -> &mut LinkQuality {
+        self.quality_overrides.entry((from, to)).or_insert(self.default_quality)
+    }
+
+    fn quality(&self, lane: HalfConnectionId) -> LinkQuality {
+        let Some(link) = self.links.get(&lane.link) else { return self.default_quality };
+        let way = (link.end(lane.to.other()).host, link.end(lane.to).host);
+        self.quality_overrides.get(&way).copied().unwrap_or(self.default_quality)
+    }
+
+    /// Samples the delay of the next packet on a half-connection, in µs.
+    pub(super) fn sample_delay(&mut self, lane: HalfConnectionId) -> u64 {
+        let quality = self.quality(lane);
+        quality.delay_us + self.random_up_to(quality.jitter_us)
+    }
+
+    /// Samples whether the next packet on a half-connection is lost.
+    pub(super) fn sample_loss(&mut self, lane: HalfConnectionId) -> bool {
+        let percent = u64::from(self.quality(lane).loss_percent);
+        percent > 0 && self.prng.below(100) < percent
+    }
+
+    /// Samples the delay that retransmissions add, in µs. It is capped at the sender's timeout,
+    /// because total loss is modeled as a partition.
+    pub(super) fn sample_retransmission_delay(&mut self, lane: HalfConnectionId) -> u64 {
+        let mut waited = 0;
+        while waited < self.send_timeout_us && self.sample_loss(lane) {
+            waited = 2 * waited + RETRANSMIT_US;
+        }
+        waited.min(self.send_timeout_us)
+    }
+
+    /// Changes a message's arrival time. On a connection, other messages are moved as needed to
+    /// preserve the order.
+    pub(super) fn retime(&mut self, lane: HalfConnectionId, seq: u64, due: MonoTime) {
+        let Some(link) = self.links.get_mut(&lane.link) else { return };
+        let in_order = !link.datagrams;
+        let target = link.lane_mut(lane.to);
+        if !target.items.iter().any(|item| item.seq == seq) {
+            return;
+        }
+        for item in &mut target.items {
+            let is_in_the_way = if item.seq < seq { item.due > due } else { item.due < due };
+            if item.seq == seq || (in_order && is_in_the_way) {
+                item.due = due;
+            }
+            target.last_due = item.due;
+        }
+        match in_order {
+            true => self.dirty.push(lane),
+            false => self.mark_datagram_dirty(lane, seq),
+        }
+    }
+}

@@ -1,0 +1,299 @@
+//! Executes script actions by translating them into simulator steps.
+//!
+//! The `actions` module defines the actions, and [`crate::world`] applies the steps.
+
+use std::sync::Arc;
+
+use zablab_core::process::PortKind;
+use zablab_core::sorted::SortedMap;
+use zablab_core::types::ServerId;
+
+use super::SESSION_TIMEOUT_MS;
+use super::actions::{Action, ActionEffect, MessageOp};
+use super::args::{Direction, HostName, ServerSelector};
+use super::client_action::ClientAction;
+use super::client_requests;
+use super::failure::{Failure, check_run_limits};
+use super::message_rules::{MessageRules, Rule, half_connections};
+use super::predicate::resolve_server_set;
+use crate::fault::{Fault, ServerSet};
+use crate::ids::{ClientId, HalfConnectionId, Host};
+use crate::link::Link;
+use crate::op::ClientOp;
+use crate::step::Step;
+use crate::world::World;
+
+/// A simulation that actions can be executed on: a world, its clients and its message rules.
+pub(crate) trait ActionTarget {
+    /// Returns the current world.
+    fn world(&self) -> &World;
+    /// Returns the client ids by name.
+    fn clients(&self) -> &SortedMap<String, ClientId>;
+    /// Returns the rules for holding and dropping messages.
+    fn rules(&mut self) -> &mut MessageRules;
+    /// Applies a step, followed by the steps that the message rules trigger.
+    fn apply(&mut self, step: &Step);
+}
+
+/// Executes an action on `actor`.
+pub(crate) fn execute_action(actor: &mut dyn ActionTarget, act: &Action) -> Result<(), Failure> {
+    Executor { actor }.execute(act)
+}
+
+/// Returns the faults that an action would inject, without injecting them. Clients are named by id,
+/// as in `c1`.
+pub(crate) fn faults_of(act: &Action, world: &World) -> Result<Vec<Fault>, Failure> {
+    let clients = world.clients().map(|(id, _)| (Host::Client(id).to_string(), id)).collect();
+    let rules = MessageRules::default();
+    let mut plan = FaultRecorder { world, clients, rules, faults: Vec::new() };
+    execute_action(&mut plan, act)?;
+    Ok(plan.faults)
+}
+
+/// An action target that records faults instead of injecting them.
+struct FaultRecorder<'a> {
+    world: &'a World,
+    clients: SortedMap<String, ClientId>,
+    rules: MessageRules,
+    faults: Vec<Fault>,
+}
+
+impl ActionTarget for FaultRecorder<'_> {
+    fn world(&self) -> &World {
+        self.world
+    }
+
+    fn clients(&self) -> &SortedMap<String, ClientId> {
+        &self.clients
+    }
+
+    fn rules(&mut self) -> &mut MessageRules {
+        &mut self.rules
+    }
+
+    fn apply(&mut self, step: &Step) {
+        if let Step::Fault(fault) = step {
+            self.faults.push(*fault);
+        }
+    }
+}
+
+struct Executor<'a> {
+    actor: &'a mut dyn ActionTarget,
+}
+
+impl Executor<'_> {
+    fn execute(&mut self, execute: &Action) -> Result<(), Failure> {
+        match (execute, execute.effect()) {
+            (_, Some(apply_effect)) => self.apply_effect(apply_effect),
+            (Action::Client { client, op }, None) => self.execute_client_action(client, op),
+            (Action::Paxos { at, ask }, None) => {
+                self.check_servers(&[*at])?;
+                self.actor.apply(&Step::Ask { server: *at, ask: Arc::new(ask.clone()) });
+                Ok(())
+            }
+            (_, None) => Ok(()),
+        }
+    }
+
+    fn apply_effect(&mut self, apply_effect: ActionEffect) -> Result<(), Failure> {
+        match apply_effect {
+            ActionEffect::Each(at, inject) => {
+                for sid in self.servers(at)? {
+                    check_run_limits(self.actor.world())?;
+                    self.inject(inject(sid));
+                }
+            }
+            ActionEffect::EachNaming(at, names, inject) => {
+                let names: ServerSet = self.servers(names)?.into_iter().collect();
+                return self.apply_effect(ActionEffect::Each(
+                    at,
+                    Box::new(|server| inject(server, names)),
+                ));
+            }
+            ActionEffect::Pairs(these, those, inject) => {
+                let (these, those) = (self.servers(these)?, self.servers(those)?);
+                for (a, b) in these.iter().flat_map(|a| those.iter().map(move |b| (*a, *b))) {
+                    if a != b {
+                        self.inject(inject(Host::Server(a), Host::Server(b)));
+                    }
+                }
+            }
+            ActionEffect::Way(way, inject) => {
+                let (from, to) = self.endpoints(way)?;
+                self.inject(inject(from, to));
+            }
+            ActionEffect::One(inject, servers) => {
+                self.check_servers(&servers)?;
+                self.inject(inject);
+            }
+            ActionEffect::Wait(us) => self.actor.apply(&Step::Wait { us }),
+            ActionEffect::HealAll => {
+                *self.actor.rules() = MessageRules::default();
+                self.inject(Fault::HealAll);
+            }
+            ActionEffect::Messages(handling, way, kind) => {
+                let (from, to) = self.endpoints(way)?;
+                return self.handle_messages(handling, Rule { from, to, kind: kind.clone() });
+            }
+            ActionEffect::Release(None) => {
+                self.actor.rules().hold.clear();
+                self.release(|_, _| true);
+            }
+            ActionEffect::Release(Some(way)) => {
+                let endpoints = self.endpoints(way)?;
+                self.actor.rules().hold.retain(|rule| (rule.from, rule.to) != endpoints);
+                self.release(|from, to| (from, to) == endpoints);
+            }
+            ActionEffect::Reset(one, other) => {
+                let endpoints = (self.host(one)?, self.host(other)?);
+                self.reset(&|link| {
+                    let (opener, acceptor) = (link.opener.host, link.acceptor.host);
+                    (opener, acceptor) == endpoints || (acceptor, opener) == endpoints
+                });
+            }
+            ActionEffect::ResetQuorum => self.reset(&|link| link.port == PortKind::Quorum),
+            ActionEffect::Tear(at) => return self.tear_write(at),
+            ActionEffect::Client(who, inject) => {
+                self.inject(inject(self.client(&who.to_string())?))
+            }
+        }
+        Ok(())
+    }
+
+    fn reset(&mut self, those: &dyn Fn(&Link) -> bool) {
+        let links = self.actor.world().net().links().filter(|(_, link)| those(link));
+        let links: Vec<_> = links.map(|(id, _)| id).collect();
+        links.into_iter().for_each(|link| self.inject(Fault::Reset { link }));
+    }
+
+    fn tear_write(&mut self, at: &ServerSelector) -> Result<(), Failure> {
+        for server in self.servers(at)? {
+            let keep =
+                self.actor.world().node(server).and_then(|node| node.disk().torn_write_outcome());
+            self.inject(Fault::Crash { server, keep: keep.ok_or(Failure::NoWrite)? });
+        }
+        Ok(())
+    }
+
+    fn inject(&mut self, inject: Fault) {
+        self.actor.apply(&Step::Fault(inject));
+    }
+
+    fn servers(&self, at: &ServerSelector) -> Result<Vec<ServerId>, Failure> {
+        let servers = resolve_server_set(self.actor.world(), at);
+        self.check_servers(&servers).map(|()| servers)
+    }
+
+    /// Checks that all of `servers` exist.
+    fn check_servers(&self, servers: &[ServerId]) -> Result<(), Failure> {
+        match servers.iter().find(|sid| self.actor.world().node(**sid).is_none()) {
+            Some(sid) => Err(Failure::Unknown { name: format!("server {sid}") }),
+            None => Ok(()),
+        }
+    }
+
+    fn host(&self, name: &HostName) -> Result<Host, Failure> {
+        match name {
+            HostName::Server(sid) => self.check_servers(&[*sid]).map(|()| Host::Server(*sid)),
+            HostName::Client(name) => self.client(name).map(Host::Client),
+        }
+    }
+
+    fn client(&self, name: &str) -> Result<ClientId, Failure> {
+        let unknown = || Failure::Unknown { name: format!("client {name}") };
+        self.actor.clients().get(name).copied().ok_or_else(unknown)
+    }
+
+    fn endpoints(&self, way: &Direction) -> Result<(Host, Host), Failure> {
+        Ok((self.host(&way.from)?, self.host(&way.to)?))
+    }
+
+    fn handle_messages(&mut self, handling: MessageOp, rule: Rule) -> Result<(), Failure> {
+        match handling {
+            MessageOp::Hold => self.hold(rule),
+            MessageOp::Lose => self.drop_message(rule),
+            MessageOp::Duplicate => {
+                let oldest = rule.first_in_flight(self.actor.world()).next();
+                let (lane, seq) = oldest.ok_or(Failure::NoMessage)?;
+                self.inject(Fault::Duplicate { lane, seq });
+            }
+            MessageOp::Deliver => return self.deliver(&rule),
+        }
+        Ok(())
+    }
+
+    fn hold(&mut self, rule: Rule) {
+        let in_flight = rule.all_in_flight(self.actor.world());
+        self.actor.rules().hold.push(rule);
+        for (lane, seq) in in_flight {
+            self.inject(Fault::Hold { lane, seq });
+        }
+    }
+
+    fn release(&mut self, those: impl Fn(Host, Host) -> bool) {
+        let held = half_connections(self.actor.world()).filter(|(lane, link)| {
+            let way = (link.end(lane.to.other()).host, link.end(lane.to).host);
+            link.has_held_messages(lane.to) && those(way.0, way.1)
+        });
+        let held: Vec<HalfConnectionId> = held.map(|(lane, _)| lane).collect();
+        for lane in held {
+            self.inject(Fault::Release { lane });
+        }
+    }
+
+    fn drop_message(&mut self, rule: Rule) {
+        let oldest = rule.first_in_flight(self.actor.world()).next();
+        match oldest {
+            None => self.actor.rules().lose.push(rule),
+            Some((lane, seq)) if self.actor.world().net().carries_datagrams(lane) => {
+                self.inject(Fault::Lose { lane, seq });
+            }
+            Some((lane, seq)) => {
+                self.inject(Fault::Lose { lane, seq });
+                // The held messages were dropped with the connection; let the reset through.
+                self.inject(Fault::Release { lane });
+            }
+        }
+    }
+
+    fn deliver(&mut self, rule: &Rule) -> Result<(), Failure> {
+        let world = self.actor.world();
+        let ready = world.event_queue().iter().map(|entry| entry.step()).find(|step| {
+            let Step::Deliver { lane, seq } = step else { return false };
+            let Some(link) = world.net().link(lane.link) else { return false };
+            // Only the first message of a connection is in the event queue.
+            let ready = link.in_flight(lane.to).find(|item| item.seq == *seq);
+            ready.is_some_and(|item| rule.matches(link, lane.to, item))
+        });
+        let step = ready.ok_or(Failure::NoMessage)?;
+        self.actor.apply(&step);
+        Ok(())
+    }
+
+    fn execute_client_action(&mut self, name: &str, execute: &ClientAction) -> Result<(), Failure> {
+        let client = self.client(name)?;
+        match execute {
+            ClientAction::Crash => self.inject(Fault::DropClient { client }),
+            ClientAction::Pause => self.inject(Fault::Pause { host: Host::Client(client) }),
+            ClientAction::Resume => self.inject(Fault::Resume { host: Host::Client(client) }),
+            ClientAction::Connect { to, timeout_us, read_only } => {
+                let timeout_ms = timeout_us.map_or(SESSION_TIMEOUT_MS, |us| (us / 1000) as u32);
+                let (servers, read_only) = (self.servers(to)?, *read_only);
+                let op = Arc::new(ClientOp::Connect { servers, timeout_ms, read_only });
+                self.actor.apply(&Step::Act { client, op });
+            }
+            execute => {
+                let Some((op, times)) = client_requests::action_to_op(execute) else {
+                    return Ok(());
+                };
+                let op = Arc::new(op);
+                for _ in 0..times {
+                    check_run_limits(self.actor.world())?;
+                    self.actor.apply(&Step::Act { client, op: Arc::clone(&op) });
+                }
+            }
+        }
+        Ok(())
+    }
+}

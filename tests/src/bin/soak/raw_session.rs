@@ -1,0 +1,119 @@
+//! A raw client connection with its own session, without automatic pings or reconnects.
+//!
+//! Unlike [`Client`](crate::client::Client), it makes no attempt to keep its session alive.
+
+use std::io::{self, Read, Write};
+use std::net::{SocketAddr, TcpStream};
+use std::time::{Duration, Instant};
+
+use bytes::Bytes;
+use zablab_core::limits::JUTE_MAX_BUFFER;
+use zablab_core::tree::acl_cache::{ALL, world_anyone};
+use zablab_core::types::{SessionId, Xid, Zxid};
+use zablab_core::wire::client::{
+    ConnectRequest, ConnectResponse, CreateMode, CreateRequest, PASSWORD_LEN, ReplyHeader, Request,
+    XID_PING, encode_request,
+};
+use zablab_core::wire::frame::FrameBuffer;
+
+use crate::client::is_timeout;
+
+/// The timeout for connecting and for each reply.
+const REPLY_TIMEOUT: Duration = Duration::from_secs(1);
+
+/// A connection that sends requests only when the caller asks.
+pub struct RawSession {
+    stream: TcpStream,
+    frames: FrameBuffer,
+    /// The session timeout negotiated with the server.
+    pub timeout: Duration,
+}
+
+impl RawSession {
+    /// Connects and creates a session.
+    ///
+    /// # Errors
+    /// Fails if the server rejects the connection or does not reply in time.
+    pub fn open(server: SocketAddr, timeout: Duration) -> io::Result<RawSession> {
+        let stream = TcpStream::connect_timeout(&server, REPLY_TIMEOUT)?;
+        stream.set_nodelay(true)?;
+        stream.set_read_timeout(Some(REPLY_TIMEOUT))?;
+        let mut bare = RawSession { stream, frames: FrameBuffer::default(), timeout };
+        let hello = ConnectRequest {
+            protocol_version: 0,
+            last_zxid_seen: Zxid::ZERO,
+            timeout_ms: i32::try_from(timeout.as_millis()).unwrap_or(i32::MAX),
+            session: SessionId(0),
+            password: Some(Bytes::from_static(&[0; PASSWORD_LEN])),
+            read_only: Some(false),
+        };
+        let answer = ConnectResponse::decode(bare.round_trip(&hello.encode())?);
+        let timeout_ms = answer.map_err(io::Error::other)?.timeout_ms;
+        bare.timeout = Duration::from_millis(u64::from(timeout_ms.unsigned_abs()));
+        Ok(bare)
+    }
+
+    /// Creates an ephemeral znode.
+    ///
+    /// # Errors
+    /// Fails if the server returns an error or does not reply in time.
+    pub fn create_ephemeral(&mut self, path: &str) -> io::Result<()> {
+        let create = Request::Create(CreateRequest {
+            path: path.into(),
+            data: None,
+            acl: vec![world_anyone(ALL)],
+            flags: CreateMode::Ephemeral.to_wire(),
+        });
+        let reply = self.round_trip(&encode_request(Xid(1), &create))?;
+        let (header, _) = ReplyHeader::decode(reply).map_err(io::Error::other)?;
+        match header.err {
+            0 => Ok(()),
+            code => Err(io::Error::other(format!("error {code}"))),
+        }
+    }
+
+    /// Sends a ping and waits for the reply.
+    ///
+    /// # Errors
+    /// Fails if the server does not reply in time.
+    pub fn ping(&mut self) -> io::Result<()> {
+        self.round_trip(&encode_request(XID_PING, &Request::Ping)).map(drop)
+    }
+
+    /// Closes the session, ignoring any error.
+    pub fn close(mut self) {
+        let _ = self.round_trip(&encode_request(Xid(2), &Request::CloseSession));
+    }
+
+    /// Waits up to `limit` for one more reply and returns its arrival time.
+    pub fn wait_for_reply(&mut self, limit: Duration) -> Option<Instant> {
+        let end = Instant::now() + limit;
+        while Instant::now() < end {
+            match self.frame() {
+                Ok(_) => return Some(Instant::now()),
+                Err(error) if is_timeout(error.kind()) => {}
+                Err(_) => return None,
+            }
+        }
+        None
+    }
+
+    fn round_trip(&mut self, frame: &[u8]) -> io::Result<Bytes> {
+        self.stream.write_all(frame)?;
+        self.frame()
+    }
+
+    fn frame(&mut self) -> io::Result<Bytes> {
+        let mut buffer = [0; 4096];
+        loop {
+            let frame = self.frames.next_frame(JUTE_MAX_BUFFER).map_err(io::Error::other)?;
+            if let Some(frame) = frame {
+                return Ok(frame);
+            }
+            match self.stream.read(&mut buffer)? {
+                0 => return Err(io::ErrorKind::UnexpectedEof.into()),
+                len => self.frames.push(Bytes::copy_from_slice(&buffer[..len])),
+            }
+        }
+    }
+}
