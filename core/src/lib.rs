@@ -9,6 +9,7 @@ extern crate alloc;
 
 pub mod client;
 mod committed_log;
+mod compat;
 pub mod config;
 mod conn_map;
 pub mod election;

@@ -1,5 +1,8 @@
 //! All limits of the core, each with its rationale. Every queue and buffer is bounded.
 
+#[doc(hidden)]
+pub use crate::compat::limits::*;
+
 /// Transactions kept in memory for DIFF (`commitLogCount`, Java's default).
 ///
 /// Operators see (servers): Transactions that a leader keeps in memory for learners

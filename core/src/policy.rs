@@ -6,6 +6,9 @@
 
 use crate::limits::CLOSE_SESSION_PATHS_BYTES_MAX;
 
+#[doc(hidden)]
+pub use crate::compat::policy::*;
+
 /// The protocol decisions that a simulation can change to inject a bug.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Hash)]
 pub struct InjectedBugs {

@@ -23,6 +23,9 @@ use crate::tree::Database;
 use crate::types::{ConnId, MonoTime, Now, ServerId, WriteSeq, Zxid};
 use crate::wire::message::Message;
 
+#[doc(hidden)]
+pub use crate::compat::process::*;
+
 /// A deterministic state machine: the same inputs produce the same effects on every platform.
 pub trait Process: Clone {
     /// An event that the driver delivers to the process.

@@ -12,6 +12,9 @@ use crate::policy::InjectedBugs;
 use crate::sorted::{SortedMap, SortedSet, sort};
 use crate::types::ServerId;
 
+#[doc(hidden)]
+pub use crate::compat::quorum::*;
+
 /// A group id, the `N` of `group.N`.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Hash)]
 pub struct GroupId(pub i64);

@@ -14,6 +14,9 @@ use crate::types::{
 use crate::wire::election::{PeerState, Vote};
 use crate::wire::quorum::PacketKind;
 
+#[doc(hidden)]
+pub use crate::compat::trace::*;
+
 /// An action or observation of a server.
 #[allow(missing_docs, reason = "the types of the fields are documented where they are defined")]
 #[derive(Clone, PartialEq, Eq, Debug, Hash)]

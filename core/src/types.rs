@@ -5,6 +5,9 @@
 use alloc::sync::Arc;
 use core::fmt;
 
+#[doc(hidden)]
+pub use crate::compat::types::*;
+
 /// A znode path, shared between the transaction, the tree and watch events.
 pub type Path = Arc<str>;
 

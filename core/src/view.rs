@@ -12,6 +12,9 @@ use crate::types::{
 };
 use crate::wire::election::{PeerState, Vote};
 
+#[doc(hidden)]
+pub use crate::compat::view::*;
+
 /// A view of one server's state.
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]

@@ -11,6 +11,9 @@ use zablab_core::limits::CLOSE_SESSION_PATHS_BYTES_MAX;
 use zablab_core::paxos::PaxosRules;
 use zablab_core::policy::InjectedBugs;
 
+#[doc(hidden)]
+pub use crate::compat::bugs::*;
+
 macro_rules! bugs {
     ($($(#[$text:meta])* $bug:ident $name:literal,)*) => {
         /// A bug that can be injected.

@@ -16,6 +16,9 @@ use zablab_core::wire::client::{ErrorCode, MultiResult, Request, Response};
 use crate::event_queue::QueueEntry;
 use crate::ids::ClientId;
 
+#[doc(hidden)]
+pub use crate::compat::client::*;
+
 /// The result of a request.
 #[derive(Clone, PartialEq, Eq, Debug, Hash, Serialize, Deserialize)]
 pub struct Outcome {

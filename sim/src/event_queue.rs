@@ -11,6 +11,9 @@ use crate::ids::{HalfConnectionId, Host};
 
 use crate::step::Step;
 
+#[doc(hidden)]
+pub use crate::compat::event_queue::*;
+
 /// An entry in the event queue. Entries are ordered by their fields, in declaration order.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Hash)]
 pub struct QueueEntry {

@@ -8,6 +8,9 @@ use zablab_core::types::{ElectionEpoch, ServerId, Tag, Zxid};
 
 use crate::ids::{ClientId, HalfConnectionId, Host, LinkId};
 
+#[doc(hidden)]
+pub use crate::compat::fault::*;
+
 /// A fault or a repair. The fault model documents the exact semantics of each variant.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Hash, Serialize, Deserialize)]
 pub enum Fault {

@@ -5,6 +5,9 @@ use std::fmt;
 use serde::{Deserialize, Serialize};
 use zablab_core::types::ServerId;
 
+#[doc(hidden)]
+pub use crate::compat::ids::*;
+
 /// The id of a simulated client.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Hash, Serialize, Deserialize)]
 pub struct ClientId(pub u32);

@@ -7,6 +7,7 @@ pub mod bugs;
 pub mod check;
 pub mod client;
 pub mod clock;
+mod compat;
 mod datagram;
 pub mod disk;
 pub mod event_queue;
@@ -40,3 +41,9 @@ pub use step::Step;
 pub use timeline::Timeline;
 pub use trace::{EventKind, TraceEvent};
 pub use world::World;
+
+#[doc(hidden)]
+pub use crate::compat::root::*;
+#[doc(hidden)]
+#[allow(deprecated)]
+pub use compat::reel;

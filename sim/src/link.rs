@@ -37,6 +37,9 @@ use datagrams::{DatagramChannels, DatagramSlot};
 pub use datagrams::{Datagram, SentDatagram};
 pub use quality::LinkQuality;
 
+#[doc(hidden)]
+pub use crate::compat::link::*;
+
 /// The byte chunks of one message. The body of a SNAP has several.
 pub type MessageChunks = Vec<Bytes>;
 

@@ -14,6 +14,9 @@ use crate::io::{self, ActiveIo, BatchKind, ConfigLoadError, InitialDiskError, Io
 use crate::paxos::RunningPaxos;
 use crate::sim_config::{InitialServer, SimConfig};
 
+#[doc(hidden)]
+pub use crate::compat::node::*;
+
 /// A simulated server machine.
 #[derive(Clone, Debug)]
 pub struct Node {

@@ -12,6 +12,9 @@ use zablab_core::types::{ServerId, WriteSeq};
 
 use crate::disk::{Disk, DiskFull};
 
+#[doc(hidden)]
+pub use crate::compat::paxos::*;
+
 /// The maximum number of processes per role.
 pub const PROCESSES_PER_ROLE_MAX: u32 = 9;
 /// The offset added to a proposer's digit to form its id.

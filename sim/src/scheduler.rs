@@ -7,6 +7,9 @@ use zablab_core::prng::Prng;
 use crate::event_queue::{EventQueue, QueueEntry};
 use crate::step::Step;
 
+#[doc(hidden)]
+pub use crate::compat::scheduler::*;
+
 /// Picks the next step.
 pub trait Scheduler {
     /// Returns the next step, or `None` to stop.

@@ -19,6 +19,9 @@ use crate::ids::ClientId;
 use crate::paxos::InitialPaxosProcess;
 use zablab_core::paxos::{PaxosConfig, Roles};
 
+#[doc(hidden)]
+pub use crate::compat::sim_config::*;
+
 /// The quorum port of every simulated server.
 pub const QUORUM_PORT: u16 = 2888;
 /// The election port of every simulated server.

@@ -18,6 +18,9 @@ use crate::fault::{CrashOutcome, Fault};
 use crate::ids::{HalfConnectionId, Host};
 use crate::op::ClientOp;
 
+#[doc(hidden)]
+pub use crate::compat::trace::*;
+
 /// One event in the trace of a run.
 #[derive(Clone, PartialEq, Eq, Debug, Hash)]
 pub struct TraceEvent {

@@ -14,6 +14,9 @@ use super::{ConfigError, Ensemble};
 use crate::sorted::sort;
 use crate::types::ServerId;
 
+#[doc(hidden)]
+pub use crate::compat::config_dynamic::*;
+
 /// The default name of the static configuration file. A driver may use a different one.
 pub const STATIC_FILE: &str = "zoo.cfg";
 /// The file name suffix of the proposed configuration.

@@ -54,6 +54,9 @@ use crate::quorum::GroupId;
 use crate::sorted::{SortedMap, SortedSet};
 use crate::types::ServerId;
 
+#[doc(hidden)]
+pub use crate::compat::config::*;
+
 /// A host name or IP address with a port.
 #[derive(Clone, PartialEq, Eq, Debug, Hash)]
 pub struct HostPort {

@@ -21,6 +21,9 @@ use crate::trace::{Event, VoteOutcome, VoteReason};
 use crate::types::{MonoTime, ServerId};
 use crate::wire::election::{PeerState, Vote};
 
+#[doc(hidden)]
+pub use crate::compat::election_auth_fast::*;
+
 /// One server's state in an ongoing `AuthFastLeaderElection`.
 #[derive(Clone, Debug, Hash)]
 pub struct AuthFastElection {

@@ -13,6 +13,9 @@ use crate::sorted::SortedMap;
 use crate::types::{ConnId, ServerId};
 use crate::wire::election::InitialMessage;
 
+#[doc(hidden)]
+pub use crate::compat::election_connections::*;
+
 /// One server's election connections to all its peers.
 #[derive(Clone, Debug, Hash)]
 pub struct ElectionConnections {

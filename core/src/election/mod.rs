@@ -22,6 +22,9 @@ use fast::FastElection;
 use polling::PollingElection;
 use votes::Votes;
 
+#[doc(hidden)]
+pub use crate::compat::election::*;
+
 /// A vote together with the state of the server that sent it.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Hash)]
 pub struct PeerVote {

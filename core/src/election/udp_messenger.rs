@@ -19,6 +19,9 @@ use crate::types::{ElectionEpoch, MonoTime, ServerId, Tag};
 use crate::wire::datagram::AuthFastMessage;
 use crate::wire::election::PeerState;
 
+#[doc(hidden)]
+pub use crate::compat::election_udp_messenger::*;
+
 /// One server's unacknowledged votes and the challenges that it has issued.
 #[derive(Clone, Debug, Hash)]
 pub struct UdpMessenger {

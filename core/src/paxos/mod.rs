@@ -42,6 +42,9 @@ pub use proposal::{Ballot, Proposal, Value};
 pub use proposer::Stage;
 pub use reader::ReadStatus;
 
+#[doc(hidden)]
+pub use crate::compat::paxos::*;
+
 /// The Paxos roles that a process performs.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Default, Debug)]
 pub struct Roles {

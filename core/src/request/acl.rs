@@ -25,6 +25,9 @@ use crate::tree::{AclKey, DataTree, Znode};
 use crate::txn::{Acl, Id};
 use crate::wire::client::{AuthRequest, ClientInfo, ErrorCode};
 
+#[doc(hidden)]
+pub use crate::compat::request_acl::*;
+
 /// Checks ACLs against the identities of one connection.
 #[derive(Clone, Copy, Debug)]
 pub struct AclChecker<'a> {

@@ -47,6 +47,9 @@ use crate::wire::client::{WatcherEvent, WatcherType, XID_PING};
 use crate::wire::message::Message;
 use crate::wire::quorum::RevalidateRequest;
 
+#[doc(hidden)]
+pub use crate::compat::request_clients::*;
+
 /// The zxid (-1) sent in replies and notifications that have no zxid.
 const NO_ZXID: Zxid = Zxid(u64::MAX);
 

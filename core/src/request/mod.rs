@@ -26,6 +26,9 @@ use crate::types::{Path, ServerId, SessionId, Xid};
 use crate::wire::client::{self, OpCode};
 use crate::wire::quorum::{PacketKind, QuorumPacket, RequestData};
 
+#[doc(hidden)]
+pub use crate::compat::request::*;
+
 /// A request for the leader, with its body still encoded as the client sent it.
 #[derive(Clone, PartialEq, Eq, Debug, Hash)]
 pub struct Request {

@@ -16,6 +16,9 @@ use crate::txn::{Acl, Id};
 use crate::types::{Path, SessionId};
 use crate::wire::client::{ErrorCode, ReadOp, ReadResult, Request, Response};
 
+#[doc(hidden)]
+pub use crate::compat::request_read::*;
+
 /// The assumed length of a child name when estimating the size of a reply, in bytes.
 const ESTIMATED_NAME_LEN: usize = 32;
 

@@ -15,6 +15,9 @@ use crate::policy::InjectedBugs;
 use crate::types::{ServerId, Zxid};
 use crate::wire::client::{ErrorCode, ReconfigRequest};
 
+#[doc(hidden)]
+pub use crate::compat::request_reconfig::*;
+
 /// The leader's view of the ensemble when it receives a reconfig request.
 #[derive(Clone, Copy, Debug)]
 pub struct EnsembleState<'a> {

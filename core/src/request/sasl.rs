@@ -22,6 +22,9 @@ use self::directives::Directives;
 use crate::config::Password;
 use crate::sorted::SortedMap;
 
+#[doc(hidden)]
+pub use crate::compat::request_sasl::*;
+
 /// The realm and digest URI that ZooKeeper uses on the client port.
 const CLIENT_SERVICE: Service = Service { realm: "zk-sasl-md5", uri: "zookeeper/zk-sasl-md5" };
 

@@ -4,6 +4,9 @@ use alloc::collections::VecDeque;
 
 use crate::types::{SessionId, Xid, Zxid};
 
+#[doc(hidden)]
+pub use crate::compat::request_syncs::*;
+
 /// A FIFO queue of pending sync requests.
 #[derive(Clone, Debug, Default, Hash)]
 pub struct PendingSyncs {

@@ -5,6 +5,9 @@ use crate::sorted::SortedMap;
 use crate::tree::PageMap;
 use crate::types::{Epoch, MonoTime, ServerId, SessionId, Zxid};
 
+#[doc(hidden)]
+pub use crate::compat::server_handover::*;
+
 /// Recently touched sessions, with their timeouts in ms.
 pub type TouchedSessions = PageMap<SessionId, i32>;
 

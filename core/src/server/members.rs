@@ -21,6 +21,9 @@ use crate::trace::Event;
 use crate::txn::{LogRecord, Txn};
 use crate::types::{Epoch, ServerId, WriteSeq, Zxid};
 
+#[doc(hidden)]
+pub use crate::compat::server_members::*;
+
 /// The ensemble's membership and quorum system, as this server knows them.
 #[derive(Clone, Debug, Hash)]
 pub struct Members {

@@ -36,6 +36,9 @@ use handover::Handover;
 use members::Members;
 use store::{AppliedTxn, Store};
 
+#[doc(hidden)]
+pub use crate::compat::server::*;
+
 /// The part of a server that outlives its roles.
 #[derive(Clone, Debug, Hash)]
 pub struct Server {

@@ -16,6 +16,9 @@ use crate::quorum::Quorums;
 use crate::sorted::SortedMap;
 use crate::types::ServerId;
 
+#[doc(hidden)]
+pub use crate::compat::server_peer_configs::*;
+
 /// The configurations of connected peers that differ from the local one.
 #[derive(Clone, Debug, Default, Hash)]
 pub struct PeerConfigs {

@@ -23,6 +23,9 @@ use crate::txn::{LogRecord, Txn, TxnHeader};
 use crate::types::{Epoch, Epochs, WriteSeq, Zxid};
 use crate::wire::txn::without_create2_parts;
 
+#[doc(hidden)]
+pub use crate::compat::server_store::*;
+
 /// The log, recent history and tree of one server.
 #[derive(Clone, Debug, Hash)]
 pub struct Store {

@@ -14,6 +14,9 @@ use bytes::Bytes;
 use crate::config::Ensemble;
 use crate::types::Epoch;
 
+#[doc(hidden)]
+pub use crate::compat::storage_epoch::*;
+
 /// The name of the file that stores [`crate::types::Epochs::accepted`].
 pub const ACCEPTED_EPOCH: &str = "acceptedEpoch";
 /// The name of the file that stores [`crate::types::Epochs::current`].

@@ -25,6 +25,9 @@ use crate::config::{Ensemble, FilesConfig};
 use crate::tree::Database;
 use crate::types::{Epochs, Zxid};
 
+#[doc(hidden)]
+pub use crate::compat::storage_files::*;
+
 /// The log is extended when fewer than this many preallocated bytes remain, as in ZooKeeper.
 const PREALLOCATE_MARGIN: u64 = 4096;
 /// An error from planning a write. The server must stop, because its memory and disk would diverge.

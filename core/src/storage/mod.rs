@@ -44,6 +44,9 @@ pub use purge::PurgePlan;
 pub use read::{ReadError, ReadFile, in_memory, slice_at};
 pub use recover::{Recovery, VerifiedRecovery, recover, recover_verified};
 
+#[doc(hidden)]
+pub use crate::compat::storage::*;
+
 /// A change to persistent state. Writes are applied in sequence number order.
 #[derive(Clone, Debug)]
 pub enum Write {

@@ -10,6 +10,9 @@ use crate::config::Compression;
 use crate::config::dynamic::STATIC_FILE;
 use crate::types::Zxid;
 
+#[doc(hidden)]
+pub use crate::compat::storage_names::*;
+
 /// The name prefix of the marker file for a snapshot installation in progress.
 const SYNCING_PREFIX: &str = "syncing.";
 /// The name prefix of the marker file for a truncation in progress.

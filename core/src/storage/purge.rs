@@ -14,6 +14,9 @@ use super::snapshot::SEAL_LEN;
 use crate::limits::REPLACED_KEPT;
 use crate::types::Zxid;
 
+#[doc(hidden)]
+pub use crate::compat::storage_purge::*;
+
 /// The files that a purge will delete, oldest first.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct PurgePlan {

@@ -17,6 +17,9 @@ use crate::types::{SessionId, WallMs, Zxid};
 use crate::wire::jute::{JuteError, Reader, Writer};
 use crate::wire::txn::DIGEST_VERSION;
 
+#[doc(hidden)]
+pub use crate::compat::storage_snapshot::*;
+
 /// The snapshot file header: magic `ZKSN`, version 2, database id -1.
 const HEADER: [u8; 16] = *b"ZKSN\0\0\0\x02\xff\xff\xff\xff\xff\xff\xff\xff";
 /// The path that terminates the znode list and each checksum.

@@ -31,6 +31,9 @@ pub use quota::{QuotaResource, QuotaStats, QuotaViolation};
 pub use watch::{TriggeredWatch, Watch, WatchTable};
 pub use znode::{Owner, Znode};
 
+#[doc(hidden)]
+pub use crate::compat::tree::*;
+
 /// The tree and sessions as of one transaction. Cloning is cheap, because pages are copy-on-write.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Database {

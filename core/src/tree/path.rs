@@ -3,6 +3,9 @@
 //! The root is `/` for clients and the empty string in snapshots and digests; both forms are
 //! accepted here. Source: Java's `PathUtils.validatePath`.
 
+#[doc(hidden)]
+pub use crate::compat::tree_path::*;
+
 /// The path of the root as clients write it.
 pub const ROOT: &str = "/";
 /// The parent of the built-in znodes.

@@ -16,6 +16,9 @@ use super::data_tree::DataTree;
 use super::path::{self, LIMITS, STATS, subtree_of_limits, subtree_of_stats};
 use crate::types::Path;
 
+#[doc(hidden)]
+pub use crate::compat::tree_quota::*;
+
 /// The content of a limits or stats znode, such as `count=2,bytes=4`. The value -1 means no limit.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct QuotaStats {

@@ -18,6 +18,9 @@ use crate::txn::Acl;
 use crate::types::{ConnId, Path, Zxid};
 use crate::wire::client::{EventType, SetWatches, SetWatches2, WatcherType};
 
+#[doc(hidden)]
+pub use crate::compat::tree_watch::*;
+
 /// A watch that a client sets on a path.
 #[derive(Clone, PartialEq, Eq, Debug, Hash)]
 pub enum Watch {

@@ -11,6 +11,9 @@ use super::election::{PeerState, Vote};
 use super::jute::{JuteError, Reader, Writer};
 use crate::types::{ElectionEpoch, Epoch, ServerId, Zxid};
 
+#[doc(hidden)]
+pub use crate::compat::wire_datagram::*;
+
 /// An error from decoding an election datagram.
 #[derive(Clone, PartialEq, Eq, Debug, Hash, thiserror::Error)]
 #[non_exhaustive]

@@ -51,3 +51,6 @@ pub mod records;
 pub mod txn;
 
 pub use four_letter::{SET_TRACE_MASK, is_four_letter_word};
+
+#[doc(hidden)]
+pub use crate::compat::wire::*;

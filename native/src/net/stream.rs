@@ -70,7 +70,10 @@ impl Stream {
             let Some(mut session) = self.session() else { return Ok(()) };
             match session.read_tls(&mut &*self) {
                 Ok(0) => {
-                    return Err(io::Error::new(io::ErrorKind::UnexpectedEof, HANDSHAKE_EOF_MESSAGE));
+                    return Err(io::Error::new(
+                        io::ErrorKind::UnexpectedEof,
+                        HANDSHAKE_EOF_MESSAGE,
+                    ));
                 }
                 read => ignore_would_block(read)?,
             }

@@ -33,6 +33,9 @@ use crate::step::Step;
 use crate::trace::{EventKind, TraceEvent};
 use crate::world::World;
 
+#[doc(hidden)]
+pub use crate::compat::check::*;
+
 /// The bounds of a search.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Bounds {

@@ -16,6 +16,9 @@ use crate::trace::{EventKind, TraceEvent};
 use decimal::Decimal;
 pub(crate) use writer::to_text;
 
+#[doc(hidden)]
+pub use crate::compat::formats_trace_json::*;
+
 /// The format version written in every line.
 const VERSION: u8 = 1;
 /// Maximum line length in bytes. Fits the largest znode value encoded as an array of numbers.

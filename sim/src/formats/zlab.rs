@@ -15,6 +15,9 @@ pub use share_link::{LINK_PREFIX, from_link, to_link};
 use crate::script::ParseError;
 use crate::script::ast::Given;
 
+#[doc(hidden)]
+pub use crate::compat::formats_zlab::*;
+
 /// The magic bytes at the start of a file.
 pub const MAGIC: [u8; 4] = *b"ZLAB";
 /// The file format version.

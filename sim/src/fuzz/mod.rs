@@ -38,6 +38,9 @@ use healing::Healing;
 use swarm::Swarm;
 use workload::Workload;
 
+#[doc(hidden)]
+pub use crate::compat::fuzz::*;
+
 /// The parameters of a fuzzer run. Equal parameters produce identical runs.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct FuzzParams {

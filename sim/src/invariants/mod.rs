@@ -60,6 +60,9 @@ use watches::WatchChecker;
 
 pub use liveness::TimeLimits;
 
+#[doc(hidden)]
+pub use crate::compat::invariants::*;
+
 macro_rules! invariants {
     ($($name:ident $text:literal),* $(,)?) => {
         /// An invariant's id. The letter is its family: Z broadcast safety, L local ordering, E

@@ -16,6 +16,9 @@ use crate::formats::zlab::ExactStep;
 use crate::lab::frames::Frame;
 use crate::script::ParseError;
 
+#[doc(hidden)]
+pub use crate::compat::lab_messages::*;
+
 /// The protocol version.
 pub const VERSION: u64 = 1;
 /// Maximum request size in bytes. Fits the longest fully escaped script or the longest link.

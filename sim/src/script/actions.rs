@@ -27,6 +27,9 @@ use crate::ids::{ClientId, Host};
 use crate::paxos;
 use crate::step::Step;
 
+#[doc(hidden)]
+pub use crate::compat::script_actions::*;
+
 /// The names of a run's clients, by id.
 pub type ClientNames = SortedMap<ClientId, String>;
 

@@ -13,6 +13,9 @@ pub use super::client_action::{ClientAction, Data, MultiPart, Read, Write};
 pub use super::reconfig::Reconfig;
 use super::vocabulary::{ClientFn, NodeFn, PaxosFn, ServerFn};
 
+#[doc(hidden)]
+pub use crate::compat::script_ast::*;
+
 /// A parsed script.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Script {

@@ -14,6 +14,9 @@ use crate::formats::trace_json;
 use crate::ids::Host;
 use crate::trace::{EventKind, TraceEvent};
 
+#[doc(hidden)]
+pub use crate::compat::script_events::*;
+
 /// Every event name with its top-level fields. Nested fields are addressed with dots.
 pub const EVENTS: &[(&str, &[&str])] = &[
     ("NotificationSent", &["to", "state", "vote"]),

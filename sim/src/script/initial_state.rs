@@ -21,6 +21,9 @@ use crate::ids::ClientId;
 use crate::paxos::{InitialPaxosProcess, parse_process_name};
 use crate::sim_config::{InitialClient, InitialServer};
 
+#[doc(hidden)]
+pub use crate::compat::script_initial_state::*;
+
 /// The base id of sessions created by `given log`, as if server 1 had issued them.
 const FIRST_SESSION: i64 = 0x0100_0000_0000_0000;
 

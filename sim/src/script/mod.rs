@@ -51,6 +51,9 @@ pub(crate) use request_budget::RequestBudget;
 pub use runner::{CompletedRun, RunError, play, play_with_fingerprints, rewrite, trace_hash};
 pub(crate) use runner::{SchedulingState, ScriptRunner, ScriptScheduler, record_moves};
 
+#[doc(hidden)]
+pub use crate::compat::script::*;
+
 /// The first line of every script.
 pub const HEADER: &str = "zablab script 1";
 /// Maximum script size in bytes, a few hundred times the longest lesson.

@@ -27,6 +27,9 @@ use super::request_budget::{BudgetExceeded, RequestBudget};
 use super::spelling::current_keyword;
 use super::{HEADER, LINES_MAX, REPEAT_MAX, SCRIPT_LEN_MAX, SERVERS_MAX};
 
+#[doc(hidden)]
+pub use crate::compat::script_parse::*;
+
 /// Parses a script.
 ///
 /// # Errors

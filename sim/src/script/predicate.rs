@@ -21,6 +21,9 @@ use crate::client::Outcome;
 use crate::ids::ClientId;
 use crate::world::World;
 
+#[doc(hidden)]
+pub use crate::compat::script_predicate::*;
+
 /// The state that predicates are evaluated against.
 #[derive(Clone, Copy)]
 pub struct EvalContext<'a> {

@@ -31,6 +31,9 @@ use crate::timeline::Timeline;
 use crate::trace::TraceEvent;
 use crate::world::World;
 
+#[doc(hidden)]
+pub use crate::compat::script_runner::*;
+
 /// Every position up to this one gets a fingerprint.
 const DENSE_FINGERPRINTS_MAX: usize = 2000;
 /// The interval between fingerprints at later positions.

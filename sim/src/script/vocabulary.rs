@@ -2,6 +2,9 @@
 //!
 //! The `predicate` module evaluates the functions, and `events` lists the event names.
 
+#[doc(hidden)]
+pub use crate::compat::script_vocabulary::*;
+
 /// The type of a term.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum ValueType {

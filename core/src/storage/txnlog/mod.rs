@@ -16,6 +16,9 @@ use crate::types::Zxid;
 
 pub use tail::UnsyncedTail;
 
+#[doc(hidden)]
+pub use crate::compat::storage_txnlog::*;
+
 /// The size in bytes of a disk's atomic write unit. Page sizes are multiples of it.
 pub const SECTOR_LEN: u64 = 512;
 /// The maximum number of records between two syncs (the default of ZooKeeper's `maxBatchSize`).

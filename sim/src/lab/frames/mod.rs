@@ -37,6 +37,9 @@ pub use narration_item::{Narration, NarrationArg, NarrationItem};
 pub use step_text::{format_step, step_text};
 pub use znodes::{DATA_MAX, TreeFrame, ZNODES_MAX, ZnodeFrame, ZnodeKind};
 
+#[doc(hidden)]
+pub use crate::compat::lab_frames::*;
+
 /// The maximum number of log entries per server in a frame.
 pub const LOG_ENTRIES_MAX: usize = 24;
 /// The maximum number of completed calls per client in a frame.

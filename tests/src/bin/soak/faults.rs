@@ -348,6 +348,8 @@ impl FaultInjector {
                     fs::remove_file(servers.folder(id).join(FILLER))?;
                     // The server has exited or is about to, unless it had nothing to write.
                     servers.kill(id);
+                    // The disk was full until now, and removing the filler can take long.
+                    self.expulsions.mark_faulty(id, Instant::now());
                     self.restart(servers, id)?;
                 }
             }
