@@ -1,0 +1,138 @@
+// Regenerates the images in docs/images from the built page. Run `cargo xtask page` first.
+import { existsSync } from "node:fs";
+import { mkdir, writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { fileURLToPath } from "node:url";
+
+import { decode } from "fast-png";
+import { encode } from "modern-gif";
+import { chromium } from "playwright-core";
+import type { Browser, Page } from "playwright-core";
+import { preview } from "vite";
+
+import type { LabApi } from "../src/model/api.ts";
+
+declare const window: { zablab: { lab: LabApi } };
+
+type Frame = { data: Uint8ClampedArray<ArrayBuffer>; delay: number };
+
+const WWW = fileURLToPath(new URL("..", import.meta.url));
+const IMAGES = join(WWW, "../docs/images");
+const CHROMIUM = process.env["CHROMIUM"] ?? "/usr/bin/chromium-headless-shell";
+const LANGUAGES = ["en", "zh-CN"];
+const VIEWPORT = { width: 1200, height: 680 };
+
+const STEPS_PER_FRAME = 2;
+const FRAME_MS = 700;
+/** The display time of the frames that show a new leader or the crash. */
+const KEY_FRAME_MS = 2200;
+const MAX_FRAMES_PER_ELECTION = 40;
+const MAX_GIF_BYTES = 1_500_000;
+
+/** Opens the lab's default run, paused at its start and without the first-visit card. */
+async function openLab(browser: Browser, url: string, locale: string): Promise<Page> {
+  const page = await browser.newPage({
+    viewport: VIEWPORT,
+    locale,
+    colorScheme: "light",
+    reducedMotion: "reduce",
+    serviceWorkers: "block",
+  });
+  await page.addInitScript(() => localStorage.setItem("zablab.first", "closed"));
+  await page.goto(url);
+  await page.waitForFunction(() => "zablab" in window && window.zablab.lab.status === "ready");
+  await page.locator("button[data-host]").first().waitFor();
+  await page.evaluate(() => {
+    window.zablab.lab.pause();
+    window.zablab.lab.toStart();
+  });
+  // Captions are loaded separately from the page.
+  await page.waitForLoadState("networkidle");
+  return page;
+}
+
+/** Takes a screenshot as RGBA pixels. Chromium omits the alpha channel of an opaque page. */
+async function captureFrame(page: Page, delay: number): Promise<Frame> {
+  const png = decode(await page.screenshot({ animations: "disabled" }));
+  const data = new Uint8ClampedArray(png.width * png.height * 4).fill(255);
+  for (let pixel = 0; pixel < png.width * png.height; pixel += 1) {
+    const start = pixel * png.channels;
+    data.set(png.data.subarray(start, start + 3), pixel * 4);
+  }
+  return { data, delay };
+}
+
+/** Returns the id of the leader that all running servers have synchronized with, if any. */
+function establishedLeader(page: Page): Promise<number | null> {
+  return page.evaluate(() => {
+    const running = window.zablab.lab.picture?.servers.flatMap(({ up }) => up ?? []) ?? [];
+    const leader = running.find(({ role }) => role === "Leading")?.leader ?? null;
+    return running.every(({ phase }) => phase === "Broadcast") ? leader : null;
+  });
+}
+
+/** Steps until a leader is established, appends the frames, and returns the leader's id. */
+async function recordElection(page: Page, frames: Frame[]): Promise<number> {
+  for (let count = 0; count < MAX_FRAMES_PER_ELECTION; count += 1) {
+    await page.evaluate(async (steps) => {
+      for (let step = 0; step < steps; step += 1) await window.zablab.lab.stepForward();
+    }, STEPS_PER_FRAME);
+    const leader = await establishedLeader(page);
+    frames.push(await captureFrame(page, leader === null ? FRAME_MS : KEY_FRAME_MS));
+    if (leader !== null) return leader;
+  }
+  throw new Error(`no leader was elected within ${MAX_FRAMES_PER_ELECTION} frames`);
+}
+
+async function saveDiagram(page: Page, path: string): Promise<void> {
+  await page.keyboard.press("s");
+  const diagram = page.locator("section.diagram");
+  await diagram.locator("[data-flight]").first().waitFor({ state: "attached" });
+  await diagram.screenshot({ path, animations: "disabled" });
+  await page.keyboard.press("s");
+  await diagram.waitFor({ state: "hidden" });
+}
+
+async function saveAnimation(frames: Frame[], path: string): Promise<void> {
+  const gif = new Uint8Array(await encode({ ...VIEWPORT, frames }));
+  if (gif.length > MAX_GIF_BYTES) {
+    throw new Error(`${path} would have ${gif.length} bytes; the limit is ${MAX_GIF_BYTES}`);
+  }
+  await writeFile(path, gif);
+}
+
+/** Records an election, a crash of the leader and the second election. */
+async function saveImages(page: Page, language: string): Promise<void> {
+  const frames: Frame[] = [];
+  const leader = await recordElection(page, frames);
+  await saveDiagram(page, join(IMAGES, `diagram.${language}.png`));
+  const crashed = await page.evaluate((id) => window.zablab.lab.act(`crash ${id}`), leader);
+  if (!crashed) throw new Error(`cannot crash server ${leader}`);
+  frames.push(await captureFrame(page, KEY_FRAME_MS));
+  await recordElection(page, frames);
+  await saveAnimation(frames, join(IMAGES, `lab.${language}.gif`));
+  console.log(`${language}: wrote the diagram and an animation of ${frames.length} frames`);
+}
+
+if (!existsSync(join(WWW, "dist/index.html"))) {
+  throw new Error("cannot find www/dist/index.html: run `cargo xtask page` first");
+}
+await mkdir(IMAGES, { recursive: true });
+const server = await preview({
+  configFile: false,
+  root: WWW,
+  preview: { host: "127.0.0.1", port: 0 },
+});
+const url = server.resolvedUrls?.local[0];
+if (url === undefined) throw new Error("the preview server has no local address");
+const browser = await chromium.launch({ executablePath: CHROMIUM, args: ["--disable-gpu"] });
+try {
+  for (const language of LANGUAGES) {
+    const page = await openLab(browser, url, language);
+    await saveImages(page, language);
+    await page.close();
+  }
+} finally {
+  await browser.close();
+  await server.close();
+}
