@@ -3,6 +3,7 @@
 //! One cargo command compiles everything. The tasks then run the test binaries directly, so they do
 //! not wait for cargo's lock on the target directory.
 
+use std::ffi::OsString;
 use std::path::PathBuf;
 use std::process::Command;
 use std::sync::OnceLock;
@@ -29,8 +30,14 @@ static EXECUTABLES: OnceLock<Vec<Executable>> = OnceLock::new();
 fn workspace(subcommand: &str) -> Command {
     let mut command = cargo();
     command.args([subcommand, "--quiet", "--locked", "--profile", "ci", "--workspace"]);
-    command.env("RUSTC_WORKSPACE_WRAPPER", xtask());
+    command.envs(lint_env());
     command
+}
+
+/// Returns the environment in which cargo compiles and lints through the [`wrapper`]. Cargo itself
+/// must see `CLIPPY_ARGS`: Clippy records it as an input, and a mismatch rebuilds every crate.
+fn lint_env() -> [(&'static str, OsString); 2] {
+    [("RUSTC_WORKSPACE_WRAPPER", xtask().into()), ("CLIPPY_ARGS", "--deny=warnings".into())]
 }
 
 /// Returns the path of this executable, which cargo runs as a [`wrapper`].
@@ -63,7 +70,7 @@ fn executables(kind: Kind) -> impl Iterator<Item = &'static Executable> {
 fn test_command(tests: &Executable, arguments: &[&str]) -> Command {
     let mut command = tests.command();
     // Process tests call cargo to build the server, and must find it up to date.
-    command.env("RUSTC_WORKSPACE_WRAPPER", xtask()).arg("--quiet").args(arguments);
+    command.envs(lint_env()).arg("--quiet").args(arguments);
     command
 }
 

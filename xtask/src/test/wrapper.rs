@@ -32,7 +32,7 @@ pub fn run_if_wrapper() -> Option<ExitCode> {
 /// as long as the build.
 fn compiler(arguments: &[String]) -> Command {
     let mut clippy = Command::new("clippy-driver");
-    clippy.args(arguments).env("CLIPPY_ARGS", "--deny=warnings");
+    clippy.args(arguments);
     // A crate's unit tests compile the whole crate a second time, and optimizing that takes longer
     // than the tests run. Integration tests link the optimized library.
     let has = |suffix: &str| arguments.iter().any(|argument| Path::new(argument).ends_with(suffix));
