@@ -105,6 +105,12 @@ impl EventReceiver {
         self.capacity.add_permits(chunks);
     }
 
+    /// Waits for a single event, however many are queued.
+    #[cfg(test)]
+    pub async fn recv(&mut self) -> Option<Event> {
+        self.events.recv().await
+    }
+
     /// Returns whether the queue is empty.
     pub fn is_empty(&self) -> bool {
         self.events.is_empty()

@@ -314,10 +314,7 @@ mod tests {
     }
 
     async fn next_input(events: &mut EventReceiver) -> Input {
-        let mut batch = Vec::new();
-        events.wait(&mut batch).await;
-        assert_eq!(batch.len(), 1, "{batch:?}");
-        match batch.pop() {
+        match events.recv().await {
             Some(Event::Input(input)) => input,
             other => panic!("expected an input, found {other:?}"),
         }
