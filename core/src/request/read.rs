@@ -199,7 +199,7 @@ fn ephemerals(
 }
 
 /// Returns the cost of a read in addition to its reply size; see
-/// [`CLIENT_WORK_BUDGET`](crate::limits::CLIENT_TURN_MAX).
+/// [`CLIENT_WORK_BUDGET`](crate::limits::CLIENT_WORK_BUDGET).
 pub fn read_cost(request: &Request, database: &Database) -> u64 {
     let looked_at = match request {
         Request::GetAllChildrenNumber { .. } => database.tree.node_count(),

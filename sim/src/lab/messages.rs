@@ -332,7 +332,7 @@ impl RequestEnvelope {
     /// Decodes a request and checks its limits. Script lines in the request are not parsed.
     ///
     /// # Errors
-    /// Returns a [`MessageError`], which [`Answer::unread`] converts to a response.
+    /// Returns a [`MessageError`], which [`Response::from_decode_error`] converts to a response.
     pub fn decode(text: &str) -> Result<RequestEnvelope, MessageError> {
         if text.len() > REQUEST_LEN_MAX {
             return Err(MessageError::TooLong { len: text.len() });
@@ -346,7 +346,7 @@ impl RequestEnvelope {
     /// Decodes a request from a JSON value and checks its limits, like [`RequestEnvelope::decode`].
     ///
     /// # Errors
-    /// Returns a [`MessageError`], which [`Answer::unread`] converts to a response.
+    /// Returns a [`MessageError`], which [`Response::from_decode_error`] converts to a response.
     pub fn from_value(value: &serde_json::Value) -> Result<RequestEnvelope, MessageError> {
         decode::decode_request(value)
     }
