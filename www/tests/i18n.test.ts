@@ -1,6 +1,6 @@
 import { readFile } from "node:fs/promises";
 import { describe, expect, test } from "vitest";
-import type { Flight, TraceLine } from "../src/core/types";
+import type { MessageFrame, TraceLine } from "../src/core/types";
 import { format, type Message, placeholders } from "../src/i18n/format";
 import { chooseLanguage, LANGUAGES, languageOf } from "../src/i18n/language";
 import { NARRATED, narrate, narrateAll, type Words } from "../src/i18n/narrate";
@@ -270,7 +270,7 @@ describe("the narration", () => {
   });
 
   test("calls a message by what it is where that is known, and names both of its ends", () => {
-    const flight = { kind: "PROPOSAL", zxid: { epoch: 1, counter: 2 }, from: "s3", to: "s1" } as Flight;
+    const flight = { kind: "PROPOSAL", zxid: { epoch: 1, counter: 2 }, from: "s3", to: "s1" } as MessageFrame;
     const hold = narrate(line("FaultInjected", { Hold: { lane: "12a", seq: 7 } }), words("en"), {
       message: (id) => (id === "12a.7" ? flight : undefined),
     });

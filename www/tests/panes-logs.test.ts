@@ -1,7 +1,7 @@
 // Logs and votes as tables, and the notifications that a record keeps.
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import type { Frame, ServerState, Tile, Zxid } from "../src/core/types";
+import type { Frame, ServerState, LogEntry, Zxid } from "../src/core/types";
 import { BranchRecord } from "../src/model/record";
 import { zxidWords } from "../src/pieces/epoch";
 import { cutOff } from "../src/panes/cut-off";
@@ -9,7 +9,7 @@ import { logTable, uncommittedIn } from "../src/panes/logs";
 import { voteTable } from "../src/panes/votes";
 import { ELECTION, server } from "./support/frames";
 
-const tileOf = (zxid: Zxid, state: Tile["state"] = "applied"): Tile => ({ zxid, op: "set", path: "/a", state });
+const tileOf = (zxid: Zxid, state: LogEntry["state"] = "applied"): LogEntry => ({ zxid, op: "set", path: "/a", state });
 const byZxid = (a: Zxid, b: Zxid) => a.epoch - b.epoch || a.counter - b.counter;
 const zxid = fc.record({ epoch: fc.integer({ min: 0, max: 2 ** 32 - 1 }), counter: fc.integer({ min: 0, max: 2 ** 32 - 1 }) });
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import type { Flight, PaxosFrame, ServerFrame } from "../src/core/types";
+import type { MessageFrame, PaxosFrame, ServerFrame } from "../src/core/types";
 import { familyOf, proposalOf } from "../src/pieces/datagrams";
 import { along } from "../src/pieces/board";
 import { distance, inBox, inside, lengthInside, overlap } from "../src/stage/geometry";
@@ -77,7 +77,7 @@ it("five peers see each other's messages, also on a phone", () => {
 });
 
 describe("datagrams", () => {
-  const flight = (kind: string, fields: Record<string, string>): Flight => ({
+  const flight = (kind: string, fields: Record<string, string>): MessageFrame => ({
     id: "1a.0", lane: "1a", from: "s1", to: "s11", family: "election", letters: "X", kind, reply: false, quiet: false, zxid: null,
     ballot: null, fields: Object.entries(fields).map(([name, value]) => ({ name, value })), bytes: 1,
   });

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import type { Flight, ServerFrame, Told, Tray, Way } from "../src/core/types";
+import type { MessageFrame, ServerFrame, Narration, QuorumProgress, LinkDirection } from "../src/core/types";
 import { covers, placeCard } from "../src/explain/place";
 import type { FlightNow, Picture } from "../src/model/picture";
 import type { Moment } from "../src/model/record";
@@ -22,14 +22,14 @@ const board = layout({
 });
 
 const now = (id: string, from: string, to: string, progress: number, more: Partial<FlightNow> = {}): FlightNow => {
-  const flight: Flight = {
+  const flight: MessageFrame = {
     id, lane: id, from, to, family: "broadcast", letters: "P", kind: "PROPOSAL", reply: false, quiet: false,
     zxid: { epoch: 1, counter: 1 }, ballot: null, fields: [], bytes: 1,
   };
   return { flight, progress, held: false, cut: false, lost: false, ...more };
 };
 
-const picture = (flights: FlightNow[], cuts: Way[] = []): Picture => ({
+const picture = (flights: FlightNow[], cuts: LinkDirection[] = []): Picture => ({
   cursor: { branch: 0, position: 0, fraction: 0 }, at_us: 0, servers: [], clients: [], cuts, faults: null, flights, moment: null, broken: [], fresh: new Map(), before: new Map(), cutsBefore: null,
   frame: {
     position: 0, at_us: 0, step: null, told: [], noise: false, mark: null, servers: [], trees: [], clients: [], filled: [], faults: null, cuts: null, sent: [], ended: [], held: null, broken: [],
@@ -41,7 +41,7 @@ const draw = (flights: FlightNow[], more: Partial<FlightOptions> = {}) => {
   const made = picture(flights);
   return drawnFlights(board, made, usedLinks(made, false), { ...options, ...more });
 };
-const both = (a: string, b: string): Way[] => [{ from: a, to: b }, { from: b, to: a }];
+const both = (a: string, b: string): LinkDirection[] => [{ from: a, to: b }, { from: b, to: a }];
 
 describe("messages on the board", () => {
   it("are a function of the picture", () => {
@@ -157,7 +157,7 @@ describe("messages on the board", () => {
 });
 
 describe("walls", () => {
-  const groups = (a: number[], b: number[]): Way[] => a.flatMap((x) => b.flatMap((y) => both(`s${x}`, `s${y}`)));
+  const groups = (a: number[], b: number[]): LinkDirection[] => a.flatMap((x) => b.flatMap((y) => both(`s${x}`, `s${y}`)));
 
   it("stand once between two groups and cross every link between them", () => {
     const made = walls(board, groups([5], [1, 2, 3, 4]));
@@ -258,7 +258,7 @@ describe("a value that stays", () => {
 describe("the tray", () => {
   const server = (sid: number, role: string, leader: number | null, tray: boolean): ServerFrame =>
     ({ sid, up: { role, leader, tray: tray ? { of: "acks" } : null } }) as ServerFrame;
-  const told = (host: string): Moment => ({ position: 0, at_us: 0, told: [{ host }] as Told[] });
+  const told = (host: string): Moment => ({ position: 0, at_us: 0, told: [{ host }] as Narration[] });
 
   it("is that of the leader whom the sentence is about, though another one leads, too", () => {
     const servers = [server(1, "Following", 3, false), server(2, "Leading", 2, true), server(3, "Leading", 3, true)];
@@ -268,7 +268,7 @@ describe("the tray", () => {
   });
 
   it("names its owner in each form, and no candidate on a vote that may come", () => {
-    const votes: Tray = {
+    const votes: QuorumProgress = {
       of: "votes", candidate: 2, epoch: null, zxid: null, have: 1, need: 2,
       slots: [{ sid: 1, state: "in" }, { sid: 2, state: "expected" }, { sid: 3, state: "open" }],
     };

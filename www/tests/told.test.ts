@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import type { Told } from "../src/core/types";
+import type { Narration } from "../src/core/types";
 import { format, type Message } from "../src/i18n/format";
 import { LANGUAGES } from "../src/i18n/language";
 import { narrateAll } from "../src/i18n/narrate";
@@ -9,7 +9,7 @@ type Catalogue = { readonly [key: string]: Message };
 const files = import.meta.glob<{ default: Catalogue }>("../src/i18n/messages/*/narration.json", { eager: true });
 
 /** What is told, one moment a line. */
-function print(moments: readonly Told[][], language: string): string {
+function print(moments: readonly Narration[][], language: string): string {
   const messages = files[`../src/i18n/messages/${language}/narration.json`]?.default ?? {};
   const words = {
     has: (key: string) => Object.hasOwn(messages, key),
@@ -22,7 +22,7 @@ describe("the story of", () => {
   // To be read: from the text alone one knows who won and why, and when a write was safe.
   for (const [lesson, moments] of Object.entries(lessons)) {
     test.each(LANGUAGES)(`${lesson} reads well in %s`, async (language) => {
-      const text = print(moments as unknown as Told[][], language);
+      const text = print(moments as unknown as Narration[][], language);
       await expect(text).toMatchFileSnapshot(`fixtures/told/${lesson}.${language}.txt`);
     });
   }
@@ -34,7 +34,7 @@ const KEPT = /\b(zxid|watch|fsync|exists|sync|multi|syncLimit|initLimit|jute\.ma
 describe("a sentence of every kind that the lessons tell", () => {
   test.each(LANGUAGES)("is whole and in %s alone", (language) => {
     expect(kinds.length).toBeGreaterThan(100);
-    for (const told of kinds as unknown as Told[]) {
+    for (const told of kinds as unknown as Narration[]) {
       const text = print([[told]], language).trim();
       const which = `${text} ${JSON.stringify(told)}`;
       expect(text, which).not.toMatch(/[{}]|undefined|null|\[object|(event|beat|why|op|error)\./);

@@ -105,7 +105,7 @@ step: string | null,
 /**
  * The narration of the step, in order. May be empty.
  */
-told: Array<Told>, 
+told: Array<Narration>, 
 /**
  * True if the narration covers only routine events, such as heartbeats and failed attempts.
  */
@@ -113,7 +113,7 @@ noise: boolean,
 /**
  * The step's marker on the timeline, if any.
  */
-mark: Mark | null, 
+mark: TimelineMark | null, 
 /**
  * The full state of each server that changed.
  */
@@ -129,7 +129,7 @@ clients: Array<ClientFrame>,
 /**
  * The quorums that were reached in this step.
  */
-filled: Array<Filled>, 
+filled: Array<QuorumReached>, 
 /**
  * The active faults and the fault tolerance, if they changed.
  */
@@ -137,19 +137,19 @@ faults: FaultsFrame | null,
 /**
  * All blocked link directions, if they changed.
  */
-cuts: Array<Way> | null, 
+cuts: Array<LinkDirection> | null, 
 /**
  * The messages sent in this step.
  */
-sent: Array<Flight>, 
+sent: Array<MessageFrame>, 
 /**
  * The messages delivered or lost in this step.
  */
-ended: Array<FlightEnd>, 
+ended: Array<MessageEnd>, 
 /**
  * All held messages, including those queued after a held one, if they changed.
  */
-held: Array<FlightId> | null, 
+held: Array<MessageId> | null, 
 /**
  * The invariant violations detected in this step.
  */
@@ -166,7 +166,7 @@ chosen?: Array<Ballot>, };
 /**
  * The kind of a marker on the timeline.
  */
-export type Mark = "elected" | "established" | "committed" | "crashed" | "started" | "cut" | "healed" | "disturbed" | "watch" | "expired" | "truncated" | "halted" | "broken";
+export type TimelineMark = "elected" | "established" | "committed" | "crashed" | "started" | "cut" | "healed" | "disturbed" | "watch" | "expired" | "truncated" | "halted" | "broken";
 
 /**
  * The active faults and their effect on the quorum.
@@ -224,7 +224,7 @@ usual: number, }>, };
 /**
  * One direction of the link between two hosts.
  */
-export type Way = { 
+export type LinkDirection = { 
 /**
  * The sender.
  */
@@ -253,7 +253,7 @@ servers: Array<Sid>,
 /**
  * The messages involved, most relevant first.
  */
-witnesses: Array<Witness>, 
+witnesses: Array<ViolationMessage>, 
 /**
  * The transaction involved, if any.
  */
@@ -262,7 +262,7 @@ record: Zxid | null, };
 /**
  * A pattern that identifies a message involved in a violation. Null fields match any value.
  */
-export type Witness = { 
+export type ViolationMessage = { 
 /**
  * The message's role. `early`: the violating step sent it prematurely. `wrong`: that step
  * should not have sent it. `asked`: the last matching message received, which that step
@@ -322,7 +322,7 @@ entries: number, };
 /**
  * The action that a server takes when a timer fires.
  */
-export type Alarm = "Decide" | "Canvass" | "Resend" | "Redial" | "Join" | "Silence" | "HalfTick" | "Expire" | "ReadOnly";
+export type TimerKind = "Decide" | "Canvass" | "Resend" | "Redial" | "Join" | "Silence" | "HalfTick" | "Expire" | "ReadOnly";
 
 /**
  * The state of a server.
@@ -348,7 +348,7 @@ disk: DiskFrame,
 /**
  * The most recent log entries, oldest first. For a stopped server they are read from its disk.
  */
-log: Array<Tile>, 
+log: Array<LogEntry>, 
 /**
  * The number of older entries omitted from `log`.
  */
@@ -450,11 +450,11 @@ tally: Array<TallyVote>,
 /**
  * The progress towards the quorum that this server is waiting for, if any.
  */
-tray: Tray | null, learners: Array<LearnerFrame>, sessions: Array<SessionFrame>, nodes: number, watches: number, 
+tray: QuorumProgress | null, learners: Array<LearnerFrame>, sessions: Array<SessionFrame>, nodes: number, watches: number, 
 /**
  * The kind and due time of all pending timers, unordered.
  */
-timers: Array<[Alarm, Micros]>, 
+timers: Array<[TimerKind, Micros]>, 
 /**
  * The next timer, if one is set.
  */
@@ -484,12 +484,12 @@ counted: boolean, };
 /**
  * A server's progress towards a quorum.
  */
-export type Tray = { 
+export type QuorumProgress = { 
 /**
  * The kind of quorum: `votes` for a candidate, `promises` for an epoch (ACKEPOCH), `synced`
  * (ACK of NEWLEADER) or `acks` of a proposal.
  */
-of: TrayOf, 
+of: QuorumKind, 
 /**
  * The candidate, when counting votes.
  */
@@ -505,7 +505,7 @@ zxid: Zxid | null,
 /**
  * The status of each voter.
  */
-slots: Array<Slot>, 
+slots: Array<QuorumSlot>, 
 /**
  * The number of voters counted so far.
  */
@@ -518,12 +518,12 @@ need: number, };
 /**
  * The kind of quorum that a server is waiting for.
  */
-export type TrayOf = "votes" | "promises" | "synced" | "acks";
+export type QuorumKind = "votes" | "promises" | "synced" | "acks";
 
 /**
  * One voter's contribution to a quorum.
  */
-export type Slot = { 
+export type QuorumSlot = { 
 /**
  * The voter's server id.
  */
@@ -532,12 +532,12 @@ sid: Sid,
  * The voter's status. `in`: counted. `expected`: its response is pending. `open`: not asked
  * yet. `down`, `cut`: currently stopped or unreachable.
  */
-state: SlotState, };
+state: QuorumSlotState, };
 
 /**
  * The status of a voter in a pending quorum.
  */
-export type SlotState = "in" | "expected" | "open" | "down" | "cut";
+export type QuorumSlotState = "in" | "expected" | "open" | "down" | "cut";
 
 /**
  * A learner, as its leader sees it.
@@ -611,7 +611,7 @@ due_us: Micros, };
 /**
  * An entry in a server's transaction log.
  */
-export type Tile = { 
+export type LogEntry = { 
 /**
  * The transaction's zxid.
  */
@@ -627,12 +627,12 @@ path: string | null,
 /**
  * The entry's state on this server.
  */
-state: TileState, };
+state: LogEntryState, };
 
 /**
  * The progress of a log entry from write to apply.
  */
-export type TileState = "memory" | "disk" | "acked" | "committed" | "applied" | "truncated" | "torn" | "snapshot";
+export type LogEntryState = "memory" | "disk" | "acked" | "committed" | "applied" | "truncated" | "torn" | "snapshot";
 
 /**
  * The state of a client.
@@ -788,27 +788,27 @@ path: string,
 /**
  * The kind of watch.
  */
-kind: WatchOf, };
+kind: WatchType, };
 
 /**
  * The kind of a watch.
  */
-export type WatchOf = "data" | "exists" | "child" | "persistent" | "recursive";
+export type WatchType = "data" | "exists" | "child" | "persistent" | "recursive";
 
 /**
  * A message id such as `12a.7`: the half-connection and the sequence number (docs/develop/formats.md,
  * section 2).
  */
-export type FlightId = string;
+export type MessageId = string;
 
 /**
  * A message in flight.
  */
-export type Flight = { 
+export type MessageFrame = { 
 /**
  * The message id.
  */
-id: FlightId, 
+id: MessageId, 
 /**
  * The half-connection id, such as `12a`.
  */
@@ -824,7 +824,7 @@ to: Host,
 /**
  * The message's category.
  */
-family: Family, 
+family: MessageCategory, 
 /**
  * A label of at most three letters, such as `N`, `FI`, `P`, `cr` or `OK`.
  */
@@ -852,7 +852,7 @@ ballot: Sid | null,
 /**
  * The decoded fields for the inspector, named as in ZooKeeper.
  */
-fields: Array<Field>, 
+fields: Array<PacketField>, 
 /**
  * The message size in bytes.
  */
@@ -861,12 +861,12 @@ bytes: number, };
 /**
  * The category of a message.
  */
-export type Family = "election" | "sync" | "broadcast" | "client" | "heartbeat" | "link";
+export type MessageCategory = "election" | "sync" | "broadcast" | "client" | "heartbeat" | "link";
 
 /**
  * A field of a packet.
  */
-export type Field = { 
+export type PacketField = { 
 /**
  * The field's name in ZooKeeper.
  */
@@ -879,25 +879,25 @@ value: string, };
 /**
  * The delivery or loss of a message.
  */
-export type FlightEnd = { 
+export type MessageEnd = { 
 /**
  * The message id.
  */
-id: FlightId, 
+id: MessageId, 
 /**
  * Whether the message was delivered or lost.
  */
-how: How, };
+how: MessageOutcome, };
 
 /**
  * An argument of a narration message. Its variant determines how the UI formats it.
  */
-export type Arg = { "hosts": Array<Host> } | { "itself": Host } | { "zxid": Zxid } | { "op": { code: number, path: string | null, } } | { "number": number } | { "text": string };
+export type NarrationArg = { "hosts": Array<Host> } | { "itself": Host } | { "zxid": Zxid } | { "op": { code: number, path: string | null, } } | { "number": number } | { "text": string };
 
 /**
  * One sentence of narration, as a message key with arguments.
  */
-export type Beat = { 
+export type NarrationItem = { 
 /**
  * The message key, such as `vote.adopted.Sid`.
  */
@@ -914,12 +914,12 @@ args: { [name: string]: Arg }, };
 /**
  * An entry in a frame's narration: a narration item or a raw trace event.
  */
-export type Told = Beat | TraceLine;
+export type Narration = NarrationItem | TraceLine;
 
 /**
  * A quorum that was reached in this step, so the server is no longer waiting for it.
  */
-export type Filled = { 
+export type QuorumReached = { 
 /**
  * The server that was waiting for the quorum.
  */
@@ -927,12 +927,12 @@ sid: Sid,
 /**
  * The final progress, including the voter that completed the quorum.
  */
-tray: Tray, };
+tray: QuorumProgress, };
 
 /**
  * The outcome of a message.
  */
-export type How = "delivered" | "lost";
+export type MessageOutcome = "delivered" | "lost";
 
 /**
  * A request from the page to the simulator.
@@ -945,7 +945,7 @@ until_us: Micros,
 /**
  * The maximum number of steps to take.
  */
-max_steps: number, } | { "do": "step" } & Steps | { "do": "act", 
+max_steps: number, } | { "do": "step" } & StepSelection | { "do": "act", 
 /**
  * A script action, or a `step` line of the `.zlab` format.
  */
@@ -993,7 +993,7 @@ predicate: string, } | { "do": "export",
 /**
  * The export format.
  */
-as: ExportForm, };
+as: ExportFormat, };
 
 /**
  * The source that a run is opened from.
@@ -1003,12 +1003,12 @@ export type Source = { "script": string } | { "played": string } | { "zlab": str
 /**
  * The steps to take in a `step` request.
  */
-export type Steps = { "count": number } | { "step": string };
+export type StepSelection = { "count": number } | { "step": string };
 
 /**
  * The format that a run is exported in.
  */
-export type ExportForm = "zlab" | "script" | "jsonl" | "schedule";
+export type ExportFormat = "zlab" | "script" | "jsonl" | "schedule";
 
 /**
  * A summary of a run.

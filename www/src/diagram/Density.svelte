@@ -1,6 +1,6 @@
 <!-- From far away: a bar on each host's line for what it sends. -->
 <script lang="ts">
-  import type { Flight, Host } from "../core/types";
+  import type { MessageFrame, Host } from "../core/types";
   import type { Times } from "../model/compare";
   import { densityOf } from "../model/density";
   import type { BranchRecord } from "../model/record";
@@ -12,7 +12,7 @@
     from: number;
     to: number;
     scale: number;
-    shows: (flight: Flight) => boolean;
+    shows: (flight: MessageFrame) => boolean;
   } = $props();
 
   /** Pixels of a bar with its air. */

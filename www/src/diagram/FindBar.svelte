@@ -1,7 +1,7 @@
 <!-- Looks for words among the events, and shows only some of them. -->
 <script lang="ts">
   import { t } from "../i18n/t.svelte";
-  import type { Family } from "../core/types";
+  import type { MessageCategory } from "../core/types";
   import type { LabApi } from "../model/api";
   import { called } from "../model/hosts";
   import Icon from "../shell/Icon.svelte";
@@ -38,7 +38,7 @@
     <button class="button" aria-label={t("diagram.find.last")} aria-disabled={find.matches.length === 0} onclick={() => go(-1)}><Icon name="back" size={14} /></button>
     <button class="button" aria-label={t("diagram.find.next")} aria-disabled={find.matches.length === 0} onclick={() => go(1)}><Icon name="forward" size={14} /></button>
   {/if}
-  <select class="button" aria-label={t("diagram.family")} value={find.family} onchange={(event) => { find.family = event.currentTarget.value as Family | "all"; }}>
+  <select class="button" aria-label={t("diagram.family")} value={find.family} onchange={(event) => { find.family = event.currentTarget.value as MessageCategory | "all"; }}>
     <option value="all">{t("diagram.family.all")}</option>
     {#each families as family (family)}<option value={family}>{t(`diagram.family.${family}`)}</option>{/each}
   </select>

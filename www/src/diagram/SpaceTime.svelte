@@ -3,7 +3,7 @@
   import { tick } from "svelte";
 
   import { t } from "../i18n/t.svelte";
-  import type { FlightId } from "../core/types";
+  import type { MessageId } from "../core/types";
   import type { LabApi } from "../model/api";
   import { eventAt } from "../model/events";
   import type { Selection } from "../model/picture";
@@ -69,7 +69,7 @@
     lab.seekPosition(event.position);
   };
 
-  const choose = (arrow: { flight: { id: FlightId }; sent: number }): void => {
+  const choose = (arrow: { flight: { id: MessageId }; sent: number }): void => {
     const { id } = arrow.flight;
     lab.pause();
     if (!lab.picture?.flights.some(({ flight, lost }) => flight.id === id && !lost)) lab.seekPosition(arrow.sent);

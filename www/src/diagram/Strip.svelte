@@ -2,7 +2,7 @@
      What is done to it by pointing can also be done by keys, on the table of the same events and on the axis of time. -->
 <script lang="ts">
   import { t } from "../i18n/t.svelte";
-  import type { Flight, FlightId, Host } from "../core/types";
+  import type { MessageFrame, MessageId, Host } from "../core/types";
   import type { Fold } from "../model/api";
   import type { Order, Point } from "../model/causality";
   import type { Times } from "../model/compare";
@@ -34,11 +34,11 @@
     now: number;
     echo?: boolean;
     heartbeats: boolean;
-    chosen?: FlightId | null;
+    chosen?: MessageId | null;
     /** The messages that stay clear while the others fade. */
-    clear?: ReadonlySet<FlightId> | null;
+    clear?: ReadonlySet<MessageId> | null;
     /** Which messages are drawn. */
-    shows?: (flight: Flight) => boolean;
+    shows?: (flight: MessageFrame) => boolean;
     /** Two steps, the earlier one first, and the messages by which the later one knows of it; none if it does not. */
     order?: { order: Order; way: readonly Life[]; ends: readonly [Point, Point] } | null;
     folds?: readonly Fold[];

@@ -1,12 +1,12 @@
 // What is chosen in the diagram: a message, and perhaps another one whose order to it is asked for.
-import type { FlightId } from "../core/types";
+import type { MessageId } from "../core/types";
 import type { LabApi } from "../model/api";
 import { causesOf, orderOf, type Order, type Point, sendingOf } from "../model/causality";
 import type { Life } from "../model/record";
 
 export class Chosen {
   readonly #lab: LabApi;
-  #other = $state.raw<{ first: FlightId; id: FlightId } | null>(null);
+  #other = $state.raw<{ first: MessageId; id: MessageId } | null>(null);
   /** True while the next message that is chosen is to be the other one. */
   asks = $state(false);
 
@@ -38,13 +38,13 @@ export class Chosen {
   });
 
   /** The messages that stay clear; all, if it is null. */
-  readonly clear = $derived.by((): ReadonlySet<FlightId> | null => {
+  readonly clear = $derived.by((): ReadonlySet<MessageId> | null => {
     if (!this.order || !this.other) return this.causes;
     return new Set([this.other, ...this.order.way].map(({ flight }) => flight.id));
   });
 
   /** Takes it as the other one, if that is wanted and there is a first. */
-  take(id: FlightId, wanted: boolean): boolean {
+  take(id: MessageId, wanted: boolean): boolean {
     const { first } = this;
     if (!first || !(wanted || this.asks) || first.flight.id === id) return false;
     this.#other = { first: first.flight.id, id };
@@ -57,7 +57,7 @@ export class Chosen {
     this.asks = false;
   }
 
-  #life(id: FlightId): Life | null {
+  #life(id: MessageId): Life | null {
     return this.#lab.course?.record.lives.find(({ flight }) => flight.id === id) ?? null;
   }
 }

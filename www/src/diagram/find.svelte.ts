@@ -1,5 +1,5 @@
 // Which events the diagram shows, and which of them have the words that are looked for.
-import type { Family, Flight, Host } from "../core/types";
+import type { MessageCategory, MessageFrame, Host } from "../core/types";
 import type { LabApi } from "../model/api";
 import { type Event, eventAt, eventsOf } from "../model/events";
 import { textOf } from "./rows";
@@ -12,7 +12,7 @@ export class Find {
   /** Texts are made when they are first searched. */
   #texts = new WeakMap<Event, string>();
   words = $state("");
-  family = $state<Family | "all">("all");
+  family = $state<MessageCategory | "all">("all");
   hosts = $state<Hosts>("all");
 
   constructor(lab: LabApi) {
@@ -42,7 +42,7 @@ export class Find {
     });
   });
 
-  shows({ family, from, to }: Flight): boolean {
+  shows({ family, from, to }: MessageFrame): boolean {
     if (this.family !== "all" && family !== this.family) return false;
     return this.hosts.startsWith("not") ? this.#has(from) && this.#has(to) : this.#has(from) || this.#has(to);
   }

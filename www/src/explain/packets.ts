@@ -1,5 +1,5 @@
 // What a message says, as one sentence that names both of its ends. What is in it the core has read.
-import type { Flight } from "../core/types";
+import type { MessageFrame } from "../core/types";
 import { isKey, t } from "../i18n/t.svelte";
 import type { FlightNow } from "../model/picture";
 import { sidText, zxidText } from "../panes/words";
@@ -7,15 +7,15 @@ import type { Said } from "./words";
 
 type Name = (host: string) => string;
 
-const fieldOf = ({ fields }: Flight, name: string): string => fields.find((field) => field.name === name)?.value ?? "";
+const fieldOf = ({ fields }: MessageFrame, name: string): string => fields.find((field) => field.name === name)?.value ?? "";
 
 /** `(1,P2)` as it is written on the stage. */
 const ballotText = (number: string): string => number.replace(/^\((\d+),(.*)\)$/, "$1·$2");
 
-const isFirst = ({ zxid }: Flight): boolean => zxid?.epoch === 0 && zxid.counter === 0;
+const isFirst = ({ zxid }: MessageFrame): boolean => zxid?.epoch === 0 && zxid.counter === 0;
 
 /** One packet can say several things: which of them, as the end of a key. */
-function variant(flight: Flight): string {
+function variant(flight: MessageFrame): string {
   const { kind, family, reply, letters } = flight;
   switch (kind) {
     case "NOTIFICATION": return flight.ballot === null ? "none" : fieldOf(flight, "state");
@@ -30,7 +30,7 @@ function variant(flight: Flight): string {
 }
 
 /** The sentence of a packet; what nobody has written a sentence for is a request of a client, or says what it is. */
-function sentence(flight: Flight, name: Name): string {
+function sentence(flight: MessageFrame, name: Name): string {
   const key = [`explain.${flight.kind}.${variant(flight)}`, `explain.${flight.kind}`].find(isKey);
   if (!key && flight.family !== "client") return t("packet.other");
   return t(key && isKey(key) ? key : "explain.request", {

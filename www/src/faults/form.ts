@@ -97,28 +97,28 @@ export function fieldsOf(act: Offered, picture: Picture, selection: Selection): 
     const number = (min: number, max: number, unit: Unit | null = null, write: (value: number) => string = String): Field =>
       ({ key, name, is: "number", min, max, unit, write, value: OFFERS[act].first?.[name] ?? 1 });
     switch (type) {
-      case "Sids": {
+      case "ServerSelector": {
         const choices = fitting(act, picture).map(asChoice);
         const others = choices.map(({ value }) => value).filter((value) => name === "named" || !taken.includes(value));
         return { key, name, is: "servers", choices, value: taken.length > 0 ? others : [another(choices)] };
       }
-      case "Way": return way([...servers, ...clients()]);
-      case "ServerWay": return way(servers);
+      case "Direction": return way([...servers, ...clients()]);
+      case "ServerDirection": return way(servers);
       case "HostName": return choice([...servers, ...clients()]);
       case "ServerId": return choice(servers);
       case "ClientName": return choice(clients(picture.clients.filter(hasSession)));
-      case "Keep": return choice([{ value: "nothing" }, { value: "all" }]);
+      case "CrashOutcome": return choice([{ value: "nothing" }, { value: "all" }]);
       case "MessageKind": return choice([{ value: "*" }, ...(isPaxos(picture) ? OF_PAXOS : PACKETS).map((value) => ({ value, label: value }))]);
-      case "Stored": return choice([
+      case "CorruptionTarget": return choice([
         ...records.map(({ value, label }) => ({ value: `record ${value}`, label })),
         { value: "current-epoch", label: "currentEpoch" }, { value: "accepted-epoch", label: "acceptedEpoch" },
       ]);
       case "Pair": return choice([{ value: "(9,9)", label: "e9·9" }, ...records, { value: "(0,0)", label: "e0·0" }]);
       case "Duration": return number(1, HOUR_S * 1000, "ms", (ms) => `${ms}ms`);
-      case "Jump": return number(-HOUR_S, HOUR_S, "s", (s) => (s < 0 ? `back ${-s}s` : `${s}s`));
+      case "ClockJump": return number(-HOUR_S, HOUR_S, "s", (s) => (s < 0 ? `back ${-s}s` : `${s}s`));
       case "Ppm": return number(-10, 10, "percent", (percent) => String(percent * 10_000));
       case "Percent": return number(0, 99, "percent");
-      case "Times": return number(1, 100);
+      case "FaultCount": return number(1, 100);
       case "u32":
       case "u64": return number(0, 2 ** 32 - 1);
     }

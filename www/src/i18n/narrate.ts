@@ -3,7 +3,7 @@
 // The core says what happened and why, as codes with what they speak of; here they only become
 // words. Nothing is worked out. Every beat of sim/src/reel/story and every event of core/src/trace.rs
 // and sim/src/trace.rs has its sentence: those of events are in events/.
-import type { Arg, Beat, Told, TraceLine, Zxid } from "../core/types";
+import type { NarrationArg, NarrationItem, Narration as Told, TraceLine, Zxid } from "../core/types";
 import { PAXOS } from "./events/paxos";
 import { REQUESTS } from "./events/request";
 import { RUN } from "./events/run";
@@ -20,7 +20,7 @@ const TELLERS: { readonly [event: string]: Teller } = { ...ZAB, ...PAXOS, ...REQ
 export const NARRATED: readonly string[] = Object.keys(TELLERS);
 
 /** Whether it is a beat, and not an event that speaks for itself. */
-export const isBeat = (told: Told): told is Beat => !("event" in told);
+export const isBeat = (told: Told): told is NarrationItem => !("event" in told);
 
 /** Everything that is told of a step, one sentence after the other. */
 export function narrateAll(told: readonly Told[], words: Words, context: Context = {}): Narration {
@@ -35,14 +35,14 @@ export function narrateAll(told: readonly Told[], words: Words, context: Context
 }
 
 /** The sentence of a beat. */
-export function narrateBeat(beat: Beat, words: Words, context: Context = {}): Narration {
+export function narrateBeat(beat: NarrationItem, words: Words, context: Context = {}): Narration {
   const tale = new Tale(words, context);
   const args: { [name: string]: Args[string] } = { host: tale.host(beat.host) };
   for (const [name, arg] of Object.entries(beat.args)) args[name] = argText(arg, tale);
   return { text: words.t(`beat.${beat.tells}`, args), hosts: tale.hosts, message: null };
 }
 
-function argText(arg: Arg, tale: Tale): Args[string] {
+function argText(arg: NarrationArg, tale: Tale): Args[string] {
   if ("hosts" in arg) return tale.hostList(arg.hosts);
   if ("itself" in arg) return tale.word("word.itself");
   // Before the first transaction there is none.

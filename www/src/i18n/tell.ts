@@ -1,5 +1,5 @@
 // `narrate` with the page's own words: what components call.
-import type { Told } from "../core/types";
+import type { Narration as Told } from "../core/types";
 import { called } from "../model/hosts";
 import type { Picture } from "../model/picture";
 import { messagesOf } from "../model/record";

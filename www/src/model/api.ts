@@ -1,7 +1,7 @@
 // What components see of the lab: its state and its acts. The class behind it is `Lab` in
 // lab.svelte.ts; every member here is reactive there. Components know this file and picture.ts,
 // never the worker.
-import type { Flight, Frame, Host, Mark, Problem, Request } from "../core/types";
+import type { MessageFrame, Frame, Host, TimelineMark, Problem, Request } from "../core/types";
 import type { Cursor, Picture, Selection } from "./picture";
 import type { Arrival, BranchRecord, Moment } from "./record";
 import type { Position } from "./run";
@@ -23,7 +23,7 @@ export type Lane = {
   /** What begins it: the step in the words of the core ("crash 3"); empty if nothing was done, null for the first one. */
   step: string | null;
   /** The message that this step was done to, if it is known. */
-  message: Flight | null;
+  message: MessageFrame | null;
   /** Given by the reader, else null. */
   name: string | null;
   /** Steps from the beginning of the run to its end. */
@@ -34,7 +34,7 @@ export type Lane = {
 };
 
 /** A mark on the time axis, and the step that made it. */
-export type MarkAt = { story: number; position: number; mark: Mark; frame: Frame | null };
+export type MarkAt = { story: number; position: number; mark: TimelineMark; frame: Frame | null };
 
 /** Which steps a step button skips: only those of one server, or all up to a chapter mark. */
 export type StepBy = { server?: number; chapter?: boolean };

@@ -1,6 +1,6 @@
 // The branches of a run as the page knows them: which there are, the record of each that was
 // looked at, and how far the reader has seen it. Not here: asking the core (run.ts).
-import type { BranchView, Flight, Frame } from "../core/types";
+import type { BranchView, MessageFrame, Frame } from "../core/types";
 import type { Lane } from "./api";
 import { BranchRecord } from "./record";
 import type { Place } from "./story";
@@ -15,7 +15,7 @@ export class Branches {
   #known = new Map<number, Known>();
   #names = new Map<number, string>();
   /** The messages that branches began with, by what is asked for. */
-  #begunBy = new Map<string, Flight>();
+  #begunBy = new Map<string, MessageFrame>();
   /** What began a branch whose first step does not say it. */
   #reasons = new Map<number, string>();
   /** Branches that came with a link: whoever made it had seen them. */
@@ -141,7 +141,7 @@ export class Branches {
   }
 
   /** The message, or one of the lane, that a step names: it was under way where the branch began. */
-  #message(step: string, { branch, at }: { branch: number; at: number }): Flight | null {
+  #message(step: string, { branch, at }: { branch: number; at: number }): MessageFrame | null {
     const name = /^(?:hold|lose|deliver|release) (\S+)$/.exec(step)?.[1];
     if (name === undefined) return null;
     const asked = `${branch} ${at} ${name}`;

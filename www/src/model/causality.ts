@@ -2,7 +2,7 @@
 //
 // A step of a host knows of all earlier steps there, and of whatever the senders of its messages knew. Positions order the
 // steps, so nothing here depends on how time is drawn.
-import type { FlightId, Host } from "../core/types";
+import type { MessageId, Host } from "../core/types";
 import type { BranchRecord, Life } from "./record";
 
 /** A step of a host. */
@@ -32,7 +32,7 @@ function pastOf(record: BranchRecord, { host, position }: Point): Past {
 }
 
 /** The messages that may have had a part in what a host did at a step. */
-export function causesOf(record: BranchRecord, point: Point): Set<FlightId> {
+export function causesOf(record: BranchRecord, point: Point): Set<MessageId> {
   return new Set([...pastOf(record, point).led.keys()].map(({ flight }) => flight.id));
 }
 

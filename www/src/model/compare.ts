@@ -1,7 +1,7 @@
 // Two branches beside each other: one axis of time for both, and what happened in only one of them.
 //
 // The same simulated time has the same place on both, from the fork on too. Not here: how it looks (diagram/).
-import type { Frame, Told } from "../core/types";
+import type { Frame, Narration } from "../core/types";
 import type { BranchRecord, Moment } from "./record";
 import { lastNotAfter, type Place, Story } from "./story";
 
@@ -110,5 +110,5 @@ function toldOnlyIn(one: BranchRecord, other: BranchRecord, fork: number, noise:
 }
 
 /** The number that an event has in its run says nothing of what happened. */
-const isSame = (one: readonly Told[], other: readonly Told[]): boolean => textOf(one) === textOf(other);
-const textOf = (told: readonly Told[]): string => JSON.stringify(told, (key, value: unknown) => (key === "seq" ? undefined : value));
+const isSame = (one: readonly Narration[], other: readonly Narration[]): boolean => textOf(one) === textOf(other);
+const textOf = (told: readonly Narration[]): string => JSON.stringify(told, (key, value: unknown) => (key === "seq" ? undefined : value));

@@ -1,12 +1,12 @@
 // The space-time diagram from far away: how much each host sends in each stretch of time, and what stands out.
-import type { Flight, Host, Mark } from "../core/types";
+import type { MessageFrame, Host, TimelineMark } from "../core/types";
 import type { Times } from "./compare";
 import type { BranchRecord } from "./record";
 import { sentBetween } from "./span";
 
 /** How many messages each host sent in each of the stretches of `step` story milliseconds from `from` on. */
 export function densityOf(
-  record: BranchRecord, times: Times, { from, step, count }: { from: number; step: number; count: number }, shows: (flight: Flight) => boolean,
+  record: BranchRecord, times: Times, { from, step, count }: { from: number; step: number; count: number }, shows: (flight: MessageFrame) => boolean,
 ): Map<Host, number[]> {
   const ends = Array.from({ length: count }, (_, index) => times.place(Math.max(0, from + (index + 1) * step)).position);
   const begin = times.place(Math.max(0, from)).position;
@@ -24,8 +24,8 @@ export function densityOf(
 }
 
 /** What is looked for from afar, the gravest first. */
-const SIGNS: readonly Mark[] = ["broken", "halted", "elected", "crashed", "committed"];
-export type Sign = { mark: Mark; host: Host; story: number };
+const SIGNS: readonly TimelineMark[] = ["broken", "halted", "elected", "crashed", "committed"];
+export type Sign = { mark: TimelineMark; host: Host; story: number };
 
 /** The marks between two story times; of those of a host that lie within `apart` of each other only the gravest. */
 export function signsOf(record: BranchRecord, times: Times, from: number, to: number, apart: number): Sign[] {

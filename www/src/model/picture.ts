@@ -2,7 +2,7 @@
 //
 // Not here: where things stand on the stage, what they look like, and how the cursor moves.
 import type {
-  ClientFrame, Flight, Frame, ServerFrame, FaultsFrame, ViolationFrame, Way,
+  ClientFrame, MessageFrame, Frame, ServerFrame, FaultsFrame, ViolationFrame, LinkDirection,
 } from "../core/types";
 import { FRESH_CUTS, freshLog, freshRole } from "./fresh";
 import type { BranchRecord, Hold, Life, Moment } from "./record";
@@ -12,7 +12,7 @@ import { gapMs, type Story } from "./story";
 export type Cursor = { branch: number; position: number; fraction: number };
 
 export type FlightNow = {
-  flight: Flight;
+  flight: MessageFrame;
   /** 0 at the sender, 1 at the receiver, mapped to story time. */
   progress: number;
   held: boolean;
@@ -27,7 +27,7 @@ export type Picture = {
   at_us: number;
   servers: ServerFrame[];
   clients: ClientFrame[];
-  cuts: Way[];
+  cuts: LinkDirection[];
   /** Who is away, and how many the ensemble can do without. */
   faults: FaultsFrame | null;
   /** In the order in which they were sent; quiet ones only if they are shown. */
@@ -46,7 +46,7 @@ export type Picture = {
   /** What those servers were whose role is fresh, by their hosts. */
   before: Map<string, ServerFrame>;
   /** The cuts as they were, as long as the present ones are fresh. */
-  cutsBefore: Way[] | null;
+  cutsBefore: LinkDirection[] | null;
 };
 
 /** What is selected. */

@@ -5,7 +5,7 @@
 // end or is cut back there. Not here: what is drawn between two positions (picture.ts), and how
 // long that takes (story.ts).
 import type {
-  ClientFrame, Flight, FlightId, Frame, Mark, ServerFrame, FaultsFrame, Told, ViolationFrame, Way,
+  ClientFrame, MessageFrame, MessageId, Frame, TimelineMark, ServerFrame, FaultsFrame, Narration, ViolationFrame, LinkDirection,
 } from "../core/types";
 import { shareParts } from "./shared";
 import { lastNotAfter, Story } from "./story";
@@ -67,7 +67,7 @@ export class Track<T> {
 
 /** One message from its sending to its end. */
 export type Life = {
-  readonly flight: Flight;
+  readonly flight: MessageFrame;
   readonly sent: number;
   /** null while it is not known. */
   readonly end: number | null;
@@ -81,17 +81,17 @@ export type Life = {
 export type Hold = { readonly from: number; readonly to: number | null };
 
 /** A notification of the election that arrived, and what is told of that step. */
-export type Arrival = { position: number; at_us: number; flight: Flight; told: readonly Told[] };
+export type Arrival = { position: number; at_us: number; flight: MessageFrame; told: readonly Narration[] };
 /** What is told of a step, and which one it is. */
-export type Moment = { position: number; at_us: number; told: readonly Told[] };
+export type Moment = { position: number; at_us: number; told: readonly Narration[] };
 
 type OpenLife = { -readonly [Key in keyof Life]: Life[Key] };
 
 /** The messages that a step concerns which is told of: they are gone when it is read later. */
-const concerned = new WeakMap<readonly Told[], readonly Flight[]>();
+const concerned = new WeakMap<readonly Narration[], readonly MessageFrame[]>();
 
 /** The messages that were lost, or held, in the step of which this is told. */
-export const messagesOf = (told: readonly Told[]): readonly Flight[] => concerned.get(told) ?? NOTHING;
+export const messagesOf = (told: readonly Narration[]): readonly MessageFrame[] => concerned.get(told) ?? NOTHING;
 
 /** Positions in one block of the index of messages. */
 const BLOCK = 64;
@@ -103,7 +103,7 @@ export class BranchRecord {
   #roles = new Map<number, Track<string>>();
   #logs = new Map<number, Track<unknown>>();
   #clients = new Map<string, Track<ClientFrame>>();
-  #cuts = new Track<Way[]>();
+  #cuts = new Track<LinkDirection[]>();
   #faults = new Track<FaultsFrame>();
   /** Moments of the story, and those with the noise between them. */
   #told = new Track<Moment>();
@@ -111,11 +111,11 @@ export class BranchRecord {
   #notifications = new Map<string, Track<Arrival>>();
   #broken = new Track<ViolationFrame[]>();
   #lives: OpenLife[] = [];
-  #open = new Map<FlightId, OpenLife>();
+  #open = new Map<MessageId, OpenLife>();
   /** For every block of positions the messages that are under way, or are lost, somewhere in it. */
   #blocks: OpenLife[][] = [];
-  #held = new Track<readonly FlightId[]>();
-  #marks = new Track<{ position: number; mark: Mark }>();
+  #held = new Track<readonly MessageId[]>();
+  #marks = new Track<{ position: number; mark: TimelineMark }>();
   #closed = false;
   #plain = new Story();
   #beating = new Story();
@@ -155,7 +155,7 @@ export class BranchRecord {
     return this.#logs.get(sid)?.changed(position) ?? -1;
   }
 
-  cuts(position: number): Way[] {
+  cuts(position: number): LinkDirection[] {
     return this.#cuts.at(position) ?? NOTHING;
   }
 
@@ -190,12 +190,12 @@ export class BranchRecord {
   }
 
   /** The marks up to a position, in order. */
-  marks(until = Infinity): readonly { position: number; mark: Mark }[] {
+  marks(until = Infinity): readonly { position: number; mark: TimelineMark }[] {
     return this.#marks.newest(until, Infinity);
   }
 
   /** The marks between two positions, beginning with the last one up to the first of them. */
-  marksBetween(from: number, to: number): { position: number; mark: Mark }[] {
+  marksBetween(from: number, to: number): { position: number; mark: TimelineMark }[] {
     return this.#marks.between(from, to).map(({ state }) => state);
   }
 
@@ -355,7 +355,7 @@ export class BranchRecord {
   #addFlights(frame: Frame): boolean {
     const { position } = frame;
     let beats = false;
-    const about: Flight[] = [];
+    const about: MessageFrame[] = [];
     for (const flight of frame.sent) {
       const life: OpenLife = {
         flight, sent: position, end: null, lost: false, holds: NOTHING, cuts: NOTHING, expected: null,
@@ -388,7 +388,7 @@ export class BranchRecord {
     return beats;
   }
 
-  #cut(cuts: Way[], position: number): void {
+  #cut(cuts: LinkDirection[], position: number): void {
     this.#cuts.push(position, cuts);
     for (const life of this.#open.values()) {
       const open = life.cuts.at(-1)?.to === null;
@@ -397,7 +397,7 @@ export class BranchRecord {
   }
 
   /** The messages that are held from now on. */
-  #hold(held: readonly FlightId[], position: number): Flight[] {
+  #hold(held: readonly MessageId[], position: number): MessageFrame[] {
     const now = new Set(held);
     const before = new Set(this.#held.at(position));
     const fresh = held.flatMap((id) => (before.has(id) ? [] : this.#open.get(id) ?? []));
@@ -445,7 +445,7 @@ function forkAll<K, T>(tracks: Map<K, Track<T>>, position: number): Map<K, Track
 
 /** Takes from a message what happened to it after a position. */
 function reopen(
-  life: OpenLife, position: number, story: Story, open: Map<FlightId, OpenLife>,
+  life: OpenLife, position: number, story: Story, open: Map<MessageId, OpenLife>,
 ): void {
   if (life.sent > position || (life.end !== null && life.end <= position)) return;
   // How long it was held says nothing about its way.
@@ -468,5 +468,5 @@ function upTo(all: readonly Hold[], position: number): Hold[] {
   return all.filter(({ from }) => from <= position).map(({ from, to }) => ({ from, to: to !== null && to > position ? null : to }));
 }
 
-const isCut = ({ from, to }: Flight, cuts: readonly Way[]): boolean =>
+const isCut = ({ from, to }: MessageFrame, cuts: readonly LinkDirection[]): boolean =>
   cuts.some((way) => way.from === from && way.to === to);

@@ -1,7 +1,7 @@
 // A stretch of time as the space-time diagram draws it: a line for each host, and the messages between the lines.
 //
 // Times are story milliseconds. Not here: how it looks (diagram/).
-import type { Flight, Host } from "../core/types";
+import type { MessageFrame, Host } from "../core/types";
 import type { Times } from "./compare";
 import { serverHost } from "./hosts";
 import type { BranchRecord, Life } from "./record";
@@ -12,7 +12,7 @@ export type Band = { role: string; from: number; to: number };
 /** `writes`: from when its disk is given something until that is durable, or lost. */
 export type Line = { host: Host; bands: Band[]; writes: { from: number; to: number }[] };
 export type Arrow = {
-  flight: Flight;
+  flight: MessageFrame;
   /** The step with which it was sent. */
   sent: number;
   from: number;

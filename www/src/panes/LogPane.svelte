@@ -1,6 +1,6 @@
 <!-- The logs of all servers side by side, and what each kind of tile means. -->
 <script lang="ts">
-  import type { Tile } from "../core/types";
+  import type { LogEntry } from "../core/types";
   import { t } from "../i18n/t.svelte";
   import type { LabApi } from "../model/api";
   import Piece from "../pieces/Piece.svelte";
@@ -16,7 +16,7 @@
   let { lab }: { lab: LabApi } = $props();
   /** From this width on the tiles are large. */
   const WIDE = 620;
-  const STATES: Tile["state"][] = ["memory", "disk", "acked", "committed", "applied", "snapshot", "truncated", "torn"];
+  const STATES: LogEntry["state"][] = ["memory", "disk", "acked", "committed", "applied", "snapshot", "truncated", "torn"];
   const EXAMPLE = { epoch: 1, counter: 2 };
   let width = $state(0);
   const size = $derived(width >= WIDE ? "wide" as const : "standard" as const);

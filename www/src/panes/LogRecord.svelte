@@ -1,13 +1,13 @@
 <!-- One record of one server's log, and the means to damage it. -->
 <script lang="ts">
-  import type { ServerFrame, Tile } from "../core/types";
+  import type { ServerFrame, LogEntry } from "../core/types";
   import { t } from "../i18n/t.svelte";
   import type { LabApi } from "../model/api";
   import { zxidWords } from "../pieces/epoch";
   import { damageOf, isDamaged } from "./logs";
   import { serverName } from "./words";
 
-  let { lab, server, tile }: { lab: LabApi; server: ServerFrame; tile: Tile } = $props();
+  let { lab, server, tile }: { lab: LabApi; server: ServerFrame; tile: LogEntry } = $props();
   const damage = $derived(damageOf(server, tile));
   const names = $derived({ server: serverName(server.sid), zxid: zxidWords(tile.zxid) });
 </script>

@@ -1,7 +1,7 @@
 <!-- The logs of all servers: columns of equal zxids, bands of epochs, the leader's window above and a rule behind what
      is committed. Scrolls sideways by itself and keeps its newest column in sight. -->
 <script lang="ts">
-  import type { ServerFrame, Tile } from "../core/types";
+  import type { ServerFrame, LogEntry } from "../core/types";
   import { t } from "../i18n/t.svelte";
   import type { LabApi } from "../model/api";
   import { epochLook } from "../pieces/epoch";
@@ -31,7 +31,7 @@
     if (newest !== undefined) region.scrollLeft = region.scrollWidth;
   });
 
-  function nameOf(server: ServerFrame, one: Tile): string {
+  function nameOf(server: ServerFrame, one: LogEntry): string {
     const { zxid, op, path, state } = one;
     const args = { zxid: zxidText(zxid) ?? "", op, state: isDamaged(server, one) ? t("record.damaged") : t(`pane.tile.${state}`) };
     return path === null ? t("pane.log.tile", args) : t("pane.log.tilePath", { ...args, path });

@@ -1,10 +1,10 @@
 <!-- "PROPOSAL e5·2", "NOTIFICATION for S3": what a message is called. -->
 <script lang="ts">
-  import type { Flight } from "../core/types";
+  import type { MessageFrame } from "../core/types";
   import { isKey, t } from "../i18n/t.svelte";
   import { serverName, zxidText } from "./words";
 
-  let { flight }: { flight: Flight } = $props();
+  let { flight }: { flight: MessageFrame } = $props();
   const zxid = $derived(zxidText(flight.zxid));
   const { ballot } = $derived(flight);
   /** The protocol's own name, if it has one. */

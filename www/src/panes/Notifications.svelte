@@ -1,7 +1,7 @@
 <!-- The notifications that came to one server, newest first, with what it did about each and why: a click goes to that
      moment. Before them those that are still on their way. -->
 <script lang="ts">
-  import type { Flight, Told } from "../core/types";
+  import type { MessageFrame, Narration } from "../core/types";
   import { isBeat } from "../i18n/narrate";
   import { t } from "../i18n/t.svelte";
   import { tell } from "../i18n/tell";
@@ -18,7 +18,7 @@
   );
 
   /** The part of the vote by which it was judged: the last word of the beat's code. */
-  const decided = (told: readonly Told[]): VotePart | null => {
+  const decided = (told: readonly Narration[]): VotePart | null => {
     const judged = told.map((one) => (isBeat(one) && one.host === host ? partOf(one.tells.split(".").at(-1) ?? "") : null));
     return judged.find((part) => part !== null) ?? null;
   };
@@ -28,10 +28,10 @@
     lab.seekPosition(position);
   };
 
-  const fieldOf = (flight: Flight, name: string) => flight.fields.find((field) => field.name === name)?.value ?? "";
+  const fieldOf = (flight: MessageFrame, name: string) => flight.fields.find((field) => field.name === name)?.value ?? "";
 </script>
 
-{#snippet vote(flight: Flight, part: VotePart | null)}
+{#snippet vote(flight: MessageFrame, part: VotePart | null)}
   <span>
     <b>{hostName(flight.from)}</b> {t("pane.notes.votes")}
     <span class="vote" data-about="vote.parts">(<span class:decides={part === "epoch"}>{fieldOf(flight, "peerEpoch")}</span>,

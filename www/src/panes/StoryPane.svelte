@@ -2,7 +2,7 @@
 <script lang="ts">
   import { untrack } from "svelte";
 
-  import type { Told } from "../core/types";
+  import type { Narration } from "../core/types";
   import { t } from "../i18n/t.svelte";
   import { tellIn } from "../i18n/tell";
   import type { LabApi } from "../model/api";
@@ -14,7 +14,7 @@
   const NEWEST = 60;
   const moments = $derived(lab.picture ? lab.moments(NEWEST).reverse() : []);
   /** The picture is another one sixty times a second; what was told stays. */
-  const textOf = (told: readonly Told[]): string => {
+  const textOf = (told: readonly Narration[]): string => {
     const picture = untrack(() => lab.picture);
     return picture ? tellIn(picture, told).text : "";
   };

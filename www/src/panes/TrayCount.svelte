@@ -1,11 +1,11 @@
 <!-- "2 of 5, quorum is 3", with a pip for each that counts and a bar where the quorum is. The core has counted. -->
 <script lang="ts">
-  import type { Tray } from "../core/types";
+  import type { QuorumProgress } from "../core/types";
   import { t } from "../i18n/t.svelte";
   import { type Outline, pips } from "./pips";
   import Marks from "../pieces/Marks.svelte";
 
-  let { tray }: { tray: Tray } = $props();
+  let { tray }: { tray: QuorumProgress } = $props();
   const drawn: Outline = $derived(pips(tray));
 </script>
 

@@ -1,13 +1,13 @@
 <!-- What a server waits for a quorum of: a slot for each voter, and what is known of each in a word. -->
 <script lang="ts">
-  import type { Tray } from "../core/types";
+  import type { QuorumProgress } from "../core/types";
   import { t } from "../i18n/t.svelte";
   import Piece from "../pieces/Piece.svelte";
   import { countedIn, slot } from "../pieces/tray";
   import TrayCount from "./TrayCount.svelte";
   import { serverName, zxidText } from "./words";
 
-  let { tray }: { tray: Tray } = $props();
+  let { tray }: { tray: QuorumProgress } = $props();
   const SIZE = 48;
   const of = $derived(countedIn(tray));
   const title = $derived(t(`pane.tray.${of}`, {

@@ -1,13 +1,13 @@
 // The logs of all servers as one table: a row for each server, a column for each zxid that any of them has. Layout
 // only: where a tile stands. What a tile is, which are committed and what a leader keeps says the core.
-import type { Flight, ServerFrame, Sid, SyncFrame, Tile } from "../core/types";
+import type { MessageFrame, ServerFrame, Sid, SyncFrame, LogEntry } from "../core/types";
 import { serverHost } from "../model/hosts";
 import { zxidWords } from "../pieces/epoch";
 import { soFar } from "./so-far";
 import { serverName } from "./words";
 
 export type Band = { epoch: number; span: number };
-export type LogRow = { server: ServerFrame; tiles: (Tile | null)[] };
+export type LogRow = { server: ServerFrame; tiles: (LogEntry | null)[] };
 /** From column to column; words say the same where a column is no longer drawn. */
 export type LogWindow = { server: string; from: number; to: number; words: { from: string; to: string } };
 export type LogTable = {
@@ -25,7 +25,7 @@ export type LogTable = {
 const reading = new Intl.Collator("en", { numeric: true });
 
 /** `lost` is what servers had and cut off: it keeps its place until they have something else there. */
-export function logTable(servers: readonly ServerFrame[], lost: ReadonlyMap<Sid, readonly Tile[]> = new Map()): LogTable {
+export function logTable(servers: readonly ServerFrame[], lost: ReadonlyMap<Sid, readonly LogEntry[]> = new Map()): LogTable {
   const epochs = new Map<string, number>();
   for (const log of [...servers.map(logOf), ...lost.values()]) for (const { zxid } of log) epochs.set(zxidWords(zxid), zxid.epoch);
   const columns = [...epochs.keys()].sort(reading.compare);
@@ -49,20 +49,20 @@ export function logTable(servers: readonly ServerFrame[], lost: ReadonlyMap<Sid,
 }
 
 /** A server that is down has only what can be read from its disk; the record at which that ends keeps its place. */
-const logOf = ({ up, log, damaged }: ServerFrame): readonly Tile[] =>
+const logOf = ({ up, log, damaged }: ServerFrame): readonly LogEntry[] =>
   (damaged && !up ? [...log, { zxid: damaged, op: "", path: null, state: "disk" }] : log);
 
-export const isDamaged = ({ damaged }: ServerFrame, { zxid }: Tile): boolean => damaged !== undefined && zxidWords(damaged) === zxidWords(zxid);
+export const isDamaged = ({ damaged }: ServerFrame, { zxid }: LogEntry): boolean => damaged !== undefined && zxidWords(damaged) === zxidWords(zxid);
 
 /** The act that damages what a tile stands for, or why there is none. */
-export function damageOf(server: ServerFrame, { zxid, state }: Tile): { line: string } | { why: "absent" | "already" } {
+export function damageOf(server: ServerFrame, { zxid, state }: LogEntry): { line: string } | { why: "absent" | "already" } {
   if (state === "memory" || state === "truncated" || state === "torn") return { why: "absent" };
   if (server.damaged && state !== "snapshot") return { why: "already" };
   return { line: `flip-byte ${server.sid} ${state === "snapshot" ? "snapshot" : "record"} (${zxid.epoch},${zxid.counter})` };
 }
 
 /** True if this message brings the record of a column to a server. */
-export const brings = ({ kind, to, zxid }: Flight, sid: Sid, column: string): boolean =>
+export const brings = ({ kind, to, zxid }: MessageFrame, sid: Sid, column: string): boolean =>
   (kind === "PROPOSAL" || kind === "INFORM") && to === serverHost(sid) && zxid !== null && zxidWords(zxid) === column;
 
 export const isSyncing = ({ up }: ServerFrame): boolean => up?.phase === "Synchronization" && up.role !== "Leading";
@@ -75,7 +75,7 @@ export const syncsAt = soFar<readonly (SyncFrame & { position: number })[]>([], 
   }, before));
 
 /** True for a place without an entry that the snapshot after it stands for. */
-export function isInSnapshot(tiles: readonly (Tile | null)[], column: number): boolean {
+export function isInSnapshot(tiles: readonly (LogEntry | null)[], column: number): boolean {
   const first = tiles.findIndex((one) => one !== null);
   return column < first && tiles[first]?.state === "snapshot";
 }
@@ -84,13 +84,13 @@ export function isInSnapshot(tiles: readonly (Tile | null)[], column: number): b
  * What a server has in its tree though nobody knows it to be committed: without a leader it takes its whole log there. The last
  * one that it applied; null if there is none.
  */
-export function uncommittedIn({ up, log }: ServerFrame): Tile | null {
+export function uncommittedIn({ up, log }: ServerFrame): LogEntry | null {
   if (!up) return null;
   const last = zxidWords(up.last_applied);
   return log.find(({ zxid, state }) => zxidWords(zxid) === last && (state === "disk" || state === "memory")) ?? null;
 }
 
-const isCommitted = (one: Tile | null): boolean => one?.state === "committed" || one?.state === "applied";
+const isCommitted = (one: LogEntry | null): boolean => one?.state === "committed" || one?.state === "applied";
 
 function windowOf(servers: readonly ServerFrame[], columns: readonly string[]): LogWindow | null {
   const leader = servers.find(({ up }) => up?.role === "Leading");

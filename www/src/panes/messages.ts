@@ -1,5 +1,5 @@
 // How a message is called and drawn in the panes. What it is says the core.
-import type { Flight, ServerFrame, Tray } from "../core/types";
+import type { MessageFrame, ServerFrame, QuorumProgress } from "../core/types";
 import type { FlightNow } from "../model/picture";
 import { familyOf } from "../pieces/datagrams";
 import { type Piece } from "../pieces/marks";
@@ -27,7 +27,7 @@ const TRAYS: { readonly [kind: string]: Counted } = {
 };
 
 /** The tray that the message is about, of one of its two ends. */
-export function trayOf(flight: Flight, servers: readonly ServerFrame[]): Tray | null {
+export function trayOf(flight: MessageFrame, servers: readonly ServerFrame[]): QuorumProgress | null {
   const ends = servers.filter(({ sid }) => flight.from === `s${sid}` || flight.to === `s${sid}`);
   const trays = ends.flatMap(({ up }) => up?.tray ?? []);
   if (flight.kind === "ACK") {

@@ -1,5 +1,5 @@
 // The pips beside a count: filled for each that is in, hollow for each that may come, and a bar where the quorum is.
-import type { Tray } from "../core/types";
+import type { QuorumProgress } from "../core/types";
 import { box } from "../pieces/outlines";
 import type { Mark } from "../pieces/marks";
 
@@ -9,7 +9,7 @@ const STEP = 21;
 const BAR = 8;
 const INKS = { votes: "m-election", promises: "m-sync", synced: "m-sync", acks: "m-broadcast" } as const;
 
-export function pips(tray: Pick<Tray, "of" | "slots" | "have" | "need">): Outline {
+export function pips(tray: Pick<QuorumProgress, "of" | "slots" | "have" | "need">): Outline {
   const marks: Mark[] = [];
   const step = tray.slots.length > 5 ? STEP - 6 : STEP;
   let x = 1;

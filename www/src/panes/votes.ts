@@ -1,6 +1,6 @@
 // What one server knows of the votes, as a table: a row for each candidate, a column for each voter. Every cell is
 // looked up in what the core says; nothing is counted here.
-import type { ServerFrame, ServerState, Sid, Slot } from "../core/types";
+import type { ServerFrame, ServerState, Sid, QuorumSlot } from "../core/types";
 import { ballot } from "../pieces/ballot";
 import { PAPER } from "../pieces/outlines";
 import { at, type Piece } from "../pieces/marks";
@@ -8,7 +8,7 @@ import { slot } from "../pieces/tray";
 import { soFar } from "./so-far";
 
 /** As a slot of the tray, `out`: a vote of a server that is not in the election; `changed`: one that another has replaced. */
-export type CellState = Slot["state"] | "out" | "changed";
+export type CellState = QuorumSlot["state"] | "out" | "changed";
 export type VoteRow = {
   candidate: Sid;
   cells: { voter: Sid; state: CellState }[];

@@ -1,9 +1,9 @@
 // Who watches which znode, and whom each change woke: both as the clients know it.
-import type { ClientFrame, Host, WatchOf, Zxid } from "../core/types";
+import type { ClientFrame, Host, WatchType, Zxid } from "../core/types";
 import { eventsOf, soFar } from "./so-far";
 import { zxidText } from "./words";
 
-export type Watched = { path: string; kind: WatchOf; hosts: Host[] };
+export type Watched = { path: string; kind: WatchType; hosts: Host[] };
 
 /** A row for each path and kind. */
 export function watchTable(clients: readonly ClientFrame[]): Watched[] {

@@ -1,15 +1,15 @@
 // Where on a branch the witnesses of a break are. Which messages and which record they are says the core; here they are
 // only looked up.
-import type { Flight, Frame, Sid, Tile, ViolationFrame, Witness, Zxid } from "../core/types";
+import type { MessageFrame, Frame, Sid, LogEntry, ViolationFrame, ViolationMessage, Zxid } from "../core/types";
 import type { LabApi } from "../model/api";
 import { serverHost } from "../model/hosts";
 import type { BranchRecord, Life } from "../model/record";
 import { zxidText } from "./words";
 
 /** A message at its sending; `arrived` is the one that the breaking step delivered. */
-export type Sent = { is: Witness["is"] | "arrived"; position: number; flight: Flight };
+export type Sent = { is: ViolationMessage["is"] | "arrived"; position: number; flight: MessageFrame };
 /** A record: where it came into a log, and who has it at the break. */
-export type Logged = { zxid: Zxid; sid: Sid; position: number; kept: { sid: Sid; state: Tile["state"] }[] };
+export type Logged = { zxid: Zxid; sid: Sid; position: number; kept: { sid: Sid; state: LogEntry["state"] }[] };
 export type Break = { violation: ViolationFrame; position: number; messages: Sent[]; logged: Logged | null };
 
 const known = new WeakMap<Frame, Break[]>();
@@ -41,13 +41,13 @@ function messagesOf(record: BranchRecord, { witnesses }: ViolationFrame, positio
   return found;
 }
 
-const fits = (flight: Flight, { kind, from, to, zxid }: Witness): boolean =>
+const fits = (flight: MessageFrame, { kind, from, to, zxid }: ViolationMessage): boolean =>
   flight.kind === kind && flight.from === serverHost(from) && (to === null || flight.to === serverHost(to))
   && (zxid === null || zxidText(flight.zxid) === zxidText(zxid));
 
 function loggedOf(record: BranchRecord, { record: zxid, servers }: ViolationFrame, position: number): Logged | null {
   if (!zxid) return null;
-  const within = (log: readonly Tile[] = []) => log.find((one) => one.zxid.counter === zxid.counter && one.zxid.epoch === zxid.epoch);
+  const within = (log: readonly LogEntry[] = []) => log.find((one) => one.zxid.counter === zxid.counter && one.zxid.epoch === zxid.epoch);
   const kept = record.sids.flatMap((sid) => {
     const tile = within(record.server(sid, position)?.log);
     return tile ? [{ sid, state: tile.state }] : [];

@@ -1,6 +1,6 @@
 <!-- The legend, for people: what each piece of the lab is called, and what it means. -->
 <script lang="ts">
-  import type { Mark as AxisMark } from "../core/types";
+  import type { TimelineMark as AxisMark } from "../core/types";
   import { isKey, type Key, loadBundles, t } from "../i18n/t.svelte";
   import { type ActId, ACT_ICONS } from "../shell/acts";
   import { MARKS } from "../shell/axis-marks";

@@ -1,6 +1,6 @@
 // The legend: every piece once, in the groups in which people ask for them. Names and sentences are messages: those of a
 // piece `pieces.<id>`, those of a packet `packet.<kind>`.
-import type { Mark as AxisMark, Tile } from "../core/types";
+import type { TimelineMark as AxisMark, LogEntry } from "../core/types";
 import type { Key } from "../i18n/t.svelte";
 import { ballot } from "./ballot";
 import { chevrons, groove } from "./board";
@@ -83,7 +83,7 @@ export const MESSAGES: readonly { id: string; entries: readonly Entry[] }[] = [
   ] },
 ];
 
-const entry = (state: Tile["state"], epoch = 1): Piece => tile({ zxid: { epoch, counter: 7 }, op: "set", state });
+const entry = (state: LogEntry["state"], epoch = 1): Piece => tile({ zxid: { epoch, counter: 7 }, op: "set", state });
 const tiles = (["memory", "disk", "acked", "committed", "applied", "truncated", "torn", "snapshot"] as const)
   .map((state): Own => ({ id: `tile.${state}`, piece: () => entry(state) }));
 const epochs = [1, 2, 3].map((epoch, i) => at(i * 16, i * 8, entry("committed", epoch).marks));

@@ -1,6 +1,6 @@
 // An entry of a log as a tile; its upper left corner is the origin. The border tells how far the entry is, the bar that
 // it is in the tree, the fill its epoch. Which of these it is says the core.
-import type { Tile } from "../core/types";
+import type { LogEntry } from "../core/types";
 import { epochPattern } from "./chip";
 import { epochLook, tileWords } from "./epoch";
 import { box, HOURGLASS, slotEdge, TICK, TICK_LONG, TICK_SHORT, torn } from "./outlines";
@@ -23,13 +23,13 @@ const shortOp = (op: string): string => SHORT[op] ?? op.slice(0, 3);
 
 export const tileSize = (size: TileSize): { width: number; height: number } => SIZES[size];
 
-export function tile(entry: Pick<Tile, "zxid" | "op" | "state">, size: TileSize = "standard"): Piece {
+export function tile(entry: Pick<LogEntry, "zxid" | "op" | "state">, size: TileSize = "standard"): Piece {
   const { width, height } = SIZES[size];
   return { marks: marksOf(entry, size), box: { x: -1, y: -1, width: width + 10, height: height + 14 } };
 }
 
 /** A record that cannot be read from the disk any more: a crack goes through it. */
-export function damagedTile(entry: Pick<Tile, "zxid" | "op" | "state">, size: TileSize): Piece {
+export function damagedTile(entry: Pick<LogEntry, "zxid" | "op" | "state">, size: TileSize): Piece {
   const { width, height, corner } = SIZES[size];
   const crack = `M${width - 5} 1 l-5 ${height * 0.3} l5 ${height * 0.2} l-8 ${height * 0.2} L${width - 10} ${height}`;
   const marks: Mark[] = [
@@ -40,7 +40,7 @@ export function damagedTile(entry: Pick<Tile, "zxid" | "op" | "state">, size: Ti
   return { ...tile(entry, size), marks };
 }
 
-function marksOf(entry: Pick<Tile, "zxid" | "op" | "state">, size: TileSize): Mark[] {
+function marksOf(entry: Pick<LogEntry, "zxid" | "op" | "state">, size: TileSize): Mark[] {
   const { width, height, corner } = SIZES[size];
   const look = epochLook(entry.zxid.epoch);
   const pattern = epochPattern(look.pattern, width, height, corner);
@@ -96,7 +96,7 @@ const edge = (
   d: box(0.9, 0.9, width - 1.8, height - 1.8, corner - 0.7), stroke, strokeAlpha, width: 1.8, cap, ...(dash ? { dash } : {}),
 });
 
-function words(entry: Pick<Tile, "zxid" | "op">, size: TileSize, fill: string, left = 0): Mark[] {
+function words(entry: Pick<LogEntry, "zxid" | "op">, size: TileSize, fill: string, left = 0): Mark[] {
   const { width, height, number, op } = SIZES[size];
   const text = tileWords(entry.zxid);
   const room = width - 8 - left;
@@ -112,7 +112,7 @@ function words(entry: Pick<Tile, "zxid" | "op">, size: TileSize, fill: string, l
 }
 
 /** How far the entry is, down right; on a small tile a bar along the bottom. */
-function mark(state: Tile["state"], size: TileSize): Mark[] {
+function mark(state: LogEntry["state"], size: TileSize): Mark[] {
   const { width, height } = SIZES[size];
   const bar = (share: number, thick: number): Mark =>
     ({ d: box(5, height - thick, (width - 10) * share, thick, thick / 2), fill: "cell-ink" });

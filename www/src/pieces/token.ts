@@ -1,12 +1,12 @@
 // A packet as a token, around its own middle: shape and colour of its family, the letters of its kind. Used by the SVG
 // layer, by the sprites of the canvas, by the panes and by the page of pieces.
-import type { Flight } from "../core/types";
+import type { MessageFrame } from "../core/types";
 import { countChip } from "./chip";
 import { brokenLeft, brokenRight, box, CROSS, disc, ellipse, notched, PAUSE, square, triangle } from "./outlines";
 import { at, type Mark, type PathMark, type Piece } from "./marks";
 import { estimate, type Measure } from "./text";
 
-export type Family = Flight["family"] | "paxos1" | "paxos2";
+export type Family = MessageFrame["family"] | "paxos1" | "paxos2";
 export type TokenState = "flight" | "lifted" | "held" | "duplicate" | "dropped" | "expected" | "selected";
 export type TokenOptions = {
   family: Family;

@@ -1,6 +1,6 @@
 // The tally tray: what a server waits for a quorum of, one slot for each voter. Which slot holds what, how many there
 // are and how many are needed says the core; this only lays them out. Upper left corner at the origin.
-import type { Slot, Tray } from "../core/types";
+import type { QuorumSlot, QuorumProgress } from "../core/types";
 import { ballot } from "./ballot";
 import { zxidTag } from "./chip";
 import { box, CROSS, hatchBox, slotEdge } from "./outlines";
@@ -9,8 +9,8 @@ import { token, type Family } from "./token";
 import type { Measure } from "./text";
 
 /** What is counted. Before there is an epoch to promise, servers report the last one that they accepted. */
-export type Counted = Tray["of"] | "reports";
-export const countedIn = ({ of, epoch }: Pick<Tray, "of" | "epoch">): Counted =>
+export type Counted = QuorumProgress["of"] | "reports";
+export const countedIn = ({ of, epoch }: Pick<QuorumProgress, "of" | "epoch">): Counted =>
   (of === "promises" && epoch === null ? "reports" : of);
 
 export type TrayWords = {
@@ -42,7 +42,7 @@ function content(of: Counted, candidate: number | null, state: "in" | "expected"
 
 /** One slot, its upper left corner at the origin. */
 export function slot(
-  of: Counted, candidate: number | null, state: Slot["state"], size = SLOT,
+  of: Counted, candidate: number | null, state: QuorumSlot["state"], size = SLOT,
 ): Mark[] {
   const corner = size >= 50 ? 12 : 8;
   const marks: Mark[] = [
@@ -85,7 +85,7 @@ const titleOf = (words: TrayWords, form: TrayForm): string => (form === "compact
 
 /** How large the tray will be. */
 export function traySize(
-  tray: Pick<Tray, "slots" | "zxid" | "need">, words: TrayWords, measure: Measure, form: TrayForm = "whole",
+  tray: Pick<QuorumProgress, "slots" | "zxid" | "need">, words: TrayWords, measure: Measure, form: TrayForm = "whole",
 ): { width: number; height: number } {
   const side = slotWidth(tray.slots.length, form);
   const title = titleOf(words, form);
@@ -96,7 +96,7 @@ export function traySize(
   return { width: Math.ceil(Math.max(row, head)), height: HEAD + side + 21 };
 }
 
-export function tray(tray: Tray, words: TrayWords, measure: Measure, form: TrayForm = "whole"): Piece {
+export function tray(tray: QuorumProgress, words: TrayWords, measure: Measure, form: TrayForm = "whole"): Piece {
   const { width, height } = traySize(tray, words, measure, form);
   const side = slotWidth(tray.slots.length, form);
   const title = titleOf(words, form);
@@ -124,13 +124,13 @@ export function tray(tray: Tray, words: TrayWords, measure: Measure, form: TrayF
 }
 
 /** One bar for each that is needed, dark for each that is there. */
-function pips(tray: Pick<Tray, "have" | "need">): Mark[] {
+function pips(tray: Pick<QuorumProgress, "have" | "need">): Mark[] {
   return Array.from({ length: tray.need }, (_, i): Mark =>
     ({ d: box(i * 11, 2, 8, 11, 2.5), fill: "text", fillAlpha: i < tray.have ? 1 : 0.18 }));
 }
 
 /** The short form for small boards: who counts, what is counted, pips, the count. */
-export function trayPill(tray: Tray, words: TrayWords, measure: Measure): Piece {
+export function trayPill(tray: QuorumProgress, words: TrayWords, measure: Measure): Piece {
   const { width, height } = pillSize(tray, words, measure);
   const left = ownerWidth(words, measure);
   return {
@@ -148,5 +148,5 @@ export function trayPill(tray: Tray, words: TrayWords, measure: Measure): Piece 
 
 const ownerWidth = ({ owner }: TrayWords, measure: Measure): number => (owner ? measure(owner, 13, 800) + 6 : 0);
 
-export const pillSize = (tray: Pick<Tray, "need">, words: TrayWords, measure: Measure): { width: number; height: number } =>
+export const pillSize = (tray: Pick<QuorumProgress, "need">, words: TrayWords, measure: Measure): { width: number; height: number } =>
   ({ width: Math.ceil(ownerWidth(words, measure) + 39 + tray.need * 11 + 3 + measure(words.count, 13, 800) + 9), height: 34 });

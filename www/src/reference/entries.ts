@@ -1,5 +1,5 @@
 // The index. An entry names a scenario and how to know its moment in the core's frames, so no number of a step can go stale.
-import type { Frame, ServerFrame, TileState, ZnodeFrame } from "../core/types";
+import type { Frame, ServerFrame, LogEntryState, ZnodeFrame } from "../core/types";
 import { isKey, t } from "../i18n/t.svelte";
 import type { Selection } from "../model/picture";
 import type { Tab } from "../shell/tabs";
@@ -47,7 +47,7 @@ const packets = entries("packet", "message", ({ sent }, name) => {
 });
 const roles = entries("state", "server", server(({ up }, name) => (up?.role.toUpperCase() ?? "DOWN") === name));
 const phases = entries("phase", "server", server(({ up }, name) => up?.phase.toUpperCase() === name));
-const records: (place: string, ...names: TileState[]) => Entry[] =
+const records: (place: string, ...names: LogEntryState[]) => Entry[] =
   entries("record", "log", server(({ log }, name) => log.at(-1)?.state === name));
 const clients = entries("client", "clients", (frame, name) =>
   hostOf(frame.clients.find(({ state }) => state.toUpperCase() === name)?.host) ?? undefined);

@@ -1,6 +1,6 @@
 // What can be done to what is selected, as the picture shows it, and how it is said to the core.
 // Pure. Whether the core then does it is the core's affair; a refusal comes back in words.
-import type { ClientFrame, Flight, ServerFrame } from "../core/types";
+import type { ClientFrame, MessageFrame, ServerFrame } from "../core/types";
 import { called, isUp, scriptHost, scriptName, serverHost } from "../model/hosts";
 import type { FlightNow, Picture, Selection } from "../model/picture";
 import type { IconName } from "./icons";
@@ -112,11 +112,11 @@ export const isHarmed = (picture: Picture): boolean =>
 export const lasts = (act: "Pause" | "FillDisk" | "CopyDisk", { sid }: ServerFrame, { faults }: Picture): boolean =>
   faults?.lasting.some((one) => one.act === act && one.host === serverHost(sid)) === true;
 
-const isDatagram = ({ family }: Flight, { faults, servers }: Picture): boolean =>
+const isDatagram = ({ family }: MessageFrame, { faults, servers }: Picture): boolean =>
   faults?.datagrams === true && (family === "election" || servers.some(({ paxos }) => paxos));
 
 /** Whether two messages to one receiver can change places: a connection keeps its order. */
-export const mayPass = (one: Flight, other: Flight, picture: Picture): boolean =>
+export const mayPass = (one: MessageFrame, other: MessageFrame, picture: Picture): boolean =>
   one.id !== other.id && one.to === other.to && (one.lane !== other.lane || isDatagram(one, picture));
 
 /** What the words of an act may name: the two ends of a link. */

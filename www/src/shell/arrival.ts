@@ -1,5 +1,5 @@
 // Lets a message arrive at another time. When each one arrives otherwise is what the core has run ahead. Pure.
-import type { Flight } from "../core/types";
+import type { MessageFrame } from "../core/types";
 import type { Picture } from "../model/picture";
 import type { BranchRecord } from "../model/record";
 import { mayPass, type Move } from "./acts";
@@ -8,7 +8,7 @@ import { mayPass, type Move } from "./acts";
 const LATER_US = 100_000;
 const BEHIND_US = 1000;
 
-type Arrival = { flight: Flight; sent_us: number; at_us: number };
+type Arrival = { flight: MessageFrame; sent_us: number; at_us: number };
 
 /** The messages in the picture that are going to arrive, in that order. */
 function arrivals({ flights, cursor }: Picture, record: BranchRecord): Arrival[] {

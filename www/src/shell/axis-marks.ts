@@ -1,6 +1,6 @@
 // The marks on the time axis: how each looks, on a ground of 20 by 20, and what it is called. Each has an outline of its
 // own, for it is too small to be told by its colour.
-import type { Arg, Frame, Mark, Told, TraceLine } from "../core/types";
+import type { NarrationArg, Frame, TimelineMark, Narration, TraceLine } from "../core/types";
 import { faultOf, zxidText } from "../i18n/fields";
 import { isBeat } from "../i18n/narrate";
 import { t } from "../i18n/t.svelte";
@@ -9,7 +9,7 @@ import type { MarkAt } from "../model/api";
 import { messagesOf } from "../model/record";
 import { ICONS } from "./icons";
 
-export const MARKS: { readonly [M in Mark]: string } = {
+export const MARKS: { readonly [M in TimelineMark]: string } = {
   started: ICONS.restart,
   elected: ICONS.crown,
   established: ICONS.flag,
@@ -30,16 +30,16 @@ export const MARKS: { readonly [M in Mark]: string } = {
 };
 
 /** Which of several marks at one place is shown, first the gravest. */
-export const RANK: readonly Mark[] = [
+export const RANK: readonly TimelineMark[] = [
   "broken", "halted", "elected", "crashed", "cut", "disturbed", "truncated", "expired", "healed", "started", "established",
   "watch", "committed",
 ];
 
 /** What the reader does, and what he looks for first: these are seen wherever they are, also if several lie on one place. */
-const ALWAYS: ReadonlySet<Mark> = new Set(["broken", "halted", "elected", "crashed", "cut", "disturbed", "healed", "started"]);
+const ALWAYS: ReadonlySet<TimelineMark> = new Set(["broken", "halted", "elected", "crashed", "cut", "disturbed", "healed", "started"]);
 
 /** The signs of some marks that lie on one place, in order and each once; `top` is the gravest. */
-export const signsOf = (all: readonly Mark[], top: Mark): Mark[] => {
+export const signsOf = (all: readonly TimelineMark[], top: TimelineMark): TimelineMark[] => {
   const seen = [...new Set(all)].filter((mark) => ALWAYS.has(mark));
   return seen.length > 0 ? seen : [top];
 };
@@ -64,14 +64,14 @@ export function markName({ mark, frame }: Pick<MarkAt, "mark" | "frame">, name: 
 
 /** The last of this name that is told of a step. */
 function argOf(frame: Frame | null, name: string): string {
-  const args = (frame?.told ?? []).flatMap((one): Arg[] => (isBeat(one) && one.args[name] ? [one.args[name]] : []));
+  const args = (frame?.told ?? []).flatMap((one): NarrationArg[] => (isBeat(one) && one.args[name] ? [one.args[name]] : []));
   const last = args.at(-1);
   if (!last) return "";
   return "zxid" in last ? zxidText(last.zxid) ?? "" : "number" in last ? String(last.number) : "";
 }
 
 /** Between whom something was cut or healed; null if between all. */
-function endsOf(told: readonly Told[], name: Name): string | null {
+function endsOf(told: readonly Narration[], name: Name): string | null {
   const line = told.find((one): one is TraceLine => !isBeat(one) && one.event === "FaultInjected");
   if (!line) return null;
   const { a, b, from, to } = faultOf(line).fields;

@@ -1,6 +1,6 @@
 // What a branch is called: the act that began it, as the page's buttons say it, and what it was done
 // to. Pure; the words are the caller's. Grammar of a step: docs/develop/formats.md, sections 1.3 and 2.
-import type { Flight } from "../core/types";
+import type { MessageFrame } from "../core/types";
 import { hostName, zxidText } from "../panes/words";
 import type { ActId } from "./acts";
 
@@ -24,7 +24,7 @@ const CLIENT: { readonly [verb: string]: ActId } = {
 };
 
 /** What began a branch. */
-export const began = (step: string, message: Flight | null, name: (host: string) => string = hostName): Began => {
+export const began = (step: string, message: MessageFrame | null, name: (host: string) => string = hostName): Began => {
   const [verb = "", ...rest] = step.split(" ");
   const act = MESSAGE[verb];
   if (act) return { act, what: message ? messageWords(message, act, name) : "" };
@@ -40,7 +40,7 @@ export const began = (step: string, message: Flight | null, name: (host: string)
   return { act: null, what: INNER.test(step) ? verb : step };
 };
 
-const messageWords = ({ letters, zxid, from, to }: Flight, act: ActId, name: (host: string) => string): string => {
+const messageWords = ({ letters, zxid, from, to }: MessageFrame, act: ActId, name: (host: string) => string): string => {
   const way = `${name(from)}→${name(to)}`;
   // What is released is a whole direction.
   return act === "release" ? way : [letters, zxidText(zxid), way].filter(Boolean).join(" ");

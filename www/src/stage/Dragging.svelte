@@ -2,7 +2,7 @@
 <script lang="ts">
   import { on } from "svelte/events";
 
-  import type { Flight } from "../core/types";
+  import type { MessageFrame } from "../core/types";
   import { t } from "../i18n/t.svelte";
   import type { Point } from "../pieces/board";
   import { type Dragged, lineOver, messageTo } from "./drag";
@@ -17,7 +17,7 @@
   /** Less is a click of an unsteady hand. */
   const LEAST = 20;
 
-  let taken = $state.raw<{ from: Point; flight: Flight | undefined } | null>(null);
+  let taken = $state.raw<{ from: Point; flight: MessageFrame | undefined } | null>(null);
   let to = $state.raw<Point | null>(null);
   const dragged = $derived(taken && to && (taken.flight ? messageTo(board, taken.flight, to) : lineOver(board, taken.from, to)));
 

@@ -1,6 +1,6 @@
 // What a drag over the board means: a line cuts the links that it crosses, and a message is moved along its way, or off the
 // board. Pure.
-import type { Flight } from "../core/types";
+import type { MessageFrame } from "../core/types";
 import { along, type Point } from "../pieces/board";
 import { crosses, distance, inBox } from "./geometry";
 import { trackBetween } from "./links";
@@ -24,7 +24,7 @@ export function lineOver({ servers }: Layout, from: Point, to: Point): Dragged |
   return links.length > 0 ? { is: "line", links } : null;
 }
 
-export function messageTo(board: Layout, { id, from, to }: Flight, point: Point): Dragged | null {
+export function messageTo(board: Layout, { id, from, to }: MessageFrame, point: Point): Dragged | null {
   if (!inBox(point, { x: 0, y: 0, width: board.width, height: board.height })) return { is: "off", id };
   const track = trackBetween(board, from, to);
   if (!track) return null;

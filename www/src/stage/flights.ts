@@ -1,6 +1,6 @@
 // Where every message in flight is drawn: its place on the lane, its state, its tags, and piles of those that lie on one
 // another. A pure function of the layout and the picture.
-import type { Flight, Host } from "../core/types";
+import type { MessageFrame, Host } from "../core/types";
 import { serverHost } from "../model/hosts";
 import type { FlightNow, Picture, Selection } from "../model/picture";
 import { along, type Point, type Track } from "../pieces/board";
@@ -16,7 +16,7 @@ export type DrawnState = "flight" | "held" | "dropped";
 
 export type Drawn = {
   id: string;
-  flight: Flight;
+  flight: MessageFrame;
   x: number;
   y: number;
   /** Direction of flight in degrees. */
@@ -80,7 +80,7 @@ function ride(layout: Layout, from: Point, to: Point, leader: Point | undefined)
 }
 
 /** Whether a ballot or a zxid goes with it. */
-export const carries = (flight: Flight): boolean => flight.ballot !== null || flight.zxid !== null || proposalOf(flight) !== null;
+export const carries = (flight: MessageFrame): boolean => flight.ballot !== null || flight.zxid !== null || proposalOf(flight) !== null;
 
 /** How much of a message's part in the board shows: nothing at the ends, where it leaves or enters a piece. */
 const ramp = (progress: number): number => Math.max(0, Math.min(1, Math.min(progress, 1 - progress) / 0.12));

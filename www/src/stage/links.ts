@@ -1,5 +1,5 @@
 // The ways between the things on the board: tracks between two hosts, lanes, and where a wall stops them. Pure.
-import type { Host, Way } from "../core/types";
+import type { Host, LinkDirection } from "../core/types";
 import { sidOf } from "../model/hosts";
 import type { Point, Track } from "../pieces/board";
 import { distance, lengthInside, meeting, toSegment } from "./geometry";
@@ -128,7 +128,7 @@ export function lane(track: Track, by: number): Track {
 }
 
 /** A wall, whom it separates, and whether it stops only one direction (then it is a stub on that lane). */
-export type Wall = { from: Point; to: Point; oneWay: Way | null; sides: readonly [readonly Host[], readonly Host[]] };
+export type Wall = { from: Point; to: Point; oneWay: LinkDirection | null; sides: readonly [readonly Host[], readonly Host[]] };
 
 /** Where on a track the first wall stands in the way, as a share; null if none does. */
 export function wallOn(track: Track, all: Wall[]): number | null {

@@ -1,6 +1,6 @@
 // What a reader reaches on the board besides its buttons: messages, walls and ways by a pointer, the messages of a piece
 // by its keys, and what is said of them. Loaded when the stage is drawn, for nobody can reach for anything before.
-import type { Host, Way } from "../core/types";
+import type { Host, LinkDirection } from "../core/types";
 import { t } from "../i18n/t.svelte";
 import { serverHost } from "../model/hosts";
 import type { Picture, Selection } from "../model/picture";
@@ -39,7 +39,7 @@ type Acting = {
   unit: number;
 };
 type Ground = {
-  board: Layout; cuts: readonly Way[]; drawn: Drawn[]; walls: Wall[]; grooves: DrawnGroove[];
+  board: Layout; cuts: readonly LinkDirection[]; drawn: Drawn[]; walls: Wall[]; grooves: DrawnGroove[];
 };
 
 /** What lies at a place of the board between the pieces. */
@@ -68,7 +68,7 @@ export function found(point: Point, { board, cuts, drawn, walls, grooves }: Grou
 }
 
 /** Which of the links that end at a long wall does so nearest to a point. */
-function crossing(point: Point, wall: Wall, board: Layout, cuts: readonly Way[]): [Host, Host] | null {
+function crossing(point: Point, wall: Wall, board: Layout, cuts: readonly LinkDirection[]): [Host, Host] | null {
   let best: [Host, Host] | null = null;
   let least = Infinity;
   for (const { from, to } of cuts) {

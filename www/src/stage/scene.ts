@@ -1,6 +1,6 @@
 // What the picture says in the terms of the stage: the look and the words of each server, the tray that lies in the
 // middle, the names for assistive technology. Chooses and words; decides nothing about the protocol.
-import type { ClientFrame, Host, Phase, Role, ServerFrame, Tray, WatchOf, Way, Zxid } from "../core/types";
+import type { ClientFrame, Host, Phase, Role, ServerFrame, QuorumProgress, WatchType, LinkDirection, Zxid } from "../core/types";
 import { t } from "../i18n/t.svelte";
 import { serverHost } from "../model/hosts";
 import type { Picture, Selection } from "../model/picture";
@@ -78,7 +78,7 @@ export function widthsOf(servers: ServerFrame[], measure: Measure, small: boolea
 }
 
 /** The full name of a server for those who do not see it. */
-export function serverName(server: ServerFrame, cuts: Way[]): string {
+export function serverName(server: ServerFrame, cuts: LinkDirection[]): string {
   const sid = String(server.sid);
   const { zxid } = lastZxid(server);
   const look = lookOf(server);
@@ -114,14 +114,14 @@ function placeOf(client: ClientFrame): string {
     : t("stage.client", { name: client.name, state: t(`stage.client.${client.state}`) });
 }
 
-export const watchWord = (kind: WatchOf): string => t(`stage.watch.${kind}`);
+export const watchWord = (kind: WatchType): string => t(`stage.watch.${kind}`);
 
 /** The tray that is shown: of the selected server, else of a leader, first of the one that the sentence is about; else of
     the server that it speaks of. */
 export function trayOf(
   { servers, moment }: Pick<Picture, "servers" | "moment">, selection: Selection,
-): { sid: number; tray: Tray } | null {
-  const of = (server: ServerFrame | undefined): { sid: number; tray: Tray } | null =>
+): { sid: number; tray: QuorumProgress } | null {
+  const of = (server: ServerFrame | undefined): { sid: number; tray: QuorumProgress } | null =>
     server?.up?.tray ? { sid: server.sid, tray: server.up.tray } : null;
   const selected = selection?.kind === "server" ? of(servers.find((one) => one.sid === selection.sid)) : null;
   const host = moment?.told[0]?.host;

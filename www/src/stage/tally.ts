@@ -1,6 +1,6 @@
 // The tally tray on the board: its words, and the form and the place in which it covers least. Loaded when the stage is
 // drawn: there is nothing to count in the first moment.
-import type { Host, Tray } from "../core/types";
+import type { Host, QuorumProgress } from "../core/types";
 import { t, type Key } from "../i18n/t.svelte";
 import { serverHost } from "../model/hosts";
 import { zxidWords } from "../pieces/epoch";
@@ -15,7 +15,7 @@ import { placeTray } from "./tray-place";
 const COVERED_MOST = 45;
 
 /** What is counted, and by whom. */
-export type Tally = { sid: number; tray: Tray };
+export type Tally = { sid: number; tray: QuorumProgress };
 
 /**
  * Where it lies: clear of the ways on which it is filled (in an election, those between all who are `up`), and of those that
@@ -46,7 +46,7 @@ export function layTray(
   return best && { x: best.x, y: best.y, ...best.form.size, marks: best.form.marks() };
 }
 
-export function trayWords(sid: number, tray: Tray): { words: TrayWords; name: string } {
+export function trayWords(sid: number, tray: QuorumProgress): { words: TrayWords; name: string } {
   const args = {
     sid: String(sid), candidate: String(tray.candidate ?? ""), epoch: String(tray.epoch ?? ""),
     zxid: tray.zxid ? zxidWords(tray.zxid) : "", have: String(tray.have), need: String(tray.need), all: String(tray.slots.length),

@@ -1,6 +1,6 @@
 // The walls that stand for cuts, and the ways that lead over them. Loaded when the stage is drawn: nothing is cut in the
 // first moment. Pure.
-import type { Host, Way } from "../core/types";
+import type { Host, LinkDirection } from "../core/types";
 import { serverHost } from "../model/hosts";
 import { along, chevrons, type Point } from "../pieces/board";
 import { type Box, fix, type Mark } from "../pieces/marks";
@@ -17,7 +17,7 @@ const STUB = 54;
 const PAST = 36;
 
 /** The walls that stand for these cuts. */
-export function walls(layout: Layout, cuts: Way[]): Wall[] {
+export function walls(layout: Layout, cuts: LinkDirection[]): Wall[] {
   const key = (a: Host, b: Host): string => `${a}>${b}`;
   const cut = new Set(cuts.map((way) => key(way.from, way.to)));
   const whole = new Set<string>();
@@ -120,7 +120,7 @@ const obstacles = (layout: Layout): Box[] => [
 ];
 
 /** A bit of wall across one link: in the middle if both directions are cut, else on the lane of the one that is. */
-function stubOn(layout: Layout, way: Way, both: boolean): Wall | null {
+function stubOn(layout: Layout, way: LinkDirection, both: boolean): Wall | null {
   const [from, to] = both && way.from > way.to ? [way.to, way.from] : [way.from, way.to];
   const track = trackBetween(layout, from, to);
   if (!track) return null;
@@ -149,7 +149,7 @@ const FOLLOWED = 3;
  * The walls as they are drawn. Those that were not there `before` are laid brick by brick: so much of them is `built`.
  * A way that is not cut leads over them: a client is not separated from its server by a wall between servers.
  */
-export function wallMarks(all: Wall[], before: Wall[] | null, built: number, grooves: readonly DrawnGroove[], cuts: readonly Way[]): Mark[] {
+export function wallMarks(all: Wall[], before: Wall[] | null, built: number, grooves: readonly DrawnGroove[], cuts: readonly LinkDirection[]): Mark[] {
   const laid = all.map((one) => {
     const isNew = before?.every((old) => !isEqual(old, one)) ?? false;
     const about = [one.oneWay ? "oneWay" : "wall", ...one.sides.map((hosts) => hosts.join(","))].join(" ");
@@ -160,7 +160,7 @@ export function wallMarks(all: Wall[], before: Wall[] | null, built: number, gro
 }
 
 /** Whether a wall is meant for this groove: for its direction, or for either if nothing is on its way there. */
-function isCut(groove: string, cuts: readonly Way[]): boolean {
+function isCut(groove: string, cuts: readonly LinkDirection[]): boolean {
   const [a, b, direction] = groove.split(" ");
   return cuts.some(({ from, to }) => (direction !== "<" && from === a && to === b) || (direction !== ">" && from === b && to === a));
 }

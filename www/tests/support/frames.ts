@@ -1,5 +1,5 @@
 // Frames made by hand, and those that the real core has recorded.
-import type { Beat, Flight, FlightEnd, Frame, ServerFrame, TraceLine } from "../../src/core/types";
+import type { NarrationItem, MessageFrame, MessageEnd, Frame, ServerFrame, TraceLine } from "../../src/core/types";
 import recorded from "../fixtures/election.json";
 
 export const ELECTION = (recorded as unknown as { frames: Frame[] }).frames;
@@ -19,7 +19,7 @@ export function server(sid: number, log: ServerFrame["log"] = []): ServerFrame {
   return { sid, observer: false, up: null, disk: "idle", log, earlier: 0 };
 }
 
-export function flight(id: string, more: Partial<Flight> = {}): Flight {
+export function flight(id: string, more: Partial<MessageFrame> = {}): MessageFrame {
   const lane = id.split(".")[0] ?? id;
   return {
     id, lane, from: "s1", to: "s2", family: "broadcast", letters: "P", kind: "PROPOSAL",
@@ -27,7 +27,7 @@ export function flight(id: string, more: Partial<Flight> = {}): Flight {
   };
 }
 
-export const delivered = (id: string): FlightEnd => ({ id, how: "delivered" });
-export const lost = (id: string): FlightEnd => ({ id, how: "lost" });
-export const beat = (tells: string, host = "s1"): Beat => ({ tells, host, args: {} });
+export const delivered = (id: string): MessageEnd => ({ id, how: "delivered" });
+export const lost = (id: string): MessageEnd => ({ id, how: "lost" });
+export const beat = (tells: string, host = "s1"): NarrationItem => ({ tells, host, args: {} });
 export const shown = { told: [beat("replied")] };

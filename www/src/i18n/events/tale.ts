@@ -1,6 +1,6 @@
 // One sentence while it is made: where its words come from, what is known besides the event, and whom it names. Not here:
 // which event has which sentence (the files beside this one).
-import type { Flight, Host, TraceLine } from "../../core/types";
+import type { MessageFrame, Host, TraceLine } from "../../core/types";
 import { errorName, hostOf, opOf, textOf, zxidText } from "../fields";
 import type { Args } from "../format";
 
@@ -17,7 +17,7 @@ export type Context = {
   /** What a host is called; `S1`, `C1` without it. */
   name?: (host: Host) => string;
   /** The message of this name, if it is known. */
-  message?: (id: string) => Flight | undefined;
+  message?: (id: string) => MessageFrame | undefined;
 };
 
 /** Where sentences come from: `t` and `isKey` of t.svelte.ts, or a test's own. */

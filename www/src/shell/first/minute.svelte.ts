@@ -2,7 +2,7 @@
 // before the answer can be known, if he has not chosen by then; only while it plays, and only where nobody has been yet.
 //
 // Who leads, and why, is what the core tells. Not here: words and looks (Card.svelte).
-import type { Beat, Frame, Told } from "../../core/types";
+import type { NarrationItem, Frame, Narration } from "../../core/types";
 import { isBeat } from "../../i18n/narrate";
 import type { LabApi } from "../../model/api";
 import { serverHost } from "../../model/hosts";
@@ -20,7 +20,7 @@ export class FirstMinute {
   #stage = $state.raw<Stage>("bet");
   #choice = $state.raw<Choice>(null);
   #leader = $state.raw<number | null>(null);
-  #why = $state.raw<readonly Told[]>([]);
+  #why = $state.raw<readonly Narration[]>([]);
   /** The leader that was lost; null in the first election. */
   #lost = $state.raw<number | null>(null);
   #late = $state(false);
@@ -36,7 +36,7 @@ export class FirstMinute {
   get choice(): Choice { return this.#choice; }
   get leader(): number | null { return this.#leader; }
   /** What was told of the vote that decided it. */
-  get why(): readonly Told[] { return this.#why; }
+  get why(): readonly Narration[] { return this.#why; }
   get lost(): number | null { return this.#lost; }
   /** True as soon as the votes tell who will lead: there is nothing to bet on any more. */
   get late(): boolean { return this.#late; }
@@ -111,13 +111,13 @@ export class FirstMinute {
 const leaderOf = ({ servers }: Pick<Frame, "servers">): number | null =>
   servers.find(({ up }) => up?.role === "Leading")?.sid ?? null;
 
-const isAbout = ({ args }: Beat, sid: number): boolean => {
+const isAbout = ({ args }: NarrationItem, sid: number): boolean => {
   const whom = args["leader"];
   return whom !== undefined && "hosts" in whom && whom.hosts.includes(serverHost(sid));
 };
 
 /** Whether a beat tells why a server has changed its vote to this one. */
-const isVoteFor = (beat: Beat, sid: number): boolean => beat.tells.startsWith("vote.adopted.") && isAbout(beat, sid);
+const isVoteFor = (beat: NarrationItem, sid: number): boolean => beat.tells.startsWith("vote.adopted.") && isAbout(beat, sid);
 
 /**
  * Whether it was told since a step that a quorum votes for the one who will lead. The quorum of another one tells nothing:
@@ -126,7 +126,7 @@ const isVoteFor = (beat: Beat, sid: number): boolean => beat.tells.startsWith("v
 const isTold = (lab: LabApi, since: number): boolean =>
   decides(lab.moments(ELECTION_MOMENTS).filter(({ position }) => position > since).flatMap(({ told }) => told), lab);
 
-const decides = (told: readonly Told[], lab: LabApi): boolean => {
+const decides = (told: readonly Narration[], lab: LabApi): boolean => {
   const quorums = told.filter(isBeat).filter(({ tells }) => tells === "votes.quorum");
   if (quorums.length === 0) return false;
   const next = nextLeader(lab);
