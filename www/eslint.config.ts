@@ -25,34 +25,34 @@ const zablab = {
   rules: { "no-color-literals": noColorLiterals, "no-protocol-logic": noProtocolLogic },
 } as unknown as ESLint.Plugin;
 
-export default defineConfig(
-  [
-    globalIgnores(["www/dist", "www/src/core/wasm"]),
-    { plugins: { zablab } },
-    {
-      files: ["**/*.{js,ts,mts,svelte}"],
-      ignores: unlinted,
-      extends: [js.configs.recommended, typescript.configs.strict, svelte.configs.recommended],
-      // TypeScript reports undefined names, and knows the globals of each environment.
-      rules: { "no-undef": "off" },
-    },
-    { files: ["**/*.{ts,mts}"], languageOptions: { parser: typescript.parser } },
-    {
-      files: ["**/*.svelte"],
-      extends: [svelte.configs.base],
-      languageOptions: { parserOptions: { parser: typescript.parser } },
-    },
-    { files: ["www/src/**/*.css"], plugins: { css }, language: "css/css" },
-    {
-      files: ["www/src/**/*.{ts,svelte,css}"],
-      ignores: ["www/src/styles/tokens.css"],
-      rules: { "zablab/no-color-literals": "error" },
-    },
-    { files: ["www/src/**/*.{ts,svelte}"], rules: { "zablab/no-protocol-logic": "error" } },
-    {
-      // These modules look up the style and name of each state, and have examples of them.
-      files: ["www/src/{pieces,i18n}/**/*.{ts,svelte}"],
-      rules: { "zablab/no-protocol-logic": ["error", { allowStateLiterals: true }] },
-    },
-  ].map((config) => ({ ...config, basePath })),
-);
+const configs = defineConfig([
+  globalIgnores(["www/dist", "www/src/core/wasm"]),
+  { plugins: { zablab } },
+  {
+    files: ["**/*.{js,ts,mts,svelte}"],
+    ignores: unlinted,
+    extends: [js.configs.recommended, typescript.configs.strict, svelte.configs.recommended],
+    // TypeScript reports undefined names, and knows the globals of each environment.
+    rules: { "no-undef": "off" },
+  },
+  { files: ["**/*.{ts,mts}"], languageOptions: { parser: typescript.parser } },
+  {
+    files: ["**/*.svelte"],
+    extends: [svelte.configs.base],
+    languageOptions: { parserOptions: { parser: typescript.parser } },
+  },
+  { files: ["www/src/**/*.css"], plugins: { css }, language: "css/css" },
+  {
+    files: ["www/src/**/*.{ts,svelte,css}"],
+    ignores: ["www/src/styles/tokens.css"],
+    rules: { "zablab/no-color-literals": "error" },
+  },
+  { files: ["www/src/**/*.{ts,svelte}"], rules: { "zablab/no-protocol-logic": "error" } },
+  {
+    // These modules look up the style and name of each state, and have examples of them.
+    files: ["www/src/{pieces,i18n}/**/*.{ts,svelte}"],
+    rules: { "zablab/no-protocol-logic": ["error", { allowStateLiterals: true }] },
+  },
+]);
+
+export default configs.map((config) => ({ ...config, basePath }));

@@ -21,7 +21,6 @@ use crate::quorum::Quorums;
 use crate::recipes::{Action, Recipes};
 use crate::request::Request;
 use crate::request::acl::AclChecker;
-use crate::request::audit;
 use crate::request::clients::{ClientContext, Clients};
 use crate::request::pipeline::Pipeline;
 use crate::request::sasl::{Exchange, SaslError, Service, Step};
@@ -612,9 +611,11 @@ impl Recipes {
     }
 }
 
-impl audit::Record {
+#[cfg(feature = "audit")]
+impl crate::request::audit::Record {
     methods! {
-        for_server = fn of_server(operation: &'static str, outcome: audit::Outcome) -> Self;
+        for_server = fn of_server(
+            operation: &'static str, outcome: crate::request::audit::Outcome) -> Self;
     }
 }
 

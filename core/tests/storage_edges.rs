@@ -357,7 +357,9 @@ proptest! {
         file.resize(file.len() + padding, 0);
         let mut scan = LogScanner::open(in_memory(file.into())).unwrap().unwrap();
         for txn in txns {
-            let ScanResult::Record(record) = scan.next_record().unwrap() else { panic!("early end") };
+            let ScanResult::Record(record) = scan.next_record().unwrap() else {
+                panic!("early end")
+            };
             prop_assert_eq!(record.txn, txn);
         }
         prop_assert_eq!(scan.next_record(), Ok(ScanResult::End));

@@ -457,7 +457,8 @@ impl Response {
 impl Schedule {
     methods! {
         replay = fn play(self: &Self) -> Option<(Failure, usize)>;
-        to_zlab = fn file(self: &Self) -> Result<crate::formats::zlab::RecordedRun, UnrepresentableStep>;
+        to_zlab = fn file(self: &Self)
+            -> Result<crate::formats::zlab::RecordedRun, UnrepresentableStep>;
     }
 }
 

@@ -385,7 +385,8 @@ impl Peer {
 
     /// Returns whether the send queue to at least one peer is empty.
     fn has_delivered(&self) -> bool {
-        matches!(&self.transport, ElectionTransport::Tcp(connections) if connections.has_delivered())
+        let ElectionTransport::Tcp(connections) = &self.transport else { return false };
+        connections.has_delivered()
     }
 
     fn connect_all(&mut self, turn: &mut Context) {

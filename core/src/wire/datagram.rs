@@ -278,7 +278,8 @@ mod tests {
         #[test]
         fn poll_round_trips(xid in any::<i32>(), sid in any::<i64>(), zxid in any::<i64>()) {
             let zxid = Zxid::from_wire(zxid);
-            let answer = PollMessage::Answer { xid, sid: ServerId(sid), leader: ServerId(!sid), zxid };
+            let answer =
+                PollMessage::Answer { xid, sid: ServerId(sid), leader: ServerId(!sid), zxid };
             for poll in [PollMessage::Ask { xid }, answer] {
                 prop_assert_eq!(PollMessage::decode(&poll.encode()), Ok(poll));
             }

@@ -115,7 +115,7 @@ impl Workload {
 #[derive(Debug, Args)]
 pub struct LoadArgs {
     /// Duration of the measurement.
-    #[arg(long, value_name = "SECONDS", default_value = "10", value_parser = parse_positive_seconds)]
+    #[arg(long, value_name = "SECONDS", default_value = "10", value_parser = parse_duration)]
     pub duration: Duration,
     /// Duration of the warm-up before the measurement.
     #[arg(long, value_name = "SECONDS", default_value = "1", value_parser = parse_seconds)]
@@ -171,7 +171,7 @@ pub struct Failover {
     #[arg(long, value_name = "SECONDS", default_value = "1", value_parser = parse_seconds)]
     pub before: Duration,
     /// How long to write after stopping the leader; extended until the outage ends.
-    #[arg(long, value_name = "SECONDS", default_value = "10", value_parser = parse_positive_seconds)]
+    #[arg(long, value_name = "SECONDS", default_value = "10", value_parser = parse_duration)]
     pub duration: Duration,
 }
 
@@ -182,6 +182,6 @@ fn parse_seconds(text: &str) -> Result<Duration, String> {
     }
 }
 
-fn parse_positive_seconds(text: &str) -> Result<Duration, String> {
+fn parse_duration(text: &str) -> Result<Duration, String> {
     Some(parse_seconds(text)?).filter(|time| !time.is_zero()).ok_or("must be greater than 0".into())
 }

@@ -45,7 +45,8 @@ pub struct Dialer {
 type Connected = (HostPort, TcpStream, SocketAddr);
 
 impl Dialer {
-    /// Opens the connection and reports [`Event::Connected`] or [`Input::ConnDown`] to the core thread.
+    /// Opens the connection and reports [`Event::Connected`] or [`Input::ConnDown`] to the core
+    /// thread.
     pub async fn run(self, conn: ConnId, inbox: Inbox) {
         let port = self.port;
         if let Some((addr, socket, remote)) = self.connect_any().await {

@@ -264,7 +264,8 @@ mod tests {
 
     #[tokio::test]
     async fn evicts_only_unidentified_connections() {
-        let callers = ConnectionLimiter::new(13, 2); // One slot of each pool is reserved for evictions.
+        // One slot of each pool is reserved for evictions.
+        let callers = ConnectionLimiter::new(13, 2);
         let known = admit_many(&callers, 1, 4);
         known.iter().for_each(Permit::mark_identified);
         let silent = admit_many(&callers, 2, 100);

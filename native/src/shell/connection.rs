@@ -264,7 +264,8 @@ impl Driver {
                     Some(ask) => self.handle_request(ask),
                     None => return,
                 },
-                Some((conn, happened)) = happenings.recv() => self.handle_socket_event(conn, happened),
+                Some((conn, happened)) = happenings.recv() =>
+                    self.handle_socket_event(conn, happened),
                 () = sleep_until(wake) => {
                     if self.session.deadline().is_some_and(|at| at <= self.now().mono) {
                         self.handle_input(Input::Tick);

@@ -1,7 +1,8 @@
 //! Persistent storage: file system access, the transaction log thread and the snapshot thread.
 //!
-//! The core's [`zablab_core::storage::StorageWriter`] plans which file operations to run and in which
-//! order, and this module executes them. File formats and recovery logic are also in the core.
+//! The core's [`zablab_core::storage::StorageWriter`] plans which file operations to run and in
+//! which order, and this module executes them. File formats and recovery logic are also in the
+//! core.
 
 mod access;
 mod compression;

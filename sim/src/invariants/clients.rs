@@ -320,7 +320,8 @@ impl ClientChecker {
             let (last_acknowledged, last) =
                 (facts.histories.last(last_acknowledged), facts.histories.last(initial));
             let why = format!(
-                "write {last_acknowledged:?} of call {call} was acknowledged, but leader {id} of epoch \
+                "write {last_acknowledged:?} of call {call} was acknowledged, but leader {id} of \
+                 epoch \
                  {epoch} does not have it (its history ends with {last:?})"
             );
             report.violation_at(Invariant::K6, &[id], last_acknowledged, why);

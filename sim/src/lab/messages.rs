@@ -627,7 +627,8 @@ mod tests {
             let (left, right) = text.split_at(*at.get(&places));
             for text in [format!("{left}{junk}{right}"), format!("{left}{junk}"), junk.clone()] {
                 if let Ok(request) = RequestEnvelope::decode(&text) {
-                    let again = RequestEnvelope::decode(&request.encode()).map_err(|e| e.to_string());
+                    let again =
+                        RequestEnvelope::decode(&request.encode()).map_err(|e| e.to_string());
                     prop_assert_eq!(again, Ok(request));
                 }
             }

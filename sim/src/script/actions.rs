@@ -199,11 +199,14 @@ macro_rules! acts {
 
             /// Returns the action that injects exactly this fault, if there is one.
             pub(crate) fn of_fault(fault: Fault, $names: &ClientNames) -> Option<Action> {
-                let client = |client, op| Action::Client { client: client_name(client, $names), op };
+                let client =
+                    |client, op| Action::Client { client: client_name(client, $names), op };
                 match fault {
                     $($($fault => Some(Action::$variant $back),)?)*
-                    Fault::Pause { host: Host::Client(id) } => Some(client(id, ClientAction::Pause)),
-                    Fault::Resume { host: Host::Client(id) } => Some(client(id, ClientAction::Resume)),
+                    Fault::Pause { host: Host::Client(id) } =>
+                        Some(client(id, ClientAction::Pause)),
+                    Fault::Resume { host: Host::Client(id) } =>
+                        Some(client(id, ClientAction::Resume)),
                     Fault::DropClient { client: id } => Some(client(id, ClientAction::Crash)),
                     _ => None,
                 }
@@ -249,7 +252,8 @@ acts! { lot names
     /// Partitions two groups of servers from each other.
     "partition" Cut(these: ServerSelector, "from" those: ServerSelector)
         { ActionEffect::Pairs(these, those, |a, b| Fault::Cut { a, b }) }
-        is Fault::Cut { a: Host::Server(a), b: Host::Server(b) } => (ServerSelector::one(a), ServerSelector::one(b));
+        is Fault::Cut { a: Host::Server(a), b: Host::Server(b) }
+            => (ServerSelector::one(a), ServerSelector::one(b));
     /// Heals all partitions and releases all held messages.
     "heal" [Tokens::is_done] HealAll()
         { ActionEffect::HealAll }
@@ -257,7 +261,8 @@ acts! { lot names
     /// Heals the partition between two groups of servers.
     "heal" Heal(these: ServerSelector, "from" those: ServerSelector)
         { ActionEffect::Pairs(these, those, |a, b| Fault::Heal { a, b }) }
-        is Fault::Heal { a: Host::Server(a), b: Host::Server(b) } => (ServerSelector::one(a), ServerSelector::one(b));
+        is Fault::Heal { a: Host::Server(a), b: Host::Server(b) }
+            => (ServerSelector::one(a), ServerSelector::one(b));
     /// Sets the message delay in one direction.
     "delay" Delay(way: Direction, by: Duration)
         drawn "slow-way" 3 (lot.direction()?, lot.delay())
@@ -266,12 +271,14 @@ acts! { lot names
     /// Sets the maximum random delay added to each message in one direction.
     "jitter" Jitter(way: Direction, most: Duration)
         drawn "jitter" 2 (lot.direction()?, lot.delay())
-        { ActionEffect::Way(way, Box::new(|from, to| Fault::Jitter { from, to, jitter_us: most.0 })) }
+        { ActionEffect::Way(way,
+            Box::new(|from, to| Fault::Jitter { from, to, jitter_us: most.0 })) }
         is Fault::Jitter { from, to, jitter_us } => (way(from, to, names), Duration(jitter_us));
     /// Sets the packet loss in one direction, in percent.
     "packet-loss" Lossy(way: Direction, lost: Percent)
         drawn "lossy" 2 (lot.direction()?, lot.loss())
-        { ActionEffect::Way(way, Box::new(|from, to| Fault::Lossy { from, to, percent: lost.0 as u32 })) }
+        { ActionEffect::Way(way,
+            Box::new(|from, to| Fault::Lossy { from, to, percent: lost.0 as u32 })) }
         is Fault::Lossy { from, to, percent } => (way(from, to, names), Bounded(percent as i32));
     /// Holds matching messages until they are released.
     "hold" Hold(way: Direction, kind: MessageKind)
@@ -346,7 +353,8 @@ acts! { lot names
         is Fault::FreeDisk { server } => (ServerSelector::one(server));
     /// Corrupts one byte of stored data at the given offset.
     "flip-byte" FlipByte(at: ServerSelector, of: CorruptionTarget, "at" byte: u32 = FLIPPED_BYTE)
-        { ActionEffect::Each(at, Box::new(|server| Fault::FlipByte { server, of: *of, at: *byte })) }
+        { ActionEffect::Each(at,
+            Box::new(|server| Fault::FlipByte { server, of: *of, at: *byte })) }
         is Fault::FlipByte { server, of, at } => (ServerSelector::one(server), of, at);
     /// Takes a backup of the durable disk contents.
     "backup-disk" CopyDisk(at: ServerSelector)
@@ -372,12 +380,15 @@ acts! { lot names
     "zoo-cfg" ZooCfg(at: ServerSelector, "names" named: ServerSelector)
         { ActionEffect::EachNaming(at, named, |server, names| Fault::ZooCfg { server, names }) }
         is Fault::ZooCfg { server, names: named }
-            => (ServerSelector::one(server), ServerSelector::List(named.iter().map(|sid| (sid, sid)).collect()));
+            => (ServerSelector::one(server),
+                ServerSelector::List(named.iter().map(|sid| (sid, sid)).collect()));
     /// Steps wall clocks forward or backward.
     "jump-clock" JumpClock(at: ServerSelector, by: ClockJump)
         drawn "jump-clock" 1 (ServerSelector::one(lot.server), lot.jump())
-        { ActionEffect::Each(at, Box::new(|server| Fault::JumpWallClock { server, by_ms: by.ms() })) }
-        is Fault::JumpWallClock { server, by_ms } => (ServerSelector::one(server), ClockJump::from_ms(by_ms));
+        { ActionEffect::Each(at,
+            Box::new(|server| Fault::JumpWallClock { server, by_ms: by.ms() })) }
+        is Fault::JumpWallClock { server, by_ms }
+            => (ServerSelector::one(server), ClockJump::from_ms(by_ms));
     /// Sets the drift of monotonic clocks, in parts per million.
     "drift-clock" DriftClock(at: ServerSelector, fast: Ppm)
         drawn "drift-clock" 1 (ServerSelector::one(lot.server), lot.drift())

@@ -909,7 +909,7 @@ host: Host,
 /**
  * The message arguments, by placeholder name.
  */
-args: { [name: string]: Arg }, };
+args: { [name: string]: NarrationArg }, };
 
 /**
  * An entry in a frame's narration: a narration item or a raw trace event.

@@ -34,7 +34,8 @@ fn voter_json(status: &Status, sid: ServerId, entry: &ServerEntry) -> Value {
     json!({
         "server_addresses": address_strings(&quorum),
         "election_addresses": address_strings(&election),
-        "client_address": own.or(entry.client.as_ref()).map(HostPort::to_string).unwrap_or_default(),
+        "client_address":
+            own.or(entry.client.as_ref()).map(HostPort::to_string).unwrap_or_default(),
         "learner_type": "participant",
     })
 }

@@ -171,7 +171,8 @@ impl<'a> Certificate<'a> {
         let mut seen = HashSet::new();
         for extension in self.extensions() {
             let id = extension.oid.to_id_string();
-            let is_interpreted = matches!(extension.oid.as_bytes(), [0x55, 29, last] if KNOWN_EXTENSIONS.contains(last));
+            let oid = extension.oid.as_bytes();
+            let is_interpreted = matches!(oid, [0x55, 29, last] if KNOWN_EXTENSIONS.contains(last));
             if extension.critical && !is_interpreted {
                 return Err(self.refusal(format!("unsupported critical extension {id}")));
             }

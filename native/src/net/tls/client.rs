@@ -113,8 +113,8 @@ impl Connector {
     }
 }
 
-/// Builds the rustls configuration. [`TrustVerifier`] does not check host names; [`Connector::secure`] does
-/// so before any data is sent.
+/// Builds the rustls configuration. [`TrustVerifier`] does not check host names;
+/// [`Connector::secure`] does so before any data is sent.
 fn client_config(
     builder: ConfigBuilder<ClientConfig, WantsVerifier>,
     trust: TrustVerifier,

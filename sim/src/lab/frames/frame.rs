@@ -533,8 +533,8 @@ pub enum WatchType {
     Recursive,
 }
 
-/// A message id such as `12a.7`: the half-connection and the sequence number (docs/develop/formats.md,
-/// section 2).
+/// A message id such as `12a.7`: the half-connection and the sequence number
+/// (docs/develop/formats.md, section 2).
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug, Hash, Serialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 pub struct MessageId(pub String);

@@ -17,7 +17,7 @@ pub struct NarrationItem {
     pub host: Host,
     /// The message arguments, by placeholder name.
     #[serde(serialize_with = "serialize_args")]
-    #[cfg_attr(feature = "ts", ts(type = "{ [name: string]: Arg }"))]
+    #[cfg_attr(feature = "ts", ts(type = "{ [name: string]: NarrationArg }"))]
     pub args: Vec<(&'static str, NarrationArg)>,
 }
 

@@ -6,9 +6,8 @@ use crate::script::actions::{Action, ClientNames};
 use crate::script::spelling::to_legacy;
 use crate::step::Step;
 
-/// Formats a step in the syntax of `docs/develop/formats.md`: an exact step (section 2) or an action
-/// (section 1.3).
-/// The keyword has its legacy spelling, which the page parses.
+/// Formats a step in the syntax of `docs/develop/formats.md`: an exact step (section 2) or an
+/// action (section 1.3). The keyword has its legacy spelling, which the page parses.
 pub fn format_step(step: &Step, names: &ClientNames) -> String {
     to_legacy(&step_text(step, names))
 }

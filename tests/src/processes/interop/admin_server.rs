@@ -20,7 +20,8 @@ const SAME_FIELDS: &str = "conf cons dirs envi lsnp srvr stat voting_view wchp z
 const EQUAL_METRICS: &str = "znode_count ephemerals_count watch_count global_sessions peer_state \
     quorum_size approximate_data_size";
 /// The ZooKeeper fields that Zablab does not report.
-const UNSUPPORTED_FIELDS: &str = "all_reachable_addresses all_reachable_addresses_or_all auth_failed_count \
+const UNSUPPORTED_FIELDS: &str = "all_reachable_addresses all_reachable_addresses_or_all \
+    auth_failed_count \
     empty fsync_threshold_exceed_count non_mtlslocal_conn_count non_mtlsremote_conn_count \
     provider_null reachable_address reachable_or_one wildcard_addresses";
 

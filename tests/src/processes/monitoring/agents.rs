@@ -10,7 +10,8 @@ use crate::processes::ensemble::Ensemble;
 use crate::processes::tools::{four_letter, free_ports};
 
 /// The integer metrics that both agents collect from every server.
-const COMMON_METRICS: &str = "approximate_data_size ephemerals_count max_file_descriptor_count max_latency \
+const COMMON_METRICS: &str = "approximate_data_size ephemerals_count max_file_descriptor_count \
+    max_latency \
     min_latency num_alive_connections open_file_descriptor_count outstanding_requests \
     packets_received packets_sent watch_count znode_count";
 const LEADER_METRICS: [&str; 3] = ["followers", "synced_followers", "pending_syncs"];

@@ -12,7 +12,8 @@ const BEGIN: &str = "-----BEGIN";
 const END: &str = "-----END";
 /// The header of a key encrypted in OpenSSL's legacy (pre-PKCS #8) format.
 const OLD_ENCRYPTION: &str = "Proc-Type: 4,ENCRYPTED";
-const UNSUPPORTED_ENCRYPTION: &str = "the private key uses an unsupported encryption scheme; convert it with \
+const UNSUPPORTED_ENCRYPTION: &str = "the private key uses an unsupported encryption scheme; \
+    convert it with \
     \"openssl pkcs8 -topk8 -v1 PBE-SHA1-3DES -in KEY.pem -out NEW.pem\", which ZooKeeper reads too";
 /// Other certificate labels that ZooKeeper accepts.
 const OTHER_LABELS: [&str; 2] = ["TRUSTED CERTIFICATE-", "X509 CERTIFICATE-"];
