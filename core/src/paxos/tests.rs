@@ -284,7 +284,10 @@ proptest! {
             group.now += prng.below(100_000);
             let me = ALL[prng.below(6) as usize];
             match prng.below(16) {
-                0 => { let value = if me == 11 { "a" } else { "b" }.into(); group.ask(me, PaxosCommand::Propose { value }) }
+                0 => {
+                    let value = if me == 11 { "a" } else { "b" }.into();
+                    group.ask(me, PaxosCommand::Propose { value })
+                }
                 1 => group.ask(me, PaxosCommand::Read),
                 2 => group.start(me),
                 3 => group.sync(me),
