@@ -3,6 +3,10 @@
 //! [`crate::endpoint::Endpoint::new`] always uses the correct protocol. The simulator changes
 //! single fields to reproduce a bug and to show that its invariants detect it. Each field describes
 //! the correct behavior, followed by the mutation that breaks it and the ZooKeeper issue, if any.
+//!
+//! A bug that only disables a check is a condition on its field. Any other wrong code is in a
+//! `bugs` module next to the code that it affects, behind a hook named `inject_*`. With
+//! [`InjectedBugs::CORRECT`] a hook has no effect, and a hook that returns `bool` returns `false`.
 
 use crate::limits::CLOSE_SESSION_PATHS_BYTES_MAX;
 

@@ -2,13 +2,10 @@
 //!
 //! Source: Java's `QuorumPeer.run`, `ReadOnlyZooKeeperServer`.
 
-use super::{Peer, RoleState};
-use crate::request::Request;
+use super::Peer;
 use crate::server::{Context, Server};
 use crate::trace::Event;
-use crate::txn::{LogRecord, Txn, TxnHeader};
-use crate::types::{MonoTime, SessionId, Zxid};
-use crate::wire::txn;
+use crate::types::MonoTime;
 
 impl Peer {
     /// Schedules read-only mode at the start of an election, unless the server may have lost its
@@ -39,22 +36,7 @@ impl Peer {
             turn.milestone(Event::ReadOnlyBegan);
         }
         for session in turn.clients.expire_local(turn.now.mono, turn.out) {
-            self.on_local_session_closed(turn, session);
+            self.inject_logged_local_close(turn, session);
         }
-    }
-
-    /// Handles the end of a local session. Only an injected bug logs it: a server must not write to
-    /// its log without a leader (ZOOKEEPER-3526).
-    pub(super) fn on_local_session_closed(&self, turn: &mut Context, session: SessionId) {
-        if !matches!(self.role, RoleState::Looking(_)) || turn.policy.read_only_logs_nothing {
-            return;
-        }
-        let last = turn.store.pending().back().map_or(Zxid::ZERO, LogRecord::zxid);
-        let zxid = Zxid(last.0 + 1);
-        let Request { session, cxid, .. } = Request::expire_session(session);
-        let header = TxnHeader { session, cxid, zxid, time: turn.now.wall };
-        let txn = Txn::CloseSession { paths: None };
-        let encoded = txn::encode(&header, &txn, None);
-        turn.append(LogRecord { header, txn, digest: None, encoded });
     }
 }

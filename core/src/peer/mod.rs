@@ -5,6 +5,7 @@
 //! that the zxid it reports matches its disk (ZOOKEEPER-2845, 4712). Source: ZooKeeper's
 //! `QuorumPeer`. See [`crate::endpoint`] for decoding and framing.
 
+mod bugs;
 mod election;
 mod inspect;
 mod local;
@@ -277,7 +278,7 @@ impl Peer {
             UpstreamAction::Submit(request) => self.submit(turn, &request),
             UpstreamAction::Revalidate(asked) => self.revalidate(turn, &asked),
             UpstreamAction::Touch(session, timeout_ms) => self.on_touch(turn, session, timeout_ms),
-            UpstreamAction::EndLocal(session) => self.on_local_session_closed(turn, session),
+            UpstreamAction::EndLocal(session) => self.inject_logged_local_close(turn, session),
         }
     }
 

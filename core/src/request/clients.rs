@@ -8,6 +8,7 @@
 
 mod auth;
 mod backpressure;
+mod bugs;
 mod handshake;
 mod inspect;
 mod local;
@@ -356,13 +357,11 @@ impl Clients {
     pub fn on_applied(&mut self, ctx: &mut ClientContext, header: &TxnHeader, applied: &Applied) {
         #[cfg(feature = "audit")]
         self.audit.on_applied(header, applied);
-        if ctx.rules.events_first {
-            self.fire_watches(ctx, header.zxid, applied);
+        if self.inject_reply_before_events(ctx, header, applied) {
+            return;
         }
+        self.fire_watches(ctx, header.zxid, applied);
         self.reply_to_write(ctx, header, applied);
-        if !ctx.rules.events_first {
-            self.fire_watches(ctx, header.zxid, applied);
-        }
     }
 
     fn reply_to_write(&mut self, ctx: &mut ClientContext, header: &TxnHeader, applied: &Applied) {
@@ -605,8 +604,7 @@ impl Clients {
         let done =
             |found: bool| if found { Ok(Response::Empty) } else { Err(ErrorCode::NoWatcher) };
         let missed = match request {
-            client::Request::SetWatches(set) if !ctx.rules.tells_missed => {
-                watches.set_watches_unchecked(set, conn);
+            client::Request::SetWatches(set) if ctx.inject_lost_events(watches, set, conn) => {
                 Vec::new()
             }
             client::Request::SetWatches(set) => watches.set_watches(set, &ctx.database.tree, conn),
@@ -652,8 +650,7 @@ impl Clients {
         waiting: &PendingRequest,
         response: Result<Response, i32>,
     ) {
-        let own = self.connections.get(&conn).map(|connection| connection.last_zxid);
-        let zxid = own.filter(|_| !ctx.rules.last_applied).unwrap_or(ctx.last_processed);
+        let zxid = self.inject_stale_header_zxid(ctx, conn).unwrap_or(ctx.last_processed);
         let (xid, op) = (waiting.xid, waiting.op);
         let (error, body) = match response {
             Ok(body) => (0, body),

@@ -5,7 +5,8 @@
 //! digest after each transaction is available. Source: ZooKeeper's `PrepRequestProcessor`, whose
 //! `outstandingChanges` corresponds to `prepared`.
 
-use alloc::format;
+mod bugs;
+
 use alloc::vec::Vec;
 
 use crate::config::FeatureFlags;
@@ -21,7 +22,7 @@ use crate::trace::Event;
 use crate::tree::{Database, QuotaViolation};
 use crate::txn::{LogRecord, Txn, TxnHeader};
 use crate::types::{MonoTime, Now, Path, ServerId, SessionId, Xid, Zxid};
-use crate::wire::client::{self, CreateMode, ErrorCode, OpCode};
+use crate::wire::client::{self, ErrorCode, OpCode};
 use crate::wire::txn;
 
 /// Converts write requests into transactions, in zxid order.
@@ -196,7 +197,7 @@ impl Pipeline {
         }
         let mut decoded = client::Request::decode(op.to_wire(), request.body.clone())
             .map_err(|error| error.code())?;
-        self.assign_local_sequence(&mut decoded);
+        self.inject_local_sequence_counter(&mut decoded);
         if op == OpCode::CloseSession {
             self.sessions.set_closing(request.session);
         }
@@ -240,27 +241,12 @@ impl Pipeline {
         }
         self.sessions.check(*session, server).map(|()| false)
     }
-
-    /// Injected bug: numbers sequential znodes from a leader-local counter.
-    fn assign_local_sequence(&mut self, request: &mut client::Request) {
-        let (client::Request::Create(create) | client::Request::Create2(create)) = request else {
-            return;
-        };
-        let plain = match CreateMode::from_wire(create.flags) {
-            Some(CreateMode::PersistentSequential) => CreateMode::Persistent,
-            Some(CreateMode::EphemeralSequential) => CreateMode::Ephemeral,
-            _ => return,
-        };
-        if let Some(sequence) = &mut self.next_sequence {
-            create.path = format!("{}{sequence:010}", create.path).into();
-            create.flags = plain.to_wire();
-            *sequence += 1;
-        }
-    }
 }
 
 #[cfg(test)]
 mod tests {
+    use alloc::format;
+
     use super::*;
     use crate::limits::JUTE_MAX_BUFFER;
     use crate::tree::{AclKey, Znode};

@@ -133,11 +133,9 @@ impl Members {
 
     /// Returns whether the voters among `servers`, which must be distinct, form a quorum.
     pub fn is_quorum(&self, servers: impl Iterator<Item = ServerId> + Clone) -> bool {
-        if self.policy.only_voters_count {
-            return self.quorums.is_quorum(&self.policy, servers);
-        }
-        let voters = self.quorums.voters().len() as u64;
-        servers.count() as u64 >= self.policy.majority(voters)
+        self.quorums
+            .inject_observer_votes(&self.policy, servers.clone())
+            .unwrap_or_else(|| self.quorums.is_quorum(&self.policy, servers))
     }
 
     /// Returns the former configurations of which the next leader also needs a quorum: that of the

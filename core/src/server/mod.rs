@@ -6,6 +6,7 @@
 //! logic.
 
 mod backoff;
+mod bugs;
 pub mod durability;
 pub mod handover;
 pub mod history;
@@ -246,14 +247,10 @@ impl Context<'_> {
         let limit = committed.min(self.store.last_durable());
         loop {
             self.answer_syncs(syncs);
-            let torn = (!self.policy.snapshot_holds_its_zxid)
-                .then(|| self.store.database().sessions.clone());
+            let torn = self.prepare_torn_snapshot();
             let Some(done) = self.store.apply_next(limit) else { break };
             let AppliedTxn { header, op, ends_session, applied } = done;
-            if let Some(sessions) = torn {
-                let state = Database { sessions, ..self.store.database().clone() };
-                self.store.take_snapshot_if_due(|_| state, self.config, self.prng, self.out);
-            }
+            self.inject_torn_snapshot(torn);
             if let Some(tracker) = tracker.as_deref_mut().filter(|_| ends_session) {
                 tracker.remove(header.session);
             }

@@ -4,6 +4,8 @@
 //! Invariants are checked in every build: on a violation the server discards the input's effects
 //! and halts ([`Store::take_violation`]). The roles decide when a transaction is committed.
 
+mod bugs;
+
 use alloc::boxed::Box;
 use alloc::collections::VecDeque;
 use alloc::format;
@@ -268,8 +270,8 @@ impl Store {
     /// matches its disk (ZOOKEEPER-2845). Must be called only between roles.
     pub fn fast_forward(&mut self) {
         self.set_catch_up_capacity(false);
-        if !self.policy.takes_in_the_log || !self.policy.waits_for_the_log_writer {
-            return self.discard_unapplied();
+        if self.inject_skipped_fast_forward() {
+            return;
         }
         while let Some(record) = self.history.pop_pending(Zxid(u64::MAX), true) {
             self.database.apply(&record.header, &record.txn);
@@ -283,24 +285,6 @@ impl Store {
             self.snapshots.on_applied(record);
             self.database.apply(&record.header, &record.txn);
         }
-    }
-
-    /// Discards the unapplied transactions instead of fast-forwarding. Used by injected bugs.
-    fn discard_unapplied(&mut self) {
-        while self.policy.takes_in_the_log
-            && let Some(record) = self.history.pop_pending(self.disk.last_durable(), true)
-        {
-            self.database.apply(&record.header, &record.txn);
-        }
-        if !self.history.pending().is_empty() {
-            self.history.clear_pending();
-            self.set_last_logged(self.database.last_zxid);
-        }
-    }
-
-    /// Removes the transactions after `zxid` from `committedLog`. Used by an injected bug.
-    pub fn truncate_committed_log(&mut self, zxid: Zxid) {
-        self.history.truncate_after(zxid);
     }
 
     /// Requests a background snapshot of `state` if one is due.

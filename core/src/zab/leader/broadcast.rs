@@ -25,7 +25,7 @@ use crate::server::members::reconfig_of;
 use crate::server::store::Store;
 use crate::trace::{Event, LearnerRejection, Phase, RoleExitReason};
 use crate::txn::LogRecord;
-use crate::types::{ConnId, Epoch, ServerId, WriteSeq, Xid, Zxid};
+use crate::types::{ConnId, Epoch, ServerId, WriteSeq, Zxid};
 use crate::wire::client::OpCode;
 use crate::wire::quorum::{PingData, QuorumPacket, RevalidateReply, RevalidateRequest};
 use crate::zab::packet;
@@ -39,7 +39,7 @@ pub struct Broadcast {
     pub pipeline: Pipeline,
     last_committed: Zxid,
     /// The leader's own ACKs. Like a follower's, each counts only once its write is durable.
-    own_acks: VecDeque<(WriteSeq, Zxid)>,
+    pub(super) own_acks: VecDeque<(WriteSeq, Zxid)>,
     /// Sync requests from learners, each waiting for all earlier proposals to commit.
     learner_syncs: VecDeque<(Zxid, ConnId)>,
     /// Sync requests from local clients.
@@ -84,9 +84,7 @@ impl Broadcast {
 
     fn new(turn: &Context, epoch: Epoch, transfer: Option<LeadershipTransfer>) -> Broadcast {
         let (database, config) = (turn.store.database(), turn.config);
-        let renews = turn.policy.renews_sessions;
-        let granted = |timeout_ms: i32| if renews { timeout_ms } else { 0 };
-        let known = database.sessions.iter().map(|(sid, timeout)| (*sid, granted(*timeout)));
+        let known = database.sessions.iter().map(|(sid, ms)| (*sid, turn.inject_zero_timeout(*ms)));
         let (tick_ms, lag_ms, now) = (config.tick_time_ms, config.touch_delay_ms(), turn.now.mono);
         let sessions = SessionTracker::with_grace(tick_ms, lag_ms, known, now);
         let first = Zxid::new(epoch, 0).max(database.last_zxid);
@@ -200,10 +198,7 @@ impl Broadcast {
         let learner = learners.get(conn)?;
         let request = Request::from_packet(packet, learner.sid).filter(|_| learner.is_ready());
         let mut request = request.ok_or(LearnerRejection::ProtocolError)?;
-        let is_expiry = request.op == OpCode::CloseSession && request.cxid == Xid(0);
-        if is_expiry && !turn.policy.only_the_leader_expires {
-            request = Request::expire_session(request.session);
-        }
+        turn.inject_follower_expiry(&mut request);
         Ok(self.submit(turn, learners, &request, Some(conn))?)
     }
 
@@ -271,8 +266,10 @@ impl Broadcast {
         let ticket = turn.append(record);
         let message = packet.to_message();
         for (conn, handler) in &mut learners.handlers {
-            let is_late = !turn.policy.proposes_to_all_asked && !handler.is_ready();
-            if !handler.is_forwarded() || is_late || !handler.gets_proposals() {
+            if !handler.is_forwarded() || !handler.gets_proposals() {
+                continue;
+            }
+            if handler.inject_missed_proposal(turn) {
                 continue;
             }
             let to = handler.sid;
@@ -282,21 +279,19 @@ impl Broadcast {
             let message = adapted.map_or_else(|| message.clone(), |packet| packet.to_message());
             turn.push(Effect::Send { conn: *conn, message });
         }
-        if turn.policy.own_ack_waits_for_sync {
+        if !self.inject_early_own_ack(turn, learners, zxid) {
             self.own_acks.push_back((ticket, zxid));
-        } else {
-            self.count_ack(turn, learners, turn.members.me(), zxid);
         }
     }
 
     /// Counts the leader's own ACKs for the proposals that are now durable.
     pub(super) fn on_persisted(&mut self, turn: &mut Context, learners: &mut Learners) {
-        let in_order = turn.policy.commits_in_order;
-        let is_durable = |store: &Store, ticket: WriteSeq| store.is_durable(ticket);
-        while let Some((_, zxid)) = match in_order {
-            true => self.own_acks.pop_front_if(|(ticket, _)| is_durable(turn.store, *ticket)),
-            false => self.own_acks.pop_back_if(|(ticket, _)| is_durable(turn.store, *ticket)),
-        } {
+        if self.inject_reversed_own_acks(turn, learners) {
+            return;
+        }
+        while let Some((_, zxid)) =
+            self.own_acks.pop_front_if(|(ticket, _)| turn.store.is_durable(*ticket))
+        {
             turn.store.check_durable(zxid);
             self.count_ack(turn, learners, turn.members.me(), zxid);
         }
@@ -359,7 +354,13 @@ impl Broadcast {
     }
 
     /// Records that voter `by` has persisted all proposals up to `zxid`, and commits if possible.
-    fn count_ack(&mut self, turn: &mut Context, learners: &mut Learners, by: ServerId, zxid: Zxid) {
+    pub(super) fn count_ack(
+        &mut self,
+        turn: &mut Context,
+        learners: &mut Learners,
+        by: ServerId,
+        zxid: Zxid,
+    ) {
         turn.event(|| Event::Acked { zxid, by });
         let acked = learners.acked.entry(by).or_insert(zxid);
         *acked = (*acked).max(zxid);
@@ -381,7 +382,7 @@ impl Broadcast {
         let mut next = turn.store.history().count_through(before);
         while !is_config && let Some(record) = turn.store.pending().get(next) {
             next += 1;
-            if record.zxid() != zxid && !turn.policy.commits_in_order {
+            if turn.inject_out_of_order_commit(record.zxid(), zxid) {
                 continue;
             }
             let zxid = record.zxid();
@@ -430,7 +431,7 @@ impl Broadcast {
 
     /// Applies committed transactions that are durable locally, and answers the sync requests that
     /// waited for them.
-    fn apply_committed(&mut self, turn: &mut Context, learners: &Learners) {
+    pub(super) fn apply_committed(&mut self, turn: &mut Context, learners: &Learners) {
         learners.resize_committed_log(turn.store);
         let tracker = Some(&mut self.pipeline.sessions);
         turn.apply_through(self.last_committed, tracker, &mut self.own_syncs);
@@ -468,8 +469,7 @@ fn announce_commit(
         None => (packet::commit(zxid), packet::inform(zxid, encoded)),
     };
     for (conn, handler) in &mut learners.handlers {
-        let is_late = !turn.policy.commits_to_all_asked && !handler.is_ready();
-        if handler.is_forwarded() && !is_late {
+        if handler.is_forwarded() && !handler.inject_missed_commit(turn) {
             let packet = if handler.gets_proposals() { &to_voters } else { &to_observers };
             match &mut handler.deferred_commits {
                 Some(deferred) => deferred.push(packet.clone()),

@@ -149,9 +149,7 @@ fn choose_epoch(turn: &mut Context, accepted_epochs: &SortedMap<ServerId, Epoch>
 /// Sends LEADERINFO to all admitted learners, now that acceptedEpoch is durable.
 fn announce_epoch(turn: &mut Context, learners: &Learners, epoch: Epoch) -> Step {
     turn.milestone(Event::AcceptedEpochSet { epoch });
-    if !turn.policy.leads_with_its_log {
-        turn.store.set_last_logged(Zxid::new(epoch, 0));
-    }
+    turn.inject_early_epoch_zxid(epoch);
     let informed = |progress| progress == LearnerState::Admitted;
     for (conn, handler) in learners.handlers.iter().filter(|(_, it)| informed(it.progress)) {
         turn.send(*conn, handler.sid, &packet::leader_info(epoch));

@@ -167,8 +167,7 @@ impl Learners {
             handler.send(turn, conn, &packet::proposal(record));
             handler.send(turn, conn, &packet::commit(record.zxid()));
         }
-        if !turn.policy.registers_with_reading {
-            self.deferred_registrations.push_back((turn.store.last_issued(), conn));
+        if turn.inject_late_registration(&mut self.deferred_registrations, conn) {
             return;
         }
         let mut after_new_leader = Vec::new();
@@ -196,7 +195,7 @@ impl Learners {
     }
 
     /// Sends NEWLEADER and starts forwarding new proposals and commits to the learner.
-    fn register(&mut self, turn: &mut Context, target: &SyncTarget, conn: ConnId) {
+    pub(super) fn register(&mut self, turn: &mut Context, target: &SyncTarget, conn: ConnId) {
         let Some(handler) = self.handlers.get_mut(&conn) else { return };
         handler.progress = LearnerState::Synchronizing;
         // An uncommitted configuration is sent only as a proposal. In ZooKeeper, UPTODATE would
@@ -205,15 +204,6 @@ impl Learners {
         let config = if target.established { members.ensemble() } else { members.last_seen() };
         let new_leader = packet::new_leader(target.epoch, config);
         turn.send(conn, handler.sid, &new_leader);
-    }
-
-    /// Registers the learners whose registration was deferred. Only an injected bug defers it.
-    pub(super) fn register_late(&mut self, turn: &mut Context, target: &SyncTarget) {
-        while let Some((_, conn)) =
-            self.deferred_registrations.pop_front_if(|(ticket, _)| turn.store.is_durable(*ticket))
-        {
-            self.register(turn, target, conn);
-        }
     }
 }
 
@@ -234,11 +224,12 @@ fn has_gap(part: &LogChunk, window: &[LogRecord]) -> bool {
 /// Returns the database with `records` applied, including those not yet durable locally.
 fn database_with(turn: &Context, records: &[LogRecord]) -> Database {
     let mut state = turn.store.database().clone();
-    if turn.policy.snap_names_its_tree {
-        let applied = state.last_zxid;
-        for record in records.iter().filter(|record| record.zxid() > applied) {
-            state.apply(&record.header, &record.txn);
-        }
+    if turn.inject_stale_snap() {
+        return state;
+    }
+    let applied = state.last_zxid;
+    for record in records.iter().filter(|record| record.zxid() > applied) {
+        state.apply(&record.header, &record.txn);
     }
     state
 }

@@ -6,6 +6,7 @@
 
 mod admission;
 pub mod broadcast;
+mod bugs;
 mod catch_up;
 mod discovery;
 mod learner_sync;
@@ -184,9 +185,7 @@ impl Leader {
 
     /// Handles the loss of a learner connection.
     pub fn on_disconnected(&mut self, turn: &mut Context, conn: ConnId) {
-        if self.learners.is_unidentified(conn) && !turn.policy.keeps_accepting {
-            turn.push(Effect::Unlisten { port: PortKind::Quorum });
-        }
+        self.learners.inject_stop_accepting(turn, conn);
         self.learners.on_disconnected(conn);
         self.admit_waiting_learners(turn);
     }
@@ -347,9 +346,7 @@ impl Leader {
         self.learners.disconnect_timed_out(turn);
         self.learners.close_superseded_connections(turn);
         self.admit_waiting_learners(turn);
-        if !turn.policy.registers_with_reading {
-            self.on_persisted(turn)?;
-        }
+        self.inject_registration_on_tick(turn)?;
         let until = match &self.phase {
             LeaderPhase::Discovery(discovery) => discovery.until,
             LeaderPhase::Synchronization(synchronization) => synchronization.until,

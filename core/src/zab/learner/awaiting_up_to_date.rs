@@ -88,9 +88,7 @@ impl AwaitingUpToDate {
         let epoch = self.epoch;
         self.activate_config(turn, leader, role)?;
         leader.send(turn, &packet::ack(Zxid::new(epoch, 0)));
-        if !turn.policy.adopts_before_ack {
-            turn.adopt_epoch(epoch, None);
-        }
+        turn.inject_epoch_at_up_to_date(epoch);
         turn.milestone(Event::PhaseEntered { phase: Phase::Broadcast });
         touches.send_pending(turn, leader);
         // Every transaction logged so far was committed before NEWLEADER.

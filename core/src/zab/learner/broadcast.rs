@@ -15,7 +15,7 @@ use crate::request::syncs::PendingSyncs;
 use crate::server::Context;
 use crate::server::members::reconfig_of;
 use crate::trace::{Event, RoleExitReason};
-use crate::types::{Epoch, MonoTime, SessionId, Xid, Zxid};
+use crate::types::{Epoch, SessionId, Xid, Zxid};
 use crate::wire::client::OpCode;
 
 /// The state of a learner during broadcast.
@@ -29,7 +29,7 @@ pub(super) struct Broadcast {
     /// applied.
     answered_syncs: PendingSyncs,
     /// A local session tracker. Used only by the injected bug in which followers expire sessions.
-    sessions: Option<Box<SessionTracker>>,
+    pub(super) sessions: Option<Box<SessionTracker>>,
 }
 
 impl Broadcast {
@@ -43,16 +43,9 @@ impl Broadcast {
         };
         let before = turn.store.database().last_zxid;
         broadcast.apply_committed(turn);
-        if !turn.policy.window_has_what_was_synced {
-            turn.store.truncate_committed_log(before);
-        }
+        turn.inject_committed_log_gap(before);
         turn.enter_epoch(epoch);
-        if !turn.policy.only_the_leader_expires {
-            let sessions = &turn.store.database().sessions;
-            let known = sessions.iter().map(|(sid, timeout)| (*sid, *timeout));
-            let tracker = SessionTracker::new(turn.config.tick_time_ms, known, turn.now.mono);
-            broadcast.sessions = Some(Box::new(tracker));
-        }
+        broadcast.inject_local_expiry(turn);
         broadcast
     }
 
@@ -147,27 +140,6 @@ impl Broadcast {
         if let Some((session, cxid)) = self.syncs.pop_front() {
             self.answered_syncs.push(self.committed, session, cxid);
             self.apply_committed(turn);
-        }
-    }
-
-    /// Returns when the next locally tracked session may expire.
-    pub(super) fn expiry(&self) -> Option<MonoTime> {
-        self.sessions.as_ref().and_then(|sessions| sessions.deadline())
-    }
-
-    /// Touches a session in the local tracker, if there is one.
-    pub(super) fn touch(&mut self, session: SessionId, timeout_ms: i32, now: MonoTime) {
-        if let Some(sessions) = &mut self.sessions {
-            sessions.touch(session, timeout_ms, now);
-        }
-    }
-
-    /// Expires the locally tracked sessions that have timed out.
-    pub(super) fn expire_sessions(&mut self, turn: &mut Context, leader: LeaderConnection) {
-        let expired = self.sessions.as_mut().map(|sessions| sessions.expire(turn.now.mono));
-        for session in expired.into_iter().flatten() {
-            turn.milestone(Event::SessionExpired { session });
-            leader.send(turn, &Request::expire_session(session).to_packet());
         }
     }
 }

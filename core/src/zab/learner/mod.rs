@@ -6,6 +6,7 @@
 
 mod awaiting_up_to_date;
 mod broadcast;
+mod bugs;
 mod discovery;
 mod duplicates;
 mod synchronization;

@@ -108,9 +108,7 @@ impl Synchronization {
             PacketKind::Trunc => SyncMode::Trunc,
             _ => SyncMode::Snap,
         };
-        if mode == SyncMode::Diff && !turn.policy.counts_what_is_logged {
-            turn.store.set_last_logged(packet.zxid);
-        }
+        turn.inject_early_diff_zxid(mode, packet.zxid);
         let is_possible = match mode {
             SyncMode::Snap => packet.zxid.epoch() <= self.epoch,
             SyncMode::Diff => !self.wants_snapshot,
@@ -175,12 +173,8 @@ impl Synchronization {
             return Err(RoleExitReason::ProtocolError);
         }
         database.last_zxid = self.snapshot_zxid;
-        if !turn.policy.counts_users_of_lists {
-            database.tree.corrupt_acl_ref_counts();
-        }
-        if !turn.policy.keeps_snap_aside {
-            turn.store.replace_without_persisting(database.clone());
-        }
+        turn.inject_wrong_acl_ref_counts(&mut database);
+        turn.inject_early_snapshot_install(&database);
         self.incoming = Some(database);
         Ok(())
     }
@@ -287,9 +281,7 @@ impl Synchronization {
             // A previously seen configuration that is not in this history will never be activated.
             turn.set_last_seen_config(config.clone());
         }
-        if !turn.policy.history_precedes_epoch {
-            turn.adopt_epoch(epoch, config.clone());
-        }
+        turn.inject_epoch_before_history(epoch, config.as_ref());
         if let Some(mut state) = self.incoming.take() {
             if let Some(exact) = complete_if_fuzzy(&state, &self.committed) {
                 state = exact;
@@ -300,20 +292,14 @@ impl Synchronization {
             turn.milestone(Event::SnapshotInstalled { zxid });
         }
         let mut proposed = core::mem::take(&mut self.proposed);
-        if !turn.policy.keeps_uncommitted_aside {
-            self.committed.extend(core::mem::take(&mut proposed));
-        }
+        turn.inject_premature_commits(&mut proposed, &mut self.committed);
         for record in core::mem::take(&mut self.committed) {
             turn.append(record);
         }
         let last = turn.store.last_logged();
-        if !turn.policy.newleader_ack_comes_first {
-            for record in core::mem::take(&mut proposed) {
-                acks.log(turn, leader, record)?;
-            }
-        }
+        turn.inject_acks_before_new_leader(leader, acks, &mut proposed)?;
         turn.milestone(Event::HistoryAdopted { epoch, last });
-        if turn.policy.history_precedes_epoch && turn.policy.adopts_before_ack {
+        if !turn.inject_misplaced_epoch() {
             turn.adopt_epoch(epoch, config.clone());
         }
         let mut adoption =

@@ -116,10 +116,8 @@ impl AckQueue {
         turn.record_proposed_config(&record);
         let zxid = record.zxid();
         let ticket = log(turn, record)?;
-        if turn.policy.ack_waits_for_sync {
+        if !turn.inject_early_ack(leader, zxid) {
             self.enqueue(turn, leader, ticket, zxid);
-        } else {
-            leader.send(turn, &packet::ack(zxid));
         }
         Ok(())
     }

@@ -1,0 +1,42 @@
+//! Injected bugs in the state that all roles share.
+//!
+//! This code is wrong on purpose and has no effect in a real server, see [`crate::policy`].
+
+use super::Context;
+use crate::policy::InjectedBugs;
+use crate::quorum::Quorums;
+use crate::tree::{Database, PageMap};
+use crate::types::{ServerId, SessionId};
+
+impl Context<'_> {
+    /// M25: saves the sessions before a transaction for [`Context::inject_torn_snapshot`].
+    pub(super) fn prepare_torn_snapshot(&self) -> Option<PageMap<SessionId, i32>> {
+        (!self.policy.snapshot_holds_its_zxid).then(|| self.store.database().sessions.clone())
+    }
+
+    /// M25: takes a due snapshot with the tree after a transaction and the sessions before it.
+    pub(super) fn inject_torn_snapshot(
+        &mut self,
+        sessions_before: Option<PageMap<SessionId, i32>>,
+    ) {
+        if let Some(sessions) = sessions_before {
+            let state = Database { sessions, ..self.store.database().clone() };
+            self.store.take_snapshot_if_due(|_| state, self.config, self.prng, self.out);
+        }
+    }
+}
+
+impl Quorums {
+    /// M29: returns whether `servers` are a majority when observers count as voters, or `None`
+    /// without this bug.
+    pub(super) fn inject_observer_votes(
+        &self,
+        policy: &InjectedBugs,
+        servers: impl Iterator<Item = ServerId>,
+    ) -> Option<bool> {
+        if policy.only_voters_count {
+            return None;
+        }
+        Some(servers.count() as u64 >= policy.majority(self.voters().len() as u64))
+    }
+}

@@ -1,0 +1,32 @@
+//! Injected bugs in the store.
+//!
+//! This code is wrong on purpose and has no effect in a real server, see [`crate::policy`].
+
+use super::Store;
+use crate::types::Zxid;
+
+impl Store {
+    /// M05, M06: forgets logged transactions between roles instead of applying them. M05 forgets
+    /// those that are not durable yet, M06 all unapplied ones. Returns whether it replaced
+    /// [`Store::fast_forward`].
+    pub(super) fn inject_skipped_fast_forward(&mut self) -> bool {
+        if self.policy.takes_in_the_log && self.policy.waits_for_the_log_writer {
+            return false;
+        }
+        while self.policy.takes_in_the_log
+            && let Some(record) = self.history.pop_pending(self.disk.last_durable(), true)
+        {
+            self.database.apply(&record.header, &record.txn);
+        }
+        if !self.history.pending().is_empty() {
+            self.history.clear_pending();
+            self.set_last_logged(self.database.last_zxid);
+        }
+        true
+    }
+
+    /// M16: removes the transactions after `zxid` from `committedLog`.
+    pub fn truncate_committed_log(&mut self, zxid: Zxid) {
+        self.history.truncate_after(zxid);
+    }
+}

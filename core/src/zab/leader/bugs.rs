@@ -1,0 +1,141 @@
+//! Injected bugs in the leader.
+//!
+//! This code is wrong on purpose and has no effect in a real server, see [`crate::policy`].
+
+use alloc::collections::VecDeque;
+
+use super::Leader;
+use super::broadcast::Broadcast;
+use super::learners::{LearnerHandler, Learners, SyncTarget};
+use crate::process::{Effect, PortKind};
+use crate::request::Request;
+use crate::server::Context;
+use crate::trace::RoleExitReason;
+use crate::types::{ConnId, Epoch, WriteSeq, Xid, Zxid};
+use crate::wire::client::OpCode;
+
+impl Broadcast {
+    /// M33: counts the leader's own ACK before the proposal is durable. Returns whether it did.
+    pub(super) fn inject_early_own_ack(
+        &mut self,
+        turn: &mut Context,
+        learners: &mut Learners,
+        zxid: Zxid,
+    ) -> bool {
+        if turn.policy.own_ack_waits_for_sync {
+            return false;
+        }
+        self.count_ack(turn, learners, turn.members.me(), zxid);
+        true
+    }
+
+    /// M31: counts the leader's own ACKs newest first. Returns whether it replaced
+    /// [`Broadcast::on_persisted`].
+    pub(super) fn inject_reversed_own_acks(
+        &mut self,
+        turn: &mut Context,
+        learners: &mut Learners,
+    ) -> bool {
+        if turn.policy.commits_in_order {
+            return false;
+        }
+        while let Some((_, zxid)) =
+            self.own_acks.pop_back_if(|(ticket, _)| turn.store.is_durable(*ticket))
+        {
+            turn.store.check_durable(zxid);
+            self.count_ack(turn, learners, turn.members.me(), zxid);
+        }
+        self.apply_committed(turn, learners);
+        true
+    }
+}
+
+impl Context<'_> {
+    /// M31: commits only the proposal that was just acknowledged, even if earlier ones are
+    /// outstanding. Returns whether to skip `proposal`.
+    pub(super) fn inject_out_of_order_commit(&self, proposal: Zxid, acked: Zxid) -> bool {
+        !self.policy.commits_in_order && proposal != acked
+    }
+
+    /// M20: reports `(e,0)` as the last logged zxid before the epoch is established.
+    pub(super) fn inject_early_epoch_zxid(&mut self, epoch: Epoch) {
+        if !self.policy.leads_with_its_log {
+            self.store.set_last_logged(Zxid::new(epoch, 0));
+        }
+    }
+
+    /// M09: returns whether a SNAP omits the committed transactions that are not applied yet.
+    pub(super) fn inject_stale_snap(&self) -> bool {
+        !self.policy.snap_names_its_tree
+    }
+
+    /// M21: defers a learner's registration for broadcast, so that it misses the transactions in
+    /// between. Returns whether it did.
+    pub(super) fn inject_late_registration(
+        &self,
+        deferred: &mut VecDeque<(WriteSeq, ConnId)>,
+        conn: ConnId,
+    ) -> bool {
+        if self.policy.registers_with_reading {
+            return false;
+        }
+        deferred.push_back((self.store.last_issued(), conn));
+        true
+    }
+
+    /// M37: replaces the timeout that a new leader grants to an existing session with zero.
+    pub(super) fn inject_zero_timeout(&self, timeout_ms: i32) -> i32 {
+        if self.policy.renews_sessions { timeout_ms } else { 0 }
+    }
+
+    /// M36: accepts a session expiry from a follower as if the leader had decided it.
+    pub(super) fn inject_follower_expiry(&self, request: &mut Request) {
+        let is_expiry = request.op == OpCode::CloseSession && request.cxid == Xid(0);
+        if is_expiry && !self.policy.only_the_leader_expires {
+            *request = Request::expire_session(request.session);
+        }
+    }
+}
+
+impl LearnerHandler {
+    /// M18: returns whether to withhold a proposal because NEWLEADER is not acknowledged yet.
+    pub(super) fn inject_missed_proposal(&self, turn: &Context) -> bool {
+        !turn.policy.proposes_to_all_asked && !self.is_ready()
+    }
+
+    /// M18c: returns whether to withhold a commit because NEWLEADER is not acknowledged yet.
+    pub(super) fn inject_missed_commit(&self, turn: &Context) -> bool {
+        !turn.policy.commits_to_all_asked && !self.is_ready()
+    }
+}
+
+impl Learners {
+    /// M43: stops accepting learners when an unidentified connection closes.
+    pub(super) fn inject_stop_accepting(&self, turn: &mut Context, conn: ConnId) {
+        if self.is_unidentified(conn) && !turn.policy.keeps_accepting {
+            turn.push(Effect::Unlisten { port: PortKind::Quorum });
+        }
+    }
+
+    /// M21: registers the learners that [`Context::inject_late_registration`] deferred.
+    pub(super) fn register_late(&mut self, turn: &mut Context, target: &SyncTarget) {
+        while let Some((_, conn)) =
+            self.deferred_registrations.pop_front_if(|(ticket, _)| turn.store.is_durable(*ticket))
+        {
+            self.register(turn, target, conn);
+        }
+    }
+}
+
+impl Leader {
+    /// M21: completes deferred registrations on a tick, in case no further write is persisted.
+    pub(super) fn inject_registration_on_tick(
+        &mut self,
+        turn: &mut Context,
+    ) -> Result<(), RoleExitReason> {
+        if !turn.policy.registers_with_reading {
+            self.on_persisted(turn)?;
+        }
+        Ok(())
+    }
+}
