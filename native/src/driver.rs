@@ -28,11 +28,13 @@ use zablab_core::types::{ConnId, MonoTime, Now, WallMs};
 use zablab_core::wire::message::Message;
 
 use crate::admin::four_letter::{self, Dispatch};
-use crate::admin::{Counters, Reporter, SocketState, Status, StatusQuery};
+use crate::admin::{Reporter, SocketState};
+use crate::counters::Counters;
 use crate::event_logger::EventLogger;
 use crate::inbox::{Event, EventReceiver, Inbox};
 use crate::logging::AuditLog;
 use crate::net::{Connection, ConnectionContext, FlushResult, Network};
+use crate::status::{Status, StatusQuery};
 use crate::storage::{Job, LogThread};
 use crate::systemd;
 

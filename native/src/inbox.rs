@@ -12,8 +12,8 @@ use tokio::sync::{Semaphore, mpsc, oneshot};
 use zablab_core::process::{Input, PortKind};
 use zablab_core::types::ConnId;
 
-use crate::admin::{Status, StatusQuery};
 use crate::net::Stream;
+use crate::status::{Status, StatusQuery};
 
 /// The maximum number of queued data chunks. Together with
 /// [`READ_CHUNK_MAX`](crate::net::READ_CHUNK_MAX), this bounds the queue's memory.

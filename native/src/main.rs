@@ -8,7 +8,9 @@ mod admin;
 mod bench;
 mod cli;
 mod config_file;
+mod counters;
 mod data_dir;
+mod date;
 mod descriptors;
 mod driver;
 mod dump;
@@ -22,11 +24,13 @@ mod preflight;
 mod process;
 mod script_variables;
 mod shell;
+mod status;
 mod storage;
 mod systemd;
 #[cfg(test)]
 mod testing;
 mod text;
+mod version;
 
 use std::io::{self, Write};
 use std::process::ExitCode;

@@ -17,10 +17,10 @@ use zablab_core::config::AdminServer;
 
 use self::Action::{Always, Serving, Unsupported};
 use self::snapshot::SnapshotHandler;
-use super::status::StatusQuery::{self, State};
-use super::status::{NOT_SERVING, Status};
 use super::web::{Handler, HttpRequest};
 use crate::inbox::Inbox;
+use crate::status::StatusQuery::{self, State};
+use crate::status::{NOT_SERVING, Status};
 
 /// How a command is handled.
 #[derive(Clone, Copy)]

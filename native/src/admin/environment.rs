@@ -4,7 +4,7 @@
 use std::env;
 use std::fs;
 
-use super::version::full_version;
+use crate::version::full_version;
 
 const UNKNOWN: &str = "<NA>";
 

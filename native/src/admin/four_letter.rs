@@ -11,9 +11,9 @@ use std::fmt::{self, Write};
 use serde_json::Value;
 use zablab_core::config::{PeerRole, Whitelist};
 
-use super::status::{NOT_SERVING, Status, StatusQuery};
-use super::version::full_version;
 use super::{environment, metrics};
+use crate::status::{NOT_SERVING, Status, StatusQuery};
+use crate::version::full_version;
 
 /// As in ZooKeeper, the connection that sent the command counts as a client connection.
 const COMMAND_CONNECTIONS: usize = 1;

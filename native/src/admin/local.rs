@@ -18,8 +18,8 @@ use tracing::info;
 use zablab_core::config::{HostPort, PlainPort, ServerConfig};
 
 use super::client::{RESPONSE_TIMEOUT, connect_address};
-use super::status::{Status, StatusQuery};
 use crate::inbox::Inbox;
+use crate::status::{Status, StatusQuery};
 
 /// The delay after a failed `accept`.
 const ACCEPT_RETRY_DELAY: Duration = Duration::from_millis(100);

@@ -13,9 +13,9 @@ use serde_json::Value;
 use zablab_core::config::PeerRole;
 use zablab_core::trace::Role;
 
-use super::counters::{Mean, SummaryValues};
-use super::status::Status;
-use super::version::full_version;
+use crate::counters::{Mean, SummaryValues};
+use crate::status::Status;
+use crate::version::full_version;
 
 /// A metric value, tagged with its Prometheus type.
 #[derive(Clone, PartialEq, Debug)]

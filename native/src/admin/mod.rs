@@ -1,12 +1,11 @@
 //! Monitoring and administration interfaces of a running server.
 //!
-//! The core thread copies its state into a [`Status`] through the [`Reporter`]. Other threads
-//! format it: [`four_letter`] for the client port, [`ports`] for HTTP, and [`local`] for `zablab
-//! status`. [`http`] and [`page`] serve the web UI of `zablab up`.
+//! The core thread copies its state into a [`Status`](crate::status::Status) through the
+//! [`Reporter`]. Other threads format it: [`four_letter`] for the client port, [`ports`] for HTTP,
+//! and [`local`] for `zablab status`. [`http`] and [`page`] serve the web UI of `zablab up`.
 
 pub mod client;
 mod commands;
-mod counters;
 mod environment;
 pub mod four_letter;
 pub mod http;
@@ -16,10 +15,6 @@ pub mod page;
 pub mod ports;
 mod prometheus;
 mod reporter;
-mod status;
-pub mod version;
 mod web;
 
-pub use counters::Counters;
 pub use reporter::{Reporter, SocketState};
-pub use status::{Status, StatusQuery};

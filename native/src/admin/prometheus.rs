@@ -5,11 +5,11 @@ use axum::http::StatusCode;
 use axum::http::header::CONTENT_TYPE;
 use axum::response::{IntoResponse, Response};
 
-use super::counters::SummaryValues;
 use super::metrics::{Metric, collect};
-use super::status::{Status, StatusQuery};
 use super::web::{Handler, HttpRequest};
+use crate::counters::SummaryValues;
 use crate::inbox::Inbox;
+use crate::status::{Status, StatusQuery};
 
 const TEXT_FORMAT: &str = "text/plain; version=0.0.4; charset=utf-8";
 

@@ -10,8 +10,8 @@ use zablab_core::process::Process;
 use zablab_core::trace::{Event, Role};
 use zablab_core::types::{ConnId, MonoTime, Now, Zxid};
 
-use super::counters::Counters;
-use super::status::{Details, Status, StatusQuery};
+use crate::counters::Counters;
+use crate::status::{Details, Status, StatusQuery};
 
 /// ZooKeeper's default trace mask. The mask has no effect in this server.
 const TRACE_MASK: i64 = 306;

@@ -19,7 +19,6 @@ use tracing::level_filters::LevelFilter;
 use tracing::warn;
 use zablab_core::config::BIND_RETRY_S;
 
-use crate::admin::version::VERSION_MARKER;
 use crate::admin::{client, local};
 use crate::config_file;
 use crate::data_dir::DataDir;
@@ -29,6 +28,7 @@ use crate::in_use::{self, Port};
 use crate::preflight::{self, Preflight, Purpose};
 use crate::process::Process;
 use crate::script_variables::{ScriptVariables, default_pid_file};
+use crate::version::VERSION_MARKER;
 use crate::{logging, storage};
 
 const NOT_RUNNING: &str = "Error contacting service. It is probably not running.";

@@ -15,9 +15,9 @@ use zablab_core::config::{HostPort, ServerConfig};
 use zablab_core::endpoint::Endpoint;
 
 use super::ServeArgs;
-use crate::admin::version::VERSION;
-use crate::admin::{Counters, client, local, ports};
+use crate::admin::{client, local, ports};
 use crate::config_file;
+use crate::counters::Counters;
 use crate::driver::{Driver, ExitReason};
 use crate::failure::Failure;
 use crate::in_use::{self, Port};
@@ -26,6 +26,7 @@ use crate::logging::AuditLog;
 use crate::preflight::{self, Preflight, Purpose};
 use crate::process::is_same_file;
 use crate::storage::{self, DataLock, Disk, LogThread};
+use crate::version::VERSION;
 
 /// The marker file that lets a new ensemble form with `db.autocreate=false`.
 /// `zkServer-initialize.sh` creates it in `dataDir`, while ZooKeeper looks for it in `dataLogDir`.

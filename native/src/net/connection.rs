@@ -25,7 +25,7 @@ use super::reader::{Reader, permit_expired};
 use super::stream::Prelude;
 use super::writer::{Progress, SnapshotEncoder, WriteItem, Writer};
 use super::{FLUSH_TIMEOUT, PEER_IDLE_TIMEOUT, Stream};
-use crate::admin::Counters;
+use crate::counters::Counters;
 use crate::inbox::Inbox;
 
 /// A connection owned by the core thread. Dropping it closes the connection immediately.

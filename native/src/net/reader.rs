@@ -14,7 +14,7 @@ use zablab_core::process::Input;
 use zablab_core::types::ConnId;
 
 use super::{IDENTIFY_TIMEOUT_FACTOR, READ_CHUNK_MAX, Stream};
-use crate::admin::Counters;
+use crate::counters::Counters;
 use crate::inbox::{Event, Inbox};
 
 thread_local! {

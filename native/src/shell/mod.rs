@@ -18,7 +18,6 @@ mod quota;
 mod read;
 mod reconfig;
 mod spec;
-pub mod time;
 mod watch;
 mod words;
 mod write;
@@ -39,8 +38,8 @@ use self::console::Console;
 use self::error::CliError;
 use self::output::CommandOutput;
 use self::prompt::{Prompt, ReadResult};
-use crate::admin::version::VERSION;
 use crate::net::Connector;
+use crate::version::VERSION;
 
 /// How long to wait for the initial connection before showing the prompt.
 const INITIAL_CONNECT_WAIT: Duration = Duration::from_millis(500);

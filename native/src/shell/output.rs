@@ -16,7 +16,7 @@ use zablab_core::txn::Acl;
 use zablab_core::types::{Path, Zxid};
 use zablab_core::wire::client::{ClientInfo, Stat};
 
-use super::time::format_date;
+use crate::date::format_date;
 
 /// The result of a successful command.
 #[derive(Clone, PartialEq, Eq, Debug)]

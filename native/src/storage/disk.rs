@@ -14,9 +14,8 @@ use zablab_core::storage::{FileId, FileOp, StorageDir};
 use super::compression::Compressor;
 use super::owner::{create_dirs, create_new};
 use super::{SYNC_WARN_THRESHOLD, create_like};
+use crate::version::VERSION_DIR;
 
-/// The subdirectory of `dataDir` and `dataLogDir` that holds the current file format version.
-pub const VERSION_DIR: &str = "version-2";
 /// The lock file in `dataDir` used by [`Disk::lock_files`].
 const FILES_LOCK: &str = "zablab.files.lock";
 

@@ -22,7 +22,7 @@ use zablab_core::types::{WriteSeq, Zxid};
 use super::purge::limit_replaced;
 use super::snapshot::SnapshotThread;
 use super::{Disk, DiskError, Job, open};
-use crate::admin::Counters;
+use crate::counters::Counters;
 use crate::inbox::{Event, Inbox};
 
 /// Records are written once this many bytes have accumulated, while they are still in the CPU

@@ -16,8 +16,9 @@ mod read;
 mod recovery;
 mod snapshot;
 
+pub use crate::version::VERSION_DIR;
 pub use access::create_like;
-pub use disk::{Disk, DiskError, VERSION_DIR};
+pub use disk::{Disk, DiskError};
 pub use job::Job;
 pub use lock::{DataLock, holder, holder_after_wait, is_free, lock_path};
 pub use log::LogThread;

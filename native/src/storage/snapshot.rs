@@ -14,7 +14,7 @@ use zablab_core::storage::{FileOp, snapshot_ops};
 use zablab_core::tree::Database;
 
 use super::{Disk, DiskError, Job};
-use crate::admin::Counters;
+use crate::counters::Counters;
 
 /// A snapshot is synced after every this many bytes, because a log sync may have to wait for all
 /// earlier writes to the disk.

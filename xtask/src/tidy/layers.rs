@@ -1,4 +1,4 @@
-//! Checks that the modules of the core and the simulator import only from lower layers.
+//! Checks that the modules of the core, simulator and server import only from lower layers.
 
 use std::path::Path;
 
@@ -8,7 +8,7 @@ use crate::shell::Result;
 
 /// The modules of each crate, lowest layer first. A module may import only those listed before it.
 /// A submodule is in the layer of its parent unless it is listed itself.
-const LAYERS: [(&str, &str); 2] = [
+const LAYERS: [(&str, &str); 3] = [
     (
         "core/src",
         "limits sorted prng types json policy txn quorum config wire committed_log tree conn_map \
@@ -21,6 +21,12 @@ const LAYERS: [(&str, &str); 2] = [
          sim_config trace link invariants io node world timeline formats::trace_json script \
          formats::zlab script::runner script::recording formats lab::frames fuzz check lab \
          typescript",
+    ),
+    (
+        "native/src",
+        "testing text failure version date counters descriptors process systemd event_logger \
+         status net::limiter net::tls_error net::stream inbox net storage logging config_file \
+         script_variables in_use data_dir preflight shell admin dump bench driver cli",
     ),
 ];
 

@@ -7,7 +7,7 @@ use zablab_core::types::{Path, SessionId};
 use zablab_core::view::{ClientView, ConnectionStats};
 
 use super::server;
-use crate::admin::status::{Status, group_by_key, op_abbreviation};
+use crate::status::{Status, group_by_key, op_abbreviation};
 
 /// The value of Java's `SelectionKey.OP_READ`, reported as `interest_ops`.
 const OP_READ: u8 = 1;

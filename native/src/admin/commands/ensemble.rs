@@ -4,7 +4,7 @@ use serde_json::{Value, json};
 use zablab_core::config::{HostPort, PeerRole, ServerEntry};
 use zablab_core::types::ServerId;
 
-use crate::admin::Status;
+use crate::status::Status;
 
 pub fn leader(status: &Status) -> Value {
     let (Some(ensemble), Some(leader)) = (&status.membership.ensemble, status.view.leader) else {

@@ -7,8 +7,9 @@ use serde_json::{Value, json};
 use zablab_core::storage::{FileId, StorageDir};
 use zablab_core::wire::txn::DIGEST_VERSION;
 
-use crate::admin::version::full_version;
-use crate::admin::{Status, environment, metrics};
+use crate::admin::{environment, metrics};
+use crate::status::Status;
+use crate::version::full_version;
 
 pub fn configuration(status: &Status) -> Value {
     let core = &status.config.core;

@@ -23,9 +23,9 @@ use zablab_core::txn::Id;
 use zablab_core::wire::client::AuthRequest;
 
 use super::CommandError;
-use crate::admin::status::{NOT_SERVING, Status};
 use crate::admin::web::HttpRequest;
 use crate::net::verify_client_chain;
+use crate::status::{NOT_SERVING, Status};
 
 /// The rate-limited handler for the `snapshot` command.
 #[derive(Debug)]

@@ -7,8 +7,8 @@ use zablab_core::trace::Role;
 use zablab_core::types::{SessionId, WallMs};
 use zablab_core::view::{ClientView, ConnectionStats};
 
-use crate::admin::status::{Status, group_by_key, op_abbreviation};
-use crate::shell::time::format_date;
+use crate::date::format_date;
+use crate::status::{Status, group_by_key, op_abbreviation};
 
 /// Writes the output of `cons`.
 pub fn connections(text: &mut String, status: &Status, requester: &str) -> fmt::Result {

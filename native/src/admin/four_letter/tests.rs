@@ -12,8 +12,8 @@ use zablab_core::types::{
 use zablab_core::view::{ClientView, ConnectionStats, LearnerView, ServerView, SessionView, Stats};
 
 use super::*;
-use crate::admin::counters::{Counters, Mean};
-use crate::admin::status::Details;
+use crate::counters::{Counters, Mean};
+use crate::status::Details;
 
 const ENSEMBLE: &str = "tickTime=2000\ninitLimit=10\nsyncLimit=5\ndataDir=/nowhere/data\n\
     clientPort=2182\nserver.1=a:2888:3888\nserver.2=b:2889:3889\nserver.3=c:2890:3890:observer\n";

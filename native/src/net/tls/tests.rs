@@ -21,7 +21,7 @@ use zablab_core::types::ConnId;
 use super::context::protocol_version;
 use super::reload::Watcher;
 use super::*;
-use crate::admin::Counters;
+use crate::counters::Counters;
 use crate::inbox::{Event, EventReceiver, inbox};
 use crate::net::{Connection, ConnectionContext, Stream};
 use crate::testing::TempDir;

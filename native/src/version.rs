@@ -1,4 +1,4 @@
-//! The version that the server reports.
+//! The versions of the server and of its file format.
 
 /// The compatible Apache ZooKeeper release, followed by the Zablab version.
 pub const VERSION: &str = concat!("3.9.0-zablab-", env!("CARGO_PKG_VERSION"));
@@ -6,6 +6,8 @@ pub const VERSION: &str = concat!("3.9.0-zablab-", env!("CARGO_PKG_VERSION"));
 pub const VERSION_MARKER: &str = "-zablab-";
 /// The reported build date. It is a constant so that builds are reproducible.
 const BUILD_DATE: &str = "2026-11-23 00:00 UTC";
+/// The subdirectory of `dataDir` and `dataLogDir` that holds the current file format version.
+pub const VERSION_DIR: &str = "version-2";
 
 /// Returns the version followed by the build date, which clients expect.
 pub fn full_version() -> String {

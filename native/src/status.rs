@@ -12,8 +12,8 @@ use zablab_core::types::{ConnId, Path, ServerId, SessionId, WallMs, Zxid};
 use zablab_core::view::{ClientView, ConnectionStats, LearnerView, ServerView};
 use zablab_core::wire::client::OpCode;
 
-use super::counters::{Counters, Mean};
-use crate::storage::VERSION_DIR;
+use crate::counters::{Counters, Mean};
+use crate::version::VERSION_DIR;
 
 /// The response to most commands while the server is not serving clients.
 pub const NOT_SERVING: &str = "This ZooKeeper instance is not currently serving requests";
