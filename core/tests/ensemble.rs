@@ -395,11 +395,13 @@ fn limits_packet_size_before_learner_is_synchronized() {
         closed_connections(&server.bytes(follower, request.clone())).is_empty(),
         "should wait for more"
     );
-    let stranger = server.accept(PortKind::Quorum);
-    assert_eq!(closed_connections(&server.bytes(stranger, request.clone())), [stranger]);
+    let unidentified = server.accept(PortKind::Quorum);
+    assert_eq!(closed_connections(&server.bytes(unidentified, request.clone())), [unidentified]);
     let named = server.accept(PortKind::Quorum);
-    let told = server.packet(named, PacketKind::FollowerInfo, Zxid::ZERO, learner_info(1));
-    assert!(told.iter().any(|effect| matches!(effect, Effect::Known { conn } if *conn == named)));
+    let effects = server.packet(named, PacketKind::FollowerInfo, Zxid::ZERO, learner_info(1));
+    assert!(
+        effects.iter().any(|effect| matches!(effect, Effect::Known { conn } if *conn == named))
+    );
     assert_eq!(closed_connections(&server.bytes(named, request)), [named]);
 }
 

@@ -321,8 +321,8 @@ fn deletes_empty_container_and_notifies_watchers() {
     }
     assert_eq!(server.endpoint.deadline(), Some(server.now.mono));
     let reaped = server.handle_input(Input::Tick);
-    let told = replies(&server.sync_disk(&reaped), CLIENT);
-    let (header, body) = ReplyHeader::decode(told[0].slice(4..)).expect("an event");
+    let received = replies(&server.sync_disk(&reaped), CLIENT);
+    let (header, body) = ReplyHeader::decode(received[0].slice(4..)).expect("an event");
     let event = WatcherEvent::decode(body).expect("an event");
     assert_eq!((header.xid, event.kind, &*event.path), (XID_EVENT, 4, "/"));
     assert!(server.endpoint.database().tree.get("/c").is_none());
@@ -436,9 +436,9 @@ fn set_watches_sends_missed_events_before_reply() {
             }
             false => Request::SetWatches(once),
         };
-        let told =
+        let received =
             replies(&server.bytes(CLIENT, encode_request(XID_SET_WATCHES, &request)), CLIENT);
-        let (reply, events) = told.split_last().expect("a reply");
+        let (reply, events) = received.split_last().expect("a reply");
         let ReplyHeader { xid, err, .. } = header(reply);
         assert_eq!((xid, err), (XID_SET_WATCHES, 0));
         let events = events.iter().map(|frame| {
@@ -458,8 +458,8 @@ fn set_watches_sends_missed_events_before_reply() {
         // One-time watches that fired are removed. Persistent watches remain.
         let set = SetDataRequest { path: "/a".into(), data: None, version: -1 };
         let written = server.bytes(CLIENT, encode_request(Xid(3), &Request::SetData(set)));
-        let told = replies(&server.sync_disk(&written), CLIENT);
-        assert_eq!(told.len(), if again { 2 } else { 1 });
+        let received = replies(&server.sync_disk(&written), CLIENT);
+        assert_eq!(received.len(), if again { 2 } else { 1 });
     }
 }
 

@@ -39,8 +39,8 @@ static START_TIME: LazyLock<Instant> = LazyLock::new(Instant::now);
 
 /// Returns the CPU time of this thread, which excludes other load on the machine.
 fn cpu_time() -> Duration {
-    let told = fs::read_to_string("/proc/thread-self/schedstat").ok();
-    let nanos = told.and_then(|text| text.split(' ').next()?.parse().ok());
+    let schedstat = fs::read_to_string("/proc/thread-self/schedstat").ok();
+    let nanos = schedstat.and_then(|text| text.split(' ').next()?.parse().ok());
     nanos.map_or_else(|| START_TIME.elapsed(), Duration::from_nanos)
 }
 

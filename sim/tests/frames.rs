@@ -365,9 +365,9 @@ fn lessons() -> BTreeMap<String, String> {
 }
 
 /// Returns the kind of a narration item: its message code, or the variant names in an event.
-fn kind(told: &Narration) -> String {
-    let Narration::Event(event) = told else {
-        let Narration::Beat(beat) = told else { unreachable!("expected a narration item") };
+fn kind(narration: &Narration) -> String {
+    let Narration::Event(event) = narration else {
+        let Narration::Beat(beat) = narration else { unreachable!("expected a narration item") };
         return beat.tells.clone();
     };
     let words = trace_json::encode(event);
@@ -403,9 +403,9 @@ fn narration_fixture_is_up_to_date() {
             };
             Some((number("have")?, number("need")?, number("all")?))
         };
-        for told in frames.iter().flat_map(|frame| &frame.told) {
-            kinds.entry(kind(told)).or_insert_with(|| json_of(told));
-            let Narration::Beat(beat) = told else { continue };
+        for narration in frames.iter().flat_map(|frame| &frame.told) {
+            kinds.entry(kind(narration)).or_insert_with(|| json_of(narration));
+            let Narration::Beat(beat) = narration else { continue };
             let Some((have, need, all)) = of_quorum(beat) else { continue };
             // The sentence reports either a missing quorum or a majority.
             let is_missing = ["vote.own", "votes.count", "count", "acked", "acked.self"];
@@ -455,8 +455,8 @@ fn frame_numbers_are_safe_javascript_integers() {
 
 /// Returns all narration items in order.
 fn narration_items(filmed: &RecordedRun) -> Vec<&NarrationItem> {
-    let told = filmed.frames.iter().flat_map(|frame| &frame.told);
-    let beats = told.filter_map(|told| match told {
+    let narration = filmed.frames.iter().flat_map(|frame| &frame.told);
+    let beats = narration.filter_map(|narration| match narration {
         Narration::Beat(beat) => Some(beat),
         Narration::Event(_) => None,
     });
@@ -470,12 +470,12 @@ fn manual_paxos_narrates_when_proposer_is_ready() {
         "{begin}P1: prepare \"v1\"\nrun for 1s\nP2: prepare \"v2\"\nrun for 1s\nP1: accept\n\
          run for 1s\n"
     ));
-    let told = narration_items(&filmed);
-    let told = told.iter().filter(|beat| beat.tells.starts_with("paxos"));
-    let told: Vec<_> = told.map(|beat| (&*beat.tells, beat.host.to_string())).collect();
+    let narration = narration_items(&filmed);
+    let narration = narration.iter().filter(|beat| beat.tells.starts_with("paxos"));
+    let narration: Vec<_> = narration.map(|beat| (&*beat.tells, beat.host.to_string())).collect();
     let of = |code, host: &str| (code, host.to_owned());
     assert_eq!(
-        told,
+        narration,
         [of("paxos.ready", "s11"), of("paxos.ready", "s12"), of("paxos.refused", "s11")]
     );
 }
@@ -500,15 +500,15 @@ c1: unlock /lock
 run for 1s
 ",
     );
-    let told = narration_items(&filmed);
-    let told = told
+    let narration = narration_items(&filmed);
+    let narration = narration
         .iter()
         .filter(|beat| beat.tells.starts_with("client."))
         .map(|beat| (&*beat.tells, beat.host.to_string()));
-    let told: Vec<_> = told.skip_while(|(tells, _)| *tells != "client.wants").collect();
+    let narration: Vec<_> = narration.skip_while(|(key, _)| *key != "client.wants").collect();
     let of = |code, host: &str| (code, host.to_owned());
     assert_eq!(
-        told,
+        narration,
         [
             // c1 joins the queue and is first in line.
             of("client.wants", "c1"),
@@ -568,9 +568,9 @@ fn each_snap_reason_has_distinct_narration() {
         start 2..3\nrun until leads(3) within 20s\nstart 1\nrun until serving(1) within 20s\n";
     for (script, code) in [(empty, "snap.empty"), (old, "snap.old"), (other, "snap.other")] {
         let filmed = record_run(&format!("zablab script 1\ngiven servers 3\n{script}"));
-        let told = narration_items(&filmed);
-        let told = told.iter().filter(|beat| beat.tells.starts_with("snap"));
-        assert_eq!(told.map(|beat| &*beat.tells).collect::<Vec<_>>(), [code]);
+        let narration = narration_items(&filmed);
+        let narration = narration.iter().filter(|beat| beat.tells.starts_with("snap"));
+        assert_eq!(narration.map(|beat| &*beat.tells).collect::<Vec<_>>(), [code]);
     }
 }
 

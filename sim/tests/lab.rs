@@ -336,6 +336,9 @@ fn failed_multi_is_narrated_as_failure() {
     act(&mut lab, "c1: multi { check /a version 9; set /a \"y\" }");
     let frames = run_for(&mut lab, 200).frames;
     let last = frames.iter().rev().find(|frame| !frame.noise && !frame.told.is_empty());
-    let told = serde_json::to_string(&last.expect("a reply").told).expect("JSON");
-    assert!(told.contains("client.multi.failed") && told.contains("BADVERSION"), "{told}");
+    let narration = serde_json::to_string(&last.expect("a reply").told).expect("JSON");
+    assert!(
+        narration.contains("client.multi.failed") && narration.contains("BADVERSION"),
+        "{narration}"
+    );
 }

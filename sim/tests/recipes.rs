@@ -44,13 +44,13 @@ fn play(act: impl Fn(u32) -> String, rest: &str) -> CompletedRun {
 
 /// Returns the recipe notices as (time in ms, client, notice).
 fn notices(played: &CompletedRun) -> Vec<(u64, u32, Notice)> {
-    let told = played.events.iter().filter_map(|event| match (&event.what, event.host) {
+    let reported = played.events.iter().filter_map(|event| match (&event.what, event.host) {
         (EventKind::RecipeTold { notice, .. }, Some(Host::Client(id))) => {
             Some((event.at.as_ms(), id.0, notice.clone()))
         }
         _ => None,
     });
-    told.collect()
+    reported.collect()
 }
 
 /// Returns the crash time in ms of each crashed client.
@@ -210,9 +210,9 @@ fn double_barrier_synchronizes_enter_and_leave() {
 
 /// Asserts that no item was taken twice or lost, and that no consumer waits on a non-empty queue.
 fn assert_no_lost_or_duplicate_items(played: &CompletedRun) {
-    let told = notices(played);
-    let count = |is: fn(&Notice) -> bool| told.iter().filter(|(.., notice)| is(notice)).count();
-    let taken = told.iter().filter_map(|(.., notice)| match notice {
+    let reported = notices(played);
+    let count = |is: fn(&Notice) -> bool| reported.iter().filter(|(.., notice)| is(notice)).count();
+    let taken = reported.iter().filter_map(|(.., notice)| match notice {
         Notice::Taken { text, .. } => Some(text),
         _ => None,
     });

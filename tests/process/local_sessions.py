@@ -57,7 +57,7 @@ def main(what, host, other):
                 continue
             raise AssertionError("a local session has an ephemeral znode")
         assert counts(host) == (1, 0) and zk.exists("/local/multi") is None
-        # Nobody else has it.
+        # No other server knows the session.
         moved, _ = connect(other, (session, password))
         assert moved.client_id[0] != session, "a local session moved"
         moved.stop()

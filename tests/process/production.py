@@ -106,7 +106,7 @@ def register(zk, service, address):
     path = f"{service}/{uuid.uuid4().hex}"
 
     def create():
-        # Nobody else has this name, so it is ours.
+        # The name is unique to this client, so this client created the znode.
         with suppress(NodeExistsError):
             zk.create(path, address,
                       ephemeral=True, makepath=True)

@@ -299,16 +299,16 @@ def partitions(clients):
 
 def access_lists(clients):
     owner = clients.new(auth_data=[("digest", "ann:secret")])
-    stranger = clients.new()
+    other_client = clients.new()
     owner.ensure_path("/recipes")
     private = make_digest_acl("ann", "secret", all=True)
     owner.create("/recipes/private", b"hush", acl=[private])
-    stranger.sync("/recipes")
+    other_client.sync("/recipes")
     for refused in (
-        lambda: stranger.get("/recipes/private"),
-        lambda: stranger.set("/recipes/private", b""),
-        lambda: stranger.create("/recipes/private/child"),
-        lambda: stranger.set_acls("/recipes/private", [private]),
+        lambda: other_client.get("/recipes/private"),
+        lambda: other_client.set("/recipes/private", b""),
+        lambda: other_client.create("/recipes/private/child"),
+        lambda: other_client.set_acls("/recipes/private", [private]),
     ):
         try:
             refused()
@@ -316,9 +316,9 @@ def access_lists(clients):
             continue
         raise AssertionError("a list keeps nobody out")
     assert owner.get_acls("/recipes/private")[0] == [private]
-    stranger.add_auth("digest", "ann:secret")
-    assert stranger.get("/recipes/private")[0] == b"hush"
-    with stranger.transaction() as transaction:
+    other_client.add_auth("digest", "ann:secret")
+    assert other_client.get("/recipes/private")[0] == b"hush"
+    with other_client.transaction() as transaction:
         transaction.set_data("/recipes/private", b"told")
         transaction.create("/recipes/private/child", b"")
     owner.sync("/recipes/private")

@@ -17,7 +17,7 @@ from kazoo.exceptions import (
 
 CONFIG = "/zookeeper/config"
 UNKNOWN = (ConnectionLoss, ConnectionClosedError, OperationTimeoutError, SessionExpiredError)
-# Another change is under way, or who joins is not up to date yet.
+# Another reconfiguration is in progress, or the joining server is not synced yet.
 NOT_YET = (NewConfigNoQuorumError, ReconfigInProcessError)
 PAUSE_SECONDS = 0.5
 TRIES = 60

@@ -39,10 +39,10 @@ def main(hosts):
     assert bob.get("/bobs")[0] == b"mine"
     bob.stop()
 
-    nobody = connect(hosts)
-    refused(nobody.get, "/bobs")
-    refused(nobody.set, "/bobs", b"yours")
-    nobody.stop()
+    anonymous = connect(hosts)
+    refused(anonymous.get, "/bobs")
+    refused(anonymous.set, "/bobs", b"yours")
+    anonymous.stop()
 
     boss = connect(hosts, "boss", "bosssecret")
     boss.set("/bobs", b"seen")

@@ -68,17 +68,17 @@ def word(host, folder, word):
 
 
 def bobs_own(hosts, others, folder):
-    """What only bob may read, what nobody else may, and what boss may."""
+    """Checks x509 ACLs for their owner, a plaintext client and the superuser."""
     bob = connect(hosts, folder, "bob")
     bob.create("/bobs", LARGE, acl=[make_acl("x509", BOB, all=True)])
     assert bob.get("/bobs")[0] == LARGE
     bob.create("/mine", b"", acl=[make_acl("auth", "", all=True)])
     acls, _ = bob.get_acls("/mine")
     assert [(acl.id.scheme, acl.id.id) for acl in acls] == [("x509", BOB)], acls
-    nobody = connect_plain(others)
-    no_auth(nobody.get, "/bobs")
-    no_auth(nobody.set, "/mine", b"yours")
-    nobody.stop()
+    plain_client = connect_plain(others)
+    no_auth(plain_client.get, "/bobs")
+    no_auth(plain_client.set, "/mine", b"yours")
+    plain_client.stop()
     boss = connect(hosts, folder, "boss")
     boss.set("/bobs", b"seen")
     boss.stop()
@@ -88,11 +88,11 @@ def bobs_own(hosts, others, folder):
     bob.stop()
 
 
-def unified(hosts, folder, stranger):
+def unified(hosts, folder, untrusted):
     bobs_own(hosts, hosts, folder)
     for host in hosts.split(","):
         assert b"\nMode: " in word(host, folder, b"srvr")
-    not_let_in(client_of(hosts, folder, "bob", stranger))
+    not_let_in(client_of(hosts, folder, "bob", untrusted))
     not_let_in(client_of(hosts, folder))
 
 

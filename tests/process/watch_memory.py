@@ -46,8 +46,8 @@ class Client:
             requests.append(frame(body))
         self.socket.sendall(b"".join(requests))
         for xid, reply in enumerate(self.receive(len(requests)), start=1):
-            told, _, error = struct.unpack(">iqi", reply)
-            assert (told, error) == (xid, NO_NODE), (told, error)
+            reply_xid, _, error = struct.unpack(">iqi", reply)
+            assert (reply_xid, error) == (xid, NO_NODE), (reply_xid, error)
 
     def receive(self, frames):
         received, buffer = [], b""

@@ -1,4 +1,4 @@
-"""Writes numbers, twenty under way at a time, whatever becomes of servers: write_numbers.py HOSTS COUNT
+"""Writes numbers, twenty in flight at a time, despite server failures: write_numbers.py HOSTS COUNT
 
 Prints `ack N` as soon as number N is acknowledged. A number whose fate is unknown is written again.
 """

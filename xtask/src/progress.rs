@@ -7,7 +7,7 @@ use std::time::{Duration, Instant};
 
 use crate::shell::{Result, run_merged};
 
-/// How often the terminal is told which steps are still running.
+/// The interval between reports of the steps that are still running.
 const HEARTBEAT: Duration = Duration::from_secs(10);
 /// The first words of cargo's status lines, which are summarized instead of printed.
 const CARGO_STATUS: [&str; 6] =

@@ -82,8 +82,8 @@ fn a_packet_of_an_unknown_type_is_skipped_after_the_handshake() {
         assert!(report.ends_with("a packet of type 99 with zxid 0x100000001; ignored"));
     }
     let (mut server, _) = Server::established();
-    let stranger = server.accept(PortKind::Quorum);
-    assert_eq!(closed_connections(&server.bytes(stranger, unknown)), [stranger]);
+    let unidentified = server.accept(PortKind::Quorum);
+    assert_eq!(closed_connections(&server.bytes(unidentified, unknown)), [unidentified]);
 }
 
 #[test]

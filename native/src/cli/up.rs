@@ -110,7 +110,7 @@ struct Servers {
 struct Process {
     member: Member,
     pid: u32,
-    /// Closing this pipe tells the process to exit.
+    /// The process exits when this pipe is closed.
     stdin: ChildStdin,
     /// Whether the server has announced its ports. Until then, another process may answer on them.
     listens: Arc<AtomicBool>,
@@ -199,7 +199,7 @@ impl Servers {
         members.iter().zip(pids).map(link).collect()
     }
 
-    /// Tells all servers to exit, and kills those that are still running after the timeout.
+    /// Asks all servers to exit, and kills those that are still running after the timeout.
     async fn stop(self) {
         let mut watchers = Vec::new();
         for process in self.processes {

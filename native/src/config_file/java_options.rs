@@ -143,7 +143,7 @@ fn mark_differences(mut options: Vec<JavaOption>, literal: &[JavaOption]) -> Vec
 /// The variable state of a simulated shell.
 #[derive(Clone, Debug, Default)]
 struct Shell {
-    /// The variables that go on Java's command line.
+    /// The variables that are passed on Java's command line.
     flags: &'static [&'static str],
     /// Whether to skip the assignments that a real shell may discard or not reach.
     is_literal: bool,

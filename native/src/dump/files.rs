@@ -111,7 +111,7 @@ pub fn file(
 ) -> Result<(), Failure> {
     match kind {
         FileKind::Log => match dump_log(disk, file, print_contents, output)?.incomplete {
-            // Without the rest of the directory, there is no way to tell that this is harmless.
+            // Without the rest of the directory, this cannot be shown to be harmless.
             Some((offset, why)) => output.report_corruption(&file.name, Some(offset), &why),
             None => Ok(()),
         },

@@ -1,7 +1,7 @@
 //! Sets up logging and bounds its disk usage: [`flood`] limits the lines per call site, and
 //! [`file`] limits the file size.
 //!
-//! For the log lines of core events, see [`crate::journal`].
+//! For the log lines of core events, see [`crate::event_logger`].
 
 mod audit;
 mod file;

@@ -52,8 +52,8 @@ impl Console {
     }
 
     /// Enables or disables printing of watch events.
-    pub fn set_prints_watches(&self, tells: bool) {
-        self.prints_watches.store(tells, Ordering::Relaxed);
+    pub fn set_prints_watches(&self, enabled: bool) {
+        self.prints_watches.store(enabled, Ordering::Relaxed);
     }
 
     /// Prints the result of a command.

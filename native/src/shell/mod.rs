@@ -298,8 +298,8 @@ impl Shell {
                 let is = if self.screen.prints_watches() { "on" } else { "off" };
                 Ok(CommandOutput::Text("printwatches", format!("printwatches is {is}")))
             }
-            Builtin::PrintWatches(Some(tells)) => {
-                self.screen.set_prints_watches(*tells);
+            Builtin::PrintWatches(Some(enabled)) => {
+                self.screen.set_prints_watches(*enabled);
                 Ok(CommandOutput::Done)
             }
             Builtin::Close => {

@@ -49,11 +49,13 @@ impl<R: Read> SnappyReader<R> {
             return if ends { Ok(false) } else { Err(ErrorKind::UnexpectedEof.into()) };
         };
         let length = check_block_len(u32::from_be_bytes(*length) as usize)?;
-        let mut packed = vec![0; length];
-        self.file.read_exact(&mut packed)?;
-        let unpacked = snap::raw::decompress_len(&packed).map_err(io::Error::from)?;
-        self.block.resize(check_block_len(unpacked)?, 0);
-        snap::raw::Decoder::new().decompress(&packed, &mut self.block).map_err(io::Error::from)?;
+        let mut compressed = vec![0; length];
+        self.file.read_exact(&mut compressed)?;
+        let block_len = snap::raw::decompress_len(&compressed).map_err(io::Error::from)?;
+        self.block.resize(check_block_len(block_len)?, 0);
+        snap::raw::Decoder::new()
+            .decompress(&compressed, &mut self.block)
+            .map_err(io::Error::from)?;
         self.position = 0;
         Ok(true)
     }
@@ -145,10 +147,10 @@ impl Compressor {
 }
 
 fn write_block(file: &mut BufWriter<File>, block: &mut Vec<u8>) -> io::Result<()> {
-    let packed = snap::raw::Encoder::new().compress_vec(block).map_err(io::Error::from)?;
-    let length = u32::try_from(packed.len()).expect("a compressed block fits in u32");
+    let compressed = snap::raw::Encoder::new().compress_vec(block).map_err(io::Error::from)?;
+    let length = u32::try_from(compressed.len()).expect("a compressed block fits in u32");
     file.write_all(&length.to_be_bytes())?;
-    file.write_all(&packed)?;
+    file.write_all(&compressed)?;
     block.clear();
     Ok(())
 }
@@ -161,7 +163,7 @@ mod tests {
     #[test]
     fn round_trips_and_detects_truncation() {
         let dir = TempDir::new();
-        let path = dir.path().join("packed");
+        let path = dir.path().join("compressed");
         let bytes: Vec<u8> = (0..100_000_u32).flat_map(|n| (n / 7).to_be_bytes()).collect();
         for packing in [Compression::Gzip, Compression::Snappy] {
             let file = File::create(&path).expect("create failed");
@@ -175,9 +177,9 @@ mod tests {
                 Ok::<_, io::Error>(back)
             };
             assert!(read().expect("decompression failed") == bytes);
-            let packed = std::fs::read(&path).expect("read failed");
-            assert!(packed.len() < bytes.len() / 2);
-            std::fs::write(&path, &packed[..packed.len() - 5]).expect("write failed");
+            let compressed = std::fs::read(&path).expect("read failed");
+            assert!(compressed.len() < bytes.len() / 2);
+            std::fs::write(&path, &compressed[..compressed.len() - 5]).expect("write failed");
             read().expect_err("the end is missing");
         }
     }

@@ -120,9 +120,15 @@ mod tests {
             election_epoch: ElectionEpoch(1),
             peer_epoch: Epoch(epoch),
         };
-        let nobody = Vote::without_candidate(ElectionEpoch(1));
-        let rising =
-            [nobody, vote(4, 9, 9), vote(1, 1, 3), vote(3, 1, 3), vote(2, 1, 9), vote(1, 2, 1)];
+        let no_candidate = Vote::without_candidate(ElectionEpoch(1));
+        let rising = [
+            no_candidate,
+            vote(4, 9, 9),
+            vote(1, 1, 3),
+            vote(3, 1, 3),
+            vote(2, 1, 9),
+            vote(1, 2, 1),
+        ];
         for (i, a) in rising.iter().enumerate() {
             for (j, b) in rising.iter().enumerate() {
                 assert_eq!(is_better_vote(&quorums, a, b), i > j, "{a:?} against {b:?}");

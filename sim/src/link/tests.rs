@@ -64,8 +64,8 @@ impl TestNetwork {
 
     fn expect_down(&mut self, host: Host) {
         let arrival = self.next();
-        let Some(Arrival::Down { host: told, .. }) = arrival else { panic!("{arrival:?}") };
-        assert_eq!(told, host);
+        let Some(Arrival::Down { host: reported, .. }) = arrival else { panic!("{arrival:?}") };
+        assert_eq!(reported, host);
     }
 }
 
@@ -225,13 +225,13 @@ fn losing_or_holding_datagram_affects_no_other() {
 #[test]
 fn one_way_partition_drops_new_and_in_flight_datagrams() {
     let mut bench = TestNetwork::new();
-    let (lane, under_way) = send_datagram(&mut bench, "under way");
+    let (lane, in_flight) = send_datagram(&mut bench, "under way");
     bench.net.send_datagram(bench.now, B, A, Bytes::from_static(b"back"));
     let back = bench.net.take_sent_datagrams()[0].lane;
     assert_eq!((back.link, back.to), (lane.link, lane.to.other()));
     bench.inject(Fault::CutOneWay { from: A, to: B });
     let (_, late) = send_datagram(&mut bench, "sent while cut");
-    assert_eq!(bench.net.take_lost(), [(lane, under_way), (lane, late)]);
+    assert_eq!(bench.net.take_lost(), [(lane, in_flight), (lane, late)]);
     bench.net.send_datagram(bench.now, A, B, Bytes::from_static(b"unheard"));
     assert_eq!(bench.net.take_sent_datagrams()[0].lost.as_deref(), Some(&b"unheard"[..]));
     assert_eq!(drain(&mut bench), ["back"]);

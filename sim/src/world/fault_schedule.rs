@@ -125,12 +125,12 @@ impl World {
     }
 
     fn queue_next_fault(&mut self) {
-        let nobody = Host::Server(ServerId(-1));
+        let no_host = Host::Server(ServerId(-1));
         let entry = self.fault_schedule.faults.first().map(|planned| QueueEntry {
             due: planned.due,
             rank: Priority::Timer,
-            from: nobody,
-            to: nobody,
+            from: no_host,
+            to: no_host,
             what: ScheduledStep::Planned,
         });
         self.event_queue.replace(&mut self.fault_schedule.entry, entry);

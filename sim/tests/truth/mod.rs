@@ -28,8 +28,8 @@ impl NarrationChecker {
             self.clients.retain(|known| known.host != client.host);
             self.clients.push(client.clone());
         }
-        for told in &frame.told {
-            let Narration::Beat(beat) = told else { continue };
+        for narration in &frame.told {
+            let Narration::Beat(beat) = narration else { continue };
             let Some(is_true) = self.is_true(beat) else { continue };
             self.compared += 1;
             if !is_true {
@@ -42,7 +42,7 @@ impl NarrationChecker {
     /// Returns whether `beat` matches the state, or `None` if it cannot be checked or its server is
     /// down.
     fn is_true(&self, beat: &NarrationItem) -> Option<bool> {
-        let tells = beat.tells.as_str();
+        let code = beat.tells.as_str();
         let sid = match beat.host {
             Host::Server(sid) => sid,
             Host::Client(_) => return self.check_client_item(beat),
@@ -52,7 +52,7 @@ impl NarrationChecker {
             let role = matches!(up.role, Role::Following | Role::Observing);
             Some(role && up.leader == Some(server(beat, "leader")?))
         };
-        match tells {
+        match code {
             "elected.self" | "elected.self.known" | "epoch.proposed" | "proposed" => {
                 Some(up.role == Role::Leading)
             }
@@ -67,7 +67,7 @@ impl NarrationChecker {
                 up.role == Role::Leading
                     && self.count_persisted(zxid(beat)?) >= number(beat, "have")?,
             ),
-            _ if tells.starts_with("vote.adopted") => {
+            _ if code.starts_with("vote.adopted") => {
                 Some(up.vote.map(|vote| vote.leader) == Some(server(beat, "leader")?))
             }
             _ => None,

@@ -95,7 +95,7 @@ fn detects_lost_write_and_removes_only_own_znodes() {
     finish(interrupt, "", STARTUP_TIMEOUT);
     assert_eq!(wait_for_report(bench, 130)["interrupted"], true);
 
-    let nobody = format!("127.0.0.1:{}", free_ports(1));
+    let closed_port = format!("127.0.0.1:{}", free_ports(1));
     for (hosts, words, code, said) in [
         (&app, "set --size 2000000", 1, hosts.as_str()),
         (&app, "failover --size 2000000", 1, hosts.as_str()),
@@ -104,7 +104,7 @@ fn detects_lost_write_and_removes_only_own_znodes() {
         (&format!("{app}/none"), "get", 1, "in /app/none: Create failed: NoNode"),
         (&app, "get --duration nan", 2, "expected a number of seconds"),
         (&app, "get --pids 0", 2, "no running process 0"),
-        (&nobody, "get", 3, "refused"),
+        (&closed_port, "get", 3, "refused"),
     ] {
         let output = wait_for_report(start(hosts, words, &[]), code).to_string();
         assert!(output.contains(said), "{words}: {output}");

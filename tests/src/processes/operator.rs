@@ -104,8 +104,8 @@ fn dump_shows_history_and_repairs_corrupt_directory() {
     server.expect("start", 1);
     let copy = copies.path().join("copy");
     let target = copy.to_str().expect("UTF-8 path");
-    let (code, told) = run("dump", &[&data], &["--repair-to", target]);
-    assert_eq!((code, told.contains("were left out")), (Some(1), true), "{told}");
+    let (code, output) = run("dump", &[&data], &["--repair-to", target]);
+    assert_eq!((code, output.contains("were left out")), (Some(1), true), "{output}");
     assert_eq!(fs::read(&log).expect("file exists"), bytes, "original log changed");
     let text = fs::read_to_string(server.config()).expect("file exists");
     let text = text.replace(data.to_str().expect("UTF-8 path"), target);

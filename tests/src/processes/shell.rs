@@ -189,8 +189,8 @@ fn single_command_sets_exit_code() {
     assert_eq!(code(&hosts, &["get", "/a"]).0, 1);
     assert_eq!(code(&hosts, &["get"]).0, 2);
     assert_eq!(code("no host", &["ls", "/"]).0, 2);
-    let nobody = format!("127.0.0.1:{}", free_ports(1));
-    assert_eq!(code(&nobody, &["ls", "/"]), (3, String::new()));
+    let closed_port = format!("127.0.0.1:{}", free_ports(1));
+    assert_eq!(code(&closed_port, &["ls", "/"]), (3, String::new()));
 
     let mut client = Client::start(&hosts);
     client.expect("get /a", &["NONODE"]);

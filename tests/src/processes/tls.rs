@@ -21,7 +21,7 @@ pub fn issue_test_certificates() -> Certificates {
 /// Covers a certificate in one or two files, no certificate, and an untrusted server.
 #[test]
 fn cli_connects_over_tls() {
-    let (certificates, stranger) = (issue_test_certificates(), Certificates::new());
+    let (certificates, untrusted) = (issue_test_certificates(), Certificates::new());
     let secure = free_ports(1);
     let lines = certificates.server_lines() + &format!("secureClientPort={secure}\n");
     let ensemble = Ensemble::configured(1, &lines);
@@ -46,7 +46,7 @@ fn cli_connects_over_tls() {
     assert!(said.contains("x509: CN=boss,O=Zablab"), "{said}");
     let (code, said) = ask(&certificates, &[], &["ls", "/"]);
     assert_eq!(code, Some(3), "a certificate should be required: {said}");
-    let (code, said) = ask(&stranger, &bob, &["ls", "/"]);
+    let (code, said) = ask(&untrusted, &bob, &["ls", "/"]);
     assert_eq!(code, Some(3), "{said}");
     // The other root CA has the same name but a different key.
     assert!(said.contains("invalid peer certificate: bad signature"), "{said}");

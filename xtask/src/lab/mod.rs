@@ -51,7 +51,7 @@ pub fn up(arguments: &[String]) -> Result {
             println!("the lab is ready at {}; building the server", server.url());
             page
         }
-        // The servers do not need the lab. `zablab up` goes on showing the error.
+        // The servers do not need the lab. `zablab up` continues to show the error.
         None => status::write(&progress, &root().join("target/lab/failed"))?,
     };
     let executable = binary::user_build("zablab").map_err(|error| {

@@ -198,12 +198,12 @@ fn probe_client(
 
 #[tokio::test]
 async fn accepts_only_trusted_clients() {
-    let (authority, stranger) = (Authority::new(), Authority::new());
+    let (authority, untrusted) = (Authority::new(), Authority::new());
     let need = authority.server();
     let want = TlsContext { client_auth: ClientAuth::Want, ..need.clone() };
     let none = TlsContext { client_auth: ClientAuth::None, ..need.clone() };
     let address = TlsContext { checks_clients: true, ..need.clone() };
-    let foreign = stranger.identity("bob", "127.0.0.1");
+    let foreign = untrusted.identity("bob", "127.0.0.1");
     let here = authority.identity("bob", "127.0.0.1");
     let elsewhere = authority.identity("bob", "10.0.0.1");
     let bob = Some("CN=bob,O=Zablab\\, Inc.");

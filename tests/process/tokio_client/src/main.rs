@@ -87,7 +87,7 @@ async fn znodes(client: &Client) {
     assert_eq!(client.delete("/a/n-0000000000", Some(3)).await, Err(Error::BadVersion));
     assert_eq!(client.delete("/a/n-0000000000", Some(0)).await, Ok(()));
     assert_eq!(client.sync("/a").await, Ok(()));
-    let (config, _) = client.get_config().await.expect("everybody may read it");
+    let (config, _) = client.get_config().await.expect("the config is world-readable");
     assert!(String::from_utf8_lossy(&config).contains("server.3="), "{config:?}");
 }
 
@@ -129,16 +129,16 @@ async fn transactions(client: &Client) {
 /// What only bob may see; he comes back as himself after the leader is gone.
 async fn access(client: &Client, hosts: &str) {
     client.auth("digest", b"bob:secret").await.expect("any password is one");
-    let users = client.list_auth_users().await.expect("it is told");
+    let users = client.list_auth_users().await.expect("the request succeeds");
     assert!(users.contains(&AuthUser::new("digest", "bob")), "{users:?}");
     let own = CreateMode::Persistent.with_acls(Acls::creator_all());
     client.create("/own", b"bob's", &own).await.expect("it is new");
     let (acl, _) = client.get_acl("/own").await.expect("he may");
     assert_eq!((acl.len(), acl[0].scheme()), (1, "digest"));
-    let stranger = connect(hosts).await;
-    assert_eq!(stranger.sync("/app/own").await, Ok(()));
-    assert_eq!(stranger.get_data("/app/own").await, Err(Error::NoAuth));
-    assert_eq!(stranger.set_acl("/app/own", &Acls::anyone_all(), None).await, Err(Error::NoAuth));
+    let anonymous = connect(hosts).await;
+    assert_eq!(anonymous.sync("/app/own").await, Ok(()));
+    assert_eq!(anonymous.get_data("/app/own").await, Err(Error::NoAuth));
+    assert_eq!(anonymous.set_acl("/app/own", &Acls::anyone_all(), None).await, Err(Error::NoAuth));
 }
 
 /// Its recipe, which Curator's clients understand as well.
@@ -146,7 +146,7 @@ async fn lock(client: &Client, hosts: &str) {
     let other = connect(hosts).await.chroot("/app").expect("it is a path");
     client.create("/locks", b"", &OPEN).await.expect("it is new");
     let prefix = || LockPrefix::new_curator("/locks", "lock-").expect("it is a path");
-    let held = client.lock(prefix(), b"", Acls::anyone_all()).await.expect("nobody has it");
+    let held = client.lock(prefix(), b"", Acls::anyone_all()).await.expect("the lock is free");
     held.create("/held", b"", &OPEN).await.expect("it is still held");
     let mut waiting = std::pin::pin!(other.lock(prefix(), b"", Acls::anyone_all()));
     let early = timeout(Duration::from_millis(300), &mut waiting).await;
@@ -158,7 +158,7 @@ async fn lock(client: &Client, hosts: &str) {
 async fn watches(client: &Client) {
     let (_, _, data) = client.get_and_watch_data("/a").await.expect("it is there");
     let (_, _, children) = client.get_and_watch_children("/a").await.expect("it is there");
-    let (_, exists) = client.check_and_watch_stat("/a/b").await.expect("it is told");
+    let (_, exists) = client.check_and_watch_stat("/a/b").await.expect("the request succeeds");
     let mut tree = client.watch("/a", AddWatchMode::PersistentRecursive).await.expect("it may");
     client.create("/a/b", b"", &OPEN).await.expect("it is new");
     client.set_data("/a", b"three", None).await.expect("it is there");
@@ -177,7 +177,7 @@ async fn watches(client: &Client) {
     drop(tree);
 }
 
-/// `kill -9` of the leader: the session, who it is and its watches go on at another server.
+/// `kill -9` of the leader: the session, its identity and its watches move to another server.
 async fn change_of_leaders(client: &Client, hosts: &str) {
     let (_, _, once) = client.get_and_watch_data("/a").await.expect("it is there");
     let mut tree = client.watch("/", AddWatchMode::PersistentRecursive).await.expect("it may");
@@ -185,7 +185,7 @@ async fn change_of_leaders(client: &Client, hosts: &str) {
     assert_eq!(state.state(), SessionState::SyncConnected);
     println!("kill the leader");
     let mut line = String::new();
-    BufReader::new(tokio::io::stdin()).read_line(&mut line).await.expect("somebody answers");
+    BufReader::new(tokio::io::stdin()).read_line(&mut line).await.expect("stdin is readable");
     assert_eq!(line, "killed\n");
     for expected in [SessionState::Disconnected, SessionState::SyncConnected] {
         assert_eq!(soon("a session event", tree.changed()).await.session_state, expected);
@@ -202,6 +202,7 @@ async fn change_of_leaders(client: &Client, hosts: &str) {
     );
     // Its persistent watches it does not set again: `resend_watches` of 0.11.2 says how many kinds
     // there are to set by the greater of a number and itself.
-    let mine = other.check_stat("/mine").await.expect("it is told").expect("its session lives");
+    let mine =
+        other.check_stat("/mine").await.expect("the request succeeds").expect("its session lives");
     assert_eq!(mine.ephemeral_owner, client.session_id().0);
 }

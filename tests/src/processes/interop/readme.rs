@@ -22,7 +22,7 @@ const SAMPLE: [(&str, &str); 3] = [("2181", "4101"), ("2182", "4102"), ("2183", 
 /// The README's placeholder for a configuration of the reader's own.
 const OWN_CONFIG: &str = "path/to/zoo.cfg";
 
-/// A command or code block that the README tells the reader to run.
+/// A command or code block in the README that the reader is meant to run.
 #[derive(PartialEq, Debug)]
 enum Step {
     /// A line that starts with `$`, and the lines typed into that command.

@@ -16,12 +16,12 @@ const SUPER: &str = "X509AuthenticationProvider.superUser=CN=boss,O=Zablab\n";
 #[test]
 fn kazoo_authenticates_with_certificate() {
     let certificates = issue_test_certificates();
-    let (stranger, folder) = (Certificates::new(), certificates.path().display().to_string());
-    stranger.add("bob");
+    let (untrusted, folder) = (Certificates::new(), certificates.path().display().to_string());
+    untrusted.add("bob");
     let lines = certificates.server_lines() + "client.portUnification=true\n" + SUPER;
     let ensemble = Ensemble::configured(3, &lines);
-    let stranger = stranger.path().display().to_string();
-    kazoo("tls.py", &["unified", &ensemble.all_hosts(), &folder, &stranger], TIMEOUT);
+    let untrusted = untrusted.path().display().to_string();
+    kazoo("tls.py", &["unified", &ensemble.all_hosts(), &folder, &untrusted], TIMEOUT);
     let plain = four_letter(ensemble.port(1), "srvr").expect("plain text is served as well");
     assert!(plain.contains("\nMode: "), "{plain}");
 }

@@ -75,8 +75,8 @@ fn snapshot_requires_root_acl_and_is_restorable() {
         let header = format!("Authorization:{auth}");
         curl(&url(port, "snapshot"), &["-H", &header, "-o", &file, "-D", "-"])
     };
-    let strangers = ["", "digest", "x509", "super", "ip", "digest root:wrong"];
-    assert_eq!(strangers.map(|auth| download(auth).0), [401, 401, 401, 401, 403, 403]);
+    let rejected_auth = ["", "digest", "x509", "super", "ip", "digest root:wrong"];
+    assert_eq!(rejected_auth.map(|auth| download(auth).0), [401, 401, 401, 401, 403, 403]);
     let (status, head) = download("digest root:secret");
     assert_eq!(status, 200);
     let zxid = head.lines().find_map(|line| line.strip_prefix("last_zxid: 0x")).expect(&head);

@@ -51,10 +51,14 @@ impl Pair {
         let ask = ClientMessage::Request(request);
         let asks = [(ask.xid(self.xid), ask)];
         let ends = matches!(asks[0].1, ClientMessage::Request(Request::CloseSession));
-        let told = self.talks.each_mut().map(|talk| talk.round(client, &asks, ends));
-        let told = told.map(|told| told.into_iter().map(normalize_events).collect::<Vec<_>>());
-        assert_eq!(told[OURS], told[THEIRS], "Zablab (left) and ZooKeeper differ after {asks:?}");
-        let mine = told[OURS][client].iter();
+        let received = self.talks.each_mut().map(|talk| talk.round(client, &asks, ends));
+        let received =
+            received.map(|received| received.into_iter().map(normalize_events).collect::<Vec<_>>());
+        assert_eq!(
+            received[OURS], received[THEIRS],
+            "Zablab (left) and ZooKeeper differ after {asks:?}"
+        );
+        let mine = received[OURS][client].iter();
         let xid = asks[0].0.0;
         let mut replies = mine.filter_map(|item| match item {
             ServerMessage::Reply { xid: of, result, .. } if *of == xid => Some(result.clone()),
@@ -107,19 +111,19 @@ impl Pair {
     ) -> Vec<ServerMessage> {
         const PAUSE_MS: u64 = 50;
         const PAUSES: u32 = 200;
-        let told = self.talks.each_mut().map(|talk| {
-            let mut told = talk.round(0, asks, false).swap_remove(client);
+        let received = self.talks.each_mut().map(|talk| {
+            let mut received = talk.round(0, asks, false).swap_remove(client);
             for _ in 0..PAUSES {
-                talk.ping_and_drain(client, &mut told);
-                if told.iter().any(|item| matches!(item, ServerMessage::Event { .. })) {
+                talk.ping_and_drain(client, &mut received);
+                if received.iter().any(|item| matches!(item, ServerMessage::Event { .. })) {
                     break;
                 }
                 talk.server.advance_time(PAUSE_MS);
             }
-            told.retain(|item| matches!(item, ServerMessage::Event { .. }));
-            normalize_events(told)
+            received.retain(|item| matches!(item, ServerMessage::Event { .. }));
+            normalize_events(received)
         });
-        let [ours, theirs] = told;
+        let [ours, theirs] = received;
         assert_eq!(ours, theirs, "Zablab (left) and ZooKeeper differ");
         assert!(!ours.is_empty(), "no watch event arrived");
         ours
@@ -130,11 +134,11 @@ impl Pair {
         self.talks[OURS].server.advance_time(ms);
         for talk in &mut self.talks {
             for client in 0..self.clients {
-                let mut told = Vec::new();
-                talk.ping_and_drain(client, &mut told);
+                let mut received = Vec::new();
+                talk.ping_and_drain(client, &mut received);
                 assert!(
-                    !told.iter().any(|item| matches!(item, ServerMessage::Event { .. })),
-                    "{told:?}"
+                    !received.iter().any(|item| matches!(item, ServerMessage::Event { .. })),
+                    "{received:?}"
                 );
             }
         }
@@ -154,18 +158,18 @@ pub fn create_request(path: Path, mode: CreateMode, data: &str) -> CreateRequest
 
 /// Clears the zxids of watch events and sorts them, because a session's ephemerals are deleted in
 /// unspecified order.
-fn normalize_events(mut told: Vec<ServerMessage>) -> Vec<ServerMessage> {
-    for item in &mut told {
+fn normalize_events(mut received: Vec<ServerMessage>) -> Vec<ServerMessage> {
+    for item in &mut received {
         match item {
             ServerMessage::Event { zxid, .. } => *zxid = -1,
             ServerMessage::Reply { .. } | ServerMessage::Session(..) | ServerMessage::Closed => {}
         }
     }
-    told.sort_by_key(|item| match item {
+    received.sort_by_key(|item| match item {
         ServerMessage::Event { path, kind, .. } => (0, path.clone(), *kind),
         ServerMessage::Reply { .. } | ServerMessage::Session(..) | ServerMessage::Closed => {
             (1, String::new(), 0)
         }
     });
-    told
+    received
 }

@@ -70,11 +70,11 @@ fn container_and_ttl_cleanup_matches_zookeeper() {
     }
 }
 
-fn deleted(told: &[ServerMessage]) -> Vec<&str> {
+fn deleted(messages: &[ServerMessage]) -> Vec<&str> {
     let gone = EventType::NodeDeleted.to_wire();
     let path = |item| match item {
         &ServerMessage::Event { kind, ref path, .. } if kind == gone => Some(path.as_str()),
         _ => None,
     };
-    told.iter().filter_map(path).collect()
+    messages.iter().filter_map(path).collect()
 }

@@ -205,11 +205,12 @@ impl Ensembles {
 
     /// Sends `request` to both ensembles. Returns `None` if both close the connection.
     fn request_both(&mut self, client: usize, request: &Request) -> Option<ReplyWithEvents> {
-        let told = [OURS, THEIRS].map(|at| {
-            let told = self.clusters[at].send_request(client, &self.expand_ports(at, request))?;
-            Some(self.normalize_reply(at, told))
+        let response = [OURS, THEIRS].map(|at| {
+            let response =
+                self.clusters[at].send_request(client, &self.expand_ports(at, request))?;
+            Some(self.normalize_reply(at, response))
         });
-        let [ours, mut theirs] = told;
+        let [ours, mut theirs] = response;
         if let Some(theirs) = &mut theirs {
             let is_again = |event: &ServerMessage| {
                 let expected = Expected { item: event.clone(), withheld: false, ask: None };
@@ -235,14 +236,14 @@ impl Ensembles {
 
     /// Normalizes ports and epochs and clears `mtime`, which ZooKeeper takes from the local clock
     /// until the transaction is applied.
-    fn normalize_reply(&mut self, at: usize, mut told: ReplyWithEvents) -> ReplyWithEvents {
+    fn normalize_reply(&mut self, at: usize, mut response: ReplyWithEvents) -> ReplyWithEvents {
         let Ensembles { clusters, epochs, versions, .. } = self;
         let mut name = |zxid: Zxid| {
             let (epoch, counter) = epochs[at].name(zxid.to_wire());
             Zxid::from_wire((epoch as i64) << 32 | counter)
         };
-        told.reply.0 = name(told.reply.0);
-        if let Ok(Response::Data { data: Some(data), stat }) = &mut told.reply.1 {
+        response.reply.0 = name(response.reply.0);
+        if let Ok(Response::Data { data: Some(data), stat }) = &mut response.reply.1 {
             let text = String::from_utf8(data.to_vec()).expect("valid UTF-8");
             let (members, version) = text.rsplit_once("version=").expect("config has a version");
             let version = i64::from_str_radix(version, 16).expect("valid number");
@@ -258,7 +259,7 @@ impl Ensembles {
             *data = format!("{}\nversion={version}", lines.join("\n")).into();
             (stat.mzxid, stat.mtime) = (version, WallMs(0));
         }
-        told
+        response
     }
 
     /// Sets a persistent watch on the config znode and reads the current config.
@@ -273,8 +274,10 @@ impl Ensembles {
     fn compare_configs(&mut self) {
         self.request_both(WATCHER, &Request::Ping).expect("a reply");
         let read = Request::GetData { path: CONFIG.into(), watch: true };
-        let told = self.request_both(SUPER, &read).expect("a reply");
-        let Ok(Response::Data { data: Some(data), .. }) = &told.reply.1 else { panic!("{told:?}") };
+        let response = self.request_both(SUPER, &read).expect("a reply");
+        let Ok(Response::Data { data: Some(data), .. }) = &response.reply.1 else {
+            panic!("{response:?}")
+        };
         let text = String::from_utf8(data.to_vec()).expect("valid UTF-8");
         let servers = text.lines().filter_map(|line| line.strip_prefix("server.")?.split_once('='));
         let parsed = servers
@@ -311,8 +314,8 @@ impl Ensembles {
             };
             let request = Request::Reconfig(ReconfigRequest { from_config, ..request.clone() });
             let request = self.expand_ports(at, &request);
-            let told = self.clusters[at].send_request(client, &request).expect("a reply");
-            self.normalize_reply(at, told)
+            let response = self.clusters[at].send_request(client, &request).expect("a reply");
+            self.normalize_reply(at, response)
         })
     }
 
@@ -404,15 +407,15 @@ impl Ensembles {
     /// Switches to hierarchical quorums, which reject incremental changes, and back again.
     fn change_to_groups(&mut self) {
         let servers = RUNNING.map(|id| format!("server.{}", member(id, ""))).join("\n");
-        let anew = |more: &str| ReconfigRequest {
+        let replace_members = |more: &str| ReconfigRequest {
             new_members: Some(format!("{servers}\n{more}")),
             ..joining("")
         };
         let groups = "group.1=1:2\ngroup.2=3\nweight.1=2";
-        self.change(&anew(groups), BaseVersion::Any).expect("reconfig succeeds");
+        self.change(&replace_members(groups), BaseVersion::Any).expect("reconfig succeeds");
         let one = self.change(&joining(&format!("server.{}", member(4, ""))), BaseVersion::Any);
         assert_eq!(one, Err(ErrorCode::BadArguments.to_wire()));
-        self.change(&anew(""), BaseVersion::Any).expect("reconfig succeeds");
+        self.change(&replace_members(""), BaseVersion::Any).expect("reconfig succeeds");
         // A former observer does not count toward a quorum until it is a follower.
         for cluster in &self.clusters {
             for follower in RUNNING.into_iter().filter(|id| *id != FIRST_LEADER) {
@@ -431,9 +434,9 @@ impl Ensembles {
         for at in [OURS, THEIRS] {
             // The connection may be closed before the reply arrives.
             let request = self.expand_ports(at, &request);
-            let told = self.clusters[at].send_request(SUPER, &request);
-            if let Some(told) = told {
-                let reply = self.normalize_reply(at, told).reply;
+            let response = self.clusters[at].send_request(SUPER, &request);
+            if let Some(response) = response {
+                let reply = self.normalize_reply(at, response).reply;
                 assert!(reply.1.is_ok(), "{reply:?}");
             }
         }
