@@ -1,5 +1,6 @@
 //! Deprecated names of renamed public items, kept so that released programs still compile.
 #![allow(clippy::needless_arbitrary_self_type, clippy::wrong_self_convention)]
+#![allow(clippy::unsafe_removed_from_name)]
 
 use crate::bugs::{Bug, BugSet};
 use crate::client::{Call, Client};

@@ -330,7 +330,7 @@ impl Recipes {
             Machine::Consumer(consumer) => consumer.take(&mut out),
             Machine::Watcher(watcher) => watcher.start(&mut out),
         }
-        self.into_actions(key, out)
+        self.collect_actions(key, out)
     }
 
     /// Assigns a call id to the oldest emitted request.
@@ -390,7 +390,7 @@ impl Recipes {
             Some(Machine::Watcher(watcher)) => watcher.on_reply(reply, &mut out),
             None => {}
         }
-        self.into_actions(sent.key, out)
+        self.collect_actions(sent.key, out)
     }
 
     /// Handles the firing of the watches that `calls` set.
@@ -409,7 +409,7 @@ impl Recipes {
                 Some(Machine::Watcher(watcher)) => watcher.on_watch_event(&mut out),
                 None => {}
             }
-            actions.extend(self.into_actions(key, out));
+            actions.extend(self.collect_actions(key, out));
         }
         actions
     }
@@ -449,10 +449,10 @@ impl Recipes {
             }
             outs.push((key.clone(), out));
         }
-        outs.into_iter().flat_map(|(key, out)| self.into_actions(key, out)).collect()
+        outs.into_iter().flat_map(|(key, out)| self.collect_actions(key, out)).collect()
     }
 
-    fn into_actions(&mut self, key: RecipeKey, out: RecipeOutput) -> Vec<Action> {
+    fn collect_actions(&mut self, key: RecipeKey, out: RecipeOutput) -> Vec<Action> {
         let mut actions = Vec::new();
         for request in out.requests {
             let sent = SentRequest { key: key.clone(), request, retry: None };

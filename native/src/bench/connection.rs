@@ -41,7 +41,7 @@ pub enum Error {
     ConnectionLost(HostPort, io::Error),
     /// The server replied with an error code.
     #[error("{:?} failed: {}", .0, code_name(*.1))]
-    ErrorReply(OpCode, i32),
+    Reply(OpCode, i32),
     /// The server violated the protocol.
     #[error("{0}: {1}")]
     Protocol(HostPort, String),
@@ -53,7 +53,7 @@ pub enum Error {
 impl Error {
     /// Returns whether the server replied with `NoNode`.
     pub fn is_no_node(&self) -> bool {
-        matches!(self, Error::ErrorReply(_, code) if *code == ErrorCode::NoNode.to_wire())
+        matches!(self, Error::Reply(_, code) if *code == ErrorCode::NoNode.to_wire())
     }
 }
 
@@ -196,7 +196,7 @@ impl Connection {
         };
         self.answered = header.xid;
         if header.err != ErrorCode::Ok.to_wire() {
-            return Err(Error::ErrorReply(op, header.err));
+            return Err(Error::Reply(op, header.err));
         }
         if header.zxid < self.session.last_zxid_seen {
             return Err(self.protocol_error("reply zxid is lower than the last zxid seen"));

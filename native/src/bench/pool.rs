@@ -94,7 +94,7 @@ impl Client {
                 },
                 // The znode's `create` was rejected or lost with its connection.
                 Err(error) if op == OpCode::Delete && error.is_no_node() => {}
-                Err(error @ Error::ErrorReply(..)) => {
+                Err(error @ Error::Reply(..)) => {
                     self.missed += u64::from(error.is_no_node());
                     self.run.count_error(error);
                 }
