@@ -1,7 +1,59 @@
-//! A ZooKeeper server without IO.
+//! A ZooKeeper server as a state machine without IO.
 //!
-//! The same core runs with real sockets and disks (`native`), in the deterministic simulator
-//! (`sim`), and in the browser (`wasm`). See `docs/develop/architecture.md`.
+//! The crate is `no_std` and has no clock, threads or unsafe code. Its random numbers come from a
+//! seed, so the same inputs produce the same bytes on every platform. The `zablab` server, the
+//! simulator and the browser lab all run this code.
+//!
+//! # Driving a server
+//!
+//! A server is an [`Endpoint`](endpoint::Endpoint). Your *driver* owns the sockets, the disk and
+//! the clock. It passes each [`Input`](process::Input) to the server, executes the resulting
+//! [`Effect`](process::Effect)s, and sends `Input::Tick` at the server's
+//! [`deadline`](process::Process::deadline). [`process`] defines the ordering rules.
+//!
+//! ```
+//! use zablab_core::config::ServerConfig;
+//! use zablab_core::endpoint::Endpoint;
+//! use zablab_core::process::{Effect, Input, Output, PortKind, Process};
+//! use zablab_core::storage::Recovered;
+//! use zablab_core::tree::Database;
+//! use zablab_core::types::{MonoTime, Now, WallMs};
+//!
+//! let config = ServerConfig::parse("dataDir=data\nclientPort=2181\n", None)?;
+//! let empty = Recovered::from_snapshot(Database::initial());
+//! let seed = 1;
+//! let mut server = Endpoint::new(config.membership, config.core, empty, seed);
+//!
+//! let mut out = Output::new(false);
+//! server.handle(Now { mono: MonoTime(0), wall: WallMs(0) }, Input::Start, &mut out);
+//!
+//! assert!(server.is_serving());
+//! assert!(out.effects.iter().any(|effect| {
+//!     matches!(effect, Effect::Listen { port: PortKind::Client, addr } if addr.port == 2181)
+//! }));
+//! # Ok::<(), Box<dyn std::error::Error>>(())
+//! ```
+//!
+//! `examples/standalone.rs` continues from here: it opens a session, creates a znode and reads it.
+//! A driver for real clients must also:
+//!
+//! - Take the seed from the operating system's random number generator.
+//! - Load the state with [`storage::recover()`], and run its `repairs` before starting the server.
+//! - Send `Input::Persisted` only after the writes are durable.
+//! - Stop on `Effect::Halt`, which reports a failed write or a violated invariant.
+//! - Call [`set_nonce_key`](endpoint::Endpoint::set_nonce_key) with a fresh secret at every start.
+//!   Without it, every SASL login fails.
+//!
+//! # Modules
+//!
+//! | Task | Modules |
+//! | --- | --- |
+//! | Run a server | [`endpoint`], [`process`], [`config`], [`storage`] |
+//! | Inspect a server | [`view`], [`trace`], [`tree`] |
+//! | Write a client | [`client`], [`recipes`] |
+//! | Encode and decode messages | [`wire`], [`txn`], [`types`] |
+//!
+//! Modules that this documentation omits are implementation details.
 #![cfg_attr(not(any(test, feature = "ts")), no_std)]
 #![forbid(unsafe_code)]
 
@@ -12,22 +64,29 @@ mod committed_log;
 mod compat;
 pub mod config;
 mod conn_map;
+#[doc(hidden)]
 pub mod election;
 pub mod endpoint;
 #[cfg(feature = "serde")]
+#[doc(hidden)]
 pub mod json;
 pub mod limits;
 pub mod paxos;
+#[doc(hidden)]
 pub mod peer;
 pub mod policy;
+#[doc(hidden)]
 pub mod prng;
 pub mod process;
 pub mod quorum;
 pub mod quorum_auth;
 pub mod recipes;
+#[doc(hidden)]
 pub mod request;
+#[doc(hidden)]
 pub mod server;
 pub mod sorted;
+#[doc(hidden)]
 pub mod standalone;
 pub mod storage;
 mod streams;
@@ -37,9 +96,5 @@ pub mod txn;
 pub mod types;
 pub mod view;
 pub mod wire;
+#[doc(hidden)]
 pub mod zab;
-
-/// Compiles the example in the README.
-#[cfg(doctest)]
-#[doc = include_str!("../README.md")]
-struct Readme;

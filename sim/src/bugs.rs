@@ -1,7 +1,7 @@
 //! Injectable bugs, used for teaching and to verify that the invariant checker detects them.
 //!
 //! Most bugs change a decision in the server ([`BugSet::policy`]). M10, M12, M15, M17, M26 and M47
-//! change the simulated disk or the handling of its errors ([`crate::io`]). Failures that any real
+//! change the simulated disk or the handling of its errors (`crate::io`). Failures that any real
 //! disk or network can have are modeled as faults instead ([`crate::Fault`]).
 
 use std::fmt;

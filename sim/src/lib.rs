@@ -1,6 +1,69 @@
-//! The deterministic simulator. It models servers, links, disks, clocks and clients in one value.
+//! A deterministic simulator for ZooKeeper ensembles.
 //!
-//! See `sim/README.md`. The protocol logic is in the core crate, and rendering is in the web UI.
+//! A [`World`] holds servers, links, disks, clocks and clients in one value. The servers are those
+//! of [`zablab_core`], and use the real wire and file formats. The same [`SimConfig`] and the same
+//! steps produce the same world on every platform.
+//!
+//! # Stepping a world
+//!
+//! A [`Scheduler`](scheduler::Scheduler) picks the next [`Step`] from the world's event queue, and
+//! [`World::apply`] executes it and checks the [`invariants`]. A [`Fault`] is also a step.
+//!
+//! ```
+//! use std::sync::Arc;
+//! use zablab_core::trace::Role;
+//! use zablab_core::types::ServerId;
+//! use zablab_sim::bugs::BugSet;
+//! use zablab_sim::scheduler::{Fifo, Scheduler};
+//! use zablab_sim::{SimConfig, World};
+//!
+//! let (servers, seed) = (3, 1);
+//! let mut world = World::new(Arc::new(SimConfig::with_voters(servers, seed)), BugSet::default())?;
+//! while world.now().as_ms() < 5_000 {
+//!     let Some(step) = Fifo.choose(world.event_queue()) else { break };
+//!     world.apply(&step);
+//! }
+//!
+//! // All histories are empty, so the highest server id wins the election.
+//! assert_eq!(world.role(ServerId(3)), Some(Role::Leading));
+//! assert!(world.finish().is_empty(), "no invariant is violated");
+//! # Ok::<(), Box<dyn std::error::Error>>(())
+//! ```
+//!
+//! `examples/leader_crash.rs` also crashes and restarts the leader.
+//!
+//! # Running a script
+//!
+//! A scenario [`script`] describes a run as text. `docs/develop/formats.md` defines the language.
+//!
+//! ```
+//! use zablab_sim::script;
+//!
+//! let scenario = script::parse(
+//!     "zablab script 1\n\
+//!      given servers 3\n\
+//!      given jitter 5ms\n\
+//!      start 1,2\n\
+//!      run for 1s\n",
+//! )?;
+//! let hash = |seed| script::trace_hash(&scenario, seed);
+//!
+//! // The seed determines the schedule, and therefore the trace.
+//! assert_eq!(hash(1)?, hash(1)?);
+//! assert_ne!(hash(1)?, hash(2)?);
+//! # Ok::<(), Box<dyn std::error::Error>>(())
+//! ```
+//!
+//! # Modules
+//!
+//! | Task | Modules |
+//! | --- | --- |
+//! | Inject faults and known bugs | [`fault`], [`bugs`] |
+//! | Inspect a run | [`trace`], [`node`], [`client`], [`invariants`] |
+//! | Rewind, branch and save a run | [`timeline`], [`formats`] |
+//! | Search for violations | [`fuzz`] (random schedules), [`check`] (all schedules within bounds) |
+//!
+//! Modules that this documentation omits are implementation details.
 #![forbid(unsafe_code)]
 
 pub mod bugs;
@@ -12,16 +75,19 @@ mod datagram;
 pub mod disk;
 pub mod event_queue;
 pub mod fault;
+#[doc(hidden)]
 pub mod fingerprint;
 pub mod formats;
 pub mod fuzz;
 pub mod ids;
 pub mod invariants;
 mod io;
+#[doc(hidden)]
 pub mod lab;
 pub mod link;
 pub mod node;
 pub mod op;
+#[doc(hidden)]
 pub mod paxos;
 pub mod scheduler;
 pub mod script;
@@ -30,6 +96,7 @@ pub mod step;
 pub mod timeline;
 pub mod trace;
 #[cfg(feature = "ts")]
+#[doc(hidden)]
 pub mod typescript;
 pub mod world;
 

@@ -3,8 +3,8 @@
 //! Each connection receives replies in request order. A read waits for the session's earlier
 //! writes, and a watch notification is sent before any reply that could reflect its change. Source:
 //! ZooKeeper's `CommitProcessor`, `FinalRequestProcessor` and `ZooKeeperServer`. The leader
-//! validates writes and expires sessions, except those in [`local`]. See [`handshake`] for session
-//! establishment and [`backpressure`] for throttling.
+//! validates writes and expires sessions, except those in `local`. See `handshake` for session
+//! establishment and `backpressure` for throttling.
 
 mod auth;
 mod backpressure;

@@ -1,6 +1,6 @@
 //! A server's replicated state: its log, the durable prefix of that log, and the resulting tree.
 //!
-//! Transactions enter through [`Store::append`] and are applied by [`Store::apply_next`].
+//! Transactions enter through [`Store::append`] and are applied by `Store::apply_next`.
 //! Invariants are checked in every build: on a violation the server discards the input's effects
 //! and halts ([`Store::take_violation`]). The roles decide when a transaction is committed.
 

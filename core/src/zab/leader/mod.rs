@@ -2,7 +2,7 @@
 //!
 //! Each epoch is persisted before it is announced: acceptedEpoch before LEADERINFO
 //! (ZOOKEEPER-1291), and currentEpoch before the first learner is synchronized. Per-learner state
-//! is in [`learners`]. Source: ZooKeeper's `Leader`, `LearnerHandler`.
+//! is in `learners`. Source: ZooKeeper's `Leader`, `LearnerHandler`.
 
 mod admission;
 pub mod broadcast;
