@@ -72,8 +72,8 @@ impl Attempt {
     /// Returns the value to propose: that of the highest proposal reported in the promises, or else
     /// the preferred value.
     pub(super) fn value(&self) -> &Value {
-        let told = self.promises.values().flatten().max_by_key(|accepted| accepted.ballot);
-        let free = told.map_or(&self.preferred_value, |accepted| &accepted.value);
+        let highest = self.promises.values().flatten().max_by_key(|accepted| accepted.ballot);
+        let free = highest.map_or(&self.preferred_value, |accepted| &accepted.value);
         self.proposed.as_ref().unwrap_or(free)
     }
 

@@ -326,12 +326,12 @@ proptest! {
         chosen.dedup();
         prop_assert!(chosen.len() <= 1, "{:?}", chosen);
         for (_, event) in &group.events {
-            let told = match event {
+            let reported = match event {
                 Event::ValueLearned { value, .. } => Some(value),
                 Event::ReadEnded { found: Some(found) } => Some(&found.value),
                 _ => None,
             };
-            prop_assert!(told.is_none_or(|value| chosen.contains(value)));
+            prop_assert!(reported.is_none_or(|value| chosen.contains(value)));
         }
     }
 }

@@ -215,28 +215,28 @@ impl WatchTable {
             ChangeKind::Deleted => (EventType::NodeDeleted, true),
             ChangeKind::DataChanged => (EventType::NodeDataChanged, false),
         };
-        let mut told = self.take(path, WatchKinds::DATA_EVENTS, WatchKinds::DATA);
+        let mut matched = self.take(path, WatchKinds::DATA_EVENTS, WatchKinds::DATA);
         if self.recursive > 0 {
-            self.add_recursive_watchers(path, &mut told);
+            self.add_recursive_watchers(path, &mut matched);
         }
         if change.kind == ChangeKind::Deleted {
             let mut more = self.take(path, WatchKinds::CHILD_EVENTS, WatchKinds::CHILD);
-            more.retain(|conn| told.binary_search(conn).is_err());
-            told.extend(more);
+            more.retain(|conn| matched.binary_search(conn).is_err());
+            matched.extend(more);
         }
         let event =
             |conn| TriggeredWatch { conn, kind: own, path: path.clone(), acl: change.acl.clone() };
-        fired.extend(told.into_iter().map(event));
+        fired.extend(matched.into_iter().map(event));
         if notifies_parent && let Some((parent, _)) = path::split(path) {
             let parent = path::to_external(parent);
             let kind = EventType::NodeChildrenChanged;
-            let told = self.take(parent, WatchKinds::CHILD_EVENTS, WatchKinds::CHILD);
-            if !told.is_empty() {
+            let matched = self.take(parent, WatchKinds::CHILD_EVENTS, WatchKinds::CHILD);
+            if !matched.is_empty() {
                 let path = Path::from(parent);
                 let acl = &change.parent_acl;
                 let event =
                     |conn| TriggeredWatch { conn, kind, path: path.clone(), acl: acl.clone() };
-                fired.extend(told.into_iter().map(event));
+                fired.extend(matched.into_iter().map(event));
             }
         }
         fired
@@ -343,12 +343,12 @@ impl WatchTable {
     /// Returns the connections that watch the data of each path.
     pub fn data_watchers(&self) -> impl Iterator<Item = (&Path, Vec<ConnId>)> {
         self.by_path.iter().filter_map(|(path, watchers)| {
-            let told = watchers
+            let matched = watchers
                 .as_slice()
                 .iter()
                 .filter(|(_, has)| has.intersects(WatchKinds::DATA_EVENTS));
-            let told: Vec<ConnId> = told.map(|(conn, _)| *conn).collect();
-            (!told.is_empty()).then_some((path, told))
+            let matched: Vec<ConnId> = matched.map(|(conn, _)| *conn).collect();
+            (!matched.is_empty()).then_some((path, matched))
         })
     }
 
@@ -389,29 +389,29 @@ impl WatchTable {
     /// Returns the sorted watchers of `path` that match `kinds`, and removes the kinds in `once`.
     fn take(&mut self, path: &str, kinds: WatchKinds, once: WatchKinds) -> Vec<ConnId> {
         let Some(watchers) = self.by_path.get_mut(path) else { return Vec::new() };
-        let told = watchers.as_slice().iter().filter(|(_, has)| has.intersects(kinds)).copied();
-        let told = told.collect::<Vec<_>>();
+        let matched = watchers.as_slice().iter().filter(|(_, has)| has.intersects(kinds)).copied();
+        let matched = matched.collect::<Vec<_>>();
         watchers.remove_kinds(once);
         if watchers.is_empty() {
             self.by_path.remove(path);
         }
-        for (conn, has) in &told {
+        for (conn, has) in &matched {
             self.update_index(path, *conn, *has, has.without(once));
         }
-        told.into_iter().map(|(conn, _)| conn).collect()
+        matched.into_iter().map(|(conn, _)| conn).collect()
     }
 
     /// Adds the recursive watchers of the ancestors of `path`, keeping the list sorted and unique.
-    fn add_recursive_watchers(&self, path: &str, told: &mut Vec<ConnId>) {
+    fn add_recursive_watchers(&self, path: &str, matched: &mut Vec<ConnId>) {
         let mut below = path;
         while let Some((parent, _)) = path::split(below) {
             let watchers = self.by_path.get(path::to_external(parent));
             let watchers = watchers.map_or(&[][..], Watchers::as_slice);
             for (conn, has) in watchers {
                 if has.intersects(WatchKinds::RECURSIVE)
-                    && let Err(at) = told.binary_search(conn)
+                    && let Err(at) = matched.binary_search(conn)
                 {
-                    told.insert(at, *conn);
+                    matched.insert(at, *conn);
                 }
             }
             below = parent;
