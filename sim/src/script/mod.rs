@@ -1,7 +1,7 @@
 //! The scenario script language: parsing, printing and execution.
 //!
 //! `docs/develop/formats.md` specifies the grammar. [`mod@parse`] parses scripts, `Display` prints
-//! them, [`predicate`] evaluates predicates, and [`run`] executes a script on a [`crate::World`].
+//! them, [`predicate`] evaluates predicates, and [`runner`] runs a script on a [`crate::World`].
 
 pub mod actions;
 mod args;
