@@ -23,7 +23,7 @@ type Result<T> = std::result::Result<T, Box<dyn Error>>;
 
 /// The only client connection. The driver chooses the ids of incoming connections.
 const CLIENT: ConnId = ConnId(1);
-/// Time stands still here. A real driver reads its clocks and sends `Input::Tick` at the deadline.
+/// The clock is fixed here. A real driver reads its clocks and sends `Input::Tick` at the deadline.
 const NOW: Now = Now { mono: MonoTime(0), wall: WallMs(0) };
 const MAX_REPLY_LEN: usize = 1024;
 /// READ, WRITE, CREATE, DELETE and ADMIN.

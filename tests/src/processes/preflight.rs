@@ -233,7 +233,7 @@ fn honors_initialize_file_in_either_directory() {
         let initialize = write(&server, name, "");
         server.expect("start", 0);
         let log = fs::read_to_string(dir(&server).join("data/zablab.log")).expect("file exists");
-        assert!(log.contains("initialize was there") && !initialize.exists(), "{name}: {log}");
+        assert!(log.contains("found the initialize file") && !initialize.exists(), "{name}: {log}");
         server.expect("stop", 0);
     }
 }
