@@ -796,8 +796,8 @@ kind: WatchType, };
 export type WatchType = "data" | "exists" | "child" | "persistent" | "recursive";
 
 /**
- * A message id such as `12a.7`: the half-connection and the sequence number (docs/develop/formats.md,
- * section 2).
+ * A message id such as `12a.7`: the half-connection and the sequence number
+ * (docs/develop/formats.md, section 2).
  */
 export type MessageId = string;
 
