@@ -108,3 +108,16 @@ fn shrinks_failure_that_appears_after_healing() {
     let (again, at) = short.schedule.replay().expect("shrunk schedule still fails");
     assert_eq!((again.name(), at), ("E6", after));
 }
+
+/// In this schedule a follower's DIFF contains a reconfig that is older than the configuration in
+/// NEWLEADER. `/zookeeper/config` must end up with the newer one, as on the other servers.
+#[test]
+fn older_reconfig_in_diff_does_not_overwrite_config_znode() {
+    let faults = "crash,partition,reset,drop,hold,slow-disk,fail-disk,fill-disk,flip-byte,pause,\
+        wipe-disk,skew-clock,crash-client,power-off,lose-sectors,torn-write,\
+        partition-one-way,delay,jitter,packet-loss,duplicate-all,hold-reads,jump-clock,\
+        drift-clock,pause-until-expired,force-election";
+    let faults = faults.parse().expect("the fault names are valid");
+    let params = FuzzParams { servers: 5, seed: 2_000_616, bugs: BugSet::default(), faults };
+    assert_eq!(fuzz::run(params).failure, None);
+}
