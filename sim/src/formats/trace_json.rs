@@ -140,10 +140,10 @@ impl TraceHash {
 
 /// An error from parsing the name of a host or half-connection.
 #[derive(Clone, PartialEq, Eq, Debug, thiserror::Error)]
-#[error("invalid name {name:?}: expected a name like {event_line}")]
+#[error("invalid name {name:?}: expected a name like {example}")]
 pub struct ParseNameError {
     name: String,
-    event_line: &'static str,
+    example: &'static str,
 }
 
 impl Serialize for Host {
@@ -164,7 +164,7 @@ impl TryFrom<String> for Host {
         let client = name.strip_prefix('c').and_then(|id| id.parse().ok());
         let host = server.map(|sid| Host::Server(ServerId(sid)));
         let host = host.or(client.map(|id| Host::Client(ClientId(id))));
-        host.ok_or(ParseNameError { name, event_line: "s1 or c1" })
+        host.ok_or(ParseNameError { name, example: "s1 or c1" })
     }
 }
 
@@ -199,7 +199,7 @@ impl TryFrom<String> for HalfConnectionId {
             let link = name.strip_suffix(end)?.parse().ok()?;
             Some(HalfConnectionId { link: LinkId(link), to })
         });
-        found.ok_or(ParseNameError { name, event_line: "12a or 12o" })
+        found.ok_or(ParseNameError { name, example: "12a or 12o" })
     }
 }
 

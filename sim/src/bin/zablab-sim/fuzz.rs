@@ -254,7 +254,7 @@ fn run_worker(
 /// A failing schedule that has been shrunk and saved.
 struct Counterexample<'a> {
     report: &'a FuzzReport,
-    is_under_covered: ShrinkResult,
+    shrunk: ShrinkResult,
     file: PathBuf,
     /// The URL that opens the schedule in the lab at its last step.
     url: String,
@@ -272,7 +272,7 @@ impl Counterexample<'_> {
         let link = write_schedule(&file, &short.schedule)?;
         Ok(Counterexample {
             report,
-            is_under_covered: short,
+            shrunk: short,
             file,
             url: format!("{}{link}", options.lab_url),
         })
@@ -305,7 +305,7 @@ impl Summary<'_> {
             println!("trace hash {:016x}", self.tally.hash.finish());
         }
         let Some(found) = self.found else { return };
-        let short = &found.is_under_covered;
+        let short = &found.shrunk;
         let (seed, length) = (found.report.plan.seed, short.schedule.steps.len());
         println!("\nseed {seed}: {}", short.failure);
         if self.options.trace {
@@ -326,12 +326,12 @@ impl Summary<'_> {
         let coverage = Kind::all().map(|kind| (kind.label(), self.tally.coverage.hits(kind)));
         let violation = self.found.map(|found| {
             json!({
-                "invariant": found.is_under_covered.failure.name(),
+                "invariant": found.shrunk.failure.name(),
                 "seed": found.report.plan.seed,
-                "steps": found.is_under_covered.schedule.steps.len(),
-                "healing": found.is_under_covered.healing,
+                "steps": found.shrunk.schedule.steps.len(),
+                "healing": found.shrunk.healing,
                 "file": found.file.display().to_string(),
-                "what": found.is_under_covered.failure.to_string(),
+                "what": found.shrunk.failure.to_string(),
                 "before": found.report.schedule.steps.len(),
                 "address": found.url,
             })
