@@ -639,6 +639,16 @@ impl Server {
     }
 }
 
+impl ServerId {
+    #[deprecated = "renamed to `NONE`"]
+    #[doc(hidden)]
+    pub const NOBODY: ServerId = Self::NONE;
+
+    methods! {
+        is_valid = fn is_named(self: Self) -> bool;
+    }
+}
+
 impl Session {
     methods! {
         with_chroot = fn below(self: Self, chroot: Chroot) -> Session;
