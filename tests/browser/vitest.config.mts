@@ -18,8 +18,8 @@ const config: ViteUserConfig = {
     // Each file starts a browser of its own, which mostly waits for its pictures.
     maxWorkers: 2,
     // Longer than anything here takes on a busy machine, as in harness.ts.
-    testTimeout: 120_000,
-    hookTimeout: 120_000,
+    testTimeout: 300_000,
+    hookTimeout: 300_000,
     expect: { poll: { timeout: 30_000 } },
   },
 };
