@@ -161,7 +161,83 @@ syncs?: Array<SyncFrame>,
 /**
  * The Paxos ballots that were chosen in this step, even if no process has learned that yet.
  */
-chosen?: Array<Ballot>, };
+chosen?: Array<Ballot>, 
+/**
+ * The state of the ensemble as a whole, if it changed.
+ */
+ensemble?: EnsembleFrame, 
+/**
+ * The changes to the committed data tree.
+ */
+committed?: CommittedTreeFrame, 
+/**
+ * The votes that servers compared with their own in this step.
+ */
+compared?: Array<VoteDecision>, 
+/**
+ * The znode that a client began to read or write in this step, outside a recipe.
+ */
+subject?: string, };
+
+/**
+ * The state of the ensemble as a whole.
+ */
+export type EnsembleFrame = { phase: EnsemblePhase, 
+/**
+ * The leader that the phase refers to, or the proposer in Paxos.
+ */
+leader: Sid | null, 
+/**
+ * That leader's epoch, once it has chosen one.
+ */
+epoch: Epoch | null, 
+/**
+ * Whether a leader can commit. In Paxos, whether a proposer can reach a quorum.
+ */
+available: boolean, 
+/**
+ * The number of voters whose process is running, including paused ones.
+ */
+up: number, voters: number, 
+/**
+ * The size of the smallest quorum.
+ */
+quorum: number, 
+/**
+ * The last committed transaction.
+ */
+last_committed: Zxid | null, 
+/**
+ * In Paxos, the working links from proposers to acceptors and from acceptors to learners.
+ */
+links: Array<LinkDirection>, };
+
+export type EnsemblePhase = "election" | "sync" | "broadcast" | "leader-lost" | "leader-silent" | "leader-cut-off" | "no-quorum" | "idle" | "prepare" | "accept" | "chosen";
+
+export type DeposedFrame = { by: Sid, epoch: Epoch, 
+/**
+ * The time at which it will step down unless something changes. Null if unknown or paused.
+ */
+steps_down_us: Micros | null, };
+
+export type VoteField = "epoch" | "zxid" | "id" | "round" | "weight";
+
+/**
+ * Two votes and the first field in which they differ. A vote is (peer_epoch, zxid, leader).
+ */
+export type VoteComparison = { winner: Vote, loser: Vote, field: VoteField, };
+
+/**
+ * A server's comparison of a received vote with its own. If `switched`, `loser` is its old vote.
+ */
+export type VoteDecision = { sid: Sid, from: Sid, switched: boolean, } & VoteComparison;
+
+export type CommittedTreeFrame = { znodes: Array<ZnodeFrame>, gone: Array<string>, };
+
+/**
+ * An ACL entry as zkCli prints it, such as `world:anyone` and `cdrwa`.
+ */
+export type AclEntry = { id: string, perms: string, };
 
 /**
  * The kind of a marker on the timeline.
@@ -360,7 +436,35 @@ damaged?: Zxid,
 /**
  * Set for a Paxos process, in which case `up` is null.
  */
-paxos?: PaxosFrame, };
+paxos?: PaxosFrame, 
+/**
+ * The server's `currentEpoch`, read from its disk while it is down. Absent in Paxos.
+ */
+current_epoch?: Epoch, 
+/**
+ * True while the process is paused.
+ */
+paused: boolean, 
+/**
+ * The position of `log[0]` in the history. Equal positions belong in one column.
+ */
+log_index: number, 
+/**
+ * Set if the server is LEADING although a leader of a later epoch is established.
+ */
+deposed?: DeposedFrame, 
+/**
+ * Set if the server is a learner of a deposed leader.
+ */
+follows_deposed?: boolean, 
+/**
+ * Set if the server is running and has not applied the last committed transaction.
+ */
+behind?: boolean, 
+/**
+ * While LOOKING: the server's vote against the strongest candidate that it beats.
+ */
+vote_lead?: VoteComparison, };
 
 /**
  * The state of a Paxos process.
@@ -681,7 +785,11 @@ claims: Array<ClaimFrame>,
 /**
  * The client's active watches.
  */
-watches: Array<WatchFrame>, };
+watches: Array<WatchFrame>, 
+/**
+ * Set if the ensemble has expired the session and the client has not learned of it.
+ */
+expired_unaware?: boolean, };
 
 /**
  * The state of a client's session.
@@ -715,7 +823,11 @@ zxid: Zxid | null,
 /**
  * The result of a read as text: the znode's data or the names of its children.
  */
-found: string | null, };
+found: string | null, 
+/**
+ * The data that the request writes, as text.
+ */
+value?: string, };
 
 /**
  * A recipe resource, such as a lock or lease, that a client has requested.
@@ -732,7 +844,27 @@ path: string,
 /**
  * True once the client has acquired the resource.
  */
-held: boolean, };
+held: boolean, 
+/**
+ * The client's own znode in the recipe. It remains set while the claim is `lost`.
+ */
+znode?: string, 
+/**
+ * The czxid of that znode, which serves as a fencing token.
+ */
+token?: Zxid, 
+/**
+ * The number of znodes ahead of it in the committed queue.
+ */
+position?: number, 
+/**
+ * The client that owns the znode that this client is waiting for.
+ */
+waits_for?: Host, 
+/**
+ * Set if the client believes that it holds the resource, but its znode has been deleted.
+ */
+lost?: boolean, };
 
 /**
  * The changes to one server's data tree.
@@ -770,7 +902,19 @@ ephemeral_owner: Hex | null, czxid: Zxid, mzxid: Zxid, pzxid: Zxid, version: num
 /**
  * The creation time in milliseconds, from the leader's wall clock.
  */
-ctime: number, mtime: number, };
+ctime: number, mtime: number, 
+/**
+ * The access control list.
+ */
+acl: Array<AclEntry>, 
+/**
+ * The client whose session owns the znode, if it is ephemeral.
+ */
+owner?: Host, 
+/**
+ * The sequence number at the end of the name, which orders locks and queues.
+ */
+sequence?: number, };
 
 /**
  * The type of a znode, which determines its lifetime.
@@ -856,7 +1000,19 @@ fields: Array<PacketField>,
 /**
  * The message size in bytes.
  */
-bytes: number, };
+bytes: number, 
+/**
+ * The vote, if the message carries one.
+ */
+vote?: Vote, 
+/**
+ * The znode path of a client request or watch notification.
+ */
+path?: string, 
+/**
+ * The data in a client request or reply, as text.
+ */
+value?: string, };
 
 /**
  * The category of a message.

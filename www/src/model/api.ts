@@ -4,10 +4,11 @@
 import type { MessageFrame, Frame, Host, TimelineMark, Problem, Request } from "../core/types";
 import type { Cursor, Picture, Selection } from "./picture";
 import type { Arrival, BranchRecord, Moment } from "./record";
+import type { Outage, PhaseSpan } from "./phases";
 import type { Position } from "./run";
 import type { Fold, Story } from "./story";
 
-export type { Fold };
+export type { Fold, Outage, PhaseSpan };
 
 /** How far the core has come. */
 export type Status = "loading" | "ready" | "failed";
@@ -24,6 +25,8 @@ export type Lane = {
   step: string | null;
   /** The message that this step was done to, if it is known. */
   message: MessageFrame | null;
+  /** The action that was undone, in script syntax, if the branch was created by Undo. */
+  undone: string | null;
   /** Given by the reader, else null. */
   name: string | null;
   /** Steps from the beginning of the run to its end. */
@@ -86,6 +89,9 @@ export interface LabApi {
   /** Marks and folds of what the reader has seen of this branch. */
   readonly marks: MarkAt[];
   readonly folds: Fold[];
+  /** The phases and outages of this branch, in order, as far as the user has seen it. */
+  readonly phases: readonly PhaseSpan[];
+  readonly outages: readonly Outage[];
   /** Story time at the cursor, and the end of what the reader has seen, in milliseconds. */
   readonly storyNow: number;
   readonly duration: number;
@@ -110,6 +116,10 @@ export interface LabApi {
 
   readonly selection: Selection;
   select(selection: Selection): void;
+  /** The znode whose value the cards show: the selected one, else the scenario's. */
+  readonly shownPath: string | null;
+  /** Names the scenario's znode. With null, it is the one that a client last read or wrote. */
+  setScenarioPath(path: string | null): void;
   showHeartbeats: boolean;
   /** True: no cosmetic motion; messages are drawn at three places. */
   readonly reducedMotion: boolean;
@@ -152,6 +162,10 @@ export interface LabApi {
   seekPosition(position: number): void;
   /** Has the present branch go on to a position; the cursor stays. False if it ends before, or that is too far. */
   reach(position: number): Promise<boolean>;
+  /** Jumps to the point after which only heartbeats follow. False if the run does not settle. */
+  runUntilQuiet(): Promise<boolean>;
+  /** Jumps ahead by exactly this much simulated time, and pauses there. */
+  advanceBy(ms: number): Promise<boolean>;
   toStart(): void;
   /** To the end of what the reader has seen. */
   toEnd(): void;

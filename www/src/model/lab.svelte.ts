@@ -10,6 +10,7 @@ import type {
 } from "./api";
 import { Frames } from "./frames";
 import { History } from "./history";
+import { outageSpans, type PhaseChange, phaseSpans, type Point } from "./phases";
 import { type Cursor, type Picture, pictureAt, ROLE_FRESH_MS, type Selection } from "./picture";
 import {
   advance, AHEAD_US, allSilent, CHUNK_STEPS, clampSpeed, LEAP_MS, wantsMore,
@@ -140,6 +141,20 @@ export class Lab implements LabApi {
   }
   get lanes() { return this.#lanes; }
   get marks() { return this.#marks; }
+  get phases() { return this.#spans(phaseSpans); }
+  get outages() { return this.#spans(outageSpans); }
+  #spans<T>(spans: (changes: PhaseChange[], end: Point) => T[]): T[] {
+    const [record, story] = [this.#record, this.#story];
+    if (!record || !story) return [];
+    const point = (position: number): Point => ({ position, at_us: record.frame(position)?.at_us ?? 0, story: story.at(position) });
+    return spans(record.phases(this.#seenPosition).map(({ position, state }) => ({ at: point(position), state })), point(this.#seenPosition));
+  }
+  #scenarioPath = $state<string | null>(null);
+  setScenarioPath(path: string | null): void { this.#scenarioPath = path; }
+  get shownPath(): string | null {
+    if (this.#selection?.kind === "znode") return this.#selection.path;
+    return this.#scenarioPath ?? this.#record?.subject(this.#cursor.position) ?? null;
+  }
   get folds() { return this.#folds; }
   get storyNow() { return this.#now(); }
   get duration() { return Math.max(this.#seenStory, this.#now()); }

@@ -2,8 +2,9 @@
 //
 // Not here: where things stand on the stage, what they look like, and how the cursor moves.
 import type {
-  ClientFrame, MessageFrame, Frame, ServerFrame, FaultsFrame, ViolationFrame, LinkDirection,
+  ClientFrame, MessageFrame, Frame, ServerFrame, FaultsFrame, ViolationFrame, LinkDirection, EnsembleFrame, Host, VoteDecision,
 } from "../core/types";
+import type { DataSnapshot } from "./data";
 import { FRESH_CUTS, freshLog, freshRole } from "./fresh";
 import type { BranchRecord, Hold, Life, Moment } from "./record";
 import { gapMs, type Story } from "./story";
@@ -30,6 +31,14 @@ export type Picture = {
   cuts: LinkDirection[];
   /** Who is away, and how many the ensemble can do without. */
   faults: FaultsFrame | null;
+  /** The phase, the leader, the last commit, "n of m up, quorum q", and the working Paxos links. */
+  ensemble: EnsembleFrame | null;
+  /** The data trees. The object changes only when a tree changes. */
+  data: DataSnapshot;
+  /** The last vote switch of each LOOKING server in its current election, by server id. */
+  voteSwitches: ReadonlyMap<number, VoteDecision>;
+  /** For each client with `expired_unaware`, the time at which its session expired, in µs. */
+  expiredAt: ReadonlyMap<Host, number>;
   /** In the order in which they were sent; quiet ones only if they are shown. */
   flights: FlightNow[];
   /** What was told last, and when. */
@@ -55,6 +64,8 @@ export type Selection =
   | { kind: "client"; host: string }
   | { kind: "flight"; id: string }
   | { kind: "way"; a: string; b: string }
+  | { kind: "znode"; path: string }
+  | { kind: "partition" }
   | null;
 
 /** How long the accents last, and a lost message is still drawn, in story milliseconds. */
@@ -125,7 +136,7 @@ export function pictureAt(record: BranchRecord, cursor: Cursor, drawn: Drawn): P
   };
 }
 
-type State = Pick<Picture, "servers" | "clients" | "cuts" | "faults">;
+type State = Pick<Picture, "servers" | "clients" | "cuts" | "faults" | "ensemble" | "data" | "voteSwitches" | "expiredAt">;
 /** Between two steps it is the same object: what depends only on it is not worked out again for each frame. */
 const states = new WeakMap<BranchRecord, { frame: Frame; state: State }>();
 
@@ -138,6 +149,7 @@ function stateAt(record: BranchRecord, frame: Frame): State {
     clients: record.clientHosts.flatMap((host) => record.client(host, position) ?? []),
     cuts: record.cuts(position),
     faults: record.faults(position),
+    ...record.facts(position),
   };
   states.set(record, { frame, state });
   return state;

@@ -6,64 +6,16 @@
 // long that takes (story.ts).
 import type {
   ClientFrame, MessageFrame, MessageId, Frame, TimelineMark, ServerFrame, FaultsFrame, Narration, ViolationFrame, LinkDirection,
+  EnsembleFrame, VoteDecision,
 } from "../core/types";
+import { DataHistory, type DataSnapshot } from "./data";
+import { isSamePhase, type PhaseState } from "./phases";
 import { shareParts } from "./shared";
-import { lastNotAfter, Story } from "./story";
+import { Story } from "./story";
+import { Track } from "./track";
 
 /** A frame that does not follow the last one. */
 export class GapError extends Error {}
-
-/** What a value was, from which position on. */
-export class Track<T> {
-  #positions: number[] = [];
-  #states: T[] = [];
-
-  push(position: number, state: T): void {
-    this.#positions.push(position);
-    this.#states.push(state);
-  }
-
-  /** The value after so many steps; undefined before the first one. */
-  at(position: number): T | undefined {
-    return this.#states[lastNotAfter(this.#positions, position)];
-  }
-
-  /** The position of the last change at or before a position; -1 if there is none. */
-  changed(position: number): number {
-    return this.#positions[lastNotAfter(this.#positions, position)] ?? -1;
-  }
-
-  /** The newest values up to a position, oldest first; at most so many. */
-  newest(position: number, count: number): T[] {
-    const end = lastNotAfter(this.#positions, position) + 1;
-    return this.#states.slice(Math.max(0, end - count), end);
-  }
-
-  /** What it was in a stretch, beginning with the value at its first position. */
-  between(from: number, to: number): { position: number; state: T }[] {
-    const found = [];
-    for (let index = Math.max(0, lastNotAfter(this.#positions, from)); index < this.#states.length; index += 1) {
-      const [position, state] = [this.#positions[index], this.#states[index]];
-      if (position === undefined || state === undefined || position > to) break;
-      found.push({ position, state });
-    }
-    return found;
-  }
-
-  cut(position: number): void {
-    const keep = lastNotAfter(this.#positions, position) + 1;
-    this.#positions.length = keep;
-    this.#states.length = keep;
-  }
-
-  fork(position: number): Track<T> {
-    const keep = lastNotAfter(this.#positions, position) + 1;
-    const track = new Track<T>();
-    track.#positions = this.#positions.slice(0, keep);
-    track.#states = this.#states.slice(0, keep);
-    return track;
-  }
-}
 
 /** One message from its sending to its end. */
 export type Life = {
@@ -116,6 +68,12 @@ export class BranchRecord {
   #blocks: OpenLife[][] = [];
   #held = new Track<readonly MessageId[]>();
   #marks = new Track<{ position: number; mark: TimelineMark }>();
+  #ensemble = new Track<EnsembleFrame>();
+  #phases = new Track<PhaseState>();
+  #switches = new Map<number, Track<VoteDecision | null>>();
+  #expiries = new Map<string, Track<number | null>>();
+  #subjects = new Track<string>();
+  readonly #data = new DataHistory();
   #closed = false;
   #plain = new Story();
   #beating = new Story();
@@ -162,6 +120,31 @@ export class BranchRecord {
   /** Who is away, and how many the ensemble can do without; null until it is known. */
   faults(position: number): FaultsFrame | null {
     return this.#faults.at(position) ?? null;
+  }
+
+  /** The facts about the whole ensemble at a position, for a picture. */
+  facts(position: number): {
+    ensemble: EnsembleFrame | null;
+    data: DataSnapshot;
+    voteSwitches: Map<number, VoteDecision>;
+    expiredAt: Map<string, number>;
+  } {
+    return {
+      ensemble: this.#ensemble.at(position) ?? null,
+      data: this.#data.at(this.#frames, position),
+      voteSwitches: valuesAt(this.#switches, position),
+      expiredAt: valuesAt(this.#expiries, position),
+    };
+  }
+
+  /** The phase changes up to a position. */
+  phases(until: number): { position: number; state: PhaseState }[] {
+    return this.#phases.between(0, until);
+  }
+
+  /** The znode that a client last read or wrote up to a position. */
+  subject(position: number): string | null {
+    return this.#subjects.at(position) ?? null;
   }
 
   /** When the cuts last became others; -1 for never. */
@@ -270,7 +253,8 @@ export class BranchRecord {
     this.#blocks.length = block + 1;
     this.#blocks[block] = (this.#blocks[block] ?? []).filter((life) => life.sent <= position);
     this.#frames.length = position + 1;
-    for (const track of this.#tracks()) track.cut(position);
+    for (const track of this.#tracks()) track.truncate(position);
+    this.#data.truncate(position);
     this.#plain.cut(position);
     this.#beating.cut(position);
   }
@@ -292,6 +276,11 @@ export class BranchRecord {
     child.#marks = this.#marks.fork(position);
     child.#plain = this.#plain.fork(position);
     child.#beating = this.#beating.fork(position);
+    child.#ensemble = this.#ensemble.fork(position);
+    child.#phases = this.#phases.fork(position);
+    child.#switches = forkAll(this.#switches, position);
+    child.#expiries = forkAll(this.#expiries, position);
+    child.#subjects = this.#subjects.fork(position);
     child.#held = this.#held.fork(position);
     // Messages under way at the fork may end otherwise over there.
     const own = new Map<OpenLife, OpenLife>();
@@ -319,6 +308,7 @@ export class BranchRecord {
     for (const client of frame.clients) {
       trackOf(this.#clients, client.host).push(position, client);
     }
+    this.#addFacts(frame);
     const held = (this.#held.at(position) ?? NOTHING).length > 0;
     if (frame.cuts) this.#cut(frame.cuts, position);
     if (frame.faults) this.#faults.push(position, frame.faults);
@@ -335,6 +325,29 @@ export class BranchRecord {
     const shown = (told.length > 0 && !noise) || frame.mark !== null || frame.broken.length > 0;
     this.#plain.append(at_us, shown, lead?.plain ?? null, held);
     this.#beating.append(at_us, shown || noise || beats, lead?.beating ?? null, held);
+  }
+
+  #addFacts({ position, at_us, ensemble, servers, clients, compared, subject }: Frame): void {
+    if (ensemble) {
+      this.#ensemble.push(position, ensemble);
+      const phase = this.#phases.at(position);
+      if (!phase || !isSamePhase(phase, ensemble)) this.#phases.push(position, ensemble);
+    }
+    if (subject !== undefined) this.#subjects.push(position, subject);
+    for (const { sid, up } of servers) {
+      const track = trackOf(this.#switches, sid);
+      const last = track.at(position);
+      const applies = up?.role === "Looking" && JSON.stringify(up.vote) === JSON.stringify(last?.winner);
+      if (last && !applies) track.push(position, null);
+    }
+    for (const decision of compared ?? []) {
+      if (decision.switched) trackOf(this.#switches, decision.sid).push(position, decision);
+    }
+    for (const { host, expired_unaware = false } of clients) {
+      const track = trackOf(this.#expiries, host);
+      const known = typeof track.at(position) === "number";
+      if (known !== expired_unaware) track.push(position, expired_unaware ? at_us : null);
+    }
   }
 
   #addServer(server: ServerFrame, position: number): void {
@@ -420,7 +433,7 @@ export class BranchRecord {
     return [
       ...this.#servers.values(), ...this.#roles.values(), ...this.#logs.values(),
       ...this.#clients.values(), ...this.#notifications.values(), this.#cuts, this.#faults, this.#told, this.#heard, this.#broken,
-      this.#held, this.#marks,
+      this.#held, this.#marks, this.#ensemble, this.#phases, this.#subjects, ...this.#switches.values(), ...this.#expiries.values(),
     ];
   }
 }
@@ -437,6 +450,15 @@ function trackOf<K, T>(tracks: Map<K, Track<T>>, key: K): Track<T> {
     tracks.set(key, track);
   }
   return track;
+}
+
+function valuesAt<K, T>(tracks: Map<K, Track<T | null>>, position: number): Map<K, T> {
+  const values = new Map<K, T>();
+  for (const [key, track] of tracks) {
+    const value = track.at(position);
+    if (value !== undefined && value !== null) values.set(key, value);
+  }
+  return values;
 }
 
 function forkAll<K, T>(tracks: Map<K, Track<T>>, position: number): Map<K, Track<T>> {

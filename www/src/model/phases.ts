@@ -1,0 +1,54 @@
+// The phases and outages of a branch, as spans for the timeline and the event list.
+import type { EnsembleFrame, EnsemblePhase, Epoch, Sid } from "../core/types";
+
+/** A point on a branch: the step count, simulated time, and the track coordinate (story time). */
+export type Point = { position: number; at_us: number; story: number };
+
+/** A range of steps. It includes the step at `from` and, only if it is `open`, the one at `to`. */
+export type Span = {
+  from: Point;
+  to: Point;
+  /** True if the span continues past the end of what the user has seen. */
+  open: boolean;
+};
+
+export type PhaseSpan = Span & { phase: EnsemblePhase; leader: Sid | null; epoch: Epoch | null };
+
+/** The time from a fault until a leader can commit again. The first election is not an outage. */
+export type Outage = Span;
+
+/** The part of the ensemble's state that delimits phases. */
+export type PhaseState = Pick<EnsembleFrame, "phase" | "leader" | "epoch" | "available">;
+
+export type PhaseChange = { at: Point; state: PhaseState };
+
+export const isSamePhase = (a: PhaseState, b: PhaseState): boolean =>
+  a.phase === b.phase && a.leader === b.leader && a.epoch === b.epoch && a.available === b.available;
+
+export function phaseSpans(changes: readonly PhaseChange[], end: Point): PhaseSpan[] {
+  const spans: PhaseSpan[] = [];
+  for (const { at, state } of changes) {
+    const { phase, leader, epoch } = state;
+    const last = spans.at(-1);
+    // A leader chooses its epoch during synchronization.
+    if (last?.phase === phase && last.leader === leader && (last.epoch ?? epoch) === epoch) {
+      last.epoch = epoch;
+      continue;
+    }
+    if (last) Object.assign(last, { to: at, open: false });
+    spans.push({ phase, leader, epoch, from: at, to: end, open: true });
+  }
+  return spans;
+}
+
+export function outageSpans(changes: readonly PhaseChange[], end: Point): Outage[] {
+  const outages: Outage[] = [];
+  let wasAvailable = false;
+  for (const { at, state } of changes) {
+    const last = outages.at(-1);
+    if (wasAvailable && !state.available) outages.push({ from: at, to: end, open: true });
+    if (state.available && last?.open) Object.assign(last, { to: at, open: false });
+    wasAvailable = state.available;
+  }
+  return outages;
+}

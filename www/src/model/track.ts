@@ -1,0 +1,67 @@
+// The history of one value along a branch.
+
+/** Returns the index of the last element that is at most `value`, or -1. `sorted` is ascending. */
+export function lastNotAfter(sorted: ArrayLike<number>, value: number): number {
+  let [low, high] = [0, sorted.length];
+  while (low < high) {
+    const middle = (low + high) >>> 1;
+    if ((sorted[middle] ?? Infinity) <= value) low = middle + 1;
+    else high = middle;
+  }
+  return low - 1;
+}
+
+/** The states of a value, each with the position at which it took effect. */
+export class Track<T> {
+  #positions: number[] = [];
+  #states: T[] = [];
+
+  push(position: number, state: T): void {
+    this.#positions.push(position);
+    this.#states.push(state);
+  }
+
+  /** The state after `position` steps, or undefined before the first state. */
+  at(position: number): T | undefined {
+    return this.#states[lastNotAfter(this.#positions, position)];
+  }
+
+  /** The position of the last change up to `position`, or -1 if there is none. */
+  changed(position: number): number {
+    return this.#positions[lastNotAfter(this.#positions, position)] ?? -1;
+  }
+
+  /** The last `count` states up to `position`, oldest first. */
+  newest(position: number, count: number): T[] {
+    const end = lastNotAfter(this.#positions, position) + 1;
+    return this.#states.slice(Math.max(0, end - count), end);
+  }
+
+  /** The states in a range of positions, beginning with the one in effect at `from`. */
+  between(from: number, to: number): { position: number; state: T }[] {
+    const found = [];
+    const first = Math.max(0, lastNotAfter(this.#positions, from));
+    for (let index = first; index < this.#states.length; index += 1) {
+      const [position, state] = [this.#positions[index], this.#states[index]];
+      if (position === undefined || state === undefined || position > to) break;
+      found.push({ position, state });
+    }
+    return found;
+  }
+
+  /** Discards the changes after `position`. */
+  truncate(position: number): void {
+    const keep = lastNotAfter(this.#positions, position) + 1;
+    this.#positions.length = keep;
+    this.#states.length = keep;
+  }
+
+  /** Returns a copy without the changes after `position`. */
+  fork(position: number): Track<T> {
+    const keep = lastNotAfter(this.#positions, position) + 1;
+    const track = new Track<T>();
+    track.#positions = this.#positions.slice(0, keep);
+    track.#states = this.#states.slice(0, keep);
+    return track;
+  }
+}
