@@ -1,0 +1,78 @@
+<!-- A modal dialog. The browser handles focus, Escape and the backdrop. -->
+<script lang="ts">
+  import type { Snippet } from "svelte";
+
+  import { t } from "../i18n/t.svelte";
+  import Icon from "./Icon.svelte";
+
+  type Props = { title: string; wide?: boolean; onclose: () => void; children: Snippet };
+  let { title, wide = false, onclose, children }: Props = $props();
+
+  const titleId = $props.id();
+  let dialog = $state<HTMLDialogElement>();
+
+  $effect(() => {
+    const opener = document.activeElement;
+    dialog?.showModal();
+    // The browser restores the focus on close(), but not when an open dialog is removed.
+    return () => {
+      if (opener instanceof HTMLElement) queueMicrotask(() => restoreFocus(opener));
+    };
+  });
+
+  function restoreFocus(opener: HTMLElement): void {
+    if (document.activeElement === document.body) opener.focus();
+  }
+</script>
+
+<dialog bind:this={dialog} class:wide aria-labelledby={titleId} {onclose}>
+  <div class="head">
+    <h2 id={titleId}>{title}</h2>
+    <button class="button quiet icon" aria-label={t("dialog.close")} onclick={() => dialog?.close()}>
+      <Icon name="close" />
+    </button>
+  </div>
+  {@render children()}
+</dialog>
+
+<style>
+  dialog {
+    width: min(35rem, 100vw - 1.5rem);
+    max-width: none;
+    max-height: calc(100dvh - 1.5rem);
+    margin: auto;
+    padding: 1.125rem 1.5rem 1.5rem;
+    border: 1px solid var(--peg);
+    border-radius: var(--r-xl);
+    background: var(--surface);
+    box-shadow: 0 var(--lip-m) 0 var(--shadow2);
+    color: var(--text);
+    overflow: auto;
+  }
+
+  dialog::backdrop {
+    background: var(--backdrop);
+  }
+
+  .wide {
+    width: min(57rem, 100vw - 1.5rem);
+  }
+
+  .head {
+    display: flex;
+    align-items: center;
+    justify-content: space-between;
+    gap: 0.75rem;
+    margin: 0 -0.5rem 0.75rem 0;
+  }
+
+  h2 {
+    font-size: 1.1875rem;
+  }
+
+  @media (width < 45em) {
+    dialog {
+      padding-inline: 1rem;
+    }
+  }
+</style>

@@ -1,0 +1,12 @@
+// Hash routes: `#/lab`, `#/lab/z1.…`, `#/lesson/el-1`, `#/bug/M02`, `#/scenario/zb-4`, `#/learn` and `#/pieces`.
+
+/** `link` names the run, lesson, scenario or known bug that the lab opens. */
+export type Route = { name: "lab"; link: string | null } | { name: "learn"; path: string } | { name: "pieces" };
+
+/** Parses a URL fragment. Unknown routes lead to the lab. */
+export function routeOf(hash: string): Route {
+  const path = hash.split("?", 1)[0] ?? "";
+  if (path === "#/pieces") return { name: "pieces" };
+  if (/^#\/learn(\/|$)/.test(path)) return { name: "learn", path: path.slice("#/learn/".length) };
+  return { name: "lab", link: /^#\/(lab|lesson|scenario|bug)\/./.test(path) ? path : null };
+}

@@ -1,0 +1,127 @@
+// User preferences, saved in local storage if it is available. The language is saved by i18n/files.ts.
+
+export const THEMES = ["auto", "light", "dark"] as const;
+export type Theme = (typeof THEMES)[number];
+
+export const TEXT_SIZES = ["normal", "large", "larger"] as const;
+export type TextSize = (typeof TEXT_SIZES)[number];
+
+const STORAGE_KEY = "zablab.settings";
+
+/** The stored format. Fields may be added, but not renamed. */
+type Saved = {
+  theme: Theme;
+  textSize: TextSize;
+  /** Reduce motion. */
+  calm: boolean;
+  heartbeats: boolean;
+  /** Enable single-letter shortcuts. */
+  letters: boolean;
+  /** In rem. */
+  inspectorWidth: number;
+  inspectorFolded: boolean;
+};
+
+const DEFAULTS: Saved = {
+  theme: "auto",
+  textSize: "normal",
+  calm: false,
+  heartbeats: false,
+  letters: true,
+  inspectorWidth: 20,
+  inspectorFolded: false,
+};
+
+export class Settings {
+  #saved = $state.raw<Saved>(load());
+  #systemReducesMotion = $state(false);
+
+  constructor() {
+    const query = window.matchMedia("(prefers-reduced-motion: reduce)");
+    this.#systemReducesMotion = query.matches;
+    query.addEventListener("change", () => {
+      this.#systemReducesMotion = query.matches;
+    });
+    this.#apply();
+  }
+
+  get theme(): Theme {
+    return this.#saved.theme;
+  }
+
+  get textSize(): TextSize {
+    return this.#saved.textSize;
+  }
+
+  get heartbeats(): boolean {
+    return this.#saved.heartbeats;
+  }
+
+  get letters(): boolean {
+    return this.#saved.letters;
+  }
+
+  get inspectorWidth(): number {
+    return this.#saved.inspectorWidth;
+  }
+
+  get inspectorFolded(): boolean {
+    return this.#saved.inspectorFolded;
+  }
+
+  /** The page's own "reduce motion" option. */
+  get calm(): boolean {
+    return this.#saved.calm;
+  }
+
+  /** True if the page's option or the operating system asks for reduced motion. */
+  get reduced(): boolean {
+    return this.#saved.calm || this.#systemReducesMotion;
+  }
+
+  set<K extends keyof Saved>(key: K, value: Saved[K]): void {
+    this.#saved = { ...this.#saved, [key]: value };
+    this.#apply();
+    try {
+      window.localStorage.setItem(STORAGE_KEY, JSON.stringify(this.#saved));
+    } catch {
+      // Without storage, the setting lasts until the page is closed.
+    }
+  }
+
+  /** Deletes everything that the page has saved in local storage, including course progress. */
+  clearStorage(): void {
+    try {
+      for (const key of Object.keys(window.localStorage)) {
+        if (key.startsWith("zablab.")) window.localStorage.removeItem(key);
+      }
+    } catch {
+      // Without storage, there is nothing to delete.
+    }
+    this.#saved = DEFAULTS;
+    this.#apply();
+  }
+
+  #apply(): void {
+    const { dataset } = document.documentElement;
+    if (this.theme === "auto") delete dataset["theme"];
+    else dataset["theme"] = this.theme;
+    dataset["textSize"] = this.textSize;
+  }
+}
+
+/** Reads the saved settings. A missing or invalid field gets its default. */
+function load(): Saved {
+  try {
+    const stored = JSON.parse(window.localStorage.getItem(STORAGE_KEY) ?? "{}") as Record<string, unknown>;
+    const valid = Object.entries(DEFAULTS).map(([key, fallback]) => {
+      return [key, typeof stored[key] === typeof fallback ? stored[key] : fallback];
+    });
+    const saved = Object.fromEntries(valid) as Saved;
+    if (!THEMES.includes(saved.theme)) saved.theme = DEFAULTS.theme;
+    if (!TEXT_SIZES.includes(saved.textSize)) saved.textSize = DEFAULTS.textSize;
+    return saved;
+  } catch {
+    return DEFAULTS;
+  }
+}
