@@ -1,6 +1,6 @@
-// Reads the fields of an event's line (docs/develop/formats.md, section 4) without trusting their types,
-// and writes them as people do. Not here: sentences (narrate.ts).
+// Reads the untyped fields of a trace event (docs/develop/formats.md, section 4).
 import type { Host, TraceLine, Vote, Zxid } from "../core/types";
+import { formatZxid } from "./format";
 
 export type Fields = { readonly [field: string]: unknown };
 
@@ -17,43 +17,43 @@ export function textOf(value: unknown): string {
   return typeof value === "number" || typeof value === "boolean" ? String(value) : "";
 }
 
-/** 64 bits as hex, written in the decimal way: for rounds. */
-export function wideOf(value: unknown): string {
+/** Converts a 64-bit hex string, such as an election round, to decimal. */
+export function decimalOf(value: unknown): string {
   return typeof value === "string" && /^0x[0-9a-f]+$/i.test(value) ? BigInt(value).toString() : textOf(value);
 }
 
-/** The zxid of packets that are about none. */
-const NONE = 0xffff_ffff;
+/** The epoch of zxid -1, which packets without a zxid carry. */
+const NO_EPOCH = 0xffff_ffff;
 
-/** `e1·9`, as tiles and chips have it; null if it is none. */
+/** Formats a zxid field, or returns null if it holds no zxid. */
 export function zxidText(value: unknown): string | null {
   if (!isFields(value)) return null;
   const { epoch, counter } = value as Partial<Zxid>;
-  if (typeof epoch !== "number" || typeof counter !== "number" || epoch === NONE) return null;
-  return `e${epoch}·${counter}`;
+  if (typeof epoch !== "number" || typeof counter !== "number" || epoch === NO_EPOCH) return null;
+  return formatZxid({ epoch, counter });
 }
 
 export function voteOf(value: unknown): Vote | null {
   return isFields(value) && isFields(value["zxid"]) ? (value as unknown as Vote) : null;
 }
 
-/** A word, and what is in it: `"Answered"` or `{ "Adopted": "Zxid" }`. */
-export function wordOf(value: unknown): { word: string; inside: unknown } {
-  if (typeof value === "string") return { word: value, inside: null };
-  if (!isFields(value)) return { word: "", inside: null };
+/** Reads a serialized Rust enum: `"Answered"` or `{ "Adopted": "Zxid" }`. */
+export function variantOf(value: unknown): { name: string; payload: unknown } {
+  if (typeof value === "string") return { name: value, payload: null };
+  if (!isFields(value)) return { name: "", payload: null };
   const [entry] = Object.entries(value);
-  return entry ? { word: entry[0], inside: entry[1] } : { word: "", inside: null };
+  return entry ? { name: entry[0], payload: entry[1] } : { name: "", payload: null };
 }
 
 const HOST = /^[sc]\d+$/;
 
-/** A host from its name or a server's number. */
+/** Reads a host name or a server id. */
 export function hostOf(value: unknown): Host | null {
   if (typeof value === "number") return value >= 0 ? `s${value}` : null;
   return typeof value === "string" && HOST.test(value) ? value : null;
 }
 
-/** The fault in a `FaultInjected`: the one key that no event has. */
+/** Reads the fault of a `FaultInjected` event, which is its only non-standard field. */
 export function faultOf(line: TraceLine): { fault: string; fields: Fields } {
   const known = new Set(["v", "seq", "at_us", "host", "event"]);
   for (const [key, value] of Object.entries(line)) {
@@ -62,7 +62,7 @@ export function faultOf(line: TraceLine): { fault: string; fields: Fields } {
   return { fault: "", fields: {} };
 }
 
-/** The names of ZooKeeper's errors by their numbers. */
+/** ZooKeeper's error names, by code. */
 const ERRORS = new Map([
   [-1, "SYSTEMERROR"], [-2, "RUNTIMEINCONSISTENCY"], [-3, "DATAINCONSISTENCY"],
   [-4, "CONNECTIONLOSS"], [-5, "MARSHALLINGERROR"], [-6, "UNIMPLEMENTED"],
@@ -77,7 +77,7 @@ export function errorName(code: number): string {
   return ERRORS.get(code) ?? String(code);
 }
 
-/** The numbers of operations by their names in the sources. */
+/** Operation codes, by the name of the `OpCode` variant. */
 const OPS = new Map([
   ["Error", -1], ["CreateSession", -10], ["CloseSession", -11], ["Create", 1], ["Delete", 2],
   ["Exists", 3], ["GetData", 4], ["SetData", 5], ["GetAcl", 6], ["SetAcl", 7],
@@ -85,7 +85,7 @@ const OPS = new Map([
   ["Create2", 15], ["SetWatches", 101],
 ]);
 
-/** An operation's number, from that or from its name. */
+/** Returns the code of an operation that is given by code or by name. */
 export function opOf(value: unknown): string {
   return typeof value === "number" ? String(value) : String(OPS.get(textOf(value)) ?? textOf(value));
 }

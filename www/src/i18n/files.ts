@@ -1,47 +1,62 @@
-// The files of the messages, and the language that the reader wants: what can be asked for before
-// the page is there to be drawn. Not here: how a wish is read (language.ts), and the words (t.svelte.ts).
+// Fetches message files and stores the language preference. The early script uses this module
+// before the page is mounted, so it must not import Svelte.
 import type { Message } from "./format";
 import { chooseLanguage, type Language } from "./language";
 
 export type Catalogue = { readonly [key: string]: Message };
 
-const SAVED = "zablab.lang";
-/** Those of the first view come together; each other bundle is a file of its own. */
-const first = import.meta.glob<Record<string, Catalogue>>("./messages/*/first-view.ts");
-const files = import.meta.glob<Catalogue>(
-  ["./messages/*/*.json", "!./messages/*/{narration,panes,pieces,protocol,stage,ui}.json"], { import: "default" },
+const STORAGE_KEY = "zablab.lang";
+
+const firstViews = import.meta.glob<Record<string, Catalogue>>("./messages/*/first-view.ts", {
+  import: "default",
+});
+const lazyBundles = import.meta.glob<Catalogue>(
+  [
+    "./messages/*/*.json",
+    "!./messages/*/{actions,narration,panes,pieces,protocol,stage,timeline,ui}.json",
+  ],
+  { import: "default" },
 );
 
-/** Loads the messages of the first view. */
-export async function fetchFirst(of: Language): Promise<Record<string, Catalogue>> {
-  return await first[`./messages/${of}/first-view.ts`]?.() ?? {};
+/** The names of the bundles that are not part of the first view. */
+export const LAZY_BUNDLES: readonly string[] = Object.keys(lazyBundles).flatMap(
+  (path) => /\/en\/(.+)\.json$/.exec(path)?.[1] ?? [],
+);
+
+/** Fetches all messages of the first view. */
+export async function fetchFirst(language: Language): Promise<Catalogue> {
+  const bundles = (await firstViews[`./messages/${language}/first-view.ts`]?.()) ?? {};
+  return Object.assign({}, ...Object.values(bundles)) as Catalogue;
 }
 
-/** Loads a bundle; a second time it is the same one. */
-export async function fetchMessages(of: Language, bundle: string): Promise<Catalogue> {
-  const found = await files[`./messages/${of}/${bundle}.json`]?.() ?? (await fetchFirst(of))[bundle];
-  if (!found) throw new Error(`no messages ${of}/${bundle}`);
-  return found;
+/** Fetches the file that contains a bundle. */
+export function fetchMessages(language: Language, bundle: string): Promise<Catalogue> {
+  return lazyBundles[`./messages/${language}/${bundle}.json`]?.() ?? fetchFirst(language);
 }
 
-/** The language that this reader wants. */
+/** Returns the language that the URL, the stored preference or the browser asks for. */
 export function wantedLanguage(): Language {
   const { search, hash } = window.location;
-  return chooseLanguage({ query: search, hash, saved: remembered(), browser: navigator.languages });
+  return chooseLanguage({
+    query: search,
+    hash,
+    saved: storedLanguage(),
+    browser: navigator.languages,
+  });
 }
 
-/** Keeps a choice for the next visit. */
+/** Stores the language for the next visit. */
 export function rememberLanguage(language: Language): void {
   try {
-    window.localStorage.setItem(SAVED, language);
+    window.localStorage.setItem(STORAGE_KEY, language);
   } catch {
-    // A browser that keeps nothing: it lasts as long as the page.
+    // Without storage, the choice lasts until the page is closed.
   }
 }
 
-function remembered(): string | null {
+function storedLanguage(): string | null {
   try {
-    return window.localStorage.getItem(SAVED);
+    return window.localStorage.getItem(STORAGE_KEY);
   } catch {
     return null;
   }

@@ -1,48 +1,87 @@
-// One message and its arguments to text. Not here: which message, and of which language
-// (t.svelte.ts).
+// Formats messages, zxids and times. Pure functions: the caller supplies the language.
+import type { Zxid } from "../core/types";
 
-/** A text with `{names}` in it, or one for each plural form of `count`. */
+/** A text with `{placeholders}`, or one such text per plural form of `count`. */
 export type Message = string | { readonly [form: string]: string };
 export type Args = { readonly [name: string]: string | number | readonly string[] };
 
 const PLACEHOLDER = /\{([a-z][A-Za-z0-9]*)\}/g;
 
-/** The text. Numbers and lists are written as the language writes them; what is no count is text. */
+/** Formats a zxid as `epoch:counter` in decimal, such as `2:26`. */
+export function formatZxid({ epoch, counter }: Zxid): string {
+  return `${epoch}:${counter}`;
+}
+
+/** Formats a zxid as ZooKeeper prints it, such as `0x20000001a`. */
+export function formatZxidHex({ epoch, counter }: Zxid): string {
+  return `0x${((BigInt(epoch) << 32n) | BigInt(counter)).toString(16)}`;
+}
+
+/** Formats microseconds as seconds, such as `91.01 s`. Minutes would look like a zxid. */
+export function formatSeconds(micros: number, decimals = 2): string {
+  return `${(micros / 1_000_000).toFixed(decimals)} s`;
+}
+
+/** Right-to-left scripts and bidirectional control characters. */
+const BIDI =
+  /[\u0590-\u08ff\u200e\u200f\u202a-\u202e\u2066-\u2069\ufb1d-\ufdff\ufe70-\ufefc\u{10800}-\u{10fff}\u{1e800}-\u{1efff}]/u;
+/** Characters that end a bidi paragraph, and with it every open isolate. */
+const PARAGRAPH_END = new Set(["\n", "\r", "\x1c", "\x1d", "\x1e", "\x85", "\u2029"]);
+const ISOLATE_START = new Set(["\u2066", "\u2067", "\u2068"]);
+const LEFT_TO_RIGHT_ISOLATE = "\u2066";
+const ISOLATE_END = "\u2069";
+
+/** Keeps user text from reordering the text around it. Plain left-to-right text is unchanged. */
+export function isolate(text: string): string {
+  if (!BIDI.test(text)) return text;
+  let depth = 0;
+  let balanced = "";
+  for (const char of text) {
+    if (char === ISOLATE_END && depth === 0) continue;
+    if (char === ISOLATE_END) depth -= 1;
+    if (ISOLATE_START.has(char)) depth += 1;
+    balanced += PARAGRAPH_END.has(char) ? " " : char;
+  }
+  return LEFT_TO_RIGHT_ISOLATE + balanced + ISOLATE_END.repeat(depth + 1);
+}
+
+/** Fills in a message. Numbers and lists follow the language, and strings are isolated. */
 export function format(message: Message, args: Args, language: string): string {
-  const text = typeof message === "string" ? message : form(message, args["count"], language);
-  return text.replace(PLACEHOLDER, (whole, name: string) => {
+  const text = typeof message === "string" ? message : pluralForm(message, args["count"], language);
+  return text.replace(PLACEHOLDER, (placeholder, name: string) => {
     const value = args[name];
-    if (value === undefined) return whole;
-    if (typeof value === "string") return value;
-    if (typeof value === "number") return numbers(language).format(value);
-    return lists(language).format(value);
+    if (value === undefined) return placeholder;
+    if (typeof value === "string") return isolate(value);
+    if (typeof value === "number") return numberFormat(language).format(value);
+    return listFormat(language).format(value.map(isolate));
   });
 }
 
-/** The names in a message. */
+/** Returns the names of a message's placeholders. */
 export function placeholders(message: Message): Set<string> {
   const texts = typeof message === "string" ? [message] : Object.values(message);
-  const names = texts.flatMap((text) => [...text.matchAll(PLACEHOLDER)].map((match) => match[1] ?? ""));
+  const matches = texts.flatMap((text) => [...text.matchAll(PLACEHOLDER)]);
+  const names = matches.map((match) => match[1] ?? "");
   if (typeof message !== "string") names.push("count");
   return new Set(names);
 }
 
-function form(message: { readonly [form: string]: string }, count: unknown, language: string) {
-  const exact = typeof count === "number" ? message[`=${count}`] : undefined;
-  const rule = typeof count === "number" ? plurals(language).select(count) : "other";
-  return exact ?? message[rule] ?? message["other"] ?? "";
+function pluralForm(forms: Exclude<Message, string>, count: unknown, language: string): string {
+  const exact = typeof count === "number" ? forms[`=${count}`] : undefined;
+  const category = typeof count === "number" ? pluralRules(language).select(count) : "other";
+  return exact ?? forms[category] ?? forms["other"] ?? "";
 }
 
-/** Each language's own, made once. */
-function once<T>(make: (language: string) => T): (language: string) => T {
-  const made = new Map<string, T>();
+/** Caches an `Intl` object per language, because constructing one is slow. */
+function perLanguage<T>(create: (language: string) => T): (language: string) => T {
+  const cache = new Map<string, T>();
   return (language) => {
-    const known = made.get(language) ?? make(language);
-    made.set(language, known);
-    return known;
+    const value = cache.get(language) ?? create(language);
+    cache.set(language, value);
+    return value;
   };
 }
 
-const plurals = once((language) => new Intl.PluralRules(language));
-const numbers = once((language) => new Intl.NumberFormat(language));
-const lists = once((language) => new Intl.ListFormat(language, { type: "conjunction" }));
+const pluralRules = perLanguage((language) => new Intl.PluralRules(language));
+const numberFormat = perLanguage((language) => new Intl.NumberFormat(language));
+const listFormat = perLanguage((language) => new Intl.ListFormat(language));

@@ -1,32 +1,32 @@
-// Which language the page speaks. Pure: everything it looks at is handed in.
+// Chooses the page's language.
 
 export const LANGUAGES = ["en", "zh-CN"] as const;
 export type Language = (typeof LANGUAGES)[number];
 
-/** What each language is called in itself. */
+/** Each language's own name. */
 export const LANGUAGE_NAMES: { readonly [L in Language]: string } = {
   "en": "English",
   "zh-CN": "简体中文",
 };
 
-/** Where a wish for a language may stand. */
-export type Wishes = {
-  /** The query of the address, `?lang=en`. */
+/** The sources of a language preference. */
+export type Preferences = {
+  /** The URL's query, such as `?lang=en`. */
   query: string;
-  /** What follows `#`; it may have a query of its own. */
+  /** The URL's fragment, which may have its own query. */
   hash: string;
   saved: string | null;
   browser: readonly string[];
 };
 
-/** The address first, then what was chosen before, then the browser's wishes, then English. */
-export function chooseLanguage(wishes: Wishes): Language {
-  const inHash = wishes.hash.includes("?") ? wishes.hash.slice(wishes.hash.indexOf("?")) : "";
+/** Prefers the URL, then the stored choice, then the browser's languages, then English. */
+export function chooseLanguage(sources: Preferences): Language {
+  const inHash = sources.hash.includes("?") ? sources.hash.slice(sources.hash.indexOf("?")) : "";
   const named = [
-    new URLSearchParams(wishes.query).get("lang"),
+    new URLSearchParams(sources.query).get("lang"),
     new URLSearchParams(inHash).get("lang"),
-    wishes.saved,
-    ...wishes.browser,
+    sources.saved,
+    ...sources.browser,
   ];
   for (const name of named) {
     const language = name === null ? null : languageOf(name);
@@ -35,7 +35,7 @@ export function chooseLanguage(wishes: Wishes): Language {
   return "en";
 }
 
-/** The language that a tag means, if there is one: any Chinese is the Chinese that there is. */
+/** Returns the supported language for a tag. Every Chinese tag maps to `zh-CN`. */
 export function languageOf(tag: string): Language | null {
   const lower = tag.toLowerCase();
   const main = lower.split(/[-_]/, 1)[0];

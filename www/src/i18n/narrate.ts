@@ -1,72 +1,58 @@
-// What is told of a step as sentences, and whom they speak of.
-//
-// The core says what happened and why, as codes with what they speak of; here they only become
-// words. Nothing is worked out. Every beat of sim/src/reel/story and every event of core/src/trace.rs
-// and sim/src/trace.rs has its sentence: those of events are in events/.
-import type { NarrationArg, NarrationItem, Narration as Told, TraceLine, Zxid } from "../core/types";
-import { PAXOS } from "./events/paxos";
-import { REQUESTS } from "./events/request";
-import { RUN } from "./events/run";
-import { type Context, type Narration, Tale, type Teller, type Words } from "./events/tale";
-import { ZAB } from "./events/zab";
-import { zxidText } from "./fields";
-import type { Args } from "./format";
+// Turns a narration item or a trace event into a sentence. The simulator supplies the facts and
+// the reasons (sim/src/lab/frames/narration); this module only chooses the words.
+import type { Narration, NarrationArg, NarrationItem, TraceLine } from "../core/types";
+import {
+  type Context,
+  type EventDescribers,
+  type Sentence,
+  SentenceBuilder,
+  type Template,
+  type Translator,
+} from "./events/builder";
+import { PAXOS_EVENTS } from "./events/paxos";
+import { REQUEST_EVENTS } from "./events/request";
+import { SIMULATOR_EVENTS } from "./events/simulator";
+import { ZAB_EVENTS } from "./events/zab";
+import { type Args, formatZxid } from "./format";
 
-export type { Context, Narration, Words };
+const DESCRIBERS: EventDescribers = {
+  ...ZAB_EVENTS,
+  ...PAXOS_EVENTS,
+  ...REQUEST_EVENTS,
+  ...SIMULATOR_EVENTS,
+};
 
-const TELLERS: { readonly [event: string]: Teller } = { ...ZAB, ...PAXOS, ...REQUESTS, ...RUN };
+/** The names of the trace events that have a sentence. */
+export const NARRATED_EVENTS: readonly string[] = Object.keys(DESCRIBERS);
 
-/** The events that have a sentence. */
-export const NARRATED: readonly string[] = Object.keys(TELLERS);
+/** Returns true for a narration item, and false for a raw trace event. */
+export const isNarrationItem = (item: Narration): item is NarrationItem => !("event" in item);
+export const isBeat = isNarrationItem;
 
-/** Whether it is a beat, and not an event that speaks for itself. */
-export const isBeat = (told: Told): told is NarrationItem => !("event" in told);
-
-/** Everything that is told of a step, one sentence after the other. */
-export function narrateAll(told: readonly Told[], words: Words, context: Context = {}): Narration {
-  const parts = told.map((one) => isBeat(one) ? narrateBeat(one, words, context) : narrate(one, words, context));
-  // Several requests that end alike in one step are told once.
-  const text = [...new Set(parts.map((part) => part.text))];
-  return {
-    text: text.length === 0 ? "" : text.reduce((first, then) => words.t("word.then", { first, then })),
-    hosts: [...new Set(parts.flatMap((part) => part.hosts))],
-    message: parts.find((part) => part.message !== null)?.message ?? null,
-  };
-}
-
-/** The sentence of a beat. */
-export function narrateBeat(beat: NarrationItem, words: Words, context: Context = {}): Narration {
-  const tale = new Tale(words, context);
-  const args: { [name: string]: Args[string] } = { host: tale.host(beat.host) };
-  for (const [name, arg] of Object.entries(beat.args)) args[name] = argText(arg, tale);
-  return { text: words.t(`beat.${beat.tells}`, args), hosts: tale.hosts, message: null };
-}
-
-function argText(arg: NarrationArg, tale: Tale): Args[string] {
-  if ("hosts" in arg) return tale.hostList(arg.hosts);
-  if ("itself" in arg) return tale.word("word.itself");
-  // Before the first transaction there is none.
-  if ("zxid" in arg) return isFirst(arg.zxid) ? tale.word("word.nothing") : zxidText(arg.zxid) ?? tale.word("word.nothing");
-  if ("op" in arg) return [tale.op(arg.op.code), arg.op.path].filter(Boolean).join(" ");
-  return "number" in arg ? String(arg.number) : arg.text;
-}
-
-const isFirst = ({ epoch, counter }: Zxid): boolean => epoch === 0 && counter === 0;
-
-/** The sentence of an event. */
-export function narrate(line: TraceLine, words: Words, context: Context = {}): Narration {
-  const tale = new Tale(words, context);
-  const host = line.host === undefined ? null : tale.host(line.host);
-  const told = TELLERS[line.event]?.(line, tale) ?? null;
-  const key = told && words.has(told.key) ? told.key : null;
-  if (told === null || key === null) {
-    const other = host === null ? "event.other.nowhere" : "event.other";
-    const text = words.t(other, { host: host ?? "", event: line.event });
-    return { text, hosts: tale.hosts, message: null };
+/** Returns the sentence of an item. An item without a message gets a generic sentence. */
+export function narrate(item: Narration, translator: Translator, context: Context = {}): Sentence {
+  const builder = new SentenceBuilder(translator, context);
+  const host = item.host === undefined ? null : builder.host(item.host);
+  const template = isNarrationItem(item) ? itemTemplate(item, builder) : eventTemplate(item, builder);
+  if (template && translator.has(template.key)) {
+    return builder.finish(template.key, { host: host ?? "", ...template.args });
   }
-  const args: { [name: string]: Args[string] } = { host: host ?? "" };
-  for (const [name, value] of Object.entries(told.args ?? {})) {
-    args[name] = value ?? words.t("word.nothing", {});
-  }
-  return { text: words.t(key, args), hosts: tale.hosts, message: tale.message };
+  return host === null ? builder.finish("event.other.global", {}) : builder.finish("event.other", { host });
+}
+
+function eventTemplate(line: TraceLine, builder: SentenceBuilder): Template | undefined {
+  return Object.hasOwn(DESCRIBERS, line.event) ? DESCRIBERS[line.event]?.(line, builder) : undefined;
+}
+
+function itemTemplate(item: NarrationItem, builder: SentenceBuilder): Template {
+  const args = Object.entries(item.args).map(([name, arg]) => [name, formatArg(arg, builder)]);
+  return { key: `step.${item.tells}`, args: Object.fromEntries(args) as Args };
+}
+
+function formatArg(arg: NarrationArg, builder: SentenceBuilder): Args[string] {
+  if ("hosts" in arg) return builder.hostList(arg.hosts);
+  if ("itself" in arg) return builder.host(arg.itself);
+  if ("zxid" in arg) return formatZxid(arg.zxid);
+  if ("op" in arg) return [builder.operation(arg.op.code), arg.op.path].filter(Boolean).join(" ");
+  return "number" in arg ? arg.number : arg.text;
 }

@@ -1,12 +1,27 @@
-// How long one reads a text.
+// Estimates reading times.
+import { Importance } from "./importance";
 
-/** How long it takes to read a text: to begin with it, then each letter, and each character of Chinese. */
-const READ_FIRST_MS = 400;
-const READ_LETTER_MS = 40;
-const READ_HAN_MS = 150;
+const START_MS = 400;
+const LETTER_MS = 40;
+const HAN_MS = 150;
 
-/** For how long a text stands at speed 1: some 250 words or 400 characters of Chinese a minute. */
+/** Returns the time to read a text, at about 250 words or 400 Chinese characters a minute. */
 export function readingMs(text: string): number {
+  if (text === "") return 0;
   const han = text.match(/\p{sc=Han}/gu)?.length ?? 0;
-  return text === "" ? 0 : READ_FIRST_MS + han * READ_HAN_MS + (text.length - han) * READ_LETTER_MS;
+  return START_MS + han * HAN_MS + (text.length - han) * LETTER_MS;
+}
+
+/** The share of the reading time that playback waits. The caption also stays while messages move. */
+const PAUSE_SHARE: Record<Importance, number> = {
+  [Importance.Detail]: 0.1,
+  [Importance.Minor]: 0.1,
+  [Importance.Normal]: 0.45,
+  [Importance.Major]: 0.65,
+  [Importance.Critical]: 1,
+};
+
+/** Returns how long playback at 1× waits at a caption. Minor steps pass almost without a pause. */
+export function captionPauseMs(text: string, importance: Importance): number {
+  return Math.round(readingMs(text) * PAUSE_SHARE[importance]);
 }

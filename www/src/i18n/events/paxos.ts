@@ -1,42 +1,42 @@
-// The sentences of the events of Paxos (core/src/paxos).
+// Describes Paxos events (core/src/paxos).
 import type { TraceLine } from "../../core/types";
 import { isFields, textOf } from "../fields";
-import { by, plain, type Sentence, type Tale, type Teller, type ToldArgs } from "./tale";
+import { type EventDescribers, keyByField, type SentenceBuilder, simple, type Template, type TemplateArgs } from "./builder";
 
-/** A proposal number as the pieces show it: its round, then its proposer. */
-function ballotText(value: unknown, tale: Tale): string {
-  return isFields(value) ? `${textOf(value["round"])}·${tale.host(value["proposer"])}` : "";
+/** Formats a proposal number as its round and its proposer. */
+function ballotText(value: unknown, builder: SentenceBuilder): string {
+  return isFields(value) ? `${textOf(value["round"])}·${builder.host(value["proposer"])}` : "";
 }
 
-function paxosArgs(line: TraceLine, tale: Tale): ToldArgs {
-  return { to: tale.host(line["to"]), ballot: ballotText(line["ballot"], tale), value: textOf(line["value"]) };
+function paxosArgs(line: TraceLine, builder: SentenceBuilder): TemplateArgs {
+  return { to: builder.host(line["to"]), ballot: ballotText(line["ballot"], builder), value: textOf(line["value"]) };
 }
 
-const ballot = plain(paxosArgs);
+const ballot = simple(paxosArgs);
 
-/** With the proposal that was found, or without one. */
-function found(line: TraceLine, tale: Tale, proposal: unknown): Sentence {
-  const args = paxosArgs(line, tale);
+/** Describes an event that may report an accepted proposal. */
+function withProposal(line: TraceLine, builder: SentenceBuilder, proposal: unknown): Template {
+  const args = paxosArgs(line, builder);
   if (!isFields(proposal)) return { key: `event.${line.event}.none`, args };
   const { ballot: number, value } = proposal;
-  return { key: `event.${line.event}.some`, args: { ...args, accepted: ballotText(number, tale), value: textOf(value) } };
+  return { key: `event.${line.event}.some`, args: { ...args, accepted: ballotText(number, builder), value: textOf(value) } };
 }
 
-export const PAXOS: { readonly [event: string]: Teller } = {
-  PaxosAsked: (line, tale) => ({
-    key: by(line, "ask"), args: { value: textOf(line["value"]), round: textOf(line["asked_round"]) },
+export const PAXOS_EVENTS: EventDescribers = {
+  PaxosAsked: (line, builder) => ({
+    key: keyByField(line, "ask"), args: { value: textOf(line["value"]), round: textOf(line["asked_round"]) },
   }),
   BallotBegun: ballot,
-  PromiseGiven: (line, tale) => found(line, tale, line["accepted"]),
-  BallotRefused: plain((line, tale) => ({
-    to: tale.host(line["to"]), ballot: ballotText(line["ballot"], tale), promised: ballotText(line["promised"], tale),
+  PromiseGiven: (line, builder) => withProposal(line, builder, line["accepted"]),
+  BallotRefused: simple((line, builder) => ({
+    to: builder.host(line["to"]), ballot: ballotText(line["ballot"], builder), promised: ballotText(line["promised"], builder),
   })),
-  ValueProposed: (line, tale) => ({
-    key: `event.ValueProposed.${line["adopted"] === true ? "adopted" : "own"}`, args: paxosArgs(line, tale),
+  ValueProposed: (line, builder) => ({
+    key: `event.ValueProposed.${line["adopted"] === true ? "adopted" : "own"}`, args: paxosArgs(line, builder),
   }),
   ValueAccepted: ballot,
   ValueLearned: ballot,
-  ReadBegun: plain(),
-  ReadEnded: (line, tale) => found(line, tale, line["found"]),
+  ReadBegun: simple(),
+  ReadEnded: (line, builder) => withProposal(line, builder, line["found"]),
   RepairSent: ballot,
 };

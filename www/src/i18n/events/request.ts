@@ -1,62 +1,65 @@
-// The sentences of requests, transactions and sessions at a server (core/src/trace.rs).
+// Describes a server's request, transaction and session events (core/src/trace.rs).
 import type { TraceLine } from "../../core/types";
 import { numberOf, textOf, zxidText } from "../fields";
-import { isSelf, ofKind, plain, type Sentence, type Tale, type Teller, why } from "./tale";
+import { type EventDescribers, isOwnHost, type SentenceBuilder, simple, type Template, watchKey, withReason } from "./builder";
 
-function applied(line: TraceLine, tale: Tale): Sentence {
+function applied(line: TraceLine, builder: SentenceBuilder): Template {
   const error = numberOf(line["error"]) ?? 0;
   const zxid = zxidText(line["zxid"]);
   return error === 0
-    ? { key: "event.Applied.ok", args: { zxid, op: tale.op(line["op"]) } }
-    : { key: "event.Applied.error", args: { zxid, error: tale.error(error) } };
+    ? { key: "event.Applied.ok", args: { zxid, op: builder.operation(line["op"]) } }
+    : { key: "event.Applied.error", args: { zxid, error: builder.error(error) } };
 }
 
-function replied(line: TraceLine, tale: Tale): Sentence {
+function replied(line: TraceLine, builder: SentenceBuilder): Template {
   const error = numberOf(line["error"]) ?? 0;
-  const op = tale.op(line["op"]);
+  const args = { op: builder.operation(line["op"]), client: builder.client(line["session"]) };
   return error === 0
-    ? { key: "event.Replied.ok", args: { op, zxid: zxidText(line["zxid"]) } }
-    : { key: "event.Replied.error", args: { op, error: tale.error(error) } };
+    ? { key: "event.Replied.ok", args }
+    : { key: "event.Replied.error", args: { ...args, error: builder.error(error) } };
 }
 
-export const REQUESTS: { readonly [event: string]: Teller } = {
+export const REQUEST_EVENTS: EventDescribers = {
   QuotaExceeded: (line) => ({
     key: `event.QuotaExceeded.${textOf(line["of"])}.${line["hard"] === true ? "hard" : "soft"}`,
     args: {
       path: textOf(line["path"]), used: numberOf(line["used"]) ?? 0, limit: numberOf(line["limit"]) ?? 0,
     },
   }),
-  Proposed: plain((line, tale) => ({ op: tale.op(line["op"]), zxid: zxidText(line["zxid"]) })),
-  Appended: plain((line) => ({ zxid: zxidText(line["zxid"]) })),
-  Synced: plain((line) => ({ last: zxidText(line["last_logged"]) })),
-  Acked: (line, tale) => {
-    const self = isSelf(line, line["by"]) ? "self" : "other";
+  Proposed: simple((line, builder) => ({ op: builder.operation(line["op"]), zxid: zxidText(line["zxid"]) })),
+  Appended: simple((line) => ({ zxid: zxidText(line["zxid"]) })),
+  Synced: simple((line) => ({ last: zxidText(line["last_logged"]) })),
+  Acked: (line, builder) => {
+    const self = isOwnHost(line, line["by"]) ? "self" : "other";
     return {
-      key: `event.Acked.${self}`, args: { zxid: zxidText(line["zxid"]), by: tale.host(line["by"]) },
+      key: `event.Acked.${self}`, args: { zxid: zxidText(line["zxid"]), by: builder.host(line["by"]) },
     };
   },
-  Committed: plain((line) => ({ zxid: zxidText(line["zxid"]) })),
+  Committed: simple((line) => ({ zxid: zxidText(line["zxid"]) })),
   Applied: applied,
-  SessionAttached: (line) => ({
+  SessionAttached: (line, builder) => ({
     key: `event.SessionAttached.${line["renewed"] === true ? "renewed" : "new"}`,
-    args: { session: textOf(line["session"]), timeout: numberOf(line["timeout_ms"]) ?? 0 },
+    args: { client: builder.client(line["session"]), timeout: numberOf(line["timeout_ms"]) ?? 0 },
   }),
-  ClientRefused: why,
-  UnexpectedPacket: why,
-  ReadOnlyBegan: plain(),
-  ReadOnlyEnded: plain(),
-  LocalSessionBegun: plain((line) => ({ session: textOf(line["session"]) })),
-  LocalSessionUpgraded: plain((line) => ({ session: textOf(line["session"]) })),
-  LocalSessionEnded: (line) => ({
+  ClientRefused: withReason,
+  UnexpectedPacket: withReason,
+  ReadOnlyBegan: simple(),
+  ReadOnlyEnded: simple(),
+  LocalSessionBegun: simple((line, builder) => ({ client: builder.client(line["session"]) })),
+  LocalSessionUpgraded: simple((line, builder) => ({ client: builder.client(line["session"]) })),
+  LocalSessionEnded: (line, builder) => ({
     key: `event.LocalSessionEnded.${line["expired"] === true ? "expired" : "closed"}`,
-    args: { session: textOf(line["session"]) },
+    args: { client: builder.client(line["session"]) },
   }),
-  SessionExpired: plain((line) => ({ session: textOf(line["session"]) })),
-  Requested: (line, tale) => ({
+  SessionExpired: simple((line, builder) => ({ client: builder.client(line["session"]) })),
+  Requested: (line, builder) => ({
     key: typeof line["path"] === "string" ? "event.Requested.path" : "event.Requested",
-    args: { op: tale.op(line["op"]), path: textOf(line["path"]) },
+    args: { op: builder.operation(line["op"]), path: textOf(line["path"]), client: builder.client(line["session"]) },
   }),
   Replied: replied,
-  WatchFired: ofKind,
-  Halted: why,
+  WatchFired: (line, builder) => ({
+    key: watchKey(line, builder),
+    args: { path: textOf(line["path"]), client: builder.client(line["session"]) },
+  }),
+  Halted: withReason,
 };

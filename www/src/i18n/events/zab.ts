@@ -1,85 +1,85 @@
-// The sentences of elections and of the phases of Zab (core/src/trace.rs).
+// Describes the events of leader election and of Zab's phases (core/src/trace.rs).
 import type { TraceLine, Vote } from "../../core/types";
-import { numberOf, textOf, voteOf, wideOf, wordOf, zxidText } from "../fields";
-import { by, isSelf, plain, type Sentence, type Tale, type Teller, type ToldArgs } from "./tale";
+import { numberOf, textOf, voteOf, decimalOf, variantOf, zxidText } from "../fields";
+import { type EventDescribers, isOwnHost, keyByField, type SentenceBuilder, simple, type Template, type TemplateArgs } from "./builder";
 
-function voteArgs(vote: Vote | null, tale: Tale): { [name: string]: string | null } {
+function voteArgs(vote: Vote | null, builder: SentenceBuilder): { [name: string]: string | null } {
   return {
-    leader: tale.host(vote?.leader),
+    leader: builder.host(vote?.leader),
     zxid: zxidText(vote?.zxid),
     epoch: textOf(vote?.peer_epoch),
-    round: wideOf(vote?.election_epoch),
+    round: decimalOf(vote?.election_epoch),
   };
 }
 
-function received(line: TraceLine, tale: Tale): Sentence {
-  const { word } = wordOf(line["verdict"]);
-  return { key: `event.${line.event}.${word}`, args: { from: tale.host(line["from"]), ...voteArgs(voteOf(line["vote"]), tale) } };
+function received(line: TraceLine, builder: SentenceBuilder): Template {
+  const { name: variant } = variantOf(line["verdict"]);
+  return { key: `event.${line.event}.${variant}`, args: { from: builder.host(line["from"]), ...voteArgs(voteOf(line["vote"]), builder) } };
 }
 
-function packetArgs(line: TraceLine, tale: Tale): ToldArgs {
+function packetArgs(line: TraceLine, builder: SentenceBuilder): TemplateArgs {
   const packet = textOf(line["kind"]).toUpperCase();
-  const other = "to" in line ? { to: tale.host(line["to"]) } : { from: tale.host(line["from"]) };
+  const other = "to" in line ? { to: builder.host(line["to"]) } : { from: builder.host(line["from"]) };
   return { packet, zxid: zxidText(line["zxid"]), ...other };
 }
 
-const epoch = plain((line) => ({ epoch: textOf(line["epoch"]) }));
-const to = plain((line, tale) => ({ to: tale.host(line["to"]) }));
+const epoch = simple((line) => ({ epoch: textOf(line["epoch"]) }));
+const to = simple((line, builder) => ({ to: builder.host(line["to"]) }));
 
-export const ZAB: { readonly [event: string]: Teller } = {
-  NotificationSent: (line, tale) => ({
-    key: by(line, "state"),
-    args: { to: tale.host(line["to"]), ...voteArgs(voteOf(line["vote"]), tale) },
+export const ZAB_EVENTS: EventDescribers = {
+  NotificationSent: (line, builder) => ({
+    key: keyByField(line, "state"),
+    args: { to: builder.host(line["to"]), ...voteArgs(voteOf(line["vote"]), builder) },
   }),
   NotificationReceived: received,
-  PollEnded: plain((line) => ({ valid: textOf(line["valid"]), votes: textOf(line["votes"]) })),
+  PollEnded: simple((line) => ({ valid: textOf(line["valid"]), votes: textOf(line["votes"]) })),
   ChallengeAsked: to,
   ChallengeGiven: to,
-  NotificationDistrusted: plain((line, tale) => ({ from: tale.host(line["from"]) })),
+  NotificationDistrusted: simple((line, builder) => ({ from: builder.host(line["from"]) })),
   NotificationAcked: to,
-  ElectionStarted: plain((line) => ({ round: wideOf(line["round"]) })),
-  VoteChanged: (line, tale) => ({ key: by(line, "reason"), args: voteArgs(voteOf(line["vote"]), tale) }),
-  QuorumReached: plain((line, tale) => ({
-    voters: tale.hostList(line["voters"]), ...voteArgs(voteOf(line["vote"]), tale),
+  ElectionStarted: simple((line) => ({ round: decimalOf(line["round"]) })),
+  VoteChanged: (line, builder) => ({ key: keyByField(line, "reason"), args: voteArgs(voteOf(line["vote"]), builder) }),
+  QuorumReached: simple((line, builder) => ({
+    voters: builder.hostList(line["voters"]), ...voteArgs(voteOf(line["vote"]), builder),
   })),
-  Elected: (line, tale) => {
+  Elected: (line, builder) => {
     const vote = voteOf(line["vote"]);
-    const whom = isSelf(line, vote?.leader) ? "self" : "other";
-    return { key: `event.Elected.${whom}`, args: voteArgs(vote, tale) };
+    const whom = isOwnHost(line, vote?.leader) ? "self" : "other";
+    return { key: `event.Elected.${whom}`, args: voteArgs(vote, builder) };
   },
-  RoleChanged: (line, tale) => ({ key: by(line, "role"), args: { leader: tale.host(line["leader"]) } }),
-  PhaseEntered: (line) => ({ key: by(line, "phase") }),
-  RoleLeft: (line) => ({ key: by(line, "why"), args: { role: textOf(line["role"]).toUpperCase() } }),
+  RoleChanged: (line, builder) => ({ key: keyByField(line, "role"), args: { leader: builder.host(line["leader"]) } }),
+  PhaseEntered: (line) => ({ key: keyByField(line, "phase") }),
+  RoleLeft: (line) => ({ key: keyByField(line, "why"), args: { role: textOf(line["role"]).toUpperCase() } }),
   EpochProposed: epoch,
   AcceptedEpochSet: epoch,
   CurrentEpochSet: epoch,
-  LearnerRefused: (line, tale) => ({ key: by(line, "why"), args: { learner: tale.host(line["learner"]) } }),
-  LogRead: (line, tale) => ({
+  LearnerRefused: (line, builder) => ({ key: keyByField(line, "why"), args: { learner: builder.host(line["learner"]) } }),
+  LogRead: (line, builder) => ({
     key: `event.LogRead.${numberOf(line["records"]) === 0 ? "none" : "found"}`,
     args: {
-      learner: tale.host(line["learner"]), last: zxidText(line["peer_last"]),
+      learner: builder.host(line["learner"]), last: zxidText(line["peer_last"]),
       count: numberOf(line["records"]) ?? 0,
     },
   }),
-  SyncChosen: (line, tale) => ({
-    key: by(line, "mode"),
+  SyncChosen: (line, builder) => ({
+    key: keyByField(line, "mode"),
     args: {
-      learner: tale.host(line["learner"]),
+      learner: builder.host(line["learner"]),
       last: zxidText(line["peer_last"]),
       to: zxidText(line["to"]),
       count: numberOf(line["entries"]) ?? 0,
     },
   }),
   Established: epoch,
-  HistoryAdopted: plain((line) => ({ epoch: textOf(line["epoch"]), last: zxidText(line["last"]) })),
-  Truncated: plain((line) => ({ after: zxidText(line["after"]) })),
-  SnapshotInstalled: plain((line) => ({ zxid: zxidText(line["zxid"]) })),
-  ConfigSeen: plain((line) => ({ version: zxidText(line["version"]) })),
-  ConfigActivated: plain((line) => ({ version: zxidText(line["version"]) })),
-  LeaderDesignated: plain((line, tale) => ({ leader: tale.host(line["leader"]) })),
-  PacketSent: (line, tale) => {
+  HistoryAdopted: simple((line) => ({ epoch: textOf(line["epoch"]), last: zxidText(line["last"]) })),
+  Truncated: simple((line) => ({ after: zxidText(line["after"]) })),
+  SnapshotInstalled: simple((line) => ({ zxid: zxidText(line["zxid"]) })),
+  ConfigSeen: simple((line) => ({ version: zxidText(line["version"]) })),
+  ConfigActivated: simple((line) => ({ version: zxidText(line["version"]) })),
+  LeaderDesignated: simple((line, builder) => ({ leader: builder.host(line["leader"]) })),
+  PacketSent: (line, builder) => {
     const about = zxidText(line["zxid"]) === null ? "" : ".zxid";
-    return { key: `event.PacketSent${about}`, args: packetArgs(line, tale) };
+    return { key: `event.PacketSent${about}`, args: packetArgs(line, builder) };
   },
-  PacketReceived: (line, tale) => ({ key: by(line, "kind"), args: packetArgs(line, tale) }),
+  PacketReceived: (line, builder) => ({ key: keyByField(line, "kind"), args: packetArgs(line, builder) }),
 };

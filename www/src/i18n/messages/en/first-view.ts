@@ -1,7 +1,7 @@
-// The messages that the first view needs: one file, as a far host takes long for each.
-export { default as narration } from "./narration.json";
-export { default as panes } from "./panes.json";
-export { default as pieces } from "./pieces.json";
-export { default as protocol } from "./protocol.json";
-export { default as stage } from "./stage.json";
-export { default as ui } from "./ui.json";
+// The bundles of the first view, in one file to save round trips. `files.ts` has the same list.
+import type { Catalogue } from "../../files";
+
+export default import.meta.glob<Catalogue>(
+  "./{actions,narration,panes,pieces,protocol,stage,timeline,ui}.json",
+  { eager: true, import: "default" },
+);

@@ -1,0 +1,58 @@
+// The text of a step: one caption for the stage, and one sentence per item for the Events tab.
+import type { Host, MessageFrame, Narration } from "../core/types";
+import { called } from "../model/hosts";
+import type { Picture } from "../model/picture";
+import { messagesOf } from "../model/record";
+import type { Context, Sentence, Translator } from "./events/builder";
+import { importanceOf, mostImportant } from "./importance";
+import { narrate } from "./narrate";
+import { captionPauseMs } from "./reading";
+import { isKey, t } from "./t.svelte";
+
+export type { Sentence };
+
+/** The part of a picture that gives hosts, sessions and messages their names. */
+export type Scene = Pick<Picture, "servers" | "clients" | "flights">;
+
+const EMPTY: Sentence = { text: "", hosts: [], message: null };
+
+const translator: Translator = {
+  t: (key, args) => (isKey(key) ? t(key, args) : ""),
+  has: isKey,
+};
+
+/** Returns the caption of the last narrated step at or before the cursor. */
+export function captionOf(picture: Picture): Sentence {
+  return captionFor(picture, picture.moment?.told ?? []);
+}
+
+/** Returns the caption of any step: the sentence of its most important item. */
+export function captionFor(scene: Scene, items: readonly Narration[]): Sentence {
+  const item = mostImportant(items);
+  return item ? narrate(item, translator, contextOf(scene, items)) : EMPTY;
+}
+
+/** Returns the sentences of all items of a step, in order and without duplicates. */
+export function sentencesFor(scene: Scene, items: readonly Narration[]): Sentence[] {
+  const context = contextOf(scene, items);
+  const sentences = items.map((item) => narrate(item, translator, context));
+  return [...new Map(sentences.map((sentence) => [sentence.text, sentence])).values()];
+}
+
+/** Returns how long playback at 1× waits for the caption to be read, in milliseconds. */
+export function readingTime(picture: Picture): number {
+  const item = mostImportant(picture.moment?.told ?? []);
+  return item ? captionPauseMs(captionOf(picture).text, importanceOf(item)) : 0;
+}
+
+function contextOf({ servers, clients, flights }: Scene, items: readonly Narration[]): Context {
+  return {
+    name: (host: Host): string =>
+      clients.find((client) => client.host === host)?.name.toUpperCase() ?? called(host, servers),
+    sessionOwner: (session: string): Host | undefined =>
+      clients.find((client) => client.session === session)?.host,
+    message: (id: string): MessageFrame | undefined =>
+      messagesOf(items).find((message) => message.id === id) ??
+      flights.find(({ flight }) => flight.id === id)?.flight,
+  };
+}

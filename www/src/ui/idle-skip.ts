@@ -1,0 +1,26 @@
+// Detects idle time that playback has just skipped, so that the caption can explain the clock's jump.
+import type { LabApi } from "../model/api";
+
+type Playback = Pick<LabApi, "folds" | "storyNow" | "picture">;
+
+const SECOND_US = 1_000_000;
+
+/** Returns the idle seconds just before or since the current caption, or null if under a second. */
+export function skippedSeconds({ folds, storyNow, picture }: Playback): number | null {
+  const last = folds.findLast(({ story }) => story <= storyNow);
+  if (!last || !picture || last.until < (picture.moment?.position ?? 0)) return null;
+  const seconds = Math.round(Math.min(last.length_us, picture.at_us - last.from_us) / SECOND_US);
+  return seconds > 0 ? seconds : null;
+}
+
+/** Like `skippedSeconds`, but stops reporting an idle period once the user has acted in it. */
+export function createSkipNotice(): (lab: Playback & Pick<LabApi, "deeds">) => number | null {
+  let reported: { from_us: number; actions: number } | null = null;
+  return (lab) => {
+    const seconds = skippedSeconds(lab);
+    const from_us = lab.folds.findLast(({ story }) => story <= lab.storyNow)?.from_us;
+    if (seconds === null || from_us === undefined) return null;
+    if (reported?.from_us !== from_us) reported = { from_us, actions: lab.deeds };
+    return reported.actions === lab.deeds ? seconds : null;
+  };
+}
