@@ -10,7 +10,14 @@ export type StageView = (typeof STAGE_VIEWS)[number];
 export type Show = (target: Tab | StageView) => void;
 
 /** A rectangle in viewport pixels. */
-export type Anchor = { x: number; y: number; width: number; height: number };
+export type Anchor = {
+  x: number;
+  y: number;
+  width: number;
+  height: number;
+  /** Areas that an element placed beside the anchor should not cover. */
+  obstacles?: Anchor[];
+};
 
 export function isTab(name: string): name is Tab {
   return TABS.some((tab) => tab === name);

@@ -1,0 +1,49 @@
+// The known bugs (sim/src/bugs.rs) by subject, and the ensemble that each one needs.
+import { paxosSetup } from "./paxos-presets";
+import { type EnsembleOptions, ensembleSetup, type RunSetup } from "./presets";
+
+export const BUGS = {
+  sync: ["M01", "M02", "M03", "M04", "M07", "M08", "M09", "M11", "M12", "M14", "M16", "M18", "M18c", "M21", "M41"],
+  election: ["M13", "M20", "M22", "M23", "M24", "M24b", "M34", "M43", "M48", "M50"],
+  broadcast: ["M19", "M28", "M29", "M30", "M31", "M32", "M33", "M35", "M49"],
+  disk: ["M05", "M06", "M10", "M15", "M17", "M25", "M26", "M47"],
+  client: ["M27", "M36", "M37", "M38", "M39", "M40", "M42", "M51", "M52"],
+  paxos: ["M44", "M45", "M46"],
+} as const;
+export type Subject = keyof typeof BUGS;
+export type Bug = (typeof BUGS)[Subject][number];
+
+export const SUBJECTS = Object.keys(BUGS) as Subject[];
+export const ALL_BUGS: readonly Bug[] = Object.values(BUGS).flat().sort();
+
+/** Ignores case, as scripts do. */
+export const findBug = (name: string): Bug | undefined => ALL_BUGS.find((bug) => bug.toLowerCase() === name.toLowerCase());
+
+const isPaxosBug = (bug: Bug): boolean => BUGS.paxos.some((one) => one === bug);
+
+/** The bugs that apply to Paxos, or to Zab. M30, a wrong quorum size, applies to both. */
+export const bugsFor = (paxos: boolean): Bug[] => ALL_BUGS.filter((bug) => bug === "M30" || isPaxosBug(bug) === paxos);
+
+/** Bugs whose script violates no invariant, or only one that is checked after a run has ended. */
+export const UNDETECTED: { readonly [B in Bug]?: "never" | "afterwards" } = { M24: "never", M27: "afterwards", M41: "afterwards", M52: "never" };
+
+/** Bugs that need more than the default ensemble. */
+const REQUIREMENTS: { readonly [B in Bug]?: Partial<EnsembleOptions> & { given?: string } } = {
+  M09: { servers: 5 },
+  M19: { given: "counter all: 0xfffffffc" },
+  M22: { servers: 5 },
+  M23: { servers: 5 },
+  M24: { servers: 5 },
+  M28: { given: "read-only-mode on" },
+  M29: { servers: 4, observer: true },
+  M30: { servers: 4 },
+  M49: { servers: 4, reconfig: true },
+  M50: { servers: 5 },
+};
+
+/** An ensemble that has the bug, with no scripted faults. */
+export function bugSetup(bug: Bug): RunSetup {
+  const { given, ...options } = REQUIREMENTS[bug] ?? {};
+  const { script, actions } = isPaxosBug(bug) ? paxosSetup() : ensembleSetup(options);
+  return { script: `${script}${given ? `given ${given}\n` : ""}given bug ${bug}\n`, actions };
+}
