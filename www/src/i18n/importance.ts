@@ -16,16 +16,17 @@ export type Importance = (typeof Importance)[keyof typeof Importance];
 
 /** Patterns over item keys and event names. The first match wins, and the default is `Normal`. */
 const RULES: readonly (readonly [RegExp, Importance])[] = [
-  [/unwritten$|^(halted|refused|belief|stale)\b|\.stale\.read$/, Importance.Critical],
+  [/unwritten$|^(halted|refused|leader\.deposed|lock|read\.stale)\b/, Importance.Critical],
+  [/^vote\.news\.unreachable$/, Importance.Normal],
   [/^(Halted|Stopped|StartRefused|Truncated|ClientExpired)$/, Importance.Critical],
-  [/^(vote\.stale|replied|count|votes\.count|Requested|Applied|Crashed)$/, Importance.Detail],
+  [/^(vote\.stale|replied|count|votes\.count|Requested|Applied)$/, Importance.Detail],
   [/^started\.empty$|^vote\.(own|none)$/, Importance.Minor],
   [/^vote\.(kept|same|news|answered)|^history\.(?!new)|^(report|synced|count)\b/, Importance.Minor],
   [/^epoch\.(accepted|acked|current)|^(elected\.other|uptodate|votes\.quorum)$/, Importance.Minor],
   [/^(logged|acked\.late|learned\.only|client\.connected|PacketReceived)$/, Importance.Minor],
   [/^(vote\.(adopted|joined)|elected|established|committed|snap|cut)\b/, Importance.Major],
   [/^client\.(value|holds|multi)\b|^started\.(harmed|torn|digest)$/, Importance.Major],
-  [/^(FaultInjected|RoleLeft|Elected|Established|Committed|SyncChosen)$/, Importance.Major],
+  [/^(FaultInjected|Crashed|RoleLeft|Elected|Established|Committed|SyncChosen)$/, Importance.Major],
   [/^(SessionExpired|RecipeTold|ClientNotified|ValueLearned|ValueProposed)$/, Importance.Major],
 ];
 

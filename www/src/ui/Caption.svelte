@@ -1,14 +1,13 @@
 <script lang="ts">
   // The current step's caption, with a note on skipped idle time or stopped playback.
-  import type { Snippet } from "svelte";
-
+  // The parent sets the font size and the alignment.
   import { captionOf } from "../i18n/caption";
   import { t } from "../i18n/t.svelte";
   import type { LabApi } from "../model/api";
   import { createSkipNotice } from "./idle-skip";
 
-  /** `children` are controls at the right end, such as Undo. */
-  let { lab, children }: { lab: LabApi; children?: Snippet } = $props();
+  /** `hints` shows what the user can do while playback is stopped. A lesson gives its own. */
+  let { lab, hints = true }: { lab: LabApi; hints?: boolean } = $props();
 
   /** The minimum interval between two announcements to a screen reader. */
   const ANNOUNCE_MS = 1500;
@@ -20,8 +19,8 @@
   const skipNotice = createSkipNotice();
   const skipped = $derived(skipNotice(lab));
   const note = $derived.by(() => {
-    if (lab.resting) return t("caption.idle");
-    if (lab.acted) return t("caption.paused");
+    if (hints && lab.resting) return t("caption.idle");
+    if (hints && lab.acted) return t("caption.paused");
     return skipped === null ? "" : t("caption.skipped", { count: skipped });
   });
 
@@ -53,53 +52,33 @@
   }
 </script>
 
-<div class="caption">
-  <p
-    class="narration"
-    data-at={lab.picture?.moment?.position}
-    onpointerdown={({ clientX }) => (swipeStart = clientX)}
-    onpointerup={endSwipe}
-  >
-    <span class="text">
-      {#each text.split(EMPHASIZED) as part, index (index)}
-        {#if index % 2 === 1}<b>{part}</b>{:else}{part}{/if}
-      {/each}
-    </span>
-    {#if note}<small>{note}</small>{/if}
-  </p>
-  {@render children?.()}
-  <p class="announcement" role="status" aria-live="polite">{announced}</p>
-</div>
+<p
+  class="narration"
+  data-at={lab.picture?.moment?.position}
+  onpointerdown={({ clientX }) => (swipeStart = clientX)}
+  onpointerup={endSwipe}
+>
+  <span class="text">
+    {#each text.split(EMPHASIZED) as part, index (index)}
+      {#if index % 2 === 1}<b>{part}</b>{:else}{part}{/if}
+    {/each}
+  </span>
+  {#if note}<small>{note}</small>{/if}
+</p>
+<p class="visually-hidden" role="status" aria-live="polite">{announced}</p>
 
 <style>
-  .caption {
-    position: relative;
-    display: flex;
-    flex: none;
-    gap: 0.75rem;
-    align-items: center;
-    height: 3.625rem;
-    padding: 0 0.75rem 0 1.375rem;
-    border-top: 1px solid var(--hair);
-    background: var(--surface);
-    font-size: 1.1875rem;
-  }
-
   .narration {
-    display: flex;
     flex: 1;
-    flex-wrap: wrap;
-    gap: 0 0.875rem;
-    place-content: safe center space-between;
-    align-items: baseline;
-    align-self: stretch;
     min-width: 0;
-    margin: 0;
-    overflow: hidden;
     font-weight: 600;
     line-height: 1.25;
     overflow-wrap: anywhere;
     touch-action: pan-y pinch-zoom;
+  }
+
+  .text:not(:last-child) {
+    margin-inline-end: 0.5em;
   }
 
   b {
@@ -107,45 +86,9 @@
   }
 
   small {
+    display: inline-block;
     color: var(--muted);
-    font-size: 0.8125rem;
+    font-size: max(0.75rem, 0.68em);
     font-weight: 500;
-  }
-
-  .announcement {
-    position: absolute;
-    width: 1px;
-    height: 1px;
-    overflow: hidden;
-    clip-path: inset(50%);
-    white-space: nowrap;
-  }
-
-  @media (max-width: 1023px) {
-    .caption {
-      font-size: 1rem;
-    }
-  }
-
-  @media (max-width: 719px) {
-    .caption {
-      height: 4rem;
-      padding: 0 0.5rem 0 0.875rem;
-      font-size: 0.9375rem;
-    }
-
-    small {
-      font-size: 0.75rem;
-    }
-  }
-
-  :global([data-present]) .caption {
-    height: 5.25rem;
-    font-size: 1.9375rem;
-  }
-
-  :global([data-present]) .narration {
-    justify-content: center;
-    text-align: center;
   }
 </style>

@@ -48,8 +48,11 @@ function messageName(fields: Fields, number: string, builder: SentenceBuilder): 
 
 function clientAction(line: TraceLine, builder: SentenceBuilder): Template {
   const { name: variant, payload } = variantOf(line["op"]);
-  const servers = isFields(payload) ? builder.hostList(payload["servers"]) : [];
-  return { key: `event.ClientActed.${variant}`, args: { servers } };
+  const key = `event.ClientActed.${variant}`;
+  const servers: unknown = isFields(payload) ? payload["servers"] : null;
+  if (!Array.isArray(servers)) return { key };
+  if (servers.length > 1) return { key: `${key}.any`, args: { count: servers.length } };
+  return { key, args: { servers: builder.hostList(servers) } };
 }
 
 const withoutArgs = simple();

@@ -49,7 +49,7 @@ export const ZAB_EVENTS: EventDescribers = {
   },
   RoleChanged: (line, builder) => ({ key: keyByField(line, "role"), args: { leader: builder.host(line["leader"]) } }),
   PhaseEntered: (line) => ({ key: keyByField(line, "phase") }),
-  RoleLeft: (line) => ({ key: keyByField(line, "why"), args: { role: textOf(line["role"]).toUpperCase() } }),
+  RoleLeft: (line) => ({ key: keyByField(line, "why") }),
   EpochProposed: epoch,
   AcceptedEpochSet: epoch,
   CurrentEpochSet: epoch,
